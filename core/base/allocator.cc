@@ -15,7 +15,7 @@ namespace {
 
 [[noreturn]] void exit_for_lack_of_memory() {
   constexpr int kBudget = 3;
-  // Anything that allocates would fail again.
+  // The message is written without allocating, because that would fail again.
   constexpr std::string_view kWords = "orrery: out of memory\n";
   (void)!::write(STDERR_FILENO, kWords.data(), kWords.size());
   ::_exit(kBudget);

@@ -34,7 +34,7 @@ void Blob::free_bytes(const ApartBody& body) {
   if (body.keeper == nullptr) ::operator delete(const_cast<char*>(body.bytes));
 }
 
-// The keeper is never compared.
+// The pointer to `keeper` is never compared, so it cannot affect a run.
 void Blob::move_to(const char* elsewhere, std::shared_ptr<const void> keeper) const {
   if (size() < kApart) return;
   auto& body = static_cast<ApartBody&>(*body_);

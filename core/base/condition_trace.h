@@ -2,7 +2,7 @@
 // numbers...) returns the condition and normally costs one branch. When explaining is on, it also records the id,
 // outcome, operands and source location. Why? repeats an action on the preceding world with explaining on and reads
 // that list. trace_call() likewise records that a function was entered, for the Source workspace.
-// rule() and keeps() mark the lines that are safety rules (safety_rules.h), and apply the member's omissions.
+// rule() marks the lines that are safety rules (safety_rules.h), and applies the member's omissions.
 //   invariant: explaining never changes what happens.
 #pragma once
 
@@ -87,8 +87,8 @@ class Guards {
 
   // A safety rule that is something to do, not a condition. Returns false if the member omits it, and only that is
   // recorded.
-  bool keeps(SafetyRule which,
-             const std::source_location& where = std::source_location::current()) const {
+  bool rule(SafetyRule which,
+            const std::source_location& where = std::source_location::current()) const {
     if (!omitted_.has(which)) [[likely]]
       return true;
     record_omission(which, where);

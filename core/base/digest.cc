@@ -5,8 +5,8 @@
 
 namespace orrery {
 
-// Four sums side by side, so that the processor need not wait for one to take the next word. Each step is a
-// bijection of its sum: two strings that differ in one word never meet.
+// Uses four independent accumulators, so that the processor can work on them in parallel. Each step is a bijection of
+// its accumulator, so two strings that differ in one word never collide.
 Digest digest_long(std::string_view bytes) {
   constexpr std::uint64_t kSpread = 0x9e3779b97f4a7c15U;
   constexpr std::uint64_t kStir = 0xd1342543de82ef95U;

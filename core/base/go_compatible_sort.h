@@ -32,9 +32,9 @@ class GoSort {
     Looks looks = Looks::Mixed;
   };
 
-  struct Diverged {
+  struct Partition {
     std::size_t pivot = 0;
-    bool was_diverged = false;  // nothing had to move
+    bool was_partitioned = false;  // nothing had to move
   };
 
   bool less(std::size_t a, std::size_t b) const { return less_(data_[a], data_[b]); }
@@ -46,7 +46,7 @@ class GoSort {
   // `depth_limit` is the number of bad pivots that are tolerated.
   void sort(std::size_t begin, std::size_t end, int depth_limit) {
     bool balanced = true;
-    bool diverged = true;
+    bool partitioned = true;
     while (end - begin >= kInsertedBelow) {
       if (depth_limit == 0) return sort_as_heap(begin, end);
       if (!balanced) {
@@ -58,15 +58,16 @@ class GoSort {
         std::ranges::reverse(data_.subspan(begin, end - begin));
         pivot = {.at = end - 1 - (pivot.at - begin), .looks = Looks::Ascending};
       }
-      const bool looks_sorted = balanced && diverged && pivot.looks == Looks::Ascending;
+      const bool looks_sorted = balanced && partitioned && pivot.looks == Looks::Ascending;
       if (looks_sorted && sort_nearly_sorted(begin, end)) return;
-      // Nothing here is below the element before: if the pivot equals that, it is the least.
+      // No element of this range is less than the one before it. If the pivot equals that one, it is the range's
+      // minimum.
       if (begin > 0 && !less(begin - 1, pivot.at)) {
-        begin = part_off_equal(begin, end, pivot.at);
+        begin = partition_equal(begin, end, pivot.at);
         continue;
       }
-      const Diverged found = part(begin, end, pivot.at);
-      diverged = found.was_diverged;
+      const Partition found = partition(begin, end, pivot.at);
+      partitioned = found.was_partitioned;
       const std::size_t left = found.pivot - begin;
       const std::size_t right = end - found.pivot;
       balanced = std::min(left, right) >= (end - begin) / 8;
@@ -87,8 +88,8 @@ class GoSort {
     }
   }
 
-  // Everything below the pivot comes before it, everything else behind.
-  Diverged part(std::size_t begin, std::size_t end, std::size_t pivot) {
+  // Moves the elements that are less than the pivot before it, and all others after it.
+  Partition partition(std::size_t begin, std::size_t end, std::size_t pivot) {
     swap(begin, pivot);
     std::size_t i = begin + 1;
     std::size_t j = end - 1;
@@ -101,11 +102,11 @@ class GoSort {
       moved = true;
     }
     swap(j, begin);
-    return {.pivot = j, .was_diverged = !moved};
+    return {.pivot = j, .was_partitioned = !moved};
   }
 
-  // The pivot is the least of all. Returns where what is greater begins.
-  std::size_t part_off_equal(std::size_t begin, std::size_t end, std::size_t pivot) {
+  // Moves the elements that equal the pivot, which is the minimum, to the front. Returns where the greater ones begin.
+  std::size_t partition_equal(std::size_t begin, std::size_t end, std::size_t pivot) {
     swap(begin, pivot);
     std::size_t i = begin + 1;
     std::size_t j = end - 1;
@@ -135,7 +136,7 @@ class GoSort {
     return false;
   }
 
-  // Three from the middle go elsewhere, to break the pattern that made for a bad pivot.
+  // Swaps three elements near the middle with pseudorandom ones, to break the pattern that caused a bad pivot.
   void scatter(std::size_t begin, std::size_t end) {
     const std::size_t length = end - begin;
     std::uint64_t random = length;
@@ -151,7 +152,7 @@ class GoSort {
     }
   }
 
-  // The median of three; of long parts, the median of three medians.
+  // Chooses the median of three elements, or in a long range the median of three such medians.
   Pivot choose_pivot(std::size_t begin, std::size_t end) const {
     const std::size_t quarter = (end - begin) / 4;
     std::size_t a = begin + quarter;

@@ -17,13 +17,13 @@ using Json = nlohmann::json;
 // Invalid JSON gives a value that is_discarded() and has no members.
 Json parse_json(std::string_view text);
 
-// Null = there is no such member.
+// Returns null if the object has no such member.
 inline const Json* json_member(const Json& object, std::string_view name) {
   const auto found = object.is_object() ? object.find(name) : object.end();
   return found == object.end() ? nullptr : &*found;
 }
 
-// Empty = there is none, or it is no text.
+// Returns an empty string if the member is missing or is not a string.
 inline std::string json_words(const Json& object, std::string_view name) {
   const Json* found = json_member(object, name);
   return found != nullptr && found->is_string() ? found->get<std::string>() : std::string();

@@ -9,7 +9,7 @@ namespace orrery {
 
 namespace {
 
-// Empty: it needs none.
+// Returns Go's escape for the character, or an empty string if it needs none.
 std::string go_escape(std::string_view character) {
   if (character == "\n") return "\\n";
   if (character == "\r") return "\\r";

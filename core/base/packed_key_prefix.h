@@ -1,6 +1,6 @@
-// PackedKeyPrefix packs the prefix of a byte string into two integers that compare in the same order as the bytes. Trees
-// store it next to each key to avoid a cache miss per comparison: the full bytes are needed only when two strings of
-// 16 bytes or more have equal heads. The layout is 15 bytes, zero-padded, then the string's length, capped at 16.
+// PackedKeyPrefix packs the prefix of a byte string into two integers that compare in the same order as the bytes.
+// Trees store it next to each key to avoid a cache miss per comparison: the full bytes are needed only when two strings
+// of 16 bytes or more have equal heads. The layout is 15 bytes, zero-padded, then the string's length, capped at 16.
 //   invariant: a's head < b's head implies a < b.
 //   invariant: equal heads that contain their whole strings imply a == b.
 #pragma once
@@ -26,7 +26,7 @@ class PackedKeyPrefix {
     second_ |= length;
   }
 
-  // Does the head hold the whole string?
+  // Reports whether the prefix is the whole string.
   bool is_whole() const { return length() < kBytes; }
 
   // requires: the head holds the whole string

@@ -7,7 +7,8 @@
 namespace orrery {
 
 struct ProgressCallback {
-  bool (*go_on)(void* whose, std::uint64_t done, std::uint64_t all) = nullptr;  // null = endless
+  // null = cannot be canceled
+  bool (*go_on)(void* whose, std::uint64_t done, std::uint64_t all) = nullptr;
   void* whose = nullptr;
 
   // `all` is 0 if the total is unknown. Returns false if the caller has canceled.

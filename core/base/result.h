@@ -55,7 +55,7 @@ enum class Errc : std::uint8_t {
   PeerUrlExists,
   MemberNotLearner,
   TooManyLearners,
-  // -- of the answering member and moment
+  // -- dependent on the member that answers, and on timing
   InvalidAuthToken,
   NotEnoughStarted,
   LearnerNotReady,
@@ -81,14 +81,14 @@ enum class Errc : std::uint8_t {
   ProposalDropped,
   Unavailable,
   Canceled,
-  Unmapped,  // an inner error that etcd lets out as it is
+  Unmapped,  // an internal error that etcd passes to the client untranslated
   // -- Orrery's own
   Corrupt,      // bytes that violate their format
   Torn,         // bytes that end too early: an unexpected end of file
   OutOfRange,   // a position that does not exist
   Io,           // the disk refused: full, failed fsync, missing file
   Syntax,       // a command or script that cannot be read
-  WrongUse,     // readable, but not possible here
+  WrongUse,     // a well-formed request that cannot be carried out
   Expectation,  // an `expect` that did not hold
   Budget,       // no answer within the steps allowed
 };

@@ -27,7 +27,7 @@ bool is_invisible(std::uint32_t code) {
   return false;
 }
 
-// The letter after the backslash; 0 = none.
+// Returns the letter of the character's backslash escape, or 0 if it has none.
 char escape_letter(std::uint32_t code) {
   constexpr std::string_view kCodes = "\a\b\f\n\r\t\v\"\\";
   constexpr std::string_view kLetters = "abfnrtv\"\\";

@@ -33,9 +33,9 @@ inline constexpr std::string_view kBase64Letters =
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 // Base64 with padding (RFC 4648), as etcdctl's JSON shows keys and values.
 std::string base64(std::string_view bytes);
-// The bytes of such text; none when it is not base64.
+// Decodes base64 with padding. Returns nothing for any other text.
 std::optional<std::string> from_base64(std::string_view text);
-// The same, whether its padding is there or not.
+// Decodes base64 with or without padding.
 std::optional<std::string> from_loose_base64(std::string_view text);
 
 }  // namespace orrery

@@ -12,7 +12,7 @@ namespace orrery {
 
 struct Rune {
   std::uint32_t code = 0;
-  std::size_t length = 0;  // in bytes; 0 = these bytes are no UTF-8
+  std::size_t length = 0;  // in bytes; 0 = invalid UTF-8
 };
 
 // The character at the front. requires: not empty

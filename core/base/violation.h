@@ -11,7 +11,7 @@ namespace orrery {
 
 struct Violation {
   std::string invariant;  // what should hold, e.g. "WatchOrdered"; the same text each time
-  std::string sentence;   // what is the case instead, with names and numbers
+  std::string sentence;   // what was found instead, with names and numbers
 
   ORRERY_FIELDS(invariant, sentence);
 

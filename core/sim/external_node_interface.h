@@ -1,6 +1,6 @@
-// ExternalNodeInterface is the interface through which a simulation gets replies from external nodes (user-written Raft programs).
-// A world never calls out. The code that steps it asks these callbacks between actions and performs each reply as an
-// ordinary action (Reply in action.h).
+// ExternalNodeInterface is the interface through which a simulation gets replies from external nodes (user-written Raft
+// programs). A world never calls out. The code that steps it asks these callbacks between actions and performs each
+// reply as an ordinary action (Reply in action.h).
 //   in: external_node_reply.cc
 #pragma once
 

@@ -1,6 +1,6 @@
 // Tests that reworded panics keep the digests of Orrery 0.2. Each error is produced by the real code, so rewording one
 // without updating its row in panic_text.cc fails here.
-#include "compat/panic_text.h"
+#include "compat/legacy/panic_text.h"
 
 #include <array>
 #include <string>

@@ -139,25 +139,61 @@ std::vector<std::string> comments_of(const File& file) {
   return out;
 }
 
+// A comment starts in lower case after its tag. etcd's name does so everywhere.
+std::string as_sentence(std::string words) {
+  if (!words.starts_with("etcd") && words.find_first_of("abcdefghijklmnopqrstuvwxyz") == 0) {
+    words[0] = static_cast<char>(words[0] - 'a' + 'A');
+  }
+  return words;
+}
+
+// A section of the page. A difference belongs to the first section that has a word of its source file's path.
+struct Topic {
+  std::string_view title;
+  std::string_view path_words;  // a regular expression
+};
+
+constexpr auto kTopics = std::to_array<Topic>({
+    {"Reads and transactions",
+     "go_compatible_sort|store_txn|store_range|store_hash|client_disconnect"},
+    {"Watches", "watch/(store|stream)|v2watch|http2\\.h|client/streams"},
+    {"Leases", "lease"},
+    {"Authentication and TLS", "auth/|auth_|/tls/"},
+    {"Membership and discovery", "cluster_calls|zombie|discovery|peer_identity"},
+    {"Snapshots", "snapshots/|v2_store"},
+    {"The WAL and the backend file", "/wal/|/backend/|without_wal|proto/codec"},
+    {"Simulated disks and faults", "/disk/|fault|failpoint|crash_points"},
+    {"Logs, metrics and health checks", "net/api/|net/peer/|health|server_log|base/text|etcd\\.cc"},
+    {"Running a server", "core/net/"},
+    {"Internal structure", "."},
+});
+
 std::string differences_page() {
-  std::string out =
-      "# Differences from etcd\n\n"
-      "This page lists the deliberate differences by source file, then the [behavior of each "
-      "patch\n"
-      "release](#behavior-by-patch-release) and the [effect of each etcd flag](#flags-of-etcd).\n\n"
-      "The list is generated from the `differs:` comments in the source by\n"
-      "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*DifferencesPage*'`.\n";
+  std::array<std::string, kTopics.size()> items;
   static const std::string tag = "differs:";
   for (const File& file : files()) {
     if (!file.is_code() || !is_ours(file)) continue;
     const auto comments = comments_of(file);
-    std::string items;
     for (std::size_t i = 0; i < comments.size(); ++i) {
       const std::size_t at = comments[i].find(tag);
       if (at == std::string::npos) continue;
-      items += "- " + tagged_text(comments, i, at + tag.size()) + "\n";
+      const auto topic = std::ranges::find_if(kTopics, [&](const Topic& one) {
+        return std::regex_search(file.path, std::regex(std::string(one.path_words)));
+      });
+      items.at(static_cast<std::size_t>(topic - kTopics.begin())) +=
+          "- " + as_sentence(tagged_text(comments, i, at + tag.size())) + " ([source](../" +
+          file.path + "))\n";
     }
-    if (!items.empty()) out += "\n## `" + file.path + "`\n\n" + items;
+  }
+  std::string out =
+      "# Differences from etcd\n\n"
+      "This page lists where Orrery deliberately differs from etcd, then the [behavior of each\n"
+      "release](#behavior-by-patch-release) and the [effect of each etcd flag](#flags-of-etcd).\n\n"
+      "The list is generated from the `differs:` comments in the source by\n"
+      "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*DifferencesPage*'`.\n";
+  for (std::size_t i = 0; i < kTopics.size(); ++i) {
+    if (!items.at(i).empty())
+      out += "\n## " + std::string(kTopics.at(i).title) + "\n\n" + items.at(i);
   }
   return out;
 }

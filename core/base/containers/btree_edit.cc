@@ -42,8 +42,8 @@ void shift_left(Ptr& root, BTreePath& path) {
   leaf.at = leaf.node->count;
 }
 
-// The path's place on this level, in a node with room for an entry: a full one is split, after its parent if that is
-// full, too.
+// Returns the path's position on this level, in a node that has room for another entry. A full node is split first, and
+// so is its parent if that is full too.
 BTreePath::Level with_room(Ptr& root, const BTreePath& path, std::size_t level) {
   const auto [node, at] = path.level(level);
   if (!node->full()) return {node, at};
@@ -64,7 +64,7 @@ BTreePath::Level with_room(Ptr& root, const BTreePath& path, std::size_t level) 
 
 [[gnu::noinline]] void erase_and_refill(Ptr& root, BTreePath& path) {
   const BTreePath::Level& found = path.last();
-  // In an inner node its predecessor, the last of a leaf, takes its place.
+  // An entry of an inner node is replaced by its predecessor, which is the last entry of a leaf.
   if (!found.node->leaf) path.push_last(found.node->child(found.at).get());
   own_path(root, path, std::size_t{0} - 1, 0);
   void* vacant = nullptr;

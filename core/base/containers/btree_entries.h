@@ -16,8 +16,8 @@ namespace orrery {
 
 struct BTreeEntries {
   std::size_t size;  // units: bytes
-  std::size_t most;  // in one node
-  // `to`: places without entries.
+  std::size_t most;  // the most entries that one node holds
+  // Copies n entries into uninitialized slots.
   void (*copy)(const void* from, std::size_t n, void* to);
   // The same, leaving the source slots uninitialized. The ranges may overlap.
   void (*relocate)(void* from, std::size_t n, void* to);

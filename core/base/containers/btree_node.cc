@@ -29,7 +29,7 @@ void relocate_children(BTreeNode::Ptr* from, std::size_t n, BTreeNode::Ptr* to) 
   btree_entries::relocate<BTreeNode::Ptr>(from, n, to);
 }
 
-// How many entries a tree of so many levels above its leaves can hold.
+// Returns the most entries that a tree of this height can hold.
 std::size_t most_below(const BTreeEntries& type, std::size_t height) {
   std::size_t out = type.most;
   for (; height > 0; --height) out = out * (type.most + 1) + type.most;
@@ -65,7 +65,7 @@ BTreeNode::Ptr BTreeNode::make_tree(const BTreeEntries& type, std::size_t n) {
   return make_tree(type, n, height);
 }
 
-// All entries but those between the children are handed out evenly.
+// Each child gets an even share of the entries that this node does not hold itself.
 BTreeNode::Ptr BTreeNode::make_tree(const BTreeEntries& type, std::size_t n, std::size_t height) {
   Ptr out = make(type, height == 0, height == 0 ? n : type.most);
   const std::size_t kept = height == 0 ? n : n / (most_below(type, height - 1) + 1);
@@ -126,14 +126,14 @@ void BTreeNode::remove_item(std::size_t i, void* to) {
   if (i < --count) type.relocate(place(i + 1), count - i, place(i));
 }
 
-// requires: the entry that goes with the child is in already
+// requires: the entry that separates the child from its neighbor is already inserted
 void BTreeNode::insert_child(std::size_t i, Ptr fresh) {
   relocate_children(children() + i, count - i, children() + i + 1);
   new (children() + i) Ptr(std::move(fresh));
   missing_children_ = insert_bit(missing_children_, i);
 }
 
-// requires: the entry that goes with the child is out already
+// requires: the entry that separated the child from its neighbor is already removed
 BTreeNode::Ptr BTreeNode::remove_child(std::size_t i) {
   forget_child(i);
   missing_children_ = remove_bit(missing_children_, i);
@@ -196,7 +196,7 @@ std::pair<BTreeNode*, BTreeNode*> BTreeNode::own_children(std::size_t i) {
   return {child(i).get(), child(i + 1).get()};
 }
 
-// Entry i goes down to the front of child i + 1, the last entry of child i comes up.
+// Rotates right: entry i moves to the front of child i + 1, and the last entry of child i replaces it.
 void BTreeNode::move_right(std::size_t i) {
   const auto [left, right] = own_children(i);
   type.relocate(place(i), 1, right->open_place(0));
@@ -206,7 +206,7 @@ void BTreeNode::move_right(std::size_t i) {
   right->recount();
 }
 
-// The other way round.
+// Rotates left, which is the inverse of move_right.
 void BTreeNode::move_left(std::size_t i) {
   const auto [left, right] = own_children(i);
   type.relocate(place(i), 1, left->open_place(left->count));
@@ -216,14 +216,14 @@ void BTreeNode::move_left(std::size_t i) {
   right->recount();
 }
 
-// Children i and i + 1 become one, with entry i between them.
+// Merges children i and i + 1, with entry i between them.
 void BTreeNode::join(std::size_t i) {
   const auto [left, right] = own_children(i);
   remove_item(i, left->open_place(left->count));
   type.relocate(right->places(), right->count, left->place(left->count));
   if (!left->leaf) {
     relocate_children(right->children(), right->count + 1U, left->children() + left->count);
-    new (right->children()) Ptr();  // the child every inner node has
+    new (right->children()) Ptr();  // an inner node has one child more than it has entries
   }
   left->count = static_cast<std::uint16_t>(left->count + std::exchange(right->count, 0));
   left->forget_all();
@@ -258,7 +258,7 @@ Digest BTreeNode::digest_afresh() {
   return out;
 }
 
-// The height of the subtree.
+// Appends the invariants that this subtree violates, and returns its height.
 int BTreeNode::examine(std::size_t fewest, std::vector<std::string>& out) {
   if (count < fewest) out.emplace_back("a node is at least half full");
   if (count > capacity) out.emplace_back("a node does not exceed its capacity");

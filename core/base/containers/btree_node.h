@@ -33,9 +33,9 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   const BTreeEntries& type;
   std::size_t total = 0;
 
-  // A leaf with room for so many entries (more where that is no dearer).
+  // Returns an empty leaf with capacity for at least `room` entries.
   static Ptr make_leaf(const BTreeEntries& type, std::size_t room);
-  // An inner node without entries over its first child.
+  // Returns an inner node with one child and no entries.
   static Ptr make_inner(Ptr first);
   // Builds a tree of n > 0 uninitialized slots for the caller to fill, with as few nodes as possible on each level,
   // evenly filled.
@@ -72,7 +72,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
 
   Ptr& child(std::size_t i) { return children()[i]; }
 
-  // -- edits; `total` is the caller's business, the digest is not
+  // -- edits, which keep the cached digest right; the caller must update `total`
 
   // Opens an uninitialized slot before entry i.
   // requires: count < capacity
@@ -83,14 +83,15 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   // Splits the full child i: its middle entry moves up, and the later entries go to a new child.
   // requires: child i is unshared and removed from the digest, and this node has spare capacity
   void split_child(std::size_t i);
-  // Child i has one entry too few: takes one over from a neighbour or joins one.
+  // Repairs child i, which has one entry too few, by borrowing from a neighbor or merging with it.
   void refill_child(std::size_t i);
-  // Child i + 1 gives entries to child i until that is full. requires: both are leaves
+  // Moves entries from child i + 1 to child i until that is full.
+  // requires: both are leaves
   void give_left(std::size_t i);
 
   // -- digest
 
-  // To be called before entry i or child i changes.
+  // These two remove entry i or child i from the cached digest, and must be called before it changes.
   void forget_item(std::size_t i) {
     if ((missing_items_ & bit(i)) != 0) return;
     sum_ -= type.digest(place(i));
@@ -103,7 +104,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
     missing_children_ |= bit(i);
   }
 
-  // The sum over all entries of the subtree.
+  // Returns the sum of the digests of the subtree's entries, which does not depend on the tree's shape.
   Digest digest() {
     if ((missing_items_ | missing_children_) != 0) add_missing();
     return sum_;

@@ -45,7 +45,7 @@ class BTreePath {
 
   void push(Node* node, std::size_t at) { levels_[depth_++] = {node, at}; }
 
-  // Climbs until an entry follows; to the end when none does.
+  // If the position is past its node's last entry, climbs to the next entry in order, or to the end.
   void settle() {
     while (depth_ > 0 && levels_[depth_ - 1].at == levels_[depth_ - 1].node->count) --depth_;
   }
@@ -112,7 +112,7 @@ class BTreePath {
   // Nodes have at least 4 children: 4^16 entries are out of reach.
   static constexpr std::size_t kMaxDepth = 17;
 
-  std::array<Level, kMaxDepth> levels_;  // those below depth_ are meaningless
+  std::array<Level, kMaxDepth> levels_;  // only the first depth_ are in use
   std::size_t depth_ = 0;
 };
 

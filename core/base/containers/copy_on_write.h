@@ -1,7 +1,7 @@
-// CopyOnWrite<T> is a copy-on-write box, which makes copying a World cost only a few reference counts. Read through * and
-// write through edit(), which first copies the value if it is shared. The digest is cached until the next edit. To
-// compile a large T's operations only once, put `extern template class orrery::CopyOnWrite<T>` in its header and `template
-// class orrery::CopyOnWrite<T>` in its source file.
+// CopyOnWrite<T> is a copy-on-write box, which makes copying a World cost only a few reference counts. Read through *
+// and write through edit(), which first copies the value if it is shared. The digest is cached until the next edit. To
+// compile a large T's operations only once, put `extern template class orrery::CopyOnWrite<T>` in its header and
+// `template class orrery::CopyOnWrite<T>` in its source file.
 //   invariant: equality and digest are those of the value; sharing is not observable.
 #pragma once
 

@@ -1,6 +1,6 @@
-// CopyOnWriteArray<T> is a copy-on-write array of 64 optional values, the building block of maps keyed by small integers. A
-// value's address follows from its number, so a lookup touches no other memory. CopyOnWriteArray beyond the highest one ever
-// used are not allocated.
+// CopyOnWriteArray<T> is a copy-on-write array of 64 optional values, the building block of maps keyed by small
+// integers. A value's address follows from its number, so a lookup touches no other memory. Slots beyond the highest
+// one ever used are not allocated.
 //   invariant: equality and digest are those of the values and their numbers.
 #pragma once
 
@@ -26,7 +26,8 @@ class CopyOnWriteArray {
 
   std::size_t size() const { return static_cast<std::size_t>(std::popcount(taken())); }
 
-  // The first place from `at` on that is taken; kCount = none. requires: at <= kCount
+  // Returns the first occupied position from `at` on, or kCount if there is none.
+  // requires: at <= kCount
   std::size_t next(std::size_t at) const {
     const std::uint64_t rest = at < kCount ? taken() >> at : 0;
     return rest == 0 ? kCount : at + static_cast<std::size_t>(std::countr_zero(rest));
@@ -42,7 +43,7 @@ class CopyOnWriteArray {
     return node_->items() + at;
   }
 
-  // Inserts or replaces. True = the place was free.
+  // Inserts or replaces. Returns true if the position was empty.
   bool put(std::size_t at, T value) {
     const bool fresh = !has(at);
     own(at + 1);
@@ -89,8 +90,8 @@ class CopyOnWriteArray {
  private:
   struct Node {
     std::uint32_t refs = 1;
-    const std::uint32_t room;  // places in this allocation
-    std::uint64_t taken = 0;   // bit i: place i has a value
+    const std::uint32_t room;  // slots in this allocation
+    std::uint64_t taken = 0;   // bit i is set if position i has a value
     Digest digest = 0;         // 0 = not computed since the last edit
 
     static NodePtr<Node> make(std::size_t room) {

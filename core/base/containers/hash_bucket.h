@@ -75,7 +75,7 @@ class HashBucket {
     if (node_->count == 0) node_ = {};
   }
 
-  // The entries whose hash `leaves` go to a bucket of their own.
+  // Moves the entries for which leaves(hash) is true to a new bucket, and returns it.
   template <class Leaves>
   HashBucket split(const Leaves& leaves) {
     std::size_t going = 0;
@@ -89,7 +89,7 @@ class HashBucket {
     return out;
   }
 
-  // Takes in all entries of another bucket.
+  // Moves all entries of another bucket into this one.
   void merge(HashBucket other) {
     HashBucket out(size() + other.size());
     std::size_t i = 0;

@@ -118,7 +118,7 @@ class HashMap {
     return {bucket.insert(place.at, hash, value_type(std::move(key), std::move(value))), true};
   }
 
-  // Inserts or replaces. True = the key is new.
+  // Inserts or replaces. Returns true if the key is new.
   bool put(K key, V value) {
     const Digest hash = digest_of(key);
     const auto [there, fresh] = try_put(std::move(key), hash, value);
@@ -140,7 +140,7 @@ class HashMap {
 
   void clear() { *this = HashMap(); }
 
-  // Iterators give pairs (first = key, second = value), in an order that follows from the contents.
+  // Iterators give (key, value) pairs. Their order depends only on the map's contents, so it is deterministic.
   const_iterator begin() const { return const_iterator(buckets_.begin(), buckets_.end()); }
 
   const_iterator end() const { return const_iterator(buckets_.end(), buckets_.end()); }
@@ -192,7 +192,7 @@ class HashMap {
   }
 
  private:
-  static constexpr std::size_t kLoad = 16;  // units: entries a bucket
+  static constexpr std::size_t kLoad = 16;  // units: entries per bucket
 
   static std::size_t buckets_for(std::size_t entries) {
     return entries == 0 ? 0 : std::max<std::size_t>(1, entries / kLoad);

@@ -37,7 +37,7 @@ class IntervalTree {
     friend bool operator==(const Entry&, const Entry&) = default;
   };
 
-  // A node as a drawing needs it. Nodes are named by their position in ascending order.
+  // A node's position in the tree, for drawing it. Nodes are numbered in ascending order.
   struct Place {
     std::size_t order = 0;
     std::optional<std::size_t> parent;  // nullopt = the root
@@ -46,11 +46,11 @@ class IntervalTree {
     Blob largest_end = {};  // of the subtree; empty = no upper end
   };
 
-  // A node that a search looked at.
+  // A node that a search visited.
   struct Look {
     std::size_t order = 0;
-    bool hit = false;  // its range is one of those searched
-    // Every range of its subtree ends too early, so nothing below was looked at
+    bool hit = false;  // its range matches the query
+    // The search skipped its subtree, because every range there ends before the query.
     bool left_alone = false;
 
     friend bool operator==(const Look&, const Look&) = default;
@@ -71,7 +71,7 @@ class IntervalTree {
     return entry == nullptr ? nullptr : &entry->value;
   }
 
-  // Inserts or replaces. True = the range is new.
+  // Inserts or replaces. Returns true if the range is new.
   bool put(Interval range, Value value) {
     const auto way = tree_.way_to(Sought(range));
     if (way.found) {
@@ -82,7 +82,7 @@ class IntervalTree {
     return !way.found;
   }
 
-  // Inserts if the range is new. The value that is there then, for editing, and whether it is new.
+  // Inserts if the range is new. Returns the stored value for editing, and whether it was inserted.
   std::pair<Value&, bool> try_put(const Interval& range, Value value) {
     const auto way = tree_.way_to(Sought(range));
     Entry& there =
@@ -94,8 +94,8 @@ class IntervalTree {
 
   void clear() { tree_.clear(); }
 
-  // Calls visit(range, value) for every range that holds the key, ascending by begin; a visit that gives
-  // false is the last. Returns the number of nodes looked at.
+  // Calls visit(range, value) for every range that holds the key, in ascending order, until it returns false. Returns
+  // the number of nodes visited.
   template <class Visit>
   std::uint64_t stab(BytesView key, Visit&& visit) const {
     return search(Wanted(key), visit);
@@ -177,7 +177,7 @@ class IntervalTree {
   }
 
  private:
-  // A range that is looked for, with the head of its begin.
+  // A range to look up, with the packed prefix of its start.
   struct Sought {
     const Interval& range;
     PackedKeyPrefix begin;
@@ -187,7 +187,7 @@ class IntervalTree {
 
   struct Rule {
     using Heads = RangeHeads;
-    using Summary = RangeEnd;  // the largest one
+    using Summary = RangeEnd;  // the largest end in the subtree
 
     static Heads heads(const Entry& entry) {
       return {.begin = PackedKeyPrefix(entry.range.begin), .end = head_of_end(entry.range.end)};
@@ -217,7 +217,8 @@ class IntervalTree {
     std::vector<Look>* notes = nullptr;
     std::uint64_t looks = 0;
 
-    // `before`: how many nodes sort before the subtree, where looks are noted. False = the visit said stop.
+    // Searches one subtree, and returns false if the visitor has stopped the search. `before` is the number of nodes
+    // that precede the subtree, which numbers the visited nodes.
     bool below(const Node* node, std::size_t before) {
       if (node == nullptr) return true;
       ++looks;

@@ -46,10 +46,11 @@ class NodePtr {
 
   explicit operator bool() const { return node_ != nullptr; }
 
-  // Does anyone else hold the node? requires: not null
+  // Reports whether another pointer shares the node.
+  // requires: not null
   bool shared() const { return node_->refs > 1; }
 
-  // Identity: the same node, hence the same content.
+  // Compares addresses. The same node implies the same content.
   friend bool operator==(const NodePtr& a, const NodePtr& b) { return a.node_ == b.node_; }
 
  private:

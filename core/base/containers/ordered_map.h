@@ -94,7 +94,7 @@ class OrderedMap {
     check(next == positions.end(), "entries that are edited exist");
   }
 
-  // Inserts or replaces. True = the key is new.
+  // Inserts or replaces. Returns true if the key is new.
   bool put(K key, V value) {
     Path path = lower_path(key);
     if (names(path, key)) {
@@ -152,7 +152,7 @@ class OrderedMap {
     return out;
   }
 
-  // The entry with the least, the greatest key; null when empty.
+  // These two return the entry with the least or the greatest key, or null if the map is empty.
   const value_type* first() const { return root_ ? &*begin() : nullptr; }
 
   const value_type* last() const { return root_ ? &*--end() : nullptr; }
@@ -173,7 +173,7 @@ class OrderedMap {
     }
   }
 
-  // How many entries have a lesser key?
+  // Returns the number of entries with a lesser key.
   template <class Q>
   std::size_t rank(const Q& key) const {
     Path path;
@@ -252,7 +252,7 @@ class OrderedMap {
     return partition_index(node, [&](const K& k) { return Less{}(k, key); });
   }
 
-  // Down to the leaf place where a key belongs; the place may lie behind the leaf's last entry.
+  // Descends to the position in a leaf where a key belongs, which may be after the leaf's last entry.
   template <class Before>
   void descend(Path& path, const Before& before) const {
     const bool far = lies_far();
@@ -264,7 +264,7 @@ class OrderedMap {
     }
   }
 
-  // The place of the key: its entry if it has one, otherwise the leaf place where it belongs.
+  // Finds the key's entry, or else the position in a leaf where it belongs.
   template <class Q>
   Path lower_path(const Q& key) const {
     Path path;
@@ -302,7 +302,8 @@ class OrderedMap {
     return (::new (place) value_type(std::move(key), std::move(value)))->second;
   }
 
-  // `before`: the entries before the slot's subtree, which holds the one at position *next.
+  // Edits the requested positions, from *next on, that lie in the slot's subtree. `before` is the number of entries
+  // that precede that subtree.
   template <class Next, class Change>
   static void edit_below(Node::Ptr& slot, std::size_t before, Next& next, Next end,
                          Change& change) {
@@ -326,7 +327,7 @@ class OrderedMap {
     }
   }
 
-  // Walks both maps in step and shows each key once, passing over shared nodes. False = `show` said stop.
+  // Walks both maps together and calls `show` once for each key, skipping shared nodes. Returns false if `show` did.
   template <class Show>
   static bool walk(const OrderedMap& a, const OrderedMap& b, const Show& show) {
     const_iterator i = a.begin();

@@ -42,10 +42,10 @@ struct RbNode {
 
   std::uint32_t refs = 1;
   bool red = true;
-  bool known = false;  // is sum that of the subtree?
+  bool known = false;  // whether the cached digest `sum` is current
   Ptr left;
   Ptr right;
-  Heads heads;  // of item
+  Heads heads;  // the packed key prefixes of `item`
   Summary summary;
   Item item;
   std::size_t size = 1;
@@ -63,7 +63,7 @@ struct RbNode {
 
   Ptr& side(bool is_left) { return is_left ? left : right; }
 
-  // Another node's item in place of the node's own.
+  // Replaces this node's item with that of another node.
   void take_item(RbNode& other) {
     item = std::move(other.item);
     heads = other.heads;
@@ -79,22 +79,21 @@ struct RbNode {
     return out;
   }
 
-  // To be called before an item with this summary is put below.
+  // Updates the node's cached values before an item with this summary is inserted in its subtree.
   void gains(const Summary& fresh) {
     ++size;
     known = false;
     if (summary < fresh) summary = fresh;
   }
 
-  // To be called after an item with this summary was taken out below.
+  // Updates them after an item with this summary was removed from its subtree.
   void lost(const Summary& gone) {
     --size;
     known = false;
     if (summary == gone) summary = fresh_summary();
   }
 
-  // To be called after this node took the place of `old` above all that was below it; `old`, now a child
-  // of this node, has other children than before.
+  // Updates both nodes' cached values after a rotation has put this node in the place of `old`, which is now its child.
   void takes_over(RbNode& old) {
     size = old.size;
     std::swap(summary, old.summary);
@@ -104,7 +103,7 @@ struct RbNode {
     old.known = false;
   }
 
-  // The sum over the items of the subtree, so that it does not depend on the tree's shape.
+  // Returns the sum of the digests of the subtree's items, which does not depend on the tree's shape.
   Digest digest() {
     if (!known) {
       sum = mix(digest_of(item)) + (left ? left->digest() : 0) + (right ? right->digest() : 0);
@@ -156,9 +155,9 @@ class RbPath {
   }
 
  private:
-  std::array<Node*, Node::kMaxDepth> nodes_;  // those from depth_ on are meaningless
+  std::array<Node*, Node::kMaxDepth> nodes_;  // only the first depth_ are in use
   std::size_t depth_ = 0;
-  // The nodes from here on head subtrees whose first item is the current one
+  // From this stack position on, each node is the root of a subtree whose first item is the current one.
   std::size_t begun_ = 0;
 };
 

@@ -73,11 +73,12 @@ class RbTree {
     return nullptr;
   }
 
-  // The turns from the root to an item, or to where it belongs. Holds until the next change.
+  // The path from the root to an item, or to where it belongs, as left and right turns. It is valid until the next
+  // change.
   struct Way {
     bool found = false;
     std::size_t turns = 0;
-    std::array<bool, Node::kMaxDepth> left;  // those from `turns` on are meaningless
+    std::array<bool, Node::kMaxDepth> left;  // only the first `turns` are in use
   };
 
   template <class Q>
@@ -95,8 +96,9 @@ class RbTree {
     return out;
   }
 
-  // For editing what neither the order nor the summary depends on. Valid until the next change, copy or
-  // digest. requires: the way was found
+  // Returns the item for editing, valid until the next change, copy or digest. The edit must affect neither its order
+  // nor its summary.
+  // requires: the path ends at an item
   Item& edit_at(const Way& way) {
     typename Node::Ptr* slot = &root_;
     for (std::size_t turn = 0;; ++turn) {
@@ -115,8 +117,8 @@ class RbTree {
     return way.found ? &edit_at(way) : nullptr;
   }
 
-  // The item in its place, to be edited as edit_at() says. requires: the way was not found and leads to
-  // where the item belongs
+  // Inserts the item and returns it, to be edited as edit_at() allows.
+  // requires: the path ends where the item belongs, and no item is there
   Item& insert_at(const Way& way, Item item) {
     Ptr fresh(new Node(std::move(item)));
     Item& out = fresh->item;
@@ -127,13 +129,13 @@ class RbTree {
     return out;
   }
 
-  // requires: the way was found
+  // requires: the path ends at an item
   void erase_at(const Way& way) {
     Trail trail = own_way(way, [](Node&) {});
     const std::size_t found = trail.turns;
     Node& node = **trail.slots[found];
     const Summary gone = node.own_summary();
-    if (node.left && node.right) {  // the next item, which has nothing on its left, takes its place
+    if (node.left && node.right) {  // replace the item with its successor
       own_first_on_the_right(trail);
       Node& next = **trail.slots[trail.turns];
       const Summary moved = next.own_summary();
@@ -181,8 +183,8 @@ class RbTree {
     });
   }
 
-  // Shows every item of both in order, in pairs where they compare equal (null = absent on that side), but
-  // passes over shared subtrees. Ends early when show(before, after) gives false, and says so by false.
+  // Calls show(before, after) for the items of both trees in order, pairing equal ones and passing null for an absent
+  // one. Shared subtrees are skipped. Stops and returns false as soon as `show` does.
   template <class Show>
   static bool walk(const RbTree& a, const RbTree& b, const Show& show) {
     const_iterator i = a.begin();
@@ -223,11 +225,11 @@ class RbTree {
   using Ptr = typename Node::Ptr;
   using Summary = typename Node::Summary;
 
-  // A way as slots: slot 0 is the root's, slot i + 1 the child of slot i's node on the side that turn i took.
+  // A path as the pointers that lead along it: slot 0 is the root, and slot i + 1 is the child that turn i takes.
   struct Trail {
     std::size_t turns = 0;
-    std::array<bool, Node::kMaxDepth> left;   // those from `turns` on are meaningless
-    std::array<Ptr*, Node::kMaxDepth> slots;  // those behind `turns` are meaningless
+    std::array<bool, Node::kMaxDepth> left;   // only the first `turns` are in use
+    std::array<Ptr*, Node::kMaxDepth> slots;  // only the first `turns` + 1 are in use
 
     void go(bool to_left) {
       left[turns] = to_left;
@@ -261,7 +263,7 @@ class RbTree {
     }
   }
 
-  // Takes out a node with one child at most. True = the ways through the slot lack a black node now.
+  // Removes a node that has at most one child. Returns true if the paths through the slot now lack a black node.
   static bool unlink(Ptr& slot) {
     const bool was_red = slot->red;
     Ptr below = std::move(slot->left ? slot->left : slot->right);
@@ -272,7 +274,8 @@ class RbTree {
     return false;
   }
 
-  // The node at the end of the trail is red; its parent may be, too.
+  // Restores the red-black invariants after an insertion. The node at the end of the trail is red, and its parent may
+  // be too.
   static void part_reds(Trail& trail) {
     for (std::size_t at = trail.turns; at >= 2; at -= 2) {
       Ptr& parent = *trail.slots[at - 1];
@@ -290,7 +293,7 @@ class RbTree {
     }
   }
 
-  // The ways through the slot at the end of the trail lack a black node; nothing else is wrong.
+  // Restores them after a removal. The paths through the slot at the end of the trail lack one black node.
   static void restore_black(Trail& trail) {
     for (std::size_t at = trail.turns; at > 0; --at) {
       const bool left = trail.left[at - 1];  // is the short side the left one?
@@ -310,7 +313,8 @@ class RbTree {
     }
   }
 
-  // The short side gets the parent as a black node more; a red child of the sibling makes up for it.
+  // Rotates the parent down to the side that lacks a black node. A red child of the sibling turns black to keep the
+  // other side's count.
   static void lend_black(Ptr& parent, bool left) {
     Ptr& sibling = parent->side(!left);
     if (!Node::is_red(sibling->side(!left))) raise(sibling, left);
@@ -319,8 +323,7 @@ class RbTree {
     parent->left->red = parent->right->red = false;
   }
 
-  // The child on that side takes the slot and its node's colour; the node becomes a red child on the other
-  // side. The order stays: the child's inner subtree changes sides.
+  // Rotates the child on that side up. It takes the node's place and color, and the node becomes its red child.
   static void raise(Ptr& slot, bool left) {
     Ptr& from = slot->side(left);
     Node::own(from);
@@ -333,7 +336,7 @@ class RbTree {
     slot = std::move(up);
   }
 
-  // The number of black nodes on every way down from here.
+  // Appends the invariants that the subtree violates, and returns its black height.
   static std::size_t examine(const Ptr& node, std::vector<std::string>& out) {
     if (!node) return 0;
     if (node->red && (Node::is_red(node->left) || Node::is_red(node->right))) {

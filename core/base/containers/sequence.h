@@ -119,9 +119,9 @@ class Sequence {
     return compare(a, 0, b, 0, a.size(), [](std::size_t) { return false; });
   }
 
-  // Calls visit(i, before, after) for what turns a into b: elements that left at the front or the end
-  // (i counts in a, `after` is null), changed or joined at the end (i counts in b, `before` is null for
-  // those that joined). Chunks that a and b share are passed over unread.
+  // Calls visit(i, before, after) for each difference between a and b. For an element that was removed from either end,
+  // `after` is null and i is its position in a. For one that was changed or appended, i is its position in b, and
+  // `before` is null if it was appended. Shared chunks are skipped.
   template <class Visit>
   friend void difference(const Sequence& a, const Sequence& b, Visit&& visit) {
     const T* const none = nullptr;
@@ -208,7 +208,7 @@ class Sequence {
     append_below(last, std::move(leaf));
   }
 
-  // The only child of an only child ... of a node of this height.
+  // Wraps the node in single-child parents until it has this height.
   static Ptr wrapped(Ptr node, unsigned height) {
     while (node->height < height) {
       Ptr above = Node::make_inner(node->height + 1U);
@@ -273,8 +273,8 @@ class Sequence {
 
   // -- comparing
 
-  // Calls differs(k) for each k < n with a[i + k] != b[j + k], ascending, until it returns false.
-  // True = it never did.
+  // Calls differs(k) for each k < n with a[i + k] != b[j + k], in ascending order. Stops and returns false as soon as
+  // `differs` does.
   template <class Differs>
   static bool compare(const Sequence& a, std::size_t i, const Sequence& b, std::size_t j,
                       std::size_t n, const Differs& differs) {
@@ -296,7 +296,7 @@ class Sequence {
     return true;
   }
 
-  // The elements of the largest node that begins at a[i] and at b[j] alike; 0 = none.
+  // Returns the size of the largest shared node that begins at both a[i] and b[j], or 0 if there is none.
   static std::size_t shared_from(const Sequence& a, std::size_t i, const Sequence& b,
                                  std::size_t j) {
     const Begun x = a.begun(i);
@@ -332,8 +332,8 @@ class Sequence {
     }
   }
 
-  // How many elements left a's front, seen from b? The least number whose remainder of a agrees with b as
-  // far as both go, if that explains b with fewer changes than comparing place by place does.
+  // Guesses how many elements were dropped from the front of a to get b. Returns the least number after which the two
+  // agree, if that means fewer differences than comparing them position by position.
   static std::size_t left_at_front(const Sequence& a, const Sequence& b) {
     if (a.empty() || b.empty() || a[0] == b[0]) return 0;
     const auto differs = [](std::size_t) { return false; };
@@ -346,7 +346,7 @@ class Sequence {
     return 0;
   }
 
-  // Stops counting at `enough`.
+  // Counts the positions at which the two differ, up to `enough`.
   static std::size_t changes_in_place(const Sequence& a, const Sequence& b, std::size_t enough) {
     const std::size_t common = std::min(a.size(), b.size());
     std::size_t out = a.size() + b.size() - 2 * common;

@@ -35,7 +35,7 @@ constexpr std::uint64_t power(std::size_t n) {
   return out;
 }
 
-// The hash of a sequence with one element more.
+// Returns a sequence's hash after an element is appended.
 constexpr std::uint64_t append(std::uint64_t hash, Digest element) {
   return reduced(times(hash, kBase) + reduced(element));
 }

@@ -37,7 +37,7 @@ class SequenceNode {
 
   std::uint32_t refs = 1;
   const std::uint8_t height;  // 0 = leaf
-  const std::uint8_t slots;   // in this allocation: all, or fewer in a leaf that is still small
+  const std::uint8_t slots;   // capacity of this allocation, which is lower in a small leaf
   std::uint8_t first = 0;
   std::uint8_t last = 0;
   std::size_t size = 0;
@@ -60,7 +60,7 @@ class SequenceNode {
     ::operator delete(node);
   }
 
-  // Asks for the memory of a leaf, as far as most of them go. `node` may be null.
+  // Prefetches as much of a leaf as a typical one uses. `node` may be null.
   static void prefetch(const SequenceNode* node) {
     constexpr std::size_t kLine = 64;
     constexpr std::size_t kUsual =
@@ -71,7 +71,7 @@ class SequenceNode {
     }
   }
 
-  // -- where things are
+  // -- finding elements
 
   std::size_t occupied() const { return static_cast<std::size_t>(last - first); }
 
@@ -80,7 +80,7 @@ class SequenceNode {
 
   std::size_t capacity() const { return stride() * (height == 0 ? kLeafSlots : kInnerSlots); }
 
-  // Is there no position left after the last element?
+  // Reports whether no position is left after the last element.
   bool full() const { return vacant + size == capacity(); }
 
   T& item(std::size_t slot) { return items()[slot]; }
@@ -99,7 +99,7 @@ class SequenceNode {
     return node;
   }
 
-  // -- edits; every one forgets the remembered hash as far as it must
+  // -- edits, each of which invalidates the part of the cached hash that it affects
 
   // Unshares the slot's node. A copied leaf gets at least `room` slots.
   static void own(Ptr& slot, std::size_t room = 0) {

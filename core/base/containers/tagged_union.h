@@ -15,7 +15,7 @@
 #include <new>
 #include <type_traits>
 #include <utility>
-#include <variant>  // std::monostate, the alternative that says nothing
+#include <variant>  // std::monostate, the empty alternative
 
 #include "base/assert.h"
 #include "base/digest.h"
@@ -83,7 +83,8 @@ constexpr std::size_t first_true(std::initializer_list<bool> answers) {
 template <class From, class To>
 concept Becomes = requires(From&& from) { std::type_identity_t<To[]>{std::forward<From>(from)}; };
 // NOLINTEND(modernize-avoid-c-arrays)
-// Which alternative a value becomes: its own type, else the first that it converts to; the number of all if none.
+// Returns the index of the alternative that a T is stored as: T itself, or else the first that it converts to. Returns
+// the number of alternatives if there is none.
 template <class T, class... Ts>
 constexpr std::size_t index_for() {
   using Plain = std::remove_cvref_t<T>;
@@ -270,7 +271,7 @@ decltype(auto) visit(F& f, C& choice, const Kinds<Ts...>*) {
 
 }  // namespace choice_detail
 
-// f(what it holds). f takes every alternative and gives the same type for each.
+// Calls f with the value that is held. f must accept every alternative, and return the same type for each.
 template <class F, class Kinds, bool kIsState>
 decltype(auto) visit(F&& f, const Choice<Kinds, kIsState>& choice) {
   return choice_detail::visit(f, choice, static_cast<const Kinds*>(nullptr));

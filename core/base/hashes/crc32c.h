@@ -10,7 +10,7 @@
 namespace orrery {
 
 std::uint32_t crc32c(std::uint32_t crc, std::string_view bytes);
-// The same numbers on any processor.
+// The portable implementation, which gives the same results as the processor's instruction.
 std::uint32_t crc32c_by_tables(std::uint32_t crc, std::string_view bytes);
 
 }  // namespace orrery

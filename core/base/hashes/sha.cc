@@ -88,7 +88,7 @@ void eat(Sha256State& state, BytesView block) {
   for (std::size_t i = 0; i < state.size(); ++i) state[i] += change[i];
 }
 
-// Returns what is left of `bytes`: less than a block.
+// Hashes the complete blocks of `bytes`, and returns the remainder.
 template <class State>
 BytesView eat_blocks(State& state, BytesView bytes) {
   for (; bytes.size() >= kBlock; bytes.remove_prefix(kBlock)) eat(state, bytes.substr(0, kBlock));

@@ -21,7 +21,7 @@ class Sha256 {
  private:
   std::array<std::uint32_t, 8> state_{0x6a09e667, 0xbb67ae85, 0x3c6ef372, 0xa54ff53a,
                                       0x510e527f, 0x9b05688c, 0x1f83d9ab, 0x5be0cd19};
-  Bytes rest_;  // less than a block
+  Bytes rest_;  // input that does not fill a block yet
   std::uint64_t size_ = 0;
 };
 

@@ -68,7 +68,7 @@ void AuthStore::add_to_cache(const std::string& user) {
   Permissions merged;
   for (const std::string& name : row->roles) {
     const rpc::RoleRow* role = roles_.find(name);
-    if (role == nullptr) continue;  // the role root needs no row
+    if (role == nullptr) continue;  // the role root exists without a record
     for (const rpc::Permission& permission : role->permissions) merged.add(permission);
   }
   cache_.put(user, std::move(merged));

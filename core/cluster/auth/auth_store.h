@@ -17,6 +17,9 @@
 // The buckets authUsers and authRoles map names to UserRow and RoleRow; the bucket auth holds authEnabled and
 // authRevision (8 bytes, big-endian).
 //
+// Reading order: permissions.h and auth_checks.cc for authorization; tokens.h and auth_store.cc for authentication;
+// auth_roles.cc; and auth_records.cc for what is stored. bcrypt.h, blowfish.h and jwt.h are standard algorithms.
+//
 //   invariant: the stored records match users(), roles(), revision() and enabled().
 //   invariant: cache() has an entry for each user, built from that user's current roles.
 //   in: auth_store.cc (enabling, users, tokens), auth_roles.cc, auth_checks.cc, auth_records.cc
@@ -114,14 +117,14 @@ class AuthStore {
   Result<void> is_authenticated(const AuthInfo& who, const Guards& guards = {}) const;
   bool has_role(const std::string& user, const std::string& role) const;
 
-  // -- restart. Error: Corrupt, naming the row. auth_records.cc
+  // -- restart (auth_records.cc). Fails with Corrupt, naming the record.
   Result<void> restore(const Backend& backend);
 
   // -- historical bugs
   // Leaves the cache empty until a user or role changes, so that only root is permitted anything (etcd #14355, #14571).
-  void forget_permissions() { cache_.clear(); }
+  void bug_forget_permissions() { cache_.clear(); }
   // Simple tokens are issued but not stored, until the next restart (etcd #13172).
-  void switch_provider_off() { provider_off_ = true; }
+  void bug_switch_provider_off() { provider_off_ = true; }
   bool provider_is_off() const { return provider_off_; }
 
   template <class F>

@@ -14,10 +14,10 @@ namespace {
 
 constexpr std::string_view kAlphabet =
     "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-constexpr std::size_t kSaltAt = 7;   // behind "$2a$04$"
-constexpr std::size_t kHashAt = 29;  // behind 22 characters of salt
+constexpr std::size_t kSaltAt = 7;   // the offset after "$2a$04$"
+constexpr std::size_t kHashAt = 29;  // the offset after the 22 characters of salt
 
-// 16 bytes in bcrypt's own base 64, whose last digit has but two bits.
+// Returns a 16-byte salt in bcrypt's base64 alphabet. The last digit holds only two bits.
 std::string salt_text(std::uint64_t salt) {
   std::string out;
   for (std::uint64_t i = 0; i < 21; ++i) out += kAlphabet[combine(salt, i) & 63U];

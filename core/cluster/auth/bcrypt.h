@@ -15,9 +15,10 @@ namespace orrery::auth {
 
 // bcrypt uses only this many bytes of a password. etcd 3.4 accepts longer passwords; later releases reject them.
 inline constexpr std::size_t kLongestPassword = 72;
-// "$2a$04$..." of 60 characters. Errors: Unmapped, bcrypt's own words: a cost outside 4..31, a password over 72 bytes.
+// Returns the 60-character hash, such as "$2a$04$...". Fails with bcrypt's own message if the cost is outside 4..31 or
+// the password is longer than 72 bytes.
 Result<std::string> hash_password(std::string_view password, std::int64_t cost, std::uint64_t salt);
-// Is this text such a hash?
+// Reports whether the text has the form of such a hash.
 bool is_hash(std::string_view text);
 bool password_matches(std::string_view hash, std::string_view password);
 

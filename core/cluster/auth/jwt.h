@@ -24,13 +24,13 @@ struct TokenClaims {
 struct Jwt {
   std::string algorithm;     // "HS256"
   std::string signed_bytes;  // header and claims exactly as in the token
-  std::string signature;     // its bytes
+  std::string signature;     // decoded from base64
   TokenClaims claims;
 };
 
-// Header and claims, as they are to be signed; byte for byte as etcd's library writes them.
+// Returns the part of a token that is signed: the header and the claims, byte for byte as etcd's library writes them.
 std::string jwt_body(std::string_view algorithm, const TokenClaims& claims);
-// The token.
+// Joins the signed part and its signature into a token.
 std::string join_jwt(std::string_view body, std::string_view signature);
 // Does not verify the signature. Returns nothing unless the token has three parts, a username and a revision.
 std::optional<Jwt> parse_jwt(std::string_view token);

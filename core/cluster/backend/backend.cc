@@ -31,7 +31,7 @@ Meta initial_meta(std::uint64_t txid) {
           .txid = txid};
 }
 
-// The changes to one bucket in the form the tree writer takes; views into `rows`.
+// Converts one bucket's changes to the form that TreeWriter takes. The result points into `rows`.
 std::vector<RowChange> to_changes(const Rows& rows) {
   std::vector<RowChange> out;
   out.reserve(rows.size());
@@ -124,10 +124,6 @@ void Cursor::settle() {
     if (from_rows_) return;
   }
   from_rows_ = false;
-}
-
-std::optional<BytesView> ReadTx::find(Bucket bucket, BytesView key) const {
-  return find_merged(file_, buffer_[slot(bucket)], bucket, key);
 }
 
 std::optional<Blob> ReadTx::get(Bucket bucket, BytesView key) const {

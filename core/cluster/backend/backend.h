@@ -1,14 +1,28 @@
-// Backend models etcd's storage backend: a bbolt file, one open write transaction (the batch), and two views of the
-// data. Puts and deletes accumulate in the batch and reach the B+tree only at a commit. Readers see the committed
-// tree overlaid with the read buffer, which end_tx() (unlocking the batch) fills. As in etcd, the buffer does not
-// record deletions, so a deleted record stays readable until the commit.
+// Backend is etcd's storage backend: a bbolt file, and the one open write transaction, called the batch.
+//
+// The store needs sorted records that survive a crash in a consistent state, but cannot afford an fsync for each write.
+// It does not need one either, because the WAL already has the entry. Puts and deletes therefore accumulate in the
+// batch, and reach the file together at a commit. A crash loses the batch whole, and the log replays it.
+//
+// The file is a copy-on-write B+tree in 4 KiB pages, with one tree for each bucket. A commit never overwrites a page
+// that is in use. It writes the changed nodes to free pages, and then the older of two meta pages, which names the new
+// root. Until that page is durable, the other one still describes the previous tree, so a commit is atomic without a
+// log of its own. The replaced pages become free for later commits, and the file shrinks only by defragmentation.
 // Backend does no I/O. A commit returns pages, and the caller writes and syncs them in this order:
-// begin_commit() -> write .data -> fsync -> write .meta -> fsync -> finish_commit()
+//   begin_commit() -> write .data -> fsync -> write .meta -> fsync -> finish_commit()
+//
+// There are two views of the data. The writer sees the whole batch. Readers see the committed tree overlaid with the
+// read buffer, which end_tx() (unlocking the batch) fills, so they never see half of a transaction. As in etcd, the
+// buffer does not record deletions, so a deleted record stays readable until the commit.
+//
+// Reading order: page.h for the bytes; page_file.h for searching the tree; this file; node.h, tree_writer.h and
+// free_list.h for a commit; then defrag.h, and inspect.h, which checks a file.
+//
 //   invariant: between begin_commit and finish_commit there is no put, erase or end_tx; reads see the old state.
 //   invariant: the committed state equals what open() reads from the file.
 //   differs: etcd updates the B+tree at each put, Orrery at the commit, so a record put and deleted in one batch
 //            never reaches Orrery's tree.
-//   from: etcd mvcc/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
+//   from: etcd server/storage/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
 #pragma once
 
 #include <array>
@@ -46,7 +60,7 @@ using BucketRows = std::array<Rows, kBucketCount>;
 // One block of the file.
 struct PageWrite {
   PageId page;
-  Blob bytes;  // kPageSize of them
+  Blob bytes;  // kPageSize bytes
 
   friend bool operator==(const PageWrite&, const PageWrite&) = default;
 
@@ -76,7 +90,7 @@ class Cursor {
 
   BytesView value() const { return from_rows_ ? row_->second->view() : tree_.value(); }
 
-  // The value to keep: shared if it lies in a buffer, copied out of a page otherwise.
+  // Returns the value as a Blob that outlives the cursor.
   Blob value_blob() const { return from_rows_ ? *row_->second : Blob(tree_.value()); }
 
   void next() {
@@ -91,7 +105,7 @@ class Cursor {
   TreeCursor tree_;
   Rows::const_iterator row_;
   Rows::const_iterator rows_end_;
-  bool from_rows_ = false;  // the current row is row_, not tree_'s
+  bool from_rows_ = false;  // the current record is the buffer's, not the tree's
 };
 
 // Visits the records in [begin, end) in ascending order, at most `limit` (0 for all); an empty `end` means the end of
@@ -119,7 +133,6 @@ class ReadTx {
 
   ReadTx(PageFile file, BucketRows buffer) : file_(std::move(file)), buffer_(std::move(buffer)) {}
 
-  std::optional<BytesView> find(Bucket bucket, BytesView key) const;
   std::optional<Blob> get(Bucket bucket, BytesView key) const;
   Cursor seek(Bucket bucket, BytesView key) const;
 
@@ -150,7 +163,7 @@ class Backend {
  public:
   // The four pages of a new file; write and sync them before anything else.
   static Sequence<Blob> initial_pages();
-  // A new file's backend: initial_pages() committed, the ten buckets pending in the batch.
+  // Creates the backend of a new file: initial_pages() are committed, and the ten buckets are pending in the batch.
   Backend();
 
   static Backend create() { return Backend(); }
@@ -174,7 +187,7 @@ class Backend {
   void end_tx();
 
   // -- reads
-  // The value where it lies; valid until the next change of this backend.
+  // Returns the value without copying it. It is valid until the next change of this backend.
   std::optional<BytesView> find(View view, Bucket bucket, BytesView key) const;
   std::optional<Blob> get(View view, Bucket bucket, BytesView key) const;
   Cursor seek(View view, Bucket bucket, BytesView key) const;
@@ -191,14 +204,14 @@ class Backend {
   void end_read(const ReadTx& tx);
   std::uint64_t open_reads() const;
 
-  // -- commit; both buffers end with it, ended or not: the committer holds the batch lock
+  // -- commit, under the batch tx lock; it empties the write buffer and the read buffer
   CommitPlan begin_commit();
 
   bool is_committing() const { return next_.has_value(); }
 
   void finish_commit();
 
-  // -- figures, as etcd counts them
+  // -- sizes and hashes, as etcd computes them
   std::uint64_t size() const { return file_.meta.high_water.value() * kPageSize; }
 
   std::uint64_t size_in_use() const { return size() - free_at_commit_ * kPageSize; }
@@ -260,8 +273,8 @@ class Backend {
   BucketRows read_buffer_;                    // puts published since the last commit
   std::uint64_t pending_ = 0;                 // operations since the last commit
   std::uint64_t pending_erases_ = 0;          // how many of the pending changes are deletions
-  std::uint64_t free_at_commit_ = 0;          // units: pages; without those still pending then
-  bool fill_densely_ = false;                 // a defragmentation's target
+  std::uint64_t free_at_commit_ = 0;  // units: pages; excludes those that were still pending
+  bool fill_densely_ = false;         // true in the new file of a defragmentation
   OrderedMap<std::uint64_t, std::uint64_t> readers_;  // txid -> read transactions open on it
   std::optional<Next> next_;                          // between begin_commit and finish_commit
 };

@@ -9,7 +9,7 @@
 namespace orrery::backend {
 namespace {
 
-// The buckets as the root bucket lists them.
+// Returns the buckets sorted by name, which is their order in the file.
 std::array<Bucket, kBucketCount> in_name_order() {
   std::array<Bucket, kBucketCount> out = kBuckets;
   std::ranges::sort(out, [](Bucket a, Bucket b) { return bucket_name(a) < bucket_name(b); });

@@ -2,7 +2,7 @@
 // the server holds all locks. After begin, the caller repeats copy_chunk and commits target() to db.tmp until done().
 // It then syncs and renames the file and replaces the backend with take_target(). The target is an ordinary Backend,
 // so its commits have the usual phases.
-//   from: etcd mvcc/backend/backend.go (defrag, defragdb)
+//   from: etcd server/storage/backend/backend.go (defrag, defragdb)
 #pragma once
 
 #include <cstddef>
@@ -19,8 +19,8 @@ inline constexpr std::size_t kDefragLimit = 10'000;
 class Defrag {
  public:
   Defrag() = default;
-  // requires: source.pending() == 0 (etcd commits first). Refuses a file with buckets that are not
-  // etcd's. `target`: Backend::empty_for_defrag(), or a file whose other rows stay.
+  // Starts copying into `target`, whose existing records stay. Fails if the source has a bucket that is not etcd's.
+  // requires: source.pending() == 0 (etcd commits first)
   static Result<Defrag> begin(const Backend& source, Backend target = Backend::empty_for_defrag());
 
   // Copies up to `limit` rows into the target's batch; commit the target afterwards.
@@ -43,7 +43,7 @@ class Defrag {
  private:
   Backend target_;
   std::size_t bucket_ = 0;  // the one being copied, in name order; kBucketCount = all copied
-  Bytes after_;             // the last key copied of it; "" = none yet
+  Bytes after_;             // the last key copied from that bucket; empty = none yet
 };
 
 }  // namespace orrery::backend

@@ -29,9 +29,10 @@ class FreeList {
   std::optional<PageId> allocate(std::uint64_t count);
   // Makes `count` pages from `first` on free at once.
   void add(PageId first, std::uint64_t count);
-  // Transaction `txid` stops using `count` pages from `first` on.
+  // Records that transaction `txid` no longer uses these pages. They stay pending until release(), because an older
+  // reader may still need them.
   void free(std::uint64_t txid, PageId first, std::uint64_t count);
-  // Frees what transactions up to and including `txid` left pending.
+  // Makes the pending pages of the transactions up to and including `txid` available.
   void release(std::uint64_t txid);
 
   friend bool operator==(const FreeList&, const FreeList&) = default;

@@ -19,10 +19,10 @@ constexpr std::size_t kMaxNesting = 8;
 // A page to visit, with what its parent implies about it.
 struct Visit {
   PageId page;
-  std::string parent;  // for texts, e.g. "page 5", "the meta page"
+  std::string parent;  // for messages, such as "page 5" or "the meta page"
   std::string bucket = {};
   std::uint32_t depth = 0;
-  std::size_t nesting = 0;  // buckets above
+  std::size_t nesting = 0;  // the number of enclosing buckets
   std::optional<BytesView> least = {};
   std::optional<BytesView> below = {};
 };
@@ -68,8 +68,8 @@ class Walk {
 
   const Sequence<Blob>& blocks_;
   Inspection out_;
-  std::vector<Blob> pages_;           // assembled, by id
-  std::vector<std::uint8_t> listed_;  // by id: in the stored freelist
+  std::vector<Blob> pages_;           // by page ID, each joined with its overflow pages
+  std::vector<std::uint8_t> listed_;  // by page ID: whether the stored freelist has it
 };
 
 BytesView Walk::block(PageId id) const {
@@ -98,7 +98,7 @@ bool Walk::read_metas() {
   return true;
 }
 
-// Are all pages below the high water mark there?
+// Checks that the file has every page below the high water mark.
 bool Walk::check_length() {
   const std::uint64_t pages = high_water();
   if (pages < 3) {

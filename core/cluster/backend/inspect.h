@@ -1,7 +1,7 @@
 // Checks the consistency of a whole bbolt file, classifying every page and listing the faults. The same walk rebuilds
 // the free list, validates a file in Backend::open, and feeds `check-db` and the page map. It trusts nothing: random
 // bytes produce a list of faults.
-//   from: bbolt tx_check.go; db.go (loadFreelist)
+//   from: bbolt tx.go (Check); db.go (loadFreelist)
 #pragma once
 
 #include <cstdint>
@@ -20,11 +20,11 @@ enum class PageKind : std::uint8_t { Meta, Freelist, Branch, Leaf, Overflow, Fre
 
 std::string_view to_text(PageKind kind);
 
-// One page of the map.
+// Describes one page of the file.
 struct PageInfo {
   PageId id;
   PageKind kind = PageKind::Free;
-  std::uint32_t overflow = 0;  // pages that follow and belong to it
+  std::uint32_t overflow = 0;  // the number of following pages that continue this one
   std::uint32_t count = 0;     // elements; for an Overflow page 0
   std::uint32_t depth = 0;     // branch and leaf: 0 = root of its bucket
   std::string bucket;          // owner's name; "" = the root bucket or none
@@ -45,18 +45,18 @@ struct Fault {
 };
 
 struct Inspection {
-  std::vector<Fault> faults;    // in the order met
+  std::vector<Fault> faults;    // in the order in which they were found
   std::vector<PageInfo> pages;  // one for each page below the high water mark
   PageFile file;                // usable when no fault is fatal
 };
 
-// The blocks of a file: 4096 bytes each; an empty Blob is a block of zeros, a short last one a torn
-// file.
+// Checks every page of a file, given as blocks of 4096 bytes. An empty Blob is a block of zeros, and a short last block
+// means that the file is torn.
 Inspection inspect(const Sequence<Blob>& blocks);
 // The same, but fails on the first fatal fault, with Errc::Torn or Errc::Corrupt.
 Result<Inspection> inspect_readable(const Sequence<Blob>& blocks);
 
-// Just the faults, as lines.
+// Returns only the faults' messages.
 std::vector<std::string> check_file(const Sequence<Blob>& blocks);
 
 }  // namespace orrery::backend

@@ -13,7 +13,7 @@ std::size_t size_of(const Node& node, std::size_t begin, std::size_t end) {
   return out;
 }
 
-// The end of the first piece of elements [begin, ...), of which there are more than four.
+// Returns where the page that starts with element `begin` should end. More than four elements must be left.
 std::size_t first_cut(const Node& node, std::size_t begin, std::size_t fill) {
   std::size_t size = kPageHeaderSize;
   std::size_t at = begin;

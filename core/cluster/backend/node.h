@@ -13,7 +13,7 @@
 namespace orrery::backend {
 
 inline constexpr std::size_t kMinKeysPerPage = 2;
-// A node below this is merged with a neighbour when it has lost elements.
+// A node that has lost elements and is smaller than this many bytes is merged with a neighbor.
 inline constexpr std::size_t kMergeBelow = kPageSize / 4;
 // A bucket whose only page is at most this large is stored inline in its parent.
 inline constexpr std::size_t kMaxInline = kPageSize / 4;
@@ -49,13 +49,12 @@ struct Node {
   }
 };
 
-// Element i of a page, and all of them.
+// These two read element i of a page, or the whole page.
 Element element_of(PageView page, std::size_t i);
 Node to_node(PageView page);
 
-// Where to cut a node so that its pieces fit their pages: the end of each piece, at least one. The pieces
-// but the last reach `fill` bytes and have two elements or more; a piece may exceed a page when its
-// elements are large.
+// Splits a node into pages, and returns the end of each piece. Every piece but the last has at least `fill` bytes and
+// two elements. A piece can be larger than a page if its elements are large.
 std::vector<std::size_t> split_points(const Node& node, std::size_t fill);
 
 // Makes `out` the page image of elements [begin, end), without padding, id 0 and no overflow.

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "backend/page_search.h"
+#include "base/containers/galloping_search.h"
 #include "base/text.h"
 
 namespace orrery::backend {
@@ -58,42 +59,6 @@ std::size_t even_guess(std::size_t count, std::uint64_t head, HeadRange range) {
                                   (range.high - range.low));
 }
 
-// Returns the first of `count` positions that is not before the target, by galloping from `guess` and then bisecting.
-template <class IsBefore>
-std::size_t search(std::size_t count, std::size_t guess, const IsBefore& is_before) {
-  if (count == 0) return 0;
-  std::size_t low = 0;  // all in front of it are before
-  std::size_t high = std::min(guess, count - 1);
-  if (is_before(high)) {
-    low = high + 1;
-    high = count;  // it and all behind it are not before
-    for (std::size_t step = 1; low + step <= count; step *= 2) {
-      if (!is_before(low + step - 1)) {
-        high = low + step - 1;
-        break;
-      }
-      low += step;
-    }
-  } else {
-    for (std::size_t step = 1; step <= high; step *= 2) {
-      if (is_before(high - step)) {
-        low = high - step + 1;
-        break;
-      }
-      high -= step;
-    }
-  }
-  while (low < high) {
-    const std::size_t middle = (low + high) / 2;
-    if (is_before(middle)) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return low;
-}
-
 }  // namespace
 
 std::uint64_t head_of(BytesView key) {
@@ -107,13 +72,14 @@ std::uint64_t head_of(BytesView key) {
 
 std::size_t PageView::lower_bound(BytesView key, HeadRange hint) const {
   const std::size_t guess = even_guess(count(), head_of(key), hint);
-  return search(count(), guess, [&](std::size_t i) { return comes_before(leaf_key(i), key); });
+  return partition_point_near(count(), guess,
+                              [&](std::size_t i) { return comes_before(leaf_key(i), key); });
 }
 
 std::size_t PageView::child_index(BytesView key, HeadRange hint) const {
   const std::size_t guess = even_guess(count(), head_of(key), hint);
-  const std::size_t after =
-      search(count(), guess, [&](std::size_t i) { return !comes_before(key, branch_key(i)); });
+  const std::size_t after = partition_point_near(
+      count(), guess, [&](std::size_t i) { return !comes_before(key, branch_key(i)); });
   return after == 0 ? 0 : after - 1;
 }
 

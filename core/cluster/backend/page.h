@@ -63,13 +63,14 @@ void store(Bytes& bytes, std::size_t at, Int value) {
 // compare as their heads do.
 std::uint64_t head_of(BytesView key);
 
-// What a parent page knows about its child's keys: the heads at both ends. A hint, never trusted.
+// The heads (see head_of) of the lowest and highest keys that a page can hold. A search uses them only to guess where
+// to start.
 struct HeadRange {
   std::uint64_t low = 0;
   std::uint64_t high = std::numeric_limits<std::uint64_t>::max();
 };
 
-// A row as it lies in its page.
+// A record, as views into its page.
 struct LeafRow {
   BytesView key;
   BytesView value;
@@ -95,7 +96,7 @@ class PageView {
 
   bool is_branch() const { return flags() == kBranchFlag; }
 
-  // requires: i < count(), of the kind in question
+  // requires: i < count(), and the page is a leaf or a branch as each name says
   bool is_bucket(std::size_t i) const { return (leaf_flags(i) & kBucketElement) != 0; }
 
   std::uint32_t leaf_flags(std::size_t i) const { return load<std::uint32_t>(bytes_, element(i)); }
@@ -129,7 +130,7 @@ class PageView {
   std::size_t lower_bound(BytesView key, HeadRange hint = {}) const;
   // Branch: the child that covers `key` (the first one for keys below all).
   std::size_t child_index(BytesView key, HeadRange hint = {}) const;
-  // What is known about the keys of child i.
+  // Returns the HeadRange of child i, given this page's own.
   HeadRange child_heads(std::size_t i, HeadRange own) const;
 
  private:
@@ -138,9 +139,9 @@ class PageView {
   BytesView bytes_;
 };
 
-// What the meta page says, without the constants.
+// The contents of a meta page, without its magic number, version and checksum.
 struct Meta {
-  PageId root;                 // of the root bucket, whose rows are the buckets
+  PageId root;                 // of the root bucket, whose records are the other buckets
   std::uint64_t sequence = 0;  // of the root bucket; etcd leaves it 0
   PageId freelist = kNoFreelist;
   PageId high_water;       // the first page never used: file size in pages
@@ -154,7 +155,7 @@ struct Meta {
 // A whole meta page for page id txid % 2 (or `id`, for the copies that snapshots carry).
 Bytes encode_meta_page(const Meta& meta);
 Bytes encode_meta_page(const Meta& meta, PageId id);
-// Reads the meta on page `id` (0 or 1); the error says what is wrong with it.
+// Decodes meta page 0 or 1. An error says what is wrong with it.
 Result<Meta> decode_meta_page(BytesView page, PageId id);
 
 // Returns the first fault that makes a leaf or branch page unsafe to read: flags, element positions, key order or key

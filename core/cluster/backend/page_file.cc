@@ -17,7 +17,7 @@ PageView first_page(const PageFile& file, const BucketRoot& root) {
   return file.page(root.root);
 }
 
-// A walk reads all of a child before the one after it, so there is time to fetch that one meanwhile.
+// Prefetches the next child's page while a scan reads the current one.
 void prefetch_after(const PageFile& file, PageView branch, std::size_t child) {
   if (child + 1 < branch.count()) prefetch(file.page(branch.child(child + 1)));
 }

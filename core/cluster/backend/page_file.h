@@ -3,7 +3,7 @@
 // one Blob at its first ID; its other IDs and free pages are empty Blobs. A copy is a cheap immutable snapshot and
 // serves as a read transaction.
 //   invariant: every page reachable from the meta page has passed inspect() or was written by Orrery.
-//   from: bbolt db.go (mmap, page), cursor.go; etcd mvcc/backend (bucket names)
+//   from: bbolt db.go (mmap, page), cursor.go; etcd server/storage/schema/bucket.go
 #pragma once
 
 #include <array>
@@ -78,11 +78,11 @@ BucketRoots read_bucket_roots(const PageFile& file);
 // A cursor over one tree's records in ascending order. Any change to the file invalidates it.
 class TreeCursor {
  public:
-  TreeCursor() = default;  // at the end of nothing
+  TreeCursor() = default;  // a cursor that is not valid
 
-  // At the first row whose key is not below `key`.
+  // Returns a cursor at the first record whose key is at least `key`.
   static TreeCursor seek(const PageFile& file, const BucketRoot& root, BytesView key = {});
-  // The same in one of etcd's buckets; one that the file lacks has no rows.
+  // The same for one of etcd's buckets. A bucket that the file lacks counts as empty.
   static TreeCursor seek(const PageFile& file, Bucket bucket, BytesView key = {});
 
   bool valid() const { return depth_ != 0; }
@@ -109,18 +109,18 @@ class TreeCursor {
   void leave_finished_pages();
 
   const PageFile* file_ = nullptr;  // not state: a cursor lives for one walk
-  std::array<Level, 24> levels_;    // root first; two keys a branch make 24 levels plenty
-  std::size_t depth_ = 0;           // 0 = past the last row
+  std::array<Level, 24> levels_;    // root first; 24 levels hold millions of pages
+  std::size_t depth_ = 0;           // 0 = past the last record
   std::size_t leaf_rows_ = 0;       // in the current leaf page
   LeafRow row_;                     // the current record
 };
 
-// The value under `key`, as it lies in the page.
+// Returns the key's value as a view into its page, or nothing.
 std::optional<BytesView> find_row(const PageFile& file, const BucketRoot& root, BytesView key);
 std::optional<BytesView> find_row(const PageFile& file, Bucket bucket, BytesView key);
-// The root bucket itself, whose rows are buckets.
+// Returns the root bucket, whose records are the other buckets.
 BucketRoot root_bucket(const Meta& meta);
-// The header (and inline page) in a row of the root bucket.
+// Decodes a bucket's header, and its inline page if it has one, from its record in the root bucket.
 BucketRoot decode_bucket_root(BytesView value);
 
 }  // namespace orrery::backend

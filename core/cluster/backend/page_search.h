@@ -10,7 +10,7 @@
 
 namespace orrery::backend {
 
-// a < b
+// Returns a < b, comparing the first eight bytes as one integer.
 inline bool comes_before(BytesView a, BytesView b) {
   const std::uint64_t head_a = head_of(a);
   const std::uint64_t head_b = head_of(b);

@@ -11,7 +11,7 @@
 namespace orrery::backend {
 namespace {
 
-// The page of a bucket that is new: a header with the flag of a leaf.
+// The page of a new bucket: a leaf's header without elements.
 constexpr std::array<char, kPageHeaderSize> kEmptyLeaf{0, 0, 0, 0, 0, 0, 0, 0, kLeafFlag};
 
 // Encodes a bucket's value: its header, followed by its page if that is small enough to be inline.
@@ -37,7 +37,7 @@ Element to_element(const RowChange& change) {
   return out;
 }
 
-// The rows of a leaf page with the changes in them.
+// Returns a leaf page's records, merged with the changes.
 Node merged_leaf(PageView page, std::span<const RowChange> changes) {
   Node out;
   out.elements.reserve(page.count() + changes.size());
@@ -94,7 +94,7 @@ void TreeWriter::finish() {
   std::ranges::sort(written_, {}, &WrittenPage::page);
 }
 
-// The tree's root as a node with all changes in it and no node too small.
+// Applies the changes to a tree, merges the nodes that have become too small, and returns the new root.
 std::unique_ptr<Node> TreeWriter::rebuild(const BucketRoot& root,
                                           std::span<const RowChange> changes) {
   PageView page(root.inline_page.view());
@@ -106,7 +106,7 @@ std::unique_ptr<Node> TreeWriter::rebuild(const BucketRoot& root,
   return out;
 }
 
-// Takes a page that this commit rewrites.
+// Returns a page that this commit replaces, and frees it.
 PageView TreeWriter::take(PageId page) {
   release_page(page);
   return committed_.page(page);
@@ -118,7 +118,7 @@ void TreeWriter::release_page(PageId page) {
   file_.pages.edit(page.value()) = Blob{};
 }
 
-// A leaf goes from its page to its changed form at once.
+// Returns the page as a node, with the changes applied to it or to its descendants.
 std::unique_ptr<Node> TreeWriter::changed(PageView page, std::span<const RowChange> changes) {
   if (page.is_leaf()) return std::make_unique<Node>(merged_leaf(page, changes));
   auto out = std::make_unique<Node>(to_node(page));
@@ -126,7 +126,7 @@ std::unique_ptr<Node> TreeWriter::changed(PageView page, std::span<const RowChan
   return out;
 }
 
-// Gives each child of a branch its changes.
+// Passes each change on to the child of the branch that covers its key.
 void TreeWriter::apply(Node& node, std::span<const RowChange> changes) {
   // Lag one child behind, so that the next child's page is prefetched while this one is changed.
   std::size_t waiting = 0;
@@ -178,7 +178,7 @@ void TreeWriter::rebalance(Node& node) {
   }
 }
 
-// Joins child i with the one before it, the first child with the one after it.
+// Merges child i with its left neighbor, or with its right neighbor if it is the first.
 void TreeWriter::merge_child(Node& parent, std::size_t i) {
   const std::size_t left = i == 0 ? 0 : i - 1;
   Node& into = changing_child(parent, left);

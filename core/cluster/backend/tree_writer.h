@@ -25,7 +25,7 @@ struct RowChange {
   std::uint32_t flags = 0;  // kBucketElement for a row of the root bucket
 };
 
-// A page as it goes to the file, with its overflow.
+// A page to be written to the file, including its overflow pages.
 struct WrittenPage {
   PageId page;
   Blob bytes;
@@ -33,7 +33,7 @@ struct WrittenPage {
 
 class TreeWriter {
  public:
-  // `committed` must outlive this and the views in changes too.
+  // `committed`, and the bytes that the changes point to, must outlive this object.
   TreeWriter(const PageFile& committed, FreeList free);
 
   // Applies changes (ascending, unique keys) to a bucket, which is created if it is absent.

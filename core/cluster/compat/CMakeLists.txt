@@ -1,5 +1,5 @@
 orrery_library(compat
   SOURCES
-    release_behavior.cc bug_switches.cc bug_table.cc panic_text.cc patch_release_changes.cc release.cc
-    safety_rule_table.cc
-  USES base raft mvcc datadir watch)
+    bug_switches.cc bug_table.cc release.cc release_behavior.cc release_changes.cc safety_rule_table.cc
+    legacy/legacy_model.cc legacy/panic_text.cc
+  USES base datadir)

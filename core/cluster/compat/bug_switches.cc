@@ -62,14 +62,6 @@ std::vector<const BugRow*> bugs_by_card() {
   return out;
 }
 
-std::vector<Bug> BugSet::list() const {
-  std::vector<Bug> out;
-  for (const BugRow& row : bug_table()) {
-    if (has(row.bug)) out.push_back(row.bug);
-  }
-  return out;
-}
-
 std::string_view to_text(Severity severity) {
   switch (severity) {
     case Critical: return "critical";
@@ -149,15 +141,6 @@ BugSet known_bugs_of(const Release& release) {
       if (in && *release.patch < had.until) out.add(row.bug);
     }
   }
-  return out;
-}
-
-BugSet known_to_release_01(const BugSet& bugs, Version line) {
-  BugSet out;
-  for (const Bug one : bugs.list()) {
-    if (one <= Bug::AcceptMsgForOtherId) out.add(one);
-  }
-  if (line == V3_4) out.remove(Bug::MemberUpdateClearsLearner);
   return out;
 }
 

@@ -10,7 +10,7 @@ namespace {
 using enum Severity;
 using enum Version;
 
-// -- which releases had it: facts of the museum's cards
+// -- the releases that had each bug
 
 constexpr std::array kLoneTombstone{Releases{V3_4, 34, 36}, Releases{V3_5, 16, 18}};
 constexpr std::array kSkipCiSave{Releases{V3_4, 0, 8}};
@@ -29,7 +29,8 @@ constexpr std::array kInterruptedHash{Releases{V3_5, 5, 10}};
 
 // For bugs of older etcd versions, which are simulated on 3.4 although no 3.4 release is known to have them.
 constexpr std::array kOfOlderLines{Releases{V3_4, 0, 0}};
-// Not settled upstream: a switch in all of them, and a part of no release.
+// For a bug that etcd has not confirmed or fixed. It can be switched on in every minor version, but no preset includes
+// it.
 constexpr std::array kAnyLine{Releases{V3_4, 0, 0}, Releases{V3_5, 0, 0}, Releases{V3_6, 0, 0}};
 constexpr std::array kCiHookUsesApplyingEntry{Releases{V3_5, 0, 3}};
 constexpr std::array kDefragCommitSkipsHook{Releases{V3_5, 0, 6}};
@@ -46,7 +47,7 @@ constexpr std::array kDefragUnlockedVsSnapshot{Releases{V3_4, 0, 38}, Releases{V
                                                Releases{V3_6, 0, 5}};
 constexpr std::array kDefragFailureLeavesNilTx{Releases{V3_4, 0, 35}, Releases{V3_5, 0, 17}};
 constexpr std::array kTxnEndBeforePanic{Releases{V3_5, 5, 17}};
-// The lines here that ask first whether an election could be won.
+// The minor versions that have pre-vote on by default.
 constexpr std::array kBeforePreVote{Releases{V3_5, 0, 0}, Releases{V3_6, 0, 0}};
 constexpr std::array kRaftEmitsUnstableCommitted{Releases{V3_4, 0, 21}, Releases{V3_5, 0, 5}};
 constexpr std::array kReadindexReusesRequestId{Releases{V3_4, 20, 42}, Releases{V3_5, 0, 28},
@@ -70,7 +71,7 @@ constexpr std::array kAcceptMsgForOtherId{Releases{V3_4, 0, 32}, Releases{V3_5, 
 
 // Bugs in the store, watches and auth.
 constexpr std::array kStore{
-    BugRow{Bug::RestoreIgnoresLoneTombstone,
+    BugRow{Bug::MvccRestoreIgnoresLoneTombstone,
            "mvcc_restore_ignores_lone_tombstone",
            "A1",
            "#19179",
@@ -137,7 +138,7 @@ constexpr std::array kStore{
            "that revision is accepted but misses the deletion.",
            kDropsTombstone,
            {},
-           {Bug::RestoreIgnoresLoneTombstone, Bug::CompactStopsAtGenerationEndingAtRev}},
+           {Bug::MvccRestoreIgnoresLoneTombstone, Bug::CompactStopsAtGenerationEndingAtRev}},
     BugRow{Bug::RestoreIgnoresScheduledCompact,
            "restore_ignores_scheduled_compact",
            "B2",
@@ -760,7 +761,7 @@ constexpr std::array kRecovery{
         {},
         {}}};
 
-// Each at the place of its enumerator.
+// Sorts the rows into the order of their enumerators.
 constexpr std::array<BugRow, kBugs> in_order() {
   std::array<BugRow, kBugs> out{};
   const auto place = [&](const auto& rows) {

@@ -13,8 +13,9 @@ struct Line {
   Version version = {};
   std::string_view name;  // "3.4"
   int newest = 0;
-  // Where no patch is named: the one that a world reports, the one whose rules it follows, and the one that a server
-  // program is. They do not move with `newest`, so that such scripts keep their digests.
+  // The patch numbers that apply if only the minor version is named: the one that a simulated member reports, the one
+  // whose behavior it has, and the one that a live server has. They do not follow `newest`, so that such scripts keep
+  // their digests.
   int in_worlds = 0;
   int modeled = 0;
   int served = 0;
@@ -87,12 +88,12 @@ Result<NamedRelease> find_release(std::string_view word) {
   const std::size_t dot = word.find('.', word.find('.') + 1);
   if (dot == std::string_view::npos) return out;
   const std::string_view number = word.substr(dot + 1);
-  if (number == "x") return out;  // "v3.5.x", as people write of the whole line
+  if (number == "x") return out;  // "v3.5.x" names the minor version
   // A pre-release such as "v3.6.0-rc.1" counts as its release.
   const std::size_t digits = std::min(number.find_first_not_of("0123456789"), number.size());
   const bool is_whole = digits == number.size();
   if (digits == 0 || (!is_whole && number[digits] != '-')) return no_release(word);
-  // A number that is too long for an int is a release that is not known, too.
+  // A number that overflows an int is treated like any other unknown release.
   const int newest = newest_patch(*line);
   const auto patch = whole_number<int>(number.substr(0, digits));
   out.release.patch = std::min(patch.value_or(newest), newest);

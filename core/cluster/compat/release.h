@@ -14,7 +14,7 @@ namespace orrery::server {
 std::string release_of(const Release& release);
 // Formats a release as find_release reads it: "v3.4.23", "v3.4".
 std::string word_of(const Release& release);
-// "3.4.0": a version without its patch, as a cluster decides it.
+// Formats a minor version as a cluster version: "3.4.0".
 std::string cluster_version_of(Version version);
 
 // The newest patch that is known here.
@@ -33,7 +33,7 @@ struct NamedRelease {
 
 // "v3.5.26", "3.5.26", "v3.5", "3.5". Errors: no release of 3.4 to 3.7.
 Result<NamedRelease> find_release(std::string_view word);
-// The line alone. Errors: as above.
+// The same, but returns only the minor version.
 Result<Version> parse_release(std::string_view word);
 
 }  // namespace orrery::server

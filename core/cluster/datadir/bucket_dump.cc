@@ -11,7 +11,7 @@
 namespace orrery::datadir {
 namespace {
 
-// The members of a message, or its bytes with the reason.
+// Returns a message's fields, or its raw bytes and the reason if it cannot be decoded.
 Tree members_of(BytesView message, WireSchema schema) {
   auto out = decode_wire("value", message, schema);
   if (out) return std::move(*out);

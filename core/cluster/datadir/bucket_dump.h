@@ -11,10 +11,11 @@
 
 namespace orrery::datadir {
 
-// kind = the bucket's name.
+// Decodes a record into an object that is named after its bucket.
 Tree describe_row(std::string_view bucket, BytesView key, BytesView value);
 
-// Key and value read into values and written again, one behind the other; nothing when they cannot be read.
+// Decodes a record and encodes it again, for round-trip tests. Returns the key followed by the value, or nothing if
+// they cannot be decoded.
 std::optional<Bytes> re_encode_row(std::string_view bucket, BytesView key, BytesView value);
 
 }  // namespace orrery::datadir

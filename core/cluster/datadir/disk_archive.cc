@@ -15,7 +15,7 @@ void append(Bytes& out, Int value) {
   }
 }
 
-// Reads from the front; nothing once the bytes are used up.
+// Consumes bytes from the front. Each read returns nothing if too few are left.
 struct Reader {
   BytesView bytes;
   std::size_t at = 0;
@@ -116,7 +116,8 @@ bool unpack_file(Reader& reader, disk::Disk& disk) {
     const auto bytes_count = number ? reader.number<std::uint16_t>() : std::nullopt;
     const auto bytes = bytes_count ? reader.take(*bytes_count) : std::nullopt;
     if (!bytes || *number * disk::kBlockBytes + bytes->size() > *size) return false;
-    // Whole blocks are shared by what is written and what is there then; the file is cut to its size below.
+    // The block is padded to full size, so that the file can share it instead of copying it. The file is truncated
+    // below.
     Bytes block(*bytes);
     block.resize(disk::kBlockBytes);
     if (!bytes->empty() && !disk.write_block(*path, *number, Blob(block))) return false;
@@ -128,7 +129,7 @@ bool unpack_file(Reader& reader, disk::Disk& disk) {
 
 Bytes pack(const disk::Disk& disk) {
   Bytes out;
-  // A large one is not copied as it grows.
+  // Reserve the full size, so that a large archive is not copied as it grows.
   out.reserve(packed_size(disk));
   for (const std::string& path : disk.paths()) pack_file(out, disk, path);
   return out;

@@ -25,7 +25,7 @@ class Archive {
   // Errors: those of unpack.
   static Result<Archive> of(BytesView packed);
 
-  // Every file as if it had always been there.
+  // Returns the archived files as a disk on which they are all durable.
   const disk::Disk& disk() const { return *disk_; }
   Bytes packed() const { return pack(*disk_); }
   // Returns the size of packed().

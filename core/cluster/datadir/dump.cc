@@ -20,7 +20,7 @@
 namespace orrery::datadir {
 namespace {
 
-// True = the file is sound.
+// Dumps a .snap file. Returns false if it is damaged.
 bool dump_snap(const disk::Disk& disk, const std::string& name, const Sink& sink) {
   Tree out = object("snap", {words("file", text("{}/{}", kSnapDir, name))});
   const auto snapshot = wal::read_snap(disk, kSnapDir, name);
@@ -40,7 +40,7 @@ void dump_record(const std::string& name, const wal::Located& at, const Sink& si
   sink(out.add_all(std::move(what)));
 }
 
-// True = it ends as it should.
+// Dumps a WAL segment. Returns false if its end is torn or damaged.
 bool dump_segment(wal::LogReader& log, const Sink& sink) {
   const std::string path = log.path();
   while (const wal::Located* const at = log.next()) dump_record(path, *at, sink);

@@ -19,28 +19,29 @@
 
 namespace orrery::datadir {
 
-// A call's parameter, never a member.
+// Receives each dumped record. It is only passed as a parameter, because state must stay copyable.
 using Sink = std::function<void(const Tree&)>;
 
-// Every .snap file, then every record of member/wal, each segment closed by a line that says how it ends.
-// False = some record or file is damaged (it was shown with the reason). Errors: there is no log.
+// Dumps every .snap file and then every WAL record, with a line after each segment that says how it ends. Returns false
+// if something is damaged, and fails if there is no WAL.
 Result<bool> dump_logs(const disk::Disk& disk, const Sink& sink);
 
-// A file in blocks of 4096 bytes, and back.
+// These two split a file into blocks of 4096 bytes, and join them again.
 Sequence<Blob> blocks_of(BytesView file);
 Bytes joined_blocks(const Sequence<Blob>& blocks);
 
-// Every row of every bucket, behind a line a bucket. Errors: the faults that keep it from being read.
+// Dumps each bucket's name and records. Fails if the file has a fault that makes it unreadable.
 Result<void> dump_db(const Sequence<Blob>& blocks, const Sink& sink);
 
-// Rows that are in one file alone or have other values, in key order: `only_a`, `only_b`, `differs`. True = equal.
+// Dumps the records in which two files differ, in key order, as `only_a`, `only_b` or `differs`. Returns true if there
+// are none.
 Result<bool> diff_db(const Sequence<Blob>& a, const Sequence<Blob>& b, const Sink& sink);
 
 struct CheckOptions {
-  std::optional<std::int64_t> hash_kv;  // of this revision, 0 = the current one
+  std::optional<std::int64_t> hash_kv;  // also compute HashKV at this revision; 0 = the current one
 };
 
-// A line for each fault; then a summary, and HashKV when asked for. True = no fault.
+// Dumps each fault, a summary, and HashKV if it was requested. Returns true if there is no fault.
 Result<bool> check_db(const Sequence<Blob>& blocks, const CheckOptions& options, const Sink& sink);
 
 }  // namespace orrery::datadir

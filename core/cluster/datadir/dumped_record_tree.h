@@ -20,9 +20,9 @@ struct Tree {
     Int,
     Uint,
     Id,     // Uint, shown in hex
-    Words,  // text for people: bare in text output
+    Words,  // text for display, printed without quotes
     Bytes,
-    Json,  // bytes that are a JSON text already
+    Json,  // bytes that are already JSON
     Object,
     List,
   };
@@ -32,16 +32,16 @@ struct Tree {
   Bytes bytes;               // Words, Bytes, Json
   std::vector<Tree> children;
 
-  // Adds a member; *this, so that calls can follow each other.
+  // Adds a child, and returns this tree so that calls can be chained.
   Tree& add(Tree child) & {
     children.push_back(std::move(child));
     return *this;
   }
 
-  // Adds the members of another.
+  // Adds all children of another tree.
   Tree& add_all(Tree other) &;
 
-  // Null when there is none.
+  // Returns the child with this name, or null.
   const Tree* find(std::string_view member) const;
 
   friend bool operator==(const Tree&, const Tree&) = default;
@@ -55,7 +55,7 @@ Tree number(std::string name, std::uint64_t value);
 Tree id(std::string name, std::uint64_t value);
 Tree words(std::string name, std::string_view value);
 Tree bytes(std::string name, BytesView value);
-// Bytes that should be JSON: shown as they are when they are, quoted otherwise.
+// Returns a node that shows the bytes as they are if they are valid JSON, and quoted otherwise.
 Tree json(std::string name, BytesView value);
 
 std::string to_text(const Tree& tree);

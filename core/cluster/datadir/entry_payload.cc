@@ -38,7 +38,7 @@ std::optional<rpc::V2Request> as_v2(const rpc::InternalRequest& request) {
   return std::nullopt;
 }
 
-// The member of "/0/members/8e9e05c52164694d/attributes".
+// Returns the member ID in a path such as "/0/members/8e9e05c52164694d/attributes".
 std::optional<NodeId> member_of(std::string_view path) {
   if (!path.starts_with(kMembersPath) || !path.ends_with(kAttributes)) return std::nullopt;
   path.remove_prefix(kMembersPath.size());

@@ -50,7 +50,7 @@ raftpb::Entry entry_of(raftpb::ConfChange change, Term term, Index index) {
 
 }  // namespace
 
-Result<Index> leave_alone(disk::Disk& disk, Index applied, ForceNewClusterBugs bugs) {
+Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewClusterBugs bugs) {
   const auto identity = read_identity(disk);
   if (!identity) return fail(identity.error());
   const auto known = wal::valid_snapshots(disk, kWalDir);
@@ -63,14 +63,18 @@ Result<Index> leave_alone(disk::Disk& disk, Index applied, ForceNewClusterBugs b
     at.term = snapshot->term;
     members.insert(snapshot->conf_state.voters.begin(), snapshot->conf_state.voters.end());
     const std::vector<NodeId>& learners = snapshot->conf_state.learners;
-    if (!bugs.keeps_learners) members.insert(learners.begin(), learners.end());
+    // A learner that is not removed here stays in the new cluster (etcd #20893).
+    if (!bugs.has_bug(Bug::ForceNewClusterKeepsLearners))
+      members.insert(learners.begin(), learners.end());
   }
   auto opened = wal::open_repairing(disk, kWalDir, at);
   if (!opened) return fail(opened.error());
   raftpb::HardState state = opened->hard_state;
-  // Whatever the store has applied was committed, even if the log does not say so yet, and it is not applied twice.
+  // Whatever the store has applied was committed, even if the log does not say so yet, and it is not applied twice
+  // (etcd #20055).
   const Index last = opened->entries.empty() ? state.commit : opened->entries.back().index;
-  if (!bugs.ignores_applied) state.commit = std::max(state.commit, std::min(applied, last));
+  if (!bugs.has_bug(Bug::ForceNewClusterIgnoresApplied))
+    state.commit = std::max(state.commit, std::min(applied, last));
   for (const raftpb::Entry& entry : opened->entries) {
     if (entry.index > state.commit || entry.type != raftpb::EntryType::ConfChange) continue;
     if (const auto followed = follow_change(members, entry); !followed)

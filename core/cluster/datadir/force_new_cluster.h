@@ -1,22 +1,27 @@
 // Implements `etcd --force-new-cluster`, which turns a member's data directory into a single-member cluster. It drops
 // uncommitted entries and appends committed configuration changes that remove every other member, which the member
 // applies at its next start.
-//   from: etcd server/etcdserver/bootstrap.go (bootstrapRaftFromWAL with ForceNewCluster), raft.go
-//         (createConfigChangeEnts)
+//   from: etcd server/etcdserver/bootstrap.go (bootstrapRaftFromWAL with ForceNewCluster),
+//         server/storage/util.go (CreateConfigChangeEnts)
 #pragma once
 
 #include "base/result.h"
+#include "base/switches/bugs.h"
 #include "disk/disk.h"
 
 namespace orrery::datadir {
 
+using switches::Bug;
+
+// The historical bugs of the etcd that rewrites the directory, normally none.
 struct ForceNewClusterBugs {
-  bool ignores_applied = false;  // etcd #20055
-  bool keeps_learners = false;   // etcd #20893
+  switches::BugSet set;
+
+  bool has_bug(Bug bug) const { return set.has(bug); }
 };
 
 // A single-member directory is left unchanged. `applied` is the last entry that its store has applied. Returns the
 // commit index, at which the member is alone. Fails like read_identity, or with a WAL error.
-Result<Index> leave_alone(disk::Disk& disk, Index applied, ForceNewClusterBugs bugs = {});
+Result<Index> force_new_cluster(disk::Disk& disk, Index applied, ForceNewClusterBugs bugs = {});
 
 }  // namespace orrery::datadir

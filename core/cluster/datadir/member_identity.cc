@@ -73,7 +73,7 @@ Result<void> read_record(const walpb::Record& record, Identity& out, Members& me
   return apply_change(members, *change);
 }
 
-// From the newest .snap file that holds a v2 store; none there is no error.
+// Reads the members from the newest .snap file that holds a v2 store. Returns none if there is no such file.
 Members members_of_snap(const disk::Disk& disk) {
   Members out;
   for (const std::string& name : wal::snaps_newest_first(disk, kSnapDir)) {

@@ -38,10 +38,12 @@ std::uint64_t cluster_id(std::vector<NodeId> members);
 std::string to_json(const MemberInfo& member);
 std::string to_json(const raftpb::ConfState& state);
 Result<MemberInfo> parse_member(BytesView json);
-// What every log of a new cluster begins with: a ConfChangeAddNode for each member, in this order, of term 1.
+// Returns the entries that begin a new cluster's log: one ConfChangeAddNode of term 1 for each member, in the given
+// order.
 std::vector<raftpb::Entry> founding_entries(const std::vector<MemberInfo>& members);
 
-// Errors: no log, a log without metadata, an unreadable conf change; each with the file.
+// Reads which member and cluster a data directory belongs to. Fails, naming the file, if the WAL or its metadata is
+// missing or a configuration change is unreadable.
 Result<Identity> read_identity(const disk::Disk& disk);
 
 }  // namespace orrery::datadir

@@ -30,7 +30,7 @@ struct FieldRow {
   FieldForm as;
 };
 
-// etcd's words for the values of an enum.
+// Returns etcd's names for the values of an enum.
 template <class E>
 constexpr std::string_view enum_words() {
   if (std::is_same_v<E, rpc::SortOrder>) return "NONE ASCEND DESCEND";
@@ -102,7 +102,8 @@ FieldRow payload_row(const wire::PayloadField<M>& field) {
   return {field.number, field.name, as<M>()};
 }
 
-// Also what no lane carries out; the last has a version alone, as the request that sets one.
+// These include the requests that Orrery cannot apply. The last has only a version, so it is decoded like
+// ClusterVersionSetRequest.
 template <class... Ms>
 FieldRows payload_rows(const wire::PayloadFields<Ms...>& all) {
   return {payload_row<Ms>(all)...,
@@ -125,7 +126,7 @@ FieldRows schema_rows(WireSchema schema) {
   return {};
 }
 
-// Two are spelt otherwise in the .proto files than in the structs.
+// Two fields have other names in the .proto files than in Orrery's structs.
 std::string name_in_dump(std::string_view name) {
   if (name == "id") return "ID";
   return std::string(name == "clientURLs" ? "client_urls" : name);

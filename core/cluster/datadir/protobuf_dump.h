@@ -23,7 +23,8 @@ enum class WireSchema : std::uint8_t {
   KeyValue,  // mvccpb.KeyValue
 };
 
-// The fields in the order of the bytes. Errc::Corrupt with the offset when they are no message.
+// Decodes a message's fields in the order in which they are encoded. Fails with Corrupt and the offset if the bytes are
+// not a message.
 Result<Tree> decode_wire(std::string name, BytesView bytes, WireSchema schema);
 
 }  // namespace orrery::datadir

@@ -2,7 +2,7 @@
 // data but loses the old membership. The new WAL starts with one committed configuration change per member, followed
 // by a .snap file with the membership in the form that 3.4 reads. Members restored from the same file and member list
 // form a new cluster.
-//   from: etcd etcdctl/snapshot/v3_snapshot.go (Restore, saveDB, saveWALAndSnap)
+//   from: etcd etcdutl/snapshot/v3_snapshot.go (Restore, saveDB, saveWALAndSnap)
 #pragma once
 
 #include <string>
@@ -16,7 +16,7 @@
 namespace orrery::datadir {
 
 struct RestoreOptions {
-  // A member of the new cluster: name and peer URL, or several with commas between.
+  // A member of the new cluster: its name and its peer URLs, separated by commas.
   struct Peer {
     std::string name;
     std::string url;
@@ -34,7 +34,7 @@ struct RestoreOptions {
 // "n1=http://127.0.0.1:2380,n2=http://127.0.0.1:22380"
 Result<std::vector<RestoreOptions::Peer>> parse_cluster(std::string_view words);
 
-// The member's disk. Errors: the snapshot's, or the member is not of its cluster.
+// Returns the restored member's disk. Fails if the snapshot is damaged or the member is not in the new cluster.
 Result<disk::Disk> restore_snapshot(BytesView file, const RestoreOptions& options);
 
 }  // namespace orrery::datadir

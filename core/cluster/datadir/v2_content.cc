@@ -15,7 +15,8 @@ bool has_children(const Json& parent) {
   return children != nullptr && children->is_object() && !children->empty();
 }
 
-// Where 3.4 keeps users and roles, empty folders stay when all of them are gone.
+// Reports whether a top-level directory holds clients' data. The empty directories that 3.4 leaves behind for users and
+// roles do not count.
 // from: etcd server/etcdserver/api/membership/storev2.go (IsMetaStoreOnly)
 bool is_of_clients(const std::string& name, const Json& folder) {
   if (name == "0" || !has_children(folder)) return false;

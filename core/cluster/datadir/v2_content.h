@@ -6,7 +6,7 @@
 
 namespace orrery::datadir {
 
-// Keys, users or roles in the newest snapshot of the log.
+// Reports whether the v2 store in the newest snapshot has keys, users or roles.
 bool holds_v2_content(const disk::Disk& disk);
 
 }  // namespace orrery::datadir

@@ -7,7 +7,7 @@
 namespace orrery::datadir {
 namespace {
 
-// `children`: an object of nodes by their names.
+// Encodes a node of the v2 store. `children` is a JSON object that maps names to nodes.
 std::string v2_node(std::string_view path, std::uint64_t index, const std::string& value,
                     std::string_view children = "null") {
   return text(R"({{"Path":"{0}","CreatedIndex":{1},"ModifiedIndex":{1},)"

@@ -16,14 +16,15 @@
 
 namespace orrery::datadir {
 
-// `version`: of the cluster, "3.4.0"; empty = not decided yet.
+// Encodes the v2 store that a Raft snapshot carries. `version` is the cluster version, such as "3.4.0", or empty if it
+// is undecided.
 std::string encode_v2_store(const std::vector<MemberInfo>& members, std::string_view version);
-// Errors: no JSON, or no v2 store.
+// Returns the members in an encoded v2 store. Fails if the text is not one.
 Result<std::vector<MemberInfo>> read_v2_members(BytesView json);
 
 // Encodes the value of /0/members/ID/attributes, omitting empty fields: {"name":"n1","clientURLs":["http://..."]}.
 std::string encode_attributes(const rpc::MemberAttributes& attributes);
-// Errors: Errc::Corrupt, no such JSON.
+// Decodes a member's name and client URLs. Fails with Corrupt if the JSON has another form.
 Result<rpc::MemberAttributes> decode_attributes(std::string_view json);
 
 }  // namespace orrery::datadir

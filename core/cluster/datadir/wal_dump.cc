@@ -85,7 +85,7 @@ Tree describe_metadata(const walpb::Metadata& metadata) {
                 {id("node", metadata.node_id.value()), id("cluster", metadata.cluster_id)});
 }
 
-// The message as a tree, or why it is none.
+// Returns the message as a tree, or the reason why it cannot be decoded.
 template <class M>
 Tree tree_or_error(std::string name, BytesView data, Tree (*describe_it)(const M&)) {
   const Result<M> message = wire::decode<M>(data);
@@ -110,7 +110,7 @@ std::optional<Bytes> re_encode_request(BytesView payload) {
                         *request);
 }
 
-// An entry is made of parts of its own: all of them pass through our codecs.
+// Also decodes and encodes the entry's payload, so that every codec is exercised.
 std::optional<Bytes> re_encode_entry(BytesView data) {
   auto entry = raftpb::decode<raftpb::Entry>(data);
   if (!entry) return std::nullopt;

@@ -21,7 +21,7 @@ Tree describe_payload(const raftpb::Entry& entry);
 Tree describe(const raftpb::Snapshot& snapshot);
 Tree describe(const raftpb::ConfState& state);
 
-// The record's data, decoded and encoded; nothing when they cannot be decoded.
+// Decodes the record's data and encodes it again, for round-trip tests. Returns nothing if it cannot be decoded.
 std::optional<Bytes> re_encode(const walpb::Record& record);
 
 }  // namespace orrery::datadir

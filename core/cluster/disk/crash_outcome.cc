@@ -39,7 +39,7 @@ std::optional<Keep> parse_keep(std::string_view word) {
   return {};
 }
 
-// One word of the text form goes into `out`; false = it cannot be read.
+// Parses one word of the text form into `out`. Returns false if it is invalid.
 bool read_word(std::string_view word, bool first, CrashOutcome& out) {
   const std::size_t equals = word.rfind('=');
   const auto keep = parse_keep(equals == word.npos ? word : word.substr(equals + 1));

@@ -31,7 +31,7 @@ struct KeepAll {
   friend bool operator==(const KeepAll&, const KeepAll&) = default;
 };
 
-// The first `pieces` in the order of writing.
+// Keeps the first `pieces` unsynced pieces, in the order in which they were written.
 struct KeepTorn {
   std::uint32_t pieces = 0;
 
@@ -53,9 +53,9 @@ using Keep = OneOf<KeepNone, KeepAll, KeepTorn, KeepChosen>;
 bool keeps(const Keep& keep, std::uint32_t piece);
 
 struct CrashOutcome {
-  Keep writes;                                      // in every file but these:
-  std::vector<std::pair<std::string, Keep>> files;  // path and its own rule
-  // How many directory changes survive; unset = all with `all`, else none.
+  Keep writes;  // what survives in the files that are not listed below
+  std::vector<std::pair<std::string, Keep>> files;  // what survives in particular files, by path
+  // How many directory changes survive. If unset, all do when `writes` keeps everything, and none otherwise.
   std::optional<std::uint32_t> names;
 
   const Keep& of_file(std::string_view path) const;

@@ -12,7 +12,7 @@ bool is_below(std::string_view path, std::string_view dir) {
   return path.size() > dir.size() && path.starts_with(dir) && path[dir.size()] == '/';
 }
 
-// Does `path` name something directly in `dir`?
+// Reports whether `path` is directly in `dir`.
 bool is_in(std::string_view path, std::string_view dir) {
   if (dir.empty() || dir == ".") return path.find('/') == path.npos;
   return is_below(path, dir) && path.find('/', dir.size() + 1) == path.npos;

@@ -1,6 +1,6 @@
-// DirectoryTree models the directory tree of a simulated disk: the visible tree, the durable tree, and the journal of changes
-// between them. As in a journaling file system, making one change durable makes all earlier ones durable. A directory
-// exists while it contains a file, and renaming it renames everything below it atomically.
+// DirectoryTree models the directory tree of a simulated disk: the visible tree, the durable tree, and the journal of
+// changes between them. As in a journaling file system, making one change durable makes all earlier ones durable. A
+// directory exists while it contains a file, and renaming it renames everything below it atomically.
 //   differs: unlike the real file system under etcd, Orrery's simulated disk has no empty directories or hard links.
 #pragma once
 
@@ -38,7 +38,7 @@ struct Unlinked {
   friend bool operator==(const Unlinked&, const Unlinked&) = default;
 };
 
-// A file, or every file below a directory.
+// The rename of a file, or of a directory with every file below it.
 struct Renamed {
   std::string from;
   std::string to;
@@ -67,7 +67,7 @@ struct UnorderedRename {
 class DirectoryTree {
  public:
   std::optional<Inode> find(std::string_view path) const;
-  // Is it a file, or a directory with a file somewhere below?
+  // Reports whether the path is a file, or a directory with a file somewhere below it.
   bool exists(std::string_view path) const;
   // Returns the sorted names of the files directly in `dir` that have the suffix.
   std::vector<std::string> list(std::string_view dir, std::string_view suffix) const;
@@ -83,7 +83,7 @@ class DirectoryTree {
   void sync_file(std::string_view path);
   // Models fsync on a directory, which makes the changes directly in it durable.
   void sync_dir(std::string_view dir);
-  // The first `survivors` changes of the journal happened, the others did not.
+  // Keeps the first `survivors` changes of the journal, and loses the others.
   void crash(std::size_t survivors);
 
   const NameMap& cached() const { return cached_; }
@@ -92,7 +92,7 @@ class DirectoryTree {
 
   const Sequence<NameChange>& journal() const { return journal_; }
 
-  // The file that only a lost unordered rename would bring back.
+  // Returns the file that the last unordered rename replaced, which a crash can bring back.
   std::optional<Inode> replaced_file() const {
     return unordered_ ? unordered_->replaced : std::nullopt;
   }

@@ -28,13 +28,13 @@
 
 namespace orrery::disk {
 
-// How the errors of a full disk and a failing disk end.
+// The endings of the error messages of a full disk and of a failing disk.
 inline constexpr std::string_view kNoSpace = "no space left on device";
 inline constexpr std::string_view kIoError = "input/output error";
 
 // The injected hardware faults.
 struct Faults {
-  std::optional<std::uint64_t> capacity_bytes;            // unset = endless
+  std::optional<std::uint64_t> capacity_bytes;            // unset = unlimited
   OrderedMap<std::string, std::uint32_t> failing_fsyncs;  // by path: how many more will fail
   // By path: how many blocks the next write is misdirected
   OrderedMap<std::string, std::int64_t> misdirections;
@@ -62,19 +62,20 @@ class Disk {
   Result<void> append(std::string_view path, BytesView bytes);
   // A whole block, shared and not copied. requires: block.size() == kBlockBytes
   Result<void> write_block(std::string_view path, std::uint64_t number, Blob block);
-  // Cuts, or extends with zeros.
+  // Sets the file's size, truncating it or extending it with zeros.
   Result<void> truncate(std::string_view path, std::uint64_t size);
   // Extends the file with zeros that count as used space. Never truncates.
   Result<void> preallocate(std::string_view path, std::uint64_t size);
   Result<void> fsync(std::string_view path);
 
   Result<std::uint64_t> size(std::string_view path) const;
-  // The size, or less when only zeros follow (whole blocks of them).
+  // Returns the file's size without any whole blocks of zeros at its end.
   Result<std::uint64_t> stored_size(std::string_view path) const;
   // Reads up to `size` bytes, fewer at the end of the file.
   Result<Bytes> read(std::string_view path, std::uint64_t offset, std::uint64_t size) const;
   Result<Bytes> read_all(std::string_view path) const;
-  // 4096 bytes, zeros past the end; an empty Blob when all are zero. Nothing is copied.
+  // Returns one block of 4096 bytes without copying it, padded with zeros past the end of the file. An empty Blob is a
+  // block of zeros.
   Result<Blob> block(std::string_view path, std::uint64_t number) const;
 
   // -- directories
@@ -83,7 +84,7 @@ class Disk {
   // the rename, even if later changes were synced. etcd's missing directory fsyncs show only on such a file system.
   Result<void> rename_unordered(std::string_view from, std::string_view to);
   Result<void> remove(std::string_view path);
-  void remove_all(std::string_view dir);  // every file below; none is fine
+  void remove_all(std::string_view dir);  // removes every file below it, if there are any
   void sync_dir(std::string_view dir);
 
   // Returns the sorted names of the files directly in `dir` that have the suffix.
@@ -96,7 +97,8 @@ class Disk {
 
   // -- crash and faults
   void crash(const CrashOutcome& survivors);
-  // Paths with unsynced changes and the pieces these fall into, sorted by path.
+  // Returns each path that has unsynced changes, sorted, with the number of pieces that a crash can keep or lose
+  // (crash_outcome.h).
   std::vector<std::pair<std::string, std::uint32_t>> unsynced() const;
 
   // How many directory changes a crash may still lose.
@@ -104,16 +106,16 @@ class Disk {
 
   void set_capacity(std::optional<std::uint64_t> bytes) { faults_.capacity_bytes = bytes; }
 
-  // Each file rounded up to blocks; preallocated space counts.
+  // Returns the space in use. Each file is rounded up to whole blocks, and preallocated space counts.
   std::uint64_t used_bytes() const;
   void fail_writes(std::string_view prefix) { faults_.failing_prefix = prefix; }
   void fail_fsyncs(std::string_view path, std::uint32_t count);
-  // The next write to `path` reaches the medium `blocks` further on (or back).
+  // Makes the next write to `path` land this many blocks away from its offset.
   void misdirect_next_write(std::string_view path, std::int64_t blocks);
   Result<void> flip_bit(std::string_view path, std::uint64_t offset, unsigned bit);
 
   // -- whole files, to be read from a real folder or written to one
-  // Puts a file there as if it had always been: durable at once.
+  // Creates a file that is durable at once.
   void install(std::string_view path, BytesView bytes);
 
   // Returns the file for display, or null if there is none.

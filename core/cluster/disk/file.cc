@@ -8,7 +8,7 @@
 namespace orrery::disk {
 namespace {
 
-// The sectors that bytes [offset, offset + size) touch.
+// Returns the number of sectors that the bytes [offset, offset + size) touch.
 std::uint32_t sectors(std::uint64_t offset, std::uint64_t size) {
   if (size == 0) return 0;
   return static_cast<std::uint32_t>((offset + size - 1) / kSectorBytes - offset / kSectorBytes + 1);
@@ -54,7 +54,8 @@ bool small(const FileChange& change) {
   return write != nullptr && write->bytes.size() < kBlockBytes;
 }
 
-// Applies changes `first`... as a program sees them, neighbouring small writes at once.
+// Applies the changes from `first` on as the writing program sees them, that is, never misdirected. Adjacent small
+// writes are applied together.
 void apply_seen(Content& content, const Sequence<FileChange>& changes, std::size_t first) {
   Bytes run;
   std::uint64_t run_offset = 0;

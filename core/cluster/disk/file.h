@@ -62,7 +62,7 @@ class File {
   // Reports whether a crash would leave the file unchanged.
   bool fresh() const { return pending_.empty() && !diverged_; }
 
-  // Into how many pieces the pending changes fall (crash_outcome.h).
+  // Returns the number of pieces into which a crash can tear the pending changes (crash_outcome.h).
   std::uint32_t pieces() const;
   void crash(const Keep& keep);
   // Flips one bit on the medium.
@@ -73,7 +73,7 @@ class File {
   friend bool operator==(const File& a, const File& b);
 
  private:
-  // The content with every pending change in it.
+  // Returns the content as a reader sees it, including the unsynced changes.
   Content cached() const;
   void enqueue(FileChange change);
   void fold();
@@ -83,8 +83,8 @@ class File {
   Content cached_;                // durable_ and the first folded_ pending changes
   std::size_t folded_ = 0;
   std::uint64_t size_ = 0;    // of the cached content
-  bool misdirected_ = false;  // a pending write will go astray
-  bool diverged_ = false;     // a synced write went astray
+  bool misdirected_ = false;  // a pending write is misdirected
+  bool diverged_ = false;     // a synced write was misdirected, so the cache and the medium differ
 };
 
 }  // namespace orrery::disk

@@ -8,12 +8,12 @@ namespace orrery::disk {
 namespace {
 
 bool all_zero(BytesView bytes) {
-  // Byte i equals byte i + 1 everywhere and the first is zero.
+  // All bytes are zero if the first one is, and each equals its successor.
   return bytes.empty() ||
          (bytes[0] == '\0' && std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0);
 }
 
-// The block with zeros behind its first bytes; the same one where they are there already.
+// Returns the block with everything after its first `size` bytes zeroed. It is shared if that changes nothing.
 Blob cut(const Blob& block, std::uint64_t size) {
   if (all_zero(block.view().substr(size))) return block;
   Bytes out(block.view().substr(0, size));

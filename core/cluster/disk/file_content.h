@@ -23,19 +23,19 @@ class Content {
  public:
   std::uint64_t size() const { return size_; }
 
-  // The size, or less when only zeros follow: a multiple of the block size, or size().
+  // Returns the size without any whole blocks of zeros at the end.
   std::uint64_t stored_size() const;
 
   // Writes past the end extend the file; a gap reads as zeros.
   void write(std::uint64_t offset, BytesView bytes);
-  // Shares `bytes` when they are one whole block at its place.
+  // The same, but a whole, aligned block is shared instead of copied.
   void write(std::uint64_t offset, const Blob& bytes);
-  // Cuts, or extends with zeros.
+  // Truncates the content, or extends it with zeros.
   void resize(std::uint64_t size);
 
   // Reads up to `size` bytes, fewer at the end of the file.
   Bytes read(std::uint64_t offset, std::uint64_t size) const;
-  // 4096 bytes, zeros past the end; an empty Blob when all are zero.
+  // Returns one block of 4096 bytes, padded with zeros past the end. An empty Blob is a block of zeros.
   Blob block(std::uint64_t number) const;
 
   // Returns the stored blocks, in file order.

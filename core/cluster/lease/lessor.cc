@@ -15,7 +15,7 @@ namespace {
 // The longest duration that can be added to any simulated time without overflow.
 constexpr std::int64_t kLongest = std::numeric_limits<std::int64_t>::max() / (4 * kSecond);
 
-// Rows are keyed by the id, big endian.
+// A lease's record is keyed by its ID, in big-endian order.
 Bytes row_key(LeaseId id) {
   return big_endian(static_cast<std::uint64_t>(id.value()));
 }

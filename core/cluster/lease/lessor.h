@@ -19,6 +19,9 @@
 // Renewal and revocation take several calls, because etcd releases its lock in between: begin_renew, a checkpoint
 // through the log, finish_renew; and keys_of, each deletion, erase.
 //
+// Reading order: Lease and Lessor below; grant, the renewal and take_expired in lessor.cc; then promotion.cc. The
+// server's side is in server/lanes/maintenance/lease_lane.h and server/lanes/handler/lease_calls.cc.
+//
 //   invariant: each attached key belongs to exactly one lease, which items() names.
 //   invariant: on the primary every lease has an expiry and is queued; elsewhere none has.
 //   differs: etcd queues lease expiries in heaps, Orrery in ordered maps, which break ties by lease ID.
@@ -38,12 +41,14 @@
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "base/strong_types.h"
+#include "base/switches/bugs.h"
 #include "base/violation.h"
 #include "proto/rpc/lease_messages.h"
 
 namespace orrery::lease {
 
 using backend::Backend;
+using switches::Bug;
 
 inline constexpr std::int64_t kSecond = 1'000'000'000;  // units: nanoseconds
 inline constexpr std::int64_t kMaxTtl = 9'000'000'000;  // units: seconds
@@ -52,38 +57,37 @@ inline constexpr std::size_t kCheckpointBatch = 1000;
 // The lessor's configuration. A TTL below min_ttl is raised to it.
 struct LessorRules {
   std::int64_t min_ttl = 2;         // 1.5 election timeouts, rounded up. units: seconds
-  std::int64_t revoke_rate = 1000;  // leases a second
-  Nanos retry = seconds(3);         // until an expired lease is handed out again
+  std::int64_t revoke_rate = 1000;  // leases per second
+  Nanos retry = seconds(3);         // until take_expired returns a lease again
   bool checkpoints = false;         // periodically persist the remaining TTL
   Nanos checkpoint_interval = seconds(300);
   bool persist_checkpoints = false;  // checkpoints survive a restart
-  // etcd #13491: a leader that takes over existing leases no longer checkpoints them.
-  bool first_leader_checkpoints_only = false;
+  switches::BugSet bugs = {};        // the member's historical bugs, normally none
   // After a restart, honor a stored remaining TTL, regardless of which release wrote it.
   bool reads_checkpoints = false;
+
+  bool has_bug(Bug bug) const { return bugs.has(bug); }
 
   template <class F>
   void fields(F&& f) const {
     f("min_ttl", min_ttl), f("revoke_rate", revoke_rate), f("retry", retry);
     f("checkpoints", checkpoints), f("checkpoint_interval", checkpoint_interval);
     f("persist_checkpoints", persist_checkpoints);
-    if (first_leader_checkpoints_only) {
-      f("first_leader_checkpoints_only", first_leader_checkpoints_only);
-    }
+    if (bugs.has(Bug::LeaseCheckpointFirstLeaderOnly)) f("first_leader_checkpoints_only", true);
     if (reads_checkpoints) f("reads_checkpoints", reads_checkpoints);
   }
   friend bool operator==(const LessorRules&, const LessorRules&) = default;
 };
 
 struct Lease {
-  std::int64_t ttl = 0;             // granted
+  std::int64_t ttl = 0;             // as granted. units: seconds
   std::int64_t remaining = 0;       // as last checkpointed; 0 = the whole TTL
   std::optional<Nanos> expiry;      // unset unless this member is the primary
-  std::optional<Nanos> queued;      // its place in the expiry queue
-  std::optional<Nanos> checkpoint;  // its place in the checkpoint queue
+  std::optional<Nanos> queued;      // its time in the expiry queue
+  std::optional<Nanos> checkpoint;  // its time in the checkpoint queue
   OrderedMap<Blob, bool> keys;
 
-  // What a promotion or a renewal starts from.
+  // Returns the TTL with which a promotion or a renewal restarts the lease.
   std::int64_t start_ttl() const { return remaining > 0 ? remaining : ttl; }
 
   ORRERY_FIELDS(ttl, remaining, expiry, queued, checkpoint, keys);
@@ -132,7 +136,7 @@ class Lessor {
   // Returns expired leases, at most half a second's worth at the revoke rate. A lease is returned again after `retry`
   // unless it has been revoked by then.
   std::vector<LeaseId> take_expired(Nanos now, const Guards& guards = {});
-  // When take_expired will find something.
+  // Returns the earliest time at which take_expired will return a lease.
   std::optional<Nanos> next_expiry() const;
 
   // -- checkpoints
@@ -169,7 +173,7 @@ class Lessor {
   bool primary_ = false;
   OrderedMap<LeaseId, Lease> leases_;
   OrderedMap<Blob, LeaseId> items_;
-  Queue queue_;        // (when to look at it, lease)
+  Queue queue_;        // (time of the next expiry check, lease)
   Queue checkpoints_;  // (checkpoint time, lease)
 };
 

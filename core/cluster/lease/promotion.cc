@@ -27,7 +27,9 @@ void Lessor::promote(Nanos now, Nanos extend) {
   for (const LeaseId id : ids) {
     Lease* lease = leases_.edit(id);
     refresh(id, *lease, now, extend);
-    if (!rules_.first_leader_checkpoints_only) schedule_checkpoint(id, *lease, now);
+    // etcd #13491: a leader that takes over existing leases no longer checkpoints them.
+    if (rules_.has_bug(Bug::LeaseCheckpointFirstLeaderOnly)) continue;
+    schedule_checkpoint(id, *lease, now);
   }
   if (leases_.size() >= static_cast<std::size_t>(rules_.revoke_rate)) spread(now, extend);
 }

@@ -19,16 +19,17 @@
 
 namespace orrery::mvcc {
 
-inline constexpr std::size_t kCompactionBatchLimit = 1000;  // units: rows read, kept or not
+// units: records read, whether kept or not
+inline constexpr std::size_t kCompactionBatchLimit = 1000;
 
 struct CompactionJob {
   std::int64_t revision = 0;
-  std::int64_t prev_revision = -1;  // the compaction revision before
+  std::int64_t prev_revision = -1;  // the revision of the previous compaction
   bool stores_hash = false;  // the previous compaction finished, so this one sees every record
-  bool index_done = false;   // phase 2 has run
-  KeepSet keep;              // from phase 2
-  Revision next;             // the first row of the next batch
-  KeyValueHasher hasher;     // fed with every row read
+  bool index_done = false;   // the key index has been compacted
+  KeepSet keep;              // the revisions that compacting the key index has kept
+  Revision next;             // the first record of the next batch
+  KeyValueHasher hasher;     // hashes every record that is read
   std::uint64_t rows_deleted = 0;  // so far
 
   ORRERY_FIELDS(revision, prev_revision, stores_hash, index_done, keep, next, hasher, rows_deleted);
@@ -38,7 +39,7 @@ struct CompactionJob {
 
 struct CompactionBatch {
   bool done = false;        // finishedCompactRev is written
-  std::size_t scanned = 0;  // units: rows
+  std::size_t scanned = 0;  // units: records
   std::size_t deleted = 0;
 };
 

@@ -15,7 +15,8 @@ inline constexpr BytesView kScheduledCompactRev = "scheduledCompactRev";
 inline constexpr BytesView kFinishedCompactRev = "finishedCompactRev";
 
 void write_meta_revision(backend::Backend& backend, BytesView name, std::int64_t revision);
-// Nothing when the row is absent; Corrupt when its bytes are no revision.
+// Reads a revision from the bucket `meta`. Returns nothing if the record is absent, and fails with Corrupt if it is not
+// a revision.
 Result<std::optional<std::int64_t>> read_meta_revision(const backend::Backend& backend,
                                                        BytesView name);
 

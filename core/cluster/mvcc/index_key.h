@@ -12,7 +12,7 @@
 
 namespace orrery::mvcc {
 
-// What is looked for; a view, so it must not outlive its bytes. Never part of a world.
+// A key to look up. It is a view, so it must not outlive its bytes and is never part of a world.
 struct KeyQuery {
   PackedKeyPrefix head;
   BytesView bytes;

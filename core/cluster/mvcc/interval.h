@@ -15,7 +15,7 @@ struct KeyInterval {
 
   Kind kind = Kind::Single;
   BytesView key;
-  BytesView end;  // Bounded only: the first key beyond
+  BytesView end;  // the exclusive upper bound, if the kind is Bounded
 
   static KeyInterval of(BytesView key, BytesView range_end) {
     if (range_end.empty()) return {Kind::Single, key, {}};

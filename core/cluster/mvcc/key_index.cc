@@ -1,33 +1,19 @@
 #include "mvcc/key_index.h"
 
 #include "base/assert.h"
+#include "base/containers/galloping_search.h"
 #include "base/text.h"
 
 namespace orrery::mvcc {
 namespace {
 
-// Finds the newest revision with main <= at. Most reads are of recent revisions, so the search gallops back from the
-// end.
+// Returns the position of the newest revision with main <= at. Most reads are of recent revisions.
 std::optional<std::size_t> newest_at(const Sequence<Revision>& revisions, std::int64_t at) {
-  std::size_t high = revisions.size();  // from here on all are later than `at`
-  std::size_t low = 0;                  // the one before it, if any, is not
-  for (std::size_t width = 1; width <= high; width *= 2) {
-    if (revisions[high - width].main <= at) {
-      low = high - width + 1;
-      break;
-    }
-    high -= width;
-  }
-  while (low < high) {
-    const std::size_t middle = low + (high - low) / 2;
-    if (revisions[middle].main <= at) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  if (low == 0) return std::nullopt;
-  return low - 1;
+  const std::size_t later =
+      partition_point_near(revisions.size(), revisions.size() - 1,
+                           [&](std::size_t i) { return revisions[i].main <= at; });
+  if (later == 0) return std::nullopt;
+  return later - 1;
 }
 
 }  // namespace
@@ -101,8 +87,10 @@ std::size_t KeyIndex::first_kept(std::int64_t at, const Rules& rules) const {
   std::size_t i = 0;
   for (; !is_last(i); ++i) {
     const std::int64_t tombstone = generations_[i].revisions.back().main;
+    // etcd #18089: the generation is dropped with its tombstone.
+    if (rules.has_bug(Bug::CompactDropsTombstoneAtRev) && tombstone == at) continue;
     // A watch may start at `at` itself, so a deletion at exactly that revision must be kept.
-    if (rules.compact_drops_tombstone_at_rev ? tombstone > at : tombstone >= at) break;
+    if (tombstone >= at) break;
   }
   return i;
 }
@@ -117,7 +105,8 @@ void KeyIndex::collect(std::int64_t at, const Rules& rules, bool with_tombstones
     if (!newest) return;
     const bool closes = !is_last(i) && *newest + 1 == revisions.size();
     if (with_tombstones || !closes) kept.push_back(revisions[*newest]);
-    if (rules.compact_stops_at_generation_ending_at_rev) return;
+    // etcd #22376: the generation that was created in the same revision is overlooked.
+    if (rules.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }
 }
 
@@ -144,7 +133,8 @@ void KeyIndex::compact(std::int64_t at, const Rules& rules) {
     const std::optional<std::size_t> newest = newest_at(generations_[i].revisions, at);
     if (!newest) return;
     if (*newest > 0) generations_.edit(i).revisions.drop_front(*newest);
-    if (rules.compact_stops_at_generation_ending_at_rev) return;
+    // etcd #22376: the generation that was created in the same revision is overlooked.
+    if (rules.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }
 }
 

@@ -45,7 +45,7 @@ struct Generation {
 
 class KeyIndex {
  public:
-  // What a key was at a revision.
+  // A key's metadata at one revision.
   struct Found {
     Revision modified;
     Revision created;
@@ -65,7 +65,7 @@ class KeyIndex {
   // The same when the first record is a tombstone, because its puts were compacted away.
   void restore_tombstone(Revision revision);
 
-  // The key at revision `at`; nothing when it did not exist then.
+  // Returns the key as of revision `at`, or nothing if it did not exist then.
   std::optional<Found> find(std::int64_t at, const Guards& guards = {}) const;
   // Returns all revisions from main revision `from` on, keeping only the last of several with the same main revision.
   std::vector<Revision> since(std::int64_t from) const;
@@ -105,7 +105,7 @@ class KeyIndex {
   friend bool operator==(const KeyIndex&, const KeyIndex&) = default;
 
  private:
-  // The first generation that a compaction at `at` leaves.
+  // Returns the position of the first generation that survives a compaction at `at`.
   std::size_t first_kept(std::int64_t at, const Rules& rules) const;
   void collect(std::int64_t at, const Rules& rules, bool with_tombstones,
                std::vector<Revision>& kept) const;
@@ -116,7 +116,7 @@ class KeyIndex {
   Sequence<Generation> generations_;  // oldest first
 };
 
-// "[[2, 5, 7t][9]]"; subs only where they are not 0.
+// Formats the index as "[[2, 5, 7t][9]]". Sub-revisions are shown only if they are not 0.
 std::string to_text(const KeyIndex& index);
 
 // Returns the violated invariants among those listed above.

@@ -15,7 +15,7 @@ KeyValueHasher::KeyValueHasher(std::int64_t compact_revision, std::int64_t revis
 void KeyValueHasher::write(const BucketKey& row, BytesView key, BytesView value) {
   const std::int64_t main = row.revision.main;
   if (main > revision_) return;
-  // An empty keep set filters nothing: etcd's rule, which keeps old hashes as they were.
+  // As in etcd, an empty keep set filters nothing, which keeps its hashes compatible with earlier releases.
   if (main <= compact_revision_ && !keep_.empty() && !keep_.contains(row.revision)) return;
   if (main == compact_revision_ && row.tombstone) return;
   crc_ = crc32c(crc32c(crc_, key), value);

@@ -16,8 +16,8 @@ namespace orrery::mvcc {
 
 struct KeyValueHash {
   std::uint32_t hash = 0;
-  std::int64_t compact_revision = 0;  // rows at or below it were filtered
-  std::int64_t revision = 0;          // rows above it were left out
+  std::int64_t compact_revision = 0;  // up to it, only the surviving records were hashed
+  std::int64_t revision = 0;          // later records were not hashed
 
   ORRERY_FIELDS(hash, compact_revision, revision);
 
@@ -29,7 +29,7 @@ class KeyValueHasher {
   KeyValueHasher() = default;
   KeyValueHasher(std::int64_t compact_revision, std::int64_t revision, KeepSet keep);
 
-  // Rows come in key order.
+  // Adds a record to the hash, unless it is filtered out. Records must come in key order.
   void write(const BucketKey& row, BytesView key, BytesView value);
   KeyValueHash finish() const;
 

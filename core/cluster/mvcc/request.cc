@@ -93,7 +93,7 @@ class DeletedKeys {
     if (begin >= end) return;
     auto it = ends_.upper_bound(begin);
     if (it != ends_.begin() && std::prev(it)->second >= begin) --it;
-    while (it != ends_.end() && it->first <= end) {  // swallow what it touches
+    while (it != ends_.end() && it->first <= end) {  // merge the overlapping intervals
       begin = std::min(begin, it->first);
       end = std::max(end, it->second);
       it = ends_.erase(it);
@@ -104,7 +104,7 @@ class DeletedKeys {
   std::map<std::string, std::string, std::less<>> ends_;  // begin -> end, disjoint
 };
 
-// What a branch and the transactions inside it write.
+// The keys that a branch puts and deletes, including those of its nested transactions.
 struct Writes {
   std::set<BytesView> puts;
   DeletedKeys deletes;
@@ -142,7 +142,7 @@ Result<void> add_inner(Writes& writes, const rpc::TxnRequest& inner, const Guard
   return {};
 }
 
-// Deletes of this level first, then inner transactions, then the puts of this level.
+// Collects a branch's writes in etcd's order: its own deletes, its nested transactions, and then its own puts.
 Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch, const Guards& guards) {
   Writes writes;
   for (const rpc::RequestOp& op : branch) {

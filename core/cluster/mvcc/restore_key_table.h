@@ -26,7 +26,7 @@ class RestoredKeys {
  public:
   // Returns null if the key has not been seen. The pointer is valid until the next add().
   RestoredKey* find(BytesView key);
-  // requires: the key was not met
+  // requires: the key has not been added before
   void add(RestoredKey met);
 
   std::size_t size() const { return met_.size(); }
@@ -37,7 +37,7 @@ class RestoredKeys {
  private:
   struct Slot {
     std::uint32_t tag = 0;     // part of the key's digest, which rules out most other keys
-    std::uint32_t number = 0;  // 1 = the first of met_; 0 = free
+    std::uint32_t number = 0;  // its position in met_ plus one; 0 = the slot is free
   };
 
   void place(Digest digest, std::uint32_t number);

@@ -49,8 +49,8 @@ struct BucketKey {
 // The encoded backend key of a revision, stored without an allocation.
 class BucketKeyBytes {
  public:
-  static constexpr std::size_t kSize = 17;           // of a put
-  static constexpr std::size_t kTombstoneSize = 18;  // with the 't'
+  static constexpr std::size_t kSize = 17;           // the size of a put's key
+  static constexpr std::size_t kTombstoneSize = 18;  // a tombstone's key ends with a 't'
 
   explicit BucketKeyBytes(Revision revision, bool tombstone = false);
 

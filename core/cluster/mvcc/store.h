@@ -16,6 +16,10 @@
 //
 // The caller passes in the Backend, and Store holds only what can be rebuilt from it after a restart.
 //
+// Reading order: revision.h, key_index.h and tree_index.h for the data; store_range.cc for a read; txn.h,
+// store_txn_plan.cc and store_txn.cc for a write; compaction.h and store_compact.cc; and store_restore.cc for a
+// restart.
+//
 //   invariant: compact_revision <= current_revision.
 //   invariant: every revision in the index has a record in the `key` bucket.
 //   differs: etcd's store calls the lessor to attach keys to leases. Orrery's store returns each change (on restore,
@@ -86,7 +90,7 @@ class Store {
   // requires: is_read_only(request)
   Result<rpc::TxnResponse> read_txn(const Backend& backend, const rpc::TxnRequest& request,
                                     const Guards& guards = {}) const;
-  // One key as it was at revision `at`.
+  // Returns one key as of revision `at`, or nothing if it did not exist then.
   Result<std::optional<mvccpb::KeyValue>> find(const Backend& backend, View view, BytesView key,
                                                std::int64_t at, const Guards& guards = {}) const;
 
@@ -94,12 +98,10 @@ class Store {
   // Returns the stored changes of revisions [from, to), in order and without prev_kv.
   Result<std::vector<mvccpb::Event>> events_in(const Backend& backend, std::int64_t from,
                                                std::int64_t to) const;
-  // The key before the event; nothing for a creation, or when that state was compacted away.
-  std::optional<mvccpb::KeyValue> prev_kv(const Backend& backend, const mvccpb::Event& event) const;
 
   // -- writes, operation by operation (store_txn_plan.cc, store_txn.cc; apply in store_apply.cc)
-  // Decides every compare, inner ones too, on the state now, and checks what can fail: revisions of
-  // ranges, leases, ignore_value and ignore_lease. An error means nothing is applied.
+  // Evaluates every comparison, including nested ones, against the current state, and checks everything that can fail:
+  // the revisions of ranges, leases, ignore_value and ignore_lease. After an error, nothing is applied.
   Result<Plan> plan(const Backend& backend, const rpc::Request& request,
                     const LeaseKnown& lease_known, const Guards& guards = {}) const;
   TxnCursor begin(Plan plan) const;
@@ -107,7 +109,7 @@ class Store {
   // The result of one step of the plan.
   struct Step {
     bool done = false;  // no operation is left; finish() next
-    // What was written: attach its lease, detach the key's old one
+    // The record that was written, if any. The caller must update the key's lease from it.
     std::optional<mvccpb::KeyValue> change;
   };
 
@@ -116,8 +118,8 @@ class Store {
   Result<Step> step(Backend& backend, TxnCursor& cursor, const Guards& guards = {});
 
   struct Finished {
-    rpc::Response response;     // header: only the revision
-    std::int64_t revision = 0;  // the store's now
+    rpc::Response response;     // its header has only the revision
+    std::int64_t revision = 0;  // the store's revision afterward
     bool changed = false;
   };
 
@@ -131,7 +133,7 @@ class Store {
     std::int64_t revision = 0;
   };
 
-  // plan, begin, every step, finish, end_tx; a CompactionRequest is scheduled and run to its end.
+  // Applies a whole request at once: plan, begin, every step, finish and end_tx. A compaction is run to its end.
   Result<Applied> apply(Backend& backend, const rpc::Request& request,
                         const LeaseKnown& lease_known, const Guards& guards = {});
 
@@ -141,12 +143,12 @@ class Store {
   // Writes the key's next revision. The value and lease are already resolved.
   mvccpb::KeyValue put(Backend& backend, WriteTxn& txn, const Blob& key, const Blob& value,
                        LeaseId lease);
-  // False = the key does not exist.
+  // Writes a tombstone. Returns false if the key does not exist.
   bool delete_key(Backend& backend, WriteTxn& txn, const Blob& key);
   void end_write(const WriteTxn& txn);
 
   // -- compaction (store_compact.cc); phases in compaction.h
-  // Errors: Compacted (wait for the running job, then answer), FutureRev.
+  // Sets the compaction revision, and returns the job that deletes the records. Fails with Compacted or FutureRev.
   Result<CompactionJob> schedule_compaction(Backend& backend, std::int64_t revision,
                                             const Guards& guards = {});
   void compact_index(CompactionJob& job, const Guards& guards = {});
@@ -158,15 +160,15 @@ class Store {
   // -- restart (store_restore.cc)
   struct Restored {
     std::vector<std::pair<Blob, LeaseId>> leases;  // every key that has one, in key order
-    std::optional<CompactionJob> resume;  // scheduled again: commit the backend, then run it
-    std::string warning;                  // etcd's log line when resuming is not possible
+    std::optional<CompactionJob> resume;           // an interrupted compaction to run again
+    std::string warning;                           // etcd's log line when resuming is not possible
   };
 
   // Rebuilds all state from the backend, keeping the compaction hashes. Fails with Corrupt, naming the record.
   Result<Restored> restore(Backend& backend, const Guards& guards = {});
 
   // -- the hash by which members compare their stores (store_hash.cc)
-  // revision 0 = now. Errors: Compacted, FutureRev.
+  // Hashes the records up to this revision, or up to the current one for 0. Fails with Compacted or FutureRev.
   Result<KeyValueHash> hash_kv(const Backend& backend, std::int64_t revision,
                                const Guards& guards = {}) const;
 

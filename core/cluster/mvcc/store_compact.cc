@@ -31,7 +31,9 @@ Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t 
   CompactionJob job;
   job.revision = revision;
   job.prev_revision = compact_revision_;
-  job.stores_hash = previous_is_complete || rules_.store_hash_after_interrupted_compaction;
+  job.stores_hash = previous_is_complete;
+  // etcd #15919: a resumed compaction stores its hash as if it had seen every record.
+  if (rules_.has_bug(Bug::StoreHashAfterInterruptedCompaction)) job.stores_hash = true;
   compact_revision_ = revision;
   write_meta_revision(backend, kScheduledCompactRev, revision);
   return job;
@@ -40,7 +42,7 @@ Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t 
 void Store::compact_index(CompactionJob& job, const Guards& guards) {
   Rules rules = rules_;
   // A watch may start at the compaction revision, and would miss a deletion at exactly that revision (etcd #18089).
-  if (!guards.keeps(SafetyRule::KeepTombstone)) rules.compact_drops_tombstone_at_rev = true;
+  if (!guards.rule(SafetyRule::KeepTombstone)) rules.bugs.add(Bug::CompactDropsTombstoneAtRev);
   job.keep = index_.compact(job.revision, rules);
   job.hasher = KeyValueHasher(job.prev_revision, job.revision, job.keep);
   job.index_done = true;

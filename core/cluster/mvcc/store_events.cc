@@ -26,7 +26,7 @@ Result<std::vector<Event>> Store::events_in(const Backend& backend, std::int64_t
                                             std::int64_t to) const {
   constexpr std::int64_t kMostAtOnce = 10'000;
   std::vector<Event> events;
-  if (0 < from && from < to) {  // mostly one event a revision
+  if (0 < from && from < to) {  // most revisions have one event
     events.reserve(static_cast<std::size_t>(std::min(to - from, kMostAtOnce)));
   }
   std::optional<Error> unreadable;
@@ -37,7 +37,7 @@ Result<std::vector<Event>> Store::events_in(const Backend& backend, std::int64_t
       unreadable = row ? kv.error() : row.error();
       return false;
     }
-    if (row->tombstone) kv->mod_revision = row->revision.main;  // the row holds only the key
+    if (row->tombstone) kv->mod_revision = row->revision.main;  // a tombstone stores only its key
     Event& event = events.emplace_back();
     event.type = row->tombstone ? EventType::Delete : EventType::Put;
     event.kv = *std::move(kv);
@@ -47,16 +47,6 @@ Result<std::vector<Event>> Store::events_in(const Backend& backend, std::int64_t
                 BucketKeyBytes({to, 0}), 0, visit);
   if (unreadable) return fail(*unreadable);
   return events;
-}
-
-std::optional<KeyValue> Store::prev_kv(const Backend& backend, const Event& event) const {
-  const bool creates =
-      event.type == EventType::Put && event.kv.create_revision == event.kv.mod_revision;
-  if (creates) return std::nullopt;
-  const std::int64_t before = event.kv.mod_revision - 1;
-  if (before < compact_revision_) return std::nullopt;
-  Result<std::optional<KeyValue>> kv = find(backend, View::Read, event.kv.key, before);
-  return kv ? *std::move(kv) : std::nullopt;
 }
 
 }  // namespace orrery::mvcc

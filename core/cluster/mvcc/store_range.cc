@@ -81,11 +81,11 @@ void shape(const rpc::RangeRequest& request, const Rules& rules, rpc::RangeRespo
     response.more = true;
   }
   if (!request.keys_only) return;
-  const bool is_from_index =
-      rules.keys_only_from_index && request.sort_target != rpc::SortTarget::Value;
-  for (KeyValue& kv : kvs) {
-    kv.value = Blob();
-    if (is_from_index) kv.lease = LeaseId(0);
+  for (KeyValue& kv : kvs) kv.value = Blob();
+  // The key index does not know leases.
+  if (rules.release_does(Change::KeysOnlyFromIndex) &&
+      request.sort_target != rpc::SortTarget::Value) {
+    for (KeyValue& kv : kvs) kv.lease = LeaseId(0);
   }
 }
 

@@ -35,15 +35,15 @@ void add_row(Rebuilt& rebuilt, const BucketKey& row, const KeyValueView& kv, con
     std::ignore = met->index.tombstone(row.revision);
     return;
   }
+  // etcd #19179: a tombstone without an earlier record is left out of the index.
+  if (rules.has_bug(Bug::MvccRestoreIgnoresLoneTombstone) && row.tombstone) return;
   KeyIndex fresh;
-  if (!row.tombstone) {
-    fresh.restore({kv.create_revision, 0}, row.revision, kv.version);
-  } else if (!rules.restore_ignores_lone_tombstone) {
+  if (row.tombstone) {
     // Compaction removed the key's puts. A tombstone that is missing from the index would be deleted by a resumed
     // compaction, and a watch from its revision would miss the deletion.
     fresh.restore_tombstone(row.revision);
   } else {
-    return;
+    fresh.restore({kv.create_revision, 0}, row.revision, kv.version);
   }
   rebuilt.keys.add({.key = Blob(kv.key),
                     .index = std::move(fresh),
@@ -92,9 +92,9 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
   const std::int64_t ordered = scheduled->value_or(0);  // 0 = none, as in etcd
   // Compaction may have removed the newest records. A revision taken from the records alone would then fall, and this
   // member would reuse revisions that the others have passed (etcd #17780).
-  current_revision_ = std::max(rebuilt->last_revision, compact_revision_);
-  if (!rules_.restore_ignores_scheduled_compact) {
-    current_revision_ = std::max(current_revision_, ordered);
+  current_revision_ = std::max({rebuilt->last_revision, compact_revision_, ordered});
+  if (rules_.has_bug(Bug::RestoreIgnoresScheduledCompact)) {
+    current_revision_ = std::max(rebuilt->last_revision, compact_revision_);
   }
   if (!guards(ordered != 0 && ordered > compact_revision_,
               "a compaction was scheduled but did not finish",

@@ -17,7 +17,7 @@ bool is_marker(const PlannedOp& op) {
   return holds_alternative<EnterTxn>(op.op) || holds_alternative<LeaveTxn>(op.op);
 }
 
-// Moves on to the next range, put or delete. True = there is none.
+// Advances to the next range, put or delete. Returns true if there is none.
 bool skip_markers(TxnCursor& cursor) {
   const std::vector<PlannedOp>& ops = cursor.plan->ops;
   while (cursor.next_op < ops.size() && is_marker(ops[cursor.next_op])) ++cursor.next_op;
@@ -28,7 +28,7 @@ void write_row(Backend& backend, const KeyValue& row, Revision revision, bool to
   backend.put(backend::Bucket::Key, BucketKeyBytes(revision, tombstone), Blob(mvccpb::encode(row)));
 }
 
-// The operation's answer is complete.
+// Records the current operation's response, and advances to the next one.
 void finish_op(TxnCursor& cursor, rpc::ResponseOp piece) {
   cursor.pieces.push_back(std::move(piece));
   ++cursor.next_op;
@@ -113,7 +113,7 @@ void Store::end_write(const WriteTxn& txn) {
 
 Result<Store::Step> Store::step(Backend& backend, TxnCursor& cursor, const Guards& guards) {
   if (skip_markers(cursor)) return Step{.done = true, .change = {}};
-  const CopyOnWrite<Plan> plan = cursor.plan;  // stays while the cursor changes
+  const CopyOnWrite<Plan> plan = cursor.plan;  // a copy keeps it alive while the cursor changes
   Result<Step> stepped =
       visit(Overloaded{
                 [&](const rpc::RangeRequest& op) {
@@ -140,7 +140,7 @@ Result<Store::Step> Store::step_range(const Backend& backend, View view, TxnCurs
   return Step{};
 }
 
-// ignore_value on a key that this very transaction has deleted finds nothing: etcd panics there.
+// With ignore_value, a put fails if this same transaction has deleted the key. etcd panics there.
 Result<Store::Step> Store::step_put(Backend& backend, TxnCursor& cursor, const rpc::PutRequest& op,
                                     const Guards& guards) {
   guards.trace_call();

@@ -39,7 +39,7 @@ bool holds(const rpc::Compare& compare, const KeyValue& kv) {
   return satisfies(std::strong_ordering::equal, compare.result);
 }
 
-// Makes one plan; lives for the call.
+// Builds the plan of one request.
 class Planner {
  public:
   Planner(const Store& store, const Backend& backend, const LeaseKnown& lease_known,
@@ -120,7 +120,7 @@ class Planner {
     for (const PlannedOp& op : plan_.ops) {
       const auto* put = get_if<rpc::PutRequest>(&op.op);
       if (put == nullptr) continue;
-      Result<void> valid = check_ignored(*put);  // the other way round than alone
+      Result<void> valid = check_ignored(*put);  // in a transaction, this precedes the lease check
       if (valid) valid = check_lease(*put);
       if (!valid) return valid;
     }

@@ -36,7 +36,7 @@ class TreeIndex {
   };
 
   void put(const Blob& key, Revision revision);
-  // False = the key is not alive.
+  // Returns false if the key does not exist.
   [[nodiscard]] bool tombstone(const Blob& key, Revision revision);
   // Builds the index from all keys at once, in ascending order.
   static TreeIndex from_sorted(std::vector<Map::value_type> keys);
@@ -45,7 +45,7 @@ class TreeIndex {
 
   std::optional<KeyIndex::Found> find(BytesView key, std::int64_t at,
                                       const Guards& guards = {}) const;
-  // The keys of the interval that existed at revision `at`. limit 0 = none.
+  // Returns the keys of the interval that existed at revision `at`. A limit of 0 means no limit.
   Hits range(const KeyInterval& interval, std::int64_t at, std::int64_t limit,
              const Guards& guards = {}) const;
   std::int64_t count(const KeyInterval& interval, std::int64_t at) const;

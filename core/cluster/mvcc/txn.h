@@ -22,7 +22,7 @@ namespace orrery::mvcc {
 
 // The changes of one transaction; all get the revision begin + 1, with sub 0, 1, 2, ...
 struct WriteTxn {
-  std::int64_t begin_revision = 0;     // the store's when the transaction began
+  std::int64_t begin_revision = 0;     // the store's revision when the transaction began
   Sequence<mvccpb::KeyValue> changes;  // in order; a tombstone has only key and mod_revision
 
   // The revision that a read inside the transaction sees, which includes its own changes.
@@ -78,9 +78,9 @@ struct Plan {
   friend bool operator==(const Plan&, const Plan&) = default;
 };
 
-// A delete range under way: each key's tombstone is one change.
+// The progress of a delete range, which writes one tombstone per step.
 struct DeleteCursor {
-  Sequence<Blob> keys;                  // what was visible when the operation began
+  Sequence<Blob> keys;                  // the keys that existed when the operation began
   std::size_t next = 0;                 // position in keys
   Sequence<mvccpb::KeyValue> prev_kvs;  // empty unless asked for
 
@@ -94,14 +94,15 @@ struct TxnCursor {
   std::size_t next_op = 0;               // position in plan.ops
   std::optional<DeleteCursor> deleting;  // inside a delete range
   WriteTxn txn;
-  Sequence<rpc::ResponseOp> pieces;  // one answer per range, put and delete done
+  Sequence<rpc::ResponseOp> pieces;  // the response of each finished operation
 
   ORRERY_FIELDS(plan, next_op, deleting, txn, pieces);
 
   friend bool operator==(const TxnCursor&, const TxnCursor&) = default;
 };
 
-// The whole answer, headers' revisions filled in. requires: every operation done
+// Returns the whole response, with the revisions of its headers filled in.
+// requires: every operation is done
 rpc::Response assemble(const TxnCursor& cursor);
 
 }  // namespace orrery::mvcc

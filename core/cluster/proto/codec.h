@@ -14,7 +14,7 @@
 
 namespace orrery::wire {
 
-// Made for each message in the sources of proto/codecs.
+// Instantiated for each message type in proto/codecs.
 template <class M>
 struct Codec {
   static std::size_t size(const M& message);
@@ -50,7 +50,7 @@ Result<M> decode(BytesView bytes) {
 
 namespace orrery {
 
-// Each package's messages are written and read by its own names.
+// Each protobuf package's namespace has its own encode and decode.
 namespace raftpb {
 using wire::append_encoded, wire::decode, wire::encode, wire::encoded_size;
 }

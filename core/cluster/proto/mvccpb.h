@@ -11,7 +11,7 @@
 
 namespace orrery::mvccpb {
 
-// Text: whose the bytes are, a Blob's or those that were read.
+// `Text` is Blob for a message that owns its bytes, or BytesView for one that points into its encoding.
 template <class Text>
 struct BasicKeyValue {
   Text key;

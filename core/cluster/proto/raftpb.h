@@ -100,7 +100,7 @@ struct ConfChangeV2 {
   friend bool operator==(const ConfChangeV2&, const ConfChangeV2&) = default;
 };
 
-// Numbers are the wire's.
+// The values are those on the wire.
 enum class MessageType : std::uint8_t {
   Hup = 0,
   Beat = 1,
@@ -137,7 +137,7 @@ struct Message {
   NodeId from;
   Term term;      // 0 in MsgProp and MsgReadIndex
   Term log_term;  // of the entry at `index` (paper: prevLogTerm, lastLogTerm)
-  Index index;    // before `entries` (paper: prevLogIndex); in answers accepted, or rejected
+  Index index;    // prevLogIndex; in a reply, the accepted or rejected index
   std::vector<Entry> entries;
   Index commit;  // paper: leaderCommit
   NodeId vote;

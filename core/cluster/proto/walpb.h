@@ -14,15 +14,16 @@
 
 namespace orrery::walpb {
 
-// Numbers are the file's.
+// The values are those in the file.
 enum class RecordType : std::uint8_t { Metadata = 1, Entry = 2, State = 3, Crc = 4, Snapshot = 5 };
 
 std::string_view to_text(RecordType type);
 
 struct Record {
   RecordType type = RecordType::Metadata;
-  std::uint32_t crc = 0;  // the chain's value after `data`; in a Crc record: before this file
-  Blob data;              // the encoded entry, state, ...; none in a Crc record
+  // the running CRC including `data`; in a Crc record, that of earlier segments
+  std::uint32_t crc = 0;
+  Blob data;  // the encoded entry, state, ...; none in a Crc record
 
   ORRERY_FIELDS(type, crc, data);
 

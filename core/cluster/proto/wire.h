@@ -51,7 +51,7 @@ struct Field {
   BytesView bytes;          // the value of any other field
 };
 
-// Takes a number off `rest`. False = it does not end, or has more bytes than `most`.
+// Consumes a varint from `rest`. Returns false if it is truncated or longer than `most` bytes.
 inline bool take_varint(BytesView& rest, std::uint64_t& out, unsigned most = 10) {
   out = 0;
   for (unsigned i = 0; i < most && i < rest.size(); ++i) {
@@ -67,7 +67,7 @@ inline bool take_varint(BytesView& rest, std::uint64_t& out, unsigned most = 10)
 // The maximum nesting depth of messages and groups, as in libprotobuf.
 constexpr int kMaxDepth = 100;
 
-// Takes the next field off `rest`. False = the bytes are no field.
+// Consumes the next field from `rest`. Returns false if the bytes are not a valid field.
 bool take_field(BytesView& rest, Field& out, int depth = kMaxDepth);
 
 }  // namespace orrery::wire

@@ -11,6 +11,7 @@
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "base/strong_types.h"
+#include "base/switches/bugs.h"
 
 namespace orrery::raft {
 
@@ -30,21 +31,26 @@ enum class ReadOnlyOption : std::uint8_t {
   LeaseBased  // relies on the leader lease; unsafe if clocks drift
 };
 
-// Switches for historical bugs in etcd's Raft, described in docs/museum.md. All off is the correct behavior.
-struct Bugs {
-  // etcd #14370: the leader counts entries as stored when it has only appended them in memory.
-  bool commits_unwritten = false;
-  // etcd #7331: reads are answered before the leader has committed an entry of its own term.
-  bool reads_before_commit = false;
-  // etcd #12680: reads that arrive before the leader's first commit are dropped instead of postponed.
-  bool drops_early_reads = false;
-  // etcd #8501: a pre-vote of a lower term gets no answer, so its sender never learns of the higher one.
-  bool ignores_old_pre_votes = false;
-  // etcd PR 10998: a member that believes it is a learner ignores vote requests.
-  bool learners_refuse_votes = false;
+using switches::Bug;
 
-  ORRERY_FIELDS(commits_unwritten, reads_before_commit, drops_early_reads, ignores_old_pre_votes,
-                learners_refuse_votes);
+// The historical bugs that this node has (docs/museum.md), normally none.
+struct Bugs {
+  switches::BugSet set;
+
+  // Visits the bugs that are in Raft, in the order that digests fix.
+  template <class F>
+  void fields(F&& f) const {
+    f("commits_unwritten", set.has(Bug::RaftEmitsUnstableCommitted));
+    f("reads_before_commit", set.has(Bug::ReadindexBeforeTermCommit));
+    f("drops_early_reads", set.has(Bug::ReadindexDroppedUntilTimeout));
+    f("ignores_old_pre_votes", set.has(Bug::PrevoteIgnoresLowerTermSilently));
+    f("learners_refuse_votes", set.has(Bug::LearnerRefusesVote));
+  }
+  bool any_in_raft() const {
+    bool any = false;
+    fields([&any](const char* /*name*/, bool is_on) { any = any || is_on; });
+    return any;
+  }
   friend bool operator==(const Bugs&, const Bugs&) = default;
 };
 
@@ -84,7 +90,7 @@ struct Config {
     f("disable_conf_change_validation", disable_conf_change_validation);
     f("step_down_on_removal", step_down_on_removal);
     // Visited only when a bug is on, so that the digests in older saved runs stay valid.
-    if (bugs != Bugs{}) f("quirks", bugs);
+    if (bugs.any_in_raft()) f("quirks", bugs);
     if (max_entries_per_msg != 0) f("max_entries_per_msg", max_entries_per_msg);
   }
   friend bool operator==(const Config&, const Config&) = default;

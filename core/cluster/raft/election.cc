@@ -157,7 +157,7 @@ namespace {
 // An append, heartbeat or snapshot in the current term means that another candidate has won (section 5.2).
 Result<void> yield_to_leader(State& raft, const Io& io, const Message& m) {
   // The others ignore a candidate while they have a leader, so one that did not yield would never catch up.
-  if (!io.guards.keeps(SafetyRule::YieldToLeader)) return {};
+  if (!io.guards.rule(SafetyRule::YieldToLeader)) return {};
   become_follower(raft, io, m.term, m.from);
   return step_follower(raft, io, m);
 }

@@ -20,7 +20,7 @@
 namespace orrery::raft {
 
 enum class Campaign : std::uint8_t {
-  PreElection,  // ask first; the term stays
+  PreElection,  // a pre-vote, which does not increment the term
   Election,
   Transfer  // leadership transfer: voters ignore the leader lease
 };

@@ -14,7 +14,7 @@ namespace {
 // Only a leader sends this message, so record the sender as the leader.
 void heard_from_leader(State& raft, const Io& io, const Message& m) {
   // A timer that kept running would start elections against a healthy leader (section 5.2).
-  if (io.guards.keeps(SafetyRule::ResetElectionTimer)) raft.election_elapsed = 0;
+  if (io.guards.rule(SafetyRule::ResetElectionTimer)) raft.election_elapsed = 0;
   get<Follower>(raft.role).leader = m.from;
 }
 

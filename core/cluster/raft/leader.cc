@@ -130,7 +130,7 @@ void on_append_rejected(State& raft, const Io& io, Progress& progress, const Mes
       "{} received MsgAppResp(rejected, hint: (index {}, term {})) from {} for index {}", raft.id(),
       m.reject_hint, m.log_term, m.from, m.index);
   // Repeating the same probe would fail forever, and the follower would never catch up (section 5.3).
-  if (!io.guards.keeps(SafetyRule::RetryRejectedAppend)) return;
+  if (!io.guards.rule(SafetyRule::RetryRejectedAppend)) return;
   // Up to the hinted index, the follower has no entry with a later term than the hint's. None of the leader's entries
   // with a later term can match, so skip them all instead of one per round trip (section 5.3).
   const Index hint = m.log_term > Term(0)
@@ -294,7 +294,7 @@ void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m
   }
 }
 
-// Messages that are about a member.
+// Handles the messages that concern one follower's progress.
 void step_about_member(State& raft, const Io& io, const Message& m) {
   Progress* progress = raft.leader().progress.find(m.from);
   if (progress == nullptr) {

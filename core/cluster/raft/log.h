@@ -56,7 +56,7 @@ class Log {
 
   // Returns nothing if the index is compacted or beyond the end of the log.
   std::optional<Term> term(Index index) const;
-  // 0 where term() knows nothing.
+  // Returns 0 where term() returns nothing.
   Term term_or_zero(Index index) const { return term(index).value_or(Term(0)); }
 
   EntryId last_entry() const { return {term_or_zero(last_index()), last_index()}; }

@@ -130,7 +130,7 @@ bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   raft.log.restore(io, snapshot);
   // The snapshot replaces the log's configuration changes, too. A member that missed them would count its majorities
   // among the wrong voters (section 7).
-  if (io.guards.keeps(SafetyRule::SnapshotRestoresConfig)) {
+  if (io.guards.rule(SafetyRule::SnapshotRestoresConfig)) {
     switch_to(raft, io, {config_of(snapshot.conf_state), {}});
   }
   say_restored(raft, io, snapshot);

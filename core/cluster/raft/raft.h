@@ -2,6 +2,7 @@
 // Ready. It is a copyable value that owns its log storage and has no randomness, clock, output or blocking, so two
 // copies given the same calls stay equal. The caller calls tick, step or propose and then, while has_ready(), calls
 // take_ready(), processes the Ready (ready.h) and calls advance().
+// The algorithm itself is introduced in state.h.
 //   differs: where etcd's Raft panics, Orrery throws raft::Panic, which stops that member but not the simulation.
 //   also in: ready.cc (the Ready)
 //   from: etcd raft rawnode.go (RawNode)

@@ -54,12 +54,12 @@ void on_read_index(State& raft, const Io& io, const Message& m) {
     answer_read(raft, m, raft.log.committed());
     return;
   }
-  if (knows_commit_index(raft, io) || raft.config.bugs.reads_before_commit) {
-    start_read(raft, io, m);
-    return;
-  }
-  // The read waits for that commit. With the bug, it is dropped and the client times out (etcd #12680).
-  if (!raft.config.bugs.drops_early_reads) raft.postponed_reads.push_back(m);
+  if (knows_commit_index(raft, io)) return start_read(raft, io, m);
+  // etcd #7331: the read starts anyway, at a commit index that may be stale.
+  if (raft.has_bug(Bug::ReadindexBeforeTermCommit)) return start_read(raft, io, m);
+  // etcd #12680: the read is dropped, and the client times out.
+  if (raft.has_bug(Bug::ReadindexDroppedUntilTimeout)) return;
+  raft.postponed_reads.push_back(m);
 }
 
 void on_read_acknowledged(State& raft, const Io& io, const Message& m) {

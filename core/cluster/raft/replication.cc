@@ -13,7 +13,7 @@ namespace {
 
 // Counts the leader's own copy without waiting for the disk. A single voter then reports an entry as committed before
 // it is durable (etcd #14370).
-void count_as_written(State& raft, const Io& io, Index index) {
+void bug_count_unwritten(State& raft, const Io& io, Index index) {
   raft.leader().progress.find(raft.id())->maybe_update(index);
   if (maybe_commit(raft, io)) release_postponed_reads(raft, io);
 }
@@ -75,6 +75,15 @@ std::optional<std::vector<raftpb::Entry>> entries_for(const State& raft, const P
   return raft.log.slice(progress.next, end, raft.config.max_size_per_msg);
 }
 
+// The leader acknowledges its entries to itself. Like a follower's reply, the message waits for the disk.
+void acknowledge_own_copy(State& raft, const Io& io, Index index) {
+  if (raft.has_bug(Bug::RaftEmitsUnstableCommitted)) return bug_count_unwritten(raft, io, index);
+  // The leader's own copy counts only once it is on disk, or a crash could erase a committed entry (etcd #14370).
+  if (!io.guards.rule(SafetyRule::LeaderCountsAfterFsync))
+    return bug_count_unwritten(raft, io, index);
+  send(raft, MessageType::AppResp, raft.id()).index = index;
+}
+
 }  // namespace
 
 bool append_entries(State& raft, const Io& io, std::vector<raftpb::Entry> entries) {
@@ -85,12 +94,7 @@ bool append_entries(State& raft, const Io& io, std::vector<raftpb::Entry> entrie
   }
   if (!reserve_uncommitted(raft, io, payload_bytes(entries))) return false;
   raft.log.append(io, entries);
-  // The leader's own copy counts only once it is on disk, or a crash could erase a committed entry (etcd #14370).
-  if (raft.config.bugs.commits_unwritten || !io.guards.keeps(SafetyRule::LeaderCountsAfterFsync)) {
-    count_as_written(raft, io, index);
-  } else {
-    send(raft, MessageType::AppResp, raft.id()).index = index;
-  }
+  acknowledge_own_copy(raft, io, index);
   return true;
 }
 
@@ -139,7 +143,7 @@ void send_heartbeat(State& raft, const Io& io, NodeId to, const Blob& context) {
   // A heartbeat has no consistency check. Beyond its match index, the follower may have no entry or a deposed leader's,
   // and would commit that (Figure 2).
   Index commit = raft.log.committed();
-  if (io.guards.keeps(SafetyRule::CommitOnlyMatching)) commit = std::min(commit, progress.match);
+  if (io.guards.rule(SafetyRule::CommitOnlyMatching)) commit = std::min(commit, progress.match);
   Message& message = send(raft, MessageType::Heartbeat, to);
   message.commit = commit;
   message.context = context;

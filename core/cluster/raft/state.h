@@ -18,6 +18,10 @@
 // blocking, printing or randomness. Time advances through tick() (step.h), every 100 ms in etcd. The raftpb types are
 // etcd's own (proto/raftpb.h).
 //
+// Reading order: this file and step.h; election.h and rules/vote.cc; replication.h, follower.h, log.h, rules/repair.cc
+// and rules/commit.cc; then raft.h and ready.h, through which the server uses it. reads.h, membership.h, tracker/ and
+// quorum/ can wait.
+//
 //   invariant: the term never decreases, and within a term the vote changes only from unset to set.
 //   invariant: a message in `after_append` must not be sent until the state that it reports is on disk.
 //   from: raft paper Figure 2; etcd raft raft.go (raft)
@@ -57,6 +61,7 @@ struct State {
   std::vector<Message> postponed_reads;  // arrived before the leader's first commit in its term
 
   NodeId id() const { return config.id; }
+  bool has_bug(Bug bug) const { return config.bugs.set.has(bug); }
 
   bool is_leader() const { return holds_alternative<Leader>(role); }
 

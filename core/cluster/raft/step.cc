@@ -40,7 +40,7 @@ bool on_higher_term(State& raft, const Io& io, const Message& m) {
   say(io, LogLevel::Info, "{} [term: {}] received a {} message with higher term from {} [term: {}]",
       raft.id(), raft.term, m.type, m.from, m.term);
   // A leader that only adopted the term would lead it alongside the member that won it (section 5.1).
-  if (raft.is_leader() && !io.guards.keeps(SafetyRule::StepDownOnHigherTerm)) {
+  if (raft.is_leader() && !io.guards.rule(SafetyRule::StepDownOnHigherTerm)) {
     raft.term = m.term;
     return true;
   }
@@ -60,36 +60,46 @@ void reject_old_pre_vote(State& raft, const Io& io, const Message& m) {
 // A message of an earlier term must not be handled as a current one (section 5.1).
 bool refuses_old_term(const Io& io, const Message& m) {
   // A deposed leader's entries would overwrite those that its successor has committed.
-  if (is_sent_by_leaders(m)) return io.guards.keeps(SafetyRule::RejectStaleLeader);
+  if (is_sent_by_leaders(m)) return io.guards.rule(SafetyRule::RejectStaleLeader);
   // This member has forgotten its vote of that term, and could vote in it again.
-  if (is_vote_request(m)) return io.guards.keeps(SafetyRule::RejectStaleCandidate);
+  if (is_vote_request(m)) return io.guards.rule(SafetyRule::RejectStaleCandidate);
   // A vote or an acknowledgment of that term says nothing about this one.
-  return io.guards.keeps(SafetyRule::IgnoreStaleReplies);
+  return io.guards.rule(SafetyRule::IgnoreStaleReplies);
+}
+
+void ignore_old_term(const State& raft, const Io& io, const Message& m) {
+  say(io, LogLevel::Info, "{} [term: {}] ignored a {} message with lower term from {} [term: {}]",
+      raft.id(), raft.term, m.type, m.from, m.term);
+}
+
+// Pre-vote made no member reply to an earlier term, so the sender never learned of the later one (etcd #8501).
+bool bug_stays_silent(const State& raft, const Message& m) {
+  return m.type == MessageType::PreVote || !raft.config.check_quorum;
 }
 
 void on_lower_term(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
   io.guards(false, "the message is of this member's term or a later one",
             {{"message term", m.term}, {"term", raft.term}, {"from", m.from}});
-  const bool silent = raft.config.bugs.ignores_old_pre_votes;  // bug switch: etcd #8501
-  const bool holds_back = raft.config.check_quorum || (raft.config.pre_vote && !silent);
+  if (raft.has_bug(Bug::PrevoteIgnoresLowerTermSilently) && bug_stays_silent(raft, m)) {
+    return ignore_old_term(raft, io, m);
+  }
+  const bool holds_back = raft.config.check_quorum || raft.config.pre_vote;
   if (holds_back && (m.type == MessageType::Heartbeat || m.type == MessageType::App)) {
     // With pre-vote or the leader lease (election.h), this member's vote requests depose no leader, so a stale leader
     // would never learn of the newer term. This reply tells it, and it steps down.
     send(raft, MessageType::AppResp, m.from);
-  } else if (m.type == MessageType::PreVote && !silent) {
+  } else if (m.type == MessageType::PreVote) {
     reject_old_pre_vote(raft, io, m);
   } else {
-    say(io, LogLevel::Info, "{} [term: {}] ignored a {} message with lower term from {} [term: {}]",
-        raft.id(), raft.term, m.type, m.from, m.term);
+    ignore_old_term(raft, io, m);
   }
 }
 
 // Before etcd 3.4 a learner did not vote, even one that had been promoted and did not know it yet. An election that
 // needed its vote could never be won (etcd #10998).
-bool is_asked_in_vain(const State& raft, const Io& io) {
-  return raft.config.bugs.learners_refuse_votes &&
-         !io.guards(!raft.cluster.is_learner(raft.id()), "this member is not a learner");
+bool bug_refuses_as_learner(const State& raft, const Io& io) {
+  return !io.guards(!raft.cluster.is_learner(raft.id()), "this member is not a learner");
 }
 
 Result<void> step_role(State& raft, const Io& io, const Message& m) {
@@ -112,7 +122,7 @@ void tick_election(State& raft, const Io& io) {
   }
   if (!raft.is_promotable()) return;
   // Nothing else starts an election, so without this a failed leader is never replaced (section 5.2).
-  if (!io.guards.keeps(SafetyRule::ElectionTimeout)) return;
+  if (!io.guards.rule(SafetyRule::ElectionTimeout)) return;
   raft.election_elapsed = 0;
   stand_for_election(raft, io, raft.config.pre_vote ? Campaign::PreElection : Campaign::Election);
 }
@@ -136,7 +146,7 @@ void tick_leader(State& raft, const Io& io) {
   if (leader.heartbeat_elapsed < raft.config.heartbeat_ticks) return;
   leader.heartbeat_elapsed = 0;
   // Without heartbeats, the followers of an idle leader time out and depose it (section 5.2).
-  if (!io.guards.keeps(SafetyRule::SendHeartbeats)) return;
+  if (!io.guards.rule(SafetyRule::SendHeartbeats)) return;
   broadcast_heartbeat(raft, io, leader.reads.newest_context());
 }
 
@@ -163,7 +173,7 @@ Result<void> step(State& raft, const Io& io, const Message& m) {
     return {};
   }
   if (is_vote_request(m)) {
-    if (is_asked_in_vain(raft, io)) return {};
+    if (raft.has_bug(Bug::LearnerRefusesVote) && bug_refuses_as_learner(raft, io)) return {};
     on_vote_request(raft, io, m);
     return {};
   }

@@ -29,9 +29,9 @@ void tick(State& raft, const Io& io);
 
 // Acknowledges that the data handed out for writing is on disk.
 struct Written {
-  Term term;       // in which it was handed out
-  EntryId last;    // the log's last entry then; index 0 = all of it was on disk already
-  Index snapshot;  // 0 = no snapshot was among it
+  Term term;       // the term in which the data was handed out
+  EntryId last;    // the log's last entry at that time; index 0 = no entry was unstable
+  Index snapshot;  // the index of the snapshot that was written, or 0
 
   ORRERY_FIELDS(term, last, snapshot);
   friend bool operator==(const Written&, const Written&) = default;

@@ -46,10 +46,10 @@ class Storage {
   // restart begins.
   const raftpb::Snapshot& snapshot() const { return snapshot_; }
 
-  // Replaces it without touching the log.
+  // Replaces the snapshot without changing the log.
   void set_snapshot(raftpb::Snapshot snapshot) { snapshot_ = std::move(snapshot); }
 
-  // False = a snapshot is being made; Raft asks again later.
+  // Returns false while a snapshot is being created. Raft then asks again later.
   bool snapshot_available() const { return snapshot_available_; }
 
   // Overwrites from the first given entry on. Entries that are compacted already are skipped.
@@ -73,8 +73,8 @@ class Storage {
   raftpb::HardState hard_state_;
   raftpb::Snapshot snapshot_;
   bool snapshot_available_ = true;
-  Index compacted_index_;  // the entry before the first one
-  Term compacted_term_;    // and its term
+  Index compacted_index_;  // the index of the last compacted entry
+  Term compacted_term_;    // the term of that entry
   Sequence<raftpb::Entry> entries_;
 };
 

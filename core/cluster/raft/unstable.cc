@@ -60,7 +60,7 @@ void Unstable::truncate_and_append(const Io& io, std::span<const raftpb::Entry> 
   const Index from = entries.front().index;
   check(from <= end(), "a log has no gap");
   if (from == end()) {
-    // Goes on where the log ends.
+    // The entries continue the log, so nothing is truncated.
   } else if (from <= offset_) {
     say(io, LogLevel::Info, "replace the unstable entries from index {}", from);
     entries_.clear();

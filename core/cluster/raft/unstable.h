@@ -57,7 +57,7 @@ class Unstable {
 
   const std::optional<raftpb::Snapshot>& snapshot() const { return snapshot_; }
 
-  // Everything is being written now.
+  // Records that all entries and the snapshot have been handed out for writing.
   void accept_in_progress();
 
   // Marks the log as stable up to this entry, unless the entry has been replaced.

@@ -22,7 +22,7 @@ class Alarms {
   bool any(rpc::AlarmType type) const;
   // AlarmType::None lists the alarms of every type.
   std::vector<rpc::AlarmMember> list(rpc::AlarmType type) const;
-  // Error: Corrupt, naming the row.
+  // Reads the alarms from the backend. Fails with Corrupt, naming the record.
   Result<void> restore(const backend::Backend& backend);
 
   ORRERY_FIELDS(raised_);
@@ -32,7 +32,7 @@ class Alarms {
   OrderedMap<std::pair<rpc::AlarmType, NodeId>, bool> raised_;
 };
 
-// As Status shows it: "memberID:5 alarm:NOSPACE".
+// Formats an alarm as the Status call does: "memberID:5 alarm:NOSPACE".
 std::string to_text(const rpc::AlarmMember& alarm);
 
 }  // namespace orrery::server

@@ -1,8 +1,7 @@
 // Handles a client canceling a call or closing a watch stream.
-//   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream.close)
 //   differs: etcd ends a canceled linearizable read at once; Orrery awaits the read index, then drops the response.
-// from: grpc-go internal/transport http2_server.go (handleRSTStream): the handler's context is cancelled; etcd
-//       server/etcdserver/api/v3rpc/watch.go (serverWatchStream.close)
+//   from: grpc-go internal/transport/http2_server.go (handleRSTStream); etcd server/etcdserver/api/v3rpc/watch.go
+//         (serverWatchStream.close)
 #include <algorithm>
 
 #include "server/context.h"
@@ -12,8 +11,8 @@ namespace {
 
 using HandlerPhase = HandlerLane::Phase;
 
-// Does the handler only wait, so that its context's end ends it?
-bool can_be_left(HandlerPhase phase) {
+// Reports whether the handler is only waiting, so that canceling its call can end it at once.
+bool is_cancelable(HandlerPhase phase) {
   switch (phase) {
     case HandlerPhase::Propose:
     case HandlerPhase::WaitApply:
@@ -37,11 +36,11 @@ bool can_be_left(HandlerPhase phase) {
 }
 
 // An entry that the call has already proposed is still applied.
-void leave_call(Context& context, const Address& client, std::uint64_t call) {
+void cancel_call(Context& context, const Address& client, std::uint64_t call) {
   VolatileState& run = context.run;
   for (const auto& [no, known] : run.handlers) {
     if (known.client != client || known.call != call) continue;
-    if (!can_be_left(known.phase)) return;
+    if (!is_cancelable(known.phase)) return;
     HandlerLane& handler = *run.handlers.edit(no);
     if (handler.phase == HandlerPhase::WaitApply) run.waiters.erase(handler.request_id);
     refuse(handler, Errc::Canceled);
@@ -54,7 +53,7 @@ void leave_call(Context& context, const Address& client, std::uint64_t call) {
 
 void receive_reset(Context& context, const Address& client, const CallReset& reset) {
   context.trace_call();
-  if (!reset.is_watch) return leave_call(context, client, reset.number);
+  if (!reset.is_watch) return cancel_call(context, client, reset.number);
   VolatileState& run = context.run;
   const std::uint64_t* known = run.stream_numbers.find(std::pair(client, reset.number));
   if (known == nullptr) return;
@@ -66,8 +65,8 @@ void receive_reset(Context& context, const Address& client, const CallReset& res
 
 void close_stream(Context& context, std::uint64_t no) {
   VolatileState& run = context.run;
-  // One of its watchers may be a victim that is being retried: looked at again after that.
-  if (!run.watches.close_stream(watch::StreamId(no), context.step.guards())) return;
+  // If one of its watchers is a victim that is being retried, the next step tries again.
+  if (!run.watches.close_stream(watch::StreamId(no), context.guards)) return;
   const StreamLane& lane = *run.streams.find(no);
   const Address client = lane.client;
   const std::uint64_t stream = lane.client_stream;

@@ -17,13 +17,12 @@
 
 namespace orrery::server {
 
-// Names, addresses and ids of a cluster made at once.
 struct ClusterPlan {
   struct Peer {
     NodeId id;
     std::string name;
-    std::string peer_url;    // or several, with commas between
-    std::string client_url;  // likewise
+    std::string peer_url;    // one URL, or several separated by commas
+    std::string client_url;  // in the same form
 
     std::vector<std::string> peer_urls() const { return split_list(peer_url); }
     std::vector<std::string> client_urls() const { return split_list(client_url); }
@@ -33,27 +32,26 @@ struct ClusterPlan {
   };
   Version version = Version::V3_6;
   std::uint64_t cluster_id = 0;
-  // n1 first; those that were added later, as known when this member started
+  // The members by address number, starting with n1. It includes the members that were added before this one started.
   std::vector<Peer> peers;
-  std::uint32_t initial_members = 0;  // how many of them were there at birth
+  std::uint32_t initial_members = 0;  // how many of them bootstrapped the cluster
   std::string token;                  // the cluster token; empty = the default
-  BugSet bugs;                        // this member's own, as its version is
+  BugSet bugs;                        // the historical bugs that this member has
   std::vector<Peer> replaced;         // initial members whose address another member has taken
-  std::optional<int>
-      patch;  // 4 of 3.6.4; none = the world names only the line: ../compat/patch_release_changes.h
+  std::optional<int> patch;           // the 4 of 3.6.4; absent if only the minor version was chosen
   std::string program = {};  // command line of an external node; empty for the built-in etcd
-  SafetyRuleSet omitted_rules = {};  // this member's own, like its bugs
+  SafetyRuleSet omitted_rules = {};  // the safety rules that are off on this member
   bool is_recovered = false;  // the cluster came from `snapshot restore` or --force-new-cluster
 
   Release release() const { return {.line = version, .patch = patch}; }
-  // 1 for n1; 0 = not of this cluster
+  // Returns the member's address number, such as 1 for n1, or 0 if it is not in the plan.
   std::uint32_t number_of(NodeId id) const;
 
   template <class F>
   void fields(F&& f) const {
     f("version", version), f("cluster_id", cluster_id), f("peers", peers);
     f("founders", initial_members);
-    // What was added later counts only where it is set, so that old saved runs keep their digests.
+    // These are visited only when set, so that older saved runs keep their digests.
     if (!token.empty()) f("token", token);
     if (!bugs.empty()) f("quirks", bugs);
     if (!replaced.empty()) f("replaced", replaced);
@@ -75,8 +73,8 @@ struct PeerPlace {
   friend bool operator==(const PeerPlace&, const PeerPlace&) = default;
 };
 
-// Ids as etcd derives them: SHA-1 over peer URL and cluster token, over the member ids. `places`: n1 first, for as many
-// as differ from the usual. An empty token is the usual one.
+// Plans a new cluster, deriving the member and cluster IDs as etcd does. `places` overrides the names and URLs of the
+// first members, and an empty token means etcd's default.
 ClusterPlan plan_cluster(std::uint32_t members, Version version,
                          const std::vector<PeerPlace>& places = {}, const std::string& token = {});
 

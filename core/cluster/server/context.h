@@ -1,5 +1,5 @@
-// Context bundles the references that a lane needs while it runs one phase. This header is internal to the server and
-// declares the helpers that lanes share; lane-specific ones are in lanes/.
+// Context bundles what a lane needs while it runs one phase, and ConstContext what it needs to decide whether it can
+// run. This header is internal to the server. It also declares the helpers that several lanes share.
 //   in: the sources that are named below
 #pragma once
 
@@ -21,33 +21,44 @@ using datadir::kSnapDir;
 using datadir::kWalDir;
 
 struct Context {
-  Effects& step;  // the clock, the guards, the way out
+  Effects& step;  // the simulator: time, seeded random values and outgoing packets
   Member& member;
-  VolatileState& run;  // the member's memory
+  VolatileState& run;    // the member's memory
+  const Guards& guards;  // returns a condition, and records it for the debugger
 
-  Context(Effects& s, Member& m) : step(s), member(m), run(m.edit_running()) {
+  Context(Effects& s, Member& m) : step(s), member(m), run(m.edit_running()), guards(s.guards()) {
     step.omit_rules(member.behavior().omitted_rules);
   }
 
+  Nanos now() const { return step.now(); }
   const Settings& settings() const { return step.settings(); }
-
   const Behavior& behavior() const { return member.behavior(); }
-  bool has(Bug one) const { return behavior().has(one); }
-  bool follows(PatchChange rule) const { return behavior().follows(rule); }
-  bool keeps(SafetyRule rule,
-             const std::source_location& where = std::source_location::current()) const {
-    return step.guards().keeps(rule, where);
+
+  // Stops this member, as a panic stops etcd.
+  [[noreturn]] void panic(std::string why) const { step.panic(std::move(why)); }
+
+  // -- the three kinds of switch (compat/release_behavior.h)
+  bool has_bug(Bug bug) const { return behavior().has_bug(bug); }
+  bool release_does(Change change) const { return behavior().release_does(change); }
+  bool rule(SafetyRule which,
+            const std::source_location& where = std::source_location::current()) const {
+    return guards.rule(which, where);
+  }
+  bool rule(SafetyRule which, bool condition, std::string_view description,
+            std::initializer_list<Fact> facts = {},
+            const std::source_location& where = std::source_location::current()) const {
+    return guards.rule(which, condition, description, facts, where);
   }
 
   void trace_call(const std::source_location& where = std::source_location::current()) const {
-    step.guards().trace_call(where);
+    guards.trace_call(where);
   }
 
   void send(const Address& to, Channel channel, Payload payload) {
     step.send({member_address(member.no()), to, channel, std::move(payload)});
   }
 
-  // The handler may have become ready, or ceased to be: see Member::touch.
+  // Makes the simulator recheck whether the handler is ready (see Member::touch).
   void touch_handler(std::uint64_t no) { member.touch({.kind = LaneKind::Handler, .no = no}); }
 
   // Returns the time at which an fsync that starts now completes.
@@ -69,13 +80,16 @@ struct Context {
   }
 };
 
-// What a readiness function gets in place of a Context: it may look, and change nothing.
+// The read-only counterpart of Context, for deciding whether a lane is ready.
 struct ConstContext {
   const Member& member;
   const VolatileState& run;
   const Guards& guards;
 
   ConstContext(const Member& m, const Guards& g) : member(m), run(m.running()), guards(g) {}
+
+  bool has_bug(Bug bug) const { return member.behavior().has_bug(bug); }
+  bool release_does(Change change) const { return member.behavior().release_does(change); }
 
   // Use this in place of guards.rule(). Readiness is computed for every lane after every step, so `guards` is not
   // given the member's omitted rules beforehand.
@@ -97,13 +111,28 @@ T must(const Effects& step, Result<T> result, std::string_view what) {
 
 template <class T>
 void must(const Context& context, const Result<T>& done, std::string_view what) {
-  if (!done) context.step.panic(text("{}: {}", what, done.error().detail));
+  if (!done) context.panic(text("{}: {}", what, done.error().detail));
 }
 
-// Null = the request is another one.
+// Returns the request as a request of the Lease service of this kind, or null if it is something else.
 template <class Kind>
 const Kind* lease_request(const rpc::Request& request) {
   return get_if<Kind>(get_if<rpc::LeaseRequest>(&request));
+}
+
+// The same for the Maintenance service.
+template <class Kind>
+const Kind* maintenance_request(const rpc::Request& request) {
+  return get_if<Kind>(get_if<rpc::MaintenanceRequest>(&request));
+}
+
+// Reports whether the request belongs to the KV service.
+inline bool is_kv(const rpc::Request& request) {
+  return holds_alternative<rpc::RangeRequest>(request) ||
+         holds_alternative<rpc::PutRequest>(request) ||
+         holds_alternative<rpc::DeleteRangeRequest>(request) ||
+         holds_alternative<rpc::TxnRequest>(request) ||
+         holds_alternative<rpc::CompactionRequest>(request);
 }
 
 // Reports the role that the server last saw, which may lag behind Raft's.
@@ -112,24 +141,28 @@ inline bool is_leader(const VolatileState& run) {
 }
 
 // -- locks.cc
-bool batch_tx_is_free(const ConstContext& look);
-bool watch_mutex_is_free(const ConstContext& look);
+bool batch_tx_is_free(const ConstContext& context);
+bool watch_mutex_is_free(const ConstContext& context);
 void acquire(Lock& lock, LaneKind owner);
-// The watch store's mutex also holds up the receive loops of streams with requests waiting: they are looked at again.
+// These two also recheck the streams whose receive loop waits for the mutex.
 void acquire_watch_mutex(Context& context, LaneKind owner);
 void release_watch_mutex(Context& context);
 
-// A defragmentation that waits for the lock is looked at again.
+// Also rechecks the handlers that wait for the lock.
 void release_batch_tx(Context& context);
 // Takes the batch tx lock and makes the applying index the consistent index.
 void take_batch_tx_inside_apply(Context& context);
-// Readers see what was written under the lock. True = the batch must be committed before the lock is released: the
-// caller keeps it and runs a CommitFrame. Otherwise the lock is free now.
+// Ends a write transaction, which makes its changes visible to readers. Returns true if the batch must be committed
+// now: the caller then keeps the lock and runs a CommitFrame. Otherwise the lock is released.
 bool end_batch_tx(Context& context);
 
-// -- recover.cc: what memory holds beside the disk, from a backend's rows. Each panics when the rows are broken.
+// -- restart.cc
+// Resolves the member's plan into its Behavior. It must precede any Context for a member that is starting.
+void choose_behavior(const Effects& step, Member& member);
+
+// -- recover.cc: rebuilds memory from a backend's records. Each function panics if they are damaged.
 backend::Backend open_backend(const Effects& step, const disk::Disk& disk, std::string_view path);
-// 0 = there is none yet.
+// Returns 0 if the backend has no consistent index yet.
 Index consistent_index_of(const backend::Backend& backend);
 void recover_index(VolatileState& run, const backend::Backend& backend);
 // Marks all entries that the snapshot covers as applied.
@@ -145,28 +178,29 @@ std::vector<rpc::Member> initial_members(const ClusterPlan& plan);
 
 // -- membership.cc
 // Writes a member's current record, or records that it was removed.
-void write_member_row(Context& context, NodeId id);
+void write_member_record(Context& context, NodeId id);
 // Validates peer URLs as etcd does (a port, no path), and normalizes a new member's URLs (trimmed and sorted).
-bool are_urls(const std::vector<std::string>& urls);
-std::vector<std::string> tidy_urls(std::vector<std::string> urls);
-// Returns the number at which a member listens, or 0 if unknown. The initial cluster takes precedence over the
-// configuration and the member's own messages, so connections survive a change of URLs, as etcd's streams do.
+bool are_valid_urls(const std::vector<std::string>& urls);
+std::vector<std::string> normalized_urls(std::vector<std::string> urls);
+// Returns a member's address number (2 for n2), or 0 if it is unknown. The plan takes precedence over the member list
+// and over the sender's own messages, so connections survive a change of URLs, as etcd's streams do.
 std::uint32_t number_of(const Member& member, NodeId id);
 // Assigns a number to each cluster member that runs in another process.
 void meet_members(Context& context);
 
-// -- member.cc: what each response begins with
+// -- lanes/handler_lane.cc: the header that each response begins with
 rpc::ResponseHeader header(const Context& context, std::int64_t revision);
-// Sets the top header of a response, whatever its kind; its revision is what the response carries.
+// Fills in a response's header, and keeps the revision that it already has.
 void fill_header(const Context& context, rpc::Response& response);
 
-// -- client_disconnect.cc: a client goes away
+// -- client_disconnect.cc: a client cancels a call or closes a stream
 void receive_reset(Context& context, const Address& client, const CallReset& reset);
 // requires: the stream is closing, and the watch store's mutex is free
 void close_stream(Context& context, std::uint64_t no);
 
-// -- lanes/watch/v2_watch.cc: the long polls of etcd 2
-void receive_old(Context& context, const Address& client, const v2watch::V2WatchRequest& request);
-void tell_old_watches(Context& context, const std::vector<mvccpb::Event>& events);
+// -- lanes/watch/v2_watch.cc: the long polls of etcd's v2 API
+void receive_v2_watch(Context& context, const Address& client,
+                      const v2watch::V2WatchRequest& request);
+void notify_v2_watches(Context& context, const std::vector<mvccpb::Event>& events);
 
 }  // namespace orrery::server

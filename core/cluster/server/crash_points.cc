@@ -243,7 +243,7 @@ bool holds(const Member& member, const LaneId& lane, Also also, const Settings& 
   return false;
 }
 
-// The names, each once, without a place's own.
+// Reports whether this is the first row with its name. A point has one row for each of its places.
 bool is_first(const Row& row) {
   const auto first =
       std::ranges::find_if(kPoints, [&](const Row& one) { return one.name == row.name; });

@@ -13,26 +13,26 @@
 
 namespace orrery::server {
 
-// A phase of a lane, and what must hold beside it.
+// A phase of a lane at which a crash point lies, with a further condition.
 struct CrashPlace {
   enum class Also : std::uint8_t {
     Nothing,
     Follower,        // the Ready was taken by a follower
-    NobodyToTell,    // no watcher hears of the transaction, so its end follows in the same phase
+    NobodyToTell,    // no watcher gets an event, so End runs in the same phase
     LastBatch,       // this batch of the compaction finishes it
     AfterLastBatch,  // the batch before this commit finished it
     AfterBatch,      // the batch before this commit did not finish it
     ForCompaction,   // the commit writes a scheduled compaction
     ConfChange,      // the entry is a configuration change
-    Normal,          // the entry is none
-    WithSnapshot,    // the Ready brings a snapshot
-    TimeToLive,      // a lease's time to live is asked for
-    Publishes,       // the member has not told the others its name
+    Normal,          // the entry is not a configuration change
+    WithSnapshot,    // the Ready contains a snapshot
+    TimeToLive,      // the call is LeaseTimeToLive
+    Publishes,       // the member has not published its name yet
     Forwarded,       // another member forwarded the call
     ForwardedTimeToLive,
   };
   std::string lane;   // "raft"; "commit" also stands for a commit inside another lane
-  std::string phase;  // as position_of() says
+  std::string phase;  // as position_of() names it
   Also also = Also::Nothing;
 
   friend bool operator==(const CrashPlace&, const CrashPlace&) = default;
@@ -40,19 +40,19 @@ struct CrashPlace {
 
 struct CrashPoint {
   std::string name;
-  std::vector<CrashPlace> places;  // any of them
+  std::vector<CrashPlace> places;  // the member is at the point if it is at any of these
   bool is_after_phase = false;     // no phase follows the point, so a crash comes after this one
 
   friend bool operator==(const CrashPoint&, const CrashPoint&) = default;
 };
 
-// Errors: WrongUse, listing the points there are.
+// Fails with WrongUse for an unknown name, and lists the valid ones.
 Result<CrashPoint> find_crash_point(std::string_view name);
 std::vector<std::string> crash_point_names();
-// Is this lane of the member, which the schedule is about to run, at the point?
+// Reports whether the phase that this lane runs next is at the crash point.
 bool is_at(const Member& member, const LaneId& lane, const CrashPoint& point,
            const Settings& settings);
-// The same by name, for a failpoint.
+// The same for a failpoint's name.
 bool is_at_failpoint(const Member& member, const LaneId& lane, std::string_view name,
                      const Settings& settings);
 // Reports whether the failpoint has code to run for the term `return`.

@@ -16,7 +16,8 @@
 
 namespace orrery::server {
 
-// A member's own panic: state, not a fault of Orrery's. Thrown by Step::panic, caught by World::perform.
+// A member's panic, which is part of the simulation and not a failure of Orrery. Effects::panic throws it, and
+// World::perform catches it.
 struct MemberPanic {
   std::string text;
 };
@@ -43,7 +44,8 @@ class Effects {
 
   [[noreturn]] void panic(std::string text) const { throw MemberPanic{std::move(text)}; }
 
-  // Narration for people: is anybody listening, and the sentence. Never changes what happens.
+  // A note is a sentence about this step for the user, and never changes what happens. Callers check noting() to avoid
+  // formatting one that is not collected.
   bool noting() const { return notes_ != nullptr; }
 
   void note(std::string sentence) const {

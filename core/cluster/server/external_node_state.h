@@ -18,7 +18,7 @@
 
 namespace orrery::server {
 
-// A timer by its name. One that was stopped keeps its number.
+// One of the program's named timers. It keeps its number when it is stopped.
 struct ProgramTimer {
   std::uint64_t no = 0;
   std::optional<Nanos> due;  // by the member's clock
@@ -27,7 +27,7 @@ struct ProgramTimer {
   friend bool operator==(const ProgramTimer&, const ProgramTimer&) = default;
 };
 
-// One key of the disk gets a value; an empty one removes it.
+// Sets one key of the program's disk. An empty value removes the key.
 struct ProgramSave {
   std::string key;
   std::string value;
@@ -36,7 +36,7 @@ struct ProgramSave {
   friend bool operator==(const ProgramSave&, const ProgramSave&) = default;
 };
 
-// An effect that waits for the disk, or is a write to it.
+// A write to the disk, or an effect that must wait until the writes before it are durable.
 struct ProgramOperation {
   enum class Kind : std::uint8_t { Save, Send, Apply, Answer, Refuse };
   Kind kind = Kind::Save;
@@ -45,7 +45,7 @@ struct ProgramOperation {
   std::vector<std::uint32_t> to = {};
   std::uint64_t index = 0;  // Apply
   std::string name = {};    // Send: the message's type; Answer, Refuse: the request
-  std::string value = {};   // Send, Apply, Answer; Refuse: why, as plain words
+  std::string value = {};   // Send, Apply, Answer: the JSON value; Refuse: the reason
 
   ORRERY_FIELDS(kind, saves, to, index, name, value);
   friend bool operator==(const ProgramOperation&, const ProgramOperation&) = default;
@@ -62,7 +62,7 @@ struct ProgramCall {
   friend bool operator==(const ProgramCall&, const ProgramCall&) = default;
 };
 
-// An entry that the program has carried out.
+// A log entry that the program has applied.
 struct ProgramApplied {
   std::uint64_t index = 0;
   std::string value;
@@ -72,22 +72,22 @@ struct ProgramApplied {
 };
 
 struct ProgramState {
-  // -- what a power cut leaves
+  // -- what survives a crash
   OrderedMap<std::string, std::string> disk;
-  std::uint64_t told = 0;  // events since the member's beginning
+  std::uint64_t told = 0;  // the number of events since the member's first start
 
   // -- since the program started last
   Sequence<std::string> events;
-  Sequence<std::string> answers;                 // to the first of them
+  Sequence<std::string> answers;                 // the program's replies to the first events
   Digest so_far = 0;                             // the digest of all answered events; see chained()
   OrderedMap<std::string, ProgramTimer> timers;  // by name
   Sequence<ProgramOperation> waiting;
   std::uint64_t writing = 0;  // how many of the first waiting operations are being written
-  Nanos written;              // when it is done, by the member's clock
+  Nanos written;              // when that write ends, by the member's clock
   OrderedMap<std::string, ProgramCall> calls;
   Sequence<ProgramApplied> applied;
-  std::uint64_t commit = 0;  // as shown, whatever log was shown
-  std::string note;          // the last one
+  std::uint64_t commit = 0;  // the commit index that the program last reported
+  std::string note;          // the last note that the program printed
 
   bool awaits_answer() const { return events.size() > answers.size(); }
   // requires: awaits_answer()

@@ -38,18 +38,18 @@ bool stops_at_failpoint(Context& context, const LaneId& lane) {
     count_trigger(faults, name);
     context.note("reaches the failpoint {}: {}", name, to_text(term));
     if (term.kind == FailpointTerm::Kind::Panic) {
-      context.step.panic("failpoint panic: " + (term.message.empty() ? name : term.message));
+      context.panic("failpoint panic: " + (term.message.empty() ? name : term.message));
     }
     sleep += term.sleep.value();
   }
   if (sleep == 0) return false;
-  faults.sleeping.put(lane, context.step.now() + sleep);
+  faults.sleeping.put(lane, context.now() + sleep);
   touch_goroutine(context, lane);
   return true;
 }
 
-Readiness after_failpoint_sleep(const ConstContext& look, const LaneId& lane, Readiness ready) {
-  for (const auto& [sleeper, until] : look.member.faults().sleeping) {
+Readiness after_failpoint_sleep(const ConstContext& context, const LaneId& lane, Readiness ready) {
+  for (const auto& [sleeper, until] : context.member.faults().sleeping) {
     if (!ready.enabled || sleeper.kind != lane.kind || sleeper.no != lane.no) continue;
     ready.due = std::max(ready.due, until);
   }

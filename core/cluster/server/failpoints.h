@@ -15,7 +15,7 @@ namespace orrery::server {
 // Returns true if the lane falls asleep instead of running its phase. Throws MemberPanic for a `panic` term.
 bool stops_at_failpoint(Context& context, const LaneId& lane);
 // Postpones a lane that sleeps in a failpoint.
-Readiness after_failpoint_sleep(const ConstContext& look, const LaneId& lane, Readiness ready);
+Readiness after_failpoint_sleep(const ConstContext& context, const LaneId& lane, Readiness ready);
 // Returns the failpoint's error if its term is `return`.
 std::optional<std::string> failpoint_error(Context& context, std::string_view name);
 

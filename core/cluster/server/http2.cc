@@ -33,7 +33,7 @@ void Http2Connection::write(std::uint64_t stream, rpc::WatchResponse response) {
   waiting_.put(stream, true);
 }
 
-// Round robin from behind the last one.
+// Chooses round-robin, starting after the stream that sent last.
 const std::uint64_t* Http2Connection::next_stream(const Guards& guards) const {
   if (!guards(!waiting_.empty(), "a response waits to be sent")) return nullptr;
   if (!guards(window_ > 0, "the connection's window is open", {{"window", window_}}))

@@ -27,7 +27,7 @@ inline constexpr std::uint64_t kMessageHead = 5;  // gRPC: compressed flag and l
 inline constexpr std::int64_t kConnectionWindow = 65'535;
 inline constexpr std::uint64_t kWriteQuota = 65'536;
 
-// What the receiver asked for when the connection was opened.
+// The settings that the client announced when it opened the connection.
 struct Http2Settings {
   std::uint32_t window = 65'535;  // each stream's initial window
   std::uint32_t frame = 16'384;   // the largest DATA frame
@@ -36,10 +36,10 @@ struct Http2Settings {
   friend bool operator==(const Http2Settings&, const Http2Settings&) = default;
 };
 
-// A response on its way out.
+// A response that is queued or partly sent.
 struct OutMessage {
   rpc::WatchResponse response;
-  std::uint64_t bytes = 0;  // with gRPC's head
+  std::uint64_t bytes = 0;  // including gRPC's message header
   std::uint64_t sent = 0;
 
   ORRERY_FIELDS(response, bytes, sent);
@@ -58,7 +58,7 @@ struct OutStream {
 
 // One DATA frame. A message's last frame carries the response, so the receiver need not reassemble bytes.
 struct Frame {
-  std::uint64_t stream = 0;  // the client's number
+  std::uint64_t stream = 0;  // the client's ID for the stream
   std::uint64_t bytes = 0;
   std::optional<rpc::WatchResponse> response;
 };
@@ -77,18 +77,18 @@ class Http2Connection {
 
   std::int64_t window() const { return window_; }
 
-  // By the client's number.
+  // The open streams, by the client's ID for each.
   const OrderedMap<std::uint64_t, OutStream>& streams() const { return streams_; }
 
   void open(std::uint64_t stream);
   // Closes the stream and drops its unsent data.
   void close(std::uint64_t stream);
 
-  // May the send loop hand over another response of the stream?
+  // Reports whether the stream's write quota has room for another response.
   bool has_room(std::uint64_t stream, const Guards& guards) const;
   void write(std::uint64_t stream, rpc::WatchResponse response);
 
-  // Is there a frame to be sent: a stream with bytes left and a window?
+  // Reports whether some stream has unsent bytes and an open window.
   bool has_frame(const Guards& guards) const { return next_stream(guards) != nullptr; }
 
   // Takes a frame from the stream whose turn it is.
@@ -98,7 +98,7 @@ class Http2Connection {
   // Reports whether the stream's only pending message fits one frame and both windows, so that it is sent at once.
   bool is_immediate(std::uint64_t stream) const;
 
-  // stream 0 = the connection's own window.
+  // Handles a WINDOW_UPDATE. Stream 0 means the connection's own window.
   void credit(std::uint64_t stream, std::uint64_t bytes);
 
   std::uint64_t frames() const { return frames_; }

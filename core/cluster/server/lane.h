@@ -17,7 +17,7 @@
 
 namespace orrery::server {
 
-// What a lane's functions are given: context.h, member.h.
+// The parameters of a lane's functions (context.h, volatile_state.h).
 struct Context;
 struct ConstContext;
 struct VolatileState;
@@ -25,25 +25,25 @@ struct VolatileState;
 // The kinds of lane, each with its job and its header in lanes/. A put needs Handler, Raft and Apply.
 enum class LaneKind : std::uint8_t {
   Node,          // ticks Raft's clock: node_lane.h
-  Raft,          // writes and sends what Raft asks for: raft_lane.h
-  Apply,         // carries out committed entries in the store: apply_lane.h
-  Commit,        // saves the store's file each 100 ms: backend_commit_lane.h
-  Compact,       // removes the rows of old revisions: maintenance/compact_lane.h
-  SyncWatchers,  // catches up watchers that are behind: watch/sync_lane.h
-  SyncVictims,   // tries again what a watcher had no room for: watch/victim_lane.h
-  Read,          // makes sure that a read isn't old: read_lane.h
-  Lease,         // ends leases that have expired: maintenance/lease_lane.h
-  Tokens,        // forgets tokens that have expired: maintenance/token_lane.h
-  Compactor,     // asks for compactions by itself: maintenance/compactor_lane.h
-  Snapshot,      // makes Raft's snapshot: snapshots/snapshot_lane.h
-  SnapSend,      // keeps account of snapshots on their way: snapshots/snapshot_send.h
-  SnapReceive,   // takes in a snapshot of the leader's: snapshots/snapshot_receive.h
-  Purge,         // removes old files: snapshots/purge_lane.h
-  Versions,      // finds the version that all members speak: maintenance/versions_lane.h
-  Corruption,    // compares the members' data: maintenance/corruption_lane.h
+  Raft,          // persists and sends Raft's output: raft_lane.h
+  Apply,         // applies committed entries: apply_lane.h
+  Commit,        // commits the backend every 100 ms: backend_commit_lane.h
+  Compact,       // deletes the records of old revisions: maintenance/compact_lane.h
+  SyncWatchers,  // catches up unsynced watchers: watch/sync_lane.h
+  SyncVictims,   // retries watchers whose channel was full: watch/victim_lane.h
+  Read,          // confirms linearizable reads: read_lane.h
+  Lease,         // revokes expired leases: maintenance/lease_lane.h
+  Tokens,        // removes expired auth tokens: maintenance/token_lane.h
+  Compactor,     // proposes automatic compactions: maintenance/compactor_lane.h
+  Snapshot,      // saves Raft snapshots: snapshots/snapshot_lane.h
+  SnapSend,      // tracks the snapshots sent to followers: snapshots/snapshot_send.h
+  SnapReceive,   // saves a snapshot from the leader: snapshots/snapshot_receive.h
+  Purge,         // deletes old WAL and snapshot files: snapshots/purge_lane.h
+  Versions,      // decides the cluster version: maintenance/versions_lane.h
+  Corruption,    // compares the members' hashes: maintenance/corruption_lane.h
   Handler,       // one for each call in flight: handler_lane.h
-  StreamRecv,    // one for each watch stream, takes its requests: watch/stream_lanes.h
-  StreamSend,    // likewise, sends its responses; cases: event, control, response, progress
+  StreamRecv,    // one for each watch stream, handles its requests: watch/stream_lanes.h
+  StreamSend,    // one for each watch stream, sends its responses: watch/stream_lanes.h
   Transport,     // one for each client's connection: watch/transport_lane.h
   // -- lanes of an external node
   Disk,   // writes the data that the node saves
@@ -57,16 +57,16 @@ std::string_view to_text(LaneKind kind);
 
 struct LaneId {
   LaneKind kind = LaneKind::Node;
-  std::uint64_t no = 0;     // handler or stream; 0 for the fixed lanes
-  std::uint8_t choice = 0;  // which of its cases
+  std::uint64_t no = 0;     // of the handler, stream or client; 0 if the kind has one lane
+  std::uint8_t choice = 0;  // the select case, for a stream's send loop
 
   ORRERY_FIELDS(kind, no, choice);
   friend auto operator<=>(const LaneId&, const LaneId&) = default;
 };
 
-// "apply", "handler#7", "stream-send#3.control"
+// Formats a lane as "apply", "handler#7" or "stream-send#3.control".
 std::string to_text(const LaneId& lane);
-// "control" of that one.
+// Names the select case of a stream's send loop, such as "control".
 std::string_view case_of(const LaneId& send_lane);
 
 // Whether a lane's case is enabled, and from when. A `due` of 0 means as soon as it became enabled.
@@ -85,9 +85,9 @@ constexpr Readiness ready_if(bool condition) {
   return condition ? kReady : kBlocked;
 }
 
-// The next tick of a ticker of this period that started with the world, strictly after now.
+// Returns the first multiple of `period` after `now`, which is when a ticker with this period fires next.
 Nanos next_tick_after(Nanos now, Nanos period);
-// Returns the first tick at or after `at` of a loop with this period.
+// Returns the first tick at or after `at` of a loop with this period, whose next tick is `next`.
 Nanos tick_for(Nanos at, Nanos next, Nanos period);
 
 }  // namespace orrery::server

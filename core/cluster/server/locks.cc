@@ -5,9 +5,9 @@
 
 namespace orrery::server {
 namespace {
-bool is_free(const ConstContext& look, const Lock& lock, std::string_view description) {
-  return look.guards(lock.free(), description,
-                     {{"owner lane", lock.free() ? 0 : static_cast<int>(*lock.owner)}});
+bool is_free(const ConstContext& context, const Lock& lock, std::string_view description) {
+  return context.guards(lock.free(), description,
+                        {{"owner lane", lock.free() ? 0 : static_cast<int>(*lock.owner)}});
 }
 
 void release(Lock& lock) {
@@ -23,12 +23,12 @@ void touch_receivers(Context& context) {
 
 }  // namespace
 
-bool batch_tx_is_free(const ConstContext& look) {
-  return is_free(look, look.run.batch_tx, "the batch tx lock is free");
+bool batch_tx_is_free(const ConstContext& context) {
+  return is_free(context, context.run.batch_tx, "the batch tx lock is free");
 }
 
-bool watch_mutex_is_free(const ConstContext& look) {
-  return is_free(look, look.run.watch_mutex, "the watch store's mutex is free");
+bool watch_mutex_is_free(const ConstContext& context) {
+  return is_free(context, context.run.watch_mutex, "the watch store's mutex is free");
 }
 
 void acquire(Lock& lock, LaneKind owner) {
@@ -48,12 +48,12 @@ void release_watch_mutex(Context& context) {
 
 void release_batch_tx(Context& context) {
   release(context.run.batch_tx);
-  for (const std::uint64_t no : context.run.waiting_defrags) context.touch_handler(no);
+  for (const std::uint64_t no : context.run.waiting_for_batch_tx) context.touch_handler(no);
 }
 
 void take_batch_tx_inside_apply(Context& context) {
   acquire(context.run.batch_tx, LaneKind::Apply);
-  // from: etcd backend LockInsideApply's hook (cindex OnPreCommitUnsafe's source): the applying index counts from here
+  // from: etcd server/etcdserver/server.go (getTxPostLockInsideApplyHook)
   context.run.consistent = context.run.applying;
   context.run.consistent_term = context.run.applying_term;
 }
@@ -61,11 +61,11 @@ void take_batch_tx_inside_apply(Context& context) {
 bool end_batch_tx(Context& context) {
   backend::Backend& backend = context.run.backend;
   backend.end_tx();
-  if (context.run.commit.next <= context.step.now()) {
+  if (context.run.commit.next <= context.now()) {
     context.run.commit.next =
-        next_tick_after(context.step.now(), context.settings().store.commit_interval);
+        next_tick_after(context.now(), context.settings().store.commit_interval);
   }
-  // The read buffer knows no deletions, so a batch with one is committed at once.
+  // The read buffer cannot record a deletion, so a batch that has one is committed at once.
   // from: etcd batch_tx.go (batchTxBuffered.Unlock)
   if (backend.commit_is_due() || backend.pending_erases() > 0) return true;
   release_batch_tx(context);

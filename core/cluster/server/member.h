@@ -1,8 +1,42 @@
-// Member is one simulated etcd server: its disk, which survives a crash, its VolatileState, which does not, and its
-// lanes. As in etcd, a leadership change reaches three components in turn: Raft, then the server one Ready later, and
-// then the lessor, which expires leases only on the leader.
-//   invariant: applied <= Raft's commit index, and the consistent index never decreases while the member runs.
-//   invariant: a lock's owner is a lane that is in a phase that needs the lock.
+// Member is one simulated etcd server. Start here to read the server.
+//
+// Raft only agrees on a log. The server turns that log into a database: it writes Raft's state to disk, applies
+// committed entries to the store, answers clients, and finds its place again after a crash. etcd does this with
+// goroutines, and most of its bugs lie in how they interleave. Here each goroutine is a lane (lane.h): an explicit
+// state machine whose phases are atomic. The simulator chooses which lane runs next, and may crash the member between
+// any two phases.
+//
+//   client --> handler --propose--> Raft --Ready--> Raft lane --> WAL, peers
+//                ^  |                ^                  |
+//                |  +--> read lane --+ (ReadIndex)      | committed entries
+//                |                                      v
+//                +------------- response ---------- apply lane --> store, watchers
+//                                                       |
+//                                                       v
+//                                                backend's batch --commit lane--> bbolt file
+//
+// A member has a disk, which survives a crash, and a VolatileState, which does not. The disk holds the WAL, synced for
+// every batch of entries, Raft's snapshots, and the backend's bbolt file, synced only every 100 ms.
+// - A put: its handler proposes it and waits. The Raft lane writes the entry to the WAL and sends it to the followers.
+//   Once a majority has it on disk, every member's apply lane writes it to the store and notifies the watchers, and the
+//   member that received the call answers it.
+// - A linearizable read: its handler waits for the read lane, which gets the leader's commit index confirmed by a
+//   majority and waits until that index is applied here. The handler then reads the local store. Nothing is written.
+// - A restart: the member loads its last snapshot and its backend, and replays the WAL. The consistent index, stored in
+//   the backend with the data, says which entries to skip.
+//
+// The server must keep four promises:
+// 1. A member tells no peer about a vote or an entry before its WAL has it, except that a leader may send new entries.
+// 2. A client gets a write's response only after the entry is committed and applied.
+// 3. Every member applies every committed entry exactly once, across crashes, and with the same outcome.
+// 4. A linearizable read sees every write that was acknowledged before it began.
+//
+// Read lane.h, volatile_state.h and context.h first. Then follow a put through lanes/handler_lane.h, lanes/raft_lane.h,
+// lanes/apply_lane.h and lanes/backend_commit.h, a read through lanes/read_lane.h, and a restart through restart.cc.
+// Each lane's header opens with its phases. On a first reading, skip bugs.h and every `if` that begins with has_bug,
+// which reproduces a historical bug of etcd and is normally false. release_does marks where releases differ, and rule
+// marks a line that users can switch off to see what it prevents.
+//
 //   also in: the sources that are named at the end
 //   from: etcd server/etcdserver/server.go (EtcdServer), bootstrap.go
 #pragma once
@@ -14,48 +48,19 @@
 #include <utility>
 #include <vector>
 
-#include "auth/auth_store.h"
-#include "backend/backend.h"
 #include "base/containers/copy_on_write.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
-#include "compat/panic_text.h"
+#include "compat/legacy/panic_text.h"
 #include "compat/release_behavior.h"
 #include "disk/disk.h"
-#include "lease/lessor.h"
-#include "mvcc/store.h"
-#include "raft/raft.h"
-#include "server/alarms.h"
 #include "server/cluster_plan.h"
 #include "server/effects.h"
 #include "server/external_node_state.h"
-#include "server/http2.h"
 #include "server/injected_faults.h"
 #include "server/lane.h"
-#include "server/lanes/apply_lane.h"
-#include "server/lanes/backend_commit_lane.h"
-#include "server/lanes/handler_lane.h"
-#include "server/lanes/maintenance/compact_lane.h"
-#include "server/lanes/maintenance/compactor_lane.h"
-#include "server/lanes/maintenance/corruption_lane.h"
-#include "server/lanes/maintenance/lease_lane.h"
-#include "server/lanes/maintenance/token_lane.h"
-#include "server/lanes/maintenance/versions_lane.h"
-#include "server/lanes/node_lane.h"
-#include "server/lanes/raft_lane.h"
-#include "server/lanes/read_lane.h"
-#include "server/lanes/snapshots/purge_lane.h"
-#include "server/lanes/snapshots/snapshot_lane.h"
-#include "server/lanes/snapshots/snapshot_receive.h"
-#include "server/lanes/snapshots/snapshot_send.h"
-#include "server/lanes/watch/stream_lanes.h"
-#include "server/lanes/watch/sync_lane.h"
-#include "server/lanes/watch/victim_lane.h"
-#include "server/membership.h"
 #include "server/select_choice.h"
-#include "v2watch/watcher_hub.h"
-#include "wal/wal.h"
-#include "watch/store.h"
+#include "server/volatile_state.h"
 
 namespace orrery::server {
 
@@ -69,106 +74,6 @@ struct Slot {
 
   ORRERY_FIELDS(scheduled, due);
   friend bool operator==(const Slot&, const Slot&) = default;
-};
-
-// A mutex of etcd's, as a value.
-struct Lock {
-  std::optional<LaneKind> owner;
-
-  bool free() const { return !owner; }
-
-  ORRERY_FIELDS(owner);
-  friend bool operator==(const Lock&, const Lock&) = default;
-};
-
-// A member's memory.
-struct VolatileState {
-  raft::Raft raft;
-  wal::Wal wal;
-  raftpb::HardState saved_hard_state;  // as last written to the WAL
-  backend::Backend backend;  // the store's file, and the batch that is not yet saved in it
-  mvcc::Store store;         // the index over its rows
-  watch::WatchStore watches;
-  lease::Lessor lessor;
-  auth::AuthStore auth;
-  Membership membership;
-  // What the log alone has made of the members, since its snapshot or its beginning (etcd keeps this in etcd 2's form,
-  // the "v2 store"): a change is judged by it, so that every member and every replay judges alike.
-  Membership logged;
-  Alarms alarms;
-
-  Index applied;  // server's applied index; moves whatever the outcome
-  Term applied_term;
-  // The applied index from before a snapshot was installed, until the next entry is applied. Only Status reads it, so
-  // it reaches the digest through that response.
-  std::optional<Index> applied_before_snapshot;
-  Index consistent;  // the last entry that the store contains; reaches the file with its changes
-  Term consistent_term;
-  Index applying;  // of the entry being applied
-  Term applying_term;
-  Index consistent_in_tx;    // the value in the open batch, or else in the file
-  Index consistent_on_disk;  // as of the last finished commit
-  Index snapshot_index;      // of the newest snapshot on disk
-  Index memory_snapshot;     // of the newest one in raft's storage
-  raftpb::ConfState conf_state;
-
-  // The server's own view: as of the Ready that the raft lane took last. Raft may have gone on meanwhile.
-  raft::RoleName seen_role = raft::RoleName::Follower;
-  NodeId seen_leader;
-  Nanos leader_since;  // when a leader other than the one before was seen; 0 = never
-  // The connected peers and when they connected (etcd's rafthttp peerStatus). A peer is active from its first message
-  // until a message to it is lost.
-  OrderedMap<NodeId, Nanos> active_since;
-  // Where senders listen that this member's configuration does not know yet: members that joined after the last entry
-  // it has applied. Without an answer to them it would never hear of them (etcd: rafthttp's remotes).
-  OrderedMap<NodeId, std::uint32_t> remotes;
-  std::vector<raft::ReadState> read_states;  // handed over by the raft lane, for the read lane
-
-  Lock batch_tx;     // held while changing or committing the batch
-  Lock watch_mutex;  // protects `watches`
-
-  NodeLane node;
-  RaftLane raft_lane;
-  ApplyLane apply;
-  CommitLane commit;
-  CompactLane compact;
-  SyncLane sync;
-  VictimLane victims;
-  ReadLane read;
-  LeaseLane lease_lane;
-  TokenLane token_lane;
-  CompactorLane compactor;
-  SnapshotLane snapshot;
-  SnapSendLane snap_send;
-  SnapReceiveLane snap_receive;
-  PurgeLane purge;
-  VersionsLane versions;
-  CorruptionLane corruption;
-  OrderedMap<std::uint64_t, HandlerLane> handlers;
-  OrderedMap<std::uint64_t, StreamLane> streams;  // by watch::StreamId
-  OrderedMap<std::pair<Address, std::uint64_t>, std::uint64_t> stream_numbers;
-  OrderedMap<std::uint32_t, Http2Connection> connections;  // by client
-  v2watch::Hub old_watches;                                // etcd 2's
-  OrderedMap<std::uint64_t, bool> waiting_streams;         // the streams whose inbox is not empty
-  OrderedMap<std::uint64_t, std::uint64_t> waiters;        // request id -> handler
-
-  std::vector<std::uint64_t>
-      waiting_tokens;  // handlers whose token, or lease, apply has yet to make
-  std::vector<std::uint64_t> waiting_defrags;  // handlers that wait for the batch tx lock
-  std::uint64_t next_handler = 1;
-  std::uint64_t next_stream = 1;
-  std::uint64_t next_request_id = 0;
-
-  ORRERY_FIELDS(raft, wal, saved_hard_state, backend, store, watches, lessor, auth, membership,
-                logged, alarms, applied, applied_term, consistent, consistent_term, applying,
-                applying_term, consistent_in_tx, consistent_on_disk, snapshot_index,
-                memory_snapshot, conf_state, seen_role, leader_since, active_since, remotes,
-                seen_leader, read_states, batch_tx, watch_mutex, node, raft_lane, apply, commit,
-                compact, sync, victims, read, lease_lane, token_lane, compactor, snapshot,
-                snap_send, snap_receive, purge, versions, corruption, handlers, streams,
-                stream_numbers, connections, old_watches, waiting_streams, waiters, waiting_tokens,
-                waiting_defrags, next_handler, next_stream, next_request_id);
-  friend bool operator==(const VolatileState&, const VolatileState&) = default;
 };
 
 class Member {
@@ -195,7 +100,7 @@ class Member {
   bool up() const { return status_ == Status::Running; }
   const std::string& panic_text() const { return panic_text_.message; }
   std::uint64_t restarts() const { return restarts_; }
-  // How often it was given another disk.
+  // The number of times that its disk was replaced.
   std::uint64_t installs() const { return installs_; }
 
   const disk::Disk& disk() const { return disk_; }
@@ -263,53 +168,65 @@ class Member {
   InjectedFaults faults_;
   VolatileState running_;
   std::array<Slot, kFixedLanes> fixed_slots_{};
-  OrderedMap<LaneId, Slot> slots_;                  // of handlers and streams
-  std::vector<LaneId> touched_;                     // empty between two steps
-  std::vector<CopyOnWrite<ProgramState>> program_;  // one, or none
+  OrderedMap<LaneId, Slot> slots_;  // of handlers, streams and connections
+  std::vector<LaneId> touched_;     // empty between two steps
+  // has one element for an external node, else none
+  std::vector<CopyOnWrite<ProgramState>> program_;
 };
 
-// -- what the world calls. lifecycle.cc: start and end
+// -- bootstrap.cc
 
-// A new member with an empty disk: data directory, WAL and backend are made and synced, raft is bootstrapped.
+// Creates the data directory of one of a new cluster's initial members, and starts the member.
 void boot(Effects& step, Member& member);
-// A member that was added later: its log is empty, and the leader fills it.
+// The same for a member that is added to a running cluster. Its log is empty, and the leader fills it.
 void join(Effects& step, Member& member);
-// Memory is gone, the disk keeps what was synced and what `survivors` says.
-void crash(Member& member, const disk::CrashOutcome& survivors);
-void panic(Member& member, const std::string& text);
-// The disk that a member leaves which is asked to end: log and store hold all that it knew. Errors: Io.
-Result<disk::Disk> close(Member member, const Settings& settings);
-// Another disk in the member's machine: memory is gone, and who the member is follows from `plan`.
-void install(Member& member, disk::Disk disk, ClusterPlan plan);
-// Opens the disk as etcd opens a data directory. Throws MemberPanic when it cannot.
+
+// -- restart.cc
+
+// Starts the member from its disk, as etcd opens a data directory. Throws MemberPanic if it cannot.
 void restart(Effects& step, Member& member);
 // Does to the disk what --force-new-cluster does before the member starts. Returns the index of the last removal.
 // Throws MemberPanic like restart().
 Index force_new_cluster(Effects& step, Member& member);
 
-// -- member.cc: while it runs
+// -- shutdown.cc
 
-// A packet reaches a running member. Errors are the member's own affair (answers, drops).
+// Cuts the power. Memory is lost, and the disk keeps what was synced and the unsynced writes that `survivors` names.
+void crash(Member& member, const disk::CrashOutcome& survivors);
+// Ends the process with this message. The machine stays up, so unsynced writes are not lost.
+void panic(Member& member, const std::string& text);
+// Returns the disk as a clean shutdown would leave it, with the WAL synced and the backend committed. Errors: Io.
+Result<disk::Disk> close(Member member, const Settings& settings);
+// Stops the member, and gives it another disk and the identity in `plan`.
+void install(Member& member, disk::Disk disk, ClusterPlan plan);
+
+// -- receive.cc
+
+// Hands a packet to a running member, which handles it, answers it with an error, or drops it.
 void deliver(Effects& step, Member& member, const Packet& packet);
-// May this case of this lane go on? Pure; explains itself through `guards`.
-Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards);
-// One phase. requires: readiness(...).enabled
-void run(Effects& step, Member& member, const LaneId& lane);
-// Every case of every lane the member has now.
+
+// -- dispatch.cc
+
+// Returns the member's lanes, with one entry for each case of a lane that waits for several things.
 std::vector<LaneId> lanes(const Member& member);
-// What the lane does next, in a few words: "wal-sync", "commit: write-meta", "idle".
+// Returns whether and from when the lane can run. It changes nothing, and `guards` records the reasons.
+Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards);
+// Runs one phase of the lane.
+// requires: readiness(...).enabled
+void run(Effects& step, Member& member, const LaneId& lane);
+// Names the lane's next phase: "wal-sync", "commit: write-meta", "idle".
 std::string position_of(const Member& member, const LaneId& lane);
 
 // -- lanes/snapshots/snapshot_send.cc
 
-// A packet to a peer could not be sent.
+// Tells Raft that a packet to a peer could not be sent.
 void peer_unreachable(Effects& step, Member& member, const Packet& packet);
-// The peer's process has ended, and with it every connection to it.
+// Fails the snapshot transfers to a peer whose process has ended.
 void peer_ended(Effects& step, Member& member, std::uint32_t no);
 
 // -- membership.cc
 
-// The number under which this member speaks with one in another process; a new one at the first time.
+// Returns the address number of a member that runs in another process, and assigns one if it has none yet.
 std::uint32_t meet(Member& member, NodeId id);
 
 }  // namespace orrery::server

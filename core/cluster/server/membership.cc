@@ -57,11 +57,11 @@ bool is_url(std::string_view url) {
 
 }  // namespace
 
-bool are_urls(const std::vector<std::string>& urls) {
+bool are_valid_urls(const std::vector<std::string>& urls) {
   return !urls.empty() && std::ranges::all_of(urls, is_url);
 }
 
-std::vector<std::string> tidy_urls(std::vector<std::string> urls) {
+std::vector<std::string> normalized_urls(std::vector<std::string> urls) {
   for (std::string& url : urls) {
     url.erase(0, url.find_first_not_of(' '));
     url.erase(url.find_last_not_of(' ') + 1);
@@ -108,8 +108,9 @@ Result<void> Membership::validate(const raftpb::ConfChange& change, std::uint64_
                                                                 : fail(Errc::MemberNotLearner);
   }
   const bool is_add = change.type != ConfChangeType::UpdateNode;
-  if (is_add && !guards(known == nullptr, "no existing member has this ID"))
+  if (is_add && !guards(known == nullptr, "no existing member has this ID")) {
     return fail(Errc::MemberExists);
+  }
   for (const auto& [other, member] : members_) {
     if (other == id || !shares_url(member, context->member)) continue;
     guards(false, "no other member has the peer URL");
@@ -124,7 +125,7 @@ Result<void> Membership::validate(const raftpb::ConfChange& change, std::uint64_
   return {};
 }
 
-void Membership::apply(const raftpb::ConfChange& change, bool forgets_learners) {
+void Membership::apply(const raftpb::ConfChange& change) {
   const NodeId id = change.node_id;
   if (change.type == ConfChangeType::RemoveNode) {
     members_.erase(id);
@@ -133,17 +134,16 @@ void Membership::apply(const raftpb::ConfChange& change, bool forgets_learners) 
   }
   const auto context = parse_change_context(change.context.view());
   check(context.has_value(), "a change that is applied was validated");
-  rpc::Member* before = members_.edit(id);  // none: the rows are ahead, and it is gone again
+  rpc::Member* before = members_.edit(id);  // null if a replay finds that it was removed later
   if (context->is_promote) {
     if (before != nullptr) before->is_learner = false;
   } else if (change.type == ConfChangeType::UpdateNode) {
     if (before == nullptr) return;
     before->peer_urls = context->member.peer_urls;
-    if (forgets_learners) before->is_learner = context->member.is_learner;
   } else {
     rpc::Member member = context->member;
     member.id = id;
-    // Read again after a restart: what it published meanwhile stays.
+    // In a replay, the member keeps the attributes that it has published since.
     if (before != nullptr) {
       member.name = before->name;
       member.client_urls = before->client_urls;
@@ -163,7 +163,7 @@ void Membership::set_attributes(NodeId id, const rpc::MemberAttributes& attribut
 Result<void> Membership::ready_to_add_voter(const Guards& guards) const {
   Started then = started_voters(*this, std::nullopt);
   ++then.all;
-  // One member alone may always be joined by a second: there is no other way to grow.
+  // A single member may always add a second, because a cluster could not grow otherwise.
   if (then.started == 1 && then.all == 2) return {};
   return are_enough(then, "a majority of the voters after this change have been started", guards);
 }
@@ -181,12 +181,12 @@ Result<void> Membership::ready_to_remove(NodeId id, const Guards& guards) const 
                     "a majority of the remaining voters have been started", guards);
 }
 
-std::optional<NodeId> id_of_row(std::string_view key) {
+std::optional<NodeId> id_of_member_key(std::string_view key) {
   const auto id = whole_number(key, 16);
   return id ? std::optional(NodeId(*id)) : std::nullopt;
 }
 
-void write_member_row(Context& context, NodeId id) {
+void write_member_record(Context& context, NodeId id) {
   VolatileState& run = context.run;
   const std::string key = text("{:x}", id.value());
   const rpc::Member* member = run.membership.find(id);

@@ -27,29 +27,27 @@ class Membership {
   const OrderedMap<NodeId, rpc::Member>& members() const { return members_; }
   const OrderedMap<NodeId, bool>& removed() const { return removed_; }
   const rpc::Member* find(NodeId id) const { return members_.find(id); }
-  // By id, as etcd lists them.
+  // Returns the members, sorted by ID as etcd lists them.
   std::vector<rpc::Member> list() const;
   std::size_t voters() const;
   bool is_learner(NodeId id) const;
 
-  // May the change be applied? The same on every member, so it is decided again when the entry is applied.
-  // Errors: MemberNotFound (unknown, or removed for good), MemberExists, PeerUrlExists, MemberNotLearner,
-  // TooManyLearners.
+  // Checks that the change may be applied. Fails with MemberNotFound (also for a removed ID), MemberExists,
+  // PeerUrlExists, MemberNotLearner or TooManyLearners.
   Result<void> validate(const raftpb::ConfChange& change, std::uint64_t max_learners,
                         const Guards& guards = {}) const;
   // requires: validate(change)
-  // `forgets_learners`: new peer URLs bring their member's vote with them, as the change says it (etcd #21694).
-  void apply(const raftpb::ConfChange& change, bool forgets_learners = false);
-  // From a row of the bucket `members`, or of `members_removed`.
+  void apply(const raftpb::ConfChange& change);
+  // These two take a record of the bucket `members` or `members_removed`.
   void restore_member(const rpc::Member& member) { members_.put(member.id, member); }
   void restore_removed(NodeId id) { removed_.put(id, true); }
   // The cluster version that the leader has chosen, such as "3.6.0"; empty until then.
   const std::string& version() const { return version_; }
   void set_version(std::string version) { version_ = std::move(version); }
-  // From 3.5 on: is the cluster on its way to an older version?
+  // Says whether a downgrade is in progress, and to which version (from 3.5 on).
   const rpc::DowngradeInfo& downgrade() const { return downgrade_; }
   void set_downgrade(rpc::DowngradeInfo info) { downgrade_ = std::move(info); }
-  // A started member's name and where clients reach it.
+  // Sets the name and client URLs that a member has published.
   void set_attributes(NodeId id, const rpc::MemberAttributes& attributes);
 
   // Checks that enough members have started to keep a quorum with one more voter. Errors: NotEnoughStarted.
@@ -67,7 +65,7 @@ class Membership {
   rpc::DowngradeInfo downgrade_;
 };
 
-// A configuration change's context: the member as JSON, as Go writes it.
+// The context of a configuration change, which etcd encodes as JSON: the member, and whether it is promoted.
 struct ChangeContext {
   rpc::Member member;
   bool is_promote = false;
@@ -76,15 +74,16 @@ std::string to_json(const ChangeContext& context);
 // Errors: Corrupt.
 Result<ChangeContext> parse_change_context(std::string_view json);
 
-// A row of the bucket `cluster`: {"target-version":"3.5.0","enabled":true}.
+// The keys of the bucket `cluster`. A downgrade's value is {"target-version":"3.5.0","enabled":true}.
 inline constexpr std::string_view kClusterVersionKey = "clusterVersion";
 inline constexpr std::string_view kDowngradeKey = "downgrade";
 std::string to_json(const rpc::DowngradeInfo& info);
 rpc::DowngradeInfo parse_downgrade(std::string_view json);
 
-// The key of a member's row: its id in hexadecimal.
-std::optional<NodeId> id_of_row(std::string_view key);
-// SHA-1 over sorted peer URLs, the cluster's token and, for a member added later, the second of the addition.
+// Parses the key of a member's record, which is its ID in hexadecimal.
+std::optional<NodeId> id_of_member_key(std::string_view key);
+// Derives a member ID as etcd does, from the sorted peer URLs, the cluster token and, for a member that is added later,
+// the time in seconds.
 NodeId member_id(std::vector<std::string> peer_urls, std::int64_t added_at,
                  const std::string& token = {});
 // Returns 3 for the peer URL of n3, or 0 if the URL is no member's.

@@ -24,7 +24,7 @@ std::string describe_watch(const rpc::WatchResponse& response) {
               response.events.back().kv.mod_revision);
 }
 
-std::string describe_old(const v2watch::V2WatchRequest& request) {
+std::string describe_v2_watch(const v2watch::V2WatchRequest& request) {
   switch (request.verb) {
     case v2watch::V2Verb::Wait:
       return text("long poll {} of {} from index {}", request.poll, quoted(request.key.view()),
@@ -36,7 +36,7 @@ std::string describe_old(const v2watch::V2WatchRequest& request) {
   return "";
 }
 
-std::string describe_old(const v2watch::V2WatchResponse& answer) {
+std::string describe_v2_watch(const v2watch::V2WatchResponse& answer) {
   if (answer.cleared) return text("error 401 to poll {}", answer.poll);
   if (answer.event) return text("event {} to poll {}", answer.event->index, answer.poll);
   return text("{} key(s) to poll {}", answer.nodes.size(), answer.poll);
@@ -147,11 +147,13 @@ std::string describe(const Payload& payload) {
     return text("window update {} bytes, stream {}", update->bytes, update->stream);
   }
   if (const auto transfer = describe_snapshot_transfer(payload)) return *transfer;
-  if (const auto* poll = get_if<v2watch::V2WatchRequest>(&payload)) return describe_old(*poll);
+  if (const auto* poll = get_if<v2watch::V2WatchRequest>(&payload)) return describe_v2_watch(*poll);
   if (const auto* reset = get_if<CallReset>(&payload)) {
     return text("end of {} {}", reset->is_watch ? "stream" : "call", reset->number);
   }
-  if (const auto* answer = get_if<v2watch::V2WatchResponse>(&payload)) return describe_old(*answer);
+  if (const auto* answer = get_if<v2watch::V2WatchResponse>(&payload)) {
+    return describe_v2_watch(*answer);
+  }
   if (holds_alternative<ConnectionMade>(payload)) return "connected";
   if (const auto* said = get_if<ProgramMessage>(&payload)) return quoted(said->type);
   if (holds_alternative<RemovedNotice>(payload)) return "gone: removed from the cluster";

@@ -22,7 +22,7 @@
 
 namespace orrery::server {
 
-// n1, n2, ... or c1, c2, ...
+// The address of a member (n1, n2, ...) or a client (c1, c2, ...).
 struct Address {
   enum class Kind : std::uint8_t { Member, Client };
   Kind kind = Kind::Member;
@@ -38,7 +38,7 @@ constexpr Address member_address(std::uint32_t no) {
 constexpr Address client_address(std::uint32_t no) {
   return {Address::Kind::Client, no};
 }
-// "n2", "c1"
+// Formats an address as "n2" or "c1".
 std::string to_text(const Address& address);
 
 // The number for a member of another process that calls without identifying itself.
@@ -65,7 +65,7 @@ struct CallRequest {
 
 struct CallAnswer {
   std::uint64_t call = 0;
-  std::optional<Error> error;  // set: `response` is meaningless
+  std::optional<Error> error;  // if set, `response` is unused
   rpc::Response response;
   std::uint32_t elsewhere = 0;  // with an error: the member to try instead, or 0
 
@@ -77,11 +77,11 @@ struct CallAnswer {
   friend bool operator==(const CallAnswer&, const CallAnswer&) = default;
 };
 
-// One message of a watch stream, either way. A stream opens with its first request.
+// A client's request on a watch stream. The first request opens the stream.
 struct WatchCall {
   std::uint64_t stream = 0;  // the client's number for it
   rpc::WatchRequest request;
-  std::string token;  // as above
+  std::string token;  // as in CallRequest
   // The client's flow-control window, sent when the connection opens; 0 = the default (http2.h).
   std::uint32_t window = 0;
   std::uint32_t frame = 0;
@@ -96,17 +96,17 @@ struct WatchCall {
   friend bool operator==(const WatchCall&, const WatchCall&) = default;
 };
 
-// A DATA frame that ends a message.
+// The last HTTP/2 DATA frame of a watch response, which carries the response.
 struct WatchAnswer {
   std::uint64_t stream = 0;
   rpc::WatchResponse response;
-  std::uint64_t bytes = 0;  // of this frame, its head not counted
+  std::uint64_t bytes = 0;  // the size of this frame without its header
 
   ORRERY_FIELDS(stream, response, bytes);
   friend bool operator==(const WatchAnswer&, const WatchAnswer&) = default;
 };
 
-// A DATA frame in the middle of a message.
+// Any earlier DATA frame of a watch response.
 struct DataFrame {
   std::uint64_t stream = 0;
   std::uint64_t bytes = 0;
@@ -115,7 +115,7 @@ struct DataFrame {
   friend bool operator==(const DataFrame&, const DataFrame&) = default;
 };
 
-// The client takes this many bytes more; stream 0 = on the connection as a whole.
+// Lets the member send this many more bytes on a stream, or on the connection if `stream` is 0.
 struct WindowUpdate {
   std::uint64_t stream = 0;
   std::uint64_t bytes = 0;
@@ -124,8 +124,8 @@ struct WindowUpdate {
   friend bool operator==(const WindowUpdate&, const WindowUpdate&) = default;
 };
 
-// The connection is gone: every call and stream over it ends. From a member of another process: what was sent to it
-// did not get there.
+// Reports that the connection has closed, which ends every call and stream on it. From a member in another process, it
+// means that messages to that member were lost.
 struct ConnectionReset {
   bool refused = false;  // connection refused, so the request was definitely not handled
 
@@ -145,7 +145,7 @@ struct ConnectionMade {
   friend bool operator==(const ConnectionMade&, const ConnectionMade&) = default;
 };
 
-// POST /raft/snapshot: Raft's MsgSnap and the backend's file in blocks.
+// A snapshot for a follower, which etcd sends as POST /raft/snapshot: Raft's MsgSnap and the backend's file.
 struct SnapshotPost {
   std::uint64_t transfer = 0;  // the sender's number for it
   raftpb::Message message;
@@ -164,7 +164,7 @@ struct SnapshotReply {
   friend bool operator==(const SnapshotReply&, const SnapshotReply&) = default;
 };
 
-// One message of a Maintenance.Snapshot; the last comes as the call's answer.
+// One message of a Maintenance.Snapshot stream. The last message is sent as the call's answer instead.
 struct SnapshotChunk {
   std::uint64_t call = 0;
   rpc::SnapshotResponse response;
@@ -182,7 +182,7 @@ struct CallReset {
   friend bool operator==(const CallReset&, const CallReset&) = default;
 };
 
-// The peer that a message was posted to answers 410 Gone: its sender was removed from the cluster for good.
+// Tells a member that it was removed from the cluster. etcd's peers answer its messages with 410 Gone.
 // from: etcd server/etcdserver/api/rafthttp pipeline.go, stream.go (StatusGone)
 struct RemovedNotice {
   NodeId member;  // the removed member, not a later one at the same address
@@ -193,7 +193,7 @@ struct RemovedNotice {
 
 // A message from one external node to another.
 struct ProgramMessage {
-  std::string type;  // the body's, for people
+  std::string type;  // the body's message type, for display
   std::string body;  // JSON
 
   ORRERY_FIELDS(type, body);
@@ -216,9 +216,9 @@ struct Packet {
   friend bool operator==(const Packet&, const Packet&) = default;
 };
 
-// "range", "put", "lease grant", ...
+// Names the kind of request: "range", "put", "lease grant", ...
 std::string_view name_of(const rpc::Request& request);
-// A short name for what it carries: "MsgApp", "put", "watch created", ...
+// Describes the payload in a few words: "MsgApp", "put", "watch created", ...
 std::string describe(const Payload& payload);
 
 }  // namespace orrery::server

@@ -27,27 +27,30 @@ std::uint64_t meta_number(const backend::Backend& backend, BytesView key) {
 }
 
 lease::LessorRules lease_rules(const Context& context) {
-  const Settings& settings = context.settings();
-  const std::int64_t election = settings.raft.election_timeout().value();
-  const LeaseBehavior& leases = context.behavior().leases;
-  const bool keeps =
-      leases.forced_checkpoint_persistence.value_or(settings.leases.keeps_checkpoints);
-  return {.min_ttl = (3 * election / 2 + 999'999'999) / 1'000'000'000,
-          .revoke_rate = settings.leases.revoke_rate,
-          .retry = settings.leases.retry,
-          .checkpoints = settings.leases.checkpoints,
-          .checkpoint_interval = settings.leases.checkpoint_interval,
-          .persist_checkpoints = settings.leases.checkpoints && keeps,
-          .first_leader_checkpoints_only = context.has(Bug::LeaseCheckpointFirstLeaderOnly),
-          .reads_checkpoints = leases.persists_checkpoints_by_cluster_version};
+  const LeaseSettings& settings = context.settings().leases;
+  const std::int64_t election = context.settings().raft.election_timeout().value();
+  const bool persists =
+      context.behavior().persists_checkpoints.value_or(settings.keeps_checkpoints);
+  lease::LessorRules rules{.min_ttl = (3 * election / 2 + 999'999'999) / 1'000'000'000,
+                           .revoke_rate = settings.revoke_rate,
+                           .retry = settings.retry,
+                           .checkpoints = settings.checkpoints,
+                           .checkpoint_interval = settings.checkpoint_interval,
+                           .persist_checkpoints = settings.checkpoints && persists,
+                           .bugs = context.behavior().bugs};
+  if (context.release_does(Change::CheckpointsPersistByClusterVersion)) {
+    rules.reads_checkpoints = true;
+  }
+  return rules;
 }
 
 auth::AuthRules auth_rules(const Context& context) {
   const Settings& settings = context.settings();
-  return {.checks_ranges = context.follows(PatchChange::EmptyPermissionRangeIsRejected),
-          .jwt = settings.users.jwt_tokens,
-          .token_ttl = settings.users.token_ttl,
-          .jwt_key = auth::world_jwt_key(context.member.plan().cluster_id)};
+  auth::AuthRules rules{.jwt = settings.users.jwt_tokens,
+                        .token_ttl = settings.users.token_ttl,
+                        .jwt_key = auth::world_jwt_key(context.member.plan().cluster_id)};
+  if (!context.release_does(Change::EmptyPermissionRangeIsRejected)) rules.checks_ranges = false;
+  return rules;
 }
 
 }  // namespace
@@ -84,11 +87,11 @@ void recover_lessor(const Context& context, const backend::Backend& backend) {
 void recover_store(const Context& context) {
   VolatileState& run = context.run;
   auto restored =
-      must(context.step, run.store.restore(run.backend, context.step.guards()), "restore store");
+      must(context.step, run.store.restore(run.backend, context.guards), "restore store");
   for (const auto& [key, lease] : restored.leases) {
     // A lease's record does not list its keys. Without them, this member alone would keep the keys when the lease is
     // revoked (etcd's store.restore).
-    if (!context.keeps(SafetyRule::ReattachLeaseKeys)) break;
+    if (!context.rule(SafetyRule::ReattachLeaseKeys)) break;
     if (run.lessor.find(lease) != nullptr) run.lessor.attach(key, lease);
   }
   if (!restored.resume) return;
@@ -114,15 +117,15 @@ void recover_membership(const Context& context) {
                     [&](BytesView key, BytesView value) {
                       const auto row = parse_change_context(value);
                       if (!row) {
-                        context.step.panic(text("member {}: {}", key, row.error().detail));
+                        context.panic(text("member {}: {}", key, row.error().detail));
                       }
                       members.restore_member(row->member);
                     });
   run.backend.range(backend::View::Batch, backend::Bucket::MembersRemoved, "", "", 0,
                     [&](BytesView key, BytesView /*value*/) {
-                      const auto id = id_of_row(key);
+                      const auto id = id_of_member_key(key);
                       if (!id) {
-                        context.step.panic(text("removed member {}: no id", quoted(key)));
+                        context.panic(text("removed member {}: no id", quoted(key)));
                       }
                       members.restore_removed(*id);
                     });

@@ -8,7 +8,7 @@
 
 #include "base/digest.h"
 #include "base/strong_types.h"
-#include "compat/saved_run_compatibility.h"
+#include "compat/legacy/legacy_model.h"
 
 namespace orrery::server {
 
@@ -16,7 +16,7 @@ struct RaftSettings {
   Nanos tick = millis(100);           // etcd: heartbeat interval
   int election_ticks = 10;            // etcd: election timeout / tick
   std::optional<bool> pre_vote = {};  // absent = the release's default
-  bool flips_pre_vote = false;        // how runs saved by earlier releases record --pre-vote
+  bool flips_pre_vote = false;        // set only by old files (compat/legacy)
   // Entries in one AppendEntries, as in the paper's figures; 0 = as many as fit in a megabyte, as in etcd
   std::uint64_t max_append_entries = 0;
 
@@ -26,7 +26,7 @@ struct RaftSettings {
 
 struct NetworkSettings {
   Nanos link_latency = Nanos(500'000);  // one way, between members
-  Nanos link_jitter = Nanos(100'000);   // added: a draw in [0, jitter)
+  Nanos link_jitter = Nanos(100'000);   // a random time below this is added
   Nanos call_latency = Nanos(200'000);  // one way, client to member
 
   friend bool operator==(const NetworkSettings&, const NetworkSettings&) = default;
@@ -48,8 +48,8 @@ struct StoreSettings {
 };
 
 struct CompactionSettings {
-  Nanos sleep = millis(10);         // between two batches
-  std::int64_t batch = 1000;        // rows
+  Nanos sleep = millis(10);         // the pause between two batches
+  std::int64_t batch = 1000;        // records per batch
   Nanos every = Nanos(0);           // etcd: periodic auto-compaction; 0 = off
   std::int64_t keep_revisions = 0;  // etcd: auto-compaction by revisions; 0 = off
 
@@ -57,8 +57,8 @@ struct CompactionSettings {
 };
 
 struct SnapshotSettings {
-  std::uint64_t count = 0;                // applied entries between two on disk; 0 = the version's
-  std::uint64_t catch_up_entries = 5000;  // kept in the log behind one
+  std::uint64_t count = 0;  // applied entries between snapshots; 0 = the release's default
+  std::uint64_t catch_up_entries = 5000;  // entries kept before a snapshot, for slow followers
   Nanos release = seconds(30);            // etcd: releaseDelayAfterSnapshot
   Nanos timeout = seconds(5);             // etcd: snapResponseReadTimeout
 
@@ -71,8 +71,8 @@ struct CallSettings {
   Nanos read_index_retry = millis(500);
   std::uint64_t apply_gap = 5000;     // committed but not applied entries before calls are refused
   Nanos apply_warning = millis(100);  // an entry that takes longer to apply leaves a trace
-  std::uint64_t max_txn_ops = 128;    // operations of a transaction
-  std::uint64_t max_request_bytes = 1'572'864;  // of a marshalled proposal
+  std::uint64_t max_txn_ops = 128;    // operations in one transaction
+  std::uint64_t max_request_bytes = 1'572'864;  // of an encoded proposal
 
   friend bool operator==(const CallSettings&, const CallSettings&) = default;
 };
@@ -80,14 +80,15 @@ struct CallSettings {
 struct WatchSettings {
   Nanos sync_interval = millis(100);
   Nanos victim_interval = millis(10);
-  // Between two notices to a quiet watcher that asked for them; 0 = none. etcd: 10 minutes
+  // The time between progress notifications to an idle watcher that asked for them, or 0 for none. etcd uses 10
+  // minutes.
   Nanos progress_interval = Nanos(0);
 
   friend bool operator==(const WatchSettings&, const WatchSettings&) = default;
 };
 
 struct LeaseSettings {
-  std::int64_t revoke_rate = 1000;  // leases a second
+  std::int64_t revoke_rate = 1000;  // leases per second
   Nanos retry = seconds(3);         // until an expired lease is proposed for revocation again
   bool checkpoints = false;         // etcd: feature LeaseCheckpoint
   bool keeps_checkpoints = false;   // etcd: feature LeaseCheckpointPersist, as 3.6 does by itself
@@ -98,7 +99,7 @@ struct LeaseSettings {
 
 struct UserSettings {
   std::int64_t token_ttl = 300;  // of simple tokens and JWTs. units: seconds
-  bool jwt_tokens = false;       // instead of simple ones
+  bool jwt_tokens = false;       // issue JWTs instead of simple tokens
   std::int64_t bcrypt_cost = 4;  // etcd: 10
 
   friend bool operator==(const UserSettings&, const UserSettings&) = default;
@@ -107,25 +108,22 @@ struct UserSettings {
 struct MemberSettings {
   bool strict_reconfig = true;
   std::uint64_t max_learners = 1;
-  // Members of the cluster that are not of this world live in processes of their own: what is sent to them leaves the
-  // world, and what they say arrives in it (sim/action.h: Arrive).
+  // The other members run in other processes, as in `orrery etcd`. Packets to them leave the world, and theirs enter it
+  // through the action Arrive (sim/action.h).
   bool others_outside = false;
 
   friend bool operator==(const MemberSettings&, const MemberSettings&) = default;
 };
 
-// Do the members hold the same data?
+// When the members compare their hashes to detect corruption.
 struct CheckSettings {
-  bool at_start = false;   // against the peers
+  bool at_start = false;   // a starting member compares its hash with its peers'
   Nanos every = Nanos(0);  // 0 = off
   // How often compaction hashes are compared; 0 = never. etcd uses one minute when the feature is on.
   Nanos compactions_every = Nanos(0);
 
   friend bool operator==(const CheckSettings&, const CheckSettings&) = default;
 };
-
-// Saved runs and digests carry this number. Those without it are from Orrery 0.1 (compat/saved_run_compatibility.h).
-inline constexpr std::uint32_t kServerModel = 2;
 
 struct Settings {
   RaftSettings raft;
@@ -140,7 +138,7 @@ struct Settings {
   UserSettings users;
   MemberSettings members;
   CheckSettings checks;
-  // Present only in a world that was loaded from a file of Orrery 0.1.
+  // Set only by old files (compat/legacy).
   std::optional<LegacyModel> legacy;
 
   template <class F>
@@ -169,7 +167,7 @@ void Settings::fields(F&& f) const {
   f("initial_corrupt_check", checks.at_start), f("corrupt_check_time", checks.every);
   f("compact_hash_check_time", checks.compactions_every), f("apply_warning", calls.apply_warning);
 
-  // A world with the usual ones of these has the digest that it had before they could be set.
+  // These are visited only if they differ from the default, so that older saved runs keep their digests.
   const auto set = [&f]<class T>(const char* name, const T& value, const T& usual) {
     if (value != usual) f(name, value);
   };
@@ -181,17 +179,7 @@ void Settings::fields(F&& f) const {
   set("flips_pre_vote", raft.flips_pre_vote, false);
   if (raft.pre_vote) f("pre_vote", *raft.pre_vote);
   set("max_append_entries", raft.max_append_entries, std::uint64_t{0});
-  const LegacyModel old = legacy.value_or(LegacyModel{});
-  set("stock_details", old.etcd_details, false);
-  set("guards_renewals", old.guards_renewals, false);
-  set("others_outside", members.others_outside, false);
-  set("asks_fewer", old.asks_fewer, false);
-  set("drops_ended_lanes", old.drops_ended_lanes, false);
-  set("believes_log", old.believes_log, false);
-  set("confirms_renewals", old.confirms_renewals, false);
-  set("reopens_streams", old.reopens_streams, false);
-  set("keeps_checkpoints", leases.keeps_checkpoints, false);
-  if (!legacy) f("model", kServerModel);
+  visit_model_fields(f, legacy, members.others_outside, leases.keeps_checkpoints);
 }
 
 }  // namespace orrery::server

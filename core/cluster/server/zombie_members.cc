@@ -7,15 +7,13 @@
 namespace orrery::server {
 
 void take_members_from_v2_store(const Context& context) {
-  if (!context.member.plan().is_recovered || !context.behavior().cluster.members_come_from_log) {
-    return;
-  }
+  if (!context.member.plan().is_recovered) return;
   VolatileState& run = context.run;
   Membership members;
   members.set_version(run.membership.version());
   members.set_downgrade(run.membership.downgrade());
   // The simulator's v2 store does not replay attributes, so a name comes from the backend if it is there.
-  for (const auto& [id, logged] : run.logged.members()) {
+  for (const auto& [id, logged] : run.v2_members.members()) {
     members.restore_member(logged);
     const rpc::Member* stored = run.membership.find(id);
     if (stored != nullptr) members.set_attributes(id, {stored->name, stored->client_urls});
@@ -27,15 +25,15 @@ void take_members_from_v2_store(const Context& context) {
 }
 
 bool remove_zombie_members(const Context& context) {
-  if (!context.member.plan().is_recovered || !context.behavior().cluster.removes_zombie_members) {
-    return false;
-  }
+  // etcd #20967: before 3.5.26, the records stay.
+  if (context.has_bug(Bug::ZombieMembersInBackend)) return false;
+  if (!context.member.plan().is_recovered) return false;
   VolatileState& run = context.run;
   std::vector<std::string> zombies;
   run.backend.range(backend::View::Batch, backend::Bucket::Members, "", "", 0,
                     [&](BytesView key, BytesView /*value*/) {
-                      const auto id = id_of_row(key);
-                      if (id && run.logged.find(*id) == nullptr) zombies.emplace_back(key);
+                      const auto id = id_of_member_key(key);
+                      if (id && run.v2_members.find(*id) == nullptr) zombies.emplace_back(key);
                     });
   for (const std::string& key : zombies) {
     context.note("removes the zombie member {} from its backend", key);

@@ -11,7 +11,7 @@
 
 namespace orrery::server {
 
-// Replaces the member list with the v2 store's, in the releases that read it from there.
+// Replaces the member list with the v2 store's.
 // requires: both were just recovered, at startup or from a snapshot
 void take_members_from_v2_store(const Context& context);
 

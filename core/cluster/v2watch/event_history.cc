@@ -7,7 +7,7 @@ namespace orrery::v2watch {
 bool concerns(BytesView wanted, bool recursive, BytesView key) {
   if (wanted == key) return true;
   if (!recursive || !key.starts_with(wanted)) return false;
-  // "a" has "a/b" below it, not "ab"; "a/" and "" have everything that begins so.
+  // "a/b" is below "a", but "ab" is not. Every key with the prefix is below "a/" or "".
   return wanted.empty() || wanted.back() == '/' || key[wanted.size()] == '/';
 }
 
@@ -25,7 +25,8 @@ const OldEvent& EventHistory::add(const mvccpb::Event& event) {
 
 Scan EventHistory::scan(BytesView key, bool recursive, std::int64_t index) const {
   if (index < start_index()) return {.cleared = Cleared{index, start_index()}, .event = {}};
-  // etcd jumps to front + (index - start), which wants one event per index; here the first index not below it.
+  // etcd computes the position, because it has one event per index. Indexes can have gaps here, so this is a binary
+  // search.
   std::uint64_t low = 0;
   std::uint64_t high = events_.size();
   while (low < high) {

@@ -45,23 +45,24 @@ struct Cleared {
 
 struct Scan {
   std::optional<Cleared> cleared;
-  std::optional<OldEvent> event;  // the first match only; none = it is still to come
+  std::optional<OldEvent> event;  // the first matching event; absent if there is none yet
 };
 
 class EventHistory {
  public:
   EventHistory() = default;
 
-  // Remembers from this index on.
+  // Creates a history that records events from this index on.
   explicit EventHistory(std::int64_t first_index)
       : last_index_(first_index - 1), first_index_(first_index) {}
 
-  // The change of a key; its index is the given one, or the next free one if that is taken.
+  // Records an event. Its index is its revision, or the next free index if that is taken.
   const OldEvent& add(const mvccpb::Event& event);
 
   Scan scan(BytesView key, bool recursive, std::int64_t index) const;
 
-  // The queue as etcd has it: slots are numbered from 0, front = the oldest event, back = where the next one goes.
+  // These describe the history as etcd's ring buffer: front is the slot of the oldest event, and back that of the next
+  // one.
   std::uint64_t size() const { return events_.size(); }
 
   std::uint64_t front() const { return (added_ - events_.size()) % kCapacity; }
@@ -81,7 +82,7 @@ class EventHistory {
 
  private:
   Sequence<OldEvent> events_;    // oldest first, at most kCapacity
-  std::uint64_t added_ = 0;      // ever
+  std::uint64_t added_ = 0;      // the number of events ever added
   std::int64_t last_index_ = 0;  // of the newest event
   std::int64_t first_index_ = 1;
 };

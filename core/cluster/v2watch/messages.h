@@ -15,13 +15,13 @@
 namespace orrery::v2watch {
 
 enum class V2Verb : std::uint8_t {
-  Wait,   // the first event at or behind an index
-  Read,   // everything there is now
-  Close,  // no request: the client has closed the connection
+  Wait,   // wait for the first event at or after an index
+  Read,   // read the current keys
+  Close,  // not a request: the client has closed the connection
 };
 
 struct V2WatchRequest {
-  std::uint64_t poll = 0;  // the client's number for the watcher, and so for its connection
+  std::uint64_t poll = 0;  // the client's number for the watcher and its connection
   V2Verb verb = V2Verb::Wait;
   Blob key;
   bool recursive = false;
@@ -42,10 +42,10 @@ struct V2WatchResponse {
   friend bool operator==(const V2WatchResponse&, const V2WatchResponse&) = default;
 };
 
-// As on the wire, head and body.
+// These two format a message as HTTP, with its headers and body.
 std::string http_text(const V2WatchRequest& request);
 std::string http_text(const V2WatchResponse& answer);
-// The body alone, one line.
+// Formats only the response's body, on one line.
 std::string body_text(const V2WatchResponse& answer);
 
 }  // namespace orrery::v2watch

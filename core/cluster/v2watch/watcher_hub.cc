@@ -12,7 +12,7 @@ std::optional<V2WatchResponse> Hub::poll(PollKey who, const V2WatchRequest& requ
   if (!open()) history_ = EventHistory(revision + 1);
   ++counters_.requests;
   forget(who);
-  // waitIndex 0 means what comes next.
+  // A waitIndex of 0 asks for the next event.
   const std::int64_t from = request.index == 0 ? history_->last_index() + 1 : request.index;
   const Scan scan = history_->scan(request.key, request.recursive, from);
   if (scan.cleared || scan.event) {

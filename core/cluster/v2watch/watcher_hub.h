@@ -31,7 +31,7 @@ struct HubCounters {
   std::uint64_t requests = 0;
   std::uint64_t answers = 0;
   std::uint64_t cleared = 0;  // answers with error 401
-  std::uint64_t asked = 0;    // waiting polls looked at for all events
+  std::uint64_t asked = 0;    // waiting polls that were checked, summed over all events
 
   ORRERY_FIELDS(requests, answers, cleared, asked);
   friend bool operator==(const HubCounters&, const HubCounters&) = default;
@@ -47,11 +47,12 @@ class Hub {
   // requires: open()
   const EventHistory& history() const { return *history_; }
 
-  // A long poll arrives; `revision` is the v3 store's. None = it waits. requires: its verb is Wait
+  // Answers a long poll from the history, or returns nothing and keeps it waiting. `revision` is the v3 store's.
+  // requires: its verb is Wait
   std::optional<V2WatchResponse> poll(PollKey who, const V2WatchRequest& request,
                                       std::int64_t revision);
 
-  // The events of one ended transaction. The answers are of polls that waited, in the order of names per event.
+  // Records a finished transaction's events, and returns the answers to the polls that were waiting for them.
   std::vector<PollAnswer> notify(const std::vector<mvccpb::Event>& events);
 
   // Removes a poll whose connection has closed.
@@ -71,7 +72,7 @@ class Hub {
 
   std::optional<EventHistory> history_;
   OrderedMap<PollKey, V2WatchRequest> polls_;
-  OrderedMap<std::pair<Blob, PollKey>, bool> by_key_;  // what is polled; true = recursive
+  OrderedMap<std::pair<Blob, PollKey>, bool> by_key_;  // the waiting polls by key; true = recursive
   HubCounters counters_;
 };
 

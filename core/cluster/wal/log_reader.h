@@ -30,7 +30,7 @@ class LogReader {
   // Moves to the first or next segment. Returns false, without moving, if there is none.
   bool next_segment();
 
-  // -- of the segment that it is in
+  // -- the current segment
 
   // Behaves like SegmentReader::next.
   const Located* next() { return reader_->next(); }
@@ -43,7 +43,7 @@ class LogReader {
 
   std::uint64_t file_size() const { return disk_.size(path()).value_or(0); }
 
-  // Without the zeros at its end.
+  // Returns the segment's bytes, without the preallocated zeros at its end.
   BytesView stored() const { return stored_->view(); }
 
  private:

@@ -12,7 +12,7 @@ namespace orrery::wal {
 namespace {
 
 constexpr unsigned kRecordData = 3;    // the field of a walpb.Record
-constexpr std::size_t kMostHead = 32;  // its length, type, chain, and the data's length
+constexpr std::size_t kMostHead = 32;  // the most bytes that precede a record's data
 
 }  // namespace
 

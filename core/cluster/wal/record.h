@@ -40,8 +40,8 @@ struct Located {
 enum class Ending : std::uint8_t {
   EndOfFile,  // the last record ends with the file
   Zeros,      // preallocated space follows
-  Torn,       // a record that was never written to its end
-  Damaged,    // a record that was right once
+  Torn,       // a record was only partly written
+  Damaged,    // a completely written record is corrupt
 };
 
 std::string_view to_text(Ending ending);
@@ -49,8 +49,8 @@ std::string_view to_text(Ending ending);
 // The records of one file, up to the first bytes that are not a valid record.
 struct Segment {
   std::vector<Located> records;
-  std::uint64_t end = 0;    // behind the last record
-  std::uint32_t chain = 0;  // after the last record
+  std::uint64_t end = 0;    // the offset after the last valid record
+  std::uint32_t chain = 0;  // the running CRC after that record
   Ending ending = Ending::EndOfFile;
   std::string reason;  // Torn and Damaged: what is wrong at `end`, with the offset
 
@@ -68,7 +68,7 @@ struct SegmentBytes {
 };
 
 Segment decode_segment(const SegmentBytes& bytes);
-// A whole file on its own.
+// Decodes one whole segment, without the CRC of earlier ones.
 Segment decode_wal(BytesView bytes);
 
 }  // namespace orrery::wal

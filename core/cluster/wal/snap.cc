@@ -79,7 +79,7 @@ Result<std::string> write_snap(disk::Disk& disk, std::string_view dir,
   auto done = disk.create(path);
   if (done) done = disk.write(path, 0, encode_snap(snapshot));
   if (done) return path;
-  (void)disk.remove(path);  // half a snapshot is none
+  (void)disk.remove(path);  // do not leave a partial file
   return fail(done.error());
 }
 

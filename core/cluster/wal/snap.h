@@ -17,13 +17,13 @@
 
 namespace orrery::wal {
 
-// "%016x-%016x.snap" of term and index.
+// Returns a snapshot's file name: its term and index as "%016x-%016x.snap".
 std::string snap_name(Term term, Index index);
 
-// A whole .snap file.
+// Returns the contents of a .snap file.
 Bytes encode_snap(const raftpb::Snapshot& snapshot);
 Result<raftpb::Snapshot> decode_snap(BytesView file);
-// The .snap file of this name; nothing is renamed.
+// Reads one .snap file. Unlike load_newest_snap, it does not rename a damaged file.
 Result<raftpb::Snapshot> read_snap(const disk::Disk& disk, std::string_view dir,
                                    std::string_view name);
 // The names of the .snap files, the newest first.
@@ -37,7 +37,7 @@ Result<std::string> write_snap(disk::Disk& disk, std::string_view dir,
 Result<void> sync_snap(disk::Disk& disk, std::string_view path);
 
 struct LoadedSnap {
-  std::optional<raftpb::Snapshot> snapshot;  // none = no file can be used
+  std::optional<raftpb::Snapshot> snapshot;  // absent if no file is usable
   std::string name;                          // of its file
   std::vector<std::string> broken;           // files that were renamed, "name: reason"
 };
@@ -48,7 +48,8 @@ LoadedSnap load_newest_snap(disk::Disk& disk, std::string_view dir,
 // Loads the newest readable snapshot, regardless of the WAL.
 LoadedSnap load_newest_snap(disk::Disk& disk, std::string_view dir);
 
-// Removes the oldest files that end in `suffix` (".snap", ".snap.db") while there are more than `keep`; their names.
+// Removes the oldest files that end in `suffix` (".snap", ".snap.db") while there are more than `keep`, and returns
+// their names.
 std::vector<std::string> purge_snaps(disk::Disk& disk, std::string_view dir,
                                      std::string_view suffix, std::size_t keep = 5);
 

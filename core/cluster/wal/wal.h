@@ -14,6 +14,9 @@
 //   write -> Next::Done, Next::Sync -> sync, or Next::Cut -> cut(CloseTail) ... until CutPhase::Done
 // A hard state that changes only the commit index stays in `buffer` until the next synced write.
 //
+// Reading order: record.h for the bytes; wal.cc for appending; wal_cut.cc for rolling over; segment_reader.h,
+// log_reader.h and wal_open.cc for recovery; and snap.h for the snapshot files that the log refers to.
+//
 //   invariant: everything passed to `write` before a successful `sync` is recovered after any crash.
 //   invariant: opening returns a prefix of what was written, or an error.
 //   errors: Errc::Torn if the end of the log was only partly written (repair fixes this); Errc::Corrupt, with file,
@@ -50,11 +53,11 @@ struct Options {
   friend bool operator==(const Options&, const Options&) = default;
 };
 
-// What must follow a write.
+// What the caller must do after a write.
 enum class Next : std::uint8_t {
-  Done,  // nothing: only the commit moved, it may wait
+  Done,  // nothing, because only the commit index has changed
   Sync,  // sync()
-  Cut,   // cut(CutPhase::CloseTail) and on; it syncs by itself
+  Cut,   // call cut() from CutPhase::CloseTail on, which also syncs
 };
 
 // The phases of rolling over to a new segment, in order. The old segment is synced before the new one appears, so only
@@ -66,7 +69,7 @@ enum class CutPhase : std::uint8_t {
   WriteHead,  // write the CRC, metadata and hard state to the prepared file
   SyncHead,
   Rename,   // give the file its name
-  SyncDir,  // and prepare the next one
+  SyncDir,  // sync the directory, and preallocate the next segment
   Done,
 };
 
@@ -183,7 +186,7 @@ Result<bool> repair(disk::Disk& disk, std::string_view dir);
 // Opens the log at member startup, repairing a torn end once if necessary.
 Result<Opened> open_repairing(disk::Disk& disk, std::string_view dir, const walpb::Snapshot& at,
                               Options options = {});
-// The snapshot records up to the last commit: those whose .snap file may be used. Changes nothing.
+// Returns the snapshot records up to the last stored commit index. Only their .snap files may be loaded.
 Result<std::vector<walpb::Snapshot>> valid_snapshots(const disk::Disk& disk, std::string_view dir);
 
 // Reports whether `dir` contains a log.

@@ -35,7 +35,7 @@ Result<std::vector<std::string>> names_from(const disk::Disk& disk, std::string_
   return names;
 }
 
-// Each record is given to `take(record) -> error text`. The reader stays in the last segment.
+// Passes each record to `take`, which returns an error message or an empty string. The reader ends in the last segment.
 template <class Take>
 Result<void> read_all(LogReader& log, Take take) {
   while (log.next_segment()) {
@@ -56,7 +56,7 @@ class Collector {
  public:
   explicit Collector(walpb::Snapshot at) : at_(std::move(at)) {}
 
-  // An empty text = the record fits.
+  // Adds a record. Returns what is wrong with it, or an empty string.
   std::string take(const walpb::Record& record) {
     switch (record.type) {
       case walpb::RecordType::Metadata: return take_metadata(record);

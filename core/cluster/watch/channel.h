@@ -1,7 +1,7 @@
 // Defines a watch stream's event and control channels, the bounded queues that feed its send loop. A full event
 // channel never blocks the writer or drops events; the watcher becomes a victim instead. Watchers that receive the
 // same events share one copy.
-//   from: etcd server/storage/mvcc/watcher.go (WatchResponse, chanBufLen),
+//   from: etcd server/storage/mvcc/watcher.go (WatchResponse), watchable_store.go (chanBufLen),
 //         etcd server/etcdserver/api/v3rpc/watch.go (ctrlStreamBufLen)
 #pragma once
 
@@ -52,7 +52,7 @@ class BufferedChannel {
 
   const Sequence<T>& queue() const { return queue_; }
 
-  // False = no slot is free, nothing has changed.
+  // Returns false, changing nothing, if the channel is full.
   bool push(T value) {
     if (full()) return false;
     queue_.push_back(std::move(value));

@@ -57,7 +57,7 @@ struct PendingSend {
 // The sends that one finished write owes to the synced watchers.
 struct NotifyPlan {
   std::int64_t revision = 0;
-  Sequence<PendingSend> sends{};  // in the order of names; the front is next
+  Sequence<PendingSend> sends{};  // sorted by WatcherKey; the first is next
   bool has_victims = false;       // this plan has opened a victim batch (the last one of the store)
 
   bool done() const { return sends.empty(); }
@@ -75,9 +75,9 @@ struct SyncRound {
   std::int64_t compact_revision = 0;     // as of the same moment; -1 = never compacted
   std::int64_t min_revision = kNothing;  // the scan begins here and ends with current_revision
   WatcherGroup group{};                  // the watchers whose keys the scan reads
-  Sequence<WatcherKey> notices{};        // to be told that their past is compacted; served first
-  Sequence<WatcherKey> chosen{};         // the others, until their events are given
-  Sequence<PendingSend> sends{};         // the others, once their events are given
+  Sequence<WatcherKey> notices{};        // the watchers that get a compaction error, first
+  Sequence<WatcherKey> chosen{};         // the other watchers, until give_events
+  Sequence<PendingSend> sends{};         // the other watchers and their events, after give_events
   bool has_victims = false;              // this round has opened a victim batch
 
   // Reports whether the round must read any history.
@@ -111,7 +111,7 @@ struct VictimRound {
   VictimBatch failed{};           // of all batches so far
   std::uint64_t moved = 0;        // successful sends; if any, the lane retries at once
 
-  // What the lane does next.
+  // These three say which phase the lane runs next.
   bool has_retry() const { return !to_try.empty(); }
 
   bool has_settle() const { return to_try.empty() && !delivered.empty(); }

@@ -22,7 +22,7 @@ struct WatcherMatch {
 
 using MatchList = std::vector<WatcherMatch>;
 
-// Calls found(who, its matches in the order of events) for each watcher, in the order of names.
+// Calls found(who, matches) for each watcher in ascending order, with its matches in the order of the events.
 template <class Found>
 void for_each_watcher(MatchList& matches, Found&& found) {
   if (!std::ranges::is_sorted(matches)) std::ranges::sort(matches);
@@ -40,7 +40,7 @@ class EventSharer {
   // `events` must outlive this object.
   explicit EventSharer(std::span<const Event> events) : events_(events) {}
 
-  // The list a watcher is to get.
+  // Returns the matched events as a list. Consecutive watchers with the same matches share one list.
   const Events& events_of(std::span<const WatcherMatch> matches) {
     const auto same = [](const WatcherMatch& match, std::uint32_t event) {
       return match.event == event;

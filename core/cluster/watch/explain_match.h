@@ -15,16 +15,16 @@ struct WatcherVerdict {
   WatcherKey who{};
   Place place = Place::Synced;
   Match match;
-  bool asked = false;  // found by the indexes of the synced group, so the store asked it
+  bool asked = false;  // the synced group's index found it for the key
 
   friend bool operator==(const WatcherVerdict&, const WatcherVerdict&) = default;
 };
 
 struct EventVerdicts {
-  std::vector<WatcherVerdict> verdicts;  // in the order of names
-  std::uint64_t tree_nodes = 0;          // looked at by the stab
-  std::uint64_t map_entries = 0;         // read under the key
-  std::uint64_t naive = 0;               // watchers that a scan of the group asks
+  std::vector<WatcherVerdict> verdicts;  // sorted by WatcherKey
+  std::uint64_t tree_nodes = 0;          // nodes of the interval tree that were visited
+  std::uint64_t map_entries = 0;         // single-key watchers that were found in the map
+  std::uint64_t naive = 0;               // watchers that a linear scan would check
 
   friend bool operator==(const EventVerdicts&, const EventVerdicts&) = default;
 };

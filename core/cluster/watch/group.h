@@ -16,8 +16,8 @@ namespace orrery::watch {
 
 // The cost of finding a key's watchers, compared with checking every watcher.
 struct MatchCost {
-  std::uint64_t looked_at = 0;      // nodes of the tree visited and names in the table read
-  std::uint64_t naive_scanned = 0;  // watchers that a scan of the group would ask
+  std::uint64_t looked_at = 0;      // tree nodes visited plus map entries read
+  std::uint64_t naive_scanned = 0;  // watchers that a linear scan would check
 
   MatchCost& operator+=(const MatchCost& other);
 
@@ -28,23 +28,22 @@ struct MatchCost {
 
 class WatcherGroup {
  public:
-  // requires: the name is not in the group
+  // requires: the watcher is not in the group
   void add(WatcherKey who, const Watcher& watcher);
-  // False = it was not there.
+  // Returns false if the watcher was not in the group.
   bool remove(WatcherKey who, const Watcher& watcher);
 
   std::uint64_t size() const { return size_; }
 
   bool empty() const { return size_ == 0; }
 
-  // Is the watcher found under its key or range?
+  // Reports whether the watcher is indexed under its key or range.
   bool has(WatcherKey who, const Watcher& watcher) const;
 
-  // Is anyone interested in the key at all? (The filter of a scan.)
+  // Reports whether any watcher of the group watches the key.
   bool contains(const Blob& key) const;
 
-  // Calls found(WatcherKey) for each watcher whose key or range holds the key: single keys first, then
-  // range by range, each in the order of names.
+  // Calls found(WatcherKey) for each watcher of the key: first the single-key watchers, and then those of each range.
   template <class Found>
   MatchCost watchers_for(const Blob& key, Found&& found) const {
     MatchCost cost{.naive_scanned = size()};
@@ -62,7 +61,7 @@ class WatcherGroup {
 
   const RangeIndex& ranges() const { return ranges_; }
 
-  // Names in table and tree together, counted one by one; equals size().
+  // Counts the watchers in the map and the tree, to check that the sum equals size().
   std::uint64_t indexed() const;
 
   ORRERY_FIELDS(singles_, ranges_, size_);

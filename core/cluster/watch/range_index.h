@@ -14,14 +14,14 @@ namespace orrery::watch {
 
 class RangeIndex {
  public:
-  // False = it was there already.
+  // Returns false if the watcher was already in the index.
   bool add(const Watcher& watcher, WatcherKey who);
-  // False = it was not there.
+  // Returns false if the watcher was not in the index.
   bool remove(const Watcher& watcher, WatcherKey who);
   bool has(const Watcher& watcher, WatcherKey who) const;
 
-  // Calls found(const NameSet&) for each range that holds the key; a `found` that gives false is the
-  // last. Returns the number of nodes looked at.
+  // Calls `found` with the watchers of each range that holds the key, until it returns false. Returns the number of
+  // nodes visited.
   template <class Found>
   std::uint64_t stab(const Blob& key, Found&& found) const {
     if (tree_.empty()) return 0;

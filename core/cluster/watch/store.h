@@ -14,13 +14,17 @@
 // history that a watcher needs has been compacted, the watch is canceled with an error rather than continued with a
 // gap. The synced and unsynced groups each find watchers by key (group.h).
 //
+// Reading order: watcher.h, channel.h and group.h for the data; store.cc; then one file for each group
+// (store_notify.cc, store_sync.cc with catch_up.cc, and store_victims.cc); and stream.h, which turns batches into
+// responses.
+//
 //   invariant: every watcher is in exactly one place, and the groups and victim batches agree with it. An unsynced
 //            watcher has min_revision <= the store's revision, unless a snapshot made it unsynced. Every watcher's
 //            stream is open.
 //   note: a synced watcher's min_revision follows its last event rather than the store's revision, so it stays low on
 //            a quiet key.
 //   from: etcd server/storage/mvcc/watchable_store.go, watcher.go
-//   in: store.cc, catch_up.cc
+//   in: store.cc, store_notify.cc, store_sync.cc, catch_up.cc, store_victims.cc
 //   differs: etcd serves watchers in Go's map order, Orrery in name order (unsynced ones round-robin). With over 512
 //            unsynced watchers, etcd may send a compaction error twice; Orrery removes the watcher from the unsynced
 //            group at the first error.
@@ -43,7 +47,7 @@
 namespace orrery::watch {
 
 struct WatchLimits {
-  std::uint64_t event_slots = kEventSlots;    // of a stream opened from now on
+  std::uint64_t event_slots = kEventSlots;    // the capacity of a stream's event channel
   std::uint64_t watchers_per_sync = 512;      // chosen in one round of catching up
   std::uint64_t revisions_per_batch = 1'000;  // in one catch-up response
 
@@ -55,7 +59,7 @@ struct WatchLimits {
 // The store's part of a watch stream. The send and receive loops' part is Stream (stream.h).
 struct WatchStream {
   EventChannel events{};
-  WatchId next_id = 0;  // the next one to try when the server chooses; never goes back
+  WatchId next_id = 0;  // the next ID to try when the server assigns one
   bool closed = false;  // no new watchers; the last ones are being cancelled
 
   ORRERY_FIELDS(events, next_id, closed);
@@ -66,7 +70,7 @@ struct WatchStream {
 enum class Canceled : std::uint8_t {
   Done,
   Unknown,  // no such watcher on the stream
-  Busy,     // the sync-victims lane holds it: try again later (etcd: after 1 ms)
+  Busy,     // it is being retried as a victim; try again later
 };
 
 class WatchStore {
@@ -87,8 +91,8 @@ class WatchStore {
 
   // -- watchers: store.cc
 
-  // Registers a watcher and gives its id. The key and range_end are taken as they are on the wire, after
-  // normalized() of stream.h. Fails with etcd's texts: empty range, duplicate id.
+  // Registers a watcher and returns its ID. The request must have been normalized (stream.h). Fails with etcd's message
+  // for an empty range or a duplicate ID.
   Result<WatchId> watch(StreamId stream, const rpc::WatchCreateRequest& request,
                         std::int64_t current_revision, const Guards& guards);
   Canceled cancel(WatcherKey who, const Guards& guards);
@@ -111,8 +115,8 @@ class WatchStore {
 
   SyncRound choose_unsynced(std::int64_t current_revision, std::int64_t compact_revision,
                             const Guards& guards);
-  // The events of the revisions [round.min_revision, round.current_revision] in order, at least those
-  // whose key round.group contains(); none if !wants_scan(). Call once per round.
+  // Matches the round's watchers with the events of the revisions from round.min_revision to round.current_revision,
+  // which the caller has read in order. Must be called once per round, with no events if !round.wants_scan().
   void give_events(SyncRound& round, const std::vector<Event>& events, const Guards& guards);
   // Serves the next watcher. requires: !round.done(), events given unless only notices are left
   Sent send_one(SyncRound& round, const Guards& guards);
@@ -129,7 +133,8 @@ class WatchStore {
   // Moves the current batch's delivered watchers to the synced or unsynced group, and begins the next batch.
   // requires: round.has_settle()
   void settle(VictimRound& round, std::int64_t current_revision, const Guards& guards);
-  // The failed ones become victims again. requires: round.has_put_back()
+  // Makes the watchers whose retry failed victims again.
+  // requires: round.has_put_back()
   void put_back(VictimRound& round);
 
   // -- a snapshot was installed: store.cc
@@ -156,7 +161,7 @@ class WatchStore {
 
   const WatchLimits& limits() const { return limits_; }
 
-  const WatchBugs& bugs() const { return bugs_; }
+  bool has_bug(Bug bug) const { return bugs_.set.has(bug); }
 
   // The cost of matching keys to watchers since the member started, compared with a linear scan.
   const MatchCost& match_cost() const { return match_cost_; }

@@ -21,10 +21,11 @@ rpc::WatchResponse response_for(WatchId id, const rpc::ResponseHeader& header) {
   return out;
 }
 
-// Why the create request is not even offered to the store; empty = no reason.
+// Returns the reason for refusing a create request before it reaches the store, or an empty string.
 std::string refusal(const WatchStore& store, const rpc::WatchCreateRequest& request,
                     const StreamContext& context, const Guards& guards) {
-  if (!store.bugs().accepts_negative_start &&
+  // Without this check, one such watch keeps all unsynced watchers from catching up (etcd #20693).
+  if (!store.has_bug(Bug::WatchAcceptsRevMinusOne) &&
       !guards(request.start_revision >= 0, "the start revision is not negative",
               {{"start revision", request.start_revision}})) {
     return std::string(wire_text(Errc::Compacted));
@@ -48,8 +49,8 @@ void on_create(Stream& stream, WatchStore& store, const rpc::WatchCreateRequest&
     }
   }
   answer.canceled = !answer.cancel_reason.empty();
-  const bool goal_texts = request.progress_notify || request.prev_kv || request.fragment;
-  if (goal_texts && !answer.canceled) {
+  const bool has_options = request.progress_notify || request.prev_kv || request.fragment;
+  if (has_options && !answer.canceled) {
     stream.options.put(answer.watch_id, WatchOptions{.progress_notify = request.progress_notify,
                                                      .progress_due = request.progress_notify,
                                                      .prev_kv = request.prev_kv,
@@ -69,18 +70,25 @@ Received on_cancel(Stream& stream, WatchStore& store, const rpc::WatchCancelRequ
   return Received::Done;
 }
 
+// A request that cannot be answered now is deferred until the next event, which may never come (etcd #17507).
+void bug_defer_progress(Stream& stream, WatchStore& store, const StreamContext& context,
+                        const Guards& guards) {
+  stream.progress_deferred = !store.progress_all(stream.id, context.header.revision, guards);
+}
+
 void on_progress(Stream& stream, WatchStore& store, const StreamContext& context,
                  const Guards& guards) {
-  // With the bug, progress reflects the store instead of what the stream has been sent (#15220).
-  if (store.bugs().progress_bypasses_event_channel) {
+  // etcd #15220: the notification overtakes the events that are still in the event channel.
+  if (store.has_bug(Bug::ProgressBypassesEventChannel)) {
     stream.unsent = response_for(kInvalidWatchId, context.header);
     return;
   }
-  if (stream.progress_deferred) return;
-  const bool given = store.progress_all(stream.id, context.header.revision, guards);
-  // An unanswered request is dropped, and the client asks again. The bug defers it to an event that may never come
-  // (#17507).
-  if (!given) stream.progress_deferred = store.bugs().progress_deferred_to_next_event;
+  if (store.has_bug(Bug::ProgressDeferredToNextEvent)) {
+    if (!stream.progress_deferred) bug_defer_progress(stream, store, context, guards);
+    return;
+  }
+  // If a watcher is behind, the request is dropped, and the client asks again.
+  store.progress_all(stream.id, context.header.revision, guards);
 }
 
 void append(Sequence<rpc::WatchResponse>& outbox, std::vector<rpc::WatchResponse> responses) {
@@ -120,7 +128,7 @@ bool push_control(Stream& stream) {
   return true;
 }
 
-// A creation has no value before it: create_revision == mod_revision.
+// An event that creates its key has no previous value.
 bool wants_prev_kv(const Stream& stream, const WatchBatch& batch, const Event& event) {
   const WatchOptions* options = stream.options.find(batch.watch_id);
   if (options == nullptr || !options->prev_kv) return false;
@@ -129,9 +137,10 @@ bool wants_prev_kv(const Stream& stream, const WatchBatch& batch, const Event& e
 
 namespace {
 
-// The control channel may be quicker than the event channel, and a new watch than an old answer.
-bool comes_too_late(const WatchStore& store, StreamId stream, const WatchBatch& batch) {
-  if (batch.watch_id != kInvalidWatchId || store.bugs().progress_for_future_watch) return false;
+// Reports whether a requested progress notification has been overtaken by a new watch that starts at a later revision.
+bool is_outdated_progress(const WatchStore& store, StreamId stream, const WatchBatch& batch) {
+  if (store.has_bug(Bug::ProgressForFutureWatch)) return false;
+  if (batch.watch_id != kInvalidWatchId) return false;
   return !store.watchers().visit_stream(stream, [&](WatcherKey, const Watcher& watcher) {
     return watcher.start_revision <= batch.revision;
   });
@@ -143,7 +152,7 @@ void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
                   const StreamContext& context, const Guards& guards) {
   guards.trace_call();
   check(stream.outbox.empty(), "the send loop chooses when all is sent");
-  if (comes_too_late(store, stream.id, batch)) return;
+  if (is_outdated_progress(store, stream.id, batch)) return;
   rpc::WatchResponse response = response_for(batch.watch_id, context.header);
   response.header.revision = batch.revision;
   response.canceled = batch.compact_revision != 0;
@@ -163,8 +172,8 @@ void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
     stream.outbox.push_back(std::move(response));
   }
   if (options != nullptr && !batch.events->empty()) options->progress_due = false;
-  if (stream.progress_deferred && store.progress_all(stream.id, context.header.revision, guards)) {
-    stream.progress_deferred = false;
+  if (store.has_bug(Bug::ProgressDeferredToNextEvent) && stream.progress_deferred) {
+    bug_defer_progress(stream, store, context, guards);
   }
 }
 

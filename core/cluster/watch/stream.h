@@ -22,7 +22,7 @@
 
 namespace orrery::watch {
 
-// units: bytes. max-request-bytes + 512 KiB, beyond which a response is cut if the client asked for it.
+// A larger response is split into fragments if the client asked for that. It is max-request-bytes plus 512 KiB.
 inline constexpr std::uint64_t kFragmentBytes = 1'572'864 + 524'288;
 
 // A watch's optional settings. Only watches that set one have an entry.
@@ -42,13 +42,14 @@ struct Stream {
   ControlChannel control{};
   std::uint64_t fragment_bytes = kFragmentBytes;
 
-  std::optional<rpc::WatchResponse> unsent{};  // the receive loop waits to push this
+  std::optional<rpc::WatchResponse> unsent{};  // a response that waits for room in `control`
   OrderedMap<WatchId, WatchOptions> options{};
   bool progress_deferred = false;  // only with the bug progress_deferred_to_next_event
 
-  OrderedMap<WatchId, Present> announced{};  // `created` went out, `canceled` did not
-  OrderedMap<WatchId, Sequence<rpc::WatchResponse>> pending{};  // came before their `created`
-  Sequence<rpc::WatchResponse> outbox{};                        // chosen, going out one by one
+  OrderedMap<WatchId, Present> announced{};  // the watches whose `created` response was sent
+  // events that wait for their watch's `created` response
+  OrderedMap<WatchId, Sequence<rpc::WatchResponse>> pending{};
+  Sequence<rpc::WatchResponse> outbox{};  // responses that the send loop is writing
 
   ORRERY_FIELDS(id, control, fragment_bytes, unsent, options, progress_deferred, announced, pending,
                 outbox);
@@ -56,40 +57,41 @@ struct Stream {
   friend bool operator==(const Stream&, const Stream&) = default;
 };
 
-// What the loops must know of the member at this moment.
+// What the two loops need from the member in one step.
 struct StreamContext {
-  rpc::ResponseHeader header{};  // cluster, member, term; its revision = the store's current one
-  std::string permission_error = {};  // non-empty = access refused; the text goes out as the reason
+  rpc::ResponseHeader header{};       // for responses, with the store's current revision
+  std::string permission_error = {};  // if not empty, a create request is refused with this reason
 };
 
-// A create request's key and range as the store wants them: the empty key is "\0". The permission check
-// takes range_end as it came (it is not touched here).
+// Replaces an empty key with "\0", the smallest key.
 rpc::WatchCreateRequest normalized(rpc::WatchCreateRequest request);
 
 // -- receive loop
 
 enum class Received : std::uint8_t {
-  Done,  // the request is dealt with; push_control if `unsent` holds an answer
-  Busy,  // cancel of a watcher that is being retried as a victim: offer the same request again later
+  Done,  // handled; call push_control if `unsent` holds a response
+  Busy,  // the watcher to cancel is being retried as a victim; try again later
 };
 
 // requires: !stream.unsent
 Received on_request(Stream& stream, WatchStore& store, const rpc::WatchRequest& request,
                     const StreamContext& context, const Guards& guards);
-// False = the control channel is full. requires: stream.unsent
+// Moves `unsent` to the control channel. Returns false if that is full.
+// requires: stream.unsent
 bool push_control(Stream& stream);
 
 // -- send loop
 
-// An event batch whose previous values are still to be looked up: for each event with
-// wants_prev_kv(stream, batch, event), set prev_kv to the key's state at mod_revision - 1, if it is there.
+// Reports whether the event must carry prev_kv, the key's state at mod_revision - 1.
 bool wants_prev_kv(const Stream& stream, const WatchBatch& batch, const Event& event);
-// Deals with a batch from the event channel: to the outbox, or to `pending` if its id is not announced.
+// Turns a batch from the event channel into a response. It goes to the outbox, or to `pending` if the watch's `created`
+// response has not been sent yet.
 void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
                   const StreamContext& context, const Guards& guards);
 
-// previous(key, revision) -> std::optional<mvccpb::KeyValue>, the key's state at that revision.
-// False = the event channel is empty. requires: stream.outbox is empty
+// Takes one batch from the event channel, or returns false if there is none. previous(key, revision) must return the
+// key as of that revision, as a std::optional<mvccpb::KeyValue>.
+// requires: stream.outbox is empty
 template <class Previous>
 bool take_event(Stream& stream, WatchStore& store, const StreamContext& context,
                 Previous&& previous, const Guards& guards) {
@@ -105,16 +107,16 @@ bool take_event(Stream& stream, WatchStore& store, const StreamContext& context,
   return true;
 }
 
-// False = the control channel is empty. requires: stream.outbox is empty
+// Moves one response from the control channel to the outbox, or returns false if there is none.
+// requires: stream.outbox is empty
 bool take_control(Stream& stream, const Guards& guards);
-// The progress ticker fired: asks for progress for each id that was idle a whole interval.
+// Handles the progress ticker: requests a notification for each watch that has been idle for a whole interval.
 void tick_progress(Stream& stream, WatchStore& store, const StreamContext& context,
                    const Guards& guards);
 // Removes the response to be sent now. requires: !stream.outbox.empty()
 rpc::WatchResponse take_response(Stream& stream);
 
-// The time between two ticks: `base` (etcd: 10 minutes, at least 100 ms) and up to a tenth of it more,
-// as the draw says; sampled once per stream.
+// Returns a stream's progress interval: `base`, but at least 100 ms, plus a random amount of up to a tenth of that.
 Nanos progress_interval(Nanos base, std::uint64_t random);
 
 }  // namespace orrery::watch

@@ -29,7 +29,7 @@ inline constexpr WatchId kAutoWatchId = 0;
 // In a response, marks a refused creation, or a progress notification for all watches.
 inline constexpr WatchId kInvalidWatchId = -1;
 
-// A watcher's name on a member. The order of these is the order in which watchers are served.
+// Identifies a watcher within a member. Watchers are served in the order of these keys.
 struct WatcherKey {
   StreamId stream{};
   WatchId id = 0;
@@ -42,10 +42,10 @@ struct WatcherKey {
 // "s3/0": stream 3, watch id 0.
 std::string to_text(WatcherKey key);
 
-// Where a watcher is. Exactly one of these at any time.
+// The group that a watcher is in.
 enum class Place : std::uint8_t {
   Synced,     // up to date; notified at the end of each write
-  Unsynced,   // has a past to catch up with; the sync-watchers lane reads it from the history
+  Unsynced,   // behind; the sync-watchers lane reads its events from the history
   Victim,     // its channel was full; its events wait in a victim batch
   Moving,     // a victim that the sync-victims lane has taken and not yet put anywhere
   Compacted,  // was sent a compaction error; awaits its cancellation
@@ -58,7 +58,7 @@ struct Watcher {
   Blob range_end{};                 // as in a request: empty = `key` alone, "\0" = no upper end
   Digest key_digest = 0;            // the digest of `key`, cached at creation; 0 = not cached
   std::int64_t start_revision = 0;  // as asked for; 0 = from now on
-  std::int64_t min_revision = 0;    // all of its events below are handed over; never falls
+  std::int64_t min_revision = 0;    // the first revision that it has not been sent; never falls
   Place place = Place::Synced;
   bool no_put = false;     // filter: puts are not wanted
   bool no_delete = false;  // filter: deletions are not wanted
@@ -70,8 +70,7 @@ struct Watcher {
 
   bool covers(BytesView wanted) const;
 
-  // The key's digest, without a look at the key if it is noted: what finds a watcher among a million waits for memory
-  // and for nothing else.
+  // Returns the key's digest. The cached value saves a cache miss on the key's bytes.
   Digest key_hash() const { return key_digest != 0 ? key_digest : key.digest(); }
 
   ORRERY_FIELDS(key, range_end, key_digest, start_revision, min_revision, place, no_put, no_delete,
@@ -80,16 +79,16 @@ struct Watcher {
   friend bool operator==(const Watcher&, const Watcher&) = default;
 };
 
-// "[a, b)", "a", "[a, end)", as the panels and sentences show what a watcher wants.
+// Formats the watched range as "[a, b)", "a" or "[a, end)".
 std::string range_text(const Watcher& watcher);
 
-// Does a filter of the watcher keep this event from it?
+// Reports whether one of the watcher's filters drops this event.
 bool filtered(const Watcher& watcher, const Event& event);
 
 enum class Admission : std::uint8_t {
   Accepted,
   OtherKey,          // the key lies outside the watcher's range
-  BelowMinRevision,  // the watcher has it already, or never asked for it
+  BelowMinRevision,  // the event is older than the watcher's min_revision
   Filtered,
 };
 

@@ -31,14 +31,15 @@ class NameSet {
 
   bool has(WatcherKey who) const { return who == first_ || others_.contains(who); }
 
-  // False = it was there already.
+  // Returns false if the watcher was already in the set.
   bool add(WatcherKey who) {
     if (who == first_) return false;
     if (who < first_) std::swap(who, first_);
     return others_.put(who, Present{});
   }
 
-  // False = it was not there. requires: it is not the only one
+  // Returns false if the watcher was not in the set.
+  // requires: it is not the only one
   bool remove(WatcherKey who) {
     if (who != first_) return others_.erase(who);
     check(!others_.empty(), "the last name leaves with its set");
@@ -46,7 +47,7 @@ class NameSet {
     return others_.erase(first_);
   }
 
-  // Calls visit(WatcherKey) for each name, ascending.
+  // Calls visit(WatcherKey) for each watcher, in ascending order.
   template <class Visit>
   void visit(Visit&& visit) const {
     visit(first_);

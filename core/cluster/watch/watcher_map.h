@@ -104,7 +104,7 @@ class WatcherMap {
     return block == nullptr ? nullptr : block->edit(place_of(who));
   }
 
-  // Inserts or replaces. True = the name is new.
+  // Inserts or replaces. Returns true if the key is new.
   bool put(WatcherKey who, Watcher watcher) {
     const bool fresh = blocks_.at_or_new(block_of(who)).put(place_of(who), std::move(watcher));
     size_ += fresh ? 1U : 0U;
@@ -119,13 +119,13 @@ class WatcherMap {
     return true;
   }
 
-  // Gives pairs (name, watcher), ascending; invalidated by any change.
+  // Iterators give (key, watcher) pairs in ascending order, and are invalidated by any change.
   const_iterator begin() const { return {blocks_.begin(), blocks_.end(), 0}; }
 
   const_iterator end() const { return {blocks_.end(), blocks_.end(), 0}; }
 
-  // Calls visit(name, watcher) for each watcher of the stream, ascending, until that gives false.
-  // False = it did.
+  // Calls visit(key, watcher) for each watcher of the stream in ascending order. Stops and returns false as soon as
+  // `visit` does.
   template <class Visit>
   bool visit_stream(StreamId stream, Visit&& visit) const {
     auto block = blocks_.lower_bound(WatcherKey{stream, std::numeric_limits<WatchId>::min()});

@@ -6,7 +6,7 @@
 
 #include "base/strings/go_duration.h"
 #include "base/text.h"
-#include "compat/patch_release_changes.h"
+#include "compat/release_changes.h"
 #include "net/etcd/etcd_settings.h"
 #include "net/etcd/options/feature_gates.h"
 #include "platform/files.h"

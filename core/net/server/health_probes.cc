@@ -5,7 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "compat/patch_release_changes.h"
+#include "compat/release_changes.h"
 
 namespace orrery::net {
 
@@ -41,7 +41,8 @@ std::vector<std::string_view> checks_below(std::string_view root, const server::
   if (root == "/livez") return {kLiveChecks.begin(), kLiveChecks.end()};
   if (root != "/readyz") return {};
   std::vector<std::string_view> out(kReadyChecks.begin(), kReadyChecks.end());
-  if (!follows(release, server::PatchChange::ReadyzFailsOnLearner)) std::erase(out, kNoLearner);
+  if (!server::release_does(release, server::Change::ReadyzFailsOnLearner))
+    std::erase(out, kNoLearner);
   return out;
 }
 
@@ -67,7 +68,7 @@ std::string trouble_in(const client::ExternalClientResponse& told) {
 
 bool Probes::is_probe(std::string_view path, const server::Release& release) {
   if (path == "/health") return true;
-  if (!follows(release, server::PatchChange::LivezAndReadyz)) return false;
+  if (!server::release_does(release, server::Change::LivezAndReadyz)) return false;
   const auto [root, check] = cut_path(path);
   const auto checks = checks_below(root, release);
   const bool is_root = path == root;
@@ -109,7 +110,7 @@ void Probes::add_health_checks(Probe& probe, const sim::World& world,
   const std::vector<std::string> excluded = values_in(request.query, "exclude");
   const std::vector<std::string> goal_texts = values_in(request.query, "serializable");
   const bool is_old =
-      !follows(release_in(world, request.member), server::PatchChange::LivezAndReadyz);
+      !server::release_does(release_in(world, request.member), server::Change::LivezAndReadyz);
   const bool is_serializable = !is_old && !goal_texts.empty() && goal_texts.front() == "true";
   Check alarms{.name = kAlarms, .read = {}};
   for (const auto& [type, name] : {std::pair(rpc::AlarmType::NoSpace, "NOSPACE"),

@@ -187,7 +187,7 @@ Result<void> LiveServer::load_disk(std::uint32_t no, bool goes_on_alone) {
   }
   if (goes_on_alone) {
     const auto left =
-        datadir::leave_alone(*disk, diagnose::directory_scan("", *disk).store.applied);
+        datadir::force_new_cluster(*disk, diagnose::directory_scan("", *disk).store.applied);
     if (!left) return fail(left.error());
     auto written = platform::replace_data_dir(*disk, mirror.folder());
     if (!written) return written;

@@ -6,7 +6,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "compat/panic_text.h"
+#include "compat/legacy/panic_text.h"
 
 namespace orrery::script {
 namespace {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "compat/legacy/legacy_model.h"
 #include "compat/safety_rule_table.h"
 #include "script/language/text/scanner.h"
 #include "server/server_flags.h"

@@ -1,6 +1,6 @@
 // Prints the output of the etcdctl commands that query several endpoints (endpoint status, health, hashkv, defrag),
 // and of the snapshot commands.
-//   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, printer.go: endpointHealth)
+//   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, printer.go: makeEndpointHealthTable)
 #include <algorithm>
 #include <iterator>
 #include <utility>

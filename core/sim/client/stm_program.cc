@@ -1,5 +1,5 @@
 // Implements a software transaction (STM): it records what it reads, and commits only if those keys are unchanged.
-// from: etcd clientv3/concurrency/stm.go (stmSerializable, stmReadCommitted; cmps, commit)
+// from: etcd client/v3/concurrency/stm.go (stm, stmSerializable; cmps, commit)
 
 #include "base/strings/split.h"
 #include "base/text.h"

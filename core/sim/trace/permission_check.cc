@@ -4,7 +4,7 @@
 
 #include "base/safety_rules.h"
 #include "base/text.h"
-#include "server/context.h"
+#include "server/lanes/apply/apply_parts.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/list_format.h"
 #include "sim/trace/decision.h"
@@ -149,7 +149,7 @@ bool server_allows(const Decision& decision, const rpc::TxnRequest& txn) {
   server::Member member = world.member(decision.member);
   server::Effects effects(world.now(), world.config().seed, world.settings_of(decision.member), {},
                           nullptr);
-  return server::may_read_txn(server::Context(effects, member), decision.who, txn).has_value();
+  return server::may_run_txn(server::Context(effects, member), decision.who, txn).has_value();
 }
 
 void drop_refused(std::vector<Access>& accesses) {

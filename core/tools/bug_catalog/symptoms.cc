@@ -50,7 +50,7 @@ using enum Symptom;
 using enum Size;
 
 constexpr std::array kSigns{
-    Signs{RestoreIgnoresLoneTombstone, {Watch}, Any, kCompaction | kRestart},
+    Signs{MvccRestoreIgnoresLoneTombstone, {Watch}, Any, kCompaction | kRestart},
     Signs{AuthOpsSkipCiSave, {Differ, Lost}, Several, kAuth | kRestart},
     Signs{LeaseRevokeWithoutRootToken, {Differ, Lease}, Several, kAuth},
     Signs{ApplyChecksLeasePerm, {Differ, Lease}, Several, kAuth},

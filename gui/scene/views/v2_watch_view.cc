@@ -114,11 +114,11 @@ Picture draw_old_watch(const Scene& scene) {
   if (run == nullptr) {
     sheet.line(text("n{} is down: its in-memory ring is lost", scene.member), Color::Bad,
                Face::Bold);
-  } else if (!run->old_watches.open()) {
+  } else if (!run->v2_watches.open()) {
     sheet.line("No event history yet: it starts with the first poll. Try: poll hello",
                Color::Muted);
   } else {
-    draw_ring(scene, run->old_watches.history(), sheet);
+    draw_ring(scene, run->v2_watches.history(), sheet);
   }
   draw_pollers(scene, sheet);
   draw_counters(scene, sheet);

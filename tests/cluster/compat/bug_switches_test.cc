@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "compat/legacy/legacy_model.h"
 #include "sim/world.h"
 #include "tests/sim/cluster.h"
 
@@ -62,14 +63,15 @@ TEST(Bugs, WhatOneBarsBarsItToo) {
 TEST(Bugs, WhatOneNeedsComesWithIt) {
   EXPECT_EQ(with_needs({RestoreIgnoresScheduledCompact}).value_or(BugSet{}),
             (BugSet{RestoreIgnoresScheduledCompact, CompactDropsTombstoneAtRev}));
-  EXPECT_FALSE(with_needs({RestoreIgnoresScheduledCompact, RestoreIgnoresLoneTombstone}));
+  EXPECT_FALSE(with_needs({RestoreIgnoresScheduledCompact, MvccRestoreIgnoresLoneTombstone}));
 }
 
 TEST(Bugs, AKnownBugAloneIsOfTheNewestLineThatHadIt) {
   EXPECT_EQ(fitting_version({}).value_or(Version::V3_4), Version::V3_6);
   EXPECT_EQ(fitting_version({CompactStopsAtGenerationEndingAtRev}).value_or(Version::V3_4),
             Version::V3_6);
-  EXPECT_EQ(fitting_version({RestoreIgnoresLoneTombstone}).value_or(Version::V3_6), Version::V3_5);
+  EXPECT_EQ(fitting_version({MvccRestoreIgnoresLoneTombstone}).value_or(Version::V3_6),
+            Version::V3_5);
   EXPECT_EQ(fitting_version({AuthOpsSkipCiSave}).value_or(Version::V3_6), Version::V3_4);
   const auto unfit = check_fits({AuthOpsSkipCiSave}, Version::V3_6);
   ASSERT_FALSE(unfit);
@@ -193,7 +195,7 @@ TEST(MemberBugs, OutliveARestartAndChangeWithTheBinary) {
   const BugSet other{WatchAcceptsRevMinusOne};
   ASSERT_TRUE(world.perform(sim::Restart{.member = 2, .as = {}, .bugs = other}));
   EXPECT_FALSE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
-  EXPECT_TRUE(world.member(2).running().watches.bugs().accepts_negative_start);
+  EXPECT_TRUE(world.member(2).running().watches.has_bug(Bug::WatchAcceptsRevMinusOne));
 }
 
 TEST(MemberBugs, ARestartWithAnotherBinaryIsALineThatReadsBack) {

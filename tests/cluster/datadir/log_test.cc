@@ -260,11 +260,11 @@ TEST(LoneMember, TheOthersAreRemovedAndItStays) {
   }
   disk::Disk disk = log.disk();
 
-  ASSERT_TRUE(leave_alone(disk, Index(3)));
+  ASSERT_TRUE(force_new_cluster(disk, Index(3)));
 
   EXPECT_EQ(read_identity(disk)->members, std::vector{member_of(7)});
   const disk::Disk before = disk;
-  ASSERT_TRUE(leave_alone(disk, Index(3)));
+  ASSERT_TRUE(force_new_cluster(disk, Index(3)));
   EXPECT_EQ(*read_identity(disk), *read_identity(before)) << "there is nothing left to do";
 }
 
@@ -273,7 +273,7 @@ TEST(LoneMember, WhoWasNoMemberBecomesOne) {
   log.change(raftpb::ConfChangeType::AddNode, member_of(1));
   disk::Disk disk = log.disk();
 
-  ASSERT_TRUE(leave_alone(disk, Index(1)));
+  ASSERT_TRUE(force_new_cluster(disk, Index(1)));
 
   const auto members = read_identity(disk)->members;
   ASSERT_EQ(members.size(), 1U);

@@ -80,7 +80,7 @@ TEST(Restore, TheMemberCanBeLeftAlone) {
   auto disk = restore_snapshot(db_of_another_cluster(), options_of(StorageVersion::V3_6));
   ASSERT_TRUE(disk) << disk.error().detail;
 
-  const auto done = leave_alone(*disk, Index(2));
+  const auto done = force_new_cluster(*disk, Index(2));
 
   ASSERT_TRUE(done) << done.error().detail;
   const auto identity = read_identity(*disk);

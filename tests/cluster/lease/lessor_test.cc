@@ -247,7 +247,9 @@ TEST_F(LessorTest, ACheckpointPutsOffTheNextOne) {
 
 TEST_F(LessorTest, ALaterLeaderWritesDownWhatIsLeftUnlessItHasTheKnownBug) {
   for (const bool known_bug : {false, true}) {
-    lessor = Lessor(LessorRules{.checkpoints = true, .first_leader_checkpoints_only = known_bug});
+    LessorRules rules{.checkpoints = true};
+    if (known_bug) rules.bugs.add(Bug::LeaseCheckpointFirstLeaderOnly);
+    lessor = Lessor(rules);
     grant(LeaseId(known_bug ? 1 : 2), 1000);
     lessor.promote(Nanos(0), Nanos(0));
     EXPECT_EQ(lessor.next_checkpoint().has_value(), !known_bug);
@@ -262,7 +264,7 @@ TEST(LeaseRules, EachIsPartOfTheDigest) {
   EXPECT_NE(digest_of(LessorRules{.checkpoints = true}), usual);
   EXPECT_NE(digest_of(LessorRules{.checkpoint_interval = seconds(1)}), usual);
   EXPECT_NE(digest_of(LessorRules{.persist_checkpoints = true}), usual);
-  EXPECT_NE(digest_of(LessorRules{.first_leader_checkpoints_only = true}), usual);
+  EXPECT_NE(digest_of(LessorRules{.bugs = {Bug::LeaseCheckpointFirstLeaderOnly}}), usual);
 }
 
 }  // namespace

@@ -106,7 +106,8 @@ TEST(Compaction, KeepsTheTombstoneAtItsRevisionForAWatchFromThere) {
     const char* watch;
   };
   for (const Row& row : {Row{false, "5t 6", "DELETE k@5, PUT k@6"}, Row{true, "6", "PUT k@6"}}) {
-    Kit kit(Rules{.compact_drops_tombstone_at_rev = row.bug});
+    Kit kit(Rules{.bugs = row.bug ? switches::BugSet{Bug::CompactDropsTombstoneAtRev}
+                                  : switches::BugSet{}});
     for (int i = 0; i < 3; ++i) kit.put("k");
     kit.erase("k");
     kit.put("k");
@@ -156,22 +157,24 @@ TEST(Compaction, ResumedAfterACrashStillTellsTheDeletion) {
 }
 
 TEST(Compaction, RuleOfIssue19179LosesTheDeletion) {
-  Kit kit = lost_delete(Rules{.restore_ignores_lone_tombstone = true}, 5);
+  Kit kit = lost_delete(Rules{.bugs = {Bug::MvccRestoreIgnoresLoneTombstone}}, 5);
 
   EXPECT_EQ(kit.rows(), "3 4 5 6");
   EXPECT_EQ(kit.watch(7), "");
 }
 
 TEST(Compaction, RuleOfIssue19179HarmsOnlyWhenARowWentInAnEarlierBatch) {
-  EXPECT_EQ(lost_delete(Rules{.restore_ignores_lone_tombstone = true}, 6).watch(7), "");
-  EXPECT_EQ(lost_delete(Rules{.restore_ignores_lone_tombstone = true}, 7).watch(7), "DELETE k1@7");
+  EXPECT_EQ(lost_delete(Rules{.bugs = {Bug::MvccRestoreIgnoresLoneTombstone}}, 6).watch(7), "");
+  EXPECT_EQ(lost_delete(Rules{.bugs = {Bug::MvccRestoreIgnoresLoneTombstone}}, 7).watch(7),
+            "DELETE k1@7");
 }
 
 // from: etcd issue 17780
 TEST(Compaction, ACrashDoesNotTurnTheRevisionBack) {
   for (const bool bug : {false, true}) {
-    Kit kit(
-        Rules{.compact_drops_tombstone_at_rev = true, .restore_ignores_scheduled_compact = bug});
+    Kit kit(Rules{.bugs = bug ? switches::BugSet{Bug::CompactDropsTombstoneAtRev,
+                                                 Bug::RestoreIgnoresScheduledCompact}
+                              : switches::BugSet{Bug::CompactDropsTombstoneAtRev}});
     for (const char* key : {"k1", "k2", "k3", "k4"}) kit.put(key);
     kit.erase("k4");
     CompactionJob job = kit.schedule(6);
@@ -212,7 +215,7 @@ TEST(Compaction, KeepsAKeyThatItsRevisionDeletedAndCreatedAgain) {
 }
 
 TEST(Compaction, RuleOfIssue22376LosesEveryKey) {
-  Kit kit = recreated(Rules{.compact_stops_at_generation_ending_at_rev = true});
+  Kit kit = recreated(Rules{.bugs = {Bug::CompactStopsAtGenerationEndingAtRev}});
   kit.commit();
 
   EXPECT_EQ(kit.rows(), "4t 4.1t");
@@ -225,7 +228,7 @@ TEST(Compaction, RuleOfIssue22376LosesEveryKey) {
 }
 
 TEST(Compaction, RuleBeforeIssue18089KeepsOnlyTheNewKeys) {
-  EXPECT_EQ(recreated(Rules{.compact_drops_tombstone_at_rev = true}).rows(), "4.2 4.3");
+  EXPECT_EQ(recreated(Rules{.bugs = {Bug::CompactDropsTombstoneAtRev}}).rows(), "4.2 4.3");
 }
 
 // A history with deletions and transactions in it, the same for one seed.
@@ -474,15 +477,17 @@ TEST(Restore, NamesTheRowThatCannotBeRead) {
 
 TEST(Rules, EachIsPartOfTheDigest) {
   EXPECT_EQ(digest_of(Rules()), 12'992'024'368'174'091'094U) << "saved runs have this one";
-  for (bool Rules::* one :
-       {&Rules::compact_drops_tombstone_at_rev, &Rules::restore_ignores_lone_tombstone,
-        &Rules::restore_ignores_scheduled_compact,
-        &Rules::compact_stops_at_generation_ending_at_rev,
-        &Rules::store_hash_after_interrupted_compaction, &Rules::keys_only_from_index}) {
-    Rules rules;
-    rules.*one = true;
-    EXPECT_NE(digest_of(rules), digest_of(Rules()));
+  for (const Bug bug :
+       {Bug::CompactDropsTombstoneAtRev, Bug::MvccRestoreIgnoresLoneTombstone,
+        Bug::RestoreIgnoresScheduledCompact, Bug::CompactStopsAtGenerationEndingAtRev,
+        Bug::StoreHashAfterInterruptedCompaction}) {
+    EXPECT_NE(digest_of(Rules{.bugs = {bug}}), digest_of(Rules()));
   }
+  Rules newer;
+  newer.changes.set(Change::KeysOnlyFromIndex, true);
+  EXPECT_NE(digest_of(newer), digest_of(Rules()));
+  EXPECT_EQ(digest_of(Rules{.bugs = {Bug::DefragReusesTmpFile}}), digest_of(Rules()))
+      << "a bug of another module";
 }
 
 }  // namespace

@@ -91,7 +91,7 @@ TEST(HashKv, IsTheSameWhileTheRowsAreOnlyScheduledToGo) {
 
 TEST(HashKv, DoesNotSayWhichReleaseCompacted) {
   Kit newer = golden();
-  Kit older(Rules{.compact_drops_tombstone_at_rev = true});
+  Kit older(Rules{.bugs = {Bug::CompactDropsTombstoneAtRev}});
   older.put("a", "1");
   older.put("a", "2");
   older.erase("a");
@@ -151,7 +151,8 @@ TEST(CompactionHash, TheNewestTenAreKept) {
 
 TEST(CompactionHash, OfAnInterruptedCompactionIsNotStored) {
   for (const bool bug : {false, true}) {
-    Kit kit(Rules{.store_hash_after_interrupted_compaction = bug});
+    Kit kit(Rules{.bugs = bug ? switches::BugSet{Bug::StoreHashAfterInterruptedCompaction}
+                              : switches::BugSet{}});
     for (int i = 0; i < 4; ++i) kit.put("k");
     const std::uint32_t whole = hash_at(kit, 4);
     CompactionJob job = kit.schedule(4);

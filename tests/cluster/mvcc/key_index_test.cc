@@ -206,13 +206,13 @@ TEST(KeyIndex, AKeyRecreatedInTheCompactedRevisionStays) {
 }
 
 TEST(KeyIndex, RuleOfIssue22376ForgetsTheRecreatedKey) {
-  const Rules rules{.compact_stops_at_generation_ending_at_rev = true};
+  const Rules rules{.bugs = {Bug::CompactStopsAtGenerationEndingAtRev}};
 
   EXPECT_EQ(survivors(recreated_at_4(), 4, rules), (std::vector<Revision>{{4, 0}}));
 }
 
 TEST(KeyIndex, RuleOfIssue18089DropsTheTombstone) {
-  const Rules rules{.compact_drops_tombstone_at_rev = true};
+  const Rules rules{.bugs = {Bug::CompactDropsTombstoneAtRev}};
 
   EXPECT_TRUE(survivors(three_lives(), 12, rules).empty());
   EXPECT_EQ(compacted(three_lives(), 12, rules), "[[14.1, 16]]");

@@ -400,7 +400,8 @@ TEST(Events, PrevKvIsTheStateBefore) {
   ASSERT_EQ(events->size(), 4U);
 
   const auto value_before = [&](std::size_t i) {
-    const auto prev = kit.store.prev_kv(kit.backend, events->at(i));
+    const mvccpb::KeyValue& kv = events->at(i).kv;
+    const auto prev = kit.store.find(kit.backend, View::Read, kv.key, kv.mod_revision - 1).value();
     return prev ? std::string(prev->value.view()) : std::string("none");
   };
 

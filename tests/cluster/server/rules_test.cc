@@ -4,14 +4,16 @@
 #include <fstream>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include <gtest/gtest.h>
 
 #include "base/text.h"
 #include "compat/bug_switches.h"
-#include "compat/patch_release_changes.h"
+#include "compat/legacy/legacy_model.h"
 #include "compat/release.h"
 #include "compat/release_behavior.h"
+#include "compat/release_changes.h"
 #include "source_dir.h"
 
 namespace orrery::server {
@@ -51,19 +53,19 @@ TEST(Releases, ThatAreNotKnownAreToldWithTheNearest) {
 }
 
 TEST(Rules, HoldFromTheirPatchOn) {
-  const auto has = [](std::string_view word, PatchChange rule) {
-    return follows(named(word), rule);
+  const auto has = [](std::string_view word, Change rule) {
+    return release_does(named(word), rule);
   };
-  EXPECT_FALSE(has("v3.5.27", PatchChange::NestedTxnsAreAuthorized));
-  EXPECT_TRUE(has("v3.5.28", PatchChange::NestedTxnsAreAuthorized));
-  EXPECT_FALSE(has("v3.6.10", PatchChange::TxnPutLeaseNeedsWrite));
-  EXPECT_TRUE(has("v3.6.11", PatchChange::TxnPutLeaseNeedsWrite));
-  EXPECT_TRUE(has("v3.7.0", PatchChange::TxnPutLeaseNeedsWrite));
-  EXPECT_FALSE(has("v3.7.0", PatchChange::NestedPutsHitNoSpace));
-  EXPECT_TRUE(has("v3.7.1", PatchChange::NestedPutsHitNoSpace));
-  EXPECT_FALSE(has("v3.4.45", PatchChange::NonRootMayReadStatus));
-  EXPECT_FALSE(has("v3.4.28", PatchChange::LivezAndReadyz));
-  EXPECT_TRUE(has("v3.4.29", PatchChange::LivezAndReadyz));
+  EXPECT_FALSE(has("v3.5.27", Change::NestedTxnsAreAuthorized));
+  EXPECT_TRUE(has("v3.5.28", Change::NestedTxnsAreAuthorized));
+  EXPECT_FALSE(has("v3.6.10", Change::TxnPutLeaseNeedsWrite));
+  EXPECT_TRUE(has("v3.6.11", Change::TxnPutLeaseNeedsWrite));
+  EXPECT_TRUE(has("v3.7.0", Change::TxnPutLeaseNeedsWrite));
+  EXPECT_FALSE(has("v3.7.0", Change::NestedPutsHitNoSpace));
+  EXPECT_TRUE(has("v3.7.1", Change::NestedPutsHitNoSpace));
+  EXPECT_FALSE(has("v3.4.45", Change::NonRootMayReadStatus));
+  EXPECT_FALSE(has("v3.4.28", Change::LivezAndReadyz));
+  EXPECT_TRUE(has("v3.4.29", Change::LivezAndReadyz));
   EXPECT_FALSE(has_flag(named("v3.4.24"), "tls-min-version"));
   EXPECT_TRUE(has_flag(named("v3.4.25"), "tls-min-version"));
   EXPECT_TRUE(has_flag(named("v3.4.0"), "name"));
@@ -80,13 +82,14 @@ TEST(Behavior, OfAMinorVersionIsThatOfOneRealPatch) {
 }
 
 TEST(Behavior, OfALegacyWorldWithoutAPatchKeepsItsOldRules) {
-  const auto had = [](std::string_view word, PatchChange rule) {
-    return resolve_behavior(named(word), {}, LegacyModel{}).follows(rule);
+  const auto had = [](std::string_view word, Change rule) {
+    return as_recorded(resolve_behavior(named(word), {}), named(word), LegacyModel{})
+        .release_does(rule);
   };
-  EXPECT_TRUE(had("v3.4", PatchChange::NestedTxnsAreAuthorized));
-  EXPECT_FALSE(had("v3.7", PatchChange::TxnPutLeaseNeedsWrite));
-  EXPECT_FALSE(had("v3.4", PatchChange::AuthenticationRequired));
-  EXPECT_TRUE(had("v3.5", PatchChange::AuthenticationRequired));
+  EXPECT_TRUE(had("v3.4", Change::NestedTxnsAreAuthorized));
+  EXPECT_FALSE(had("v3.7", Change::TxnPutLeaseNeedsWrite));
+  EXPECT_FALSE(had("v3.4", Change::AuthenticationRequired));
+  EXPECT_TRUE(had("v3.5", Change::AuthenticationRequired));
 }
 
 // `orrery serve` in 0.1 named a patch and set these five switches, so its server is the one that every world has.
@@ -100,14 +103,15 @@ TEST(Behavior, IsWhatServeHadInRelease01) {
     for (int patch = 0; patch <= newest_patch(line); ++patch) {
       const Release release{.line = line, .patch = patch};
       const BugSet bugs = known_bugs_of(release);
-      Behavior then = resolve_behavior(release, bugs, served);
-      then.cluster.republishes_at_first_start = false;  // it duplicated the bootstrap
+      Behavior then = as_recorded(resolve_behavior(release, bugs), release, served);
+      then.publishes_at_first_start = false;  // it duplicated the bootstrap
       // In these, 0.1 differed from etcd.
-      EXPECT_TRUE(then.follows(PatchChange::TxnsWithoutPutsSkipQuota));
-      EXPECT_FALSE(std::exchange(then.leases.forwarded_renewals_wait_for_apply, true));
-      EXPECT_FALSE(std::exchange(then.responses.status_ignores_installed_snapshots, true));
-      then.rules.set(PatchChange::TxnsWithoutPutsSkipQuota,
-                     follows(release, PatchChange::TxnsWithoutPutsSkipQuota));
+      for (const auto& [change, did] : {std::pair(Change::TxnsWithoutPutsSkipQuota, true),
+                                        {Change::ForwardedRenewalsWaitForApply, false},
+                                        {Change::StatusIgnoresInstalledSnapshots, false}}) {
+        EXPECT_EQ(then.release_does(change), did);
+        then.changes.set(change, release_does(release, change));
+      }
       EXPECT_EQ(resolve_behavior(release, bugs), then) << word_of(release);
     }
   }
@@ -118,6 +122,54 @@ TEST(Behavior, IsLegacyOnlyForRecordsBeforeRelease02) {
   EXPECT_TRUE(legacy_model_of("0.1.0"));
   EXPECT_FALSE(legacy_model_of("0.2.0"));
   EXPECT_FALSE(legacy_model_of("0.10.0"));
+}
+
+// Returns the enumerators of the one enum that a header in core/base defines, in order.
+std::vector<std::string> enumerators_in(const std::string& header) {
+  std::ifstream in(std::string(ORRERY_SOURCE_DIR) + "/core/base/" + header);
+  std::vector<std::string> out;
+  for (std::string line; std::getline(in, line) && line != "};";) {
+    if (line.starts_with("  ") && line.ends_with(','))
+      out.push_back(line.substr(2, line.size() - 3));
+  }
+  return out;
+}
+
+// Checks that each name finds the switch at its own position, by flipping only that one.
+template <class Flip>
+void expect_each_is_found(const std::string& kind, const std::vector<std::string>& names,
+                          const Flip& flip) {
+  ASSERT_GT(names.size(), 50U) << kind;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    Behavior flipped;
+    flip(flipped, i);
+    const auto before = find_switch(Behavior(), kind + names[i]);
+    const auto after = find_switch(flipped, kind + names[i]);
+    ASSERT_TRUE(before && after) << kind << names[i];
+    EXPECT_NE(before->is_on, after->is_on) << kind << names[i];
+    EXPECT_FALSE(before->sentence.empty() || before->reference.empty()) << kind << names[i];
+  }
+}
+
+TEST(Switches, EachIsFoundByItsEnumeratorAndHasASentenceAndAReference) {
+  expect_each_is_found(
+      "Bug::", enumerators_in("switches/bugs.h"),
+      [](Behavior& behavior, std::size_t i) { behavior.bugs.add(static_cast<Bug>(i)); });
+  expect_each_is_found("Change::", enumerators_in("switches/changes.h"),
+                       [](Behavior& behavior, std::size_t i) {
+                         behavior.changes.set(static_cast<Change>(i), true);
+                       });
+  expect_each_is_found("SafetyRule::", enumerators_in("safety_rules.h"),
+                       [](Behavior& behavior, std::size_t i) {
+                         behavior.omitted_rules.set(static_cast<SafetyRule>(i), true);
+                       });
+}
+
+TEST(Switches, AnUnknownNameIsNotFound) {
+  for (const char* name :
+       {"", "Bug", "Bug::", "Bug::Nothing", "Change::Nothing", "Other::VoteForSelf"}) {
+    EXPECT_FALSE(find_switch(Behavior(), name)) << name;
+  }
 }
 
 std::string since(const std::array<int, 4>& patches, Version line) {
@@ -147,11 +199,13 @@ std::string section() {
       "The newest releases are 3.4.45, 3.5.37, 3.6.18 and 3.7.5. Among releases after 3.5.33, "
       "3.6.14 and 3.7.1, the only changes that depend on the patch number in Orrery are the "
       "directory fsync fixes.\n"
-      "The first two tables give the release that introduced each rule or flag. Generated from\n"
+      "The first two tables give the first release of each minor version that has a behavior or "
+      "flag. Paths are below `server/` in etcd 3.6. Generated from\n"
       "`core/cluster/compat` by `ORRERY_REWRITE=1 build/bin/server_test "
       "--gtest_filter='RulesPage*'`.\n\n"
-      "| Rule | 3.4 | 3.5 | 3.6 | 3.7 | Source |\n| --- | --- | --- | --- | --- | --- |\n";
-  for (const PatchChangeRow& row : rule_table()) {
+      "| Behavior | 3.4 | 3.5 | 3.6 | 3.7 | Source |\n| --- | --- | --- | --- | --- | --- |\n";
+  for (const ChangeRow& row : change_table()) {
+    if (row.since == FirstPatches{}) continue;  // every release has it
     out += text("| {} |{} {} |\n", row.sentence, since_cells(row.since), row.source);
   }
   out += "\n| Flag | 3.4 | 3.5 | 3.6 | 3.7 |\n| --- | --- | --- | --- | --- |\n";

@@ -43,7 +43,7 @@ TEST(OldWatch, EveryEventCostsARequestOfItsOwn) {
 
   EXPECT_EQ(poll_of(world, "p1").events, 5U);
   EXPECT_EQ((*world.clients().find(2))->old_traffic().requests, 6U);
-  EXPECT_EQ(memory(world, 1).old_watches.waiting().size(), 1U);
+  EXPECT_EQ(memory(world, 1).v2_watches.waiting().size(), 1U);
 }
 
 TEST(OldWatch, EachWatcherHasAConnection) {
@@ -81,7 +81,7 @@ TEST(OldWatch, ARestartForgetsTheRing) {
   EXPECT_EQ(poll_of(world, "p1").state, client::Poll::State::Broken) << "there is no other member";
   ASSERT_TRUE(world.perform(sim::Restart{1}));
 
-  EXPECT_FALSE(memory(world, 1).old_watches.open());
+  EXPECT_FALSE(memory(world, 1).v2_watches.open());
 }
 
 TEST(OldWatch, AClosedPollIsForgotten) {
@@ -92,7 +92,7 @@ TEST(OldWatch, AClosedPollIsForgotten) {
       world.perform(sim::Submit{2, client::CancelWatch{.line = "cancel p1", .name = "p1"}}));
   ASSERT_TRUE(run_until(world, is_at_rest));
 
-  EXPECT_TRUE(memory(world, 1).old_watches.waiting().empty());
+  EXPECT_TRUE(memory(world, 1).v2_watches.waiting().empty());
   EXPECT_EQ((*world.clients().find(2))->old_traffic().connections, 0U);
 }
 

@@ -40,7 +40,7 @@ Member b10(WatchBugs bugs) {
 }
 
 TEST(WatchBug, StaleMinRevReplaysTheSeenAfterASnapshot) {
-  Member with = b10({.min_revision_stale_when_synced = true});
+  Member with = b10({.set = {Bug::WatchMinrevStaleWhenSynced}});
   Member without = b10({});
 
   EXPECT_EQ(brief(with.clients[1].responses()),
@@ -61,7 +61,7 @@ Member b11(WatchBugs bugs) {
 }
 
 TEST(WatchBug, RestoreLowersAWatchOfTheFuture) {
-  Member with = b11({.restore_lowers_min_revision = true});
+  Member with = b11({.set = {Bug::WatchRestoreLowersMinrev}});
   Member without = b11({});
   EXPECT_EQ(with.store.find({StreamId(1), 0})->min_revision, 3);
   EXPECT_EQ(without.store.find({StreamId(1), 0})->min_revision, 10);
@@ -77,7 +77,8 @@ TEST(WatchBug, RestoreLowersAWatchOfTheFuture) {
 
 TEST(WatchBug, ProgressForAWatchOfTheFutureTakesItsClientBack) {
   for (const bool bug : {true, false}) {
-    Member member({}, {.progress_for_future_watch = bug});
+    Member member(
+        {}, {.set = bug ? switches::BugSet{Bug::ProgressForFutureWatch} : switches::BugSet{}});
     member.open(1);
     member.put("b");
     member.watch(1, create("a", 10));
@@ -105,7 +106,7 @@ Member b12(WatchBugs bugs) {
 }
 
 TEST(WatchBug, AWatcherThatCouldNotBeToldOfTheCompactionCountsAsSynced) {
-  Member with = b12({.sync_marks_uncancelled_compacted = true});
+  Member with = b12({.set = {Bug::WatchSyncMarksUncancelledCompacted}});
   Member without = b12({});
 
   EXPECT_EQ(brief(with.clients[1].responses()), "PUT foo@12");
@@ -117,7 +118,8 @@ TEST(WatchBug, AWatcherThatCouldNotBeToldOfTheCompactionCountsAsSynced) {
 
 TEST(WatchBug, ProgressOvertakesTheEventsItSpeaksFor) {
   for (const bool bug : {true, false}) {
-    Member member({}, {.progress_bypasses_event_channel = bug});
+    Member member({}, {.set = bug ? switches::BugSet{Bug::ProgressBypassesEventChannel}
+                                  : switches::BugSet{}});
     member.open(1);
     for (int i = 0; i < 99; ++i) member.put("a");
     member.watch(1, create("a", 1));
@@ -135,7 +137,7 @@ TEST(WatchBug, ProgressOvertakesTheEventsItSpeaksFor) {
 }
 
 TEST(WatchBug, DeferredProgressNeverComesForAWatchWithoutEvents) {
-  Member member({}, {.progress_deferred_to_next_event = true});
+  Member member({}, {.set = {Bug::ProgressDeferredToNextEvent}});
   member.open(1);
   member.put("a");
   member.watch(1, create("b", 1));
@@ -162,7 +164,7 @@ Member b14(WatchBugs bugs) {
 }
 
 TEST(WatchBug, AWatchAtMinusOneBlindsTheOthersOfItsRound) {
-  Member with = b14({.accepts_negative_start = true});
+  Member with = b14({.set = {Bug::WatchAcceptsRevMinusOne}});
   Member without = b14({});
 
   EXPECT_EQ(brief(with.clients[1].responses()), "PUT a@5");

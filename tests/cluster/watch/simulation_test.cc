@@ -72,11 +72,12 @@ std::uint64_t first_seed_breaking(const std::string& invariant, WatchBugs bugs) 
 }
 
 TEST(WatchSimulation, FindsEachHistoricKnownBug) {
-  EXPECT_NE(first_seed_breaking("WatchUnique", {.min_revision_stale_when_synced = true}), 0U);
-  EXPECT_NE(first_seed_breaking("WatchFilter", {.restore_lowers_min_revision = true}), 0U);
-  EXPECT_NE(first_seed_breaking("WatchBookmarkable", {.progress_for_future_watch = true}), 0U);
-  EXPECT_NE(first_seed_breaking("WatchComplete", {.sync_marks_uncancelled_compacted = true}), 0U);
-  EXPECT_NE(first_seed_breaking("WatchBookmarkable", {.progress_bypasses_event_channel = true}),
+  EXPECT_NE(first_seed_breaking("WatchUnique", {.set = {Bug::WatchMinrevStaleWhenSynced}}), 0U);
+  EXPECT_NE(first_seed_breaking("WatchFilter", {.set = {Bug::WatchRestoreLowersMinrev}}), 0U);
+  EXPECT_NE(first_seed_breaking("WatchBookmarkable", {.set = {Bug::ProgressForFutureWatch}}), 0U);
+  EXPECT_NE(
+      first_seed_breaking("WatchComplete", {.set = {Bug::WatchSyncMarksUncancelledCompacted}}), 0U);
+  EXPECT_NE(first_seed_breaking("WatchBookmarkable", {.set = {Bug::ProgressBypassesEventChannel}}),
             0U);
 }
 

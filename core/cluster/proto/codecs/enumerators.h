@@ -14,7 +14,7 @@ namespace orrery::wire {
 
 template <class E>
 struct Enumerators {
-  E last;  // the first is 0
+  E last;  // the highest value; the lowest is 0
   std::string_view name;
   Errc beyond = Errc::Corrupt;
 };

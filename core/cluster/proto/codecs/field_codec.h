@@ -34,7 +34,8 @@ struct WireAdapter {};
 template <class M>
 concept HasWireAdapter = !std::is_empty_v<WireAdapter<M>>;
 
-// A package where writes_zeros() is declared is one of etcd's in proto2: numbers and texts are written, zero or not.
+// A package that declares writes_zeros() uses proto2, in which etcd encodes numbers and strings even if they are zero
+// or empty.
 template <class M>
 concept WritesZeros = requires(const M* message) { writes_zeros(message); };
 
@@ -70,7 +71,7 @@ void visit_numbered(const M& message, Visit&& visit) {
   });
 }
 
-// -- writing: once to count the bytes, once into their place
+// -- writing, in two passes: one counts the bytes, and one writes them
 
 struct Counted {
   std::size_t size = 0;
@@ -209,7 +210,7 @@ void write_fields(Out& out, const M& message) {
 
 // -- reading
 
-// Collects the first thing that is wrong inside a message whose bytes could be parsed.
+// Keeps the first invalid value in a message that is otherwise well formed.
 class FirstFault {
  public:
   void add(Errc code, std::string detail) {
@@ -259,7 +260,7 @@ class MessageReader {
 
   template <class T>
   void operator()(unsigned number, const char* name, const T& field) {
-    // fields() shows a message as it is; the one being read is the reader's own.
+    // fields() passes const references, but the message being read is this reader's own, so the cast is safe.
     T& mine = const_cast<T&>(field);  // NOLINT(cppcoreguidelines-pro-type-const-cast)
     if constexpr (kIsChoice<T>) {
       take_one_of(number, name, mine);
@@ -316,7 +317,7 @@ class MessageReader {
     }
   }
 
-  // Numbers one behind the other.
+  // Reads a packed repeated field.
   template <class T>
   void store_all(const char* name, std::vector<T>& list) {
     if (!is(WireType::Bytes, name)) return;

@@ -8,7 +8,7 @@
 namespace orrery::wire {
 namespace {
 
-// 0 = never in a log: a member answers it from its own state.
+// Returns the request's field number in InternalRaftRequest, or 0 if it is never written to the log.
 template <class M>
 constexpr unsigned field_of() {
   if constexpr (std::is_base_of_v<PayloadField<M>, decltype(kPayloadFields)>) {
@@ -81,7 +81,7 @@ class PayloadReader {
   }
 
  private:
-  // Group: what an M is held by in a Request.
+  // `Group` is the alternative of Request that holds an M, such as LeaseRequest.
   template <class Group, class M>
   bool take(const Field& field, const M* /*kind*/) {
     if constexpr (field_of<M>() != 0) {

@@ -50,7 +50,7 @@ struct WireAdapter<raftpb::Snapshot> {
     return {data, metadata.conf_state, metadata.index, metadata.term};
   }
 
-  // A message of another kind than MsgSnap has none.
+  // Only a MsgSnap encodes its snapshot field.
   static bool is_left_out(const raftpb::Snapshot& snapshot) {
     return snapshot == raftpb::Snapshot{};
   }
@@ -58,7 +58,7 @@ struct WireAdapter<raftpb::Snapshot> {
   ORRERY_FIELDS(data, metadata);
 };
 
-// There is no record type 0, so that one that is missing is seen.
+// No record type is 0, so a missing type is detected.
 template <>
 struct WireAdapter<walpb::Record> {
   std::int64_t type = 0;
@@ -104,7 +104,8 @@ struct WireAdapter<rpc::Compare> {
 
   rpc::Compare value(FirstFault&) const {
     rpc::Compare out{result, target, key, 0, {}, range_end};
-    if (against.index() != static_cast<std::size_t>(target) + 1) return out;  // another kind's
+    // the value is for another target
+    if (against.index() != static_cast<std::size_t>(target) + 1) return out;
     visit(Overloaded{[](std::monostate) {}, [&](const Blob& bytes) { out.value = bytes; },
                      [&](const auto& number) { out.number = number.value(); }},
           against);
@@ -136,7 +137,7 @@ struct WireAdapter<rpc::WatchRequest> {
   ORRERY_FIELDS(request);
 };
 
-// A payload's fields have numbers of their own: payload_codec.cc.
+// InternalRaftRequest has its own field numbers, which are in payload_codec.cc.
 template <>
 std::size_t Codec<rpc::InternalRequest>::size(const rpc::InternalRequest& request);
 template <>

@@ -20,7 +20,7 @@ enum class PermissionType : std::uint8_t { Read = 0, Write = 1, ReadWrite = 2 };
 struct Permission {
   PermissionType type = PermissionType::Read;
   Blob key;
-  Blob range_end;  // as a range request has it
+  Blob range_end;  // as in RangeRequest
 
   template <class F>
   void fields(F&& f) const {
@@ -36,7 +36,7 @@ struct UserAddOptions {
   friend bool operator==(const UserAddOptions&, const UserAddOptions&) = default;
 };
 
-// A row of the bucket `authUsers`.
+// A record of the bucket `authUsers`.
 struct UserRow {
   Blob name;
   Blob password;                   // its bcrypt hash
@@ -47,7 +47,7 @@ struct UserRow {
   friend bool operator==(const UserRow&, const UserRow&) = default;
 };
 
-// A row of the bucket `authRoles`.
+// A record of the bucket `authRoles`.
 struct RoleRow {
   Blob name;
   std::vector<Permission> permissions;  // sorted by key

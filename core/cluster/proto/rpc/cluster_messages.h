@@ -95,7 +95,7 @@ struct MemberListRequest {
   friend bool operator==(const MemberListRequest&, const MemberListRequest&) = default;
 };
 
-// The version that every member can speak, decided by the leader. In the log only, as the two below.
+// Sets the cluster version, which the leader chooses. Like the two requests below, it appears only in the log.
 struct ClusterVersionSetRequest {
   std::string version;
 

@@ -103,7 +103,7 @@ struct LeaseLeasesResponse {
   friend bool operator==(const LeaseLeasesResponse&, const LeaseLeasesResponse&) = default;
 };
 
-// How much of its time a lease has left. In the log only.
+// Records a lease's remaining TTL. It appears only in the log.
 struct LeaseCheckpoint {
   LeaseId id;
   std::int64_t remaining_ttl = 0;
@@ -124,7 +124,7 @@ struct LeaseCheckpointRequest {
 
 using LeaseCheckpointResponse = HeaderOnly<struct LeaseCheckpointTag>;
 
-// A row of the bucket `lease`.
+// A record of the bucket `lease`.
 struct LeaseRow {
   LeaseId id;
   std::int64_t ttl = 0;

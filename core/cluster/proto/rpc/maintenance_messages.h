@@ -22,7 +22,7 @@ enum class AlarmAction : std::uint8_t { Get = 0, Activate = 1, Deactivate = 2 };
 
 enum class DowngradeAction : std::uint8_t { Validate = 0, Enable = 1, Cancel = 2 };
 
-// Also a row of the bucket `alarm`: its bytes are the key.
+// One active alarm. Its encoding is also the key of its record in the bucket `alarm`.
 struct AlarmMember {
   NodeId member_id;
   AlarmType alarm = AlarmType::None;
@@ -47,7 +47,7 @@ struct AlarmRequest {
 };
 
 struct AlarmResponse {
-  std::optional<ResponseHeader> header;  // none in 3.4
+  std::optional<ResponseHeader> header;  // absent in 3.4
   std::vector<AlarmMember> alarms;
 
   ORRERY_FIELDS(header, alarms);
@@ -78,7 +78,7 @@ struct StatusResponse {
   std::vector<std::string> errors;
   std::int64_t db_size_in_use = 0;
   bool is_learner = false;
-  std::string storage_version;  // this and the two below from 3.6
+  std::string storage_version;  // this and the next two fields exist from 3.6 on
   std::int64_t db_size_quota = 0;
   std::optional<DowngradeInfo> downgrade_info;
 

@@ -9,7 +9,7 @@
 namespace orrery::rpc {
 namespace {
 
-// Group: what a Request holds an M by; for KV's own messages the Request itself.
+// `Group` is the alternative of Request that holds an M, or Request itself for the KV service.
 template <class Group, class M>
 const M* asked(const Request& request) {
   if constexpr (std::is_same_v<Group, Request>) {

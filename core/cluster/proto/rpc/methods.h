@@ -23,7 +23,7 @@ enum class Streaming : std::uint8_t {
 struct Method {
   std::string_view path;  // "/etcdserverpb.KV/Put"
   Streaming shape = Streaming::Unary;
-  // Errors: Corrupt (no such message), InvalidSortOption. The three are null for Watch, which has requests of its own.
+  // Fails with Corrupt or InvalidSortOption. The three functions are null for Watch, whose requests are not a Request.
   Result<Request> (*decode)(BytesView bytes) = nullptr;
   // Reports whether a request belongs to this method. It is null for RangeStream too, whose requests belong to Range.
   bool (*matches)(const Request& request) = nullptr;
@@ -32,11 +32,11 @@ struct Method {
 };
 
 std::span<const Method> methods();
-// Null = unknown: Unimplemented.
+// Returns null for an unknown method, which gRPC reports as Unimplemented.
 const Method* find_method(std::string_view path);
 // Returns null for internal requests that appear only in the log.
 const Method* method_of(const Request& request);
-// As etcd writes it, with the header that etcd sends.
+// Encodes a response as etcd does.
 Bytes encode_response(const Response& response);
 
 }  // namespace orrery::rpc

@@ -11,7 +11,7 @@ namespace orrery::rpc {
 struct ResponseHeader {
   std::uint64_t cluster_id = 0;
   std::uint64_t member_id = 0;  // the answering member
-  std::int64_t revision = 0;    // the store's when the answer was made
+  std::int64_t revision = 0;    // the store's revision at the time of the response
   std::uint64_t raft_term = 0;
 
   ORRERY_FIELDS(cluster_id, member_id, revision, raft_term);

@@ -33,7 +33,7 @@ ResponseHeader* edit_header(Response& response) {
 }
 
 const ResponseHeader* header_of(const Response& response) {
-  // The search changes nothing.
+  // edit_header only finds the header, so casting const away is safe.
   return edit_header(
       const_cast<Response&>(response));  // NOLINT(cppcoreguidelines-pro-type-const-cast)
 }

@@ -38,7 +38,7 @@ struct RangeRequest {
   bool serializable = false;
   bool keys_only = false;
   bool count_only = false;
-  std::int64_t min_mod_revision = 0;  // 0 = off, as the three below
+  std::int64_t min_mod_revision = 0;  // this and the next three filters are off if 0
   std::int64_t max_mod_revision = 0;
   std::int64_t min_create_revision = 0;
   std::int64_t max_create_revision = 0;
@@ -104,7 +104,7 @@ struct Compare {
   CompareResult result = CompareResult::Equal;
   CompareTarget target = CompareTarget::Version;
   Blob key;
-  // Version, create, mod or lease, as the target says; 0 when the wire's field is another's
+  // The version, create revision, mod revision or lease ID to compare with, depending on the target.
   std::int64_t number = 0;
   Blob value;      // target Value only
   Blob range_end;  // non-empty: every key of the interval must satisfy it
@@ -125,7 +125,7 @@ struct TxnRequest {
 };
 
 struct RequestOp {
-  // monostate = the wire's oneof was empty
+  // It holds monostate if the protobuf oneof was not set.
   OneOf<std::monostate, RangeRequest, PutRequest, DeleteRangeRequest, TxnRequest> request;
 
   ORRERY_FIELDS(request);
@@ -152,7 +152,7 @@ struct ResponseOp {
 
 struct CompactionRequest {
   std::int64_t revision = 0;
-  bool physical = false;  // answer only when the rows are gone
+  bool physical = false;  // respond only after the records are deleted
 
   ORRERY_FIELDS(revision, physical);
   friend bool operator==(const CompactionRequest&, const CompactionRequest&) = default;
@@ -190,7 +190,7 @@ using WatchRequest = OneOf<WatchCreateRequest, WatchCancelRequest, WatchProgress
 
 struct WatchResponse {
   ResponseHeader header;
-  std::int64_t watch_id = 0;  // -1 = of no watch (a refused create, requested progress)
+  std::int64_t watch_id = 0;  // -1 for a refused creation or for requested progress
   bool created = false;
   bool canceled = false;
   std::int64_t compact_revision = 0;
@@ -204,7 +204,7 @@ struct WatchResponse {
   friend bool operator==(const WatchResponse&, const WatchResponse&) = default;
 };
 
-// What a unary call asks and answers: KV's own messages, and one kind for each other service.
+// The requests and responses of unary calls: each message of the KV service, and one union for each other service.
 using RequestKinds =
     Kinds<RangeRequest, PutRequest, DeleteRangeRequest, TxnRequest, CompactionRequest, LeaseRequest,
           AuthRequest, ClusterRequest, MaintenanceRequest>;
@@ -217,13 +217,13 @@ using Response = Choice<ResponseKinds>;
 // Returns the range end for a prefix: the first key after all keys with that prefix, or "\0" if there is none.
 Bytes prefix_end(BytesView prefix);
 
-// The header of an answer, whatever its kind; null where etcd sends none.
+// Returns the header of any kind of response, or null if etcd sends none.
 const ResponseHeader* header_of(const Response& response);
 ResponseHeader* edit_header(Response& response);
 
 // The payload of a Raft entry: etcdserverpb.InternalRaftRequest.
 struct InternalRequest {
-  std::uint64_t id = 0;  // header.ID: the proposer's waiter; unique in the cluster
+  std::uint64_t id = 0;  // header.ID, unique in the cluster; finds the waiting handler
   std::string username;
   std::uint64_t auth_revision = 0;
   Request request;

@@ -47,7 +47,7 @@ class ClusterRecord {
   struct Committed {
     Term term;      // of the entry
     Digest digest;  // of the entry
-    Term at;        // the term of the member that was first seen to have it committed
+    Term at;        // the term in which it was first seen committed
 
     ORRERY_FIELDS(term, digest, at);
     friend bool operator==(const Committed&, const Committed&) = default;

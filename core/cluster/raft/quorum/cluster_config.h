@@ -16,7 +16,7 @@ namespace orrery::raft {
 
 struct ClusterConfig {
   JointConfig voters;
-  IdSet learners;           // receive entries, count nowhere
+  IdSet learners;           // receive entries, but count toward no majority
   IdSet learners_next;      // become learners when the joint configuration is left
   bool auto_leave = false;  // the leader leaves the joint configuration by itself
 

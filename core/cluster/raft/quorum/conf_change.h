@@ -41,7 +41,7 @@ ClusterConfig config_of(const raftpb::ConfState& state);
 
 raftpb::ConfChangeV2 as_v2(const raftpb::ConfChange& change);
 
-// An empty change: leaves a joint configuration.
+// Reports whether the change is empty, which is a request to leave a joint configuration.
 bool asks_to_leave(const raftpb::ConfChangeV2& change);
 // Returns nothing for a simple change, and otherwise whether the joint configuration is left automatically.
 std::optional<bool> asks_to_enter(const raftpb::ConfChangeV2& change);
@@ -53,7 +53,7 @@ constexpr bool is_conf_change(raftpb::EntryType type) {
   return type != raftpb::EntryType::Normal;
 }
 
-// "v1 l2 r3 u4", and back.
+// These two format and parse changes as "v1 l2 r3 u4": add a voter, add a learner, remove, update.
 std::string to_text(const Changes& changes);
 Result<Changes> parse_changes(std::string_view words);
 

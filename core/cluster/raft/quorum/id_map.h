@@ -69,7 +69,7 @@ class IdMap {
 
   bool contains(NodeId id) const { return find(id) != nullptr; }
 
-  // Keeps the value that is there, if any. True = the id is new.
+  // Inserts if the ID is new, and returns whether it was. An existing value is kept.
   bool add(NodeId id, T value) {
     const auto at = position(id);
     if (at != items_.end() && at->first == id) return false;

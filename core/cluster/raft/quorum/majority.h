@@ -25,8 +25,8 @@ constexpr std::size_t majority_of(std::size_t voters) {
   return voters / 2 + 1;
 }
 
-// The largest index that a majority has; one number for each voter, 0 where none is known.
-// Reorders `acked`. An empty quorum answers kEverything.
+// Returns the largest index that a majority has, or kEverything if there are no voters. `acked` has one index for each
+// voter, 0 if none is known, and is reordered.
 Index committed_index(std::span<Index> acked);
 
 // An empty voter set counts as won, so that the other half of a joint configuration decides alone.

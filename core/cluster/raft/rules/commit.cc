@@ -14,7 +14,7 @@ bool maybe_commit(State& raft, const Io& io) {
     return voter == nullptr ? Index(0) : voter->match;
   };
   // An entry on fewer members may be missing from the majority that elects the next leader (section 5.3).
-  const Index on_majority = io.guards.keeps(SafetyRule::CommitQuorum)
+  const Index on_majority = io.guards.rule(SafetyRule::CommitQuorum)
                                 ? committed_index(raft.cluster.voters, match_of)
                                 : raft.log.last_index();
   if (!io.guards(on_majority > raft.log.committed(), "a majority has an entry after commitIndex",

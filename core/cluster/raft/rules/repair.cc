@@ -34,7 +34,7 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
     append(io, entries.subspan(conflict - previous.index - 1));
   }
   // Entries after the new ones are unchecked and may be a deposed leader's, so they must not commit (Figure 2).
-  const Index checked = io.guards.keeps(SafetyRule::CommitOnlyMatching) ? last_new : last_index();
+  const Index checked = io.guards.rule(SafetyRule::CommitOnlyMatching) ? last_new : last_index();
   commit_to(std::min(leader_commit, checked));
   return last_new;
 }
@@ -45,10 +45,10 @@ Index Log::find_conflict(const Io& io, std::span<const raftpb::Entry> entries) c
     // The message may be a delayed duplicate. Rewriting a matching entry would drop all later ones, which this member
     // may have acknowledged and the leader may have committed (Figure 2).
     const bool matches = has({entry.term, entry.index});
-    if (matches && io.guards.keeps(SafetyRule::KeepMatchingEntries)) continue;
+    if (matches && io.guards.rule(SafetyRule::KeepMatchingEntries)) continue;
     if (entry.index <= last_index()) {
       // A conflicting entry that stayed would be committed in place of the leader's (section 5.3).
-      if (!io.guards.keeps(SafetyRule::TruncateConflicts)) continue;
+      if (!io.guards.rule(SafetyRule::TruncateConflicts)) continue;
       say(io, LogLevel::Info,
           "found conflict at index {} [existing term: {}, conflicting term: {}]", entry.index,
           term_or_zero(entry.index), entry.term);

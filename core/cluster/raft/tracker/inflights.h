@@ -33,7 +33,7 @@ class Inflights {
     bytes_ += bytes;
   }
 
-  // The follower has everything up to `acked`.
+  // Frees the messages that the follower has acknowledged up to `acked`.
   void free_to(Index acked) {
     while (first_ < window_.size() && window_[first_].last <= acked) {
       bytes_ -= window_[first_].bytes;
@@ -78,9 +78,9 @@ class Inflights {
 
   std::uint64_t max_count_ = 0;
   std::uint64_t max_bytes_ = 0;
-  std::uint64_t bytes_ = 0;   // of the live part
-  std::size_t first_ = 0;     // window_ before this is freed already
-  std::vector<Sent> window_;  // last ascending; bounded by max_count_
+  std::uint64_t bytes_ = 0;   // the total size of the messages in flight
+  std::size_t first_ = 0;     // the position in window_ of the oldest message in flight
+  std::vector<Sent> window_;  // in ascending order of their last index
 };
 
 }  // namespace orrery::raft

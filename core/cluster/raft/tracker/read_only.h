@@ -36,13 +36,13 @@ struct PendingRead {
 
 class ReadOnly {
  public:
-  // A context that is waiting already is not added again.
+  // Queues a read at this commit index, unless one with the same context is queued already.
   void add(const raftpb::Message& request, Index committed);
 
   // Counts a heartbeat reply. Returns the replies so far, or null if no such read is waiting.
   const Votes* acknowledge(NodeId from, const Blob& context);
 
-  // Takes out the read with this context and all before it.
+  // Removes and returns the read with this context and all earlier ones.
   std::vector<PendingRead> release(const Blob& context);
 
   // The context that heartbeats carry; empty = no read is waiting.

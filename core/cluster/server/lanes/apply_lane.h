@@ -1,6 +1,30 @@
 // The apply lane applies committed entries to the store, in order, and then answers the clients that wait for them. A
 // client is answered no earlier, because an entry that is only proposed may still be overwritten.
 //
+//   [Install] -> Begin -> TakeTx -> Change -> Notify -> SendWatch -> End -> [Commit] -> Applied -> Wake
+//                  |                   |                              ^                    ^
+//                  |                   +------ no key changed --------+                    |
+//                  +------------------- refused, empty or already applied -----------------+
+//   then the next entry, and after a job's last one:
+//   [Decide -> CommitFirst -> AwaitSnapshot] -> [CommitMerge -> Merge]
+//
+// A job is the committed part of one Ready. A put runs the phases with a star.
+// * Begin          compare the entry with the consistent index; decode, authorize and plan it
+// * TakeTx         take the batch tx lock; the entry's index becomes the consistent index
+// * Change         make one change (one record); repeats
+// * Notify         take the watch mutex and find the synced watchers; with none, End follows in the same phase
+// * SendWatch      send to one watcher's channel; repeats
+// * End            advance the store's revision, which makes the changes visible, and release both locks
+//   Commit         commit the backend (backend_commit.h), if the batch is full or the entry requires it
+// * Applied        set the applied index, whatever the outcome
+// * Wake           hand the response to the handler, if it waits on this member
+//   Install        install the job's snapshot from the leader (snapshot_install.h)
+//   Decide         if a snapshot is due, wait until Raft's storage has every applied entry
+//   CommitFirst    commit the backend, so that its consistent index is not behind the snapshot
+//   AwaitSnapshot  from 3.6 on, wait until the snapshot lane has saved it
+//   CommitMerge    if a follower needs a snapshot, commit the backend
+//   Merge          send Raft's MsgSnap together with the backend file
+//
 // Members stay identical only if each applies every entry exactly once, even across crashes. The WAL is synced for each
 // batch of entries, but the backend only from time to time, so a restart replays the log from the last snapshot over a
 // backend that already has part of it. The consistent index says which part. It names the last entry applied, and must
@@ -12,7 +36,7 @@
 // Changes go into the backend's batch, which one lane at a time may change under the batch tx lock. An entry advances
 // the consistent index while it holds that lock, so no commit can fall between the index and the changes.
 //
-//   in: apply_lane.cc, apply_checks.cc, apply_services.cc
+//   also in: apply/
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
 
@@ -39,7 +63,7 @@
 
 namespace orrery::server {
 
-// What the raft lane hands to the apply lane: the committed part of one Ready.
+// What the Raft lane hands to the apply lane: the committed part of one Ready.
 struct ApplyJob {
   std::uint64_t no = 0;
   raftpb::Snapshot snapshot;  // to be installed before the entries; empty = none
@@ -66,23 +90,6 @@ struct ApplyTrace {
 
 inline constexpr std::size_t kTraces = 1000;
 
-// The phases of an entry, in order. A put runs those with a star.
-// * Begin      compare the next entry with the consistent index, record it as the applying index, decode and plan it
-// * TakeTx     take the batch tx lock; the applying index becomes the consistent index
-// * Change     make one change of the transaction (one record)
-// * Notify     take the watch store's lock and find the synced watchers; with none, End follows in the same phase
-// * SendWatch  send to one watcher's channel
-// * End        advance the store's revision, which makes the changes visible, and release both locks
-//   Commit     (backend_commit.h) commit the backend, if the batch is full or the entry requires it
-// * Applied    set the applied index, whatever the outcome
-// * Wake       hand the response to the waiting handler
-// The phases before and after a job's entries:
-//   Install       (snapshot_install.h) install a snapshot from the leader, before the entries
-//   Decide        (only when a snapshot is due) wait until Raft's storage has every applied entry
-//   CommitFirst   (backend_commit.h) commit the backend, so that its consistent index is not behind the snapshot
-//   AwaitSnapshot (from 3.6 on) wait until the snapshot is saved
-//   CommitMerge   (backend_commit.h) commit the backend before a follower gets a copy
-//   Merge         send Raft's MsgSnap together with the backend file
 struct ApplyLane {
   enum class Phase : std::uint8_t {
     Begin,
@@ -106,17 +113,18 @@ struct ApplyLane {
   std::uint64_t next_entry = 0;          // within the front job
   std::uint64_t jobs_taken = 0;          // number of the newest job handed over
   std::uint64_t jobs_done = 0;           // number of the newest job finished
-  std::uint64_t installed_job = 0;       // the newest one whose snapshot was installed
+  std::uint64_t installed_job = 0;       // number of the newest job whose snapshot was installed
   // -- the current entry
   std::uint64_t request_id = 0;  // 0 = no request (a leader's first entry)
-  // What Change does: the operations of `txn`; a revocation's deletions, one key each; or all of `request` at once.
+  // What the Change phase does: run the operations of `txn`, delete one key of a revoked lease, or apply all of a
+  // Lease, Auth, Cluster or Maintenance request.
   enum class Work : std::uint8_t { Operations, Revocation, Whole };
   Work work = Work::Operations;
-  rpc::InternalRequest request;  // Revocation, Whole
-  Sequence<Blob> keys;           // Revocation: those still to be deleted
+  rpc::InternalRequest request;  // set for Revocation, Whole and a compaction
+  Sequence<Blob> keys;           // in a Revocation, the keys that are still to be deleted
   bool schedules_compaction = false;
   bool over_quota = false;    // the entry is still applied, but answered with NoSpace
-  bool force_commit = false;  // before the lock is released
+  bool force_commit = false;  // commit the backend before releasing the lock
   mvcc::TxnCursor txn;
   watch::NotifyPlan notify;
   std::optional<Error> error;
@@ -124,7 +132,7 @@ struct ApplyLane {
   std::optional<CommitFrame> commit;
   std::optional<InstallFrame> install;
   Nanos began;                  // when the current entry began
-  std::string what;             // its request's name; set only if every entry is traced
+  std::string what;             // the name of its request, if every entry is traced
   Sequence<ApplyTrace> traces;  // the newest last, at most kTraces
 
   ORRERY_FIELDS(phase, jobs, next_entry, jobs_taken, jobs_done, installed_job, request_id, work,
@@ -134,31 +142,7 @@ struct ApplyLane {
 };
 std::string_view to_text(ApplyLane::Phase phase);
 
-Readiness apply_readiness(const ConstContext& look);
+Readiness apply_readiness(const ConstContext& context);
 void run_apply(Context& context);
-
-// -- Snapshots
-// Returns the readiness of a phase before or after a job's entries, or nothing inside an entry.
-std::optional<Readiness> readiness_around(const ConstContext& look);
-// Runs such a phase. Returns false if the current phase belongs to an entry.
-bool run_around(Context& context);
-void end_job(Context& context);
-
-// -- Planning: sets up the lane for an entry, and names its next phase
-void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new);
-void plan_request(Context& context, const rpc::InternalRequest& request);
-void refuse(ApplyLane& lane, Error error);
-// Makes a leader's lessor the primary. It is called for the empty entry that begins a term.
-void promote_lessor(Context& context);
-
-// -- apply_checks.cc: the checks before a request reaches the store, in etcd's order: Corrupt, NoSpace, Auth, Quota
-Result<void> may_apply(const Context& context, const rpc::InternalRequest& request);
-bool fits_quota(const Context& context, const rpc::Request& request);
-// Authorizes a read-only transaction. It bypasses the log, so the member that serves it must check it.
-Result<void> may_read_txn(const Context& context, const auth::AuthInfo& who,
-                          const rpc::TxnRequest& txn);
-
-// -- apply_services.cc: applies an entry about leases, users, members or alarms; writes hold the batch tx lock
-void apply_service(Context& context, const rpc::InternalRequest& request);
 
 }  // namespace orrery::server

@@ -17,13 +17,13 @@ void store_version(Context& context) {
   constexpr std::string_view kKey = "storageVersion";
   VolatileState& run = context.run;
   const std::string& version = run.membership.version();
-  const StorageBehavior& storage = context.behavior().storage;
-  if (!storage.writes_storage_version || version.empty()) return;
+  if (version.empty()) return;
   const auto stored = run.backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
   if (is_older(version, "3.6.0")) {
     // etcd 3.5 has no such record, so a downgrade removes it.
-    if (stored && storage.downgrade_erases_storage_version)
+    if (context.release_does(Change::DowngradeErasesStorageVersion) && stored) {
       run.backend.erase(backend::Bucket::Meta, kKey);
+    }
     return;
   }
   if (stored && stored->view() == version) return;
@@ -34,25 +34,20 @@ void store_version(Context& context) {
 // disk without each other. In 3.4, each transaction that writes keys or auth data saves the index itself.
 void pre_commit_hook(Context& context) {
   VolatileState& run = context.run;
-  const bool has_hook = context.behavior().storage.has_commit_hook;
-  if (has_hook && run.consistent > run.consistent_in_tx) {
-    save_consistent_index(context);
-    run.backend.put(backend::Bucket::Meta, "term", Blob(big_endian(run.consistent_term.value())));
-    if (!run.conf_state.voters.empty()) {
-      run.backend.put(backend::Bucket::Meta, "confState", Blob(datadir::to_json(run.conf_state)));
-    }
-    store_version(context);
+  if (run.consistent <= run.consistent_in_tx) return;
+  save_consistent_index(context);
+  run.backend.put(backend::Bucket::Meta, "term", Blob(big_endian(run.consistent_term.value())));
+  if (!run.conf_state.voters.empty()) {
+    run.backend.put(backend::Bucket::Meta, "confState", Blob(datadir::to_json(run.conf_state)));
   }
-}
-
-void must_commit(Context& context, const Result<void>& done, std::string_view what) {
-  if (!done) context.step.panic(text("cannot commit tx: {}: {}", what, done.error().detail));
+  if (context.release_does(Change::WritesStorageVersion)) store_version(context);
 }
 
 void write_pages(Context& context, const CommitFrame& frame) {
   disk::Disk& disk = context.member.edit_disk();
   for (const backend::PageWrite& page : frame.plan.data) {
-    must_commit(context, disk.write_block(kDbPath, page.page.value(), page.bytes), "write page");
+    must(context, disk.write_block(kDbPath, page.page.value(), page.bytes),
+         "cannot commit tx: write page");
   }
 }
 
@@ -60,7 +55,7 @@ void write_pages(Context& context, const CommitFrame& frame) {
 
 void save_consistent_index(Context& context) {
   // If the data reached the file without its index, a restart would apply those entries again (etcd #11651).
-  if (!context.keeps(SafetyRule::SaveConsistentIndex)) return;
+  if (!context.rule(SafetyRule::SaveConsistentIndex)) return;
   VolatileState& run = context.run;
   run.backend.put(backend::Bucket::Meta, "consistent_index",
                   Blob(big_endian(run.consistent.value())));
@@ -85,7 +80,7 @@ std::string_view to_text(CommitFrame::Phase phase) {
   return "";
 }
 
-Readiness readiness(const ConstContext& /*look*/, const CommitFrame& frame) {
+Readiness readiness(const ConstContext& /*context*/, const CommitFrame& frame) {
   const bool syncing =
       frame.phase == CommitPhase::SyncPages || frame.phase == CommitPhase::SyncMeta;
   return syncing ? ready_at(frame.due) : kReady;
@@ -97,7 +92,7 @@ bool run_frame(Context& context, CommitFrame& frame) {
   const Nanos synced = context.when_synced();
   switch (frame.phase) {
     case CommitPhase::Hook:
-      pre_commit_hook(context);
+      if (context.release_does(Change::CommitHookSavesIndex)) pre_commit_hook(context);
       plan_commit(context, frame);
       return false;
     case CommitPhase::WritePages:
@@ -108,18 +103,17 @@ bool run_frame(Context& context, CommitFrame& frame) {
     case CommitPhase::SyncPages:
       // The meta page points at the new pages, so they must be durable first. Until the meta page is written, a crash
       // leaves the previous tree intact.
-      must_commit(context, disk.fsync(kDbPath), "sync pages");
+      must(context, disk.fsync(kDbPath), "cannot commit tx: sync pages");
       frame.phase = CommitPhase::WriteMeta;
       return false;
     case CommitPhase::WriteMeta:
-      must_commit(context,
-                  disk.write_block(kDbPath, frame.plan.meta.page.value(), frame.plan.meta.bytes),
-                  "write meta");
+      must(context, disk.write_block(kDbPath, frame.plan.meta.page.value(), frame.plan.meta.bytes),
+           "cannot commit tx: write meta");
       frame.due = synced;
       frame.phase = CommitPhase::SyncMeta;
       return false;
     case CommitPhase::SyncMeta:
-      must_commit(context, disk.fsync(kDbPath), "sync meta");
+      must(context, disk.fsync(kDbPath), "cannot commit tx: sync meta");
       context.run.backend.finish_commit();
       context.run.consistent_on_disk = frame.consistent;
       return true;

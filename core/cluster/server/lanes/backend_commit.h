@@ -1,7 +1,15 @@
-// CommitFrame performs a backend commit, which writes the batch to the bbolt file; it is unrelated to a Raft commit.
-// A frame is a subroutine with its own phases that several lanes can run. etcd commits in whichever goroutine unlocks
-// a full batch, which is why a commit is a frame and not a lane. A lane keeps its open frames, at most two, in
-// optionals.
+// CommitFrame performs a backend commit, which writes the batch to the bbolt file; it is unrelated to a Raft commit. A
+// frame is a subroutine with its own phases that several lanes can run. etcd commits in whichever goroutine unlocks a
+// full batch, which is why a commit is a frame and not a lane. The calling lane holds the batch tx lock throughout.
+//
+//   Hook -> WritePages -> SyncPages -> WriteMeta -> SyncMeta
+//
+//   Hook        add the consistent index to the batch, and lay the batch out in new pages
+//   WritePages  write those pages to the file
+//   SyncPages   fsync
+//   WriteMeta   write the meta page, which points at the new tree
+//   SyncMeta    fsync; the commit is now durable
+//
 //   from: etcd server/storage/backend/batch_tx.go (commit), server/etcdserver/cindex (OnPreCommitUnsafe); bbolt tx.go
 #pragma once
 
@@ -15,12 +23,6 @@
 
 namespace orrery::server {
 
-// One commit of the backend, holding the batch tx lock from Hook to SyncMeta.
-//   Hook        etcd's last word before a commit: consistent index and term join the batch; it is laid out in pages
-//   WritePages  dirty pages to the file (cached)
-//   SyncPages   fdatasync
-//   WriteMeta   the meta page of this txid
-//   SyncMeta    fdatasync; from here the commit counts
 struct CommitFrame {
   enum class Phase : std::uint8_t { Hook, WritePages, SyncPages, WriteMeta, SyncMeta };
   Phase phase = Phase::Hook;
@@ -33,14 +35,14 @@ struct CommitFrame {
 };
 std::string_view to_text(CommitFrame::Phase phase);
 
-Readiness readiness(const ConstContext& look, const CommitFrame& frame);
-// One phase of the commit. True = done; the caller releases the batch tx lock.
+Readiness readiness(const ConstContext& context, const CommitFrame& frame);
+// Runs one phase. Returns true after the last, and the caller must then release the batch tx lock.
 bool run_frame(Context& context, CommitFrame& frame);
-// The same for a lane that has no more use for the lock: when it is done, the frame is gone and the lock is free.
+// The same, but after the last phase it also clears the frame and releases the lock.
 bool run_and_unlock(Context& context, std::optional<CommitFrame>& frame);
 // Runs all phases of a commit without interruption.
 void commit_at_once(Context& context);
-// The first phase without the hook: what is pending is planned, and the consistent index stays as it was (etcd #14685).
+// Lays the batch out in pages. This is the Hook phase without saving the consistent index.
 void plan_commit(Context& context, CommitFrame& frame);
 // Puts the consistent index into the open batch.
 void save_consistent_index(Context& context);

@@ -5,15 +5,15 @@
 
 namespace orrery::server {
 
-Readiness commit_readiness(const ConstContext& look) {
-  const CommitLane& lane = look.run.commit;
-  if (lane.commit) return readiness(look, *lane.commit);
-  // etcd's ticker does nothing when nothing is pending; such a tick is no action.
-  if (!look.guards(look.run.backend.pending() > 0, "changes are pending in the batch",
-                   {{"pending", look.run.backend.pending()}})) {
+Readiness commit_readiness(const ConstContext& context) {
+  const CommitLane& lane = context.run.commit;
+  if (lane.commit) return readiness(context, *lane.commit);
+  // A tick with nothing to commit has no effect, so it is not simulated.
+  if (!context.guards(context.run.backend.pending() > 0, "changes are pending in the batch",
+                      {{"pending", context.run.backend.pending()}})) {
     return kBlocked;
   }
-  if (!batch_tx_is_free(look)) return kBlocked;
+  if (!batch_tx_is_free(context)) return kBlocked;
   return ready_at(lane.next);
 }
 
@@ -25,7 +25,7 @@ void run_commit(Context& context) {
     lane.commit = CommitFrame{};
   }
   if (!run_and_unlock(context, lane.commit)) return;
-  lane.next = next_tick_after(context.step.now(), context.settings().store.commit_interval);
+  lane.next = next_tick_after(context.now(), context.settings().store.commit_interval);
 }
 
 }  // namespace orrery::server

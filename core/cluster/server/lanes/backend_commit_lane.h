@@ -1,4 +1,7 @@
 // The commit lane commits the backend's pending batch to the bbolt file once per commit interval.
+//
+//   wait for the tick, a pending change and the batch tx lock -> the phases of a CommitFrame (backend_commit.h)
+//
 //   from: etcd server/storage/backend/backend.go (run)
 #pragma once
 
@@ -18,7 +21,7 @@ struct CommitLane {
   friend bool operator==(const CommitLane&, const CommitLane&) = default;
 };
 
-Readiness commit_readiness(const ConstContext& look);
+Readiness commit_readiness(const ConstContext& context);
 void run_commit(Context& context);
 
 }  // namespace orrery::server

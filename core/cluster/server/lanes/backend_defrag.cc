@@ -14,16 +14,16 @@ using DefragPhase = DefragFrame::Phase;
 
 constexpr std::string_view kNewFilePath = "member/snap/db.tmp.1";
 
-void must_defragment(const Context& context, const Result<void>& done, std::string_view what) {
-  if (!done) context.step.panic(text("defragment: {}: {}", what, done.error().detail));
-}
-
 Result<void> write(Context& context, const backend::PageWrite& page) {
   return context.member.edit_disk().write_block(kNewFilePath, page.page.value(), page.bytes);
 }
 
 // The new file begins as every bbolt file does, with two meta pages.
 Result<backend::Backend> new_file(Context& context) {
+  // etcd #11613: the file of an interrupted defragmentation is reused, with records that may have been deleted since.
+  if (context.has_bug(Bug::DefragReusesTmpFile) && context.member.disk().exists(kNewFilePath)) {
+    return open_backend(context.step, context.member.disk(), kNewFilePath);
+  }
   if (auto error = failpoint_error(context, "defragOpenFileError")) {
     return fail(Errc::Io, std::move(*error));
   }
@@ -37,15 +37,10 @@ Result<backend::Backend> new_file(Context& context) {
 }
 
 Result<void> begin_copy(Context& context, DefragFrame& frame) {
-  // etcd #11613: what a defragmentation that was interrupted had copied is taken for the new file, rows and all.
-  const bool reuses =
-      context.has(Bug::DefragReusesTmpFile) && context.member.disk().exists(kNewFilePath);
-  auto target = reuses ? Result<backend::Backend>(
-                             open_backend(context.step, context.member.disk(), kNewFilePath))
-                       : new_file(context);
+  auto target = new_file(context);
   if (!target) return fail(target.error());
   auto work = backend::Defrag::begin(context.run.backend, std::move(*target));
-  if (!work) context.step.panic("defragment: " + work.error().detail);
+  if (!work) context.panic("defragment: " + work.error().detail);
   frame.work = std::move(*work);
   frame.phase = DefragPhase::Copy;
   return {};
@@ -73,8 +68,8 @@ Result<void> copy(Context& context, DefragFrame& frame) {
 Result<void> commit(Context& context, DefragFrame& frame) {
   if (!frame.commit) {
     frame.commit = CommitFrame{};
-    // etcd #14685: the keys reach the file, the consistent index of their entries does not.
-    if (context.has(Bug::DefragCommitSkipsHook)) {
+    // etcd #14685: the keys reach the file, but the consistent index of their entries does not.
+    if (context.has_bug(Bug::DefragCommitSkipsHook)) {
       plan_commit(context, *frame.commit);
       return {};
     }
@@ -90,7 +85,7 @@ void abandon_defragmentation(Context& context, const Error& error) {
   (void)disk.remove(kNewFilePath);  // it may not have been created
   disk.sync_dir(kSnapDir);          // frees its space
   context.note("failed to defragment: {}", error.detail);
-  if (context.has(Bug::DefragFailureLeavesNilTx)) {
+  if (context.has_bug(Bug::DefragFailureLeavesNilTx)) {
     context.member.edit_faults().backend_tx_is_nil = true;
   }
   release_batch_tx(context);
@@ -99,10 +94,10 @@ void abandon_defragmentation(Context& context, const Error& error) {
 void rename(Context& context, DefragFrame& frame) {
   disk::Disk& disk = context.member.edit_disk();
   // Until the directory is synced, a power failure can bring back the old file, without any later write.
-  if (context.has(Bug::DefragRenameSkipsDirSync)) {
-    must_defragment(context, disk.rename_unordered(kNewFilePath, kDbPath), "rename");
+  if (context.has_bug(Bug::DefragRenameSkipsDirSync)) {
+    must(context, disk.rename_unordered(kNewFilePath, kDbPath), "defragment: rename");
   } else {
-    must_defragment(context, disk.rename(kNewFilePath, kDbPath), "rename");
+    must(context, disk.rename(kNewFilePath, kDbPath), "defragment: rename");
     disk.sync_dir(kSnapDir);
   }
   context.run.backend = frame.work.take_target();
@@ -122,10 +117,10 @@ std::string_view to_text(DefragFrame::Phase phase) {
   return "";
 }
 
-Readiness readiness(const ConstContext& look, const DefragFrame& frame) {
+Readiness readiness(const ConstContext& context, const DefragFrame& frame) {
   switch (frame.phase) {
-    case DefragPhase::Lock: return ready_if(batch_tx_is_free(look));
-    case DefragPhase::Commit: return frame.commit ? readiness(look, *frame.commit) : kReady;
+    case DefragPhase::Lock: return ready_if(batch_tx_is_free(context));
+    case DefragPhase::Commit: return frame.commit ? readiness(context, *frame.commit) : kReady;
     case DefragPhase::Sync: return ready_at(frame.due);
     case DefragPhase::Copy:
     case DefragPhase::Rename: return kReady;
@@ -152,11 +147,6 @@ Result<bool> run_frame(Context& context, DefragFrame& frame) {
   if (done) return false;
   abandon_defragmentation(context, done.error());
   return fail(Errc::Unmapped, done.error().detail);
-}
-
-void use_backend_tx(const Context& context) {
-  if (!context.member.faults().backend_tx_is_nil) return;
-  context.step.panic("runtime error: invalid memory address or nil pointer dereference");
 }
 
 }  // namespace orrery::server

@@ -1,4 +1,13 @@
 // DefragFrame defragments the backend by copying it into a new file without its free pages.
+//
+//   Lock -> Commit -> Copy -> Sync -> Rename
+//
+//   Lock    take the batch tx lock, which is held to the end
+//   Commit  commit the pending changes to the old file (backend_commit.h)
+//   Copy    copy some records into the new file, and commit them there; repeats
+//   Sync    fsync the new file
+//   Rename  replace the old file with the new one
+//
 //   from: etcd server/storage/backend/backend.go (defrag, defragdb)
 #pragma once
 
@@ -14,12 +23,6 @@
 
 namespace orrery::server {
 
-// One defragmentation, with the batch tx lock held from Lock to Rename; nothing is read from the store meanwhile.
-//   Lock     take the lock
-//   Commit   (frame) what is pending goes into the old file
-//   Copy     some rows into the new file, and a commit there
-//   Sync     fdatasync of the new file
-//   Rename   the new file takes the old one's place
 struct DefragFrame {
   enum class Phase : std::uint8_t { Lock, Commit, Copy, Sync, Rename };
   Phase phase = Phase::Lock;
@@ -32,11 +35,9 @@ struct DefragFrame {
 };
 std::string_view to_text(DefragFrame::Phase phase);
 
-Readiness readiness(const ConstContext& look, const DefragFrame& frame);
+Readiness readiness(const ConstContext& context, const DefragFrame& frame);
 // Runs one phase. Returns true when it is done and the lock is released. An error also ends it, and leaves the old
 // file in use.
 Result<bool> run_frame(Context& context, DefragFrame& frame);
-// Panics if a failed defragmentation has left the backend without its transactions (etcd #18842).
-void use_backend_tx(const Context& context);
 
 }  // namespace orrery::server

@@ -1,8 +1,37 @@
-// A handler lane serves one client call, from its arrival (on_call in member.cc) to its response, like a gRPC handler
-// goroutine. Proposals that a member makes on its own also get one. Writes go through Raft. A serializable read is
-// served immediately, and a linearizable one waits for the read lane. handler_lane.cc has the KV service, and the
-// other handler files have Lease, Auth, Cluster and Maintenance.
-//   also in: request_checks.cc and the other handler_*.cc, as said below
+// A handler lane serves one client call, from its arrival (on_call in receive.cc) to its response, like a gRPC handler
+// goroutine. Requests that a member makes itself also get one. Admit chooses the path:
+//
+//             +-- write ----------------> Propose -> WaitApply --+
+//   Admit ----+-- linearizable read ----> WaitRead -> Serve -----+--> Answer
+//             +-- serializable read ----------------> Serve -----+
+//
+//   Admit      authenticate and validate the call; waits until its token's entry is applied
+//   Propose    give the request an ID and propose it to Raft; waits for a leader
+//   WaitApply  wait until the apply lane hands over the response, or the request times out
+//   WaitRead   wait until the read lane has confirmed that the store is current
+//   Serve      answer from this member's own state
+//   Answer     send the response or the error, and end
+//
+// The other services add these paths, which are implemented in handler/:
+//
+//   log in       WaitRead -> CheckPassword -> Propose -> WaitApply -> Confirm
+//   renew lease  Renew -> [Propose -> WaitApply] -> Refresh; Renew <-> WaitRevoked
+//   leader only  Forward <-> WaitPeer
+//   maintenance  WaitLeader, Defrag, or SnapshotCommit -> SnapshotSend
+//
+//   CheckPassword   compare the password with the stored hash, before the token is proposed
+//   Confirm         start again at CheckPassword if users or roles have changed since
+//   Renew           find the lease on the primary lessor; propose to clear its checkpoint if it has one
+//   WaitRevoked     wait until an expired lease is revoked, or this member is no longer the primary
+//   Refresh         restart the lease's time, unless it has been revoked since Renew
+//   Forward         send the call to the leader; waits for one
+//   WaitPeer        wait for the leader's answer, or until it is time to ask again
+//   WaitLeader      check at each tick whether a leadership transfer is complete
+//   Defrag          copy the backend into a new file (backend_defrag.h)
+//   SnapshotCommit  commit the backend (backend_commit.h)
+//   SnapshotSend    send one message of the backend's file; repeats
+//
+//   also in: handler/
 //   from: etcd server/etcdserver/v3_server.go (Put, Range, processInternalRaftRequestOnce)
 #pragma once
 
@@ -35,24 +64,6 @@ struct SnapshotStream {
   friend bool operator==(const SnapshotStream&, const SnapshotStream&) = default;
 };
 
-// The phases; Admit chooses among the others. A put takes those with a star.
-// * Admit          who asks (waits until its token can be known), is the request sound, does apply keep up?
-// * Propose        raft takes the proposal (waits for a leader)
-// * WaitApply      until apply hands over the answer, or the request timeout
-//   WaitRead       until the read lane releases it
-//   Serve          an answer from the member's own state
-//   CheckPassword  compare with the stored hash; propose the token
-//   Confirm        the auth revision is still the one of CheckPassword; otherwise there again
-//   Renew          the primary (who counts the leases' time) finds the lease
-//   WaitRevoked    an expired lease is on its way out: until it is gone, or this member is the primary no longer
-//   Refresh        look again: the lease may be gone; otherwise it has its whole time
-//   Forward        ask the leader instead (waits for one)
-//   WaitPeer       until the leader answers, or it is time to ask again
-//   WaitLeader     until the leadership has moved, looked at each tick
-//   Defrag         (backend_defrag.h) the file is copied into a new one, all locks held
-//   SnapshotCommit (backend_commit.h) what is pending goes into the file
-//   SnapshotSend   one message of the file
-// * Answer         send, and end
 struct HandlerLane {
   enum class Phase : std::uint8_t {
     Admit,
@@ -74,29 +85,29 @@ struct HandlerLane {
     Answer
   };
   Phase phase = Phase::Admit;
-  Address client;  // number 0 = this member itself; another member = it forwards a call
-  std::uint64_t call = 0;
+  Address client;          // the caller: a client, a forwarding member, or 0 for this one
+  std::uint64_t call = 0;  // the caller's number for the call
   rpc::Request request;
-  std::string token;
-  auth::AuthInfo who;
-  std::optional<rpc::Request> proposal;      // what goes into the log instead of `request`
-  std::optional<raftpb::ConfChange> change;  // or this does
+  std::string token;                         // the auth token that came with it
+  auth::AuthInfo who;                        // the user that the token belongs to
+  std::optional<rpc::Request> proposal;      // if set, it is proposed instead of `request`
+  std::optional<raftpb::ConfChange> change;  // if set, this membership change is proposed
   NodeId changed;                            // the member that `change` adds
   std::optional<DefragFrame> defrag;
   std::optional<SnapshotStream> snapshot;
-  Phase after_apply = Phase::Answer;
+  Phase after_apply = Phase::Answer;    // the phase that follows a successful WaitApply
   std::uint64_t password_revision = 0;  // the auth revision at CheckPassword
-  std::uint64_t request_id = 0;         // of the proposal
-  // The member's own: which waiter learns afterwards that space is out; 0 = none
+  std::uint64_t request_id = 0;         // identifies the proposal when its entry is applied
+  // For a NOSPACE alarm, the ID of the request that is refused once the alarm is raised, or 0.
   std::uint64_t wakes = 0;
-  Address asked;  // WaitPeer: whom
+  Address asked;  // the member to which the call was forwarded
   Nanos retry_at;
   Nanos deadline;
-  bool woken = false;  // apply or the read lane is done with it
+  bool woken = false;  // the apply lane or the read lane has released it
   std::optional<Error> error;
   rpc::Response response;
 
-  // Made by begin_own_call: no client waits for it.
+  // Reports whether the member made this call itself, so that no client waits for it.
   bool is_own() const { return client.no == 0; }
 
   ORRERY_FIELDS(phase, client, call, request, token, who, proposal, change, changed, defrag,
@@ -106,60 +117,28 @@ struct HandlerLane {
 };
 std::string_view to_text(HandlerLane::Phase phase);
 
-Readiness handler_readiness(const ConstContext& look, const HandlerLane& handler);
+Readiness handler_readiness(const ConstContext& context, const HandlerLane& handler);
 void run_handler(Context& context, std::uint64_t no);
-// The call ends so: its next phase is Answer.
+// These set the call's outcome and make Answer its next phase. An Errc gets etcd's message.
 void answer(HandlerLane& handler, rpc::Response response);
 void refuse(HandlerLane& handler, Error error);
-void refuse(HandlerLane& handler, Errc why);  // in etcd's words
-// Suspends the handler until the read lane releases it.
-void await_read(Context& context, std::uint64_t no, HandlerLane& handler);
-// The answer to a waiting handler of this member, if there is one.
+void refuse(HandlerLane& handler, Errc why);
+// Hands an entry's outcome to the handler that proposed it, if that is on this member and still waiting.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response);
-// A call of the member's own; its handler's number.
+
+// -- handler/own_calls.cc
+// Starts a handler for a request that the member makes itself, such as revoking an expired lease. Returns its number.
 std::uint64_t begin_own_call(Context& context, rpc::Request request);
-// Proposes a NOSPACE alarm for this member. `wakes` is the waiter to answer afterward, or 0.
+// Proposes a NOSPACE alarm for this member. `wakes` is the request to answer afterward, or 0.
 void raise_no_space(Context& context, std::uint64_t wakes);
 
-// -- request_checks.cc
-// Authenticates, authorizes and validates the call, and fills in `who`.
-Result<void> check_call(Context& context, HandlerLane& handler);
-// Returns the error that the client sees. Old releases do not translate a maintenance call's refusal to a gRPC error.
-Error as_told(const Context& context, const rpc::Request& request, Error error);
-
-// -- handler_services.cc: calls of the services beside KV
-void admit_service(Context& context, std::uint64_t no, HandlerLane& handler);
-// Returns the request as it goes into the log, for example with a hashed password or a chosen lease ID.
-rpc::Request proposal_of(Context& context, const HandlerLane& handler);
-void check_password(Context& context, HandlerLane& handler);
-void confirm_token(Context& context, HandlerLane& handler);
-void renew(Context& context, std::uint64_t no, HandlerLane& handler);
-// A renewal waits for the lease's grant to be applied, if that is committed.
-bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler);
-// Renewals that wait for the end of a lease are looked at again.
+// -- handler/lease_calls.cc
+// Rechecks the renewals that wait for an expired lease to be revoked.
 void touch_renewals(Context& context);
-void refresh(Context& context, HandlerLane& handler);
-void forward(Context& context, std::uint64_t no, HandlerLane& handler);
-// The answer of a member that was asked in a client's place.
+
+// -- handler/forwarding.cc
+// Handles another member's answer to a call that this member made or forwarded.
 void receive_peer_answer(Context& context, const Address& from, const CallAnswer& answer);
-// Fills in the response, or the error.
-void serve_service(Context& context, HandlerLane& handler);
-
-// -- handler_cluster.cc: of those, Cluster and Maintenance
-void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler);
-void serve_cluster(Context& context, HandlerLane& handler);
-void wait_leader(Context& context, HandlerLane& handler);
-
-// -- Timeouts
-// The connection to the peer has carried since before `start`.
-bool active_before(const VolatileState& run, NodeId id, Nanos start);
-// Returns the most specific timeout error that the member can determine for a proposal.
-Errc why_timed_out(const Context& context, const HandlerLane& handler);
-
-// -- handler_snapshot.cc
-Readiness snapshot_commit_readiness(const ConstContext& look, const HandlerLane& handler);
-void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler);
-void snapshot_send(Context& context, HandlerLane& handler);
 
 }  // namespace orrery::server

@@ -23,14 +23,14 @@ void touch_handlers(Context& context) {
 }  // namespace
 
 raft::Io raft_io(Context& context) {
-  // One number per term and life: within a term a reset timer runs as long as before, in the next it does not.
+  // The number depends on the term and the restart count, so the election timeout is constant within a term.
   const std::uint64_t entropy =
       context.step.draw(Purpose::ElectionTimeout, context.member.no(),
                         combine(context.run.raft.term().value(), context.member.restarts()));
-  return {.guards = context.step.guards(), .entropy = entropy, .log = nullptr};
+  return {.guards = context.guards, .entropy = entropy, .log = nullptr};
 }
 
-// Raft itself has gone on; the server learns of it when the raft lane takes the next Ready (see_leadership).
+// The rest of the server learns of a change only when the Raft lane takes the next Ready (see_leadership).
 void after_raft(Context& context) {
   VolatileState& run = context.run;
   NodeLane& node = run.node;
@@ -52,13 +52,13 @@ void see_leadership(Context& context, const raft::SoftState& soft) {
   run.seen_leader = soft.leader;
   touch_handlers(context);
   if (!is_new) return;
-  run.leader_since = context.step.now();
+  run.leader_since = context.now();
   reset_leaderless_ticks(context);
   notify_leader_changed(context);
 }
 
-Readiness node_readiness(const ConstContext& look) {
-  return ready_at(look.run.node.next_tick);
+Readiness node_readiness(const ConstContext& context) {
+  return ready_at(context.run.node.next_tick);
 }
 
 namespace {
@@ -71,7 +71,7 @@ void publish(Context& context) {
   if (self == nullptr || run.node.publishing || run.raft.leader() == NodeId(0)) return;
   const ClusterPlan::Peer& peer = context.member.plan().peers[context.member.no() - 1];
   const bool is_known = self->name == peer.name && self->client_urls == peer.client_urls();
-  if (is_known && !run.node.tells_again) return;
+  if (is_known && !run.node.republishes) return;
   run.node.publishing = true;
   begin_own_call(context, rpc::ClusterRequest(rpc::ClusterMemberAttrSetRequest{
                               context.member.id(), {peer.name, peer.client_urls()}}));
@@ -79,17 +79,16 @@ void publish(Context& context) {
 
 void stop_if_removed(const Context& context) {
   const std::optional<Nanos>& at = context.run.node.stop_at;
-  if (!at || context.step.now() < *at) return;
-  context.step.panic("the member has been permanently removed from the cluster");
+  if (!at || context.now() < *at) return;
+  context.panic("the member has been permanently removed from the cluster");
 }
 
-// Who was removed while it was down or cut off is sent nothing, and without a vote it sends nothing either.
+// A member that was removed while it was down or partitioned gets no messages. If it is not a voter, it sends none
+// either, so only reconnecting tells it that it was removed.
 // from: etcd server/etcdserver/api/rafthttp stream.go (streamReader.run)
 void reopen_streams(Context& context) {
-  const Settings& settings = context.settings();
-  if (!context.behavior().cluster.reopens_silent_streams || settings.members.others_outside) {
-    return;  // those have real ones
-  }
+  if (!context.release_does(Change::ReopensSilentStreams)) return;
+  if (context.settings().members.others_outside) return;  // a live server has real streams
   const raft::State& raft = context.run.raft.state();
   if (raft.is_promotable() || raft.is_leader()) return;
   const int silence = raft.election_elapsed - raft.config.election_ticks;
@@ -111,8 +110,8 @@ void run_node(Context& context) {
   reopen_streams(context);
   end_leaderless_streams(context);
   context.run.node.next_tick = context.run.node.next_tick + context.settings().raft.tick.value();
-  if (context.run.node.next_tick <= context.step.now()) {
-    context.run.node.next_tick = context.step.now() + context.settings().raft.tick.value();
+  if (context.run.node.next_tick <= context.now()) {
+    context.run.node.next_tick = context.now() + context.settings().raft.tick.value();
   }
   after_raft(context);
 }
@@ -126,9 +125,9 @@ bool is_forwarded(raftpb::MessageType type) {
 
 }  // namespace
 
-bool still_belongs(Context& context, std::uint32_t sender, NodeId who) {
+bool accepts_sender(Context& context, std::uint32_t sender, NodeId who) {
   const bool removed = context.run.membership.removed().contains(who);
-  if (context.step.guards()(!removed, "the sender was never removed from the cluster")) return true;
+  if (context.guards(!removed, "the sender was never removed from the cluster")) return true;
   context.send(member_address(sender), Channel::General, RemovedNotice{who});
   return false;
 }
@@ -136,26 +135,27 @@ bool still_belongs(Context& context, std::uint32_t sender, NodeId who) {
 void receive_removed(Context& context, const RemovedNotice& notice) {
   context.trace_call();
   const bool is_meant = notice.member == context.member.id();
-  if (!context.step.guards()(is_meant, "the removal notice names this member")) return;
-  if (!context.run.node.stop_at) context.run.node.stop_at = context.step.now();
+  if (!context.guards(is_meant, "the removal notice names this member")) return;
+  if (!context.run.node.stop_at) context.run.node.stop_at = context.now();
 }
 
 // from: etcd server/etcdserver/api/rafthttp http.go (addRemoteFromRequest, streamHandler.ServeHTTP)
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message) {
   context.trace_call();
-  // A member that reuses another's address still receives messages meant for that one. With the bug, it handles them as
-  // its own (etcd #17078).
-  const bool is_meant = message.to == context.member.id() || context.has(Bug::AcceptMsgForOtherId);
-  if (!context.step.guards()(is_meant, "the message is for this member")) return;
-  if (!still_belongs(context, sender, message.from)) return;
+  // A member that reuses another's address receives messages meant for that one, and must drop them (etcd #17078).
+  if (!context.has_bug(Bug::AcceptMsgForOtherId) &&
+      !context.guards(message.to == context.member.id(), "the message is for this member")) {
+    return;
+  }
+  if (!accepts_sender(context, sender, message.from)) return;
   const NodeId from = message.from;
   if (from != NodeId(0) && !context.run.active_since.contains(from)) {
-    context.run.active_since.put(from, context.step.now());
+    context.run.active_since.put(from, context.now());
   }
   if (!is_forwarded(message.type) && number_of(context.member, from) == 0) {
     context.run.remotes.put(from, sender);
   }
-  // A message raft refuses (an unknown peer's answer) is dropped, as etcd's Process drops it.
+  // A message that Raft refuses, such as a reply from an unknown peer, is dropped, as in etcd.
   (void)context.run.raft.step(raft_io(context), message);
   after_raft(context);
 }

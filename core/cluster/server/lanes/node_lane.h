@@ -1,5 +1,9 @@
 // The node lane ticks Raft's clock. This header also declares the entry points into Raft that all lanes share,
 // including the one for peer messages.
+//
+// Its one phase, Tick, runs once per heartbeat interval. It publishes the member's name if necessary, advances Raft's
+// election or heartbeat timer, and stops the member if it was removed from the cluster.
+//
 //   from: etcd raft node.go (run), server/etcdserver/raft.go (tick)
 #pragma once
 
@@ -15,10 +19,10 @@ namespace orrery::server {
 
 struct NodeLane {
   Nanos next_tick;
-  bool publishing = false;       // the member's own name is proposed
-  bool tells_again = false;      // publishes its name although the cluster has it already
+  bool publishing = false;       // a proposal of its name and client URLs is in flight
+  bool republishes = false;      // publish them even though the cluster knows them
   std::optional<Nanos> stop_at;  // set once this member is removed from the cluster
-  // Raft as its last call left it, to notice changes.
+  // Raft's role, term and leader after the last call into it, for noticing changes.
   raft::RoleName role = raft::RoleName::Follower;
   Term term;
   NodeId leader;
@@ -27,25 +31,26 @@ struct NodeLane {
   void fields(F&& f) const {
     f("next_tick", next_tick), f("publishing", publishing), f("stop_at", stop_at);
     f("role", role), f("term", term), f("leader", leader);
-    if (tells_again) f("tells_again", tells_again);
+    if (republishes) f("republishes", republishes);
   }
   friend bool operator==(const NodeLane&, const NodeLane&) = default;
 };
 
-Readiness node_readiness(const ConstContext& look);
+Readiness node_readiness(const ConstContext& context);
 void run_node(Context& context);
 
-// What raft gets with each call: guards and the number its next randomized timeout is made of.
+// Returns what every call into Raft needs: the guards, and a random number for its next election timeout.
 raft::Io raft_io(Context& context);
-// To be called after every call into raft: notices changes of role and leader.
+// Must follow every call into Raft. If the leader has changed, it rechecks the handlers, which may be waiting for one.
 void after_raft(Context& context);
 // Updates the server's view of the leader from a Ready.
 void see_leadership(Context& context, const raft::SoftState& soft);
-// `sender`: the member that sent it; not message.from where a follower forwards what others asked.
+// Passes a peer's message to Raft. `sender` is the address that it came from, which differs from message.from if a
+// follower has forwarded it.
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message);
 // Returns false, and notifies the sender, if the sender was removed from the cluster.
-bool still_belongs(Context& context, std::uint32_t sender, NodeId who);
-// A peer says that this member was removed: it stops at its next tick.
+bool accepts_sender(Context& context, std::uint32_t sender, NodeId who);
+// Handles a peer's notice that this member was removed. The member stops at its next tick.
 void receive_removed(Context& context, const RemovedNotice& notice);
 
 }  // namespace orrery::server

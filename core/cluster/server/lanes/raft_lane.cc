@@ -34,8 +34,8 @@ Channel channel_of(const raftpb::Message& message) {
 void ask_for_merge(Context& context, const raftpb::Message& message) {
   Sequence<raftpb::Message>& asked = context.run.snap_send.asked;
   const bool room =
-      context.step.guards()(asked.size() < kMaxInFlightSnapshots,
-                            "the queue of snapshots to send has room", {{"asked", asked.size()}});
+      context.guards(asked.size() < kMaxInFlightSnapshots,
+                     "the queue of snapshots to send has room", {{"asked", asked.size()}});
   if (room) asked.push_back(message);
 }
 
@@ -64,8 +64,8 @@ RaftPhase after_record(const raft::Ready& ready) {
 // beyond the end of the log, and the member cannot start (etcd #10219).
 bool writes_state_first(const Context& context, const raft::Ready& ready) {
   if (ready.snapshot.empty() || !writes_wal(ready)) return false;
-  return context.has(Bug::WalHardstateBeforeSnapshot) ||
-         !context.keeps(SafetyRule::SnapshotBeforeHardState);
+  if (context.has_bug(Bug::WalHardstateBeforeSnapshot)) return true;
+  return !context.rule(SafetyRule::SnapshotBeforeHardState);
 }
 
 RaftPhase after_send(const Context& context) {
@@ -94,7 +94,7 @@ void note_committed_entries(Context& context, const raft::Ready& ready) {
 void hand_to_apply(Context& context, raft::Ready& ready) {
   VolatileState& run = context.run;
   // The next leader may discard an entry that is only appended, and applying it cannot be undone (section 5.3).
-  if (!ready.entries.empty() && !context.keeps(SafetyRule::ApplyOnlyCommitted)) {
+  if (!ready.entries.empty() && !context.rule(SafetyRule::ApplyOnlyCommitted)) {
     std::ranges::copy(ready.entries, std::back_inserter(ready.committed_entries));
   }
   if (ready.committed_entries.empty() && ready.snapshot.empty()) return;
@@ -102,16 +102,16 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
   const std::uint64_t job = ++run.apply.jobs_taken;
   // A follower must apply a configuration change before it sends anything more. Otherwise it could campaign or vote
   // under an outdated configuration, whose majority need not overlap the current one (etcd #7280).
-  if (!run.raft_lane.leader && has_conf_change(ready.committed_entries) &&
-      !context.has(Bug::CampaignWithUnappliedConf)) {
+  if (!run.raft_lane.leader && has_conf_change(ready.committed_entries)) {
     run.raft_lane.wait_conf_job = job;
   }
+  if (context.has_bug(Bug::CampaignWithUnappliedConf)) run.raft_lane.wait_conf_job = 0;
   run.apply.jobs.push_back(CopyOnWrite<ApplyJob>(ApplyJob{
       .no = job, .snapshot = ready.snapshot, .entries = std::move(ready.committed_entries)}));
   ready.committed_entries.clear();
 }
 
-// -- the phases, in their order
+// -- the phases, in order
 
 void take_ready(Context& context) {
   context.trace_call();
@@ -120,7 +120,7 @@ void take_ready(Context& context) {
   raft::Ready ready = run.raft.take_ready();
   if (ready.soft_state) see_leadership(context, *ready.soft_state);
   lane.leader = run.raft.role() == raft::RoleName::Leader;
-  lane.taken_at = context.step.now();
+  lane.taken_at = context.now();
   lane.wait_conf_job = 0;
   for (raft::ReadState& state : ready.read_states) run.read_states.push_back(std::move(state));
   ready.read_states.clear();
@@ -197,11 +197,11 @@ void after_save(const Context& context) {
 
 raftpb::HardState state_to_persist(const Context& context, raftpb::HardState state) {
   // A member that restarted in an earlier term would let a deposed leader commit over its successor (Figure 2).
-  if (!context.keeps(SafetyRule::PersistTerm)) {
+  if (!context.rule(SafetyRule::PersistTerm)) {
     state.term = context.run.raft.log().last_entry().term;
   }
   // A member that forgot its vote could vote again in the same term (Figure 2).
-  if (!context.keeps(SafetyRule::PersistVote)) state.vote = raft::kNobody;
+  if (!context.rule(SafetyRule::PersistVote)) state.vote = raft::kNobody;
   return state;
 }
 
@@ -220,7 +220,7 @@ void wal_write(Context& context) {
     case wal::Next::Done: return after_save(context);
     case wal::Next::Sync:
       // The leader counts this member's reply as a durable copy, which a power failure must not erase (Figure 2).
-      if (!context.keeps(SafetyRule::FsyncBeforeReply)) return after_save(context);
+      if (!context.rule(SafetyRule::FsyncBeforeReply)) return after_save(context);
       lane.phase = RaftPhase::WalSync;
       break;
     case wal::Next::Cut: lane.phase = RaftPhase::WalCut; break;
@@ -244,7 +244,7 @@ void wal_cut(Context& context) {
   if (lane.cut == wal::CutPhase::Done) return after_save(context);
   const bool syncing = lane.cut == wal::CutPhase::SyncTail || lane.cut == wal::CutPhase::SyncHead ||
                        lane.cut == wal::CutPhase::SyncDir;
-  lane.due = syncing ? context.when_synced() : context.step.now();
+  lane.due = syncing ? context.when_synced() : context.now();
 }
 
 void sync_state(Context& context) {
@@ -313,11 +313,12 @@ std::string_view to_text(RaftLane::Phase phase) {
   return "";
 }
 
-Readiness raft_readiness(const ConstContext& look) {
-  const RaftLane& lane = look.run.raft_lane;
+Readiness raft_readiness(const ConstContext& context) {
+  const RaftLane& lane = context.run.raft_lane;
   switch (lane.phase) {
     case RaftPhase::TakeReady:
-      return ready_if(look.guards(look.run.raft.has_ready(), "raft has something to be done"));
+      return ready_if(
+          context.guards(context.run.raft.has_ready(), "raft has something to be done"));
     case RaftPhase::SyncSnap:
     case RaftPhase::SyncRecord:
     case RaftPhase::WalSync:
@@ -325,12 +326,12 @@ Readiness raft_readiness(const ConstContext& look) {
     case RaftPhase::SyncState: return ready_at(lane.due);
     case RaftPhase::RecordSnap:
     case RaftPhase::WalWrite:
-      return ready_if(look.guards(look.run.snapshot.phase != SnapshotLane::Phase::SyncRecord,
-                                  "nobody else writes to the log"));
+      return ready_if(context.guards(context.run.snapshot.phase != SnapshotLane::Phase::SyncRecord,
+                                     "nobody else writes to the log"));
     case RaftPhase::Append:
-      return ready_if(look.guards(
-          look.run.apply.jobs_done >= lane.wait_conf_job, "the configuration change is applied",
-          {{"apply job", lane.wait_conf_job}, {"done", look.run.apply.jobs_done}}));
+      return ready_if(context.guards(
+          context.run.apply.jobs_done >= lane.wait_conf_job, "the configuration change is applied",
+          {{"apply job", lane.wait_conf_job}, {"done", context.run.apply.jobs_done}}));
     case RaftPhase::Demote:
     case RaftPhase::LeaderSend:
     case RaftPhase::SaveSnap:

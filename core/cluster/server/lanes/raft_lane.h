@@ -2,6 +2,27 @@
 // entries start in Raft's unstable log. This lane writes them to the WAL on disk and then appends them to the in-memory
 // storage (raft/storage.h) that Raft reads from.
 //
+//   TakeReady -> [Demote] -> [LeaderSend] -> (A) -> WalWrite -> WalSync or WalCut -> (B) -> Append -> Advance
+//   only with a snapshot from the leader:
+//   (A) SaveSnap -> SyncSnap -> RecordSnap -> SyncRecord        (B) SyncState -> StoreSnap -> Release
+//
+// A put runs the phases with a star.
+// * TakeReady   take the Ready; pass committed entries to the apply lane and read states to the read lane
+//   Demote      after losing leadership, stop expiring leases
+// * LeaderSend  on a leader, send the messages in parallel with the write
+//   SaveSnap    write the snapshot's .snap file
+//   SyncSnap    fsync it
+//   RecordSnap  record in the WAL that the file is complete
+//   SyncRecord  fsync the WAL
+// * WalWrite    write the entries and the HardState to the WAL, if there are any
+// * WalSync     fsync the WAL, unless only the commit index has changed
+//   WalCut      if the segment is full, sync it and roll over to a new one
+//   SyncState   fsync the hard state; the apply lane may then install the snapshot
+//   StoreSnap   put the snapshot in Raft's storage
+//   Release     allow older segments and received files to be deleted
+// * Append      add the entries to Raft's storage; a follower sends its messages
+// * Advance     tell Raft that the Ready is processed; a leader now counts its own copy
+//
 // A crash can fall between any two phases, so their order is what makes Raft's promises durable:
 // - A follower sends only after its fsync, because the receiver counts its vote or acknowledgment (Figure 2).
 // - A leader sends before its fsync, so that all disks write in parallel. That is safe because it counts its own copy
@@ -25,22 +46,6 @@
 
 namespace orrery::server {
 
-// The phases, in order. A put runs those with a star.
-// * TakeReady   take the Ready, pass on committed entries and read states, update the server's view of the leader
-//   Demote      (only after losing leadership) stop expiring leases
-// * LeaderSend  (only a leader with messages) send in parallel with the write
-//   SaveSnap    (only with a snapshot, like the next three) write its .snap file
-//   SyncSnap    fdatasync
-//   RecordSnap  record in the WAL that the file is complete
-//   SyncRecord  fdatasync
-// * WalWrite    write the entries and HardState to the WAL, if there are any
-// * WalSync     fdatasync (only if entries, term or vote changed)
-//   WalCut      (only when the segment is full) roll over to a new segment
-//   SyncState   (only with a snapshot, like the next two) sync the hard state; apply may then install the snapshot
-//   StoreSnap   put the snapshot in Raft's storage
-//   Release     allow older segments and received files to be deleted
-// * Append      add the entries to Raft's storage; a follower sends its messages
-// * Advance     tell Raft that the Ready is processed
 struct RaftLane {
   enum class Phase : std::uint8_t {
     TakeReady,
@@ -66,7 +71,7 @@ struct RaftLane {
   Nanos taken_at;         // when the Ready was taken
   Nanos due;              // when the running fsync ends
   std::string snap_path;  // of the .snap file being saved
-  // Append waits until apply has finished this job (a conf change); 0 = none
+  // The apply job with a configuration change that the Append phase must wait for, or 0.
   std::uint64_t wait_conf_job = 0;
   std::uint64_t persisted_job = 0;  // the newest job whose snapshot is on disk
 
@@ -75,7 +80,7 @@ struct RaftLane {
 };
 std::string_view to_text(RaftLane::Phase phase);
 
-Readiness raft_readiness(const ConstContext& look);
+Readiness raft_readiness(const ConstContext& context);
 void run_raft(Context& context);
 
 }  // namespace orrery::server

@@ -26,7 +26,7 @@ bool may_ask(const Context& context) {
   const raft::Raft& raft = context.run.raft;
   const bool alone = raft.is_leader() && raft.cluster().is_singleton();
   const raft::Log& log = raft.log();
-  return context.step.guards()(
+  return context.guards(
       !alone || log.term_or_zero(log.committed()) == raft.term(),
       "the only voter has committed an entry of its own term",
       {{"term of the last committed", log.term_or_zero(log.committed())}, {"term", raft.term()}});
@@ -36,9 +36,8 @@ bool may_ask(const Context& context) {
 // and with it newer reads, on a leader that has since been deposed (etcd #20418).
 std::uint64_t next_id(Context& context) {
   std::vector<std::uint64_t>& ids = context.run.read.ids;
-  if (ids.empty() || !context.has(Bug::ReadindexReusesRequestId)) {
-    ids.push_back(++context.run.next_request_id);
-  }
+  if (context.has_bug(Bug::ReadindexReusesRequestId) && !ids.empty()) return ids.back();
+  ids.push_back(++context.run.next_request_id);
   return ids.back();
 }
 
@@ -46,9 +45,9 @@ std::uint64_t next_id(Context& context) {
 void ask(Context& context) {
   VolatileState& run = context.run;
   ReadLane& lane = run.read;
-  lane.retry_at = context.step.now() + context.settings().calls.read_index_retry.value();
-  // With the bug, there is no retry, so a dropped request fails only when it times out (etcd #12680).
-  if (context.has(Bug::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
+  lane.retry_at = context.now() + context.settings().calls.read_index_retry.value();
+  // etcd #12680: there is no retry, so a dropped request fails only when it times out.
+  if (context.has_bug(Bug::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
   if (!may_ask(context)) return;
   const std::uint64_t id = next_id(context);
   run.raft.read_index(raft_io(context), context_of(id));
@@ -61,7 +60,7 @@ void send_read_index(Context& context) {
   lane.round = std::exchange(lane.waiting, {});
   lane.ids.clear();
   lane.error.reset();
-  lane.give_up_at = context.step.now() + context.settings().calls.request_timeout.value();
+  lane.give_up_at = context.now() + context.settings().calls.request_timeout.value();
   ask(context);
   lane.phase = ReadPhase::WaitIndex;
 }
@@ -87,7 +86,7 @@ void fail_round(ReadLane& lane, Errc why) {
 std::optional<ReadCase> select_read_case(const Context& context) {
   const ReadLane& lane = context.run.read;
   const std::array is_ready{lane.leader_changed, answer_for(context.run) != nullptr,
-                            context.step.now() >= lane.give_up_at};
+                            context.now() >= lane.give_up_at};
   const ReadCase chosen = context.member.select_choices().read();
   for (const ReadCase one :
        {chosen, ReadCase::LeaderChanged, ReadCase::Answer, ReadCase::Timeout}) {
@@ -100,11 +99,9 @@ std::optional<ReadCase> select_read_case(const Context& context) {
 // has to look at the other again. Otherwise an answer that rests on an old heartbeat reply is served (etcd #21375).
 void take_answer(Context& context) {
   ReadLane& lane = context.run.read;
-  if (lane.leader_changed && !context.has(Bug::ReadindexAnswerBeatsLeaderChange)) {
-    return fail_round(lane, Errc::LeaderChanged);
-  }
+  if (context.has_bug(Bug::ReadindexAnswerBeatsLeaderChange)) lane.leader_changed = false;
+  if (lane.leader_changed) return fail_round(lane, Errc::LeaderChanged);
   lane.index = answer_for(context.run)->index;
-  lane.leader_changed = false;
   lane.phase = ReadPhase::WaitApplied;
 }
 
@@ -149,22 +146,23 @@ std::string_view to_text(ReadLane::Phase phase) {
   return "";
 }
 
-Readiness read_readiness(const ConstContext& look) {
-  const ReadLane& lane = look.run.read;
+Readiness read_readiness(const ConstContext& context) {
+  const ReadLane& lane = context.run.read;
   switch (lane.phase) {
     case ReadPhase::SendReadIndex:
-      return ready_if(look.guards(!lane.waiting.empty(), "a linearizable read waits"));
+      return ready_if(context.guards(!lane.waiting.empty(), "a linearizable read waits"));
     case ReadPhase::WaitIndex:
       if (lane.leader_changed) return kReady;
-      if (look.guards(answer_for(look.run) != nullptr, "raft has answered with a read index")) {
+      if (context.guards(answer_for(context.run) != nullptr,
+                         "raft has answered with a read index")) {
         return kReady;
       }
       return ready_at(std::min(lane.retry_at, lane.give_up_at));
     case ReadPhase::WaitApplied:
       // Until then, the store may lack writes that other members have acknowledged (thesis 6.4).
-      return ready_if(look.rule(SafetyRule::ReadWaitsForApply, look.run.applied >= lane.index,
-                                "the applied index has reached the read index",
-                                {{"applied", look.run.applied}, {"read index", lane.index}}));
+      return ready_if(context.rule(SafetyRule::ReadWaitsForApply, context.run.applied >= lane.index,
+                                   "the applied index has reached the read index",
+                                   {{"applied", context.run.applied}, {"read index", lane.index}}));
     case ReadPhase::Release: return kReady;
   }
   return kBlocked;

@@ -7,6 +7,15 @@
 // One round serves all readers that were waiting when it began. A reader that arrives later must wait for the next
 // round, because a write may have been acknowledged after this round's index was chosen.
 //
+//   SendReadIndex -> WaitIndex -> WaitApplied -> Release
+//                        |                          ^
+//                        +- timeout or new leader --+
+//
+//   SendReadIndex  take the waiting readers as one round, and ask Raft with a new request ID
+//   WaitIndex      wait for the answer to any ID of this round, and retry every 500 ms
+//   WaitApplied    wait until the applied index has reached the read index
+//   Release        wake all readers of the round, with the error if there was one
+//
 //   from: etcd server/etcdserver/v3_server.go (linearizableReadLoop); raft thesis 6.4
 #pragma once
 
@@ -21,22 +30,17 @@
 
 namespace orrery::server {
 
-// The phases, in order.
-//   SendReadIndex  take the waiting readers as one round, and ask Raft with a new request ID
-//   WaitIndex      wait for the answer to any ID of this round, retrying every 500 ms until the request times out
-//   WaitApplied    wait until the applied index has reached the read index
-//   Release        wake all readers of the round
 struct ReadLane {
   enum class Phase : std::uint8_t { SendReadIndex, WaitIndex, WaitApplied, Release };
   Phase phase = Phase::SendReadIndex;
   std::vector<std::uint64_t> waiting;  // handlers for the next round
   std::vector<std::uint64_t> round;    // handlers of this round
   std::vector<std::uint64_t> ids;      // request ids sent in this round
-  Index index;                         // what WaitApplied waits for
+  Index index;                         // the read index of this round
   Nanos retry_at;
   Nanos give_up_at;
   std::optional<Error> error;
-  bool leader_changed = false;  // that case of WaitIndex's select is ready (select_choice.h)
+  bool leader_changed = false;  // the leader has changed while the round was in WaitIndex
 
   template <class F>
   void fields(F&& f) const {
@@ -48,7 +52,7 @@ struct ReadLane {
 };
 std::string_view to_text(ReadLane::Phase phase);
 
-Readiness read_readiness(const ConstContext& look);
+Readiness read_readiness(const ConstContext& context);
 void run_read(Context& context);
 // Tells the lane that the server has seen a new leader, which ends a round that is still waiting for its index.
 void notify_leader_changed(Context& context);

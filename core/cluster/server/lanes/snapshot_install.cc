@@ -6,6 +6,7 @@
 #include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/v2_store.h"
+#include "server/bugs.h"
 #include "server/context.h"
 #include "server/zombie_members.h"
 
@@ -24,23 +25,16 @@ void rename(Context& context, InstallFrame& frame) {
   VolatileState& run = context.run;
   const raftpb::Snapshot& snapshot = current_snapshot(run);
   if (snapshot.index <= run.applied) {
-    context.step.panic("unexpected leader snapshot from outdated index");
+    context.panic("unexpected leader snapshot from outdated index");
   }
   disk::Disk& disk = context.member.edit_disk();
   const std::string path = received_db_path(snapshot.index);
   if (!disk.exists(path)) {
-    context.step.panic("failed to open snapshot backend: snap: snapshot file doesn't exist");
+    context.panic("failed to open snapshot backend: snap: snapshot file doesn't exist");
   }
   must(context, disk.rename(path, kDbPath), "failed to open snapshot backend");
   if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Apply);
   frame.phase = InstallPhase::Open;
-}
-
-// etcd #20271: a defragmentation holds the locks of the old file alone. Whichever of the two renames comes last decides
-// what the member opens.
-bool is_held_by_defrag(const ConstContext& look) {
-  return look.member.behavior().has(Bug::DefragUnlockedVsSnapshot) &&
-         look.run.batch_tx.owner == LaneKind::Handler;
 }
 
 // Work in progress on the old store is dropped, and its callers time out.
@@ -53,55 +47,59 @@ void replace_store(Context& context, InstallFrame& frame) {
   recover_store(context);
   acquire_watch_mutex(context, LaneKind::Apply);
   // The snapshot's writes were never applied here, so synced watchers must read them from history (etcd's Restore).
-  if (context.keeps(SafetyRule::ResyncAfterSnapshot)) run.watches.restore();
+  if (context.rule(SafetyRule::ResyncAfterSnapshot)) run.watches.restore();
   release_watch_mutex(context);
   arm_watch_loops(context);
   release_batch_tx(context);
   frame.phase = InstallPhase::Alarms;
 }
 
-// The rows say whether users are asked for a token; what the member does about it, it has known before.
+// Reads the users and roles, and whether auth is enabled, from the new backend.
 void replace_users(Context& context) {
   auth::AuthStore& users = context.run.auth;
   const bool had_provider = users.enabled() && !users.provider_is_off();
   recover_auth(context);
   // etcd #14571: the permission cache stays empty, so only root has access until a user or role changes.
-  if (context.has(Bug::AuthCacheNotRebuiltOnSnapshot)) users.forget_permissions();
-  const bool forgets = context.has(Bug::AuthRecoverKeepsTokenProviderOff);
-  if (forgets && users.enabled() && !had_provider) users.switch_provider_off();
+  if (context.has_bug(Bug::AuthCacheNotRebuiltOnSnapshot)) users.bug_forget_permissions();
+  // etcd #13172: if the snapshot enables auth, the token provider is not started.
+  if (context.has_bug(Bug::AuthRecoverKeepsTokenProviderOff) && users.enabled() && !had_provider) {
+    users.bug_switch_provider_off();
+  }
 }
 
-// The rows may be newer than the snapshot. The changes in between come with the log once more, and are judged by the
-// members of before.
+// The backend may be newer than the snapshot. The membership changes in between arrive again through the log, and must
+// be validated against the snapshot's member list.
 // from: etcd server/etcdserver/server.go (applySnapshot: v2store.Recovery)
-void recover_logged(VolatileState& run, const raftpb::Snapshot& snapshot) {
-  run.logged = run.membership;
+void recover_v2_members(VolatileState& run, const raftpb::Snapshot& snapshot) {
+  run.v2_members = run.membership;
   const auto members = datadir::read_v2_members(snapshot.data.view());
   if (!members) return;  // a snapshot without a v2 store
   Membership before;
   for (const rpc::Member& one : *members) before.restore_member(one);
-  if (!are_same_members(before, run.membership)) run.logged = std::move(before);
+  if (!are_same_members(before, run.membership)) run.v2_members = std::move(before);
 }
 
 void replace_members(Context& context, InstallFrame& frame) {
   recover_membership(context);
   meet_members(context);
-  recover_logged(context.run, current_snapshot(context.run));
-  take_members_from_v2_store(context);
-  if (context.run.batch_tx.free() && remove_zombie_members(context)) context.run.backend.end_tx();
+  recover_v2_members(context.run, current_snapshot(context.run));
+  if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
+  if (context.release_does(Change::RemovesZombieMembers) && context.run.batch_tx.free()) {
+    if (remove_zombie_members(context)) context.run.backend.end_tx();
+  }
   frame.phase = InstallPhase::Finish;
 }
 
-// Only now does the member count as having applied so far: reads and tokens that waited for it go on.
+// Advances the applied index last, which releases the reads and tokens that wait for it.
 void finish(Context& context) {
   VolatileState& run = context.run;
   const raftpb::Snapshot& snapshot = current_snapshot(run);
   // etcd's applySnapshot does not call setAppliedIndex, so Status reports the old index until the next entry.
-  if (context.behavior().responses.status_ignores_installed_snapshots) {
+  if (context.release_does(Change::StatusIgnoresInstalledSnapshots)) {
     run.applied_before_snapshot = run.applied_before_snapshot.value_or(run.applied);
   }
   recover_position(run, snapshot);
-  for (const std::uint64_t no : run.waiting_tokens) context.touch_handler(no);
+  for (const std::uint64_t no : run.waiting_for_apply) context.touch_handler(no);
   context.note("has the snapshot at {}, revision {}", snapshot.index.value(),
                run.store.current_revision());
 }
@@ -123,20 +121,24 @@ std::string_view to_text(InstallFrame::Phase phase) {
   return "";
 }
 
-// Two phases may have to wait: Rename for the raft lane and the batch, Store for the watchers.
-Readiness readiness(const ConstContext& look, const InstallFrame& frame) {
+// Rename waits for the Raft lane and the batch tx lock, and Store for the watch mutex.
+Readiness readiness(const ConstContext& context, const InstallFrame& frame) {
   if (frame.phase == InstallPhase::Rename) {
-    const std::uint64_t job = look.run.apply.jobs.front()->no;
+    const std::uint64_t job = context.run.apply.jobs.front()->no;
     const bool persisted =
-        look.guards(look.run.raft_lane.persisted_job >= job, "the raft lane has it on disk",
-                    {{"job", job}, {"persisted", look.run.raft_lane.persisted_job}});
+        context.guards(context.run.raft_lane.persisted_job >= job, "the raft lane has it on disk",
+                       {{"job", job}, {"persisted", context.run.raft_lane.persisted_job}});
     if (!persisted) return kBlocked;
-    if (is_held_by_defrag(look)) return kReady;
-    return ready_if(batch_tx_is_free(look));
+    if (context.has_bug(Bug::DefragUnlockedVsSnapshot) && bug_ignores_defrag_lock(context)) {
+      return kReady;
+    }
+    return ready_if(batch_tx_is_free(context));
   }
   if (frame.phase == InstallPhase::Store) {
-    if (is_held_by_defrag(look)) return kBlocked;
-    return ready_if(watch_mutex_is_free(look));
+    if (context.has_bug(Bug::DefragUnlockedVsSnapshot) && bug_ignores_defrag_lock(context)) {
+      return kBlocked;
+    }
+    return ready_if(watch_mutex_is_free(context));
   }
   return kReady;
 }

@@ -1,5 +1,18 @@
 // InstallFrame installs a snapshot received from the leader, replacing the member's backend and all state derived
 // from it.
+//
+//   Rename -> Open -> Index -> Lessor -> Store -> Alarms -> Auth -> Members -> Finish
+//
+//   Rename   once the Raft lane has persisted the snapshot, take the batch tx lock and replace db with INDEX.snap.db
+//   Open     open the new file as a backend
+//   Index    read its consistent index
+//   Lessor   read its leases
+//   Store    rebuild the key index, attach keys to leases, make all watchers unsynced, and release the lock
+//   Alarms   read its alarms
+//   Auth     read its users and roles
+//   Members  read its member list
+//   Finish   set the applied index and term to the snapshot's
+//
 //   from: etcd server/etcdserver/server.go (applySnapshot), storage/backend.go (OpenSnapshotBackend),
 //         storage/mvcc/watchable_store.go (Restore)
 #pragma once
@@ -13,14 +26,6 @@
 
 namespace orrery::server {
 
-// The phases; the batch tx lock is held from Rename to Store.
-//   Rename   (waits until the raft lane has persisted the snapshot) INDEX.snap.db takes the db's place
-//   Open     the new file becomes a backend
-//   Index    the consistent index is the new file's
-//   Lessor   leases, without their keys
-//   Store    rebuilds the key index, leases get their keys; every watcher has to look again (takes the watch mutex)
-//   Alarms   ·  Auth  ·  Members   from the rows of each
-//   Finish   applied index and term are the snapshot's
 struct InstallFrame {
   enum class Phase : std::uint8_t {
     Rename,
@@ -34,14 +39,14 @@ struct InstallFrame {
     Finish
   };
   Phase phase = Phase::Rename;
-  backend::Backend backend;  // from Open to Store
+  backend::Backend backend;  // the new backend, from Open until Store
 
   ORRERY_FIELDS(phase, backend);
   friend bool operator==(const InstallFrame&, const InstallFrame&) = default;
 };
 std::string_view to_text(InstallFrame::Phase phase);
 
-Readiness readiness(const ConstContext& look, const InstallFrame& frame);
+Readiness readiness(const ConstContext& context, const InstallFrame& frame);
 // Runs one phase. Returns true when the installation is done.
 bool run_frame(Context& context, InstallFrame& frame);
 

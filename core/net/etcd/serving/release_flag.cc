@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view kUsualLine = "v3.6";
 
 // The bugs that damage stored data. They stay off, because users may keep real keys in a live server.
-constexpr server::BugSet kLosesData{server::Bug::RestoreIgnoresLoneTombstone,
+constexpr server::BugSet kLosesData{server::Bug::MvccRestoreIgnoresLoneTombstone,
                                     server::Bug::AuthOpsSkipCiSave,
                                     server::Bug::RestoreIgnoresScheduledCompact,
                                     server::Bug::CiHookUsesApplyingEntry,

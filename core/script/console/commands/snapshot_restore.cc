@@ -24,8 +24,9 @@ Result<Actions> restored_disks(const sim::World& world, const RestoreSnapshot& w
   for (const std::uint32_t no : wish.members) {
     const server::Member& member = world.member(no);
     options.name = member.name();
-    options.release = member.behavior().storage.entry_format;
-    options.keeps_old_members = member.behavior().cluster.restore_keeps_old_members;
+    options.release = member.behavior().entry_format;
+    options.keeps_old_members =
+        member.behavior().release_does(server::Change::RestoreKeepsOldMembers);
     const auto disk = datadir::restore_snapshot(file, options);
     if (!disk) return fail(Errc::WrongUse, text("{}: {}", wish.file, disk.error().detail));
     out.all.emplace_back(

@@ -128,7 +128,7 @@ bool has_read_old_state(const StepScene& s, SentenceValues& v) {
 bool has_forgotten_at_start(const StepScene& s, SentenceValues& v) {
   const server::VolatileState* sender = sim::find_running(s.before, s.message->from.no);
   v.set_member("m", s.message->from.no);
-  return sender != nullptr && sender->old_watches.history().size() < v2watch::kCapacity;
+  return sender != nullptr && sender->v2_watches.history().size() < v2watch::kCapacity;
 }
 
 bool had_given_up(const StepScene& s, SentenceValues& /*v*/) {

@@ -26,7 +26,7 @@ void finish_compaction(Context& context) {
 void index_pass(Context& context) {
   context.trace_call();
   CompactLane& lane = context.run.compact;
-  context.run.store.compact_index(lane.jobs.edit(0).job, context.step.guards());
+  context.run.store.compact_index(lane.jobs.edit(0).job, context.guards);
   lane.phase = CompactPhase::Batch;
 }
 
@@ -40,7 +40,7 @@ void batch(Context& context) {
   context.note("compacts: {} rows read, {} deleted{}", result.scanned, result.deleted,
                result.done ? ", the last batch" : "");
   lane.last_batch_done = result.done;
-  // Erased rows force the commit at unlock; between batches etcd forces one in any case.
+  // A batch that deleted records must be committed. etcd also commits after every batch but the last.
   if (end_batch_tx(context) || !result.done) {
     if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Compact);
     lane.commit = CommitFrame{};
@@ -57,7 +57,7 @@ void commit_rows(Context& context) {
     finish_compaction(context);
     return;
   }
-  lane.due = context.step.now() + context.settings().compaction.sleep.value();
+  lane.due = context.now() + context.settings().compaction.sleep.value();
   lane.phase = CompactPhase::Sleep;
 }
 
@@ -73,16 +73,16 @@ std::string_view to_text(CompactLane::Phase phase) {
   return "";
 }
 
-Readiness compact_readiness(const ConstContext& look) {
-  const CompactLane& lane = look.run.compact;
-  if (!look.guards(!lane.jobs.empty(), "a compaction is scheduled",
-                   {{"compact revision", look.run.store.compact_revision()}})) {
+Readiness compact_readiness(const ConstContext& context) {
+  const CompactLane& lane = context.run.compact;
+  if (!context.guards(!lane.jobs.empty(), "a compaction is scheduled",
+                      {{"compact revision", context.run.store.compact_revision()}})) {
     return kBlocked;
   }
   switch (lane.phase) {
     case CompactPhase::IndexPass: return kReady;
-    case CompactPhase::Batch: return ready_if(batch_tx_is_free(look));
-    case CompactPhase::Commit: return readiness(look, *lane.commit);
+    case CompactPhase::Batch: return ready_if(batch_tx_is_free(context));
+    case CompactPhase::Commit: return readiness(context, *lane.commit);
     case CompactPhase::Sleep: return ready_at(lane.due);
   }
   return kBlocked;

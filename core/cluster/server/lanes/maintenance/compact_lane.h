@@ -1,4 +1,14 @@
 // The compact lane deletes old revisions from the backend in batches, after a compaction request has been applied.
+//
+//   IndexPass -> Batch -> Commit -> Sleep
+//                  ^                  |
+//                  +------------------+
+//
+//   IndexPass  drop the old revisions from the key index, and remember those that stay
+//   Batch      read a batch of records and delete those that do not stay; the last batch records that it has finished
+//   Commit     commit the backend (backend_commit.h); after the last batch, only if it deleted something
+//   Sleep      pause, so that the apply lane can take the batch tx lock
+//
 //   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 #pragma once
 
@@ -16,22 +26,17 @@ namespace orrery::server {
 
 struct CompactJob {
   std::int64_t revision = 0;
-  std::uint64_t waiter = 0;  // the request that waits until the rows are gone; 0 = none
+  std::uint64_t waiter = 0;  // the request that waits until the records are gone, or 0
   mvcc::CompactionJob job;
 
   ORRERY_FIELDS(revision, waiter, job);
   friend bool operator==(const CompactJob&, const CompactJob&) = default;
 };
 
-// The phases, in their order.
-//   IndexPass  the key index drops what the compaction covers; what it keeps is the keep set
-//   Batch      at most compaction_batch rows: delete what is not kept; the last batch writes the finished revision
-//   Commit     (frame) forced after each batch but the last
-//   Sleep      the batch interval
 struct CompactLane {
   enum class Phase : std::uint8_t { IndexPass, Batch, Commit, Sleep };
   Phase phase = Phase::IndexPass;
-  Sequence<CompactJob> jobs;  // the front is being done
+  Sequence<CompactJob> jobs;  // the first one is running
   bool last_batch_done = false;
   Nanos due;
   std::optional<CommitFrame> commit;
@@ -41,7 +46,7 @@ struct CompactLane {
 };
 std::string_view to_text(CompactLane::Phase phase);
 
-Readiness compact_readiness(const ConstContext& look);
+Readiness compact_readiness(const ConstContext& context);
 void run_compact(Context& context);
 
 }  // namespace orrery::server

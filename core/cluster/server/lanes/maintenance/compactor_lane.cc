@@ -8,7 +8,7 @@ namespace orrery::server {
 namespace {
 
 constexpr Nanos kRevisionInterval = seconds(300);
-constexpr std::int64_t kSamples = 10;  // of a period, or of an hour when that is shorter
+constexpr std::int64_t kSamples = 10;  // per retention period, or per hour if that is shorter
 
 Nanos compact_interval(Nanos period) {
   return std::min(period, seconds(3600));
@@ -21,38 +21,39 @@ void ask(Context& context, std::int64_t revision) {
   begin_own_call(context, rpc::CompactionRequest{.revision = revision, .physical = false});
 }
 
-// Samples the revision ten times an interval; once a whole period is known, compacts to the oldest sample.
+// Samples the current revision. Once the samples span a whole retention period, it compacts to the oldest.
 void periodic(Context& context) {
   CompactorLane& lane = context.run.compactor;
   const Nanos period = context.settings().compaction.every;
   const Nanos interval = compact_interval(period);
   const Nanos sample = Nanos(interval.value() / kSamples);
   const auto kept = static_cast<std::size_t>(period.value() / sample.value() + 1);
-  const Nanos now = context.step.now();
+  const Nanos now = context.now();
   lane.next = now + sample.value();
   lane.revisions.push_back(context.run.store.current_revision());
   if (lane.revisions.size() > kept) lane.revisions.drop_front(lane.revisions.size() - kept);
-  const bool leads = context.step.guards()(is_leader(context.run), "this member leads");
+  const bool leads = context.guards(is_leader(context.run), "this member leads");
   const bool whole = lane.revisions.size() == kept && now - lane.last >= interval.value();
-  if (!leads || !context.step.guards()(whole,
-                                       "revisions have been sampled for a whole retention period, "
-                                       "and the next compaction is due"))
+  if (!leads || !context.guards(whole,
+                                "revisions have been sampled for a whole retention period, "
+                                "and the next compaction is due")) {
     return;
+  }
   lane.last = now;
   ask(context, lane.revisions.front());
 }
 
 void by_revision(Context& context) {
-  context.run.compactor.next = context.step.now() + kRevisionInterval.value();
-  if (!context.step.guards()(is_leader(context.run), "this member leads")) return;
+  context.run.compactor.next = context.now() + kRevisionInterval.value();
+  if (!context.guards(is_leader(context.run), "this member leads")) return;
   ask(context, context.run.store.current_revision() - context.settings().compaction.keep_revisions);
 }
 
 }  // namespace
 
-Readiness compactor_readiness(const ConstContext& look) {
-  const Nanos next = look.run.compactor.next;
-  if (!look.guards(next != Nanos(0), "automatic compaction is on")) return kBlocked;
+Readiness compactor_readiness(const ConstContext& context) {
+  const Nanos next = context.run.compactor.next;
+  if (!context.guards(next != Nanos(0), "automatic compaction is on")) return kBlocked;
   return ready_at(next);
 }
 

@@ -19,19 +19,19 @@ void begin_round(Context& context, std::int64_t revision, CorruptionPhase next) 
   lane.own_revision = context.run.store.current_revision();
   ask_peers(context, kCorruptionCall | lane.round,
             rpc::MaintenanceRequest(rpc::HashKVRequest{revision}));
-  lane.give_up = context.step.now() + context.settings().calls.request_timeout.value();
+  lane.give_up = context.now() + context.settings().calls.request_timeout.value();
   lane.phase = next;
 }
 
 void hash_own(Context& context, CorruptionPhase next) {
   VolatileState& run = context.run;
-  const auto own = run.store.hash_kv(run.backend, 0, context.step.guards());
-  if (!own) context.step.panic("corruption check: " + own.error().detail);
+  const auto own = run.store.hash_kv(run.backend, 0, context.guards);
+  if (!own) context.panic("corruption check: " + own.error().detail);
   run.corruption.own = *own;
   begin_round(context, own->revision, next);
 }
 
-void accuse(Context& context, NodeId member) {
+void raise_corrupt_alarm(Context& context, NodeId member) {
   context.note("says that {:x} is corrupt", member.value());
   begin_own_call(context, rpc::MaintenanceRequest(rpc::AlarmRequest{
                               rpc::AlarmAction::Activate, member, rpc::AlarmType::Corrupt}));
@@ -43,15 +43,14 @@ void judge_initial(Context& context) {
   for (const auto& [id, peer] : lane.heard) {
     if (!peer.answer) continue;
     const bool comparable = peer.answer->compact_revision == lane.own.compact_revision;
-    const bool same = context.step.guards()(
-        !comparable || peer.answer->hash == lane.own.hash,
-        "the peer's hash matches this member's, or the two cannot be compared",
-        {{"own hash", lane.own.hash}, {"the peer's", peer.answer->hash}});
+    const bool same =
+        context.guards(!comparable || peer.answer->hash == lane.own.hash,
+                       "the peer's hash matches this member's, or the two cannot be compared",
+                       {{"own hash", lane.own.hash}, {"the peer's", peer.answer->hash}});
     different += same ? 0U : 1U;
   }
   if (different > 0) {
-    context.step.panic(
-        text("{:x} found data inconsistency with peers", context.member.id().value()));
+    context.panic(text("{:x} found data inconsistency with peers", context.member.id().value()));
   }
   lane.phase = CorruptionPhase::Hash;
   lane.give_up = {};
@@ -66,9 +65,11 @@ void confirm(Context& context) {
   lane.phase = CorruptionPhase::WaitConfirm;
 }
 
-// The first that is surely wrong; etcd accuses at most one member a round.
-std::optional<NodeId> wrong_one(const CorruptionLane& lane, const mvcc::KeyValueHash& again,
-                                std::int64_t revision_again, NodeId self, const Guards& guards) {
+// Returns the first member that is certainly corrupt. etcd raises at most one alarm per round.
+std::optional<NodeId> find_corrupt_member(const CorruptionLane& lane,
+                                          const mvcc::KeyValueHash& again,
+                                          std::int64_t revision_again, NodeId self,
+                                          const Guards& guards) {
   const bool still =
       lane.own.revision == again.revision && lane.own.compact_revision == again.compact_revision;
   if (!guards(!still || lane.own.hash == again.hash,
@@ -101,14 +102,14 @@ void judge(Context& context) {
   VolatileState& run = context.run;
   CorruptionLane& lane = run.corruption;
   lane.phase = CorruptionPhase::Hash;
-  const auto again = run.store.hash_kv(run.backend, 0, context.step.guards());
-  if (!again) context.step.panic("corruption check: " + again.error().detail);
-  const auto wrong = wrong_one(lane, *again, run.store.current_revision(), context.member.id(),
-                               context.step.guards());
-  if (wrong) accuse(context, *wrong);
+  const auto again = run.store.hash_kv(run.backend, 0, context.guards);
+  if (!again) context.panic("corruption check: " + again.error().detail);
+  const auto wrong = find_corrupt_member(lane, *again, run.store.current_revision(),
+                                         context.member.id(), context.guards);
+  if (wrong) raise_corrupt_alarm(context, *wrong);
 }
 
-// The newest that a compaction has left since the last one compared; null = none.
+// Returns the newest compaction hash that has not been compared yet, or null.
 const mvcc::KeyValueHash* newest_hash(const VolatileState& run) {
   const mvcc::KeyValueHash* out = nullptr;
   for (const mvcc::KeyValueHash& one : run.store.compaction_hashes()) {
@@ -119,8 +120,7 @@ const mvcc::KeyValueHash* newest_hash(const VolatileState& run) {
 
 void compare(Context& context) {
   CorruptionLane& lane = context.run.corruption;
-  lane.next_compare =
-      next_tick_after(context.step.now(), context.settings().checks.compactions_every);
+  lane.next_compare = next_tick_after(context.now(), context.settings().checks.compactions_every);
   const mvcc::KeyValueHash* newest = newest_hash(context.run);
   if (newest == nullptr) {
     lane.phase = CorruptionPhase::Hash;
@@ -150,8 +150,8 @@ void judge_compared(Context& context) {
   std::size_t checked = 0;
   const Holders holders = group(lane, context.member.id(), &checked);
   const std::size_t members = run.membership.members().size();
-  if (context.step.guards()(holders.size() == 1, "all compared members have the same hash",
-                            {{"compared", checked}, {"members", members}})) {
+  if (context.guards(holders.size() == 1, "all compared members have the same hash",
+                     {{"compared", checked}, {"members", members}})) {
     if (checked + 1 == members) lane.compared = lane.own.revision;
     return;
   }
@@ -159,13 +159,12 @@ void judge_compared(Context& context) {
   const std::size_t quorum = members / 2 + 1;
   const auto most =
       std::ranges::find_if(holders, [&](const auto& row) { return row.second.size() >= quorum; });
-  if (!context.step.guards()(most != holders.end(),
-                             "a majority of the members have the same hash")) {
-    return accuse(context, NodeId(0));
+  if (!context.guards(most != holders.end(), "a majority of the members have the same hash")) {
+    return raise_corrupt_alarm(context, NodeId(0));
   }
   for (const auto& [hash, ids] : holders) {
     if (hash == most->first) continue;
-    for (const NodeId id : ids) accuse(context, id);
+    for (const NodeId id : ids) raise_corrupt_alarm(context, id);
   }
 }
 
@@ -175,21 +174,22 @@ bool all_heard(const VolatileState& run, NodeId self) {
   });
 }
 
-Readiness when_heard(const ConstContext& look) {
-  const bool all = look.guards(all_heard(look.run, look.member.id()), "every peer has answered");
-  return all ? kReady : ready_at(look.run.corruption.give_up);
+Readiness when_heard(const ConstContext& context) {
+  const bool all =
+      context.guards(all_heard(context.run, context.member.id()), "every peer has answered");
+  return all ? kReady : ready_at(context.run.corruption.give_up);
 }
 
-// The two timers; 0 = off.
-Readiness when_due(const ConstContext& look) {
-  const CorruptionLane& lane = look.run.corruption;
+// Returns when the earlier of the two checks is due. A time of 0 means that the check is off.
+Readiness when_due(const ConstContext& context) {
+  const CorruptionLane& lane = context.run.corruption;
   Nanos due(INT64_MAX);
   if (lane.next != Nanos(0)) due = lane.next;
-  if (lane.next_compare != Nanos(0) && newest_hash(look.run) != nullptr) {
+  if (lane.next_compare != Nanos(0) && newest_hash(context.run) != nullptr) {
     due = std::min(due, lane.next_compare);
   }
-  if (!look.guards(due != Nanos(INT64_MAX), "a corruption check is on") ||
-      !look.guards(is_leader(look.run), "this member leads")) {
+  if (!context.guards(due != Nanos(INT64_MAX), "a corruption check is on") ||
+      !context.guards(is_leader(context.run), "this member leads")) {
     return kBlocked;
   }
   return ready_at(due);
@@ -201,7 +201,7 @@ void start_round(Context& context) {
       lane.next != Nanos(0) && (lane.next_compare == Nanos(0) || lane.next <= lane.next_compare ||
                                 newest_hash(context.run) == nullptr);
   if (!hashes) return compare(context);
-  lane.next = next_tick_after(context.step.now(), context.settings().checks.every);
+  lane.next = next_tick_after(context.now(), context.settings().checks.every);
   hash_own(context, CorruptionPhase::Confirm);
 }
 
@@ -228,7 +228,7 @@ bool awaits_initial_check(const VolatileState& run) {
 void start_monitors(Context& context) {
   const Settings& settings = context.settings();
   CorruptionLane& lane = context.run.corruption;
-  const Nanos now = context.step.now();
+  const Nanos now = context.now();
   // etcd skips the initial check if the member has no data directory yet. Otherwise the members of a new cluster would
   // all wait for each other's hashes. The live server, whose links have no latency, has always made the check, and its
   // recordings depend on that.
@@ -242,7 +242,7 @@ void start_monitors(Context& context) {
   }
 }
 
-void hear_hash(Context& context, const Address& from, const CallAnswer& answer) {
+void receive_hash(Context& context, const Address& from, const CallAnswer& answer) {
   CorruptionLane& lane = context.run.corruption;
   if (answer.call != (kCorruptionCall | lane.round)) return;
   PeerHash heard;
@@ -253,16 +253,16 @@ void hear_hash(Context& context, const Address& from, const CallAnswer& answer) 
   lane.heard.put(id_of_peer(context, from), heard);
 }
 
-Readiness corruption_readiness(const ConstContext& look) {
-  const CorruptionLane& lane = look.run.corruption;
+Readiness corruption_readiness(const ConstContext& context) {
+  const CorruptionLane& lane = context.run.corruption;
   switch (lane.phase) {
-    case CorruptionPhase::Hash: return when_due(look);
+    case CorruptionPhase::Hash: return when_due(context);
     case CorruptionPhase::Confirm:
     case CorruptionPhase::JudgeInitial:
-    case CorruptionPhase::JudgeCompared: return when_heard(look);
+    case CorruptionPhase::JudgeCompared: return when_heard(context);
     case CorruptionPhase::WaitConfirm:
       return ready_if(
-          look.guards(!look.run.handlers.contains(lane.reader), "the read is answered"));
+          context.guards(!context.run.handlers.contains(lane.reader), "the read is answered"));
     case CorruptionPhase::Initial:
     case CorruptionPhase::Judge: return kReady;
   }

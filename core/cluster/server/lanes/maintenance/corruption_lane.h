@@ -1,5 +1,18 @@
 // The corruption lane compares KV hashes between members to detect divergence: at startup, periodically and after
 // compactions.
+//
+//   at startup         Initial -> JudgeInitial
+//   periodically       Hash -> Confirm -> WaitConfirm -> Judge
+//   after compactions  Hash -> JudgeCompared
+//
+//   Initial        if enabled, hash the store and ask every peer for its hash, before any other lane runs
+//   JudgeInitial   panic if a comparable hash differs
+//   Hash           on the leader, hash the store, or take the last compaction's hash, and ask every peer for its own
+//   Confirm        once all have answered or the time is up, start a linearizable read
+//   WaitConfirm    wait for that read, after which no correct peer's answer can be ahead of this member
+//   Judge          hash the store again, and raise a CORRUPT alarm for at most one member
+//   JudgeCompared  raise the alarm for the members outside the majority, or for member 0 if there is no majority
+//
 //   from: etcd server/etcdserver/corrupt.go (InitialCheck, PeriodicCheck, CompactHashCheck)
 #pragma once
 
@@ -19,7 +32,7 @@ namespace orrery::server {
 // This bit in a call number marks the lane's requests to peers.
 inline constexpr std::uint64_t kCorruptionCall = std::uint64_t{1} << 62U;
 
-// What a peer said about its data.
+// A peer's answer to HashKV.
 struct PeerHash {
   // Unset if the peer refused, because it has compacted or not yet reached the revision.
   std::optional<rpc::HashKVResponse> answer;
@@ -28,17 +41,6 @@ struct PeerHash {
   friend bool operator==(const PeerHash&, const PeerHash&) = default;
 };
 
-// The phases, in their order.
-//   Initial         (only when asked for) at a start, before anything else runs: own hash; every peer is asked for
-//                   its own
-//   JudgeInitial    any difference ends the member
-//   Hash            (leader, each corrupt-check-time) own hash at the own revision; every peer is asked. Or
-//                   (leader, each compact-hash-check-time) the newest hash that a compaction left and nobody has
-//                   compared: JudgeCompared
-//   Confirm         once all have answered or the time is over: a linearizable read
-//   WaitConfirm     until that is answered
-//   Judge           own hash again; at most one member is accused a round
-//   JudgeCompared   of those that compacted alike the minority is accused; without a majority, member 0
 struct CorruptionLane {
   enum class Phase : std::uint8_t {
     Hash,
@@ -52,10 +54,10 @@ struct CorruptionLane {
   Phase phase = Phase::Hash;
   std::uint64_t round = 0;
   mvcc::KeyValueHash own;
-  std::int64_t own_revision = 0;  // the store's when `own` was made
+  std::int64_t own_revision = 0;  // the store's revision when the round began
   OrderedMap<NodeId, PeerHash> heard;
   std::uint64_t reader = 0;   // the handler that makes the linearizable read
-  std::int64_t compared = 0;  // up to this compaction all was compared
+  std::int64_t compared = 0;  // the last compaction whose hashes have been compared
   Nanos next;
   Nanos next_compare;
   Nanos give_up;
@@ -66,12 +68,12 @@ struct CorruptionLane {
 };
 std::string_view to_text(CorruptionLane::Phase phase);
 
-Readiness corruption_readiness(const ConstContext& look);
+Readiness corruption_readiness(const ConstContext& context);
 void run_corruption(Context& context);
 
 void start_monitors(Context& context);
 // Nothing else runs before the check at a start is over.
 bool awaits_initial_check(const VolatileState& run);
-void hear_hash(Context& context, const Address& from, const CallAnswer& answer);
+void receive_hash(Context& context, const Address& from, const CallAnswer& answer);
 
 }  // namespace orrery::server

@@ -4,16 +4,16 @@
 
 namespace orrery::server {
 
-Readiness token_readiness(const ConstContext& look) {
-  const auto expiry = look.run.auth.tokens().next_expiry();
-  if (!look.guards(expiry.has_value(), "a simple token is alive")) return kBlocked;
-  return ready_at(tick_for(*expiry, look.run.token_lane.next, seconds(1)));
+Readiness token_readiness(const ConstContext& context) {
+  const auto expiry = context.run.auth.tokens().next_expiry();
+  if (!context.guards(expiry.has_value(), "a simple token is alive")) return kBlocked;
+  return ready_at(tick_for(*expiry, context.run.token_lane.next, seconds(1)));
 }
 
 void run_tokens(Context& context) {
   context.trace_call();
-  context.run.auth.expire_tokens(context.step.now());
-  context.run.token_lane.next = next_tick_after(context.step.now(), seconds(1));
+  context.run.auth.expire_tokens(context.now());
+  context.run.token_lane.next = next_tick_after(context.now(), seconds(1));
 }
 
 }  // namespace orrery::server

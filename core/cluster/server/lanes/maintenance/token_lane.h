@@ -14,7 +14,7 @@ struct TokenLane {
   friend bool operator==(const TokenLane&, const TokenLane&) = default;
 };
 
-Readiness token_readiness(const ConstContext& look);
+Readiness token_readiness(const ConstContext& context);
 void run_tokens(Context& context);
 
 }  // namespace orrery::server

@@ -12,26 +12,26 @@ namespace {
 
 using VersionsPhase = VersionsLane::Phase;
 
-constexpr Nanos kInterval = seconds(4);  // etcd: peer write timeout less a second
+constexpr Nanos kInterval = seconds(4);  // etcd's peer write timeout minus one second
 constexpr Nanos kTimeLimit = seconds(2);
 constexpr const char* kOldest = "3.0.0";  // etcd: MinClusterVersion
 
-// A round that would find nothing to decide is no action.
-bool may_change(const ConstContext& look) {
-  const Membership& members = look.run.membership;
+// Reports whether a round could change anything. Other rounds are not simulated.
+bool may_change(const ConstContext& context) {
+  const Membership& members = context.run.membership;
   return members.downgrade().enabled ||
-         version_numbers(members.version()) != look.member.behavior().cluster.version_numbers;
+         version_numbers(members.version()) != context.member.behavior().version_numbers;
 }
 
 void ask_versions(Context& context) {
   context.trace_call();
   VersionsLane& lane = context.run.versions;
-  lane.next = next_tick_after(context.step.now(), kInterval);
+  lane.next = next_tick_after(context.now(), kInterval);
   lane.heard = {};
   ++lane.round;
   lane.heard.put(context.member.id(), release_of(context.member.plan().release()));
   ask_peers(context, kVersionsCall | lane.round, rpc::MaintenanceRequest(rpc::StatusRequest{}));
-  lane.give_up = context.step.now() + kTimeLimit.value();
+  lane.give_up = context.now() + kTimeLimit.value();
   lane.phase = VersionsPhase::Decide;
 }
 
@@ -58,13 +58,13 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
   const bool followed = std::ranges::all_of(run.versions.heard, [&](const auto& row) {
     return row.second.substr(0, row.second.rfind('.')) + ".0" == info.target_version;
   });
-  if (context.step.guards()(followed, "every member runs the downgrade's target version")) {
+  if (context.guards(followed, "every member runs the downgrade's target version")) {
     return propose(context, rpc::DowngradeInfoSetRequest{.enabled = false, .version = {}});
   }
   const bool lowers = is_older(info.target_version, run.membership.version());
-  if (!context.step.guards()(lowers,
-                             "the cluster's version is above the downgrade's target version"))
+  if (!context.guards(lowers, "the cluster's version is above the downgrade's target version")) {
     return;
+  }
   propose(context, rpc::ClusterVersionSetRequest{info.target_version});
 }
 
@@ -77,14 +77,15 @@ void decide_version(Context& context) {
   const bool is_first =
       context.settings().members.others_outside && run.membership.version().empty();
   if (!version && is_first) version = kOldest;
-  if (!context.step.guards()(version.has_value(), "every member has reported its version")) return;
+  if (!context.guards(version.has_value(), "every member has reported its version")) return;
   const rpc::DowngradeInfo& info = run.membership.downgrade();
   if (info.enabled) return downgrade(context, info);
   const std::string& now = run.membership.version();
   const bool raises = now.empty() || is_older(now, *version);
-  if (!context.step.guards()(raises,
-                             "the lowest version among the members is above the cluster's version"))
+  if (!context.guards(raises,
+                      "the lowest version among the members is above the cluster's version")) {
     return;
+  }
   context.note("raises the cluster's version to {}", *version);
   propose(context, rpc::ClusterVersionSetRequest{*version});
 }
@@ -146,7 +147,7 @@ NodeId id_of_peer(const Context& context, const Address& from) {
   return NodeId(0);
 }
 
-void hear_version(Context& context, const Address& from, const CallAnswer& answer) {
+void receive_version(Context& context, const Address& from, const CallAnswer& answer) {
   VersionsLane& lane = context.run.versions;
   const bool of_round =
       answer.call == (kVersionsCall | lane.round) && lane.phase == VersionsPhase::Decide;
@@ -155,15 +156,16 @@ void hear_version(Context& context, const Address& from, const CallAnswer& answe
   lane.heard.put(id_of_peer(context, from), get<rpc::StatusResponse>(held).version);
 }
 
-Readiness versions_readiness(const ConstContext& look) {
-  const VersionsLane& lane = look.run.versions;
+Readiness versions_readiness(const ConstContext& context) {
+  const VersionsLane& lane = context.run.versions;
   if (lane.phase == VersionsPhase::Decide) {
-    const bool all = look.guards(all_heard(look.run), "every member has reported its version");
+    const bool all =
+        context.guards(all_heard(context.run), "every member has reported its version");
     return all ? kReady : ready_at(lane.give_up);
   }
-  if (!look.guards(is_leader(look.run), "this member leads") ||
-      !look.guards(may_change(look), "the cluster's version may change") ||
-      !look.guards(!lane.proposing, "nothing is proposed already")) {
+  if (!context.guards(is_leader(context.run), "this member leads") ||
+      !context.guards(may_change(context), "the cluster's version may change") ||
+      !context.guards(!lane.proposing, "nothing is proposed already")) {
     return kBlocked;
   }
   return ready_at(lane.next);

@@ -1,8 +1,15 @@
 // The versions lane runs on the leader, which asks every member for its version every 4 seconds and decides the
 // cluster version. etcd's HTTP requests are modeled as calls between members. Rounds are numbered, so a reply to an
 // earlier round is ignored.
+//
+//   Ask -> Decide -> Ask
+//
+//   Ask     ask every other member for its version
+//   Decide  once all have answered, propose the lowest as the cluster version if that raises it; in a downgrade,
+//           propose the target version, and end the downgrade once every member runs it
+//
 //   from: etcd server/etcdserver/version/monitor.go (UpdateClusterVersionIfNeeded, CancelDowngradeIfNeeded),
-//         server.go (monitorVersions, monitorDowngrade)
+//         server.go (monitorClusterVersions, monitorDowngrade)
 #pragma once
 
 #include <cstdint>
@@ -22,15 +29,11 @@ namespace orrery::server {
 // This bit in a call number marks the lane's requests to peers.
 inline constexpr std::uint64_t kVersionsCall = std::uint64_t{1} << 63U;
 
-// The phases, in their order.
-//   Ask      every other member for its version
-//   Decide   once all have answered, or it is time to ask again: the lowest becomes the cluster's, if that is higher;
-//            in a downgrade the target does; and a downgrade that all have followed is over
 struct VersionsLane {
   enum class Phase : std::uint8_t { Ask, Decide };
   Phase phase = Phase::Ask;
   std::uint64_t round = 0;
-  OrderedMap<NodeId, std::string> heard;  // "3.6.4"
+  OrderedMap<NodeId, std::string> heard;  // each member's release in this round, such as "3.6.4"
   bool proposing = false;
   Nanos next;
   Nanos give_up;
@@ -40,17 +43,17 @@ struct VersionsLane {
 };
 std::string_view to_text(VersionsLane::Phase phase);
 
-Readiness versions_readiness(const ConstContext& look);
+Readiness versions_readiness(const ConstContext& context);
 void run_versions(Context& context);
 
-// {3, 6} of "3.6.4"; {0, 0} = no version.
+// Returns {3, 6} for "3.6.4", and {0, 0} if the text is not a version.
 std::pair<int, int> version_numbers(std::string_view version);
 bool is_older(std::string_view a, std::string_view b);
-// "3.5" and "3.5.0" alike; nothing else.
+// Returns "3.5.0" for "3.5" or "3.5.x", and nothing for any other form.
 std::optional<std::string> as_cluster_version(const std::string& version);
-// Every other member gets the question; its answer carries the call's number.
+// Sends the request to every other member. Their answers carry the same call number.
 void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request);
 NodeId id_of_peer(const Context& context, const Address& from);
-void hear_version(Context& context, const Address& from, const CallAnswer& answer);
+void receive_version(Context& context, const Address& from, const CallAnswer& answer);
 
 }  // namespace orrery::server

@@ -5,9 +5,9 @@
 
 namespace orrery::server {
 
-Readiness purge_readiness(const ConstContext& look) {
-  if (!look.guards(look.run.purge.armed, "files were released")) return kBlocked;
-  return ready_at(look.run.purge.next);
+Readiness purge_readiness(const ConstContext& context) {
+  if (!context.guards(context.run.purge.armed, "files were released")) return kBlocked;
+  return ready_at(context.run.purge.next);
 }
 
 void run_purge(Context& context) {

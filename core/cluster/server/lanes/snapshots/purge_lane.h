@@ -9,14 +9,14 @@
 namespace orrery::server {
 
 struct PurgeLane {
-  bool armed = false;  // something was released since the last round
+  bool armed = false;  // a snapshot has released files since the last round
   Nanos next;
 
   ORRERY_FIELDS(armed, next);
   friend bool operator==(const PurgeLane&, const PurgeLane&) = default;
 };
 
-Readiness purge_readiness(const ConstContext& look);
+Readiness purge_readiness(const ConstContext& context);
 void run_purge(Context& context);
 
 }  // namespace orrery::server

@@ -26,15 +26,15 @@ void end_job(SnapshotLane& lane) {
   lane.phase = SnapshotPhase::Create;
 }
 
-// A snapshot that came from a leader meanwhile is newer: then this one is not needed.
+// The job ends here if a newer snapshot has arrived from the leader since it was queued.
 void create(Context& context) {
   context.trace_call();
   VolatileState& run = context.run;
   const SnapshotJob& job = current_job(run.snapshot);
   const auto made = run.raft.storage().create_snapshot(job.snapshot.index, job.snapshot.conf_state,
                                                        job.snapshot.data);
-  if (!context.step.guards()(made.has_value(), "raft's storage holds no newer snapshot",
-                             {{"index", job.snapshot.index}})) {
+  if (!context.guards(made.has_value(), "raft's storage holds no newer snapshot",
+                      {{"index", job.snapshot.index}})) {
     return end_job(run.snapshot);
   }
   run.memory_snapshot = job.snapshot.index;
@@ -79,20 +79,21 @@ void sync_snapshot_record(Context& context) {
   context.run.snapshot.phase = SnapshotPhase::Release;
 }
 
-// How far the log in memory may be forgotten; 0 = not at all.
+// Returns the index up to which Raft's storage may be compacted, or 0 if it may not.
 Index compact_to(const Context& context, Index snapshot) {
   const std::uint64_t kept = context.settings().snapshots.catch_up_entries;
   if (snapshot > Index(kept)) return Index(snapshot.value() - kept);
-  return context.behavior().storage.always_compacts_first_entry ? Index(1) : Index(0);
+  if (context.release_does(Change::AlwaysCompactsFirstEntry)) return Index(1);
+  return Index(0);
 }
 
 void compact(Context& context) {
   context.trace_call();
   VolatileState& run = context.run;
   const Index index = current_job(run.snapshot).snapshot.index;
-  const bool none_under_way = context.step.guards()(
-      run.snap_send.transfers.empty(), "no snapshot is being sent to another member",
-      {{"transfers", run.snap_send.transfers.size()}});
+  const bool none_under_way =
+      context.guards(run.snap_send.transfers.empty(), "no snapshot is being sent to another member",
+                     {{"transfers", run.snap_send.transfers.size()}});
   // Raft still needs the entries that it has not handed out. Only a member that applies uncommitted entries has a
   // snapshot beyond them.
   const Index to = std::min(compact_to(context, index), run.raft.log().applying());
@@ -105,7 +106,7 @@ void compact(Context& context) {
 
 std::uint64_t snapshot_count_of(const Settings& settings, const Behavior& behavior) {
   if (settings.snapshots.count != 0) return settings.snapshots.count;
-  return behavior.storage.default_snapshot_count;
+  return behavior.default_snapshot_count;
 }
 
 }  // namespace
@@ -130,8 +131,8 @@ bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
 
 bool wants_snapshot(const VolatileState& run, const Settings& settings, const Behavior& behavior) {
   if (wants_snapshot_on_disk(run, settings, behavior)) return true;
-  return behavior.storage.takes_memory_snapshots &&
-         run.applied.value() > run.memory_snapshot.value() + kMemorySnapshotEvery;
+  if (!behavior.release_does(Change::MemorySnapshots)) return false;
+  return run.applied.value() > run.memory_snapshot.value() + kMemorySnapshotEvery;
 }
 
 bool are_same_members(const Membership& one, const Membership& other) {
@@ -146,10 +147,9 @@ bool are_same_members(const Membership& one, const Membership& other) {
 // a member that started from the backend's membership would treat the following changes as already made.
 raftpb::Snapshot applied_snapshot(const Context& context) {
   const VolatileState& run = context.run;
-  // After a restart the rows may be newer than what is applied.
   const bool is_ahead =
-      run.applied < run.consistent || !are_same_members(run.logged, run.membership);
-  const Membership& known = is_ahead ? run.logged : run.membership;
+      run.applied < run.consistent || !are_same_members(run.v2_members, run.membership);
+  const Membership& known = is_ahead ? run.v2_members : run.membership;
   std::vector<datadir::MemberInfo> members;
   for (const auto& [id, member] : known.members()) members.push_back(member);
   return {.data = Blob(datadir::encode_v2_store(members, run.membership.version())),
@@ -170,13 +170,13 @@ void begin_snapshot(Context& context) {
 
 namespace {
 
-// A snapshot that has arrived and is not installed yet: its file is still needed, however old it is by now. etcd
-// #18055: it is removed all the same.
+// Reports whether the file belongs to a snapshot that has arrived but is not installed yet.
 bool is_awaited(const Context& context, const std::string& path) {
-  return !context.has(Bug::SnapdbCleanupRacesApply) &&
-         std::ranges::any_of(context.run.apply.jobs, [&](const auto& job) {
-           return !job->snapshot.empty() && received_db_path(job->snapshot.index) == path;
-         });
+  // etcd #18055: the file is removed anyway, and installing the snapshot panics.
+  if (context.has_bug(Bug::SnapdbCleanupRacesApply)) return false;
+  return std::ranges::any_of(context.run.apply.jobs, [&](const auto& job) {
+    return !job->snapshot.empty() && received_db_path(job->snapshot.index) == path;
+  });
 }
 
 }  // namespace
@@ -194,22 +194,22 @@ void release_snapshot(Context& context, Index index) {
   }
   if (run.purge.armed) return;
   run.purge.armed = true;
-  run.purge.next = next_tick_after(context.step.now(), seconds(30));
+  run.purge.next = next_tick_after(context.now(), seconds(30));
 }
 
 std::string received_db_path(Index index) {
   return text("{}/{:016x}.snap.db", kSnapDir, index.value());
 }
 
-Readiness snapshot_readiness(const ConstContext& look) {
-  const SnapshotLane& lane = look.run.snapshot;
-  if (!look.guards(!lane.jobs.empty(), "a snapshot is to be made")) return kBlocked;
+Readiness snapshot_readiness(const ConstContext& context) {
+  const SnapshotLane& lane = context.run.snapshot;
+  if (!context.guards(!lane.jobs.empty(), "a snapshot is to be made")) return kBlocked;
   switch (lane.phase) {
     case SnapshotPhase::Record: {
-      const RaftLane::Phase raft = look.run.raft_lane.phase;
+      const RaftLane::Phase raft = context.run.raft_lane.phase;
       const bool busy = raft == RaftLane::Phase::WalSync || raft == RaftLane::Phase::WalCut ||
                         raft == RaftLane::Phase::SyncRecord;
-      return ready_if(look.guards(!busy, "nobody else writes to the log"));
+      return ready_if(context.guards(!busy, "nobody else writes to the log"));
     }
     case SnapshotPhase::SyncFile:
     case SnapshotPhase::SyncRecord: return ready_at(lane.due);

@@ -2,7 +2,20 @@
 // The Raft snapshot holds only the position and membership; the keys travel in the backend file (snapshot_send.h). A
 // receiver keeps that file as INDEX.snap.db (snapshot_receive.h) and installs it (../snapshot_install.h) only after
 // the WAL records the snapshot, so a crash leaves either the old state or the complete new one.
-//   from: etcd server/etcdserver/server.go (triggerSnapshot, snapshot, compactRaftLog), storage/storage.go (SaveSnap,
+//
+//   Create -> WriteFile -> SyncFile -> Record -> SyncRecord -> Release -> Compact
+//      |                                                                     ^
+//      +-------------------- a snapshot in memory only ----------------------+
+//
+//   Create      put the snapshot in Raft's storage; the job ends if a newer one is there
+//   WriteFile   write TERM-INDEX.snap
+//   SyncFile    fsync it
+//   Record      record in the WAL that the file is complete
+//   SyncRecord  fsync the WAL
+//   Release     allow older segments and received files to be deleted
+//   Compact     drop entries from Raft's storage, but keep some for slow followers
+//
+//   from: etcd server/etcdserver/server.go (snapshot, compactRaftLog), storage/storage.go (SaveSnap,
 //         Release)
 #pragma once
 
@@ -31,14 +44,6 @@ struct SnapshotJob {
   friend bool operator==(const SnapshotJob&, const SnapshotJob&) = default;
 };
 
-// The phases, in their order.
-//   Create      raft's storage keeps it in memory; a newer one there ends the job
-//   WriteFile   TERM-INDEX.snap (only for a snapshot on disk, as the next four)
-//   SyncFile    fdatasync
-//   Record      the WAL says that the file is complete
-//   SyncRecord  fdatasync
-//   Release     segments and received files that are older need not be kept
-//   Compact     raft's log in memory forgets what lies further back than the catch-up entries
 struct SnapshotLane {
   enum class Phase : std::uint8_t {
     Create,
@@ -50,8 +55,8 @@ struct SnapshotLane {
     Compact
   };
   Phase phase = Phase::Create;
-  Sequence<CopyOnWrite<SnapshotJob>> jobs;  // the front is being made
-  std::string path;                         // of its file
+  Sequence<CopyOnWrite<SnapshotJob>> jobs;  // the first one is running
+  std::string path;                         // of the running job's .snap file
   Nanos due;                                // when the running fsync ends
 
   ORRERY_FIELDS(phase, jobs, path, due);
@@ -59,7 +64,7 @@ struct SnapshotLane {
 };
 std::string_view to_text(SnapshotLane::Phase phase);
 
-Readiness snapshot_readiness(const ConstContext& look);
+Readiness snapshot_readiness(const ConstContext& context);
 void run_snapshot(Context& context);
 
 // Reports whether a snapshot is due, on disk or, from 3.6 on, only in memory.
@@ -69,11 +74,11 @@ bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
 void begin_snapshot(Context& context);
 // Compares the members' IDs and which of them are learners.
 bool are_same_members(const Membership& one, const Membership& other);
-// Raft's snapshot of what is applied now: its position, and the members in etcd 2's form (the v2 store).
+// Returns a Raft snapshot at the applied index. Its data is the member list, encoded as etcd's v2 store.
 raftpb::Snapshot applied_snapshot(const Context& context);
-// Segments and received files before the index need not be kept.
+// Allows the WAL segments before the index to be purged, and deletes older received files.
 void release_snapshot(Context& context, Index index);
-// "member/snap/%016x.snap.db"
+// Returns where the backend file of a received snapshot is kept: "member/snap/%016x.snap.db".
 std::string received_db_path(Index index);
 
 }  // namespace orrery::server

@@ -13,7 +13,7 @@ using SnapReceivePhase = SnapReceiveLane::Phase;
 
 constexpr std::string_view kTmpPath = "member/snap/tmp";
 
-const ReceivedSnapshot& at_hand(const SnapReceiveLane& lane) {
+const ReceivedSnapshot& being_received(const SnapReceiveLane& lane) {
   return *lane.queue.front();
 }
 
@@ -29,7 +29,7 @@ Result<void> write_blocks(disk::Disk& disk, const Sequence<Blob>& blocks) {
   return done;
 }
 
-// The sender learns of it, and raft never hears of the snapshot.
+// Replies with a failure, without passing the snapshot to Raft.
 void give_up(Context& context, const Error& error) {
   SnapReceiveLane& lane = context.run.snap_receive;
   (void)context.member.edit_disk().remove(kTmpPath);
@@ -41,7 +41,7 @@ void give_up(Context& context, const Error& error) {
 void write(Context& context) {
   context.trace_call();
   SnapReceiveLane& lane = context.run.snap_receive;
-  const auto done = write_blocks(context.member.edit_disk(), at_hand(lane).post->db);
+  const auto done = write_blocks(context.member.edit_disk(), being_received(lane).post->db);
   if (!done) return give_up(context, done.error());
   lane.due = context.when_synced();
   lane.phase = SnapReceivePhase::Sync;
@@ -59,16 +59,16 @@ void sync(Context& context) {
 // with the .snap file, which is synced before the WAL record is written.
 Result<void> give_final_name(Context& context, const std::string& path) {
   disk::Disk& disk = context.member.edit_disk();
-  return context.has(Bug::SnapdbRenameSkipsDirSync) ? disk.rename_unordered(kTmpPath, path)
-                                                    : disk.rename(kTmpPath, path);
+  if (context.has_bug(Bug::SnapdbRenameSkipsDirSync)) return disk.rename_unordered(kTmpPath, path);
+  return disk.rename(kTmpPath, path);
 }
 
-// One that is there already is as good.
+// If a file for this index exists already, it is kept and the new one is dropped.
 void rename(Context& context) {
   context.trace_call();
   SnapReceiveLane& lane = context.run.snap_receive;
   disk::Disk& disk = context.member.edit_disk();
-  const std::string path = received_db_path(at_hand(lane).post->message.snapshot.index);
+  const std::string path = received_db_path(being_received(lane).post->message.snapshot.index);
   const auto done = disk.exists(path) ? disk.remove(kTmpPath) : give_final_name(context, path);
   if (!done) return give_up(context, done.error());
   if (const auto error = failpoint_error(context, "snapDBDirSyncError")) {
@@ -80,7 +80,7 @@ void rename(Context& context) {
 void reply(Context& context) {
   context.trace_call();
   SnapReceiveLane& lane = context.run.snap_receive;
-  const ReceivedSnapshot& received = at_hand(lane);
+  const ReceivedSnapshot& received = being_received(lane);
   context.send(received.from, Channel::Calls,
                SnapshotReply{.transfer = received.post->transfer, .ok = lane.ok});
   lane.queue.drop_front(1);
@@ -108,9 +108,9 @@ void receive_snapshot(Context& context, const Address& from,
       CopyOnWrite<ReceivedSnapshot>(ReceivedSnapshot{.from = from, .post = post}));
 }
 
-Readiness snap_receive_readiness(const ConstContext& look) {
-  const SnapReceiveLane& lane = look.run.snap_receive;
-  if (!look.guards(!lane.queue.empty(), "a snapshot was posted")) return kBlocked;
+Readiness snap_receive_readiness(const ConstContext& context) {
+  const SnapReceiveLane& lane = context.run.snap_receive;
+  if (!context.guards(!lane.queue.empty(), "a snapshot was posted")) return kBlocked;
   return lane.phase == SnapReceivePhase::Sync ? ready_at(lane.due) : kReady;
 }
 
@@ -122,7 +122,7 @@ void run_snap_receive(Context& context) {
     case SnapReceivePhase::Sync: return sync(context);
     case SnapReceivePhase::Rename: return rename(context);
     case SnapReceivePhase::Process:
-      receive_raft(context, at_hand(lane).from.no, at_hand(lane).post->message);
+      receive_raft(context, being_received(lane).from.no, being_received(lane).post->message);
       lane.phase = SnapReceivePhase::Reply;
       return;
     case SnapReceivePhase::Reply: return reply(context);

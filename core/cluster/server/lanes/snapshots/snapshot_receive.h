@@ -1,4 +1,13 @@
 // The snapshot receive lane saves a snapshot from the leader to a file, and only then passes its message to Raft.
+//
+//   Write -> Sync -> Rename -> Process -> Reply      (a disk error skips to Reply)
+//
+//   Write    write the leader's backend file under a temporary name
+//   Sync     fsync it
+//   Rename   rename it to INDEX.snap.db
+//   Process  pass the MsgSnap to Raft
+//   Reply    tell the sender whether it worked
+//
 //   differs: an etcd member can receive several Raft snapshots at once, an Orrery member only one.
 //   from: etcd server/etcdserver/api/rafthttp/http.go (snapshotHandler), api/snap/db.go (SaveDBFrom)
 #pragma once
@@ -22,12 +31,6 @@ struct ReceivedSnapshot {
   friend bool operator==(const ReceivedSnapshot&, const ReceivedSnapshot&) = default;
 };
 
-// The phases, in their order.
-//   Write    the backend's file under a passing name
-//   Sync     fdatasync
-//   Rename   to INDEX.snap.db
-//   Process  raft takes the message
-//   Reply    the sender hears how it went
 struct SnapReceiveLane {
   enum class Phase : std::uint8_t { Write, Sync, Rename, Process, Reply };
   Phase phase = Phase::Write;
@@ -40,7 +43,7 @@ struct SnapReceiveLane {
 };
 std::string_view to_text(SnapReceiveLane::Phase phase);
 
-Readiness snap_receive_readiness(const ConstContext& look);
+Readiness snap_receive_readiness(const ConstContext& context);
 void run_snap_receive(Context& context);
 void receive_snapshot(Context& context, const Address& from, const CopyOnWrite<SnapshotPost>& post);
 

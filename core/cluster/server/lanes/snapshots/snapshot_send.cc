@@ -18,7 +18,7 @@ void fail_transfer(Context& context, std::uint64_t no) {
   after_raft(context);
 }
 
-// The one that is due first; null = none.
+// Returns the transfer that is due first, or null, and stores its key in `number`.
 const SnapshotTransfer* first_due(const VolatileState& run, std::uint64_t* number) {
   const SnapshotTransfer* first = nullptr;
   for (const auto& [no, transfer] : run.snap_send.transfers) {
@@ -29,7 +29,7 @@ const SnapshotTransfer* first_due(const VolatileState& run, std::uint64_t* numbe
   return first;
 }
 
-// 0 = no member that this one knows.
+// Returns the ID of the member at this address, or 0 if it is unknown.
 NodeId id_of(const Member& member, const Address& address) {
   const auto& peers = member.plan().peers;
   const bool is_known =
@@ -39,7 +39,7 @@ NodeId id_of(const Member& member, const Address& address) {
 
 }  // namespace
 
-// The files of a backend are shared with the message, block by block: nothing is copied, and later commits do not show.
+// The message shares the file's blocks instead of copying them. Later commits do not change what it holds.
 void send_merged_snapshot(Context& context) {
   context.trace_call();
   VolatileState& run = context.run;
@@ -49,7 +49,7 @@ void send_merged_snapshot(Context& context) {
   if (to == 0) return;  // removed meanwhile
   message.snapshot = applied_snapshot(context);
   const std::uint64_t no = run.snap_send.next++;
-  const Nanos give_up = context.step.now() + context.settings().snapshots.timeout.value();
+  const Nanos give_up = context.now() + context.settings().snapshots.timeout.value();
   run.snap_send.transfers.put(
       no, {.to = message.to, .to_no = to, .index = run.applied, .arrived = false, .due = give_up});
   context.note("sends n{} a snapshot at {}", to, run.applied.value());
@@ -61,10 +61,10 @@ void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {
   context.trace_call();
   VolatileState& run = context.run;
   SnapshotTransfer* transfer = run.snap_send.transfers.edit(reply.transfer);
-  if (transfer == nullptr || transfer->arrived) return;  // given up already
+  if (transfer == nullptr || transfer->arrived) return;  // it has timed out
   if (!reply.ok) return fail_transfer(context, reply.transfer);
   transfer->arrived = true;
-  transfer->due = context.step.now() + context.settings().snapshots.release.value();
+  transfer->due = context.now() + context.settings().snapshots.release.value();
   run.raft.report_snapshot(raft_io(context), transfer->to, true);
   after_raft(context);
 }
@@ -93,10 +93,10 @@ void receive_loss(Context& context, const Address& from) {
 
 void receive_connection(Context& context, const Address& from, NodeId who) {
   context.trace_call();
-  if (!still_belongs(context, from.no, who)) return;
+  if (!accepts_sender(context, from.no, who)) return;
   const NodeId id = who != NodeId(0) ? who : id_of(context.member, from);
   if (id == NodeId(0) || context.run.active_since.contains(id)) return;
-  context.run.active_since.put(id, context.step.now());
+  context.run.active_since.put(id, context.now());
 }
 
 void peer_ended(Effects& step, Member& member, std::uint32_t no) {
@@ -108,12 +108,12 @@ void peer_ended(Effects& step, Member& member, std::uint32_t no) {
   for (const std::uint64_t number : lost) fail_transfer(context, number);
 }
 
-Readiness snap_send_readiness(const ConstContext& look) {
-  if (look.run.snap_send.transfers.empty()) {
-    look.guards(false, "a snapshot is on its way");
+Readiness snap_send_readiness(const ConstContext& context) {
+  if (context.run.snap_send.transfers.empty()) {
+    context.guards(false, "a snapshot is on its way");
     return kBlocked;
   }
-  return ready_at(first_due(look.run, nullptr)->due);
+  return ready_at(first_due(context.run, nullptr)->due);
 }
 
 void run_snap_send(Context& context) {

@@ -1,5 +1,12 @@
 // The snapshot send lane sends the backend file to a follower that needs compacted entries, and reports the outcome
 // to Raft.
+//
+//   MsgSnap in `asked` --apply lane's Merge--> in flight --reply--> arrived --Settle--> forgotten
+//                                                  +--error, or Settle at the timeout--> failed
+//
+// Its one phase, Settle, takes the transfer whose time is up. While any transfer is remembered, Raft's log is not
+// compacted, so that the follower can continue from the snapshot.
+//
 //   differs: sending a snapshot prevents reuse of backend pages in etcd, but not in Orrery.
 //   from: etcd server/etcdserver/snapshot_merge.go, server.go (sendMergedSnap), api/rafthttp/snapshot_sender.go,
 //         peer.go (ReportUnreachable)
@@ -16,22 +23,20 @@
 
 namespace orrery::server {
 
-// A merged snapshot, Raft's own and the store's file, on its way to a follower.
+// A snapshot that was sent to a follower, together with the backend's file.
 struct SnapshotTransfer {
   NodeId to;
   std::uint32_t to_no = 0;
   Index index;
   bool arrived = false;  // delivered, but still counted as in flight for a while
-  Nanos due;             // given up then; once arrived: no longer counted
+  Nanos due;             // when it times out or, once it has arrived, is forgotten
 
   ORRERY_FIELDS(to, to_no, index, arrived, due);
   friend bool operator==(const SnapshotTransfer&, const SnapshotTransfer&) = default;
 };
 
-// While a transfer is counted, raft's log is not compacted. The lane's one phase takes the transfer that is due: it is
-// given up, or no longer counted.
 struct SnapSendLane {
-  // MsgSnap of raft's, each to be merged with the backend by apply
+  // Raft's MsgSnap messages that wait for the apply lane to attach the backend's file.
   Sequence<raftpb::Message> asked;
   OrderedMap<std::uint64_t, SnapshotTransfer> transfers;
   std::uint64_t next = 1;
@@ -40,15 +45,16 @@ struct SnapSendLane {
   friend bool operator==(const SnapSendLane&, const SnapSendLane&) = default;
 };
 
-Readiness snap_send_readiness(const ConstContext& look);
+Readiness snap_send_readiness(const ConstContext& context);
 void run_snap_send(Context& context);
 
-// Answers the oldest MsgSnap with what is applied now. requires: the batch is committed
+// Sends the oldest waiting MsgSnap, updated to the applied index, with the backend's file.
+// requires: the batch is committed
 void send_merged_snapshot(Context& context);
 void receive_snapshot_reply(Context& context, const SnapshotReply& reply);
 // Handles the loss of a message to a member in another process.
 void receive_loss(Context& context, const Address& from);
-// `who`: as ConnectionMade has it.
+// Marks a peer as connected. `who` is its ID, or 0 if it runs in another process.
 void receive_connection(Context& context, const Address& from, NodeId who);
 
 }  // namespace orrery::server

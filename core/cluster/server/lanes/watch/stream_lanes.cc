@@ -26,13 +26,15 @@ std::string permission_error(Context& context, const StreamLane& lane) {
   if (!auth.enabled() || create == nullptr) return {};
   const auto who = lane.token.empty() ? std::optional(auth::AuthInfo{})
                                       : auth.info_of(lane.token, context.token_clock());
-  const Guards& guards = context.step.guards();
+  const Guards& guards = context.guards;
   if (!guards(who.has_value(), "the auth token is valid")) {
     return text("rpc error: code = Unauthenticated desc = {}", wire_text(Errc::InvalidAuthToken));
   }
-  const bool is_open = create->range_end.view() == BytesView("\0", 1);
-  const bool asks_for_one = is_open && !context.follows(PatchChange::OpenEndedWatchIsAuthorized);
-  const BytesView range_end = asks_for_one ? BytesView() : create->range_end.view();
+  BytesView range_end = create->range_end.view();
+  if (!context.release_does(Change::OpenEndedWatchIsAuthorized) &&
+      range_end == BytesView("\0", 1)) {
+    range_end = {};
+  }
   const auto allowed = auth.may_read(*who, create->key, range_end, guards);
   if (allowed) return {};
   const Errc why = allowed.error().code;
@@ -52,13 +54,12 @@ void arm_progress(StreamLane& lane, Nanos now) {
 
 void tick(Context& context, StreamLane& lane) {
   context.trace_call();
-  watch::tick_progress(lane.stream, context.run.watches, stream_context(context),
-                       context.step.guards());
+  watch::tick_progress(lane.stream, context.run.watches, stream_context(context), context.guards);
   lane.next_progress = Nanos(0);
   const auto& options = lane.stream.options;
   const bool is_wanted =
       std::ranges::any_of(options, [](const auto& entry) { return entry.second.progress_notify; });
-  if (is_wanted) arm_progress(lane, context.step.now());
+  if (is_wanted) arm_progress(lane, context.now());
 }
 
 void send_response(Context& context, StreamLane& lane) {
@@ -74,7 +75,7 @@ void open_progress_ticker(const Context& context, StreamLane& lane) {
   const std::uint64_t random = context.step.draw(
       Purpose::WatchProgress, context.member.id().value(), lane.stream.id.value());
   lane.progress_every = watch::progress_interval(base, random);
-  lane.progress_from = context.step.now();
+  lane.progress_from = context.now();
 }
 
 bool has_lost_leader(const VolatileState& run) {
@@ -126,7 +127,7 @@ void reset_leaderless_ticks(Context& context) {
 
 void arm_watch_loops(Context& context) {
   VolatileState& run = context.run;
-  const Nanos now = context.step.now();
+  const Nanos now = context.now();
   if (!run.watches.unsynced().empty() && run.sync.next <= now) {
     run.sync.next = next_tick_after(now, context.settings().watches.sync_interval);
   }
@@ -139,17 +140,17 @@ void touch_stream_of(Context& context, watch::StreamId stream) {
   context.member.touch_stream(stream.value());
 }
 
-Readiness stream_recv_readiness(const ConstContext& look, const StreamLane& lane) {
+Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& lane) {
   if (lane.closing) {
-    return ready_if(watch_mutex_is_free(look));
+    return ready_if(watch_mutex_is_free(context));
   }
   if (lane.stream.unsent) {
-    return ready_if(look.guards(
+    return ready_if(context.guards(
         !lane.stream.control.full(), "the control channel has a free slot",
         {{"used", lane.stream.control.used()}, {"slots", lane.stream.control.slots()}}));
   }
-  if (!look.guards(!lane.inbox.empty(), "a request has arrived on the stream")) return kBlocked;
-  return ready_if(watch_mutex_is_free(look));
+  if (!context.guards(!lane.inbox.empty(), "a request has arrived on the stream")) return kBlocked;
+  return ready_if(watch_mutex_is_free(context));
 }
 
 void run_stream_recv(Context& context, std::uint64_t no) {
@@ -167,37 +168,38 @@ void run_stream_recv(Context& context, std::uint64_t no) {
   what.permission_error = permission_error(context, *lane);
   const auto* create = get_if<rpc::WatchCreateRequest>(&lane->inbox.front());
   const bool wants_progress = create != nullptr && create->progress_notify;
-  const auto received = watch::on_request(lane->stream, run.watches, lane->inbox.front(), what,
-                                          context.step.guards());
-  if (wants_progress) arm_progress(*lane, context.step.now());
+  const auto received =
+      watch::on_request(lane->stream, run.watches, lane->inbox.front(), what, context.guards);
+  if (wants_progress) arm_progress(*lane, context.now());
   if (received == watch::Received::Done) lane->inbox.drop_front(1);
   if (lane->inbox.empty()) run.waiting_streams.erase(no);
   arm_watch_loops(context);
 }
 
-Readiness stream_send_readiness(const ConstContext& look, std::uint64_t no, const StreamLane& lane,
-                                std::uint8_t choice) {
-  if (!look.guards(!lane.closing, "the client has not closed the stream")) return kBlocked;
+Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
+                                const StreamLane& lane, std::uint8_t choice) {
+  if (!context.guards(!lane.closing, "the client has not closed the stream")) return kBlocked;
   const bool sending = !lane.stream.outbox.empty();
   if (choice == kProgress) {
     const bool is_wanted = lane.next_progress != Nanos(0);
-    if (!look.guards(is_wanted, "a watcher wants to hear of progress unasked")) return kBlocked;
-    return look.guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
-                                                                   : kBlocked;
+    if (!context.guards(is_wanted, "a watcher wants to hear of progress unasked")) return kBlocked;
+    return context.guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
+                                                                      : kBlocked;
   }
   if (choice != kEvent && choice != kControl) {
-    if (!look.guards(sending, "a response is ready to go out")) return kBlocked;
-    const Http2Connection* connection = look.run.connections.find(lane.client.no);
+    if (!context.guards(sending, "a response is ready to go out")) return kBlocked;
+    const Http2Connection* connection = context.run.connections.find(lane.client.no);
     const bool room =
-        connection == nullptr || connection->has_room(lane.client_stream, look.guards);
+        connection == nullptr || connection->has_room(lane.client_stream, context.guards);
     return ready_if(room);
   }
-  if (!look.guards(!sending, "the last response has gone out")) return kBlocked;
+  if (!context.guards(!sending, "the last response has gone out")) return kBlocked;
   if (choice == kEvent) {
-    return ready_if(look.guards(look.run.watches.has_event(watch::StreamId(no)),
-                                "the event channel has a batch"));
+    return ready_if(context.guards(context.run.watches.has_event(watch::StreamId(no)),
+                                   "the event channel has a batch"));
   }
-  return ready_if(look.guards(!lane.stream.control.empty(), "the control channel has a response"));
+  return ready_if(
+      context.guards(!lane.stream.control.empty(), "the control channel has a response"));
 }
 
 void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {
@@ -211,10 +213,9 @@ void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {
       const auto found = run.store.find(run.backend, backend::View::Read, key, revision);
       return found ? *found : std::nullopt;
     };
-    watch::take_event(lane->stream, run.watches, stream_context(context), previous,
-                      context.step.guards());
+    watch::take_event(lane->stream, run.watches, stream_context(context), previous, context.guards);
   } else if (choice == kControl) {
-    watch::take_control(lane->stream, context.step.guards());
+    watch::take_control(lane->stream, context.guards);
   } else if (choice == kProgress) {
     tick(context, *lane);
   } else {

@@ -1,4 +1,14 @@
 // Each watch stream has two lanes: a receive loop for the client's requests and a send loop for the responses.
+//
+//   inbox --receive loop--> control channel --+
+//                                             +--send loop--> outbox --send loop--> connection
+//   watch store ----------> event channel ----+
+//
+// The receive loop handles one request per step, and then pushes its response, waiting while the control channel is
+// full. Once the client has closed the stream, it cancels the watchers and removes the stream.
+// The send loop is a select with four cases. While the outbox is empty, `event` takes a batch, `control` takes a
+// response, and `progress` fires its ticker. Otherwise `response` writes the next message to the connection.
+//
 //   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream: recvLoop, sendLoop)
 #pragma once
 
@@ -13,20 +23,17 @@
 
 namespace orrery::server {
 
-// What the two share.
-//   recv: Request (one) · PushControl (waits while the control channel is full) · Close (the client has closed it)
-//   send: cases event, control and progress choose while nothing is going out; then response, one at a time
 struct StreamLane {
   Address client;
   std::uint64_t client_stream = 0;
-  std::string token;  // of the call that opened it
+  std::string token;  // the auth token with which the stream was opened
   watch::Stream stream;
   Sequence<rpc::WatchRequest> inbox;
-  bool closing = false;  // the client has closed it: its watchers go, and then the stream
-  // The send loop's ticker, for watchers that want to hear of progress unasked.
-  Nanos progress_every;  // 0 = the world has none
+  bool closing = false;  // the client has closed the stream, which is about to be removed
+  // The send loop's ticker, for watchers that asked for periodic progress notifications.
+  Nanos progress_every;  // 0 = they are disabled
   Nanos progress_from;   // when the stream was opened
-  Nanos next_progress;   // 0 = no watcher wants it
+  Nanos next_progress;   // 0 = no watcher has asked for them
   bool needs_leader =
       false;  // the client asked for the stream to end if the member loses its leader
   int leaderless_ticks = 0;  // since the member last had a leader
@@ -45,10 +52,10 @@ struct StreamLane {
   friend bool operator==(const StreamLane&, const StreamLane&) = default;
 };
 
-Readiness stream_recv_readiness(const ConstContext& look, const StreamLane& lane);
+Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& lane);
 void run_stream_recv(Context& context, std::uint64_t no);
-Readiness stream_send_readiness(const ConstContext& look, std::uint64_t no, const StreamLane& lane,
-                                std::uint8_t choice);
+Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
+                                const StreamLane& lane, std::uint8_t choice);
 void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice);
 // Starts the progress timer of a stream that is being opened.
 void open_progress_ticker(const Context& context, StreamLane& lane);
@@ -60,9 +67,9 @@ void send_no_leader(Context& context, const Address& client, std::uint64_t clien
 // from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
 void end_leaderless_streams(Context& context);
 void reset_leaderless_ticks(Context& context);
-// A create or cancel made watchers unsynced, or victims: their lanes have work.
+// Schedules the sync-watchers and sync-victims lanes, if there are watchers for them.
 void arm_watch_loops(Context& context);
-// A send reached this stream's channel.
+// Rechecks the stream's lanes after a batch was put in its event channel.
 void touch_stream_of(Context& context, watch::StreamId stream);
 
 }  // namespace orrery::server

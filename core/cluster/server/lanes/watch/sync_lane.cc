@@ -15,7 +15,7 @@ void end_round(Context& context) {
   SyncLane& lane = run.sync;
   lane.round = {};
   lane.phase = SyncPhase::Choose;
-  lane.next = context.step.now() + context.settings().watches.sync_interval.value();
+  lane.next = context.now() + context.settings().watches.sync_interval.value();
   release_watch_mutex(context);
   arm_watch_loops(context);
 }
@@ -26,7 +26,7 @@ void choose(Context& context) {
   SyncLane& lane = run.sync;
   acquire_watch_mutex(context, LaneKind::SyncWatchers);
   lane.round = run.watches.choose_unsynced(run.store.current_revision(),
-                                           run.store.compact_revision(), context.step.guards());
+                                           run.store.compact_revision(), context.guards);
   lane.phase = SyncPhase::Scan;
 }
 
@@ -38,12 +38,12 @@ void scan(Context& context) {
   if (lane.round.wants_scan()) {
     auto read =
         run.store.events_in(run.backend, lane.round.min_revision, lane.round.current_revision + 1);
-    if (!read) context.step.panic(read.error().detail);
+    if (!read) context.panic(read.error().detail);
     events = std::move(*read);
   }
   context.note("reads the history: {} event(s) up to revision {}", events.size(),
                lane.round.current_revision);
-  run.watches.give_events(lane.round, events, context.step.guards());
+  run.watches.give_events(lane.round, events, context.guards);
   lane.phase = SyncPhase::Send;
   if (lane.round.done()) end_round(context);
 }
@@ -52,7 +52,7 @@ void send(Context& context) {
   context.trace_call();
   VolatileState& run = context.run;
   SyncLane& lane = run.sync;
-  const watch::Sent sent = run.watches.send_one(lane.round, context.step.guards());
+  const watch::Sent sent = run.watches.send_one(lane.round, context.guards);
   touch_stream_of(context, sent.who.stream);
   if (context.step.noting()) {
     context.note("catches watcher {} up: {}", watch::to_text(sent.who), watch::to_text(sent.kind));
@@ -71,13 +71,13 @@ std::string_view to_text(SyncLane::Phase phase) {
   return "";
 }
 
-Readiness sync_readiness(const ConstContext& look) {
-  const SyncLane& lane = look.run.sync;
+Readiness sync_readiness(const ConstContext& context) {
+  const SyncLane& lane = context.run.sync;
   if (lane.phase != SyncPhase::Choose) return kReady;
-  if (!look.guards(!look.run.watches.unsynced().empty(), "a watcher is unsynced")) {
+  if (!context.guards(!context.run.watches.unsynced().empty(), "a watcher is unsynced")) {
     return kBlocked;
   }
-  if (!watch_mutex_is_free(look)) return kBlocked;
+  if (!watch_mutex_is_free(context)) return kBlocked;
   return ready_at(lane.next);
 }
 

@@ -1,4 +1,11 @@
 // The sync-watchers lane lets unsynced watchers catch up from the store's history.
+//
+//   Choose -> Scan -> Send (once for each watcher) -> Choose
+//
+//   Choose  take the watch mutex, and choose at most 512 unsynced watchers
+//   Scan    read the history once for all of them
+//   Send    serve one watcher; after the last, release the mutex
+//
 //   from: etcd server/storage/mvcc/watchable_store.go (syncWatchersLoop)
 #pragma once
 
@@ -11,10 +18,6 @@
 
 namespace orrery::server {
 
-// The phases, in their order.
-//   Choose  take the watch store's lock; at most 512 unsynced watchers
-//   Scan    read the history once for all of them
-//   Send    one watcher; the last releases the lock
 struct SyncLane {
   enum class Phase : std::uint8_t { Choose, Scan, Send };
   Phase phase = Phase::Choose;
@@ -26,7 +29,7 @@ struct SyncLane {
 };
 std::string_view to_text(SyncLane::Phase phase);
 
-Readiness sync_readiness(const ConstContext& look);
+Readiness sync_readiness(const ConstContext& context);
 void run_sync(Context& context);
 
 }  // namespace orrery::server

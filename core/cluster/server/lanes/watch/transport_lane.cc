@@ -7,7 +7,7 @@
 namespace orrery::server {
 namespace {
 
-// The send loop of a stream may have waited for room.
+// Rechecks the stream's send loop, which may be waiting for room in the write quota.
 void touch_stream_of_client(Context& context, const Address& client, std::uint64_t stream) {
   const std::uint64_t* no = context.run.stream_numbers.find(std::pair(client, stream));
   if (no != nullptr) context.member.touch_stream(*no);
@@ -42,12 +42,13 @@ void write_response(Context& context, const Address& client, std::uint64_t strea
   }
 }
 
-Readiness transport_readiness(const ConstContext& look, std::uint64_t client) {
-  const Http2Connection* connection = look.run.connections.find(static_cast<std::uint32_t>(client));
-  if (!look.guards(connection != nullptr, "the connection is open", {{"client", client}})) {
+Readiness transport_readiness(const ConstContext& context, std::uint64_t client) {
+  const Http2Connection* connection =
+      context.run.connections.find(static_cast<std::uint32_t>(client));
+  if (!context.guards(connection != nullptr, "the connection is open", {{"client", client}})) {
     return kBlocked;
   }
-  return ready_if(connection->has_frame(look.guards));
+  return ready_if(connection->has_frame(context.guards));
 }
 
 void run_transport(Context& context, std::uint64_t client) {

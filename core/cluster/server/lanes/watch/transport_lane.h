@@ -1,5 +1,5 @@
 // A transport lane writes the HTTP/2 frames of one client connection, one at a time, as flow control allows. Its
-// state is a Connection (server/http2.h), and its number is the client's.
+// state is an Http2Connection (server/http2.h), and its number is the client's.
 //   from: grpc-go internal/transport controlbuf.go (loopyWriter.run, processData)
 #pragma once
 
@@ -11,9 +11,9 @@
 
 namespace orrery::server {
 
-Readiness transport_readiness(const ConstContext& look, std::uint64_t client);
+Readiness transport_readiness(const ConstContext& context, std::uint64_t client);
 void run_transport(Context& context, std::uint64_t client);
-// A response of a stream goes to the client's connection: at once if it fits, otherwise frame by frame.
+// Queues a response on the client's connection, and sends it at once if it fits one frame and the windows.
 void write_response(Context& context, const Address& client, std::uint64_t stream,
                     rpc::WatchResponse response);
 void touch_transport(Context& context, std::uint32_t client);

@@ -1,4 +1,4 @@
-// ListenerRole the v2 watch API: it accepts long polls and answers them with the events of finished transactions.
+// Serves the v2 watch API: it accepts long polls and answers them with the events of finished transactions.
 // from: etcd v2store watcher_hub.go
 #include "base/text.h"
 #include "server/context.h"
@@ -6,7 +6,7 @@
 namespace orrery::server {
 namespace {
 
-void answer_old(Context& context, std::uint32_t client, v2watch::V2WatchResponse answer) {
+void answer_v2_watch(Context& context, std::uint32_t client, v2watch::V2WatchResponse answer) {
   context.send(client_address(client), Channel::Calls, std::move(answer));
 }
 
@@ -20,8 +20,8 @@ v2watch::V2WatchResponse read_all(const Context& context, const v2watch::V2Watch
     range.range_end = Blob(BytesView("\0", 1));
   }
   v2watch::V2WatchResponse out{.poll = request.poll,
-                               .etcd_index = run.old_watches.open()
-                                                 ? run.old_watches.history().last_index()
+                               .etcd_index = run.v2_watches.open()
+                                                 ? run.v2_watches.history().last_index()
                                                  : run.store.current_revision(),
                                .event = {},
                                .cleared = {},
@@ -36,25 +36,26 @@ v2watch::V2WatchResponse read_all(const Context& context, const v2watch::V2Watch
 
 }  // namespace
 
-void receive_old(Context& context, const Address& client, const v2watch::V2WatchRequest& request) {
+void receive_v2_watch(Context& context, const Address& client,
+                      const v2watch::V2WatchRequest& request) {
   context.trace_call();
-  v2watch::Hub& hub = context.run.old_watches;
+  v2watch::Hub& hub = context.run.v2_watches;
   switch (request.verb) {
     case v2watch::V2Verb::Close: return hub.forget({client.no, request.poll});
     case v2watch::V2Verb::Read:
       hub.count_read();
-      return answer_old(context, client.no, read_all(context, request));
+      return answer_v2_watch(context, client.no, read_all(context, request));
     case v2watch::V2Verb::Wait: break;
   }
   auto answer = hub.poll({client.no, request.poll}, request, context.run.store.current_revision());
-  if (answer) answer_old(context, client.no, *std::move(answer));
+  if (answer) answer_v2_watch(context, client.no, *std::move(answer));
 }
 
-void tell_old_watches(Context& context, const std::vector<mvccpb::Event>& events) {
-  if (!context.run.old_watches.open()) return;
-  for (auto& [who, answer] : context.run.old_watches.notify(events)) {
+void notify_v2_watches(Context& context, const std::vector<mvccpb::Event>& events) {
+  if (!context.run.v2_watches.open()) return;
+  for (auto& [who, answer] : context.run.v2_watches.notify(events)) {
     context.note("answers the long poll {} of c{}", who.poll, who.client);
-    answer_old(context, who.client, std::move(answer));
+    answer_v2_watch(context, who.client, std::move(answer));
   }
 }
 

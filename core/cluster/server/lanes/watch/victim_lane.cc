@@ -26,14 +26,14 @@ std::string_view to_text(VictimLane::Phase phase) {
   return "";
 }
 
-Readiness victim_readiness(const ConstContext& look) {
-  const VictimLane& lane = look.run.victims;
+Readiness victim_readiness(const ConstContext& context) {
+  const VictimLane& lane = context.run.victims;
   const bool needs_mutex = lane.phase != VictimPhase::Retry;
   if (lane.phase == VictimPhase::Take &&
-      !look.guards(look.run.watches.has_victims(), "a watcher is a victim")) {
+      !context.guards(context.run.watches.has_victims(), "a watcher is a victim")) {
     return kBlocked;
   }
-  if (needs_mutex && !watch_mutex_is_free(look)) {
+  if (needs_mutex && !watch_mutex_is_free(context)) {
     return kBlocked;
   }
   return lane.phase == VictimPhase::Take ? ready_at(lane.next) : kReady;
@@ -46,18 +46,18 @@ void run_victims(Context& context) {
   switch (lane.phase) {
     case VictimPhase::Take: lane.round = run.watches.take_victims(); break;
     case VictimPhase::Retry: {
-      const watch::Sent sent = run.watches.retry_one(lane.round, context.step.guards());
+      const watch::Sent sent = run.watches.retry_one(lane.round, context.guards);
       touch_stream_of(context, sent.who.stream);
       break;
     }
     case VictimPhase::Settle:
-      run.watches.settle(lane.round, run.store.current_revision(), context.step.guards());
+      run.watches.settle(lane.round, run.store.current_revision(), context.guards);
       break;
     case VictimPhase::PutBack: run.watches.put_back(lane.round); break;
   }
   lane.phase = next_phase(lane.round);
   if (lane.phase != VictimPhase::Take) return;
-  lane.next = context.step.now() + context.settings().watches.victim_interval.value();
+  lane.next = context.now() + context.settings().watches.victim_interval.value();
   lane.round = {};
   arm_watch_loops(context);
 }

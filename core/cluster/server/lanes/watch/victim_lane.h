@@ -1,4 +1,12 @@
 // The sync-victims lane retries sending events to watchers whose channel was full.
+//
+//   Take -> Retry (once for each watcher) -> Settle -> [PutBack] -> Take
+//
+//   Take     take the whole list of victims
+//   Retry    try to send one watcher's events
+//   Settle   move the watchers that got theirs to the synced or the unsynced group; repeats with Retry for each batch
+//   PutBack  make the others victims again
+//
 //   from: etcd server/storage/mvcc/watchable_store.go (syncVictimsLoop)
 #pragma once
 
@@ -11,11 +19,6 @@
 
 namespace orrery::server {
 
-// The phases, in their order.
-//   Take     the whole list of victims
-//   Retry    one watcher
-//   Settle   those that were sent go back to a group
-//   PutBack  the others become victims again
 struct VictimLane {
   enum class Phase : std::uint8_t { Take, Retry, Settle, PutBack };
   Phase phase = Phase::Take;
@@ -27,7 +30,7 @@ struct VictimLane {
 };
 std::string_view to_text(VictimLane::Phase phase);
 
-Readiness victim_readiness(const ConstContext& look);
+Readiness victim_readiness(const ConstContext& context);
 void run_victims(Context& context);
 
 }  // namespace orrery::server

@@ -4,7 +4,7 @@
 #include "auth/bcrypt.h"
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "server/context.h"
+#include "server/lanes/apply/apply_parts.h"
 #include "server/zombie_members.h"
 
 namespace orrery::server {
@@ -20,35 +20,39 @@ Outcome done(const Done& result) {
 
 Outcome apply(Context& context, const rpc::LeaseGrantRequest& request) {
   VolatileState& run = context.run;
-  const auto allowed = run.lessor.may_grant(request.id, request.ttl, context.step.guards());
+  const auto allowed = run.lessor.may_grant(request.id, request.ttl, context.guards);
   if (!allowed) return fail(allowed.error());
   rpc::LeaseGrantResponse out;
   out.id = request.id;
-  out.ttl = run.lessor.grant(run.backend, request.id, request.ttl, context.step.now());
+  out.ttl = run.lessor.grant(run.backend, request.id, request.ttl, context.now());
   return rpc::LeaseResponse(out);
 }
 
 Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
   VolatileState& run = context.run;
-  const LeaseBehavior& leases = context.behavior().leases;
   // A lease's remaining TTL survives restarts once all members run 3.6.
-  const bool keeps = leases.persists_checkpoints_by_cluster_version &&
-                     !is_older(run.membership.version(), "3.6.0");
+  bool persists = false;
+  if (context.release_does(Change::CheckpointsPersistByClusterVersion)) {
+    persists = !is_older(run.membership.version(), "3.6.0");
+  }
   for (const rpc::LeaseCheckpoint& one : request.checkpoints) {
-    const bool is_there = run.lessor.set_checkpoint(run.backend, one.id, one.remaining_ttl,
-                                                    context.step.now(), keeps);
-    if (!is_there && !leases.checkpoint_skips_missing_leases) return fail(Errc::LeaseNotFound);
+    const bool exists =
+        run.lessor.set_checkpoint(run.backend, one.id, one.remaining_ttl, context.now(), persists);
+    if (!context.release_does(Change::CheckpointSkipsMissingLeases) && !exists) {
+      return fail(Errc::LeaseNotFound);
+    }
   }
   return rpc::Response(rpc::LeaseResponse(rpc::LeaseCheckpointResponse{}));
 }
 
-// The apply lane has already handled a revocation's keys.
+// The remaining requests never reach this file. A lease's revocation has its own phases in apply_lane.cc.
 template <class Other>
 Outcome apply(Context& /*context*/, const Other& /*request*/) {
   return fail(Errc::WrongUse, "internal error: the apply loop has no handler for this request");
 }
 
-// 3.4 hashes here, on each member with a salt of its own; later versions find the hash in the entry.
+// Returns the hash that the entry carries. An entry of 3.4 has the password instead, and each member hashes it with its
+// own salt.
 Result<std::string> hash_of(Context& context, const std::string& hashed,
                             const std::string& password) {
   if (!hashed.empty()) return from_base64(hashed).value_or("");
@@ -96,7 +100,7 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
       Overloaded{
           [&](const rpc::AuthEnableRequest&) {
             context.run.apply.force_commit = true;
-            return done<rpc::AuthEnableResponse>(store.enable(rows, context.step.guards()));
+            return done<rpc::AuthEnableResponse>(store.enable(rows, context.guards));
           },
           [&](const rpc::AuthDisableRequest&) {
             context.run.apply.force_commit = true;
@@ -149,7 +153,7 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
 Outcome apply(Context& context, const rpc::AlarmRequest& request) {
   VolatileState& run = context.run;
   rpc::AlarmResponse out;
-  if (context.behavior().responses.alarm_has_header) out.header = rpc::ResponseHeader{};
+  if (context.release_does(Change::AlarmHasHeader)) out.header = rpc::ResponseHeader{};
   switch (request.action) {
     case rpc::AlarmAction::Get: out.alarms = run.alarms.list(request.alarm); break;
     case rpc::AlarmAction::Activate:
@@ -167,10 +171,10 @@ Outcome apply(Context& context, const rpc::AlarmRequest& request) {
 
 Outcome apply(Context& context, const rpc::ClusterMemberAttrSetRequest& request) {
   context.run.membership.set_attributes(request.member_id, request.attributes);
-  write_member_row(context, request.member_id);
+  write_member_record(context, request.member_id);
   if (request.member_id == context.member.id()) {
-    context.run.node.tells_again = false;
-    remove_zombie_members(context);
+    context.run.node.republishes = false;
+    if (context.release_does(Change::RemovesZombieMembers)) remove_zombie_members(context);
   }
   return rpc::Response(rpc::ClusterResponse(rpc::ClusterChangeResponse{}));
 }

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "base/hashes/sha.h"
-#include "server/context.h"
+#include "server/lanes/handler/handler_parts.h"
 
 namespace orrery::server {
 namespace {
@@ -26,7 +26,7 @@ Blob sha256_of(const Sequence<Blob>& blocks) {
 
 rpc::SnapshotResponse message(const Context& context) {
   rpc::SnapshotResponse out;
-  if (context.behavior().responses.snapshot_has_version) {
+  if (context.release_does(Change::SnapshotHasVersion)) {
     out.version = cluster_version_of(context.member.plan().version);
   }
   return out;
@@ -34,15 +34,15 @@ rpc::SnapshotResponse message(const Context& context) {
 
 }  // namespace
 
-Readiness snapshot_commit_readiness(const ConstContext& look, const HandlerLane& handler) {
-  if (handler.snapshot) return readiness(look, *handler.snapshot->commit);
-  return ready_if(batch_tx_is_free(look));
+Readiness snapshot_commit_readiness(const ConstContext& context, const HandlerLane& handler) {
+  if (handler.snapshot) return readiness(context, *handler.snapshot->commit);
+  return ready_if(batch_tx_is_free(context));
 }
 
 void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
   if (!handler.snapshot) {
-    std::erase(context.run.waiting_defrags, no);
+    std::erase(context.run.waiting_for_batch_tx, no);
     acquire(context.run.batch_tx, LaneKind::Handler);
     handler.snapshot = SnapshotStream{};
     handler.snapshot->commit = CommitFrame{};

@@ -1,4 +1,4 @@
-#include "compat/panic_text.h"
+#include "compat/legacy/panic_text.h"
 
 #include <algorithm>
 #include <array>

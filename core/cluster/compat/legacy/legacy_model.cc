@@ -1,0 +1,126 @@
+#include "compat/legacy/legacy_model.h"
+
+#include <array>
+
+namespace orrery::server {
+namespace {
+
+// A world that named no patch was a blend that matched no etcd release. It had a change from this minor version on.
+struct BlendRow {
+  Change change = {};
+  std::optional<Version> since;  // absent = never
+};
+
+constexpr std::array kBlend{
+    BlendRow{Change::AuthenticationRequired, Version::V3_5},
+    BlendRow{Change::NonRootMayList, Version::V3_5},
+    BlendRow{Change::NonRootMayReadStatus, Version::V3_5},
+    BlendRow{Change::NestedTxnsAreAuthorized, Version::V3_4},
+    BlendRow{Change::TxnPutPrevKvNeedsRead, Version::V3_4},
+    BlendRow{Change::TxnPutLeaseNeedsWrite, std::nullopt},
+    BlendRow{Change::OpenEndedWatchIsAuthorized, Version::V3_4},
+    BlendRow{Change::LeaseKeysNeedRead, Version::V3_5},
+    BlendRow{Change::RootMayRevokeAnyLease, std::nullopt},
+    BlendRow{Change::EmptyPermissionRangeIsRejected, Version::V3_5},
+    BlendRow{Change::NestedPutsHitNoSpace, Version::V3_4},
+    BlendRow{Change::NestedPutsCountTowardQuota, std::nullopt},
+    BlendRow{Change::LearnersServeSnapshots, Version::V3_5},
+    BlendRow{Change::MemberAddNeedsOnlyQuorum, Version::V3_5},
+    BlendRow{Change::FollowersForwardTokens, Version::V3_4},
+    BlendRow{Change::StatusReportsDefaultQuota, Version::V3_6},
+    BlendRow{Change::LivezAndReadyz, Version::V3_5},
+    BlendRow{Change::ReadyzFailsOnLearner, Version::V3_5},
+    BlendRow{Change::TxnsWithoutPutsSkipQuota, Version::V3_4},
+};
+
+void undo_patch_changes(ChangeSet& changes, const Release& release, const LegacyModel& legacy) {
+  if (!release.patch) {
+    for (const BlendRow& row : kBlend)
+      changes.set(row.change, row.since && release.line >= *row.since);
+  }
+  if (legacy.asks_fewer) {
+    changes.set(Change::AuthenticationRequired, false);
+    changes.set(Change::StatusReportsDefaultQuota, false);
+  }
+  const bool checks_all_calls = changes.has(Change::AuthenticationRequired);
+  changes.set(Change::MaintenanceNeedsRoot, checks_all_calls || release.line >= Version::V3_6);
+  changes.set(Change::LeaseProposalsNeedUser, checks_all_calls);
+  changes.set(Change::RenewalNeedsWrite, checks_all_calls);
+  changes.set(Change::RootMayReadAnyLease, checks_all_calls);
+}
+
+// Where 0.1 differed from etcd whatever its switches said.
+void undo_corrections(ChangeSet& changes) {
+  changes.set(Change::TxnsWithoutPutsSkipQuota, true);
+  changes.set(Change::ForwardedRenewalsWaitForApply, false);
+  changes.set(Change::StatusIgnoresInstalledSnapshots, false);
+}
+
+void undo_switches_left_off(Behavior& behavior, const LegacyModel& legacy) {
+  ChangeSet& changes = behavior.changes;
+  if (!legacy.etcd_details) {
+    changes.set(Change::LearnersServeSnapshots, false);
+    changes.set(Change::WritesStorageVersion, false);
+    changes.set(Change::AlarmErrorsTranslated, false);
+    changes.set(Change::NeedlessDowngradeCancelSucceeds, false);
+    changes.set(Change::HeaderHasAppliedTerm, false);
+  }
+  if (!legacy.believes_log) {
+    if (!behavior.has_bug(Bug::MemberUpdateNotOverwritten)) {
+      changes.set(Change::LearnersComeFromV2Store, false);
+    }
+    changes.set(Change::RepublishesAtRestart, false);
+  }
+  behavior.publishes_at_first_start = changes.has(Change::RepublishesAtRestart);
+  changes.set(Change::DeposedLeaderRefusesRenewals, legacy.confirms_renewals);
+  changes.set(Change::ReopensSilentStreams, legacy.reopens_streams);
+  behavior.frees_finished_lanes = legacy.drops_ended_lanes;
+}
+
+// What else set a world that named no patch apart from every release.
+void undo_patch_fidelity(Behavior& behavior, Version line, const LegacyModel& legacy) {
+  ChangeSet& changes = behavior.changes;
+  if (line == Version::V3_5) behavior.entry_format = datadir::StorageVersion::V3_6;
+  changes.set(Change::DowngradeErasesStorageVersion, false);
+  if (line < Version::V3_7) changes.set(Change::LeaseProposalsNeedUser, false);
+  changes.set(Change::RenewalNeedsWrite, legacy.guards_renewals);
+  changes.set(Change::RootMayReadAnyLease, false);
+  changes.set(Change::GrantAndCompactCheckedOnArrival,
+              !changes.has(Change::AuthenticationRequired));
+  changes.set(Change::MaintenanceErrorsTranslated, changes.has(Change::MaintenanceNeedsRoot));
+  changes.set(Change::CheckpointSkipsMissingLeases, false);
+  changes.set(Change::CheckpointsPersistByClusterVersion, false);
+  behavior.persists_checkpoints = line >= Version::V3_6;
+  changes.set(Change::DowngradeOmitsPatch, false);
+}
+
+}  // namespace
+
+std::optional<LegacyModel> legacy_model_of(std::string_view orrery_release) {
+  const bool is_old = orrery_release.empty() || orrery_release.starts_with("0.0.") ||
+                      orrery_release.starts_with("0.1.");
+  return is_old ? std::optional(LegacyModel{}) : std::nullopt;
+}
+
+BugSet known_to_release_01(const BugSet& bugs, Version line) {
+  BugSet out;
+  for (const Bug one : bugs.list()) {
+    if (one <= Bug::AcceptMsgForOtherId) out.add(one);
+  }
+  if (line == Version::V3_4) out.remove(Bug::MemberUpdateClearsLearner);
+  return out;
+}
+
+Behavior as_recorded(Behavior behavior, const Release& release,
+                     const std::optional<LegacyModel>& legacy, bool flips_pre_vote) {
+  ChangeSet& changes = behavior.changes;
+  if (flips_pre_vote) changes.set(Change::PreVoteByDefault, !changes.has(Change::PreVoteByDefault));
+  if (!legacy) return behavior;
+  undo_patch_changes(changes, release, *legacy);
+  undo_corrections(changes);
+  undo_switches_left_off(behavior, *legacy);
+  if (!release.patch) undo_patch_fidelity(behavior, release.line, *legacy);
+  return behavior;
+}
+
+}  // namespace orrery::server

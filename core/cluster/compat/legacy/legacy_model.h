@@ -1,0 +1,72 @@
+// Describes the server of Orrery 0.1, so that runs and lab records saved by it replay exactly. Nothing in this folder
+// describes etcd, and nothing in it may change, because saved digests depend on it.
+// A new world has no LegacyModel. One is attached only when an old file is loaded (run_settings.cc for saved runs,
+// lab_progress.cc for lab records).
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "compat/release_behavior.h"
+
+namespace orrery::server {
+
+// Orrery 0.1 had seven switches, each of which made it more like etcd. They were all off in labs and in the console;
+// the fuzzer set two and `orrery serve` five. The names are those in saved runs and digests, and must not change.
+struct LegacyModel {
+  // storageVersion is stored, response headers carry the applied term, and learners serve snapshots.
+  bool etcd_details = false;
+  // Renewing a lease requires write permission on its keys.
+  bool guards_renewals = false;
+  // Fewer RPCs require authentication, as in the early patches of 3.5 and 3.6.
+  bool asks_fewer = false;
+  // The event queue slot of a finished handler is freed.
+  bool drops_ended_lanes = false;
+  // Before 3.6, a starting member takes learner status from its log and publishes its attributes again.
+  bool believes_log = false;
+  // A deposed leader refuses lease renewals (etcd #15247).
+  bool confirms_renewals = false;
+  // A learner that hears from no peer reopens its streams.
+  bool reopens_streams = false;
+
+  friend bool operator==(const LegacyModel&, const LegacyModel&) = default;
+};
+
+// Returns the model that labs used in the given Orrery release, or nothing from 0.2 on. The first record format names
+// no release, so an empty string counts as old.
+std::optional<LegacyModel> legacy_model_of(std::string_view orrery_release);
+
+// Returns those of the bugs that Orrery 0.1 knew for this minor version, and so put into its presets.
+BugSet known_to_release_01(const BugSet& bugs, Version line);
+
+// Turns a member's behavior into the one with which an old file was recorded. Earlier releases recorded --pre-vote as
+// `flips_pre_vote`, the opposite of the release's default. Without either, the behavior is returned unchanged.
+Behavior as_recorded(Behavior behavior, const Release& release,
+                     const std::optional<LegacyModel>& legacy, bool flips_pre_vote = false);
+
+// Saved runs and digests carry this number. Those without it are from Orrery 0.1.
+inline constexpr std::uint32_t kServerModel = 2;
+
+// Visits the last fields of a world's Settings. Two current settings lie among those of the model, because digests
+// fix the order.
+template <class F>
+void visit_model_fields(F& f, const std::optional<LegacyModel>& legacy, bool others_outside,
+                        bool keeps_checkpoints) {
+  const auto if_set = [&f](const char* name, bool value) {
+    if (value) f(name, value);
+  };
+  const LegacyModel old = legacy.value_or(LegacyModel{});
+  if_set("stock_details", old.etcd_details);
+  if_set("guards_renewals", old.guards_renewals);
+  if_set("others_outside", others_outside);
+  if_set("asks_fewer", old.asks_fewer);
+  if_set("drops_ended_lanes", old.drops_ended_lanes);
+  if_set("believes_log", old.believes_log);
+  if_set("confirms_renewals", old.confirms_renewals);
+  if_set("reopens_streams", old.reopens_streams);
+  if_set("keeps_checkpoints", keeps_checkpoints);
+  if (!legacy) f("model", kServerModel);
+}
+
+}  // namespace orrery::server

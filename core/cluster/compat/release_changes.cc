@@ -1,0 +1,317 @@
+// from: etcd's changelogs of 3.4 to 3.7, and its source at each tag
+#include "compat/release_changes.h"
+
+#include <algorithm>
+
+#include "compat/release.h"
+
+namespace orrery::server {
+namespace {
+
+constexpr FirstPatches kAlways{0, 0, 0, 0};
+constexpr FirstPatches kFrom35{kNever, 0, 0, 0};
+constexpr FirstPatches kFrom36{kNever, kNever, 0, 0};
+constexpr FirstPatches kFrom37{kNever, kNever, kNever, 0};
+constexpr FirstPatches kOnly34{0, kNever, kNever, kNever};
+constexpr FirstPatches kOnly35{kNever, 0, kNever, kNever};
+constexpr FirstPatches kUntil35{0, 0, kNever, kNever};
+
+// In the order of the enumerators. Paths are below server/ in etcd 3.6, unless another version precedes them.
+constexpr std::array kChangeRows{
+    ChangeRow{Change::AuthenticationRequired,
+              "AuthenticationRequired",
+              {42, 28, 9, 0},
+              "GHSA-q8m4-xhhv-38mg",
+              "With auth enabled, lease, alarm and member list requests require an authenticated "
+              "user, and renewing a lease requires write permission for its keys. Compaction "
+              "requires root, and up to 3.5 so do status, leadership transfer and downgrade."},
+    ChangeRow{Change::NonRootMayList,
+              "NonRootMayList",
+              {43, 29, 10, 0},
+              "#21551 #21550 #21549",
+              "Any authenticated user may list members and alarms, not only root."},
+    ChangeRow{Change::NonRootMayReadStatus,
+              "NonRootMayReadStatus",
+              {kNever, 32, 12, 0},
+              "#21815 #21811",
+              "Any authenticated user may request a member's status, not only root."},
+    ChangeRow{
+        Change::NestedTxnsAreAuthorized,
+        "NestedTxnsAreAuthorized",
+        {42, 28, 9, 0},
+        "GHSA-rfx7-8w68-q57q",
+        "Operations in a nested transaction require the same permissions as top-level operations."},
+    ChangeRow{Change::TxnPutPrevKvNeedsRead,
+              "TxnPutPrevKvNeedsRead",
+              {44, 30, 11, 0},
+              "#21683 #21682 #21681",
+              "A put with prev_kv in a transaction requires read permission for its key."},
+    ChangeRow{Change::TxnPutLeaseNeedsWrite,
+              "TxnPutLeaseNeedsWrite",
+              {44, 30, 11, 0},
+              "#21688 #21687 #21685",
+              "A put with a lease in a transaction requires write permission for the lease's other "
+              "keys."},
+    ChangeRow{Change::OpenEndedWatchIsAuthorized,
+              "OpenEndedWatchIsAuthorized",
+              {kNever, 33, 14, 1},
+              "GHSA-xg4h-6gfc-h4m8",
+              "A watch with an open-ended range requires read permission for the whole range, not "
+              "only for its first key."},
+    ChangeRow{Change::LeaseKeysNeedRead,
+              "LeaseKeysNeedRead",
+              {26, 9, 0, 0},
+              "#15814 #15815",
+              "Listing a lease's keys requires permission to read them."},
+    ChangeRow{Change::RootMayRevokeAnyLease,
+              "RootMayRevokeAnyLease",
+              {27, 10, 0, 0},
+              "#16020 #16019",
+              "Root can revoke a lease that has keys even if users or roles have changed since the "
+              "request was made."},
+    ChangeRow{Change::EmptyPermissionRangeIsRejected,
+              "EmptyPermissionRangeIsRejected",
+              {25, 8, 0, 0},
+              "#15621 #15619",
+              "Granting a permission for an empty key range is rejected."},
+    ChangeRow{Change::NestedPutsHitNoSpace,
+              "NestedPutsHitNoSpace",
+              {kNever, 33, 14, 1},
+              "#22167 #22140 #22139",
+              "The NOSPACE alarm also blocks puts in nested transactions."},
+    ChangeRow{Change::NestedPutsCountTowardQuota,
+              "NestedPutsCountTowardQuota",
+              {kNever, 33, 14, 1},
+              "#22167 #22140 #22139",
+              "Puts in nested transactions count toward the backend quota."},
+    ChangeRow{Change::LearnersServeSnapshots,
+              "LearnersServeSnapshots",
+              {28, 0, 0, 0},
+              "#16990",
+              "A learner serves clients' snapshot requests."},
+    ChangeRow{
+        Change::MemberAddNeedsOnlyQuorum,
+        "MemberAddNeedsOnlyQuorum",
+        {kNever, 30, 11, 0},
+        "#21669 #21667",
+        "A member can be added while another is down, if the enlarged cluster still has a quorum."},
+    ChangeRow{Change::FollowersForwardTokens,
+              "FollowersForwardTokens",
+              {kNever, 28, 6, 0},
+              "#21494 #20874",
+              "With auth enabled, a request to promote a learner also works through a follower."},
+    ChangeRow{Change::StatusReportsDefaultQuota,
+              "StatusReportsDefaultQuota",
+              {kNever, kNever, 6, 0},
+              "#20790",
+              "The status response reports the backend quota even if none was configured."},
+    ChangeRow{Change::LivezAndReadyz,
+              "LivezAndReadyz",
+              {29, 11, 0, 0},
+              "#17128 #17039",
+              "The /livez and /readyz endpoints exist."},
+    ChangeRow{Change::ReadyzFailsOnLearner,
+              "ReadyzFailsOnLearner",
+              {kNever, 19, 0, 0},
+              "#19280",
+              "/readyz fails on a learner."},
+    ChangeRow{Change::TxnsWithoutPutsSkipQuota,
+              "TxnsWithoutPutsSkipQuota",
+              {20, 7, 0, 0},
+              "#14254 #14884",
+              "A transaction without puts is served even if the backend has reached its quota."},
+    // -- Who may call what
+    ChangeRow{Change::MaintenanceNeedsRoot,
+              "MaintenanceNeedsRoot",
+              {42, 28, 0, 0},
+              "GHSA-q8m4-xhhv-38mg",
+              "Status, leadership transfer and downgrade check their caller, like the other "
+              "maintenance calls."},
+    ChangeRow{Change::LeaseProposalsNeedUser,
+              "LeaseProposalsNeedUser",
+              {42, 28, 9, 0},
+              "GHSA-q8m4-xhhv-38mg",
+              "Granting and revoking a lease require an authenticated user."},
+    ChangeRow{Change::RenewalNeedsWrite,
+              "RenewalNeedsWrite",
+              {42, 28, 9, 0},
+              "GHSA-q8m4-xhhv-38mg",
+              "Renewing a lease requires write permission for its keys."},
+    ChangeRow{Change::RootMayReadAnyLease,
+              "RootMayReadAnyLease",
+              {42, 28, 9, 0},
+              "GHSA-q8m4-xhhv-38mg",
+              "Root may list leases and their keys without a permission check for each key."},
+    ChangeRow{Change::GrantAndCompactCheckedOnArrival, "GrantAndCompactCheckedOnArrival", kAlways,
+              "etcdserver/v3_server.go (requireAuthInfo)",
+              "Any check of who grants a lease or compacts is made before the proposal, not when "
+              "the entry is applied."},
+    ChangeRow{Change::PlaintextPasswordsInLog, "PlaintextPasswordsInLog", kOnly34,
+              "etcdserver/v3_server.go (UserAdd)",
+              "Passwords are written to the log as they are, and each member hashes them when it "
+              "applies the entry."},
+    ChangeRow{Change::AuthStatusExists, "AuthStatusExists", kFrom35,
+              "etcdserver/v3_server.go (AuthStatus)",
+              "The Auth service has the method AuthStatus."},
+    ChangeRow{Change::AuthStatusIsPublic,
+              "AuthStatusIsPublic",
+              {0, kNever, kNever, 0},
+              "etcdserver/apply/apply_auth.go (needAdminPermission)",
+              "An AuthStatus entry is applied without requiring root."},
+    ChangeRow{
+        Change::MaintenanceErrorsTranslated, "MaintenanceErrorsTranslated", kFrom36,
+        "etcdserver/api/v3rpc/util.go (togRPCError)",
+        "A refused maintenance call gets its gRPC error instead of the text of the auth package."},
+    ChangeRow{Change::AlarmErrorsTranslated, "AlarmErrorsTranslated", kFrom35,
+              "etcdserver/api/v3rpc/maintenance.go (Alarm)",
+              "A refused alarm call gets its gRPC error instead of the text of the auth package."},
+    // -- The backend and snapshots
+    ChangeRow{Change::CommitHookSavesIndex, "CommitHookSavesIndex", kFrom35,
+              "storage/hooks.go (OnPreCommitUnsafe)",
+              "A hook saves the consistent index in every backend commit, instead of each write "
+              "transaction saving it."},
+    ChangeRow{Change::AuthRevisionAtBootstrap, "AuthRevisionAtBootstrap", kOnly34,
+              "auth/store.go (NewAuthStore)",
+              "A new backend has the record of auth revision 1. Later releases write it too, but "
+              "Orrery does not until the first user or role."},
+    ChangeRow{Change::WritesStorageVersion, "WritesStorageVersion", kFrom36,
+              "etcdserver/version/monitor.go (UpdateStorageVersionIfNeeded)",
+              "The backend records its storage version."},
+    ChangeRow{Change::DowngradeErasesStorageVersion, "DowngradeErasesStorageVersion", kFrom36,
+              "storage/schema/version.go (UnsafeClearStorageVersion)",
+              "A downgrade to 3.5 erases the record of the storage version."},
+    ChangeRow{Change::ApplyWaitsForSnapshot, "ApplyWaitsForSnapshot", kFrom36,
+              "etcdserver/server.go (snapshot)",
+              "The apply loop waits until a Raft snapshot is saved, instead of leaving that to "
+              "another goroutine."},
+    ChangeRow{Change::MemorySnapshots, "MemorySnapshots", kFrom36,
+              "etcdserver/server.go (shouldSnapshotToMemory)",
+              "Raft's log is also compacted between snapshots on disk, behind snapshots that exist "
+              "only in memory."},
+    ChangeRow{Change::AlwaysCompactsFirstEntry, "AlwaysCompactsFirstEntry", kUntil35,
+              "3.5 etcdserver/server.go (snapshot)",
+              "After a snapshot, even a log that is shorter than the catch-up entries is compacted "
+              "to index 1."},
+    ChangeRow{Change::KeysOnlyFromIndex, "KeysOnlyFromIndex", kFrom37,
+              "3.7 etcdserver/txn/range.go (FastKeysOnly)",
+              "A keys-only range is served from the key index, so it reports no leases."},
+    // -- Leases
+    ChangeRow{
+        Change::DeposedLeaderRefusesRenewals, "DeposedLeaderRefusesRenewals", kAlways, "#15247",
+        "Unless it has that bug, a leader that Raft has already deposed refuses lease renewals."},
+    ChangeRow{Change::ForwardedRenewalsWaitForApply, "ForwardedRenewalsWaitForApply", kAlways,
+              "lease/leasehttp/http.go (ServeHTTP)",
+              "A renewal that a follower forwards waits for the leader's apply loop, even in "
+              "releases with #13690."},
+    ChangeRow{Change::CheckpointSkipsMissingLeases, "CheckpointSkipsMissingLeases", kAlways,
+              "etcdserver/apply/apply.go (LeaseCheckpoint)",
+              "A checkpoint entry continues past a lease that no longer exists."},
+    ChangeRow{Change::CheckpointsPersistByClusterVersion, "CheckpointsPersistByClusterVersion",
+              kAlways, "lease/lessor.go (shouldPersistCheckpoints)",
+              "A lease's remaining TTL is stored once the cluster version is 3.6, and is read back "
+              "at every start."},
+    // -- Elections, membership and cluster versions
+    ChangeRow{Change::PreVoteByDefault, "PreVoteByDefault", kFrom35, "embed/config.go (NewConfig)",
+              "Pre-vote is on by default."},
+    ChangeRow{Change::UpdateClearsLearner, "UpdateClearsLearner", kOnly34, "#21694",
+              "Updating a learner's peer URLs turns it into a voter in the member list."},
+    ChangeRow{Change::LearnersComeFromV2Store, "LearnersComeFromV2Store", kUntil35,
+              "3.5 etcdserver/api/membership/cluster.go (Recover)",
+              "At startup, learner status comes from the v2 store and the log instead of the "
+              "backend, which hides #19557."},
+    ChangeRow{
+        Change::MembersComeFromV2Store, "MembersComeFromV2Store", kUntil35,
+        "3.5 etcdserver/api/membership/cluster.go (Recover)",
+        "The member list comes from the v2 store, which hides zombie members in the backend."},
+    ChangeRow{Change::RemovesZombieMembers, "RemovesZombieMembers", kOnly35, "#20995",
+              "Unless it has the bug #20967, a member deletes the member records that only its "
+              "backend has."},
+    ChangeRow{Change::RestoreKeepsOldMembers, "RestoreKeepsOldMembers", kOnly34, "#20967",
+              "`snapshot restore` leaves the old cluster's member records in the backend, and adds "
+              "no new ones."},
+    ChangeRow{Change::RepublishesAtRestart, "RepublishesAtRestart", kUntil35,
+              "3.5 etcdserver/server.go (publish)",
+              "After a restart, a member publishes its name and client URLs even if the cluster "
+              "knows them."},
+    ChangeRow{Change::ReopensSilentStreams, "ReopensSilentStreams", kAlways,
+              "etcdserver/api/rafthttp/stream.go (dial)",
+              "A learner that hears from no peer reopens its streams, which is how it learns that "
+              "it was removed."},
+    ChangeRow{Change::DowngradeExists, "DowngradeExists", kFrom35,
+              "etcdserver/v3_server.go (Downgrade)",
+              "The Maintenance service has the method Downgrade."},
+    ChangeRow{Change::NeedlessDowngradeCancelSucceeds, "NeedlessDowngradeCancelSucceeds", kFrom36,
+              "etcdserver/v3_server.go (downgradeCancel)",
+              "Canceling a downgrade that is not in progress succeeds."},
+    // -- What responses contain
+    ChangeRow{Change::HeaderHasAppliedTerm, "HeaderHasAppliedTerm", kAlways,
+              "etcdserver/api/v3rpc/header.go (fill)",
+              "A response header has the term of the last applied entry, not Raft's current term."},
+    ChangeRow{Change::AlarmHasHeader, "AlarmHasHeader", kFrom35,
+              "etcdserver/api/v3rpc/maintenance.go (Alarm)", "An alarm response has a header."},
+    ChangeRow{Change::StatusHasStorageDetails, "StatusHasStorageDetails", kFrom36,
+              "etcdserver/api/v3rpc/maintenance.go (Status)",
+              "Status reports the storage version, the downgrade state and the quota."},
+    ChangeRow{
+        Change::StatusIgnoresInstalledSnapshots, "StatusIgnoresInstalledSnapshots", kAlways,
+        "etcdserver/server.go (applySnapshot)",
+        "The applied index in Status moves with entries, but not when a snapshot is installed."},
+    ChangeRow{Change::HashesCompactedRevision, "HashesCompactedRevision", kFrom35,
+              "storage/mvcc/kvstore.go (hashByRev)",
+              "HashKV accepts the compaction revision itself."},
+    ChangeRow{Change::HashHasRevision, "HashHasRevision", kFrom36,
+              "etcdserver/api/v3rpc/maintenance.go (HashKV)",
+              "A HashKV response names the revision that was hashed."},
+    ChangeRow{Change::SnapshotHasVersion, "SnapshotHasVersion", kFrom36,
+              "etcdserver/api/v3rpc/maintenance.go (Snapshot)",
+              "A snapshot response names the version of its file."},
+    ChangeRow{Change::DowngradeOmitsPatch, "DowngradeOmitsPatch", kFrom36,
+              "etcdserver/v3_server.go (downgradeValidate)",
+              "Downgrade reports the version as 3.6 instead of 3.6.0."},
+};
+static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
+
+constexpr std::array kLateFlags{
+    ReleasedFlag{"auth-token-ttl", {10, 0, 0, 0}},
+    ReleasedFlag{"experimental-compact-hash-check-enabled", {kNever, 5, 0, kNever}},
+    ReleasedFlag{"experimental-compact-hash-check-time", {kNever, 5, 0, kNever}},
+    ReleasedFlag{"experimental-compaction-sleep-interval", {kNever, 16, 0, kNever}},
+    ReleasedFlag{"experimental-distributed-tracing-sampling-rate", {kNever, 11, 0, kNever}},
+    ReleasedFlag{"experimental-enable-lease-checkpoint-persist", {20, 2, 0, kNever}},
+    ReleasedFlag{"experimental-snapshot-catchup-entries", {kNever, 14, 0, kNever}},
+    ReleasedFlag{"experimental-stop-grpc-service-on-defrag", {kNever, 14, 0, kNever}},
+    ReleasedFlag{"experimental-warning-apply-duration", {16, 0, 0, kNever}},
+    ReleasedFlag{"experimental-watch-progress-notify-interval", {11, 0, 0, kNever}},
+    ReleasedFlag{"listen-client-http-urls", {25, 8, 0, 0}},
+    ReleasedFlag{"max-concurrent-streams", {20, 5, 0, 0}},
+    ReleasedFlag{"next-cluster-version-compatible", {31, kNever, kNever, kNever}},
+    ReleasedFlag{"tls-max-version", {25, 8, 0, 0}},
+    ReleasedFlag{"tls-min-version", {25, 8, 0, 0}},
+    ReleasedFlag{"unsafe-no-fsync", {10, 0, 0, 0}}};
+
+int patch_of(const FirstPatches& since, Version line) {
+  return since.at(static_cast<std::size_t>(line));
+}
+
+}  // namespace
+
+std::span<const ChangeRow> change_table() {
+  return kChangeRows;
+}
+
+bool release_does(const Release& release, Change change) {
+  const ChangeRow& row = kChangeRows.at(static_cast<std::size_t>(change));
+  return release.patch.value_or(modeled_patch(release.line)) >= patch_of(row.since, release.line);
+}
+
+std::span<const ReleasedFlag> late_flags() {
+  return kLateFlags;
+}
+
+bool has_flag(const Release& release, std::string_view name) {
+  const auto row = std::ranges::find(kLateFlags, name, &ReleasedFlag::name);
+  if (row == kLateFlags.end() || !release.patch) return true;
+  return *release.patch >= patch_of(row->since, release.line);
+}
+
+}  // namespace orrery::server

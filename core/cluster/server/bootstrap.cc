@@ -1,0 +1,98 @@
+// Creates the data directory of a new member. The member then starts as after any restart (restart.cc).
+//   from: etcd server/etcdserver/bootstrap.go (bootstrapNewWAL, bootstrapBackend)
+#include <algorithm>
+#include <vector>
+
+#include "base/big_endian.h"
+#include "base/text.h"
+#include "datadir/member_identity.h"
+#include "proto/codec.h"
+#include "proto/walpb.h"
+#include "server/context.h"
+
+namespace orrery::server {
+namespace {
+
+// Every initial member starts with the same log. Client URLs are not in it, because each member publishes its own
+// later.
+std::vector<raftpb::Entry> bootstrap_entries(const ClusterPlan& plan) {
+  std::vector<rpc::Member> members;
+  members.reserve(plan.peers.size());
+  for (const ClusterPlan::Peer& peer : plan.peers) {
+    members.push_back(
+        {.id = peer.id, .name = peer.name, .peer_urls = peer.peer_urls(), .client_urls = {}});
+  }
+  std::ranges::sort(members, {}, &rpc::Member::id);
+  return datadir::founding_entries(members);
+}
+
+void make_wal(Effects& step, Member& member, bool is_initial) {
+  const Bytes metadata = walpb::encode(
+      walpb::Metadata{.node_id = member.id(), .cluster_id = member.plan().cluster_id});
+  auto wal = must(step, wal::Wal::create(member.edit_disk(), kWalDir, metadata), "create WAL");
+  if (!is_initial) return;
+  const std::vector<raftpb::Entry> entries = bootstrap_entries(member.plan());
+  const raftpb::HardState state{.term = Term(1), .vote = NodeId(0), .commit = entries.back().index};
+  (void)must(step, wal.write(member.edit_disk(), entries, state), "write WAL");
+  must(step, wal.sync(member.edit_disk()), "sync WAL");
+}
+
+// If all members are simulated, their client URLs and the cluster version are recorded at once. Otherwise both arrive
+// through the log, as in etcd.
+void write_members(const Context& context, bool all_simulated) {
+  const Member& member = context.member;
+  VolatileState& run = context.run;
+  for (rpc::Member& row : initial_members(member.plan())) {
+    if (!all_simulated) row.client_urls.clear();
+    run.backend.put(backend::Bucket::Members, text("{:x}", row.id.value()),
+                    Blob(datadir::to_json(row)));
+  }
+  if (all_simulated) {
+    run.backend.put(backend::Bucket::Cluster, kClusterVersionKey,
+                    Blob(cluster_version_of(member.plan().version)));
+  }
+  // Later releases get this record with their first user or role (AuthStore::bump).
+  if (context.release_does(Change::AuthRevisionAtBootstrap)) {
+    run.backend.put(backend::Bucket::Auth, "authRevision", Blob(big_endian(std::uint64_t{1})));
+  }
+  run.backend.end_tx();
+}
+
+// Creates the backend's file and commits its buckets.
+void make_db(Effects& step, Member& member) {
+  disk::Disk& disk = member.edit_disk();
+  must(step, disk.create(kDbPath), "create db");
+  std::uint64_t number = 0;
+  for (const Blob& page : backend::Backend::initial_pages()) {
+    must(step, disk.write_block(kDbPath, number++, page), "write db");
+  }
+  must(step, disk.fsync(kDbPath), "sync db");
+  disk.sync_dir(kSnapDir);
+  Context context(step, member);
+  const bool all_simulated = !step.settings().members.others_outside;
+  write_members(context, all_simulated);
+  if (context.release_does(Change::WritesStorageVersion) && all_simulated) {
+    context.run.backend.put(backend::Bucket::Meta, "storageVersion",
+                            Blob(cluster_version_of(member.plan().version)));
+  }
+  commit_at_once(context);
+}
+
+}  // namespace
+
+void boot(Effects& step, Member& member) {
+  choose_behavior(step, member);
+  make_wal(step, member, true);
+  make_db(step, member);
+  restart(step, member);
+}
+
+void join(Effects& step, Member& member) {
+  step.guards().trace_call();
+  choose_behavior(step, member);
+  make_wal(step, member, false);
+  make_db(step, member);
+  restart(step, member);
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,195 @@
+// Dispatches to a member's lanes: which lanes exist, whether one can run, running one phase of it, and naming that
+// phase.
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+#include "server/bugs.h"
+#include "server/context.h"
+#include "server/failpoints.h"
+
+namespace orrery::server {
+namespace {
+
+// Returns the number of cases of a stream's send loop. The ticker's case is the last.
+std::uint8_t stream_cases(const VolatileState& run, std::uint64_t stream) {
+  const StreamLane* lane = run.streams.find(stream);
+  return lane == nullptr || lane->progress_every != Nanos(0) ? 4 : 3;
+}
+
+Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
+  const StreamLane* stream = context.run.streams.find(lane.no);
+  if (!context.guards(stream != nullptr, "the stream is open", {{"stream", lane.no}})) {
+    return kBlocked;
+  }
+  if (lane.kind == LaneKind::StreamRecv) return stream_recv_readiness(context, *stream);
+  return stream_send_readiness(context, lane.no, *stream, lane.choice);
+}
+
+Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
+  const Guards& guards = context.guards;
+  const bool waits = awaits_initial_check(context.run) && lane.kind != LaneKind::Corruption;
+  if (waits && !guards(false, "the corruption check of the start is over")) return kBlocked;
+  switch (lane.kind) {
+    case LaneKind::Node: return node_readiness(context);
+    case LaneKind::Raft: return raft_readiness(context);
+    case LaneKind::Apply: return apply_readiness(context);
+    case LaneKind::Commit: return commit_readiness(context);
+    case LaneKind::Compact: return compact_readiness(context);
+    case LaneKind::SyncWatchers: return sync_readiness(context);
+    case LaneKind::SyncVictims: return victim_readiness(context);
+    case LaneKind::Read: return read_readiness(context);
+    case LaneKind::Lease: return lease_readiness(context);
+    case LaneKind::Tokens: return token_readiness(context);
+    case LaneKind::Compactor: return compactor_readiness(context);
+    case LaneKind::Snapshot: return snapshot_readiness(context);
+    case LaneKind::SnapSend: return snap_send_readiness(context);
+    case LaneKind::SnapReceive: return snap_receive_readiness(context);
+    case LaneKind::Purge: return purge_readiness(context);
+    case LaneKind::Versions: return versions_readiness(context);
+    case LaneKind::Corruption: return corruption_readiness(context);
+    case LaneKind::Handler: {
+      const HandlerLane* handler = context.run.handlers.find(lane.no);
+      if (!guards(handler != nullptr, "the call is in flight", {{"handler", lane.no}})) {
+        return kBlocked;
+      }
+      return handler_readiness(context, *handler);
+    }
+    case LaneKind::StreamRecv:
+    case LaneKind::StreamSend: return stream_readiness(context, lane);
+    case LaneKind::Transport: return transport_readiness(context, lane.no);
+    case LaneKind::Disk:
+    case LaneKind::Timer: return kBlocked;
+  }
+  return kBlocked;
+}
+
+void run_lane(Context& context, const LaneId& lane) {
+  switch (lane.kind) {
+    case LaneKind::Node: return run_node(context);
+    case LaneKind::Raft: return run_raft(context);
+    case LaneKind::Apply: return run_apply(context);
+    case LaneKind::Commit: return run_commit(context);
+    case LaneKind::Compact: return run_compact(context);
+    case LaneKind::SyncWatchers: return run_sync(context);
+    case LaneKind::SyncVictims: return run_victims(context);
+    case LaneKind::Read: return run_read(context);
+    case LaneKind::Lease: return run_lease(context);
+    case LaneKind::Tokens: return run_tokens(context);
+    case LaneKind::Compactor: return run_compactor(context);
+    case LaneKind::Snapshot: return run_snapshot(context);
+    case LaneKind::SnapSend: return run_snap_send(context);
+    case LaneKind::SnapReceive: return run_snap_receive(context);
+    case LaneKind::Purge: return run_purge(context);
+    case LaneKind::Versions: return run_versions(context);
+    case LaneKind::Corruption: return run_corruption(context);
+    case LaneKind::Handler: return run_handler(context, lane.no);
+    case LaneKind::StreamRecv: return run_stream_recv(context, lane.no);
+    case LaneKind::StreamSend: return run_stream_send(context, lane.no, lane.choice);
+    case LaneKind::Transport: return run_transport(context, lane.no);
+    case LaneKind::Disk:
+    case LaneKind::Timer: return;  // only external nodes have these
+  }
+}
+
+}  // namespace
+
+void Member::touch_stream(std::uint64_t stream) {
+  touch({.kind = LaneKind::StreamRecv, .no = stream, .choice = 0});
+  for (std::uint8_t choice = 0; choice < stream_cases(running(), stream); ++choice) {
+    touch({.kind = LaneKind::StreamSend, .no = stream, .choice = choice});
+  }
+}
+
+std::vector<LaneId> lanes(const Member& member) {
+  std::vector<LaneId> out;
+  out.reserve(kFixedLanes);
+  for (std::size_t kind = 0; kind < kFixedLanes; ++kind) {
+    out.push_back({.kind = static_cast<LaneKind>(kind)});
+  }
+  for (const auto& [no, handler] : member.running().handlers) {
+    out.push_back({.kind = LaneKind::Handler, .no = no, .choice = 0});
+  }
+  for (const auto& [no, stream] : member.running().streams) {
+    out.push_back({.kind = LaneKind::StreamRecv, .no = no, .choice = 0});
+    for (std::uint8_t choice = 0; choice < stream_cases(member.running(), no); ++choice) {
+      out.push_back({.kind = LaneKind::StreamSend, .no = no, .choice = choice});
+    }
+  }
+  for (const auto& [client, connection] : member.running().connections) {
+    out.push_back({.kind = LaneKind::Transport, .no = client, .choice = 0});
+  }
+  return out;
+}
+
+Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards) {
+  const ConstContext context(member, guards);
+  const InjectedFaults& faults = member.faults();
+  if (faults.paused && !guards(false, "the process is not paused")) return kBlocked;
+  const Readiness ready = lane_readiness(context, lane);
+  return faults.sleeping.empty() ? ready : after_failpoint_sleep(context, lane, ready);
+}
+
+void run(Effects& step, Member& member, const LaneId& lane) {
+  Context context(step, member);
+  const InjectedFaults& faults = member.faults();
+  const bool has_failpoints = !faults.failpoints.empty() || !faults.sleeping.empty();
+  if (has_failpoints && stops_at_failpoint(context, lane)) return;
+  const bool was_free = context.run.batch_tx.free();
+  try {
+    run_lane(context, lane);
+  } catch (const raft::Panic& panic) {
+    step.panic(panic.text);
+  }
+  if (!was_free || context.run.batch_tx.free()) return;
+  // This phase has taken the batch tx lock.
+  if (context.has_bug(Bug::DefragFailureLeavesNilTx)) bug_use_nil_backend_tx(context);
+  // Lanes that are waiting for the lock, to copy or send the file, are no longer ready.
+  for (const std::uint64_t no : context.run.waiting_for_batch_tx) context.touch_handler(no);
+}
+
+std::string position_of(const Member& member, const LaneId& lane) {
+  const VolatileState& run = member.running();
+  const auto inside = [](std::string_view phase, const std::optional<CommitFrame>& frame) {
+    return frame ? text("commit: {}", to_text(frame->phase)) : std::string(phase);
+  };
+  switch (lane.kind) {
+    case LaneKind::Node: return "tick";
+    case LaneKind::Raft: return std::string(to_text(run.raft_lane.phase));
+    case LaneKind::Apply:
+      if (run.apply.install) return text("install: {}", to_text(run.apply.install->phase));
+      return inside(to_text(run.apply.phase), run.apply.commit);
+    case LaneKind::Commit: return inside("idle", run.commit.commit);
+    case LaneKind::Compact: return inside(to_text(run.compact.phase), run.compact.commit);
+    case LaneKind::SyncWatchers: return std::string(to_text(run.sync.phase));
+    case LaneKind::SyncVictims: return std::string(to_text(run.victims.phase));
+    case LaneKind::Read: return std::string(to_text(run.read.phase));
+    case LaneKind::Lease: return run.lease_lane.expired.empty() ? "find" : "revoke";
+    case LaneKind::Tokens: return "expire";
+    case LaneKind::Compactor: return "sample";
+    case LaneKind::Snapshot: return std::string(to_text(run.snapshot.phase));
+    case LaneKind::SnapSend: return "settle";
+    case LaneKind::SnapReceive: return std::string(to_text(run.snap_receive.phase));
+    case LaneKind::Purge: return "purge";
+    case LaneKind::Versions: return std::string(to_text(run.versions.phase));
+    case LaneKind::Corruption: return std::string(to_text(run.corruption.phase));
+    case LaneKind::Handler: {
+      const HandlerLane* handler = run.handlers.find(lane.no);
+      if (handler == nullptr) return "gone";
+      if (handler->snapshot && handler->snapshot->commit) {
+        return inside("snapshot-commit", handler->snapshot->commit);
+      }
+      if (!handler->defrag) return std::string(to_text(handler->phase));
+      if (handler->defrag->commit) return inside("defrag: commit", handler->defrag->commit);
+      return text("defrag: {}", to_text(handler->defrag->phase));
+    }
+    case LaneKind::StreamRecv: return "request";
+    case LaneKind::StreamSend: return std::string(case_of(lane));
+    case LaneKind::Transport: return "frame";
+    case LaneKind::Disk: return "save";
+    case LaneKind::Timer: return "over";
+  }
+  return "";
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,237 @@
+// Implements the checks that wrap etcd's applier: the corruption and no-space alarms, authorization and the quota.
+//   from: etcd server/etcdserver/apply (corrupt.go, apply.go: applierV3Capped, apply_auth.go), storage/quota.go
+#include <algorithm>
+
+#include "base/overloaded.h"
+#include "base/safety_rules.h"
+#include "mvcc/request.h"
+#include "server/bugs.h"
+#include "server/lanes/apply/apply_parts.h"
+
+namespace orrery::server {
+namespace {
+
+// -- Alarms
+
+bool is_grant(const rpc::Request& request) {
+  return lease_request<rpc::LeaseGrantRequest>(request) != nullptr;
+}
+
+bool is_blocked_when_corrupt(const rpc::Request& request) {
+  return is_kv(request) || is_grant(request) ||
+         lease_request<rpc::LeaseRevokeRequest>(request) != nullptr;
+}
+
+bool is_put_op(const rpc::RequestOp& op) {
+  return holds_alternative<rpc::PutRequest>(op.request);
+}
+
+bool takes_space(const Context& context, const rpc::Request& request) {
+  if (holds_alternative<rpc::PutRequest>(request) || is_grant(request)) return true;
+  const auto* txn = get_if<rpc::TxnRequest>(&request);
+  if (txn == nullptr) return false;
+  if (context.release_does(Change::NestedPutsHitNoSpace)) return mvcc::has_put(*txn);
+  return std::ranges::any_of(txn->success, is_put_op) ||
+         std::ranges::any_of(txn->failure, is_put_op);
+}
+
+// -- Authorization
+
+Result<void> may_put(const Context& context, const auth::AuthInfo& who,
+                     const rpc::PutRequest& put) {
+  const auth::AuthStore& auth = context.run.auth;
+  auto allowed = auth.may_write(who, put.key, {}, context.guards);
+  if (allowed) allowed = may_write_lease_keys(context, who, put.lease);
+  if (allowed && put.prev_kv) allowed = auth.may_read(who, put.key, {}, context.guards);
+  return allowed;
+}
+
+Result<void> may_put_in_txn(const Context& context, const auth::AuthInfo& who,
+                            const rpc::PutRequest& put) {
+  const auth::AuthStore& auth = context.run.auth;
+  auto allowed = auth.may_write(who, put.key, {}, context.guards);
+  if (context.release_does(Change::TxnPutLeaseNeedsWrite) && allowed) {
+    allowed = may_write_lease_keys(context, who, put.lease);
+  }
+  if (context.release_does(Change::TxnPutPrevKvNeedsRead) && allowed && put.prev_kv) {
+    allowed = auth.may_read(who, put.key, {}, context.guards);
+  }
+  return allowed;
+}
+
+Result<void> may_range(const Context& context, const auth::AuthInfo& who,
+                       const rpc::RangeRequest& range) {
+  return context.run.auth.may_read(who, range.key, range.range_end, context.guards);
+}
+
+Result<void> may_delete(const Context& context, const auth::AuthInfo& who,
+                        const rpc::DeleteRangeRequest& erase) {
+  const auth::AuthStore& auth = context.run.auth;
+  auto allowed = auth.may_write(who, erase.key, erase.range_end, context.guards);
+  if (allowed && erase.prev_kv) {
+    allowed = auth.may_read(who, erase.key, erase.range_end, context.guards);
+  }
+  return allowed;
+}
+
+Result<void> may_run_op(const Context& context, const auth::AuthInfo& who,
+                        const rpc::RequestOp& op) {
+  return visit(Overloaded{
+                   [](std::monostate) { return Result<void>(); },
+                   [&](const rpc::RangeRequest& r) { return may_range(context, who, r); },
+                   [&](const rpc::PutRequest& r) { return may_put_in_txn(context, who, r); },
+                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, who, r); },
+                   [&](const rpc::TxnRequest& r) {
+                     if (!context.release_does(Change::NestedTxnsAreAuthorized)) {
+                       return Result<void>();
+                     }
+                     return may_run_txn(context, who, r);
+                   },
+               },
+               op.request);
+}
+
+Result<void> may_compact(const Context& context, const auth::AuthInfo& who) {
+  if (context.release_does(Change::GrantAndCompactCheckedOnArrival)) return {};
+  return context.run.auth.may_administer(who, context.guards);
+}
+
+Result<void> may_change_lease(const Context& context, const auth::AuthInfo& who,
+                              const rpc::LeaseRequest& request) {
+  const auth::AuthStore& auth = context.run.auth;
+  if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&request)) {
+    if (context.release_does(Change::RootMayRevokeAnyLease) &&
+        auth.may_administer(who, context.guards)) {
+      return {};
+    }
+    return may_write_lease_keys(context, who, revoke->id);
+  }
+  if (!context.release_does(Change::GrantAndCompactCheckedOnArrival) &&
+      holds_alternative<rpc::LeaseGrantRequest>(request)) {
+    return auth.is_authenticated(who, context.guards);
+  }
+  return {};
+}
+
+// Only root may manage users and roles, but any user may read its own record and those of its roles.
+Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& who,
+                             const rpc::AuthRequest& request) {
+  const auth::AuthStore& auth = context.run.auth;
+  if (holds_alternative<rpc::InternalAuthenticateRequest>(request)) return {};
+  if (context.release_does(Change::AuthStatusIsPublic) &&
+      holds_alternative<rpc::AuthStatusRequest>(request)) {
+    return {};
+  }
+  const auto admin = auth.may_administer(who, context.guards);
+  if (admin) return admin;
+  const auto* user = get_if<rpc::AuthUserGetRequest>(&request);
+  const auto* role = get_if<rpc::AuthRoleGetRequest>(&request);
+  const bool reads_own = (user != nullptr && user->name == who.username) ||
+                         (role != nullptr && auth.has_role(who.username, role->role));
+  return reads_own ? Result<void>() : admin;
+}
+
+// Cluster and Maintenance requests were authorized when they arrived (handler/request_checks.cc).
+Result<void> authorize_entry(const Context& context, const auth::AuthInfo& who,
+                             const rpc::Request& request) {
+  return visit(Overloaded{
+                   [&](const rpc::RangeRequest& r) { return may_range(context, who, r); },
+                   [&](const rpc::PutRequest& r) { return may_put(context, who, r); },
+                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, who, r); },
+                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, who, r); },
+                   [&](const rpc::CompactionRequest&) { return may_compact(context, who); },
+                   [&](const rpc::LeaseRequest& r) { return may_change_lease(context, who, r); },
+                   [&](const rpc::AuthRequest& r) { return may_manage_auth(context, who, r); },
+                   [](const auto&) { return Result<void>(); },
+               },
+               request);
+}
+
+// -- The quota. A cost is etcd's estimate of the bytes that a request adds to the backend.
+
+std::int64_t put_cost(const rpc::PutRequest& put) {
+  return 256 + static_cast<std::int64_t>(put.key.size() + put.value.size());
+}
+
+// The more expensive branch counts, whichever will be taken.
+std::int64_t txn_cost(const Context& context, const rpc::TxnRequest& txn) {
+  std::int64_t most = 0;
+  for (const auto* branch : {&txn.success, &txn.failure}) {
+    std::int64_t cost = 0;
+    for (const rpc::RequestOp& op : *branch) {
+      if (const auto* put = get_if<rpc::PutRequest>(&op.request)) cost += put_cost(*put);
+      const auto* nested = get_if<rpc::TxnRequest>(&op.request);
+      if (context.release_does(Change::NestedPutsCountTowardQuota) && nested != nullptr) {
+        cost += txn_cost(context, *nested);
+      }
+    }
+    most = std::max(most, cost);
+  }
+  return most;
+}
+
+std::int64_t request_cost(const Context& context, const rpc::Request& request) {
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) return put_cost(*put);
+  if (const auto* txn = get_if<rpc::TxnRequest>(&request)) return txn_cost(context, *txn);
+  return is_grant(request) ? 64 : 0;
+}
+
+}  // namespace
+
+Result<void> may_apply(const Context& context, const rpc::InternalRequest& request) {
+  const Alarms& alarms = context.run.alarms;
+  if (is_blocked_when_corrupt(request.request) &&
+      !context.guards(!alarms.any(rpc::AlarmType::Corrupt), "no CORRUPT alarm is active")) {
+    return fail(Errc::CorruptCluster);
+  }
+  if (takes_space(context, request.request) &&
+      !context.guards(!alarms.any(rpc::AlarmType::NoSpace), "no NOSPACE alarm is active")) {
+    return fail(Errc::NoSpace);
+  }
+  if (context.has_bug(Bug::LeaseRevokeWithoutRootToken) &&
+      bug_revokes_unchecked(context, request.request)) {
+    return {};
+  }
+  const auth::AuthInfo who{.username = request.username, .revision = request.auth_revision};
+  return authorize_entry(context, who, request.request);
+}
+
+bool fits_quota(const Context& context, const rpc::Request& request) {
+  const std::int64_t quota = context.settings().store.quota_bytes;
+  const std::int64_t cost = request_cost(context, request);
+  if (quota < 0 || (cost == 0 && !holds_alternative<rpc::TxnRequest>(request))) return true;
+  if (context.release_does(Change::TxnsWithoutPutsSkipQuota) && cost == 0) return true;
+  const auto size = static_cast<std::int64_t>(context.run.backend.size());
+  return context.guards(size + cost < quota, "the request fits the backend's quota",
+                        {{"size", size}, {"cost", cost}, {"quota", quota}});
+}
+
+// Both branches must be allowed, whichever will be taken.
+Result<void> may_run_txn(const Context& context, const auth::AuthInfo& who,
+                         const rpc::TxnRequest& txn) {
+  for (const rpc::Compare& compare : txn.compare) {
+    const auto allowed =
+        context.run.auth.may_read(who, compare.key, compare.range_end, context.guards);
+    if (!allowed) return allowed;
+  }
+  for (const auto* branch : {&txn.success, &txn.failure}) {
+    for (const rpc::RequestOp& op : *branch) {
+      // Otherwise a user could wrap any forbidden operation in a transaction (etcd's checkTxnReqsPermission).
+      if (!context.rule(SafetyRule::CheckTxnPermissions)) continue;
+      const auto allowed = may_run_op(context, who, op);
+      if (!allowed) return allowed;
+    }
+  }
+  return {};
+}
+
+// Using a lease requires write permission on all its keys, since they expire together.
+Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& who, LeaseId id) {
+  for (const Blob& key : context.run.lessor.keys_of(id)) {
+    const auto allowed = context.run.auth.may_write(who, key, {}, context.guards);
+    if (!allowed) return allowed;
+  }
+  return {};
+}
+
+}  // namespace orrery::server

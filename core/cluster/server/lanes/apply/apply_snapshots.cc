@@ -1,0 +1,105 @@
+// Implements the apply lane's phases between entries: installing a snapshot from the leader before a job, and taking or
+// sending one after it.
+//   from: etcd server/etcdserver/server.go (applyAll, snapshotIfNeededAndCompactRaftLog)
+#include "base/assert.h"
+#include "base/safety_rules.h"
+#include "server/lanes/apply/apply_parts.h"
+
+namespace orrery::server {
+namespace {
+
+using ApplyPhase = ApplyLane::Phase;
+
+// Runs one phase of a backend commit, and returns true after the last. The commit precedes taking or sending a
+// snapshot, so that the file's consistent index is not behind the snapshot.
+bool commit_ahead(Context& context) {
+  context.trace_call();
+  ApplyLane& lane = context.run.apply;
+  if (!lane.commit) {
+    acquire(context.run.batch_tx, LaneKind::Apply);
+    if (!context.release_does(Change::CommitHookSavesIndex)) save_consistent_index(context);
+    lane.commit = CommitFrame{};
+  }
+  return run_and_unlock(context, lane.commit);
+}
+
+void make_snapshot(Context& context) {
+  begin_snapshot(context);
+  // Up to etcd 3.5, a separate goroutine saves the snapshot. From 3.6 on, the apply loop waits for it.
+  if (context.release_does(Change::ApplyWaitsForSnapshot)) {
+    context.run.apply.phase = ApplyPhase::AwaitSnapshot;
+    return;
+  }
+  after_snapshot(context);
+}
+
+}  // namespace
+
+bool must_install(const ApplyLane& lane) {
+  const ApplyJob& job = *lane.jobs.front();
+  return !job.snapshot.empty() && lane.installed_job != job.no;
+}
+
+// A follower may need a snapshot while there is nothing to apply. etcd gives its apply loop an empty job for that.
+void begin_job(Context& context) {
+  ApplyLane& lane = context.run.apply;
+  if (lane.jobs.empty()) {
+    lane.phase = ApplyPhase::CommitMerge;
+    return;
+  }
+  lane.install = InstallFrame{};
+  lane.phase = ApplyPhase::Install;
+}
+
+void install(Context& context) {
+  ApplyLane& lane = context.run.apply;
+  check(lane.install.has_value(), "the install phase has its frame");
+  if (!run_frame(context, *lane.install)) return;
+  lane.install.reset();
+  lane.installed_job = lane.jobs.front()->no;
+  lane.phase = ApplyPhase::Begin;
+  if (lane.jobs.front()->entries.empty()) end_job(context);
+}
+
+void end_job(Context& context) {
+  VolatileState& run = context.run;
+  ApplyLane& lane = run.apply;
+  lane.jobs_done = lane.jobs.front()->no;
+  lane.jobs.drop_front(1);
+  lane.next_entry = 0;
+  lane.phase = ApplyPhase::Begin;
+  if (wants_snapshot(run, context.settings(), context.behavior())) {
+    lane.phase = ApplyPhase::Decide;
+  } else if (!run.snap_send.asked.empty()) {
+    lane.phase = ApplyPhase::CommitMerge;
+  }
+}
+
+void decide(Context& context) {
+  context.trace_call();
+  const bool to_disk = wants_snapshot_on_disk(context.run, context.settings(), context.behavior());
+  // A restart replays only the log after the snapshot, so the backend must have everything before it (section 7).
+  if (!to_disk || !context.rule(SafetyRule::BackendBeforeSnapshot)) return make_snapshot(context);
+  context.run.apply.phase = ApplyPhase::CommitFirst;
+}
+
+void commit_first(Context& context) {
+  if (commit_ahead(context)) make_snapshot(context);
+}
+
+void after_snapshot(Context& context) {
+  const bool asked = !context.run.snap_send.asked.empty();
+  context.run.apply.phase = asked ? ApplyPhase::CommitMerge : ApplyPhase::Begin;
+}
+
+void commit_merge(Context& context) {
+  if (commit_ahead(context)) context.run.apply.phase = ApplyPhase::Merge;
+}
+
+void merge(Context& context) {
+  context.trace_call();
+  send_merged_snapshot(context);
+  context.run.apply.phase = ApplyPhase::Begin;
+}
+
+}  // namespace orrery::server

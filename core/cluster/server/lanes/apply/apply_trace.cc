@@ -1,0 +1,34 @@
+// Records the entries that took long to apply.
+#include "base/text.h"
+#include "server/lanes/apply/apply_parts.h"
+
+namespace orrery::server {
+
+// A threshold of one nanosecond traces every entry, because most entries take no simulated time at all.
+bool is_traced(const Context& context, Nanos took) {
+  const Nanos threshold = context.settings().calls.apply_warning;
+  return threshold <= Nanos(1) || took > threshold;
+}
+
+void trace_if_slow(Context& context, const raftpb::Entry& entry) {
+  VolatileState& run = context.run;
+  ApplyLane& lane = run.apply;
+  const Nanos took = context.now() - lane.began.value();
+  if (!is_traced(context, took)) return;
+  lane.traces.push_back({.index = entry.index,
+                         .request = lane.what,
+                         .began = lane.began,
+                         .took = took,
+                         .error = lane.error ? lane.error->detail : std::string(),
+                         .committed = run.raft.log().committed(),
+                         .applied = run.applied,
+                         .consistent = run.consistent});
+  if (lane.traces.size() > kTraces) lane.traces.drop_front(1);
+  if (!context.step.noting()) return;
+  context.step.note(
+      text("n{}: apply of entry {} took {} us (committed {}, applied {}, consistent {})",
+           context.member.no(), entry.index.value(), took.value() / 1000,
+           run.raft.log().committed().value(), run.applied.value(), run.consistent.value()));
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,208 @@
+// Handles the calls of the Cluster service: adding, removing, updating, promoting and listing members.
+//   differs: before a membership change, etcd checks which peers are connected. A simulated follower receives
+//            messages only from the leader, so it treats every member that has ever started as connected.
+//   from: etcd server/etcdserver/server.go (AddMember, PromoteMember, RemoveMember), api/v3rpc/member.go
+#include <algorithm>
+
+#include "base/overloaded.h"
+#include "server/lanes/handler/handler_parts.h"
+
+namespace orrery::server {
+namespace {
+
+using HandlerPhase = HandlerLane::Phase;
+using raftpb::ConfChangeType;
+
+void propose(HandlerLane& handler, ConfChangeType type, const rpc::Member& member,
+             bool is_promote = false) {
+  raftpb::ConfChange change;
+  change.type = type;
+  change.node_id = member.id;
+  if (type != ConfChangeType::RemoveNode) {
+    change.context = Blob(to_json(ChangeContext{.member = member, .is_promote = is_promote}));
+  }
+  handler.change = change;
+  handler.after_apply = HandlerPhase::Serve;
+  handler.phase = HandlerPhase::Propose;
+}
+
+// Whether the connection to a peer has been up for etcd's HealthInterval. Peers in other processes report their
+// connections. In the simulator only the leader hears from every peer, so a follower counts as connected any member
+// that has started at least once.
+bool is_connected(const Context& context, const rpc::Member& member) {
+  if (member.id == context.member.id()) return true;
+  const VolatileState& run = context.run;
+  const bool is_told = context.settings().members.others_outside;
+  if (!is_told && !is_leader(run)) return !member.name.empty();
+  const Nanos since = context.now() - seconds(5).value();
+  if (active_before(run, member.id, since)) return true;
+  if (is_told) return false;
+  // A newly elected leader cannot have heard from every member for that long, even if all connections work.
+  const bool is_new =
+      run.leader_since > since &&
+      std::ranges::any_of(run.active_since, [&](const auto& peer) { return peer.second < since; });
+  return is_new && run.active_since.contains(member.id);
+}
+
+// Counts the connected voters, including this member.
+std::size_t connected_voters(const Context& context) {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(context.run.membership.members(), [&](const auto& row) {
+        return !row.second.is_learner && is_connected(context, row.second);
+      }));
+}
+
+// Older releases require every voter to be connected. Newer ones require a majority of the voters plus the new
+// member, which counts as down. A single member may always add a second.
+bool may_add(const Context& context) {
+  const std::size_t voters = context.run.membership.voters();
+  std::size_t needed = voters;
+  if (context.release_does(Change::MemberAddNeedsOnlyQuorum) && voters != 1) {
+    needed = (voters + 1) / 2 + 1;
+  }
+  const std::size_t connected = connected_voters(context);
+  return context.guards(connected >= needed, "enough voters have been connected for 5 seconds",
+                        {{"connected", connected}, {"needed", needed}});
+}
+
+// A member that was never connected may be removed, because no quorum depends on it.
+bool may_remove(const Context& context, NodeId id) {
+  const Guards& guards = context.guards;
+  const rpc::Member* member = context.run.membership.find(id);
+  const bool is_told = context.settings().members.others_outside;
+  const bool is_met = is_told || is_leader(context.run)
+                          ? context.run.active_since.contains(id)
+                          : member == nullptr || !member->name.empty();
+  const bool is_self = id == context.member.id();
+  if (guards(!is_self && !is_met, "the member to remove is not connected")) return true;
+  const std::size_t connected = connected_voters(context);
+  const std::size_t needed = 1 + (context.run.membership.voters() - 1) / 2;
+  return guards(connected >= needed + 1, "a majority stays connected after the member is removed",
+                {{"connected", connected}, {"needed without it", needed}});
+}
+
+void add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& request) {
+  rpc::Member member;
+  member.peer_urls = normalized_urls(request.peer_urls);
+  member.is_learner = request.is_learner;
+  if (!are_valid_urls(member.peer_urls)) return refuse(handler, Errc::MemberUrlsInvalid);
+  // The time is at least one second, so that the ID differs from that of an initial member with the same URLs.
+  member.id = member_id(member.peer_urls, context.wall_clock().value() / 1'000'000'000 + 1,
+                        context.member.plan().token);
+  const Membership& members = context.run.membership;
+  if (context.settings().members.strict_reconfig && !request.is_learner) {
+    const auto ready = members.ready_to_add_voter(context.guards);
+    if (!ready) return refuse(handler, ready.error());
+  }
+  if (context.settings().members.strict_reconfig && !may_add(context)) {
+    return refuse(handler, Errc::UnhealthyCluster);
+  }
+  handler.changed = member.id;
+  propose(handler, request.is_learner ? ConfChangeType::AddLearnerNode : ConfChangeType::AddNode,
+          member);
+}
+
+void remove(Context& context, HandlerLane& handler, const rpc::MemberRemoveRequest& request) {
+  const Membership& members = context.run.membership;
+  const bool known = members.find(request.id) != nullptr;
+  if (known && context.settings().members.strict_reconfig && !members.is_learner(request.id)) {
+    const auto ready = members.ready_to_remove(request.id, context.guards);
+    if (!ready) return refuse(handler, ready.error());
+    if (!may_remove(context, request.id)) {
+      return refuse(handler, Errc::UnhealthyCluster);
+    }
+  }
+  rpc::Member member;
+  member.id = request.id;
+  propose(handler, ConfChangeType::RemoveNode, member);
+}
+
+void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateRequest& request) {
+  if (!are_valid_urls(normalized_urls(request.peer_urls))) {
+    return refuse(handler, Errc::MemberUrlsInvalid);
+  }
+  rpc::Member member;
+  member.id = request.id;
+  member.peer_urls = request.peer_urls;
+  member.is_learner = context.run.membership.is_learner(request.id);
+  // etcd #21694: the change does not say that the member is a learner.
+  if (context.has_bug(Bug::MemberUpdateClearsLearner)) member.is_learner = false;
+  if (context.release_does(Change::UpdateClearsLearner)) member.is_learner = false;
+  propose(handler, ConfChangeType::UpdateNode, member);
+}
+
+// Only the leader knows how far a learner has caught up.
+void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteRequest& request) {
+  VolatileState& run = context.run;
+  if (!is_leader(run)) {
+    handler.phase = HandlerPhase::Forward;
+    // Without the token the leader refuses, and the follower retries until the call times out.
+    if (!context.release_does(Change::FollowersForwardTokens) && run.auth.enabled()) {
+      handler.phase = HandlerPhase::WaitPeer;
+      handler.retry_at = handler.deadline;
+    }
+    return;
+  }
+  const raft::ProgressMap* progress = run.raft.progress();
+  const auto* learner = progress == nullptr ? nullptr : progress->find(request.id);
+  const std::uint64_t match = learner == nullptr ? 0 : learner->match.value();
+  const std::uint64_t own = run.raft.log().last_index().value();
+  const bool in_sync =
+      context.guards(learner == nullptr || match * 10 >= own * 9,
+                     "the learner's matchIndex is at least 90% of the leader's last index",
+                     {{"learner", match}, {"leader", own}});
+  if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
+  const rpc::Member* member = run.membership.find(request.id);
+  if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
+  if (!member->is_learner) return refuse(handler, Errc::MemberNotLearner);
+  const auto ready = run.membership.ready_to_promote(request.id, context.guards);
+  if (context.settings().members.strict_reconfig && !ready) return refuse(handler, ready.error());
+  rpc::Member change = *member;
+  propose(handler, ConfChangeType::AddNode, change, true);
+}
+
+}  // namespace
+
+void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
+                   const rpc::ClusterRequest& request) {
+  visit(Overloaded{
+            [&](const rpc::MemberAddRequest& r) { add(context, handler, r); },
+            [&](const rpc::MemberRemoveRequest& r) { remove(context, handler, r); },
+            [&](const rpc::MemberUpdateRequest& r) { update(context, handler, r); },
+            [&](const rpc::MemberPromoteRequest& r) { promote(context, handler, r); },
+            [&](const rpc::MemberListRequest& r) {
+              if (r.linearizable) return await_read(context, no, handler);
+              handler.phase = HandlerPhase::Serve;
+            },
+            [&](const auto&) { handler.phase = HandlerPhase::Propose; },
+        },
+        request);
+}
+
+void serve_cluster(Context& context, HandlerLane& handler, const rpc::ClusterRequest& request) {
+  context.trace_call();
+  const Membership& members = context.run.membership;
+  const rpc::ResponseHeader top = header(context, 0);
+  answer(handler, visit(Overloaded{
+                            [&](const rpc::MemberAddRequest&) -> rpc::ClusterResponse {
+                              const rpc::Member* added = members.find(handler.changed);
+                              return rpc::MemberAddResponse{
+                                  top, added == nullptr ? rpc::Member{} : *added, members.list()};
+                            },
+                            [&](const rpc::MemberRemoveRequest&) -> rpc::ClusterResponse {
+                              return rpc::MemberRemoveResponse{top, members.list()};
+                            },
+                            [&](const rpc::MemberUpdateRequest&) -> rpc::ClusterResponse {
+                              return rpc::MemberUpdateResponse{top, members.list()};
+                            },
+                            [&](const rpc::MemberPromoteRequest&) -> rpc::ClusterResponse {
+                              return rpc::MemberPromoteResponse{top, members.list()};
+                            },
+                            [&](const auto&) -> rpc::ClusterResponse {
+                              return rpc::MemberListResponse{top, members.list()};
+                            },
+                        },
+                        request));
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,62 @@
+// Forwards the calls that only the leader can serve and that do not go through Raft: lease renewals, a lease's time to
+// live, and a learner's promotion. Raft forwards proposals itself.
+//   from: etcd server/etcdserver/v3_server.go (LeaseRenew, LeaseTimeToLive), server.go (PromoteMember)
+#include "server/lanes/handler/handler_parts.h"
+
+namespace orrery::server {
+namespace {
+
+using HandlerPhase = HandlerLane::Phase;
+
+constexpr Nanos kAskAgain = millis(500);  // until a leader that does not answer is asked again
+
+}  // namespace
+
+void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
+  if (context.now() >= handler.deadline) {
+    return refuse(handler, Errc::Timeout);
+  }
+  if (is_leader(context.run)) {
+    const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
+    const bool renews = lease != nullptr && holds_alternative<rpc::LeaseKeepAliveRequest>(*lease);
+    handler.phase = lease != nullptr ? HandlerPhase::Serve : HandlerPhase::Admit;
+    if (renews) begin_renewal(context, no, handler);
+    // A new leader cannot renew leases until its lessor is promoted, so it tries again later.
+    if (!renews || context.run.lessor.is_primary()) return;
+    handler.phase = HandlerPhase::WaitPeer;
+    handler.asked = {};
+    handler.retry_at = context.now() + kAskAgain.value();
+    return;
+  }
+  handler.asked = member_address(number_of(context.member, context.run.seen_leader));
+  handler.retry_at = context.now() + kAskAgain.value();
+  handler.phase = HandlerPhase::WaitPeer;
+  if (handler.asked.no == 0) return;  // its address is not known
+  context.send(handler.asked, Channel::Calls,
+               CallRequest{.call = no, .request = handler.request, .token = {}});
+}
+
+void receive_peer_answer(Context& context, const Address& from, const CallAnswer& answer) {
+  context.trace_call();
+  if ((answer.call & kVersionsCall) != 0) return receive_version(context, from, answer);
+  if ((answer.call & kCorruptionCall) != 0) return receive_hash(context, from, answer);
+  HandlerLane* handler = context.run.handlers.edit(answer.call);
+  if (handler == nullptr || handler->phase != HandlerPhase::WaitPeer || handler->asked != from) {
+    return;
+  }
+  // That member is no longer the leader. The next retry goes to its successor.
+  if (answer.error && answer.error->code == Errc::NotLeader) return;
+  context.touch_handler(answer.call);
+  handler->error = answer.error;
+  handler->phase = HandlerPhase::Answer;
+  if (answer.error) return;
+  const rpc::ResponseHeader* own = rpc::header_of(handler->response);
+  const std::int64_t revision =
+      own->revision != 0 ? own->revision : context.run.store.current_revision();
+  handler->response = answer.response;
+  rpc::ResponseHeader* top = rpc::edit_header(handler->response);
+  if (top != nullptr) *top = header(context, revision);
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,213 @@
+// Handles the calls of the Lease service. Grants and revocations go through the log. Renewals do not: the primary
+// lessor, on the leader, serves them from memory.
+//   from: etcd server/etcdserver/v3_server.go (LeaseGrant, LeaseRenew, LeaseTimeToLive), api/v3rpc/lease.go
+#include <algorithm>
+#include <utility>
+
+#include "base/overloaded.h"
+#include "base/safety_rules.h"
+#include "datadir/entry_payload.h"
+#include "server/lanes/handler/handler_parts.h"
+
+namespace orrery::server {
+namespace {
+
+using HandlerPhase = HandlerLane::Phase;
+
+rpc::LeaseKeepAliveResponse& response_of(HandlerLane& renewal) {
+  return get<rpc::LeaseKeepAliveResponse>(get<rpc::LeaseResponse>(renewal.response));
+}
+
+// The header was filled in when the renewal arrived, so its revision is never one at which the lease had already ended.
+void answer_renewal(HandlerLane& handler, LeaseId id, std::int64_t ttl) {
+  rpc::LeaseKeepAliveResponse& response = response_of(handler);
+  response.id = id;
+  response.ttl = ttl;
+  handler.phase = HandlerPhase::Answer;
+}
+
+LeaseId renewed(const HandlerLane& handler) {
+  return get<rpc::LeaseKeepAliveRequest>(get<rpc::LeaseRequest>(handler.request)).id;
+}
+
+rpc::LeaseTimeToLiveResponse time_to_live(const Context& context,
+                                          const rpc::LeaseTimeToLiveRequest& request) {
+  const lease::Lessor& lessor = context.run.lessor;
+  rpc::LeaseTimeToLiveResponse out;
+  out.header = header(context, context.run.store.current_revision());
+  out.id = request.id;
+  out.ttl = -1;
+  const lease::Lease* lease = lessor.find(request.id);
+  if (lease == nullptr) return out;
+  out.ttl = lessor.time_to_live(request.id, context.now());
+  out.granted_ttl = lease->ttl;
+  if (request.keys) out.keys = lessor.keys_of(request.id);
+  return out;
+}
+
+rpc::LeaseLeasesResponse list_leases(const Context& context) {
+  rpc::LeaseLeasesResponse out;
+  out.header = header(context, context.run.store.current_revision());
+  std::vector<std::pair<Nanos, LeaseId>> order;  // by expiry, then by ID
+  for (const auto& [id, lease] : context.run.lessor.leases()) {
+    order.emplace_back(lease.expiry.value_or(Nanos(0)), id);
+  }
+  std::ranges::sort(order);
+  for (const auto& [expiry, id] : order) out.leases.push_back({.id = id});
+  return out;
+}
+
+bool grants(const raftpb::Entry& entry, LeaseId id) {
+  if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return false;
+  const auto request = datadir::decode_payload(entry.data);
+  const auto* grant = request ? lease_request<rpc::LeaseGrantRequest>(request->request) : nullptr;
+  return grant != nullptr && grant->id == id;
+}
+
+// The bug is in the gRPC handler. The peer handler for forwarded renewals has always waited.
+bool bug_renews_without_waiting(const ConstContext& context, const HandlerLane& handler) {
+  if (!context.release_does(Change::ForwardedRenewalsWaitForApply)) return true;
+  return handler.client.kind != Address::Kind::Member;
+}
+
+// A follower may acknowledge a grant before the leader has applied it. The leader must wait, or it would answer a
+// renewal with "lease not found" (etcd #13690).
+bool is_grant_under_way(const ConstContext& context, const HandlerLane& handler) {
+  const VolatileState& run = context.run;
+  const LeaseId id = renewed(handler);
+  if (!run.lessor.is_primary() || run.lessor.find(id) != nullptr) return false;
+  if (context.has_bug(Bug::LeaseRenewBeforeApplied) &&
+      bug_renews_without_waiting(context, handler)) {
+    return false;
+  }
+  const raft::Log& log = run.raft.log();
+  const Index from = std::max(run.applied + 1, log.first_index());
+  for (Index at = from; at <= log.committed(); ++at) {
+    if (grants(log.at(at), id)) return !context.guards(false, "the lease's grant is applied");
+  }
+  return false;
+}
+
+// Reports whether the server still considers itself the leader although Raft already knows of another.
+// differs: before renewing a lease, an etcd leader that has stalled confirms its leadership with its peers; Orrery's
+//   leader checks only its own Raft state.
+bool was_replaced(const Context& context) {
+  // etcd #15247: the leadership is not checked.
+  if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return false;
+  if (!context.release_does(Change::DeposedLeaderRefusesRenewals)) return false;
+  return is_leader(context.run) && !context.run.raft.is_leader();
+}
+
+}  // namespace
+
+void admit_lease(Context& context, std::uint64_t no, HandlerLane& handler,
+                 const rpc::LeaseRequest& request) {
+  visit(Overloaded{
+            [&](const rpc::LeaseKeepAliveRequest&) {
+              rpc::LeaseKeepAliveResponse response;
+              response.header = header(context, context.run.store.current_revision());
+              handler.response = rpc::LeaseResponse(response);
+              begin_renewal(context, no, handler);
+            },
+            [&](const rpc::LeaseTimeToLiveRequest&) {
+              handler.phase = is_leader(context.run) ? HandlerPhase::Serve : HandlerPhase::Forward;
+            },
+            [&](const rpc::LeaseLeasesRequest&) { handler.phase = HandlerPhase::Serve; },
+            [&](const auto&) { handler.phase = HandlerPhase::Propose; },
+        },
+        request);
+}
+
+void serve_lease(Context& context, HandlerLane& handler, const rpc::LeaseRequest& request) {
+  if (const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(&request)) {
+    return answer(handler, rpc::LeaseResponse(time_to_live(context, *ttl)));
+  }
+  answer(handler, rpc::LeaseResponse(list_leases(context)));
+}
+
+// A lease without an ID gets one that cannot repeat: a request ID without its sign bit.
+rpc::Request lease_proposal(Context& context, const rpc::LeaseRequest& request) {
+  const auto* grant = get_if<rpc::LeaseGrantRequest>(&request);
+  if (grant == nullptr || grant->id != LeaseId(0)) return request;
+  rpc::LeaseGrantRequest out = *grant;
+  const std::uint64_t id = ++context.run.next_request_id;
+  out.id = LeaseId(static_cast<std::int64_t>(id & 0x7fff'ffff'ffff'ffffU));
+  return rpc::LeaseRequest(out);
+}
+
+// -- Renewals
+
+void begin_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
+  handler.phase = HandlerPhase::Renew;
+  const bool waits = is_grant_under_way(ConstContext(context.member, context.guards), handler);
+  if (waits) context.run.waiting_for_apply.push_back(no);
+}
+
+Readiness renew_readiness(const ConstContext& context, const HandlerLane& handler) {
+  return is_grant_under_way(context, handler) ? ready_at(handler.deadline) : kReady;
+}
+
+void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
+  std::erase(context.run.waiting_for_apply, no);
+  if (context.now() >= handler.deadline) {
+    return refuse(handler, Errc::Timeout);
+  }
+  if (was_replaced(context)) return refuse(handler, {Errc::Unmapped, "not a primary lessor"});
+  const LeaseId id = renewed(handler);
+  const auto found = context.run.lessor.begin_renew(id, context.guards);
+  if (!found) {
+    if (found.error().code == Errc::LeaseNotFound) return answer_renewal(handler, id, 0);
+    handler.phase = HandlerPhase::Forward;
+    return;
+  }
+  // An expired lease's revocation may be in the log already, and would break the promise of a new TTL (etcd's Renew).
+  if (!context.rule(SafetyRule::NoRenewalAfterExpiry,
+                    !context.run.lessor.is_expired(id, context.now()), "the lease has not expired",
+                    {{"lease", id}})) {
+    handler.phase = HandlerPhase::WaitRevoked;
+    return;
+  }
+  response_of(handler).ttl = 0;  // the answer if the lease is gone by Refresh
+  // etcd #20590: the lease is renewed as it was found here, even if it has been revoked by then.
+  if (context.has_bug(Bug::LeaseRenewNoRecheck)) {
+    response_of(handler).ttl = context.run.lessor.find(id)->ttl;
+  }
+  if (!context.run.lessor.must_clear_checkpoint(id)) {
+    handler.phase = HandlerPhase::Refresh;
+    return;
+  }
+  handler.proposal = rpc::LeaseRequest(rpc::LeaseCheckpointRequest{{{id, 0}}});
+  handler.after_apply = HandlerPhase::Refresh;
+  handler.phase = HandlerPhase::Propose;
+}
+
+Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane& handler) {
+  const auto& request = get<rpc::LeaseKeepAliveRequest>(get<rpc::LeaseRequest>(handler.request));
+  const bool ending =
+      context.run.lessor.is_primary() && context.run.lessor.find(request.id) != nullptr;
+  return context.guards(!ending, "the expired lease is revoked, or another member is the primary",
+                        {{"lease", request.id}})
+             ? kReady
+             : ready_at(handler.deadline);
+}
+
+void refresh(Context& context, HandlerLane& handler) {
+  context.trace_call();
+  const LeaseId id = renewed(handler);
+  const auto ttl = context.run.lessor.finish_renew(id, context.now(), context.guards);
+  if (ttl) return answer_renewal(handler, id, *ttl);
+  if (ttl.error().code == Errc::LeaseNotFound) {
+    return answer_renewal(handler, id, response_of(handler).ttl);
+  }
+  handler.phase = HandlerPhase::Forward;
+}
+
+void touch_renewals(Context& context) {
+  for (const auto& [no, handler] : context.run.handlers) {
+    if (handler.phase != HandlerPhase::WaitRevoked) continue;
+    context.touch_handler(no);
+  }
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,216 @@
+// Handles the calls of the Maintenance service, except Snapshot (snapshot_call.cc).
+//   from: etcd server/etcdserver/api/v3rpc/maintenance.go, server.go (MoveLeader), v3_server.go (Downgrade)
+#include <algorithm>
+#include <utility>
+
+#include "base/overloaded.h"
+#include "server/lanes/handler/handler_parts.h"
+
+namespace orrery::server {
+namespace {
+
+using HandlerPhase = HandlerLane::Phase;
+
+void move_leader(Context& context, HandlerLane& handler, const rpc::MoveLeaderRequest& request) {
+  VolatileState& run = context.run;
+  if (!context.guards(is_leader(run), "this member leads")) {
+    return refuse(handler, Errc::NotLeader);
+  }
+  const rpc::Member* target = run.membership.find(request.target_id);
+  if (!context.guards(target != nullptr && !target->is_learner,
+                      "the target of the leadership transfer is a voter")) {
+    return refuse(handler, Errc::BadLeaderTransferee);
+  }
+  run.raft.transfer_leader(raft_io(context), request.target_id);
+  after_raft(context);
+  handler.deadline = context.now() + context.settings().calls.client_timeout.value();
+  handler.retry_at = context.now();
+  handler.phase = HandlerPhase::WaitLeader;
+}
+
+void add_storage_details(const Context& context, rpc::StatusResponse& out) {
+  const Membership& members = context.run.membership;
+  // The storage version follows the cluster version, and never gets ahead of it.
+  out.storage_version = is_older(members.version(), "3.6.0") ? "3.5.0" : members.version();
+  out.downgrade_info = members.downgrade();
+  const std::int64_t quota = context.settings().store.quota_bytes;
+  if (!context.release_does(Change::StatusReportsDefaultQuota) &&
+      quota == StoreSettings().quota_bytes) {
+    return;
+  }
+  out.db_size_quota = quota;
+}
+
+rpc::StatusResponse status(const Context& context) {
+  const VolatileState& run = context.run;
+  rpc::StatusResponse out;
+  out.header = header(context, run.store.current_revision());
+  out.version = release_of(context.member.plan().release());
+  out.db_size = static_cast<std::int64_t>(run.backend.size());
+  out.db_size_in_use = static_cast<std::int64_t>(run.backend.size_in_use());
+  out.leader = run.raft.leader();
+  out.raft_index = run.raft.log().committed().value();
+  out.raft_term = header(context, 0).raft_term;
+  out.raft_applied_index = run.applied_before_snapshot.value_or(run.applied).value();
+  out.is_learner = run.membership.is_learner(context.member.id());
+  if (out.leader == NodeId(0)) out.errors.emplace_back(wire_text(Errc::NoLeader));
+  for (const rpc::AlarmMember& alarm : run.alarms.list(rpc::AlarmType::None)) {
+    out.errors.push_back(to_text(alarm));
+  }
+  if (context.release_does(Change::StatusHasStorageDetails)) add_storage_details(context, out);
+  return out;
+}
+
+Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revision) {
+  const VolatileState& run = context.run;
+  if (!context.release_does(Change::HashesCompactedRevision) &&
+      !context.guards(revision <= 0 || revision > run.store.compact_revision(),
+                      "the revision is above the compaction revision (required only by etcd 3.4)",
+                      {{"asked", revision}})) {
+    return fail(Errc::Compacted);
+  }
+  const auto hash = run.store.hash_kv(run.backend, revision, context.guards);
+  if (!hash) return fail(hash.error());
+  rpc::HashKVResponse out;
+  out.header = header(context, run.store.current_revision());
+  out.hash = hash->hash;
+  out.compact_revision = hash->compact_revision;
+  if (context.release_does(Change::HashHasRevision)) out.hash_revision = hash->revision;
+  return out;
+}
+
+// -- Downgrades
+
+// Returns the target as a cluster version. A cluster can go down one minor version, and only one downgrade runs at a
+// time.
+Result<std::string> downgrade_target(const Context& context, const std::string& version) {
+  const Membership& members = context.run.membership;
+  const Guards& guards = context.guards;
+  const auto target = as_cluster_version(version);
+  if (!guards(target.has_value(), "the downgrade target is a valid version number")) {
+    return fail(Errc::DowngradeTargetFormat);
+  }
+  if (!guards(!members.version().empty(), "the cluster's version is decided")) {
+    return fail(Errc::Unmapped, "etcdserver: cluster version not found during downgrade");
+  }
+  const auto [major, minor] = version_numbers(members.version());
+  if (!guards(version_numbers(*target) == std::pair(major, minor - 1),
+              "the downgrade target is one minor version below the cluster's version")) {
+    return fail(Errc::DowngradeTargetInvalid);
+  }
+  if (!guards(!members.downgrade().enabled, "no downgrade is under way")) {
+    return fail(Errc::DowngradeInProcess);
+  }
+  return *target;
+}
+
+void answer_downgrade(Context& context, HandlerLane& handler) {
+  rpc::DowngradeResponse out;
+  out.header = header(context, context.run.store.current_revision());
+  out.version = context.run.membership.version();
+  if (context.release_does(Change::DowngradeOmitsPatch)) {
+    out.version.resize(std::min(out.version.rfind('.'), out.version.size()));
+  }
+  answer(handler, rpc::MaintenanceResponse(out));
+}
+
+void propose_downgrade(HandlerLane& handler, rpc::DowngradeInfoSetRequest change) {
+  handler.proposal = rpc::ClusterRequest(std::move(change));
+  handler.after_apply = HandlerPhase::Serve;
+  handler.phase = HandlerPhase::Propose;
+}
+
+// Runs after the linearizable read, and again once its proposal has been applied.
+void downgrade(Context& context, HandlerLane& handler, const rpc::DowngradeRequest& request) {
+  if (handler.proposal) return answer_downgrade(context, handler);
+  if (request.action == rpc::DowngradeAction::Cancel) {
+    const bool under_way =
+        context.guards(context.run.membership.downgrade().enabled, "a downgrade is under way");
+    if (context.release_does(Change::NeedlessDowngradeCancelSucceeds) && !under_way) {
+      return answer_downgrade(context, handler);
+    }
+    if (!under_way) return refuse(handler, Errc::NoInflightDowngrade);
+    return propose_downgrade(handler, {.enabled = false, .version = {}});
+  }
+  auto target = downgrade_target(context, request.version);
+  if (!target) return refuse(handler, target.error());
+  if (request.action == rpc::DowngradeAction::Validate) return answer_downgrade(context, handler);
+  propose_downgrade(handler, {.enabled = true, .version = std::move(*target)});
+}
+
+}  // namespace
+
+void admit_maintenance(Context& context, std::uint64_t no, HandlerLane& handler,
+                       const rpc::MaintenanceRequest& request) {
+  visit(Overloaded{
+            [&](const rpc::AlarmRequest&) { handler.phase = HandlerPhase::Propose; },
+            [&](const rpc::MoveLeaderRequest& r) { move_leader(context, handler, r); },
+            [&](const rpc::StatusRequest&) { handler.phase = HandlerPhase::Serve; },
+            [&](const rpc::HashRequest&) { handler.phase = HandlerPhase::Serve; },
+            [&](const rpc::HashKVRequest&) { handler.phase = HandlerPhase::Serve; },
+            [&](const rpc::DefragmentRequest&) {
+              handler.phase = HandlerPhase::Defrag;
+              handler.defrag = DefragFrame{};
+              context.run.waiting_for_batch_tx.push_back(no);
+            },
+            [&](const rpc::SnapshotRequest&) {
+              handler.phase = HandlerPhase::SnapshotCommit;
+              context.run.waiting_for_batch_tx.push_back(no);
+            },
+            [&](const rpc::DowngradeRequest&) {
+              if (!context.release_does(Change::DowngradeExists)) {
+                return refuse(handler, {Errc::Unmapped,
+                                        "unknown method Downgrade for service "
+                                        "etcdserverpb.Maintenance"});
+              }
+              await_read(context, no, handler);
+            },
+        },
+        request);
+}
+
+void serve_maintenance(Context& context, HandlerLane& handler,
+                       const rpc::MaintenanceRequest& request) {
+  context.trace_call();
+  if (const auto* change = get_if<rpc::DowngradeRequest>(&request)) {
+    return downgrade(context, handler, *change);
+  }
+  if (holds_alternative<rpc::StatusRequest>(request)) {
+    return answer(handler, rpc::MaintenanceResponse(status(context)));
+  }
+  if (const auto* hash = get_if<rpc::HashKVRequest>(&request)) {
+    const auto response = hash_kv(context, hash->revision);
+    if (!response) return refuse(handler, response.error());
+    return answer(handler, rpc::MaintenanceResponse(*response));
+  }
+  rpc::HashResponse out;
+  out.header = header(context, context.run.store.current_revision());
+  out.hash = context.run.backend.hash(false);
+  answer(handler, rpc::MaintenanceResponse(out));
+}
+
+void wait_leader(Context& context, HandlerLane& handler) {
+  context.trace_call();
+  const auto& request = get<rpc::MoveLeaderRequest>(get<rpc::MaintenanceRequest>(handler.request));
+  if (context.guards(context.run.seen_leader == request.target_id,
+                     "the leadership has moved to the target")) {
+    return answer(handler, rpc::MaintenanceResponse(rpc::MoveLeaderResponse{}));
+  }
+  if (context.now() >= handler.deadline) {
+    return refuse(handler, Errc::LeaderTransferTimeout);
+  }
+  handler.retry_at = context.now() + context.settings().raft.tick.value();
+}
+
+void defragment(Context& context, std::uint64_t no, HandlerLane& handler) {
+  if (handler.defrag->phase == DefragFrame::Phase::Lock) {
+    std::erase(context.run.waiting_for_batch_tx, no);
+  }
+  const Result<bool> ended = run_frame(context, *handler.defrag);
+  if (ended && !*ended) return;
+  handler.defrag.reset();
+  if (!ended) return refuse(handler, ended.error());
+  answer(handler, rpc::MaintenanceResponse(rpc::DefragmentResponse{}));
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,107 @@
+// Hands each arriving packet to the code that handles it. A call starts a handler lane, and a new watch stream its two
+// lanes.
+#include <utility>
+
+#include "server/context.h"
+#include "server/failpoints.h"
+
+namespace orrery::server {
+namespace {
+
+void on_call(Context& context, const Packet& packet, const CallRequest& request) {
+  context.trace_call();
+  const std::uint64_t no = context.run.next_handler++;
+  HandlerLane handler;
+  handler.client = packet.from;
+  handler.call = request.call;
+  handler.request = request.request;
+  handler.token = request.token;
+  const auto issued_at = auth::token_index(request.token);
+  if (issued_at && Index(*issued_at) > context.run.applied) {
+    context.run.waiting_for_apply.push_back(no);
+  }
+  context.run.handlers.put(no, std::move(handler));
+  context.touch_handler(no);
+}
+
+// The first stream of a client opens its connection.
+void open_connection(Context& context, std::uint32_t client, const WatchCall& call) {
+  if (context.run.connections.contains(client)) return;
+  Http2Settings settings;
+  if (call.window != 0) settings.window = call.window;
+  if (call.frame != 0) settings.frame = call.frame;
+  context.run.connections.put(client, Http2Connection(settings));
+}
+
+void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
+  context.trace_call();
+  VolatileState& run = context.run;
+  const std::pair key{packet.from, call.stream};
+  const std::uint64_t* known = run.stream_numbers.find(key);
+  if (known == nullptr && call.needs_leader && has_lost_leader(run)) {
+    return send_no_leader(context, packet.from, call.stream);
+  }
+  open_connection(context, packet.from.no, call);
+  std::uint64_t no = known == nullptr ? 0 : *known;
+  if (known == nullptr) {
+    no = run.next_stream++;
+    run.stream_numbers.put(key, no);
+    StreamLane lane;
+    lane.client = packet.from;
+    lane.client_stream = call.stream;
+    lane.token = call.token;
+    lane.needs_leader = call.needs_leader;
+    lane.stream.id = watch::StreamId(no);
+    open_progress_ticker(context, lane);
+    run.streams.put(no, std::move(lane));
+    run.watches.open_stream(watch::StreamId(no));
+    run.connections.edit(packet.from.no)->open(call.stream);
+  }
+  if (run.streams.find(no)->closing) return;
+  run.streams.edit(no)->inbox.push_back(call.request);
+  run.waiting_streams.put(no, true);
+  context.member.touch_stream(no);
+}
+
+void receive(Context& context, const Packet& packet) {
+  if (const auto* message = get_if<raftpb::Message>(&packet.payload)) {
+    // Despite its name, this failpoint makes etcd's stream reader drop every message.
+    if (failpoint_error(context, "raftDropHeartbeat")) return;
+    receive_raft(context, packet.from.no, *message);
+  } else if (const auto* request = get_if<CallRequest>(&packet.payload)) {
+    on_call(context, packet, *request);
+  } else if (const auto* call = get_if<WatchCall>(&packet.payload)) {
+    on_watch_call(context, packet, *call);
+  } else if (const auto* answer = get_if<CallAnswer>(&packet.payload)) {
+    receive_peer_answer(context, packet.from, *answer);
+  } else if (const auto* reset = get_if<CallReset>(&packet.payload)) {
+    receive_reset(context, packet.from, *reset);
+  } else if (const auto* update = get_if<WindowUpdate>(&packet.payload)) {
+    receive_credit(context, packet.from, *update);
+  } else if (const auto* post = get_if<CopyOnWrite<SnapshotPost>>(&packet.payload)) {
+    receive_snapshot(context, packet.from, *post);
+  } else if (const auto* reply = get_if<SnapshotReply>(&packet.payload)) {
+    receive_snapshot_reply(context, *reply);
+  } else if (const auto* poll = get_if<v2watch::V2WatchRequest>(&packet.payload)) {
+    receive_v2_watch(context, packet.from, *poll);
+  } else if (const auto* notice = get_if<RemovedNotice>(&packet.payload)) {
+    receive_removed(context, *notice);
+  } else if (holds_alternative<ConnectionReset>(packet.payload)) {
+    receive_loss(context, packet.from);
+  } else if (const auto* made = get_if<ConnectionMade>(&packet.payload)) {
+    receive_connection(context, packet.from, made->member);
+  }
+}
+
+}  // namespace
+
+void deliver(Effects& step, Member& member, const Packet& packet) {
+  Context context(step, member);
+  try {
+    receive(context, packet);
+  } catch (const raft::Panic& panic) {
+    step.panic(panic.text);
+  }
+}
+
+}  // namespace orrery::server

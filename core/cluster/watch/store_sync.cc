@@ -1,0 +1,151 @@
+// Catches up unsynced watchers from the history. catch_up.cc serves one watcher, and students replace it in a lab.
+//   from: etcd server/storage/mvcc/watchable_store.go (syncWatchers)
+#include <algorithm>
+
+#include "base/assert.h"
+#include "base/safety_rules.h"
+#include "watch/events_by_watcher.h"
+#include "watch/store.h"
+
+namespace orrery::watch {
+
+namespace {
+
+// A watcher's events, limited to `limit` distinct revisions. The cut never falls inside a revision, because a client
+// must see a transaction's events together.
+struct Cut {
+  std::span<const WatcherMatch> kept;
+  std::int64_t more_revision = 0;  // the first revision left out; 0 = all kept
+};
+
+Cut cut_to_revisions(std::span<const WatcherMatch> matches, std::span<const Event> events,
+                     std::uint64_t limit) {
+  std::uint64_t revisions = 0;
+  std::int64_t last = 0;
+  for (std::size_t i = 0; i < matches.size(); ++i) {
+    const std::int64_t revision = events[matches[i].event].kv.mod_revision;
+    if (i == 0 || revision > last) ++revisions;
+    if (revisions > limit) return {matches.first(i), revision};
+    last = revision;
+  }
+  return {matches, 0};
+}
+
+}  // namespace
+
+// Chooses round-robin, so that watchers with a full channel cannot starve the others.
+Sequence<WatcherKey> WatchStore::pick_unsynced() {
+  Sequence<WatcherKey> out;
+  const std::uint64_t count = std::min<std::uint64_t>(turns_.size(), limits_.watchers_per_sync);
+  auto it = count == turns_.size() ? turns_.begin() : turns_.upper_bound(sync_cursor_);
+  while (out.size() < count) {
+    if (it == turns_.end()) it = turns_.begin();
+    out.push_back(it->first);
+    ++it;
+  }
+  if (!out.empty()) sync_cursor_ = out.back();
+  return out;
+}
+
+SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_t compact_revision,
+                                      const Guards& guards) {
+  SyncRound round{.current_revision = current_revision, .compact_revision = compact_revision};
+  const Sequence<WatcherKey> picked = pick_unsynced();
+  const bool all = picked.size() == unsynced_.size();
+  if (all) round.group = unsynced_;
+  for (const WatcherKey who : picked) {
+    Watcher* watcher = watchers_.edit(who);
+    if (!all) round.group.add(who, *watcher);
+    check(watcher->min_revision <= current_revision || watcher->restore,
+          "only a snapshot makes a watcher of the future unsynced");
+    // The scan would silently skip the compacted events. The client must be told, so that it can list the keys again
+    // (etcd's chooseAll).
+    if (!guards.rule(SafetyRule::CancelCompactedWatch, watcher->min_revision >= compact_revision,
+                     "the next revision that the watcher needs is not compacted",
+                     {{"minRev", watcher->min_revision}, {"compact revision", compact_revision}})) {
+      round.notices.push_back(who);
+      continue;
+    }
+    round.min_revision = std::min(round.min_revision, watcher->min_revision);
+    round.chosen.push_back(who);
+  }
+  // etcd #20693: a negative revision is encoded as bytes that sort after every record, so the scan finds nothing for
+  // any watcher of the round.
+  if (has_bug(Bug::WatchAcceptsRevMinusOne) && round.min_revision < 0)
+    round.min_revision = SyncRound::kNothing;
+  return round;
+}
+
+void WatchStore::give_events(SyncRound& round, const std::vector<Event>& events,
+                             const Guards& guards) {
+  MatchList matches;
+  for (std::uint32_t i = 0; i < events.size(); ++i) {
+    const std::int64_t revision = events[i].kv.mod_revision;
+    match_cost_ += round.group.watchers_for(events[i].kv.key, [&](WatcherKey who) {
+      const Watcher* watcher = watchers_.find(who);
+      // One scan serves all watchers and starts where the oldest needs it, which is too early for the others (etcd's
+      // newWatcherBatch).
+      if (watcher != nullptr &&
+          guards.rule(SafetyRule::SkipSeenEvents, watcher->min_revision <= revision,
+                      "the watcher has not seen the revision yet",
+                      {{"stream", who.stream},
+                       {"watch id", who.id},
+                       {"minRev", watcher->min_revision},
+                       {"event revision", revision}})) {
+        matches.push_back({who, i});
+      }
+    });
+  }
+  std::vector<PendingSend> found;  // sorted by WatcherKey
+  EventSharer sharer(events);
+  for_each_watcher(matches, [&](WatcherKey who, std::span<const WatcherMatch> its) {
+    const Cut cut = cut_to_revisions(its, events, limits_.revisions_per_batch);
+    found.push_back({who, sharer.events_of(cut.kept), cut.more_revision});
+  });
+  for (const WatcherKey who : round.chosen) {
+    const auto send = std::ranges::lower_bound(found, who, {}, &PendingSend::who);
+    const bool is_found = send != found.end() && send->who == who;
+    round.sends.push_back(is_found ? *send : PendingSend{.who = who});
+  }
+  round.chosen.clear();
+}
+
+Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
+  const WatcherKey who = round.notices.front();
+  round.notices.drop_front(1);
+  Watcher* watcher = watchers_.edit(who);
+  if (watcher == nullptr || watcher->place != Place::Unsynced) return {who, SendKind::Gone};
+  EventChannel& channel = streams_.edit(who.stream)->events;
+  const bool sent =
+      channel.push(WatchBatch{.watch_id = who.id, .compact_revision = round.compact_revision});
+  if (guards(sent, "the stream's event channel has a free slot for the compaction response",
+             {{"slots", channel.slots()}, {"watch id", who.id}})) {
+    move(who, *watcher, Place::Compacted);
+    return {who, SendKind::NoticeSent};
+  }
+  // etcd #17529: the watcher is marked synced, so it skips the compacted events without its client ever knowing.
+  if (has_bug(Bug::WatchSyncMarksUncancelledCompacted)) {
+    raise_min_revision(*watcher, round.current_revision, guards);
+    move(who, *watcher, Place::Synced);
+  }
+  // The error did not fit, so the watcher stays unsynced and the next round tries again.
+  return {who, SendKind::NoticeDeferred};
+}
+
+// Advances min_revision past the current revision, but never lowers it: a watcher that starts in the future would get
+// events from before its start (etcd #20221).
+void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revision,
+                                    const Guards& guards) const {
+  const std::int64_t next = current_revision + 1;
+  if (has_bug(Bug::WatchRestoreLowersMinrev)) {
+    watcher.min_revision = next;
+    return;
+  }
+  const bool future =
+      guards(watcher.min_revision > next,
+             "the first revision that the watcher needs is later than the store's next revision",
+             {{"minRev", watcher.min_revision}, {"current revision", current_revision}});
+  if (!future) watcher.min_revision = next;
+}
+
+}  // namespace orrery::watch

@@ -71,7 +71,7 @@ void draw_fault_list(Canvas& canvas, const Scene& scene, const std::vector<Fault
   const std::int64_t first = std::min(scene.view.row.value_or(0), most);
   canvas.scroll_rows({first, 0, most, rows});
   Rect line = canvas.line_at(canvas.px(4), pitch);
-  for (std::int64_t i = first; i < std::min(first + rows, std::ssize(faults)); ++i) {
+  for (std::int64_t i = first; i < std::min<std::int64_t>(first + rows, std::ssize(faults)); ++i) {
     draw_fault_line(canvas, line, faults[static_cast<std::size_t>(i)]);
     line.translate(0, pitch);
   }

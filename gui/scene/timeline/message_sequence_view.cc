@@ -93,9 +93,11 @@ class SequencePainter {
     const std::vector<std::size_t> all = sequence_positions(run_.branch_summary(), *scene_.steps);
     const std::int64_t past = std::ranges::upper_bound(all, now_) - all.begin();
     const auto page = static_cast<std::int64_t>(room);
-    const std::int64_t end = std::clamp(scene_.view.row.value_or(past + page / 4),
-                                        std::min(page, std::ssize(all)), std::ssize(all));
-    canvas_.scroll_rows({end, std::min(page, std::ssize(all)), std::ssize(all), page});
+    const std::int64_t end =
+        std::clamp<std::int64_t>(scene_.view.row.value_or(past + page / 4),
+                                 std::min<std::int64_t>(page, std::ssize(all)), std::ssize(all));
+    canvas_.scroll_rows(
+        {end, std::min<std::int64_t>(page, std::ssize(all)), std::ssize(all), page});
     const auto flying = past == std::ssize(all) && end == past ? rows_in_flight(room / 2)
                                                                : std::vector<SequenceRow>();
     // Hidden steps are found only by reading them, so more steps are read than there are rows.

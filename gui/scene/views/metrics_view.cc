@@ -142,7 +142,7 @@ class MetricsPainter {
     for (std::size_t i = first; i < end; ++i)
       draw_member(static_cast<std::uint32_t>(i + 1), row_top(i - first));
     const auto count = std::ssize(columns_);
-    const std::int64_t from = std::min(scene_.view.column.value_or(0), count - 1);
+    const std::int64_t from = std::min<std::int64_t>(scene_.view.column.value_or(0), count - 1);
     std::int64_t at = from;
     for (double x = left(); at < count; ++at) {
       const MetricColumn& column = columns_[static_cast<std::size_t>(at)];

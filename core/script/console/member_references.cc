@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
+#include "script/language/command_table.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/txn_text.h"

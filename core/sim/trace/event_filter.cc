@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <utility>
 
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
@@ -106,6 +107,15 @@ Result<FilterTerm> term_of_field(const FieldWord& field, const FilterWord* value
                                  field.name, field.example));
 }
 
+using FilterWordIterator = std::vector<FilterWord>::const_iterator;
+
+// Leaves `word` at the term's last word.
+Result<FilterTerm> take_term(FilterWordIterator& word, FilterWordIterator end) {
+  const auto field = std::ranges::find(kFieldWords, folded(word->text), &FieldWord::name);
+  if (word->is_quoted || field == kFieldWords.end()) return term_of_word(*word);
+  return term_of_field(*field, ++word == end ? nullptr : &*word);
+}
+
 bool fits_pattern(std::string_view key, std::string_view pattern) {
   const std::size_t star = pattern.find('*');
   if (star == std::string_view::npos) return key == pattern;
@@ -173,19 +183,20 @@ Result<EventFilter> EventFilter::parse(std::string_view line) {
   std::string open;  // the operator that still lacks its right side
   for (auto word = words->begin(); word != words->end(); ++word) {
     const std::string keyword = word->is_quoted ? std::string() : folded(word->text);
-    if (keyword == "and" || keyword == "or" || keyword == "not") {
-      if (keyword != "not" && (!open.empty() || out.alternatives_.back().empty())) {
-        return fail(Errc::Syntax, text("expected a term before `{}`", keyword));
-      }
-      if (keyword == "or") out.alternatives_.emplace_back();
-      is_negated = keyword == "not" && !is_negated;
+    if (keyword == "not") {
+      is_negated = !is_negated;
       open = keyword;
       continue;
     }
-    const auto field = std::ranges::find(kFieldWords, keyword, &FieldWord::name);
-    Result<Term> term = field == kFieldWords.end()
-                            ? term_of_word(*word)
-                            : term_of_field(*field, ++word == words->end() ? nullptr : &*word);
+    if (keyword == "and" || keyword == "or") {
+      if (!open.empty() || out.alternatives_.back().empty()) {
+        return fail(Errc::Syntax, text("expected a term before `{}`", keyword));
+      }
+      if (keyword == "or") out.alternatives_.emplace_back();
+      open = keyword;
+      continue;
+    }
+    Result<Term> term = take_term(word, words->end());
     if (!term) return fail(term.error());
     term->is_negated = std::exchange(is_negated, false);
     out.alternatives_.back().push_back(std::move(*term));

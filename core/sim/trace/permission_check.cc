@@ -218,6 +218,7 @@ std::string denial_sentence(const PermissionCheck& check, std::string_view what)
     return text("User {} has no role, and so may not {}.", user, wanted);
   if (!access->roles.empty()) return text("User {} may not {}: {}.", user, wanted, access->reason);
   std::vector<std::string> roles;
+  roles.reserve(check.user.roles.size());
   for (const RoleGrants& one : check.user.roles) roles.push_back(one.role);
   return text("No role of user {} may {}: the user has the {}.", user, wanted, roles_words(roles));
 }

@@ -1,5 +1,6 @@
 // Follows calls on the members: through a handler, the read lane, the Raft log and the apply lane.
 #include <algorithm>
+#include <ranges>
 
 #include "base/text.h"
 #include "sim/narration/entry_durability.h"
@@ -96,12 +97,12 @@ void RequestLog::observe_new_handler(const Scene& scene, std::uint64_t no, const
     link.request = of_call(is.client.no, is.call);
     if (link.request == 0) return;
     const TracedRequest& request = at(link.request);
-    const auto sent =
-        std::find_if(request.attempts.rbegin(), request.attempts.rend(), [&](auto& one) {
-          return one.member == scene.member && one.find(TraceStage::Received, step_) == nullptr;
-        });
-    if (sent != request.attempts.rend()) {
-      link.attempt = static_cast<std::size_t>(request.attempts.rend() - sent) - 1;
+    const auto newest_first = request.attempts | std::views::reverse;
+    const auto sent = std::ranges::find_if(newest_first, [&](const RpcAttempt& one) {
+      return one.member == scene.member && one.find(TraceStage::Received, step_) == nullptr;
+    });
+    if (sent != newest_first.end()) {
+      link.attempt = static_cast<std::size_t>(newest_first.end() - sent) - 1;
     } else {  // the network has duplicated it
       const bool is_aside = is.request != request.request;
       link = begin_attempt(link.request, scene.member,

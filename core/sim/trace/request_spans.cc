@@ -18,7 +18,12 @@ using SpanState = Span::State;
 using HandlerPhase = server::HandlerLane::Phase;
 
 // Depths in the waterfall of a call. Each is caused by the one before.
-enum SpanDepth : std::uint8_t { kClient, kHandler, kLeader, kReplica, kApplier, kStore };
+constexpr int kClient = 0;
+constexpr int kHandler = 1;
+constexpr int kLeader = 2;
+constexpr int kReplica = 3;
+constexpr int kApplier = 4;
+constexpr int kStore = 5;
 
 std::string code_words(std::int64_t code) {
   const auto errc = static_cast<Errc>(code);
@@ -169,6 +174,10 @@ class SpanBuilder {
       if (proposed == nullptr) add_entry(one);
       proposed = &one;
     }
+    add_response();
+  }
+
+  void add_response() {
     const Milestone* responded = next(nullptr, {TraceStage::Responded}, attempt_->member);
     if (responded == nullptr || request_.client == 0) return;
     const Milestone* delivered = next(responded, {TraceStage::Delivered});

@@ -80,6 +80,8 @@ void add_keys(std::vector<KeyRange>& out, const Blob& key, const Blob& range_end
   if (std::ranges::find(out, keys) == out.end()) out.push_back(std::move(keys));
 }
 
+void add_keys_of(std::vector<KeyRange>& out, const rpc::TxnRequest& txn);
+
 template <class Message>
 void add_keys_of(std::vector<KeyRange>& out, const Message& message) {
   if constexpr (requires { message.range_end; }) {
@@ -90,12 +92,14 @@ void add_keys_of(std::vector<KeyRange>& out, const Message& message) {
     if (message.permission) add_keys_of(out, *message.permission);
   } else if constexpr (std::is_same_v<Message, rpc::AuthRequest>) {
     visit([&](const auto& held) { add_keys_of(out, held); }, message);
-  } else if constexpr (std::is_same_v<Message, rpc::TxnRequest>) {
-    for (const rpc::Compare& compare : message.compare) add_keys_of(out, compare);
-    for (const auto* branch : {&message.success, &message.failure}) {
-      for (const rpc::RequestOp& op : *branch) {
-        visit([&](const auto& held) { add_keys_of(out, held); }, op.request);
-      }
+  }
+}
+
+void add_keys_of(std::vector<KeyRange>& out, const rpc::TxnRequest& txn) {
+  for (const rpc::Compare& compare : txn.compare) add_keys_of(out, compare);
+  for (const auto* branch : {&txn.success, &txn.failure}) {
+    for (const rpc::RequestOp& op : *branch) {
+      visit([&](const auto& held) { add_keys_of(out, held); }, op.request);
     }
   }
 }

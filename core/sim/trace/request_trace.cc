@@ -38,6 +38,21 @@ const Milestone* rejection_on(const RpcAttempt& attempt, const Milestone& checke
   return nullptr;
 }
 
+WriteEffect effect_of(const TracedRequest& request, const RpcAttempt& attempt,
+                      const sim::World& world, std::size_t position) {
+  bool is_rejected = false;
+  for (const Milestone& one : attempt.milestones) {
+    if (one.stage != TraceStage::Checked || one.step > position) continue;
+    if (rejection_on(attempt, one, position) != nullptr) {
+      is_rejected = true;
+    } else if (attempt.find(TraceStage::Applied, position, one.member) != nullptr) {
+      return WriteEffect::Taken;
+    }
+  }
+  return !is_rejected && may_still_apply(request, attempt, world, position) ? WriteEffect::Possible
+                                                                            : WriteEffect::Never;
+}
+
 WriteEffect effect_of(const TracedRequest& request, const sim::World& world, std::size_t position) {
   if (request.is_watch || !narration::is_write(request.request)) return WriteEffect::None;
   const RequestOutcome outcome = request.outcome_at(position);
@@ -46,17 +61,9 @@ WriteEffect effect_of(const TracedRequest& request, const sim::World& world, std
   for (const RpcAttempt& attempt : request.attempts) {
     if (attempt.step > position || !attempt.aside.empty()) continue;
     is_proposed = is_proposed || attempt.find(TraceStage::Proposed, position) != nullptr;
-    bool is_rejected = false;
-    for (const Milestone& one : attempt.milestones) {
-      if (one.stage != TraceStage::Checked || one.step > position) continue;
-      if (rejection_on(attempt, one, position) != nullptr) {
-        is_rejected = true;
-      } else if (attempt.find(TraceStage::Applied, position, one.member) != nullptr) {
-        return WriteEffect::Taken;
-      }
-    }
-    is_possible =
-        is_possible || (!is_rejected && may_still_apply(request, attempt, world, position));
+    const WriteEffect effect = effect_of(request, attempt, world, position);
+    if (effect == WriteEffect::Taken) return effect;
+    is_possible = is_possible || effect == WriteEffect::Possible;
   }
   // Some requests, and all requests to an external node, take effect without an entry that a trace can follow.
   if (!is_proposed && (outcome == RequestOutcome::Ok || outcome == RequestOutcome::CompareFailed))

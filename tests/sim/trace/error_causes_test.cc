@@ -269,6 +269,26 @@ TEST(ErrorCauses, WhyNamesTheCompareThatFailedAndItsValue) {
                         "every compare of a missing value is false"));
 }
 
+TEST(ErrorCauses, WhyNamesWhatIsWrongWithAWatchsRangeOrRevision) {
+  TracedRun run;
+  run.play("watch a --rev=-1\nrun 1s");
+  expect_fact(run, Errc::Compacted, "start revision -1 is negative");
+  rpc::WatchCreateRequest create;
+  create.key = Blob("b");
+  create.range_end = Blob("a");
+  run.send_externally(client::ExternalClientWatch{1, 1, create, {}});
+  expect_fact(run, Errc::Unmapped, "its end a is not after its key b");
+}
+
+// The leader proposes the revocation of an expired lease, but a client's revocation is ahead of it in the log.
+TEST(ErrorCauses, AMembersOwnRequestGetsTheFactFromItsApplyLoop) {
+  TracedRun run;
+  run.play("lease grant 2\nhold n1 apply\nlease revoke L1 --endpoints=n2\nrun 3s\nrelease\nsettle");
+  const TracedRequest& expiry = run.index().requests().all().back();
+  ASSERT_EQ(expiry.text, "lease L1 expires");
+  EXPECT_EQ(narration::why(run.timeline(), expiry.last_step).text, "Lease L1 was revoked by c1.");
+}
+
 TEST(ErrorCauses, AFollowerThatSkipsADeniedEntryGivesTheSameFact) {
   TracedRun run;
   run.play(text("{}put /locks/17 v --user=alice:pw\nsettle", kUsers));

@@ -126,21 +126,28 @@ std::optional<trace::DecidingFact> CausalChain::fact_on_member(const StepScene& 
   using server::VolatileState;
   if (!scene.runs() || scene.lane == nullptr) return std::nullopt;
   const server::LaneId lane = *scene.lane;
-  const Index applied = scene.was->applied;
+  const raftpb::Entry* entry = current_entry(scene.was->apply);
   const auto has_error = of_member(scene.member, [&](const VolatileState& run) {
     if (lane.kind == server::LaneKind::Read) {
       return run.read.error && run.read.phase == server::ReadLane::Phase::Release;
     }
     if (lane.kind == server::LaneKind::Apply) {
-      return run.apply.error && run.applied == applied &&
-             run.apply.phase != server::ApplyLane::Phase::Begin &&
-             run.apply.phase <= server::ApplyLane::Phase::Applied;
+      const raftpb::Entry* then = current_entry(run.apply);
+      return run.apply.error && entry != nullptr && then != nullptr &&
+             then->index == entry->index && run.apply.phase != server::ApplyLane::Phase::Begin &&
+             run.apply.phase <= server::ApplyLane::Phase::Wake;
     }
     const server::HandlerLane* handler = run.handlers.find(lane.no);
     return lane.kind == server::LaneKind::Handler && handler != nullptr && handler->error;
   });
   const std::size_t step = lately(has_error(scene.after) ? position : position - 1, has_error);
-  const auto decision = step == 0 ? std::nullopt : trace::decision_at(run_, step);
+  if (step == 0) return std::nullopt;
+  const sim::Action taken = action(step);
+  const StepScene setter(at(step - 1), taken, at(step));
+  // A handler may have got its error from another lane, or from a peer.
+  if (lane.kind == server::LaneKind::Handler && !setter.on_lane(lane.kind))
+    return fact_on_member(setter, step);
+  const auto decision = trace::decision_at(run_, step);
   if (!decision || !decision->error) return std::nullopt;
   return trace::DecidingFact{trace::error_cause(*decision), step};
 }

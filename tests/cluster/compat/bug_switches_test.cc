@@ -180,12 +180,12 @@ TEST(MemberBugs, OutliveARestartAndChangeWithTheBinary) {
   config.version = Version::V3_4;
   config.bugs = {{}, {AuthOpsSkipCiSave, CompactDropsTombstoneAtRev}};
   sim::World world(config);
-  EXPECT_FALSE(world.member(1).running().store.rules().compact_drops_tombstone_at_rev);
-  EXPECT_TRUE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
+  EXPECT_FALSE(world.member(1).running().store.rules().has_bug(Bug::CompactDropsTombstoneAtRev));
+  EXPECT_TRUE(world.member(2).running().store.rules().has_bug(Bug::CompactDropsTombstoneAtRev));
 
   ASSERT_TRUE(world.perform(sim::Crash{.member = 2, .survivors = {}}));
   ASSERT_TRUE(world.perform(sim::Restart{.member = 2}));
-  EXPECT_TRUE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
+  EXPECT_TRUE(world.member(2).running().store.rules().has_bug(Bug::CompactDropsTombstoneAtRev));
   EXPECT_TRUE(world.member(2).plan().bugs.has(AuthOpsSkipCiSave));
 
   ASSERT_TRUE(world.perform(sim::Crash{.member = 2, .survivors = {}}));
@@ -194,7 +194,7 @@ TEST(MemberBugs, OutliveARestartAndChangeWithTheBinary) {
   EXPECT_FALSE(world.member(2).up());
   const BugSet other{WatchAcceptsRevMinusOne};
   ASSERT_TRUE(world.perform(sim::Restart{.member = 2, .as = {}, .bugs = other}));
-  EXPECT_FALSE(world.member(2).running().store.rules().compact_drops_tombstone_at_rev);
+  EXPECT_FALSE(world.member(2).running().store.rules().has_bug(Bug::CompactDropsTombstoneAtRev));
   EXPECT_TRUE(world.member(2).running().watches.has_bug(Bug::WatchAcceptsRevMinusOne));
 }
 

@@ -21,8 +21,11 @@ async function screenshot(name) {
 async function expectGoal() {
   assert(await page.ask(`[...document.querySelectorAll('#goal, #goal-strip > div')].some((one) => {
     const { left, top, bottom } = one.getBoundingClientRect();
-    return one.textContent.startsWith('Goal') && one.scrollHeight <= one.clientHeight + 1 && bottom <= innerHeight &&
-      one.contains(document.elementFromPoint(left + 12, top + 8)); })`), `the whole goal is on screen after: ${page.doing}`);
+    // A dialog's backdrop is translucent, so only the dialog itself can hide the goal.
+    const dialog = document.querySelector('dialog[open]')?.getBoundingClientRect();
+    const isUncovered = dialog ? dialog.right <= left : one.contains(document.elementFromPoint(left + 12, top + 8));
+    return one.textContent.startsWith('Goal') && one.scrollHeight <= one.clientHeight + 1 && bottom <= innerHeight && isUncovered;
+  })`), `the whole goal is on screen after: ${page.doing}`);
 }
 
 /** @type {(selector: string, words?: string) => Promise<void>} */
@@ -79,7 +82,7 @@ const byMouse = {
       // The upper half of the spin button counts up.
       const spin = await page.ask(`(() => { const { right, top, height } = document.querySelector('#form [name=revision]').getBoundingClientRect();
         return { x: right - 18, y: top + height / 2 - 4 }; })()`);
-      for (let i = 0; isPast && i < 2; ++i) await page.driver.point(spin, 'mouse');
+      for (let i = 0; isPast && i < 4 && await page.ask('document.querySelector("#form [name=revision]").value < 2'); ++i) await page.driver.point(spin, 'mouse');
       await page.click('#form [name=background]');
       assert.match(await page.text('#form-commands'), isPast ? /^> watch k .*--rev=2.* &$/ : /^> watch k .*&$/);
       await click('#form button.first');

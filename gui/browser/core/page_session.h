@@ -38,7 +38,7 @@ class PageSession : public gui::Controller {
   // Returns the files that `save` has written since the last call, for the page to download.
   std::vector<std::string> take_saved_files() { return std::exchange(saved_files_, {}); }
 
-  // Explains the narrated step, or forgets the explanation. The cluster view numbers its causes for as long as it is kept.
+  // Explains the narrated step, or forgets the explanation. The cluster view numbers its causes while it is kept.
   const narration::Answer& explain(bool is_wanted);
   const narration::Answer& explanation() const { return explanation_; }
   // The filter, zoom and scroll position of the panel with this name.

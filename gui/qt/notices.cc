@@ -25,7 +25,7 @@ void MainWindow::place_notices() {
   const QList<QAction*> menus = bar->actions();
   const int left = menus.isEmpty() ? 0 : bar->actionGeometry(menus.back()).right() + 16;
   // Large text needs more than the menus do.
-  const int least = notices_->minimumSizeHint().height();
+  const int least = std::max(notices_->minimumSizeHint().height(), runs_->sizeHint().height() + 3);
   bar->setMinimumHeight(least);
   const int high = std::max(bar->height(), least);
   const int room = std::max(0, bar->width() - left);

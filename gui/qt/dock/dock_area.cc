@@ -19,6 +19,7 @@ namespace {
 
 constexpr double kGap = 8;
 constexpr double kLeastWidth = 150;
+constexpr double kLeastPinnedWidth = 290;
 constexpr double kLeastHeight = 84;
 constexpr double kSidebarRatio = 0.36;  // its width relative to the views beside it
 constexpr double kEdge = 0.25;          // share of a card's size in which a drop splits it
@@ -110,8 +111,10 @@ int DockArea::gap() const {
 }
 
 Least DockArea::least() const {
-  return [this](const Area&) {
-    return QSize(whole(*theme_, kLeastWidth), whole(*theme_, kLeastHeight));
+  return [this](const Area& stack) {
+    const bool is_pinned = !stack.front.isEmpty() && faces_.at(stack.front).is_pinned;
+    return QSize(whole(*theme_, is_pinned ? kLeastPinnedWidth : kLeastWidth),
+                 whole(*theme_, kLeastHeight));
   };
 }
 

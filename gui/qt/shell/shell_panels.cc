@@ -140,10 +140,11 @@ void Shell::write_headers() {
                .opens_menu = true});
   }
   const auto invariants = summarize_invariants(session_->checks());
-  dock_area_->set_link(u"next-steps"_s,
-                       {.text = q(invariants.text),
-                        .short_text = q(invariants.brief),
-                        .color = invariants.is_violated ? Color::Bad : Color::Accent});
+  dock_area_->set_link(
+      u"next-steps"_s,
+      {.text = q(invariants.text),
+       .short_text = invariants.is_violated ? q(invariants.brief) : phrase("Invariants"),
+       .color = invariants.is_violated ? Color::Bad : Color::Accent});
   dock_area_->set_subtitle(u"checks"_s, q(invariants.text));
 }
 

@@ -188,13 +188,13 @@ SymptomsPage& MainWindow::symptoms() {
   return *symptoms_;
 }
 
-Shell& MainWindow::shell() {
+WindowShell& MainWindow::shell() {
   if (shell_ != nullptr) return *shell_;
-  shell_ = new Shell(session_, &theme_, views_);
+  shell_ = new WindowShell(session_, &theme_, views_);
   views_->addWidget(shell_);
   shell_->restore_layouts(saved_layouts_);
   shell_->set_motion(motion_);
-  connect(shell_, &Shell::source_wanted, this, [this] { show_view(WindowView::Source); });
+  connect(shell_, &WindowShell::source_wanted, this, [this] { show_view(WindowView::Source); });
   connect(&guide().proof(), &AnswerReveal::changed, this, [this] {
     if (!guide().proof().is_playing()) follow_question();
   });

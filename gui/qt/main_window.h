@@ -77,7 +77,7 @@ class MainWindow : public QMainWindow {
   void show_form(const QString& id);
 
   // Each page is created on first use.
-  Shell& shell();
+  WindowShell& shell();
   ResultPage& result();
   StartPage& start();
   SymptomsPage& symptoms();
@@ -242,7 +242,7 @@ class MainWindow : public QMainWindow {
   QMenu* goals_ = nullptr;
   StartPage* start_ = nullptr;
   SymptomsPage* symptoms_ = nullptr;
-  Shell* shell_ = nullptr;
+  WindowShell* shell_ = nullptr;
   QPointer<QDialog> form_;
   ResultPage* result_ = nullptr;
   HistoryPage* history_ = nullptr;

@@ -29,10 +29,16 @@ void MainWindow::place_notices() {
   bar->setMinimumHeight(least);
   const int high = std::max(bar->height(), least);
   const int room = std::max(0, bar->width() - left);
+  // In a narrow window the name gives its room to the notices, and an icon opens the list of runs.
+  runs_->set_bare(false);
+  runs_->set_words(Icon::None, runs_->text());
+  if (runs_->sizeHint().width() > room / 3) {
+    runs_->set_bare(true);
+    runs_->set_words(Icon::Folder, runs_->text());
+  }
   const int name = runs_->isHidden() ? 0 : std::min(room, runs_->sizeHint().width() + 8);
   runs_->setGeometry(bar->width() - name, 1, std::max(0, name - 8), high - 3);
-  // In a narrow window a notice covers the name.
-  notices_->stand_in(bar, QRect(left, 0, name > room / 3 ? room : room - name, high));
+  notices_->stand_in(bar, QRect(left, 0, room - name, high));
 }
 
 void MainWindow::follow_console() {

@@ -91,7 +91,7 @@ void highlight_last_command(Session& session) {
 }
 
 // A panel, or one of the shell's fixed parts.
-QWidget* part_named(Shell& shell, const QString& name) {
+QWidget* part_named(WindowShell& shell, const QString& name) {
   if (name == u"timeline" || name == u"landmarks") return shell.timeline()->landmarks();
   if (name != u"console") return shell.panel(name);
   shell.console()->show_transcript(true);
@@ -133,7 +133,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     take(window);
     return {};
   }
-  Shell& shell = window.shell();
+  WindowShell& shell = window.shell();
   QWidget* panel = part_named(shell, order.panel);
   if (panel == nullptr) {
     return fail(Errc::WrongUse, "there is no panel " + order.panel.toStdString() + "; there are " +

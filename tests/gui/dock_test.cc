@@ -151,7 +151,7 @@ TEST_F(SavedLayout, ACustomLayoutOfAnEarlierReleaseOpensWithTodaysPanels) {
                  stack_of({u"landmarks"_s}), stack_of({u"console"_s})});
   QSettings(u"orrery"_s, u"orrery-gui"_s).setValue(u"panels"_s, to_bytes({.root = old}));
   const auto window = start();
-  Shell& shell = window->shell();
+  WindowShell& shell = window->shell();
   EXPECT_TRUE(shell.cluster()->isVisible() && shell.panel(u"metrics"_s)->isVisible());
   EXPECT_EQ(shell.dock_area()->card_of(u"disk"_s), shell.dock_area()->card_of(u"metrics"_s));
   EXPECT_EQ(stacks_in(shell.dock_area()->plan().root).size(), 2U);
@@ -216,10 +216,10 @@ const QStringList kPanelsThereWere{u"cluster"_s,    u"raft-logs"_s,     u"revisi
                                    u"next-steps"_s, u"lab"_s,           u"inspector"_s,
                                    u"source"_s,     u"checks"_s};
 
-TEST(Shell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
+TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
   ProgramApi hands;
   hands.session().execute(u"until leader != none"_s);
-  Shell& shell = hands.window().shell();
+  WindowShell& shell = hands.window().shell();
   for (const QString& name : kPanelsThereWere)
     EXPECT_NE(shell.panel(name), nullptr) << name.toStdString();
   for (const LayoutSpec& layout : layouts()) {
@@ -250,7 +250,7 @@ TEST(Debugger, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
     ASSERT_TRUE(hands.session().execute(line)) << line.toStdString();
   }
   hands.window().show_view(WindowView::Debugger);
-  Shell& shell = hands.window().shell();
+  WindowShell& shell = hands.window().shell();
   std::map<QString, std::set<QString>> told;
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.session().select({.kind = Ref::Kind::Member, .member = no});

@@ -546,7 +546,7 @@ TEST(Branches, TheTimelineListsThemSwitchesAndCompares) {
        {"until leader != none within 5s", "settle", "mark calm", "crash n1", "back", "crash n2"}) {
     hands.enter(q(line));
   }
-  Shell& shell = hands.window().shell();
+  WindowShell& shell = hands.window().shell();
   EXPECT_TRUE(shell.timeline()->branches()->text().endsWith(u"(1 more)"_s));
   hands.click(shell.timeline()->branches());
   hands.choose(u"main: "_s);

@@ -1,5 +1,5 @@
-// Guide shows a lab's current part. Its title, its goal and the Continue button stay in place, and the text, the question
-// and the verdict scroll between them to whatever needs action.
+// Guide shows a lab's current part. Its title, its goal and the Continue button stay in place, and the text, the
+// question and the verdict scroll between them to whatever needs action.
 //
 // A lab's text describes one moment, so at other positions the guide summarizes the cluster instead, unless a task is
 // open. The button names anything that is unfinished, but still lets the student continue.

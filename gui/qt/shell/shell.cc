@@ -20,7 +20,7 @@ namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
-Shell::Shell(Session* session, const Theme* theme, QWidget* parent)
+WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
@@ -42,19 +42,19 @@ Shell::Shell(Session* session, const Theme* theme, QWidget* parent)
   reset_layout();
 }
 
-void Shell::connect_parts() {
+void WindowShell::connect_parts() {
   new RefreshCoalescer(this, session_,
                        {&Session::cursor_moved, &Session::history_changed,
                         &Session::selection_changed, &Session::console_changed},
                        [this] { write_headers(); });
-  connect(session_, &Session::lab_changed, this, &Shell::follow_lab);
+  connect(session_, &Session::lab_changed, this, &WindowShell::follow_lab);
   connect(inspector_, &InspectorPanel::shows, this,
           [this](const QString& item) { dock_area_->set_subtitle(u"inspector"_s, item); });
-  connect(dock_area_, &DockArea::link_clicked, this, &Shell::follow_link);
+  connect(dock_area_, &DockArea::link_clicked, this, &WindowShell::follow_link);
   connect(dock_area_, &DockArea::rearranged, this, [this] { rearranged_.insert(layout_); });
-  connect(headline_, &Headline::source_wanted, this, &Shell::source_wanted);
-  connect(headline_, &Headline::why_wanted, this, &Shell::toggle_why);
-  connect(timeline_, &TimelineBar::comparison_wanted, this, &Shell::compare_with);
+  connect(headline_, &Headline::source_wanted, this, &WindowShell::source_wanted);
+  connect(headline_, &Headline::why_wanted, this, &WindowShell::toggle_why);
+  connect(timeline_, &TimelineBar::comparison_wanted, this, &WindowShell::compare_with);
   connect(why_, &WhyPanel::changed, cluster_, &PicturePanel::stale);
   connect(why_, &WhyPanel::conditions_wanted, this, [this] {
     raise_panel(u"inspector"_s);
@@ -62,11 +62,11 @@ void Shell::connect_parts() {
   });
 }
 
-void Shell::toggle_why() {
+void WindowShell::toggle_why() {
   why_->isVisible() ? dock_area_->close_panel(u"why"_s) : raise_panel(u"why"_s);
 }
 
-void Shell::compare_with(const QString& branch) {
+void WindowShell::compare_with(const QString& branch) {
   auto* comparison = qobject_cast<PicturePanel*>(panel(u"compare"_s));
   feature_panel(u"compare"_s);
   // A panel forgets its view state when it first draws a run, so it must draw before the branch is chosen.
@@ -74,13 +74,13 @@ void Shell::compare_with(const QString& branch) {
   comparison->change_view("only branch " + branch.toStdString());
 }
 
-void Shell::set_motion(Motion motion) {
+void WindowShell::set_motion(Motion motion) {
   for (const auto& [name, face] : dock_area_->faces()) {
     if (auto* picture = qobject_cast<PicturePanel*>(face.widget)) picture->set_motion(motion);
   }
 }
 
-bool Shell::leave_overlay() {
+bool WindowShell::leave_overlay() {
   if (why_->isVisible()) {
     toggle_why();
   } else if (!dock_area_->maximized().isEmpty()) {
@@ -93,7 +93,7 @@ bool Shell::leave_overlay() {
   return true;
 }
 
-std::vector<QWidget*> Shell::focus_ring() const {
+std::vector<QWidget*> WindowShell::focus_ring() const {
   const DockLayout plan = dock_area_->plan();
   std::vector<QWidget*> ring;
   for (const Area* stack : stacks_in(plan.root)) {
@@ -104,7 +104,7 @@ std::vector<QWidget*> Shell::focus_ring() const {
   return ring;
 }
 
-QWidget* Shell::main_part() {
+QWidget* WindowShell::main_part() {
   const std::vector<QWidget*> ring = focus_ring();
   for (const QString& name : {u"source"_s, u"next-steps"_s}) {
     if (std::ranges::find(ring, panel(name)) != ring.end()) return panel(name);
@@ -112,7 +112,7 @@ QWidget* Shell::main_part() {
   return ring.front();
 }
 
-void Shell::focus_next_panel() {
+void WindowShell::focus_next_panel() {
   const std::vector<QWidget*> ring = focus_ring();
   const QWidget* focus = QApplication::focusWidget();
   const auto at = std::ranges::find_if(
@@ -121,7 +121,7 @@ void Shell::focus_next_panel() {
   next->setFocus(Qt::TabFocusReason);
 }
 
-void Shell::type_in_console(const QString& text) {
+void WindowShell::type_in_console(const QString& text) {
   CommandLine* line = console_->line();
   line->setText(text);
   line->window()->activateWindow();

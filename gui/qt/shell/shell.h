@@ -1,5 +1,5 @@
-// The Shell shows a run: the headline, the panels, the timeline and the console. Only the panels change with the layout
-// (gui/session/layouts.h). Panels do not know each other; this class creates them all and gives them the session.
+// The WindowShell shows a run: the headline, the panels, the timeline and the console. Only the panels change with the
+// layout (gui/session/layouts.h). Panels do not know each other; this class creates them and gives them the session.
 //   in: shell.cc (the fixed parts and the focus), shell_layouts.cc (arranging panels), shell_panels.cc (creating them)
 #pragma once
 
@@ -24,11 +24,11 @@ class TimelineBar;
 class ViolationBanner;
 class WhyPanel;
 
-class Shell : public QWidget {
+class WindowShell : public QWidget {
   Q_OBJECT
 
  public:
-  Shell(Session* session, const Theme* theme, QWidget* parent);
+  WindowShell(Session* session, const Theme* theme, QWidget* parent);
 
   // -- Layouts. Each keeps its arrangement while another is shown.
   void show_layout(const LayoutSpec& layout);

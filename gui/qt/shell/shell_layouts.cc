@@ -36,53 +36,53 @@ bool is_retired_preset(const QByteArray& bytes) {
 
 }  // namespace
 
-HasPanel Shell::has_panel() const {
+HasPanel WindowShell::has_panel() const {
   return [this](std::string_view name) { return dock_area_->faces().contains(q(name)); };
 }
 
-QString Shell::current_name(const QString& panel) const {
+QString WindowShell::current_name(const QString& panel) const {
   return q(find_panel(panel.toStdString(), has_panel()));
 }
 
-DockLayout Shell::default_plan(const QString& focus) const {
+DockLayout WindowShell::default_plan(const QString& focus) const {
   const LayoutNeeds needs{.has_guide = has_guide_, .focus = focus.toStdString()};
   return {.root = area_of(arrange(*layout_, has_panel(), needs))};
 }
 
-void Shell::show_plan(DockLayout plan) {
+void WindowShell::show_plan(DockLayout plan) {
   has_guide_ ? add_guide(plan) : take_out(plan, q(kGuidePanel));
   dock_area_->set_host(q(layout_->host));
   dock_area_->set_plan(std::move(plan));
 }
 
-void Shell::show_layout(const LayoutSpec& layout) {
+void WindowShell::show_layout(const LayoutSpec& layout) {
   if (layout_ == &layout) return;
   plans_[std::exchange(layout_, &layout)] = dock_area_->plan();
   auto kept = plans_.extract(layout_);
   show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
 }
 
-void Shell::reset_layout() {
+void WindowShell::reset_layout() {
   rearranged_.erase(layout_);
   show_plan(default_plan({}));
 }
 
-void Shell::raise_panel(const QString& name) {
+void WindowShell::raise_panel(const QString& name) {
   if (panel(name) != nullptr) dock_area_->raise_panel(current_name(name));
 }
 
-void Shell::add_to_layout(const QString& name) {
+void WindowShell::add_to_layout(const QString& name) {
   raise_panel(name);
   rearranged_.insert(layout_);
 }
 
-void Shell::feature_panel(const QString& name) {
+void WindowShell::feature_panel(const QString& name) {
   if (panel(name) == nullptr) return;
   if (rearranged_.contains(layout_)) return raise_panel(name);
   show_plan(default_plan(current_name(name)));
 }
 
-void Shell::follow_lab() {
+void WindowShell::follow_lab() {
   const OpenLab& lab = session_->lab();
   if (std::exchange(has_guide_, lab.has_guide()) != lab.has_guide()) {
     // The panels that another lab featured go with it.
@@ -95,7 +95,7 @@ void Shell::follow_lab() {
   card == nullptr ? show_plan(dock_area_->plan()) : raise_panel(q(kGuidePanel));
 }
 
-QVariantMap Shell::saved_layouts() const {
+QVariantMap WindowShell::saved_layouts() const {
   QVariantMap saved;
   for (const LayoutSpec* layout : rearranged_) {
     saved[q(layout->name)] = to_bytes(layout == layout_ ? dock_area_->plan() : plans_.at(layout));
@@ -103,7 +103,7 @@ QVariantMap Shell::saved_layouts() const {
   return saved;
 }
 
-void Shell::restore_layouts(const QVariantMap& saved) {
+void WindowShell::restore_layouts(const QVariantMap& saved) {
   for (const LayoutSpec& layout : layouts()) {
     const QByteArray bytes = saved.value(q(layout.name)).toByteArray();
     std::optional<DockLayout> plan = read_plan(bytes, panel_names());

@@ -42,7 +42,7 @@ QString member_label(const sim::World& world, std::uint32_t no) {
 
 }  // namespace
 
-void Shell::add_panel(const QString& name, const char* title, PanelFace face) {
+void WindowShell::add_panel(const QString& name, const char* title, PanelFace face) {
   face.title = phrase(title);
   face.widget->setObjectName(name + u"-panel"_s);
   if (face.widget->accessibleName().isEmpty()) face.widget->setAccessibleName(face.title);
@@ -53,7 +53,7 @@ void Shell::add_panel(const QString& name, const char* title, PanelFace face) {
   }
 }
 
-void Shell::make_picture_panels() {
+void WindowShell::make_picture_panels() {
   for (const PictureRow& row : picture_rows()) {
     const auto draw = [this, &row](const Session& shown, Scene scene) {
       if (why_->isVisible()) scene.causes = marks_of(why_->answer(), shown.position());
@@ -72,7 +72,7 @@ void Shell::make_picture_panels() {
   }
 }
 
-void Shell::make_other_panels() {
+void WindowShell::make_other_panels() {
   next_steps_ = new NextStepsPanel(session_, theme_, this);
   add_panel(u"next-steps"_s, "Next steps", {.widget = next_steps_});
   lab_ = new LabPanel(session_, theme_, this);
@@ -93,18 +93,18 @@ void Shell::make_other_panels() {
   add_panel(u"server-log"_s, "Server log", {.widget = log});
 }
 
-QWidget* Shell::panel(const QString& name) const {
+QWidget* WindowShell::panel(const QString& name) const {
   const auto at = dock_area_->faces().find(current_name(name));
   return at == dock_area_->faces().end() ? nullptr : at->second.widget.data();
 }
 
-QStringList Shell::panel_names() const {
+QStringList WindowShell::panel_names() const {
   QStringList out;
   for (const auto& [name, face] : dock_area_->faces()) out << name;
   return out;
 }
 
-void Shell::follow_link(const QString& panel, QPoint place) {
+void WindowShell::follow_link(const QString& panel, QPoint place) {
   if (panel == u"next-steps"_s) return raise_panel(u"checks"_s);
   auto* menu = new_popup(this);
   const std::uint32_t shown = session_->shown_member();
@@ -128,7 +128,7 @@ void Shell::follow_link(const QString& panel, QPoint place) {
   menu->popup(place);
 }
 
-void Shell::write_headers() {
+void WindowShell::write_headers() {
   if (session_->is_busy()) return;
   for (const auto& [name, face] : dock_area_->faces()) {
     if (!shows_one_member(name)) continue;

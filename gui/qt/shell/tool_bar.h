@@ -1,5 +1,5 @@
-// The toolbar holds the run controls, the Request menu, the fault buttons, the layout switcher and the search box. It is
-// the same in every layout. When the window is narrow or the text is large, its controls give up their labels.
+// The toolbar holds the run controls, the Request menu, the fault buttons, the layout switcher and the search box. It
+// is the same in every layout. When the window is narrow or the text is large, its controls give up their labels.
 #pragma once
 
 #include <vector>

@@ -19,7 +19,8 @@ using namespace Qt::Literals::StringLiterals;
 
 const QStringList kFourViews{u"raft-logs"_s, u"revisions"_s, u"watchers"_s, u"interval-tree"_s};
 
-// Starts at "Explore a cluster", then the empty cluster. An action is one click on a button or item, one menu choice, or one form field set.
+// Starts at "Explore a cluster", then the empty cluster.
+// An action is one click on a button or item, one menu choice, or one form field set.
 class Workspace : public ::testing::Test {
  protected:
   void SetUp() override {
@@ -30,7 +31,7 @@ class Workspace : public ::testing::Test {
 
   MainWindow& window() { return user_.window(); }
   Session& session() { return user_.session(); }
-  Shell& shell() { return window().shell(); }
+  WindowShell& shell() { return window().shell(); }
   PanelStack& card(const QString& name) { return *shell().dock_area()->card_of(name); }
   PicturePanel& view(const QString& name) {
     return *qobject_cast<PicturePanel*>(shell().panel(name));

@@ -158,7 +158,7 @@ const Stand kA1{
              {"pages", "a restart would find: key={3,4,5,6} sched=7 fin=7"},
              {"watchers", "(late), watches "},
              {"watchers", ": awaits new events"},
-             {"auth", "member n1, auth disabled, auth revision 1"}}};
+             {"auth", "No user and no role yet"}}};
 
 const Stand kA1Mended{.name = "A1-mended",
                       .script = "lost-delete.crank",
@@ -170,7 +170,7 @@ const Stand kA1Mended{.name = "A1-mended",
                                {"pages", "a restart would find: key={3,4,5,6,7t} sched=7 fin=7"},
                                {"watchers", "(late), watches "},
                                {"watchers", ": received 7; awaits new events"},
-                               {"auth", "member n1, auth disabled, auth revision 1"}}};
+                               {"auth", "No user and no role yet"}}};
 
 const Stand kA2{
     .name = "A2",
@@ -182,7 +182,7 @@ const Stand kA2{
              {"revisions", "/t/1 at revision 4, put x; acknowledged to a client, but this"},
              {"pages", "a restart would find: key={2,3} sched=- fin=- ci=12 authRev=6"},
              {"watchers", "synced"},
-             {"auth", "member n3, auth enabled, auth revision \u2260 7"}}};
+             {"auth", "n3: auth revision 7, diverged"}}};
 
 const Stand kA2Mended{.name = "A2-mended",
                       .script = "three-years.crank",
@@ -193,7 +193,7 @@ const Stand kA2Mended{.name = "A2-mended",
                                {"revisions", "/t/1 at revision 4, put"},
                                {"pages", "a restart would find: key={2,3,4,5,6}"},
                                {"watchers", "synced"},
-                               {"auth", "member n4, auth enabled, auth revision 6"}}};
+                               {"auth", "Yes: allowed by role root"}}};
 
 INSTANTIATE_TEST_SUITE_P(Stands, MuseumPictures, ::testing::Values(kA1, kA1Mended, kA2, kA2Mended));
 

@@ -30,7 +30,7 @@ class Newcomer : public ::testing::Test {
   }
 
   QString notice() { return hands_.window().notices().words(); }
-  Shell& shell() { return hands_.window().shell(); }
+  WindowShell& shell() { return hands_.window().shell(); }
 
   QRect place_of(const QWidget* widget) {
     return {widget->mapTo(&hands_.window(), QPoint()), widget->size()};

@@ -135,7 +135,7 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
   void act(bool uses_file_menu) {
     const std::uint64_t choice = random_(uses_file_menu ? 12 : 10);
     const std::array<qsizetype, 12> menus{1, 1, 1, 2, 3, -1, -1, -2, -3, -4, 0, 0};
-    Shell& shell = window().shell();
+    WindowShell& shell = window().shell();
     window().show_view(WindowView::Debugger);
     user_.settle();
     switch (menus.at(choice)) {

@@ -39,7 +39,7 @@ class WhyInOverview : public ::testing::Test {
   QApplication& application_ = testing::application();
   Session session_;
   Theme theme_;
-  Shell shell_{&session_, &theme_, nullptr};
+  WindowShell shell_{&session_, &theme_, nullptr};
   std::uint32_t leader_ = 0;
 };
 

@@ -172,7 +172,7 @@ TEST_F(WindowTest, SpaceRunsAndStops) {
 }
 
 TEST_F(WindowTest, EveryLayoutShowsAllItsPanelsAndMovesNoFixedPart) {
-  Shell& shell = window_->shell();
+  WindowShell& shell = window_->shell();
   const auto places = [&] {
     std::vector<QRect> out;
     for (const QWidget* part : std::initializer_list<QWidget*>{

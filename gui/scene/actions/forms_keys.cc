@@ -43,13 +43,15 @@ std::string key_range_text(FormReader& read) {
   return key + " " + end;
 }
 
-// A write through a partitioned member can only time out, so the default is then the leader.
+// A write through a partitioned member can only time out, so the default is then one that has a quorum.
 void avoid_partitioned_endpoint(const sim::World& world, Form& form) {
   FormField& endpoint = *std::ranges::find(form.fields, "member", &FormField::name);
-  const std::uint32_t chosen = script::member_number(world, endpoint.value);
-  const std::uint32_t leader = script::leader_number(world);
-  if (chosen == 0 || leader == 0 || !is_partitioned(world, chosen)) return;
-  endpoint.value = script::member_text(leader);
+  const auto has_quorum = [&](const std::string& name) {
+    const std::uint32_t no = script::member_number(world, name);
+    return no != 0 && !is_partitioned(world, no);
+  };
+  const auto other = std::ranges::find_if(endpoint.options, has_quorum, &FormOption::value);
+  if (!has_quorum(endpoint.value) && other != endpoint.options.end()) endpoint.value = other->value;
 }
 
 void put_fields(const FormContext& context, Form& form) {
@@ -193,24 +195,29 @@ bool may_set_batch_limit(const sim::World& world) {
   });
 }
 
-bool is_one_batch(const sim::World& world, std::int64_t revision, std::int64_t limit) {
+// Empty if the compaction passes the point.
+std::string why_missed(const sim::World& world, std::int64_t revision, std::int64_t limit,
+                       const std::string& point) {
   const server::VolatileState* run = sim::find_furthest(world);
-  return run == nullptr || script::compacts_in_one_batch(*run, revision, limit);
+  if (run == nullptr || point.empty()) return {};
+  return script::why_point_is_missed(*run, revision, limit, point);
 }
 
-// Some points lie between two batches. If the compaction would take one batch, they are offered with a batch limit of
-// 1, or else not at all.
+bool is_reached_in_batches_of_one(const sim::World& world, std::int64_t revision,
+                                  const std::string& point) {
+  return may_set_batch_limit(world) && why_missed(world, revision, 1, point).empty();
+}
+
+// A point that the compaction would miss is offered only if a batch limit of 1 makes it reach that point.
 FormField compaction_point_field(const sim::World& world, std::int64_t revision) {
   FormField out = crash_point_field("compact", "Crash that member at", "Do not crash");
-  if (!is_one_batch(world, revision, world.config().settings.compaction.batch)) return out;
-  const auto is_between = [](const FormOption& one) {
-    return script::is_between_batches(one.value);
-  };
-  if (!may_set_batch_limit(world) || is_one_batch(world, revision, 1)) {
-    std::erase_if(out.options, is_between);
-  }
-  for (FormOption& option : out.options) {
-    if (is_between(option)) option.label += " (in smaller batches)";
+  const std::int64_t limit = world.config().settings.compaction.batch;
+  for (FormOption& option : std::exchange(out.options, {})) {
+    if (!why_missed(world, revision, limit, option.value).empty()) {
+      if (!is_reached_in_batches_of_one(world, revision, option.value)) continue;
+      option.label += " (in smaller batches)";
+    }
+    out.options.push_back(std::move(option));
   }
   return out;
 }
@@ -237,17 +244,16 @@ void compact_fields(const FormContext& context, Form& form) {
       "point", {""}));
 }
 
-// Returns the batch limit with which the compaction reaches a point between two batches; empty = the cluster's own.
+// Returns the batch limit with which the compaction reaches the point; empty = the cluster's own.
 std::string batch_limit_for(FormReader& read, const std::string& point, std::int64_t revision) {
   const sim::World& world = read.world();
   std::string typed = read.number("batch", 1);
   const std::int64_t limit =
       whole_number<std::int64_t>(typed).value_or(world.config().settings.compaction.batch);
-  if (!script::is_between_batches(point) || !is_one_batch(world, revision, limit)) return typed;
-  if (typed.empty() && may_set_batch_limit(world) && !is_one_batch(world, revision, 1)) return "1";
-  read.reject("point", text("{} lies between two batches, but this compaction takes only one; "
-                            "choose another point, a later revision or a smaller batch size",
-                            point));
+  const std::string why = why_missed(world, revision, limit, point);
+  if (why.empty()) return typed;
+  if (typed.empty() && is_reached_in_batches_of_one(world, revision, point)) return "1";
+  read.reject("point", why);
   return {};
 }
 

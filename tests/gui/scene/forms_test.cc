@@ -171,14 +171,41 @@ TEST_F(Forms, MembersAreAddedPromotedMadeLeaderAndRemovedByName) {
   run("expect n4.voters == [n1, n3, n4]");
 }
 
+// The batch limit can be chosen only for the first compaction of a run.
+TEST_F(Forms, CompactOffersOnlyCrashPointsThatItReaches) {
+  for (const int puts : {0, 1, 3}) {
+    for (const bool has_compacted : {false, true}) {
+      const auto set_up = [&] {
+        submit("cluster", {{"size", "1"}});
+        if (has_compacted) submit("put"), submit("compact");
+        for (int i = 0; i < std::max(puts, has_compacted ? 1 : 0); ++i) submit("put");
+      };
+      set_up();
+      const std::vector<FormOption> points = options("compact", "point");
+      const auto offers = [&](std::string_view name) {
+        return std::ranges::count(points, name, &FormOption::value) == 1;
+      };
+      EXPECT_TRUE(offers("compactBeforeSetFinishedCompact"));
+      EXPECT_EQ(offers("compactAfterCommitBatch"), puts > 0 && !has_compacted);
+      EXPECT_EQ(offers("compactAfterSetFinishedCompact"), puts > 1 || has_compacted);
+      for (const FormOption& point : points) {
+        set_up();
+        submit("compact", {{"point", point.value}});
+        EXPECT_EQ(run("print n1.status == up"), point.value.empty() ? "true\n" : "false\n")
+            << point.value;
+      }
+    }
+  }
+}
+
 TEST_F(Forms, CompactSaysWhyACrashPointIsNotReached) {
   submit("cluster", {{"size", "1"}});
   submit("put");
   EXPECT_TRUE(error("compact", {{"batch", "5"}, {"point", "compactAfterCommitBatch"}})
-                  .starts_with("Crash that member at: compactAfterCommitBatch lies between two"));
+                  .starts_with("Crash that member at: that point lies between two"));
   EXPECT_NE(failure("compact 9 --crash=n1").find("revision 9 is in the future"), std::string::npos);
   EXPECT_NE(failure("compact 2 --crash=n1 --at=compactAfterCommitBatch")
-                .find("had fewer than 1000 records and finished in one"),
+                .find("fewer records than its batch limit of 1000"),
             std::string::npos);
   EXPECT_NE(failure("compact 2 --crash=n1").find("already compacted revision 2"),
             std::string::npos);

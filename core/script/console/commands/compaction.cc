@@ -1,7 +1,6 @@
 // Implements the `compaction` command, with a batch size and a crash in the middle of the compaction.
 #include "script/console/commands/compaction.h"
 
-#include <algorithm>
 #include <array>
 
 #include "base/assert.h"
@@ -45,25 +44,6 @@ Result<void> set_batch_limit(Interpreter& on, std::int64_t limit) {
   return on.reconfigure(config);
 }
 
-// Says why the member cannot reach the point, judging by its store before the compaction; empty if it should.
-std::string why_unreachable(const sim::World& world, std::uint32_t member, std::int64_t revision,
-                            const std::string& point) {
-  const server::VolatileState& run = world.member(member).running();
-  if (revision > run.store.current_revision()) {
-    return text("revision {} is in the future; the member was at revision {}", revision,
-                run.store.current_revision());
-  }
-  if (revision <= run.store.compact_revision()) {
-    return text("the member had already compacted revision {}", revision);
-  }
-  const std::int64_t limit = world.settings_of(member).compaction.batch;
-  if (!is_between_batches(point) || !compacts_in_one_batch(run, revision, limit)) return {};
-  return text(
-      "that point lies between two batches, but the compaction had fewer than {} records and "
-      "finished in one. Use --at={}, or a smaller --batch-limit in the run's first compaction",
-      limit, kDefaultCrashPoint);
-}
-
 Result<void> compact(Interpreter& on, const Arguments& arguments) {
   PlainCommand request{.row = find_command("compaction"), .arguments = arguments};
   if (!arguments.has("--crash") && !arguments.has("--batch-limit")) return on.begin(request);
@@ -89,8 +69,10 @@ Result<void> compact(Interpreter& on, const Arguments& arguments) {
   check(crash.has_value(), "the flags have the forms that `crash` takes");
   auto crashed = on.run_command(get<PlainCommand>(crash->body), line);
   if (crashed || crashed.error().code != Errc::Budget) return crashed;
+  const std::uint32_t member = *member_of(before, victim);
   const std::string why =
-      why_unreachable(before, *member_of(before, victim), arguments.integer("REVISION", 0), point);
+      why_point_is_missed(before.member(member).running(), arguments.integer("REVISION", 0),
+                          before.settings_of(member).compaction.batch, point);
   return why.empty() ? crashed : fail(Errc::Budget, crashed.error().detail + ": " + why);
 }
 
@@ -149,18 +131,37 @@ constexpr std::array kCompactionCommands{
 
 }  // namespace
 
-bool compacts_in_one_batch(const server::VolatileState& run, std::int64_t revision,
-                           std::int64_t limit) {
-  const auto most = static_cast<std::size_t>(limit);
-  const std::int64_t last = std::min(revision, run.store.current_revision());
-  // As in etcd, a full batch is always followed by another, even if that one is empty.
-  return run.backend.range(backend::View::Batch, backend::Bucket::Key, mvcc::BucketKeyBytes({0, 0}),
-                           mvcc::BucketKeyBytes({std::max<std::int64_t>(last, 0) + 1, 0}), most,
-                           [](BytesView, BytesView) {}) < most;
-}
-
-bool is_between_batches(std::string_view point) {
-  return point == "compactBeforeCommitBatch" || point == "compactAfterCommitBatch";
+std::string why_point_is_missed(const server::VolatileState& run, std::int64_t revision,
+                                std::int64_t limit, std::string_view point) {
+  if (revision > run.store.current_revision()) {
+    return text("revision {} is in the future; the member is at revision {}", revision,
+                run.store.current_revision());
+  }
+  if (revision <= run.store.compact_revision()) {
+    return text("the member has already compacted revision {}", revision);
+  }
+  const bool is_between = point == "compactBeforeCommitBatch" || point == "compactAfterCommitBatch";
+  if (!is_between && point != "compactAfterSetFinishedCompact") return {};
+  mvcc::Store store = run.store;
+  backend::Backend backend = run.backend;
+  auto job = store.schedule_compaction(backend, revision);
+  if (!job) return job.error().detail;
+  store.compact_index(*job);
+  mvcc::CompactionBatch last;
+  while (!last.done) {
+    backend.end_tx();
+    last = store.compact_batch(backend, *job, static_cast<std::size_t>(limit));
+    if (is_between && !last.done) return {};
+  }
+  if (is_between) {
+    return text(
+        "that point lies between two batches, but the compaction has fewer records than "
+        "its batch limit of {}, and so finishes in one",
+        limit);
+  }
+  return last.deleted > 0 ? ""
+                          : "that point lies before the commit of the last batch, but that batch "
+                            "deletes no record, and so needs no commit";
 }
 
 std::span<const CommandRow> compaction_commands() {

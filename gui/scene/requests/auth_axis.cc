@@ -25,6 +25,27 @@ const char* permission_text(rpc::PermissionType type) {
   return type == rpc::PermissionType::Write ? "write" : "read";
 }
 
+std::string permitted_keys_text(const Interval& range) {
+  if (range == Interval()) return "every key";
+  std::string label = range_label(range);
+  if (range.end.empty() || !label.ends_with(')') || is_one_key(range)) return label;
+  return text("{} to {}", key_text(range.begin.view()), key_text(range.end.view()));
+}
+
+// From the longest to the shortest.
+std::vector<std::string> bar_labels(const PermissionRow& row, const PermissionBar& bar) {
+  if (row.kind == PermissionRow::Kind::Merged) {
+    return {permitted_keys_text(bar.range), range_label(bar.range, shared_prefix({bar.range})), ""};
+  }
+  if (bar.revoked_step != 0) {
+    return {"revoked at step " + with_commas(bar.revoked_step), "revoked", ""};
+  }
+  const std::string what = permission_text(bar.type);
+  const std::string brief = bar.type == rpc::PermissionType::ReadWrite ? "r, w" : what;
+  if (row.kind == PermissionRow::Kind::Role) return {what, brief, ""};
+  return {what + " (role not granted)", what, brief, ""};
+}
+
 class PermissionAxis {
  public:
   PermissionAxis(Canvas& canvas, const Scene& scene, const Rect& area, const AuthSubject& subject)
@@ -65,13 +86,25 @@ class PermissionAxis {
     return static_cast<std::size_t>(std::ranges::lower_bound(points_, key) - points_.begin());
   }
 
-  // The key around which the axis is shown: the deciding one, or else one of a role that has just changed.
+  // The key around which the axis is shown: the deciding one, or else the one that the last action was about.
   BytesView followed_key() const {
-    if (!subject_.probes.empty()) return subject_.probes.front().range.begin.view();
-    for (const PermissionRow& row : subject_.roles) {
-      if (row.is_touched && !row.bars.empty()) return row.bars.front().range.begin.view();
-    }
-    return {};
+    return (subject_.probes.empty() ? subject_.touched_key : subject_.probes.front().range.begin)
+        .view();
+  }
+
+  // For a row without a bar in the window.
+  std::string absence_text(const PermissionRow& row) const {
+    if (row.bars.empty())
+      return row.kind == PermissionRow::Kind::Merged ? "nothing" : "no permissions";
+    const auto before =
+        static_cast<std::size_t>(std::ranges::count_if(row.bars, [&](const PermissionBar& bar) {
+          return bar.range.begin.view() < points_[first_];
+        }));
+    std::vector<std::string> parts;
+    if (before > 0) parts.push_back(counted(before, "range") + " to the left");
+    if (before < row.bars.size())
+      parts.push_back(counted(row.bars.size() - before, "range") + " to the right");
+    return joined(parts, ", ");
   }
 
   void choose_points() {
@@ -79,17 +112,16 @@ class PermissionAxis {
       if (!range.begin.empty()) points_.push_back(range.begin.view());
       if (!range.end.empty()) points_.push_back(range.end.view());
     };
-    for (const auto* rows : {&subject_.roles, &subject_.merged}) {
-      for (const PermissionRow& row : *rows) {
-        for (const PermissionBar& bar : row.bars) add(bar.range);
-      }
+    // The merged ranges begin and end where those of the roles do.
+    for (const PermissionRow& row : subject_.roles) {
+      for (const PermissionBar& bar : row.bars) add(bar.range);
     }
     for (std::size_t i = 0; i < probe_count(); ++i) {
       const Interval& range = subject_.probes[i].range;
       is_one_key(range) ? points_.push_back(range.begin.view()) : add(range);
     }
     std::ranges::sort(points_);
-    points_.erase(std::unique(points_.begin(), points_.end()), points_.end());
+    points_.erase(std::ranges::unique(points_).begin(), points_.end());
     const double spacing = px(kAxisPointSpacing) * scene_.view.zoom_factor();
     const std::size_t page = std::min(
         points_.size(), static_cast<std::size_t>(std::max(3.0, (right_ - left_) / spacing)));
@@ -133,7 +165,8 @@ class PermissionAxis {
         const bool decides = !subject_.probes.empty() && bar.range.holds(followed_key());
         rank = std::min(rank, decides ? 0 : 2);
       }
-      ranked.emplace_back(row.kind == PermissionRow::Kind::OtherRole ? rank + 4 : rank, &row);
+      const bool is_aside = row.kind == PermissionRow::Kind::OtherRole && !row.is_touched;
+      ranked.emplace_back(is_aside ? rank + 4 : rank, &row);
     }
     if (ranked.size() > capacity)
       std::ranges::stable_sort(ranked, {}, [](const auto& one) { return one.first; });
@@ -160,7 +193,7 @@ class PermissionAxis {
     canvas_.scroll_rows({first, 0, most, static_cast<std::int64_t>(shown_roles_)});
     canvas_.scroll_columns(columns_);
     const double pitch =
-        std::min(px(34), high / std::max(1.0, static_cast<double>(shown_roles_) + merged));
+        std::min(px(38), high / std::max(1.0, static_cast<double>(shown_roles_) + merged));
     Rect band(px(5), top, area_.width() - px(10), pitch);
     for (std::size_t i = 0; i < shown_roles_; ++i, band.translate(0, pitch)) {
       draw_row(*roles[static_cast<std::size_t>(first) + i], band);
@@ -190,9 +223,10 @@ class PermissionAxis {
     const std::string note =
         is_other ? text(", which {} does not have", key_text(subject_.user)) : "";
     canvas_.picture().item({.area = title, .name = row.label + note + highlight.suffix()});
-    if (row.bars.empty()) {
-      canvas_.write(cell_of(band, left_, right_), is_merged ? "nothing" : "no permissions",
-                    Color::Muted, Face::Small);
+    if (std::ranges::none_of(row.bars,
+                             [&](const PermissionBar& bar) { return is_visible(bar.range); })) {
+      canvas_.write(beside_probes(cell_of(band, left_, right_)), absence_text(row), Color::Muted,
+                    Face::Small);
     }
     const double high = std::min(px(22), band.height() - px(3));
     for (const PermissionBar& bar : row.bars) {
@@ -202,6 +236,22 @@ class PermissionAxis {
           row, bar,
           Rect(x, band.centre().y() - high / 2, std::max(px(4), end_x_of(bar.range) - x), high));
     }
+  }
+
+  // A key at the start of a range is in it, and one at its end is not, so the line stands just after its point.
+  double probe_x(const KeyProbe& probe) const {
+    return std::min(x_of(probe.range.begin.view()) + px(7), right_);
+  }
+
+  // The wider part of `area` on either side of each line that crosses it.
+  Rect beside_probes(Rect area) const {
+    for (std::size_t i = 0; i < probe_count(); ++i) {
+      const double x = probe_x(subject_.probes[i]);
+      if (x < area.left() - px(3) || x > area.right()) continue;
+      area = x > area.centre().x() ? cell_of(area, area.left(), x - px(3))
+                                   : cell_of(area, x + px(5), area.right());
+    }
+    return area;
   }
 
   void draw_bar(const PermissionRow& row, const PermissionBar& bar, Rect at) {
@@ -219,29 +269,18 @@ class PermissionAxis {
                     : highlight.related ? kRelatedTint
                                         : fill,
                     Color::Frame, 1, !is_in_force);
-    const std::string range = bar.range == Interval() ? "every key" : range_label(bar.range);
-    const std::string what = bar.revoked_step != 0
-                                 ? "revoked at step " + with_commas(bar.revoked_step)
-                                 : permission_text(bar.type);
-    const std::string brief = bar.revoked_step != 0                        ? "revoked"
-                              : bar.type == rpc::PermissionType::ReadWrite ? "r, w"
-                                                                           : what;
-    const std::vector<std::string> texts =
-        is_merged ? std::vector<std::string>{range,
-                                             range_label(bar.range, shared_prefix({bar.range})), ""}
-                  : std::vector<std::string>{
-                        is_in_force || bar.revoked_step != 0 ? what : what + " (role not granted)",
-                        what, brief, ""};
-    const Rect inner = at.adjusted(px(14), 0, -px(2), 0);
+    const std::string range = permitted_keys_text(bar.range);
+    const std::vector<std::string> texts = bar_labels(row, bar);
+    const Rect inner = beside_probes(at.adjusted(px(6), 0, -px(2), 0));
     canvas_.write(inner, canvas_.fitting(texts, inner.width() - 1, Face::Small),
                   is_in_force ? Color::Text : Color::Muted, Face::Small);
-    canvas_.picture().item({.area = at,
-                            .name = (is_merged ? text("{} {}", row.label, range)
-                                               : text("{}: {} {}", row.label, what, range)) +
-                                    highlight.suffix(),
-                            .view_action = bar.range.begin.empty()
-                                               ? ""
-                                               : "lookup " + key_text(bar.range.begin.view())});
+    canvas_.picture().item(
+        {.area = at,
+         .name = (is_merged ? text("{} {}", row.label, range)
+                            : text("{}: {} {}", row.label, texts.front(), range)) +
+                 highlight.suffix(),
+         .view_action =
+             bar.range.begin.empty() ? "" : "lookup " + key_text(bar.range.begin.view())});
   }
 
   // Labels the points at which a role's range begins. Each label has room up to the next one.
@@ -254,13 +293,15 @@ class PermissionAxis {
       }
     }
     std::ranges::sort(keys);
-    keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+    keys.erase(std::ranges::unique(keys).begin(), keys.end());
     const Bytes prefix = keys.size() > 1 ? shared_prefix(keys) : Bytes();
     const Rect line(0, area_.top(), area_.width(), px(kAxisLabelLine - 2));
     const LabelSpace title{*scene_.metrics.measurer, Face::MonoSmall, left_ - px(21)};
     canvas_.picture().begin({.name = "axis", .quiet = true});
-    canvas_.write(cell_of(line, px(12), left_ - px(8)), elide_middle(key_text(prefix), title),
-                  Color::Muted, Face::MonoSmall);
+    if (!prefix.empty()) {
+      canvas_.write(cell_of(line, px(12), left_ - px(8)), elide_middle(key_text(prefix), title),
+                    Color::Muted, Face::MonoSmall);
+    }
     for (std::size_t i = 0; i < keys.size(); ++i) {
       const Rect at =
           cell_of(line, x_of(keys[i]), i + 1 < keys.size() ? x_of(keys[i + 1]) - px(5) : right_);
@@ -271,7 +312,6 @@ class PermissionAxis {
     }
   }
 
-  // A key at the start of a range is in it, and one at its end is not, so the line stands just after its point.
   void draw_probes(double bottom) {
     std::vector<Rect> labels;
     std::vector<double> lines;
@@ -281,7 +321,7 @@ class PermissionAxis {
       const KeyProbe& probe = subject_.probes[i];
       if (!is_visible(probe.range)) continue;
       const Color color = probe.is_allowed ? Color::Good : Color::Bad;
-      const double x = std::min(x_of(probe.range.begin.view()) + px(7), right_);
+      const double x = probe_x(probe);
       const double end = is_one_key(probe.range) ? x : std::max(x, end_x_of(probe.range));
       const Rect area(x - px(3), top, end - x + px(6), bottom - top);
       canvas_.picture().item(

@@ -59,23 +59,35 @@ std::vector<MemberAuth> member_auths(const sim::World& world, const trace::Permi
   return out;
 }
 
+bool has_role_changed(const auth::AuthStore& before, const auth::AuthStore& now,
+                      const std::string& role) {
+  const rpc::RoleRow* was = before.roles().find(role);
+  const rpc::RoleRow* is = now.roles().find(role);
+  return was != is && (was == nullptr || is == nullptr || *was != *is);
+}
+
+// The member's auth store before the last action; null if that action did not change it.
+const auth::AuthStore* changed_store(const Scene& scene, std::uint32_t member) {
+  const server::VolatileState* before = scene.running_before(member);
+  const bool has_changed =
+      before != nullptr && before->auth.revision() != scene.running(member)->auth.revision();
+  return has_changed ? &before->auth : nullptr;
+}
+
 // The user that the last action changed, directly or through a role, else the last user with ranges who sent a request.
 std::string likeliest_user(const RequestFacts& facts, const Scene& scene, std::uint32_t member) {
   const auth::AuthStore& store = scene.running(member)->auth;
   const auto has_ranges = [&](const std::string& name) {
     return store.users().contains(name) && !store.has_role(name, std::string(auth::kRoot));
   };
-  const server::VolatileState* before = scene.running_before(member);
-  if (before != nullptr && before->auth.revision() != store.revision()) {
+  if (const auth::AuthStore* before = changed_store(scene, member)) {
+    const auto is_changed = [&](const std::string& role) {
+      return has_role_changed(*before, store, role);
+    };
     for (const auto& [name, user] : store.users()) {
-      const rpc::UserRow* old = before->auth.users().find(name);
+      const rpc::UserRow* old = before->users().find(name);
       const bool has_changed =
-          old == nullptr || old->roles != user.roles ||
-          std::ranges::any_of(user.roles, [&](const std::string& role) {
-            const rpc::RoleRow* was = before->auth.roles().find(role);
-            const rpc::RoleRow* is = store.roles().find(role);
-            return was != is && (was == nullptr || is == nullptr || *was != *is);
-          });
+          old == nullptr || old->roles != user.roles || std::ranges::any_of(user.roles, is_changed);
       if (has_changed && has_ranges(name)) return name;
     }
   }
@@ -130,16 +142,40 @@ void add_user_rows(const trace::UserPermissions& user, AuthSubject& out) {
   out.merged = {merged_row(user, PermissionType::Read), merged_row(user, PermissionType::Write)};
 }
 
-// Adds the roles that match the filter. For a user, these are roles that it lacks.
-void add_other_roles(const auth::AuthStore& store, BytesView filter, AuthSubject& out) {
+// Without a user, adds the roles that match the filter. With one, adds the roles that it lacks: all of them if they
+// are few, and otherwise those that the last action changed.
+void add_other_roles(const Scene& scene, std::uint32_t member, BytesView filter, AuthSubject& out) {
+  const auth::AuthStore& store = scene.running(member)->auth;
+  const auth::AuthStore* before = changed_store(scene, member);
   for (const auto& [name, role] : store.roles()) {
-    const bool is_hidden =
-        !out.user.empty() && (name == auth::kRoot || store.has_role(out.user, name));
-    if (is_hidden || !matches_filter(name, filter)) continue;
-    out.roles.push_back(
-        role_row(name, role.permissions,
-                 out.user.empty() ? PermissionRow::Kind::Role : PermissionRow::Kind::OtherRole));
+    if (out.user.empty()) {
+      if (!matches_filter(name, filter)) continue;
+      out.roles.push_back(role_row(name, role.permissions, PermissionRow::Kind::Role));
+    } else if (name != auth::kRoot && !store.has_role(out.user, name) &&
+               (store.roles().size() <= kFewRoles ||
+                (before != nullptr && has_role_changed(*before, store, name)))) {
+      out.roles.push_back(role_row(name, role.permissions, PermissionRow::Kind::OtherRole));
+    }
   }
+}
+
+// The role and the keys of a request that grants or revokes a permission.
+struct PermissionChange {
+  std::string role;
+  Interval range;
+  bool revokes = false;
+};
+
+std::optional<PermissionChange> permission_change_in(const rpc::Request& request) {
+  const auto* asked = get_if<rpc::AuthRequest>(&request);
+  if (asked == nullptr) return std::nullopt;
+  if (const auto* revoke = get_if<rpc::AuthRoleRevokePermissionRequest>(asked)) {
+    return PermissionChange{revoke->role, interval_of(revoke->key, revoke->range_end), true};
+  }
+  const auto* grant = get_if<rpc::AuthRoleGrantPermissionRequest>(asked);
+  if (grant == nullptr || !grant->permission) return std::nullopt;
+  return PermissionChange{grant->name,
+                          interval_of(grant->permission->key, grant->permission->range_end)};
 }
 
 // Marks the roles that the last action changed, and adds the permissions that were revoked up to `position`.
@@ -149,20 +185,19 @@ void add_role_history(const RequestFacts& facts, const Scene& scene, std::size_t
   for (PermissionRow& row : out.roles) rows.emplace(row.label, &row);
   for (std::size_t no = facts.requests().count(position); no > 0; --no) {
     const trace::TracedRequest& one = facts.requests().all()[no - 1];
-    const auto* request = get_if<rpc::AuthRequest>(&one.request);
-    if (request == nullptr || one.outcome_at(position) != trace::RequestOutcome::Ok) continue;
-    const auto* grant = get_if<rpc::AuthRoleGrantPermissionRequest>(request);
-    const auto* revoke = get_if<rpc::AuthRoleRevokePermissionRequest>(request);
+    if (one.outcome_at(position) != trace::RequestOutcome::Ok) continue;
+    const std::optional<PermissionChange> change = permission_change_in(one.request);
     const bool is_touched = is_touched_step(scene, one.last_step);
-    if (revoke == nullptr && (grant == nullptr || !is_touched)) continue;
-    const auto found = rows.find("role " + key_text(grant != nullptr ? grant->name : revoke->role));
+    if (!change || !(change->revokes || is_touched)) continue;
+    const auto found = rows.find("role " + key_text(change->role));
     if (found == rows.end()) continue;
     PermissionRow& row = *found->second;
     row.is_touched = row.is_touched || is_touched;
-    if (revoke == nullptr) continue;
-    const Interval range = interval_of(revoke->key, revoke->range_end);
-    if (std::ranges::find(row.bars, range, &PermissionBar::range) != row.bars.end()) continue;
-    row.bars.insert(row.bars.begin(), {.range = range, .revoked_step = one.last_step});
+    if (is_touched && out.touched_key.empty()) out.touched_key = change->range.begin;
+    if (change->revokes &&
+        std::ranges::count(row.bars, change->range, &PermissionBar::range) == 0) {
+      row.bars.insert(row.bars.begin(), {.range = change->range, .revoked_step = one.last_step});
+    }
   }
 }
 
@@ -240,9 +275,7 @@ AuthSubject auth_subject(RequestFacts& facts, const Scene& scene, std::uint32_t 
                                ? check->user.user
                                : likeliest_user(facts, scene, member);
   if (!user.empty()) add_user_rows(trace::permissions_of(store, user), out);
-  if (user.empty() || store.roles().size() <= kFewRoles) {
-    add_other_roles(store, user.empty() ? filter : "", out);
-  }
+  add_other_roles(scene, member, filter, out);
   out.question = user.empty() ? "Roles" : "Permissions of " + key_text(user);
   if (!user.empty() && !scene.view.lookup.empty()) {
     try_key(scene, member, out);
@@ -251,6 +284,9 @@ AuthSubject auth_subject(RequestFacts& facts, const Scene& scene, std::uint32_t 
   }
   out.members = member_auths(scene.now, nullptr);
   add_role_history(facts, scene, facts.position(), out);
+  if (out.touched_key.empty() && request != 0 && !facts.requests().at(request).keys.empty()) {
+    out.touched_key = facts.requests().at(request).keys.front().key;
+  }
   return out;
 }
 

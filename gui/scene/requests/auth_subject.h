@@ -51,6 +51,7 @@ struct AuthSubject {
   std::string question;
   std::vector<AuthVerdict> verdicts;
   std::vector<KeyProbe> probes;  // the deciding one first
+  Blob touched_key;  // of a permission that has just changed, or of a request that awaits its check
   std::vector<PermissionRow> roles;
   std::vector<PermissionRow> merged;  // for reads and for writes; none without a user
   std::vector<MemberAuth> members;

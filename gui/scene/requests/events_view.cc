@@ -22,9 +22,13 @@ struct FilterShortcut {
 };
 
 constexpr std::array kFilterShortcuts{
-    FilterShortcut{"Requests", ""},    FilterShortcut{"Messages", "message"},
-    FilterShortcut{"Disk", "disk"},    FilterShortcut{"Timers", "timer"},
-    FilterShortcut{"Faults", "fault"}, FilterShortcut{"All", kEveryEvent},
+    FilterShortcut{"Requests", ""},
+    FilterShortcut{"Messages", "message"},
+    FilterShortcut{"Snapshots", "message snapshot"},
+    FilterShortcut{"Disk", "disk"},
+    FilterShortcut{"Faults", "fault"},
+    FilterShortcut{"Timers", "timer"},
+    FilterShortcut{"All", kEveryEvent},
 };
 
 // The x positions of the columns. One that is left out has no width.
@@ -81,7 +85,7 @@ class EventsPainter {
     const double wide = canvas_.width();
     columns_.step = px(24);
     columns_.who =
-        columns_.step + px(8) +
+        columns_.step + px(12) +
         std::max(px(28), canvas_.text_width(with_commas(facts_.position()), Face::DenseStrong));
     columns_.text = columns_.who + (wide >= px(400) ? px(56) : 0);
     columns_.end = wide - px(10);
@@ -93,7 +97,7 @@ class EventsPainter {
     Rect line = canvas_.line_at(px(5), px(21));
     if (line.width() >= px(300)) canvas_.controls(line);
     // The shortcuts that find no room are left out, except the first and the last.
-    double spare = line.width() - px(130);
+    double spare = line.width() - px(165);
     const auto width_of = [&](const FilterShortcut& one) {
       return canvas_.text_width(one.label, Face::Small) + px(12);
     };

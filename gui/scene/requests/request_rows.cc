@@ -1,6 +1,7 @@
 #include "gui/scene/requests/request_rows.h"
 
 #include <algorithm>
+#include <cmath>
 #include <ranges>
 
 #include "base/text.h"
@@ -8,6 +9,7 @@
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/debugger/selection_links.h"
 #include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {
@@ -118,7 +120,7 @@ Color outcome_color(trace::RequestOutcome outcome) {
 }
 
 std::string single_line(const std::string& text) {
-  std::string out = text;
+  std::string out = text.find("$2") == std::string::npos ? text : command_words(text);
   std::ranges::replace_if(out, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
   return out;
 }
@@ -142,7 +144,9 @@ double row_pitch(const Canvas& canvas, const Scene& scene, double height, std::s
   const double roomy = canvas.px(kRoomyRequestRow);
   if (scene.view.zoom > 0) return roomy + canvas.px(3.0 * scene.view.zoom);
   const double fitting = height / static_cast<double>(std::max<std::size_t>(1, count));
-  return fitting >= tight ? std::min(fitting, roomy) : canvas.px(kTightRequestRow + 2);
+  if (fitting >= tight) return std::min(fitting, roomy);
+  return std::max(tight,
+                  height / std::max(1.0, std::floor(height / canvas.px(kTightRequestRow + 1))));
 }
 
 RowWindow scroll_window(Canvas& canvas, const Scene& scene, const Rect& area, std::size_t count,

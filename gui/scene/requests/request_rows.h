@@ -31,7 +31,7 @@ bool is_touched_step(const Scene& scene, std::size_t step);
 // "0.2 ms", "12 ms", "5.0 s".
 std::string elapsed_text(Nanos duration);
 Color outcome_color(trace::RequestOutcome outcome);
-// Keeps control characters in users' keys and values from reaching the painter.
+// Prepares recorded text for a row: control characters become spaces, and password hashes are hidden.
 std::string single_line(const std::string& text);
 
 // The picture of a panel while the index has not reached the cursor.

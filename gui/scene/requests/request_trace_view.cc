@@ -13,7 +13,7 @@ using SpanState = trace::Span::State;
 
 // Maps steps to x positions. Most spans take no virtual time and a timeout takes seconds, so a linear time axis would
 // show one bar and a row of slivers. Each interval between two span ends therefore gets half of its width from its
-// duration, and half as an equal share.
+// duration, and half as an equal share. `orrery serve` simulates no latency, so its requests get only the latter.
 class SpanAxis {
  public:
   SpanAxis(const std::vector<trace::Span>& spans, double left, double right) {
@@ -24,11 +24,12 @@ class SpanAxis {
     }
     if (points_.empty()) return;
     const auto start = points_.begin()->second;
-    const double time = std::max(1.0, points_.rbegin()->second - start);
+    const double time = points_.rbegin()->second - start;
     const double gaps = std::max(1.0, static_cast<double>(points_.size()) - 1);
     double rank = 0;
     for (auto& [step, x] : points_) {
-      x = left + (right - left) * ((x - start) / time + rank++ / gaps) / 2;
+      const double share = rank++ / gaps;
+      x = left + (right - left) * (time < 1e3 ? share : ((x - start) / time + share) / 2);
     }
   }
 
@@ -156,7 +157,9 @@ class TracePainter {
     const bool is_reached = span.state != SpanState::NotReached;
     const bool is_failed = span.state == SpanState::Failed;
     const Highlight highlight{.touched = is_marked && is_touched_step(scene_, span.last_step)};
-    canvas_.picture().round(band, is_marked && is_failed ? Color::RemovedTint : highlight.tint());
+    const bool decides = is_failed && (is_marked || span.last_step == trace_.deciding_step) &&
+                         span.kind != trace::Span::Kind::Respond;
+    canvas_.picture().round(band, decides ? Color::RemovedTint : highlight.tint());
     const Color color = is_failed ? Color::Bad : is_reached ? Color::Text : Color::Muted;
     canvas_.write(cell_of(band, px(12), labels_ - px(4)), span.place, Color::Muted);
     canvas_.write(cell_of(band, labels_ + indent_of(span), bars_ - px(6)), single_line(span.label),

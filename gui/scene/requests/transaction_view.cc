@@ -102,7 +102,8 @@ Picture draw_txn_lines(RequestFacts& facts, const Scene& scene, trace::RequestNo
   details = std::min(details, canvas.width() * 0.6);
   const Ref ref = request_ref(facts, scene, request);
   for (std::size_t row = window.first; row < window.end; ++row) {
-    const trace::TxnLine& line = txn.lines[row];
+    trace::TxnLine line = txn.lines[row];
+    line.begins_part = line.begins_part || row == window.first;
     const Rect band = window.band(canvas, row);
     const bool is_bad = line.state == TxnState::Denied || line.state == TxnState::False;
     const Highlight highlight{.touched = row == deciding && is_touched_step(scene, txn.step)};
@@ -126,9 +127,8 @@ Picture draw_transaction(RequestFacts& facts, const Scene& scene) {
   const trace::RequestNo request = shown_transaction(facts, scene);
   if (request != 0 && facts.trace_of(request).txn) return draw_txn_lines(facts, scene, request);
   Canvas canvas(scene);
-  canvas.empty_state(
-      Rect(Point(), scene.room), "No transaction yet.",
-      "Send one with Request > Transaction to see its compares and the branch taken.");
+  canvas.empty_state(Rect(Point(), scene.room), "No transaction yet.",
+                     "Send one with Request > Transaction.");
   return canvas.finish("");
 }
 

@@ -114,6 +114,19 @@ TEST_F(RequestPanels, EventsListsCallsWatchesAndFaultsWithTheirResults) {
   EXPECT_THAT(events, Not(HasSubstr("MsgHeartbeat")));
 }
 
+TEST_F(RequestPanels, NoPanelShowsAPasswordOrItsHash) {
+  act(kUsers);
+  act("user add bob:hunter2 --user=root:pw");
+  const Picture events = draw(draw_events);
+  for (const Item& item : events.items) {
+    if (item.name != "Show the fields") continue;
+    apply_view_action(view_, item.view_action);
+    for (const DrawPanel panel : kRequestPanels) {
+      EXPECT_THAT(said(panel, {1400, 700}), Not(ContainsRegex("hunter2|2a.04|JDJh")));
+    }
+  }
+}
+
 TEST_F(RequestPanels, AnEventIsFilteredOpenedAndLeadsToItsStep) {
   act("put hello world1");
   view_.filter = "key";
@@ -173,9 +186,9 @@ TEST_F(RequestPanels, EveryStepOfARequestFitsEveryPanel) {
 TEST_F(RequestPanels, AuthShowsRolesMergedRangesAndTheLookupThatDenied) {
   act(kUsers);
   std::string auth = said(draw_auth);
-  EXPECT_THAT(auth, HasSubstr("role app: read [c, e)"));
-  EXPECT_THAT(auth, HasSubstr("alice may read [a, e)"));
-  EXPECT_THAT(auth, HasSubstr("alice may write [a, c)"));
+  EXPECT_THAT(auth, HasSubstr("role app: read c to e"));
+  EXPECT_THAT(auth, HasSubstr("alice may read a to e"));
+  EXPECT_THAT(auth, HasSubstr("alice may write a to c"));
   EXPECT_THAT(auth, Not(HasSubstr("diverged")));
   act("role revoke-permission app a c --user=root:pw\nput a 1 --user=alice:pw");
   auth = said(draw_auth);
@@ -192,7 +205,7 @@ TEST_F(RequestPanels, AnyUserAndKeyCanBeTriedWithoutARequest) {
   EXPECT_THAT(said(draw_auth), HasSubstr("May root access d? read: yes write: yes"));
   EXPECT_THAT(said(draw_auth), HasSubstr("root may write every key"));
   view_.filter = "app";
-  EXPECT_THAT(said(draw_auth), HasSubstr("role app: read, write [a, c)"));
+  EXPECT_THAT(said(draw_auth), HasSubstr("role app: read, write a to c"));
   view_.filter = "nobody";
   EXPECT_THAT(said(draw_auth), HasSubstr("No user or role matches"));
 }
@@ -212,6 +225,11 @@ TEST_F(RequestPanels, TheDecidingRoleAndRangeAreVisibleAmongMany) {
   }
   EXPECT_THAT(said(draw_auth), ContainsRegex("Shown: [0-9]+ of 21 roles, [0-9]+ of 102 ranges"));
   expect_every_panel_fits();
+
+  act("role grant-permission r27 read /t/27/3/x --user=root:pw");
+  EXPECT_THAT(said(draw_auth), HasSubstr("role r27: read /t/27/3/x"));
+  act("role add unused --user=root:pw\nrole grant-permission unused read /t/20 --user=root:pw");
+  EXPECT_THAT(said(draw_auth), HasSubstr("role unused: read (role not granted) /t/20"));
 }
 
 TEST_F(RequestPanels, ATransactionShowsEachCompareWithItsValueAndTheBranchTaken) {

@@ -19,6 +19,7 @@
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/console_panel.h"
+#include "gui/qt/panels/picture_panel.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {
@@ -190,6 +191,52 @@ BENCHMARK_CAPTURE(reverse_continue, violation, "break violation")
     ->Name("ReverseContinue/violation")
     ->Iterations(1)
     ->Unit(benchmark::kMillisecond);
+
+// The Requests layout with 100 roles of 100 ranges, 1,000 leases and 500,000 events. The targets are 100 ms
+// from a change of the filter to the repaint, and 50 ms from a step. ORRERY_PICTURES names a folder for a screenshot.
+std::string many_requests() {
+  std::string out = "until leader != none within 5s;user add alice:pw;repeat 100 role add r%;";
+  for (int role = 1; role <= 100; ++role) {
+    out += text("repeat 100 role grant-permission r{0} readwrite /teams/{0}/%/ --prefix &;settle;",
+                role);
+  }
+  return out +
+         "repeat 100 user grant-role alice r%;repeat 1000 lease grant 300;"
+         "repeat 1000 put /workers/% up --lease=L%;user add root:pw;role add root;"
+         "user grant-role root root;auth enable;"
+         R"(repeat 5 txn --user=alice:pw --background if mod("/teams/57/%/a") = "0" then put /teams/57/%/a 1)";
+}
+
+void requests_of_much(benchmark::State& state) {
+  Person person(WindowView::Requests);
+  person.window().resize(1440, 900);
+  if (!person.prepare(many_requests().c_str())) return state.SkipWithError("a command failed");
+  const auto timed = [](const auto& act) {
+    const double before = work_done();
+    act();
+    for (int round = 0; round < 3; ++round) QCoreApplication::processEvents();
+    return work_done() - before;
+  };
+  auto* events = qobject_cast<PicturePanel*>(person.window().shell().panel(u"events"_s));
+  std::vector<double> filters;
+  std::vector<double> steps;
+  for (auto _ : state) {
+    for (const char* filter : {"all", "message n2", "key /workers/9*", "user alice", "error",
+                               "MsgAppResp", "no such text", "not timer or r12", ""}) {
+      filters.push_back(timed([&] { events->change_view(text("filter {}", filter)); }));
+    }
+    for (int i = 0; i < 400; ++i)
+      steps.push_back(timed([&] { person.session().execute(u"step phase"_s); }));
+  }
+  state.counters["events"] =
+      static_cast<double>(person.session().requests().index().events().size());
+  state.counters["filter_max_ms"] = quantile(filters, 1);
+  state.counters["step_median_ms"] = quantile(steps, 0.5);
+  state.counters["step_p95_ms"] = quantile(steps, 0.95);
+  const QString folder = qEnvironmentVariable("ORRERY_PICTURES");
+  if (!folder.isEmpty()) person.window().grab().save(folder + u"/requests-of-much.png"_s);
+}
+BENCHMARK(requests_of_much)->Name("RequestsOfMuch")->Iterations(1)->Unit(benchmark::kMillisecond);
 
 // -- from nothing to a page
 

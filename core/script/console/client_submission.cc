@@ -62,7 +62,7 @@ tl::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word
 
 using Endpoints = std::vector<std::uint32_t>;
 
-// None: the client chooses.
+// The members that --cluster, --endpoints or --via select. If the result is empty, the client chooses.
 Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& world) {
   Endpoints out;
   if (arguments.is_on("--cluster")) {
@@ -183,7 +183,7 @@ std::string last_watch(const sim::World& world) {
   return out;
 }
 
-// An operation on one of them by name is submitted by the client that owns it.
+// A command that names an existing watch, poll or program is submitted by the client that owns it.
 template <class OfNamed>
 Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::World& world) {
   if (one.name.empty()) one.name = last_watch(world);

@@ -24,7 +24,7 @@ client::PrintStyle style_of(const Arguments& arguments);
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world);
 // Parses a line of a saved run, such as "c1 put hello world1".
 Result<sim::Submit> parse_submission(std::string_view text, const sim::World& world);
-// Any action's line, submissions included.
+// Parses the line of any action, including a client's submission.
 Result<sim::Action> parse_any_action(std::string_view text, const sim::World& world);
 
 }  // namespace orrery::script

@@ -38,7 +38,7 @@ struct Piece {
 // Requests to save the run to a file or to load one.
 struct Save {
   std::string file;
-  bool only_branch = false;  // the current one, in version 1 of the format
+  bool only_branch = false;  // save only the current branch, in format version 1
 };
 
 struct Load {
@@ -67,7 +67,7 @@ struct LoadMember {
   std::string folder;
 };
 
-// What `snapshot save` has fetched.
+// Writes the bytes that `snapshot save` has fetched to a file.
 struct WriteFile {
   std::string file;
   Blob bytes;
@@ -128,7 +128,7 @@ struct Outcome {
   }
 };
 
-// What a pipe gets, and what golden tests compare: Output and Error, in order.
+// Concatenates the Output and Error pieces in order. This is what goes to a pipe and what golden tests compare.
 std::string output_of(const Outcome& outcome);
 
 }  // namespace orrery::script

@@ -13,7 +13,7 @@ namespace orrery::script {
 
 namespace {
 
-// Removes the items that satisfy `is_ignored` from an index into `all`.
+// Adjusts an index into `all` so that it stays valid once the items that satisfy `is_ignored` are removed.
 template <class Item, class Predicate>
 void skip_ignored(std::size_t& index, const std::vector<Item>& all, Predicate is_ignored) {
   index -= static_cast<std::size_t>(std::ranges::count_if(std::span(all).first(index), is_ignored));

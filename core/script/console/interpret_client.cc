@@ -31,7 +31,7 @@ Result<void> Interpreter::begin(const PlainCommand& command) {
   return command.arguments.is_on("--background") ? Result<void>() : await(submit->command);
 }
 
-// For last_output(), and `await`.
+// Records the call, watch or program being submitted, for last_output() and await().
 void Interpreter::remember(const sim::Submit& submit) {
   const auto* client = sim::find_client(world(), submit.client);
   const std::uint64_t next = client == nullptr ? 1 : client->next_call();

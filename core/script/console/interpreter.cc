@@ -30,7 +30,7 @@ constexpr std::uint64_t kBudget = 2'000'000;
 // The number of actions between two checks for cancellation.
 constexpr std::uint64_t kUnseen = 16;
 
-// Whether the program has reached the state that it waits in.
+// Whether the program has finished starting up and is now waiting, for example with its lock held or its watch open.
 bool rests(const client::Client& client, const client::Program& program) {
   const auto is_open = [&](std::uint64_t watch) {
     const client::Watch* found = client.watches().find(watch);
@@ -341,7 +341,7 @@ Result<void> Interpreter::act(const PlainCommand& command) {
     return act(**named);
   }
   const CommandRow& row = *command.row;
-  // Its notice that a rule is already off would name the hidden one.
+  // `rule` is refused, because its notice that a rule is already off would reveal the hidden one.
   if (row.name == "rule" && hides_rules(*this)) {
     return fail(Errc::WrongUse,
                 "safety rules cannot be turned on or off in this lab, because its task is to find "

@@ -38,7 +38,8 @@ struct Printed;  // script/etcdctl/etcdctl.h
 struct WatchedInvariant {
   std::string name;
   Expression invariant;
-  std::optional<bool> light = {};  // as of the last step; empty if it cannot be evaluated
+  // Whether it held after the last step; empty if it could not be evaluated.
+  std::optional<bool> light = {};
   std::optional<std::uint64_t> broken_at = {};  // the first step after which it did not hold
   std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
 };
@@ -103,8 +104,8 @@ class Interpreter {
   // Changes with each adopt(), so that callers can invalidate what they cached about the timeline.
   std::uint64_t timelines() const { return timelines_; }
 
-  // -- callers from outside (net/server/debugger_api_server.h): let in on one branch, the live line
-  // From here on the current branch; in the past, a new one at the cursor.
+  // -- external clients (net/server/debugger_api_server.h). Their requests all go to one branch, the live branch.
+  // Makes the current branch the live one. If the cursor is in the past, it first starts a new branch there.
   Result<void> begin_live_line();
   void end_live_line();
 
@@ -168,7 +169,7 @@ class Interpreter {
   // Sets the launcher of the external programs that act as members (cluster --program).
   void set_programs(sim::ExternalNodeInterface programs) { programs_ = programs; }
   const sim::ExternalNodeInterface& programs() const { return programs_; }
-  // The same for searches, which perform no action of the run.
+  // Wraps the LookUp callback for searches, which perform no action on the timeline but must be cancelable too.
   ProgressCallback progress_callback() {
     const auto go_on = [](void* self, std::uint64_t /*done*/, std::uint64_t /*all*/) {
       const auto& on = *static_cast<const Interpreter*>(self);
@@ -177,7 +178,7 @@ class Interpreter {
     return {.go_on = go_on, .whose = this};
   }
 
-  // -- what the functions of commands work with (core/script/console/commands), while execute() is at work
+  // -- The interface for command handlers (core/script/console/commands), valid only during execute()
 
   // What advance() waits for.
   struct Settled {};
@@ -187,7 +188,7 @@ class Interpreter {
   };
   struct WatchDecided {
     std::string name;
-    bool ended = false;  // otherwise: created
+    bool ended = false;  // wait until it has ended, instead of until it is created
   };
   struct ProgramRests {  // the program is blocked or has finished
     std::string name;
@@ -217,7 +218,7 @@ class Interpreter {
 
   // Performs the action and prints only what clients receive. `notes` receives the narration.
   Result<void> perform(const sim::Action& action, std::vector<std::string>* notes = nullptr);
-  // Performs, and prints what happened.
+  // Performs the action and prints what happened.
   Result<void> perform_aloud(const sim::Action& action);
   Result<void> perform_aloud(const Result<Actions>& actions);
   // Lets external nodes reply to their pending events. This happens before every further action.
@@ -240,7 +241,7 @@ class Interpreter {
   Result<void> quietly(const Capture& line);
   // Runs a line that a command has generated, records it as a line of its own, and discards what it prints.
   Result<void> run_line(std::string line);
-  // Runs one part of a composite command and records it as `line`. A client's command is begun directly.
+  // Runs one part of a composite command and records it as `line`. A client command goes straight to begin().
   Result<void> run_command(const PlainCommand& command, std::string line);
 
   // -- interpret_client.cc
@@ -257,7 +258,7 @@ class Interpreter {
   // -- timeline_positions.cc
   Result<void> go_to(std::size_t position);
   Result<void> switch_to(const std::string& branch);
-  Result<void> start_branch(const std::string& name);  // empty = chosen
+  Result<void> start_branch(const std::string& name);  // an empty name is generated
   void mark(const std::string& name);
   Result<void> go_to_mark(const std::string& name);
   sim::World world_at(std::size_t position) { return timeline_.world_at(position); }
@@ -314,7 +315,7 @@ class Interpreter {
     task_words_ = std::move(words);
   }
 
-  // What the last task asks for; empty = there was none.
+  // The text of the last task, or empty if there has been none.
   const std::string& task_words() const { return task_words_; }
 
   Result<Expression> as_begun(const Expression& expression) const;
@@ -389,17 +390,19 @@ class Interpreter {
   std::vector<WatchedInvariant> invariants_;
   std::uint64_t violations_ = 0;  // violated `always` invariants
   std::uint64_t timelines_ = 0;
-  mutable ViolationLog ledger_;  // a cache: what it answers depends on the timeline alone
+  mutable ViolationLog ledger_;  // a cache, whose results depend only on the timeline
   Conditions conditions_;
   std::uint64_t next_break_ = 1;
   Nanos idle_;                          // see idle()
-  std::optional<std::size_t> idle_at_;  // at this step of the run
+  std::optional<std::size_t> idle_at_;  // the timeline position at which idle_ is valid
   bool break_met_ = false;              // the last step hit a breakpoint
-  OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;  // name: branch, position
+  // Maps a name to its branch and position.
+  OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;
   std::optional<sim::BranchNo> live_line_;
-  std::vector<client::ExternalClientResponse> told_;  // by steps of the live line
-  std::optional<Asked> asked_;                        // the last question
-  std::optional<sim::World> task_;                    // where the last task began
+  // The live branch's responses, until take_told().
+  std::vector<client::ExternalClientResponse> told_;
+  std::optional<Asked> asked_;      // the last question
+  std::optional<sim::World> task_;  // the world in which the last task began
   std::string task_words_;
   OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
   LookUp look_up_ = nullptr;

@@ -13,7 +13,7 @@ namespace orrery::script {
 
 struct LeaderRetry {
   std::vector<std::string> lines;
-  std::string instead_of;  // what was answered too early
+  std::string instead_of;  // the first attempt's output, which the retry replaces
 };
 
 // The command to run after this one, or nothing if no retry is needed.

@@ -22,7 +22,7 @@ struct PasswordPrompt {
   std::string owner;
 };
 
-// The first password that the line lacks: `user add NAME`, `user passwd NAME`, `--user NAME`.
+// The prompt for the first password that the line omits, as in `user add NAME`, `user passwd NAME` or `--user NAME`.
 std::optional<PasswordPrompt> missing_password(const SourceLine& line);
 std::string answered_line(const std::string& line, const PasswordPrompt& prompt,
                           const std::string& password);

@@ -15,7 +15,7 @@ namespace orrery::script {
 
 namespace {
 
-constexpr std::uint64_t kMaxStepsPerEnding = 100'000;  // for one end
+constexpr std::uint64_t kMaxStepsPerEnding = 100'000;  // per continuation
 constexpr Nanos kTimeToEnd = seconds(10);
 
 // Follows the default schedule, except that another future may first run an event that is due slightly later.

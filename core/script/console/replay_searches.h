@@ -17,16 +17,16 @@
 
 namespace orrery::script {
 
-// Finds the step after which `bad` was unavoidable. Errors: Expectation, if the run does not end in `bad`, or would
-// have from every line.
+// Finds the step after which `bad` was unavoidable. Errors: Expectation, if the run does not end in `bad`, or if it
+// does so even without any of its commands.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
                                   const ProgressCallback& progress_callback = {});
 
 // The outcome of a cluster-wide power failure and restart after one kind of step.
 struct CrashKind {
   std::string name;  // "raft (wal-sync)"
-  std::size_t step =
-      0;  // the first of them after which the condition is false; none: the first of them
+  // The first step of this kind after which the condition is false, or else the first step of this kind.
+  std::size_t step = 0;
   bool is_lost = false;  // the condition is false after at least one such step
 };
 
@@ -38,7 +38,7 @@ Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t f
 // The outcomes of the continuations from one step.
 struct FaultOutcome {
   std::size_t step = 0;
-  std::uint64_t ends_so = 0;  // out of the requested number
+  std::uint64_t ends_so = 0;  // the number of continuations that end in `bad`
 };
 
 // From a number of positions between the first step and the cursor, heals all faults and continues `count` times,

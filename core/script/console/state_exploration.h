@@ -25,7 +25,7 @@ struct Reach {
 struct Explored {
   bool is_found = false;
   bool is_whole = false;             // the search space was exhausted
-  std::uint64_t states = 0;          // different ones
+  std::uint64_t states = 0;          // the number of distinct states visited
   std::vector<sim::Action> actions;  // the path to the state; requires is_found
 };
 

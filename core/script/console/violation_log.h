@@ -24,7 +24,7 @@ struct Finding {
 
 // The state of the invariants at the cursor.
 struct Report {
-  Sequence<Finding> steps;  // of every step so far
+  Sequence<Finding> steps;  // the violations of all steps up to the cursor
   Violations standing;      // per-step violations that persist and could still be repaired
   bool settled = false;     // whether the invariants of a settled world were checked too
   Violations at_rest;
@@ -34,7 +34,7 @@ class ViolationLog {
  public:
   // `at_rest` includes the invariants of a settled world, which read whole stores.
   Report report(const sim::Timeline& timeline, bool at_rest);
-  // How many steps report() would have to look at now.
+  // The number of steps that report() would have to replay and check.
   std::size_t steps_to_look_at(const sim::Timeline& timeline) const;
 
   // The violations at the cursor: those of every step so far and, in a settled world, those of the whole run.
@@ -52,15 +52,15 @@ class ViolationLog {
     Sequence<Finding> found;
   };
 
-  // The state to walk on from: the nearest at or before the position that this branch shares.
+  // The latest cached state at or before `position` that is valid on the current branch, or end() if there is none.
   std::map<std::size_t, State>::const_iterator nearest(const sim::Timeline& timeline,
                                                        std::size_t position) const;
-  // The state at the position.
+  // Replays and checks the steps up to `position`, and returns the state there.
   const State& walk(const sim::Timeline& timeline, std::size_t position);
 
   sim::BranchNo branch_ = 0;
   std::map<std::size_t, State> states_;  // by position on branch_
-  std::size_t asked_ = 0;                // the place last walked to
+  std::size_t asked_ = 0;                // the position of the last walk()
 };
 
 }  // namespace orrery::script

@@ -24,7 +24,8 @@ struct Printed {
   friend bool operator==(const Printed&, const Printed&) = default;
 };
 
-// What etcdctl prints and returns for a call's answer. An error's detail is etcd's own words. requires: call.answer
+// The output and exit status of etcdctl for a completed call. An error's detail is etcd's own message.
+// requires: call.answer is set
 Printed print_call(const client::Call& call);
 // What `watch` prints for one response. A creation response prints nothing, and a cancellation exits with status 5.
 Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response);

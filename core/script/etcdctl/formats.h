@@ -39,7 +39,7 @@ std::vector<TableRow> table_rows(const client::Call& call, const rpc::Response& 
 Printed print_parts(const client::Call& call);
 // Whether the server refused to create the watch, in which case the client synthesizes the response.
 bool is_refused_create(const rpc::WatchResponse& response);
-// "127.0.0.1:2379": where clients reach n1.
+// The member's client address, such as "127.0.0.1:2379" for n1.
 std::string endpoint_text(std::uint32_t member);
 
 }  // namespace orrery::script

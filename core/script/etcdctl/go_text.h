@@ -7,7 +7,7 @@
 
 namespace orrery::script {
 
-// %q: printable Unicode as it is, control characters by letter or number, bytes that are not UTF-8 as \xNN.
+// Quotes like Go's %q: printable Unicode is kept, control characters are escaped, and invalid UTF-8 becomes \xNN.
 std::string go_quoted(std::string_view bytes);
 // etcdctl --hex: \x68\x65.
 std::string hex_escaped(std::string_view bytes);

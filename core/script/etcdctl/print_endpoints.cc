@@ -15,7 +15,7 @@ namespace {
 
 constexpr int kUnhealthy = 1;
 
-// As Go writes a duration: 1.2ms, 350µs, 2.5s.
+// Formats a duration as Go does: 1.2ms, 350µs, 2.5s.
 std::string duration_of(Nanos took) {
   const std::int64_t nanos = took.value();
   const std::int64_t unit = nanos >= 1'000'000'000 ? 1'000'000'000
@@ -63,7 +63,7 @@ Printed print_health(const client::Call& call) {
   return printed;
 }
 
-// What etcdctl says that it failed to do at an endpoint.
+// The operation that etcdctl's "Failed to ..." message names for an endpoint.
 std::string failed_operation(const client::Call& call, const std::string& endpoint) {
   if (asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call)) {
     return text("defragment etcd member[{}]", endpoint);

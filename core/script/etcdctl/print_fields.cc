@@ -14,7 +14,7 @@ namespace {
 
 using Lines = std::optional<std::string>;
 
-// A list of members has no revision.
+// The revision is omitted when it is 0, as in the response to `member list`.
 std::string header_fields(const rpc::ResponseHeader& header) {
   const std::string revision =
       header.revision > 0 ? text("\"Revision\" : {}\n", header.revision) : "";
@@ -22,7 +22,7 @@ std::string header_fields(const rpc::ResponseHeader& header) {
               header.member_id, revision, header.raft_term);
 }
 
-// `prefix` is "Prev" for the pair as it was before.
+// `prefix` is "Prev" for the previous key-value pair.
 std::string key_value_fields(std::string_view prefix, const rpc::KeyValue& kv) {
   return text("\"{}Key\" : {}\n", prefix, go_quoted(kv.key.view())) +
          text("\"{}CreateRevision\" : {}\n", prefix, kv.create_revision) +

@@ -115,7 +115,7 @@ std::string json_of(const T& value) {
   }
 }
 
-// Go names the field by the kind of response.
+// Go's protobuf code names a oneof's field after the type of the response.
 std::string json_of(const rpc::ResponseOp& op) {
   constexpr std::array kKinds{"", "Range", "Put", "DeleteRange", "Txn"};
   if (holds_alternative<std::monostate>(op.response)) return R"({"Response":null})";

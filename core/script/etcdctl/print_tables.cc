@@ -16,7 +16,7 @@ std::string upper(std::string word) {
   return word;
 }
 
-// How many columns of a terminal a word takes.
+// The width of a word in terminal columns.
 std::size_t width_of(std::string_view word) {
   struct Span {
     std::uint32_t first, last;

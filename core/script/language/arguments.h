@@ -33,10 +33,10 @@ class Arguments {
   const TextPlace& place() const { return command_; }
 
   const std::vector<SourceLine>& block() const { return block_; }
-  // The same up to the first blank line.
+  // The lines of block() up to the first blank one.
   std::vector<SourceLine> lines_below() const;
 
-  // Everything that was found, in the order of the line.
+  // All arguments that were matched, in order.
   const std::vector<Capture>& captures() const { return captures_; }
 
   bool has(std::string_view name) const { return find(name) != nullptr; }
@@ -45,7 +45,7 @@ class Arguments {
   const Capture* find(std::string_view name) const;
   // Empty if absent.
   std::string text(std::string_view name) const;
-  // Every one, in order.
+  // The texts of all occurrences, in order.
   std::vector<std::string> texts(std::string_view name) const;
   // Whether a boolean flag is present and not set to false.
   bool is_on(std::string_view flag) const;

@@ -29,7 +29,7 @@ struct PlainCommand {
   friend bool operator==(const PlainCommand& a, const PlainCommand& b);
 };
 
-// Begins a new world.
+// The `cluster` command, which starts a new world.
 struct Cluster {
   std::uint32_t members = 3;
   std::uint64_t seed = 1;
@@ -40,7 +40,7 @@ struct Cluster {
 
   server::ServerFlags flags = {};
   std::string program = {};  // command that starts an external node; empty = the built-in etcd
-  bool names_bug = false;    // --bug was typed in its old spelling
+  bool names_bug = false;    // --bug was typed as --quirk, its old spelling
   std::string without = {};  // the omitted safety rules, as typed
 
   friend bool operator==(const Cluster&, const Cluster&) = default;
@@ -59,11 +59,11 @@ struct Ask {
   std::vector<std::string> choices;
   std::uint32_t right = 1;  // the right choice, from 1; 0 = not revealed yet
   std::string explanation;
-  std::vector<Expression> conditions =
-      {};                    // `*`: of each choice; the one that holds at `reveal` is right
+  // For `*`: one condition per choice. The choice whose condition holds at `reveal` is correct.
+  std::vector<Expression> conditions = {};
   Expression sought = {};    // for `?`: its value at `reveal` is the answer; there are no choices
   std::string found = {};    // the revealed answer; a list is separated by spaces
-  std::uint32_t points = 1;  // what a right answer is worth; each mistake in a list costs one
+  std::uint32_t points = 1;  // the points for a correct answer; each mistake in a list costs one
   // `~`: the question as it was first published, then its choices in the order of `choices`; empty = never reworded.
   // Records store the text of the chosen answer, and the question's text seeds the order of the choices.
   std::vector<std::string> original = {};
@@ -95,7 +95,7 @@ using CommandKinds = Kinds<PlainCommand, Cluster, Say, Ask>;
 using CommandBody = Choice<CommandKinds, false>;
 
 struct Command {
-  TextPlace place;  // of its first word
+  TextPlace place;  // the location of its first word
   CommandBody body;
 
   // The source location is not part of the value.
@@ -105,7 +105,7 @@ struct Command {
 // The arguments if this is a plain command with this name, or else null.
 const Arguments* arguments_of(const CommandBody& body, std::string_view name);
 
-// The line (for txn, ask and expect output: lines) that parses to this body.
+// Formats the command as text that parses back to it. txn, ask and `expect output` may take several lines.
 std::string to_text(const CommandBody& body);
 // Normalizes each argument ("007" becomes 7, "1000ms" becomes 1s), orders flags as the row does, and omits defaults.
 std::string to_text(const PlainCommand& command);

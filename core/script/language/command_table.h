@@ -50,7 +50,7 @@ struct FlagRow {
   std::string_view of = {};
   int place = 0;  // when formatted: -1 = before the arguments, 1 = after the other flags
   std::string_view old_name = {};  // an undocumented spelling that earlier releases used
-  bool says_false = false;         // a switch for which =false differs from leaving it out
+  bool says_false = false;         // a boolean flag for which =false differs from omitting it
 
   bool is_switch() const { return value.empty() && choices.empty(); }
 };
@@ -58,7 +58,7 @@ struct FlagRow {
 // Lines that follow the command's own line and belong to it.
 enum class Block : std::uint8_t {
   None,
-  Txn,     // three sections of lines, each ended by an empty line: only after a bare `txn`
+  Txn,     // after a bare `txn`: three sections, each ended by an empty line
   Ask,     // lines beginning with - + = until an empty line
   Output,  // lines until an empty line
 };
@@ -78,24 +78,24 @@ struct CommandRow {
   Result<void> (*act)(Interpreter& on, const Arguments& arguments) = nullptr;
   // Computes the command's actions for any world, including a live one (orrery serve).
   Result<Actions> (*actions)(const sim::World& world, const Arguments& arguments) = nullptr;
-  // What a client of the world is to begin: etcdctl's commands, and those like them. Who asks whom, and the line that
-  // it is remembered by, are added to it (script/console/client_submission.h). Its errors are found when the
-  // line is read.
+  // Builds the request that a simulated client submits, for etcdctl's commands and similar ones. The client, the
+  // endpoint and the recorded command line are added later (script/console/client_submission.h). Unless the row also
+  // has `act`, the parser calls it too, so that its errors are reported when the line is read.
   Result<client::ClientCommand> (*begin)(const Arguments& arguments) = nullptr;
-  // Makes the struct of a command that has one (command.h).
+  // Builds the command's own struct, for the commands that have one (command.h).
   Result<CommandBody> (*build)(const Arguments& arguments) = nullptr;
 
   // Validates what the usage line cannot express. It is called during parsing.
   Result<void> (*check)(const Arguments& arguments) = nullptr;
-  bool is_call = false;  // takes client_flags() too
+  bool is_call = false;  // a client call, which also accepts client_flags()
 };
 
-// Every command, group by group. In script/console/commands/table.cc: its rows name functions of the interpreter, which
-// lang does not know.
+// All commands, ordered by group. It is defined in script/console/commands/table.cc, because the rows point to the
+// interpreter's functions, on which script/language must not depend.
 std::span<const CommandRow> command_table();
 // The spellings of earlier releases. They work, and are echoed as typed, but help and completion leave them out.
 std::span<const CommandRow> legacy_command_table();
-// By name or alias; null when there is none.
+// Finds a command by name or alias. Returns null if there is none.
 const CommandRow* find_command(std::string_view name);
 
 // The flags common to all client calls: the client, the endpoint and the output format.

@@ -57,7 +57,7 @@ std::string value_text(const FlagRow& flag, const std::string& value) {
   return written == nullptr ? value : written(value);
 }
 
-// "timetolive" of `lease timetolive 2a --keys`
+// Whether the flag applies to these arguments (FlagRow::of), as --keys does to `lease timetolive 2a`.
 bool belongs_here(const FlagRow& flag, const Arguments& arguments) {
   for (const std::string_view word : words_in(flag.of)) {
     if (word.starts_with('!') && arguments.is_on(word.substr(1))) return false;

@@ -75,7 +75,7 @@ Words words_of(std::string_view placeholder, const CompletionNames& names) {
   return out;
 }
 
-// NAME means something else to each command.
+// The candidates for the placeholder NAME, whose meaning depends on the command.
 Words named(std::string_view command, const CompletionNames& names) {
   if (command == "switch") return names.branches;
   if (command == "jump") return names.marks;

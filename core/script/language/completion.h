@@ -7,7 +7,7 @@
 
 namespace orrery::script {
 
-// The names that only the session knows.
+// The candidates for completion that depend on the current session.
 struct CompletionNames {
   std::vector<std::string> members;
   std::vector<std::string> clients;

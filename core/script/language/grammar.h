@@ -17,8 +17,9 @@ enum class ElementKind : std::uint8_t { Word, Placeholder, Optional, Choice, Rep
 
 struct UsageElement {
   ElementKind kind = ElementKind::Word;
-  std::string text;                                 // Word, Placeholder
-  std::vector<std::vector<UsageElement>> branches;  // Optional, Choice: several; Repeat: one
+  std::string text;  // for Word and Placeholder
+  // The alternatives of an Optional or a Choice, or the single body of a Repeat.
+  std::vector<std::vector<UsageElement>> branches;
 };
 
 using Pattern = std::vector<UsageElement>;

@@ -7,13 +7,13 @@
 
 namespace orrery::script {
 
-// "watch KEY [RANGE_END]", with "[flags]" when it has any.
+// For example "watch KEY [RANGE_END]", followed by "[flags]" if the command has flags.
 std::string usage_line(const CommandRow& row);
-// Every command by its group, a line each.
+// Lists all commands by group, one per line.
 std::string help_text();
 // One command: usage, help, arguments, flags, example.
 std::string help_text(const CommandRow& row);
-// Every term of the expression language, a line each.
+// Lists the terms of the expression language, one per line.
 std::string terms_text();
 
 }  // namespace orrery::script

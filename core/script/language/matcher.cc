@@ -206,7 +206,7 @@ Result<void> Matcher::expression(const UsageElement& element) {
   return {};
 }
 
-// "&" at the end of a call's line.
+// Consumes a trailing "&", which runs a call in the background, and returns whether there was one.
 bool Matcher::ends_in_background() {
   Scanner ahead = scanner_;
   if (!row_.is_call || !ahead.take("&") || !ahead.at_end()) return false;

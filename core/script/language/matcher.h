@@ -19,7 +19,7 @@ namespace orrery::script {
 
 // What would have been accepted at the furthest position that the matcher reached.
 struct Expected {
-  std::vector<std::string> words;         // fixed words
+  std::vector<std::string> words;         // literal keywords
   std::vector<std::string> placeholders;  // names of placeholders
 };
 
@@ -28,7 +28,7 @@ class Matcher {
   // requires: the scanner is positioned after the command's name and outlives the matcher
   Matcher(Scanner& scanner, const CommandRow& row);
 
-  // The captures of the whole line, or an error at the first word that does not fit.
+  // Returns the arguments of the whole line, or an error at the first word that does not match.
   Result<std::vector<Capture>> match();
 
   const Expected& expected() const { return expected_; }
@@ -58,15 +58,15 @@ class Matcher {
   Scanner& scanner_;
   const CommandRow& row_;
   std::vector<FlagRow> flags_;
-  bool flags_ended_ = false;  // "--" stood on the line
+  bool flags_ended_ = false;  // "--" has been read
   std::vector<Capture> captures_;
   Expected expected_;
-  std::size_t expected_at_ = 0;  // the offset that expected_ is about
+  std::size_t expected_at_ = 0;  // the offset to which expected_ refers
 };
 
 // Whether the placeholder takes an expression.
 bool is_expression(std::string_view name);
-// "a, b or c"; placeholders by their explanation.
+// Formats the alternatives as "a, b or c", with each placeholder replaced by its description.
 std::string to_text(const Expected& expected);
 
 }  // namespace orrery::script

@@ -16,7 +16,7 @@ namespace orrery::script {
 
 namespace {
 
-// "as c2:" before a client command; empty when it is not there.
+// Parses the prefix "as c2:" of a client command. Returns an empty result if there is none.
 Result<std::string> client_prefix(Scanner& scanner) {
   if (!scanner.take("as")) return std::string();
   std::string client(scanner.peek());
@@ -29,7 +29,7 @@ Result<std::string> client_prefix(Scanner& scanner) {
   return client;
 }
 
-// "wacth" is near "watch".
+// The error for an unknown command. It suggests a similar name, such as "watch" for "wacth".
 std::string unknown_command(std::string_view name) {
   if (auto instead = instead_of_shell_command(name)) return std::move(*instead);
   std::string out = text("expected a command (try help), found {}", excerpt(name));

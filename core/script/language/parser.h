@@ -15,7 +15,7 @@ namespace orrery::script {
 // Whether the line has only whitespace or a comment.
 bool is_empty_line(const SourceLine& line);
 
-// The row of the line's command; null where there is none.
+// The command table's row for the line's command, or null if there is none.
 const CommandRow* row_of(const SourceLine& line);
 // The kind of block that follows the line's command. None if the line does not parse.
 Block block_of(const SourceLine& line);
@@ -36,7 +36,7 @@ class BlockParser {
   std::vector<SourceLine> all_;
 };
 
-// requires: not is_empty_line(line); the block is whole, or the file ended
+// requires: !is_empty_line(line), and the block is complete or the file has ended
 Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block = {});
 // Parses a string that holds one command and its block, as buttons and labs supply.
 Result<Command> parse_command_text(std::string_view file, std::string_view text);

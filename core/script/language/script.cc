@@ -112,7 +112,7 @@ class ScriptReader {
     return {};
   }
 
-  // Between two pairs of dividers.
+  // Reads expected output that may contain blank lines, between two pairs of "----" lines.
   Result<void> read_long_expectation(ScriptBlock& block) {
     const TextPlace start = take().place(0);
     block.expected_line = at_end() ? 0 : here().number;

@@ -23,7 +23,7 @@ struct ScriptBlock {
   std::vector<std::string> comments;  // the lines above it, with their #
   std::vector<Command> commands;
   std::vector<std::string> source;  // the commands' lines as written
-  bool has_expectation = false;     // "----" stood below
+  bool has_expectation = false;     // a "----" line follows the commands
   std::vector<std::string> expected;
   std::uint32_t expected_line = 0;  // line number of the first expected line
 
@@ -36,7 +36,7 @@ struct ScriptBlock {
 struct Script {
   std::string file;
   std::vector<ScriptBlock> blocks;
-  std::vector<std::string> end_comments;  // behind the last block
+  std::vector<std::string> end_comments;  // the comments after the last block
 
   friend bool operator==(const Script&, const Script&) = default;
 };
@@ -47,7 +47,7 @@ inline constexpr std::size_t kLongestScript = 10'000'000;
 
 // Parses a file's bytes in any supported encoding (text/encoding.h). Errors: the first one, with its location.
 Result<Script> read_script(std::string_view file, std::string_view bytes);
-// The script as a file.
+// Formats the script as the contents of a *.crank file.
 std::string to_text(const Script& script);
 
 // Succeeds if the output matches or the block expects nothing. Errors: Expectation, with the location and both

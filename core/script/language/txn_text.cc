@@ -188,7 +188,7 @@ Divided divide(const SourceLine& line, std::size_t offset, std::string_view sepa
   return out;
 }
 
-// The section that the line names, in etcdctl's words.
+// The section that the line starts, if it is one of etcdctl's prompts, such as "compares:".
 std::optional<std::size_t> heading(const SourceLine& line) {
   constexpr std::array<std::string_view, kTxnSections> kWords{"compares:", "success requests",
                                                               "failure requests"};
@@ -202,7 +202,7 @@ std::optional<std::size_t> heading(const SourceLine& line) {
   return static_cast<std::size_t>(found - kWords.begin());
 }
 
-// Reads each line that isn't blank into the list.
+// Parses each part that is not blank with `read`, and appends the results to `to`.
 template <class Read, class T>
 Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>& to) {
   for (const Part& part : parts) {
@@ -240,7 +240,7 @@ Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
   return parts_of(sections);
 }
 
-// What follows the word "if"; `place` is where it begins.
+// Parses the one-line form. `text` is what follows "txn if", and `place` is where it begins.
 Result<TxnParts> parse_line(const std::string& text, const TextPlace& place) {
   const SourceLine line = line_at(place, text);
   const Divided compares = divide(line, place.column - 1, "and", "then");

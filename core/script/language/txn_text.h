@@ -34,7 +34,7 @@ constexpr std::size_t kTxnSections = 3;
 std::size_t section_behind(std::size_t section, const SourceLine& line);
 // Parses the arguments of `txn`, in either form.
 Result<TxnParts> parse_txn(const Arguments& arguments);
-// What follows the word "if".
+// Formats the one-line form, without the leading "txn if".
 std::string to_text(const TxnParts& parts);
 // value("k") = "v"
 std::string to_text(const rpc::Compare& compare);

@@ -147,7 +147,7 @@ class Reader {
     at_ += size;
   }
 
-  // Dashes at the beginning, and the name behind them up to "=".
+  // Normalizes a flag's leading dashes and its name, up to "=".
   void flag_name() {
     std::size_t at = at_;
     std::size_t dashes = 0;

@@ -14,7 +14,7 @@ struct NormalizedLine {
 };
 
 NormalizedLine as_it_looks(std::string_view line);
-// "——", which was "----".
+// Whether the line is a "----" divider whose hyphens a word processor has merged into dashes, as in "——".
 bool has_joined_dashes(std::string_view line);
 
 }  // namespace orrery::script

@@ -20,8 +20,8 @@ inline client::ClientCommand asks(rpc::Request request) {
   return client::BeginCall{.line = {}, .via = 0, .request = std::move(request)};
 }
 
-// The lease of this argument, or 0. A name also gives 0, which only the parser's check sees, because names are
-// resolved before a request is submitted (member_references.h).
+// The lease ID in this argument, or 0. A lease's name also gives 0, but only while the parser validates the line,
+// because names are resolved before a request is submitted (member_references.h).
 LeaseId lease_in(const Arguments& arguments, std::string_view name);
 
 using trace::KeyRange;

@@ -35,7 +35,7 @@ Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
                               .work = client::KeepAlive{.lease = id}};
 }
 
-// A hash in a password's place (script/console/password_hashing.h) is what the request carries.
+// If the password has been replaced with its hash (script/console/password_hashing.h), the request carries the hash.
 template <class Request>
 client::ClientCommand with_password(Request request, const std::string& password) {
   if (auth::is_hash(password)) {

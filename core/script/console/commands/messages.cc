@@ -20,7 +20,7 @@ namespace {
 using server::Address;
 using server::Channel;
 
-// Messages travel one way, and are counted from 1.
+// Checks that the link has only one direction, and that #K counts from 1.
 Result<void> is_one_message(const Arguments& arguments) {
   if (!arguments.has("LINK")) return {};
   if (link_of(arguments.text("LINK")).both_ways) {
@@ -31,7 +31,7 @@ Result<void> is_one_message(const Arguments& arguments) {
   return fail_at(arguments.find("#K")->place, "expected #1, #2, ...");
 }
 
-// The k-th message of the link, of its type if one is named: over its channels, in the order in which they are due.
+// Finds the K-th message on the link, in order of due time across its channels. With TYPE, only that type counts.
 Result<sim::MessageId> find_message(const sim::World& world, const Arguments& arguments) {
   const Link link = link_of(arguments.text("LINK"));
   const std::string type = arguments.text("TYPE");
@@ -75,7 +75,8 @@ Result<HeldParts> channels_held(const sim::World& world, const Arguments& argume
   return out;
 }
 
-// "apply", "handler" (every one there is), "stream-send#1" (its three cases), "stream-send#1.event".
+// Finds the lanes that LANE names: "apply", "handler" (all handlers), "stream-send#1" (all three of its select cases)
+// or "stream-send#1.event".
 Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments) {
   const std::string name = arguments.text("MEMBER");
   const std::string wanted = arguments.text("LANE");
@@ -117,7 +118,7 @@ Result<Actions> delay(const sim::World& world, const Arguments& arguments) {
   return Actions{{sim::Delay{*id, arguments.duration("DURATION").value_or(Nanos(0))}}};
 }
 
-// Holds what runs, or lets go what is held.
+// Builds the Hold or ReleaseHold actions, skipping the lanes and channels that are already in that state.
 template <class Action>
 Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
   constexpr bool kHolds = std::is_same_v<Action, sim::Hold>;

@@ -45,7 +45,8 @@ consteval auto with_member_flags(const std::array<FlagRow, N>& own) {
   return out;
 }
 
-// Returns them in the table's order, with each feature gate as its flag. Errors: a gate that the simulator lacks.
+// Returns the etcd flags among the arguments, in the table's order, with each feature gate converted to its flag.
+// Errors: a feature gate that the simulator does not have.
 Result<server::ServerFlags> server_flags_in(const Arguments& arguments);
 
 }  // namespace orrery::script

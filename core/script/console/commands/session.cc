@@ -114,7 +114,7 @@ Result<void> eject(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-// As `etcdctl version` of the members' release.
+// Prints what `etcdctl version` would for n1's release.
 Result<void> version(Interpreter& on, const Arguments& /*none*/) {
   const server::Release release = on.world().member(1).plan().release();
   on.print(text("etcdctl version: {}\nAPI version: {}", server::release_of(release),

@@ -19,7 +19,7 @@ namespace orrery::script {
 
 // A traced condition or function entry in the reference implementation. It may span several lines.
 struct SourceSite {
-  std::string file = {};  // from core/ on
+  std::string file = {};  // the path relative to core/
   unsigned first_line = 0;
   unsigned last_line = 0;
   bool is_condition = false;
@@ -62,8 +62,8 @@ struct TriggerSample {
   };
   std::optional<Value> value = {};  // empty if the expression cannot be evaluated
   std::vector<KeyState> key = {};   // one per member
-  bool is_matching_step =
-      false;  // the step to come delivers a matching message, or executes the line
+  // Whether the next step delivers a matching message or executes the line.
+  bool is_matching_step = false;
 };
 
 // Returns whether sample() reads its `violated` argument, which is expensive to compute.

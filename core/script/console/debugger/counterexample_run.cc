@@ -14,7 +14,7 @@ namespace {
 std::optional<Finding> violation_in(Interpreter& played, std::string_view invariant) {
   std::vector<Finding> all;
   for (const Finding& one : played.report(false).steps) all.push_back(one);
-  // Those of a settled cluster belong to no step, so they count at the end.
+  // Violations found in a settled cluster belong to no step, so they are placed at the end of the run.
   for (const Violation& one : played.found_violations()) {
     all.push_back({played.timeline().position(), one});
   }

@@ -17,13 +17,14 @@ inline constexpr std::uint64_t kSeedsPerSearch = 200;
 
 struct StoryMoment {
   std::string sentence;      // what happens with the rule off
-  std::size_t position = 0;  // at which it has happened
+  std::size_t position = 0;  // the timeline position just after it happens
 };
 
 struct CounterexampleRun {
   sim::Timeline timeline;  // with the cursor at its end
   std::vector<StoryMoment> story;
-  std::optional<Finding> violation;  // of the rule's own invariant if possible, or else the first
+  // A violation of the rule's own invariant if there is one, or else the first violation.
+  std::optional<Finding> violation;
 };
 
 Result<CounterexampleRun> run_counterexample(SafetyRule rule, rule_catalog::RuleState state);

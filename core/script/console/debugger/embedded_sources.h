@@ -9,7 +9,7 @@
 namespace orrery::script {
 
 struct EmbeddedSource {
-  std::string_view path;  // from core/ on
+  std::string_view path;  // relative to core/
   std::string_view text;
   std::string_view header_comment;  // the opening comment of the file's first header outside base/
 };

@@ -27,7 +27,7 @@ class LineCounts {
  public:
   // As World::perform(). `position` is that of the world after the step.
   Result<void> perform(sim::World& world, const sim::Action& action, std::size_t position);
-  // Counts the conditions that keep a lane or a message waiting. No step records them, because what waits takes none.
+  // Counts the conditions that block a lane or a message. No step records these, because a blocked lane takes no step.
   void count_blocked(const sim::World& world, std::size_t position);
 
   // Member 0 stands for all members and clients.

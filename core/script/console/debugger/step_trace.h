@@ -15,13 +15,13 @@
 namespace orrery::script {
 
 struct TracedLine {
-  std::string file;  // from core/ on
+  std::string file;  // the path relative to core/
   unsigned line = 0;
   std::optional<GuardRecord> condition = {};  // empty for the entry into a function
 };
 
 struct StepTrace {
-  std::uint32_t member = 0;  // that took the step; 0 for a client or the network
+  std::uint32_t member = 0;  // the acting member; 0 for a client or the network
   std::vector<TracedLine> lines = {};
   // The lines before this index are the scheduler's checks that the step is possible.
   std::size_t first_work = 0;
@@ -32,7 +32,7 @@ std::uint32_t acting_member(const sim::Action& action);
 
 // The trace is empty for a start from a large store, which would record a condition for each of a million records.
 StepTrace trace_step(const sim::World& before, const sim::Action& action);
-// The step that led to the cursor.
+// Traces the step that led to the cursor.
 StepTrace trace_last_step(const sim::Timeline& timeline);
 
 // The line at which a Line trigger fires in this step, or null.
@@ -44,7 +44,7 @@ const TracedLine* work_line(const StepTrace& trace);
 
 struct FunctionVisit {
   std::string name;
-  SourcePlace place;  // of the line that work_line() would choose within this function
+  SourcePlace place;  // the line that work_line() would choose within this function
 };
 
 // The functions that the step's work went through, each once, in the order in which it entered them.

@@ -17,7 +17,7 @@ namespace orrery::script {
 // Records the steps of one branch from a position on, including those that it shares with its ancestors.
 class BranchRecorder {
  public:
-  // `world` is the one at `from`.
+  // `world` is the world at position `from`.
   BranchRecorder(sim::BranchNo branch, std::size_t from, sim::World world)
       : branch_(branch), from_(from), position_(from), world_(std::move(world)) {}
 

@@ -16,7 +16,7 @@ namespace orrery::script {
 
 struct JoinedRuns {
   sim::Timeline timeline;
-  // each member's name and recording files, n1 first
+  // Each member's name and recording files, n1 first.
   std::vector<std::string> members;
   // Describes what the recordings are missing.
   std::vector<std::string> gaps;
@@ -24,7 +24,7 @@ struct JoinedRuns {
   std::vector<std::string> differences;
 };
 
-// Errors: WrongUse, when the records do not belong together.
+// Errors: WrongUse, if the recordings do not belong together.
 Result<JoinedRuns> join_runs(std::vector<RecordedMember> records);
 
 }  // namespace orrery::script

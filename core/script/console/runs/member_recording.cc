@@ -31,7 +31,7 @@ class Reader {
  public:
   Reader(RecordedMember& record, const SavedRun& run) : record_(record), run_(run) {}
 
-  // The first line that departs.
+  // Replays the recording. Errors: the first line that cannot be performed or that diverges.
   Result<void> read() {
     for (const RecordedCommand& command : run_.commands) {
       for (const RecordedAction& line : command.actions) {

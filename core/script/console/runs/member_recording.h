@@ -24,17 +24,17 @@ struct Passage {
   NodeId from;
   NodeId to;
   server::Channel channel = server::Channel::General;
-  Digest words = 0;  // equal for a sent message and its delivery
+  Digest words = 0;  // the message's digest, see words_of()
 };
 
 struct RecordedMember {
   std::string file;
   sim::WorldConfig config;
   std::vector<sim::Action> actions = {};
-  std::vector<Nanos> times = {};  // after each of them
+  std::vector<Nanos> times = {};  // the local time after each action
   std::vector<Passage> sent = {};
   std::vector<Passage> arrived = {};
-  sim::World end;           // the world at the end of the record
+  sim::World end;           // the world at the end of the recording
   std::string broken = {};  // why the recording is incomplete; empty = complete
 
   NodeId member() const { return end.member(1).id(); }

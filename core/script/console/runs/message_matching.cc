@@ -8,7 +8,7 @@ namespace orrery::script {
 
 namespace {
 
-// Sender, addressee, channel, words
+// A message's sender, receiver, channel and content digest.
 using Route = std::tuple<NodeId, NodeId, server::Channel, Digest>;
 
 struct Occasion {

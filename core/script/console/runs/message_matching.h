@@ -13,7 +13,7 @@
 
 namespace orrery::script {
 
-// A step of one of the records.
+// Identifies a step in one of the recordings.
 struct RecordStep {
   std::size_t record = 0;
   std::size_t step = 0;

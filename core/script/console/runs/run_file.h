@@ -19,7 +19,7 @@ inline constexpr std::uint32_t kScheduleVersion = 1;
 
 // The action that the line names, or else the default schedule's next action.
 Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world);
-// A run of this configuration, without its commands.
+// A saved run with this configuration and no commands yet.
 SavedRun run_head(const sim::WorldConfig& config);
 // Records only the cursor's branch, with the steps that it shares with its parents, in version 1. If the progress
 // callback cancels, the saved run ends at that point.

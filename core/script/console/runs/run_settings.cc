@@ -77,7 +77,7 @@ sim::WorldConfig legacy_config() {
   return config;
 }
 
-// Whole numbers all: a time in nanoseconds, a switch as 0 or 1.
+// Every setting is written as an integer: a duration in nanoseconds, and a boolean as 0 or 1.
 template <std::integral Number>
 std::string number_text(Number number) {
   return std::to_string(number);
@@ -115,7 +115,7 @@ bool read_number(std::string_view digits, Nanos& out) {
   return true;
 }
 
-// False = no setting has this name, or the value is no number.
+// Returns false if no setting has this name or the value is not a number.
 bool take_number(server::Settings& settings, const Setting& setting) {
   bool is_taken = setting.name == "compaction-batch-limit" &&
                   read_number(setting.value, settings.compaction.batch);
@@ -162,7 +162,7 @@ Result<void> take_model(server::Settings& settings, const std::string& value) {
   return {};
 }
 
-// NAME PEER-URL CLIENT-URL, each quoted if it is empty.
+// Parses "NAME PEER-URL CLIENT-URL". An empty field is written in quotes.
 Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
   const auto read = all_words({.file = "place", .number = 1, .text = value});
   if (!read) return fail(read.error());
@@ -178,7 +178,7 @@ Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
   return {};
 }
 
-// n2 NAME,NAME
+// Parses a member's bug switches: "n2 NAME,NAME".
 Result<void> take_bugs(sim::WorldConfig& config, const std::string& value) {
   const std::size_t blank = std::min(value.find(' '), value.size());
   const std::string digits = value.substr(0, blank);
@@ -239,7 +239,7 @@ Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
                    setting.name, setting.value));
 }
 
-// n2 AHEAD: the settings behind it are those of the world in which the member ran.
+// Parses "n2 AHEAD", which starts the settings of the world in which that member ran. AHEAD is its clock offset.
 Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
   const std::size_t blank = std::min(value.find(' '), value.size());
   sim::WorldConfig world = legacy_config();

@@ -23,7 +23,7 @@ class RunWriter {
   void action(const sim::Action& action, const sim::World& after);
   // Returns the text produced since the last call, up to this world.
   std::string take(const sim::World& now);
-  // The last line.
+  // The `end` line, which completes the file.
   std::string end() const;
 
  private:

@@ -40,11 +40,11 @@ namespace orrery::script {
 constexpr std::uint32_t kRunFormat = 2;
 // The most actions that one "next" line stands for.
 constexpr std::uint64_t kFoldMax = 256;
-// Shorter stretches of default actions are written one by one.
+// Shorter sequences of default actions are written one per line.
 constexpr std::uint64_t kFoldMin = 16;
 
 struct Setting {
-  std::string name;   // "seed", "version", "members", "quirk", ...; may come more than once
+  std::string name;   // "seed", "version", "members", "quirk", ...; may be repeated
   std::string value;  // one line
 
   friend bool operator==(const Setting&, const Setting&) = default;
@@ -120,39 +120,40 @@ struct RecordedSetup {
 };
 
 struct SavedRun {
-  std::string release;         // of Orrery
+  std::string release;         // the Orrery release that recorded it
   std::uint32_t schedule = 1;  // version of the default schedule
   std::vector<Setting> configuration;
   std::vector<RecordedCommand> commands;  // of the root branch
-  bool growing = false;                   // written while it went on (run_writer.h)
+  bool growing = false;                   // written while the run was in progress (run_writer.h)
   bool has_ended = true;                  // false for a growing run that was interrupted
   // -- version 2
   std::vector<RecordedBranch> branches = {};  // each after its parent
   RecordedSetup setup = {};
-  std::optional<RecordedPosition> position = {};  // set exactly in version 2
+  // The cursor; present if and only if the format is version 2.
+  std::optional<RecordedPosition> position = {};
 
   friend bool operator==(const SavedRun&, const SavedRun&) = default;
 };
 
 std::uint64_t action_count(const std::vector<RecordedCommand>& commands);
-// Of all branches.
+// Counts the actions of all branches.
 std::uint64_t action_count(const SavedRun& run);
 std::uint32_t low_digest(Digest digest);
 
-// requires: no setting, command or action text has a line break where one line is meant
+// requires: no text that must be a single line contains a line break
 std::string to_text(const SavedRun& run);
-// The first error, as "file:line:column: expected ...".
+// Errors: the first one in the file, as "file:line:column: expected ...".
 Result<SavedRun> read_run(std::string_view file, std::string_view bytes);
 
 // Records a run as it happens, folding long sequences of default actions into one line.
 class RunRecorder {
  public:
   RunRecorder() = default;
-  // The run so far, without its commands: release, schedule, configuration.
+  // `head` supplies the release, the schedule version and the configuration.
   explicit RunRecorder(SavedRun head) : run_(std::move(head)) {}
 
   void command(std::string text);
-  // requires: a command came before
+  // requires: command() has been called
   void action(std::string text, bool is_default, Digest digest_after);
   SavedRun take();
 

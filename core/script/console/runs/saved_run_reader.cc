@@ -169,7 +169,7 @@ class RunReader {
                                    R"("break", "pin" or "position")");
   }
 
-  // Of the branch that is being read.
+  // The commands of the branch that is being read.
   std::vector<RecordedCommand>& commands() {
     return run_.branches.empty() ? run_.commands : run_.branches.back().commands;
   }

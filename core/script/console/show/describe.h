@@ -20,7 +20,7 @@ std::string action_text(std::string_view described);
 
 using StateLine = std::pair<std::string, std::string>;  // "n1 commit", "7"
 
-// Every fact that diff compares, by name.
+// The named values that `diff` compares.
 std::vector<StateLine> state_lines(const sim::World& world);
 
 // Returns the aspects of a member that `show` accepts.

@@ -22,7 +22,7 @@ bool is_held(const sim::World& world, const sim::ChannelId& id) {
       .kind = sim::Subject::Kind::Message, .channel = id, .owner = 0, .lane = {}, .number = 0});
 }
 
-// It is up and not paused, and none of its lanes is held.
+// Whether the member can make progress: it is up and not paused, and none of its lanes is held.
 bool goes_ahead(const sim::World& world, std::uint32_t member) {
   for (const auto& [subject, held] : world.held()) {
     if (subject.kind == sim::Subject::Kind::Lane && subject.owner == member) return false;

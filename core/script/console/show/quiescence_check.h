@@ -11,7 +11,7 @@
 
 namespace orrery::script {
 
-// Channels and lanes, as Hold and ReleaseHold name them.
+// The held channels and lanes, in the form that the Hold and ReleaseHold actions take.
 using HeldParts = std::vector<OneOf<sim::ChannelId, sim::RunLane>>;
 HeldParts all_held(const sim::World& world);
 

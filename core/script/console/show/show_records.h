@@ -14,7 +14,7 @@ namespace orrery::script {
 
 std::string show_bucket(const server::Member& member);
 std::string show_auth(const server::VolatileState& run);
-// `now`: what the member's clock shows.
+// `now` is the time on the member's own clock.
 std::string show_leases(const server::VolatileState& run, Nanos now);
 
 }  // namespace orrery::script

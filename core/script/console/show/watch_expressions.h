@@ -11,11 +11,11 @@
 
 namespace orrery::script {
 
-// calls, answers, error, told: of a client, and for the last one a key
+// Evaluates a client's terms: `calls`, `answers`, `error` and `told`. `told` also takes a key.
 Result<Value> client_term(const sim::World& world, std::string_view name,
                           const std::vector<Value>& arguments);
-// events, revision, revisions, values, canceled, pool: of a watch, a poll or a program; holds, token: of a lock or a
-// candidacy
+// Evaluates `events`, `revision`, `revisions`, `values` and `canceled` for a watch, a poll or a program, `pool` for a
+// watch, and `holds` and `token` for a lock holder or an election candidate.
 Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which);
 
 }  // namespace orrery::script

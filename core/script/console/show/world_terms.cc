@@ -154,7 +154,8 @@ constexpr std::array kNumberTerms{
               [](const VolatileState& run) { return Value(run.store.compact_revision()); }},
     NumberRow{"keys",
               [](const VolatileState& run) {
-                // The empty key is not a client's: `snapshot restore` raises the revision with it.
+                // The empty key is not counted: no client can write it, but `snapshot restore` bumps the revision with
+                // it.
                 const auto all = mvcc::KeyInterval::of(BytesView("\0", 1), BytesView("\0", 1));
                 return Value(run.store.index().count(all, run.store.current_revision()));
               }},

@@ -61,7 +61,7 @@ FoundProgram find_program(const sim::World& world, std::string_view name);
 // The client that owns the watch, poll or program with this name, or 0 if there is none.
 std::uint32_t client_of_watch(const sim::World& world, std::string_view name);
 
-// The watch's group on the server ("synced", "unsynced", "victim", ...), or empty if the server does not know it.
+// The watcher's group on the server ("synced", "unsynced", "victim", ...), or empty if the server does not know it.
 std::string pool_of(const sim::World& world, std::string_view watch);
 
 }  // namespace orrery::script

@@ -18,14 +18,14 @@
 
 namespace orrery::script {
 
-// Is it one of the functions that need no world? (count, min, max)
+// Whether the name is count, min or max, which operate on a list and do not query the world.
 bool is_list_function(std::string_view name);
 // requires: is_list_function(name)
 Result<Value> list_function(std::string_view name, const Value& list);
 Result<Value> apply_unary(UnaryOp op, const Value& operand);
 // requires: op is neither Or nor And
 Result<Value> apply_binary(BinaryOp op, const Value& left, const Value& right);
-// Errors: there is not exactly one value.
+// Returns the single value in `found`. Errors: there is none, or more than one.
 Result<Value> the_only(const std::vector<Value>& found);
 // requires: the value was type-checked as a condition
 bool truth(const Value& value);
@@ -114,7 +114,7 @@ class Evaluator {
     return the_only(found);
   }
 
-  // Once the task has started, as_begun() has replaced this node with a value.
+  // Once a lab task has started, as_begun() has replaced this node with a value.
   Result<Value> value(const AtStart& start) { return at(start.of); }
 
   // Evaluates only the body. The caller does the waiting.
@@ -127,13 +127,13 @@ class Evaluator {
 
 }  // namespace evaluate_detail
 
-// requires: not empty
+// requires: the expression is not empty
 template <class Lookup>
 Result<Value> evaluate(const Expression& expression, const Lookup& lookup) {
   return evaluate_detail::Evaluator<Lookup>(expression, lookup).at(expression.root());
 }
 
-// Replaces the parts in braces with their values under this lookup.
+// Replaces each subexpression in braces with its current value, which fixes it as of the start of a lab task.
 template <class Lookup>
 Result<Expression> as_begun(const Expression& expression, const Lookup& lookup) {
   Expression out = expression;

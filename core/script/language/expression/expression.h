@@ -84,14 +84,14 @@ struct Binary {
   friend bool operator==(const Binary&, const Binary&) = default;
 };
 
-// The kind of quantifier.
+// The quantifiers `all`, `any`, count() and member(), in this order.
 enum class Quantity : std::uint8_t { All, Any, Count, One };
 
 // A quantified expression: `all m: ...`, `any m: ...`, count(m.up), or member(m.up) for the one that matches.
 struct Quantified {
   Quantity quantity = Quantity::All;
   std::string variable;
-  std::optional<NodeIndex> over;  // the list; none = the members
+  std::optional<NodeIndex> over;  // the list to range over; empty = all members
   NodeIndex body = 0;
 
   friend bool operator==(const Quantified&, const Quantified&) = default;
@@ -105,7 +105,7 @@ struct Eventually {
   friend bool operator==(const Eventually&, const Eventually&) = default;
 };
 
-// {leader.commit + 2} is the value at the start of the task, which as_begun() substitutes.
+// A subexpression in braces, such as {leader.commit + 2}. as_begun() substitutes its value at the start of a lab task.
 struct AtStart {
   NodeIndex of = 0;
   bool is_duration = false;  // as in Literal
@@ -142,7 +142,7 @@ Result<Expression> parse_any(Scanner& scanner);
 // Parses a whole string, for callers without a script, such as labs, breakpoints and searches.
 Result<Expression> parse_invariant(std::string_view text, Temporal temporal = Temporal::Forbidden);
 
-// In canonical form: subjects before a dot, parentheses only where they are needed.
+// Formats the expression in canonical form: subjects before a dot, and parentheses only where they are needed.
 std::string to_text(const Expression& expression);
 
 // An expression parsed from a whole string, and whether its value is a duration.

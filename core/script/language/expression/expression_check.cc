@@ -51,7 +51,7 @@ class Checker {
  public:
   Checker(Expression& expression, const SourceLine& line) : expression_(expression), line_(line) {}
 
-  // The node's type; an error when it is not the wanted one.
+  // Returns the node's type, or an error if it does not match `wanted`.
   Result<Type> check(NodeIndex index, Wanted wanted) {
     auto type = visit([&](const auto& node) { return check_node(index, node, wanted); },
                       std::decay_t<decltype(node(index).what)>(node(index).what));
@@ -137,7 +137,7 @@ class Checker {
     return term != nullptr && term->arguments.empty() && find_bound(term->name) == nullptr;
   }
 
-  // The kind of what stands before the dot, as far as it is known before that is checked.
+  // The kind of the subject before the dot, if it can be told before the subject is type-checked.
   Kind subject_of(const StateTerm& term) {
     const auto* first =
         term.arguments.empty() ? nullptr : get_if<StateTerm>(&node(term.arguments.front()).what);
@@ -291,7 +291,7 @@ class Checker {
     return kBoolean;
   }
 
-  // A bare word that is no term, or also a role's, pool's or status's name.
+  // Whether the node is a bare word that is not a term, or is also the name of a role, a pool or a status.
   bool is_ambiguous(NodeIndex index) {
     const auto* term = get_if<StateTerm>(&node(index).what);
     if (term == nullptr || !term->arguments.empty()) return false;

@@ -10,7 +10,7 @@ namespace orrery::script {
 
 namespace {
 
-// A name, or a link when an arrow and a name follow at once.
+// Reads a name, or a link such as n1->n2 if an arrow and a second name follow without spaces.
 Token name_at(std::string_view line, std::size_t at) {
   std::size_t end = at + name_length(line.substr(at));
   const std::size_t arrow = line.substr(end, 3) == "<->" ? 3 : line.substr(end, 2) == "->" ? 2 : 0;

@@ -15,7 +15,7 @@ struct Token {
   TokenKind kind = TokenKind::End;
   std::string text;        // unquoted for a Text token, otherwise verbatim
   std::size_t offset = 0;  // of its first character in the line
-  std::size_t end = 0;     // behind its last
+  std::size_t end = 0;     // the offset just past its last character
 };
 
 // Returns the token at or after the offset, treating a comment as the end. A Bad token holds the offending character,

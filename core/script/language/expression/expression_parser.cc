@@ -41,7 +41,7 @@ class ExpressionParser {
 
   Expression result() { return std::move(out_); }
 
-  // Where the expression ends and something else may begin.
+  // The offset of the first token after the expression.
   std::size_t offset() const { return token_.offset; }
 
  private:
@@ -289,7 +289,7 @@ class ExpressionParser {
     advance();
     auto more = arguments();
     if (!more) return fail(more.error());
-    // value("hello") asks the leader.
+    // Without a member, as in value("hello"), the key is read on the leader.
     const auto* first = more->empty() ? nullptr : get_if<Literal>(&out_.nodes[more->front()].what);
     if (first != nullptr && !first->is_word && is_of_key(token.text)) {
       more->insert(more->begin(), add(StateTerm{.name = "leader", .arguments = {}}, token.offset));

@@ -41,15 +41,15 @@ inline constexpr Type kBoolean{Kind::Boolean};
 
 struct TermRow {
   std::string_view name;
-  std::array<Kind, 3> parameters;  // None at the end
+  std::array<Kind, 3> parameters;  // unused parameters are None and come last
   std::uint8_t required;           // how many of them must be given
   Type result;
   std::string_view help;
-  std::string_view example;  // an expression
+  std::string_view example;  // an expression that uses the term
 };
 
 std::span<const TermRow> term_table();
-// Null when there is none.
+// Returns null if there is no term with this name.
 const TermRow* find_term(std::string_view name);
 // Whether the term, like `value`, queries a key on a member.
 bool is_of_key(std::string_view name);
@@ -57,7 +57,7 @@ std::size_t parameter_count(const TermRow& row);
 
 // "a number", "a member (n1, none)", ...
 std::string to_text(const Type& type);
-// Can the bare word stand for a value of this kind? ("leader" for a Role, "n2" for a Member)
+// Whether the unquoted word is a value of this kind, as "leader" is for Role and "n2" for Member.
 bool is_word_of(Kind kind, std::string_view word);
 // Reports whether the word is a keyword, such as "and", "or" or "not".
 bool is_reserved(std::string_view word);

@@ -14,7 +14,8 @@ Kind kind_by_name(std::string_view name);
 // The term that was probably meant, or null. `subject` is the kind before the dot, or None if that is unknown.
 const TermRow* nearest_term(std::string_view name, Kind subject);
 
-// For `w1.term`: says whose property the term is, and what can be asked of `name` instead.
+// The error for an expression such as `w1.term`. It names the kind of subject that has the term, and the terms that
+// `name` has instead.
 // requires: `kind` is Member, Client or Watch
 std::string wrong_subject_text(const TermRow& row, std::string_view name, Kind kind);
 

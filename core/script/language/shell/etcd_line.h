@@ -20,7 +20,9 @@ class EtcdLines {
   std::uint64_t clusters() const { return clusters_; }
 
  private:
-  Variables applied_;  // by `cluster`'s names; a report has one line per member, and they add up
+  // The flags applied so far, under the names that `cluster` uses. A report has one line per member, so they
+  // accumulate.
+  Variables applied_;
   std::uint64_t clusters_ = 0;
 };
 

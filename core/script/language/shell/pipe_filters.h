@@ -15,9 +15,9 @@ namespace orrery::script {
 // A command substitution: a nested command that is replaced by its output.
 struct CommandSubstitution {
   std::size_t begin = 0;
-  std::size_t length = 0;  // with its $( ) or ` `
+  std::size_t length = 0;  // including the $( ) or the backquotes
   SourceLine command;
-  bool is_quoted = false;  // it stands between "..."
+  bool is_quoted = false;  // it is inside double quotes
 };
 // The first command substitution in the line, if any.
 std::optional<CommandSubstitution> inner_command(const SourceLine& line);

@@ -246,7 +246,7 @@ Result<void> Shell::take_stage(const PipelineStage& stage, ShellCommand& command
   const std::uint64_t clusters = etcd_lines_.clusters();
   auto translated = translate(*line);
   if (!translated) return fail(translated.error());
-  // A server's log is no part of the answer, so its redirection needs no honoring.
+  // A server's log is not command output, so its redirection can be ignored.
   const bool is_server = translated->lines.empty() || etcd_lines_.clusters() > clusters;
   if (stage.refused && !is_server) return fail(*stage.refused);
   if (stage.refused) translated->notes.emplace_back("ignored the redirection: no file is written");

@@ -63,7 +63,7 @@ class Shell {
   EtcdLines etcd_lines_;
   bool may_restart_ = false;  // the run has no steps, and the user has not configured its cluster
   ExampleHosts machines_{0};
-  std::vector<std::string> printed_;  // the last answer, line by line
+  std::vector<std::string> printed_;  // the last command's output, line by line
   std::uint32_t members_ = 0;
   bool after_prompt_ = false;  // the last command followed "$ ", so sample output may come next
 };

@@ -75,7 +75,7 @@ std::vector<Written> words_of(const SourceLine& line) {
   return out;
 }
 
-// One line of etcdctl's, word by word.
+// Translates one etcdctl invocation, word by word.
 class EtcdctlLine {
  public:
   EtcdctlLine(const Variables& environment, ExampleHosts& machines, TranslatedCommand& out)
@@ -262,7 +262,7 @@ std::string ExampleHosts::here(const std::string& endpoints, std::vector<std::st
   for (std::string& one : all) {
     std::string host(host_of(one));
     if (host.starts_with(kLocalhost)) host.replace(0, kLocalhost.size(), "127.0.0.1");
-    // "n1:2379" is what $HOST_1:2379 comes to.
+    // $HOST_1:2379 expands to "n1:2379".
     const std::string name = host.substr(0, host.find(':'));
     if (is_member_name(name)) one = name;
     if (is_member_name(name) || !(is_of_a_page(host) || known_.contains(host))) continue;

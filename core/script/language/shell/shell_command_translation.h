@@ -40,9 +40,9 @@ class ExampleHosts {
   std::map<std::string, std::uint32_t, std::less<>> known_;
 };
 
-// Of "https://10.0.0.1:2379/": "10.0.0.1:2379".
+// Returns the host and port of a URL: "10.0.0.1:2379" for "https://10.0.0.1:2379/".
 std::string_view host_of(std::string_view endpoint);
-// Is it one that take_program() knows?
+// Whether the word names a program that take_program() can translate.
 bool is_program(std::string_view word);
 // Whether the line starts a member, and not a proxy. See etcd_line.h.
 bool starts_etcd(const SourceLine& line);

@@ -9,7 +9,7 @@
 namespace orrery::script {
 
 // Rewrites "<<EOF" and the lines up to EOF as the equivalent here-string, so that the result is one logical line.
-// Errors: the document has no last line yet.
+// Errors: the here-document's terminating line has not been entered yet.
 Result<SourceLine> with_here_document_inlined(const SourceLine& lines);
 
 // Whether the word is echo, printf, cat or true.

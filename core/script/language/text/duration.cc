@@ -22,7 +22,7 @@ constexpr std::array<Unit, 6> kUnits{{{"h", 3'600'000'000'000},
                                       {"us", 1'000},
                                       {"ns", 1}}};
 
-// The unit's letters at the start of the text: as many as are letters.
+// The unit that the leading letters of the text spell, or null.
 const Unit* unit_at(std::string_view text) {
   std::size_t length = 0;
   while (length < text.size() && text[length] >= 'a' && text[length] <= 'z') ++length;

@@ -100,7 +100,7 @@ bool is_source_line(std::string_view word) {
   return word.substr(0, word.find(':')).ends_with(".cc");
 }
 
-// -- how they are written
+// -- normalizing arguments for the recorded command line
 
 std::string decimal(std::string_view digits) {
   const bool is_negative = digits.starts_with('-');
@@ -109,7 +109,7 @@ std::string decimal(std::string_view digits) {
   return (is_negative && digits != "0" ? "-" : "") + std::string(digits);
 }
 
-// "2A" is 2a. A name stays as it is.
+// Normalizes a hexadecimal ID, so that "2A" becomes 2a. A name is left unchanged.
 std::string hexadecimal(std::string_view digits) {
   if (!whole_number(digits, 16)) return party(digits);
   std::string out = decimal(digits);

@@ -17,18 +17,18 @@ struct Placeholder {
 };
 
 std::span<const Placeholder> placeholders();
-// requires: the name is one of the table's
+// requires: placeholders() has one with this name
 const Placeholder& placeholder(std::string_view name);
 
-// n1, n2, ...
+// Whether the word is a member's name: n1, n2, ...
 bool is_member_name(std::string_view word);
-// "L1", "L-3a04f1": see sim/trace/lease_names.h.
+// Whether the word is a lease's name, such as "L1" or "L-3a04f1" (sim/trace/lease_names.h).
 bool is_lease_name(std::string_view word);
-// An expression in place of a member's name: "leader", "n1.vote", or any other in braces.
+// Whether the word is an expression that stands for a member: "leader", "n1.vote", or any expression in braces.
 bool is_member_reference(std::string_view word);
-// A name, or a member reference.
+// Whether the word can name a member or a client, that is, whether it is a name or a member reference.
 bool is_party(std::string_view word);
-// A letter, then letters, digits, '-', '_' or '.'.
+// Whether the word is a letter followed by letters, digits, '-', '_' or '.'.
 bool is_name(std::string_view word);
 bool is_count(std::string_view word);
 bool is_link(std::string_view word);

@@ -16,7 +16,7 @@ namespace orrery::script {
 struct Word {
   std::string text;        // without its quotes
   std::size_t offset = 0;  // of its first character in the line
-  std::size_t end = 0;     // behind its last
+  std::size_t end = 0;     // the offset just past its last character
   bool quoted = false;     // some part of it was quoted
 };
 
@@ -32,18 +32,18 @@ class Scanner {
 
   TextPlace place() const { return line_.place(offset_); }
 
-  // Nothing but blanks or a comment is left.
+  // Whether only whitespace or a comment remains.
   bool at_end() const { return offset_ >= end(); }
 
   // The raw text up to the next space, including quotes. Empty at the end of the line.
   std::string_view peek() const;
-  // The same for an error message: "abc", or "the end of the line".
+  // Like peek(), but worded for an error message: "abc", or "the end of the line".
   std::string found() const;
-  // Takes what peek() shows.
+  // Consumes and returns the text that peek() returns.
   std::string_view skip();
   // Consumes the next word if it equals `word`.
   bool take(std::string_view word);
-  // Takes the next word. An unclosed quote or a bad escape is an error.
+  // Consumes the next word and removes its quotes. An unclosed quote or a bad escape is an error.
   Result<Word> word();
   // Consumes the rest of the line verbatim, including '#'.
   std::string rest();
@@ -67,7 +67,7 @@ inline bool is_quote(char c) {
 }
 // The offset of the closing `quote` at or after `from`, or the text's size if there is none.
 std::size_t closing_quote(std::string_view text, std::size_t from, char quote);
-// Return the offset after the closing quote (or the end of the text), and the text between the quotes.
+// The first returns the offset after the closing quote (or the end of the text), and the second the quoted text.
 // requires: there is a quote at `at`
 std::size_t behind_quotes(std::string_view text, std::size_t at);
 Result<std::string> quoted_part(const SourceLine& line, std::size_t at);

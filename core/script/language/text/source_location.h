@@ -12,7 +12,7 @@
 
 namespace orrery::script {
 
-// A spot in a text. line and column count from 1; column 0 = the line as a whole.
+// A location in a text. Lines and columns count from 1, and column 0 means the whole line.
 struct TextPlace {
   std::string file;  // a path, or "console"
   std::uint32_t line = 1;
@@ -29,7 +29,7 @@ struct SourceLine {
   std::uint32_t number = 1;
   std::string text;  // without its newline
 
-  // The place of the character with this offset.
+  // The location of the character at this offset.
   TextPlace place(std::size_t offset) const;
   // A substring, padded with leading spaces so that errors report the original column.
   SourceLine part(std::size_t begin, std::size_t length = std::string::npos) const;
@@ -40,7 +40,7 @@ struct SourceLine {
 
 // Makes a line nested in another at this location, so that its errors report the real column.
 SourceLine line_at(const TextPlace& place, std::string_view text);
-// Cuts a text into lines; a carriage return before the newline is dropped.
+// Splits a text into lines. A carriage return before a newline is dropped.
 std::vector<SourceLine> lines_of(std::string_view file, std::string_view text);
 std::vector<std::string> line_texts(std::string_view text);
 

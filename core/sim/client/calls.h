@@ -21,7 +21,7 @@
 
 namespace orrery::client {
 
-// One endpoint's answer, where several are asked.
+// One endpoint's response to a call that goes to each endpoint separately.
 struct CallPart {
   std::uint32_t via = 0;
   Nanos took;
@@ -34,28 +34,28 @@ struct CallPart {
 struct Call {
   std::string line;
   rpc::Request request;
-  std::uint32_t via = 0;  // the member asked last
+  std::uint32_t via = 0;  // the member that it was last sent to
   bool fixed_via = false;
-  // The endpoints it may go to; empty = all that the client knows
+  // The endpoints that the call may use. Empty means all that the client knows.
   std::vector<std::uint32_t> among;
-  bool each = false;  // asks them all, one after the other: `parts` are the answers
+  bool each = false;  // it goes to each endpoint in turn, and `parts` has the responses
   std::vector<CallPart> parts;
-  Nanos asked;                 // when the question under way was sent
+  Nanos asked;                 // when the pending request was sent
   std::uint32_t attempts = 1;  // endpoints tried
   // Auxiliary requests that etcdctl sends, one by one, before the call itself.
   std::vector<rpc::Request> asides;
   std::vector<rpc::AlarmMember> alarms;  // the alarms disarmed so far
   Login login = {};
-  bool logging_in = false;       // Authenticate is under way
-  std::string token;             // of the last Authenticate
-  bool login_failed = false;     // the answer is the refusal of the login
+  bool logging_in = false;       // an Authenticate request is pending
+  std::string token;             // the auth token from the last Authenticate
+  bool login_failed = false;     // `answer` is the error from Authenticate
   std::uint64_t watches_on = 0;  // the watch that the token is for; 0 = none
-  std::uint64_t program = 0;     // the program that asks; 0 = a person
+  std::uint64_t program = 0;     // the program that made the call; 0 = the user
   Nanos invoked;
   Nanos deadline;
   std::optional<Nanos> returned;
   std::optional<server::CallAnswer> answer;  // set together with `returned`
-  Sequence<Blob> chunks;                     // what a snapshot's stream has brought so far
+  Sequence<Blob> chunks;                     // the snapshot chunks received so far
   PrintStyle style;
 
   ORRERY_FIELDS(line, request, via, fixed_via, among, each, parts, asked, attempts, asides, alarms,
@@ -65,34 +65,34 @@ struct Call {
 };
 
 struct Watch {
-  // Resuming: its connection broke; it will ask for what it has not seen.
-  // Leaving: canceled while its creation was under way.
+  // Resuming: its connection broke, and it will ask for the revisions that it has not seen.
+  // Leaving: it was canceled while its create request was pending.
   enum class State : std::uint8_t { Opening, Open, Resuming, Leaving, Canceled };
   std::string line;
-  std::string name;           // empty = a program's
+  std::string name;           // empty if a program owns the watch
   std::uint64_t stream = 0;   // several watches may share one
   std::uint64_t program = 0;  // the program that gets the response; 0 = the user
   std::uint32_t via = 0;
   bool fixed_via = false;
   std::uint32_t attempts = 1;      // endpoints tried since the last response
-  std::uint64_t resumed = 0;       // how often
-  std::int64_t next_revision = 0;  // the first not seen yet; 0 = none has been seen
+  std::uint64_t resumed = 0;       // the number of times that it has resumed
+  std::int64_t next_revision = 0;  // the revision to resume from; 0 until the first response
   Login login;
   rpc::WatchCreateRequest request;
   State state = State::Opening;
-  bool canceling = false;     // while Open: its cancel was sent
+  bool canceling = false;     // it is still Open, but its cancel request has been sent
   std::uint64_t asked = 0;    // its position among the stream's pending creations; 0 = not pending
   std::int64_t watch_id = 0;  // from the created response
   Sequence<rpc::WatchResponse> responses;
   std::uint64_t events = 0;  // delivered so far
   bool paused = false;
   Sequence<rpc::WatchResponse> unread;  // arrived while paused
-  std::uint64_t held_bytes = 0;         // of the stream, arrived and not read
-  std::uint64_t read_bytes = 0;         // read, credit not yet given
-  std::uint32_t window = 65'535;        // the flow-control window of the connection that it opens
-  std::uint32_t frame = 0;              // that connection's maximum frame size
+  std::uint64_t held_bytes = 0;         // bytes received on the stream but not read yet
+  std::uint64_t read_bytes = 0;   // bytes read whose flow-control credit has not been returned yet
+  std::uint32_t window = 65'535;  // the flow-control window of the connection that it opens
+  std::uint32_t frame = 0;        // that connection's maximum frame size
   PrintStyle style;
-  bool needs_leader = false;  // as BeginWatch has it
+  bool needs_leader = false;  // see BeginWatch::needs_leader
 
   ORRERY_FIELDS(line, name, stream, program, via, fixed_via, attempts, resumed, next_revision,
                 login, request, state, canceling, asked, watch_id, responses, events, paused,
@@ -104,7 +104,7 @@ std::string_view to_text(Watch::State state);
 // A connection to a member that carries watch streams.
 struct WatchConnection {
   bool open = false;
-  std::uint64_t taken = 0;        // bytes whose credit is not given yet
+  std::uint64_t taken = 0;  // bytes received whose flow-control credit has not been returned yet
   std::uint32_t window = 65'535;  // the stream window, from the watch that opened it
   std::uint32_t frame = 0;        // the maximum frame size, from the same watch
 
@@ -114,13 +114,13 @@ struct WatchConnection {
 
 // A client's traffic for one version of the watch API.
 struct WatchCost {
-  std::uint64_t connections = 0;  // open now
-  std::uint64_t opened = 0;       // ever
+  std::uint64_t connections = 0;  // the connections that are open now
+  std::uint64_t opened = 0;       // all connections ever opened
   std::uint64_t requests = 0;
   std::uint64_t bytes_sent = 0;
   std::uint64_t bytes_received = 0;
   std::uint64_t events = 0;
-  std::uint64_t lost = 0;  // revisions or indexes that it wanted and that are gone
+  std::uint64_t lost = 0;  // the revisions or v2 indexes missed because the history was gone
 
   WatchCost& operator+=(const WatchCost& other);
 
@@ -140,7 +140,7 @@ struct Poll {
   std::int64_t next_index = 0;  // the next index wanted; 0 = the next event
   Sequence<v2watch::V2WatchResponse> answers;
   std::uint64_t events = 0;
-  std::uint64_t lost = 0;     // indexes that the ring had forgotten
+  std::uint64_t lost = 0;     // the indexes missed because they had left v2's event history
   std::uint64_t rereads = 0;  // full rereads after error 401
 
   ORRERY_FIELDS(line, name, via, attempts, key, recursive, state, next_index, answers, events, lost,

@@ -16,14 +16,14 @@ using server::Packet;
 
 constexpr Nanos kNever{std::int64_t{1} << 62};  // a deadline that does not come
 
-// The token is not, or no longer, good: another one may be.
+// Whether the error means that the auth token is invalid or stale, so that logging in again may help.
 bool wants_new_token(const Call& call, const Error& error) {
   if (call.login.name.empty()) return false;
   return error.code == Errc::InvalidAuthToken || error.code == Errc::AuthOldRevision ||
          (error.code == Errc::UserEmpty && !call.token.empty());
 }
 
-// "alarm disarm": the client asks which alarms there are, and takes each back by name.
+// Whether this is `alarm disarm`, for which the client lists the alarms and then deactivates each one.
 bool disarms_all(const rpc::Request& request) {
   const auto* alarm = get_if<rpc::AlarmRequest>(get_if<rpc::MaintenanceRequest>(&request));
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Deactivate &&
@@ -38,7 +38,7 @@ const std::vector<rpc::AlarmMember>& alarms_in(const rpc::Response& response) {
   return get<rpc::AlarmResponse>(get<rpc::MaintenanceResponse>(response)).alarms;
 }
 
-// "auth enable" makes the role root and grants it, when that is what is missing.
+// If `auth enable` fails for lack of the root role, creates the role, grants it to the user root and tries again.
 bool goes_on_enabling(Call& call, const CallAnswer& answer) {
   if (!call.asides.empty()) {
     const bool stands = answer.error && answer.error->code == Errc::RoleAlreadyExist;
@@ -68,7 +68,7 @@ bool goes_on_disarming(Call& call, const CallAnswer& answer) {
   return !call.asides.empty();
 }
 
-// A snapshot comes in pieces; the last one is the checksum of the rest.
+// Reassembles a streamed snapshot. Its last chunk is the checksum of the others.
 void join_chunks(Call& call, CallAnswer& last) {
   if (call.chunks.empty() || last.error) return;
   auto& snapshot = get<rpc::SnapshotResponse>(get<rpc::MaintenanceResponse>(last.response));
@@ -167,7 +167,7 @@ void Client::send_call(Effects& step, std::uint64_t number) {
                    std::move(request)});
 }
 
-// The answer to Authenticate. A cluster that checks nothing is called without a token.
+// Handles the response to Authenticate. If auth is not enabled, the call proceeds without a token.
 void Client::logged_in(Effects& step, std::uint64_t number, const CallAnswer& answer) {
   Call* call = calls_.edit(number);
   call->logging_in = false;
@@ -240,7 +240,7 @@ void Client::on(Effects& step, std::uint32_t from, const CallAnswer& answer) {
   finish(step, answer.call, std::move(last));
 }
 
-// One endpoint's answer: on to the next one, if there is one.
+// Records one endpoint's response, and then calls the next endpoint or finishes the call.
 void Client::take_part(Effects& step, std::uint64_t number, CallAnswer answer) {
   Call& call = *calls_.edit(number);
   call.parts.push_back(
@@ -296,7 +296,7 @@ void Client::time_out(Effects& step, std::uint64_t number) {
   const Call& call = *calls_.find(number);
   if (call.watches_on != 0) move_watch(step, call.watches_on);
   if (!call.each) return finish(step, number, std::move(answer));
-  // The time of all is over: who has not been asked is not asked any more.
+  // All endpoints share one deadline, so those that have not been called yet time out too.
   Call& open = *calls_.edit(number);
   while (open.parts.size() < open.among.size()) {
     const Nanos took = step.now() - open.asked.value();

@@ -27,7 +27,7 @@
 
 namespace orrery::client {
 
-// Something a client will do by itself later.
+// Identifies a client's timer, which wakes a program, resumes a watch or retries a call.
 struct TimerId {
   enum class Kind : std::uint8_t { Program, Watch, Call };
   Kind kind = Kind::Program;
@@ -49,7 +49,8 @@ struct TimerMove {
 
 // Work that the world performs for the client after its step. It is empty between steps.
 struct PendingClientWork {
-  std::vector<std::uint64_t> opened;  // calls: their deadlines begin to count
+  // The calls that were started, whose deadlines must be scheduled.
+  std::vector<std::uint64_t> opened;
   std::vector<std::uint64_t> closed;
   std::vector<TimerMove> timers;
   std::vector<std::uint32_t> restarts;       // members that the monkey restarts
@@ -75,22 +76,20 @@ class Client {
   void wake(server::Effects& step, TimerId timer);
 
   std::uint32_t no() const { return no_; }
-  // By number, from 1, answered ones included.
+  // All calls, including completed ones. Calls, watches, polls and programs are each numbered from 1.
   const OrderedMap<std::uint64_t, Call>& calls() const { return calls_; }
-  // Numbers of the calls that wait for an answer.
+  // The numbers of the pending calls.
   const OrderedMap<std::uint64_t, bool>& open_calls() const { return open_; }
-  // By number, from 1.
   const OrderedMap<std::uint64_t, Watch>& watches() const { return watches_; }
   const Watch* find_watch(std::string_view name) const;
-  // The first that uses this stream.
+  // The first watch on this stream, or null.
   const Watch* watch_on(std::uint64_t stream) const;
-  // By number, from 1.
   const OrderedMap<std::uint64_t, Poll>& polls() const { return polls_; }
   const Poll* find_poll(std::string_view name) const;
-  // By number, from 1, ended ones included.
+  // Includes the programs that have ended.
   const OrderedMap<std::uint64_t, Program>& programs() const { return programs_; }
   const Program* find_program(std::string_view name) const;
-  // A watch, a poll or a program of this name.
+  // Whether the client has a watch, a poll or a program with this name.
   bool has(std::string_view name) const;
   const OrderedMap<TimerId, Nanos>& timers() const { return timers_; }
   // The traffic of v2 long polls and of v3 streams.
@@ -142,7 +141,7 @@ class Client {
   void set_timer(TimerId id, std::optional<Nanos> due);
 
   // -- retry.cc
-  // The endpoint after the one asked last.
+  // The endpoint that follows `via` in round-robin order. An empty `among` means all endpoints.
   std::uint32_t endpoint_after(const std::vector<std::uint32_t>& among, std::uint32_t via) const;
   std::size_t endpoint_count(const std::vector<std::uint32_t>& among) const;
   void connection_lost(server::Effects& step, std::uint64_t number, bool refused);
@@ -166,7 +165,8 @@ class Client {
   void watches_lost(server::Effects& step, std::uint32_t from, bool refused);
   bool watches_again(server::Effects& step, std::uint64_t number);
   void try_elsewhere(server::Effects& step, std::uint64_t number, bool refused);
-  // Bytes of a stream have come: the connection gets its credit at once, the stream when they are read.
+  // Accounts for bytes received on a stream. They count toward the connection's flow-control credit at once, and toward
+  // the stream's only when the program reads them.
   void take_bytes(server::Effects& step, Watch& watch, std::uint64_t bytes);
   void give_credit(server::Effects& step, const Watch& watch);
   void read_response(server::Effects& step, std::uint64_t number,
@@ -191,7 +191,8 @@ class Client {
   OrderedMap<std::uint64_t, bool> open_;
   OrderedMap<std::uint64_t, Watch> watches_;
   OrderedMap<std::string, std::uint64_t> named_;  // the first watch of each name
-  OrderedMap<std::pair<std::uint64_t, std::uint64_t>, bool> on_streams_;  // stream and watch
+  // The set of (stream, watch) pairs.
+  OrderedMap<std::pair<std::uint64_t, std::uint64_t>, bool> on_streams_;
   OrderedMap<std::uint64_t, Poll> polls_;
   OrderedMap<std::uint64_t, Program> programs_;
   OrderedMap<TimerId, Nanos> timers_;
@@ -199,8 +200,8 @@ class Client {
   PendingClientWork errands_;
   std::uint64_t next_call_ = 1;
   std::uint64_t next_stream_ = 1;
-  std::uint64_t asked_ = 0;  // creations of watches so far
-  std::uint64_t turns_ = 0;  // calls of programs so far: the endpoints take turns
+  std::uint64_t asked_ = 0;  // counts watch create requests, to put them in order
+  std::uint64_t turns_ = 0;  // counts the programs' calls and watches, for the round robin
   WatchCost old_traffic_;
   WatchCost new_traffic_;
   ExternalClients external_clients_;

@@ -19,13 +19,13 @@
 
 namespace orrery::client {
 
-// What a person asks a client to do. `line` is the command as typed, for people and for saved runs.
+// Starts a unary call. In every command, `line` is the text as typed, for display and for saved runs.
 struct BeginCall {
   std::string line;
-  std::uint32_t via = 0;  // member to ask; 0 = the endpoints in their order, from n1
+  std::uint32_t via = 0;  // the member to call; 0 = try the endpoints in order, from n1
   rpc::Request request;
   Login login = {};
-  // Several endpoints; empty = all members the client began with
+  // The endpoints that the call may use. Empty means all members that the client started with.
   std::vector<std::uint32_t> among = {};
   bool each = false;  // sends the request to each of `among` separately
   PrintStyle style = {};
@@ -40,10 +40,10 @@ struct BeginWatch {
   std::string name;  // the handle, e.g. "w1"; unique per world
   rpc::WatchCreateRequest request;
   Login login = {};
-  // If this opens the connection: bytes it takes unasked on a stream; 0 = the default
+  // The HTTP/2 stream window in bytes, if this watch opens the connection. 0 means the default.
   std::uint32_t window = 0;
   std::uint32_t frame = 0;  // the maximum frame size
-  std::string shares = {};  // another watch of this client, whose stream it uses too
+  std::string shares = {};  // the name of another watch of this client, whose stream to share
   PrintStyle style = {};
   bool needs_leader = false;  // like `style`, it follows from `line` and so is not in digests
 
@@ -68,7 +68,7 @@ struct AskProgress {
   friend bool operator==(const AskProgress&, const AskProgress&) = default;
 };
 
-// The program behind a watch stops reading, or reads again: credit is given for what is read only.
+// Makes a watch's reader stop or resume reading. Flow-control credit is returned only for bytes that were read.
 struct PauseWatch {
   std::string line;
   std::string name;
@@ -78,7 +78,7 @@ struct PauseWatch {
   friend bool operator==(const PauseWatch&, const PauseWatch&) = default;
 };
 
-// A watcher as of etcd v2: long polls, one after the other, on a connection of its own.
+// Starts an etcd v2 watcher, which makes one long poll after another on its own connection.
 struct BeginPoll {
   std::string line;
   std::uint32_t via = 0;
@@ -91,7 +91,7 @@ struct BeginPoll {
   friend bool operator==(const BeginPoll&, const BeginPoll&) = default;
 };
 
-// A program of its own: it calls, watches and sleeps until it is done or canceled by its name.
+// Starts a client program (program.h), which runs until it finishes or is canceled by name.
 struct BeginProgram {
   std::string line;
   std::uint32_t via = 0;
@@ -107,7 +107,7 @@ using ClientCommand = OneOf<BeginCall, BeginWatch, CancelWatch, AskProgress, Pau
                             BeginProgram, ExternalClientCommand>;
 // The command as one line, without its client.
 std::string line_of(const ClientCommand& command);
-// The name that a watch, poll or program to be begun wants; null = the command begins none.
+// The name of the watch, poll or program that the command starts, or null if it starts none.
 const std::string* new_watch_name(const ClientCommand& command);
 
 }  // namespace orrery::client

@@ -104,7 +104,7 @@ bool ExternalClients::receive(Effects& step, const Packet& packet,
   if (const auto* frame = get_if<server::DataFrame>(&packet.payload)) {
     if (!streams_.contains(frame->stream)) return false;
     take_bytes(step, packet, frame->bytes);
-    // A program reads whole messages: what is only a part of one does not wait for it.
+    // The external client reads only whole messages, so credit for a partial one is returned at once.
     const server::WindowUpdate update{.stream = frame->stream, .bytes = frame->bytes};
     send_to(step, packet.to.no, packet.from.no, update);
     return true;

@@ -43,7 +43,7 @@ struct ExternalClientWatch {
   Ticket ticket = 0;
   std::uint32_t via = 1;
   rpc::WatchRequest request;
-  std::string token;  // counts when the stream opens
+  std::string token;  // used only by the request that opens the stream
 
   ORRERY_FIELDS(ticket, via, request, token);
   friend bool operator==(const ExternalClientWatch&, const ExternalClientWatch&) = default;
@@ -64,7 +64,7 @@ struct ExternalClientEnd {
   friend bool operator==(const ExternalClientEnd&, const ExternalClientEnd&) = default;
 };
 
-// The world's affair, not the client's: sim/client_disconnect.cc.
+// Removes the client. The World handles this command itself, in sim/client_disconnect.cc.
 struct ExternalClientLeft {
   template <class F>
   void fields(F&& /*f*/) const {}
@@ -73,9 +73,9 @@ struct ExternalClientLeft {
 
 using ExternalClientCommand = OneOf<ExternalClientRequest, ExternalClientWatch, ExternalClientRead,
                                     ExternalClientEnd, ExternalClientLeft>;
-// One line, as above.
+// Formats the command as one line, in the syntax at the top of this file.
 std::string to_text(const ExternalClientCommand& command);
-// The inverse. Errors: Syntax.
+// Parses the output of to_text(). Errors: Syntax.
 Result<ExternalClientCommand> parse_external_client(std::string_view line);
 
 // A response that a step produced for an external client.
@@ -83,7 +83,7 @@ struct ExternalClientResponse {
   Ticket ticket = 0;
   OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
   std::optional<Error> error = {};
-  bool is_last = true;  // nothing follows on this ticket
+  bool is_last = true;  // it is the last response for this ticket
   // The size of a watch response's last frame, which must be read before new credit is granted.
   std::uint64_t bytes = 0;
 
@@ -105,8 +105,8 @@ class ExternalClients {
 
   struct Stream {
     std::uint32_t via = 0;
-    std::uint64_t responses = 0;  // so far
-    std::uint64_t unread = 0;     // bytes that have come and that the program has not read
+    std::uint64_t responses = 0;  // the number received so far
+    std::uint64_t unread = 0;     // bytes received that the external client has not read yet
 
     ORRERY_FIELDS(via, responses, unread);
     friend bool operator==(const Stream&, const Stream&) = default;
@@ -119,7 +119,7 @@ class ExternalClients {
   const OrderedMap<Ticket, Stream>& streams() const { return streams_; }
 
   void submit(server::Effects& step, std::uint32_t client, const ExternalClientCommand& command);
-  // Leaves packets that are not for an external client to the Client. Appends outgoing responses to `told`.
+  // Returns false if the packet is not for an external client. Appends outgoing responses to `told`.
   bool receive(server::Effects& step, const server::Packet& packet,
                std::vector<ExternalClientResponse>& told);
 
@@ -141,7 +141,7 @@ class ExternalClients {
 
   OrderedMap<Ticket, Call> calls_;
   OrderedMap<Ticket, Stream> streams_;
-  // By member: bytes of its connection for which no credit was given
+  // For each member's connection, the bytes received whose flow-control credit has not been returned yet.
   OrderedMap<std::uint32_t, std::uint64_t> taken_;
 };
 

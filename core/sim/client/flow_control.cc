@@ -14,7 +14,7 @@ using server::Packet;
 
 namespace {
 
-// A WINDOW_UPDATE frame.
+// The size of an HTTP/2 WINDOW_UPDATE frame.
 constexpr std::uint64_t kUpdateBytes = 13;
 
 }  // namespace
@@ -32,7 +32,7 @@ void Client::take_bytes(Effects& step, Watch& watch, std::uint64_t bytes) {
   give_credit(step, watch);
 }
 
-// The window is the stream's: what any of its watches has read counts.
+// The flow-control window belongs to the stream, so the bytes read by all of its watches count together.
 void Client::give_credit(Effects& step, const Watch& watch) {
   const WatchConnection* connection = connections_.find(watch.via);
   if (connection == nullptr) return;

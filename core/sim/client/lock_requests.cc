@@ -8,7 +8,7 @@ Blob below(const Blob& name) {
   return Blob(std::string(name.view()) + "/");
 }
 
-// '/' is the last byte of every such prefix, so its end is the same with '0'.
+// The prefix ends in '/', so its range end has the next byte, '0', in that place.
 Blob end_below(const Blob& name) {
   return Blob(std::string(name.view()) + "0");
 }

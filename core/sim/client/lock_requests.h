@@ -11,7 +11,7 @@
 
 namespace orrery::client {
 
-// All keys below `name` lie in [below(name), end_below(name)).
+// The keys of the lock `name` are those in [below(name), end_below(name)), that is, with the prefix "name/".
 Blob below(const Blob& name);
 Blob end_below(const Blob& name);
 

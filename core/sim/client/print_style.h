@@ -10,8 +10,8 @@ enum class WriteOut : std::uint8_t { Simple, Json, Fields, Table };
 
 struct PrintStyle {
   WriteOut write_out = WriteOut::Simple;
-  bool hex = false;         // bytes as \xNN
-  bool value_only = false;  // of a pair, its value
+  bool hex = false;         // --hex: print bytes as \xNN
+  bool value_only = false;  // --print-value-only
 
   friend bool operator==(const PrintStyle&, const PrintStyle&) = default;
 };

@@ -25,18 +25,19 @@
 
 namespace orrery::client {
 
-// A lock, or a leadership: a key under a lease; of all keys below the name the oldest holds.
+// Acquires a lock or campaigns in an election. Each contender writes a key with a lease under the prefix `name`, and
+// the key with the lowest create revision holds the lock.
 struct LockHold {
   enum class Kind : std::uint8_t { Lock, Election };
   enum class Phase : std::uint8_t {
-    Grant,       // a lease is asked for
-    Try,         // one's own key is written, and the oldest read
-    FindOwner,   // the newest key older than one's own
-    WatchOwner,  // until that key is deleted
-    Confirm,     // is one's own key still there?
+    Grant,       // request a lease
+    Try,         // write our key and read the oldest key, in one transaction
+    FindOwner,   // find our predecessor, the newest key that is older than ours
+    WatchOwner,  // wait until the predecessor is deleted
+    Confirm,     // check that our key still exists
     Held,
-    Resign,  // one's own key is deleted
-    Revoke,  // the lease ends
+    Resign,  // delete our key
+    Revoke,  // revoke the lease
     Over
   };
   Kind kind = Kind::Lock;
@@ -50,9 +51,9 @@ struct LockHold {
   Blob key;
   // The key's creation revision. It increases from holder to holder, so it serves as a fencing token.
   std::int64_t revision = 0;
-  std::uint64_t awaited = 0;  // WatchOwner: the watch
+  std::uint64_t awaited = 0;  // in WatchOwner, the watch on the predecessor
   std::optional<Nanos> renew_at;
-  std::uint64_t renewal = 0;  // the call that renews the lease; 0 = none under way
+  std::uint64_t renewal = 0;  // the pending lease renewal call; 0 = none
 
   ORRERY_FIELDS(kind, phase, name, value, command, ttl, lease, key, revision, awaited, renew_at,
                 renewal);
@@ -60,13 +61,13 @@ struct LockHold {
 };
 std::string_view to_text(LockHold::Phase phase);
 
-// Follows who leads an election.
+// Observes an election and reports its current leader.
 struct Observe {
   enum class Phase : std::uint8_t { Find, AwaitLeader, FollowLeader };
   Phase phase = Phase::Find;
   Blob name;
-  Blob key;                 // of the leader
-  std::uint64_t watch = 0;  // the one under way
+  Blob key;                 // the leader's key
+  std::uint64_t watch = 0;  // the current watch
 
   ORRERY_FIELDS(phase, name, key, watch);
   friend bool operator==(const Observe&, const Observe&) = default;
@@ -101,7 +102,7 @@ struct Transfer {
   Blob from;
   Blob to;
   std::int64_t amount = 0;
-  std::int64_t first_revision = 0;  // of the first read
+  std::int64_t first_revision = 0;  // the revision of this attempt's first read
   Read from_read;
   Read to_read;
   std::uint64_t attempts = 1;
@@ -110,14 +111,14 @@ struct Transfer {
   friend bool operator==(const Transfer&, const Transfer&) = default;
 };
 
-// Common mistakes in such an agent, as independent switches. With all off, the agent is correct.
+// Common mistakes in a list-and-watch client, as independent switches. With all off, the client is correct.
 struct AgentFaults {
   bool no_revision = false;  // its watch starts at "now" instead of after its list
   // After a broken connection, it watches from "now" instead of resuming after its last event.
   bool no_resume = false;
-  bool no_relist = false;    // where history is compacted it watches from "now", and lists nothing
-  bool no_retry = false;     // it ends at the first error
-  bool no_deadline = false;  // its calls wait for ever
+  bool no_relist = false;  // after a compaction error, it watches from "now" without listing again
+  bool no_retry = false;   // it exits at the first error
+  bool no_deadline = false;  // its calls never time out
 
   ORRERY_FIELDS(no_revision, no_resume, no_relist, no_retry, no_deadline);
   friend bool operator==(const AgentFaults&, const AgentFaults&) = default;
@@ -131,7 +132,7 @@ struct ListWatch {
   Blob prefix;
   bool listing = true;
   std::uint64_t watch = 0;
-  std::int64_t revision = 0;  // up to which everything is known
+  std::int64_t revision = 0;  // the revision up to which `known` is complete
   std::uint64_t lists = 0;
   OrderedMap<Blob, mvccpb::KeyValue> known;
 
@@ -141,10 +142,10 @@ struct ListWatch {
 
 // The chaos monkey, which performs and logs one random operation after another.
 struct Monkey {
-  std::uint64_t operations = 0;  // to be done; 0 = until canceled
+  std::uint64_t operations = 0;  // how many to perform; 0 = until canceled
   std::uint64_t done = 0;
-  Nanos every;            // between two of them
-  bool restarts = false;  // it restarts members too
+  Nanos every;            // the interval between operations
+  bool restarts = false;  // whether it also restarts members
 
   ORRERY_FIELDS(operations, done, every, restarts);
   friend bool operator==(const Monkey&, const Monkey&) = default;
@@ -154,7 +155,7 @@ using Work = OneOf<LockHold, Observe, KeepAlive, Transfer, ListWatch, Monkey>;
 
 // Input that arrived for a paused program and awaits its resumption.
 struct PendingInput {
-  std::uint64_t call = 0;  // or:
+  std::uint64_t call = 0;  // the call that was answered, or 0 if the input is for `watch`
   std::uint64_t watch = 0;
   server::CallAnswer answer;
   rpc::WatchResponse response;
@@ -174,15 +175,15 @@ struct ProgramLine {
 struct Program {
   std::string line;
   std::string name;
-  std::uint32_t via = 0;  // 0 = the endpoints in turn
+  std::uint32_t via = 0;  // the member to call; 0 = round robin
   Login login;
   std::string token;
   Work work;
   bool paused = false;
   bool over = false;
-  bool stopping = false;                 // was canceled, and tidies up
-  int status = 0;                        // etcdctl's exit status, once over
-  std::uint64_t asked = 0;               // the call whose answer is waited for; 0 = none
+  bool stopping = false;                 // it was canceled and is cleaning up
+  int status = 0;                        // etcdctl's exit status, valid once `over` is set
+  std::uint64_t asked = 0;               // the call whose response it awaits; 0 = none
   std::optional<rpc::Request> question;  // that call's request, kept for a retry
   std::optional<Nanos> retry_at;         // when to retry the request or start the next operation
   Sequence<PendingInput> inbox;

@@ -27,13 +27,13 @@ class ProgramApi {
 
   Nanos now() const { return step_.now(); }
 
-  // Asks, and remembers the question for another try.
+  // Sends the program's main request and keeps it for a retry. Returns the call's number.
   std::uint64_t ask(rpc::Request request);
-  // Asks beside the question under way.
+  // Sends a request alongside the main one, such as a lease renewal. It is not kept for a retry.
   std::uint64_t ask_beside(rpc::Request request);
   std::uint64_t watch(rpc::WatchCreateRequest request);
   void unwatch(std::uint64_t watch);
-  // The program is woken then, if nothing else wakes it before.
+  // Wakes the program at `due`, unless something else wakes it earlier.
   void sleep_until(Nanos due) { program().retry_at = due; }
   void say(std::string line);
   void complain(std::string line);
@@ -57,7 +57,7 @@ void start(ProgramApi& hands, KeepAlive& work);
 void start(ProgramApi& hands, Transfer& work);
 void start(ProgramApi& hands, ListWatch& work);
 void start(ProgramApi& hands, Monkey& work);
-// The answer to the question, or to one asked beside it.
+// Handles the response to a request from ask() or ask_beside().
 void answered(ProgramApi& hands, LockHold& work, const PendingInput& notice);
 void answered(ProgramApi& hands, Observe& work, const PendingInput& notice);
 void answered(ProgramApi& hands, KeepAlive& work, const PendingInput& notice);
@@ -70,11 +70,11 @@ void told(ProgramApi& hands, ListWatch& work, const PendingInput& notice);
 // Reports whether the program forgets its revision when its connection breaks, and so starts a new watch.
 bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
 void watch_lost(ProgramApi& hands, ListWatch& work);
-// The time of sleep_until has come.
+// Called when the time given to sleep_until() is reached.
 void woken(ProgramApi& hands, LockHold& work);
 void woken(ProgramApi& hands, KeepAlive& work);
 void woken(ProgramApi& hands, Monkey& work);
-// The program was canceled: it tidies up, and ends.
+// Called when the program is canceled, so that it cleans up and exits.
 void stop(ProgramApi& hands, LockHold& work);
 void stop(ProgramApi& hands, Observe& work);
 void stop(ProgramApi& hands, ListWatch& work);

@@ -17,7 +17,7 @@ bool is_any(const Group& group) {
   return (holds_alternative<Ms>(group) || ...);
 }
 
-// May be asked twice without harm: etcd's class "repeatable".
+// Whether the request is safe to send twice. etcd's retry policy calls such requests "repeatable".
 bool is_repeatable(const rpc::Request& request) {
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
     return !is_any<rpc::LeaseGrantRequest>(*lease);

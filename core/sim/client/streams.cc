@@ -24,7 +24,7 @@ namespace {
 // The delay before retrying after every endpoint has refused.
 constexpr Nanos kRedial = millis(500);
 
-// The id of a watch whose creation has not arrived.
+// The ID of a watch until its create response arrives.
 constexpr std::int64_t kNoId = -1;
 
 bool awaits_creation(const Watch& watch) {
@@ -86,7 +86,7 @@ const Watch* Client::watch_on(std::uint64_t stream) const {
   return all.empty() ? nullptr : watches_.find(all.front());
 }
 
-// Nothing is asked for on it yet.
+// Assigns the watch to a stream, without sending its create request yet.
 void Client::put_on_stream(std::uint64_t number, Watch& watch, std::uint64_t stream) {
   on_streams_.erase(std::pair(watch.stream, number));
   on_streams_.put(std::pair(stream, number), true);
@@ -114,7 +114,7 @@ void Client::send_watch_call(Effects& step, const Watch& watch, server::WatchCal
                    std::move(call)});
 }
 
-// A watch that resumes asks for what it has not seen.
+// Sends the create request. A resuming watch starts at the first revision that it has not seen.
 void Client::open_watch(Effects& step, std::uint64_t number, const std::string& token) {
   Watch& watch = *watches_.edit(number);
   watch.asked = ++asked_;
@@ -158,7 +158,7 @@ void Client::begin_watch(Effects& step, std::uint64_t number) {
   log_in_for_watch(step, number);
 }
 
-// A call of its own fetches the token first.
+// Sends a separate Authenticate call to get the token with which the watch is then opened.
 void Client::log_in_for_watch(Effects& step, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   Call call;
@@ -186,7 +186,7 @@ void Client::move_watch(Effects& step, std::uint64_t number) {
   if (!timers_.contains(again)) set_timer(again, step.now());
 }
 
-// A creation that is under way cannot be taken back: the watch is canceled as soon as its id is known.
+// A pending create request cannot be withdrawn, so such a watch is canceled as soon as its ID is known.
 void Client::cancel_watch(Effects& step, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   const TimerId again{TimerId::Kind::Watch, number};
@@ -311,7 +311,7 @@ void advance_past(Watch& watch, const rpc::WatchResponse& response) {
 
 }  // namespace
 
-// The watch has no reader anymore.
+// Handles a response for a watch that was canceled while its create request was pending.
 void Client::leave(Effects& step, Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) watch.state = Watch::State::Canceled;
   if (!response.created || response.canceled) return;
@@ -353,7 +353,7 @@ void Client::read_response(Effects& step, std::uint64_t number,
   tell_program(step, watch.program, notice);
 }
 
-// They resume at the next endpoint: at once if it has not been tried yet, otherwise after a while.
+// Resumes a lost connection's watches at the next endpoint: at once if it is untried, and otherwise after a delay.
 void Client::watches_lost(Effects& step, std::uint32_t from, bool refused) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, watch] : watches_) {
@@ -361,7 +361,7 @@ void Client::watches_lost(Effects& step, std::uint32_t from, bool refused) {
     if (live && watch.via == from) lost.push_back(number);
   }
   std::erase_if(lost, [&](std::uint64_t number) { return watches_again(step, number); });
-  // On streams of their own: what the lost ones were asked may still be answered.
+  // They move to new streams, because requests on the old ones may still be answered.
   OrderedMap<std::uint64_t, std::uint64_t> streams;
   for (const std::uint64_t number : lost) {
     Watch& watch = *watches_.edit(number);

@@ -8,14 +8,14 @@ namespace orrery::external_node {
 
 struct EventSummary {
   std::string on;    // "start", "message", "timer", "ask"
-  std::string who;   // the sender; of an `ask` its id
-  std::string what;  // the message's type, the timer's name, "put a"
+  std::string who;   // the sender, or the request's ID for an "ask"
+  std::string what;  // the message type, the timer's name, or a request such as "put a"
 };
 
 EventSummary told_event(std::string_view event);
-// The type of the first message in an answer; empty = it sends none.
+// The type of the first message that a reply sends, or empty if it sends none.
 std::string first_message(std::string_view answer);
-// "sends vote to n1, saves term": all that others notice; "nothing".
+// Summarizes a reply's effects, as in "sends vote to n1, saves term". Returns "nothing" if there are none to report.
 std::string answer_words(std::string_view answer);
 
 }  // namespace orrery::external_node

@@ -49,7 +49,7 @@ const std::string* timer_of(const ProgramState& program, std::uint64_t no) {
   return nullptr;
 }
 
-// Raft as it is before anything was shown.
+// Resets the displayed Raft state to what it is before the program has reported anything.
 void forget_raft(const ClusterPlan& plan, VolatileState& run) {
   raft::State& state = run.raft.edit_state();
   raft::State blank;
@@ -124,7 +124,7 @@ void carry_out(Effects& step, Member& member, const ProgramOperation& operation)
   }
 }
 
-// Up to the next write.
+// Carries out the queued effects in order, up to the next save, whose disk write it starts.
 void go_on(Effects& step, Member& member) {
   while (member.program()->writing == 0 && !member.program()->waiting.empty()) {
     const ProgramOperation next = member.program()->waiting.front();
@@ -134,7 +134,7 @@ void go_on(Effects& step, Member& member) {
   }
 }
 
-// The index of the entry that is applied last, now or as soon as the disk allows it; 0 = none since the start.
+// The index of the last entry applied, including those queued behind a save; 0 if none since the program started.
 std::uint64_t last_applied(const ProgramState& program) {
   for (std::size_t i = program.waiting.size(); i > 0; --i) {
     if (program.waiting[i - 1].kind == Kind::Apply) return program.waiting[i - 1].index;
@@ -148,7 +148,7 @@ std::string complaint(const Member& member, const ProgramOperation& operation) {
   if (operation.kind == Kind::Apply) {
     const std::uint64_t last = last_applied(program);
     if (last == 0 || operation.index == last + 1) return {};
-    // Another member's store has taken the place of the entries between.
+    // A gap is allowed if a snapshot from another member has replaced the entries in between.
     const Index first = member.running().raft.log().first_index();
     if (operation.index > last && Index(operation.index) == first) return {};
     return text(
@@ -191,7 +191,7 @@ void stop_program(Member& member) {
 }
 
 void start_program(Effects& step, Member& member) {
-  // Beside what the program shows a member holds what etcd's would before anything has happened, for all its life.
+  // On the first start, fill in the state of a freshly booted etcd member, for all that the program does not report.
   if (member.running().raft.id() == NodeId(0)) {
     Member idle(member.no(), member.plan());
     server::boot(step, idle);

@@ -16,11 +16,11 @@
 namespace orrery::external_node {
 
 // -- node.cc
-// Starts it with what its disk holds.
+// Starts the program and queues its start event, which carries the state saved on its disk.
 void start_program(server::Effects& step, server::Member& member);
 // Stops the program and discards the state that it has reported.
 void stop_program(server::Member& member);
-// The write under way has come to the disk just before the power failed.
+// Makes the pending saves durable, for a crash in which the unsynced write survives.
 void keep_writes(server::Member& member);
 void deliver_to_program(server::Effects& step, server::Member& member,
                         const server::Packet& packet);
@@ -28,10 +28,11 @@ std::vector<server::LaneId> program_lanes(const server::Member& member);
 server::Readiness program_readiness(const server::Member& member, const server::LaneId& lane,
                                     const Guards& guards);
 void run_program_lane(server::Effects& step, server::Member& member, const server::LaneId& lane);
-// The event that waits is answered. requires: one does
+// Applies the program's reply to its oldest pending event. `said` and `trouble` are as in sim::Reply.
+// requires: an event is pending
 void take_answer(server::Effects& step, server::Member& member, const std::string& said,
                  const std::string& trouble);
-// The member's state gets another event to answer.
+// Queues an event for the program.
 void tell_program(server::Member& member, std::string event);
 
 // -- event_encoding.cc: one line of JSON each

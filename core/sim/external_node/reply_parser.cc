@@ -17,7 +17,7 @@ namespace {
 
 using Names = std::span<const std::string_view>;
 
-// "; did you mean `send`?", or what there is.
+// Suggests the nearest valid name ("; did you mean `send`?"), or lists all of them if none is near.
 std::string hint(std::string_view word, Names names) {
   const auto nearest = std::ranges::min_element(
       names, {}, [&](std::string_view name) { return letters_apart(word, name); });
@@ -27,7 +27,7 @@ std::string hint(std::string_view word, Names names) {
   return text("; expected one of the names {}", all);
 }
 
-// A word as people are shown it, however long it is.
+// Quotes a word for an error message, truncating it if it is long.
 std::string named(std::string_view word) {
   constexpr std::size_t kShown = 40;
   const std::string whole = valid_utf8(word.substr(0, kShown));
@@ -40,7 +40,7 @@ std::string short_text(const Json& value) {
   return whole.size() <= kShown ? whole : valid_utf8(whole.substr(0, kShown)) + "...";
 }
 
-// One effect: its fields, and what to say where one is wrong.
+// Reads the fields of one effect, and words the error for a field that is invalid.
 class Reader {
  public:
   Reader(const Json& effect, std::uint32_t members) : effect_(effect), members_(members) {}
@@ -51,7 +51,7 @@ class Reader {
   static constexpr std::array<std::string_view, 8> kEffects{"send",   "save",   "set",  "apply",
                                                             "answer", "refuse", "show", "note"};
 
-  // The first thing that is wrong counts.
+  // Only the first error is kept.
   void wrong(std::string sentence) {
     if (wrong_.empty()) wrong_ = std::move(sentence);
   }

@@ -18,7 +18,7 @@ namespace orrery::external_node {
 
 struct SetTimer {
   std::string name;
-  // The shortest and the longest. units: ms; none = it stops
+  // The minimum and maximum delay, or empty to cancel the timer. units: ms
   std::optional<std::pair<std::int64_t, std::int64_t>> time;
 };
 
@@ -30,7 +30,7 @@ struct Shown {
   std::optional<std::uint32_t> leader;
   std::optional<std::uint64_t> commit;
   std::optional<std::vector<std::pair<std::uint64_t, std::string>>> log;  // terms and values
-  std::uint64_t from = 1;                                                 // where `log` begins
+  std::uint64_t from = 1;  // the index of the first entry in `log`
   std::optional<std::uint64_t> first;
 };
 
@@ -40,7 +40,7 @@ struct ProgramNote {
 
 using Effect = Choice<Kinds<server::ProgramOperation, SetTimer, Shown, ProgramNote>, false>;
 
-// `members`: how many there are, n1 and on.
+// `members` is the cluster size, so the valid names are n1 to n<members>.
 Result<std::vector<Effect>> read_effects(std::string_view line, std::uint32_t members);
 
 }  // namespace orrery::external_node

@@ -33,7 +33,7 @@ std::string name_of(raft::RoleName role) {
   return role == raft::RoleName::Candidate ? "candidate" : "follower";
 }
 
-// The log up to `end`, and nothing behind it.
+// Returns the log without the entries from index `end` on.
 raft::Storage cut(const raft::Storage& whole, Index end) {
   if (whole.last_index() < end) return whole;
   raft::Storage out;

@@ -48,7 +48,7 @@ class BranchSummary {
   // Processes up to `most` more steps of the current branch. Returns true when it has caught up.
   bool follow(const sim::Timeline& timeline, std::size_t most);
 
-  // ranks()[i] is that of the step from position i to i + 1.
+  // ranks()[i] is the rank of the step from position i to i + 1.
   const std::vector<Rank>& ranks() const { return ranks_; }
 
   // Notable outcomes, such as elections and commits, ordered by position.
@@ -89,7 +89,7 @@ struct Told {
 };
 std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count);
 
-// Words a violation: "Invariant violated: WatchUnique (a watch never delivers an event twice)."
+// Describes a violation: "Invariant violated: WatchUnique (a watch never delivers an event twice)."
 Sentence violated_invariant(const Violation& violation);
 
 }  // namespace orrery::narration

@@ -36,7 +36,8 @@ AppendedEntries taken_from(const StepScene& scene, const raftpb::Message& append
 // Returns the client entries that the step removed from its member and that no log or message still holds. Returns
 // nothing while another member is down, because its disk may have them.
 std::optional<EntrySpan> gone_for_good(const StepScene& scene);
-// Whether an uncommitted entry was certainly never acknowledged. A replaced disk or an enabled bug voids this.
+// Whether an uncommitted entry is certain not to have been acknowledged. This does not hold once a disk has been
+// replaced or a safety rule omitted, or while a bug is on.
 bool promises_are_known(const sim::World& world);
 
 }  // namespace orrery::narration

@@ -37,7 +37,7 @@ std::string error_words(const Error& error);
 
 // "put hello world2", "get hello", "member add"
 std::string request_words(const rpc::Request& request);
-// The same in at most 18 characters. If that is too few, the end of the key is kept: "put ...pods/web-7".
+// The same in at most 18 characters. A key that does not fit keeps its end: "put ...pods/web-7".
 std::string request_label(const rpc::Request& request);
 // Describes the request in a log entry: "hello = world2", "delete hello", "add n4".
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry);

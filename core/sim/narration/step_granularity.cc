@@ -18,7 +18,7 @@ bool is_heartbeat(const sim::World& world, const sim::ChannelId& channel) {
                                 message->type == raftpb::MessageType::HeartbeatResp);
 }
 
-// Is nothing to come but ticks and heartbeats? What is held back does not come.
+// Whether only ticks and heartbeats are pending. Held lanes and channels are ignored.
 bool only_beats(const sim::World& world) {
   return std::ranges::all_of(world.event_queue(), [&](const auto& row) {
     const sim::Subject& subject = row.first.subject;

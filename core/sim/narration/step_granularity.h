@@ -29,8 +29,8 @@ class StepPress {
  public:
   enum class End : std::uint8_t {
     None,    // the press continues
-    Told,    // telling() has a sentence
-    Idle,    // nothing more will happen by itself but heartbeats
+    Told,    // it stopped at a step that telling() narrates
+    Idle,    // only heartbeats remain until the next input
     Budget,  // the step limit passed without a narrated event
   };
 
@@ -54,7 +54,7 @@ class StepPress {
   // The narration of the last step.
   const StepNarration& telling() const { return telling_; }
 
-  // Steps performed.
+  // The number of steps performed.
   std::size_t steps() const { return steps_; }
   // The number of replies from external programs.
   std::size_t replies() const { return replies_; }

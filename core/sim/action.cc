@@ -27,7 +27,7 @@ std::optional<Address> read_address(std::string_view word) {
   return word[0] == 'n' ? server::member_address(*no) : server::client_address(*no);
 }
 
-// "n2", or "c1": the number.
+// Returns the number in a name such as "n2" or "c1", if the name is of this kind.
 std::optional<std::uint32_t> read_party(std::string_view word,
                                         Address::Kind kind = Address::Kind::Member) {
   const auto address = read_address(word);
@@ -91,14 +91,14 @@ std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) 
   return std::nullopt;
 }
 
-// A line whose verb is known.
+// An action's line, split into words once its first word has been recognized.
 struct ActionLine {
   std::string_view all;
   std::vector<std::string_view> words;
   std::string_view form;  // what is expected
 
   std::size_t size() const { return words.size(); }
-  // Behind the last one they are empty.
+  // Returns an empty word for an index past the end.
   std::string_view operator[](std::size_t i) const { return i < size() ? words[i] : ""; }
 
   Result<Action> bad() const {

@@ -27,7 +27,7 @@
 
 namespace orrery::sim {
 
-// Which message: the link, its channel, and its number on that channel (from 1).
+// Identifies a message by its link, its channel, and its sequence number on that channel (from 1).
 struct MessageId {
   server::Address from;
   server::Address to;
@@ -48,7 +48,7 @@ struct ChannelId {
   friend auto operator<=>(const ChannelId&, const ChannelId&) = default;
 };
 
-// The message leaves the network and its addressee takes it.
+// Removes the message from the network and delivers it to its recipient.
 struct Deliver {
   MessageId message;
 
@@ -56,7 +56,7 @@ struct Deliver {
   friend bool operator==(const Deliver&, const Deliver&) = default;
 };
 
-// The message is lost. From the middle of a channel this is unnatural: TCP loses suffixes only.
+// Loses the message. Dropping one from the middle of a channel is unrealistic, because TCP loses only a suffix.
 struct Drop {
   MessageId message;
 
@@ -64,7 +64,7 @@ struct Drop {
   friend bool operator==(const Drop&, const Drop&) = default;
 };
 
-// A copy of the message goes to the end of its channel.
+// Appends a copy of the message to its channel.
 struct Duplicate {
   MessageId message;
 
@@ -72,7 +72,7 @@ struct Duplicate {
   friend bool operator==(const Duplicate&, const Duplicate&) = default;
 };
 
-// A member's lane goes through its next phase.
+// Runs the next phase of one of a member's lanes (a goroutine written as a state machine).
 struct RunLane {
   std::uint32_t member = 0;
   server::LaneId lane;
@@ -81,7 +81,7 @@ struct RunLane {
   friend bool operator==(const RunLane&, const RunLane&) = default;
 };
 
-// A client begins a call or a watch, or ends one.
+// A client starts a call, a watch or a program, or acts on one that it started earlier.
 struct Submit {
   std::uint32_t client = 0;
   client::ClientCommand command;
@@ -90,7 +90,7 @@ struct Submit {
   friend bool operator==(const Submit&, const Submit&) = default;
 };
 
-// A client's deadline passes for one of its calls.
+// The deadline of a client's call expires.
 struct ClientTimeout {
   std::uint32_t client = 0;
   std::uint64_t call = 0;
@@ -99,7 +99,7 @@ struct ClientTimeout {
   friend bool operator==(const ClientTimeout&, const ClientTimeout&) = default;
 };
 
-// Something a client does by itself is due: a program goes on, a call is tried again, a watch resumes.
+// A client's timer fires, to continue a program, retry a call or resume a watch.
 struct ClientWake {
   std::uint32_t client = 0;
   client::TimerId timer;
@@ -108,7 +108,7 @@ struct ClientWake {
   friend bool operator==(const ClientWake&, const ClientWake&) = default;
 };
 
-// The member's process dies: memory is gone; of unsynced writes, per file, `survivors` says what stays.
+// Kills the member's process. Its memory is lost, and `survivors` says which unsynced writes of each file persist.
 struct Crash {
   std::uint32_t member = 0;
   disk::CrashOutcome survivors;
@@ -119,7 +119,7 @@ struct Crash {
 
 struct Restart {
   std::uint32_t member = 0;
-  std::optional<server::Version> as = {};   // with the binary of this release instead
+  std::optional<server::Version> as = {};   // if set, it restarts with this etcd version
   std::optional<server::BugSet> bugs = {};  // if set, replaces the member's bug switches
   std::optional<int> patch = {};            // the patch number for `as`
   server::ServerFlags flags = {};           // they stay in effect for the member's later restarts
@@ -144,8 +144,7 @@ struct Join {
   friend bool operator==(const Join&, const Join&) = default;
 };
 
-// The member's machine gets another disk: whatever runs on it dies, and what the archive holds is its disk from here
-// on. It stays down.
+// Replaces the member's disk with the contents of the archive. A running process is killed, and the member stays down.
 struct Install {
   std::uint32_t member = 0;
   datadir::Archive archive;
@@ -177,7 +176,8 @@ struct HealLink {
   friend bool operator==(const HealLink&, const HealLink&) = default;
 };
 
-// The default schedule leaves this channel or lane alone until it is released; it can still be performed by name.
+// Makes the default schedule skip this channel or lane until it is released. Its actions can still be performed
+// explicitly.
 struct Hold {
   OneOf<ChannelId, RunLane> what;
 
@@ -192,7 +192,7 @@ struct ReleaseHold {
   friend bool operator==(const ReleaseHold&, const ReleaseHold&) = default;
 };
 
-// The message, and so everything behind it on its channel, is due this much later.
+// Delays the message by this much. Later messages on its channel wait for it.
 struct Delay {
   MessageId message;
   Nanos by;
@@ -201,19 +201,19 @@ struct Delay {
   friend bool operator==(const Delay&, const Delay&) = default;
 };
 
-// The member's clock goes at another pace from here on (clock.h): fast, slow, or not at all.
+// Changes the rate of the member's clock (clock.h), so that it runs fast, runs slow or stops.
 struct SetClock {
   std::uint32_t member = 0;
-  std::uint32_t pace = 100;  // units: percent of the world's
+  std::uint32_t pace = 100;  // units: percent of the world's rate
 
   ORRERY_FIELDS(member, pace);
   friend bool operator==(const SetClock&, const SetClock&) = default;
 };
 
-// A member that lives in another process has said something to one of this world: it is in flight from here on.
+// A message from a member in another process enters this world's network, where it is in flight until delivered.
 struct Arrive {
   NodeId sender;             // 0 = the sender does not identify itself
-  std::uint32_t member = 1;  // to whom
+  std::uint32_t member = 1;  // the recipient
   server::Channel channel = server::Channel::General;
   CopyOnWrite<server::Payload> payload;
 
@@ -224,15 +224,15 @@ struct Arrive {
 // An external node's reply to its pending event.
 struct Reply {
   std::uint32_t member = 0;
-  std::string said = {};     // one line, as it was printed
-  std::string trouble = {};  // not empty: it gave no answer, and this is why
-  std::string beside = {};   // what it wrote on standard error meanwhile
+  std::string said = {};     // the line that it wrote to standard output
+  std::string trouble = {};  // why it did not reply; empty if it did
+  std::string beside = {};   // what it wrote to standard error meanwhile
 
   ORRERY_FIELDS(member, said, trouble, beside);
   friend bool operator==(const Reply&, const Reply&) = default;
 };
 
-// The clock goes on to this time, and nothing else happens: nothing may be due before.
+// Advances the clock to this time without running anything. It fails if an event is due earlier.
 struct Wait {
   Nanos until;
   std::uint32_t member = 0;  // in a merged cluster, the member whose clock it is; 0 = all
@@ -276,19 +276,19 @@ using Action = Choice<ActionKinds>;
 std::string to_text(const Action& action);
 std::string to_text(const MessageId& message);
 std::string to_text(const ChannelId& channel);
-// "arrive n1 8211f1d0f64f3269 append message CAMQ..." and back. remote_message_format.cc
+// Formats and parses "arrive n1 8211f1d0f64f3269 append message CAMQ..." (remote_message_format.cc).
 std::string to_text(const Arrive& arrival);
 Result<Action> parse_arrival(std::string_view line);
 
-// "reply n1 [...]" and back. external_node_reply.cc
+// Formats and parses "reply n1 [...]" (external_node_reply.cc).
 std::string to_text(const Reply& reply);
 Result<Action> parse_reply(std::string_view line);
 
-// "disk n2 errors wal" and back. The caller reads the member. fault_text.cc
+// Formats and parses "disk n2 errors wal" (fault_text.cc). The caller parses the member's name.
 std::string to_text(const MemberFault& fault);
 std::optional<MemberFaultKind> parse_member_fault(std::string_view line);
 
-// The inverse of to_text for every action but Submit, whose line is a client's command (lang reads those).
+// The inverse of to_text() for every action except Submit, whose line is a client command that core/script parses.
 Result<Action> parse_action(std::string_view line);
 
 }  // namespace orrery::sim

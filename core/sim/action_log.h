@@ -23,9 +23,9 @@ class ActionLog {
  private:
   struct Entry {
     enum class Kind : std::uint8_t { Unpacked, Deliver, RunLane };
-    std::uint32_t number = 0;  // of the message or the lane, or the index in unpacked_
+    std::uint32_t number = 0;  // the message's or the lane's number, or the index in unpacked_
     std::uint16_t from = 0;    // the sender, or the lane's member
-    std::uint16_t to = 0;      // the receiver, or the lane's case
+    std::uint16_t to = 0;      // the receiver, or the lane's select case
     Kind kind = Kind::Unpacked;
     std::uint8_t route = 0;  // the channel, or the kind of lane
     server::Address::Kind from_kind = server::Address::Kind::Member;

@@ -15,7 +15,7 @@ std::array<ChannelId, 2> channels_between(std::uint32_t client, std::uint32_t me
   return {{{one, other, server::Channel::Calls}, {other, one, server::Channel::Calls}}};
 }
 
-// A client with commands typed in its name is kept for inspection.
+// Whether the client has no state to keep. One that the user has typed commands for is kept for inspection.
 bool has_nothing(const client::Client& client) {
   return client.external_clients().calls().empty() && client.external_clients().streams().empty() &&
          client.calls().empty() && client.watches().empty() && client.polls().empty() &&

@@ -20,10 +20,12 @@ class Clock {
  public:
   // Returns the clock's reading at this world time.
   Nanos at(Nanos moment) const;
-  // The first moment of the world, from the last change of its pace on, when it shows this; none = it never will.
+  // The earliest world time, no earlier than the last rate change, at which the clock has reached `own`. Empty if the
+  // clock is stopped before that.
   std::optional<Nanos> when(Nanos own) const;
   std::uint32_t pace() const { return stretches_.empty() ? kRightPace : stretches_.back().pace; }
-  // From `moment` on. requires: moment is no earlier than the change before; pace <= kFastestPace
+  // Changes the rate from world time `moment` on.
+  // requires: `moment` is no earlier than the previous change; pace <= kFastestPace
   void set_pace(Nanos moment, std::uint32_t pace);
 
   ORRERY_FIELDS(stretches_);
@@ -41,7 +43,7 @@ class Clock {
 
   Stretch stretch_at(Nanos moment) const;
 
-  Sequence<Stretch> stretches_;  // before the first: right
+  Sequence<Stretch> stretches_;  // before the first, the clock equals the world's
 };
 
 }  // namespace orrery::sim

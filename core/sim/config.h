@@ -20,15 +20,16 @@ struct WorldConfig {
   server::Version version = server::Version::V3_6;
   std::optional<int> patch = {};  // absent if only the minor version was named
   server::Settings settings;
-  std::vector<server::PeerPlace> places;  // n1 first; who has none has the usual one
+  // Names and URLs, n1 first; a member without an entry gets the defaults.
+  std::vector<server::PeerPlace> places;
   std::string token;                      // the cluster token; empty = the default
   std::vector<server::BugSet> bugs = {};  // n1 first; a member without an entry has no bugs
   std::string program = {};  // command line of the external nodes; empty for the built-in etcd
 
-  // -- of members that ran in processes of their own (merged_cluster.h)
-  std::vector<WorldConfig> worlds = {};  // not empty: this world shows those as one cluster
+  // -- for members that ran in separate processes (merged_cluster.h)
+  std::vector<WorldConfig> worlds = {};  // if not empty, this world merges these into one cluster
   std::uint32_t joins_as = 0;  // in each of those worlds, its member's number in the merged cluster
-  Nanos ahead = {};            // how much more the common clock shows than its own
+  Nanos ahead = {};            // in each of those worlds, the merged clock minus its own
 
   std::vector<SafetyRuleSet> omitted_rules = {};  // one set per member, or none
 

@@ -232,7 +232,7 @@ void World::run_errands(ActionContext& effects, server::Effects& step, std::uint
   }
 }
 
-// The fixed lanes of a member are looked at after each of its steps; handlers and streams when a phase touched them.
+// Fixed lanes are rechecked after each of the member's steps, and handlers and streams only if the step touched them.
 void World::refresh_member(std::uint32_t no) {
   Member& member = edit_member(no);
   for (std::size_t kind = 0; kind < server::kFixedLanes; ++kind) {
@@ -241,7 +241,7 @@ void World::refresh_member(std::uint32_t no) {
   for (const LaneId& lane : member.take_touched()) refresh_lane(no, member, lane);
 }
 
-// A dead member's lanes are gone, handlers and streams included.
+// Removes all of a dead member's lanes from the event queue, including its handlers and streams.
 void World::unschedule_member(std::uint32_t no) {
   if (member(no).faults().paused) set_paused(no, false);
   Member& member = edit_member(no);
@@ -272,7 +272,7 @@ void World::refresh_lane(std::uint32_t no, Member& member, const LaneId& lane) {
 
 namespace {
 
-// Each takes what it has found out of `listed`.
+// Each of these checks removes the subjects that it accounts for from `listed`.
 template <class Ready>
 void check_lanes(const server::Member& member, const Ready& is_ready,
                  OrderedMap<Subject, Nanos>& listed, std::vector<std::string>& out) {

@@ -35,7 +35,7 @@ Result<void> ExternalNodeInterface::settle(World& world) const {
   return {};
 }
 
-// A reply that can be read as a list is written verbatim.
+// A plain reply, which is a JSON array, is written verbatim. Any other is wrapped in a JSON object.
 std::string to_text(const Reply& reply) {
   const std::string head = text("reply n{} ", reply.member);
   const bool is_plain =

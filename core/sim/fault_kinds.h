@@ -26,7 +26,7 @@ struct LimitDisk {
 
 enum class DiskArea : std::uint8_t { None, Wal, Db, All };
 std::string_view to_text(DiskArea area);
-// Returns how the paths of the area begin, or an empty string for None.
+// Returns the prefix of the area's file paths, or an empty string for None.
 std::string_view prefix_of(DiskArea area);
 
 // Every write and fsync in this part of the data directory fails with EIO.
@@ -45,7 +45,7 @@ struct SlowDisk {
   friend bool operator==(const SlowDisk&, const SlowDisk&) = default;
 };
 
-// One bit changes on the medium. A running member notices only when it opens the file again.
+// Flips one bit on the disk. A running member notices only when it opens the file again.
 struct FlipBit {
   std::string path = {};
   std::uint64_t offset = 0;
@@ -76,7 +76,7 @@ struct PauseProcess {
 // The wall clock jumps. etcd reads it for the expiry of JWTs, request IDs and new member IDs. Timers and leases use
 // the monotonic clock.
 struct SetWallClock {
-  Nanos offset = {};  // ahead of the right time, or behind it if negative
+  Nanos offset = {};  // ahead of the true time, or behind it if negative
 
   ORRERY_FIELDS(offset);
   friend bool operator==(const SetWallClock&, const SetWallClock&) = default;

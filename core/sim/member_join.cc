@@ -38,8 +38,8 @@ server::ClusterPlan plan_with(server::ClusterPlan plan, const server::Membership
 
 }  // namespace
 
-// A new member, or one that takes the place of a member that was removed: its address is the same, its disk is empty,
-// and its id is another.
+// Starts a new member, or the replacement of a removed one. A replacement has the same address as its predecessor, but
+// an empty disk and a new ID.
 Result<void> World::act(ActionContext& effects, const Join& action) {
   effects.guards.trace_call();
   const std::uint32_t no = action.member;

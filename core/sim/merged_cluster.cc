@@ -15,16 +15,16 @@ using server::Address;
 
 namespace {
 
-// Clients below it are people at a console; from there on callers from outside (net/server/open_client_calls.h).
+// Lower numbers are the console's clients. External clients start here (net/server/open_client_calls.h).
 constexpr std::uint32_t kFirstCaller = 101;
 
-// Each member has its own clients: they take turns.
+// Clients are assigned to the members in round-robin order.
 std::uint32_t member_of_client(std::uint32_t client, std::size_t members) {
   const std::uint32_t at = client < kFirstCaller ? client - 1 : client - kFirstCaller;
   return at % static_cast<std::uint32_t>(members) + 1;
 }
 
-// A transport may leave out what follows from the connection, so some fields say nothing.
+// A transport may omit the fields that its connection implies, so those are not compared.
 bool is_same(const raftpb::Message& a, const raftpb::Message& b) {
   return a.type == b.type && a.term == b.term && a.index == b.index && a.commit == b.commit &&
          a.entries.size() == b.entries.size() && a.reject == b.reject && a.context == b.context;
@@ -69,7 +69,7 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
 
 }  // namespace
 
-// -- what happens
+// -- performing actions
 
 Result<void> MergedCluster::perform_in(World& common, std::uint32_t no, const Action& own,
                                        const Guards& guards, std::vector<std::string>* notes) {
@@ -190,7 +190,7 @@ Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards
   return {};
 }
 
-// The member's next process, in a world of its own.
+// Switches to the world of the member's next process, after a restart.
 Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
   const auto& configs = common.config_.worlds;
   std::size_t next =
@@ -218,7 +218,7 @@ Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
   return {};
 }
 
-// What is on its way to a dead process is lost.
+// Messages in flight to the crashed member are lost.
 Result<void> MergedCluster::crash(World& common, const Crash& action, const Guards& guards,
                                   std::vector<std::string>* notes) {
   const auto done = perform_in(common, action.member,
@@ -238,7 +238,7 @@ Result<void> MergedCluster::crash(World& common, const Crash& action, const Guar
 Action MergedCluster::common_action(const World& common, std::uint32_t member, Action own) {
   const MergedCluster& joined = *common.elsewhere_.joined.front();
   const auto members = static_cast<std::uint32_t>(joined.current.size());
-  // Each member's record has numbered its callers for itself.
+  // Each recording numbers its external clients independently, so interleave the numbers to keep them unique.
   const auto caller = [&](std::uint32_t client) {
     return client < kFirstCaller ? client
                                  : kFirstCaller + (client - kFirstCaller) * members + member - 1;
@@ -279,7 +279,7 @@ bool MergedCluster::is_of_links(const Action& action) {
          holds_alternative<Hold>(action) || holds_alternative<ReleaseHold>(action);
 }
 
-// A caller's record says when it called; a person calls now.
+// An external client's request keeps its recorded time. A user's request is made now, so the member's clock catches up.
 Result<void> MergedCluster::submit(World& common, const Submit& action, const Guards& guards,
                                    std::vector<std::string>* notes) {
   if (action.client == 0) return fail(Errc::WrongUse, "clients are named c1, c2, ...");

@@ -22,17 +22,18 @@
 namespace orrery::sim {
 
 struct MergedCluster {
-  std::vector<CopyOnWrite<World>> worlds;  // as the configuration has them
+  std::vector<CopyOnWrite<World>> worlds;  // in the order of WorldConfig::worlds
   std::vector<std::size_t> current;        // each member's current index in `worlds`, n1 first
-  OrderedMap<ChannelId, Sequence<InFlight>> on_way;  // sent, and not arrived; common numbers
-  std::vector<NodeId> strangers;  // members that no world has: numbered behind the others
+  // The messages sent but not yet arrived, with the merged cluster's member numbers.
+  OrderedMap<ChannelId, Sequence<InFlight>> on_way;
+  std::vector<NodeId> strangers;  // members without a recording, numbered after the others
 
   ORRERY_FIELDS(worlds, current, on_way, strangers);
   friend bool operator==(const MergedCluster&, const MergedCluster&) = default;
 
-  // -- what World calls
+  // -- called by World. `common` is the merged world, and `own` refers to a member's own world.
 
-  // requires: a configuration with worlds, for the members from n1 on
+  // requires: the configuration has `worlds`, for the members from n1 on
   static void begin(World& common);
   // Reports whether the action concerns only the links, which belong to the merged world.
   static bool is_of_links(const Action& action);
@@ -40,7 +41,7 @@ struct MergedCluster {
                               std::vector<std::string>* notes);
   static Nanos clock_of(const World& common, std::uint32_t member, Nanos moment);
 
-  // An action of the member's own record, as it is called here.
+  // Translates an action from the member's own recording to the merged cluster's numbering.
   static Action common_action(const World& common, std::uint32_t member, Action own);
 
  private:
@@ -61,19 +62,19 @@ struct MergedCluster {
   static const raftpb::Message* message_in(const server::Payload& payload);
   static Nanos clock_of(const World& own, Nanos moment);
 
-  // -- merged_cluster_view.cc: numbers
+  // -- merged_cluster_view.cc: member numbering
   NodeId id_of(std::uint32_t no) const;
   // Returns 0 for an unknown ID.
   std::uint32_t number_of(NodeId id) const;
   std::uint32_t common_number(std::uint32_t member, std::uint32_t own) const;
   // Translates a member number of the merged cluster. Returns 0 if `member` does not know that member.
   std::uint32_t own_number(std::uint32_t member, std::uint32_t common) const;
-  // The member in whose world the channel ends, or begins where it leads to a client. 0 = none.
+  // The member whose world holds the channel: the receiver, or the sender if the receiver is a client. 0 = none.
   std::uint32_t holder_of(const ChannelId& common) const;
   ChannelId common_channel(std::uint32_t member, ChannelId own) const;
   ChannelId own_channel(std::uint32_t member, ChannelId common) const;
 
-  // -- merged_cluster_view.cc: what is shown
+  // -- merged_cluster_view.cc: copying state into the merged world
   void show(World& common, std::uint32_t no, const Before& before);
   void show_plan(World& common, std::uint32_t no);
   void show_member(World& common, std::uint32_t no) const;

@@ -14,12 +14,12 @@ using server::Packet;
 
 namespace {
 
-// Where no record says when a message has arrived.
+// The latency of a message whose arrival time is in no recording.
 constexpr Nanos kFlight = millis(1);
 
 }  // namespace
 
-// -- numbers
+// -- member numbering
 
 NodeId MergedCluster::id_of(std::uint32_t no) const {
   if (no == 0) return NodeId(0);
@@ -70,7 +70,7 @@ ChannelId MergedCluster::own_channel(std::uint32_t member, ChannelId common) con
   return common;
 }
 
-// -- what is shown
+// -- copying state into the merged world
 
 MergedCluster::Before::Before(const World& world)
     : channels(world.network().channels()),
@@ -101,7 +101,7 @@ void MergedCluster::begin(World& common) {
   common.elsewhere_.joined.emplace_back(std::move(joined));
 }
 
-// The members in their common order, as far as this one knows them.
+// Gives the member a peer list in the merged cluster's order, preferring what it knows itself about each peer.
 void MergedCluster::show_plan(World& common, std::uint32_t no) {
   const server::ClusterPlan& own = world_of(no).member(1).plan();
   server::ClusterPlan plan = own;
@@ -143,7 +143,7 @@ void MergedCluster::show_member(World& common, std::uint32_t no) const {
   }
 }
 
-// Messages have their rows by what the common network shows.
+// Mirrors one entry of a member's event queue. Messages are skipped, because the merged network schedules them.
 void MergedCluster::show_row(World& common, std::uint32_t member, EventQueueKey own,
                              bool is_there) const {
   if (own.subject.kind == Subject::Kind::Message) return;
@@ -207,7 +207,7 @@ void MergedCluster::show(World& common, std::uint32_t no, const Before& before) 
   for (const client::ExternalClientResponse& told : world.told()) common.told_.push_back(told);
 }
 
-// Raft's own messages are in flight before they arrive.
+// Returns the payload's Raft message, or null. Only Raft messages are shown in flight before they arrive.
 const raftpb::Message* MergedCluster::message_in(const server::Payload& payload) {
   if (const auto* post = get_if<CopyOnWrite<server::SnapshotPost>>(&payload))
     return &(*post)->message;

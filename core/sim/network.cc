@@ -89,7 +89,7 @@ Packet Network::take(const MessageId& id) {
     queue.drop_front(1);
     return packet;
   }
-  // From the middle: the messages behind it close up.
+  // The message is not the first, so rebuild the queue without it.
   Sequence<InFlight> rest;
   Packet packet{id.from, id.to, id.channel, {}};
   for (const InFlight& message : queue) {

@@ -65,16 +65,17 @@ class Network {
   // The oldest message of the channel, or null.
   const InFlight* front(const ChannelId& id) const;
   const InFlight* find(const MessageId& id) const;
-  // The message and everything behind it on its channel is due at least this much later. requires: find(id)
+  // Delays the message by `by`, and later messages on its channel as far as needed to stay in order.
+  // requires: find(id)
   void delay(const MessageId& id, Nanos by);
-  // Removes and gives the message. requires: find(id)
+  // Removes and returns the message. requires: find(id)
   server::Packet take(const MessageId& id);
-  // The channel is in this state from here on: for a world that shows another's messages (merged_cluster.h).
+  // Overwrites the channel's state, for a world that mirrors another world's messages (merged_cluster.h).
   void replace(const ChannelId& id, ChannelState state);
   // Removes a channel that will not be used again.
   // requires: nothing is in flight on it
   void forget(const ChannelId& id) { channels_.erase(id); }
-  // Loses everything in flight from one address to another, all channels. Gives the channels that were not empty.
+  // Drops all messages in flight from one address to another. Returns the channels that were not empty.
   std::vector<ChannelId> clear(const server::Address& from, const server::Address& to);
 
   const OrderedMap<ChannelId, ChannelState>& channels() const { return channels_; }

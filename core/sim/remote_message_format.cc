@@ -23,9 +23,9 @@ namespace {
 using server::Payload;
 using Words = std::vector<std::string_view>;
 
-constexpr std::size_t kHead = 5;  // words before those of the kind
+constexpr std::size_t kHead = 5;  // the words that precede the payload's own fields
 
-// No bytes are a word, too.
+// Empty bytes are written as "-", so that the word is not missing.
 std::string coded(BytesView bytes) {
   return bytes.empty() ? "-" : base64(bytes);
 }
@@ -34,7 +34,7 @@ Result<Bytes> decoded(std::string_view word) {
   return word == "-" ? Result<Bytes>(Bytes()) : datadir::unbase64(word);
 }
 
-// -- the answers that members give each other
+// -- responses between members
 
 struct AnswerKind {
   std::string_view name;
@@ -74,7 +74,7 @@ std::string text_of(const server::CallAnswer& answer) {
   return text("answer {} nothing", answer.call);
 }
 
-// The code is that of the words.
+// Recovers the error code from the error's text on the wire.
 Error error_of(std::string words) {
   for (int code = 0; code < static_cast<int>(Errc::Unmapped); ++code) {
     const auto one = static_cast<Errc>(code);
@@ -118,7 +118,7 @@ std::string text_of(const Payload& payload) {
       payload);
 }
 
-// -- and back
+// -- parsing
 
 tl::unexpected<Error> unreadable(std::string_view why) {
   return fail(Errc::Syntax,
@@ -163,7 +163,7 @@ Result<Payload> read_snapshot(std::uint64_t transfer, const Words& words) {
       .transfer = transfer, .message = std::move(*read), .db = datadir::blocks_of(*db)}));
 }
 
-// KIND NUMBER WORD WORD
+// Parses a payload of the form KIND NUMBER WORD [WORD].
 Result<Payload> read_numbered(const Words& words) {
   const std::string_view kind = words[kHead - 1];
   const auto number = words.size() > kHead ? whole_number(words[kHead]) : std::nullopt;

@@ -14,8 +14,8 @@ struct MergedCluster;  // merged_cluster.h
 struct RemoteTraffic {
   std::vector<server::Packet>
       outgoing;  // the messages that the last action sent; cleared by the next
-  std::vector<CopyOnWrite<MergedCluster>>
-      joined;  // one where a world shows the runs of several processes, else none
+  // One element if this world merges the recordings of several processes; otherwise empty.
+  std::vector<CopyOnWrite<MergedCluster>> joined;
 };
 
 }  // namespace orrery::sim

@@ -26,7 +26,7 @@ server::ClusterPlan plan_by_address(server::ClusterPlan plan, const datadir::Ide
   return plan;
 }
 
-// The plan under which the directory's owner is member `no`; nothing to change when it is that already.
+// Returns the cluster plan in which the data directory's owner is member `no`, which may be `plan` unchanged.
 Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint32_t no,
                                       const datadir::Identity& identity,
                                       const server::PeerPlace& place) {
@@ -56,7 +56,7 @@ Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint
   return out;
 }
 
-// The directory's member goes on with the others that it knows, who live outside.
+// Returns the plan for a member whose peers run in other processes, using the data directory's member list.
 server::ClusterPlan plan_among_others(const server::ClusterPlan& plan,
                                       const datadir::Identity& identity,
                                       const server::PeerPlace& place) {

@@ -1,5 +1,5 @@
-// Walk replays a timeline on a private copy of the world. It performs each step again, except that it reuses the
-// timeline's checkpoint after a start from a large disk, which would take seconds.
+// Replays a timeline on a private copy of the world. Each step is performed again, except that the timeline's
+// checkpoint is reused after a start from a large disk, which would take seconds.
 #pragma once
 
 #include <cstddef>

@@ -20,7 +20,7 @@ bool is_elsewhere(const World& world, const Address& address) {
 }  // namespace
 
 void World::flush(Effects& step) {
-  // A transmission can fail and make the sender's Raft learn of it, which sends nothing.
+  // A failed transmission may be reported to the sender's Raft, but that sends nothing, so one pass is enough.
   const std::vector<Packet> packets = std::move(step.outbox());
   step.outbox().clear();
   for (const Packet& packet : packets) transmit(step, packet);
@@ -116,12 +116,12 @@ Nanos World::latency(const Effects& step, const Packet& packet) const {
          static_cast<std::int64_t>(below(random, jitter + 1));
 }
 
-// A dead process's connections break: what was on the way to it is lost, and its clients are told.
+// Breaks a dead process's connections. Messages in flight to it are lost, and its clients get a connection reset.
 void World::break_connections(Effects& step, std::uint32_t no) {
   const Address dead = server::member_address(no);
   for (std::uint32_t other = 1; other <= member_count(); ++other) {
     const Address peer = server::member_address(other);
-    // Programs send letters, not words over a line: one may come when its reader is back.
+    // External nodes exchange datagrams without connections, so a message may still arrive after a restart.
     if (other == no || !config_.program.empty()) continue;
     for (const server::Channel channel :
          {server::Channel::Append, server::Channel::General, server::Channel::Snapshot,

@@ -11,7 +11,7 @@ namespace {
 template <class T, class... Ts>
 constexpr bool kIsOneOf = (std::is_same_v<T, Ts> || ...);
 
-// Large, and without a time in them: they remember their digests.
+// These types are large and hold no times, so their cached digests can be used as they are.
 template <class T>
 constexpr bool kKnowsNoTime =
     kIsOneOf<T, raft::Raft, wal::Wal, backend::Backend, mvcc::Store, watch::WatchStore,
@@ -75,7 +75,7 @@ Digest timeless(const T& value) {
   }
 }
 
-// How many random numbers it has drawn says only how long things will take.
+// The count of random values drawn is left out, because it affects only timing.
 Digest of_member(const server::Member& member) {
   Digest out = combine(static_cast<Digest>(member.status()), member.installs());
   out = combine(out, digest_of(member.disk()));

@@ -19,8 +19,8 @@ constexpr std::size_t kNear = 32;
 constexpr std::size_t kFar = kDistantInterval;
 constexpr std::size_t kNearSpan = 2048;
 
-// What a member's raft lane doesn't send while it is held piles up, and each checkpoint has a copy of all of it: the
-// more there is, the fewer are kept.
+// The spacing of checkpoints. Unsent messages pile up while a member's Raft lane is held, and each checkpoint has a
+// copy of them, so the more there are, the fewer checkpoints are kept.
 struct Grid {
   std::size_t near = kNear;
   std::size_t far = kFar;
@@ -70,7 +70,7 @@ Action Timeline::action_before(std::size_t position) const {
 }
 
 Result<void> Timeline::perform(const Action& action, std::vector<std::string>* notes) {
-  // The past stays as it was: a branch begins there, once the action has turned out to be possible.
+  // History is never overwritten. An action in the past starts a branch, but only once it has succeeded.
   std::optional<World> past;
   if (!at_tip()) past = world_;
   try {
@@ -117,7 +117,7 @@ Result<void> Timeline::start_branch(std::string name) {
   if (has_branch(name)) {
     return fail(Errc::WrongUse, text("a branch named {} already exists", name));
   }
-  // A fork before the current branch's own part hangs on the ancestor that holds the position.
+  // If the cursor is before this branch's own fork, the parent is the ancestor that owns that position.
   BranchNo parent = branch_;
   while (position_ < branches_[parent].fork) parent = branches_[parent].parent;
   branches_.push_back(Branch{

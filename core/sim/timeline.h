@@ -58,13 +58,13 @@ class Timeline {
   // The action that led to this position of the current branch. requires: 1 <= position <= length
   Action action_before(std::size_t position) const;
 
-  // Performs and moves the cursor behind the action. In the past this starts a branch, named `branch_name` or, if that
-  // is empty, after its fork. If the world finds itself broken (ContractViolation), the world before is rebuilt and
-  // the error says where.
+  // Performs the action and moves the cursor past it. If the cursor is in the past, this starts a branch, which is
+  // named after its fork. After a ContractViolation, the previous world is restored and the error describes the
+  // violation.
   Result<void> perform(const Action& action, std::vector<std::string>* notes = nullptr);
-  // Marks the next actions as what this line became.
+  // Attributes the following actions to this command line. It does nothing unless the cursor is at the tip.
   void begin_command(std::string line);
-  // The same, for the action that was performed last.
+  // Attributes the last action, and those that follow it, to this command line.
   void mark_last(std::string line);
   // Starts an empty branch at the cursor and switches to it. Errors: the name is taken.
   Result<void> start_branch(std::string name);
@@ -77,7 +77,7 @@ class Timeline {
   World world_at(std::size_t position);
 
   std::size_t checkpoint_count() const;
-  // For a run that seldom steps back. The closely spaced checkpoints that make that instant cost a quarter of its time.
+  // For a run that seldom steps back. The dense checkpoints that make stepping back instant cost a quarter of the time.
   void keep_few_checkpoints() { keeps_few_ = true; }
 
  private:
@@ -93,7 +93,7 @@ class Timeline {
 
   WorldConfig config_;
   std::vector<Branch> branches_;
-  std::vector<Checkpoints> checkpoints_;  // by branch, positions in its own part
+  std::vector<Checkpoints> checkpoints_;  // for each branch, those in its own steps, by position
   BranchNo branch_ = 0;
   std::size_t position_ = 0;
   World world_;

@@ -44,7 +44,7 @@ World& World::operator=(const World& other) = default;
 World& World::operator=(World&& other) noexcept = default;
 World::~World() = default;
 
-// All that a world has: clang 19 crashes where this is defaulted here, and the header doesn't know enough for it.
+// Not defaulted, because clang 19 crashes on that here, and the header lacks the complete types that it would need.
 bool operator==(const World& a, const World& b) {
   const auto all = [](const World& one) {
     return std::tie(one.config_, one.now_, one.steps_, one.members_, one.clients_, one.network_,
@@ -190,7 +190,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   schedule_head(channel);
 
   if (id.to.kind == Address::Kind::Client) {
-    // The connection is gone, and with it what is still on its way.
+    // A reset closes the connection, so the client's messages that are still in flight are lost.
     if (holds_alternative<server::ConnectionReset>(packet.payload)) {
       unschedule_head({id.to, id.from, server::Channel::Calls});
       network_.clear(id.to, id.from);

@@ -55,16 +55,17 @@ struct EventQueueKey {
 
 struct EnabledAction {
   Action action;
-  Nanos due;  // when the default schedule takes it; performing it earlier moves the clock there
+  // When the default schedule performs it. Performing it earlier advances the clock to this time.
+  Nanos due;
   bool held = false;
 };
 
 struct BlockedAction {
   std::string subject;               // e.g. "n1 apply"
-  std::vector<GuardRecord> reasons;  // the guards that refused, the decisive one last
+  std::vector<GuardRecord> reasons;  // the guards that failed, the decisive one last
 };
 
-// What an action would do and why: the same action performed on a copy, with explaining on.
+// What an action would do and why, found by performing it on a copy of the world with tracing on.
 struct Explanation {
   Result<void> outcome;
   std::vector<GuardRecord> guards;
@@ -72,8 +73,8 @@ struct Explanation {
   std::vector<std::string> notes;
 };
 
-// A disaster recovery: `snapshot restore` or --force-new-cluster. It may take back entries that were committed, so the
-// invariants start over from here.
+// A disaster recovery: `snapshot restore` or --force-new-cluster. It may discard committed entries, so the invariants
+// start over from here.
 struct Recovery {
   std::uint64_t step = 0;  // the number of actions before it
   Nanos time;
@@ -88,7 +89,7 @@ class World {
  public:
   World();
   explicit World(WorldConfig config);
-  // Declared here, compiled once: all that a world holds hangs on them.
+  // Defined out of line, so that the code that copies and destroys the whole state is compiled only once.
   World(const World& other);
   World(World&& other) noexcept;
   World& operator=(const World& other);
@@ -97,12 +98,12 @@ class World {
 
   // Everything that may happen now, by due time. Crashes, cuts and submissions are always possible and not listed.
   std::vector<EnabledAction> enabled() const;
-  // Lanes and messages that cannot go on, with the reason. Explaining a lane is costly and each watch stream has two,
-  // so no more than `per_member` lanes of one member are listed.
+  // The lanes and messages that are blocked, with the reasons. Explaining a lane is costly and each watch stream has
+  // two, so no more than `per_member` lanes of one member are listed.
   std::vector<BlockedAction> blocked(std::size_t per_member = SIZE_MAX) const;
   // Returns the default schedule's next action, or nothing if the world would stay idle forever.
   std::optional<Action> next() const;
-  // When it is due.
+  // The due time of the action that next() returns.
   std::optional<Nanos> next_due() const;
   // Returns the first external node that has yet to reply to an event, or 0. Until it replies, next() returns
   // nothing.
@@ -122,22 +123,23 @@ class World {
     const server::Settings* own = own_settings_.empty() ? nullptr : own_settings_.find(no);
     return own == nullptr ? config_.settings : *own;
   }
-  // The most recent one, if any.
+  // The most recent disaster recovery, if any.
   const std::optional<Recovery>& recovery() const { return recovery_; }
   Nanos now() const { return now_; }
-  // What the member's clock shows, now or at another moment of the world's.
+  // The time on the member's own clock, now or at the given world time.
   Nanos clock_of(std::uint32_t no) const { return clock_of(no, now_); }
   Nanos clock_of(std::uint32_t no, Nanos moment) const;
-  // The clocks of the members that have ever run at their own pace.
+  // The clocks of the members whose clock rate has ever been changed.
   const OrderedMap<std::uint32_t, Clock>& clocks() const { return clocks_; }
   std::uint64_t steps() const { return steps_; }  // actions performed since the beginning
   std::uint32_t member_count() const { return static_cast<std::uint32_t>(members_.size()); }
   // requires: 1 <= no <= member_count()
   const server::Member& member(std::uint32_t no) const;
-  // Surely equal members, without a look at them: the two worlds share one.
+  // Whether both worlds share one copy-on-write instance of the member. If so, it is equal in both without comparison.
   bool shares_member(const World& other, std::uint32_t no) const;
   const OrderedMap<std::uint32_t, CopyOnWrite<client::Client>>& clients() const { return clients_; }
-  // The client is there, has nothing under way, and no member works for it: it can leave the world.
+  // Whether the client exists and can be removed: it has no calls, watches, programs or messages in flight, and no
+  // member is serving it.
   bool can_leave(std::uint32_t client) const;
   const Network& network() const { return network_; }
   const OrderedMap<EventQueueKey, bool>& event_queue() const { return event_queue_; }
@@ -162,7 +164,7 @@ class World {
   void fields(F&& f) const {
     f("config", config_), f("now", now_), f("steps", steps_), f("members", members_);
     f("clients", clients_), f("network", network_), f("agenda", event_queue_), f("held", held_);
-    // A world in which every clock goes right has the digest that it had before there were others.
+    // These are visited only when set, so that the digests in runs saved before they existed stay valid.
     if (!clocks_.empty()) f("clocks", clocks_);
     if (!told_.empty()) f("told", told_);
     if (has_damaged_data_) f("has_damaged_data", has_damaged_data_);
@@ -177,7 +179,7 @@ class World {
   friend std::vector<std::string> event_queue_violations(const World& world);
   friend struct MergedCluster;
 
-  struct ActionContext;  // what one perform accumulates
+  struct ActionContext;  // the state of one perform() call
 
   Result<void> act(ActionContext& effects, const Deliver& action);
   Result<void> act(ActionContext& effects, const Drop& action);
@@ -212,12 +214,12 @@ class World {
   Result<void> leave(std::uint32_t client);
   void flush(server::Effects& step);
   void transmit(server::Effects& step, const server::Packet& packet);
-  // The process dies, its connections with it.
+  // Unschedules a dead member's lanes and breaks its connections.
   void take_down(const ActionContext& effects, std::uint32_t no);
   void start_new(const ActionContext& effects, std::uint32_t no);
   void start_on_empty_disk(server::Effects& step, std::uint32_t no);
   void set_paused(std::uint32_t no, bool paused);
-  bool is_up(const server::Address& address) const;  // a member that is there and runs
+  bool is_up(const server::Address& address) const;  // whether it is an existing, running member
   // Puts the packet in flight, unless a degraded link loses it.
   void put_on_link(const server::Effects& step, const server::Packet& packet);
   Nanos latency(const server::Effects& step, const server::Packet& packet) const;

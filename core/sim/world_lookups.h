@@ -8,7 +8,7 @@
 
 namespace orrery::sim {
 
-// Null while the member is down, or isn't there yet.
+// Returns null if the member is down or does not exist yet.
 inline const server::VolatileState* find_running(const World& world, std::uint32_t no) {
   const bool is_up = no >= 1 && no <= world.member_count() && world.member(no).up();
   return is_up ? &world.member(no).running() : nullptr;
@@ -23,7 +23,7 @@ inline std::vector<const server::VolatileState*> all_running(const World& world)
   return out;
 }
 
-// The first of those that run and have applied most; null = none runs.
+// The running member with the highest applied index (the first, in a tie), or null if all are down.
 inline const server::VolatileState* find_furthest(const World& world) {
   const server::VolatileState* out = nullptr;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -38,7 +38,7 @@ inline const client::Client* find_client(const World& world, std::uint32_t no) {
   return found == nullptr ? nullptr : &**found;
 }
 
-// The client whose timer is due, or who gets a message; 0 = the action is none of these.
+// The client whose timer fires or that receives a message in this action, or 0 for any other action.
 inline std::uint32_t client_reached_by(const Action& action) {
   if (const auto* late = get_if<ClientTimeout>(&action)) return late->client;
   if (const auto* wake = get_if<ClientWake>(&action)) return wake->client;

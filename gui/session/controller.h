@@ -245,7 +245,7 @@ class Controller : public scene::RunFacts {
   virtual void report_progress(std::uint64_t done, std::uint64_t all) = 0;
   virtual void add_to_history(const std::string& /*line*/) {}
   virtual void saved_to(const std::string& /*file*/) {}
-  // What the user's commands may do. An opened script or lab gets what for_opened_file() leaves of it.
+  // The permissions of the user's commands. An opened script or lab gets the subset that for_opened_file() allows.
   virtual course::Capabilities capabilities() { return course::Capabilities::of_user(); }
   // The API server for external clients. listen() returns what to print, and poll_clients() a line for each request.
   virtual Result<std::string> listen(const script::Listen& command, script::Interpreter& run) = 0;
@@ -358,17 +358,17 @@ class Controller : public scene::RunFacts {
   std::uint64_t runs_ = 0;
   std::uint64_t timelines_ = 0;  // the interpreter's count when the caches below were started
   bool is_another_run_ = false;  // the run was replaced since the last moved()
-  bool has_strayed_ = false;     // the student has made steps since the lab last spoke
+  bool has_strayed_ = false;     // the student has added steps since the lab's last narration
 
   sim::World base_;
   bool pinned_ = false;
   std::vector<CursorPosition> undo_stack_;
-  std::uint64_t printed_ = 0;  // lines
+  std::uint64_t printed_ = 0;  // the number of lines printed
   std::uint64_t played_ = 0;   // new steps that Play has not echoed yet
   std::string findings_;
   std::string complaint_;
   bool branched_ = false;
-  bool starts_over_ = false;  // a part was restarted, so the next branch is no surprise
+  bool starts_over_ = false;  // a part was restarted, so the next new branch is not announced
   scene::StepGranularity detail_ = scene::StepGranularity::Engineer;
 
   scene::Ref selected_;
@@ -390,8 +390,9 @@ class Controller : public scene::RunFacts {
 
   scene::StepIndex steps_;
   narration::BranchSummary branch_summary_;
-  bool is_slice_due_ = false;      // a slice of branch_summary_ is scheduled
-  bool tells_exact_step_ = false;  // until the cursor moves
+  bool is_slice_due_ = false;  // a slice of branch_summary_ is scheduled
+  // Narrate the step at the cursor even if it is minor; cleared when the cursor moves.
+  bool tells_exact_step_ = false;
   mutable std::optional<CursorNarration> told_;
   mutable std::optional<std::vector<scene::CheckLight>> checks_;
   mutable scene::HashCache hashes_;

@@ -43,7 +43,7 @@ bool Controller::is_edited(const RunDocument& one, const script::Interpreter& ru
   const Lesson* lesson = (one.id == current_ ? lesson_ : one.lesson).get();
   if (lab.has_points && lab.task && !lesson->record.file().empty()) return false;
   if (!one.saved) return true;
-  // Stepping through a lab's own world is reading it, and the lab makes those steps again.
+  // In a lab, steps of the default schedule are not unsaved work, because the lab would make them again.
   return lab.is_open() ? has_own_work(run, *one.saved) : version_of(run) != *one.saved;
 }
 
@@ -149,7 +149,7 @@ bool Controller::gives_way(const RunDocument& one, const RunDocument& next) cons
       !one.lesson && one.origin.key.empty() && script::total_steps(run.timeline()) == 0;
   const bool is_same = !one.origin.key.empty() && one.origin.key == next.origin.key;
   const bool is_other_lab = one.lab.has_points && next.lab.has_points;
-  // It takes gigabytes, and its files are still there.
+  // A large run takes gigabytes, and can be opened again from its files.
   const bool is_too_large = !one.origin.key.empty() && is_large(run.world());
   return is_blank || is_same || is_other_lab || is_too_large;
 }

@@ -62,7 +62,7 @@ struct OpenLabState {
   bool speaks() const { return is_open() && !task && !is_over(); }
   bool is_over() const { return over; }
   bool waits_for_answer() const { return question && !answer; }
-  // Explaining a violated invariant would give away what the student is meant to find.
+  // Whether explanations of a violated invariant are withheld, because they would give away the lab's answer.
   bool keeps_secret() const {
     const bool is_done = over || (task && task->state == TaskState::State::Done);
     return is_open() && !source.ends_with(".crank") && !is_done;

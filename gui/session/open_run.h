@@ -49,32 +49,33 @@ std::vector<BranchRow> branch_rows(const sim::Timeline& timeline);
 // editor, moving the cursor is no edit.
 struct RunVersion {
   std::uint64_t timelines = 0;
-  std::vector<std::size_t> steps;  // of each branch's own part
+  std::vector<std::size_t> steps;  // for each branch, the number of steps after its fork
   script::RecordedSetup setup;
 
   friend bool operator==(const RunVersion&, const RunVersion&) = default;
 };
 
 RunVersion version_of(const script::Interpreter& run);
-// Whether the user has done more since `then` than to let the default schedule run.
+// Whether the user has done anything since `then` other than let the default schedule run.
 bool has_own_work(const script::Interpreter& run, const RunVersion& then);
 
 // How a run came to be open.
 struct RunOrigin {
   std::string name = {};  // empty = untitled
   std::string file = {};
-  // What opens the same run again, such as a path. An unedited run gives way to a newer one with the same key.
+  // Identifies the run's source, such as a path. Opening the same key again replaces the older run if it is unedited.
   std::string key = {};
 };
 
-// The origin of the run with which this command has replaced another.
+// The origin of a run that this command has created in place of another.
 RunOrigin origin_of(const script::Command& command);
 RunOrigin origin_of_file(const std::string& path);
 
 struct RunDocument {
   RunId id = 0;
   RunOrigin origin = {};
-  std::optional<RunVersion> saved = {};  // empty if no version of it is safe
+  // The version that was last opened or saved; empty if there is none.
+  std::optional<RunVersion> saved = {};
   std::optional<script::IncrementalSave> draft = {};
 
   // The controller holds these while the run is current.

@@ -108,7 +108,7 @@ class Cluster {
   struct TxnResult {
     bool succeeded = false;
     std::int64_t revision = 0;
-    std::vector<KeyValue> found;  // by the Get operations, in order
+    std::vector<KeyValue> found;  // the results of the Get operations, in order
   };
   // Atomically runs `then` if all comparisons hold, and `otherwise` if not.
   TxnResult txn(const std::vector<Compare>& compares, const std::vector<Op>& then,

@@ -3,7 +3,7 @@ set(folders
   base
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
-  sim/model tools/raft_script tools/diagnose tools/robustness tools/rule_catalog
+  sim/model tools/raft_script tools/diagnose tools/robustness tools/rule_catalog tools/plain_code
   sim/client sim/external_node sim tools/linearizability sim/invariants sim/narration sim/trace
   sim/narration/why tools/export
   script/language script/etcdctl script/console tools/fuzz

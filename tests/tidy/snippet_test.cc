@@ -2,6 +2,8 @@
 //     <!-- from core/cluster/raft/log.cc: Log::is_up_to_date -->
 // or which part of it: from the first line that holds one text to the next line that holds the other.
 //     <!-- from core/cluster/raft/log.cc: Log::maybe_append, "last_new =" to "return last_new" -->
+// The code is folded as the Source layout shows it for a member without bugs, but without the markers. An
+// excerpt about a bug starts with `<!-- as written from`, and is not folded.
 // ORRERY_REWRITE=1 brings the blocks up to date.
 #include <algorithm>
 #include <cstdlib>
@@ -13,7 +15,9 @@
 
 #include <gtest/gtest.h>
 
+#include "base/strings/split.h"
 #include "tests/tidy/tree.h"
+#include "tools/plain_code/plain_code.h"
 
 namespace orrery::tidy {
 namespace {
@@ -25,14 +29,19 @@ struct Origin {
   std::string name;
   std::string first;  // texts; empty = the whole definition
   std::string last;
+  bool is_folded = true;
 };
 
 std::optional<Origin> origin_in(const std::string& line) {
   static const std::regex comment(
-      R"re(^<!-- from ([\w./-]+): ([^"]+?)(, "([^"]+)" to "([^"]+)")? -->$)re");
+      R"re(^<!-- (?:as written )?from ([\w./-]+): ([^"]+?)(, "([^"]+)" to "([^"]+)")? -->$)re");
   std::smatch match;
   if (!std::regex_match(line, match, comment)) return std::nullopt;
-  return Origin{.path = match[1], .name = match[2], .first = match[4], .last = match[5]};
+  return Origin{.path = match[1],
+                .name = match[2],
+                .first = match[4],
+                .last = match[5],
+                .is_folded = line.starts_with("<!-- from")};
 }
 
 // The line behind the one that closes the braces which open first from `begin` on. 0 = a declaration or a call: a
@@ -57,10 +66,24 @@ bool may_begin_definition(const std::string& line) {
   return !std::regex_search(line, statement);
 }
 
+Lines plain_lines(const File& file, std::size_t begin, std::size_t end, bool is_folded) {
+  constexpr std::size_t kPageColumns = 100;
+  const std::vector<std::string_view> lines(file.lines.begin(), file.lines.end());
+  auto plain = is_folded ? plain_code::folded(lines, {.behavior = server::resolve_behavior({}, {})})
+                         : plain_code::as_written(lines);
+  std::erase_if(plain, [&](const plain_code::PlainLine& line) {
+    const bool is_marker = !line.markers.empty() && trimmed(line.code).empty();
+    return is_marker || line.first_line <= begin || line.first_line > end;
+  });
+  Lines out;
+  for (const auto& line : plain_code::wrapped(plain, kPageColumns)) out.push_back(line.code);
+  return out;
+}
+
 // With the comment above it. Empty = there is none.
-Lines definition_of(const File& file, const std::string& name) {
+Lines definition_of(const File& file, const Origin& origin) {
   for (std::size_t i = 0; i < file.code.size(); ++i) {
-    if (!has_word(file.code[i], name) || !may_begin_definition(file.code[i])) continue;
+    if (!has_word(file.code[i], origin.name) || !may_begin_definition(file.code[i])) continue;
     const std::size_t end = end_of_definition(file, i);
     if (end == 0) continue;
     std::size_t begin = i;
@@ -69,8 +92,7 @@ Lines definition_of(const File& file, const std::string& name) {
       return line.compare(at, 2, "//") == 0 || line.compare(at, 8, "template") == 0;
     };
     while (begin > 0 && belongs(file.lines[begin - 1])) --begin;
-    return {file.lines.begin() + static_cast<std::ptrdiff_t>(begin),
-            file.lines.begin() + static_cast<std::ptrdiff_t>(end)};
+    return plain_lines(file, begin, end, origin.is_folded);
   }
   return {};
 }
@@ -97,7 +119,7 @@ Lines without_indent(Lines lines) {
 Lines excerpt(const Origin& origin) {
   const File* file = find_file(origin.path);
   if (file == nullptr) return {};
-  Lines lines = definition_of(*file, origin.name);
+  Lines lines = definition_of(*file, origin);
   if (!origin.first.empty()) lines = part_of(lines, origin.first, origin.last);
   return without_indent(std::move(lines));
 }

@@ -3,12 +3,18 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "script/console/hidden_rule.h"
+#include "tools/plain_code/plain_code.h"
+#include "tools/plain_code/source_tokens.h"
 
 namespace orrery::scene {
 namespace {
 
+using plain_code::PlainLine;
+using plain_code::SourceToken;
 using script::SourceSite;
 
 // units: pixels at 100 %
@@ -18,6 +24,9 @@ constexpr double kCodeHeading = 30;
 constexpr double kMemberStrip = 64;
 constexpr double kExecutionLinksWidth = 270;
 
+// The fold that shows the file as it is written. The fold of a switch is named FILE:LINE.
+constexpr const char* kAsWritten = "as-written";
+
 // A condition in a loop may run thousands of times in one step.
 constexpr std::size_t kMostOutcomesShown = 3;
 
@@ -25,17 +34,17 @@ constexpr std::size_t kMostOutcomesShown = 3;
 struct CodeRow {
   enum class Kind : std::uint8_t { Code, Outcome, Executions, BreakOutcome, BreakMember };
   Kind kind = Kind::Code;
-  unsigned line = 0;
+  const SourceSite* site = nullptr;
   std::size_t indent = 0;                // units: characters
-  std::string_view code = {};            // Code: a part of the line
-  bool is_continuation = false;          // Code
+  bool is_shown = false;                 // it is part of the statement that the view points at
+  const PlainLine* code = nullptr;       // Code
   const GuardRecord* outcome = nullptr;  // Outcome
   std::size_t more_outcomes = 0;         // Outcome: how many later ones are left out
   bool has_executions = false;           // Outcome: the links fit on the same row
 };
 
-Color token_color(script::SourceToken::Kind kind) {
-  using Kind = script::SourceToken::Kind;
+Color token_color(SourceToken::Kind kind) {
+  using Kind = SourceToken::Kind;
   if (kind == Kind::Keyword) return Color::Accent;
   if (kind == Kind::Literal) return Color::Warn;
   return kind == Kind::Comment ? Color::Muted : Color::Text;
@@ -52,6 +61,25 @@ std::string pill_text(const CodeRow& row) {
          (row.more_outcomes == 0 ? "" : text(" (and {} more)", row.more_outcomes));
 }
 
+// The member whose switches decide what is folded: the one that took the step, or else the first.
+std::uint32_t folded_member(const CodeModel& model) {
+  return std::max(model.trace.member, 1U);
+}
+
+std::vector<PlainLine> lines_to_show(const CodeModel& model, const Scene& scene) {
+  const script::SourceFile& file = *model.shown.file;
+  if (scene.view.opened.contains(kAsWritten)) return plain_code::as_written(file.lines());
+  plain_code::FoldOptions options{.behavior = scene.now.member(folded_member(model)).behavior(),
+                                  .shown_line = model.shown.line};
+  if (script::hides_rules(model.run)) options.behavior.omitted_rules = {};
+  const std::string prefix = file.path() + ":";
+  for (const std::string& fold : scene.view.opened) {
+    if (!fold.starts_with(prefix)) continue;
+    options.opened.insert(leading_number<unsigned>(fold.substr(prefix.size())));
+  }
+  return plain_code::folded(file.lines(), options);
+}
+
 class CodePainter {
  public:
   CodePainter(const CodeModel& model, const Scene& scene, Canvas& canvas)
@@ -63,7 +91,14 @@ class CodePainter {
         letter_(canvas.text_width(std::string(100, '0'), Face::MonoDense) / 100) {}
 
   void draw(const Rect& area) {
-    for (unsigned line = 1; line <= file_.line_count(); ++line) add_rows(line);
+    const double columns = (canvas_.width() - canvas_.px(30) - column_x(0)) / letter_;
+    lines_ = plain_code::wrapped(lines_to_show(model_, scene_),
+                                 static_cast<std::size_t>(std::max(0.0, columns)));
+    for (std::span<const PlainLine> rest = lines_; !rest.empty();) {
+      const auto next = std::ranges::find_if(rest.subspan(1), &PlainLine::first_line);
+      add_rows({rest.begin(), next});
+      rest = {next, rest.end()};
+    }
     const double pitch = canvas_.px(kCodeRowHeight);
     const auto visible = static_cast<std::size_t>(std::max(1.0, area.height() / pitch));
     const std::int64_t wanted = scene_.view.row.value_or(following_row(visible));
@@ -90,64 +125,69 @@ class CodePainter {
 
   // -- rows
 
-  void add_rows(unsigned line) {
-    add_code_rows(line);
-    const SourceSite* site = file_.site_at(line);
-    if (site == nullptr || site->last_line != line) return;
-    const std::size_t indent = file_.line(site->first_line).find_first_not_of(' ') + 2;
-    if (site->is_condition) add_outcome_rows(*site, indent);
-    if (breakpoint_at(site) == nullptr) return;
-    if (site->is_condition) rows_.push_back({CodeRow::Kind::BreakOutcome, line, indent});
-    rows_.push_back({CodeRow::Kind::BreakMember, line, indent});
+  // `parts` are one numbered line and the rest of it, if it is wrapped.
+  void add_rows(std::span<const PlainLine> parts) {
+    const unsigned first = parts.front().first_line;
+    const unsigned last = std::max(first, parts.back().last_line);
+    const bool has_code = !trimmed(parts.front().code).empty();
+    std::vector<const SourceSite*> sites;
+    for (const SourceSite& site : file_.sites()) {
+      if (has_code && site.first_line <= last && first <= site.last_line) sites.push_back(&site);
+    }
+    const SourceSite* shown = file_.site_at(model_.shown.line);
+    const bool is_shown = (first <= model_.shown.line && model_.shown.line <= last) ||
+                          std::ranges::count(sites, shown) > 0;
+    for (const PlainLine& part : parts) {
+      rows_.push_back(
+          {.site = sites.empty() ? nullptr : sites.front(), .is_shown = is_shown, .code = &part});
+    }
+    for (const SourceSite* site : sites) {
+      if (site->last_line > last) continue;
+      const std::size_t indent = file_.line(site->first_line).find_first_not_of(' ') + 2;
+      add_site_rows({.site = site, .indent = indent, .is_shown = is_shown});
+    }
   }
 
-  // Long lines wrap at a blank, so that the view never scrolls sideways.
-  void add_code_rows(unsigned line) {
-    constexpr double kFewestColumns = 24;
-    std::string_view rest = file_.line(line);
-    const std::size_t indent = std::min(rest.find_first_not_of(' '), rest.size());
-    rest.remove_prefix(indent);
-    const double room = (canvas_.width() - canvas_.px(12) - column_x(0)) / letter_;
-    const auto columns = static_cast<std::size_t>(std::max(kFewestColumns, room));
-    CodeRow row{.line = line, .indent = std::min(indent, columns / 3)};
-    do {
-      const std::size_t most = columns - row.indent;
-      const std::size_t end =
-          rest.size() <= most ? rest.size() : std::min(rest.rfind(' ', most), most);
-      row.code = rest.substr(0, end);
-      rows_.push_back(row);
-      rest.remove_prefix(std::min(rest.find_first_not_of(' ', end), rest.size()));
-      if (!std::exchange(row.is_continuation, true)) row.indent += 3;
-    } while (!rest.empty());
+  // `below` has what all rows below the traced line have in common.
+  void add_site_rows(CodeRow below) {
+    const auto add = [&](CodeRow::Kind kind) {
+      below.kind = kind;
+      rows_.push_back(below);
+    };
+    if (below.site->is_condition) {
+      add_outcome_rows(below);
+      if (!rows_.back().has_executions) add(CodeRow::Kind::Executions);
+    }
+    if (breakpoint_at(below.site) == nullptr) return;
+    if (below.site->is_condition) add(CodeRow::Kind::BreakOutcome);
+    add(CodeRow::Kind::BreakMember);
   }
 
-  void add_outcome_rows(const SourceSite& site, std::size_t indent) {
+  void add_outcome_rows(CodeRow below) {
+    below.kind = CodeRow::Kind::Outcome;
     std::size_t count = 0;
     for (const script::TracedLine& one : model_.trace.lines) {
-      if (!one.condition || !site.contains(one.file, one.line)) continue;
+      if (!one.condition || !below.site->contains(one.file, one.line)) continue;
       if (++count > kMostOutcomesShown) {
         ++rows_.back().more_outcomes;
         continue;
       }
-      rows_.push_back({.kind = CodeRow::Kind::Outcome,
-                       .line = site.last_line,
-                       .indent = indent,
-                       .outcome = &*one.condition});
+      below.outcome = &*one.condition;
+      rows_.push_back(below);
     }
-    if (count > 0) {
-      const double pill = canvas_.text_width(pill_text(rows_.back()), Face::DenseStrong);
-      const double end = column_x(indent) + pill + canvas_.px(40 + kExecutionLinksWidth);
-      rows_.back().has_executions = end <= canvas_.width();
-    }
-    if (!rows_.back().has_executions) {
-      rows_.push_back({CodeRow::Kind::Executions, site.last_line, indent});
-    }
+    if (count == 0) return;
+    const double pill = canvas_.text_width(pill_text(rows_.back()), Face::DenseStrong);
+    const double end = column_x(below.indent) + pill + canvas_.px(40 + kExecutionLinksWidth);
+    rows_.back().has_executions = end <= canvas_.width();
   }
 
   // Starts at the function's comment, unless that would push the shown line into the bottom quarter.
   std::int64_t following_row(std::size_t visible) const {
     const auto row_of = [&](unsigned line) -> std::int64_t {
-      return std::ranges::find(rows_, line, &CodeRow::line) - rows_.begin();
+      const auto reaches = [&](const CodeRow& row) {
+        return row.code != nullptr && std::max(row.code->first_line, row.code->last_line) >= line;
+      };
+      return std::ranges::find_if(rows_, reaches) - rows_.begin();
     };
     const unsigned line = model_.shown.line;
     const script::SourceFunction* function = file_.function_at(line);
@@ -158,13 +198,11 @@ class CodePainter {
   // -- drawing
 
   void draw_row(const CodeRow& row, const Rect& at) {
-    const SourceSite* site = file_.site_at(row.line);
-    const bool is_shown = row.line == model_.shown.line ||
-                          (site != nullptr && site == file_.site_at(model_.shown.line));
-    if (is_shown) canvas_.picture().box(at, kRelatedTint);
+    const SourceSite* site = row.site;
+    if (row.is_shown) canvas_.picture().box(at, kRelatedTint);
     const Rect rest = from_x(at, column_x(row.indent));
     switch (row.kind) {
-      case CodeRow::Kind::Code: return draw_code_row(row, at, site, is_shown);
+      case CodeRow::Kind::Code: return draw_code_row(row, at);
       case CodeRow::Kind::Outcome: return draw_outcome(row, rest, *site);
       case CodeRow::Kind::Executions: return draw_executions(rest, *site);
       case CodeRow::Kind::BreakOutcome: return draw_outcome_choices(rest, *site);
@@ -172,41 +210,59 @@ class CodePainter {
     }
   }
 
-  void draw_code_row(const CodeRow& row, const Rect& at, const SourceSite* site, bool is_shown) {
-    if (!row.is_continuation) draw_gutter(row.line, at, site, is_shown);
-    const bool is_entry = site != nullptr && !site->is_condition;
-    const char* const end = row.code.data() + row.code.size();
+  void draw_code_row(const CodeRow& row, const Rect& at) {
+    const std::string& code = row.code->code;
+    if (row.code->first_line != 0) draw_gutter(row, at);
     // Neighbors of one color are drawn together, which keeps the picture small.
     std::vector<std::pair<std::string_view, Color>> runs;
-    for (const script::SourceToken& token : script::tokens_of(file_.line(row.line))) {
-      const char* const from = std::max(token.text.data(), row.code.data());
-      const char* const to = std::min(token.text.data() + token.text.size(), end);
-      if (from >= to) continue;
-      const Color color = is_entry ? Color::Muted : token_color(token.kind);
-      if (runs.empty() || runs.back().second != color)
-        runs.emplace_back(std::string_view(from, to), color);
-      runs.back().first = std::string_view(runs.back().first.data(), to);
+    for (const SourceToken& token : plain_code::tokens_of(code)) {
+      const Color color = token_color(token.kind);
+      if (runs.empty() || runs.back().second != color) runs.emplace_back(token.text, color);
+      runs.back().first = {runs.back().first.data(), token.text.data() + token.text.size()};
     }
-    for (const auto& [code, color] : runs) {
-      const double x =
-          column_x(row.indent + static_cast<std::size_t>(code.data() - row.code.data()));
+    for (const auto& [words, color] : runs) {
+      const double x = column_x(static_cast<std::size_t>(words.data() - code.data()));
       canvas_.picture().words(Rect(x, at.top(), std::max(0.0, canvas_.width() - x), at.height()),
-                              std::string(code), color, Face::MonoDense);
+                              std::string(words), color, Face::MonoDense);
     }
-    if (is_entry) draw_executions(from_x(at, column_x(row.indent + row.code.size() + 2)), *site);
+    Rect rest = from_x(at, std::min(at.right(), column_x(code.size() + (runs.empty() ? 0 : 1))));
+    for (const plain_code::FoldMarker& marker : row.code->markers) draw_marker(rest, marker);
+    const bool is_entry = row.site != nullptr && !row.site->is_condition;
+    if (is_entry && row.code->last_line >= row.site->last_line) draw_executions(rest, *row.site);
   }
 
-  void draw_gutter(unsigned line, const Rect& at, const SourceSite* site, bool is_shown) {
+  // Draws the marker at the left end of `line`, without its label if that does not fit, and shortens `line`.
+  void draw_marker(Rect& line, const plain_code::FoldMarker& marker) {
+    const std::string sign = marker.is_open ? "\u2212" : "+";
+    const double margin = canvas_.px(6);
+    const std::string label = canvas_.fitting({text("{} {}", sign, marker.label), sign},
+                                              line.width() - 2 * margin, Face::Small);
+    const Rect chip(line.left(), line.top() + 2,
+                    canvas_.text_width(label, Face::Small) + 2 * margin, line.height() - 4);
+    if (chip.right() > canvas_.width()) return;
+    canvas_.outline(chip, Color::None, Color::Line, 1, false);
+    canvas_.write(chip, label, Color::Muted, Face::Small, Align::Centre);
+    canvas_.picture().item(
+        {.area = chip,
+         .name = text("{} the code that n{} does not run: {}. {}", marker.is_open ? "Fold" : "Show",
+                      folded_member(model_), marker.label, marker.explanation),
+         .view_action = text("toggle {}:{}", file_.path(), marker.line)});
+    line = from_x(line, std::min(line.right(), chip.right() + margin));
+  }
+
+  void draw_gutter(const CodeRow& row, const Rect& at) {
+    const unsigned line = row.code->first_line;
     const Rect gutter(0, at.top(), canvas_.px(kCodeGutter - 10), at.height());
     canvas_.write(gutter, text("{}", line), Color::Muted, Face::MonoDense, Align::Right);
-    const script::Breakpoint* set = breakpoint_at(site);
-    if (site != nullptr && site->first_line == line) {
+    const script::Breakpoint* set = breakpoint_at(row.site);
+    const bool starts_site = row.site != nullptr && row.site->first_line >= line;
+    if (starts_site) {
       canvas_.picture().circle({canvas_.px(13), at.centre().y()}, canvas_.px(4.5),
                                set != nullptr ? Color::Bad : Color::None,
                                set != nullptr ? Color::Bad : Color::Frame, 1.4);
     }
-    Item item{.area = gutter, .name = text("{}: {}", line, file_.line(line))};
-    const std::string place = text("{}:{}", name_, line);
+    Item item{.area = gutter, .name = text("{}: {}", line, row.code->code)};
+    const std::string place = text("{}:{}", name_, starts_site ? row.site->first_line : line);
     if (set != nullptr) {
       item.name += text("; breakpoint {}, a click removes it", set->number);
       item.command = text("delete {}", set->number);
@@ -214,7 +270,7 @@ class CodePainter {
       item.name += "; a click sets a breakpoint";
       item.command = "break " + place;
     }
-    if (is_shown) item.name += "; shown";
+    if (row.is_shown) item.name += "; shown";
     item.is_button = !item.command.empty();
     canvas_.picture().item(std::move(item));
   }
@@ -307,6 +363,7 @@ class CodePainter {
   const script::SourceFile& file_;
   std::string name_;
   double letter_;  // the width of a character
+  std::vector<PlainLine> lines_;
   std::vector<CodeRow> rows_;
 };
 
@@ -319,6 +376,12 @@ void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scen
                 .placeholder = "Go to a function or file"},
                {});
   line.set_width(std::max(0.0, line.width() - field - canvas.px(10)));
+  if (model.shown.file != nullptr) {
+    const std::string label = scene.view.opened.contains(kAsWritten)
+                                  ? text("Show as n{} runs it", folded_member(model))
+                                  : "Show as written";
+    canvas.link(line, label, {.name = label, .view_action = text("toggle {}", kAsWritten)});
+  }
   std::string words = model.lookup_error;
   if (words.empty() && model.shown.file != nullptr) {
     const std::string counterpart = model.shown.file->counterpart(model.shown.line);
@@ -334,7 +397,7 @@ using MemberValues = std::vector<std::pair<std::string, std::string>>;
 MemberValues member_values(const sim::World& world, std::uint32_t no) {
   if (no > world.member_count()) return {};
   const server::Member& member = world.member(no);
-  MemberValues out{{"role", role_words(member)}};
+  MemberValues out{{"role", role_words(world, no)}};
   if (!member.up() || member.program() != nullptr) return out;
   const server::VolatileState& state = member.running();
   out.emplace_back("term", text("{}", state.raft.term().value()));

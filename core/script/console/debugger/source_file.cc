@@ -9,47 +9,13 @@
 #include "base/text.h"
 #include "script/console/debugger/embedded_sources.h"
 #include "script/language/text/ascii.h"
+#include "tools/plain_code/source_tokens.h"
 
 namespace orrery::script {
 namespace {
 
-using TokenKind = SourceToken::Kind;
-
-bool is_cpp_keyword(std::string_view word) {
-  static const std::vector<std::string_view> keywords = words_in(
-      "auto bool break case catch char class const constexpr continue default do double else enum "
-      "false for if inline int namespace nullptr return static static_cast struct switch template "
-      "this throw true try unsigned using void while");
-  return std::ranges::find(keywords, word) != keywords.end();
-}
-
-bool is_identifier_char(char c) {
-  return is_letter(c) || is_digit(c) || c == '_';
-}
-
-std::size_t quoted_length(std::string_view rest) {
-  std::size_t end = 1;
-  while (end < rest.size() && rest[end] != rest.front()) end += rest[end] == '\\' ? 2U : 1U;
-  return end + 1;
-}
-
-// requires: `rest` starts with a character that is not a blank
-SourceToken first_token(std::string_view rest) {
-  if (rest.starts_with("//")) return {TokenKind::Comment, rest};
-  if (rest.starts_with("/*")) {
-    return {TokenKind::Comment, rest.substr(0, std::min(rest.find("*/"), rest.size()) + 2)};
-  }
-  if (rest.front() == '"' || rest.front() == '\'') {
-    return {TokenKind::Literal, rest.substr(0, quoted_length(rest))};
-  }
-  if (!is_identifier_char(rest.front())) return {TokenKind::Punctuation, rest.substr(0, 1)};
-  const bool is_number = is_digit(rest.front());
-  const auto continues = [&](char c) { return is_identifier_char(c) || (is_number && c == '\''); };
-  const auto length = std::ranges::find_if_not(rest, continues) - rest.begin();
-  const std::string_view word = rest.substr(0, static_cast<std::size_t>(length));
-  if (is_number) return {TokenKind::Literal, word};
-  return {is_cpp_keyword(word) ? TokenKind::Keyword : TokenKind::Word, word};
-}
+using plain_code::SourceToken;
+using plain_code::tokens_of;
 
 bool tokens_start_with(std::span<const SourceToken> tokens,
                        std::initializer_list<std::string_view> texts) {
@@ -68,7 +34,9 @@ bool starts_traced_call(std::span<const SourceToken> tokens) {
   if (tokens_start_with(tokens, {"trace_call", "("})) return true;
   const bool is_initializer = tokens_start_with(tokens, {"guards_", "(", "guards", ")"});
   if (tokens_start_with(tokens, {"guards_", "("})) return !is_initializer;
-  if (tokens_start_with(tokens, {".", "rule", "("})) return true;
+  // Without a condition, rule() is a switch and records nothing while the rule is on.
+  if (tokens_start_with(tokens, {".", "rule", "("}))
+    return tokens.size() < 7 || tokens[6].text != ")";
   if (tokens_start_with(tokens, {"guards", "(", ")", "("})) return true;
   const bool is_getter = tokens_start_with(tokens, {"guards", "(", ")"});
   const bool is_declaration = tokens_start_with(tokens, {"guards", "(", "&"});
@@ -93,7 +61,7 @@ std::vector<std::vector<SourceToken>> call_arguments(std::span<const SourceToken
     if (depth == 0 && !arguments.front().empty()) break;
     if (depth == 1 && token.text == ",") {
       arguments.emplace_back();
-    } else if (depth > 0 && token.kind != TokenKind::Comment) {
+    } else if (depth > 0 && token.kind != SourceToken::Kind::Comment) {
       arguments.back().push_back(token);
     }
     if (token.text == "(" || token.text == "{" || token.text == "[") ++depth;
@@ -218,15 +186,6 @@ std::string traced_lines_near(const SourcePlace& place) {
 }
 
 }  // namespace
-
-std::vector<SourceToken> tokens_of(std::string_view line) {
-  std::vector<SourceToken> out;
-  for (std::size_t at = line.find_first_not_of(' '); at != std::string_view::npos;) {
-    out.push_back(first_token(line.substr(at)));
-    at = line.find_first_not_of(' ', at + out.back().text.size());
-  }
-  return out;
-}
 
 SourceFile::SourceFile(std::string_view path, std::string_view text,
                        std::string_view header_comment)

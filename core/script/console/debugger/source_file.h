@@ -5,7 +5,7 @@
 // inside a class.
 #pragma once
 
-#include <cstdint>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,15 +14,6 @@
 #include "script/console/debugger/breakpoints.h"
 
 namespace orrery::script {
-
-struct SourceToken {
-  enum class Kind : std::uint8_t { Word, Keyword, Literal, Comment, Punctuation };
-  Kind kind = Kind::Word;
-  std::string_view text;  // a part of the line
-};
-
-// Splits one line of C++ into tokens, leaving out the blanks between them.
-std::vector<SourceToken> tokens_of(std::string_view line);
 
 struct SourceFunction {
   std::string name;
@@ -43,6 +34,7 @@ class SourceFile {
 
   const std::string& path() const { return path_; }
   unsigned line_count() const { return static_cast<unsigned>(lines_.size()); }
+  std::span<const std::string_view> lines() const { return lines_; }
   // requires: 1 <= number <= line_count()
   std::string_view line(unsigned number) const { return lines_[number - 1]; }
 

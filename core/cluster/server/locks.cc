@@ -53,6 +53,7 @@ void release_batch_tx(Context& context) {
 
 void take_batch_tx_inside_apply(Context& context) {
   acquire(context.run.batch_tx, LaneKind::Apply);
+  // The consistent index advances under the lock, so that no commit stores it without the entry's changes.
   // from: etcd server/etcdserver/server.go (getTxPostLockInsideApplyHook)
   context.run.consistent = context.run.applying;
   context.run.consistent_term = context.run.applying_term;

@@ -16,8 +16,9 @@
 //                                                backend's batch --commit lane--> bbolt file
 //
 // A member has a disk, which survives a crash, and a VolatileState, which does not. The disk holds the WAL, synced for
-// every batch of entries, Raft's snapshots, and the backend's bbolt file, synced only every 100 ms.
-// - A put: its handler proposes it and waits. The Raft lane writes the entry to the WAL and sends it to the followers.
+// every batch of entries, Raft's snapshots, and the backend's bbolt file, synced every 100 ms, or earlier for
+// a deletion or a full batch.
+// - A put: its handler proposes it and waits. The Raft lane sends the entry to the followers and writes it to the WAL.
 //   Once a majority has it on disk, every member's apply lane writes it to the store and notifies the watchers, and the
 //   member that received the call answers it.
 // - A linearizable read: its handler waits for the read lane, which gets the leader's commit index confirmed by a
@@ -34,8 +35,8 @@
 // Read lane.h, volatile_state.h and context.h first. Then follow a put through lanes/handler_lane.h, lanes/raft_lane.h,
 // lanes/apply_lane.h and lanes/backend_commit.h, a read through lanes/read_lane.h, and a restart through restart.cc.
 // Each lane's header opens with its phases. On a first reading, skip bugs.h and every `if` that begins with has_bug,
-// which reproduces a historical bug of etcd and is normally false. release_does marks where releases differ, and rule
-// marks a line that users can switch off to see what it prevents.
+// which reproduces a historical bug of etcd and is normally false; `if (!has_bug` holds correct code that a bug omits.
+// release_does marks where releases differ, and rule marks a line that users can switch off to see what it prevents.
 //
 //   also in: the sources that are named at the end
 //   from: etcd server/etcdserver/server.go (EtcdServer), bootstrap.go

@@ -152,7 +152,8 @@ void open_wal(Context& context, std::optional<raftpb::Snapshot> snapshot) {
 
 // -- 4. Timers and counters
 
-// A request ID consists of the member, the time of its start and a counter, so it does not repeat after a restart.
+// A request ID consists of the member, the time of its start and a counter, so that it differs after a restart. Two
+// simulated starts can have the same time, so the counter begins at 16 times the number of restarts.
 // from: etcd pkg/idutil/id.go (Generator)
 std::uint64_t first_request_id(const Context& context) {
   const Member& member = context.member;

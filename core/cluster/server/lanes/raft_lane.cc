@@ -88,9 +88,9 @@ void note_committed_entries(Context& context, const raft::Ready& ready) {
   }
 }
 
-// Passes committed entries on before this member's own write, as etcd does, although ready.h asks for more. They are on
-// a majority's disks already. If a crash erases them here, the leader sends them again, and the consistent index says
-// which are applied.
+// Passes committed entries on before this member's own write, as etcd does, although ready.h says to persist them
+// first. That is safe, because they are on a majority's disks already. If a crash erases them here, the leader sends
+// them again, and the consistent index says which are applied.
 void hand_to_apply(Context& context, raft::Ready& ready) {
   VolatileState& run = context.run;
   // The next leader may discard an entry that is only appended, and applying it cannot be undone (section 5.3).

@@ -90,16 +90,6 @@ std::uint32_t talks_to(const client::Client& client) {
   return 0;
 }
 
-std::vector<std::uint32_t> peers_of(const client::Client& client) {
-  std::set<std::uint32_t> out{talks_to(client)};
-  for (const auto& [no, watch] : client.watches()) {
-    if (watch.state == client::Watch::State::Open) out.insert(watch.via);
-  }
-  for (const auto& [ticket, call] : client.external_clients().calls()) out.insert(call.via);
-  for (const auto& [ticket, stream] : client.external_clients().streams()) out.insert(stream.via);
-  return {out.begin(), out.end()};
-}
-
 Ref watcher_ref(const sim::World& world, std::uint32_t client, const client::Watch& watch) {
   const auto key = key_of(world, client, watch);
   if (!key) return {};

@@ -14,8 +14,6 @@ namespace orrery::scene {
 
 // The member that the client last called or is receiving from, or 0 if there is none yet.
 std::uint32_t talks_to(const client::Client& client);
-// That member and every member at which the client has an open call or watch, in ascending order.
-std::vector<std::uint32_t> peers_of(const client::Client& client);
 
 // Reads "s3/0", the text of a Ref::Kind::Watcher.
 std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name);

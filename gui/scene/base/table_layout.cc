@@ -82,22 +82,4 @@ Picture TableLayout::finish(double least_width) {
   return std::move(picture_);
 }
 
-Cell figure_cell(const Scene& scene, std::uint32_t member,
-                 std::uint64_t (*of)(const server::VolatileState& run)) {
-  const std::uint64_t now = of(scene.now.member(member).running());
-  const server::VolatileState* before = scene.running_before(member);
-  const Change change = before == nullptr || of(*before) == now ? Change::Same : Change::Changed;
-  Cell out{.words = glyph(change) + std::to_string(now), .fill = tint(change)};
-  for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    const server::VolatileState* other = scene.running(no);
-    if (other == nullptr || of(*other) == now) continue;
-    return {.words = "\u2260 " + out.words, .color = Color::Bad, .fill = out.fill};
-  }
-  return out;
-}
-
-Cell name_cell(const std::string& name, Change change) {
-  return {.words = with_glyph(change, name), .fill = tint(change), .face = Face::Mono};
-}
-
 }  // namespace orrery::scene

@@ -62,11 +62,4 @@ class TableLayout {
   double width_ = 0;
 };
 
-// A cell for one of a member's values, highlighted if it changed or if members disagree.
-// requires: the member is up
-Cell figure_cell(const Scene& scene, std::uint32_t member,
-                 std::uint64_t (*of)(const server::VolatileState& run));
-// A row's name, marked if the row is new or changed.
-Cell name_cell(const std::string& name, Change change);
-
 }  // namespace orrery::scene

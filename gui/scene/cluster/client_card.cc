@@ -231,14 +231,6 @@ std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint3
   return out;
 }
 
-std::string fitting_words(const std::string& words, const std::vector<std::string>& shorter,
-                          double room, Face face, const TextMeasurer& measurer) {
-  const auto fits = [&](const std::string& one) { return measurer.width(one, face) <= room; };
-  if (shorter.empty() || fits(words)) return words;
-  const auto found = std::ranges::find_if(shorter, fits);
-  return found == shorter.end() ? shorter.back() : *found;
-}
-
 std::string watched_range(const Blob& key, const Blob& range_end) {
   const std::string from = cut_words(bytes_words(key), kCarriedCharacters);
   if (range_end.empty()) return from;

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "gui/scene/base/picture.h"
-#include "gui/scene/base/text_measurer.h"
 #include "sim/world.h"
 
 namespace orrery::scene {
@@ -34,9 +33,6 @@ std::string heard_words(const sim::World& world, std::uint32_t client, const cli
 // Alternatives with fewer events, longest first.
 std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint32_t client,
                                              const client::Watch& watch);
-// The first alternative that fits, or else the last, which will be elided.
-std::string fitting_words(const std::string& words, const std::vector<std::string>& shorter,
-                          double room, Face face, const TextMeasurer& measurer);
 // "hello", "all below /task/", "every key"
 std::string watched_range(const Blob& key, const Blob& range_end);
 

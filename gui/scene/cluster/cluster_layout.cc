@@ -91,14 +91,15 @@ std::array<Rect, 3> note_places(const ClusterLayout& layout, std::size_t index, 
   const Point at = layout.members[index].centre;
   const double gap = layout.ring() + 6 * layout.scale;
   const double y = unit.y() < 0 ? at.y() - gap - size.height() : at.y() + gap;
-  const double beside = unit.x() < 0 ? at.x() - gap - size.width() : at.x() + gap;
+  const double aside = gap + 4 * layout.scale;
+  const double beside = unit.x() < 0 ? at.x() - aside - size.width() : at.x() + aside;
   const double flush =
       unit.x() < 0 ? at.x() + layout.radius - size.width() : at.x() - layout.radius;
   const Rect centered(Point(at.x() - size.width() / 2, y), size);
   const Rect outward(Point(flush, y), size);
   // The top member's note is raised, to stay clear of the link that leaves it to the right.
   const double raised = unit.y() < -0.99 ? layout.radius * 0.7 - size.height() : -size.height() / 2;
-  const Rect side(Point(beside + 4 * layout.scale, at.y() + raised), size);
+  const Rect side(Point(beside, at.y() + raised), size);
   if (unit.y() < -0.99 || std::abs(unit.x()) > 0.9) return {side, centered, outward};
   return {centered, outward, side};
 }

@@ -18,7 +18,6 @@ namespace {
 // Lengths are in pixels at a text size of 100 %.
 constexpr double kDiskRow = 19;
 constexpr double kDiskFooter = 24;
-constexpr double kDiskPiece = 20;
 
 struct DiskRow {
   enum class Kind : std::uint8_t {
@@ -102,9 +101,7 @@ class DiskPainter {
     const std::size_t count = file.segment.records.size();
     const std::size_t folded = count - std::min(count, most);
     if (folded > 0) rows_.push_back({Kind::Fold, &path, &file, folded});
-    const bool is_open = most > 0 && scene_.view.opened.contains(path);
-    const bool is_older_open = &file != &segments_.back() && scene_.view.opened.contains(path);
-    for (std::size_t i = is_open || is_older_open ? 0 : folded; i < count; ++i) {
+    for (std::size_t i = scene_.view.opened.contains(path) ? 0 : folded; i < count; ++i) {
       rows_.push_back({Kind::Record, &path, &file, i});
     }
     rows_.push_back({Kind::Ending, &path, &file});
@@ -210,12 +207,14 @@ class DiskPainter {
         {text("{} unsynced. Crash, keeping the first", counted(pieces, "piece")), "Crash, keeping"},
         line.width() * 0.7, Face::Small);
     line = from_x(line, canvas_.write(line, lead, Color::Bad, Face::Small) + px(6));
+    const double pitch =
+        std::max(px(20), canvas_.text_width(std::to_string(pieces), Face::Small) + px(8));
     const auto shown = static_cast<std::uint32_t>(
-        std::clamp(line.width() / px(kDiskPiece), 0.0, static_cast<double>(pieces)));
+        std::clamp(line.width() / pitch, 0.0, static_cast<double>(pieces)));
     for (std::uint32_t i = 1; i <= shown; ++i) {
       // If they do not all fit, the boxes are spread evenly over the pieces.
       const std::uint32_t piece = i * pieces / shown;
-      const Rect at(line.left() + px(kDiskPiece) * (i - 1), line.top() + 1, px(kDiskPiece - 2),
+      const Rect at(line.left() + pitch * (i - 1), line.top() + 1, pitch - px(2),
                     line.height() - 2);
       canvas_.outline(at, Color::Card, Color::Bad, 1, true);
       canvas_.write(at, std::to_string(piece), Color::Text, Face::Small, Align::Centre);

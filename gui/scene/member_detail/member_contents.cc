@@ -4,11 +4,13 @@
 #include <iterator>
 
 #include "datadir/entry_payload.h"
+#include "gui/scene/base/memo.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/member_detail/revision_origins.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "server/context.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/narration/key_and_entry_format.h"
 
@@ -156,7 +158,13 @@ MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::siz
       out.unsaved.empty() ? run.store.current_revision() : out.unsaved.front().revision - 1;
   find_makers(run, out.unsaved, {run.consistent_on_disk + 1, std::max(run.applied, run.applying)});
   keep_newest(out.unsaved, most);
-  out.saved = saved_changes(run, newest, most);
+  // Matching records to entries is slow, and the result changes only with a backend commit or a shorter log.
+  static Memo<std::vector<HeldChange>, 4> memo;
+  const disk::File* file = member.disk().find_file(server::kDbPath);
+  const Digest input =
+      combine(combine(file == nullptr ? 0 : file->digest(), digest_of(std::pair(newest, most))),
+              digest_of(std::pair(run.consistent_on_disk, run.raft.log().first_index())));
+  out.saved = *memo.get(input, [&] { return saved_changes(run, newest, most); });
   return out;
 }
 

@@ -185,7 +185,9 @@ class StoragePainter {
     const Rect line(area.left(), area.top(), area.width(), px(kStorageLine));
     const double end = canvas_.write(line, title, Color::Text, Face::DenseStrong);
     const Rect rest = from_x(line, end + px(8));
-    canvas_.write(rest, canvas_.fitting({count, ""}, rest.width()), Color::Muted);
+    canvas_.write(
+        rest, canvas_.fitting({count, count.substr(0, count.find(" not in")), ""}, rest.width()),
+        Color::Muted);
     canvas_.picture().item({.area = line, .name = title + ": " + count});
     return {area.left(), line.bottom(), area.width(), px(kStorageRow)};
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gui/scene/base/memo.h"
 #include "mvcc/store.h"
 
 namespace orrery::scene {
@@ -36,7 +37,11 @@ std::size_t position_at(sim::Timeline& timeline, std::size_t low, std::size_t hi
 
 std::uint64_t key_count(const server::VolatileState& run) {
   const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
-  return static_cast<std::uint64_t>(run.store.index().count(all, run.store.current_revision()));
+  const std::int64_t revision = run.store.current_revision();
+  static Memo<std::int64_t, 24> memo;
+  const Digest input = combine(digest_of(run.store.index()), digest_of(revision));
+  return static_cast<std::uint64_t>(
+      *memo.get(input, [&] { return run.store.index().count(all, revision); }));
 }
 
 Figures figures_of(const server::VolatileState& run) {

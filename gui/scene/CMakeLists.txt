@@ -15,10 +15,10 @@ add_library(orrery_scene STATIC
   cluster/cause_markers.cc cluster/client_card.cc cluster/cluster_layout.cc cluster/cluster_model.cc cluster/cluster_summary.cc
   cluster/cluster_view.cc cluster/draw_clients.cc cluster/draw_links.cc cluster/draw_members.cc cluster/draw_messages.cc
   cluster/fault_lines.cc cluster/start_page_demo.cc cluster/votes.cc
-  debugger/scroll_window.cc
-  debugger/canvas.cc debugger/entry_effects.cc debugger/folded_tree.cc
-  debugger/interval_tree_view.cc debugger/key_axis.cc debugger/key_labels.cc debugger/log_window.cc
-  debugger/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc
+  views/scroll_window.cc
+  base/canvas.cc queries/entry_effects.cc debugger/folded_tree.cc
+  debugger/interval_tree_view.cc debugger/key_axis.cc base/key_labels.cc debugger/log_window.cc
+  queries/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc
   debugger/selection_links.cc debugger/tree_lookup.cc debugger/watcher_groups_view.cc debugger/watcher_list.cc
   source/code_view.cc source/counterexample_view.cc source/rule_list_view.cc source/source_workspace.cc
   source/step_functions_view.cc
@@ -26,7 +26,7 @@ add_library(orrery_scene STATIC
   member_detail/disk_view.cc member_detail/pages_view.cc member_detail/storage_view.cc
   timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc timeline/imported_members.cc
   timeline/key_events.cc timeline/divergence_picture.cc timeline/message_sequence.cc
-  timeline/branch_comparison_view.cc timeline/message_sequence_view.cc timeline/report_picture.cc
+  views/branch_comparison_view.cc views/message_sequence_view.cc timeline/report_picture.cc
   views/debugger_lists.cc)
 orrery_unity(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})

@@ -5,10 +5,10 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/creating_step.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/queries/member_status.h"
 #include "script/language/parser.h"
 
 namespace orrery::gui {

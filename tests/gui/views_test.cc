@@ -159,10 +159,10 @@ TEST(Inspect, MarksWhatChanged) {
   const Ref ref{.kind = Ref::Kind::Member, .member = 1};
   InspectorNode node = inspect(now, ref);
   mark_changes(node, inspect(before, ref));
-  EXPECT_EQ(node.change, Change::Changed);
+  EXPECT_EQ(node.change, ItemChange::Changed);
   InspectorNode same = inspect(now, ref);
   mark_changes(same, inspect(now, ref));
-  EXPECT_EQ(same.change, Change::Same);
+  EXPECT_EQ(same.change, ItemChange::Same);
 }
 
 TEST(Inspect, AnEntryIsDecodedAndHasBytes) {

@@ -52,7 +52,7 @@ int InspectorModel::columnCount(const QModelIndex&) const {
 QVariant InspectorModel::data(const QModelIndex& index, int role) const {
   if (!index.isValid()) return {};
   const InspectorNode& node = *spot(index).node;
-  if (role == Qt::BackgroundRole && node.change != Change::Same) {
+  if (role == Qt::BackgroundRole && node.change != ItemChange::Same) {
     return theme_->color(tint(node.change));
   }
   if (role == Qt::ForegroundRole) {
@@ -62,8 +62,8 @@ QVariant InspectorModel::data(const QModelIndex& index, int role) const {
   if (role == Qt::ToolTipRole) return QString(q(node.name) + u": "_s + q(node.value));
   if (role != Qt::DisplayRole) return {};
   if (index.column() == Value) return q(node.value);
-  return node.change == Change::Same ? q(node.name)
-                                     : QString(q(glyph(node.change)) + u" "_s + q(node.name));
+  return node.change == ItemChange::Same ? q(node.name)
+                                         : QString(q(glyph(node.change)) + u" "_s + q(node.name));
 }
 
 }  // namespace orrery::gui

@@ -42,10 +42,10 @@ bool keep_matches(InspectorNode& node, const QString& text) {
 
 // A new or removed structure counts as one change.
 int changes_in(const InspectorNode& node) {
-  if (node.change == Change::Added || node.change == Change::Removed) return 1;
+  if (node.change == ItemChange::Added || node.change == ItemChange::Removed) return 1;
   int count = 0;
   for (const InspectorNode& child : node.children) count += changes_in(child);
-  return count == 0 && node.change == Change::Changed ? 1 : count;
+  return count == 0 && node.change == ItemChange::Changed ? 1 : count;
 }
 
 QString field_path(const InspectorModel& model, const QModelIndex& index) {
@@ -229,9 +229,9 @@ void InspectorPanel::open_folds(const QModelIndex& parent, int depth, QModelInde
   for (int row = 0; row < model_->rowCount(parent); ++row) {
     const QModelIndex index = model_->index(row, 0, parent);
     const InspectorNode& node = model_->node_at(index);
-    const bool is_whole = node.change == Change::Added || node.change == Change::Removed;
+    const bool is_whole = node.change == ItemChange::Added || node.change == ItemChange::Removed;
     const bool hides_change = !is_whole && std::ranges::any_of(node.children, changes_in);
-    if (!first_change.isValid() && !hides_change && node.change != Change::Same)
+    if (!first_change.isValid() && !hides_change && node.change != ItemChange::Same)
       first_change = index;
     if (node.children.empty()) continue;
     const auto chosen = folds_.find(field_path(*model_, index));

@@ -7,8 +7,8 @@
 
 #include "base/text.h"
 #include "gui/scene/actions/forms_parts.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "script/language/shell/shell_operators.h"
 
 namespace orrery::scene {

@@ -6,7 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/actions/forms_parts.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/member_status.h"
 #include "script/console/commands/compaction.h"
 #include "script/console/show/world_terms.h"
 

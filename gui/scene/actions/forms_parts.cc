@@ -5,9 +5,9 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/key_labels.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/member_status.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"
 #include "script/language/shell/shell_operators.h"

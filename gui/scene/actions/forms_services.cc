@@ -6,7 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/actions/forms_parts.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/shell/shell_operators.h"
 #include "server/membership.h"

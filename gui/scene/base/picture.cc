@@ -95,26 +95,26 @@ std::string Picture::text_twin() const {
   return joined(lines, "\n");
 }
 
-std::string glyph(Change change) {
+std::string glyph(ItemChange change) {
   switch (change) {
-    case Change::Same: return {};
-    case Change::Added: return "+";
-    case Change::Changed: return "~";
-    case Change::Removed: return "-";
+    case ItemChange::Same: return {};
+    case ItemChange::Added: return "+";
+    case ItemChange::Changed: return "~";
+    case ItemChange::Removed: return "-";
   }
   return {};
 }
 
-std::string with_glyph(Change change, const std::string& words) {
-  return change == Change::Same ? words : glyph(change) + " " + words;
+std::string with_glyph(ItemChange change, const std::string& words) {
+  return change == ItemChange::Same ? words : glyph(change) + " " + words;
 }
 
-Color tint(Change change) {
+Color tint(ItemChange change) {
   switch (change) {
-    case Change::Same: return Color::None;
-    case Change::Added: return Color::AddedTint;
-    case Change::Changed: return Color::ChangedTint;
-    case Change::Removed: return Color::RemovedTint;
+    case ItemChange::Same: return Color::None;
+    case ItemChange::Added: return Color::AddedTint;
+    case ItemChange::Changed: return Color::ChangedTint;
+    case ItemChange::Removed: return Color::RemovedTint;
   }
   return Color::None;
 }

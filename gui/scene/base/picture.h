@@ -141,17 +141,17 @@ struct Picture {
 };
 
 // What changed between two worlds: a glyph and a tint, the same in every view.
-enum class Change : std::uint8_t { Same, Added, Changed, Removed };
-std::string glyph(Change change);
+enum class ItemChange : std::uint8_t { Same, Added, Changed, Removed };
+std::string glyph(ItemChange change);
 // Prefixes the change's glyph, as in "+ hello". Unchanged text gets none.
-std::string with_glyph(Change change, const std::string& words);
-Color tint(Change change);
+std::string with_glyph(ItemChange change, const std::string& words);
+Color tint(ItemChange change);
 
 template <class T>
-Change change_of(const T* before, const T* now) {
-  if (before == nullptr) return now == nullptr ? Change::Same : Change::Added;
-  if (now == nullptr) return Change::Removed;
-  return *before == *now ? Change::Same : Change::Changed;
+ItemChange change_of(const T* before, const T* now) {
+  if (before == nullptr) return now == nullptr ? ItemChange::Same : ItemChange::Added;
+  if (now == nullptr) return ItemChange::Removed;
+  return *before == *now ? ItemChange::Same : ItemChange::Changed;
 }
 
 }  // namespace orrery::scene

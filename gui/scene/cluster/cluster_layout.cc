@@ -39,7 +39,7 @@ Point unit_place(std::size_t index, std::size_t count) {
 }
 
 // Spreads the members' centers over `bounds`, without stretching the ring by more than `stretch`.
-std::vector<MemberPlace> ring_in(const Rect& bounds, std::size_t count, double stretch) {
+std::vector<RingPlace> ring_in(const Rect& bounds, std::size_t count, double stretch) {
   double reach = 0.01;
   double depth = 0;
   for (std::size_t i = 0; i < count; ++i) {
@@ -50,7 +50,7 @@ std::vector<MemberPlace> ring_in(const Rect& bounds, std::size_t count, double s
   const double ry = std::min(std::max(0.0, bounds.height()) / (1 + depth), most_x * 1.3);
   const double rx = count <= 2 ? std::min(most_x, 260.0 * stretch) : std::min(most_x, ry * stretch);
   const Point centre = bounds.centre() + Point(0, count <= 2 ? 0 : ry * (1 - depth) / 2);
-  std::vector<MemberPlace> out;
+  std::vector<RingPlace> out;
   for (std::size_t i = 0; i < count; ++i) {
     const Point unit = unit_place(i, count);
     out.push_back(
@@ -75,7 +75,7 @@ bool is_free_place(const ClusterLayout& layout, const Rect& area, const Rect& pl
   if (!area.contains(place)) return false;
   const Rect padded = place.adjusted(-3, -3, 3, 3);
   for (std::size_t i = 0; i < layout.members.size(); ++i) {
-    const MemberPlace& member = layout.members[i];
+    const RingPlace& member = layout.members[i];
     if (padded.intersects(Rect::around(member.centre, layout.ring())) ||
         padded.intersects(member.note) || crosses(ring_edge(layout, i), padded)) {
       return false;

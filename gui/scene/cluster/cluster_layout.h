@@ -15,7 +15,7 @@ namespace orrery::scene {
 // What a member's note holds.
 enum class NoteDetail : std::uint8_t { None, Role, RoleAndLog };
 
-struct MemberPlace {
+struct RingPlace {
   Point centre;
   Rect note = {};
 };
@@ -26,7 +26,7 @@ struct ClusterLayout {
   double zoom = 1;   // of circles and log cells, including `scale`
   double radius = 0;
   bool has_large_text = false;
-  std::vector<MemberPlace> members = {};
+  std::vector<RingPlace> members = {};
   std::vector<Rect> cards = {};
 
   // The radius of the ring around a member, which shows a leader or the election timeout.

@@ -6,9 +6,9 @@
 
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/queries/member_status.h"
 #include "script/console/show/world_terms.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_invariants.h"

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/cluster/cluster_layout.h"
 #include "gui/scene/cluster/cluster_model.h"
-#include "gui/scene/debugger/canvas.h"
 
 namespace orrery::scene {
 

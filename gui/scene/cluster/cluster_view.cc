@@ -1,12 +1,13 @@
 // The Cluster view: the members on a ring with their links, clients and messages in flight, and a line with a Heal
 // or Restart button for each fault. The same view serves every size, and adds notes and cards as they fit.
+#include "gui/scene/cluster/cluster_view.h"
+
 #include <algorithm>
 #include <cmath>
 
 #include "base/text.h"
 #include "gui/scene/cluster/cluster_painter.h"
 #include "gui/scene/cluster/fault_lines.h"
-#include "gui/scene/views/views.h"
 
 namespace orrery::scene {
 namespace {
@@ -131,7 +132,7 @@ void draw_cause_markers(ClusterPainter& painter) {
 
 void draw_cluster_ring(ClusterPainter& painter) {
   assign_client_cards(painter);
-  for (const MemberPlace& place : painter.layout.members) {
+  for (const RingPlace& place : painter.layout.members) {
     painter.taken.push_back(Rect::around(place.centre, painter.layout.ring() * 0.9));
     painter.taken.push_back(place.note);
   }

@@ -269,7 +269,7 @@ class MemberPainter {
   Canvas& canvas_;
   const ClusterLayout& layout_;
   const ShownMember& member_;
-  const MemberPlace& place_;
+  const RingPlace& place_;
   std::string name_;
 };
 

@@ -1,8 +1,8 @@
 #include "gui/scene/cluster/fault_lines.h"
 
 #include "base/text.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/step_index.h"
 #include "script/console/fault_actions.h"
 #include "sim/fault_repairs.h"

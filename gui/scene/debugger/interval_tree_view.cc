@@ -7,10 +7,10 @@
 #include <numeric>
 
 #include "base/text.h"
-#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/key_axis.h"
-#include "gui/scene/debugger/key_labels.h"
-#include "gui/scene/views/views.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

@@ -5,8 +5,8 @@
 #include <optional>
 
 #include "base/text.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/entry_effects.h"
 
 namespace orrery::scene {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/debugger/tree_lookup.h"
 #include "gui/scene/debugger/watcher_list.h"
 

@@ -5,8 +5,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/show/world_terms.h"
 #include "sim/narration/entry_durability.h"

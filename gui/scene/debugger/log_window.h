@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/member_status.h"
 
 namespace orrery::scene {
 

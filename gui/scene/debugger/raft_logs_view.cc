@@ -6,14 +6,14 @@
 #include "base/text.h"
 #include "gui/scene/actions/raft_log_durability.h"
 #include "gui/scene/actions/selected_item.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/debugger/selection_links.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "gui/scene/views/views.h"
 
 namespace orrery::scene {
 namespace {

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "mvcc/compaction_meta.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"

@@ -4,12 +4,12 @@
 #include <cmath>
 
 #include "base/text.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/key_labels.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/revision_window.h"
 #include "gui/scene/queries/entry_message_lookup.h"
-#include "gui/scene/views/views.h"
+#include "gui/scene/queries/member_status.h"
 #include "mvcc/compaction_meta.h"
 
 namespace orrery::scene {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "gui/scene/actions/client_connections.h"
-#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 
 namespace orrery::scene {

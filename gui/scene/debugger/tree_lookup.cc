@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "gui/scene/actions/client_connections.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/debugger/watcher_list.h"
+#include "gui/scene/queries/entry_effects.h"
 
 namespace orrery::scene {
 namespace {

@@ -5,14 +5,14 @@
 #include <numeric>
 
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/cluster/client_card.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/debugger/watcher_list.h"
+#include "gui/scene/queries/entry_effects.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/step_index.h"
-#include "gui/scene/views/views.h"
 #include "script/language/text/scanner.h"
 #include "sim/world_lookups.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

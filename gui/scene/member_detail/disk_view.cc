@@ -4,11 +4,11 @@
 #include <set>
 
 #include "base/text.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/key_labels.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/disk_labels.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
 #include "server/context.h"
 
@@ -110,7 +110,7 @@ class DiskPainter {
   bool is_touched(const std::string& path) const {
     const disk::File* now = disk_.find_file(path);
     const disk::File* old = before_.find_file(path);
-    return now != old && change_of(old, now) != Change::Same;
+    return now != old && change_of(old, now) != ItemChange::Same;
   }
 
   // The last row of the last file that the step touched, or else the end of the WAL.
@@ -237,7 +237,7 @@ class DiskPainter {
     const bool durable = is_durable(file, one.offset, bytes);
     const Ref ref{Ref::Kind::Record, scene_.member, one.offset, *row.path};
     const Highlight highlight{
-        change_of_bytes(before_.find_file(*row.path), file, one.offset, bytes) != Change::Same,
+        change_of_bytes(before_.find_file(*row.path), file, one.offset, bytes) != ItemChange::Same,
         scene_.selected == ref};
     const RecordWords words = record_words(one.record, member_.plan());
     draw_band(line, highlight);

@@ -4,11 +4,11 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/base/memo.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "gui/scene/queries/disk_labels.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
 #include "server/context.h"
 

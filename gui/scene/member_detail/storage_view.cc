@@ -4,15 +4,15 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/word_wrap.h"
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/debugger/log_window.h"
-#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/member_detail/after_crash.h"
 #include "gui/scene/member_detail/flow_labels.h"
 #include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
 #include "mvcc/revision.h"
 

@@ -71,17 +71,17 @@ bool name_is_durable(const disk::Disk& disk, const std::string& path) {
   return cached != nullptr && durable != nullptr && *cached == *durable;
 }
 
-Change change_of_bytes(const disk::File* before, const disk::File& now, std::uint64_t offset,
-                       BytesView bytes) {
-  if (before == nullptr) return Change::Added;
-  if (before == &now) return Change::Same;
+ItemChange change_of_bytes(const disk::File* before, const disk::File& now, std::uint64_t offset,
+                           BytesView bytes) {
+  if (before == nullptr) return ItemChange::Added;
+  if (before == &now) return ItemChange::Same;
   const Bytes old = before->read(offset, bytes.size());
   if (old == bytes) {
     const bool same = is_durable(*before, offset, bytes) == is_durable(now, offset, bytes);
-    return same ? Change::Same : Change::Changed;
+    return same ? ItemChange::Same : ItemChange::Changed;
   }
   const bool nothing = old.find_first_not_of('\0') == old.npos;
-  return nothing ? Change::Added : Change::Changed;
+  return nothing ? ItemChange::Added : ItemChange::Changed;
 }
 
 Sequence<Blob> cached_blocks(const disk::File& file) {

@@ -39,8 +39,8 @@ bool is_durable(const disk::File& file, std::uint64_t offset, BytesView bytes);
 // Whether the file's directory entry has been synced.
 bool name_is_durable(const disk::Disk& disk, const std::string& path);
 // How these bytes changed since `before`: written, overwritten, or made durable (Changed).
-Change change_of_bytes(const disk::File* before, const disk::File& now, std::uint64_t offset,
-                       BytesView bytes);
+ItemChange change_of_bytes(const disk::File* before, const disk::File& now, std::uint64_t offset,
+                           BytesView bytes);
 
 // The file in page-sized blocks, including unsynced writes.
 Sequence<Blob> cached_blocks(const disk::File& file);

@@ -7,7 +7,7 @@
 
 #include "backend/inspect.h"
 #include "disk/file.h"
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "server/member.h"
 #include "sim/world.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/member_status.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {

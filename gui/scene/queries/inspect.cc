@@ -5,9 +5,9 @@
 
 #include "base/text.h"
 #include "datadir/entry_payload.h"
-#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/inspect_disk.h"
+#include "gui/scene/queries/member_status.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_status.h"
@@ -297,23 +297,24 @@ InspectorNode inspect(const sim::World& world, const Ref& ref) {
 }
 
 void mark_changes(InspectorNode& now, const InspectorNode& before) {
-  if (now.value != before.value) now.change = Change::Changed;
+  if (now.value != before.value) now.change = ItemChange::Changed;
   for (InspectorNode& child : now.children) {
     const auto old = std::ranges::find(before.children, child.name, &InspectorNode::name);
     if (old == before.children.end()) {
-      child.change = Change::Added;
+      child.change = ItemChange::Added;
       continue;
     }
     mark_changes(child, *old);
-    if (child.change != Change::Same && now.change == Change::Same) now.change = Change::Changed;
+    if (child.change != ItemChange::Same && now.change == ItemChange::Same)
+      now.change = ItemChange::Changed;
   }
   for (const InspectorNode& old : before.children) {
     const auto same_name = [&](const InspectorNode& child) { return child.name == old.name; };
     if (std::ranges::any_of(now.children, same_name)) continue;
     InspectorNode gone = old;
-    gone.change = Change::Removed;
+    gone.change = ItemChange::Removed;
     now.children.push_back(std::move(gone));
-    if (now.change == Change::Same) now.change = Change::Changed;
+    if (now.change == ItemChange::Same) now.change = ItemChange::Changed;
   }
 }
 

@@ -22,7 +22,7 @@ struct InspectorNode {
   std::string name;
   std::string value = {};
   std::vector<InspectorNode> children = {};
-  Change change = Change::Same;
+  ItemChange change = ItemChange::Same;
   std::string expression = {};  // the same value in the command language; empty if it has no term
 };
 

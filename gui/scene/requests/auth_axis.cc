@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/debugger/selection_links.h"
 #include "gui/scene/requests/request_rows.h"
 

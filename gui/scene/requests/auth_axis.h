@@ -3,7 +3,7 @@
 // there are too many, it shows those around the deciding key and counts the rest.
 #pragma once
 
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/requests/auth_subject.h"
 
 namespace orrery::scene {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
+#include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/requests/request_rows.h"
 #include "sim/world_lookups.h"
 

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "base/text.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/requests/auth_axis.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"

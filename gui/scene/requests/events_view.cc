@@ -5,7 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/requests/request_rows.h"
 #include "gui/scene/requests/request_views.h"
 

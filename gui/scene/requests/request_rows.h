@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/requests/request_facts.h"
 
 namespace orrery::scene {

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "script/console/debugger/execution_counts.h"
 #include "script/console/debugger/step_trace.h"
 #include "script/console/interpreter.h"

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "gui/scene/base/word_wrap.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
 #include "script/console/hidden_rule.h"

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "compat/safety_rule_table.h"
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "script/console/debugger/counterexample_run.h"
 
 namespace orrery::scene {

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 
 namespace orrery::scene {
 namespace {

@@ -138,9 +138,9 @@ class LandmarkPainter {
                   .dotted = true});
   }
 
-  // Labels go above the line: those of workloads and errors first, and then the others, newest first. With two rows, marks
-  // come before calls and take the upper one, because a bare circle says less than a bare bar. A label that would
-  // overlap another is omitted.
+  // Labels go above the line: those of workloads and errors first, and then the others, newest first. With two rows,
+  // marks come before calls and take the upper one, because a bare circle says less than a bare bar. A label that
+  // would overlap another is omitted.
   void draw_labels() {
     std::ranges::stable_sort(labels_, std::ranges::greater(), [&](const LandmarkLabel& one) {
       return std::tuple(one.comes_first, has_two_rows_ && one.is_mark, one.x);

@@ -3,7 +3,7 @@
 
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
 #include "sim/world_lookups.h"
 

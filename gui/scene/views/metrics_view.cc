@@ -4,7 +4,7 @@
 #include <array>
 
 #include "base/text.h"
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 

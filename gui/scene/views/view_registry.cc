@@ -4,8 +4,8 @@
 #include <array>
 
 #include "base/assert.h"
-#include "gui/scene/debugger/scroll_window.h"
 #include "gui/scene/requests/request_views.h"
+#include "gui/scene/views/scroll_window.h"
 
 namespace orrery::scene {
 namespace {

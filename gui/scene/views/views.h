@@ -5,25 +5,14 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
+#include "gui/scene/cluster/cluster_view.h"
+#include "gui/scene/debugger/debugger_views.h"
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
 #include "gui/scene/queries/step_index.h"
 #include "gui/scene/views/run_facts.h"
 
 namespace orrery::scene {
-
-// The members, their links and clients, and the messages in flight, at any size.
-Picture draw_cluster(const Scene& scene);
-
-// The debugger's views (gui/scene/debugger) are exactly as large as Scene::room and read Scene::view.
-// Every member's Raft log as a row, aligned by index.
-Picture draw_raft_logs(const Scene& scene);
-// One member's MVCC store: keys down, revisions across.
-Picture draw_revisions(const Scene& scene);
-// One member's synced, unsynced and victim watchers.
-Picture draw_watchers(const Scene& scene);
-// The interval tree of one member's watched ranges, with the path of a lookup.
-Picture draw_interval_tree(const Scene& scene);
 
 // The connections of one member: streams, windows, frames in flight.
 Picture draw_frames(const Scene& scene);

@@ -46,7 +46,8 @@ TEST_F(InspectorOfAMember, AChangedFieldIsInSightAfterEveryStepThatChangesOne) {
     if (subtitle().endsWith(u"unchanged"_s)) continue;
     ++changed;
     EXPECT_TRUE(std::ranges::any_of(
-        rows_in_sight(), [](const InspectorNode* node) { return node->change != Change::Same; }))
+        rows_in_sight(),
+        [](const InspectorNode* node) { return node->change != ItemChange::Same; }))
         << i << ": " << subtitle().toStdString();
   }
   EXPECT_GT(changed, 5);

@@ -27,11 +27,11 @@ TEST(ClusterLayout, NotesCardsAndMembersNeverCoverEachOtherOrALink) {
       SCOPED_TRACE(text("{} members in {} by {}", count, room.width(), room.height()));
       const ClusterLayout layout = lay_out_cluster(Rect(Point(), room), count, true, 1);
       std::vector<Rect> boxes = layout.cards;
-      for (const MemberPlace& one : layout.members) boxes.push_back(one.note);
+      for (const RingPlace& one : layout.members) boxes.push_back(one.note);
       for (const Rect& box : boxes) {
         const auto covers = [&](const Rect& other) { return other.intersects(box); };
         EXPECT_LE(std::ranges::count_if(boxes, covers), 1);
-        for (const MemberPlace& one : layout.members) {
+        for (const RingPlace& one : layout.members) {
           EXPECT_FALSE(covers(Rect::around(one.centre, layout.radius)));
           EXPECT_FALSE(crosses({one.centre, layout.members.front().centre}, box));
         }

@@ -9,7 +9,7 @@
 #include <gtest/gtest.h>
 
 #include "gui/scene/actions/value_actions.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/views/views.h"
 #include "tests/script/console/console_fixture.h"
 

@@ -9,8 +9,8 @@
 
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/run_until_targets.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/cluster/cluster_model.h"
-#include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/queries/followed_member.h"
 #include "gui/scene/queries/inspect.h"

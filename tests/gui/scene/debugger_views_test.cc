@@ -8,8 +8,8 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/scene/debugger/canvas.h"
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/canvas.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/views/views.h"
 #include "script/language/text/scanner.h"
 #include "tests/script/console/console_fixture.h"

@@ -1,6 +1,6 @@
 // Tests the rules that all registered views share, and the Messages, Compare and Metrics views, the timeline's
 // grouping, and what the views show of crashed members and learners.
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "tests/gui/scene/shown_run.h"

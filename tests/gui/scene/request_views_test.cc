@@ -9,7 +9,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/views/views.h"
 #include "tests/script/console/console_fixture.h"
 

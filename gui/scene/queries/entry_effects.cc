@@ -1,4 +1,4 @@
-#include "gui/scene/debugger/entry_effects.h"
+#include "gui/scene/queries/entry_effects.h"
 
 #include <algorithm>
 

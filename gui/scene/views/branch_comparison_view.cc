@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/timeline/branch_comparison.h"
 #include "gui/scene/views/views.h"
 

@@ -1,4 +1,4 @@
-#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/base/key_labels.h"
 
 #include <algorithm>
 #include <array>

@@ -1,4 +1,4 @@
-#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/member_status.h"
 
 #include <algorithm>
 #include <map>
@@ -6,8 +6,8 @@
 
 #include "base/digest.h"
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/base/memo.h"
-#include "gui/scene/debugger/canvas.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "script/console/show/world_terms.h"
 #include "server/context.h"

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
 #include "gui/scene/cluster/cluster_model.h"
-#include "gui/scene/debugger/canvas.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/timeline/message_sequence.h"
 #include "gui/scene/views/views.h"

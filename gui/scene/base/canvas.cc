@@ -1,11 +1,11 @@
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
+#include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/word_wrap.h"
-#include "gui/scene/debugger/key_labels.h"
 
 namespace orrery::scene {
 namespace {

@@ -1,10 +1,10 @@
-#include "gui/scene/debugger/scroll_window.h"
+#include "gui/scene/views/scroll_window.h"
 
 #include <algorithm>
 #include <cmath>
 #include <utility>
 
-#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/base/canvas.h"
 
 namespace orrery::scene {
 namespace {

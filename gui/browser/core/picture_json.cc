@@ -43,8 +43,7 @@ void add_shape(std::string& out, const scene::Shape& one) {
   out += '[';
   add_numbers(out, static_cast<int>(one.kind));
   add_area(out, one.at);
-  const int pen =
-      (one.dashed ? 1 : 0) | (one.dotted ? 2 : 0) | (one.hatched ? 4 : 0) | (one.drains ? 8 : 0);
+  const int pen = (one.dashed ? 1 : 0) | (one.dotted ? 2 : 0) | (one.drains ? 8 : 0);
   add_numbers(out, static_cast<int>(one.fill), static_cast<int>(one.pen), one.width, pen,
               static_cast<int>(one.face), static_cast<int>(one.align), static_cast<int>(one.cut),
               one.radius, one.share * kHundred, static_cast<int>(one.icon), one.angle,
@@ -70,7 +69,6 @@ std::string json_of_item(const scene::Item& one) {
   out += ",\"name\":" + json_string(valid_utf8(one.name));
   if (one.ref.kind != scene::Ref::Kind::Nothing) out += ",\"ref\":" + json_of(one.ref).dump();
   if (!one.command.empty()) out += ",\"command\":" + json_string(valid_utf8(one.command));
-  if (one.on_press) out += ",\"press\":true";
   if (one.is_button) out += ",\"button\":true";
   if (!one.view_action.empty()) {
     out += ",\"view_action\":" + json_string(valid_utf8(one.view_action));

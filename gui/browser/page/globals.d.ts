@@ -15,7 +15,6 @@ interface Item {
   name: string;
   ref?: Ref;
   command?: string;
-  press?: boolean;
   button?: boolean;
   view_action?: string;
 }

@@ -55,7 +55,6 @@ class Painter {
     }
     this.takeTools(shape);
     Painter.kinds[shape.kind].call(this, shape);
-    if (shape.marks & 4) this.paintHatch(shape);
     context.restore();
   }
 
@@ -130,22 +129,6 @@ class Painter {
     context.lineCap = context.lineJoin = 'round';
     if (shape.icon >= look.solid) context.fill(this.icons[shape.icon]);
     else context.stroke(this.icons[shape.icon]);
-  }
-
-  paintHatch({ x, y, width, height }) {
-    const { context, inks } = this;
-    context.beginPath();
-    context.rect(x, y, width, height);
-    context.clip();
-    context.strokeStyle = inks[this.look.muted];
-    context.lineWidth = 1;
-    context.setLineDash([]);
-    context.beginPath();
-    for (let at = Math.floor((x + y) / 8) * 8; at < x + width + y + height; at += 8) {
-      context.moveTo(at - y, y);
-      context.lineTo(at - y - height, y + height);
-    }
-    context.stroke();
   }
 
   // -- words

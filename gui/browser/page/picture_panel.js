@@ -75,7 +75,7 @@ class PicturePanel extends Panel {
    * @param {boolean} isDouble
    */
   press(item, button, isDouble) {
-    const isDirect = item.button || item.press || isDouble || (!item.ref && !item.view_action);
+    const isDirect = item.button || isDouble || (!item.ref && !item.view_action);
     if (item.command && isDirect) return this.run.execute(item.command);
     if (item.view_action) this.draw(item.view_action);
     if (!item.ref) return null;

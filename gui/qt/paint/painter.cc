@@ -60,13 +60,6 @@ QRectF crisp(const Rect& at) {
                 std::round(at.height()));
 }
 
-void paint_hatch(QPainter& painter, const Shape& shape, const Theme& theme) {
-  if (!shape.hatched) return;
-  painter.setPen(Qt::NoPen);
-  painter.setBrush(QBrush(theme.color(Color::Muted), Qt::BDiagPattern));
-  painter.drawRect(q(shape.at));
-}
-
 void paint_round(QPainter& painter, const Shape& shape) {
   const double radius = std::min({shape.radius, shape.at.width() / 2, shape.at.height() / 2});
   const QRectF at = shape.pen == Color::None ? q(shape.at) : crisp(shape.at);
@@ -106,7 +99,6 @@ void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
     case Shape::Kind::Words: paint_words(painter, shape, theme, faces); break;
     case Shape::Kind::Icon: paint_turned_icon(painter, shape, theme); break;
   }
-  paint_hatch(painter, shape, theme);
 }
 
 // Paints a shape in mid-animation, faded or partly drained.

@@ -59,7 +59,6 @@ struct Shape {
   Color pen = Color::None;   // Words and Icon: their colour
   double width = 1;          // of the pen
   bool dashed = false;       // the pen
-  bool hatched = false;      // over the fill
   std::string words = {};    // one vertically centered line, elided to fit; newlines become spaces
   Face face = Face::Normal;
   Align align = Align::Left;
@@ -91,8 +90,6 @@ struct Item {
   std::string name = {};  // a full sentence: tool tip, accessible name, text twin
   Ref ref = {};
   std::string command = {};      // what Enter and a double click do; empty = nothing
-  std::string with_shift = {};   // with on_press: the command to use while Shift is held
-  bool on_press = false;         // run on press or drag-over, as when painting cells
   Line along = {};               // for a long thin item, the line to hit-test along
   std::string view_action = {};  // for apply_view_action(), on a single click or Enter
   bool is_button = false;        // a single click runs `command`

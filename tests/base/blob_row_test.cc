@@ -25,14 +25,14 @@ struct Pieces {
   }
 };
 
-TEST(BlobRow, IsReadWhereItLies) {
+TEST(BlobRow, AdjacentBlobsAreViewedWithoutACopy) {
   const Pieces pieces(true);
 
   EXPECT_EQ(in_a_row(pieces.blobs, 1, 2).data(), pieces.text->data() + kPiece);
   EXPECT_EQ(in_a_row(pieces.blobs, 1, 2), BytesView(*pieces.text).substr(kPiece));
 }
 
-TEST(BlobRow, OfAnotherOrderIsNone) {
+TEST(BlobRow, BlobsThatAreNotAdjacentGiveNoView) {
   Pieces pieces(true);
   const Blob first = pieces.blobs[0];
   pieces.blobs.edit(0) = pieces.blobs[1];
@@ -45,7 +45,7 @@ TEST(BlobRow, OfAnotherOrderIsNone) {
   EXPECT_TRUE(in_a_row(pieces.blobs, 1, 2).empty()) << "an empty one stands for zeros elsewhere";
 }
 
-TEST(BlobRow, JoinedKeepsWhatItIsMadeOf) {
+TEST(BlobRow, AJoinedBlobKeepsTheMemoryOfItsPartsAlive) {
   Blob joined;
   const char* place = nullptr;
   {
@@ -57,7 +57,7 @@ TEST(BlobRow, JoinedKeepsWhatItIsMadeOf) {
   EXPECT_EQ(joined, Blob(Bytes(kPiece, 'a') + Bytes(kPiece, 'b') + Bytes(kPiece, 'c')));
 }
 
-TEST(BlobRow, PiecesLieInARow) {
+TEST(BlobRow, PiecesOfOneBlobAreAdjacent) {
   const Pieces apart(false);
   Sequence<Blob> pieces;
 

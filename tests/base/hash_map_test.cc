@@ -122,7 +122,7 @@ void play_table(std::uint64_t seed, std::uint64_t keys, int rounds) {
   for (const auto& [m, expected] : forks) expect_table(m, expected);
 }
 
-TEST(HashMap, BehavesLikeStdMapInManyForks) {
+TEST(HashMap, MatchesStdMapAcrossManyCopies) {
   for (std::uint64_t seed = 1; seed <= 4; ++seed) {
     play_table<Table>(seed, 40, 60);
     play_table<Table>(seed, 3000, 120);
@@ -151,7 +151,7 @@ TEST(HashMap, GrowsAndShrinksByOneBucketAtATime) {
   expect_table(kept, kept_model);
 }
 
-TEST(HashMap, KeysOfOneDigestAreToldApart) {
+TEST(HashMap, KeysWithTheSameHashStayDistinct) {
   ClashingTable map;
   for (std::uint64_t i = 0; i < 8; ++i) map.put({7 - i}, i);
 
@@ -240,7 +240,7 @@ void compare_tables(std::uint64_t seed, std::uint64_t keys) {
   }
 }
 
-TEST(HashMap, DifferenceIsThatOfTheContents) {
+TEST(HashMap, DiffListsTheChangedEntries) {
   for (std::uint64_t seed = 0; seed < 6; ++seed) {
     compare_tables<Table>(seed, 2000);
     compare_tables<Table>(seed, 30);
@@ -248,7 +248,7 @@ TEST(HashMap, DifferenceIsThatOfTheContents) {
   }
 }
 
-TEST(HashMap, DifferenceCostsWhatChangedNotWhatExists) {
+TEST(HashMap, DiffCostDependsOnTheChangesNotTheSize) {
   Table map;
   for (std::uint64_t i = 0; i < 50'000; ++i) map.put(i, i);
   Table other = map;

@@ -124,7 +124,7 @@ Digest digest_from_scratch(const Tree& tree) {
   return afresh.digest();
 }
 
-TEST(IntervalTree, AnswersLikeAPlainListInManyForks) {
+TEST(IntervalTree, MatchesALinearScanAcrossManyCopies) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     RandomNumbers random(seed);
     std::vector<std::pair<Tree, Model>> forks(1);
@@ -177,7 +177,7 @@ TEST(IntervalTree, IsValidAndStabsLikeAScanAfterEveryOperation) {
   EXPECT_GT(largest, 60U);
 }
 
-TEST(IntervalTree, StaysRedBlackInEveryOrderOfGrowthAndLoss) {
+TEST(IntervalTree, StaysRedBlackForEveryInsertAndEraseOrder) {
   for (const bool up_in : {true, false}) {
     for (const bool up_out : {true, false}) {
       Tree tree;
@@ -200,7 +200,7 @@ TEST(IntervalTree, StaysRedBlackInEveryOrderOfGrowthAndLoss) {
   }
 }
 
-TEST(IntervalTree, EqualContentsByManyRoutesHaveEqualDigests) {
+TEST(IntervalTree, EqualContentsHaveEqualDigestsWhateverTheHistory) {
   Tree straight;
   for (std::uint64_t i = 0; i < 100; ++i) {
     straight.put(interval(numbered("k", i), numbered("k", i + 5)), i);
@@ -232,7 +232,7 @@ TEST(IntervalTree, DigestsAreTheSameInEveryBuild) {
   EXPECT_EQ(tree.digest(), 665429052865741013U);
 }
 
-TEST(IntervalTree, ContainsWantsACoverWithoutGap) {
+TEST(IntervalTree, ContainsRequiresARangeToBeCoveredWithoutGaps) {
   Tree tree;
   tree.put(interval("a", "c"), 0);
   tree.put(interval("c", "e"), 0);
@@ -273,7 +273,7 @@ TEST(IntervalTree, AStabLooksAtFewNodesOfMany) {
   EXPECT_LE(looks, 4U * 14U);
 }
 
-TEST(IntervalTree, AVisitThatGivesFalseIsTheLast) {
+TEST(IntervalTree, AVisitorThatReturnsFalseStopsTheSearch) {
   Tree tree;
   for (std::uint64_t i = 0; i < 100; ++i) tree.put(interval("a", numbered("b", i)), i);
   int seen = 0;
@@ -283,7 +283,7 @@ TEST(IntervalTree, AVisitThatGivesFalseIsTheLast) {
   EXPECT_EQ(seen, 7);
 }
 
-TEST(IntervalTree, IsDrawnWithParentsDepthsColoursAndLargestEnds) {
+TEST(IntervalTree, ExposesParentsDepthsColorsAndMaxEndsForDrawing) {
   Tree tree;
   for (std::uint64_t i = 0; i < 100; ++i) {
     tree.put(interval(numbered("k", i), i == 40 ? "~" : numbered("k", i + 1)), i);
@@ -311,7 +311,7 @@ TEST(IntervalTree, IsDrawnWithParentsDepthsColoursAndLargestEnds) {
   }
 }
 
-TEST(IntervalTree, TheLooksOfAStabNameItsHits) {
+TEST(IntervalTree, TheTraceOfAStabMarksItsHits) {
   Tree tree;
   for (std::uint64_t i = 0; i < 200; ++i) {
     tree.put(interval(numbered("k", i), numbered("k", i + 4)), i);
@@ -327,7 +327,7 @@ TEST(IntervalTree, TheLooksOfAStabNameItsHits) {
   EXPECT_EQ(looks.size(), tree.stab("k000100", [](const Interval&, std::uint64_t) {}));
 }
 
-TEST(IntervalTree, DifferenceIsThatOfTheContents) {
+TEST(IntervalTree, DiffListsTheChangedEntries) {
   for (std::uint64_t seed = 0; seed < 10; ++seed) {
     RandomNumbers random(seed);
     Tree tree;

@@ -130,7 +130,7 @@ void play_against_model(std::uint64_t seed, std::uint64_t keys, int rounds) {
   }
 }
 
-TEST(OrderedMap, BehavesLikeStdMapInManyForks) {
+TEST(OrderedMap, MatchesStdMapAcrossManyCopies) {
   for (std::uint64_t seed = 1; seed <= 4; ++seed) {
     play_against_model<Numbers>(seed, 40, 60);
     play_against_model<Numbers>(seed, 3000, 150);
@@ -163,7 +163,7 @@ TEST(OrderedMap, GrowsAndShrinksInEveryOrderAndStaysABTree) {
   }
 }
 
-TEST(OrderedMap, EqualContentsByManyRoutesHaveEqualDigests) {
+TEST(OrderedMap, EqualContentsHaveEqualDigestsWhateverTheHistory) {
   Numbers straight;
   for (std::uint64_t i = 0; i < 300; ++i) straight.put(i, i * i);
   const Digest expected = straight.digest();
@@ -215,7 +215,7 @@ TEST(OrderedMap, AnEditOfACopyLeavesTheOriginalAlone) {
   EXPECT_NE(copy, original);
 }
 
-TEST(OrderedMap, AnEditIsInPlaceWhileNobodySharesTheNode) {
+TEST(OrderedMap, AnUnsharedNodeIsEditedInPlace) {
   Numbers map;
   for (std::uint64_t i = 0; i < 1000; ++i) map.put(i, i);
   const std::uint64_t* place = map.find(std::uint64_t{700});
@@ -291,7 +291,7 @@ TEST(OrderedMap, ManyEditsAtOnceChangeThoseEntriesAndNoOthers) {
   }
 }
 
-TEST(OrderedMap, QueriesComeInAnyTypeThatCompares) {
+TEST(OrderedMap, LookupsAcceptAnyComparableType) {
   OrderedMap<Blob, int> blobs;
   blobs.put(Blob("b"), 2);
   blobs.at_or_new(std::string_view("a")) = 1;
@@ -400,7 +400,7 @@ void compare_differences(std::uint64_t seed, std::uint64_t keys) {
   }
 }
 
-TEST(OrderedMap, DifferenceIsThatOfTheContents) {
+TEST(OrderedMap, DiffListsTheChangedEntries) {
   for (std::uint64_t seed = 0; seed < 6; ++seed) {
     compare_differences<Numbers>(seed, 2000);
     compare_differences<Deep>(seed, 400);
@@ -420,7 +420,7 @@ struct Watched {
   }
 };
 
-TEST(OrderedMap, DifferenceCostsWhatChangedNotWhatExists) {
+TEST(OrderedMap, DiffCostDependsOnTheChangesNotTheSize) {
   OrderedMap<std::uint64_t, Watched> map;
   for (std::uint64_t i = 0; i < 50'000; ++i) map.put(i, Watched{i});
   auto other = map;
@@ -457,7 +457,7 @@ struct Precious {
   Digest digest() const { return 1; }
 };
 
-TEST(OrderedMap, ValuesAreMovedNotCopiedWhileNobodyShares) {
+TEST(OrderedMap, UnsharedValuesAreMovedNotCopied) {
   OrderedMap<std::uint64_t, Precious> map;
   Precious::copies = 0;
   for (std::uint64_t i = 0; i < 5000; ++i) map.put(i * 7919 % 5000, Precious());
@@ -477,7 +477,7 @@ struct Folder {
   ORRERY_FIELDS(folders);
 };
 
-TEST(OrderedMap, MayHoldItsOwnKind) {
+TEST(OrderedMap, CanBeNestedInItsOwnValues) {
   Folder root;
   root.folders.at_or_new("etc").folders.at_or_new("hosts");
   Folder other = root;
@@ -493,7 +493,7 @@ struct Fickle {
   bool operator()(std::uint64_t a, std::uint64_t b) const { return upwards ? a < b : b < a; }
 };
 
-TEST(OrderedMap, TheExaminationFindsKeysOutOfOrder) {
+TEST(OrderedMap, ValidationFindsKeysOutOfOrder) {
   OrderedMap<std::uint64_t, std::uint64_t, Fickle> map;
   for (std::uint64_t i = 0; i < 3; ++i) map.put(i, i);
   EXPECT_TRUE(violations(map).empty());

@@ -25,7 +25,7 @@ struct ByNumber {
   static std::strong_ordering compare(std::uint64_t a, std::uint64_t b) { return a <=> b; }
 };
 
-TEST(RbTree, TheExaminationFindsItemsOutOfOrder) {
+TEST(RbTree, ValidationFindsItemsOutOfOrder) {
   RbTree<std::uint64_t, ByNumber> tree;
   for (std::uint64_t i = 1; i <= 5; ++i) tree.insert_at(tree.way_to(i), i);
   EXPECT_EQ(violations(tree), std::vector<std::string>{});

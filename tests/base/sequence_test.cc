@@ -126,14 +126,14 @@ void play_against_model(std::uint64_t seed) {
   }
 }
 
-TEST(Sequence, BehavesLikeStdDequeInManyForks) {
+TEST(Sequence, MatchesStdDequeAcrossManyCopies) {
   for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     play_against_model<std::uint64_t>(seed);
     play_against_model<Large>(seed);
   }
 }
 
-TEST(Sequence, IsAQueueThatNeverGrowsTall) {
+TEST(Sequence, StaysShallowWhenUsedAsAQueue) {
   Sequence<Large> queue;
   Model model;
   for (std::uint64_t i = 0; i < 30'000; ++i) {
@@ -149,7 +149,7 @@ TEST(Sequence, IsAQueueThatNeverGrowsTall) {
   expect_same(queue, model);
 }
 
-TEST(Sequence, EqualContentsByManyRoutesHaveEqualDigests) {
+TEST(Sequence, EqualContentsHaveEqualDigestsWhateverTheHistory) {
   Sequence<Large> straight;
   for (std::uint64_t i = 0; i < 400; ++i) straight.push_back(Large{.number = i});
   const Digest expected = straight.digest();
@@ -184,7 +184,7 @@ TEST(Sequence, DigestsAreTheSameInEveryBuild) {
   EXPECT_EQ(words.digest(), 4015868173422322987U);
 }
 
-TEST(Sequence, TheDigestTellsOrderAndLength) {
+TEST(Sequence, TheDigestDependsOnOrderAndLength) {
   const auto of = [](std::initializer_list<std::uint64_t> numbers) {
     Numbers out;
     for (const std::uint64_t number : numbers) out.push_back(number);
@@ -195,7 +195,7 @@ TEST(Sequence, TheDigestTellsOrderAndLength) {
   EXPECT_NE(of({}), of({0}));
 }
 
-TEST(Sequence, IteratorsJump) {
+TEST(Sequence, IteratorsSupportRandomAccess) {
   Numbers numbers;
   for (std::uint64_t i = 0; i < 5000; ++i) numbers.push_back(i);
   numbers.drop_front(100);
@@ -212,7 +212,7 @@ TEST(Sequence, IteratorsJump) {
   EXPECT_EQ(Numbers().begin(), Numbers().end());
 }
 
-TEST(Sequence, AskingForWhatIsNotThereBreaksTheContract) {
+TEST(Sequence, AccessOutOfRangeViolatesTheContract) {
   Numbers numbers;
   numbers.push_back(1);
   EXPECT_THROW((void)numbers[1], ContractViolation);
@@ -283,7 +283,7 @@ TEST(Sequence, TheDifferenceTurnsOneIntoTheOther) {
   }
 }
 
-TEST(Sequence, ADifferenceIsAsSmallAsWhatHappened) {
+TEST(Sequence, ADiffContainsOnlyWhatChanged) {
   Numbers before;
   for (std::uint64_t i = 0; i < 1000; ++i) before.push_back(i);
 
@@ -318,7 +318,7 @@ struct Watched {
   }
 };
 
-TEST(Sequence, ComparingCostsWhatChangedNotWhatExists) {
+TEST(Sequence, ComparisonCostDependsOnTheChangesNotTheSize) {
   Sequence<Watched> one;
   for (std::uint64_t i = 0; i < 100'000; ++i) one.push_back({i});
   Sequence<Watched> other = one;
@@ -341,7 +341,7 @@ struct Precious {
   static inline std::uint64_t copies = 0;
 };
 
-TEST(Sequence, ElementsAreMovedNotCopiedWhileNobodyShares) {
+TEST(Sequence, UnsharedElementsAreMovedNotCopied) {
   Sequence<Precious> sequence;
   Precious::copies = 0;
   for (int i = 0; i < 10'000; ++i) sequence.push_back({});
@@ -366,7 +366,7 @@ struct WebAppSource {
   static inline std::int64_t count = 0;
 };
 
-TEST(Sequence, WhatIsDroppedIsReleased) {
+TEST(Sequence, DroppedElementsAreFreed) {
   Sequence<WebAppSource> sequence;
   for (int i = 0; i < 10'000; ++i) sequence.push_back({});
   EXPECT_EQ(WebAppSource::count, 10'000);

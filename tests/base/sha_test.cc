@@ -33,7 +33,7 @@ Bytes openssl_hmac(const Bytes& key, const Bytes& bytes) {
 }
 
 // Around each end of a block the filling takes another way.
-TEST(Sha, IsThatOfOpenSslForEachLength) {
+TEST(Sha, MatchesOpenSslForEachLength) {
   for (std::size_t size = 0; size <= 260; ++size) {
     const Bytes bytes = some_bytes(size);
 
@@ -43,7 +43,7 @@ TEST(Sha, IsThatOfOpenSslForEachLength) {
   }
 }
 
-TEST(Sha, OfPiecesIsThatOfTheWhole) {
+TEST(Sha, HashingInPiecesEqualsHashingAtOnce) {
   const Bytes bytes = some_bytes(1000);
   for (std::size_t piece = 1; piece <= 200; ++piece) {
     Sha256 hash;

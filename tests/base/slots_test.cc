@@ -35,7 +35,7 @@ void expect_places(const Places& slots, const PlacesModel& model) {
   ASSERT_EQ(slots.digest(), afresh.digest());
 }
 
-TEST(CopyOnWriteArray, BehaveLikeAMapOfSmallNumbersInManyForks) {
+TEST(CopyOnWriteArray, MatchesAMapOfSmallIntegersAcrossManyCopies) {
   for (std::uint64_t seed = 0; seed < 8; ++seed) {
     RandomNumbers random(seed);
     std::vector<std::pair<Places, PlacesModel>> forks(3);
@@ -62,7 +62,7 @@ TEST(CopyOnWriteArray, BehaveLikeAMapOfSmallNumbersInManyForks) {
   }
 }
 
-TEST(CopyOnWriteArray, PlacesAreToldApartByTheDigest) {
+TEST(CopyOnWriteArray, TheDigestDependsOnPositions) {
   Places first;
   Places second;
   first.put(1, "x");
@@ -71,7 +71,7 @@ TEST(CopyOnWriteArray, PlacesAreToldApartByTheDigest) {
   EXPECT_NE(first.digest(), second.digest());
 }
 
-TEST(CopyOnWriteArray, ValuesAreToldApartByTheDigest) {
+TEST(CopyOnWriteArray, TheDigestDependsOnValues) {
   Places first;
   Places second;
   first.put(1, "x");

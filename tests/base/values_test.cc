@@ -30,7 +30,7 @@ static_assert(std::regular<CopyOnWrite<std::string>>);
 static_assert(!std::convertible_to<std::uint64_t, Term>);
 static_assert(!std::convertible_to<Term, Index> && !std::convertible_to<Term, std::uint64_t>);
 
-TEST(Blob, IsItsBytes) {
+TEST(Blob, HoldsTheBytesThatItWasGiven) {
   const Bytes bytes("a\0b", 3);
   const Blob blob(bytes);
 
@@ -42,7 +42,7 @@ TEST(Blob, IsItsBytes) {
   EXPECT_EQ(Blob().view(), "");
 }
 
-TEST(Blob, ReadsItsBytesWhereTheyWereMovedTo) {
+TEST(Blob, AllCopiesFollowWhenTheBytesAreRelocated) {
   const auto elsewhere = std::make_shared<const Bytes>(Bytes(5'000, 'x'));
   const Blob blob(*elsewhere);
   const Blob copy = blob;
@@ -89,7 +89,7 @@ TEST(Blob, ComparesAsBytesDoWithBlobsAndWithViews) {
   EXPECT_GT(BytesView("b"), Blob("a"));
 }
 
-TEST(PackedKeyPrefix, OrdersAsTheBytesDoAndKnowsWhenItHoldsThemAll) {
+TEST(PackedKeyPrefix, OrdersLikeTheFullBytesAndKnowsIfItIsComplete) {
   std::vector<Bytes> all;
   for (const std::size_t length : {0U, 1U, 2U, 3U, 4U, 5U, 7U, 8U, 9U, 14U, 15U, 16U, 17U, 40U}) {
     for (const char last : {'\0', '\1', 'a', '\x7f', '\x80', '\xff'}) {
@@ -164,7 +164,7 @@ TEST(CopyOnWrite, AnEditOfACopyLeavesTheOriginalAlone) {
   EXPECT_EQ(copy, original);
 }
 
-TEST(CopyOnWrite, AnEditIsInPlaceWhileNobodyShares) {
+TEST(CopyOnWrite, AnUnsharedValueIsEditedInPlace) {
   CopyOnWrite<std::string> only("old");
   const std::string* place = &*only;
   {
@@ -192,7 +192,7 @@ struct Counted {
   static inline std::int64_t count = 0;
 };
 
-TEST(CopyOnWrite, AValueGoesWithTheLastThatHoldsIt) {
+TEST(CopyOnWrite, AValueIsDestroyedWithItsLastOwner) {
   {
     CopyOnWrite<Counted> one;
     CopyOnWrite<Counted> other = one;
@@ -213,7 +213,7 @@ TEST(CopyOnWrite, KeepsAValueWhenMovedFrom) {
   EXPECT_EQ(*other, "one");
 }
 
-TEST(Strong, CountsWithinItsKind) {
+TEST(Strong, SupportsArithmeticWithinOneType) {
   Index index(5);
   EXPECT_EQ(index + 3, Index(8));
   EXPECT_EQ(index - 3, Index(2));
@@ -235,7 +235,7 @@ struct Pair {
   ORRERY_FIELDS(term, name);
 };
 
-TEST(Digest, IsFixedForever) {
+TEST(Digest, MatchesItsRecordedValues) {
   EXPECT_EQ(mix(0), 16294208416658607535U);
   EXPECT_EQ(digest_of(std::string("hello")), 6680866020214422801U);
   EXPECT_EQ(digest_of(std::string(100, 'x')), 14511198383675665942U);
@@ -250,7 +250,7 @@ void expect_apart(const std::vector<T>& values) {
   EXPECT_EQ(digests.size(), values.size());
 }
 
-TEST(Digest, TellsValuesOfAKindApart) {
+TEST(Digest, DiffersForDifferentValuesOfOneType) {
   using Choice = OneOf<std::monostate, std::uint64_t, Term>;
   using Steps = std::vector<std::optional<std::pair<int, int>>>;
   expect_apart<int>({0, 1, -1, 256});
@@ -276,7 +276,7 @@ TEST(Digest, EveryByteOfALongStringCounts) {
   }
 }
 
-TEST(Draws, DependOnEachPartOfTheKeyAlone) {
+TEST(SeededRandom, DependOnEveryPartOfTheKeyAndNothingElse) {
   const std::uint64_t one = draw(1, Purpose::ElectionTimeout, 2, 3);
   EXPECT_EQ(one, draw(1, Purpose::ElectionTimeout, 2, 3));
   EXPECT_NE(one, draw(2, Purpose::ElectionTimeout, 2, 3));
@@ -285,7 +285,7 @@ TEST(Draws, DependOnEachPartOfTheKeyAlone) {
   EXPECT_NE(one, draw(1, Purpose::ElectionTimeout, 2, 4));
 }
 
-TEST(Draws, BelowReachesEveryNumberAboutEquallyOften) {
+TEST(SeededRandom, BoundedValuesAreAboutUniform) {
   std::array<int, 10> seen{};
   for (std::uint64_t i = 0; i < 10'000; ++i) ++seen.at(below(draw(7, Purpose::TestData, 0, i), 10));
   for (const int count : seen) {

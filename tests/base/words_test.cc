@@ -64,7 +64,7 @@ TEST(Text, JsonStringsHaveTheEscapesThatTheirReaderExpects) {
             "a\xef\xbf\xbdé\xef\xbf\xbd");
 }
 
-TEST(Text, Base64IsThatOfRfc4648) {
+TEST(Text, Base64MatchesRfc4648) {
   EXPECT_EQ(base64(""), "");
   EXPECT_EQ(base64("f"), "Zg==");
   EXPECT_EQ(base64("fo"), "Zm8=");
@@ -95,14 +95,14 @@ TEST(Crc32c, TheProcessorsInstructionAgreesWithTheTables) {
   }
 }
 
-TEST(Crc32c, GoesOnWhereItStopped) {
+TEST(Crc32c, CanBeComputedIncrementally) {
   const std::string bytes = "some bytes that are fed in two parts of every length";
   for (std::size_t cut = 0; cut <= bytes.size(); ++cut) {
     EXPECT_EQ(crc32c(crc32c(0, bytes.substr(0, cut)), bytes.substr(cut)), crc32c(0, bytes));
   }
 }
 
-TEST(Result, CarriesEtcdsWordsAndCode) {
+TEST(Result, CarriesEtcdsErrorMessageAndCode) {
   const Result<int> failed = fail(Errc::Compacted);
   ASSERT_FALSE(failed);
   EXPECT_EQ(failed.error().detail, "etcdserver: mvcc: required revision has been compacted");
@@ -117,14 +117,14 @@ TEST(Result, CarriesEtcdsWordsAndCode) {
   EXPECT_EQ(passed_on.error(), own.error());
 }
 
-TEST(Result, EveryErrorOfEtcdsHasItsWords) {
+TEST(Result, EveryEtcdErrorHasItsMessage) {
   for (int code = static_cast<int>(Errc::EmptyKey); code <= static_cast<int>(Errc::Canceled);
        ++code) {
     EXPECT_NE(wire_text(static_cast<Errc>(code)), "") << "error " << code;
   }
 }
 
-TEST(Check, TellsTheInvariantAndThePlace) {
+TEST(Check, AFailureNamesTheInvariantAndTheSourceLine) {
   EXPECT_NO_THROW(check(true, "all is well"));
   try {
     check(1 + 1 == 3, "one and one make three");
@@ -146,7 +146,7 @@ TEST(Guards, PassTheConditionThroughWhetherOrNotTheyExplain) {
   EXPECT_EQ(records.size(), 2U);
 }
 
-TEST(Guards, RecordWhatDecidedAndWhere) {
+TEST(Guards, RecordTheDecidingConditionAndItsSourceLine) {
   std::vector<GuardRecord> records;
   const Guards guards(&records);
   guards(false, "the candidate's log is up to date", {{"its term", Term(2)}, {"our term", 3}});

@@ -22,7 +22,7 @@ TEST(Program, WrongArgumentsAreStatus2) {
   }
 }
 
-TEST(Program, PlaysTheFirstLabInEveryShape) {
+TEST(Program, PlaysTheFirstLabInEveryOutputFormat) {
   const Ran told = orrery("play labs/01-first-watch");
   EXPECT_EQ(told.status, 0) << told.err;
   EXPECT_NE(told.out.find("Predict:"), std::string::npos);
@@ -85,7 +85,7 @@ TEST(Program, AScriptThatCannotBeReadNamesThePlace) {
   ::unlink(file.c_str());
 }
 
-TEST(Program, StatusTellsWhatDoesNotHoldFromWhatRanOut) {
+TEST(Program, ExitStatusDistinguishesFailedExpectationTimeoutAndMisuse) {
   const std::string file = scratch("s.crank");
   ASSERT_TRUE(platform::write_file(file, "cluster 3\nexpect leader != none\n"));
   EXPECT_EQ(orrery("play " + file).status, 1);
@@ -97,7 +97,7 @@ TEST(Program, StatusTellsWhatDoesNotHoldFromWhatRanOut) {
   ::unlink(file.c_str());
 }
 
-TEST(Program, ListsTheKnownBugsAndNamesTheNearest) {
+TEST(Program, ListsTheBugsAndNamesTheNearest) {
   const Ran all = orrery("bugs");
   EXPECT_EQ(all.status, 0);
   EXPECT_NE(
@@ -115,7 +115,7 @@ TEST(Program, ListsTheKnownBugsAndNamesTheNearest) {
   EXPECT_NE(unknown.err.find("there is no bug switch named \"auth_ops\""), std::string::npos);
 }
 
-TEST(Program, HuntsUntilAnInvariantBreaksAndSavesTheRun) {
+TEST(Program, FuzzesUntilAnInvariantIsViolatedAndSavesTheRun) {
   const std::string folder = scratch("found");
   const Ran found =
       orrery("fuzz --bug auth_ops_skip_ci_save --seeds 2..3 --workers 1 --save '" + folder + "'");
@@ -132,7 +132,7 @@ TEST(Program, HuntsUntilAnInvariantBreaksAndSavesTheRun) {
 }
 
 // Workers that share the seeds find what one process would, and a user's invariant is checked like the built-in ones.
-TEST(Program, HuntsWithWorkersAndOwnInvariants) {
+TEST(Program, FuzzesWithWorkersAndUserInvariants) {
   const std::string fuzz =
       "fuzz --only none --invariant 'rev(n1) < 5' --members 1 --budget 900 --all ";
   const Ran two = orrery(fuzz + "--seeds 1..4 --workers 2");
@@ -188,7 +188,7 @@ TEST(Program, RunsRaftScriptsAndRewritesThem) {
 }
 
 // Two processes share the seeds of one fuzzing run, and together find what one would.
-TEST(Program, HuntsInPartsAreSummedUp) {
+TEST(Program, FuzzerShardsAreMerged) {
   const std::string fuzz = "fuzz --bug auth_ops_skip_ci_save --all --budget 3000 --json --seeds ";
   const auto part = [&](const std::string& seeds, const std::string& shard) {
     const std::string file = scratch("part" + shard.substr(0, 1) + seeds.substr(3));
@@ -221,7 +221,7 @@ TEST(Program, HuntsInPartsAreSummedUp) {
   EXPECT_NE(cut.status, 2);
 }
 
-TEST(Program, AMergeCountsEmptyLinesWhenItNamesAWrongOne) {
+TEST(Program, MergeErrorsCountBlankLinesInTheirLineNumber) {
   const std::string file = scratch("gaps.json");
   ASSERT_TRUE(platform::write_file(file, "\n\nnonsense\n"));
 
@@ -231,7 +231,7 @@ TEST(Program, AMergeCountsEmptyLinesWhenItNamesAWrongOne) {
   EXPECT_NE(ran.err.find(file + ":3: expected a line"), std::string::npos) << ran.err;
 }
 
-TEST(Program, PartsOfHuntsForOtherInvariantsAreNotSummedUp) {
+TEST(Program, ShardsWithDifferentInvariantsAreNotMerged) {
   const auto part = [](const std::string& shard, const std::string& limit) {
     const std::string file = scratch("claim" + shard + limit);
     const Ran ran = orrery("fuzz --only none --budget 50 --seeds 1..2 --json --shard " + shard +
@@ -259,7 +259,7 @@ TEST(Program, ARunIsSharedAsAPageThatOpensAgain) {
   EXPECT_EQ(orrery("share nothing.orrery").status, 2);
 }
 
-TEST(Program, SymptomsLeadToKnownBugs) {
+TEST(Program, SymptomsLeadToBugs) {
   const Ran told = orrery("symptoms --seen lost --release v3.5.4 --members 1 --restarted yes");
   EXPECT_EQ(told.status, 0);
   EXPECT_NE(told.out.find("raft_emits_unstable_committed"), std::string::npos) << told.out;

@@ -65,7 +65,7 @@ std::vector<std::vector<std::string>> cells_of(const std::string& table) {
 }
 
 // ShiViz: an event's text, then its host and a vector clock; a host's own count rises by one.
-TEST(Export, ShivizFindsAClockInEveryEvent) {
+TEST(Export, ShivizOutputHasAVectorClockInEveryEvent) {
   const auto lines = lines_of(exported("shiviz"));
   ASSERT_GT(lines.size(), 20U);
   ASSERT_EQ(lines.size() % 2, 0U);
@@ -85,7 +85,7 @@ TEST(Export, ShivizFindsAClockInEveryEvent) {
 }
 
 // The Trace Event Format: what each phase needs, and each span's end behind its beginning.
-TEST(Export, PerfettoFindsEveryPhaseWhole) {
+TEST(Export, PerfettoOutputHasCompletePhases) {
   const json trace = json::parse(exported("perfetto"));
   std::map<std::uint64_t, double> open;
   std::size_t spans = 0;
@@ -109,7 +109,7 @@ TEST(Export, PerfettoFindsEveryPhaseWhole) {
   EXPECT_EQ(spans, open.size());
 }
 
-TEST(Export, MermaidFindsParticipantsMessagesAndNotes) {
+TEST(Export, MermaidOutputHasParticipantsMessagesAndNotes) {
   const auto lines = lines_of(exported("mermaid"));
   ASSERT_EQ(lines.front(), "sequenceDiagram");
   // Text ends at a line's end; # and ; stand only in the numbers of characters.
@@ -133,7 +133,7 @@ TEST(Export, MermaidFindsParticipantsMessagesAndNotes) {
   EXPECT_GT(messages, 10U);
 }
 
-TEST(Export, JsonLinesAreAnObjectAStep) {
+TEST(Export, JsonLinesHaveOneObjectPerStep) {
   const auto lines = lines_of(exported("jsonl"));
   std::size_t step = 0;
   for (const std::string& line : lines) {
@@ -182,7 +182,7 @@ TEST(Export, ThePictureIsWellFormed) {
   EXPECT_TRUE(open.empty());
 }
 
-TEST(Export, AFormatThatIsNoneIsAnsweredWithTheList) {
+TEST(Export, AnUnknownFormatListsTheValidOnes) {
   const Ran ran = orrery("export labs/01-first-watch pdf");
   EXPECT_EQ(ran.status, 2);
   EXPECT_THAT(ran.err, HasSubstr("unknown format \"pdf\"; the formats are:\nshiviz: "));

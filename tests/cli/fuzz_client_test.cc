@@ -26,7 +26,7 @@ std::string told(int process, const char* type, const char* what, const std::str
               process, type, what, value);
 }
 
-TEST(ClientFuzz, AHistoryWithoutAnOrderIsKeptWithItsRun) {
+TEST(ClientFuzz, ANonLinearizableHistoryIsSavedWithItsRun) {
   const std::string lines = told(1, "invoke", "write", "1") + told(1, "ok", "write", "1") +
                             told(2, "invoke", "read", "null") + told(2, "ok", "read", "2");
 
@@ -42,7 +42,7 @@ TEST(ClientFuzz, AHistoryWithoutAnOrderIsKeptWithItsRun) {
               HasSubstr("The program's history is not linearizable: process 2 reads 2"));
 }
 
-TEST(ClientFuzz, AProgramThatSaysNothingIsToldWhatIsExpected) {
+TEST(ClientFuzz, AProgramWithoutOutputIsToldWhatIsExpected) {
   const Ran ran = orrery(program("silent.sh", "echo hello\n"));
 
   EXPECT_EQ(ran.status, 2) << ran.out;

@@ -37,7 +37,7 @@ TEST(CheckHistory, AReadThatOverlapsAWriteMaySeeEither) {
   EXPECT_THAT(ran.out, HasSubstr("linearizable: a valid order exists for 3 operations"));
 }
 
-TEST(CheckHistory, AStaleReadIsNamedWithWhatCouldHaveBeenThere) {
+TEST(CheckHistory, AStaleReadIsReportedWithThePossibleValues) {
   const Ran ran = judged(
       "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :write 2\n0 :ok :write 2\n"
       "1 :invoke :read nil\n1 :ok :read 1\n");
@@ -53,13 +53,13 @@ TEST(CheckHistory, AWriteWithoutAnAnswerMayComeLateOrNever) {
   EXPECT_EQ(judged(begin + "1 :ok :read 1\n1 :invoke :read nil\n1 :ok :read nil\n").status, 1);
 }
 
-TEST(CheckHistory, ASwapTellsWhatWasThere) {
+TEST(CheckHistory, ACompareAndSwapResultMustMatchTheRegister) {
   const std::string begin = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :cas [1 3]\n";
   EXPECT_EQ(judged(begin + "1 :ok :cas [1 3]\n0 :invoke :read nil\n0 :ok :read 3\n").status, 0);
   EXPECT_EQ(judged(begin + "1 :fail :cas [1 3]\n").status, 1);
 }
 
-TEST(CheckHistory, KeysAreJudgedByThemselves) {
+TEST(CheckHistory, KeysAreCheckedIndependently) {
   const std::string file = scratch("keys");
   ASSERT_TRUE(
       platform::write_file(file,
@@ -91,7 +91,7 @@ TEST(CheckHistory, ABudgetThatRunsOutLeavesAPartialAnswer) {
   EXPECT_THAT(ran.out, HasSubstr("it could not be checked within 1 MB (--memory)"));
 }
 
-TEST(CheckHistory, AFileOfWindowsIsRead) {
+TEST(CheckHistory, AFileSavedOnWindowsIsRead) {
   const std::string file = scratch("windows");
   std::string utf16 = "\xff\xfe";
   for (const char c : std::string("[{:process 0, :type :invoke, :f :write, :value 1}\r\n"
@@ -105,7 +105,7 @@ TEST(CheckHistory, AFileOfWindowsIsRead) {
   std::filesystem::remove(file);
 }
 
-TEST(CheckHistory, WhatIsNoHistoryIsRefusedWithItsPlace) {
+TEST(CheckHistory, AnInvalidHistoryIsRefusedWithItsPosition) {
   EXPECT_EQ(judged("1 :ok :read 4\n").status, 2);
   EXPECT_THAT(
       judged("1 :ok :read 4\n").err,

@@ -24,7 +24,7 @@ TEST(LabProgram, ListsTheLabs) {
       << ran.out;
 }
 
-TEST(LabProgram, HandsOverTheCrankInAnyPart) {
+TEST(LabProgram, CanStartInteractivelyAtAnyPart) {
   for (const std::string how :
        {"play labs/01-first-watch --part 3", "play 1 --part 3", "lab first-watch --part 3"}) {
     const Ran ran = orrery(how,
@@ -50,7 +50,7 @@ TEST(LabProgram, HandsOverTheCrankInAnyPart) {
             "orrery: --part: expected a part of \"Lab 1: the first watch\", from 1 to 4\n");
 }
 
-TEST(LabProgram, TellsWithATaskWhatFollowsFromItAndWithTheLastWhatCountsThePoints) {
+TEST(LabProgram, AFinishedTaskPrintsItsConclusionAndTheLastOneHowToGrade) {
   const std::string record = scratch("done.crank");
   const Ran first = orrery("lab 4",
                            "put hello world1 &\nuntil messages(n1->n3, MsgApp) == 1\n"
@@ -71,7 +71,7 @@ TEST(LabProgram, TellsWithATaskWhatFollowsFromItAndWithTheLastWhatCountsThePoint
   ::unlink(record.c_str());
 }
 
-TEST(LabProgram, EachTaskOfALabIsCalledDoneWhenItIs) {
+TEST(LabProgram, EachTaskIsReportedDoneWhenItsGoalHolds) {
   const Ran ran = orrery("lab 1 --part 3",
                          "watch hello --rev=1 &\nsettle\ncontinue\n"
                          "put hello world3 &\nuntil rev(n1) == 4\n");
@@ -83,7 +83,7 @@ TEST(LabProgram, EachTaskOfALabIsCalledDoneWhenItIs) {
       << ran.out;
 }
 
-TEST(LabProgram, WhatWasTypedIsSavedGradedAndLookedAtAgain) {
+TEST(LabProgram, TypedCommandsAreRecordedGradedAndReplayed) {
   const std::string record = scratch("typed.crank");
   const std::string run = scratch("typed.orrery");
   const std::string part = "lab 1 --part 4 --record " + record;
@@ -107,7 +107,7 @@ TEST(LabProgram, WhatWasTypedIsSavedGradedAndLookedAtAgain) {
   ::unlink(run.c_str());
 }
 
-TEST(LabProgram, ContinueSaysWhatWasLeftUndoneAndWhatTheAnswerWas) {
+TEST(LabProgram, ContinueReportsUnfinishedTasksAndTheRightAnswer) {
   const Ran ran = orrery("lab 4 --part 2", "step 1\ncontinue\n");
   const std::size_t undone = ran.out.find("Left undone: entry 8 at n7 is of term 4");
   ASSERT_NE(undone, std::string::npos) << ran.out;
@@ -140,7 +140,7 @@ TEST(LabProgram, AQuestionSaysWhatItExpectsAndCanBeLeft) {
   }
 }
 
-TEST(LabProgram, PlaySaysOnATerminalWhoHandsOverTheCrank) {
+TEST(LabProgram, PlayOnATerminalMentionsHowToSolveTheLabYourself) {
   const std::string words = "to solve them yourself";
   Terminal terminal(kProgram + " play '" + ORRERY_SOURCE_DIR + "/labs/04-log-repair'");
   EXPECT_TRUE(terminal.shows(words));
@@ -148,7 +148,7 @@ TEST(LabProgram, PlaySaysOnATerminalWhoHandsOverTheCrank) {
   EXPECT_EQ(orrery("play 4").out.find(words), std::string::npos);
 }
 
-TEST(LabProgram, AScriptThatBreaksAPromiseSaysSoLast) {
+TEST(LabProgram, AViolatedInvariantIsReportedAtTheEndOfAScript) {
   const std::string file = scratch("broken.crank");
   ASSERT_TRUE(platform::write_file(file,
                                    "cluster 3 --bug auth_ops_skip_ci_save --seed 2\nsettle\n"

@@ -78,7 +78,7 @@ void overwrite(const std::string& file, std::size_t at, const std::string& bytes
   ASSERT_TRUE(out.good()) << file;
 }
 
-TEST(OpenMembers, SoundOnesGoOnAsTheClusterThatTheyWere) {
+TEST(OpenMembers, SoundDirectoriesResumeAsTheirOriginalCluster) {
   const Directories found("sound", std::string(kThree) + kEjectAll);
   const auto before = state_of(found / "");
 
@@ -93,7 +93,7 @@ TEST(OpenMembers, SoundOnesGoOnAsTheClusterThatTheyWere) {
 }
 
 // Each member of 3.4 hashes a password with a salt of its own.
-TEST(OpenMembers, EqualUsersWithOtherHashesAreEqual) {
+TEST(OpenMembers, UsersThatDifferOnlyInPasswordSaltAreEqual) {
   const Directories found("users",
                           text("cluster 3 --as v3.4.23\nuntil leader != none within 5s\nput a 1\n"
                                "user add root:pw\nput b 2\nsettle\nrun 300ms\n{}",
@@ -104,7 +104,7 @@ TEST(OpenMembers, EqualUsersWithOtherHashesAreEqual) {
   EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound and have the same data: revision 3"));
 }
 
-TEST(OpenMembers, AFolderOfDirectoriesIsItsMembers) {
+TEST(OpenMembers, AFolderOfDataDirectoriesOpensAsACluster) {
   const Directories found("parent", std::string(kThree) + kEjectAll);
 
   const Ran ran = orrery("console", text("open {}\nprint members\n", found / ""));
@@ -113,7 +113,7 @@ TEST(OpenMembers, AFolderOfDirectoriesIsItsMembers) {
   EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound"));
 }
 
-TEST(OpenMembers, WhoIsBehindMissesTheLastRevisionsAndCatchesUp) {
+TEST(OpenMembers, ALaggingMemberMissesTheLastRevisionsAndCatchesUp) {
   const Directories found(
       "behind", std::string(kThree) +
                     "eject n3 @/n3\npartition n3 | n1 n2\nuntil n1.role == leader or "
@@ -129,7 +129,7 @@ TEST(OpenMembers, WhoIsBehindMissesTheLastRevisionsAndCatchesUp) {
   EXPECT_THAT(ran.out, testing::EndsWith("\n7\n")) << ran.err;
 }
 
-TEST(OpenMembers, WhoHasAppliedOtherThingsHasDiverged) {
+TEST(OpenMembers, AMemberThatAppliedDifferentEntriesHasDiverged) {
   const Directories found("diverged", std::string(kThree) + kEjectAll);
   fs::remove_all(found / "n3");
   found.eject(
@@ -189,7 +189,7 @@ TEST(OpenMembers, ADamagedPageKeepsOneMemberDownAndNotTheOthers) {
   EXPECT_THAT(ran.out, testing::EndsWith("\nOK\n")) << ran.err;
 }
 
-TEST(OpenMembers, ASnapshotIsAMemberToo) {
+TEST(OpenMembers, ASnapshotFileOpensAsAMember) {
   const Directories found("backup", std::string(kThree) + "eject n1 @/n1\n");
   const std::string file = found / "backup.db";
   ASSERT_EQ(orrery(text("snapshot save {} {}", found / "n1", file)).status, 0);
@@ -202,7 +202,7 @@ TEST(OpenMembers, ASnapshotIsAMemberToo) {
   EXPECT_EQ(state_of(found / ""), before);
 }
 
-TEST(OpenMembers, TheRunHoldsTheirDisks) {
+TEST(OpenMembers, TheSavedRunContainsTheMembersDisks) {
   const Directories found("kept", std::string(kThree) + kEjectAll);
   const std::string run = scratch("kept.orrery");
   const Ran saved =
@@ -218,7 +218,7 @@ TEST(OpenMembers, TheRunHoldsTheirDisks) {
   fs::remove(run);
 }
 
-TEST(OpenMembers, WhatIsNoClusterIsRefusedInOneSentence) {
+TEST(OpenMembers, InputThatIsNoClusterIsRefusedInOneSentence) {
   const Directories found("refused", std::string(kThree) + "eject n1 @/n1\n");
   found.eject("cluster 5\nuntil leader != none within 5s\neject n2 @/other\n");
 

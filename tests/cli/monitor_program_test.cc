@@ -10,7 +10,7 @@
 namespace orrery {
 namespace {
 
-TEST(MonitorProgram, AMemberWithoutConnectionLeavesTheTableWhole) {
+TEST(MonitorProgram, AnUnreachableMemberStillGetsItsTableRow) {
   const net::testing::Serving up("--listen-client-port 0");
   net::testing::Serving down("--listen-client-port 0");
   const std::string gone = down.endpoints();
@@ -34,7 +34,7 @@ TEST(MonitorProgram, AMemberWithoutConnectionLeavesTheTableWhole) {
   EXPECT_NE(ran.err.find("onnect", alert + gone.size() + 9), std::string::npos) << ran.err;
 }
 
-TEST(MonitorProgram, BetweenTheRoundsItServesWhatItHasSeen) {
+TEST(MonitorProgram, ServesItsLatestResultsBetweenPolls) {
   const net::testing::Serving up("--listen-client-port 0");
   const net::testing::TempDirectory folder;
   const std::string flags = "--every 1 --endpoints " + up.endpoints() + " --metrics-port ";

@@ -63,14 +63,14 @@ TEST_F(OddFiles, ALineThatHasNoEndIsRefusedWhenItIsTooLong) {
   EXPECT_EQ(ran.err, "orrery: line 1 is longer than the limit of 10000000 bytes\n");
 }
 
-TEST_F(OddFiles, ATextIsNoSnapshot) {
+TEST_F(OddFiles, ATextFileIsRefusedAsASnapshot) {
   const Ran ran = orrery("snapshot status " + file("a.txt", "some words\n"));
 
   EXPECT_NE(ran.status, 0);
   EXPECT_THAT(ran.err, HasSubstr("this is not an etcd database"));
 }
 
-TEST_F(OddFiles, AMessageQuotesTheirBeginning) {
+TEST_F(OddFiles, AnErrorQuotesOnlyTheStartOfAHugeLine) {
   const std::string zeros = file_of("zeros.orrery", 1'000'000);
   const std::string line = file("line.orrery", "orrery 1\n" + std::string(1'000'000, 'a') + "\n");
 
@@ -81,7 +81,7 @@ TEST_F(OddFiles, AMessageQuotesTheirBeginning) {
   }
 }
 
-TEST_F(OddFiles, WhatIsTooLongIsRefusedBeforeItIsRead) {
+TEST_F(OddFiles, AnOversizedFileIsRefusedBeforeItIsRead) {
   for (const std::string name : {"a.orrery", "a.crank", "a.edn"}) {
     const std::string path = file_of(name, 2'000'000'000);
     const std::string command = name == "a.orrery" ? "replay"

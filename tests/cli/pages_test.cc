@@ -86,7 +86,7 @@ TEST(Pages, LeasesLocksAndElectionsAreHeld) {
         {"./etcdctl elect my-election proposal1", "proposal1\n"}});
 }
 
-TEST(Pages, UsersAndRolesRuleWhoReads) {
+TEST(Pages, UsersAndRolesControlReadAccess) {
   hold({{"export ETCDCTL_API=3", ""},
         {"ENDPOINTS=localhost:2379", ""},
         {"etcdctl --endpoints=${ENDPOINTS} role add root", "Role root created\n"},
@@ -104,7 +104,7 @@ TEST(Pages, UsersAndRolesRuleWhoReads) {
         {"$ etcdctl --user root --password 123 role list", "role0\nroot\n"}});
 }
 
-TEST(Pages, AnOperatorLooksAtTheClusterFirst) {
+TEST(Pages, EtcdsOperatorExamplesWorkAsPasted) {
   hold({{"etcdctl --endpoints=$ENDPOINTS endpoint health", "127.0.0.1:2379 is healthy"},
         {"etcdctl --write-out=table --endpoints=$ENDPOINTS endpoint status", "RAFT APPLIED INDEX"},
         {"+------------------+------------------+", "ignored as pasted"},

@@ -64,7 +64,7 @@ TEST(ShellSyntax, AContinuationOrAnOperatorWithoutSpacesIsNoRangeEnd) {
   });
 }
 
-TEST(ShellSyntax, ValuesThatOnlyResembleItStayValues) {
+TEST(ShellSyntax, ValuesThatResembleShellSyntaxStayValues) {
   expect_outputs({
       {"put k <html>\nget k", "OK\nk\n<html>\n"},
       {"put k a|b\nget k", "OK\nk\na|b\n"},
@@ -90,7 +90,7 @@ TEST(ShellSyntax, TxnAndPutReadStandardInput) {
   });
 }
 
-TEST(ShellSyntax, WhatIsNotHonoredIsRefusedByName) {
+TEST(ShellSyntax, UnsupportedSyntaxIsRefusedByName) {
   const Cases cases{
       {"etcdctl del /a > out.txt", "the redirection \"> out.txt\""},
       {"del /a >>log", "the redirection \">>log\""},
@@ -113,7 +113,7 @@ TEST(ShellSyntax, WhatIsNotHonoredIsRefusedByName) {
   }
 }
 
-TEST(ShellSyntax, AScriptRefusesItAndASavedScriptQuotesIt) {
+TEST(ShellSyntax, AScriptRefusesShellSyntaxAndASavedScriptQuotesIt) {
   const std::string file = scratch("it's $(here).crank");
   ASSERT_TRUE(platform::write_file(file, "put /a 1\n# why\ndel /a >/dev/null\n"));
   const Ran refused = orrery("play " + shell_word(file));

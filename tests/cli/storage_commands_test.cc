@@ -55,7 +55,7 @@ TEST(Storage, AnEjectedDiskIsDumpedCheckedAndLoadedAgain) {
   EXPECT_THAT(loaded.out, testing::EndsWith("\nb\n2\n4\n"));
 }
 
-TEST(Storage, ALoadedDiskTravelsInTheSavedRun) {
+TEST(Storage, ALoadedDiskIsStoredInTheSavedRun) {
   const Ejected ejected("saved");
   const std::string run = ejected / "loaded.orrery";
   const Ran loaded =
@@ -91,7 +91,7 @@ TEST(Storage, SnapshotsAreSavedAndRestoredWithoutAMember) {
   EXPECT_THAT(loaded.out, testing::EndsWith("\nb\n2\n")) << loaded.err;
 }
 
-TEST(Storage, WhatHoldsAMembersDataIsItsOwnersAlone) {
+TEST(Storage, FilesWithMemberDataAreReadableOnlyByTheOwner) {
   const Ejected ejected("rights");
   const std::string n1 = ejected / "n1";
   const std::string run = ejected / "run.orrery";

@@ -26,7 +26,7 @@ class Teacher : public testing::Test {
   std::string folder_;
 };
 
-TEST_F(Teacher, AHandOutIsALabForItsStudent) {
+TEST_F(Teacher, AStudentCopyIsAWorkingLabWithoutTheSolution) {
   const Ran given = orrery("lab hand-out timed-out " + folder_ + "/given --student anna");
   ASSERT_EQ(given.status, 0) << given.err;
   const std::string script = platform::read_file(folder_ + "/given/scenario.crank").value_or("");
@@ -68,7 +68,7 @@ TEST_F(Teacher, WhatAFunctionPrintsIsShownAsPlainText) {
   EXPECT_NE(ran.out.find("It printed:\na ?[2Jnode\n"), std::string::npos) << ran.out;
 }
 
-TEST_F(Teacher, AClassIsGradedWhateverOneOfThemHandsIn) {
+TEST_F(Teacher, OneBadSubmissionDoesNotStopTheClassFromBeingGraded) {
   const std::string hand_ins = folder_ + "/hand-ins";
   ASSERT_TRUE(platform::write_file(hand_ins + "/=anna.crank",
                                    "# Part 1\nput ticket ann &\ncut n1->c1\nrun 6s\n"));
@@ -193,7 +193,7 @@ TEST_F(Teacher, AStarterRepositoryIsGradedByItsWorkflowsCommand) {
 }
 
 // Moodle's folders, and what it takes back.
-TEST_F(Teacher, AClassGoesBackAsItCame) {
+TEST_F(Teacher, FeedbackUsesTheFolderLayoutOfMoodlesDownload) {
   const std::string all = folder_ + "/all/";
   const std::string anna = all + "Anna Smith_12_assignsubmission_file_/";
   const std::string ben = all + "Ben Li_13_assignsubmission_file_/";
@@ -225,7 +225,7 @@ TEST_F(Teacher, AClassGoesBackAsItCame) {
   EXPECT_EQ(opened.status, 0) << opened.err;
 }
 
-TEST_F(Teacher, AClassOfProgramsGoesBackToo) {
+TEST_F(Teacher, FeedbackForProgramsUsesMoodlesFolderLayoutToo) {
   const std::string all = folder_ + "/all/";
   const std::string anna = all + "Anna Smith_12_assignsubmission_file";
   fs::create_directories(all);

@@ -160,7 +160,7 @@ void look_at(const std::string& line, const std::string& where) {
 
 class Page : public testing::TestWithParam<std::string> {};
 
-TEST_P(Page, SaysWhatItsLinesPrint) {
+TEST_P(Page, ConsoleExamplesInTheDocsMatchTheRealOutput) {
   const std::string file = std::string(ORRERY_SOURCE_DIR) + "/" + GetParam();
   const auto bytes = platform::read_file(file);
   ASSERT_TRUE(bytes);

@@ -116,7 +116,7 @@ class UntrustedFiles : public testing::Test {
   platform::Descriptor watcher_{::inotify_init1(IN_NONBLOCK | IN_CLOEXEC)};
 };
 
-TEST_F(UntrustedFiles, Export) {
+TEST_F(UntrustedFiles, ExportHasNoSideEffects) {
   expect_harmless("export {} keys");
   const Ran ran = harmless("export sent/writes.crank keys");
   EXPECT_EQ(ran.status, 0) << ran.out;
@@ -126,15 +126,15 @@ TEST_F(UntrustedFiles, Export) {
               HasSubstr("the script is untrusted and is not allowed to read it"));
 }
 
-TEST_F(UntrustedFiles, Share) {
+TEST_F(UntrustedFiles, ShareHasNoSideEffects) {
   expect_harmless("share {} --text --page ../out/page.html");
 }
 
-TEST_F(UntrustedFiles, Sweep) {
+TEST_F(UntrustedFiles, SweepHasNoSideEffects) {
   expect_harmless("sweep {} --every 1000");
 }
 
-TEST_F(UntrustedFiles, CommandsThatOnlyRead) {
+TEST_F(UntrustedFiles, ReadOnlyCommandsHaveNoSideEffects) {
   for (const char* command :
        {"replay {} --checks", "open {}", "join {} -o ../out/all.orrery", "fuzz --merge {}",
         "check-history {}", "raft-script {}", "dump-db {}", "snapshot status {}"}) {
@@ -142,7 +142,7 @@ TEST_F(UntrustedFiles, CommandsThatOnlyRead) {
   }
 }
 
-TEST_F(UntrustedFiles, Console) {
+TEST_F(UntrustedFiles, TheConsoleStartsNoProgramAndDoesNotListen) {
   expect_harmless("console {}", "crash n1\nrestart n1\n");
   expect_harmless("console", "open {}\ncrash n1\nrestart n1\n");
   EXPECT_THAT(harmless("console sent/listens.crank").out,
@@ -154,18 +154,18 @@ TEST_F(UntrustedFiles, Console) {
   }
 }
 
-TEST_F(UntrustedFiles, LabCheck) {
+TEST_F(UntrustedFiles, LabCheckStartsNoProgram) {
   EXPECT_THAT(harmless("lab check sent/lab").out, HasSubstr("was not started"));
 }
 
-TEST_F(UntrustedFiles, Grade) {
+TEST_F(UntrustedFiles, GradingHasNoSideEffects) {
   EXPECT_THAT(harmless("grade first-watch sent/class/anna.record").out, HasSubstr(" points"));
   harmless("grade sent/lab sent/class/anna.record");
   harmless("lab first-watch --record sent/class/anna.record --step 1", "quit\n");
 }
 
 // The class server runs this command.
-TEST_F(UntrustedFiles, GradeClass) {
+TEST_F(UntrustedFiles, GradingAClassStartsNoProgram) {
   // Not even a program that the teacher has started before.
   ASSERT_EQ(as("reader", "play sent/starts.crank").status, 0);
   ASSERT_TRUE(has_started());

@@ -56,7 +56,7 @@ std::string all_of(const std::vector<std::string>& lines) {
   return out;
 }
 
-TEST_F(Author, ANewLabIsGood) {
+TEST_F(Author, ANewLabPassesTheLabCheck) {
   const LabReport report = check_lab(lab_);
   EXPECT_TRUE(report.mistakes.empty()) << all_of(report.mistakes);
   EXPECT_EQ(report.parts, 2U);
@@ -74,7 +74,7 @@ TEST_F(Author, AnOwnLabDoesNotHideTheBuiltInOnes) {
   EXPECT_EQ(find_lab("first-try")->folder, "labs/01-first-try");
 }
 
-TEST_F(Author, AMistakeHasItsLine) {
+TEST_F(Author, AnErrorNamesItsLine) {
   const std::string script = *platform::read_file(lab_.scenario());
   std::string wrong = script;
   wrong.replace(wrong.find("m.status == up"), 14, "m.status == down");
@@ -100,7 +100,7 @@ TEST_F(Author, ALabCanBeInAnotherLanguage) {
 }
 
 // Who forgets to hold n3's messages back has done another thing, and a goal must tell them apart.
-TEST_F(Author, AGoalThatDoesNotNeedItsLineIsNamed) {
+TEST_F(Author, ASolutionLineThatNoGoalChecksIsReported) {
   const std::string script = *platform::read_file(lab_.scenario());
   EXPECT_TRUE(check_lab(lab_).notes.empty()) << all_of(check_lab(lab_).notes);
   std::string loose = script;
@@ -117,7 +117,7 @@ TEST_F(Author, AGoalThatDoesNotNeedItsLineIsNamed) {
       << report.notes.front();
 }
 
-TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
+TEST_F(Author, EachStudentGetsADifferentCluster) {
   std::set<std::string> leaders;
   std::set<Digest> worlds;
   for (const std::string student : {"anna", "ben", "carla", "dora", "emil", "fred"}) {
@@ -137,7 +137,7 @@ TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
   EXPECT_GT(leaders.size(), 1U);
 }
 
-TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
+TEST_F(Author, AStudentCopyHasNoAnswersAndCanBeSolved) {
   ASSERT_TRUE(platform::make_folder(lab_.folder + "/key"));
   ASSERT_TRUE(platform::write_file(lab_.folder + "/key/vote.cc", "secret"));
   const auto files = starter_of(lab_, "anna");
@@ -168,7 +168,7 @@ TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
   EXPECT_EQ(zip_of(*files).substr(0, 4), "PK\x03\x04");
 }
 
-TEST_F(Author, AHandOutDoesNotSayWhichChoiceWillBeRight) {
+TEST_F(Author, AStudentCopyDoesNotRevealTheRightChoice) {
   ASSERT_TRUE(
       platform::write_file(lab_.scenario(),
                            "cluster 1\nquietly settle\ntask Write a.\n"
@@ -202,7 +202,7 @@ TEST(Zip, GivesItsFilesBack) {
   EXPECT_NE(zip_of({files[1]}).at(7) & 8, 0) << "the flag that says that names are UTF-8";
 }
 
-TEST_F(Author, ARecordOfOldIsTakenOverUntilThereIsANewOne) {
+TEST_F(Author, AnOldRecordIsUsedUntilThereIsANewOne) {
   std::string told;
   EXPECT_TRUE(LabRecord::open_usual("first", told)->commands_of(0).empty());
   ASSERT_TRUE(platform::make_folder("orrery/labs"));

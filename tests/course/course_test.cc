@@ -32,7 +32,7 @@ void type(LabProgress& course, const std::string& line) {
 
 class EachLab : public testing::TestWithParam<std::string> {};
 
-TEST_P(EachLab, HasTasksThatAreToBeDoneAndCanBeDone) {
+TEST_P(EachLab, HasTasksThatStartUnsolvedAndCanBeSolved) {
   LabProgress course = open_course(kHere + "/labs/" + GetParam());
   for (std::size_t part = 0; part < course.parts().size(); ++part) {
     SCOPED_TRACE("part " + std::to_string(part + 1));
@@ -53,7 +53,7 @@ TEST_P(EachLab, HasTasksThatAreToBeDoneAndCanBeDone) {
   }
 }
 
-TEST(LabProgress, APartTellsWhatItsPageSaysOfIt) {
+TEST(LabProgress, APartsTextComesFromTheLabPage) {
   const LabProgress course = open_course(kHere + "/labs/01-first-watch");
   const std::vector<std::string>& told = course.parts()[0].told;
 
@@ -94,7 +94,7 @@ TEST(LabProgress, APartCanBeginAgainAndNothingDoneIsLost) {
   EXPECT_EQ(course.session().interpreter().world().digest(), beginning);
 }
 
-TEST(LabProgress, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
+TEST(LabProgress, AFinishedTaskShowsOnlyItsConclusion) {
   LabProgress repair = open_course(kHere + "/labs/04-log-repair");
   ASSERT_TRUE(repair.begin(0, unseen));
   EXPECT_EQ(repair.closing_words(),
@@ -126,7 +126,7 @@ TEST(LabProgress, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
   ::unlink(file.c_str());
 }
 
-TEST(LabProgress, WhatHeldBeforeTheTaskBeganIsNotDone) {
+TEST(LabProgress, AGoalThatHeldBeforeTheTaskDoesNotCount) {
   const std::string file = testing::TempDir() + "orrery-before.crank";
   ASSERT_TRUE(platform::write_file(
       file, "cluster 1\nput a 1\ntask Lose a.\ndel a\ngoal not n1.exists(\"a\")\n"));
@@ -172,7 +172,7 @@ TEST(LabProgress, ThePartsFollowTheScriptFromWhereverOneBegins) {
   EXPECT_EQ(played.session().interpreter().world().digest(), second);
 }
 
-TEST(LabProgress, AScriptWithoutTasksIsTheStudentsFromItsFirstWorldOn) {
+TEST(LabProgress, AScriptWithoutTasksIsInteractiveFromTheStart) {
   const std::string file = testing::TempDir() + "orrery-course.crank";
   ASSERT_TRUE(platform::write_file(file, "cluster 5\nput a 1\n\n# Part 2\nput a 2\n"));
   LabProgress course = open_course(file);

@@ -17,7 +17,7 @@ std::string wish(std::string_view condition) {
   return wish_of(*read);
 }
 
-TEST(GoalText, SayWhatPeopleWouldSay) {
+TEST(GoalText, GoalsAreDescribedInPlainSentences) {
   EXPECT_EQ(wish("leader == n3"), "n3 is the leader");
   EXPECT_EQ(wish("all m: m.value(\"hello\") == \"world1\""), "every member has hello = world1");
   EXPECT_EQ(wish("not any m: m.exists(\"ticket\")"), "no member has the key ticket");
@@ -33,7 +33,7 @@ TEST(GoalText, SayWhatPeopleWouldSay) {
             "the last entry of n1's log is less than the last entry of n2's log");
 }
 
-TEST(GoalText, AreSentencesForAllThatTheLabsAskFor) {
+TEST(GoalText, EveryGoalOfTheLabsHasASentence) {
   std::size_t seen = 0;
   for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
     const auto course = LabProgress::open(lab.folder);

@@ -65,12 +65,12 @@ std::string with(std::string_view old, std::string_view now) {
   return out.replace(at, old.size(), now);
 }
 
-TEST(Grade, EveryPointForWhoDidEverything) {
+TEST(Grade, ACompleteAttemptGetsEveryPoint) {
   const Grade grade = graded(kAllRight);
   EXPECT_EQ(grade.points(), grade.most()) << points_of(grade);
 }
 
-TEST(Grade, WhatWasNotDoneIsWorthNothing) {
+TEST(Grade, AnUnsolvedTaskGetsNoPoints) {
   const Grade grade = graded("");
   EXPECT_EQ(grade.points(), 0U);
   EXPECT_EQ(grade.parts[0].lost[0].why, "This part was not attempted.");
@@ -79,7 +79,7 @@ TEST(Grade, WhatWasNotDoneIsWorthNothing) {
   EXPECT_EQ(helped.parts[0].lost[0].why, "This part was solved with `show me`.");
 }
 
-TEST(Grade, WhoOnlyWaitsHasNothingInAnyLab) {
+TEST(Grade, OnlyWaitingEarnsNoPointsInAnyLab) {
   for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
     auto course = LabProgress::open(lab.folder);
     ASSERT_TRUE(course) << lab.name;
@@ -121,7 +121,7 @@ TEST(Grade, ATaskThatWasDoneStaysDone) {
   }
 }
 
-TEST(Reasons, AFactIsToldOfEveryMemberAndWithWhatItWasAskedFor) {
+TEST(Reasons, AFailedConditionListsItsValueOnEveryMember) {
   const sim::Timeline run = played({"cluster 3", "campaign n1", "until leader == n1 within 5s",
                                     "put a 1", "settle", "crash n3"});
   const auto facts = [&](std::string_view condition) {

@@ -28,7 +28,7 @@ std::optional<Owner> owner_of(std::string_view path) {
   return file ? std::optional(file->owner) : std::nullopt;
 }
 
-TEST(Platform, SaysWhoseAFileIs) {
+TEST(Platform, AttributesEachFileToItsStudent) {
   const auto is = [](std::string_view path) {
     const auto owner = owner_of(path);
     return owner ? text("{}|{}|{}|{}", static_cast<int>(owner->platform), owner->name, owner->id,
@@ -103,7 +103,7 @@ class HandIns : public testing::Test {
   std::string home_;
 };
 
-TEST_F(HandIns, AreKnownByWhatStandsInThem) {
+TEST_F(HandIns, AreRecognizedByTheirContent) {
   write("anna.json", kRecord);
   write("anna.cc", "int x;");
   write("ben/course.json.txt", kRecord);
@@ -117,7 +117,7 @@ TEST_F(HandIns, AreKnownByWhatStandsInThem) {
   EXPECT_EQ(found(), "anna: 1 1\nben: 1 1\ncarla: 1 0\ndora: 0 1\nemil: 2 0\n");
 }
 
-TEST_F(HandIns, WhateverIsNeitherIsNamedWithTheReason) {
+TEST_F(HandIns, AnUnrecognizedFileIsReportedWithTheReason) {
   write("anna/report.pdf", "%PDF");
   write("anna/course.json", "\n");
   write("anna/empty.txt", "");
@@ -165,7 +165,7 @@ TEST_F(HandIns, WhatIsDamagedInAnArchiveIsNamedAndTheRestCounts) {
             "  ben/vote.cc: the archive is damaged or truncated\n");
 }
 
-TEST_F(HandIns, ALinkThatLeadsBackIsNotFollowed) {
+TEST_F(HandIns, ASymlinkLoopIsNotFollowed) {
   write("anna/.local/share/orrery/course.json", kRecord);
   write("ben/course.json", kRecord);
   fs::create_directory_symlink(home_ + "anna", home_ + "anna/again");
@@ -183,7 +183,7 @@ TEST_F(HandIns, ALinkOutOfASubmissionIsNotFollowed) {
             "ben: 1 0\n");
 }
 
-TEST_F(HandIns, AFolderAroundAllOfThemIsNobodys) {
+TEST_F(HandIns, AWrapperFolderIsNotTakenForAStudent) {
   write("all/hand-ins/anna/course.json", kRecord);
   write("all/hand-ins/ben/course.json", kRecord);
   EXPECT_EQ(found(), "anna: 1 0\nben: 1 0\n");
@@ -207,7 +207,7 @@ TEST_F(HandIns, IliasNamesMayHaveAnyLetters) {
       found().ends_with("nobody's: Lab/Lab.xlsx: it is neither a lab record nor vote.cc\n"));
 }
 
-TEST_F(HandIns, ANameThatResemblesAPlatformsMergesNobody) {
+TEST_F(HandIns, ANameThatResemblesAnLmsPatternMergesNoStudents) {
   EXPECT_EQ(students_of({"ds_2026_lab_11/anna.json", "ds_2026_lab_11/ben.json"}), "anna, ben");
   EXPECT_EQ(students_of({"lab_1_2_anna.json", "lab_1_2_ben.json"}), "lab_1_2_anna, lab_1_2_ben");
   EXPECT_EQ(students_of({"ds_26_1_anna.json", "ds_26_2_ben.json"}), "ds_26_1_anna, ds_26_2_ben");
@@ -283,7 +283,7 @@ CohortRow row(const std::string& name, const std::string& student, std::size_t p
           .parts = {{.points = points, .most = 3, .lost = "It is not so.\n", .typed = typed}}};
 }
 
-TEST(Gradebook, OfMoodlesFilesIsItsWorksheet) {
+TEST(Gradebook, ForMoodleSubmissionsIsAGradingWorksheet) {
   std::vector<CohortRow> rows{row("Anna Smith", "anna@example.org", 2, ""),
                               row("Ben Li", "", 3, ""), row("carla", "", 3, "")};
   rows[0].parts[0].lost = "n1's \"term\" < 2\\\n";
@@ -304,7 +304,7 @@ TEST(Gradebook, OfMoodlesFilesIsItsWorksheet) {
 }
 
 // There a row without an address belongs to the student above it.
-TEST(Gradebook, OfOtherFilesHasOneColumnThatSaysWhose) {
+TEST(Gradebook, ForOtherSubmissionsUsesOneIdentifierColumn) {
   std::vector<CohortRow> rows{row("anna", "anna@example.org", 2, ""), row("ben", "4711", 3, ""),
                               row("carla", "c@example.org", 1, ""), row("dora", "Dora (4)", 1, "")};
   rows[2].trouble = "its record can't be read";
@@ -322,7 +322,7 @@ TEST(Gradebook, OfOtherFilesHasOneColumnThatSaysWhose) {
 }
 
 // An empty cell takes earlier points away.
-TEST(Gradebook, OfCanvasHasOnlyWhoHasPoints) {
+TEST(Gradebook, ForCanvasListsOnlyGradedStudents) {
   std::vector<CohortRow> rows{row("smithanna", "anna@example.org", 2, ""),
                               row("ben", "4711", 3, ""), row("carla", "", 3, "")};
   rows[2].trouble = "the submission contains nothing that can be graded";
@@ -366,7 +366,7 @@ TEST(TestReports, KeepAStudentsOutputAsText) {
   EXPECT_NE(xml.find(">it said \ufffd]]&#62;\ufffd</failure>"), std::string::npos) << xml;
 }
 
-TEST(Copies, AreReportedOncePerGroup) {
+TEST(Plagiarism, AreReportedOncePerGroup) {
   std::string own;
   for (int i = 0; i < 8; ++i) own += text("put my-{} 1\n", i);
   std::vector<CohortRow> rows;
@@ -380,7 +380,7 @@ TEST(Copies, AreReportedOncePerGroup) {
   EXPECT_EQ(groups[2].members, (std::vector<std::size_t>{20, 21}));
 }
 
-TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
+TEST(Plagiarism, ArePairsThatShareRareCommands) {
   const std::string lab = "put hello world1\nsettle\n";
   std::vector<CohortRow> rows;
   rows.reserve(20);
@@ -409,7 +409,7 @@ TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
       << "of two nobody can say what is rare";
 }
 
-TEST(Copies, ARecordThatWasHandedOnNamesItsStudent) {
+TEST(Plagiarism, ACopiedRecordNamesItsOriginalStudent) {
   const std::vector<CohortRow> rows{row("Anna", "anna@example.org", 3, "step\n"),
                                     row("Ben", "", 3, "step\n"), row("Emil", "", 3, "step\n"),
                                     row("Carla", "anna@example.org", 3, "step\n")};
@@ -421,7 +421,7 @@ TEST(Copies, ARecordThatWasHandedOnNamesItsStudent) {
       << words_of(pairs, rows);
 }
 
-TEST(Untouched, IsAFileInWhichNobodyHasWrittenCode) {
+TEST(UnmodifiedStarter, IgnoresCommentsAndWhitespaceButNotCode) {
   const std::string given = "// Write it here.\nint one() {\n  return 0;  // yours\n}\n";
   EXPECT_TRUE(code::is_untouched(given, given));
   EXPECT_TRUE(code::is_untouched("/* Anna */\r\nint one() { return 0; }\r\n", given));

@@ -134,7 +134,7 @@ TEST(FirstWatch, SavedTwiceIsTheSameFileAndReplays) {
   EXPECT_TRUE(again) << again.error().detail;
 }
 
-TEST(ScriptPlayer, EndsAtTheFirstErrorWithItsPlace) {
+TEST(ScriptPlayer, EndsAtTheFirstErrorWithItsPosition) {
   ScriptPlayer play = play_text("cluster 3\nuntil leader != none\nexpect rev(n1) == 9\nput a b\n");
 
   const Told told = tell(play);
@@ -190,7 +190,7 @@ TEST(ScriptPlayer, SavesAndLoadsFiles) {
   EXPECT_EQ(none.error->detail.find("t.crank:1:1: " + file + ": cannot read"), 0U);
 }
 
-TEST(Narration, WrapsWhatIsSaidAndKeepsWhatIsPrinted) {
+TEST(Narration, WrapsNarrationButNotCommandOutput) {
   ScriptPlayer play = play_text("cluster 3\nsay " + std::string(30, 'a') + " " +
                                 std::string(30, 'b') + " " + std::string(30, 'c') + "\nput a b\n");
 
@@ -201,7 +201,7 @@ TEST(Narration, WrapsWhatIsSaidAndKeepsWhatIsPrinted) {
   EXPECT_NE(told.narration.find("> put a b\nOK\n"), std::string::npos);
 }
 
-TEST(Narration, ErrorsAreRedAndNotesStandBack) {
+TEST(Narration, ErrorsAreRedAndNotesAreIndented) {
   script::Outcome outcome;
   outcome.add(script::Piece::Kind::Note, "n1 leads\nn2 follows\n");
   outcome.add(script::Piece::Kind::Error, "Error: no\n");
@@ -210,7 +210,7 @@ TEST(Narration, ErrorsAreRedAndNotesStandBack) {
   EXPECT_TRUE(narrate(outcome, {.colour = true}).ends_with("\x1b[31mError: no\x1b[0m\n"));
 }
 
-TEST(Narration, ALandmarkHasItsReasonTheFirstTwoTimes) {
+TEST(Narration, AKeyEventIsExplainedOnlyTheFirstTwoTimes) {
   narration::Told told;
   told.telling.said = {.kind = "leads",
                        .rank = narration::Rank::Landmark,

@@ -94,7 +94,7 @@ std::size_t wrong_answers(const Grade& grade) {
   return out;
 }
 
-TEST_F(Records, AnAnswerToAHandOutCountsByItsWords) {
+TEST_F(Records, AnAnswerFromAStudentCopyIsGradedByItsText) {
   for (const std::string worlds : {"", "anna", "ben"}) {
     const Lab hand_out = handed_out_to(worlds, "mine" + worlds);
     for (const bool is_right : {true, false}) {
@@ -114,7 +114,7 @@ TEST_F(Records, AnAnswerToAHandOutCountsByItsWords) {
 }
 
 // The record's numbers refer to the copy made for the whole class, but the record does not say so.
-TEST_F(Records, ARecordOfOldFromAHandOutCountsToo) {
+TEST_F(Records, AnOldRecordFromAStudentCopyIsGradedCorrectly) {
   const std::vector<std::string> answers = answers_to(handed_out_to("", "a"), "", true);
   std::string json = "{\"student\":\"anna\"";
   for (std::size_t i = 0; i < answers.size(); ++i) {
@@ -125,14 +125,14 @@ TEST_F(Records, ARecordOfOldFromAHandOutCountsToo) {
   EXPECT_EQ(wrong_answers(graded(record())), 0U);
 }
 
-TEST_F(Records, WhatTheQuestionRefusedIsNoAnswer) {
+TEST_F(Records, ARejectedInputDoesNotCountAsAnAnswer) {
   LabRecord mine;
   mine.begin(0, "");
   for (const char* line : {"answer 9", "answer what", "answer 3"}) mine.add(line);
   EXPECT_EQ(wrong_answers(graded(mine)), 0U);
 }
 
-TEST_F(Records, ItIsOfItsLabWhateverTheFolderIsCalled) {
+TEST_F(Records, BelongToTheirLabWhateverItsFolderIsCalled) {
   EXPECT_EQ(handed_out_to("", "Lab 1 (2)").record_name(), "first-watch");
   // Older student copies did not store this, so an unknown name is taken to mean this lab.
   ASSERT_TRUE(platform::write_file(
@@ -148,7 +148,7 @@ TEST_F(Records, ItIsOfItsLabWhateverTheFolderIsCalled) {
 }
 
 // A forged record asserts that everything is solved, but replaying its lines achieves nothing.
-TEST_F(Records, WhatAFileInvariantsIsWorthNothing) {
+TEST_F(Records, AForgedClaimOfSuccessEarnsNoPoints) {
   std::string json = "{\"format\":2,\"student\":\"anna\"";
   for (int part = 1; part <= 4; ++part) {
     json += text(",\"first-watch {0} lines\":\"step 1\\n\",\"first-watch {0} reached\":1", part);
@@ -158,7 +158,7 @@ TEST_F(Records, WhatAFileInvariantsIsWorthNothing) {
   EXPECT_EQ(graded(record()).points(), 0U);
 }
 
-TEST_F(Records, TheBestAttemptStaysAndLookingAgainTakesNothingAway) {
+TEST_F(Records, TheBestAttemptIsKept) {
   LabRecord mine = record();
   mine.begin(3);
   for (const char* line : {"answer 2", "put hello world3 &", "until rev(n1) == 4"}) mine.add(line);
@@ -215,7 +215,7 @@ TEST_F(Records, AShortAttemptThatWasRightOutlivesLongOnes) {
   EXPECT_EQ(graded(mine).parts[1].points, points);
 }
 
-TEST_F(Records, OfTheFirstFormatGivesThePointsThatItDeserves) {
+TEST_F(Records, Format1IsGradedCorrectly) {
   for (const char* name : {"first-format.json", "first-format.crank"}) {
     const auto old = LabRecord::open(kRecords + name, "first-watch");
     ASSERT_TRUE(old) << old.error().detail;
@@ -226,7 +226,7 @@ TEST_F(Records, OfTheFirstFormatGivesThePointsThatItDeserves) {
   }
 }
 
-TEST_F(Records, OfTheFirstFormatLosesNothingWhenItIsWrittenAgain) {
+TEST_F(Records, Format1LosesNothingWhenRewritten) {
   ASSERT_TRUE(fs::copy_file(kRecords + "first-format.json", home_ + "course.json"));
   const Grade before = graded(record());
   LabRecord mine = record();
@@ -304,7 +304,7 @@ TEST_F(Records, AreReadAsEditorsAndWebPagesLeaveThem) {
   EXPECT_EQ(odd->labs.at("first-watch").at(0).attempts.at(0).end, "");
 }
 
-TEST_F(Records, OfANewerOrreryIsLeftAlone) {
+TEST_F(Records, ARecordOfANewerReleaseIsNotOverwritten) {
   const std::string newer = "{\"format\": 3, \"first-watch 1 lines\": \"put a 1\\n\"}";
   ASSERT_TRUE(platform::write_file(home_ + "course.json", newer));
   std::string told;

@@ -64,7 +64,7 @@ const std::string kDisks =
     "= {count(m.durable == leader.commit)} disks have it.\n\n"
     "hold n1->n3 MsgApp\nput hello world1 &\nuntil leader.commit == 5 within 1s\nreveal\n";
 
-TEST_F(Revealed, TheWorldKnowsTheAnswerAndNoPlaceTellsIt) {
+TEST_F(Revealed, TheRightChoiceComesFromTheRunAndItsPositionVaries) {
   std::array<int, 3> places{};
   for (int seed = 1; seed <= 60; ++seed) {
     const auto questions = asked(world(seed) +
@@ -77,7 +77,7 @@ TEST_F(Revealed, TheWorldKnowsTheAnswerAndNoPlaceTellsIt) {
   for (const int count : places) EXPECT_GT(count, 9);
 }
 
-TEST_F(Revealed, TextsHaveTheWorldsNumbers) {
+TEST_F(Revealed, TextsUseTheRunsNumbers) {
   const auto questions = asked(world() + kDisks + "task Look around.\nstep 1\n");
   ASSERT_EQ(questions.size(), 1U);
   EXPECT_EQ(questions.front().question,
@@ -86,7 +86,7 @@ TEST_F(Revealed, TextsHaveTheWorldsNumbers) {
   EXPECT_EQ(questions.front().explanation, "2 disks have it.");
 }
 
-TEST_F(Revealed, ATypedAnswerIsWhatTheExpressionComesTo) {
+TEST_F(Revealed, ATypedAnswerIsComparedWithTheExpressionsValue) {
   const std::string script =
       world() +
       "ask Who leads?\n? leader\n\nreveal\ntask Write a = 1.\nput a 1\nsettle\n"
@@ -106,7 +106,7 @@ TEST_F(Revealed, TwoRightChoicesAreAMistakeOfTheLab) {
   EXPECT_NE(begun.error().detail.find("must have exactly one correct choice"), std::string::npos);
 }
 
-TEST_F(Revealed, BracesInAGoalAreOfTheTasksBeginning) {
+TEST_F(Revealed, BracesInAGoalAreEvaluatedWhenTheTaskBegins) {
   const std::string script = world() +
                              "some 7 put old% 1\nsettle\ntask Write twice.\n"
                              "put a 1\nput a 2\ngoal leader.rev == {leader.rev + 2}\n";
@@ -114,7 +114,7 @@ TEST_F(Revealed, BracesInAGoalAreOfTheTasksBeginning) {
   EXPECT_EQ(graded(script, {"put b 1"}).points, 0U);
 }
 
-TEST_F(Revealed, WhatHeldBeforeTheTaskIsNoPoint) {
+TEST_F(Revealed, AGoalThatHeldBeforeTheTaskEarnsNoPoint) {
   const std::string script = world() +
                              "task Write a.\nput a 1\nsettle\n"
                              "goal leader == n1 and all m: m.value(\"a\") == \"1\"\n";
@@ -124,7 +124,7 @@ TEST_F(Revealed, WhatHeldBeforeTheTaskIsNoPoint) {
   EXPECT_EQ(done.most, 1U);
 }
 
-TEST_F(Revealed, ALimitIsAPointForWhoKeepsIt) {
+TEST_F(Revealed, StayingWithinALimitEarnsAPoint) {
   const std::string script =
       world() +
       "task Write a = 1.\nlimit operations 2\nlimit crash 0\nput a 1\nsettle\n"
@@ -151,7 +151,7 @@ TEST_F(Revealed, BlameFindsTheStepThatDecided) {
   EXPECT_EQ(graded(script, {"answer 1"}).points, 0U);
 }
 
-TEST_F(Revealed, ASweepIsPredictedKindByKind) {
+TEST_F(Revealed, EachCrashKindOfASweepIsGradedSeparately) {
   const std::string script =
       "cluster 1 --seed 1 --as v3.6.0\nsettle\nput a 1\n"
       "task When is a lost?\nsweep n1.exists(\"a\")\n";
@@ -164,7 +164,7 @@ TEST_F(Revealed, ASweepIsPredictedKindByKind) {
   EXPECT_EQ(graded(script, {"answer " + ask.found + " 99"}).points, 2U);
 }
 
-TEST_F(Revealed, LinesWithoutEndAreStoppedAndNotCalledWrong) {
+TEST_F(Revealed, EndlessCommandsAreStoppedAndReportedAsSuch) {
   const std::string script =
       world() + "task Write a.\nput a 1\ngoal leader.value(\"a\") == \"1\"\n";
   for (const std::string endless : {"repeat 1000000000 print 1", "repeat 1000000000 put a %"}) {

@@ -28,7 +28,7 @@ TEST(Points, EachHasASentenceForDisplay) {
   }
 }
 
-TEST(Points, TheCoreHasThemAll) {
+TEST(Points, TheReferenceImplementationEarnsAllPoints) {
   for (const Task& task : all_tasks()) {
     EXPECT_FALSE(task.points.empty());
     for (const GradedPoint& point : task.points) {
@@ -38,7 +38,7 @@ TEST(Points, TheCoreHasThemAll) {
 }
 
 // A story that went wrong with the core's own function would show nothing of a student's.
-TEST(Points, NoStoryGoesWrongInTheCore) {
+TEST(Points, TheReferenceImplementationPassesEveryScenario) {
   for (const Task& task : all_tasks()) {
     for (GradedPoint point : task.points) {
       if (point.story.empty()) continue;
@@ -48,7 +48,7 @@ TEST(Points, NoStoryGoesWrongInTheCore) {
   }
 }
 
-TEST(Points, AVerdictCrossesTheWallsWhole) {
+TEST(Points, AVerdictRoundTripsThroughText) {
   const Verdict lost{.why = "n1 voted twice", .run = "orrery 1\nend 0\n"};
 
   EXPECT_EQ(read_verdict(to_text(lost)), lost);
@@ -57,7 +57,7 @@ TEST(Points, AVerdictCrossesTheWallsWhole) {
   EXPECT_FALSE(read_verdict("lost without an end").has_value());
 }
 
-TEST(Points, ASearchIsSeenToLookAtManyRanges) {
+TEST(Points, ARangeSearchThatVisitsTooManyNodesIsReported) {
   const auto points = find_task("search")->points;
   const auto point = std::ranges::find_if(points, [](const GradedPoint& one) { return one.look; });
   const sim::Timeline run = played(
@@ -91,7 +91,7 @@ run 6s
 )"});
 }
 
-TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
+TEST(Judge, NamesTheViolatedInvariantItsStepAndTheMembers) {
   const Verdict lost = of_two_majorities();
 
   const auto run = script::read_run("lost.orrery", lost.run);
@@ -107,7 +107,7 @@ TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
 }
 
 // What a story waited for is told in words, and what was so instead.
-TEST(Judge, SaysInWordsWhatWasntReached) {
+TEST(Judge, DescribesAnUnmetExpectationInWords) {
   const auto why = [](const std::string& line) {
     return try_point({.rule = "Somebody leads", .story = "cluster 3 --seed 1\n" + line + "\n"}).why;
   };
@@ -121,7 +121,7 @@ TEST(Judge, SaysInWordsWhatWasntReached) {
   EXPECT_EQ(why("crash n9"), "At step 0: there is no member n9.");
 }
 
-TEST(Judge, ARandomScheduleInWhichNobodyCanCommitIsLost) {
+TEST(Judge, ARandomScheduleWithoutProgressFails) {
   const std::string why = try_point({.rule = "Somebody leads", .steps = 8}).why;
   EXPECT_EQ(why, "Expected progress in 8 steps without faults, but no leader committed an entry.");
 }
@@ -144,7 +144,7 @@ class InPlaceOf {
   platform::Descriptor own_;
 };
 
-TEST(Judge, OpensALostRunAtItsLastStepAndTakesLines) {
+TEST(Judge, OpensAFailedRunAtItsLastStepAndReadsCommands) {
   const platform::TempDirectory scratch;
   const std::string folder = scratch.folder() + "/";
   ASSERT_TRUE(platform::write_file(folder + "lost.orrery", of_two_majorities().run));

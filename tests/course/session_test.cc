@@ -109,7 +109,7 @@ TEST_F(BesideTheScript, ASnapshotThatCannotBeWrittenIsNotCalledSaved) {
   EXPECT_EQ(printed_, "");
 }
 
-TEST_F(BesideTheScript, OnlyALabCanBeGuidedThrough) {
+TEST_F(BesideTheScript, LabCommandsAreRefusedInAPlainScript) {
   write("scripts/main.crank", "again\n");
   EXPECT_NE(play("scripts/main.crank").find("main.crank:1:1: this command works only in a lab"),
             std::string::npos);

@@ -36,7 +36,7 @@ TEST(SharedPage, FetchesNothing) {
   EXPECT_NE(page.find("All invariants hold."), std::string::npos);
 }
 
-TEST(SharedPage, NamesWhatIsBroken) {
+TEST(SharedPage, NamesTheViolatedInvariant) {
   const std::string page = shared_page(
       "run", played({"cluster 1 --bug compact_drops_tombstone_at_rev",
                      "until leader != none within 5s", "put k 1", "del k", "compact 3", "settle"}));
@@ -44,7 +44,7 @@ TEST(SharedPage, NamesWhatIsBroken) {
 }
 
 // No invariant covers an external program's results, so the user who saved the run supplies the description.
-TEST(SharedPage, TellsWhatIsWrongWhereNoInvariantDoes) {
+TEST(SharedPage, ShowsTheUsersDescriptionIfNoInvariantIsViolated) {
   sim::Timeline run = played({"cluster 1", "until leader != none within 5s"});
   const std::size_t fault = run.position() + 1;
   run.begin_command("# The fault: crash n1");
@@ -59,7 +59,7 @@ TEST(SharedPage, TellsWhatIsWrongWhereNoInvariantDoes) {
   EXPECT_EQ(moment_that_matters(run), fault);
 }
 
-TEST(EmbeddedRun, WhatIsNoPageIsARun) {
+TEST(EmbeddedRun, IsExtractedFromAPageAndAPlainRunIsLeftAlone) {
   EXPECT_EQ(script::run_within("orrery 1\n"), "orrery 1\n");
   const std::string page = "<!doctype html>\n<p>" + script::embed_run("a <b> & \"c\"\n") + "</p>";
   EXPECT_EQ(script::run_within(page), "a <b> & \"c\"\n");

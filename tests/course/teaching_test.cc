@@ -29,7 +29,7 @@ std::string key_in(const std::string& page) {
 
 class TeachersPage : public testing::TestWithParam<std::string> {};
 
-TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
+TEST_P(TeachersPage, HasASolutionThatReachesEveryGoal) {
   const std::string key = key_in(platform::read_file(kPages + GetParam() + ".md").value_or(""));
   ASSERT_FALSE(key.empty());
   const std::string file =

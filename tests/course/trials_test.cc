@@ -42,13 +42,13 @@ Score score(std::size_t part, const std::string& line) {
   return {.caught = broken(true), .accused = broken(false)};
 }
 
-TEST(Trials, AInvariantThatComparesWhatCanBeComparedIsJust) {
+TEST(MutantTrials, AnInvariantThatComparesEqualRevisionsHasNoFalseAlarms) {
   EXPECT_EQ(score(0, "always same: all m: hashkv(m)@(m.rev) == hashkv(leader)@(m.rev)"),
             (Score{.caught = 2, .accused = 0}));
 }
 
 // So a public folder of labs needs none.
-TEST(Trials, TheKeyMayLieElsewhere) {
+TEST(MutantTrials, TheSolutionFolderCanBeElsewhere) {
   namespace fs = std::filesystem;
   const std::string keys = testing::TempDir() + "orrery-keys-" + std::to_string(::getpid());
   fs::create_directories(keys + "/20-hunt/mutants");
@@ -65,19 +65,19 @@ TEST(Trials, TheKeyMayLieElsewhere) {
   EXPECT_EQ(none->size(), 0U);
 }
 
-TEST(Trials, AInvariantInAHurryAccusesTheInnocent) {
+TEST(MutantTrials, AnInvariantThatIgnoresLagHasFalseAlarms) {
   const Score hasty = score(0, "always same: all m: m.rev == leader.rev");
   EXPECT_EQ(hasty, (Score{.caught = 2, .accused = 3}));
 }
 
-TEST(Trials, AWeakInvariantMissesARun) {
+TEST(MutantTrials, AWeakInvariantMissesARun) {
   const std::string weak =
       "always once: all w in watches: w.events == 0 or "
       "w.events <= max(w.revisions) - min(w.revisions) + 1";
   EXPECT_EQ(score(1, weak), (Score{.caught = 1, .accused = 0}));
 }
 
-TEST(Trials, TheScoreSaysWhatWasCaughtAndWhoWasAccused) {
+TEST(MutantTrials, TheScoreCountsDetectionsAndFalseAlarms) {
   const TrialResult caught{.trial = {.file = {}, .is_bad = true, .what = {}}, .invariant = "mine"};
   const TrialResult missed{.trial = {.file = {}, .is_bad = true, .what = {}}, .invariant = {}};
   const TrialResult accused{.trial = {.file = {}, .is_bad = false, .what = {}},
@@ -87,7 +87,7 @@ TEST(Trials, TheScoreSaysWhatWasCaughtAndWhoWasAccused) {
             "correct runs.");
 }
 
-TEST(Trials, APartWithoutRunsAsksForNoInvariants) {
+TEST(MutantTrials, APartWithoutMutantsHasNoTrials) {
   const auto none = trials_of(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch/", 0);
   ASSERT_TRUE(none);
   EXPECT_TRUE(none->empty());

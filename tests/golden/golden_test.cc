@@ -38,7 +38,7 @@ void go_to_fresh_folder() {
   std::filesystem::current_path(folder);
 }
 
-TEST_P(Golden, PrintsWhatStandsInTheFile) {
+TEST_P(Golden, PrintsTheExpectedOutput) {
   go_to_fresh_folder();
   auto play = ScriptPlayer::open(kFolder + "/" + GetParam());
   ASSERT_TRUE(play) << play.error().detail;
@@ -51,7 +51,7 @@ TEST_P(Golden, PrintsWhatStandsInTheFile) {
   EXPECT_GT(play->held(), 0U);
 }
 
-TEST_P(Golden, RewrittenIsTheSameFile) {
+TEST_P(Golden, RewritingChangesNothing) {
   go_to_fresh_folder();
   const auto bytes = platform::read_file(kFolder + "/" + GetParam());
   ASSERT_TRUE(bytes);
@@ -70,7 +70,7 @@ INSTANTIATE_TEST_SUITE_P(Scripts, Golden, testing::ValuesIn(scripts()), [](const
   return name;
 });
 
-TEST(Museum, EveryScriptHasATwinWithoutTheKnownBug) {
+TEST(Museum, EveryScriptHasATwinWithoutTheBug) {
   for (const std::string& name : platform::names_in(kFolder + "/museum")) {
     if (!name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
     const std::string twin = name.substr(0, name.size() - 6) + "-fixed.crank";
@@ -78,7 +78,7 @@ TEST(Museum, EveryScriptHasATwinWithoutTheKnownBug) {
   }
 }
 
-TEST(Museum, ItsPageIsMadeOfItsTableAndItsScripts) {
+TEST(Museum, ItsPageMatchesTheBugTableAndScripts) {
   const auto page = bug_catalog::museum_page(kFolder + "/museum");
   ASSERT_TRUE(page) << page.error().detail;
   EXPECT_EQ(platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/museum.md").value_or(""),

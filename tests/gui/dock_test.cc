@@ -275,7 +275,7 @@ TEST(Debugger, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
   EXPECT_EQ(told.at(u"frames"_s).size(), 3U);
 }
 
-TEST(Debugger, WhatIsNotSeenIsNotDrawn) {
+TEST(Debugger, AHiddenPanelIsNotDrawn) {
   testing::application();
   Session session;
   const Theme theme;

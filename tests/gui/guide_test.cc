@@ -122,7 +122,7 @@ TEST(GuideOfALab, ProvesAnAnswerStepByStepAndThenSaysWhoWasRight) {
   EXPECT_FALSE(is_seen(&guide.verdict()));
 }
 
-TEST(GuideOfALab, GivesTheCrankToItsReaderAndSaysWhenTheTaskIsDone) {
+TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {
   Student hands;
   hands.go_on_to_task();
   Guide& guide = hands.guide();
@@ -166,7 +166,7 @@ TEST(GuideOfALab, ATaskCanBeLeftOpenAndItSaysSo) {
 }
 
 // Nothing happens between the question and the task: the reader himself makes the proof.
-TEST(GuideOfALab, AOperationProvesWhatWasAskedBeforeIt) {
+TEST(GuideOfALab, AnOperationRevealsTheAnswerToTheQuestionBeforeIt) {
   Student hands;
   hands.session().begin_part(1);
   ProgramApi::settle();
@@ -261,7 +261,7 @@ crash n1
 goal n1.status == down
 )";
 
-TEST(GuideOfALab, WhatIsToBeDoneIsSeenWhereTextAndTaskDontFit) {
+TEST(GuideOfALab, TheTaskStaysVisibleWhenTheTextDoesNotFit) {
   const QString many = u"One member leads, and the others copy what it writes. "_s.repeated(12);
   Student hands(QString::fromLatin1(kLongPart).arg(many).toUtf8().constData());
   hands.go_on_to_task();

@@ -137,7 +137,7 @@ TEST(DockLayout, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
   }
 }
 
-TEST(DockLayout, WhatIsNoPlanIsRefusedAsAWhole) {
+TEST(DockLayout, AnInvalidLayoutIsRefusedAsAWhole) {
   const Area root = root_of(*find_layout("debugger")->layout);
   const QStringList known = all_panels_of(root);
   const QByteArray good = to_bytes({.root = root});
@@ -168,7 +168,7 @@ TEST(DockLayout, WhatIsNoPlanIsRefusedAsAWhole) {
   }
 }
 
-TEST(DockLayout, StacksFillTheRoomAndNeverLieOnEachOther) {
+TEST(DockLayout, StacksFillTheAreaWithoutOverlapping) {
   for (const LayoutSpec& layout : layouts()) {
     const Area root = root_of(layout, true);
     for (const QRect& room : {kFreePlace, QRect(8, 8, 1264, 600), QRect(0, 0, 500, 300)}) {

@@ -36,7 +36,7 @@ class Etcdctl : public testing::WithEtcdctl {
   }
 };
 
-TEST_F(Etcdctl, HearsFromOneMemberWhatEtcdSays) {
+TEST_F(Etcdctl, GetsEtcdsRecordedResponsesFromOneMember) {
   if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   Serving serving("--as v3.4.23 --listen-client-port 0");
 
@@ -47,7 +47,7 @@ TEST_F(Etcdctl, HearsFromOneMemberWhatEtcdSays) {
   EXPECT_EQ(serving.end(), 0);
 }
 
-TEST_F(Etcdctl, HearsFromThreeMembersWhatEtcdSaysAndTheSessionPlaysAgain) {
+TEST_F(Etcdctl, GetsEtcdsRecordedResponsesFromThreeMembersAndTheRunReplays) {
   if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   const std::string file =
       (std::filesystem::temp_directory_path() / ("door-" + std::to_string(::getpid()))).string() +
@@ -85,7 +85,7 @@ TEST_F(Etcdctl, WhatWasAcknowledgedIsThereAfterAKillAndARestart) {
   EXPECT_EQ(ctl(again, "put a 3").words, "OK\n");
 }
 
-TEST_F(Etcdctl, AStockEtcdGoesOnFromTheDataDirectory) {
+TEST_F(Etcdctl, UpstreamEtcdContinuesFromTheDataDirectory) {
   const TempDirectory folder;
   Serving serving("--as v3.4.23 --listen-client-port 0 --data-dir '" + folder.path() + "'");
   EXPECT_EQ(ctl(serving, "put a 1").words, "OK\n");
@@ -135,20 +135,20 @@ TEST_F(Etcdctl, TheMonitorSeesAuthRevisionsThatDiffer) {
   }
 }
 
-TEST(ProgramEtcd, WhoIsNoneOfTheNamedMembersIsRefused) {
+TEST(ProgramEtcd, AMemberMissingFromTheInitialClusterIsRefused) {
   const Output ran = shell(std::string("'") + ORRERY_PROGRAM +
                            "' etcd --initial-cluster a=http://127.0.0.1:1,b=http://127.0.0.1:2");
   EXPECT_EQ(ran.status, 1);
   EXPECT_NE(ran.words.find("couldn't find local name"), std::string::npos) << ran.words;
 }
 
-TEST(ProgramEtcd, AnAddressForOthersIsRefusedUnlessItIsMeant) {
+TEST(ProgramEtcd, ANonLoopbackAddressNeedsListenAny) {
   const Output ran = shell(std::string("'") + ORRERY_PROGRAM + "' serve --listen-host 0.0.0.0");
   EXPECT_EQ(ran.status, 2);
   EXPECT_NE(ran.words.find("--listen-any"), std::string::npos) << ran.words;
 }
 
-TEST(ProgramEtcd, UnderItsNameItSaysWhatTestSuitesWaitFor) {
+TEST(ProgramEtcd, WhenNamedEtcdItLogsTheReadyLineThatTestSuitesWaitFor) {
   const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   std::filesystem::create_symlink(ORRERY_PROGRAM, folder.path() + "/etcd");

@@ -12,7 +12,7 @@ ExternalClientCommand read_back(const ExternalClientCommand& command) {
   return read.value_or(ExternalClientCommand());
 }
 
-TEST(ExternalClients, EveryCommandIsItsLineReadBack) {
+TEST(ExternalClients, EveryCommandRoundTripsThroughText) {
   rpc::PutRequest put;
   put.key = Blob(std::string_view("a\0b", 3));
   put.value = Blob("two words");
@@ -35,7 +35,7 @@ TEST(ExternalClients, EveryCommandIsItsLineReadBack) {
   for (const ExternalClientCommand& command : commands) EXPECT_EQ(read_back(command), command);
 }
 
-TEST(ExternalClients, WhatIsNoLineOfAExternalClientIsRefused) {
+TEST(ExternalClients, MalformedLinesAreRefused) {
   for (const char* line :
        {"", "guest", "guest x end", "guest 1", "guest 1 end 2", "guest 1 read", "guest 1 read -3",
         "guest 1 n1 ask /etcdserverpb.KV/Put", "guest 1 n1 ask /nothing/Put =",

@@ -67,7 +67,7 @@ TEST(ServerConnection, AnAuthorityMayHaveAScheme) {
   EXPECT_EQ(client.heard(call).reset, 0U);
 }
 
-TEST(ServerConnection, ARequestInManyPiecesIsOne) {
+TEST(ServerConnection, ARequestSplitIntoManyFramesIsReassembled) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kPut), put_bytes(std::string(300'000, 'k')));
@@ -78,7 +78,7 @@ TEST(ServerConnection, ARequestInManyPiecesIsOne) {
   EXPECT_FALSE(client.heard(call).is_over);
 }
 
-TEST(ServerConnection, WhatIsNoCallIsRefused) {
+TEST(ServerConnection, ARequestThatIsNotGrpcIsRefused) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto unknown_method = client.ask("/etcdserverpb.KV/Nothing", put_bytes());
@@ -101,7 +101,7 @@ TEST(ServerConnection, WhatIsNoCallIsRefused) {
 }
 
 // The message's header is enough to refuse it, without waiting for the rest.
-TEST(ServerConnection, AMessageBeyondTheLimitIsRefusedByItsHead) {
+TEST(ServerConnection, AnOversizedMessageIsRefusedFromItsLengthPrefix) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const std::string head{'\0', '\x40', '\0', '\0', '\0'};
@@ -112,7 +112,7 @@ TEST(ServerConnection, AMessageBeyondTheLimitIsRefusedByItsHead) {
             "grpc: received message larger than max (1073741824 vs. 2097152)");
 }
 
-TEST(ServerConnection, BytesThatAreNoHttp2CloseTheConnectionAndNoOther) {
+TEST(ServerConnection, InvalidHttp2ClosesOnlyItsOwnConnection) {
   ServerFixture fixture;
   Http2Client bad(fixture.connect());
   Http2Client good(fixture.connect());
@@ -141,7 +141,7 @@ TEST(ServerConnection, ADeadlineEndsTheCallAndTheWorldIsTold) {
 
 // Told "deadline exceeded" before its own clock has come so far, clientv3 3.4 tries once more: a put would happen
 // twice.
-TEST(ServerConnection, WhoWroteAndIsLateIsNotToldToTryAgain) {
+TEST(ServerConnection, AWriteThatMissesItsDeadlineGetsAnErrorThatClientsDoNotRetry) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto put = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "2S"}});
@@ -154,7 +154,7 @@ TEST(ServerConnection, WhoWroteAndIsLateIsNotToldToTryAgain) {
   EXPECT_EQ(client.heard(get).headers.at("grpc-message"), "context deadline exceeded");
 }
 
-TEST(ServerConnection, WhoIsLateAlreadyIsNotLetIn) {
+TEST(ServerConnection, ARequestPastItsDeadlineIsNotAdmitted) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "0n"}});
@@ -164,7 +164,7 @@ TEST(ServerConnection, WhoIsLateAlreadyIsNotLetIn) {
   EXPECT_TRUE(client.heard(call).is_over);
 }
 
-TEST(ServerConnection, WhoVanishesIsToldToTheWorldCallByCall) {
+TEST(ServerConnection, ADisconnectCancelsEachOpenCall) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   for (int i = 0; i < 5; ++i) (void)client.ask(std::string(kPut), put_bytes());
@@ -181,7 +181,7 @@ TEST(ServerConnection, WhoVanishesIsToldToTheWorldCallByCall) {
   EXPECT_EQ(fixture.server().metrics(1).handled.begin()->second, 6U);
 }
 
-TEST(ServerConnection, StreamsOfAConnectionAreLimitedAsItIsSaid) {
+TEST(ServerConnection, TheStreamLimitIsAdvertised) {
   ServerFixture fixture({.max_concurrent_streams = 2});
   Http2Client client(fixture.connect());
   fixture.exchange(client);
@@ -205,7 +205,7 @@ TEST(ServerConnection, StreamsBeyondTheLimitAreRefused) {
 }
 
 // A restarting informer or a busy proxy leaves many canceled streams behind.
-TEST(ServerConnection, WhoCancelsThousandsOfStreamsIsServedOn) {
+TEST(ServerConnection, AClientThatCancelsThousandsOfStreamsIsStillServed) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   for (int i = 0; i < 3'000; ++i) {
@@ -221,7 +221,7 @@ TEST(ServerConnection, WhoCancelsThousandsOfStreamsIsServedOn) {
   EXPECT_EQ(client.heard(last).headers.at("grpc-status"), "0");
 }
 
-TEST(ServerConnection, WhoPingsTooOftenIsSentAway) {
+TEST(ServerConnection, AClientThatPingsTooOftenIsDisconnected) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   for (int i = 0; i < 3; ++i) client.ping();
@@ -233,7 +233,7 @@ TEST(ServerConnection, WhoPingsTooOftenIsSentAway) {
   EXPECT_TRUE(client.is_closed);
 }
 
-TEST(ServerConnection, WithACallOpenTheLeastTimeBetweenPingsCounts) {
+TEST(ServerConnection, TheMinimumPingIntervalAppliesWhileACallIsOpen) {
   ServerFixture fixture({.keepalive_min_time = std::chrono::nanoseconds(1)});
   Http2Client client(fixture.connect());
   (void)client.ask(std::string(kWatch), watch_bytes(), true);
@@ -245,7 +245,7 @@ TEST(ServerConnection, WithACallOpenTheLeastTimeBetweenPingsCounts) {
   EXPECT_FALSE(client.is_closed);
 }
 
-TEST(ServerConnection, WhoDoesNotAnswerAPingIsGone) {
+TEST(ServerConnection, AClientThatDoesNotAnswerAPingIsDisconnected) {
   ServerFixture fixture(
       {.keepalive_interval = milliseconds(1), .keepalive_timeout = milliseconds(1)});
   const int silent = fixture.connect();
@@ -266,7 +266,7 @@ TEST(ServerConnection, WhoDoesNotAnswerAPingIsGone) {
 }
 
 // Nothing is credited to the world for what the reader has not made room for.
-TEST(ServerConnection, ASlowReaderHoldsBackWhatIsForIt) {
+TEST(ServerConnection, ASlowReaderCausesBackpressure) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kWatch), watch_bytes(), true);
@@ -288,7 +288,7 @@ TEST(ServerConnection, ASlowReaderHoldsBackWhatIsForIt) {
 }
 
 // A keepalive stream that asks and does not read is asked no more.
-TEST(ServerConnection, AKeepAliveStreamHasOneQuestionAtATime) {
+TEST(ServerConnection, AKeepAliveStreamHasOneRequestInFlight) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   std::string many;
@@ -308,7 +308,7 @@ TEST(ServerConnection, AKeepAliveStreamHasOneQuestionAtATime) {
   EXPECT_EQ(client.heard(call).bytes.size(), 100U * message("ok").size());
 }
 
-TEST(ServerConnection, ACertificatesNameIsTheUserAndNoTokenSaysSo) {
+TEST(ServerConnection, ACertificatesNameIsTheUserAndCannotBeForgedWithAToken) {
   ServerFixture fixture;
   Http2Client client(fixture.connect("alice"));
   Http2Client liar(fixture.connect());
@@ -321,7 +321,7 @@ TEST(ServerConnection, ACertificatesNameIsTheUserAndNoTokenSaysSo) {
   EXPECT_EQ(fixture.events<RpcRequest>().at(1).caller.token, "nobody");
 }
 
-TEST(ServerConnection, EventsGoOutInTurnsAndAnswersDoNotWaitForThem) {
+TEST(ServerConnection, WatchEventsAreSentInBatchesAndDoNotDelayResponses) {
   constexpr std::size_t kWatchers = 100;
   ServerFixture fixture;
   std::vector<std::unique_ptr<Http2Client>> watchers;
@@ -368,7 +368,7 @@ TEST(ServerConnection, EventsGoOutInTurnsAndAnswersDoNotWaitForThem) {
 }
 
 // For the thread sanitizer: one thread reads, one answers, one opens and closes connections, and callers vanish.
-TEST(ServerConnection, ThreadsMeetOnlyInTheMailbox) {
+TEST(ServerConnection, ThreadsShareOnlyTheMailbox) {
   ServerFixture fixture;
   std::atomic<bool> over = false;
   std::thread reader([&] {

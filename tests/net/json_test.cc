@@ -75,7 +75,7 @@ class JsonClient {
   std::string heard_;
 };
 
-TEST(Protocol, IsToldByTheFirstBytes) {
+TEST(Protocol, IsDetectedFromTheFirstBytes) {
   EXPECT_EQ(protocol_of("PRI * HTTP/2.0"), Protocol::Grpc);
   EXPECT_EQ(protocol_of("POST /v3/kv/put"), Protocol::Json);
   EXPECT_EQ(protocol_of("GET /version"), Protocol::Pages);
@@ -146,7 +146,7 @@ TEST(Json, APutBecomesACallAndItsAnswerJson) {
   EXPECT_TRUE(client.is_over);
 }
 
-TEST(Json, AnErrorHasItsStatusAndItsWords) {
+TEST(Json, AnErrorHasItsHttpStatusAndMessage) {
   ServerFixture fixture({.version = server::Version::V3_4});
   JsonClient client(fixture);
   client.post("/v3/kv/range", "");
@@ -198,7 +198,7 @@ TEST(Json, AStreamIsReadNoFasterThanItIsAnswered) {
   EXPECT_TRUE(client.body().ends_with("\r\n0\r\n\r\n")) << client.body();
 }
 
-TEST(Json, WhatIsNoRequestEndsThoseOfAStream) {
+TEST(Json, InvalidInputEndsAStreamAfterItsPendingResponses) {
   std::string much;
   for (int i = 0; i < 8; ++i) much += "200\r\n" + std::string(512, ' ') + "\r\n";
   for (const std::string& rest : {std::string("1\r\nx\r\n"), std::string("x\r\n"), much}) {
@@ -217,7 +217,7 @@ TEST(Json, WhatIsNoRequestEndsThoseOfAStream) {
 }
 
 // gRPC's callers may give names that are no UTF-8. etcd's gateway shows a mark for such a byte; libprotobuf, nothing.
-TEST(Json, OfANameThatIsNoTextTheRestIsShown) {
+TEST(Json, InvalidUtf8InANameIsDropped) {
   ServerFixture fixture;
   JsonClient client(fixture);
   client.post("/v3/auth/role/list", "{}");
@@ -229,7 +229,7 @@ TEST(Json, OfANameThatIsNoTextTheRestIsShown) {
   EXPECT_EQ(client.body(), "{\"header\":{},\"roles\":[\"a\"]}");
 }
 
-TEST(Json, AllWhoSpeakItShareTheStreamsOfOneConnection) {
+TEST(Json, AllClientsShareOneStreamLimit) {
   GrpcOptions options;
   options.max_concurrent_streams = 1;
   ServerFixture fixture(options);
@@ -250,7 +250,7 @@ TEST(Json, AllWhoSpeakItShareTheStreamsOfOneConnection) {
   EXPECT_EQ(fixture.events<RpcRequest>().size(), 1U);
 }
 
-TEST(Json, WhatIsNoRequestIsRefused) {
+TEST(Json, AMalformedRequestIsRefused) {
   struct Case {
     const char* path;
     const char* body;
@@ -286,7 +286,7 @@ TEST(Json, ABodyWithoutAProperLengthIsRefused) {
   }
 }
 
-TEST(Json, WhoSaysTooMuchIsSentAway) {
+TEST(Json, OversizedBodiesAndHeadersAreRefused) {
   ServerFixture fixture({.max_request_bytes = 1'000});
   JsonClient loud(fixture);
   loud.say("POST /v3/kv/put HTTP/1.1\r\nContent-Length: 1000000\r\n\r\n");

@@ -139,7 +139,7 @@ TEST_F(SignedTokens, EtcdctlLogsInByEveryMethod) {
   }
 }
 
-TEST_F(SignedTokens, WhatAnotherKeyHasSignedIsRefusedByAllThatAskForAToken) {
+TEST_F(SignedTokens, ATokenSignedWithAnotherKeyIsRefused) {
   for (const auto& [method, key, other] :
        {std::array<std::string, 3>{"RS256", "rsa1.pem", "rsa2.pem"},
         std::array<std::string, 3>{"ES256", "ec256-1.pem", "ec256-2.pem"},
@@ -175,7 +175,7 @@ TEST_F(SignedTokens, WhatAnotherKeyHasSignedIsRefusedByAllThatAskForAToken) {
 }
 
 // If a token could choose the algorithm, anyone could sign one by using the public key as an HMAC secret.
-TEST_F(SignedTokens, TheMethodIsTheServersAndNotTheTokens) {
+TEST_F(SignedTokens, TheServerChoosesTheSigningMethodNotTheToken) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " + flag("RS256", "rsa1.pem"));
   enable(serving.endpoints());
   const auto as_secret = TokenKey::make(
@@ -188,7 +188,7 @@ TEST_F(SignedTokens, TheMethodIsTheServersAndNotTheTokens) {
   expect_refused(get(serving.endpoints(), *forged));
 }
 
-TEST_F(SignedTokens, ATokenIsGoodUntilItsTimeIsOver) {
+TEST_F(SignedTokens, ATokenIsValidUntilItExpires) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " +
                         flag("ES256", "ec256-1.pem", ",ttl=2s"));
   enable(serving.endpoints());
@@ -200,7 +200,7 @@ TEST_F(SignedTokens, ATokenIsGoodUntilItsTimeIsOver) {
   EXPECT_EQ(get(serving.endpoints(), token_of(serving.endpoints())).code, 0);
 }
 
-TEST_F(SignedTokens, ATokenGrowsOldWithTheAuthRevision) {
+TEST_F(SignedTokens, ATokenIsInvalidatedByANewAuthRevision) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " + flag("HS256", "secret1"));
   enable(serving.endpoints());
   const std::string token = token_of(serving.endpoints());
@@ -212,7 +212,7 @@ TEST_F(SignedTokens, ATokenGrowsOldWithTheAuthRevision) {
   EXPECT_EQ(late.words, wire_text(Errc::AuthOldRevision));
 }
 
-TEST_F(SignedTokens, ATokenOutlivesTheProcessAndNotTheKey) {
+TEST_F(SignedTokens, ATokenSurvivesARestartButNotAKeyChange) {
   const std::string arguments =
       "--as v3.4.23 --listen-client-port 0 --data-dir '" + file("data") + "' ";
   std::string token;
@@ -272,7 +272,7 @@ TEST_F(SignedTokens, NeitherKeyNorTokenIsInTheSavedRunAndItPlaysWithoutThem) {
   EXPECT_EQ(replayed.status, 0) << replayed.words;
 }
 
-TEST_F(SignedTokens, AStockEtcdTakesOursAndWeTakeItsOwn) {
+TEST_F(SignedTokens, OrreryAndUpstreamEtcdAcceptEachOthersTokens) {
   for (const auto& [method, key] : {std::array<std::string, 2>{"RS256", "rsa1.pem"},
                                     std::array<std::string, 2>{"PS384", "rsa1.pem"},
                                     std::array<std::string, 2>{"ES512", "ec512-1.pem"},
@@ -295,7 +295,7 @@ TEST_F(SignedTokens, AStockEtcdTakesOursAndWeTakeItsOwn) {
   }
 }
 
-TEST_F(SignedTokens, AFlagThatCannotBeKeptIsRefusedByNameAndFile) {
+TEST_F(SignedTokens, AnInvalidFlagIsRefusedWithItsNameAndFile) {
   struct Row {
     std::string flag;
     std::string said;
@@ -334,7 +334,7 @@ TEST_F(SignedTokens, AFlagThatCannotBeKeptIsRefusedByNameAndFile) {
 }
 
 // The token's end is the host's, whatever the world's clock shows.
-TEST_F(SignedTokens, AreGoodAtAPausedApiToo) {
+TEST_F(SignedTokens, AreValidOnAPausedServerToo) {
   testing::Terminal console(std::string("'") + ORRERY_PROGRAM +
                             "' serve --paused --listen-client-port 0 " + flag("RS256", "rsa1.pem"));
   ASSERT_TRUE(console.shows("ETCDCTL_ENDPOINTS=")) << console.shown();

@@ -40,7 +40,7 @@ TEST(GrpcFlags, TimesAreWrittenAsInGo) {
   }
 }
 
-TEST(GrpcFlags, ATimeOfNothingLeavesItToGrpc) {
+TEST(GrpcFlags, ZeroSelectsGrpcsDefault) {
   const auto options =
       etcd::grpc_options_of({.keepalive_min_time = "0", .keepalive_interval = "0"});
   ASSERT_TRUE(options);
@@ -48,7 +48,7 @@ TEST(GrpcFlags, ATimeOfNothingLeavesItToGrpc) {
   EXPECT_EQ(options->keepalive_interval, std::chrono::hours(2));
 }
 
-TEST(GrpcFlags, WhatIsNoTimeIsRefusedByBothCommands) {
+TEST(GrpcFlags, AnInvalidDurationIsRefusedByBothCommands) {
   for (const char* command : {"serve", "etcd"}) {
     const Output ran = testing::shell(std::string("'") + ORRERY_PROGRAM + "' " + command +
                                       " --grpc-keepalive-min-time soon");
@@ -59,7 +59,7 @@ TEST(GrpcFlags, WhatIsNoTimeIsRefusedByBothCommands) {
   }
 }
 
-TEST(GrpcFlags, ConnectionsAreHeldToThem) {
+TEST(GrpcFlags, StreamAndPingLimitsAreEnforced) {
   const testing::Serving serving(
       "--listen-client-port 0 --max-concurrent-streams 3 --grpc-keepalive-min-time 1h");
   Http2Client client(connect_to(serving.endpoints()));

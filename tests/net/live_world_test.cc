@@ -65,7 +65,7 @@ TEST(LiveWorld, AWatchHearsOfEveryWrite) {
 // units: bytes. More than a stream's window and the write quota behind it, beside 128 slots of the event channel.
 constexpr std::size_t kLarge = 8'192;
 
-TEST(LiveWorld, WhoStopsReadingMakesAVictimAndHearsEverythingLater) {
+TEST(LiveWorld, AClientThatStopsReadingBecomesAVictimAndLaterGetsAllEvents) {
   Callers callers;
   const Ticket watch = callers.watch("a");
 
@@ -114,7 +114,7 @@ TEST(LiveWorld, AClosedStreamWithVictimsLeavesNothingBehind) {
   EXPECT_TRUE(sim::event_queue_violations(callers.world()).empty());
 }
 
-TEST(LiveWorld, WhoGoesAwayIsNotWaitedFor) {
+TEST(LiveWorld, TheServerDoesNotWaitForADisconnectedClient) {
   Callers callers(3);
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 1, .survivors = {}}));
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 2, .survivors = {}}));
@@ -142,7 +142,7 @@ TEST(LiveWorld, CallersOfAMemberThatDiesAreTold) {
   EXPECT_EQ(callers.answer_to(put)->error, Error(fail(Errc::Stopped).value()));
 }
 
-TEST(LiveWorld, WhoNeedsALeaderIsRefusedWithoutOne) {
+TEST(LiveWorld, ARequestThatRequiresALeaderIsRefusedWithoutOne) {
   Callers callers(3);
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 1, .survivors = {}}));
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 2, .survivors = {}}));
@@ -156,7 +156,7 @@ TEST(LiveWorld, WhoNeedsALeaderIsRefusedWithoutOne) {
   EXPECT_EQ(callers.answer_to(9'000'000)->error, Error(fail(Errc::NoLeader).value()));
 }
 
-TEST(LiveWorld, CallersThatWereThereLeaveNoClientBehind) {
+TEST(LiveWorld, DisconnectedClientsAreRemoved) {
   Callers callers;
   for (int i = 0; i < 300; ++i) {
     callers.connect("connection " + std::to_string(i));
@@ -193,7 +193,7 @@ TEST(LiveWorld, AConnectionKeepsItsNameAndNoOtherGetsIt) {
   EXPECT_TRUE(sim::event_queue_violations(callers.world()).empty());
 }
 
-TEST(LiveWorld, ACallerStaysUntilItsLastWordsHaveArrived) {
+TEST(LiveWorld, AClientIsRemovedOnlyAfterItsLastMessageArrives) {
   Callers callers;
   const Ticket watch = callers.watch("a");
   const sim::ChannelId link{server::client_address(101), server::member_address(1),
@@ -284,7 +284,7 @@ TEST(LiveWorld, From35OnARecordHoldsNoPassword) {
   EXPECT_EQ(file.find(base64("a-secret-word").substr(0, 12)), std::string::npos);
 }
 
-TEST(LiveWorld, ATokenOpensWhatItsUserMay) {
+TEST(LiveWorld, ATokenGrantsItsUsersPermissions) {
   Callers callers;
   rpc::AuthUserAddRequest add;
   add.name = "root";
@@ -308,7 +308,7 @@ TEST(LiveWorld, ATokenOpensWhatItsUserMay) {
 }
 
 // As Kubernetes' API server asks for it, so that it knows how new its copy is.
-TEST(LiveWorld, AQuietWatchHearsHowFarTheMemberIs) {
+TEST(LiveWorld, AnIdleWatchGetsProgressNotifications) {
   Callers callers(1, server::Version::V3_6);
   const Ticket watch = new_ticket();
   rpc::WatchCreateRequest request;
@@ -332,7 +332,7 @@ TEST(LiveWorld, AQuietWatchHearsHowFarTheMemberIs) {
   EXPECT_EQ(callers.told_to(watch).size(), 3U);
 }
 
-TEST(LiveWorld, ARunWithNoticesIsTheSameWhenItIsPlayedAgain) {
+TEST(LiveWorld, ARunWithProgressNotificationsReplays) {
   sim::WorldConfig config = testing::live_config(1, server::Version::V3_6);
   config.settings.watches.progress_interval = seconds(1);
   LiveWorld live(config, true);

@@ -51,7 +51,7 @@ void call_some(const std::string& endpoints) {
 
 class Metrics : public testing::WithEtcdctl {};
 
-TEST_F(Metrics, EachOfEtcdsNamesHasItsTypeThere) {
+TEST_F(Metrics, EachMetricHasEtcdsNameAndType) {
   if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   const upstream::TempDirectory folder("metrics");
   upstream::Options options;
@@ -111,7 +111,7 @@ TEST_F(Metrics, PutsAndDeletesAreCountedByTheMembersThatApplyThem) {
 }
 
 // Dashboards look for every name that etcd has, and alerts must not take a guess for a measurement.
-TEST_F(Metrics, WhatIsCountedHasANumberAndTheRestHasNone) {
+TEST_F(Metrics, MeasuredMetricsHaveValuesAndTheOthersAreNaN) {
   const Serving serving("--as v3.6.4 --listen-client-port 0");
   const std::string at = serving.endpoints();
   EXPECT_EQ(ctl(at, "lease grant 60").status, 0);
@@ -143,7 +143,7 @@ class Prometheus : public Metrics {
 };
 
 // Its exit status: 1 = it cannot be read, 3 = names that it finds ugly; etcd has such names.
-TEST_F(Prometheus, PromtoolReadsThePageAndFindsNoNameOfOursUgly) {
+TEST_F(Prometheus, PromtoolAcceptsThePageAndOrrerysOwnNames) {
   const Serving serving("--listen-client-port 0");
   call_some(serving.endpoints());
   const TempDirectory folder;
@@ -163,7 +163,7 @@ TEST_F(Prometheus, PromtoolReadsThePageAndFindsNoNameOfOursUgly) {
   EXPECT_EQ(checked.words.find("orrery_"), std::string::npos) << checked.words;
 }
 
-TEST_F(Prometheus, ARealOneScrapesEveryMember) {
+TEST_F(Prometheus, ARealPrometheusScrapesEveryMember) {
   const Serving serving("--members 3 --listen-client-port 0,0,0");
   const TempDirectory folder;
   std::filesystem::create_directories(folder.path());

@@ -131,7 +131,7 @@ TEST_F(MirroredByStock, EveryScriptOfClientsAloneIsAnsweredAsByTheModel) {
 }
 
 // Upstream 3.4.23 has this bug (etcd #18089), so only the model with the bug agrees with it.
-TEST_F(MirroredByStock, AKnownBugThatTheClusterHasIsADifferenceUnlessTheModelHasItToo) {
+TEST_F(MirroredByStock, ABugOfTheRealClusterIsADifferenceUnlessTheModelHasItToo) {
   const std::string story =
       "until leader != none within 5s\nput a 1\ndel a\nput b 1\ncompact 3 --physical\n"
       "watch a --rev=3\nput a 2\n";
@@ -285,7 +285,7 @@ TEST_F(Mirrored, ProgramsAreComparedCallByCall) {
   }
 }
 
-TEST_F(Mirrored, ANameForCallsAsNobodyOpensAClusterThatAsksForOne) {
+TEST_F(Mirrored, TheUserFlagAuthenticatesCallsThatNameNoUser) {
   const Serving serving("--as v3.4.23 --listen-client-port 0");
   const std::string enable =
       "cluster 1 --as v3.4.23\nuser add root:pw\nuser grant-role root root\n"
@@ -301,7 +301,7 @@ TEST_F(Mirrored, ANameForCallsAsNobodyOpensAClusterThatAsksForOne) {
   EXPECT_EQ(as_root.status, 0) << as_root.words;
 }
 
-TEST_F(Mirrored, WhatCannotBeBegunSaysWhy) {
+TEST_F(Mirrored, AFailureToStartGivesItsReason) {
   const std::string silent = testing::reserve_address();
   const Output missing = mirror("/nonexistent.crank", silent);
   EXPECT_EQ(missing.status, 2);

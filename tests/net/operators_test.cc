@@ -55,7 +55,7 @@ class Operators : public testing::Others {
   }
 };
 
-TEST_F(Operators, ALearnerIsWellButNotReady) {
+TEST_F(Operators, ALearnerIsLiveButNotReady) {
   start_with_flags(0, 1, "--as v3.7.0");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const std::string learner = R"({"peerURLs":["http://)" + peers_[1] + R"("],"isLearner":true})";
@@ -99,7 +99,7 @@ TEST_F(Operators, MetricsAndHealthAreShownBeforeThereIsALeader) {
   EXPECT_EQ(answer(watched, "GET /livez"), "200 ok\n");
 }
 
-TEST_F(Operators, PeersAddressesTakeGrpcUntil35) {
+TEST_F(Operators, PeerUrlsServeGrpcUntil35) {
   start_with_flags(0, 1, "--as v3.5.21");
   start_with_flags(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
@@ -153,7 +153,7 @@ TEST_F(Operators, AStoreWithKeysOfEtcd2IsRefusedBy36) {
   EXPECT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
 }
 
-TEST_F(Operators, PagesOfHealthCameWithAPatch) {
+TEST_F(Operators, LivezAndReadyzExistSinceTheirPatch) {
   start_with_flags(0, 1, "--as v3.4.28");
   start_with_flags(1, 2, "--as v3.4.29 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
@@ -193,7 +193,7 @@ TEST_F(Operators, Base64MayHaveLineBreaks) {
               HasSubstr("illegal base64 data at input byte 4"));
 }
 
-TEST(OperatorsFlags, OfAnotherReleaseAreTakenIfNoneIsNamed) {
+TEST(OperatorsFlags, FlagsOfOtherReleasesAreAcceptedIfNoReleaseIsNamed) {
   const auto run = [](const std::string& arguments) {
     return shell(std::string("'") + ORRERY_PROGRAM + "' etcd " + arguments + " --version");
   };
@@ -211,7 +211,7 @@ TEST(OperatorsFlags, OfAnotherReleaseAreTakenIfNoneIsNamed) {
 }
 
 // The log is not there yet, so the terminal has the reason.
-TEST(OperatorsFlags, ALogThatCannotBeIsRefusedWhereItIsSeen) {
+TEST(OperatorsFlags, AnInvalidLogConfigurationIsReportedOnTheTerminal) {
   const testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/log";

@@ -20,7 +20,7 @@ using testing::TempDirectory;
 
 constexpr const char* kOk = "200 ok\n";
 
-TEST(Pages, HealthIsToldAsTheReleaseDoes) {
+TEST(Pages, HealthResponsesMatchTheRelease) {
   const TempDirectory folder;
   const Etcd old(folder.path(), kAnyPort + "--data-dir a --as v3.4.23");
   const Etcd now(folder.path(), kAnyPort + "--data-dir b");
@@ -48,7 +48,7 @@ TEST(Pages, HealthIsToldAsTheReleaseDoes) {
   EXPECT_EQ(answer(after, "GET /livez/non_learner"), "404 404 page not found\n");
 }
 
-TEST(Pages, AFullStoreIsIllUnlessSomebodyPassesOverThat) {
+TEST(Pages, AFullStoreIsUnhealthyUnlessTheAlarmIsExcluded) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--quota-backend-bytes=60000");
   const std::string at = etcd.endpoint();
@@ -89,7 +89,7 @@ TEST(Pages, HostsAndOriginsAreThoseOfTheFlags) {
   EXPECT_EQ(other.find("Access-Control-Allow-Origin"), std::string::npos) << other;
 }
 
-TEST(Pages, VariablesTellHowTheProcessWasCalledAndWhatRaftBelieves) {
+TEST(Pages, DebugVarsShowTheCommandLineAndRaftStatus) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--name 'a \"b\"'");
 
@@ -112,7 +112,7 @@ TEST(Pages, TheGatewayIsThereUnderItsOldNameToo) {
   EXPECT_EQ(answer(without.endpoint(), "GET /v3/kv/range"), "404 404 page not found\n");
 }
 
-TEST(Pages, HttpHasAddressesOfItsOwnIfItIsTold) {
+TEST(Pages, HttpCanHaveItsOwnListenUrls) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--listen-client-http-urls http://127.0.0.1:0");
   ASSERT_TRUE(etcd.says(R"("traffic":"grpc",)")) << etcd.words();
@@ -160,7 +160,7 @@ TEST(Pages, APageInABrowserWatchesOverAWebSocket) {
 }
 
 // The gateway of 3.6 says in JSON what those before it say as text.
-TEST(Pages, WhatTheGatewayDoesNotKnowItRefusesInItsReleasesWords) {
+TEST(Pages, TheGatewayRefusesUnknownPathsAsItsReleaseDoes) {
   const TempDirectory folder;
   const Etcd older(folder.path(), kAnyPort + "--data-dir a --as v3.5.21");
   const Etcd newer(folder.path(), kAnyPort + "--data-dir b --as v3.6.4");

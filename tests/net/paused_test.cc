@@ -37,7 +37,7 @@ class Paused : public testing::WithEtcdctl {
 constexpr int kMostSteps = 500;
 constexpr int kEndMillis = 20'000;  // units: milliseconds
 
-TEST_F(Paused, ACallHangsUntilItsMessagesAreCrankedByHand) {
+TEST_F(Paused, ACallWaitsUntilTheUserStepsItsMessages) {
   const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/paused.orrery";
@@ -72,7 +72,7 @@ TEST_F(Paused, ACallHangsUntilItsMessagesAreCrankedByHand) {
   EXPECT_EQ(replayed.status, 0) << replayed.words;
 }
 
-TEST_F(Paused, AnEndedCallAndALateOneAreActionsToo) {
+TEST_F(Paused, ACanceledRequestIsAStepAndMayStillTakeEffect) {
   Terminal console(serve("--listen-client-port 0"));
   const std::string endpoints = endpoints_of(console);
 
@@ -89,7 +89,7 @@ TEST_F(Paused, AnEndedCallAndALateOneAreActionsToo) {
   EXPECT_TRUE(console.shows("a\r\n1\r\n")) << console.shown();
 }
 
-TEST_F(Paused, WhoLooksAtThePastDisturbsNobody) {
+TEST_F(Paused, ViewingThePastDoesNotAffectClients) {
   Terminal console(serve("--listen-client-port 0"));
   const std::string endpoints = endpoints_of(console);
   Background first(ctl(endpoints, "--command-timeout=10m put a 1"));
@@ -112,7 +112,7 @@ TEST_F(Paused, WhoLooksAtThePastDisturbsNobody) {
   EXPECT_EQ(second.end().words, "OK\n");
 }
 
-TEST_F(Paused, TheApiMovesAndWhoeverWaitedIsSentAway) {
+TEST_F(Paused, MovingTheApiServerFailsTheWaitingCalls) {
   Terminal console(serve("--listen-client-port 0"));
   const std::string endpoints = endpoints_of(console);
   // A write is not tried again by clientv3.
@@ -132,7 +132,7 @@ TEST_F(Paused, TheApiMovesAndWhoeverWaitedIsSentAway) {
   EXPECT_EQ(again.end().words, "OK\n");
 }
 
-TEST_F(Paused, WhereAMemberIsDownNobodyListens) {
+TEST_F(Paused, AMemberThatIsDownDoesNotListen) {
   Terminal console(serve("--members 3 --listen-client-port 0,0,0"));
   const std::string endpoints = endpoints_of(console);
   const std::string first = endpoints.substr(0, endpoints.find(','));
@@ -178,7 +178,7 @@ TEST_F(Paused, AStreamThatWantsALeaderEndsWhenThereIsNone) {
   EXPECT_NE(ended.words.find("etcdserver: no leader"), std::string::npos) << ended.words;
 }
 
-TEST_F(Paused, AConsoleOpensAndClosesAApi) {
+TEST_F(Paused, TheConsoleOpensAndClosesTheApiServer) {
   Terminal console(std::string("'") + ORRERY_PROGRAM + "' console");
   console.type("settle");
   console.type("listen close");
@@ -193,7 +193,7 @@ TEST_F(Paused, AConsoleOpensAndClosesAApi) {
   EXPECT_TRUE(console.shows("the API server has stopped")) << console.shown();
 }
 
-TEST(PausedServe, KeepsNoFilesOfTheHosts) {
+TEST(PausedServe, RefusesADataDirectory) {
   const Output ran = shell(serve("--data-dir /nonexistent --listen-client-port 0"));
   EXPECT_EQ(ran.status, 2);
   EXPECT_NE(ran.words.find("--data-dir"), std::string::npos) << ran.words;

@@ -341,7 +341,7 @@ TEST(Permissions, TheTableHoldsWithoutATransport) {
 }
 
 // The expected answers below are those of the upstream releases.
-TEST(Permissions, EachPatchAsksWhoAsksAsItsReleaseDoes) {
+TEST(Permissions, EachPatchReleaseChecksCallersAsUpstreamDoes) {
   const auto codes_of = [](const std::string& release, const std::string& call) {
     const Serving serving(text("--as {} --listen-client-port 0", release));
     GrpcClient caller(serving.endpoints());
@@ -381,7 +381,7 @@ TEST(Permissions, TheTableHoldsOverGrpcAndNamesEveryMethod) {
 
 class BesideRelease : public ::testing::TestWithParam<const char*> {};
 
-TEST_P(BesideRelease, EveryMethodAnswersEveryKindOfCallerAsAStockEtcdDoes) {
+TEST_P(BesideRelease, EveryMethodAnswersEveryKindOfCallerAsUpstreamEtcdDoes) {
   const std::string release = GetParam();
   if (const std::string why = upstream::unavailable(release); !why.empty()) GTEST_SKIP() << why;
   const upstream::TempDirectory folder("permissions");

@@ -118,7 +118,7 @@ TEST(LockElectionServices, WithoutALeaseOneIsGranted) {
   EXPECT_EQ(service.callers.world().member(1).running().lessor.leases().size(), 1U);
 }
 
-TEST(LockElectionServices, WhoWaitsNoLongerLeavesNoKeyBehind) {
+TEST(LockElectionServices, ACanceledWaiterLeavesNoKeyBehind) {
   RecipeCallers service;
   service.call(ExtraMethod::Lock, named("m", service.lease(1)));
   const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(2)));
@@ -160,7 +160,7 @@ TEST(LockElectionServices, AnElectionIsWonProclaimedObservedAndResigned) {
   EXPECT_EQ(service.said_to(late)[0].error->detail, "election: not leader");
 }
 
-TEST(LockElectionServices, NobodyLeadsWhereNobodyStands) {
+TEST(LockElectionServices, AnElectionWithoutCandidatesHasNoLeader) {
   RecipeCallers service;
   const Ticket leader = service.call(ExtraMethod::Leader, named("e"));
   const Ticket resign = service.call(ExtraMethod::Resign, named("e"));

@@ -177,7 +177,7 @@ TEST(Reflection, FindsNamesWhereProtobufFindsThem) {
   }
 }
 
-TEST(Reflection, WhatIsNotThereIsNotFound) {
+TEST(Reflection, AnUnknownSymbolIsNotFound) {
   const std::string kNotFound = "5";
 
   EXPECT_EQ(error_of(answer_to(asking(3, "rpc.proto"))), "");
@@ -199,7 +199,7 @@ TEST(Reflection, AnAnswerRepeatsTheRequestAndTheHost) {
   EXPECT_EQ(fields_of(fields.find(6)->second).size(), 11U);
 }
 
-TEST(Reflection, RequestsThatCannotBeAreRefused) {
+TEST(Reflection, InvalidRequestsAreRefused) {
   const Reflection& reflection = Reflection::of_api_server();
 
   EXPECT_EQ(reflection.answer("").error().code, Errc::WrongUse);
@@ -259,7 +259,7 @@ TEST(ReflectionCall, AnEmptyRequestEndsTheStreamAsGrpcGoEndsIt) {
 }
 
 // Three thousand requests are in the first window; their answers would be fifty megabytes.
-TEST(ReflectionCall, WhoDoesNotReadFillsNobodysMemory) {
+TEST(ReflectionCall, AClientThatDoesNotReadCannotExhaustMemory) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   std::string many;
@@ -285,7 +285,7 @@ TEST(ReflectionClients, PythonsGrpcReadsTheServices) {
   EXPECT_NE(ran.words.find("etcdserverpb.KV/Put: OK, revision 2"), std::string::npos) << ran.words;
 }
 
-TEST(ReflectionClients, AStockEtcdHasNone) {
+TEST(ReflectionClients, UpstreamEtcdHasNone) {
   if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   const upstream::TempDirectory place("reflection");
   upstream::Options options;

@@ -48,7 +48,7 @@ class Tls : public testing::WithEtcdctl {
 };
 
 // curl and Go's http client offer both.
-TEST_F(Tls, WhoKnowsHttp1GetsIt) {
+TEST_F(Tls, AlpnPrefersHttp1WhenBothAreOffered) {
   const Serving serving("--listen-client-port 0 " + server_flags());
   const std::string ask = "openssl s_client -connect " + serving.endpoints() + " </dev/null -alpn ";
 
@@ -56,7 +56,7 @@ TEST_F(Tls, WhoKnowsHttp1GetsIt) {
   EXPECT_NE(shell(ask + "h2").words.find("ALPN protocol: h2"), std::string::npos);
 }
 
-TEST_F(Tls, OnePortSpeaksGrpcAndPagesAndNothingPlain) {
+TEST_F(Tls, OnePortServesGrpcAndHttpButNoPlaintext) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " + server_flags());
 
   EXPECT_EQ(ctl(serving, "", "put a 1").words, "OK\n");
@@ -76,7 +76,7 @@ TEST_F(Tls, OnePortSpeaksGrpcAndPagesAndNothingPlain) {
   EXPECT_NE(plain.status, 0);
 }
 
-TEST_F(Tls, WithoutACertificateOfTheCaNobodyComesIn) {
+TEST_F(Tls, AClientWithoutACertificateFromTheCaIsRejected) {
   const Serving serving("--listen-client-port 0 --trusted-ca-file " + file("ca.crt") + " " +
                         server_flags());
 
@@ -85,7 +85,7 @@ TEST_F(Tls, WithoutACertificateOfTheCaNobodyComesIn) {
   EXPECT_EQ(ctl(serving, "bob", "get a --print-value-only").words, "1\n");
 }
 
-TEST_F(Tls, TheCertificatesNameIsTheUserAndATokenGoesBeforeIt) {
+TEST_F(Tls, TheCertificatesNameIsTheUserUnlessThereIsAToken) {
   const Serving serving(
       "--as v3.4.23 --listen-client-port 0 --client-cert-auth --trusted-ca-file " + file("ca.crt") +
       " " + server_flags());
@@ -106,7 +106,7 @@ TEST_F(Tls, TheCertificatesNameIsTheUserAndATokenGoesBeforeIt) {
   EXPECT_EQ(ctl(serving, "bob", "--user root:pw put a 3").words, "OK\n");
 }
 
-TEST_F(Tls, WhoSpeaksHttp1AsWellGetsPagesOverIt) {
+TEST_F(Tls, In34AlpnAlsoPrefersHttp1) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " + server_flags());
   const auto agreed_on = [&](const std::string& offer) {
     return shell("openssl s_client -alpn " + offer + " -connect " + serving.endpoints() +
@@ -118,7 +118,7 @@ TEST_F(Tls, WhoSpeaksHttp1AsWellGetsPagesOverIt) {
   EXPECT_EQ(agreed_on("h2"), "ALPN protocol: h2\n");
 }
 
-TEST_F(Tls, WhoseCertificateIsRevokedComesInNoMoreFromThenOn) {
+TEST_F(Tls, ARevokedCertificateIsRejectedFromThenOn) {
   const auto list = [&](const std::string& first) {
     const Output made =
         shell("cd " + file("") + " && touch index.txt && printf '[ca]\ndefault_ca=c\n[c]\n" +
@@ -158,7 +158,7 @@ TEST_F(Tls, CipherSuitesAreNamedAsInGo) {
       << unknown.words;
 }
 
-TEST_F(Tls, ACertificateOfItsOwnIsMadeOnce) {
+TEST_F(Tls, ASelfSignedCertificateIsGeneratedOnce) {
   const auto made = self_signed(folder_.path() + "/own", {"localhost", "127.0.0.1", "::1"});
   ASSERT_TRUE(made) << made.error().detail;
   const std::string names =
@@ -180,7 +180,7 @@ TEST_F(Tls, ACertificateOfItsOwnIsMadeOnce) {
             "OK\n");
 }
 
-TEST_F(Tls, FilesThatAreNoneAreRefusedByName) {
+TEST_F(Tls, InvalidCertificateFilesAreRefusedByName) {
   const std::string orrery = std::string("'") + ORRERY_PROGRAM + "' serve --listen-client-port 0 ";
 
   const Output missing = shell(orrery + "--cert-file /nonexistent --key-file /nonexistent");
@@ -278,7 +278,7 @@ TEST_F(Tls, AnAddressServesBothIfItIsListedWithBoth) {
             "a\nplain\n");
 }
 
-TEST_F(Tls, WhoIsKeptOutStandsInTheLog) {
+TEST_F(Tls, ARejectedClientIsLogged) {
   const testing::Etcd etcd(folder_.path(),
                            "--listen-client-urls https://127.0.0.1:0 --advertise-client-urls "
                            "https://127.0.0.1:0 --trusted-ca-file " +

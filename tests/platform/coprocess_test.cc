@@ -26,7 +26,7 @@ class Companions : public ::testing::Test {
   }
 };
 
-TEST_F(Companions, AnswerEachLineAndWriteBesideIt) {
+TEST_F(Companions, AnswerEachLineAndKeepStderrSeparate) {
   Coprocess echo = shell("while read -r line; do echo \"$line!\"; echo beside >&2; done");
 
   EXPECT_EQ(echo.ask("a\n", 1).lines, std::vector<std::string>{"a!"});
@@ -43,7 +43,7 @@ TEST_F(Companions, TakeMoreAtOnceThanAPipeHolds) {
   EXPECT_EQ(echo.ask(lines, 5'000).lines.size(), 5'000U);
 }
 
-TEST_F(Companions, EndWithWhatTheySaidLast) {
+TEST_F(Companions, ReportTheirExitStatusAndLastStderr) {
   Coprocess one = shell("read -r line; echo why >&2; exit 3");
 
   const Coprocess::Answers end = one.ask("a\n", 1);
@@ -54,7 +54,7 @@ TEST_F(Companions, EndWithWhatTheySaidLast) {
   EXPECT_EQ(end.beside, "why\n");
 }
 
-TEST_F(Companions, AreEndedWhenTheyComputeWaitOrTalkTooLong) {
+TEST_F(Companions, AreKilledWhenTheyExceedCpuIdleOrOutputLimits) {
   const Coprocess::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
   const Coprocess::Limits short_timeout{.cpu_ms = 20'000, .idle_ms = 40};
   const Coprocess::Limits few_words{.line = 1000};
@@ -65,7 +65,7 @@ TEST_F(Companions, AreEndedWhenTheyComputeWaitOrTalkTooLong) {
             ProcessEnd::Talked);
 }
 
-TEST_F(Companions, HaveTheirLimitsWhateverTheyDoWithTheirStreams) {
+TEST_F(Companions, TheCpuLimitHoldsWhateverTheyDoWithTheirStreams) {
   const Coprocess::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
 
   for (const char* script : {"while :; do echo here >&2; done", "exec 2>&-; while :; do :; done",
@@ -84,7 +84,7 @@ TEST_F(Companions, MayEndBetweenTwoQuestions) {
   EXPECT_EQ(end.status, 3);
 }
 
-TEST_F(Companions, WriteNoFileAndStartNobody) {
+TEST_F(Companions, CannotWriteFilesOrStartPrograms) {
   const std::string file = ::testing::TempDir() + "/companion";
   std::filesystem::remove(file);
   Coprocess one = shell("read -r line; (echo x > " + file + "); echo still there");

@@ -52,7 +52,7 @@ TEST(DataDir, AFolderThatHoldsSomethingIsLeftAlone) {
   EXPECT_EQ(names_in(scratch.folder()), std::vector<std::string>{"letter"});
 }
 
-TEST(DataDir, AMemberIsReplacedThoughTheLastAttemptWasCutOff) {
+TEST(DataDir, AMemberIsReplacedThoughTheLastAttemptWasPartitioned) {
   const TempDirectory scratch;
   const std::string& folder = scratch.folder();
   ASSERT_TRUE(write_data_dir(disk_with("old"), folder));

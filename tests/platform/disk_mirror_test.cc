@@ -127,7 +127,7 @@ TEST(DiskMirror, ASecondProcessIsKeptOut) {
   EXPECT_NE(second.error().detail.find("another process"), std::string::npos);
 }
 
-TEST(DiskMirror, WhatAnAdoptedDiskLosesGoesFromTheHostToo) {
+TEST(DiskMirror, AFileRemovedFromAnAdoptedDiskIsRemovedOnTheHost) {
   const MirrorFolder folder("adopted");
   disk::Disk disk;
   disk.install("member/snap/db", "store");
@@ -198,7 +198,7 @@ class Work {
   std::uint64_t count_ = 0;
 };
 
-TEST(DiskMirror, RandomWorkIsFollowed) {
+TEST(DiskMirror, FollowsRandomDiskOperations) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     SCOPED_TRACE(seed);
     const MirrorFolder folder("random");

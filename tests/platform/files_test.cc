@@ -50,7 +50,7 @@ TEST(Files, WhatIsWrittenIsRead) {
   EXPECT_EQ(folder.count(), 1U);
 }
 
-TEST(Files, WhatHoldsSomebodysDataIsItsOwnersAlone) {
+TEST(Files, APrivateFileIsReadableOnlyByItsOwner) {
   const Folder folder;
   const std::string path = folder.file("a");
   const auto rights = [&] {
@@ -96,7 +96,7 @@ TEST(Files, AFailedWriteLeavesTheOldFileAlone) {
 }
 
 // In a process of its own, whose files the system keeps below a few bytes.
-TEST(Files, AFileThatEndsHalfwayIsNoFile) {
+TEST(Files, AWriteThatFailsHalfwayKeepsTheOldFile) {
   const Folder folder;
   const std::string path = folder.file("a");
   ASSERT_TRUE(write_file(path, "old"));
@@ -116,7 +116,7 @@ TEST(Files, AFileThatEndsHalfwayIsNoFile) {
   EXPECT_EQ(folder.count(), 1U);
 }
 
-TEST(Files, ARewriteKeepsTheRights) {
+TEST(Files, ARewriteKeepsThePermissions) {
   const Folder folder;
   const std::string path = folder.file("a");
   ASSERT_TRUE(write_file(path, "old"));
@@ -129,7 +129,7 @@ TEST(Files, ARewriteKeepsTheRights) {
   EXPECT_EQ(facts.st_mode & 0777U, 0640U);
 }
 
-TEST(Files, AFolderIsWhatStandsBeforeTheLastSlash) {
+TEST(Files, AFolderIsThePathBeforeTheLastSlash) {
   EXPECT_EQ(folder_of("a/b/c"), "a/b/");
   EXPECT_EQ(folder_of("c"), "");
 }

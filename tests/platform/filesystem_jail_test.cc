@@ -52,14 +52,14 @@ class FilesystemJail : public testing::Test {
   std::string folder_;
 };
 
-TEST_F(FilesystemJail, ItsOwnFolderIsAsBefore) {
+TEST_F(FilesystemJail, ItsOwnFolderStaysWritable) {
   EXPECT_TRUE(holds_within([this] { return read_file(folder_ + "/own/mine") == "words"; }));
   EXPECT_TRUE(
       holds_within([this] { return write_file(folder_ + "/own/below/new", "x").has_value(); }));
   EXPECT_TRUE(holds_within([this] { return fs::remove(folder_ + "/own/mine"); }));
 }
 
-TEST_F(FilesystemJail, WhatIsGivenIsReadAndNotWritten) {
+TEST_F(FilesystemJail, GrantedPathsAreReadOnly) {
   EXPECT_TRUE(holds_within([this] { return read_file(folder_ + "/given/lab") == "words"; }));
   EXPECT_TRUE(holds_within([this] { return !write_file(folder_ + "/given/lab", "x"); }));
 }
@@ -76,7 +76,7 @@ TEST_F(FilesystemJail, NoProgramStarts) {
   EXPECT_TRUE(holds_within([] { return ::execl("/bin/true", "true", nullptr) == -1; }));
 }
 
-TEST(Alone, ItOpensNoSocketAndStartsNothing) {
+TEST(ProcessIsolation, TheProcessCanOpenNoSocketAndStartNoProgram) {
   const pid_t child = ::fork();
   if (child == 0) {
     const bool stands = stand_alone();

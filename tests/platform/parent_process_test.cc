@@ -27,7 +27,7 @@ void listen_at(const std::string& path, const Descriptor& socket) {
   EXPECT_EQ(::bind(socket.number(), named, sizeof address), 0);
 }
 
-TEST(Surroundings, TheServiceManagerIsToldWhereItListens) {
+TEST(Surroundings, SystemdIsNotifiedOnItsSocket) {
   const TempDirectory scratch;
   const std::string path = scratch.folder() + "/notify";
   const Descriptor manager(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));

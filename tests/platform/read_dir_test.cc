@@ -68,7 +68,7 @@ TEST(ReadDir, CopiesHoldWhatTheFilesHold) {
   EXPECT_EQ(in_a_row(blocks, 0, blocks.size()).substr(0, folder.store().size()), folder.store());
 }
 
-TEST(ReadDir, WhatBefallsTheFilesLaterChangesNothing) {
+TEST(ReadDir, LaterChangesToTheFilesHaveNoEffect) {
   const FoundFolder folder;
   const auto disk = read_dir(folder.path(), DataDirStorage::InCopies);
   ASSERT_TRUE(disk);

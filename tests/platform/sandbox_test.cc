@@ -13,7 +13,7 @@ std::vector<std::string> shell(const std::string& script) {
   return {"/bin/sh", "-c", script};
 }
 
-TEST(Sandboxed, AProgramsWordsAndItsStatusComeBack) {
+TEST(Sandboxed, AProgramsOutputAndStatusAreReturned) {
   const auto sandboxed = run_sandboxed(shell("echo out; exit 3"), {});
   const auto limited = run_limited(shell("echo out; echo err >&2"), {});
 
@@ -49,7 +49,7 @@ TEST(Sandboxed, AProgramThatIsNotThereIsNamed) {
   EXPECT_EQ(ended.error().detail, "/no/such/program: there is no such program");
 }
 
-TEST(Sandboxed, WhoeverComputesTooLongIsEnded) {
+TEST(Sandboxed, AProgramThatComputesTooLongIsKilled) {
   const auto ended = run_limited(shell("while :; do :; done"), {.cpu_ms = 100});
   const auto kernels = run_limited(shell("ulimit -t"), {.cpu_ms = 5'000});
 
@@ -58,7 +58,7 @@ TEST(Sandboxed, WhoeverComputesTooLongIsEnded) {
   EXPECT_EQ(kernels->printed, "7\n") << "seconds, should nobody watch any more";
 }
 
-TEST(Sandboxed, WhoeverWaitsTooLongIsEndedEvenIfItComputedBefore) {
+TEST(Sandboxed, AProgramThatWaitsTooLongIsKilledEvenIfItComputedBefore) {
   const std::string computes = "i=0; while [ $i -lt 50000 ]; do i=$((i + 1)); done; ";
 
   const auto ended = run_limited(shell(computes + "exec sleep 3"), {.idle_ms = 200});
@@ -67,7 +67,7 @@ TEST(Sandboxed, WhoeverWaitsTooLongIsEndedEvenIfItComputedBefore) {
   EXPECT_EQ(ended->how, ProcessEnd::Waited);
 }
 
-TEST(Sandboxed, WhoeverPrintsTooMuchIsEnded) {
+TEST(Sandboxed, AProgramThatPrintsTooMuchIsKilled) {
   const auto ended = run_limited(shell("while :; do echo words; done"), {.printed = 1'000});
 
   ASSERT_TRUE(ended);
@@ -75,7 +75,7 @@ TEST(Sandboxed, WhoeverPrintsTooMuchIsEnded) {
   EXPECT_EQ(ended->printed.size(), 1'000U);
 }
 
-TEST(Sandboxed, NoFileGrowsBeyondItsLimitAndNoProgramDoes) {
+TEST(Sandboxed, FileSizeAndMemoryAreLimited) {
   const TempDirectory scratch;
   const std::string file = scratch.folder() + "/file";
 
@@ -92,7 +92,7 @@ TEST(Sandboxed, NoFileGrowsBeyondItsLimitAndNoProgramDoes) {
 }
 
 // As a compiler does that works for a stranger.
-TEST(Sandboxed, AProgramThatStartsOthersStaysInItsRoomsWithThem) {
+TEST(Sandboxed, ChildProcessesInheritTheFilesystemLimits) {
   const TempDirectory own;
   const TempDirectory others;
   ASSERT_TRUE(write_file(own.folder() + "/mine", "my words"));

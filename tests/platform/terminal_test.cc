@@ -68,7 +68,7 @@ std::string on_terminal(const std::string& keys, Child&& child) {
   return out;
 }
 
-TEST(Terminal, ItsFactsAreTheSystems) {
+TEST(Terminal, ReportsTerminalColorSupportAndWidth) {
   const std::string out = on_terminal("", [] {
     std::printf("%d %d %u", is_terminal(StandardStream::Out), wants_colour(StandardStream::Out),
                 terminal_width(StandardStream::Out));
@@ -82,7 +82,7 @@ TEST(Terminal, ItsFactsAreTheSystems) {
   EXPECT_EQ(plain, "0");
 }
 
-TEST(Terminal, SomebodyTypesThereUnlessItIsAContainers) {
+TEST(Terminal, CountsAsInteractiveExceptInAContainer) {
   const auto is_typed = [](bool in_kubernetes) {
     return on_terminal("", [&] {
       ::unsetenv("KUBERNETES_SERVICE_HOST");
@@ -135,7 +135,7 @@ TEST(LineEditor, ControlDIsTheEnd) {
   EXPECT_NE(out.find("[end]"), std::string::npos) << out;
 }
 
-TEST(LineEditor, ACandidateMayBeginInsideWhatTheEditorTakesForAWord) {
+TEST(LineEditor, CompletionCanStartInsideAWord) {
   const std::string out = on_terminal("expect n1.appl\t\r", [] {
     LineEditor console("", [](const std::string&) {
       return Candidates{.begin = 10, .words = {"applied"}, .hint = {}};

@@ -127,7 +127,7 @@ TEST_F(Unpack, GivesTheFilesBackWhateverTheyWerePackedWith) {
   }
 }
 
-TEST_F(Unpack, TheFolderGoesWithWhoeverHadIt) {
+TEST_F(Unpack, TheFolderIsDeletedWithItsOwner) {
   std::string folder;
   {
     const auto unpacked = unpack(file("a.zip", zip_of(kFiles)));
@@ -149,7 +149,7 @@ TEST_F(Unpack, OneFileIsReadAsItWas) {
               EndsWith("expected one file in the archive, found 2: unpack it first"));
 }
 
-TEST_F(Unpack, WhatCannotBeUnpackedIsSaid) {
+TEST_F(Unpack, AnUnreadableArchiveIsReported) {
   EXPECT_THAT(error_of("a.7z", "7z\xbc\xaf rest"), EndsWith("unpack it first, with `7z x`"));
   const std::string damaged = "the archive is damaged or truncated";
   const std::string tar = tar_of(kFiles);
@@ -165,7 +165,7 @@ TEST_F(Unpack, WhatCannotBeUnpackedIsSaid) {
   EXPECT_THAT(error_of("c.zip", altered), EndsWith("\"a\" from this archive: " + damaged));
 }
 
-TEST_F(Unpack, WhatIsWholeIsThereBesideWhatIsDamaged) {
+TEST_F(Unpack, IntactFilesAreExtractedBesideDamagedOnes) {
   std::string secret = zip_of({{"a", "abc"}, {"b", "abc"}});
   secret[6] = secret[secret.find("PK\x01\x02") + 8] = 1;
   std::uint64_t room = 1000;

@@ -13,7 +13,7 @@
 namespace orrery::platform {
 namespace {
 
-TEST(WorkerPool, EachJobIsDoneOrItsEndIsTold) {
+TEST(WorkerPool, EachJobReturnsItsResultOrHowItsProcessEnded) {
   WorkerPool worker_pool;
   ASSERT_TRUE(worker_pool.begin(1, [] { return std::string(300'000, 'x'); }));
   ASSERT_TRUE(worker_pool.begin(2, []() -> std::string { std::abort(); }));
@@ -41,7 +41,7 @@ TEST(WorkerPool, AnInterruptedWorkerStillReports) {
   EXPECT_EQ(done->bytes, "partial");
 }
 
-TEST(WorkerPool, NobodyOutlivesIt) {
+TEST(WorkerPool, NoWorkerOutlivesThePool) {
   {
     WorkerPool worker_pool;
     ASSERT_TRUE(worker_pool.begin(1, [] {

@@ -44,7 +44,7 @@ World with_lease(std::int64_t ttl) {
   return world;
 }
 
-TEST(Clock, GoesRightUntilItIsSet) {
+TEST(Clock, KeepsTrueTimeUntilItIsChanged) {
   const Clock clock;
 
   EXPECT_EQ(clock.at(seconds(5)), seconds(5));
@@ -64,7 +64,7 @@ TEST(Clock, GoesAtItsPaceFromTheMomentItIsSet) {
   EXPECT_EQ(clock.when(seconds(33)), seconds(26));
 }
 
-TEST(Clock, ThatStandsStillNeverShowsWhatIsAhead) {
+TEST(Clock, AStoppedClockNeverReachesALaterTime) {
   Clock clock;
   clock.set_pace(seconds(3), 0);
 
@@ -98,7 +98,7 @@ TEST(Clock, NeverGoesBackAndADeadlineHasPassedWhenItIsDue) {
   }
 }
 
-TEST(Clock, AFarDeadlineOfASlowClockIsFarAndNoMore) {
+TEST(Clock, AFarDeadlineOnASlowClockDoesNotOverflow) {
   Clock clock;
   clock.set_pace(seconds(1), 1);
 
@@ -171,7 +171,7 @@ TEST(Clocks, ALeaseOutlivesItsTimeWhereItsLeadersClockIsSlow) {
   EXPECT_FALSE(has_lease(world, leader));
 }
 
-TEST(Clocks, APromiseCountsByTheFastestClock) {
+TEST(Clocks, ALeasesTtlIsMeasuredOnTheFastestClock) {
   const invariants::LeasePromise promise{.call = "`lease grant 60` of c1",
                                          .lease = LeaseId(7),
                                          .asked = seconds(1),

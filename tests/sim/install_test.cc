@@ -44,7 +44,7 @@ const Peer& self(const World& world) {
   return world.member(1).plan().peers.front();
 }
 
-TEST(Install, AMemberAloneIsWhomItsDirectoryKnows) {
+TEST(Install, ASingleMemberTakesItsIdentityFromTheDirectory) {
   const World old = used(cluster_at(1, {kPlaces[1]}));
   World world(cluster_at(1, {}));
 
@@ -58,7 +58,7 @@ TEST(Install, AMemberAloneIsWhomItsDirectoryKnows) {
   EXPECT_EQ(world.member(1).running().store.current_revision(), 2);
 }
 
-TEST(Install, ItsNameAndClientAddressAreThoseItIsTold) {
+TEST(Install, UsesTheConfiguredNameAndClientUrl) {
   const World old = used(cluster_at(1, {kPlaces[1]}));
   World world(cluster_at(1, {{.name = "z", .peer_url = {}, .client_url = "http://10.0.0.9:2379"}}));
 
@@ -68,7 +68,7 @@ TEST(Install, ItsNameAndClientAddressAreThoseItIsTold) {
             (Peer{old.member(1).id(), "z", kPlaces[1].peer_url, "http://10.0.0.9:2379"}));
 }
 
-TEST(Install, MembersWhoseAddressesAreToldAreFoundByThem) {
+TEST(Install, MembersAreMatchedByTheirConfiguredUrls) {
   WorldConfig another = cluster_at(3, kPlaces);
   another.token = "another";
   const World old = used(another);
@@ -86,7 +86,7 @@ TEST(Install, MembersWhoseAddressesAreToldAreFoundByThem) {
   EXPECT_EQ(world.member(3).running().store.current_revision(), 2);
 }
 
-TEST(Install, AmongOthersOutsideAMemberKnowsThemAll) {
+TEST(Install, AMemberWithRemotePeersKnowsThemAll) {
   const World old = used(cluster_at(3, kPlaces));
   const server::ClusterPlan& plan = old.member(1).plan();
   WorldConfig config = cluster_at(1, {});

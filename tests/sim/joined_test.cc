@@ -21,7 +21,7 @@ WorldConfig three_worlds() {
 }
 
 // Each is n1 in its own world.
-TEST(MergedCluster, WhatAMemberDoesIsToldUnderItsCommonNumber) {
+TEST(MergedCluster, NotesUseTheMembersNumberInTheJoinedRun) {
   World world(three_worlds());
   std::vector<std::string> notes;
 

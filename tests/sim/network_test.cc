@@ -11,7 +11,7 @@ server::Packet notice(std::uint64_t id) {
           server::RemovedNotice{NodeId(id)}};
 }
 
-TEST(Network, WhatIsTakenFromTheMiddleLeavesTheOthersInTheirOrder) {
+TEST(Network, RemovingAMessageKeepsTheOthersInOrder) {
   Network network;
   network.send(notice(7), Nanos(10));
   const MessageId second = network.send(notice(8), Nanos(20));

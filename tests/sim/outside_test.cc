@@ -68,7 +68,7 @@ std::vector<Process> three() {
   return out;
 }
 
-TEST(Outside, ThreeWorldsWithOneMemberEachAreOneCluster) {
+TEST(RemoteMembers, ThreeWorldsWithOneMemberEachAreOneCluster) {
   std::vector<Process> all = three();
 
   run_all_until(all, seconds(10));
@@ -84,7 +84,7 @@ TEST(Outside, ThreeWorldsWithOneMemberEachAreOneCluster) {
   EXPECT_EQ(all[0].running().membership, all[1].running().membership);
 }
 
-TEST(Outside, EachIsHadAgainByItsRecordAlone) {
+TEST(RemoteMembers, EachProcessReplaysFromItsOwnRecording) {
   std::vector<Process> all = three();
   run_all_until(all, seconds(5));
 
@@ -113,7 +113,7 @@ std::string removal(std::vector<Process>& all, std::size_t at, NodeId id) {
   return answer->error ? answer->error->detail : "ok";
 }
 
-TEST(Outside, FollowersKnowSinceWhenTheyAreConnectedWithEachOther) {
+TEST(RemoteMembers, FollowersKnowSinceWhenTheyAreConnectedWithEachOther) {
   std::vector<Process> all = three();
   run_all_until(all, seconds(10));
   const NodeId leader = all[0].running().seen_leader;
@@ -132,7 +132,7 @@ TEST(Outside, FollowersKnowSinceWhenTheyAreConnectedWithEachOther) {
   EXPECT_EQ(removal(all, asked, all[other].id()), "ok");
 }
 
-TEST(Outside, EverythingThatArrivesIsALine) {
+TEST(RemoteMembers, EveryArrivalRoundTripsThroughText) {
   raftpb::Message snap;
   snap.type = raftpb::MessageType::Snap;
   const auto post = [&] {
@@ -173,7 +173,7 @@ TEST(Outside, EverythingThatArrivesIsALine) {
   }
 }
 
-TEST(Outside, AWorldWithoutOthersHearsNobody) {
+TEST(RemoteMembers, AWorldWithoutRemoteMembersRefusesArrivals) {
   World world;
   EXPECT_FALSE(world.perform(Arrive{.sender = NodeId(1), .payload = {}}));
 }

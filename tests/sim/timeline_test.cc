@@ -122,7 +122,7 @@ TEST(Timeline, ANameIsTakenOnce) {
 }
 
 // Such a start takes seconds, and would otherwise be replayed for each later step back.
-TEST(Timeline, TheWorldBehindAStartFromALargeDiskIsKept) {
+TEST(Timeline, AStartFromALargeDiskGetsACheckpoint) {
   Timeline timeline;
   disk::Disk disk = timeline.world().member(1).disk();
   ASSERT_TRUE(disk.truncate("member/snap/db", 20'000'000));
@@ -181,7 +181,7 @@ TEST(Timeline, CheckpointsStayFewOnALongRun) {
 }
 
 // The lane's messages pile up in the member, and each checkpoint has them for itself.
-TEST(Timeline, WhileALaneIsHeldCheckpointsGrowFewer) {
+TEST(Timeline, FewerCheckpointsAreKeptWhileAHeldLaneAccumulatesState) {
   Timeline timeline;
   const auto go_on = [&](std::size_t until) {
     while (timeline.position() < until) ASSERT_TRUE(timeline.perform(*timeline.world().next()));

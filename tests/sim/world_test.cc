@@ -52,7 +52,7 @@ TEST(World, AWatchFromThePastCatchesUpThenStreams) {
 }
 
 // The client does not know yet that its connection is gone; the new process never knew it.
-TEST(World, WhatIsSentOverABrokenConnectionReachesNobody) {
+TEST(World, MessagesOnABrokenConnectionAreLost) {
   World world = elected();
   ASSERT_TRUE(world.perform(watch("a", 0, "w1", 1, 1)));
   ASSERT_TRUE(run_until(world, [](const World& w) {
@@ -74,7 +74,7 @@ TEST(World, WhatIsSentOverABrokenConnectionReachesNobody) {
   }));
 }
 
-TEST(World, WhatIsSentOverABrokenConnectionReachesNobodyHoweverLateTheClientLearnsOfIt) {
+TEST(World, MessagesOnABrokenConnectionAreLostEvenBeforeTheClientNotices) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("a", "1", 1, 1)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
@@ -153,7 +153,7 @@ TEST(World, EqualActionsGiveEqualWorlds) {
   EXPECT_EQ(one, two);
 }
 
-TEST(World, ACopyGoesItsOwnWay) {
+TEST(World, ACopyIsIndependent) {
   World world = elected();
   const Digest before = world.digest();
 
@@ -195,7 +195,7 @@ TEST(World, AnActionsTextReadsBackAsTheAction) {
   }
 }
 
-TEST(World, ALineIsAnActionOrSaysItsForm) {
+TEST(World, ValidActionLinesParseAndMalformedOnesAreRefused) {
   for (const char* line :
        {"restart n2", "restart n2 as v3.5", "crash n2 keep torn:3", "run n1 apply",
         "timeout c1 call#2", "wake c1 program#2", "cut n1->n2", "mend n1->n2"}) {

@@ -13,7 +13,7 @@ namespace {
 
 class Eject : public BesideStock {};
 
-TEST_F(Eject, AStockEtcdBootsFromOurMemberAfterTwentyThousandOperations) {
+TEST_F(Eject, UpstreamEtcdBootsFromOurMemberAfterTwentyThousandOperations) {
   const TempDirectory scratch("eject");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));
@@ -35,7 +35,7 @@ TEST_F(Eject, AStockEtcdBootsFromOurMemberAfterTwentyThousandOperations) {
   RecordProperty("revision", std::to_string(upstream.revision()));
 }
 
-TEST_F(Eject, ThreeEjectedMembersBootAsAStockCluster) {
+TEST_F(Eject, ThreeEjectedMembersBootAsAnUpstreamCluster) {
   const TempDirectory scratch("eject3");
   sim::World world = world_of(3, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));
@@ -62,7 +62,7 @@ TEST_F(Eject, ThreeEjectedMembersBootAsAStockCluster) {
   EXPECT_EQ(members[2]->etcdctl("get after").out, "after\nboot\n");
 }
 
-TEST_F(Eject, AtEveryStepOfAPutAStockEtcdBootsFromTheDisk) {
+TEST_F(Eject, AtEveryStepOfAPutUpstreamEtcdBootsFromTheDisk) {
   const TempDirectory scratch("eject-steps");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));

@@ -50,7 +50,7 @@ std::string heard(const Upstream& etcd, const Lines& lines) {
 }
 
 // B1
-TEST_F(KnownBugs, AWatchFromTheCompactionMissesTheDeletionHereAndThere) {
+TEST_F(KnownBugs, BothMissTheDeletionInAWatchFromTheCompactedRevision) {
   const TempDirectory scratch("defects-b1");
   const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();
@@ -66,7 +66,7 @@ TEST_F(KnownBugs, AWatchFromTheCompactionMissesTheDeletionHereAndThere) {
 }
 
 // B8
-TEST_F(KnownBugs, OneTransactionHasTwoOutcomesHereAndThere) {
+TEST_F(KnownBugs, BothGiveOneTransactionTwoOutcomes) {
   const TempDirectory scratch("defects-b8");
   std::array<std::string, 3> urls;
   std::string all = "--initial-cluster=";
@@ -109,7 +109,7 @@ TEST_F(KnownBugs, OneTransactionHasTwoOutcomesHereAndThere) {
 }
 
 // B11
-TEST_F(KnownBugs, AWatchOfTheFutureIsToldOfProgressBelowItsBeginningHereAndThere) {
+TEST_F(KnownBugs, BothSendAFutureWatchProgressBelowItsStart) {
   const TempDirectory scratch("defects-b11");
   const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();
@@ -123,7 +123,7 @@ TEST_F(KnownBugs, AWatchOfTheFutureIsToldOfProgressBelowItsBeginningHereAndThere
 }
 
 // B14
-TEST_F(KnownBugs, AWatchFromRevisionMinusOneHearsNothingHereAndThere) {
+TEST_F(KnownBugs, BothSendNothingToAWatchFromRevisionMinusOne) {
   const TempDirectory scratch("defects-b14");
   const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();

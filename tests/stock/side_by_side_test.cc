@@ -266,7 +266,7 @@ std::string release_wanted() {
 
 class SideBySide : public testing::TestWithParam<std::string> {};
 
-TEST_P(SideBySide, EtcdctlHearsTheSame) {
+TEST_P(SideBySide, EtcdctlGetsTheSameResponsesFromOrreryAndEtcd) {
   const std::string release = release_wanted();
   if (const std::string why = unavailable(release); !why.empty()) GTEST_SKIP() << why;
   const Conversation what = read_conversation(case_folder() + "/" + GetParam() + ".txt", release);

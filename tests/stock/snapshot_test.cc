@@ -39,7 +39,7 @@ void expect_equal(const datadir::SnapshotStatus& ours, const datadir::SnapshotSt
   EXPECT_EQ(ours.total_bytes, theirs.total_bytes);
 }
 
-TEST_F(Snapshot, EtcdctlAcceptsOurs) {
+TEST_F(Snapshot, EtcdctlAcceptsOrrerysSnapshot) {
   const TempDirectory scratch("snapshot-ours");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));
@@ -69,7 +69,7 @@ TEST_F(Snapshot, EtcdctlAcceptsOurs) {
   EXPECT_EQ(upstream.all_keys(), all_keys(world));
 }
 
-TEST_F(Snapshot, WeAcceptEtcdctls) {
+TEST_F(Snapshot, OrreryAcceptsEtcdctlsSnapshot) {
   const TempDirectory scratch("snapshot-theirs");
   const std::string file = scratch / "snapshot.db";
   std::string keys;
@@ -110,7 +110,7 @@ TEST_F(Snapshot, WeAcceptEtcdctls) {
   EXPECT_EQ(all_keys(world), keys);
 }
 
-TEST_F(Snapshot, WeStartFromWhatEtcdctlRestored) {
+TEST_F(Snapshot, OrreryStartsFromADirectoryThatEtcdctlRestored) {
   const TempDirectory scratch("restored-theirs");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));

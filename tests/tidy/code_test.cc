@@ -242,7 +242,7 @@ TEST(Code, NoFolderIncludesWhatIncludesIt) {
 }
 
 // The page for browsers names the sources that it needs, and is built more seldom than they move.
-TEST(Code, ThePageIsBuiltOfFilesThatAreThere) {
+TEST(Code, TheWebAppsSourceListNamesExistingFiles) {
   static const std::regex named(R"(\$\{lab\}/([a-z_/.]+\.cc))");
   const File* build = find_file("gui/browser/CMakeLists.txt");
   ASSERT_NE(build, nullptr);
@@ -279,7 +279,7 @@ TEST(Code, NothingUnderCoreAndNoPictureKnowsQt) {
 }
 
 // clang-format keeps code within 100 columns and leaves comments as written; this keeps those in bounds.
-TEST(Code, NoLineIsWiderThanTheWindow) {
+TEST(Code, NoLineIsWiderThan120Columns) {
   for (const File& file : files()) {
     if (!file.is_code()) continue;
     for (std::size_t i = 0; i < file.lines.size(); ++i) {

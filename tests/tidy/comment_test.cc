@@ -79,7 +79,7 @@ TEST(Comments, SourcesAreNamedBySymbol) {
 }
 
 // A comment must give its reason in place or cite a public source.
-TEST(Comments, NoPageIsCitedThatReadersLack) {
+TEST(Comments, NoCommentCitesAPageOutsideTheProject) {
   static const std::regex cited(
       R"(\b(facts|design|style|brief|course)(\.md)? (section )?([A-Z]\.)?\d|\betcd\.md\b)"
       R"(|\bthe articles?\b|\blecture's\b|\bof the lecture\b|\bfacts \"|\.\./shared)",
@@ -96,7 +96,7 @@ TEST(Comments, NoPageIsCitedThatReadersLack) {
   }
 }
 
-TEST(Comments, NothingIsLeftForLater) {
+TEST(Comments, ThereAreNoTodoNotes) {
   const std::array<std::string, 4> words{
       "TO"
       "DO",

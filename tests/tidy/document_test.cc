@@ -41,7 +41,7 @@ TEST(Documents, LinksLeadToFilesThatExist) {
 }
 
 // `core/cluster/raft/log.h` is a path; `core/cluster/raft/log.h: Log, last_term` points at symbols in it.
-TEST(Documents, PointersIntoTheTreeHold) {
+TEST(Documents, FileAndSymbolPointersAreValid) {
   static const std::regex pointer(
       R"(`((core|gui|labs|tests|docs)/[\w./-]+)(: ([\w:~]+(, [\w:~]+)*))?`)");
   static const std::regex symbol(R"([\w:~]+)");
@@ -109,7 +109,7 @@ TEST(Documents, EveryLabHasItsTextAndItsScenario) {
   }
 }
 
-TEST(Documents, NoFileKnowsTheMachineItWasWrittenOn) {
+TEST(Documents, NoFileContainsAMachineSpecificPath) {
   const std::array<std::string, 3> homes{
       "/wo"
       "rk/",

@@ -144,7 +144,7 @@ Lines renewed(const File& page) {
   return out;
 }
 
-TEST(Snippets, AreWhatStandsInTheFiles) {
+TEST(Snippets, MatchTheSourceFiles) {
   for (const File& page : files()) {
     if (!page.is_markdown()) continue;
     const Lines wanted = renewed(page);
@@ -162,7 +162,7 @@ TEST(Snippets, AreWhatStandsInTheFiles) {
 }
 
 // A page of the tour shows code, all of it real, and leads to the pages beside it.
-TEST(Snippets, EachPageOfTheTourHasOneAndLeadsOn) {
+TEST(Snippets, EachTourPageHasOneAndLinksToItsNeighbors) {
   std::vector<const File*> pages;
   for (const File& page : files()) {
     if (page.in("docs/tour") && page.path != "docs/tour/README.md") pages.push_back(&page);

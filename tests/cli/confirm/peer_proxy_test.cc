@@ -74,7 +74,7 @@ TEST_F(ProxiedLink, AStreamCarriesMessagesToTheMemberThatDialed) {
   EXPECT_FALSE(arrives(n2_, n1_, "another message"));
 }
 
-TEST_F(ProxiedLink, EachRequestOnAConnectionIsJudgedByItself) {
+TEST_F(ProxiedLink, EachRequestOnAConnectionIsFilteredSeparately) {
   links_.add_member(3, "http://127.0.0.1:3");
   cut(1, 2);
 

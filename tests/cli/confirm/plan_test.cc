@@ -115,7 +115,7 @@ TEST(Plan, ASavedSnapshotIsRestoredOnEachNamedMember) {
   EXPECT_THAT(restored, ElementsAre(1U, 3U));
 }
 
-TEST(Plan, ALineWithoutACounterpartIsRefusedWithItsPlace) {
+TEST(Plan, ALineThatRealEtcdCannotRunIsRefusedWithItsPosition) {
   for (const char* line :
        {"clock n1 50",           "campaign n2",
         "crash n1 keep torn 1",  "restart n3 --as v3.4.23",

@@ -52,7 +52,7 @@ TEST_F(AuthStoreTest, EachChangeRaisesTheRevisionByOne) {
   EXPECT_TRUE(store.get_user("u")->roles.empty());
 }
 
-TEST_F(AuthStoreTest, EnablingNeedsRootInItsRole) {
+TEST_F(AuthStoreTest, EnablingNeedsARootUserWithTheRootRole) {
   EXPECT_EQ(store.enable(backend).error().code, Errc::RootUserNotExist);
   add_user("root", "root");
   EXPECT_EQ(store.enable(backend).error().code, Errc::RootRoleNotExist);
@@ -64,7 +64,7 @@ TEST_F(AuthStoreTest, EnablingNeedsRootInItsRole) {
   EXPECT_EQ(store.revision(), before + 1);
 }
 
-TEST_F(AuthStoreTest, RootCannotBeTakenApartWhileAuthIsOn) {
+TEST_F(AuthStoreTest, RootCannotBeDeletedOrDemotedWhileAuthIsOn) {
   make_root();
   EXPECT_EQ(store.delete_user(backend, "root").error().code, Errc::InvalidAuthMgmt);
   EXPECT_EQ(store.delete_role(backend, "root").error().code, Errc::InvalidAuthMgmt);
@@ -73,7 +73,7 @@ TEST_F(AuthStoreTest, RootCannotBeTakenApartWhileAuthIsOn) {
   EXPECT_TRUE(store.delete_user(backend, "root"));
 }
 
-TEST_F(AuthStoreTest, WhatIsNotThereIsNamed) {
+TEST_F(AuthStoreTest, MissingUsersRolesAndPermissionsGiveEtcdsErrors) {
   EXPECT_EQ(store.delete_user(backend, "u").error().code, Errc::UserNotFound);
   EXPECT_EQ(store.get_role("r").error().code, Errc::RoleNotFound);
   EXPECT_EQ(store.add_role(backend, "").error().code, Errc::RoleEmpty);
@@ -91,7 +91,7 @@ TEST_F(AuthStoreTest, WhatIsNotThereIsNamed) {
             Errc::PermissionNotGiven);
 }
 
-TEST_F(AuthStoreTest, PermissionsOfSeveralRolesJoin) {
+TEST_F(AuthStoreTest, PermissionsOfSeveralRolesAreMerged) {
   make_root();
   add_user("u", "pw");
   for (const char* role : {"low", "high"}) {
@@ -108,7 +108,7 @@ TEST_F(AuthStoreTest, PermissionsOfSeveralRolesJoin) {
   EXPECT_TRUE(store.may_read(now("u"), "c", ""));
 }
 
-TEST_F(AuthStoreTest, AnOldAuthRevisionIsRefusedForDataAndNotForUsers) {
+TEST_F(AuthStoreTest, AnOldAuthRevisionIsRefusedForKeyAccessButNotForAdministration) {
   make_root();
   const AuthInfo root = now("root");
   add_user("u", "pw");
@@ -143,7 +143,7 @@ TEST_F(AuthStoreTest, PasswordsAreChecked) {
   EXPECT_EQ(store.check_password("nobody", "pw").error().code, Errc::AuthFailed);
 }
 
-TEST_F(AuthStoreTest, TokensEndWithTheUserThePasswordAndAuthItself) {
+TEST_F(AuthStoreTest, DeletingAUserChangingAPasswordOrDisablingAuthInvalidatesTokens) {
   make_root();
   add_user("u", "pw");
   const auto token = store.assign_token("u", "abcdefghijklmnop", 7, Nanos(0));
@@ -172,7 +172,7 @@ TEST_F(AuthStoreTest, RestartFindsEverythingButTheTokens) {
   EXPECT_EQ(again.tokens().size(), 0U);
 }
 
-TEST_F(AuthStoreTest, ABentRowIsNamed) {
+TEST_F(AuthStoreTest, ACorruptRecordIsReported) {
   Backend bent = Backend::create();
   bent.put(backend::Bucket::AuthUsers, "u", Blob("\x0a"));
   AuthStore other;
@@ -201,7 +201,7 @@ TEST_F(AuthStoreTest, ANewPasswordReplacesTheOldOne) {
   EXPECT_EQ(store.check_password("root", "root").error().code, Errc::AuthFailed);
 }
 
-TEST_F(AuthStoreTest, ARestartForgetsWhatTheRowsDoNotHave) {
+TEST_F(AuthStoreTest, ARestartKeepsOnlyWhatTheBackendHas) {
   make_root();
   backend = Backend::create();
   ASSERT_TRUE(store.restore(backend));

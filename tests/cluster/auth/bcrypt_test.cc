@@ -25,7 +25,7 @@ std::string some_password(std::uint64_t seed) {
   return out;
 }
 
-TEST(Bcrypt, HashesAreThoseOfTheSystem) {
+TEST(Bcrypt, HashesMatchTheSystemsBcrypt) {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     const std::string password = some_password(seed);
 
@@ -36,7 +36,7 @@ TEST(Bcrypt, HashesAreThoseOfTheSystem) {
   }
 }
 
-TEST(Bcrypt, PhrasesThatWereOnceMistakenHaveTheSystemsMark) {
+TEST(Bcrypt, PasswordsWithHighBytesHashAsTheSystemDoes) {
   for (const std::string password : {"\xff\xa3"
                                      "34",
                                      "\xff\xff\xa3",
@@ -52,7 +52,7 @@ TEST(Bcrypt, PhrasesThatWereOnceMistakenHaveTheSystemsMark) {
   }
 }
 
-TEST(Bcrypt, AHashOfAnotherProgramFitsItsPasswordAlone) {
+TEST(Bcrypt, AnotherProgramsHashMatchesOnlyItsPassword) {
   for (const std::string kind : {"$2a$05$", "$2b$05$", "$2y$05$"}) {
     const std::string hash = by_the_system(
         "gr\xc3\xbc\xc3\x9f"
@@ -67,7 +67,7 @@ TEST(Bcrypt, AHashOfAnotherProgramFitsItsPasswordAlone) {
   }
 }
 
-TEST(Bcrypt, WhatIsNoHashFitsNothing) {
+TEST(Bcrypt, AMalformedHashMatchesNoPassword) {
   std::string hash = *hash_password("a", 4, 1);
   for (const auto& [at, letter] :
        {std::pair{2U, 'z'}, {3U, '.'}, {4U, 'x'}, {4U, '9'}, {10U, '!'}}) {

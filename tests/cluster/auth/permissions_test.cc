@@ -12,7 +12,7 @@ using rpc::PermissionType;
 
 constexpr BytesView kOpen("\0", 1);
 
-TEST(Permissions, APointIsOneKey) {
+TEST(Permissions, APermissionWithoutARangeEndCoversOneKey) {
   Permissions all;
   all.add({PermissionType::Read, Blob("k"), Blob()});
   EXPECT_TRUE(all.allows(PermissionType::Read, "k", ""));

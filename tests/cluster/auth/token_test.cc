@@ -12,7 +12,7 @@
 namespace orrery::auth {
 namespace {
 
-TEST(Bcrypt, AHashIsGosFormAndMatchesItsPasswordAlone) {
+TEST(Bcrypt, AHashHasGosFormatAndMatchesOnlyItsPassword) {
   const auto hash = hash_password("secret", 4, 99);
   ASSERT_TRUE(hash);
   EXPECT_EQ(hash->substr(0, 7), "$2a$04$");
@@ -29,7 +29,7 @@ TEST(Bcrypt, AHashThatAnotherImplementationMadeMatches) {
       password_matches("$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW", "U*U"));
 }
 
-TEST(Bcrypt, WhatItCannotHashIsSaid) {
+TEST(Bcrypt, InputThatCannotBeHashedIsAnError) {
   EXPECT_EQ(hash_password("x", 3, 1).error().detail,
             "crypto/bcrypt: cost 3 is outside allowed range (4,31)");
   EXPECT_EQ(hash_password(std::string(73, 'x'), 4, 1).error().detail,
@@ -46,7 +46,7 @@ TEST(SimpleToken, IsSixteenLettersAndTheLogIndex) {
   EXPECT_FALSE(token_index("a."));
 }
 
-TEST(SimpleToken, LivesOnWhileItIsUsed) {
+TEST(SimpleToken, UsingATokenExtendsItsLife) {
   SimpleTokens tokens;
   tokens.assign("t", "u", seconds(300));
   EXPECT_EQ(*tokens.use("t", seconds(400)), "u");
@@ -58,7 +58,7 @@ TEST(SimpleToken, LivesOnWhileItIsUsed) {
   EXPECT_FALSE(tokens.next_expiry());
 }
 
-TEST(Jwt, CarriesUserAndRevisionUntilItIsTooOld) {
+TEST(Jwt, CarriesUserAndRevisionUntilItExpires) {
   const AuthInfo who{.username = "alice", .revision = 12};
   const std::string token = make_jwt(who, 100, "key");
   EXPECT_EQ(read_jwt(token, 99, "key"), who);
@@ -73,7 +73,7 @@ TEST(Jwt, IsWrittenAsGosLibraryWritesIt) {
             "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.");
 }
 
-TEST(Jwt, NamesUsersOfAnyBytesThatText) {
+TEST(Jwt, UserNamesWithSpecialCharactersRoundTrip) {
   for (const std::string name : {R"(a"b\c)", "tab\there", "Jürgen", "<&>", "\xE2\x80\xA8"}) {
     const AuthInfo who{.username = name, .revision = 3};
     EXPECT_EQ(read_jwt(make_jwt(who, 100, "key"), 99, "key"), who) << name;
@@ -103,14 +103,14 @@ std::optional<Jwt> jwt_saying(std::string_view claims) {
   return parse_jwt(token);
 }
 
-TEST(Bcrypt, HearsSeventyTwoBytes) {
+TEST(Bcrypt, AcceptsAPasswordOf72Bytes) {
   const std::string longest(72, 'x');
   const auto hash = hash_password(longest, 4, 1);
   ASSERT_TRUE(hash);
   EXPECT_TRUE(password_matches(*hash, longest));
 }
 
-TEST(Jwt, HasNothingThatAUrlWouldEscape) {
+TEST(Jwt, IsUrlSafe) {
   for (std::uint64_t i = 0; i < 50; ++i) {
     const std::string token = make_jwt({.username = "\?\?\?>>>~~~", .revision = i}, 100, "key");
     EXPECT_EQ(token.find_first_of("+/="), std::string::npos) << token;
@@ -127,7 +127,7 @@ TEST(Jwt, ItsClaimsAreReadWholeOrNotAtAll) {
   EXPECT_FALSE(jwt_saying(R"({"username":)" + std::string(99'999, '[')));
 }
 
-TEST(Jwt, ATimeBeyondAllNumbersIsTheLastOne) {
+TEST(Jwt, TimestampsOutOfRangeAreClamped) {
   const auto jwt =
       jwt_saying(R"({"username":"u","revision":1,"exp":1e300,"nbf":-1e300,"iat":12.9})");
   constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();

@@ -174,7 +174,7 @@ TEST(Backend, ASnapshotOpensAsTheSameState) {
 }
 
 // from: facts on etcd 3.4.23: a fresh node's file has 20480 bytes, 16384 of them in use.
-TEST(Backend, ALargeValueIsReadWhereTheFileHasIt) {
+TEST(Backend, ALargeValueIsReadWithoutACopy) {
   Backend written;
   File file;
   const Blob value(Bytes(20'000, 'v'));

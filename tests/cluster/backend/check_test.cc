@@ -152,7 +152,7 @@ Bytes with_meta(Bytes file, Meta meta) {
   return file.replace(meta.txid % 2 * kPageSize, page.size(), page);
 }
 
-TEST(Check, FindsAHighWaterMarkBelowAnyFiles) {
+TEST(Check, FindsAnImpossiblyLowHighWaterMark) {
   const Bytes file = small_file();
   Meta meta = Backend::open(blocks_of(file))->committed().meta;
   meta.high_water = PageId(2);

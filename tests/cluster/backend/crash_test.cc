@@ -63,7 +63,7 @@ TEST(Crash, TornDataPagesWithoutTheMetaAreTheOldState) {
   }
 }
 
-TEST(Crash, WithTheMetaTheNewStateStands) {
+TEST(Crash, OnceTheMetaPageIsWrittenTheNewStateSurvives) {
   Setting start;
   start.file.write_data(start.plan);
   EXPECT_EQ(opened_rows(start.file.blocks), start.before);
@@ -89,7 +89,7 @@ TEST(Crash, ATornMetaFallsBackToTheOther) {
   }
 }
 
-TEST(Crash, AMetaPageWithoutItsDataIsRefusedOrFound) {
+TEST(Crash, AMetaPageWithoutItsDataIsDetected) {
   const Setting start;
   File file = start.file;
   file.write(start.plan.meta);

@@ -19,7 +19,7 @@ std::uint32_t depth_of(const Backend& backend, std::string_view bucket) {
   return out;
 }
 
-TEST(Tree, ABucketLivesInItsParentsRowUpToAQuarterPage) {
+TEST(Tree, ABucketIsInlinedUpToAQuarterPage) {
   Backend backend;
   File file;
   // Header 16, element 16, key 1, value: together 1024.
@@ -149,7 +149,7 @@ TEST(Tree, BranchesThatAreLeftWithOneChildAreJoined) {
   EXPECT_EQ(pages_of(backend, "key").size(), 3U) << "a branch and two leaves";
 }
 
-TEST(Tree, APageBeforeALargeRowKeepsTwoForTheNext) {
+TEST(Tree, ASplitBeforeALargeRecordLeavesAtLeastTwoRecordsPerPage) {
   Backend backend;
   File file;
   for (std::uint64_t i = 0; i < 5; ++i) {

@@ -15,7 +15,7 @@ namespace {
 
 using enum Bug;
 
-TEST(Bugs, EachStandsAtItsPlaceInTheTableUnderANameOfItsOwn) {
+TEST(Bugs, EachHasItsTableRowAndAUniqueName) {
   std::set<std::string_view> names;
   for (std::size_t i = 0; i < kBugs; ++i) {
     const Bug bug = static_cast<Bug>(i);
@@ -30,7 +30,7 @@ TEST(Bugs, EachStandsAtItsPlaceInTheTableUnderANameOfItsOwn) {
   }
 }
 
-TEST(Bugs, ASetIsReadAsItIsWritten) {
+TEST(Bugs, ASetRoundTripsThroughText) {
   const BugSet some{AuthOpsSkipCiSave, CompactDropsTombstoneAtRev, WatchAcceptsRevMinusOne};
   EXPECT_EQ(to_text(some),
             "auth_ops_skip_ci_save,compact_drops_tombstone_at_rev,watch_accepts_rev_minus_one");
@@ -49,7 +49,7 @@ TEST(Bugs, AnUnknownNameIsAnsweredWithTheNearest) {
   EXPECT_FALSE(parse_bugs(""));
 }
 
-TEST(Bugs, WhatOneBarsBarsItToo) {
+TEST(Bugs, ConflictsBetweenBugsAreSymmetric) {
   for (const BugRow& row : bug_table()) {
     for (const Bug other : row.bars.list()) {
       EXPECT_TRUE(row_of(other).bars.has(row.bug)) << row.name;
@@ -60,13 +60,13 @@ TEST(Bugs, WhatOneBarsBarsItToo) {
   }
 }
 
-TEST(Bugs, WhatOneNeedsComesWithIt) {
+TEST(Bugs, ABugEnablesTheBugsThatItNeeds) {
   EXPECT_EQ(with_needs({RestoreIgnoresScheduledCompact}).value_or(BugSet{}),
             (BugSet{RestoreIgnoresScheduledCompact, CompactDropsTombstoneAtRev}));
   EXPECT_FALSE(with_needs({RestoreIgnoresScheduledCompact, MvccRestoreIgnoresLoneTombstone}));
 }
 
-TEST(Bugs, AKnownBugAloneIsOfTheNewestLineThatHadIt) {
+TEST(Bugs, ASingleBugSelectsTheNewestMinorVersionThatHadIt) {
   EXPECT_EQ(fitting_version({}).value_or(Version::V3_4), Version::V3_6);
   EXPECT_EQ(fitting_version({CompactStopsAtGenerationEndingAtRev}).value_or(Version::V3_4),
             Version::V3_6);
@@ -93,7 +93,7 @@ std::string cards_of(const char* name) {
 }
 
 // The affected releases come from the etcd issues that docs/museum.md cites.
-TEST(Presets, AReleaseHasTheKnownBugsItHad) {
+TEST(Presets, AReleaseHasTheBugsItHad) {
   EXPECT_EQ(cards_of("v3.4.3"),
             "A2 B1 B2 B7 B8 B10 B11 B12 B13 B14 B16 B17 B18 B19 B20 B21 B22 B26 B28 B31 B33 B34 "
             "B35 B36 B37");
@@ -144,7 +144,7 @@ TEST(Presets, OfALegacyWorldLackTheBugsThatWereAddedSince) {
             (BugSet{WatchAcceptsRevMinusOne, MemberUpdateClearsLearner}));
 }
 
-TEST(Selects, AChoiceIsALineThatReadsBackAndCountsInTheDigestUnlessItIsTheDefault) {
+TEST(Selects, AChoiceRoundTripsThroughTextAndChangesTheDigestUnlessItIsTheDefault) {
   const sim::World fresh{sim::WorldConfig()};
   for (const SelectRow& row : select_table()) {
     for (std::size_t choice = 0; choice < row.cases.size(); ++choice) {
@@ -163,7 +163,7 @@ TEST(Selects, AChoiceIsALineThatReadsBackAndCountsInTheDigestUnlessItIsTheDefaul
   EXPECT_FALSE(world.perform(sim::SetSelect{.member = 1, .select = Select::Read, .choice = 3}));
 }
 
-TEST(Presets, AMixedClusterHasOneMemberThatLooks) {
+TEST(Presets, InTheMixedClusterOnlyOneMemberChecksLeasePermissions) {
   const auto mixed = preset_of("mixed-3.2-3.3", 3);
   ASSERT_TRUE(mixed);
   EXPECT_EQ(mixed->release.line, Version::V3_4);
@@ -198,7 +198,7 @@ TEST(MemberBugs, OutliveARestartAndChangeWithTheBinary) {
   EXPECT_TRUE(world.member(2).running().watches.has_bug(Bug::WatchAcceptsRevMinusOne));
 }
 
-TEST(MemberBugs, ARestartWithAnotherBinaryIsALineThatReadsBack) {
+TEST(MemberBugs, ARestartWithAnotherBinaryRoundTripsThroughText) {
   for (const char* line :
        {"restart n2", "restart n2 --force-new-cluster --pre-vote=false --strict-reconfig-check",
         "restart n2 as v3.5", "restart n2 quirks none",

@@ -77,7 +77,7 @@ TEST(DiffDb, NamesTheRowsThatDiffer) {
   EXPECT_TRUE(*diff_db(blocks_of(a), blocks_of(a), [](const Tree&) {}));
 }
 
-TEST(DiffDb, ShowsARowOfTwoValuesFromBothSides) {
+TEST(DiffDb, ShowsBothValuesOfARecordThatDiffers) {
   const auto db_with = [](BytesView index) {
     backend::Backend backend;
     backend.put(backend::Bucket::Meta, "consistent_index", Blob(index));
@@ -107,7 +107,7 @@ TEST(CheckDb, SaysHashKvAndWhatTheFileHolds) {
   EXPECT_THAT(lines[1], HasSubstr("revision=3 compact_revision=-1 current_revision=4"));
 }
 
-TEST(CheckDb, ListsFaultsAndRefusesRevisionsThatAreNotThere) {
+TEST(CheckDb, ListsDamageAndRefusesUnknownRevisions) {
   Bytes broken = some_db();
   for (std::size_t at = 3 * backend::kPageSize; at < broken.size(); at += 64) broken[at] = '\x7f';
 

@@ -155,7 +155,7 @@ TEST(Identity, APromotionAndAnUpdateLeaveTheRestOfAMemberAsItWas) {
   EXPECT_EQ(promoted->members, std::vector{learner});
 }
 
-TEST(Identity, AMemberIsCalledWhatItPublishes) {
+TEST(Identity, AMembersNameComesFromItsPublishedAttributes) {
   for (const StorageVersion release : {StorageVersion::V3_5, StorageVersion::V3_6}) {
     ShortLog log;
     MemberInfo unnamed = member_of(1);
@@ -179,20 +179,20 @@ TEST(Identity, AMemberIsCalledWhatItPublishes) {
   }
 }
 
-TEST(Identity, AMembersIdDoesNotHangOnTheOrderOfItsUrls) {
+TEST(Identity, AMembersIdIsIndependentOfTheOrderOfItsUrls) {
   EXPECT_EQ(member_id({"http://b:1", "http://a:1"}, "t"),
             member_id({"http://a:1", "http://b:1"}, "t"));
   EXPECT_NE(member_id({"http://a:1"}, "t"), member_id({"http://a:1", "http://b:1"}, "t"));
 }
 
-TEST(Identity, AMemberIsWhomItsChangeNamesWhateverItSays) {
+TEST(Identity, TheIdInAConfChangeOverridesTheIdInItsContext) {
   ShortLog log;
   log.change(raftpb::ConfChangeType::AddNode, NodeId(5), R"({"id":4,"peerURLs":["http://m5:1"]})");
 
   EXPECT_EQ(read_identity(log.disk())->members[0].id, NodeId(5));
 }
 
-TEST(Identity, ASegmentOfAnotherLogSaysNothingOfMembers) {
+TEST(Identity, ASegmentOfAnotherLogIsIgnored) {
   ShortLog log;
   ShortLog other;
   for (int i = 0; i < 12; ++i) {
@@ -213,7 +213,7 @@ TEST(Identity, ASegmentOfAnotherLogSaysNothingOfMembers) {
   EXPECT_TRUE(read_identity(mixed)->members.empty());
 }
 
-TEST(Identity, MembersAreThoseOfTheNewestSnapshotToo) {
+TEST(Identity, MembersAlsoComeFromTheNewestSnapshot) {
   auto disk = joining_member_disk(NodeId(7), 9);
   ASSERT_TRUE(disk) << disk.error().detail;
   EXPECT_TRUE(read_identity(*disk)->members.empty());
@@ -242,7 +242,7 @@ TEST(Identity, AConfigurationIsWrittenWithWhatItHas) {
             R"("auto_leave":true})");
 }
 
-TEST(JoiningMember, HasAnEmptyStoreAndALogThatSaysWhoItIs) {
+TEST(JoiningMember, HasAnEmptyStoreAndAWalWithItsIdentity) {
   const auto disk = joining_member_disk(NodeId(5), 9);
 
   ASSERT_TRUE(disk) << disk.error().detail;
@@ -253,7 +253,7 @@ TEST(JoiningMember, HasAnEmptyStoreAndALogThatSaysWhoItIs) {
   EXPECT_TRUE(backend::Backend::open(blocks_of(*db)));
 }
 
-TEST(LoneMember, TheOthersAreRemovedAndItStays) {
+TEST(SingleMember, ForceNewClusterRemovesAllOtherMembers) {
   ShortLog log;
   for (const std::uint64_t id : {1U, 2U, 7U}) {
     log.change(raftpb::ConfChangeType::AddNode, member_of(id));
@@ -268,7 +268,7 @@ TEST(LoneMember, TheOthersAreRemovedAndItStays) {
   EXPECT_EQ(*read_identity(disk), *read_identity(before)) << "there is nothing left to do";
 }
 
-TEST(LoneMember, WhoWasNoMemberBecomesOne) {
+TEST(SingleMember, ForceNewClusterAddsTheMemberIfItWasNotOne) {
   ShortLog log;
   log.change(raftpb::ConfChangeType::AddNode, member_of(1));
   disk::Disk disk = log.disk();

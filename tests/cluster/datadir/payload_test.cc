@@ -62,7 +62,7 @@ TEST(Payload, AV2RequestHasEveryField) {
             "0");
 }
 
-TEST(Payload, WhatUsersAskedOfTheV2StoreIsRefusedByName) {
+TEST(Payload, AUsersV2RequestIsRefusedByName) {
   const auto request = decode_payload(
       rpc::encode(rpc::V2Request{.id = 1, .method = "DELETE", .path = "/1/foo", .val = {}}));
 

@@ -76,7 +76,7 @@ TEST(Restore, GivesTheMemberANewClusterAndKeepsTheRows) {
   }
 }
 
-TEST(Restore, TheMemberCanBeLeftAlone) {
+TEST(Restore, ForceNewClusterWorksOnARestoredMember) {
   auto disk = restore_snapshot(db_of_another_cluster(), options_of(StorageVersion::V3_6));
   ASSERT_TRUE(disk) << disk.error().detail;
 

@@ -11,7 +11,7 @@
 namespace orrery::datadir {
 namespace {
 
-TEST(Tree, IsALineOfNamesAndValuesOrAJsonObject) {
+TEST(Tree, PrintsAsNameValuePairsOrAsJson) {
   Tree row = object("key");
   row.add(words("revision", "4.1")).add(bytes("value", "a\n")).add(boolean("tombstone", true));
   row.add(integer("version", -1)).add(id("lease", 0xabc));
@@ -26,7 +26,7 @@ TEST(Tree, IsALineOfNamesAndValuesOrAJsonObject) {
             "\"version\":-1,\"lease\":\"abc\",\"voters\":[\"1\",\"2\"]}");
 }
 
-TEST(Tree, JsonInsideStaysJsonOnlyWhenItIsOne) {
+TEST(Tree, EmbeddedJsonIsKeptOnlyIfItIsValid) {
   Tree row = object("members");
   row.add(json("value", "{\"id\":1}")).add(json("other", "{broken"));
 
@@ -65,7 +65,7 @@ TEST(WireTree, EveryPrefixAndEveryFlippedBitIsReadOrRefused) {
   }
 }
 
-TEST(WireTree, NestingHasAnEnd) {
+TEST(WireTree, NestingDepthIsLimited) {
   Bytes request;
   for (int depth = 0; depth < 200; ++depth) {
     Bytes outer = depth % 2 == 0 ? "\x22" : "\x12";
@@ -79,7 +79,7 @@ TEST(WireTree, NestingHasAnEnd) {
   EXPECT_FALSE(decode_wire("txn", request, WireSchema::Txn));
 }
 
-TEST(V2Store, GivesBackTheMembersItWasMadeOf) {
+TEST(V2Store, MembersRoundTrip) {
   const std::vector<MemberInfo> members = {
       {.id = NodeId(0x10), .name = "a", .peer_urls = {"http://a:1"}, .client_urls = {"http://a:2"}},
       {.id = NodeId(0xff),
@@ -131,7 +131,7 @@ TEST(V2Store, JsonOfAnyDepthIsReadOrRefused) {
   EXPECT_EQ(decode_attributes(deep)->name, "n1");
 }
 
-TEST(V2Store, ANameThatIsNoUtf8IsWrittenAllTheSame) {
+TEST(V2Store, ANameThatIsNotUtf8IsStillWritten) {
   EXPECT_EQ(encode_attributes({.name = "n\xff", .client_urls = {}}),
             "{\"name\":\"n\xef\xbf\xbd\"}");
 }
@@ -143,7 +143,7 @@ TEST(Identity, IdsAreThoseEtcdDerives) {
   EXPECT_EQ(cluster_id({member}), 16128400632968936350U);
 }
 
-TEST(Archive, ADiskComesOutAsItWentIn) {
+TEST(Archive, ADiskRoundTrips) {
   disk::Disk disk;
   disk.install("member/snap/db", Bytes(5000, 'x'));
   ASSERT_TRUE(disk.create("member/wal/a.wal"));
@@ -164,7 +164,7 @@ TEST(Archive, ADiskComesOutAsItWentIn) {
   EXPECT_EQ(unbase64(base64(archive)), archive);
 }
 
-TEST(Archive, WhatAnActionCarriesIsWhatARunHasOfIt) {
+TEST(Archive, ADiskInAnActionRoundTripsThroughItsText) {
   disk::Disk disk;
   disk.install("member/snap/db", Bytes(5000, 'x') + Bytes(9000, '\0') + "end");
   ASSERT_TRUE(disk.create("member/wal/a.wal"));
@@ -184,7 +184,7 @@ TEST(Archive, WhatAnActionCarriesIsWhatARunHasOfIt) {
   EXPECT_TRUE(archive.disk().unsynced().empty());
 }
 
-TEST(Archive, EveryPrefixIsRefused) {
+TEST(Archive, EveryTruncationIsRefused) {
   disk::Disk disk;
   disk.install("a", "some bytes");
   disk.install("b", "more");

@@ -40,7 +40,7 @@ TEST(Content, BehavesAsAStringUnderRandomWritesAndResizes) {
   }
 }
 
-TEST(Content, EqualBytesAreEqualContentWhateverLedToThem) {
+TEST(Content, EqualBytesCompareEqualWhateverTheHistory) {
   Random random{.seed = 2};
   for (int round = 0; round < 60; ++round) {
     Content content;

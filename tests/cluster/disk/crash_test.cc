@@ -19,7 +19,7 @@ Bytes after(Disk disk, const Keep& keep) {
   return *disk.read_all(kPath);
 }
 
-TEST(Crash, SyncedBytesSurviveAndUnsyncedOnesAsTold) {
+TEST(Crash, SyncedBytesSurviveAndUnsyncedOnesFollowTheChosenOutcome) {
   Disk disk = with_file("old");
   ASSERT_TRUE(disk.write(kPath, 0, "new and longer"));
 
@@ -44,7 +44,7 @@ TEST(Crash, AWriteIsTornAtSectorBorders) {
             Bytes(500, '\0') + Bytes(12, 'x') + Bytes(512, '\0') + Bytes(476, 'x'));
 }
 
-TEST(Crash, PiecesCountOnThroughWritesAndResizes) {
+TEST(Crash, TornPiecesAreNumberedAcrossWritesAndResizes) {
   Disk disk = with_file("abcdef");
   ASSERT_TRUE(disk.write(kPath, 0, "A"));      // piece 0
   ASSERT_TRUE(disk.truncate(kPath, 3));        // piece 1
@@ -59,7 +59,7 @@ TEST(Crash, PiecesCountOnThroughWritesAndResizes) {
   EXPECT_EQ(after(disk, KeepChosen{{2}}), "aBcdef");
 }
 
-TEST(Crash, EachFileMayHaveItsOwnFate) {
+TEST(Crash, EachFileCanHaveItsOwnOutcome) {
   Disk disk;
   disk.install("a", "1");
   disk.install("b", "1");
@@ -90,7 +90,7 @@ TEST(Crash, AppendsBetweenTwoFsyncsAreFoldedIntoBlocks) {
   EXPECT_EQ(disk.block(kPath, 1)->view(), all.substr(4096, 4096));
 }
 
-TEST(Crash, ACopyOfADiskIsAWorldOfItsOwn) {
+TEST(Crash, ACopyOfADiskIsIndependent) {
   Disk disk = with_file("one");
   const Disk before = disk;
 

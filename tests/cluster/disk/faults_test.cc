@@ -6,7 +6,7 @@
 namespace orrery::disk {
 namespace {
 
-TEST(Faults, AFullDiskRefusesWhatNeedsRoom) {
+TEST(Faults, AFullDiskRefusesWritesThatNeedSpace) {
   Disk disk;
   disk.install("a", Bytes(4096, 'a'));
   disk.set_capacity(2 * 4096);
@@ -23,7 +23,7 @@ TEST(Faults, AFullDiskRefusesWhatNeedsRoom) {
   EXPECT_TRUE(disk.append("a", Bytes(4093, 'b')));
 }
 
-TEST(Faults, AFailedFsyncSavesNothingAndIsTold) {
+TEST(Faults, AFailedFsyncSavesNothingAndReturnsAnError) {
   Disk disk;
   disk.install("a", "old");
   ASSERT_TRUE(disk.write("a", 0, "new"));
@@ -72,7 +72,7 @@ TEST(Faults, AMisdirectedWriteShowsOnlyAfterARestart) {
   EXPECT_EQ(*disk.read("a", 8192, 1), "y");
 }
 
-TEST(Faults, FilesAreToldApartByWhatTheirProgramSees) {
+TEST(Faults, DisksDifferIfAMisdirectedWriteLooksDifferentToTheProgram) {
   const auto astray = [](std::uint64_t block, std::int64_t by) {
     Disk disk;
     disk.install("a", Bytes(std::size_t{4} * 4096, '.'));

@@ -61,7 +61,7 @@ TEST(DirectoryTree, AnUnorderedRenameNeedsTheFsyncOfItsDirectory) {
   EXPECT_EQ(db_after_crash(KeepNone{}), "new");
 }
 
-TEST(DirectoryTree, AnUnorderedRenameIsNotUndoneBehindALaterOneThatSurvived) {
+TEST(DirectoryTree, ADurableRenameAlsoKeepsTheUnorderedRenameBeforeIt) {
   Disk disk;
   disk.install("d/tmp", "new");
   ASSERT_TRUE(disk.rename_unordered("d/tmp", "d/1.snap.db"));
@@ -210,7 +210,7 @@ TEST(DirectoryTree, AFileThatIsGoneMayComeBackAfterAnotherDirectoryWasSynced) {
   EXPECT_EQ(*disk.read_all("d/a"), "");
 }
 
-TEST(DirectoryTree, WhatNoNameLeadsToIsForgottenHoweverItWasSynced) {
+TEST(DirectoryTree, AnUnlinkedFileIsFreedAfterEitherKindOfSync) {
   Disk by_directory;
   by_directory.install("d/a", "x");
   Disk by_file = by_directory;

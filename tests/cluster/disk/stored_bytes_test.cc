@@ -28,7 +28,7 @@ std::shared_ptr<const Bytes> some_text() {
   return std::make_shared<const Bytes>(Bytes(10'000, 'x') + Bytes(2'288, '\0'));
 }
 
-TEST(StoredBytes, AreReadWhereTheyLie) {
+TEST(StoredBytes, AreViewedWithoutACopy) {
   const auto text = some_text();
   const Disk disk = log_in(text);
 
@@ -38,7 +38,7 @@ TEST(StoredBytes, AreReadWhereTheyLie) {
   EXPECT_EQ(stored.view().data(), text->data());
 }
 
-TEST(StoredBytes, OfAFileThatIsCutWhereItsZerosBeginStayThere) {
+TEST(StoredBytes, AreViewedWithoutACopyAfterTrailingZerosAreTruncated) {
   const auto text = some_text();
   Disk disk = log_in(text);
   ASSERT_TRUE(disk.truncate(kLogPath, 10'000));
@@ -50,7 +50,7 @@ TEST(StoredBytes, OfAFileThatIsCutWhereItsZerosBeginStayThere) {
   EXPECT_EQ(stored.view().data(), text->data());
 }
 
-TEST(StoredBytes, AreWhatAProgramSees) {
+TEST(StoredBytes, IncludeUnsyncedWrites) {
   Disk disk = log_in(some_text());
   ASSERT_TRUE(disk.write(kLogPath, 5'000, "unsynced"));
 

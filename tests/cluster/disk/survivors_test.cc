@@ -6,7 +6,7 @@
 namespace orrery::disk {
 namespace {
 
-TEST(CrashOutcome, TextAndValueAreTwoFormsOfOneThing) {
+TEST(CrashOutcome, RoundTripsThroughText) {
   for (const CrashOutcome& value : {
            CrashOutcome{},
            CrashOutcome{.writes = KeepAll{}, .files = {}, .names = {}},
@@ -24,13 +24,13 @@ TEST(CrashOutcome, TextAndValueAreTwoFormsOfOneThing) {
             "torn:3 db=all names=2");
 }
 
-TEST(CrashOutcome, NothingMeansNone) {
+TEST(CrashOutcome, EmptyTextMeansKeepNone) {
   EXPECT_EQ(*parse_survivors(""), CrashOutcome{});
   EXPECT_EQ(*parse_survivors("names=1"),
             (CrashOutcome{.writes = KeepNone{}, .files = {}, .names = 1}));
 }
 
-TEST(CrashOutcome, UnreadableWordsAreNamed) {
+TEST(CrashOutcome, InvalidTextIsReported) {
   for (const char* words : {"some", "torn", "torn:", "torn:x", "torn:-1", "pieces:1+", "pieces:a",
                             "all none", "db=", "db=most", "names=many", "none torn:1"}) {
     const auto read = parse_survivors(words);

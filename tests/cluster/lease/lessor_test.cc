@@ -26,7 +26,7 @@ TEST_F(LessorTest, ATtlBelowTheMinimumIsRaisedToIt) {
   EXPECT_EQ(lessor.grant(backend, LeaseId(9), 3, Nanos(0)), 3);
 }
 
-TEST_F(LessorTest, WhatCannotBeGrantedIsRefusedWithEtcdsErrors) {
+TEST_F(LessorTest, InvalidGrantsAreRefusedWithEtcdsErrors) {
   grant(kId, 5);
   EXPECT_EQ(lessor.may_grant(kId, 5).error().code, Errc::LeaseExist);
   EXPECT_EQ(lessor.may_grant(LeaseId(0), 5).error().code, Errc::LeaseNotFound);
@@ -41,7 +41,7 @@ TEST_F(LessorTest, WithoutAPrimaryALeaseLastsForEver) {
   EXPECT_EQ(lessor.time_to_live(kId, seconds(1'000'000)), 5);
 }
 
-TEST_F(LessorTest, ThePrimaryHandsOutALeaseAtItsEndAndNotBefore) {
+TEST_F(LessorTest, ThePrimaryReportsALeaseAsExpiredOnlyAfterItsTtl) {
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 5);
   EXPECT_EQ(lessor.next_expiry(), seconds(5));
@@ -49,7 +49,7 @@ TEST_F(LessorTest, ThePrimaryHandsOutALeaseAtItsEndAndNotBefore) {
   EXPECT_EQ(lessor.take_expired(seconds(5)), std::vector{kId});
 }
 
-TEST_F(LessorTest, AnExpiredLeaseIsHandedOutAgainUntilItIsRevoked) {
+TEST_F(LessorTest, AnExpiredLeaseIsReportedAgainUntilItIsRevoked) {
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 5);
   ASSERT_EQ(lessor.take_expired(seconds(5)).size(), 1U);
@@ -60,7 +60,7 @@ TEST_F(LessorTest, AnExpiredLeaseIsHandedOutAgainUntilItIsRevoked) {
   EXPECT_TRUE(violations(lessor).empty());
 }
 
-TEST_F(LessorTest, ARenewedLeaseHasItsWholeTimeAgain) {
+TEST_F(LessorTest, RenewalRestoresTheFullTtl) {
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 5);
   ASSERT_EQ(lessor.finish_renew(kId, seconds(4)), 5);
@@ -75,7 +75,7 @@ TEST_F(LessorTest, OnlyThePrimaryRenews) {
   EXPECT_EQ(lessor.finish_renew(LeaseId(8), Nanos(0)).error().code, Errc::LeaseNotFound);
 }
 
-TEST_F(LessorTest, PromotionGivesTheWholeTimeAgainAndMore) {
+TEST_F(LessorTest, PromotionRestoresTheFullTtlWithAnExtension) {
   grant(kId, 5);
   lessor.promote(seconds(100), seconds(1));
   EXPECT_EQ(lessor.next_expiry(), seconds(106));
@@ -85,7 +85,7 @@ TEST_F(LessorTest, PromotionGivesTheWholeTimeAgainAndMore) {
   EXPECT_TRUE(violations(lessor).empty());
 }
 
-TEST_F(LessorTest, AfterPromotionNoMoreThanThreeQuartersOfTheRateEndInOneSecond) {
+TEST_F(LessorTest, PromotionSpreadsExpiriesToThreeQuartersOfTheRevokeRate) {
   for (int i = 1; i <= 2000; ++i) grant(LeaseId(i), 10);
   lessor.promote(Nanos(0), Nanos(0));
   std::size_t all = 0;
@@ -101,7 +101,7 @@ TEST_F(LessorTest, AfterPromotionNoMoreThanThreeQuartersOfTheRateEndInOneSecond)
   EXPECT_TRUE(violations(lessor).empty());
 }
 
-TEST_F(LessorTest, HalfASecondsWorthOfLeasesAreHandedOutAtOnce) {
+TEST_F(LessorTest, ExpiredLeasesAreReportedInBatchesOfHalfTheRevokeRate) {
   lessor = Lessor(LessorRules{.revoke_rate = 10});
   lessor.promote(Nanos(0), Nanos(0));
   for (int i = 1; i <= 12; ++i) grant(LeaseId(i), 5);
@@ -124,7 +124,7 @@ TEST_F(LessorTest, AKeyIsAttachedToOneLeaseAtATime) {
   EXPECT_TRUE(violations(lessor).empty());
 }
 
-TEST_F(LessorTest, RestartFindsTheRowsAndLetsNobodyExpire) {
+TEST_F(LessorTest, ARestartRecoversLeasesWithoutExpiringThem) {
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 600);
   grant(LeaseId(8), 5);
@@ -139,14 +139,14 @@ TEST_F(LessorTest, RestartFindsTheRowsAndLetsNobodyExpire) {
   EXPECT_TRUE(violations(again).empty());
 }
 
-TEST_F(LessorTest, ARowThatIsNoLeaseIsNamed) {
+TEST_F(LessorTest, ACorruptLeaseRecordIsReported) {
   backend.put(backend::Bucket::Lease, "12345678", Blob("\x08"));
   EXPECT_EQ(lessor.restore(backend, {}).error().detail,
             "cannot read the record 3132333435363738 of the lease bucket: the data (1 bytes) "
             "cannot be decoded as a protobuf message");
 }
 
-TEST_F(LessorTest, WithCheckpointsANewPrimaryKnowsWhatIsLeft) {
+TEST_F(LessorTest, WithCheckpointsANewPrimaryKnowsTheRemainingTtl) {
   lessor = Lessor(LessorRules{.checkpoints = true, .persist_checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 1000);
@@ -188,7 +188,7 @@ TEST_F(LessorTest, OnlyThePrimaryFindsALeaseExpired) {
   EXPECT_FALSE(lessor.is_expired(kId, seconds(5)));
 }
 
-TEST_F(LessorTest, AfterPromotionWhatIsTooMuchForOneSecondEndsALittleLater) {
+TEST_F(LessorTest, PromotionDelaysExpiriesThatExceedTheRate) {
   const Nanos third_more = Nanos(1'333'333'333);
   const auto ends = [&](const std::vector<std::int64_t>& ttls) {
     lessor = Lessor(LessorRules{.revoke_rate = 4});
@@ -212,7 +212,7 @@ TEST_F(LessorTest, AfterPromotionWhatIsTooMuchForOneSecondEndsALittleLater) {
             (std::vector{seconds(10), seconds(10), seconds(10), seconds(10) + third_more.value()}));
 }
 
-TEST_F(LessorTest, ARestartForgetsWhatTheRowsDoNotHave) {
+TEST_F(LessorTest, ARestartKeepsOnlyWhatTheBackendHas) {
   grant(kId, 5);
   ASSERT_TRUE(lessor.restore(Backend::create(), {}));
   EXPECT_TRUE(lessor.leases().empty());
@@ -245,7 +245,7 @@ TEST_F(LessorTest, ACheckpointPutsOffTheNextOne) {
   EXPECT_FALSE(lessor.next_checkpoint());
 }
 
-TEST_F(LessorTest, ALaterLeaderWritesDownWhatIsLeftUnlessItHasTheKnownBug) {
+TEST_F(LessorTest, ALaterLeaderAlsoSchedulesCheckpointsUnlessItHasTheBug) {
   for (const bool known_bug : {false, true}) {
     LessorRules rules{.checkpoints = true};
     if (known_bug) rules.bugs.add(Bug::LeaseCheckpointFirstLeaderOnly);

@@ -9,7 +9,7 @@ namespace {
 
 using testing::Test;
 
-TEST(Compaction, RemovesRowsThatNobodyMaySee) {
+TEST(Compaction, RemovesRecordsThatNoReadCanSee) {
   Kit kit;
   kit.put("a", "1");
   kit.put("a", "2");
@@ -147,7 +147,7 @@ Kit lost_delete(Rules rules, std::size_t limit) {
 }
 
 // from: etcd issue 19179
-TEST(Compaction, ResumedAfterACrashStillTellsTheDeletion) {
+TEST(Compaction, ResumedAfterACrashItStillKeepsTheDeletionEvent) {
   Kit kit = lost_delete({}, 5);
 
   EXPECT_EQ(kit.rows(), "3 4 5 6 7t");
@@ -156,14 +156,14 @@ TEST(Compaction, ResumedAfterACrashStillTellsTheDeletion) {
   EXPECT_EQ(kit.store.compact_revision(), 7);
 }
 
-TEST(Compaction, RuleOfIssue19179LosesTheDeletion) {
+TEST(Compaction, Bug19179LosesTheDeletion) {
   Kit kit = lost_delete(Rules{.bugs = {Bug::MvccRestoreIgnoresLoneTombstone}}, 5);
 
   EXPECT_EQ(kit.rows(), "3 4 5 6");
   EXPECT_EQ(kit.watch(7), "");
 }
 
-TEST(Compaction, RuleOfIssue19179HarmsOnlyWhenARowWentInAnEarlierBatch) {
+TEST(Compaction, Bug19179NeedsARecordDeletedInAnEarlierBatch) {
   EXPECT_EQ(lost_delete(Rules{.bugs = {Bug::MvccRestoreIgnoresLoneTombstone}}, 6).watch(7), "");
   EXPECT_EQ(lost_delete(Rules{.bugs = {Bug::MvccRestoreIgnoresLoneTombstone}}, 7).watch(7),
             "DELETE k1@7");
@@ -214,7 +214,7 @@ TEST(Compaction, KeepsAKeyThatItsRevisionDeletedAndCreatedAgain) {
   EXPECT_TRUE(violations(kit.store, kit.backend).empty());
 }
 
-TEST(Compaction, RuleOfIssue22376LosesEveryKey) {
+TEST(Compaction, Bug22376LosesEveryKey) {
   Kit kit = recreated(Rules{.bugs = {Bug::CompactStopsAtGenerationEndingAtRev}});
   kit.commit();
 
@@ -227,7 +227,7 @@ TEST(Compaction, RuleOfIssue22376LosesEveryKey) {
   EXPECT_EQ(kit.range(range_of("a", from_key())).count, 0);
 }
 
-TEST(Compaction, RuleBeforeIssue18089KeepsOnlyTheNewKeys) {
+TEST(Compaction, Bug18089KeepsOnlyTheNewKeys) {
   EXPECT_EQ(recreated(Rules{.bugs = {Bug::CompactDropsTombstoneAtRev}}).rows(), "4.2 4.3");
 }
 

@@ -23,14 +23,14 @@ Kit golden() {
   return kit;
 }
 
-TEST(HashKv, OfAnEmptyStoreIsEtcds) {
+TEST(HashKv, MatchesEtcdForAnEmptyStore) {
   const Kit kit;
 
   EXPECT_EQ(hash_at(kit, 0), 1084519789U);
   EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->compact_revision, -1);
 }
 
-TEST(HashKv, OfAFewRevisionsIsEtcds) {
+TEST(HashKv, MatchesEtcdForAFewRevisions) {
   const Kit kit = golden();
 
   EXPECT_EQ(hash_at(kit, 0), 713085917U);
@@ -39,7 +39,7 @@ TEST(HashKv, OfAFewRevisionsIsEtcds) {
   EXPECT_EQ(hash_at(kit, 4), 1363947557U);
 }
 
-TEST(HashKv, AfterEachCompactionIsEtcds) {
+TEST(HashKv, MatchesEtcdAfterEachCompaction) {
   Kit kit = golden();
 
   kit.compact(3);
@@ -52,7 +52,7 @@ TEST(HashKv, AfterEachCompactionIsEtcds) {
   EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->revision, 5);
 }
 
-TEST(HashKv, OfEveryListedRevisionBeforeAndAfterEachCompaction) {
+TEST(HashKv, MatchesEtcdAtEveryRevisionBeforeAndAfterEachCompaction) {
   struct Row {
     std::int64_t compacted;
     std::vector<std::pair<std::int64_t, std::uint32_t>> hashes;  // revision, hash
@@ -77,7 +77,7 @@ TEST(HashKv, OfEveryListedRevisionBeforeAndAfterEachCompaction) {
   }
 }
 
-TEST(HashKv, IsTheSameWhileTheRowsAreOnlyScheduledToGo) {
+TEST(HashKv, IsTheSameBeforeAndAfterAScheduledCompactionRuns) {
   for (const std::int64_t at : {3, 4, 5}) {
     Kit done = golden();
     done.compact(at);
@@ -89,7 +89,7 @@ TEST(HashKv, IsTheSameWhileTheRowsAreOnlyScheduledToGo) {
   }
 }
 
-TEST(HashKv, DoesNotSayWhichReleaseCompacted) {
+TEST(HashKv, IsTheSameWhetherOrNotCompactionKeptTheTombstone) {
   Kit newer = golden();
   Kit older(Rules{.bugs = {Bug::CompactDropsTombstoneAtRev}});
   older.put("a", "1");
@@ -114,7 +114,7 @@ TEST(HashKv, RefusesRevisionsBelowTheCompactionAndAboveTheCurrent) {
   EXPECT_TRUE(kit.store.hash_kv(kit.backend, 4).has_value());
 }
 
-TEST(HashKv, OfNowIsNotWhatACompactionAtZeroHasLeft) {
+TEST(HashKv, StillChangesWithWritesAfterACompactionAtRevisionZero) {
   Kit kit = golden();
   kit.compact(0);
   const std::uint32_t before = hash_at(kit, 0);

@@ -88,7 +88,7 @@ TEST(KeyIndex, NothingIsFoundBeforeCreationOrFromTombstoneToNextCreation) {
   for (const std::int64_t at : {0, 1, 6, 7, 12, 13}) EXPECT_FALSE(index.find(at)) << at;
 }
 
-TEST(KeyIndex, WhyNothingIsFoundIsOnRecord) {
+TEST(KeyIndex, TracesWhyNothingIsFound) {
   std::vector<GuardRecord> records;
   const KeyIndex index = three_lives();
 
@@ -100,7 +100,7 @@ TEST(KeyIndex, WhyNothingIsFoundIsOnRecord) {
   EXPECT_EQ(records.back().facts.at(0), (std::pair<std::string, std::int64_t>("tombstone", 6)));
 }
 
-TEST(KeyIndex, SinceKeepsTheLastOfOneMain) {
+TEST(KeyIndex, SinceKeepsOnlyTheLastSubRevisionOfEachRevision) {
   KeyIndex index;
   index.put({2, 0});
   index.put({4, 0});
@@ -205,13 +205,13 @@ TEST(KeyIndex, AKeyRecreatedInTheCompactedRevisionStays) {
   EXPECT_EQ(compacted(recreated_at_4(), 4), "[[4t][4.2]]");
 }
 
-TEST(KeyIndex, RuleOfIssue22376ForgetsTheRecreatedKey) {
+TEST(KeyIndex, Bug22376ForgetsTheRecreatedKey) {
   const Rules rules{.bugs = {Bug::CompactStopsAtGenerationEndingAtRev}};
 
   EXPECT_EQ(survivors(recreated_at_4(), 4, rules), (std::vector<Revision>{{4, 0}}));
 }
 
-TEST(KeyIndex, RuleOfIssue18089DropsTheTombstone) {
+TEST(KeyIndex, Bug18089DropsTheTombstone) {
   const Rules rules{.bugs = {Bug::CompactDropsTombstoneAtRev}};
 
   EXPECT_TRUE(survivors(three_lives(), 12, rules).empty());

@@ -22,7 +22,7 @@ rpc::RangeRequest all() {
   return range_of("p", "q");
 }
 
-TEST(Range, IntervalMeansWhatEtcdSays) {
+TEST(Range, KeyAndRangeEndHaveEtcdsMeaning) {
   Kit kit;
   for (const char* key : {"a", "b", "c", "\xff", "\xff\xff"}) kit.put(key);
   struct Row {
@@ -85,7 +85,7 @@ TEST(Range, RefusesRevisionsThatAreGoneOrNotYetThere) {
   EXPECT_EQ(error(6), "etcdserver: mvcc: required revision is a future revision");
 }
 
-TEST(Range, WhyItIsRefusedIsOnRecord) {
+TEST(Range, TracesWhyItIsRefused) {
   const Kit kit = five();
   std::vector<GuardRecord> records;
 
@@ -95,7 +95,7 @@ TEST(Range, WhyItIsRefusedIsOnRecord) {
   EXPECT_FALSE(records.back().held);
 }
 
-TEST(Range, LimitCutsAndCountDoesNot) {
+TEST(Range, LimitRestrictsTheResultsButNotTheCount) {
   const Kit kit = five();
   for (const std::int64_t limit : {0, 1, 4, 5, 6, -1}) {
     rpc::RangeRequest request = all();
@@ -179,7 +179,7 @@ TEST(Range, WithoutAnOrderTheLimitCutsBeforeTheSort) {
 }
 
 // from: upstream etcd 3.4.23, queried with etcdctl.
-TEST(Range, EqualOnesEndWhereGoLeavesThem) {
+TEST(Range, TiesAreOrderedAsGosSortOrdersThem) {
   Kit kit;
   for (int i = 10; i < 34; ++i) kit.put(text("p{}", i), text("{}", i * 7 % 3));
   const auto order = [&](SortTarget target, SortOrder direction) {
@@ -199,7 +199,7 @@ TEST(Range, EqualOnesEndWhereGoLeavesThem) {
             "10 11 12 13 14 15 16 17 18 19 20 21 22 23 24 25 26 27 28 29 30 31 32 33 ");
 }
 
-TEST(Range, FiltersComeBeforeTheLimitAndNotIntoTheCount) {
+TEST(Range, FiltersApplyBeforeTheLimitAndDoNotAffectTheCount) {
   Kit kit = five();
   kit.put("p0", "new");  // created at 2, changed at 7
   const auto keys = [&](auto set) {

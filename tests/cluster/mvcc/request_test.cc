@@ -53,7 +53,7 @@ TEST(Validate, OperationsNeedAKey) {
   });
 }
 
-TEST(Validate, IgnoreExcludesWhatItIgnores) {
+TEST(Validate, IgnoreValueAndIgnoreLeaseRefuseAValueOrLease) {
   rpc::PutRequest with_value = ignoring("k", true, false);
   with_value.value = Blob("v");
   rpc::PutRequest with_lease = ignoring("k", false, true);
@@ -84,7 +84,7 @@ std::vector<rpc::RequestOp> ranges(std::size_t count) {
   return std::vector<rpc::RequestOp>(count, op(range_of("k")));
 }
 
-TEST(Validate, TheLongestListOfATransactionCounts) {
+TEST(Validate, TheOperationLimitAppliesToTheLongestList) {
   const std::vector<rpc::Compare> compares(
       129, compare_of(CompareTarget::Version, "k", CompareResult::Equal, 0));
 
@@ -96,7 +96,7 @@ TEST(Validate, TheLongestListOfATransactionCounts) {
   });
 }
 
-TEST(Validate, AnInnerTransactionGetsWhatTheOuterLeaves) {
+TEST(Validate, ANestedTransactionGetsTheRestOfTheOperationLimit) {
   expect_all({
       {"1 + 127", txn_of({op(txn_of(ranges(127)))}), "ok"},
       {"1 + 128", txn_of({op(txn_of(ranges(128)))}), kTooMany},
@@ -130,7 +130,7 @@ TEST(Validate, AKeyIsPutOnceInABranchAndNotDeletedAsWell) {
   });
 }
 
-TEST(Validate, InnerTransactionsJoinTheirBranch) {
+TEST(Validate, NestedTransactionsAreCheckedForDuplicateKeysWithTheirBranch) {
   const auto a = op(put_of("a"));
   const auto del = op(delete_of("a"));
   expect_all({
@@ -146,7 +146,7 @@ TEST(Validate, InnerTransactionsJoinTheirBranch) {
   });
 }
 
-TEST(Validate, KeepsTwoGapsOfEtcds) {
+TEST(Validate, MissesTheSameTwoDuplicateKeyCasesAsEtcd) {
   const auto a = op(put_of("a"));
   const auto del = op(delete_of("a"));
   expect_all({
@@ -157,7 +157,7 @@ TEST(Validate, KeepsTwoGapsOfEtcds) {
   });
 }
 
-TEST(Validate, CompactionIsJudgedOnlyWhenApplied) {
+TEST(Validate, ACompactionIsValidatedOnlyWhenApplied) {
   EXPECT_EQ(verdict(rpc::CompactionRequest{.revision = -9, .physical = false}), "ok");
 }
 

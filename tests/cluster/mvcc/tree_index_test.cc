@@ -41,7 +41,7 @@ TEST(TreeIndex, RangeGivesTheKeysThatExistedThen) {
   EXPECT_EQ(keys(index.range(KeyInterval::of("b", {}), 4, 0)), Keys{"b"});
 }
 
-TEST(TreeIndex, TheLimitCutsTheHitsAndNotTheTotal) {
+TEST(TreeIndex, TheLimitRestrictsTheHitsButNotTheTotal) {
   const TreeIndex index = three_keys();
   const KeyInterval all = KeyInterval::of("a", BytesView("\0", 1));
 
@@ -60,7 +60,7 @@ TEST(TreeIndex, ADeadOrUnknownKeyCannotBeDeleted) {
   EXPECT_FALSE(index.tombstone(Blob("none"), {7, 0}));
 }
 
-TEST(TreeIndex, WhyAKeyIsNotFoundIsOnRecord) {
+TEST(TreeIndex, TracesWhyAKeyIsNotFound) {
   std::vector<GuardRecord> records;
 
   EXPECT_FALSE(three_keys().find("none", 6, Guards(&records)));
@@ -83,7 +83,7 @@ TEST(TreeIndex, CompactionDropsDeadKeysAndNamesTheRowsThatStay) {
   EXPECT_EQ(before, three_keys()) << "a copy taken before goes its own way";
 }
 
-TEST(TreeIndex, KeepLooksWithoutChangingAndLeavesTombstonesOut) {
+TEST(TreeIndex, KeepChangesNothingAndOmitsTombstones) {
   const TreeIndex index = three_keys();
 
   EXPECT_EQ(index.keep(5, {}).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}}));

@@ -28,7 +28,7 @@ TEST(Put, MakesARevisionEvenForTheSameValue) {
   EXPECT_EQ(kit.range(range_of("k")).kvs.at(0).version, 2);
 }
 
-TEST(Put, AnswersTheKeyBeforeIfAsked) {
+TEST(Put, ReturnsThePreviousValueIfAsked) {
   Kit kit;
   rpc::PutRequest put = put_of("k", "new");
   put.prev_kv = true;
@@ -62,7 +62,7 @@ TEST(Put, MayKeepValueOrLease) {
   EXPECT_EQ(kit.range(range_of("k")).kvs.at(0).value.view(), "w");
 }
 
-TEST(Put, KeepingWhatIsNotThereIsKeyNotFound) {
+TEST(Put, IgnoreValueOnAMissingKeyIsKeyNotFound) {
   Kit kit;
   rpc::PutRequest put = put_of("k", "");
   put.ignore_value = true;
@@ -83,7 +83,7 @@ TEST(Put, NeedsAKnownLease) {
   EXPECT_EQ(kit.rows(), "");
 }
 
-TEST(Put, AloneLooksAtTheLeaseFirstAndInATransactionAtTheKey) {
+TEST(Put, ChecksTheLeaseFirstExceptInATransaction) {
   Kit kit;
   rpc::PutRequest put = put_of("k", "");
   put.lease = LeaseId(9);
@@ -225,7 +225,7 @@ TEST(Txn, ComparesEveryTarget) {
   }
 }
 
-TEST(Txn, RangeCompareAsksEveryKey) {
+TEST(Txn, ARangeCompareMustHoldForEveryKey) {
   Kit kit;
   kit.put("a", "1");
   kit.put("b", "1");
@@ -242,7 +242,7 @@ TEST(Txn, RangeCompareAsksEveryKey) {
 }
 
 // from: etcd mvcc/kvstore_txn.go (storeTxnWrite.DeleteRange): a new revision begins with the first change.
-TEST(Txn, EachDeletionSaysTheRevisionItHasLedTo) {
+TEST(Txn, EachDeletionReportsItsRevision) {
   Kit kit;
   kit.put("a");
   const rpc::TxnResponse response =
@@ -253,7 +253,7 @@ TEST(Txn, EachDeletionSaysTheRevisionItHasLedTo) {
   EXPECT_EQ(part<rpc::DeleteRangeResponse>(response, 2).header.revision, 3);
 }
 
-TEST(Txn, InnerComparesSeeTheStateBeforeAll) {
+TEST(Txn, NestedComparesSeeTheStateBeforeTheTransaction) {
   Kit kit;
   const auto absent = compare_of(CompareTarget::Version, "a", CompareResult::Equal, 0);
 
@@ -286,7 +286,7 @@ TEST(Txn, AFailedCheckAppliesNothing) {
   EXPECT_EQ(error_of(kit, with(4)), "ok");
 }
 
-TEST(Txn, LooksAtAllPutsBeforeTheFirstRange) {
+TEST(Txn, ChecksAllPutsBeforeAnyRange) {
   Kit kit;
   rpc::PutRequest keeps = put_of("none", "");
   keeps.ignore_value = true;
@@ -301,7 +301,7 @@ TEST(Txn, TheBranchNotTakenIsNotChecked) {
   EXPECT_EQ(error_of(kit, txn_of({op(put_of("a"))}, {op(range_of("k", {}, 99))})), "ok");
 }
 
-TEST(Txn, KeepingAValueThatItDeletedItselfIsAPanic) {
+TEST(Txn, IgnoreValueOnAKeyThatItDeletedPanics) {
   Kit kit;
   kit.put("a");
   rpc::PutRequest keep = put_of("a", "");
@@ -319,7 +319,7 @@ TEST(Txn, KeepingAValueThatItDeletedItselfIsAPanic) {
   EXPECT_EQ(second.error().detail, "etcdserver: key not found");
 }
 
-TEST(Steps, EachChangesOneRowOrReadsOnce) {
+TEST(Steps, EachTransactionStepWritesOneRecordOrReadsOnce) {
   Kit kit;
   for (const char* key : {"a", "b", "c"}) kit.put(key);
   kit.commit();
@@ -353,7 +353,7 @@ TEST(Steps, EachChangesOneRowOrReadsOnce) {
   EXPECT_EQ(kit.range(range_of("a", from_key())).count, 1);
 }
 
-TEST(Steps, ACopyTakenBetweenTwoOfThemGoesItsOwnWay) {
+TEST(Steps, ACopyTakenBetweenStepsIsIndependent) {
   Kit kit;
   const rpc::TxnRequest txn = txn_of({op(put_of("a")), op(put_of("b"))});
   Result<Plan> plan = kit.store.plan(kit.backend, txn, [](LeaseId) { return true; });
@@ -414,7 +414,7 @@ TEST(Events, PrevKvIsTheStateBefore) {
   EXPECT_EQ(value_before(2), "2");
 }
 
-TEST(Events, OfASpanAreThoseOfItsRevisions) {
+TEST(Events, ARevisionRangeGivesExactlyItsEvents) {
   Kit kit;
   kit.put("a");
   kit.txn(txn_of({op(put_of("b")), op(put_of("c"))}));

@@ -41,7 +41,7 @@ void expect_fields_of(const pb::Descriptor& type) {
   EXPECT_EQ(fields, type.field_count());
 }
 
-TEST(FieldLists, AreThoseOfTheProtoFiles) {
+TEST(FieldLists, MatchTheProtoFiles) {
   const Judge judge;
   for_each_message([&](auto named) {
     expect_fields_of<typename decltype(named)::Message>(judge.type(named.name));

@@ -177,7 +177,7 @@ TEST(GoldenBytes, ARequestOfEtcd2HasEveryFieldButOne) {
             "800100");
 }
 
-TEST(GoldenBytes, AFieldNobodyKnowsHidesNothingBehindIt) {
+TEST(GoldenBytes, AnUnknownFieldDoesNotHideLaterFields) {
   const auto state = raftpb::decode<raftpb::HardState>(Bytes("\x08\x02\x10\x03\x48\x01\x18\x04"));
   ASSERT_TRUE(state);
   EXPECT_EQ(*state, (raftpb::HardState{Term(2), NodeId(3), Index(4)}));

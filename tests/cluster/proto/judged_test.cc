@@ -30,7 +30,7 @@ void expect_same_bytes(const std::string& name, const M& message) {
   EXPECT_EQ(judged->SerializeAsString(), bytes) << name;
 }
 
-TEST(Judged, BytesAreThoseOfLibprotobuf) {
+TEST(AgainstLibprotobuf, EncodingMatchesLibprotobuf) {
   for_each_message([](auto named) {
     RandomValues random(1);
     for (int i = 0; i < 200 && !testing::Test::HasFailure(); ++i) {
@@ -39,7 +39,7 @@ TEST(Judged, BytesAreThoseOfLibprotobuf) {
   });
 }
 
-TEST(Judged, PayloadsOfTheLogAreThoseOfLibprotobuf) {
+TEST(AgainstLibprotobuf, LogPayloadsMatchLibprotobuf) {
   RandomValues random(2);
   for (int i = 0; i < 100; ++i) {
     for_each_payload(random, [&](const rpc::InternalRequest& request) {
@@ -109,7 +109,7 @@ void expect_same_reading(const std::string& name, const Bytes& bytes, Verdicts& 
   EXPECT_TRUE(hold_the_same(*judged, *again)) << name << " " << hex(bytes);
 }
 
-TEST(Judged, DamagedBytesAreReadOrRefusedAsLibprotobufDoes) {
+TEST(AgainstLibprotobuf, DamagedBytesAreReadOrRefusedAsLibprotobufDoes) {
   Verdicts verdicts;
   for_each_message([&](auto named) {
     using M = typename decltype(named)::Message;
@@ -135,7 +135,7 @@ Bytes nested(int depth) {
   return out;
 }
 
-TEST(Judged, MessagesNestAsDeepAsLibprotobufLetsThem) {
+TEST(AgainstLibprotobuf, MessagesNestAsDeepAsLibprotobufLetsThem) {
   for (const int depth : {1, 49, 50, 51, 52, 100, 10'000}) {
     const Bytes bytes = nested(depth);
     EXPECT_EQ(wire::decode<rpc::TxnRequest>(bytes).has_value(),
@@ -153,7 +153,7 @@ TEST(Judged, MessagesNestAsDeepAsLibprotobufLetsThem) {
 }
 
 // What is written becomes part of a disk, and so of the digest of every saved run.
-TEST(Judged, NoByteHasChangedSinceTheFirstRunsWereSaved) {
+TEST(AgainstLibprotobuf, EncodingsMatchThoseOfTheFirstSavedRuns) {
   Digest all = 0;
   for_each_message([&](auto named) {
     RandomValues random(11);

@@ -17,7 +17,7 @@ void expect_bytes(const M& message, const Bytes& bytes) {
   EXPECT_EQ(*back, message);
 }
 
-TEST(ServiceMessages, ALeaseRowIsLeasepbs) {
+TEST(ServiceMessages, ALeaseRecordUsesTheLeasepbEncoding) {
   expect_bytes(LeaseRow{.id = LeaseId(300), .ttl = 60, .remaining_ttl = 0},
                Bytes("\x08\xac\x02\x10\x3c"));
 }
@@ -63,13 +63,13 @@ TEST(ServiceMessages, OptionsThatAreThereAreWrittenEvenWhenEmpty) {
   expect_bytes(request, Bytes("\x0a\x01u\x1a\x00", 5));
 }
 
-TEST(ServiceMessages, FieldsNobodyKnowsAreSkipped) {
+TEST(ServiceMessages, UnknownFieldsAreSkipped) {
   const auto back = decode<LeaseRevokeRequest>(Bytes("\x7a\x02hi\x08\x05"));
   ASSERT_TRUE(back);
   EXPECT_EQ(back->id, LeaseId(5));
 }
 
-TEST(ServiceMessages, BentBytesAreRefused) {
+TEST(ServiceMessages, CorruptBytesAreRefused) {
   EXPECT_FALSE(decode<LeaseGrantRequest>(Bytes("\x08")));
   EXPECT_FALSE(decode<LeaseGrantRequest>(Bytes("\x0a\x05hello")));
   EXPECT_FALSE(decode<AlarmRequest>(Bytes("\x18\x09")));
@@ -84,7 +84,7 @@ void expect_in_log(const Request& request) {
   EXPECT_EQ(*back, out);
 }
 
-TEST(ServiceMessages, WhatChangesEveryMemberGoesThroughTheLog) {
+TEST(ServiceMessages, RequestsThatChangeReplicatedStateGoThroughTheLog) {
   expect_in_log(LeaseRequest(LeaseGrantRequest{.ttl = 5, .id = LeaseId(9)}));
   expect_in_log(LeaseRequest(LeaseRevokeRequest{.id = LeaseId(9)}));
   expect_in_log(LeaseRequest(LeaseCheckpointRequest{{{LeaseId(9), 3}}}));
@@ -107,7 +107,7 @@ TEST(ServiceMessages, APayloadsFieldNumberTellsItsKind) {
   EXPECT_EQ(orrery::hex(encode(request)), "4a020802a206020801");
 }
 
-TEST(ServiceMessages, EveryMethodRefusesWhatIsNoMessage) {
+TEST(ServiceMessages, EveryMethodRefusesAMalformedMessage) {
   for (const Method& method : methods()) {
     if (method.decode == nullptr) continue;
     EXPECT_FALSE(method.decode(Bytes("\x0a"))) << method.path;

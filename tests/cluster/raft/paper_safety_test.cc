@@ -19,7 +19,7 @@ constexpr auto kExplicit = raftpb::ConfChangeTransition::JointExplicit;
 // ---- 5.4.1 election restriction
 
 // from: raft paper 5.4.1: the request tells about the candidate's log
-TEST(Paper541, ARequestForAVoteTellsTheLastEntry) {
+TEST(Paper541, RequestVoteCarriesTheLastLogEntry) {
   Raft raft = member({.log = {1, 3}, .term = 3});
   raft.campaign(Io{});
 
@@ -107,7 +107,7 @@ TEST(PaperFigure3, ACommittedEntryIsNeverOverwritten) {
   EXPECT_EQ(log_of(raft), (Terms{1, 1}));
 }
 
-TEST(PaperFigure3, ALostCommittedEntryIsTheMembersEnd) {
+TEST(PaperFigure3, AMemberPanicsIfItLosesACommittedEntry) {
   Raft raft = member({.log = {1}, .term = 1});
   Message beat = message(MessageType::Heartbeat, 2, 1, 1);
   beat.commit = Index(5);
@@ -319,7 +319,7 @@ TEST(Paper7, ASnapshotOfAPrefixKeepsTheRest) {
 }
 
 // A snapshot that overtakes a configuration change on its way to the state machine: what it brought is newer.
-TEST(Paper7, AChangeBelowASnapshotChangesNothing) {
+TEST(Paper7, AConfChangeOlderThanTheSnapshotIsSkipped) {
   Raft raft = member({.voters = {1, 2, 3, 4}, .log = {1, 1}, .term = 1, .commit = 2});
   Message m = message(MessageType::Snap, 2, 1, 1);
   m.snapshot = {Blob("state"), raft.cluster().conf_state(), Index(5), Term(1)};

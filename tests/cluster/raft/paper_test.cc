@@ -487,7 +487,7 @@ TEST(Paper53, EveryFollowerOfFigure7IsBroughtInLine) {
 }
 
 // from: raft paper 5.3: nextIndex starts just after the leader's last entry
-TEST(Paper53, ANewLeaderGuessesThatAllHaveItsLog) {
+TEST(Paper53, ANewLeaderStartsNextIndexAfterItsLastEntry) {
   const Raft raft = leader({.log = {1, 1}, .term = 1});
 
   EXPECT_EQ(raft.progress()->find(NodeId(2))->next, Index(3));
@@ -522,7 +522,7 @@ TEST(Paper53, ARejectionSkipsAWholeTerm) {
 }
 
 // from: raft paper 5.3: it retries indefinitely until all followers store all entries
-TEST(Paper53, AHeartbeatAnswerOfALaggardBringsTheEntriesAgain) {
+TEST(Paper53, AHeartbeatResponseFromALaggingFollowerResendsEntries) {
   Raft raft = leader({});
   answers(raft, message(MessageType::HeartbeatResp, 3, 1, 1));
 

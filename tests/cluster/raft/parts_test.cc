@@ -156,7 +156,7 @@ TEST(Storage, TakesOnlyNewerSnapshots) {
   EXPECT_FALSE(storage.apply_snapshot(storage.snapshot()).has_value());
 }
 
-TEST(Storage, AGapIsTheMembersEnd) {
+TEST(Storage, AGapPanics) {
   Storage storage = five_entries();
 
   EXPECT_THROW(storage.append({{{}, Term(9), Index(7), {}}}), Panic);
@@ -170,7 +170,7 @@ std::vector<raftpb::Entry> entries_from(std::uint64_t index, const Terms& terms)
   return out;
 }
 
-TEST(Unstable, AReplacedEntryIsHandedOutAgain) {
+TEST(Unstable, AReplacedEntryIsReturnedForWritingAgain) {
   Raft raft = member({.term = 1});
   static_cast<void>(raft.step(Io{}, append(2, 1, at(0, 0), {1, 1, 1}, 0)));
   const Ready first = raft.take_ready();
@@ -201,7 +201,7 @@ TEST(Unstable, OnlyTheWriteOfTheSameEntryMakesItStable) {
   EXPECT_EQ(unstable.size(), 0U);
 }
 
-TEST(Unstable, WhatIsWrittenBeforeItWasHandedOutIsNotHandedOut) {
+TEST(Unstable, AnEntryThatIsAlreadyStableIsNotReturnedForWriting) {
   Unstable unstable(Index(1));
   unstable.truncate_and_append(Io{}, entries_from(1, {1, 1}));
 
@@ -221,7 +221,7 @@ Message written(const Ready& ready) {
 
 // An entry is replaced and comes back with a later leader while its first write is under way. That write will be
 // followed on disk by the replacement: only the last one counts.
-TEST(Unstable, TheWriteOfAnEarlierTermDoesNotCountThoughTheEntryIsBack) {
+TEST(Unstable, AWriteFromAnEarlierTermDoesNotMakeTheSameIndexStable) {
   Raft raft = member({.term = 1, .config = {.async_storage_writes = true}});
   static_cast<void>(raft.step(Io{}, append(2, 1, at(0, 0), {1}, 0)));
   const Message first = written(raft.take_ready());
@@ -263,7 +263,7 @@ TEST(Progress, AnOutdatedRejectionMovesNothing) {
   EXPECT_EQ(progress.next, Index(6));
 }
 
-TEST(Progress, AProbeBelievesOnlyTheAnswerToItself) {
+TEST(Progress, ProbingIgnoresRejectionsOfOtherIndexes) {
   Progress progress = streaming();
   progress.become_probe();
 
@@ -272,7 +272,7 @@ TEST(Progress, AProbeBelievesOnlyTheAnswerToItself) {
   EXPECT_EQ(progress.next, Index(6));  // never at or below match
 }
 
-TEST(Progress, AProbeAfterASnapshotStartsBehindIt) {
+TEST(Progress, ProbingResumesAfterTheSnapshotsIndex) {
   Progress progress = streaming();
   progress.become_snapshot(Index(20));
   EXPECT_TRUE(progress.is_paused());
@@ -283,7 +283,7 @@ TEST(Progress, AProbeAfterASnapshotStartsBehindIt) {
   EXPECT_EQ(progress.pending_snapshot, Index(0));
 }
 
-TEST(Progress, AFullWindowIsPokedOnceAndThenWaits) {
+TEST(Progress, AFullInflightWindowSendsOneEmptyAppendPerHeartbeatResponse) {
   Raft raft = leader({.config = {.max_inflight_msgs = 1}});
   answers(raft, acknowledgement(2, 1, 1));
   answers(raft, acknowledgement(3, 1, 1));
@@ -314,7 +314,7 @@ TEST(PreVote, AsksWithTheNextTermAndKeepsItsOwn) {
   EXPECT_EQ(sent[0].term, Term(4));
 }
 
-TEST(PreVote, IsGrantedWithoutAPromise) {
+TEST(PreVote, GrantingItChangesNeitherTermNorVote) {
   Raft raft = member({.term = 3, .vote = 3});
   Message m = vote_request(2, 4, at(0, 0));
   m.type = MessageType::PreVote;
@@ -370,7 +370,7 @@ TEST(Snapshots, OneWithoutThisMemberIsIgnored) {
   EXPECT_EQ(sent[0].index, Index(1));
 }
 
-TEST(Leader, AnAcknowledgementThatCommitsNothingIsNoNewsForOthers) {
+TEST(Leader, AnAcknowledgementThatCommitsNothingSendsNoMessages) {
   Raft raft = leader({.voters = {1, 2, 3, 4, 5}});
 
   for (const Message& m : answers(raft, acknowledgement(2, raft.term().value(), 1))) {
@@ -380,7 +380,7 @@ TEST(Leader, AnAcknowledgementThatCommitsNothingIsNoNewsForOthers) {
 }
 
 // A majority has an entry, but of an earlier term: who has everything already hears nothing.
-TEST(Leader, AnEarlierTermsEntryOnAMajorityIsNoNewsForOthers) {
+TEST(Leader, AnEarlierTermsEntryOnAMajoritySendsNoMessages) {
   Raft raft = leader({.voters = {1, 2, 3, 4, 5}, .log = {1, 1}, .term = 1});
   answers(raft, acknowledgement(3, 2, 1));
 
@@ -395,7 +395,7 @@ struct BadConfig {
   Config config;
 };
 
-TEST(Config, SaysWhatIsWrong) {
+TEST(Config, ValidationNamesTheInvalidSetting) {
   const std::vector<BadConfig> rows{
       {"no id", {}},
       {"storage thread", {.id = kAppendThread}},
@@ -411,7 +411,7 @@ TEST(Config, SaysWhatIsWrong) {
   EXPECT_TRUE(validate({.id = NodeId(1)}).has_value());
 }
 
-TEST(Raft, RefusesWhatOnlyTheMemberItselfMaySay) {
+TEST(Raft, RefusesLocalMessagesAndUnknownPeersFromTheNetwork) {
   Raft raft = member({});
 
   EXPECT_EQ(raft.step(Io{}, message(MessageType::Hup, 2, 1, 0)).error().detail,
@@ -483,7 +483,7 @@ TEST(Why, ExplainingAndLoggingChangeNothing) {
 
 // ---- values and invariants
 
-TEST(Raft, ACopyGoesItsOwnWay) {
+TEST(Raft, ACopyIsIndependent) {
   Raft raft = leader({});
   const Raft before = raft;
 
@@ -534,7 +534,7 @@ TEST(InvariantFilter, ALeaderWithoutACommittedEntryIsNoticed) {
   EXPECT_EQ(record.observe(Raft(), leads).front().invariant, "Leader Completeness");
 }
 
-TEST(InvariantFilter, LogsThatPartBeforeACommonEntryAreNoticed) {
+TEST(InvariantFilter, LogsThatDifferBeforeACommonEntryAreNoticed) {
   const Raft one = member({.log = {1, 1, 3}, .term = 3});
   const Raft two = member({.id = 2, .log = {1, 2, 3}, .term = 3});
   const std::vector<const Raft*> members{&one, &two};

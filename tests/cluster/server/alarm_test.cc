@@ -20,7 +20,7 @@ std::string ask_alarm(World& world, const rpc::AlarmRequest& request) {
   return ask(world, rpc::MaintenanceRequest(request));
 }
 
-TEST(Quota, ItsWholeLife) {
+TEST(Quota, AFullStoreRefusesWritesUntilSpaceIsFreedAndTheAlarmIsDisarmed) {
   sim::WorldConfig config;
   config.settings.store.quota_bytes = 1'000'000;
   World world = elected(config);
@@ -65,7 +65,7 @@ TEST(Quota, ItsWholeLife) {
 }
 
 // The store was not full when they were admitted; it is when their turn comes.
-TEST(Quota, AWriteAdmittedInTimeIsDoneAndToldOfTheFullStore) {
+TEST(Quota, AWriteAdmittedBeforeTheStoreFilledIsAppliedButGetsAnError) {
   Settings settings;
   settings.store.quota_bytes = 1'000'000;
   World world = alone(settings);
@@ -161,7 +161,7 @@ TEST(Hash, EqualHistoriesHaveEqualHashes) {
             "etcdserver: mvcc: required revision is a future revision");
 }
 
-TEST(AutoCompaction, ByRevisionKeepsSoMany) {
+TEST(AutoCompaction, RevisionModeKeepsTheConfiguredNumberOfRevisions) {
   Settings settings;
   settings.compaction.keep_revisions = 3;
   World world = alone(settings);
@@ -170,7 +170,7 @@ TEST(AutoCompaction, ByRevisionKeepsSoMany) {
   EXPECT_EQ(memory(world, 1).store.compact_revision(), 11 - 3);
 }
 
-TEST(AutoCompaction, ByTimeCompactsToWhatWasThereAPeriodAgo) {
+TEST(AutoCompaction, PeriodicModeCompactsToTheRevisionOfOnePeriodAgo) {
   Settings settings;
   settings.compaction.every = seconds(100);
   World world = alone(settings);

@@ -35,7 +35,7 @@ TEST(ConsistentIndex, IsSavedWithTheDataByTheCommit) {
   EXPECT_EQ(rows(file, backend::Bucket::Key), 3U);
 }
 
-TEST(ConsistentIndex, NeverPartsFromTheDataWhereverACrashFalls) {
+TEST(ConsistentIndex, MatchesTheDataAfterACrashAtAnyStep) {
   World world = alone();
   const Index before = memory(world, 1).applied;
   for (int i = 0; i < 5; ++i) ASSERT_TRUE(world.perform(put("k", text("v{}", i))));
@@ -113,7 +113,7 @@ TEST(ConsistentIndex, ARefusedEntryCountsAsApplied) {
   EXPECT_EQ(memory(world, 1).consistent, before + 1);
 }
 
-TEST(Apply, ACompactionsEntryForcesACommitBeforeItsRowsGo) {
+TEST(Apply, ACompactionCommitsTheBackendBeforeDeletingRecords) {
   World world = alone();
   answer_puts(world, 6);
   hold(world, lane(1, LaneKind::Commit));

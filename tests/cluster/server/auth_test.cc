@@ -33,7 +33,7 @@ bool log_holds(const World& world, std::uint32_t no, std::string_view secret) {
   return false;
 }
 
-TEST(AuthCluster, ATokenOfOneMemberIsGoodAtAnother) {
+TEST(AuthCluster, ATokenFromOneMemberIsValidOnAnother) {
   World world = elected();
   enable_auth(world);
   for (std::uint32_t via = 1; via <= 3; ++via) {
@@ -50,7 +50,7 @@ TEST(AuthCluster, ATokenOfOneMemberIsGoodAtAnother) {
   }
 }
 
-TEST(AuthCluster, RefusalsAreEtcds) {
+TEST(AuthCluster, RefusalsUseEtcdsErrors) {
   World world = elected();
   EXPECT_EQ(ask_auth(world, rpc::AuthEnableRequest{}), "etcdserver: root user does not exist");
   enable_auth(world);
@@ -68,7 +68,7 @@ TEST(AuthCluster, RefusalsAreEtcds) {
   EXPECT_EQ(ask(world, get_request("k")), "ok");
 }
 
-TEST(AuthCluster, AWriteProposedBeforeAPermissionWentIsRefusedWhenApplied) {
+TEST(AuthCluster, AWriteIsRefusedAtApplyIfItsPermissionWasRevokedMeanwhile) {
   World world = alone();
   enable_auth(world);
   // The proposal carries the auth revision it was made at; a role added before it is applied makes that old.
@@ -89,7 +89,7 @@ TEST(AuthCluster, AWriteProposedBeforeAPermissionWentIsRefusedWhenApplied) {
   EXPECT_FALSE(store.may_write({old.username, old.auth_revision}, "k", ""));
 }
 
-TEST(AuthCluster, From35OnNoPasswordStandsInTheLog) {
+TEST(AuthCluster, From35OnTheLogContainsNoPassword) {
   World world = elected();
   ASSERT_EQ(ask_auth(world, rpc::AuthUserAddRequest{"eve", "se-cret", std::nullopt, ""}), "ok");
   ASSERT_EQ(ask_auth(world, rpc::AuthUserChangePasswordRequest{"eve", "se-cret-2", ""}), "ok");
@@ -100,7 +100,7 @@ TEST(AuthCluster, From35OnNoPasswordStandsInTheLog) {
   }
 }
 
-TEST(AuthCluster, In34ThePasswordStandsInTheLogAndEachMemberHashesItself) {
+TEST(AuthCluster, In34TheLogContainsThePasswordAndEachMemberHashesIt) {
   sim::WorldConfig config;
   config.version = Version::V3_4;
   World world = elected(config);
@@ -111,7 +111,7 @@ TEST(AuthCluster, In34ThePasswordStandsInTheLogAndEachMemberHashesItself) {
             memory(world, 2).auth.users().find("eve")->password);
 }
 
-TEST(AuthCluster, In34ALongPasswordIsHashedByItsBeginning) {
+TEST(AuthCluster, In34ALongPasswordIsTruncatedBeforeHashing) {
   const std::string heard(auth::kLongestPassword, 'x');
   sim::WorldConfig config;
   config.version = Version::V3_4;
@@ -180,7 +180,7 @@ TEST(AuthCluster, ExpiredLeasesAreRevokedAsRoot) {
   EXPECT_FALSE(has_key(world, 1, "k"));
 }
 
-TEST(AuthCluster, From37OnNobodyEndsALeaseUnnamedButAllMayAskForTheStatus) {
+TEST(AuthCluster, From37OnLeaseRevokeNeedsAUserAndAuthStatusDoesNot) {
   for (const Version version : {Version::V3_6, Version::V3_7}) {
     sim::WorldConfig config;
     config.members = 1;

@@ -99,7 +99,7 @@ std::string read(std::string_view file) {
   return all.str();
 }
 
-TEST(Errors, EachHasItsCodeItsWordsAndATestInWhichItArises) {
+TEST(Errors, EachHasACodeAMessageAndATestThatTriggersIt) {
   for (const Row& row : kRows) {
     const std::string words(wire_text(row.code));
     EXPECT_FALSE(words.empty());
@@ -122,7 +122,7 @@ TEST(Errors, AnIdThatIsThereCannotBeAddedAgain) {
   EXPECT_EQ(refused.error().detail, "etcdserver: member ID already exist");
 }
 
-TEST(Errors, ATokenThatNobodyMadeIsInvalid) {
+TEST(Errors, AnUnknownTokenIsInvalid) {
   World world = elected();
   enable_auth(world);
   CallRequest call{.call = 900, .request = get_of("k"), .token = "ABCDEFGHIJKLMNOP.1"};
@@ -152,7 +152,7 @@ TEST(Errors, AMemberWithoutALeaderSaysSoInItsStatus) {
   EXPECT_EQ(status.errors.front(), "etcdserver: no leader");
 }
 
-TEST(Errors, ALeaderThatHeardOfTooFewAddsNobody) {
+TEST(Errors, ALeaderWithTooFewActiveMembersRefusesMemberAdd) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -172,7 +172,7 @@ TEST(Errors, ALeaderThatHeardOfTooFewAddsNobody) {
             "etcdserver: unhealthy cluster");
 }
 
-TEST(Errors, ATransferToAMemberThatIsDownTakesTooLong) {
+TEST(Errors, ALeaderTransferToAMemberThatIsDownTimesOut) {
   Settings settings;
   settings.calls.client_timeout = millis(700);  // shorter than the election timeout
   sim::WorldConfig config;

@@ -165,7 +165,7 @@ TEST(Handler, ManyCallsAreInFlightAtOnceAndEachGetsItsOwnAnswer) {
   EXPECT_EQ(revisions, (std::vector<std::int64_t>{2, 3, 4, 5, 6}));
 }
 
-TEST(Handler, ACompactionThatWaitsForItsRowsAnswersWhenTheyAreGone) {
+TEST(Handler, APhysicalCompactionRespondsOnceTheRecordsAreDeleted) {
   Settings settings;
   settings.compaction.batch = 2;
   World world = alone(settings);
@@ -188,7 +188,7 @@ TEST(Handler, ACompactionThatWaitsForItsRowsAnswersWhenTheyAreGone) {
 }
 
 // Runs that were saved long ago have the places of ended handlers in their digests.
-TEST(Handlers, LeaveNoPlaceInTheEventQueueBehindExceptInLegacyWorlds) {
+TEST(Handlers, FreeTheirEventQueueSlotsExceptInLegacyWorlds) {
   for (const bool drops : {false, true}) {
     Settings settings;
     if (!drops) settings.legacy.emplace();

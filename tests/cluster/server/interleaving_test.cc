@@ -38,7 +38,7 @@ World with_waiting_entry() {
 }
 
 // B4: consistent index durable before its effects.
-TEST(NotMerged, ApplyingIndexIsSetThenACommitFallsBeforeTheBatchTxIsTaken) {
+TEST(Interleavings, ApplyingIndexIsSetThenACommitFallsBeforeTheBatchTxIsTaken) {
   World world = with_waiting_entry();
   const Index before = memory(world, 1).applied;
   step_apply_to(world, ApplyLane::Phase::TakeTx);
@@ -56,7 +56,7 @@ TEST(NotMerged, ApplyingIndexIsSetThenACommitFallsBeforeTheBatchTxIsTaken) {
 }
 
 // A2, B4, B5, B7: batch and file are two things.
-TEST(NotMerged, ABatchIsWrittenThenTheMemberDiesBeforeTheCommit) {
+TEST(Interleavings, ABatchIsWrittenThenTheMemberDiesBeforeTheCommit) {
   World world = with_waiting_entry();
   step_apply_to(world, ApplyLane::Phase::Applied);
   ASSERT_EQ(memory(world, 1).store.current_revision(), 3);
@@ -72,7 +72,7 @@ TEST(NotMerged, ABatchIsWrittenThenTheMemberDiesBeforeTheCommit) {
 }
 
 // A1, B2, B27: scheduled revision, each batch and the finished revision are separate commits.
-TEST(NotMerged, ACompactionIsInterruptedAtEachOfItsCommits) {
+TEST(Interleavings, ACompactionIsInterruptedAtEachOfItsCommits) {
   Settings settings;
   settings.compaction.batch = 2;
   World world = alone(settings);
@@ -103,7 +103,7 @@ TEST(NotMerged, ACompactionIsInterruptedAtEachOfItsCommits) {
 }
 
 // Between two batches a put is written and committed.
-TEST(NotMerged, APutFallsBetweenTwoBatchesOfACompaction) {
+TEST(Interleavings, APutFallsBetweenTwoBatchesOfACompaction) {
   Settings settings;
   settings.compaction.batch = 2;
   World world = alone(settings);
@@ -124,7 +124,7 @@ TEST(NotMerged, APutFallsBetweenTwoBatchesOfACompaction) {
 }
 
 // B7: a single member answers before its log holds the commit.
-TEST(NotMerged, EntriesAreHandedToApplyThenTheMemberDiesBeforeTheWalWrite) {
+TEST(Interleavings, EntriesAreHandedToApplyThenTheMemberDiesBeforeTheWalWrite) {
   World world = alone();
   hold(world, lane(1, LaneKind::Raft));
   ASSERT_TRUE(world.perform(put("k", "v")));
@@ -143,7 +143,7 @@ TEST(NotMerged, EntriesAreHandedToApplyThenTheMemberDiesBeforeTheWalWrite) {
 }
 
 // B23: raft has been told of a configuration change that the server has not applied.
-TEST(NotMerged, AConfChangeIsHandedOutThenAMessageArrivesBeforeItIsApplied) {
+TEST(Interleavings, AConfChangeIsHandedOutThenAMessageArrivesBeforeItIsApplied) {
   World world;
   hold(world, lane(1, LaneKind::Apply));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).apply.jobs_taken > 0; }));
@@ -160,7 +160,7 @@ TEST(NotMerged, AConfChangeIsHandedOutThenAMessageArrivesBeforeItIsApplied) {
 }
 
 // A2, A3: what a proposal was admitted under may have changed when it is applied.
-TEST(NotMerged, AnotherWriteIsAppliedBetweenProposeAndApply) {
+TEST(Interleavings, AnotherWriteIsAppliedBetweenProposeAndApply) {
   World world = alone();
   hold(world, lane(1, LaneKind::Handler, 1));
   ASSERT_TRUE(world.perform(put("k", "slow", 1)));
@@ -178,7 +178,7 @@ TEST(NotMerged, AnotherWriteIsAppliedBetweenProposeAndApply) {
 }
 
 // B12: a watcher that was chosen is neither lost nor told twice when a write ends before its send.
-TEST(NotMerged, AWriteComesWhileAWatcherIsBeingCaughtUp) {
+TEST(Interleavings, AWriteComesWhileAWatcherIsBeingCaughtUp) {
   World world = alone();
   answer_puts_to_k(world, 3);
   hold(world, lane(1, LaneKind::SyncWatchers));
@@ -204,7 +204,7 @@ TEST(NotMerged, AWriteComesWhileAWatcherIsBeingCaughtUp) {
   EXPECT_EQ(revisions, (std::vector<std::int64_t>{2, 3, 4, 5}));
 }
 
-TEST(Watchers, PeopleAreToldWhoIsCaughtUp) {
+TEST(Watchers, NotesSayWhichWatcherCaughtUp) {
   World world = alone();
   answer_puts_to_k(world, 3);
   ASSERT_TRUE(world.perform(sim::testing::watch("k", 2, "w1")));
@@ -216,7 +216,7 @@ TEST(Watchers, PeopleAreToldWhoIsCaughtUp) {
 }
 
 // B13: events may be chosen before the control response that was there first.
-TEST(NotMerged, TheSendLoopTakesEventsBeforeTheCreation) {
+TEST(Interleavings, EventsThatTheSendLoopTakesFirstStillFollowTheCreatedResponse) {
   World world = alone();
   for (std::uint8_t choice = 0; choice < 3; ++choice) {
     hold(world, lane(1, LaneKind::StreamSend, 1, choice));
@@ -243,7 +243,7 @@ TEST(NotMerged, TheSendLoopTakesEventsBeforeTheCreation) {
 }
 
 // B15: an acknowledgement counts only for the question it answers.
-TEST(NotMerged, ALeadersReadWaitsForTheAcknowledgementOfItsOwnHeartbeat) {
+TEST(Interleavings, ALeadersReadWaitsForTheAcknowledgementOfItsOwnHeartbeat) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t one = leader % 3 + 1;
@@ -267,7 +267,7 @@ TEST(NotMerged, ALeadersReadWaitsForTheAcknowledgementOfItsOwnHeartbeat) {
 }
 
 // Between any two phases of a commit, another lane can act, and a crash leaves an intact file.
-TEST(NotMerged, EveryPhaseOfACommitHasACrashAndAForeignActionInIt) {
+TEST(Interleavings, EveryPhaseOfACommitHasACrashAndAForeignActionInIt) {
   World world = alone();
   hold(world, lane(1, LaneKind::Commit));
   answer_puts_to_k(world, 2);

@@ -51,7 +51,7 @@ TEST(LeaseCluster, AFollowerForwardsARenewalToTheLeader) {
 }
 
 // Its successor would not know of the TTL that it granted.
-TEST(LeaseCluster, WhoWasReplacedAndHasNotSeenItRenewsNothing) {
+TEST(LeaseCluster, ADeposedLeaderRefusesRenewals) {
   const sim::WorldConfig config;
   World world = elected(config);
   const std::uint32_t old = leader_of(world);
@@ -62,7 +62,7 @@ TEST(LeaseCluster, WhoWasReplacedAndHasNotSeenItRenewsNothing) {
   EXPECT_EQ(ask(world, rpc::LeaseRequest(renewal), old), "not a primary lessor");
 }
 
-TEST(LeaseCluster, ANewLeaderGivesTheWholeTimeAgain) {
+TEST(LeaseCluster, ANewLeaderRestoresTheFullTtl) {
   World world = three();
   const std::uint32_t old = leader_of(world);
   const LeaseId id = grant(world, 10, old);
@@ -93,7 +93,7 @@ TEST(LeaseCluster, ARestartFindsLeaseAndKeys) {
   EXPECT_EQ(memory(world, 2).lessor.keys_of(id), std::vector{Blob("k")});
 }
 
-TEST(LeaseCluster, ErrorsAreEtcds) {
+TEST(LeaseCluster, ErrorsMatchEtcds) {
   World world = three();
   EXPECT_EQ(ask(world, put_under("k", LeaseId(77))), "etcdserver: requested lease not found");
   EXPECT_EQ(ask(world, rpc::LeaseRequest(rpc::LeaseRevokeRequest{LeaseId(77)})),

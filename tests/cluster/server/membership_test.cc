@@ -69,7 +69,7 @@ TEST(Members, ALearnerJoinsCatchesUpAndIsPromoted) {
 }
 
 // Its address is known, its id is not: what is meant for the old one it leaves alone (etcd #17078).
-TEST(Members, OneThatWasRemovedComesBackWithAnEmptyDiskAndAnotherId) {
+TEST(Members, ARemovedMemberRejoinsWithAnEmptyDiskAndANewId) {
   World world = long_connected();
   const std::uint32_t gone = leader_of(world) % 3 + 1;
   const NodeId old_id = world.member(gone).id();
@@ -92,7 +92,7 @@ TEST(Members, OneThatWasRemovedComesBackWithAnEmptyDiskAndAnotherId) {
 
 // Its configuration does not name the leader, and entries are all that could change that. Found by seed 2361 of the
 // random runs.
-TEST(Members, AMemberThatMissedAJoinAnswersTheNewcomerThatLeads) {
+TEST(Members, AMemberThatMissedAJoinFollowsTheNewMemberOnceItLeads) {
   World world = long_connected();
   const std::uint32_t away = leader_of(world) % 3 + 1;
   cut_off(world, away);
@@ -118,7 +118,7 @@ TEST(Members, AMemberThatMissedAJoinAnswersTheNewcomerThatLeads) {
 }
 
 // It waits to be contacted, because no other member knows its address yet.
-TEST(Members, ANewcomerInAProcessOfItsOwnIsSpokenToFirst) {
+TEST(Members, TheClusterContactsAJoiningMemberInAnotherProcess) {
   Settings settings;
   settings.members.others_outside = true;
   World world = alone(settings);
@@ -141,7 +141,7 @@ TEST(Members, AFollowerForwardsAPromotion) {
   EXPECT_EQ(ask_cluster(world, rpc::MemberPromoteRequest{id}, leader_of(world) % 3 + 1), "ok");
 }
 
-TEST(Members, ChecksRefuseWithEtcdsWords) {
+TEST(Members, InvalidChangesAreRefusedWithEtcdsErrors) {
   World world = long_connected();
   const std::uint32_t leader = leader_of(world);
   EXPECT_EQ(ask_cluster(world, rpc::MemberAddRequest{{"nonsense"}, false}, leader),
@@ -194,7 +194,7 @@ TEST(Members, ARemovedMemberStopsAndItsIdNeverComesBack) {
 }
 
 // A learner never requests votes, so it reaches the others only by reopening its streams.
-TEST(Members, ALearnerThatWasRemovedWhileItWasCutOffHearsOfItLater) {
+TEST(Members, ALearnerRemovedWhilePartitionedFindsOutLater) {
   for (const bool reopens : {false, true}) {
     sim::WorldConfig config;
     if (!reopens) config.settings.legacy.emplace();
@@ -233,7 +233,7 @@ TEST(Members, ARestartKnowsTheMembersFromItsRows) {
 }
 
 // etcd #19557: records written by 3.5 list a voter as a learner. See the bug member_update_not_overwritten.
-TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAgain) {
+TEST(Members, Before36ARestartTakesLearnerStatusFromTheLog) {
   for (const bool believes : {false, true}) {
     sim::WorldConfig config;
     config.version = Version::V3_5;
@@ -283,7 +283,7 @@ World with_one_down(Version version, std::uint32_t members, std::uint32_t& down)
   return world;
 }
 
-TEST(Members, OnlyBefore35EveryVoterMustBeConnectedForOneMore) {
+TEST(Members, OnlyBefore35MemberAddNeedsEveryVoterConnected) {
   std::uint32_t down = 0;
   World old = with_one_down(Version::V3_4, 5, down);
   EXPECT_EQ(ask_cluster(old, rpc::MemberAddRequest{{peer_url_of(6)}, false}, leader_of(old)),
@@ -294,7 +294,7 @@ TEST(Members, OnlyBefore35EveryVoterMustBeConnectedForOneMore) {
 }
 
 // A follower gets no messages from the other followers, but it sees that the joining member has never started.
-TEST(Members, Before35AFollowerAddsNobodyWhileANewcomerIsAwaited) {
+TEST(Members, Before35AFollowerRefusesMemberAddWhileAnAddedMemberHasNotStarted) {
   sim::WorldConfig config;
   config.version = Version::V3_4;
   World world = elected(config);
@@ -305,7 +305,7 @@ TEST(Members, Before35AFollowerAddsNobodyWhileANewcomerIsAwaited) {
             "etcdserver: unhealthy cluster");
 }
 
-TEST(Members, Only34ForgetsWithAnUpdateThatAMemberLearns) {
+TEST(Members, Only34ClearsTheLearnerFlagOnMemberUpdate) {
   for (const Version version : {Version::V3_4, Version::V3_6}) {
     sim::WorldConfig config;
     config.version = version;
@@ -322,7 +322,7 @@ TEST(Members, Only34ForgetsWithAnUpdateThatAMemberLearns) {
   }
 }
 
-TEST(Members, AnUpdateThroughSomebodyWhoHasNotHeardOfALearnerLeavesItOne) {
+TEST(Members, AnUpdateThroughALaggingMemberKeepsTheLearnerFlag) {
   World world = long_connected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t follower = leader % 3 + 1;
@@ -337,7 +337,7 @@ TEST(Members, AnUpdateThroughSomebodyWhoHasNotHeardOfALearnerLeavesItOne) {
   EXPECT_TRUE(memory(world, leader).membership.is_learner(id));
 }
 
-TEST(Members, WhoseUrlChangesStaysConnected) {
+TEST(Members, AMemberStaysConnectedWhenItsUrlChanges) {
   World world = long_connected();
   const std::uint32_t leader = leader_of(world);
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -350,7 +350,7 @@ TEST(Members, WhoseUrlChangesStaysConnected) {
   for (std::uint32_t no = 1; no <= 3; ++no) EXPECT_EQ(ask(world, get_of("k"), no), "ok");
 }
 
-TEST(Members, ANewcomersUrlsAreKeptInOrder) {
+TEST(Members, AJoiningMembersUrlsAreKeptInOrder) {
   World world = long_connected();
   const rpc::MemberAddRequest request{{" http://b:2", "http://a:1 "}, true};
   ASSERT_EQ(ask_cluster(world, request, leader_of(world)), "ok");
@@ -358,7 +358,7 @@ TEST(Members, ANewcomersUrlsAreKeptInOrder) {
   EXPECT_EQ(added.peer_urls, (std::vector<std::string>{"http://a:1", "http://b:2"}));
 }
 
-TEST(Members, WhoeverIsDownMayGoButNobodyElseThen) {
+TEST(Members, WithOneOfThreeDownOnlyThatMemberCanBeRemoved) {
   std::uint32_t down = 0;
   World world = with_one_down(Version::V3_6, 3, down);
   const std::uint32_t leader = leader_of(world);
@@ -368,7 +368,7 @@ TEST(Members, WhoeverIsDownMayGoButNobodyElseThen) {
   EXPECT_EQ(ask_cluster(world, rpc::MemberRemoveRequest{world.member(down).id()}, leader), "ok");
 }
 
-TEST(Members, OfFourWithOneDownAnotherMayGo) {
+TEST(Members, WithOneOfFourDownALiveMemberCanBeRemoved) {
   std::uint32_t down = 0;
   World world = with_one_down(Version::V3_6, 4, down);
   const std::uint32_t leader = leader_of(world);

@@ -26,7 +26,7 @@ void restart_as(World& world, std::uint32_t no, Version version) {
   ASSERT_TRUE(world.perform(sim::Restart{.member = no, .as = version}));
 }
 
-TEST(Versions, TheClusterSpeaksWhatTheOldestMemberSpeaks) {
+TEST(Versions, TheClusterVersionIsThatOfTheOldestMember) {
   World world = cluster_of(Version::V3_5);
   EXPECT_EQ(memory(world, 1).membership.version(), "3.5.0");
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -51,7 +51,7 @@ TEST(Versions, AnOlderBinaryDoesNotStartWithoutADowngrade) {
             "invalid downgrade; server version is lower than determined cluster version");
 }
 
-TEST(Versions, ADowngradeIsValidatedEnabledFollowedAndOver) {
+TEST(Versions, ADowngradeIsValidatedEnabledAndCompleted) {
   using rpc::DowngradeAction;
   World world = cluster_of(Version::V3_6);
   EXPECT_EQ(downgrade(world, DowngradeAction::Validate, "three"),
@@ -86,7 +86,7 @@ TEST(Versions, ADowngradeIsValidatedEnabledFollowedAndOver) {
   EXPECT_TRUE(run_until(world, caught_up));
 }
 
-TEST(Versions, ACanceledDowngradeLeadsBack) {
+TEST(Versions, CancelingADowngradeRestoresTheClusterVersion) {
   using rpc::DowngradeAction;
   World world = cluster_of(Version::V3_6);
   ASSERT_EQ(downgrade(world, DowngradeAction::Enable, "3.5"), "ok");
@@ -151,7 +151,7 @@ std::vector<NodeId> accused(const World& world) {
   return out;
 }
 
-TEST(Corruption, TheLeaderFindsADifferentMemberFromTimeToTime) {
+TEST(Corruption, ThePeriodicCheckFindsADivergedMember) {
   Settings settings;
   settings.checks.every = seconds(5);
   World world = with_keys(settings);
@@ -164,7 +164,7 @@ TEST(Corruption, TheLeaderFindsADifferentMemberFromTimeToTime) {
 }
 
 // Its hash of an earlier round says nothing about what was written since.
-TEST(Corruption, WhoDoesNotAnswerIsNotAccused) {
+TEST(Corruption, AnUnreachableMemberGetsNoAlarm) {
   Settings settings;
   settings.checks.every = seconds(5);
   World world = with_keys(settings);
@@ -178,7 +178,7 @@ TEST(Corruption, WhoDoesNotAnswerIsNotAccused) {
   EXPECT_TRUE(accused(world).empty());
 }
 
-TEST(Corruption, WhatTheAlarmRefusesAndWhatItLeaves) {
+TEST(Corruption, TheAlarmBlocksOnlySomeRequests) {
   Settings settings;
   settings.checks.every = seconds(5);
   World world = with_keys(settings);
@@ -200,7 +200,7 @@ TEST(Corruption, WhatTheAlarmRefusesAndWhatItLeaves) {
   EXPECT_EQ(ask(world, put_under("k", LeaseId(0))), "ok") << "until it is found again";
 }
 
-TEST(Corruption, AStartAgainstDifferentPeersIsRefused) {
+TEST(Corruption, TheInitialCheckStopsADivergedMember) {
   Settings settings;
   settings.checks.at_start = true;
   World world = with_keys(settings);
@@ -257,7 +257,7 @@ TEST(SnapshotStream, BringsTheFileInPiecesAndItsSha256) {
   EXPECT_EQ(last.remaining_bytes, 0U);
 }
 
-TEST(ApplyTrace, OnlyWhatTookLongLeavesOne) {
+TEST(ApplyTrace, OnlySlowEntriesAreTraced) {
   World world = alone();
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
   EXPECT_TRUE(memory(world, 1).apply.traces.empty());
@@ -279,7 +279,7 @@ TEST(ApplyTrace, AThresholdOfANanosecondShowsEveryEntryAndItsGauges) {
   EXPECT_LE(last.applied, last.committed);
 }
 
-TEST(Timeouts, SayWhatTheMemberKnowsOfTheCause) {
+TEST(Timeouts, ErrorsNameTheLikelyCause) {
   Settings settings;
   settings.calls.client_timeout = seconds(60);
   World world = cluster_of(Version::V3_6, settings);
@@ -296,7 +296,7 @@ TEST(Timeouts, SayWhatTheMemberKnowsOfTheCause) {
   EXPECT_TRUE(memory(world, follower).active_since.empty()) << "what it sends is lost";
 }
 
-TEST(Timeouts, ALeaderThatHearsNobodySaysSo) {
+TEST(Timeouts, AnIsolatedLeaderReportsALostConnection) {
   Settings settings;
   settings.calls.client_timeout = seconds(60);
   settings.calls.request_timeout = millis(900);  // over before a leader without a quorum steps down
@@ -312,7 +312,7 @@ TEST(Timeouts, ALeaderThatHearsNobodySaysSo) {
             "etcdserver: request timed out, possibly due to connection lost");
 }
 
-TEST(Leadership, RaftTheServerAndTheLessorLearnOneAfterTheOther) {
+TEST(Leadership, RaftThenTheServerThenTheLessorLearnOfANewLeader) {
   World world = elected();
   const std::uint32_t old = leader_of(world);
   ASSERT_NE(grant(world, 60), LeaseId(0));

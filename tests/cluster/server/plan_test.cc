@@ -7,7 +7,7 @@ namespace orrery::server {
 namespace {
 
 // Upstream etcd computed these IDs for these URLs and the token etcd-cluster.
-TEST(ClusterPlan, IdsAreThoseAStockEtcdComputes) {
+TEST(ClusterPlan, IdsAreThoseUpstreamEtcdComputes) {
   const ClusterPlan plan = plan_cluster(3, Version::V3_6);
 
   ASSERT_EQ(plan.peers.size(), 3U);
@@ -33,7 +33,7 @@ TEST(ClusterPlan, TheVersionDoesNotChangeTheIds) {
   EXPECT_EQ(plan_cluster(3, Version::V3_4).peers, plan_cluster(3, Version::V3_6).peers);
 }
 
-TEST(ClusterPlan, AMemberIsWhereItsPlaceSays) {
+TEST(ClusterPlan, AMemberGetsItsConfiguredNameAndUrls) {
   const ClusterPlan plan = plan_cluster(2, Version::V3_6, {{"a", "http://x:1", "http://x:2"}});
 
   EXPECT_EQ(plan.peers[0].name, "a");

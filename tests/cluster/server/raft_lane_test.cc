@@ -76,7 +76,7 @@ TEST(RaftLane, AFollowerAnswersOnlyWhatItsDiskHolds) {
   EXPECT_EQ(durable_last(world, follower), entry);
 }
 
-TEST(RaftLane, ACommitThatOnlyMovedNeedsNoSync) {
+TEST(RaftLane, AdvancingOnlyTheCommitIndexNeedsNoFsync) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t follower = leader % 3 + 1;
@@ -91,7 +91,7 @@ TEST(RaftLane, ACommitThatOnlyMovedNeedsNoSync) {
   EXPECT_TRUE(raft_at(world, follower, RaftPhase::Append));
 }
 
-TEST(RaftLane, ApplyAndTheWriteOfTheCommitGoTheirOwnWays) {
+TEST(RaftLane, ApplyDoesNotWaitForTheCommitIndexToBeWritten) {
   World world = alone();
   hold(world, lane(1, LaneKind::Raft));
   ASSERT_TRUE(world.perform(put("a", "1")));

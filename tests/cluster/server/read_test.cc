@@ -18,7 +18,7 @@ std::uint32_t follower_of(const World& world) {
   return leader_of(world) % 3 + 1;
 }
 
-TEST(Read, ReadersOfARoundShareOneQuestion) {
+TEST(Read, ReadersOfOneRoundShareOneReadIndexRequest) {
   World world = elected();
   const std::uint32_t follower = follower_of(world);
   hold(world, lane(follower, LaneKind::Read));
@@ -114,7 +114,7 @@ TEST(Read, ANewLeaderEndsTheRound) {
   EXPECT_GT((*world.clients().find(1))->calls().last()->second.attempts, 1U);
 }
 
-TEST(Read, AsksAgainEachHalfSecondAndTimesOut) {
+TEST(Read, ResendsReadIndexEveryHalfSecondAndTimesOut) {
   sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   World world = elected(config);
@@ -142,7 +142,7 @@ TEST(Read, AsksAgainEachHalfSecondAndTimesOut) {
 }
 
 // Found by the fuzzer (v3.6, seed 930): an acknowledged put's entry is on disk, but its commit index is not.
-TEST(Read, ALoneMemberThatComesBackReadsWhatWasAcknowledgedBeforeItHasCommittedAnything) {
+TEST(Read, ARestartedSingleMemberReadsAcknowledgedWritesBeforeItsFirstCommit) {
   World world = alone();
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
@@ -185,7 +185,7 @@ TEST(Read, ASerializableReadNeedsNoLeader) {
   EXPECT_EQ(get<rpc::RangeResponse>(call.answer->response).kvs.size(), 1U);
 }
 
-TEST(Read, NorDoesATransactionOfSuchReads) {
+TEST(Read, ATransactionOfSerializableReadsNeedsNoLeader) {
   World world = elected();
   const std::uint32_t follower = follower_of(world);
   for (std::uint32_t no = 1; no <= 3; ++no) {

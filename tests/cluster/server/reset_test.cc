@@ -33,7 +33,7 @@ bool has_watchers(const World& world, std::size_t count) {
   return memory(world, 1).watches.watchers().size() == count;
 }
 
-TEST(Reset, ADefragmentationGoesOnWithoutWhoAskedForIt) {
+TEST(ConnectionResets, ADefragmentationFinishesAfterItsClientDisconnects) {
   World world = alone();
   const rpc::Request defragment = rpc::MaintenanceRequest(rpc::DefragmentRequest{});
   const client::ExternalClientRequest ask_for_it{
@@ -48,7 +48,7 @@ TEST(Reset, ADefragmentationGoesOnWithoutWhoAskedForIt) {
   EXPECT_TRUE(memory(world, 1).batch_tx.free()) << "or nobody could write any more";
 }
 
-TEST(Reset, AStreamTakesItsWatchersAlongAndTheLastOneTheConnection) {
+TEST(ConnectionResets, ClosingAStreamRemovesItsWatchersAndTheLastOneItsConnection) {
   World world = alone();
   ASSERT_TRUE(world.perform(watches(1, "a")));
   ASSERT_TRUE(world.perform(watches(2, "b")));
@@ -64,7 +64,7 @@ TEST(Reset, AStreamTakesItsWatchersAlongAndTheLastOneTheConnection) {
   EXPECT_TRUE(memory(world, 1).connections.empty());
 }
 
-TEST(Reset, WhatWaitsForAClosedConnectionIsNeverSent) {
+TEST(ConnectionResets, WhatWaitsForAClosedConnectionIsNeverSent) {
   World world = alone();
   ASSERT_TRUE(world.perform(watches(1, "a")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return has_watchers(w, 1); }));

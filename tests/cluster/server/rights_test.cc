@@ -61,7 +61,7 @@ std::string ask_as_amy(std::string_view release, const rpc::Request& request) {
   return ask(world, request, 0, "amy");
 }
 
-TEST(Rights, AnInnerTransactionNeedsThemSinceItsPatch) {
+TEST(ReleasePermissions, ANestedTransactionNeedsPermissionsSinceItsPatch) {
   const rpc::TxnRequest hidden = txn_with(txn_with(put_of("r")));
   EXPECT_EQ(ask_as_amy("v3.5.27", hidden), "ok");
   EXPECT_EQ(ask_as_amy("v3.5.28", hidden), kDenied);
@@ -70,7 +70,7 @@ TEST(Rights, AnInnerTransactionNeedsThemSinceItsPatch) {
   EXPECT_EQ(ask_as_amy("v3.5.27", txn_with(put_of("r"))), kDenied) << "outside they always count";
 }
 
-TEST(Rights, APutInATransactionThatReadsNeedsThemSinceItsPatch) {
+TEST(ReleasePermissions, ATransactionsPutWithPrevKvNeedsReadPermissionSinceItsPatch) {
   rpc::PutRequest reads = put_of("a1");
   reads.prev_kv = true;
   EXPECT_EQ(ask_as_amy("v3.6.10", txn_with(reads)), "ok");
@@ -79,7 +79,7 @@ TEST(Rights, APutInATransactionThatReadsNeedsThemSinceItsPatch) {
   EXPECT_EQ(ask_as_amy("v3.6.10", reads), kDenied) << "by itself it always did";
 }
 
-TEST(Rights, APutInATransactionUnderSomebodysLeaseNeedsThemSinceItsPatch) {
+TEST(ReleasePermissions, ATransactionsPutWithALeaseNeedsPermissionForItsKeysSinceItsPatch) {
   rpc::PutRequest under = put_of("a1");
   under.lease = kLease;
   EXPECT_EQ(ask_as_amy("v3.5.29", txn_with(under)), "ok");
@@ -87,7 +87,7 @@ TEST(Rights, APutInATransactionUnderSomebodysLeaseNeedsThemSinceItsPatch) {
   EXPECT_EQ(ask_as_amy("v3.7.0", txn_with(under)), kDenied);
 }
 
-TEST(Rights, ACompactionIsRootsAtTheApiAndNobodysInTheLog) {
+TEST(ReleasePermissions, CompactionNeedsRootSinceItsPatch) {
   const rpc::CompactionRequest compact{.revision = 1, .physical = false};
   EXPECT_EQ(ask_as_amy("v3.6.4", compact), "ok");
   EXPECT_EQ(ask_as_amy("v3.6.9", compact), kDenied);
@@ -111,7 +111,7 @@ TEST(FullStore, RefusesInnerPutsSinceItsPatch) {
   EXPECT_EQ(put_when_full("v3.7.1"), kFull);
 }
 
-TEST(Checkpoints, GoOnPastALeaseThatIsGone) {
+TEST(Checkpoints, SkipALeaseThatNoLongerExists) {
   World world = world_as("v3.6.4");
   ASSERT_EQ(ask(world, rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = 600, .id = kLease})), "ok");
   const rpc::LeaseCheckpointRequest both{{{LeaseId(5), 10}, {kLease, 20}}};

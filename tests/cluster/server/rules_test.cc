@@ -41,7 +41,7 @@ TEST(Releases, AreNamedWithAndWithoutTheirPatch) {
   }
 }
 
-TEST(Releases, ThatAreNotKnownAreToldWithTheNearest) {
+TEST(Releases, AnUnknownOneIsReportedWithTheNearest) {
   const auto found = find_release("v3.5.99");
   ASSERT_TRUE(found);
   EXPECT_EQ(found->release.patch, newest_patch(V3_5));
@@ -93,7 +93,7 @@ TEST(Behavior, OfALegacyWorldWithoutAPatchKeepsItsOldRules) {
 }
 
 // `orrery serve` in 0.1 named a patch and set these five switches, so its server is the one that every world has.
-TEST(Behavior, IsWhatServeHadInRelease01) {
+TEST(Behavior, MatchesOrrery01sServe) {
   const LegacyModel served{.etcd_details = true,
                            .drops_ended_lanes = true,
                            .believes_log = true,
@@ -227,7 +227,7 @@ std::string section() {
   return out;
 }
 
-TEST(RulesPage, IsWhatTheTablesSay) {
+TEST(RulesPage, MatchesTheTables) {
   const std::string path = std::string(ORRERY_SOURCE_DIR) + "/docs/differences.md";
   std::stringstream page;
   page << std::ifstream(path).rdbuf();

@@ -102,7 +102,7 @@ TEST(Snapshots, AreMadeWhenMoreThanTheCountIsApplied) {
   }
 }
 
-TEST(Snapshots, TheCountIsTheVersions) {
+TEST(Snapshots, TheDefaultSnapshotCountDependsOnTheRelease) {
   VolatileState run;
   run.applied = Index(10'001);
   EXPECT_TRUE(
@@ -136,7 +136,7 @@ TEST(Snapshots, ARestartBeginsAtTheNewestAndKeepsEverything) {
 }
 
 // etcd 3.6 makes one in memory each hundred entries.
-TEST(Snapshots, ARestartCountsOnFromTheOneOnDisk) {
+TEST(Snapshots, ARestartCountsEntriesFromTheSnapshotOnDisk) {
   World world = alone(often(150));
   put_some(world, 0, 150);
   run_for(world, seconds(1));
@@ -152,7 +152,7 @@ TEST(Snapshots, ARestartCountsOnFromTheOneOnDisk) {
   EXPECT_EQ(memory(world, 1).raft.storage().snapshot().index, newest);
 }
 
-TEST(Snapshots, PeopleAreToldHowFarTheLogIsForgotten) {
+TEST(Snapshots, NotesSayHowFarTheLogWasCompacted) {
   World world = alone(often());
   for (int i = 0; i < 8; ++i) ASSERT_TRUE(world.perform(put("k", "v")));
 
@@ -234,7 +234,7 @@ TEST(Snapshots, BringLeasesUsersAlarmsAndMembers) {
   EXPECT_EQ(a.conf_state, b.conf_state);
 }
 
-TEST(Snapshots, WatchersLookAgain) {
+TEST(Snapshots, WatchersGetEachEventOnceAfterASnapshotIsInstalled) {
   std::uint32_t behind = 0;
   World world = cluster(Version::V3_6, often());
   put_some(world, 0, 3);
@@ -288,7 +288,7 @@ TEST(Snapshots, AnAnswerThatNeverComesIsAFailure) {
   EXPECT_TRUE(all_equal(world));
 }
 
-TEST(Snapshots, OneThatFindsNoRoomLeavesNothingAndItsSenderLearnsOfIt) {
+TEST(Snapshots, ASnapshotThatDoesNotFitOnDiskLeavesNoFileAndIsReportedAsFailed) {
   const Settings settings;
   const Guards guards;
   Effects step(Nanos(0), 1, settings, guards, nullptr);
@@ -402,7 +402,7 @@ TEST(Snapshots, ACrashAnywhereWhileOneIsMadeRecovers) {
   }
 }
 
-TEST(Snapshots, ANewcomerReceivesOneWhenTheLogIsShort) {
+TEST(Snapshots, AJoiningMemberReceivesOneWhenTheLogIsShort) {
   World world = cluster(Version::V3_6, often());
   put_some(world, 0, 20);
   stay_connected(world);

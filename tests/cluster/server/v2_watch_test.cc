@@ -32,7 +32,7 @@ bool is_at_rest(const World& world) {
   return world.network().in_flight() == 0;
 }
 
-TEST(OldWatch, EveryEventCostsARequestOfItsOwn) {
+TEST(V2Watch, EveryEventCostsARequestOfItsOwn) {
   World world = alone();
   ASSERT_TRUE(world.perform(poll("a", "p1")));
   ASSERT_TRUE(run_until(world, is_at_rest));
@@ -46,7 +46,7 @@ TEST(OldWatch, EveryEventCostsARequestOfItsOwn) {
   EXPECT_EQ(memory(world, 1).v2_watches.waiting().size(), 1U);
 }
 
-TEST(OldWatch, EachWatcherHasAConnection) {
+TEST(V2Watch, EachWatcherHasAConnection) {
   World world = alone();
   for (int i = 0; i < 7; ++i) ASSERT_TRUE(world.perform(poll("a", "p" + std::to_string(i))));
   for (int i = 0; i < 7; ++i) ASSERT_TRUE(world.perform(watch("a", 0, "w" + std::to_string(i), 3)));
@@ -55,7 +55,7 @@ TEST(OldWatch, EachWatcherHasAConnection) {
   EXPECT_EQ((*world.clients().find(3))->new_traffic().connections, 1U);
 }
 
-TEST(OldWatch, WhoComesTooLateReadsEverythingAgain) {
+TEST(V2Watch, AClientBehindTheEventRingReadsEverythingAgain) {
   World world = alone();
   ASSERT_TRUE(world.perform(poll("other", "p0")));
   ASSERT_TRUE(run_until(world, is_at_rest));
@@ -72,7 +72,7 @@ TEST(OldWatch, WhoComesTooLateReadsEverythingAgain) {
   EXPECT_EQ(late.next_index, 1'003);
 }
 
-TEST(OldWatch, ARestartForgetsTheRing) {
+TEST(V2Watch, ARestartForgetsTheRing) {
   World world = alone();
   ASSERT_TRUE(world.perform(poll("a", "p1")));
   answer_put(world, "a", "1");
@@ -84,7 +84,7 @@ TEST(OldWatch, ARestartForgetsTheRing) {
   EXPECT_FALSE(memory(world, 1).v2_watches.open());
 }
 
-TEST(OldWatch, AClosedPollIsForgotten) {
+TEST(V2Watch, AClosedPollIsForgotten) {
   World world = alone();
   ASSERT_TRUE(world.perform(poll("a", "p1")));
   ASSERT_TRUE(run_until(world, is_at_rest));

@@ -34,7 +34,7 @@ TEST(EventHistory, RemembersAThousandEvents) {
   EXPECT_EQ(history.scan("k", false, 2).event->index, 2);
 }
 
-TEST(EventHistory, TheNextEventTakesTheOldestOnesPlace) {
+TEST(EventHistory, ANewEventEvictsTheOldest) {
   const EventHistory history = filled(1'001);
 
   EXPECT_EQ(history.size(), 1'000U);
@@ -76,7 +76,7 @@ TEST(EventHistory, ARingThatBeganLaterHasNoOlderEvents) {
   EXPECT_FALSE(history.scan("k", false, 10).cleared);
 }
 
-TEST(EventHistory, BelowIsWhatHasTheSameDirectories) {
+TEST(EventHistory, RecursiveWatchesMatchWholePathSegments) {
   EXPECT_TRUE(concerns("a", false, "a"));
   EXPECT_FALSE(concerns("a", false, "a/b"));
   EXPECT_TRUE(concerns("a", true, "a/b"));

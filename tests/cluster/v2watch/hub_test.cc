@@ -63,7 +63,7 @@ TEST(Hub, WaitsForAnIndexOfTheFuture) {
   EXPECT_EQ(answered(hub.notify({created_at(4, "a")})), std::vector<std::uint64_t>{1});
 }
 
-TEST(Hub, SaysThatItHasForgotten) {
+TEST(Hub, ReportsThatTheIndexWasCleared) {
   Hub hub;
   hub.poll({1, 1}, wish(1, "other"), 1);
   for (std::int64_t revision = 2; revision <= 1'002; ++revision)
@@ -87,7 +87,7 @@ TEST(Hub, RemembersNothingBeforeTheFirstPoll) {
   EXPECT_TRUE(hub.poll({1, 1}, wish(1, "a", 2), 2)->cleared);
 }
 
-TEST(Hub, AConnectionThatAsksAgainWaitsForThatAlone) {
+TEST(Hub, ANewPollReplacesTheConnectionsEarlierOne) {
   Hub hub;
   hub.poll({1, 1}, wish(1, "a"), 1);
   hub.poll({1, 1}, wish(1, "b"), 1);
@@ -96,7 +96,7 @@ TEST(Hub, AConnectionThatAsksAgainWaitsForThatAlone) {
   EXPECT_EQ(answered(hub.notify({created_at(3, "b")})), std::vector<std::uint64_t>{1});
 }
 
-TEST(Hub, AskedForWhatComesNextItGivesNothingOlder) {
+TEST(Hub, APollWithoutAnIndexGetsOnlyNewEvents) {
   Hub hub;
   hub.poll({1, 1}, wish(1, "a"), 1);
   hub.notify({created_at(2, "a")});
@@ -105,7 +105,7 @@ TEST(Hub, AskedForWhatComesNextItGivesNothingOlder) {
   EXPECT_EQ(answered(hub.notify({created_at(3, "a")})), std::vector<std::uint64_t>{1});
 }
 
-TEST(Hub, CountsRequestsAnswersAndLooks) {
+TEST(Hub, CountsRequestsAnswersAndLookups) {
   Hub hub;
   hub.poll({1, 1}, wish(1, "a"), 1);
   hub.poll({1, 2}, wish(2, "b"), 1);
@@ -116,7 +116,7 @@ TEST(Hub, CountsRequestsAnswersAndLooks) {
   EXPECT_EQ(hub.counters(), (HubCounters{.requests = 4, .answers = 3, .cleared = 1, .asked = 1}));
 }
 
-TEST(OldMessages, TellADeletionWithoutAValue) {
+TEST(V2Messages, TellADeletionWithoutAValue) {
   V2WatchResponse answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
   answer.event =
       OldEvent{.deleted = true, .key = Blob("hello"), .value = {}, .index = 7, .created_index = 0};
@@ -125,7 +125,7 @@ TEST(OldMessages, TellADeletionWithoutAValue) {
             "{\"action\":\"delete\",\"node\":{\"key\":\"/hello\",\"modifiedIndex\":7}}");
 }
 
-TEST(OldMessages, AreHttp) {
+TEST(V2Messages, AreFormattedAsHttp) {
   const std::string request = http_text(wish(1, "hello", 7, true));
   EXPECT_TRUE(
       request.starts_with("GET /v2/keys/hello?wait=true&recursive=true&waitIndex=7 HTTP/1.1\r\n"));
@@ -140,7 +140,7 @@ TEST(OldMessages, AreHttp) {
       "\"createdIndex\":2}}\n"));
 }
 
-TEST(OldMessages, AReadIsAListOfAllThatIsThere) {
+TEST(V2Messages, AReadIsAListOfAllThatIsThere) {
   V2WatchRequest read{.poll = 1, .verb = V2Verb::Read, .key = {}, .recursive = true, .index = 5};
   EXPECT_TRUE(http_text(read).starts_with("GET /v2/keys/?recursive=true HTTP/1.1\r\n"));
   read.verb = V2Verb::Close;

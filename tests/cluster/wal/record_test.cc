@@ -10,7 +10,7 @@
 namespace orrery::wal {
 namespace {
 
-TEST(Record, TheFirstFrameOfALogIsAnEmptyChain) {
+TEST(Record, TheFirstFrameIsAnEmptyCrcRecord) {
   Bytes out;
   std::uint32_t chain = 0;
 
@@ -40,7 +40,7 @@ TEST(Record, FramesAreMultiplesOfEightAndSayTheirPadding) {
   }
 }
 
-TEST(Record, TheChainCoversTheDataOfAllRecords) {
+TEST(Record, TheCrcChainCoversTheDataOfAllRecords) {
   Bytes out;
   std::uint32_t chain = 0;
   append_record(out, chain, walpb::RecordType::Metadata, "ab");
@@ -50,7 +50,7 @@ TEST(Record, TheChainCoversTheDataOfAllRecords) {
   EXPECT_EQ(decode_wal(out).chain, chain);
 }
 
-TEST(Record, AChainFromAnotherFileIsRefused) {
+TEST(Record, ACrcChainFromAnotherFileIsRefused) {
   Bytes out;
   std::uint32_t chain = 77;
   append_record(out, chain, walpb::RecordType::Crc, {});

@@ -11,7 +11,7 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-TEST(Wal, ANewLogHasChainMetadataAndTheEmptySnapshot) {
+TEST(Wal, ANewLogHasCrcMetadataAndAnEmptySnapshot) {
   LogBench log(kSegmentBytes);
 
   EXPECT_EQ(log.disk.list(kDir), (Names{"0.tmp", "0000000000000000-0000000000000000.wal"}));
@@ -38,7 +38,7 @@ TEST(Wal, ANewLogSurvivesACrashAsAWhole) {
 }
 
 // A crash came while an earlier one was made.
-TEST(Wal, WhatAnUnfinishedLogHasLeftIsNoPartOfANewOne) {
+TEST(Wal, LeftoversOfAnUnfinishedLogAreNotReused) {
   disk::Disk disk;
   ASSERT_TRUE(disk.create(text("member/wal.tmp/{}", segment_name(1, Index(5)))));
 
@@ -47,7 +47,7 @@ TEST(Wal, WhatAnUnfinishedLogHasLeftIsNoPartOfANewOne) {
   EXPECT_EQ(disk.list(kDir), (Names{"0.tmp", segment_name(0, Index(0))}));
 }
 
-TEST(Wal, ALogIsNotMadeOverAnother) {
+TEST(Wal, AnExistingLogIsNotOverwritten) {
   LogBench log(kSegmentBytes);
 
   EXPECT_EQ(Wal::create(log.disk, kDir, some_metadata()).error(),
@@ -70,7 +70,7 @@ TEST(Wal, WhatWasSavedIsReadAgain) {
   EXPECT_FALSE(opened->repaired);
 }
 
-TEST(Wal, ALaterEntryOfAnIndexMakesTheEarlierOnesVoid) {
+TEST(Wal, ALaterEntryWithTheSameIndexTruncatesTheEarlierOnes) {
   LogBench log(kSegmentBytes);
   log.save({entry(1, 1, "a"), entry(1, 2, "b"), entry(1, 3, "c")}, state(1, 1, 1));
   log.save({entry(2, 2, "B")}, state(2, 2, 1));
@@ -80,7 +80,7 @@ TEST(Wal, ALaterEntryOfAnIndexMakesTheEarlierOnesVoid) {
   EXPECT_EQ(opened->entries, (std::vector{entry(1, 1, "a"), entry(2, 2, "B")}));
 }
 
-TEST(Wal, OnlyAMovedCommitMayWait) {
+TEST(Wal, OnlyACommitIndexChangeMaySkipTheFsync) {
   LogBench log(kSegmentBytes);
   EXPECT_EQ(log.write({}, {}), Next::Done);
   EXPECT_EQ(log.write({}, state(1, 1, 0)), Next::Sync);
@@ -95,7 +95,7 @@ TEST(Wal, OnlyAMovedCommitMayWait) {
   EXPECT_EQ(log.reopen()->hard_state, state(1, 1, 5));
 }
 
-TEST(Wal, AVoteInATermThatIsKnownMayNotWait) {
+TEST(Wal, AVoteInAKnownTermNeedsAnFsync) {
   LogBench log(kSegmentBytes);
   log.save({}, state(2, 0, 0));
 
@@ -120,7 +120,7 @@ TEST(Wal, TheBufferIsWrittenWhenItIsFull) {
   EXPECT_EQ(log.reopen()->hard_state, state(1, 1, 5999));
 }
 
-TEST(Wal, ASegmentIsCutOnceItIsPassed) {
+TEST(Wal, ASegmentIsCutOnceItExceedsItsSize) {
   LogBench log(1000);
   std::uint64_t index = 0;
   while (log.wal.offset() < 1000) log.save({entry(1, ++index, Bytes(100, 'x'))}, state(1, 1, 0));
@@ -140,7 +140,7 @@ TEST(Wal, ASegmentIsCutOnceItIsPassed) {
   EXPECT_EQ(opened->wal.offset(), log.wal.offset());
 }
 
-TEST(Wal, EverySegmentBeginsWithChainMetadataAndState) {
+TEST(Wal, EverySegmentBeginsWithCrcMetadataAndHardState) {
   LogBench log(1);
   log.save({entry(1, 1, "a")}, state(1, 1, 0));  // the new log is over a byte already: cut at once
 
@@ -168,7 +168,7 @@ TEST(Wal, OpeningFromASnapshotSkipsWhatItReplaces) {
 }
 
 // The old entries 2 to 4 were overwritten, and the snapshot was taken before any entry followed the new 2.
-TEST(Wal, WhatASnapshotReplacesTakesItsOldFollowersAlong) {
+TEST(Wal, EntriesOverwrittenBeforeASnapshotAreNotReadBack) {
   LogBench log(kSegmentBytes);
   log.save({entry(1, 1, "a"), entry(1, 2, "b"), entry(1, 3, "c"), entry(1, 4, "d")},
            state(1, 1, 1));
@@ -201,7 +201,7 @@ TEST(Wal, ASnapshotFromTheLeaderReplacesTheWholeLog) {
   }
 }
 
-TEST(Wal, ASnapshotBeyondTheEntriesIsWhereTheLogGoesOn) {
+TEST(Wal, ASnapshotBeyondTheEntriesSetsTheLastIndex) {
   LogBench log(kSegmentBytes);
   log.save({entry(1, 1, "a")}, state(1, 1, 1));
 

@@ -39,7 +39,7 @@ Member b10(WatchBugs bugs) {
   return member;
 }
 
-TEST(WatchBug, StaleMinRevReplaysTheSeenAfterASnapshot) {
+TEST(WatchBug, AStaleMinRevRepeatsEventsAfterASnapshot) {
   Member with = b10({.set = {Bug::WatchMinrevStaleWhenSynced}});
   Member without = b10({});
 
@@ -60,7 +60,7 @@ Member b11(WatchBugs bugs) {
   return member;
 }
 
-TEST(WatchBug, RestoreLowersAWatchOfTheFuture) {
+TEST(WatchBug, RestoreLowersTheStartOfAFutureWatch) {
   Member with = b11({.set = {Bug::WatchRestoreLowersMinrev}});
   Member without = b11({});
   EXPECT_EQ(with.store.find({StreamId(1), 0})->min_revision, 3);
@@ -75,7 +75,7 @@ TEST(WatchBug, RestoreLowersAWatchOfTheFuture) {
   EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
 }
 
-TEST(WatchBug, ProgressForAWatchOfTheFutureTakesItsClientBack) {
+TEST(WatchBug, ProgressForAFutureWatchMovesItsClientBack) {
   for (const bool bug : {true, false}) {
     Member member(
         {}, {.set = bug ? switches::BugSet{Bug::ProgressForFutureWatch} : switches::BugSet{}});
@@ -163,7 +163,7 @@ Member b14(WatchBugs bugs) {
   return member;
 }
 
-TEST(WatchBug, AWatchAtMinusOneBlindsTheOthersOfItsRound) {
+TEST(WatchBug, AWatchAtMinusOneMakesTheOthersOfItsRoundMissEvents) {
   Member with = b14({.set = {Bug::WatchAcceptsRevMinusOne}});
   Member without = b14({});
 
@@ -175,7 +175,7 @@ TEST(WatchBug, AWatchAtMinusOneBlindsTheOthersOfItsRound) {
 
 // Not in the museum: progress for the whole stream (id -1) names no watches. One that is created while the
 // answer waits in the event channel is announced through the control channel before it.
-TEST(WatchBug, ProgressForTheStreamIsReadAsSpeakingForAWatchCreatedMeanwhile) {
+TEST(WatchBug, StreamProgressWronglyCoversAWatchCreatedMeanwhile) {
   Member member;
   member.open(1);
   member.put("a");

@@ -35,7 +35,7 @@ WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateReq
   return store;
 }
 
-TEST(Explain, SaysOfEachWatcherWhyItHearsOfTheEvent) {
+TEST(Explain, SaysWhyEachWatcherGetsTheEvent) {
   rpc::WatchCreateRequest only_deletions = wish("a");
   only_deletions.filters = {rpc::WatchFilter::NoPut};
   const WatchStore store = store_at(9, {wish("a"), wish("b"), wish("a", "c"), wish("a", {}, 12),
@@ -75,7 +75,7 @@ TEST(Explain, CountsNodesBesideTheNaiveScan) {
             2);
 }
 
-TEST(Explain, IsTheDecisionOfNotify) {
+TEST(Explain, AgreesWithNotify) {
   WatchStore store = store_at(5, {wish("a"), wish("a", "c"), wish("b"), wish("a", {}, 9),
                                   wish("b", "d"), wish("a", "b", 7)});
   const Event event = put_at(6, "a");
@@ -101,7 +101,7 @@ TEST(Explain, IsPrintedLineByLine) {
                 "looked at 1 node(s) of the tree and 1 entry of the map; a scan asks 2"}));
 }
 
-TEST(Explain, OfManyWhoWereNotAskedAFewAreNamedAndTheRestCounted) {
+TEST(Explain, NamesAFewUnvisitedWatchersAndCountsTheRest) {
   std::vector<rpc::WatchCreateRequest> goal_texts;
   goal_texts.reserve(100);
   for (int i = 0; i < 100; ++i) goal_texts.push_back(wish(text("k{:02}", i)));

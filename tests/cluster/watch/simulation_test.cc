@@ -25,7 +25,7 @@ std::string sentences(const Violations& violations) {
   return out;
 }
 
-TEST(WatchSimulation, EveryPromiseHoldsInRandomRuns) {
+TEST(WatchSimulation, EveryWatchGuaranteeHoldsInRandomRuns) {
   SimulationResult sum;
   for (std::uint64_t seed = 1; seed <= number_of_runs(); ++seed) {
     const SimulationResult result = Simulation(seed, {}).run(300);
@@ -43,7 +43,7 @@ TEST(WatchSimulation, EveryPromiseHoldsInRandomRuns) {
 }
 
 // etcd's own sizes: 128 slots, 512 watchers a round. Clients hardly read, so that the slots do fill.
-TEST(WatchSimulation, EveryPromiseHoldsWithFullChannelsOf128Slots) {
+TEST(WatchSimulation, EveryWatchGuaranteeHoldsWithFullChannelsOf128Slots) {
   SimulationResult sum;
   for (std::uint64_t seed = 1; seed <= number_of_runs() / 100; ++seed) {
     const SimulationResult result = Simulation(seed, {}, Pace::Etcd).run(4'000);
@@ -71,7 +71,7 @@ std::uint64_t first_seed_breaking(const std::string& invariant, WatchBugs bugs) 
   return 0;
 }
 
-TEST(WatchSimulation, FindsEachHistoricKnownBug) {
+TEST(WatchSimulation, FindsEachHistoricBug) {
   EXPECT_NE(first_seed_breaking("WatchUnique", {.set = {Bug::WatchMinrevStaleWhenSynced}}), 0U);
   EXPECT_NE(first_seed_breaking("WatchFilter", {.set = {Bug::WatchRestoreLowersMinrev}}), 0U);
   EXPECT_NE(first_seed_breaking("WatchBookmarkable", {.set = {Bug::ProgressForFutureWatch}}), 0U);

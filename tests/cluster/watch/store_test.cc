@@ -15,7 +15,7 @@ std::int64_t min_revision_of(const Member& member, WatchId id, std::uint64_t str
   return member.store.find({StreamId(stream), id})->min_revision;
 }
 
-TEST(WatchStore, AWatchFromNowIsBornSyncedBehindTheCurrentRevision) {
+TEST(WatchStore, AWatchFromNowStartsSyncedAfterTheCurrentRevision) {
   Member member = member_with_stream();
   member.put("a");
 
@@ -111,7 +111,7 @@ TEST(WatchStore, TheResponseThatFindsAllSlotsTakenMakesAVictim) {
   EXPECT_TRUE(violations(member.store, member.revision).empty());
 }
 
-TEST(WatchStore, AVictimThatMissedNothingMoreBecomesSyncedWithTheRevisionBeforeItsMinRev) {
+TEST(WatchStore, AVictimWithoutNewEventsIsSyncedAfterOneRound) {
   Member member = member_with_stream({.event_slots = 1});
   member.watch(1, create("a"));
   member.put("a");
@@ -259,7 +259,7 @@ TEST(WatchStore, AWatcherWithoutEventsIsSyncedWithoutASend) {
   EXPECT_TRUE(member.read(1).empty());
 }
 
-TEST(WatchStore, WhoAsksForTheCompactedPastIsToldOnceWithoutARevision) {
+TEST(WatchStore, AWatchFromACompactedRevisionIsCanceledOnce) {
   Member member = member_with_stream();
   for (int i = 0; i < 5; ++i) member.put("a");
   member.history.compact(4);
@@ -320,7 +320,7 @@ TEST(WatchStore, ProgressForAllNeedsEveryWatcherOfTheStreamInSync) {
   EXPECT_TRUE(member.store.progress_all(StreamId(1), 2, kQuiet));
 }
 
-TEST(WatchStore, AWatchOfTheFutureKeepsItsStreamFromProgress) {
+TEST(WatchStore, AFutureWatchBlocksProgressForItsWholeStream) {
   Member member = member_with_stream();
   member.watch(1, create("a"));
   member.watch(1, create("a", 9));
@@ -354,7 +354,7 @@ TEST(WatchStore, AFullyFilteredBatchIsSilentAndStillRaisesMinRev) {
   EXPECT_EQ(brief(member.read(1)), "DELETE a@3");
 }
 
-TEST(WatchStore, AMatchSaysWhyItIsNone) {
+TEST(WatchStore, AMismatchNamesItsReason) {
   Watcher watcher;
   watcher.key = Blob("a");
   watcher.range_end = Blob("c");

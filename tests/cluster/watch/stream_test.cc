@@ -142,7 +142,7 @@ TEST(WatchStream, WhatWasInTheChannelWhenTheWatchWasCanceledIsNotSent) {
   EXPECT_TRUE(responses[0].canceled);
 }
 
-TEST(WatchStream, AnIdAskedForAgainBringsOutWhatItsPredecessorLeft) {
+TEST(WatchStream, AReusedIdReceivesItsPredecessorsQueuedEvents) {
   Member member = member_with_stream();
   member.watch(1, with_id(create("a"), 7));
   member.put("a");
@@ -199,7 +199,7 @@ TEST(WatchStream, ProgressOnRequestGoesThroughTheEventChannelWithIdMinusOne) {
   EXPECT_EQ(responses[1].header.revision, 2);
 }
 
-TEST(WatchStream, ProgressIsNotToldToAWatchThatCameLaterAndBeginsLater) {
+TEST(WatchStream, ProgressIsNotSentToALaterWatchWithAHigherStartRevision) {
   Member member = member_with_stream();
   member.watch(1, create("a"));
   member.request(1, rpc::WatchProgressRequest{});
@@ -224,7 +224,7 @@ TEST(WatchStream, ProgressThatCannotBeGivenNowIsNotGivenLater) {
   EXPECT_EQ(brief(responses), "PUT b@3");
 }
 
-TEST(WatchStream, TheTickerReportsOnlyWhoWasIdleForAWholeInterval) {
+TEST(WatchStream, TheTickerReportsOnlyWatchesIdleForAWholeInterval) {
   Member member = member_with_stream();
   rpc::WatchCreateRequest request = create("a");
   request.progress_notify = true;
@@ -255,7 +255,7 @@ TEST(WatchStream, TheTickerIsTenMinutesAndAtMostATenthMore) {
   EXPECT_EQ(progress_interval(millis(1), 0), millis(100));
 }
 
-TEST(WatchStream, TheValueBeforeIsAddedForUpdatesAndDeletionsOnly) {
+TEST(WatchStream, PrevKvIsAddedForUpdatesAndDeletionsOnly) {
   Member member = member_with_stream();
   rpc::WatchCreateRequest request = create("a");
   request.prev_kv = true;
@@ -274,7 +274,7 @@ TEST(WatchStream, TheValueBeforeIsAddedForUpdatesAndDeletionsOnly) {
   for (const std::size_t other : {1U, 3U, 5U}) EXPECT_FALSE(responses[other].events[0].prev_kv);
 }
 
-TEST(WatchStream, TheValueBeforeIsMissingOnceItIsCompacted) {
+TEST(WatchStream, PrevKvIsMissingOnceItIsCompacted) {
   Member member = member_with_stream();
   rpc::WatchCreateRequest request = create("a", 3);
   request.prev_kv = true;

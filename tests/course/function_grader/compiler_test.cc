@@ -18,7 +18,7 @@ TEST(FirstError, SaysFileLineAndTheLineItself) {
   EXPECT_EQ(said, "2: expected ';' before '}' token\n    return 1");
 }
 
-TEST(FirstError, InAHeaderIsToldAtTheLineThatLedThere) {
+TEST(FirstError, AnErrorInAHeaderIsReportedAtTheIncludingLine) {
   const std::string said = first_error(
       "vote.cc:1:5:   required from here\n"
       "/usr/include/c++/12/bits/stl_algo.h:100:9: error: no match for 'operator<'\n",

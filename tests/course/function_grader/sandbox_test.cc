@@ -29,7 +29,7 @@ TEST(Sandboxed, WritesNoFileAndStartsNothing) {
   EXPECT_NE(starts->printed.find("fork"), std::string::npos) << starts->printed;
 }
 
-TEST(Sandboxed, EndsWhatComputesOrPrintsWithoutEnd) {
+TEST(Sandboxed, StopsEndlessComputationOrOutput) {
   const auto busy = run_sandboxed({"sh", "-c", "while :; do :; done"}, {.cpu_ms = 200});
   const auto loud = run_sandboxed({"yes"}, {.cpu_ms = 2'000, .printed = 1'000});
 

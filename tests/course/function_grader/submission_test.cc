@@ -40,7 +40,7 @@ std::vector<std::string> wrong_answers(const Task& task) {
 
 class Functions : public testing::TestWithParam<const Task*> {};
 
-TEST_P(Functions, TheKeyHasEveryPointAndTheHandOutHasNot) {
+TEST_P(Functions, TheSolutionGetsEveryPointAndTheStarterCodeDoesNot) {
   const fs::path lab = lab_of(*GetParam());
   const std::string name = std::string(GetParam()->name) + ".cc";
 
@@ -157,7 +157,7 @@ class SecretFile : public testing::Test {
   std::string path_ = scratch_.folder() + "/secret";
 };
 
-TEST_F(SecretFile, IsNotToldByAnInclude) {
+TEST_F(SecretFile, IsNotLeakedThroughAnInclude) {
   const auto grade = grade_with("", "#include \"" + path_ + "\"\n");
 
   ASSERT_FALSE(grade);

@@ -96,7 +96,7 @@ class ApiServerTest : public ::testing::Test {
   std::unique_ptr<MainWindow> window_;
 };
 
-TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
+TEST_F(ApiServerTest, ARealPutWaitsUntilItIsSteppedAndThePastStaysViewable) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
   ASSERT_NE(menu_entry(u"Start the API server"_s), nullptr);
   menu_entry(u"Start the API server"_s)->trigger();
@@ -182,7 +182,7 @@ TEST_F(ApiServerTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHas
   EXPECT_GE(departures, 1U);
 }
 
-TEST_F(ApiServerTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheApi) {
+TEST_F(ApiServerTest, ADisconnectIsAStepAndANewClusterClosesTheApiServer) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
   ASSERT_TRUE(session_->execute(u"listen"_s));
   EXPECT_FALSE(session_->execute(u"listen"_s));

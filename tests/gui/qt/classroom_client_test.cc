@@ -156,7 +156,7 @@ TEST(ClassroomClient, WhenTheClassEndsTheWindowKeepsAndCloses) {
   EXPECT_TRUE(QFile::exists(folder.filePath(u"last.orrery"_s)));
 }
 
-TEST(ClassroomClient, WhatIsDamagedIsNoReasonNotToBegin) {
+TEST(ClassroomClient, DamagedStateDoesNotPreventTheStart) {
   const QTemporaryDir folder;
   ASSERT_TRUE(
       platform::write_file(folder.filePath(u"seat.json"_s).toStdString(),

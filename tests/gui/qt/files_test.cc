@@ -192,7 +192,7 @@ TEST(Files, AltAndArrowsGoThroughWhatWasLookedAt) {
   EXPECT_EQ(hands.session().position(), 0U);
 }
 
-TEST(Files, AThingLeadsToTheStepThatMadeIt) {
+TEST(Files, AnItemLeadsToTheStepThatCreatedIt) {
   testing::application();
   Session session;
   type(session, {u"until leader != none within 5s"_s, u"put hello world1"_s, u"settle"_s,

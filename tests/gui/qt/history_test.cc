@@ -102,7 +102,7 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   EXPECT_EQ(hands.window().view(), WindowView::Overview);
 }
 
-TEST(HistoryPage, WhatIsNoHistoryIsRefusedWithItsPlace) {
+TEST(HistoryPage, AnInvalidHistoryIsRefusedWithItsPosition) {
   const QTemporaryDir folder;
   ProgramApi hands;
   EXPECT_FALSE(hands.window().open(write_log(folder, "1 :ok :read 4\n1 :invoke :read nil\n")));

@@ -218,7 +218,7 @@ TEST_P(LabByHands, ToTheDiagnosisByClicks) {
 }
 
 // Only a cluster with members of two releases violates these invariants.
-TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterBreaksFivePromises) {
+TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterViolatesFiveInvariants) {
   testing::application();
   Session session;
   ASSERT_TRUE(

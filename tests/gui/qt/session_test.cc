@@ -19,7 +19,7 @@ class SessionTest : public ::testing::Test {
   Session session_;
 };
 
-TEST_F(SessionTest, EveryActIsEchoed) {
+TEST_F(SessionTest, EveryActionIsEchoedAsACommand) {
   session_.step();
   ASSERT_FALSE(session_.console().empty());
   EXPECT_EQ(session_.console().front().kind, ConsoleLine::Kind::Command);

@@ -32,7 +32,7 @@ class SymptomsPageTest : public ::testing::Test {
   ProgramApi hands_;
 };
 
-TEST_F(SymptomsPageTest, EachAnswerLeavesFewerKnownBugs) {
+TEST_F(SymptomsPageTest, EachAnswerLeavesFewerBugs) {
   ASSERT_EQ(hands_.window().view(), WindowView::Symptoms);
   EXPECT_EQ(page().known_bugs().size(), server::kBugs);
   hands_.click(page().seen()[1]);  // a write is gone
@@ -50,7 +50,7 @@ TEST_F(SymptomsPageTest, EachAnswerLeavesFewerKnownBugs) {
   EXPECT_TRUE(page().headline().startsWith(u"One etcd bug"_s)) << page().headline().toStdString();
 }
 
-TEST_F(SymptomsPageTest, AKnownBugPlaysAtAClickAndItsPromiseBreaks) {
+TEST_F(SymptomsPageTest, ABugPlaysWithOneClickAndViolatesItsInvariant) {
   hands_.click(page().seen()[1]);
   QTest::keyClicks(page().release(), u"v3.5.4"_s);
   hands_.click(page().facts()[0]->part(0));
@@ -85,7 +85,7 @@ TEST_F(SymptomsPageTest, KeysAnswerAndLeadBack) {
   EXPECT_EQ(hands_.window().view(), WindowView::Start);
 }
 
-TEST_F(SymptomsPageTest, AReleaseThatIsNoneIsSaidAndLeavesTheRestAsItWas) {
+TEST_F(SymptomsPageTest, AnInvalidReleaseIsReportedAndKeepsTheOtherAnswers) {
   hands_.click(page().seen()[1]);
   const std::size_t before = page().known_bugs().size();
   QTest::keyClicks(page().release(), u"v2.3 <b>"_s);

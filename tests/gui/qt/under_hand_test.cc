@@ -102,7 +102,7 @@ TEST(UnderTheHand, APartThatIsAskedForIsThePartThatIsShown) {
 }
 
 // Longer than what is looked at whenever the cursor moves.
-TEST(UnderTheHand, ABrokenPromiseIsSaidAsSoonAsTheRunIsOpen) {
+TEST(UnderTheHand, AViolationIsShownAsSoonAsTheRunOpens) {
   testing::application();
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"long.orrery"_s);

@@ -172,7 +172,7 @@ TEST(Choices, ALaneOffersTheOtherCasesOfItsSelect) {
                   .rows.empty());
 }
 
-TEST(Choices, WhatIsGoneHasNone) {
+TEST(Choices, AnItemThatIsGoneHasNoActions) {
   const Interpreter world = after({"settle"});
   EXPECT_TRUE(choices_for(world.world(), {.kind = Ref::Kind::Message, .text = "n1->n2 append#99"})
                   .rows.empty());

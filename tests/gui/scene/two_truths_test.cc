@@ -92,7 +92,7 @@ TEST(TwoTruths, AMessageOnItsWayBringsWhatIsntThereYet) {
   EXPECT_EQ(said.find("already has " + next), std::string::npos) << said;
 }
 
-TEST(TwoTruths, WhoIsDownNoticesNothing) {
+TEST(TwoTruths, AMemberThatIsDownShowsNoActivity) {
   Waiting waiting;
   const std::string sender = text("n{}", waiting.leader);
   EXPECT_NE(outlooks(waiting.world(), waiting.follower).find(sender + " will retransmit it."),
@@ -230,7 +230,7 @@ TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
 }
 
 // Who joins hears first of its cluster, and then whether it has a vote there.
-TEST(TwoTruths, AnElectionIsOfferedToWhoCanStand) {
+TEST(TwoTruths, AnElectionIsOfferedOnlyToMembersThatCanCampaign) {
   const auto campaign = script::parse_command_text("menu", "campaign n4");
   ASSERT_TRUE(campaign);
   for (const char* as : {"", " --learner"}) {
@@ -248,7 +248,7 @@ TEST(TwoTruths, AnElectionIsOfferedToWhoCanStand) {
   }
 }
 
-TEST(TwoTruths, WhoHasCrashedLedAndLeadsNoMore) {
+TEST(TwoTruths, ACrashedLeaderIsShownAsAFormerLeader) {
   Ballot ballot{.candidate = 3,
                 .term = 2,
                 .votes = {{.member = 3, .mark = Vote::Mark::Yes},

@@ -25,7 +25,7 @@ TEST(PictureWords, TextsAreTakenApartAtSigns) {
   EXPECT_EQ(single_words("  a bc  d "), (std::vector<std::string>{"a", "bc", "d"}));
 }
 
-TEST(PictureWords, WhatIsLookedForMayHaveOtherCapitals) {
+TEST(PictureWords, SearchIgnoresLetterCase) {
   EXPECT_TRUE(holds("Entry 6: put Hello", "hello"));
   EXPECT_TRUE(holds("key K\u00d6NIG", "k\u00f6nig"));
   EXPECT_FALSE(holds("3\u00d72", "3\u00f72")) << "signs are no letters";

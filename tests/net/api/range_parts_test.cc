@@ -46,7 +46,7 @@ std::vector<std::size_t> keys_of(const std::vector<Bytes>& parts) {
   return out;
 }
 
-TEST(RangeParts, GrowWhileTheyAreSmallAndShrinkWhenTheyAreLarge) {
+TEST(RangeParts, GrowForSmallValuesAndShrinkForLargeOnes) {
   using Sizes = std::vector<std::size_t>;
   const auto small = range_parts(rpc::encode(response_with(100, 10)), kUsualBytes);
   EXPECT_EQ(keys_of(small), (Sizes{10, 20, 40, 30}));
@@ -55,7 +55,7 @@ TEST(RangeParts, GrowWhileTheyAreSmallAndShrinkWhenTheyAreLarge) {
   EXPECT_EQ(keys_of(range_parts(rpc::encode(response_with(0, 0)), 10)), (Sizes{0}));
 }
 
-TEST(RangeParts, MergedTheyAreTheAnswerAndTheLastOneSaysTheRest) {
+TEST(RangeParts, MergeIntoTheWholeResponseWithTheHeaderInTheLast) {
   const rpc::RangeResponse whole = response_with(25, 3);
   const auto parts = range_parts(rpc::encode(whole), kUsualBytes);
   rpc::RangeResponse merged;
@@ -70,7 +70,7 @@ TEST(RangeParts, MergedTheyAreTheAnswerAndTheLastOneSaysTheRest) {
   EXPECT_EQ(merged, whole);
 }
 
-TEST(RangeParts, ComeFrom37OnAndInKeyOrderAlone) {
+TEST(RangeParts, ExistFrom37OnAndOnlyInKeyOrder) {
   const testing::Serving newest("--as v3.7.0 --listen-client-port 0");
   const testing::Serving older("--as v3.6.4 --listen-client-port 0");
   GrpcClient caller(newest.endpoints());

@@ -29,7 +29,7 @@ std::string refusal(const Words& words) {
   return parsed ? "" : parsed.error().detail;
 }
 
-TEST(EtcdFlags, OneDashOrTwoAndAValueBehindEitherSign) {
+TEST(EtcdFlags, AcceptOneOrTwoDashesAndEitherValueSyntax) {
   EtcdFlags flags;
   const auto parsed = flags.parse({"-name", "n1", "--data-dir=/tmp/x", "--snapshot-count", "0x10",
                                    "--strict-reconfig-check=false", "--unsafe-no-fsync",
@@ -44,7 +44,7 @@ TEST(EtcdFlags, OneDashOrTwoAndAValueBehindEitherSign) {
   EXPECT_TRUE(options.tls.client_cert_auth);
 }
 
-TEST(EtcdFlags, AreRefusedInGosWords) {
+TEST(EtcdFlags, AreRefusedWithGosMessages) {
   struct Row {
     Words words;
     std::string said;
@@ -81,7 +81,7 @@ TEST(EtcdFlags, AreRefusedInGosWords) {
   for (const Row& row : rows) EXPECT_EQ(refusal(row.words), row.said);
 }
 
-TEST(EtcdFlags, AVariableCountsWhereNoFlagSaysTheSame) {
+TEST(EtcdFlags, AFlagOverridesItsEnvironmentVariable) {
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse({"--name", "kim"}));
 
@@ -100,7 +100,7 @@ TEST(EtcdFlags, AVariableCountsWhereNoFlagSaysTheSame) {
   EXPECT_EQ(wrong.error().detail, "invalid value \"many\" for ETCD_MAX_WALS: parse error");
 }
 
-TEST(EtcdFlags, AFileCountsInsteadOfAllOthers) {
+TEST(EtcdFlags, AConfigFileOverridesFlagsAndVariables) {
   const net::testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/etcd.yml";
@@ -170,7 +170,7 @@ void expect_complaints(const std::vector<SymptomAnswers>& rows) {
   for (const SymptomAnswers& row : rows) EXPECT_EQ(complaint(row.words), row.said);
 }
 
-TEST(EtcdServerOptions, ComplainsAsEtcdDoes) {
+TEST(EtcdServerOptions, ReportsErrorsAsEtcdDoes) {
   expect_complaints(
       {{{"--listen-peer-urls", "http://example.com:1"},
         "expected IP in URL for binding (http://example.com:1)"},
@@ -179,7 +179,7 @@ TEST(EtcdServerOptions, ComplainsAsEtcdDoes) {
         "and change all data; pass --listen-any or set ORRERY_LISTEN_ANY=1 to allow this"}});
 }
 
-TEST(EtcdServerOptions, ValuesThatCannotBeAreNamedAsEtcdNamesThem) {
+TEST(EtcdServerOptions, InvalidValuesGetEtcdsMessages) {
   expect_complaints(
       {{{"--heartbeat-interval", "0"}, "--heartbeat-interval must be >0 (set to 0ms)"},
        {{"--election-timeout", "400"},
@@ -301,7 +301,7 @@ std::string refusal_of(Version version, const Words& words) {
   return parsed ? "" : parsed.error().detail;
 }
 
-TEST(FlagRows, StandInOrderSoThatTheyAreFound) {
+TEST(FlagRows, AreSortedForLookup) {
   const auto rows = flag_rows();
   ASSERT_GT(rows.size(), 150U);
   EXPECT_TRUE(std::ranges::is_sorted(rows, {}, &EtcdFlag::name));
@@ -340,7 +340,7 @@ TEST(FlagRows, SomeCameWithAPatch) {
   EXPECT_EQ(lax.options().max_learners, 2U);
 }
 
-TEST(FlagRows, WhatHasNoEffectSaysWhatItWouldHaveDone) {
+TEST(FlagRows, AnIgnoredFlagDescribesItsEffectInEtcd) {
   EtcdFlags flags(Version::V3_6);
   ASSERT_TRUE(flags.parse({"--enable-pprof", "--unsafe-no-fsync=false", "--backend-batch-limit=0",
                            "--memory-mlock=true", "--feature-gates=StopGRPCServiceOnDefrag=true",
@@ -383,7 +383,7 @@ TEST(FlagRows, FlagsThatWorkAreRead) {
   EXPECT_EQ(settings.raft.pre_vote, std::optional(false));
 }
 
-TEST(EtcdServerOptions, ARequestHasFiveSecondsAndTwoElections) {
+TEST(EtcdServerOptions, TheRequestTimeoutIsFiveSecondsPlusTwoElectionTimeouts) {
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse({"--election-timeout=3000", "--heartbeat-interval=300"}));
   const auto api_server = etcd_server_options(flags.options());
@@ -453,7 +453,7 @@ TEST(Settings, HaveTheTypesOfTheirFieldsInGo) {
   }
 }
 
-TEST(Settings, TakeNumbersAsTimesAndWordsOfYamlAsSwitches) {
+TEST(Settings, AcceptNumbersAsDurationsAndYamlWordsAsBooleans) {
   const auto read = read_etcd_settings(
       "grpc-keepalive-min-time: 5000000000\nenable-pprof: yes\nsnapshot-count: 0x10\n"
       "max-wals: 010\nmax-snapshots: 08\n"

@@ -41,7 +41,7 @@ TEST(ProgramEtcd, DiesOfTheSignalThatEndsIt) {
   }
 }
 
-TEST(ProgramEtcd, SaysWhatIsWrongAsEtcdDoesAndEndsWithItsStatus) {
+TEST(ProgramEtcd, ReportsFlagErrorsWithEtcdsMessagesAndExitStatuses) {
   const auto run = [](const std::string& flags, const std::string& variables = "") {
     return shell(variables + " '" + ORRERY_PROGRAM + "' etcd " + flags);
   };
@@ -96,7 +96,7 @@ TEST(ProgramEtcd, AFolderThatCannotBeMadeIsNamedAtItsEnd) {
       << ran.words;
 }
 
-TEST(ProgramEtcd, WaitsForWhoeverHasItsDirectory) {
+TEST(ProgramEtcd, WaitsForTheLockOnItsDataDirectory) {
   const TempDirectory folder;
   Etcd first(folder.path(), kAnyPort + "--data-dir one");
   ASSERT_TRUE(first.says(kReady)) << first.words();
@@ -142,7 +142,7 @@ TEST(ProgramServe, KeepsItsRecordingHoweverItEnds) {
   }
 }
 
-TEST(ProgramEtcd, SpeaksAsLoudlyAndWhereItIsTold) {
+TEST(ProgramEtcd, HonorsTheLogLevelAndLogOutputs) {
   const TempDirectory folder;
   const Etcd quiet(folder.path(), kAnyPort + "--data-dir a --log-level=warn --logger=zap");
   const Etcd loud(
@@ -162,7 +162,7 @@ TEST(ProgramEtcd, SpeaksAsLoudlyAndWhereItIsTold) {
 }
 
 // Its log file is also reopened for each line.
-TEST(ProgramEtcd, ManyClientsLeaveItFilesAndItSaysThatNoMoreAreLetIn) {
+TEST(ProgramEtcd, WarnsAndSurvivesWhenClientsUseUpItsFileDescriptors) {
   const TempDirectory folder;
   const std::string log = folder.path() + "/out";
   const Etcd etcd(folder.path(), kAnyPort + "--log-outputs=stderr," + log, "ulimit -n 64 &&");
@@ -206,7 +206,7 @@ TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
 
 class ProgramEtcdAsked : public testing::WithEtcdctl {};
 
-TEST_F(ProgramEtcdAsked, ListensAtAFileToo) {
+TEST_F(ProgramEtcdAsked, ListensOnAUnixSocket) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(),
                   "--listen-client-urls unix://localhost:1 "
@@ -219,7 +219,7 @@ TEST_F(ProgramEtcdAsked, ListensAtAFileToo) {
   EXPECT_EQ(put.words, "OK\n");
 }
 
-TEST_F(ProgramEtcdAsked, ASimpleTokenLivesAsLongAsItIsTold) {
+TEST_F(ProgramEtcdAsked, ASimpleTokenHasTheConfiguredTtl) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--auth-token-ttl 2");
   const std::string endpoint = etcd.endpoint();
@@ -245,7 +245,7 @@ TEST_F(ProgramEtcdAsked, ASimpleTokenLivesAsLongAsItIsTold) {
   EXPECT_EQ(shell(ask).words, "200\n200\n200\n401\n");
 }
 
-TEST_F(ProgramEtcdAsked, AMemberOfManyGoesOnAloneWhenItIsForced) {
+TEST_F(ProgramEtcdAsked, ForceNewClusterTurnsOneMemberIntoACluster) {
   const TempDirectory folder;
   std::string data;
   {
@@ -295,7 +295,7 @@ TEST_F(ProgramEtcdAsked, AStoreOlderThanTheLogsSnapshotIsRefused) {
       << third.words();
 }
 
-TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
+TEST_F(ProgramEtcdAsked, AGracefulStopCommitsTheNewestKeys) {
   for (const std::string release : {"3.4", "3.6"}) {
     const TempDirectory folder;
     Etcd one(folder.path(), text("{}--logger zap --data-dir a --as {}", kAnyPort, release));
@@ -310,7 +310,7 @@ TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
 }
 
 // The WAL's disk has failed or been removed, and the backend is on another.
-TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
+TEST_F(ProgramEtcdAsked, ASingleMemberKeepsItsKeysWhenItsWalIsMissing) {
   for (const std::string& more : {std::string(), std::string(" --wal-dir log")}) {
     const TempDirectory folder;
     const std::string flags = text("{}--data-dir a{}", kAnyPort, more);
@@ -332,7 +332,7 @@ TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
   }
 }
 
-TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAgainOverItsKeys) {
+TEST_F(ProgramEtcdAsked, AClusterMemberWithoutItsWalRefusesToStartAndKeepsItsStore) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--members 3 --data-dir three";
   const std::string path = folder.path() + "/three/n2/member/snap/db";
@@ -360,7 +360,7 @@ TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAgainOverItsKeys) {
 }
 
 // Without a key it may still have voted.
-TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAgainBeforeTheFirstKeyEither) {
+TEST_F(ProgramEtcdAsked, AClusterMemberWithoutItsWalRefusesToStartEvenWithoutKeys) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--members 3 --data-dir three";
   {

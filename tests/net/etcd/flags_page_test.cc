@@ -46,7 +46,7 @@ std::string section() {
   return out;
 }
 
-TEST(FlagsPage, IsWhatTheTableSays) {
+TEST(FlagsPage, MatchesTheFlagTable) {
   const std::string path = std::string(ORRERY_SOURCE_DIR) + "/docs/differences.md";
   std::stringstream page;
   page << std::ifstream(path).rdbuf();

@@ -16,7 +16,7 @@ std::string serve_running(const std::string& arguments) {
   return std::string("'") + ORRERY_PROGRAM + "' serve --listen-client-port 0,0,0 " + arguments;
 }
 
-TEST(LiveConsole, FaultsHappenAndLooksShowThem) {
+TEST(LiveConsole, InjectsFaultsAndShowsTheirEffects) {
   Terminal console(serve_running("--members 3"));
   ASSERT_TRUE(console.shows("press Ctrl-C to stop")) << console.shown();
 
@@ -44,7 +44,7 @@ TEST(LiveConsole, FaultsHappenAndLooksShowThem) {
   EXPECT_EQ(console.end(), 0) << console.shown();
 }
 
-TEST(LiveConsole, WhatCostsAMemberItsLeadershipIsSaidFirst) {
+TEST(LiveConsole, WarnsBeforeAFaultThatCostsTheLeadership) {
   Terminal console(serve_running("--members 3"));
   ASSERT_TRUE(console.shows("press Ctrl-C to stop")) << console.shown();
   console.type("print leader");
@@ -62,7 +62,7 @@ TEST(LiveConsole, WhatCostsAMemberItsLeadershipIsSaidFirst) {
       << console.shown();
 }
 
-TEST(LiveConsole, WhatCannotBeIsSaidAndTheClusterGoesOn) {
+TEST(LiveConsole, AnInvalidCommandIsReportedAndTheClusterContinues) {
   Terminal console(serve_running("--members 3"));
   ASSERT_TRUE(console.shows("press Ctrl-C to stop")) << console.shown();
 
@@ -86,7 +86,7 @@ TEST(LiveConsole, WhatCannotBeIsSaidAndTheClusterGoesOn) {
 }
 
 // timeout's own status says that it had to end the cluster.
-TEST(LiveConsole, APipeIsReadIfThatIsMeantAndItsEndEndsNothing) {
+TEST(LiveConsole, ReadsAPipeOnlyWithTheConsoleFlagAndOutlivesItsEnd) {
   constexpr int kTimeoutEnded = 124;
   const std::string script = "echo 'crash n2' | timeout -s TERM 2 ";
 

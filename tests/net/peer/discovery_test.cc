@@ -85,7 +85,7 @@ TEST_F(DiscoveryInOurs, WhereNoSizeIsSetTheStartEnds) {
   EXPECT_EQ(running_[0]->end(0) >> 8, 1);
 }
 
-TEST_F(Discovery, MembersFindEachOtherAndWhoComesTooLateIsToldSo) {
+TEST_F(Discovery, MembersFindEachOtherAndASurplusMemberIsRefused) {
   start_registry("2", stock_);
   find_others(0);
   find_others(1);

@@ -56,7 +56,7 @@ class CalledMember {
   IncomingConnection line_{ends_[1], nullptr, peer_context_};
 };
 
-TEST(IncomingConnection, EachPostedMessageIsNewsByItself) {
+TEST(IncomingConnection, EachPostedMessageIsDeliveredSeparately) {
   CalledMember member;
 
   const std::string answers = member.hear(request_of(member_named(1), "POST", app_with("a")) +

@@ -43,7 +43,7 @@ std::vector<raftpb::Message> read_all(StreamReader& reader) {
   }
 }
 
-TEST(MessageStream, EntriesThatFollowThoseBeforeAreSentWithoutTheRest) {
+TEST(MessageStream, ConsecutiveAppendsUseTheCompactEncoding) {
   StreamWriter writer(StreamKind::Appends);
   const std::vector<raftpb::Message> sent{append(3, 7, {"a", "b"}), append(3, 9, {"c"}),
                                           append(3, 10, {}), append(4, 10, {"d"})};
@@ -60,7 +60,7 @@ TEST(MessageStream, EntriesThatFollowThoseBeforeAreSentWithoutTheRest) {
   EXPECT_EQ(read_all(reader), sent);
 }
 
-TEST(MessageStream, ReadsWhatComesByteByByteAndLeavesOutSignsOfLife) {
+TEST(MessageStream, ParsesByteByByteAndSkipsLinkHeartbeats) {
   for (const StreamKind kind : {StreamKind::Appends, StreamKind::Others}) {
     StreamWriter writer(kind);
     Bytes bytes;
@@ -79,7 +79,7 @@ TEST(MessageStream, ReadsWhatComesByteByByteAndLeavesOutSignsOfLife) {
   }
 }
 
-TEST(MessageStream, NonsenseEndsIt) {
+TEST(MessageStream, InvalidBytesEndTheStream) {
   StreamReader strange(StreamKind::Appends, NodeId(2), NodeId(1));
   strange.feed("\x09 what?");
   EXPECT_EQ(strange.next().error().detail, "failed to parse type 9 in msgappv2 stream");
@@ -149,7 +149,7 @@ TEST(HttpReader, AResponseWithoutALengthEndsWithItsConnection) {
   EXPECT_TRUE(reader_after("HTTP/1.1 200 OK\r\n\r\n").ends_with_connection());
 }
 
-TEST(PeerIdentity, LetsInWhoIsOfTheClusterAndSpeaksItsVersion) {
+TEST(PeerIdentity, AdmitsOnlyMembersOfTheClusterWithACompatibleVersion) {
   const PeerIdentity self{.id = NodeId(0xabc), .cluster = 0x12, .release = "3.5.21", .urls = {"u"}};
   const std::string own = "GET / HTTP/1.1\r\n" + identity_lines(self) + "\r\n";
   EXPECT_EQ(why_refused(self, own), "");
@@ -167,7 +167,7 @@ TEST(PeerIdentity, LetsInWhoIsOfTheClusterAndSpeaksItsVersion) {
   EXPECT_EQ(why_refused(self, "GET / HTTP/1.1\r\n\r\n"), "incompatible version");
 }
 
-TEST(PeerCalls, GoToHttpAndBack) {
+TEST(PeerCalls, RoundTripThroughHttp) {
   const std::vector<rpc::Request> requests{
       rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{LeaseId(7)}),
       rpc::LeaseRequest(rpc::LeaseTimeToLiveRequest{LeaseId(7), true}),

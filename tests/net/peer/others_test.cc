@@ -22,7 +22,7 @@ using testing::kReady;
 using testing::Others;
 using testing::Output;
 
-TEST_F(Others, ThreeProcessesAreOneClusterAndOutliveEachOfThem) {
+TEST_F(Others, ThreeProcessesFormAClusterThatSurvivesTheLossOfEach) {
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) {
     ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
@@ -73,7 +73,7 @@ TEST_F(Others, AMemberJoinsAsLearnerIsPromotedAndGoes) {
 }
 
 // Without the leadership transfer, no leader would be elected within two seconds.
-TEST_F(Others, ALeaderThatEndsNamesTheNextOne) {
+TEST_F(Others, AStoppingLeaderTransfersItsLeadership) {
   for (std::size_t at = 0; at < 3; ++at) {
     running_.at(at) =
         std::make_unique<Etcd>(folder_.path(), flags(at, 3) + " --election-timeout 5000");
@@ -105,7 +105,7 @@ TEST_F(Others, OneOfThreeThatWereKilledGoesOnAlone) {
   EXPECT_EQ(asked(0, "get a"), "a\n1\n");
 }
 
-TEST_F(Others, WhoWasThereBeforeDoesNotBeginAgain) {
+TEST_F(Others, AWipedMemberCannotBootstrapAgain) {
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady));
   (void)running_[2]->end(SIGKILL);
@@ -141,7 +141,7 @@ TEST_F(Others, RecordsOfProcessesThatWereKilledAreOneRun) {
   EXPECT_EQ(replayed.status, 0) << replayed.words;
 }
 
-TEST_F(Others, AnswersStrangersAsEtcdDoes) {
+TEST_F(Others, AnswersUnknownPeersAsEtcdDoes) {
   start(0, 1);
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const std::string head =
@@ -174,7 +174,7 @@ TEST_F(Others, AnswersStrangersAsEtcdDoes) {
 }
 
 // One of three whose clock is behind and whose streams break, or carry nonsense.
-TEST_F(Others, TwoGoOnBesideAMemberThatDoesEverythingWrong) {
+TEST_F(Others, TwoMembersContinueBesideAMisbehavingOne) {
   const std::string port = peers_[2].substr(peers_[2].rfind(':') + 1);
   const Etcd odd(
       folder_.path(), port, "",
@@ -214,7 +214,7 @@ std::string on_small_disk(const std::string& folder) {
          "; exit $status' sh";
 }
 
-TEST_F(Others, AFullDiskIsTheEndOfItsMemberAloneWhichComesBackWhenThereIsRoom) {
+TEST_F(Others, AFullDiskStopsOnlyItsMemberWhichRestartsOnceThereIsSpace) {
   std::filesystem::create_directories(folder_.path() + "/small");
   if (testing::shell("unshare -rmpf mount -t tmpfs none '" + folder_.path() + "/small'").status !=
       0) {

@@ -75,7 +75,7 @@ TEST_F(SecureOthers, ASnapshotArrives) {
   EXPECT_EQ(same, std::vector<std::string>(3, same.front()));
 }
 
-TEST_F(SecureOthers, WhoseNameIsNotAllowedStaysOutsideAndIsToldWhy) {
+TEST_F(SecureOthers, APeerWithADisallowedNameIsRejectedWithTheReason) {
   start_with(0, shown("server") + "--peer-cert-allowed-cn server,root");
   start_with(1, shown("root") + "--peer-cert-allowed-cn server,root");
   start_with(2, shown("bob"));
@@ -88,7 +88,7 @@ TEST_F(SecureOthers, WhoseNameIsNotAllowedStaysOutsideAndIsToldWhy) {
 }
 
 // The certificates are for 127.0.0.1 and localhost; bob's is for another address.
-TEST_F(SecureOthers, ACertificateOfAnotherAddressCountsOnlyIfNobodyLooks) {
+TEST_F(SecureOthers, ACertificateForAnotherAddressIsAcceptedOnlyWithoutSanVerification) {
   const Output made = shell(
       "cd '" + folder_.path() +
       "' && printf 'subjectAltName=IP:192.0.2.1' > elsewhere && openssl x509 -req -in bob.csr "
@@ -106,14 +106,14 @@ TEST_F(SecureOthers, ACertificateOfAnotherAddressCountsOnlyIfNobodyLooks) {
   EXPECT_TRUE(running_[0]->says(R"(\"127.0.0.1\" does not match any name)")) << words(0);
 }
 
-TEST_F(SecureOthers, CertificatesOfTheirOwnMakingWillDo) {
+TEST_F(SecureOthers, SelfSignedCertificatesWork) {
   for (std::size_t at = 0; at < 3; ++at) start_with(at, " --peer-auto-tls");
 
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
   EXPECT_EQ(asked(1, "put a 1"), "OK\n");
 }
 
-TEST_F(SecureOthers, OneOfOursIsTheThirdOfAStockCluster) {
+TEST_F(SecureOthers, AnOrreryMemberJoinsTwoUpstreamMembers) {
   const std::string upstream = std::string("'") + ORRERY_STOCK_FOLDER + "/usr/bin/etcd'";
   for (std::size_t at = 0; at < 2; ++at) {
     running_.at(at) =

@@ -94,7 +94,7 @@ TEST(PeerTransport, TheyArriveOverTls) {
   expect_all_arrives(first, second, text("https://127.0.0.1:{}", second.port()));
 }
 
-TEST(PeerTransport, TheyArriveThroughAFile) {
+TEST(PeerTransport, MessagesArriveOverAUnixSocket) {
   const testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/second";

@@ -51,7 +51,7 @@ class UrlDiscovery : public testing::Others {
   std::unique_ptr<Etcd> service_;
 };
 
-TEST_F(UrlDiscovery, MembersFindEachOtherAndWhoComesTooLateIsToldSo) {
+TEST_F(UrlDiscovery, MembersFindEachOtherAndASurplusMemberIsRefused) {
   start_service("2");
   const std::string there = url("moved");  // and from there on
   find_others(0, there, "--as v3.5.21");
@@ -96,7 +96,7 @@ TEST_F(UrlDiscoveryAlone, AProxyIsAskedForAServiceThatIsOutOfReach) {
   expect_end(1, "the proxy URL must use http");
 }
 
-TEST_F(UrlDiscoveryAlone, WhatIsNoServiceEndsTheStart) {
+TEST_F(UrlDiscoveryAlone, AnInvalidServiceFailsTheStart) {
   start_service("");
   struct Case {
     std::string flags;

@@ -11,7 +11,7 @@ void restart(testing::Callers& callers, const sim::Restart& how) {
   ASSERT_TRUE(callers.live().act(how));
 }
 
-TEST(LiveWorld, AMemberThatStartsMendsWhatTheOthersHaveWrittenOfIt) {
+TEST(LiveWorld, ARestartedMemberRepairsItsRecordOnTheOthers) {
   testing::Callers callers(1, server::Version::V3_5);
   restart(callers, {.member = 1, .bugs = server::BugSet{server::Bug::MemberUpdateNotOverwritten}});
   callers.pass(seconds(5));

@@ -49,7 +49,7 @@ class ServingThread {
   std::thread thread_;
 };
 
-TEST(LiveServer, ANewSnapshotIsTold) {
+TEST(LiveServer, ANewSnapshotIsLogged) {
   Mailbox<Index> told;
   LiveServerOptions options = server_of_one();
   options.config.settings.snapshots.count = 10;
@@ -95,7 +95,7 @@ TEST(LiveServer, OtherMembersLearnItsVersionAndItsHash) {
   EXPECT_NE(hash.body.find(R"("hash":)"), std::string::npos) << hash.body;
 }
 
-TEST(LiveServer, WhoJoinsAClusterThatNobodyKnowsDoesNotStart) {
+TEST(LiveServer, JoiningAnUnreachableClusterFailsTheStart) {
   const std::string own = testing::reserve_address();
   const std::string other = testing::reserve_address();
   LiveServerOptions options = server_of_one();

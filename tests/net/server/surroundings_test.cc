@@ -28,7 +28,7 @@ using testing::Line;
 using testing::TempDirectory;
 using testing::Terminal;
 
-TEST(Surroundings, AServiceManagerHearsThatItIsReady) {
+TEST(Surroundings, NotifiesSystemdWhenReady) {
   const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string path = folder.path() + "/notify";
@@ -53,7 +53,7 @@ TEST(Surroundings, AServiceManagerHearsThatItIsReady) {
 const std::string kElsewhere =
     "--listen-client-urls http://192.0.2.1:2379 --advertise-client-urls http://192.0.2.1:2379 ";
 
-TEST(Surroundings, AnAddressForOthersNeedsAWordOfWhoeverTypesIt) {
+TEST(Surroundings, ANonLoopbackAddressNeedsListenAnyOnlyAtATerminal) {
   const TempDirectory folder;
   const Etcd started(folder.path(), kElsewhere);
   EXPECT_TRUE(started.says("tcp 192.0.2.1:2379")) << started.words();
@@ -96,7 +96,7 @@ double cpu_seconds_of(const std::string& page) {
   return figure_of(page, "process_cpu_seconds_total");
 }
 
-TEST(Surroundings, TheShellsLimitOfOpenFilesIsNotTheServers) {
+TEST(Surroundings, TheServerRaisesItsLimitOfOpenFiles) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort, "ulimit -Sn 48; ulimit -Hn 200;");
 

@@ -25,7 +25,7 @@ void say_securely(TlsStream& stream, const SocketEnd& socket, std::string_view w
   EXPECT_EQ(gone, static_cast<ssize_t>(words.size())) << stream.why();
 }
 
-TEST(TlsTerminator, ACallerWhoPausesIsHeardOn) {
+TEST(TlsTerminator, DataAfterAPauseIsStillForwarded) {
   const testing::TempDirectory folder;
   const auto caller = testing::self_made_tls(folder.path());
   TlsOptions options;

@@ -32,7 +32,7 @@ Bytes put_message(std::string_view value) {
   return testing::message(rpc::encode(put));
 }
 
-TEST(GrpcCall, WhatIsTooLargeIsNotAskedEvenIfAllOfItIsThere) {
+TEST(GrpcCall, AnOversizedRequestIsRefusedEvenIfItArrivesAtOnce) {
   CallContext peer_context({.max_request_bytes = 1'000});
   GrpcCall call(peer_context.state, {});
   call.header(":method", "POST");
@@ -48,7 +48,7 @@ TEST(GrpcCall, WhatIsTooLargeIsNotAskedEvenIfAllOfItIsThere) {
 }
 
 // A watch is told why it ends behind its events; a call that went well has nothing to explain.
-TEST(GrpcConnection, OnlyAnErrorHasWordsBehindTheMessages) {
+TEST(GrpcConnection, OnlyAnErrorHasAGrpcMessageTrailer) {
   testing::ServerFixture fixture;
   testing::Http2Client client(fixture.connect());
   const auto good = client.ask("/etcdserverpb.KV/Put", put_message("1"));
@@ -70,7 +70,7 @@ TEST(GrpcConnection, OnlyAnErrorHasWordsBehindTheMessages) {
   EXPECT_EQ(client.heard(bad).headers.at("grpc-message"), "etcdserver: no leader");
 }
 
-TEST(JsonConnection, SilenceBeginsWithTheLastBytes) {
+TEST(JsonConnection, TheIdleTimeoutCountsFromTheLastBytes) {
   using std::chrono::seconds;
   CallContext peer_context;
   JsonConnection connection(peer_context.state, 1, 1);

@@ -14,7 +14,7 @@ namespace {
 using testing::SocketEnd;
 
 // A second close could hit a descriptor that has been reused.
-TEST(Acceptor, WhoGoesWithoutAWordIsClosedOnce) {
+TEST(Acceptor, AConnectionThatSendsNothingIsClosedOnlyOnce) {
   Mailbox<Protocol> known;
   const auto acceptor = Acceptor::listen("127.0.0.1", 0);
   ASSERT_TRUE(acceptor) << acceptor.error().detail;

@@ -34,7 +34,7 @@ TEST(Commands, TheLogSaysWhichMemberAChangeIsAbout) {
   }
 }
 
-TEST(Commands, AReleaseThatIsNotKnownIsReplacedAloud) {
+TEST(Commands, AnUnknownReleaseIsReplacedByTheNearestWithANote) {
   Stepping stepping = elected();
 
   stepping.run("crash n2");
@@ -43,7 +43,7 @@ TEST(Commands, AReleaseThatIsNotKnownIsReplacedAloud) {
             "there is no v3.5.99 in Orrery; the nearest known release is v3.5.37\n");
 }
 
-TEST(Commands, WhatIsSoAlreadyIsSaidAndIsNoError) {
+TEST(Commands, ACommandWithoutEffectSaysSoAndSucceeds) {
   Stepping stepping = elected();
   const std::uint64_t steps = stepping.interpreter.world().steps();
 
@@ -85,7 +85,7 @@ TEST(Commands, MembersAndLeasesAreShownAsPeopleCallThem) {
   EXPECT_TRUE(has(stepping.run("show n1 leases"), "the leader knows what is left"));
 }
 
-TEST(Commands, PollsAndProgramsAreAskedLikeWatches) {
+TEST(Commands, PollsAndProgramsHaveTheSameTermsAsWatches) {
   Stepping stepping = elected();
   stepping.run(
       "poll /t/ --recursive --name p1\nagent /t/ --name a1\ninformer /t/ --name i1\nsettle");
@@ -106,7 +106,7 @@ TEST(Commands, CampaignMakesAMemberAskForVotesNow) {
   EXPECT_EQ(stepping.error("campaign n3"), "t.crank:1:1: n3 is not up");
 }
 
-TEST(Commands, WhoHasJustBegunAppliesWhatIsCommittedBeforeItCampaigns) {
+TEST(Commands, AJustStartedMemberAppliesCommittedEntriesBeforeItCampaigns) {
   Stepping stepping;
   stepping.run("campaign n2");
   stepping.run("expect n2.role == precandidate and n2.applied == 3 and n1.applied == 0");
@@ -135,7 +135,7 @@ TEST(Commands, AllLogsStandBesideEachOther) {
   EXPECT_TRUE(has(logs, "n3: put \"a\" \"lost\"; n1, n2: empty, of a new leader")) << logs;
 }
 
-TEST(Commands, AnElectionTimeoutIsTheClusters) {
+TEST(Commands, TheElectionTimeoutFlagConfiguresTheCluster) {
   Stepping stepping;
   stepping.run("cluster 3 --election-timeout=5s\nrun 4s\nexpect leader == none");
   EXPECT_EQ(stepping.interpreter.world().config().settings.raft.election_ticks, 50);

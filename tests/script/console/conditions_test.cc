@@ -19,14 +19,14 @@ TEST(Conditions, AFaultComesWithTheStepThatMakesItsConditionTrue) {
   EXPECT_EQ(stepping.notes("hold n1->n3"), "those links or goroutines (lanes) are already held\n");
 }
 
-TEST(Conditions, AFaultWithAnEndIsUndoneByTheWorldsClock) {
+TEST(Conditions, ATimedFaultEndsByVirtualTime) {
   Stepping stepping = elected();
   stepping.run(
       "when value(\"a\") == \"1\" crash n2 for 2s\nput a 1\nexpect n2.status != up\nrun 1s");
   stepping.run("expect n2.status != up\nrun 2s\nexpect n2.status == up");
 }
 
-TEST(Conditions, EachComesOnce) {
+TEST(Conditions, EachFiresOnlyOnce) {
   Stepping stepping = elected();
   stepping.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
 
@@ -34,7 +34,7 @@ TEST(Conditions, EachComesOnce) {
   EXPECT_FALSE(has(stepping.notes("put a 1"), "now: "));
 }
 
-TEST(Conditions, WhatIsNoFaultOrHasNoEndIsRefusedInItsPlace) {
+TEST(Conditions, ANonFaultOrAnInvalidDurationIsRefused) {
   const auto refused = [](const char* line) {
     const auto command = parse_command_text("t", line);
     return command ? std::string() : command.error().detail;

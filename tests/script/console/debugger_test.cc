@@ -137,7 +137,7 @@ TEST(Debugger, SearchFindsFaultsMessagesErrorsAndLogLinesOnTheWholeBranch) {
   EXPECT_FALSE(parse_command_text("", "search"));
 }
 
-TEST(ServerLogs, TellElectionsCompactionsSnapshotsAndRestarts) {
+TEST(ServerLogs, RecordElectionsCompactionsSnapshotsAndRestarts) {
   Stepping console;
   console.run("cluster 3 --snapshot-count 5 --snapshot-catchup-entries 2\nsettle election");
   console.run("until leader == n3 within 5s\ncrash n1\nrepeat 20 put a %\ncompact 9 --physical");

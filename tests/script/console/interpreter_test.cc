@@ -12,7 +12,7 @@
 namespace orrery::script {
 namespace {
 
-TEST(Interpreter, AKnownBugIsSwitchedOnWithAFittingReleaseOrRefused) {
+TEST(Interpreter, ABugIsSwitchedOnWithAFittingReleaseOrRefused) {
   Stepping stepping;
   stepping.run("cluster 2 --bug auth_ops_skip_ci_save");
   EXPECT_EQ(stepping.interpreter.world().config().version, server::Version::V3_4);
@@ -113,7 +113,7 @@ TEST(Interpreter, BackAndForwardOnlyLookAndActingInThePastBranches) {
   EXPECT_EQ(stepping.run("branches").substr(0, 6), "* main");
 }
 
-TEST(Interpreter, LookingLeavesNoMarkInTheTimeline) {
+TEST(Interpreter, InspectionCommandsLeaveTheTimelineUnchanged) {
   Stepping stepping = elected();
   const auto marks = stepping.interpreter.timeline().branches()[0].commands.size();
 
@@ -214,7 +214,7 @@ TEST(Interpreter, AnUnknownCrashPointIsAnsweredWithTheKnownOnes) {
   EXPECT_NE(error.find("compactBeforeSetFinishedCompact"), std::string::npos);
 }
 
-TEST(Interpreter, PartitionCutsAndHealMends) {
+TEST(Interpreter, PartitionCutsLinksAndHealRestoresThem) {
   Stepping stepping = elected();
   stepping.run("partition n1 n3 | n2");
   EXPECT_NE(stepping.run("show network").find("cut n1->n2: yes"), std::string::npos);
@@ -235,7 +235,7 @@ TEST(Interpreter, HeldMessagesWaitAndReleasedOnesGoOn) {
   stepping.run("release n2 apply\nsettle\nexpect rev(n2) == 3");
 }
 
-TEST(Interpreter, ShortRunsAddUpToTheNextStep) {
+TEST(Interpreter, ManyShortRunsAdvanceTheClock) {
   Stepping stepping = elected();
   stepping.run("settle");
   const Nanos before = stepping.interpreter.world().now();
@@ -246,7 +246,7 @@ TEST(Interpreter, ShortRunsAddUpToTheNextStep) {
 }
 
 // A partitioned member lags and catches up later, which is not data loss.
-TEST(Interpreter, WhoLagsBehindHasLostNothing) {
+TEST(Interpreter, ALaggingMemberIsNotReportedAsDataLoss) {
   for (const std::string_view apart :
        {"partition n1", "cut n3->n1", "hold n3->n1 MsgApp", "hold n3->n1", "hold n1 apply"}) {
     SCOPED_TRACE(apart);
@@ -259,7 +259,7 @@ TEST(Interpreter, WhoLagsBehindHasLostNothing) {
 }
 
 // What a former leader sends is held; the new one's entries go their way.
-TEST(Interpreter, OnlyWhatTheLeaderNeedsKeepsAMemberFromSettling) {
+TEST(Interpreter, SettleIgnoresHeldMessagesThatTheLeaderDoesNotNeed) {
   for (const std::string_view held : {"n1->n3 MsgApp", "n1->n2", "n3->n1 MsgSnap"}) {
     SCOPED_TRACE(held);
     Stepping stepping = elected();
@@ -354,7 +354,7 @@ TEST(Interpreter, EveryTermOfTheTableHasAnAnswer) {
   }
 }
 
-TEST(Interpreter, AnswersTellRightFromWrong) {
+TEST(Interpreter, AnAnswerIsReportedAsCorrectOrIncorrect) {
   Stepping stepping;
   EXPECT_EQ(stepping.error("answer 1"),
             "t.crank:1:1: there is no lab question to answer at this point");
@@ -389,7 +389,7 @@ TEST(Interpreter, EveryLinePrintsTheClockInOneForm) {
   }
 }
 
-TEST(Violations, CountWhatTheBuiltInChecksFindAndForgetItInThePast) {
+TEST(Violations, CountBuiltInViolationsUpToTheCursor) {
   Stepping stepping = elected();
   stepping.run("watch k --name w1\nsettle");
   EXPECT_EQ(stepping.run("print violations"), "0\n");
@@ -417,7 +417,7 @@ TEST(Violations, CountBrokenAlwaysInvariantsToo) {
   EXPECT_EQ(stepping.run("print violations"), "1\n");
 }
 
-TEST(Violations, OfAInvariantThatThereIsNotAreAnError) {
+TEST(Violations, AnUnknownInvariantIsAnError) {
   Stepping stepping = elected();
   EXPECT_EQ(stepping.run("print violations(\"CiCoupled\")"), "0\n");
   EXPECT_NE(
@@ -426,7 +426,7 @@ TEST(Violations, OfAInvariantThatThereIsNotAreAnError) {
 }
 
 // The members still know what the role allowed; the role itself is gone.
-TEST(Violations, WhatNoRoleAllowsAnyMoreIsNamed) {
+TEST(Violations, ARequestAllowedByADeletedRoleIsAViolation) {
   Stepping stepping = elected();
   stepping.run(
       "role add root\nuser add root:pw\nuser grant-role root root\nuser add u:pw\nrole add r\n"

@@ -32,7 +32,7 @@ void expect_like_records(const JoinedRuns& joined) {
   EXPECT_EQ(again->world().digest(), joined.timeline.world().digest());
 }
 
-TEST(RunWriter, IsTheRunSoFarWhereverItIsCut) {
+TEST(RunWriter, ARecordingTruncatedAnywhereStillLoads) {
   Processes processes;
   processes.run_until(seconds(2));
   const std::string text = processes.all[0].record();
@@ -72,7 +72,7 @@ TEST(JoinRuns, EachMemberGoesThroughTheStatesOfItsRecord) {
   }
 }
 
-TEST(JoinRuns, WhatArrivesWasInFlight) {
+TEST(JoinRuns, EveryArrivingMessageWasInFlight) {
   Processes processes;
   processes.run_until(seconds(3));
   const auto joined = join_runs(records_of(processes));
@@ -115,7 +115,7 @@ TEST(JoinRuns, AMemberThatWasStartedAgainGoesOn) {
   EXPECT_TRUE(joined->timeline.world().member(2).up());
 }
 
-TEST(JoinRuns, WhoWasCutOffHasLinksThatDoNotCarry) {
+TEST(JoinRuns, APartitionedMemberGetsCutLinks) {
   Processes processes;
   processes.run_until(seconds(3));
   processes.cut_off.push_back(processes.all[2].id());
@@ -155,7 +155,7 @@ TEST(JoinRuns, TheRunCanBeContinued) {
   }
 }
 
-TEST(JoinRuns, WhatDoesNotBelongTogetherIsSaid) {
+TEST(JoinRuns, RecordingsOfDifferentClustersAreRefused) {
   Processes processes;
   processes.run_until(seconds(2));
   Processes others("another");
@@ -180,7 +180,7 @@ TEST(JoinRuns, WhatDoesNotBelongTogetherIsSaid) {
   EXPECT_THAT(nothing.error().detail, HasSubstr("x.orrery: the recording is empty"));
 }
 
-TEST(JoinRuns, WhatIsMissingIsSaidAndTheRestIsJoined) {
+TEST(JoinRuns, MissingRecordingsAreReportedAndTheRestIsJoined) {
   Processes processes;
   processes.run_until(seconds(3));
   std::vector<RecordedMember> records = records_of(processes);

@@ -15,7 +15,7 @@ std::string said(const Outcome& outcome) {
   return out;
 }
 
-TEST(Labs, ATaskIsRepeatedInTheWordsOfItsBeginning) {
+TEST(Labs, ARepeatedTaskKeepsItsInitialValues) {
   Stepping stepping = elected();
   EXPECT_EQ(stepping.error("task"),
             "t.crank:1:1: there is no lab task to work on; `orrery lab` lists the labs");
@@ -27,7 +27,7 @@ TEST(Labs, ATaskIsRepeatedInTheWordsOfItsBeginning) {
   EXPECT_EQ(said(stepping.execute("task")), "Task: Put a key at revision 2.\n");
 }
 
-TEST(Labs, ALimitIsOfOperationsOrOfACommand) {
+TEST(Labs, ALimitNamesOperationsOrOneCommand) {
   EXPECT_TRUE(parse_command_text("t.crank", "limit operations 3"));
   EXPECT_TRUE(parse_command_text("t.crank", "limit crash 1"));
 
@@ -39,7 +39,7 @@ TEST(Labs, ALimitIsOfOperationsOrOfACommand) {
             "requests and faults), found \"crahs\"");
 }
 
-TEST(Labs, AnExplanationIsOfTheMomentThatShowsTheAnswer) {
+TEST(Labs, AnExplanationUsesTheValuesAtTheReveal) {
   Stepping stepping = elected();
   stepping.execute(
       "ask Which revision does the next put get?\n? leader.rev\n= It is {leader.rev}.");
@@ -60,7 +60,7 @@ TEST(Labs, AQuestionWithTwoRightChoicesIsRefused) {
 }
 
 // From the request on it comes to this by itself.
-TEST(Labs, TheStepThatDecidedIsTheRequest) {
+TEST(Labs, BlameFindsTheRequestThatDecidedTheOutcome) {
   Stepping stepping = elected();
   stepping.run("put hello world1\nsettle\nrun 100ms\nput other x\nsettle");
 

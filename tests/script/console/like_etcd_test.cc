@@ -119,7 +119,7 @@ TEST(FullWidthSigns, AreUnderstoodOrShownInTheError) {
   EXPECT_TRUE(has(parse_command_text("", "expect leader.value「a」").error().detail, "「"));
 }
 
-TEST(WatchNames, ContinueInOrderBeyondTheOnesThatAreTriedInTurn) {
+TEST(WatchNames, ContinueInOrderAfterHundredsOfWatches) {
   Stepping stepping = elected();
   stepping.run("watch a --name w2\nrepeat 299 watch a &");
   EXPECT_TRUE(has(stepping.notes("watch a"), "w301"));

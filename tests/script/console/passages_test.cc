@@ -19,7 +19,7 @@ Passage passage(const Process& from, const Process& to, Nanos time, Digest words
   return {.step = 1, .time = time, .from = from.id(), .to = to.id(), .words = words};
 }
 
-TEST(MatchedMessages, AClockThatIsAheadIsPutBack) {
+TEST(MatchedMessages, ClockOffsetsBetweenProcessesAreCorrected) {
   const Processes processes;
   const Process& a = processes.all[0];
   const Process& b = processes.all[1];

@@ -41,7 +41,7 @@ TEST(PasswordPrompt, ALoginIsAskedForOnce) {
             "user add joe --new-user-password=\"pw 1\" --user \"root:pw 1\"");
 }
 
-TEST(PasswordPrompt, NothingIsAskedWhereAllIsSaid) {
+TEST(PasswordPrompt, NothingIsAskedIfThePasswordIsGiven) {
   for (const char* line : {"user add bob:pw", "user add bob --no-password", "user passwd bob pw",
                            "user add bob --new-user-password=pw", "put a 1 --user bob:pw",
                            "put user add", "user get bob", "settle"}) {
@@ -49,7 +49,7 @@ TEST(PasswordPrompt, NothingIsAskedWhereAllIsSaid) {
   }
 }
 
-TEST(PasswordPrompt, ALineThatCannotBeReadIsTheParsersToRefuse) {
+TEST(PasswordPrompt, AnUnparsableLineDoesNotPrompt) {
   EXPECT_FALSE(missing_password({.file = "console", .number = 1, .text = "user add 'bob"}));
 }
 

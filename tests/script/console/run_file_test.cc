@@ -51,7 +51,7 @@ TEST(RunFile, HoldsEachCommandWithItsActionsAndFoldsLongStretches) {
       << text;
 }
 
-TEST(RunFile, HoldsTheKnownBugsOfEachMember) {
+TEST(RunFile, HoldsTheBugsOfEachMember) {
   const sim::Timeline timeline = played(
       "cluster 3 --preset mixed-3.2-3.3 --compaction-batch-limit 5\nuntil leader != none within "
       "5s\n"
@@ -72,7 +72,7 @@ TEST(RunFile, HoldsTheKnownBugsOfEachMember) {
 }
 
 // What `orrery etcd` and `orrery serve` can be told.
-TEST(RunFile, HoldsWhatTheFrontDoorsFlagsSet) {
+TEST(RunFile, StoresTheSettingsOfTheApiServersFlags) {
   sim::WorldConfig config;
   config.settings.users.jwt_tokens = true;
   config.settings.users.token_ttl = 17;
@@ -94,7 +94,7 @@ TEST(RunFile, HoldsWhatTheFrontDoorsFlagsSet) {
   }
 }
 
-TEST(RunFile, NamesTheLineThatDeparts) {
+TEST(RunFile, NamesTheFirstLineWhoseDigestDiffers) {
   const std::string text = to_text(record(played(kStory)));
   const auto lines = lines_of("a.orrery", text);
   std::size_t altered = 0;

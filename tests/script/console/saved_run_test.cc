@@ -81,7 +81,7 @@ std::string with_line(std::uint32_t line, std::string_view replacement) {
   return out;
 }
 
-TEST(SavedRun, WhatIsWrongHasItsLine) {
+TEST(SavedRun, AnErrorNamesItsLine) {
   struct Row {
     std::uint32_t line;
     std::string text;
@@ -148,7 +148,7 @@ TEST(SavedRun, APageThatWasSavedAgainGivesItsRunBack) {
   EXPECT_EQ(run_within(embed_run(binary)), binary);
 }
 
-TEST(SavedRun, APageWithoutARunIsCalledSo) {
+TEST(SavedRun, APageWithoutARunIsReported) {
   const auto read = read_run("a.html", "<!DOCTYPE html><p>text");
   ASSERT_FALSE(read);
   EXPECT_TRUE(read.error().detail.starts_with("a.html: this HTML page contains no saved run"));
@@ -158,7 +158,7 @@ TEST(SavedRun, ALineOfBlanksIsEmpty) {
   EXPECT_TRUE(read_run("a.orrery", std::string(kSmallText) + "  \t\n"));
 }
 
-TEST(SavedRun, AFileCutShortIsCalledSo) {
+TEST(SavedRun, ATruncatedFileIsReported) {
   const std::size_t first_line = kSmallText.find('\n') + 1;
   for (std::size_t size = 0; size + 1 < kSmallText.size(); ++size) {
     const auto read = read_run("a.orrery", kSmallText.substr(0, size));
@@ -169,7 +169,7 @@ TEST(SavedRun, AFileCutShortIsCalledSo) {
   }
 }
 
-TEST(SavedRun, WhatStandsBehindTheEndIsNotCutOff) {
+TEST(SavedRun, TextAfterTheEndLineIsNotIgnored) {
   const auto read = read_run("a.orrery", std::string(kSmallText) + "more");
 
   ASSERT_FALSE(read);

@@ -14,7 +14,7 @@ bool says(const std::string& words, std::string_view part) {
   return words.find(part) != std::string::npos;
 }
 
-TEST(Content, OrdersThatEndAlikeAreOneState) {
+TEST(Content, SchedulesWithTheSameResultHaveTheSameFingerprint) {
   Stepping stepping = elected();
   stepping.run("hold n3->n1\nhold n3->n2\nas c1: put a 1 --endpoints=n3 &\nrun 2ms\nrelease");
   const sim::World& start = stepping.interpreter.world();
@@ -40,7 +40,7 @@ TEST(Content, OrdersThatEndAlikeAreOneState) {
 }
 
 // The usual order tells the leader first. There are others, and the nearest is found on a branch.
-TEST(Find, AMomentThatTheUsualOrderPassesBy) {
+TEST(Find, ReachesAStateThatTheDefaultScheduleSkips) {
   Stepping stepping = elected();
   stepping.run("as c1: put a 1 --endpoints=n3 &");
   const std::string run = stepping.run("print n3.applied");
@@ -51,7 +51,7 @@ TEST(Find, AMomentThatTheUsualOrderPassesBy) {
   EXPECT_EQ(stepping.run("print n3.applied"), run);
 }
 
-TEST(Find, ACrashMayBePartOfTheWay) {
+TEST(Find, CanIncludeACrashInThePath) {
   Stepping stepping = elected();
   EXPECT_TRUE(
       says(stepping.error("find n2.status == down among 300"), "states searched; raise the limit"));
@@ -78,7 +78,7 @@ TEST(Find, SaysWhatItDidNotTryWhetherOrNotItReachesTheLimit) {
   EXPECT_TRUE(says(complete, "does not vary other timeouts")) << complete;
 }
 
-TEST(Find, ABrokenInvariantIsAMomentToo) {
+TEST(Find, CanSearchForAnInvariantViolation) {
   Stepping stepping;
   stepping.run("cluster 1 --bug compact_drops_tombstone_at_rev\nuntil leader != none within 5s");
   stepping.run("put a 1\ndel a\nas c1: compaction 3 &");
@@ -86,7 +86,7 @@ TEST(Find, ABrokenInvariantIsAMomentToo) {
   EXPECT_TRUE(says(stepping.run("show violations"), "WatchResumable"));
 }
 
-TEST(Searches, EndWhenNobodyWaitsAnyMore) {
+TEST(Searches, StopWhenTheCallerCancels) {
   Stepping stepping = elected();
   int left = 0;
   const auto goes_on = [](void* of) { return --*static_cast<int*>(of) > 0; };
@@ -99,7 +99,7 @@ TEST(Searches, EndWhenNobodyWaitsAnyMore) {
 }
 
 // The put needs 1.2 ms to arrive and be written.
-TEST(Blame, WhatIsDoneWhenTenSecondsAreOverStillCounts) {
+TEST(Blame, CountsWhatFinishesExactlyAtItsTimeLimit) {
   const auto blame_after = [](std::string_view delay) {
     Stepping stepping;
     stepping.run("cluster 1 --seed 1\nuntil leader != none within 5s\nsettle\nas c1: put a 1 &");
@@ -112,7 +112,7 @@ TEST(Blame, WhatIsDoneWhenTenSecondsAreOverStillCounts) {
 }
 
 // Once no member has the entry, no future can have it.
-TEST(Futures, TheCurveRisesWhereItWasDecided) {
+TEST(Futures, MarksTheStepAtWhichTheOutcomeWasDecided) {
   Stepping stepping = elected();
   stepping.run("partition n3\nas c1: put a 1 --endpoints=n3 &\nrun 5ms\ncrash n3\nrun 3s\nheal");
   const std::string curve = stepping.run("futures leader.version(\"a\") == 0 of 3");

@@ -63,7 +63,7 @@ TEST(Secrets, NoPasswordIsInASavedRunOrOnADisk) {
   }
 }
 
-TEST(Secrets, WhatWasHiddenStillLogsIn) {
+TEST(Secrets, AHashedPasswordStillLogsIn) {
   Talk talk = with_users("v3.6.0");
 
   EXPECT_EQ(talk.run("get a --user root:topsecret"), "a\n1\n");
@@ -91,7 +91,7 @@ TEST(Secrets, Release34WritesPasswordsIntoItsLog) {
   EXPECT_TRUE(talk.disk_holds("looking-glass"));
 }
 
-TEST(Secrets, HidingTwiceIsHidingOnce) {
+TEST(Secrets, HashingAPasswordTwiceChangesNothing) {
   const Talk talk("v3.6.0");
   const auto typed = parse_command_text("t", "put a 1 --user alice:pw");
   ASSERT_TRUE(typed);
@@ -117,7 +117,7 @@ TEST(Secrets, APasswordThatBcryptRefusesIsAnErrorAndNotKept) {
   EXPECT_NE(outcome.error->detail.find("72 bytes"), std::string::npos);
 }
 
-TEST(Secrets, WhoLogsInMaySayMoreThanBcryptHears) {
+TEST(Secrets, ALoginMayUseAPasswordLongerThanBcryptsLimit) {
   const Talk talk("v3.6.0");
   const auto typed = parse_command_text("t", "get a --user bob:" + std::string(80, 'x'));
   ASSERT_TRUE(typed);

@@ -10,7 +10,7 @@ namespace orrery::script {
 namespace {
 
 // Its snapshot is held, so it cannot catch up until that is released.
-TEST(Settle, WhoNeedsASnapshotThatIsHeldKeepsNobodyWaiting) {
+TEST(Settle, DoesNotWaitForAMemberWhoseSnapshotIsHeld) {
   Stepping stepping;
   stepping.run("cluster 3 --seed 1 --snapshot-count 3 --snapshot-catchup-entries 1");
   stepping.run("until leader != none within 5s\nsettle\nexpect leader == n3");
@@ -24,7 +24,7 @@ TEST(Settle, WhoNeedsASnapshotThatIsHeldKeepsNobodyWaiting) {
 }
 
 // A learner never requests votes, so no member tells it of its removal.
-TEST(Settle, ALearnerThatWasRemovedWhileItWasCutOffIsForgotten) {
+TEST(Settle, ForgetsALearnerThatWasRemovedWhilePartitioned) {
   Stepping stepping = elected();
   stepping.run("run 6s");
   const std::string added =
@@ -38,7 +38,7 @@ TEST(Settle, ALearnerThatWasRemovedWhileItWasCutOffIsForgotten) {
 }
 
 // Its vote request has not been sent yet, which counts as settled unless the caller asks to finish elections.
-TEST(Settle, SeesAnElectionThroughWhereItIsToldTo) {
+TEST(Settle, FinishesAnElectionIfAskedTo) {
   Stepping stepping = elected();
   const std::string other = stepping.run("print leader == n2") == "true\n" ? "n3" : "n2";
   stepping.run("campaign " + other);
@@ -56,7 +56,7 @@ TEST(Settle, SeesAnElectionThroughWhereItIsToldTo) {
 }
 
 // Only the partitioned member requests votes, and it will do so forever.
-TEST(Settle, WhoCannotBeElectedKeepsNobodyWaiting) {
+TEST(Settle, DoesNotWaitForAMemberThatCannotBeElected) {
   Stepping stepping = elected();
   const std::string other = stepping.run("print leader == n2") == "true\n" ? "n3" : "n2";
   stepping.run("partition " + other + "\nuntil " + other + ".role != follower within 10s");
@@ -64,7 +64,7 @@ TEST(Settle, WhoCannotBeElectedKeepsNobodyWaiting) {
   EXPECT_EQ(stepping.error("settle election"), "");
 }
 
-TEST(Watches, AreThereWhenTheirLineIsOverUnlessItIsInTheBackground) {
+TEST(Watches, ExistWhenTheCommandReturnsUnlessItRunsInTheBackground) {
   Stepping stepping = elected();
   stepping.run("watch k --name w1\nexpect w1.pool == synced");
   const std::uint64_t steps = stepping.interpreter.world().steps();
@@ -74,20 +74,20 @@ TEST(Watches, AreThereWhenTheirLineIsOverUnlessItIsInTheBackground) {
   EXPECT_EQ(stepping.interpreter.world().steps(), steps + 1);
 }
 
-TEST(StepStory, SaysSoWhenNothingIsLeftToTell) {
+TEST(StepStory, SaysSoWhenNothingIsLeftToNarrate) {
   Stepping stepping = elected();
   EXPECT_EQ(stepping.notes("step story"), "nothing but heartbeats will happen by itself\n");
 }
 
 // The lease runs out tomorrow; until then there are only heartbeats, but something is still to come.
-TEST(StepStory, GivesUpWhereNothingIsToldForVeryLong) {
+TEST(StepStory, GivesUpAfterManyStepsWithoutNarration) {
   Stepping stepping = elected();
   stepping.run("lease grant 86400\nsettle");
   EXPECT_EQ(stepping.notes("step story"), "20000 smaller steps, and nothing to tell\n");
 }
 
 // The cursor looks at the past, and callers go on at the tip.
-TEST(LiveLine, WhoeverIsLetInMovesNobodysCursor) {
+TEST(LiveLine, LiveRequestsDoNotMoveACursorThatIsInThePast) {
   Stepping stepping = elected();
   ASSERT_TRUE(stepping.interpreter.begin_live_line());
   const std::size_t tip = stepping.interpreter.timeline().position();

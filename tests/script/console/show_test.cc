@@ -22,7 +22,7 @@ TEST(Show, AStoreHasItsKeysWithTheirRevisions) {
   stepping.run("expect leader.version(\"hello\") == 2");
 }
 
-TEST(Show, TheStoryTellsWhatMattered) {
+TEST(Show, StoryListsTheKeyEvents) {
   Stepping stepping;
   EXPECT_EQ(stepping.run("show story"), "nothing has happened yet\n");
   stepping.run("until leader != none within 5s");
@@ -47,7 +47,7 @@ TEST(Show, ADifferenceIsWhatAStepChangedAndNothingElse) {
   EXPECT_FALSE(has(changed, "n1 term")) << changed;
 }
 
-TEST(Show, ClientsHaveProgramsThatGoOnOrAreOver) {
+TEST(Show, ClientsListsRunningAndFinishedPrograms) {
   Stepping stepping = elected();
   stepping.run("informer /a/ --name i1\ninformer /b/ --name i2\nsettle\ncancel i2\nsettle");
 
@@ -57,7 +57,7 @@ TEST(Show, ClientsHaveProgramsThatGoOnOrAreOver) {
   EXPECT_TRUE(has(clients, "c1 program i2: is over: informer /b/")) << clients;
 }
 
-TEST(Show, CountersSetPollsBesideStreams) {
+TEST(Show, CountersComparePollsWithStreams) {
   Stepping stepping = elected();
   stepping.run("watch k --name w1\nsettle\nput k 1\nput k 2\nsettle");
 

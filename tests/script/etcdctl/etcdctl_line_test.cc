@@ -19,7 +19,7 @@ TEST(EtcdctlLine, FlagsMayStandBeforeTheCommand) {
   EXPECT_EQ(*before, *after);
 }
 
-TEST(EtcdctlLine, ATransactionInFrontOfItsLines) {
+TEST(EtcdctlLine, GlobalFlagsMayPrecedeAMultilineTransaction) {
   const auto command = parse_command_text("t", "--user=a:b txn\n\nput a 1\n\n\n");
   ASSERT_TRUE(command) << command.error().detail;
   const auto& typed = get<PlainCommand>(command->body);
@@ -55,14 +55,14 @@ TEST(EtcdctlLine, EndpointsAreMembersOrTheirAddresses) {
   EXPECT_EQ(call_of("get a --endpoints=n3,n1").via, 0U);
 }
 
-TEST(EtcdctlLine, EndpointAndDefragAskEachForItself) {
+TEST(EtcdctlLine, EndpointAndDefragQueryEachEndpointSeparately) {
   EXPECT_TRUE(call_of("endpoint health").each);
   EXPECT_EQ(call_of("endpoint status --cluster").among.size(), 3U);
   EXPECT_EQ(call_of("defrag").among, std::vector<std::uint32_t>{1});
   EXPECT_FALSE(call_of("get a --endpoints=n1,n2").each);
 }
 
-TEST(EtcdctlLine, AnAddressOfNobodyIsAnError) {
+TEST(EtcdctlLine, AnUnknownAddressIsAnError) {
   const sim::World world(sim::WorldConfig{});
   const auto command = parse_command_text("t", "get a --endpoints=127.0.0.1:1");
   ASSERT_TRUE(command);
@@ -71,7 +71,7 @@ TEST(EtcdctlLine, AnAddressOfNobodyIsAnError) {
             "127.0.0.1:32379");
 }
 
-TEST(TextTable, HeadingsStandInTheMiddleAndCellsToTheRight) {
+TEST(TextTable, HeadingsAreCenteredAndCellsRightAligned) {
   EXPECT_EQ(table_text({"id", "a name"}, {{"1", "x"}, {"12345", "yy"}}),
             "+-------+--------+\n"
             "|  ID   | A NAME |\n"
@@ -81,7 +81,7 @@ TEST(TextTable, HeadingsStandInTheMiddleAndCellsToTheRight) {
             "+-------+--------+\n");
 }
 
-TEST(TextTable, CellsAreAsWideAsTheyAreSeen) {
+TEST(TextTable, ColumnsUseTheDisplayWidth) {
   EXPECT_EQ(table_text({"name"}, {{"m\u00fcnchen"}, {"\u6771\u4eac"}}),
             "+---------+\n"
             "|  NAME   |\n"
@@ -91,7 +91,7 @@ TEST(TextTable, CellsAreAsWideAsTheyAreSeen) {
             "+---------+\n");
 }
 
-TEST(EtcdctlLine, TheAddressesOfThisMachineAreItsMembers) {
+TEST(EtcdctlLine, LoopbackAddressesMapToMembers) {
   const sim::World world(sim::WorldConfig{});
   for (const std::string endpoint : {"localhost:2379", "https://localhost:2379", "[::1]:2379",
                                      ":2379", "0.0.0.0:2379", "http://127.0.0.1:2379/", "n1"}) {

@@ -365,7 +365,7 @@ TEST(Etcdctl, AWatchFromACompactedRevisionEndsTheCommand) {
                      .exit_status = 5}));
 }
 
-TEST(Etcdctl, ARefusedWatchIsTheClientsOwnResponse) {
+TEST(Etcdctl, ARefusedWatchPrintsTheCancelReason) {
   rpc::WatchResponse response;
   response.header = header(9);
   response.watch_id = -1;

@@ -22,7 +22,7 @@ T request(std::string_view line) {
 
 const std::string kZero(1, '\0');
 
-TEST(Requests, APrefixEndsBehindItsLastKey) {
+TEST(Requests, APrefixRangeEndsAfterItsLastKey) {
   EXPECT_EQ(rpc::prefix_end("a"), "b");
   EXPECT_EQ(rpc::prefix_end("a\xff"), "b");
   EXPECT_EQ(rpc::prefix_end("\xff\xff"), kZero);
@@ -37,7 +37,7 @@ TEST(Requests, AnEmptyKeyWithPrefixOrFromKeyIsEverything) {
   EXPECT_EQ(request<rpc::DeleteRangeRequest>("del k --from-key").range_end.view(), kZero);
 }
 
-TEST(Requests, SortingUpwardsByKeyIsNotAskedFor) {
+TEST(Requests, AscendingKeyOrderSendsNoSortOption) {
   EXPECT_EQ(request<rpc::RangeRequest>("get k --order ASCEND").sort_order, rpc::SortOrder::None);
   EXPECT_EQ(request<rpc::RangeRequest>("get k --sort-by VALUE --order ASCEND").sort_order,
             rpc::SortOrder::Ascend);

@@ -244,7 +244,7 @@ TEST(EtcdctlServices, SizesAreRoundedAsGoRoundsThem) {
   EXPECT_EQ(size_text(3'000'000'000), "3.0 GB");
 }
 
-TEST(EtcdctlServices, TheLastOfARunOfPrintableCharactersIsOne) {
+TEST(EtcdctlServices, QuotingKeepsTheLastPrintableCharacterOfAUnicodeRange) {
   EXPECT_EQ(go_quoted("\u0377\u0378"), "\"\u0377\\u0378\"");
 }
 

@@ -9,7 +9,7 @@ namespace orrery::script {
 namespace {
 
 // The last letter of each length in UTF-8, and the first of the next.
-TEST(Encoding, EveryLengthOfALetterIsReadFromUtf16) {
+TEST(Encoding, Utf16IsDecodedForCharactersOfEveryLength) {
   const std::string little("\xff\xfe\x7f\x00\x80\x00\xff\x07\x00\x08\xff\xff\x00\xd8\x00\xdc", 16);
 
   EXPECT_EQ(utf8_text(little),
@@ -21,7 +21,7 @@ TEST(Encoding, EveryLengthOfALetterIsReadFromUtf16) {
             "\xf0\x90\x80\x80");
 }
 
-TEST(Encoding, WhatIsNoLetterIsFoundWhereItStands) {
+TEST(Encoding, InvalidBytesAreReportedWithTheirPosition) {
   for (const char* good : {"\x7f", "\xc2\x80", "\xdf\xbf", "\xe0\xa0\x80", "\xed\x9f\xbf",
                            "\xef\xbf\xbf", "\xf0\x90\x80\x80", "\xf4\x8f\xbf\xbf"}) {
     EXPECT_EQ(foreign_byte(good), std::nullopt) << good;

@@ -60,7 +60,7 @@ struct ExpressionRow {
   std::string result;
 };
 
-TEST(Expression, ComesToItsValue) {
+TEST(Expression, EvaluatesToTheExpectedValue) {
   const ExpressionRow rows[] = {
       {"n1.applied == 5", "true"},
       {"applied(n1) == n1.applied", "true"},
@@ -106,19 +106,19 @@ TEST(Expression, ComesToItsValue) {
   }
 }
 
-TEST(Expression, BareWordsFollowTheOtherSide) {
+TEST(Expression, ABareWordTakesTheTypeOfTheOtherOperand) {
   EXPECT_EQ(value_of("leader == n1.role"), "true");
   EXPECT_EQ(value_of("follower == n2.role"), "true");
   EXPECT_EQ(value_of("n1 == leader"), "true");
 }
 
-TEST(Expression, ANumberIsComparedWithNoBareWord) {
+TEST(Expression, ComparingANumberWithABareWordIsAnError) {
   EXPECT_FALSE(parse_invariant("applied(n1) == follower"));
   EXPECT_FALSE(parse_invariant("now < follower"));
 }
 
 // What a task asks for is counted from where it began.
-TEST(Expression, PartsInBracesAreWorkedOutAtTheBeginning) {
+TEST(Expression, PartsInBracesAreEvaluatedOnceAtTheStart) {
   const auto goal = parse_invariant("applied(n1) == {applied(n3) + 2}");
   ASSERT_TRUE(goal) << goal.error().detail;
   const auto begun = as_begun(*goal, lookup);
@@ -192,7 +192,7 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
   for (const ExpressionRow& row : rows) EXPECT_EQ(value_of(row.text), row.result) << row.text;
 }
 
-TEST(Expression, EventuallyStandsOnlyWhereSomebodyWaits) {
+TEST(Expression, EventuallyIsAllowedOnlyInCommandsThatWait) {
   const auto refused = parse_invariant("eventually within 3s: settled", Temporal::Forbidden);
   const auto taken = parse_invariant("eventually within 3s: settled", Temporal::AllowedAtRoot);
 
@@ -228,7 +228,7 @@ TEST(Expression, EachTermsExampleParsesAndItsTextParsesBack) {
   }
 }
 
-TEST(Expression, TextKeepsTheShape) {
+TEST(Expression, PrintingPreservesTheStructure) {
   const ExpressionRow rows[] = {
       {"applied(n1)==5", "n1.applied == 5"},
       {"hashkv(n1)@7 == 1", "n1.hashkv(7) == 1"},

@@ -111,7 +111,7 @@ std::string repeated(std::string_view words, int times) {
 }
 
 // Each would fill the stack if it were read to its end.
-TEST(ParserErrors, WhatStandsInOneAnotherHasABottom) {
+TEST(ParserErrors, NestingDepthIsLimited) {
   constexpr int kDeep = 100'000;
   EXPECT_EQ(error_of("txn if then " + repeated("txn if then ", kDeep) + "get k"),
             "t.crank:1:13: expected put, get or del inside txn");
@@ -123,7 +123,7 @@ TEST(ParserErrors, WhatStandsInOneAnotherHasABottom) {
             "t.crank:1:57: expected an expression that is nested less deeply, found \"(\"");
 }
 
-TEST(ParserErrors, APlaceCanBeReadBackOffTheError) {
+TEST(ParserErrors, AnErrorCarriesItsFileLineAndColumn) {
   const auto command = parse_command_text("dir/a b.crank", "# why\n\n  step fast");
 
   ASSERT_FALSE(command);

@@ -250,7 +250,7 @@ TEST(Parser, AQuestionIsRevealedWithItsMarkOrOnceTheWorldHasAnswered) {
 }
 
 // Whatever stands on a line: a command or an error with its place, never a crash.
-TEST(Parser, RandomChangesOfExamplesGiveACommandOrAPlace) {
+TEST(Parser, MutatedExamplesParseOrGiveAPositionedError) {
   std::vector<std::string> lines;
   for (const CommandRow& row : command_table()) lines.emplace_back(row.example);
   const std::string letters = " \t\"'\\#-=<>()[]|:;.,@&x19n\n\xff";

@@ -159,7 +159,7 @@ TEST(Script, ReadsWhatAnyEditorWrites) {
             read("say \xf0\x9f\x98\x80"));
 }
 
-TEST(Script, ASavedRunIsNoScript) {
+TEST(Script, ASavedRunIsRefusedAsAScript) {
   const auto script = read_script("a.crank", "orrery 1\nrelease 0.1.0\n");
   ASSERT_FALSE(script);
   EXPECT_EQ(script.error().detail,
@@ -167,7 +167,7 @@ TEST(Script, ASavedRunIsNoScript) {
             "`load` in a console to continue it");
 }
 
-TEST(Script, ABytesMeaningIsNotGuessed) {
+TEST(Script, InvalidUtf8IsRefusedWithItsPosition) {
   const auto script = read_script("old.crank", "cluster 3\nput name J\xf6rg\n");
   ASSERT_FALSE(script);
   EXPECT_EQ(script.error().detail,

@@ -60,7 +60,7 @@ TEST(Lookalikes, StayAsTheyAreInAValue) {
   EXPECT_EQ(as_it_looks("get fo\u200bo").hidden, "fo\u200bo");
 }
 
-TEST(Shell, AValueKeepsBlanksThatNoKeyboardHas) {
+TEST(Shell, AValueKeepsUnicodeSpaces) {
   Shell shell;
   for (const std::string line : {"put k two\u00a0words", "put k two\vlines"}) {
     const auto read = shell.read({.file = "console", .number = 1, .text = line}, 1);
@@ -82,7 +82,7 @@ std::string said(Shell& shell, const std::string& typed) {
   return out;
 }
 
-TEST(Shell, TakesLinesThatWereWrittenForOne) {
+TEST(Shell, AcceptsLinesWrittenForARealShell) {
   const std::vector<Row> rows{
       {"put price $5", "put price $5"},
       {"export ETCDCTL_API=3", ""},
@@ -115,7 +115,7 @@ TEST(Shell, TakesLinesThatWereWrittenForOne) {
   for (const Row& row : rows) EXPECT_EQ(said(shell, row.typed), row.means) << row.typed;
 }
 
-TEST(Shell, AnAnswerGoesThroughThePagesFilters) {
+TEST(Shell, OutputCanBePipedThroughCommonFilters) {
   const auto through = [](const std::string& answer, const std::string& program) {
     const auto out = filtered(answer, {.file = "t", .number = 1, .text = program});
     return out ? *out : out.error().detail;
@@ -132,7 +132,7 @@ TEST(Shell, AnAnswerGoesThroughThePagesFilters) {
             "t:1:1: expected grep, cut, head, tail or awk '{print $1}' after |, found \"jq\"");
 }
 
-TEST(Shell, LetsMembersStandForMachinesThatNobodyHas) {
+TEST(Shell, MapsExampleHostsToMembers) {
   Shell shell;
   EXPECT_EQ(said(shell, "etcdctl --endpoints=$ENDPOINTS get a"), "get a --endpoints=n1,n2,n3");
   said(shell, "HOST_1=10.0.0.17; HOST_2=10.0.0.18");
@@ -142,7 +142,7 @@ TEST(Shell, LetsMembersStandForMachinesThatNobodyHas) {
   EXPECT_EQ(said(shell, "etcdctl --endpoints=$HOST_3:2379 get a"), "get a --endpoints=n3");
 }
 
-TEST(Shell, TakesWhatAPageShowsAsPrintedForNoCommand) {
+TEST(Shell, SkipsPastedExampleOutput) {
   Shell shell;
   EXPECT_EQ(said(shell, "$ etcdctl put foo bar"), "put foo bar");
   EXPECT_EQ(said(shell, "OK"), "");
@@ -152,7 +152,7 @@ TEST(Shell, TakesWhatAPageShowsAsPrintedForNoCommand) {
   EXPECT_NE(said(shell, "foo"), "");
 }
 
-TEST(Shell, ALineGoesOnBehindABackslashOrInQuotes) {
+TEST(Shell, ALineContinuesAfterABackslashOrInsideQuotes) {
   const auto is_whole = [](const std::string& text) {
     return Shell::is_whole({.file = "t", .number = 1, .text = text});
   };

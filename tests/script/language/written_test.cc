@@ -59,7 +59,7 @@ Result<std::string> word_of(const std::string& text) {
   return word->text;
 }
 
-TEST(Written, QuotesAreReadAsTheBytesInThem) {
+TEST(RoundTrips, QuotedStringsRoundTrip) {
   for (std::uint64_t round = 0; round < kRounds; ++round) {
     const std::string bytes = random_bytes(round);
     for (const std::string& written : {quoted(bytes), go_quoted(bytes), word_text(bytes)}) {
@@ -70,7 +70,7 @@ TEST(Written, QuotesAreReadAsTheBytesInThem) {
   }
 }
 
-TEST(Written, EachCommandIsReadAsItself) {
+TEST(RoundTrips, EveryCommandRoundTrips) {
   const std::vector<std::string> lines{
       "put @ @",
       "put @ @ --lease=2a --user=@",
@@ -123,7 +123,7 @@ TEST(Written, EachCommandIsReadAsItself) {
   }
 }
 
-TEST(Written, ASavedRunIsReadAsItself) {
+TEST(RoundTrips, ASavedRunRoundTrips) {
   const auto one_line = [](std::string words) {
     std::erase_if(words, [](char c) { return c == '\n' || c == '\r'; });
     return words;
@@ -144,7 +144,7 @@ TEST(Written, ASavedRunIsReadAsItself) {
   }
 }
 
-TEST(Written, JsonIsReadAsTheTextInIt) {
+TEST(RoundTrips, JsonStringsRoundTrip) {
   for (std::uint64_t round = 0; round < kRounds; ++round) {
     const std::string words = random_text(round);
     for (const JsonEscapes escapes : {JsonEscapes::Fewest, JsonEscapes::Go}) {
@@ -156,7 +156,7 @@ TEST(Written, JsonIsReadAsTheTextInIt) {
   }
 }
 
-TEST(Written, Base64AndHexAreReadAsTheirBytes) {
+TEST(RoundTrips, Base64AndHexRoundTrip) {
   for (std::uint64_t round = 0; round < kRounds; ++round) {
     const std::string bytes = random_bytes(round);
     EXPECT_EQ(from_base64(base64(bytes)), bytes);

@@ -19,7 +19,7 @@ sim::Submit ask_each(std::vector<std::uint32_t> among) {
   return all;
 }
 
-TEST(Calls, EachOfSeveralEndpointsIsAskedForItself) {
+TEST(Calls, EachEndpointIsQueriedAndTimedSeparately) {
   ClientFixture fixture;
   fixture.submit(ask_each({3, 1}));
   EXPECT_EQ(fixture.asked(), 3U);
@@ -38,7 +38,7 @@ TEST(Calls, EachOfSeveralEndpointsIsAskedForItself) {
   EXPECT_EQ(parts[1].took, Nanos(20)) << "since it was asked itself";
 }
 
-TEST(Calls, WhoeverWasNotAskedInTimeHasNotAnswered) {
+TEST(Calls, EndpointsNotReachedBeforeTheDeadlineTimeOut) {
   ClientFixture fixture;
   fixture.submit(ask_each({3, 1, 2}));
 
@@ -57,7 +57,7 @@ rpc::SnapshotResponse piece(std::string_view bytes) {
   return out;
 }
 
-TEST(Calls, ASnapshotIsItsPiecesInTheirOrder) {
+TEST(Calls, ASnapshotIsAssembledFromItsChunksInOrder) {
   ClientFixture fixture;
   fixture.submit({1, BeginCall{.line = "snapshot save f",
                                .request = rpc::MaintenanceRequest(rpc::SnapshotRequest{})}});
@@ -72,7 +72,7 @@ TEST(Calls, ASnapshotIsItsPiecesInTheirOrder) {
   EXPECT_EQ(get<rpc::SnapshotResponse>(answer).blob.view(), "one two checksum");
 }
 
-TEST(Calls, OneThatIsOverIsNotTriedAgain) {
+TEST(Calls, ATimedOutCallIsNotRetried) {
   ClientFixture fixture;
   fixture.submit(get("a"));
   CallAnswer no_leader{.call = 1, .error = fail(Errc::NoLeader).value(), .response = {}};

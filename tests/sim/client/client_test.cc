@@ -95,7 +95,7 @@ TEST(Client, ABrokenConnectionEndsAWriteThatMayHaveHappened) {
   EXPECT_EQ(fixture.call().answer->error->code, Errc::Unavailable);
 }
 
-TEST(Client, AnAnswerAfterTheDeadlineFindsNobody) {
+TEST(Client, AResponseAfterTheDeadlineIsIgnored) {
   ClientFixture fixture;
   fixture.submit(put("a", "1"));
   fixture.now = fixture.call().deadline;
@@ -284,7 +284,7 @@ TEST(Client, AWriteThatFoundNoLeaderIsNotAskedAgain) {
   EXPECT_EQ(fixture.word(), "etcdserver: no leader");
 }
 
-TEST(Client, AfterARoundOfAQuorumTheClientPauses) {
+TEST(Client, TheClientBacksOffAfterTryingAQuorumOfEndpoints) {
   ClientFixture fixture;
   fixture.submit(get("a"));
 

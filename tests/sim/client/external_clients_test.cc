@@ -22,7 +22,7 @@ sim::Submit open_stream(Ticket ticket, std::uint32_t via = 1) {
 }
 
 // The client has a call and a stream of its own with the same numbers as the external ones.
-TEST(ExternalClients, WhatTheyAreToldIsNotTheClientsOwn) {
+TEST(ExternalClients, TheirResponsesDoNotReachSimulatedCallsWithTheSameNumber) {
   ClientFixture fixture;
   fixture.submit(get("a"));
   fixture.submit(watch("a", 0, "w1"));
@@ -42,7 +42,7 @@ TEST(ExternalClients, WhatTheyAreToldIsNotTheClientsOwn) {
   EXPECT_EQ(fixture.client.take_errands().told.size(), 3U);
 }
 
-TEST(ExternalClients, WhoWaitsForAMemberThatEndsIsToldSo) {
+TEST(ExternalClients, AWaitingCallFailsWhenItsMemberStops) {
   ClientFixture fixture;
   fixture.submit(ask(1));
   fixture.submit(open_stream(2));
@@ -62,7 +62,7 @@ TEST(ExternalClients, WhoWaitsForAMemberThatEndsIsToldSo) {
   EXPECT_TRUE(fixture.client.external_clients().streams().empty());
 }
 
-TEST(ExternalClients, InACommonWorldTheyStandAtTheMembersNumberThere) {
+TEST(ExternalClients, InAJoinedRunTheyUseTheMembersSharedNumber) {
   ClientFixture fixture;
   fixture.submit(ask(1));
   fixture.submit(open_stream(2));
@@ -74,7 +74,7 @@ TEST(ExternalClients, InACommonWorldTheyStandAtTheMembersNumberThere) {
 }
 
 // The bytes are those of protobuf: field 2 (cancel_request) with field 1 (watch_id) = 7.
-TEST(ExternalClients, AWatchIsOneLineWithItsTokenBehind) {
+TEST(ExternalClients, AWatchRoundTripsThroughTextWithItsToken) {
   const ExternalClientWatch watch{
       .ticket = 18, .via = 1, .request = rpc::WatchCancelRequest{.watch_id = 7}, .token = "abc.12"};
 

@@ -75,7 +75,7 @@ TEST(Lock, TheSecondWaitsUntilTheFirstIsGone) {
 }
 
 // Its lease ends too, and with it the key; but who waits need not wait for that.
-TEST(Lock, ItIsGivenBackByTheDeletionOfItsKey) {
+TEST(Lock, IsReleasedByDeletingItsKey) {
   Stepping stepping;
   stepping.run("as c1: lock m --name a");
   const Blob key = stepping.work<LockHold>("a").key;
@@ -143,7 +143,7 @@ TEST(Election, AListenerHearsOfTheFirstLeader) {
 }
 
 // Not the one whose key comes first.
-TEST(Election, TheLeaderIsWhoeverStoodFirst) {
+TEST(Election, TheFirstCandidateLeads) {
   Stepping stepping;
   stepping.run("put boss/c carol\nput boss/b bob\nput boss/a alice");
 
@@ -185,7 +185,7 @@ TEST(Transfer, ReadCommittedLosesAnUpdate) {
   EXPECT_NE(stepping.run("get x --print-value-only\nget y --print-value-only"), "85\n15\n");
 }
 
-TEST(Transfer, RepeatableReadsReadAgainWhenSomebodyWrote) {
+TEST(Transfer, RepeatableReadsRetryAfterAConflictingWrite) {
   Stepping stepping;
   stepping.run("put x 100\nput y 0");
   stepping.run(
@@ -262,7 +262,7 @@ TEST(Monkey, ItsOperationsAreTheSameInEveryRunAndAllMembersAgreeAfterThem) {
   one.run("expect hashkv(n1) == hashkv(n2) and hashkv(n2) == hashkv(n3)");
 }
 
-TEST(Program, ARefusalThatWouldBeTheSameAgainEndsIt) {
+TEST(Program, APermanentErrorEndsIt) {
   Stepping stepping;
 
   stepping.run("lock m --ttl=9000000001 --name a &\nrun 1s");

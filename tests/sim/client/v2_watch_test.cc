@@ -56,7 +56,7 @@ V2WatchResponse event(std::int64_t index) {
   return out;
 }
 
-TEST(OldClient, AsksForTheIndexBehindTheEvent) {
+TEST(V2Client, AsksForTheIndexBehindTheEvent) {
   PollFixture fixture;
   EXPECT_EQ(fixture.asked().index, 0);
   EXPECT_EQ(fixture.asked().key.view(), "a");
@@ -68,7 +68,7 @@ TEST(OldClient, AsksForTheIndexBehindTheEvent) {
   EXPECT_EQ(fixture.poll().events, 1U);
 }
 
-TEST(OldClient, ReadsEverythingWhenTheRingHasForgotten) {
+TEST(V2Client, ReadsEverythingWhenTheRingHasForgotten) {
   PollFixture fixture;
   V2WatchResponse cleared{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}};
   cleared.cleared = v2watch::Cleared{.asked = 8, .start = 11};
@@ -83,7 +83,7 @@ TEST(OldClient, ReadsEverythingWhenTheRingHasForgotten) {
   EXPECT_EQ(fixture.asked().index, 1'011);
 }
 
-TEST(OldClient, TriesTheOtherEndpointsAndThenGivesUp) {
+TEST(V2Client, TriesEveryEndpointAndThenGivesUp) {
   PollFixture fixture;
   fixture.from(1, server::ConnectionReset{});
   EXPECT_EQ(fixture.asked_member(), 2U);
@@ -96,7 +96,7 @@ TEST(OldClient, TriesTheOtherEndpointsAndThenGivesUp) {
   EXPECT_EQ(fixture.client.old_traffic().opened, 3U);
 }
 
-TEST(OldClient, AnAnswerOfAMemberGivenUpIsNotHeard) {
+TEST(V2Client, AnAnswerOfAMemberGivenUpIsNotHeard) {
   PollFixture fixture;
   fixture.from(1, server::ConnectionReset{});
   const std::size_t sent = fixture.sent();

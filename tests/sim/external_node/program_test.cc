@@ -50,7 +50,7 @@ World begun(const std::string& first) {
   return world;
 }
 
-TEST(ExternalNodeInterface, AreToldHowTheyStartAndAwaited) {
+TEST(ExternalNodeInterface, GetAStartEventAndTheSimulatorWaitsForTheirReply) {
   World world(of_programs(3));
 
   EXPECT_EQ(world.awaited_program(), 1U);
@@ -62,7 +62,7 @@ TEST(ExternalNodeInterface, AreToldHowTheyStartAndAwaited) {
   EXPECT_EQ(world.awaited_program(), 0U);
 }
 
-TEST(ExternalNodeInterface, SendWhatTheySavedBeforeOnceItIsOnDisk) {
+TEST(ExternalNodeInterface, SendMessagesOnlyAfterEarlierSavesAreOnDisk) {
   World world = begun(R"([{"save": {"term": 1}}, {"send": {"type": "hi"}, "to": "n2"}])");
 
   EXPECT_EQ(world.network().in_flight(), 0U);
@@ -74,7 +74,7 @@ TEST(ExternalNodeInterface, SendWhatTheySavedBeforeOnceItIsOnDisk) {
             R"({"on": "message", "now": 1, "sender": "n1", "body": {"type":"hi"}})");
 }
 
-TEST(ExternalNodeInterface, LoseInAPowerCutWhatWasOnItsWayToTheDisk) {
+TEST(ExternalNodeInterface, LoseUnsyncedSavesInACrash) {
   const World world =
       begun(R"([{"save": {"a": 1}}, {"send": "x", "to": "n2"}, {"save": {"b": 2}}])");
   World none = world;
@@ -91,7 +91,7 @@ TEST(ExternalNodeInterface, LoseInAPowerCutWhatWasOnItsWayToTheDisk) {
   EXPECT_EQ(all.network().in_flight(), 0U);
 }
 
-TEST(ExternalNodeInterface, HaveTimersThatBeginAgainAndStop) {
+TEST(ExternalNodeInterface, CanRestartAndCancelTimers) {
   World world =
       begun(R"([{"set": "a", "ms": 50}, {"set": "b", "ms": [10, 20]}, {"set": "a", "ms": 5}])");
 
@@ -101,7 +101,7 @@ TEST(ExternalNodeInterface, HaveTimersThatBeginAgainAndStop) {
   EXPECT_FALSE(world.next());
 }
 
-TEST(ExternalNodeInterface, ShowWhatPicturesAndInvariantsLookAt) {
+TEST(ExternalNodeInterface, ReportStateThatViewsAndInvariantsRead) {
   const World world = begun(
       R"([{"show": {"role": "leader", "term": 3, "vote": "n1", "log": [[1, "a"], [3, "b"]], "commit": 1}}])");
 
@@ -114,7 +114,7 @@ TEST(ExternalNodeInterface, ShowWhatPicturesAndInvariantsLookAt) {
   EXPECT_EQ(raft.log().at(Index(2)).data.view(), "\"b\"");
 }
 
-TEST(ExternalNodeInterface, ShowALogThatGivesWayAndBecomesShorter) {
+TEST(ExternalNodeInterface, CanReportAnOverwrittenOrShortenedLog) {
   World world = begun(
       R"([{"show": {"log": [[1, 1], [1, 2], [1, 3]]}}, {"show": {"log": [[2, 9]], "from": 2}}])");
 
@@ -125,7 +125,7 @@ TEST(ExternalNodeInterface, ShowALogThatGivesWayAndBecomesShorter) {
   EXPECT_EQ(world.member(1).running().raft.log().last_index(), Index(1));
 }
 
-TEST(ExternalNodeInterface, AnswerClientsOrSayWhoKnowsBetter) {
+TEST(ExternalNodeInterface, AnswerClientsOrRedirectThem) {
   World world = begun("[]");
 
   ASSERT_TRUE(world.perform(put("a", "1")));
@@ -144,7 +144,7 @@ TEST(ExternalNodeInterface, AnswerClientsOrSayWhoKnowsBetter) {
   EXPECT_EQ(call.via, 2U);
 }
 
-TEST(ExternalNodeInterface, StopWithASentenceAtWhatNobodyCanRead) {
+TEST(ExternalNodeInterface, StopWithAnExplanationOnAMalformedReply) {
   constexpr std::array<std::pair<const char*, const char*>, 12> kWrong{{
       {"became leader",
        "n1 answered event 1 with \"became leader\", which is not a JSON array. Print debugging "
@@ -191,7 +191,7 @@ TEST(ExternalNodeInterface, StopWithASentenceAtWhatNobodyCanRead) {
   }
 }
 
-TEST(ExternalNodeInterface, GetLettersThatWereSentBeforeAPowerCut) {
+TEST(ExternalNodeInterface, ReceiveMessagesSentBeforeTheirCrash) {
   World world = begun(R"([{"send": "x", "to": "n2"}])");
 
   ASSERT_TRUE(world.perform(Crash{.member = 2, .survivors = {}}));
@@ -202,7 +202,7 @@ TEST(ExternalNodeInterface, GetLettersThatWereSentBeforeAPowerCut) {
   EXPECT_TRUE(state(world, 2).awaits_answer());
 }
 
-TEST(ExternalNodeInterface, HaveAnswersWithATextThatCanBeReadBack) {
+TEST(ExternalNodeInterface, RepliesRoundTripThroughText) {
   const std::array<Reply, 3> replies{
       Reply{.member = 2, .said = R"([{"note": "a  b"}])"},
       Reply{.member = 1, .said = "[]", .trouble = "", .beside = "a\n\"b\"\n"},

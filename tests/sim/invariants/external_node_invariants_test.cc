@@ -36,7 +36,7 @@ class ShowingPrograms : public ::testing::Test {
   WorldChecks checks_;
 };
 
-TEST_F(ShowingPrograms, MayBeginTheirLogAnywhereAfterAStart) {
+TEST_F(ShowingPrograms, MayReportALogWithAnyFirstIndexAfterARestart) {
   say(1, R"([{"show": {"term": 1, "log": [[1, "a"], [1, "b"], [1, "c"]], "commit": 3}}])");
   perform(sim::Crash{.member = 1, .survivors = {}});
   perform(sim::Restart{.member = 1});
@@ -47,7 +47,7 @@ TEST_F(ShowingPrograms, MayBeginTheirLogAnywhereAfterAStart) {
   EXPECT_TRUE(after.empty()) << after.front().sentence;
 }
 
-TEST_F(ShowingPrograms, AreNamedAsTheirAuthorsKnowThem) {
+TEST_F(ShowingPrograms, ViolationsUseMemberNamesNotIds) {
   say(1, R"([{"set": "a", "ms": 1}, {"show": {"term": 1, "vote": "n1"}}])");
   say(2, "[]");
   say(3, "[]");

@@ -96,7 +96,7 @@ raft::Progress& progress_of_2(raft::Raft& raft) {
   return *state_of(raft).leader().progress.find(NodeId(2));
 }
 
-TEST(BrokenByHand, OneMembersRaft) {
+TEST(CorruptedState, CorruptRaftStateIsDetected) {
   using raft::Raft;
   const std::vector<Spoilt<Raft>> faults{
       {"applied <= applying <= committed <= last index",
@@ -123,7 +123,7 @@ TEST(BrokenByHand, OneMembersRaft) {
   expect_each_is_named(faults, follower({1, 1}, 1), [](const Raft& r) { return violations(r); });
 }
 
-TEST(BrokenByHand, ALeadersIdeaOfItsFollowers) {
+TEST(CorruptedState, CorruptFollowerProgressIsDetected) {
   using raft::Raft;
   const std::vector<Spoilt<Raft>> faults{
       {"a leader has voted for itself", [](Raft& r) { state_of(r).vote = NodeId(2); }},
@@ -146,7 +146,7 @@ TEST(BrokenByHand, ALeadersIdeaOfItsFollowers) {
   expect_each_is_named(faults, leader(), [](const Raft& r) { return violations(r); });
 }
 
-TEST(BrokenByHand, AStepOfRaft) {
+TEST(CorruptedState, AnIllegalRaftTransitionIsDetected) {
   using raft::Raft;
   const Raft sound = leader();
   const std::vector<Spoilt<Raft>> faults{
@@ -164,7 +164,7 @@ TEST(BrokenByHand, AStepOfRaft) {
               Contains(std::string("the applied index never falls")));
 }
 
-TEST(BrokenByHand, LogsThatPart) {
+TEST(CorruptedState, DivergentLogsAreDetected) {
   const raft::Raft one = follower({1, 1, 3}, 3);
   const raft::Raft two = follower({1, 2, 3}, 3, 2);
   const std::vector<const raft::Raft*> members{&one, &two};
@@ -183,7 +183,7 @@ Sequence<Generation>& generations(KeyIndex& index) {
   return inside<Sequence<Generation>>(index, "generations");
 }
 
-TEST(BrokenByHand, OneKeysHistory) {
+TEST(CorruptedState, ACorruptKeyIndexIsDetected) {
   KeyIndex sound;
   sound.put({2, 0});
   sound.put({3, 0});
@@ -200,7 +200,7 @@ TEST(BrokenByHand, OneKeysHistory) {
   expect_each_is_named(faults, sound, [](const KeyIndex& k) { return violations(k); });
 }
 
-TEST(BrokenByHand, TheStoreAndItsRows) {
+TEST(CorruptedState, AStoreThatDisagreesWithItsRecordsIsDetected) {
   mvcc::Kit kit;
   kit.put("k");
   const std::vector<Spoilt<mvcc::Store>> faults{
@@ -254,7 +254,7 @@ WatchStore watched() {
   return out;
 }
 
-TEST(BrokenByHand, TheStoreOfWatchers) {
+TEST(CorruptedState, ACorruptWatchStoreIsDetected) {
   using watch::Place;
   const std::vector<Spoilt<WatchStore>> faults{
       {"a watcher is in exactly one place",
@@ -289,7 +289,7 @@ TEST(BrokenByHand, TheStoreOfWatchers) {
                        [](const WatchStore& s) { return violations(s, kRevision); });
 }
 
-TEST(BrokenByHand, ARangeThatStandsAtAnothersPlace) {
+TEST(CorruptedState, AMisplacedRangeInTheIntervalTreeIsDetected) {
   const WatchStore store = watched();
   const Blob& first = store.synced().ranges().tree().begin()->range.begin;
   ASSERT_EQ(first, Blob("a"));
@@ -302,7 +302,7 @@ TEST(BrokenByHand, ARangeThatStandsAtAnothersPlace) {
 
 // ---- leases, users, locks
 
-TEST(BrokenByHand, LeasesAndTheirKeys) {
+TEST(CorruptedState, LeasesThatDisagreeWithTheirKeysAreDetected) {
   using lease::Lessor;
   backend::Backend backend;
   Lessor sound;
@@ -320,7 +320,7 @@ TEST(BrokenByHand, LeasesAndTheirKeys) {
   EXPECT_THAT(broken(attachment_violations("n1", orphan)), Contains(std::string("LeaseKeysGone")));
 }
 
-TEST(BrokenByHand, UsersAndTheirRows) {
+TEST(CorruptedState, UsersThatDisagreeWithTheirRecordsAreDetected) {
   backend::Backend backend;
   auth::AuthStore store;
   ASSERT_TRUE(store.add_role(backend, "r"));
@@ -332,7 +332,7 @@ TEST(BrokenByHand, UsersAndTheirRows) {
   EXPECT_THAT(broken(violations(store, backend)), Contains(std::string("AuthRowsCanBeRead")));
 }
 
-TEST(BrokenByHand, TwoHoldersOfOneLock) {
+TEST(CorruptedState, TwoHoldersOfOneLockAreDetected) {
   const std::vector<LockHolder> both{
       {.program = "a", .lock = "l", .token = 3, .key_is_there = true},
       {.program = "b", .lock = "l", .token = 4, .key_is_there = true}};
@@ -350,7 +350,7 @@ void put_alone(sim::World& world, std::uint32_t no, const char* key) {
   EXPECT_TRUE(run.store.apply(run.backend, put, [](LeaseId) { return true; }));
 }
 
-TEST(BrokenByHand, AWorldAtRest) {
+TEST(CorruptedState, AnInconsistentWorldIsDetected) {
   using sim::World;
   const std::vector<Spoilt<World>> faults{
       {"OrderOfProgress", [](World& w) { running(w, 2).consistent_on_disk = Index(99); }},
@@ -368,7 +368,7 @@ TEST(BrokenByHand, AWorldAtRest) {
                        [](const World& w) { return state_violations(w); });
 }
 
-TEST(BrokenByHand, AStepOfAMember) {
+TEST(CorruptedState, AFallingCommitIndexIsDetected) {
   const sim::World before = sim::testing::elected();
   sim::World after = before;
   inside<Index>(state_of(running(after, 1).raft).log, "committed") = Index(0);
@@ -377,7 +377,7 @@ TEST(BrokenByHand, AStepOfAMember) {
               Contains(std::string("the commit index never falls")));
 }
 
-TEST(BrokenByHand, AClusterThatNobodyWillLead) {
+TEST(CorruptedState, AClusterThatNeverElectsALeaderIsDetected) {
   sim::World two_left = sim::testing::elected();
   const std::uint32_t leader = sim::testing::leader_of(two_left);
   ASSERT_TRUE(two_left.perform(sim::Crash{leader, {}}));
@@ -391,7 +391,7 @@ TEST(BrokenByHand, AClusterThatNobodyWillLead) {
   EXPECT_THAT(broken(progress_violations(two_left)), Contains(std::string("Progress")));
 }
 
-TEST(BrokenByHand, AMemberThatAppliesWhatIsNotCommitted) {
+TEST(CorruptedState, ApplyingAnUncommittedEntryIsDetected) {
   const Gauges ahead{.member = "n1", .commit = 1, .applied = 2};
 
   EXPECT_THAT(broken(gauge_violations(ahead)), Contains(std::string("AppliedIsCommitted")));

@@ -38,7 +38,7 @@ TEST(Gauges, RisingOrStandingStillIsFine) {
   EXPECT_TRUE(gauge_step_violations(gauges(), later).empty());
 }
 
-TEST(Gauges, EachFallIsNamed) {
+TEST(Gauges, EachDecreaseIsReported) {
   struct Row {
     const char* invariant;
     std::function<void(Gauges&)> fall;
@@ -60,7 +60,7 @@ TEST(Gauges, EachFallIsNamed) {
   }
 }
 
-TEST(Gauges, ASentenceHasMemberAndNumbers) {
+TEST(Gauges, AViolationNamesTheMemberAndBothValues) {
   Gauges later = gauges();
   later.revision = 4;
 
@@ -68,7 +68,7 @@ TEST(Gauges, ASentenceHasMemberAndNumbers) {
             "n1: revision decreased from 5 to 4");
 }
 
-TEST(Gauges, ARestartMayForgetButNotTheTerm) {
+TEST(Gauges, ARestartMayLowerIndexesButNotTheTerm) {
   Gauges restarted = {.member = "n1", .term = 3, .starts = 2};
   EXPECT_TRUE(gauge_step_violations(gauges(), restarted).empty());
 
@@ -132,7 +132,7 @@ TEST(RevisionChain, ARevisionThatWasLostIsADifference) {
   EXPECT_EQ(found[0].sentence, "n1 and n2 have different histories at revision 3");
 }
 
-TEST(RevisionChain, GoesOnFromASnapshotsLink) {
+TEST(RevisionChain, ContinuesFromASnapshot) {
   const RevisionChain whole = chain_of({"a", "b", "c"});
   RevisionChain installed;
   installed.begin_at(3, *whole.link(3));

@@ -17,7 +17,7 @@ rpc::Request renewal() {
   return rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{.id = kLong});
 }
 
-TEST(LeaseRenewal, WhoIsToldThatAPromisedLeaseIsGoneNamesIt) {
+TEST(LeaseRenewal, ALeaseReportedGoneBeforeItsTtlIsAViolation) {
   ObservedRun run(alone());
   run.settle(asks("lease grant 60", rpc::LeaseRequest(rpc::LeaseGrantRequest{60, kLong})));
   run.settle(asks("lease keep-alive 7", renewal()));
@@ -66,7 +66,7 @@ Violations found_by_taking_over(bool checkpoints, Nanos more) {
   return out;
 }
 
-TEST(LeaseEnds, ALeaderThatForgetsWhatWasLeftIsNamed) {
+TEST(LeaseEnds, ALeaderThatLosesTheRemainingTtlIsReported) {
   const Violations found = found_by_taking_over(true, seconds(400));
 
   ASSERT_EQ(found.size(), 1U);
@@ -74,11 +74,11 @@ TEST(LeaseEnds, ALeaderThatForgetsWhatWasLeftIsNamed) {
   EXPECT_THAT(found[0].sentence, HasSubstr("its remaining TTL was lost"));
 }
 
-TEST(LeaseEnds, AnElectionTimeoutMoreIsNoFault) {
+TEST(LeaseEnds, AnExtraElectionTimeoutIsAllowed) {
   EXPECT_THAT(found_by_taking_over(true, seconds(1)), IsEmpty());
 }
 
-TEST(LeaseEnds, WhereNothingIsWrittenDownTimeMayBeginAgain) {
+TEST(LeaseEnds, WithoutCheckpointsTheTtlMayRestart) {
   EXPECT_THAT(found_by_taking_over(false, seconds(400)), IsEmpty());
 }
 

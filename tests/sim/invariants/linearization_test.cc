@@ -36,7 +36,7 @@ TEST(Linearization, AnOverlappingReadMayStandOnEitherSideOfAWrite) {
   EXPECT_EQ(linearization_points(after), (std::vector<std::optional<Nanos>>{Nanos(10), Nanos(20)}));
 }
 
-TEST(Linearization, AStaleReadHasNoMoment) {
+TEST(Linearization, AStaleReadHasNoLinearizationPoint) {
   const std::vector effects{write_of(2, 10, 20), read_of(1, 30, 40)};
 
   const auto points = linearization_points(effects);
@@ -46,7 +46,7 @@ TEST(Linearization, AStaleReadHasNoMoment) {
   EXPECT_FALSE(points[0]) << "the write would have to take effect after the read that missed it";
 }
 
-TEST(Linearization, AReadOfTheFutureHasNoMoment) {
+TEST(Linearization, AReadOfAFutureValueHasNoLinearizationPoint) {
   const std::vector effects{write_of(2, 30, 40), read_of(2, 10, 20)};
 
   const auto points = linearization_points(effects);

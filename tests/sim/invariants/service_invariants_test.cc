@@ -17,7 +17,7 @@ LeasePromise promise(Nanos asked, std::int64_t ttl) {
   return {.call = "`lease grant 60` of c1", .lease = kLease, .asked = asked, .ttl = ttl};
 }
 
-TEST(LeaseNeverEarly, AnEndBeforeThePromisedTimeIsNamed) {
+TEST(LeaseNeverEarly, AnExpiryBeforeTheTtlIsReported) {
   const std::vector<LeasePromise> promises{promise(seconds(1), 60)};
 
   const Violations found = early_end_violations(kLease, seconds(60), promises);
@@ -29,17 +29,17 @@ TEST(LeaseNeverEarly, AnEndBeforeThePromisedTimeIsNamed) {
             "returned a TTL of 60 s");
 }
 
-TEST(LeaseNeverEarly, AtThePromisedTimeItMayGo) {
+TEST(LeaseNeverEarly, AnExpiryExactlyAtTheTtlIsAllowed) {
   const std::vector<LeasePromise> promises{promise(seconds(1), 60)};
   EXPECT_TRUE(early_end_violations(kLease, seconds(61), promises).empty());
 }
 
-TEST(LeaseNeverEarly, TheLatestPromiseCounts) {
+TEST(LeaseNeverEarly, TheLatestRenewalCounts) {
   const std::vector<LeasePromise> promises{promise(seconds(1), 60), promise(seconds(30), 60)};
   EXPECT_EQ(early_end_violations(kLease, seconds(80), promises).size(), 1U);
 }
 
-TEST(LeaseNeverEarly, OtherLeasesPromiseNothing) {
+TEST(LeaseNeverEarly, GrantsOfOtherLeasesAreIgnored) {
   const std::vector<LeasePromise> promises{promise(seconds(1), 60)};
   EXPECT_TRUE(early_end_violations(LeaseId(1), seconds(2), promises).empty());
 }
@@ -58,7 +58,7 @@ TEST(LeaseKeysGone, AKeyThatOutlivesItsLeaseIsNamed) {
   EXPECT_EQ(found[0].sentence, "n2: key \"a\" is attached to lease 70cc, which no longer exists");
 }
 
-TEST(LeaseKeysGone, LessorAndStoreMustTellTheSame) {
+TEST(LeaseKeysGone, LessorAndStoreMustAgree) {
   const std::vector<AttachedKey> keys{attached(true, LeaseId(0))};
   EXPECT_EQ(attachment_violations("n2", keys).size(), 1U);
   const std::vector<AttachedKey> well{attached(true, kLease)};
@@ -130,7 +130,7 @@ TEST(NothingWithoutPermission, ARangeMustBeCoveredToItsEnd) {
   EXPECT_FALSE(roles.may(put("d0")));
 }
 
-TEST(NothingWithoutPermission, ATransactionIsAllItsPartsOfBothBranches) {
+TEST(NothingWithoutPermission, ATransactionNeedsPermissionForItsComparesAndBothBranches) {
   const Roles roles(rpc::PermissionType::ReadWrite, "k", "");
   rpc::TxnRequest txn;
   txn.success = {{.request = get<rpc::PutRequest>(put("k"))}};
@@ -148,7 +148,7 @@ LockHolder holder(std::string program, std::int64_t token, bool has_key) {
   return {.program = std::move(program), .lock = "m", .token = token, .key_is_there = has_key};
 }
 
-TEST(OneHolder, TwoWhoseKeysAreBothThereAreNamed) {
+TEST(OneHolder, TwoHoldersWhoseKeysBothExistAreReported) {
   const std::vector<LockHolder> holders{holder("a of c1", 4, true), holder("b of c2", 6, true)};
 
   const Violations found = holder_violations(9, holders);
@@ -160,7 +160,7 @@ TEST(OneHolder, TwoWhoseKeysAreBothThereAreNamed) {
             "revision 9");
 }
 
-TEST(OneHolder, ASleeperWhoseKeyIsGoneIsNoHolder) {
+TEST(OneHolder, APausedClientWhoseKeyIsGoneIsNoHolder) {
   const std::vector<LockHolder> holders{holder("a of c1", 4, false), holder("b of c2", 6, true)};
   EXPECT_TRUE(holder_violations(9, holders).empty());
 }

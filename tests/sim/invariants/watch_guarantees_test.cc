@@ -162,7 +162,7 @@ const std::vector<Fault>& faults() {
   return kFaults;
 }
 
-TEST(WatchGuarantees, EachNamesTheFaultSeededForIt) {
+TEST(WatchGuarantees, EachDetectsTheFaultSeededForIt) {
   for (const Fault& fault : faults()) {
     SCOPED_TRACE(fault.name);
     WatchRecord watch = faultless();
@@ -172,7 +172,7 @@ TEST(WatchGuarantees, EachNamesTheFaultSeededForIt) {
   }
 }
 
-TEST(WatchGuarantees, NoneIsWithoutAFaultSeededForIt) {
+TEST(WatchGuarantees, EachHasASeededFault) {
   std::set<std::string> seeded;
   for (const Fault& fault : faults()) seeded.insert(fault.invariant);
 
@@ -182,7 +182,7 @@ TEST(WatchGuarantees, NoneIsWithoutAFaultSeededForIt) {
                                    "WatchPrevKv", "WatchTrue", "WatchFramed", "WatchComplete"}));
 }
 
-TEST(WatchGuarantees, ASentenceHasItsWitness) {
+TEST(WatchGuarantees, AViolationNamesTheWatchAndTheEvent) {
   WatchRecord watch = faultless();
   watch.responses.push_back(watch.responses.back());
 
@@ -213,7 +213,7 @@ TEST(WatchGuarantees, TheRestOfTheLastTransactionMayStillBeUnderWay) {
   EXPECT_TRUE(watch_reliable(watch, history()).empty());
 }
 
-TEST(WatchGuarantees, ValuesBeforeAreAcceptedWhenRightAndMayLackOnceCompacted) {
+TEST(WatchGuarantees, PrevKvMustBeCorrectAndMayBeMissingOnceCompacted) {
   WatchRecord watch = faultless();
   watch.request.prev_kv = true;
   watch.responses[0].events[1].prev_kv = history().events[0].kv;
@@ -229,7 +229,7 @@ TEST(WatchGuarantees, ValuesBeforeAreAcceptedWhenRightAndMayLackOnceCompacted) {
   EXPECT_TRUE(watch_prev_kv(watch, compacted).empty());
 }
 
-TEST(WatchRecords, ATranscriptIsCutByIdAndCreation) {
+TEST(WatchRecords, ATranscriptIsSplitByWatchIdAndCreation) {
   const std::vector<Event> all = history().events;
   WatchResponse refused = created(-1, 4);
   refused.canceled = true;
@@ -261,7 +261,7 @@ TEST(WatchRecords, ATranscriptIsCutByIdAndCreation) {
   EXPECT_EQ(records[1].responses.size(), 1U) << "progress for all reaches it too";
 }
 
-TEST(WatchRecords, ACancelStandsBetweenTheResponsesWhereItWasSent) {
+TEST(WatchRecords, ACancelIsPlacedAmongTheResponsesWhereItWasSent) {
   const rpc::WatchRequest cancel(rpc::WatchCancelRequest{.watch_id = 0});
   const rpc::WatchRequest create(create_from(0));
   const WatchResponse event = response(0, 5, {history().events[4]});

@@ -35,7 +35,7 @@ ObservedRun watched_from_a_deletion(server::BugSet bugs) {
   return run;
 }
 
-TEST(WorldChecks, ADeletionThatACompactionTakesIsMissedByWhoWatches) {
+TEST(WorldChecks, ADeletionLostToCompactionIsAWatchViolation) {
   const ObservedRun run = watched_from_a_deletion({Bug::CompactDropsTombstoneAtRev});
 
   EXPECT_THAT(run.found, names("WatchResumable", "removed the deletion of \"k\" at revision 4"));
@@ -51,7 +51,7 @@ TEST(WorldChecks, FindNothingWhereNothingIsWrong) {
   EXPECT_THAT(state_violations(run.world), IsEmpty());
 }
 
-TEST(WorldChecks, RememberEachChangeOnceAndLongValuesInShort) {
+TEST(WorldChecks, RecordEachChangeOnceAndAbbreviateLongValues) {
   const ObservedRun run = watched_from_a_deletion({});
 
   std::vector<std::int64_t> revisions;
@@ -62,7 +62,7 @@ TEST(WorldChecks, RememberEachChangeOnceAndLongValuesInShort) {
   EXPECT_THAT(revisions, ElementsAre(2, 3, 4, 5));
 }
 
-TEST(WorldChecks, AChangeOfUsersWhoseEntryIsNotCountedIsNamed) {
+TEST(WorldChecks, AnAuthChangeWithoutItsConsistentIndexIsReported) {
   sim::WorldConfig config = alone({Bug::AuthOpsSkipCiSave});
   config.version = server::Version::V3_4;
   ObservedRun run(config);
@@ -80,7 +80,7 @@ sim::Submit locks(std::uint32_t client, const std::string& name) {
   return {client, client::BeginProgram{.line = "lock " + name, .name = name, .work = hold}};
 }
 
-TEST(WorldChecks, TwoWhoHoldOneLockAreNamed) {
+TEST(WorldChecks, TwoHoldersOfOneLockAreReported) {
   ObservedRun run;
   run.settle(locks(1, "a"));
   run.settle(locks(2, "b"));

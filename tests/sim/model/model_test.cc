@@ -94,7 +94,7 @@ TEST(Model, ComparesLookAtTheStateBeforeTheTransaction) {
   EXPECT_EQ(second.state, first.state);
 }
 
-TEST(Model, AnInnerTransactionHasTheRoomThatTheOuterOneLeaves) {
+TEST(Model, ANestedTransactionGetsTheRestOfTheOperationLimit) {
   const auto outer_of = [](const rpc::TxnRequest& inner) {
     return txn_of({op(put_of("a")), op(inner)}, {}, {});
   };

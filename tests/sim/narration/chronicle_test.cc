@@ -37,7 +37,7 @@ std::vector<std::string> labels(const std::vector<Landmark>& marks) {
   return out;
 }
 
-TEST(StepPress, GoesToTheNextThingThatAPersonWouldTell) {
+TEST(StepPress, StopsAtTheNextNarratedEvent) {
   sim::World world;
   const StepPress press = look_ahead(world);
 
@@ -179,7 +179,7 @@ TEST(BranchSummary, FollowsACallThatIsOlderThanTheWorldItKept) {
   EXPECT_EQ(branch_summary.calls().front().to, timeline.position());
 }
 
-TEST(BranchSummary, TellsTheLastThingsUpToTheCursor) {
+TEST(BranchSummary, ListsTheLastNarratedStepsUpToTheCursor) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   const std::size_t leads = timeline.position();
@@ -195,7 +195,7 @@ TEST(BranchSummary, TellsTheLastThingsUpToTheCursor) {
   EXPECT_EQ(last_told(sim::Timeline(), 5).size(), 0U);
 }
 
-TEST(Lately, FindsTheLastLandmarksBehindAPlace) {
+TEST(RecentSentences, FindsTheLastKeyEventsAfterAPosition) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   const std::size_t leads = timeline.position();
@@ -212,7 +212,7 @@ TEST(Lately, FindsTheLastLandmarksBehindAPlace) {
 }
 
 // `orrery play` says below each command what became true by it; why that matters only the first two times.
-TEST(Lately, IsToldWithALab) {
+TEST(RecentSentences, IsToldWithALab) {
   auto script = script::read_script("t.crank",
                                     "cluster 3\nuntil leader != none\nput a 1\nput b 2\nput c 3\n");
   ASSERT_TRUE(script) << script.error().detail;
@@ -238,7 +238,7 @@ TEST(Lately, IsToldWithALab) {
   EXPECT_EQ(count("commits once a quorum (a majority) has it."), 2U) << told;
 }
 
-TEST(ShownGlosses, AreGivenTwiceAndAgainWhereTheyWereGiven) {
+TEST(ShownGlosses, AreShownTwiceAndAgainAtTheSameSteps) {
   ShownGlosses to_listener;
   EXPECT_TRUE(to_listener.are_new("leads"));
   EXPECT_TRUE(to_listener.are_new("leads"));
@@ -253,7 +253,7 @@ TEST(ShownGlosses, AreGivenTwiceAndAgainWhereTheyWereGiven) {
   EXPECT_TRUE(to_reader.are_new("committed", 500));
 }
 
-TEST(BranchSummary, SaysAPromiseInWords) {
+TEST(BranchSummary, DescribesAViolatedInvariantInWords) {
   const Sentence known = violated_invariant({"WatchUnique", "w1 got PUT k1@7 twice"});
   EXPECT_EQ(known.text, "Invariant violated: WatchUnique (a watch never delivers an event twice).");
   EXPECT_EQ(known.why, "w1 got PUT k1@7 twice");

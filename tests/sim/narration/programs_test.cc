@@ -73,7 +73,7 @@ TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
 }
 
 // n2 votes for n1, loses power, and votes for n3.
-TEST_F(ToldPrograms, TwoLeadersAreThereForAVoteGivenTwice) {
+TEST_F(ToldPrograms, WhyTracesTwoLeadersToADoubleVote) {
   say(1, R"([{"set": "a", "ms": 5}, {"show": {"role": "leader", "term": 1}}])");
   say(2, R"([{"show": {"term": 1, "vote": "n1"}}])");
   say(3, R"([{"set": "a", "ms": 9}])");

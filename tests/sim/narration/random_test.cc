@@ -19,7 +19,7 @@ std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
 }
 
 // 200,000 steps with ORRERY_LONG. ORRERY_SEED begins elsewhere.
-TEST(RandomStory, EveryStepIsToldAndNothingIsUntrue) {
+TEST(RandomStory, EveryStepIsNarratedAndEverySentenceIsTrue) {
   const std::uint64_t runs = std::getenv("ORRERY_LONG") == nullptr ? 8 : 100;
   const std::uint64_t begin = number_from("ORRERY_SEED", 101);
   for (std::uint64_t seed = begin; seed < begin + runs; ++seed) {

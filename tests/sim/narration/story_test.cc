@@ -66,7 +66,7 @@ class Listener {
   std::vector<std::string> wrong_;
 };
 
-TEST(Story, TellsEachSentenceAndProvesIt) {
+TEST(Story, EverySentenceOccursAndIsCheckedAgainstTheState) {
   Listener listener;
   const Look look = [&](const Step& step) { listener.hear(step); };
   for (const std::string& file : usual_scripts(is_long())) {
@@ -83,7 +83,7 @@ TEST(Story, TellsEachSentenceAndProvesIt) {
   EXPECT_EQ(listener.missing(), "");
 }
 
-TEST(Story, HasAReadingForEachRow) {
+TEST(Story, EverySentenceTemplateHasACheck) {
   std::set<std::string_view> known;
   for (const Reading& one : readings()) known.insert(one.kind);
   for (const SentenceTemplate* row : all_rows()) {
@@ -106,7 +106,7 @@ std::string replaced(std::string text, const Lie& lie) {
   return text;
 }
 
-TEST(Judge, NoticesLies) {
+TEST(Judge, DetectsFalseSentences) {
   const std::string file = scripts_in({"tests/sim/narration/tales"}).front();  // an ordinary day
   std::vector<Lie> lies{{"leads", "of 3", "of 5"},
                         {"leads", "term 2", "term 3"},

@@ -41,7 +41,7 @@ struct Audience {
   }
 };
 
-TEST(StepNarration, OnlyTheFirstMemberToCarryAnEntryOutMakesItNews) {
+TEST(StepNarration, OnlyTheFirstMemberToApplyAnEntryGetsTheMainSentence) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));
@@ -98,7 +98,7 @@ TEST(StepNarration, EntriesThatAreCommittedAtOnceAreToldAtOnce) {
   EXPECT_TRUE(told->text.starts_with("Committed: entries ")) << told->text;
 }
 
-TEST(StepNarration, AWindowCanPointAtEverybodyWhoIsNamed) {
+TEST(StepNarration, ASentenceListsTheMembersThatItNames) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));
@@ -111,7 +111,7 @@ TEST(StepNarration, AWindowCanPointAtEverybodyWhoIsNamed) {
             text("n{} votes for n{} in term 2.", told->about.members[0], told->about.members[1]));
 }
 
-TEST(StepNarration, AWatcherOfTheOldKindHearsWhatIsSetAndWhatIsDeleted) {
+TEST(StepNarration, AV2WatcherGetsSetsAndDeletes) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));

@@ -43,7 +43,7 @@ TEST(Pseudonyms, KeepLengthOrderPrefixesAndSlashes) {
   EXPECT_EQ(words(Datum::Key, "/pods0"), prefix_after(words(Datum::Key, "/pods/")));
 }
 
-TEST(Pseudonyms, RootStaysRootAndInItsPlace) {
+TEST(Pseudonyms, RootKeepsItsNameAndOrder) {
   Pseudonyms words;
   const std::vector<std::string> names{"alice", "robert", "root", "rootless", "zoe"};
   for (const std::string& name : names) words(Datum::Name, name);
@@ -143,11 +143,11 @@ void expect_anonymized(const sim::Timeline& timeline) {
   EXPECT_EQ(again->world().digest(), other->world().digest());
 }
 
-TEST(Anonymizer, WhatWasTyped) {
+TEST(Anonymizer, ReplacesTypedKeysAndValues) {
   expect_anonymized(with_data());
 }
 
-TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
+TEST(Anonymizer, ReplacesDataInCommentsAndConditions) {
   expect_anonymized(course::played(
       {"cluster 3", "settle", "watch /private/wages/ --prefix &",
        "put /private/wages/anna fortythousand",
@@ -159,7 +159,7 @@ TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
        "get /private/wages/ /private/wages0"}));
 }
 
-TEST(Anonymizer, EscapedStringsAndThoseThatWereNeverStored) {
+TEST(Anonymizer, ReplacesEscapedStringsAndOnesThatWereNeverStored) {
   expect_anonymized(course::played(
       {"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
        R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
@@ -205,7 +205,7 @@ TEST(LeakCheck, DoesNotMistakeThePagesOwnWordsForData) {
   }
 }
 
-TEST(Anonymizer, AnOpenedDirectory) {
+TEST(Anonymizer, ReplacesTheDataOfAnOpenedDirectory) {
   const std::filesystem::path folder =
       std::filesystem::temp_directory_path() / text("orrery-disguise-{}", ::getpid());
   const std::string disk = (folder / "one").string();
@@ -228,7 +228,7 @@ TEST(Anonymizer, AnOpenedDirectory) {
 }
 
 // A program that talked to the cluster: its requests are bytes.
-TEST(Anonymizer, ARecordedProgram) {
+TEST(Anonymizer, ReplacesTheDataOfRecordedExternalClients) {
   sim::Timeline timeline = course::played({"cluster 3", "settle"});
   std::uint64_t ticket = 0;
   const auto ask = [&](rpc::Request request) {

@@ -17,7 +17,7 @@ class Museum : public testing::Test {
   platform::TempDirectory scratch_;
 };
 
-TEST_F(Museum, ShowsAScriptOnceAndTheKnownBugsOfEachRelease) {
+TEST_F(Museum, ShowsAScriptOnceAndTheBugsOfEachRelease) {
   write("B1-gone.crank", "# A deletion\n# is lost.\n# Look at: the watch.\ncluster 1\n");
   write("B1-gone-fixed.crank", "cluster 1\n");
 

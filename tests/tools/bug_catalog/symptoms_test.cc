@@ -19,7 +19,7 @@ std::vector<std::string> cards_of(const SymptomAnswers& complaint) {
   return out;
 }
 
-TEST(Symptoms, WhoKnowsNothingIsShownAll) {
+TEST(Symptoms, WithoutAnswersEveryBugIsListed) {
   EXPECT_EQ(cards_of({}).size(), server::kBugs);
 }
 
@@ -32,7 +32,7 @@ TEST(Symptoms, AReleaseHasOnlyWhatItHad) {
   EXPECT_EQ(cards_of(later), std::vector<std::string>{"B3"});
 }
 
-TEST(Symptoms, WhatAKnownBugNeedsAndIsNotThereSpeaksAgainstIt) {
+TEST(Symptoms, ABugIsExcludedIfItsPreconditionIsMissing) {
   SymptomAnswers differ{.seen = Symptom::Differ, .release = "v3.4.3"};
   EXPECT_EQ(std::ranges::count(cards_of(differ), "A2"), 1);
   differ.auth = false;
@@ -42,14 +42,14 @@ TEST(Symptoms, WhatAKnownBugNeedsAndIsNotThereSpeaksAgainstIt) {
   EXPECT_EQ(std::ranges::count(cards_of(differ), "B8"), 0);
 }
 
-TEST(Symptoms, EachKnownBugHasAScriptToPlay) {
+TEST(Symptoms, EachBugHasAScriptToPlay) {
   const auto all = suspects_of({});
   ASSERT_TRUE(all);
   for (const SuspectedBug& one : *all)
     EXPECT_TRUE(platform::file_exists(one.script)) << one.row->name;
 }
 
-TEST(Symptoms, OfACardsScriptsTheOneWithTheKnownBugIsPlayed) {
+TEST(Symptoms, PlaysTheScriptThatEnablesTheSuspectedBug) {
   const auto all = suspects_of({.seen = Symptom::Watch});
   ASSERT_TRUE(all);
   const auto progress = std::ranges::find(*all, "progress_for_future_watch",
@@ -59,7 +59,7 @@ TEST(Symptoms, OfACardsScriptsTheOneWithTheKnownBugIsPlayed) {
       << progress->script;
 }
 
-TEST(Symptoms, WrongWordsAreAnsweredWithTheRightOnes) {
+TEST(Symptoms, AnInvalidAnswerListsTheValidOnes) {
   EXPECT_EQ(parse_symptom("stale").value_or(Symptom::Lost), Symptom::Stale);
   EXPECT_EQ(parse_symptom("1").value_or(Symptom::Lost), Symptom::Differ);
   const auto unknown = parse_symptom("slow");

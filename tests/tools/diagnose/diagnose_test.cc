@@ -69,7 +69,7 @@ TEST(Differences, EqualMembersAreSound) {
             "n1, n2 and n3 are sound and have the same data: revision 8, entries applied up to 9.");
 }
 
-TEST(Differences, WhoAppliedLessIsBehind) {
+TEST(Differences, AMemberThatAppliedLessIsBehind) {
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll),
                                      member(3, {{2, "a"}, {3, "b"}}, 4)};
   members[2].log.last = Index(4);
@@ -84,7 +84,7 @@ TEST(Differences, WhoAppliedLessIsBehind) {
       "both have are identical. It will catch up when it reconnects to the other members.");
 }
 
-TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
+TEST(Differences, ACompactionHidesNeitherMissingRevisionsNorDivergence) {
   std::vector<DirectoryScan> members{member(1, {{8, "g"}}), member(2, kAll),
                                      member(3, {{2, "a"}}, 4)};
   members[0].store.compacted = 8;
@@ -96,7 +96,7 @@ TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
       << words_of(members)[0];
 }
 
-TEST(Differences, OfTwoNeitherIsTheWrongOne) {
+TEST(Differences, WithTwoMembersNeitherIsBlamed) {
   History other = kAll;
   other[8] = "x";
   const Diagnosis account = account_of(std::vector{member(1, kAll), member(2, other)});
@@ -129,7 +129,7 @@ void add_entry(DirectoryScan& one, std::uint64_t term, std::uint64_t digest) {
   one.log.commit = one.log.last;
 }
 
-TEST(Differences, TwoEntriesOfOneTermAreTwoLeadersAndAThirdIsOnlyBehind) {
+TEST(Differences, DifferentEntriesInOneTermMeanTwoLeaders) {
   std::vector<DirectoryScan> members{member(1, {}, 1), member(2, {}, 1), member(3, {}, 1)};
   for (DirectoryScan& one : members) add_entry(one, 2, 7);
   add_entry(members[0], 3, 8);
@@ -143,7 +143,7 @@ TEST(Differences, TwoEntriesOfOneTermAreTwoLeadersAndAThirdIsOnlyBehind) {
 }
 
 // What was never agreed on is replaced by the next leader's.
-TEST(Differences, ALeftoverOfAnOldLeaderIsNoParting) {
+TEST(Differences, AnOldLeadersUncommittedEntryIsNotDivergence) {
   std::vector<DirectoryScan> members{member(1, {}, 2), member(2, {}, 1)};
   for (DirectoryScan& one : members) add_entry(one, 2, 7);
   add_entry(members[0], 3, 8);
@@ -230,7 +230,7 @@ TEST(IdentityCheck, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
   EXPECT_TRUE(account.advice.what.starts_with("Start only one of them")) << account.advice.what;
 }
 
-TEST(IdentityCheck, ClustersThatWereMadeOfOneSnapshotSayUpToWhereTheyAreAlike) {
+TEST(IdentityCheck, ClustersRestoredFromOneSnapshotReportWhereTheyDiffer) {
   History other = kAll;
   other[8] = "x";
   std::vector<DirectoryScan> members{member(1, kAll), member(2, other)};
@@ -256,7 +256,7 @@ datadir::MemberInfo known_as(std::uint64_t id) {
   return out;
 }
 
-TEST(IdentityCheck, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
+TEST(IdentityCheck, AWalFromAnotherClusterMeansReplacingOnlyThatMember) {
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
   for (DirectoryScan& one : members) {
     one.store.members = {NodeId(1), NodeId(2), NodeId(3)};
@@ -276,7 +276,7 @@ TEST(IdentityCheck, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
 }
 
 // An operator may follow the advice under pressure, so every step must be reversible.
-TEST(IdentityCheck, AStoreThatWasJustRestoredWithItsOldMembersHasItsOwnLog) {
+TEST(IdentityCheck, AFreshlyRestoredStoreIsNotMistakenForAForeignWal) {
   DirectoryScan one = member(1, kAll, 1);
   one.identity.members.emplace_back().id = NodeId(1);
   one.store.members = {NodeId(7), NodeId(8)};

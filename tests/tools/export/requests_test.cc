@@ -26,7 +26,7 @@ rpc::TxnRequest change() {
   return out;
 }
 
-TEST(Requests, ATransactionIsSaidWithItsConditionAndBothWays) {
+TEST(Requests, ATransactionIsDescribedWithItsConditionAndBothBranches) {
   EXPECT_EQ(asked_words(rpc::Request(change())),
             "if mod /registry/planets/mars = 7: put /registry/planets/mars (4 bytes); else get "
             "/registry/planets/mars");
@@ -42,7 +42,7 @@ TEST(Requests, ARangeIsSaidWithItsLimits) {
   EXPECT_EQ(asked_words(rpc::Request(get)), "get /registry/*, 500 at most, at revision 12");
 }
 
-TEST(Requests, TheTableHasWhatCameFromOutsideUpToTheCursor) {
+TEST(Requests, TheTableListsExternalRequestsUpToTheCursor) {
   sim::WorldConfig config;
   config.members = 1;
   sim::Timeline timeline(config);

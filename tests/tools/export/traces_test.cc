@@ -29,7 +29,7 @@ std::size_t place_of(const std::string& text, const std::string& words) {
   return at;
 }
 
-TEST(RunTrace, KnowsOfEachLetterWhoSentItAndWhenItCame) {
+TEST(RunTrace, KnowsTheSenderAndArrivalOfEachMessage) {
   const RunTrace trace = trace_of(written());
 
   ASSERT_EQ(trace.steps.size(), 301U);
@@ -46,7 +46,7 @@ TEST(RunTrace, KnowsOfEachLetterWhoSentItAndWhenItCame) {
   EXPECT_GT(heard, 10U);
 }
 
-TEST(RunTrace, EndsWhereNobodyWaitsAnyMore) {
+TEST(RunTrace, StopsWhenTheCallerCancels) {
   const sim::Timeline timeline = written();
   const ProgressCallback progress_callback{
       .go_on = [](void*, std::uint64_t done, std::uint64_t) { return done <= 7; },
@@ -67,7 +67,7 @@ TEST(Mermaid, TellsInTheOrderOfTheRun) {
   EXPECT_LT(place_of(diagram, "n1->>"), place_of(diagram, "c1->>"));
 }
 
-TEST(Svg, ShowsWhatIsToldInsideOfThePicture) {
+TEST(Svg, DrawsNarratedStepsInsideThePicture) {
   sim::Timeline timeline = written();
   const auto crash = script::parse_any_action("crash n2 keep none", timeline.world());
   ASSERT_TRUE(crash && timeline.perform(*crash));
@@ -89,7 +89,7 @@ TEST(Words, ARangeIsAKeyAPrefixOrReachesToTheEnd) {
   EXPECT_EQ(range_words(zero, zero), "all keys");
 }
 
-TEST(Words, ToAskForAlarmsChangesNothing) {
+TEST(Words, ListingAlarmsIsNotAWrite) {
   const auto asks = [](rpc::AlarmAction action) {
     rpc::AlarmRequest request;
     request.action = action;

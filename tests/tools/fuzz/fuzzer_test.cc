@@ -17,7 +17,7 @@ namespace {
 
 using namespace testing;
 
-TEST(Fuzz, FindsKnownBugs) {
+TEST(Fuzz, FindsBugs) {
   for (const auto& [bug, invariant] : {std::pair{"auth_ops_skip_ci_save", "CiCoupled"},
                                        {"compact_drops_tombstone_at_rev", "WatchResumable"},
                                        {"progress_for_future_watch", "WatchBookmarkable"},
@@ -72,7 +72,7 @@ TEST(Fuzz, ASavedRunReplaysToTheViolation) {
   EXPECT_EQ(broken.front().sentence, find.violation.sentence);
 }
 
-TEST(Fuzz, WhatCannotBeIsRefused) {
+TEST(Fuzz, InvalidOptionsAreRefused) {
   FuzzOptions options;
   options.bugs = "no_such_quirk";
   EXPECT_FALSE(search_seed(options, 1));

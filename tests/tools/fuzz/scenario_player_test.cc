@@ -34,7 +34,7 @@ std::vector<std::string> play_all(CheckedRun& run, const std::vector<ScenarioLin
   return out;
 }
 
-TEST(ScenarioPlayer, WritesEachLineForTheStateThatItMeets) {
+TEST(ScenarioPlayer, FillsInEachLineFromTheCurrentState) {
   CheckedRun run{sim::WorldConfig{}};
   const std::vector<std::string> played =
       play_all(run, {settle_line(),
@@ -53,7 +53,7 @@ TEST(ScenarioPlayer, WritesEachLineForTheStateThatItMeets) {
   EXPECT_EQ(played, expected);
 }
 
-TEST(ScenarioPlayer, AWaitInVainLeavesTheWorldAsItWas) {
+TEST(ScenarioPlayer, AWaitThatTimesOutLeavesTheWorldUnchanged) {
   CheckedRun run{sim::WorldConfig{}};
   play_all(run, {settle_line()});
   const Digest before = run.world().digest();
@@ -86,7 +86,7 @@ TEST(ScenarioPlayer, ReachesTheSameWorldAsTheConsole) {
 }
 
 // etcd #6558: members delete a lease's keys in different orders, at the same revision.
-TEST(CheckedRun, DifferencesOfStoresShowAtRest) {
+TEST(CheckedRun, DivergentStoresAreFoundByTheFinalCheck) {
   sim::WorldConfig config;
   config.bugs.assign(3, {server::Bug::LeaseRevokeUnsorted});
   CheckedRun run(config);

@@ -74,7 +74,7 @@ const std::vector<std::string> kForms{
     R"({"ClientId":1,"Input":{"Op":0,"Key":"a"},"Call":30,"Output":{"Value":"1"},"Return":40}
 {"ClientId":0,"Input":{"Op":1,"Key":"a","Value":"1"},"Call":10,"Output":{"Value":""},"Return":20})"};
 
-TEST(HistoryFiles, EachFormTellsTheSame) {
+TEST(HistoryFiles, EveryFormatGivesTheSameHistory) {
   for (const std::string& file : kForms) {
     EXPECT_EQ(verdict_on(file), "linearizable: a valid order exists for 2 operations") << file;
     std::string other = file;
@@ -120,7 +120,7 @@ TEST(HistoryFiles, WhatFailedHasNotHappenedWhateverTheReason) {
       fits({wrote, written, asked, unknown, reads_1[0], "2, :type :ok, :f :read, :value 2"}));
 }
 
-TEST(HistoryFiles, AValueMayCountTheChanges) {
+TEST(HistoryFiles, AValueMayCarryAVersionNumber) {
   const std::vector<std::string> first{"0, :type :invoke, :f :write, :value [7 [nil 3]]",
                                        "0, :type :ok, :f :write, :value [7 [1 3]]",
                                        "0, :type :invoke, :f :cas, :value [7 [nil [3 4]]]",
@@ -143,7 +143,7 @@ TEST(HistoryFiles, AValueMayCountTheChanges) {
             "1, :type :invoke, :f :read, :value nil", "1, :type :ok, :f :read, :value [1 3]"}));
 }
 
-TEST(HistoryFiles, TransactionsAreDoneAtOnce) {
+TEST(HistoryFiles, TransactionsAreAtomic) {
   const std::vector<std::string> first{
       "0, :type :invoke, :f :txn, :value [[:append :x 1] [:append :y 1]]",
       "0, :type :ok, :f :txn, :value [[:append :x 1] [:append :y 1]]",
@@ -176,7 +176,7 @@ TEST(HistoryFiles, ARegisterMayHaveBegunWithZero) {
   EXPECT_FALSE(fits({"0, :type :invoke, :f :read", "0, :type :ok, :f :read, :value 5"}));
 }
 
-TEST(HistoryFiles, WhereOnlyFaultsWereMadeNothingIsWrong) {
+TEST(HistoryFiles, AHistoryWithOnlyFaultsIsLinearizable) {
   EXPECT_EQ(verdict_on("[{:process :nemesis, :type :info, :f :kill, :value nil}]"),
             "linearizable: a valid order exists for 0 operations");
 }
@@ -192,7 +192,7 @@ TEST(HistoryFiles, ALockIsHeldByOne) {
       fits({first, held, second, "1, :type :ok, :f :acquire", "0, :type :invoke, :f :release"}));
 }
 
-TEST(HistoryFiles, WhatCannotBeJudgedIsSaid) {
+TEST(HistoryFiles, UnsupportedOperationsAreReported) {
   const std::string read = "0, :type :invoke, :f :read, :value nil";
 
   EXPECT_THAT(verdict_on(maps({"0, :type :invoke, :f :transfer, :value {:from 1, :to 2}"})),

@@ -51,7 +51,7 @@ TEST(Edn, IsReadWhateverBlanksStandBetween) {
   EXPECT_EQ(map.find("c"), nullptr);
 }
 
-TEST(Edn, WhatIsNoneIsRefusedWithItsColumn) {
+TEST(Edn, InvalidInputIsRefusedWithItsColumn) {
   const auto error = [](const std::string& text) {
     const auto read = read_edn_all(text);
     return read ? "" : read.error().detail;
@@ -76,7 +76,7 @@ std::string error_of(const std::string& lines) {
   return read ? "" : read.error().detail;
 }
 
-TEST(History, ALogAndMapsTellTheSame) {
+TEST(History, LogAndMapFormatsGiveTheSameHistory) {
   const History log = read(
       "INFO  jepsen.core - Run starts\nINFO  jepsen.util - 0\t:invoke\t:write\t1\n"
       "INFO  jepsen.util - 1\t:invoke\t:cas\t[1 2]\r\nINFO  jepsen.util - 0\t:ok\t:write\t1\n"
@@ -104,7 +104,7 @@ TEST(History, ALogAndMapsTellTheSame) {
   EXPECT_EQ(log, maps);
 }
 
-TEST(History, WhereTextsGrowAKeyBeginsAsAnEmptyOne) {
+TEST(History, AKeyStartsEmptyInAppendHistories) {
   const std::string get = "{:process 2, :type :invoke, :f :get, :key \"a\", :value nil}\n";
   const std::string append = "{:process 1, :type :invoke, :f :append, :key \"a\", :value \"x\"}\n";
   const std::string put = "{:process 0, :type :invoke, :f :put, :key \"a\", :value \"y\"}\n";
@@ -137,7 +137,7 @@ TEST(History, OfIndependentRegistersEachValueNamesItsKey) {
             "process 1 swaps 1 for 2 in key \"8\" (line 2, no answer)");
 }
 
-TEST(History, ALineThatCannotBeIsRefusedWithItsPlace) {
+TEST(History, AnInvalidLineIsRefusedWithItsPosition) {
   const std::string asked = "{:process 3, :type :invoke, :f :read, :value nil}\n";
 
   EXPECT_EQ(error_of(asked + asked),
@@ -181,7 +181,7 @@ HistoryVerdict judged(const std::vector<std::string>& lines) {
   return judge(read(log));
 }
 
-TEST(Judge, AnAnswerThatCannotBeIsNamedWithWhatCould) {
+TEST(Judge, AnImpossibleResponseIsReportedWithThePossibleOnes) {
   const HistoryVerdict verdict =
       judged({"0 :invoke :write 1", "0 :ok :write 1", "1 :invoke :write 2", "2 :invoke :write 3",
               "3 :invoke :read nil", "3 :ok :read 9", "1 :ok :write 2", "2 :ok :write 3"});
@@ -217,7 +217,7 @@ History one_by_one(std::size_t operations) {
   return out;
 }
 
-TEST(Judge, ALongHistoryTakesMemoryByItsLength) {
+TEST(Judge, MemoryGrowsLinearlyWithTheHistory) {
   constexpr std::size_t kBytes = 1000;  // for each operation
 
   for (const std::size_t length : {1000U, 30'000U}) {
@@ -316,7 +316,7 @@ std::vector<Operation> any_history(std::uint64_t seed) {
   return out;
 }
 
-TEST(Judge, SaysWhatTryingEveryOrderSays) {
+TEST(Judge, AgreesWithABruteForceSearch) {
   std::size_t with_order = 0;
   for (std::uint64_t seed = 1; seed <= 2000; ++seed) {
     const History history{.operations = any_history(seed), .initial = "0"};

@@ -67,7 +67,7 @@ TEST(RunHistory, EachConnectionHasItsNameAndItsAnswers) {
   EXPECT_EQ(judge(history).order, Order::Exists);
 }
 
-TEST(RunHistory, AnAnswerThatFitsNoOrderIsFound) {
+TEST(RunHistory, ANonLinearizableResponseIsFound) {
   Asked asked;
   asked.put(101, "1");
   asked.put(101, "2");

@@ -39,7 +39,7 @@ class Companies : public ::testing::Test {
   }
 };
 
-TEST_F(Companies, AnswerForAllMembers) {
+TEST_F(Companies, RunsAProcessForEveryMember) {
   sim::World world =
       world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)", 3);
   const NodeProcessPool node_pool;
@@ -50,7 +50,7 @@ TEST_F(Companies, AnswerForAllMembers) {
   EXPECT_EQ(world.member(3).program()->told, 3U);
 }
 
-TEST_F(Companies, TellAProcessAllAgainWhereTheWorldWasTakenBack) {
+TEST_F(Companies, ReplaysEventsToAProcessAfterTimeTravel) {
   sim::World world = world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)");
   const NodeProcessPool node_pool;
   go_on(world, node_pool, 2);
@@ -63,7 +63,7 @@ TEST_F(Companies, TellAProcessAllAgainWhereTheWorldWasTakenBack) {
   EXPECT_EQ(then.digest(), world.digest());
 }
 
-TEST_F(Companies, NoticeAnAnswerThatChanges) {
+TEST_F(Companies, NoticesANondeterministicReply) {
   sim::World world = world_of(
       R"(n=0; while read -r e; do n=$((n+1)); echo "[{\"set\": \"a\", \"ms\": 5}, {\"note\": \"$n\"}]"; done)");
   const NodeProcessPool node_pool;
@@ -79,7 +79,7 @@ TEST_F(Companies, NoticeAnAnswerThatChanges) {
             "other than `now`, or a counter that `start` does not reset");
 }
 
-TEST_F(Companies, SayHowAProgramEnded) {
+TEST_F(Companies, ReportsHowAProgramEnded) {
   sim::World world = world_of("read -r e; echo oops >&2; exit 4");
   const NodeProcessPool node_pool;
 
@@ -91,7 +91,7 @@ TEST_F(Companies, SayHowAProgramEnded) {
             "n1 ended in event 1 (exit status 4): oops");
 }
 
-TEST_F(Companies, SayThatThereIsNoSuchProgram) {
+TEST_F(Companies, ReportsAMissingProgram) {
   sim::WorldConfig config;
   config.members = 1;
   config.program = "no-such-program-here node.py";
@@ -103,7 +103,7 @@ TEST_F(Companies, SayThatThereIsNoSuchProgram) {
   EXPECT_EQ(done.error().detail, "no-such-program-here: there is no such program");
 }
 
-TEST(Answers, MeanTheSameWhateverTheOrderOfLettersAndKeys) {
+TEST(Answers, AreEqualWhateverTheOrderOfMessagesAndKeys) {
   constexpr std::array<std::pair<const char*, const char*>, 3> kSame{{
       {R"([{"send": 1, "to": ["n2", "n3"]}])",
        R"([{"to": "n3", "send": 1}, {"send": 1, "to": "n2"}])"},
@@ -113,7 +113,7 @@ TEST(Answers, MeanTheSameWhateverTheOrderOfLettersAndKeys) {
   for (const auto& [before, now] : kSame) EXPECT_EQ(difference(before, now), "") << now;
 }
 
-TEST(Answers, DifferForAReasonThatCanOftenBeSeen) {
+TEST(Answers, ADifferenceSuggestsItsLikelyCause) {
   constexpr std::array<std::array<const char*, 3>, 3> kDifferent{{
       {R"([{"send": ["n1", "n2"], "to": "n3"}])", R"([{"send": ["n2", "n1"], "to": "n3"}])",
        "the program is not deterministic: it first replied "
@@ -134,7 +134,7 @@ TEST(Answers, DifferForAReasonThatCanOftenBeSeen) {
   for (const auto& [before, now, words] : kDifferent) EXPECT_EQ(difference(before, now), words);
 }
 
-TEST(Answers, ComeFromWordsAsAShellHasThem) {
+TEST(Answers, ACommandLineIsSplitAsAShellDoes) {
   EXPECT_EQ(words_of(R"(python3 'my node.py' --x "a b"c)"),
             (std::vector<std::string>{"python3", "my node.py", "--x", "a bc"}));
 }

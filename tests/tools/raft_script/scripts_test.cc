@@ -70,7 +70,7 @@ TEST(Scripts, OurOwnAreAnsweredAsWritten) {
   }
 }
 
-TEST(Scripts, ShowAWrongAnswerWithItsPlaceAndRewriteIt) {
+TEST(Scripts, ShowAWrongAnswerWithItsPositionAndRewriteIt) {
   const std::string script = "# Why.\n\nvote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteLost\n\n# End.\n";
 
   const auto report = run_script("why.txt", script);
@@ -92,7 +92,7 @@ TEST(Scripts, AnAnswerWithEmptyLinesEndsAtDoubledRules) {
   EXPECT_EQ(report->mismatches, 1);
 }
 
-TEST(Scripts, WhatTheApplyThreadDoesIsApplied) {
+TEST(Scripts, AnAsynchronousApplyAppliesAConfChange) {
   const auto report = run_script(
       "async.txt",
       "add-nodes 1 voters=(1) index=2 async-storage-writes=true\n----\n\ncampaign 1\n----\n\n"

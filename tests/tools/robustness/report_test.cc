@@ -280,7 +280,7 @@ TEST_F(ReportFolder, PassesAndShowsTheLeaderChangeBetweenTwoWrites) {
               HasSubstr("0.003000 s to 0.021000 s    n3 becomes the leader of term 3"));
 }
 
-TEST_F(ReportFolder, NamesGuaranteesOfOrder) {
+TEST_F(ReportFolder, NamesViolatedOrderGuarantees) {
   EXPECT_EQ(violated_by(watch_of("k", 2, {events({first_, third_, second_})})),
             "ordered, reliable");
   EXPECT_EQ(violated_by(watch_of("k", 2, {events({first_, first_})})), "unique, reliable");
@@ -291,14 +291,14 @@ TEST_F(ReportFolder, NamesGuaranteesOfOrder) {
             "bookmarkable");
 }
 
-TEST_F(ReportFolder, NamesGuaranteesOfCompleteness) {
+TEST_F(ReportFolder, NamesViolatedCompletenessGuarantees) {
   EXPECT_EQ(violated_by(watch_of("k", 2, {events({first_, third_})})), "reliable");
   EXPECT_EQ(violated_by(watch_of("k", 2, {events({first_}), progress(3)})), "reliable");
   EXPECT_EQ(violated_by(watch_of("k", 2, {events({second_})})), "reliable, resumable");
   EXPECT_EQ(violated_by(watch_of("k", 0, {events({second_})})), "");
 }
 
-TEST_F(ReportFolder, NamesGuaranteesOfContent) {
+TEST_F(ReportFolder, NamesViolatedContentGuarantees) {
   const std::string previous = R"(,"PrevValue":{"Value":{"Value":"9"},"ModRevision":2})";
 
   EXPECT_EQ(violated_by(watch_of("k", 4, {events({put_event("k1", "3", 4, previous)})})),
@@ -356,7 +356,7 @@ TEST_F(ReportFolder, MissingFilesGiveNoVerdict) {
             "linearizable, durable, reliable, resumable, prev-kv, is-create, data directories");
 }
 
-TEST_F(ReportFolder, WithoutClientsItIsNotJustSoundDirectories) {
+TEST_F(ReportFolder, AReportWithoutClientsIsInconclusive) {
   std::filesystem::remove_all(in("client-1"));
   std::filesystem::remove_all(in("client-2"));
   write("history.html", "<html></html>");

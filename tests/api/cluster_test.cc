@@ -71,7 +71,7 @@ TEST_F(Api, KeysAndValuesAreNeverReadAsCommands) {
   EXPECT_EQ(etcd.get("empty").value().value, "");
 }
 
-TEST_F(Api, ATransactionComparesEachField) {
+TEST_F(Api, ATransactionCanCompareValueVersionRevisionsAndLease) {
   const std::int64_t lease = etcd.grant(60s);
   etcd.put("k", "a");
   etcd.put("k", "b", lease);
@@ -136,7 +136,7 @@ TEST_F(Api, AWatchResumesAfterACrashAndEndsWhenCanceled) {
   EXPECT_TRUE(received.canceled);
 }
 
-TEST_F(Api, CompactedRevisionsAreGone) {
+TEST_F(Api, AReadOrWatchAtACompactedRevisionFails) {
   etcd.put("k", "1");
   etcd.compact(etcd.put("k", "2"));
   const std::string watch = etcd.watch("k", 2);
@@ -161,14 +161,14 @@ TEST_F(Api, ARequestWithoutAQuorumExceedsItsDeadline) {
   EXPECT_EQ(etcd.get("k").value().value, "w");
 }
 
-TEST_F(Api, TimeAdvancesExactly) {
+TEST_F(Api, AdvanceMovesSimulatedTimeByExactlyTheGivenDuration) {
   const Cluster::Duration start = etcd.now();
   for (int i = 0; i < 10; ++i) etcd.advance(35ms);
 
   EXPECT_EQ(etcd.now() - start, 350ms);
 }
 
-TEST_F(Api, BothFormsOfAConditionStopAtTheSameStep) {
+TEST_F(Api, RunUntilStopsAtTheSameStepForALambdaAndAConditionString) {
   const int old = etcd.leader();
   etcd.crash(old);
   Cluster other = etcd;
@@ -180,7 +180,7 @@ TEST_F(Api, BothFormsOfAConditionStopAtTheSameStep) {
   EXPECT_EQ(etcd.run("print steps"), other.run("print steps"));
 }
 
-TEST_F(Api, AConditionThatNeverHoldsIsAnError) {
+TEST_F(Api, RunUntilFailsIfItsConditionTimesOutOrChangesTheCluster) {
   const Cluster::Duration start = etcd.now();
 
   EXPECT_EQ(error_of([&] { etcd.run_until([] { return false; }, 2s); }),
@@ -193,7 +193,7 @@ TEST_F(Api, AConditionThatNeverHoldsIsAnError) {
   EXPECT_EQ(etcd.put("k", "v"), 2);
 }
 
-TEST_F(Api, ACopyIsAnIndependentBranch) {
+TEST_F(Api, ACopyOfAClusterChangesIndependentlyOfTheOriginal) {
   etcd.put("k", "before");
   Cluster branch = etcd;
   branch.put("k", "after");
@@ -203,18 +203,18 @@ TEST_F(Api, ACopyIsAnIndependentBranch) {
   EXPECT_EQ(etcd.get("k").value().value, "after");
 }
 
-TEST_F(Api, AScriptCanStepBack) {
+TEST_F(Api, TheJumpCommandInAScriptRewindsTheClusterToAMark) {
   etcd.run("put k 1\nmark one\nrepeat 40 put k 2\njump one");
 
   EXPECT_EQ(etcd.get("k").value().value, "1");
 }
 
-TEST(ApiOptions, TheSeedDecidesTheRun) {
+TEST(ApiOptions, TheSameSeedGivesTheSameStartupTimeAndAnotherSeedADifferentOne) {
   EXPECT_EQ(Cluster({.seed = 7}).now(), Cluster({.seed = 7}).now());
   EXPECT_NE(Cluster({.seed = 7}).now(), Cluster({.seed = 8}).now());
 }
 
-TEST(ApiOptions, ChooseTheSizeTheReleaseAndTheBugs) {
+TEST(ApiOptions, SetTheMemberCountTheEtcdReleaseAndTheEnabledBugs) {
   Cluster etcd({.members = 5, .release = "v3.4.3", .bugs = {"auth_ops_skip_ci_save"}});
 
   EXPECT_EQ(etcd.run("print count(members)"), "5\n");

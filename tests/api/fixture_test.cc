@@ -54,12 +54,12 @@ class Fixture : public ::testing::Test {
   std::string folder = ::testing::TempDir() + "orrery fixture XXXXXX";
 };
 
-TEST_F(Fixture, APassingTestSavesNothing) {
+TEST_F(Fixture, APassingTestSavesNoRunFile) {
   EXPECT_THAT(run_child("Passes"), ::testing::HasSubstr("[  PASSED  ] 1 test"));
   EXPECT_TRUE(std::filesystem::is_empty(folder));
 }
 
-TEST_F(Fixture, AFailingTestSavesARunThatOpens) {
+TEST_F(Fixture, AFailingTestSavesARunFileThatTheConsoleCanOpen) {
   const std::string file = "Child.DISABLED_Throws.orrery";
 
   EXPECT_THAT(run_child("Throws"), ::testing::ContainsRegex("orrery-gui '/.*/" + file + "'"));

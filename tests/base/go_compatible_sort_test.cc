@@ -44,7 +44,7 @@ class Dealer {
 };
 
 // The number is that of a Go program (1.19.8) that deals alike and calls sort.Sort.
-TEST(GoSort, LeavesEqualElementsWhereGoDoes) {
+TEST(GoSort, OrdersEqualElementsExactlyAsGoSortDoes) {
   Dealer dealer;
   std::uint64_t sum = 14'695'981'039'346'656'037U;
   for (int round = 0; round < 2'000; ++round) {

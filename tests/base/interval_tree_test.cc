@@ -154,7 +154,7 @@ TEST(IntervalTree, MatchesALinearScanAcrossManyCopies) {
 }
 
 // A million operations with ORRERY_LONG; after each one every rule of the tree is looked at.
-TEST(IntervalTree, IsValidAndStabsLikeAScanAfterEveryOperation) {
+TEST(IntervalTree, StaysValidAndPointQueriesMatchALinearScanAfterEveryOperation) {
   const std::uint64_t operations = std::getenv("ORRERY_LONG") == nullptr ? 30'000 : 1'000'000;
   RandomNumbers random(7);
   Tree tree;
@@ -250,7 +250,7 @@ TEST(IntervalTree, ContainsRequiresARangeToBeCoveredWithoutGaps) {
   EXPECT_FALSE(Tree().contains("a", "b"));
 }
 
-TEST(IntervalTree, ShortRangeNestedInALongOneDoesNotHideIt) {
+TEST(IntervalTree, AShortNestedRangeDoesNotHideTheEnclosingRangeFromContains) {
   Tree tree;
   tree.put(interval("a", "z"), 0);
   tree.put(interval("b", "c"), 0);
@@ -259,7 +259,7 @@ TEST(IntervalTree, ShortRangeNestedInALongOneDoesNotHideIt) {
   EXPECT_TRUE(tree.contains("a", "y"));
 }
 
-TEST(IntervalTree, AStabLooksAtFewNodesOfMany) {
+TEST(IntervalTree, APointQueryVisitsFewNodesOfALargeTree) {
   Tree tree;
   for (std::uint64_t i = 0; i < 10'000; ++i) {
     tree.put(interval(numbered("k", i * 10), numbered("k", i * 10 + 9)), i);
@@ -360,7 +360,7 @@ TEST(IntervalTree, DiffListsTheChangedEntries) {
   }
 }
 
-TEST(IntervalTree, IteratorsAreEqualWhereTheirEntriesAre) {
+TEST(IntervalTree, IteratorsAreEqualOnlyWhenTheyPointToTheSameEntry) {
   Tree tree;
   for (std::uint64_t i = 0; i < 20; ++i) {
     tree.put(interval(numbered("k", i), numbered("k", i + 1)), i);

@@ -251,14 +251,14 @@ void expect_built_of(std::uint64_t size) {
   expect_same(map, model);
 }
 
-TEST(OrderedMap, BuiltOfSortedEntriesItIsAValidTreeOfEverySize) {
+TEST(OrderedMap, BuildingFromSortedEntriesGivesAValidTreeAtEverySize) {
   for (std::uint64_t size = 0; size < 600; ++size) {
     expect_built_of<Deep>(size);
     expect_built_of<Numbers>(size * 7);
   }
 }
 
-TEST(OrderedMap, ManyEditsAtOnceChangeThoseEntriesAndNoOthers) {
+TEST(OrderedMap, ABulkEditChangesOnlyTheSelectedEntries) {
   RandomNumbers random(11);
   for (const std::uint64_t size : {1U, 7U, 40U, 500U}) {
     for (const std::uint64_t every : {1U, 3U, 100U}) {

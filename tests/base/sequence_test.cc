@@ -266,7 +266,7 @@ Model applied(const Model& a, const std::vector<Change>& changes) {
   return out;
 }
 
-TEST(Sequence, TheDifferenceTurnsOneIntoTheOther) {
+TEST(Sequence, ApplyingTheDiffOfTwoSequencesTurnsOneIntoTheOther) {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     RandomNumbers random(seed);
     Sequence<Large> sequence;

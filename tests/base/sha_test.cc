@@ -55,7 +55,7 @@ TEST(Sha, HashingInPiecesEqualsHashingAtOnce) {
   }
 }
 
-TEST(Sha, TheFirstBytesOfAHashAreAnId) {
+TEST(Sha, Sha1IdIsTheFirstEightBytesOfTheSha1Hash) {
   // sha1("abc") of FIPS 180: a9993e36 4706816a ba3e2571 7850c26c 9cd0d89d
   EXPECT_EQ(sha1_id("abc"), 0xa9993e364706816aU);
 }

@@ -78,7 +78,7 @@ TEST(Blob, CopiesShareTheBytesAndOutliveTheOriginal) {
   EXPECT_EQ(moved.view(), "other");
 }
 
-TEST(Blob, ComparesAsBytesDoWithBlobsAndWithViews) {
+TEST(Blob, ComparesBytewiseWithBlobsStringsAndViews) {
   EXPECT_LT(Blob("a"), Blob("b"));
   EXPECT_LT(Blob("a"), Blob(BytesView("a\0", 2)));
   EXPECT_LT(Blob("\x7f"), Blob("\x80"));
@@ -129,7 +129,7 @@ TEST(Blob, HasTheDigestOfItsBytes) {
   }
 }
 
-TEST(OneOf, IsEditedThroughAPointerToWhatItHolds) {
+TEST(OneOf, GetIfReturnsAPointerThatCanModifyTheHeldValue) {
   OneOf<std::uint64_t, std::string> choice(std::string("old"));
 
   EXPECT_EQ(get_if<std::uint64_t>(&choice), nullptr);
@@ -139,7 +139,7 @@ TEST(OneOf, IsEditedThroughAPointerToWhatItHolds) {
   EXPECT_EQ(get<std::string>(choice), "new");
 }
 
-TEST(OneOf, IsReadThroughAPointerToWhatItHolds) {
+TEST(OneOf, GetIfReturnsTheHeldValueOrNullForAnotherType) {
   const OneOf<std::uint64_t, std::string> choice(std::string("held"));
   const OneOf<std::uint64_t, std::string>* const none = nullptr;
 
@@ -173,7 +173,7 @@ TEST(CopyOnWrite, AnUnsharedValueIsEditedInPlace) {
   EXPECT_EQ(&only.edit(), place);
 }
 
-TEST(CopyOnWrite, TheDigestFollowsTheValue) {
+TEST(CopyOnWrite, TheDigestEqualsTheDigestOfTheCurrentValue) {
   CopyOnWrite<std::string> shared("old");
   const Digest before = shared.digest();
   EXPECT_EQ(before, digest_of(std::string("old")));
@@ -263,7 +263,7 @@ TEST(Digest, DiffersForDifferentValuesOfOneType) {
   expect_apart<Pair>({Pair{Term(3), "n1"}, Pair{Term(1), "n3"}, Pair{Term(), ""}});
 }
 
-TEST(Digest, EveryByteOfALongStringCounts) {
+TEST(Digest, ChangingAnyByteOfALongStringChangesTheDigest) {
   for (const std::size_t size : {32U, 33U, 63U, 64U, 4096U}) {
     const std::string plain(size, 'a');
     std::set<Digest> digests{digest_bytes(plain)};

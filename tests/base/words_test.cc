@@ -53,7 +53,7 @@ TEST(Text, QuotesAsGoDoes) {
   for (const Row& row : rows) EXPECT_EQ(quoted(row.bytes), row.quoted);
 }
 
-TEST(Text, JsonStringsHaveTheEscapesThatTheirReaderExpects) {
+TEST(Text, JsonStringsUseMinimalOrGoStyleEscapesAndInvalidUtf8IsReplaced) {
   const std::string words = "a\"b\\c\n\x01<\xe2\x80\xa8é";
 
   EXPECT_EQ(json_string(words), "\"a\\\"b\\\\c\\u000a\\u0001<\xe2\x80\xa8é\"");
@@ -75,19 +75,19 @@ TEST(Text, Base64MatchesRfc4648) {
   EXPECT_EQ(base64("\xff\xef\xbe"), "/+++");
 }
 
-TEST(Text, HexHasTwoDigitsAByte) {
+TEST(Text, HexWritesTwoDigitsPerByte) {
   EXPECT_EQ(hex(""), "");
   EXPECT_EQ(hex(std::string_view("\x00\x0f\xff", 3)), "000fff");
 }
 
-TEST(Crc32c, HasThePublishedValues) {
+TEST(Crc32c, MatchesThePublishedTestVectors) {
   EXPECT_EQ(crc32c(0, "123456789"), 0xe3069283U);
   EXPECT_EQ(crc32c(0, std::string(32, '\0')), 0x8a9136aaU);
   EXPECT_EQ(crc32c(0, std::string(32, '\xff')), 0x62a8ab43U);
   EXPECT_EQ(crc32c(0, ""), 0U);
 }
 
-TEST(Crc32c, TheProcessorsInstructionAgreesWithTheTables) {
+TEST(Crc32c, HardwareAndTableBasedImplementationsAgree) {
   Bytes bytes;
   for (int i = 0; i < 100; ++i) {
     EXPECT_EQ(crc32c_by_tables(77, bytes), crc32c(77, bytes)) << i;
@@ -136,7 +136,7 @@ TEST(Check, AFailureNamesTheInvariantAndTheSourceLine) {
   }
 }
 
-TEST(Guards, PassTheConditionThroughWhetherOrNotTheyExplain) {
+TEST(Guards, ReturnTheConditionUnchangedWithOrWithoutRecordingIt) {
   std::vector<GuardRecord> records;
   for (const Guards& guards : {Guards(), Guards(&records)}) {
     EXPECT_TRUE(guards(true, "it holds"));
@@ -160,7 +160,7 @@ TEST(Guards, RecordTheDecidingConditionAndItsSourceLine) {
       << said;
 }
 
-TEST(Overloaded, PicksTheLambdaOfTheAlternative) {
+TEST(Overloaded, CallsTheLambdaThatMatchesTheArgumentType) {
   const Overloaded name{[](int) { return "number"; }, [](std::string_view) { return "word"; }};
   EXPECT_STREQ(name(1), "number");
   EXPECT_STREQ(name("x"), "word");

@@ -12,7 +12,7 @@
 namespace orrery {
 namespace {
 
-TEST(Program, WrongArgumentsAreStatus2) {
+TEST(Program, InvalidArgumentsExitWithStatus2) {
   for (const std::string arguments : {"", "fly", "play", "play --fast labs/01-first-watch",
                                       "play nothing-here", "replay nothing-here"}) {
     const Ran ran = orrery(arguments);
@@ -41,7 +41,7 @@ TEST(Program, PlaysTheFirstLabInEveryOutputFormat) {
   EXPECT_NE(json.out.find("{\"holds\":true,"), std::string::npos);
 }
 
-TEST(Program, SavesEqualFilesAndNamesAnAlteredLine) {
+TEST(Program, SavedRunsAreReproducibleAndReplayReportsAnEditedLine) {
   const std::string a = scratch("a.orrery");
   const std::string b = scratch("b.orrery");
   ASSERT_EQ(orrery("play 1 --quiet --save " + a).status, 0);
@@ -71,7 +71,7 @@ TEST(Program, SavesEqualFilesAndNamesAnAlteredLine) {
   ::unlink(b.c_str());
 }
 
-TEST(Program, AScriptThatCannotBeReadNamesThePlace) {
+TEST(Program, AScriptSyntaxErrorReportsFileLineAndColumn) {
   const std::string file = scratch("bad.crank");
   ASSERT_TRUE(platform::write_file(file, "cluster 3\nstep fast\n"));
 
@@ -97,7 +97,7 @@ TEST(Program, ExitStatusDistinguishesFailedExpectationTimeoutAndMisuse) {
   ::unlink(file.c_str());
 }
 
-TEST(Program, ListsTheBugsAndNamesTheNearest) {
+TEST(Program, TheBugsCommandListsBugSwitchesAndRejectsAnUnknownName) {
   const Ran all = orrery("bugs");
   EXPECT_EQ(all.status, 0);
   EXPECT_NE(
@@ -159,7 +159,7 @@ TEST(Program, TheConsoleTakesLinesFromAPipe) {
   EXPECT_EQ(wrong.err.find("orrery: console:2:1: "), 0U) << wrong.err;
 }
 
-TEST(Program, TheConsoleBeginsWithAScriptOrWithTheClusterOfALab) {
+TEST(Program, TheConsoleStartsFromAGivenScriptOrFromALabsCluster) {
   const std::string file = scratch("five.crank");
   ASSERT_TRUE(platform::write_file(file, "cluster 5\nsettle\nput a 1\n"));
 
@@ -175,7 +175,7 @@ TEST(Program, TheConsoleBeginsWithAScriptOrWithTheClusterOfALab) {
   ::unlink(file.c_str());
 }
 
-TEST(Program, RunsRaftScriptsAndRewritesThem) {
+TEST(Program, TheRaftScriptCommandReportsAMismatchAndCanRewriteTheExpectedOutput) {
   const std::string file = scratch("why.txt");
   ASSERT_TRUE(platform::write_file(file, "vote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteLost\n"));
 
@@ -249,7 +249,7 @@ TEST(Program, ShardsWithDifferentInvariantsAreNotMerged) {
   EXPECT_NE(other.err.find("with different options"), std::string::npos) << other.err;
 }
 
-TEST(Program, ARunIsSharedAsAPageThatOpensAgain) {
+TEST(Program, TheShareCommandWritesAnHtmlPageThatCanBeReplayed) {
   const std::string page = scratch("page.html");
   const Ran shared = orrery("share tests/golden/museum/B1-tombstone-dropped.crank --page " + page);
   ASSERT_EQ(shared.status, 0) << shared.err;
@@ -259,7 +259,7 @@ TEST(Program, ARunIsSharedAsAPageThatOpensAgain) {
   EXPECT_EQ(orrery("share nothing.orrery").status, 2);
 }
 
-TEST(Program, SymptomsLeadToBugs) {
+TEST(Program, TheSymptomsCommandSuggestsMatchingBugsFromFlagsOrPrompts) {
   const Ran told = orrery("symptoms --seen lost --release v3.5.4 --members 1 --restarted yes");
   EXPECT_EQ(told.status, 0);
   EXPECT_NE(told.out.find("raft_emits_unstable_committed"), std::string::npos) << told.out;

@@ -144,7 +144,7 @@ TEST(Export, JsonLinesHaveOneObjectPerStep) {
   EXPECT_GT(step, 50U);
 }
 
-TEST(Export, TablesHaveAsManyCellsInEveryLineAndNoFormulas) {
+TEST(Export, CsvRowsHaveEqualCellCountsAndSpreadsheetFormulasAreEscaped) {
   for (const char* format : {"steps", "members", "keys", "changes", "calls"}) {
     const auto rows = cells_of(exported(format));
     ASSERT_GT(rows.size(), 1U) << format;
@@ -161,7 +161,7 @@ TEST(Export, TablesHaveAsManyCellsInEveryLineAndNoFormulas) {
   EXPECT_EQ(keys[2].back(), "a,b");
 }
 
-TEST(Export, ThePictureIsWellFormed) {
+TEST(Export, TheSvgIsWellFormed) {
   const std::string svg = exported("svg");
   EXPECT_EQ(svg.find("<svg "), 0U);
   EXPECT_THAT(svg, HasSubstr("marker-end=\"url(#tip)\""));

@@ -40,7 +40,7 @@ constexpr std::string_view kAlwaysFinds =
 constexpr std::string_view kSmallCoverage =
     "fuzz --only none --members 1 --budget 100 --seeds 1..4 --coverage";
 
-TEST(FuzzCampaign, TheFirstFindAndItsFilesDoNotDependOnTheWorkers) {
+TEST(FuzzCampaign, TheFirstViolationAndItsSavedFilesDoNotDependOnTheWorkerCount) {
   const std::string folder = scratch("first");
   const auto results_with = [&](int workers) {
     const Ran ran = orrery(
@@ -61,7 +61,7 @@ TEST(FuzzCampaign, TheFirstFindAndItsFilesDoNotDependOnTheWorkers) {
   EXPECT_EQ(results_with(6), alone);
 }
 
-TEST(FuzzCampaign, AllFindsAreReportedInTheOrderOfTheirSeeds) {
+TEST(FuzzCampaign, AllViolationsAreReportedInSeedOrderForAnyWorkerCount) {
   const Ran alone = orrery(text("{} --all --workers 1", kAlwaysFinds));
 
   EXPECT_THAT(alone.out, HasSubstr("6 seeds, 6 violations"));
@@ -69,7 +69,7 @@ TEST(FuzzCampaign, AllFindsAreReportedInTheOrderOfTheirSeeds) {
             untimed_report(alone));
 }
 
-TEST(FuzzCampaign, CoverageNamesWhatWasNeverReached) {
+TEST(FuzzCampaign, TheCoverageReportListsConditionOutcomesThatWereNeverReached) {
   const Ran ran = orrery(text("{} --workers 1", kSmallCoverage));
 
   EXPECT_EQ(ran.status, 0) << ran.err;
@@ -100,7 +100,7 @@ TEST(FuzzCampaign, CoverageIsTheSameAcrossWorkersAndShards) {
             counts(orrery(text("{} --workers 2 --json", kSmallCoverage))));
 }
 
-TEST(FuzzCampaign, CoverageCountsOnlyTheSearch) {
+TEST(FuzzCampaign, CoverageExcludesShrinkingAndDoesNotChangeTheResult) {
   const std::string fuzz = text("{} --all --workers 1 --shard 1/6", kAlwaysFinds);
   const auto counts = [&](std::string_view more) {
     const std::string out = orrery(text("{} --coverage --json {}", fuzz, more)).out;
@@ -112,7 +112,7 @@ TEST(FuzzCampaign, CoverageCountsOnlyTheSearch) {
   EXPECT_THAT(orrery(fuzz + " --coverage").out, HasSubstr(std::string(lines_in(plain).at(0))));
 }
 
-TEST(FuzzCampaign, AMergeRefusesCoverageThatDoesNotFit) {
+TEST(FuzzCampaign, AMergeRejectsIncompatibleMissingOrMalformedCoverage) {
   const std::string plain = report_file("plain", R"({"seeds":1,"shard":"1/2"})");
   const std::string covered = report_file(
       "covered", R"({"seeds":1,"shard":"2/2","coverage":{"conditions":[{"true":1,"false":0}]}})");
@@ -123,7 +123,7 @@ TEST(FuzzCampaign, AMergeRefusesCoverageThatDoesNotFit) {
   EXPECT_THAT(orrery("fuzz --merge " + broken).err, HasSubstr("field is malformed"));
 }
 
-TEST(FuzzCampaign, AMergeGroupsFindsByInvariantAndCommands) {
+TEST(FuzzCampaign, AMergeGroupsViolationsByInvariantAndCommands) {
   const std::string file = report_file("finds", R"(
 {"seed":1,"claim":"StateEq","script":"# one\ncluster 3\nput a 1\nrun 1s\ncrash n1\n"}
 {"seed":2,"claim":"StateEq","script":"cluster 1\nput a 1\ndefrag\n"}

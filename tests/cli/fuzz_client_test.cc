@@ -68,7 +68,7 @@ for member in endpoints[:1] + endpoints[1:] * 9:
 print(f'0 :ok :append "x"\n0 :invoke :get nil\n0 :ok :get "{read(member).decode()}"')
 )";
 
-TEST(ClientFuzz, ABlindRetryIsFound) {
+TEST(ClientFuzz, CatchesAClientWhoseBlindRetryAppliesAWriteTwice) {
   const std::string file = scratch("retry.py");
   ASSERT_TRUE(platform::write_file(file, kBlindRetry));
 

@@ -84,7 +84,7 @@ std::string explained_in(const std::string& page) {
 
 class HelpPage : public testing::TestWithParam<HelpRow> {};
 
-TEST_P(HelpPage, ExplainsAllThatTheCommandTakesAndHasAnExample) {
+TEST_P(HelpPage, ExplainsEveryArgumentOfTheCommandAndHasAnExample) {
   const std::string& command = GetParam().command;
 
   const Ran ran = orrery(command + " --help");

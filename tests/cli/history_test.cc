@@ -28,7 +28,7 @@ Ran judged(const std::string& lines, const std::string& flags = "") {
   return ran;
 }
 
-TEST(CheckHistory, AReadThatOverlapsAWriteMaySeeEither) {
+TEST(CheckHistory, AReadThatOverlapsAWriteMaySeeTheOldOrTheNewValue) {
   const Ran ran = judged(
       "0 :invoke :write 1\n1 :invoke :read nil\n1 :ok :read 1\n2 :invoke :read nil\n2 :ok :read 1\n"
       "0 :ok :write 1\n");
@@ -47,7 +47,7 @@ TEST(CheckHistory, AStaleReadIsReportedWithThePossibleValues) {
               HasSubstr("process 1 reads 1 (lines 5 to 6): the value could only have been 2"));
 }
 
-TEST(CheckHistory, AWriteWithoutAnAnswerMayComeLateOrNever) {
+TEST(CheckHistory, ATimedOutWriteMayTakeEffectLateButCannotBeUndone) {
   const std::string begin = "0 :invoke :write 1\n0 :info :write :timed-out\n1 :invoke :read nil\n";
   EXPECT_EQ(judged(begin + "1 :ok :read nil\n1 :invoke :read nil\n1 :ok :read 1\n").status, 0);
   EXPECT_EQ(judged(begin + "1 :ok :read 1\n1 :invoke :read nil\n1 :ok :read nil\n").status, 1);
@@ -77,7 +77,7 @@ TEST(CheckHistory, KeysAreCheckedIndependently) {
   std::filesystem::remove(file);
 }
 
-TEST(CheckHistory, ABudgetThatRunsOutLeavesAPartialAnswer) {
+TEST(CheckHistory, ReachingTheMemoryLimitIsReportedAsUndecided) {
   // Writes that all overlap, and a read that fits none of them: every order must be tried.
   std::string lines;
   for (int i = 0; i < 26; ++i) lines += text("{} :invoke :write {}\n", i, i);
@@ -115,7 +115,7 @@ TEST(CheckHistory, AnInvalidHistoryIsRefusedWithItsPosition) {
   EXPECT_THAT(other.err, HasSubstr("not a history of client operations"));
 }
 
-TEST(CheckHistory, PublicHistoriesHaveTheirVerdicts) {
+TEST(CheckHistory, PublicHistoriesGetTheirExpectedLinearizabilityVerdicts) {
   if (!platform::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
   std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
   for (std::string line; std::getline(expected, line);) {

@@ -118,7 +118,7 @@ TEST(LabProgram, ContinueReportsUnfinishedTasksAndTheRightAnswer) {
   EXPECT_EQ(done.out.find("Left undone"), std::string::npos) << done.out;
 }
 
-TEST(LabProgram, TaskAloneRepeatsTheTaskWithItsFirstNumbers) {
+TEST(LabProgram, TheTaskCommandRepeatsTheLabTaskWithItsOriginalNumbers) {
   const Ran ran = orrery("lab 13", "put cat 1\ntask\n");
   const std::size_t first = ran.out.find("Task: Make the key cat have create_revision ");
   ASSERT_NE(first, std::string::npos) << ran.out;
@@ -128,7 +128,7 @@ TEST(LabProgram, TaskAloneRepeatsTheTaskWithItsFirstNumbers) {
             "orrery: console:1:1: there is no lab task to work on; `orrery lab` lists the labs\n");
 }
 
-TEST(LabProgram, AQuestionSaysWhatItExpectsAndCanBeLeft) {
+TEST(LabProgram, AQuestionExplainsTheExpectedInputAndAcceptsQuit) {
   for (const char* how : {"lab", "play"}) {
     Terminal terminal(text("{} {} '{}/labs/04-log-repair'", kProgram, how, ORRERY_SOURCE_DIR));
     ASSERT_TRUE(terminal.shows("your choice"));
@@ -167,7 +167,7 @@ TEST(LabProgram, AViolatedInvariantIsReportedAtTheEndOfAScript) {
 }
 
 // A line that is typed before the prompt shows is echoed by the terminal, and Ctrl-C throws it away: each waits.
-TEST(LabProgram, CtrlCStopsWhatRunsAndKeepsTheRun) {
+TEST(LabProgram, CtrlCStopsTheRunningCommandAndKeepsTheClusterState) {
   Terminal terminal(kProgram + " console");
   ASSERT_TRUE(terminal.shows("Three members wait for your commands."));
   ASSERT_TRUE(terminal.shows("> "));
@@ -196,7 +196,7 @@ TEST(LabProgram, CtrlCStopsWhatRunsAndKeepsTheRun) {
   EXPECT_EQ(terminal.end(), 0);
 }
 
-TEST(LabProgram, CtrlCAlsoStopsTheRestOfTheLine) {
+TEST(LabProgram, CtrlCAlsoSkipsTheRemainingCommandsOnTheLine) {
   Terminal terminal(kProgram + " console");
   ASSERT_TRUE(terminal.shows("> "));
   terminal.type("always slow: count(members) == 3");
@@ -214,7 +214,7 @@ TEST(LabProgram, CtrlCAlsoStopsTheRestOfTheLine) {
 }
 
 // Ctrl-S blocks the terminal's output, so Ctrl-C finds the line editor in the middle of a write.
-TEST(LabProgram, CtrlCDuringAnEchoIsNoOutputError) {
+TEST(LabProgram, CtrlCDuringABlockedTerminalWriteCausesNoOutputError) {
   Terminal terminal(kProgram + " console");
   ASSERT_TRUE(terminal.shows("> "));
   terminal.press('y');

@@ -143,7 +143,7 @@ TEST(OpenMembers, AMemberThatAppliedDifferentEntriesHasDiverged) {
   EXPECT_THAT(ran.out, HasSubstr("| \"b\" | \"2\" at 3 | \"2\" at 3 | \"two\" at 3 |"));
 }
 
-TEST(OpenMembers, AFullStoreSaysThatTheClusterTakesNoWrites) {
+TEST(OpenMembers, AMemberOverItsQuotaIsReportedWithTheNospaceAlarmAndHowToDisarmIt) {
   const Directories found(
       "full", text("cluster 1 --quota-backend-bytes=100000\nsettle\nrepeat 9 put a {}\nrun "
                    "300ms\nput b 1\nrun 300ms\neject n1 @/n1\n",
@@ -157,7 +157,7 @@ TEST(OpenMembers, AFullStoreSaysThatTheClusterTakesNoWrites) {
   EXPECT_THAT(ran.out, HasSubstr("etcdctl alarm disarm"));
 }
 
-TEST(OpenMembers, ATornLogIsCutOffAndTheMemberStarts) {
+TEST(OpenMembers, ATornWalIsTruncatedAndTheMemberStarts) {
   const std::string value(3000, 'x');
   const Directories found("torn", text("cluster 1\nsettle\nput a 1\nput b {}\nrun 300ms\neject n1 "
                                        "@/n1\n",
@@ -176,7 +176,7 @@ TEST(OpenMembers, ATornLogIsCutOffAndTheMemberStarts) {
   EXPECT_THAT(ran.out, testing::EndsWith("\na\n1\n")) << ran.err;
 }
 
-TEST(OpenMembers, ADamagedPageKeepsOneMemberDownAndNotTheOthers) {
+TEST(OpenMembers, ACorruptBboltPageKeepsOnlyThatMemberDown) {
   const Directories found("page", std::string(kThree) + kEjectAll);
   const std::string db = found / "n2/member/snap/db";
   const auto size = static_cast<std::size_t>(fs::file_size(db));

@@ -36,7 +36,7 @@ class OddFiles : public testing::Test {
   platform::TempDirectory scratch_;
 };
 
-TEST_F(OddFiles, ASnapshotIsReadWithAndWithoutItsHashPackedOrNot) {
+TEST_F(OddFiles, ASnapshotIsReadWithOrWithoutItsHashGzippedOrNot) {
   ASSERT_EQ(orrery("console", text("cluster 1\nuntil leader != none\nput key treasure\nrun 300ms\n"
                                    "eject n1 {}\n",
                                    in("n1")))
@@ -56,7 +56,7 @@ TEST_F(OddFiles, ASnapshotIsReadWithAndWithoutItsHashPackedOrNot) {
   }
 }
 
-TEST_F(OddFiles, ALineThatHasNoEndIsRefusedWhenItIsTooLong) {
+TEST_F(OddFiles, AnUnterminatedInputLineOverTheLengthLimitIsRejected) {
   const Ran ran = orrery("console", std::string(20'000'000, 'a'));
 
   EXPECT_NE(ran.status, 0);

@@ -39,7 +39,7 @@ void hold(const std::vector<Line>& lines) {
   }
 }
 
-TEST(Pages, KeysAreWrittenReadAndDeleted) {
+TEST(Pages, EtcdDocsStylePutGetDelAndCompactCommandsWorkInTheConsole) {
   hold({{"export ETCDCTL_API=3", ""},
         {"etcdctl --endpoints=$ENDPOINTS put greeting \"Hello, etcd\"", "OK\n"},
         {"$ etcdctl get greeting\ngreeting\nHello, etcd", "greeting\nHello, etcd\n"},
@@ -59,7 +59,7 @@ TEST(Pages, KeysAreWrittenReadAndDeleted) {
         {"etcdctl get svc/1.2.3.4 --print-value-only", "{\"Addr\":\"1.2.3.4\"}\n"}});
 }
 
-TEST(Pages, ATransactionIsPastedWithWhatEtcdctlAsks) {
+TEST(Pages, AnEtcdDocsStyleInteractiveTxnCanBePastedWithItsPrompts) {
   hold({{"etcdctl put user1 bad", "OK\n"},
         {"etcdctl txn --interactive\n\ncompares:\nvalue(\"user1\") = \"bad\"\n\n"
          "success requests (get, put, delete):\ndel user1\nput user2 good\n\n"
@@ -69,7 +69,7 @@ TEST(Pages, ATransactionIsPastedWithWhatEtcdctlAsks) {
          "FAILURE\n\nOK\n"}});
 }
 
-TEST(Pages, AWatchIsAskedForItsProgress) {
+TEST(Pages, EtcdDocsStyleWatchAndProgressCommandsWorkInTheConsole) {
   hold({{"$ etcdctl watch -i", "watch KEY"},
         {"$ watch stock1", "named w1"},
         {"$ etcdctl put stock1 1000\nsettle", "PUT\nstock1\n1000\n"},
@@ -78,7 +78,7 @@ TEST(Pages, AWatchIsAskedForItsProgress) {
         {"etcdctl put stock2 20\nsettle", "PUT\nstock2\n20\n"}});
 }
 
-TEST(Pages, LeasesLocksAndElectionsAreHeld) {
+TEST(Pages, EtcdDocsStyleLeaseLockAndElectCommandsWorkInTheConsole) {
   hold({{"etcdctl --endpoints=$ENDPOINTS lease grant 300", "granted with TTL(300s)"},
         {"# lease 2be7547fbc6a5afa granted with TTL(300s)", ""},
         {"$ etcdctl lease timetolive --keys 694d5765fc71500b", "already expired"},

@@ -49,7 +49,7 @@ TEST(ShellSyntax, RedirectionsAndOperatorsAreHonored) {
   });
 }
 
-TEST(ShellSyntax, AContinuationOrAnOperatorWithoutSpacesIsNoRangeEnd) {
+TEST(ShellSyntax, ALineContinuationOrUnspacedOperatorIsNotParsedAsARangeEnd) {
   expect_outputs({
       {"del /a \\\n  --prefix\nprint leader.keys", "1\n1\n"},
       {"del \\\n  /a \\\n  --prefix\nprint leader.keys", "1\n1\n"},
@@ -127,7 +127,7 @@ TEST(ShellSyntax, AScriptRefusesShellSyntaxAndASavedScriptQuotesIt) {
   ::unlink(saved.c_str());
 }
 
-TEST(ShellSyntax, PrintedAdviceQuotesAFileNameAndTheConsoleOpensIt) {
+TEST(ShellSyntax, TheCommandThatShareSuggestsQuotesTheFileNameAndWorksWhenPasted) {
   const std::string script = scratch("Bob's $(run).crank");
   const std::string page = scratch("Bob's $(run).html");
   ASSERT_TRUE(platform::write_file(script, "cluster 1\nput a b\n"));
@@ -142,7 +142,7 @@ TEST(ShellSyntax, PrintedAdviceQuotesAFileNameAndTheConsoleOpensIt) {
   ::unlink(page.c_str());
 }
 
-TEST(EtcdLine, FlagsAreAppliedOrNamedAsIgnored) {
+TEST(EtcdLine, FlagsOfAPastedEtcdCommandAreAppliedOrReportedAsIgnored) {
   const std::string start =
       "ETCD_SNAPSHOT_COUNT=5 etcd --name a --quota-backend-bytes 65536 --election-timeout=2000 "
       "--initial-cluster a=http://x:1,b=http://y:1 > etcd.log 2>&1 &\n";
@@ -159,13 +159,13 @@ TEST(EtcdLine, FlagsAreAppliedOrNamedAsIgnored) {
   EXPECT_TRUE(late.out.ends_with("\n2\n"));
 }
 
-TEST(Prompt, AWatchRequiresALeaderLikeEtcdctls) {
+TEST(Prompt, AWatchIsCanceledWhenItsMemberHasNoLeaderAsInEtcdctl) {
   const Ran ran = typed_with_keys("watch /a --via=n1\npartition n1\nrun 10s\nprint w1.canceled");
   EXPECT_TRUE(mentions(ran.out, "watch was canceled (etcdserver: no leader)")) << ran.out;
   EXPECT_TRUE(ran.out.ends_with("true\n"));
 }
 
-TEST(Prompt, ATypoOnTheControlPipeDoesNotEndAPausedServer) {
+TEST(Prompt, ATypoInPipedConsoleInputDoesNotStopAPausedServer) {
   const Ran ran = orrery("serve --members 1 --listen-client-port 0 --paused --console",
                          "bogus\nprint 41 + 1\nquit\n");
   EXPECT_EQ(ran.status, 0);

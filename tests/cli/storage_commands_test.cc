@@ -33,7 +33,7 @@ class Ejected {
   std::string folder_;
 };
 
-TEST(Storage, AnEjectedDiskIsDumpedCheckedAndLoadedAgain) {
+TEST(Storage, AnExportedDataDirectoryCanBeDumpedCheckedAndLoadedAgain) {
   const Ejected ejected("ejected");
 
   const Ran logs = orrery("dump-logs " + (ejected / "n1"));
@@ -69,7 +69,7 @@ TEST(Storage, ALoadedDiskIsStoredInTheSavedRun) {
   EXPECT_EQ(replayed.status, 0) << replayed.err;
 }
 
-TEST(Storage, SnapshotsAreSavedAndRestoredWithoutAMember) {
+TEST(Storage, SnapshotsAreSavedAndRestoredWithoutARunningMember) {
   const Ejected ejected("snapshot");
   const std::string file = ejected / "backup.db";
 
@@ -113,7 +113,7 @@ TEST(Storage, FilesWithMemberDataAreReadableOnlyByTheOwner) {
   EXPECT_NE(others("plain"), 0U) << "a run of Orrery's own world is as any other file";
 }
 
-TEST(Storage, BadInputIsNamed) {
+TEST(Storage, ATruncatedDbAMissingPathAndANonEmptyDestinationAreErrors) {
   const Ejected ejected("bad");
   const std::string db = ejected / "n1/member/snap/db";
   std::string bytes = platform::read_file(db).value_or("");

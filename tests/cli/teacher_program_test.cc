@@ -39,7 +39,7 @@ TEST_F(Teacher, AStudentCopyIsAWorkingLabWithoutTheSolution) {
   EXPECT_EQ(platform::read_file(folder_ + "/given.zip").value_or("").substr(0, 2), "PK");
 }
 
-TEST_F(Teacher, ALabIsCheckedBeforeItIsHandedOut) {
+TEST_F(Teacher, TheLabCheckCommandPassesAValidLabAndRejectsAnUnknownOne) {
   const Ran good = orrery("lab check 1");
   EXPECT_EQ(good.status, 0) << good.err;
   EXPECT_TRUE(good.out.starts_with("  1  first-watch        4 parts, 9 points, ")) << good.out;
@@ -50,7 +50,7 @@ TEST_F(Teacher, ALabIsCheckedBeforeItIsHandedOut) {
 }
 
 // A terminal would obey some of it.
-TEST_F(Teacher, WhatAFunctionPrintsIsShownAsPlainText) {
+TEST_F(Teacher, TerminalEscapesPrintedByStudentCodeAreShownAsPlainText) {
   const std::string file = folder_ + "/search.cc";
   ASSERT_TRUE(
       platform::write_file(file,
@@ -90,7 +90,7 @@ TEST_F(Teacher, OneBadSubmissionDoesNotStopTheClassFromBeingGraded) {
   EXPECT_EQ(platform::read_file(folder_ + "/2.csv").value_or(""), csv);
 }
 
-TEST_F(Teacher, AClassThatWroteAFunctionIsGradedForItToo) {
+TEST_F(Teacher, ClassGradingAlsoScoresEachStudentsSubmittedFunction) {
   const std::string hand_ins = folder_ + "/hand-ins";
   const std::string lab = ORRERY_SOURCE_DIR "/labs/10-interval-tree/";
   fs::copy(lab + "key/search.cc", hand_ins + "/carla/search.cc");
@@ -110,7 +110,7 @@ TEST_F(Teacher, AClassThatWroteAFunctionIsGradedForItToo) {
   EXPECT_NE(ran.out.find("0/9"), std::string::npos) << ran.out;
 }
 
-TEST_F(Teacher, ARecordThatWasChangedByHandCountsForNothing) {
+TEST_F(Teacher, AHandEditedLabRecordScoresZero) {
   const std::string record = folder_ + "/hand-ins/anna.json";
   ASSERT_EQ(orrery("lab 1 --part 4 --record " + record,
                    "answer 2\nput hello world3 &\nuntil rev(n1) == 4\nmark here\n")
@@ -132,7 +132,7 @@ TEST_F(Teacher, ARecordThatWasChangedByHandCountsForNothing) {
 }
 
 // Neither edit changes the state that the commands lead to.
-TEST_F(Teacher, EditingAnAnswerOrRemovingShowMeEarnsNothing) {
+TEST_F(Teacher, EditingAnAnswerOrAShowMeCommandOutOfALabRecordScoresZero) {
   const std::vector<std::array<std::string, 3>> edits{
       {"answer 1\nput hello world1\nsettle\n", "answer 1) ", "answer 3\\u000aanswer 1) "},
       {"answer 3\nshow me\nagain\nput hello world1\nsettle\n", "show me", "show members"}};
@@ -151,7 +151,7 @@ TEST_F(Teacher, EditingAnAnswerOrRemovingShowMeEarnsNothing) {
   }
 }
 
-TEST_F(Teacher, EveryOutputHasTheTotalOfRecordAndProgram) {
+TEST_F(Teacher, EveryGradeExportHasTheCombinedScoreOfLabRecordAndProgram) {
   const std::string anna = folder_ + "/all/Anna Smith_12_assignsubmission_file";
   fs::create_directories(anna);
   fs::copy(ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py", anna);
@@ -177,7 +177,7 @@ TEST_F(Teacher, EveryOutputHasTheTotalOfRecordAndProgram) {
   EXPECT_TRUE(has("/d", text("\n  \"score\": {},", total.str(1))));
 }
 
-TEST_F(Teacher, AStarterRepositoryIsGradedByItsWorkflowsCommand) {
+TEST_F(Teacher, AStarterRepositoryIsGradedByTheCommandInItsGitHubWorkflow) {
   const std::string repository = folder_ + "/submission";
   ASSERT_EQ(orrery("lab starter 1 " + repository + " --github uni/orrery@v1").status, 0);
   const std::string workflow =

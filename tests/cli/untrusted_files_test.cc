@@ -173,7 +173,7 @@ TEST_F(UntrustedFiles, GradingAClassStartsNoProgram) {
   EXPECT_FALSE(platform::names_in(root() + "out/back").empty());
 }
 
-TEST_F(UntrustedFiles, AScriptStillLoadsWhatItWroteAndWhatBelongsToIt) {
+TEST_F(UntrustedFiles, AnUntrustedScriptCanLoadItsOwnOutputAndIncludeASiblingScript) {
   write("sent/setup.crank", "cluster 1\nput kept 1\nrun 500ms\n");
   write("sent/own.crank",
         "include setup.crank\neject n1 old\nput lost 1\ncrash n1\nload n1 old\nrun 3s\n"
@@ -183,7 +183,7 @@ TEST_F(UntrustedFiles, AScriptStillLoadsWhatItWroteAndWhatBelongsToIt) {
   EXPECT_THAT(ran.out, HasSubstr("kept"));
 }
 
-TEST_F(UntrustedFiles, TypedCommandsAndPlayedScriptsKeepTheirCapabilities) {
+TEST_F(UntrustedFiles, TypedCommandsAndThePlayCommandMayAccessFilesAndStartPrograms) {
   EXPECT_EQ(as("reader", "play sent/writes.crank").status, 0);
   EXPECT_THAT(platform::read_file(work() + "notes.txt").value_or(""),
               testing::StartsWith("orrery "));
@@ -192,7 +192,7 @@ TEST_F(UntrustedFiles, TypedCommandsAndPlayedScriptsKeepTheirCapabilities) {
   EXPECT_TRUE(has_started());
 }
 
-TEST_F(UntrustedFiles, TrustGrantsEverything) {
+TEST_F(UntrustedFiles, TheTrustFlagAllowsStartingProgramsAndWritingFiles) {
   EXPECT_EQ(as("reader", "console --trust sent/run.orrery", "crash n1\nrestart n1\n").status, 0);
   EXPECT_TRUE(has_started());
   harmless("console sent/run.orrery", "crash n1\nrestart n1\n");
@@ -200,13 +200,13 @@ TEST_F(UntrustedFiles, TrustGrantsEverything) {
   EXPECT_TRUE(platform::file_exists(work() + "s.db"));
 }
 
-TEST_F(UntrustedFiles, TheUsersOwnRunContinuesWithoutAQuestion) {
+TEST_F(UntrustedFiles, ARunSavedByTheSameUserStartsItsProgramWithoutConfirmation) {
   EXPECT_EQ(as("sender", "console sent/run.orrery", "crash n1\nrestart n1\n").status, 0);
   EXPECT_TRUE(has_started());
 }
 
 // Another directory's `./node` is not the one that the user has run.
-TEST_F(UntrustedFiles, ARelativeProgramIsTheUsersOwnOnlyInItsDirectory) {
+TEST_F(UntrustedFiles, AProgramWithARelativePathIsTrustedOnlyInTheDirectoryWhereTheUserRanIt) {
   ASSERT_EQ(as("reader", "console", "cluster 3 --program ./node\nsave own.orrery\n").status, 0);
   EXPECT_EQ(as("reader", "console own.orrery", "crash n1\nrestart n1\n").status, 0);
   std::filesystem::rename(root() + "work", root() + "moved");
@@ -231,7 +231,7 @@ TEST_F(UntrustedFiles, ASubmissionsLinksAndShimsReachNothingOutsideIt) {
   harmless("console", "cluster 1 --program mine/shims/python3\n");
 }
 
-TEST_F(UntrustedFiles, AnAnonymizedPageIsCheckedBeforeItIsWritten) {
+TEST_F(UntrustedFiles, AnAnonymizedHtmlPageIsNotWrittenIfItsTitleWouldLeakAValue) {
   write("hunter2-password.crank", "cluster 1\nput db hunter2-password\n");
   const std::string share = "share hunter2-password.crank --anonymize --text --page ../out/a.html";
   const Ran titled = harmless(share + " --title 'lost: hunter2-password'");

@@ -73,7 +73,7 @@ std::string with_every_page_free(std::string db) {
   return db + sha256(db);
 }
 
-TEST_F(Verdicts, ABackupWithACorruptFreelistIsNotSound) {
+TEST_F(Verdicts, ASnapshotWithACorruptFreelistFailsStatusOpenAndCheckDb) {
   const std::string good = snapshot("v3.6.4");
   const std::string bad = file("bad.db", with_every_page_free(bytes_of("v3.6.4.db")));
 
@@ -85,14 +85,14 @@ TEST_F(Verdicts, ABackupWithACorruptFreelistIsNotSound) {
   }
 }
 
-TEST_F(Verdicts, SnapshotStatusCountsKeysAsTheFilesReleaseDoes) {
+TEST_F(Verdicts, SnapshotStatusCountsKeysLikeTheEtcdReleaseThatWroteTheFile) {
   EXPECT_THAT(orrery("snapshot status --json " + snapshot("v3.6.4")).out,
               HasSubstr("\"totalKey\":1,"));
   EXPECT_THAT(orrery("snapshot status --json " + snapshot("v3.5.16")).out,
               Not(HasSubstr("\"totalKey\":1,")));
 }
 
-TEST_F(Verdicts, HalfAScriptIsNotExportedAsAWholeRun) {
+TEST_F(Verdicts, ExportingAScriptThatStopsEarlyFailsAndWritesNoFileOrWarnsOfPartialOutput) {
   const std::string broken = file("a.crank", "cluster 1\nput a 1\ninclude missing.crank\n");
   const std::string failing = file("b.crank", "cluster 1\nput a 1\nexpect rev(n1) == 9\nput b 2\n");
 
@@ -113,7 +113,7 @@ TEST_F(Verdicts, HalfAScriptIsNotExportedAsAWholeRun) {
   }
 }
 
-TEST_F(Verdicts, CheckingNothingIsInconclusive) {
+TEST_F(Verdicts, ACheckWithEmptyOrIncompleteInputExitsAsInconclusive) {
   const std::string empty = file("empty.txt", "");
   const std::string faults = file("faults.edn", "{:process :nemesis, :type :info, :f :start}\n");
   const std::string shard =
@@ -126,7 +126,7 @@ TEST_F(Verdicts, CheckingNothingIsInconclusive) {
   }
 }
 
-TEST_F(Verdicts, AClientThatDiesOrWritesNothingHasNotPassed) {
+TEST_F(Verdicts, FuzzingDoesNotPassAClientThatFailsOrWritesNoKey) {
   const std::string history = file("history", "0 :invoke :write 1\n0 :ok :write 1\n");
   const std::string fuzz = text("fuzz --members 1 --save {} --client ", in("found"));
 
@@ -151,7 +151,7 @@ TEST_F(Verdicts, OutputThatCannotBeWrittenIsAnError) {
   }
 }
 
-TEST_F(Verdicts, AWrongDestinationIsRefusedBeforeAnyWork) {
+TEST_F(Verdicts, AnUnwritableOutputPathIsRejectedBeforeAnyWork) {
   const std::string script = file("a.crank", "cluster 1\nput a 1\n");
   for (const std::string& command :
        {"play " + script + " --save", "export " + script + " keys --to",
@@ -192,7 +192,7 @@ TEST_F(Verdicts, AClassReportNeverReplacesASubmission) {
   EXPECT_EQ(orrery(grade + file("grades.csv", "old")).status, 0);
 }
 
-TEST_F(Verdicts, SavingWritesThroughLinksAndIntoStreams) {
+TEST_F(Verdicts, SavingWritesThroughSymlinksAndToDevStdout) {
   const std::string script = file("a.crank", "cluster 1\nput a 1\n");
   std::filesystem::create_symlink("real.orrery", in("link.orrery"));
 
@@ -213,7 +213,7 @@ TEST_F(Verdicts, ALinkInsideAnOutputFolderIsReplacedAndNotFollowed) {
 }
 
 // The pipe stays open, so only the signal can end the session.
-TEST_F(Verdicts, AHangupKeepsTheLabsRecordAndRun) {
+TEST_F(Verdicts, SighupStillSavesTheLabRecordAndTheRunFile) {
   const std::string session = file("session.sh", text(R"(cd '{}' && mkfifo typed
 '{}' lab '{}/labs/01-first-watch' --record mine.json --save mine.orrery <typed >out &
 exec 3>typed
@@ -231,7 +231,7 @@ test $? = 129
   EXPECT_THAT(bytes_of("mine.orrery"), HasSubstr("put kept yes"));
 }
 
-TEST_F(Verdicts, BinaryKeysAndValuesLeaveOutputsValidText) {
+TEST_F(Verdicts, BinaryKeysAndValuesAreEscapedInCsvAndHtmlOutput) {
   const std::string script = file("a.crank", "cluster 1\nput \"k\\xff\" \"\\x00\\x1b\\\\\"\n");
 
   EXPECT_THAT(orrery("export " + script + " keys").out,

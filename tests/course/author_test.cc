@@ -65,7 +65,7 @@ TEST_F(Author, ANewLabPassesTheLabCheck) {
   EXPECT_EQ(*make_lab("second"), "labs/31-second");
 }
 
-TEST_F(Author, AnOwnLabDoesNotHideTheBuiltInOnes) {
+TEST_F(Author, ACustomLabDoesNotHideTheBuiltInLabs) {
   EXPECT_EQ(all_labs().size(), 30U);
   EXPECT_EQ(find_lab("30")->name, "first-try");
   // Release 0.1 numbered own labs from 1.
@@ -187,7 +187,7 @@ TEST_F(Author, AStudentCopyDoesNotRevealTheRightChoice) {
 }
 
 // units: bytes
-TEST(Zip, GivesItsFilesBack) {
+TEST(Zip, FilesRoundTripThroughAnArchiveWithUtf8Names) {
   const NamedFiles files{{"lab.md", "# Lab 1"}, {"J\u00f6rg/vote.cc", "int one();"}, {"empty", ""}};
   const platform::TempDirectory scratch;
   const std::string zip = scratch.folder() + "/lab.zip";
@@ -218,7 +218,7 @@ TEST_F(Author, AnOldRecordIsUsedUntilThereIsANewOne) {
   EXPECT_EQ(told, "");
 }
 
-TEST_F(Author, ARecordKeepsAllLabsAndADamagedOneIsPutAside) {
+TEST_F(Author, AProgressFileKeepsEveryLabAndIsRenamedWhenDamaged) {
   std::string told;
   for (const std::string lab : {"first-watch", "first"}) {
     auto record = LabRecord::open_own("course.json", lab, told);
@@ -247,7 +247,7 @@ TEST_F(Author, ARecordKeepsAllLabsAndADamagedOneIsPutAside) {
   EXPECT_EQ(*platform::read_file("course.json.damaged"), "{\"first 1 li");
 }
 
-TEST(Cohort, WhatStudentsWroteStaysText) {
+TEST(Cohort, StudentTextIsEscapedInCsvAndHtmlReports) {
   CohortRow row{.name = "=HYPERLINK(\"x\")",
                 .student = "@anna",
                 .trouble = {},
@@ -269,7 +269,7 @@ TEST(Cohort, WhatStudentsWroteStaysText) {
   EXPECT_NE(html_of("<b>", {row}).find("<h1>&lt;b&gt;</h1>"), std::string::npos);
 }
 
-TEST(Cohort, ACellSaysWhetherAPartWasDoneWholeHalfOrNotAtAll) {
+TEST(Cohort, AnHtmlReportCellIsStyledByFullPartialOrZeroPoints) {
   CohortRow row{.name = "anna", .student = {}, .trouble = {}, .parts = {}};
   for (const std::size_t points : {2U, 1U, 0U}) row.parts.push_back({.points = points, .most = 2});
 

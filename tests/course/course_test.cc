@@ -77,7 +77,7 @@ INSTANTIATE_TEST_SUITE_P(Labs, EachLab, testing::ValuesIn(lab_folders()), [](con
   return name;
 });
 
-TEST(LabProgress, APartCanBeginAgainAndNothingDoneIsLost) {
+TEST(LabProgress, RestartingAPartResetsTheClusterAndKeepsTheEarlierAttemptAsABranch) {
   LabProgress course = open_course(kHere + "/labs/01-first-watch");
   ASSERT_TRUE(course.begin(2, unseen));
   const Digest beginning = course.session().interpreter().world().digest();
@@ -144,7 +144,7 @@ TEST(LabProgress, AGoalThatHeldBeforeTheTaskDoesNotCount) {
   EXPECT_TRUE(course.is_reached()) << "a deed of one's own in the past counts";
 }
 
-TEST(LabProgress, AnAnswerStaysWhenThePartBeginsAgain) {
+TEST(LabProgress, AnAnswerIsKeptWhenThePartIsRestarted) {
   const std::string file = testing::TempDir() + "orrery-answer.crank";
   ASSERT_TRUE(
       platform::write_file(file, "cluster 1\nask Who leads?\n+ n1\n- nobody\n\ntask Look.\n"));
@@ -161,7 +161,7 @@ TEST(LabProgress, AnAnswerStaysWhenThePartBeginsAgain) {
 }
 
 // Whatever the student has done: the script's own world goes on.
-TEST(LabProgress, ThePartsFollowTheScriptFromWhereverOneBegins) {
+TEST(LabProgress, APartStartsFromTheSameStateWhateverTheStudentDidBefore) {
   LabProgress straight = open_course(kHere + "/labs/02-crash-and-cut");
   ASSERT_TRUE(straight.begin(1, unseen));
   const Digest second = straight.session().interpreter().world().digest();

@@ -135,7 +135,7 @@ std::size_t every(std::size_t usual) {
 
 class EveryFeature : public testing::TestWithParam<server::Version> {};
 
-TEST_P(EveryFeature, SurvivesACrashOfAnyMemberAfterAnyStep) {
+TEST_P(EveryFeature, ARunUsingEveryFeatureSurvivesACrashOfAnyMemberAtSampledSteps) {
   const Script script = every_feature(GetParam());
   EXPECT_GE(script.line().position(), 500U);
   SweepOptions options;

@@ -94,7 +94,7 @@ TEST(Grade, OnlyWaitingEarnsNoPointsInAnyLab) {
   }
 }
 
-TEST(Grade, ALostPointIsASentenceWithNumbersAndAStepToLookAt) {
+TEST(Grade, ALostPointIsExplainedWithTheActualValuesAndTheRelevantStep) {
   const Grade wrong = graded(with("answer 3", "answer 1"));
   EXPECT_EQ(wrong.points() + 1, wrong.most()) << points_of(wrong);
   EXPECT_NE(wrong.parts[0].lost[0].why.find(
@@ -113,7 +113,7 @@ TEST(Grade, ALostPointIsASentenceWithNumbersAndAStepToLookAt) {
 }
 
 // Students keep playing after a task is done.
-TEST(Grade, ATaskThatWasDoneStaysDone) {
+TEST(Grade, CommandsAfterACompletedTaskDoNotCostPoints) {
   for (const char* more : {"settle\nput hello world9\n", "crash n1\n", "again\n", "cluster 1\n"}) {
     const Grade grade = graded(
         with("until leader.commit == 6\n", std::string("until leader.commit == 6\n") + more));

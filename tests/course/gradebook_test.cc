@@ -153,7 +153,7 @@ TEST_F(HandIns, ArchivesInArchivesAreOpened) {
   EXPECT_EQ(found(), expected) << "in a folder, too";
 }
 
-TEST_F(HandIns, WhatIsDamagedInAnArchiveIsNamedAndTheRestCounts) {
+TEST_F(HandIns, ADamagedFileInAnArchiveIsReportedAndTheOthersAreStillRead) {
   std::string all = zip_of({{"anna/course.json", std::string(kRecord)},
                             {"ben/course.json", std::string(kRecord)},
                             {"ben/vote.cc", "int damaged;"}});
@@ -192,7 +192,7 @@ TEST_F(HandIns, AWrapperFolderIsNotTakenForAStudent) {
   EXPECT_NE(found("nothing").find("expected a directory or archive"), std::string::npos);
 }
 
-TEST_F(HandIns, IliasNamesMayHaveAnyLetters) {
+TEST_F(HandIns, StudentsAreParsedFromIliasFolderNamesEvenWithMangledLetters) {
   const std::string in = "VS_WS26_Blatt_12/Abgaben/";
   EXPECT_EQ(students_of({in + "Y__lmaz_Ali_ayilmaz_346/course.json",
                          in + "Petrovi___Ana_ap_348/my_first_lab_11/course.json",
@@ -219,7 +219,7 @@ TEST_F(HandIns, ANameThatResemblesAnLmsPatternMergesNoStudents) {
             "anna#12, ben#13");
 }
 
-TEST_F(HandIns, CanvasNumbersAreToldApartByTheOtherFiles) {
+TEST_F(HandIns, AmbiguousNumbersInACanvasFileNameAreResolvedUsingTheOtherFiles) {
   EXPECT_EQ(students_of({"owls_3_5120_88001_course.json", "li_5121_88002_1_course.json",
                          "roe_5122_88003_course.json"}),
             "li#5121, owls_3#5120, roe#5122");
@@ -233,7 +233,7 @@ TEST_F(HandIns, ACanvasTextEntryIsReadWithoutItsHeading) {
   EXPECT_EQ(found(), "anna: 1 0\n");
 }
 
-TEST_F(HandIns, AFolderThatHoldsAGroupIsSplit) {
+TEST_F(HandIns, AFolderWithSeveralStudentsRecordsIsSplitIntoOneSubmissionEach) {
   EXPECT_EQ(students_of({"monday/anna.json", "monday/ben/course.json", "friday/carla.json"}),
             "friday/carla, monday/anna, monday/ben");
   EXPECT_EQ(students_of({"anna-ben/anna.json", "anna-ben/ben.json", "dora/course.json"}),
@@ -260,7 +260,7 @@ TEST_F(HandIns, RecordsOfTwoStudentsAreNeverMerged) {
   EXPECT_EQ(all->students[1].owner.name, "Owls (ben)");
 }
 
-TEST_F(HandIns, ProgramsAreFoundHoweverTheyWereUploaded) {
+TEST_F(HandIns, AProgramIsCollectedFromAZipOrFromSeparatelyUploadedFiles) {
   const NamedFiles program{{"mine/start", "python3 node.py\n"}, {"mine/node.py", "pass\n"}};
   write("all.zip", zip_of({{"anna_12_900_mine.zip", zip_of(program)},
                            {"ben_13_901_start-1.txt", "python3 node.py\n"},
@@ -347,7 +347,7 @@ TEST(Gradebook, WarnsOfRowsThatAnImportCouldGiveToTheWrongStudent) {
   EXPECT_EQ(moodle_gradebook(rows, std::vector<Owner>(3)).left_out.size(), 3U);
 }
 
-TEST(TestReports, KeepAStudentsOutputAsText) {
+TEST(TestReports, GradescopeAndJUnitReportsListEachCheckAndEscapeStudentOutput) {
   CohortRow one = row("<anna>", "", 2, "");
   one.parts.push_back({.function = "program",
                        .points = 1,
@@ -366,7 +366,7 @@ TEST(TestReports, KeepAStudentsOutputAsText) {
   EXPECT_NE(xml.find(">it said \ufffd]]&#62;\ufffd</failure>"), std::string::npos) << xml;
 }
 
-TEST(Plagiarism, AreReportedOncePerGroup) {
+TEST(Plagiarism, SimilarSubmissionsAreReportedOncePerGroup) {
   std::string own;
   for (int i = 0; i < 8; ++i) own += text("put my-{} 1\n", i);
   std::vector<CohortRow> rows;

@@ -52,7 +52,7 @@ Told tell(ScriptPlayer& play) {
   return told;
 }
 
-TEST(Narration, OnATerminalHelpAndWhyBreakBetweenWords) {
+TEST(Narration, OnATerminalTheHelpAndWhyCommandsWrapAtWordBoundaries) {
   ScriptPlayer play = play_text("cluster 1\nsettle\nhelp\nwhy\n");
   std::size_t broken = 0;
   while (!play.done()) {
@@ -106,7 +106,7 @@ TEST(Labs, EachPlaysToItsEnd) {
   }
 }
 
-TEST(FirstWatch, PrintsTheTwoEventsAndThenTheLiveOne) {
+TEST(FirstWatch, TheLabPrintsTwoHistoricalWatchEventsAndThenTheLiveOne) {
   ScriptPlayer play = open(kRoot + "/labs/01-first-watch/scenario.crank");
 
   const Told told = tell(play);
@@ -119,7 +119,7 @@ TEST(FirstWatch, PrintsTheTwoEventsAndThenTheLiveOne) {
   EXPECT_EQ(told.output.find("aGVsbG8="), std::string::npos) << "no JSON on the first day";
 }
 
-TEST(FirstWatch, SavedTwiceIsTheSameFileAndReplays) {
+TEST(FirstWatch, TwoRunsOfTheLabSaveIdenticalFilesThatReplay) {
   const auto saved = [] {
     ScriptPlayer play = open(kRoot + "/labs/01-first-watch/scenario.crank");
     tell(play);
@@ -144,7 +144,7 @@ TEST(ScriptPlayer, EndsAtTheFirstErrorWithItsPosition) {
   EXPECT_EQ(told.output, "");
 }
 
-TEST(ScriptPlayer, ComparesTheOutputOfABlock) {
+TEST(ScriptPlayer, OutputThatDiffersFromABlocksExpectedOutputIsAnError) {
   ScriptPlayer good = play_text("cluster 3\nput a b\nget a\n----\nOK\na\nb\n");
   EXPECT_FALSE(tell(good).error);
 
@@ -160,7 +160,7 @@ TEST(ScriptPlayer, EachBlockExpectsItsOwnOutput) {
   EXPECT_EQ(play.held(), 2U);
 }
 
-TEST(ScriptPlayer, RewriteTakesOverWhatIsPrintedUnlessACommandFails) {
+TEST(ScriptPlayer, RewriteUpdatesTheExpectedOutputUnlessACommandFails) {
   const auto rewritten = [](std::string_view text) {
     return rewrite(*script::read_script("t.crank", text));
   };
@@ -173,7 +173,7 @@ TEST(ScriptPlayer, RewriteTakesOverWhatIsPrintedUnlessACommandFails) {
   EXPECT_TRUE(bad.error().detail.starts_with("t.crank:2:1: ")) << bad.error().detail;
 }
 
-TEST(ScriptPlayer, SavesAndLoadsFiles) {
+TEST(ScriptPlayer, TheSaveAndLoadCommandsRoundTripARunAndAMissingFileIsAnError) {
   const std::string file = testing::TempDir() + "orrery-lab-test.orrery";
   ScriptPlayer play =
       play_text(text("cluster 3 --seed 4\nput a b\nsettle\nsave {0}\ncluster 1\nload {0}\n"
@@ -226,7 +226,7 @@ TEST(Narration, AKeyEventIsExplainedOnlyTheFirstTwoTimes) {
             "    n1 leads.\n");
 }
 
-TEST(Narration, QuestionsShowTheirAnswer) {
+TEST(Narration, AQuestionListsItsChoicesAndItsFeedbackNamesTheCorrectOne) {
   const script::Ask ask{
       .question = "Which?", .choices = {"this", "that"}, .right = 2, .explanation = "Because."};
   const OutputFormat plain;

@@ -91,7 +91,7 @@ void expect_focus_exists(LabProgress& course) {
   EXPECT_FALSE(course.session().execute(*script::parse_command_text("", line), line).error) << line;
 }
 
-TEST_P(LabText, EveryPartHasAFocusAndNeedsFewPressesOfStep) {
+TEST_P(LabText, EveryPartHasAValidInitialViewAndNeedsFewPressesOfStep) {
   LabProgress course = *LabProgress::open(lab_.folder);
   const ScriptPlayer play = *ScriptPlayer::open(lab_.scenario());
   const auto commands = commands_of(play.script());
@@ -134,7 +134,7 @@ TEST(LabReview, JoinsWrappedLinesAndDropsMarkup) {
   EXPECT_TRUE(review_in("# Lab\n\n## Part 1: a put\n").empty());
 }
 
-TEST(LabFocus, IsReadFromTheScript) {
+TEST(LabFocus, APartsInitialViewIsReadFromTheLabScript) {
   const LabProgress course = *LabProgress::open(ORRERY_SOURCE_DIR "/labs/05-commit-rule");
   EXPECT_EQ(course.parts()[1].focus,
             (LabInitialView{.view = "raft-logs", .member = 1, .entry = 7}));
@@ -142,7 +142,7 @@ TEST(LabFocus, IsReadFromTheScript) {
             LabInitialView());
 }
 
-TEST(LabFocus, RejectsWhatNoViewCouldShow) {
+TEST(LabFocus, TheFocusCommandRejectsUnknownViewsAndInvalidSelections) {
   for (const char* line :
        {"focus logs", "focus raft-logs --entry=7", "focus revisions n1 --revision=3",
         "focus watchers n1 --entry=1 --watcher=s1/0"}) {

@@ -81,7 +81,7 @@ class MissingRule : public testing::TestWithParam<PoolRule> {
   LabProgress course_ = LabProgress::open(kMissingRuleLab, GetParam().student).value();
 };
 
-TEST_P(MissingRule, OnlyTheRightNameEarnsAllPoints) {
+TEST_P(MissingRule, FullPointsRequireNamingTheSafetyRuleThatIsOff) {
   ASSERT_TRUE(course_.begin(kHiddenPart, [](const LabScene&) {}));
   const auto rule = server::parse_safety_rule(GetParam().name);
   ASSERT_TRUE(course_.session().interpreter().world().ever_omitted_rules().has(rule.value()));
@@ -99,7 +99,7 @@ TEST_P(MissingRule, OnlyTheRightNameEarnsAllPoints) {
   EXPECT_EQ(wrong.points() + 1, right.most());
 }
 
-TEST_P(MissingRule, NoDisplayNamesTheRule) {
+TEST_P(MissingRule, NoOutputRevealsWhichSafetyRuleIsOff) {
   std::string seen;
   ASSERT_TRUE(course_.begin(kHiddenPart, [&](const LabScene& scene) {
     seen += narrate(scene, OutputFormat());
@@ -121,7 +121,7 @@ INSTANTIATE_TEST_SUITE_P(Pool, MissingRule, testing::ValuesIn(kRulePool),
                          [](const auto& one) { return std::string(one.param.name); });
 
 // A condition and an action are traced differently, so one rule of each kind is tried.
-TEST(HiddenRule, WhyShowsAnIgnoredConditionOnlyIfTheRuleIsVisible) {
+TEST(HiddenRule, TheWhyCommandMentionsADisabledSafetyRuleOnlyIfItIsNotHidden) {
   for (const std::string rule : {"skip_applied_entries", "commit_quorum"}) {
     for (const bool is_hidden : {true, false}) {
       LabProgress course = LabProgress::open(kMissingRuleLab).value();
@@ -141,7 +141,7 @@ TEST(HiddenRule, WhyShowsAnIgnoredConditionOnlyIfTheRuleIsVisible) {
   }
 }
 
-TEST(HiddenRule, IsCutFromAQuietClusterLineOnly) {
+TEST(HiddenRule, DisabledRuleNamesAreMaskedOnlyInAClusterCommandPrefixedWithQuietly) {
   EXPECT_EQ(script::with_rules_hidden("quietly cluster 3 --without a,b --seed 2"),
             "quietly cluster 3 --without (hidden) --seed 2");
   EXPECT_EQ(script::with_rules_hidden("quietly cluster --without=a"),

@@ -28,7 +28,7 @@ TEST(Questions, AreNumberedWithoutAGapAndEndWithAQuestionMark) {
   }
 }
 
-TEST(Questions, AreFoundByNumberNameAndWords) {
+TEST(Questions, CanBeLookedUpByNumberNameOrPartOfTheirText) {
   const auto all = questions();
   for (const char* wanted : {"1", "two-leaders", "Can there be two leaders?", "TWO leaders"}) {
     const auto found = find_question(wanted, all);
@@ -42,7 +42,7 @@ TEST(Questions, AreFoundByNumberNameAndWords) {
 }
 
 // Each expects what it says, so one that plays to its end has told the truth.
-TEST(Questions, EachIsAnsweredAndMarksTheMomentThatMatters) {
+TEST(Questions, EveryQuestionsScriptMeetsItsExpectationsAndMarksItsKeyStep) {
   const auto all = questions();
   const auto folder =
       std::filesystem::temp_directory_path() / text("orrery-questions-{}", ::getpid());

@@ -84,7 +84,7 @@ TEST(RaftGrader, TheFuzzerReordersMessagesToo) {
   EXPECT_GE(reordered, 3);
 }
 
-TEST(RaftGrader, EachSearchKeepsTheFaultsOfTheEarlierLabs) {
+TEST(RaftGrader, EachLabsFuzzingIncludesTheFaultsOfTheEarlierLabs) {
   const auto faults_of = [](const FuzzPlan& plan) {
     return std::vector<bool>{plan.lost > 0,       plan.late > 0,      plan.power_cuts > 0,
                              plan.duplicated > 0, plan.reordered > 0, plan.reads,
@@ -101,7 +101,7 @@ TEST(RaftGrader, EachSearchKeepsTheFaultsOfTheEarlierLabs) {
   EXPECT_THAT(earlier, testing::Each(true));
 }
 
-TEST(RaftGrader, EachLabListsItsRulesAsTheGraderWordsThem) {
+TEST(RaftGrader, EachLabsTextListsTheGradersRulesAndPointsVerbatim) {
   int labs = 0;
   for (const Lab& lab : all_labs()) {
     const Stage* stage = find_stage(lab.number);
@@ -118,7 +118,7 @@ TEST(RaftGrader, EachLabListsItsRulesAsTheGraderWordsThem) {
 }
 
 // The leader cannot back up past its snapshot, so it must send the snapshot instead of the same request again.
-TEST(RaftGrader, TheReferenceRepairsAConflictAtTheLastIndexOfItsSnapshot) {
+TEST(RaftGrader, TheReferenceSolutionSendsASnapshotForAConflictAtTheSnapshotIndex) {
   const orrery::node_runner::NodeProcessPool pool;
   const std::string program = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py'";
   Scenario s(config_for(program, 3, 1, 6'000), pool.programs(), {});

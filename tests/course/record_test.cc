@@ -183,7 +183,7 @@ TEST_F(Records, TheBestAttemptIsKept) {
 }
 
 // The question in one attempt, the task in another.
-TEST_F(Records, WhatWasRightInAnyAttemptCounts) {
+TEST_F(Records, PointsEarnedInDifferentAttemptsAtAPartAddUp) {
   LabRecord mine = record();
   mine.begin(3);
   for (const char* line : {"answer 1", "put hello world3 &", "until rev(n1) == 4"}) mine.add(line);
@@ -200,7 +200,7 @@ TEST_F(Records, WhatWasRightInAnyAttemptCounts) {
 }
 
 // This holds however many attempts follow, and whatever they do.
-TEST_F(Records, AShortAttemptThatWasRightOutlivesLongOnes) {
+TEST_F(Records, AShortCorrectAttemptKeepsItsPointsAfterManyLongerWrongOnes) {
   LabRecord mine = record();
   mine.begin(1);
   for (const char* line : {"answer 2", "put hello world2 --via=n1 &", "until leader.commit == 6"}) {
@@ -242,7 +242,7 @@ TEST_F(Records, Format1LosesNothingWhenRewritten) {
   EXPECT_EQ(record().part(3).tried, 2U);
 }
 
-TEST_F(Records, AreReadAsTheyWereWrittenInBothForms) {
+TEST_F(Records, RoundTripThroughBothTheJsonAndScriptFormats) {
   PartRecords parts;
   for (const char* line : {"put a \"# Part 9\"", "step 1"}) {
     LabRecord one;
@@ -268,7 +268,7 @@ TEST_F(Records, AreReadAsTheyWereWrittenInBothForms) {
 }
 
 // Blanks that don't break, and blanks around: a record that was pasted somewhere is the same record.
-TEST_F(Records, AreReadAsEditorsAndWebPagesLeaveThem) {
+TEST_F(Records, AreStillReadWithNonBreakingSpacesAndSurroundingWhitespace) {
   PartRecords parts;
   LabRecord one;
   one.begin(0, "anna");

@@ -99,7 +99,7 @@ TEST_F(Revealed, ATypedAnswerIsComparedWithTheExpressionsValue) {
   EXPECT_EQ(wrong.lost.front().why, "\"Who leads?\" The answer is \"n1\", not \"n2\". ");
 }
 
-TEST_F(Revealed, TwoRightChoicesAreAMistakeOfTheLab) {
+TEST_F(Revealed, AQuestionWithTwoCorrectChoicesIsALabError) {
   LabProgress lab = course(world() + "ask What?\n* this | true\n* that | true\n\nreveal\n");
   const auto begun = lab.begin(0, [](const LabScene&) {});
   ASSERT_FALSE(begun);
@@ -138,7 +138,7 @@ TEST_F(Revealed, StayingWithinALimitEarnsAPoint) {
 }
 
 // Until n1 is gone for a moment too long, its entry could still reach the others.
-TEST_F(Revealed, BlameFindsTheStepThatDecided) {
+TEST_F(Revealed, TheBlameCommandAsksForTheStepThatMadeALostWriteInevitable) {
   const std::string run = world() +
                           "hold n1->n2 MsgApp\nhold n1->n3 MsgApp\nput a 1 &\nrun 20ms\n"
                           "crash n1\nuntil leader != none and leader != n1 within 9s\n"

@@ -20,7 +20,7 @@
 namespace orrery::course::code {
 namespace {
 
-TEST(Points, EachHasASentenceForDisplay) {
+TEST(Points, EveryGradedPointHasADescription) {
   for (const Task& task : all_tasks()) {
     for (const GradedPoint& point : task.points) {
       EXPECT_FALSE(point.says.empty()) << task.name << ": " << point.rule;

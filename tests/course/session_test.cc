@@ -50,7 +50,7 @@ class BesideTheScript : public testing::Test {
   std::string printed_;
 };
 
-TEST_F(BesideTheScript, LoadTakesARunOrAScript) {
+TEST_F(BesideTheScript, TheLoadCommandAcceptsASavedRunOrAScriptNextToTheCurrentScript) {
   write("scripts/near.crank", "cluster 1\nput near 1\n");
   write("scripts/main.crank",
         "load \"near.crank\"\nexpect count(members) == 1 and n1.value(\"near\") == \"1\"\n"
@@ -63,7 +63,7 @@ TEST_F(BesideTheScript, LoadTakesARunOrAScript) {
   EXPECT_EQ(play("scripts/main.crank"), "");
 }
 
-TEST_F(BesideTheScript, IncludeDoesAnotherScriptsLinesHere) {
+TEST_F(BesideTheScript, TheIncludeCommandRunsNestedScriptsAndReportsCyclesAndMissingFiles) {
   fs::create_directories(folder_ / "scripts/more");
   write("scripts/users.crank", "put a 1\n----\nOK\n\ninclude more/keys.crank\n");
   write("scripts/more/keys.crank", "put b 2\n");
@@ -102,7 +102,7 @@ TEST_F(BesideTheScript, ARunSavedAsAScriptKeepsItsReleaseBugsAndFlags) {
   }
 }
 
-TEST_F(BesideTheScript, ASnapshotThatCannotBeWrittenIsNotCalledSaved) {
+TEST_F(BesideTheScript, SnapshotSaveToAFullDeviceFailsWithoutPrintingSuccess) {
   write("scripts/main.crank", "cluster 1\nsnapshot save /dev/full\n");
 
   EXPECT_NE(play("scripts/main.crank").find("/dev/full"), std::string::npos);

@@ -11,7 +11,7 @@
 namespace orrery::course {
 namespace {
 
-TEST(SharedPage, HoldsTheRun) {
+TEST(SharedPage, TheExportedHtmlEmbedsAReplayableRunAndEscapesUserText) {
   const sim::Timeline timeline = played({"cluster 1 --seed 4", "until leader != none within 5s",
                                          "put a '</script><b>&amp;'", "settle"});
   const std::string page = shared_page("a & b", timeline);
@@ -26,7 +26,7 @@ TEST(SharedPage, HoldsTheRun) {
   EXPECT_NE(page.find("<h1>a &amp; b</h1>"), std::string::npos);
 }
 
-TEST(SharedPage, FetchesNothing) {
+TEST(SharedPage, TheExportedHtmlReferencesNoExternalResources) {
   const std::string page =
       shared_page("run", played({"cluster 3", "until leader != none within 5s"}));
   for (const char* word : {"src=", "href=", "@import", "url("}) {

@@ -20,7 +20,7 @@ ScriptPlayer played() {
   return std::move(*play);
 }
 
-TEST(Sweep, OneMembersRunSurvivesACrashAfterEveryStep) {
+TEST(Sweep, ASingleMemberClusterSurvivesACrashAfterEveryStep) {
   const ScriptPlayer play = played();
 
   const auto report = sweep(play.session().interpreter().timeline(), {});
@@ -34,7 +34,7 @@ TEST(Sweep, OneMembersRunSurvivesACrashAfterEveryStep) {
   }
 }
 
-TEST(Sweep, TornSurvivorsAreTriedWhereMoreThanOneSectorIsUnsynced) {
+TEST(Sweep, TornWritesAreTriedWhenMoreThanOneSectorIsUnsynced) {
   const ScriptPlayer play = played();
   const sim::Timeline& timeline = play.session().interpreter().timeline();
   sim::World world(timeline.config());

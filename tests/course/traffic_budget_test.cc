@@ -44,7 +44,7 @@ std::string verdict_on(Echo echo, const TrafficLimits& limits) {
   return cluster.found() ? cluster.found()->why : "";
 }
 
-TEST(TrafficBudget, LeavesASteadyExchangeAlone) {
+TEST(TrafficBudget, SteadyMessageTrafficStaysWithinTheBudget) {
   EXPECT_EQ(verdict_on({.copies = 1}, {}), "");
 }
 

@@ -70,7 +70,7 @@ TEST(MutantTrials, AnInvariantThatIgnoresLagHasFalseAlarms) {
   EXPECT_EQ(hasty, (Score{.caught = 2, .accused = 3}));
 }
 
-TEST(MutantTrials, AWeakInvariantMissesARun) {
+TEST(MutantTrials, AWeakInvariantCatchesOnlyOneOfTheFaultyRuns) {
   const std::string weak =
       "always once: all w in watches: w.events == 0 or "
       "w.events <= max(w.revisions) - min(w.revisions) + 1";

@@ -4,7 +4,7 @@
 namespace orrery::parser_fuzz {
 namespace {
 
-TEST_P(FuzzTarget, ReadsOrRefusesWhateverItIsGiven) {
+TEST_P(FuzzTarget, MutatedFileInputNeverCrashesTheParser) {
   expect_reads_or_refuses(GetParam());
 }
 

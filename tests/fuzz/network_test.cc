@@ -4,7 +4,7 @@
 namespace orrery::parser_fuzz {
 namespace {
 
-TEST_P(FuzzTarget, AnswersOrRefusesWhateverComes) {
+TEST_P(FuzzTarget, MutatedNetworkInputNeverCrashesTheHandler) {
   expect_reads_or_refuses(GetParam());
 }
 

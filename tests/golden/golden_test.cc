@@ -70,7 +70,7 @@ INSTANTIATE_TEST_SUITE_P(Scripts, Golden, testing::ValuesIn(scripts()), [](const
   return name;
 });
 
-TEST(Museum, EveryScriptHasATwinWithoutTheBug) {
+TEST(Museum, EveryBugScriptHasACounterpartWithTheBugFixed) {
   for (const std::string& name : platform::names_in(kFolder + "/museum")) {
     if (!name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
     const std::string twin = name.substr(0, name.size() - 6) + "-fixed.crank";

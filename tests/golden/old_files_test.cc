@@ -32,7 +32,7 @@ std::string with_replaced(std::string text, const std::string& from, const std::
   return text;
 }
 
-TEST(OldRuns, ReplayAndStayOldWhenSavedAgain) {
+TEST(OldRuns, ReplayAndKeepTheLegacyServerModelWhenSavedAgain) {
   std::size_t replayed = 0;
   for (const std::string& name : platform::names_in(kOldFiles)) {
     if (!name.ends_with(".orrery")) continue;
@@ -47,7 +47,7 @@ TEST(OldRuns, ReplayAndStayOldWhenSavedAgain) {
   EXPECT_GE(replayed, 6U);
 }
 
-TEST(NewRuns, NameTheirServerModel) {
+TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
   ASSERT_NE(saved.find("\nset model 2\n"), std::string::npos) << saved;
   const auto same = replay_text(saved);
@@ -69,7 +69,7 @@ Grade grade_timed_out(const LabRecord& record) {
   return grade(LabProgress::open("timed-out").value(), record).value();
 }
 
-TEST(OldRecords, LeadToTheSameWorldsAndKeepTheirPoints) {
+TEST(OldRecords, ReplayToTheSameStatesAndKeepTheirPoints) {
   const LabRecord record = timed_out_record(old_file("timed-out.json"));
   const Grade graded = grade_timed_out(record);
   EXPECT_EQ(graded.points(), 11U);
@@ -81,7 +81,7 @@ TEST(OldRecords, LeadToTheSameWorldsAndKeepTheirPoints) {
   }
 }
 
-TEST(OldRecords, AreGradedAttemptByAttemptWhenContinued) {
+TEST(OldRecords, ANewAttemptUsesTheCurrentServerModelWhileOldAttemptsKeepTheLegacyOne) {
   LabRecord record = timed_out_record(old_file("timed-out.json"));
   const Attempt old = record.attempt(0);
   record.begin(0, "anna");

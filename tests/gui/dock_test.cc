@@ -90,7 +90,7 @@ class SavedLayout : public ::testing::Test {
   Session session_;
 };
 
-TEST_F(SavedLayout, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
+TEST_F(SavedLayout, MovedStackedFloatedAndClosedPanelsAreRestoredOnRestart) {
   std::string left;
   {
     auto window = start();
@@ -126,7 +126,7 @@ TEST_F(SavedLayout, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
   again->close();
 }
 
-TEST_F(SavedLayout, AGarbledOrOldStateChangesNothing) {
+TEST_F(SavedLayout, ACorruptOrObsoleteSavedLayoutFallsBackToTheDefault) {
   std::string untouched;
   {
     auto window = start();
@@ -183,7 +183,7 @@ TEST_F(SavedLayout, EachLayoutKeepsItsOwnChangesUntilItIsReset) {
   EXPECT_TRUE(window->shell().panel(u"messages"_s)->isVisible());
 }
 
-TEST_F(SavedLayout, ASeamThatWasDraggedStaysThere) {
+TEST_F(SavedLayout, ADraggedSplitterKeepsItsPositionAfterARestart) {
   auto window = start();
   DockArea* dock_area = window->shell().dock_area();
   const int before = dock_area->card_of(u"next-steps"_s)->width();
@@ -240,7 +240,7 @@ TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
 
 // -- whose
 
-TEST(Debugger, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
+TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
   ProgramApi hands(QSize(1920, 1080));
   hands.session().begin_again();
   for (const QString& line :
@@ -301,7 +301,7 @@ TEST(Debugger, AHiddenPanelIsNotDrawn) {
   EXPECT_EQ(drawn[u"closed"_s], 0);
 }
 
-TEST(Debugger, TheFrontPanelsNameIsSeenWithLargeTextToo) {
+TEST(Debugger, TheActiveTabsTitleStaysVisibleAtDoubleTextSize) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.window().show_view(WindowView::Debugger);
@@ -316,7 +316,7 @@ TEST(Debugger, TheFrontPanelsNameIsSeenWithLargeTextToo) {
   }
 }
 
-TEST(Debugger, TheLabsQuestionIsSeenWhereverTheLabStood) {
+TEST(Debugger, ALabQuestionReopensAClosedLabPanel) {
   ProgramApi hands;
   hands.window().show_view(WindowView::Debugger);
   hands.window().shell().dock_area()->close_panel(u"lab"_s);

@@ -89,7 +89,7 @@ class Student : public ProgramApi {
 
 // -- the guide
 
-TEST(GuideOfALab, BeginsWithItsFirstWords) {
+TEST(GuideOfALab, OpensWithTheLabsTitleFirstTextAndContinueButton) {
   Student hands;
   EXPECT_EQ(hands.lab().part(), 0U);
   EXPECT_EQ(hands.guide().text(), u"A leader is elected."_s);
@@ -97,7 +97,7 @@ TEST(GuideOfALab, BeginsWithItsFirstWords) {
   EXPECT_TRUE(is_seen(hands.guide().continue_button()));
 }
 
-TEST(GuideOfALab, ProvesAnAnswerStepByStepAndThenSaysWhoWasRight) {
+TEST(GuideOfALab, AfterAnAnswerPlaysTheOutcomeStepByStepAndThenShowsTheVerdict) {
   Student hands;
   hands.go_on_to_question();
   Guide& guide = hands.guide();
@@ -151,7 +151,7 @@ TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {
   EXPECT_TRUE(hands.lab().done[0]);
 }
 
-TEST(GuideOfALab, ATaskCanBeLeftOpenAndItSaysSo) {
+TEST(GuideOfALab, AnUnfinishedTaskShowsTheCostOfSkippingAndCanBeResumedLater) {
   Student hands;
   hands.go_on_to_task();
   hands.press(Qt::Key_Return, Qt::ControlModifier);
@@ -183,7 +183,7 @@ TEST(GuideOfALab, AnOperationRevealsTheAnswerToTheQuestionBeforeIt) {
 }
 
 // As in the terminal and the page.
-TEST(GuideOfALab, AQuestionBelowItsTaskIsPartOfIt) {
+TEST(GuideOfALab, ATaskWithAnEmbeddedQuestionIsDoneWhenItsGoalIsMet) {
   Student hands(R"(cluster 3 --seed 1 --as v3.6.0
 settle
 task Write b = 2.
@@ -200,7 +200,7 @@ goal any m: m.value("b") == "2"
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
 }
 
-TEST(GuideOfALab, ATaskThatOnlyAsksIsDoneByItsAnswer) {
+TEST(GuideOfALab, ATaskWithOnlyAQuestionIsDoneOnceItIsAnswered) {
   Student hands;
   hands.open_lab("06-power-cut");
   hands.session().begin_part(1);
@@ -218,7 +218,7 @@ TEST(GuideOfALab, ATaskThatOnlyAsksIsDoneByItsAnswer) {
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
 }
 
-TEST(GuideOfALab, BeginsAPartAgainAndShowsOneWay) {
+TEST(GuideOfALab, ATaskCanBeRestartedAndShowingItsSolutionDoesNotCountAsDone) {
   Student hands;
   hands.go_on_to_task();
   const std::size_t begun_at = hands.session().position();
@@ -237,7 +237,7 @@ TEST(GuideOfALab, BeginsAPartAgainAndShowsOneWay) {
   EXPECT_EQ(hands.lab().part(), 1U);
 }
 
-TEST(GuideOfALab, ThePartsWordsStayBesideItsTaskWhateverIsDone) {
+TEST(GuideOfALab, ThePartsTextStaysVisibleAfterACommandOrATaskRestart) {
   Student hands;
   hands.go_on_to_task();
   const QString told = u"A leader is elected.\nIt is written."_s;
@@ -288,7 +288,7 @@ TEST(GuideOfALab, ANewPartClearsTheSelection) {
   EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Nothing);
 }
 
-TEST(GuideOfALab, TheQuestionBehindATaskThatWasLeftOpenIsAnsweredByKeyboard) {
+TEST(GuideOfALab, TheQuestionAfterASkippedTaskCanBeAnsweredByKeyboard) {
   Student hands;
   hands.go_on_to_task();
   hands.press(Qt::Key_Return, Qt::ControlModifier);
@@ -326,7 +326,7 @@ int raw_marks(const QWidget& part) {
   return out;
 }
 
-TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
+TEST(GuideOfALab, BacktickedCodeIsRenderedWithoutRawMarkupInAllLabText) {
   Student hands(kMarked);
   Guide& guide = hands.guide();
   const LabPanel& panel = *hands.window().shell().lab();
@@ -348,7 +348,7 @@ TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
   expect_no_marks("done");
 }
 
-TEST(GuideOfALab, SaysHowThingsStandWhereverTheReaderWentAndLeadsBack) {
+TEST(GuideOfALab, DescribesTheClusterAfterSteppingBackAndContinueReturnsToTheLabsStep) {
   Student hands;
   Guide& guide = hands.guide();
   const QString told = hands.lab().said;
@@ -365,7 +365,7 @@ TEST(GuideOfALab, SaysHowThingsStandWhereverTheReaderWentAndLeadsBack) {
   EXPECT_FALSE(hands.world().member(1).up()) << "and so is the reader's";
 }
 
-TEST(GuideOfALab, ItsButtonNeverMoves) {
+TEST(GuideOfALab, TheContinueButtonNeverMoves) {
   Student hands;
   const Button* button = hands.guide().continue_button();
   const QPoint place = button->mapTo(&hands.window(), QPoint());
@@ -383,7 +383,7 @@ TEST(GuideOfALab, ItsButtonNeverMoves) {
   EXPECT_TRUE(hands.lab().is_over());
 }
 
-TEST(GuideOfALab, TheGoalIsOnScreenInEveryLayoutBesideWhyAndBesideAMaximizedPanel) {
+TEST(GuideOfALab, TheGoalStaysVisibleInEveryLayoutWithTheWhyPanelOpenOrMaximized) {
   Student hands;
   hands.go_on_to_task();
   const auto expect_goal = [&](std::string_view where) {
@@ -407,7 +407,7 @@ TEST(GuideOfALab, TheGoalIsOnScreenInEveryLayoutBesideWhyAndBesideAMaximizedPane
 
 // -- the first ten minutes
 
-TEST(FirstMinutes, TheElectionIsWatchedAndNotOverInABlink) {
+TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
   Student hands;
   hands.open_lab("01-first-watch");
   Guide& guide = hands.guide();
@@ -429,7 +429,7 @@ TEST(FirstMinutes, ADoubleClickOnContinueDoesNotSkipTheElection) {
   EXPECT_EQ(hands.lab().told, 2U);
 }
 
-TEST(GuideOfALab, ADoubleClickOnAChoiceDoesNotSkipWhatHappens) {
+TEST(GuideOfALab, ADoubleClickOnAChoiceDoesNotSkipTheAnimationOfTheOutcome) {
   Student hands;
   hands.go_on_to_question();
   hands.double_click(hands.guide().question()->findChildren<QAbstractButton*>().back());
@@ -465,7 +465,7 @@ TEST(GuideOfALab, EndsWithTheKeyTerms) {
   EXPECT_TRUE(hands.guide().review().startsWith(u"Key terms:"_s));
 }
 
-TEST(FirstMinutes, FirstActsAreButtonsWithTheirLinesBeside) {
+TEST(FirstMinutes, TheFirstTaskCanBeDoneWithButtonsThatShowTheirCommands) {
   Student hands;
   hands.open_lab("01-first-watch");
   hands.go_on_to_task();
@@ -479,7 +479,7 @@ TEST(FirstMinutes, FirstActsAreButtonsWithTheirLinesBeside) {
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done) << "no line had to be typed";
 }
 
-TEST(FirstMinutes, AWordIsExplainedWhereItStands) {
+TEST(FirstMinutes, GlossaryTermsInLabTextLinkToTheirDefinitionsExceptInCode) {
   const QString html =
       with_known_words(as_html(u"The leader has a log. `log` it, leader!"_s), QColor(Qt::black));
   EXPECT_EQ(html.count(u"<a href"_s), 2) << html.toStdString();
@@ -489,7 +489,7 @@ TEST(FirstMinutes, AWordIsExplainedWhereItStands) {
   EXPECT_TRUE(meaning_of(u"hello"_s).isEmpty());
 }
 
-TEST(GuideOfAScript, IsNamedAfterItsOwnFirstLine) {
+TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) {
   ProgramApi hands;
   const QTemporaryDir folder;
   const auto title_of = [&](const char* text) {
@@ -505,7 +505,7 @@ TEST(GuideOfAScript, IsNamedAfterItsOwnFirstLine) {
   EXPECT_EQ(title_of("cluster 3\n"), u"mine.crank"_s);
 }
 
-TEST(NowWords, SayWhoLeadsAndHowSafeTheNewestEntryIs) {
+TEST(NowWords, TheStatusTextNamesTheLeaderReplicationProgressAndCrashedMembers) {
   Session session;
   EXPECT_EQ(now_words(session.world()), "There is no leader.");
   session.execute(u"until leader != none within 5s"_s);
@@ -522,7 +522,7 @@ TEST(NowWords, SayWhoLeadsAndHowSafeTheNewestEntryIs) {
 
 // -- time
 
-TEST(Landmarks, EachCallAndEachLeaderHasItsLabel) {
+TEST(Landmarks, TheTimelineLabelsEachClientRequestAndEachNewLeader) {
   testing::application();
   Session session;
   session.execute(u"until leader != none within 5s"_s);
@@ -539,7 +539,7 @@ TEST(Landmarks, EachCallAndEachLeaderHasItsLabel) {
   EXPECT_TRUE(written.contains(u"now"_s));
 }
 
-TEST(Branches, TheTimelineListsThemSwitchesAndCompares) {
+TEST(Branches, TheTimelineMenuListsSwitchesAndComparesBranches) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (const char* line :
@@ -581,7 +581,7 @@ compact 3
 settle
 )";
 
-TEST(AViolation, IsSaidOverThePageWithTheWayToItsMoment) {
+TEST(AViolation, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
   ProgramApi hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"forgetful.crank"_s);
@@ -623,7 +623,7 @@ TEST(AViolation, IsSaidOverThePageWithTheWayToItsMoment) {
   EXPECT_FALSE(is_seen(banner)) << "it wasn't broken yet";
 }
 
-TEST(AViolation, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
+TEST(AViolation, TheBannerIsHiddenInALabUntilTheTaskIsDone) {
   Student hands;
   hands.open_lab("17-lost-delete");
   const ViolationBanner* banner = hands.window().shell().banner();
@@ -639,7 +639,7 @@ TEST(AViolation, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
 
 // -- a lecture
 
-TEST(ALecture, EnlargesTheTextOnlyWhileItLasts) {
+TEST(ALecture, TheLectureViewEnlargesTextAndLeavingItRestoresTheSize) {
   ProgramApi hands(QSize(1920, 1080));
   hands.press(Qt::Key_6, Qt::ControlModifier);
   ASSERT_EQ(hands.window().view(), WindowView::Lecture);

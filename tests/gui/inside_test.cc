@@ -67,7 +67,7 @@ TEST(Inside, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize) {
   }
 }
 
-TEST(Inside, InTheStorageViewAStepIsAWriteASyncAPageOrAnEntryApplied) {
+TEST(Inside, SteppingInTheStorageViewStopsAtWalWritesAppliesAndPageWritesAndSyncs) {
   ProgramApi hands;
   hands.session().begin_again();
   play(hands.session());

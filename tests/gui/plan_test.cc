@@ -42,7 +42,7 @@ QStringList all_panels_of(const Area& root) {
   return out;
 }
 
-TEST(DockLayout, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
+TEST(DockLayout, AClosedPanelReopensInItsPreviousPosition) {
   for (const LayoutSpec& layout : layouts()) {
     const Area root = root_of(layout);
     for (const QString& panel : all_panels_of(root)) {
@@ -68,7 +68,7 @@ TEST(Layouts, MissingPanelsLeaveNoEmptyArea) {
   EXPECT_EQ(root.panels, std::vector<std::string>{"leases"});
 }
 
-TEST(Layouts, EveryOldNameLeadsToALayout) {
+TEST(Layouts, EveryFormerLayoutNameMapsToACurrentLayout) {
   for (const auto& [old, now] : std::map<std::string, std::string>{{"story", "overview"},
                                                                    {"engine", "debugger"},
                                                                    {"start", "debugger"},
@@ -84,7 +84,7 @@ TEST(Layouts, EveryOldNameLeadsToALayout) {
   EXPECT_FALSE(find_layout("nope"));
 }
 
-TEST(DockLayout, APanelIsPutBesideAnotherAndAmongItsTabs) {
+TEST(DockLayout, APanelCanBeDockedBelowAnotherOrAmongItsTabs) {
   DockLayout plan{.root = row_of({stack_of({u"a"_s, u"b"_s}), stack_of({u"c"_s})})};
   put(plan, u"c"_s, {.panel = u"a"_s, .side = Side::Behind});
   EXPECT_EQ(plan.root.panels, QStringList({u"a"_s, u"c"_s, u"b"_s}));
@@ -105,7 +105,7 @@ TEST(DockLayout, TheLastPanelCanBeClosedAndAnyOneOpened) {
 }
 
 // Whatever a reader does, in any order.
-TEST(DockLayout, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
+TEST(DockLayout, RandomDockOperationsNeverDuplicateAPanelAndTheLayoutRoundTrips) {
   std::mt19937 random(7);
   const QStringList names = all_panels_of(root_of(*find_layout("debugger")->layout));
   DockLayout plan{.root = root_of(*find_layout("debugger")->layout)};
@@ -183,7 +183,7 @@ TEST(DockLayout, StacksFillTheAreaWithoutOverlapping) {
   }
 }
 
-TEST(DockLayout, ASeamMovesAsFarAsItsNeighboursGiveWay) {
+TEST(DockLayout, ASplitterStopsAtItsNeighborsMinimumSize) {
   Area root = row_of({stack_of({u"a"_s}, 1), stack_of({u"b"_s}, 1), stack_of({u"c"_s}, 2)});
   const QRect room(0, 0, 824, 300);
   const auto widths = [&] {

@@ -86,7 +86,7 @@ class LabPoints : public ::testing::Test {
   std::unique_ptr<ProgramApi> hands_;
 };
 
-TEST_F(LabPoints, SaysTheSameAsTheTerminal) {
+TEST_F(LabPoints, TheResultPageShowsTheSameGradeAsTheCommandLine) {
   play_badly();
   hands().press(Qt::Key_R, Qt::ControlModifier);
   ASSERT_EQ(hands().window().view(), WindowView::Result);
@@ -103,7 +103,7 @@ TEST_F(LabPoints, SaysTheSameAsTheTerminal) {
   }
 }
 
-TEST_F(LabPoints, ALostPointLeadsToItsStep) {
+TEST_F(LabPoints, ClickingALostPointJumpsToTheStepWhereItWasLost) {
   play_badly();
   hands().press(Qt::Key_R, Qt::ControlModifier);
   const course::Grade grade = grade_by_terminal();
@@ -120,7 +120,7 @@ TEST_F(LabPoints, ALostPointLeadsToItsStep) {
   EXPECT_GT(grade_by_terminal().points(), grade.points()) << "who goes on from there does";
 }
 
-TEST_F(LabPoints, ComesByItselfWhenTheLabIsOver) {
+TEST_F(LabPoints, TheResultPageOpensWhenTheLabEndsAndCanBeSavedAsHtml) {
   play_badly();
   hands().press(Qt::Key_Return, Qt::ControlModifier);
   hands().press(Qt::Key_Return, Qt::ControlModifier);
@@ -138,7 +138,7 @@ TEST_F(LabPoints, ComesByItselfWhenTheLabIsOver) {
 
 // -- points are never taken back
 
-TEST_F(LabPoints, OnlyWhatIsMissingIsVisitedAndTheRestStays) {
+TEST_F(LabPoints, ARetryVisitsOnlyPartsWithMissingPointsAndKeepsEarnedPoints) {
   go_to_task(2);
   put(u"b 2"_s);
   hands().press(Qt::Key_Return, Qt::ControlModifier);
@@ -164,7 +164,7 @@ TEST_F(LabPoints, OnlyWhatIsMissingIsVisitedAndTheRestStays) {
   EXPECT_EQ(grade_by_terminal().points(), before.most());
 }
 
-TEST_F(LabPoints, WhatWasDoneIsStillMarkedAfterARestart) {
+TEST_F(LabPoints, ACompletedTaskKeepsItsMarkAndPointsAfterARestart) {
   go_to_task(2);
   put(u"b 2"_s);
   EXPECT_TRUE(lab().done[0]);
@@ -196,7 +196,7 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
   EXPECT_EQ(lab().part(), 0U);
 }
 
-TEST_F(LabPoints, ToSeeAnAnswerWithoutAGuessCostsWhatItSays) {
+TEST_F(LabPoints, TheButtonThatRevealsAnAnswerShowsItsCostAndSkipsTheQuestion) {
   while (!lab().waits_for_answer()) hands().press(Qt::Key_Return, Qt::ControlModifier);
   QuestionCard* question = hands().window().guide().question();
   EXPECT_EQ(question->skip()->text(), u"Show me (costs 1 point)"_s);
@@ -205,7 +205,7 @@ TEST_F(LabPoints, ToSeeAnAnswerWithoutAGuessCostsWhatItSays) {
   EXPECT_FALSE(lab().waits_for_answer());
 }
 
-TEST_F(LabPoints, SaysWhyInWordsAndCodeWithoutTheMarksBetweenThem) {
+TEST_F(LabPoints, ReasonsForLostPointsRenderBackticksAsCode) {
   go_to_task(1);
   hands().press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
   hands().press(Qt::Key_R, Qt::ControlModifier);
@@ -231,7 +231,7 @@ echo '"see":"orrery grade","run":"vote-1.orrery"}]}'
 exit 1
 )";
 
-TEST(AFunctionToWrite, IsCheckedByAProgramOfItsOwn) {
+TEST(AFunctionToWrite, TheCheckButtonRunsAGraderProcessAndShowsItsErrorsAndFailures) {
   testing::application();
   const QTemporaryDir home;
   qputenv("XDG_DATA_HOME", home.path().toUtf8());
@@ -261,7 +261,7 @@ TEST(AFunctionToWrite, IsCheckedByAProgramOfItsOwn) {
   qunsetenv("XDG_DATA_HOME");
 }
 
-TEST(AFunctionToWrite, IsWrittenBesideItsTaskWhereThereIsNoEditor) {
+TEST(AFunctionToWrite, TheBuiltInEditorGetsTheTaskTextAndSavesTheStudentsFile) {
   testing::application();
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"vote.cc"_s);

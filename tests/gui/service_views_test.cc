@@ -61,7 +61,7 @@ class ServiceViews : public ::testing::Test {
   Theme theme_;
 };
 
-TEST_F(ServiceViews, SamplesTellWhenMembersWereApart) {
+TEST_F(ServiceViews, MetricSamplesRecordAPastDivergenceBetweenMembersAndAreReproducible) {
   elect();
   const QString behind = u"n%1"_s.arg(leader() % 3 + 1);
   type({u"hold %1 apply"_s.arg(behind)});
@@ -86,7 +86,7 @@ TEST_F(ServiceViews, SamplesTellWhenMembersWereApart) {
             session_.series().samples.back().position);
 }
 
-TEST_F(ServiceViews, ACallShowsWhenItTookEffect) {
+TEST_F(ServiceViews, TheClientsViewShowsEachCallsLinearizationPoint) {
   elect();
   type({u"put hello world1"_s, u"get hello"_s});
 
@@ -121,7 +121,7 @@ TEST_F(ServiceViews, ClientsShowCallsFromInvocationToReturn) {
   EXPECT_TRUE(names(picture, u"w1"_s));
 }
 
-TEST_F(ServiceViews, HashesOfPasswordsAreNotForReading) {
+TEST_F(ServiceViews, TheClientsViewMasksPasswordHashes) {
   elect();
   type({u"user add root:secret"_s, u"role list"_s});
 
@@ -131,7 +131,7 @@ TEST_F(ServiceViews, HashesOfPasswordsAreNotForReading) {
   EXPECT_FALSE(names(picture, u"$2a$"_s));
 }
 
-TEST_F(ServiceViews, AMemberThatWasRemovedIsNoFailure) {
+TEST_F(ServiceViews, ARemovedMemberIsLabeledRemovedAndViolatesNoInvariant) {
   elect();
   const std::uint32_t out = leader() % 3 + 1;
   const auto id = session_.world().member(out).id();
@@ -147,7 +147,7 @@ TEST_F(ServiceViews, AMemberThatWasRemovedIsNoFailure) {
   }
 }
 
-TEST_F(ServiceViews, EvidenceTellsWhoHasAWrite) {
+TEST_F(ServiceViews, TheEvidenceViewShowsWhichMembersHaveAppliedAWrite) {
   elect();
   const std::uint32_t behind = leader() % 3 + 1;
   type({u"hold n%1 apply"_s.arg(behind), u"put hello world1 --via=n%1"_s.arg(leader()),
@@ -163,7 +163,7 @@ TEST_F(ServiceViews, EvidenceTellsWhoHasAWrite) {
                   .contains(u"now committed entries are equal"_s));
 }
 
-TEST_F(ServiceViews, EvidenceOfACompactedWriteSaysSo) {
+TEST_F(ServiceViews, TheEvidenceViewMarksACompactedWriteAsCompacted) {
   elect();
   type({u"put hello world1"_s, u"put hello world2"_s, u"settle"_s});
   EXPECT_EQ(row_of(drawn(evidence), u"revision 2"_s).count(u'\u2713'), 3);

@@ -61,7 +61,7 @@ World with_a_put_on_its_way() {
 
 // -- words on words
 
-TEST(ClusterPanel, NoWordsLieOnWordsAtAnySize) {
+TEST(ClusterPanel, NoLabelsOverlapAtAnySize) {
   std::vector<World> worlds{with_a_put_on_its_way()};
   World cut = with_a_put_on_its_way();
   for (const std::uint32_t other : {1U, 2U}) {
@@ -97,7 +97,7 @@ TEST(ClusterPanel, NoWordsLieOnWordsAtAnySize) {
 
 // -- what it says
 
-TEST(ClusterPanel, AReaderHearsMembersFirstThenClientsThenMessagesThenLinks) {
+TEST(ClusterPanel, AScreenReaderGetsMembersThenClientsThenMessagesThenLinks) {
   testing::application();
   Session session;
   for (const char* line : {"settle", "put hello world1 &", "step 9"}) {
@@ -123,7 +123,7 @@ TEST(ClusterPanel, AReaderHearsMembersFirstThenClientsThenMessagesThenLinks) {
   EXPECT_EQ(next, beginnings.size()) << panel.picture().text_twin();
 }
 
-TEST(ClusterPanel, OneClickChoosesAndChangesNothing) {
+TEST(ClusterPanel, ASingleClickSelectsAnItemAndTakesNoStep) {
   testing::application();
   Session session;
   for (const char* line : {"settle", "put hello world1 &", "step 12"}) {
@@ -183,7 +183,7 @@ class StagePanel {
   std::unique_ptr<PicturePanel> panel_;
 };
 
-TEST(ClusterPanel, ADoubleClickOnACutMendsThatOneOnly) {
+TEST(ClusterPanel, ADoubleClickOnACutLinkHealsOnlyThatLink) {
   StagePanel stage({"settle", "cut n1<->n2", "cut n2<->n3"});
   const auto is_cut = [&](std::uint32_t a, std::uint32_t b) {
     const sim::Network& network = stage.session().world().network();
@@ -242,7 +242,7 @@ class AnimationClock : public QAnimationDriver {
   qint64 elapsed_ = 0;
 };
 
-TEST(ClusterPanel, MovesForAMomentThenCostsNothing) {
+TEST(ClusterPanel, RepaintsDuringAnAnimationAndNotAfterItEnds) {
   StagePanel stage({"settle", "put hello world1 &"});
   AnimationClock clock;
   stage.panel().set_motion(Motion::Moves);
@@ -256,7 +256,7 @@ TEST(ClusterPanel, MovesForAMomentThenCostsNothing) {
   EXPECT_EQ(paints.count(), at_rest);
 }
 
-TEST(ClusterPanel, TheNextPressEndsAMotion) {
+TEST(ClusterPanel, AClickFinishesARunningAnimationAtOnce) {
   StagePanel stage({"settle", "put hello world1 &"});
   AnimationClock clock;
   stage.panel().set_motion(Motion::Moves);

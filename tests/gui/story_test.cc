@@ -50,7 +50,7 @@ bool has_answer(const sim::World& world, std::size_t call) {
 }
 
 // The leader gets the first put and crashes before anybody else hears of it; the second is answered.
-TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
+TEST(Tales, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
   ProgramApi hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
@@ -78,7 +78,7 @@ TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
   EXPECT_TRUE(has_key(hands.world(), leader_of(hands.world()), "hello"));
 }
 
-TEST(Tales, AnAnsweredPutOutlivesItsLeader) {
+TEST(Tales, AnAcknowledgedPutSurvivesALeaderCrash) {
   ProgramApi hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
@@ -94,7 +94,7 @@ TEST(Tales, AnAnsweredPutOutlivesItsLeader) {
 }
 
 // All three stand at the same time, each votes for itself; then one of them is alone in time.
-TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
+TEST(Tales, ASplitVoteElectsNobodyAndALaterElectionSucceeds) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -111,7 +111,7 @@ TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
   EXPECT_LE(hands.acts(), kMostActs);
 }
 
-TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
+TEST(Tales, AWatchFromAPastRevisionStartsUnsyncedAndCatchesUp) {
   ProgramApi hands;
   begin_with_leader(hands);
   hands.enter(u"put hello world1 &"_s);
@@ -136,7 +136,7 @@ TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
 
 // -- what went wrong before
 
-TEST(Regression, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
+TEST(Regression, EnterDeliversTheSelectedMessageAndASecondEnterDoesNothing) {
   ProgramApi hands;
   begin_with_leader(hands);
   hands.enter(u"put hello world1 &"_s);
@@ -151,7 +151,7 @@ TEST(Regression, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
   EXPECT_EQ(hands.session().position(), before + 1) << "Enter took another one";
 }
 
-TEST(Regression, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
+TEST(Regression, TheWindowStaysResponsiveDuringALongRunAndEscapeStopsTheRun) {
   ProgramApi hands;
   begin_with_leader(hands);
   int seen = 0;
@@ -169,7 +169,7 @@ TEST(Regression, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
   EXPECT_TRUE(hands.session().execute(u"step 3"_s)) << "the cluster goes on";
 }
 
-TEST(Regression, TypingWhileAQuestionHasTheKeyboardAnswersNothing) {
+TEST(Regression, TypingACommandWhileAQuizQuestionHasFocusDoesNotAnswerIt) {
   ProgramApi hands;
   hands.click(hands.window().start().invitations()[0]);
   while (!hands.session().lab().waits_for_answer())
@@ -183,7 +183,7 @@ TEST(Regression, TypingWhileAQuestionHasTheKeyboardAnswersNothing) {
   EXPECT_FALSE(hands.session().lab().waits_for_answer());
 }
 
-TEST(Regression, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
+TEST(Regression, TheSelectionIsClearedWhenTheSelectedItemNoLongerExists) {
   Session session;
   session.execute(u"until leader != none within 5s"_s);
   session.select({.kind = Ref::Kind::Step, .number = session.position()});
@@ -194,7 +194,7 @@ TEST(Regression, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
   EXPECT_EQ(session.selected(), member_ref(2));
 }
 
-TEST(Regression, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
+TEST(Regression, PerMemberPanelsShowTheMemberSelectedLast) {
   Session session;
   session.execute(u"until leader != none within 5s"_s);
   session.execute(u"put hello world1 &"_s);
@@ -205,7 +205,7 @@ TEST(Regression, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
   }
 }
 
-TEST(Regression, ACutIsMendedAloneByADoubleClickOnIt) {
+TEST(Regression, ActivatingACutLinkHealsOnlyThatLink) {
   ProgramApi hands;
   hands.window().show_view(WindowView::Debugger);
   hands.session().execute(u"cut n1<->n2"_s);
@@ -222,7 +222,7 @@ TEST(Regression, ACutIsMendedAloneByADoubleClickOnIt) {
 
 // -- what can't be opened
 
-TEST(Opening, SaysWhichFileAndWhatWouldBeRightAndThePageStaysUsable) {
+TEST(Opening, ABadFileShowsANoticeWithItsPathAndTheStartPageStaysUsable) {
   ProgramApi hands;
   QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
@@ -266,7 +266,7 @@ TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
 
 // -- by keyboard alone
 
-TEST(ByKeys, TheStageIsGoneThroughAndEverythingHasAName) {
+TEST(ByKeys, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleName) {
   ProgramApi hands;
   begin_with_leader(hands);
   PicturePanel* stage = hands.window().shell().cluster();
@@ -285,7 +285,7 @@ TEST(ByKeys, TheStageIsGoneThroughAndEverythingHasAName) {
 }
 
 // The tale of the lost put without a mouse.
-TEST(ByKeys, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
+TEST(ByKeys, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
   ProgramApi hands;
   const auto step_until = [&](const auto& is_so) {
     for (int i = 0; i < 60 && !is_so(); ++i) hands.press(Qt::Key_F10);
@@ -311,7 +311,7 @@ TEST(ByKeys, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
   EXPECT_TRUE(has_key(hands.world(), leader_of(hands.world()), "hello"));
 }
 
-TEST(ByKeys, EachLayoutHasItsKeyAndAClickerDrivesTheLecture) {
+TEST(ByKeys, EachLayoutHasAShortcutAndPresenterRemoteKeysControlTheLectureView) {
   ProgramApi hands;
   int key = Qt::Key_1;
   for (const LayoutSpec& layout : layouts()) {
@@ -332,7 +332,7 @@ TEST(ByKeys, EachLayoutHasItsKeyAndAClickerDrivesTheLecture) {
   EXPECT_EQ(hands.window().view(), WindowView::Source);
 }
 
-TEST(ByKeys, TheSearchFindsAKeyAndChoosesIt) {
+TEST(ByKeys, SearchingForAKeySelectsItsRevision) {
   ProgramApi hands;
   begin_with_leader(hands);
   hands.session().execute(u"put color blue"_s);

@@ -31,7 +31,7 @@ Scene scene_of(const World& now, const World& before, QSizeF room = QSizeF(900, 
       .now = now, .before = before, .room = plain(room), .visible = plain(QRectF(QPointF(), room))};
 }
 
-TEST(Views, TheClusterTellsWhoLeads) {
+TEST(Views, TheClusterViewLabelsTheLeaderAndFollowers) {
   const World world = elected();
   const Picture picture = draw_cluster(scene_of(world, world));
   EXPECT_TRUE(names(picture, u"n%1, leader"_s.arg(leader_of(world))));
@@ -50,7 +50,7 @@ TEST(Views, MessagesInFlightCanBeDelivered) {
   EXPECT_TRUE(deliverable);
 }
 
-TEST(Views, ACutLinkAndADownMemberAreSaid) {
+TEST(Views, TheClusterViewLabelsACutLinkAndACrashedMember) {
   World world = elected();
   ASSERT_TRUE(world.perform(sim::Cut{server::member_address(1), server::member_address(2)}));
   ASSERT_TRUE(world.perform(sim::Crash{.member = 3, .survivors = {}}));
@@ -86,7 +86,7 @@ TEST(Views, ANewEntryIsMarkedAsAdded) {
   EXPECT_EQ(std::ranges::count_if(picture.items, touched), 3);
 }
 
-TEST(Views, OnlyVisibleRowsAreMade) {
+TEST(Views, TheLogAndRevisionsViewsDrawOnlyVisibleRows) {
   World world = elected();
   for (int i = 0; i < 300; ++i) ASSERT_TRUE(world.perform(put("k" + std::to_string(i), "v")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
@@ -110,7 +110,7 @@ TEST(Views, RevisionsShowPutsAndTombstones) {
   EXPECT_TRUE(names(picture, u"keyIndex: {2, 3, 4t}"_s));
 }
 
-TEST(Views, WatchersStandInTheirPools) {
+TEST(Views, TheWatchersViewShowsAWatcherAsUnsyncedAndThenSynced) {
   World world = with_history();
   ASSERT_TRUE(world.perform(sim::testing::watch("hello", 1, "w1", 1, 1)));
   const auto registered = [](const World& w) {
@@ -125,7 +125,7 @@ TEST(Views, WatchersStandInTheirPools) {
   EXPECT_TRUE(names(draw_watchers(scene_of(world, world)), u", synced"_s));
 }
 
-TEST(Views, TheIntervalTreeShowsRangesAndTheStab) {
+TEST(Views, TheIntervalTreeShowsRangesAndMarksThoseContainingALookedUpKey) {
   World world = with_history();
   rpc::WatchCreateRequest request;
   request.key = Blob("a");
@@ -144,7 +144,7 @@ TEST(Views, TheIntervalTreeShowsRangesAndTheStab) {
   EXPECT_TRUE(names(draw_interval_tree(scene), u"it contains the key"_s));
 }
 
-TEST(Checks, HoldInASettledClusterAndKnowABrokenHash) {
+TEST(Checks, AllInvariantsHoldAndHashesMatchInAHealthyIdleCluster) {
   World world = with_history();
   HashCache hashes;
   for (const CheckLight& light : check_lights(world, hashes)) {

@@ -117,7 +117,7 @@ TEST(WatchPictures, AWatcherGoesSyncedVictimUnsyncedSynced) {
   step_to(watch::Place::Synced, "watcher-4-synced", u"watches \"a\", min revision 162, synced"_s);
 }
 
-TEST(WatchPictures, TenThousandRangesAreFoldedButForTheStabsPath) {
+TEST(WatchPictures, TenThousandRangesAreCollapsedExceptAlongTheStabbingQueryPath) {
   World world = alone();
   for (int i = 0; i < 10'000; ++i) {
     const std::string key = text("k{:05}", i);
@@ -148,7 +148,7 @@ TEST(WatchPictures, TenThousandRangesAreFoldedButForTheStabsPath) {
   EXPECT_EQ(ranges, 10'000U) << "nothing is left out";
 }
 
-TEST(WatchPictures, ACompactionBetweenTwoBatchesShowsTheRowsThatWait) {
+TEST(WatchPictures, ACompactionBetweenTwoBatchesShowsDeletedKeptAndPendingRows) {
   server::Settings settings;
   settings.compaction.batch = 4;
   World world = alone(settings);
@@ -186,7 +186,7 @@ bool interleaved(const World& world) {
          order.size() >= 8;
 }
 
-TEST(WatchPictures, FramesOfTwoStreamsTakeTurns) {
+TEST(WatchPictures, FramesOfTwoWatchStreamsAreShownInterleaved) {
   World world = alone();
   client::BeginWatch first = watch_of("a", "", "w1");
   first.frame = 100;

@@ -39,17 +39,17 @@ TEST_F(Etcd3OfNpm, PutsGetsAndMakesTransactions) {
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, AWatcherHearsEveryEventOnceThoughTheProcessIsKilledThreeTimes) {
+TEST_F(Etcd3OfNpm, AWatcherReceivesEveryEventOnceAcrossThreeServerKills) {
   const Output ran = play("watch");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, LeasesAreKeptAliveExpireAndAreTakenBack) {
+TEST_F(Etcd3OfNpm, LeasesAreKeptAliveExpireAndAreRevoked) {
   const Output ran = play("lease");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, LocksExclude) {
+TEST_F(Etcd3OfNpm, LocksAreMutuallyExclusive) {
   const Output ran = play("lock");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }

@@ -107,7 +107,7 @@ Output monitor_once(const std::string& endpoints) {
   return shell(std::string("'") + ORRERY_PROGRAM + "' monitor --once --endpoints " + endpoints);
 }
 
-TEST_F(Etcdctl, TheMonitorTellsMembersThatAgreeFromOthers) {
+TEST_F(Etcdctl, TheMonitorCommandsExitCodeDistinguishesEqualDivergedAndUnreachableMembers) {
   Serving three("--members 3 --listen-client-port 0,0,0");
   Serving other("--listen-client-port 0");
   EXPECT_EQ(ctl(three, "put a 1").words, "OK\n");
@@ -121,7 +121,7 @@ TEST_F(Etcdctl, TheMonitorTellsMembersThatAgreeFromOthers) {
   EXPECT_EQ(monitor_once(testing::reserve_address()).status, 2);
 }
 
-TEST_F(Etcdctl, TheMonitorSeesAuthRevisionsThatDiffer) {
+TEST_F(Etcdctl, TheMonitorCommandReportsDifferingAuthRevisions) {
   Serving one("--listen-client-port 0");
   Serving other("--listen-client-port 0");
   EXPECT_EQ(ctl(one, "role add r").words, "Role r created\n");

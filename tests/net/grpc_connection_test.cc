@@ -39,7 +39,7 @@ std::string status_of_call(const Heard& heard) {
   return found == heard.headers.end() ? "none" : found->second;
 }
 
-TEST(ServerConnection, ACallIsARequestAndItsAnswerAMessageAndAStatus) {
+TEST(ServerConnection, AUnaryCallIsDecodedAndAnsweredWithOneMessageAndAnOkStatus) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kPut), put_bytes("k"), false, {{"token", "t.1"}});
@@ -57,7 +57,7 @@ TEST(ServerConnection, ACallIsARequestAndItsAnswerAMessageAndAStatus) {
 }
 
 // etcdctl's client, whose endpoint has a scheme (`endpoint hashkv --cluster` gives it some), names its server so.
-TEST(ServerConnection, AnAuthorityMayHaveAScheme) {
+TEST(ServerConnection, TheAuthorityHeaderMayIncludeAUrlScheme) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto call =
@@ -125,7 +125,7 @@ TEST(ServerConnection, InvalidHttp2ClosesOnlyItsOwnConnection) {
   EXPECT_EQ(fixture.events<RpcRequest>().size(), 1U);
 }
 
-TEST(ServerConnection, ADeadlineEndsTheCallAndTheWorldIsTold) {
+TEST(ServerConnection, AnExpiredDeadlineEndsTheCallAndEmitsACancellationEvent) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "2S"}});

@@ -84,7 +84,7 @@ TEST(Protocol, IsDetectedFromTheFirstBytes) {
     EXPECT_EQ(protocol_of(little), Protocol::Unknown);
 }
 
-TEST(JsonValues, EndWhereTheirBracesDo) {
+TEST(JsonValues, AStreamIsSplitAtMatchingBracesIgnoringBracesInStrings) {
   const std::string words = R"( {"a":"}","b":[{"c":"\""}]} {"next")";
   for (const std::size_t size : {words.size(), std::size_t{1}}) {
     JsonValues values;
@@ -102,7 +102,7 @@ TEST(JsonValues, EndWhereTheirBracesDo) {
   }
 }
 
-TEST(JsonValues, AreObjects) {
+TEST(JsonValues, WhitespaceIsSkippedAndInputThatIsNotAnObjectIsRejected) {
   JsonValues values;
   values.add(" \n");
   EXPECT_EQ(*values.next(), std::nullopt);
@@ -113,7 +113,7 @@ TEST(JsonValues, AreObjects) {
   EXPECT_EQ(bad.error().detail, "invalid character 'x' looking for beginning of value");
 }
 
-TEST(Json, PathsAreThoseOfTheRelease) {
+TEST(Json, TheAvailableGatewayPathsDependOnTheEtcdRelease) {
   using server::Version;
   EXPECT_EQ(find_json_method("/v3/kv/put", Version::V3_4)->path, "/etcdserverpb.KV/Put");
   EXPECT_TRUE(find_json_method("/v3beta/kv/put", Version::V3_4));
@@ -123,7 +123,7 @@ TEST(Json, PathsAreThoseOfTheRelease) {
   EXPECT_FALSE(find_json_method("/v3/kv/nothing", Version::V3_6));
 }
 
-TEST(Json, APutBecomesACallAndItsAnswerJson) {
+TEST(Json, AJsonPutIsDecodedIntoAnRpcAndItsResponseIsEncodedAsJson) {
   ServerFixture fixture;
   JsonClient client(fixture);
 

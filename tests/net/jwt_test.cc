@@ -110,7 +110,7 @@ class SignedTokens : public testing::WithEtcdctl {
   TempDirectory folder_;
 };
 
-TEST_F(SignedTokens, EtcdctlLogsInByEveryMethod) {
+TEST_F(SignedTokens, EtcdctlLogsInWithEveryJwtSigningMethod) {
   struct Row {
     std::string method;
     std::string key;
@@ -242,7 +242,7 @@ TEST_F(SignedTokens, ATokenSurvivesARestartButNotAKeyChange) {
   EXPECT_EQ(refused.words, "auth: token signing attempted with verify-only key");
 }
 
-TEST_F(SignedTokens, NeitherKeyNorTokenIsInTheSavedRunAndItPlaysWithoutThem) {
+TEST_F(SignedTokens, ASavedRunContainsNoKeyOrTokenAndReplaysWithoutThem) {
   const std::string record = file("session.orrery");
   std::string token;
   {
@@ -354,7 +354,7 @@ TEST_F(SignedTokens, AreValidOnAPausedServerToo) {
 }
 
 // etcd's variable, and a token that a program of its own has made.
-TEST_F(SignedTokens, AnotherProgramMaySignForThoseWhoOnlyVerify) {
+TEST_F(SignedTokens, ATokenSignedByAnotherProgramWithTheSharedKeyIsAccepted) {
   ASSERT_EQ(
       ::setenv("ETCD_AUTH_TOKEN", ("jwt,sign-method=HS256,priv-key=" + file("secret1")).c_str(), 1),
       0);

@@ -26,7 +26,7 @@ int connect_to(const std::string& endpoint) {
   return socket;
 }
 
-TEST(GrpcFlags, TimesAreWrittenAsInGo) {
+TEST(GrpcFlags, DurationsAreParsedInGoSyntax) {
   EXPECT_EQ(parse_go_duration("5s"), Nanos(5'000'000'000));
   EXPECT_EQ(parse_go_duration("2h0m0s"), seconds(7'200));
   EXPECT_EQ(parse_go_duration("1.5s"), millis(1'500));

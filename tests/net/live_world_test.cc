@@ -47,7 +47,7 @@ TEST(LiveWorld, ErrorsCarryTheirCode) {
   EXPECT_EQ(callers.answer_to(put)->error, Error(fail(Errc::EmptyKey).value()));
 }
 
-TEST(LiveWorld, AWatchHearsOfEveryWrite) {
+TEST(LiveWorld, AWatchReceivesEveryWriteToItsKeyThroughAnyMember) {
   Callers callers(3);
   const Ticket watch = callers.watch("a");
 
@@ -128,7 +128,7 @@ TEST(LiveWorld, TheServerDoesNotWaitForADisconnectedClient) {
   EXPECT_EQ(callers.live().open_calls(), 0U);
 }
 
-TEST(LiveWorld, CallersOfAMemberThatDiesAreTold) {
+TEST(LiveWorld, CallsAndWatchesOnACrashedMemberFailWithAStoppedError) {
   Callers callers;
   const Ticket watch = callers.watch("a");
 
@@ -176,7 +176,7 @@ std::vector<std::uint32_t> clients_in(const sim::World& world) {
 }
 
 // Histories and stories tell callers apart by it.
-TEST(LiveWorld, AConnectionKeepsItsNameAndNoOtherGetsIt) {
+TEST(LiveWorld, AConnectionKeepsItsClientIdAndIdsAreNotReused) {
   Callers callers;
   const Presence first = callers.presence;
   callers.put("a", "1");
@@ -215,7 +215,7 @@ TEST(LiveWorld, AClientIsRemovedOnlyAfterItsLastMessageArrives) {
   EXPECT_TRUE(callers.world().member(1).running().streams.empty());
 }
 
-TEST(LiveWorld, LeasesEndByTheHostsClock) {
+TEST(LiveWorld, LeasesExpireByTheHostClock) {
   Callers callers;
   const Ticket grant =
       callers.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = 5, .id = LeaseId(7)}));
@@ -232,7 +232,7 @@ TEST(LiveWorld, LeasesEndByTheHostsClock) {
   EXPECT_EQ(callers.world().member(1).running().store.current_revision(), before + 1);
 }
 
-TEST(LiveWorld, ASessionSavedAndPlayedAgainEndsInTheSameWorld) {
+TEST(LiveWorld, ASavedSessionReplaysToTheSameState) {
   Callers callers(3);
   const Ticket watch = callers.watch("a");
   for (int i = 0; i < 50; ++i) {
@@ -254,7 +254,7 @@ TEST(LiveWorld, ASessionSavedAndPlayedAgainEndsInTheSameWorld) {
   EXPECT_TRUE(again->world() == callers.world());
 }
 
-TEST(LiveWorld, From35OnARecordHoldsNoPassword) {
+TEST(LiveWorld, FromV35OnARecordingContainsNoPlaintextPassword) {
   Callers callers(1, server::Version::V3_5);
   rpc::AuthUserAddRequest add;
   add.name = "root";
@@ -352,7 +352,7 @@ TEST(LiveWorld, ARunWithProgressNotificationsReplays) {
   EXPECT_TRUE(saved) << saved.error().detail;
 }
 
-TEST(LiveWorld, ALearnerTakesNoWatchesAndGivesItsSnapshot) {
+TEST(LiveWorld, ALearnerRejectsWatchesAndServesSnapshots) {
   Callers callers(1, server::Version::V3_6);
   rpc::MemberAddRequest add;
   add.peer_urls = {"http://127.0.0.1:22380"};

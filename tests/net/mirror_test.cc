@@ -111,7 +111,7 @@ class MirroredByStock : public Mirrored {
   }
 };
 
-TEST_F(MirroredByStock, EveryScriptOfClientsAloneIsAnsweredAsByTheModel) {
+TEST_F(MirroredByStock, UpstreamEtcdAnswersEveryClientOnlyScriptAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
     const auto wanted = goal_texts_of(file);
@@ -153,7 +153,7 @@ TEST_F(MirroredByStock, ABugOfTheRealClusterIsADifferenceUnlessTheModelHasItToo)
   }
 }
 
-TEST_F(Mirrored, OurOwnServersAnswerAsTheModel) {
+TEST_F(Mirrored, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
     const auto wanted = goal_texts_of(file);
@@ -196,7 +196,7 @@ TEST_F(Mirrored, EveryKindOfCallIsCompared) {
 }
 
 // 3.4 has no method for the second line, and later releases do.
-TEST_F(Mirrored, AScriptThatNamesNoReleaseIsPlayedAsTheClustersOwn) {
+TEST_F(Mirrored, AScriptThatNamesNoReleaseIsSimulatedAsTheRealClustersRelease) {
   const Serving serving("--as v3.4.23 --listen-client-port 0");
 
   const Output ran = mirror(script("put a 1\nauth status\n"), serving.endpoints());
@@ -220,7 +220,7 @@ TEST_F(Mirrored, EventsAreComparedInTheirOrderWhenAWatchEnds) {
   EXPECT_NE(ran.words.find("--name=w3 (1 line(s) received)"), std::string::npos) << ran.words;
 }
 
-TEST_F(Mirrored, AClusterThatHoldsOtherDataDiffersWithTheLineAndBothSides) {
+TEST_F(Mirrored, AMismatchIsReportedWithTheScriptLineAndBothResponses) {
   const Serving serving("--listen-client-port 0");
   EXPECT_EQ(mirror(script("cluster 1\nput a 1\n"), serving.endpoints()).status, 0);
 
@@ -234,7 +234,7 @@ TEST_F(Mirrored, AClusterThatHoldsOtherDataDiffersWithTheLineAndBothSides) {
       << ran.words;
 }
 
-TEST_F(Mirrored, AScriptWithAFaultIsRefusedBeforeAnythingIsSent) {
+TEST_F(Mirrored, AScriptThatInjectsAFaultIsRefusedBeforeAnythingIsSent) {
   const Serving serving("--members 3 --listen-client-port 0,0,0");
   for (const std::string line :
        {"crash n1", "cut n2->n3", "cluster 1", "repeat 2 quietly crash n1"}) {
@@ -248,7 +248,7 @@ TEST_F(Mirrored, AScriptWithAFaultIsRefusedBeforeAnythingIsSent) {
   EXPECT_EQ(mirror(script("cluster 3\nget a\n"), serving.endpoints()).status, 0);
 }
 
-TEST_F(Mirrored, QuietCommandsAreSentAndInspectionsAreNamedAndLeftOut) {
+TEST_F(Mirrored, CommandsUnderQuietlyAreSentAndInspectionCommandsAreReportedAsSkipped) {
   const Serving serving("--listen-client-port 0");
   const Output ran = mirror(script("cluster 1\nsettle\nquietly put a 1\nget a\nprint n1.rev\n"),
                             serving.endpoints(), "--quiet");
@@ -269,7 +269,7 @@ TEST_F(Mirrored, AWaitThatIsTooLongStopsTheScript) {
   EXPECT_NE(ran.words.find("and the limit is 60 s"), std::string::npos) << ran.words;
 }
 
-TEST_F(Mirrored, ProgramsAreComparedCallByCall) {
+TEST_F(Mirrored, TheLockAndElectCommandsAreComparedRpcByRpc) {
   const Serving serving("--listen-client-port 0");
   const Output ran =
       mirror(script("cluster 1\nsettle\nlock m --name a\nlock m --name b &\nget m --prefix\n"

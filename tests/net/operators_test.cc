@@ -110,7 +110,7 @@ TEST_F(Operators, PeerUrlsServeGrpcUntil35) {
   EXPECT_NE(called(peers_[1], "/etcdserverpb.Maintenance/Status"), "");
 }
 
-TEST_F(Operators, APeerIsToldWhyThereIsNoHash) {
+TEST_F(Operators, ThePeerHashKvEndpointReturnsAHashOrASpecificError) {
   start_with_flags(0, 1, "");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const auto hash = [&](const std::string& request, const std::string& body) {
@@ -124,7 +124,7 @@ TEST_F(Operators, APeerIsToldWhyThereIsNoHash) {
   EXPECT_EQ(hash("POST", R"({"revision":0})"), "405 Method Not Allowed\n");
 }
 
-TEST_F(Operators, AStoreWithKeysOfEtcd2IsRefusedBy36) {
+TEST_F(Operators, V36RefusesToStartWithCustomKeysInTheV2Store) {
   start_with_flags(0, 1, "--as v3.5.21 --snapshot-count=2");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   for (int i = 0; i < 8; ++i) (void)as_client("kv/put", R"({"key":"YQ==","value":"YQ=="})");

@@ -71,7 +71,7 @@ TEST(Pages, AFullStoreIsUnhealthyUnlessTheAlarmIsExcluded) {
   EXPECT_EQ(answer(at, "GET /readyz"), kOk);
 }
 
-TEST(Pages, HostsAndOriginsAreThoseOfTheFlags) {
+TEST(Pages, TheHostWhitelistAndCorsFlagsRestrictHostsAndOrigins) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(),
                   kAnyPort + "--host-whitelist=localhost,good --cors=http://good:80");
@@ -101,7 +101,7 @@ TEST(Pages, DebugVarsShowTheCommandLineAndRaftStatus) {
       << said;
 }
 
-TEST(Pages, TheGatewayIsThereUnderItsOldNameToo) {
+TEST(Pages, TheGatewayAlsoServesV3betaAndReturns404WhenDisabled) {
   const TempDirectory folder;
   const Etcd with(folder.path(), kAnyPort + "--data-dir a");
   const Etcd without(folder.path(), kAnyPort + "--data-dir b --enable-grpc-gateway=false");
@@ -135,7 +135,7 @@ std::string frame(const std::string& payload) {
   return out + std::string(4, '\0') + payload;
 }
 
-TEST(Pages, APageInABrowserWatchesOverAWebSocket) {
+TEST(Pages, AWatchWorksOverAWebSocket) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort);
   const std::string at = etcd.endpoint();

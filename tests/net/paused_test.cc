@@ -158,7 +158,7 @@ TEST_F(Paused, AMemberThatIsDownDoesNotListen) {
   EXPECT_EQ(again.end().words, "OK\n");
 }
 
-TEST_F(Paused, AStreamThatWantsALeaderEndsWhenThereIsNone) {
+TEST_F(Paused, ARequireLeaderWatchEndsWithNoLeaderWhenQuorumIsLost) {
   Terminal console(serve("--as v3.4.23 --members 3 --listen-client-port 0,0,0"));
   const std::string endpoints = endpoints_of(console);
   const std::string first = endpoints.substr(0, endpoints.find(','));

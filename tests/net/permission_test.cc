@@ -332,7 +332,7 @@ std::string differences(const std::map<std::string, Replies>& got, bool newer,
   return out;
 }
 
-TEST(Permissions, TheTableHoldsWithoutATransport) {
+TEST(Permissions, InProcessCallsMatchTheExpectedPermissionTable) {
   Callers old(1, server::Version::V3_4);
   Callers newer(1, server::Version::V3_6);
 
@@ -360,7 +360,7 @@ TEST(Permissions, EachPatchReleaseChecksCallersAsUpstreamDoes) {
   EXPECT_EQ(codes_of("v3.7.0", "Maintenance/Status"), (Codes{3, 16, 0, 0, 0}));
 }
 
-TEST(Permissions, TheTableHoldsOverGrpcAndNamesEveryMethod) {
+TEST(Permissions, GrpcCallsMatchTheExpectedPermissionTableWhichCoversEveryMethod) {
   const Serving old("--as v3.4.23 --listen-client-port 0");
   const Serving newer("--as v3.6.14 --listen-client-port 0");
   GrpcClient old_caller(old.endpoints());

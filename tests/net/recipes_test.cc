@@ -85,7 +85,7 @@ ExtraRequest named(std::string_view name, LeaseId lease = LeaseId(0), std::strin
   return out;
 }
 
-TEST(LockElectionServices, TheSecondWaitsForTheFirstToUnlock) {
+TEST(LockElectionServices, ASecondLockCallWaitsUntilTheFirstHolderUnlocks) {
   RecipeCallers service;
   const Ticket first = service.call(ExtraMethod::Lock, named("m", service.lease(0xa1)));
   const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(0xb2)));
@@ -109,7 +109,7 @@ TEST(LockElectionServices, AnUnknownLeaseIsRefused) {
             (Error{Errc::Unmapped, "etcdserver: requested lease not found"}));
 }
 
-TEST(LockElectionServices, WithoutALeaseOneIsGranted) {
+TEST(LockElectionServices, ALockCallWithoutALeaseIsGrantedANewLease) {
   RecipeCallers service;
   const Ticket lock = service.call(ExtraMethod::Lock, named("m"));
 
@@ -169,7 +169,7 @@ TEST(LockElectionServices, AnElectionWithoutCandidatesHasNoLeader) {
   EXPECT_EQ(service.said_to(resign)[0].error->detail, "\"leader\" field must be provided");
 }
 
-TEST(SmallMessages, BytesThatEndTooEarlyAreRefused) {
+TEST(SmallMessages, TruncatedLockAndCampaignRequestsFailToDecode) {
   const std::string whole("\x0a\x01m\x10\x07\x1a\x01v", 8);
   const auto read = decode_extra_request(ExtraMethod::Campaign, whole);
   ASSERT_TRUE(read);

@@ -128,7 +128,7 @@ TEST(Reflection, DescribesEveryMethodThatIsServedAndNoOther) {
 }
 
 // A transaction of everything that a request can hold, written by our codec.
-TEST(Reflection, WhatOurCodecsWriteIsWhatIsDescribed) {
+TEST(Reflection, EncodedMessagesParseWithTheReflectedDescriptors) {
   const Pool pool;
   rpc::RangeRequest range;
   range.key = Blob("a");
@@ -158,7 +158,7 @@ TEST(Reflection, WhatOurCodecsWriteIsWhatIsDescribed) {
         "member_id: 3");
 }
 
-TEST(Reflection, FindsNamesWhereProtobufFindsThem) {
+TEST(Reflection, ResolvesSymbolsToTheSameFilesAsProtobuf) {
   const Pool pool;
   for (const char* symbol :
        {"etcdserverpb.KV", "etcdserverpb.KV.Put", "etcdserverpb.RangeRequest",
@@ -249,7 +249,7 @@ TEST(ReflectionCall, SeveralRequestsOfOneStreamAreAnsweredInTheirOrder) {
   }
 }
 
-TEST(ReflectionCall, AnEmptyRequestEndsTheStreamAsGrpcGoEndsIt) {
+TEST(ReflectionCall, AnEmptyRequestEndsTheStreamWithInvalidArgumentAsInGrpcGo) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto stream = client.ask(kPaths[0], message(asking(7, "")) + message(""), true);
@@ -285,7 +285,7 @@ TEST(ReflectionClients, PythonsGrpcReadsTheServices) {
   EXPECT_NE(ran.words.find("etcdserverpb.KV/Put: OK, revision 2"), std::string::npos) << ran.words;
 }
 
-TEST(ReflectionClients, UpstreamEtcdHasNone) {
+TEST(ReflectionClients, UpstreamEtcdDoesNotImplementReflection) {
   if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   const upstream::TempDirectory place("reflection");
   upstream::Options options;

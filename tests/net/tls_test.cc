@@ -203,7 +203,7 @@ std::string address_behind(const testing::Etcd& etcd, const std::string& words) 
   return all.substr(at, all.find('"', at) - at);
 }
 
-TEST_F(Tls, EachUrlSaysWhetherItIsSecure) {
+TEST_F(Tls, EachListenUrlsSchemeDeterminesWhetherItUsesTls) {
   const testing::Etcd etcd(folder_.path(),
                            "--listen-client-urls http://127.0.0.1:0,https://127.0.0.1:0 "
                            "--advertise-client-urls http://127.0.0.1:0 "
@@ -226,7 +226,7 @@ TEST_F(Tls, EachUrlSaysWhetherItIsSecure) {
   EXPECT_TRUE(etcd.says("ignoring key and cert files")) << "of the plain URL";
 }
 
-TEST_F(Tls, ARenewedCertificateCountsWithoutARestart) {
+TEST_F(Tls, ARenewedCertificateIsServedWithoutARestart) {
   const Serving serving("--listen-client-port 0 " + server_flags());
   const std::string subject = "openssl s_client -connect " + serving.endpoints() +
                               " </dev/null 2>/dev/null | openssl x509 -noout -subject";
@@ -240,7 +240,7 @@ TEST_F(Tls, ARenewedCertificateCountsWithoutARestart) {
   EXPECT_NE(shell(subject).words.find("bob"), std::string::npos);
 }
 
-TEST_F(Tls, VersionsAndHostNamesAreThoseOfTheFlags) {
+TEST_F(Tls, TheMinimumVersionAndAllowedHostnameFlagsAreEnforced) {
   const std::string urls =
       "--listen-client-urls https://127.0.0.1:0 --advertise-client-urls https://127.0.0.1:0 " +
       server_flags() + " --trusted-ca-file " + file("ca.crt");
@@ -265,7 +265,7 @@ TEST_F(Tls, VersionsAndHostNamesAreThoseOfTheFlags) {
   EXPECT_NE(old.find("alert protocol version"), std::string::npos) << old;
 }
 
-TEST_F(Tls, AnAddressServesBothIfItIsListedWithBoth) {
+TEST_F(Tls, AnAddressListedWithBothSchemesServesHttpAndHttps) {
   const testing::Etcd etcd(folder_.path(),
                            "--listen-client-urls http://127.0.0.1:0,https://127.0.0.1:0 "
                            "--advertise-client-urls http://127.0.0.1:0 " +

@@ -111,7 +111,7 @@ TEST_F(Confinement, ABuildStepChangesNoOtherFileOnAnyLandlockVersion) {
   }
 }
 
-TEST_F(Confinement, ANodeChangesNoFileEvenWithoutLandlock) {
+TEST_F(Confinement, ASandboxedNodeProgramChangesNoFileEvenWithoutLandlock) {
   auto filter = SyscallFilter::of(Policy::Threaded);
   ASSERT_TRUE(filter);
   EXPECT_TRUE(holds_in_child([&] { return filter->install() && !vandalize(); }));
@@ -134,7 +134,7 @@ TEST_F(Confinement, SignalsAndSocketsReachNoOtherProcess) {
   }
 }
 
-TEST_F(Confinement, WithoutLandlockNothingRunsUnlessTheUserAcceptsThat) {
+TEST_F(Confinement, WithoutLandlockNothingRunsUnlessAllowUnconfinedIsSet) {
   const std::string mark = own_.folder() + "/mark";
   EXPECT_TRUE(holds_in_child([&] {
     ::unsetenv("ORRERY_ALLOW_UNCONFINED");
@@ -167,7 +167,7 @@ TEST_F(Confinement, WhatABuildStepWritesCanBeExecuted) {
 }
 
 // The parent only waits, so it would be stopped as idle if the child's time were not counted.
-TEST_F(Confinement, TheCpuTimeOfChildrenCounts) {
+TEST_F(Confinement, TheCpuTimeOfChildProcessesCountsTowardTheLimit) {
   const auto ended =
       build("setsid sh -c 'while :; do :; done'; echo over", {.cpu_ms = 300, .idle_ms = 20'000});
   ASSERT_TRUE(ended);

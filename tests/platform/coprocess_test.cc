@@ -35,7 +35,7 @@ TEST_F(Companions, AnswerEachLineAndKeepStderrSeparate) {
   EXPECT_NE(two.beside.find("beside"), std::string::npos);
 }
 
-TEST_F(Companions, TakeMoreAtOnceThanAPipeHolds) {
+TEST_F(Companions, ACoprocessHandlesInputLargerThanThePipeBuffer) {
   Coprocess echo = shell("while read -r line; do echo \"$line\"; done");
   std::string lines;
   for (int i = 0; i < 5'000; ++i) lines += "a line of some forty characters, and more\n";
@@ -74,7 +74,7 @@ TEST_F(Companions, TheCpuLimitHoldsWhateverTheyDoWithTheirStreams) {
   }
 }
 
-TEST_F(Companions, MayEndBetweenTwoQuestions) {
+TEST_F(Companions, ACoprocessThatExitsBetweenRequestsReportsItsExitStatus) {
   Coprocess one = shell("read -r line; exec <&-; echo once; exit 3");
   ASSERT_EQ(one.ask("a\n", 1).lines.size(), 1U);
 

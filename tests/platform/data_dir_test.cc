@@ -25,7 +25,7 @@ disk::Disk disk_with(const Bytes& store) {
   return out;
 }
 
-TEST(DataDir, WhatIsWrittenIsRead) {
+TEST(DataDir, AWrittenDiskReadsBackUnchangedAndIsStoredSparsely) {
   const TempDirectory scratch;
   const std::string folder = scratch.folder() + "/new/n1";
   const disk::Disk disk = disk_with(Bytes(10'000, 's'));
@@ -40,7 +40,7 @@ TEST(DataDir, WhatIsWrittenIsRead) {
   EXPECT_LT(bytes_on_disk(folder), 1'000'000U) << "holes take nothing";
 }
 
-TEST(DataDir, AFolderThatHoldsSomethingIsLeftAlone) {
+TEST(DataDir, WritingIntoANonEmptyDirectoryFailsAndChangesNothing) {
   const TempDirectory scratch;
   ASSERT_TRUE(write_file(scratch.folder() + "/letter", "dear"));
 
@@ -52,7 +52,7 @@ TEST(DataDir, AFolderThatHoldsSomethingIsLeftAlone) {
   EXPECT_EQ(names_in(scratch.folder()), std::vector<std::string>{"letter"});
 }
 
-TEST(DataDir, AMemberIsReplacedThoughTheLastAttemptWasPartitioned) {
+TEST(DataDir, ReplacingSucceedsDespiteLeftoversOfAnInterruptedAttempt) {
   const TempDirectory scratch;
   const std::string& folder = scratch.folder();
   ASSERT_TRUE(write_data_dir(disk_with("old"), folder));

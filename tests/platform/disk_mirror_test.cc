@@ -51,7 +51,7 @@ Result<void> follow(DiskMirror& mirror, const disk::Disk& disk) {
 }
 
 // A log of eight megabytes: its beginning is in the file alone, its end is still at hand.
-TEST(DiskMirror, ALongLogTakesNoRoomInMemory) {
+TEST(DiskMirror, OldBlocksOfALongWalMoveFromMemoryToTheFileAndStayReadable) {
   const MirrorFolder folder("log");
   const auto mirror = DiskMirror::open(folder.path());
   ASSERT_TRUE(mirror) << mirror.error().detail;
@@ -97,7 +97,7 @@ TEST(DiskMirror, OnlyWhatIsSyncedReachesTheHost) {
   EXPECT_EQ(found_in(folder.path()), "member/snap/db: first\n");
 }
 
-TEST(DiskMirror, AFileThatIsReplacedIsTheNewOne) {
+TEST(DiskMirror, RenamingOverAFileReplacesItsContentsOnTheHost) {
   const MirrorFolder folder("replaced");
   const auto mirror = DiskMirror::open(folder.path());
   ASSERT_TRUE(mirror);
@@ -116,7 +116,7 @@ TEST(DiskMirror, AFileThatIsReplacedIsTheNewOne) {
   EXPECT_EQ(found_in(folder.path()), "member/snap/db: member/snap/db.tmp\n");
 }
 
-TEST(DiskMirror, ASecondProcessIsKeptOut) {
+TEST(DiskMirror, ADirectoryThatIsAlreadyOpenIsLockedAgainstASecondOpen) {
   const MirrorFolder folder("locked");
   const auto first = DiskMirror::open(folder.path());
   ASSERT_TRUE(first);
@@ -144,7 +144,7 @@ TEST(DiskMirror, AFileRemovedFromAnAdoptedDiskIsRemovedOnTheHost) {
   EXPECT_EQ(found_in(folder.path()), "member/snap/db: store\n");
 }
 
-TEST(DiskMirror, ALogInAnotherFolderIsWrittenThereAndStaysThere) {
+TEST(DiskMirror, AWalIsWrittenToASeparateDirectoryThatCannotBeChangedLater) {
   const MirrorFolder folder("led");
   const MirrorFolder logs("logs");
   const MirrorFolder others("others");

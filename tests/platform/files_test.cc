@@ -38,7 +38,7 @@ class Folder {
   std::string path_;
 };
 
-TEST(Files, WhatIsWrittenIsRead) {
+TEST(Files, AWrittenFileReadsBackUnchangedAndLeavesNoTemporaryFile) {
   const Folder folder;
   const std::string path = folder.file("a");
   const std::string bytes = std::string(200'000, 'x') + std::string("\0\r\n", 3);

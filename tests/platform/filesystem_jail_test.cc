@@ -64,7 +64,7 @@ TEST_F(FilesystemJail, GrantedPathsAreReadOnly) {
   EXPECT_TRUE(holds_within([this] { return !write_file(folder_ + "/given/lab", "x"); }));
 }
 
-TEST_F(FilesystemJail, NothingElseIsReachedByAPathOrALink) {
+TEST_F(FilesystemJail, FilesOutsideTheJailCannotBeReadByPathOrSymlink) {
   EXPECT_TRUE(holds_within([this] { return !read_file(folder_ + "/others/theirs"); }));
   EXPECT_TRUE(holds_within([this] { return !read_file(folder_ + "/own/link"); }));
   EXPECT_TRUE(holds_within([this] { return names_in(folder_ + "/others").empty(); }));
@@ -72,7 +72,7 @@ TEST_F(FilesystemJail, NothingElseIsReachedByAPathOrALink) {
   EXPECT_EQ(read_file(folder_ + "/own/link"), "words") << "without an enclosure it leads there";
 }
 
-TEST_F(FilesystemJail, NoProgramStarts) {
+TEST_F(FilesystemJail, ExecFailsInsideTheJail) {
   EXPECT_TRUE(holds_within([] { return ::execl("/bin/true", "true", nullptr) == -1; }));
 }
 
@@ -90,7 +90,7 @@ TEST(ProcessIsolation, TheProcessCanOpenNoSocketAndStartNoProgram) {
   EXPECT_TRUE(WIFEXITED(status) && WEXITSTATUS(status) == 0);
 }
 
-TEST_F(FilesystemJail, AFullFolderTakesNoMoreAndKeepsWhatItHas) {
+TEST_F(FilesystemJail, AWriteOverTheQuotaFailsAndKeepsExistingFiles) {
   const std::string own = folder_ + "/own";
   limit_room(own, 1'000'000);
 

@@ -44,7 +44,7 @@ TEST(Surroundings, SystemdIsNotifiedOnItsSocket) {
   EXPECT_STREQ(heard.data(), "READY=1");
 }
 
-TEST(Surroundings, AsManyFilesMayBeOpenAsTheSystemAllows) {
+TEST(Surroundings, TheOpenFileLimitIsRaisedToTheHardLimit) {
   rlimit before{};
   ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &before), 0);
   const rlimit fewer{.rlim_cur = 100, .rlim_max = before.rlim_max};
@@ -58,7 +58,7 @@ TEST(Surroundings, AsManyFilesMayBeOpenAsTheSystemAllows) {
   ::setrlimit(RLIMIT_NOFILE, &before);
 }
 
-TEST(Interrupt, ControlCIsNotedAndEndsNothing) {
+TEST(Interrupt, SigintSetsAFlagAndDoesNotEndTheProcess) {
   const Interrupt interrupt;
   EXPECT_FALSE(Interrupt::came());
 

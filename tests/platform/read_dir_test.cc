@@ -53,7 +53,7 @@ class FoundFolder {
   Bytes store_;
 };
 
-TEST(ReadDir, CopiesHoldWhatTheFilesHold) {
+TEST(ReadDir, ReadingIntoTemporaryCopiesGivesTheSameDiskAsReadingIntoMemory) {
   const FoundFolder folder;
 
   const auto in_memory = read_dir(folder.path(), DataDirStorage::InMemory);
@@ -81,7 +81,7 @@ TEST(ReadDir, LaterChangesToTheFilesHaveNoEffect) {
   EXPECT_EQ(disk->read_all(kDb), folder.store());
 }
 
-TEST(ReadDir, WithoutRoomForCopiesFilesAreKeptInMemory) {
+TEST(ReadDir, FallsBackToMemoryWhenTheTempDirectoryIsUnusable) {
   const FoundFolder folder;
   const char* const before = std::getenv("TMPDIR");
   const std::string old = before == nullptr ? "" : before;

@@ -42,7 +42,7 @@ TEST(Sandboxed, FilesAreReadAndNotWritten) {
   EXPECT_EQ(names_in(scratch.folder()), std::vector<std::string>{"file"});
 }
 
-TEST(Sandboxed, AProgramThatIsNotThereIsNamed) {
+TEST(Sandboxed, AMissingProgramGivesAnErrorWithItsPath) {
   const auto ended = run_limited({"/no/such/program"}, {});
 
   ASSERT_FALSE(ended);
@@ -111,7 +111,7 @@ TEST(Sandboxed, ChildProcessesInheritTheFilesystemLimits) {
   EXPECT_EQ(names_in(others.folder()), std::vector<std::string>{"theirs"});
 }
 
-TEST(Sandboxed, AtTheTerminalItWritesNoFileEither) {
+TEST(Sandboxed, AProgramRunOnTheTerminalReturnsItsStatusAndCannotWriteFiles) {
   const TempDirectory scratch;
   const std::string file = scratch.folder() + "/file";
 

@@ -63,7 +63,7 @@ TEST(SyncPool, ClosesAFileAfterSyncingIt) {
   EXPECT_EQ(file.use_count(), 1);
 }
 
-TEST(SyncPool, LogsAndStoresAreTimedApart) {
+TEST(SyncPool, WalAndBackendFsyncsAreTimedSeparately) {
   SyncPool pool;
   pool.add(temporary_file(), "n1/member/wal/0.wal");
   pool.add(temporary_file(), "n2/member/wal/0.wal");

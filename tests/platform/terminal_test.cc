@@ -98,7 +98,7 @@ TEST(Terminal, CountsAsInteractiveExceptInAContainer) {
   EXPECT_EQ(is_typed(false), "1");
 }
 
-TEST(Terminal, AHiddenLineIsNotShown) {
+TEST(Terminal, APasswordIsReadWithoutEchoAndEchoIsRestored) {
   const std::string out = on_terminal("secret\n", [] {
     termios mode = {};
     ::tcgetattr(STDIN_FILENO, &mode);
@@ -126,7 +126,7 @@ TEST(LineEditor, TabCompletesFromTheCallersWords) {
   EXPECT_NE(out.find("[step x]"), std::string::npos) << out;
 }
 
-TEST(LineEditor, ControlDIsTheEnd) {
+TEST(LineEditor, ControlDEndsTheInput) {
   const std::string out = on_terminal("\x04", [] {
     LineEditor console("", {});
     std::printf("[%s]", console.read_line("> ") ? "line" : "end");

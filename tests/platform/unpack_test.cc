@@ -110,7 +110,7 @@ class Unpack : public testing::Test {
 const std::vector<Packed> kFiles{{"member/snap/db", std::string(100'000, 'd') + "end"},
                                  {"../../member/wal/0.wal", std::string(3'000'000, '\0') + "x"}};
 
-TEST_F(Unpack, GivesTheFilesBackWhateverTheyWerePackedWith) {
+TEST_F(Unpack, ExtractsTheSameFilesFromTarGzipAndZipArchives) {
   const std::vector<std::string> packed{
       file("a.tar", tar_of(kFiles)), file("a.tar.gz", gzip_of(tar_of(kFiles))),
       file("a.tgz", gzip_of(tar_of(kFiles))), file("a.zip", zip_of(kFiles))};
@@ -138,7 +138,7 @@ TEST_F(Unpack, TheFolderIsDeletedWithItsOwner) {
   EXPECT_FALSE(folder_exists(folder));
 }
 
-TEST_F(Unpack, OneFileIsReadAsItWas) {
+TEST_F(Unpack, ASingleFileIsReadFromPlainGzipOrZipAndTwoFilesAreAnError) {
   EXPECT_EQ(read_unpacked(file("plain", "abc")), "abc");
   EXPECT_EQ(read_unpacked(file("a.db.gz", gzip_of("abc"))), "abc");
   EXPECT_EQ(read_unpacked(file("a.zip", zip_of({{"a.db", "abc"}, {"__MACOSX/._a.db", "x"}}))),
@@ -181,7 +181,7 @@ TEST_F(Unpack, IntactFilesAreExtractedBesideDamagedOnes) {
   EXPECT_EQ(large->unread[0].error.detail, "the unpacked data exceeds the size limit");
 }
 
-TEST_F(Unpack, NamesAreInUtf8AndShortEnough) {
+TEST_F(Unpack, FileNamesAreConvertedToUtf8AndTruncatedTo255Bytes) {
   const std::string far = std::string(300, 'd') + "/vote.cc";
   const std::string letters(200, 'e');
   std::string wide;
@@ -245,7 +245,7 @@ TEST_F(Unpack, EachNameOfAHardLinkedFileGetsItsContents) {
   EXPECT_TRUE(read_file((*unpacked)->folder() + "/bo") == bytes);
 }
 
-TEST_F(Unpack, AWrongChecksumOrAMissingEndIsDamage) {
+TEST_F(Unpack, AWrongChecksumOrATruncatedArchiveIsReportedAsDamaged) {
   const std::string damaged = "the archive is damaged or truncated";
   const std::string tar = tar_of({{"a", "abc"}, {"b", "abc"}});
   EXPECT_THAT(error_of("a.tar", tar.substr(0, 1024)), EndsWith(damaged));
@@ -256,7 +256,7 @@ TEST_F(Unpack, AWrongChecksumOrAMissingEndIsDamage) {
   }
 }
 
-TEST_F(Unpack, AZipIsReadOnBehindAFileThatCannotBeInflated) {
+TEST_F(Unpack, ZipExtractionContinuesPastAFileThatCannotBeInflated) {
   std::string zip = zip_of({{"a", "abc"}, {"b", "abc"}});
   zip[31] = '\x07';  // a reserved type of block
   std::uint64_t room = 1000;
@@ -266,7 +266,7 @@ TEST_F(Unpack, AZipIsReadOnBehindAFileThatCannotBeInflated) {
   EXPECT_EQ(error_of("empty.zip", zip_of({})), "");
 }
 
-TEST_F(Unpack, ADamagedOneIsNeverReadBeyondItsEnd) {
+TEST_F(Unpack, ACorruptOrTruncatedArchiveIsNeverReadBeyondItsEnd) {
   const std::string zip = zip_of({{"a/b", "abcabcabcabc"}, {"c", "abc"}});
   const std::string tar = gzip_of(tar_of({{"a/b", "abcabcabcabc"}, {"c", "abc"}}));
   for (const std::string& whole : {zip, tar}) {

@@ -36,7 +36,7 @@ TEST(UsableCores, TheTightestQuotaOfACgroupAndItsAncestorsIsRoundedUp) {
   EXPECT_EQ(cores_given("0::/\n", {{"cpu.max", "max 100000\n"}}), std::nullopt);
 }
 
-TEST(UsableCores, AContainerWithCgroupV1HasItsQuotaAtTheTop) {
+TEST(UsableCores, ACgroupV1ContainersQuotaIsReadFromTheCgroupRoot) {
   const auto with_quota = [](const char* quota) {
     return cores_given("3:cpuset:/\n2:cpu,cpuacct:/docker/1f\n",
                        {{"cpu/cpu.cfs_quota_us", quota}, {"cpu/cpu.cfs_period_us", "100000\n"}});

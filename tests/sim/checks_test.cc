@@ -83,7 +83,7 @@ class DamagedMember : public ::testing::Test {
   Violations found_;
 };
 
-TEST_F(DamagedMember, AChangedValueIsFoundByItsHash) {
+TEST_F(DamagedMember, AValueCorruptedOnDiskViolatesTheHashesAgreeInvariant) {
   perform(put("k", "a-value-worth-keeping"));
   settle("a-value-worth-keeping");
   EXPECT_TRUE(invariants::state_violations(world_).empty());
@@ -93,7 +93,7 @@ TEST_F(DamagedMember, AChangedValueIsFoundByItsHash) {
   EXPECT_TRUE(has(invariants::state_violations(world_), "HashesAgree"));
 }
 
-TEST_F(DamagedMember, AChangedAuthRevisionIsFoundAtItsIndex) {
+TEST_F(DamagedMember, AnAuthRevisionCorruptedOnDiskViolatesTheEqualAuthRevisionInvariant) {
   rpc::AuthUserAddRequest request;
   request.name = "carol-of-the-test";
   request.options = rpc::UserAddOptions{.no_password = true};
@@ -109,7 +109,7 @@ TEST_F(DamagedMember, AChangedAuthRevisionIsFoundAtItsIndex) {
 }
 
 // Of a long value the history has a digest: a read of another one must still be noticed.
-TEST(Checks, AReadOfAnotherLongValueIsNoticed) {
+TEST(Checks, AReadThatReturnsTheWrongLongValueIsAViolation) {
   struct Run {
     World world = elected();
     invariants::WorldChecks checks;

@@ -52,7 +52,7 @@ TEST(Clock, KeepsTrueTimeUntilItIsChanged) {
   EXPECT_EQ(clock.pace(), 100U);
 }
 
-TEST(Clock, GoesAtItsPaceFromTheMomentItIsSet) {
+TEST(Clock, ARateChangeAppliesFromTheMomentItIsSet) {
   Clock clock;
   clock.set_pace(seconds(10), 200);
   clock.set_pace(seconds(20), 50);
@@ -73,7 +73,7 @@ TEST(Clock, AStoppedClockNeverReachesALaterTime) {
   EXPECT_FALSE(clock.when(seconds(4)).has_value());
 }
 
-TEST(Clock, NeverGoesBackAndADeadlineHasPassedWhenItIsDue) {
+TEST(Clock, NeverRunsBackwardAndComputesTheEarliestTimeADeadlineIsReached) {
   for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     Clock clock;
     std::uint64_t draws = 0;
@@ -108,7 +108,7 @@ TEST(Clock, AFarDeadlineOnASlowClockDoesNotOverflow) {
   EXPECT_GT(*due, seconds(1'000'000'000));
 }
 
-TEST(Clocks, AFastMemberTicksMoreOften) {
+TEST(Clocks, AMemberWithAFastClockTicksMoreOften) {
   const World right = elected();
   const std::uint32_t follower = leader_of(right) % 3 + 1;
   World world = with_clock(right, follower, 300);
@@ -122,7 +122,7 @@ TEST(Clocks, AFastMemberTicksMoreOften) {
   EXPECT_TRUE(event_queue_violations(world).empty());
 }
 
-TEST(Clocks, AMemberWhoseClockStandsStillIsNoLeaderForLong) {
+TEST(Clocks, ALeaderWhoseClockStopsIsReplaced) {
   const World right = elected();
   const std::uint32_t leader = leader_of(right);
   World world = with_clock(right, leader, 0);
@@ -142,7 +142,7 @@ TEST(Clocks, AMemberWhoseClockStandsStillIsNoLeaderForLong) {
   EXPECT_TRUE(says_why);
 }
 
-TEST(Clocks, ALeaseEndsByItsLeadersClockAndNoSooner) {
+TEST(Clocks, ALeaseExpiresAfterItsTtlOnTheLeadersFastClockAndNoSooner) {
   World world = with_lease(10);
   const std::uint32_t leader = leader_of(world);
   world = with_clock(world, leader, 200);
@@ -156,7 +156,7 @@ TEST(Clocks, ALeaseEndsByItsLeadersClockAndNoSooner) {
   EXPECT_FALSE(has_lease(world, leader));
 }
 
-TEST(Clocks, ALeaseOutlivesItsTimeWhereItsLeadersClockIsSlow) {
+TEST(Clocks, ALeaseOutlivesItsTtlWhenTheLeadersClockIsSlow) {
   World world = with_lease(5);
   const std::uint32_t leader = leader_of(world);
   world = with_clock(world, leader, 50);
@@ -182,7 +182,7 @@ TEST(Clocks, ALeasesTtlIsMeasuredOnTheFastestClock) {
   EXPECT_TRUE(invariants::early_end_violations(LeaseId(7), seconds(41), {&promise, 1}).empty());
 }
 
-TEST(Clocks, AreSetByActionsThatCanBeWrittenDownAndDoneAgain) {
+TEST(Clocks, TheSetClockActionRoundTripsThroughTextAndReplaysDeterministically) {
   const Action action = SetClock{.member = 2, .pace = 150};
   World one = elected();
   World other = one;

@@ -104,7 +104,7 @@ TEST(Install, AMemberWithRemotePeersKnowsThemAll) {
   EXPECT_EQ(self(told), (Peer{plan.peers[0].id, "a", kPlaces[0].peer_url, "http://10.0.0.9:2379"}));
 }
 
-TEST(Install, ClientsLearnThatTheirConnectionsAreGone) {
+TEST(Install, ReplacingAMembersDiskBreaksItsClientsWatchConnections) {
   World world = elected();
   ASSERT_TRUE(world.perform(watch("a", 0, "w1", 1, 1)));
   const auto is = [](client::Watch::State state) {

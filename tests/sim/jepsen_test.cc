@@ -51,7 +51,7 @@ TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoInvariant) {
 
 // Seed 2361: a member that missed a join never answered the new member when it led. 17128: a member that missed its own
 // removal kept a lock waiting. 19525: a lease was revoked just after a promotion had restarted its TTL.
-TEST(Jepsen, RunsThatOnceBrokeAnInvariantHold) {
+TEST(Jepsen, SeedsThatOnceViolatedAnInvariantNowPass) {
   for (const std::uint64_t seed : {2361U, 17128U, 19525U}) {
     RandomRun run(seed);
     run.play(2500);

@@ -34,7 +34,7 @@ std::string first_violation_within(World& world, invariants::WorldChecks& checks
   return {};
 }
 
-TEST(LastingFaults, HaveAStableTextAndAreUndoneByTheirRepairs) {
+TEST(LastingFaults, EachFaultRoundTripsThroughTextAndIsUndoneByItsRepairAction) {
   const World healthy = elected();
   for (const std::string line :
        {"disk n2 free 4096", "disk n2 errors wal", "disk n2 fsync 200000000ns", "freeze n2",
@@ -53,7 +53,7 @@ TEST(LastingFaults, HaveAStableTextAndAreUndoneByTheirRepairs) {
   }
 }
 
-TEST(LastingFaults, BadOnesAreRefusedAndChangeNothing) {
+TEST(LastingFaults, InvalidFaultsAreRejectedAndChangeNothing) {
   const World healthy = elected();
   for (const char* line :
        {"disk n9 free 0", "disk n2 errors snap", "disk n2 fsync -1ns", "thaw n2", "wipe c1",

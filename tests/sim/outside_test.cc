@@ -68,7 +68,7 @@ std::vector<Process> three() {
   return out;
 }
 
-TEST(RemoteMembers, ThreeWorldsWithOneMemberEachAreOneCluster) {
+TEST(RemoteMembers, ThreeSimulationsWithOneMemberEachFormOneCluster) {
   std::vector<Process> all = three();
 
   run_all_until(all, seconds(10));
@@ -113,7 +113,7 @@ std::string removal(std::vector<Process>& all, std::size_t at, NodeId id) {
   return answer->error ? answer->error->detail : "ok";
 }
 
-TEST(RemoteMembers, FollowersKnowSinceWhenTheyAreConnectedWithEachOther) {
+TEST(RemoteMembers, AFollowerRejectsAMemberRemovalAsUnhealthyUntilPeersAreConnectedLongEnough) {
   std::vector<Process> all = three();
   run_all_until(all, seconds(10));
   const NodeId leader = all[0].running().seen_leader;

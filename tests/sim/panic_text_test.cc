@@ -31,7 +31,7 @@ std::string meta_page_error(std::size_t damaged_byte) {
   return backend::decode_meta_page(page, backend::PageId(1)).error().detail;
 }
 
-TEST(PanicText, OfAnExternalNodeKeepsItsDigest) {
+TEST(PanicText, ARewordedExternalNodePanicHashesAsItsOriginalWording) {
   constexpr auto kReplies = std::to_array<std::pair<const char*, const char*>>({
       {R"([7])", R"(7 is no effect; one is an object: {"note": "hello"})"},
       {R"([{"sned": 1}])", "there is no effect `sned`; did you mean `send`?"},
@@ -71,7 +71,7 @@ TEST(PanicText, OfAnExternalNodeKeepsItsDigest) {
                           "n1 shows a log from 5 on, and what it showed before ends at 0");
 }
 
-TEST(PanicText, OfACorruptDiskKeepsItsDigest) {
+TEST(PanicText, ARewordedCorruptDiskPanicHashesAsItsOriginalWording) {
   expect_original_wording(
       meta_page_error(0),
       "meta page 1: magic is 0xed0cda09, 0xed0cdaed expected: not a bbolt file");
@@ -92,7 +92,7 @@ TEST(PanicText, OfACorruptDiskKeepsItsDigest) {
                           "entry 5: 1 bytes are no InternalRaftRequest");
 }
 
-TEST(PanicText, ThatWasNeverRewordedIsHashedAsItIs) {
+TEST(PanicText, APanicMessageThatWasNeverRewordedIsHashedUnchanged) {
   for (const std::string message :
        {"", "range failed to find revision pair: 4.2", "the bytes `{}`"}) {
     EXPECT_EQ(digest_of(server::PanicText{message}), digest_of(message));

@@ -195,7 +195,7 @@ class Schedule {
   std::uint64_t watches_ = 0;
 };
 
-TEST(Schedules, NothingAcknowledgedIsLostWhateverHappens) {
+TEST(Schedules, NoAcknowledgedWriteIsLostUnderRandomSchedules) {
   const std::uint64_t first = from_environment("ORRERY_SEED", 1);
   const std::uint64_t count = schedule_count();
   std::uint64_t steps = 0;

@@ -33,7 +33,7 @@ struct Recorded {
   }
 };
 
-TEST(Timeline, SteppingBackGivesTheWorldBefore) {
+TEST(Timeline, SteppingBackRestoresEachEarlierState) {
   Recorded run(400);
 
   for (std::size_t position = 400; position-- > 0;) {
@@ -42,7 +42,7 @@ TEST(Timeline, SteppingBackGivesTheWorldBefore) {
   }
 }
 
-TEST(Timeline, JumpingAnywhereGivesTheSameWorld) {
+TEST(Timeline, JumpingToAnyStepRestoresTheStateRecordedThere) {
   Recorded run(5'000);
 
   for (std::uint64_t i = 0; i < 300; ++i) {
@@ -76,7 +76,7 @@ TEST(Timeline, ActingInThePastStartsABranchAndKeepsTheOldFuture) {
   EXPECT_EQ(run.timeline.world().digest(), run.digests[300]);
 }
 
-TEST(Timeline, ABranchOfABranchSharesItsPast) {
+TEST(Timeline, BranchingBeforeTheCurrentBranchsForkPointForksFromItsParent) {
   Recorded run(200);
   ASSERT_TRUE(run.timeline.jump(100));
   ASSERT_TRUE(run.timeline.start_branch("one"));
@@ -91,7 +91,7 @@ TEST(Timeline, ABranchOfABranchSharesItsPast) {
   EXPECT_EQ(run.timeline.position(), 150U);
 }
 
-TEST(Timeline, ABranchCanBeGoneBackToItsBeginning) {
+TEST(Timeline, JumpingToABranchsForkPointAndForwardAgainRestoresBothStates) {
   Recorded run(100);
   ASSERT_TRUE(run.timeline.start_branch("one"));
   ASSERT_TRUE(run.timeline.perform(put("x", "y")));
@@ -113,7 +113,7 @@ TEST(Timeline, AnImpossibleActionInThePastStartsNoBranch) {
   EXPECT_EQ(run.timeline.position(), 20U);
 }
 
-TEST(Timeline, ANameIsTakenOnce) {
+TEST(Timeline, ADuplicateOrUnknownBranchNameIsRejected) {
   Recorded run(50);
   ASSERT_TRUE(run.timeline.start_branch("mine"));
 
@@ -142,7 +142,7 @@ TEST(Timeline, AStartFromALargeDiskGetsACheckpoint) {
   EXPECT_EQ(timeline.checkpoint_count(), before + 2);
 }
 
-TEST(ActionLog, ReturnsWhatWasAppendedWhetherOrNotItFitsAnEntry) {
+TEST(ActionLog, ReturnsEachAppendedActionEvenIfItIsTooLargeForThePackedEncoding) {
   using server::client_address;
   using server::member_address;
   const std::vector<Action> actions{

@@ -82,7 +82,7 @@ void cut_off(World& world, std::uint32_t member) {
   }
 }
 
-TEST(Why, APreVoteIsRefusedWhileALeaderIsHeard) {
+TEST(Why, ExplainsThatAPreVoteIsRejectedBecauseALeaderWasHeardRecently) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t lonely = leader % 3 + 1;
@@ -95,7 +95,7 @@ TEST(Why, APreVoteIsRefusedWhileALeaderIsHeard) {
                  "core/cluster/raft/");
 }
 
-TEST(Why, AVoteIsRefusedToALogThatIsBehind) {
+TEST(Why, ExplainsThatAPreVoteIsRejectedBecauseTheCandidatesLogIsBehind) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t behind = leader % 3 + 1;
@@ -119,7 +119,7 @@ TEST(Why, AVoteIsRefusedToALogThatIsBehind) {
   expect_decided(why, "log is at least as up to date", false, "core/cluster/raft/");
 }
 
-TEST(Why, AnEntryIsNotCommittedByOneAcknowledgement) {
+TEST(Why, ExplainsThatOneAcknowledgmentInAClusterOfFiveDoesNotCommitAnEntry) {
   WorldConfig five;
   five.members = 5;
   World world = elected(five);
@@ -139,7 +139,7 @@ TEST(Why, AnEntryIsNotCommittedByOneAcknowledgement) {
   expect_decided(why, "a majority has an entry after commitIndex", false, "core/cluster/raft/");
 }
 
-TEST(Why, AnAppendIsRejectedByALogWithAGap) {
+TEST(Why, ExplainsThatAnAppendIsRejectedBecauseThePreviousEntryIsMissing) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t behind = leader % 3 + 1;
@@ -159,7 +159,7 @@ TEST(Why, AnAppendIsRejectedByALogWithAGap) {
   expect_decided(why, "the log holds the entry before the new ones", false, "core/cluster/raft/");
 }
 
-TEST(Why, AProposalWaitsForALeader) {
+TEST(Why, ExplainsThatAProposalWaitsBecauseNoLeaderIsKnown) {
   World world;
   ASSERT_TRUE(world.perform(put("a", "1")));
 
@@ -169,7 +169,7 @@ TEST(Why, AProposalWaitsForALeader) {
                  "term");
 }
 
-TEST(Why, AMessageIsHeldByACutLink) {
+TEST(Why, ExplainsThatAMessageIsNotDeliveredBecauseItsLinkIsCut) {
   World world = elected();
   ASSERT_TRUE(run_until(world, [](const World& w) { return w.network().in_flight() > 0; }));
   ChannelId busy;
@@ -185,7 +185,7 @@ TEST(Why, AMessageIsHeldByACutLink) {
   EXPECT_FALSE(reasons(world, to_text(Action(deliver))).empty());
 }
 
-TEST(Why, AWatcherFromThePastIsUnsynced) {
+TEST(Why, ExplainsThatAWatcherIsUnsyncedBecauseItStartsAtAPastRevision) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
@@ -199,7 +199,7 @@ TEST(Why, AWatcherFromThePastIsUnsynced) {
                  "core/cluster/watch/", "current revision");
 }
 
-TEST(Why, AnEntryIsSkippedAtOrBelowTheConsistentIndex) {
+TEST(Why, ExplainsThatAnEntryAtOrBelowTheConsistentIndexIsSkipped) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) {
@@ -216,7 +216,7 @@ TEST(Why, AnEntryIsSkippedAtOrBelowTheConsistentIndex) {
                  "core/cluster/server/lanes/apply_lane.cc", "consistent index");
 }
 
-TEST(Why, TheCommitLaneHasNothingPending) {
+TEST(Why, ExplainsThatTheBackendDoesNotCommitBecauseNoChangesArePending) {
   World world = elected();
   ASSERT_TRUE(run_until(
       world, [](const World& w) { return w.member(1).running().backend.pending() == 0; }));
@@ -225,7 +225,7 @@ TEST(Why, TheCommitLaneHasNothingPending) {
                  "core/cluster/server/lanes/backend_commit_lane.cc", "pending");
 }
 
-TEST(Why, ApplyWaitsForTheBatchTxLock) {
+TEST(Why, ExplainsThatApplyWaitsForTheBatchTxLock) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(
@@ -240,7 +240,7 @@ TEST(Why, ApplyWaitsForTheBatchTxLock) {
                  "core/cluster/server/locks.cc", "owner lane");
 }
 
-TEST(Why, AReadOfACompactedRevisionIsRefused) {
+TEST(Why, ExplainsThatAReadIsRejectedBecauseItsRevisionIsCompacted) {
   World world = elected();
   for (int i = 0; i < 3; ++i) ASSERT_TRUE(world.perform(put("a", text("{}", i))));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
@@ -255,7 +255,7 @@ TEST(Why, AReadOfACompactedRevisionIsRefused) {
   expect_decided(why, "the revision is not compacted", false, "core/cluster/mvcc/");
 }
 
-TEST(Why, ALinearizableReadWaitsUntilItsIndexIsApplied) {
+TEST(Why, ExplainsThatALinearizableReadWaitsUntilItsReadIndexIsApplied) {
   World world = elected();
   const std::uint32_t follower = leader_of(world) % 3 + 1;
   ASSERT_TRUE(world.perform(put("a", "1")));
@@ -273,7 +273,7 @@ TEST(Why, ALinearizableReadWaitsUntilItsIndexIsApplied) {
                  "core/cluster/server/lanes/read_lane.cc", "read index");
 }
 
-TEST(Why, ExplainingChangesNothing) {
+TEST(Why, ExplainingAnActionLeavesTheSimulationStateUnchanged) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("a", "1")));
 

@@ -20,7 +20,7 @@ const client::Call& call(const World& world, std::uint64_t number, std::uint32_t
   return *(*world.clients().find(client))->calls().find(number);
 }
 
-TEST(World, MembersFindEachOtherWhereverTheyListen) {
+TEST(World, MembersWithCustomPeerUrlsFormACluster) {
   WorldConfig config;
   config.places = {{.name = "a", .peer_url = "http://localhost:2380", .client_url = {}},
                    {.name = "b", .peer_url = "http://10.0.0.2:2380", .client_url = {}}};
@@ -30,7 +30,7 @@ TEST(World, MembersFindEachOtherWhereverTheyListen) {
   EXPECT_EQ(world.member(3).running().membership.members().size(), 3U);
 }
 
-TEST(World, AWatchFromThePastCatchesUpThenStreams) {
+TEST(World, AWatchFromAPastRevisionCatchesUpAndThenStreamsNewEvents) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("hello", "world1")));
   ASSERT_TRUE(world.perform(put("hello", "world2")));
@@ -90,7 +90,7 @@ TEST(World, MessagesOnABrokenConnectionAreLostEvenBeforeTheClientNotices) {
   EXPECT_EQ(revision(world, leader_of(world)), 2);
 }
 
-TEST(World, ADelayedMessageComesThatMuchLater) {
+TEST(World, ADelayedMessageArrivesLaterByExactlyTheDelay) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("a", "1", 1, 1)));
   const MessageId message{server::client_address(1), server::member_address(1),
@@ -104,7 +104,7 @@ TEST(World, ADelayedMessageComesThatMuchLater) {
   EXPECT_EQ(world.now(), due + millis(40).value());
 }
 
-TEST(World, ALeaderStreamsNothingToAMemberThatIsDown) {
+TEST(World, ALeaderMovesACrashedFollowerFromReplicateToProbe) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t other = leader % 3 + 1;
@@ -120,7 +120,7 @@ TEST(World, ALeaderStreamsNothingToAMemberThatIsDown) {
   EXPECT_EQ(state(world), raft::ProgressState::Probe);
 }
 
-TEST(World, TheMonkeyRestartsEveryMember) {
+TEST(World, TheChaosMonkeyClientEventuallyRestartsEveryMember) {
   World world = elected();
   const client::Monkey monkey{.every = millis(10), .restarts = true};
 
@@ -132,7 +132,7 @@ TEST(World, TheMonkeyRestartsEveryMember) {
   }));
 }
 
-TEST(World, EqualActionsGiveEqualWorlds) {
+TEST(World, TheSameActionsProduceTheSameSimulationState) {
   World one = elected();
   World two = elected();
 
@@ -165,7 +165,7 @@ TEST(World, ACopyIsIndependent) {
   EXPECT_NE(copy.digest(), before);
 }
 
-TEST(World, TheEventQueueSaysWhatMayHappen) {
+TEST(World, TheEventQueueMatchesTheEnabledActionsAfterEveryStep) {
   World world = elected();
 
   for (int i = 0; i < 2'000; ++i) {
@@ -181,7 +181,7 @@ TEST(World, TheEventQueueSaysWhatMayHappen) {
   }
 }
 
-TEST(World, AnActionsTextReadsBackAsTheAction) {
+TEST(World, EveryEnabledActionRoundTripsThroughText) {
   World world = elected();
   ASSERT_TRUE(world.perform(put("a", "1")));
 

@@ -129,7 +129,7 @@ class Three {
 class Answers : public BesideStock {};
 
 // With ORRERY_LONG 20,000 requests.
-TEST_F(Answers, UpstreamEtcdOurStoreAndTheModelGiveOneAnswer) {
+TEST_F(Answers, UpstreamEtcdOurStoreAndTheModelGiveTheSameResponses) {
   const TempDirectory scratch("answers");
   const Upstream upstream(
       {.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});

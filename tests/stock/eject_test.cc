@@ -13,7 +13,7 @@ namespace {
 
 class Eject : public BesideStock {};
 
-TEST_F(Eject, UpstreamEtcdBootsFromOurMemberAfterTwentyThousandOperations) {
+TEST_F(Eject, UpstreamEtcdBootsFromOurExportedDataDirAfterTwentyThousandOperations) {
   const TempDirectory scratch("eject");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));
@@ -35,7 +35,7 @@ TEST_F(Eject, UpstreamEtcdBootsFromOurMemberAfterTwentyThousandOperations) {
   RecordProperty("revision", std::to_string(upstream.revision()));
 }
 
-TEST_F(Eject, ThreeEjectedMembersBootAsAnUpstreamCluster) {
+TEST_F(Eject, ThreeExportedDataDirsBootAsAnUpstreamEtcdCluster) {
   const TempDirectory scratch("eject3");
   sim::World world = world_of(3, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));

@@ -39,7 +39,7 @@ std::string answers_to_words(const std::string& program, const std::string& file
   return ran.out;
 }
 
-TEST_P(BesideRelease, EveryFlagTakesAndRefusesTheSameWords) {
+TEST_P(BesideRelease, EveryFlagAcceptsAndRejectsTheSameValuesAsUpstreamEtcd) {
   const TempDirectory scratch("flags");
   std::filesystem::create_directories(scratch / "here");
   std::filesystem::current_path(scratch / "here");
@@ -101,7 +101,7 @@ constexpr std::array kRefused{
     "nonsense",
 };
 
-TEST_P(BesideRelease, AStartThatCannotBeIsRefusedInTheSameWords) {
+TEST_P(BesideRelease, InvalidStartupFlagsFailWithTheSameMessageAndStatusAsUpstreamEtcd) {
   const TempDirectory scratch("refused");
   for (const char* flags : kRefused) {
     const auto run = [&](const std::string& program) {

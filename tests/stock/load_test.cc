@@ -11,7 +11,7 @@ namespace {
 
 class Load : public BesideStock {};
 
-TEST_F(Load, OurMemberGoesOnFromUpstreamEtcdKilledInMidWrite) {
+TEST_F(Load, OurMemberBootsFromTheDataDirOfUpstreamEtcdKilledMidWrite) {
   const TempDirectory scratch("load");
   {
     Upstream upstream({.name = "n1", .data_dir = scratch / "theirs", .peer_url = "", .more = {}});

@@ -73,7 +73,7 @@ void expect_records_pass(const disk::Disk& disk, std::set<std::string>& kinds, i
   }
 }
 
-TEST_F(Records, EveryRecordOfAnUpstreamLogSnapshotAndStoreIsEncodedToTheSameBytes) {
+TEST_F(Records, EveryRecordOfAnUpstreamWalSnapshotAndStoreReencodesToTheSameBytes) {
   const TempDirectory scratch("records");
   const disk::Disk disk = rich_directory(scratch);
   std::set<std::string> kinds;

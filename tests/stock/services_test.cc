@@ -172,7 +172,7 @@ void expect_equal_stores(const Upstream& upstream, const sim::World& world, std:
   EXPECT_EQ(upstream.all_keys(), all_keys(world, no));
 }
 
-TEST_F(Services, UpstreamEtcdAnswersFromOurDiskAsOurMemberDoes) {
+TEST_F(Services, UpstreamEtcdBootedFromOurDataDirGivesTheSameResponsesAsOurMember) {
   const TempDirectory scratch("services-eject");
   Ours ours("1");
   const auto say = [&](const std::string& line) { return ours.say(line); };
@@ -213,7 +213,7 @@ TEST_F(Services, UpstreamEtcdAnswersFromOurDiskAsOurMemberDoes) {
   EXPECT_NE(open->etcdctl("put more 1").out.find("space exceeded"), std::string::npos);
 }
 
-TEST_F(Services, OurMemberGoesOnFromUpstreamEtcdsDisk) {
+TEST_F(Services, OurMemberContinuesFromUpstreamEtcdsDataDirAndUpstreamCanBootFromTheResult) {
   const TempDirectory scratch("services-load");
   std::string theirs;
   {
@@ -250,7 +250,7 @@ TEST_F(Services, OurMemberGoesOnFromUpstreamEtcdsDisk) {
   EXPECT_EQ(last->etcdctl("get more").out, "more\n2\n");
 }
 
-TEST_F(Services, MembersThatCameAndWentBootAsAnUpstreamCluster) {
+TEST_F(Services, DataDirsExportedAfterMembershipChangesBootAsAnUpstreamEtcdCluster) {
   const TempDirectory scratch("services-members");
   Ours ours("3");
   use_services([&](const std::string& line) { return ours.say(line); });

@@ -87,7 +87,7 @@ bool is_exempt(const File& file, const Ban& ban) {
   return file.path == "core/course/script_files.h" && word == "std::shared_ptr";
 }
 
-TEST(Code, WhatAWorldCanReachIsDeterministic) {
+TEST(Code, SimulationCodeUsesNoBannedSourceOfNondeterminism) {
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core") || outside_the_world(file)) continue;
     for (std::size_t i = 0; i < file.code.size(); ++i) {
@@ -101,7 +101,7 @@ TEST(Code, WhatAWorldCanReachIsDeterministic) {
   }
 }
 
-TEST(Code, OnlyBaseAllocatesByHand) {
+TEST(Code, OnlyCoreBaseUsesRawNewAndDelete) {
   static const std::regex deleted(R"(=\s*delete\b)");
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core")) continue;
@@ -114,7 +114,7 @@ TEST(Code, OnlyBaseAllocatesByHand) {
   }
 }
 
-TEST(Code, NothingIsStaticAndMutable) {
+TEST(Code, SimulationCodeHasNoMutableStaticOrGlobalVariable) {
   // A static that is neither constant nor a function: no bracket opens before it ends or is set.
   static const std::regex variable(R"(^\s*(inline )?static [^(]*[;={])");
   static const std::regex at_namespace_level(
@@ -146,7 +146,7 @@ bool says_not_state(const std::string& line) {
 
 // Pointers as members would be compared and digested by address. What is not state says so, beside the
 // member or in the header's map.
-TEST(Code, NoPointerIsAMember) {
+TEST(Code, StateTypesHaveNoPointerOrReferenceFieldUnlessMarkedAsNotState) {
   static const std::regex member(R"(^ {2,6}(const )?[\w:<>, ]+[*&]( const)? \w+( = nullptr)?;)");
   static const std::regex statement(R"(^\s*(return|delete|using|typedef|throw)\b)");
   for (const File& file : files()) {
@@ -180,7 +180,7 @@ std::optional<std::size_t> layer_of(const std::vector<std::string>& order, std::
   return found;
 }
 
-TEST(Code, IncludesPointUpTheListOfFolders) {
+TEST(Code, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
   const std::vector<std::string> order = folder_order();
   static const std::regex include(R"inc(^#include "(\w+/[\w./]+)")inc");
   for (const File& file : files()) {
@@ -223,7 +223,7 @@ std::map<std::string, std::set<std::string>> included_folders() {
 }
 
 // Without include cycles, a folder can be understood from the folders that it includes.
-TEST(Code, NoFolderIncludesWhatIncludesIt) {
+TEST(Code, ThereIsNoIncludeCycleBetweenFolders) {
   const auto included = included_folders();
   ASSERT_FALSE(included.empty());
   for (const auto& [folder, direct] : included) {
@@ -256,7 +256,7 @@ TEST(Code, TheWebAppsSourceListNamesExistingFiles) {
   EXPECT_GT(count, 0U);
 }
 
-TEST(Code, OnlyTheApiKnowsLibprotobuf) {
+TEST(Code, OnlyCoreNetIncludesLibprotobuf) {
   static const std::regex theirs(R"(^#include .*(\.pb\.h|google/protobuf))");
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");
@@ -268,7 +268,7 @@ TEST(Code, OnlyTheApiKnowsLibprotobuf) {
   }
 }
 
-TEST(Code, NothingUnderCoreAndNoPictureKnowsQt) {
+TEST(Code, NeitherCoreNorGuiSceneIncludesQt) {
   static const std::regex qt(R"(^#include <Q\w+)");
   for (const File& file : files()) {
     if (!file.is_code() || !(file.in("core") || file.in("gui/scene"))) continue;

@@ -37,7 +37,7 @@ bool declares_a_function(const File& file) {
   return false;
 }
 
-TEST(Comments, AHeaderWithoutASourceSaysWhereItsFunctionsAre) {
+TEST(Comments, AHeaderWithoutAMatchingSourceFileNamesTheFileThatDefinesItsFunctions) {
   for (const File& file : files()) {
     if (!file.is_header() || !is_ours(file) || !declares_a_function(file)) continue;
     if (exists(file.path.substr(0, file.path.size() - 1) + "cc")) continue;
@@ -49,7 +49,7 @@ TEST(Comments, AHeaderWithoutASourceSaysWhereItsFunctionsAre) {
 }
 
 // Generators and tests search for these tags, so a misspelled one would be ignored silently.
-TEST(Comments, TagsAreSpeltAsAgreed) {
+TEST(Comments, NoCommentTagIsMisspelled) {
   static const std::regex wrong(
       R"(//\s*(From|FROM|source|sources|Differs|differ|difference|differences|Invariant|invariants|)"
       R"(Units|unit|Note|NOTE|notes|Requires|require|precondition):( |$))");
@@ -66,7 +66,7 @@ TEST(Comments, TagsAreSpeltAsAgreed) {
 }
 
 // Line numbers go stale, whereas a symbol can be searched for.
-TEST(Comments, SourcesAreNamedBySymbol) {
+TEST(Comments, UpstreamSourceReferencesUseSymbolsInsteadOfLineNumbers) {
   static const std::regex by_line(R"(//.*from:.*(\.(go|proto|cc|h):\d|\blines? \d|#L\d))");
   for (const File& file : files()) {
     if (!file.is_code()) continue;
@@ -198,7 +198,7 @@ std::string differences_page() {
   return out;
 }
 
-TEST(Comments, DifferencesPageIsWhatTheCodeSays) {
+TEST(Comments, DifferencesPageMatchesTheCommentsInTheCode) {
   const std::string path = root() + "/docs/differences.md";
   const File* page = find_file("docs/differences.md");
   std::string found;

@@ -71,7 +71,7 @@ std::string map_page_of(const std::string& folder) {
   return "docs/map/" + top + ".md";
 }
 
-TEST(Documents, EveryFolderIsOnItsPageOfTheMap) {
+TEST(Documents, EverySourceFolderIsListedInTheCodeMapDocs) {
   std::set<std::string> folders;
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");
@@ -89,7 +89,7 @@ TEST(Documents, EveryFolderIsOnItsPageOfTheMap) {
   }
 }
 
-TEST(Documents, EveryScriptSaysFirstWhyItMatters) {
+TEST(Documents, EveryScriptStartsWithADescriptiveComment) {
   for (const File& file : files()) {
     if (!file.is_script() || file.lines.empty()) continue;
     const std::string& first = file.lines.front();
@@ -127,7 +127,7 @@ TEST(Documents, NoFileContainsAMachineSpecificPath) {
   }
 }
 
-TEST(Documents, TheTopLevelIsAsAgreed) {
+TEST(Documents, TheRepositoryRootContainsOnlyAllowedEntries) {
   static const std::set<std::string> agreed{
       "CMakeLists.txt", "CMakePresets.json", "LICENSE", "README.md", "core", "docs", "gui", "labs",
       "tests"};

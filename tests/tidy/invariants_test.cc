@@ -54,7 +54,7 @@ std::string invariants_page() {
   return out;
 }
 
-TEST(Invariants, PageMatchesTheCatalog) {
+TEST(Invariants, PageInTheDocsMatchesTheCatalog) {
   const std::string wanted = invariants_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
     std::ofstream(root() + "/docs/invariants.md") << wanted;

@@ -53,7 +53,7 @@ std::string misspelling_of(const std::string& code) {
   return misspelling({.path = "a.cc", .lines = {code}, .code = {code}}, 0);
 }
 
-TEST(Switches, TheCheckAcceptsOnlyASwitchThatOpensAnIf) {
+TEST(Switches, TheLintCheckAcceptsABugOrReleaseSwitchOnlyAtTheStartOfAnIfCondition) {
   EXPECT_EQ(misspelling_of("  if (context.has_bug(Bug::A)) return;"), "");
   EXPECT_EQ(misspelling_of("  if (!release_does(Change::A) && (x || y)) return;"), "");
   for (const char* wrong :
@@ -66,7 +66,7 @@ TEST(Switches, TheCheckAcceptsOnlyASwitchThatOpensAnIf) {
   }
 }
 
-TEST(Switches, EachBugAndReleaseSwitchOpensAnIf) {
+TEST(Switches, EachBugAndReleaseSwitchIsAtTheStartOfAnIfCondition) {
   for (const File& file : files()) {
     if (!uses_switches(file)) continue;
     for (std::size_t i = 0; i < file.code.size(); ++i) {
@@ -76,7 +76,7 @@ TEST(Switches, EachBugAndReleaseSwitchOpensAnIf) {
   }
 }
 
-TEST(Switches, EachSafetyRuleIsTheFirstArgumentOfRule) {
+TEST(Switches, EachSafetyRuleIsUsedOnlyAsTheFirstArgumentOfTheRuleFunction) {
   static const std::regex call(R"(\brule\( *SafetyRule::)");
   for (const File& file : files()) {
     if (!uses_switches(file)) continue;
@@ -89,7 +89,7 @@ TEST(Switches, EachSafetyRuleIsTheFirstArgumentOfRule) {
   }
 }
 
-TEST(Switches, OnlyCompatComparesReleases) {
+TEST(Switches, OnlyTheCompatFolderComparesEtcdVersions) {
   static const std::regex compared(R"([<>=!]=? *Version::V3_)");
   for (const File& file : files()) {
     if (!uses_switches(file) || file.is_header()) continue;

@@ -82,7 +82,7 @@ TEST_F(ConfirmCommand, AMemberThatDoesNotStartGivesNoVerdict) {
   EXPECT_EQ(run("", "--report out").status, 2);
 }
 
-TEST_F(ConfirmCommand, AnInterruptEndsTheMembers) {
+TEST_F(ConfirmCommand, AnInterruptTerminatesTheMemberProcesses) {
   const auto ran =
       run(text("echo $$ > '{}/pid'; kill -INT $PPID; exec sleep 600\n", scratch_.folder()));
 
@@ -93,7 +93,7 @@ TEST_F(ConfirmCommand, AnInterruptEndsTheMembers) {
   EXPECT_NE(::kill(process, 0), 0);
 }
 
-TEST_F(ConfirmCommand, FailpointsAreAddedOnTheSameLineUnlessTheReleaseHasThem) {
+TEST_F(ConfirmCommand, FailpointsArePatchedIntoEtcdSourceInlineUnlessAlreadyPresent) {
   const std::string own =
       "if len(keys) < n {\n// gofail: var compactBeforeSetFinishedCompact struct{}\n";
   write("storage/mvcc/kvstore_compaction.go",

@@ -82,7 +82,7 @@ TEST_F(ProxiedLink, EachRequestOnAConnectionIsFilteredSeparately) {
   EXPECT_FALSE(arrives(n1_, n2_, head_from_n1("POST /raft")));
 }
 
-TEST_F(ProxiedLink, AHoldAppliesToOneChannelAndLosesNothing) {
+TEST_F(ProxiedLink, HoldingOneChannelLeavesOthersOpenAndDeliversItsBytesOnRelease) {
   links_.set({.cut = {},
               .held = {{2, 1, server::Channel::Append}, {1, 2, server::Channel::Snapshot}},
               .stale = {}});
@@ -96,7 +96,7 @@ TEST_F(ProxiedLink, AHoldAppliesToOneChannelAndLosesNothing) {
   EXPECT_EQ(received(n2_.number(), snapshot.size()), snapshot);
 }
 
-TEST_F(ProxiedLink, ALossyLinkDropsWholeMessagesAndRefusesTheStatefulStream) {
+TEST_F(ProxiedLink, ALossyLinkAppliesLossToTheMessageStreamAndCutsTheMsgappv2Stream) {
   LinkFaults faults;
   faults.degraded[{2, 1}] = {.latency = {}, .loss = 50, .reorder = 0};
   links_.set(faults);
@@ -134,7 +134,7 @@ TEST(LinkShaper, LosesAndReordersWholeMessages) {
   EXPECT_TRUE(std::ranges::is_permutation(all, reordered) && reordered != all) << reordered;
 }
 
-TEST(LinkShaper, HoldsBytesBackForTheLatencyAndKeepsTheirOrder) {
+TEST(LinkShaper, DelaysBytesByTheLatencyAndKeepsTheirOrder) {
   const LinkShaper::Moment start;
   LinkShaper shaper(1);
   ASSERT_TRUE(shaper.push("slow ", {.latency = millis(50)}, start));
@@ -144,7 +144,7 @@ TEST(LinkShaper, HoldsBytesBackForTheLatencyAndKeepsTheirOrder) {
   EXPECT_EQ(shaper.take_due(start + std::chrono::milliseconds(50)), "slow fast");
 }
 
-TEST_F(ProxiedLink, AnIsolatedMemberGetsNoRequestWithoutASender) {
+TEST_F(ProxiedLink, ARequestWithNoSenderHeaderDoesNotReachAnIsolatedMember) {
   cut(1, 2);
 
   EXPECT_FALSE(arrives(n1_, n2_, "GET /members HTTP/1.1\r\n\r\n"));

@@ -44,7 +44,7 @@ TEST(Plan, ACrashPointIsArmedBeforeTheRequestThatLeadsToIt) {
   EXPECT_EQ(plan->failpoints.at("defragBeforeCopy"), 5U);
 }
 
-TEST(Plan, WritesThatTheCrashLosesInTheModelAreNotCommittedBeforeIt) {
+TEST(Plan, BackendCommitsAreHeldForWritesThatTheSimulatedCrashLoses) {
   const auto plan =
       planned("cluster 1\nput a 1\nrun 1s\nput b 1\ncrash n1\nexpect n1.status == down\n");
 
@@ -54,7 +54,7 @@ TEST(Plan, WritesThatTheCrashLosesInTheModelAreNotCommittedBeforeIt) {
   EXPECT_TRUE(plan->failpoints.empty());
 }
 
-TEST(Plan, AHoldAfterARestartIsInEffectFromTheStart) {
+TEST(Plan, AHoldCommandAfterARestartTakesEffectBeforeTheMemberStarts) {
   const auto plan =
       planned("cluster 1\nrun 3s\ncrash n1\nrestart n1\nhold n1 compact\nexpect n1.status == up\n");
 
@@ -62,7 +62,7 @@ TEST(Plan, AHoldAfterARestartIsInEffectFromTheStart) {
   EXPECT_THAT(outline(*plan), ElementsAre("crash", "close holdCompactionBatch", "start"));
 }
 
-TEST(Plan, SteppingAHeldLanePassesItsGateOncePerBatch) {
+TEST(Plan, FiringAHeldCompactionPassesItsFailpointOncePerBatch) {
   const auto plan = planned(
       "cluster 1\nrepeat 2 quietly put a %\nhold n1 compact\ncompact 3\nrepeat 2 fire n1 compact\n"
       "release\nexpect n1.rev == 3\n");
@@ -73,7 +73,7 @@ TEST(Plan, SteppingAHeldLanePassesItsGateOncePerBatch) {
                           "pass holdCompactionBatch", "open holdCompactionBatch"));
 }
 
-TEST(Plan, APartitionCutsBothDirectionsAndFlagsBecomeEtcds) {
+TEST(Plan, APartitionCutsBothDirectionsAndClusterOptionsBecomeEtcdFlags) {
   const auto plan = planned("cluster 3 --snapshot-count 4\npartition n3\nexpect n1.rev == 1\n");
 
   ASSERT_TRUE(plan) << plan.error().detail;
@@ -164,7 +164,7 @@ TEST(Plan, AScriptCannotNameAProgramToRun) {
   EXPECT_THAT(plan.error().detail, HasSubstr("only the binaries on the command line"));
 }
 
-TEST(Plan, AScriptThatFailsInTheModelIsUnusable) {
+TEST(Plan, AScriptWhoseExpectFailsInTheSimulatorIsRejected) {
   const auto plan = planned("cluster 1\nput a 1\nexpect n1.rev == 7\n");
 
   ASSERT_FALSE(plan);
@@ -174,7 +174,7 @@ TEST(Plan, AScriptThatFailsInTheModelIsUnusable) {
 constexpr std::string_view kDroppedTombstone =
     "cluster 1 --bug compact_drops_tombstone_at_rev\nput k 1\ndel k\nput j 1\ncompact 3\nsettle\n";
 
-TEST(Plan, TheEvidenceIsThePartOfTheLastExpectThatClientsSee) {
+TEST(Plan, OnlyTheClientVisiblePartOfTheLastExpectIsCheckedOnRealEtcd) {
   const auto plan =
       planned(text("{}watch k --rev=3 --name w\nrun 1s\nexpect events(w) == 0 and violations > 0\n",
                    kDroppedTombstone));
@@ -185,7 +185,7 @@ TEST(Plan, TheEvidenceIsThePartOfTheLastExpectThatClientsSee) {
   EXPECT_TRUE(plan->symptoms.empty());
 }
 
-TEST(Plan, AnExpectThatHoldsWithoutTheBugNeedsSymptoms) {
+TEST(Plan, AnExpectThatAlsoHoldsWithoutTheBugNeedsAClientVisibleDifference) {
   const std::string expect = "run 1s\nexpect n1.rev == 4 and violations > 0\n";
   const auto watched = planned(text("{}watch k --rev=3 --name w\n{}", kDroppedTombstone, expect));
   const auto unwatched = planned(text("{}{}", kDroppedTombstone, expect));

@@ -135,7 +135,7 @@ TEST_F(AuthStoreTest, InvertedRangesAreRefusedFromVersion35On) {
   store = old;
 }
 
-TEST_F(AuthStoreTest, PasswordsAreChecked) {
+TEST_F(AuthStoreTest, CheckPasswordFailsForAWrongPasswordAnUnknownUserOrDisabledAuth) {
   EXPECT_EQ(store.check_password("root", "root").error().code, Errc::AuthNotEnabled);
   make_root();
   EXPECT_EQ(store.check_password("root", "root"), store.revision());
@@ -159,7 +159,7 @@ TEST_F(AuthStoreTest, DeletingAUserChangingAPasswordOrDisablingAuthInvalidatesTo
   EXPECT_EQ(store.tokens().size(), 0U);
 }
 
-TEST_F(AuthStoreTest, RestartFindsEverythingButTheTokens) {
+TEST_F(AuthStoreTest, ARestartRestoresTheAuthStateButNotTheTokens) {
   make_root();
   ASSERT_TRUE(store.add_role(backend, "r"));
   grant("r", rpc::PermissionType::ReadWrite, "k");
@@ -181,7 +181,7 @@ TEST_F(AuthStoreTest, ACorruptRecordIsReported) {
             "decoded as a protobuf message");
 }
 
-TEST_F(AuthStoreTest, ListsAreInTheOrderOfNamesAndKeys) {
+TEST_F(AuthStoreTest, UsersAndRolesAreSortedByNameAndPermissionsByKey) {
   for (const char* name : {"b", "a"}) {
     add_user(name, "pw");
     ASSERT_TRUE(store.add_role(backend, name));

@@ -21,7 +21,7 @@ TEST(Permissions, APermissionWithoutARangeEndCoversOneKey) {
   EXPECT_FALSE(all.allows(PermissionType::Read, "k", kOpen));
 }
 
-TEST(Permissions, AnOpenEndCoversWhateverFollows) {
+TEST(Permissions, AnOpenEndedRangeCoversAllKeysFromItsStart) {
   Permissions all;
   all.add({PermissionType::ReadWrite, Blob("b"), Blob(kOpen)});
   EXPECT_TRUE(all.allows(PermissionType::Write, "zzz", kOpen));
@@ -29,7 +29,7 @@ TEST(Permissions, AnOpenEndCoversWhateverFollows) {
   EXPECT_FALSE(all.allows(PermissionType::Read, "a", kOpen));
 }
 
-TEST(Permissions, AgreeWithAModelOfSingleKeys) {
+TEST(Permissions, RandomRangeChecksAgreeWithAPerKeyReferenceModel) {
   std::uint64_t counter = 0;
   const auto pick = [&](std::uint64_t bound) {
     return below(draw(3, Purpose::TestData, 0, ++counter), bound);

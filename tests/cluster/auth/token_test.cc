@@ -23,7 +23,7 @@ TEST(Bcrypt, AHashHasGosFormatAndMatchesOnlyItsPassword) {
   EXPECT_NE(hash_password("secret", 4, 100), hash);
 }
 
-TEST(Bcrypt, AHashThatAnotherImplementationMadeMatches) {
+TEST(Bcrypt, VerifiesAPasswordAgainstTheOpenwallTestVector) {
   // The test vector of Openwall's crypt_blowfish.
   EXPECT_TRUE(
       password_matches("$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW", "U*U"));
@@ -68,7 +68,7 @@ TEST(Jwt, CarriesUserAndRevisionUntilItExpires) {
   EXPECT_FALSE(read_jwt("no token", 99, "key"));
 }
 
-TEST(Jwt, IsWrittenAsGosLibraryWritesIt) {
+TEST(Jwt, TheHeaderIsEncodedExactlyAsTheGoLibraryEncodesIt) {
   EXPECT_EQ(make_jwt({.username = "u", .revision = 1}, 2, "k").substr(0, 37),
             "eyJhbGciOiJIUzI1NiIsInR5cCI6IkpXVCJ9.");
 }
@@ -80,7 +80,7 @@ TEST(Jwt, UserNamesWithSpecialCharactersRoundTrip) {
   }
 }
 
-TEST(Jwt, ClaimsOfOtherWritersAreRead) {
+TEST(Jwt, ParsesClaimsWithOtherJsonFormattingAndUnknownFields) {
   // {"alg":"ES256"} and {"username": "a\u00fcb", "revision": 7.0, "x": [1, {"exp": 3}], "exp": 17.5e1}, signature "s"
   const auto jwt = parse_jwt(
       "eyJhbGciOiJFUzI1NiJ9."
@@ -117,7 +117,7 @@ TEST(Jwt, IsUrlSafe) {
   }
 }
 
-TEST(Jwt, ItsClaimsAreReadWholeOrNotAtAll) {
+TEST(Jwt, MalformedOrIncompleteClaimsAreRejected) {
   for (const char* wrong :
        {"", "[]", "{", R"({"username":"u","revision":1}x)", R"({"username":"u"})",
         R"({"revision":1})", R"({"username":1,"revision":1})", R"({"username":"u","revision":-1})",

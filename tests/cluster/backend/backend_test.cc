@@ -33,7 +33,7 @@ TEST(Backend, BatchSeesAPutAtOnceAndReadersAfterEndTx) {
   EXPECT_EQ(backend.get(View::Read, Bucket::Alarm, "a"), std::nullopt);
 }
 
-TEST(Backend, AnErasedRowStaysReadableUntilTheCommit) {
+TEST(Backend, ADeletedKeyStaysVisibleToReadersUntilTheCommit) {
   Backend backend;
   File file;
   backend.put(Bucket::Lease, "committed", Blob("1"));
@@ -68,7 +68,7 @@ TEST(Backend, RangeMergesTreeAndBuffersInOrder) {
   EXPECT_EQ(backend.get(View::Batch, Bucket::Key, "d"), Blob("new"));
 }
 
-TEST(Backend, AVisitorStopsTheRange) {
+TEST(Backend, ARangeScanStopsWhenItsVisitorReturnsFalse) {
   Backend backend;
   for (const char* key : {"a", "b", "c"}) backend.put(Bucket::Key, key, Blob("1"));
 
@@ -97,7 +97,7 @@ TEST(Backend, CommitIsDueAtTenThousandOperations) {
   EXPECT_EQ(backend.pending(), 0U);
 }
 
-TEST(Backend, ReadsGoOnDuringACommit) {
+TEST(Backend, ReadsContinueDuringACommit) {
   Backend backend;
   File file;
   backend.put(Bucket::Key, "a", Blob("old"));
@@ -197,7 +197,7 @@ TEST(Backend, ALargeValueIsReadWithoutACopy) {
   EXPECT_EQ(Backend::open(opened->blocks()), opened);
 }
 
-TEST(Backend, CountsSizesAsEtcdDoes) {
+TEST(Backend, SizeAndSizeInUseMatchEtcd) {
   Backend backend;
   File file;
   EXPECT_EQ(backend.pending(), 10U);
@@ -253,7 +253,7 @@ TEST(Backend, EqualHistoriesGiveEqualValuesAndDigests) {
   EXPECT_NE(digest_of(second), digest_of(first));
 }
 
-TEST(Backend, ACommitOfNothingWritesOnlyTheMetaPage) {
+TEST(Backend, AnEmptyCommitWritesOnlyTheMetaPage) {
   Backend backend;
   File file;
   commit(backend, file);

@@ -32,11 +32,11 @@ std::size_t offset(PageId page) {
   return page.value() * kPageSize;
 }
 
-TEST(Check, FindsNothingInAGoodFile) {
+TEST(Check, ReportsNoErrorsForAValidBboltFile) {
   EXPECT_THAT(check_file(blocks_of(small_file())), IsEmpty());
 }
 
-TEST(Check, FindsAChildOutsideTheFile) {
+TEST(Check, ReportsAChildPageIdOutsideTheFile) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Key);
   store<std::uint64_t>(file, offset(root) + kPageHeaderSize + 8, 999);
@@ -49,7 +49,7 @@ TEST(Check, FindsAChildOutsideTheFile) {
   EXPECT_EQ(Backend::open(blocks_of(file)).error().code, Errc::Corrupt);
 }
 
-TEST(Check, FindsAPageThatIsUsedTwice) {
+TEST(Check, ReportsAPageThatIsReferencedTwice) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Key);
   const auto first = load<std::uint64_t>(file, offset(root) + kPageHeaderSize + 8);
@@ -58,7 +58,7 @@ TEST(Check, FindsAPageThatIsUsedTwice) {
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("used twice")));
 }
 
-TEST(Check, FindsKeysOutOfOrder) {
+TEST(Check, ReportsKeysOutOfOrder) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Key);
   const PageId leaf(load<std::uint64_t>(file, offset(root) + kPageHeaderSize + 8));
@@ -68,7 +68,7 @@ TEST(Check, FindsKeysOutOfOrder) {
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("does not come after key")));
 }
 
-TEST(Check, FindsAKeyOutsideItsParentsRange) {
+TEST(Check, ReportsAKeyAboveItsParentPagesUpperBound) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Key);
   const PageId leaf(load<std::uint64_t>(file, offset(root) + kPageHeaderSize + 8));
@@ -79,7 +79,7 @@ TEST(Check, FindsAKeyOutsideItsParentsRange) {
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("the upper bound that")));
 }
 
-TEST(Check, FindsBadFlags) {
+TEST(Check, ReportsInvalidPageFlags) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Key);
   store<std::uint16_t>(file, offset(root) + 8, 0x10);
@@ -87,7 +87,7 @@ TEST(Check, FindsBadFlags) {
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("flags are 0x0010")));
 }
 
-TEST(Check, FindsAWrongPageNumber) {
+TEST(Check, ReportsAWrongPageIdInAPageHeader) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Key);
   store<std::uint64_t>(file, offset(root), 77);
@@ -95,7 +95,7 @@ TEST(Check, FindsAWrongPageNumber) {
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("has the wrong page ID 77")));
 }
 
-TEST(Check, FindsAnOverflowPastTheEnd) {
+TEST(Check, ReportsOverflowPagesPastTheEndOfTheFile) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Lease);
   store<std::uint32_t>(file, offset(root) + 12, 4000);
@@ -103,7 +103,7 @@ TEST(Check, FindsAnOverflowPastTheEnd) {
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("declares 4000 overflow pages")));
 }
 
-TEST(Check, FindsAnElementOutsideItsPage) {
+TEST(Check, ReportsAnElementOutsideItsPage) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Lease);
   store<std::uint32_t>(file, offset(root) + kPageHeaderSize + 12, 50'000);
@@ -111,7 +111,7 @@ TEST(Check, FindsAnElementOutsideItsPage) {
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("outside the data area")));
 }
 
-TEST(Check, NamesBothMetaPagesWhenNeitherIsValid) {
+TEST(Check, OpenReportsBothMetaPageErrorsWhenNeitherIsValid) {
   Bytes file = small_file();
   store<std::uint32_t>(file, kPageHeaderSize, 1);
   store<std::uint32_t>(file, kPageSize + kPageHeaderSize + 4, 9);
@@ -135,7 +135,7 @@ TEST(Check, ReportsATornMetaPageButOpensTheOther) {
   EXPECT_THAT(opened->violations(), Contains(HasSubstr("checksum")));
 }
 
-TEST(Check, FindsAKeyBeforeItsParentsRange) {
+TEST(Check, ReportsAKeyBelowItsParentPagesLowerBound) {
   Bytes file = small_file();
   const PageId root = root_of(file, Bucket::Key);
   const PageId leaf(load<std::uint64_t>(file, offset(root) + kPageHeaderSize + kElementSize + 8));
@@ -160,7 +160,7 @@ TEST(Check, FindsAnImpossiblyLowHighWaterMark) {
   EXPECT_THAT(check_file(blocks_of(with_meta(file, meta))), SizeIs(1));
 }
 
-TEST(Check, ReadsAFreelistAndFindsWhatIsWrongInIt) {
+TEST(Check, AcceptsAValidFreelistAndReportsDuplicateOrOutOfRangePages) {
   const Bytes file = small_file();
   const Backend backend = *Backend::open(blocks_of(file));
   std::vector<std::uint64_t> free;
@@ -191,7 +191,7 @@ TEST(Check, ReadsAFreelistAndFindsWhatIsWrongInIt) {
   EXPECT_THAT(faults_of({end}), Contains(HasSubstr(text("lists page {} after page 0", end))));
 }
 
-TEST(Check, TruncationAtEveryByteIsAClearErrorOrHarmless) {
+TEST(Check, AFileTruncatedAtAnyByteFailsToOpenAsTorn) {
   const Bytes file = small_file();
   const auto whole = Backend::open(blocks_of(file));
   ASSERT_TRUE(whole);
@@ -250,7 +250,7 @@ TEST(Check, RandomBytesAreRefused) {
 }
 
 // Two valid metas over pages of which some are replaced by random bytes or by one another.
-TEST(Check, ShuffledPagesNeverCrash) {
+TEST(Check, OpeningAFileWithMisplacedOrCorruptedPagesNeverCrashes) {
   const Bytes good = small_file();
   const std::size_t pages = good.size() / kPageSize;
   Draws draws(7);

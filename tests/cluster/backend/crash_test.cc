@@ -34,7 +34,7 @@ Model opened_rows(const Sequence<Blob>& blocks) {
   return opened ? rows_of(*opened, View::Read, Bucket::Key) : Model{};
 }
 
-TEST(Crash, AnySubsetOfDataPagesWithoutTheMetaIsTheOldState) {
+TEST(Crash, WritingAnySubsetOfDataPagesWithoutTheMetaPageRecoversTheOldState) {
   const Setting start;
   ASSERT_GT(start.plan.data.size(), 5U);
   Draws draws(1);
@@ -47,7 +47,7 @@ TEST(Crash, AnySubsetOfDataPagesWithoutTheMetaIsTheOldState) {
   }
 }
 
-TEST(Crash, TornDataPagesWithoutTheMetaAreTheOldState) {
+TEST(Crash, TornDataPagesWithoutTheMetaPageRecoverTheOldState) {
   const Setting start;
   Draws draws(2);
   for (int round = 0; round < 40; ++round) {
@@ -71,7 +71,7 @@ TEST(Crash, OnceTheMetaPageIsWrittenTheNewStateSurvives) {
   EXPECT_EQ(opened_rows(start.file.blocks), start.after);
 }
 
-TEST(Crash, ATornMetaFallsBackToTheOther) {
+TEST(Crash, ATornMetaPageFallsBackToTheOtherMetaPage) {
   const Setting start;
   for (std::size_t cut = 0; cut < kPageHeaderSize + kMetaSize; ++cut) {
     File file = start.file;

@@ -48,7 +48,7 @@ TEST(Defrag, CopiesInChunksIntoASmallerFileWithTheSameRows) {
 }
 
 // from: facts on etcd 3.4.23: three 1 MB revisions, 3,031,040 bytes after defragmentation
-TEST(Defrag, LeavesNoRoomBetweenLargeRows) {
+TEST(Defrag, WastesAlmostNoSpaceBetweenLargeValues) {
   Backend backend;
   File file;
   for (std::uint64_t i = 0; i < 3; ++i) {

@@ -38,7 +38,7 @@ TEST(Format, ANewFileHasFourPages) {
   EXPECT_TRUE(Backend::open(blocks_of(file)));
 }
 
-TEST(Format, AMetaPageReadsBackAndAcceptsNoChecksumAtAll) {
+TEST(Format, AMetaPageRoundTripsAndAZeroChecksumIsAccepted) {
   const Meta meta{.root = PageId(9),
                   .sequence = 1,
                   .freelist = kNoFreelist,
@@ -88,7 +88,7 @@ Sequence<Blob> with_freelist(bool large_form, std::uint64_t skip) {
   return file.blocks;
 }
 
-TEST(Format, AFileWithAStoredFreelistOpensAndLosesItAtTheFirstCommit) {
+TEST(Format, AStoredFreelistIsReadOnOpenAndDroppedAtTheFirstCommit) {
   for (const bool large_form : {false, true}) {
     SCOPED_TRACE(large_form);
     const Sequence<Blob> blocks = with_freelist(large_form, 0);
@@ -158,7 +158,7 @@ std::string worked_example() {
   return dump(bytes_of(file.blocks));
 }
 
-TEST(Format, TheDocumentShowsTheseBytes) {
+TEST(Format, TheBboltDocsPageShowsTheActualBytesOfItsWorkedExample) {
   std::ifstream page(ORRERY_SOURCE_DIR "/docs/formats/bbolt.md");
   ASSERT_TRUE(page) << "docs/formats/bbolt.md";
   std::stringstream content;

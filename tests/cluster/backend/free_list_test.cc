@@ -8,7 +8,7 @@
 namespace orrery::backend {
 namespace {
 
-TEST(FreeList, TakesTheLowestRunThatIsLongEnough) {
+TEST(FreeList, AllocatesTheLowestContiguousPageRunThatIsLongEnough) {
   FreeList list;
   list.add(PageId(3), 1);
   list.add(PageId(10), 4);
@@ -22,7 +22,7 @@ TEST(FreeList, TakesTheLowestRunThatIsLongEnough) {
   EXPECT_EQ(list.free_count(), 0U);
 }
 
-TEST(FreeList, JoinsNeighbours) {
+TEST(FreeList, MergesAdjacentFreePageRuns) {
   FreeList list;
   list.add(PageId(5), 2);
   list.add(PageId(9), 1);
@@ -32,7 +32,7 @@ TEST(FreeList, JoinsNeighbours) {
   EXPECT_EQ(list.allocate(5), PageId(5));
 }
 
-TEST(FreeList, PendingPagesWaitForTheirTransactionsRelease) {
+TEST(FreeList, PendingPagesBecomeFreeOnlyWhenTheirTransactionIsReleased) {
   FreeList list;
   list.free(7, PageId(3), 2);
   list.free(8, PageId(5), 1);
@@ -47,7 +47,7 @@ TEST(FreeList, PendingPagesWaitForTheirTransactionsRelease) {
   EXPECT_EQ(list.free_count(), 2U);
 }
 
-TEST(FreeList, AgreesWithASetOfPages) {
+TEST(FreeList, RandomOperationsAgreeWithAReferenceSetOfPages) {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     Draws draws(seed);
     FreeList list;

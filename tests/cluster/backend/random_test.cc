@@ -111,7 +111,7 @@ class CheckedRun {
   std::map<Bucket, Model> reader_rows_;
 };
 
-TEST(Random, OperationsAndCommitsAgreeWithMapsAndEveryFileOpens) {
+TEST(Random, BackendOperationsAndCommitsAgreeWithAReferenceMapAndEveryFileOpens) {
   for (const Shape& shape : kShapes) {
     SCOPED_TRACE(shape.name);
     for (std::uint64_t seed = 0; seed < 4; ++seed) {

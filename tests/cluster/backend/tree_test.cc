@@ -79,7 +79,7 @@ TEST(Tree, ALargeValueTakesContiguousPages) {
 }
 
 // etcd 3.4.23 after three 1 MB puts to one key: 1473 pages, 244 of them free; its other rows shift both a bit.
-TEST(Tree, FreedRunsAreReusedOnlyWhereTheyAreLongEnough) {
+TEST(Tree, FreedPageRunsAreReusedOnlyIfTheyAreLongEnough) {
   Backend backend;
   File file;
   commit(backend, file);
@@ -95,7 +95,7 @@ TEST(Tree, FreedRunsAreReusedOnlyWhereTheyAreLongEnough) {
   EXPECT_THAT(backend.violations(), IsEmpty());
 }
 
-TEST(Tree, SequentialPutsFillPagesToNineTenths) {
+TEST(Tree, SequentialPutsFillKeyBucketPagesTo90PercentAndLeasePagesToHalf) {
   Backend backend;
   File file;
   for (std::uint64_t i = 0; i < 20'000; ++i) {
@@ -134,7 +134,7 @@ TEST(Tree, LongKeysMakeDeepTrees) {
   EXPECT_THAT(backend.violations(), IsEmpty());
 }
 
-TEST(Tree, BranchesThatAreLeftWithOneChildAreJoined) {
+TEST(Tree, BranchPagesLeftWithOneChildAreMerged) {
   Backend backend;
   File file;
   const auto key = [](std::uint64_t i) { return revision_key(i) + std::string(3000, 'k'); };
@@ -188,7 +188,7 @@ TEST(Tree, ErasingMergesPagesAndFreesThem) {
   EXPECT_THAT(rows_of(backend, View::Read, Bucket::Key), IsEmpty());
 }
 
-TEST(Tree, SmallerKeysThanAllOthersGoToTheFirstPage) {
+TEST(Tree, InsertingKeysInDescendingOrderKeepsTheTreeValid) {
   Backend backend;
   File file;
   for (std::uint64_t i = 10'000; i > 0; --i) {

@@ -38,7 +38,7 @@ TEST(Bugs, ASetRoundTripsThroughText) {
   EXPECT_EQ(parse_bugs("none").value_or(some), BugSet{});
 }
 
-TEST(Bugs, AnUnknownNameIsAnsweredWithTheNearest) {
+TEST(Bugs, AnUnknownBugNameIsRejectedWithTheClosestNameSuggested) {
   const auto parsed = parse_bugs("auth_ops_skip_ci_save,compact_drops_tombstone");
   ASSERT_FALSE(parsed);
   EXPECT_NE(
@@ -93,7 +93,7 @@ std::string cards_of(const char* name) {
 }
 
 // The affected releases come from the etcd issues that docs/museum.md cites.
-TEST(Presets, AReleaseHasTheBugsItHad) {
+TEST(Presets, EachEtcdReleaseEnablesExactlyItsHistoricalBugs) {
   EXPECT_EQ(cards_of("v3.4.3"),
             "A2 B1 B2 B7 B8 B10 B11 B12 B13 B14 B16 B17 B18 B19 B20 B21 B22 B26 B28 B31 B33 B34 "
             "B35 B36 B37");
@@ -113,7 +113,7 @@ TEST(Presets, AReleaseHasTheBugsItHad) {
   EXPECT_FALSE(preset_of("mixed", 1));
 }
 
-TEST(Bugs, TheMuseumHasFortyCards) {
+TEST(Bugs, TheBugCatalogHasFortyEntriesInNumericOrder) {
   std::set<std::string_view> cards;
   for (const BugRow* row : bugs_by_card()) cards.insert(row->card);
   EXPECT_EQ(cards.size(), 40U);
@@ -122,7 +122,7 @@ TEST(Bugs, TheMuseumHasFortyCards) {
 }
 
 // Each boundary was read from the diff between the two releases' Go modules.
-TEST(Presets, ABugEndsWithThePatchThatFixedIt) {
+TEST(Presets, ABugIsOffFromThePatchReleaseThatFixedIt) {
   const auto ends_at = [](Bug bug, Version line, int patch) {
     return known_bugs_of({.line = line, .patch = patch - 1}).has(bug) &&
            !known_bugs_of({.line = line, .patch = patch}).has(bug);
@@ -137,7 +137,7 @@ TEST(Presets, ABugEndsWithThePatchThatFixedIt) {
   EXPECT_TRUE(ends_at(DefragRenameSkipsDirSync, Version::V3_7, 5));
 }
 
-TEST(Presets, OfALegacyWorldLackTheBugsThatWereAddedSince) {
+TEST(Presets, LegacyPresetsOmitBugSwitchesThatWereAddedLater) {
   const BugSet bugs{WatchAcceptsRevMinusOne, MemberUpdateClearsLearner, DefragRenameSkipsDirSync};
   EXPECT_EQ(known_to_release_01(bugs, Version::V3_4), BugSet{WatchAcceptsRevMinusOne});
   EXPECT_EQ(known_to_release_01(bugs, Version::V3_5),
@@ -174,7 +174,7 @@ TEST(Presets, InTheMixedClusterOnlyOneMemberChecksLeasePermissions) {
   }
 }
 
-TEST(MemberBugs, OutliveARestartAndChangeWithTheBinary) {
+TEST(MemberBugs, ARestartKeepsAMembersEnabledBugsUnlessGivenNewOnes) {
   sim::WorldConfig config;
   config.members = 2;
   config.version = Version::V3_4;

@@ -63,7 +63,7 @@ TEST(DumpDb, ShowsEachBucketAndRow) {
                                        "mod_revision=4 version=2 value=\"v2\""));
 }
 
-TEST(DiffDb, NamesTheRowsThatDiffer) {
+TEST(DiffDb, ListsTheRowsThatDiffer) {
   const Bytes a = some_db(2);
   const Bytes b = some_db(3);
   bool equal = true;
@@ -96,7 +96,7 @@ TEST(DiffDb, ShowsBothValuesOfARecordThatDiffers) {
                                  "differs_b bucket=meta name=consistent_index value=10"));
 }
 
-TEST(CheckDb, SaysHashKvAndWhatTheFileHolds) {
+TEST(CheckDb, ReportsHashKvRevisionsAndNoFaultsForAValidFile) {
   bool sound = false;
   const auto lines = lines_of(
       [&](const Sink& sink) { sound = *check_db(blocks_of(some_db()), {.hash_kv = 3}, sink); });
@@ -117,7 +117,7 @@ TEST(CheckDb, ListsDamageAndRefusesUnknownRevisions) {
   EXPECT_EQ(future.error().code, Errc::FutureRev);
 }
 
-TEST(DumpDb, EveryFlippedByteIsReadOrRefused) {
+TEST(DumpDb, ACorruptedByteNeverCrashesTheDumpOrSnapshotStatus) {
   const Bytes good = some_db();
   for (std::size_t at = 0; at < good.size(); at += 3) {
     Bytes bad = good;

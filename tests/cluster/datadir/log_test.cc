@@ -80,7 +80,7 @@ std::vector<std::string> segments_of(const disk::Disk& disk) {
   return out;
 }
 
-TEST(DumpLogs, TheSegmentsAreOneChain) {
+TEST(DumpLogs, AValidWalWithSeveralSegmentsIsReportedAsIntact) {
   ShortLog log;
   for (int i = 0; i < 12; ++i) log.save(raftpb::EntryType::Normal, Blob(Bytes(900, 'x')));
   std::size_t ends = 0;
@@ -92,7 +92,7 @@ TEST(DumpLogs, TheSegmentsAreOneChain) {
   EXPECT_GE(ends, 3U);
 }
 
-TEST(DumpLogs, ASegmentOfAnotherLogBreaksTheChain) {
+TEST(DumpLogs, ASegmentFromAnotherWalIsReportedAsAnError) {
   ShortLog log;
   ShortLog other;
   for (int i = 0; i < 12; ++i) {
@@ -116,7 +116,7 @@ TEST(DumpLogs, ASegmentOfAnotherLogBreaksTheChain) {
   EXPECT_THAT(errors.front(), testing::HasSubstr(segments[1]));
 }
 
-TEST(Identity, FollowsTheConfigurationChangesOfAllSegments) {
+TEST(Identity, TheMemberListReflectsTheConfChangesInAllWalSegments) {
   ShortLog log;
   log.change(raftpb::ConfChangeType::AddNode, member_of(1));
   log.change(raftpb::ConfChangeType::AddNode, member_of(2));
@@ -133,7 +133,7 @@ TEST(Identity, FollowsTheConfigurationChangesOfAllSegments) {
 }
 
 // Upstream etcd writes both changes this way: unchanged fields are null or absent.
-TEST(Identity, APromotionAndAnUpdateLeaveTheRestOfAMemberAsItWas) {
+TEST(Identity, APromotionOrUpdateKeepsTheMembersOtherFields) {
   ShortLog log;
   MemberInfo learner = member_of(1);
   learner.client_urls = {"http://c1:1"};
@@ -229,7 +229,7 @@ TEST(Identity, MembersAlsoComeFromTheNewestSnapshot) {
   EXPECT_EQ(identity->members, (std::vector{member_of(1), member_of(2)}));
 }
 
-TEST(Identity, AConfigurationIsWrittenWithWhatItHas) {
+TEST(Identity, ConfStateJsonOmitsEmptyLists) {
   raftpb::ConfState state;
   state.voters = {NodeId(1)};
   EXPECT_EQ(to_json(state), R"({"voters":[1],"auto_leave":false})");
@@ -281,7 +281,7 @@ TEST(SingleMember, ForceNewClusterAddsTheMemberIfItWasNotOne) {
   EXPECT_EQ(members[0].peer_urls, std::vector<std::string>{"http://localhost:2380"});
 }
 
-TEST(DumpLogs, ARequestOfTheV2StoreIsReadAsOne) {
+TEST(DumpLogs, AV2StoreRequestIsDumpedAsV2AndReencodesUnchanged) {
   rpc::InternalRequest publish;
   publish.id = 1;
   publish.request = rpc::ClusterRequest(rpc::ClusterMemberAttrSetRequest{NodeId(7), {"n1", {"u"}}});

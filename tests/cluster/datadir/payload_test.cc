@@ -19,7 +19,7 @@ const rpc::ClusterMemberAttrSetRequest kPublish{NodeId(0x8e9e05c52164694d),
                                                 {"n1", {"http://127.0.0.1:2379"}}};
 
 // From 3.6 on they are requests of their own, at which a member of 3.4 panics: 3.5 may stand beside it, and writes so.
-TEST(Payload, UpTo35AMemberIsPublishedThroughTheV2Store) {
+TEST(Payload, UpToEtcd35MemberAttributesArePublishedAsAV2StoreRequest) {
   const auto request = inside(kPublish);
 
   const Bytes old = encode_payload(StorageVersion::V3_4, request);
@@ -37,7 +37,7 @@ TEST(Payload, UpTo35AMemberIsPublishedThroughTheV2Store) {
   EXPECT_EQ(encode_payload(StorageVersion::V3_6, request), rpc::encode(request));
 }
 
-TEST(Payload, WhatEachReleaseWritesReadsAsTheSameRequest) {
+TEST(Payload, ARequestRoundTripsInTheEncodingOfEveryEtcdRelease) {
   for (const auto& request : {inside(kPublish), inside(rpc::ClusterVersionSetRequest{"3.4.0"})}) {
     for (const StorageVersion release :
          {StorageVersion::V3_4, StorageVersion::V3_5, StorageVersion::V3_6}) {
@@ -49,7 +49,7 @@ TEST(Payload, WhatEachReleaseWritesReadsAsTheSameRequest) {
 }
 
 // gogo-protobuf writes the fields of this message even when they are zero.
-TEST(Payload, AV2RequestHasEveryField) {
+TEST(Payload, AV2RequestEncodesEvenItsZeroFields) {
   const Bytes bytes =
       encode_payload(StorageVersion::V3_4, inside(rpc::ClusterVersionSetRequest{"3.4.0"}));
 
@@ -71,7 +71,7 @@ TEST(Payload, AUsersV2RequestIsRefusedByName) {
   EXPECT_THAT(request.error().detail, testing::HasSubstr("DELETE /1/foo"));
 }
 
-TEST(Payload, DamagedAttributesAreCorrupt) {
+TEST(Payload, MalformedMemberAttributesAreRejectedAsCorrupt) {
   for (const char* value : {"", "[]", "{\"name\":1}", "{\"name\""}) {
     const auto request = decode_payload(rpc::encode(
         rpc::V2Request{.id = 1, .method = "PUT", .path = "/0/members/1/attributes", .val = value}));

@@ -45,7 +45,7 @@ RestoreOptions options_of(StorageVersion release) {
           .release = release};
 }
 
-TEST(Restore, GivesTheMemberANewClusterAndKeepsTheRows) {
+TEST(Restore, RestoringASnapshotReplacesTheMembershipAndKeepsTheData) {
   for (const StorageVersion release :
        {StorageVersion::V3_4, StorageVersion::V3_5, StorageVersion::V3_6}) {
     auto disk = restore_snapshot(db_of_another_cluster(), options_of(release));
@@ -88,7 +88,7 @@ TEST(Restore, ForceNewClusterWorksOnARestoredMember) {
   EXPECT_EQ(identity->members[0].id, identity->node);
 }
 
-TEST(Restore, ItsLogIsDumpedRecordByRecord) {
+TEST(Restore, TheRestoredWalIsValidAndDumpsRecordByRecord) {
   const auto disk = restore_snapshot(db_of_another_cluster(), options_of(StorageVersion::V3_4));
   ASSERT_TRUE(disk);
   std::vector<std::string> lines;
@@ -103,7 +103,7 @@ TEST(Restore, ItsLogIsDumpedRecordByRecord) {
   EXPECT_THAT(lines.back(), HasSubstr("ending="));
 }
 
-TEST(DumpLogs, NamesATornEndAndDamage) {
+TEST(DumpLogs, ReportsACorruptWalRecordAndFailsOnAnEmptyDisk) {
   auto disk = restore_snapshot(db_of_another_cluster(), options_of(StorageVersion::V3_4));
   ASSERT_TRUE(disk);
   const std::string path = "member/wal/" + wal::segment_name(0, Index(0));
@@ -118,7 +118,7 @@ TEST(DumpLogs, NamesATornEndAndDamage) {
   EXPECT_FALSE(dump_logs(disk::Disk(), [](const Tree&) {}));
 }
 
-TEST(Restore, BadOptionsAreNamed) {
+TEST(Restore, AMalformedClusterAnUnlistedMemberOrAShortSnapshotIsRejected) {
   EXPECT_THAT(parse_cluster("a=http://a:1,b").error().detail, HasSubstr("NAME=URL"));
   RestoreOptions options = options_of(StorageVersion::V3_6);
   options.name = "c";

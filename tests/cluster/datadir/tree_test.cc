@@ -43,14 +43,14 @@ TEST(WireTree, NamesFieldsOfNestedMessages) {
   EXPECT_EQ(to_text(*tree), "request header={ID=7} lease_grant={TTL=5 ID=10}");
 }
 
-TEST(WireTree, ShowsWhatItDoesNotKnowByNumber) {
+TEST(WireTree, ShowsUnknownFieldsByNumber) {
   const auto tree = decode_wire("lease", BytesView("\x08\x01\x78\x05", 4), WireSchema::Lease);
 
   ASSERT_TRUE(tree);
   EXPECT_EQ(to_text(*tree), "lease ID=1 field 15=5");
 }
 
-TEST(WireTree, EveryPrefixAndEveryFlippedBitIsReadOrRefused) {
+TEST(WireTree, TruncatedOrBitFlippedInputDecodesOrFailsWithAByteOffset) {
   const Bytes request("\xa2\x06\x02\x08\x07\x32\x0a\x12\x08\x12\x06\x0a\x01\x61\x12\x01\x62", 17);
   for (std::size_t size = 0; size <= request.size(); ++size) {
     (void)decode_wire("request", BytesView(request).substr(0, size), WireSchema::Internal);
@@ -97,7 +97,7 @@ TEST(V2Store, MembersRoundTrip) {
   EXPECT_FALSE(read_v2_members("no json"));
 }
 
-TEST(V2Store, IsWrittenAsEtcdWritesIt) {
+TEST(V2Store, SerializesToTheSameJsonAsEtcd) {
   const MemberInfo member{.id = NodeId(0xa),
                           .name = "a\n",
                           .peer_urls = {"p"},
@@ -123,7 +123,7 @@ TEST(V2Store, IsWrittenAsEtcdWritesIt) {
              ""));
 }
 
-TEST(V2Store, JsonOfAnyDepthIsReadOrRefused) {
+TEST(V2Store, DeeplyNestedJsonIsParsedOrRejectedWithoutCrashing) {
   const std::string deep =
       R"({"a":)" + Bytes(500'000, '[') + Bytes(500'000, ']') + R"(,"name":"n1"})";
 
@@ -136,7 +136,7 @@ TEST(V2Store, ANameThatIsNotUtf8IsStillWritten) {
             "{\"name\":\"n\xef\xbf\xbd\"}");
 }
 
-TEST(Identity, IdsAreThoseEtcdDerives) {
+TEST(Identity, MemberAndClusterIdsMatchThoseOfRealEtcd) {
   // As a running etcd 3.4.23 chose them.
   const NodeId member = member_id({"http://127.0.0.1:41380"}, "etcd-cluster");
   EXPECT_EQ(member, NodeId(17010963214147749224U));

@@ -31,7 +31,7 @@ TEST(Crash, SyncedBytesSurviveAndUnsyncedOnesFollowTheChosenOutcome) {
   EXPECT_EQ(after(disk, KeepNone{}), "new and longer");
 }
 
-TEST(Crash, AWriteIsTornAtSectorBorders) {
+TEST(Crash, AWriteIsTornAtSectorBoundaries) {
   Disk disk = with_file("");
   ASSERT_TRUE(disk.write(kPath, 500, Bytes(1000, 'x')));  // sectors 0, 1, 2
 
@@ -73,7 +73,7 @@ TEST(Crash, EachFileCanHaveItsOwnOutcome) {
   EXPECT_TRUE(disk.unsynced().empty());
 }
 
-TEST(Crash, AppendsBetweenTwoFsyncsAreFoldedIntoBlocks) {
+TEST(Crash, ManySmallAppendsSurviveAfterAnFsyncAndReadBackAsBlocks) {
   Disk disk = with_file("");
   Bytes all;
   for (int i = 0; i < 100; ++i) {

@@ -39,7 +39,7 @@ TEST(Faults, AFailedFsyncSavesNothingAndReturnsAnError) {
   EXPECT_EQ(*disk.read_all("a"), "new");
 }
 
-TEST(Faults, AFlippedBitIsOnTheMediumAndInNoPendingWrite) {
+TEST(Faults, AFlippedBitSurvivesACrashThatLosesUnsyncedWrites) {
   Disk disk;
   disk.install("a", "abc");
   ASSERT_TRUE(disk.write("a", 2, "C"));

@@ -96,7 +96,7 @@ class Bench {
   std::map<std::string, ModelFile> model_;
 };
 
-TEST(DiskModel, RandomWritesFsyncsAndTornCrashesAgreeWithStrings) {
+TEST(DiskModel, RandomWritesFsyncsAndTornCrashesAgreeWithAStringModel) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     Bench bench(seed);
     for (int i = 0; i < 120; ++i) {

@@ -13,7 +13,7 @@ Paths after_crash(Disk disk, std::optional<std::uint32_t> names = {}) {
   return disk.paths();
 }
 
-TEST(DirectoryTree, AnUnsyncedNameIsLost) {
+TEST(DirectoryTree, AnUnsyncedDirectoryEntryCanBeLostInACrash) {
   Disk disk;
   ASSERT_TRUE(disk.create("d/a"));
 
@@ -27,7 +27,7 @@ TEST(DirectoryTree, AnUnsyncedNameIsLost) {
   EXPECT_EQ(after_crash(disk), Paths{"d/a"});
 }
 
-TEST(DirectoryTree, AFilesFsyncMakesItsNameDurable) {
+TEST(DirectoryTree, FsyncingAFileMakesItsDirectoryEntryDurable) {
   Disk disk;
   ASSERT_TRUE(disk.create("d/a"));
   ASSERT_TRUE(disk.write("d/a", 0, "x"));
@@ -38,7 +38,7 @@ TEST(DirectoryTree, AFilesFsyncMakesItsNameDurable) {
   EXPECT_EQ(after_crash(disk), Paths{"d/a"});
 }
 
-TEST(DirectoryTree, AnUnorderedRenameNeedsTheFsyncOfItsDirectory) {
+TEST(DirectoryTree, AnUnorderedRenameIsDurableOnlyAfterItsDirectoryIsFsynced) {
   Disk disk;
   disk.install("d/db", "old");
   disk.install("d/db.tmp", "new");
@@ -71,7 +71,7 @@ TEST(DirectoryTree, ADurableRenameAlsoKeepsTheUnorderedRenameBeforeIt) {
   EXPECT_EQ(after_crash(disk), Paths{"d/db"});
 }
 
-TEST(DirectoryTree, ARenameReplacesAndIsUndoneUnlessSynced) {
+TEST(DirectoryTree, ARenameReplacesTheTargetAndACrashUndoesItUnlessSynced) {
   Disk disk;
   disk.install("d/db", "old");
   disk.install("d/db.tmp", "new");
@@ -89,7 +89,7 @@ TEST(DirectoryTree, ARenameReplacesAndIsUndoneUnlessSynced) {
   EXPECT_EQ(*disk.read_all("d/db"), "new");
 }
 
-TEST(DirectoryTree, ADirectoryIsRenamedWhole) {
+TEST(DirectoryTree, ADirectoryRenameIsAtomicAcrossACrash) {
   Disk disk;
   ASSERT_TRUE(disk.create("m/wal.tmp/0.wal"));
   ASSERT_TRUE(disk.create("m/wal.tmp/1.wal"));
@@ -104,7 +104,7 @@ TEST(DirectoryTree, ADirectoryIsRenamedWhole) {
   EXPECT_EQ(after_crash(disk), (Paths{"m/wal/0.wal", "m/wal/1.wal"}));
 }
 
-TEST(DirectoryTree, ARemovedFileComesBackUnlessSynced) {
+TEST(DirectoryTree, ARemovedFileReappearsAfterACrashUnlessItsDirectoryWasSynced) {
   Disk disk;
   disk.install("d/a", "kept");
   ASSERT_TRUE(disk.remove("d/a"));
@@ -119,7 +119,7 @@ TEST(DirectoryTree, ARemovedFileComesBackUnlessSynced) {
   EXPECT_EQ(disk.used_bytes(), 0U);
 }
 
-TEST(DirectoryTree, AListNamesTheFilesDirectlyInADirectory) {
+TEST(DirectoryTree, ListReturnsOnlyTheFilesDirectlyInADirectory) {
   Disk disk;
   for (const char* path : {"m/snap/db", "m/snap/a.snap", "m/snap.x", "m/wal/0", "m/snap/sub/z"}) {
     ASSERT_TRUE(disk.create(path));
@@ -156,7 +156,7 @@ TEST(DirectoryTree, CreatingAFileThatExistsEmptiesIt) {
   EXPECT_EQ(*disk.read_all("a"), "bytes");
 }
 
-TEST(DirectoryTree, ARemovedFileComesBackEvenWhenAnotherWasSyncedMeanwhile) {
+TEST(DirectoryTree, ARemovedFileReappearsAfterACrashEvenIfAnotherFileWasSynced) {
   Disk disk;
   ASSERT_TRUE(disk.create("d/b"));
   ASSERT_TRUE(disk.write("d/b", 0, "kept"));
@@ -186,7 +186,7 @@ TEST(DirectoryTree, SyncingEitherDirectoryMakesARenameBetweenThemDurable) {
   }
 }
 
-TEST(DirectoryTree, ARemovedFileComesBackWithoutItsUnsyncedWrites) {
+TEST(DirectoryTree, ARemovedFileReappearsAfterACrashWithoutItsUnsyncedWrites) {
   Disk disk;
   disk.install("d/a", "old");
   ASSERT_TRUE(disk.write("d/a", 0, "new"));
@@ -197,7 +197,7 @@ TEST(DirectoryTree, ARemovedFileComesBackWithoutItsUnsyncedWrites) {
   EXPECT_EQ(*disk.read_all("d/a"), "old");
 }
 
-TEST(DirectoryTree, AFileThatIsGoneMayComeBackAfterAnotherDirectoryWasSynced) {
+TEST(DirectoryTree, ARemovedFileMayReappearAfterACrashIfOnlyAnotherDirectoryWasSynced) {
   Disk disk;
   ASSERT_TRUE(disk.create("e/x"));
   ASSERT_TRUE(disk.create("d/a"));

@@ -34,7 +34,7 @@ TEST_F(LessorTest, InvalidGrantsAreRefusedWithEtcdsErrors) {
   EXPECT_TRUE(lessor.may_grant(LeaseId(8), 9'000'000'000));
 }
 
-TEST_F(LessorTest, WithoutAPrimaryALeaseLastsForEver) {
+TEST_F(LessorTest, ALeaseNeverExpiresOnANonPrimaryLessor) {
   grant(kId, 5);
   EXPECT_FALSE(lessor.is_expired(kId, seconds(1'000'000)));
   EXPECT_TRUE(lessor.take_expired(seconds(1'000'000)).empty());
@@ -178,7 +178,7 @@ TEST_F(LessorTest, TheLongestTtlDoesNotOverflowTheClock) {
   EXPECT_FALSE(lessor.is_expired(kId, seconds(1'000'000'000)));
 }
 
-TEST_F(LessorTest, OnlyThePrimaryFindsALeaseExpired) {
+TEST_F(LessorTest, ALeaseExpiresAtItsTtlOnlyOnThePrimary) {
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 5);
   EXPECT_FALSE(lessor.is_expired(kId, seconds(5) - 1));
@@ -226,7 +226,7 @@ TEST_F(LessorTest, ALeaseThatWasJustRenewedNeedsNoCheckpoint) {
   EXPECT_TRUE(lessor.take_due_checkpoints(seconds(300)).empty());
 }
 
-TEST_F(LessorTest, ALeaseThatEndsNowNeedsNoCheckpoint) {
+TEST_F(LessorTest, ALeaseThatExpiresNowNeedsNoCheckpoint) {
   lessor = Lessor(LessorRules{.checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 600);
@@ -234,7 +234,7 @@ TEST_F(LessorTest, ALeaseThatEndsNowNeedsNoCheckpoint) {
   EXPECT_FALSE(lessor.next_checkpoint());
 }
 
-TEST_F(LessorTest, ACheckpointPutsOffTheNextOne) {
+TEST_F(LessorTest, ApplyingACheckpointPostponesTheNextOne) {
   lessor = Lessor(LessorRules{.checkpoints = true});
   lessor.promote(Nanos(0), Nanos(0));
   grant(kId, 1000);
@@ -256,7 +256,7 @@ TEST_F(LessorTest, ALaterLeaderAlsoSchedulesCheckpointsUnlessItHasTheBug) {
   }
 }
 
-TEST(LeaseRules, EachIsPartOfTheDigest) {
+TEST(LeaseRules, ChangingAnyLessorSettingChangesTheDigest) {
   const Digest usual = digest_of(LessorRules{});
   EXPECT_NE(digest_of(LessorRules{.min_ttl = 3}), usual);
   EXPECT_NE(digest_of(LessorRules{.revoke_rate = 3}), usual);

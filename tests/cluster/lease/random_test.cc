@@ -125,7 +125,7 @@ class Walk {
   std::map<std::string, LeaseId> keys_;
 };
 
-TEST(RandomLeases, AgreeWithAPlainModel) {
+TEST(RandomLeases, RandomOperationsAgreeWithASimpleReferenceModel) {
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     Walk walk(seed);
     for (int i = 0; i < 300; ++i) {

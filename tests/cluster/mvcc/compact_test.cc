@@ -25,7 +25,7 @@ TEST(Compaction, RemovesRecordsThatNoReadCanSee) {
   EXPECT_TRUE(violations(kit.store, kit.backend).empty());
 }
 
-TEST(Compaction, RefusesReadsAsSoonAsItIsScheduled) {
+TEST(Compaction, ReadsBelowTheCompactRevisionFailAsSoonAsCompactionIsScheduled) {
   Kit kit;
   for (int i = 0; i < 3; ++i) kit.put("a");
 
@@ -87,7 +87,7 @@ TEST(Compaction, TheBatchLimitCountsRowsReadNotRowsDeleted) {
   EXPECT_EQ(kit.rows(), "2 3 5");
 }
 
-TEST(Compaction, EndsWithAnEmptyBatchWhenTheRowsFillTheLast) {
+TEST(Compaction, EndsWithAnEmptyBatchWhenTheRowCountIsAMultipleOfTheBatchLimit) {
   Kit kit;
   for (const char* key : {"a", "b", "c", "d"}) kit.put(key);
   CompactionJob job = kit.schedule(5);
@@ -119,7 +119,7 @@ TEST(Compaction, KeepsTheTombstoneAtItsRevisionForAWatchFromThere) {
   }
 }
 
-TEST(Compaction, TheTombstoneGoesWithTheNextCompaction) {
+TEST(Compaction, ATombstoneAtTheCompactRevisionIsRemovedByTheNextCompaction) {
   Kit kit;
   kit.put("k");
   kit.erase("k");
@@ -170,7 +170,7 @@ TEST(Compaction, Bug19179NeedsARecordDeletedInAnEarlierBatch) {
 }
 
 // from: etcd issue 17780
-TEST(Compaction, ACrashDoesNotTurnTheRevisionBack) {
+TEST(Compaction, ACrashMidCompactionLowersTheRevisionOnlyIfRestoreIgnoresTheScheduledCompaction) {
   for (const bool bug : {false, true}) {
     Kit kit(Rules{.bugs = bug ? switches::BugSet{Bug::CompactDropsTombstoneAtRev,
                                                  Bug::RestoreIgnoresScheduledCompact}
@@ -206,7 +206,7 @@ Kit recreated(Rules rules) {
 }
 
 // from: etcd issue 22376
-TEST(Compaction, KeepsAKeyThatItsRevisionDeletedAndCreatedAgain) {
+TEST(Compaction, KeepsAKeyDeletedAndRecreatedInTheCompactRevision) {
   Kit kit = recreated({});
 
   EXPECT_EQ(kit.rows(), "4t 4.1t 4.2 4.3");
@@ -383,7 +383,7 @@ TEST(Compaction, ACrashAtEachPhaseKeepsIndexAndHistoryForEveryBatchLimit) {
   EXPECT_GT(crashes, 1000U);
 }
 
-TEST(Restore, GivesBackRevisionsAndIndexFromTheRowsAlone) {
+TEST(Restore, RebuildsTheRevisionsAndKeyIndexFromTheBackendAlone) {
   for (std::uint64_t seed = 100; seed < 130; ++seed) {
     Kit kit;
     write_history(kit, seed, 40);
@@ -402,7 +402,7 @@ TEST(Restore, GivesBackRevisionsAndIndexFromTheRowsAlone) {
   }
 }
 
-TEST(Restore, DoesNotBeginAFinishedCompactionAgain) {
+TEST(Restore, DoesNotResumeAFinishedCompaction) {
   Kit kit;
   for (int i = 0; i < 4; ++i) kit.put("a");
   kit.compact(3);
@@ -460,7 +460,7 @@ TEST(Restore, ListsEveryKeyWithALease) {
   EXPECT_EQ(restored.leases[1], (std::pair<Blob, LeaseId>(Blob("d"), LeaseId(8))));
 }
 
-TEST(Restore, NamesTheRowThatCannotBeRead) {
+TEST(Restore, AnUndecodableRecordFailsWithItsKeyInTheError) {
   Kit kit;
   kit.put("a");
   kit.backend.put(backend::Bucket::Key, BucketKeyBytes({3, 0}), Blob("\xff\xff"));
@@ -475,7 +475,7 @@ TEST(Restore, NamesTheRowThatCannotBeRead) {
             0U);
 }
 
-TEST(Rules, EachIsPartOfTheDigest) {
+TEST(Rules, OnlyMvccBugsAndSettingsChangeTheRulesDigest) {
   EXPECT_EQ(digest_of(Rules()), 12'992'024'368'174'091'094U) << "saved runs have this one";
   for (const Bug bug :
        {Bug::CompactDropsTombstoneAtRev, Bug::MvccRestoreIgnoresLoneTombstone,

@@ -125,7 +125,7 @@ TEST(HashKv, StillChangesWithWritesAfterACompactionAtRevisionZero) {
   EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->compact_revision, 0);
 }
 
-TEST(CompactionHash, IsTheHashAtThatRevisionBeforeTheCompaction) {
+TEST(CompactionHash, EqualsHashKvAtThatRevisionBeforeTheCompaction) {
   Kit kit = golden();
   const std::uint32_t before = hash_at(kit, 4);
 
@@ -149,7 +149,7 @@ TEST(CompactionHash, TheNewestTenAreKept) {
   EXPECT_EQ(kit.store.compaction_hashes().back().revision, 14);
 }
 
-TEST(CompactionHash, OfAnInterruptedCompactionIsNotStored) {
+TEST(CompactionHash, IsStoredForAnInterruptedCompactionOnlyWithTheBugOn) {
   for (const bool bug : {false, true}) {
     Kit kit(Rules{.bugs = bug ? switches::BugSet{Bug::StoreHashAfterInterruptedCompaction}
                               : switches::BugSet{}});

@@ -51,7 +51,7 @@ TEST(KeyIndex, PutOpensAGenerationAndTombstoneClosesIt) {
   EXPECT_EQ(to_text(three_lives()), "[[2, 4, 6t][8, 10, 12t][14.1, 16]]");
 }
 
-TEST(KeyIndex, TombstoneOfADeadKeyIsRefused) {
+TEST(KeyIndex, TombstoningAMissingOrDeletedKeyIsRefused) {
   KeyIndex index;
   EXPECT_FALSE(index.tombstone({2, 0}));
 
@@ -70,7 +70,7 @@ TEST(KeyIndex, RevisionsMustAscend) {
   EXPECT_THROW(index.put({4, 9}), ContractViolation);
 }
 
-TEST(KeyIndex, FindGivesTheNewestAtARevision) {
+TEST(KeyIndex, FindReturnsTheNewestVersionAtOrBeforeARevision) {
   const KeyIndex index = three_lives();
   using Found = KeyIndex::Found;
 
@@ -121,7 +121,7 @@ struct CompactRow {
   std::vector<Revision> hashed;
 };
 
-TEST(KeyIndex, CompactionKeepsWhatReadersAtOrAboveCanSee) {
+TEST(KeyIndex, CompactionKeepsWhatReadsAtOrAboveTheCompactRevisionCanSee) {
   const std::vector<CompactRow> table = {
       {1, "[[2, 4, 6t][8, 10, 12t][14.1, 16]]", {}, {}},
       {2, "[[2, 4, 6t][8, 10, 12t][14.1, 16]]", {{2, 0}}, {{2, 0}}},
@@ -157,7 +157,7 @@ TEST(KeyIndex, VersionsStayRightAfterCompaction) {
   EXPECT_EQ(index.find(4)->created, (Revision{2, 0}));
 }
 
-TEST(KeyIndex, ADeadKeyIsEmptyOnceItsTombstoneIsCompacted) {
+TEST(KeyIndex, ADeletedKeysIndexIsEmptyOnceItsTombstoneIsCompacted) {
   KeyIndex index;
   index.put({2, 0});
   EXPECT_TRUE(index.tombstone({3, 0}));
@@ -170,7 +170,7 @@ TEST(KeyIndex, ADeadKeyIsEmptyOnceItsTombstoneIsCompacted) {
   EXPECT_TRUE(index.is_empty());
 }
 
-TEST(KeyIndex, RestoreKnowsCreationAndVersionFromTheRow) {
+TEST(KeyIndex, RestoreKeepsTheStoredCreateRevisionAndVersion) {
   KeyIndex index;
   index.restore({2, 0}, {7, 0}, 5);
   index.put({9, 0});
@@ -288,7 +288,7 @@ TEST(KeepSet, ContainsWhatItWasGiven) {
   EXPECT_EQ(keep.size(), 3U);
 }
 
-TEST(RestoredKeys, EachIsFoundAmongMany) {
+TEST(RestoredKeys, FindReturnsEachOfThousandsOfAddedKeys) {
   RestoredKeys met;
   for (int i = 0; i < 3'000; ++i) met.add({.key = Blob(text("k{}", i)), .index = {}});
   for (int i = 0; i < 3'000; ++i) {

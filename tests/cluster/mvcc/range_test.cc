@@ -49,7 +49,7 @@ TEST(Range, KeyAndRangeEndHaveEtcdsMeaning) {
   }
 }
 
-TEST(Range, ReadsThePastAndSaysTheCurrentRevision) {
+TEST(Range, ReadsPastRevisionsWithTheCurrentRevisionInTheHeader) {
   Kit kit;
   kit.put("k", "1");
   kit.put("k", "2");
@@ -69,7 +69,7 @@ TEST(Range, ReadsThePastAndSaysTheCurrentRevision) {
   EXPECT_EQ(at(2).header.revision, 5);
 }
 
-TEST(Range, RefusesRevisionsThatAreGoneOrNotYetThere) {
+TEST(Range, RejectsCompactedAndFutureRevisions) {
   Kit kit;
   for (int i = 0; i < 4; ++i) kit.put("k");
   kit.compact(3);
@@ -166,7 +166,7 @@ TEST(Range, SortsByEveryTarget) {
   }
 }
 
-TEST(Range, WithoutAnOrderTheLimitCutsBeforeTheSort) {
+TEST(Range, WithoutASortOrderTheLimitAppliesBeforeSorting) {
   const Kit kit = five();
   rpc::RangeRequest request = all();
   request.sort_target = SortTarget::Value;
@@ -217,7 +217,7 @@ TEST(Range, FiltersApplyBeforeTheLimitAndDoNotAffectTheCount) {
   EXPECT_EQ(keys([](auto& r) { r.min_mod_revision = 4, r.limit = 2; }), (Keys{"p0", "p2"}));
 }
 
-TEST(Range, IsTheSameForACopyWhateverHappensToTheOriginal) {
+TEST(Range, ACopyOfTheStoreIsUnaffectedByChangesToTheOriginal) {
   Kit kit = five();
   const Kit copy = kit;
   const Digest before = digest_of(copy.store);
@@ -230,7 +230,7 @@ TEST(Range, IsTheSameForACopyWhateverHappensToTheOriginal) {
   EXPECT_NE(digest_of(kit.store), before);
 }
 
-TEST(Range, TheLimitCutsWhatTheFiltersLeave) {
+TEST(Range, TheLimitAppliesAfterTheRevisionFilters) {
   Kit kit;
   for (const char* key : {"a", "b", "c", "d"}) kit.put(key);
   rpc::RangeRequest request = range_of("a", from_key());
@@ -244,7 +244,7 @@ TEST(Range, TheLimitCutsWhatTheFiltersLeave) {
   EXPECT_TRUE(response.more);
 }
 
-TEST(KeyInterval, HoldsItsKeysAndNoOthers) {
+TEST(KeyInterval, ContainsOnlyTheKeysOfASingleKeyHalfOpenOrFromKeyRange) {
   EXPECT_TRUE(KeyInterval::of("b", "").contains("b"));
   EXPECT_FALSE(KeyInterval::of("b", "").contains("b1"));
   EXPECT_TRUE(KeyInterval::of("b", "d").contains("c"));

@@ -76,7 +76,7 @@ TEST(Validate, SortOptionsMustBeKnown) {
   expect_all({{"order", order, kSort}, {"target", target, kSort}});
 }
 
-TEST(Validate, AnOperationWithoutContentIsKeyNotFound) {
+TEST(Validate, AnEmptyTxnOperationFailsWithKeyNotFound) {
   EXPECT_EQ(verdict(txn_of({rpc::RequestOp()})), "etcdserver: key not found");
 }
 
@@ -105,12 +105,12 @@ TEST(Validate, ANestedTransactionGetsTheRestOfTheOperationLimit) {
   });
 }
 
-TEST(Validate, TheLimitIsSettable) {
+TEST(Validate, TheMaxTxnOpsLimitIsConfigurable) {
   EXPECT_EQ(verdict(txn_of(ranges(3)), 2), kTooMany);
   EXPECT_EQ(verdict(txn_of(ranges(3)), 3), "ok");
 }
 
-TEST(Validate, AKeyIsPutOnceInABranchAndNotDeletedAsWell) {
+TEST(Validate, ATxnBranchCannotPutAKeyTwiceOrBothPutAndDeleteIt) {
   const auto a = op(put_of("a"));
   expect_all({
       {"put twice", txn_of({a, a}), kDuplicate},
@@ -168,7 +168,7 @@ TEST(Request, ReadOnlyMeansOnlyRangesInBothBranches) {
   EXPECT_FALSE(is_read_only(txn_of({op(txn_of(ranges(1)))})));
 }
 
-TEST(Request, SerializableMeansEveryRangeIs) {
+TEST(Request, ATxnIsSerializableOnlyIfAllItsRangesAre) {
   rpc::RangeRequest local = range_of("k");
   local.serializable = true;
 
@@ -176,7 +176,7 @@ TEST(Request, SerializableMeansEveryRangeIs) {
   EXPECT_FALSE(is_serializable(txn_of({op(local), op(range_of("k"))})));
 }
 
-TEST(Request, PutsAreFoundAtAnyDepth) {
+TEST(Request, HasPutDetectsPutsInNestedTxns) {
   EXPECT_TRUE(has_put(txn_of({op(txn_of({}, {op(put_of("k"))}))})));
   EXPECT_FALSE(has_put(txn_of({op(delete_of("k"))}, {op(txn_of(ranges(1)))})));
 }

@@ -25,7 +25,7 @@ TEST(Revision, DecodingGivesBackWhatWasEncoded) {
   }
 }
 
-TEST(Revision, OtherBytesAreCorrupt) {
+TEST(Revision, MalformedRevisionBytesAreRejectedAsCorrupt) {
   const Bytes good(BucketKeyBytes({1, 0}).view());
   Bytes no_underscore = good;
   no_underscore[8] = '-';
@@ -40,7 +40,7 @@ TEST(Revision, OtherBytesAreCorrupt) {
   }
 }
 
-TEST(Revision, RowsInKeyOrderAreHistoryInOrder) {
+TEST(Revision, EncodedRevisionsSortInRevisionOrder) {
   const BucketKeyBytes a({2, 9});
   const BucketKeyBytes b({3, 0}, true);
   const BucketKeyBytes c({3, 1});

@@ -28,7 +28,7 @@ std::vector<std::string> keys(const TreeIndex::Hits& hits) {
 
 using Keys = std::vector<std::string>;
 
-TEST(TreeIndex, RangeGivesTheKeysThatExistedThen) {
+TEST(TreeIndex, RangeReturnsTheKeysThatExistedAtTheGivenRevision) {
   const TreeIndex index = three_keys();
   const KeyInterval all = KeyInterval::of("a", BytesView("\0", 1));
 
@@ -53,7 +53,7 @@ TEST(TreeIndex, TheLimitRestrictsTheHitsButNotTheTotal) {
   EXPECT_EQ(index.count(all, 6), 2);
 }
 
-TEST(TreeIndex, ADeadOrUnknownKeyCannotBeDeleted) {
+TEST(TreeIndex, ADeletedOrUnknownKeyCannotBeTombstoned) {
   TreeIndex index = three_keys();
 
   EXPECT_FALSE(index.tombstone(Blob("b"), {7, 0}));
@@ -70,7 +70,7 @@ TEST(TreeIndex, TracesWhyAKeyIsNotFound) {
   EXPECT_FALSE(records[0].held);
 }
 
-TEST(TreeIndex, CompactionDropsDeadKeysAndNamesTheRowsThatStay) {
+TEST(TreeIndex, CompactionDropsDeletedKeysAndReturnsTheRevisionsToKeep) {
   TreeIndex index = three_keys();
   const TreeIndex before = index;
 
@@ -91,7 +91,7 @@ TEST(TreeIndex, KeepChangesNothingAndOmitsTombstones) {
   EXPECT_EQ(compacted.compact(5, {}).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}, {5, 0}}));
 }
 
-TEST(TreeIndex, ManyKeysOfOneCompactionAreAllCompacted) {
+TEST(TreeIndex, OneCompactionCompactsEachOfHundredsOfKeys) {
   TreeIndex index;
   for (std::int64_t i = 0; i < 3000; ++i) {
     index.put(Blob(std::to_string(i % 500)), {i + 2, 0});

@@ -43,7 +43,7 @@ TEST(Put, ReturnsThePreviousValueIfAsked) {
   EXPECT_EQ(response.header.revision, 4);
 }
 
-TEST(Put, MayKeepValueOrLease) {
+TEST(Put, IgnoreValueKeepsTheValueAndIgnoreLeaseKeepsTheLease) {
   Kit kit;
   kit.leases = {LeaseId(5)};
   rpc::PutRequest put = put_of("k", "v");
@@ -93,7 +93,7 @@ TEST(Put, ChecksTheLeaseFirstExceptInATransaction) {
   EXPECT_EQ(error_of(kit, txn_of({op(put)})), "etcdserver: key not found");
 }
 
-TEST(Delete, WritesOneTombstoneAKeyUnderOneRevision) {
+TEST(Delete, WritesOneTombstonePerKeyUnderOneRevision) {
   Kit kit;
   for (const char* key : {"a", "b", "c"}) kit.put(key);
 
@@ -112,7 +112,7 @@ TEST(Delete, WritesOneTombstoneAKeyUnderOneRevision) {
   EXPECT_TRUE(kit.events[0].kv.value.empty());
 }
 
-TEST(Delete, OfNothingMakesNoRevision) {
+TEST(Delete, MatchingNoKeysDoesNotAdvanceTheRevision) {
   Kit kit;
   kit.put("a");
 
@@ -124,7 +124,7 @@ TEST(Delete, OfNothingMakesNoRevision) {
   EXPECT_EQ(kit.rows(), "2");
 }
 
-TEST(Delete, AnswersWithItsRevision) {
+TEST(Delete, TheResponseHeaderHasTheRevisionOfTheDelete) {
   Kit kit;
   kit.put("a");
   const rpc::Response response = kit.apply(delete_of("a"));
@@ -177,7 +177,7 @@ TEST(Txn, ReadsSeeItsOwnEarlierWritesOnly) {
   EXPECT_EQ(part<rpc::RangeResponse>(response, 5).kvs.at(0).value.view(), "1");
 }
 
-TEST(Txn, DeleteAndDeleteAgainCountsOnce) {
+TEST(Txn, OverlappingDeletesCountEachKeyOnce) {
   Kit kit;
   for (const char* key : {"a", "b", "c"}) kit.put(key);
 
@@ -270,7 +270,7 @@ TEST(Txn, NestedComparesSeeTheStateBeforeTheTransaction) {
   EXPECT_EQ(part<rpc::RangeResponse>(response, 2).count, 1);
 }
 
-TEST(Txn, AFailedCheckAppliesNothing) {
+TEST(Txn, ARangeAtACompactedOrFutureRevisionFailsTheTxnBeforeAnyWrite) {
   Kit kit;
   for (int i = 0; i < 3; ++i) kit.put("k");
   kit.compact(3);
@@ -295,7 +295,7 @@ TEST(Txn, ChecksAllPutsBeforeAnyRange) {
   EXPECT_EQ(error_of(kit, late), "etcdserver: key not found");
 }
 
-TEST(Txn, TheBranchNotTakenIsNotChecked) {
+TEST(Txn, AnInvalidRevisionInTheBranchNotTakenIsIgnored) {
   Kit kit;
 
   EXPECT_EQ(error_of(kit, txn_of({op(put_of("a"))}, {op(range_of("k", {}, 99))})), "ok");
@@ -374,7 +374,7 @@ TEST(Steps, ACopyTakenBetweenStepsIsIndependent) {
   EXPECT_EQ(kit.rows(), "2 2.1");
 }
 
-TEST(ReadTxn, DecidesAndReadsWithoutAWrite) {
+TEST(ReadTxn, EvaluatesComparesAndRangesWithoutAdvancingTheRevision) {
   Kit kit;
   kit.put("a", "1");
   const auto holds = compare_value("a", CompareResult::Equal, "1");
@@ -389,7 +389,7 @@ TEST(ReadTxn, DecidesAndReadsWithoutAWrite) {
   EXPECT_EQ(part<rpc::RangeResponse>(*response, 0).count, 1);
 }
 
-TEST(Events, PrevKvIsTheStateBefore) {
+TEST(Events, PrevKvIsTheValueBeforeTheEventUnlessCompacted) {
   Kit kit;
   kit.put("k", "1");
   kit.put("k", "2");

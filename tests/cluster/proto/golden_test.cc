@@ -34,7 +34,7 @@ TEST(GoldenBytes, KeyValueLeavesOutZeroFields) {
   EXPECT_EQ(hex_of(mvccpb::KeyValue{}), "");
 }
 
-TEST(GoldenBytes, ATombstoneIsItsKeyAlone) {
+TEST(GoldenBytes, ATombstoneEncodesOnlyItsKey) {
   mvccpb::KeyValue tombstone;
   tombstone.key = Blob("a");
 
@@ -53,12 +53,12 @@ TEST(GoldenBytes, AnEntryAlwaysHasTypeTermAndIndex) {
             "22027879");
 }
 
-TEST(GoldenBytes, AHardStateAlwaysHasAllThree) {
+TEST(GoldenBytes, AHardStateAlwaysHasTermVoteAndCommit) {
   EXPECT_EQ(hex_of(raftpb::HardState{}), "080010001800");
   EXPECT_EQ(hex_of(raftpb::HardState{Term(2), NodeId(3), Index(4)}), "080210031804");
 }
 
-TEST(GoldenBytes, AConfStateRepeatsItsTagPerVoterAndAlwaysSaysAutoLeave) {
+TEST(GoldenBytes, AConfStateRepeatsItsTagPerVoterAndAlwaysEncodesAutoLeave) {
   raftpb::ConfState state;
   state.voters = {NodeId(1), NodeId(2)};
 
@@ -85,7 +85,7 @@ TEST(GoldenBytes, AConfChangeAlwaysHasIdTypeAndNode) {
             "120408011005");
 }
 
-TEST(GoldenBytes, AHeartbeatWritesEveryNumberAndNoSnapshot) {
+TEST(GoldenBytes, AHeartbeatEncodesEveryScalarFieldAndNoSnapshot) {
   raftpb::Message beat;
   beat.type = raftpb::MessageType::Heartbeat;
   beat.to = NodeId(2), beat.from = NodeId(1), beat.term = Term(3), beat.commit = Index(9);
@@ -111,7 +111,7 @@ TEST(GoldenBytes, ARecordAlwaysHasTypeAndCrc) {
   EXPECT_EQ(hex_of(snappb::Snapshot{}), "0800");
 }
 
-TEST(GoldenBytes, APayloadCarriesItsHeaderInField100) {
+TEST(GoldenBytes, AnInternalRaftRequestCarriesItsHeaderInField100) {
   rpc::InternalRequest put;
   put.id = 7;
   rpc::PutRequest ask;
@@ -126,7 +126,7 @@ TEST(GoldenBytes, APayloadCarriesItsHeaderInField100) {
             "0807");
 }
 
-TEST(GoldenBytes, ACompareSetsTheMemberItsTargetNamesEvenWhenZero) {
+TEST(GoldenBytes, ACompareEncodesItsTargetsOneofFieldEvenWhenZero) {
   rpc::TxnRequest txn;
   txn.compare.push_back(rpc::Compare{.result = rpc::CompareResult::Equal,
                                      .target = rpc::CompareTarget::Create,
@@ -158,7 +158,7 @@ struct Malformed {
   const char* detail;
 };
 
-TEST(GoldenBytes, ARequestOfEtcd2HasEveryFieldButOne) {
+TEST(GoldenBytes, AV2RequestEncodesEveryFieldExceptPrevExist) {
   EXPECT_EQ(hex_of(rpc::V2Request{.id = 7, .method = "PUT", .path = "/0/version", .val = "3.5.0"}),
             "0807"
             "1203505554"
@@ -187,7 +187,7 @@ TEST(GoldenBytes, AnUnknownFieldDoesNotHideLaterFields) {
   EXPECT_EQ(record->data, Blob("x"));
 }
 
-TEST(MalformedBytes, ARangeRequestSaysWhatIsWrong) {
+TEST(MalformedBytes, ATruncatedRangeRequestOrAnUnknownSortOptionGivesASpecificError) {
   for (const Malformed& row : {
            Malformed{"cut", Bytes("\x0a\x05zz", 4), Errc::Corrupt,
                      "the data (4 bytes) cannot be decoded as a protobuf RangeRequest"},
@@ -215,7 +215,7 @@ TEST(MalformedBytes, UnknownEnumNumbersAreCorrupt) {
   EXPECT_EQ(mvccpb::decode<mvccpb::Event>(Bytes("\x08\x02", 2)).error().code, Errc::Corrupt);
 }
 
-TEST(MalformedBytes, APayloadOfAnotherServiceIsNamed) {
+TEST(MalformedBytes, AV2OrEmptyInternalRaftRequestIsRejected) {
   EXPECT_EQ(
       rpc::decode<rpc::InternalRequest>(Bytes("\x12\x00", 2)).error(),
       (Error{Errc::WrongUse,
@@ -223,7 +223,7 @@ TEST(MalformedBytes, APayloadOfAnotherServiceIsNamed) {
   EXPECT_EQ(rpc::decode<rpc::InternalRequest>("").error().code, Errc::Corrupt);
 }
 
-TEST(MalformedBytes, ATruncatedMessageIsCorruptOrAShorterOne) {
+TEST(MalformedBytes, ATruncatedMessageIsCorruptUnlessCutAtAFieldBoundary) {
   const raftpb::Entry entry{
       .type = {}, .term = Term(300), .index = Index(7), .data = Blob("hello")};
   const Bytes bytes = encode(entry);

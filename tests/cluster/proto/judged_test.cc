@@ -135,7 +135,7 @@ Bytes nested(int depth) {
   return out;
 }
 
-TEST(AgainstLibprotobuf, MessagesNestAsDeepAsLibprotobufLetsThem) {
+TEST(AgainstLibprotobuf, TheNestingDepthLimitMatchesLibprotobuf) {
   for (const int depth : {1, 49, 50, 51, 52, 100, 10'000}) {
     const Bytes bytes = nested(depth);
     EXPECT_EQ(wire::decode<rpc::TxnRequest>(bytes).has_value(),

@@ -28,7 +28,7 @@ TEST(ServiceMessages, NegativeNumbersTakeTenBytes) {
   expect_bytes(response, Bytes("\x0a\x00\x18\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01", 13));
 }
 
-TEST(ServiceMessages, APermissionOfReadingLeavesItsTypeOut) {
+TEST(ServiceMessages, AReadPermissionOmitsItsTypeField) {
   expect_bytes(Permission{.type = PermissionType::Read, .key = Blob("k1"), .range_end = Blob()},
                Bytes("\x12\x02k1"));
 }
@@ -44,7 +44,7 @@ TEST(ServiceMessages, ARoleHoldsItsPermissionsInOrder) {
                           "c"));
 }
 
-TEST(ServiceMessages, AKeepAliveIsItsLease) {
+TEST(ServiceMessages, AKeepAliveRequestEncodesOnlyItsLeaseId) {
   expect_bytes(LeaseKeepAliveRequest{.id = LeaseId(5)}, Bytes("\x08\x05"));
 }
 
@@ -56,7 +56,7 @@ TEST(ServiceMessages, AnEmptyNameInAListIsWritten) {
                                7));
 }
 
-TEST(ServiceMessages, OptionsThatAreThereAreWrittenEvenWhenEmpty) {
+TEST(ServiceMessages, PresentUserAddOptionsAreEncodedEvenWhenEmpty) {
   AuthUserAddRequest request;
   request.name = "u";
   request.options = UserAddOptions{};
@@ -99,7 +99,7 @@ TEST(ServiceMessages, RequestsThatChangeReplicatedStateGoThroughTheLog) {
   expect_in_log(ClusterRequest(ClusterMemberAttrSetRequest{NodeId(5), {"n1", {"http://a"}}}));
 }
 
-TEST(ServiceMessages, APayloadsFieldNumberTellsItsKind) {
+TEST(ServiceMessages, AnInternalRaftRequestEncodesItsRequestTypeAsTheFieldNumber) {
   InternalRequest request;
   request.id = 1;
   request.request = LeaseRequest(LeaseRevokeRequest{.id = LeaseId(2)});

@@ -37,7 +37,7 @@ struct Candidacy {
 };
 
 // from: raft paper 5.4.1: the voter denies its vote if its own log is more up-to-date: later last term, then longer
-TEST(Paper541, AVoteGoesOnlyToALogThatIsAsUpToDate) {
+TEST(Paper541, AVoteGoesOnlyToACandidateWhoseLogIsAtLeastAsUpToDate) {
   const std::vector<Candidacy> rows{
       {"equal", at(2, 2), true},
       {"longer", at(2, 3), true},
@@ -59,7 +59,7 @@ TEST(Paper541, AVoteGoesOnlyToALogThatIsAsUpToDate) {
 }
 
 // from: raft paper 5.4.1, 5.4.3: a candidate without a committed entry cannot win
-TEST(Paper541, ALogWithoutACommittedEntryCannotWin) {
+TEST(Paper541, ACandidateMissingACommittedEntryCannotWin) {
   std::vector<Raft> group{member({.id = 1, .log = {1}, .term = 1, .commit = 1}),
                           member({.id = 2, .log = {1}, .term = 1, .commit = 1}),
                           member({.id = 3, .term = 1})};
@@ -73,7 +73,7 @@ TEST(Paper541, ALogWithoutACommittedEntryCannotWin) {
 // ---- 5.4.2 committing entries from previous terms
 
 // from: raft paper 5.4.2, Figure 8: only entries of the leader's current term are committed by counting replicas
-TEST(Paper542, AnEarlierTermIsNotCommittedByCounting) {
+TEST(Paper542, AnEntryOfAnEarlierTermIsNotCommittedByCountingReplicas) {
   Raft raft = leader({.log = {1, 2}, .term = 2});
 
   answers(raft, acknowledgement(2, 3, 1));
@@ -148,7 +148,7 @@ TEST(Paper6, AJointConfigurationNeedsBothMajoritiesToElect) {
 }
 
 // from: raft paper 6: new servers join as non-voting members first
-TEST(Paper6, ALearnerGetsEntriesAndDoesNotCount) {
+TEST(Paper6, ALearnerReplicatesEntriesButDoesNotCountTowardQuorum) {
   Raft raft = leader({.voters = {1, 2}, .learners = {3}});
 
   propose(raft, "x");
@@ -181,7 +181,7 @@ TEST(Paper6, ARemovedLeaderStepsDown) {
 }
 
 // from: raft paper 6: it manages a cluster that does not include itself: it does not count itself in majorities
-TEST(Paper6, ARemovedLeaderDoesNotCountItself) {
+TEST(Paper6, ARemovedLeaderDoesNotCountItselfTowardQuorum) {
   Raft raft = leader({});
   propose(raft, "x");
   drain(raft);
@@ -208,7 +208,7 @@ TEST(Paper6, AServerThatHearsALeaderDisregardsRequestsForVotes) {
 }
 
 // from: raft paper 6 (thesis 4.1): a change begins only after the one before it is done
-TEST(Paper6, ASecondChangeWaitsForTheFirst) {
+TEST(Paper6, AConfChangeIsDroppedWhileAnotherIsPending) {
   Raft raft = leader({});
   answers(raft, acknowledgement(2, 1, 1));
   static_cast<void>(raft.propose_conf_change(Io{}, change("v4")));
@@ -220,7 +220,7 @@ TEST(Paper6, ASecondChangeWaitsForTheFirst) {
 }
 
 // A new leader cannot know whether its log holds a change: the first one waits for everything before its term.
-TEST(Paper6, AFreshLeadersFirstChangeWaitsForItsLog) {
+TEST(Paper6, ANewLeaderDropsAConfChangeUntilItHasAppliedItsLog) {
   Raft raft = leader({.log = {1}, .term = 1});
 
   static_cast<void>(raft.propose_conf_change(Io{}, change("v4")));
@@ -229,7 +229,7 @@ TEST(Paper6, AFreshLeadersFirstChangeWaitsForItsLog) {
 }
 
 // from: raft paper 6: once C-old,new is committed, the leader moves on to C-new
-TEST(Paper6, AnImplicitJointConfigurationIsLeftByItself) {
+TEST(Paper6, AnImplicitJointConfigurationIsLeftAutomatically) {
   std::vector<Raft> group;
   for (std::uint64_t id = 1; id <= 3; ++id) group.push_back(member({.id = id}));
   group[0].campaign(Io{});
@@ -246,7 +246,7 @@ TEST(Paper6, AnImplicitJointConfigurationIsLeftByItself) {
 }
 
 // It could count with voters that have left, or without those that came.
-TEST(Paper6, ACandidateAppliesCommittedChangesFirst) {
+TEST(Paper6, AMemberDoesNotCampaignUntilItHasAppliedCommittedConfChanges) {
   Raft raft = leader({});
   static_cast<void>(raft.propose_conf_change(Io{}, change("v4")));
   answers(raft, acknowledgement(2, 1, 1));
@@ -279,7 +279,7 @@ Raft compacted_leader() {
 }
 
 // from: raft paper 7: a snapshot goes to a follower whose next entry is compacted
-TEST(Paper7, AFollowerBehindTheLogIsSentTheSnapshot) {
+TEST(Paper7, AFollowerWhoseNextEntryIsCompactedIsSentASnapshot) {
   Raft raft = compacted_leader();
   Message no = acknowledgement(3, 1, 0);
   no.reject = true;
@@ -307,7 +307,7 @@ TEST(Paper7, ASnapshotReplacesTheLog) {
 }
 
 // from: raft paper 7, Figure 13: a snapshot of a prefix of the log leaves what follows it
-TEST(Paper7, ASnapshotOfAPrefixKeepsTheRest) {
+TEST(Paper7, ASnapshotOfALogPrefixKeepsTheLaterEntries) {
   Raft raft = member({.log = {1, 1, 1}, .term = 1});
   Message m = message(MessageType::Snap, 2, 1, 1);
   m.snapshot = {Blob("state"), raft.cluster().conf_state(), Index(2), Term(1)};
@@ -337,7 +337,7 @@ TEST(Paper7, AConfChangeOlderThanTheSnapshotIsSkipped) {
 }
 
 // The leader waits for the transport's word on a snapshot: nothing is sent meanwhile, not even after heartbeats.
-TEST(Paper7, ALostSnapshotIsSentAgainOnceItIsReported) {
+TEST(Paper7, ASnapshotIsResentOnlyAfterItsFailureIsReported) {
   Raft raft = compacted_leader();
   const Message alive = message(MessageType::HeartbeatResp, 3, 1, 1);
   ASSERT_EQ(only(MessageType::Snap, answers(raft, alive)).size(), 1U);
@@ -352,7 +352,7 @@ TEST(Paper7, ALostSnapshotIsSentAgainOnceItIsReported) {
   EXPECT_EQ(sent[0].snapshot.index, Index(4));
 }
 
-TEST(Paper7, AMemberThatGotItsSnapshotIsSentWhatFollows) {
+TEST(Paper7, AfterASuccessfulSnapshotTheFollowerIsSentTheLaterEntries) {
   Raft raft = compacted_leader();
   const Message alive = message(MessageType::HeartbeatResp, 3, 1, 1);
   answers(raft, alive);
@@ -369,7 +369,7 @@ TEST(Paper7, AMemberThatGotItsSnapshotIsSentWhatFollows) {
 }
 
 // A repeated report, or one about another member, changes nothing.
-TEST(Paper7, AReportWithoutASnapshotUnderWayChangesNothing) {
+TEST(Paper7, ReportSnapshotChangesNothingWhenNoSnapshotIsInFlight) {
   Raft raft = compacted_leader();
   const Raft before = raft;
 
@@ -436,7 +436,7 @@ TEST(Paper8, AReadWaitsForTheFirstCommitOfTheTerm) {
 }
 
 // An answer to an earlier heartbeat proves nothing about a later read.
-TEST(Paper8, OnlyAnswersWithTheReadsOwnContextCount) {
+TEST(Paper8, AHeartbeatResponseWithoutTheReadsContextDoesNotConfirmTheRead) {
   Raft raft = leader({});
   answers(raft, acknowledgement(2, 1, 1));
   raft.read_index(Io{}, Blob("r"));

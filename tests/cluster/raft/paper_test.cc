@@ -12,7 +12,7 @@ namespace {
 // ---- 5.1 basics
 
 // from: raft paper 5.1: a smaller current term is updated to the larger one
-TEST(Paper51, AnyRoleTakesOnALargerTermAndFollows) {
+TEST(Paper51, AFollowerOrLeaderAdoptsAHigherTermAsAFollower) {
   for (Raft raft : {member({.term = 2}), leader({.term = 1})}) {
     answers(raft, append(2, 5, at(0, 0), {}, 0));
 
@@ -23,7 +23,7 @@ TEST(Paper51, AnyRoleTakesOnALargerTermAndFollows) {
 }
 
 // from: raft paper 5.1: a candidate or leader that finds its term out of date becomes a follower
-TEST(Paper51, ACandidateWithAStaleTermFollows) {
+TEST(Paper51, ACandidateWithAStaleTermBecomesAFollower) {
   Raft raft = member({});
   raft.campaign(Io{});
 
@@ -117,7 +117,7 @@ struct Ballot {
 };
 
 // from: raft paper 5.2: it wins with votes of a majority of the full cluster for the same term
-TEST(Paper52, AMajorityOfVotesWinsAndNothingLess) {
+TEST(Paper52, ACandidateWinsOnlyWithAMajorityOfVotes) {
   const std::vector<Ballot> ballots{
       {"alone", 1, {}, {}, RoleName::Leader},
       {"two of three", 3, {2}, {}, RoleName::Leader},
@@ -149,7 +149,7 @@ TEST(Paper52, AMajorityOfVotesWinsAndNothingLess) {
 }
 
 // A vote that is counted twice is still one.
-TEST(Paper52, AVoterIsCountedOnce) {
+TEST(Paper52, ADuplicateVoteIsCountedOnce) {
   Raft raft = member({.voters = {1, 2, 3, 4, 5}});
   raft.campaign(Io{});
   drain(raft);
@@ -178,7 +178,7 @@ TEST(Paper52, VotesForOneCandidateInATerm) {
 }
 
 // from: raft paper Figure 2: persistent state is updated on stable storage before responding to RPCs
-TEST(Paper52, TheVoteIsOnDiskBeforeTheAnswerLeaves) {
+TEST(Paper52, AVoteIsPersistedBeforeTheResponseIsSent) {
   Raft raft = member({});
   static_cast<void>(raft.step(Io{}, vote_request(2, 1, at(0, 0))));
 
@@ -192,7 +192,7 @@ TEST(Paper52, TheVoteIsOnDiskBeforeTheAnswerLeaves) {
 }
 
 // The term is on disk already; the vote alone is worth a write.
-TEST(Paper52, AVoteInAKnownTermIsOnDiskToo) {
+TEST(Paper52, AVoteIsPersistedEvenWhenTheTermIsUnchanged) {
   Raft raft = member({.log = {1}, .term = 1});
   answers(raft, vote_request(2, 2, at(0, 0)));
   static_cast<void>(raft.step(Io{}, vote_request(3, 2, at(1, 1))));
@@ -204,7 +204,7 @@ TEST(Paper52, AVoteInAKnownTermIsOnDiskToo) {
   EXPECT_TRUE(ready.must_sync);
 }
 
-TEST(Paper52, TheCommitIndexAloneMayBeWrittenLater) {
+TEST(Paper52, AChangeToOnlyTheCommitIndexNeedsNoSync) {
   Raft raft = member({.log = {1}, .term = 1});
   answers(raft, message(MessageType::Heartbeat, 2, 1, 1));
   static_cast<void>(raft.step(Io{}, append(2, 1, at(1, 1), {}, 1)));
@@ -215,7 +215,7 @@ TEST(Paper52, TheCommitIndexAloneMayBeWrittenLater) {
   EXPECT_FALSE(ready.must_sync);
 }
 
-TEST(Paper52, TheOwnVoteCountsOnceItIsOnDisk) {
+TEST(Paper52, ACandidatesOwnVoteCountsOnlyOncePersisted) {
   Raft raft = member({.voters = {1}});
   raft.campaign(Io{});
   EXPECT_EQ(raft.role(), RoleName::Candidate);
@@ -267,7 +267,7 @@ TEST(Paper52, ASplitVoteStartsANewElection) {
 }
 
 // from: raft paper 5.2: election timeouts are chosen randomly from a fixed interval
-TEST(Paper52, TimeoutsSpreadOverTheWholeInterval) {
+TEST(Paper52, ElectionTimeoutsAreRandomizedOverTheWholeInterval) {
   std::set<int> seen;
   for (std::uint64_t entropy = 0; entropy < 30; ++entropy) {
     Raft raft = member({});
@@ -285,7 +285,7 @@ TEST(Paper52, TimeoutsSpreadOverTheWholeInterval) {
 }
 
 // from: raft paper 5.2, Figure 2: granting a vote restarts the timer, refusing one does not
-TEST(Paper52, OnlyAGrantedVoteRestartsTheTimer) {
+TEST(Paper52, GrantingAVoteResetsTheElectionTimerAndRejectingOneDoesNot) {
   Raft granting = member({.term = 1});
   Raft refusing = member({.log = {1}, .term = 1});
   ticks(granting, 9);
@@ -329,7 +329,7 @@ struct Replication {
 };
 
 // from: raft paper 5.3: an entry is committed once it is on a majority of the servers
-TEST(Paper53, AMajorityCommits) {
+TEST(Paper53, AnEntryIsCommittedOnceAMajorityHasIt) {
   const std::vector<Replication> rows{
       {"one", {1}, {}, true},
       {"one of three", {1, 2, 3}, {}, false},
@@ -349,7 +349,7 @@ TEST(Paper53, AMajorityCommits) {
 }
 
 // The leader's own disk is one of the majority, no more and no less.
-TEST(Paper53, TheLeaderCountsItselfOnceItsDiskIsDone) {
+TEST(Paper53, TheLeaderCountsItselfTowardQuorumOnlyOnceTheEntryIsPersisted) {
   Raft raft = leader({.voters = {1, 2}});
   answers(raft, acknowledgement(2, 1, 1));
   propose(raft, "x");
@@ -364,7 +364,7 @@ TEST(Paper53, TheLeaderCountsItselfOnceItsDiskIsDone) {
 }
 
 // from: raft paper 5.3: this commits all preceding entries too, those of previous leaders included
-TEST(Paper53, CommittingCommitsWhatPrecedes) {
+TEST(Paper53, CommittingAnEntryCommitsAllEarlierEntries) {
   Raft raft = leader({.log = {1, 2, 2}, .term = 2});
 
   answers(raft, acknowledgement(2, 3, 4));
@@ -412,7 +412,7 @@ TEST(Paper53, AFollowerCommitsNoFurtherThanTheLastNewEntry) {
 }
 
 // from: raft paper 5.3, Figure 2: false if the log has no entry at prevLogIndex with prevLogTerm
-TEST(Paper53, AFollowerRefusesWhatDoesNotFitItsLog) {
+TEST(Paper53, AFollowerRejectsAnAppendWhosePreviousEntryDoesNotMatch) {
   for (const EntryId previous : {at(1, 3), at(2, 2), at(3, 9)}) {
     Raft raft = member({.log = {1, 1}, .term = 3});
 
@@ -433,7 +433,7 @@ struct Conflict {
 };
 
 // from: raft paper Figure 2: delete a conflicting entry and all that follow; append what is not there
-TEST(Paper53, AFollowerReplacesFromTheFirstConflict) {
+TEST(Paper53, AFollowerOverwritesItsLogFromTheFirstConflictingEntry) {
   const std::vector<Conflict> rows{
       {"appends", at(2, 2), {3}, {1, 2, 3}},
       {"replaces the last", at(1, 1), {3, 4}, {1, 3, 4}},
@@ -452,7 +452,7 @@ TEST(Paper53, AFollowerReplacesFromTheFirstConflict) {
 }
 
 // from: raft paper 5.3, 5.5: Raft's RPCs are idempotent
-TEST(Paper53, AnAppendTwiceIsAnAppendOnce) {
+TEST(Paper53, ADuplicateAppendIsIdempotent) {
   Raft raft = member({.log = {1}, .term = 1});
   const Message m = append(2, 1, at(1, 1), {1, 1}, 1);
   const auto first = answers(raft, m);
@@ -465,7 +465,7 @@ TEST(Paper53, AnAppendTwiceIsAnAppendOnce) {
 }
 
 // from: raft paper 5.3, Figure 7: whatever the followers' logs are, they become the leader's
-TEST(Paper53, EveryFollowerOfFigure7IsBroughtInLine) {
+TEST(Paper53, EveryFollowerLogOfFigure7ConvergesToTheLeadersLog) {
   const std::vector<Terms> followers{
       {1, 1, 1, 4, 4, 5, 5, 6, 6},           // a: lacks one
       {1, 1, 1, 4},                          // b: lacks many
@@ -495,7 +495,7 @@ TEST(Paper53, ANewLeaderStartsNextIndexAfterItsLastEntry) {
 }
 
 // from: raft paper 5.3: after a rejection the leader decrements nextIndex and retries
-TEST(Paper53, ARejectionMovesNextBackAndIsRetried) {
+TEST(Paper53, ARejectedAppendLowersNextIndexAndIsRetried) {
   Raft raft = leader({.log = {1, 1, 1}, .term = 1});
   Message no = acknowledgement(2, 2, 3);
   no.reject = true;
@@ -510,7 +510,7 @@ TEST(Paper53, ARejectionMovesNextBackAndIsRetried) {
 }
 
 // from: raft paper 5.3, end: a rejection may name a term, so that one is enough for a whole term of conflicts
-TEST(Paper53, ARejectionSkipsAWholeTerm) {
+TEST(Paper53, ARejectionHintSkipsAWholeConflictingTerm) {
   Raft raft = member({.log = {1, 2, 2, 2, 2}, .term = 2});
 
   const auto sent = answers(raft, append(2, 5, at(1, 5), {5}, 0));

@@ -50,7 +50,7 @@ TEST(Quorum, TheCommittedIndexIsTheLargestThatAMajorityHas) {
   }
 }
 
-TEST(Quorum, AVoteIsWonOrLostExactlyWhenTheRestCannotChangeIt) {
+TEST(Quorum, AVoteIsWonOrLostExactlyWhenTheRemainingVotersCannotChangeTheResult) {
   for (std::size_t voters = 1; voters <= 9; ++voters) {
     for (std::size_t yes = 0; yes <= voters; ++yes) {
       for (std::size_t no = 0; yes + no <= voters; ++no) {
@@ -66,7 +66,7 @@ TEST(Quorum, AVoteIsWonOrLostExactlyWhenTheRestCannotChangeIt) {
   }
 }
 
-TEST(Quorum, MoreVotersThanTheUsualAreCountedToo) {
+TEST(Quorum, TheCommittedIndexIsCorrectWithTwentyOneVoters) {
   std::vector<NodeId> ids;
   for (std::uint64_t id = 1; id <= 21; ++id) ids.push_back(NodeId(id));
 
@@ -78,7 +78,7 @@ TEST(Quorum, MoreVotersThanTheUsualAreCountedToo) {
 
 // ---- window
 
-TEST(Inflights, AgreeWithAQueue) {
+TEST(Inflights, RandomAddsAndFreesAgreeWithAReferenceQueue) {
   Dice dice(2);
   Inflights window(8, 100);
   std::deque<std::pair<std::uint64_t, std::uint64_t>> model;
@@ -100,7 +100,7 @@ TEST(Inflights, AgreeWithAQueue) {
   }
 }
 
-TEST(Inflights, AreEqualWhateverWasFreedBefore) {
+TEST(Inflights, EqualityAndDigestIgnoreAlreadyFreedMessages) {
   Inflights used(4, kNoLimit);
   for (std::uint64_t i = 1; i <= 3; ++i) used.add(Index(i), 1);
   used.free_to(Index(1));
@@ -135,7 +135,7 @@ TEST(Storage, KeepsTheTermOfTheLastCompactedEntry) {
             "requested index is unavailable due to compaction");
 }
 
-TEST(Storage, CutsAPageBeforeTheEntryThatWouldPassTheLimit) {
+TEST(Storage, EntriesStopsAtTheSizeLimitButReturnsAtLeastOneEntry) {
   const Storage storage = five_entries();
   const std::uint64_t one = encoded_bytes(*storage.entries(Index(1), Index(2), kNoLimit));
 
@@ -146,7 +146,7 @@ TEST(Storage, CutsAPageBeforeTheEntryThatWouldPassTheLimit) {
   EXPECT_FALSE(storage.entries(Index(1), Index(7), kNoLimit).has_value());
 }
 
-TEST(Storage, TakesOnlyNewerSnapshots) {
+TEST(Storage, RejectsASnapshotThatIsNotNewerThanTheCurrentOne) {
   Storage storage = five_entries();
   ASSERT_TRUE(storage.create_snapshot(Index(4), {}, Blob("s")).has_value());
 
@@ -186,7 +186,7 @@ TEST(Unstable, AReplacedEntryIsReturnedForWritingAgain) {
   EXPECT_EQ(second.entries[0].term, Term(2));
 }
 
-TEST(Unstable, OnlyTheWriteOfTheSameEntryMakesItStable) {
+TEST(Unstable, StableToIgnoresAnEntryThatWasOverwrittenInALaterTerm) {
   Unstable unstable(Index(1));
   unstable.truncate_and_append(Io{}, entries_from(1, {1, 1}));
   unstable.accept_in_progress();
@@ -253,7 +253,7 @@ Progress streaming() {
   return progress;
 }
 
-TEST(Progress, AnOutdatedRejectionMovesNothing) {
+TEST(Progress, AStaleRejectionDoesNotLowerNextIndex) {
   Progress progress = streaming();
   const Progress before = progress;
 
@@ -301,7 +301,7 @@ TEST(Progress, AFullInflightWindowSendsOneEmptyAppendPerHeartbeatResponse) {
 
 // ---- pre-vote
 
-TEST(PreVote, AsksWithTheNextTermAndKeepsItsOwn) {
+TEST(PreVote, APreCandidateRequestsVotesForTheNextTermWithoutRaisingItsOwn) {
   Raft raft = member({.term = 3, .config = {.pre_vote = true}});
 
   raft.campaign(Io{});
@@ -340,7 +340,7 @@ TEST(PreVote, AMajorityOfGrantsStartsTheRealElection) {
   EXPECT_EQ(only(MessageType::Vote, sent).size(), 2U);
 }
 
-TEST(Snapshots, AnOldOneIsIgnored) {
+TEST(Snapshots, ASnapshotBelowTheCommitIndexIsIgnored) {
   Raft raft = member({.log = {1, 1, 1, 1, 1}, .term = 1, .commit = 5});
   drain(raft);
   ASSERT_TRUE(raft.storage().compact(Index(4)).has_value());
@@ -355,7 +355,7 @@ TEST(Snapshots, AnOldOneIsIgnored) {
   EXPECT_EQ(sent[0].index, Index(5));
 }
 
-TEST(Snapshots, OneWithoutThisMemberIsIgnored) {
+TEST(Snapshots, ASnapshotWhoseConfStateOmitsThisMemberIsIgnored) {
   Raft raft = member({.log = {1}, .term = 1, .commit = 1});
   drain(raft);
   Message m = message(MessageType::Snap, 2, 1, 1);
@@ -420,7 +420,7 @@ TEST(Raft, RefusesLocalMessagesAndUnknownPeersFromTheNetwork) {
             "raft: cannot step as peer not found");
 }
 
-TEST(Raft, ANewGroupBeginsWithOneChangeForEachPeer) {
+TEST(Raft, BootstrapCommitsOneConfChangeEntryPerPeer) {
   Raft raft(Config{.id = NodeId(1)}, Storage(), Io{});
   const std::vector<Peer> peers{{NodeId(1), Blob("a")}, {NodeId(2), Blob("b")}};
 
@@ -435,7 +435,7 @@ TEST(Raft, ANewGroupBeginsWithOneChangeForEachPeer) {
 
 // ---- explaining
 
-TEST(Why, ARefusedVoteNamesTheTwoLogs) {
+TEST(Why, TheExplanationOfARejectedVoteComparesTheTwoLogs) {
   Raft raft = member({.log = {1, 2}, .term = 2});
   std::vector<GuardRecord> records;
   const Guards explaining(&records);
@@ -451,7 +451,7 @@ TEST(Why, ARefusedVoteNamesTheTwoLogs) {
   EXPECT_EQ(decided->facts.back(), std::make_pair(std::string("last index"), std::int64_t{2}));
 }
 
-TEST(Why, AnEntryOfAnEarlierTermNamesBothTerms) {
+TEST(Why, TheExplanationOfAnUncommittedEntryCitesTheCurrentTermRule) {
   Raft raft = leader({.log = {1}, .term = 1});
   std::vector<GuardRecord> records;
   const Guards explaining(&records);
@@ -464,7 +464,7 @@ TEST(Why, AnEntryOfAnEarlierTermNamesBothTerms) {
   EXPECT_FALSE(decided->held);
 }
 
-TEST(Why, ExplainingAndLoggingChangeNothing) {
+TEST(Why, RecordingExplanationsAndLoggingDoNotChangeRaftState) {
   Raft silent = leader({.log = {1, 1}, .term = 1});
   Raft talking = silent;
   std::vector<GuardRecord> records;
@@ -494,7 +494,7 @@ TEST(Raft, ACopyIsIndependent) {
   EXPECT_EQ(log_of(before), Terms{1});
 }
 
-TEST(InvariantFilter, TwoLeadersOfATermAreNoticed) {
+TEST(InvariantFilter, TwoLeadersInOneTermViolateElectionSafety) {
   const Raft one = leader({.id = 1});
   const Raft two = leader({.id = 2});
   const std::vector<const Raft*> members{&one, &two};
@@ -511,7 +511,7 @@ TEST(InvariantFilter, TwoLeadersOfATermAreNoticed) {
   EXPECT_EQ(over_time[0].invariant, "Election Safety");
 }
 
-TEST(InvariantFilter, DifferentCommittedEntriesAreNoticed) {
+TEST(InvariantFilter, DifferentCommittedEntriesAtOneIndexViolateStateMachineSafety) {
   const Raft one = member({.log = {1, 1}, .term = 2, .commit = 2});
   const Raft two = member({.id = 2, .log = {1, 2}, .term = 2, .commit = 2});
   const std::vector<const Raft*> members{&one, &two};
@@ -523,7 +523,7 @@ TEST(InvariantFilter, DifferentCommittedEntriesAreNoticed) {
   EXPECT_EQ(record.observe(Raft(), two).size(), 1U);
 }
 
-TEST(InvariantFilter, ALeaderWithoutACommittedEntryIsNoticed) {
+TEST(InvariantFilter, ALeaderMissingACommittedEntryViolatesLeaderCompleteness) {
   const Raft has_it = member({.id = 2, .log = {1, 1}, .term = 1, .commit = 2});
   const Raft leads = leader({.log = {1}, .term = 4});
   const std::vector<const Raft*> members{&has_it, &leads};
@@ -542,7 +542,7 @@ TEST(InvariantFilter, LogsThatDifferBeforeACommonEntryAreNoticed) {
   EXPECT_EQ(log_matching(members).size(), 1U);
 }
 
-TEST(InvariantFilter, AVoteThatChangesWithinATermIsNoticed) {
+TEST(InvariantFilter, AVoteChangedWithinATermOrADecreasingTermIsAViolation) {
   const Raft before = member({.term = 2, .vote = 1});
   const Raft after = member({.term = 2, .vote = 3});
 

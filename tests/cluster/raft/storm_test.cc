@@ -23,7 +23,7 @@ std::string first_of(const Violations& violations) {
 
 class RaftStorm : public testing::TestWithParam<std::size_t> {};
 
-TEST_P(RaftStorm, KeepsTheSafetyInvariantsAndGoesOnAfterwards) {
+TEST_P(RaftStorm, RandomFaultsPreserveSafetyAndTheClusterMakesProgressAfterward) {
   constexpr std::uint64_t kStepsEach = 2500;
   const std::uint64_t usual = number_from("ORRERY_LONG", 0) == 0 ? 60'000 : 5'000'000;
   const std::uint64_t runs = number_from("ORRERY_RAFT_STEPS", usual) / 3 / kStepsEach + 1;

@@ -93,7 +93,7 @@ TEST(Quota, AWriteAdmittedBeforeTheStoreFilledIsAppliedButGetsAnError) {
   EXPECT_TRUE(memory(world, 1).alarms.any(rpc::AlarmType::NoSpace));
 }
 
-TEST(Alarms, ACorruptClusterRefusesWritesAndOutlivesARestart) {
+TEST(Alarms, ACorruptAlarmBlocksWritesAndSurvivesARestart) {
   World world = alone();
   ASSERT_EQ(
       ask_alarm(world, {rpc::AlarmAction::Activate, world.member(1).id(), rpc::AlarmType::Corrupt}),
@@ -108,7 +108,7 @@ TEST(Alarms, ACorruptClusterRefusesWritesAndOutlivesARestart) {
   EXPECT_TRUE(memory(world, 1).alarms.any(rpc::AlarmType::Corrupt));
 }
 
-TEST(Defrag, ACrashInTheMiddleLeavesTheOldFile) {
+TEST(Defrag, AfterACrashAtAnyPhaseTheMemberRestartsWithItsData) {
   World world = alone();
   for (int i = 0; i < 3; ++i) ASSERT_EQ(put_big(world, i), "ok");
   client::BeginCall call;
@@ -131,7 +131,7 @@ TEST(Defrag, ACrashInTheMiddleLeavesTheOldFile) {
   EXPECT_EQ(last_word(world), "ok");
 }
 
-TEST(Defrag, TheNewFileIsSoundAndBothItsMetaPagesStand) {
+TEST(Defrag, TheDefragmentedFilePassesTheBboltConsistencyCheck) {
   World world = alone();
   for (int i = 0; i < 3; ++i) ASSERT_EQ(put_big(world, i), "ok");
 
@@ -146,7 +146,7 @@ TEST(Defrag, TheNewFileIsSoundAndBothItsMetaPagesStand) {
   EXPECT_EQ(backend::check_file(blocks), std::vector<std::string>{});
 }
 
-TEST(Hash, EqualHistoriesHaveEqualHashes) {
+TEST(Hash, MembersWithTheSameHistoryReturnTheSameHashKv) {
   World world = elected();
   ASSERT_EQ(put_big(world, 1), "ok");
   ASSERT_TRUE(run_until(world, caught_up));

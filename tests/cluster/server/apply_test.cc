@@ -87,7 +87,7 @@ TEST(ConsistentIndex, AnEntryAtOrBelowItIsSkippedOnReplay) {
   EXPECT_EQ(memory(world, 1).store.current_revision(), revision);
 }
 
-TEST(ConsistentIndex, WhatWasNotCommittedIsAppliedAgain) {
+TEST(ConsistentIndex, EntriesNotYetCommittedToTheBackendAreReappliedAfterACrash) {
   World world = alone();
   hold(world, lane(1, LaneKind::Commit));
   answer_puts(world, 4);
@@ -101,7 +101,7 @@ TEST(ConsistentIndex, WhatWasNotCommittedIsAppliedAgain) {
   EXPECT_EQ(memory(world, 1).store.current_revision(), 5);
 }
 
-TEST(ConsistentIndex, ARefusedEntryCountsAsApplied) {
+TEST(ConsistentIndex, AdvancesForAnEntryWhoseRequestFails) {
   World world = alone();
   const Index before = memory(world, 1).applied;
 
@@ -129,7 +129,7 @@ TEST(Apply, ACompactionCommitsTheBackendBeforeDeletingRecords) {
   EXPECT_EQ(rows(file, backend::Bucket::Key), 6U) << "no row has gone yet";
 }
 
-TEST(Apply, AFullBatchIsCommittedInsideApply) {
+TEST(Apply, AFullBackendBatchIsCommittedByTheApplyLoop) {
   World world = alone();
   hold(world, lane(1, LaneKind::Commit));
   rpc::TxnRequest txn;
@@ -153,7 +153,7 @@ TEST(Apply, AFullBatchIsCommittedInsideApply) {
   EXPECT_GE(rows(file_after_crash(world, 1), backend::Bucket::Key), 9'900U);
 }
 
-TEST(Apply, TheAnswerComesBeforeTheFileHasTheData) {
+TEST(Apply, APutIsAcknowledgedBeforeTheBackendFileHasTheData) {
   World world = alone();
   hold(world, lane(1, LaneKind::Commit));
 

@@ -124,7 +124,7 @@ TEST(AuthCluster, In34ALongPasswordIsTruncatedBeforeHashing) {
   EXPECT_FALSE(auth::password_matches(hash.view(), heard.substr(1)));
 }
 
-TEST(AuthCluster, ATokenEndsAfterItsTimeAndTheClientGetsAnother) {
+TEST(AuthCluster, AnExpiredTokenIsDroppedAndTheClientAuthenticatesAgain) {
   Settings settings;
   settings.users.token_ttl = 5;
   World world = alone(settings);
@@ -136,7 +136,7 @@ TEST(AuthCluster, ATokenEndsAfterItsTimeAndTheClientGetsAnother) {
   EXPECT_EQ(ask(world, put_request("k"), 0, "root"), "ok");
 }
 
-TEST(AuthCluster, ASignedTokenGoesStaleWithAnyChange) {
+TEST(AuthCluster, AJwtIsNotStoredAndItsClientCanStillWriteAfterAnAuthChange) {
   Settings settings;
   settings.users.jwt_tokens = true;
   World world = alone(settings);

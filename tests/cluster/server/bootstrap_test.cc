@@ -41,7 +41,7 @@ TEST(Bootstrap, TheLogBeginsWithOneConfChangePerMember) {
   }
 }
 
-TEST(Bootstrap, TheLogNamesItsMemberAndItsCluster) {
+TEST(Bootstrap, TheWalMetadataHoldsTheMemberIdAndClusterId) {
   const World world;
 
   const auto metadata = walpb::decode<walpb::Metadata>(log_of(world.member(2)).metadata);
@@ -57,7 +57,7 @@ TEST(Bootstrap, EveryMemberStartsFromTheSameLog) {
   EXPECT_EQ(log_of(world.member(1)).entries, log_of(world.member(3)).entries);
 }
 
-TEST(Bootstrap, NothingOfItIsLostInACrash) {
+TEST(Bootstrap, TheInitialLogEntriesSurviveACrash) {
   World world;
   const auto entries = log_of(world.member(1)).entries;
 

@@ -111,7 +111,7 @@ TEST(Errors, EachHasACodeAMessageAndATestThatTriggersIt) {
   EXPECT_EQ(kRows.size() + kElsewhere.size(), static_cast<std::size_t>(Errc::Unmapped));
 }
 
-TEST(Errors, AnIdThatIsThereCannotBeAddedAgain) {
+TEST(Errors, AddingAnExistingMemberIdIsRefused) {
   World world = elected();
   raftpb::ConfChange again;
   again.node_id = world.member(1).id();
@@ -141,7 +141,7 @@ TEST(Errors, AnUnknownTokenIsInvalid) {
   EXPECT_EQ(lane->error->detail, "etcdserver: invalid auth token");
 }
 
-TEST(Errors, AMemberWithoutALeaderSaysSoInItsStatus) {
+TEST(Errors, StatusReportsNoLeaderOnAPartitionedMember) {
   World world = elected();
   const std::uint32_t alone = leader_of(world) % 3 + 1;
   cut_off(world, alone);
@@ -207,7 +207,7 @@ TEST(Errors, ASecondDowngradeIsRefusedWhileOneIsUnderWay) {
             "etcdserver: cluster has a downgrade job in progress");
 }
 
-TEST(Errors, AProposalLostWithItsLeaderSaysSo) {
+TEST(Errors, AProposalSentToACrashedLeaderTimesOutWithThePreviousLeaderFailureError) {
   Settings settings;
   settings.calls.client_timeout = seconds(60);
   settings.calls.request_timeout = seconds(3);

@@ -59,7 +59,7 @@ TEST(Frames, WatchesOfOneClientShareAConnection) {
   EXPECT_EQ(client_of(world).new_traffic().connections, 1U);
 }
 
-TEST(Frames, OfTwoStreamsInterleaveOnTheConnection) {
+TEST(Frames, FramesOfTwoWatchStreamsInterleaveOnOneConnection) {
   World world = watched(4'000, 100);
   const sim::ChannelId down{member_address(1), client_address(1), Channel::Calls};
   ASSERT_TRUE(world.perform(sim::Hold{down}));
@@ -92,7 +92,7 @@ TEST(Frames, OfTwoStreamsInterleaveOnTheConnection) {
   EXPECT_TRUE(event_queue_violations(world).empty());
 }
 
-TEST(Frames, AReaderThatStopsDoesNotStopItsNeighbour) {
+TEST(Frames, APausedWatchStreamDoesNotBlockAnotherOnTheSameConnection) {
   World world = watched(200, 100);
   ASSERT_TRUE(world.perform(pause("w1", true)));
 

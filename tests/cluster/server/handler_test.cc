@@ -39,7 +39,7 @@ TEST(Handler, AWriteIsRefusedWhenApplyIsTooFarBehind) {
   EXPECT_EQ(last_word(world, 2), "etcdserver: too many requests");
 }
 
-TEST(Handler, AtTheGapsLimitAWriteIsStillTaken) {
+TEST(Handler, AWriteIsAcceptedWhenTheCommitApplyGapIsExactlyAtTheLimit) {
   Settings settings;
   settings.calls.apply_gap = 5;
   World world = alone(settings);
@@ -67,7 +67,7 @@ TEST(Handler, ARequestOverTheLimitIsTooLarge) {
   EXPECT_EQ(memory(world, 1).store.current_revision(), 1);
 }
 
-TEST(Handler, ARequestJustBelowTheLimitIsTaken) {
+TEST(Handler, ARequestJustBelowTheSizeLimitIsAccepted) {
   World world = alone();
 
   ASSERT_TRUE(world.perform(put("a", std::string(1'572'864 - 64, 'x'))));
@@ -76,7 +76,7 @@ TEST(Handler, ARequestJustBelowTheLimitIsTaken) {
   EXPECT_EQ(last_word(world), "ok");
 }
 
-TEST(Handler, AnEmptyKeyIsRefusedBeforeRaftHearsOfIt) {
+TEST(Handler, AnEmptyKeyIsRefusedBeforeItIsProposed) {
   World world = alone();
   const Index last = memory(world, 1).raft.log().last_index();
 
@@ -115,7 +115,7 @@ TEST(Handler, AProposalWaitsUntilThereIsALeader) {
   EXPECT_EQ(last_word(world), "ok");
 }
 
-TEST(Handler, AProposalGivesUpWhenNoLeaderComes) {
+TEST(Handler, AProposalTimesOutWhenThereIsNoLeader) {
   sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   World world(config);
@@ -127,7 +127,7 @@ TEST(Handler, AProposalGivesUpWhenNoLeaderComes) {
   EXPECT_EQ(last_word(world), "etcdserver: request timed out");
 }
 
-TEST(Handler, ATimeoutDoesNotMeanThatNothingHappens) {
+TEST(Handler, ATimedOutWriteCanStillBeApplied) {
   sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   config.members = 1;

@@ -33,7 +33,7 @@ std::vector<std::uint64_t> streams_of_frames(Http2Connection& connection) {
   return out;
 }
 
-TEST(Http2, AMessageIsCutIntoFramesAndTheLastOneCarriesIt) {
+TEST(Http2, AMessageIsSplitIntoFramesAndDeliveredWithTheLastFrame) {
   Http2Connection connection = opened({.window = 1'000, .frame = 100});
   const rpc::WatchResponse response = response_of(200);
   const std::uint64_t whole = kMessageHead + rpc::encoded_size(response);
@@ -63,7 +63,7 @@ TEST(Http2, StreamsTakeTurnsFrameByFrame) {
   EXPECT_EQ(streams_of_frames(connection), (std::vector<std::uint64_t>{1, 2, 1, 2, 1, 2}));
 }
 
-TEST(Http2, AClosedWindowHoldsUpItsStreamAlone) {
+TEST(Http2, AnExhaustedStreamWindowBlocksOnlyThatStream) {
   Http2Connection connection = opened({.window = 150, .frame = 100});
   connection.write(1, response_of(250));
   connection.write(2, response_of(50));
@@ -77,7 +77,7 @@ TEST(Http2, AClosedWindowHoldsUpItsStreamAlone) {
   EXPECT_EQ(streams_of_frames(connection), (std::vector<std::uint64_t>{1, 1}));
 }
 
-TEST(Http2, TheConnectionsWindowHoldsUpEverybody) {
+TEST(Http2, AnExhaustedConnectionWindowBlocksAllStreams) {
   Http2Connection connection = opened({.window = 100'000, .frame = 16'384});
   connection.write(1, response_of(70'000));
   connection.write(2, response_of(100));
@@ -90,7 +90,7 @@ TEST(Http2, TheConnectionsWindowHoldsUpEverybody) {
   EXPECT_TRUE(connection.has_frame(quiet));
 }
 
-TEST(Http2, BehindAClosedWindowThereIsRoomUpToTheQuota) {
+TEST(Http2, AStreamWithAnExhaustedWindowBuffersWritesUpToItsQuota) {
   Http2Connection connection = opened({.window = 100, .frame = 100}, 1);
   int written = 0;
   while (connection.has_room(1, quiet) && written < 100) {
@@ -106,7 +106,7 @@ TEST(Http2, BehindAClosedWindowThereIsRoomUpToTheQuota) {
   EXPECT_EQ(why[0].description, "the stream's write quota has room");
 }
 
-TEST(Http2, ASmallMessageOfAQuietConnectionGoesAtOnce) {
+TEST(Http2, ASmallMessageIsSentImmediatelyUnlessAnotherStreamHasDataQueued) {
   Http2Connection connection = opened({});
   connection.write(1, response_of(10));
   EXPECT_TRUE(connection.is_immediate(1));
@@ -116,7 +116,7 @@ TEST(Http2, ASmallMessageOfAQuietConnectionGoesAtOnce) {
   EXPECT_FALSE(connection.is_immediate(1)) << "another stream waits too";
 }
 
-TEST(Http2, SaysWhatItWaitsFor) {
+TEST(Http2, ABlockedStreamReportsItsFlowControlWindowAsTheReason) {
   Http2Connection connection = opened({.window = 10, .frame = 10}, 1);
   connection.write(1, response_of(30));
   while (connection.has_frame(quiet)) connection.take_frame();

@@ -38,7 +38,7 @@ World with_waiting_entry() {
 }
 
 // B4: consistent index durable before its effects.
-TEST(Interleavings, ApplyingIndexIsSetThenACommitFallsBeforeTheBatchTxIsTaken) {
+TEST(Interleavings, ABackendCommitJustBeforeAnApplyDoesNotPersistThatEntrysConsistentIndex) {
   World world = with_waiting_entry();
   const Index before = memory(world, 1).applied;
   step_apply_to(world, ApplyLane::Phase::TakeTx);
@@ -56,7 +56,7 @@ TEST(Interleavings, ApplyingIndexIsSetThenACommitFallsBeforeTheBatchTxIsTaken) {
 }
 
 // A2, B4, B5, B7: batch and file are two things.
-TEST(Interleavings, ABatchIsWrittenThenTheMemberDiesBeforeTheCommit) {
+TEST(Interleavings, AWriteLostInACrashBeforeTheBackendCommitIsReappliedOnRestart) {
   World world = with_waiting_entry();
   step_apply_to(world, ApplyLane::Phase::Applied);
   ASSERT_EQ(memory(world, 1).store.current_revision(), 3);
@@ -72,7 +72,7 @@ TEST(Interleavings, ABatchIsWrittenThenTheMemberDiesBeforeTheCommit) {
 }
 
 // A1, B2, B27: scheduled revision, each batch and the finished revision are separate commits.
-TEST(Interleavings, ACompactionIsInterruptedAtEachOfItsCommits) {
+TEST(Interleavings, ACompactionResumesAfterACrashAtAnyOfItsSteps) {
   Settings settings;
   settings.compaction.batch = 2;
   World world = alone(settings);
@@ -103,7 +103,7 @@ TEST(Interleavings, ACompactionIsInterruptedAtEachOfItsCommits) {
 }
 
 // Between two batches a put is written and committed.
-TEST(Interleavings, APutFallsBetweenTwoBatchesOfACompaction) {
+TEST(Interleavings, APutBetweenTwoCompactionBatchesIsKept) {
   Settings settings;
   settings.compaction.batch = 2;
   World world = alone(settings);
@@ -124,7 +124,7 @@ TEST(Interleavings, APutFallsBetweenTwoBatchesOfACompaction) {
 }
 
 // B7: a single member answers before its log holds the commit.
-TEST(Interleavings, EntriesAreHandedToApplyThenTheMemberDiesBeforeTheWalWrite) {
+TEST(Interleavings, AWriteAcknowledgedBeforeItsCommitIndexReachesTheWalSurvivesACrash) {
   World world = alone();
   hold(world, lane(1, LaneKind::Raft));
   ASSERT_TRUE(world.perform(put("k", "v")));
@@ -143,7 +143,7 @@ TEST(Interleavings, EntriesAreHandedToApplyThenTheMemberDiesBeforeTheWalWrite) {
 }
 
 // B23: raft has been told of a configuration change that the server has not applied.
-TEST(Interleavings, AConfChangeIsHandedOutThenAMessageArrivesBeforeItIsApplied) {
+TEST(Interleavings, AFollowersRaftLoopWaitsUntilCommittedConfChangesAreApplied) {
   World world;
   hold(world, lane(1, LaneKind::Apply));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).apply.jobs_taken > 0; }));
@@ -160,7 +160,7 @@ TEST(Interleavings, AConfChangeIsHandedOutThenAMessageArrivesBeforeItIsApplied) 
 }
 
 // A2, A3: what a proposal was admitted under may have changed when it is applied.
-TEST(Interleavings, AnotherWriteIsAppliedBetweenProposeAndApply) {
+TEST(Interleavings, AWriteOvertakenBeforeItIsProposedGetsTheLaterRevision) {
   World world = alone();
   hold(world, lane(1, LaneKind::Handler, 1));
   ASSERT_TRUE(world.perform(put("k", "slow", 1)));
@@ -178,7 +178,7 @@ TEST(Interleavings, AnotherWriteIsAppliedBetweenProposeAndApply) {
 }
 
 // B12: a watcher that was chosen is neither lost nor told twice when a write ends before its send.
-TEST(Interleavings, AWriteComesWhileAWatcherIsBeingCaughtUp) {
+TEST(Interleavings, AWriteDuringWatcherCatchUpIsDeliveredOnceAndInOrder) {
   World world = alone();
   answer_puts_to_k(world, 3);
   hold(world, lane(1, LaneKind::SyncWatchers));
@@ -267,7 +267,7 @@ TEST(Interleavings, ALeadersReadWaitsForTheAcknowledgementOfItsOwnHeartbeat) {
 }
 
 // Between any two phases of a commit, another lane can act, and a crash leaves an intact file.
-TEST(Interleavings, EveryPhaseOfACommitHasACrashAndAForeignActionInIt) {
+TEST(Interleavings, ACrashInAnyPhaseOfABackendCommitLeavesTheOldFileIntact) {
   World world = alone();
   hold(world, lane(1, LaneKind::Commit));
   answer_puts_to_k(world, 2);

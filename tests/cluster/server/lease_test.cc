@@ -12,7 +12,7 @@ World three() {
   return elected();
 }
 
-TEST(LeaseCluster, AnExpiredLeaseTakesItsKeysFromEveryMember) {
+TEST(LeaseCluster, LeaseExpiryDeletesItsKeysOnEveryMemberInOneRevision) {
   World world = three();
   const LeaseId id = grant(world, 3);
   ASSERT_EQ(ask(world, put_under("b", id)), "ok");
@@ -29,7 +29,7 @@ TEST(LeaseCluster, AnExpiredLeaseTakesItsKeysFromEveryMember) {
   }
 }
 
-TEST(LeaseCluster, OnlyTheLeaderIsThePrimary) {
+TEST(LeaseCluster, OnlyTheLeadersLessorIsPrimary) {
   World world = three();
   (void)grant(world, 600);
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -81,7 +81,7 @@ TEST(LeaseCluster, ANewLeaderRestoresTheFullTtl) {
   EXPECT_EQ(memory(world, now).lessor.find(id), nullptr);
 }
 
-TEST(LeaseCluster, ARestartFindsLeaseAndKeys) {
+TEST(LeaseCluster, ALeaseAndItsAttachedKeysSurviveARestart) {
   World world = three();
   const LeaseId id = grant(world, 600);
   ASSERT_EQ(ask(world, put_under("k", id)), "ok");
@@ -105,7 +105,7 @@ TEST(LeaseCluster, ErrorsMatchEtcds) {
             "etcdserver: lease already exists");
 }
 
-TEST(LeaseCluster, ARenewalOfAnExpiredLeaseWaitsForItsEnd) {
+TEST(LeaseCluster, AKeepAliveForAnExpiredLeaseWaitsForTheRevokeAndReturnsTtlZero) {
   World world = alone();
   const LeaseId id = grant(world, 2);
   hold(world, lane(1, LaneKind::Lease));

@@ -25,7 +25,7 @@ bool has_caught_up(const World& world, std::uint32_t no) {
   return memory(world, no).applied == memory(world, leader_of(world)).applied;
 }
 
-TEST(MemberIds, AreTheOnesEtcdDerives) {
+TEST(MemberIds, MatchTheIdsEtcdDerivesFromPeerUrls) {
   EXPECT_EQ(member_id({"http://127.0.0.1:41380"}, 0), NodeId(17010963214147749224U));
   EXPECT_EQ(member_id({"http://127.0.0.1:2380"}, 0), NodeId(0xb71f75320dc06a6cU));
   EXPECT_NE(member_id({"http://127.0.0.1:2380"}, 1), NodeId(0xb71f75320dc06a6cU));
@@ -35,7 +35,7 @@ TEST(MemberIds, AreTheOnesEtcdDerives) {
   EXPECT_EQ(number_of_url("http://somewhere:2380"), 0U);
 }
 
-TEST(Members, AContextIsTheJsonThatGoWrites) {
+TEST(Members, AConfChangeContextIsEncodedAsTheSameJsonAsInEtcd) {
   rpc::Member member{NodeId(5), "", {"http://a:1", "http://b:2"}, {}, true};
   const std::string json =
       R"({"id":5,"peerURLs":["http://a:1","http://b:2"],"isLearner":true,"isPromote":false})";
@@ -166,7 +166,7 @@ TEST(Members, TheLastMemberCannotBeRemoved) {
             "etcdserver: re-configuration failed due to not enough started members");
 }
 
-TEST(Members, ASecondUnstartedVoterIsRefused) {
+TEST(Members, AddingAVoterIsRefusedWhenStartedMembersWouldNotFormAQuorum) {
   World world = long_connected();
   (void)add(world, 4, false);
   EXPECT_EQ(ask_cluster(world, rpc::MemberAddRequest{{peer_url_of(5)}, false}, leader_of(world)),
@@ -216,7 +216,7 @@ TEST(Members, ALearnerRemovedWhilePartitionedFindsOutLater) {
   }
 }
 
-TEST(Members, ARestartKnowsTheMembersFromItsRows) {
+TEST(Members, ARestartRecoversTheMembershipFromTheBackend) {
   World world = long_connected();
   (void)add(world, 4, true);
   run_for(world, seconds(1));
@@ -257,7 +257,7 @@ TEST(Members, Before36ARestartTakesLearnerStatusFromTheLog) {
   }
 }
 
-TEST(Members, LeadershipIsHandedOver) {
+TEST(Members, MoveLeaderTransfersLeadershipAndRejectsANonLeaderOrAnUnknownTarget) {
   World world = long_connected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t other = leader % 3 + 1;
@@ -350,7 +350,7 @@ TEST(Members, AMemberStaysConnectedWhenItsUrlChanges) {
   for (std::uint32_t no = 1; no <= 3; ++no) EXPECT_EQ(ask(world, get_of("k"), no), "ok");
 }
 
-TEST(Members, AJoiningMembersUrlsAreKeptInOrder) {
+TEST(Members, MemberAddTrimsAndSortsPeerUrls) {
   World world = long_connected();
   const rpc::MemberAddRequest request{{" http://b:2", "http://a:1 "}, true};
   ASSERT_EQ(ask_cluster(world, request, leader_of(world)), "ok");

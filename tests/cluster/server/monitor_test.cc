@@ -97,7 +97,7 @@ TEST(Versions, CancelingADowngradeRestoresTheClusterVersion) {
   EXPECT_EQ(memory(world, 1).membership.version(), "3.6.0");
 }
 
-TEST(Versions, ReleasesBefore35KnowNoDowngrade) {
+TEST(Versions, TheDowngradeRpcIsAnUnknownMethodInV34) {
   World world = cluster_of(Version::V3_4);
   EXPECT_EQ(downgrade(world, rpc::DowngradeAction::Validate, "3.3"),
             "unknown method Downgrade for service etcdserverpb.Maintenance");
@@ -217,7 +217,7 @@ TEST(Corruption, TheInitialCheckStopsADivergedMember) {
             std::string::npos);
 }
 
-TEST(Corruption, CompactionsLeaveHashesThatAreCompared) {
+TEST(Corruption, TheCompactHashCheckRaisesAnAlarmOnlyForACorruptedMember) {
   Settings settings;
   settings.checks.compactions_every = seconds(60);
   World world = with_keys(settings);
@@ -234,7 +234,7 @@ TEST(Corruption, CompactionsLeaveHashesThatAreCompared) {
   EXPECT_EQ(accused(world), std::vector<NodeId>{world.member(victim).id()});
 }
 
-TEST(SnapshotStream, BringsTheFileInPiecesAndItsSha256) {
+TEST(SnapshotStream, SendsTheBackendFileInChunksFollowedByItsSha256) {
   World world = alone();
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
   ASSERT_EQ(ask(world, rpc::MaintenanceRequest(rpc::SnapshotRequest{})), "ok");
@@ -263,7 +263,7 @@ TEST(ApplyTrace, OnlySlowEntriesAreTraced) {
   EXPECT_TRUE(memory(world, 1).apply.traces.empty());
 }
 
-TEST(ApplyTrace, AThresholdOfANanosecondShowsEveryEntryAndItsGauges) {
+TEST(ApplyTrace, AOneNanosecondWarningThresholdTracesEveryApplyWithItsIndexes) {
   Settings settings;
   settings.calls.apply_warning = Nanos(1);
   World world = alone(settings);

@@ -32,7 +32,7 @@ Index durable_last(const World& world, std::uint32_t no) {
   return log->entries.back().index;
 }
 
-TEST(RaftLane, ALeaderSendsBeforeItsOwnWrite) {
+TEST(RaftLane, ALeaderSendsAppendsBeforeWritingItsOwnWal) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t follower = leader % 3 + 1;
@@ -50,7 +50,7 @@ TEST(RaftLane, ALeaderSendsBeforeItsOwnWrite) {
   EXPECT_LT(durable_last(world, leader), entry);
 }
 
-TEST(RaftLane, AFollowerAnswersOnlyWhatItsDiskHolds) {
+TEST(RaftLane, AFollowerAcknowledgesAnAppendOnlyAfterItsWalSync) {
   World world = elected();
   const std::uint32_t leader = leader_of(world);
   const std::uint32_t follower = leader % 3 + 1;
@@ -107,7 +107,7 @@ TEST(RaftLane, ApplyDoesNotWaitForTheCommitIndexToBeWritten) {
 }
 
 // 64 MB a segment; values of 1.5 MB fill one in some forty puts.
-TEST(RaftLane, AFullSegmentIsCutPhaseByPhase) {
+TEST(RaftLane, AFullWalSegmentIsCutAndTheLogSurvivesARestart) {
   World world = alone();
   for (int i = 0; i < 44; ++i) {
     ASSERT_TRUE(world.perform(put("k", std::string(1'500'000, 'x'))));

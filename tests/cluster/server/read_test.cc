@@ -38,7 +38,7 @@ TEST(Read, ReadersOfOneRoundShareOneReadIndexRequest) {
   EXPECT_EQ(last_word(world, 3), "ok");
 }
 
-TEST(Read, AReaderThatComesDuringARoundWaitsForTheNext) {
+TEST(Read, AReadArrivingDuringAReadIndexRoundWaitsForTheNextRound) {
   World world = elected();
   const std::uint32_t follower = follower_of(world);
   ASSERT_TRUE(world.perform(get("a", 1, follower)));
@@ -60,7 +60,7 @@ TEST(Read, AReaderThatComesDuringARoundWaitsForTheNext) {
   EXPECT_EQ(last_word(world, 2), "ok");
 }
 
-TEST(Read, WaitsUntilTheIndexIsAppliedHere) {
+TEST(Read, ALinearizableReadWaitsUntilTheReadIndexIsAppliedLocally) {
   World world = elected();
   const std::uint32_t follower = follower_of(world);
   hold(world, lane(follower, LaneKind::Apply));
@@ -93,7 +93,7 @@ std::string first_answer(World& world, std::uint32_t member) {
   return answer.error ? answer.error->detail : "ok";
 }
 
-TEST(Read, ANewLeaderEndsTheRound) {
+TEST(Read, ALeaderChangeFailsAPendingReadAndTheClientRetries) {
   sim::WorldConfig config;
   config.settings.calls.client_timeout = seconds(20);
   World world = elected(config);

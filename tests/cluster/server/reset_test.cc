@@ -64,7 +64,7 @@ TEST(ConnectionResets, ClosingAStreamRemovesItsWatchersAndTheLastOneItsConnectio
   EXPECT_TRUE(memory(world, 1).connections.empty());
 }
 
-TEST(ConnectionResets, WhatWaitsForAClosedConnectionIsNeverSent) {
+TEST(ConnectionResets, FramesQueuedForAClosedConnectionAreNeverSent) {
   World world = alone();
   ASSERT_TRUE(world.perform(watches(1, "a")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return has_watchers(w, 1); }));

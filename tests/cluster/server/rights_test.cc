@@ -96,7 +96,7 @@ TEST(ReleasePermissions, CompactionNeedsRootSinceItsPatch) {
   EXPECT_EQ(ask(world, compact), kNobody);
 }
 
-TEST(FullStore, RefusesInnerPutsSinceItsPatch) {
+TEST(FullStore, NoSpaceAlarmRefusesNestedTxnPutsOnlyFromThePatchReleaseThatFixedIt) {
   const auto put_when_full = [](std::string_view release) {
     World world = world_as(release);
     const rpc::AlarmRequest full{rpc::AlarmAction::Activate, memory(world, 1).raft.id(),

@@ -27,7 +27,7 @@ Release named(std::string_view word) {
   return found ? found->release : Release{};
 }
 
-TEST(Releases, AreNamedWithAndWithoutTheirPatch) {
+TEST(Releases, NamesParseWithOrWithoutAPatchNumberAndMalformedOnesAreRejected) {
   EXPECT_EQ(named("v3.5.26"), (Release{.line = V3_5, .patch = 26}));
   EXPECT_EQ(named("3.5.26"), (Release{.line = V3_5, .patch = 26}));
   EXPECT_EQ(named("v3.7"), (Release{.line = V3_7, .patch = {}}));
@@ -52,7 +52,7 @@ TEST(Releases, AnUnknownOneIsReportedWithTheNearest) {
             "there is no v3.6.0-rc.1 in Orrery; the nearest known release is v3.6.0");
 }
 
-TEST(Rules, HoldFromTheirPatchOn) {
+TEST(Rules, ABehaviorChangeOrFlagAppliesFromThePatchReleaseThatIntroducedIt) {
   const auto has = [](std::string_view word, Change rule) {
     return release_does(named(word), rule);
   };
@@ -71,7 +71,7 @@ TEST(Rules, HoldFromTheirPatchOn) {
   EXPECT_TRUE(has_flag(named("v3.4.0"), "name"));
 }
 
-TEST(Behavior, OfAMinorVersionIsThatOfOneRealPatch) {
+TEST(Behavior, AMinorVersionWithoutAPatchNumberBehavesLikeOneSpecificPatchRelease) {
   for (const auto& [line, patch] : {std::pair("v3.4", "v3.4.23"),
                                     {"v3.5", "v3.5.33"},
                                     {"v3.6", "v3.6.14"},
@@ -81,7 +81,7 @@ TEST(Behavior, OfAMinorVersionIsThatOfOneRealPatch) {
   EXPECT_NE(resolve_behavior(named("v3.6"), {}), resolve_behavior(named("v3.6.4"), {}));
 }
 
-TEST(Behavior, OfALegacyWorldWithoutAPatchKeepsItsOldRules) {
+TEST(Behavior, ALegacyRunWithoutAPatchNumberKeepsTheBehaviorItWasRecordedWith) {
   const auto had = [](std::string_view word, Change rule) {
     return as_recorded(resolve_behavior(named(word), {}), named(word), LegacyModel{})
         .release_does(rule);
@@ -117,7 +117,7 @@ TEST(Behavior, MatchesOrrery01sServe) {
   }
 }
 
-TEST(Behavior, IsLegacyOnlyForRecordsBeforeRelease02) {
+TEST(Behavior, TheLegacyServerModelAppliesOnlyToRecordsFromBeforeOrrery02) {
   EXPECT_TRUE(legacy_model_of(""));
   EXPECT_TRUE(legacy_model_of("0.1.0"));
   EXPECT_FALSE(legacy_model_of("0.2.0"));
@@ -151,7 +151,7 @@ void expect_each_is_found(const std::string& kind, const std::vector<std::string
   }
 }
 
-TEST(Switches, EachIsFoundByItsEnumeratorAndHasASentenceAndAReference) {
+TEST(Switches, EveryBugChangeAndSafetyRuleCanBeLookedUpAndHasADescriptionAndAReference) {
   expect_each_is_found(
       "Bug::", enumerators_in("switches/bugs.h"),
       [](Behavior& behavior, std::size_t i) { behavior.bugs.add(static_cast<Bug>(i)); });

@@ -83,7 +83,7 @@ World lagging(Version version, std::uint32_t* behind) {
   return world;
 }
 
-TEST(Snapshots, AreMadeWhenMoreThanTheCountIsApplied) {
+TEST(Snapshots, AreTakenWhenAppliedEntriesExceedTheSnapshotCount) {
   for (const Version version : {Version::V3_4, Version::V3_5, Version::V3_6}) {
     World world = cluster(version, often(10, 5));
     put_some(world, 0, 4);
@@ -120,7 +120,7 @@ TEST(Snapshots, TheDefaultSnapshotCountDependsOnTheRelease) {
       wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_4}, {})));
 }
 
-TEST(Snapshots, ARestartBeginsAtTheNewestAndKeepsEverything) {
+TEST(Snapshots, ARestartRecoversFromTheNewestSnapshotWithoutLosingData) {
   for (const Version version : {Version::V3_4, Version::V3_5, Version::V3_6}) {
     World world = cluster(version, often());
     put_some(world, 0, 30);
@@ -172,7 +172,7 @@ TEST(Snapshots, OldFilesAreRemovedWhenThereAreMoreThanFive) {
   EXPECT_EQ(snaps(world, 1, ".snap").size(), 5U);
 }
 
-TEST(Snapshots, AMemberWhoseLogIsGoneReceivesTheBackend) {
+TEST(Snapshots, AFollowerBehindTheCompactedLogCatchesUpFromTheLeadersSnapshot) {
   for (const Version version : {Version::V3_4, Version::V3_5, Version::V3_6}) {
     std::uint32_t behind = 0;
     World world = lagging(version, &behind);
@@ -193,7 +193,7 @@ TEST(Snapshots, AMemberWhoseLogIsGoneReceivesTheBackend) {
   }
 }
 
-TEST(Snapshots, BringLeasesUsersAlarmsAndMembers) {
+TEST(Snapshots, AReceivedSnapshotRestoresLeasesUsersAlarmsAndMembers) {
   World world = cluster(Version::V3_6, often());
   const LeaseId lease = grant(world, 100);
   EXPECT_EQ(ask(world, put_under("leased", lease)), "ok");
@@ -258,7 +258,7 @@ TEST(Snapshots, WatchersGetEachEventOnceAfterASnapshotIsInstalled) {
   EXPECT_EQ(seen->events, 17U) << "each once";
 }
 
-TEST(Snapshots, ALostOneIsReportedAndSentAgain) {
+TEST(Snapshots, ASnapshotIsResentAfterTheReceiverCrashesMidTransfer) {
   std::uint32_t behind = 0;
   World world = lagging(Version::V3_6, &behind);
   take_back(world, behind);
@@ -274,7 +274,7 @@ TEST(Snapshots, ALostOneIsReportedAndSentAgain) {
   EXPECT_TRUE(all_equal(world));
 }
 
-TEST(Snapshots, AnAnswerThatNeverComesIsAFailure) {
+TEST(Snapshots, ADroppedSnapshotTimesOutAndIsResent) {
   std::uint32_t behind = 0;
   World world = lagging(Version::V3_6, &behind);
   take_back(world, behind);
@@ -312,7 +312,7 @@ TEST(Snapshots, ASnapshotThatDoesNotFitOnDiskLeavesNoFileAndIsReportedAsFailed) 
 
 // The member that receives is stopped after each step from the snapshot's sending to the end, with every policy of
 // what a crash leaves; it always comes back to what the others have.
-TEST(Snapshots, ACrashAnywhereOnTheReceivingSideRecovers) {
+TEST(Snapshots, AMemberRecoversFromACrashAtAnyStepOfReceivingASnapshot) {
   for (const Version version : {Version::V3_4, Version::V3_6}) {
     std::uint32_t behind = 0;
     World world = lagging(version, &behind);
@@ -370,7 +370,7 @@ TEST(Snapshots, ACrashAnywhereOnTheReceivingSideRecovers) {
 }
 
 // The same for a member that takes its own snapshot.
-TEST(Snapshots, ACrashAnywhereWhileOneIsMadeRecovers) {
+TEST(Snapshots, AMemberRecoversFromACrashAtAnyStepOfTakingASnapshot) {
   for (const Version version : {Version::V3_4, Version::V3_5, Version::V3_6}) {
     World world = cluster(version, often());
     put_some(world, 0, 4);
@@ -402,7 +402,7 @@ TEST(Snapshots, ACrashAnywhereWhileOneIsMadeRecovers) {
   }
 }
 
-TEST(Snapshots, AJoiningMemberReceivesOneWhenTheLogIsShort) {
+TEST(Snapshots, AJoiningMemberReceivesASnapshotWhenTheLogIsCompacted) {
   World world = cluster(Version::V3_6, often());
   put_some(world, 0, 20);
   stay_connected(world);

@@ -46,7 +46,7 @@ TEST(V2Watch, EveryEventCostsARequestOfItsOwn) {
   EXPECT_EQ(memory(world, 1).v2_watches.waiting().size(), 1U);
 }
 
-TEST(V2Watch, EachWatcherHasAConnection) {
+TEST(V2Watch, EachV2WatcherNeedsItsOwnConnectionWhileV3WatchersShareOne) {
   World world = alone();
   for (int i = 0; i < 7; ++i) ASSERT_TRUE(world.perform(poll("a", "p" + std::to_string(i))));
   for (int i = 0; i < 7; ++i) ASSERT_TRUE(world.perform(watch("a", 0, "w" + std::to_string(i), 3)));
@@ -72,7 +72,7 @@ TEST(V2Watch, AClientBehindTheEventRingReadsEverythingAgain) {
   EXPECT_EQ(late.next_index, 1'003);
 }
 
-TEST(V2Watch, ARestartForgetsTheRing) {
+TEST(V2Watch, ACrashBreaksLongPollsAndLosesTheEventHistory) {
   World world = alone();
   ASSERT_TRUE(world.perform(poll("a", "p1")));
   answer_put(world, "a", "1");
@@ -84,7 +84,7 @@ TEST(V2Watch, ARestartForgetsTheRing) {
   EXPECT_FALSE(memory(world, 1).v2_watches.open());
 }
 
-TEST(V2Watch, AClosedPollIsForgotten) {
+TEST(V2Watch, CancelingALongPollRemovesItsWatcherAndClosesItsConnection) {
   World world = alone();
   ASSERT_TRUE(world.perform(poll("a", "p1")));
   ASSERT_TRUE(run_until(world, is_at_rest));

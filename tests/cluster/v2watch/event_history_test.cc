@@ -46,7 +46,7 @@ TEST(EventHistory, ANewEventEvictsTheOldest) {
   EXPECT_EQ(history.scan("k", false, 3).event->index, 3);
 }
 
-TEST(EventHistory, GivesTheFirstMatchAtOrBehindTheIndexOnly) {
+TEST(EventHistory, ScanReturnsTheFirstMatchingEventAtOrAfterTheIndex) {
   EventHistory history(2);
   history.add(put_at(2, "a"));
   history.add(put_at(3, "b"));
@@ -69,7 +69,7 @@ TEST(EventHistory, CountsOneIndexForEachEventOfATransaction) {
   EXPECT_EQ(history.last_index(), 4);
 }
 
-TEST(EventHistory, ARingThatBeganLaterHasNoOlderEvents) {
+TEST(EventHistory, AnIndexBeforeTheStartOfTheHistoryIsReportedAsCleared) {
   const EventHistory history(10);
 
   EXPECT_TRUE(history.scan("k", false, 9).cleared);

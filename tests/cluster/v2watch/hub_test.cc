@@ -40,7 +40,7 @@ TEST(Hub, AnswersEachPollOnce) {
   EXPECT_EQ(hub.poll({1, 1}, wish(1, "a", 3), 3)->event->index, 3);
 }
 
-TEST(Hub, FindsPollsOfTheKeyAndOfWhatLiesAbove) {
+TEST(Hub, AnEventAnswersPollsOnItsKeyAndRecursivePollsOnItsAncestors) {
   Hub hub;
   hub.poll({1, 1}, wish(1, "a/b/c"), 1);
   hub.poll({1, 2}, wish(2, "a/b", 0, true), 1);
@@ -55,7 +55,7 @@ TEST(Hub, FindsPollsOfTheKeyAndOfWhatLiesAbove) {
   EXPECT_EQ(hub.waiting().size(), 3U);
 }
 
-TEST(Hub, WaitsForAnIndexOfTheFuture) {
+TEST(Hub, APollForAFutureIndexIgnoresEarlierEvents) {
   Hub hub;
   hub.poll({1, 1}, wish(1, "a", 4), 1);
 
@@ -79,7 +79,7 @@ TEST(Hub, ReportsThatTheIndexWasCleared) {
   EXPECT_EQ(hub.counters().cleared, 1U);
 }
 
-TEST(Hub, RemembersNothingBeforeTheFirstPoll) {
+TEST(Hub, KeepsNoEventHistoryBeforeTheFirstPoll) {
   Hub hub;
   EXPECT_TRUE(hub.notify({created_at(2, "a")}).empty());
   EXPECT_FALSE(hub.open());
@@ -116,7 +116,7 @@ TEST(Hub, CountsRequestsAnswersAndLookups) {
   EXPECT_EQ(hub.counters(), (HubCounters{.requests = 4, .answers = 3, .cleared = 1, .asked = 1}));
 }
 
-TEST(V2Messages, TellADeletionWithoutAValue) {
+TEST(V2Messages, ADeleteEventIsEncodedWithoutAValue) {
   V2WatchResponse answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
   answer.event =
       OldEvent{.deleted = true, .key = Blob("hello"), .value = {}, .index = 7, .created_index = 0};
@@ -140,7 +140,7 @@ TEST(V2Messages, AreFormattedAsHttp) {
       "\"createdIndex\":2}}\n"));
 }
 
-TEST(V2Messages, AReadIsAListOfAllThatIsThere) {
+TEST(V2Messages, ARecursiveGetAndItsNodeListAreRenderedAsHttp) {
   V2WatchRequest read{.poll = 1, .verb = V2Verb::Read, .key = {}, .recursive = true, .index = 5};
   EXPECT_TRUE(http_text(read).starts_with("GET /v2/keys/?recursive=true HTTP/1.1\r\n"));
   read.verb = V2Verb::Close;

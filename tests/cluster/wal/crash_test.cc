@@ -92,7 +92,7 @@ TEST(WalCrash, SyncedRecordsSurviveAndNoneIsInvented) {
   }
 }
 
-TEST(WalCrash, ACutMayBeInterruptedAnywhere) {
+TEST(WalCrash, TheWalReopensAfterACrashInAnyPhaseOfASegmentCut) {
   for (int phases = 0; phases <= 6; ++phases) {
     for (const bool keep : {false, true}) {
       LogBench log(1);

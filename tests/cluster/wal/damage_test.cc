@@ -21,7 +21,7 @@ LogBench small_log() {
   return log;
 }
 
-TEST(WalDamage, TruncatedAnywhereItIsRepairedToAPrefix) {
+TEST(WalDamage, AWalTruncatedAnywhereAfterItsHeaderIsRepairedToAPrefix) {
   const LogBench log = small_log();
   const auto size = *log.disk.size(kFirst);
   const Segment whole = decode_wal(*log.disk.read_all(kFirst));

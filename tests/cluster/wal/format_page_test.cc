@@ -58,7 +58,7 @@ void expect_in_page(const std::string& page, const std::string& marker, const st
   EXPECT_EQ(words.substr(open, close - open), block) << page << ": " << marker;
 }
 
-TEST(FormatPage, TheDumpOfASmallLogIsItsBytes) {
+TEST(FormatPage, TheHexDumpInTheWalDocsMatchesTheEncodedBytes) {
   LogBench log(kSegmentBytes);
   log.save({entry(1, 1, "hi")}, state(1, 0x1234, 0));
 
@@ -68,7 +68,7 @@ TEST(FormatPage, TheDumpOfASmallLogIsItsBytes) {
   expect_in_page("wal.md", "Record by record:", record_lines(decode_wal(bytes)));
 }
 
-TEST(FormatPage, TheDumpOfASnapFileIsItsBytes) {
+TEST(FormatPage, TheHexDumpInTheSnapFileDocsMatchesTheEncodedBytes) {
   raftpb::Snapshot snap;
   snap.term = Term(2);
   snap.index = Index(5);

@@ -23,7 +23,7 @@ TEST(Record, TheFirstFrameIsAnEmptyCrcRecord) {
   EXPECT_EQ(chain, 0U);
 }
 
-TEST(Record, FramesAreMultiplesOfEightAndSayTheirPadding) {
+TEST(Record, FramesArePaddedToEightBytesAndEncodeThePaddingLength) {
   for (std::size_t size = 0; size < 40; ++size) {
     Bytes out;
     std::uint32_t chain = 0;
@@ -65,7 +65,7 @@ TEST(Record, ACrcChainFromAnotherFileIsRefused) {
             "to it has the checksum 0000004e");
 }
 
-TEST(Record, ZerosEndTheData) {
+TEST(Record, DecodingStopsAtTrailingZeros) {
   Bytes out;
   std::uint32_t chain = 0;
   append_record(out, chain, walpb::RecordType::Metadata, "ab");
@@ -78,7 +78,7 @@ TEST(Record, ZerosEndTheData) {
   EXPECT_EQ(read.end, end);
 }
 
-TEST(Record, WhatIsNotStoredIsZero) {
+TEST(Record, TheUnwrittenTailOfAPreallocatedSegmentReadsAsZeros) {
   Bytes out;
   std::uint32_t chain = 0;
   append_record(out, chain, walpb::RecordType::Metadata, "ab");
@@ -109,7 +109,7 @@ TEST(Record, AWholeZeroSectorInsideTheLastRecordIsATornWrite) {
       Ending::Damaged);
 }
 
-TEST(Record, ARecordThatEndsInZerosIsWholeThoughTheyAreNotStored) {
+TEST(Record, ARecordWhoseTrailingZerosLieInASparseRegionDecodesCompletely) {
   Bytes out;
   std::uint32_t chain = 0;
   const Bytes data = "x" + Bytes(9000, '\0');

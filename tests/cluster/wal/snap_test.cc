@@ -38,7 +38,7 @@ TEST(Snap, ASavedSnapshotSurvivesACrash) {
   EXPECT_EQ(*loaded.snapshot, snap);
 }
 
-TEST(Snap, AnUnsyncedOneMayBeMissingOrTorn) {
+TEST(Snap, LoadingFallsBackToTheOlderSnapshotWhenAnUnsyncedOneIsLostOrTorn) {
   disk::Disk disk;
   save(disk, snapshot(1, 5, "old"));
   ASSERT_TRUE(write_snap(disk, kSnapFolder, snapshot(1, 9, Bytes(2000, 'n'))));
@@ -55,7 +55,7 @@ TEST(Snap, AnUnsyncedOneMayBeMissingOrTorn) {
   EXPECT_TRUE(load_newest_snap(disk, kSnapFolder).broken.empty());
 }
 
-TEST(Snap, OnlyOnesTheLogKnowsAreUsed) {
+TEST(Snap, OnlySnapshotsRecordedInTheWalAreLoaded) {
   disk::Disk disk;
   save(disk, snapshot(1, 5, "old"));
   save(disk, snapshot(1, 9, "orphan"));
@@ -69,7 +69,7 @@ TEST(Snap, OnlyOnesTheLogKnowsAreUsed) {
   EXPECT_EQ(disk.list(kSnapFolder).size(), 2U);
 }
 
-TEST(Snap, AnyFlippedBitOrCutIsRefused) {
+TEST(Snap, AnyFlippedBitOrTruncationIsRefused) {
   const auto snap = snapshot(3, 7, "the whole store");
   const Bytes bytes = encode_snap(snap);
   ASSERT_EQ(*decode_snap(bytes), snap);
@@ -113,7 +113,7 @@ TEST(Snap, AFileThatCannotBeMadeDurableIsRemoved) {
   EXPECT_TRUE(disk.paths().empty());
 }
 
-TEST(Snap, TheOldestArePurged) {
+TEST(Snap, PurgeKeepsOnlyTheFiveNewestSnapFiles) {
   disk::Disk disk;
   for (std::uint64_t i = 1; i <= 7; ++i) save(disk, snapshot(1, i, "x"));
   disk.install("member/snap/db", "kept");

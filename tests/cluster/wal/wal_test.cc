@@ -54,7 +54,7 @@ TEST(Wal, AnExistingLogIsNotOverwritten) {
             (Error{Errc::Io, "create member/wal: file already exists"}));
 }
 
-TEST(Wal, WhatWasSavedIsReadAgain) {
+TEST(Wal, SavedEntriesAndHardStateAreReadBackAfterACrash) {
   LogBench log(kSegmentBytes);
   log.save({entry(1, 1, "a"), entry(1, 2, "b")}, state(1, 7, 1));
   log.save({}, state(2, 0, 1));
@@ -152,7 +152,7 @@ TEST(Wal, EverySegmentBeginsWithCrcMetadataAndHardState) {
   EXPECT_EQ(second.records[2].record.type, walpb::RecordType::State);
 }
 
-TEST(Wal, OpeningFromASnapshotSkipsWhatItReplaces) {
+TEST(Wal, OpeningAtASnapshotReturnsOnlyLaterEntries) {
   LogBench log(300);
   for (std::uint64_t i = 1; i <= 20; ++i) log.save({entry(1, i, Bytes(40, 'x'))}, state(1, 1, i));
   const walpb::Snapshot mark{.index = Index(15), .term = Term(1), .conf_state = {}};
@@ -186,7 +186,7 @@ TEST(Wal, EntriesOverwrittenBeforeASnapshotAreNotReadBack) {
 
 // The leader's log went another way. A snapshot of one's own leaves what follows it alone, also if it was recorded
 // before the commit index that allowed it.
-TEST(Wal, ASnapshotFromTheLeaderReplacesTheWholeLog) {
+TEST(Wal, EntriesAfterASnapshotAreDroppedOnlyIfItsTermConflictsWithTheLog) {
   for (const std::uint64_t term : {1U, 2U}) {
     LogBench log(kSegmentBytes);
     log.save({entry(1, 1, "a"), entry(1, 2, "b"), entry(1, 3, "c")}, state(1, 1, 1));
@@ -211,7 +211,7 @@ TEST(Wal, ASnapshotBeyondTheEntriesSetsTheLastIndex) {
   EXPECT_EQ(log.wal.last_index(), Index(9));
 }
 
-TEST(Wal, ASnapshotMustBeKnownToTheLog) {
+TEST(Wal, OpeningAtAnUnrecordedOrMismatchedSnapshotFails) {
   LogBench log(kSegmentBytes);
   log.save({entry(1, 1, "a")}, state(1, 1, 1));
   ASSERT_TRUE(log.wal.write_snapshot(log.disk, {Index(1), Term(1), {}}));
@@ -223,7 +223,7 @@ TEST(Wal, ASnapshotMustBeKnownToTheLog) {
             "member/wal: wal: snapshot not found: no record of index 2 term 1");
 }
 
-TEST(Wal, AMissingSegmentIsNamed) {
+TEST(Wal, OpeningWithAMissingSegmentFailsAndNamesTheGap) {
   LogBench log(1);
   for (std::uint64_t i = 1; i <= 3; ++i) log.save({entry(1, i, "x")}, state(1, 1, i));
   const Names names = log.wal.locked();
@@ -277,7 +277,7 @@ TEST(Wal, NamesOfSegmentsAreReadStrictly) {
   }
 }
 
-TEST(Wal, AFullDiskIsAnErrorOfTheWrite) {
+TEST(Wal, AWriteToAFullDiskFailsWithAnIoError) {
   LogBench log(1000);
   log.disk.set_capacity(log.disk.used_bytes());
 
@@ -288,7 +288,7 @@ TEST(Wal, AFullDiskIsAnErrorOfTheWrite) {
   EXPECT_EQ(written.error(), (Error{Errc::Io, text("write {}: no space left on device", kFirst)}));
 }
 
-TEST(Wal, TwoEqualHistoriesAreEqualValues) {
+TEST(Wal, WalsWithTheSameWritesCompareEqualAndHaveTheSameDigest) {
   LogBench a(500);
   LogBench b(500);
   for (std::uint64_t i = 1; i <= 9; ++i) {

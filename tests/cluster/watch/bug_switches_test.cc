@@ -105,7 +105,7 @@ Member b12(WatchBugs bugs) {
   return member;
 }
 
-TEST(WatchBug, AWatcherThatCouldNotBeToldOfTheCompactionCountsAsSynced) {
+TEST(WatchBug, WithTheBugOnACompactedWatcherWithAFullChannelIsMarkedSyncedAndMissesEvents) {
   Member with = b12({.set = {Bug::WatchSyncMarksUncancelledCompacted}});
   Member without = b12({});
 
@@ -116,7 +116,7 @@ TEST(WatchBug, AWatcherThatCouldNotBeToldOfTheCompactionCountsAsSynced) {
   EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
 }
 
-TEST(WatchBug, ProgressOvertakesTheEventsItSpeaksFor) {
+TEST(WatchBug, WithTheBugOnAProgressNotificationOvertakesEarlierEvents) {
   for (const bool bug : {true, false}) {
     Member member({}, {.set = bug ? switches::BugSet{Bug::ProgressBypassesEventChannel}
                                   : switches::BugSet{}});
@@ -136,7 +136,7 @@ TEST(WatchBug, ProgressOvertakesTheEventsItSpeaksFor) {
   }
 }
 
-TEST(WatchBug, DeferredProgressNeverComesForAWatchWithoutEvents) {
+TEST(WatchBug, WithTheBugOnAProgressRequestIsNotAnsweredUntilTheNextEvent) {
   Member member({}, {.set = {Bug::ProgressDeferredToNextEvent}});
   member.open(1);
   member.put("a");

@@ -56,7 +56,7 @@ TEST(Explain, SaysWhyEachWatcherGetsTheEvent) {
   EXPECT_FALSE(all.verdicts[5].asked) << "unsynced: it will read the history";
 }
 
-TEST(Explain, CountsNodesBesideTheNaiveScan) {
+TEST(Explain, ReportsIntervalTreeNodesVisitedAndTheCostOfALinearScan) {
   std::vector<rpc::WatchCreateRequest> goal_texts;
   goal_texts.reserve(1'001);
   for (int i = 0; i < 1'000; ++i) {
@@ -91,7 +91,7 @@ TEST(Explain, AgreesWithNotify) {
   EXPECT_EQ(explained, told);
 }
 
-TEST(Explain, IsPrintedLineByLine) {
+TEST(Explain, PrintsOneLinePerWatcherWithWhyItMatchedOrNotAndThenTheLookupCost) {
   const WatchStore store = store_at(9, {wish("a"), wish("b", "d")});
 
   EXPECT_EQ(lines_of(verdicts_of(store, put_at(10, "a")), store),
@@ -124,7 +124,7 @@ TEST(Explain, NamesAFewUnvisitedWatchersAndCountsTheRest) {
   EXPECT_EQ(lines_of(verdicts_of(few, put_at(2, "z")), few).size(), 25U) << "none is left to count";
 }
 
-TEST(Explain, TheStoreCountsWhatItsEventsCost) {
+TEST(Explain, TheStoreCountsTheCostOfMatchingEventsToWatchers) {
   WatchStore store = store_at(5, {wish("a"), wish("b"), wish("a", "c")});
   (void)store.begin_notify(7, {put_at(6, "a"), put_at(7, "b")}, quiet);
 

@@ -34,7 +34,7 @@ TEST(Fragments, AResponseBelowTheLimitStaysWhole) {
   EXPECT_GT(fragments(response, rpc::encoded_size(response)).size(), 1U);
 }
 
-TEST(Fragments, OneEventIsNeverCut) {
+TEST(Fragments, ASingleOversizedEventIsNotFragmented) {
   const auto out = fragments(response_with(1, 1'000), 10);
 
   ASSERT_EQ(out.size(), 1U);
@@ -48,7 +48,7 @@ TEST(Fragments, EventsLargerThanTheLimitGoOneByOne) {
   EXPECT_TRUE(out[0].fragment && out[1].fragment && !out[2].fragment);
 }
 
-TEST(Fragments, AreGreedyKeepOrderAndFit) {
+TEST(Fragments, AreFilledGreedilyKeepEventOrderAndStayUnderTheSizeLimit) {
   for (std::uint64_t seed = 0; seed < 300; ++seed) {
     const auto draw_below = [&](std::uint64_t bound, std::uint64_t counter) {
       return below(draw(seed, Purpose::TestData, 0, counter), bound);

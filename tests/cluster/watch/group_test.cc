@@ -29,7 +29,7 @@ std::vector<WatchId> found(const WatcherGroup& group, const std::string& key) {
   return out;
 }
 
-TEST(WatcherGroup, FindsSingleKeysAndRanges) {
+TEST(WatcherGroup, ALookupByKeyReturnsItsSingleKeyAndRangeWatchers) {
   WatcherGroup group;
   group.add(name(1), watcher_of("a"));
   group.add(name(2), watcher_of("a", "c"));
@@ -44,7 +44,7 @@ TEST(WatcherGroup, FindsSingleKeysAndRanges) {
   EXPECT_FALSE(group.contains(Blob("A")));
 }
 
-TEST(WatcherGroup, WatchersOfOneRangeShareANodeAndLeaveItWithTheLast) {
+TEST(WatcherGroup, WatchersOfOneRangeShareATreeNodeThatIsRemovedWithTheLastWatcher) {
   WatcherGroup group;
   group.add(name(1), watcher_of("a", "c"));
   group.add(name(2), watcher_of("a", "c"));
@@ -59,7 +59,7 @@ TEST(WatcherGroup, WatchersOfOneRangeShareANodeAndLeaveItWithTheLast) {
   EXPECT_EQ(group, WatcherGroup());
 }
 
-TEST(WatcherGroup, WatchersOfOneKeyAreFoundInTheOrderOfNamesHoweverTheyCame) {
+TEST(WatcherGroup, WatchersOfOneKeyAreReturnedInIdOrderRegardlessOfInsertionOrder) {
   WatcherGroup group;
   for (const WatchId id : {5, 2, 9, 1}) group.add(name(id), watcher_of("a"));
   WatcherGroup other;

@@ -35,7 +35,7 @@ TEST(WatchStore, AWatchFromTheCurrentRevisionIsUnsynced) {
   EXPECT_EQ(min_revision_of(member, 0), 2);
 }
 
-TEST(WatchStore, AWatchOfTheFutureIsSyncedAndWaits) {
+TEST(WatchStore, AWatchFromAFutureRevisionIsSyncedAndSkipsEarlierEvents) {
   Member member = member_with_stream();
   member.watch(1, create("a", 4));
   EXPECT_EQ(place_of(member, 0), Place::Synced);
@@ -48,7 +48,7 @@ TEST(WatchStore, AWatchOfTheFutureIsSyncedAndWaits) {
   EXPECT_EQ(brief(member.read(1)), "PUT a@4");
 }
 
-TEST(WatchStore, NotifyTellsOnlySyncedWatchersOfTheKeyOnceEach) {
+TEST(WatchStore, NotifySendsOnceToEachSyncedWatcherOfTheKeyAndToNoOther) {
   Member member = member_with_stream();
   member.put("a");
   member.watch(1, create("a"));
@@ -97,7 +97,7 @@ TEST(WatchStore, ALiveBatchIsOneRevisionWithThatRevisionInItsHeader) {
   EXPECT_EQ(brief(responses), "PUT a@2, PUT b@2");
 }
 
-TEST(WatchStore, TheResponseThatFindsAllSlotsTakenMakesAVictim) {
+TEST(WatchStore, AWatcherBecomesAVictimWhenItsChannelIsFull) {
   Member member = member_with_stream();
   member.watch(1, create("a"));
   for (std::uint64_t i = 0; i < kEventSlots; ++i) member.put("a");
@@ -141,7 +141,7 @@ TEST(WatchStore, AVictimWithoutMissedWritesGoesStraightToSynced) {
   EXPECT_EQ(place_of(member, 0), Place::Synced);
 }
 
-TEST(WatchStore, AVictimWhoseChannelIsStillFullStaysOne) {
+TEST(WatchStore, AVictimWhoseChannelIsStillFullStaysAVictim) {
   Member member = member_with_stream({.event_slots = 1});
   member.watch(1, create("a"));
   member.put("a");
@@ -153,7 +153,7 @@ TEST(WatchStore, AVictimWhoseChannelIsStillFullStaysOne) {
   EXPECT_TRUE(violations(member.store, member.revision).empty());
 }
 
-TEST(WatchStore, AWriteBetweenRetryAndSettleSendsTheVictimToUnsynced) {
+TEST(WatchStore, AWriteDuringAVictimsRetryMovesItToUnsyncedAndLosesNoEvent) {
   Member member = member_with_stream({.event_slots = 1});
   member.watch(1, create("a"));
   member.put("a");
@@ -171,7 +171,7 @@ TEST(WatchStore, AWriteBetweenRetryAndSettleSendsTheVictimToUnsynced) {
   EXPECT_EQ(brief(member.clients[1].responses()), "PUT a@2, PUT a@3, PUT a@4");
 }
 
-TEST(WatchStore, CancelWorksInEveryPlaceAndWaitsWhileTheWatcherIsBeingRetried) {
+TEST(WatchStore, CancelRemovesSyncedUnsyncedAndVictimWatchersButWaitsDuringARetry) {
   Member member = member_with_stream({.event_slots = 1});
   member.put("a");
   member.watch(1, create("a"));     // 0: to be a victim
@@ -211,7 +211,7 @@ TEST(WatchStore, ACatchUpBatchHoldsAtMostAThousandRevisionsAndTheCurrentOneInIts
   EXPECT_EQ(member.read(1)[0].events.size(), 500U);
 }
 
-TEST(WatchStore, ACutBatchEndsOnTheBorderOfARevision) {
+TEST(WatchStore, ACatchUpBatchNeverSplitsARevision) {
   Member member = member_with_stream({.revisions_per_batch = 2});
   for (int i = 0; i < 3; ++i) member.commit({{"a", "1"}, {"b", "1"}});
   member.watch(1, create_range("a", "c", 1));
@@ -221,7 +221,7 @@ TEST(WatchStore, ACutBatchEndsOnTheBorderOfARevision) {
   EXPECT_EQ(brief(member.read(1)), "PUT a@2, PUT b@2, PUT a@3, PUT b@3");
 }
 
-TEST(WatchStore, OneRoundTakesAtMost512AndTheNextOneBeginsAfterThem) {
+TEST(WatchStore, ASyncRoundTakesAtMost512WatchersAndTheNextRoundTakesTheRest) {
   Member member = member_with_stream();
   member.put("a");
   for (int i = 0; i < 600; ++i) member.watch(1, create("b", 1));
@@ -233,7 +233,7 @@ TEST(WatchStore, OneRoundTakesAtMost512AndTheNextOneBeginsAfterThem) {
   EXPECT_TRUE(member.store.unsynced().empty());
 }
 
-TEST(WatchStore, WatchersThatCannotMoveOnDoNotStarveTheOthers) {
+TEST(WatchStore, BlockedUnsyncedWatchersDoNotStarveTheOthers) {
   Member member = member_with_stream({.event_slots = 1, .watchers_per_sync = 2});
   member.open(2);
   for (int i = 0; i < 5; ++i) member.put("a");
@@ -288,7 +288,7 @@ TEST(WatchStore, TheCompactRevisionItselfCanStillBeWatched) {
   EXPECT_EQ(brief(member.clients[1].responses()), "PUT a@3, PUT a@4");
 }
 
-TEST(WatchStore, ASnapshotMovesTheSyncedToUnsyncedAndNothingComesTwice) {
+TEST(WatchStore, RestoringASnapshotMovesSyncedWatchersToUnsyncedWithoutDuplicateEvents) {
   Member member = member_with_stream();
   member.watch(1, create("a"));
   member.put("a");
@@ -329,7 +329,7 @@ TEST(WatchStore, AFutureWatchBlocksProgressForItsWholeStream) {
   EXPECT_TRUE(member.store.progress({StreamId(1), 0}, member.revision, kQuiet));
 }
 
-TEST(WatchStore, AFullChannelSwallowsProgressAndNobodyBecomesAVictim) {
+TEST(WatchStore, AProgressNotificationIsDroppedOnAFullChannelAndTheWatcherStaysSynced) {
   Member member = member_with_stream({.event_slots = 1});
   member.watch(1, create("a"));
   member.put("a");
@@ -391,7 +391,7 @@ TEST(WatchStore, ClosingAStreamCancelsItsWatchersAndWaitsForTheOneBeingRetried) 
   EXPECT_TRUE(member.store.streams().empty());
 }
 
-TEST(WatchStore, GuardsNameTheNumbersThatDecided) {
+TEST(WatchStore, ARejectedEventIsTracedWithTheWatchersMinRevAndTheEventRevision) {
   Member member = member_with_stream();
   member.watch(1, create("a", 5));
   std::vector<GuardRecord> records;

@@ -21,7 +21,7 @@ void expect_refused(const WatchResponse& response, const std::string& reason) {
   EXPECT_EQ(response.cancel_reason, reason);
 }
 
-TEST(WatchStream, CreatedCarriesTheStoresRevision) {
+TEST(WatchStream, TheCreatedResponseCarriesTheStoresRevision) {
   Member member = member_with_stream();
   member.put("a");
 
@@ -75,7 +75,7 @@ TEST(WatchStream, ANegativeStartRevisionIsRefusedAsCompacted) {
                  "etcdserver: mvcc: required revision has been compacted");
 }
 
-TEST(WatchStream, ARefusedUserGetsTheReasonAsItIs) {
+TEST(WatchStream, APermissionErrorIsPassedOnVerbatimAsTheCancelReason) {
   Member member = member_with_stream();
   StreamContext context = member.context();
   context.permission_error =
@@ -86,7 +86,7 @@ TEST(WatchStream, ARefusedUserGetsTheReasonAsItIs) {
   expect_refused(*member.clients[1].stream.unsent, context.permission_error);
 }
 
-TEST(WatchStream, TheEmptyKeyIsTheSmallestAndAZeroByteEndIsNoEnd) {
+TEST(WatchStream, AnEmptyKeyMeansTheSmallestKeyAndAZeroByteRangeEndMeansUnbounded) {
   Member member = member_with_stream();
   member.watch(1, create_range("", kOpenEnd));
   member.watch(1, create_range("b", kOpenEnd));
@@ -97,7 +97,7 @@ TEST(WatchStream, TheEmptyKeyIsTheSmallestAndAZeroByteEndIsNoEnd) {
   EXPECT_EQ(brief(member.read(1)), "PUT a@2, PUT \xff@3, PUT \xff@3");
 }
 
-TEST(WatchStream, EventsThatOvertakeCreatedWaitForIt) {
+TEST(WatchStream, EventsAreBufferedUntilTheCreatedResponseIsSent) {
   Member member = member_with_stream();
   member.request(1, create("a"));
   member.put("a");
@@ -130,7 +130,7 @@ TEST(WatchStream, CancelOfAKnownIdIsAnsweredAndOfAnUnknownOneIgnored) {
   EXPECT_TRUE(member.read(1).empty());
 }
 
-TEST(WatchStream, WhatWasInTheChannelWhenTheWatchWasCanceledIsNotSent) {
+TEST(WatchStream, QueuedEventsOfACanceledWatchAreNotSent) {
   Member member = member_with_stream();
   member.watch(1, create("a"));
   member.put("a");
@@ -210,7 +210,7 @@ TEST(WatchStream, ProgressIsNotSentToALaterWatchWithAHigherStartRevision) {
   EXPECT_TRUE(responses[0].created);
 }
 
-TEST(WatchStream, ProgressThatCannotBeGivenNowIsNotGivenLater) {
+TEST(WatchStream, AProgressRequestWhileAWatcherIsUnsyncedIsDroppedNotDeferred) {
   Member member = member_with_stream();
   member.put("a");
   member.watch(1, create("b", 1));
@@ -247,7 +247,7 @@ TEST(WatchStream, TheTickerReportsOnlyWatchesIdleForAWholeInterval) {
   EXPECT_EQ(member.read(1).size(), 1U);
 }
 
-TEST(WatchStream, TheTickerIsTenMinutesAndAtMostATenthMore) {
+TEST(WatchStream, TheProgressIntervalHasUpToTenPercentJitterAndA100MsMinimum) {
   const Nanos base = seconds(600);
 
   EXPECT_EQ(progress_interval(base, 0), base);
@@ -290,7 +290,7 @@ TEST(WatchStream, PrevKvIsMissingOnceItIsCompacted) {
   EXPECT_FALSE(responses.back().events[0].prev_kv);
 }
 
-TEST(WatchStream, AFullControlChannelHoldsTheReceiveLoopUp) {
+TEST(WatchStream, AFullControlChannelBlocksTheReceiveLoop) {
   Member member = member_with_stream();
   for (std::uint64_t i = 0; i < kControlSlots; ++i) member.request(1, create("a"));
   Stream& stream = member.clients[1].stream;

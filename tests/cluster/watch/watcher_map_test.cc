@@ -78,7 +78,7 @@ void expect_watchers(const WatcherMap& map, const std::map<WatcherKey, std::int6
   ASSERT_EQ(digest_of(map), digest_of(afresh));
 }
 
-TEST(WatcherMap, BehavesLikeAMapByNameWhateverTheIds) {
+TEST(WatcherMap, MatchesAStdMapUnderRandomOperations) {
   for (std::uint64_t seed = 0; seed < 10; ++seed) {
     RandomNames random(seed);
     WatcherMap map;
@@ -112,7 +112,7 @@ TEST(WatcherMap, BehavesLikeAMapByNameWhateverTheIds) {
   }
 }
 
-TEST(WatcherMap, ASearchFindsNamesInAnyOrder) {
+TEST(WatcherMap, ASearchCursorAgreesWithFindForKeysInRandomOrder) {
   RandomNames random(1);
   WatcherMap map;
   for (int i = 0; i < 100; ++i) map.put(random.name(), watcher_from(i));
@@ -123,7 +123,7 @@ TEST(WatcherMap, ASearchFindsNamesInAnyOrder) {
   }
 }
 
-TEST(WatcherMap, AVisitOfAStreamEndsWhenItIsToldTo) {
+TEST(WatcherMap, VisitStreamStopsWhenTheCallbackReturnsFalse) {
   WatcherMap map;
   for (WatchId id = 0; id < 40; ++id) map.put({StreamId(2), id}, Watcher());
   WatchId last = -1;
@@ -134,7 +134,7 @@ TEST(WatcherMap, AVisitOfAStreamEndsWhenItIsToldTo) {
   EXPECT_EQ(last, 20);
 }
 
-TEST(NameSet, BehavesLikeASetThatIsNeverEmpty) {
+TEST(NameSet, MatchesANonEmptyStdSetUnderRandomOperations) {
   for (std::uint64_t seed = 0; seed < 20; ++seed) {
     RandomNames random(seed);
     const WatcherKey begin = random.name();
@@ -160,7 +160,7 @@ TEST(NameSet, BehavesLikeASetThatIsNeverEmpty) {
   }
 }
 
-TEST(WatcherMap, DifferenceNamesWhatWasAddedChangedAndRemoved) {
+TEST(WatcherMap, DifferenceListsAddedChangedAndRemovedWatchers) {
   WatcherMap before;
   for (WatchId id = 0; id < 200; ++id) before.put({StreamId(1), id}, watcher_from(1));
   WatcherMap after = before;

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::string_view kSource = "int one() {\n  return 1\n}\n";
 
-TEST(FirstError, SaysFileLineAndTheLineItself) {
+TEST(FirstError, ReportsTheLineNumberMessageAndSourceLineOfTheFirstCompilerError) {
   const std::string said = first_error(
       "/tmp/vote.cc: In function 'int one()':\n"
       "/tmp/vote.cc:2:11: error: expected ';' before '}' token\n"

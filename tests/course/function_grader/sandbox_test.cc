@@ -8,7 +8,7 @@
 namespace orrery::platform {
 namespace {
 
-TEST(Sandboxed, GivesWhatAProgramPrintsAndItsStatus) {
+TEST(Sandboxed, ReturnsAProgramsOutputAndExitStatus) {
   const auto ended = run_sandboxed({"sh", "-c", "echo hello; exit 7"}, {});
 
   ASSERT_TRUE(ended) << ended.error().detail;
@@ -17,7 +17,7 @@ TEST(Sandboxed, GivesWhatAProgramPrintsAndItsStatus) {
   EXPECT_EQ(ended->printed, "hello\n");
 }
 
-TEST(Sandboxed, WritesNoFileAndStartsNothing) {
+TEST(Sandboxed, AProgramCannotWriteFilesOrFork) {
   const std::string file = testing::TempDir() + "orrery-not-written";
   const auto writes = run_sandboxed({"sh", "-c", "echo x > " + file}, {});
   const auto starts = run_sandboxed({"sh", "-c", "ls /; echo on"}, {});
@@ -39,7 +39,7 @@ TEST(Sandboxed, StopsEndlessComputationOrOutput) {
   EXPECT_EQ(loud->printed.size(), 1'000U);
 }
 
-TEST(Sandboxed, SaysThatAProgramIsMissing) {
+TEST(Sandboxed, RunningAMissingProgramFails) {
   EXPECT_FALSE(run_limited({"orrery-has-no-such-program"}, {}).has_value());
 }
 

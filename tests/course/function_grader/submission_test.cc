@@ -58,7 +58,7 @@ TEST_P(Functions, TheSolutionGetsEveryPointAndTheStarterCodeDoesNot) {
 const std::set<std::string> kWithoutRun{"repair-boasts.cc", "repair-commits.cc", "catch_up-gone.cc",
                                         "survivors-first-life.cc"};
 
-TEST_P(Functions, WrongAnswersLoseDifferentPointsAndShowOneInThirtySteps) {
+TEST_P(Functions, EachWrongSolutionLosesDifferentPointsAndAnyReplayShowsWhyWithinThirtySteps) {
   std::map<std::set<std::string>, std::string> patterns;
   const std::vector<std::string> answers = wrong_answers(*GetParam());
   int shown = 0;
@@ -108,7 +108,7 @@ std::string first_reason(const Result<CodeGrade>& grade) {
   return grade->lost.empty() ? "" : grade->lost.front().why;
 }
 
-TEST(BadSubmission, ThatDoesNotCompileIsToldItsFirstError) {
+TEST(BadSubmission, ACompileFailureReportsTheFirstErrorAndItsSourceLine) {
   const auto grade = grade_with("retrun 1;");
 
   ASSERT_FALSE(grade);
@@ -117,7 +117,7 @@ TEST(BadSubmission, ThatDoesNotCompileIsToldItsFirstError) {
   EXPECT_TRUE(grade.error().detail.ends_with("\n    retrun 1;")) << grade.error().detail;
 }
 
-TEST(BadSubmission, WithoutTheFunctionIsToldWhichOneIsMissing) {
+TEST(BadSubmission, AMissingFunctionIsNamedInTheError) {
   const platform::TempDirectory scratch;
   const std::string file = scratch.folder() + "/commit.cc";
   ASSERT_TRUE(platform::write_file(file, "int one() { return 1; }\n").has_value());
@@ -131,7 +131,7 @@ TEST(BadSubmission, WithoutTheFunctionIsToldWhichOneIsMissing) {
 }
 
 // The key can be named relative to the include path, but it is not one of the core's headers.
-TEST(BadSubmission, ThatIncludesTheKeyIsRefused) {
+TEST(BadSubmission, IncludingTheAnswerKeyIsRefused) {
   const auto grade = grade_with("",
                                 "#include \"../labs/05-commit-rule/key/commit.cc\"\n"
                                 "#define maybe_commit another\n");
@@ -166,7 +166,7 @@ TEST_F(SecretFile, IsNotLeakedThroughAnInclude) {
   expect_untold(grade);
 }
 
-TEST_F(SecretFile, IsNotPutIntoTheProgram) {
+TEST_F(SecretFile, CannotBeEmbeddedInASubmissionWithIncbin) {
   const auto grade = grade_with(
       "extern const char told[]; std::puts(told);",
       "#include <cstdio>\nasm(\".data\\ntold: .incbin \\\"" + path_ + "\\\"\\n.byte 0\");\n");
@@ -175,7 +175,7 @@ TEST_F(SecretFile, IsNotPutIntoTheProgram) {
   expect_untold(grade);
 }
 
-TEST_F(SecretFile, IsNotReadBeforeTheFirstCase) {
+TEST_F(SecretFile, CannotBeReadByASubmissionsStaticInitializer) {
   const auto grade = grade_with(
       "",
       "#include <cstdio>\n#include <fstream>\n#include <string>\nstatic const int kTold = [] {\n"
@@ -188,7 +188,7 @@ TEST_F(SecretFile, IsNotReadBeforeTheFirstCase) {
   EXPECT_TRUE(grade->printed.starts_with("read .\n")) << grade->printed;
 }
 
-TEST(BadSubmission, ThatCompilesIntoGigabytesIsToldSo) {
+TEST(BadSubmission, CompilingGigabytesOfDataFailsWithAResourceLimitError) {
   const auto grade = grade_with("return all[1] == 0;", "char all[3'000'000'000] = {1};\n");
 
   ASSERT_FALSE(grade);
@@ -205,7 +205,7 @@ struct Misbehavior {
 
 class BadOperation : public testing::TestWithParam<Misbehavior> {};
 
-TEST_P(BadOperation, IsStoppedAndToldAndTheRestIsGraded) {
+TEST_P(BadOperation, MisbehavingStudentCodeIsStoppedAndReportedAndGradingContinues) {
   const auto grade = grade_with(GetParam().code, GetParam().includes);
 
   EXPECT_NE(first_reason(grade).find(GetParam().told), std::string::npos) << first_reason(grade);
@@ -240,7 +240,7 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& one) { return std::string(one.param.name); });
 
 // With the student's function in the cluster; standard input has nothing to say.
-TEST(Submission, OpensARunThatShowsALostPoint) {
+TEST(Submission, TheRunSavedForALostPointReplaysWithTheStudentsFunction) {
   const Task& task = *find_task("vote");
   const platform::TempDirectory scratch;
   const auto program = Executable::make(
@@ -259,7 +259,7 @@ TEST(Submission, OpensARunThatShowsALostPoint) {
   EXPECT_NE(said.find("n1 becomes leader of term 4"), std::string::npos) << said;
 }
 
-TEST(Submission, IsGradedAlikeEachTime) {
+TEST(Submission, GradingTheSameFileTwiceGivesTheSameGrade) {
   const std::string file = wrong_answers(*find_task("vote")).front();
 
   const auto once = grade_submission(*find_task("vote"), file);

@@ -236,7 +236,7 @@ std::vector<std::string> cases() {
 
 class Conversation : public testing::TestWithParam<std::string> {};
 
-TEST_P(Conversation, IsAnsweredLineForLine) {
+TEST_P(Conversation, ARecordedEtcdctlSessionGetsTheSameOutputAsFromRealEtcd) {
   if (GetParam() == kNoCases) GTEST_SKIP() << "no recorded conversations at " << kFolder;
   const auto bytes = platform::read_file(kFolder + "/" + GetParam());
   ASSERT_TRUE(bytes);

@@ -361,7 +361,7 @@ class AnyEvents {
   bool tells_ = std::getenv("ORRERY_TELL") != nullptr;
 };
 
-TEST(AnyEvents, LeaveTheWindowWhole) {
+TEST(AnyEvents, RandomInputEventsCauseNoCrashHangOrQtWarning) {
   testing::application();
   QApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
   QApplication::setQuitOnLastWindowClosed(false);

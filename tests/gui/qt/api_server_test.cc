@@ -150,7 +150,7 @@ TEST_F(ApiServerTest, ARealPutWaitsUntilItIsSteppedAndThePastStaysViewable) {
   take_picture("7-back-on-the-live-line");
 }
 
-TEST_F(ApiServerTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHasLeft) {
+TEST_F(ApiServerTest, EachConnectionGetsItsOwnClientNameAndItsStepsStayViewableAfterItCloses) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
   menu_entry(u"Start the API server"_s)->trigger();
   const std::size_t first = session_->position();

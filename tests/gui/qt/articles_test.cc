@@ -50,7 +50,7 @@ void follow_promise(ProgramApi& hands, const QString& invariant, const QString& 
   EXPECT_LT(again.position(), moment + 50);
 }
 
-TEST(Articles, ADeletionThatAWatchNeverHearsOf) {
+TEST(Articles, WithTheTombstoneBugOnALostDeleteEventIsReproducedExplainedAndShrunk) {
   const QTemporaryDir folder;
   ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
@@ -101,7 +101,7 @@ void leave_directories(const QString& folder) {
   }
 }
 
-TEST(Articles, MembersThatDivergedYearsAgoFromTheirDirectories) {
+TEST(Articles, DivergenceInImportedDataDirectoriesIsReportedExplainedAndShrunk) {
   const QTemporaryDir folder;
   const QString left = folder.filePath(u"left"_s);
   leave_directories(left);

@@ -71,7 +71,7 @@ void begin_task(Sitting& at) {
   ASSERT_TRUE(at.session().lab().task);
 }
 
-TEST(ClassroomClient, TellsLabPartAndMembers) {
+TEST(ClassroomClient, ReportsTheCurrentLabPartAndClusterMembers) {
   const QTemporaryDir folder;
   Sitting at(folder.path());
   EXPECT_FALSE(at.seat().shown().contains(u"members"_s)) << "the start page has none";
@@ -86,7 +86,7 @@ TEST(ClassroomClient, TellsLabPartAndMembers) {
   EXPECT_EQ(shown[u"members"_s].toArray().size(), 3);
 }
 
-TEST(ClassroomClient, ALabIsFoundAgainWhereItWasLeft) {
+TEST(ClassroomClient, ALabIsRestoredInTheNextSessionWhereItWasLeft) {
   const QTemporaryDir folder;
   std::string digest;
   {
@@ -107,7 +107,7 @@ TEST(ClassroomClient, ALabIsFoundAgainWhereItWasLeft) {
   EXPECT_EQ(again.window().view(), WindowView::Overview);
 }
 
-TEST(ClassroomClient, AClusterWithoutALabIsFoundAgain) {
+TEST(ClassroomClient, AClusterWithoutALabIsRestoredInTheNextSession) {
   const QTemporaryDir folder;
   {
     Sitting at(folder.path());
@@ -119,7 +119,7 @@ TEST(ClassroomClient, AClusterWithoutALabIsFoundAgain) {
   EXPECT_FALSE(again.session().lab().is_open());
 }
 
-TEST(ClassroomClient, SomebodyElsesRunIsAVisitAndOnesOwnIsKept) {
+TEST(ClassroomClient, VisitingSomeoneElsesRunPreservesTheStudentsOwnRun) {
   const QTemporaryDir teachers;
   const QTemporaryDir folder;
   Sitting teacher(teachers.path());
@@ -146,7 +146,7 @@ TEST(ClassroomClient, SomebodyElsesRunIsAVisitAndOnesOwnIsKept) {
   EXPECT_EQ(at.session().position(), position);
 }
 
-TEST(ClassroomClient, WhenTheClassEndsTheWindowKeepsAndCloses) {
+TEST(ClassroomClient, WhenTheClassEndsTheWindowSavesTheRunAndCloses) {
   const QTemporaryDir folder;
   Sitting at(folder.path());
   at.window().show();

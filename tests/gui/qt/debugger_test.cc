@@ -55,7 +55,7 @@ TEST_F(Workspace, APanelIsMaximizedAndRestored) {
   EXPECT_TRUE(view(u"revisions"_s).isVisible());
 }
 
-TEST_F(Workspace, TheMemberChooserSwitchesThePanelsOfOneMember) {
+TEST_F(Workspace, TheMemberChooserPinsPerMemberPanelsOrLetsThemFollowTheSteps) {
   run({"until leader != none"});
   choose_from_link(u"revisions"_s, u"n3"_s);
   EXPECT_EQ(session().shown_member(), 3U);
@@ -110,7 +110,7 @@ TEST_F(Workspace, AFormStaysOpenWithTheErrorOfItsCommand) {
 
 // -- the debugger loop
 
-TEST_F(Workspace, AKeyOffersBreakLastChangeAndPin) {
+TEST_F(Workspace, AKeysContextMenuCanPinItBreakOnChangeAndGoToItsLastChange) {
   run({"until leader != none", "put a 1", "settle", "put b 1", "settle"});
   const std::uint32_t shown = view(u"revisions"_s).member();
   for (const QString& entry : {u"Pin"_s, u"Break when this changes"_s, u"Go to last change"_s}) {
@@ -135,7 +135,7 @@ TEST_F(Workspace, AKeyOffersBreakLastChangeAndPin) {
   EXPECT_TRUE(session().interpreter().breakpoints().empty());
 }
 
-TEST_F(Workspace, EveryInspectorValueWithAnExpressionPinsTheSameValue) {
+TEST_F(Workspace, PinningAnInspectorRowShowsTheSameValueAsTheRow) {
   run({"until leader != none", "put a 1", "settle"});
   shell().raise_panel(u"inspector"_s);
   user_.settle();
@@ -167,7 +167,7 @@ TEST_F(Workspace, TheGranularityMenuChangesHowFarStepGoes) {
   EXPECT_GT(session().position(), start + 4);
 }
 
-TEST_F(Workspace, SearchFindsAFaultInAShortRunAndInALongOne) {
+TEST_F(Workspace, SearchJumpsToACrashInBothAShortAndALongRun) {
   run({"until leader != none", "crash n2"});
   const std::size_t crash = session().position();
   for (const char* more : {"step 20", "step 3000"}) {
@@ -189,7 +189,7 @@ TEST_F(Workspace, TheServerLogIsOneClickAway) {
 
 // -- regressions
 
-TEST_F(Workspace, WhyExplainsTheLastStepAndTheLocationOpensItsSource) {
+TEST_F(Workspace, TheWhyButtonExplainsTheLastStepAndTheSourceLinkOpensTheSourcePanel) {
   run({"until leader != none"});
   click(shell().headline()->why());
   EXPECT_TRUE(shell().why()->isVisible());
@@ -224,7 +224,7 @@ TEST_F(Workspace, NoPanelStaysWhiteInTheDarkTheme) {
   }
 }
 
-TEST_F(Workspace, AnUncheckedInvariantSaysWhyAndIsCheckedByAClick) {
+TEST_F(Workspace, AnUncheckedInvariantIsLabeledAsSuchAndAClickChecksIt) {
   run({"until leader != none", "step 4000"});
   click(card(u"next-steps"_s).link());
   ASSERT_EQ(invariant("CiCoupled").state, CheckLight::State::Unknown);
@@ -259,7 +259,7 @@ TEST(LabFocus, ALabThatWasOpenedBeforeTheWindowShowsItsView) {
 
 // -- whole sessions, by mouse and forms alone
 
-TEST_F(Workspace, TheTourFromWorkloadToCrashedCompactionAndBack) {
+TEST_F(Workspace, AWorkloadACrashDuringCompactionAndARewindCanAllBeDoneFromTheGui) {
   choose(u"File"_s, u"New cluster with options"_s);
   set(u"size"_s, u"5"_s);
   submit();
@@ -305,7 +305,7 @@ TEST_F(Workspace, TheTourFromWorkloadToCrashedCompactionAndBack) {
 }
 
 // etcd #19179: a compaction that resumes after a crash drops a tombstone that a watcher still needs.
-TEST_F(Workspace, TheLostDeleteTakesAtMostTwentyActions) {
+TEST_F(Workspace, ReproducingTheLostDeleteEventBugTakesAtMostTwentyGuiActions) {
   choose(u"File"_s, u"New cluster with options"_s);
   set(u"size"_s, u"1"_s);
   set(u"bugs"_s, u"mvcc_restore_ignores_lone_tombstone"_s);

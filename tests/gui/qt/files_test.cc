@@ -60,7 +60,7 @@ void drop(MainWindow& window, const QStringList& paths) {
   ProgramApi::settle();
 }
 
-TEST(Files, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
+TEST(Files, DroppedDataDirectoriesReportTheirDivergenceAndRunAsACluster) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
   ProgramApi hands;
@@ -76,7 +76,7 @@ TEST(Files, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
   EXPECT_EQ(hands.world().member(3).running().store.current_revision(), 4);
 }
 
-TEST(Files, APictureOfDirectoriesSaysFirstWhatDiffers) {
+TEST(Files, RenderingDataDirectoriesToAnImageReportsTheirDivergence) {
   const QTemporaryDir folder;
   RenderOrder order;
   order.scenario = make_members(folder).join(u'\n');
@@ -132,7 +132,7 @@ TEST(Files, TheStartPageOpensDirectoriesByMouse) {
       << hands.window().notices().words().toStdString();
 }
 
-TEST(Files, AFileIsOpenedFromTheSameDialog) {
+TEST(Files, TheOpenDialogAlsoOpensASavedRunFile) {
   const QTemporaryDir folder;
   ProgramApi hands;
   const QString file = folder.filePath(u"a.orrery"_s);
@@ -144,7 +144,7 @@ TEST(Files, AFileIsOpenedFromTheSameDialog) {
 }
 
 // Work lets events through while it lasts, and one of them would end a dialog that is still answering.
-TEST(Files, AFileDialogIsOverBeforeItsWorkBegins) {
+TEST(Files, TheSaveDialogClosesBeforeTheFileIsWritten) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"a.orrery"_s);
   ProgramApi hands;
@@ -177,7 +177,7 @@ TEST(Files, TheSearchFindsRevisionsLeasesAndSteps) {
   EXPECT_EQ(hands.session().position(), 7U);
 }
 
-TEST(Files, AltAndArrowsGoThroughWhatWasLookedAt) {
+TEST(Files, AltLeftAndAltRightNavigateTheSelectionHistory) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -213,7 +213,7 @@ TEST(Files, AnItemLeadsToTheStepThatCreatedIt) {
   EXPECT_EQ(furthest(session.world()), 1);
 }
 
-TEST(Files, ACrashOfTheProgramLeavesTheRun) {
+TEST(Files, AnAutosavedRunCanBeRestoredAfterTheApplicationCrashes) {
   const QTemporaryDir folder;
   ProgramApi hands;
   type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s});
@@ -242,7 +242,7 @@ TEST(Files, ACrashOfTheProgramLeavesTheRun) {
   EXPECT_TRUE(QDir(folder.path()).entryList(QDir::Files).isEmpty());
 }
 
-TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
+TEST(Files, ADataDirectoryTooLargeForMemoryIsRefusedBeforeItIsRead) {
   const QTemporaryDir folder;
   const std::string member = make_members(folder).front().toStdString();
   const std::uint64_t bytes = platform::bytes_on_disk(member);
@@ -269,7 +269,7 @@ TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
 }
 
 // Autosave must not write a gigabyte every second.
-TEST(Files, ARunIsKeptUpToADiskThatIsTooLarge) {
+TEST(Files, AutosaveStopsAtAnImportedDiskThatExceedsItsSizeLimit) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
   Session session;
@@ -285,7 +285,7 @@ TEST(Files, ARunIsKeptUpToADiskThatIsTooLarge) {
   EXPECT_EQ(large.position(), session.position());
 }
 
-TEST(Files, ThePictureIsADrawingWithItsWords) {
+TEST(Files, TheWindowExportsAsWellFormedSvgWithShapesAndText) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   type(hands.session(), {u"until leader != none within 5s"_s, u"put '<b>&' 1 &"_s});
@@ -305,7 +305,7 @@ TEST(Files, ThePictureIsADrawingWithItsWords) {
   EXPECT_GT(shapes, 50);
 }
 
-TEST(Files, TheMenuExportsWhatTheCommandDoes) {
+TEST(Files, TheMenuOffersEveryFormatOfTheExportCommand) {
   ProgramApi hands;
   const auto& commands = hands.window().commands();
   for (const narration::Format& format : narration::formats()) {

@@ -68,7 +68,7 @@ TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
   EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
 }
 
-TEST(HistoryPage, BarsReachFromCallToAnswerAndToTheEndWithoutOne) {
+TEST(HistoryPage, ABarSpansCallToResponseOrRunsToTheEndIfThereIsNoResponse) {
   const QTemporaryDir folder;
   ProgramApi hands;
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
@@ -82,7 +82,7 @@ TEST(HistoryPage, BarsReachFromCallToAnswerAndToTheEndWithoutOne) {
   EXPECT_NE(bar(0).top(), bar(1).top());
 }
 
-TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
+TEST(HistoryPage, AClickDescribesAnOperationAndEscapeReturnsToTheOverview) {
   const QTemporaryDir folder;
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
@@ -112,7 +112,7 @@ TEST(HistoryPage, AnInvalidHistoryIsRefusedWithItsPosition) {
   EXPECT_EQ(hands.window().view(), WindowView::Start);
 }
 
-TEST(HistoryPage, ItsDrawingHoldsAllOfItAndWhatWasTypedStaysText) {
+TEST(HistoryPage, TheSvgExportContainsTheWholeHistoryAndEscapesUserText) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"<b>&.txt"_s);
   ASSERT_TRUE(
@@ -140,7 +140,7 @@ TEST(HistoryPage, ItsDrawingHoldsAllOfItAndWhatWasTypedStaysText) {
   EXPECT_TRUE(words.contains(u"process 1"_s)) << words.toStdString();
 }
 
-TEST(HistoryPage, RenderTakesAPathOfAnyKind) {
+TEST(HistoryPage, RenderingAcceptsEitherAHistoryLogOrASavedRun) {
   const QTemporaryDir folder;
   testing::application();
   Session session;

@@ -38,7 +38,7 @@ class InspectorOfAMember : public ::testing::Test {
   testing::ProgramApi user_;
 };
 
-TEST_F(InspectorOfAMember, AChangedFieldIsInSightAfterEveryStepThatChangesOne) {
+TEST_F(InspectorOfAMember, AChangedFieldIsVisibleAfterEveryStepThatChangesTheMember) {
   user_.enter(u"put a 1 --via n1 &"_s);
   int changed = 0;
   for (int i = 0; i < 60; ++i) {
@@ -53,7 +53,7 @@ TEST_F(InspectorOfAMember, AChangedFieldIsInSightAfterEveryStepThatChangesOne) {
   EXPECT_GT(changed, 5);
 }
 
-TEST_F(InspectorOfAMember, AClosedFoldStaysClosedAcrossSteps) {
+TEST_F(InspectorOfAMember, ACollapsedRowStaysCollapsedAcrossSteps) {
   inspector().tree()->collapse(inspector().tree()->model()->index(0, 0));
   user_.enter(u"put a 1"_s);
   EXPECT_EQ(rows_in_sight().size(), 1U);

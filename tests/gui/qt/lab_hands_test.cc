@@ -168,7 +168,7 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
   std::unique_ptr<MainWindow> window_;
 };
 
-TEST_P(LabByHands, ToTheDiagnosisByKeys) {
+TEST_P(LabByHands, ABugLabCanBePlayedThroughItsViolationToTheEndByKeyboard) {
   bool diagnosed = false;
   for (int presses = 0; presses < 200 && !session().lab().is_over(); ++presses) {
     // The cluster shows an answer: any key goes to the end.
@@ -192,7 +192,7 @@ TEST_P(LabByHands, ToTheDiagnosisByKeys) {
   expect_the_repair();
 }
 
-TEST_P(LabByHands, ToTheDiagnosisByClicks) {
+TEST_P(LabByHands, ABugLabCanBePlayedThroughItsViolationToTheEndByMouse) {
   LabPanel& panel = *window().shell().lab();
   bool diagnosed = false;
   for (int clicks = 0; clicks < 200 && !session().lab().is_over(); ++clicks) {

@@ -74,7 +74,7 @@ std::ptrdiff_t choices_shown(const LabPanel& panel) {
 }
 
 // Also where nothing that is to be deleted later is deleted yet, as between two pictures of a lab.
-TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
+TEST_P(AnyLabTest, OnlyTheCurrentQuestionsChoicesAreShown) {
   Session session;
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
   MainWindow window(&session, Theme());
@@ -102,7 +102,7 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
   EXPECT_GE(asked, 1);
 }
 
-TEST(LabInDebugger, ItsWholeTextIsOneClickAwayAndSoIsTheWayBack) {
+TEST(LabInDebugger, OneClickSwitchesBetweenTheGuideAndTheFullLabText) {
   testing::ProgramApi hands;
   ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
   hands.window().show_view(WindowView::Debugger);
@@ -191,7 +191,7 @@ class Typist {
   std::unique_ptr<MainWindow> window_;
 };
 
-TEST(LabByHand, TheCutAndTheCrashAreMadeByKeysAndNothingAcknowledgedIsLost) {
+TEST(LabByHand, APartitionAndACrashMadeByKeyboardLoseNoAcknowledgedWrite) {
   Typist hands;
   hands.type(u"cluster 3 --seed 1 --as v3.6.0"_s);
   hands.type(u"until leader != none within 5s"_s);

@@ -48,7 +48,7 @@ void run_long(Session& session) {
 // Those that are made of the world at the cursor ask by rows.
 const std::set<std::string_view> kOfTheWorld{"members", "keys", "changes"};
 
-TEST(LongWork, EachExportAsksAfterAFewSteps) {
+TEST(LongWork, EveryLongExportReportsProgressRegularlyAndCanBeCanceled) {
   testing::application();
   Session session;
   ASSERT_NO_FATAL_FAILURE(run_long(session));
@@ -70,7 +70,7 @@ TEST(LongWork, EachExportAsksAfterAFewSteps) {
   }
 }
 
-TEST(LongWork, AShorterScriptIsLookedForInSlices) {
+TEST(LongWork, ShrinkingAViolationReportsProgressAndReturnsAPartialResultIfCanceled) {
   testing::application();
   Session session;
   for (const char* line :
@@ -94,7 +94,7 @@ TEST(LongWork, AShorterScriptIsLookedForInSlices) {
   EXPECT_LT(hasty.asked, waiter.asked);
 }
 
-TEST(LongWork, EscapeEndsItAndTheWindowLooksUpMeanwhile) {
+TEST(LongWork, TheWindowKeepsHandlingEventsAndEscapeCancelsTheOperation) {
   ProgramApi hands;
   bool is_over = false;
   hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
@@ -111,7 +111,7 @@ TEST(LongWork, EscapeEndsItAndTheWindowLooksUpMeanwhile) {
   EXPECT_TRUE(hands.session().execute(u"step"_s));
 }
 
-TEST(LongWork, ProgressIsShownWithTheWayToStopIt) {
+TEST(LongWork, ANoticeShowsThePercentDoneAndDisappearsWhenTheOperationIsStopped) {
   ProgramApi hands;
   QString told;
   hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {

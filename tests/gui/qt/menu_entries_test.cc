@@ -169,7 +169,7 @@ class MenuEntries : public ::testing::Test {
   std::unique_ptr<ProgramApi> hands_;
 };
 
-TEST_F(MenuEntries, EachDoesWhatItSaysWhenItIsClicked) {
+TEST_F(MenuEntries, ClickingEachEntryHasAVisibleEffect) {
   begin_again(WindowView::Overview, Theme::Mode::Light);
   std::vector<EntryPath> all;
   gather_entries(hands_->window().menuBar()->actions(), {}, all);

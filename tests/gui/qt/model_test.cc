@@ -21,7 +21,7 @@ class Models : public ::testing::Test {
   Theme theme_;
 };
 
-TEST_F(Models, NextStepsPassTheTesterAtManySteps) {
+TEST_F(Models, TheNextStepsModelPassesQtsModelTesterAsTheRunAdvances) {
   NextStepsModel model(&session_, &theme_, nullptr);
   const QAbstractItemModelTester tester(&model, Mode::Fatal);
   for (int i = 0; i < 60; ++i) {
@@ -44,7 +44,7 @@ TEST_F(Models, TheDefaultStepIsMarkedAndOnlyEnabledRowsHaveCommands) {
   EXPECT_EQ(defaults, 1);
 }
 
-TEST_F(Models, BlockedRowsSayWhy) {
+TEST_F(Models, EveryBlockedNextStepShowsAReason) {
   NextStepsModel model(&session_, &theme_, nullptr);
   const NextGroup& blocked = model.groups().back();
   ASSERT_FALSE(blocked.rows.empty());
@@ -53,7 +53,7 @@ TEST_F(Models, BlockedRowsSayWhy) {
   }
 }
 
-TEST_F(Models, AStudentSeesFewerRowsThanAnEngineer) {
+TEST_F(Models, StudentGranularityShowsNoMoreNextStepsThanEngineerGranularity) {
   ASSERT_TRUE(session_.execute(u"put a 1"_s) ||
               session_.execute(u"until leader != none within 5s"_s));
   const auto open_rows = [&](StepGranularity detail) {
@@ -66,7 +66,7 @@ TEST_F(Models, AStudentSeesFewerRowsThanAnEngineer) {
   EXPECT_LE(open_rows(StepGranularity::Student), open_rows(StepGranularity::Engineer));
 }
 
-TEST_F(Models, TheInspectorPassesTheTester) {
+TEST_F(Models, TheInspectorModelPassesQtsModelTester) {
   ASSERT_TRUE(session_.execute(u"until leader != none within 5s"_s));
   InspectorModel model(&theme_, nullptr);
   const QAbstractItemModelTester tester(&model, Mode::Fatal);
@@ -79,7 +79,7 @@ TEST_F(Models, TheInspectorPassesTheTester) {
   }
 }
 
-TEST_F(Models, ChecksPassTheTester) {
+TEST_F(Models, TheInvariantChecksModelPassesQtsModelTester) {
   ChecksModel model(&session_, &theme_, nullptr);
   const QAbstractItemModelTester tester(&model, Mode::Fatal);
   ASSERT_TRUE(session_.execute(u"step 40"_s));

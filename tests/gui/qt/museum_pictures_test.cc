@@ -115,7 +115,7 @@ class MuseumPictures : public ::testing::TestWithParam<Stand> {
   }
 };
 
-TEST_P(MuseumPictures, SixPanelsTellTheStory) {
+TEST_P(MuseumPictures, ThePanelsShowTheExpectedEvidenceOfEachHistoricalBug) {
   Session session;
   ASSERT_NO_FATAL_FAILURE(play(session));
   for (const Look& look : kLooks) {

@@ -39,14 +39,14 @@ class Newcomer : public ::testing::Test {
   ProgramApi hands_;
 };
 
-TEST_F(Newcomer, IsToldOfTheKeptPastOnceAndNotInTheNextCluster) {
+TEST_F(Newcomer, TheNoticeAboutActingAtAnEarlierStepDoesNotCarryOverToANewCluster) {
   type({"crash n2", "back", "crash n3"});
   EXPECT_TRUE(notice().startsWith(u"You acted at an earlier step"_s)) << notice().toStdString();
   hands_.press(Qt::Key_N, Qt::ControlModifier);
   EXPECT_TRUE(notice().endsWith(u"is still open."_s)) << notice().toStdString();
 }
 
-TEST_F(Newcomer, StartsALabsPartAgainWithoutAWarning) {
+TEST_F(Newcomer, RestartingALabTaskShowsNoNoticeAboutActingAtAnEarlierStep) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("03-voting")));
   Session& session = hands_.session();
   for (int i = 0; i < 9 && !session.lab().task; ++i) {
@@ -64,13 +64,13 @@ TEST_F(Newcomer, StartsALabsPartAgainWithoutAWarning) {
   EXPECT_EQ(notice(), QString()) << "the lab goes on, and nobody has acted";
 }
 
-TEST_F(Newcomer, HearsThatNothingMoreWillHappenByItself) {
+TEST_F(Newcomer, SteppingAnIdleClusterShowsAnIdleNotice) {
   type({"until leader != none within 5s", "settle"});
   for (int i = 0; i < 30 && notice().isEmpty(); ++i) hands_.press(Qt::Key_F10);
   EXPECT_TRUE(notice().startsWith(u"The cluster is idle"_s)) << notice().toStdString();
 }
 
-TEST_F(Newcomer, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
+TEST_F(Newcomer, TheSelectedMemberKeepsTheFocusWhenTheClusterViewIsRedrawn) {
   hands_.click_in_cluster({.kind = Ref::Kind::Member, .member = 3});
   hands_.press(Qt::Key_Escape);  // closes its menu
   const auto chosen = [this] {
@@ -87,7 +87,7 @@ TEST_F(Newcomer, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
   EXPECT_EQ(hands_.session().position(), position) << "nothing is chosen any more";
 }
 
-TEST_F(Newcomer, ReadsWhyAndItsButtonAndTheConsoleStayInPlace) {
+TEST_F(Newcomer, OpeningTheWhyPanelMovesNeitherItsButtonNorTheConsole) {
   type({"until leader != none within 5s"});
   for (const WindowView view : {WindowView::Overview, WindowView::Requests}) {
     hands_.window().show_view(view);
@@ -103,7 +103,7 @@ TEST_F(Newcomer, ReadsWhyAndItsButtonAndTheConsoleStayInPlace) {
   }
 }
 
-TEST_F(Newcomer, FindsTheWordsOfTheStageExplained) {
+TEST_F(Newcomer, HoveringOverATermNumberInTheClusterViewShowsADefinition) {
   PicturePanel* stage = shell().cluster();
   const auto& shapes = stage->picture().shapes;
   const auto term = std::ranges::find(shapes, std::string("term 1"), &Shape::words);
@@ -115,7 +115,7 @@ TEST_F(Newcomer, FindsTheWordsOfTheStageExplained) {
   QToolTip::hideText();
 }
 
-TEST_F(Newcomer, SendsALineWithTheMouseAlone) {
+TEST_F(Newcomer, ARequestCanBeSentWithTheMouseAlone) {
   hands_.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Send a request"_s);
   hands_.click(shell().console()->run_button());
   EXPECT_EQ(hands_.world().clients().size(), 1U);
@@ -129,7 +129,7 @@ TEST_F(Newcomer, CrashesAndRestartsAMemberByClickingIt) {
   EXPECT_TRUE(hands_.world().member(2).up());
 }
 
-TEST_F(Newcomer, TakesOneLineOfATaskAfterTheOtherAndStillReadsIt) {
+TEST_F(Newcomer, TakingATasksCommandsIntoTheConsoleKeepsTheGuideVisible) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("07-timed-out")));
   ProgramApi::settle();
   const Guide& guide = hands_.window().guide();
@@ -150,7 +150,7 @@ TEST_F(Newcomer, GoesToAMinorStepFromTheHeadline) {
   EXPECT_EQ(hands_.session().position(), minor.front().position);
 }
 
-TEST_F(Newcomer, TakesATourThatNamesEveryPartOfEveryLayout) {
+TEST_F(Newcomer, TheGuidedTourCoversEveryPartOfEveryLayout) {
   for (const LayoutSpec& layout : layouts()) {
     hands_.window().show_view(view_of(layout));
 
@@ -168,7 +168,7 @@ TEST_F(Newcomer, TakesATourThatNamesEveryPartOfEveryLayout) {
   apply_theme(Theme());
 }
 
-TEST_F(Newcomer, HearsThatNoLabIsOpen) {
+TEST_F(Newcomer, LabShortcutsShowANoticeWhenNoLabIsOpen) {
   for (const auto& [key, with] :
        {std::pair(Qt::Key_Return, Qt::ControlModifier), std::pair(Qt::Key_L, Qt::ControlModifier),
         std::pair(Qt::Key_R, Qt::ControlModifier)}) {
@@ -178,7 +178,7 @@ TEST_F(Newcomer, HearsThatNoLabIsOpen) {
   }
 }
 
-TEST_F(Newcomer, SeesWhichMessagesAreHeld) {
+TEST_F(Newcomer, HeldMessagesAreLabeledInTheClusterViewUntilReleased) {
   const auto held = [this] {
     return std::ranges::count_if(shell().cluster()->picture().items, [](const Item& item) {
       return item.name.ends_with("held until you release it");
@@ -190,7 +190,7 @@ TEST_F(Newcomer, SeesWhichMessagesAreHeld) {
   EXPECT_EQ(held(), 0);
 }
 
-TEST_F(Newcomer, IsNotToldThatALeaderHasTooFewVotes) {
+TEST_F(Newcomer, ALeadersVoteCountIsHiddenOnceAnotherMemberCampaigns) {
   const auto leader = [this] {
     const auto& items = shell().cluster()->picture().items;
     const auto at =
@@ -203,7 +203,7 @@ TEST_F(Newcomer, IsNotToldThatALeaderHasTooFewVotes) {
   EXPECT_EQ(leader().find(" votes"), std::string::npos) << leader();
 }
 
-TEST_F(Newcomer, GoesOnWithTheNextLabFromThePageOfPoints) {
+TEST_F(Newcomer, TheResultsPageOpensTheNextLab) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("01-first-watch")));
   ProgramApi::settle();
   hands_.press(Qt::Key_R, Qt::ControlModifier);
@@ -213,7 +213,7 @@ TEST_F(Newcomer, GoesOnWithTheNextLabFromThePageOfPoints) {
   EXPECT_EQ(hands_.session().lab().number, 2);
 }
 
-TEST_F(Newcomer, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
+TEST_F(Newcomer, ALostPointsReplayOpensInTheOverviewWithANoticeExplainingIt) {
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"lost.orrery"_s);
   type({"campaign n1", "mark begin", "settle"});
@@ -225,7 +225,7 @@ TEST_F(Newcomer, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
   EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
 }
 
-TEST_F(Newcomer, OpensAScriptWithoutWordsAndPlaysOn) {
+TEST_F(Newcomer, AScriptWithoutNarrationPlaysWithoutOpeningTheLabPanel) {
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);
   QFile file(script);

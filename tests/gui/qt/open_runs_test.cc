@@ -78,7 +78,7 @@ TEST_F(OpenRuns, AFailedSaveSaysWhyAndLeavesTheRunEdited) {
   EXPECT_TRUE(session().current_run().is_edited);
 }
 
-TEST_F(OpenRuns, ACounterexampleAndALabOpenBesideTheRun) {
+TEST_F(OpenRuns, OpeningACounterexampleOrALabKeepsTheCurrentRunOpen) {
   user_.enter(u"put a 1"_s);
   const Digest mine = session().world().digest();
   user_.enter(u"counterexample commit_own_term"_s);

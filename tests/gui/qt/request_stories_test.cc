@@ -98,7 +98,7 @@ TEST_F(RequestStory, ALearnerGetsASnapshotAndIsPromoted) {
   EXPECT_THAT(shown(u"events"_s), ContainsRegex("deliver n3->n4 snapshot"));
 }
 
-TEST_F(RequestStory, AStaleReadStandsBesideALinearizableOneInAPartition) {
+TEST_F(RequestStory, APartitionShowsAStaleSerializableReadNextToALinearizableOne) {
   user_.click_item(view(u"cluster"_s), {.kind = Ref::Kind::Member, .member = 1});
   ++actions_;
   open_form(u"partition"_s);

@@ -210,7 +210,7 @@ void keep(MainWindow& window, const Theme& theme) {
   EXPECT_TRUE(window.grab().save(QDir(folder).filePath(name)));
 }
 
-TEST_P(Screens, CanBeReadAtAnySizeAndInTheDark) {
+TEST_P(Screens, EveryScreenIsLegibleAtEachWindowSizeTextScaleAndTheme) {
   testing::application();
   Session session;
   GetParam().prepare(session);

@@ -26,7 +26,7 @@ TEST_F(SessionTest, EveryActionIsEchoedAsACommand) {
   EXPECT_EQ(session_.console().front().text, u"step phase"_s);
 }
 
-TEST_F(SessionTest, ALineThatCannotBeReadIsAnErrorAndChangesNothing) {
+TEST_F(SessionTest, AnUnparsableCommandIsAnErrorAndChangesNothing) {
   const auto before = session_.world();
   EXPECT_FALSE(session_.execute(u"stop it"_s));
   EXPECT_EQ(session_.console().back().kind, ConsoleLine::Kind::Error);
@@ -34,7 +34,7 @@ TEST_F(SessionTest, ALineThatCannotBeReadIsAnErrorAndChangesNothing) {
 }
 
 // They stand below the line itself.
-TEST_F(SessionTest, ComplaintsOfATypedLineBeginWithWhatIsWrong) {
+TEST_F(SessionTest, ErrorsForTypedCommandsHaveNoSourceLocationPrefix) {
   for (const char* line : {"putt hello world1", "crash n9", "crash n1 n2", "load nowhere.orrery",
                            "jump 99999", "partition n1 |"}) {
     EXPECT_FALSE(session_.execute(q(line))) << line;
@@ -45,7 +45,7 @@ TEST_F(SessionTest, ComplaintsOfATypedLineBeginWithWhatIsWrong) {
   }
 }
 
-TEST_F(SessionTest, TheBaseIsTheWorldBeforeTheLastStep) {
+TEST_F(SessionTest, TheDiffBaseIsTheStateBeforeTheLastStep) {
   session_.execute(u"step 5"_s);
   const auto before = session_.world();
   session_.step();
@@ -55,7 +55,7 @@ TEST_F(SessionTest, TheBaseIsTheWorldBeforeTheLastStep) {
   EXPECT_EQ(session_.base(), before);
 }
 
-TEST_F(SessionTest, SignalsTellOfCursorAndHistory) {
+TEST_F(SessionTest, StepEmitsCursorMovedAndHistoryChangedButBackOnlyCursorMoved) {
   QSignalSpy cursor(&session_, &Session::cursor_moved);
   QSignalSpy history(&session_, &Session::history_changed);
   session_.step();
@@ -64,7 +64,7 @@ TEST_F(SessionTest, SignalsTellOfCursorAndHistory) {
   EXPECT_EQ(history.count(), 1);
 }
 
-TEST_F(SessionTest, ActingInThePastBeginsABranchAndKeepsTheOldLine) {
+TEST_F(SessionTest, ActingAtAnEarlierStepCreatesABranchAndKeepsTheOriginal) {
   session_.execute(u"step 30"_s);
   session_.execute(u"jump 10"_s);
   session_.execute(u"crash n2"_s);
@@ -75,7 +75,7 @@ TEST_F(SessionTest, ActingInThePastBeginsABranchAndKeepsTheOldLine) {
   EXPECT_EQ(session_.steps().marks().size(), 30U);
 }
 
-TEST_F(SessionTest, WhyNamesTheDecidingGuardAndItsPlace) {
+TEST_F(SessionTest, TheExplanationOfAStepNamesTheDecidingConditionAndItsSourceLine) {
   session_.execute(u"until leader != none within 5s"_s);
   const Why& why = session_.why();
   ASSERT_GE(why.deciding, 0);
@@ -85,7 +85,7 @@ TEST_F(SessionTest, WhyNamesTheDecidingGuardAndItsPlace) {
   EXPECT_GT(guard.line, 0U);
 }
 
-TEST_F(SessionTest, APartOfALabIsOneActForTheBase) {
+TEST_F(SessionTest, ContinuingALabSetsTheDiffBaseToTheStateBeforeAllItsSteps) {
   ASSERT_TRUE(session_.open_lab(testing::lab_path("02-crash-and-cut")));
   // The first page only sets the lab up, so nothing on it is highlighted.
   ASSERT_TRUE(session_.continue_lab());
@@ -126,7 +126,7 @@ TEST_F(SessionTest, ALabHighlightsNoneOfItsSetupAndHidesTheCommitIndexThatItAsks
   EXPECT_FALSE(session_.hides_commit());
 }
 
-TEST_F(SessionTest, APinnedBaseStays) {
+TEST_F(SessionTest, APinnedDiffBaseDoesNotMoveUntilUnpinned) {
   session_.execute(u"step 5"_s);
   session_.pin_base();
   const auto pinned = session_.base();
@@ -136,7 +136,7 @@ TEST_F(SessionTest, APinnedBaseStays) {
   EXPECT_NE(session_.base(), pinned);
 }
 
-TEST_F(SessionTest, ALabThatIsNotThereIsAnErrorWithItsPath) {
+TEST_F(SessionTest, OpeningAMissingLabFailsWithItsPathInTheError) {
   const auto opened = session_.open_lab(u"/nowhere/at-all"_s);
   ASSERT_FALSE(opened);
   EXPECT_NE(opened.error().detail.find("/nowhere/at-all"), std::string::npos);

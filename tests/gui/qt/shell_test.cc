@@ -40,7 +40,7 @@ void gather(const QMenu& menu, QStringList& out) {
   }
 }
 
-TEST(Menus, HoldEveryCommandOfTheLanguage) {
+TEST(Menus, TheRunMenuListsEveryConsoleCommand) {
   ProgramApi hands;
   QStringList entries;
   gather(*menu_of(hands.window(), u"Run"_s), entries);
@@ -49,7 +49,7 @@ TEST(Menus, HoldEveryCommandOfTheLanguage) {
   }
 }
 
-TEST(Menus, AreSixAndHoldWhatTheirNamesPromise) {
+TEST(Menus, EachOfTheSixMenusHasItsExpectedEntries) {
   ProgramApi hands;
   const std::map<QString, QStringList> wanted{
       {u"File"_s,
@@ -74,7 +74,7 @@ TEST(Menus, AreSixAndHoldWhatTheirNamesPromise) {
   }
 }
 
-TEST(Menus, WhatIsDoneFromTheStartPageIsSeen) {
+TEST(Menus, SteppingFromTheStartPageSwitchesToTheOverview) {
   ProgramApi hands;
   for (QAction* action : menu_of(hands.window(), u"Run"_s)->actions()) {
     if (action->text().startsWith(u"Step\t"_s)) action->trigger();
@@ -83,7 +83,7 @@ TEST(Menus, WhatIsDoneFromTheStartPageIsSeen) {
   EXPECT_EQ(hands.window().view(), WindowView::Overview);
 }
 
-TEST(Keys, TheListNamesEveryKeyThereIs) {
+TEST(Keys, TheQuestionMarkKeyListsTheKeyboardShortcuts) {
   ProgramApi hands;
   hands.press(Qt::Key_Question);
   const auto* text = hands.window().findChild<QTextBrowser*>();
@@ -98,7 +98,7 @@ TEST(Keys, TheListNamesEveryKeyThereIs) {
   }
 }
 
-TEST(Keys, CtrlF5OpensWhatCanBeRunTo) {
+TEST(Keys, CtrlF5OpensTheMenuOfEventsToRunUntil) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.press(Qt::Key_F5, Qt::ControlModifier);
@@ -196,7 +196,7 @@ TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
 
 // -- a long run
 
-TEST(LongRun, TypedInTheConsoleItShowsHowFarItIsAndEscapeStopsIt) {
+TEST(LongRun, ALongRunCommandShowsProgressAndEscapeStopsIt) {
   ProgramApi hands;
   hands.press(Qt::Key_F7);
   CommandLine* line = hands.window().shell().console()->line();
@@ -226,7 +226,7 @@ QString first_rows(InspectorPanel& inspector) {
   return model.index(0, 0).data().toString() + u" "_s + model.index(0, 1).data().toString();
 }
 
-TEST(Inspector, ForgetsWhatWasChosenWhenAJumpLeadsToATimeWithoutIt) {
+TEST(Inspector, DropsTheSelectedEntryAfterAJumpToAStepBeforeItExisted) {
   ProgramApi hands;
   hands.press(Qt::Key_F7);
   hands.session().execute(u"until leader != none within 5s"_s);
@@ -267,7 +267,7 @@ class Remembered : public ::testing::Test {
   Session session_;
 };
 
-TEST_F(Remembered, WhereALabWasLeftIsKeptThoughTheWindowNeverCloses) {
+TEST_F(Remembered, LabProgressIsSavedEvenIfTheWindowIsNotClosedCleanly) {
   auto first = start();
   ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
   while (session_.lab().part() == 0) {
@@ -278,7 +278,7 @@ TEST_F(Remembered, WhereALabWasLeftIsKeptThoughTheWindowNeverCloses) {
   EXPECT_EQ(start()->start().invitations()[0]->text(), u"Continue: lab 2, part 2"_s);
 }
 
-TEST_F(Remembered, ThemeTextAndLabsAreKept) {
+TEST_F(Remembered, ThemeTextSizeAndLabProgressSurviveARestart) {
   auto first = start();
   first->set_theme(Theme(Theme::Mode::Dark, 130));
   ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
@@ -333,7 +333,7 @@ void write(const QString& path, const QByteArray& bytes) {
   file.write(bytes);
 }
 
-TEST(Dropping, AFileThatIsntOursIsNamedAndThePageStaysUsable) {
+TEST(Dropping, AnUnsupportedFileIsNamedInANoticeAndTheStartPageStaysUsable) {
   ProgramApi hands;
   const QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
@@ -346,7 +346,7 @@ TEST(Dropping, AFileThatIsntOursIsNamedAndThePageStaysUsable) {
   EXPECT_EQ(hands.window().view(), WindowView::Debugger);
 }
 
-TEST(Dropping, AScriptWithAMistakeSaysWhereItIs) {
+TEST(Dropping, AScriptWithAnErrorIsReportedWithFileLineAndColumn) {
   ProgramApi hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);

@@ -85,7 +85,7 @@ TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {
       CheckLight::State::Broken);
 }
 
-TEST_F(SourceWindow, TheSentenceLinksToTheWorkAndEachWorkspaceKeepsItsLayout) {
+TEST_F(SourceWindow, TheHeadlineLinksToTheSourceFileAndEachViewKeepsItsOwnLayout) {
   ASSERT_TRUE(session().execute(u"put a 1 &"_s) && session().execute(u"until leader.commit > 4"_s));
   window().shell().raise_panel(u"inspector"_s);
   user_.settle();

@@ -17,7 +17,7 @@ using testing::ProgramApi;
 
 constexpr int kFrame = 100;  // units: milliseconds
 
-TEST(StartPage, NothingIsCutAndNothingLiesOnAnything) {
+TEST(StartPage, NothingIsClippedOrOverlapsAtAnyWindowOrTextSize) {
   testing::application();
   Session session;
   const std::array records{
@@ -47,7 +47,7 @@ TEST(StartPage, NothingIsCutAndNothingLiesOnAnything) {
   apply_theme(Theme());
 }
 
-TEST(StartPage, LargerTextIsLargerAtOnce) {
+TEST(StartPage, IncreasingTheTextSizeTakesEffectImmediately) {
   ProgramApi hands;
   const QWidget& page = *hands.window().start().widget();
   const auto height = [&] { return page.findChild<QLabel*>()->fontMetrics().height(); };
@@ -59,13 +59,13 @@ TEST(StartPage, LargerTextIsLargerAtOnce) {
   hands.window().set_theme(Theme());
 }
 
-TEST(StartPage, AtItsUsualSizeEverythingIsSeenAtOnce) {
+TEST(StartPage, FitsWithoutScrollingAtTheDefaultWindowSize) {
   ProgramApi hands;
   const StartPage& page = hands.window().start();
   EXPECT_LE(page.widget()->height(), page.viewport()->height());
 }
 
-TEST(StartPage, LabsForAProgramOfOnesOwnAreThereForWhoeverWantsThem) {
+TEST(StartPage, TheBuildYourOwnRaftLabsAreHiddenUntilRequested) {
   ProgramApi hands;
   StartPage& page = hands.window().start();
   const LabCard* last_raft_lab = page.labs().at(27);
@@ -79,7 +79,7 @@ TEST(StartPage, LabsForAProgramOfOnesOwnAreThereForWhoeverWantsThem) {
   EXPECT_FALSE(last_raft_lab->visibleRegion().isEmpty()) << "the page scrolls to it";
 }
 
-TEST(StartPage, SomebodyAsksForVotesAtOnceAndTheResultStaysUntilTheNextElection) {
+TEST(StartPage, TheDemoStartsWithAnElectionAndKeepsItsVotesShownUntilTheNextOne) {
   StartPageDemo show;
   std::size_t elections = 1;
   std::size_t won = 0;
@@ -106,7 +106,7 @@ TEST(StartPage, SomebodyAsksForVotesAtOnceAndTheResultStaysUntilTheNextElection)
   EXPECT_FALSE(show.ballot().won) << "it begins anew";
 }
 
-TEST(StartPage, GoesOnWhereTheLabWasLeft) {
+TEST(StartPage, TheContinueButtonResumesTheLabAtTheNextUnfinishedPart) {
   ProgramApi hands;
   StartPage& page = hands.window().start();
   EXPECT_EQ(page.invitations()[0]->text(), u"Start the first lab"_s);
@@ -118,7 +118,7 @@ TEST(StartPage, GoesOnWhereTheLabWasLeft) {
   EXPECT_EQ(hands.session().lab().part(), 2U);
 }
 
-TEST(StartPage, AfterALabComesTheNext) {
+TEST(StartPage, TheContinueButtonOffersTheNextLabAfterAFinishedOne) {
   ProgramApi hands;
   StartPage& page = hands.window().start();
   const std::size_t parts = shelf_labs()[0].parts;
@@ -141,7 +141,7 @@ TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
   EXPECT_TRUE(QTest::qWaitFor([&] { return hands.session().lab().number == 1; }));
 }
 
-TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
+TEST(StartPage, ARecentFileReopensWithOneClickAndIsUnlistedOnceMissing) {
   ProgramApi hands;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
@@ -170,7 +170,7 @@ TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
   EXPECT_TRUE(recent.files().empty());
 }
 
-TEST(StartPage, HelpNamesItsParts) {
+TEST(StartPage, F1StartsTheGuidedTourAndEscapeClosesIt) {
   ProgramApi hands;
   hands.press(Qt::Key_F1);
   EXPECT_TRUE(hands.window().tour().isVisible());

@@ -32,7 +32,7 @@ class SymptomsPageTest : public ::testing::Test {
   ProgramApi hands_;
 };
 
-TEST_F(SymptomsPageTest, EachAnswerLeavesFewerBugs) {
+TEST_F(SymptomsPageTest, EachAnswerNarrowsTheListOfMatchingBugs) {
   ASSERT_EQ(hands_.window().view(), WindowView::Symptoms);
   EXPECT_EQ(page().known_bugs().size(), server::kBugs);
   hands_.click(page().seen()[1]);  // a write is gone
@@ -72,7 +72,7 @@ TEST_F(SymptomsPageTest, AnAnswerIsTakenBackByASecondClick) {
   EXPECT_EQ(page().known_bugs().size(), server::kBugs);
 }
 
-TEST_F(SymptomsPageTest, KeysAnswerAndLeadBack) {
+TEST_F(SymptomsPageTest, TheKeyboardSelectsOneSymptomAtATimeAndEscapeReturnsToTheStartPage) {
   hands_.press(Qt::Key_Space);
   EXPECT_TRUE(page().seen()[0]->isChecked());
   hands_.press(Qt::Key_Tab);
@@ -95,7 +95,7 @@ TEST_F(SymptomsPageTest, AnInvalidReleaseIsReportedAndKeepsTheOtherAnswers) {
   EXPECT_EQ(page().trouble(), QString());
 }
 
-TEST_F(SymptomsPageTest, WhereNothingFitsItSaysWhatElseThereIs) {
+TEST_F(SymptomsPageTest, WhenNoKnownBugMatchesThePageSuggestsFuzzing) {
   hands_.click(page().seen()[4]);  // old values read
   hands_.click(page().facts()[0]->part(0));
   EXPECT_TRUE(page().known_bugs().empty());

@@ -27,7 +27,7 @@ class Explorer : public ProgramApi {
   }
 };
 
-TEST(UnderTheHand, NothingMovesWhenSomethingIsChosenOrSaid) {
+TEST(UnderTheHand, SelectingAMemberOrShowingAnErrorDoesNotShiftTheLayout) {
   Explorer hands;
   const PicturePanel* stage = hands.window().shell().cluster();
   const QRect before = hands.place_of(stage);
@@ -41,7 +41,7 @@ TEST(UnderTheHand, NothingMovesWhenSomethingIsChosenOrSaid) {
   EXPECT_EQ(hands.place_of(hands.window().tools().step()), step);
 }
 
-TEST(UnderTheHand, ASavedRunIsAmongTheRecentOnes) {
+TEST(UnderTheHand, ASavedRunIsListedFirstInTheRecentMenu) {
   Explorer hands;
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"mine.orrery"_s);
@@ -72,7 +72,7 @@ TEST(UnderTheHand, MenusAndSearchFollowTheThemeAtOnce) {
   apply_theme(Theme());
 }
 
-TEST(UnderTheHand, HelpOnWhatHasTheKeyboardIsWhole) {
+TEST(UnderTheHand, F1HelpForTheFocusedPanelIsNotClippedAtAnyTextScale) {
   Explorer hands;
   for (const int scale : {100, 200}) {
     hands.window().set_theme(Theme(Theme::Mode::Light, scale));
@@ -88,7 +88,7 @@ TEST(UnderTheHand, HelpOnWhatHasTheKeyboardIsWhole) {
   apply_theme(Theme());
 }
 
-TEST(UnderTheHand, APartThatIsAskedForIsThePartThatIsShown) {
+TEST(UnderTheHand, PlayingALabForRenderingStopsAtTheRequestedPart) {
   testing::application();
   for (const std::size_t part : {1U, 2U, 4U}) {
     Session session;

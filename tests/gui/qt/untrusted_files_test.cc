@@ -56,7 +56,7 @@ class OpenedFiles : public ::testing::Test {
   QStringList questions_;
 };
 
-TEST_F(OpenedFiles, AReceivedRunAsksBeforeItsProgramStarts) {
+TEST_F(OpenedFiles, SomeoneElsesRunAsksForConsentBeforeStartingItsExternalProgram) {
   ASSERT_TRUE(session_.open(q(path("run.orrery"))));
   EXPECT_TRUE(questions_.isEmpty()) << "replaying needs no program";
 
@@ -74,7 +74,7 @@ TEST_F(OpenedFiles, AReceivedRunAsksBeforeItsProgramStarts) {
   EXPECT_EQ(session_.world().awaited_program(), 0U);
 }
 
-TEST_F(OpenedFiles, TheUsersOwnRunDoesNotAsk) {
+TEST_F(OpenedFiles, TheUsersOwnRunStartsItsExternalProgramWithoutAsking) {
   become("sender");
   ASSERT_TRUE(session_.open(q(path("run.orrery"))));
   EXPECT_TRUE(session_.execute(q("crash n1")));
@@ -82,7 +82,7 @@ TEST_F(OpenedFiles, TheUsersOwnRunDoesNotAsk) {
   EXPECT_TRUE(questions_.isEmpty());
 }
 
-TEST_F(OpenedFiles, AScriptChangesNoFileAndAsksBeforeItsProgramStarts) {
+TEST_F(OpenedFiles, AnOpenedScriptOverwritesNoFileAndAsksBeforeStartingAnExternalProgram) {
   ASSERT_TRUE(platform::write_file(path("notes.txt"), "my thesis"));
   ASSERT_TRUE(platform::write_file(
       path("sent.crank"), "cluster 1\nsave " + path("notes.txt") + "\n" + cluster_ + "\n"));

@@ -43,7 +43,7 @@ class WhyInOverview : public ::testing::Test {
   std::uint32_t leader_ = 0;
 };
 
-TEST_F(WhyInOverview, TheAnswerStaysWhileOneWalksFromCauseToCause) {
+TEST_F(WhyInOverview, ClickingACauseJumpsToItsStepAndTheWhyPanelKeepsItsExplanation) {
   const std::size_t crashed = session_.position();
   shell_.headline()->why()->click();
   ASSERT_TRUE(shell_.why()->isVisible());
@@ -72,7 +72,7 @@ TEST_F(WhyInOverview, LongAnswersWrapInsteadOfLeavingThePanel) {
   }
 }
 
-TEST_F(WhyInOverview, WhatIfPlaysTheSameMomentWithoutTheCrash) {
+TEST_F(WhyInOverview, TheWhatIfButtonReplaysWithoutTheCrashOnANewBranch) {
   shell_.headline()->why()->click();
   ASSERT_EQ(shell_.why()->what_if().size(), 1U);
 

@@ -57,7 +57,7 @@ bool shows_its_end(const QPlainTextEdit& log) {
   return log.viewport()->rect().contains(log.cursorRect(end).bottomLeft());
 }
 
-TEST_F(WindowTest, TheConsolesLastLineStaysWholeInEveryLayout) {
+TEST_F(WindowTest, TheConsolesLastLineStaysFullyVisibleInTheOverviewAndDebugger) {
   ASSERT_TRUE(session_->open_lab(testing::lab_path("01-first-watch")));
   while (session_->continue_lab()) {
     if (session_->lab().waits_for_answer()) session_->answer_lab(session_->lab().question->right);
@@ -70,7 +70,7 @@ TEST_F(WindowTest, TheConsolesLastLineStaysWholeInEveryLayout) {
   }
 }
 
-TEST_F(WindowTest, HasAFont) {
+TEST_F(WindowTest, TheThemeFontHasAGlyphForTheLetterA) {
   EXPECT_TRUE(QFontMetrics(Theme().font(Face::Normal)).inFont(u'A'));
 }
 
@@ -118,7 +118,7 @@ TEST_F(WindowTest, ADigitChoosesTheNumberedRowAndEnterPerformsIt) {
   EXPECT_EQ(session_->typed().back(), command);
 }
 
-TEST_F(WindowTest, TheConsoleTakesLinesAndLettersAreLettersThere) {
+TEST_F(WindowTest, TypingInTheConsoleTriggersNoShortcutsAndEnterRunsTheLine) {
   CommandLine* line = window_->shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"step 7"_s);
@@ -138,7 +138,7 @@ TEST_F(WindowTest, TabCompletesInTheConsole) {
   EXPECT_EQ(line->text(), u"partition "_s);
 }
 
-TEST_F(WindowTest, F4ShowsWhyAndTheSourceOpensAtTheGuard) {
+TEST_F(WindowTest, F4OpensTheWhyPanelWhichLinksToTheDecidingConditionsInTheCode) {
   session_->execute(u"until leader != none within 5s"_s);
   key(Qt::Key_F4);
   ASSERT_TRUE(window_->shell().why()->isVisible());
@@ -153,7 +153,7 @@ TEST_F(WindowTest, F4ShowsWhyAndTheSourceOpensAtTheGuard) {
   EXPECT_GT(window_->shell().inspector()->guards()->count(), 0);
 }
 
-TEST_F(WindowTest, TheTimelineIsDragged) {
+TEST_F(WindowTest, ClickingTheTimelineMovesToAnEarlierStepWithoutBranching) {
   session_->execute(u"step 100"_s);
   PicturePanel& timeline = *window_->shell().timeline()->landmarks();
   const QPoint at(timeline.viewport()->width() / 8, 40);
@@ -163,7 +163,7 @@ TEST_F(WindowTest, TheTimelineIsDragged) {
   EXPECT_EQ(session_->timeline().branches().size(), 1U);
 }
 
-TEST_F(WindowTest, SpaceRunsAndStops) {
+TEST_F(WindowTest, SpaceStartsAndStopsPlayback) {
   key(Qt::Key_Space);
   EXPECT_TRUE(window_->player().is_playing());
   EXPECT_TRUE(QTest::qWaitFor([&] { return session_->position() > 3; }, 20'000));
@@ -171,7 +171,7 @@ TEST_F(WindowTest, SpaceRunsAndStops) {
   EXPECT_FALSE(window_->player().is_playing());
 }
 
-TEST_F(WindowTest, EveryLayoutShowsAllItsPanelsAndMovesNoFixedPart) {
+TEST_F(WindowTest, EveryLayoutShowsItsPanelsAndKeepsTheToolbarTimelineAndConsoleInPlace) {
   WindowShell& shell = window_->shell();
   const auto places = [&] {
     std::vector<QRect> out;
@@ -195,7 +195,7 @@ TEST_F(WindowTest, EveryLayoutShowsAllItsPanelsAndMovesNoFixedPart) {
   }
 }
 
-TEST_F(WindowTest, ActingInThePastSaysSoAndCtrlZReturns) {
+TEST_F(WindowTest, ACommandAtAnEarlierStepStartsABranchAndCtrlZReturnsToTheOldOne) {
   session_->execute(u"step 9"_s);
   key(Qt::Key_F10, Qt::ControlModifier);
   session_->execute(u"crash n2"_s);
@@ -208,7 +208,7 @@ TEST_F(WindowTest, ActingInThePastSaysSoAndCtrlZReturns) {
   EXPECT_EQ(session_->timeline().branches().size(), 2U) << "nothing is discarded";
 }
 
-TEST_F(WindowTest, ACoarserStepIsSeveralPhasesAndIsEchoedAsThem) {
+TEST_F(WindowTest, ACoarseStepSpansSeveralPhasesAndStopsAtTheSamePlacesInBothDirections) {
   session_->execute(u"until leader != none within 5s"_s);
   session_->execute(u"put hello world1 &"_s);
   const std::size_t start = session_->position();
@@ -251,7 +251,7 @@ TEST_F(WindowTest, ABreakpointIsListedWithItsHits) {
   EXPECT_EQ(breakpoints[0].hits, 1U);
 }
 
-TEST_F(WindowTest, AnotherThemeWritesTheConsoleAgain) {
+TEST_F(WindowTest, ChangingTheThemeRecolorsTheConsoleAndKeepsItsText) {
   session_->execute(u"step 3"_s);
   const QString text = window_->shell().console()->log()->toPlainText();
   const auto color = [this] {
@@ -266,7 +266,7 @@ TEST_F(WindowTest, AnotherThemeWritesTheConsoleAgain) {
   window_->set_theme(Theme());
 }
 
-TEST_F(WindowTest, ALabHasAPicturePerPart) {
+TEST_F(WindowTest, RenderingALabWritesOnePngPerPart) {
   const QTemporaryDir folder;
   const RenderOrder order{.out = {},
                           .scenario = testing::lab_path("01-first-watch"),

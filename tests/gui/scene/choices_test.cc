@@ -82,7 +82,7 @@ struct Moment {
   std::vector<const char*> lines;
 };
 
-TEST(Choices, EachCommandOfEachThingWorksAtOnce) {
+TEST(Choices, EveryContextMenuCommandOfEveryItemRunsWithoutError) {
   const std::vector<Moment> moments{
       {"the beginning", {}},
       {"an election", {"until any m: m.role == candidate within 5s"}},
@@ -130,7 +130,7 @@ TEST(Choices, AMemberThatIsUpCanCrashAndOneThatIsDownCanStart) {
 }
 
 // A member that has just begun has yet to apply the entries that made the cluster.
-TEST(Choices, TimeCanRunOutFromTheBeginning) {
+TEST(Choices, AnElectionTimeoutCanBeFiredOnAMemberThatJustStarted) {
   Interpreter world;
   for (std::uint32_t no = 1; no <= 3; ++no) {
     const std::vector<Choice> rows =
@@ -142,7 +142,7 @@ TEST(Choices, TimeCanRunOutFromTheBeginning) {
   }
 }
 
-TEST(Choices, TimeThatRunsOutMakesACandidate) {
+TEST(Choices, TheElectionTimeoutActionIsOfferedToNonLeadersAndStartsACampaign) {
   Interpreter world = after({"settle"});
   for (std::uint32_t no = 1; no <= 3; ++no) {
     const std::vector<Choice> rows =
@@ -158,7 +158,7 @@ TEST(Choices, TimeThatRunsOutMakesACandidate) {
   }
 }
 
-TEST(Choices, ALaneOffersTheOtherCasesOfItsSelect) {
+TEST(Choices, AGoroutinesMenuOffersTheOtherCasesOfItsSelectStatement) {
   Interpreter world = after({"settle"});
   const Ref read{.kind = Ref::Kind::Lane, .member = 2, .text = "read"};
 
@@ -193,7 +193,7 @@ TEST(Choices, AMenuHasEightRowsAndTheRestBehindMore) {
   EXPECT_EQ(menu_rows(std::vector<Choice>(8)).size(), 8U);
 }
 
-TEST(Choices, WhatUsersTypedStaysText) {
+TEST(Choices, BracesInAUsersKeyOrValueDoNotLeakIntoMenuCommands) {
   const Interpreter world = after({"settle", "put {n} {m} &", "step 8"});
   for (const Ref& ref : messages_in(world.world())) {
     const Choices choices = choices_for(world.world(), ref);
@@ -201,7 +201,7 @@ TEST(Choices, WhatUsersTypedStaysText) {
   }
 }
 
-TEST(MessageLabel, IsReadAtAGlance) {
+TEST(MessageLabel, IsNeverEmptyAndNeverExceedsTheLengthLimit) {
   Interpreter world =
       after({"settle", "put a-very-long-key-indeed/with/parts a-very-long-value &"});
   std::set<std::string> said;

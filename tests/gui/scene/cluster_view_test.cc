@@ -68,7 +68,7 @@ TEST(ClusterView, RandomClustersAreLegibleAtAnySizeAndEveryItemHasActions) {
   }
 }
 
-TEST(ClusterView, NamesMembersEntriesClientsMessagesAndLinksInThatOrder) {
+TEST(ClusterView, AccessibleNamesListMembersEntriesClientsAndLinksInOrder) {
   ShownRun run;
   run.run("put hello world1\nsettle\nput hello world2 &");
   run.run("until leader.last > leader.commit within 1s\nstep 1");
@@ -97,7 +97,7 @@ TEST(ClusterView, AMessageInFlightCanBeDeliveredAtEverySize) {
   EXPECT_TRUE(shows(run.draw("cluster"), "|AppendEntries 5|"));
 }
 
-TEST(ClusterView, ALongQueueIsItsFirstMessageAndACountThatSelectsTheNext) {
+TEST(ClusterView, ALongQueueShowsItsFirstMessageAndACountThatSelectsTheNext) {
   ShownRun run;
   run.run("repeat 40 put k % --via n1 &");
   const Picture picture = run.draw("cluster");
@@ -151,13 +151,13 @@ TEST(ClusterView, ACrashedMemberShowsTheLogOnItsDisk) {
   EXPECT_FALSE(names(run.draw("cluster"), "entry 6 of n3"));
 }
 
-TEST(ClusterView, ARemovedMemberHasLeft) {
+TEST(ClusterView, ARemovedMemberIsNotDrawn) {
   ShownRun run;
   run.run(text("run 6s\nmember remove {:x} --via n3\nrun 3s", run.world().member(2).id().value()));
   EXPECT_TRUE(shapes_of(run.draw("cluster"), "n2 body").empty());
 }
 
-TEST(ClusterView, ALongLogShowsItsEndAndHidesTheCommitIndexFromAQuestion) {
+TEST(ClusterView, ALongLogShowsItsEndAndHidesTheCommitIndexDuringAQuizQuestion) {
   ShownRun run;
   run.run("repeat 94 put k %\nsettle");
   EXPECT_TRUE(names(run.draw("cluster"), "entry 98 of n1"));
@@ -181,7 +181,7 @@ TEST(ClusterView, ACutLinkHasScissorsAndAOneWayLinkAnArrowTheWayThatWorks) {
               1);
 }
 
-TEST(ClusterView, MarksLastingFaultsAndItsButtonsEndThem) {
+TEST(ClusterView, OngoingFaultsAreMarkedAndTheirButtonsClearThem) {
   ShownRun run;
   run.run("hold n2 apply\nlink n3->n1 loss 30\ndisk n1 slow 200ms\nclock n3 0");
   for (const Size room : {kThumbnail, Size(900, 600)}) {
@@ -201,7 +201,7 @@ TEST(ClusterView, MarksLastingFaultsAndItsButtonsEndThem) {
   EXPECT_TRUE(names(run.draw("cluster"), "no faults"));
 }
 
-TEST(ClusterView, AVoteIsACheckACrossOrADashedCircle) {
+TEST(ClusterView, GrantedRejectedAndPendingVotesAreDrawnDifferently) {
   ShownRun run;
   run.run("cluster 3 --seed 1\ncampaign n1\ncampaign n2\ncampaign n3");
   std::set<std::pair<bool, Color>> seen;
@@ -218,7 +218,7 @@ TEST(ClusterView, AVoteIsACheckACrossOrADashedCircle) {
                       {false, Color::Good}, {false, Color::Bad}, {true, Color::Muted}}));
 }
 
-TEST(ClusterView, TheActiveClientGetsACardAndALinkReachesAllOthers) {
+TEST(ClusterView, TheActiveClientGetsACardAndTheMoreClientsLinkPagesThroughTheRest) {
   ShownRun run;
   for (int no = 1; no <= 12; ++no) run.run(text("put k {0} --client c{0}", no));
   run.run("put k again --client c11");
@@ -236,14 +236,14 @@ TEST(ClusterView, TheActiveClientGetsACardAndALinkReachesAllOthers) {
   EXPECT_EQ(seen.size(), 12U);
 }
 
-TEST(ClusterView, AWatchSaysWhatItHasReceived) {
+TEST(ClusterView, AWatchingClientsCardListsTheRevisionsItReceived) {
   ShownRun run;
   run.run("put hello 1\nwatch hello --rev=1 --client c2 &\nput hello 2\nsettle");
   EXPECT_TRUE(names(run.draw("cluster"),
                     "c2, client of n1, watches hello, received 2, 3; awaits new events"));
 }
 
-TEST(ClusterView, NumbersTheCausesOfAnAnswer) {
+TEST(ClusterView, NumberedCauseMarkersOnTheSameMemberDoNotOverlap) {
   const ShownRun run;
   Scene scene = run.scene();
   scene.causes = {{server::member_address(2), 1}, {server::member_address(2), 2, true}};

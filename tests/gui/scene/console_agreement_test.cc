@@ -144,7 +144,7 @@ class ConsoleAgreement {
   std::map<std::string, int>& seen_;
 };
 
-TEST(ConsoleAgreement, PanelsShowWhatShowAndPrintAnswer) {
+TEST(ConsoleAgreement, PanelsAgreeWithTheOutputOfTheShowAndPrintCommands) {
   std::map<std::string, int> seen;
   for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     std::mt19937_64 random(seed);

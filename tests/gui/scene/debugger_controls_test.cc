@@ -100,7 +100,7 @@ TEST(DebuggerControls, AFilterLeavesExactlyWhatMatches) {
     EXPECT_TRUE(script::has(name, "/secrets/")) << name;
 }
 
-TEST(DebuggerControls, AFilterWithoutAMatchSaysSo) {
+TEST(DebuggerControls, AFilterWithoutAMatchShowsANoMatchesNotice) {
   for (const auto draw : {draw_raft_logs, draw_revisions, draw_watchers}) {
     OperatedView view(draw);
     view.apply("filter nowhere");
@@ -139,7 +139,7 @@ TEST(DebuggerControls, ScrollingLeftReachesTheFirstEntryAndFollowReturns) {
   EXPECT_EQ(logs.names("n1 index"), newest);
 }
 
-TEST(DebuggerControls, AFoldedSubtreeOpensAndLeadsBack) {
+TEST(DebuggerControls, ACollapsedIntervalSubtreeExpandsOnClickAndHomeRestoresTheView) {
   OperatedView tree(draw_interval_tree);
   const auto usual = tree.names("Range ");
   ASSERT_TRUE(tree.click("skipped")) << tree.picture().text_twin();
@@ -148,7 +148,7 @@ TEST(DebuggerControls, AFoldedSubtreeOpensAndLeadsBack) {
   EXPECT_EQ(tree.names("Range "), usual);
 }
 
-TEST(DebuggerControls, AGroupOpensAndCloses) {
+TEST(DebuggerControls, AWatcherGroupExpandsAndCollapses) {
   OperatedView watchers(draw_watchers);
   ASSERT_TRUE(watchers.click(" more"));
   EXPECT_TRUE(watchers.click("All groups"));
@@ -160,7 +160,7 @@ TEST(DebuggerControls, AWatcherOfAClientWithManyWatchesHasValueActions) {
   EXPECT_EQ(value_choices(workload_world(), watcher).size(), 3U);
 }
 
-TEST(KeyLabels, APathLosesItsDirectoriesBeforeItsName) {
+TEST(KeyLabels, ALongKeyIsElidedInItsDirectoriesAndKeepsItsLastSegment) {
   const double width = rough_measurer().width("0123456789", Face::MonoDense);
   EXPECT_TRUE(elide_middle("deployments/web-17", {rough_measurer(), Face::MonoDense, width})
                   .ends_with("/web-17"));

@@ -73,7 +73,7 @@ TEST_F(DebuggerHistory, TheTimelineDoesNotGrowWithTheRequests) {
   EXPECT_EQ(timeline_picture().shapes.size(), shapes);
 }
 
-TEST_F(DebuggerHistory, AFaultNamesTheStepAtWhichItBegan) {
+TEST_F(DebuggerHistory, AFaultsLabelShowsTheStepAtWhichTheFaultBegan) {
   run("watch a --via n1 --name w1\npause w1");
   const std::string paused = "stopped reading at step " + with_commas(timeline().position());
   run("settle\ncrash n2");
@@ -86,7 +86,7 @@ TEST_F(DebuggerHistory, AFaultNamesTheStepAtWhichItBegan) {
   EXPECT_TRUE(script::has(draw_watchers(scene()).text_twin(), paused));
 }
 
-TEST_F(DebuggerHistory, TheStoreViewFollowsEachApplyAndTheWatcherViewsStayWithTheWatchers) {
+TEST_F(DebuggerHistory, TheStoreViewFollowsTheApplyingMemberAndWatcherViewsStayOnTheWatchedOne) {
   run("watch a --via n2\nsettle");
   run("put a 1 &");
   int applies = 0;
@@ -103,7 +103,7 @@ TEST_F(DebuggerHistory, TheStoreViewFollowsEachApplyAndTheWatcherViewsStayWithTh
   EXPECT_EQ(applies, 3);
 }
 
-TEST_F(DebuggerHistory, APinnedMemberStaysAndASelectedEntryLeavesTheWatchersInSight) {
+TEST_F(DebuggerHistory, PinningAMemberFixesBothViewsButSelectingAnEntryMovesOnlyTheStoreView) {
   run("watch a --via n2\nsettle");
   run("crash n3");
   EXPECT_EQ(member_for(MemberTopic::Store), 3U);
@@ -148,7 +148,7 @@ TEST_F(DebuggerHistory, ACompactedVersionIsNotCalledDeleted) {
   EXPECT_TRUE(script::has(draw_revisions(shown).text_twin(), "cat: deleted as of revision 5"));
 }
 
-TEST_F(DebuggerHistory, AWatcherThatCaughtUpNamesItsEarlierGroupAndItsEventsInOrder) {
+TEST_F(DebuggerHistory, AWatcherThatCaughtUpShowsItsEarlierGroupAndItsEventsInOrder) {
   run("watch k --via n1 --name slow --window=1000\npause slow\nrepeat 200 put k %\nrun 10ms");
   const sim::World before = world();
   run("resume slow\nuntil slow.pool == unsynced within 5s\nuntil slow.events == 200 within 5s");
@@ -181,7 +181,7 @@ std::string words_in(const Picture& picture) {
   return written;
 }
 
-TEST_F(DebuggerHistory, AWatchersStatusNamesTheLastThingThatHappenedToIt) {
+TEST_F(DebuggerHistory, AWatchersStatusShowsThatItsClientReceivedTheLatestEvent) {
   run("put k 1\nsettle");
   const auto after = [&](std::string_view lines) {
     const sim::World before = world();
@@ -194,14 +194,14 @@ TEST_F(DebuggerHistory, AWatchersStatusNamesTheLastThingThatHappenedToIt) {
   EXPECT_TRUE(script::has(after("put k 2\nsettle"), "client received event|"));
 }
 
-TEST_F(DebuggerHistory, ADifferentEntryAtTheSameIndexIsNotCalledRefused) {
+TEST_F(DebuggerHistory, WithTheCommitQuorumRuleOffADivergentEntryIsLabeledConflictingNotRefused) {
   run("rule commit_quorum off\npartition n3\nput x new --endpoints=n3\nrun 4s");
   const std::string logs = draw_raft_logs(scene({900, 400})).text_twin();
   EXPECT_TRUE(script::has(logs, "conflicts with the leader's log")) << logs;
   EXPECT_FALSE(script::has(logs, "refused")) << logs;
 }
 
-TEST_F(DebuggerHistory, TheLogsUseThePapersNamesAndLabelTheCommitIndexOfACrashedMember) {
+TEST_F(DebuggerHistory, TheLogViewUsesRaftPaperNamesAndLabelsACrashedMembersStoredCommitIndex) {
   run("put a 1\nsettle\ncrash n1");
   const std::string written = words_in(draw_raft_logs(scene({900, 400})));
   for (const char* words :
@@ -218,7 +218,7 @@ TEST_F(DebuggerHistory, TheLogsNameEveryMemberThatAppliedAnEntry) {
   EXPECT_TRUE(script::has(written, "|just applied on n1, n2, n3; ")) << written;
 }
 
-TEST_F(DebuggerHistory, ACrashOrARestartTouchesNoEntry) {
+TEST_F(DebuggerHistory, ACrashOrARestartHighlightsNoLogEntry) {
   run("put a 1\nsettle");
   for (const char* line : {"crash n2", "restart n2"}) {
     const sim::World before = world();
@@ -288,7 +288,7 @@ TEST_F(DebuggerHistory, TheCursorShowsTheCheckMarkThatItCovers) {
   EXPECT_FALSE(cursor_has_check());
 }
 
-TEST_F(DebuggerHistory, AVictimCannotBeMadeAVictimAgain) {
+TEST_F(DebuggerHistory, TheMenuDoesNotOfferMakeItAVictimForAVictimWatcher) {
   const auto is_offered = [&] {
     const Ref watcher{.kind = Ref::Kind::Watcher, .member = 1, .text = "s1/0"};
     return std::ranges::count(choices_for(world(), watcher).rows, "Make it a victim",
@@ -327,7 +327,7 @@ TEST_F(DebuggerHistory, AWatchThatCatchesUpShowsItsSendQueueAndIsNotAWorkload) {
   EXPECT_TRUE(script::has(timeline_picture().text_twin(), "clients receive watch events"));
 }
 
-TEST_F(DebuggerHistory, AQuestionAboutCommitIndexHidesItsAnswer) {
+TEST_F(DebuggerHistory, TheLogViewHidesCommitAndApplyStateDuringAQuizOnTheCommitIndex) {
   const sim::World before = world();
   run("put a 1\nsettle");
   const Picture picture =
@@ -367,7 +367,7 @@ TEST_F(DebuggerHistory, ARecordThatSurvivesACompactionIsNotDrawnAsNew) {
   EXPECT_FALSE(script::has(records, std::string("put 2") + kTouchedSuffix)) << records;
 }
 
-TEST_F(DebuggerHistory, TheFirstStartIsNotARestart) {
+TEST_F(DebuggerHistory, TheInspectorDoesNotCountAMembersFirstStartAsARestart) {
   const auto restarts = [&] {
     const InspectorNode member = inspect(world(), {.kind = Ref::Kind::Member, .member = 2});
     return std::ranges::find(member.children, "restarts", &InspectorNode::name)->value;

@@ -113,7 +113,7 @@ void check_cluster(int members, std::uint64_t count, int shape) {
   }
 }
 
-TEST(Shells, ShowTheTouchedItemAtEverySizeAndKeyShape) {
+TEST(Shells, DebuggerViewsShowTheTouchedItemForEveryClusterSizeAndKeyShape) {
   for (int shape = 0; shape < kKeyShapes; ++shape) {
     for (const int members : {3, 5, 9}) check_cluster(members, 12, shape);
     check_cluster(shape % 2 == 0 ? 5 : 9, 200, shape);
@@ -160,7 +160,7 @@ TEST(Shells, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
   EXPECT_EQ(std::ranges::count(untouched.shapes, kTouchedTint, &Shape::fill), 0);
 }
 
-TEST(Shells, TheLostDeleteIsARecordThatTheIndexLacks) {
+TEST(Shells, WithTheLostDeleteBugOnTheRevisionsViewShowsATombstoneMissingFromTheIndex) {
   Stepping stepping;
   stepping.run(
       "cluster 1 --bug mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5\n"
@@ -177,7 +177,7 @@ TEST(Shells, TheLostDeleteIsARecordThatTheIndexLacks) {
   EXPECT_TRUE(says(revisions(), "k1 at revision 7, deleted; acknowledged"));
 }
 
-TEST(Shells, TheAuthRevisionBugIsAnEntryThatOneMemberRefused) {
+TEST(Shells, WithTheAuthRevisionBugOnTheViewsShowARefusedEntryAndADivergedMember) {
   Stepping stepping;
   stepping.run(
       "cluster 3 --as v3.4.3 --bug auth_ops_skip_ci_save --seed 2\n"

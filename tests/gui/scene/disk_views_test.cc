@@ -46,7 +46,7 @@ World with_unsynced_log() {
   return world;
 }
 
-TEST(DiskView, ShowsEveryRecordOfTheLogAndThatItStays) {
+TEST(DiskView, ShowsAWalRecordWithItsCrcAndMarksItDurable) {
   const World world = settled_with({{"hello", "world1"}});
   const Picture picture = draw_disk(tall_scene_of(world, world));
   EXPECT_TRUE(names(picture, "member/wal/0000000000000000-0000000000000000.wal"));
@@ -71,7 +71,7 @@ TEST(DiskView, ARecordThatIsNotSyncedMayBeLostAndACrashCanTearIt) {
   EXPECT_TRUE(names(draw_disk(tall_scene_of(crashed, world)), ".wal"));
 }
 
-TEST(DiskView, EachChoiceAtACrashIsAnActionTheWorldTakes) {
+TEST(DiskView, EveryOfferedCrashOutcomeCanBePerformedAndLeavesNothingUnsynced) {
   const World world = with_unsynced_log();
   int choices = 0;
   for (const Item& item : draw_disk(tall_scene_of(world, world)).items) {
@@ -86,7 +86,7 @@ TEST(DiskView, EachChoiceAtACrashIsAnActionTheWorldTakes) {
   EXPECT_GE(choices, 3);
 }
 
-TEST(DiskView, SaysWhereALogIsTornOrDamaged) {
+TEST(DiskView, AFlippedBitMarksTheWalDamagedAfterItsLastIntactRecord) {
   World world = settled_with({{"a", "1"}, {"b", "2"}});
   const auto segments = read_segments(world.member(1).disk());
   ASSERT_EQ(segments.size(), 1U);
@@ -199,7 +199,7 @@ TEST(PagesView, ShowsBucketsTheirTreesAndEveryPage) {
   }
 }
 
-TEST(PagesView, SaysHowManyRowsAndPagesThereWereBefore) {
+TEST(PagesView, ShowsABucketsRowCountBeforeAndAfterACompaction) {
   World world = elected();
   for (int i = 0; i < 90; ++i) EXPECT_TRUE(world.perform(put("key", std::string(300, 'v'))));
   const auto committed = [](const World& w) {
@@ -217,7 +217,7 @@ TEST(PagesView, SaysHowManyRowsAndPagesThereWereBefore) {
       << draw_pages(tall_scene_of(world, before)).text_twin();
 }
 
-TEST(PagesView, BucketsWithoutARowShareALine) {
+TEST(PagesView, EmptyBucketsAreListedOnOneLine) {
   const World world = with_a_tree();
   const PageFileRows rows = read_pages(*world.member(1).disk().find_file(server::kDbPath));
   EXPECT_EQ(rows.tree.back().kind, TreeRow::Kind::Empty);
@@ -227,7 +227,7 @@ TEST(PagesView, BucketsWithoutARowShareALine) {
                     "empty: alarm, auth, authRoles, authUsers, lease"));
 }
 
-TEST(PagesView, TheOpenBatchIsNotInTheFileYet) {
+TEST(PagesView, WritesInTheUncommittedBackendBatchAreShownAsPending) {
   World world = with_a_tree();
   ASSERT_TRUE(world.perform(put("fresh", "value")));
   const auto applied = [](const World& w) { return w.member(1).running().backend.pending() > 0; };
@@ -235,7 +235,7 @@ TEST(PagesView, TheOpenBatchIsNotInTheFileYet) {
   EXPECT_TRUE(names(draw_pages(tall_scene_of(world, world)), "+ key 62_0 fresh = value"));
 }
 
-TEST(PagesView, PagesOfACommitAreFreeUntilTheMetaPageLeadsToThem) {
+TEST(PagesView, NewlyWrittenPagesAreShownAsUnreferencedUntilAMetaPagePointsToThem) {
   World world = with_a_tree();
   ASSERT_TRUE(world.perform(put("fresh", "value")));
   const auto writing = [](const World& w) {

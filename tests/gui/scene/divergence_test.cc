@@ -25,7 +25,7 @@ std::vector<std::string> words_of(const diagnose::LogComparison& logs) {
   return out;
 }
 
-TEST(DivergencePicture, SaysOfTheFirstEntryThatDiffersWhatItAsksFor) {
+TEST(DivergencePicture, ShowsEachMembersRequestAtTheFirstEntryWhereTheLogsDiverge) {
   const auto words = words_of({.parting = Index(3),
                                .members = {log_in("/var/lib/infra1", "puts \"a\""),
                                            log_in("/var/lib/infra2", "puts \"b\"")}});
@@ -35,7 +35,7 @@ TEST(DivergencePicture, SaysOfTheFirstEntryThatDiffersWhatItAsksFor) {
   }
 }
 
-TEST(DivergencePicture, NamesAsMuchOfEachPathAsTellsThemApart) {
+TEST(DivergencePicture, LabelsEachDataDirectoryWithItsShortestDistinctPathSuffix) {
   const auto apart =
       words_of({.parting = Index(3),
                 .members = {log_in("/var/lib/infra1", "x"), log_in("/var/lib/infra2", "y")}});

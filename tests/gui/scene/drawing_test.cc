@@ -39,7 +39,7 @@ bool writes(const Picture& picture, std::string_view words) {
   });
 }
 
-TEST(Drawing, TheClusterHasEveryMemberAsAThingToPointAt) {
+TEST(Drawing, EveryMemberInTheClusterViewIsLabeledAndClickable) {
   const Picture stage = draw_cluster(scene_of(played().world()));
 
   for (const char* name : {"n1", "n2", "n3"}) EXPECT_TRUE(writes(stage, name)) << name;
@@ -52,7 +52,7 @@ TEST(Drawing, TheClusterHasEveryMemberAsAThingToPointAt) {
   }
 }
 
-TEST(Drawing, WhatUsersTypedStaysText) {
+TEST(Drawing, HtmlTypedByAUserIsDrawnAsLiteralText) {
   EXPECT_TRUE(writes(draw_cluster(scene_of(played().world())), "<b>bold</b>"));
 }
 
@@ -66,7 +66,7 @@ TEST(Drawing, EveryViewFillsItsPanelAndHasATextForm) {
   }
 }
 
-TEST(Drawing, VotesSayWhomTheyAreForAndWhatTheyComeTo) {
+TEST(Drawing, TheVoteTallyShowsTheCandidateTheCountAndTheOutcome) {
   using Mark = Vote::Mark;
   Ballot ballot{.candidate = 2,
                 .votes = {{.member = 1, .mark = Mark::No},

@@ -66,7 +66,7 @@ TEST_F(Forms, EveryFormRunsWithItsDefaults) {
   }
 }
 
-TEST_F(Forms, TypedTextStaysText) {
+TEST_F(Forms, ShellAndFlagCharactersInAFieldAreTakenLiterally) {
   for (const char* typed :
        {"a b",  "--prefix", "-1",   "#x",      "&",    "x &", "a;crash n1", "\"",
         "it's", "\\",       "a\nb", "$HOME",   "`id`", "|",   "a|b",        ">",
@@ -114,7 +114,7 @@ TEST_F(Forms, PartitionsIntoGroupsOrOneWay) {
             CommandLines{"partition --one-way n1 n3 | n2"});
 }
 
-TEST_F(Forms, EveryEntryOfTheRequestMenuIsAFormThatChoosesItsMemberAndUser) {
+TEST_F(Forms, EveryRequestFormPassesTheChosenMemberAndUserAsFlags) {
   submit("auth");
   for (const RequestMenuEntry& entry : request_menu()) {
     if (entry.form == "workload") continue;
@@ -125,7 +125,7 @@ TEST_F(Forms, EveryEntryOfTheRequestMenuIsAFormThatChoosesItsMemberAndUser) {
   }
 }
 
-TEST_F(Forms, OneSubmissionGivesANewUserAccessAndRepeatsNothing) {
+TEST_F(Forms, TheAuthFormGrantsANewUserAccessAndSkipsStepsAlreadyDone) {
   const FormValues grant{
       {"operation", "grant"}, {"user", "b o b"}, {"key", "/a/"}, {"prefix", "1"}};
   EXPECT_EQ(submit("auth", grant).find("Error"), std::string::npos);
@@ -172,7 +172,7 @@ TEST_F(Forms, MembersAreAddedPromotedMadeLeaderAndRemovedByName) {
 }
 
 // The batch limit can be chosen only for the first compaction of a run.
-TEST_F(Forms, CompactOffersOnlyCrashPointsThatItReaches) {
+TEST_F(Forms, TheCompactFormOffersOnlyReachableCrashPoints) {
   for (const int puts : {0, 1, 3}) {
     for (const bool has_compacted : {false, true}) {
       const auto set_up = [&] {
@@ -198,7 +198,7 @@ TEST_F(Forms, CompactOffersOnlyCrashPointsThatItReaches) {
   }
 }
 
-TEST_F(Forms, CompactSaysWhyACrashPointIsNotReached) {
+TEST_F(Forms, TheCompactFormAndCommandExplainWhyACrashPointIsUnreachable) {
   submit("cluster", {{"size", "1"}});
   submit("put");
   EXPECT_TRUE(error("compact", {{"batch", "5"}, {"point", "compactAfterCommitBatch"}})
@@ -212,7 +212,7 @@ TEST_F(Forms, CompactSaysWhyACrashPointIsNotReached) {
 }
 
 // etcd #19179.
-TEST_F(Forms, ReproduceTheLostDelete) {
+TEST_F(Forms, AWatchMissesTheDeleteOnlyWithTheLostDeleteBugOn) {
   for (const std::string bugs : {"mvcc_restore_ignores_lone_tombstone", ""}) {
     submit("cluster", {{"size", "1"}, {"bugs", bugs}});
     submit("put");
@@ -228,7 +228,7 @@ TEST_F(Forms, ReproduceTheLostDelete) {
 }
 
 // etcd #11651.
-TEST_F(Forms, ReproduceTheAuthRevisionBug) {
+TEST_F(Forms, ARestartedMembersRevisionLagsOnlyWithTheAuthRevisionBugOn) {
   for (const std::string bugs : {"auth_ops_skip_ci_save", ""}) {
     submit("cluster", {{"release", "v3.4"}, {"bugs", bugs}});
     submit("auth");

@@ -31,13 +31,13 @@ TEST(InvariantStatus, ARaftInvariantViolatedAtAnEarlierStepIsNotShownAsHolding) 
   EXPECT_EQ(light->since, 391U);
 }
 
-TEST(InvariantStatus, AUsersInvariantThatHoldsAgainIsNotShownAsHolding) {
+TEST(InvariantStatus, AUserInvariantThatWasViolatedAndHoldsAgainIsShownAsHealed) {
   const auto lights = invariants_after(
       {"until leader != none", "always alive: n2.status == up", "crash n2", "restart n2"});
   EXPECT_EQ(lights.back().state, CheckLight::State::Healed);
 }
 
-TEST(InvariantStatus, EveryUncheckedInvariantSaysWhyAndHowToCheckIt) {
+TEST(InvariantStatus, EveryUncheckedInvariantHasAnExplanationAndACommandToCheckIt) {
   for (const char* last : {"put a 1 &", "step 4000"}) {
     int unchecked = 0;
     for (const CheckLight& light : invariants_after({"until leader != none", last})) {

@@ -24,7 +24,7 @@ Picture with_box(const std::string& part, const Rect& at, Color fill,
   return out;
 }
 
-TEST(Motion, APartMovesFromWhereItWasToWhereItIs) {
+TEST(Motion, AShapeIsInterpolatedFromItsOldBoundsToItsNewOnes) {
   const Picture before = with_box("a", Rect(0, 0, 10, 10), Color::Good);
   const Picture now = with_box("a", Rect(100, 0, 30, 10), Color::Good);
   EXPECT_TRUE(differs(before, now));
@@ -34,7 +34,7 @@ TEST(Motion, APartMovesFromWhereItWasToWhereItIs) {
   EXPECT_EQ(between(before, now, 1).shapes, now.shapes);
 }
 
-TEST(Motion, WhatIsNewComesFromSomewhereAndWhatIsGoneGoesThere) {
+TEST(Motion, ANewShapeMovesInFromItsOriginAndARemovedOneMovesOutToItsDestination) {
   const Picture nothing{.size = Size(400, 100)};
   const Picture sent = with_box("m", Rect(100, 40, 20, 20), Color::Card, Point(10, 50));
   EXPECT_EQ(between(nothing, sent, 0).shapes.front().at.centre(), Point(10, 50));
@@ -47,7 +47,7 @@ TEST(Motion, WhatIsNewComesFromSomewhereAndWhatIsGoneGoesThere) {
   EXPECT_TRUE(between(sent, taken, 1).shapes.empty());
 }
 
-TEST(Motion, ForWhoWantsNoneWhatHasChangedIsRinged) {
+TEST(Motion, WithReducedMotionAChangedShapeGetsARingInstead) {
   const Picture before = with_box("a", Rect(0, 0, 10, 10), Color::Good);
   const Picture now = with_box("a", Rect(0, 0, 10, 10), Color::Bad);
   EXPECT_EQ(ringed(before, now).shapes.size(), 2U);
@@ -101,7 +101,7 @@ TEST(Motion, ACrashedMemberEmptiesFromTheTop) {
   }));
 }
 
-TEST(Motion, AMessageLeavesWhoSendsIt) {
+TEST(Motion, ASentMessageAnimatesFromItsSender) {
   const World before = elected();
   World now = before;
   ASSERT_TRUE(now.perform(put("a", "1", 1, 1)));
@@ -114,7 +114,7 @@ TEST(Motion, AMessageLeavesWhoSendsIt) {
   EXPECT_EQ(listed->elsewhere, card->at.centre());
 }
 
-TEST(Motion, AMessageTravelsToWhoTakesIt) {
+TEST(Motion, ADeliveredMessageAnimatesToItsReceiver) {
   World before = elected();
   ASSERT_TRUE(before.perform(put("a", "1", 1, 1)));
   const auto action = before.next();
@@ -142,7 +142,7 @@ bool brings_vote(const World& world) {
   return message != nullptr && message->type == raftpb::MessageType::VoteResp;
 }
 
-TEST(Motion, AVoteLandsInItsCircle) {
+TEST(Motion, AVoteResponseAnimatesToItsMarkerOnTheCandidate) {
   const auto [before, now] = step_that(
       World(sim::WorldConfig{}), [](const World& a, const World& /*b*/) { return brings_vote(a); });
   const Picture picture = stage_of(now, before);
@@ -164,7 +164,7 @@ World with_a_put() {
   return world;
 }
 
-TEST(Motion, ACellTurnsFromDashedToSolid) {
+TEST(Motion, ALogEntryTurnsFromDashedToSolidWhenItReachesDisk) {
   const auto on_disk = [](const World& world) {
     const LogEnd log = shown_members(world)[leader_of(world) - 1].log;
     return log.last == 5 && log.cells.back().on_disk;
@@ -186,7 +186,7 @@ TEST(Motion, ACellTurnsFromDashedToSolid) {
   EXPECT_FALSE(dashed(to));
 }
 
-TEST(Motion, TheGreenLineGrows) {
+TEST(Motion, TheCommitLineGrowsGraduallyWhenTheCommitIndexAdvances) {
   const auto committed = [](const World& world) { return shown_members(world)[0].log.committed; };
   const auto [before, now] = step_that(with_a_put(), [&](const World& a, const World& b) {
     return committed(a) == 4 && committed(b) == 5;
@@ -203,7 +203,7 @@ TEST(Motion, TheGreenLineGrows) {
   }));
 }
 
-TEST(Motion, AWatcherWalksToAnotherGroup) {
+TEST(Motion, AWatcherThatCatchesUpMovesFromTheUnsyncedGroupToTheSyncedOne) {
   World world = with_a_put();
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
   ASSERT_TRUE(world.perform(sim::testing::watch("hello", 1, "w1", 2, 1)));

@@ -30,7 +30,7 @@ TEST(PanelViews, AreLegibleFromTheSmallestPanelToAFullScreen) {
   }
 }
 
-TEST(PanelViews, OldNamesOpenTheViewThatCoversThem) {
+TEST(PanelViews, FormerViewNamesResolveToTheirReplacements) {
   for (const auto& [old_name, name] : {std::pair("stage", "cluster"),
                                        {"traffic", "messages"},
                                        {"members", "metrics"},
@@ -70,7 +70,7 @@ TEST(PanelViews, ACrashedMemberShowsEveryKeyInItsFile) {
   EXPECT_TRUE(names(run.draw("revisions", {580, 305}), "old at revision 2, put 1"));
 }
 
-TEST(PanelViews, ARecordShowsItsValueAndNoVersionThatLooksLikeOne) {
+TEST(PanelViews, ARecordShowsItsValueAndSpellsOutItsVersion) {
   ShownRun run;
   run.run("put k v2\nsettle");
   EXPECT_TRUE(shows(run.draw("revisions"), "|= v2|"));
@@ -86,7 +86,7 @@ TEST(PanelViews, WatchersThatACompactionCanceledAreCountedNowhere) {
   EXPECT_EQ(run.draw("watchers").subtitle, "0 watchers");
 }
 
-TEST(PanelViews, AllWatchersAreReachedAndOnlyThoseOnScreenAreDrawn) {
+TEST(PanelViews, ScrollingReachesTheLastWatcherAndOffScreenOnesAreNotDrawn) {
   ShownRun run;
   run.run("repeat 100 watch k% --via n1 &\nsettle");
   run.run("step");
@@ -128,7 +128,7 @@ TEST(TimelineGroups, NoFaultIsHiddenHoweverCrowdedTheLineIs) {
   }
 }
 
-TEST(TimelineGroups, ABranchStaysInsideALowStrip) {
+TEST(TimelineGroups, ABranchedTimelineStaysLegibleAtASmallHeight) {
   ShownRun run;
   run.run("put a 1\nback 5\nput b 2");
   expect_legible(timeline_of(run), {1250, 64});
@@ -156,7 +156,7 @@ TEST(MessagesView, MarksTheCausesAndEffectsOfTheStepAtTheCursor) {
   EXPECT_TRUE(shows(picture, "|committed 5|"));
 }
 
-TEST(MessagesView, ReachesBackOverIdleTimeAndFollowsABranchSwitch) {
+TEST(MessagesView, ShowsMessagesFromBeforeAnIdlePeriodAndOnlyThoseOfTheCurrentBranch) {
   ShownRun run;
   const std::size_t fork = run.timeline().position();
   run.run("put first 1\nrun 20s");
@@ -176,7 +176,7 @@ TEST(MessagesView, ShowsFaultsAndMessagesInFlightOrLost) {
   EXPECT_TRUE(names(run.draw("messages"), "put a 1), lost at step"));
 }
 
-TEST(CompareView, LeadsWithTheCrashThatOnlyOneBranchHas) {
+TEST(CompareView, ShowsTheCrashThatOnlyOneBranchHasAndOmitsSharedSteps) {
   ShownRun run;
   run.run("repeat 8 put k %\nsettle");
   const std::size_t fork = run.timeline().position();
@@ -202,7 +202,7 @@ TEST(CompareView, ShowsDifferingRecordsFollowsNewStepsAndOffersEveryBranch) {
   EXPECT_EQ(item_named(run.draw("compare"), "Switch to")->command, "switch main");
 }
 
-TEST(MetricsView, MarksWhatDiffersAndWhereItRaisedAnAlert) {
+TEST(MetricsView, MarksMetricsThatDifferBetweenMembersAndShowsTheAlert) {
   ShownRun run;
   EXPECT_FALSE(names(run.draw("metrics"), "\u2260"));
   run.run("hold n2 apply\nrepeat 6 put key% v\nrun 2s");

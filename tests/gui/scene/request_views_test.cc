@@ -87,7 +87,7 @@ class RequestPanels : public testing::Test {
   ViewState view_;
 };
 
-TEST_F(RequestPanels, EachSaysWhatWouldBeThereWhileItIsEmpty) {
+TEST_F(RequestPanels, AnEmptyPanelShowsAHintOrTheReasonItIsEmpty) {
   for (const DrawPanel panel : kRequestPanels) EXPECT_THAT(said(panel), HasSubstr("Request"));
   expect_every_panel_fits();
   act("crash n1\ncrash n2\ncrash n3");
@@ -96,14 +96,14 @@ TEST_F(RequestPanels, EachSaysWhatWouldBeThereWhileItIsEmpty) {
   expect_every_panel_fits();
 }
 
-TEST_F(RequestPanels, EachShowsItsProgressUntilTheIndexReachesTheCursor) {
+TEST_F(RequestPanels, EachPanelShowsProgressWhileStepsAreStillBeingIndexed) {
   facts_.follow(run_.interpreter.timeline(), 10);
   for (const DrawPanel panel : kRequestPanels) {
     EXPECT_THAT(panel(facts_, scene()).text_twin(), HasSubstr("Step 10 of"));
   }
 }
 
-TEST_F(RequestPanels, EventsListsCallsWatchesAndFaultsWithTheirResults) {
+TEST_F(RequestPanels, TheEventsPanelListsCallsWatchesAndFaultsWithTheirResults) {
   act("put hello world1\nwatch hello --name=w1\ncrash n2\nget hello --rev=9\nput hello world2 &");
   const std::string events = said(draw_events);
   EXPECT_THAT(events, HasSubstr("r1 by c1: put hello world1; revision 2 after"));
@@ -127,7 +127,7 @@ TEST_F(RequestPanels, NoPanelShowsAPasswordOrItsHash) {
   }
 }
 
-TEST_F(RequestPanels, AnEventIsFilteredOpenedAndLeadsToItsStep) {
+TEST_F(RequestPanels, AnEventCanBeFilteredExpandedAndFollowedToItsStep) {
   act("put hello world1");
   view_.filter = "key";
   EXPECT_THAT(said(draw_events), HasSubstr("The filter is incomplete"));
@@ -162,7 +162,7 @@ TEST_F(RequestPanels, ARequestLinksToItsEntryAndRevisionAndBack) {
   EXPECT_THAT(said(draw_request_trace), HasSubstr("put b 2: revision 3"));
 }
 
-TEST_F(RequestPanels, ABarGoesToItsStepAndTheTraceLeadsBackToTheEnd) {
+TEST_F(RequestPanels, ATraceBarJumpsToItsStepAndALinkJumpsBackToTheResponse) {
   act("put a 1");
   const std::uint64_t end = run_.interpreter.world().steps();
   act(item_with(draw(draw_request_trace), "Go to step").command);
@@ -183,7 +183,7 @@ TEST_F(RequestPanels, EveryStepOfARequestFitsEveryPanel) {
   EXPECT_THAT(said(draw_transaction), HasSubstr("then put d 2: denied"));
 }
 
-TEST_F(RequestPanels, AuthShowsRolesMergedRangesAndTheLookupThatDenied) {
+TEST_F(RequestPanels, TheAuthPanelShowsRolesMergedRangesAndTheCheckThatDeniedARequest) {
   act(kUsers);
   std::string auth = said(draw_auth);
   EXPECT_THAT(auth, HasSubstr("role app: read c to e"));
@@ -197,7 +197,7 @@ TEST_F(RequestPanels, AuthShowsRolesMergedRangesAndTheLookupThatDenied) {
   EXPECT_THAT(auth, ContainsRegex("auth revision: 10 on n1, n2, n3; 10 in request"));
 }
 
-TEST_F(RequestPanels, AnyUserAndKeyCanBeTriedWithoutARequest) {
+TEST_F(RequestPanels, TheAuthPanelChecksAnyUsersAccessToAKeyWithoutARequest) {
   act(kUsers);
   view_.lookup = "d";
   EXPECT_THAT(said(draw_auth), HasSubstr("May alice access d? read: yes write: no"));
@@ -210,7 +210,7 @@ TEST_F(RequestPanels, AnyUserAndKeyCanBeTriedWithoutARequest) {
   EXPECT_THAT(said(draw_auth), HasSubstr("No user or role matches"));
 }
 
-TEST_F(RequestPanels, TheDecidingRoleAndRangeAreVisibleAmongMany) {
+TEST_F(RequestPanels, TheRoleAndRangeThatGrantedAccessAreVisibleAmongManyRoles) {
   act(kUsers);
   for (int role = 10; role < 30; ++role) {
     act(

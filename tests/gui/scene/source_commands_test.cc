@@ -67,7 +67,7 @@ TEST(EmbeddedSources, EachTracedLineCanBeNamedInABreakpoint) {
   }
 }
 
-TEST(EmbeddedSources, EveryLineThatARunRecordsIsASiteInAFunction) {
+TEST(EmbeddedSources, EveryTracedLineOfARunIsAKnownTracePointInsideAFunction) {
   Stepping console = elected();
   console.run(
       "watch a --prefix &\nput a 1\nget a\nlease grant 2\nuser add root:pw\ncrash n2\ndel a\n"
@@ -113,7 +113,7 @@ TEST(LineBreakpoint, StopsWhereTheLeaderCommitsLiveReplayedAndInReverse) {
   EXPECT_EQ(line_stops(console, "continue within 1s"), live);
 }
 
-TEST(LineBreakpoint, ChangesNoWorld) {
+TEST(LineBreakpoint, DoesNotChangeTheSimulatedState) {
   Stepping plain = elected();
   Stepping traced = elected();
   traced.run("break " + commit_rule_line() + " false\nsource");
@@ -136,7 +136,7 @@ TEST(LineBreakpoint, OnOneMemberIgnoresTheOthersAndReplacesTheOneOnItsLine) {
   }
 }
 
-TEST(LineBreakpoint, SaysWhatIsWrongWithALine) {
+TEST(LineBreakpoint, AnInvalidFileLineOrMemberIsRejectedWithASpecificError) {
   Stepping console;
   EXPECT_TRUE(has(console.error("break comit.cc:19"), "the nearest name is commit.cc"));
   EXPECT_TRUE(
@@ -154,7 +154,7 @@ TEST(LineBreakpoint, SaysWhatIsWrongWithALine) {
   EXPECT_TRUE(console.interpreter.breakpoints().empty());
 }
 
-TEST(Executions, AreCountedOnTheWholeBranchAndVisitedInBothDirections) {
+TEST(Executions, OfASourceLineAreCountedOverTheBranchAndVisitedInBothDirections) {
   Stepping console = elected();
   const std::string line = commit_rule_line();
   console.run("put a 1\nput a 2\nsettle\njump 0");
@@ -175,7 +175,7 @@ TEST(Executions, AreCountedOnTheWholeBranchAndVisitedInBothDirections) {
       has(console.notes("previous-execution " + line + " false"), "no recorded step before"));
 }
 
-TEST(Executions, FollowASwitchToAShorterBranch) {
+TEST(Executions, AreRecountedAfterASwitchToAShorterBranch) {
   Stepping console = elected();
   const SourceSite site = *find_site(commit_rule_line());
   const std::size_t fork = console.interpreter.timeline().position();
@@ -189,7 +189,7 @@ TEST(Executions, FollowASwitchToAShorterBranch) {
   EXPECT_EQ(counts.of(site).count, 2U);
 }
 
-TEST(Counterexample, EachRuleHasAStoryThatEndsInItsViolation) {
+TEST(Counterexample, WithEachSafetyRuleOffItsCounterexampleEndsByViolatingItsInvariant) {
   for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
     SCOPED_TRACE(row.name);
     const auto run = run_counterexample(row.rule, rule_catalog::RuleState::Off);
@@ -202,7 +202,7 @@ TEST(Counterexample, EachRuleHasAStoryThatEndsInItsViolation) {
   }
 }
 
-TEST(Counterexample, KeepsLineBreakpointsAndIsSafeWithTheRuleOn) {
+TEST(Counterexample, KeepsLineBreakpointsAndViolatesAnInvariantOnlyWithTheRuleOff) {
   Stepping console;
   console.run("break " + commit_rule_line() + " false\nbreak key a");
   EXPECT_TRUE(
@@ -217,7 +217,7 @@ TEST(Counterexample, KeepsLineBreakpointsAndIsSafeWithTheRuleOn) {
   EXPECT_TRUE(has(console.error("counterexample commit_own"), "commit_own"));
 }
 
-TEST(Counterexample, TheFuzzerFindsAnother) {
+TEST(Counterexample, TheFindCounterexampleCommandFuzzesToAViolationWithTheRuleOff) {
   course::FileSession session;
   const std::string line = "find-counterexample commit_own_term";
   const Outcome outcome = session.execute(*parse_command_text("", line), line);

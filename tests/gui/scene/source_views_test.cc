@@ -78,7 +78,7 @@ TEST_F(SourceViews, TheGutterSetsNarrowsAndRemovesABreakpoint) {
   EXPECT_TRUE(console_.interpreter.breakpoints().empty());
 }
 
-TEST_F(SourceViews, ASwitchActsOnOneMemberOrOnAll) {
+TEST_F(SourceViews, ASafetyRuleCanBeToggledOnOneMemberOrOnAll) {
   click("safety-rules", "Switch safety rules on or off for n2");
   click("safety-rules", "Switch off: Commit own term only");
   EXPECT_TRUE(omits_commit_rule(2) && !omits_commit_rule(1));
@@ -89,7 +89,7 @@ TEST_F(SourceViews, ASwitchActsOnOneMemberOrOnAll) {
   EXPECT_TRUE(omits_commit_rule(1) && omits_commit_rule(2) && omits_commit_rule(3));
 }
 
-TEST_F(SourceViews, AStoryPlaysMomentByMomentAndStopsWhenTheUserMovesTheCursor) {
+TEST_F(SourceViews, ACounterexamplePlaysEventByEventAndStopsWhenTheUserMovesTheCursor) {
   click("counterexample", "Play this counterexample");
   EXPECT_EQ(console_.interpreter.timeline().position(), 0U);
   apply("counterexample", "tick");
@@ -104,7 +104,7 @@ TEST_F(SourceViews, AStoryPlaysMomentByMomentAndStopsWhenTheUserMovesTheCursor) 
   EXPECT_FALSE(console_.interpreter.found_violations().empty());
 }
 
-TEST_F(SourceViews, AVerdictIsShownOnlyForTheRunThatIsOpen) {
+TEST_F(SourceViews, ACounterexamplesViolationIsShownOnlyWhileItsRunIsOpen) {
   for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
     apply("safety-rules", text("rule {}", row.name));
     const std::string shown = picture("counterexample").text_twin();
@@ -118,7 +118,7 @@ TEST_F(SourceViews, AVerdictIsShownOnlyForTheRunThatIsOpen) {
   EXPECT_FALSE(has(picture("counterexample").text_twin(), "is violated"));
 }
 
-TEST_F(SourceViews, ThePanelDescribesTheRuleThatWasSwitchedLast) {
+TEST_F(SourceViews, TheCounterexamplePanelShowsTheSafetyRuleToggledOrSelectedLast) {
   EXPECT_EQ(picture("counterexample").subtitle, "commit_own_term");
   console_.run("rule one_vote_per_term off\nstep 5");
   EXPECT_EQ(picture("counterexample").subtitle, "one_vote_per_term");

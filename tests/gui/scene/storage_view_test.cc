@@ -133,7 +133,7 @@ TEST(StorageView, WhatIsOnDiskSurvivesACrashAndWhatIsInMemoryOnlyDoesNot) {
 
 // -- which entry made which revision
 
-TEST(MemberContents, ARevisionIsSaidToBeOfTheEntryThatMadeIt) {
+TEST(MemberContents, EachRevisionIsAttributedToTheLogEntryThatCreatedIt) {
   int said = 0;
   int revisions = 0;
   for (std::uint64_t seed = 11; seed <= 13; ++seed) {
@@ -188,7 +188,7 @@ World in_the_middle_of_a_put() {
   return world;
 }
 
-TEST(StorageView, TellsTheWayFromARequestToTheFiles) {
+TEST(StorageView, ShowsWhichWritesAreInMemoryAndWhichAreOnDiskDuringAPut) {
   const World world = in_the_middle_of_a_put();
   const std::uint32_t leader = leader_of(world);
   const auto last = world.member(leader).running().raft.log().last_index().value();
@@ -202,7 +202,7 @@ TEST(StorageView, TellsTheWayFromARequestToTheFiles) {
   EXPECT_TRUE(shows(picture, text("entry {}", last - 1)));
 }
 
-TEST(StorageView, TheSwitchSaysWhatARestartMakesOfTheRest) {
+TEST(StorageView, TheCrashPreviewShowsWhatWouldBeLostAndWhatARestartWouldReplay) {
   const World world = in_the_middle_of_a_put();
   const std::uint32_t leader = leader_of(world);
   const auto last = world.member(leader).running().raft.log().last_index().value();
@@ -227,7 +227,7 @@ TEST(StorageView, HighlightsAnEntryWhenItReachesTheWal) {
                      "entry 4 in n1's log file, which survives a crash, term 2; touched"));
 }
 
-TEST(StorageView, OfAMemberThatIsDownItsDiskIsShown) {
+TEST(StorageView, ACrashedMemberShowsOnlyWhatIsOnItsDisk) {
   World world = in_the_middle_of_a_put();
   const std::uint32_t leader = leader_of(world);
   ASSERT_TRUE(world.perform(sim::Crash{.member = leader, .survivors = {}}));

@@ -65,7 +65,7 @@ struct Waiting {
   const sim::World& world() const { return stepping.interpreter.world(); }
 };
 
-TEST(TwoTruths, AVoteOnItsWayIsNotCounted) {
+TEST(TwoTruths, AVoteStillInFlightIsNotCounted) {
   Stepping stepping;
   stepping.run("cluster 3");
   stepping.run("until leader != none within 5s");
@@ -78,7 +78,7 @@ TEST(TwoTruths, AVoteOnItsWayIsNotCounted) {
   EXPECT_EQ(leader.yes(), 2U) << "the third one is still to come";
 }
 
-TEST(TwoTruths, AMessageOnItsWayBringsWhatIsntThereYet) {
+TEST(TwoTruths, AnInFlightAppendEntriesIsDescribedAsAppendingAnEntryTheFollowerLacks) {
   const Waiting waiting;
   const auto last = waiting.world().member(waiting.follower).running().raft.log().last_index();
 
@@ -112,7 +112,7 @@ Picture groups(const Stepping& stepping, std::uint32_t member) {
   return draw_watchers(scene);
 }
 
-TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
+TEST(TwoTruths, ACanceledWatchIsNeverShownWithAFullChannel) {
   Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
   for (int i = 0; i < 60; ++i) {
@@ -124,7 +124,7 @@ TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
 }
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
-TEST(TwoTruths, ANewWatchWaitsForOneThing) {
+TEST(TwoTruths, ANewWatchIsShownAsAwaitingNewEventsInBothClusterAndWatcherViews) {
   Stepping stepping = script::elected();
   stepping.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
   const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));
@@ -133,7 +133,7 @@ TEST(TwoTruths, ANewWatchWaitsForOneThing) {
   EXPECT_FALSE(is_said(groups(stepping, 1), "next ")) << groups(stepping, 1).text_twin();
 }
 
-TEST(TwoTruths, WhatAClientHasntReadIsSaidWhereItsMemberIsDone) {
+TEST(TwoTruths, APausedClientsUnreadEventCountIsShownInBothClusterAndWatcherViews) {
   Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
   for (int i = 0; i < 12; ++i) stepping.run(text("put hello {}", i));
@@ -143,7 +143,7 @@ TEST(TwoTruths, WhatAClientHasntReadIsSaidWhereItsMemberIsDone) {
 }
 
 // The headline, the stage and the logs, from a put to its end.
-TEST(TwoTruths, TheHeadlineHasAnEntryOnDiskWhenTheLogsDo) {
+TEST(TwoTruths, TheHeadlineAndTheLogViewAgreeOnWhenAnEntryIsOnDisk) {
   Stepping stepping = script::elected();
   stepping.run("put hello world1 &");
   std::size_t told = 0;
@@ -162,7 +162,7 @@ TEST(TwoTruths, TheHeadlineHasAnEntryOnDiskWhenTheLogsDo) {
   EXPECT_GT(told, 6U) << "three members have it in memory, and on disk";
 }
 
-TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
+TEST(TwoTruths, AMemberWithEntriesIsNeverShownSendingMatchIndexZero) {
   Stepping stepping = script::elected();
   stepping.run("put a 1\nput a 2");
   const std::uint32_t old = leader_of(stepping.interpreter.world());
@@ -176,7 +176,7 @@ TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
   }
 }
 
-TEST(TwoTruths, ARequestThatIsLostIsTold) {
+TEST(TwoTruths, TheNarrationReportsARequestLostOnACutLink) {
   Stepping stepping = script::elected();
   stepping.run("cut c1<->n1");
   const sim::World before = stepping.interpreter.world();
@@ -189,7 +189,7 @@ TEST(TwoTruths, ARequestThatIsLostIsTold) {
 }
 
 // One way, the other, both: the cluster view and the console say the same.
-TEST(TwoTruths, ALinkIsCutInEachPicture) {
+TEST(TwoTruths, AllViewsAgreeOnWhichDirectionsOfALinkAreCut) {
   Stepping stepping = script::elected();
   for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
     stepping.run(line);
@@ -204,7 +204,7 @@ TEST(TwoTruths, ALinkIsCutInEachPicture) {
   }
 }
 
-TEST(TwoTruths, WhatComesIsOnItsWay) {
+TEST(TwoTruths, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
   Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
   bool was_under_way = false;
@@ -222,7 +222,7 @@ TEST(TwoTruths, WhatComesIsOnItsWay) {
                       "received 2; awaits new events"));
 }
 
-TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
+TEST(TwoTruths, ACanceledWatchIsShownAsEndedOnItsClientsCard) {
   Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
   const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));

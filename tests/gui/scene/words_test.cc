@@ -8,7 +8,7 @@
 namespace orrery::scene {
 namespace {
 
-TEST(PictureWords, ALetterCountsOnceHoweverManyBytesItHas) {
+TEST(PictureWords, AMultibyteUtf8CharacterCountsAsOneWhenMeasuringAndTruncating) {
   EXPECT_EQ(letters("k\u00f6nig \u2192 \U0001F451"), 9U);
   EXPECT_EQ(first_letters("k\u00f6nig", 2), "k\u00f6");
   EXPECT_EQ(first_letters("ab", 5), "ab");
@@ -16,7 +16,7 @@ TEST(PictureWords, ALetterCountsOnceHoweverManyBytesItHas) {
   EXPECT_EQ(cut_words("\u00e4\u00f6\u00fc\u00df", 3), "\u00e4\u00f6\u2026");
 }
 
-TEST(PictureWords, TextsAreTakenApartAtSigns) {
+TEST(PictureWords, StringHelpersSplitAtSeparatorsAndTrimWhitespace) {
   EXPECT_EQ(until("put a 1 --endpoints=n1", " --"), "put a 1");
   EXPECT_EQ(until("put a 1", " --"), "put a 1");
   EXPECT_EQ(behind_last("orrery::raft::step", "::"), "step");
@@ -42,7 +42,7 @@ class TenLetters : public TextMeasurer {
   double height(Face) const override { return 1; }
 };
 
-TEST(PictureWords, LinesEndBetweenWordsAndNeverInsideALetter) {
+TEST(PictureWords, WrappingBreaksBetweenWordsAndNeverInsideAUtf8Character) {
   const TenLetters measurer;
   using Lines = std::vector<std::string>;
 

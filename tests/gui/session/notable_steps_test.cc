@@ -25,7 +25,7 @@ std::string notable_events(HeadlessController& on) {
   return out;
 }
 
-TEST(NotableSteps, TheFirstIsTheElectionAndBackReturnsToTheStart) {
+TEST(NotableSteps, TheFirstNotableStepIsTheElectionAndSteppingBackReturnsToTheStart) {
   HeadlessController on;
   ASSERT_TRUE(on.step_notable());
   on.type("expect leader != none | back | expect leader == none | forward");
@@ -33,7 +33,7 @@ TEST(NotableSteps, TheFirstIsTheElectionAndBackReturnsToTheStart) {
   EXPECT_EQ(on.position(), 0U);
 }
 
-TEST(NotableSteps, TheCursorAndTheClockStayWhenNothingIsComing) {
+TEST(NotableSteps, TheCursorAndTheClockDoNotMoveWhenNoNotableEventIsComing) {
   HeadlessController on;
   on.explore();
   const std::string before = contents_of(on);
@@ -42,7 +42,7 @@ TEST(NotableSteps, TheCursorAndTheClockStayWhenNothingIsComing) {
   EXPECT_EQ(contents_of(on), before);
 }
 
-TEST(NotableSteps, AWriteStopsAtItsCommitAndItsResponse) {
+TEST(NotableSteps, SteppingThroughAWriteStopsAtItsCommitAndItsResponse) {
   HeadlessController on;
   on.explore();
   on.type("put /registry/pods/default/a 1 &");
@@ -71,7 +71,7 @@ TEST(NotableSteps, WatchersSnapshotsLeasesAndErrorsAreNotable) {
   EXPECT_THAT(notable_events(on), ::testing::HasSubstr("is revoked"));
 }
 
-TEST(NotableSteps, APartitionIsOneEventAndABreakpointComesFirst) {
+TEST(NotableSteps, APartitionIsOneNotableEventAndABreakpointStopsTheSteppingEarly) {
   HeadlessController on;
   on.explore();
   const std::size_t start = on.position();

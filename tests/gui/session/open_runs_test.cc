@@ -30,7 +30,7 @@ TEST(OpenRuns, EveryCommandThatReplacesARunLeavesTheOldOneOpen) {
   }
 }
 
-TEST(OpenRuns, AnUntouchedEmptyClusterGivesWayAndSoDoesAnUneditedCopyOfTheSameRun) {
+TEST(OpenRuns, ANewRunReplacesAnUntouchedEmptyClusterOrAnUneditedCopyOfItself) {
   HeadlessController on;
   on.type("cluster 5 | counterexample commit_own_term | counterexample commit_own_term at 3");
   EXPECT_THAT(on.run_names(), ElementsAre("Without commit_own_term"));
@@ -56,14 +56,14 @@ TEST(OpenRuns, AnEditedRunIsClosedOnlyWhenTheCallerConfirms) {
   EXPECT_EQ(on.position(), 0U);
 }
 
-TEST(OpenRuns, ARunWhoseFileIsOverwrittenByAnotherBecomesEdited) {
+TEST(OpenRuns, ARunWhoseFileIsOverwrittenByAnotherRunIsMarkedUnsaved) {
   HeadlessController on;
   on.type("step 3 | save " + on.path("a.orrery") + " | cluster 1 | save " + on.path("a.orrery"));
   EXPECT_THAT(on.run_names(), ElementsAre("a.orrery (earlier)*", "a.orrery"));
   EXPECT_EQ(on.open_runs()[0].file, "");
 }
 
-TEST(OpenRuns, ALabOpensBesideTheRunAndIsFoundAsItWasLeft) {
+TEST(OpenRuns, ALabOpensBesideTheCurrentRunAndKeepsItsStateAcrossSwitches) {
   HeadlessController on;
   on.type("step 3");
   const RunId mine = on.current_run().id;
@@ -82,7 +82,7 @@ TEST(OpenRuns, ALabOpensBesideTheRunAndIsFoundAsItWasLeft) {
   EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Lab 2"));
 }
 
-TEST(OpenRuns, WorkDoneWhileAScriptSpeaksStaysOpenWhenItContinues) {
+TEST(OpenRuns, EditsMadeWhileAScriptIsPausedAreKeptAsASeparateRunWhenItContinues) {
   HeadlessController on;
   ASSERT_TRUE(on.open({on.write("a.crank", kTwoPartLab)}));
   on.continue_lab();
@@ -100,7 +100,7 @@ TEST(OpenRuns, WorkDoneWhileAScriptSpeaksStaysOpenWhenItContinues) {
   EXPECT_FALSE(on.interpreter().in_lab());
 }
 
-TEST(OpenRuns, TheWorkOnATaskIsInTheRecordOrElseStaysOpen) {
+TEST(OpenRuns, WorkOnALabTaskIsSavedInTheProgressFileOrElseKeptAsAnOpenRun) {
   for (const bool is_recorded : {true, false}) {
     HeadlessController on;
     ASSERT_TRUE(

@@ -82,14 +82,14 @@ TEST(Saving, ASourceBreakpointFollowsItsFunctionWhenLinesHaveMoved) {
   EXPECT_THAT(on.console, HasSubstr("breakpoint 1 was not restored: this release has no function"));
 }
 
-TEST(Saving, ARunWithOneBranchAndNothingElseStaysInVersion1) {
+TEST(Saving, ARunWithOneBranchAndNothingElseIsSavedInFileFormat1) {
   HeadlessController on;
   on.type("until leader != none | put a 1");
   EXPECT_EQ(saved_bytes(on), script::to_text(script::record(on.timeline())));
   EXPECT_THAT(saved_bytes(on), StartsWith("orrery 1\n"));
 }
 
-TEST(Saving, TheBranchFlagWritesVersion1AndLeavesTheRunEdited) {
+TEST(Saving, TheBranchFlagWritesFileFormat1AndLeavesTheRunMarkedUnsaved) {
   HeadlessController on;
   on.type(kTwoBranches);
   on.type("save --branch " + on.path("one.orrery"));
@@ -101,7 +101,7 @@ TEST(Saving, TheBranchFlagWritesVersion1AndLeavesTheRunEdited) {
   EXPECT_EQ(on.current_run().file, "");
 }
 
-TEST(Saving, ToolsReadTheCurrentBranchToItsEndAsBefore) {
+TEST(Saving, ToolsReplayTheCurrentBranchOfAMultiBranchFileToItsEnd) {
   HeadlessController on;
   on.type(kTwoBranches);
   saved_bytes(on);
@@ -111,7 +111,7 @@ TEST(Saving, ToolsReadTheCurrentBranchToItsEndAsBefore) {
   EXPECT_EQ(script::record(*read), script::record(on.timeline()));
 }
 
-TEST(Saving, LoadInAScriptContinuesTheSavedBranchWithoutBreakpoints) {
+TEST(Saving, TheLoadCommandInAScriptRestoresOnlyTheCurrentBranchWithoutBreakpoints) {
   HeadlessController on;
   on.type(kTwoBranches);
   saved_bytes(on);
@@ -123,7 +123,7 @@ TEST(Saving, LoadInAScriptContinuesTheSavedBranchWithoutBreakpoints) {
   EXPECT_THAT(on.console, HasSubstr("also restores the other branches"));
 }
 
-TEST(Saving, DamageIsReportedWithItsLineAndTheCurrentRunStays) {
+TEST(Saving, ACorruptFileIsRejectedWithALineNumberAndTheCurrentRunIsUnchanged) {
   HeadlessController on;
   on.type(kTwoBranches);
   const std::string bytes = saved_bytes(on);
@@ -203,7 +203,7 @@ TEST(Saving, SaveWritesInPlaceOnceTheRunHasAFile) {
   EXPECT_EQ(contents_of(other), contents_of(on));
 }
 
-TEST(Saving, AFailedSaveLeavesTheRunEdited) {
+TEST(Saving, AFailedSaveLeavesTheRunMarkedUnsaved) {
   HeadlessController on;
   on.type("step 3");
   const auto saved = on.save_as(on.path("missing/a.orrery"));
@@ -212,7 +212,7 @@ TEST(Saving, AFailedSaveLeavesTheRunEdited) {
   EXPECT_THAT(on.run_names(), ::testing::ElementsAre("Untitled*"));
 }
 
-TEST(Saving, ADraftThatIsRecordedInSlicesEqualsTheSavedRunAndIsRecoveredAsEdited) {
+TEST(Saving, AnIncrementalAutosaveEqualsAFullSaveAndIsRecoveredAsUnsaved) {
   HeadlessController on;
   on.type("until leader != none");
   const RunId id = on.current_run().id;

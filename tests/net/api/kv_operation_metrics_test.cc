@@ -40,7 +40,7 @@ rpc::PutRequest put_with_lease(std::string_view key, LeaseId lease = {}) {
 }
 
 // from: etcd server/storage/mvcc/metrics_txn.go (End)
-TEST(OperationCount, ATransactionIsOneIfItHasSeveralOperations) {
+TEST(OperationCount, ATxnIsCountedAsATxnOnlyIfItHasSeveralOperations) {
   CountedMember member;
   rpc::TxnRequest txn;
   txn.success = {rpc::RequestOp{put_with_lease("a")}};
@@ -67,7 +67,7 @@ TEST(OperationCount, ARevokedLeaseDeletesEachOfItsKeysInOneTransaction) {
   EXPECT_EQ(member.operations().leases_revoked, 1U);
 }
 
-TEST(MetricsPage, ShowsWhatWasAppliedAndIn34UnderItsOldNamesToo) {
+TEST(MetricsPage, ExportsMvccCountersAndInV34AlsoUnderTheirEtcdDebuggingNames) {
   using ::testing::AllOf;
   using ::testing::HasSubstr;
   using ::testing::Not;

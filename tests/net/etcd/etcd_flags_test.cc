@@ -133,7 +133,7 @@ TEST(EtcdFlags, AConfigFileOverridesFlagsAndVariables) {
   EXPECT_EQ(options.members, 3U);
 }
 
-TEST(Settings, AreYamlOrJson) {
+TEST(Settings, AConfigFileIsParsedAsYamlOrJson) {
   const auto json = parse_settings(R"({"name": "one", "max-wals": 3})");
   ASSERT_TRUE(json);
   ASSERT_EQ(json->size(), 2U);
@@ -210,7 +210,7 @@ TEST(EtcdServerOptions, InvalidValuesGetEtcdsMessages) {
         "--feature-gates=CompactHashCheck=true"}});
 }
 
-TEST(EtcdServerOptions, AMemberIsInItsClusterWithTheUrlsThatItAdvertises) {
+TEST(EtcdServerOptions, InitialClusterMustListTheMemberWithItsAdvertisedPeerUrls) {
   expect_complaints(
       {{{}, ""},
        {{"--name", "x", "--initial-advertise-peer-urls", "http://127.0.0.1:5"}, ""},
@@ -235,7 +235,7 @@ TEST(EtcdServerOptions, AMemberIsInItsClusterWithTheUrlsThatItAdvertises) {
         ""}});
 }
 
-TEST(EtcdServerOptions, SecureAddressesNeedCertificatesThatAreThere) {
+TEST(EtcdServerOptions, InvalidTlsFlagsAndMissingCertificateFilesAreRejected) {
   const net::testing::TempDirectory folder;  // certificates are made there
   expect_complaints(
       {{{"--tls-min-version", "TLS1.1"},
@@ -261,7 +261,7 @@ TEST(EtcdServerOptions, SecureAddressesNeedCertificatesThatAreThere) {
 }
 
 // The long name of loopback is not known as such: it counts because of --listen-any.
-TEST(EtcdServerOptions, OthersReachAMemberAtItsPeerUrls) {
+TEST(EtcdServerOptions, EachListenPeerUrlBecomesAPeerListenAddress) {
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse({"--listen-any", "--listen-peer-urls",
                            "http://127.0.0.1:5,http://[0:0:0:0:0:0:0:1]:6,unix://localhost:7"}));
@@ -276,7 +276,7 @@ TEST(EtcdServerOptions, OthersReachAMemberAtItsPeerUrls) {
   EXPECT_EQ(all, "127.0.0.1 5, 0:0:0:0:0:0:0:1 6, unix:localhost:7 0, ");
 }
 
-TEST(EtcdServerOptions, NamesTheMembersOfAWholeClusterAsTheyAreNamed) {
+TEST(EtcdServerOptions, AMultiMemberProcessTakesItsMemberNamesFromInitialCluster) {
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse({"--members=3", "--name=b", "--initial-cluster",
                            "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}));
@@ -329,7 +329,7 @@ TEST(FlagRows, EachReleaseTakesItsOwnFlagsAndRefusesTheOthers) {
             "Nonsense");
 }
 
-TEST(FlagRows, SomeCameWithAPatch) {
+TEST(FlagRows, AFlagAddedInAPatchReleaseIsRejectedBeforeItAndLaxModeAcceptsAnyRelease) {
   for (const int patch : {24, 25}) {
     EtcdFlags flags(Version::V3_4, EtcdFlags::Known::ToRelease, patch);
     EXPECT_EQ(flags.parse({"--tls-min-version=TLS1.3"}).has_value(), patch == 25);
@@ -357,7 +357,7 @@ TEST(FlagRows, AnIgnoredFlagDescribesItsEffectInEtcd) {
             Words{"--snapshot-count is deprecated in 3.6 and will be decommissioned in 3.7."});
 }
 
-TEST(FlagRows, FlagsThatWorkAreRead) {
+TEST(FlagRows, SupportedFlagsAreAppliedToTheServerOptions) {
   EtcdFlags flags(Version::V3_6);
   ASSERT_TRUE(flags.parse({"--wal-dir=/w", "--host-whitelist=a,b", "--cors=http://x:1",
                            "--enable-grpc-gateway=false", "--watch-progress-notify-interval=5s",
@@ -391,7 +391,7 @@ TEST(EtcdServerOptions, TheRequestTimeoutIsFiveSecondsPlusTwoElectionTimeouts) {
   EXPECT_EQ(api_server->config.settings.calls.request_timeout, seconds(11));
 }
 
-TEST(Settings, OfDiscoveryAreThoseOfGosClient) {
+TEST(Settings, DiscoveryConfigIsParsedWithTheFieldsOfTheGoClient) {
   const auto read = read_etcd_settings(
       "discovery-config:\n  token: t\n  client:\n    endpoints: [http://a:1, http://b:1]\n"
       "    dial-timeout: 5000000000\n    secure: {cacert: ca, insecure-transport: false}\n"
@@ -412,7 +412,7 @@ TEST(Settings, OfDiscoveryAreThoseOfGosClient) {
 }
 
 // Each message is that of upstream etcd 3.4.23.
-TEST(Settings, HaveTheTypesOfTheirFieldsInGo) {
+TEST(Settings, WrongTypesAndBadYamlInAConfigFileGiveUpstreamEtcdsErrors) {
   struct Row {
     std::string file;
     std::string said;

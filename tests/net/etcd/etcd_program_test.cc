@@ -28,7 +28,7 @@ using testing::Output;
 using testing::shell;
 using testing::TempDirectory;
 
-TEST(ProgramEtcd, DiesOfTheSignalThatEndsIt) {
+TEST(ProgramEtcd, TheExitStatusReportsTerminationBySigtermOrSigint) {
   const TempDirectory folder;
   for (const int signal : {SIGTERM, SIGINT}) {
     Etcd etcd(folder.path(), kAnyPort);
@@ -69,7 +69,7 @@ TEST(ProgramEtcd, ReportsFlagErrorsWithEtcdsMessagesAndExitStatuses) {
   EXPECT_TRUE(version.words.starts_with("etcd Version: 3.4.23\n")) << version.words;
 }
 
-TEST(ProgramEtcd, APortThatIsTakenIsNamed) {
+TEST(ProgramEtcd, APortInUseFailsStartupWithABindError) {
   const TempDirectory folder;
   const Etcd first(folder.path(), kAnyPort + "--data-dir one");
   const std::string url = "http://" + first.endpoint();
@@ -82,7 +82,7 @@ TEST(ProgramEtcd, APortThatIsTakenIsNamed) {
   EXPECT_NE(second.words.find("bind: address already in use"), std::string::npos) << second.words;
 }
 
-TEST(ProgramEtcd, AFolderThatCannotBeMadeIsNamedAtItsEnd) {
+TEST(ProgramEtcd, AnUncreatableDataDirFailsStartupWithAFatalLogThatNamesIt) {
   const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   ASSERT_TRUE(platform::write_file(folder.path() + "/file", ""));
@@ -112,7 +112,7 @@ TEST(ProgramEtcd, WaitsForTheLockOnItsDataDirectory) {
   EXPECT_TRUE(second.says(kReady)) << second.words();
 }
 
-TEST(ProgramEtcd, StartsAfreshInWhatAFailedStartLeftBehind) {
+TEST(ProgramEtcd, StartsFreshInADataDirLeftByAFailedStart) {
   const TempDirectory folder;
   for (const bool has_empty_db : {false, true}) {
     const std::string data = folder.path() + (has_empty_db ? "/a" : "/b");
@@ -124,7 +124,7 @@ TEST(ProgramEtcd, StartsAfreshInWhatAFailedStartLeftBehind) {
   }
 }
 
-TEST(ProgramServe, KeepsItsRecordingHoweverItEnds) {
+TEST(ProgramServe, LeavesAValidRecordingAfterSigkillOrSighup) {
   const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/run.orrery";
@@ -178,7 +178,7 @@ TEST(ProgramEtcd, WarnsAndSurvivesWhenClientsUseUpItsFileDescriptors) {
   EXPECT_TRUE(answer(endpoint, "GET /version", "Connection: close\r\n").starts_with("200 "));
 }
 
-TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
+TEST(ProgramEtcd, TheJoinCommandTurnsAProcessRecordingIntoAReplayableRun) {
   const TempDirectory folder;
   Etcd etcd(folder.path(), kAnyPort + "--name one", "ORRERY_RECORD=one.orrery");
   const std::string put = R"({"key": "YQ==", "value": "YQ=="})";
@@ -269,7 +269,7 @@ TEST_F(ProgramEtcdAsked, ForceNewClusterTurnsOneMemberIntoACluster) {
 }
 
 // Who puts back an old store behind a newer snapshot of the log is told which file would be needed.
-TEST_F(ProgramEtcdAsked, AStoreOlderThanTheLogsSnapshotIsRefused) {
+TEST_F(ProgramEtcdAsked, ABackendOlderThanTheWalSnapshotFailsStartup) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--data-dir a --snapshot-count 5";
   const std::string store = folder.path() + "/a/member/snap/db";
@@ -375,7 +375,7 @@ TEST_F(ProgramEtcdAsked, AClusterMemberWithoutItsWalRefusesToStartEvenWithoutKey
   EXPECT_TRUE(second.says("the member's WAL is missing")) << second.words();
 }
 
-TEST_F(ProgramEtcdAsked, AStoreDoesNotGetAnotherClustersLog) {
+TEST_F(ProgramEtcdAsked, AWalFromAnotherClusterIsRejectedAndTheBackendIsUnchanged) {
   const TempDirectory folder;
   const auto flags = [](const std::string& name) {
     return kAnyPort + "--data-dir " + name + " --initial-cluster-token " + name;
@@ -396,7 +396,7 @@ TEST_F(ProgramEtcdAsked, AStoreDoesNotGetAnotherClustersLog) {
   EXPECT_EQ(platform::read_file(member + "/snap/db").value_or(""), store);
 }
 
-TEST(ProgramEtcd, SaysWhichPatchReleaseItIs) {
+TEST(ProgramEtcd, TheVersionFlagPrintsTheEmulatedPatchReleaseOrSuggestsTheNearest) {
   const auto version = [](const std::string& as) {
     return shell(std::string("'") + ORRERY_PROGRAM + "' etcd --as " + as + " --version").words;
   };

@@ -77,7 +77,7 @@ TEST_F(DiscoveryInOurs, TwoMembersBecomeOneCluster) {
   EXPECT_NE(found.find(text(R"("value":"{}")", base64("1"))), std::string::npos) << found;
 }
 
-TEST_F(DiscoveryInOurs, WhereNoSizeIsSetTheStartEnds) {
+TEST_F(DiscoveryInOurs, StartupFailsWhenTheDiscoverySizeKeyIsMissing) {
   start_registry("", ours_);
   find_others(0);
 
@@ -106,7 +106,7 @@ TEST_F(Discovery, MembersFindEachOtherAndASurplusMemberIsRefused) {
   EXPECT_TRUE(running_[1]->says(kReady)) << running_[1]->words();
 }
 
-TEST_F(Discovery, WithoutASizeNobodyWaits) {
+TEST_F(Discovery, AMissingSizeKeyOrConflictingBootstrapFlagsAreReportedAtStartup) {
   start_registry("", stock_);
   find_others(0);
 

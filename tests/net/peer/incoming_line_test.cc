@@ -68,7 +68,7 @@ TEST(IncomingConnection, EachPostedMessageIsDeliveredSeparately) {
   EXPECT_EQ(member.news().messages[1].message, app_with("b"));
 }
 
-TEST(IncomingConnection, MessagesAreOnlyPosted) {
+TEST(IncomingConnection, ARaftMessageSentWithGetIsRejectedWith405) {
   CalledMember member;
 
   const std::string answer = member.hear(request_of(member_named(1), "GET", app_with("a")));
@@ -77,7 +77,7 @@ TEST(IncomingConnection, MessagesAreOnlyPosted) {
   EXPECT_TRUE(member.news().messages.empty());
 }
 
-TEST(IncomingConnection, AMemberOfAnotherClusterIsToldSo) {
+TEST(IncomingConnection, AMessageFromAnotherClusterIsRejectedWithClusterIdMismatch) {
   CalledMember member;
 
   const std::string answer = member.hear(request_of(member_named(1, 0xc2), "POST", app_with("a")));

@@ -131,7 +131,7 @@ TEST(HttpReader, ReadsChunksAndTrailersByteByByte) {
   EXPECT_EQ(body + "|" + input, "abc0123456789a|next");
 }
 
-TEST(HttpReader, NamesWhatIsMalformedAsGoDoes) {
+TEST(HttpReader, MalformedInputGivesTheSameErrorsAsGo) {
   const auto error_in = [](std::string input) {
     HttpReader reader = reader_after(kChunkedHead);
     std::string body;

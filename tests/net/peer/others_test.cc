@@ -52,7 +52,7 @@ std::string id_in(const std::string& list, const std::string& address) {
   return list.substr(begin, list.find(',', begin) - begin);
 }
 
-TEST_F(Others, AMemberJoinsAsLearnerIsPromotedAndGoes) {
+TEST_F(Others, AMemberJoinsAsALearnerIsPromotedAndIsRemoved) {
   start(0, 1);
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   EXPECT_EQ(asked(0, "put before 1"), "OK\n");
@@ -89,7 +89,7 @@ TEST_F(Others, AStoppingLeaderTransfersItsLeadership) {
   EXPECT_EQ(ctl(clients_[(leader + 1) % 3], "--command-timeout=2s put a 1").words, "OK\n");
 }
 
-TEST_F(Others, OneOfThreeThatWereKilledGoesOnAlone) {
+TEST_F(Others, ForceNewClusterRestartsOneOfThreeKilledMembersAloneWithItsData) {
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady));
   EXPECT_EQ(asked(0, "put a 1"), "OK\n");
@@ -116,7 +116,7 @@ TEST_F(Others, AWipedMemberCannotBootstrapAgain) {
   EXPECT_TRUE(running_[2]->says("has already been bootstrapped")) << running_[2]->words();
 }
 
-TEST_F(Others, RecordsOfProcessesThatWereKilledAreOneRun) {
+TEST_F(Others, RecordingsOfKilledAndRestartedProcessesJoinIntoOneReplayableRun) {
   is_recorded_ = true;
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady));
@@ -194,7 +194,7 @@ TEST_F(Others, TwoMembersContinueBesideAMisbehavingOne) {
   }
 }
 
-TEST_F(Others, MembersOfTwoClustersSayWhyTheyFormNone) {
+TEST_F(Others, MembersWithDifferentClusterTokensLogAClusterIdMismatch) {
   start(0, 2);
   running_[1] =
       std::make_unique<Etcd>(folder_.path(), flags(1, 2) + " --initial-cluster-token other");

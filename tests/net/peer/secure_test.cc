@@ -39,7 +39,7 @@ class SecureOthers : public testing::Others {
   std::string words(std::size_t at) const { return running_.at(at)->words(); }
 };
 
-TEST_F(SecureOthers, MembersOfOneCaAreACluster) {
+TEST_F(SecureOthers, MembersWithCertificatesFromOneCaFormAClusterAndRejectOtherCallers) {
   for (std::size_t at = 0; at < 3; ++at) start_with(at, shown("server"));
 
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
@@ -56,7 +56,7 @@ TEST_F(SecureOthers, MembersOfOneCaAreACluster) {
 }
 
 // What one of them lacks comes as a snapshot: many records of TLS, in one request.
-TEST_F(SecureOthers, ASnapshotArrives) {
+TEST_F(SecureOthers, ALaggingMemberCatchesUpFromALargeSnapshotOverTls) {
   const std::string more = shown("server") + " --snapshot-count 10 --snapshot-catchup-entries 5";
   for (std::size_t at = 0; at < 3; ++at) start_with(at, more);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);

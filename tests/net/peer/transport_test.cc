@@ -87,7 +87,7 @@ TEST(PeerTransport, MessagesAndSnapshotsArrive) {
   expect_all_arrives(first, second, text("http://127.0.0.1:{}", second.port()));
 }
 
-TEST(PeerTransport, TheyArriveOverTls) {
+TEST(PeerTransport, MessagesAndSnapshotsArriveOverTls) {
   const testing::TempDirectory folder;
   LinkedMember first(1, "127.0.0.1", testing::self_made_tls(folder.path()));
   LinkedMember second(2, "127.0.0.1", testing::self_made_tls(folder.path()));

@@ -85,7 +85,7 @@ class UrlDiscoveryAlone : public UrlDiscovery {
   void SetUp() override {}
 };
 
-TEST_F(UrlDiscoveryAlone, AProxyIsAskedForAServiceThatIsOutOfReach) {
+TEST_F(UrlDiscoveryAlone, AnUnreachableDiscoveryServiceIsReachedThroughAnHttpDiscoveryProxy) {
   start_service("1");
   const std::string there = "http://" + testing::reserve_address() + "/new";
 

@@ -70,7 +70,7 @@ TEST(LiveServer, ANewSnapshotIsLogged) {
   EXPECT_GT(snapshots.front(), Index(10));
 }
 
-TEST(LiveServer, OtherMembersLearnItsVersionAndItsHash) {
+TEST(LiveServer, ThePeerPortServesTheVersionAndHashKvEndpoints) {
   const testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/peers";
@@ -114,7 +114,7 @@ TEST(LiveServer, JoiningAnUnreachableClusterFailsTheStart) {
             "the given URLs");
 }
 
-TEST(Endpoints, StreamsThatWantALeaderEndWithoutOne) {
+TEST(Endpoints, OnlyRequireLeaderStreamsEndWhenThereIsNoLeader) {
   Endpoints endpoints;
   ASSERT_TRUE(endpoints.listen(testing::live_config(1, server::Version::V3_6),
                                {{.clients = {SocketAddress{}}, .metrics = {}}}));

@@ -71,7 +71,7 @@ TEST(Surroundings, ANonLoopbackAddressNeedsListenAnyOnlyAtATerminal) {
 
 class LogElsewhere : public testing::WithEtcdctl {};
 
-TEST_F(LogElsewhere, AMemberGoesOnFromALogInAFolderOfItsOwn) {
+TEST_F(LogElsewhere, AMemberRecoversFromASeparateWalDirAfterAKill) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--data-dir data --wal-dir log ";
   {
@@ -105,7 +105,7 @@ TEST(Surroundings, TheServerRaisesItsLimitOfOpenFiles) {
   EXPECT_EQ(figure_of(page, "process_max_fds"), 200) << page;
 }
 
-TEST(Surroundings, WithoutAFreeDescriptorItWaitsInsteadOfSpinning) {
+TEST(Surroundings, AServerOutOfFileDescriptorsWaitsInsteadOfSpinning) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort, "ulimit -n 48;");
   const std::string at = etcd.endpoint();

@@ -96,7 +96,7 @@ std::string masked_frame(std::string_view payload) {
   return out;
 }
 
-TEST(WebSocketConnection, AFrameIsReadThroughItsMask) {
+TEST(WebSocketConnection, AMaskedFrameIsUnmaskedAndDecodedAsARequest) {
   CallContext peer_context;
   WebSocketConnection connection(peer_context.state, 1, 1, false);
   const HostTime now = std::chrono::steady_clock::now();

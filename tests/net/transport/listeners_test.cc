@@ -36,7 +36,7 @@ TEST(Acceptor, AConnectionThatSendsNothingIsClosedOnlyOnce) {
   EXPECT_GE(::fcntl(next.number(), F_GETFD), 0) << "it is still open";
 }
 
-TEST(HttpServer, ARequestInPiecesHasOneAnswer) {
+TEST(HttpServer, ARequestSplitAcrossWritesIsParsedAndAnsweredOnce) {
   Mailbox<Incoming> mailbox;
   HttpServer server(1, mailbox);
   const auto [mine, its] = testing::connected_sockets();

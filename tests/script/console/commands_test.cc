@@ -8,7 +8,7 @@
 namespace orrery::script {
 namespace {
 
-TEST(Commands, WhyNamesTheHigherTermThatMadeALeaderStepDown) {
+TEST(Commands, TheWhyCommandNamesTheHigherTermThatMadeALeaderStepDown) {
   Stepping stepping = elected();
   stepping.run("partition n3\nuntil n1.role == leader or n2.role == leader within 9s\nheal");
   stepping.run("expect n3.role == leader");
@@ -24,7 +24,7 @@ TEST(Commands, WhyNamesTheHigherTermThatMadeALeaderStepDown) {
   EXPECT_TRUE(first_reason.starts_with(wanted)) << why;
 }
 
-TEST(Commands, TheLogSaysWhichMemberAChangeIsAbout) {
+TEST(Commands, TheShowLogCommandNamesTheMemberInEachConfChange) {
   Stepping stepping = elected();
   stepping.run("run 6s\nmember add n4 --peer-urls=http://127.0.0.1:42380\nsettle");
   EXPECT_TRUE(has(stepping.run("show n1 log"), "applied   add n4\n"))
@@ -59,7 +59,7 @@ TEST(Commands, ACommandWithoutEffectSaysSoAndSucceeds) {
   EXPECT_EQ(stepping.notes("campaign n3"), "n3 leads\n");
 }
 
-TEST(Commands, UntilGivesUpAndSaysWhatItWaitedFor) {
+TEST(Commands, TheUntilCommandTimesOutWithAnErrorThatQuotesItsCondition) {
   Stepping stepping = elected();
   const Outcome outcome = stepping.execute("until n2.applied > 99");
   ASSERT_TRUE(outcome.error);
@@ -70,7 +70,7 @@ TEST(Commands, UntilGivesUpAndSaysWhatItWaitedFor) {
   stepping.run("put a 1\nexpect rev(n2) == 2 or rev(n1) == 2");
 }
 
-TEST(Commands, MembersAndLeasesAreShownAsPeopleCallThem) {
+TEST(Commands, TheShowCommandPrintsMembersByNameAndLeasesByHexId) {
   Stepping stepping = elected();
   const std::string raft = stepping.run("show n3 raft");
   for (const char* name : {"\nn1: StateReplicate", "\nn2: StateReplicate", "\nn3: "}) {
@@ -96,7 +96,7 @@ TEST(Commands, PollsAndProgramsHaveTheSameTermsAsWatches) {
   stepping.run("cancel i1\nexpect i1.canceled and not a1.canceled");
 }
 
-TEST(Commands, CampaignMakesAMemberAskForVotesNow) {
+TEST(Commands, TheCampaignCommandStartsAnElectionAtOnce) {
   Stepping stepping = elected();
   stepping.run("crash n3");
   const std::string said = stepping.run("campaign n2");
@@ -112,7 +112,7 @@ TEST(Commands, AJustStartedMemberAppliesCommittedEntriesBeforeItCampaigns) {
   stepping.run("expect n2.role == precandidate and n2.applied == 3 and n1.applied == 0");
 }
 
-TEST(Commands, QuietlyShowsOnlyErrorsAndIsRecordedAsTheLineItself) {
+TEST(Commands, TheQuietlyCommandShowsOnlyErrorsAndRecordsTheInnerCommand) {
   Stepping stepping = elected();
   const Outcome outcome = stepping.execute("quietly put hello world1");
   EXPECT_FALSE(outcome.error);
@@ -125,7 +125,7 @@ TEST(Commands, QuietlyShowsOnlyErrorsAndIsRecordedAsTheLineItself) {
   EXPECT_FALSE(parse_command_text("t.crank", "quietly putt a b"));
 }
 
-TEST(Commands, AllLogsStandBesideEachOther) {
+TEST(Commands, TheShowLogsCommandPrintsAllMembersLogsSideBySide) {
   Stepping stepping = elected();
   stepping.run(
       "partition n3\nput a lost --via=n3 --client=c2 &\nuntil n3.last > n1.last within 1s");
@@ -142,7 +142,7 @@ TEST(Commands, TheElectionTimeoutFlagConfiguresTheCluster) {
   EXPECT_FALSE(parse_command_text("t.crank", "cluster 3 --election-timeout=50ms"));
 }
 
-TEST(Commands, AFlagThatTheSimulatorCannotHonorIsNamed) {
+TEST(Commands, TheClusterCommandRejectsUnsupportedOrInvalidFlagsWithASpecificError) {
   for (const auto& [flags, words] : std::vector<std::pair<std::string, std::string>>{
            {"--unsafe-no-fsync", "unknown flag --unsafe-no-fsync"},
            {"--feature-gates=StopGRPCServiceOnDefrag=true", "does not support the feature gate"},

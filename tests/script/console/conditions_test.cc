@@ -8,7 +8,7 @@
 namespace orrery::script {
 namespace {
 
-TEST(Conditions, AFaultComesWithTheStepThatMakesItsConditionTrue) {
+TEST(Conditions, TheWhenCommandInjectsItsFaultOnceItsConditionBecomesTrue) {
   Stepping stepping = elected();
   stepping.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
   EXPECT_EQ(stepping.notes("release"), "none of those links or goroutines (lanes) is held\n");

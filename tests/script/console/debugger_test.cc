@@ -69,7 +69,7 @@ TEST(Debugger, AKeyBreakpointHitsOncePerWriteOfThatKey) {
   EXPECT_EQ(console.run("breakpoints"), "1: key a changes (3 hits, stops from hit 9 on)\n");
 }
 
-TEST(Debugger, ContinueGoesFromHistoryIntoNewStepsAndSaysWhenNothingIsHit) {
+TEST(Debugger, TheContinueCommandRunsPastTheRecordedStepsAndReportsWhenNoBreakpointIsHit) {
   Stepping console = elected();
   const std::size_t end = cursor_of(console);
   console.run("break key a\njump 3\ncontinue steps 4");
@@ -82,7 +82,7 @@ TEST(Debugger, ContinueGoesFromHistoryIntoNewStepsAndSaysWhenNothingIsHit) {
   EXPECT_TRUE(has(console.error("delete 1"), "there is no breakpoint 1"));
 }
 
-TEST(Debugger, InALabOnlyABareContinueGoesToTheNextPart) {
+TEST(Debugger, InALabTheContinueCommandAdvancesTheLabOnlyWhenGivenNoArguments) {
   Stepping console = elected();
   console.interpreter.enter_lab();
   const std::size_t start = cursor_of(console);
@@ -92,7 +92,7 @@ TEST(Debugger, InALabOnlyABareContinueGoesToTheNextPart) {
   EXPECT_EQ(cursor_of(console), start + 2);
 }
 
-TEST(Debugger, AViolationBreakpointFindsTheStepInBothDirections) {
+TEST(Debugger, AViolationBreakpointStopsAtTheSameStepRunningForwardAndInReverse) {
   Stepping console;
   console.run("cluster 1 --bug compact_drops_tombstone_at_rev\nsettle\nput a 1\ndel a");
   console.run("break violation\ncompact 3 &\ncontinue");
@@ -113,7 +113,7 @@ TEST(Debugger, ABreakpointThatCouldNeverStopIsRejected) {
   EXPECT_TRUE(console.interpreter.breakpoints().empty());
 }
 
-TEST(Debugger, LastChangeVisitsEachChangeAndPinsShowIt) {
+TEST(Debugger, TheLastChangeCommandGoesBackToEachChangeAndPinsShowOldAndNewValues) {
   Stepping console = elected();
   console.run("pin n1.rev\npin leader\npin n1.rev\nput a 1\nput b 1\nsettle\nlast-change n1.rev");
   EXPECT_EQ(console.run("pins"), "1: n1.rev = 2 -> 3\n2: leader = n3\n");
@@ -124,7 +124,7 @@ TEST(Debugger, LastChangeVisitsEachChangeAndPinsShowIt) {
   EXPECT_EQ(console.run("pins"), "1: n1.rev = 2 -> unknown\n");
 }
 
-TEST(Debugger, SearchFindsFaultsMessagesErrorsAndLogLinesOnTheWholeBranch) {
+TEST(Debugger, TheSearchCommandMatchesFaultsMessagesErrorsAndLogLinesOnTheWholeBranch) {
   Stepping console = elected();
   console.run("put a 1\nget a --rev 99\ncrash n2\njump 0");
   EXPECT_TRUE(has(console.run("search fault"), "fault    crash n2"));
@@ -158,7 +158,7 @@ TEST(ServerLogs, RecordElectionsCompactionsSnapshotsAndRestarts) {
   EXPECT_EQ(console.interpreter.world().digest(), digest);
 }
 
-TEST(ServerLogs, ACachedLogFollowsTheCursorAndTheBranch) {
+TEST(ServerLogs, ACachedServerLogEqualsAFreshOneAfterJumpsAndBranchSwitches) {
   Stepping console = elected();
   ServerLog cached;
   for (const char* line : {"crash n3", "run 4s", "back 200", "jump 150", "restart n3", "jump 20",
@@ -169,7 +169,7 @@ TEST(ServerLogs, ACachedLogFollowsTheCursorAndTheBranch) {
   }
 }
 
-TEST(StepGranularity, StopsInsideTheCrashWindowOfACompaction) {
+TEST(StepGranularity, SteppingStopsBetweenTheBatchesOfACompaction) {
   Stepping console;
   console.run("cluster 1 --compaction-batch-limit 2\nrepeat 9 put a %\nsettle\ncompact 9 &");
   std::vector<std::size_t> inside;
@@ -189,7 +189,7 @@ TEST(StepGranularity, StopsInsideTheCrashWindowOfACompaction) {
   for (const std::size_t stop : inside) EXPECT_EQ(recorded.stop_after(stop - 1), stop);
 }
 
-TEST(Spellings, OldAndNewOnesDoTheSameAndAreEchoedAsTyped) {
+TEST(Spellings, OldAndNewCommandSpellingsBothWorkAndAreEchoedAsTyped) {
   for (const char* line : {"cluster 3 --bug=none", "cluster 3 --quirk=none",
                            "restart n1 --bug=none", "restart n1 --quirk=none", "claims",
                            "invariants", "listen 2379", "door open 2379", "listen close"}) {

@@ -26,7 +26,7 @@ std::string prose_mismatch(std::string_view commands, const std::string& expecte
   return compared ? "" : compared.error().detail;
 }
 
-TEST(ProseMatch, ProseMayHaveOtherWordsAndAnotherLength) {
+TEST(ProseMatch, ExplanatoryTextMayDifferFromTheExpectedOutputInWordingAndLength) {
   EXPECT_EQ(prose_mismatch("help put\nget a", "other\n\nhelp\na\n1"), "");
   EXPECT_EQ(prose_mismatch("show story 1\nget a", "     7 0.100000s  Old words.\n   - More.\na\n1"),
             "");
@@ -35,14 +35,14 @@ TEST(ProseMatch, ProseMayHaveOtherWordsAndAnotherLength) {
             "");
 }
 
-TEST(ProseMatch, DataMustMatchExactly) {
+TEST(ProseMatch, DataInTheOutputMustMatchTheExpectedOutputExactly) {
   EXPECT_EQ(prose_mismatch("help put\nget a", "old\na\n2"),
             "t.crank:3:1: expected \"2\", found \"1\"");
   EXPECT_NE(prose_mismatch("why 1", "step 1: another action\n  a reason"), "");
   EXPECT_NE(prose_mismatch("show violations", "WatchReliable: an event was lost"), "");
 }
 
-TEST(ProseMatch, ProseDoesNotStandInForMissingData) {
+TEST(ProseMatch, ExplanatoryTextDoesNotMatchExpectedDataThatIsMissing) {
   EXPECT_NE(prose_mismatch("why crash n1\nget c", "crash n1 keep none\n  a reason\nc\n1"), "");
   EXPECT_NE(prose_mismatch("show story 1\nget c", "     7 0.100000s  Old words.\nc\n1"), "");
 }

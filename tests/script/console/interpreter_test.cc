@@ -12,7 +12,7 @@
 namespace orrery::script {
 namespace {
 
-TEST(Interpreter, ABugIsSwitchedOnWithAFittingReleaseOrRefused) {
+TEST(Interpreter, EnablingABugSelectsAReleaseThatHasItOrIsRejected) {
   Stepping stepping;
   stepping.run("cluster 2 --bug auth_ops_skip_ci_save");
   EXPECT_EQ(stepping.interpreter.world().config().version, server::Version::V3_4);
@@ -40,7 +40,7 @@ TEST(Interpreter, ABugIsSwitchedOnWithAFittingReleaseOrRefused) {
             "enabled in v3.5");
 }
 
-TEST(Interpreter, CallsRunUntilTheirAnswerAndPrintWhatEtcdctlPrints) {
+TEST(Interpreter, ClientCommandsRunUntilAnsweredAndPrintWhatEtcdctlPrints) {
   Stepping stepping = elected();
 
   EXPECT_EQ(stepping.run("put hello world1"), "OK\n");
@@ -54,7 +54,7 @@ TEST(Interpreter, CallsRunUntilTheirAnswerAndPrintWhatEtcdctlPrints) {
   EXPECT_EQ(stepping.run("as c2: put a b -w json --endpoints n2").substr(0, 11), "{\"header\":{");
 }
 
-TEST(Interpreter, ACallInTheBackgroundMovesNothing) {
+TEST(Interpreter, ABackgroundRequestIsSubmittedWithoutRunningTheCluster) {
   Stepping stepping = elected();
   const auto steps = stepping.interpreter.world().steps();
 
@@ -65,7 +65,7 @@ TEST(Interpreter, ACallInTheBackgroundMovesNothing) {
   EXPECT_EQ(stepping.run("print c1.calls"), "0\n");
 }
 
-TEST(Interpreter, AWatchFromThePastPrintsItsHistoryAndThenLives) {
+TEST(Interpreter, AWatchFromAPastRevisionPrintsPastEventsAndThenNewOnes) {
   Stepping stepping = elected();
   stepping.run("put hello world1\nput hello world2");
 
@@ -79,7 +79,7 @@ TEST(Interpreter, AWatchFromThePastPrintsItsHistoryAndThenLives) {
   stepping.run("expect w1.pool == synced\ncancel w1\nexpect w1.canceled");
 }
 
-TEST(Interpreter, AWatchWithoutANameGetsTheNextFreeOne) {
+TEST(Interpreter, AnUnnamedWatchGetsTheNextFreeName) {
   Stepping stepping = elected();
   stepping.run("watch a\nwatch b\nwatch c --name mine\nwatch d");
 
@@ -87,14 +87,14 @@ TEST(Interpreter, AWatchWithoutANameGetsTheNextFreeOne) {
   EXPECT_EQ(stepping.error("watch e --name w1"), "t.crank:1:1: a watch named w1 already exists");
 }
 
-TEST(Interpreter, ProgressIsAnsweredByTheStream) {
+TEST(Interpreter, TheProgressCommandMakesAWatchPrintTheCurrentRevision) {
   Stepping stepping = elected();
   stepping.run("put a 1\nwatch a -w json --name w1\nprogress w1");
 
   EXPECT_NE(stepping.run("settle").find("\"revision\":2"), std::string::npos);
 }
 
-TEST(Interpreter, BackAndForwardOnlyLookAndActingInThePastBranches) {
+TEST(Interpreter, MovingThroughHistoryChangesNothingAndActingInThePastStartsABranch) {
   Stepping stepping = elected();
   stepping.run("mark before\nput hello world1\nsettle\nexpect rev(n1) == 2");
   const Digest after = stepping.interpreter.world().digest();
@@ -124,7 +124,7 @@ TEST(Interpreter, InspectionCommandsLeaveTheTimelineUnchanged) {
   EXPECT_EQ(stepping.interpreter.timeline().branches()[0].commands.size(), marks);
 }
 
-TEST(Interpreter, AlwaysStopsAtTheStepThatBreaksIt) {
+TEST(Interpreter, AnAlwaysInvariantStopsTheRunAtTheStepThatViolatesIt) {
   Stepping stepping = elected();
   stepping.run("always young: all m: rev(m) < 2");
 
@@ -152,7 +152,7 @@ TEST(Interpreter, ABreakpointStopsWhenItsConditionBecomesTrue) {
   stepping.run("settle\nexpect settled");
 }
 
-TEST(Interpreter, ExpectSaysWhatItFound) {
+TEST(Interpreter, TheExpectAndUntilCommandsExplainWhyTheyFailed) {
   Stepping stepping = elected();
 
   EXPECT_EQ(stepping.error("expect rev(n1) == 7"),
@@ -165,7 +165,7 @@ TEST(Interpreter, ExpectSaysWhatItFound) {
   stepping.run("expect eventually within 2s: now > 2s");
 }
 
-TEST(Interpreter, ACrashLosesWhatWasNotSyncedAndARestartReadsTheDisk) {
+TEST(Interpreter, ACrashedMemberCannotBeInspectedAndRecoversItsDataOnRestart) {
   Stepping stepping = elected();
   stepping.run("put hello world1\nsettle\ncrash n1\nexpect n1.status == down");
   EXPECT_EQ(stepping.error("expect rev(n1) == 2"),
@@ -204,7 +204,7 @@ TEST(Interpreter, EveryNamedCrashPointOfACompactionIsReached) {
   }
 }
 
-TEST(Interpreter, AnUnknownCrashPointIsAnsweredWithTheKnownOnes) {
+TEST(Interpreter, TheErrorForAnUnknownCrashPointListsTheKnownOnes) {
   Stepping stepping = elected();
 
   const std::string error = stepping.error("crash n1 at raftBeforSave");
@@ -226,7 +226,7 @@ TEST(Interpreter, PartitionCutsLinksAndHealRestoresThem) {
   EXPECT_EQ(stepping.notes("heal"), "none of these links is cut\n");
 }
 
-TEST(Interpreter, HeldMessagesWaitAndReleasedOnesGoOn) {
+TEST(Interpreter, TheHoldCommandStallsMessagesOrApplyUntilTheReleaseCommand) {
   Stepping stepping = elected();
   stepping.run(
       "hold n3->n1 MsgApp\nput hello world1\nsettle\nexpect rev(n2) == 2 and rev(n1) == 1");
@@ -268,7 +268,7 @@ TEST(Interpreter, SettleIgnoresHeldMessagesThatTheLeaderDoesNotNeed) {
   }
 }
 
-TEST(Interpreter, MessagesAreFoundByLinkTypeAndOrdinal) {
+TEST(Interpreter, TheDeliverAndDropCommandsSelectAMessageByLinkTypeAndOrdinal) {
   Stepping stepping = elected();
   stepping.run("put hello world1 &\nuntil messages(n3->n1, MsgApp) == 1 within 1s");
 
@@ -280,7 +280,7 @@ TEST(Interpreter, MessagesAreFoundByLinkTypeAndOrdinal) {
   stepping.run("drop n3->n2 MsgApp\nsettle\nexpect all m: rev(m) == 2");
 }
 
-TEST(Interpreter, StepsPrintWhatHappenedAndPerformTakesWhatEnabledPrints) {
+TEST(Interpreter, TheStepCommandPrintsItsActionAndThePerformCommandAcceptsAnEnabledOne) {
   Stepping stepping = elected();
   stepping.run("put hello world1 &");
 
@@ -294,7 +294,7 @@ TEST(Interpreter, StepsPrintWhatHappenedAndPerformTakesWhatEnabledPrints) {
   stepping.run("step round\nstep phase 3\nperform 1\nrun 50ms\nsettle");
 }
 
-TEST(Interpreter, WhyPrintsTheGuardWithItsNumbersAndItsPlace) {
+TEST(Interpreter, TheWhyCommandPrintsTheDecidingConditionWithItsValuesAndSourceLocation) {
   Stepping stepping = elected();
   stepping.run(
       "put hello world1\nwatch hello --rev=1 --name w1 &\n"
@@ -313,7 +313,7 @@ TEST(Interpreter, WhyPrintsTheGuardWithItsNumbersAndItsPlace) {
   EXPECT_NE(stepping.error("why whatever").find("expected a step number"), std::string::npos);
 }
 
-TEST(Interpreter, FireLetsATimerRunOut) {
+TEST(Interpreter, TheFireCommandAdvancesTimeUntilTheNamedTimerExpires) {
   Stepping stepping = elected();
   const Nanos before = stepping.interpreter.world().now();
 
@@ -324,7 +324,7 @@ TEST(Interpreter, FireLetsATimerRunOut) {
             "sync-victims, compact");
 }
 
-TEST(Interpreter, SettleGivesUpAndSaysWhatItWaitsFor) {
+TEST(Interpreter, TheSettleCommandGivesUpWithoutAQuorumAndReportsThatThereIsNoLeader) {
   Stepping stepping = elected();
   stepping.run("crash n1\ncrash n2\nrun 3s");
 
@@ -336,7 +336,7 @@ TEST(Interpreter, SettleGivesUpAndSaysWhatItWaitsFor) {
   EXPECT_NE(outcome.error->detail.find("there is no leader"), std::string::npos);
 }
 
-TEST(Interpreter, EveryTermOfTheTableHasAnAnswer) {
+TEST(Interpreter, TheExampleOfEveryExpressionTermCanBeEvaluated) {
   Stepping stepping = elected();
   stepping.run("put hello world1\nput hello world2\nwatch hello --rev=1 --name w1\nsettle");
   for (const TermRow& row : term_table()) {
@@ -367,7 +367,7 @@ TEST(Interpreter, AnAnswerIsReportedAsCorrectOrIncorrect) {
             "t.crank:1:1: expected the number of one of the question's choices, from 1 to 2");
 }
 
-TEST(Interpreter, EqualLinesGiveEqualWorlds) {
+TEST(Interpreter, TheSameCommandsProduceTheSameSimulationState) {
   const auto digest = [] {
     Stepping stepping = elected();
     stepping.run(
@@ -377,7 +377,7 @@ TEST(Interpreter, EqualLinesGiveEqualWorlds) {
   EXPECT_EQ(digest(), digest());
 }
 
-TEST(Interpreter, EveryLinePrintsTheClockInOneForm) {
+TEST(Interpreter, CommandsPrintSimulatedTimeInDecimalSeconds) {
   Stepping stepping;
   stepping.run("run 50ms");
 
@@ -407,7 +407,7 @@ TEST(Violations, CountBuiltInViolationsUpToTheCursor) {
   EXPECT_EQ(stepping.run("print violations > 0"), "true\n");
 }
 
-TEST(Violations, CountBrokenAlwaysInvariantsToo) {
+TEST(Violations, TheCountIncludesViolatedUserDefinedAlwaysInvariants) {
   Stepping stepping = elected();
   stepping.run("always few: steps < 1000000");
   EXPECT_EQ(stepping.run("print violations"), "0\n");

@@ -48,7 +48,7 @@ TEST(RunWriter, ARecordingTruncatedAnywhereStillLoads) {
   EXPECT_EQ(whole->world().digest(), processes.all[0].world().digest());
 }
 
-TEST(JoinRuns, EachMemberGoesThroughTheStatesOfItsRecord) {
+TEST(JoinRuns, MergingPerMemberRecordingsReproducesEachMembersState) {
   Processes processes;
   processes.run_until(seconds(3));
   for (std::uint64_t i = 0; i < 30; ++i) {
@@ -95,7 +95,7 @@ TEST(JoinRuns, EveryArrivingMessageWasInFlight) {
   EXPECT_EQ(world.digest(), joined->timeline.world().digest());
 }
 
-TEST(JoinRuns, AMemberThatWasStartedAgainGoesOn) {
+TEST(JoinRuns, RecordingsFromBeforeAndAfterARestartMergeIntoOneMember) {
   Processes processes;
   processes.run_until(seconds(3));
   const std::string before = processes.all[1].record();
@@ -130,7 +130,7 @@ TEST(JoinRuns, APartitionedMemberGetsCutLinks) {
   EXPECT_FALSE(network.is_cut(server::member_address(1), server::member_address(2)));
 }
 
-TEST(JoinRuns, TheRunCanBeContinued) {
+TEST(JoinRuns, AMergedRunCanBeContinuedWithANewPut) {
   Processes processes;
   processes.run_until(seconds(3));
   auto joined = join_runs(records_of(processes));

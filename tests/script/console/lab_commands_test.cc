@@ -48,7 +48,7 @@ TEST(Labs, AnExplanationUsesTheValuesAtTheReveal) {
   EXPECT_EQ(said(stepping.execute("reveal")), "The answer is 2\nIt is 2.\n");
 }
 
-TEST(Labs, AQuestionWithTwoRightChoicesIsRefused) {
+TEST(Labs, AQuestionWithTwoCorrectChoicesIsAnErrorWhenRevealed) {
   Stepping stepping = elected();
   stepping.execute("ask Where is it?\n* here | leader.rev == 1\n* there | leader.rev < 9\n= So.");
 

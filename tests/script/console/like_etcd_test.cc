@@ -26,7 +26,7 @@ void expect_each_follower_can_win(const std::string& cluster, const std::string&
 }
 
 // One follower in ten draws the shortest timeout, which fires at the tick that ends its lease.
-TEST(Campaign, ElectsThatMemberWhenTheLeaderIsSilent) {
+TEST(Campaign, TheCampaignCommandElectsTheChosenFollowerWhenTheLeaderIsDownOrPartitioned) {
   for (int seed = 1; seed <= 12; ++seed) {
     for (const char* options : {"3", "3 --as v3.4.23", "5"}) {
       const std::string cluster = text("cluster {} --seed {}", options, seed);
@@ -36,7 +36,7 @@ TEST(Campaign, ElectsThatMemberWhenTheLeaderIsSilent) {
   }
 }
 
-TEST(Campaign, IsIgnoredByFollowersThatKeepTheirLease) {
+TEST(Campaign, FollowersWithinTheLeaderLeaseIgnoreACandidatesVoteRequests) {
   Stepping healthy = elected();
   const std::uint32_t leader = leader_of(healthy);
   const std::uint32_t other = leader % 3 + 1;
@@ -49,7 +49,7 @@ TEST(Campaign, IsIgnoredByFollowersThatKeepTheirLease) {
   EXPECT_EQ(leader_of(alone), 0U);
 }
 
-TEST(MemberReferences, FaultsTakeAnExpressionAndRecordTheName) {
+TEST(MemberReferences, ACommandAcceptsAMemberExpressionAndRecordsTheResolvedName) {
   const Stepping start = elected();
   const std::string leader = member_text(leader_of(start));
   for (const auto& [typed, recorded] :
@@ -65,7 +65,7 @@ TEST(MemberReferences, FaultsTakeAnExpressionAndRecordTheName) {
   }
 }
 
-TEST(MemberReferences, AnExpressionThatIsNoMemberIsAnError) {
+TEST(MemberReferences, AnExpressionThatDoesNotEvaluateToAMemberIsAnError) {
   EXPECT_TRUE(has(Stepping().error("crash leader"), "leader refers to no member"));
   EXPECT_TRUE(has(elected().error("crash {1+1}"), "expected a member, but {1+1} is 2"));
 }
@@ -78,7 +78,7 @@ TEST(MemberReferences, ATimedCrashRestartsTheSameMember) {
   stepping.run("run 3s\nexpect all m: m.status == up");
 }
 
-TEST(CrashedMember, ShowsTheLogOnItsDisk) {
+TEST(CrashedMember, TheShowCommandPrintsTheRaftLogFromTheCrashedMembersDisk) {
   Stepping stepping = elected();
   const std::string leader = member_text(leader_of(stepping));
   stepping.run("partition leader\nput lonely 2 --via=leader &\nrun 50ms");
@@ -113,7 +113,7 @@ TEST(RequireLeader, EndsTheWatchThreeElectionTimeoutsAfterTheLeaderIsLost) {
   stepping.run("heal\nrun 3s\nput a 1\nsettle\nexpect n1.watchers == 1 and violations == 0");
 }
 
-TEST(FullWidthSigns, AreUnderstoodOrShownInTheError) {
+TEST(FullWidthSigns, FullWidthPunctuationIsAcceptedOrQuotedInTheError) {
   elected().run(
       "put a b\nsettle\nexpect all m：m.rev ＝＝ 2\nexpect leader。value（\"a\"） == \"b\"");
   EXPECT_TRUE(has(parse_command_text("", "expect leader.value「a」").error().detail, "「"));

@@ -37,7 +37,7 @@ TEST(MatchedMessages, ClockOffsetsBetweenProcessesAreCorrected) {
 }
 
 // a was started again, and its later record is named first. Heartbeats are all alike.
-TEST(MatchedMessages, AlikeMessagesArriveInTheOrderOfTheirSending) {
+TEST(MatchedMessages, IdenticalMessagesAreMatchedToArrivalsInSendOrder) {
   const Processes processes;
   const Process& a = processes.all[0];
   const Process& b = processes.all[1];

@@ -32,7 +32,7 @@ TEST(PasswordPrompt, ANewPasswordIsAskedForTwice) {
             "etcdctl user passwd bob \"pw 1\" --endpoints n1");
 }
 
-TEST(PasswordPrompt, ALoginIsAskedForOnce) {
+TEST(PasswordPrompt, ALoginPasswordIsAskedForOnce) {
   EXPECT_EQ(asked("put a 1 --user bob"), "Password: ||put a 1 --user \"bob:pw 1\"");
   EXPECT_EQ(asked("put a 1 --user='bob'  # as bob"),
             "Password: ||put a 1 --user=\"bob:pw 1\"  # as bob");

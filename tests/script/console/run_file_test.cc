@@ -26,7 +26,7 @@ constexpr std::string_view kStory =
     "n1\n"
     "restart n2\nsettle\nprogress w1\ncancel w1";
 
-TEST(RunFile, ReplayGivesTheSameWorldAndTheSameFile) {
+TEST(RunFile, ReplayReproducesTheSimulationStateAndSavesAnIdenticalFile) {
   const sim::Timeline timeline = played(kStory);
   const std::string text = to_text(record(timeline));
 
@@ -40,7 +40,7 @@ TEST(RunFile, ReplayGivesTheSameWorldAndTheSameFile) {
   EXPECT_EQ(to_text(record(*again)), text);
 }
 
-TEST(RunFile, HoldsEachCommandWithItsActionsAndFoldsLongStretches) {
+TEST(RunFile, RecordsEachCommandWithItsActionsAndCollapsesRunsOfDefaultSteps) {
   const std::string text =
       to_text(record(played("cluster 3 --seed 1\nuntil leader != none\n"
                             "put hello world1 &")));
@@ -51,7 +51,7 @@ TEST(RunFile, HoldsEachCommandWithItsActionsAndFoldsLongStretches) {
       << text;
 }
 
-TEST(RunFile, HoldsTheBugsOfEachMember) {
+TEST(RunFile, RecordsAndReplaysTheBugsEnabledOnEachMember) {
   const sim::Timeline timeline = played(
       "cluster 3 --preset mixed-3.2-3.3 --compaction-batch-limit 5\nuntil leader != none within "
       "5s\n"
@@ -120,7 +120,7 @@ TEST(RunFile, NamesTheFirstLineWhoseDigestDiffers) {
 }
 
 // Before, a program's member had something else beside what the program shows, from its first crash on.
-TEST(RunFile, OlderRunsOfProgramsAreComparedUpToTheFirstCrash) {
+TEST(RunFile, AnOlderRunOfAnExternalNodeHasItsDigestsCheckedOnlyUpToTheFirstCrash) {
   sim::WorldConfig config;
   config.members = 1;
   config.program = "whoever";
@@ -141,7 +141,7 @@ TEST(RunFile, OlderRunsOfProgramsAreComparedUpToTheFirstCrash) {
   EXPECT_FALSE(replay("older", run));
 }
 
-TEST(RunFile, AnActionThatCannotHappenIsNamed) {
+TEST(RunFile, ReplayFailsAtAnImpossibleActionAndQuotesItsLine) {
   std::string text = to_text(record(played("cluster 3 --seed 1\nuntil leader != none\nput a b &")));
   text.replace(text.find("c1 put a b  "), 10, "restart n1");
   const auto run = read_run("a.orrery", text);
@@ -157,7 +157,7 @@ TEST(RunFile, AnActionThatCannotHappenIsNamed) {
       << again.error().detail;
 }
 
-TEST(RunFile, ABranchIsSavedWithWhatItSharesWithItsParents) {
+TEST(RunFile, ABranchIsSavedWithTheStepsItSharesWithItsParentBranches) {
   const sim::Timeline timeline = played(
       "cluster 3 --seed 1\nuntil leader != none\nsettle\nmark here\nput a 1\njump here\nput a 2\n"
       "settle\nback 2\nput a 3\nsettle");
@@ -169,7 +169,7 @@ TEST(RunFile, ABranchIsSavedWithWhatItSharesWithItsParents) {
   EXPECT_EQ(again->world().digest(), timeline.world().digest());
 }
 
-TEST(RunFile, RefusesSettingsItDoesNotKnow) {
+TEST(RunFile, ReplayRejectsAnUnknownSetting) {
   SavedRun run = record(played("cluster 3"));
   run.configuration.push_back({"gravity", "9"});
 

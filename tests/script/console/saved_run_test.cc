@@ -54,11 +54,11 @@ set members 3
 end 303
 )";
 
-TEST(SavedRun, LongStretchesOfDefaultActionsFold) {
+TEST(SavedRun, LongSequencesOfDefaultActionsAreCollapsedInTheText) {
   EXPECT_EQ(to_text(small_run()), kSmallText);
 }
 
-TEST(SavedRun, ReadsBackToWhatWasWritten) {
+TEST(SavedRun, RoundTripsThroughText) {
   const auto read = read_run("a.orrery", kSmallText);
 
   ASSERT_TRUE(read) << read.error().detail;
@@ -127,7 +127,7 @@ TEST(SavedRun, AnErrorNamesItsLine) {
   }
 }
 
-TEST(SavedRun, APageThatHoldsARunGivesItBack) {
+TEST(SavedRun, ARunEmbeddedInAnHtmlPageIsExtractedUnchanged) {
   const std::string run = "> put \"a\" <b> & &amp; </script>\n";
 
   const std::string page = "<!doctype html>\n<p>A run</p>\n" + embed_run(run) + "<p>Its end</p>\n";
@@ -136,7 +136,7 @@ TEST(SavedRun, APageThatHoldsARunGivesItBack) {
   EXPECT_EQ(run_within(run), run) << "it is no page";
 }
 
-TEST(SavedRun, APageThatWasSavedAgainGivesItsRunBack) {
+TEST(SavedRun, ARunIsExtractedFromAnHtmlPageThatABrowserSavedAgain) {
   for (const char* page :
        {"<!DOCTYPE html>\n<!-- saved from url=(0014)about:internet -->\n<script>'<script "
         "id=\"orrery-run\">'</script><script type=\"text/plain\" id=\"orrery-run\">\nrun</script>",
@@ -154,7 +154,7 @@ TEST(SavedRun, APageWithoutARunIsReported) {
   EXPECT_TRUE(read.error().detail.starts_with("a.html: this HTML page contains no saved run"));
 }
 
-TEST(SavedRun, ALineOfBlanksIsEmpty) {
+TEST(SavedRun, AWhitespaceOnlyLineIsAccepted) {
   EXPECT_TRUE(read_run("a.orrery", std::string(kSmallText) + "  \t\n"));
 }
 

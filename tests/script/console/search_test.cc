@@ -58,7 +58,7 @@ TEST(Find, CanIncludeACrashInThePath) {
   EXPECT_EQ(stepping.error("find n2.status == down crashes 1"), "");
 }
 
-TEST(Find, EitherFollowerCanSucceedACrashedLeader) {
+TEST(Find, TheFindCommandReachesAStateWhereEitherFollowerReplacesACrashedLeader) {
   for (const char* follower : {"n1", "n2"}) {
     Stepping stepping;
     stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
@@ -67,7 +67,7 @@ TEST(Find, EitherFollowerCanSucceedACrashedLeader) {
 }
 
 // Each follower's election adds about 40,000 states.
-TEST(Find, SaysWhatItDidNotTryWhetherOrNotItReachesTheLimit) {
+TEST(Find, AFailedSearchReportsWhatItDidNotVaryWhetherOrNotItHitTheStateLimit) {
   Stepping stepping;
   stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
   const std::string limited = stepping.error("find n3.role == leader among 300");

@@ -84,7 +84,7 @@ TEST(Secrets, ARunWithLoginsReplaysToTheSameDigests) {
   EXPECT_EQ(again->world().digest(), talk.interpreter.world().digest());
 }
 
-TEST(Secrets, Release34WritesPasswordsIntoItsLog) {
+TEST(Secrets, Etcd34WritesPlaintextPasswordsToDisk) {
   const Talk talk = with_users("v3.4.23");
 
   EXPECT_TRUE(talk.disk_holds("topsecret"));
@@ -106,7 +106,7 @@ TEST(Secrets, HashingAPasswordTwiceChangesNothing) {
   EXPECT_TRUE(auth::is_hash(user.substr(user.find(':') + 1)));
 }
 
-TEST(Secrets, APasswordThatBcryptRefusesIsAnErrorAndNotKept) {
+TEST(Secrets, APasswordOverBcryptsLimitOf72BytesIsAnError) {
   Talk talk("v3.6.0");
   const auto command = parse_command_text("t", "user add bob:" + std::string(80, 'x'));
   ASSERT_TRUE(command);
@@ -128,7 +128,7 @@ TEST(Secrets, ALoginMayUseAPasswordLongerThanBcryptsLimit) {
   EXPECT_TRUE(without_passwords(login, talk.interpreter.world()));
 }
 
-TEST(Secrets, APasswordBesideNoPasswordIsNotKept) {
+TEST(Secrets, APasswordGivenWithTheNoPasswordFlagIsNotInTheSavedRun) {
   Talk talk("v3.6.0");
   talk.run("user add bob --no-password --new-user-password=topsecret");
 
@@ -137,7 +137,7 @@ TEST(Secrets, APasswordBesideNoPasswordIsNotKept) {
   EXPECT_EQ(to_text(saved).find("topsecret"), std::string::npos);
 }
 
-TEST(Secrets, LinesThatNameAPasswordAreKnown) {
+TEST(Secrets, CommandLinesThatContainAPasswordAreDetected) {
   EXPECT_TRUE(names_a_password("user add bob:pw"));
   EXPECT_TRUE(names_a_password("get a --user bob:pw"));
   EXPECT_FALSE(names_a_password("put user bob"));

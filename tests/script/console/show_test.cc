@@ -9,7 +9,7 @@
 namespace orrery::script {
 namespace {
 
-TEST(Show, AStoreHasItsKeysWithTheirRevisions) {
+TEST(Show, TheStoreViewListsEachKeyWithItsRevisionsAndVersion) {
   Stepping stepping = elected();
   stepping.run("put a 1\nput hello world1\nput hello world2");
 
@@ -32,7 +32,7 @@ TEST(Show, StoryListsTheKeyEvents) {
   EXPECT_TRUE(has(story, " becomes leader of term 2")) << story;
 }
 
-TEST(Show, ADifferenceIsWhatAStepChangedAndNothingElse) {
+TEST(Show, TheDiffCommandListsOnlyTheStateThatChanged) {
   Stepping stepping = elected();
   const std::size_t before = stepping.interpreter.timeline().position();
   stepping.run("put hello world1\nsettle");

@@ -12,7 +12,7 @@ std::string print_error(Stepping& console, const std::string& expression) {
   return command ? console.error("print " + expression) : command.error().detail;
 }
 
-TEST(TermMistakes, AMemberHasARevisionAndAWatchKeepsItsOwn) {
+TEST(TermMistakes, TheRevisionPropertyWorksOnBothMembersAndWatches) {
   Stepping console = elected();
   console.run("watch a &\nput a 1\nput b 2\nsettle");
   EXPECT_EQ(console.run("print n3.revision\nprint leader.revision\nprint w1.revision"),
@@ -22,7 +22,7 @@ TEST(TermMistakes, AMemberHasARevisionAndAWatchKeepsItsOwn) {
   EXPECT_THAT(print_error(console, "n3.revision"), testing::HasSubstr("n3 is not up"));
 }
 
-TEST(TermMistakes, TheErrorSaysWhatWouldBeRight) {
+TEST(TermMistakes, TheErrorForAWrongPropertySuggestsTheRightOneOrExplainsTheMismatch) {
   Stepping console = elected();
   console.run("watch a &\nsettle");
   const std::pair<std::string, std::string> rows[] = {
@@ -52,7 +52,7 @@ TEST(TermMistakes, TheErrorSaysWhatWouldBeRight) {
   }
 }
 
-TEST(TermMistakes, EveryTermSuggestsItselfInAnotherCase) {
+TEST(TermMistakes, EveryTermIsSuggestedWhenTypedWithACapitalLetter) {
   for (const TermRow& row : term_table()) {
     std::string typed(row.name);
     typed[0] = static_cast<char>(typed[0] - 'a' + 'A');

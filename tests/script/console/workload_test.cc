@@ -36,7 +36,7 @@ TEST(Workloads, HaveTheRequestedSizeAndEveryKindOfWatcher) {
   expect_replays(console);
 }
 
-TEST(Workloads, DependOnTheSeedAlone) {
+TEST(Workloads, TheSameSeedGivesTheSameWorkloadAndAnotherSeedADifferentOne) {
   const auto digest_with = [](const std::string& seed) {
     Stepping console;
     console.run("cluster 1\nworkload --keys 20 --watchers 12 --seed " + seed);
@@ -55,7 +55,7 @@ TEST(Workloads, StopWhenARequestFailsOrABreakpointIsHit) {
   EXPECT_TRUE(has(console.error("workload"), "one of its requests failed"));
 }
 
-TEST(Stall, MakesAVictimThatCatchesUpWhenResumed) {
+TEST(Stall, TheStallCommandMakesAWatcherAVictimThatCatchesUpWhenResumed) {
   for (const std::string watch : {"a", "a --prefix --slow", "a b --window 100", "\"\" --prefix"}) {
     Stepping console;
     console.run("cluster 1\nsettle\nwatch " + watch +
@@ -73,7 +73,7 @@ TEST(SlowWatches, ReadNothingUntilResumed) {
   expect_replays(console);
 }
 
-TEST(Compactions, CanCrashAMemberBetweenTwoBatches) {
+TEST(Compactions, TheCompactCommandCanCrashAMemberBetweenTwoBatches) {
   Stepping console = elected();
   console.run("repeat 9 put a %\nmark written\nback 5\nput b 1\nswitch main");
   console.run("compact 9 --batch-limit 2 --crash n2\nexpect n2.status == down");
@@ -90,7 +90,7 @@ TEST(Compactions, CanCrashAMemberBetweenTwoBatches) {
   EXPECT_FALSE(parse_command_text("", "compact 9 --crash n1 --at nowhere"));
 }
 
-TEST(Partitions, OneWayDropsOnlyWhatTheFirstGroupSends) {
+TEST(Partitions, AOneWayPartitionDropsOnlyMessagesSentByTheFirstGroup) {
   for (const char* line : {"partition --one-way n1 | n2 n3", "partition n1 --one-way"}) {
     Stepping console = elected();
     console.run(line);

@@ -10,7 +10,7 @@
 namespace orrery::script {
 namespace {
 
-TEST(EtcdctlLine, FlagsMayStandBeforeTheCommand) {
+TEST(EtcdctlLine, FlagsMayPrecedeTheCommand) {
   const auto before = parse_command_text("t", "etcdctl --endpoints=n2 -w json get hello --prefix");
   const auto after = parse_command_text("t", "get hello --prefix --endpoints=n2 -w json");
 
@@ -26,12 +26,12 @@ TEST(EtcdctlLine, GlobalFlagsMayPrecedeAMultilineTransaction) {
   EXPECT_EQ(parse_txn(typed.arguments)->success.size(), 1U);
 }
 
-TEST(EtcdctlLine, OnlyFlagsIsAnError) {
+TEST(EtcdctlLine, ALineWithoutASubcommandIsAnError) {
   EXPECT_FALSE(parse_command_text("t", "--endpoints=n2"));
   EXPECT_FALSE(parse_command_text("t", "etcdctl etcdctl get a"));
 }
 
-TEST(EtcdctlLine, AFlagOfAnyCommandMayStandBeforeIt) {
+TEST(EtcdctlLine, ASubcommandsOwnFlagMayPrecedeTheSubcommand) {
   const auto before = parse_command_text("t", "etcdctl --cluster -wtable endpoint hashkv");
   ASSERT_TRUE(before) << before.error().detail;
   EXPECT_EQ(to_text(before->body), "endpoint hashkv -w table --cluster");
@@ -103,13 +103,13 @@ TEST(EtcdctlLine, LoopbackAddressesMapToMembers) {
   }
 }
 
-TEST(TextTable, SizesHaveOneDigitBehindThePointBelowTen) {
+TEST(TextTable, SizesBelowTenUnitsHaveOneDecimalPlace) {
   EXPECT_EQ(size_text(999), "999 B");
   EXPECT_EQ(size_text(20'480), "20 kB");
   EXPECT_EQ(size_text(2'100'000), "2.1 MB");
 }
 
-TEST(ProgramLine, EveryProgramReadsBackAsItIsWritten) {
+TEST(ProgramLine, EveryClientProgramCommandRoundTripsThroughText) {
   for (const std::string line :
        {"lock mutex --name=a", "lock mutex --ttl=5 --name=a --client=c2 echo held",
         "elect boss bob", "elect --listen boss", "agent /task/ --faulty", "informer /p/ --name=i",

@@ -165,7 +165,7 @@ TEST(Etcdctl, LeavesZeroFieldsOutOfJson) {
   EXPECT_EQ(printed("get h2", range_response(15, {pair("h2", "", 15, 15, 1)})), "h2\n\n");
 }
 
-TEST(Etcdctl, PrintsLeaseAndMore) {
+TEST(Etcdctl, PrintsTheLeaseAndMoreFieldsOfARangeResponseInJson) {
   auto kv = pair("leased", "v", 16, 16, 1);
   kv.lease = LeaseId(4111120146137825319);
   auto response = range_response(16, {kv});
@@ -381,7 +381,7 @@ TEST(Etcdctl, ARefusedWatchPrintsTheCancelReason) {
                      .exit_status = 5}));
 }
 
-TEST(Etcdctl, ProgressIsALineOfItsOwnAndACreatedWatchPrintsNothing) {
+TEST(Etcdctl, AProgressNotificationPrintsItsOwnLineAndAWatchCreationPrintsNothing) {
   rpc::WatchResponse response;
   response.header = header(37);
   const Printed simple = watched("watch w", response);

@@ -29,7 +29,7 @@ TEST(Requests, APrefixRangeEndsAfterItsLastKey) {
   EXPECT_EQ(request<rpc::RangeRequest>("get /task/ --prefix").range_end.view(), "/task0");
 }
 
-TEST(Requests, AnEmptyKeyWithPrefixOrFromKeyIsEverything) {
+TEST(Requests, AnEmptyKeyWithPrefixOrFromKeySelectsAllKeys) {
   for (const char* line : {"get \"\" --prefix", "get \"\" --from-key"}) {
     EXPECT_EQ(request<rpc::RangeRequest>(line).key.view(), kZero);
     EXPECT_EQ(request<rpc::RangeRequest>(line).range_end.view(), kZero);
@@ -46,7 +46,7 @@ TEST(Requests, AscendingKeyOrderSendsNoSortOption) {
             rpc::SortTarget::Value);
 }
 
-TEST(Requests, EachFlagReachesItsField) {
+TEST(Requests, EachFlagSetsItsRequestField) {
   const auto range =
       request<rpc::RangeRequest>("get a b --rev 3 --limit 2 --consistency s --keys-only");
   const auto put = request<rpc::PutRequest>("put k v --lease 2a --prev-kv --ignore-lease");
@@ -68,7 +68,7 @@ TEST(Requests, EachFlagReachesItsField) {
             (rpc::CompactionRequest{.revision = 9, .physical = true}));
 }
 
-TEST(Requests, ATransactionKeepsItsOrder) {
+TEST(Requests, ATransactionKeepsItsComparesAndOperationsInOrder) {
   const auto txn =
       request<rpc::TxnRequest>("txn if val(k) != v and c(k) < 7 then put a 1; get a else del a");
 

@@ -30,7 +30,7 @@ client::Call asked(const std::string& line, const rpc::Request& request) {
   return out;
 }
 
-TEST(EtcdctlServices, ARoleListsWhatMayBeReadAndWritten) {
+TEST(EtcdctlServices, RoleGetPrintsTheReadableAndWritableRanges) {
   rpc::AuthRoleGetResponse role;
   role.permissions = {{rpc::PermissionType::Read, Blob("a"), Blob()},
                       {rpc::PermissionType::Write, Blob("b"), Blob("c")},
@@ -46,7 +46,7 @@ constexpr std::string_view kHeaderFields =
     "\"ClusterID\" : 0\n\"MemberID\" : 0\n\"RaftTerm\" : 0\n";
 
 // from: etcd etcdctl/ctlv3/command/printer_fields.go
-TEST(EtcdctlServices, RolesAndAlarmsAsFieldsAreLinesWithNames) {
+TEST(EtcdctlServices, RolesAndAlarmsPrintAsNamedLinesInTheFieldsFormat) {
   const auto fields = [](const rpc::Request& request, const rpc::Response& response) {
     const std::string out = printed(asked("", request), response, WriteOut::Fields).out;
     EXPECT_TRUE(out.starts_with(kHeaderFields)) << out;
@@ -68,7 +68,7 @@ TEST(EtcdctlServices, RolesAndAlarmsAsFieldsAreLinesWithNames) {
             "\"MemberID\" : 10\n\"AlarmType\" : NOSPACE\n\n");
 }
 
-TEST(EtcdctlServices, ALeaseNamesItsKeysWhenAsked) {
+TEST(EtcdctlServices, LeaseTimeToLivePrintsAttachedKeysOnlyWithTheKeysFlag) {
   rpc::LeaseTimeToLiveResponse left;
   left.id = LeaseId(7);
   left.ttl = 5;
@@ -86,7 +86,7 @@ TEST(EtcdctlServices, ALeaseNamesItsKeysWhenAsked) {
             begin + ", attached keys([a b])\n");
 }
 
-TEST(EtcdctlServices, LeasesAreListedOneALine) {
+TEST(EtcdctlServices, LeaseListPrintsOneLeasePerLine) {
   rpc::LeaseLeasesResponse leases;
   leases.leases = {{.id = LeaseId(7)}, {.id = LeaseId(8)}};
   const client::Call call = asked("lease list", rpc::LeaseRequest(rpc::LeaseLeasesRequest{}));
@@ -98,7 +98,7 @@ TEST(EtcdctlServices, LeasesAreListedOneALine) {
   EXPECT_EQ(printed(call, response, WriteOut::Table).exit_status, 4);
 }
 
-TEST(EtcdctlServices, AGrantedLeaseAsJsonLeavesNothingOut) {
+TEST(EtcdctlServices, LeaseGrantAsJsonIncludesTheEmptyErrorField) {
   rpc::LeaseGrantResponse granted;
   granted.header.revision = 3;
   granted.id = LeaseId(7);
@@ -111,7 +111,7 @@ TEST(EtcdctlServices, AGrantedLeaseAsJsonLeavesNothingOut) {
       "{\"revision\":3,\"ID\":7,\"TTL\":5,\"Error\":\"\"}\n");
 }
 
-TEST(EtcdctlServices, ALeaseThatIsGoneEndsAKeepAliveOnce) {
+TEST(EtcdctlServices, LeaseKeepAliveOnceFailsWhenTheLeaseNoLongerExists) {
   const auto once = [](std::int64_t ttl) {
     rpc::LeaseKeepAliveResponse renewed;
     renewed.id = LeaseId(7);
@@ -124,7 +124,7 @@ TEST(EtcdctlServices, ALeaseThatIsGoneEndsAKeepAliveOnce) {
   EXPECT_EQ(once(0).err, "Error: etcdserver: requested lease not found\n");
 }
 
-TEST(EtcdctlServices, MembersAreLinesATableOrJson) {
+TEST(EtcdctlServices, MemberListPrintsInTheSimpleTableJsonAndFieldsFormats) {
   rpc::Member first;
   first.id = NodeId(0xa);
   first.name = "n1";
@@ -164,7 +164,7 @@ TEST(EtcdctlServices, MembersAreLinesATableOrJson) {
 }
 
 // The output lists the settings for starting the joining member.
-TEST(EtcdctlServices, AnAddedMemberIsToldItsSettings) {
+TEST(EtcdctlServices, MemberAddPrintsTheSettingsForStartingTheNewMember) {
   rpc::Member first;
   first.id = NodeId(0xa);
   first.name = "n1";
@@ -201,7 +201,7 @@ client::CallPart part(std::uint32_t via, Nanos took, std::optional<Errc> error =
   return out;
 }
 
-TEST(EtcdctlServices, HealthIsToldOfEachEndpointWithItsTime) {
+TEST(EtcdctlServices, EndpointHealthPrintsEachEndpointsLatencyOrError) {
   client::Call call = asked("endpoint health", rpc::RangeRequest{});
   call.each = true;
   call.parts = {part(1, Nanos(1'500)), part(2, Nanos(2'000'000)), part(3, Nanos(2'500'000'000))};
@@ -220,7 +220,7 @@ TEST(EtcdctlServices, HealthIsToldOfEachEndpointWithItsTime) {
   EXPECT_EQ(ill.exit_status, 1);
 }
 
-TEST(EtcdctlServices, AnEndpointThatDoesNotAnswerIsNamedAndTheRestPrinted) {
+TEST(EtcdctlServices, EndpointHashKvReportsAFailedEndpointAndStillPrintsTheOthers) {
   client::Call call = asked("endpoint hashkv", rpc::MaintenanceRequest(rpc::HashKVRequest{}));
   call.each = true;
   rpc::HashKVResponse hash;
@@ -248,7 +248,7 @@ TEST(EtcdctlServices, QuotingKeepsTheLastPrintableCharacterOfAUnicodeRange) {
   EXPECT_EQ(go_quoted("\u0377\u0378"), "\"\u0377\\u0378\"");
 }
 
-TEST(EtcdctlServices, ASnapshotFileIsALineOrFields) {
+TEST(EtcdctlServices, SnapshotStatusPrintsALineOrFieldsAndRejectsAnInvalidFile) {
   backend::Backend store = backend::Backend::create();
   (void)store.begin_commit();
   store.finish_commit();

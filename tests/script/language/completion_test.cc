@@ -29,7 +29,7 @@ Words words(std::string_view line) {
   return complete(line, names()).words;
 }
 
-TEST(Completion, OffersWhatMayStandAtTheCursor) {
+TEST(Completion, OffersTheWordsThatAreValidAtTheCursor) {
   EXPECT_EQ(words("par"), Words{"partition"});
   EXPECT_EQ(words("step "), (Words{"event", "notable", "phase", "round", "story"}));
   EXPECT_EQ(words("step ev"), Words{"event"});
@@ -51,7 +51,7 @@ TEST(Completion, OffersWhatMayStandAtTheCursor) {
   EXPECT_EQ(words("as c1: wa"), Words{"watch"});
 }
 
-TEST(Completion, KnowsTheTermsOfExpressions) {
+TEST(Completion, CompletesTermsAndPropertiesInExpressions) {
   EXPECT_EQ(words("until set"), Words{"settled"});
   EXPECT_EQ(words("expect n1.appl"), Words{"applied"});
   EXPECT_EQ(words("expect n1.role == lead"), (Words{"lead", "leader"}));
@@ -60,12 +60,12 @@ TEST(Completion, KnowsTheTermsOfExpressions) {
   EXPECT_EQ(complete("expect n1.appl", names()).begin, 10U);
 }
 
-TEST(Completion, KnowsTheWordsThatJoinConditions) {
+TEST(Completion, CompletesTheKeywordsOfConditions) {
   EXPECT_EQ(words("until eventu"), Words{"eventually"});
   EXPECT_EQ(words("until leader == n1 an"), (Words{"and", "answers", "any"}));
 }
 
-TEST(Completion, HintsWhereNothingCanBeListed) {
+TEST(Completion, GivesAHintWhenThereAreNoCandidatesToList) {
   EXPECT_EQ(complete("run ", names()).hint, "a duration (e.g. 2s, 150ms)");
   EXPECT_EQ(complete("put ", names()).hint, "a key");
   EXPECT_EQ(complete("bogus ", names()).hint, "no such command");

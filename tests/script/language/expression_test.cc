@@ -201,7 +201,7 @@ TEST(Expression, EventuallyIsAllowedOnlyInCommandsThatWait) {
   EXPECT_EQ(eventually_within(*taken), seconds(3));
 }
 
-TEST(Expression, DeepOrLongInputIsAnError) {
+TEST(Expression, TooDeeplyNestedOrTooLongInputIsAnError) {
   const std::string deep = std::string(10'000, '(') + "true" + std::string(10'000, ')');
   std::string lengthy = "1";
   for (int i = 0; i < 10'000; ++i) lengthy += " + 1";
@@ -214,7 +214,7 @@ TEST(Expression, DeepOrLongInputIsAnError) {
   EXPECT_FALSE(parse_invariant(nots + "true"));
 }
 
-TEST(Expression, EachTermsExampleParsesAndItsTextParsesBack) {
+TEST(Expression, TheExampleOfEachTermParsesAndRoundTripsThroughText) {
   for (const TermRow& row : term_table()) {
     SCOPED_TRACE(row.name);
     const auto first = parse_invariant(row.example);

@@ -82,7 +82,7 @@ std::string with_table(const std::string& page, const std::string& heading,
 }
 
 // The rows of the tables of commands are the manual's.
-TEST(LanguageManual, HasTheTablesOfCommandsAndFlags) {
+TEST(LanguageManual, TheCommandAndFlagTablesMatchTheCode) {
   const std::string found = manual();
   std::map<Group, std::string> commands;
   std::string flags;
@@ -101,10 +101,10 @@ TEST(LanguageManual, HasTheTablesOfCommandsAndFlags) {
     std::ofstream(ORRERY_SOURCE_DIR "/docs/language.md") << wanted;
     return;
   }
-  EXPECT_EQ(found, wanted) << "ORRERY_REWRITE=1 build/bin/lang_test --gtest_filter='*Manual*'";
+  EXPECT_EQ(found, wanted) << "ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='*Manual*'";
 }
 
-TEST(LanguageManual, NamesEachTermAndPlaceholder) {
+TEST(LanguageManual, ListsEveryExpressionTermAndPlaceholder) {
   const std::string text = manual();
   for (const TermRow& row : term_table()) {
     EXPECT_NE(text.find("| `" + std::string(row.name) + "` |"), std::string::npos) << row.name;
@@ -115,7 +115,7 @@ TEST(LanguageManual, NamesEachTermAndPlaceholder) {
   }
 }
 
-TEST(LanguageManual, ItsScriptsParse) {
+TEST(LanguageManual, EveryExampleScriptInTheManualParses) {
   const std::string text = manual();
   constexpr std::string_view kOpen = "```orrery\n";
   std::size_t found = 0;

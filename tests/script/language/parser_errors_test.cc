@@ -18,7 +18,7 @@ std::string error_of(const std::string& text) {
   return command ? "no error" : command.error().detail;
 }
 
-TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
+TEST(ParserErrors, EachErrorGivesTheLineTheColumnAndWhatWasExpected) {
   const ErrorRow rows[] = {
       {"wacth k",
        "t.crank:1:1: expected a command (try help), found \"wacth\"; did you mean watch?"},

@@ -41,7 +41,7 @@ T request(std::string_view text) {
   return get<T>(begun<client::BeginCall>(text).request);
 }
 
-TEST(Parser, EachExampleOfTheTableParsesToItsRow) {
+TEST(Parser, EachCommandsExampleParsesAsThatCommandAndTheCommandHasAHandler) {
   for (const CommandRow& row : command_table()) {
     SCOPED_TRACE(row.name);
 
@@ -59,7 +59,7 @@ TEST(Parser, EachExampleOfTheTableParsesToItsRow) {
   }
 }
 
-TEST(Parser, EachCommandBecomesTextThatParsesBackToIt) {
+TEST(Parser, EachCommandRoundTripsThroughText) {
   const std::vector<std::string> more{
       "put k \"\" --lease=2a --prev-kv --client=c2",
       "put \"a b\" \"-v\" -w fields --hex",
@@ -129,7 +129,7 @@ TEST(Parser, EachCommandBecomesTextThatParsesBackToIt) {
   }
 }
 
-TEST(Parser, FlagsStandAnywhereAndInEveryFormEtcdctlTakes) {
+TEST(Parser, FlagsAreAcceptedInAnyPositionAndInEveryFormEtcdctlAccepts) {
   const PlainCommand want = typed("get k --prefix --rev=3 -w json");
 
   EXPECT_EQ(typed("get --prefix --rev 3 -w=json k"), want);
@@ -138,7 +138,7 @@ TEST(Parser, FlagsStandAnywhereAndInEveryFormEtcdctlTakes) {
             want);
 }
 
-TEST(Parser, OptionsOfACommandStandInAnyOrderAndMeanTheSame) {
+TEST(Parser, TheOrderOfACommandsOptionsDoesNotMatter) {
   for (const auto& [usual, other] : {
            std::pair("crash n1 keep torn 1 at walBeforeSync",
                      "crash n1 at walBeforeSync keep torn 1"),
@@ -159,13 +159,13 @@ TEST(Parser, TwoDashesEndTheFlags) {
   EXPECT_EQ(typed("put k -- -v").arguments.text("VALUE"), "-v");
 }
 
-TEST(Parser, FlagsBeforeTheCommandMeanTheSameBehindIt) {
+TEST(Parser, FlagsMeanTheSameBeforeAndAfterTheCommand) {
   const PlainCommand behind = typed("get k --prefix --endpoints=n2 -w json");
   EXPECT_EQ(typed("etcdctl --endpoints n2 -w json get k --prefix"), behind);
   EXPECT_EQ(typed("--endpoints=n2 -w json get k --prefix"), behind);
 }
 
-TEST(Parser, ProgramsKeepWhatTheirFlagsSay) {
+TEST(Parser, TheLockAndAgentCommandsKeepTheValuesOfTheirFlags) {
   EXPECT_EQ(to_text(typed("lock door --ttl=5")), "lock door --ttl=5");
   EXPECT_EQ(to_text(typed("lock door --ttl=60")), "lock door");
   for (const char* fault :
@@ -186,19 +186,19 @@ TEST(Parser, IdsOfMembersAreHexadecimal) {
   EXPECT_EQ(get<rpc::MemberRemoveRequest>(asked).id, NodeId(0x1a));
 }
 
-TEST(Parser, APrefixNamesTheClient) {
+TEST(Parser, TheAsPrefixSelectsTheClientLikeTheClientFlag) {
   EXPECT_EQ(typed("as c2: put k v").arguments.text("--client"), "c2");
   EXPECT_EQ(typed("put k v --client c2"), typed("as c2: put k v"));
 }
 
-TEST(Parser, QuotesKeepBlanksAndBytes) {
+TEST(Parser, QuotedArgumentsPreserveSpacesAndEscapedBytes) {
   EXPECT_EQ(typed(R"(put "a b" 'c\d "e"')").arguments.text("VALUE"), "c\\d \"e\"");
   EXPECT_EQ(typed(R"(put k "\x00\xff\n\t\"\\")").arguments.text("VALUE"),
             std::string("\0\xff\n\t\"\\", 6));
   EXPECT_EQ(typed(R"(put pre"fix ed"post v)").arguments.text("KEY"), "prefix edpost");
 }
 
-TEST(Parser, ACommentBeginsTheLineOrStandsAlone) {
+TEST(Parser, AHashInsideALineStartsACommentOnlyAsASeparateWord) {
   EXPECT_EQ(typed("put k v # a remark").arguments.text("VALUE"), "v");
   EXPECT_EQ(body<PlainCommand>("deliver n1->n2 MsgApp #2 # the second").arguments.count("#K", 1),
             2U);
@@ -208,7 +208,7 @@ TEST(Parser, ACommentBeginsTheLineOrStandsAlone) {
             body<PlainCommand>("expect leader == n1"));
 }
 
-TEST(Parser, ATransactionOnOneLineEqualsItsThreeSections) {
+TEST(Parser, AOneLineTransactionParsesTheSameAsTheThreeSectionForm) {
   const auto line = request<rpc::TxnRequest>(
       "txn if mod(\"k\") > \"0\" and version(k) = 1 then put k v; get k else get other");
   const auto block = request<rpc::TxnRequest>(
@@ -219,7 +219,7 @@ TEST(Parser, ATransactionOnOneLineEqualsItsThreeSections) {
   EXPECT_EQ(line.success.size(), 2U);
 }
 
-TEST(Parser, TheKeyOfAComparisonIsQuotedAsEveryWordIs) {
+TEST(Parser, TheKeyOfATxnCompareFollowsTheUsualQuotingRules) {
   const auto key = [](const std::string& written) {
     return request<rpc::TxnRequest>("txn if value(" + written + ") = x then").compare.at(0).key;
   };
@@ -229,7 +229,7 @@ TEST(Parser, TheKeyOfAComparisonIsQuotedAsEveryWordIs) {
   EXPECT_EQ(key(R"('a"b')"), Blob("a\"b"));
 }
 
-TEST(Parser, AQuestionHoldsItsChoices) {
+TEST(Parser, TheAskCommandParsesItsChoicesCorrectAnswerAndExplanation) {
   const Ask ask = body<Ask>("ask Which?\n- one\n+ two\n- three\n= Because.\n= Really.");
 
   EXPECT_EQ(ask.choices, (std::vector<std::string>{"one", "two", "three"}));
@@ -237,7 +237,7 @@ TEST(Parser, AQuestionHoldsItsChoices) {
   EXPECT_EQ(ask.explanation, "Because.\nReally.");
 }
 
-TEST(Parser, AQuestionIsRevealedWithItsMarkOrOnceTheWorldHasAnswered) {
+TEST(Parser, AQuizAnswerIsKnownWhenAChoiceIsMarkedOrTheSimulationHasSuppliedIt) {
   EXPECT_TRUE(body<Ask>("ask Which?\n- one\n+ two").is_revealed());
   EXPECT_FALSE(
       body<Ask>("ask Who leads?\n* one | leader == n1\n* two | leader == n2").is_revealed());

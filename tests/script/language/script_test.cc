@@ -50,7 +50,7 @@ Script read(std::string_view text) {
   return script ? *script : Script{};
 }
 
-TEST(Script, ABlockIsCommandsAndWhatTheyPrint) {
+TEST(Script, AScriptParsesIntoBlocksOfCommandsAndExpectedOutput) {
   const Script script = read(kStory);
 
   ASSERT_EQ(script.blocks.size(), 4U);
@@ -67,14 +67,14 @@ TEST(Script, ABlockIsCommandsAndWhatTheyPrint) {
   EXPECT_EQ(script.blocks[0].commands[2].place, (TextPlace{.file = "story.crank", .line = 5}));
 }
 
-TEST(Script, ItsTextReadsBackToIt) {
+TEST(Script, AScriptRoundTripsThroughText) {
   const Script script = read(kStory);
 
   EXPECT_EQ(read(to_text(script)), script);
   EXPECT_EQ(to_text(script), kStory);
 }
 
-TEST(Script, TheFirstErrorHasItsPlace) {
+TEST(Script, TheFirstParseErrorIsReportedWithItsLineAndColumn) {
   const auto error_of = [](std::string_view text) {
     const auto script = read_script("s.crank", text);
     return script ? "no error" : script.error().detail;
@@ -88,11 +88,11 @@ TEST(Script, TheFirstErrorHasItsPlace) {
             "s.crank:3:1: expected two ---- lines to close this block of expected output");
 }
 
-TEST(Script, CarriageReturnsAreNoPartOfALine) {
+TEST(Script, CrlfLineEndingsParseTheSameAsLf) {
   EXPECT_EQ(read("put k v\r\n----\r\nOK\r\n"), read("put k v\n----\nOK\n"));
 }
 
-TEST(Script, ADividerIsOneWithBlanksBehindItOrJoinedDashes) {
+TEST(Script, TheOutputDividerMayHaveTrailingWhitespaceOrTypographicDashes) {
   const Script wanted = read("put k v\n----\nOK\n\nget k\n----\n----\nk\n\nv\n----\n----\n");
   for (const std::string divider :
        {"---- ", "----\t ", "\u2014\u2014", "\u2013\u2013\u2013\u2013"}) {
@@ -104,7 +104,7 @@ TEST(Script, ADividerIsOneWithBlanksBehindItOrJoinedDashes) {
   }
 }
 
-TEST(Script, PlayingComparesEachBlock) {
+TEST(Script, PlayingAScriptComparesEachBlocksOutputWithTheExpectedOutput) {
   const Script script = read("put a 1\nput b 2\n----\nOK\nOK\n\nstep\n");
   const auto good = [](const Command&) -> Result<std::string> { return std::string("OK\n"); };
   const auto bad = [](const Command& command) -> Result<std::string> {
@@ -119,7 +119,7 @@ TEST(Script, PlayingComparesEachBlock) {
   EXPECT_EQ(exit_status(played.error()), 1);
 }
 
-TEST(Script, RewritingTakesTheOutputOver) {
+TEST(Script, RewriteModeReplacesTheExpectedOutputWithTheActualOutput) {
   const auto perform = [](const Command&) -> Result<std::string> {
     return std::string("one\n\ntwo\n");
   };
@@ -141,7 +141,7 @@ std::string utf16(std::string_view text, bool is_big) {
 }
 
 // What Notepad, PowerShell and old editors make of the same text.
-TEST(Script, ReadsWhatAnyEditorWrites) {
+TEST(Script, AcceptsAnyLineEndingAByteOrderMarkAndUtf16) {
   const std::string text = "# Two lines.\ncluster 3\nput hello world1\n";
   const Script wanted = read(text);
   std::string returns = text;

@@ -17,7 +17,7 @@ struct Row {
   std::string means;
 };
 
-TEST(Lookalikes, MeanWhatTheyLookLikeInACommand) {
+TEST(Lookalikes, UnicodeSpacesQuotesAndDashesInACommandAreNormalizedToAscii) {
   const std::vector<Row> rows{
       {"put\u00a0foo\u2009bar", "put foo bar"},
       {"\ufeffput foo bar\u200b", "put foo bar"},
@@ -45,7 +45,7 @@ TEST(Lookalikes, MeanWhatTheyLookLikeInACommand) {
   }
 }
 
-TEST(Lookalikes, StayAsTheyAreInAValue) {
+TEST(Lookalikes, UnicodeSpacesQuotesAndDashesInsideAValueAreKept) {
   for (const std::string line :
        {"put k \"my\u00a0two words\"", "put k 'a \u2014b \u201cc\u201d'", "put k don\u2019t",
         "put k \u201cno\u00a0break\u200b\u201d", "put k caf\u00e9\u2014bar",

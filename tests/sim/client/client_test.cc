@@ -36,7 +36,7 @@ TEST(Client, ACallGoesToTheFirstEndpoint) {
   EXPECT_EQ(get<rpc::PutRequest>(request.request).key.view(), "a");
 }
 
-TEST(Client, ARefusedConnectionIsTriedAtTheNextEndpoint) {
+TEST(Client, ARequestIsRetriedAtTheNextEndpointWhenTheConnectionIsRefused) {
   ClientFixture fixture;
   fixture.submit(put("a", "1"));
 
@@ -74,7 +74,7 @@ TEST(Client, AChosenEndpointIsTheOnlyOneAsked) {
   EXPECT_EQ(fixture.word(), "waiting");
 }
 
-TEST(Client, ABrokenConnectionTriesAReadAgain) {
+TEST(Client, AReadIsRetriedAtTheNextEndpointAfterABrokenConnection) {
   ClientFixture fixture;
   fixture.submit(get("a"));
 
@@ -84,7 +84,7 @@ TEST(Client, ABrokenConnectionTriesAReadAgain) {
   EXPECT_EQ(fixture.word(), "waiting");
 }
 
-TEST(Client, ABrokenConnectionEndsAWriteThatMayHaveHappened) {
+TEST(Client, AWriteFailsAsUnavailableWithoutARetryAfterABrokenConnection) {
   ClientFixture fixture;
   fixture.submit(put("a", "1"));
 
@@ -109,7 +109,7 @@ TEST(Client, AResponseAfterTheDeadlineIsIgnored) {
   EXPECT_EQ(fixture.word(), "context deadline exceeded");
 }
 
-TEST(Client, AnAnswerOfAnEndpointGivenUpIsIgnored) {
+TEST(Client, ALateResponseFromAnAbandonedEndpointIsIgnored) {
   ClientFixture fixture;
   fixture.submit(get("a"));
   fixture.from_member(1, ConnectionReset{});
@@ -132,7 +132,7 @@ TEST(Client, ASecondAnswerChangesNothing) {
   EXPECT_EQ(fixture.call(), before);
 }
 
-TEST(Client, AnswersOfOneMemberDoNotEndCallsAtAnother) {
+TEST(Client, ABrokenConnectionToOneMemberDoesNotEndCallsToAnother) {
   ClientFixture fixture;
   fixture.submit(put("a", "1", 1, 1));
   fixture.submit(put("b", "2", 1, 2));
@@ -153,7 +153,7 @@ TEST(Client, TheDeadlineIsTheCommandTimeout) {
   EXPECT_EQ(fixture.call().invoked, fixture.now);
 }
 
-TEST(Client, AWatchIsOpenOnceItsCreationArrives) {
+TEST(Client, AWatchIsOpenOnceItsCreatedResponseArrives) {
   ClientFixture fixture;
   fixture.submit(watch("a", 0, "w1"));
   ASSERT_EQ(fixture.client.find_watch("w1")->state, Watch::State::Opening);
@@ -190,7 +190,7 @@ const rpc::WatchCreateRequest& created_last(const ClientFixture& fixture) {
   return get<rpc::WatchCreateRequest>(call.request);
 }
 
-TEST(Client, ABrokenConnectionMakesItsWatchesResumeBehindWhatTheyHaveSeen) {
+TEST(Client, AfterABrokenConnectionAWatchResumesAfterTheLastRevisionItReceived) {
   ClientFixture fixture;
   fixture.submit(watch("a", 0, "w1"));
   fixture.from_member(1, server::WatchAnswer{.stream = 1, .response = creation(0, 4)});
@@ -222,7 +222,7 @@ TEST(Client, AWatchWithoutAnEventResumesAtTheRevisionOfItsCreation) {
   EXPECT_EQ(created_last(fixture).start_revision, 4);
 }
 
-TEST(Client, AWatchAtOneEndpointWaitsForIt) {
+TEST(Client, AWatchBoundToOneEndpointReconnectsToItAfterADelay) {
   ClientFixture fixture;
   fixture.submit(watch("a", 0, "w1", 1, 1));
   fixture.submit(watch("a", 0, "w2", 1, 2));
@@ -264,7 +264,7 @@ CallAnswer unavailable(std::uint64_t call) {
   return out;
 }
 
-TEST(Client, AReadThatFoundNoLeaderIsAskedElsewhere) {
+TEST(Client, AReadThatFailsWithNoLeaderIsRetriedAtTheNextEndpoint) {
   ClientFixture fixture;
   fixture.submit(get("a"));
 
@@ -274,7 +274,7 @@ TEST(Client, AReadThatFoundNoLeaderIsAskedElsewhere) {
   EXPECT_EQ(fixture.word(), "waiting");
 }
 
-TEST(Client, AWriteThatFoundNoLeaderIsNotAskedAgain) {
+TEST(Client, AWriteThatFailsWithNoLeaderIsNotRetried) {
   ClientFixture fixture;
   fixture.submit(put("a", "1"));
 
@@ -304,7 +304,7 @@ const rpc::WatchCancelRequest& canceled_last(const ClientFixture& fixture) {
   return get<rpc::WatchCancelRequest>(call.request);
 }
 
-TEST(Client, AWatchCancelledBeforeItIsOpenIsCancelledOnceItsIdIsKnown) {
+TEST(Client, AWatchCanceledBeforeItIsOpenSendsTheCancelOnceItsIdIsKnown) {
   ClientFixture fixture;
   fixture.submit(watch("a", 0, "w1"));
 
@@ -325,7 +325,7 @@ TEST(Client, AWatchCancelledBeforeItIsOpenIsCancelledOnceItsIdIsKnown) {
   EXPECT_TRUE(watch.responses.empty()) << "nobody reads them";
 }
 
-TEST(Client, AWatchCancelledWhileItResumesStaysCancelled) {
+TEST(Client, AWatchCanceledWhileItResumesStaysCanceled) {
   ClientFixture fixture;
   fixture.submit(watch("a", 0, "w1"));
   fixture.from_member(1, server::WatchAnswer{.stream = 1, .response = creation(0, 4)});
@@ -354,7 +354,7 @@ TEST(Client, AWatchWhoseCancelIsUnansweredDoesNotResume) {
   EXPECT_EQ(fixture.sent().size(), 2U) << "nothing after the cancel";
 }
 
-TEST(Client, AWatchCancelledBetweenTwoTriesAsksForNothingMore) {
+TEST(Client, AWatchCanceledBetweenReconnectAttemptsStopsRetrying) {
   ClientFixture fixture;
   fixture.submit(watch("a", 0, "w1", 1, 1));
   fixture.from_member(1, ConnectionReset{});
@@ -365,7 +365,7 @@ TEST(Client, AWatchCancelledBetweenTwoTriesAsksForNothingMore) {
   EXPECT_FALSE(fixture.client.timers().contains(TimerId{TimerId::Kind::Watch, 1}));
 }
 
-TEST(Client, WhatAPausedWatchHasNotReadIsLostWithItsConnectionAndAskedForAgain) {
+TEST(Client, APausedWatchLosesUnreadEventsWithItsConnectionAndRequestsThemAgain) {
   ClientFixture fixture;
   fixture.submit(watch("a", 0, "w1"));
   fixture.from_member(1, server::WatchAnswer{.stream = 1, .response = creation(0, 4)});
@@ -392,7 +392,7 @@ const Call& first_call(const sim::World& world) {
   return *(*world.clients().find(1))->calls().find(1);
 }
 
-TEST(ClientInAWorld, FindsTheMemberThatIsUp) {
+TEST(ClientInAWorld, APutFailsOverToTheNextMemberWhenTheFirstIsDown) {
   sim::World world = elected();
   ASSERT_TRUE(world.perform(sim::Crash{.member = 1, .survivors = {}}));
   ASSERT_TRUE(run_until(world, [](const sim::World& w) { return leader_of(w) > 1; }));
@@ -404,7 +404,7 @@ TEST(ClientInAWorld, FindsTheMemberThatIsUp) {
   EXPECT_EQ(first_call(world).via, 2U);
 }
 
-TEST(ClientInAWorld, AWriteAtADyingMemberIsUnknownAndMayHaveHappened) {
+TEST(ClientInAWorld, AWriteWhoseMemberCrashesFailsAsUnavailableButStillTakesEffect) {
   sim::World world = elected();
   const std::uint32_t leader = leader_of(world);
   ASSERT_TRUE(world.perform(put("a", "1", 1, leader)));

@@ -16,7 +16,7 @@ using server::ConnectionReset;
 using sim::testing::put;
 using sim::testing::watch;
 
-TEST(Client, ATokenThatIsRefusedIsReplacedOnce) {
+TEST(Client, ARejectedAuthTokenIsReplacedByANewLoginAndTheRequestIsRetried) {
   ClientFixture fixture;
   sim::Submit one = put("a", "1");
   get<BeginCall>(one.command).login = {.name = "u", .password = "p"};
@@ -47,7 +47,7 @@ ClientFixture watching_as_a_user() {
   return fixture;
 }
 
-TEST(Client, AWatchAsAUserLogsInOnceAtATime) {
+TEST(Client, AnAuthenticatedWatchHasAtMostOneLoginInFlight) {
   ClientFixture fixture = watching_as_a_user();
   const TimerId redial{TimerId::Kind::Watch, 1};
   for (std::uint64_t login = 1; login <= 3; ++login) {

@@ -59,7 +59,7 @@ class Stepping {
   script::Interpreter interpreter;
 };
 
-TEST(Lock, TheSecondWaitsUntilTheFirstIsGone) {
+TEST(Lock, WaitersAcquireTheLockOneAtATimeInCreationOrder) {
   Stepping stepping;
   stepping.run("as c1: lock m --name a\nas c2: lock m --name b\nas c3: lock m --name c");
 
@@ -91,7 +91,7 @@ TEST(Lock, IsReleasedByDeletingItsKey) {
   EXPECT_EQ(deleted, 1);
 }
 
-TEST(Lock, ItIsHeldAroundACommandAndFreeAfterwards) {
+TEST(Lock, TheLockIsHeldWhileItsCommandRunsAndReleasedAfterward) {
   Stepping stepping;
 
   const std::string out = stepping.run("lock m --name a sh -c \"echo key $ETCD_LOCK_KEY\"");
@@ -101,7 +101,7 @@ TEST(Lock, ItIsHeldAroundACommandAndFreeAfterwards) {
   EXPECT_EQ(stepping.run("get m --prefix --keys-only"), "");
 }
 
-TEST(Lock, AHolderThatSleepsLosesItAndLearnsOfItWhenItWakes) {
+TEST(Lock, APausedHolderLosesTheLockAndSeesSessionExpiredWhenResumed) {
   Stepping stepping;
   stepping.run("as c1: lock m --ttl=5 --name a\nas c2: lock m --ttl=5 --name b\npause a");
 
@@ -112,7 +112,7 @@ TEST(Lock, AHolderThatSleepsLosesItAndLearnsOfItWhenItWakes) {
   EXPECT_EQ(stepping.program("a").status, 1);
 }
 
-TEST(Lock, AHolderThatIsAwakeKeepsIt) {
+TEST(Lock, ARunningHolderKeepsTheLockBeyondItsTtl) {
   Stepping stepping;
   stepping.run("as c1: lock m --ttl=5 --name a\nas c2: lock m --ttl=5 --name b\nrun 60s");
 
@@ -132,7 +132,7 @@ TEST(Election, TheNextCandidateLeadsWhenTheLeaderResigns) {
             alice + text("{}\nbob\n", stepping.work<LockHold>("b").key.view()));
 }
 
-TEST(Election, AListenerHearsOfTheFirstLeader) {
+TEST(Election, AnObserverStartedBeforeAnyCandidateReportsTheFirstLeader) {
   Stepping stepping;
   stepping.run("as c3: elect boss --listen --name eyes &\nsettle");
   EXPECT_EQ(stepping.said("eyes"), "");
@@ -164,7 +164,7 @@ TEST(KeepAlive, ALeaseLivesAsLongAsSomebodyRenewsIt) {
   EXPECT_EQ(stepping.run("get a"), "");
 }
 
-TEST(Transfer, TwoAtOnceLoseNothing) {
+TEST(Transfer, TwoConcurrentTransfersLoseNoUpdate) {
   Stepping stepping;
   stepping.run("put x 100\nput y 0");
 
@@ -194,7 +194,7 @@ TEST(Transfer, RepeatableReadsRetryAfterAConflictingWrite) {
   EXPECT_EQ(stepping.run("get y --print-value-only"), "15\n");
 }
 
-TEST(Agent, TheFaultyOneMissesWhatIsWrittenBetweenItsListAndItsWatch) {
+TEST(Agent, AFaultyAgentMissesAWriteBetweenItsListAndItsWatch) {
   Stepping stepping;
   stepping.run("as c9: put /task/1 a");
   stepping.run("as c1: agent /task/ --faulty --name faulty &\nuntil c1.answers == 1 within 1s");
@@ -208,7 +208,7 @@ TEST(Agent, TheFaultyOneMissesWhatIsWrittenBetweenItsListAndItsWatch) {
   EXPECT_EQ(stepping.program("faulty").lines.size(), 2U);
 }
 
-TEST(Informer, ItsCopyIsWhatTheStoreHasAlsoAfterACompaction) {
+TEST(Informer, APausedInformersCacheCatchesUpWithTheStoreAfterACompaction) {
   Stepping stepping;
   stepping.run("put /p/a 1\nput /p/b 1\nas c2: informer /p/ --name copy\npause copy");
   stepping.run("del /p/a\nput /p/b 2\nput /p/c 1\nput other x\ncompact 6\nsettle");
@@ -221,7 +221,7 @@ TEST(Informer, ItsCopyIsWhatTheStoreHasAlsoAfterACompaction) {
   EXPECT_NE(out.find("copy: ADDED /p/c 1\n"), std::string::npos);
 }
 
-TEST(Informer, WhenItsRevisionIsGoneItListsAgain) {
+TEST(Informer, AnInformerRelistsWhenItsRevisionHasBeenCompacted) {
   Stepping stepping;
   stepping.run("put /p/z 1\nput /p/a 1\nas c2: informer /p/ --endpoints=n1 --name copy");
   stepping.run(
@@ -236,7 +236,7 @@ TEST(Informer, WhenItsRevisionIsGoneItListsAgain) {
   EXPECT_EQ(out.find("/p/z"), std::string::npos) << "it has not changed\n" << out;
 }
 
-TEST(Informer, ItAsksAgainUntilThereIsAQuorum) {
+TEST(Informer, AnInformerRetriesItsListUntilThereIsAQuorum) {
   Stepping stepping;
   stepping.run("put /p/a 1\ncrash n2\ncrash n3");
 
@@ -247,7 +247,7 @@ TEST(Informer, ItAsksAgainUntilThereIsAQuorum) {
   EXPECT_EQ(stepping.said("copy"), "ADDED /p/a 1\n");
 }
 
-TEST(Monkey, ItsOperationsAreTheSameInEveryRunAndAllMembersAgreeAfterThem) {
+TEST(Monkey, RandomOperationsAreReproducibleAndLeaveAllMembersWithTheSameHash) {
   const std::string operations = "monkey --operations=40 --restarts --name m";
   Stepping one;
   Stepping two;
@@ -271,7 +271,7 @@ TEST(Program, APermanentErrorEndsIt) {
   EXPECT_EQ(stepping.program("a").status, 1);
 }
 
-TEST(Program, ItGoesOnWhenTheMemberItAskedDies) {
+TEST(Program, ALockWaiterStillAcquiresTheLockAfterItsMemberCrashes) {
   Stepping stepping;
   stepping.run("as c1: lock m --name a\nas c2: lock m --name b\ncrash n1\ncancel a");
   stepping.run("until holds(b) within 10s");

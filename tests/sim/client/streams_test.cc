@@ -72,7 +72,7 @@ server::WatchAnswer answer(std::uint64_t bytes) {
   return out;
 }
 
-TEST(Streams, CreditComesOnceAQuarterOfTheWindowIsRead) {
+TEST(Streams, AWindowUpdateIsSentOnceAQuarterOfTheFlowControlWindowIsRead) {
   StreamFixture fixture = watching(400);
 
   fixture.receive(answer(60));
@@ -82,7 +82,7 @@ TEST(Streams, CreditComesOnceAQuarterOfTheWindowIsRead) {
   EXPECT_EQ(fixture.credit(1), 120U);
 }
 
-TEST(Streams, APausedReaderGivesNoCreditForItsStream) {
+TEST(Streams, APausedReaderSendsNoWindowUpdateForItsStream) {
   StreamFixture fixture = watching(400);
   fixture.receive(creation());
   fixture.submit(PauseWatch{.line = "pause w1", .name = "w1", .paused = true});
@@ -97,7 +97,7 @@ TEST(Streams, APausedReaderGivesNoCreditForItsStream) {
   EXPECT_EQ(fixture.client.find_watch("w1")->events, 1U);
 }
 
-TEST(Streams, TheConnectionsCreditDoesNotWaitForTheReader) {
+TEST(Streams, TheConnectionWindowIsReplenishedEvenWhileTheReaderIsPaused) {
   StreamFixture fixture = watching(65'535);
   fixture.submit(PauseWatch{.line = "pause w1", .name = "w1", .paused = true});
 
@@ -119,7 +119,7 @@ TEST(Streams, BytesAndRequestsAreCounted) {
   EXPECT_EQ(traffic.events, 1U);
 }
 
-TEST(Streams, WhatWasReadOnABrokenConnectionGivesNoCreditOnTheNextOne) {
+TEST(Streams, BytesReadOnABrokenConnectionDoNotCountTowardTheNextOnesWindowUpdate) {
   StreamFixture fixture = watching(400);
   fixture.receive(answer(60));
   fixture.receive(server::ConnectionReset{});
@@ -131,7 +131,7 @@ TEST(Streams, WhatWasReadOnABrokenConnectionGivesNoCreditOnTheNextOne) {
   EXPECT_EQ(fixture.credit(2), 120U);
 }
 
-TEST(Streams, RevisionsThatACompactionTookFromAWatchAreCounted) {
+TEST(Streams, RevisionsThatAWatchMissesDueToCompactionAreCountedAsLost) {
   StreamFixture fixture;
   BeginWatch begin{.line = "watch a --rev=2", .via = 1, .name = "w1", .request = {}};
   begin.request.start_revision = 2;

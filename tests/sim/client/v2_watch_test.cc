@@ -56,7 +56,7 @@ V2WatchResponse event(std::int64_t index) {
   return out;
 }
 
-TEST(V2Client, AsksForTheIndexBehindTheEvent) {
+TEST(V2Client, TheNextPollWaitsAtTheIndexAfterTheLastEvent) {
   PollFixture fixture;
   EXPECT_EQ(fixture.asked().index, 0);
   EXPECT_EQ(fixture.asked().key.view(), "a");
@@ -68,7 +68,7 @@ TEST(V2Client, AsksForTheIndexBehindTheEvent) {
   EXPECT_EQ(fixture.poll().events, 1U);
 }
 
-TEST(V2Client, ReadsEverythingWhenTheRingHasForgotten) {
+TEST(V2Client, RereadsTheCurrentStateWhenItsIndexIsClearedFromTheEventHistory) {
   PollFixture fixture;
   V2WatchResponse cleared{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}};
   cleared.cleared = v2watch::Cleared{.asked = 8, .start = 11};
@@ -96,7 +96,7 @@ TEST(V2Client, TriesEveryEndpointAndThenGivesUp) {
   EXPECT_EQ(fixture.client.old_traffic().opened, 3U);
 }
 
-TEST(V2Client, AnAnswerOfAMemberGivenUpIsNotHeard) {
+TEST(V2Client, ALateResponseFromAnAbandonedMemberIsIgnored) {
   PollFixture fixture;
   fixture.from(1, server::ConnectionReset{});
   const std::size_t sent = fixture.sent();

@@ -60,7 +60,7 @@ TEST(Acknowledged, ADeletePromisesAbsenceOnlyIfItDeletedAKey) {
   EXPECT_TRUE(events_told_of(erase("a"), erased(0, 6)).empty());
 }
 
-TEST(Acknowledged, OfATransactionTheBranchTakenCounts) {
+TEST(Acknowledged, OnlyTheExecutedBranchOfATransactionCountsAsAcknowledgedWrites) {
   rpc::TxnRequest inner;
   inner.success = {{put("c", "3")}};
   rpc::TxnRequest txn;

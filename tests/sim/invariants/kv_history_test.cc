@@ -29,7 +29,7 @@ mvccpb::Event put(const std::string& key, std::int64_t revision, const std::stri
   return out;
 }
 
-TEST(Gauges, RisingOrStandingStillIsFine) {
+TEST(Gauges, IndexesThatRiseOrStayTheSameAreNoViolation) {
   Gauges later = gauges();
   later.commit = 12;
   later.applied = 12;
@@ -76,7 +76,7 @@ TEST(Gauges, ARestartMayLowerIndexesButNotTheTerm) {
   EXPECT_EQ(gauge_step_violations(gauges(), restarted)[0].invariant, "TermNeverFalls");
 }
 
-TEST(Gauges, ARestartedMemberHasItsRevisionBackOnceItHasApplied) {
+TEST(Gauges, ARestartedMembersRevisionMayBeLowerOnlyUntilItHasReappliedItsLog) {
   Gauges restarted = gauges();
   restarted.starts = 2;
   restarted.revision = 4;
@@ -86,7 +86,7 @@ TEST(Gauges, ARestartedMemberHasItsRevisionBackOnceItHasApplied) {
   EXPECT_TRUE(gauge_step_violations(gauges(), restarted).empty());
 }
 
-TEST(Gauges, NothingIsAppliedBeforeItIsCommitted) {
+TEST(Gauges, AnAppliedIndexAboveTheCommitIndexIsAViolation) {
   Gauges now = gauges();
   EXPECT_TRUE(gauge_violations(now).empty());
   now.applied = 10;
@@ -103,14 +103,14 @@ RevisionChain chain_of(const std::vector<std::string>& values) {
   return out;
 }
 
-TEST(RevisionChain, AMemberThatLagsAgrees) {
+TEST(RevisionChain, ALaggingMemberWithAPrefixOfTheHistoryIsNoViolation) {
   const std::vector<MemberHistory> members = {{"n1", chain_of({"x", "y", "z"})},
                                               {"n2", chain_of({"x"})}};
 
   EXPECT_TRUE(agreement_violations(members).empty());
 }
 
-TEST(RevisionChain, TheFirstDifferentRevisionIsFound) {
+TEST(RevisionChain, TheViolationNamesTheFirstRevisionAtWhichHistoriesDiffer) {
   const std::vector<MemberHistory> members = {{"n1", chain_of({"a", "b", "c", "d", "e", "f"})},
                                               {"n2", chain_of({"a", "b", "X", "d", "e"})}};
 
@@ -121,7 +121,7 @@ TEST(RevisionChain, TheFirstDifferentRevisionIsFound) {
 }
 
 // As of a member whose compaction took more than it should.
-TEST(RevisionChain, ARevisionThatWasLostIsADifference) {
+TEST(RevisionChain, ARevisionMissingOnOneMemberCountsAsADivergence) {
   RevisionChain gap = chain_of({"a"});
   gap.append({});
   const mvccpb::Event event = put("a", gap.last_revision() + 1, "c");
@@ -147,14 +147,14 @@ TEST(RevisionChain, ContinuesFromASnapshot) {
             "n1 and n2 have different histories at or before revision 4");
 }
 
-TEST(RevisionChain, RefusesAGap) {
+TEST(RevisionChain, AppendingANonconsecutiveRevisionViolatesThePrecondition) {
   RevisionChain chain;
   const mvccpb::Event event = put("a", 5);
 
   EXPECT_THROW(chain.append(std::span(&event, 1)), ContractViolation);
 }
 
-TEST(Durability, AnAcknowledgedWriteIsInEveryFinalHistory) {
+TEST(Durability, AnAcknowledgedWriteMissingFromAMembersFinalHistoryIsAViolation) {
   const std::vector<AcknowledgedWrite> writes = {{"put a by c1", {put("a", 2)}},
                                                  {"put b by c1", {put("b", 3)}}};
   std::vector<FinalHistory> finals = {{"n1", 1, {put("a", 2), put("b", 3)}},
@@ -169,7 +169,7 @@ TEST(Durability, AnAcknowledgedWriteIsInEveryFinalHistory) {
             "put b by c1 was acknowledged at revision 3, but n2 does not have it");
 }
 
-TEST(Durability, WhatIsCompactedCannotBeAskedFor) {
+TEST(Durability, AnAcknowledgedWriteThatWasCompactedAwayIsNoViolation) {
   const std::vector<AcknowledgedWrite> writes = {{"put a by c1", {put("a", 2)}}};
   const std::vector<FinalHistory> finals = {{"n1", 3, {put("b", 3)}}};
 

@@ -20,14 +20,14 @@ rpc::PutRequest put_request(std::string_view key) {
   return request;
 }
 
-TEST(Linearization, CallsOneAfterTheOtherTakeEffectWhenTheyAreInvoked) {
+TEST(Linearization, SequentialCallsAreLinearizedAtTheirInvocationTimes) {
   const std::vector effects{write_of(2, 10, 20), read_of(2, 30, 40), write_of(3, 50, 60)};
 
   EXPECT_EQ(linearization_points(effects),
             (std::vector<std::optional<Nanos>>{Nanos(10), Nanos(30), Nanos(50)}));
 }
 
-TEST(Linearization, AnOverlappingReadMayStandOnEitherSideOfAWrite) {
+TEST(Linearization, AnOverlappingReadMayBeLinearizedBeforeOrAfterAWrite) {
   const std::vector before{write_of(2, 10, 50), read_of(1, 20, 30)};
   const std::vector after{write_of(2, 10, 50), read_of(2, 20, 30)};
 
@@ -55,7 +55,7 @@ TEST(Linearization, AReadOfAFutureValueHasNoLinearizationPoint) {
   EXPECT_FALSE(points[1]);
 }
 
-TEST(Linearization, OnlyCallsThatPromiseAnOrderHaveAnEffect) {
+TEST(Linearization, SerializableReadsAndCompactionsAreLeftOutOfTheLinearization) {
   rpc::RangeRequest read;
   rpc::RangeResponse answer;
   answer.header.revision = 7;
@@ -68,7 +68,7 @@ TEST(Linearization, OnlyCallsThatPromiseAnOrderHaveAnEffect) {
   EXPECT_FALSE(effect_of(rpc::CompactionRequest{}, rpc::CompactionResponse{}, Nanos(1), Nanos(2)));
 }
 
-TEST(Linearization, WhatChangedNothingIsARead) {
+TEST(Linearization, ADeleteOrTransactionThatChangedNothingCountsAsARead) {
   rpc::PutResponse written;
   written.header.revision = 4;
   EXPECT_TRUE(effect_of(put_request("a"), written, Nanos(1), Nanos(2))->writes);

@@ -49,7 +49,7 @@ AttachedKey attached(bool lease_exists, LeaseId in_store) {
       .key = Blob("a"), .lease = kLease, .lease_exists = lease_exists, .lease_in_store = in_store};
 }
 
-TEST(LeaseKeysGone, AKeyThatOutlivesItsLeaseIsNamed) {
+TEST(LeaseKeysGone, AKeyThatOutlivesItsLeaseIsAViolation) {
   const std::vector<AttachedKey> keys{attached(false, kLease)};
 
   const Violations found = attachment_violations("n2", keys);
@@ -100,7 +100,7 @@ rpc::Request range(std::string_view key, std::string_view end = "") {
   return out;
 }
 
-TEST(NothingWithoutPermission, AGrantOrCompactionOutlivesItsUser) {
+TEST(NothingWithoutPermission, ALeaseGrantOrCompactionByADeletedUserIsAllowedButAReadIsNot) {
   const Roles roles(rpc::PermissionType::Write, "k", "");
 
   EXPECT_TRUE(roles.may(rpc::LeaseRequest(rpc::LeaseGrantRequest{}), "deleted"));
@@ -108,7 +108,7 @@ TEST(NothingWithoutPermission, AGrantOrCompactionOutlivesItsUser) {
   EXPECT_FALSE(roles.may(range("k"), "deleted"));
 }
 
-TEST(NothingWithoutPermission, AWriterMayNotRead) {
+TEST(NothingWithoutPermission, WritePermissionDoesNotAllowARangeOrAPutWithPrevKv) {
   const Roles roles(rpc::PermissionType::Write, "k", "");
 
   EXPECT_TRUE(roles.may(put("k")));
@@ -118,7 +118,7 @@ TEST(NothingWithoutPermission, AWriterMayNotRead) {
   EXPECT_FALSE(roles.may(put("k"), "nobody"));
 }
 
-TEST(NothingWithoutPermission, ARangeMustBeCoveredToItsEnd) {
+TEST(NothingWithoutPermission, APermissionMustCoverTheWholeRequestedRange) {
   const Roles roles(rpc::PermissionType::ReadWrite, "d/", "d0");
 
   EXPECT_TRUE(roles.may(range("d/", "d0")));

@@ -83,7 +83,7 @@ std::set<std::string> violated_invariants(const WatchRecord& watch, const WatchH
   return out;
 }
 
-TEST(WatchGuarantees, AcceptAFaultlessTranscript) {
+TEST(WatchGuarantees, ACorrectSequenceOfWatchResponsesViolatesNothing) {
   EXPECT_TRUE(violated_invariants(faultless(), history()).empty());
 }
 
@@ -192,7 +192,7 @@ TEST(WatchGuarantees, AViolationNamesTheWatchAndTheEvent) {
   EXPECT_EQ(broken[0].sentence, "s1/0 received PUT \"a\"@6 twice");
 }
 
-TEST(WatchGuarantees, AFragmentedTransactionIsOneResponse) {
+TEST(WatchGuarantees, ATransactionSplitIntoFragmentsCountsAsOneResponse) {
   WatchRecord watch = faultless();
   const std::vector<Event> all = watch.responses[0].events;
   watch.responses[0].events = {all[0], all[1]};
@@ -202,7 +202,7 @@ TEST(WatchGuarantees, AFragmentedTransactionIsOneResponse) {
   EXPECT_TRUE(violated_invariants(watch, history()).empty());
 }
 
-TEST(WatchGuarantees, TheRestOfTheLastTransactionMayStillBeUnderWay) {
+TEST(WatchGuarantees, AnIncompleteLastTransactionIsAllowedOnlyIfMarkedAsAFragment) {
   const std::vector<Event> all = history().events;
   WatchRecord watch = faultless();
   watch.responses = {response(0, 4, {all[0], all[1]})};

@@ -43,7 +43,7 @@ TEST(WorldChecks, ADeletionLostToCompactionIsAWatchViolation) {
               names("WatchResumable", "w/0 never received DELETE \"k\"@4"));
 }
 
-TEST(WorldChecks, FindNothingWhereNothingIsWrong) {
+TEST(WorldChecks, ReportNoViolationInARunWithoutBugs) {
   const ObservedRun run = watched_from_a_deletion({});
 
   EXPECT_THAT(run.found, IsEmpty());

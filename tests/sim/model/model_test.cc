@@ -35,7 +35,7 @@ TEST(Model, StartsAtRevisionOneAndEveryChangeAddsOne) {
   EXPECT_EQ(after(initial(), {put_of("a"), put_of("a"), delete_of("a")}).revision, 4);
 }
 
-TEST(Model, IsAFunctionOfItsArguments) {
+TEST(Model, ApplyingARequestIsDeterministicAndLeavesTheInputStateUnchanged) {
   const ModelState state = after(initial(), {put_of("a"), put_of("b")});
   const ModelOutcome once = apply(state, delete_of("a"));
   const ModelOutcome again = apply(state, delete_of("a"));
@@ -59,7 +59,7 @@ TEST(Model, RemembersEveryRevisionUntilCompacted) {
   EXPECT_EQ(state.history.size(), 2U);
 }
 
-TEST(Model, ARevisionKnowsItsEvents) {
+TEST(Model, TheHistoryRecordsTheEventsOfEachRevision) {
   const ModelState state =
       after(initial(), {put_of("a"), txn_of({op(delete_of("a")), op(put_of("b"))})});
 
@@ -70,7 +70,7 @@ TEST(Model, ARevisionKnowsItsEvents) {
   EXPECT_EQ(mvcc::to_text(events[1]), "PUT b@3");
 }
 
-TEST(Model, AnErrorChangesNothing) {
+TEST(Model, AFailedTransactionLeavesTheStateUnchanged) {
   const ModelState state = after(initial(), {put_of("a")});
   rpc::PutRequest leased = put_of("b");
   leased.lease = LeaseId(1);
@@ -81,7 +81,7 @@ TEST(Model, AnErrorChangesNothing) {
   EXPECT_EQ(outcome.state, state);
 }
 
-TEST(Model, ComparesLookAtTheStateBeforeTheTransaction) {
+TEST(Model, ComparesAreEvaluatedOnTheStateBeforeTheTransaction) {
   using rpc::CompareResult;
   const auto absent = compare_of(rpc::CompareTarget::Create, "a", CompareResult::Equal, 0);
   const rpc::TxnRequest lock = txn_of({op(put_of("a", "me"))}, {op(range_of("a"))}, {absent});

@@ -49,7 +49,7 @@ TEST(StepPress, StopsAtTheNextNarratedEvent) {
   EXPECT_EQ(look_ahead(world, Rank::Quiet).steps(), 1U);
 }
 
-TEST(StepPress, SaysWhenNothingIsLeftButHeartbeats) {
+TEST(StepPress, SteppingReportsAnIdleClusterWhenOnlyHeartbeatsRemain) {
   sim::World world;
   StepPress last = look_ahead(world);
   for (int presses = 0; presses < 300 && last.end() == StepPress::End::Told; ++presses) {
@@ -61,7 +61,7 @@ TEST(StepPress, SaysWhenNothingIsLeftButHeartbeats) {
   EXPECT_LT(last.steps(), 1'000U);
 }
 
-TEST(BranchSummary, HoldsLandmarksCallsAndFaults) {
+TEST(BranchSummary, ListsTheNotableEventsClientCallsAndFaultsOfATimelineBranch) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   act(timeline, "c1 put hello world2");
@@ -86,7 +86,7 @@ TEST(BranchSummary, HoldsLandmarksCallsAndFaults) {
 }
 
 // A partition cuts links one by one, but it is one fault with one mark, and stepping does not stop inside it.
-TEST(BranchSummary, ACutNetworkIsOneFault) {
+TEST(BranchSummary, APartitionOfSeveralLinksIsOneFaultAndOneSteppingStop) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   const std::size_t whole = timeline.position();
@@ -110,7 +110,7 @@ TEST(BranchSummary, ACutNetworkIsOneFault) {
 }
 
 // Whatever branch it has seen before, it holds what one holds that has seen only this one.
-TEST(BranchSummary, FollowsASwitchOfBranch) {
+TEST(BranchSummary, EqualsAFreshSummaryAfterSwitchingTimelineBranches) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   const std::size_t fork = timeline.position();
@@ -135,7 +135,7 @@ TEST(BranchSummary, FollowsASwitchOfBranch) {
 }
 
 // A call that was open where the branches part is answered on the new one, too.
-TEST(BranchSummary, FollowsAnOpenCallOntoAnotherBranch) {
+TEST(BranchSummary, ACallPendingAtTheForkIsShownAsAnsweredOnTheNewBranch) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   act(timeline, "c1 put a 1");
@@ -160,7 +160,7 @@ void walk_to(sim::Timeline& timeline, std::size_t position) {
 }
 
 // It keeps a world every 1,024 steps, and goes on from there.
-TEST(BranchSummary, FollowsACallThatIsOlderThanTheWorldItKept) {
+TEST(BranchSummary, ACallStartedBeforeTheLastCheckpointIsShownAsAnsweredOnANewBranch) {
   sim::Timeline timeline;
   walk_to(timeline, 1'020);
   act(timeline, "c1 put a 1");
@@ -212,7 +212,7 @@ TEST(RecentSentences, FindsTheLastKeyEventsAfterAPosition) {
 }
 
 // `orrery play` says below each command what became true by it; why that matters only the first two times.
-TEST(RecentSentences, IsToldWithALab) {
+TEST(RecentSentences, PlayingAScriptNarratesEachEventButExplainsItsKindOnlyTwice) {
   auto script = script::read_script("t.crank",
                                     "cluster 3\nuntil leader != none\nput a 1\nput b 2\nput c 3\n");
   ASSERT_TRUE(script) << script.error().detail;

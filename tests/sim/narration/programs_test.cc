@@ -43,7 +43,7 @@ class ToldPrograms : public ::testing::Test {
   }
 };
 
-TEST_F(ToldPrograms, ACrashTellsWhatIsOnTheDisk) {
+TEST_F(ToldPrograms, TheNarrationOfAnExternalNodesCrashAndRestartListsWhatIsOnItsDisk) {
   say(1, R"([{"save": {"term": 2, "1": "a", "2": "b"}}])");
   say(2, "[]");
   say(3, "[]");
@@ -60,7 +60,7 @@ TEST_F(ToldPrograms, ACrashTellsWhatIsOnTheDisk) {
             "the state that it had saved to disk, in its `start` event.");
 }
 
-TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
+TEST_F(ToldPrograms, TheNarrationOfAnExternalNodesCrashOmitsWritesThatHadNotReachedDisk) {
   say(1, R"([{"save": {"vote": "n2"}}])");
   say(2, "[]");
   say(3, "[]");

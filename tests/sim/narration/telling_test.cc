@@ -58,7 +58,7 @@ TEST(StepNarration, OnlyTheFirstMemberToApplyAnEntryGetsTheMainSentence) {
   EXPECT_EQ(audience.kinds("compacted"), (Lines{"compacted-first", "compacted", "compacted"}));
 }
 
-TEST(StepNarration, EveryMemberSaysWhyItSkipsAnEntry) {
+TEST(StepNarration, AnEntryThatFailsToApplyIsNarratedWithItsErrorForEveryMember) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));
@@ -73,7 +73,7 @@ TEST(StepNarration, EveryMemberSaysWhyItSkipsAnEntry) {
 }
 
 // The followers' answers are lost for a moment; the next one is about all that they have.
-TEST(StepNarration, EntriesThatAreCommittedAtOnceAreToldAtOnce) {
+TEST(StepNarration, EntriesCommittedTogetherAreNarratedInOneSentence) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));

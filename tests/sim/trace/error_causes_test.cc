@@ -179,7 +179,7 @@ void expect_fact(TracedRun& run, Errc code, std::string_view fact, const std::st
   EXPECT_THAT(answer.substr(0, answer.find(". ")), HasSubstr(std::string(fact))) << wire_text(code);
 }
 
-TEST(ErrorCauses, WhyNamesTheFactBehindEachErrorOfAConsoleClient) {
+TEST(ErrorCauses, TheWhyCommandGivesTheCauseOfEachErrorOfAConsoleClient) {
   for (const ErrorCase& one : kErrorCases) {
     SCOPED_TRACE(one.lines);
     TracedRun run(one.cluster);
@@ -217,7 +217,7 @@ std::vector<ExternalCase> external_cases() {
   };
 }
 
-TEST(ErrorCauses, WhyNamesTheFactBehindEachErrorOfARealClient) {
+TEST(ErrorCauses, TheWhyCommandGivesTheCauseOfEachErrorOfAnExternalClient) {
   for (const ExternalCase& one : external_cases()) {
     TracedRun run;
     if (!one.token.empty()) run.play(kUsers);
@@ -228,7 +228,7 @@ TEST(ErrorCauses, WhyNamesTheFactBehindEachErrorOfARealClient) {
   }
 }
 
-TEST(ErrorCauses, WhyNamesTheCrashThatStoppedARealClientsRequest) {
+TEST(ErrorCauses, TheWhyCommandNamesTheCrashThatStoppedAnExternalClientsRequest) {
   TracedRun run;
   run.play("hold n1 apply");
   run.send_externally(client::ExternalClientRequest{1, 1, rpc::CompactionRequest{1, false}, {}});
@@ -236,7 +236,7 @@ TEST(ErrorCauses, WhyNamesTheCrashThatStoppedARealClientsRequest) {
   expect_fact(run, Errc::Stopped, "n1 stopped at step");
 }
 
-TEST(ErrorCauses, WhyNamesTheGapBetweenCommitAndApply) {
+TEST(ErrorCauses, TheWhyCommandAttributesTooManyRequestsToTheGapBetweenCommitAndApply) {
   TracedRun run;
   sim::WorldConfig config = run.timeline().config();
   config.settings.calls.apply_gap = 1;
@@ -245,7 +245,7 @@ TEST(ErrorCauses, WhyNamesTheGapBetweenCommitAndApply) {
   expect_fact(run, Errc::TooManyRequests, "accepts no proposal beyond a gap of 1");
 }
 
-TEST(ErrorCauses, EveryErrorThatAMemberReturnsHasACase) {
+TEST(ErrorCauses, EveryErrorCodeThatAMemberReturnsIsCoveredByATestCase) {
   // No member returns the first two. The response to a canceled call reaches no client.
   std::set covered{Errc::NotCapable, Errc::TimeoutWaitApplied, Errc::Canceled};
   covered.insert({Errc::Stopped, Errc::TooManyRequests});  // the two tests above
@@ -256,7 +256,7 @@ TEST(ErrorCauses, EveryErrorThatAMemberReturnsHasACase) {
   }
 }
 
-TEST(ErrorCauses, WhyNamesTheCompareThatFailedAndItsValue) {
+TEST(ErrorCauses, TheWhyCommandNamesTheFailedTxnCompareAndTheActualValue) {
   TracedRun run;
   run.play(
       "put a 1\ntxn if version(\"a\") = \"1\" and value(\"a\") = \"2\" then put a 3 else put c "
@@ -269,7 +269,7 @@ TEST(ErrorCauses, WhyNamesTheCompareThatFailedAndItsValue) {
                         "every compare of a missing value is false"));
 }
 
-TEST(ErrorCauses, WhyNamesWhatIsWrongWithAWatchsRangeOrRevision) {
+TEST(ErrorCauses, TheWhyCommandExplainsAWatchsInvalidRangeOrStartRevision) {
   TracedRun run;
   run.play("watch a --rev=-1\nrun 1s");
   expect_fact(run, Errc::Compacted, "start revision -1 is negative");
@@ -281,7 +281,7 @@ TEST(ErrorCauses, WhyNamesWhatIsWrongWithAWatchsRangeOrRevision) {
 }
 
 // The leader proposes the revocation of an expired lease, but a client's revocation is ahead of it in the log.
-TEST(ErrorCauses, AMembersOwnRequestGetsTheFactFromItsApplyLoop) {
+TEST(ErrorCauses, AFailedLeaseExpiryIsAttributedToTheClientThatRevokedTheLeaseFirst) {
   TracedRun run;
   run.play("lease grant 2\nhold n1 apply\nlease revoke L1 --endpoints=n2\nrun 3s\nrelease\nsettle");
   const TracedRequest& expiry = run.index().requests().all().back();
@@ -289,7 +289,7 @@ TEST(ErrorCauses, AMembersOwnRequestGetsTheFactFromItsApplyLoop) {
   EXPECT_EQ(narration::why(run.timeline(), expiry.last_step).text, "Lease L1 was revoked by c1.");
 }
 
-TEST(ErrorCauses, AFollowerThatSkipsADeniedEntryGivesTheSameFact) {
+TEST(ErrorCauses, ADeniedEntryOnAFollowerIsAttributedToTheMissingPermission) {
   TracedRun run;
   run.play(text("{}put /locks/17 v --user=alice:pw\nsettle", kUsers));
   const RpcAttempt& attempt = run.index().requests().all().back().attempts.back();

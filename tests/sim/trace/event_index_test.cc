@@ -37,7 +37,7 @@ std::vector<std::string> contents_of(const EventIndex& index) {
   return out;
 }
 
-TEST(EventFilter, TermsSelectByKindKeyUserPartyAndOutcome) {
+TEST(EventFilter, FilterTermsSelectEventsByKindKeyUserParticipantAndOutcome) {
   TracedRun run;
   run.play(
       text("{}put /jobs/1 a --user=alice:pw\nput /locks/1 b --user=alice:pw --endpoints=n2\n"
@@ -61,7 +61,7 @@ TEST(EventFilter, TermsSelectByKindKeyUserPartyAndOutcome) {
               ElementsAre("get /jobs/*"));
 }
 
-TEST(EventFilter, AnIncompleteLineSaysWhatIsMissing) {
+TEST(EventFilter, TheErrorForAnIncompleteFilterNamesWhatIsMissing) {
   for (const auto& [line, error] : std::initializer_list<std::pair<const char*, const char*>>{
            {"key", "expected a value after `key`, as in `key /jobs/*`"},
            {"member x", "as in `member n1`"},
@@ -75,7 +75,7 @@ TEST(EventFilter, AnIncompleteLineSaysWhatIsMissing) {
   }
 }
 
-TEST(EventIndex, FollowingInSlicesAndAcrossBranchesEqualsIndexingAnew) {
+TEST(EventIndex, IncrementalIndexingAcrossBranchesEqualsIndexingFromScratch) {
   TracedRun run;
   EventIndex index;
   run.play("lease grant 2\nwatch a\nput a 1 --lease=L1 &\nuntil n1.last > n1.commit");
@@ -90,7 +90,7 @@ TEST(EventIndex, FollowingInSlicesAndAcrossBranchesEqualsIndexingAnew) {
   EXPECT_EQ(contents_of(index), contents_of(run.index()));
 }
 
-TEST(EventIndex, ALeaseHasItsRenewalsAndItsExpiry) {
+TEST(EventIndex, RecordsEachLeasesRenewalsAndItsExpiryOrRevocation) {
   TracedRun run;
   run.play(
       "lease grant 3\nput a 1 --lease=L1\nput b 1 --lease=L1\nrun 1s\nlease keep-alive L1 --once "
@@ -109,7 +109,7 @@ TEST(EventIndex, ALeaseHasItsRenewalsAndItsExpiry) {
   EXPECT_FALSE(log.leases().back().has_expired);
 }
 
-TEST(EventFields, AMessageOpensToItsEntriesAndNoPasswordIsShown) {
+TEST(EventFields, TheDecodeCommandShowsAMessagesEntriesAndHidesPasswords) {
   TracedRun run("3 --as v3.4");
   run.play("user add bob:hunter2");
   const TracedRequest request = run.index().requests().all().back();

@@ -9,7 +9,7 @@ std::string last_command(const TracedRun& run) {
   return run.timeline().branches().back().commands.back().line;
 }
 
-TEST(IdNames, AMemberIsPromotedMovedToAndRemovedByName) {
+TEST(IdNames, MemberPromoteMoveLeaderAndMemberRemoveAcceptAMemberName) {
   TracedRun run("1");
   run.play(
       "member add n2 --learner --peer-urls=http://127.0.0.1:22380\njoin n2\nrun 6s\nmember promote "
@@ -19,7 +19,7 @@ TEST(IdNames, AMemberIsPromotedMovedToAndRemovedByName) {
   EXPECT_EQ(run.play("print n2.voters"), "[\"n2\"]\n");
 }
 
-TEST(IdNames, AMemberThatNeverStartedHasTheNameThatAddedIt) {
+TEST(IdNames, AMemberThatNeverStartedCanBeRemovedByTheNameGivenToMemberAdd) {
   for (const char* url : {"http://127.0.0.1:42380", "http://10.0.0.4:2380"}) {
     TracedRun run;
     run.play(text("run 6s\nmember add n4 --learner --peer-urls={}", url));
@@ -27,7 +27,7 @@ TEST(IdNames, AMemberThatNeverStartedHasTheNameThatAddedIt) {
   }
 }
 
-TEST(IdNames, AnUnknownNameSendsNothing) {
+TEST(IdNames, AnUnknownMemberOrLeaseNameIsAnErrorAndSendsNoRequest) {
   TracedRun run;
   const std::size_t position = run.timeline().position();
   EXPECT_THAT(run.play("member remove n7"), HasSubstr("there is no member n7"));
@@ -54,7 +54,7 @@ TEST(IdNames, ALeaseNameWorksInEveryCommandAndInsideATransaction) {
   EXPECT_EQ(run.play("get a"), "");
 }
 
-TEST(IdNames, ARealClientsLeaseIsNamedAfterItsId) {
+TEST(IdNames, AnExternalClientsLeaseIsNamedAfterItsId) {
   TracedRun run;
   const LeaseId id(0x6a6c'7768'003a'04f1);
   run.send_externally(

@@ -169,7 +169,7 @@ class RandomTraces {
   EventIndex index_;
 };
 
-TEST(RandomTraces, EveryRequestHasRealStepsInCausalOrderAndEndsAsItsClientWasTold) {
+TEST(RandomTraces, EveryRequestTraceIsInCausalOrderAndMatchesTheOutcomeItsClientSaw) {
   const std::uint64_t seeds = std::getenv("ORRERY_LONG") == nullptr ? 10 : 100;
   std::map<std::string, int> counts;
   for (std::uint64_t seed = 1; seed <= seeds && !HasFailure(); ++seed) {

@@ -6,7 +6,7 @@ namespace {
 
 using ::testing::IsSupersetOf;
 
-TEST(RequestTrace, AWriteThroughAFollowerPassesEveryLayer) {
+TEST(RequestTrace, TheTraceOfAPutViaAFollowerShowsEveryStageFromProposalToResponse) {
   TracedRun run;
   run.play("watch a --endpoints=n2\nsettle\nput a 1 --endpoints=n2\nsettle");
   const RequestTrace trace = run.trace("put a");
@@ -23,7 +23,7 @@ TEST(RequestTrace, AWriteThroughAFollowerPassesEveryLayer) {
   EXPECT_EQ(trace.effect, WriteEffect::Taken);
 }
 
-TEST(RequestTrace, ALinearizableReadWaitsForItsReadIndexAndASerializableOneIsStale) {
+TEST(RequestTrace, ShowsALinearizableReadWaitingForItsReadIndexAndASerializableOneAsStale) {
   TracedRun run;
   run.play("put a 1\nsettle\nhold n2 apply\nput a 2\nget a --endpoints=n2 &\nrun 100ms");
   const std::uint64_t index = run.world().member(1).running().applied.value();
@@ -76,7 +76,7 @@ TEST(RequestTrace, ASlowWatcherGoesThroughVictimsAndUnsyncedBackToSynced) {
   EXPECT_THAT(run.play("trace w1"), HasSubstr("receive 300 events, up to revision 301"));
 }
 
-TEST(RequestTrace, ADeniedTransactionShowsEachLookupAndRunsNothing) {
+TEST(RequestTrace, ADeniedTransactionShowsEachPermissionCheckAndExecutesNothing) {
   TracedRun run;
   run.play(text("{}put /jobs/17 new --user=alice:pw", kUsers));
   run.play(
@@ -109,7 +109,7 @@ rpc::TxnRequest nested_put(std::string_view key) {
   return {{}, {rpc::RequestOp{inner}}, {}};
 }
 
-TEST(RequestTrace, ARealClientsNestedTransactionShowsTheInnerBranch) {
+TEST(RequestTrace, AnExternalClientsNestedTransactionShowsTheInnerBranch) {
   TracedRun run;
   run.send_externally(client::ExternalClientRequest{1, 2, nested_put("b"), {}});
   const RequestTrace trace = run.trace("txn on /jobs/1, b");
@@ -124,7 +124,7 @@ TEST(RequestTrace, ARealClientsNestedTransactionShowsTheInnerBranch) {
 }
 
 // Old releases do not authorize nested transactions, and the explanation must not claim that they do.
-TEST(RequestTrace, ALookupThatTheReleaseOmitsIsNotShownAsDenied) {
+TEST(RequestTrace, APermissionCheckThatAnOldReleaseSkipsIsShownAsNotChecked) {
   TracedRun run("3 --as v3.4.23 --exact");
   run.play(text("{}get /jobs/1 --user=alice:pw", kUsers));
   const std::string token = run.world().member(1).running().auth.tokens().rows().begin()->first;
@@ -135,7 +135,7 @@ TEST(RequestTrace, ALookupThatTheReleaseOmitsIsNotShownAsDenied) {
   EXPECT_EQ(trace.txn->lines.back().detail, "not checked by this member");
 }
 
-TEST(RequestTrace, ARealClientsWatchIsFollowedToItsEnd) {
+TEST(RequestTrace, AnExternalClientsWatchIsTracedFromCreationToCancellation) {
   TracedRun run;
   rpc::WatchCreateRequest create;
   create.key = Blob("a");
@@ -148,7 +148,7 @@ TEST(RequestTrace, ARealClientsWatchIsFollowedToItsEnd) {
 }
 
 // etcd #11651
-TEST(RequestTrace, AMemberWhoseAuthRevisionRanAheadRejectsWhatTheOthersApply) {
+TEST(RequestTrace, WithTheAuthRevisionBugOnShowsOneMemberRejectingAWriteTheOthersApply) {
   TracedRun run("3 --as v3.4.3 --bug auth_ops_skip_ci_save");
   run.play(
       text("{}put marker x --user=root:pw\nrole grant-permission reader read k --user=root:pw\nrun "
@@ -164,7 +164,7 @@ TEST(RequestTrace, AMemberWhoseAuthRevisionRanAheadRejectsWhatTheOthersApply) {
   EXPECT_THAT(trace.note, HasSubstr("n3 rejected it: their auth revisions are 11 and 12"));
 }
 
-TEST(PermissionCheck, RangesOfDifferentRolesJoinAndAnyAccessCanBeTried) {
+TEST(PermissionCheck, TheCanCommandMergesTheRangesOfAUsersRolesAndSendsNoRequest) {
   TracedRun run;
   run.play(
       text("{}role grant-permission reader read /config0 /jobs/ --user=root:pw\nsettle", kUsers));
@@ -182,7 +182,7 @@ TEST(PermissionCheck, RangesOfDifferentRolesJoinAndAnyAccessCanBeTried) {
   EXPECT_EQ(run.timeline().position(), position);
 }
 
-TEST(TraceCommand, AnUnknownRequestGetsAnErrorThatSaysWhatExists) {
+TEST(TraceCommand, TheErrorForAnUnknownRequestListsTheExistingOnes) {
   TracedRun run;
   EXPECT_THAT(
       run.play("trace r7"),

@@ -189,7 +189,7 @@ bool is_found_in(const std::string& value, const std::string& remark) {
       {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}}, words);
 }
 
-TEST(LeakCheck, FindsAValueHoweverItIsWritten) {
+TEST(LeakCheck, DetectsALeakedValueInPlainQuotedHexOrBase64Form) {
   const std::string value = "{\"pin\":\"<4711>\"}\xff";
   for (const std::string& form :
        {quoted(value), quoted(quoted(value)), hex(value), base64("x" + value)}) {
@@ -199,7 +199,7 @@ TEST(LeakCheck, FindsAValueHoweverItIsWritten) {
   EXPECT_FALSE(is_found_in(value, "nothing"));
 }
 
-TEST(LeakCheck, DoesNotMistakeThePagesOwnWordsForData) {
+TEST(LeakCheck, DoesNotReportOrrerysOwnVocabularyAsLeakedData) {
   for (const char* value : {"leader", "step", "color", "1000", "follower", "heartbeat"}) {
     EXPECT_FALSE(is_found_in(value, "until leader != none within 1000 ms")) << value;
   }

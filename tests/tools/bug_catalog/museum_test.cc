@@ -17,7 +17,7 @@ class Museum : public testing::Test {
   platform::TempDirectory scratch_;
 };
 
-TEST_F(Museum, ShowsAScriptOnceAndTheBugsOfEachRelease) {
+TEST_F(Museum, TheBugDocsPageListsEachScenarioOnceAndTheBugsOfEachRelease) {
   write("B1-gone.crank", "# A deletion\n# is lost.\n# Look at: the watch.\ncluster 1\n");
   write("B1-gone-fixed.crank", "cluster 1\n");
 
@@ -31,7 +31,7 @@ TEST_F(Museum, ShowsAScriptOnceAndTheBugsOfEachRelease) {
   EXPECT_NE(page->find("\n| `fixed` | v3.6 | none |\n"), std::string::npos);
 }
 
-TEST_F(Museum, ShowsTheResultsOnRealEtcdOrWhyThereAreNone) {
+TEST_F(Museum, TheBugDocsPageShowsTheResultsOnRealEtcdOrWhyThereAreNone) {
   write("confirmations.tsv",
         "# method\ncompact_drops_tombstone_at_rev\tB1-gone\t3.5.5\t3.5.16\t10\t9\t0\n"
         "lease_revoke_unsorted\ttoo old\n");
@@ -47,7 +47,7 @@ TEST_F(Museum, ShowsTheResultsOnRealEtcdOrWhyThereAreNone) {
   EXPECT_FALSE(museum_page(scratch_.folder()));
 }
 
-TEST_F(Museum, AScriptThatDoesNotSayWhatToLookAtIsAMistake) {
+TEST_F(Museum, ABugScenarioWithoutALookAtCommentIsAnError) {
   write("B1-gone.crank", "# A deletion is lost.\ncluster 1\n");
 
   const auto page = museum_page(scratch_.folder());

@@ -23,7 +23,7 @@ TEST(Symptoms, WithoutAnswersEveryBugIsListed) {
   EXPECT_EQ(cards_of({}).size(), server::kBugs);
 }
 
-TEST(Symptoms, AReleaseHasOnlyWhatItHad) {
+TEST(Symptoms, OnlyBugsPresentInTheGivenReleaseAreSuspected) {
   const SymptomAnswers lost{
       .seen = Symptom::Lost, .release = "v3.5.4", .restarted = true, .alone = true};
   EXPECT_EQ(cards_of(lost), (std::vector<std::string>{"B2", "B7"}));
@@ -42,7 +42,7 @@ TEST(Symptoms, ABugIsExcludedIfItsPreconditionIsMissing) {
   EXPECT_EQ(std::ranges::count(cards_of(differ), "B8"), 0);
 }
 
-TEST(Symptoms, EachBugHasAScriptToPlay) {
+TEST(Symptoms, EachSuspectedBugHasAScenarioScript) {
   const auto all = suspects_of({});
   ASSERT_TRUE(all);
   for (const SuspectedBug& one : *all)

@@ -61,7 +61,7 @@ using Words = std::vector<std::string>;
 
 const History kAll{{2, "a"}, {3, "b"}, {4, "c"}, {5, "d"}, {6, "e"}, {7, "f"}, {8, "g"}};
 
-TEST(Differences, EqualMembersAreSound) {
+TEST(Differences, IdenticalMembersAreReportedAsHealthy) {
   const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
 
   EXPECT_EQ(words_of(members), Words{});
@@ -109,7 +109,7 @@ TEST(Differences, WithTwoMembersNeitherIsBlamed) {
   }
 }
 
-TEST(Differences, AMajorityGoesOnAndTheKeysOfTheOtherAreShown) {
+TEST(Differences, ADivergedMembersKeysAreShownAndTheMajorityIsAdvisedToKeepRunning) {
   History other = kAll;
   other[8] = "x";
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, other)};
@@ -153,7 +153,7 @@ TEST(Differences, AnOldLeadersUncommittedEntryIsNotDivergence) {
   EXPECT_EQ(words_of(members), Words{"n2 is behind"});
 }
 
-TEST(Differences, ALogThatEndsBeforeItsStoreHasLostSomething) {
+TEST(Differences, ALogThatEndsBeforeTheStoresAppliedIndexIsReportedAsMissingEntries) {
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
   for (DirectoryScan& one : members) {
     while (one.log.last < Index(9)) add_entry(one, 2, 7);
@@ -167,7 +167,7 @@ TEST(Differences, ALogThatEndsBeforeItsStoreHasLostSomething) {
   EXPECT_TRUE(account.advice.what.starts_with("Replace n2")) << account.advice.what;
 }
 
-TEST(Differences, RowsOfServicesAreComparedToo) {
+TEST(Differences, AMemberWithDifferentLeasesIsReported) {
   backend::Backend leased = store_of(kAll);
   leased.put(backend::Bucket::Lease, "12345678", Blob("row"));
   const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll),
@@ -176,7 +176,7 @@ TEST(Differences, RowsOfServicesAreComparedToo) {
   EXPECT_EQ(words_of(members), Words{"n3 has different leases than n1 (3132333435363738)"});
 }
 
-TEST(Differences, TheOddRoleIsNamedAndItsMemberIsReplaced) {
+TEST(Differences, ARoleThatDiffersBetweenMembersIsReportedWithBothPermissionsAndAdvice) {
   const auto with_role = [](std::uint64_t id, const char* key) {
     backend::Backend store = store_of(kAll);
     const rpc::RoleRow role{.name = Blob("payroll"),
@@ -197,7 +197,7 @@ TEST(Differences, TheOddRoleIsNamedAndItsMemberIsReplaced) {
   EXPECT_TRUE(of_two.advice.what.starts_with("Find out which version")) << of_two.advice.what;
 }
 
-TEST(Differences, AnAlarmThatAllKnowIsToldOnce) {
+TEST(Differences, AnAlarmStoredOnAllMembersIsReportedOnce) {
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
   for (DirectoryScan& one : members) one.store.alarms = {{.member = NodeId(2), .kind = "NOSPACE"}};
 
@@ -205,7 +205,7 @@ TEST(Differences, AnAlarmThatAllKnowIsToldOnce) {
             Words{"n2 has run out of space, and the cluster rejects writes (alarm NOSPACE)"});
 }
 
-TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
+TEST(Differences, AnUnreadableStoreIsReportedBeforeOtherFindings) {
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, {{2, "a"}}, 2)};
   members[0].store.is_readable = false;
   members[0].store.fault = "page 3: torn";
@@ -218,7 +218,7 @@ TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
             "n1's store is damaged (page 3: torn); n3 is missing revisions 3 to 8.");
 }
 
-TEST(IdentityCheck, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
+TEST(IdentityCheck, TwoCopiesOfOneMemberAreRefusedAndTheOlderCopyIsIdentified) {
   std::vector<DirectoryScan> members{member(1, kAll), member(1, {{2, "a"}, {3, "b"}}, 4)};
   members[1].name = "n2";
 
@@ -288,7 +288,7 @@ TEST(IdentityCheck, AFreshlyRestoredStoreIsNotMistakenForAForeignWal) {
   EXPECT_TRUE(has_anothers_log(one));
 }
 
-TEST(Advice, DeletesNothing) {
+TEST(Advice, SuggestsMovingADataDirAsideInsteadOfDeletingIt) {
   History other = kAll;
   other[8] = "x";
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, other)};

@@ -32,7 +32,7 @@ TEST(Requests, ATransactionIsDescribedWithItsConditionAndBothBranches) {
             "/registry/planets/mars");
 }
 
-TEST(Requests, ARangeIsSaidWithItsLimits) {
+TEST(Requests, ARangeRequestsDescriptionIncludesItsLimitAndRevision) {
   rpc::RangeRequest get;
   get.key = Blob("/registry/");
   get.range_end = Blob("/registry0");

@@ -55,12 +55,12 @@ TEST(RunTrace, StopsWhenTheCallerCancels) {
 }
 
 // Who hears of something knows all that its sender knew.
-TEST(Shiviz, AClockHasWhatTheSenderKnew) {
+TEST(Shiviz, AReceiversVectorClockIncludesTheSendersEntry) {
   const std::string log = to_shiviz(trace_of(written()), {});
   place_of(log, "\nn2 {\"n1\":");
 }
 
-TEST(Mermaid, TellsInTheOrderOfTheRun) {
+TEST(Mermaid, TheSequenceDiagramListsMessagesInTheOrderOfTheRun) {
   const std::string diagram = to_mermaid(trace_of(written()), {});
   EXPECT_TRUE(diagram.starts_with("sequenceDiagram\n  participant c1\n  participant n1\n"))
       << diagram;
@@ -80,7 +80,7 @@ TEST(Svg, DrawsNarratedStepsInsideThePicture) {
   EXPECT_LT(number_behind(picture.rfind("cx=")), number_behind(place_of(picture, "width=")));
 }
 
-TEST(Words, ARangeIsAKeyAPrefixOrReachesToTheEnd) {
+TEST(Words, AKeyRangeIsDescribedAsAKeyAPrefixAnIntervalOrOpenEnded) {
   const BytesView zero("\0", 1);
   EXPECT_EQ(range_words("a", ""), "a");
   EXPECT_EQ(range_words("a", "b"), "a*");

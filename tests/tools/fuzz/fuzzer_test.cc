@@ -17,7 +17,7 @@ namespace {
 
 using namespace testing;
 
-TEST(Fuzz, FindsBugs) {
+TEST(Fuzz, EachEnabledBugIsCaughtByTheExpectedInvariant) {
   for (const auto& [bug, invariant] : {std::pair{"auth_ops_skip_ci_save", "CiCoupled"},
                                        {"compact_drops_tombstone_at_rev", "WatchResumable"},
                                        {"progress_for_future_watch", "WatchBookmarkable"},
@@ -29,20 +29,20 @@ TEST(Fuzz, FindsBugs) {
 }
 
 // The first seed only saves time. `orrery fuzz --without commit_own_term` tells the best one for a changed generator.
-TEST(Fuzz, FindsFigure8) {
+TEST(Fuzz, ReproducesRaftFigure8WhenTheCommitOwnTermRuleIsOff) {
   const auto find = first_find(without_rule("commit_own_term"), 400, 44);
   ASSERT_TRUE(find);
   EXPECT_EQ(find->violation.invariant, "Leader Completeness");
 }
 
 // A reported seed must reproduce on other systems. These numbers change only when the fuzzer does.
-TEST(Fuzz, ASeedIsTheSameRunOnEverySystem) {
+TEST(Fuzz, ASeedGivesTheSameRunOnEveryPlatform) {
   std::vector<std::uint64_t> steps;
   for (std::uint64_t seed = 1; seed <= 4; ++seed) steps.push_back(search_seed({}, seed)->steps);
   EXPECT_EQ(steps, (std::vector<std::uint64_t>{20326, 20910, 20631, 22157}));
 }
 
-TEST(Fuzz, FindsNothingWhereNothingIsWrong) {
+TEST(Fuzz, ReportsNoViolationWithAllBugsOffAndAllSafetyRulesOn) {
   std::uint64_t seed = 100;
   for (const char* release : {"v3.4", "v3.5", "v3.6"}) {
     FuzzOptions options;
@@ -81,7 +81,7 @@ TEST(Fuzz, InvalidOptionsAreRefused) {
   EXPECT_FALSE(search_seed(options, 1));
 }
 
-TEST(Fuzz, AUsersOwnInvariantIsCheckedAndEndsTheScript) {
+TEST(Fuzz, AUserDefinedInvariantIsCheckedAndAssertedInTheGeneratedScript) {
   FuzzOptions options;
   options.invariants = own_invariant("all m: m.rev < 4");
   const FuzzFind find = first_find(options, 1).value();
@@ -91,7 +91,7 @@ TEST(Fuzz, AUsersOwnInvariantIsCheckedAndEndsTheScript) {
   EXPECT_NE(written.script.find("expect not (all m: m.rev < 4)"), std::string::npos);
 }
 
-TEST(Fuzz, OneInvariantAloneIsLookedFor) {
+TEST(Fuzz, TheSearchCanBeRestrictedToOneInvariant) {
   FuzzOptions options = without_rule("election_restriction");
   EXPECT_EQ(first_find(options, 20).value().violation.invariant, "Leader Completeness");
   options.invariants.alone = "NobodyPanics";
@@ -99,7 +99,7 @@ TEST(Fuzz, OneInvariantAloneIsLookedFor) {
 }
 
 // Without these rules, a leader and a follower can reject each other forever.
-TEST(Fuzz, EndsDespiteEndlessMessages) {
+TEST(Fuzz, TerminatesEvenWhenADisabledSafetyRuleCausesEndlessMessages) {
   for (const char* rule : {"election_restriction", "commit_quorum"}) {
     FuzzOptions options = without_rule(rule);
     options.invariants.alone = "OneHolder";

@@ -62,7 +62,7 @@ TEST(ScenarioPlayer, AWaitThatTimesOutLeavesTheWorldUnchanged) {
 }
 
 // The generator's scenarios become finds by an invariant that stops them after a number of steps.
-TEST(ScenarioPlayer, ReachesTheSameWorldAsTheConsole) {
+TEST(ScenarioPlayer, PlayingAScenarioReachesTheSameStateAsRunningItsScriptInTheConsole) {
   FuzzOptions options;
   options.invariants = own_invariant("steps < 700");
   std::size_t lines = 0;
@@ -101,7 +101,7 @@ TEST(CheckedRun, DivergentStoresAreFoundByTheFinalCheck) {
   EXPECT_EQ(run.found()->invariant, "MembersAgree");
 }
 
-TEST(CheckedRun, OnlyAClusterWithAMajorityHasToMakeProgress) {
+TEST(CheckedRun, LackOfProgressIsAViolationOnlyWhileAMajorityIsUp) {
   const sim::WorldConfig config = config_of(without_rule("election_timeout"), 1).value();
   CheckedRun whole(config);
   CheckedRun minority(config);
@@ -112,7 +112,7 @@ TEST(CheckedRun, OnlyAClusterWithAMajorityHasToMakeProgress) {
   EXPECT_FALSE(minority.found());
 }
 
-TEST(CheckedRun, AMemberThatCannotReadItsFileEndsItself) {
+TEST(CheckedRun, AMemberRestartedWithCorruptMetaPagesIsReportedAsAPanic) {
   CheckedRun run{sim::WorldConfig{}};
   for (int i = 0; i < 500; ++i) ASSERT_TRUE(run.perform(*run.world().next()));
   ASSERT_TRUE(run.perform(sim::Crash{3, {}}));

@@ -15,7 +15,7 @@ std::string shrunk_script(ScenarioRecorder recorder) {
   return find ? write_script(shrink(*find, kEnoughSteps)).script : "no invariant is violated";
 }
 
-TEST(Script, AShrunkFindViolatesTheSameInvariantInAFewNamedCommands) {
+TEST(Script, AShrunkFailureViolatesTheSameInvariantInAFewHighLevelCommands) {
   for (const char* bug : {"auth_ops_skip_ci_save", "compact_drops_tombstone_at_rev"}) {
     const FuzzFind find = first_find(with_bug(bug), 20).value();
 
@@ -33,7 +33,7 @@ TEST(Script, AShrunkFindViolatesTheSameInvariantInAFewNamedCommands) {
 }
 
 // Only the flag makes the last request delete a key. The clients, members and seed do not matter.
-TEST(Script, KeepsOfARecordedRunWhatTheInvariantNeeds) {
+TEST(Script, ShrinkingARecordedRunKeepsOnlyWhatViolatesTheInvariant) {
   sim::WorldConfig config;
   config.seed = 7;
   EXPECT_EQ(shrunk_script(recorded(config,
@@ -49,14 +49,14 @@ expect not (n1.rev < 4 or n1.keys > 0)
 )");
 }
 
-TEST(Script, SaysWhoIsDownAtTheEnd) {
+TEST(Script, TheGeneratedScriptsCommentNamesTheMembersThatAreDownAtTheEnd) {
   const std::string script = shrunk_script(
       recorded(sim::WorldConfig{}, {{300, "crash n3 keep all"}, {1'000, "c1 put k1 1"}},
                own_invariant("not (n3.status == down and n1.rev > 1)")));
   EXPECT_NE(script.find(" leads, n3 is down.\ncluster 3\ncrash n3\n"), std::string::npos) << script;
 }
 
-TEST(Script, SaysSoIfTheConsoleDoesNotReproduceIt) {
+TEST(Script, TheGeneratedScriptNotesWhenItDoesNotReproduceTheViolation) {
   FuzzFind find = first_find(with_bug("auth_ops_skip_ci_save"), 20).value();
   find.scenario.config.bugs.clear();
   const WrittenScript written = write_script(find);
@@ -64,7 +64,7 @@ TEST(Script, SaysSoIfTheConsoleDoesNotReproduceIt) {
   EXPECT_NE(written.script.find("does not reproduce"), std::string::npos);
 }
 
-TEST(Shrink, DependsOnlyOnTheFindAndTheBudget) {
+TEST(Shrink, TheResultDependsOnlyOnTheFailingScenarioAndTheStepBudget) {
   const FuzzFind find = first_find(without_rule("election_restriction"), 20).value();
   const auto shrunk = [&](std::uint64_t budget) { return shrink(find, budget).scenario; };
   EXPECT_EQ(text_of(shrunk(0)), text_of(find.scenario));

@@ -54,7 +54,7 @@ std::vector<FeatureRow> feature_rows() {
           {"defrags", {"defrag"}}};
 }
 
-TEST(SwarmFeatures, EachDoesWhatItsNameSays) {
+TEST(SwarmFeatures, EachFeatureGeneratesItsOwnCommands) {
   for (const auto& [feature, commands] : feature_rows()) {
     Words seen;
     for (std::uint64_t attempt = 0; attempt < 200 && !std::ranges::includes(seen, commands);
@@ -66,7 +66,7 @@ TEST(SwarmFeatures, EachDoesWhatItsNameSays) {
   }
 }
 
-TEST(SwarmFeatures, NoneLeavesReadsAndWrites) {
+TEST(SwarmFeatures, WithNoFeaturesOnlyReadsAndWritesAreGenerated) {
   Words seen;
   for (std::uint64_t attempt = 0; attempt < 30; ++attempt) add_commands("none", attempt, seen);
   for (const char* one : {"put", "del", "get", "txn"}) EXPECT_TRUE(seen.contains(one)) << one;
@@ -75,7 +75,7 @@ TEST(SwarmFeatures, NoneLeavesReadsAndWrites) {
   }
 }
 
-TEST(SwarmFeatures, AreReadByTheirNames) {
+TEST(SwarmFeatures, FeatureListsParseByCurrentOrOldNamesAndRejectUnknownOnes) {
   const auto some = parse_features("crashes,leases");
   ASSERT_TRUE(some);
   EXPECT_TRUE(some->has(SwarmFeature::Crashes) && some->has(SwarmFeature::Leases));

@@ -22,7 +22,7 @@ class FoundMembers : public testing::Test {
   platform::TempDirectory scratch_;
 };
 
-TEST_F(FoundMembers, OfOneClusterGoOnWithTheirNamesAndAddresses) {
+TEST_F(FoundMembers, DataDirsOfOneClusterAreImportedWithTheirMemberNamesAndPeerUrls) {
   course::played({"cluster 3", "until leader != none within 5s", "put a 1", "run 300ms",
                   "eject n2 " + in("b"), "eject n1 " + in("c"), "eject n3 " + in("a")});
 
@@ -36,7 +36,7 @@ TEST_F(FoundMembers, OfOneClusterGoOnWithTheirNamesAndAddresses) {
   EXPECT_EQ(found->config.places[1].peer_url, "http://127.0.0.1:22380");
 }
 
-TEST_F(FoundMembers, AStoredMemberOutsideTheConfigurationIsAZombie) {
+TEST_F(FoundMembers, AMemberInTheStoreButNotInTheRaftConfigurationIsReportedAsAZombie) {
   course::played({"cluster 3", "until leader != none within 5s", "run 6s",
                   "member remove b71f75320dc06a6c", "run 1s", "eject n3 " + in("a")});
   const auto found = find_members({in("a")});
@@ -74,7 +74,7 @@ class FoundMember1 : public FoundMembers {
   }
 };
 
-TEST_F(FoundMember1, IsFoundHoweverItsFolderWasKept) {
+TEST_F(FoundMember1, ADataDirIsLocatedFromAParentFolderASubfolderOrItsDbFile) {
   EXPECT_TRUE(has_key(in("data")));
   EXPECT_TRUE(has_key(in("data") + "/member"));
   EXPECT_TRUE(has_key(in("data") + "/member/snap/db"));
@@ -83,7 +83,7 @@ TEST_F(FoundMember1, IsFoundHoweverItsFolderWasKept) {
   EXPECT_TRUE(has_key(in("backup")));
 }
 
-TEST_F(FoundMember1, ItsLogMayLieElsewhere) {
+TEST_F(FoundMember1, TheWalMayBeInASeparateDirectory) {
   std::filesystem::rename(in("data/member/wal"), in("log"));
 
   EXPECT_TRUE(has_key(in("data") + " " + in("log")));
@@ -105,7 +105,7 @@ TEST_F(FoundMember1, ItsLogMayLieElsewhere) {
           ": this directory contains only a WAL; also name the data directory that it belongs to");
 }
 
-TEST_F(FoundMember1, IsFoundInAnArchive) {
+TEST_F(FoundMember1, ADataDirIsLocatedInsideAnArchive) {
   course::NamedFiles files;
   for (const auto& one : std::filesystem::recursive_directory_iterator(in("data"))) {
     if (!one.is_regular_file() || one.path().extension() == ".tmp") continue;
@@ -127,7 +127,7 @@ TEST_F(FoundMember1, IsFoundInAnArchive) {
             in("other.zip") + ": contains neither a data directory (member/wal) nor a snapshot");
 }
 
-TEST_F(FoundMembers, OfTwoClustersAreOpenedOneAtATime) {
+TEST_F(FoundMembers, DataDirsOfTwoClustersAreRefusedWithAdviceToOpenThemSeparately) {
   course::played(
       {"cluster 1", "until leader != none within 5s", "settle", "eject n1 " + in("alone")});
   course::played(

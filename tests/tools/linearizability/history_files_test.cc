@@ -100,7 +100,7 @@ bool fits(const std::vector<std::string>& lines) {
   return verdict.starts_with("linearizable");
 }
 
-TEST(HistoryFiles, WhatFailedHasNotHappenedWhateverTheReason) {
+TEST(HistoryFiles, AFailedOperationHasNoEffectWhateverItsErrorButAnUnknownOneMay) {
   const std::string asked = "1, :type :invoke, :f :cas, :value [1 2]";
   const std::string wrote = "0, :type :invoke, :f :write, :value 1";
   const std::string written = "0, :type :ok, :f :write, :value 1";
@@ -162,7 +162,7 @@ TEST(HistoryFiles, TransactionsAreAtomic) {
                     "1, :type :invoke, :value [[:r 5 nil]]", "1, :type :ok, :value [[:r 5 1]]"}));
 }
 
-TEST(HistoryFiles, ARegisterMayHaveBegunWithZero) {
+TEST(HistoryFiles, ARegistersInitialValueMayBeZeroInsteadOfNil) {
   const std::vector<std::string> read{"0, :type :invoke, :f :txn, :value [[:r :x nil] [:r :y nil]]",
                                       "0, :type :ok, :f :txn, :value [[:r :x 0] [:r :y 0]]"};
   const std::vector<std::string> write{"1, :type :invoke, :f :txn, :value [[:w :y 2]]",
@@ -181,7 +181,7 @@ TEST(HistoryFiles, AHistoryWithOnlyFaultsIsLinearizable) {
             "linearizable: a valid order exists for 0 operations");
 }
 
-TEST(HistoryFiles, ALockIsHeldByOne) {
+TEST(HistoryFiles, ALockHistoryWithTwoHoldersAtOnceIsNotLinearizable) {
   const std::string first = "0, :type :invoke, :f :acquire, :value nil";
   const std::string held = "0, :type :ok, :f :acquire, :value nil";
   const std::string second = "1, :type :invoke, :f :acquire, :value nil";
@@ -261,7 +261,7 @@ TEST(HistoryFiles, PorcupineOperationsAreOrderedByTimeAlone) {
   }
 }
 
-TEST(HistoryFiles, WhatCouldChangeTheVerdictIsNeverIgnoredSilently) {
+TEST(HistoryFiles, UnknownFieldsAndInvalidTimesAreReportedInsteadOfSilentlyIgnored) {
   EXPECT_THAT(verdict_on(timed(0, 1, R"("Op":1,"Value":"x","Expected":"y")", "")),
               HasSubstr("Input has the unknown field \"Expected\""));
   EXPECT_THAT(verdict_on(timed(0, 1, R"("Op":1,"Value":"x")", R"("Ok":false)")),

@@ -37,7 +37,7 @@ Edn one(Edn::Kind kind, std::string text, std::vector<Edn> items = {}) {
   return {.kind = kind, .text = std::move(text), .items = std::move(items)};
 }
 
-TEST(Edn, IsReadWhateverBlanksStandBetween) {
+TEST(Edn, ParsesValuesSeparatedByAnyWhitespaceOrCommas) {
   const auto read = read_edn_all("{:a 1,:b\t\"x\\n\\\"y\"}\r\n[nil(-2)]");
 
   ASSERT_TRUE(read) << read.error().detail;
@@ -117,7 +117,7 @@ TEST(History, AKeyStartsEmptyInAppendHistories) {
   for (const std::string& lines : {get, append, put}) EXPECT_EQ(read(lines).initial, "") << lines;
 }
 
-TEST(History, WhatSurelyDidNotHappenIsLeftOut) {
+TEST(History, AFailedOperationIsDroppedAndAnIndeterminateOneIsKept) {
   const std::string asked = "{:process 0, :type :invoke, :f :write, :value 1}\n";
 
   EXPECT_THAT(read(asked + "{:process 0, :type :fail, :f :write, :value 1}\n").operations,
@@ -126,7 +126,7 @@ TEST(History, WhatSurelyDidNotHappenIsLeftOut) {
               ElementsAre(Operation{.kind = Kind::Write, .invoked = 1, .value = "1"}));
 }
 
-TEST(History, OfIndependentRegistersEachValueNamesItsKey) {
+TEST(History, IndependentRegisterValuesAreParsedAsKeyAndValuePairs) {
   const History history = read(
       "{:process 0, :type :invoke, :f :write, :value [7 1]}\n"
       "{:process 1, :type :invoke, :f :cas, :value [8 [1 2]]}\n");
@@ -155,7 +155,7 @@ TEST(History, AnInvalidLineIsRefusedWithItsPosition) {
               HasSubstr("h: not a history of client operations"));
 }
 
-TEST(History, AnOperationIsToldInWords) {
+TEST(History, EachKindOfOperationHasAReadableDescription) {
   const Operation base{.process = 3, .invoked = 12, .returned = 15, .value = "4", .expected = "x"};
   const auto told = [&](Kind kind, const std::string& key, bool swapped = true) {
     Operation out = base;
@@ -196,7 +196,7 @@ TEST(Judge, AnImpossibleResponseIsReportedWithThePossibleOnes) {
             "could only have been 1, 2 or 3");
 }
 
-TEST(Judge, ASwapThatFoundAnotherValueIsNamed) {
+TEST(Judge, ACompareAndSwapThatSucceededOnTheWrongValueIsReported) {
   const HistoryVerdict verdict =
       judged({"0 :invoke :write 1", "0 :ok :write 1", "1 :invoke :cas [2 3]", "1 :ok :cas [2 3]"});
 
@@ -228,7 +228,7 @@ TEST(Judge, MemoryGrowsLinearlyWithTheHistory) {
   EXPECT_EQ(verdict.keys.at(0).shortage, ExhaustedLimit::Memory);
 }
 
-TEST(Judge, OneBrokenKeyIsFoundBesideOneThatTakesTooLong) {
+TEST(Judge, ANonlinearizableKeyIsReportedEvenIfAnotherKeyExhaustsTheSearchBudget) {
   std::vector<std::string> lines;
   lines.reserve(26);
   // Writes that all overlap, and a read of another value: every order must be tried.
@@ -245,7 +245,7 @@ TEST(Judge, OneBrokenKeyIsFoundBesideOneThatTakesTooLong) {
   EXPECT_EQ(verdict.keys[1].order, Order::None);
 }
 
-TEST(Judge, EachKeyHasItsOwnOrder) {
+TEST(Judge, EachKeyIsCheckedForLinearizabilitySeparately) {
   const HistoryVerdict verdict =
       judged({"0 :invoke :write [1 5]", "0 :ok :write [1 5]", "0 :invoke :read [2 nil]",
               "0 :ok :read [2 5]", "0 :invoke :read [3 nil]", "0 :ok :read [3 nil]"});

@@ -52,7 +52,7 @@ class Asked {
   client::Ticket ticket_ = 0;
 };
 
-TEST(RunHistory, EachConnectionHasItsNameAndItsAnswers) {
+TEST(RunHistory, EachClientConnectionBecomesANamedProcessWithItsOperations) {
   Asked asked;
   asked.put(101, "1");
   asked.get(102);
@@ -80,7 +80,7 @@ TEST(RunHistory, ANonLinearizableResponseIsFound) {
   EXPECT_EQ(judge(history).order, Order::None);
 }
 
-TEST(RunHistory, ATransactionIsWhatItComparedAndWhatItDid) {
+TEST(RunHistory, ATransactionBecomesOneAtomicOperationOfItsComparesAndWrites) {
   Asked asked;
   rpc::TxnRequest txn;
   rpc::Compare is_new;

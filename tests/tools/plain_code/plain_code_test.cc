@@ -55,7 +55,7 @@ std::vector<std::string_view> lines_of(const tidy::File& file) {
   return {file.lines.begin(), file.lines.end()};
 }
 
-TEST(PlainCode, ATracedConditionIsOnlyItsCondition) {
+TEST(PlainCode, TracingCallsAroundAConditionAreStrippedToTheBareCondition) {
   EXPECT_EQ(plain("  if (io.guards(a > b, \"a, then b\",\n"
                   "                {{\"a\", a}, {\"b\", b}})) {\n"
                   "    g(a, context.step.guards());\n"
@@ -74,7 +74,7 @@ TEST(PlainCode, ParenthesesStayWhereTheyChangeTheMeaning) {
   EXPECT_EQ(plain("  x = c || guards(a && b, \"\");\n"), "2|  x = c || a && b;\n");
 }
 
-TEST(PlainCode, ABugThatIsOffFoldsWithItsCommentAndOpens) {
+TEST(PlainCode, TheCodeOfADisabledBugIsFoldedWithItsCommentAndCanBeExpanded) {
   const std::string code =
       "  // With the bug, half is written.\n"
       "  if (context.has_bug(Bug::TxnEndBeforePanic) && a) {\n"
@@ -90,7 +90,7 @@ TEST(PlainCode, ABugThatIsOffFoldsWithItsCommentAndOpens) {
   EXPECT_EQ(plain(code, looked_at), plain(code, with_all_bugs()));
 }
 
-TEST(PlainCode, OnlyTheBranchThatRunsIsLeft) {
+TEST(PlainCode, OnlyTheBranchTakenWithBugsOffAndRulesOnIsShown) {
   EXPECT_EQ(
       plain("  if (has_bug(Bug::TxnEndBeforePanic)) {\n    a();\n  } else {\n    b();\n  }\n"),
       "2|  [+]\n5|  b();\n");
@@ -104,14 +104,14 @@ TEST(PlainCode, OnlyTheBranchThatRunsIsLeft) {
             "2|  x = a(b, c);[+]\n");
 }
 
-TEST(PlainCode, ARuleThatIsOffStaysAsItIsWritten) {
+TEST(PlainCode, TheCheckOfADisabledSafetyRuleIsShownAsWritten) {
   FoldOptions options = without_bugs();
   options.behavior.omitted_rules.set(SafetyRule::CommitOwnTerm, true);
   const std::string line = "  x = guards.rule(SafetyRule::CommitOwnTerm, a == b, \"same\");\n";
   EXPECT_EQ(plain(line, options), "2|" + line);
 }
 
-TEST(PlainCode, CommentsFillTheWidthAndDiagramsStay) {
+TEST(PlainCode, CommentsAreRewrappedToTheWidthButDiagramsAreNot) {
   const std::string full = "  // " + std::string(92, 'a') + " one";
   const std::vector<std::string_view> lines{full, "  // two three", "  // four", "  // a  ->  b"};
   EXPECT_EQ(
@@ -139,7 +139,7 @@ void expect_true_to(const tidy::File& file, const std::vector<PlainLine>& lines)
   EXPECT_EQ(next, file.lines.size() + 1) << file.path;
 }
 
-TEST(PlainCode, EveryFileOfTheClusterFoldsWithTrueLineNumbers) {
+TEST(PlainCode, FoldingKeepsTheOriginalLineNumbersInEveryClusterSourceFile) {
   ASSERT_GT(cluster_files().size(), 300U);
   for (const tidy::File* file : cluster_files()) {
     expect_true_to(*file, folded(lines_of(*file), without_bugs()));
@@ -159,7 +159,7 @@ std::vector<PlainLine> unfolded(const tidy::File& file, FoldOptions options) {
   }
 }
 
-TEST(PlainCode, OpeningEveryMarkerGivesBackAllLinesExceptForTheirTracing) {
+TEST(PlainCode, ExpandingEveryFoldRestoresAllLinesExceptTracingCalls) {
   for (const tidy::File* file : cluster_files()) {
     for (const PlainLine& line : unfolded(*file, without_bugs())) {
       std::string written = file->lines[line.first_line - 1];
@@ -181,7 +181,7 @@ std::size_t lines_with(const std::vector<PlainLine>& lines, std::string_view wor
       lines, [&](const PlainLine& line) { return line.code.find(words) != std::string::npos; }));
 }
 
-TEST(PlainCode, NoTracingAndNoBugIsLeftForAMemberWithoutBugs) {
+TEST(PlainCode, WithAllBugsOffNoTracingCallOrBugSwitchIsShown) {
   for (const tidy::File* file : cluster_files()) {
     if (file->is_header() || file->in("core/cluster/compat")) continue;
     const std::vector<PlainLine> lines = folded(lines_of(*file), without_bugs());
@@ -192,7 +192,7 @@ TEST(PlainCode, NoTracingAndNoBugIsLeftForAMemberWithoutBugs) {
   }
 }
 
-TEST(PlainCode, ABugThatIsOnIsNeverFolded) {
+TEST(PlainCode, TheCodeOfAnEnabledBugIsNeverFolded) {
   std::size_t shown = 0;
   for (const tidy::File* file : cluster_files()) {
     const std::vector<PlainLine> lines = folded(lines_of(*file), with_all_bugs());

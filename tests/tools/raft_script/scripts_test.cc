@@ -35,7 +35,7 @@ std::vector<fs::path> scripts_in(const fs::path& folder) {
 
 class GivenScripts : public testing::TestWithParam<const char*> {};
 
-TEST_P(GivenScripts, AreAnsweredByteForByte) {
+TEST_P(GivenScripts, EachRaftScriptProducesItsExpectedOutputByteForByte) {
   const auto scripts = scripts_in(kScripts / GetParam());
   if (scripts.empty()) GTEST_SKIP() << "no scripts at " << kScripts / GetParam();
 
@@ -54,7 +54,7 @@ INSTANTIATE_TEST_SUITE_P(Folders, GivenScripts,
                          testing::Values("interaction", "quorum", "confchange", "traces"));
 
 // Our own stories. ORRERY_REWRITE=1 writes what we answer now into the files; read the difference.
-TEST(Scripts, OurOwnAreAnsweredAsWritten) {
+TEST(Scripts, OurGoldenRaftScriptsProduceTheirExpectedOutput) {
   const auto scripts = scripts_in(kGolden);
   ASSERT_FALSE(scripts.empty());
 
@@ -70,7 +70,7 @@ TEST(Scripts, OurOwnAreAnsweredAsWritten) {
   }
 }
 
-TEST(Scripts, ShowAWrongAnswerWithItsPositionAndRewriteIt) {
+TEST(Scripts, AMismatchIsReportedWithItsLineAndCorrectedInTheRewrittenScript) {
   const std::string script = "# Why.\n\nvote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteLost\n\n# End.\n";
 
   const auto report = run_script("why.txt", script);
@@ -82,7 +82,7 @@ TEST(Scripts, ShowAWrongAnswerWithItsPositionAndRewriteIt) {
             "# Why.\n\nvote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteWon\n\n# End.\n");
 }
 
-TEST(Scripts, AnAnswerWithEmptyLinesEndsAtDoubledRules) {
+TEST(Scripts, ExpectedOutputWithBlankLinesEndsAtADoubleDivider) {
   const auto report = run_script("double.txt",
                                  "vote cfg=(1) votes=(y)\n----\n----\na\n\nb\n----\n----\n\n"
                                  "vote cfg=(1) votes=(y)\n----\nVoteWon\n");
@@ -103,7 +103,7 @@ TEST(Scripts, AnAsynchronousApplyAppliesAConfChange) {
       << report->rewritten;
 }
 
-TEST(Scripts, RefuseTextThatIsNoScript) {
+TEST(Scripts, AMalformedScriptIsRejectedWithItsLineNumber) {
   const auto unclosed = run_script("a.txt", "vote cfg=(1,2\n----\n");
   const auto endless = run_script("b.txt", "vote cfg=(1)\n");
 
@@ -123,7 +123,7 @@ struct BadDirective {
 
 class BadDirectives : public testing::TestWithParam<BadDirective> {};
 
-TEST_P(BadDirectives, AreAnsweredWithWhatIsWrong) {
+TEST_P(BadDirectives, AnInvalidDirectiveOutputsAnErrorMessage) {
   const auto report = run_script("bad.txt", std::string(GetParam().directive) + "\n----\n");
 
   ASSERT_TRUE(report.has_value());

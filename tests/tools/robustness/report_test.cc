@@ -52,7 +52,7 @@ TEST(ReportOrder, AReadMayMissAWriteOnlyWhileTheyOverlap) {
       HasSubstr(R"(line 2: compared with the store at revision 2, the response lacks "a" = "1")"));
 }
 
-TEST(ReportOrder, RevisionsSpanAllKeys) {
+TEST(ReportOrder, TwoWritesToDifferentKeysMayNotShareARevision) {
   EXPECT_THAT(order_of(operation(1, 4, put_request("a", "1"), written(2)) +
                        operation(2, 5, put_request("b", "2"), written(2))),
               HasSubstr("line 2: another write had already created revision 2"));
@@ -81,7 +81,7 @@ TEST(ReportOrder, RevokingALeaseDeletesItsKeys) {
               HasSubstr("line 4"));
 }
 
-TEST(ReportOrder, APutFindsItsLeaseUnlessAFailedRevocationRemovedIt) {
+TEST(ReportOrder, LeaseNotFoundForAGrantedLeaseIsValidOnlyAfterAPossibleRevocation) {
   const std::string granted =
       operation(1, 2, R"({"Type":"leaseGrant","LeaseGrant":{"LeaseID":7}})", R"({"Revision":1})");
   const std::string rejected = operation(5, 6, put_request("a", "1", 7),
@@ -93,7 +93,7 @@ TEST(ReportOrder, APutFindsItsLeaseUnlessAFailedRevocationRemovedIt) {
   EXPECT_EQ(order_of(granted + revoked + rejected), "passed");
 }
 
-TEST(ReportOrder, AFailedCompactionCanExplainARejectedOne) {
+TEST(ReportOrder, ATimedOutCompactionCanExplainALaterAlreadyCompactedError) {
   const std::string compact = R"({"Type":"compact","Compact":{"Revision":1}})";
   const std::string rejected =
       operation(3, 4, compact, R"({"ClientError":"mvcc: required revision has been compacted"})");
@@ -103,7 +103,7 @@ TEST(ReportOrder, AFailedCompactionCanExplainARejectedOne) {
               HasSubstr("line 1: the store at revision 1 would have responded"));
 }
 
-TEST(ReportOrder, HundredsOfFailedWritesThatNobodySawAreOneChoice) {
+TEST(ReportOrder, HundredsOfUnobservedTimedOutWritesAreCheckedWithinASmallSearchBudget) {
   std::string all;
   for (int i = 1; i <= 200; ++i)
     all += operation(i, i + 1, put_request("a", text("{}", i)), timed_out());
@@ -206,7 +206,7 @@ TEST(ReportOrder, AgreesWithABruteForceSearch) {
   EXPECT_LT(passed, kHistories * 9 / 10);
 }
 
-TEST(ReportFiles, EachProblemIsNamedWithItsLine) {
+TEST(ReportFiles, EachMalformedOperationIsReportedWithItsLineNumber) {
   const std::string good = operation(1, 2, put_request("a", "1"), written(2));
   const auto problem = [&](const std::string& rest) {
     const CheckedReport report = checked_alone(good + rest);
@@ -226,7 +226,7 @@ TEST(ReportFiles, EachProblemIsNamedWithItsLine) {
   EXPECT_THAT(problem(operation(4, 3, get_request("a"), absent(2))), HasSubstr("Call <= Return"));
 }
 
-TEST(ReportFiles, AListAndBracesInValuesAreRead) {
+TEST(ReportFiles, AJsonArrayOfOperationsWithBracesInsideValuesIsParsed) {
   EXPECT_EQ(order_of("[" + operation(1, 2, put_request("a", R"(}\"{)"), written(2)) + "," +
                      operation(3, 4, get_request("a"), found("a", R"(}\"{)", 2, 2)) + "]"),
             "passed");
@@ -270,7 +270,7 @@ class ReportFolder : public testing::Test {
       put_event("k1", "3", 4, R"(,"PrevValue":{"Value":{"Value":"1"},"ModRevision":2})");
 };
 
-TEST_F(ReportFolder, PassesAndShowsTheLeaderChangeBetweenTwoWrites) {
+TEST_F(ReportFolder, AValidReportPassesAndShowsTheLeaderChangeBetweenTwoWrites) {
   write("client-3/watch.json",
         watch_of("k", 1, {events({first_, second_}), progress(3), events({third_})}));
   const CheckedReport report = opened();
@@ -317,7 +317,7 @@ TEST_F(ReportFolder, AReadAtAPastRevisionIsComparedWithTheLog) {
   EXPECT_EQ(checks_with(opened(), CheckOutcome::Violated), "past reads");
 }
 
-TEST_F(ReportFolder, AFailedWriteThatIsNotInTheLogExplainsNothing) {
+TEST_F(ReportFolder, ATimedOutWriteMissingFromTheWalCannotExplainAnExtraRevision) {
   write("client-4/operations.json",
         operation(30, 31, put_request("k9", "lost"), timed_out()) +
             operation(32, 33, get_request("k2"), found("k2", "2", 3, 5)));
@@ -325,7 +325,7 @@ TEST_F(ReportFolder, AFailedWriteThatIsNotInTheLogExplainsNothing) {
   EXPECT_EQ(checks_with(opened(), CheckOutcome::Violated), "linearizable");
 }
 
-TEST_F(ReportFolder, AFailedCompactionMayTakeEffectWithoutItsEntry) {
+TEST_F(ReportFolder, ATimedOutCompactionMayTakeEffectWithoutAnEntryInTheWal) {
   const std::string compact = R"({"Type":"compact","Compact":{"Revision":2}})";
   write("client-4/operations.json",
         operation(30, 31, compact, timed_out()) +
@@ -343,7 +343,7 @@ TEST_F(ReportFolder, AnAcknowledgedLeaseGrantMustBeInTheLog) {
   EXPECT_EQ(checks_with(opened(), CheckOutcome::Violated), "durable");
 }
 
-TEST_F(ReportFolder, MissingFilesGiveNoVerdict) {
+TEST_F(ReportFolder, MissingClientOrServerFilesMakeTheChecksIncomplete) {
   write("client-3/watch.json", watch_of("k", 1, {events({first_})}));
   std::filesystem::remove_all(in("client-1"));
   EXPECT_THAT(to_text(opened()), HasSubstr("the log has 2 puts that no client recorded"));
@@ -364,14 +364,14 @@ TEST_F(ReportFolder, AReportWithoutClientsIsInconclusive) {
   EXPECT_EQ(opened().outcome(), CheckOutcome::Incomplete);
 }
 
-TEST_F(ReportFolder, OneClientsFolderPointsToItsParent) {
+TEST_F(ReportFolder, OpeningOneClientsFolderFailsAsOnlyPartOfAReport) {
   const auto cluster = importer::find_members({in("client-1")});
 
   ASSERT_FALSE(cluster);
   EXPECT_THAT(cluster.error().detail, HasSubstr("only part of a robustness test report"));
 }
 
-TEST_F(ReportFolder, OfSeveralInAnArchiveTheFailingOneIsOpened) {
+TEST_F(ReportFolder, TheFailingReportIsOpenedFromAnArchiveOfSeveral) {
   const std::string put = operation(1, 2, put_request("a", "1"), written(2));
   write("results.zip",
         course::zip_of({{"results/A/1/client-1/operations.json", put},

@@ -53,7 +53,7 @@ class Counterexample : public testing::TestWithParam<std::string> {
   static SafetyRule rule() { return named(GetParam()); }
 };
 
-TEST_P(Counterexample, ViolatesTheInvariantWithoutTheRule) {
+TEST_P(Counterexample, ViolatesTheInvariantWhenItsSafetyRuleIsOff) {
   Stepping stepping = played(counterexample_of(rule(), RuleState::Off));
 
   SafetyRuleSet only;
@@ -63,7 +63,7 @@ TEST_P(Counterexample, ViolatesTheInvariantWithoutTheRule) {
 }
 
 // Some invariants are checked only in a settled cluster, so the faults are ended first.
-TEST_P(Counterexample, IsSafeWithTheRule) {
+TEST_P(Counterexample, ViolatesNoInvariantWhenItsSafetyRuleIsOn) {
   Stepping stepping = played(counterexample_of(rule(), RuleState::On));
 
   stepping.run("heal\nrelease");
@@ -75,7 +75,7 @@ TEST_P(Counterexample, IsSafeWithTheRule) {
   EXPECT_EQ(invariants::stability_violations(stepping.interpreter.world()), Violations{});
 }
 
-TEST_P(Counterexample, IsAShortNumberedStory) {
+TEST_P(Counterexample, IsAShortScriptOfNumberedStepsThatEndsByExpectingTheViolation) {
   const std::string script = counterexample_of(rule());
   const auto lines = lines_in(script);
   const std::vector<StoryStep> story = story_of(rule());
@@ -87,7 +87,7 @@ TEST_P(Counterexample, IsAShortNumberedStory) {
   EXPECT_EQ(lines.back(), text("expect violations(\"{}\") > 0", server::row_of(rule()).invariant));
 }
 
-TEST_P(Counterexample, HasASourceLineThatNamesTheRule) {
+TEST_P(Counterexample, ItsSafetyRuleMapsToSourceLinesThatCheckARule) {
   const std::vector<RuleLocation> locations = source_lines_of(rule());
 
   ASSERT_FALSE(locations.empty());
@@ -100,7 +100,7 @@ TEST_P(Counterexample, HasASourceLineThatNamesTheRule) {
 INSTANTIATE_TEST_SUITE_P(SafetyRules, Counterexample, testing::ValuesIn(rule_names()),
                          [](const auto& one) { return one.param; });
 
-TEST(SafetyRules, EveryScriptBelongsToOneRule) {
+TEST(SafetyRules, RulesAndCounterexampleScriptsCorrespondOneToOne) {
   std::multiset<std::string> expected;
   for (const std::string& name : rule_names()) expected.insert(name + ".crank");
   const auto found = platform::names_in(in_source_tree(kCounterexampleFolder));
@@ -108,7 +108,7 @@ TEST(SafetyRules, EveryScriptBelongsToOneRule) {
   EXPECT_EQ(std::multiset<std::string>(found.begin(), found.end()), expected);
 }
 
-TEST(SafetyRules, PageMatchesTheCatalog) {
+TEST(SafetyRules, PageInTheDocsMatchesTheCatalog) {
   const std::string page = in_source_tree("docs/safety-rules.md");
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
     ASSERT_TRUE(platform::write_file(page, rules_page()));
@@ -118,7 +118,7 @@ TEST(SafetyRules, PageMatchesTheCatalog) {
       << "rewrite with ORRERY_REWRITE=1";
 }
 
-TEST(SafetyRules, Figure8LosesACommittedEntry) {
+TEST(SafetyRules, Figure8LosesACommittedEntryWhenTheCommitOwnTermRuleIsOff) {
   Stepping stepping = played(counterexample_of(named("commit_own_term")));
 
   stepping.run("expect n5.log_term(7) == 3 and n5.commit >= 7 and not n5.exists(\"x\")");
@@ -126,7 +126,7 @@ TEST(SafetyRules, Figure8LosesACommittedEntry) {
   stepping.run("expect n1.exists(\"x\")");
 }
 
-TEST(SafetyRules, AnOmissionCanNameOneMemberAndLastsAcrossRestarts) {
+TEST(SafetyRules, ARuleCanBeOffOnOneMemberAndStaysOffAcrossRestarts) {
   Stepping stepping;
   stepping.run("cluster 3 --without skip_applied_entries@n2\nput x 1\nrun 200ms");
 
@@ -135,7 +135,7 @@ TEST(SafetyRules, AnOmissionCanNameOneMemberAndLastsAcrossRestarts) {
   stepping.run("expect n1.rev == 2 and n2.rev == 3 and n3.rev == 2");
 }
 
-TEST(SafetyRules, SwitchingARuleOffWakesALaneThatWaitedForIt) {
+TEST(SafetyRules, SwitchingARuleOffUnblocksAReadThatWasWaitingBecauseOfIt) {
   Stepping stepping;
   stepping.run("cluster 3 --seed 2\nsettle\nhold n2 apply\nput x 1\nget x --endpoints=n2 &");
   stepping.run("run 50ms\nexpect c1.calls == 1");
@@ -146,14 +146,14 @@ TEST(SafetyRules, SwitchingARuleOffWakesALaneThatWaitedForIt) {
   stepping.run("run 1ms\nexpect c1.calls == 0");
 }
 
-TEST(SafetyRules, ARuleThatIsSwitchedOnAgainProtectsAgain) {
+TEST(SafetyRules, ARuleSwitchedBackOnIsEnforcedAgain) {
   Stepping stepping;
   stepping.run("cluster 3 --seed 2 --without commit_quorum\nsettle\nrule commit_quorum on");
 
   stepping.run("partition n1\nput x 1 &\nrun 100ms\nexpect n1.commit < n1.last");
 }
 
-TEST(SafetyRules, ApplyingUncommittedEntriesDoesNotCompactThem) {
+TEST(SafetyRules, WithApplyOnlyCommittedOffUncommittedEntriesAreAppliedButNotCompacted) {
   Stepping stepping;
   stepping.run("cluster 3 --seed 2 --snapshot-count 4 --snapshot-catchup-entries 1\nsettle");
   stepping.run("rule apply_only_committed off n1\nhold n2->n1\nhold n3->n1");
@@ -175,7 +175,7 @@ void deliver_empty_proposal(sim::World& world) {
   for (int i = 0; i < 50 && world.member(1).up(); ++i) ASSERT_TRUE(world.perform(*world.next()));
 }
 
-TEST(SafetyRules, AFailedAssertionStopsOnlyTheMemberOnceARuleWasOmitted) {
+TEST(SafetyRules, OnceARuleWasOffAFailedAssertionPanicsTheMemberInsteadOfTheSimulator) {
   sim::WorldConfig config;
   config.members = 1;
   config.settings.members.others_outside = true;
@@ -190,7 +190,7 @@ TEST(SafetyRules, AFailedAssertionStopsOnlyTheMemberOnceARuleWasOmitted) {
   EXPECT_THROW(deliver_empty_proposal(usual), ContractViolation);
 }
 
-TEST(SafetyRules, OmissionsAreSavedAndReplayed) {
+TEST(SafetyRules, DisabledRulesAreSavedWithARunAndReplayed) {
   Stepping stepping;
   stepping.run("cluster 3 --without persist_vote,persist_term@n3 --max-append-entries 2\nsettle");
   stepping.run("rule commit_quorum off n2\nrule persist_vote on\nput x 1");
@@ -207,7 +207,7 @@ TEST(SafetyRules, OmissionsAreSavedAndReplayed) {
   EXPECT_FALSE(replayed->world().member(3).plan().omitted_rules.has(named("persist_vote")));
 }
 
-TEST(SafetyRules, ANewMemberOmitsOnlyWhatAllOthersOmit) {
+TEST(SafetyRules, ANewMemberHasOnlyThoseRulesOffThatAreOffOnAllOthers) {
   Stepping stepping;
   stepping.run("cluster 3 --without persist_vote,persist_term@n1\nrun 7s");
 
@@ -217,14 +217,14 @@ TEST(SafetyRules, ANewMemberOmitsOnlyWhatAllOthersOmit) {
   EXPECT_EQ(server::omitted_rules_text({&omitted, 1}), "persist_vote");
 }
 
-TEST(SafetyRules, WhyNamesTheConditionThatWasIgnored) {
+TEST(SafetyRules, TheWhyCommandReportsThatARuleIsOff) {
   Stepping stepping;
   stepping.run("cluster 3 --without election_quorum\ncampaign n1\nuntil n1.role == leader");
 
   EXPECT_THAT(stepping.run("why"), HasSubstr("the rule is off"));
 }
 
-TEST(SafetyRules, BadInputIsExplained) {
+TEST(SafetyRules, AnInvalidRuleNameMemberOrOptionGetsAnExplanatoryError) {
   Stepping stepping;
 
   EXPECT_THAT(stepping.error("cluster 3 --without comit_quorum"),
@@ -239,7 +239,7 @@ TEST(SafetyRules, BadInputIsExplained) {
   EXPECT_FALSE(sim::parse_action("rule commit_quorum maybe"));
 }
 
-TEST(SafetyRules, TheFuzzerFindsACounterexample) {
+TEST(SafetyRules, TheFuzzerProducesACounterexampleScriptWhenARuleIsOff) {
   fuzz::FuzzOptions options;
   options.without = "skip_applied_entries";
 

@@ -171,7 +171,7 @@ class Asker {
   std::vector<std::string> wrong_;
 };
 
-TEST(Why, HasAnAnswerOfItsOwnForEachSentence) {
+TEST(Why, EveryNarrationTemplateHasAnExplanation) {
   std::vector<const SentenceTemplate*> rows = all_rows();
   for (const SentenceTemplate& row : kPrograms) rows.push_back(&row);
   std::set<std::string_view> kinds;
@@ -183,7 +183,7 @@ TEST(Why, HasAnAnswerOfItsOwnForEachSentence) {
     EXPECT_TRUE(kinds.contains(one.kind)) << one.kind;
 }
 
-TEST(Why, AnswersEachSentenceWhereItIsTold) {
+TEST(Why, EveryNarratedSentenceIsExplainedAtTheStepWhereItOccurs) {
   Asker asker;
   const Look look = [&](const Step& step) { asker.hear(step); };
   for (const std::string& file : usual_scripts(std::getenv("ORRERY_LONG") != nullptr)) {
@@ -221,7 +221,7 @@ Answer why_at_next(script::Stepping& stepping, const std::set<std::string_view>&
 }
 
 // A leader whose clock is very slow sends heartbeats too rarely, although no link is cut and no member is down.
-TEST(Why, ASlowClockEndsALeadership) {
+TEST(Why, AnElectionIsAttributedToTheLeadersVerySlowClock) {
   script::Stepping stepping = script::elected();
   const std::uint32_t leader = leader_in(stepping);
   stepping.run(text("clock n{} 5", leader));
@@ -239,7 +239,7 @@ TEST(Why, ASlowClockEndsALeadership) {
 }
 
 // Half as fast as the others, a leader is still heard in time: its clock is no reason.
-TEST(Why, AClockThatIsALittleSlowIsNoReason) {
+TEST(Why, AnElectionIsAttributedToTheLeadersCrashAndNotItsSlightlySlowClock) {
   script::Stepping stepping = script::elected();
   const std::uint32_t leader = leader_in(stepping);
   stepping.run(text("clock n{} 50\ncrash n{}", leader, leader));
@@ -250,7 +250,7 @@ TEST(Why, AClockThatIsALittleSlowIsNoReason) {
 }
 
 // The leader dies before its disk has written what a client wants.
-TEST(Why, ALostWriteLeadsBackToTheCrash) {
+TEST(Why, ALostWriteIsAttributedToTheLeadersCrash) {
   script::Stepping stepping;
   stepping.run("cluster 3 --seed 7\nuntil leader != none within 5s\nsettle\nput hello world1");
   const std::uint32_t leader = leader_in(stepping);
@@ -278,7 +278,7 @@ TEST(Why, ALostWriteLeadsBackToTheCrash) {
 }
 
 // A partitioned leader accepts a write, and the leader that replaces it overwrites the entry.
-TEST(Why, AnOverwrittenWriteLeadsBackToTheElection) {
+TEST(Why, AnOverwrittenEntryIsAttributedToThePartitionAndTheNewElection) {
   script::Stepping stepping = script::elected();
   const std::uint32_t old = leader_in(stepping);
   stepping.run(text("settle\npartition n{}\nas c1: put hello world --endpoints=n{} &", old, old));
@@ -295,7 +295,7 @@ TEST(Why, AnOverwrittenWriteLeadsBackToTheElection) {
 }
 
 // Figure 8 of the Raft paper: the old entries are on a quorum long before they commit.
-TEST(Why, EntriesOfAnEarlierTermCommitThroughAnEntryOfTheCurrentTerm) {
+TEST(Why, ExplainsThatEntriesOfAnEarlierTermCommitThroughACurrentTermEntry) {
   script::Stepping stepping = script::elected();
   const std::uint32_t old = leader_in(stepping);
   stepping.run("settle");

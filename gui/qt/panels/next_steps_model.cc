@@ -83,7 +83,7 @@ Ref ref_of(const sim::Action& action) {
   return {.kind = Ref::Kind::Action, .text = sim::to_text(action)};
 }
 
-NextRow row_of(const sim::World& world, const sim::EnabledAction& enabled) {
+NextRow next_row_of(const sim::World& world, const sim::EnabledAction& enabled) {
   const QString text = q(sim::to_text(enabled.action));
   const Doing doing = doing_of(world, enabled.action);
   return {.who = doing.who,
@@ -120,7 +120,7 @@ std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& be
   std::vector<NextGroup> out{{.title = phrase("Possible next steps")}};
   NextGroup left_out{.title = phrase("Heartbeats, ticks, deadlines"), .rows = {}, .folded = true};
   for (const sim::EnabledAction& one : world.enabled()) {
-    NextRow row = row_of(world, one);
+    NextRow row = next_row_of(world, one);
     row.is_default = next && one.action == *next;
     row.is_new = !old.contains(sim::to_text(one.action));
     NextGroup& group = is_left_out(world, one.action, detail) ? left_out : out.front();

@@ -34,7 +34,9 @@ constexpr std::array<std::string_view, 2> kIncludeRoots{"core", "core/cluster"};
 
 void add_archives(const std::string& folder, std::vector<std::string>& to) {
   for (const std::string& name : platform::names_in(folder)) {
-    if (name.ends_with(".a")) to.push_back(text("{}/{}", folder, name));
+    const std::string path = text("{}/{}", folder, name);
+    if (name.ends_with(".a")) to.push_back(path);
+    if (name != "CMakeFiles" && platform::folder_exists(path)) add_archives(path, to);
   }
 }
 
@@ -42,12 +44,7 @@ std::vector<std::string> libraries_in(const std::string& build) {
   std::vector<std::string> out;
   const std::string core = build + "/core";
   for (const std::string& layer : platform::names_in(core)) {
-    if (layer == "net" || layer == "cli") continue;
-    const std::string above = text("{}/{}", core, layer);
-    add_archives(above, out);
-    for (const std::string& folder : platform::names_in(above)) {
-      add_archives(text("{}/{}", above, folder), out);
-    }
+    if (layer != "net" && layer != "cli") add_archives(text("{}/{}", core, layer), out);
   }
   return out;
 }

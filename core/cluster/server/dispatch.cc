@@ -1,5 +1,6 @@
 // Dispatches to a member's lanes: which lanes exist, whether one can run, running one phase of it, and naming that
 // phase.
+//   from: etcd server/etcdserver/server.go (Start, run), which start these goroutines
 #include <string>
 #include <vector>
 

@@ -1,5 +1,6 @@
 // Hands each arriving packet to the code that handles it. A call starts a handler lane, and a new watch stream its two
 // lanes.
+//   from: etcd server/etcdserver/server.go (Process), v3_server.go
 #include <utility>
 
 #include "server/context.h"

@@ -1,5 +1,6 @@
 // Tests the four views of the Source workspace, by applying the actions and commands that their pictures offer.
 #include <algorithm>
+#include <set>
 #include <string>
 
 #include <gtest/gtest.h>
@@ -8,7 +9,9 @@
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
 #include "gui/scene/source/source_workspace.h"
+#include "script/console/debugger/step_trace.h"
 #include "tests/script/console/console_fixture.h"
+#include "tools/plain_code/plain_code.h"
 
 namespace orrery::scene {
 namespace {
@@ -150,6 +153,71 @@ TEST_F(SourceViews, ScrollingReachesBothEndsOfAFileAndAnySizeCanBeDrawn) {
       }
     }
   }
+}
+
+TEST_F(SourceViews, TracingIsHiddenUntilTheFileIsShownAsWritten) {
+  apply("source", "lookup maybe_commit");
+  EXPECT_TRUE(has(picture("source").text_twin(), "if (!(entry_term == raft.term)) {"));
+  EXPECT_FALSE(has(picture("source").text_twin(), "guards"));
+  click("source", "Show as written");
+  EXPECT_TRUE(has(picture("source").text_twin(), "io.guards.trace_call();"));
+}
+
+TEST_F(SourceViews, ABugIsFoldedUnlessItIsOpenedOrOn) {
+  const auto shows_bug = [&] {
+    return has(picture("source").text_twin(), "bug_commit_half_of_txn(");
+  };
+  apply("source", "lookup change");
+  EXPECT_FALSE(shows_bug());
+  click("source", "does not run: bug TxnEndBeforePanic is off");
+  EXPECT_TRUE(shows_bug());
+  click("source", "Fold the code");
+  EXPECT_FALSE(shows_bug());
+  console_.run("cluster 1 --bug txn_end_before_panic");
+  apply("source", "lookup change");
+  EXPECT_TRUE(shows_bug());
+  apply("source", "lookup bug_commit_half_of_txn");
+  EXPECT_EQ(picture("source").subtitle, "core/cluster/server/bugs.cc");
+}
+
+using FunctionSet = std::set<std::pair<const script::SourceFile*, const script::SourceFunction*>>;
+
+FunctionSet functions_of_a_put(script::Stepping& console) {
+  console.run("settle\nput a 1 &");
+  sim::World world = console.interpreter.world();
+  FunctionSet functions;
+  for (int step = 0; step < 100; ++step) {
+    const sim::Action action = *world.next();
+    for (const script::TracedLine& line : script::trace_step(world, action).lines) {
+      const script::SourceFile* file = script::source_file(line.file);
+      if (line.file.starts_with("core/cluster"))
+        functions.emplace(file, file->function_at(line.line));
+    }
+    EXPECT_TRUE(world.perform(action));
+  }
+  EXPECT_EQ(world.member(1).running().store.current_revision(), 2);
+  return functions;
+}
+
+TEST_F(SourceViews, TheFunctionsOfAPutShowNoTracingAndNoBug) {
+  const FunctionSet functions = functions_of_a_put(console_);
+  const plain_code::FoldOptions options{console_.interpreter.world().member(1).behavior()};
+  int written = 0;
+  int plain = 0;
+  for (const auto& [file, function] : functions) {
+    written += static_cast<int>(function->last_line - function->first_line + 1);
+    for (const plain_code::PlainLine& line : plain_code::folded(file->lines(), options)) {
+      if (line.first_line < function->first_line || line.first_line > function->last_line) continue;
+      ++plain;
+      for (const char* word : {"guards", "trace_call", "has_bug", "bug_", ".note("}) {
+        EXPECT_FALSE(has(line.code, word)) << file->path() << ":" << line.first_line << line.code;
+      }
+    }
+  }
+  EXPECT_LT(plain, written);
+  RecordProperty("functions", static_cast<int>(functions.size()));
+  RecordProperty("lines_as_written", written);
+  RecordProperty("plain_lines", plain);
 }
 
 }  // namespace

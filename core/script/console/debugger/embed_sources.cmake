@@ -4,7 +4,7 @@
 cmake_minimum_required(VERSION 3.25)
 file(READ "${LIST}" paths)
 string(STRIP "${paths}" paths)
-set(teaching "^core/cluster/(raft|wal|mvcc|watch|lease|auth)/")
+set(teaching "^core/cluster/(raft/|wal/|mvcc/|watch/|lease/|auth/|server/bugs)")
 set(traced "trace_call\\(|SafetyRule::|guards_?(\\(\\))?\\([^)]")
 set(rows "")
 foreach(path IN LISTS paths)

@@ -194,7 +194,7 @@ class Controller : public scene::RunFacts {
   std::uint32_t pinned_member() const {
     return pinned_member_ <= world().member_count() ? pinned_member_ : 0;
   }
-  // The member that a view of the Debugger workspace shows. The web app keeps its own selection and passes it in.
+  // The member that a view of the Debugger layout shows. The web app keeps its own selection and passes it in.
   std::uint32_t member_for(scene::MemberTopic topic) const {
     return member_for(topic, selected_, pinned_member_);
   }

@@ -22,7 +22,7 @@ orrery_library(console
 # The table of commands that lang reads lines by stands here, beside the functions that its rows name.
 target_link_libraries(orrery_language PUBLIC orrery_console)
 
-# The Source workspace's copy of the reference implementation. It is a unit of its own, so that an edit there does not
+# The Source layout's copy of the reference implementation. It is a unit of its own, so that an edit there does not
 # recompile the console.
 file(GLOB_RECURSE candidates RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/core/cluster/*.cc ${PROJECT_SOURCE_DIR}/core/sim/*.cc)

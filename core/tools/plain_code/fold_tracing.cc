@@ -99,6 +99,13 @@ void hide_note_function(FoldedTokens& tokens, std::size_t name) {
     tokens.hide({tokens.comment_above(name - 1), tokens.after(after)});
 }
 
+void fold_member_call(FoldedTokens& tokens, std::size_t at) {
+  if (tokens.is_any(at, {"trace_call", "note"})) hide_statement(tokens, tokens.receiver_of(at));
+  if (tokens.is_any(at, {"noting", "explaining"})) hide_tracing_branch(tokens, at);
+  const bool is_rule = tokens.is_any(at, {"rule"}) && tokens.is_any(at + 2, {"SafetyRule"});
+  if (is_rule && !tokens[at].stays_as_written) keep_only_condition(tokens, at, at + 1, 1);
+}
+
 }  // namespace
 
 void fold_tracing(FoldedTokens& tokens) {
@@ -106,14 +113,11 @@ void fold_tracing(FoldedTokens& tokens) {
     if (!tokens.is_word(at) || tokens.is_hidden(at)) continue;
     if (tokens.is_any(at, {"guards", "guards_"})) fold_guards(tokens, at);
     if (!tokens.is_any(at + 1, {"("})) continue;
-    if (!tokens.is_any(at - 1, {"."})) {
-      if (tokens.text_at(at).starts_with("note_")) hide_note_function(tokens, at);
-      continue;
+    if (tokens.is_any(at - 1, {"."})) {
+      fold_member_call(tokens, at);
+    } else if (tokens.text_at(at).starts_with("note_")) {
+      hide_note_function(tokens, at);
     }
-    if (tokens.is_any(at, {"trace_call", "note"})) hide_statement(tokens, tokens.receiver_of(at));
-    if (tokens.is_any(at, {"noting", "explaining"})) hide_tracing_branch(tokens, at);
-    const bool is_rule = tokens.is_any(at, {"rule"}) && tokens.is_any(at + 2, {"SafetyRule"});
-    if (is_rule && !tokens[at].stays_as_written) keep_only_condition(tokens, at, at + 1, 1);
   }
 }
 

@@ -88,6 +88,7 @@ Area area_of(const LayoutNode& node) {
   for (const std::string& panel : node.panels) panels << q(panel);
   if (node.kind == LayoutNode::Kind::Stack) return stack_of(panels, node.share);
   std::vector<Area> parts;
+  parts.reserve(node.parts.size());
   for (const LayoutNode& part : node.parts) parts.push_back(area_of(part));
   return node.kind == LayoutNode::Kind::Row ? row_of(std::move(parts), node.share)
                                             : column_of(std::move(parts), node.share);

@@ -1,4 +1,4 @@
-// SourcePanels creates the panels of the Source workspace and connects them to their shared, toolkit-free state
+// SourcePanels creates the panels of the Source layout and connects them to their shared, toolkit-free state
 // (gui/scene/source/source_workspace.h).
 #pragma once
 

@@ -78,7 +78,7 @@ class FlightPainter {
     if (painter_.is_thumbnail()) return false;
     if (is_selected(message)) return true;
     return message.carries.tone != Tone::Beat &&
-           !(message.is_held && painter_.members.size() > 3) &&
+           (!message.is_held || painter_.members.size() <= 3) &&
            painter_.place_of(message.id.from) && painter_.place_of(message.id.to);
   }
 

@@ -232,6 +232,36 @@ class PagesPainter {
     }
   }
 
+  bool has_room_for_kind(const Rect& cell) const { return cell.width() >= px(34); }
+
+  // `full` is a percentage. A large cell shows it as a bar, and a small one fills up from the bottom.
+  void fill_cell(const Rect& at, const Highlight& highlight, bool is_free, std::uint32_t full) {
+    const bool has_words = has_room_for_kind(at);
+    const double filled = (has_words ? px(5) : at.height()) * (has_words ? 1 : full / 100.0);
+    canvas_.picture().box(at, highlight.tint() != Color::None ? highlight.tint()
+                              : is_free                       ? Color::None
+                                                              : Color::Card);
+    canvas_.picture().box(
+        Rect(at.left(), at.bottom() - filled, at.width() * (has_words ? full / 100.0 : 1), filled),
+        highlight.touched ? Color::Accent : Color::Wire);
+  }
+
+  void label_cell(std::size_t first, const Rect& at) {
+    const backend::PageInfo& info = pages_->found.pages[first];
+    const Rect line(at.left(), at.top() + px(2), at.width(), px(13));
+    const Color ink = info.kind == PageKind::Free ? Color::Muted : Color::Text;
+    const std::string number = std::to_string(first);
+    if (at.width() >= px(18) && canvas_.text_width(number, Face::Small) < at.width()) {
+      canvas_.write(line, number, ink, Face::Small, Align::Centre);
+    }
+    if (has_room_for_kind(at)) {
+      const std::string kind(to_text(info.kind));
+      canvas_.write(line.translated(0, px(13)),
+                    canvas_.fitting({kind, kind.substr(0, 4)}, at.width() - 2, Face::Small),
+                    Color::Muted, Face::Small, Align::Centre);
+    }
+  }
+
   void draw_cell(std::size_t first, std::size_t end, const Rect& at) {
     const backend::PageInfo& info = pages_->found.pages[first];
     const bool is_free = info.kind == PageKind::Free;
@@ -245,14 +275,7 @@ class PagesPainter {
     const bool is_tree =
         (info.kind == PageKind::Leaf || info.kind == PageKind::Branch) && pages_->readable();
     const std::uint32_t full = is_tree ? fill_percent(*pages_, info.id) : is_free ? 0 : 100;
-    const bool has_words = at.width() >= px(34);
-    const double filled = (has_words ? px(5) : at.height()) * (has_words ? 1 : full / 100.0);
-    canvas_.picture().box(at, highlight.tint() != Color::None ? highlight.tint()
-                              : is_free                       ? Color::None
-                                                              : Color::Card);
-    canvas_.picture().box(
-        Rect(at.left(), at.bottom() - filled, at.width() * (has_words ? full / 100.0 : 1), filled),
-        highlight.touched ? Color::Accent : Color::Wire);
+    fill_cell(at, highlight, is_free, full);
     const Color plain = is_free ? Color::Line : Color::Frame;
     canvas_.picture().add({.kind = Shape::Kind::Box,
                            .at = at,
@@ -260,18 +283,7 @@ class PagesPainter {
                                   : highlight.touched ? Color::Accent
                                                       : plain,
                            .dashed = !synced});
-    const Rect line(at.left(), at.top() + px(2), at.width(), px(13));
-    const Color ink = is_free ? Color::Muted : Color::Text;
-    const std::string number = std::to_string(first);
-    if (at.width() >= px(18) && canvas_.text_width(number, Face::Small) < at.width()) {
-      canvas_.write(line, number, ink, Face::Small, Align::Centre);
-    }
-    if (has_words) {
-      const std::string kind(to_text(info.kind));
-      canvas_.write(line.translated(0, px(13)),
-                    canvas_.fitting({kind, kind.substr(0, 4)}, at.width() - 2, Face::Small),
-                    Color::Muted, Face::Small, Align::Centre);
-    }
+    label_cell(first, at);
     const std::string others =
         end - first > 1 ? text("; the cell includes pages up to {}", end - 1) : "";
     canvas_.picture().item(

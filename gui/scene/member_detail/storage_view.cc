@@ -306,7 +306,7 @@ class StoragePainter {
                                : held_.unsaved.empty() ? ""
                                                        : save_flow(scene_.now, scene_.member);
       const std::string verb = is_log ? "write and fsync" : "commit";
-      const std::string words = busy.empty() ? verb : verb + ": " + busy;
+      const std::string words = busy.empty() ? verb : text("{}: {}", verb, busy);
       const double x = line.left() + px(14);
       canvas_.arrow({x, line.top() + px(3)}, {x, line.bottom() - px(3)});
       const Rect rest = from_x(line, x + px(12));

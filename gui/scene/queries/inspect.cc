@@ -247,7 +247,7 @@ bool has_ends(const sim::World& world, const std::string& link) {
 
 bool is_there(const sim::World& world, const Ref& ref) {
   switch (ref.kind) {
-    case Ref::Kind::Nothing: return true;
+    case Ref::Kind::Nothing:
     case Ref::Kind::Request: return true;
     case Ref::Kind::Link: return has_ends(world, ref.text);
     case Ref::Kind::Member: return ref.member >= 1 && ref.member <= world.member_count();

@@ -1,4 +1,4 @@
-// Draws the two views of the Source workspace that show a step's code: the functions that it went through, and one
+// Draws the two views of the Source layout that show a step's code: the functions that it went through, and one
 // file with the outcomes, counts and breakpoints of its traced lines.
 //   in: code_view.cc, step_functions_view.cc
 #pragma once

@@ -1,4 +1,4 @@
-// Draws the two views of the Source workspace that are about safety rules: the list with a switch for each, and the
+// Draws the two views of the Source layout that are about safety rules: the list with a switch for each, and the
 // counterexample of the chosen one.
 //   in: rule_list_view.cc, counterexample_view.cc
 #pragma once

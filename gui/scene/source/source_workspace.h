@@ -1,4 +1,4 @@
-// SourceWorkspace is the state that the four panels of the Source workspace share: the line and the rule that they
+// SourceWorkspace is the state that the four panels of the Source layout share: the line and the rule that they
 // show, their scroll positions, and the playback of a counterexample. It uses no toolkit. A front end draws each panel
 // with draw(), passes every view action to apply(), runs the command that comes back, and redraws all four.
 #pragma once

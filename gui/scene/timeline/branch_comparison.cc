@@ -159,28 +159,30 @@ void BranchComparer::catch_up(sim::Timeline& timeline, std::size_t fork,
   }
 }
 
+void BranchComparer::list_events(std::span<const Event> events, std::span<const Event> rival,
+                                 bool is_own) {
+  std::size_t row = 0;
+  // An event that both branches have is only shifted, and one that repeats is listed once.
+  std::set<std::string_view> known;
+  for (const Event& event : rival) known.insert(event.sentence);
+  for (const Event& event : events) {
+    if (row == kMostListedEvents) break;
+    if (row >= kFirstDifferingEvents && !event.is_landmark) continue;
+    if (!known.insert(event.sentence).second) continue;
+    if (row == result_.events.size()) result_.events.emplace_back();
+    BranchDifference& out = result_.events[row++];
+    (is_own ? out.own : out.other) = event.sentence;
+    if (is_own) out.position = event.position;
+  }
+}
+
 void BranchComparer::compare_events() {
   const auto [here, there] =
       std::ranges::mismatch(own_->events, other_->events, {}, &Event::sentence, &Event::sentence);
   result_.equal_events = static_cast<std::size_t>(here - own_->events.begin());
   result_.events.clear();
-  const auto list = [&](std::span<const Event> events, std::span<const Event> rival, bool is_own) {
-    std::size_t row = 0;
-    // An event that both branches have is only shifted, and one that repeats is listed once.
-    std::set<std::string_view> known;
-    for (const Event& event : rival) known.insert(event.sentence);
-    for (const Event& event : events) {
-      if (row == kMostListedEvents) break;
-      if (row >= kFirstDifferingEvents && !event.is_landmark) continue;
-      if (!known.insert(event.sentence).second) continue;
-      if (row == result_.events.size()) result_.events.emplace_back();
-      BranchDifference& out = result_.events[row++];
-      (is_own ? out.own : out.other) = event.sentence;
-      if (is_own) out.position = event.position;
-    }
-  };
-  list({here, own_->events.end()}, {there, other_->events.end()}, true);
-  list({there, other_->events.end()}, {here, own_->events.end()}, false);
+  list_events({here, own_->events.end()}, {there, other_->events.end()}, true);
+  list_events({there, other_->events.end()}, {here, own_->events.end()}, false);
 }
 
 const BranchComparison& BranchComparer::compare(const sim::Timeline& timeline,

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -51,6 +52,7 @@ class BranchComparer {
   };
 
   static void catch_up(sim::Timeline& timeline, std::size_t fork, std::optional<Side>& side);
+  void list_events(std::span<const Event> events, std::span<const Event> rival, bool is_own);
   void compare_events();
 
   std::uint64_t epoch_ = 0;

@@ -235,6 +235,7 @@ class MetricsPainter {
       if (apart > 0)
         canvas_.picture().box(sample_area(plot, i), alerted[i] ? Color::RemovedTint : Color::Faint);
       std::vector<std::string> values;
+      values.reserve(sample.members.size());
       for (const auto& member : sample.members) {
         values.push_back(text("n{} {}", values.size() + 1,
                               member ? std::to_string((*member).*chart.figure) : "down"));

@@ -1,4 +1,4 @@
-// Tests the Debugger workspace as a user meets it: by mouse clicks and form fields in the real window.
+// Tests the Debugger layout as a user meets it: by mouse clicks and form fields in the real window.
 #include <QListWidget>
 
 #include "gui/qt/pages/form_dialog.h"

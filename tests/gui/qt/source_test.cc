@@ -1,4 +1,4 @@
-// Tests the Source workspace by mouse, in the real window. With ORRERY_PICTURES set, each click leaves a screenshot.
+// Tests the Source layout by mouse, in the real window. With ORRERY_PICTURES set, each click leaves a screenshot.
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/shell/headline.h"
 #include "tests/gui/hands.h"

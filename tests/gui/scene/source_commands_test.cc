@@ -1,4 +1,4 @@
-// Tests the embedded sources and the console commands of the Source workspace.
+// Tests the embedded sources and the console commands of the Source layout.
 #include <algorithm>
 #include <string>
 #include <vector>

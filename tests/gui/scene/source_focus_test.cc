@@ -1,4 +1,4 @@
-// Checks, on random steps of the labs, that the Source workspace opens on the function that did the work.
+// Checks, on random steps of the labs, that the Source layout opens on the function that did the work.
 //
 // The expected function is derived from the action and from the worlds before and after it, never from the trace: a
 // message has its handler, a lane's phase has the function of the same name, and a change of role or of a leader's

@@ -1,4 +1,4 @@
-// Tests the four views of the Source workspace, by applying the actions and commands that their pictures offer.
+// Tests the four views of the Source layout, by applying the actions and commands that their pictures offer.
 #include <algorithm>
 #include <set>
 #include <string>

@@ -1,4 +1,4 @@
-// Implements the commands of the Source workspace: listing code with its outcomes, counting and visiting the
+// Implements the commands of the Source layout: listing code with its outcomes, counting and visiting the
 // executions of a traced line, and loading the counterexample of a safety rule.
 #include <algorithm>
 #include <array>

@@ -242,11 +242,13 @@ void ConsolePanel::append_new() {
     shown_ = 0;
     log_->clear();
   }
+  QTextCursor end(log_->document());
+  end.movePosition(QTextCursor::End);
+  // One click can print hundreds of steps. Outside an edit block, Qt lays out each line three times.
+  end.beginEditBlock();
   for (; shown_ < lines.size(); ++shown_) {
     const ConsoleLine& line = lines[shown_];
     const LineLook look = look_of(line.kind);
-    QTextCursor end(log_->document());
-    end.movePosition(QTextCursor::End);
     if (!log_->document()->isEmpty()) end.insertBlock();
     QTextCharFormat format;
     format.setForeground(theme_->color(look.sign_color));
@@ -254,6 +256,7 @@ void ConsolePanel::append_new() {
     format.setForeground(theme_->color(look.color));
     end.insertText(line.text, format);
   }
+  end.endEditBlock();
   log_->to_end();
   show_summary();
 }

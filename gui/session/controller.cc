@@ -81,7 +81,7 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
   script::Outcome outcome = run_->execute(command, line);
   run_->interpreter().set_before_adopt(nullptr, nullptr);
   if (replaced_) replaced_->interpreter().set_before_adopt(nullptr, nullptr);
-  busy_ = false;
+  become_idle();
   return outcome;
 }
 

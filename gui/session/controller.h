@@ -290,12 +290,14 @@ class Controller : public scene::RunFacts {
 
   // -- controller_time.cc
   void follow_story();
+  void defer_slice();
   bool play_phases(std::size_t phases);
 
   // -- controller_open.cc
   static bool keeps_going(void* controller);
   static tl::unexpected<Error> still_busy();
   void become_busy();
+  void become_idle();
   Result<void> open_one(const std::string& path, Stepping stepping);
   Result<void> open_members(const std::vector<std::string>& paths);
   Result<void> open_run(const std::string& file);
@@ -390,7 +392,8 @@ class Controller : public scene::RunFacts {
 
   scene::StepIndex steps_;
   narration::BranchSummary branch_summary_;
-  bool is_slice_due_ = false;  // a slice of branch_summary_ is scheduled
+  bool is_slice_due_ = false;      // a slice of branch_summary_ is scheduled
+  bool is_slice_skipped_ = false;  // one was due during long work, and follows it
   // Narrate the step at the cursor even if it is minor; cleared when the cursor moves.
   bool tells_exact_step_ = false;
   mutable std::optional<CursorNarration> told_;

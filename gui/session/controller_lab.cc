@@ -60,7 +60,7 @@ bool Controller::tell_on(std::optional<std::size_t> part) {
   become_busy();
   bool goes_on = !part || enter_part(*part);
   while (goes_on) goes_on = tell_next();
-  busy_ = false;
+  become_idle();
   const bool opens_lab = lab_.told == 0;
   ++lab_.told;
   arrive(before);

@@ -127,6 +127,11 @@ void Controller::become_busy() {
   notify(Change::WorkBegan);
 }
 
+void Controller::become_idle() {
+  busy_ = false;
+  if (std::exchange(is_slice_skipped_, false)) defer_slice();
+}
+
 tl::unexpected<Error> Controller::still_busy() {
   return fail(Errc::WrongUse, "a command is still running; Escape stops it");
 }
@@ -137,7 +142,7 @@ void Controller::work(std::string words,
   work_ = std::move(words);
   percent_done_ = 0;
   act(progress_callback());
-  busy_ = false;
+  become_idle();
   stops_ = false;
   work_.clear();
   notify(Change::WorkEnded);

@@ -47,7 +47,7 @@ Result<course::Grade> Controller::grade_lab() {
   become_busy();
   auto grade = course::grade(lesson_->course, lesson_->record);
   if (grade) take_grade(*grade);
-  busy_ = false;
+  become_idle();
   notify(Change::WorkEnded);
   check_task_later();
   return grade;
@@ -85,7 +85,7 @@ bool Controller::look_back(std::size_t part, std::size_t step) {
     lesson_->noted = stand();
     lesson_->earlier = done;
   }
-  busy_ = false;
+  become_idle();
   ++lab_.told;
   arrive(before);
   select({});

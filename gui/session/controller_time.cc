@@ -23,10 +23,14 @@ narration::Rank limit_of(scene::StepGranularity detail) {
 
 // Summarizing a long branch at once would freeze the user interface, so the rest is deferred in slices.
 void Controller::follow_story() {
-  if (branch_summary_.follow(timeline(), kFollowedAtOnce) || is_slice_due_) return;
-  is_slice_due_ = true;
+  if (!branch_summary_.follow(timeline(), kFollowedAtOnce)) defer_slice();
+}
+
+void Controller::defer_slice() {
+  if (std::exchange(is_slice_due_, true)) return;
   defer([this] {
     is_slice_due_ = false;
+    is_slice_skipped_ = busy_;
     if (busy_) return;
     follow_story();
     if (!is_slice_due_) notify(Change::History);

@@ -66,19 +66,27 @@ class HeadlessController : public Controller {
     return out;
   }
 
+  // Does what a front end's event loop would do next. Returns false if nothing was waiting.
+  bool run_deferred() {
+    const std::vector<std::function<void()>> tasks = std::exchange(deferred_, {});
+    for (const auto& task : tasks) task();
+    return !tasks.empty();
+  }
+
   std::string console;
   int runs_notifications = 0;
 
  private:
   void print(LineKind /*kind*/, const std::string& words) override { console += words + "\n"; }
   void notify(Change change) override { runs_notifications += change == Change::Runs ? 1 : 0; }
-  void defer(std::function<void()> /*task*/) override {}
+  void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {}
   Result<std::string> listen(const script::Listen& /*command*/,
                              script::Interpreter& /*run*/) override {
     return fail(Errc::WrongUse, "the tests do not listen");
   }
 
+  std::vector<std::function<void()>> deferred_;
   platform::TempDirectory scratch_;
 };
 

@@ -225,8 +225,8 @@ void ClassroomClient::keep() {
                           {u"done"_s, flags(lab.done)},
                           {u"run"_s, has_run},
                           {u"view"_s, static_cast<int>(window_->view())}};
-  platform::write_file(path(seat_file_name).toStdString(),
-                       QJsonDocument(place).toJson().toStdString());
+  (void)platform::write_file(path(seat_file_name).toStdString(),
+                             QJsonDocument(place).toJson().toStdString());
   // A long run is saved less often.
   later_.setInterval(std::max(kKeepAfter, static_cast<int>(20 * taken.elapsed())));
 }

@@ -16,6 +16,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/files.h"
+#include "platform/sandbox/linux_abi.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/temp_directory.h"
@@ -36,7 +37,7 @@ bool holds_in_child(const std::function<bool()>& what) {
 
 bool hide_landlock() {
   void* const filter = ::seccomp_init(SCMP_ACT_ALLOW);
-  ::seccomp_rule_add_array(filter, SCMP_ACT_ERRNO(ENOSYS), __NR_landlock_create_ruleset, 0,
+  ::seccomp_rule_add_array(filter, SCMP_ACT_ERRNO(ENOSYS), linux_abi::kLandlockCreateRuleset, 0,
                            nullptr);
   const bool is_hidden = ::seccomp_load(filter) == 0;
   ::seccomp_release(filter);

@@ -47,9 +47,13 @@ std::shared_ptr<grpc::ChannelCredentials> credentials_of(const ClientTls& tls) {
   options.set_certificate_verifier(std::make_shared<unstable::NoOpCertificateVerifier>());
   options.set_check_call_host(false);
   if (!tls.certificate.empty()) {
+    // Deprecated in the newest gRPC, but Debian's does not have the replacement.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
     options.set_certificate_provider(std::make_shared<unstable::StaticDataCertificateProvider>(
         std::vector<unstable::IdentityKeyCertPair>{{tls.key, tls.certificate}}));
     options.watch_identity_key_cert_pairs();
+#pragma GCC diagnostic pop
   }
   return unstable::TlsCredentials(options);
 }

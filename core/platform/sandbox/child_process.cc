@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <csignal>
-#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/sandbox/linux_abi.h"
 #include "platform/system_calls.h"
 
 namespace orrery::platform {
@@ -17,9 +17,8 @@ namespace {
 
 // A descriptor that the user's shell left open would bypass every check on paths.
 void close_inherited_on_exec() {
-#ifdef __NR_close_range
-  constexpr unsigned kOnExec = 1U << 2U;  // CLOSE_RANGE_CLOEXEC
-  ::syscall(__NR_close_range, 3, ~0U, kOnExec);
+#ifdef __linux__
+  ::syscall(linux_abi::kCloseRange, 3, ~0U, linux_abi::kCloseRangeOnExec);
 #endif
 }
 

@@ -7,12 +7,12 @@
 #include <sys/stat.h>
 #include <thread>
 
+#include "platform/sandbox/linux_abi.h"
 #include "platform/system_calls.h"
 
 #ifdef __linux__
-#include <linux/landlock.h>
 #include <sys/prctl.h>
-#include <sys/syscall.h>
+#include <unistd.h>
 #endif
 
 namespace orrery::platform {
@@ -46,39 +46,25 @@ std::vector<std::string> system_folders() {
 
 namespace {
 
-constexpr std::uint64_t kReads = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR;
-constexpr std::uint64_t kWrites = LANDLOCK_ACCESS_FS_WRITE_FILE | LANDLOCK_ACCESS_FS_REMOVE_DIR |
-                                  LANDLOCK_ACCESS_FS_REMOVE_FILE | LANDLOCK_ACCESS_FS_MAKE_DIR |
-                                  LANDLOCK_ACCESS_FS_MAKE_REG;
+constexpr std::uint64_t kReads = linux_abi::kReadFile | linux_abi::kReadDirectory;
+constexpr std::uint64_t kWrites = linux_abi::kWriteFile | linux_abi::kRemoveDirectory |
+                                  linux_abi::kRemoveFile | linux_abi::kMakeDirectory |
+                                  linux_abi::kMakeFile;
 // Allowed nowhere: to make links, sockets and devices; and to start a program, but from where it is named.
-constexpr std::uint64_t kNever = LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_MAKE_CHAR |
-                                 LANDLOCK_ACCESS_FS_MAKE_SOCK | LANDLOCK_ACCESS_FS_MAKE_FIFO |
-                                 LANDLOCK_ACCESS_FS_MAKE_BLOCK | LANDLOCK_ACCESS_FS_MAKE_SYM;
-
-// What later versions of Landlock added. The system's headers may be older than the running kernel.
-constexpr std::uint64_t kRefer = 1U << 13U;        // version 2: moving files between directories
-constexpr std::uint64_t kTruncate = 1U << 14U;     // version 3
-constexpr std::uint64_t kTcp = 0b11;               // version 4: bind and connect
-constexpr std::uint64_t kDeviceIoctl = 1U << 15U;  // version 5
-constexpr std::uint64_t kSignalScope = 1U << 1U;   // version 6
-
-// landlock_ruleset_attr as of version 6. An older kernel accepts it if the fields that it does not know are zero.
-struct Restricted {
-  std::uint64_t files = 0;
-  std::uint64_t network = 0;
-  std::uint64_t scopes = 0;
-};
+constexpr std::uint64_t kNever = linux_abi::kExecute | linux_abi::kMakeCharacterDevice |
+                                 linux_abi::kMakeSocket | linux_abi::kMakeFifo |
+                                 linux_abi::kMakeBlockDevice | linux_abi::kMakeSymlink;
 
 // The seccomp filters deny whatever an older version leaves open. They also cover the Unix sockets that newer ones can
 // restrict, which a jailed debugger needs to reach its display.
-Restricted restricted_by(int abi) {
+linux_abi::LandlockRuleset restricted_by(int abi) {
   const auto since = [abi](int version, std::uint64_t rights) {
     return abi >= version ? rights : 0;
   };
-  return {.files = kReads | kWrites | kNever | since(2, kRefer) | since(3, kTruncate) |
-                   since(5, kDeviceIoctl),
-          .network = since(4, kTcp),
-          .scopes = since(6, kSignalScope)};
+  return {.files = kReads | kWrites | kNever | since(2, linux_abi::kRefer) |
+                   since(3, linux_abi::kTruncate) | since(5, linux_abi::kDeviceIoctl),
+          .network = since(4, linux_abi::kTcp),
+          .scopes = since(6, linux_abi::kSignalScope)};
 }
 
 // A path that does not exist needs no rule.
@@ -87,29 +73,31 @@ bool allow(int rules, const std::string& path, std::uint64_t what) {
   if (!place.is_open()) return true;
   struct stat facts = {};
   const bool is_folder = ::fstat(place.number(), &facts) == 0 && S_ISDIR(facts.st_mode);
-  const std::uint64_t of_files = LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE |
-                                 LANDLOCK_ACCESS_FS_EXECUTE | kTruncate;
-  const landlock_path_beneath_attr rule{.allowed_access = is_folder ? what : what & of_files,
-                                        .parent_fd = place.number()};
-  return ::syscall(__NR_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) == 0;
+  const std::uint64_t of_files =
+      linux_abi::kReadFile | linux_abi::kWriteFile | linux_abi::kExecute | linux_abi::kTruncate;
+  const linux_abi::LandlockPathRule rule{.allowed = is_folder ? what : what & of_files,
+                                         .parent = place.number()};
+  return ::syscall(linux_abi::kLandlockAddRule, rules, linux_abi::kLandlockRulePathBeneath, &rule,
+                   0) == 0;
 }
 
 }  // namespace
 
 int landlock_abi() {
   const long abi =
-      ::syscall(__NR_landlock_create_ruleset, nullptr, 0, LANDLOCK_CREATE_RULESET_VERSION);
+      ::syscall(linux_abi::kLandlockCreateRuleset, nullptr, 0, linux_abi::kLandlockAskVersion);
   return static_cast<int>(std::max(abi, 0L));
 }
 
 Result<Descriptor> rules_for(const SandboxPaths& rooms, int abi) {
   if (abi == 0) return fail(Errc::WrongUse, kNoLandlock);
-  const Restricted restricted = restricted_by(abi);
+  const linux_abi::LandlockRuleset restricted = restricted_by(abi);
   Descriptor rules(static_cast<int>(
-      ::syscall(__NR_landlock_create_ruleset, &restricted, sizeof(restricted), 0)));
+      ::syscall(linux_abi::kLandlockCreateRuleset, &restricted, sizeof(restricted), 0)));
   bool is_done = rules.is_open();
   if (!rooms.own.empty()) {
-    const std::uint64_t all = restricted.files & (kReads | kWrites | kRefer | kTruncate);
+    const std::uint64_t all =
+        restricted.files & (kReads | kWrites | linux_abi::kRefer | linux_abi::kTruncate);
     is_done =
         is_done && allow(rules.number(), rooms.own, all) && allow(rules.number(), "/dev/null", all);
   }
@@ -117,7 +105,7 @@ Result<Descriptor> rules_for(const SandboxPaths& rooms, int abi) {
     is_done = is_done && allow(rules.number(), path, kReads);
   }
   for (const std::string& path : rooms.runnable) {
-    is_done = is_done && allow(rules.number(), path, kReads | LANDLOCK_ACCESS_FS_EXECUTE);
+    is_done = is_done && allow(rules.number(), path, kReads | linux_abi::kExecute);
   }
   if (!is_done) return failed("keep a program within", rooms.own);
   return rules;
@@ -125,7 +113,7 @@ Result<Descriptor> rules_for(const SandboxPaths& rooms, int abi) {
 
 bool enter(int rules) {
   return ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
-         ::syscall(__NR_landlock_restrict_self, rules, 0) == 0;
+         ::syscall(linux_abi::kLandlockRestrictSelf, rules, 0) == 0;
 }
 
 #else

@@ -1,0 +1,44 @@
+# What Orrery needs, from conda-forge: for Linux systems without Debian's packages, and for users without root.
+# labs/start and tests/run create it in build/env. By hand: micromamba create --prefix build/env --file environment.yml
+name: orrery
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # Programs that are built against this sysroot run on glibc 2.28 and later.
+  - sysroot_linux-64=2.28
+  - gxx=15
+  - binutils
+  - cmake>=3.25
+  - ninja
+  - ccache
+  - lld
+  # The core.
+  - fmt
+  - cpp-expected
+  - cli11
+  - mimalloc
+  - nlohmann_json
+  - libprotobuf
+  - libgrpc
+  - libnghttp2
+  - openssl
+  - libedit
+  - yaml
+  - zlib
+  - libarchive=*=lgpl*
+  - libseccomp
+  - libxcrypt
+  # The debugger.
+  - qt6-main
+  - libgl-devel
+  - font-ttf-dejavu-sans-mono
+  # The class server, and the labs in Python.
+  - python
+  - aiohttp
+  # The tests and the bundle.
+  - gtest
+  - gmock
+  - benchmark
+  - pytest
+  - patchelf

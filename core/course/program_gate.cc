@@ -33,12 +33,12 @@ std::string own_programs_line(const std::string& program) {
   return text("[{}, {}]\n", json_string(directory), json_string(program));
 }
 
+}  // namespace
+
 bool is_own_program(const std::string& program) {
   const std::string known = "\n" + platform::read_file(own_programs_file()).value_or("");
   return known.find("\n" + own_programs_line(program)) != std::string::npos;
 }
-
-}  // namespace
 
 void remember_own_program(const std::string& program) {
   const std::string file = own_programs_file();

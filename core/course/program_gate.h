@@ -37,5 +37,6 @@ class ProgramGate {
 // Notes in the user's data directory that they have started this program in the working directory, so that their own
 // saved runs continue without a question. A failure only costs that question, so it is not reported.
 void remember_own_program(const std::string& program);
+bool is_own_program(const std::string& program);
 
 }  // namespace orrery::course

@@ -265,6 +265,8 @@ class Interpreter {
   // Replays every branch under another configuration, keeping the cursor, marks and breakpoints. The caller makes sure
   // that no recorded step depends on the difference.
   Result<void> reconfigure(const sim::WorldConfig& config);
+  // Takes over a copy of the timeline to which branches were added, with its cursor. Marks and breakpoints stay.
+  void extend(sim::Timeline with_more_branches);
 
   // -- debugger/history_scan.cc
   void add_breakpoint(Trigger trigger, std::uint64_t stops_from);

@@ -95,6 +95,11 @@ Result<void> Interpreter::reconfigure(const sim::WorldConfig& config) {
   return {};
 }
 
+void Interpreter::extend(sim::Timeline with_more_branches) {
+  timeline_ = std::move(with_more_branches);
+  relight();
+}
+
 CompletionNames Interpreter::names() const {
   CompletionNames out;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {

@@ -16,6 +16,7 @@ orrery_library(course
     raft_grader/replication_scenarios.cc raft_grader/scenario_steps.cc raft_grader/snapshot_scenarios.cc
     raft_grader/store_scenarios.cc raft_grader/timing.cc
     raft_grader/determinism_check.cc raft_grader/fuzz_runs.cc raft_grader/grade.cc
+    raft_grader/first_fault.cc raft_grader/grade_processes.cc raft_grader/scoresheet.cc
     raft_grader/safety_monitor.cc raft_grader/scenario.cc raft_grader/shrink.cc raft_grader/stages.cc
     raft_grader/test_cluster.cc raft_grader/traffic_budget.cc scoring/failure_text.cc scoring/goal_text.cc scoring/question_scores.cc
     scoring/unmet_goals.cc

@@ -8,13 +8,16 @@
 
 #include "base/text.h"
 #include "course/lab_catalog.h"
+#include "course/raft_grader/grade.h"
 #include "course/raft_grader/scenario.h"
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/stages.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "source_dir.h"
-#include "tools/fuzz/external_node_fuzzer.h"
+#include "tools/fuzz/fuzzer.h"
+#include "tools/fuzz/script_writer.h"
+#include "tools/fuzz/shrink.h"
 #include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::course::raft_grader {
@@ -68,20 +71,61 @@ TEST(RaftGrader, LaterMessagesOvertakeADelayedOneAndTheSavedRunReplays) {
   EXPECT_EQ(replayed->world().digest(), s.world().digest());
 }
 
-TEST(RaftGrader, TheFuzzerReordersMessagesToo) {
-  fuzz::InvariantFilter invariants;
-  invariants.programs = counting_program();
-  int reordered = 0;
-  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    fuzz::ExternalNodeFuzzer fuzzer(config_for("counter", 2, seed), seed, invariants);
-    fuzzer.play(12);
-    std::vector<char> numbers = numbers_received(fuzzer.world());
-    // A duplicate or a restart of n1 also brings a lower number after a higher one.
-    const bool is_reordered = !std::ranges::is_sorted(numbers);
-    std::ranges::sort(numbers);
-    reordered += is_reordered && numbers == std::vector{'1', '2', '3'} ? 1 : 0;
+fuzz::FuzzOptions fuzzing(const std::string& script, const node_runner::NodeProcessPool& pool) {
+  fuzz::FuzzOptions out;
+  out.program = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/'" + script;
+  out.invariants.programs = pool.programs();
+  out.invariants.judges_only_behavior = true;
+  out.duplicates_messages = false;
+  out.budget = 1;  // one scenario per seed
+  return out;
+}
+
+TEST(ProgramFuzzer, FindsEachMistakeInFewRunsAndShrinksItToAScript) {
+  const node_runner::NodeProcessPool pool;
+  for (const char* mistake :
+       {"25-old-term", "22-single-by-old-votes", "23-vote", "26-network", "25-catch-up"}) {
+    std::optional<fuzz::FuzzFind> find;
+    for (std::uint64_t seed = 1; seed <= 48 && !find; ++seed) {
+      find = fuzz::search_seed(fuzzing(text("wrong.py {}", mistake), pool), seed).value().find;
+    }
+    EXPECT_TRUE(find) << mistake;
+    if (!find) continue;
+    const fuzz::WrittenScript written = fuzz::write_script(fuzz::shrink(*find, 100'000));
+    EXPECT_TRUE(written.is_checked) << written.script;
+    EXPECT_LE(written.lines, 25U) << written.script;
+    EXPECT_THAT(written.script, testing::Not(testing::ContainsRegex("\n(perform|duplicate) ")));
   }
-  EXPECT_GE(reordered, 3);
+}
+
+TEST(ProgramFuzzer, FindsNothingInTheReferenceSolution) {
+  const node_runner::NodeProcessPool pool;
+  for (std::uint64_t seed = 1; seed <= 16; ++seed) {
+    const auto find = fuzz::search_seed(fuzzing("node.py", pool), seed).value().find;
+    EXPECT_FALSE(find) << seed << ": " << find->violation.sentence;
+  }
+}
+
+code::CodeGrade grade_of_mistake(int lab, const std::string& mistake) {
+  const std::string wrong = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/wrong.py' ";
+  return grade_program(*find_stage(lab), wrong + mistake).value();
+}
+
+TEST(RaftGrader, AStrayPrintIsReportedAsAProtocolErrorAndNothingElse) {
+  const code::CodeGrade grade = grade_of_mistake(24, "21-answers");
+  ASSERT_EQ(grade.lost.size(), 6U);
+  EXPECT_EQ(grade.lost.front().name, kProtocolError);
+  EXPECT_THAT(grade.lost.front().why, HasSubstr("became leader"));
+  for (std::size_t i = 1; i < grade.lost.size(); ++i) {
+    EXPECT_EQ(grade.lost[i].why, kBlockedByProtocolError);
+  }
+}
+
+TEST(RaftGrader, AFigure8FailureNamesTheCommitThatCausedIt) {
+  const code::CodeGrade grade = grade_of_mistake(25, "25-old-term");
+  ASSERT_FALSE(grade.lost.empty());
+  EXPECT_THAT(grade.lost.front().why,
+              HasSubstr("before it had committed an entry of its own term"));
 }
 
 TEST(RaftGrader, EachLabsFuzzingIncludesTheFaultsOfTheEarlierLabs) {

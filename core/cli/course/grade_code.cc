@@ -111,17 +111,34 @@ std::string harmless(std::string_view printed) {
   return out.empty() || out.ends_with('\n') ? out : out + "\n";
 }
 
-std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
+// Empty if there is no saved run of a Raft program.
+std::string how_to_open(const LostRuns& runs, const LostRule& lost, std::size_t number) {
+  if (lost.run.empty() || lost.name.empty() || !runs.has_place()) return "";
+  return "orrery-gui " + shell_word(runs.file(number));
+}
+
+// A protocol error stands for all the rules that it kept from being checked.
+std::string words_of(const GradeOptions& options, const LostRuns& runs, const CodeGrade& grade) {
+  const auto is_blocked = [](const LostRule& one) {
+    return one.why == course::raft_grader::kBlockedByProtocolError;
+  };
+  std::size_t blocked = 0;
+  for (const LostRule& lost : grade.lost) blocked += is_blocked(lost) ? lost.points : 0;
   std::string out = text("{} of {} points\n", grade.points, grade.most);
-  for (std::size_t i = 0; i < grade.lost.size(); ++i) {
+  for (std::size_t i = 0; i < grade.lost.size() && !is_blocked(grade.lost[i]); ++i) {
     const LostRule& lost = grade.lost[i];
-    const std::string worth =
+    std::string worth =
         lost.name.empty() ? "" : text(" ({})", narration::count_words(lost.points, "point"));
+    if (lost.name == course::raft_grader::kProtocolError) {
+      worth = text(" ({} could not be checked)", narration::count_words(blocked, "point"));
+    }
     out += text("{}. {}{}.\n   {}\n", i + 1, lost.title(), worth, lost.why);
     if (lost.run.empty()) continue;
     out += text("   To see the failure ({}): {}\n",
                 lost.presses == 1 ? "one step" : text("{} steps", lost.presses),
                 how_to_see(options, lost, i + 1));
+    const std::string open = how_to_open(runs, lost, i + 1);
+    if (!open.empty()) out += text("   To open it in the window: {}\n", open);
   }
   if (!grade.printed.empty()) out += "It printed:\n" + harmless(grade.printed);
   return course::fitted(out, terminal_style());
@@ -186,13 +203,14 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
 // -- a member
 
 std::string json_of_program(const GradeOptions& options, const course::Lab& lab,
-                            const CodeGrade& grade) {
+                            const LostRuns& runs, const CodeGrade& grade) {
   std::string lost;
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
-    lost += text(R"({}{{"rule":{},"says":{},"points":{},"why":{},"see":{},"steps":{}}})",
+    lost += text(R"({}{{"rule":{},"says":{},"points":{},"why":{},"see":{},"steps":{},"open":{}}})",
                  lost.empty() ? "" : ",", json_string(one.name), json_string(one.rule), one.points,
-                 json_string(one.why), json_string(how_to_see(options, one, i + 1)), one.presses);
+                 json_string(one.why), json_string(how_to_see(options, one, i + 1)), one.presses,
+                 json_string(how_to_open(runs, one, i + 1)));
   }
   return text("{{\"lab\":{},\"program\":{},\"points\":{},\"of\":{},\"lost\":[{}]}}\n",
               json_string(lab.name),
@@ -260,7 +278,7 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
     const auto made = save_page_core(options, **task, scratch.folder());
     if (!made) err(made.error().detail + "\n");
   }
-  out(options.json ? json_of_function(options, lab, runs, grade) : words_of(options, grade));
+  out(options.json ? json_of_function(options, lab, runs, grade) : words_of(options, runs, grade));
   return grade.points == grade.most ? kHolds : kDoesNotHold;
 }
 
@@ -284,7 +302,7 @@ int grade_program(const GradeOptions& options, const course::Lab& lab) {
   if (options.program.empty())
     tell_origin(course::origin_of_program({"start", options.files.front()}));
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
-  out(options.json ? json_of_program(options, lab, *grade) : words_of(options, *grade));
+  out(options.json ? json_of_program(options, lab, runs, *grade) : words_of(options, runs, *grade));
   return grade->points == grade->most ? kHolds : kDoesNotHold;
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/json.h"
 #include "base/json_string.h"
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/print.h"
 #include "platform/files.h"
@@ -127,9 +128,13 @@ std::string tell_violation(const FuzzCommand& command, const fuzz::FuzzFind& fin
   std::string out =
       text("seed {}, step {}: {}: {}\n", seed, find.steps, broken.invariant, broken.sentence);
   if (!file.empty()) out += text("saved {}\n", file);
-  if (!shrunk) return out;
-  if (shrunk->file.empty()) return out + shrunk->script;
-  return out + text("shrunk from {} steps to {}: {}\n", shrunk->from, shrunk->to, shrunk->file);
+  if (shrunk && shrunk->file.empty()) return out + shrunk->script;
+  if (shrunk) {
+    out += text("shrunk from {} steps to {}: {}\n", shrunk->from, shrunk->to, shrunk->file);
+  }
+  if (command.options.program.empty() || file.empty()) return out;
+  return out + text("To open it in the window: orrery-gui {}\n",
+                    shell_word(shrunk ? shrunk->file : file));
 }
 
 // Passes a search's progress on, and ends the search on Ctrl+C.

@@ -2,8 +2,6 @@
 
 #include <vector>
 
-#include "tools/node_runner/node_process_pool.h"
-
 namespace orrery::course::raft_grader {
 
 namespace {
@@ -19,29 +17,29 @@ std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, 
   return out;
 }
 
-// Describes what is wrong with the program's reply to this step's event. A process pool that has not seen this world
+// Describes what is wrong with the program's reply to this step's event. A host that has not seen this world
 // first sends the program all earlier events.
 std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
-                       const orrery::node_runner::NodeProcessPool& node_pool) {
-  const auto reply = node_pool.programs().ask(run.world_at(step - 1), no);
+                       const ProgramHost& host) {
+  const auto reply = host.programs.ask(run.world_at(step - 1), no);
   return reply ? reply->trouble : reply.error().detail;
 }
 
 }  // namespace
 
-DeterminismCheck say_again(sim::Timeline run, std::size_t end) {
+DeterminismCheck say_again(sim::Timeline run, std::size_t end, const ProgramHost& host) {
   constexpr int kProcesses = 3;  // each gets a different hash seed in many languages
   DeterminismCheck out;
   for (std::uint32_t no = 1; no <= run.world().member_count(); ++no) {
     const std::vector<std::size_t> answers = answers_of(run, no, end);
     if (answers.size() < 2) continue;
     for (int i = 0; i < kProcesses && out.in_new_process.empty(); ++i) {
-      const orrery::node_runner::NodeProcessPool fresh;
+      host.restart_programs();
       out.step = answers.back();
-      out.in_new_process = trouble_at(run, answers.back(), no, fresh);
+      out.in_new_process = trouble_at(run, answers.back(), no, host);
       if (!out.in_new_process.empty()) return out;
       // This process has run to the end, and `start` must reset it.
-      out.behind_a_start = trouble_at(run, answers[answers.size() / 2], no, fresh);
+      out.behind_a_start = trouble_at(run, answers[answers.size() / 2], no, host);
       if (!out.behind_a_start.empty()) return out;
     }
   }

@@ -4,6 +4,7 @@
 
 #include <string>
 
+#include "course/raft_grader/program_host.h"
 #include "sim/timeline.h"
 
 namespace orrery::course::raft_grader {
@@ -14,8 +15,8 @@ struct DeterminismCheck {
   std::size_t step = 0;             // the step whose reply was requested again
 };
 
-// Repeats the events up to this step.
+// Repeats the events up to this step, and restarts the host's programs to do so.
 // requires: the run's members are external programs
-DeterminismCheck say_again(sim::Timeline run, std::size_t end);
+DeterminismCheck say_again(sim::Timeline run, std::size_t end, const ProgramHost& host);
 
 }  // namespace orrery::course::raft_grader

@@ -50,6 +50,37 @@ void expect_step_down(Scenario& s, Node old) {
                 text("the old leader n{} to step down", old));
 }
 
+// Both the request and the reply arrive twice, so n1 gets n2's vote three times.
+void repeat_one_vote(Scenario& s) {
+  s.campaign(1, {2, 3, 4, 5});
+  s.begin_test();
+  s.connect({1, 2});
+  const std::uint64_t before = s.sent(2, 1);
+  s.record(1, 2);
+  s.record(2, 1);
+  s.release(1, 2);
+  s.run_rounds(1);
+  s.need(s.sent(2, 1) > before, "n2 to answer a RequestVote");
+  s.stop_recording();
+  s.release(1, 2);
+  s.release(2, 1);
+}
+
+// Any message counts, because PreVote changes neither the role nor the term.
+void expect_campaign(Scenario& s, Node node, std::string_view situation) {
+  s.pause(s.all_but({node}));
+  s.connect({});
+  const Node peer = s.all_but({node}).front();
+  s.block(node, peer);
+  s.heal(node, peer);
+  s.resume({node});
+  s.run_rounds(1);  // its last replies
+  const std::uint64_t before = s.sent(node, peer);
+  s.expect_soon(
+      [&] { return s.sent(node, peer) > before; },
+      text("n{} to start an election when it heard from no leader after {}", node, situation));
+}
+
 }  // namespace
 
 void exchange_messages(Scenario& s) {
@@ -150,6 +181,35 @@ void old_leader_keeps_sending(Scenario& s) {
                      names_of(rest), old));
 }
 
+// A leader needs no election timer, so it must start one when it steps down, even if it has not heard from the new
+// leader. It first leads for long enough that the timer from its own election has fired.
+void deposed_leader_campaigns(Scenario& s) {
+  s.expect_leader(s.all());
+  s.run(2 * s.timing().election);
+  const Node old = s.expect_leader(s.all());
+  s.keep_only(s.all_but({old}));
+  const Node current = s.expect_leader(s.all_but({old}));
+  s.begin_test();
+  s.pause(s.all());
+  s.connect(s.all_but({current}));
+  s.resume({old});
+  if (!s.wait([&] { return !s.leads(old); }, s.timing().election)) {
+    s.keep_only(s.all());
+    expect_step_down(s, old);
+  }
+  expect_campaign(s, old, "it stepped down");
+}
+
+void losers_campaign(Scenario& s) {
+  start_two_elections(s);
+  let_first_candidate_win(s);
+  s.connect({});
+  s.heal(1, 3);
+  s.run_rounds(2);
+  expect_campaign(s, 3, "it lost an election");
+  expect_campaign(s, 2, "it granted a vote");
+}
+
 void half_is_no_majority(Scenario& s) {
   s.keep_only({1, 2});
   s.begin_test();
@@ -191,15 +251,16 @@ void late_votes(Scenario& s) {
 }
 
 void duplicate_votes(Scenario& s) {
-  s.campaign(1, {2, 3, 4, 5});
-  s.begin_test();
-  s.connect({1, 2});
-  s.record(2, 1);
-  s.release(1, 2);
-  s.run_rounds(1);
-  s.stop_recording();
-  s.release(2, 1);
-  expect_no_leader(s, {1, 2}, s.timing().heartbeat);
+  repeat_one_vote(s);
+  s.expect(!s.wait([&] { return s.leads(1); }, s.timing().heartbeat),
+           "Expected n1 to count each member's vote once, but it became the leader of five members "
+           "with only its own vote and n2's, which the network had duplicated.");
+}
+
+// The three others have heard nothing, so they elect a leader for the same term.
+void duplicate_votes_for_a_minority(Scenario& s) {
+  repeat_one_vote(s);
+  if (s.wait([&] { return s.leads(1); }, s.timing().heartbeat)) s.elect(3, {4, 5});
 }
 
 void voter_restarts(Scenario& s) {
@@ -242,6 +303,25 @@ void candidate_has_slow_disk(Scenario& s) {
   s.run_rounds(1);
   reboot(s, 1);
   ask_for_second_vote(s, 1);
+}
+
+// n3 learns the term from a heartbeat and not by voting. If it forgets the term, it obeys the leaders of earlier ones.
+void follower_restarts_in_its_term(Scenario& s) {
+  s.elect(1, {2});
+  const std::uint64_t term = s.term(1);
+  const std::uint64_t before = s.sent(3, 1);
+  s.begin_test();
+  s.connect(s.all());
+  s.run_rounds(2);
+  if (s.term(3) != term || s.sent(3, 1) == before) return;  // it has promised nothing
+  reboot(s, 3);
+  if (s.term(3) >= term) return;
+  // It may only have left the term out of its first report.
+  s.campaign(3, {2});
+  s.expect(s.term(3) > term,
+           text("Expected n3 to save term {0} before it replied to that term's leader, but after a "
+                "restart it started an election in term {1}.",
+                term, s.term(3)));
 }
 
 }  // namespace orrery::course::raft_grader::scenarios

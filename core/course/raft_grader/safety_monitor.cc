@@ -5,6 +5,7 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
+#include "sim/external_node/reply_parser.h"
 
 namespace orrery::course::raft_grader {
 
@@ -16,11 +17,8 @@ std::string json_excerpt(const std::string& value) {
   return value.size() <= kLongest ? value : valid_utf8(value.substr(0, kLongest)) + "...";
 }
 
-bool is_saving(const server::ProgramState& program) {
-  const auto is_save = [](const server::ProgramOperation& operation) {
-    return operation.kind == server::ProgramOperation::Kind::Save;
-  };
-  return std::ranges::any_of(program.waiting, is_save);
+bool is_malformed_reply(const sim::World& world, const sim::Reply& reply) {
+  return reply.trouble.empty() && !external_node::read_effects(reply.said, world.member_count());
 }
 
 // Whether the leader has not yet committed an entry of its own term.
@@ -40,12 +38,6 @@ bool keeps_its_own(const sim::World& world, std::uint32_t no, Index index) {
 }
 
 }  // namespace
-
-SafetyEventKind SafetyMonitor::what_differs(const Entry& first, Term now) {
-  if (first.is_old) return SafetyEventKind::OldTermEntry;
-  return now > Term(0) && first.term > now ? SafetyEventKind::KeptEntry
-                                           : SafetyEventKind::OtherEntry;
-}
 
 bool SafetyMonitor::has_applied_different_values() const {
   const auto differ = [](const auto& a, const auto& b) { return a.second.value != b.second.value; };
@@ -73,9 +65,17 @@ std::optional<SafetyEvent> SafetyMonitor::look(const sim::World& world, const si
   const auto* lane = get_if<sim::RunLane>(&action);
   if (lane != nullptr && lane->lane.kind == server::LaneKind::Disk) {
     note_disk_write(world.member(lane->member));
+    first_fault_.note_step(world, lane->member, step_);
   }
+  const auto* reply = get_if<sim::Reply>(&action);
+  if (reply != nullptr) first_fault_.note_step(world, reply->member, step_);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (auto found = look_at(world, no)) return found;
+    auto found = look_at(world, no);
+    if (!found) continue;
+    if (reply != nullptr && is_malformed_reply(world, *reply)) {
+      found->what = SafetyEventKind::Malformed;
+    }
+    return found;
   }
   return std::nullopt;
 }
@@ -120,9 +120,10 @@ void SafetyMonitor::note_kept(const server::ProgramState& program, std::uint32_t
 std::optional<SafetyEvent> SafetyMonitor::lead(const sim::World& world, std::uint32_t no) {
   const raft::Raft& raft = world.member(no).running().raft;
   if (!raft.is_leader()) return std::nullopt;
-  const std::uint32_t first = leaders_.try_emplace(raft.term().value(), no).first->second;
-  if (first == no) return std::nullopt;
-  return two_leaders(raft.term().value(), first, no);
+  const auto [first, is_new] = leaders_.try_emplace(raft.term().value(), no);
+  if (is_new) first_fault_.note_election(world, no, step_);
+  if (first->second == no) return std::nullopt;
+  return two_leaders(raft.term().value(), first->second, no);
 }
 
 SafetyEvent SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
@@ -167,29 +168,45 @@ std::optional<SafetyEvent> SafetyMonitor::apply(const sim::World& world, std::ui
     MemberHistory& history = histories_[no];
     if (entry.index > history.last_applied + 1) ++history.snapshots_installed;
     history.last_applied = std::max(history.last_applied, entry.index);
-    const Term term = raft.log().term_or_zero(Index(entry.index));
     const auto [at, is_new] =
         entries_.try_emplace(entry.index, Entry{.value = entry.value,
                                                 .member = no,
                                                 .step = step_,
                                                 .is_old = counts_old_terms(raft),
-                                                .term = term});
-    const Entry& first = at->second;
-    if (is_new || first.value == entry.value) continue;
-    SafetyEventKind what = what_differs(first, term);
-    if (what == SafetyEventKind::OtherEntry && keeps_its_own(world, no, Index(entry.index)))
-      what = SafetyEventKind::KeptEntry;
-    // A leader overwrites nothing. It should not have been elected with this entry.
-    if (what == SafetyEventKind::KeptEntry && raft.is_leader()) what = SafetyEventKind::OtherEntry;
-    return SafetyEvent{
-        .what = what,
-        .why =
-            text("Expected n{} to apply {} at index {}, as n{} did at step {}, but it applied {}.",
-                 no, json_excerpt(first.value), entry.index, first.member, first.step,
-                 json_excerpt(entry.value)),
-        .step = step_};
+                                                .term = raft.log().term_or_zero(Index(entry.index)),
+                                                .applied_in = raft.term()});
+    if (is_new) first_fault_.note_commit(world, no, step_, Index(entry.index));
+    if (at->second.value != entry.value) return two_entries(world, no, entry);
   }
   return std::nullopt;
+}
+
+SafetyEvent SafetyMonitor::two_entries(const sim::World& world, std::uint32_t no,
+                                       const server::ProgramApplied& entry) const {
+  const Entry& first = entries_.at(entry.index);
+  SafetyEvent out{
+      .what = SafetyEventKind::OtherEntry,
+      .why = text("Expected n{} to apply {} at index {}, as n{} did at step {}, but it applied {}.",
+                  no, json_excerpt(first.value), entry.index, first.member, first.step,
+                  json_excerpt(entry.value)),
+      .step = step_};
+  const bool was_sound_before = first_fault_.step() == 0 || first_fault_.step() > first.step;
+  if (first.is_old && was_sound_before) {
+    out.what = SafetyEventKind::OldTermEntry;
+    out.why += FirstFault::words(
+        first.step, text("n{} committed entry {} from an earlier term as the leader of term {}, "
+                         "before it had committed an entry of its own term",
+                         first.member, entry.index, first.applied_in.value()));
+    return out;
+  }
+  out.why += first_fault_.words();
+  const raft::Raft& raft = world.member(no).running().raft;
+  const Term term = raft.log().term_or_zero(Index(entry.index));
+  const bool is_outdated =
+      (term > Term(0) && first.term > term) || keeps_its_own(world, no, Index(entry.index));
+  // A leader overwrites nothing. It should not have been elected with this entry.
+  if (is_outdated && !raft.is_leader()) out.what = SafetyEventKind::KeptEntry;
+  return out;
 }
 
 }  // namespace orrery::course::raft_grader

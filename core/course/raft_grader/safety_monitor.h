@@ -11,12 +11,14 @@
 #include <utility>
 #include <vector>
 
+#include "course/raft_grader/first_fault.h"
 #include "sim/world.h"
 
 namespace orrery::course::raft_grader {
 
 enum class SafetyEventKind : std::uint8_t {
-  Stopped,        // it violated the node protocol or exited
+  Malformed,      // its reply is not a list of effects
+  Stopped,        // it exited, failed an assertion or violated the node protocol in another way
   TwoLeaders,     // two leaders in one term
   VoteForgotten,  // the same, because a node voted again after a power failure
   VoteUnsaved,    // the same, and the first vote was sent before it was persisted
@@ -32,7 +34,8 @@ enum class SafetyEventKind : std::uint8_t {
 struct SafetyEvent {
   SafetyEventKind what = SafetyEventKind::Stopped;
   std::string why = {};
-  std::size_t step = 0;  // the step after which it is visible
+  std::size_t step = 0;        // the step after which it is visible
+  bool has_no_leader = false;  // Silence: the majority has not even elected a leader
 };
 
 // What a member has done across all its restarts. Scenarios use it to confirm that they reached their situation.
@@ -55,6 +58,7 @@ class SafetyMonitor {
   std::uint64_t last_applied() const { return entries_.empty() ? 0 : entries_.rbegin()->first; }
   bool has_applied_different_values() const;
   const MemberHistory& history(std::uint32_t no) const;
+  const FirstFault& first_fault() const { return first_fault_; }
 
  private:
   struct Vote {
@@ -69,6 +73,7 @@ class SafetyMonitor {
     std::size_t step = 0;
     bool is_old = false;  // from an earlier term than its leader's
     Term term;            // as reported in its log; 0 = not reported
+    Term applied_in;      // the member's term at that step
   };
   struct Seen {
     std::uint64_t life = 0;
@@ -82,7 +87,8 @@ class SafetyMonitor {
   void note_kept(const server::ProgramState& program, std::uint32_t no);
   std::optional<SafetyEvent> lead(const sim::World& world, std::uint32_t no);
   std::optional<SafetyEvent> apply(const sim::World& world, std::uint32_t no);
-  static SafetyEventKind what_differs(const Entry& first, Term now);
+  SafetyEvent two_entries(const sim::World& world, std::uint32_t no,
+                          const server::ProgramApplied& entry) const;
   SafetyEvent two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const;
 
   std::size_t step_ = 0;
@@ -92,6 +98,7 @@ class SafetyMonitor {
   std::map<std::pair<std::uint64_t, std::uint32_t>, std::vector<Vote>>
       votes_;                               // by term and member
   std::map<std::uint64_t, Entry> entries_;  // by index
+  FirstFault first_fault_;
 };
 
 }  // namespace orrery::course::raft_grader

@@ -47,8 +47,12 @@ void Scenario::begin_test() {
   test_begin_ = cluster_.actions().size();
 }
 
-void Scenario::fail_with(SafetyEventKind what, const std::string& why) {
-  if (is_running()) cluster_.find({.what = what, .why = why, .step = cluster_.actions().size()});
+void Scenario::fail_with(SafetyEventKind what, const std::string& why, bool has_no_leader) {
+  if (!is_running()) return;
+  cluster_.find({.what = what,
+                 .why = why,
+                 .step = cluster_.actions().size(),
+                 .has_no_leader = has_no_leader});
 }
 
 void Scenario::expect(bool holds, const std::string& why) {
@@ -180,10 +184,24 @@ void Scenario::run(Duration time) {
   wait([] { return false; }, time);
 }
 
+// A sentence with a space before it, or nothing.
+std::string Scenario::why_stuck(const Group& group) const {
+  if (cluster_.monitor().first_fault().step() != 0) return cluster_.monitor().first_fault().words();
+  const auto is_set = [](const auto& timer) { return timer.second.due.has_value(); };
+  for (const Node node : group) {
+    if (!is_up(node) || std::ranges::any_of(world().member(node).program()->timers, is_set))
+      continue;
+    return text(" No timer of n{} is running, so it never {}.", node,
+                leads(node) ? "sends another heartbeat" : "starts an election");
+  }
+  return {};
+}
+
 void Scenario::expect_soon(const Condition& condition, const std::string& what) {
   if (wait(condition, timing_.time_limit())) return;
-  fail_with(SafetyEventKind::Silence, text("Expected {}, but that did not happen within {}.", what,
-                                           duration_words(timing_.time_limit())));
+  fail_with(SafetyEventKind::Silence,
+            text("Expected {}, but that did not happen within {}.{}", what,
+                 duration_words(timing_.time_limit()), why_stuck(all())));
 }
 
 // -- faults

@@ -125,7 +125,7 @@ class Scenario {
   // Expects the group to elect a leader whose term all of them know.
   Node expect_leader(const Group& group);
   // Gives one member the chance to win the voters' votes, with all other links cut, and returns at the step at which it
-  // leads. The voters are left paused.
+  // leads. The voters are left paused. A member that does not even ask for votes makes the scenario miss.
   bool try_elect(Node candidate, const Group& voters);
   void elect(Node candidate, const Group& voters);
   // Lets the member start an election, past any pre-vote, and blocks its requests. It is left paused.
@@ -159,7 +159,8 @@ class Scenario {
   void finish();
 
  private:
-  void fail_with(SafetyEventKind what, const std::string& why);
+  void fail_with(SafetyEventKind what, const std::string& why, bool has_no_leader = false);
+  std::string why_stuck(const Group& group) const;
   void expect_progress(const Group& group, const std::string& why);
   bool is_paused(Node node) const;
   void wake(Node node);

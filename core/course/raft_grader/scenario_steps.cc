@@ -25,7 +25,7 @@ void Scenario::expect_progress(const Group& group, const std::string& why) {
   const auto is_deposed = [&](Node node) { return leads(node) && node != current; };
   const bool is_partial = std::ranges::any_of(all_but(group), [&](Node one) { return is_up(one); });
   need(!is_partial || std::ranges::none_of(group, is_deposed), "the old leader to step down");
-  fail_with(SafetyEventKind::Silence, why);
+  fail_with(SafetyEventKind::Silence, why + why_stuck(group), current == 0);
 }
 
 Node Scenario::expect_leader(const Group& group) {
@@ -56,7 +56,12 @@ bool Scenario::try_elect(Node candidate, const Group& voters) {
   run(2 * timing_.election);
   pause(voters);
   connect_star(candidate, voters);
-  return wait(has_won, 6 * timing_.election);
+  if (wait(has_won, timing_.election)) return true;
+  // By now it has answered the voters, so whatever else it sends is its own request.
+  const std::uint64_t before = sent(candidate, voters.front());
+  if (wait(has_won, 5 * timing_.election)) return true;
+  need(sent(candidate, voters.front()) > before, text("n{} to start an election", candidate));
+  return false;
 }
 
 void Scenario::elect(Node candidate, const Group& voters) {

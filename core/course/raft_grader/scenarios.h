@@ -14,15 +14,19 @@ void leader_crashes(Scenario& s);
 void leader_is_partitioned(Scenario& s);
 void old_leader_hears_follower(Scenario& s);
 void old_leader_keeps_sending(Scenario& s);
+void deposed_leader_campaigns(Scenario& s);
+void losers_campaign(Scenario& s);
 void half_is_no_majority(Scenario& s);
 void second_candidate(Scenario& s);
 void second_candidate_after_heartbeat(Scenario& s);
 void late_votes(Scenario& s);
 void duplicate_votes(Scenario& s);
+void duplicate_votes_for_a_minority(Scenario& s);
 void voter_restarts(Scenario& s);
 void winner_restarts(Scenario& s);
 void voter_has_slow_disk(Scenario& s);
 void candidate_has_slow_disk(Scenario& s);
+void follower_restarts_in_its_term(Scenario& s);
 
 // replication_scenarios.cc
 void concurrent_writes(Scenario& s);
@@ -62,6 +66,8 @@ void every_operation(Scenario& s);
 void pending_write_is_lost(Scenario& s);
 void pending_write_survives(Scenario& s);
 void read_at_new_leader(Scenario& s);
+void read_during_first_repair(Scenario& s);
+void read_at_reelected_leader(Scenario& s);
 void late_duplicate(Scenario& s);
 void duplicate_before_commit(Scenario& s);
 void lost_response(Scenario& s);
@@ -73,9 +79,11 @@ void thousand_writes(Scenario& s);
 void far_behind(Scenario& s);
 void snapshot_in_new_term(Scenario& s);
 void restart_after_install(Scenario& s);
+void restart_after_conflicting_install(Scenario& s);
 void duplicate_after_snapshot(Scenario& s);
 void vote_after_compaction(Scenario& s);
 void stale_snapshot(Scenario& s);
 void snapshot_behind_log(Scenario& s);
+void snapshot_behind_long_log(Scenario& s);
 
 }  // namespace orrery::course::raft_grader::scenarios

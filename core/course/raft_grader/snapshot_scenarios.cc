@@ -48,8 +48,8 @@ void approach_compaction(Scenario& s, Node node, int margin) {
 }
 
 // The follower acknowledges an entry that nobody else gets, while the leader commits the entry before it and perhaps
-// compacts. Returns the call of the later entry.
-ClientCall overtake_follower(Scenario& s, Node leader, Node follower, Node other) {
+// compacts. Returns the call of the later entry. `more` entries follow it in the leader's log.
+ClientCall overtake_follower(Scenario& s, Node leader, Node follower, Node other, int more) {
   s.pause({follower, other});
   s.block(follower, leader);
   s.block(other, leader);
@@ -59,9 +59,34 @@ ClientCall overtake_follower(Scenario& s, Node leader, Node follower, Node other
   const ClientCall call = s.put(leader);
   s.run_rounds(1);
   s.cut(leader, follower);
+  for (int i = 0; i < more; ++i) s.put(leader);
+  s.run(5 * kMillisecond);
   s.release(other, leader);
   s.run(5 * kMillisecond);
   return call;
+}
+
+// A snapshot covers only a prefix of the follower's log. The follower must keep the rest (Figure 13, step 6), because
+// its acknowledgment of the rest is still on its way. The leader's log grows by five entries, `early` of them before
+// the commit that the snapshot ends with.
+void snapshot_covers_prefix(Scenario& s, int early) {
+  const Node leader = s.warm_up();
+  const Node follower = s.all_but({leader}).front();
+  const Node other = s.all_but({leader}).back();
+  approach_compaction(s, leader, 4);
+  s.need(s.leads(leader), text("n{} to remain the leader", leader));
+  const ClientCall call = overtake_follower(s, leader, follower, other, early);
+  for (int i = early; i < 5; ++i) s.put(leader);
+  s.run(5 * kMillisecond);
+  s.begin_test();
+  s.heal(leader, follower);
+  s.run_rounds(1);
+  s.cut(leader, follower);
+  s.release(follower, leader);
+  s.wait([&] { return !s.is_open(call); }, s.timing().heartbeat);
+  s.keep_only({follower, other});
+  s.converge({follower, other});
+  s.recover();
 }
 
 }  // namespace
@@ -123,6 +148,30 @@ void restart_after_install(Scenario& s) {
   s.keep_only(s.all_but({leader}));
   s.converge(s.all_but({leader}));
   s.read(s.all_but({leader}));
+}
+
+// A snapshot ends in the middle of a deposed leader's conflicting entries. If the later ones stay on its disk, a restart
+// puts them behind the new entries, and their old term makes the member vote for a candidate that lacks those.
+void restart_after_conflicting_install(Scenario& s) {
+  const Node old = s.warm_up();
+  const Group rest = s.all_but({old});
+  s.pause(rest);
+  s.connect({});
+  for (int i = 0; i < 26; ++i) s.put(old);
+  s.run_rounds(1);
+  s.keep_only(rest);
+  write_until_compaction(s, rest, s.expect_leader(rest));
+  const Node leader = s.converge(rest);
+  const Node third = s.all_but({old, leader}).front();
+  s.pause({third});
+  s.connect({old, leader});
+  s.need(s.await(s.put(leader)), "the new leader to commit a write with the old leader's help");
+  s.begin_test();
+  s.crash(leader);
+  s.crash(old);
+  s.restart(old);
+  if (s.try_elect(third, {old})) s.await(s.put(third));
+  s.recover();
 }
 
 // A duplicate reaches a member that knows of the original only through a snapshot, which came from a restarted member.
@@ -199,26 +248,13 @@ void stale_snapshot(Scenario& s) {
   s.read(s.all_but({leader}));
 }
 
-// A snapshot covers only a prefix of the follower's log. The follower must keep the rest (Figure 13, step 6), because
-// its acknowledgment of the rest is still on its way.
 void snapshot_behind_log(Scenario& s) {
-  const Node leader = s.warm_up();
-  const Node follower = s.all_but({leader}).front();
-  const Node other = s.all_but({leader}).back();
-  approach_compaction(s, leader, 4);
-  s.need(s.leads(leader), text("n{} to remain the leader", leader));
-  const ClientCall call = overtake_follower(s, leader, follower, other);
-  for (int i = 0; i < 5; ++i) s.put(leader);
-  s.run(5 * kMillisecond);
-  s.begin_test();
-  s.heal(leader, follower);
-  s.run_rounds(1);
-  s.cut(leader, follower);
-  s.release(follower, leader);
-  s.wait([&] { return !s.is_open(call); }, s.timing().heartbeat);
-  s.keep_only({follower, other});
-  s.converge({follower, other});
-  s.recover();
+  snapshot_covers_prefix(s, 0);
+}
+
+// The same for a program that compacts when it applies an entry, and not when it appends one.
+void snapshot_behind_long_log(Scenario& s) {
+  snapshot_covers_prefix(s, 5);
 }
 
 }  // namespace orrery::course::raft_grader::scenarios

@@ -95,7 +95,10 @@ constexpr std::array kElectionChecks{
     Check{"another", scenarios::leader_is_partitioned},
     Check{"another", scenarios::old_leader_hears_follower, 3, {"stays"}},
     Check{"another", scenarios::old_leader_keeps_sending, 5, {"stays"}},
+    Check{"another", scenarios::deposed_leader_campaigns, 3, {"stays"}},
+    Check{"another", scenarios::losers_campaign, 3, {"stays"}},
     Check{"majority", scenarios::half_is_no_majority, 4},
+    Check{"majority", scenarios::duplicate_votes, 5},
     Check{"single", scenarios::second_candidate},
     Check{"single", scenarios::second_candidate_after_heartbeat},
     Check{"single", scenarios::late_votes},
@@ -114,17 +117,20 @@ constexpr std::array kVoteRules{
     StageRule{"single", 3, "No term has two leaders, even if members crash and restart"},
 };
 constexpr std::array kVoteMeanings{
+    Meaning{SafetyEventKind::TwoLeaders, "single", {"vote", "saved"}},
     Meaning{SafetyEventKind::VoteForgotten, "vote"},
     Meaning{SafetyEventKind::VoteUnsaved, "saved"},
 };
 constexpr std::array kVoteChecks{
+    Check{"single", scenarios::second_candidate},
+    Check{"single", scenarios::second_candidate_after_heartbeat},
+    Check{"single", scenarios::late_votes},
+    Check{"single", scenarios::duplicate_votes_for_a_minority, 5},
     Check{"vote", scenarios::voter_restarts},
     Check{"vote", scenarios::winner_restarts},
     Check{"saved", scenarios::voter_has_slow_disk},
     Check{"saved", scenarios::candidate_has_slow_disk},
-    Check{"single", scenarios::second_candidate},
-    Check{"single", scenarios::second_candidate_after_heartbeat},
-    Check{"single", scenarios::late_votes},
+    Check{"saved", scenarios::follower_restarts_in_its_term},
 };
 constexpr std::array kVoteSearches{
     Search{"single", with_power_cuts(kElections), {"vote", "saved"}}};
@@ -229,14 +235,19 @@ constexpr std::array kStoreRules{
     StageRule{"nothing-old", 3, "A partitioned leader serves no stale reads"},
     StageRule{"answered", 3, "A client that can reach a majority gets a response"},
 };
-constexpr std::array kStoreMeanings{Meaning{SafetyEventKind::Silence, "answered"}};
+constexpr std::array kStoreMeanings{
+    Meaning{SafetyEventKind::Silence, "answered"},
+    Meaning{SafetyEventKind::NoOrder, "one-order", {"once", "nothing-old"}},
+};
 constexpr std::array kStoreChecks{
     Check{"answered", scenarios::clients_outlive_leader},
-    Check{"nothing-old", scenarios::read_at_old_leader},
     Check{"one-order", scenarios::every_operation},
+    Check{"nothing-old", scenarios::read_at_old_leader},
     Check{"one-order", scenarios::pending_write_is_lost},
     Check{"one-order", scenarios::pending_write_survives},
     Check{"one-order", scenarios::read_at_new_leader, 3, {"nothing-old"}},
+    Check{"one-order", scenarios::read_during_first_repair, 3, {"nothing-old"}},
+    Check{"one-order", scenarios::read_at_reelected_leader, 3, {"nothing-old"}},
     Check{"once", scenarios::late_duplicate},
     Check{"once", scenarios::duplicate_before_commit},
     Check{"once", scenarios::lost_response},
@@ -262,6 +273,7 @@ constexpr std::array kSnapshotRules{
               "request is applied only once"},
 };
 constexpr std::array kSnapshotMeanings{Meaning{SafetyEventKind::DiskFull, "room"},
+                                       Meaning{SafetyEventKind::NoOrder, "same", {"power"}},
                                        Meaning{SafetyEventKind::Silence, "store-sent"}};
 constexpr std::array kSnapshotChecks{
     Check{"room", scenarios::thousand_writes, 3, {}, true},
@@ -269,10 +281,12 @@ constexpr std::array kSnapshotChecks{
     Check{"store-sent", scenarios::snapshot_in_new_term},
     Check{"power", scenarios::crash_during_compaction},
     Check{"power", scenarios::restart_after_install},
+    Check{"power", scenarios::restart_after_conflicting_install},
     Check{"same", scenarios::duplicate_after_snapshot},
     Check{"same", scenarios::vote_after_compaction},
     Check{"same", scenarios::stale_snapshot},
     Check{"same", scenarios::snapshot_behind_log},
+    Check{"same", scenarios::snapshot_behind_long_log},
 };
 constexpr std::array kSnapshotSearches{Search{"same", with_reads(40, true, kRoom), {"power"}}};
 

@@ -1,6 +1,6 @@
 // Defines the graded rules and their points for the Raft labs (21 to 28), in which a student's program acts as a
 // member. A rule is tested by scenarios (scenarios.h) and by targeted searches (fuzz_runs.h). It earns its points if
-// none of them fails it and at least one reached the situation that it tests.
+// none of them fails it and they reached the situation that it tests (scoresheet.h).
 #pragma once
 
 #include <array>
@@ -20,16 +20,21 @@ struct StageRule {
   std::string_view says;  // as lab.md has it
 };
 
+// Seeds on which a scenario is tried until it no longer misses.
+inline constexpr int kAttempts = 3;
+
 // Maps a kind of violation to the rule that it fails, in whichever run it occurs.
 struct Meaning {
   SafetyEventKind what;
   std::string_view rule;
+  // More specific rules, whose scenarios show their failure by this kind of violation.
+  std::array<std::string_view, 2> unless_in = {};
 };
 
 // A check is skipped if one of these rules has failed, because it would only find the same bug again.
 using Prerequisites = std::array<std::string_view, 2>;
 
-// A failure with no Meaning of its own fails `rule`.
+// A failure with no Meaning of its own fails `rule`. A rule's first check is its main scenario.
 struct ScenarioCheck {
   std::string_view rule;
   void (*play)(Scenario&) = nullptr;

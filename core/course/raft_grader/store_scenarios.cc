@@ -29,6 +29,24 @@ void read_under_two_leaders(Scenario& s) {
   s.read(rest);
 }
 
+// Elects a leader that has the last acknowledged write but does not know that it is committed. Its only voter lacks
+// that write, so the voter's first reply confirms the leadership and commits nothing. A read follows each reply.
+void read_before_first_commit(Scenario& s, Node old, Node heir) {
+  const Node voter = s.all_but({old, heir}).front();
+  s.keep_only({old, heir});
+  s.need(s.write({old, heir}, "a") == old, text("n{} to remain the leader", old));
+  s.begin_test();
+  s.elect(heir, {voter});
+  for (int reply = 0; reply < 4; ++reply) {
+    s.submit("get a", {heir});
+    const std::uint64_t before = s.sent(voter, heir);
+    s.wait([&] { return s.sent(voter, heir) > before; }, 2 * s.timing().heartbeat);
+  }
+  s.run_rounds(2);
+  s.keep_only({heir, voter});
+  s.read({heir, voter});
+}
+
 }  // namespace
 
 void every_operation(Scenario& s) {
@@ -79,6 +97,25 @@ void read_at_new_leader(Scenario& s) {
   if (!s.is_running()) return;
   s.await(s.submit("get a", {s.leader(rest)}));
   s.read(rest);
+}
+
+void read_during_first_repair(Scenario& s) {
+  const Node old = s.warm_up();
+  read_before_first_commit(s, old, s.all_but({old}).front());
+}
+
+// What allowed the member to serve reads in its first term says nothing about its second.
+void read_at_reelected_leader(Scenario& s) {
+  const Node heir = s.warm_up();
+  s.read(s.all());
+  s.keep_only(s.all_but({heir}));
+  s.write(s.all_but({heir}));
+  s.connect(s.all());
+  s.run_rounds(2);
+  s.resume({heir});
+  const Node old = s.converge(s.all());
+  s.need(old != heir, "another member to lead");
+  if (s.is_running()) read_before_first_commit(s, old, heir);
 }
 
 void late_duplicate(Scenario& s) {

@@ -4,7 +4,7 @@
 
 #include "compat/safety_rule_table.h"
 #include "script/console/release_options.h"
-#include "tools/fuzz/external_node_fuzzer.h"
+#include "tools/fuzz/program_scenarios.h"
 #include "tools/fuzz/scenario_generator.h"
 
 namespace orrery::fuzz {
@@ -35,11 +35,7 @@ Result<SeedResult> search_seed(const FuzzOptions& options, std::uint64_t seed,
                                const ProgressCallback& progress_callback) {
   const auto config = config_of(options, seed);
   if (!config) return fail(config.error());
-  if (!options.program.empty()) {
-    ExternalNodeFuzzer fuzzer(*config, seed, options.invariants);
-    fuzzer.play(options.budget, progress_callback);
-    return SeedResult{.steps = fuzzer.world().steps(), .find = fuzzer.finish()};
-  }
+  if (!options.program.empty()) return search_program(options, *config, progress_callback);
   ScenarioPlayer player;
   std::optional<FuzzFind> find;
   for (std::uint64_t attempt = 0; !find && player.work() < options.budget; ++attempt) {

@@ -112,13 +112,27 @@ bool CheckedRun::perform_one(const sim::Action& action) {
   const invariants::PreviousState before(world_, action);
   if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
   if (recorder_ != nullptr) check(recorder_->perform(action).has_value(), "a run can be recorded");
-  judge(checks_.observe(before, world_));
+  if (invariants_.judges_only_behavior) {
+    judge_behavior(checks_.observe(before, world_));
+  } else {
+    judge(checks_.observe(before, world_));
+  }
+  if (!world_.config().program.empty()) program_progress_.observe(world_, action);
   const std::uint32_t panicked = newly_panicked(before, world_);
   if (panicked != 0) {
     judge({{"NobodyPanics", text("n{}: {}", panicked, world_.member(panicked).panic_text())}});
   }
   if (!invariants_.own.empty()) judge_own_invariants();
   return true;
+}
+
+// State Machine Safety is also reported for committed entries, so the applied ones are compared separately.
+void CheckedRun::judge_behavior(Violations reported) {
+  std::erase_if(reported, [](const Violation& one) { return one.invariant != "Election Safety"; });
+  judge(std::move(reported));
+  for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
+    if (world_.member(no).up()) judge(applied_entries_.observe(world_.member(no)));
+  }
 }
 
 void CheckedRun::judge_own_invariants() {
@@ -140,6 +154,9 @@ void CheckedRun::check_at_rest() {
 }
 
 void CheckedRun::check_progress() {
+  if (!world_.config().program.empty()) {
+    return judge(program_progress_.violations(world_, invariants_.progress));
+  }
   if (!found_ && is_fault_free(world_)) judge(invariants::progress_violations(world_));
 }
 

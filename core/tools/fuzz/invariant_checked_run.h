@@ -11,8 +11,10 @@
 #include "script/language/expression/expression.h"
 #include "sim/action.h"
 #include "sim/external_node_interface.h"
+#include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
+#include "tools/fuzz/program_progress.h"
 
 namespace orrery::script {
 class LineCounts;
@@ -29,6 +31,9 @@ struct InvariantFilter {
   sim::ExternalNodeInterface programs = {};
   // If set, every step is traced and counted there. not state: the copies of a run share it.
   script::LineCounts* line_counts = nullptr;
+  // Ignores the invariants that rest on the log, vote and commit index that external nodes report.
+  bool judges_only_behavior = false;
+  ExpectedProgress progress = ExpectedProgress::Measured;  // of external nodes
 };
 // The invariant name that a violation of a user-defined condition reports.
 inline constexpr const char* kOwnInvariant = "always";
@@ -55,17 +60,21 @@ class CheckedRun {
   const InvariantFilter& invariants() const { return invariants_; }
   const sim::World& world() const { return world_; }
   const std::optional<Violation>& found() const { return found_; }
+  const ProgramProgress& program_progress() const { return program_progress_; }
 
  private:
   bool perform_one(const sim::Action& action);
   void hear_programs();
   void judge(Violations violations);
   void judge_own_invariants();
+  void judge_behavior(Violations reported);
 
   InvariantFilter invariants_;
   sim::Timeline* recorder_;
   sim::World world_;
   invariants::WorldChecks checks_;
+  ProgramProgress program_progress_;
+  invariants::ExternalNodeInvariants applied_entries_;  // only for judges_only_behavior
   std::optional<Violation> found_;
 };
 

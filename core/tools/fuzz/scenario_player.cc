@@ -19,8 +19,10 @@ constexpr std::string_view kPerform = "perform ";
 constexpr std::int64_t kOneMillisecond = millis(1).value();
 
 // Without some safety rules, members answer each other forever. An idle cluster of five needs 400 steps a second.
-std::uint64_t most_steps_within(Nanos time) {
-  return 5'000 + static_cast<std::uint64_t>(time.value() / kOneMillisecond);
+// A program may also poll every millisecond.
+std::uint64_t most_steps_within(Nanos time, const sim::World& world) {
+  const std::uint64_t pollers = world.config().program.empty() ? 0 : world.member_count();
+  return 5'000 + (1 + pollers) * static_cast<std::uint64_t>(time.value() / kOneMillisecond);
 }
 
 bool is_watch_in(const sim::World& world, const std::string& name, client::Watch::State state) {
@@ -64,7 +66,7 @@ bool ScenarioPlayer::advance(CheckedRun& run, Nanos limit, const Goal& is_reache
   for (std::uint64_t steps = 0; !is_reached(world); ++steps) {
     const auto next = world.next();
     if (run.found() || !next || *world.next_due() > start + limit.value()) return false;
-    if (steps > most_steps_within(Nanos(world.now() - start))) {
+    if (steps > most_steps_within(Nanos(world.now() - start), world)) {
       ++storms_;
       return false;
     }
@@ -92,6 +94,12 @@ bool ScenarioPlayer::play_wait(CheckedRun& run, ScenarioLine& line) {
   if (kind == WaitKind::Settled && !is_met && line.limit >= kSettleLimit && storms == storms_) {
     run.report_unsettled(line.limit);
     line.text = "run " + script::duration_text(line.limit);
+  }
+  const bool is_program = !run.world().config().program.empty();
+  if (!is_met && is_program && kind != WaitKind::Settled && storms == storms_) {
+    line = {.wait = {WaitKind::Time}, .limit = line.limit, .leader = line.leader};
+    line.text = "run " + script::duration_text(line.limit);
+    return true;
   }
   if (!is_met && !is_time) return false;
   if (kind != WaitKind::Point) line.text = test.text_at(run.world(), line.limit);

@@ -1,6 +1,7 @@
 // ScenarioPlayer plays scenario lines on a CheckedRun. It performs the same actions as the console would for the lines'
 // text, without keeping a timeline or printing. A line that is impossible, has no effect or waits in vain is skipped,
-// so any list of lines is a valid scenario.
+// so any list of lines is a valid scenario. With external nodes, a wait in vain becomes a `run` instead, because going
+// back would make each program handle all its events again.
 #pragma once
 
 #include <cstdint>

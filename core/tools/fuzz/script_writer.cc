@@ -42,6 +42,11 @@ std::vector<std::string> expectations_of(const FuzzFind& find) {
     const std::string member = sentence.substr(0, sentence.find(':'));
     out.insert(out.begin(), text("expect {}.status == panicked\n", member));
   }
+  if (invariant == "Progress" && !find.scenario.config.program.empty()) {
+    return {"expect leader == none\n",
+            text("expect c{0}.calls > 0 or c{0}.error != \"\"\n", kProbingClient),
+            "expect any m: m.applied < leader.applied\n"};
+  }
   if (invariant == "Progress") out.emplace_back("expect not settled\n");
   // The history of external nodes is checked when their requests have ended.
   if (!find.scenario.config.program.empty()) out.push_back("settle\n" + out.front());

@@ -7,7 +7,6 @@
 
 #include "script/console/show/world_terms.h"
 #include "tools/fuzz/delta_debugging.h"
-#include "tools/fuzz/external_node_fuzzer.h"
 #include "tools/fuzz/line_placeholders.h"
 #include "tools/fuzz/line_simplification.h"
 #include "tools/fuzz/scenario_player.h"
@@ -58,15 +57,16 @@ class Shrinker {
         progress_callback_(progress_callback) {}
 
   FuzzFind shrunk() && {
-    if (!best_.scenario.config.program.empty()) search_shorter_run();
     // The first replay leaves the checkpoints.
     ++cost_;
     if (!tries(best_.scenario.config, lines(), 0)) return std::move(best_);
+    if (!best_.scenario.config.program.empty()) {
+      shrink_for_programs();
+      return std::move(best_);
+    }
     for (std::uint64_t before = 0; before != cost_ && goes_on();) {
       before = cost_;
-      remove_groups(
-          RemovalGroups::Overlapping, [&] { return lines().size(); }, [&] { return goes_on(); },
-          [&](std::size_t at, std::size_t count) { return tries_instead(at, count, {}); });
+      remove_lines(RemovalGroups::Overlapping);
       simplify_config();
       simplify_lines();
       if (before == cost_) merge_neighbors();
@@ -103,7 +103,8 @@ class Shrinker {
       ScenarioLine line = renames ? renaming.renamed(candidate[at]) : candidate[at];
       // Without the line that waited for a leader, a request has to wait for one itself.
       const bool is_request = line.wait.kind == WaitKind::None && line.limit != Nanos(0);
-      if (is_request && leader == 0) line.limit = std::max(line.limit, seconds(3));
+      if (is_request && leader == 0 && config.program.empty())
+        line.limit = std::max(line.limit, seconds(3));
       out.checkpoints.push_back(run);
       player_.work() += kStepsPerLine;
       auto played = player_.play(run, std::move(line));
@@ -151,21 +152,28 @@ class Shrinker {
     return tries(best_.scenario.config, candidate, at);
   }
 
-  // The single actions of external nodes depend on each other, so a long run hardly shrinks. Half of the budget goes
-  // into finding the same violation in ever shorter runs.
-  void search_shorter_run() {
-    constexpr std::uint64_t kFewestSteps = 40;
-    const sim::WorldConfig config = best_.scenario.config;
-    for (std::uint64_t attempt = 1; goes_on() && player_.work() < budget_ / 2; ++attempt) {
-      ExternalNodeFuzzer fuzzer(config, combine(config.seed, attempt), best_.invariants);
-      fuzzer.play(std::min(best_.steps, kFewestSteps << (attempt % 3)));
-      player_.work() += fuzzer.world().steps() + 1;
-      auto other = fuzzer.finish();
-      if (!other || other->violation.invariant != best_.violation.invariant) continue;
-      if (reading_cost(other->scenario) >= cost_) continue;
-      best_ = *std::move(other);
-      cost_ = reading_cost(best_.scenario);
+  // A step of an external node costs a hundred times as much as one of the built-in etcd, so the thorough passes run
+  // only while the script is too long to read. Requests keep their flags, without which they would share a client.
+  void shrink_for_programs() {
+    constexpr std::size_t kReadableLines = 20;
+    for (std::uint64_t before = 0; before != cost_ && goes_on();) {
+      before = cost_;
+      remove_lines(RemovalGroups::Disjoint);
+      if (before != cost_ || lines().size() <= kReadableLines) continue;
+      remove_lines(RemovalGroups::Overlapping);
+      if (before == cost_) remove_pairs();
     }
+    for (std::size_t at = 0; at < lines().size();) {
+      ScenarioLine fewer = lines()[at];
+      fewer.times /= 2;
+      if (fewer.times == 0 || !tries_instead(at, 1, {fewer})) ++at;
+    }
+  }
+
+  void remove_lines(RemovalGroups groups) {
+    remove_groups(
+        groups, [&] { return lines().size(); }, [&] { return goes_on(); },
+        [&](std::size_t at, std::size_t count) { return tries_instead(at, count, {}); });
   }
 
   // A fault and its repair may be needless only together.

@@ -141,6 +141,10 @@ WaitTest::WaitTest(WaitCondition condition, const sim::World& start)
                  (condition_.member == 0 || start.member(condition_.member).up());
   if (kind == WaitKind::Elected) {
     before_ = gauge_of(start, leader_, WaitKind::Term);
+  } else if (kind == WaitKind::Campaign) {
+    for (std::uint32_t no = 1; no <= start.member_count(); ++no) {
+      terms_.push_back(gauge_of(start, no, WaitKind::Term));
+    }
   } else if (kind == WaitKind::Point) {
     auto point = server::find_crash_point(condition_.name);
     is_possible_ = is_possible_ && point.has_value();
@@ -148,6 +152,14 @@ WaitTest::WaitTest(WaitCondition condition, const sim::World& start)
   } else if (kind != WaitKind::Candidate) {
     before_ = gauge_of(start, condition_.member, kind);
   }
+}
+
+std::uint32_t WaitTest::new_candidate(const sim::World& world) const {
+  for (std::uint32_t no = 1; no <= terms_.size(); ++no) {
+    const bool is_candidate = gauge_of(world, no, WaitKind::Candidate) > 0;
+    if (is_candidate && gauge_of(world, no, WaitKind::Term) > terms_[no - 1]) return no;
+  }
+  return 0;
 }
 
 bool WaitTest::is_met(const sim::World& world) const {
@@ -158,6 +170,7 @@ bool WaitTest::is_met(const sim::World& world) const {
     case WaitKind::Settled: return script::is_settled(world);
     case WaitKind::Elected:
       return gauge_of(world, script::leader_number(world), WaitKind::Term) > before_;
+    case WaitKind::Campaign: return new_candidate(world) != 0;
     case WaitKind::Message: return is_in_flight(world, condition_);
     case WaitKind::Point: return is_next_at(world, condition_.member, point_);
     case WaitKind::Candidate:
@@ -177,6 +190,10 @@ std::string WaitTest::text_at(const sim::World& world, Nanos limit) const {
   std::string condition = text("n{}.{} > {}", member, gauge_name(kind), before_);
   if (kind == WaitKind::Candidate) condition = text("n{}.role == candidate", member);
   if (kind == WaitKind::Message) condition = text("messages(n{}->n{}, {}) > 0", member, peer, name);
+  if (kind == WaitKind::Campaign) {
+    const std::uint32_t no = new_candidate(world);
+    condition = text("n{0}.role == candidate and n{0}.term > {1}", no, terms_[no - 1]);
+  }
   if (kind == WaitKind::Elected) {
     const std::uint32_t leader = script::leader_number(world);
     condition = text("leader == n{}", leader);

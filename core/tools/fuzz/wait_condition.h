@@ -16,7 +16,8 @@ enum class WaitKind : std::uint8_t {
   Time,   // the line's limit passes
   Steps,  // `count` steps are performed
   Settled,
-  Elected,  // there is a new leader, whichever member it is
+  Elected,   // there is a new leader, whichever member it is
+  Campaign,  // any member becomes a candidate in a later term
   // -- of `member`:
   Candidate,
   Term,  // this and the next three wait until that number grows
@@ -46,13 +47,16 @@ class WaitTest {
   // Reports whether the crash point comes one step after is_met() first holds.
   bool needs_one_more_step() const { return point_.is_after_phase; }
   bool is_met(const sim::World& world) const;
+  // For Campaign, the member that meets the condition; 0 = none.
+  std::uint32_t new_candidate(const sim::World& world) const;
   // requires: is_met(world), unless the kind is Time; the kind is not Point
   std::string text_at(const sim::World& world, Nanos limit) const;
 
  private:
   WaitCondition condition_;
   bool is_possible_ = true;
-  std::uint64_t before_ = 0;  // the watched number when the wait began
+  std::uint64_t before_ = 0;          // the watched number when the wait began
+  std::vector<std::uint64_t> terms_;  // the same for Campaign, by member
   std::uint32_t leader_ = 0;
   server::CrashPoint point_;
 };

@@ -1,0 +1,49 @@
+// FirstFault finds the earliest step at which the members' reported logs break one of Raft's rules. The harm, such as
+// two entries at one index, often shows only several elections later, far from the faulty line. A report can be late or
+// wrong, so a fault only explains a violation that the safety monitor has found, and costs no points by itself.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "sim/world.h"
+
+namespace orrery::course::raft_grader {
+
+class FirstFault {
+ public:
+  // Each of these reports what member `no` did in this step.
+  void note_step(const sim::World& world, std::uint32_t no, std::size_t step);
+  void note_election(const sim::World& world, std::uint32_t no, std::size_t step);
+  // No member has applied this index before.
+  void note_commit(const sim::World& world, std::uint32_t no, std::size_t step, Index index);
+
+  // 0 if there was no fault.
+  std::size_t step() const { return step_; }
+  // A sentence with a space before it, or nothing.
+  std::string words() const { return step_ == 0 ? "" : words(step_, what_); }
+  static std::string words(std::size_t step, const std::string& what);
+
+ private:
+  struct SavedLog {
+    Index last;       // as of the member's last step with no unfinished save
+    Index committed;  // the last committed entry that it is known to have
+    std::uint64_t life = 0;
+  };
+
+  bool has_entry(const server::Member& member, Index index) const;
+  void find(std::size_t step, std::string what);
+
+  std::map<Index, Term> committed_;  // only the entries whose term was reported
+  Term committed_in_;                // the term of the member that committed the last of them
+  std::map<std::uint32_t, SavedLog> logs_;
+  std::size_t step_ = 0;
+  std::string what_;
+};
+
+// Whether a save has not reached the disk yet.
+bool is_saving(const server::ProgramState& program);
+
+}  // namespace orrery::course::raft_grader

@@ -1,0 +1,18 @@
+// Grades a program that runs in processes. This is the only part of the grader that needs an operating system.
+#include "course/raft_grader/grade.h"
+#include "tools/node_runner/node_process_pool.h"
+
+namespace orrery::course::raft_grader {
+
+Result<code::CodeGrade> grade_program(const Stage& stage, const std::string& program) {
+  using node_runner::NodeProcessPool;
+  NodeProcessPool pool;
+  const auto answer = [](void* whose, const sim::World& world, std::uint32_t member) {
+    return static_cast<NodeProcessPool*>(whose)->programs().ask(world, member);
+  };
+  const auto restart = [](void* whose) { *static_cast<NodeProcessPool*>(whose) = {}; };
+  return grade_program(stage, program,
+                       {.programs = {.answer = answer, .whose = &pool}, .restart = restart});
+}
+
+}  // namespace orrery::course::raft_grader

@@ -2,8 +2,12 @@ find_path(ORRERY_EDITLINE_INCLUDE editline/readline.h REQUIRED)
 find_library(ORRERY_EDITLINE edit REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(LibArchive REQUIRED)
-if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+set(system posix)
+set(seccomp "")
+if(CMAKE_SYSTEM_NAME STREQUAL Linux AND NOT ORRERY_POSIX)
+  set(system linux)
   find_library(ORRERY_SECCOMP seccomp REQUIRED)
+  set(seccomp ${ORRERY_SECCOMP})
 endif()
 
 orrery_library(platform
@@ -14,9 +18,10 @@ orrery_library(platform
     archive/name_encoding.cc usable_cores.cc
     disk_mirror/disk_mirror.cc disk_mirror/memory_mapped_wal.cc disk_mirror/fsync_thread_pool.cc sandbox/child_process.cc
     sandbox/coprocess.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
-    sandbox/sandbox.cc sandbox/seccomp_filter.cc
+    sandbox/sandbox.cc sandbox/seccomp_filter.cc system/${system}.cc system/${system}_poller.cc
   USES base disk language
-  LINKS ${ORRERY_EDITLINE} ${ORRERY_SECCOMP} LibArchive::LibArchive ZLIB::ZLIB)
+  LINKS ${ORRERY_EDITLINE} ${seccomp} LibArchive::LibArchive ZLIB::ZLIB)
+target_compile_definitions(orrery_platform PRIVATE $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
 # Where the checkout is, for a program that was not installed.
 target_include_directories(orrery_platform PRIVATE ${PROJECT_BINARY_DIR}/generated)
 target_include_directories(orrery_platform SYSTEM PRIVATE ${ORRERY_EDITLINE_INCLUDE})

@@ -15,6 +15,7 @@
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
+#include "platform/user_directories.h"
 
 namespace orrery::platform {
 
@@ -122,6 +123,9 @@ LineEditor::LineEditor(std::string history, CompleteLine complete, KeepLine keep
   if (!interactive_) return;
   session().complete = std::move(complete);
   session().keep = std::move(keep);
+  // The bundle's curses library cannot read the system's terminal descriptions, so it brings its own.
+  const std::string terminals = share_folder() + "/terminfo";
+  if (folder_exists(terminals)) ::setenv("TERMINFO_DIRS", terminals.c_str(), /*overwrite=*/1);
   rl_readline_name = "orrery";
   rl_attempted_completion_function = completions;
   rl_initialize();

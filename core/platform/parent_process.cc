@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "platform/files.h"
+#include "platform/system/system.h"
 #include "platform/system_calls.h"
 
 namespace orrery::platform {
@@ -36,7 +37,7 @@ bool tell_service_manager(std::string_view words) {
   if (name.empty() || name.size() >= sizeof address.sun_path) return false;
   name.copy(address.sun_path, name.size());
   if (name.front() == '@') address.sun_path[0] = '\0';  // a name that is no file's
-  const Descriptor socket(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  const Descriptor socket = open_socket(AF_UNIX, SOCK_DGRAM, SocketMode::Blocking);
   const auto size = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + name.size());
   return socket.is_open() && ::sendto(socket.number(), words.data(), words.size(), MSG_NOSIGNAL,
                                       reinterpret_cast<const sockaddr*>(&address), size) >= 0;

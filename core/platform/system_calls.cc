@@ -5,13 +5,14 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+#include "platform/system/system.h"
+
 namespace orrery::platform {
 
 Pipe::Pipe(int flags) {
-  std::array<int, 2> ends{};
-  if (::pipe2(ends.data(), flags) != 0) return;
-  from = Descriptor(ends[0]);
-  to = Descriptor(ends[1]);
+  auto ends = open_pipe(flags);
+  from = std::move(ends[0]);
+  to = std::move(ends[1]);
 }
 
 bool write_all(int to, std::string_view bytes) {

@@ -10,7 +10,7 @@
 namespace orrery::platform {
 
 struct Pipe {
-  // Takes pipe2()'s flags. If that call fails, neither end is open.
+  // `flags` may have O_CLOEXEC and O_NONBLOCK. On failure, neither end is open.
   explicit Pipe(int flags);
 
   Descriptor from;  // the read end

@@ -3,6 +3,7 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "platform/system/system.h"
 #include "platform/system_calls.h"
 
 namespace orrery::platform {
@@ -32,7 +33,7 @@ TempDirectory::~TempDirectory() {
 std::string build_folder() {
   if (std::string named = variable("ORRERY_BUILD"); !named.empty()) return named;
   std::error_code error;
-  const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
+  const std::filesystem::path program = own_executable();
   const auto build = program.parent_path().parent_path();
   const auto installed = build / "lib/orrery";
   return (std::filesystem::exists(installed, error) ? installed : build).string();

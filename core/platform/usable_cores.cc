@@ -2,25 +2,14 @@
 
 #include <algorithm>
 #include <fstream>
-#include <sched.h>
 #include <string_view>
-#include <thread>
 #include <vector>
 
 #include "base/strings/split.h"
+#include "platform/system/system.h"
 
 namespace orrery::platform {
 namespace {
-
-std::uint32_t cores_in_affinity_mask() {
-#ifdef __linux__
-  cpu_set_t mask;
-  if (::sched_getaffinity(0, sizeof mask, &mask) == 0) {
-    return static_cast<std::uint32_t>(CPU_COUNT(&mask));
-  }
-#endif
-  return std::thread::hardware_concurrency();
-}
 
 // A group without a quota has "max" (v2) or -1 (v1) in its place.
 std::optional<std::uint32_t> quota_of_cgroup(const std::string& folder) {
@@ -67,7 +56,7 @@ std::optional<std::uint32_t> cgroup_cores(const std::string& root) {
 }
 
 std::uint32_t usable_cores() {
-  const std::uint32_t allowed = cores_in_affinity_mask();
+  const std::uint32_t allowed = schedulable_cores();
   return std::max(1U, std::min(allowed, cgroup_cores().value_or(allowed)));
 }
 

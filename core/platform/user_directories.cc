@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "base/text.h"
+#include "platform/system/system.h"
 #include "platform/system_calls.h"
 #include "source_dir.h"
 
@@ -20,7 +21,7 @@ std::string keys_folder() {
 
 std::string share_folder() {
   std::error_code error;
-  const auto program = std::filesystem::read_symlink("/proc/self/exe", error);
+  const std::filesystem::path program = own_executable();
   const auto installed = program.parent_path().parent_path() / "share/orrery";
   return std::filesystem::exists(installed / "labs", error) ? installed.string()
                                                             : std::string(ORRERY_SOURCE_DIR);

@@ -3,26 +3,12 @@
 #include <csignal>
 #include <poll.h>
 #include <sys/wait.h>
-#ifdef __linux__
-#include <sys/prctl.h>
-#endif
 
 #include "base/text.h"
+#include "platform/system/system.h"
 #include "platform/system_calls.h"
 
 namespace orrery::platform {
-
-namespace {
-
-// A parent that is killed runs no destructor, and its workers would keep every core busy.
-void die_with_parent(pid_t parent) {
-#ifdef __linux__
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-#endif
-  if (::getppid() != parent) ::_exit(1);
-}
-
-}  // namespace
 
 WorkerPool::~WorkerPool() {
   for (const Worker& one : workers_) {
@@ -42,7 +28,8 @@ std::optional<int> WorkerPool::start(std::size_t job) {
   const pid_t process = pipe.from.is_open() ? ::fork() : -1;
   if (process < 0) return std::nullopt;
   if (process == 0) {
-    die_with_parent(parent);
+    // A parent that is killed runs no destructor, and its workers would keep every core busy.
+    if (!end_with_parent(parent)) ::_exit(1);
     return pipe.to.release();
   }
   workers_.push_back({.job = job, .process = process, .from = pipe.from.release()});

@@ -11,6 +11,7 @@
 #include "cli/confirm/link_shaper.h"
 #include "net/transport/http_text.h"
 #include "net/transport/sockets.h"
+#include "platform/system/system.h"
 
 namespace orrery::cli {
 namespace {
@@ -86,7 +87,8 @@ std::array<pollfd, 2> poll_both_flows(const ProxyFlow& forth, const platform::De
 
 platform::Descriptor connect_to_loopback(std::uint16_t port) {
   const auto name = net::look_up("127.0.0.1", std::to_string(port), 0);
-  platform::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  platform::Descriptor socket =
+      platform::open_socket(AF_INET, SOCK_STREAM, platform::SocketMode::Blocking);
   if (!name || ::connect(socket.number(), name->address(), name->size) != 0) return {};
   send_without_delay(socket.number());
   return socket;

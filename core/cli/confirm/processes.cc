@@ -6,12 +6,15 @@
 #include <fcntl.h>
 #include <optional>
 #include <string_view>
-#include <sys/prctl.h>
 #include <thread>
 #include <unistd.h>
 
 #include "platform/file_descriptor.h"
 #include "platform/interrupt.h"
+#include "platform/system/system.h"
+
+// POSIX has no header that declares it.
+extern "C" char** environ;  // NOLINT(readability-redundant-declaration)
 
 namespace orrery::cli {
 namespace {
@@ -44,8 +47,8 @@ Result<platform::Child> launch(const Launch& what) {
   const pid_t parent = ::getpid();
   return platform::Child::start(what.words, [&] {
     environ = environment.data();
-    return ::setpgid(0, 0) == 0 && ::prctl(PR_SET_PDEATHSIG, SIGKILL) == 0 &&
-           ::getppid() == parent && ::dup2(nothing.number(), STDIN_FILENO) >= 0 &&
+    return ::setpgid(0, 0) == 0 && platform::end_with_parent(parent) &&
+           ::dup2(nothing.number(), STDIN_FILENO) >= 0 &&
            ::dup2(log.number(), STDOUT_FILENO) >= 0 && ::dup2(log.number(), STDERR_FILENO) >= 0 &&
            (what.folder.empty() || ::chdir(what.folder.c_str()) == 0);
   });

@@ -10,11 +10,12 @@
 #include "base/text.h"
 #include "cli/confirm/processes.h"
 #include "net/peer/outgoing_connection.h"
+#include "platform/system/system.h"
 
 namespace orrery::cli {
 
 Result<RealMember::Port> RealMember::reserve_port() {
-  Port port{.socket = platform::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0))};
+  Port port{.socket = platform::open_socket(AF_INET, SOCK_STREAM, platform::SocketMode::Blocking)};
   sockaddr_in address{};
   address.sin_family = AF_INET;
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);

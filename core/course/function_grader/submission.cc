@@ -8,7 +8,6 @@
 #include "course/function_grader/verdict.h"
 #include "platform/files.h"
 #include "platform/sandbox/sandbox.h"
-#include "platform/sandbox/seccomp_filter.h"
 #include "platform/temp_directory.h"
 
 namespace orrery::course::code {
@@ -76,12 +75,6 @@ std::string given_file(const std::string& lab_folder, const Task& task) {
 
 Result<Executable> Executable::make(const Task& task, const std::string& file,
                                     const std::string& folder, const SubmissionOptions& options) {
-  const std::string why_not = platform::why_not_sandboxed();
-  if (!why_not.empty()) {
-    return fail(Errc::WrongUse, text("{}: the submitted code was not run, because no sandbox is "
-                                     "available on this machine: {}",
-                                     file, why_not));
-  }
   if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   const std::string path = folder + "/judge";
   Executable out(task, path);

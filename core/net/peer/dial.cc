@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "net/api/go_formatting.h"
+#include "platform/system/system.h"
 
 namespace orrery::net {
 
@@ -42,8 +43,8 @@ Dial::Dial(const std::string& url) : found_(std::make_shared<Found>()) {
 Dial::State Dial::connect() {
   if (!found_->name) return fail("lookup: no such host");
   const SocketName& name = *found_->name;
-  socket_ = platform::Descriptor(
-      ::socket(name.bytes.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+  socket_ =
+      platform::open_socket(name.bytes.ss_family, SOCK_STREAM, platform::SocketMode::NonBlocking);
   const int on = 1;
   ::setsockopt(descriptor(), IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
   const bool begins =

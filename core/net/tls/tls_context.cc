@@ -12,6 +12,7 @@
 
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/system/system.h"
 
 namespace orrery::net {
 
@@ -194,8 +195,8 @@ std::string state_of_files(const TlsOptions& options) {
   for (const std::string& file : {options.cert_file, options.key_file, options.trusted_ca_file}) {
     struct stat facts = {};
     if (file.empty() || ::stat(file.c_str(), &facts) != 0) continue;
-    out += text("{} {}.{} {};", facts.st_ino, facts.st_mtim.tv_sec, facts.st_mtim.tv_nsec,
-                facts.st_size);
+    const std::timespec modified = platform::modification_time(facts);
+    out += text("{} {}.{} {};", facts.st_ino, modified.tv_sec, modified.tv_nsec, facts.st_size);
   }
   return out;
 }

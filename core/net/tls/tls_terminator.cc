@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "net/transport/sockets.h"
+#include "platform/system/system.h"
 
 namespace orrery::net {
 
@@ -70,12 +71,10 @@ bool TlsTerminator::connect_inner(Connection& one) {
   if (protocol == Protocol::Unknown) {
     return !one.outer_over && Clock::now() - one.since < kHandshakeTime;
   }
-  std::array<int, 2> ends{-1, -1};
-  if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, ends.data()) != 0) {
-    return false;
-  }
-  one.inner = platform::Descriptor(ends[0]);
-  handler_({.descriptor = ends[1],
+  auto ends = platform::open_socket_pair();
+  if (!ends[0].is_open()) return false;
+  one.inner = std::move(ends[0]);
+  handler_({.descriptor = ends[1].release(),
             .protocol = protocol,
             .address = one.address,
             .user = options_.client_cert_auth ? one.stream->name().value_or("") : ""});

@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "net/api/go_formatting.h"
 #include "net/transport/sockets.h"
+#include "platform/system/system.h"
 
 namespace orrery::net {
 
@@ -47,8 +48,8 @@ tl::unexpected<Error> cannot_listen(std::string_view where, std::string reason) 
 }
 
 Result<platform::Descriptor> open_listener(const SocketName& name, const std::string& where) {
-  platform::Descriptor socket(
-      ::socket(name.bytes.ss_family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
+  platform::Descriptor socket =
+      platform::open_socket(name.bytes.ss_family, SOCK_STREAM, platform::SocketMode::NonBlocking);
   const int on = 1;
   const bool listening =
       socket.is_open() &&
@@ -102,7 +103,7 @@ bool has_room_for_clients(int listener) {
 bool accept_one(int listener, const Acceptor::Handlers& handlers,
                 std::vector<Undecided>& undecided) {
   if (handlers.full && !has_room_for_clients(listener)) return false;
-  const int descriptor = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
+  const int descriptor = platform::accept_connection(listener).release();
   if (descriptor < 0) return errno != EMFILE && errno != ENFILE;
   const int on = 1;
   ::setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);

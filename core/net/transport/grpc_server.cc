@@ -6,16 +6,14 @@
 #include <cerrno>
 #include <deque>
 #include <mutex>
-#include <sys/epoll.h>
-#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <thread>
-#include <unistd.h>
 #include <vector>
 
 #include "net/transport/grpc_connection.h"
 #include "net/transport/json_connection.h"
 #include "net/transport/websocket_connection.h"
+#include "platform/system/poller.h"
 
 namespace orrery::net {
 
@@ -25,24 +23,24 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::size_t kReadSize = 65'536;             // bytes at a time of one connection
 constexpr std::size_t kWriteSize = 65'536;            // bytes that are gathered for one write
-constexpr int kEvents = 256;                          // connections looked at in one go
 constexpr auto kLookEvery = std::chrono::seconds(1);  // how often idle connections are checked
 // Between two polls for input, this many connections with only watch events are served, or half of them.
 constexpr std::size_t kEventSockets = 32;
 constexpr std::size_t kEventParts = 2;
-constexpr std::uint64_t kWakeUp = 0;  // the event that is no connection's
 
 }  // namespace
 
 struct GrpcServer::Impl {
   // One connection: what is on it, and what the socket has not taken yet.
   struct Socket {
-    Socket(int number, std::uint32_t whose, std::unique_ptr<ServerConnection> protocol)
-        : descriptor(number), member(whose), connection(std::move(protocol)) {}
+    Socket(platform::Poller& watcher, int number, std::uint32_t whose,
+           std::unique_ptr<ServerConnection> protocol)
+        : poller(watcher), descriptor(number), member(whose), connection(std::move(protocol)) {}
     Socket(const Socket&) = delete;
     Socket& operator=(const Socket&) = delete;
-    ~Socket() { ::close(descriptor); }
+    ~Socket() { poller.close(descriptor); }
 
+    platform::Poller& poller;
     int descriptor;
     std::uint32_t member;
     std::unique_ptr<ServerConnection> connection;
@@ -62,17 +60,10 @@ struct GrpcServer::Impl {
   Impl(const Impl&) = delete;
   Impl& operator=(const Impl&) = delete;
 
-  ~Impl() {
-    sockets.clear();
-    if (epoll >= 0) ::close(epoll);
-    if (wake_event >= 0) ::close(wake_event);
-  }
-
   template <class Connection, class... More>
   void adopt(int descriptor, std::uint32_t member, More&&... more);
   static bool gather(Socket& socket);
-  int wait(Nanos timeout, std::array<epoll_event, kEvents>& events);
-  void watch(Socket& socket, std::uint64_t id, bool is_new);
+  std::span<const platform::Poller::Ready> wait(Nanos timeout);
   FaultOutcome read(Socket& socket, HostTime now);
   FaultOutcome write(Socket& socket, std::uint64_t id);
   void mark(std::uint64_t id, Socket& socket);
@@ -83,8 +74,7 @@ struct GrpcServer::Impl {
   void write_answers();
   void write_events(std::size_t most);
 
-  int epoll = -1;
-  int wake_event = -1;  // an eventfd: wakes who waits
+  platform::Poller poller;
   std::atomic<std::thread::id> polling;
   std::array<char, kReadSize> buffer{};  // used by the polling thread
   // Guards all below.
@@ -108,13 +98,6 @@ bool GrpcServer::Impl::gather(Socket& socket) {
     socket.out += bytes;
   }
   return !socket.out.empty();
-}
-
-void GrpcServer::Impl::watch(Socket& socket, std::uint64_t id, bool is_new) {
-  epoll_event event{};
-  event.events = EPOLLIN | (socket.is_stuck ? static_cast<std::uint32_t>(EPOLLOUT) : 0U);
-  event.data.u64 = id;
-  ::epoll_ctl(epoll, is_new ? EPOLL_CTL_ADD : EPOLL_CTL_MOD, socket.descriptor, &event);
 }
 
 void GrpcServer::Impl::mark(std::uint64_t id, Socket& socket) {
@@ -152,7 +135,7 @@ GrpcServer::Impl::FaultOutcome GrpcServer::Impl::write(Socket& socket, std::uint
       socket.out_at += static_cast<std::size_t>(sent);
     }
   }
-  if (socket.is_stuck != was_stuck) watch(socket, id, false);
+  if (socket.is_stuck != was_stuck) poller.watch_output(socket.descriptor, id, socket.is_stuck);
   return !socket.is_stuck && socket.connection->is_over() ? FaultOutcome::Ends
                                                           : FaultOutcome::Lives;
 }
@@ -197,7 +180,7 @@ void GrpcServer::Impl::end_silent(HostTime now) {
 }
 
 // Until a call's deadline, or a look at silent connections, at the latest.
-int GrpcServer::Impl::wait(Nanos timeout, std::array<epoll_event, kEvents>& events) {
+std::span<const platform::Poller::Ready> GrpcServer::Impl::wait(Nanos timeout) {
   auto longest = std::chrono::nanoseconds(timeout.value());
   {
     const std::scoped_lock lock(mutex);
@@ -212,7 +195,7 @@ int GrpcServer::Impl::wait(Nanos timeout, std::array<epoll_event, kEvents>& even
     }
   }
   const auto millis = std::chrono::ceil<std::chrono::milliseconds>(longest).count();
-  return ::epoll_wait(epoll, events.data(), kEvents, static_cast<int>(millis));
+  return poller.wait(static_cast<int>(millis));
 }
 
 GrpcServer::GrpcServer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -222,14 +205,7 @@ GrpcServer::~GrpcServer() = default;
 Result<std::unique_ptr<GrpcServer>> GrpcServer::start(const GrpcOptions& options,
                                                       Mailbox<Incoming>& to) {
   auto impl = std::make_unique<Impl>(options, to);
-  impl->epoll = ::epoll_create1(EPOLL_CLOEXEC);
-  impl->wake_event = ::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-  epoll_event event{};
-  event.events = EPOLLIN;
-  event.data.u64 = kWakeUp;
-  const bool is_ready = impl->epoll >= 0 && impl->wake_event >= 0 &&
-                        ::epoll_ctl(impl->epoll, EPOLL_CTL_ADD, impl->wake_event, &event) == 0;
-  if (!is_ready)
+  if (!impl->poller.is_open())
     return fail(Errc::Unavailable, "cannot create the file descriptors for the gRPC server");
   return std::unique_ptr<GrpcServer>(new GrpcServer(std::move(impl)));
 }
@@ -239,9 +215,8 @@ void GrpcServer::Impl::adopt(int descriptor, std::uint32_t member, More&&... mor
   const std::scoped_lock lock(mutex);
   const std::uint64_t id = next_id++;
   auto connection = std::make_unique<Connection>(state, member, id, std::forward<More>(more)...);
-  const auto made =
-      sockets.emplace(id, std::make_unique<Socket>(descriptor, member, std::move(connection)));
-  watch(*made.first->second, id, true);
+  sockets.emplace(id, std::make_unique<Socket>(poller, descriptor, member, std::move(connection)));
+  poller.add(descriptor, id);
 }
 
 void GrpcServer::adopt(int descriptor, std::uint32_t member, const std::string& user) {
@@ -257,22 +232,13 @@ void GrpcServer::adopt_socket(int descriptor, std::uint32_t member, bool is_secu
 }
 
 void GrpcServer::poll(Nanos timeout) {
-  std::array<epoll_event, kEvents> events{};
   impl_->polling = std::this_thread::get_id();
-  const int count = impl_->wait(timeout, events);
+  const auto ready = impl_->wait(timeout);
   const HostTime now = Clock::now();
   const std::scoped_lock lock(impl_->mutex);
-  for (int i = 0; i < count; ++i) {
-    const std::uint64_t id = events[static_cast<std::size_t>(i)].data.u64;
-    if (id == kWakeUp) {
-      std::uint64_t wakes = 0;
-      (void)!::read(impl_->wake_event, &wakes, sizeof wakes);
-      continue;
-    }
+  for (const auto& [id, can_read] : ready) {
     const auto found = impl_->sockets.find(id);
     if (found == impl_->sockets.end()) continue;
-    const bool can_read =
-        (events[static_cast<std::size_t>(i)].events & (EPOLLIN | EPOLLHUP | EPOLLERR)) != 0;
     if (can_read && impl_->read(*found->second, now) == Impl::FaultOutcome::Ends) {
       impl_->sockets.erase(found);
       continue;
@@ -287,8 +253,7 @@ void GrpcServer::poll(Nanos timeout) {
 
 void GrpcServer::wake() {
   if (impl_->polling == std::this_thread::get_id()) return;
-  const std::uint64_t one = 1;
-  (void)!::write(impl_->wake_event, &one, sizeof one);
+  impl_->poller.wake();
 }
 
 bool GrpcServer::deliver(const RpcResponse& response) {

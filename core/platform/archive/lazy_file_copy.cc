@@ -4,12 +4,12 @@
 #include <fcntl.h>
 #include <string>
 #include <sys/mman.h>
-#include <sys/sendfile.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "disk/file_content.h"
 #include "platform/disk_quota.h"
+#include "platform/system/system.h"
 #include "platform/system_calls.h"
 
 namespace orrery::platform {
@@ -40,15 +40,7 @@ std::optional<FileCopy> FileCopy::begin(std::uint64_t size, std::uint64_t writte
 }
 
 std::size_t FileCopy::take(const Descriptor& from, off_t at, std::size_t most) const {
-  off_t source = at;
-  off_t target = at;
-  ssize_t taken = ::copy_file_range(from.number(), &source, file_->number(), &target, most, 0);
-  // Between two kinds of file systems.
-  if (taken < 0 && ::lseek(file_->number(), at, SEEK_SET) == at) {
-    source = at;
-    taken = ::sendfile(file_->number(), from.number(), &source, most);
-  }
-  return taken < 0 ? 0 : static_cast<std::size_t>(taken);
+  return copy_file_bytes(from.number(), file_->number(), at, most);
 }
 
 Blob FileCopy::block(std::uint64_t number) const {

@@ -5,6 +5,8 @@
 #include <unistd.h>
 #include <utility>
 
+#include "platform/system/system.h"
+
 namespace orrery::platform {
 
 namespace {
@@ -53,7 +55,7 @@ void SyncPool::sync_next(std::unique_lock<std::mutex>& lock) {
   Job& job = jobs_[next_++];
   lock.unlock();
   const auto began = std::chrono::steady_clock::now();
-  const int error = ::fdatasync(job.file->number()) == 0 ? 0 : errno;
+  const int error = sync_data(job.file->number()) ? 0 : errno;
   const auto time = std::chrono::steady_clock::now() - began;
   lock.lock();
   job.error = error;

@@ -5,36 +5,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "base/strings/split.h"
-#include "base/text.h"
-#include "platform/files.h"
-#include "platform/sandbox/linux_abi.h"
+#include "platform/system/system.h"
 #include "platform/system_calls.h"
 
 namespace orrery::platform {
-
-namespace {
-
-// A descriptor that the user's shell left open would bypass every check on paths.
-void close_inherited_on_exec() {
-#ifdef __linux__
-  ::syscall(linux_abi::kCloseRange, 3, ~0U, linux_abi::kCloseRangeOnExec);
-#endif
-}
-
-// The sum of utime, stime, cutime and cstime in proc_pid_stat(5), or 0 if the process is gone.
-std::uint64_t cpu_ticks_of(const std::string& process) {
-  constexpr std::size_t kUserTime = 11;  // counted from the field after the name
-  const std::string line = read_file(text("/proc/{}/stat", process)).value_or("");
-  const auto fields = words_in(std::string_view(line).substr(line.rfind(')') + 1));
-  std::uint64_t out = 0;
-  for (std::size_t i = kUserTime; i < std::min(kUserTime + 4, fields.size()); ++i) {
-    out += whole_number<std::uint64_t>(fields[i]).value_or(0);
-  }
-  return out;
-}
-
-}  // namespace
 
 Result<Child> Child::start(const std::vector<std::string>& words,
                            const std::function<bool()>& prepare) {
@@ -46,6 +20,7 @@ Result<Child> Child::start(const std::vector<std::string>& words,
   if (process < 0) return failed("start", words.front());
   if (process > 0) return Child(process);
   set_limit(RLIMIT_CORE, 0);
+  // A descriptor that the user's shell left open would bypass every check on paths.
   close_inherited_on_exec();
   if (!prepare()) ::_exit(kNoWall);
   ::execvp(arguments[0], arguments.data());
@@ -78,17 +53,11 @@ std::optional<int> Child::status() {
 }
 
 std::uint64_t Child::computed() const {
-  clockid_t clock{};
-  return ::clock_getcpuclockid(process_, &clock) == 0 ? milliseconds_of(clock) : 0;
+  return cpu_ms_of_process(process_);
 }
 
 std::uint64_t Child::computed_by_group() const {
-  std::uint64_t ticks = 0;
-  for (const std::string& name : names_in("/proc")) {
-    const auto id = whole_number<pid_t>(name);
-    if (id && ::getpgid(*id) == process_) ticks += cpu_ticks_of(name);
-  }
-  return ticks * 1000 / static_cast<std::uint64_t>(::sysconf(_SC_CLK_TCK));
+  return cpu_ms_of_group(process_);
 }
 
 void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most) {

@@ -8,9 +8,11 @@
 #include <thread>
 
 #include "platform/sandbox/linux_abi.h"
+#include "platform/sandbox/seccomp_filter.h"
+#include "platform/system/system.h"
 #include "platform/system_calls.h"
 
-#ifdef __linux__
+#ifdef ORRERY_LINUX
 #include <sys/prctl.h>
 #include <unistd.h>
 #endif
@@ -27,22 +29,27 @@ constexpr const char* kNoLandlock =
 }  // namespace
 
 std::vector<std::string> system_folders() {
-  return {"/usr/lib",
-          "/lib",
-          "/lib64",
-          "/usr/share/fonts",
-          "/usr/local/lib",
-          "/usr/share/fontconfig",
-          "/usr/share/X11",
-          "/usr/share/mime",
-          "/etc/fonts",
-          "/etc/ld.so.cache",
-          "/etc/localtime",
-          "/usr/share/zoneinfo",
-          "/var/cache/fontconfig"};
+  std::vector<std::string> out{"/usr/lib",
+                               "/usr/lib64",
+                               "/lib",
+                               "/lib64",
+                               "/usr/share/fonts",
+                               "/usr/local/lib",
+                               "/usr/share/fontconfig",
+                               "/usr/share/X11",
+                               "/usr/share/mime",
+                               "/etc/fonts",
+                               "/etc/ld.so.cache",
+                               "/etc/localtime",
+                               "/usr/share/zoneinfo",
+                               "/var/cache/fontconfig"};
+  // The bundle and a conda environment have their own libraries.
+  const std::string own = runtime_library_folder();
+  if (own.ends_with("/lib")) out.push_back(own);
+  return out;
 }
 
-#ifdef __linux__
+#ifdef ORRERY_LINUX
 
 namespace {
 
@@ -137,8 +144,9 @@ void allow_unconfined() {
 }
 
 Result<void> check_confinement() {
-  if (landlock_abi() > 0 || variable(kAllowUnconfined) == "1") return {};
-  return fail(Errc::WrongUse, std::string("submitted code is not run, because ") + kNoLandlock +
+  const std::string why = landlock_abi() == 0 ? kNoLandlock : why_not_sandboxed();
+  if (why.empty() || variable(kAllowUnconfined) == "1") return {};
+  return fail(Errc::WrongUse, "submitted code is not run, because " + why +
                                   ". To run it with access to all of your files, use `orrery grade "
                                   "--allow-unconfined` or set ORRERY_ALLOW_UNCONFINED=1");
 }

@@ -28,7 +28,7 @@ int landlock_abi();
 // Lets untrusted code run on a kernel without Landlock, where it can reach all of the user's files. It applies to this
 // process and its descendants, as does setting ORRERY_ALLOW_UNCONFINED=1.
 void allow_unconfined();
-// Fails, and says how to opt in, if the kernel has no Landlock and the user has not accepted that.
+// Fails, and says how to opt in, if Landlock or seccomp is missing and the user has not accepted that.
 Result<void> check_confinement();
 
 // Returns a descriptor of the rules, for enter(). They restrict all that this version of Landlock can.

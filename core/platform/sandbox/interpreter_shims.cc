@@ -43,6 +43,21 @@ bool is_shim(std::string_view file) {
 // The interpreter is a trusted system program, and may be slow on a busy machine.
 constexpr Limits kPatient{.cpu_ms = 20'000, .idle_ms = 60'000};
 
+Result<Ended> ask_shim(const std::string& file, const Question& question,
+                       const std::string& directory) {
+  const TempDirectory scratch;
+  // The shim is the user's own program, so a kernel without Landlock is no reason to refuse it.
+  const SandboxPaths paths = landlock_abi() == 0
+                                 ? SandboxPaths()
+                                 : SandboxPaths{.own = scratch.folder(), .runnable = {"/"}};
+  return run_limited(
+      {"/bin/sh", "-c", R"(cd -- "$0" && exec /usr/bin/env "$@")", directory,
+       "TMPDIR=" + scratch.folder(), file, std::string(question.flag), std::string(question.words)},
+      kPatient, paths);
+}
+
+}  // namespace
+
 std::string in_path(const std::string& word) {
   if (word.find('/') != std::string::npos) return word;
   const std::string path = variable("PATH");
@@ -52,20 +67,6 @@ std::string in_path(const std::string& word) {
   }
   return word;
 }
-
-Result<Ended> ask_shim(const std::string& file, const Question& question,
-                       const std::string& directory) {
-  const TempDirectory scratch;
-  // The shim is the user's own program, so a kernel without Landlock is no reason to refuse it.
-  const SandboxPaths paths = landlock_abi() == 0
-                                 ? SandboxPaths()
-                                 : SandboxPaths{.own = scratch.folder(), .runnable = {"/"}};
-  return run_limited({"/usr/bin/env", "-C", directory, "TMPDIR=" + scratch.folder(), file,
-                      std::string(question.flag), std::string(question.words)},
-                     kPatient, paths);
-}
-
-}  // namespace
 
 std::string behind_shim(const std::string& word, const std::string& directory) {
   const std::string file = in_path(word);

@@ -9,7 +9,9 @@
 #include <fcntl.h>
 #include <unistd.h>
 
-#if defined(__linux__) && (defined(__x86_64__) || defined(__aarch64__))
+#include "platform/sandbox/filesystem_jail.h"
+
+#if defined(ORRERY_LINUX) && (defined(__x86_64__) || defined(__aarch64__))
 
 #include <initializer_list>
 #include <linux/filter.h>
@@ -257,7 +259,7 @@ std::string why_not_sandboxed() {
 }
 
 Result<SyscallFilter> SyscallFilter::of(Policy policy) {
-  if (const std::string why = why_not_sandboxed(); !why.empty()) return fail(Errc::WrongUse, why);
+  if (!why_not_sandboxed().empty()) return none_if_allowed();
   const std::vector<std::uint64_t>& program = filter_of(policy);
   if (program.empty())
     return fail(Errc::Io, "libseccomp cannot compile the sandbox's system call filter");
@@ -267,6 +269,7 @@ Result<SyscallFilter> SyscallFilter::of(Policy policy) {
 // libseccomp allocates, which is not safe after fork() in a process with threads. So the compiled program gets the
 // process ID filled in here.
 bool SyscallFilter::install() {
+  if (program_.empty()) return true;
   for (std::uint64_t& bits : program_) {
     auto instruction = std::bit_cast<sock_filter>(bits);
     if (instruction.k == kOwnProcess) instruction.k = static_cast<std::uint32_t>(::getpid());
@@ -279,6 +282,7 @@ bool SyscallFilter::install() {
 }
 
 void shut_in() {
+  if (!why_not_sandboxed().empty() && check_confinement()) return;
   struct sigaction action{};
   action.sa_sigaction = on_refusal;
   action.sa_flags = SA_SIGINFO;
@@ -309,15 +313,15 @@ std::string why_not_sandboxed() {
 }
 
 Result<SyscallFilter> SyscallFilter::of(Policy /*policy*/) {
-  return fail(Errc::WrongUse, why_not_sandboxed());
+  return none_if_allowed();
 }
 
 bool SyscallFilter::install() {
-  return false;
+  return true;
 }
 
 void shut_in() {
-  ::_exit(1);
+  if (!check_confinement()) ::_exit(1);
 }
 
 bool stand_alone() {
@@ -327,3 +331,12 @@ bool stand_alone() {
 }  // namespace orrery::platform
 
 #endif
+
+namespace orrery::platform {
+
+Result<SyscallFilter> SyscallFilter::none_if_allowed() {
+  if (const auto allowed = check_confinement(); !allowed) return fail(allowed.error());
+  return SyscallFilter({});
+}
+
+}  // namespace orrery::platform

@@ -29,6 +29,7 @@ class SyscallFilter {
     Build,           // also starts processes and writes files
   };
 
+  // Without seccomp this fails, unless the user allows unconfined programs: then the filter denies nothing.
   static Result<SyscallFilter> of(Policy policy);
 
   // Permanently restricts the calling process and its descendants, without allocating. Returns false on failure.
@@ -36,6 +37,7 @@ class SyscallFilter {
 
  private:
   explicit SyscallFilter(std::vector<std::uint64_t> program) : program_(std::move(program)) {}
+  static Result<SyscallFilter> none_if_allowed();
 
   std::vector<std::uint64_t> program_;  // BPF instructions
 };

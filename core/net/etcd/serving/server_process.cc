@@ -6,6 +6,8 @@
 #include <random>
 #include <thread>
 
+#include "platform/system/system.h"
+
 namespace orrery::etcd {
 
 namespace {
@@ -51,10 +53,9 @@ Result<int> run_until_signal(net::LiveServer& api_server) {
   std::atomic<int> seen = 0;
   const std::jthread watch([&](const std::stop_token& over) {
     const sigset_t signals = ending_signals();
-    const timespec look = {.tv_sec = 0, .tv_nsec = 200'000'000};
     while (!over.stop_requested()) {
-      const int signal = ::sigtimedwait(&signals, nullptr, &look);
-      if (signal <= 0) continue;
+      const int signal = platform::wait_for_signal(signals, /*timeout_ms=*/200);
+      if (signal == 0) continue;
       seen = signal;
       return api_server.stop();
     }

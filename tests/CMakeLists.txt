@@ -2,6 +2,17 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 find_program(ORRERY_PYTHON3 python3)
+# The first Python that has the tests' packages: Debian's has those of apt, and a conda environment's has its own.
+function(orrery_has_pytest result python)
+  execute_process(COMMAND ${python} -B -c "import pytest" RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
+  if(NOT status EQUAL 0)
+    set(${result} FALSE PARENT_SCOPE)
+  endif()
+endfunction()
+find_program(ORRERY_TEST_PYTHON python3 HINTS /usr/bin VALIDATOR orrery_has_pytest)
+if(NOT ORRERY_TEST_PYTHON)
+  set(ORRERY_TEST_PYTHON python3)
+endif()
 
 set(folders
   base

@@ -6,7 +6,7 @@ orrery_library(course
     authoring/check_lab.cc authoring/mistake_checks.cc authoring/new_lab.cc authoring/starter_package.cc
     authoring/zip_writer.cc function_grader/catch_up_checks.cc function_grader/checker.cc
     function_grader/checker_main.cc function_grader/commit_checks.cc function_grader/compaction_checks.cc
-    function_grader/compiler.cc function_grader/failure_replay.cc function_grader/log_repair_checks.cc
+    function_grader/compiler.cc function_grader/toolchain.cc function_grader/failure_replay.cc function_grader/log_repair_checks.cc
     function_grader/raft_fixture.cc function_grader/range_search_checks.cc function_grader/submission.cc
     function_grader/task.cc function_grader/unmodified_starter.cc function_grader/verdict.cc
     function_grader/vote_checks.cc gradebook/class_table.cc gradebook/feedback.cc gradebook/gradebook.cc

@@ -20,6 +20,7 @@
 #include <QApplication>
 #include <QCommandLineParser>
 #include <QDir>
+#include <QFontDatabase>
 #include <QScreen>
 #include <QTextStream>
 
@@ -239,6 +240,14 @@ bool wants_no_screen(int argc, char** argv) {
   return false;
 }
 
+// The bundle carries the debugger's fonts, because the system may have none. The user's fonts stay available.
+void load_bundled_fonts() {
+  const QDir folder(q(platform::share_folder() + "/fonts"));
+  for (const QFileInfo& font : folder.entryInfoList({u"*.otf"_s, u"*.ttf"_s})) {
+    QFontDatabase::addApplicationFont(font.filePath());
+  }
+}
+
 bool has_screen() {
   return qEnvironmentVariableIsSet("DISPLAY") || qEnvironmentVariableIsSet("WAYLAND_DISPLAY");
 }
@@ -263,6 +272,7 @@ int main(int argc, char** argv) {
     if (const auto kept = enclose(seat); !kept) return complain(q(kept.error().detail));
   }
   QApplication app(argc, argv);
+  load_bundled_fonts();
   QCoreApplication::setApplicationName(QStringLiteral("orrery-gui"));
   QCoreApplication::setApplicationVersion(q(orrery::release()));
   QCommandLineParser parser;

@@ -7,8 +7,7 @@ add_dependencies(api_test orrery)
 orrery_unity(api_test)
 gtest_discover_tests(api_test DISCOVERY_TIMEOUT 60 PROPERTIES LABELS api)
 
-# Debian's Python has the packages that tests/setup.sh installs.
-set(pytest /usr/bin/python3 -B -m pytest -q -p no:cacheprovider)
+set(pytest ${ORRERY_TEST_PYTHON} -B -m pytest -q -p no:cacheprovider)
 add_test(NAME Control.Protocol COMMAND ${pytest} ${CMAKE_CURRENT_SOURCE_DIR}/control_test.py)
 add_test(NAME Control.PytestExample COMMAND ${pytest} ${PROJECT_SOURCE_DIR}/docs/examples/testing/python)
 set_tests_properties(Control.Protocol Control.PytestExample PROPERTIES

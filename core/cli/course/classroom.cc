@@ -10,14 +10,34 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "platform/files.h"
+#include "platform/sandbox/child_process.h"
+#include "platform/sandbox/interpreter_shims.h"
+#include "platform/system/system.h"
+#include "platform/system_calls.h"
+#include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 
 namespace orrery::cli {
 
 namespace {
 
-// The system Python, which sees the libraries that distribution packages install.
-constexpr const char* kPython = "/usr/bin/python3";
+// Several Pythons may be installed, and only some of them have the server's library. If none has it, the server says so.
+std::string python_for_server() {
+  std::vector<std::string> candidates{platform::variable("ORRERY_PYTHON"),
+                                      platform::build_folder() + "/env/bin/python3",
+                                      "/usr/bin/python3", platform::in_path("python3")};
+  std::erase_if(candidates,
+                [](const std::string& one) { return ::access(one.c_str(), X_OK) != 0; });
+  const auto has_library = [](const std::string& python) {
+    auto probe = platform::Child::start(
+        {python, "-c", "import importlib.util as u; raise SystemExit(not u.find_spec('aiohttp'))"},
+        [] { return true; });
+    return probe && probe->wait() == 0;
+  };
+  if (candidates.empty()) return "python3";
+  const auto found = std::ranges::find_if(candidates, has_library);
+  return found == candidates.end() ? candidates.front() : *found;
+}
 
 // Students run clusters in their own browsers if labs/page has built the web app.
 bool wants_window(const std::vector<std::string>& words) {
@@ -32,8 +52,7 @@ bool wants_window(const std::vector<std::string>& words) {
 }  // namespace
 
 int classroom(const std::vector<std::string>& words) {
-  std::error_code error;
-  const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", error);
+  const std::filesystem::path own = platform::own_executable();
   const std::string window = own.parent_path() / "orrery-gui";
   if (wants_window(words) && !platform::file_exists(window)) {
     return stopped(
@@ -42,8 +61,9 @@ int classroom(const std::vector<std::string>& words) {
               "Orrery package, or build the web app with `./labs/page`, which needs no debugger",
               window)});
   }
+  const std::string python = python_for_server();
   // -B keeps Python from writing bytecode next to the program.
-  std::vector<std::string> all{kPython,     "-B",   platform::share_folder() + "/gui/classroom",
+  std::vector<std::string> all{python,      "-B",   platform::share_folder() + "/gui/classroom",
                                "--window",  window, "--orrery",
                                own.string()};
   all.insert(all.end(), words.begin(), words.end());
@@ -51,9 +71,9 @@ int classroom(const std::vector<std::string>& words) {
   command.reserve(all.size());
   for (std::string& one : all) command.push_back(one.data());
   command.push_back(nullptr);
-  ::execv(kPython, command.data());
+  ::execv(python.c_str(), command.data());
   return stopped(
-      {Errc::WrongUse, text("{}: {}; install the package python3", kPython, std::strerror(errno))});
+      {Errc::WrongUse, text("{}: {}; install the package python3", python, std::strerror(errno))});
 }
 
 }  // namespace orrery::cli

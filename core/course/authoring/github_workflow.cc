@@ -32,30 +32,48 @@ jobs:
     timeout-minutes: 90
     env:
       LAB: '<LAB>'
+      REPOSITORY: '<REPOSITORY>'
+      REF: '<REF>'
       CCACHE_DIR: ${{ github.workspace }}/ccache
     steps:
       - uses: actions/checkout@v4
         with:
           path: submission
           persist-credentials: false
-      - uses: actions/checkout@v4
+      - name: Download Orrery
+        id: bundle
+        shell: bash
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          if gh release download ${REF:+"$REF"} --repo "$REPOSITORY" --pattern orrery-linux-x86_64.tar.gz; then
+            tar -xzf orrery-linux-x86_64.tar.gz
+            echo "$PWD/orrery/bin" >> "$GITHUB_PATH"
+          else
+            echo "missing=true" >> "$GITHUB_OUTPUT"
+          fi
+      # A branch, or a repository without a release, has no bundle and is built from source.
+      - if: steps.bundle.outputs.missing
+        uses: actions/checkout@v4
         with:
-          repository: '<REPOSITORY>'
-          ref: '<REF>'
+          repository: ${{ env.REPOSITORY }}
+          ref: ${{ env.REF }}
           path: orrery
           persist-credentials: false
-      - id: orrery
-        run: echo "commit=$(git -C orrery rev-parse HEAD)" >> "$GITHUB_OUTPUT"
-      - id: cache
+      - if: steps.bundle.outputs.missing
+        id: cache
         uses: actions/cache/restore@v4
         with:
           path: ccache
-          key: orrery-${{ steps.orrery.outputs.commit }}
+          key: orrery-${{ hashFiles('orrery/core/**') }}
           restore-keys: orrery-
-      - name: Build Orrery
-        run: orrery/labs/start --terminal 1 > /dev/null
+      - if: steps.bundle.outputs.missing
+        name: Build Orrery
+        run: |
+          orrery/labs/start --terminal 1 > /dev/null
+          echo "$PWD/orrery/build/bin" >> "$GITHUB_PATH"
       # Saved before grading, because a job that fails does not save its caches.
-      - if: steps.cache.outputs.cache-hit != 'true'
+      - if: steps.bundle.outputs.missing && steps.cache.outputs.cache-hit != 'true'
         uses: actions/cache/save@v4
         with:
           path: ccache
@@ -63,7 +81,7 @@ jobs:
       - name: Grade
         shell: bash
         run: |
-          orrery/build/bin/orrery grade "$LAB" <FILES> --junit grade.xml | tee grade.txt
+          orrery grade "$LAB" <FILES> --junit grade.xml | tee grade.txt
       - if: ${{ !cancelled() && hashFiles('grade.txt') != '' }}
         run: sed 's/^/    /' grade.txt >> "$GITHUB_STEP_SUMMARY"
       - if: ${{ !cancelled() }}
@@ -76,7 +94,7 @@ jobs:
 constexpr std::string_view kGradingPage = R"(# Grading
 
 Each push is graded by `.github/workflows/grade.yml`. The score and the reason for each lost point are in the run's
-summary, under Actions. The first run compiles Orrery and takes much longer than later ones.
+summary, under Actions.
 
 )";
 
@@ -122,8 +140,7 @@ Result<NamedFiles> github_files(const Lab& lab, const std::string& source, bool 
   std::string workflow(kWorkflow);
   fill_in(workflow, "<LAB>", lab.name);
   fill_in(workflow, "<REPOSITORY>", repository);
-  fill_in(workflow, "          ref: '<REF>'\n",
-          ref.empty() ? "" : text("          ref: '{}'\n", ref));
+  fill_in(workflow, "<REF>", ref);
   fill_in(workflow, "<FILES>", files);
   NamedFiles out{{".github/workflows/grade.yml", workflow}, {"GRADING.md", page}};
   if (!has_program) out.emplace_back("course.json", "{}\n");

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <vector>
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/function_grader/toolchain.h"
 #include "platform/files.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/user_directories.h"
@@ -60,29 +62,24 @@ std::size_t line_named(std::string_view line, std::string_view file) {
 bool is_allowed(std::string_view path, std::string_view file) {
   const bool is_core = path.starts_with(platform::share_folder() + "/core/") &&
                        path.ends_with(".h") && path.find("/../") == std::string_view::npos;
-  return is_core || path.ends_with(':') || path == file;
+  return is_core || path == file;
 }
 
 // Only Orrery's headers and the system headers are available on every grading machine. `rules` is the compiler's make
 // dependency output.
 std::string foreign_include(std::string_view rules, std::string_view file) {
-  for (const std::string_view path : words_in(rules, " \\\n")) {
-    if (!is_allowed(path, file)) return std::string(path);
+  for (const std::string& path : included_files(rules)) {
+    if (!is_allowed(path, file)) return path;
   }
   return "";
 }
 
-// The folders of compilers, headers and libraries. They contain no personal files.
-std::vector<std::string> compiler_folders() {
-  return {"/usr", "/bin", "/lib", "/lib64", "/opt", "/nix/store"};
-}
-
-platform::SandboxPaths sandbox_paths_of(const Sources& sources) {
+platform::SandboxPaths sandbox_paths_of(const Sources& sources, std::vector<std::string> tools) {
   return {.own = platform::folder_of(sources.program),
           .readable = {platform::share_folder() + "/core", sources.build + "/core",
                        sources.build + "/gui", sources.build + "/headers", "/etc/ld.so.cache",
                        "/dev/null"},
-          .runnable = compiler_folders()};
+          .runnable = std::move(tools)};
 }
 
 std::string first_line_with_error(std::string_view report) {
@@ -94,7 +91,7 @@ std::string first_line_with_error(std::string_view report) {
 
 // Returns the file that this error line refers to if the student may not include it, because it is unreadable or is
 // not C++. Its contents are never shown.
-std::string foreign_file_in(std::string_view line, std::string_view file) {
+std::string foreign_file_in(std::string_view line, std::string_view file, const Toolchain& tools) {
   constexpr std::string_view kRefused = ": Permission denied";
   constexpr std::string_view kFatal = "fatal error: ";
   const std::size_t fatal = line.find(kFatal);
@@ -103,19 +100,20 @@ std::string foreign_file_in(std::string_view line, std::string_view file) {
     return std::string(line.substr(fatal + kFatal.size()));
   }
   const std::string_view path = line.substr(0, line.find(':'));
-  const bool is_path = path.find('/') != std::string_view::npos && path.find(' ') == path.npos;
+  const bool is_path = path.starts_with('/') || (path.find('/') != std::string_view::npos &&
+                                                 path.find(' ') == std::string_view::npos);
   const auto holds = [&](const std::string& folder) { return path.starts_with(folder + "/"); };
-  if (!is_path || is_allowed(path, file) || std::ranges::any_of(compiler_folders(), holds))
-    return "";
+  if (!is_path || is_allowed(path, file) || std::ranges::any_of(tools.folders(), holds)) return "";
   return std::string(path);
 }
 
-std::string foreign_file_in_report(std::string_view report, std::string_view file) {
+std::string foreign_file_in_report(std::string_view report, std::string_view file,
+                                   const Toolchain& tools) {
   constexpr std::string_view kNotThere = "Error: file not found: ";  // an assembler's
   for (const std::string_view line : lines_in(report)) {
     const std::size_t at = line.find(kNotThere);
     if (at != std::string_view::npos) return std::string(line.substr(at + kNotThere.size()));
-    if (line.find("error: ") != std::string_view::npos) return foreign_file_in(line, file);
+    if (line.find("error: ") != std::string_view::npos) return foreign_file_in(line, file, tools);
   }
   return "";
 }
@@ -131,14 +129,15 @@ bool has_run_out(std::string_view report) {
 }
 
 // `file`: the student's, or its copy.
-std::vector<std::string> command_for(const Sources& sources, const std::string& main,
-                                     const std::string& file, const std::string& includes) {
+std::vector<std::string> command_for(const Sources& sources, const Toolchain& tools,
+                                     const std::string& main, const std::string& file,
+                                     const std::string& includes) {
   // Forces English messages, so that all students see the same text.
   std::vector<std::string> out{"env",
                                "LC_ALL=C",
                                "CCACHE_DISABLE=1",
                                "TMPDIR=" + platform::folder_of(sources.program),
-                               "c++",
+                               tools.compiler,
                                "-std=c++20",
                                "-O1",
                                "-w",
@@ -154,15 +153,12 @@ std::vector<std::string> command_for(const Sources& sources, const std::string& 
   for (const std::string_view root : kIncludeRoots) {
     out.push_back(text("-I{}/{}", platform::share_folder(), root));
   }
-  // gold links in half the time, if it is installed.
-  if (platform::file_exists("/usr/bin/ld.gold")) out.emplace_back("-fuse-ld=gold");
+  std::ranges::copy(tools.compile_flags(), std::back_inserter(out));
   // With a single --trace, only gold lists the objects inside a library.
   out.emplace_back("-Wl,--trace,--trace,--start-group");
   for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
-  for (const char* word : {"-Wl,--end-group", "-Wl,--as-needed", "-lfmt", "-lmimalloc", "-lcrypto",
-                           "-lz", "-larchive", "-lseccomp", "-lcrypt", "-ledit", "-pthread"}) {
-    out.emplace_back(word);
-  }
+  out.emplace_back("-Wl,--end-group");
+  std::ranges::copy(tools.link_flags(), std::back_inserter(out));
   return out;
 }
 
@@ -200,15 +196,103 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
   return out;
 }
 
+tl::unexpected<Error> refusal(const Sources& sources, const std::string& why) {
+  return fail(Errc::WrongUse, text("{}: {}", sources.file, why));
+}
+
+tl::unexpected<Error> refusal_of_include(const Sources& sources, const std::string& foreign) {
+  return refusal(
+      sources,
+      text("the file includes {}, but only the standard library and Orrery's core headers are "
+           "available for grading",
+           foreign));
+}
+
 // Whether the linker fell back to the core's own function, according to its list of the objects used.
 bool lacks_function(std::string_view report, std::string_view own_object) {
   for (const char before : {'(', ')', '/'}) {
     if (report.find(before + std::string(own_object)) != std::string_view::npos) return true;
   }
-  return report.find("error: ld returned") != std::string_view::npos;
+  return false;
+}
+
+// The linker's complaint about a symbol in the student's file, or an empty string.
+std::string link_error_in(std::string_view report, const std::string& name) {
+  for (const std::string_view line : lines_in(report)) {
+    if (line.find(name + ":") == std::string_view::npos) continue;
+    for (const char* complaint : {"undefined reference", "multiple definition", "relocation"}) {
+      const std::size_t at = line.find(complaint);
+      if (at != std::string_view::npos) return std::string(line.substr(at, 200));
+    }
+  }
+  return "";
+}
+
+// Returns the line that shows that a failed build would have failed with any submission, or an empty string.
+std::string toolchain_error_in(std::string_view report, const std::string& name) {
+  constexpr std::array<std::string_view, 4> kMissing{
+      "cannot find -l", "error: fmt/core.h", "error: tl/expected.hpp", "error: nlohmann/json"};
+  const auto lines = lines_in(report);
+  const auto first_with = [&](std::string_view sign) {
+    const auto has = [&](std::string_view line) {
+      return line.find(sign) != std::string_view::npos;
+    };
+    const auto found = std::ranges::find_if(lines, has);
+    return found == lines.end() ? std::string() : std::string(found->substr(0, 300));
+  };
+  for (const std::string_view sign : kMissing) {
+    if (std::string line = first_with(sign); !line.empty()) return line;
+  }
+  // The assembler names a temporary file when it rejects the student's inline assembly.
+  if (!first_with(name + ":").empty() || !first_with("Assembler messages").empty()) return "";
+  for (const std::string_view sign : {"undefined", "cannot ", "error", ":"}) {
+    if (std::string line = first_with(sign); !line.empty()) return line;
+  }
+  return "it failed without a message";
+}
+
+// Explains why the compiler failed. `copy` is the file that it compiled, and `source` is that file's text.
+tl::unexpected<Error> compile_failure(const Sources& sources, const Toolchain& tools,
+                                      std::string_view report, const std::string& copy,
+                                      std::string_view source) {
+  if (has_run_out(report)) {
+    return refusal(
+        sources,
+        text("compiling the file takes more than the limit of {} GB of memory or {} MB of disk",
+             kMostMemory, kMostWritten));
+  }
+  if (const std::string why = toolchain_error_in(report, sources.name); !why.empty()) {
+    return fail(Errc::Io,
+                text("{} cannot build against Orrery's libraries, so nothing was graded: {}",
+                     tools.compiler, why));
+  }
+  if (const std::string why = link_error_in(report, sources.name); !why.empty()) {
+    return refusal(sources, "the file does not link: " + why);
+  }
+  const std::string foreign = foreign_file_in_report(report, copy, tools);
+  if (!foreign.empty()) return refusal_of_include(sources, foreign);
+  return fail(Errc::WrongUse,
+              text("{}:{}", sources.file, first_error(report, sources.name, source)));
 }
 
 }  // namespace
+
+std::vector<std::string> included_files(std::string_view rules) {
+  std::vector<std::string> out(1);
+  const std::size_t colon = rules.find(": ");
+  rules.remove_prefix(colon == std::string_view::npos ? rules.size() : colon + 1);
+  for (; !rules.empty(); rules.remove_prefix(1)) {
+    if (rules.starts_with("\\ ") || rules.starts_with("\\#") || rules.starts_with("$$")) {
+      rules.remove_prefix(1);
+    } else if (rules.starts_with(' ') || rules.starts_with('\n') || rules.starts_with("\\\n")) {
+      out.emplace_back();
+      continue;
+    }
+    out.back() += rules.front();
+  }
+  std::erase(out, "");
+  return out;
+}
 
 std::string first_error(std::string_view report, std::string_view name, std::string_view source) {
   constexpr std::string_view kError = "error: ";
@@ -233,8 +317,8 @@ Result<void> compile_for_page(const Sources& sources) {
   if (!source) return fail(source.error());
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   if (const auto written = platform::write_file(copy, *source); !written) return written;
-  const auto done =
-      platform::run_limited(page_command_for(sources, copy), kCompiling, sandbox_paths_of(sources));
+  const auto done = platform::run_limited(page_command_for(sources, copy), kCompiling,
+                                          sandbox_paths_of(sources, system_compiler_folders()));
   const bool is_made = done && done->how == platform::ProcessEnd::Exited && done->status == 0;
   if (is_made) return {};
   return fail(Errc::WrongUse,
@@ -243,62 +327,39 @@ Result<void> compile_for_page(const Sources& sources) {
 }
 
 Result<void> compile(const Sources& sources) {
-  const auto refuse = [&](const std::string& why) {
-    return fail(Errc::WrongUse, text("{}: {}", sources.file, why));
-  };
   const auto source = platform::read_file(sources.file);
   if (!source) return fail(source.error());
   if (libraries_in(sources.build).empty()) {
-    return fail(Errc::WrongUse, text("{}: this directory contains no complete build; create one "
-                                     "with `./labs/start`, or name another with --build",
-                                     sources.build));
+    return fail(Errc::Io, text("{}: this directory contains no complete build; create one "
+                               "with `./labs/start`, or name another with --build",
+                               sources.build));
   }
+  const auto tools = find_toolchain(sources.build);
+  if (!tools) return fail(tools.error());
   const std::string main = sources.program + ".main.cc";
   const std::string includes = sources.program + ".d";
   // Compiles a copy, so that files next to the student's cannot shadow the core's headers.
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   if (const auto written = platform::write_file(main, kMain); !written) return written;
   if (const auto written = platform::write_file(copy, *source); !written) return written;
-  const auto done = platform::run_limited(command_for(sources, main, copy, includes), kCompiling,
-                                          sandbox_paths_of(sources));
-  if (!done) {
-    return fail(Errc::WrongUse, "no C++ compiler (c++) is installed; install g++ and grade again");
-  }
+  const auto done = platform::run_limited(command_for(sources, *tools, main, copy, includes),
+                                          kCompiling, sandbox_paths_of(sources, tools->folders()));
+  if (!done)
+    return fail(Errc::Io,
+                text("cannot start the compiler {}: {}", tools->compiler, done.error().detail));
   const bool is_endless = done->printed.find("CPU time limit") != std::string::npos;
   if (done->how != platform::ProcessEnd::Exited || is_endless) {
-    return refuse("the compiler timed out");
-  }
-  if (done->status != 0 && has_run_out(done->printed)) {
-    return refuse(
-        text("compiling the file takes more than the limit of {} GB of memory or {} MB of disk",
-             kMostMemory, kMostWritten));
-  }
-  constexpr std::string_view kNoLibrary = "cannot find -l";
-  if (const std::size_t at = done->printed.find(kNoLibrary); at != std::string::npos) {
-    const std::string rest = done->printed.substr(at + kNoLibrary.size(), 40);
-    return fail(Errc::WrongUse, text("the library {} is not installed; `./labs/start` installs it",
-                                     rest.substr(0, rest.find_first_of(": \n"))));
+    return refusal(sources, "the compiler timed out");
   }
   if (lacks_function(done->printed, sources.name + ".o")) {
-    return refuse(text(
-        "the file does not define the function {}, or its parameters differ from the starter code",
-        sources.function));
+    return refusal(sources, text("the file does not define the function {}, or its parameters "
+                                 "differ from the starter code",
+                                 sources.function));
   }
-  const auto refuse_include = [&](const std::string& foreign) {
-    return refuse(
-        text("the file includes {}, but only the standard library and Orrery's core headers are "
-             "available for grading",
-             foreign));
-  };
-  if (done->status != 0) {
-    const std::string foreign = foreign_file_in_report(done->printed, copy);
-    if (!foreign.empty()) return refuse_include(foreign);
-    return fail(Errc::WrongUse,
-                text("{}:{}", sources.file, first_error(done->printed, sources.name, *source)));
-  }
+  if (done->status != 0) return compile_failure(sources, *tools, done->printed, copy, *source);
   const auto rules = platform::read_file(includes);
   const std::string foreign = rules ? foreign_include(*rules, copy) : "";
-  return foreign.empty() ? Result<void>() : refuse_include(foreign);
+  return foreign.empty() ? Result<void>() : refusal_of_include(sources, foreign);
 }
 
 }  // namespace orrery::course::code

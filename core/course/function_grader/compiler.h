@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/result.h"
 
@@ -17,6 +18,7 @@ struct Sources {
 };
 
 // Errors: one sentence for the student. An error in the student's code starts with its file and line.
+// Errc::Io means that this computer cannot grade, whatever the student wrote.
 Result<void> compile(const Sources& sources);
 
 // The same for the browser: links the function into the web app's WebAssembly module. `build` is the web app's build,
@@ -26,5 +28,8 @@ Result<void> compile_for_page(const Sources& sources);
 // The compiler's first error in the file `name`, such as "12: expected ';' before 'return'", followed by the source
 // line.
 std::string first_error(std::string_view report, std::string_view name, std::string_view source);
+
+// The prerequisites in the compiler's make dependency output.
+std::vector<std::string> included_files(std::string_view rules);
 
 }  // namespace orrery::course::code

@@ -28,11 +28,10 @@ dependencies:
   - zlib
   - libarchive=*=lgpl*
   - libseccomp
-  - libxcrypt
   # The debugger.
   - qt6-main
   - libgl-devel
-  - font-ttf-dejavu-sans-mono
+  - font-ttf-dejavu
   # The class server, and the labs in Python.
   - python
   - aiohttp
@@ -40,5 +39,9 @@ dependencies:
   - gtest
   - gmock
   - benchmark
+  - libxcrypt
   - pytest
+  - git
+  - curl
+  - parallel
   - patchelf

@@ -4,7 +4,7 @@
 #   ideas:   a package is asked for only when it is missing, so a second start costs milliseconds;
 #            both scripts share build/, and neither undoes what the other configured there.
 
-# One list a purpose; a new dependency of core/ belongs in the first.
+# One list a purpose; a new dependency of core/ belongs in the first, and in environment.yml.
 build_packages=(
   g++ cmake ninja-build ccache lld
   libfmt-dev libexpected-dev libcli11-dev libmimalloc-dev nlohmann-json3-dev
@@ -20,13 +20,16 @@ page_packages=(
   cmake ninja-build ccache python3 python3-pip libfmt-dev libexpected-dev nlohmann-json3-dev
   binaryen clang-19 lld-19 wasi-libc libc++-19-dev-wasm32 libc++abi-19-dev-wasm32 libclang-rt-19-dev-wasm32
 )
+test_library_packages=(libgtest-dev libgmock-dev libbenchmark-dev)
 test_packages=(
-  libgtest-dev libgmock-dev libbenchmark-dev
+  "${test_library_packages[@]}"
   clang-format-19 valgrind git python3 parallel
   xvfb xdotool curl python3-etcd3 python3-etcd3gw python3-pytest
 )
 # For the one-node cluster that tests the Slurm recipe.
 slurm_packages=(munge slurmctld slurmd slurm-client)
+# For the replay under Wine.
+windows_packages=(g++-mingw-w64-x86-64-posix wine wine64)
 lint_packages=(clang-19 clang-tidy-22 shellcheck python3-venv)
 command -v npm >/dev/null || lint_packages+=(npm)
 
@@ -39,6 +42,8 @@ die() {
   say "$*"
   exit 2
 }
+
+source "$root/tests/dependencies.sh"
 
 # not_run WHAT WHY: also tells tests/run, which repeats it in its verdict.
 not_run() {
@@ -83,39 +88,61 @@ show_progress() {
   if [ -t 2 ]; then printf '\r\033[K' >&2; fi
 }
 
-need_rights() {
-  privileged=()
-  if [ "$(id -u)" -eq 0 ]; then return; fi
-  local by_hand="  apt-get install --no-install-recommends $*"
-  command -v sudo >/dev/null ||
-    die $'packages are missing, and this user is not root and has no sudo. Ask an administrator for:\n'"$by_hand"
-  privileged=(sudo)
-  if sudo -n true 2>/dev/null; then return; fi
-  [ -t 0 ] || die $'packages are missing, and sudo wants a password but there is no terminal to ask on. Run:\n'"  sudo ${by_hand#  }"
-  say "sudo may ask for your password, to install packages"
-  sudo -v || die $'sudo refused. Ask an administrator for:\n'"$by_hand"
+has_apt() { command -v dpkg-query >/dev/null && command -v apt-get >/dev/null; }
+
+has_packages() { has_apt && [ -z "$(missing_packages "$@")" ]; }
+
+# Ubuntu 22.04 and Debian 11 have apt, but their packages are too old. The installed version is the quickest to ask.
+apt_is_new_enough() {
+  local version
+  version=$(dpkg-query -W -f='${Version}' cmake 2>/dev/null) || true
+  [ -n "$version" ] || version=$(LC_ALL=C apt-cache policy cmake | sed -n 's/^ *Candidate: \([0-9]\)/\1/p')
+  dpkg --compare-versions "${version:-0}" ge 3.25
 }
 
-# Installs exactly the missing ones of the named packages.
-ensure_packages() {
-  if ! command -v dpkg-query >/dev/null || ! command -v apt-get >/dev/null; then
-    die $'this is not Debian or a relative of it (no dpkg-query, no apt-get). Install by hand what these
-Debian packages hold, then build with: cmake --preset release && cmake --build build\n'"  $*"
+get_rights() {
+  privileged=()
+  if [ "$(id -u)" -eq 0 ]; then return 0; fi
+  command -v sudo >/dev/null || return 1
+  privileged=(sudo)
+  if sudo -n true 2>/dev/null; then return 0; fi
+  [ -t 0 ] || return 1
+  say "sudo may ask for your password, to install packages. Without root, run this with ORRERY_DEPENDENCIES=conda"
+  sudo -v
+}
+
+# Installs exactly the missing ones of the named packages. Says why and fails if it cannot.
+install_packages() {
+  has_apt || return 1
+  local missing log="$root/build/setup.log"
+  mapfile -t missing < <(missing_packages "$@" | awk '!seen[$0]++')
+  if [ ${#missing[@]} -eq 0 ]; then apt_is_new_enough; return; fi
+  if ! get_rights; then
+    say $'without root or sudo, this cannot run:\n'"  apt-get install --no-install-recommends ${missing[*]}"
+    return 1
   fi
-  local missing
-  mapfile -t missing < <(missing_packages "$@")
-  if [ ${#missing[@]} -eq 0 ]; then return; fi
-  need_rights "${missing[@]}"
   mkdir -p "$root/build"
-  local log="$root/build/setup.log"
   : >"$log"
   say "installing ${#missing[@]} packages and what they need: ${missing[*]}"
   apt_get update 2>&1 | show_progress "$log" || say "apt-get update complained; trying all the same"
+  if ! apt_is_new_enough; then
+    say "this system's packages are too old: Orrery needs CMake 3.25"
+    return 1
+  fi
   if ! apt_get install --no-install-recommends "${missing[@]}" 2>&1 | show_progress "$log"; then
     tail -n 20 "$log" >&2
-    die "apt-get could not install them; its whole report is in $log"
+    say "apt-get could not install them; its whole report is in $log"
+    return 1
   fi
   say "installed"
+}
+
+# For what only Debian's packages can build, such as the web app.
+ensure_packages() {
+  if has_packages "$@"; then return; fi
+  has_apt || die $'this needs Debian\'s packages, and this system has no apt. Use the devcontainer, or a release\'s bundle, which
+includes the web app (docs/install.md). The packages are:\n'"  $*"
+  install_packages "$@" || exit 2
 }
 
 # cc1plus names files relative to the checkout, so that clones in other places share ccache's store.
@@ -143,7 +170,7 @@ configure() {
     rm -rf "$cache" "$dir/CMakeFiles"
   fi
   # Whoever works on the project wants to hear of warnings; labs/start, for those who use it, does not.
-  [ -f "$cache" ] || set -- -DORRERY_STRICT=ON "$@"
+  [ -f "$cache" ] || set -- -DORRERY_STRICT=ON -DORRERY_GUI=OFF "$@"
   if [ -f "$dir/build.ninja" ] && [ -f "$cache" ]; then
     local setting same=yes
     for setting in "${@#-D}"; do
@@ -153,7 +180,7 @@ configure() {
   fi
   # CMake rewrites Ninja's log, so a build that is running would lose the record of its work.
   mkdir -p "$dir"
-  (cd "$root" && wait_for_folder "$dir" && cmake --preset "$preset" "$@" 9>&-) 9>"$dir/.lock"
+  (cd "$root" && wait_for_folder "$dir" && cmake --preset "$preset" -B "$dir" "$@" 9>&-) 9>"$dir/.lock"
 }
 
 # build DIR [TARGET...], with a line "[done/all]" that moves. One at a time in a folder.

@@ -1,5 +1,5 @@
-# For a tag such as v0.2.0: builds the Debian packages and the web app, tries each package in a new root, and attaches
-# them to the tag's release.
+# For a tag such as v0.2.0: builds the Debian packages, the web app, and the Linux tarball and wheel, tries each in a new
+# root, and attaches them to the tag's release.
 name: release
 
 on:
@@ -52,8 +52,32 @@ jobs:
           name: screenshots-${{ matrix.debian }}
           path: /tmp/orrery-fresh/results/**/*.png
 
+  bundle:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container:
+      image: debian:12
+      options: --privileged
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates debootstrap git
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: tests/bundle release
+      - run: tests/release/check-bundle release
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release-bundle
+          path: |
+            release/*.tar.gz
+            release/*.whl
+          if-no-files-found: error
+
   publish:
-    needs: package
+    needs: [package, bundle]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -67,7 +91,7 @@ jobs:
           merge-multiple: true
       - name: Attach the files to the release
         run: |
-          sha256sum -- *.deb orrery.html > SHA256SUMS
+          sha256sum -- *.deb *.tar.gz *.whl orrery.html > SHA256SUMS
           gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 ||
             gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
-          gh release upload "$GITHUB_REF_NAME" --clobber ./*.deb orrery.html SHA256SUMS
+          gh release upload "$GITHUB_REF_NAME" --clobber ./*.deb ./*.tar.gz ./*.whl orrery.html SHA256SUMS

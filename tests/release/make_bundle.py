@@ -1,0 +1,110 @@
+"""Turns an installed Orrery into the relocatable tarball and the wheel. tests/bundle calls it.
+
+usage: make_bundle.py PREFIX CONDA_ENVIRONMENT OUTPUT_FOLDER
+
+Everything that `cmake --install` put into PREFIX is kept, except the C++ library for other projects.
+"""
+
+import platform
+import re
+import shutil
+import subprocess
+import sys
+import tarfile
+from pathlib import Path
+
+from bundled_libraries import add_libraries
+from bundled_licenses import add_licenses
+from pack_wheel import pack_wheel
+
+SIZE_LIMIT = 70_000_000
+# What Orrery's headers include, and so a student's function too.
+HEADER_FOLDERS = ("fmt", "tl", "nlohmann")
+# Libraries without a shared object, whose code is in the programs.
+HEADER_ONLY = ("include/CLI/CLI.hpp", "include/tl/expected.hpp", "include/nlohmann/json.hpp")
+DEJAVU = ("DejaVuSans.ttf", "DejaVuSans-Bold.ttf", "DejaVuSansMono.ttf", "DejaVuSansMono-Bold.ttf")
+INTER = ("Regular", "Italic", "Medium", "SemiBold", "Bold")
+TERMINALS = ("xterm", "xterm-*color", "screen", "screen*256color", "tmux*", "vt100", "vt220", "linux", "dumb")
+TERMINALS_OF_EMULATORS = ("alacritty", "foot", "rxvt-unicode*", "st-256color", "konsole*256color")
+
+
+def remove_cpp_library(prefix: Path) -> None:
+    """It repeats the archives in lib/orrery, and its CMake package needs the user's own fmt."""
+    for path in [*prefix.glob("lib*/liborrery_cluster.a"), *prefix.glob("lib*/cmake"), prefix / "include"]:
+        if path.is_dir():
+            shutil.rmtree(path)
+        else:
+            path.unlink()
+
+
+def add_grading_files(prefix: Path, environment: Path) -> None:
+    build = prefix / "lib/orrery"
+    for name in HEADER_FOLDERS:
+        shutil.copytree(environment / "include" / name, build / "include" / name)
+    (build / "core/toolchain.txt").write_text("headers include\nlibraries ..\n")
+    subprocess.run(["strip", "--strip-unneeded", *build.rglob("*.a")], check=True)
+
+
+def add_fonts(prefix: Path, environment: Path) -> list[Path]:
+    """Returns the files that came from the environment."""
+    folder = prefix / "share/orrery/fonts"
+    folder.mkdir()
+    dejavu = [environment / "fonts" / name for name in DEJAVU]
+    inter = [next(Path("/usr/share/fonts").rglob(f"Inter-{style}.[ot]tf"), None) for style in INTER]
+    for font in [*dejavu, *inter]:
+        if font is None:
+            sys.exit("make_bundle: the font Inter is missing; install Debian's package fonts-inter")
+        shutil.copy(font, folder)
+    return dejavu
+
+
+def add_terminal_descriptions(prefix: Path, environment: Path) -> None:
+    source = environment / "share/terminfo"
+    for pattern in TERMINALS + TERMINALS_OF_EMULATORS:
+        for entry in source.glob(f"*/{pattern}"):
+            target = prefix / "share/orrery/terminfo" / entry.relative_to(source)
+            target.parent.mkdir(parents=True, exist_ok=True)
+            shutil.copy(entry, target)
+
+
+def pack_tarball(prefix: Path, folder: Path) -> Path:
+    """The name has no version, so that a script can download the latest release's. Minimal systems lack xz."""
+
+    def without_owner(entry: tarfile.TarInfo) -> tarfile.TarInfo:
+        return entry.replace(uid=0, gid=0, uname="", gname="", mtime=int(entry.mtime), mode=entry.mode & 0o755)
+
+    path = folder / f"orrery-linux-{platform.machine()}.tar.gz"
+    with tarfile.open(path, "w:gz", compresslevel=7) as archive:
+        archive.add(prefix, "orrery", filter=without_owner)
+    return path
+
+
+def version_of(prefix: Path) -> str:
+    printed = subprocess.check_output([prefix / "bin/orrery", "--version"], text=True)
+    match = re.search(r"\d+\.\d+\.\d+", printed)
+    if not match:
+        sys.exit(f"make_bundle: orrery --version printed no version: {printed}")
+    return match[0]
+
+
+def main() -> int:
+    if len(sys.argv) != 4:
+        sys.exit(__doc__)
+    prefix, environment, output = (Path(word).resolve() for word in sys.argv[1:])
+    remove_cpp_library(prefix)
+    add_grading_files(prefix, environment)
+    add_terminal_descriptions(prefix, environment)
+    copied = add_libraries(prefix, environment) + add_fonts(prefix, environment)
+    add_licenses(prefix, environment, copied + [environment / name for name in HEADER_ONLY])
+    status = 0
+    for path in pack_tarball(prefix, output), pack_wheel(prefix, version_of(prefix), output):
+        size = path.stat().st_size
+        print(f"{path} ({size / 1e6:.1f} MB)")
+        if size > SIZE_LIMIT:
+            print(f"make_bundle: {path.name} is larger than {SIZE_LIMIT / 1e6:.0f} MB", file=sys.stderr)
+            status = 1
+    return status
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -2,6 +2,8 @@ find_path(ORRERY_EDITLINE_INCLUDE editline/readline.h REQUIRED)
 find_library(ORRERY_EDITLINE edit REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(LibArchive REQUIRED)
+# glibc has iconv built in. macOS and conda-forge have it in a library.
+find_library(ORRERY_ICONV iconv)
 set(system posix)
 set(seccomp "")
 if(CMAKE_SYSTEM_NAME STREQUAL Linux AND NOT ORRERY_POSIX)
@@ -22,6 +24,9 @@ orrery_library(platform
   USES base disk language
   LINKS ${ORRERY_EDITLINE} ${seccomp} LibArchive::LibArchive ZLIB::ZLIB)
 target_compile_definitions(orrery_platform PRIVATE $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
+if(ORRERY_ICONV)
+  target_link_libraries(orrery_platform PUBLIC ${ORRERY_ICONV})
+endif()
 # Where the checkout is, for a program that was not installed.
 target_include_directories(orrery_platform PRIVATE ${PROJECT_BINARY_DIR}/generated)
 target_include_directories(orrery_platform SYSTEM PRIVATE ${ORRERY_EDITLINE_INCLUDE})

@@ -76,9 +76,10 @@ std::vector<std::string> Toolchain::link_flags() const {
     const std::string file = shared_library_in(libraries, name);
     out.push_back(file.empty() ? text("-l{}", name) : file);
   }
-  // The archives may need a newer C++ runtime than the one that comes with the user's compiler.
-  if (std::string runtime = shared_library_in(libraries, "stdc++"); !runtime.empty()) {
-    out.push_back(std::move(runtime));
+  // The archives may need a newer C++ runtime than the user's compiler has, and an iconv that is not glibc's.
+  for (const char* name : {"stdc++", "iconv"}) {
+    std::string file = shared_library_in(libraries, name);
+    if (!file.empty()) out.push_back(std::move(file));
   }
   return out;
 }

@@ -228,7 +228,7 @@ TEST(Opening, ABadFileShowsANoticeWithItsPathAndTheStartPageStaysUsable) {
   const QString picture = folder.filePath(u"holiday.png"_s);
   ASSERT_TRUE(QImage(4, 4, QImage::Format_RGB32).save(picture));
   const QString run = folder.filePath(u"torn.orrery"_s);
-  QFile(run).open(QIODevice::WriteOnly);
+  EXPECT_TRUE(QFile(run).open(QIODevice::WriteOnly));
   for (const QString& path : {picture, run, folder.path(), u"/nowhere/at-all.orrery"_s}) {
     EXPECT_FALSE(hands.window().open(path));
     const QString words = hands.window().notices().words();

@@ -128,7 +128,7 @@ TEST_F(Confinement, SignalsAndSocketsReachNoOtherProcess) {
     EXPECT_TRUE(holds_in_child([&] {
       return filter->install() && ::kill(other, 0) != 0 && ::syscall(__NR_tkill, other, 0) != 0 &&
              ::syscall(__NR_tgkill, other, other, 0) != 0 && ::sigqueue(other, 0, {}) != 0 &&
-             ::syscall(__NR_pidfd_open, other, 0) < 0 &&
+             ::syscall(linux_abi::kPidfdOpen, other, 0) < 0 &&
              ::fcntl(STDERR_FILENO, F_SETOWN, other) != 0 && ::socket(AF_UNIX, SOCK_DGRAM, 0) < 0 &&
              ::syscall(__NR_tgkill, ::getpid(), ::getpid(), 0) == 0;
     }));

@@ -8,6 +8,8 @@
 namespace orrery::platform::linux_abi {
 
 // Calls that were added since Linux 5.1 have the same number on x86, Arm, PowerPC, RISC-V and s390.
+inline constexpr int kPidfdOpen = 434;
+inline constexpr int kClone3 = 435;
 inline constexpr int kCloseRange = 436;
 inline constexpr int kLandlockCreateRuleset = 444;
 inline constexpr int kLandlockAddRule = 445;

@@ -27,6 +27,7 @@
 
 #include "base/strings/split.h"
 #include "platform/file_descriptor.h"
+#include "platform/sandbox/linux_abi.h"
 
 namespace orrery::platform {
 
@@ -229,7 +230,7 @@ const char* operation_of(long number) {
     case __NR_socketpair:
     case __NR_connect: return "open a socket";
     case __NR_clone:
-    case __NR_clone3:
+    case linux_abi::kClone3:
 #ifdef __x86_64__
     case __NR_fork:
     case __NR_vfork:

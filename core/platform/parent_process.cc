@@ -9,8 +9,8 @@
 #include <unistd.h>
 
 #include "platform/files.h"
-#include "platform/system/system.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

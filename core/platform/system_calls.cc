@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

@@ -3,8 +3,8 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "platform/system/system.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

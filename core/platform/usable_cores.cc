@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/strings/split.h"
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 namespace {

@@ -3,8 +3,8 @@
 #include <filesystem>
 
 #include "base/text.h"
-#include "platform/system/system.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 #include "source_dir.h"
 
 namespace orrery::platform {

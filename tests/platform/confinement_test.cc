@@ -16,7 +16,7 @@
 #include <gtest/gtest.h>
 
 #include "platform/files.h"
-#include "platform/sandbox/linux_abi.h"
+#include "platform/linux_abi.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/temp_directory.h"

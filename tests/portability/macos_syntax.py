@@ -70,7 +70,7 @@ def units_of(build: Path, targets: str) -> list[tuple[str, list[str], str]]:
         flags = [word for word in shlex.split(entry["command"]) if word.startswith(("-I", "-D")) and word != "-DORRERY_LINUX"]
         source = Path(entry["file"])
         text = source.read_text() if source.parent.name == "Unity" else f'#include "{source}"\n'
-        units.append((target[1], flags, text.replace("/platform/system/linux", "/platform/system/posix")))
+        units.append((target[1], flags, text.replace("_linux.cc", "_posix.cc")))
     return units
 
 

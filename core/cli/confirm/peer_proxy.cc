@@ -11,7 +11,7 @@
 #include "cli/confirm/link_shaper.h"
 #include "net/transport/http_text.h"
 #include "net/transport/sockets.h"
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::cli {
 namespace {

@@ -11,7 +11,7 @@
 
 #include "platform/file_descriptor.h"
 #include "platform/interrupt.h"
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 // POSIX has no header that declares it.
 extern "C" char** environ;  // NOLINT(readability-redundant-declaration)

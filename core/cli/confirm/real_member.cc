@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "cli/confirm/processes.h"
 #include "net/peer/outgoing_connection.h"
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::cli {
 

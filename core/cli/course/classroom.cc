@@ -12,8 +12,8 @@
 #include "platform/files.h"
 #include "platform/sandbox/child_process.h"
 #include "platform/sandbox/interpreter_shims.h"
-#include "platform/system/system.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 
@@ -21,7 +21,7 @@ namespace orrery::cli {
 
 namespace {
 
-// Several Pythons may be installed, and only some of them have the server's library. If none has it, the server says so.
+// Only some of the installed Pythons may have the server's library. If none has it, the server says so.
 std::string python_for_server() {
   std::vector<std::string> candidates{platform::variable("ORRERY_PYTHON"),
                                       platform::build_folder() + "/env/bin/python3",

@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::net {
 

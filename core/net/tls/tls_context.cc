@@ -12,7 +12,7 @@
 
 #include "base/text.h"
 #include "platform/files.h"
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::net {
 

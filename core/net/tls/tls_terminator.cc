@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "net/transport/sockets.h"
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::net {
 

@@ -15,7 +15,7 @@
 #include "base/text.h"
 #include "net/api/go_formatting.h"
 #include "net/transport/sockets.h"
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::net {
 

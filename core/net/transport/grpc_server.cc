@@ -13,7 +13,7 @@
 #include "net/transport/grpc_connection.h"
 #include "net/transport/json_connection.h"
 #include "net/transport/websocket_connection.h"
-#include "platform/system/poller.h"
+#include "platform/poller.h"
 
 namespace orrery::net {
 

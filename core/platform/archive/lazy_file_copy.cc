@@ -9,8 +9,8 @@
 
 #include "disk/file_content.h"
 #include "platform/disk_quota.h"
-#include "platform/system/system.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

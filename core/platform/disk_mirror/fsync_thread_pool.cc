@@ -5,7 +5,7 @@
 #include <unistd.h>
 #include <utility>
 
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

@@ -5,8 +5,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "platform/system/system.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

@@ -7,10 +7,10 @@
 #include <sys/stat.h>
 #include <thread>
 
-#include "platform/sandbox/linux_abi.h"
+#include "platform/linux_abi.h"
 #include "platform/sandbox/seccomp_filter.h"
-#include "platform/system/system.h"
 #include "platform/system_calls.h"
+#include "platform/system_layer.h"
 
 #ifdef ORRERY_LINUX
 #include <sys/prctl.h>

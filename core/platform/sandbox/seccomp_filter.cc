@@ -27,7 +27,7 @@
 
 #include "base/strings/split.h"
 #include "platform/file_descriptor.h"
-#include "platform/sandbox/linux_abi.h"
+#include "platform/linux_abi.h"
 
 namespace orrery::platform {
 

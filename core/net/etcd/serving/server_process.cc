@@ -6,7 +6,7 @@
 #include <random>
 #include <thread>
 
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::etcd {
 

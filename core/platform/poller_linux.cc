@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "platform/file_descriptor.h"
-#include "platform/system/poller.h"
+#include "platform/poller.h"
 
 namespace orrery::platform {
 

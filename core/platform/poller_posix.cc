@@ -5,7 +5,7 @@
 #include <unistd.h>
 #include <vector>
 
-#include "platform/system/poller.h"
+#include "platform/poller.h"
 #include "platform/wake_pipe.h"
 
 namespace orrery::platform {

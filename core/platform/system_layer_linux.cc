@@ -1,4 +1,4 @@
-// Implements system.h with Linux's own calls and /proc.
+// Implements system_layer.h with Linux's own calls and /proc.
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
@@ -13,8 +13,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
-#include "platform/sandbox/linux_abi.h"
-#include "platform/system/system.h"
+#include "platform/linux_abi.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

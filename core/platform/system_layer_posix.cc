@@ -1,4 +1,4 @@
-// Implements system.h with POSIX alone, and with macOS's replacements for the parts of POSIX that it lacks.
+// Implements system_layer.h with POSIX alone, and with macOS's replacements for the parts of POSIX that it lacks.
 //   note: flags are set after a descriptor is created, so another thread's fork() can inherit it. Child::start()
 //         closes such descriptors.
 #include <algorithm>
@@ -17,7 +17,7 @@
 #include <mach/mach_time.h>
 #endif
 
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 namespace orrery::platform {
 

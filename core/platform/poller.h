@@ -1,5 +1,5 @@
 // Poller waits for input on many sockets. One thread waits, and any thread may call the other functions.
-//   in: linux_poller.cc (epoll), or posix_poller.cc (poll, whose time grows with the number of sockets)
+//   in: poller_linux.cc (epoll), or poller_posix.cc (poll, whose time grows with the number of sockets)
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // The operating system calls that POSIX lacks or that Linux does better. The rest of Orrery uses only POSIX.
-//   in: linux.cc, or posix.cc on other systems and with -DORRERY_POSIX=ON
+//   in: system_layer_linux.cc, or system_layer_posix.cc on other systems and with -DORRERY_POSIX=ON
 #pragma once
 
 #include <array>

@@ -1,5 +1,5 @@
 // Tests the system layer. The Linux and the POSIX implementation must both pass (tests/run --full builds the second).
-#include "platform/system/system.h"
+#include "platform/system_layer.h"
 
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -9,10 +9,10 @@
 #include <gtest/gtest.h>
 
 #include "platform/files.h"
+#include "platform/poller.h"
 #include "platform/sandbox/coprocess.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/sandbox/seccomp_filter.h"
-#include "platform/system/poller.h"
 #include "platform/system_calls.h"
 #include "platform/temp_directory.h"
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <string_view>
 
 #include "base/strings/split.h"
@@ -34,13 +33,14 @@ std::string shared_library_in(const std::vector<std::string>& folders, std::stri
 void add_installation(const std::string& compiler, std::vector<std::string>& to) {
   constexpr std::array<std::string_view, 5> kParts{"bin", "include", "lib", "lib64", "libexec"};
   to.push_back(compiler);
-  const std::filesystem::path folder = std::filesystem::path(compiler).parent_path();
-  const std::filesystem::path prefix = folder.parent_path();
-  if (folder.filename() != "bin" || !platform::folder_exists(prefix / "lib")) return;
+  const std::string folder = platform::folder_of(compiler);
+  if (!folder.ends_with("/bin/")) return;
+  const std::string prefix = platform::folder_of(folder.substr(0, folder.size() - 1));
+  if (!platform::folder_exists(prefix + "lib")) return;
   for (const std::string& name : platform::names_in(prefix)) {
     // A folder such as x86_64-conda-linux-gnu has the assembler, the linker and the sysroot.
     if (std::ranges::find(kParts, name) != kParts.end() || name.ends_with("-linux-gnu")) {
-      to.push_back(prefix / name);
+      to.push_back(prefix + name);
     }
   }
 }
@@ -100,7 +100,9 @@ Result<Toolchain> find_toolchain(const std::string& build) {
     const std::size_t space = line.find(' ');
     if (space == std::string_view::npos) continue;
     const std::string_view key = line.substr(0, space);
-    const std::string path = std::filesystem::path(build) / line.substr(space + 1);
+    const std::string_view value = line.substr(space + 1);
+    const std::string path =
+        value.starts_with('/') ? std::string(value) : text("{}/{}", build, value);
     const std::string real = platform::real_path(path);
     if (real.empty()) continue;
     // A compiler may depend on the name by which it is called.

@@ -1,7 +1,6 @@
 """Writes the licenses of the conda packages whose files are in the bundle."""
 
 import json
-import re
 import shutil
 import sys
 from dataclasses import dataclass
@@ -47,9 +46,10 @@ def add_licenses(prefix: Path, environment: Path, copied: list[Path]) -> None:
     if unowned := set(copied).difference(*(package.files for package in used)):
         sys.exit(f"make_bundle: no package owns {', '.join(map(str, unowned))}")
     for package in used:
-        # A library that was split from its project, such as libfreetype6, may have left the license there.
-        project = packages.get(re.sub(r"^lib|\d+$", "", package.name), package)
-        texts = package.license_texts() or project.license_texts()
+        texts = package.license_texts()
+        if not texts and package.name == "libfreetype6":
+            # conda-forge's package lacks the text.
+            texts = {Path("copyright"): Path("/usr/share/doc/libfreetype6/copyright")}
         if not texts:
             sys.exit(f"make_bundle: {package.unpacked} has no license text; if the package cache was cleaned, delete {environment}")
         for name, file in texts.items():

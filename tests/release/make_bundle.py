@@ -71,7 +71,11 @@ def pack_tarball(prefix: Path, folder: Path) -> Path:
     """The name has no version, so that a script can download the latest release's. Minimal systems lack xz."""
 
     def without_owner(entry: tarfile.TarInfo) -> tarfile.TarInfo:
-        return entry.replace(uid=0, gid=0, uname="", gname="", mtime=int(entry.mtime), mode=entry.mode & 0o755)
+        entry.uid = entry.gid = 0
+        entry.uname = entry.gname = ""
+        entry.mtime = int(entry.mtime)
+        entry.mode &= 0o755
+        return entry
 
     path = folder / f"orrery-linux-{platform.machine()}.tar.gz"
     with tarfile.open(path, "w:gz", compresslevel=7) as archive:

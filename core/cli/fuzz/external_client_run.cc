@@ -22,6 +22,9 @@
 #include "script/language/parser.h"
 #include "sim/world_lookups.h"
 
+// POSIX has no header that declares it.
+extern "C" char** environ;  // NOLINT(readability-redundant-declaration)
+
 namespace orrery::cli {
 namespace {
 

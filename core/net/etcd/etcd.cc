@@ -26,6 +26,9 @@
 #include "platform/parent_process.h"
 #include "platform/print.h"
 
+// POSIX has no header that declares it.
+extern "C" char** environ;  // NOLINT(readability-redundant-declaration)
+
 namespace orrery::etcd {
 
 namespace {

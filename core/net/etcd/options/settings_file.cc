@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <charconv>
+#include <cstdlib>
 #include <optional>
 #include <yaml.h>
 
@@ -75,10 +77,15 @@ std::optional<std::string> number_of(std::string word) {
   if (const auto whole = whole_number(digits.substr(skipped), base)) {
     return text("{}{}", is_negative ? "-" : "", *whole);
   }
-  const char* end = digits.data() + digits.size();
-  double broken = 0;
-  const auto other = std::from_chars(digits.data(), end, broken);
-  if (other.ec != std::errc() || other.ptr != end) return std::nullopt;
+  // libc++ has no from_chars() for double. strtod() would also take hexadecimal, a second sign and leading spaces.
+  if (digits.empty() || digits.starts_with('+') ||
+      digits.find_first_of("xX \t\r\n") != std::string::npos) {
+    return std::nullopt;
+  }
+  char* end = nullptr;
+  errno = 0;
+  (void)std::strtod(digits.c_str(), &end);
+  if (errno != 0 || end != digits.c_str() + digits.size()) return std::nullopt;
   return (is_negative ? "-" : "") + digits;
 }
 

@@ -51,7 +51,7 @@ def add_licenses(prefix: Path, environment: Path, copied: list[Path]) -> None:
             # conda-forge's package lacks the text.
             texts = {Path("copyright"): Path("/usr/share/doc/libfreetype6/copyright")}
         if not texts:
-            sys.exit(f"make_bundle: {package.unpacked} has no license text; if the package cache was cleaned, delete {environment}")
+            sys.exit(f"make_bundle: {package.unpacked} has no license; if the cache was cleaned, delete {environment}")
         for name, file in texts.items():
             (folder / package.name / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copyfile(file, folder / package.name / name)

@@ -41,6 +41,7 @@ int lab(const LabOptions& options);
 struct CheckLabOptions {
   std::vector<std::string> labs;  // numbers, names or folders
   bool all = false;
+  std::size_t variants = 2;
 };
 
 // Plays the labs, grades their reference solutions and wrong answers, and reports the time taken.

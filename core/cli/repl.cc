@@ -297,6 +297,11 @@ bool Repl::take_command(const script::ShellCommand& command) {
     status_ = stopped(own->error());
     return true;
   }
+  if (const auto allowed = gate_ ? gate_(**own) : Result<void>(); !allowed) {
+    status_ = stopped(
+        script::fail_at((*own)->place, allowed.error().detail, allowed.error().code).value());
+    return true;
+  }
   const script::Outcome outcome = redirected(execute(**own), command);
   has_succeeded_ = !outcome.error && outcome.exit_status == 0;
   const bool stays = show(**own, outcome);

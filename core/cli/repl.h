@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "course/file_session.h"
 #include "course/script_output_format.h"
@@ -29,6 +30,11 @@ class Repl {
   // other runs after each typed line that parses.
   void set_guide(std::function<int(script::Guidance)> guide,
                  std::function<void(const script::Command&)> after);
+
+  // Sets a check of each typed command. One that it refuses is neither executed nor passed to `after`.
+  void set_gate(std::function<Result<void>(const script::Command&)> gate) {
+    gate_ = std::move(gate);
+  }
 
   Result<void> open(std::unique_ptr<net::SteppedServer> api_server);
   // Executes a line that is a complete command. Returns false on an error.
@@ -72,6 +78,7 @@ class Repl {
   course::OutputFormat style_;
   std::function<int(script::Guidance)> guide_;
   std::function<void(const script::Command&)> after_;
+  std::function<Result<void>(const script::Command&)> gate_;
   std::uint32_t number_ = 0;
   int status_ = 0;
   bool is_left_ = false;

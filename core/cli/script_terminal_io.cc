@@ -1,7 +1,9 @@
 #include "cli/script_terminal_io.h"
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
+#include "course/scoring/answer_form.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"
 #include "script/language/parser.h"
@@ -10,14 +12,11 @@ namespace orrery::cli {
 
 namespace {
 
+constexpr std::string_view kAnswerCommand = "answer ";
+
 bool is_command(const std::string& line, std::string_view name) {
   const auto command = script::parse_command_text("console", line);
   return command && script::arguments_of(command->body, name) != nullptr;
-}
-
-// A question without choices accepts any text except a request for help.
-bool is_answer(const script::Ask& ask, const std::string& line) {
-  return ask.sought.empty() ? script::choice_of(ask, line) != 0 : !is_command(line, "help");
 }
 
 // Returns no answer at the end of input or on an empty line.
@@ -29,14 +28,21 @@ TerminalAnswer hear(platform::LineEditor& reader, const script::Ask& ask) {
   while (const auto line = reader.read_line(prompt)) {
     const std::size_t begin = line->find_first_not_of(' ');
     if (begin == std::string::npos) return {};
-    const std::string words = line->substr(begin, line->find_last_not_of(' ') + 1 - begin);
+    std::string words = line->substr(begin, line->find_last_not_of(' ') + 1 - begin);
     if (is_command(words, "quit")) return {.answer = {}, .quits = true};
-    if (is_answer(ask, words)) return {.answer = words};
+    if (words.starts_with(kAnswerCommand))
+      words = std::string(trimmed(std::string_view(words).substr(kAnswerCommand.size())));
+    const bool asks_for_help = is_command(words, "help") || is_command(words, "hint");
+    const auto form = course::check_answer_form(ask, asks_for_help ? "" : words);
+    if (form) return {.answer = words};
+    std::string why = ask.sought.empty()
+                          ? text("expected a number from 1 to {}", ask.choices.size())
+                          : form.error().detail;
+    why.front() = 'E';
     out(
-        text("  Expected {}. Press Enter to skip the question, or type `quit`; other commands work "
+        text("  {}. Press Enter to skip the question, or type `quit`; other commands work "
              "after the question.\n",
-             ask.sought.empty() ? text("a number from 1 to {}", ask.choices.size())
-                                : "the value that the question asks for"));
+             why));
   }
   return {};
 }

@@ -1,6 +1,7 @@
 orrery_library(course
   SOURCES
     crash_sweep.cc faq.cc file_session.cc grade.cc lab_catalog.cc lab_progress.cc lab_record.cc lab_record_format.cc
+    faulty_line.cc lab_editions.cc lab_parts.cc authoring/text_checks.cc scoring/answer_form.cc
     lab_review.cc program_gate.cc record_integrity.cc script_files.cc
     script_output_format.cc script_player.cc shared_page.cc student_invariants.cc student_variant.cc task_limits.cc
     authoring/check_lab.cc authoring/mistake_checks.cc authoring/new_lab.cc authoring/starter_package.cc

@@ -185,7 +185,10 @@ Result<void> FileSession::compare(std::string_view file, const script::ScriptBlo
 
 template <class Writer>
 Result<void> FileSession::write(const std::string& name, script::Outcome& outcome, Writer writer) {
-  const auto path = files_.to_write(name, capabilities_);
+  // The files that a lab's own script writes are part of its setup, and must not replace the student's.
+  const bool is_lab_setup = interpreter_.campaigns_alone() && !interpreter_.in_lab() &&
+                            !name.starts_with('/') && outcome.quiet;
+  const auto path = files_.to_write(name, is_lab_setup ? Capabilities() : capabilities_);
   if (!path) return fail(path.error());
   if (const Result<void> done = writer(*path); !done) return done;
   files_.note_written(name, *path);

@@ -7,7 +7,6 @@
 
 #include "base/text.h"
 #include "course/record_integrity.h"
-#include "course/scoring/goal_text.h"
 #include "course/scoring/question_scores.h"
 #include "course/scoring/unmet_goals.h"
 #include "script/language/expression/evaluate.h"
@@ -16,19 +15,17 @@ namespace orrery::course {
 
 namespace {
 
-using script::Expression;
-
 // Limits the interpreter's progress callbacks while it replays a part. One occurs every 16 steps and in each `repeat`
 // iteration.
 constexpr std::uint64_t kMostLooks = 40'000;
 
 // The last position of the student's run, from this one on, at which all of them held; 0 = never.
 std::size_t last_time(script::Interpreter& run, std::size_t from,
-                      const std::vector<Expression>& conditions) {
+                      const std::vector<TaskCondition>& conditions) {
   std::size_t out = 0;
   sim::World world = run.world_at(from);
-  const auto holds = [&](const Expression& one) {
-    return script::holds(one, script::WorldTerms(world)).value_or(false);
+  const auto holds = [&](const TaskCondition& one) {
+    return script::holds(one.expression, script::WorldTerms(world)).value_or(false);
   };
   for (std::size_t at = from;; ++at) {
     if (std::ranges::all_of(conditions, holds)) out = at;
@@ -39,14 +36,14 @@ std::size_t last_time(script::Interpreter& run, std::size_t from,
 
 // What the task asks for, each condition by itself.
 struct Wanted {
-  std::vector<Expression> all;
-  std::vector<Expression> open;  // those that did not hold yet when the task began
+  std::vector<TaskCondition> all;
+  std::vector<TaskCondition> open;  // those that did not hold yet when the task began
 };
 
 Wanted wanted_of(LabProgress& course) {
   Wanted out{.all = course.conditions(), .open = {}};
-  for (const Expression& one : out.all) {
-    if (!course.holds(one)) out.open.push_back(one);
+  for (const TaskCondition& one : out.all) {
+    if (!course.holds(one.expression)) out.open.push_back(one);
   }
   if (out.open.empty()) out.open = out.all;
   return out;
@@ -81,9 +78,9 @@ void grade_goals(LabProgress& course, std::size_t from, const Wanted& wanted, bo
   const std::size_t before = out.points;
   const bool same_run = run.timeline().position() >= from;
   std::optional<std::size_t> done;
-  for (const Expression& one : wanted.all) {
+  for (const TaskCondition& one : wanted.all) {
     const bool counts = std::ranges::find(wanted.open, one) != wanted.open.end();
-    if (course.holds(one)) {
+    if (course.holds(one.expression)) {
       out.points += counts ? 1 : 0;
       continue;
     }
@@ -91,8 +88,8 @@ void grade_goals(LabProgress& course, std::size_t from, const Wanted& wanted, bo
     if (!done) done = last_time(run, same_run ? from : 0, wanted.all);
     const std::string late =
         *done == 0 ? "" : text(" The goal held at step {}, but not afterward.", *done);
-    out.lost.push_back({text("Expected that {}, but that is not the case. {}{}", wish_of(one),
-                             facts_behind(one, run.world()), late),
+    out.lost.push_back({text("Expected that {}, but that is not the case. {}{}", one.wish(),
+                             facts_behind(one.expression, run.world()), late),
                         *done == 0 ? run.timeline().position() : *done});
   }
 }
@@ -162,11 +159,22 @@ struct AttemptGrade {
   bool is_perfect() const { return most() > 0 && points() == most(); }
 
   void lose_all(std::string why) {
-    for (AskedGrade& one : asked) one = {.points = 0, .most = one.most};
+    for (AskedGrade& one : asked) {
+      one.points = 0;
+      one.lost.clear();
+    }
     task.points = 0;
     task.lost.assign(1, {std::move(why), 0});
   }
 };
+
+// Converts a score to the points that the lab's author has set, if any. Only a perfect score earns all of them.
+template <class Score>
+void weigh(Score& score, std::size_t points) {
+  if (points == 0 || score.most == 0) return;
+  score.points = score.points * points / score.most;
+  score.most = points;
+}
 
 // `as_written`: its answers are numbers, of choices in the script's order.
 Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
@@ -180,6 +188,9 @@ Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
   });
   if (!begun) return fail(begun.error());
   out.asked = grade_answers(questions, commands, as_written);
+  for (std::size_t i = 0; i < out.asked.size(); ++i) {
+    weigh(out.asked[i], question_worth(course.parts()[part], i, 0));
+  }
   PartGrade& task = out.task;
   script::Interpreter& run = course.session().interpreter();
   const std::size_t from = run.timeline().position();
@@ -196,6 +207,7 @@ Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
     task.most = wanted.open.size() + course.parts()[part].limits.size();
     task.lost.push_back(
         {"Stopped: replaying this part's commands exceeded the grader's time limit.", 0});
+    weigh(task, course.parts()[part].points);
     return out;
   }
   task.end = end_of(run.timeline());
@@ -203,6 +215,7 @@ Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
   grade_limits(course, done, task);
   const auto tried = grade_trials(course, task);
   if (!tried) return fail(tried.error());
+  weigh(task, course.parts()[part].points);
   if (commands.empty()) out.lose_all("This part was not attempted.");
   if (!alone) out.lose_all("This part was solved with `show me`.");
   return out;
@@ -268,14 +281,17 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
   return *best;
 }
 
-// Adds whatever an earlier attempt scored better than the later ones.
-void add_earlier(AttemptGrade earlier, AttemptGrade& best) {
+// Adds whatever an earlier attempt scored better than the later ones, and its answers if only first answers count.
+void add_earlier(AttemptGrade earlier, bool keeps_first_answers, AttemptGrade& best) {
   for (std::size_t i = 0; i < std::min(earlier.asked.size(), best.asked.size()); ++i) {
     AskedGrade& now = best.asked[i];
     AskedGrade& then = earlier.asked[i];
     // Between equal scores, prefer the one with an explanation.
     const bool says_more = then.points == now.points && now.lost.empty() && !then.lost.empty();
-    if (then.points > now.points || says_more) now = std::move(then);
+    const bool is_better = then.points > now.points || says_more;
+    Prediction first = then.prediction.said.empty() ? now.prediction : then.prediction;
+    if (keeps_first_answers ? then.is_answered : is_better) now = std::move(then);
+    now.prediction = std::move(first);
   }
   if (earlier.task.points > best.task.points) best.task = std::move(earlier.task);
 }
@@ -287,6 +303,7 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
   for (AskedGrade& one : grade.asked) {
     out.points += one.points;
     out.most += one.most;
+    if (!one.prediction.question.empty()) out.predictions.push_back(std::move(one.prediction));
     std::ranges::move(one.lost, std::back_inserter(lost));
   }
   std::ranges::move(out.lost, std::back_inserter(lost));
@@ -297,14 +314,15 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
 Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record) {
   const std::vector<Attempt>& attempts = record.attempts;
   const std::string name = courses.usual().parts()[part].name;
+  const bool keeps_first_answers = courses.usual().keeps_first_answers();
   std::optional<AttemptGrade> best;
   for (std::size_t number = attempts.size(); number > 0; --number) {
     auto one = grade_attempt(courses, part, attempts[number - 1]);
     if (!one) return fail(one.error());
     if (number < attempts.size()) one->task.attempt = number;
-    if (best) add_earlier(std::move(*one), *best);
+    if (best) add_earlier(std::move(*one), keeps_first_answers, *best);
     if (!best) best = std::move(*one);
-    if (best->is_perfect()) break;
+    if (best->is_perfect() && best->asked.empty()) break;
   }
   if (best && lacks_show_me(record)) {
     refuse_edited("The record was edited: a `show me` was removed from it.", *best);
@@ -312,6 +330,19 @@ Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecor
   if (best) return as_part(std::move(*best), name);
   auto nothing = grade_lines(courses.usual(), part, {}, false);
   return nothing ? Result<PartGrade>(as_part(std::move(*nothing), name)) : fail(nothing.error());
+}
+
+// requires: `record` has only attempts of the course's edition
+Result<Grade> grade_edition(LabProgress course, const LabRecord& record) {
+  Grade out{.parts = {}, .edition = course.edition()};
+  const std::size_t parts = course.parts().size();
+  Courses courses(std::move(course));
+  for (std::size_t part = 0; part < parts; ++part) {
+    auto one = grade_part(courses, part, record.part(part));
+    if (!one) return fail(one.error());
+    out.parts.push_back(std::move(*one));
+  }
+  return out;
 }
 
 }  // namespace
@@ -339,7 +370,13 @@ bool play_again(LabProgress& course, const std::vector<script::Command>& command
       course.again();
     } else if (show != nullptr && show->has("me")) {
       alone = false;
-    } else {
+    } else if (is_command(command.body, {"snapshot"}) && course.allows(command)) {
+      // Without capabilities, the file goes to a temporary directory, from which it can be restored.
+      const Capabilities granted = course.session().capabilities();
+      course.session().grant({});
+      course.session().execute(command, script::to_text(command.body));
+      course.session().grant(granted);
+    } else if (course.allows(command)) {
       // A record is data: it starts no program, and its demands for files, the API server or input are ignored.
       const sim::ExternalNodeInterface launcher = run.programs();
       run.set_programs({});
@@ -354,20 +391,34 @@ bool play_again(LabProgress& course, const std::vector<script::Command>& command
 
 std::size_t task_worth(LabProgress& course) {
   const Part& part = course.parts()[course.part()];
+  if (part.points > 0) return part.points;
   const auto bad = std::ranges::count_if(part.trials, &KeyTrial::is_bad);
   return wanted_of(course).open.size() + part.limits.size() + static_cast<std::size_t>(bad);
 }
 
+std::size_t question_worth(const Part& part, std::size_t question, std::size_t usual) {
+  const bool is_set = question < part.question_points.size() && part.question_points[question] > 0;
+  return is_set ? part.question_points[question] : usual;
+}
+
 Result<Grade> grade(LabProgress course, const LabRecord& record) {
-  Grade out;
-  const std::size_t parts = course.parts().size();
-  Courses courses(std::move(course));
-  for (std::size_t part = 0; part < parts; ++part) {
-    auto one = grade_part(courses, part, record.part(part));
-    if (!one) return fail(one.error());
-    out.parts.push_back(std::move(*one));
+  const std::vector<std::uint32_t> editions = record.editions();
+  if (editions.empty()) return grade_edition(std::move(course), record);
+  std::optional<Grade> best;
+  std::optional<Error> missing;
+  for (const std::uint32_t edition : editions) {
+    auto lab = course.in_edition(edition);
+    if (!lab) {
+      missing = lab.error();
+      continue;
+    }
+    auto one = grade_edition(std::move(*lab), record.of_edition(edition));
+    if (!one) return one;
+    if (!best || one->points() * best->most() > best->points() * one->most())
+      best = std::move(*one);
   }
-  return out;
+  if (!best) return fail(*missing);
+  return *std::move(best);
 }
 
 }  // namespace orrery::course

@@ -6,18 +6,21 @@
 // values and the step that shows it. A line that never finishes is stopped after a step limit and is not marked
 // wrong.
 //
-// Across attempts, the best answer to each question and the best result of the task count, so retrying costs nothing.
+// Across attempts, the best result of the task counts, so retrying costs nothing. Of the answers to a question, the
+// first counts, or the best in a lab without hints (LabProgress::keeps_first_answers). `points` rescales a score.
 // An attempt that was edited by hand earns nothing.
 //   invariant: the same lab and record give the same grade, and grading has no effect on the host.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/scoring/point_deduction.h"
+#include "course/scoring/prediction.h"
 
 namespace orrery::course {
 
@@ -29,20 +32,27 @@ struct PartGrade {
   std::size_t attempt = 0;  // index in the record, from 1; 0 = the latest, or none
   std::string end = {};     // the final state, as given by end_of()
   bool is_changed = false;  // edited by hand, so it earns nothing
+  std::vector<Prediction> predictions =
+      {};  // for each revealed question, from the first attempt that answered it
 };
 
 struct Grade {
   std::vector<PartGrade> parts;
+  std::uint32_t edition = 1;  // of the lab, whose parts these are
 
   std::size_t points() const;
   std::size_t most() const;
 };
 
-// Replays each attempt in the variant that the record names, or else in the course's. Errors: the lab's script fails.
+// Replays each attempt in the variant that the record names, or else in the course's, and in its own edition of the lab.
+// Of several editions, the one with the best share of its points counts. Errors: the lab's script fails.
 Result<Grade> grade(LabProgress course, const LabRecord& record);
 
 // The points available for the current part's task at the moment that the student takes control.
 std::size_t task_worth(LabProgress& course);
+
+// The points for the part's question with this index, or `usual` if the lab sets none.
+std::size_t question_worth(const Part& part, std::size_t question, std::size_t usual);
 
 // Replays a part's commands from its start until `look_up` cancels (Interpreter::set_look_up). Returns false if they
 // include `show me`.

@@ -1,42 +1,39 @@
 // LabProgress takes a student through a lab, part by part. The lab's script runs in a private session to build each
 // part's starting world, and the student works on a copy. Restarting a part or showing its solution is therefore cheap,
 // and nothing that the student does affects the next part.
-//
-// A part starts at "# Part 2" in the script and takes its title and text from lab.md ("## Part 2: ...", in any
-// language). The lines up to `task` are the setup, and limits and questions directly below it belong to the task. The
-// lines from there to the last `goal` are the reference solution, and only `orrery play` shows the rest. In a part
-// without a task, the student takes control after the last `reveal`, or else at the first line or after `cluster`.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "course/lab_initial_view.h"
+#include "course/lab_parts.h"
 #include "course/script_player.h"
-#include "course/student_invariants.h"
-#include "course/task_limits.h"
 #include "script/language/expression/expression.h"
 
 namespace orrery::course {
 
-struct Part {
-  std::string name;                    // "where one put goes"; empty = it has none
-  std::vector<std::string> told = {};  // its paragraphs in lab.md, without markup
-  std::size_t first = 0;               // the index of its first command in the script
-  std::size_t turn = 0;                // the student takes control before this command
-  std::size_t end = 0;                 // the reference solution ends before this command
-  std::size_t behind = 0;              // the first command of the next part
-  std::vector<script::Expression> goals;
-  std::vector<Limit> limits;
-  // test runs for the invariants that the task asks for, instead of goals
-  std::vector<KeyTrial> trials;
-  bool asks = false;     // has a question that the student answers while in control
-  bool has_way = false;  // has a reference solution; starter packages do not
-  std::optional<LabInitialView> focus = {};  // none = leave the front end's view as it is
+// A goal with a text, or one operand of `and` in a goal without.
+struct TaskCondition {
+  script::Expression expression;
+  std::string name = {};
+
+  // The condition as part of a sentence.
+  std::string wish() const;
+
+  friend bool operator==(const TaskCondition&, const TaskCondition&) = default;
+};
+
+// One condition of a task, as the student sees it.
+struct GoalCondition {
+  std::string name;
+  bool holds = false;
+
+  friend bool operator==(const GoalCondition&, const GoalCondition&) = default;
 };
 
 // Callback that displays a scene. Passed down, never a member.
@@ -62,6 +59,14 @@ class LabProgress {
   // What differs from the lab as it is written.
   const Variation& variation() const { return variation_; }
 
+  // See lab_editions.h.
+  std::uint32_t edition() const { return edition_; }
+  // This lab in the given edition, for the same student. Errors: those of edition_script() and open().
+  Result<LabProgress> in_edition(std::uint32_t edition) const;
+  bool has_hints() const;
+  // Whether only the first answer to a question counts. Labs in the format without hints count the best one.
+  bool keeps_first_answers() const { return has_hints() || edition_ > 1; }
+
   // The current part, counted from 0.
   std::size_t part() const { return part_; }
   bool is_last() const { return part_ + 1 == parts_.size(); }
@@ -76,6 +81,8 @@ class LabProgress {
   Result<void> approach(std::size_t part);
   Result<std::optional<LabScene>> next_scene();
   bool has_next_scene() const;
+  // Whether the scenes that are left only state the task, so that a front end need not pause before them.
+  bool is_task_next() const;
   // Makes next_scene() play the part's reference solution, from its start to the command `until`.
   void begin_way(std::size_t until);
 
@@ -95,7 +102,15 @@ class LabProgress {
   std::vector<std::string> over_limits() const;
 
   // The task's goals, split into individual conditions.
-  std::vector<script::Expression> conditions();
+  std::vector<TaskCondition> conditions();
+  // The conditions and limits, and whether each holds at the student's cursor.
+  std::vector<GoalCondition> checklist();
+  // The task's hints, with the values of its start.
+  std::vector<std::string> hints();
+  // Fills in the values of the task's start.
+  std::string as_at_start(const std::string& words);
+  // Errors: WrongUse, if the task forbids the command.
+  Result<void> allows(const script::Command& command) const;
   // Evaluates at the student's cursor, using the whole run, since the world alone does not record violated
   // invariants.
   bool holds(const script::Expression& condition);
@@ -137,6 +152,7 @@ class LabProgress {
   std::string title_;
   std::vector<Part> parts_;
   std::size_t part_ = 0;
+  std::uint32_t edition_ = 1;
   std::string tried_;  // the invariants that were last tried, as text
   Result<std::vector<TrialResult>> verdicts_;
 };

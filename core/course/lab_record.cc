@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <ranges>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "base/assert.h"
@@ -24,12 +26,18 @@ namespace {
 
 constexpr std::size_t kMostAttempts = 16;
 
-// Drops the earlier attempt with the least work, sparing those that completed the task while others remain.
+// Drops the earlier attempt with the least work, sparing those that completed the task while others remain. An
+// older edition's attempts go last, because the student cannot make them again.
 void forget_one(std::vector<Attempt>& attempts) {
-  const auto worth = [](const Attempt& one) {
-    return std::pair(one.is_reached, one.commands.size());
+  const auto worth = [&](const Attempt& one) {
+    return std::tuple(one.edition != attempts.back().edition, one.is_reached, one.commands.size());
   };
   attempts.erase(std::ranges::min_element(attempts.begin(), attempts.end() - 1, {}, worth));
+}
+
+bool asks_for_solution(const script::Command& command) {
+  const script::Arguments* show = script::arguments_of(command.body, "show");
+  return show != nullptr && show->has("me");
 }
 
 // An unreadable record is never overwritten. Moves it away and returns its new path.
@@ -61,7 +69,8 @@ void merge_part(const PartRecord& before, const PartRecord& now, PartRecord& in_
     const std::string lines = lines_digest(old.commands);
     const auto newest_first = all | std::views::reverse;
     const auto stale = std::ranges::find_if(newest_first, [&](const Attempt& one) {
-      return one.worlds == old.worlds && lines_digest(one.commands) == lines;
+      return one.worlds == old.worlds && one.edition == old.edition &&
+             lines_digest(one.commands) == lines;
     });
     if (stale != newest_first.end()) all.erase(std::next(stale).base());
   }
@@ -146,8 +155,9 @@ Result<LabRecord> LabRecord::open_usual(const std::string& lab, std::string& tol
   return out;
 }
 
-void LabRecord::begin(std::size_t part, std::string worlds) {
+void LabRecord::begin(std::size_t part, std::string worlds, std::uint32_t edition) {
   part_ = part;
+  edition_ = edition;
   worlds_ = std::move(worlds);
   is_fresh_ = true;
 }
@@ -157,12 +167,12 @@ void LabRecord::add(const std::string& line) {
   check(command.has_value(), "a command's line can be read again");
   PartRecord& record = parts_[part_];
   if (std::exchange(is_fresh_, false)) {
-    record.attempts.push_back({.worlds = worlds_, .release = std::string(release())});
+    record.attempts.push_back(
+        {.worlds = worlds_, .release = std::string(release()), .edition = edition_});
     if (record.attempts.size() > kMostAttempts) forget_one(record.attempts);
     ++record.tried;
   }
-  const script::Arguments* show = script::arguments_of(command->body, "show");
-  if (show != nullptr && show->has("me")) ++record.hints;
+  if (asks_for_solution(*command)) ++record.hints;
   Attempt& now = record.attempts.back();
   now.checksum = checksum_with(part_, now, *command);
   now.commands.push_back(std::move(*command));
@@ -254,6 +264,28 @@ void LabRecord::join(const LabRecord& other) {
       own.attempts.insert(own.attempts.begin(), one);
     }
   }
+}
+
+std::vector<std::uint32_t> LabRecord::editions() const {
+  std::set<std::uint32_t> all;
+  for (const auto& [_, part] : parts_) {
+    for (const Attempt& one : part.attempts) all.insert(one.edition);
+  }
+  return {all.rbegin(), all.rend()};
+}
+
+LabRecord LabRecord::of_edition(std::uint32_t edition) const {
+  LabRecord out = *this;
+  const auto is_other = [&](const Attempt& one) { return one.edition != edition; };
+  for (auto& [_, part] : out.parts_) {
+    for (const Attempt& one : part.attempts | std::views::filter(is_other)) {
+      const auto shown = std::ranges::count_if(one.commands, asks_for_solution);
+      part.hints -= std::min(part.hints, static_cast<std::uint32_t>(shown));
+      part.tried -= std::min(part.tried, 1U);
+    }
+    std::erase_if(part.attempts, is_other);
+  }
+  return out;
 }
 
 PartRecord LabRecord::part(std::size_t part) const {

@@ -31,6 +31,7 @@ struct Attempt {
   // The final state as given by end_of(), followed by a digest of the lines. Empty if it was not recorded.
   std::string end = {};
   std::string checksum = {};  // see record_integrity.h; empty in records of release 0.1
+  std::uint32_t edition = 1;  // of the lab; see lab_editions.h
 
   bool led_to(std::string_view there) const { return end.starts_with(there); }
   // Whether the lines match the digest in `end`.
@@ -69,7 +70,7 @@ class LabRecord {
   static Result<LabRecord> open_usual(const std::string& lab, std::string& told);
 
   // Attributes the following lines to this part, counted from 0, in the variant of the student `worlds`.
-  void begin(std::size_t part, std::string worlds = {});
+  void begin(std::size_t part, std::string worlds = {}, std::uint32_t edition = 1);
   void add(const std::string& line);
   void reach();
   // Records the state that the lines have reached. Empty means that a replay would end elsewhere.
@@ -88,6 +89,11 @@ class LabRecord {
   std::string worlds() const;
   // Merges another record of the same student, as attempts before the latest.
   void join(const LabRecord& other);
+
+  // The editions of the lab in which attempts were made, newest first.
+  std::vector<std::uint32_t> editions() const;
+  // A copy for reading that has only the attempts of one edition. Part numbers mean nothing across editions.
+  LabRecord of_edition(std::uint32_t edition) const;
 
   PartRecord part(std::size_t part) const;
   bool is_empty() const { return parts_.empty(); }
@@ -115,6 +121,7 @@ class LabRecord {
   std::map<std::string, PartRecords> others_;
   std::size_t part_ = 0;
   std::string worlds_;
+  std::uint32_t edition_ = 1;
   bool is_fresh_ = true;  // no line was added to the part yet
   bool is_changed_ = false;
 };

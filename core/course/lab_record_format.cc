@@ -1,5 +1,6 @@
 #include "course/lab_record_format.h"
 
+#include <algorithm>
 #include <charconv>
 #include <optional>
 #include <utility>
@@ -21,12 +22,15 @@ constexpr std::string_view kLab = "# Lab:";
 constexpr std::string_view kStudent = "# Student:";
 constexpr std::string_view kWorlds = "# Worlds:";
 constexpr std::string_view kRelease = "# Release:";
+constexpr std::string_view kEdition = "# Edition:";
 constexpr std::string_view kEndMarker = "# End:";
 constexpr std::string_view kChecksum = "# Checksum:";
 constexpr std::string_view kBefore = " before ";
 
-// The first format has no version number.
-constexpr std::uint64_t kFormat = 2;
+// The first format has no version number. The third adds editions, and is written only for a record that needs it,
+// because a release that ignored them would grade the attempts by the wrong lab.
+constexpr std::uint64_t kFormat = 3;
+constexpr std::uint64_t kFormatWithoutEditions = 2;
 constexpr const char* kFormatName = "format";
 
 // A multi-line command ends at a blank line.
@@ -68,8 +72,8 @@ std::optional<RecordFact> record_fact(std::string_view name) {
   if (part == std::string_view::npos) return std::nullopt;
   out.what = name.substr(what + 1);
   const auto named = count_from_one(name.substr(part + 1, what - part - 1));
-  const bool is_known = is_one_of(
-      out.what, {"end", "lines", "tried", "hints", "reached", "worlds", "release", "checksum"});
+  const bool is_known = is_one_of(out.what, {"end", "lines", "tried", "hints", "reached", "worlds",
+                                             "release", "checksum", "edition"});
   if (!named || !is_known) return std::nullopt;
   out.part = *named - 1;
   out.lab = name.substr(0, part);
@@ -113,6 +117,8 @@ Result<void> take_fact(const RecordFact& fact, const Json& object, const std::st
   if (fact.what == "reached") out.is_reached = json_count(object, name) != 0;
   if (fact.what == "worlds") out.worlds = plain_fact(json_words(object, name));
   if (fact.what == "release") out.release = plain_fact(json_words(object, name));
+  if (fact.what == "edition")
+    out.edition = std::max(static_cast<std::uint32_t>(json_count(object, name)), 1U);
   if (fact.what == "end") out.end = end_in(json_words(object, name));
   if (fact.what == "checksum") out.checksum = plain_fact(json_words(object, name));
   if (fact.what != "lines") return {};
@@ -201,6 +207,9 @@ class ScriptReader {
     const auto worlds = fact(kWorlds);
     if (worlds && part_ > 0) parts_[part_ - 1].attempts.push_back({.worlds = worlds});
     if (const auto release = fact(kRelease)) attempt().release = *release;
+    if (const auto edition = fact(kEdition)) {
+      attempt().edition = std::max(whole_number<std::uint32_t>(*edition).value_or(1), 1U);
+    }
     if (const auto end = fact(kEndMarker)) attempt().end = end_in(*end);
     if (const auto checksum = fact(kChecksum)) attempt().checksum = *checksum;
   }
@@ -235,6 +244,8 @@ void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& 
     all[key("reached")] = one.is_reached ? "1" : "0";
     if (one.worlds) all[key("worlds")] = json_string(*one.worlds);
     if (!one.release.empty()) all[key("release")] = json_string(one.release);
+    if (one.edition > 1) all[key("edition")] = std::to_string(one.edition);
+    if (one.edition > 1) all[kFormatName] = std::to_string(kFormat);
     if (!one.end.empty()) all[key("end")] = json_string(one.end);
     if (!one.checksum.empty()) all[key("checksum")] = json_string(one.checksum);
   }
@@ -258,6 +269,7 @@ std::string to_script(const std::string& lab, const std::string& student,
       out += text("\n{}{}\n", kPart, part + 1);
       if (one.worlds) out += text("{} {}\n", kWorlds, on_one_line(*one.worlds));
       if (!one.release.empty()) out += text("{} {}\n", kRelease, one.release);
+      if (one.edition > 1) out += text("{} {}\n", kEdition, one.edition);
       if (!one.end.empty()) out += text("{} {}\n", kEndMarker, one.end);
       if (!one.checksum.empty()) out += text("{} {}\n", kChecksum, on_one_line(one.checksum));
       out += command_lines(one.commands);
@@ -268,7 +280,7 @@ std::string to_script(const std::string& lab, const std::string& student,
 
 std::string to_json(const RecordText& record) {
   std::map<std::string, std::string> all = record.more;
-  all[kFormatName] = std::to_string(kFormat);
+  all[kFormatName] = std::to_string(kFormatWithoutEditions);
   if (!record.student.empty()) all["student"] = json_string(record.student);
   for (const auto& [lab, parts] : record.labs) {
     for (const auto& [number, part] : parts) {

@@ -4,6 +4,7 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
+#include "course/lab_parts.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::course {
@@ -48,8 +49,8 @@ std::string lines_painted(std::string_view lines, std::string_view code, std::st
 
 bool is_silent(const script::CommandBody& body) {
   return holds_alternative<script::Say>(body) || holds_alternative<script::Ask>(body) ||
-         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "limit", "vary", "focus",
-                           "quietly"});
+         is_declaration(body) ||
+         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "quietly"});
 }
 
 // An empty list is left out.

@@ -63,15 +63,15 @@ Result<TrialResult> try_on(const KeyTrial& trial,
   return out;
 }
 
-// For a path such as "labs/20-hunt/". Elsewhere, each lab has a folder with its name.
+}  // namespace
+
 std::string key_of(const std::string& lab) {
   const std::string elsewhere = platform::keys_folder();
-  if (elsewhere.empty()) return lab + "key";
   const std::string_view path = std::string_view(lab).substr(0, lab.size() - 1);
-  return text("{}/{}", elsewhere, path.substr(path.rfind('/') + 1));
+  const std::string_view name = path.substr(path.rfind('/') + 1);
+  if (elsewhere.empty() || name.starts_with("edition-")) return lab + "key";
+  return text("{}/{}", elsewhere, name);
 }
-
-}  // namespace
 
 Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part) {
   const std::string runs = key_of(folder) + "/mutants";

@@ -39,4 +39,7 @@ Result<std::vector<TrialResult>> try_invariants(
 // A sentence that says how many bad runs the invariants catch and how many good runs they flag.
 std::string score_of(const std::vector<TrialResult>& verdicts);
 
+// The folder with the solutions of a lab such as "labs/20-hunt/": its own `key`, or one with its name in ORRERY_KEYS.
+std::string key_of(const std::string& lab);
+
 }  // namespace orrery::course

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "script/language/command_table.h"
 
@@ -50,7 +51,50 @@ std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
   }
 }
 
+// `words` is a line. In a command that carries another, such as `repeat 3 crash n1`, any word may be a command.
+bool uses(const std::vector<std::string_view>& words, bool carries_command, std::string_view what) {
+  if (what.starts_with("--")) {
+    return std::ranges::any_of(words, [&](std::string_view word) {
+      const std::string_view flag = word.substr(0, word.find('='));
+      return flag == what || (flag == "--quirk" && what == "--bug");
+    });
+  }
+  // `compact --crash=n1` crashes a member too.
+  const auto is_its_flag = [&](std::string_view word) {
+    return word.starts_with(text("--{}=", what));
+  };
+  return std::ranges::any_of(words, is_its_flag) ||
+         std::any_of(words.begin(), carries_command ? words.end() : words.begin() + 1,
+                     [&](std::string_view word) {
+                       return script::find_command(word) == script::find_command(what);
+                     });
+}
+
 }  // namespace
+
+std::string to_text(const Limit& limit) {
+  if (limits_all(limit.what))
+    return text("At most {} operation{}", limit.most, limit.most == 1 ? "" : "s");
+  if (limit.most == 0) return text("No `{}`", limit.what);
+  return text("`{}` at most {}", limit.what,
+              limit.most == 1 ? "once" : text("{} times", limit.most));
+}
+
+Result<void> check_allowed(const script::CommandBody& body,
+                           const std::vector<std::string>& forbidden) {
+  if (forbidden.empty() || script::arguments_of(body, "answer") != nullptr) return {};
+  const auto* plain = get_if<script::PlainCommand>(&body);
+  const bool carries_command = plain != nullptr && !plain->row->is_call &&
+                               (plain->arguments.has("TEXT") || plain->arguments.has("ACTION"));
+  const std::string line = script::to_text(body);
+  const std::vector<std::string_view> words = words_in(line);
+  for (const std::string& what : forbidden) {
+    if (!uses(words, carries_command, what)) continue;
+    return fail(Errc::WrongUse,
+                text("this task does not allow `{}`; reach the goal in another way", what));
+  }
+  return {};
+}
 
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from) {
   const std::uint64_t count = count_operations(timeline, from, limit.what);

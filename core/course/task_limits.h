@@ -5,7 +5,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <vector>
 
+#include "base/result.h"
+#include "script/language/command.h"
 #include "sim/timeline.h"
 
 namespace orrery::course {
@@ -18,5 +21,12 @@ struct Limit {
 // Counts the lines from this position to the cursor. Returns a sentence if they exceed the limit, else an empty
 // string.
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from);
+
+// The limit as a condition, such as "At most 3 operations".
+std::string to_text(const Limit& limit);
+
+// Errors: WrongUse, if the command is, contains or has one of these commands and flags.
+Result<void> check_allowed(const script::CommandBody& body,
+                           const std::vector<std::string>& forbidden);
 
 }  // namespace orrery::course

@@ -36,6 +36,8 @@ void add_lab_commands(ProgramCommands& all) {
                                         command);
   check->add_option("LAB", checked.labs, "Lab numbers, names or directories (default: all labs)");
   check->add_flag("--all", checked.all, "Check all labs");
+  check->add_option("--variants", checked.variants,
+                    "How many students' variants of each lab to check (default: 2)");
   check->footer("example: orrery lab check 1");
 
   const auto [fresh, name] = all.add(

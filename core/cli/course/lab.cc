@@ -9,11 +9,14 @@
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
+#include "course/faulty_line.h"
 #include "course/grade.h"
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/lab_review.h"
+#include "course/scoring/answer_form.h"
+#include "course/scoring/question_scores.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
@@ -54,6 +57,7 @@ class Lesson {
     course_.set_look_up(goes_on);
     conversation_.set_guide([this](script::Guidance wish) { return guide(wish); },
                             [this](const script::Command& command) { follow(command); });
+    conversation_.set_gate([this](const script::Command& command) { return admit(command); });
   }
 
   // With `step` above 0, a recorded run is only viewed and nothing is added to the record.
@@ -72,7 +76,10 @@ class Lesson {
              name.empty() ? "" : ": " + name));
     say(course_.parts()[part].told);
     keep();
-    record_.begin(part, course_.worlds());
+    record_.begin(part, course_.worlds(), course_.edition());
+    earlier_ = record_.of_edition(course_.edition()).part(part);
+    asked_.clear();
+    hints_shown_ = 0;
     open_question_.reset();
     skipped_ = 0;
     has_control_ = false;
@@ -85,6 +92,14 @@ class Lesson {
     if (conversation_.is_left()) return kHolds;
     course_.set_look_up(goes_on);
     is_done_ = course_.is_reached();
+    checklist_ = course_.checklist();
+    if (course_.has_hints()) tell_checklist();
+    if (!course_.parts()[part].reading.empty()) say({"Read: " + course_.parts()[part].reading});
+    if (!course_.parts()[part].hints.empty()) {
+      out("\nYour turn: `hint` gives a hint, `task` repeats the goal, `again` restarts this part,\n"
+          "`continue` goes to the next part; `help` lists the commands, `quit` exits.\n");
+      return kHolds;
+    }
     out("\nYour turn: `step story` runs to the next narrated event, `show me` shows a "
         "solution,\n`again` restarts this part, `continue` goes to the next part; `help` lists the "
         "commands, `quit` exits.\n");
@@ -98,7 +113,7 @@ class Lesson {
     has_control_ = has_control_ || script::arguments_of(scene.command.body, "task") != nullptr;
     const auto* question = get_if<script::Ask>(&scene.outcome.demand);
     if (question != nullptr) open_question_ = *question;
-    if (question != nullptr && looks_back_) return;
+    if (question != nullptr && (looks_back_ || repeat_answer(*question))) return;
     if (question != nullptr && (has_control_ || !conversation_.reader().is_interactive())) {
       out(course::question_text(*question, terminal_style()) +
           "  Type `answer` followed by your prediction when you are ready.\n");
@@ -107,11 +122,64 @@ class Lesson {
     const TerminalAnswer heard = show_scene(scene, terminal_style(), &conversation_.reader());
     if (heard.quits) conversation_.leave();
     if (question == nullptr || heard.quits) return;
+    // A skipped question shows its answer, so it must be on record if only the first answer counts.
+    if (!heard.answer && course_.keeps_first_answers())
+      return keep_line(text("answer {}", course::kNoAnswer));
     if (!heard.answer) ++skipped_;
     if (!heard.answer) return;
     keep_line(course::answer_line(*question, *heard.answer));
     keep_typed();
     course_.answer(*heard.answer);
+  }
+
+  // Returns true if an earlier attempt has answered the question for good.
+  bool repeat_answer(const script::Ask& question) {
+    asked_.push_back(question);
+    const auto first =
+        course_.keeps_first_answers() ? course::first_answer(asked_, earlier_) : std::nullopt;
+    if (!first) return false;
+    const bool is_skipped = *first == course::kNoAnswer;
+    out(course::question_text(question, terminal_style()));
+    say({is_skipped ? "You skipped this question before." : "Your first answer counts: " + *first});
+    out(course::answer_text(question, is_skipped ? std::nullopt : first, terminal_style()));
+    keep_line("answer " + *first);
+    if (!is_skipped) course_.answer(*first);
+    open_question_.reset();
+    return true;
+  }
+
+  Result<void> admit(const script::Command& command) const {
+    const script::Arguments* answer = script::arguments_of(command.body, "answer");
+    if (answer == nullptr || !open_question_) return course_.allows(command);
+    return course::check_answer_form(*open_question_, answer->text("TEXT"));
+  }
+
+  void tell_checklist() const {
+    for (const course::GoalCondition& one : checklist_)
+      out(text("  [{}] {}\n", one.holds ? 'x' : ' ', one.name));
+  }
+
+  // Shows the conditions when they change, and what `task` and `hint` ask for.
+  void tell_progress(const script::Command& command) {
+    if (course::is_command(command.body, {"hint"})) {
+      const std::vector<std::string> hints = course_.hints();
+      if (hints.empty())
+        return say(
+            {"This part has no hints. `show me` shows a solution, which then earns no points."});
+      hints_shown_ = std::min(hints_shown_ + 1, hints.size());
+      return say({text("Hint {} of {}: {}", hints_shown_, hints.size(), hints[hints_shown_ - 1])});
+    }
+    if (!course_.has_hints()) return;
+    const std::vector<course::GoalCondition> before =
+        std::exchange(checklist_, course_.checklist());
+    if (before != checklist_ || course::is_command(command.body, {"task"})) tell_checklist();
+  }
+
+  void tell_faulty_line() const {
+    const std::string& written = course_.parts()[course_.part()].faulty_line;
+    if (written.empty()) return;
+    if (const auto line = course::find_faulty_line(written))
+      say({text("`source {}` shows the faulty line.", *line)});
   }
 
   // Viewing alone does not change the record. Answers are identified by their order, so skipped ones are recorded
@@ -144,7 +212,8 @@ class Lesson {
 
   // Opens the step that a grade report refers to.
   int look_back(std::size_t step) {
-    course::play_again(course_, record_.commands_of(course_.part(), attempt_));
+    course::play_again(course_,
+                       record_.of_edition(course_.edition()).commands_of(course_.part(), attempt_));
     course_.set_look_up(goes_on);
     return conversation_.take(text("jump {}", step)) ? kHolds : conversation_.status();
   }
@@ -192,6 +261,7 @@ class Lesson {
     if (!moves_on && body) keep_line(line_of(*body));
     if (!moves_on) note_end(command.body, body ? script::to_text(*body) : "");
     keep_typed();
+    if (!moves_on) tell_progress(command);
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
       out(over[i] + " `again` restarts this part, `back` undoes a step.\n");
@@ -205,6 +275,7 @@ class Lesson {
     keep();
     tell_answer();
     say(course_.closing_words());
+    tell_faulty_line();
     out("Done: this is what the task asks for");
     if (!course_.is_last()) return out(". `continue` goes to the next part.\n");
     out(". This was the last part.\n");
@@ -248,7 +319,8 @@ class Lesson {
   // If the task asks for invariants, prints the score after each new one.
   void tell_score(const script::Command& command) {
     const bool is_invariant = script::arguments_of(command.body, "always") != nullptr;
-    if (!is_invariant || course_.parts()[course_.part()].trials.empty()) return;
+    if (!is_invariant || course_.has_hints() || course_.parts()[course_.part()].trials.empty())
+      return;
     const auto& verdicts = course_.verdicts();
     out((verdicts ? course::score_of(*verdicts) : verdicts.error().detail) + "\n");
   }
@@ -259,6 +331,10 @@ class Lesson {
   std::string grade_;
   std::optional<script::Ask> open_question_;  // its answer has not been revealed yet
   std::size_t skipped_ = 0;                   // skipped questions that are not recorded yet
+  course::PartRecord earlier_;                // the attempts at this part before the current one
+  std::vector<script::Ask> asked_;            // the part's questions so far
+  std::vector<course::GoalCondition> checklist_;  // as it was last shown
+  std::size_t hints_shown_ = 0;
   bool looks_back_ = false;
   std::size_t attempt_ = 0;   // the attempt being viewed
   bool has_control_ = false;  // the task has been presented
@@ -293,6 +369,22 @@ std::string grade_command(const LabOptions& options, const course::LabRecord& re
   return text("orrery grade {}{}", shell_word(options.what), own);
 }
 
+// The lab as it was for the attempt that a grade report refers to: in its edition and its student's variant.
+Result<course::LabProgress> graded_course(const LabOptions& options,
+                                          const course::LabRecord& record) {
+  auto course = course::LabProgress::open(options.what);
+  if (!course) return course;
+  const std::vector<std::uint32_t> editions = record.editions();
+  std::uint32_t edition = editions.empty() ? course->edition() : editions.front();
+  if (editions.size() > 1)
+    edition = course::grade(*course, record).value_or(course::Grade()).edition;
+  course = course->in_edition(edition);
+  if (!course) return course;
+  const course::Attempt attempt =
+      record.of_edition(edition).attempt(options.part - 1, options.attempt);
+  return course::LabProgress::open(course->file(), attempt.worlds.value_or(record.student()));
+}
+
 Result<void> check_lab_outputs(const LabOptions& options) {
   const std::string script = course::find_script(options.what).value_or("");
   const auto run = platform::check_destination(options.save, {script, options.record});
@@ -310,11 +402,8 @@ int lab(const LabOptions& options) {
   if (const auto writable = check_lab_outputs(options); !writable) return stopped(writable.error());
   auto record = record_of(options);
   if (!record) return stopped(record.error());
-  std::string worlds = record->student();
-  if (options.step > 0) {
-    worlds = record->attempt(options.part - 1, options.attempt).worlds.value_or(worlds);
-  }
-  auto course = course::LabProgress::open(options.what, worlds);
+  auto course = options.step > 0 ? graded_course(options, *record)
+                                 : course::LabProgress::open(options.what, record->student());
   if (!course) return stopped(course.error());
   course->grant_script(user_capabilities());
   if (options.part > course->parts().size()) {

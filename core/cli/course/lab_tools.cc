@@ -63,7 +63,7 @@ int check_labs(const CheckLabOptions& options) {
   std::size_t bad = 0;
   for (const course::Lab& one : labs) {
     const auto start = std::chrono::steady_clock::now();
-    const course::LabReport report = course::check_lab(one);
+    const course::LabReport report = course::check_lab(one, options.variants);
     out(text("{:>3}  {:<18} {} parts, {} points, {} wrong answers tried, {}\n", one.number,
              one.name, report.parts, report.points, report.wrong, seconds_since(start)));
     for (const std::string& mistake : report.mistakes) out("     " + mistake + "\n");

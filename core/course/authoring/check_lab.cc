@@ -1,26 +1,30 @@
 #include "course/authoring/check_lab.h"
 
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/authoring/mistake_checks.h"
+#include "course/authoring/text_checks.h"
 #include "course/command_tokens.h"
+#include "course/faulty_line.h"
 #include "course/grade.h"
 #include "course/lab_progress.h"
-#include "course/lab_record.h"
 #include "course/student_variant.h"
 #include "platform/files.h"
+#include "script/language/parser.h"
 
 namespace orrery::course {
 
 namespace {
 
-constexpr std::size_t kMostWords = 120;  // of a part's text
-
 // Whether the command narrates, asks or checks, which a student would not type.
 bool is_told(const script::CommandBody& body) {
-  return is_one_of(first_word(script::to_text(body)),
-                   {"say", "ask", "reveal", "task", "goal", "aim", "expect", "limit", "blame",
-                    "sweep", "vary", "focus"});
+  return is_declaration(body) ||
+         is_one_of(first_word(script::to_text(body)),
+                   {"say", "ask", "reveal", "task", "goal", "aim", "expect", "blame", "sweep"});
 }
 
 // The answer as a student would type it, or a wrong answer if `is_right` is false.
@@ -30,175 +34,220 @@ std::string answer_to(const script::Ask& ask, bool is_right) {
   return std::to_string(is_right ? ask.right : other);
 }
 
+std::vector<std::string> commands_in_wrong(std::string_view line) {
+  constexpr std::string_view kSeparator = " ; ";
+  std::vector<std::string> out;
+  for (auto at = line.find(kSeparator); at != std::string_view::npos; at = line.find(kSeparator)) {
+    out.emplace_back(line.substr(0, at));
+    line.remove_prefix(at + kSeparator.size());
+  }
+  out.emplace_back(line);
+  return out;
+}
+
+// Checks one variant of a lab.
 class Checker {
  public:
-  explicit Checker(const Lab& lab) : lab_(lab) {}
+  Checker(const Lab& lab, LabProgress course) : lab_(lab), course_(std::move(course)) {}
 
   LabReport run() {
-    auto course = LabProgress::open(lab_.folder);
-    auto play = course ? ScriptPlayer::open(lab_.scenario()) : fail(course.error());
-    if (!play) return stopped(play.error());
-    commands_ = commands_of(play->script());
-    if (commands_.empty()) {
-      return stopped({Errc::WrongUse, text("{}: the script has no commands; `orrery lab new NAME` "
-                                           "writes a lab to start from",
-                                           lab_.scenario())});
-    }
-    report_.parts = course->parts().size();
-    ways_.resize(report_.parts);
-    LabRecord key;
-    LabRecord idle;
-    for (std::size_t part = 0; part < course->parts().size(); ++part) {
-      const auto built = solve(*course, part, key, idle);
-      if (!built) return stopped(built.error());
-    }
-    const auto best = grade(*course, key);
-    const auto worst = grade(*course, idle);
-    if (!best) return stopped(best.error());
-    if (!worst) return stopped(worst.error());
-    compare(*course, *best, *worst);
-    const auto common_mistakes = mistakes_worth_points(*course, ways_);
-    if (!common_mistakes) return stopped(common_mistakes.error());
-    for (const Mistake& one : *common_mistakes) tell(*course, one);
-    // Only `orrery play` shows the lines after the last goal, but they must pass too.
-    if (const auto played = play->to_end(); !played)
-      report_.mistakes.push_back(played.error().detail);
-    look_at_students();
-    look_at_text(*course);
+    if (const auto checked = check_all(); !checked)
+      report_.mistakes.push_back(checked.error().detail);
     return std::move(report_);
   }
 
  private:
-  LabReport stopped(const Error& error) {
-    report_.mistakes.push_back(error.detail);
-    return std::move(report_);
+  bool is_as_written() const { return course_.variation() == Variation(); }
+
+  Result<void> check_all() {
+    auto play = ScriptPlayer::open(lab_.scenario(), course_.variation());
+    if (!play) return fail(play.error());
+    commands_ = commands_of(play->script());
+    if (commands_.empty()) {
+      return fail(Errc::WrongUse, text("{}: the script has no commands; `orrery lab new NAME` "
+                                       "writes a lab to start from",
+                                       lab_.scenario()));
+    }
+    report_.parts = course_.parts().size();
+    std::vector<std::vector<TestAttempt>> attempts;
+    for (std::size_t part = 0; part < report_.parts; ++part) {
+      const auto way = solve(part);
+      if (!way) return fail(way.error());
+      attempts.push_back(attempts_at(course_.parts()[part], *way));
+    }
+    if (const auto graded = grade_attempts(course_, attempts); !graded) return graded;
+    for (std::size_t part = 0; part < report_.parts; ++part) {
+      report_.points += attempts[part].front().grade.most;
+      for (const TestAttempt& one : attempts[part]) judge(part, one);
+    }
+    if (!is_as_written()) return {};
+    look_at_text();
+    // Only `orrery play` shows the lines after the last goal, but they must pass too.
+    return play->to_end();
   }
 
   void mistake(const script::TextPlace& place, std::string_view what) {
     report_.mistakes.push_back(script::fail_at(place, what).value().detail);
   }
 
+  // Labs in the format without hints were written before these rules, and still pass.
+  std::vector<std::string>& findings_of_style() {
+    return course_.has_hints() ? report_.mistakes : report_.notes;
+  }
+
   const script::TextPlace& place_of(const Part& part) const {
     return commands_[part.turn == 0 ? 0 : part.turn - 1]->place;
   }
 
-  // Records two students: one who types the part's reference solution, and one who answers wrongly and does almost
-  // nothing.
-  Result<void> solve(LabProgress& course, std::size_t at, LabRecord& key, LabRecord& idle) {
-    const Part& part = course.parts()[at];
-    key.begin(at);
-    idle.begin(at);
-    bool asks = false;
-    const auto begun = course.begin(at, [&](const LabScene& scene) {
-      const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
-      if (ask == nullptr) return;
-      asks = true;
-      if (!ask->is_revealed()) {
-        mistake(scene.command.place, "expected `reveal` below this question, before the next one");
-        return;
-      }
-      ways_[at].right.push_back("answer " + answer_to(*ask, true));
-      ways_[at].wrong.push_back("answer " + answer_to(*ask, false));
-      key.add(ways_[at].right.back());
-      idle.add(ways_[at].wrong.back());
-      if (ask->sought.empty()) report_.wrong += ask->choices.size() - 1;
-    });
-    if (!begun) return begun;
-    if (part.goals.empty() && part.trials.empty() && !asks) {
+  void look_at_shown(const script::TextPlace& place, const std::string& shown) {
+    const std::string untrue = untrue_in(shown, course_.session().interpreter());
+    if (!untrue.empty())
+      findings_of_style().push_back(script::fail_at(place, untrue).value().detail);
+  }
+
+  void look_at_scene(const LabScene& scene, Way& way) {
+    if (holds_alternative<script::Say>(scene.command.body)) {
+      for (const script::Piece& one : scene.outcome.pieces)
+        look_at_shown(scene.command.place, one.text);
+    }
+    const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
+    if (ask == nullptr) return;
+    if (!ask->is_revealed()) {
+      return mistake(scene.command.place,
+                     "expected `reveal` below this question, before the next one");
+    }
+    way.right.push_back("answer " + answer_to(*ask, true));
+    way.wrong.push_back("answer " + answer_to(*ask, false));
+    if (ask->sought.empty()) report_.wrong += ask->choices.size() - 1;
+  }
+
+  // Plays the part up to the student's turn, and returns what a student types to solve it.
+  Result<Way> solve(std::size_t at) {
+    const Part& part = course_.parts()[at];
+    Way way;
+    const auto begun = course_.begin(at, [&](const LabScene& scene) { look_at_scene(scene, way); });
+    if (!begun) return fail(begun.error());
+    if (part.goals.empty() && part.trials.empty() && part.question_points.empty()) {
       mistake(place_of(part),
               "expected this part to contain a `goal` below its task, or a question");
     }
     for (std::size_t i = part.turn; i < part.end; ++i) {
-      if (is_told(commands_[i]->body)) continue;
-      ways_[at].operations.push_back(commands_[i]);
-      key.add(script::to_text(commands_[i]->body));
+      if (!is_told(commands_[i]->body)) way.operations.push_back(commands_[i]);
     }
-    idle.add("step 1");
-    return {};
-  }
-
-  void compare(const LabProgress& course, const Grade& best, const Grade& worst) {
-    report_.points = best.most();
-    for (std::size_t i = 0; i < best.parts.size(); ++i) {
-      const PartGrade& good = best.parts[i];
-      const PartGrade& bad = worst.parts[i];
-      const script::TextPlace& place = place_of(course.parts()[i]);
-      for (const LostPoint& lost : good.lost) {
-        mistake(place, text("part {}: the reference solution loses a point: {}", i + 1, lost.why));
-      }
-      if (bad.points > 0) {
-        mistake(
-            place,
-            text("part {}: a student who answers wrongly and takes one step gets {} of {} points",
-                 i + 1, bad.points, bad.most));
+    for (const auto* texts : {&part.hints, &part.goal_names}) {
+      for (const std::string& one : *texts) {
+        const auto filled = course_.session().interpreter().filled(one);
+        if (!filled)
+          mistake(place_of(part), text("cannot fill in \"{}\": {}", one, filled.error().detail));
       }
     }
+    return way;
   }
 
-  // Waiting alone must earn nothing. An optional line is left to the author's judgment, since a task can have several
-  // solutions.
-  void tell(const LabProgress& course, const Mistake& one) {
-    if (one.forgotten == nullptr) {
-      mistake(
-          place_of(course.parts()[one.part]),
-          text(
-              "part {}: a student who answers wrongly and only lets time pass gets {} of {} points",
-              one.part + 1, one.points, one.most));
-      return;
-    }
-    const script::TextPlace& place = one.forgotten->place;
-    const std::string what =
-        text("part {}: a student who omits this line still gets all points", one.part + 1);
-    report_.notes.push_back(script::fail_at(place, what).value().detail);
-  }
-
-  void look_at_students() {
-    std::string why;
-    std::vector<Variation> seen;
-    for (const std::string_view student : {"anna", "ben"}) {
-      const Variation one = variation_for(lab_.scenario(), student, &why);
-      if (one == Variation()) {
-        report_.mistakes.push_back(
-            "the reference solution passes only with the script's original key names and seed. It "
-            "fails in a student's variant, where they differ: " +
-            why);
-        return;
+  // requires: the course is at the student's turn in this part
+  std::vector<TestAttempt> attempts_at(const Part& part, const Way& way) {
+    std::vector<TestAttempt> out = usual_attempts(part, way, place_of(part));
+    if (!part.hints.empty() && !(part.goals.empty() && part.trials.empty())) {
+      out.push_back({TestAttempt::Kind::Hint, place_of(part), way.right});
+      for (const std::string& line : code_spans(course_.hints().back())) {
+        if (script::parse_command_text("", line)) out.back().lines.push_back(line);
       }
-      seen.push_back(one);
     }
-    if (seen.front() == seen.back())
-      report_.notes.emplace_back("two students got the same variant of the lab");
+    for (std::size_t i = part.first; i < part.behind; ++i) {
+      const script::Arguments* wrong = script::arguments_of(commands_[i]->body, "wrong");
+      if (wrong != nullptr) out.push_back(wrong_attempt(*wrong, way));
+    }
+    if (is_as_written()) std::ranges::move(omissions(way), std::back_inserter(out));
+    return out;
   }
 
-  void look_at_text(const LabProgress& course) {
-    const auto bytes = platform::read_file(lab_.text());
-    if (!bytes) {
-      report_.mistakes.push_back(bytes.error().detail);
-      return;
+  TestAttempt wrong_attempt(const script::Arguments& wrong, const Way& way) {
+    TestAttempt out{TestAttempt::Kind::Wrong, wrong.place(), {}};
+    for (const std::string& line : commands_in_wrong(course_.as_at_start(wrong.text("TEXT")))) {
+      const auto command = script::parse_command_text("", line);
+      if (command) out.lines.push_back(line);
+      if (!command)
+        mistake(wrong.place(), text("`{}` is not a command: {}", line, command.error().detail));
     }
-    for (std::size_t i = 0; i < course.parts().size(); ++i) {
-      const std::size_t words = words_in(joined(course.parts()[i].told, " ")).size();
-      if (course.parts()[i].name.empty()) {
+    // An attempt that gives its own answers is wrong because of them.
+    const auto is_answer = [](const std::string& line) { return first_word(line) == "answer"; };
+    if (std::ranges::none_of(out.lines, is_answer))
+      out.lines.insert(out.lines.begin(), way.right.begin(), way.right.end());
+    return out;
+  }
+
+  // An optional line is left to the author's judgment, since a task can have several solutions.
+  void judge(std::size_t part, const TestAttempt& attempt) {
+    ++report_.attempts;
+    const std::string finding = finding_of(attempt);
+    if (finding.empty()) return;
+    std::vector<std::string>& to = attempt.kind == TestAttempt::Kind::Omission ? report_.notes
+                                   : attempt.kind == TestAttempt::Kind::Stepping
+                                       ? findings_of_style()
+                                       : report_.mistakes;
+    to.push_back(
+        script::fail_at(attempt.place, text("part {}: {}", part + 1, finding)).value().detail);
+  }
+
+  void look_at_text() {
+    if (const auto bytes = platform::read_file(lab_.text()); !bytes) {
+      return report_.mistakes.push_back(bytes.error().detail);
+    }
+    for (std::size_t i = 0; i < course_.parts().size(); ++i) {
+      const Part& part = course_.parts()[i];
+      if (part.name.empty()) {
         report_.mistakes.push_back(
             text("{}: expected a heading \"## Part {}: NAME\"", lab_.text(), i + 1));
       }
-      if (words > kMostWords) {
-        report_.notes.push_back(text("{}: part {} has {} words; the recommended maximum is {}",
-                                     lab_.text(), i + 1, words, kMostWords));
+      for (const std::string& paragraph : part.told) {
+        const std::size_t words = words_in(paragraph).size();
+        if (words <= kMostPassageWords || paragraph.starts_with('|')) continue;
+        findings_of_style().push_back(
+            text("{}: a paragraph of part {} has {} words; the maximum is {}", lab_.text(), i + 1,
+                 words, kMostPassageWords));
       }
+      std::ranges::move(text_findings(part, commands_), std::back_inserter(findings_of_style()));
+      if (part.faulty_line.empty()) continue;
+      if (const auto line = find_faulty_line(part.faulty_line); !line)
+        mistake(place_of(part), line.error().detail);
     }
   }
 
   const Lab& lab_;
-  std::vector<const script::Command*> commands_;
-  std::vector<Way> ways_;  // by part
+  LabProgress course_;
+  std::vector<const script::Command*> commands_;  // valid during check_all()
   LabReport report_;
 };
 
+// Returns false if the variant has mistakes, which later variants would mostly repeat.
+bool check_variant(const Lab& lab, const std::string& student, LabReport& report) {
+  auto course = LabProgress::open(lab.folder, student);
+  if (!course || course->variation() == Variation()) {
+    std::string why;
+    variation_for(lab.scenario(), student, &why);
+    report.mistakes.push_back(
+        "the reference solution passes only with the script's original key names and seed. It "
+        "fails in a student's variant, where they differ: " +
+        why);
+    return false;
+  }
+  const LabReport own = Checker(lab, std::move(*course)).run();
+  report.attempts += own.attempts;
+  for (const std::string& one : own.mistakes)
+    report.mistakes.push_back(text("{} (with --student {})", one, student));
+  return own.mistakes.empty();
+}
+
 }  // namespace
 
-LabReport check_lab(const Lab& lab) {
-  return Checker(lab).run();
+LabReport check_lab(const Lab& lab, std::size_t variants) {
+  auto course = LabProgress::open(lab.folder);
+  if (!course) return {.mistakes = {course.error().detail}, .notes = {}};
+  LabReport report = Checker(lab, std::move(*course)).run();
+  bool is_sound = report.mistakes.empty();
+  for (std::size_t i = 1; i <= variants && is_sound; ++i)
+    is_sound = check_variant(lab, text("s{}", i), report);
+  return report;
 }
 
 }  // namespace orrery::course

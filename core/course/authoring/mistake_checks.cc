@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "course/command_tokens.h"
-#include "course/grade.h"
 #include "course/lab_record.h"
 
 namespace orrery::course {
@@ -17,64 +17,88 @@ bool is_idle(const script::Command& command) {
                     "mark", "jump", "back", "again", "always", "quietly"});
 }
 
-void add_all(const std::vector<std::string>& lines, LabRecord& to) {
-  for (const std::string& one : lines) to.add(one);
-}
-
-std::vector<const script::Command*> forgettable(const Way& way) {
-  std::vector<const script::Command*> out;
-  std::ranges::copy_if(way.operations, std::back_inserter(out),
-                       [](const script::Command* one) { return !is_idle(*one); });
+// The right answers and the solution, except for one line.
+std::vector<std::string> solution_without(const Way& way, const script::Command* omitted) {
+  std::vector<std::string> out = way.right;
+  for (const script::Command* one : way.operations) {
+    if (one != omitted) out.push_back(script::to_text(one->body));
+  }
   return out;
 }
 
-// Returns a record that solves each part but omits its forgettable line number `turn`.
-LabRecord record_with_omission(const std::vector<Way>& ways, std::size_t turn) {
-  LabRecord record;
-  for (std::size_t part = 0; part < ways.size(); ++part) {
-    const auto lines = forgettable(ways[part]);
-    if (turn >= lines.size()) continue;
-    record.begin(part);
-    add_all(ways[part].right, record);
-    for (const script::Command* one : ways[part].operations) {
-      if (one != lines[turn]) record.add(script::to_text(one->body));
-    }
-  }
-  return record;
+std::vector<std::string> followed_by(std::vector<std::string> lines, std::size_t times,
+                                     const std::string& line) {
+  lines.insert(lines.end(), times, line);
+  return lines;
 }
 
 }  // namespace
 
-Result<std::vector<Mistake>> mistakes_worth_points(const LabProgress& course,
-                                                   const std::vector<Way>& ways) {
-  std::vector<Mistake> out;
-  LabRecord waiting;
-  std::size_t most = 0;
-  for (std::size_t part = 0; part < ways.size(); ++part) {
-    waiting.begin(part);
-    add_all(ways[part].wrong, waiting);
-    waiting.add("settle");
-    most = std::max(most, forgettable(ways[part]).size());
-  }
-  const auto waited = grade(course, waiting);
-  if (!waited) return fail(waited.error());
-  for (std::size_t part = 0; part < ways.size(); ++part) {
-    const PartGrade& one = waited->parts[part];
-    if (one.points > 0) out.push_back({.part = part, .points = one.points, .most = one.most});
-  }
-  // Each round omits one line from every part.
-  for (std::size_t turn = 0; turn < most; ++turn) {
-    const auto graded = grade(course, record_with_omission(ways, turn));
-    if (!graded) return fail(graded.error());
-    for (std::size_t part = 0; part < ways.size(); ++part) {
-      const auto lines = forgettable(ways[part]);
-      const PartGrade& one = graded->parts[part];
-      if (turn >= lines.size() || one.most == 0 || one.points < one.most) continue;
-      out.push_back(
-          {.part = part, .forgotten = lines[turn], .points = one.points, .most = one.most});
-    }
+std::vector<TestAttempt> usual_attempts(const Part& part, const Way& way,
+                                        const script::TextPlace& place) {
+  constexpr std::size_t kSmallClicks = 100;
+  constexpr std::size_t kLargeClicks = 20;
+  using enum TestAttempt::Kind;
+  std::vector<TestAttempt> out{{Solution, place, solution_without(way, nullptr)},
+                               {Idle, place, followed_by(way.wrong, 1, "step 1")},
+                               {Waiting, place, followed_by(way.wrong, 1, "settle")}};
+  if (part.goals.empty() || part.asks) return out;
+  const std::vector<std::string> phases = followed_by(way.right, kSmallClicks, "step");
+  out.push_back({Stepping, place, followed_by(phases, kLargeClicks, "step story")});
+  return out;
+}
+
+std::vector<TestAttempt> omissions(const Way& way) {
+  std::vector<TestAttempt> out;
+  for (const script::Command* one : way.operations) {
+    if (!is_idle(*one))
+      out.push_back({TestAttempt::Kind::Omission, one->place, solution_without(way, one)});
   }
   return out;
+}
+
+// Each round is one record with one attempt for every part, so that the lab is played once for all of them.
+Result<void> grade_attempts(const LabProgress& course,
+                            std::vector<std::vector<TestAttempt>>& attempts) {
+  std::size_t rounds = 0;
+  for (const auto& of_part : attempts) rounds = std::max(rounds, of_part.size());
+  for (std::size_t round = 0; round < rounds; ++round) {
+    LabRecord record;
+    for (std::size_t part = 0; part < attempts.size(); ++part) {
+      if (round >= attempts[part].size()) continue;
+      record.begin(part, course.worlds(), course.edition());
+      for (const std::string& line : attempts[part][round].lines) record.add(line);
+    }
+    auto graded = grade(course, record);
+    if (!graded) return fail(graded.error());
+    for (std::size_t part = 0; part < attempts.size(); ++part) {
+      if (round < attempts[part].size())
+        attempts[part][round].grade = std::move(graded->parts[part]);
+    }
+  }
+  return {};
+}
+
+std::string finding_of(const TestAttempt& attempt) {
+  using enum TestAttempt::Kind;
+  const PartGrade& got = attempt.grade;
+  if (got.is_changed) return "an honest attempt is flagged as edited";
+  const bool is_full = got.most > 0 && got.points == got.most;
+  const std::string why = got.lost.empty() ? "" : got.lost.front().why;
+  const std::string score = text("gets {} of {} points", got.points, got.most);
+  switch (attempt.kind) {
+    case Solution: return why.empty() ? "" : "the reference solution loses a point: " + why;
+    case Hint: return why.empty() ? "" : "the commands in the last hint lose a point: " + why;
+    case Idle:
+      return got.points == 0 ? "" : "a student who answers wrongly and takes one step " + score;
+    case Waiting:
+      return got.points == 0 ? ""
+                             : "a student who answers wrongly and only lets time pass " + score;
+    case Stepping: return is_full ? "a student who only clicks Step solves the task" : "";
+    case Wrong: return is_full ? "this wrong attempt gets all points" : "";
+    case Omission: return is_full ? "a student who omits this line still gets all points" : "";
+  }
+  return {};
 }
 
 }  // namespace orrery::course

@@ -1,13 +1,14 @@
-// Tries two common student mistakes on a lab's tasks, to find goals that award points for a wrong solution. One is to
-// do nothing but let time pass. The other is to omit one line of the reference solution: if that costs nothing, the
-// goal does not test what the line does.
+// Makes up the attempts that students would make at a lab's part, and grades them as records. They find goals that
+// award points for a wrong solution, and hints that do not lead to the goal.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <vector>
 
 #include "base/result.h"
+#include "course/grade.h"
 #include "course/lab_progress.h"
 #include "script/language/command.h"
 
@@ -20,16 +21,34 @@ struct Way {
   std::vector<const script::Command*> operations = {};
 };
 
-struct Mistake {
-  std::size_t part = 0;
-  const script::Command* forgotten = nullptr;  // null = the student only waited
-  std::size_t points = 0;
-  std::size_t most = 0;
+struct TestAttempt {
+  enum class Kind : std::uint8_t {
+    Solution,  // must get all points
+    Hint,      // the commands of the last hint; must get all points
+    Idle,      // wrong answers and one step; must get none
+    Waiting,   // wrong answers and `settle`; must get none
+    Stepping,  // right answers and many steps; must lose points
+    Wrong,     // right answers and a `wrong` line; must lose points
+    Omission,  // the solution without one line; should lose points
+  };
+
+  Kind kind = Kind::Solution;
+  script::TextPlace place;
+  std::vector<std::string> lines;
+  PartGrade grade = {};
 };
 
-// Returns the mistakes that are rewarded: full points despite an omitted line, or any points for waiting. Errors:
-// those of the lab's script.
-Result<std::vector<Mistake>> mistakes_worth_points(const LabProgress& course,
-                                                   const std::vector<Way>& ways);
+// The attempts that follow from the solution. `place` is the task's.
+std::vector<TestAttempt> usual_attempts(const Part& part, const Way& way,
+                                        const script::TextPlace& place);
+// One attempt for each line of the solution that does more than inspect or let time pass.
+std::vector<TestAttempt> omissions(const Way& way);
+
+// Grades the attempts, which are listed by part. Errors: those of the lab's script.
+Result<void> grade_attempts(const LabProgress& course,
+                            std::vector<std::vector<TestAttempt>>& attempts);
+
+// What the attempt's grade shows to be wrong with the lab. Empty if nothing.
+std::string finding_of(const TestAttempt& attempt);
 
 }  // namespace orrery::course

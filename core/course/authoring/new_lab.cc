@@ -19,11 +19,11 @@ Describe in two sentences what happens in this lab and what a student will learn
 ## Part 1: the leader crashes
 
 A *cluster* is a group of servers, its *members*, that store the same data. One member is the *leader*. Define each term
-where it first appears, and use at most 120 words per part.
+where it first appears, and use at most 60 words per paragraph.
 
 ## Part 2: a second part
 
-Name the commands that the task needs: `put hello world1` writes a key.
+Explain the idea here. The commands belong in the third hint.
 )";
 
 constexpr std::string_view kScript =
@@ -33,6 +33,7 @@ cluster 3 --seed 1 --as v3.6.0
 quietly run 200ms
 quietly campaign n1
 quietly settle
+layout overview
 say {leader} is the leader, and the other two members are followers.
 ask {leader} crashes. What do the two followers do?
 * they wait until it is back | leader == none
@@ -43,13 +44,18 @@ ask {leader} crashes. What do the two followers do?
 quietly crash n1
 quietly run 10s
 reveal
-task Write hello = world1 through a running member, then bring n1 back, so that all three members have the key.
+task Make all three members store hello = world1.
+points 3
 limit operations 3
+hint Look at which members are running.
+hint Write through a running member, and bring the crashed one back.
+hint `put hello world1 --via=n2`, `restart n1`, then `settle`.
 put hello world1 --via=n2
 restart n1
 settle
-goal all m: m.status == up
-goal all m: m.value("hello") == "world1"
+goal all m: m.status == up as Every member is up
+goal all m: m.value("hello") == "world1" as Every member has the key
+wrong put hello world1 --via=n2 ; settle
 
 # Part 2
 cluster 3 --seed 1 --as v3.6.0
@@ -57,12 +63,17 @@ quietly run 200ms
 quietly campaign n1
 quietly settle
 say Each part starts with a cluster of its own. {leader} is the leader again.
-task Write hello = world1 so that n3 still lacks the key once the cluster is idle. Use `hold` to block AppendEntries.
-limit crash 0
+task Write hello so that n3 still lacks the key once the cluster is idle.
+points 2
+forbid crash
+hint Look at the messages that bring a write to n3.
+hint Keep AppendEntries from reaching n3 before you write.
+hint `hold n1->n3 MsgApp`, `put hello world1`, then `settle`.
 hold n1->n3 MsgApp
 put hello world1
 settle
-goal leader.exists("hello") and not n3.exists("hello") and settled
+goal leader.exists("hello") and not n3.exists("hello") and settled as Only n3 lacks the key
+wrong put hello world1 ; settle
 )";
 
 bool is_good_name(std::string_view name) {

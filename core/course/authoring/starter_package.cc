@@ -7,6 +7,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "course/command_tokens.h"
+#include "course/lab_editions.h"
 #include "course/lab_progress.h"
 #include "course/raft_grader/stages.h"
 #include "platform/files.h"
@@ -62,7 +63,7 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
     const std::string line = script::to_text(body);
     const std::string_view verb = verb_of(line);
     has_world = has_world || is_one_of(verb, {"cluster", "include", "load"});
-    if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary", "focus"})) {
+    if (!has_world && !is_declaration(body) && !is_one_of(verb, {"say", "ask", "task"})) {
       return script::fail_at(
           commands[at]->place,
           "expected `cluster` or `include` before this line: in the students' "
@@ -75,15 +76,19 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
   }
   for (std::size_t at = part.turn; at < part.end; ++at) {
     const script::Arguments* goal = script::arguments_of(commands[at]->body, "goal");
-    if (goal != nullptr) out += "aim " + script::to_text(goal->expression("CONDITION")) + "\n";
+    if (goal == nullptr) continue;
+    const std::string name = goal->text("TEXT");
+    out += text("aim {}{}\n", script::to_text(goal->expression("CONDITION")),
+                name.empty() ? "" : " as " + name);
   }
+  if (!part.faulty_line.empty()) out += text("faulty-line {}\n", part.faulty_line);
   return out;
 }
 
 Result<std::string> script_for(const LabProgress& course, const script::Script& script,
                                const std::string& mark) {
   const Commands commands = commands_of(script);
-  std::string out = mark;
+  std::string out = mark + edition_line(course.edition());
   for (std::size_t i = 0; i < course.parts().size(); ++i) {
     const auto part = part_of(course.parts()[i], commands, course.worlds());
     if (!part) return part;

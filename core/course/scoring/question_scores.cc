@@ -53,7 +53,7 @@ std::vector<std::string> answers_in(const std::vector<script::Command>& commands
 }
 
 AskedGrade grade_answer(const script::Ask& ask, const std::string* answer) {
-  AskedGrade out;
+  AskedGrade out{.is_answered = answer != nullptr};
   if (!ask.is_revealed()) return out;  // a starter package does not contain the answer
   out.most = ask.points;
   const std::string question = ask.question.substr(0, ask.question.find('\n'));
@@ -70,6 +70,20 @@ AskedGrade grade_answer(const script::Ask& ask, const std::string* answer) {
   out.lost.push_back(
       {text(R"("{}" The answer is "{}", not "{}". {})", question, right, said, ask.explanation),
        0});
+  return out;
+}
+
+Prediction prediction_of(const SeenQuestion& question, const std::string* answer) {
+  const script::Ask& ask = question.ask;
+  if (!ask.is_revealed()) return {};
+  Prediction out{.question = ask.question.substr(0, ask.question.find('\n')),
+                 .choices = question.as_written,
+                 .right = ask.sought.empty() ? ask.choices[ask.right - 1] : ask.found,
+                 .said = {}};
+  if (answer == nullptr || *answer == kNoAnswer) return out;
+  const std::uint32_t choice = ask.sought.empty() ? script::choice_of(ask, *answer) : 0;
+  out.said = choice == 0 ? *answer : ask.choices[choice - 1];
+  out.is_right = script::is_right(ask, *answer);
   return out;
 }
 
@@ -98,8 +112,21 @@ std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions
   out.reserve(questions.size());
   for (std::size_t i = 0; i < questions.size(); ++i) {
     out.push_back(grade_answer(questions[i].ask, said[i]));
+    out.back().prediction = prediction_of(questions[i], said[i]);
   }
   return out;
+}
+
+std::optional<std::string> first_answer(const std::vector<script::Ask>& asked,
+                                        const PartRecord& record) {
+  std::vector<SeenQuestion> questions;
+  questions.reserve(asked.size());
+  for (const script::Ask& one : asked) questions.push_back({.ask = one, .as_written = {}});
+  for (const Attempt& attempt : record.attempts) {
+    const std::vector<std::string> answers = answers_in(attempt.commands);
+    if (const std::string* answer = by_question(questions, answers).back()) return *answer;
+  }
+  return std::nullopt;
 }
 
 bool has_answers(const std::vector<script::Command>& commands) {

@@ -4,10 +4,13 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "course/lab_record.h"
 #include "course/scoring/point_deduction.h"
+#include "course/scoring/prediction.h"
 #include "script/console/interpreter.h"
 #include "script/language/command.h"
 
@@ -28,12 +31,18 @@ struct AskedGrade {
   std::size_t points = 0;
   std::size_t most = 0;
   std::vector<LostPoint> lost = {};
+  bool is_answered = false;    // or skipped, which also shows the answer
+  Prediction prediction = {};  // its question is empty if the answer is not revealed
 };
 
 // Returns one grade per question. `as_written` means that answers are choice numbers in script order.
 std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
                                       const std::vector<script::Command>& commands,
                                       bool as_written);
+
+// The answer that the student first gave to the last of these questions of a part, or kNoAnswer if it was skipped.
+std::optional<std::string> first_answer(const std::vector<script::Ask>& asked,
+                                        const PartRecord& record);
 
 bool has_answers(const std::vector<script::Command>& commands);
 

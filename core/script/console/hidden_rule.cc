@@ -46,14 +46,16 @@ StepTrace as_shown(const Interpreter& run, StepTrace trace) {
 }
 
 std::string with_rules_hidden(std::string_view line) {
-  constexpr std::string_view kFlag = " --without";
-  const std::size_t flag = line.find(kFlag);
-  if (!line.starts_with("quietly cluster") || flag == std::string_view::npos) {
-    return std::string(line);
+  std::string out(line);
+  if (!line.starts_with("quietly cluster")) return out;
+  for (const std::string_view name : {" --without", " --bug", " --quirk"}) {
+    const std::size_t flag = out.find(name);
+    if (flag == std::string::npos) continue;
+    const std::size_t value = out.find_first_not_of(" =", flag + name.size());
+    const std::size_t end = std::min(out.find(' ', value), out.size());
+    out = text("{}{} (hidden){}", out.substr(0, flag), name, out.substr(end));
   }
-  const std::size_t value = line.find_first_not_of(" =", flag + kFlag.size());
-  const std::size_t end = std::min(line.find(' ', value), line.size());
-  return text("{}{} (hidden){}", line.substr(0, flag), kFlag, line.substr(end));
+  return out;
 }
 
 }  // namespace orrery::script

@@ -85,8 +85,14 @@ std::uint32_t points_for(const Ask& ask, std::string_view answer) {
     return ask.right != 0 && choice_of(ask, answer) == ask.right ? ask.points : 0;
   }
   const std::set<std::string> given = items_of(answer);
+  // `blame` may accept either of two steps.
+  const std::set<std::string> right = items_of(ask.found);
+  const bool is_either =
+      right.contains("or") && holds_alternative<Literal>(ask.sought.nodes.front().what);
+  if (is_either && given.size() == 1 && !given.contains("or") && right.contains(*given.begin()))
+    return ask.points;
   std::vector<std::string> mistakes;
-  std::ranges::set_symmetric_difference(given, items_of(ask.found), std::back_inserter(mistakes));
+  std::ranges::set_symmetric_difference(given, right, std::back_inserter(mistakes));
   if (!ask.is_revealed() || given.empty()) return 0;
   return ask.points - std::min(static_cast<std::uint32_t>(mistakes.size()), ask.points);
 }

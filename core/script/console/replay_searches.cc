@@ -45,6 +45,17 @@ bool ends_so(sim::World world, const Expression& wanted, std::uint64_t future = 
   return holds(wanted, WorldTerms(world)).value_or(false);
 }
 
+// The same if nothing is repaired.
+bool ends_so_unrepaired(sim::World world, const Expression& wanted) {
+  const Nanos until = world.now() + kTimeToEnd.value();
+  for (std::uint64_t i = 0; i < kMaxStepsPerEnding; ++i) {
+    const auto due = world.next_due();
+    const auto action = due && *due <= until ? world.next() : std::nullopt;
+    if (!action || !world.perform(*action)) break;
+  }
+  return holds(wanted, WorldTerms(world)).value_or(false);
+}
+
 // Where each line of the run began, the last one first.
 std::vector<std::size_t> line_positions(const sim::Timeline& timeline) {
   std::vector<std::size_t> out;
@@ -79,6 +90,15 @@ tl::unexpected<Error> not_awaited() {
 }
 
 }  // namespace
+
+std::optional<std::size_t> deciding_crash(sim::Timeline timeline, std::size_t decided,
+                                          const Expression& bad) {
+  std::size_t at = decided;
+  while (at > 0 && !holds_alternative<sim::Crash>(timeline.action_before(at))) --at;
+  const bool decides = at > 0 && at < decided && ends_so_unrepaired(timeline.world_at(at), bad) &&
+                       !ends_so_unrepaired(timeline.world_at(at - 1), bad);
+  return decides ? std::optional(at) : std::nullopt;
+}
 
 // Scans the run's command lines backward to find the two between which the deciding step lies.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,

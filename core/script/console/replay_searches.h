@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,11 @@ namespace orrery::script {
 // does so even without any of its commands.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
                                   const ProgressCallback& progress_callback = {});
+
+// The last crash before the step `decided`, if it decides the outcome when nothing is repaired: the default schedule
+// ends in `bad` from just after the crash, but not from just before it.
+std::optional<std::size_t> deciding_crash(sim::Timeline timeline, std::size_t decided,
+                                          const Expression& bad);
 
 // The outcome of a cluster-wide power failure and restart after one kind of step.
 struct CrashKind {

@@ -89,7 +89,8 @@ std::string plain_letters(std::string_view word) {
 
 // Commands whose arguments are prose.
 bool is_prose(const CommandRow& row) {
-  return row.name == "say" || row.name == "ask" || row.name == "task";
+  return row.name == "say" || row.name == "ask" || row.name == "task" || row.name == "hint" ||
+         row.name == "reading" || row.name == "goal" || row.name == "aim";
 }
 
 bool has_word(const CommandRow& row, std::string_view word) {

@@ -140,10 +140,12 @@ Result<void> show(Interpreter& on, const Arguments& arguments) {
   }
   auto words = shown(on.world(), wanted);
   if (!words) return fail(words.error());
-  const std::size_t rules = words->find(text("\n{} without: ", wanted.party));
-  if (hides_rules(on) && rules != std::string::npos) {
-    words->erase(rules, words->find('\n', rules + 1) - rules);
-  }
+  const auto hide = [&](std::string_view fact) {
+    const std::size_t line = words->find(text("\n{} {}: ", wanted.party, fact));
+    if (line != std::string::npos) words->erase(line, words->find('\n', line + 1) - line);
+  };
+  if (hides_rules(on)) hide("without");
+  if (on.in_lab()) hide("quirks");
   on.say(Piece::Kind::Output, std::move(*words));
   return {};
 }

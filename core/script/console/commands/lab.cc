@@ -4,6 +4,7 @@
 
 #include "base/seeded_random.h"
 #include "base/strings/excerpt.h"
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
@@ -140,13 +141,22 @@ Result<void> blame(Interpreter& on, const Arguments& arguments) {
       deciding_step(on.timeline(), arguments.expression("CONDITION"), on.progress_callback());
   if (!step) return fail(step.error());
   const sim::Action& action = on.timeline().action_before(*step);
-  on.put_question({.question = "Which step made this outcome unavoidable? Enter its number.",
-                   .choices = {},
-                   .right = 0,
-                   .explanation = text("{}. Without it the run would have ended well.",
-                                       describe(on.world_at(*step - 1), action)),
-                   .sought = number(*step),
-                   .found = std::to_string(*step)});
+  Ask ask{.question = "Which step made this outcome unavoidable? Enter its number.",
+          .choices = {},
+          .right = 0,
+          .explanation = text("{}. Without it the run would have ended well.",
+                              describe(on.world_at(*step - 1), action)),
+          .sought = number(*step),
+          .found = std::to_string(*step)};
+  // A student who tries `jump` and `settle` repairs nothing, and so finds the crash.
+  if (const auto crash = deciding_crash(on.timeline(), *step, arguments.expression("CONDITION"))) {
+    ask.found = text("{} or {}", *crash, *step);
+    ask.explanation = text(
+        "Step {} is `{}`: from there on the outcome is certain unless the member restarts. After "
+        "step {}, even a restart comes too late.",
+        *crash, describe(on.world_at(*crash - 1), on.timeline().action_before(*crash)), *step);
+  }
+  on.put_question(std::move(ask));
   return {};
 }
 
@@ -190,6 +200,31 @@ Result<void> sweep(Interpreter& on, const Arguments& arguments) {
 // These commands only declare something. The lab runner reads them from the script (course/lab_progress.h).
 Result<void> state(Interpreter& /*on*/, const Arguments& /*arguments*/) {
   return {};
+}
+
+// With text, it declares a hint. Without, it is the student's request, which the lab runner answers.
+Result<void> hint(Interpreter& on, const Arguments& arguments) {
+  if (on.in_lab() || !arguments.text("TEXT").empty()) return {};
+  return fail(Errc::WrongUse, "this command works only in a lab; `orrery lab` lists the labs");
+}
+
+Result<void> check_points(const Arguments& arguments) {
+  constexpr std::uint64_t kMostPoints = 100;
+  const std::uint64_t points = arguments.count("COUNT", 0);
+  if (points >= 1 && points <= kMostPoints) return {};
+  return fail_at(arguments.place(), text("expected 1 to {} points, found {}", kMostPoints, points));
+}
+
+Result<void> check_forbidden(const Arguments& arguments) {
+  const std::string all = arguments.text("TEXT");
+  const std::vector<std::string_view> words = words_in(all);
+  const auto unknown = std::ranges::find_if(words, [](std::string_view word) {
+    return !word.starts_with("--") && find_command(word) == nullptr;
+  });
+  if (!words.empty() && unknown == words.end()) return {};
+  return fail_at(arguments.place(),
+                 text("expected the commands or flags to forbid, such as `crash --bug`, found {}",
+                      words.empty() ? "none" : excerpt(*unknown)));
 }
 
 Result<void> is_limit(const Arguments& arguments) {
@@ -282,15 +317,56 @@ constexpr std::array kLabCommands{
                .example = "task Make n2 lead, and lose no write.",
                .act = task},
     CommandRow{.name = "goal",
-               .usage = "CONDITION",
-               .help = "sets the condition that the student must make true to solve a lab task",
-               .example = "goal leader == n2",
+               .usage = "CONDITION [as TEXT]",
+               .help = "sets a condition that the student must make true to solve a lab task. The "
+                       "student sees TEXT, and whether the condition holds",
+               .example = "goal leader == n2 as n2 is the leader",
                .act = goal},
     CommandRow{.name = "aim",
-               .usage = "CONDITION",
+               .usage = "CONDITION [as TEXT]",
                .help = "sets a lab task's goal, like `goal`, but needs no reference solution. "
                        "Students' copies of labs omit the solutions, so they use `aim`",
                .example = "aim leader == n2",
+               .act = state},
+    CommandRow{.name = "hint",
+               .usage = "[TEXT]",
+               .help = "shows the next hint for the current lab task. In a lab script, `hint TEXT` "
+                       "below `task` adds a hint",
+               .example = "hint",
+               .act = hint},
+    CommandRow{.name = "points",
+               .usage = "COUNT",
+               .help = "sets what the lab task or question above it is worth",
+               .example = "points 3",
+               .act = state,
+               .check = check_points},
+    CommandRow{.name = "forbid",
+               .usage = "TEXT",
+               .help = "refuses these commands and flags during a lab task",
+               .example = "forbid cluster --bug",
+               .act = state,
+               .check = check_forbidden},
+    CommandRow{.name = "wrong",
+               .usage = "TEXT",
+               .help = "lists the commands of an attempt at a lab task that must lose points. Only "
+                       "`orrery lab check` plays them",
+               .example = "wrong crash n1 ; run 5s",
+               .act = state},
+    CommandRow{.name = "layout",
+               .usage = "(overview | debugger | requests | storage | source)",
+               .help = "sets the debugger's layout for this part of a lab and the later ones",
+               .example = "layout storage",
+               .act = state},
+    CommandRow{.name = "reading",
+               .usage = "TEXT",
+               .help = "names what to read about this part of a lab",
+               .example = "reading Raft paper, section 5.2",
+               .act = state},
+    CommandRow{.name = "faulty-line",
+               .usage = "PLACE",
+               .help = "once a lab task is solved, links to a line of Orrery's source. PLACE may "
+                       "also be the name of a bug",
+               .example = "faulty-line auth_ops_skip_ci_save",
                .act = state},
     CommandRow{.name = "limit",
                .usage = "NAME COUNT",
@@ -302,7 +378,8 @@ constexpr std::array kLabCommands{
     CommandRow{
         .name = "focus",
         .usage = "(stage | raft-logs | revisions | watchers | interval-tree | key-index | frames | "
-                 "old-watch | members | leases | auth | clients | disk | pages) [MEMBER]",
+                 "old-watch | members | leases | auth | clients | disk | pages | server-log | "
+                 "metrics) [MEMBER]",
         .flags = kFocusFlags,
         .help = "sets which debugger view opens at this point in a lab. Options select a log "
                 "entry, revision or watcher in that view",

@@ -1,0 +1,15 @@
+// Finds the line of the reference implementation to which a lab's `faulty-line` points. A bug's name stands for the
+// line that tests its switch, so that the lab stays right when the code moves.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+
+namespace orrery::course {
+
+// Returns a place such as "store_restore.cc:39". Errors: WrongUse, if `name` is no bug, function or FILE:LINE.
+Result<std::string> find_faulty_line(std::string_view name);
+
+}  // namespace orrery::course

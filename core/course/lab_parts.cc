@@ -1,0 +1,204 @@
+#include "course/lab_parts.h"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "course/file_session.h"
+#include "platform/files.h"
+#include "script/language/command_table.h"
+#include "script/language/text/encoding.h"
+
+namespace orrery::course {
+
+namespace {
+
+// "Part 3", "Part 3: a name": 3 and the name.
+struct Heading {
+  std::size_t number = 0;
+  std::string name;
+};
+
+std::optional<Heading> heading_in(std::string_view line, std::string_view mark) {
+  if (!line.starts_with(mark)) return std::nullopt;
+  const std::string_view rest = line.substr(mark.size());
+  Heading out;
+  const auto read = std::from_chars(rest.data(), rest.data() + rest.size(), out.number);
+  if (read.ec != std::errc{} || out.number == 0) return std::nullopt;
+  const std::string_view name = rest.substr(static_cast<std::size_t>(read.ptr - rest.data()));
+  if (name.starts_with(": ")) out.name = name.substr(2);
+  return out;
+}
+
+// "## Part 3: a name", in the page's own language: "## Teil 3: ein Name".
+std::optional<Heading> heading_in_page(std::string_view line) {
+  constexpr std::string_view kMark = "## ";
+  const std::size_t word = line.find(' ', kMark.size());
+  if (!line.starts_with(kMark) || word == std::string_view::npos) return std::nullopt;
+  return heading_in(line, line.substr(0, word + 1));
+}
+
+// Where each part begins, from the marks above the script's blocks.
+std::vector<Part> marked_parts(const script::Script& script) {
+  std::vector<Part> out(1);
+  std::size_t position = 0;
+  for (const script::ScriptBlock& block : script.blocks) {
+    for (const std::string& comment : block.comments) {
+      const auto heading = heading_in(comment, "# Part ");
+      if (heading && heading->number == out.size() + 1) out.emplace_back().first = position;
+    }
+    position += block.commands.size();
+  }
+  return out;
+}
+
+bool asks(const script::CommandBody& body) {
+  return holds_alternative<script::Ask>(body) || is_command(body, {"blame", "sweep"});
+}
+
+LabInitialView focus_of(const script::Arguments& arguments) {
+  // The view is a fixed word of the usage line, so it is captured under its own name.
+  const auto view = std::ranges::find_if(arguments.captures(), [](const script::Capture& one) {
+    return one.name != "MEMBER" && !one.name.starts_with("--");
+  });
+  const std::string member = arguments.text("MEMBER");
+  return {.view = view->name == "stage" ? "" : view->name,
+          .member = member.empty() ? 0 : whole_number<std::uint32_t>(member.substr(1)).value_or(0),
+          .entry = arguments.count("--entry", 0),
+          .revision = arguments.count("--revision", 0),
+          .key = arguments.text("--key"),
+          .watcher = arguments.text("--watcher"),
+          .hides_commit = arguments.has("--hide-commit")};
+}
+
+// Finds where the student takes control and where the reference solution ends.
+void find_turn(Part& part, const std::vector<const script::Command*>& commands) {
+  const bool has_world =
+      part.first < part.behind && holds_alternative<script::Cluster>(commands[part.first]->body);
+  part.turn = part.first + (has_world ? 1 : 0);
+  part.end = part.behind;
+  bool has_task = false;
+  for (std::size_t at = part.first; at < part.behind; ++at) {
+    const script::CommandBody& body = commands[at]->body;
+    const bool belongs_to_task =
+        asks(body) || is_command(body, {"limit", "hint", "points", "forbid", "reading", "layout"});
+    if (has_task && at == part.turn && belongs_to_task) {
+      part.turn = at + 1;
+      part.asks = part.asks || asks(body);
+      if (const script::Arguments* limit = script::arguments_of(body, "limit")) {
+        part.limits.push_back({.what = limit->text("NAME"), .most = limit->count("COUNT", 0)});
+      }
+    }
+    // Where nothing is to be done, it is over when the world has shown the answer.
+    const bool is_shown = !has_task && is_command(body, {"reveal"});
+    const bool is_task = is_command(body, {"task"});
+    if (is_task || is_shown) part.turn = at + 1;
+    has_task = has_task || is_task;
+    if (is_command(body, {"goal"})) part.end = at + 1;
+  }
+  part.has_way = std::any_of(
+      commands.begin() + static_cast<std::ptrdiff_t>(part.turn),
+      commands.begin() + static_cast<std::ptrdiff_t>(part.behind),
+      [](const script::Command* one) { return !is_command(one->body, {"aim", "faulty-line"}); });
+}
+
+void take_declaration(const script::PlainCommand& command, Part& part) {
+  const std::string_view name = command.row->name;
+  const script::Arguments& arguments = command.arguments;
+  const std::string words = arguments.text("TEXT");
+  if (name == "goal" || name == "aim") {
+    part.goals.push_back(arguments.expression("CONDITION"));
+    part.goal_names.push_back(words);
+  }
+  if (name == "hint" && !words.empty()) part.hints.push_back(words);
+  if (name == "focus") part.focus = focus_of(arguments);
+  if (name == "layout") part.layout = arguments.captures().front().name;
+  if (name == "reading") part.reading = words;
+  if (name == "faulty-line") part.faulty_line = arguments.text("PLACE");
+  if (name != "forbid") return;
+  for (const std::string_view word : words_in(words)) part.forbidden.emplace_back(word);
+}
+
+void take_declarations(Part& part, const std::vector<const script::Command*>& commands) {
+  bool is_below_question = false;
+  for (std::size_t at = part.first; at < part.behind; ++at) {
+    const script::CommandBody& body = commands[at]->body;
+    if (asks(body)) part.question_points.push_back(0);
+    if (asks(body) || is_command(body, {"task"})) is_below_question = asks(body);
+    if (const script::Arguments* points = script::arguments_of(body, "points")) {
+      (is_below_question ? part.question_points.back() : part.points) =
+          static_cast<std::size_t>(points->count("COUNT", 0));
+    }
+    if (const auto* plain = get_if<script::PlainCommand>(&body)) take_declaration(*plain, part);
+  }
+  // A task that is only a question has nothing else to earn its points.
+  if (part.asks && part.goals.empty() && part.points > 0 && part.question_points.back() == 0) {
+    part.question_points.back() = std::exchange(part.points, 0);
+  }
+}
+
+// Removes emphasis markers, except between backticks, where text must be typed as it is.
+std::string without_emphasis(std::string_view line) {
+  std::string out;
+  bool is_code = false;
+  for (const char one : line) {
+    is_code = is_code != (one == '`');
+    if (one != '*' || is_code) out += one;
+  }
+  return out;
+}
+
+// One more line of the page. An empty one ends the paragraph.
+void add_words(std::string_view line, std::vector<std::string>& paragraphs) {
+  if (paragraphs.empty() || (line.empty() && !paragraphs.back().empty())) paragraphs.emplace_back();
+  std::string& last = paragraphs.back();
+  if (!last.empty()) last += ' ';
+  last += without_emphasis(line);
+}
+
+}  // namespace
+
+Result<std::vector<Part>> parts_of(const script::Script& script, const std::string& folder) {
+  std::vector<Part> parts = marked_parts(script);
+  const auto commands = commands_of(script);
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    Part& part = parts[i];
+    part.behind = i + 1 < parts.size() ? parts[i + 1].first : commands.size();
+    if (i > 0) part.layout = parts[i - 1].layout;
+    find_turn(part, commands);
+    take_declarations(part, commands);
+    auto trials = trials_of(folder, i);
+    if (!trials) return fail(trials.error());
+    part.trials = std::move(*trials);
+  }
+  return parts;
+}
+
+std::string read_page(const std::string& folder, const Variation& variation,
+                      std::vector<Part>& parts) {
+  const auto bytes = platform::read_file(folder + "lab.md");
+  std::string title;
+  if (!bytes) return title;
+  Part* part = nullptr;  // whose words these are
+  for (const script::SourceLine& line :
+       script::lines_of("", varied(script::utf8_text(*bytes), variation))) {
+    if (title.empty() && line.text.starts_with("# ")) title = line.text.substr(2);
+    if (!line.text.starts_with("## ")) {
+      if (part != nullptr) add_words(line.text, part->told);
+      continue;
+    }
+    const auto heading = heading_in_page(line.text);
+    part = heading && heading->number <= parts.size() ? &parts[heading->number - 1] : nullptr;
+    if (part != nullptr) part->name = heading->name;
+  }
+  for (Part& one : parts) std::erase(one.told, "");
+  return title;
+}
+
+bool is_declaration(const script::CommandBody& body) {
+  return is_command(body, {"limit", "vary", "focus", "hint", "points", "forbid", "wrong", "layout",
+                           "reading", "faulty-line"});
+}
+
+}  // namespace orrery::course

@@ -1,0 +1,59 @@
+#include "course/scoring/answer_form.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/interpreter.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::course {
+
+namespace {
+
+struct AnswerKind {
+  bool (*fits)(std::string_view item);
+  std::string_view expected;
+};
+
+bool is_number_item(std::string_view item) {
+  return whole_number<std::int64_t>(item).has_value();
+}
+
+bool is_member_item(std::string_view item) {
+  return script::lower_case(item.front()) == 'n' && is_number_item(item.substr(1));
+}
+
+constexpr std::array kAnswerKinds{AnswerKind{is_number_item, "a number, such as 4"},
+                                  AnswerKind{is_member_item, "a member, such as n2"}};
+
+std::vector<std::string_view> answer_items(std::string_view answer) {
+  std::vector<std::string_view> out = words_in(answer, " ,\"'");
+  std::erase(out, "or");
+  return out;
+}
+
+}  // namespace
+
+Result<void> check_answer_form(const script::Ask& ask, std::string_view answer) {
+  if (ask.sought.empty()) {
+    if (script::choice_of(ask, answer) != 0) return {};
+    return fail(Errc::WrongUse,
+                text("expected the number of one of the question's choices, from 1 to {}",
+                     ask.choices.size()));
+  }
+  const std::vector<std::string_view> given = answer_items(answer);
+  if (given.empty()) return fail(Errc::WrongUse, "expected the value that the question asks for");
+  const std::vector<std::string_view> right = answer_items(ask.found);
+  if (right.empty() || answer == "none") return {};
+  for (const AnswerKind& kind : kAnswerKinds) {
+    if (!std::ranges::all_of(right, kind.fits) || std::ranges::all_of(given, kind.fits)) continue;
+    return fail(Errc::WrongUse, text("expected {}, found {}; the question is still open",
+                                     kind.expected, excerpt(answer)));
+  }
+  return {};
+}
+
+}  // namespace orrery::course

@@ -15,6 +15,7 @@ add_library(orrery_gui STATIC
   qt/lab_guide/action_buttons.cc qt/lab_guide/double_click_guard.cc
   qt/lab_guide/guide.cc qt/lab_guide/lab_panel.cc qt/lab_guide/lab_text.cc qt/lab_guide/parts_bar.cc
   qt/lab_guide/answer_reveal.cc qt/lab_guide/question.cc qt/lab_guide/task_card.cc
+  qt/lab_guide/condition_list.cc qt/lab_guide/hint_list.cc
   qt/reports/history_page.cc qt/reports/divergence_page.cc qt/reports/report_page.cc
   qt/start_page/cards.cc qt/start_page/election_demo.cc qt/start_page/lab_grid.cc qt/start_page/start_page.cc
   qt/start_page/symptoms_page.cc

@@ -32,6 +32,7 @@ addEventListener('load', () => {
 def texts() -> dict[str, str]:
     """Labs and questions, as the core finds them: by path."""
     kinds = ["labs/*/*.crank", "labs/*/*.md", "labs/*/hand-out/*.*"]
+    kinds += ["labs/*/key/edition-*/*.*"]  # to grade the records that were made in them
     found = sorted(path for kind in kinds for path in ROOT.glob(kind))
     return {str(path.relative_to(ROOT)): path.read_text("utf-8") for path in found}
 

@@ -54,15 +54,18 @@ class Checks:
         self._waiting: set[Path] = set()
 
     def kept(self, home: Path, lab: str) -> dict[str, Any]:
-        """What was written last; none = the hand-out."""
+        """What was written last; none = the hand-out. "best" has the best points so far."""
+        best = read_json(home / FUNCTIONS).get(lab)
+        points = {"best": best} if best else {}
         if is_for_members(lab):
-            return kept_member(home)
+            return {**kept_member(home), **points}
         name = function_of(lab)
         file = home / name
         has_one = bool(name) and file.is_file()
         return {
             "file": name,
             "code": file.read_text("utf-8", "replace") if has_one else "",
+            **points,
         }
 
     def keep(self, home: Path, lab: str, said: dict[str, Any]) -> Path:

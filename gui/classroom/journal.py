@@ -18,7 +18,7 @@ from kept import append
 JOURNAL = "journal.jsonl"
 MOST_BYTES = 32 << 20
 LINES_KEY = re.compile(r"(.+ \d+) lines( before (\d{1,6}))?")
-DETAILS = ("worlds", "release", "checksum", "end", "reached")
+DETAILS = ("worlds", "release", "checksum", "end", "reached", "edition")
 
 Attempt = dict[str, Any]
 
@@ -38,7 +38,8 @@ def attempts_in(record: dict[str, Any]) -> list[tuple[str, Attempt]]:
 
 
 def continues(later: Attempt, earlier: Attempt) -> bool:
-    same_lab = all(later.get(one) == earlier.get(one) for one in ("worlds", "release"))
+    facts = ("worlds", "release", "edition")
+    same_lab = all(later.get(one) == earlier.get(one) for one in facts)
     return same_lab and later["lines"].startswith(earlier["lines"])
 
 

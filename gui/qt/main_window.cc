@@ -200,6 +200,16 @@ WindowShell& MainWindow::shell() {
   });
   connect(&guide(), &Guide::result_wanted, this, [this] { show_view(WindowView::Result); });
   connect(&guide(), &Guide::panel_wanted, this, &MainWindow::feature_panel);
+  connect(&guide(), &Guide::layout_wanted, this, [this](const QString& name, const QString& panel) {
+    const auto choice = find_layout(name.toStdString());
+    if (!choice || shell_view_ == WindowView::Lecture) return feature_panel(panel);
+    show_view(view_of(*choice->layout));
+    if (!panel.isEmpty() || shell_view_ == WindowView::Overview) shell().feature_panel(panel);
+  });
+  connect(&guide(), &Guide::line_wanted, this, [this](const QString& place) {
+    show_view(WindowView::Source);
+    shell().show_source(place);
+  });
   return *shell_;
 }
 

@@ -54,6 +54,7 @@ bool Controller::perform(const std::string& line) {
     complain(command.error());
     return false;
   }
+  if (const auto taken = take_lab_input(*command)) return *taken;
   if (lab_.task) note_place();
   script::Outcome outcome = run(*command, line);
   if (const auto* wish = get_if<script::Guidance>(&outcome.demand)) wish_ = *wish;

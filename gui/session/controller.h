@@ -8,7 +8,7 @@
 //
 // The implementation is split by subject: controller.cc (commands and selection), controller_time.cc (step,
 // play, undo), controller_open.cc (files and long work), controller_runs.cc (open runs and saving),
-// controller_lab.cc (a lab's parts) and controller_record.cc (its record).
+// controller_lab.cc (a lab's parts), controller_lab_input.cc (answers and hints) and controller_record.cc (its record).
 #pragma once
 
 #include <functional>
@@ -114,6 +114,8 @@ class Controller : public scene::RunFacts {
   void answer_lab(std::uint32_t choice);
   // Answers a question that has no choices.
   void answer_lab_in_words(std::string_view words);
+  // Shows the task's next hint. Fails if there is none.
+  bool show_hint();
   // Starts any part from its beginning; the best attempt counts. If `missing` is given, the lab visits only
   // those parts.
   bool begin_part(std::size_t part, std::vector<std::size_t> missing = {});
@@ -339,9 +341,17 @@ class Controller : public scene::RunFacts {
   void check_task_later();
   void check_task();
   void note_done();
+
+  // -- controller_lab_input.cc
+  std::optional<bool> take_lab_input(const script::Command& command);
+  bool take_answer(std::string words);
+  void put_question(const script::Ask& ask);
+  void set_answer(const std::string& words);
   void note_answer(const std::string& words);
+  void offer_hints();
 
   // -- controller_record.cc
+  void note_pending();
   void take_grade(const course::Grade& grade);
   void note_place();
   void note_operation(const script::Command& command);

@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "course/faulty_line.h"
 #include "gui/session/controller.h"
 #include "script/console/hidden_rule.h"
 
@@ -93,20 +94,21 @@ bool Controller::stop_telling(const Error& why) {
 
 bool Controller::show_scene(const course::LabScene& scene) {
   if (const auto* ask = get_if<script::Ask>(&scene.outcome.demand)) {
-    lab_.question = *ask;
-    ++lab_.asked;
+    put_question(*ask);
     return false;
   }
   if (holds_alternative<script::Say>(scene.command.body)) {
     lab_.said = trimmed(words_said(scene.outcome));
     if (!lesson_->plays_way) lesson_->told.push_back(lab_.said);
-    return false;
+    // The passage before a goal stays beside it, so pausing here would show it twice.
+    return lesson_->stepping == Stepping::Reader && lesson_->course.has_hints() &&
+           lesson_->course.is_task_next();
   }
   if (script::arguments_of(scene.command.body, "task") != nullptr) {
     lab_.given = trimmed(task_given(scene.outcome));
+    offer_hints();
   }
-  // In a student's variant, `vary` begins with the chosen word, which may be the answer.
-  if (script::arguments_of(scene.command.body, "vary") != nullptr) return true;
+  if (course::is_declaration(scene.command.body)) return true;
   say(LineKind::Command, script::with_rules_hidden(scene.line));
   show(scene.outcome);
   return true;
@@ -144,38 +146,21 @@ bool Controller::enter_part(std::size_t part) {
   lab_.over = false;
   lab_.said.clear();
   lab_.given.clear();
+  lab_.hints.clear();
+  lab_.hint_count = 0;
+  lab_.earlier.clear();
+  lab_.reading = lesson_->course.parts()[part].reading;
+  lab_.layout = lesson_->course.parts()[part].layout;
   lesson_->plays_way = false;
   lesson_->is_part_over = false;
   lesson_->has_operations = false;
   lesson_->was_shown = false;
   lesson_->told.clear();
   lesson_->earlier.clear();
-  lesson_->record.begin(part, lesson_->course.worlds());
+  lesson_->asked.clear();
+  lesson_->repeated.clear();
+  lesson_->record.begin(part, lesson_->course.worlds(), lesson_->course.edition());
   return true;
-}
-
-void Controller::answer_lab(std::uint32_t choice) {
-  if (!lab_.waits_for_answer()) return;
-  lab_.answer = choice;
-  lab_.typed.clear();
-  if (choice != 0 && choice == lab_.question->right) ++lab_.right;
-  note_answer(choice == 0 ? std::string(course::kNoAnswer) : std::to_string(choice));
-}
-
-void Controller::answer_lab_in_words(std::string_view words) {
-  if (!lab_.waits_for_answer() || trimmed(words).empty()) return;
-  lab_.answer = 1;
-  lab_.typed = trimmed(words);
-  if (script::is_right(*lab_.question, lab_.typed)) ++lab_.right;
-  note_answer(lab_.typed);
-}
-
-void Controller::note_answer(const std::string& words) {
-  if (lesson_->stepping == Stepping::Reader && !lab_.shows_way) {
-    lesson_->record.add(course::answer_line(*lab_.question, words));
-    if (lesson_->course.parts()[lab_.at].asks) lesson_->course.answer(words);
-  }
-  notify(Change::Lab);
 }
 
 // -- the run that the script and the student share
@@ -214,7 +199,11 @@ void Controller::hand_over() {
   lab_.task = TaskState{.is_kept = lab_.done[lab_.at]};
   const bool costs = lab_.has_points && !lab_.task->is_kept;
   if (costs) lab_.task->worth = course::task_worth(lesson_->course);
-  lab_.said = joined_lines(lesson_->told);
+  lab_.task->conditions = lesson_->course.checklist();
+  // A lab without hints was written to be read whole during its task.
+  lab_.earlier = lesson_->course.has_hints() ? lesson_->told : std::vector<std::string>();
+  lab_.said = lab_.earlier.empty() ? joined_lines(lesson_->told) : lab_.earlier.back();
+  if (!lab_.earlier.empty()) lab_.earlier.pop_back();
   lab_.shows_way = false;
   lesson_->plays_way = false;
   lesson_->is_part_over = false;
@@ -302,6 +291,9 @@ void Controller::check_task() {
     now.state = now.done_at.branch.empty() ? TaskState::State::Open : TaskState::State::Undone;
     now.closing.clear();
   }
+  now.conditions = course.checklist();
+  const bool shows_line = now.state == TaskState::State::Done && !part.faulty_line.empty();
+  now.faulty_line = shows_line ? course::find_faulty_line(part.faulty_line).value_or("") : "";
   const TaskState before = std::exchange(*lab_.task, now);
   note_done();
   if (now.state == TaskState::State::Done && before.state != now.state) keep_record();

@@ -108,7 +108,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   if (!begun) return begun;
   lab->has_points = lesson->stepping == Stepping::Reader;
   for (std::size_t i = 0; i < lesson->course.parts().size(); ++i) {
-    lab->done.push_back(was_done(lesson->course.parts()[i], lesson->record.part(i)));
+    lab->done.push_back(was_done(lesson->course.parts()[i], lesson->attempts_at(i)));
   }
   RunOrigin origin{.name = lab->number > 0 ? text("Lab {}", lab->number) : lab->title,
                    .key = lab->source};

@@ -8,12 +8,20 @@
 
 namespace orrery::gui {
 
-// Brings the record up to the cursor, which may have been dragged or be in a replayed attempt.
-void Controller::note_place() {
+// Records what the current attempt has taken over from earlier ones.
+void Controller::note_pending() {
   Lesson& at = *lesson_;
+  for (const std::string& line : std::exchange(at.repeated, {})) at.record.add(line);
+  at.has_operations = at.has_acts();
   for (const script::Command& one : std::exchange(at.earlier, {})) {
     at.record.add(script::to_text(one.body));
   }
+}
+
+// Brings the record up to the cursor, which may have been dragged or be in a replayed attempt.
+void Controller::note_place() {
+  Lesson& at = *lesson_;
+  note_pending();
   const CursorPosition now = stand();
   if (at.noted == now) return;
   if (at.noted.branch != now.branch) at.record.add("switch " + now.branch);
@@ -54,6 +62,8 @@ Result<course::Grade> Controller::grade_lab() {
 }
 
 void Controller::take_grade(const course::Grade& grade) {
+  // The parts of another edition are not those on screen.
+  if (grade.edition != lesson_->course.edition()) return lesson_->graded.clear();
   lesson_->graded = grade.parts;
   for (std::size_t i = 0; i < std::min(grade.parts.size(), lab_.done.size()); ++i) {
     const course::PartGrade& one = grade.parts[i];
@@ -67,7 +77,8 @@ bool Controller::look_back(std::size_t part, std::size_t step) {
   // A step number from a grade refers to the attempt that was graded, which need not be the latest.
   const bool is_graded = step > 0 && part < lesson_->graded.size();
   const std::vector<script::Command> done =
-      lesson_->record.commands_of(part, is_graded ? lesson_->graded[part].attempt : 0);
+      lesson_->record.of_edition(lesson_->course.edition())
+          .commands_of(part, is_graded ? lesson_->graded[part].attempt : 0);
   const Place before = place();
   leave_behind();
   is_another_run_ = true;
@@ -79,6 +90,9 @@ bool Controller::look_back(std::size_t part, std::size_t step) {
     if (goes_on) show_scene(**scene);
   }
   lab_.question.reset();
+  lab_.answer.reset();
+  // The replayed attempt has its own answers.
+  if (!done.empty()) lesson_->repeated.clear();
   if (goes_on) {
     hand_over();
     course::play_again(lesson_->course, done);

@@ -11,6 +11,7 @@
 
 #include "base/result.h"
 #include "course/lab_catalog.h"
+#include "course/lab_progress.h"
 #include "gui/session/status_text.h"
 #include "script/language/command.h"
 
@@ -30,6 +31,8 @@ struct TaskState {
   std::string closing = {};     // the part's closing text, while the goal holds
   std::size_t worth = 0;        // the points that skipping it costs
   bool is_kept = false;         // an earlier attempt already earned the points
+  std::vector<course::GoalCondition> conditions = {};
+  std::string faulty_line = {};  // FILE:LINE, while the goal holds; empty if the part names none
 
   bool is_settled() const { return is_left || state == State::Free || state == State::Done; }
   bool may_be_left() const { return is_settled() || is_kept; }
@@ -48,9 +51,16 @@ struct OpenLabState {
   std::optional<script::Ask> question;
   std::optional<std::uint32_t> answer;  // the choice, from 1; 0 if the student did not guess
   std::string typed;                    // the answer to a question without choices
-  std::optional<TaskState> task;        // set during the student's turn
-  bool shows_way = false;               // the reference solution is playing
-  std::vector<bool> done;               // for each part, including earlier visits
+  std::size_t question_points = 0;
+  std::string malformed;  // why the last answer was not accepted; the question is still open
+  std::vector<std::string> hints;    // those of the task that the student has asked for
+  std::size_t hint_count = 0;        // all that the task has; 0 until the lab has given it
+  std::vector<std::string> earlier;  // during a task, the part's passages before the one shown
+  std::string reading;
+  std::string layout;             // the one that the part opens in; empty = any
+  std::optional<TaskState> task;  // set during the student's turn
+  bool shows_way = false;         // the reference solution is playing
+  std::vector<bool> done;         // for each part, including earlier visits
   // If not empty, the lab visits only these parts, in which the student is missing points.
   std::vector<std::size_t> missing;
   bool over = false;
@@ -72,7 +82,7 @@ struct OpenLabState {
   std::optional<std::size_t> next_part() const;
   bool is_last_part() const { return !next_part(); }
   // The points that skipping the current question costs.
-  std::size_t question_worth() const { return question && has_points ? question->points : 0; }
+  std::size_t question_worth() const { return question && has_points ? question_points : 0; }
 
   friend bool operator==(const OpenLabState&, const OpenLabState&) = default;
 };

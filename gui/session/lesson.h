@@ -26,8 +26,15 @@ struct Lesson {
   CursorPosition noted = {};           // where replaying the record leads
   // The commands of an earlier attempt that is being viewed. They are recorded along with the first new command.
   std::vector<script::Command> earlier = {};
+  std::vector<script::Ask> asked = {};  // this part's questions so far
+  // Answers that an earlier attempt gave for good. They are recorded along with the first new line.
+  std::vector<std::string> repeated = {};
   std::vector<course::PartGrade> graded = {};  // the most recent grade
 
+  // The attempts at a part that were made in the open edition of the lab.
+  course::PartRecord attempts_at(std::size_t part) const {
+    return record.of_edition(course.edition()).part(part);
+  }
   bool has_acts() const { return has_operations || !earlier.empty(); }
 };
 

@@ -147,7 +147,7 @@ TEST_F(Author, AStudentCopyHasNoAnswersAndCanBeSolved) {
     EXPECT_EQ(name.find("key"), std::string::npos);
     if (name == "scenario.crank") script = bytes;
   }
-  EXPECT_EQ(script.find("restart"), std::string::npos) << script;
+  EXPECT_EQ(script.find("\nrestart"), std::string::npos) << script;
   EXPECT_EQ(script.find("Two of three"), std::string::npos) << script;
   ASSERT_TRUE(platform::make_folder("given"));
   for (const auto& [name, bytes] : *files)

@@ -3,6 +3,8 @@
 // Release 0d6668e wrote the records in records/before-rewording and graded them into points.txt. full.json solves every
 // lab in the default worlds. partial.json has wrong answers and unfinished tasks in one student's worlds.
 // student-copy.json was made in another student's copy of the labs, which orders the choices differently.
+//
+// Commit 7076e10b did the same for records/first-edition, in the variants of three students.
 #include <regex>
 #include <string>
 
@@ -18,8 +20,8 @@
 namespace orrery::course {
 namespace {
 
-std::string old_file(const std::string& name) {
-  return platform::read_file(ORRERY_SOURCE_DIR "/tests/course/records/before-rewording/" + name)
+std::string old_file(const std::string& name, std::string_view folder = "before-rewording") {
+  return platform::read_file(text("{}/tests/course/records/{}/{}", ORRERY_SOURCE_DIR, folder, name))
       .value_or("");
 }
 
@@ -35,8 +37,9 @@ std::string points_today(const Lab& lab, const std::string& name, const std::str
   return out;
 }
 
-std::string points_then(const Lab& lab, const std::string& name) {
-  const std::string all = old_file("points.txt");
+std::string points_then(const Lab& lab, const std::string& name,
+                        std::string_view folder = "before-rewording") {
+  const std::string all = old_file("points.txt", folder);
   for (const std::string_view line : lines_in(all)) {
     if (line.starts_with(name + " " + lab.name + " ")) return std::string(line);
   }
@@ -67,6 +70,17 @@ TEST_P(OldRecords, NumberedAnswersMeanTheSameChoices) {
   }
 }
 
+class FirstEditionRecords : public OldRecords {};
+
+TEST_P(FirstEditionRecords, KeepTheirPoints) {
+  for (const std::string name : {"right", "partly", "wrong"}) {
+    EXPECT_EQ(points_today(lab_, name, old_file(name + ".json", "first-edition")),
+              points_then(lab_, name, "first-edition"));
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, FirstEditionRecords, testing::Range(1, 30),
+                         testing::PrintToStringParamName());
 INSTANTIATE_TEST_SUITE_P(Labs, OldRecords, testing::Range(1, 29),
                          testing::PrintToStringParamName());
 

@@ -305,7 +305,7 @@ TEST_F(Records, AreStillReadWithNonBreakingSpacesAndSurroundingWhitespace) {
 }
 
 TEST_F(Records, ARecordOfANewerReleaseIsNotOverwritten) {
-  const std::string newer = "{\"format\": 3, \"first-watch 1 lines\": \"put a 1\\n\"}";
+  const std::string newer = "{\"format\": 4, \"first-watch 1 lines\": \"put a 1\\n\"}";
   ASSERT_TRUE(platform::write_file(home_ + "course.json", newer));
   std::string told;
   auto mine = LabRecord::open_own(home_ + "course.json", "first-watch", told);

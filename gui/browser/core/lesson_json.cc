@@ -31,6 +31,7 @@ Json question_json(const PageSession& session) {
       asked && asked->ask.question == lab.question->question && asked->ask.is_revealed();
   const script::Ask& ask = is_revealed_since ? asked->ask : *lab.question;
   Json out{{"text", ask.question}, {"choices", ask.choices}};
+  if (!lab.malformed.empty()) out["malformed"] = lab.malformed;
   if (!lab.answer) return out;
   out["answered"] = answer_given(lab);
   if (ask.is_revealed()) out["right"] = script::is_right(ask, answer_given(lab));
@@ -45,7 +46,7 @@ Json parts_json(const gui::Lesson& lesson) {
     const course::Part& part = lesson.course.parts()[i];
     out.push_back({{"name", part.name},
                    {"told", part.told},
-                   {"reached", lesson.record.part(i).is_reached()},
+                   {"reached", lesson.attempts_at(i).is_reached()},
                    {"has_way", part.has_way}});
   }
   return out;
@@ -56,6 +57,13 @@ Json focus_json(const PageSession& session) {
   if (!focus) return nullptr;
   return {{"view", focus->view},
           {"ref", focus->member == 0 ? Json() : json_of(scene::focused_item(*focus))}};
+}
+
+Json conditions_json(const gui::TaskState& task) {
+  Json out = Json::array();
+  for (const course::GoalCondition& one : task.conditions)
+    out.push_back({{"name", one.name}, {"holds", one.holds}});
+  return out;
 }
 
 // What resume() needs in order to return to this step after a reload.
@@ -87,6 +95,14 @@ Json lab_state_json(PageSession& session) {
           {"given", lab.given},
           {"question", question_json(session)},
           {"task", lab.task ? kStates.at(static_cast<std::size_t>(task.state)) : ""},
+          {"conditions", conditions_json(task)},
+          {"worth", task.worth},
+          {"hints", lab.hints},
+          {"hint_count", lab.hint_count},
+          {"earlier", lab.earlier},
+          {"reading", lab.reading},
+          {"layout", lab.layout},
+          {"faulty_line", task.faulty_line},
           {"closing", lines_in(task.closing)},
           {"too_much", lesson.course.over_limits()},
           {"undone", is_open ? lesson.course.left_undone() : ""},
@@ -120,7 +136,13 @@ void resume(PageSession& session, const Json& place) {
     return at_task || place.value("asks", false) ||
            session.lesson()->told.size() < place.value("told", std::size_t{0});
   };
-  while (!lab.task && !session.lesson()->is_part_over && is_behind() && session.continue_lab()) {
+  // A question that was answered for good does not stop the lab, so the student who left it there stays there.
+  const auto is_there = [&] {
+    return !at_task && lab.question &&
+           session.lesson()->told.size() >= place.value("told", std::size_t{0});
+  };
+  while (!lab.task && !session.lesson()->is_part_over && is_behind() && !is_there() &&
+         session.continue_lab()) {
   }
   if (at_task && (place.value("acted", false) || !lab.task)) session.look_back(lab.part(), 0);
   const Json step = place.value("step", Json());
@@ -143,8 +165,8 @@ Json open(PageSession& session, const Json& question) {
 void answer_question(PageSession& session, const std::string& words) {
   const auto& ask = session.lab().question;
   if (!ask) return;
-  if (words == course::kNoAnswer || !ask->choices.empty()) {
-    session.answer_lab(script::choice_of(*ask, words));
+  if (words == course::kNoAnswer) {
+    session.answer_lab(0);
   } else {
     session.answer_lab_in_words(words);
   }
@@ -160,6 +182,7 @@ Json lab_answer(PageSession& session, const Json& question) {
   if (operation == "on") session.continue_lab();
   if (operation == "answer") answer_question(session, question.at("words").get<std::string>());
   if (operation == "again") session.begin_task_again();
+  if (operation == "hint") session.show_hint();
   if (operation == "show") session.show_way();
   if (operation == "grade") return grade_json(session);
   if (operation == "record") {

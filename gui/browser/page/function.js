@@ -41,7 +41,13 @@ class FunctionDesk {
   constructor(seat) {
     Object.assign(this, { seat, page: seat.page, answer: null });
     const { guide } = this.page;
-    const { handOut } = guide;
+    const { handOut, codePoints } = guide;
+    guide.codePoints = async () => {
+      const best = (await Class.ask(`function?lab=${guide.name}`).catch(() => null))?.best;
+      if (best) return { ...best, note: 'The best version that you have checked counts.' };
+      const unchecked = await codePoints.call(guide);
+      return unchecked && { ...unchecked, note: 'This lab also has points for code. Write it and press Check it.' };
+    };
     guide.handOut = async (text) => {
       const others = await handOut.call(guide, text);
       const words = this.offer(text, others);

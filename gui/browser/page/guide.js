@@ -79,7 +79,7 @@ class Guide {
   take(lab) {
     const isNew = lab.part !== this.lab?.part || lab.name !== this.lab?.name;
     Object.assign(this, { lab, name: lab.name, number: lab.number, runId: this.currentRun });
-    if (isNew) this.showFocus(lab.focus);
+    if (isNew) this.showFocus(lab.focus, lab.layout);
     this.show();
     this.keep();
     return true;
@@ -90,16 +90,17 @@ class Guide {
   }
 
   // A part opens the view that it is about.
-  async showFocus(focus) {
+  async showFocus(focus, layout) {
     this.run.pin(0);
     this.run.choose(focus?.ref ?? null);
-    await this.host.showLayout(this.host.layout?.name ?? 'overview', focus?.view ?? '');
+    const shown = this.host.layout?.name ?? 'overview';
+    await this.host.showLayout(layout && shown !== 'lecture' ? layout : shown, focus?.view ?? '');
     if (this.lab) await this.host.reveal('lab');
   }
 
   // After what the reader has done by himself, and when another run has come to the front.
   async follow() {
-    if (!this.lab?.task && this.runId === this.currentRun) return;
+    if (!this.lab?.task && !this.lab?.question && this.runId === this.currentRun) return;
     this.runId = this.currentRun;
     const turn = this.turn = (this.turn ?? 0) + 1;
     const answer = await this.run.wait(this.run.core.ask('lab', { do: '' }));
@@ -159,22 +160,47 @@ class Guide {
     const part = lab.parts[lab.part];
     this.panel.setSubtitle(`part ${lab.part + 1} of ${lab.parts.length}`);
     at('guide-parts').replaceChildren(...lab.parts.map((one, i) => this.partButton(one, i)));
-    at('goal').hidden = !lab.task;
-    at('goal').className = lab.task ? `card task ${lab.task}` : '';
+    at('goal').hidden = !this.hasGoal;
+    at('goal').className = this.hasGoal ? `card task ${lab.task}` : '';
     at('goal').replaceChildren(...this.goal());
-    const more = part.told.length
-      ? make('details', {}, make('summary', {}, 'Background'), ...part.told.flatMap((one) => Words.paragraphs(one, this.draft))) : '';
-    // At a task the lab repeats all that it has said, a paragraph in each line.
+    const folded = (title, passages) => (passages.length
+      ? make('details', {}, make('summary', {}, title), ...passages.flatMap((one) => Words.paragraphs(one, this.draft))) : '');
+    const reading = lab.reading ? make('p', { className: 'label' }, `Read: ${lab.reading}`) : '';
+    // At a task, a lab without hints repeats all that it has said, a paragraph in each line.
     const said = Words.paragraphs(lab.said.replace(/\n(?!\|)/g, '\n\n'), this.draft);
     at('guide-body').replaceChildren(make('h2', {}, part.name.charAt(0).toUpperCase() + part.name.slice(1)), ...this.outcome(), ...this.wayShown(),
-      ...lab.question && !lab.task ? this.question() : [], ...said, ...lab.task ? this.question() : [], more, this.ways());
+      ...lab.question && !lab.task ? this.question() : [], ...said, ...lab.task ? this.question() : [], ...this.hints(),
+      folded('Earlier text of this part', lab.earlier), folded('Background', part.told), reading, this.ways());
     const page = [lab.part, lab.said, lab.task, lab.question?.text].join();
     if (page !== this.page) at('guide-body').scrollTop = 0;
+    else if (lab.hints.length > this.hintsShown) [...at('guide-body').querySelectorAll('.hint')].at(-1)?.scrollIntoView({ block: 'nearest' });
     this.page = page;
+    this.hintsShown = lab.hints.length;
     this.showContinue();
     this.showStrip();
     if (hadFocus) (at('guide-body').querySelector('.choices :is(button, input):enabled') ?? at('continue')).focus({ preventScroll: true });
     return null;
+  }
+
+  // A question below the task is part of it.
+  get hasGoal() {
+    return Boolean(this.lab.task || (this.lab.given && this.lab.question));
+  }
+
+  hints() {
+    const { hints, hint_count: count, task } = this.lab;
+    if (!this.hasGoal || task === 'done') return [];
+    const kinds = count === 3 ? [': where to look', ': what to do', ': the commands'] : [];
+    const next = make('button', { type: 'button', className: 'link hint', title: 'Hints cost no points', onclick: () => this.tell({ do: 'hint' }) },
+      `Hint ${hints.length + 1}${kinds[hints.length] ?? ''}`);
+    return [...hints.map((one, i) => make('p', { className: 'hint' }, make('b', {}, `Hint ${i + 1}: `), ...Words.line(one, this.draft))),
+      hints.length < count ? next : ''];
+  }
+
+  async showFaultyLine() {
+    const action = `open ${this.lab.faulty_line}`;
+    await this.host.showLayout('source');
+    await this.host.panels.get('source').apply('source', action);
   }
 
   // The goal stays on screen while another panel covers the guide.
@@ -206,7 +232,8 @@ class Guide {
     const head = [make('p', { className: 'label' }, 'Predict'), make('p', {}, make('b', {}, ...Words.line(question.text)))];
     const choices = question.choices.length ? question.choices.map((words, i) => this.choice(words, i)) : [this.blank(isAnswered)];
     const verdict = isAnswered ? this.verdict(question)
-      : [make('button', { type: 'button', className: 'link', onclick: () => this.answer('?') }, 'Skip the prediction')];
+      : [question.malformed ? make('p', { className: 'bad', role: 'alert' }, `Not accepted: ${question.malformed}.`) : '',
+        make('button', { type: 'button', className: 'link', onclick: () => this.answer('?') }, 'Skip the prediction')];
     return [make('div', { className: 'card choices', role: 'group', 'aria-label': question.text }, ...head, ...choices, ...verdict)];
   }
 
@@ -236,16 +263,21 @@ class Guide {
   }
 
   goal() {
-    const { task, given } = this.lab;
+    const { task, given, conditions, worth } = this.lab;
     const states = { free: 'This task is not graded. Continue when you are ready.', done: 'Task complete.',
       undone: 'The goal was met at an earlier step, but is not met at the current step.', open: '' };
-    return task ? [make('p', { className: 'label', role: 'status' }, make('b', {}, 'Goal'), ' ', states[task]), ...Words.paragraphs(given, this.draft)] : [];
+    if (!this.hasGoal) return [];
+    const rows = conditions.map(({ name, holds }) => make('li', { className: holds ? 'holds' : '' },
+      make('span', { className: 'mark', role: 'img', 'aria-label': holds ? 'holds' : 'does not hold' }, holds ? '✓' : ''), make('span', {}, ...Words.line(name))));
+    return [make('p', { className: 'label', role: 'status' }, make('b', {}, worth > 1 ? `Goal, ${worth} points` : 'Goal'), ' ', states[task] ?? ''),
+      ...Words.paragraphs(given, this.draft), rows.length ? make('ul', { className: 'conditions' }, ...rows) : ''];
   }
 
   outcome() {
     const { task, closing, too_much: tooMuch } = this.lab;
     if (!task) return [];
-    return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...this.expectation(), ...closing.flatMap((one) => Words.paragraphs(one, this.draft))];
+    return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...this.expectation(), ...closing.flatMap((one) => Words.paragraphs(one, this.draft)),
+      this.lab.faulty_line ? make('button', { type: 'button', className: 'link', onclick: () => this.showFaultyLine() }, 'Show the faulty line') : ''];
   }
 
   expectation() {
@@ -292,9 +324,18 @@ class Guide {
     const parts = grade.parts.map((one, i) => make('section', {},
       make('h3', {}, `Part ${i + 1}: ${one.name}`, make('span', { className: 'points' }, `${one.points} of ${one.most}`)), make('ul', {}, ...one.lost.map(lost))));
     const save = make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record');
-    openSheet(`${grade.points} of ${grade.most} points`, ...parts,
-      make('p', {}, 'Save the record of your answers and submit that file. ', make('code', {}, `orrery grade ${this.name} ${this.name}.json`), ' gives the same points.'), save,
+    const code = await this.codePoints();
+    if (code) parts.push(make('section', {}, make('h3', {}, 'Your code', make('span', { className: 'points' }, code.of ? `${code.points} of ${code.of}` : 'not graded')), make('p', {}, code.note)));
+    openSheet(`${grade.points + (code?.points ?? 0)} of ${grade.most + (code?.of ?? 0)} points`, ...parts,
+      make('p', {}, 'Save the record of your answers and submit that file. ', make('code', {}, `orrery grade ${this.name} ${this.name}.json`), code ? ' gives the same points for the parts.' : ' gives the same points.'), save,
       ...await this.afterwards());
+  }
+
+  // The points for the lab's programming task; null = it has none. A class replaces this, because its server compiles code.
+  async codePoints() {
+    const { text } = await this.run.core.ask('file', { path: `${this.folder}/lab.md` });
+    const hasCode = /hand-out\/\w+\.\w+|--language|--program/.test(text);
+    return hasCode ? { points: 0, of: 0, note: 'This lab also has points for code, which a browser cannot compile. The lab text says how to grade it.' } : null;
   }
 
   get folder() {

@@ -40,13 +40,23 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       verdict_(new VerdictCard(theme, this)),
       question_(new QuestionCard(session, theme, this)),
       goal_(new GoalCard(session, theme, this)),
+      hints_(new HintList(session, theme, this)),
       task_(new TaskCard(session, theme, this)),
+      to_earlier_(new Button(theme, Button::Kind::Link, Icon::Back,
+                             phrase("Earlier text of this part"), this)),
+      earlier_(new LabText(session, theme, Face::Body, this)),
+      reading_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       review_(new LabText(session, theme, Face::Body, this)),
       scroll_(new QScrollArea(this)),
       continue_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Continue"), this)) {
   lay_out();
   new DoubleClickGuard(this, continue_);
   connect(continue_, &QAbstractButton::clicked, this, &Guide::go_on);
+  connect(to_earlier_, &QAbstractButton::clicked, this,
+          [this] { earlier_->setVisible(earlier_->isHidden()); });
+  connect(task_->to_line(), &QAbstractButton::clicked, this, [this] {
+    if (session_->lab().task) Q_EMIT line_wanted(q(session_->lab().task->faulty_line));
+  });
   connect(session_, &Session::lab_changed, this, &Guide::follow_lab);
   connect(session_, &Session::cursor_moved, this, [this] {
     if (isVisible() && session_->lab().is_open()) show_words(session_->lab());
@@ -67,7 +77,10 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
 void Guide::lay_out() {
   auto* page = new QWidget(this);
   to_do_ = new_column(nullptr, 10);
-  add_all(to_do_, {text_, way_back_, verdict_, question_, task_, review_});
+  add_all(to_do_, {text_, way_back_, verdict_, question_, hints_, task_, review_});
+  to_do_->addWidget(to_earlier_, 0, Qt::AlignLeft);
+  add_all(to_do_, {earlier_, reading_});
+  earlier_->hide();
   auto* scrolled = new_column(page, 0, {2, 0, 2, 0});
   scrolled->addLayout(to_do_);
   scrolled->addStretch(1);
@@ -121,6 +134,12 @@ void Guide::follow_lab() {
         Qt::QueuedConnection);
   }
   refresh();
+  if (std::exchange(hints_shown_, lab.hints.size()) < lab.hints.size() && !is_new) {
+    QTimer::singleShot(0, this, [this] {
+      const int bottom = hints_->geometry().bottom() + 8;
+      scroll_->verticalScrollBar()->setValue(bottom - scroll_->viewport()->height());
+    });
+  }
   if (!is_new) return;
   show_what_to_do();
   // Queued, because the session clears the selection after it has announced a new part.
@@ -131,14 +150,29 @@ void Guide::follow_lab() {
 void Guide::show_focus() {
   const OpenLab& lab = session_->lab();
   const auto focus = session_->lab_focus();
-  if (!isVisible() || !focus || lab.told == 0) return;
+  if (!isVisible() || (!focus && lab.layout.empty()) || lab.told == 0) return;
   if (lab.is_over() && !focused_part_.isEmpty()) return;
-  if (session_->selected().kind == Ref::Kind::Nothing)
+  if (focus && session_->selected().kind == Ref::Kind::Nothing)
     session_->select(scene::focused_item(*focus));
   const QString part = QStringLiteral("%1 %2").arg(lab.title).arg(lab.part());
   if (std::exchange(focused_part_, part) == part) return;
-  Q_EMIT panel_wanted(q(focus->view));
+  const QString panel = focus ? q(focus->view) : QString();
+  if (lab.layout.empty()) {
+    Q_EMIT panel_wanted(panel);
+  } else {
+    Q_EMIT layout_wanted(q(lab.layout), panel);
+  }
   if (lab.waits_for_answer()) question_->setFocus(Qt::OtherFocusReason);
+}
+
+void Guide::show_background(const OpenLab& lab) {
+  QStringList passages;
+  for (const std::string& one : lab.earlier) passages << q(one);
+  if (earlier_->words() != passages.join(u'\n')) earlier_->hide();
+  earlier_->say(passages.join(u'\n'));
+  to_earlier_->setVisible(!passages.isEmpty());
+  reading_->setText(phrase("Read: %1").arg(q(lab.reading)));
+  reading_->setVisible(!lab.reading.empty());
 }
 
 void Guide::show_review(const OpenLab& lab) {
@@ -164,7 +198,10 @@ void Guide::refresh() {
   const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
   task_->refresh(is_expected ? proof_->answered()->words() : QString());
   goal_->refresh();
+  hints_->refresh();
+  show_background(lab);
   if (proof_->is_playing()) {
+    hints_->hide();
     goal_->hide();
     task_->hide();
   }
@@ -236,7 +273,9 @@ void Guide::show_what_to_do() {
   QTimer::singleShot(0, this, [this] {
     if (was_done_ && verdict_->isVisible()) return scroll_to(*scroll_, *verdict_, *task_);
     const QWidget* next = task_->isVisible() ? static_cast<QWidget*>(task_) : question_;
-    if (next->isVisible()) return scroll_to(*scroll_, *next, *next);
+    // With hints, the passage beside the goal is what to read first.
+    const bool starts_task = next == task_ && !was_done_ && session_->lab().hint_count > 0;
+    if (next->isVisible() && !starts_task) return scroll_to(*scroll_, *next, *next);
     scroll_->verticalScrollBar()->setValue(0);
   });
 }

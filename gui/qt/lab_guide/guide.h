@@ -12,6 +12,7 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/lab_guide/answer_reveal.h"
+#include "gui/qt/lab_guide/hint_list.h"
 #include "gui/qt/lab_guide/lab_text.h"
 #include "gui/qt/lab_guide/parts_bar.h"
 #include "gui/qt/lab_guide/question.h"
@@ -31,6 +32,7 @@ class Guide : public QWidget {
   QuestionCard* question() { return question_; }
   GoalCard* goal() { return goal_; }
   TaskCard* task() { return task_; }
+  HintList* hints() { return hints_; }
   PartsBar* parts() { return parts_; }
   // Continues the lab. A question takes the keyboard focus.
   void go_on();
@@ -46,6 +48,10 @@ class Guide : public QWidget {
   void result_wanted();
   // A part has begun that is about this panel.
   void panel_wanted(const QString& panel);
+  // A part has begun that opens in this layout. The panel may be empty.
+  void layout_wanted(const QString& layout, const QString& panel);
+  // The student asked for the line FILE:LINE in Source.
+  void line_wanted(const QString& place);
 
  private:
   void lay_out();
@@ -57,6 +63,7 @@ class Guide : public QWidget {
   void show_continue(const OpenLab& lab);
   void show_what_to_do();
   void show_focus();
+  void show_background(const OpenLab& lab);
   void show_review(const OpenLab& lab);
 
   Session* session_;
@@ -70,7 +77,11 @@ class Guide : public QWidget {
   VerdictCard* verdict_;
   QuestionCard* question_;
   GoalCard* goal_;
+  HintList* hints_;
   TaskCard* task_;
+  Button* to_earlier_;
+  LabText* earlier_;  // the part's earlier passages, on request
+  Label* reading_;
   LabText* review_;  // key terms and exam questions
   QVBoxLayout* to_do_ = nullptr;
   QScrollArea* scroll_;
@@ -78,7 +89,8 @@ class Guide : public QWidget {
   CursorPosition spoke_at_;  // where the lab spoke last
   std::size_t spoken_ = 0;   // how often it had, then
   QString focused_part_;     // the lab and part whose view has been opened
-  bool was_done_ = false;    // the task
+  std::size_t hints_shown_ = 0;
+  bool was_done_ = false;  // the task
 };
 
 }  // namespace orrery::gui

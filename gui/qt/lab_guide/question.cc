@@ -177,8 +177,11 @@ void QuestionCard::show_prompts(const script::Ask& ask, bool is_open, bool is_re
                                 : phrase("Answer"));
   typed_->setEnabled(is_open);
   show_skip(is_open);
-  const QString how = choices_.empty() ? phrase("Type your prediction and press Enter.")
-                                       : phrase("Click a choice or use Down and Enter.");
+  const std::string& malformed = session_->lab().malformed;
+  below_->set_color(is_open && !malformed.empty() ? Color::Bad : Color::Muted);
+  const QString how = !malformed.empty() ? with_capital(q(malformed)) + u'.'
+                      : choices_.empty() ? phrase("Type your prediction and press Enter.")
+                                         : phrase("Click a choice or use Down and Enter.");
   below_->say(is_open        ? how
               : is_revealing ? phrase("Press any key to skip ahead.")
                              : q(ask.explanation));

@@ -39,8 +39,9 @@ GoalCard::GoalCard(Session* session, const Theme* theme, QWidget* parent)
       page_(new QWidget(this)),
       head_(new Label(theme, Face::LabelStrong, Color::Accent, this)),
       state_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
-      words_(new LabText(session, theme, Face::Body, this)) {
-  add_all(new_column(page_, 4, {10, 6, 8, 6}), {head_, state_, words_});
+      words_(new LabText(session, theme, Face::Body, this)),
+      conditions_(new ConditionList(theme, this)) {
+  add_all(new_column(page_, 4, {10, 6, 8, 6}), {head_, state_, words_, conditions_});
   let_scroll_on_ground(*scroll_, page_);
   scroll_->setFocusPolicy(Qt::NoFocus);
   new_column(this, 0, {2, 2, 2, 2})->addWidget(scroll_);
@@ -50,9 +51,15 @@ GoalCard::GoalCard(Session* session, const Theme* theme, QWidget* parent)
 
 void GoalCard::refresh() {
   const OpenLab& lab = session_->lab();
-  setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
+  // A question below the task is part of it.
+  setVisible(lab.task || ((lab.shows_way || lab.waits_for_answer()) && !lab.given.isEmpty()));
   is_done_ = lab.task && lab.task->state == TaskState::State::Done;
-  head_->setText(lab.task ? phrase("Goal") : phrase("Reference solution"));
+  const std::size_t worth = lab.task ? lab.task->worth : 0;
+  head_->setText(lab.shows_way ? phrase("Reference solution")
+                 : worth > 1   ? phrase("Goal, %1 points").arg(worth)
+                               : phrase("Goal"));
+  conditions_->show_conditions(lab.task ? lab.task->conditions
+                                        : std::vector<course::GoalCondition>());
   head_->set_color(is_done_ ? Color::Good : Color::Accent);
   words_->say(lab.given);
   state_->setText(goal_state(lab));
@@ -83,6 +90,8 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
       operations_(new ActionButtons(session, theme, this)),
       expected_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       closing_(new LabText(session, theme, Face::Body, this)),
+      to_line_(new Button(theme, Button::Kind::Link, Icon::Forward, phrase("Show the faulty line"),
+                          this)),
       to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
       again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
                         this)),
@@ -91,7 +100,7 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
   auto* column = new_column(this, 8);
   add_all(column, {operations_, expected_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);
-  add_all(ways, {to_done_, again_, show_me_});
+  add_all(ways, {to_line_, to_done_, again_, show_me_});
   column->addLayout(ways);
   show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
   connect(again_, &QAbstractButton::clicked, this, [this] { session_->begin_task_again(); });
@@ -114,6 +123,7 @@ void TaskCard::refresh(const QString& expected) {
   expected_->setVisible(!expected.isEmpty());
   closing_->say(lab.task ? q(lab.task->closing) : QString());
   closing_->setVisible(!closing_->words().isEmpty());
+  to_line_->setVisible(lab.task && !lab.task->faulty_line.empty());
   const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
   to_done_->setVisible(was_done);
   if (was_done) {

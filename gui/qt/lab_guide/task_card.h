@@ -1,4 +1,4 @@
-// GoalCard shows the task of a lab's part and whether it is done, and never scrolls out of view. TaskCard has the rest:
+// GoalCard shows the task of a lab's part and its conditions, and never scrolls out of view. TaskCard has the rest:
 // buttons for the task's commands, the closing text, and links to restart the part and to show the solution.
 // The status refers to the cursor's position. If the goal held earlier but no longer does, the card says where it held.
 #pragma once
@@ -9,6 +9,7 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/lab_guide/action_buttons.h"
+#include "gui/qt/lab_guide/condition_list.h"
 #include "gui/qt/lab_guide/lab_text.h"
 #include "gui/qt/session/session.h"
 
@@ -24,6 +25,8 @@ class GoalCard : public QWidget {
   QString words() const { return words_->words(); }
   QString state() const { return state_->text(); }
   LabText* text() { return words_; }
+  const ConditionList& conditions() const { return *conditions_; }
+  bool scrolls() const { return scroll_->verticalScrollBarPolicy() == Qt::ScrollBarAlwaysOn; }
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -36,6 +39,7 @@ class GoalCard : public QWidget {
   Label* head_;
   Label* state_;
   LabText* words_;
+  ConditionList* conditions_;
   bool is_done_ = false;
 };
 
@@ -49,6 +53,7 @@ class TaskCard : public QWidget {
   // The text shown once the task is done.
   QString closing() const { return closing_->words(); }
   ActionButtons* operations() { return operations_; }
+  Button* to_line() { return to_line_; }
   Button* to_done() { return to_done_; }
   Button* again() { return again_; }
   Button* show_me() { return show_me_; }
@@ -58,6 +63,7 @@ class TaskCard : public QWidget {
   ActionButtons* operations_;
   Label* expected_;
   LabText* closing_;
+  Button* to_line_;  // to the faulty line in Source
   Button* to_done_;  // to the step at which it was done
   Button* again_;
   Button* show_me_;

@@ -75,6 +75,8 @@ class WindowShell : public QWidget {
   QWidget* main_part();
   // Cycles through the visible panels in reading order, then the timeline and the console.
   void focus_next_panel();
+  // Shows FILE:LINE in the Source panel.
+  void show_source(const QString& place);
   // Puts a command into the console for editing, and selects its arguments.
   void type_in_console(const QString& text);
   // Closes "Why?", restores a maximized panel or hides the transcript. Returns false if there was nothing to leave.

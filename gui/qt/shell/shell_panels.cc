@@ -72,6 +72,11 @@ void WindowShell::make_picture_panels() {
   }
 }
 
+void WindowShell::show_source(const QString& place) {
+  raise_panel(u"source"_s);
+  Q_EMIT qobject_cast<PicturePanel*>(panel(u"source"_s))->view_action_given(u"open "_s + place);
+}
+
 void WindowShell::make_other_panels() {
   next_steps_ = new NextStepsPanel(session_, theme_, this);
   add_panel(u"next-steps"_s, "Next steps", {.widget = next_steps_});

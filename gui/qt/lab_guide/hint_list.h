@@ -1,0 +1,26 @@
+// HintList shows the hints of a lab's task that the student has asked for, and a link to the next one.
+#pragma once
+
+#include <QWidget>
+
+#include "gui/qt/controls/button.h"
+#include "gui/qt/lab_guide/lab_text.h"
+#include "gui/qt/session/session.h"
+
+namespace orrery::gui {
+
+class HintList : public QWidget {
+ public:
+  HintList(Session* session, const Theme* theme, QWidget* parent);
+
+  void refresh();
+  QString words() const { return shown_->words(); }
+  Button* next() { return next_; }
+
+ private:
+  Session* session_;
+  LabText* shown_;
+  Button* next_;
+};
+
+}  // namespace orrery::gui

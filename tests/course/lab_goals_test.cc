@@ -1,0 +1,185 @@
+// Checks the statements with which a lab sets goals (named conditions, hints, points, forbid, editions), what
+// `lab check` finds in them, and that every built-in lab passes it in students' variants.
+#include <cstdlib>
+#include <string>
+#include <vector>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "course/authoring/check_lab.h"
+#include "course/faulty_line.h"
+#include "course/grade.h"
+#include "course/lab_record_format.h"
+#include "course/scoring/answer_form.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+#include "script/language/parser.h"
+#include "source_dir.h"
+
+namespace orrery::course {
+namespace {
+
+constexpr std::string_view kGoalLab = R"(cluster 3
+quietly until leader != none within 5s
+quietly settle
+say {leader} leads.
+ask Which revision does the first put get?
+? leader.rev + 1
+
+points 2
+reveal
+task Store two keys.
+points 5
+forbid crash --bug
+hint Look at {leader}.
+hint Write.
+hint `put a x`, then `put b x`.
+put a x
+put b x
+goal leader.exists("a") as {leader} has a
+goal leader.exists("b") and leader.value("b") == "x" as b is x
+wrong put a x ; put b y
+)";
+
+class LabGoals : public testing::Test {
+ protected:
+  LabGoals() { write(lab_.folder, std::string(kGoalLab)); }
+
+  static void write(const std::string& folder, const std::string& scenario) {
+    ASSERT_TRUE(platform::make_folder(folder));
+    ASSERT_TRUE(platform::write_file(folder + "/lab.md", "# Lab 1: keys\n\n## Part 1: keys\n"));
+    ASSERT_TRUE(platform::write_file(folder + "/scenario.crank", scenario));
+  }
+
+  LabProgress at_task() const {
+    LabProgress course = LabProgress::open(lab_.folder).value();
+    EXPECT_TRUE(course.begin(0, [](const LabScene&) {}));
+    return course;
+  }
+
+  static void attempt(LabRecord& record, const std::vector<std::string>& lines,
+                      std::uint32_t edition = 1) {
+    record.begin(0, "", edition);
+    for (const std::string& line : lines) record.add(line);
+  }
+
+  std::string score(const LabRecord& record) const {
+    const auto graded = grade(LabProgress::open(lab_.folder).value(), record);
+    return graded ? text("{}/{}", graded->points(), graded->most()) : graded.error().detail;
+  }
+
+  std::string score_of_lines(const std::vector<std::string>& lines) const {
+    LabRecord record;
+    attempt(record, lines);
+    return score(record);
+  }
+
+  std::string mistakes_with(std::string_view old_text, const std::string& new_text) const {
+    std::string scenario(kGoalLab);
+    write(lab_.folder, scenario.replace(scenario.find(old_text), old_text.size(), new_text));
+    return joined(check_lab(lab_, 8).mistakes, "\n");
+  }
+
+  platform::TempDirectory home_;
+  Lab lab_{.folder = home_.folder() + "/01-keys", .number = 1, .name = "keys"};
+};
+
+TEST_F(LabGoals, EachNamedConditionShowsWhetherItHoldsAndTextsHaveTheStartsValues) {
+  LabProgress course = at_task();
+  const std::string leader = course.as_at_start("{leader}");
+  ASSERT_EQ(leader.size(), 2U);
+  play_again(course, {*script::parse_command_text("", "put a x")});
+  EXPECT_EQ(course.checklist(),
+            (std::vector<GoalCondition>{{leader + " has a", true}, {"b is x", false}}));
+  EXPECT_EQ(course.hints().front(), "Look at " + leader + ".");
+}
+
+TEST_F(LabGoals, PointsWeighQuestionsAndTasksAndHintsAreFree) {
+  EXPECT_EQ(score_of_lines({"answer 2", "hint", "put a x", "put b x"}), "7/7");
+  EXPECT_EQ(score_of_lines({"answer 2", "put a x"}), "4/7");
+  EXPECT_EQ(score_of_lines({"answer 3", "put a x", "put b x"}), "5/7");
+}
+
+TEST_F(LabGoals, OnlyTheFirstAnswerCountsButTheBestTryAtTheTask) {
+  LabRecord record;
+  attempt(record, {"answer 3", "put a x"});
+  attempt(record, {"answer 2", "put a x", "put b x"});
+  EXPECT_EQ(score(record), "5/7");
+}
+
+TEST_F(LabGoals, ForbiddenCommandsAndFlagsAreRefusedInEverySpelling) {
+  const LabProgress course = at_task();
+  for (const char* line :
+       {"crash n1", "quietly crash n1", "repeat 2 crash n1", "restart n1 --bug none",
+        "restart n1 --quirk none", "compact 2 --crash=n1"}) {
+    EXPECT_FALSE(course.allows(script::parse_command_text("", line).value())) << line;
+  }
+  EXPECT_TRUE(course.allows(script::parse_command_text("", "put crash now").value()));
+}
+
+TEST_F(LabGoals, AnAttemptIsGradedByItsOwnEdition) {
+  write(lab_.folder, "# Edition 2\n" + std::string(kGoalLab));
+  LabRecord record;
+  attempt(record, {"put old x"});
+  EXPECT_THAT(score(record), testing::HasSubstr("key/edition-1/scenario.crank"));
+  write(lab_.folder + "/key/edition-1", "cluster 1\ntask -\nput old x\ngoal n1.exists(\"old\")\n");
+  EXPECT_EQ(score(record), "1/1");
+  attempt(record, {"answer 2"}, 2);
+  EXPECT_EQ(score(record), "1/1");
+  EXPECT_EQ(score(record.of_edition(2)), "2/7");
+  const PartRecords parts{{0, record.part(0)}};
+  for (const std::string& stored :
+       {to_script("keys", "", parts), to_json({.student = "", .labs = {{"keys", parts}}})}) {
+    EXPECT_EQ(LabRecord::read("file", stored, "keys")->editions(),
+              (std::vector<std::uint32_t>{2, 1}));
+  }
+}
+
+TEST_F(LabGoals, TheCheckFindsBadHintsGoalsAndTexts) {
+  using testing::HasSubstr;
+  EXPECT_EQ(mistakes_with("Write.", "Write."), "");
+  EXPECT_THAT(mistakes_with(", then `put b x`", ""), HasSubstr("last hint lose a point"));
+  EXPECT_THAT(mistakes_with("put b y", "put b x"), HasSubstr("wrong attempt gets all points"));
+  EXPECT_THAT(mistakes_with("task Store", "put a x &\nput b x &\ntask Store"),
+              HasSubstr("only clicks Step"));
+  EXPECT_THAT(mistakes_with("{leader} leads.", "The log has 9 entries."), HasSubstr("contains 9"));
+  EXPECT_THAT(mistakes_with("{leader} leads.", "n3 leads.\nquietly print n3.term"),
+              HasSubstr("is not a leader here"));
+  EXPECT_THAT(mistakes_with("Write.", joined(std::vector<std::string>(61, "word"), " ")),
+              HasSubstr("61 words"));
+}
+
+TEST(AnswerForm, AnAnswerOfAnotherKindIsMalformedAndAWrongOneIsNot) {
+  script::Ask ask = get<script::Ask>(script::parse_command_text("", "ask Who?\n? leader")->body);
+  ask.found = "n2";
+  EXPECT_TRUE(check_answer_form(ask, "n1"));
+  EXPECT_FALSE(check_answer_form(ask, "show members"));
+  ask.found = "7";
+  EXPECT_TRUE(check_answer_form(ask, "8"));
+  EXPECT_FALSE(check_answer_form(ask, "rev 7"));
+}
+
+TEST(FaultyLine, ABugsNameLeadsToTheLineThatTestsIt) {
+  EXPECT_THAT(find_faulty_line("auth_ops_skip_ci_save").value_or(""),
+              testing::StartsWith("apply_lane.cc:"));
+  EXPECT_THAT(find_faulty_line("mvcc_restore_ignores_lone_tombstone").value_or(""),
+              testing::StartsWith("store_restore.cc:"));
+  EXPECT_FALSE(find_faulty_line("no_such_thing"));
+}
+
+class BuiltInLab : public testing::TestWithParam<Lab> {};
+
+// The check includes the limits on words, which it enforces in labs with hints.
+TEST_P(BuiltInLab, PassesTheLabCheckInStudentsVariants) {
+  const std::size_t variants = std::getenv("ORRERY_LONG") == nullptr ? 2 : 50;
+  EXPECT_EQ(joined(check_lab(GetParam(), variants).mistakes, "\n"), "");
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, BuiltInLab, testing::ValuesIn(labs_in(ORRERY_SOURCE_DIR "/labs")),
+                         [](const auto& lab) { return std::to_string(lab.param.number); });
+
+}  // namespace
+}  // namespace orrery::course

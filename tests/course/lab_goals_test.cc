@@ -16,6 +16,7 @@
 #include "course/scoring/answer_form.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
+#include "platform/user_directories.h"
 #include "script/language/parser.h"
 #include "source_dir.h"
 

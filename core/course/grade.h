@@ -44,7 +44,8 @@ struct Grade {
   std::size_t most() const;
 };
 
-// Replays each attempt in the variant that the record names, or else in the course's, and in its own edition of the lab.
+// Replays each attempt in the variant that the record names, or else in the course's, and in its own edition of the
+// lab.
 // Of several editions, the one with the best share of its points counts. Errors: the lab's script fails.
 Result<Grade> grade(LabProgress course, const LabRecord& record);
 

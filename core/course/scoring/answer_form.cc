@@ -13,7 +13,7 @@ namespace orrery::course {
 
 namespace {
 
-struct AnswerKind {
+struct AnswerShape {
   bool (*fits)(std::string_view item);
   std::string_view expected;
 };
@@ -26,8 +26,8 @@ bool is_member_item(std::string_view item) {
   return script::lower_case(item.front()) == 'n' && is_number_item(item.substr(1));
 }
 
-constexpr std::array kAnswerKinds{AnswerKind{is_number_item, "a number, such as 4"},
-                                  AnswerKind{is_member_item, "a member, such as n2"}};
+constexpr std::array kAnswerKinds{AnswerShape{is_number_item, "a number, such as 4"},
+                                  AnswerShape{is_member_item, "a member, such as n2"}};
 
 std::vector<std::string_view> answer_items(std::string_view answer) {
   std::vector<std::string_view> out = words_in(answer, " ,\"'");
@@ -48,7 +48,7 @@ Result<void> check_answer_form(const script::Ask& ask, std::string_view answer) 
   if (given.empty()) return fail(Errc::WrongUse, "expected the value that the question asks for");
   const std::vector<std::string_view> right = answer_items(ask.found);
   if (right.empty() || answer == "none") return {};
-  for (const AnswerKind& kind : kAnswerKinds) {
+  for (const AnswerShape& kind : kAnswerKinds) {
     if (!std::ranges::all_of(right, kind.fits) || std::ranges::all_of(given, kind.fits)) continue;
     return fail(Errc::WrongUse, text("expected {}, found {}; the question is still open",
                                      kind.expected, excerpt(answer)));

@@ -56,7 +56,30 @@ sim::ExternalNodeInterface ProgramGate::programs() {
     const auto admitted = gate.admit(world.config().program);
     return admitted ? gate.pool_.programs().ask(world, member) : fail(admitted.error());
   };
-  return {.answer = answer, .whose = this};
+  // A panel asks for traces while it is drawn, which is no time to ask the user a question.
+  const auto trace = [](void* whose, const sim::World& world, std::uint32_t member,
+                        std::size_t from) -> Result<std::vector<std::string>> {
+    auto& gate = *static_cast<ProgramGate*>(whose);
+    const bool was_declined = std::exchange(gate.was_declined_, true);
+    const std::string& program = world.config().program;
+    const bool may_start = gate.capabilities_.programs != Capabilities::Programs::None;
+    if (may_start && !gate.admitted_.contains(program) && is_own_program(program)) {
+      gate.approve(program);
+    }
+    const bool was_in_command = std::exchange(gate.is_in_command_, false);
+    const auto admitted = gate.admit(program);
+    gate.was_declined_ = was_declined;
+    gate.is_in_command_ = was_in_command;
+    if (!admitted) return fail(admitted.error());
+    const sim::ExternalNodeInterface pool = gate.pool_.programs();
+    if (pool.trace == nullptr) return fail(Errc::WrongUse, "the program cannot be started here");
+    return pool.trace(pool.whose, world, member, from);
+  };
+  const auto restart = [](void* whose) {
+    const sim::ExternalNodeInterface pool = static_cast<ProgramGate*>(whose)->pool_.programs();
+    if (pool.restart != nullptr) pool.restart(pool.whose);
+  };
+  return {.answer = answer, .whose = this, .trace = trace, .restart = restart};
 }
 
 void ProgramGate::begin_command(const Capabilities& capabilities, std::string program) {

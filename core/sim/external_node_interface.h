@@ -4,7 +4,10 @@
 //   in: external_node_reply.cc
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
+#include <string>
+#include <vector>
 
 #include "base/result.h"
 #include "sim/world.h"
@@ -18,10 +21,26 @@ struct ExternalNodeInterface {
   Answer answer = nullptr;  // null if external nodes cannot be started
   void* whose = nullptr;
 
+  // Sends the member's answered events from index `from` on to a second copy of the program, with tracing on, and
+  // returns its replies; fewer if it ends. With `from` 0 that copy starts afresh, and otherwise it continues from the
+  // last call.
+  using Trace = Result<std::vector<std::string>> (*)(void* whose, const World& world,
+                                                     std::uint32_t member, std::size_t from);
+  Trace trace = nullptr;  // null if programs cannot be traced
+  // Ends all processes, so that the next request starts the program as its files are then. May be null.
+  void (*restart)(void* whose) = nullptr;
+
   // requires: an event waits there
   Result<Reply> ask(const World& world, std::uint32_t member) const;
   // Obtains the replies to all pending events.
   Result<void> settle(World& world) const;
 };
+
+// The `seed` in the member's last start event.
+std::uint32_t start_seed(const World& world, std::uint32_t member);
+// One of the member's events since its last start, as its program must receive it. This adds `seed` and `trace` to the
+// start event. The world leaves them out, because its events are part of the digests in saved runs.
+std::string wire_event(const World& world, std::uint32_t member, std::size_t index,
+                       bool is_traced = false);
 
 }  // namespace orrery::sim

@@ -35,6 +35,20 @@ Result<void> ExternalNodeInterface::settle(World& world) const {
   return {};
 }
 
+std::uint32_t start_seed(const World& world, std::uint32_t member) {
+  const Digest of_member = combine(digest_of(world.config().seed), member);
+  return static_cast<std::uint32_t>(combine(of_member, world.member(member).restarts()) >> 32U);
+}
+
+std::string wire_event(const World& world, std::uint32_t member, std::size_t index,
+                       bool is_traced) {
+  std::string event = world.member(member).program()->events[index];
+  if (index > 0) return event;
+  event.pop_back();
+  return text(R"({}, "seed": {}{}}})", event, start_seed(world, member),
+              is_traced ? R"(, "trace": true)" : "");
+}
+
 // A plain reply, which is a JSON array, is written verbatim. Any other is wrapped in a JSON object.
 std::string to_text(const Reply& reply) {
   const std::string head = text("reply n{} ", reply.member);
@@ -89,7 +103,7 @@ Result<void> World::act(ActionContext& effects, const Reply& action) {
                                      no));
   }
   server::Effects step = step_of(effects, no);
-  if (!action.beside.empty()) step.note(text("n{} wrote beside it: {}", no, quoted(action.beside)));
+  if (!action.beside.empty()) step.note(text("n{} prints {}", no, quoted(action.beside)));
   try {
     external_node::take_answer(step, edit_member(no), action.said, action.trouble);
   } catch (const server::MemberPanic& panic) {

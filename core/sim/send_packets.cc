@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "sim/external_node/value_text.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -40,7 +41,7 @@ void World::transmit(Effects& step, const Packet& packet) {
                     network_.is_reset(packet);
   if (step.noting()) {
     step.note(text("{} {} {} {}", server::to_text(packet.from), lost ? "x" : "->",
-                   server::to_text(packet.to), server::describe(packet.payload)));
+                   server::to_text(packet.to), external_node::payload_text(packet.payload)));
   }
   if (lost) {
     if (between_members && !is_letter && member(packet.from.no).up()) {

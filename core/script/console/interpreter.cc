@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "script/console/client_submission.h"
+#include "script/console/debugger/program_tracer.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/member_references.h"
 #include "script/console/password_hashing.h"
@@ -140,7 +141,7 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   const std::vector<server::Status> statuses_before = statuses();
   const sim::BranchNo branch = timeline_.branch();
   for (Breakpoint& one : breakpoints_) {
-    one.at_cursor.is_matching_step = is_matching_step(one.trigger, world(), action);
+    one.at_cursor.is_matching_step = is_matching_step(one.trigger, world(), action, tracer());
   }
   const auto done = timeline_.perform(action, notes);
   if (!done) return done;
@@ -157,10 +158,16 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   return carry_out_conditions(hear_programs(notes));
 }
 
+ProgramTracer& Interpreter::tracer() const {
+  if (!tracer_) tracer_ = std::make_shared<ProgramTracer>(programs_);
+  return *tracer_;
+}
+
 Result<void> Interpreter::hear_programs(std::vector<std::string>* notes) {
   while (const std::uint32_t no = world().awaited_program()) {
     const auto reply = programs_.ask(world(), no);
     if (!reply) return fail(reply.error());
+    tracer().forget_refusal();
     const auto done = perform(*reply, notes);
     if (!done) return done;
   }

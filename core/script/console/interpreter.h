@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -167,8 +168,13 @@ class Interpreter {
   // for replaying the lines of a lab record that an older Orrery saved.
   void use_model(const std::optional<server::LegacyModel>& legacy);
   // Sets the launcher of the external programs that act as members (cluster --program).
-  void set_programs(sim::ExternalNodeInterface programs) { programs_ = programs; }
+  void set_programs(sim::ExternalNodeInterface programs) {
+    programs_ = programs;
+    tracer_.reset();
+  }
   const sim::ExternalNodeInterface& programs() const { return programs_; }
+  // Finds the variables and executed lines of those programs. It is a cache, which copies of the interpreter share.
+  ProgramTracer& tracer() const;
   // Wraps the LookUp callback for searches, which perform no action on the timeline but must be cancelable too.
   ProgressCallback progress_callback() {
     const auto go_on = [](void* self, std::uint64_t /*done*/, std::uint64_t /*all*/) {
@@ -288,7 +294,7 @@ class Interpreter {
   // The context for evaluating an expression: the world at the cursor and, if it asks for them, the violated
   // invariants.
   WorldTerms terms(const Expression& asking) {
-    return WorldTerms(world(), violated_invariants(asking));
+    return WorldTerms(world(), violated_invariants(asking), &tracer());
   }
   // Formats both sides of a failed comparison, to show how far apart they are.
   static std::string sides(const Expression& invariant, const WorldTerms& terms);
@@ -412,6 +418,7 @@ class Interpreter {
   BeforeAdopt before_adopt_ = nullptr;
   void* adopt_caller_ = nullptr;
   sim::ExternalNodeInterface programs_;
+  mutable std::shared_ptr<ProgramTracer> tracer_;
   std::optional<server::LegacyModel> legacy_;
 
   // -- the current command

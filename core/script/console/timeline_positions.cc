@@ -123,6 +123,7 @@ CompletionNames Interpreter::names() const {
   out.aspects = member_aspects();
   for (const std::string& one : cluster_aspects()) out.aspects.push_back(one);
   out.aspects.emplace_back("server-log");
+  if (!world().config().program.empty()) out.aspects.emplace_back("variables");
   out.types = {"MsgApp",     "MsgAppResp",   "MsgHeartbeat",     "MsgHeartbeatResp",
                "MsgPreVote", "MsgVoteResp",  "MsgPreVoteResp",   "MsgVote",
                "MsgProp",    "MsgReadIndex", "MsgReadIndexResp", "MsgSnap"};

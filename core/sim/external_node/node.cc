@@ -171,6 +171,10 @@ void take(Effects& step, Member& member, std::uint64_t event, const Effect& effe
                    },
                    [&](const SetTimer& timer) { set_timer(step, member, timer); },
                    [&](const Shown& shown) { show_program(step, member, shown); },
+                   [&](const ProgramFailure& failure) {
+                     step.panic(text("n{} fails{}{}: {}", member.no(),
+                                     failure.at.empty() ? "" : " at ", failure.at, failure.words));
+                   },
                    [&](const ProgramNote& note) {
                      member.edit_program().note = note.words;
                      if (step.noting()) step.note(text("n{}: {}", member.no(), quoted(note.words)));

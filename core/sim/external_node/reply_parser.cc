@@ -48,8 +48,8 @@ class Reader {
   Result<Effect> read();
 
  private:
-  static constexpr std::array<std::string_view, 8> kEffects{"send",   "save",   "set",  "apply",
-                                                            "answer", "refuse", "show", "note"};
+  static constexpr std::array<std::string_view, 10> kEffects{
+      "send", "save", "set", "apply", "answer", "refuse", "show", "note", "fail", "trace"};
 
   // Only the first error is kept.
   void wrong(std::string sentence) {
@@ -96,6 +96,7 @@ class Reader {
   ProgramOperation answer();
   ProgramOperation refuse();
   Shown show();
+  ProgramFailure sentence(std::string_view effect);
   void read_role(const Json& value, Shown& out);
   std::vector<std::pair<std::uint64_t, std::string>> log(const Json& value);
 
@@ -228,8 +229,6 @@ void Reader::read_role(const Json& value, Shown& out) {
 }
 
 Shown Reader::show() {
-  constexpr std::array<std::string_view, 8> kFields{"role",   "term", "vote", "leader",
-                                                    "commit", "log",  "from", "first"};
   allow(effect_, "show", std::array<std::string_view, 1>{"show"});
   Shown out;
   const Json& all = *find("show");
@@ -238,7 +237,7 @@ Shown Reader::show() {
                short_text(all)));
     return out;
   }
-  allow(all, "show", kFields);
+  // Any other field is a variable, which the debugger reads from the recorded reply.
   for (const auto& [name, value] : all.items()) {
     if (name == "role") read_role(value, out);
     if (name == "vote") out.vote = member(value, "vote", true);
@@ -248,8 +247,15 @@ Shown Reader::show() {
     if (name == "log") out.log = log(value);
     if (name == "from") out.from = std::max<std::uint64_t>(count(value, "from"), 1);
     if (name == "first") out.first = count(value, "first");
+    if (name == "snapshot_term") out.snapshot_term = count(value, "snapshot_term");
   }
   return out;
+}
+
+ProgramFailure Reader::sentence(std::string_view effect) {
+  allow(effect_, effect, std::array<std::string_view, 2>{effect, "at"});
+  const Json* at = find("at");
+  return {.words = words(*find(effect), effect), .at = at == nullptr ? "" : words(*at, "at")};
 }
 
 Result<Effect> Reader::read() {
@@ -276,10 +282,9 @@ Result<Effect> Reader::read() {
   if (*kind == "answer") out = answer();
   if (*kind == "refuse") out = refuse();
   if (*kind == "show") out = show();
-  if (*kind == "note") {
-    allow(effect_, "note", std::array<std::string_view, 1>{"note"});
-    out = ProgramNote{words(*find("note"), "note")};
-  }
+  if (*kind == "note") out = ProgramNote{sentence("note").words};
+  if (*kind == "fail") out = sentence("fail");
+  if (*kind == "trace") out = Shown{};  // it changes nothing in the world
   return wrong_.empty() ? Result<Effect>(std::move(out)) : fail(Errc::Syntax, wrong_);
 }
 

@@ -32,13 +32,20 @@ struct Shown {
   std::optional<std::vector<std::pair<std::uint64_t, std::string>>> log;  // terms and values
   std::uint64_t from = 1;  // the index of the first entry in `log`
   std::optional<std::uint64_t> first;
+  std::optional<std::uint64_t> snapshot_term;  // of the entry before `first`
 };
 
 struct ProgramNote {
   std::string words;
 };
 
-using Effect = Choice<Kinds<server::ProgramOperation, SetTimer, Shown, ProgramNote>, false>;
+struct ProgramFailure {
+  std::string words;
+  std::string at;  // FILE:LINE; may be empty
+};
+
+using Effect =
+    Choice<Kinds<server::ProgramOperation, SetTimer, Shown, ProgramNote, ProgramFailure>, false>;
 
 // `members` is the cluster size, so the valid names are n1 to n<members>.
 Result<std::vector<Effect>> read_effects(std::string_view line, std::uint32_t members);

@@ -1,5 +1,7 @@
 // Copies the state that an external node reports into the member's Raft state, where the views and invariants read
 // it.
+#include "sim/external_node/reported_state.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -55,8 +57,25 @@ void drop_before(raft::Storage& log, Index first) {
   }
 }
 
+// A log whose entry at the snapshot's index has another term is stale, and all of it goes (the paper's Figure 13).
+void install_snapshot(raft::Storage& log, Index last, Term term) {
+  if (last == Index(0) || last + 1 < log.first_index()) return;
+  const bool is_known = last <= log.last_index();
+  if (is_known && *log.term(last) == term) return;
+  raft::Storage out;
+  (void)out.apply_snapshot({.data = {}, .conf_state = {}, .index = last, .term = term});
+  // If the snapshot was reported before without its term, the entries after it are already the new ones.
+  const bool keeps_entries = last + 1 == log.first_index();
+  for (Index at = last + 1; keeps_entries && at <= log.last_index(); ++at) out.append({log.at(at)});
+  log = std::move(out);
+}
+
 raft::Storage changed_log(Effects& step, const Member& member, const Shown& shown) {
   raft::Storage out = member.running().raft.log().storage();
+  if (shown.snapshot_term) {
+    const Index first = shown.first.value_or(0) > 0 ? Index(*shown.first) : out.first_index();
+    install_snapshot(out, first - 1, Term(*shown.snapshot_term));
+  }
   if (shown.first && Index(*shown.first) > out.last_index()) drop_before(out, Index(*shown.first));
   if (shown.log) {
     const Index from(shown.from);
@@ -100,7 +119,7 @@ void show_program(Effects& step, Member& member, const Shown& shown) {
     state.role = role_of(shown.role.value_or(name_of(run.raft.role())), leader, state.cluster);
   }
   if (shown.commit) member.edit_program().commit = *shown.commit;
-  if (shown.log || shown.first) {
+  if (shown.log || shown.first || shown.snapshot_term) {
     set_log(member, changed_log(step, member, shown));
   } else if (shown.commit) {
     set_log(member, run.raft.log().storage());
@@ -119,6 +138,12 @@ void show_applied(Member& member) {
   if (applied <= run.raft.log().applied()) return;
   run.raft.edit_state().log.applied_to(applied, 0);
   run.applied = applied;
+}
+
+Index applied_index(const Member& member) {
+  const VolatileState& run = member.running();
+  return member.program() == nullptr ? run.applied
+                                     : std::max(run.applied, run.raft.log().applied());
 }
 
 }  // namespace orrery::external_node

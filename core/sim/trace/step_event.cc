@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "sim/external_node/value_text.h"
 #include "sim/narration/narration.h"
 #include "sim/replay.h"
 
@@ -13,7 +14,7 @@ namespace {
 
 std::string message_about(const sim::World& world, const sim::MessageId& id) {
   const sim::InFlight* message = world.network().find(id);
-  return message == nullptr ? "gone" : server::describe(message->payload);
+  return message == nullptr ? "gone" : external_node::payload_text(message->payload);
 }
 
 std::string lane_about(const sim::World& world, const sim::RunLane& run) {

@@ -11,6 +11,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/member_status.h"
+#include "sim/external_node/value_text.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
 #include "sim/narration/key_and_entry_format.h"
@@ -132,7 +133,7 @@ std::string payload_words(const server::Payload& payload) {
   if (const auto* answer = get_if<server::CallAnswer>(&payload)) {
     return "answer: " + answer_words(*answer);
   }
-  return server::describe(payload);
+  return external_node::payload_text(payload);
 }
 
 std::string brief_payload_words(const server::Payload& payload) {

@@ -9,10 +9,12 @@
 #include <gtest/gtest.h>
 
 #include "platform/sandbox/seccomp_filter.h"
-#include "tools/node_runner/determinism_check.h"
+#include "sim/external_node/determinism_check.h"
 
 namespace orrery::node_runner {
 namespace {
+
+using external_node::difference;
 
 sim::World world_of(const std::string& script, std::uint32_t members = 1) {
   sim::WorldConfig config;

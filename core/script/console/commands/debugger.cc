@@ -8,6 +8,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/line_trigger.h"
+#include "script/console/debugger/program_source.h"
 #include "script/console/debugger/step_search.h"
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
@@ -62,7 +63,7 @@ std::optional<std::uint64_t> number_or_all(const Arguments& arguments) {
 }
 
 Result<void> set_breakpoint(Interpreter& on, const Arguments& arguments) {
-  auto trigger = trigger_of(on.world(), arguments);
+  auto trigger = checked_trigger(on, arguments);
   if (!trigger) return fail(trigger.error());
   // A line has one breakpoint, as its gutter has one dot, so setting it again changes when it stops.
   const auto same_line = std::ranges::find_if(on.breakpoints(), [&](const Breakpoint& one) {
@@ -258,6 +259,19 @@ Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments) 
     return Trigger{.kind = Trigger::Kind::Change, .expression = arguments.expression("EXPR")};
   }
   return Trigger{.kind = Trigger::Kind::Condition, .expression = arguments.expression("CONDITION")};
+}
+
+Result<Trigger> checked_trigger(const Interpreter& on, const Arguments& arguments) {
+  auto trigger = trigger_of(on.world(), arguments);
+  const bool is_line = trigger && trigger->kind == Trigger::Kind::Line;
+  if (!is_line || on.world().config().program.empty()) return trigger;
+  // Before the first reply no file is known, and the breakpoint waits for one, as in gdb.
+  const ProgramSources sources = on.tracer().sources(on.world());
+  if (sources.empty() && on.timeline().position() == 0) return trigger;
+  const auto site = find_program_site(sources, trigger->site);
+  if (!site) return fail(site.error());
+  trigger->site = *site;
+  return trigger;
 }
 
 std::span<const CommandRow> debugger_commands() {

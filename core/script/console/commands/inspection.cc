@@ -12,6 +12,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/show.h"
+#include "script/console/show/show_program.h"
 #include "script/console/show/show_story.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/duration.h"
@@ -138,7 +139,8 @@ Result<void> show(Interpreter& on, const Arguments& arguments) {
     on.say_prose(Piece::Wording::Narration, show_story(on.timeline(), arguments.count("N", 20)));
     return {};
   }
-  auto words = shown(on.world(), wanted);
+  auto of_program = show_program(on.world(), wanted, on.tracer());
+  auto words = of_program ? *std::move(of_program) : shown(on.world(), wanted);
   if (!words) return fail(words.error());
   const auto hide = [&](std::string_view fact) {
     const std::size_t line = words->find(text("\n{} {}: ", wanted.party, fact));

@@ -10,6 +10,7 @@
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/debugger/execution_counts.h"
 #include "script/console/debugger/line_trigger.h"
+#include "script/console/debugger/program_source.h"
 #include "script/console/debugger/step_trace.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
@@ -72,7 +73,58 @@ Result<SourcePlace> place_of_work(const StepTrace& trace) {
               "function, as in `source maybe_commit`");
 }
 
+Result<void> list_program_source(Interpreter& on, const Arguments& arguments) {
+  const std::size_t position = on.timeline().position();
+  const EventTrace* last = position == 0 ? nullptr
+                                         : on.tracer().step(on.world_at(position - 1),
+                                                            on.timeline().action_before(position));
+  const EventTrace trace = last == nullptr ? EventTrace() : *last;
+  if (!trace.error.empty()) return fail(Errc::WrongUse, "there is no trace: " + trace.error);
+  if (!arguments.has("PLACE") && work_line(trace).file.empty()) {
+    return fail(Errc::WrongUse,
+                "the program reported no lines for the current step; go to a step in which it "
+                "handles an event, or name a file or function, as in `source node.py:40`");
+  }
+  const ProgramSources sources = on.tracer().sources(on.world());
+  const auto place = find_program_place(
+      sources, arguments.has("PLACE") ? arguments.text("PLACE") : to_text(work_line(trace)));
+  if (!place) return fail(place.error());
+  on.say_prose(Piece::Wording::Free, program_listing(sources, *place, trace));
+  return {};
+}
+
+Result<Executions> program_executions(Interpreter& on, const Trigger& trigger) {
+  const sim::Timeline& timeline = on.timeline();
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  sim::World world = on.world_at(0);
+  Executions out;
+  for (std::size_t at = 0; at < length; sim::walk_on(timeline, at++, world)) {
+    if (at % 64 == 0 && !on.progress_callback().lasts(at, length)) return on.stopped();
+    if (!is_matching_step(trigger, world, timeline.action_before(at + 1), on.tracer())) continue;
+    if (out.count++ == 0) out.first = at + 1;
+    out.last = at + 1;
+  }
+  return out;
+}
+
+Result<Executions> executions_of(Interpreter& on, const Trigger& trigger) {
+  if (!on.world().config().program.empty()) return program_executions(on, trigger);
+  const auto counts = count_executions(on);
+  if (!counts) return fail(counts.error());
+  return counts->of(trigger.site, trigger.member);
+}
+
+Result<SourceSite> program_site_of(const Arguments& arguments) {
+  const ProgramLine place = parse_program_line(arguments.text("FILE:LINE"));
+  if (place.file.empty() || arguments.has("true") || arguments.has("false")) {
+    return fail(Errc::WrongUse,
+                "expected a line of your program, such as node.py:40, without `true` or `false`");
+  }
+  return SourceSite{.file = place.file, .first_line = place.line, .last_line = place.line};
+}
+
 Result<void> list_source(Interpreter& on, const Arguments& arguments) {
+  if (!on.world().config().program.empty()) return list_program_source(on, arguments);
   const StepTrace trace = as_shown(on, trace_last_step(on.timeline()));
   const auto place =
       arguments.has("PLACE") ? find_place(arguments.text("PLACE")) : place_of_work(trace);
@@ -90,11 +142,11 @@ Result<void> list_source(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> print_executions(Interpreter& on, const Arguments& arguments) {
-  const auto trigger = line_trigger(on.world(), arguments);
+  const auto trigger = checked_trigger(on, arguments);
   if (!trigger) return fail(trigger.error());
-  const auto counts = count_executions(on);
-  if (!counts) return fail(counts.error());
-  const Executions found = counts->of(trigger->site, trigger->member);
+  const auto counted = executions_of(on, *trigger);
+  if (!counted) return fail(counted.error());
+  const Executions& found = *counted;
   on.print(text("{} {}{}", to_text(*trigger), to_text(found, trigger->site),
                 found.count == 0 ? "" : text(", in steps {} to {}", found.first, found.last)));
   return {};
@@ -112,7 +164,7 @@ Result<void> go_to_execution(Interpreter& on, const Trigger& trigger, std::size_
 }
 
 Result<void> previous_execution(Interpreter& on, const Arguments& arguments) {
-  const auto trigger = line_trigger(on.world(), arguments);
+  const auto trigger = checked_trigger(on, arguments);
   if (!trigger) return fail(trigger.error());
   const auto position =
       on.last_firing(*trigger, std::max<std::size_t>(on.timeline().position(), 1) - 1);
@@ -120,14 +172,14 @@ Result<void> previous_execution(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> next_execution(Interpreter& on, const Arguments& arguments) {
-  const auto trigger = line_trigger(on.world(), arguments);
+  const auto trigger = checked_trigger(on, arguments);
   if (!trigger) return fail(trigger.error());
   const sim::Timeline& timeline = on.timeline();
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   sim::World world = on.world();
   for (std::size_t at = timeline.position(); at < length; ++at) {
     if (at % 64 == 0 && !on.progress_callback().lasts(at, length)) return on.stopped();
-    if (is_matching_step(*trigger, world, timeline.action_before(at + 1))) {
+    if (is_matching_step(*trigger, world, timeline.action_before(at + 1), on.tracer())) {
       return go_to_execution(on, *trigger, at + 1, "after");
     }
     sim::walk_on(timeline, at, world);
@@ -221,7 +273,8 @@ constexpr std::array kSourceCommands{
 }  // namespace
 
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments) {
-  const auto site = find_site(arguments.text("FILE:LINE"));
+  const auto site = world.config().program.empty() ? find_site(arguments.text("FILE:LINE"))
+                                                   : program_site_of(arguments);
   if (!site) return fail(site.error());
   Trigger out{.kind = Trigger::Kind::Line, .site = *site};
   if (arguments.has("true") || arguments.has("false")) out.outcome = arguments.has("true");

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "script/console/debugger/program_tracer.h"
 #include "script/console/debugger/step_trace.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
@@ -67,21 +68,26 @@ bool needs_violations(const Trigger& trigger) {
 }
 
 TriggerSample sample(const Trigger& trigger, const sim::World& world,
-                     std::vector<std::string> violated) {
+                     std::vector<std::string> violated, ProgramTracer& tracer) {
   TriggerSample out;
   if (trigger.kind == Trigger::Kind::Key) out.key = key_states(trigger, world);
   if (trigger.kind == Trigger::Kind::Violation) {
     out.value = Value(static_cast<std::int64_t>(violated.size()));
   }
   if (trigger.expression.empty()) return out;
-  auto value = evaluate(trigger.expression, WorldTerms(world, std::move(violated)));
+  auto value = evaluate(trigger.expression, WorldTerms(world, std::move(violated), &tracer));
   if (value) out.value = std::move(*value);
   return out;
 }
 
-bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action) {
+bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action,
+                      ProgramTracer& tracer) {
   if (trigger.kind == Trigger::Kind::Line) {
     if (trigger.member != 0 && trigger.member != acting_member(action)) return false;
+    if (!world.config().program.empty()) {
+      const EventTrace* trace = tracer.step(world, action);
+      return trace != nullptr && trace->line_at(trigger.site) != nullptr;
+    }
     return line_matching(trigger, trace_step(world, action)) != nullptr;
   }
   const auto* deliver = get_if<sim::Deliver>(&action);

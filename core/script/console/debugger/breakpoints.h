@@ -17,7 +17,10 @@
 
 namespace orrery::script {
 
-// A traced condition or function entry in the reference implementation. It may span several lines.
+class ProgramTracer;
+
+// A traced condition or function entry in the reference implementation, which may span several lines, or one line of an
+// external program.
 struct SourceSite {
   std::string file = {};  // the path relative to core/
   unsigned first_line = 0;
@@ -70,9 +73,10 @@ struct TriggerSample {
 bool needs_violations(const Trigger& trigger);
 // `violated` has the invariant's name for each violation up to this world.
 TriggerSample sample(const Trigger& trigger, const sim::World& world,
-                     std::vector<std::string> violated);
+                     std::vector<std::string> violated, ProgramTracer& tracer);
 // Must be called before `action` is performed, while its message is still in the network.
-bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action);
+bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action,
+                      ProgramTracer& tracer);
 bool fires(const Trigger& trigger, const TriggerSample& before, const TriggerSample& after);
 
 struct Breakpoint {

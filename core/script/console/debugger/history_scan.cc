@@ -39,18 +39,19 @@ std::vector<std::string> Interpreter::violated_at(const sim::World& world, std::
   }
   for (const Violation& one : invariants::panic_violations(world)) out.push_back(one.invariant);
   for (const WatchedInvariant& one : invariants_) {
-    if (!holds(one.invariant, WorldTerms(world)).value_or(true)) out.emplace_back("always");
+    if (!holds(one.invariant, WorldTerms(world, {}, &tracer())).value_or(true))
+      out.emplace_back("always");
   }
   return out;
 }
 
 TriggerSample Interpreter::sample_at_cursor(const Trigger& trigger) {
   if (trigger.kind != Trigger::Kind::Violation) {
-    return sample(trigger, world(), violated_invariants(trigger.expression));
+    return sample(trigger, world(), violated_invariants(trigger.expression), tracer());
   }
   const std::size_t position = timeline_.position();
   return sample(trigger, world(),
-                violated_at(world(), position, ledger_.findings(timeline_, position)));
+                violated_at(world(), position, ledger_.findings(timeline_, position)), tracer());
 }
 
 void Interpreter::add_breakpoint(Trigger trigger, std::uint64_t stops_from) {
@@ -100,8 +101,8 @@ std::vector<Interpreter::Hit> Interpreter::scan(const std::vector<Trigger>& trig
   if (std::ranges::any_of(triggers, needs_violations)) findings = ledger_.findings(timeline_, to);
   sim::World replayed = timeline_.world_at(from);
   const auto take = [&](const Trigger& trigger, std::size_t position) {
-    if (!needs_violations(trigger)) return sample(trigger, replayed, {});
-    return sample(trigger, replayed, violated_at(replayed, position, findings));
+    if (!needs_violations(trigger)) return sample(trigger, replayed, {}, tracer());
+    return sample(trigger, replayed, violated_at(replayed, position, findings), tracer());
   };
   std::vector<TriggerSample> samples;
   samples.reserve(triggers.size());
@@ -109,7 +110,7 @@ std::vector<Interpreter::Hit> Interpreter::scan(const std::vector<Trigger>& trig
   for (std::size_t position = from + 1; position <= to; ++position) {
     const sim::Action& action = timeline_.action_before(position);
     for (std::size_t i = 0; i < triggers.size(); ++i) {
-      samples[i].is_matching_step = is_matching_step(triggers[i], replayed, action);
+      samples[i].is_matching_step = is_matching_step(triggers[i], replayed, action, tracer());
     }
     sim::walk_on(timeline_, position - 1, replayed);
     for (std::size_t i = 0; i < triggers.size(); ++i) {

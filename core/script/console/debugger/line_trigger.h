@@ -7,7 +7,11 @@
 
 namespace orrery::script {
 
+class Interpreter;
+
 Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments);
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments);
+// As trigger_of(), but it also checks a line of an external program against the program's files.
+Result<Trigger> checked_trigger(const Interpreter& on, const Arguments& arguments);
 
 }  // namespace orrery::script

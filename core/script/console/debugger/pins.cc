@@ -43,7 +43,10 @@ std::vector<PinnedValue> Interpreter::pinned_values(const sim::World& before) co
       const std::size_t position = timeline_.position();
       violated = violated_at(at, at.steps(), ledger_.findings(timeline_, position));
     }
-    return pinned_text(evaluate(expression, WorldTerms(at, std::move(violated))));
+    const auto value = evaluate(expression, WorldTerms(at, std::move(violated), &tracer()));
+    // A variable's text is already formatted.
+    const auto* words = value ? get_if<std::string>(&value->held) : nullptr;
+    return words != nullptr && has_term(expression, "var") ? *words : pinned_text(value);
   };
   std::vector<PinnedValue> out;
   out.reserve(pins_.size());

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "script/console/debugger/program_log.h"
 #include "script/console/show/world_terms.h"
 #include "sim/branches.h"
 #include "sim/invariants/member_invariants.h"
@@ -181,6 +182,12 @@ void ServerLog::observe(const sim::Action* action) {
   for (std::uint32_t no = 1; no <= world_->member_count(); ++no) {
     const server::Member& member = world_->member(no);
     const MemberState was = std::exchange(members_[no - 1], logged_state(member));
+    if (member.program() != nullptr) {
+      add_program_lines(member, was.status == server::Status::Running, action,
+                        {.position = position_, .when = world_->now(), .member = no, .text = {}},
+                        lines_);
+      continue;
+    }
     StepLogger logger(
         member, {.position = position_, .when = world_->now(), .member = no, .text = {}}, lines_);
     logger.log(was, members_[no - 1], runs_snapshot_lane);

@@ -44,6 +44,8 @@ std::uint32_t acting_member(const sim::Action& action) {
 StepTrace trace_step(const sim::World& before, const sim::Action& action) {
   StepTrace out{.member = acting_member(action)};
   if (out.member > before.member_count() && !holds_alternative<sim::Join>(action)) return out;
+  // An external program runs none of this code; see program_tracer.h.
+  if (!before.config().program.empty()) return out;
   if (sim::reads_large_store(before, action)) return out;
   sim::Explanation found;
   try {

@@ -10,6 +10,8 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
 #include "sim/external_node/dispatch.h"
+#include "sim/external_node/reported_state.h"
+#include "sim/external_node/value_text.h"
 #include "sim/fault_repairs.h"
 #include "sim/invariants/member_status.h"
 #include "sim/narration/fault_summary.h"
@@ -50,9 +52,11 @@ void add_member(const sim::World& world, const Member& member, std::vector<State
   out.emplace_back(n + " vote", name_or_none(world.number_of(run.raft.vote())));
   out.emplace_back(n + " lead", name_or_none(world.number_of(run.raft.leader())));
   out.emplace_back(n + " last", number(log.last_index()));
-  out.emplace_back(n + " durable", number(log.storage().last_index()));
+  const bool is_etcd = member.program() == nullptr;
+  if (is_etcd) out.emplace_back(n + " durable", number(log.storage().last_index()));
   out.emplace_back(n + " commit", number(log.committed()));
-  out.emplace_back(n + " applied", number(run.applied));
+  out.emplace_back(n + " applied", number(external_node::applied_index(member)));
+  if (!is_etcd) return;
   out.emplace_back(n + " consistent", number(run.consistent));
   out.emplace_back(n + " consistent-on-disk", number(run.consistent_on_disk));
   out.emplace_back(n + " rev", std::to_string(run.store.current_revision()));
@@ -72,7 +76,7 @@ void add_network(const sim::World& world, std::vector<StateLine>& out) {
     for (const sim::InFlight& message : channel.queue) {
       out.emplace_back(text("message {}", sim::to_text(sim::MessageId{id.from, id.to, id.channel,
                                                                       message.number})),
-                       server::describe(message.payload));
+                       external_node::payload_text(message.payload));
     }
   }
   for (const auto& [link, cut] : world.network().cuts()) {
@@ -166,8 +170,8 @@ std::string lines_of_state(const std::vector<StateLine>& lines) {
   return out;
 }
 
-constexpr std::string_view kMemberColumns =
-    "{:<4} {:<17} {:>5} {:>5} {:>5} {:>7} {:>8} {:>11} {:>4}\n";
+constexpr std::string_view kMemberColumns = "{:<4} {:<17} {:>5} {:>5} {:>5} {:>7} {:>8}{}\n";
+constexpr std::string_view kStoreColumns = " {:>11} {:>4}";
 
 std::string member_row(const sim::World& world, const Member& member) {
   if (!member.up()) {
@@ -179,17 +183,19 @@ std::string member_row(const sim::World& world, const Member& member) {
   const std::string lead = name_or_none(world.number_of(run.raft.leader()));
   return text(kMemberColumns, member_text(member.no()), raft::to_text(run.raft.role()),
               run.raft.term().value(), lead, run.raft.log().last_index().value(),
-              run.raft.log().committed().value(), run.applied.value(), run.consistent.value(),
-              run.store.current_revision());
+              run.raft.log().committed().value(), external_node::applied_index(member).value(),
+              member.program() != nullptr
+                  ? ""
+                  : text(kStoreColumns, run.consistent.value(), run.store.current_revision()));
 }
 
-std::string members_heading() {
-  return text(kMemberColumns, "", "role", "term", "lead", "last", "commit", "applied", "consistent",
-              "rev");
+std::string members_heading(const sim::World& world) {
+  return text(kMemberColumns, "", "role", "term", "lead", "last", "commit", "applied",
+              world.config().program.empty() ? text(kStoreColumns, "consistent", "rev") : "");
 }
 
 std::string members_table(const sim::World& world) {
-  std::string out = members_heading();
+  std::string out = members_heading(world);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     out += member_row(world, world.member(no));
   }
@@ -305,8 +311,9 @@ std::string show_member(const sim::World& world, std::uint32_t no, std::string_v
   if (aspect == "store") return show_store(member.running());
   if (aspect == "watch") return show_watch(member.running());
   if (aspect == "matches") return show_matches(member.running());
-  if (aspect == "raft" && member.running().raft.progress() != nullptr) {
-    std::string out = members_heading() + member_row(world, member);
+  if (aspect == "raft" && member.program() == nullptr &&
+      member.running().raft.progress() != nullptr) {
+    std::string out = members_heading(world) + member_row(world, member);
     for (const auto& [id, progress] : *member.running().raft.progress()) {
       out +=
           text("{}: {}\n", name_or_none(narration::number_of(world, id)), raft::to_text(progress));

@@ -10,6 +10,7 @@
 #include "datadir/entry_payload.h"
 #include "script/console/show/stored_log.h"
 #include "script/console/show/world_terms.h"
+#include "sim/external_node/reported_state.h"
 #include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::script {
@@ -63,10 +64,12 @@ std::string entry_about(const sim::World& world, const raftpb::Entry& entry) {
       request->request);
 }
 
-std::string_view whereabouts(const VolatileState& run, Index at) {
-  const raft::Log& log = run.raft.log();
-  if (at <= run.applied) return "applied";
+std::string_view whereabouts(const server::Member& member, Index at) {
+  const raft::Log& log = member.running().raft.log();
+  if (at <= external_node::applied_index(member)) return "applied";
   if (at <= log.committed()) return "committed";
+  // Only a program knows which of its saved keys hold entries.
+  if (member.program() != nullptr) return "appended";
   return at <= log.storage().last_index() ? "on disk" : "in memory";
 }
 
@@ -75,7 +78,7 @@ class MemberLog {
  public:
   static Result<MemberLog> of(const server::Member& member) {
     MemberLog out;
-    out.no_ = member.no();
+    out.member_ = &member;
     if (member.up()) {
       out.run_ = &member.running();
       return out;
@@ -86,7 +89,7 @@ class MemberLog {
     return out;
   }
 
-  std::string name() const { return member_text(no_); }
+  std::string name() const { return member_text(member_->no()); }
   std::string heading() const { return run_ != nullptr ? name() : name() + " (down)"; }
   Index first() const { return run_ != nullptr ? log().first_index() : stored_.first_index(); }
   Index last() const { return run_ != nullptr ? log().last_index() : stored_.last_index(); }
@@ -94,13 +97,13 @@ class MemberLog {
     return run_ != nullptr ? log().at(index) : stored_.at(index);
   }
   std::string_view state_of(Index index) const {
-    return run_ != nullptr ? whereabouts(*run_, index) : "on disk";
+    return run_ != nullptr ? whereabouts(*member_, index) : "on disk";
   }
 
  private:
   const raft::Log& log() const { return run_->raft.log(); }
 
-  std::uint32_t no_ = 0;
+  const server::Member* member_ = nullptr;
   const VolatileState* run_ = nullptr;
   raft::Storage stored_;
 };

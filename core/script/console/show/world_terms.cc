@@ -11,10 +11,12 @@
 #include "base/text.h"
 #include "script/console/show/quiescence_check.h"
 #include "script/console/show/service_terms.h"
+#include "script/console/show/show_program.h"
 #include "script/console/show/stored_log.h"
 #include "script/console/show/watch_expressions.h"
 #include "script/language/expression/expression_terms.h"
 #include "script/language/expression/term_suggestions.h"
+#include "sim/external_node/reported_state.h"
 #include "sim/invariants/member_status.h"
 
 namespace orrery::script {
@@ -141,7 +143,6 @@ constexpr std::array kNumberTerms{
         [](const VolatileState& run) { return number_of(run.raft.log().storage().last_index()); }},
     NumberRow{"commit",
               [](const VolatileState& run) { return number_of(run.raft.log().committed()); }},
-    NumberRow{"applied", [](const VolatileState& run) { return number_of(run.applied); }},
     NumberRow{"consistent", [](const VolatileState& run) { return number_of(run.consistent); }},
     NumberRow{"consistent_index",
               [](const VolatileState& run) { return number_of(run.consistent); }},
@@ -166,6 +167,7 @@ Result<Value> running_term(const sim::World& world, std::string_view name, const
   const VolatileState& run = member.running();
   const auto row = std::ranges::find(kNumberTerms, name, &NumberRow::name);
   if (row != kNumberTerms.end()) return row->of(run);
+  if (name == "applied") return number_of(external_node::applied_index(member));
   if (name == "role") return role_of(run.raft.role());
   if (name == "vote") return member_value(world, run.raft.vote());
   if (name == "lead") return member_value(world, run.raft.leader());
@@ -359,6 +361,7 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
     if (arguments.empty()) return count_of(broken_.size());
     return violations_of(word(arguments.front()), broken_);
   }
+  if (name == "var" || name == "var_number") return variable_term(world_, name, arguments, tracer_);
   if (auto value = cluster_term(world_, name, arguments)) return *value;
   const Kind subject = find_term(name)->parameters.front();
   if (subject != Kind::Client && subject != Kind::Watch)

@@ -15,12 +15,15 @@
 
 namespace orrery::script {
 
+class ProgramTracer;
+
 class WorldTerms {
  public:
-  // `broken` holds the names of the violated invariants.
+  // `broken` holds the names of the violated invariants. Without a tracer, a program's variables have no value.
   // requires: the world outlives this object
-  explicit WorldTerms(const sim::World& world, std::vector<std::string> broken = {})
-      : world_(world), broken_(std::move(broken)) {}
+  explicit WorldTerms(const sim::World& world, std::vector<std::string> broken = {},
+                      ProgramTracer* tracer = nullptr)
+      : world_(world), broken_(std::move(broken)), tracer_(tracer) {}
 
   // requires: a term from the table, with type-checked arguments
   Result<Value> operator()(std::string_view name, const std::vector<Value>& arguments) const;
@@ -28,6 +31,7 @@ class WorldTerms {
  private:
   const sim::World& world_;
   std::vector<std::string> broken_;
+  ProgramTracer* tracer_;
 };
 
 // "n2" -> 2. Returns 0 if the world has no such member.

@@ -19,6 +19,7 @@ constexpr std::array kOfClient{Kind::Client, Kind::None, Kind::None};
 constexpr std::array kOfWatch{Kind::Watch, Kind::None, Kind::None};
 constexpr std::array kOfKey{Kind::Member, Kind::Text, Kind::Integer};
 constexpr std::array kOfClientKey{Kind::Client, Kind::Text, Kind::None};
+constexpr std::array kOfVariable{Kind::Member, Kind::Text, Kind::None};
 constexpr std::array kAtIndex{Kind::Member, Kind::Integer, Kind::None};
 constexpr std::array kToMember{Kind::Member, Kind::Member, Kind::None};
 constexpr std::array kOfList{Kind::List, Kind::None, Kind::None};
@@ -112,6 +113,11 @@ constexpr std::array kTerms{
     TermRow{"consistent_on_disk", kOfMember, 1, kInteger,
             "the consistent index stored in a member's database file",
             "n2.consistent_on_disk <= n2.consistent"},
+    TermRow{"var", kOfVariable, 2, kText,
+            "a variable of your own program, as text; a path such as \"next.n2\" leads into it",
+            R"(n1.var("role") == "leader")"},
+    TermRow{"var_number", kOfVariable, 2, kInteger,
+            "a variable of your own program that is an integer", R"(n1.var_number("next.n2") > 3)"},
     TermRow{"log_term", kAtIndex, 2, kInteger,
             "the term of a member's log entry at an index, or 0 if it has no such entry",
             "n2.log_term(5) == 2"},

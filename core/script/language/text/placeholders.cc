@@ -97,7 +97,11 @@ std::string party(std::string_view word) {
 
 // A missing or malformed number is accepted here, so that the command can say which lines the file has.
 bool is_source_line(std::string_view word) {
-  return word.substr(0, word.find(':')).ends_with(".cc");
+  const std::size_t colon = word.find(':');
+  if (word.substr(0, colon).ends_with(".cc")) return true;
+  // A program's file may have any extension.
+  return colon != std::string_view::npos && word.find('.') < colon && word.find('"') > colon &&
+         is_count(word.substr(colon + 1));
 }
 
 // -- normalizing arguments for the recorded command line

@@ -3,6 +3,7 @@
 
 #include "base/text.h"
 #include "sim/external_node/event_summary.h"
+#include "sim/external_node/value_text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/sentence_conditions.h"
 
@@ -125,7 +126,9 @@ bool program_gets(const StepScene& s, SentenceValues& v) {
   const auto* message = s.arrived<server::ProgramMessage>();
   if (message == nullptr || !s.runs()) return false;
   v.set_member("m", s.message->from.no);
+  constexpr std::size_t kMostFields = 120;
   v.set("what", cut(message->type));
+  v.set("fields", cut(external_node::message_text(*message), kMostFields));
   return true;
 }
 
@@ -226,7 +229,7 @@ constexpr auto kProgramRows = std::to_array<SentenceTemplate>({
     {"program-timer", kDetail, kNeutral, program_timer, "{n}'s timer fires: {what}.",
      "The external program that implements {n} set this timer."},
     {"program-gets", kDetail, kNeutral, program_gets, "{n} receives {m}'s \"{what}\".",
-     "{m} sent the message, and the network has delivered it."},
+     "The network has delivered {fields}."},
 });
 constexpr RowTable kPrograms = kProgramRows;
 

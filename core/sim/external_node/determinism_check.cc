@@ -1,4 +1,4 @@
-#include "tools/node_runner/determinism_check.h"
+#include "sim/external_node/determinism_check.h"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 
-namespace orrery::node_runner {
+namespace orrery::external_node {
 namespace {
 
 bool is_send(const Json& effect) {
@@ -78,7 +78,7 @@ std::string usual_cause(const Json& before, const Json& now) {
   return "Look for a random number, a clock, iteration over a set, or state from before `start`";
 }
 
-std::string shown(const Json& effects, std::size_t at) {
+std::string effect_excerpt(const Json& effects, std::size_t at) {
   constexpr std::size_t kShown = 200;
   if (at >= effects.size()) return "nothing more";
   const std::string whole = json_text(effects[at]);
@@ -101,10 +101,10 @@ std::string difference(const std::string& before, const std::string& now) {
     const bool is_same = i < first.size() && i < second.size() && first[i] == second[i];
     if (!is_same) {
       return text("the program is not deterministic: it first replied {}, and on replay {}. {}",
-                  shown(first, i), shown(second, i), usual_cause(first, second));
+                  effect_excerpt(first, i), effect_excerpt(second, i), usual_cause(first, second));
     }
   }
   return {};
 }
 
-}  // namespace orrery::node_runner
+}  // namespace orrery::external_node

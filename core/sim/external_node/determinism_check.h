@@ -4,10 +4,10 @@
 
 #include <string>
 
-namespace orrery::node_runner {
+namespace orrery::external_node {
 
 // Describes the first effect that differs and its usual cause, or returns an empty string if the replies are
 // equivalent. The order of sends to different members, and of an object's keys, is ignored.
 std::string difference(const std::string& before, const std::string& now);
 
-}  // namespace orrery::node_runner
+}  // namespace orrery::external_node

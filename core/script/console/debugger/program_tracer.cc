@@ -1,0 +1,232 @@
+#include "script/console/debugger/program_tracer.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/json.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "sim/external_node/determinism_check.h"
+
+namespace orrery::script {
+namespace {
+
+using external_node::NamedValues;
+
+void set_variable(EventTrace& trace, const std::string& name, const Json& value) {
+  auto variable = std::make_shared<const NamedValues::value_type>(name, json_text(value));
+  const auto at = std::ranges::lower_bound(
+      trace.variables, name, external_node::is_name_before,
+      [](const EventTrace::Variable& one) -> const std::string& { return one->first; });
+  if (at == trace.variables.end() || (*at)->first != name) {
+    trace.variables.insert(at, std::move(variable));
+  } else if (**at != *variable) {
+    *at = std::move(variable);
+  }
+}
+
+// A program writes its own traces, so a field of the wrong type counts as empty.
+const Json& structure_in(const Json& object, std::string_view name) {
+  static const Json empty = Json::object();
+  const Json* found = json_member(object, name);
+  return found != nullptr && found->is_structured() ? *found : empty;
+}
+
+void read_traced_lines(const Json& runs, EventTrace& out) {
+  for (const Json& run : runs) {
+    if (!run.is_array() || run.empty() || !run.front().is_string()) continue;
+    for (const Json& line : run) {
+      if (!line.is_number_unsigned()) continue;
+      out.lines.push_back({run.front().get<std::string>(), line.get<unsigned>()});
+    }
+  }
+}
+
+void read_trace_effect(const Json& trace, EventTrace& out) {
+  read_traced_lines(structure_in(trace, "lines"), out);
+  for (const auto& [name, value] : structure_in(trace, "state").items()) {
+    set_variable(out, name, value);
+    out.has_state = true;
+  }
+  for (const auto& [place, words] : structure_in(trace, "values").items()) {
+    if (words.is_string()) out.remarks[parse_program_line(place)] = words.get<std::string>();
+  }
+  for (const auto& [path, code] : structure_in(trace, "sources").items()) {
+    if (!code.is_string()) continue;
+    auto sources = std::make_shared<ProgramSources>(*out.sources);
+    (*sources)[path] = code.get<std::string>();
+    out.sources = std::move(sources);
+  }
+  out.note = json_words(trace, "note");
+  out.at = parse_program_line(json_words(trace, "at"));
+}
+
+void read_recorded_effect(const Json& effect, EventTrace& out) {
+  constexpr std::array<std::string_view, 4> kOfLog{"log", "from", "first", "snapshot_term"};
+  constexpr std::array<std::string_view, 5> kOfRaft{"role", "term", "vote", "leader", "commit"};
+  for (const auto& [name, value] : structure_in(effect, "show").items()) {
+    // The program's own variables already say what the standard fields do.
+    const bool is_repeated = out.has_state && std::ranges::count(kOfRaft, name) > 0;
+    if (!is_repeated && std::ranges::count(kOfLog, name) == 0) set_variable(out, name, value);
+  }
+  const std::string note = json_words(effect, "fail") + json_words(effect, "note");
+  if (note.empty() || (!out.note.empty() && !effect.contains("fail"))) return;
+  out.note = note;
+  out.at = parse_program_line(json_words(effect, "at"));
+}
+
+// Removes the `trace` effect from a reply and returns its fields.
+Json take_trace_effect(Json& effects) {
+  Json trace;
+  for (std::size_t i = effects.is_array() ? effects.size() : 0; i > 0; --i) {
+    const Json* found = json_member(effects[i - 1], "trace");
+    if (found == nullptr) continue;
+    trace = *found;
+    effects.erase(i - 1);
+  }
+  return trace;
+}
+
+// `traced` is the second copy's reply, or why there is none.
+EventTrace next_event_trace(const EventTrace& previous, const std::string& recorded_reply,
+                            const Result<std::string_view>& traced, const std::string& event) {
+  EventTrace out = {};
+  out.variables = previous.variables;
+  out.sources = previous.sources;
+  out.has_state = previous.has_state;
+  out.error = previous.error.empty() && !traced ? traced.error().detail : previous.error;
+  Json recorded = parse_json(recorded_reply);
+  (void)take_trace_effect(recorded);
+  if (out.error.empty()) {
+    Json effects = parse_json(*traced);
+    const Json trace = take_trace_effect(effects);
+    // A program that crashed has no recorded reply, but its trace leads to the crash.
+    const bool differs =
+        recorded.is_array() && effects != recorded &&
+        !external_node::difference(json_text(recorded), json_text(effects)).empty();
+    if (!differs) read_trace_effect(trace, out);
+    if (differs) {
+      out.error = text(
+          "the program's reply to {} differs from the one in this run. If you edited the program, "
+          "use `rerun`",
+          event);
+    }
+  }
+  if (!out.error.empty() && std::exchange(out.has_state, false)) out.variables.clear();
+  if (recorded.is_array()) {
+    for (const Json& effect : recorded) read_recorded_effect(effect, out);
+  }
+  return out;
+}
+
+}  // namespace
+
+std::string to_text(const ProgramLine& place) {
+  return text("{}:{}", place.file, place.line);
+}
+
+ProgramLine parse_program_line(std::string_view place) {
+  const std::size_t colon = place.rfind(':');
+  const auto line = whole_number<unsigned>(place.substr(colon + 1));
+  if (colon == std::string_view::npos || line.value_or(0) == 0) return {};
+  return {std::string(place.substr(0, colon)), *line};
+}
+
+bool names_file(std::string_view name, std::string_view path) {
+  return path.ends_with(name) &&
+         (name.size() == path.size() || path[path.size() - name.size() - 1] == '/');
+}
+
+NamedValues EventTrace::named_values() const {
+  NamedValues out;
+  out.reserve(variables.size());
+  for (const Variable& one : variables) out.push_back(*one);
+  return out;
+}
+
+std::optional<std::string> EventTrace::value_at(std::string_view path) const {
+  NamedValues candidates;
+  for (const Variable& one : variables) {
+    if (path.starts_with(one->first)) candidates.push_back(*one);
+  }
+  return external_node::value_at(candidates, path);
+}
+
+const ProgramLine* EventTrace::line_at(const SourceSite& site) const {
+  const auto found = std::ranges::find_if(lines, [&](const ProgramLine& one) {
+    return one.line == site.first_line && names_file(site.file, one.file);
+  });
+  return found == lines.end() ? nullptr : &*found;
+}
+
+Result<std::vector<std::string>> ProgramTracer::replay(const sim::World& world,
+                                                       std::uint32_t member, const Head& head) {
+  if (head.last != nullptr && !head.last->error.empty()) return std::vector<std::string>();
+  if (programs_.trace == nullptr) {
+    return fail(Errc::WrongUse, "the program cannot be started here");
+  }
+  auto replies = programs_.trace(programs_.whose, world, member, head.count);
+  was_refused_ = was_refused_ || !replies;
+  return replies;
+}
+
+const EventTrace& ProgramTracer::last_event(const sim::World& world, std::uint32_t member) {
+  const bool exists = member >= 1 && member <= world.member_count();
+  const server::ProgramState* state = exists ? world.member(member).program() : nullptr;
+  if (state == nullptr || state->answers.empty()) return none_;
+  const Digest start = combine(digest_of(world.config().program), sim::start_seed(world, member));
+  const auto known = traces_.find(combine(start, state->so_far));
+  if (known != traces_.end()) return known->second;
+
+  Head& head = heads_[member];
+  const std::size_t count = state->answers.size();
+  Digest continued = head.so_far;
+  for (std::size_t i = head.count; i < count; ++i) {
+    continued = server::chained(continued, state->events[i], state->answers[i]);
+  }
+  if (head.start != start || continued != state->so_far) head = {.start = start};
+  const auto replies = replay(world, member, head);
+  const std::uint64_t earlier = state->told - state->events.size();
+  for (std::size_t at = 0; head.count < count; ++at, ++head.count) {
+    const std::string event = text("n{}'s event {}", member, earlier + head.count + 1);
+    Result<std::string_view> traced =
+        replies ? fail(Errc::WrongUse, "the program stopped while " + event + " was replayed")
+                : fail(replies.error());
+    if (replies && at < replies->size()) traced = std::string_view((*replies)[at]);
+    const std::string& recorded = state->answers[head.count];
+    EventTrace trace =
+        next_event_trace(head.last == nullptr ? none_ : *head.last, recorded, traced, event);
+    head.so_far = server::chained(head.so_far, state->events[head.count], recorded);
+    head.last = &(traces_[combine(start, head.so_far)] = std::move(trace));
+  }
+  return *head.last;
+}
+
+const EventTrace* ProgramTracer::step(const sim::World& before, const sim::Action& action) {
+  const auto* reply = get_if<sim::Reply>(&action);
+  if (reply == nullptr) return nullptr;
+  sim::World after = before;
+  return after.perform(action) ? &last_event(after, reply->member) : nullptr;
+}
+
+ProgramSources ProgramTracer::sources(const sim::World& world) {
+  ProgramSources out;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const ProgramSources& own = *last_event(world, no).sources;
+    out.insert(own.begin(), own.end());
+  }
+  return out;
+}
+
+void ProgramTracer::forget() {
+  traces_.clear();
+  heads_.clear();
+  was_refused_ = false;
+}
+
+void ProgramTracer::forget_refusal() {
+  if (was_refused_) forget();
+}
+
+}  // namespace orrery::script

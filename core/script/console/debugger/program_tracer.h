@@ -1,0 +1,93 @@
+// ProgramTracer finds out what an external node did for each event: the lines that ran, and its variables afterward.
+// It replays the member's events to a second copy of the program (docs/own-raft.md, "Tracing"), only when asked, so a
+// run stores nothing for it. Traces are kept by the digest of the events and replies that led to them, which makes
+// them valid on every branch.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "script/console/debugger/breakpoints.h"
+#include "sim/external_node/value_text.h"
+#include "sim/external_node_interface.h"
+
+namespace orrery::script {
+
+struct ProgramLine {
+  std::string file;
+  unsigned line = 0;
+
+  friend auto operator<=>(const ProgramLine&, const ProgramLine&) = default;
+};
+
+// "node.py:41", and back. The result of parsing has no file if the text has another form.
+std::string to_text(const ProgramLine& place);
+ProgramLine parse_program_line(std::string_view place);
+// Whether `name` is the path or an end of it, as "node.py" is of "raft/node.py".
+bool names_file(std::string_view name, std::string_view path);
+
+// The text of each source file, by path.
+using ProgramSources = std::map<std::string, std::string, std::less<>>;
+
+struct EventTrace {
+  // Most variables keep their value from one event to the next, so traces share them.
+  using Variable = std::shared_ptr<const external_node::NamedValues::value_type>;
+
+  std::vector<ProgramLine> lines;
+  std::map<ProgramLine, std::string> remarks;
+  std::string note;
+  ProgramLine at;  // the line that the note or the failure is about
+  std::vector<Variable> variables;
+  std::shared_ptr<const ProgramSources> sources = std::make_shared<ProgramSources>();
+  bool has_state = false;  // the program reports variables in its traces, and not only with `show`
+  std::string error;       // why there is no trace. The variables from `show` are known even then
+
+  // Ordered by name.
+  external_node::NamedValues named_values() const;
+  // The JSON value at a path such as "next.n2".
+  std::optional<std::string> value_at(std::string_view path) const;
+  // The first line that ran and belongs to the site, or null.
+  const ProgramLine* line_at(const SourceSite& site) const;
+};
+
+class ProgramTracer {
+ public:
+  explicit ProgramTracer(sim::ExternalNodeInterface programs) : programs_(programs) {}
+
+  // The trace of the last event that the member has answered; empty if there is none. It is valid until the next call.
+  const EventTrace& last_event(const sim::World& world, std::uint32_t member);
+  // Null unless the action is a reply.
+  const EventTrace* step(const sim::World& before, const sim::Action& action);
+  // The files that any member has reported up to this world.
+  ProgramSources sources(const sim::World& world);
+
+  // For when the program's files have changed.
+  void forget();
+  // For when the program has been started, so that an earlier refusal to start it no longer applies.
+  void forget_refusal();
+
+ private:
+  // How far a member's second copy has come.
+  struct Head {
+    Digest start = 0;  // of the command and the seed
+    std::size_t count = 0;
+    Digest so_far = 0;
+    const EventTrace* last = nullptr;
+  };
+
+  Result<std::vector<std::string>> replay(const sim::World& world, std::uint32_t member,
+                                          const Head& head);
+
+  sim::ExternalNodeInterface programs_;
+  std::map<Digest, EventTrace> traces_;
+  std::map<std::uint32_t, Head> heads_;
+  EventTrace none_;
+  bool was_refused_ = false;
+};
+
+}  // namespace orrery::script

@@ -1,0 +1,104 @@
+#include "script/console/show/show_program.h"
+
+#include <algorithm>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/show/describe.h"
+#include "script/console/show/world_terms.h"
+
+namespace orrery::script {
+namespace {
+
+using external_node::NamedValues;
+
+std::string named_value_lines(std::uint32_t no, const NamedValues& values) {
+  std::string out;
+  for (const auto& [name, value] : values) {
+    out += text("n{} {}: {}\n", no, name, external_node::value_text(value));
+  }
+  return out;
+}
+
+std::string variable_lines(const sim::World& world, std::uint32_t no, ProgramTracer& tracer) {
+  if (world.member(no).status() == server::Status::Down) return text("n{} is down\n", no);
+  const EventTrace& trace = tracer.last_event(world, no);
+  const std::string out = named_value_lines(no, trace.named_values());
+  if (!trace.error.empty()) return out + text("n{} cannot be traced: {}\n", no, trace.error);
+  return out.empty() ? text("n{} has reported no variables\n", no) : out;
+}
+
+std::string saved_lines(const server::Member& member) {
+  const server::ProgramState& program = *member.program();
+  NamedValues saved;
+  for (const auto& [key, value] : program.disk) saved.emplace_back(key, value);
+  std::ranges::sort(saved, external_node::is_name_before, &NamedValues::value_type::first);
+  std::string out = saved.empty() ? text("n{} has saved nothing\n", member.no())
+                                  : named_value_lines(member.no(), saved);
+  if (!member.up()) return out;
+  for (const server::ProgramOperation& operation : program.waiting) {
+    for (const server::ProgramSave& save : operation.saves) {
+      out += text("n{} {}: {} (not yet durable)\n", member.no(), save.key,
+                  save.value.empty() ? "deleted" : external_node::value_text(save.value));
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+std::optional<Result<std::string>> show_program(const sim::World& world, const ShowTarget& wanted,
+                                                ProgramTracer& tracer) {
+  const std::uint32_t no = member_number(world, wanted.party);
+  const bool is_etcd = world.config().program.empty();
+  if (wanted.aspect == "variables" && (no != 0 || wanted.party.empty())) {
+    if (is_etcd) {
+      return fail(Errc::WrongUse,
+                  "these members run etcd, and only a program of your own reports variables");
+    }
+    std::string out;
+    for (std::uint32_t one = 1; one <= world.member_count(); ++one) {
+      if (no == 0 || no == one) out += variable_lines(world, one, tracer);
+    }
+    return out;
+  }
+  if (is_etcd || no == 0) return std::nullopt;
+  if (wanted.aspect == "disk") return saved_lines(world.member(no));
+  const bool is_shared = wanted.aspect == "log" || wanted.aspect == "raft";
+  if (is_shared || std::ranges::count(member_aspects(), wanted.aspect) == 0) return std::nullopt;
+  return text(
+      "n{} runs your program, so etcd's `{}` does not apply; try `variables`, `log` or `disk`\n",
+      no, wanted.aspect);
+}
+
+Result<Value> variable_term(const sim::World& world, std::string_view name,
+                            const std::vector<Value>& arguments, ProgramTracer* tracer) {
+  const auto& who = get<std::string>(arguments[0].held);
+  const auto& path = get<std::string>(arguments[1].held);
+  const std::uint32_t no = member_number(world, who);
+  if (who.empty()) return fail(Errc::WrongUse, "there is no leader now");
+  if (no == 0) return fail(Errc::WrongUse, text("there is no member {}", who));
+  if (world.member(no).program() == nullptr || tracer == nullptr) {
+    return fail(Errc::WrongUse,
+                text("`{}` reads the variables of your own program, in the debugger only", name));
+  }
+  if (world.member(no).status() == server::Status::Down) {
+    return fail(Errc::WrongUse, text("{} is not up", who));
+  }
+  const auto value = tracer->last_event(world, no).value_at(path);
+  if (!value) {
+    return fail(Errc::WrongUse, text("{} has no variable {}; `show {} variables` lists them", who,
+                                     excerpt(path), who));
+  }
+  if (name == "var") {
+    const std::string words = external_node::value_text(*value);
+    const bool is_quoted = words.starts_with('"') && words.find('\\') == std::string::npos;
+    return Value(is_quoted ? words.substr(1, words.size() - 2) : words);
+  }
+  if (const auto number = whole_number<std::int64_t>(*value)) return Value(*number);
+  return fail(Errc::WrongUse, text("{}'s {} is {}, which is not an integer; `var` gives its text",
+                                   who, excerpt(path), excerpt(*value)));
+}
+
+}  // namespace orrery::script

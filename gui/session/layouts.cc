@@ -48,6 +48,31 @@ LayoutNode source_tree() {
        tabs(805, {"source"}), tabs(330, {"counterexample"})});
 }
 
+LayoutNode program_source_tree() {
+  return across(kLayoutWidth, {down(250, {tabs(250, {"cluster"}), tabs(200, {"step-functions"}),
+                                          tabs(105, {"breakpoints"}), tabs(105, {"pinned"})}),
+                               down(700, {tabs(520, {"source"}), tabs(140, {"server-log"})}),
+                               down(460, {tabs(440, {"variables"}), tabs(220, {"event"})})});
+}
+
+// An external program has no revisions, watchers, leases or files, and its own panels take their place.
+LayoutNode program_tree(const LayoutSpec& layout) {
+  if (layout.name == "source") return program_source_tree();
+  if (layout.name == "storage") {
+    return across(kLayoutWidth, {tabs(780, {"storage"}),
+                                 down(630, {tabs(2, {"variables"}), tabs(1, {"event"})})});
+  }
+  if (layout.name == "requests") {
+    return across(kLayoutWidth,
+                  {tabs(780, {"events"}), down(630, {tabs(2, {"clients"}), tabs(1, {"event"})})});
+  }
+  if (layout.name != "debugger") return layout.root;
+  return across(kLayoutWidth,
+                {layout.root.parts.front(),
+                 down(640, {tabs(1, {"raft-logs"}), tabs(1, {"messages", "server-log"})}),
+                 down(524, {tabs(2, {"variables"}), tabs(1, {"event"})})});
+}
+
 std::vector<LayoutSpec> make_layouts() {
   using enum scene::StepGranularity;
   const LayoutNode overview =
@@ -135,9 +160,16 @@ std::span<const LayoutSpec> layouts() {
   return all;
 }
 
+std::string_view host_of(const LayoutSpec& layout, bool has_program) {
+  if (!has_program || layout.name == "overview" || layout.name == "lecture") return layout.host;
+  return layout.name == "requests" ? "clients" : "variables";
+}
+
 LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel, const LayoutNeeds& needs) {
-  LayoutNode root = layout.root;
-  if (!needs.focus.empty() && has_panel(needs.focus)) put_in_front(root, needs.focus, layout.host);
+  LayoutNode root = needs.has_program ? program_tree(layout) : layout.root;
+  if (!needs.focus.empty() && has_panel(needs.focus)) {
+    put_in_front(root, needs.focus, host_of(layout, needs.has_program));
+  }
   if (needs.has_guide) {
     root = across(1, {std::move(root), tabs(kGuideShare, {std::string(kGuidePanel)})});
   }

@@ -45,9 +45,13 @@ std::span<const LayoutSpec> layouts();
 using HasPanel = std::function<bool(std::string_view panel)>;
 
 struct LayoutNeeds {
-  bool has_guide = false;  // a lab is open
-  std::string focus = {};  // a panel that must be in front, such as the one a lab part is about
+  bool has_guide = false;    // a lab is open
+  std::string focus = {};    // a panel that must be in front, such as the one a lab part is about
+  bool has_program = false;  // the members are an external program
 };
+
+// The panel beside which a panel without a place opens.
+std::string_view host_of(const LayoutSpec& layout, bool has_program);
 
 // Returns the tree to show. Panels that the front end lacks are left out, and so are the areas that this leaves empty.
 // A `focus` that has no place in the layout joins the host's stack, which then gets more room.

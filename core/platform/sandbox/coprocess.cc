@@ -94,7 +94,13 @@ Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const 
   if (!asked.to.is_open() || !said.to.is_open() || !beside.to.is_open()) {
     return failed("create a pipe for", words.front());
   }
+  // A forgotten breakpoint() would read the requests as debugger commands. The first of two settings counts.
+  std::string no_debugger = "PYTHONBREAKPOINT=0";
+  std::vector<char*> environment{no_debugger.data()};
+  for (char** one = environ; *one != nullptr; ++one) environment.push_back(*one);
+  environment.push_back(nullptr);
   auto process = Child::start(words, [&] {
+    environ = environment.data();
     ::setsid();
     ::dup2(asked.from.number(), STDIN_FILENO);
     ::dup2(said.to.number(), STDOUT_FILENO);

@@ -39,7 +39,8 @@ def fields_of(value: object) -> dict[str, Any]:
 def is_data(value: object) -> bool:
     if value is MISSING or callable(value) or isinstance(value, (types.ModuleType, io.IOBase)):
         return False
-    return type(value).__module__ not in ("typing", "types", "__future__", "logging")
+    is_tool = type(value).__module__ in ("typing", "types", "__future__", "logging")
+    return not is_tool or isinstance(value, types.SimpleNamespace)
 
 
 def plain(value: Any, parents: tuple[int, ...] = ()) -> Any:
@@ -223,7 +224,7 @@ class Tracer(io.RawIOBase):
     def is_own_object(self, value: object) -> bool:
         path = getattr(sys.modules.get(type(value).__module__), "__file__", None)
         is_own = type(value).__module__ == "__main__" or (path is not None and self.file_of(path) is not None)
-        return is_own and not isinstance(value, enum.Enum)
+        return (is_own and not isinstance(value, enum.Enum)) or isinstance(value, types.SimpleNamespace)
 
     def reply(self, line: str, frames: list[types.FrameType], **more: str) -> None:
         """`frames` are the program's stack, outermost first."""

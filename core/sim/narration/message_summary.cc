@@ -1,6 +1,5 @@
 // Produces the short label that a message carries on screen. Raft messages use the names of the Raft paper.
 #include "base/overloaded.h"
-#include "sim/external_node/value_text.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/narration.h"
 
@@ -100,7 +99,7 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
           [](const server::CallReset&) { return std::string("cancel request"); },
           [](const server::RemovedNotice&) { return std::string("member removed"); },
           [](const server::ConnectionMade&) { return std::string("connected"); },
-          [](const server::ProgramMessage& said) { return external_node::message_text(said); }},
+          [](const server::ProgramMessage& said) { return said.type; }},
       payload));
 }
 

@@ -57,6 +57,8 @@ Json members_shown_json(const PageSession& session, const Json& question) {
   const scene::Ref selected = ref_of(question.value("chosen", Json()));
   const std::uint32_t pinned = question.value("pinned", 0U);
   Json out{{"server-log", session.member_for(scene::MemberTopic::Other, selected, pinned)}};
+  // A program's lines are few, and are read across members.
+  if (!session.world().config().program.empty()) out["server-log"] = pinned;
   for (const scene::PictureRow& row : scene::picture_rows())
     out[row.name] = session.member_for(row.topic, selected, pinned);
   return out;
@@ -65,6 +67,7 @@ Json members_shown_json(const PageSession& session, const Json& question) {
 Json panels(PageSession& session, const Json& question) {
   return {{"breakpoints", breakpoints_json(session.interpreter())},
           {"pins", pins_json(session)},
+          {"has_program", !session.world().config().program.empty()},
           {"next", next_steps_json(session.world())},
           {"members", session.world().member_count()},
           {"members_shown", members_shown_json(session, question)},

@@ -43,7 +43,7 @@ Json layouts_json() {
   return out;
 }
 
-Json layout_answer(PageSession& /*session*/, const Json& question) {
+Json layout_answer(PageSession& session, const Json& question) {
   const auto panels = question.at("panels").get<std::vector<std::string>>();
   const auto has_panel = [&](std::string_view one) { return std::ranges::count(panels, one) > 0; };
   const auto name = question.at("name").get<std::string>();
@@ -53,10 +53,13 @@ Json layout_answer(PageSession& /*session*/, const Json& question) {
   const std::string_view shown = wanted.empty() ? choice.focus : std::string_view(wanted);
   const std::string focus(shown.empty() ? shown : gui::find_panel(shown, has_panel));
   const gui::LayoutSpec& layout = *choice.layout;
-  const gui::LayoutNode root = gui::arrange(layout, has_panel, {.has_guide = true, .focus = focus});
+  const bool has_program = !session.world().config().program.empty();
+  const gui::LayoutNode root = gui::arrange(
+      layout, has_panel, {.has_guide = true, .focus = focus, .has_program = has_program});
   return {{"name", layout.name},
           {"root", layout_node_json(root)},
-          {"host", layout.host},
+          {"host", gui::host_of(layout, has_program)},
+          {"has_program", has_program},
           {"focus", focus},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(layout.granularity))},
           {"text_percent", layout.text_percent}};

@@ -31,7 +31,7 @@ interface Picture {
 
 interface ViewRow { name: string; title: string; help: string; of_one: boolean }
 interface LayoutNode { kind: 'stack' | 'row' | 'column'; share: number; panels: string[]; parts: LayoutNode[] }
-interface Layout { name: string; root: LayoutNode; host: string; focus: string; granularity: string; text_percent: number }
+interface Layout { name: string; root: LayoutNode; host: string; focus: string; granularity: string; text_percent: number; has_program: boolean }
 interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }
 interface Sentence { text: string; why: string; tone: number }
 interface Field { name: string; value: string; inside: Field[] }
@@ -54,6 +54,7 @@ interface PanelsAnswer {
   next: { words: string; command: string; held: boolean; default: boolean }[];
   members: number;
   members_shown: Record<string, number>;
+  has_program: boolean;
 }
 
 interface RunApi extends EventTarget {

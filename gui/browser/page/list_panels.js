@@ -124,12 +124,12 @@ function addListPanels({ run, host, menu, console }, help) {
 
   /** @type {Panel & {followsBottom: boolean}} */
   const log = add('server-log', 'Server log', async (panels) => {
-    /** @type {{total: number, lines: {step: number, clock: string, level: string, text: string}[]} | null} */
+    /** @type {{total: number, lines: {step: number, clock: string, member: number, level: string, text: string}[]} | null} */
     const answer = await run.wait(run.core.ask('server_log', { member: log.showMember(panels, run.pinned) }));
     if (!answer?.lines) return null;
     log.setSubtitle(answer.lines.length < answer.total ? `the last ${answer.lines.length} of ${answer.total} lines` : '');
-    return answer.lines.map(({ step, clock, level, text }) => (
-      { text: `${clock} ${level} ${text}`, value: `step ${step}`, className: level.toLowerCase(), command: `jump ${step}` }));
+    return answer.lines.map(({ step, clock, member, level, text }) => (
+      { text: `${clock} ${panels.has_program ? `n${member}` : level} ${text}`, value: `step ${step}`, className: level.toLowerCase(), command: `jump ${step}` }));
   }, rowsOf(run, 'This member has logged nothing yet.', -1));
   log.followsBottom = true;
   log.addMemberPicker(run);

@@ -50,7 +50,7 @@ class Panel {
     const picker = this.tools.querySelector('select');
     if (!picker) return shown;
     if (picker.length !== members + 1) picker.replaceChildren(...Array.from({ length: members + 1 }, (_, no) => make('option', { value: no }, `n${no}`)));
-    picker.options[0].textContent = shown === pinned ? 'auto' : `auto: n${shown}`;
+    picker.options[0].textContent = shown === 0 ? 'all' : shown === pinned ? 'auto' : `auto: n${shown}`;
     picker.value = String(shown === pinned ? pinned : 0);
     return shown;
   }
@@ -230,6 +230,8 @@ class PanelHost {
     /** @type {PanelsAnswer | null} */
     const answer = await run.wait(run.core.ask('panels', { chosen: run.chosen, pinned: run.pinned }));
     if (request !== this.requests || !answer?.breakpoints) return;
+    // An external program has other panels than etcd.
+    if (this.layout && this.layout.has_program !== answer.has_program) await this.showLayout(this.layout.name);
     await Promise.all([...this.panels.values()].filter((panel) => panel.isVisible).map((panel) => panel.refresh(answer)));
   }
 }

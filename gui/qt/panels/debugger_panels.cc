@@ -33,7 +33,9 @@ PicturePanel* make_server_log_panel(Session* session, const Theme* theme, QWidge
   const auto draw = [log = script::ServerLog(), run = std::uint64_t{0}](
                         const Session& shown, const Scene& scene) mutable {
     if (std::exchange(run, shown.runs()) != shown.runs()) log = {};
-    return draw_server_log(log.lines(shown.timeline(), scene.member), scene);
+    const bool is_program = !shown.world().config().program.empty();
+    return draw_server_log(
+        log.lines(shown.timeline(), is_program ? shown.pinned_member() : scene.member), scene);
   };
   auto* panel = new PicturePanel(session, theme, draw, parent);
   panel->follow_bottom();

@@ -40,6 +40,7 @@ WindowShell::WindowShell(Session* session, const Theme* theme, QWidget* parent)
   connect_parts();
   has_guide_ = session_->lab().has_guide();
   reset_layout();
+  follow_program();
 }
 
 void WindowShell::connect_parts() {
@@ -47,6 +48,10 @@ void WindowShell::connect_parts() {
                        {&Session::cursor_moved, &Session::history_changed,
                         &Session::selection_changed, &Session::console_changed},
                        [this] { write_headers(); });
+  for (const auto signal :
+       {&Session::history_changed, &Session::runs_changed, &Session::cursor_moved}) {
+    connect(session_, signal, this, &WindowShell::follow_program);
+  }
   connect(session_, &Session::lab_changed, this, &WindowShell::follow_lab);
   connect(inspector_, &InspectorPanel::shows, this,
           [this](const QString& item) { dock_area_->set_subtitle(u"inspector"_s, item); });

@@ -101,6 +101,7 @@ class WindowShell : public QWidget {
   void add_panel(const QString& name, const char* title, PanelFace face);
   void follow_link(const QString& panel, QPoint place);
   void write_headers();
+  void follow_program();
 
   Session* session_;
   const Theme* theme_;
@@ -118,6 +119,11 @@ class WindowShell : public QWidget {
   std::map<const LayoutSpec*, DockLayout> plans_;  // of the layouts that are not shown
   std::set<const LayoutSpec*> rearranged_;         // by the user
   bool has_guide_ = false;
+  // An external program has other panels than etcd, so it has layouts of its own, which are not saved. These are the
+  // layouts of the kind of member that is not shown.
+  bool has_program_ = false;
+  std::map<const LayoutSpec*, DockLayout> other_plans_;
+  std::set<const LayoutSpec*> other_rearranged_;
 };
 
 }  // namespace orrery::gui

@@ -45,13 +45,14 @@ QString WindowShell::current_name(const QString& panel) const {
 }
 
 DockLayout WindowShell::default_plan(const QString& focus) const {
-  const LayoutNeeds needs{.has_guide = has_guide_, .focus = focus.toStdString()};
+  const LayoutNeeds needs{
+      .has_guide = has_guide_, .focus = focus.toStdString(), .has_program = has_program_};
   return {.root = area_of(arrange(*layout_, has_panel(), needs))};
 }
 
 void WindowShell::show_plan(DockLayout plan) {
   has_guide_ ? add_guide(plan) : take_out(plan, q(kGuidePanel));
-  dock_area_->set_host(q(layout_->host));
+  dock_area_->set_host(q(host_of(*layout_, has_program_)));
   dock_area_->set_plan(std::move(plan));
 }
 
@@ -95,8 +96,23 @@ void WindowShell::follow_lab() {
   card == nullptr ? show_plan(dock_area_->plan()) : raise_panel(q(kGuidePanel));
 }
 
+void WindowShell::follow_program() {
+  const bool has_program = !session_->world().config().program.empty();
+  if (std::exchange(has_program_, has_program) == has_program) return;
+  plans_[layout_] = dock_area_->plan();
+  std::erase_if(plans_, [this](const auto& one) { return !rearranged_.contains(one.first); });
+  plans_.swap(other_plans_);
+  rearranged_.swap(other_rearranged_);
+  auto kept = plans_.extract(layout_);
+  show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
+}
+
 QVariantMap WindowShell::saved_layouts() const {
   QVariantMap saved;
+  if (has_program_) {
+    for (const auto& [layout, plan] : other_plans_) saved[q(layout->name)] = to_bytes(plan);
+    return saved;
+  }
   for (const LayoutSpec* layout : rearranged_) {
     saved[q(layout->name)] = to_bytes(layout == layout_ ? dock_area_->plan() : plans_.at(layout));
   }
@@ -108,8 +124,10 @@ void WindowShell::restore_layouts(const QVariantMap& saved) {
     const QByteArray bytes = saved.value(q(layout.name)).toByteArray();
     std::optional<DockLayout> plan = read_plan(bytes, panel_names());
     if (!plan || is_retired_preset(bytes)) continue;
-    rearranged_.insert(&layout);
-    if (&layout == layout_) {
+    (has_program_ ? other_rearranged_ : rearranged_).insert(&layout);
+    if (has_program_) {
+      other_plans_[&layout] = *std::move(plan);
+    } else if (&layout == layout_) {
       show_plan(*std::move(plan));
     } else {
       plans_[&layout] = *std::move(plan);

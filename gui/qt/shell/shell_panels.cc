@@ -138,6 +138,13 @@ void WindowShell::write_headers() {
   for (const auto& [name, face] : dock_area_->faces()) {
     if (!shows_one_member(name)) continue;
     const std::uint32_t no = qobject_cast<PicturePanel*>(face.widget)->member();
+    const bool shows_all =
+        has_program_ && (name != u"server-log"_s || session_->pinned_member() == 0);
+    if (shows_all) {
+      const QString all = name == u"server-log"_s ? phrase("All") : QString();
+      dock_area_->set_link(name, {.text = all, .short_text = all, .opens_menu = true});
+      continue;
+    }
     const QString member = u"n"_s + q(no);
     dock_area_->set_link(
         name, {.text = no == session_->pinned_member() ? phrase("%1, pinned").arg(member) : member,

@@ -88,6 +88,11 @@ constexpr std::array kParts{
             "The code that did the last step's work, with the outcome of each condition. Click a "
             "line number to set a breakpoint."},
     PartRow{"step-functions", "The functions that the last step went through, in order."},
+    PartRow{"variables",
+            "Your program's variables on every member. Click a value to pin it, break on it or go "
+            "to its last change."},
+    PartRow{"event",
+            "The message, timer or request that your program handled in this step, and its reply."},
     PartRow{"safety-rules",
             "Rules in the code that keep the cluster correct. Switch a rule off to see what "
             "breaks, or click its name to read its code."},
@@ -101,7 +106,8 @@ constexpr std::array kParts{
         "pinned",
         "Expressions that are evaluated at every step. Double-click one to go to its last change."},
     PartRow{"server-log",
-            "What etcd would have logged on this member. Double-click a line to go to its step."},
+            "What etcd would have logged on this member, or what your program printed. "
+            "Double-click a line to go to its step."},
     PartRow{"checks", "The status of each invariant."},
 };
 

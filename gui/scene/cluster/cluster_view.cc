@@ -89,6 +89,9 @@ void draw_cluster_legend(ClusterPainter& painter, Rect line) {
     canvas.legend_item(line, "commitIndex", [&](const Rect& at) {
       picture.round(at.adjusted(0, canvas.px(4.5), 0, -canvas.px(4.5)), Color::Good);
     });
+  }
+  if (painter.layout.detail == NoteDetail::RoleAndLog &&
+      painter.scene.now.config().program.empty()) {
     canvas.legend_item(line, "not fsynced", [&](const Rect& at) {
       canvas.outline(at, Color::None, Color::Text, 1, true);
     });

@@ -222,7 +222,8 @@ class MemberPainter {
   }
 
   void draw_log_summary(double top) {
-    const std::string words = !member_.log.is_known   ? "log on disk"
+    const char* unknown = painter_.scene.now.config().program.empty() ? "log on disk" : "";
+    const std::string words = !member_.log.is_known   ? unknown
                               : member_.log.last == 0 ? "empty log"
                                                       : text("snapshot at {}", member_.log.last);
     const double left = aligned_left(canvas_.text_width(words, Face::Dense) + 1);
@@ -256,12 +257,15 @@ class MemberPainter {
                      cell_face());
     const raftpb::Entry* entry = entry_at(scene.running(member_.no), cell.index);
     const bool is_committed = cell.index <= member_.log.committed && !scene.hides_commit;
+    // Only a program knows which of its saved keys hold entries.
+    const char* place = !scene.now.config().program.empty() ? ""
+                        : cell.on_disk                      ? ", on disk"
+                                                            : ", in memory only";
     canvas_.picture().item(
         {.area = at,
-         .name =
-             text("entry {} of {}, term {}{}, {}{}", cell.index, name_, cell.term,
-                  entry == nullptr ? "" : ": " + entry_words(scene.now, *entry),
-                  cell.on_disk ? "on disk" : "in memory only", is_committed ? ", committed" : ""),
+         .name = text("entry {} of {}, term {}{}{}{}", cell.index, name_, cell.term,
+                      entry == nullptr ? "" : ": " + entry_words(scene.now, *entry), place,
+                      is_committed ? ", committed" : ""),
          .ref = ref});
   }
 

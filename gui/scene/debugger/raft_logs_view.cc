@@ -14,6 +14,7 @@
 #include "gui/scene/queries/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "sim/external_node/reported_state.h"
 
 namespace orrery::scene {
 namespace {
@@ -186,6 +187,8 @@ class LogPainter {
     const server::VolatileState* run = row.log.running();
     const std::string role = role_words(scene_.now, row.no);
     const std::string progress = progress_of(row);
+    if (run == nullptr && scene_.now.member(row.no).program() != nullptr)
+      return {role, "see Storage"};
     if (!row.log.is_readable()) return {role + ": no log", progress};
     // etcd does not fsync a change of commitIndex alone, so the stored one may be lower than it was in memory.
     if (run == nullptr) return {role + ": log on disk", "stored commitIndex " + commit_of(row)};
@@ -234,12 +237,17 @@ class LogPainter {
             ? text("n{} is down", row.no)
             : text("n{} {}, term {} commit {} applied {}", row.no, raft::to_text(run->raft.role()),
                    run->raft.term().value(), commit_of(row),
-                   scene_.hides_commit ? "?" : std::to_string(run->applied.value()));
+                   scene_.hides_commit ? "?" : std::to_string(applied_of(row)));
     canvas_.picture().item(
         {.area = area,
          .name = text("{}; {}{}{}", state, first, second.empty() ? "" : "; ", second),
          .ref = {.kind = Ref::Kind::Member, .member = row.no}});
     if (is_blocked && has_status_) draw_blocked(row, {line.right() - px(8), line.centre().y()});
+  }
+
+  // requires: the member is up
+  std::uint64_t applied_of(const LogRow& row) const {
+    return external_node::applied_index(scene_.now.member(row.no)).value();
   }
 
   bool is_append_blocked(const LogRow& row) const {
@@ -298,8 +306,7 @@ class LogPainter {
     const server::VolatileState* run = row.log.running();
     for (std::size_t i = 0; i < columns().size(); ++i) {
       const Rect cell(x_of(i), y, step_ - px(4), 0);
-      if (run != nullptr && columns()[i] == run->applied.value())
-        draw_applied_marker(cell.centre());
+      if (run != nullptr && columns()[i] == applied_of(row)) draw_applied_marker(cell.centre());
       if (columns()[i] != row.log.snapshot()) continue;
       canvas_.picture().box(Rect::around({cell.right() - px(3), y}, px(2.5)), Color::Accent);
       has_snapshot_ = true;
@@ -448,8 +455,11 @@ class LogPainter {
       const server::VolatileState* run = other.log.running();
       return own->term == entry.term && (run == nullptr || is_on_disk(*run, entry.index));
     };
-    std::string out = text("on {} of {} disks", std::ranges::count_if(window_.rows(), has_it),
-                           window_.rows().size());
+    const auto count = std::ranges::count_if(window_.rows(), has_it);
+    // Only a program knows which of its saved keys hold entries.
+    if (!scene_.now.config().program.empty())
+      return text("in {} of {} logs", count, window_.rows().size());
+    std::string out = text("on {} of {} disks", count, window_.rows().size());
     const auto effect = row.effects.find(entry.index.value());
     if (effect != row.effects.end() && effect->second != 0 && !scene_.hides_commit)
       out += text(", applied as revision {}", effect->second);
@@ -533,8 +543,9 @@ class LogPainter {
         [&](const Rect& at) { draw_applied_marker(at.centre()); });
     if (refused_ != 0)
       add("refused", [&](const Rect& at) { draw_cell(at, {.refused = true}, false); });
-    add("not fsynced",
-        [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Text, 1, true); });
+    if (scene_.now.config().program.empty())
+      add("not fsynced",
+          [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Text, 1, true); });
     add(canvas_.fitting({has_snapshot_ ? "conflict" : "conflicts with leader", "conflict"},
                         line.width() - px(20), Face::Small),
         [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Bad, 2, false); });

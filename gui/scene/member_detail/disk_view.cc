@@ -305,7 +305,6 @@ class DiskPainter {
 }  // namespace
 
 Picture draw_disk(const Scene& scene) {
-  if (auto foreign = external_program_notice(scene)) return *std::move(foreign);
   static WalReader reader;  // see base/memo.h
   return DiskPainter(scene, reader.read(scene.now.member(scene.member).disk())).draw();
 }

@@ -328,7 +328,6 @@ class PagesPainter {
 }  // namespace
 
 Picture draw_pages(const Scene& scene) {
-  if (auto foreign = external_program_notice(scene)) return *std::move(foreign);
   return PagesPainter(scene).draw();
 }
 

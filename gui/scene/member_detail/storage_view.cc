@@ -329,7 +329,6 @@ class StoragePainter {
 }  // namespace
 
 Picture draw_storage(const Scene& scene) {
-  if (auto foreign = external_program_notice(scene)) return *std::move(foreign);
   return StoragePainter(scene, scene.view.opened.contains("crash")).draw();
 }
 

@@ -121,6 +121,7 @@ std::string entry_words(const raftpb::Entry& entry) {
 }
 
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
+  if (!world.config().program.empty()) return external_node::value_text(entry.data.view());
   const bool is_plain = entry.type == raftpb::EntryType::Normal;
   return is_plain ? entry_words(entry) : narration::entry_words(world, entry);
 }

@@ -6,7 +6,6 @@
 
 #include "base/digest.h"
 #include "base/text.h"
-#include "gui/scene/base/canvas.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "script/console/show/world_terms.h"
@@ -61,14 +60,6 @@ std::size_t live_watcher_count(const server::VolatileState* run) {
     if (watcher.place != watch::Place::Compacted) ++live;
   }
   return live;
-}
-
-std::optional<Picture> external_program_notice(const Scene& scene) {
-  if (scene.now.member(scene.member).program() == nullptr) return std::nullopt;
-  Canvas canvas(scene);
-  canvas.empty_state(Rect(Point(), scene.room), text("n{} is an external program.", scene.member),
-                     "It has no WAL or backend file. The Programs panel shows what it saves.");
-  return canvas.finish({});
 }
 
 std::string divergence_of(const sim::World& world, std::uint32_t no) {

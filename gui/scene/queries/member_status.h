@@ -21,9 +21,6 @@ bool is_learner(const sim::World& world, std::uint32_t no);
 // The watchers in etcd's three groups. One that a compaction canceled lingers until its client cancels it too.
 // `run` is null while the member is down.
 std::size_t live_watcher_count(const server::VolatileState* run);
-// The empty state of a view of etcd's files, if the shown member is an external program and has no such files.
-std::optional<Picture> external_program_notice(const Scene& scene);
-
 // Describes how a member differs from most others that have applied the same entries, as in
 // "auth revision 7, not 6". It is empty if the member agrees with them.
 std::string divergence_of(const sim::World& world, std::uint32_t no);

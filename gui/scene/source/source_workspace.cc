@@ -9,6 +9,7 @@
 #include "base/safety_rules.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/program/program_workspace.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
@@ -42,6 +43,18 @@ script::SourcePlace place_of_line(std::string_view path, unsigned line) {
   const script::SourceFile* file = script::source_file(path);
   const script::SourceSite* site = file == nullptr ? nullptr : file->site_at(line);
   return {file, site == nullptr ? line : site->first_line};
+}
+
+bool runs_program(const script::Interpreter& run) {
+  return !run.world().config().program.empty();
+}
+
+SourceLink program_link(const script::Interpreter& run) {
+  const ProgramStep step = program_step(run);
+  const StepLine line = step_line(run, step.trace);
+  if (line.place.file.empty()) return {};
+  return {(line.is_breakpoint ? "breakpoint: " : "") + script::to_text(line.place),
+          step.trace.note};
 }
 
 bool continues_run(const sim::Timeline& timeline, const sim::Timeline& recorded) {
@@ -84,6 +97,7 @@ class SourceWorkspace::State {
   using RunId = std::pair<std::uint64_t, std::uint64_t>;
   using Cursor = std::tuple<RunId, sim::BranchNo, std::size_t, std::vector<std::uint64_t>>;
   std::optional<Cursor> cursor_;
+  ProgramWorkspace program_;
   sim::World before_step_;
   script::StepTrace trace_;
   script::ExecutionCounts counts_;
@@ -110,6 +124,7 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
   const std::optional<Cursor> was = std::exchange(cursor_, now);
   if (was == now) return;
   if (!was || std::get<0>(*was) != run_id) begin_run(run);
+  if (runs_program(run)) return program_.follow(run);
   follow_switches(run);
   trace_ = {};
   if (position > 0) {
@@ -129,6 +144,8 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
 
 void SourceWorkspace::State::begin_run(const script::Interpreter& run) {
   counts_ = {};
+  is_counting_ = false;
+  program_ = {};
   const SafetyRuleSet omitted = run.world().ever_omitted_rules();
   omitted_ = omitted.has(rule_) ? omitted : SafetyRuleSet();
 }
@@ -236,6 +253,11 @@ std::string SourceWorkspace::State::search(const script::Interpreter& run) {
 
 std::string SourceWorkspace::State::apply(std::string_view panel, std::string_view action,
                                           const script::Interpreter& run) {
+  if (runs_program(run)) {
+    playing_to_.reset();
+    program_.apply(panel, action);
+    return {};
+  }
   const std::vector<std::string_view> words = words_in(action);
   const auto word = [&](std::size_t i) { return i < words.size() ? words[i] : std::string_view(); };
   const std::string_view verb = word(0);
@@ -259,6 +281,11 @@ std::string SourceWorkspace::State::apply(std::string_view panel, std::string_vi
 
 Picture SourceWorkspace::State::draw(std::string_view panel, const script::Interpreter& run,
                                      Scene& scene) {
+  if (runs_program(run)) return program_.draw(panel, run, scene);
+  if (panel == "variables" || panel == "event") {
+    return draw_notice(scene, "This panel shows a program of your own.",
+                       "These members run etcd. The Inspector shows their fields and messages.");
+  }
   scene.view = view_of(panel);
   if (panel == "safety-rules") return draw_rule_list(rule_model(run), scene);
   if (panel == "counterexample") return draw_counterexample(rule_model(run), scene);
@@ -292,6 +319,7 @@ bool SourceWorkspace::is_counting() const {
 }
 
 SourceLink source_link(const script::Interpreter& run) {
+  if (runs_program(run)) return program_link(run);
   const script::StepTrace trace = script::as_shown(run, script::trace_last_step(run.timeline()));
   const script::TracedLine* stopped = stopped_line(run, trace);
   const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace);

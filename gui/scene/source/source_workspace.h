@@ -1,6 +1,6 @@
-// SourceWorkspace is the state that the four panels of the Source layout share: the line and the rule that they
+// SourceWorkspace is the state that the panels of the Source layout share: the line and the rule that they
 // show, their scroll positions, and the playback of a counterexample. It uses no toolkit. A front end draws each panel
-// with draw(), passes every view action to apply(), runs the command that comes back, and redraws all four.
+// with draw(), passes every view action to apply(), runs the command that comes back, and redraws them all.
 #pragma once
 
 #include <array>
@@ -22,7 +22,9 @@ struct SourcePanelRow {
 inline constexpr std::array kSourcePanels{SourcePanelRow{"step-functions", "This step"},
                                           SourcePanelRow{"source", "Source"},
                                           SourcePanelRow{"safety-rules", "Safety rules"},
-                                          SourcePanelRow{"counterexample", "Without this rule"}};
+                                          SourcePanelRow{"counterexample", "Without this rule"},
+                                          SourcePanelRow{"variables", "Variables"},
+                                          SourcePanelRow{"event", "Event"}};
 
 // While a story plays, the front end applies the action "tick" at this interval.
 inline constexpr int kStoryTickMillis = 1'400;

@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/show/describe.h"
+#include "sim/external_node/value_text.h"
 #include "sim/narration/narration.h"
 #include "sim/replay.h"
 #include "sim/world_lookups.h"
@@ -75,6 +77,14 @@ SequenceEvent flight_event(const sim::World& world, const sim::MessageId& id) {
   const sim::InFlight* message = world.network().find(id);
   if (message == nullptr) return {};
   const MessageLabel label = carried_by(world, message->payload);
+  if (const auto* own = get_if<server::ProgramMessage>(&message->payload)) {
+    constexpr std::size_t kLongestLabel = 80;
+    const std::string words = external_node::message_text(*own);
+    return {.kind = SequenceEvent::Kind::InFlight,
+            .message = id,
+            .label = cut_words(words, kLongestLabel),
+            .description = text("{} to {}: {}", to_text(id.from), to_text(id.to), words)};
+  }
   return {.kind = label.tone == MessageLabel::Tone::Beat ? SequenceEvent::Kind::Hidden
                                                          : SequenceEvent::Kind::InFlight,
           .message = id,

@@ -4,6 +4,7 @@
 #include <initializer_list>
 
 #include "base/text.h"
+#include "gui/scene/base/canvas.h"
 
 namespace orrery::scene {
 namespace {
@@ -141,6 +142,11 @@ Picture draw_pinned_values(const script::Interpreter& interpreter, const Scene& 
 }
 
 Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const Scene& scene) {
+  const bool is_program = !scene.now.config().program.empty();
+  if (lines.empty() && is_program) {
+    return draw_empty_list(scene, {"What your program prints to standard error appears here.",
+                                   "It has printed nothing up to this step."});
+  }
   if (lines.empty())
     return draw_empty_list(scene, {"This member has logged nothing up to this step."});
   const double height = scene.metrics.line + 1;
@@ -160,8 +166,10 @@ Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const S
     const Rect row(0, height * static_cast<double>(i), width, height);
     if (line.position > scene.before.steps()) picture.box(row, Color::SelectedTint);
     const bool is_info = line.level == script::ServerLogLine::Level::Info;
-    const std::string time = server_log_time(line.when);
-    const std::string level(script::to_text(line.level));
+    // A program's lines have no level, and those of all members are shown together.
+    const std::string time = is_program ? with_commas(line.position) : server_log_time(line.when);
+    const std::string level =
+        is_program ? text("n{}", line.member) : std::string(script::to_text(line.level));
     picture.words(Rect(0, row.top(), 10 * letter, height), time, Color::Muted, Face::MonoDense,
                   Align::Right);
     picture.words(Rect(11 * letter, row.top(), 6 * letter, height), level,
@@ -170,7 +178,8 @@ Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const S
                   Face::MonoDense);
     picture.item({.area = row,
                   .name = text("{} {} {}", time, level, line.text),
-                  .command = text("jump {}", line.position)});
+                  .command = text("jump {}", line.position),
+                  .is_button = is_program});
   }
   return picture;
 }

@@ -1,10 +1,12 @@
 // Draws the members that are external programs: each one's disk contents, last input and reply.
 #include <algorithm>
 
+#include "base/json.h"
 #include "base/text.h"
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/views/views.h"
 #include "sim/external_node/event_summary.h"
+#include "sim/external_node/value_text.h"
 
 namespace orrery::scene {
 namespace {
@@ -16,7 +18,9 @@ std::string event_words(const std::string& event) {
   if (told.on == "start") return "starts from its saved state";
   if (told.on == "timer") return "timer fires: " + told.what;
   if (told.on == "ask") return "client request: " + told.what;
-  return told.who + ": " + told.what;
+  const Json body = parse_json(event).value("body", Json());
+  return told.who + ": " +
+         external_node::message_text({.type = told.what, .body = json_text(body)});
 }
 
 std::string disk_words_of(const server::ProgramState& program) {
@@ -37,7 +41,7 @@ void draw_program(const Scene& scene, std::uint32_t no, TableLayout& sheet) {
     sheet.line(member.panic_text().empty() ? "is down" : member.panic_text(), Color::Bad);
   }
   sheet.hint(disk_words_of(program));
-  sheet.head({{"event", 7, true}, {"received", 34}, {"response", 60}});
+  sheet.head({{"event", 7, true}, {"received", 60}, {"response", 60}});
   const std::size_t count = program.events.size();
   const std::uint64_t before = program.told - count;
   for (std::size_t i = count - std::min(count, kExchanges); i < count; ++i) {

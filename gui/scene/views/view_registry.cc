@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/assert.h"
+#include "gui/scene/program/program_views.h"
 #include "gui/scene/requests/request_views.h"
 #include "gui/scene/views/scroll_window.h"
 
@@ -25,6 +26,19 @@ Picture of_requests(const RunFacts& run, const Scene& scene) {
 template <DrawView kDraw, ScrollAnchor kAnchor = ScrollAnchor::Top>
 Picture scrolled(const RunFacts& run, const Scene& scene) {
   return draw_scrolled(run, scene, kDraw, kAnchor);
+}
+
+// A view of a part of etcd, which an external program does not have.
+template <DrawView kDraw>
+Picture of_etcd(const RunFacts& run, const Scene& scene) {
+  if (scene.now.config().program.empty()) return kDraw(run, scene);
+  return draw_notice(scene, "This panel does not apply to your program.",
+                     "It shows a part of etcd. Variables and Storage show your program's state.");
+}
+
+template <Picture (*kDraw)(const Scene&)>
+Picture of_storage(const RunFacts&, const Scene& scene) {
+  return scene.now.config().program.empty() ? kDraw(scene) : draw_program_storage(scene);
 }
 
 constexpr PictureRow of_cluster(const char* name, const char* title, DrawView draw) {
@@ -54,30 +68,31 @@ constexpr std::array kPictureRows{
     of_cluster("cluster", "Cluster", of_scene<draw_cluster>),
     of_cluster("messages", "Messages", draw_message_sequence),
     of_cluster("raft-logs", "Raft logs", of_scene<draw_raft_logs>),
-    of_member("revisions", "Revisions", of_scene<draw_revisions>, MemberTopic::Store),
-    of_member("watchers", "Watcher groups", of_scene<draw_watchers>, MemberTopic::Watchers),
-    of_member("interval-tree", "Interval tree", of_scene<draw_interval_tree>,
+    of_member("revisions", "Revisions", of_etcd<of_scene<draw_revisions>>, MemberTopic::Store),
+    of_member("watchers", "Watcher groups", of_etcd<of_scene<draw_watchers>>,
               MemberTopic::Watchers),
-    of_member("storage", "Storage", of_scene<draw_storage>),
-    of_member("disk", "Disk", of_scene<draw_disk>),
-    of_member("pages", "Pages", of_scene<draw_pages>),
-    of_cluster("metrics", "Metrics", metrics_of),
+    of_member("interval-tree", "Interval tree", of_etcd<of_scene<draw_interval_tree>>,
+              MemberTopic::Watchers),
+    of_member("storage", "Storage", of_storage<draw_storage>),
+    of_member("disk", "Disk", of_etcd<of_scene<draw_disk>>),
+    of_member("pages", "Pages", of_etcd<of_scene<draw_pages>>),
+    of_cluster("metrics", "Metrics", of_etcd<metrics_of>),
     of_cluster("compare", "Compare branches", draw_branch_comparison),
-    of_member("frames", "Frames", scrolled<of_scene<draw_frames>>, MemberTopic::Watchers),
-    of_member("old-watch", "v2 watch", scrolled<of_scene<draw_old_watch>>),
+    of_member("frames", "Frames", of_etcd<scrolled<of_scene<draw_frames>>>, MemberTopic::Watchers),
+    of_member("old-watch", "v2 watch", of_etcd<scrolled<of_scene<draw_old_watch>>>),
     of_cluster("events", "Events", of_requests<draw_events>),
     of_cluster("request-trace", "Request trace", of_requests<draw_request_trace>),
-    of_member("auth", "Auth", of_requests<draw_auth>, MemberTopic::Store),
-    of_cluster("transaction", "Transaction", of_requests<draw_transaction>),
-    of_cluster("leases", "Leases", of_requests<draw_leases>),
+    of_member("auth", "Auth", of_etcd<of_requests<draw_auth>>, MemberTopic::Store),
+    of_cluster("transaction", "Transaction", of_etcd<of_requests<draw_transaction>>),
+    of_cluster("leases", "Leases", of_etcd<of_requests<draw_leases>>),
     of_cluster("clients", "Clients", scrolled<of_scene<draw_clients>, ScrollAnchor::Bottom>),
-    of_cluster("evidence", "Evidence", scrolled<evidence_of>),
+    of_cluster("evidence", "Evidence", of_etcd<scrolled<evidence_of>>),
     of_cluster("programs", "Programs", scrolled<of_scene<draw_programs>, ScrollAnchor::Bottom>),
 };
 
 // Storage with "If it crashed now" switched on.
 constexpr PictureRow kAfterCrashRow =
-    of_member("after-crash", "Storage", of_scene<crash_outcome_of>);
+    of_member("after-crash", "Storage", of_storage<crash_outcome_of>);
 
 struct ViewAlias {
   std::string_view old_name;

@@ -12,7 +12,7 @@ import tempfile
 from pathlib import Path
 
 HAND_OUT = Path(__file__).resolve().parents[3] / "labs/21-it-answers/hand-out"
-MOST_LINES = 39
+MOST_LINES = 44
 
 
 def run(orrery: str, language: Path) -> str:
@@ -26,16 +26,18 @@ def run(orrery: str, language: Path) -> str:
     node = next(path for path in language.iterdir() if path.stem.lower() == "node")
     lines = len(node.read_text("utf-8").splitlines())
     if lines > MOST_LINES:
-        return f"{node.name} has {lines} lines, and is to have less than 40"
+        return f"{node.name} has {lines} lines, and is to have at most {MOST_LINES}"
     with tempfile.TemporaryDirectory() as folder:
         own = Path(shutil.copytree(language, Path(folder) / "mine"))
         for line in build:
             made = subprocess.run(shlex.split(line), cwd=own, capture_output=True, text=True)
             if made.returncode != 0:
                 return f"{line}: {made.stderr}"
+        votes = "Votes" if language.name == "go" else "votes"
         (own / "story.crank").write_text(
             f"# Three of them elect a leader, who keeps it up.\ncluster 3 --program={shlex.quote(start)}\n"
-            "until leader != none within 5s\nrun 1s\nexpect count(m.role == leader) == 1\n",
+            "until leader != none within 5s\nrun 1s\nexpect count(m.role == leader) == 1\n"
+            f'expect leader.var_number("{votes}") > 0\n',
             "utf-8",
         )
         played = subprocess.run([orrery, "play", "story.crank"], cwd=own, capture_output=True, text=True)

@@ -349,6 +349,7 @@ TEST(Interpreter, TheExampleOfEveryExpressionTermCanBeEvaluated) {
         error.find("is not the leader") != std::string::npos ||
         error.find("future revision") != std::string::npos ||
         error.find("does not exist yet") != std::string::npos ||
+        error.find("your own program") != std::string::npos ||
         error.find("not running a `lock` or `elect` command") != std::string::npos;
     EXPECT_TRUE(error.empty() || of_another_moment) << error;
   }

@@ -5,6 +5,8 @@
 
 #include <gtest/gtest.h>
 
+#include "sim/external_node/crash_cause.h"
+#include "sim/external_node/reported_state.h"
 #include "sim/external_node_interface.h"
 #include "tests/sim/cluster.h"
 
@@ -123,6 +125,73 @@ TEST(ExternalNodeInterface, CanReportAnOverwrittenOrShortenedLog) {
   step(world);
   say(world, 1, R"([{"show": {"first": 2}}, {"show": {"log": [], "from": 2}}])");
   EXPECT_EQ(world.member(1).running().raft.log().last_index(), Index(1));
+}
+
+TEST(ExternalNodeInterface, GetASeedThatDependsOnTheMemberAndTheStartButIsNoPartOfTheWorld) {
+  World world = begun("[]");
+  const std::uint32_t first = start_seed(world, 1);
+
+  EXPECT_TRUE(wire_event(world, 1, 0).ends_with(R"("seed": )" + std::to_string(first) + "}"));
+  EXPECT_TRUE(wire_event(world, 1, 0, true).ends_with(R"(, "trace": true})"));
+  EXPECT_EQ(state(world, 1).events[0].find("seed"), std::string::npos);
+  EXPECT_NE(start_seed(world, 2), first);
+  ASSERT_TRUE(world.perform(Crash{.member = 1}));
+  ASSERT_TRUE(world.perform(Restart{.member = 1}));
+  EXPECT_NE(start_seed(world, 1), first);
+}
+
+TEST(ExternalNodeInterface, MayReportAnyStateAndATrace) {
+  const World world = begun(R"([{"show": {"term": 2, "nextIndex": {"n2": 1}}}, {"trace": {}}])");
+
+  ASSERT_TRUE(world.member(1).up());
+  EXPECT_EQ(world.member(1).running().raft.term(), Term(2));
+}
+
+TEST(ExternalNodeInterface, CanFailWithAMessageAndALine) {
+  const World world = begun(R"([{"fail": "deadlock", "at": "raft.go:52"}])");
+
+  EXPECT_EQ(world.member(1).panic_text(), "n1 fails at raft.go:52: deadlock");
+}
+
+TEST(ExternalNodeInterface, ReplaceAStaleLogWithASnapshotOfAnotherTerm) {
+  const auto after = [](const std::string& term) {
+    return begun(R"([{"show": {"log": [[1, 1], [1, 2], [1, 3]]}},)"
+                 R"({"show": {"first": 3, "snapshot_term": )" +
+                 term + "}}]");
+  };
+  const World stale = after("4");
+  const World matching = after("1");
+
+  EXPECT_EQ(stale.member(1).running().raft.log().term_or_zero(Index(2)), Term(4));
+  EXPECT_EQ(stale.member(1).running().raft.log().last_index(), Index(2));
+  EXPECT_EQ(matching.member(1).running().raft.log().last_index(), Index(3));
+}
+
+TEST(ExternalNodeInterface, HaveAppliedAllThatTheyCompacted) {
+  const World world = begun(R"([{"apply": 1}, {"apply": 2},)"
+                            R"({"show": {"log": [[1, 1], [1, 2]], "commit": 2, "first": 3}}])");
+
+  EXPECT_EQ(external_node::applied_index(world.member(1)), Index(2));
+}
+
+TEST(CrashCause, IsTheExceptionAndItsLineWhereverTheLanguagePrintsThem) {
+  const std::string stack(2'000, '\n');
+  const std::array<std::pair<std::string, const char*>, 6> crashes{{
+      {"log\nTraceback (most recent call last):\n  File \"/a/node.py\", line 9, in <module>\n"
+       "    f()\n  File \"/usr/lib/python3.11/json.py\", line 3, in f\n    g()\nKeyError: 'x'\n",
+       "KeyError: 'x' (node.py:9)"},
+      {"panic: index out of range\n\ngoroutine 1 [running]:\n\t/go/src/runtime/panic.go:1 +0x1\n"
+       "\t/a/raft.go:52 +0x1d\n" +
+           stack + "exit",
+       "panic: index out of range (raft.go:52)"},
+      {"Exception in thread \"main\" Oops\n\tat Node.main(Node.java:7)\n",
+       "Exception in thread \"main\" Oops (Node.java:7)"},
+      {"thread 'main' panicked at node.rs:8:5:\nno term\nnote: run with", "no term (node.rs:8)"},
+      {"/a/node.js:3\n x\nTypeError: no\n    at f (/a/node.js:3:9)\nNode.js v20\n",
+       "TypeError: no (node.js:3)"},
+      {"one\ntwo\n", "two"},
+  }};
+  for (const auto& [output, cause] : crashes) EXPECT_EQ(external_node::crash_cause(output), cause);
 }
 
 TEST(ExternalNodeInterface, AnswerClientsOrRedirectThem) {

@@ -97,23 +97,26 @@ std::vector<ProgramFunction> functions_of(const EventTrace& trace) {
       return known.name == name && known.place.file == one.file;
     });
     if (function == out.end()) function = out.insert(out.end(), {std::string(name), one});
+    if (trace.routine && trace.routine->contains(one)) continue;
     function->place = one;
     if (seen.insert(one).second) ++function->line_count;
   }
   return out;
 }
 
-// The main loop, the dispatcher and the code that builds the reply run for every event, so they say the least about
-// this one. They are entered first and last.
+// The first functions to be entered usually only dispatch the event, so their lines count less.
 ProgramLine work_line(const EventTrace& trace) {
   if (!trace.at.file.empty()) return trace.at;
-  const std::vector<ProgramFunction> functions = functions_of(trace);
-  if (functions.empty()) return {};
-  const std::ptrdiff_t outer = functions.size() > 2 ? 1 : 0;
-  const std::ptrdiff_t dispatchers = functions.size() > 3 ? 2 : outer;
-  return std::ranges::max_element(functions.begin() + dispatchers, functions.end() - outer, {},
-                                  &ProgramFunction::line_count)
-      ->place;
+  ProgramLine best;
+  std::size_t best_score = 0;
+  std::size_t weight = 0;
+  for (const ProgramFunction& one : functions_of(trace)) {
+    weight = std::min<std::size_t>(2 * weight + 1, 7);
+    if (!best.file.empty() && one.line_count * weight <= best_score) continue;
+    best = one.place;
+    best_score = one.line_count * weight;
+  }
+  return best;
 }
 
 std::string program_listing(const ProgramSources& sources, const ProgramLine& place,

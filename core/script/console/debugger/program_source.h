@@ -19,8 +19,8 @@ bool is_statement(std::string_view line);
 
 struct ProgramFunction {
   std::string name;   // empty outside functions
-  ProgramLine place;  // the last of its lines that ran
-  std::size_t line_count = 0;
+  ProgramLine place;  // the last of its lines that ran, leaving out those that run for every event
+  std::size_t line_count = 0;  // likewise
 };
 
 // The functions that ran, each once, in the order in which they were entered.

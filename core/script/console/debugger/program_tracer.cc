@@ -88,6 +88,15 @@ Json take_trace_effect(Json& effects) {
   return trace;
 }
 
+void keep_routine_lines(const EventTrace& previous, EventTrace& out) {
+  std::set<ProgramLine> common;
+  for (const ProgramLine& one : out.lines) {
+    if (!previous.routine || previous.routine->contains(one)) common.insert(one);
+  }
+  const bool is_same = previous.routine && previous.routine->size() == common.size();
+  out.routine = is_same ? previous.routine : std::make_shared<std::set<ProgramLine>>(common);
+}
+
 // `traced` is the second copy's reply, or why there is none.
 EventTrace next_event_trace(const EventTrace& previous, const std::string& recorded_reply,
                             const Result<std::string_view>& traced, const std::string& event) {
@@ -113,6 +122,7 @@ EventTrace next_event_trace(const EventTrace& previous, const std::string& recor
           event);
     }
   }
+  keep_routine_lines(previous, out);
   if (!out.error.empty() && std::exchange(out.has_state, false)) out.variables.clear();
   if (recorded.is_array()) {
     for (const Json& effect : recorded) read_recorded_effect(effect, out);

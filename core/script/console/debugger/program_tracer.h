@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,8 @@ struct EventTrace {
 
   std::vector<ProgramLine> lines;
   std::map<ProgramLine, std::string> remarks;
+  // The lines that ran for every event since the start, such as the main loop.
+  std::shared_ptr<const std::set<ProgramLine>> routine;
   std::string note;
   ProgramLine at;  // the line that the note or the failure is about
   std::vector<Variable> variables;

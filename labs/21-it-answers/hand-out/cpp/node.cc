@@ -33,7 +33,8 @@ int main() {
       wait = nullptr;
     }
     if (!wait.is_null()) effects.push_back({{"set", "wake"}, {"ms", wait}});
-    effects.push_back({{"show", {{"role", role}, {"term", term}}}});
+    // The debugger shows any field that you add here.
+    effects.push_back({{"show", {{"role", role}, {"term", term}, {"votes", votes}}}});
     std::cout << effects << std::endl;
   }
 }

@@ -1,3 +1,5 @@
+import java.lang.reflect.Array;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +22,41 @@ final class Json {
         var out = new StringBuilder();
         write(value, out);
         return out.toString();
+    }
+
+    /** The fields of an object, or the static fields of its class if the object is null, for the debugger. */
+    static Map<String, Object> fields(Class<?> type, Object object, int depth) {
+        var out = new LinkedHashMap<String, Object>();
+        for (var field : type.getDeclaredFields()) {
+            boolean isStatic = Modifier.isStatic(field.getModifiers());
+            if (field.isSynthetic() || isStatic != (object == null) || !field.trySetAccessible()) continue;
+            try {
+                out.put(field.getName(), plain(field.get(object), depth + 1));
+            } catch (IllegalAccessException e) {
+                out.put(field.getName(), "?");
+            }
+        }
+        return out;
+    }
+
+    private static Object plain(Object value, int depth) {
+        if (value == null || value instanceof String || value instanceof Number || value instanceof Boolean) return value;
+        if (depth > 6) return "..."; // objects may refer to each other
+        if (value instanceof Map<?, ?> map) {
+            var out = new LinkedHashMap<String, Object>();
+            map.forEach((key, one) -> out.put(String.valueOf(key), plain(one, depth + 1)));
+            return out;
+        }
+        var items = new ArrayList<Object>();
+        if (value instanceof Iterable<?> all) {
+            for (Object one : all) items.add(plain(one, depth + 1));
+        } else if (value.getClass().isArray()) {
+            for (int i = 0; i < Array.getLength(value); i++) items.add(plain(Array.get(value, i), depth + 1));
+        } else {
+            boolean isOwn = !value.getClass().getModule().isNamed() && !(value instanceof Enum);
+            return isOwn ? fields(value.getClass(), value, depth) : value.toString();
+        }
+        return items;
     }
 
     private static void write(Object value, StringBuilder out) {

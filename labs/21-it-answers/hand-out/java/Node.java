@@ -2,9 +2,11 @@ import java.util.*;
 
 /** The smallest member that elects a leader. It votes for everybody and keeps nothing: there your work begins. */
 class Node {
+    static List<Object> others; // the debugger shows every static field
+    static String role; static long term, votes;
+
     public static void main(String[] args) {
-        var others = new ArrayList<Object>();
-        String role = ""; long term = 0, votes = 0;
+        boolean traced = false;
         for (var in = new Scanner(System.in, "UTF-8"); in.hasNextLine(); ) {
             var event = (Map<?, ?>) Json.read(in.nextLine());
             var heard = event.get("body") instanceof Map<?, ?> body ? body : Map.of();
@@ -14,7 +16,7 @@ class Node {
             if (what.equals("start")) { // after a crash, too: nothing of before may be left
                 others = new ArrayList<>((List<?>) event.get("members"));
                 others.remove(event.get("me"));
-                role = "follower"; term = 0; votes = 0;
+                role = "follower"; term = 0; votes = 0; traced = event.containsKey("trace");
             } else if (what.equals("timer") && role.equals("leader")) {
                 effects.add(Map.of("send", Map.of("type", "I lead", "term", term), "to", others));
                 wait = 50;
@@ -33,6 +35,7 @@ class Node {
             }
             if (wait != null) effects.add(Map.of("set", "wake", "ms", wait));
             effects.add(Map.of("show", Map.of("role", role, "term", term)));
+            if (traced) effects.add(Map.of("trace", Map.of("state", Json.fields(Node.class, null, 0))));
             System.out.println(Json.write(effects));
         }
     }

@@ -1,6 +1,6 @@
 // The smallest member that elects a leader. It votes for everybody and keeps nothing: there your work begins.
 const patience = { set: "wake", ms: [150, 300] }; // Orrery draws a number between the two
-let me;
+let me, traced; // the debugger shows every field of `me`
 const tell = (type, to = me.others) => ({ send: { type, term: me.term }, to });
 
 const on = {
@@ -35,5 +35,8 @@ const hears = {
 
 require("readline").createInterface({ input: process.stdin }).on("line", (line) => {
   const event = JSON.parse(line);
-  console.log(JSON.stringify([...on[event.on](event), { show: { role: me.role, term: me.term } }]));
+  if (event.on === "start") traced = event.trace;
+  const effects = [...on[event.on](event), { show: { role: me.role, term: me.term } }];
+  if (traced) effects.push({ trace: { state: me } });
+  console.log(JSON.stringify(effects, (_, one) => (one instanceof Set ? [...one] : one instanceof Map ? Object.fromEntries(one) : one)));
 });

@@ -12,6 +12,23 @@ pub enum Json {
 }
 
 impl Json {
+    /// A struct's fields for the debugger, taken from its `Debug` output. A field that is not JSON stays text.
+    pub fn fields(value: &impl fmt::Debug) -> Json {
+        let mut fields: Vec<(String, String)> = Vec::new();
+        for line in format!("{value:#?}").lines().filter_map(|line| line.strip_prefix("    ")) {
+            match (line.split_once(": "), fields.last_mut()) {
+                (Some((name, rest)), _) if !line.starts_with(' ') => fields.push((name.into(), rest.into())),
+                (_, Some((_, text))) => *text += line.trim(),
+                _ => {}
+            }
+        }
+        let value_of = |text: &str| {
+            let text = text.trim_end_matches(',').replace(",]", "]").replace(",}", "}").replace(",)", ")");
+            Json::read(&text).unwrap_or(Json::Text(text))
+        };
+        Json::Object(fields.into_iter().map(|(name, text)| (name, value_of(&text))).collect())
+    }
+
     /// `None`: it isn't JSON, or has numbers that aren't whole.
     pub fn read(text: &str) -> Option<Json> {
         let mut reader = Reader {

@@ -1,0 +1,123 @@
+#include "gui/scene/program/program_workspace.h"
+
+#include <algorithm>
+
+#include "base/strings/split.h"
+
+namespace orrery::scene {
+namespace {
+
+bool was_sent(const sim::World& world, const sim::MessageId& id) {
+  const auto* channel = world.network().channels().find({id.from, id.to, id.channel});
+  return channel != nullptr && channel->sent >= id.number;
+}
+
+// Searches backward in growing strides, because most messages were sent only a few steps earlier.
+MessageOrigin origin_of(const script::Interpreter& run, const ProgramStep& step) {
+  const std::size_t position = run.timeline().position();
+  const std::size_t delivery = step.is_handled ? position - 1 : position;
+  if (step.member == 0 || delivery == 0) return {};
+  const sim::Action action = run.timeline().action_before(delivery);
+  const auto* deliver = get_if<sim::Deliver>(&action);
+  if (deliver == nullptr) return {};
+  sim::Timeline timeline = run.timeline();
+  std::size_t sent = delivery - 1;
+  std::size_t unsent = 0;
+  for (std::size_t stride = 4; sent > unsent + 1; stride *= 2) {
+    stride = std::min(stride, (sent - unsent) / 2);
+    const std::size_t at = sent - stride;
+    (was_sent(timeline.world_at(at), deliver->message) ? sent : unsent) = at;
+  }
+  return {sent, Nanos(run.world().now().value() - timeline.world_at(sent).now().value())};
+}
+
+}  // namespace
+
+ProgramStep program_step(const script::Interpreter& run) {
+  const sim::World& world = run.world();
+  const std::size_t position = run.timeline().position();
+  if (position > 0) {
+    const sim::Action action = run.timeline().action_before(position);
+    if (const auto* reply = get_if<sim::Reply>(&action)) {
+      const server::ProgramState& program = *world.member(reply->member).program();
+      return {.member = reply->member,
+              .event = program.events[program.answers.size() - 1],
+              .is_handled = true,
+              .reply = reply->said,
+              .trace = run.tracer().last_event(world, reply->member)};
+    }
+  }
+  const std::uint32_t no = world.awaited_program();
+  if (no == 0) return {};
+  return {.member = no, .event = world.member(no).program()->next_event()};
+}
+
+StepLine step_line(const script::Interpreter& run, const script::EventTrace& trace) {
+  // The breakpoints that stopped the run come first. The links beside a breakpoint move the cursor without stopping.
+  for (const bool must_have_stopped : {true, false}) {
+    for (const script::Breakpoint& one : run.breakpoints()) {
+      const bool has_stopped = std::ranges::count(run.stopped_by(), one.number) > 0;
+      const script::ProgramLine* line = trace.line_at(one.trigger.site);
+      if (line != nullptr && has_stopped == must_have_stopped) return {*line, has_stopped};
+    }
+  }
+  return {script::work_line(trace)};
+}
+
+void ProgramWorkspace::follow(const script::Interpreter& run) {
+  step_ = program_step(run);
+  origin_.reset();
+  sources_ = run.tracer().sources(run.world());
+  trace_error_ = step_.trace.error;
+  for (std::uint32_t no = 1; no <= run.world().member_count() && sources_.empty(); ++no) {
+    if (trace_error_.empty()) trace_error_ = run.tracer().last_event(run.world(), no).error;
+  }
+  // The step's line numbers belong to the text that its own member reported.
+  for (const auto& [path, code] : *step_.trace.sources) sources_[path] = code;
+  lookup_error_.clear();
+  views_["step-functions"].row.reset();
+  views_["event"].row.reset();
+  // Without code of its own, a step leaves the reader where they were.
+  const auto place =
+      script::find_program_place(sources_, script::to_text(step_line(run, step_.trace).place));
+  if (place) {
+    shown_ = *place;
+    views_["source"].row.reset();
+  }
+  if (!sources_.empty() && !sources_.contains(shown_.file)) shown_ = {sources_.begin()->first, 1};
+}
+
+Picture ProgramWorkspace::draw(std::string_view panel, const script::Interpreter& run,
+                               Scene& scene) {
+  scene.view = views_[std::string(panel)];
+  if (panel == "variables") return draw_program_variables(run, step_.member, selected_, scene);
+  if (panel == "event") {
+    if (!origin_) origin_ = origin_of(run, step_);
+    return draw_program_event(step_, *origin_, scene);
+  }
+  const ProgramCodeModel model{run, step_, sources_, shown_,
+                               lookup_error_.empty() ? trace_error_ : lookup_error_};
+  if (panel == "source") return draw_program_code(model, scene);
+  if (panel == "step-functions") return draw_program_functions(model, scene);
+  return draw_notice(scene, "This panel does not apply to your program.",
+                     "Safety rules are switches in Orrery's own Raft.");
+}
+
+void ProgramWorkspace::apply(std::string_view panel, std::string_view action) {
+  const std::string_view verb = action.substr(0, action.find(' '));
+  const std::string_view rest = trimmed(action.substr(verb.size()));
+  if (verb == "select") {
+    selected_ = {leading_number<std::uint32_t>(rest), std::string(rest.substr(rest.find(' ') + 1))};
+  }
+  if (verb == "open" || verb == "lookup") {
+    const auto place = script::find_program_place(sources_, rest);
+    lookup_error_ = place || rest.empty() ? "" : place.error().detail;
+    if (place) shown_ = *place;
+    views_["source"].row.reset();
+  }
+  // Hosts send `follow` at every step, but a reader who has scrolled to a variable wants to keep watching it.
+  if (panel != "variables" || verb != "follow")
+    apply_view_action(views_[std::string(panel)], action);
+}
+
+}  // namespace orrery::scene

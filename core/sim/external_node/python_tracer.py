@@ -4,6 +4,7 @@ Orrery embeds this file and runs it as `python3 -c TEXT node.py ARGS`, so the pr
 from dictionaries and slots only: a property or a __repr__ could change the state that is being observed.
 """
 
+# ruff: noqa: UP038 (isinstance takes `X | Y` only from Python 3.10 on)
 from __future__ import annotations
 
 import ast

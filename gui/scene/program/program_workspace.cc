@@ -8,7 +8,7 @@ namespace orrery::scene {
 namespace {
 
 bool was_sent(const sim::World& world, const sim::MessageId& id) {
-  const auto* channel = world.network().channels().find({id.from, id.to, id.channel});
+  const auto* channel = world.network().channels().find(sim::ChannelId{id.from, id.to, id.channel});
   return channel != nullptr && channel->sent >= id.number;
 }
 

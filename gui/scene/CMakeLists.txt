@@ -28,7 +28,7 @@ add_library(orrery_scene STATIC
   timeline/key_events.cc timeline/divergence_picture.cc timeline/message_sequence.cc
   views/branch_comparison_view.cc views/message_sequence_view.cc timeline/report_picture.cc
   program/program_code_view.cc program/program_event_view.cc program/program_state_views.cc
-  program/program_workspace.cc program/value_tree.cc
+  program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
   views/debugger_lists.cc)
 orrery_unity(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})

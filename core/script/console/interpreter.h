@@ -418,6 +418,7 @@ class Interpreter {
   BeforeAdopt before_adopt_ = nullptr;
   void* adopt_caller_ = nullptr;
   sim::ExternalNodeInterface programs_;
+  // The address is never compared.
   mutable std::shared_ptr<ProgramTracer> tracer_;
   std::optional<server::LegacyModel> legacy_;
 

@@ -1,4 +1,5 @@
 // Provides the text of python_tracer.py, which adds a trace to the replies of any Python node program.
+//   in: python_tracer.cc, which CMakeLists.txt generates
 #pragma once
 
 #include <string_view>

@@ -4,14 +4,14 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/base/scroll_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/program/program_views.h"
-#include "gui/scene/source/code_view.h"
 
 namespace orrery::scene {
 namespace {
 
-using script::ProgramLine;
+using script::ProgramPlace;
 
 bool is_identifier_letter(char c) {
   return c == '_' || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
@@ -54,7 +54,7 @@ class ProgramCodePainter {
         file_(model.shown.file),
         lines_(lines_in(model.sources.at(file_))),
         letter_(canvas.text_width(std::string(100, '0'), Face::MonoDense) / 100) {
-    for (const ProgramLine& one : model.step.trace.lines) {
+    for (const ProgramPlace& one : model.step.trace.lines) {
       if (one.file == file_) ran_.insert(one.line);
     }
   }
@@ -174,7 +174,7 @@ class ProgramCodePainter {
   }
 
   void draw_links(unsigned line, Rect at) {
-    const std::string place = script::to_text(ProgramLine{file_, line});
+    const std::string place = script::to_text(ProgramPlace{file_, line});
     const auto link = [&](const char* label, const char* direction) {
       canvas_.link(at, label,
                    {.name = text("Go to the {} execution of {}", direction, place),

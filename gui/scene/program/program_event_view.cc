@@ -3,10 +3,10 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "gui/scene/base/scroll_list.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/program/program_views.h"
-#include "gui/scene/source/code_view.h"
 #include "sim/external_node/event_summary.h"
 
 namespace orrery::scene {

@@ -81,10 +81,15 @@ Picture draw_program_variables(const script::Interpreter& run, std::uint32_t act
                                const ValueCell& selected, const Scene& scene) {
   std::vector<ValueColumn> columns;
   std::string error;
+  // A run that was just opened has nothing to compare with but its last step.
+  const std::size_t position = run.timeline().position();
+  const bool is_opened = position > 0 && scene.before.steps() == scene.now.steps();
+  const sim::World before =
+      is_opened ? sim::Timeline(run.timeline()).world_at(position - 1) : scene.before;
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     columns.push_back({.title = column_title(scene.now.member(no)),
                        .now = variables_of(run, scene.now, no),
-                       .before = variables_of(run, scene.before, no),
+                       .before = variables_of(run, before, no),
                        .is_active = no == active_member});
     // A first report is not a change of every variable.
     if (columns.back().before.empty()) columns.back().before = columns.back().now;

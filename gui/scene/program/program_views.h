@@ -31,7 +31,7 @@ struct ProgramCodeModel {
   const script::Interpreter& run;
   const ProgramStep& step;
   const script::ProgramSources& sources;
-  script::ProgramLine shown;
+  script::ProgramPlace shown;
   std::string error;  // of the last lookup, or why the program cannot be traced
 };
 

@@ -57,7 +57,8 @@ StepLine step_line(const script::Interpreter& run, const script::EventTrace& tra
   for (const bool must_have_stopped : {true, false}) {
     for (const script::Breakpoint& one : run.breakpoints()) {
       const bool has_stopped = std::ranges::count(run.stopped_by(), one.number) > 0;
-      const script::ProgramLine* line = trace.line_at(one.trigger.site);
+      const script::ProgramPlace* line =
+          trace.line_at(one.trigger.site.file, one.trigger.site.first_line);
       if (line != nullptr && has_stopped == must_have_stopped) return {*line, has_stopped};
     }
   }

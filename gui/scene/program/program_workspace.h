@@ -22,7 +22,7 @@ class ProgramWorkspace {
   ProgramStep step_;
   std::optional<MessageOrigin> origin_;  // found when it is first drawn
   script::ProgramSources sources_;
-  script::ProgramLine shown_;
+  script::ProgramPlace shown_;
   std::string trace_error_;
   std::string lookup_error_;
   ValueCell selected_;
@@ -32,7 +32,7 @@ class ProgramWorkspace {
 ProgramStep program_step(const script::Interpreter& run);
 
 struct StepLine {
-  script::ProgramLine place;  // has no file if no line ran
+  script::ProgramPlace place;  // has no file if no line ran
   bool is_breakpoint = false;
 };
 

@@ -4,8 +4,8 @@
 #include <map>
 
 #include "base/text.h"
+#include "gui/scene/base/scroll_list.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/source/code_view.h"
 
 namespace orrery::scene {
 namespace {

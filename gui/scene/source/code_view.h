@@ -6,6 +6,7 @@
 #include <string>
 
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/base/scroll_list.h"
 #include "script/console/debugger/execution_counts.h"
 #include "script/console/debugger/step_trace.h"
 #include "script/console/interpreter.h"
@@ -27,10 +28,5 @@ Picture draw_step_functions(const CodeModel& model, const Scene& scene);
 
 // For example "commit.cc:19".
 std::string place_text(const script::SourcePlace& place);
-
-// Sets up the gestures of a list that scrolls by rows, three for each notch of the wheel, and draws its scroll bar.
-// Returns the first row to show: `wanted`, within the limits.
-std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t wanted, std::size_t visible,
-                        std::size_t total);
 
 }  // namespace orrery::scene

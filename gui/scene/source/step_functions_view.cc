@@ -1,4 +1,4 @@
-// Lists the functions that the last step went through, and holds the helpers that the workspace's lists share.
+// Lists the functions that the last step went through.
 #include <algorithm>
 
 #include "base/text.h"
@@ -8,35 +8,6 @@ namespace orrery::scene {
 
 std::string place_text(const script::SourcePlace& place) {
   return text("{}:{}", script::short_file_name(place.file->path()), place.line);
-}
-
-std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t wanted, std::size_t visible,
-                        std::size_t total) {
-  constexpr std::int64_t kRowsPerNotch = 3;
-  auto& gestures = canvas.picture().gestures;
-  std::erase_if(gestures, [](const auto& one) { return one.first.starts_with("zoom"); });
-  if (total <= visible) return 0;
-  const auto most = static_cast<std::int64_t>(total - visible);
-  const std::int64_t first = std::clamp<std::int64_t>(wanted, 0, most);
-  const std::int64_t page = std::max<std::int64_t>(1, static_cast<std::int64_t>(visible) - 1);
-  canvas.scroll_rows({.position = first, .least = 0, .most = most, .page = page});
-  if (first > 0) gestures["up"] = text("row {}", first - kRowsPerNotch);
-  if (first < most) gestures["down"] = text("row {}", std::min(most, first + kRowsPerNotch));
-
-  const double row = area.height() / static_cast<double>(total);
-  const Rect thumb(area.right() - canvas.px(7), area.top() + row * static_cast<double>(first),
-                   canvas.px(4), row * static_cast<double>(visible));
-  canvas.picture().round(thumb, Color::Wire, Color::None, 1, canvas.px(2));
-  const auto paging_item = [&](const char* gesture, const char* name, double top, double bottom) {
-    if (!gestures.contains(gesture)) return;
-    canvas.picture().item(
-        {.area = Rect(area.right() - canvas.px(10), top, canvas.px(10), bottom - top),
-         .name = name,
-         .view_action = gestures[gesture]});
-  };
-  paging_item("page-up", "Previous page", area.top(), thumb.top());
-  paging_item("page-down", "Next page", thumb.bottom(), area.bottom());
-  return static_cast<std::size_t>(first);
 }
 
 Picture draw_step_functions(const CodeModel& model, const Scene& scene) {

@@ -73,7 +73,7 @@ TEST_F(TracedProgram, ReportsItsFieldsWithoutAChangeAndWithoutChangingTheRun) {
             "n2 effects: []\nn2 heard: {n1: 4}\nn2 me: n2\nn2 nextIndex: 0\nn2 ticks: 0\n");
   EXPECT_EQ(shown_.run("print n2.var_number(\"heard.n1\") + 1"), "5\n");
   EXPECT_EQ(shown_.console.error("print n1.var(\"tocks\")"),
-            "n1 has no variable \"tocks\"; `show n1 variables` lists them");
+            "t.crank:1:1: n1 has no variable \"tocks\"; `show n1 variables` lists them");
   EXPECT_EQ(shown_.world().digest(), before);
 }
 
@@ -90,7 +90,7 @@ TEST_F(TracedProgram, StopsAtALineInBothDirectionsAndMarksWhatRan) {
   shown_.run("jump 0\ncontinue");
   EXPECT_EQ(shown_.timeline().position(), hit);
   EXPECT_EQ(shown_.console.error("break node.py:99"),
-            "node.py has no line 99; expected a number from 1 to 21");
+            "t.crank:1:1: node.py has no line 99; expected a number from 1 to 21");
 }
 
 TEST_F(TracedProgram, GoesToTheLastChangeOfANestedVariableAndShowsItsMessage) {

@@ -135,7 +135,7 @@ TEST(ExternalNodeInterface, GetASeedThatDependsOnTheMemberAndTheStartButIsNoPart
   EXPECT_TRUE(wire_event(world, 1, 0, true).ends_with(R"(, "trace": true})"));
   EXPECT_EQ(state(world, 1).events[0].find("seed"), std::string::npos);
   EXPECT_NE(start_seed(world, 2), first);
-  ASSERT_TRUE(world.perform(Crash{.member = 1}));
+  ASSERT_TRUE(world.perform(Crash{.member = 1, .survivors = {}}));
   ASSERT_TRUE(world.perform(Restart{.member = 1}));
   EXPECT_NE(start_seed(world, 1), first);
 }

@@ -115,7 +115,7 @@ Result<Executions> executions_of(Interpreter& on, const Trigger& trigger) {
 }
 
 Result<SourceSite> program_site_of(const Arguments& arguments) {
-  const ProgramLine place = parse_program_line(arguments.text("FILE:LINE"));
+  const ProgramPlace place = parse_program_line(arguments.text("FILE:LINE"));
   if (place.file.empty() || arguments.has("true") || arguments.has("false")) {
     return fail(Errc::WrongUse,
                 "expected a line of your program, such as node.py:40, without `true` or `false`");

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/debugger/program_tracer.h"
 #include "script/console/debugger/step_trace.h"
+#include "script/console/show/program_tracer.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/scanner.h"
@@ -86,7 +86,8 @@ bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim
     if (trigger.member != 0 && trigger.member != acting_member(action)) return false;
     if (!world.config().program.empty()) {
       const EventTrace* trace = tracer.step(world, action);
-      return trace != nullptr && trace->line_at(trigger.site) != nullptr;
+      return trace != nullptr &&
+             trace->line_at(trigger.site.file, trigger.site.first_line) != nullptr;
     }
     return line_matching(trigger, trace_step(world, action)) != nullptr;
   }

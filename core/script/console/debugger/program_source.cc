@@ -55,13 +55,13 @@ bool is_statement(std::string_view line) {
   return function_started_by(line).empty() || !(line.ends_with(':') || line.ends_with('{'));
 }
 
-Result<ProgramLine> find_program_place(const ProgramSources& sources, std::string_view name) {
-  const ProgramLine parsed = parse_program_line(name);
-  const ProgramLine wanted = parsed.file.empty() ? ProgramLine{std::string(name), 1} : parsed;
+Result<ProgramPlace> find_program_place(const ProgramSources& sources, std::string_view name) {
+  const ProgramPlace parsed = parse_program_line(name);
+  const ProgramPlace wanted = parsed.file.empty() ? ProgramPlace{std::string(name), 1} : parsed;
   for (const auto& [path, code] : sources) {
     if (!names_file(wanted.file, path)) continue;
     const std::size_t count = lines_in(code).size();
-    if (wanted.line <= count) return ProgramLine{path, wanted.line};
+    if (wanted.line <= count) return ProgramPlace{path, wanted.line};
     return fail(Errc::WrongUse, text("{} has no line {}; expected a number from 1 to {}", path,
                                      wanted.line, count));
   }
@@ -69,7 +69,7 @@ Result<ProgramLine> find_program_place(const ProgramSources& sources, std::strin
     const std::vector<std::string_view> lines = lines_in(code);
     const auto found = std::ranges::find(lines, name, function_started_by);
     if (found == lines.end()) continue;
-    return ProgramLine{path, static_cast<unsigned>(found - lines.begin()) + 1};
+    return ProgramPlace{path, static_cast<unsigned>(found - lines.begin()) + 1};
   }
   return fail(Errc::WrongUse, text("the program has no file or function {}; {}",
                                    excerpt(wanted.file), reported_files(sources)));
@@ -87,9 +87,9 @@ Result<SourceSite> find_program_site(const ProgramSources& sources, const Source
 std::vector<ProgramFunction> functions_of(const EventTrace& trace) {
   std::map<std::string_view, std::vector<std::string_view>> names;
   for (const auto& [path, code] : *trace.sources) names[path] = function_by_line(code);
-  std::set<ProgramLine> seen;
+  std::set<ProgramPlace> seen;
   std::vector<ProgramFunction> out;
-  for (const ProgramLine& one : trace.lines) {
+  for (const ProgramPlace& one : trace.lines) {
     const std::vector<std::string_view>& in_file = names[one.file];
     if (one.line == 0 || one.line > in_file.size()) continue;
     const std::string_view name = in_file[one.line - 1];
@@ -105,9 +105,9 @@ std::vector<ProgramFunction> functions_of(const EventTrace& trace) {
 }
 
 // The first functions to be entered usually only dispatch the event, so their lines count less.
-ProgramLine work_line(const EventTrace& trace) {
+ProgramPlace work_line(const EventTrace& trace) {
   if (!trace.at.file.empty()) return trace.at;
-  ProgramLine best;
+  ProgramPlace best;
   std::size_t best_score = 0;
   std::size_t weight = 0;
   for (const ProgramFunction& one : functions_of(trace)) {
@@ -119,14 +119,14 @@ ProgramLine work_line(const EventTrace& trace) {
   return best;
 }
 
-std::string program_listing(const ProgramSources& sources, const ProgramLine& place,
+std::string program_listing(const ProgramSources& sources, const ProgramPlace& place,
                             const EventTrace& trace) {
   constexpr unsigned kAround = 15;
   const std::vector<std::string_view> lines = lines_in(sources.at(place.file));
   std::string out = place.file + "; lines with * ran in this step\n";
   const unsigned first = place.line > kAround ? place.line - kAround : 1;
   for (unsigned line = first; line <= lines.size() && line <= place.line + kAround; ++line) {
-    const ProgramLine here{place.file, line};
+    const ProgramPlace here{place.file, line};
     const std::string_view code = lines[line - 1];
     out += text("{}{:>4}{}{}{}\n", line == place.line ? '>' : ' ', line,
                 std::ranges::count(trace.lines, here) > 0 ? "*" : (code.empty() ? "" : " "),

@@ -5,8 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "script/console/debugger/program_tracer.h"
+#include "script/console/show/program_tracer.h"
 #include "script/console/show/show.h"
+#include "script/language/expression/value.h"
 
 namespace orrery::script {
 

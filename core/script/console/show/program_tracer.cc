@@ -1,4 +1,4 @@
-#include "script/console/debugger/program_tracer.h"
+#include "script/console/show/program_tracer.h"
 
 #include <algorithm>
 #include <array>
@@ -89,12 +89,12 @@ Json take_trace_effect(Json& effects) {
 }
 
 void keep_routine_lines(const EventTrace& previous, EventTrace& out) {
-  std::set<ProgramLine> common;
-  for (const ProgramLine& one : out.lines) {
+  std::set<ProgramPlace> common;
+  for (const ProgramPlace& one : out.lines) {
     if (!previous.routine || previous.routine->contains(one)) common.insert(one);
   }
   const bool is_same = previous.routine && previous.routine->size() == common.size();
-  out.routine = is_same ? previous.routine : std::make_shared<std::set<ProgramLine>>(common);
+  out.routine = is_same ? previous.routine : std::make_shared<std::set<ProgramPlace>>(common);
 }
 
 // `traced` is the second copy's reply, or why there is none.
@@ -132,11 +132,11 @@ EventTrace next_event_trace(const EventTrace& previous, const std::string& recor
 
 }  // namespace
 
-std::string to_text(const ProgramLine& place) {
+std::string to_text(const ProgramPlace& place) {
   return text("{}:{}", place.file, place.line);
 }
 
-ProgramLine parse_program_line(std::string_view place) {
+ProgramPlace parse_program_line(std::string_view place) {
   const std::size_t colon = place.rfind(':');
   const auto line = whole_number<unsigned>(place.substr(colon + 1));
   if (colon == std::string_view::npos || line.value_or(0) == 0) return {};
@@ -163,9 +163,9 @@ std::optional<std::string> EventTrace::value_at(std::string_view path) const {
   return external_node::value_at(candidates, path);
 }
 
-const ProgramLine* EventTrace::line_at(const SourceSite& site) const {
-  const auto found = std::ranges::find_if(lines, [&](const ProgramLine& one) {
-    return one.line == site.first_line && names_file(site.file, one.file);
+const ProgramPlace* EventTrace::line_at(std::string_view file, unsigned line) const {
+  const auto found = std::ranges::find_if(lines, [&](const ProgramPlace& one) {
+    return one.line == line && names_file(file, one.file);
   });
   return found == lines.end() ? nullptr : &*found;
 }

@@ -13,22 +13,21 @@
 #include <string_view>
 #include <vector>
 
-#include "script/console/debugger/breakpoints.h"
 #include "sim/external_node/value_text.h"
 #include "sim/external_node_interface.h"
 
 namespace orrery::script {
 
-struct ProgramLine {
+struct ProgramPlace {
   std::string file;
   unsigned line = 0;
 
-  friend auto operator<=>(const ProgramLine&, const ProgramLine&) = default;
+  friend auto operator<=>(const ProgramPlace&, const ProgramPlace&) = default;
 };
 
 // "node.py:41", and back. The result of parsing has no file if the text has another form.
-std::string to_text(const ProgramLine& place);
-ProgramLine parse_program_line(std::string_view place);
+std::string to_text(const ProgramPlace& place);
+ProgramPlace parse_program_line(std::string_view place);
 // Whether `name` is the path or an end of it, as "node.py" is of "raft/node.py".
 bool names_file(std::string_view name, std::string_view path);
 
@@ -37,15 +36,18 @@ using ProgramSources = std::map<std::string, std::string, std::less<>>;
 
 struct EventTrace {
   // Most variables keep their value from one event to the next, so traces share them.
+  // The address is never compared.
   using Variable = std::shared_ptr<const external_node::NamedValues::value_type>;
 
-  std::vector<ProgramLine> lines;
-  std::map<ProgramLine, std::string> remarks;
+  std::vector<ProgramPlace> lines;
+  std::map<ProgramPlace, std::string> remarks;
   // The lines that ran for every event since the start, such as the main loop.
-  std::shared_ptr<const std::set<ProgramLine>> routine;
+  // The address is never compared.
+  std::shared_ptr<const std::set<ProgramPlace>> routine;
   std::string note;
-  ProgramLine at;  // the line that the note or the failure is about
+  ProgramPlace at;  // the line that the note or the failure is about
   std::vector<Variable> variables;
+  // The address is never compared.
   std::shared_ptr<const ProgramSources> sources = std::make_shared<ProgramSources>();
   bool has_state = false;  // the program reports variables in its traces, and not only with `show`
   std::string error;       // why there is no trace. The variables from `show` are known even then
@@ -54,8 +56,8 @@ struct EventTrace {
   external_node::NamedValues named_values() const;
   // The JSON value at a path such as "next.n2".
   std::optional<std::string> value_at(std::string_view path) const;
-  // The first line that ran and belongs to the site, or null.
-  const ProgramLine* line_at(const SourceSite& site) const;
+  // Null unless this line ran. `file` may be an end of the path.
+  const ProgramPlace* line_at(std::string_view file, unsigned line) const;
 };
 
 class ProgramTracer {

@@ -46,6 +46,8 @@ LogTouch touch_between(const server::VolatileState& before, const server::Volati
 const raft::Progress* progress_in(const sim::World& world, std::uint32_t leader, std::uint32_t no) {
   const server::VolatileState* run = sim::find_running(world, leader);
   if (run == nullptr || no == leader || no > world.member_count()) return nullptr;
+  // An external program does not report matchIndex and nextIndex in a form that Orrery knows.
+  if (!world.config().program.empty()) return nullptr;
   const raft::ProgressMap* all = run->raft.progress();
   return all == nullptr ? nullptr : all->find(world.member(no).id());
 }

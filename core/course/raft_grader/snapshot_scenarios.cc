@@ -150,8 +150,8 @@ void restart_after_install(Scenario& s) {
   s.read(s.all_but({leader}));
 }
 
-// A snapshot ends in the middle of a deposed leader's conflicting entries. If the later ones stay on its disk, a restart
-// puts them behind the new entries, and their old term makes the member vote for a candidate that lacks those.
+// A snapshot ends in the middle of a deposed leader's conflicting entries. If the later ones stay on its disk, a
+// restart puts them behind the new entries, and their old term makes it vote for a candidate that lacks those.
 void restart_after_conflicting_install(Scenario& s) {
   const Node old = s.warm_up();
   const Group rest = s.all_but({old});

@@ -19,10 +19,22 @@ orrery_library(cli_confirm
     confirm/summary.cc confirm/member_commands.cc confirm/real_snapshots.cc
   USES base proto server client sim console platform course net net_json net_server net_client cli)
 
+orrery_library(cli_own_raft
+  SOURCES own_raft/debug.cc own_raft/debuggers.cc own_raft/handler_line.cc own_raft/recorded_events.cc own_raft/rerun.cc
+  USES base sim console platform node_runner course cli)
+foreach(script under_pdb.py under_gdb.py under_delve.star under_node.cjs)
+  string(REGEX REPLACE "under_([a-z]+).*" "\\1_script" variable ${script})
+  file(READ own_raft/${script} ${variable})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS own_raft/${script})
+endforeach()
+configure_file(own_raft/debugger_scripts.h.in ${PROJECT_BINARY_DIR}/generated/debugger_scripts.h @ONLY)
+target_include_directories(orrery_cli_own_raft PRIVATE ${PROJECT_BINARY_DIR}/generated)
+
 add_executable(orrery
   arguments/main.cc arguments/help_format.cc
-  arguments/lab_arguments.cc arguments/storage_arguments.cc arguments/serve_arguments.cc)
+  arguments/lab_arguments.cc arguments/storage_arguments.cc arguments/serve_arguments.cc
+  arguments/own_raft_arguments.cc)
 orrery_unity(orrery)
-target_link_libraries(orrery PRIVATE orrery_warnings orrery_cli orrery_cli_confirm CLI11::CLI11)
+target_link_libraries(orrery PRIVATE orrery_warnings orrery_cli orrery_cli_confirm orrery_cli_own_raft CLI11::CLI11)
 orrery_hot_first(orrery)
 orrery_precompiled(orrery)

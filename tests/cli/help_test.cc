@@ -33,6 +33,8 @@ const std::vector<HelpRow> kHelp{
     {"ask", "QUESTION"},
     {"console", "WHAT --trust"},
     {"replay", "FILE --json --checks"},
+    {"rerun", "RUN --save --trust"},
+    {"debug", "RUN COMMAND --step --with --at --events --trust"},
     {"raft-script", "FILE --rewrite"},
     {"sweep", "WHAT --from --every --json --trust"},
     {"fuzz",

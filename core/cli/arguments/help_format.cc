@@ -91,7 +91,7 @@ void group_subcommands(CLI::App& app) {
   };
   group("Simulator commands", {"play", "console", "ask"});
   group("Course commands", {"lab", "grade", "classroom"});
-  group("Saved run commands", {"replay", "share", "export", "join"});
+  group("Saved run commands", {"replay", "rerun", "debug", "share", "export", "join"});
   group("Testing commands", {"raft-script", "sweep", "fuzz", "bugs", "rules", "check-history",
                              "mirror-script", "confirm"});
   group("Diagnosis and storage commands",

@@ -404,6 +404,7 @@ int run(int argc, char** argv) {
   add_ask(all);
   add_console(all);
   add_replay(all);
+  add_own_raft_commands(all);
   add_raft_script(all);
   add_sweep(all);
   add_fuzz(all);

@@ -49,6 +49,8 @@ class ProgramCommands {
 void add_lab_commands(ProgramCommands& all);
 // Adds open, dump-logs, dump-db, diff-db, check-db, check-history, export, join and snapshot.
 void add_storage_commands(ProgramCommands& all);
+// Adds rerun and debug.
+void add_own_raft_commands(ProgramCommands& all);
 // Adds serve, monitor and mirror-script.
 void add_serve_commands(ProgramCommands& all);
 

@@ -6,6 +6,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
+#include "script/console/runs/edited_replay.h"
 
 namespace orrery::script {
 
@@ -74,6 +75,13 @@ Result<void> branches(Interpreter& on, const Arguments& /*none*/) {
   return {};
 }
 
+Result<void> rerun(Interpreter& on, const Arguments& /*none*/) {
+  const auto replay = replay_edited(on);
+  if (!replay) return fail(replay.error());
+  on.say_prose(Piece::Wording::Free, report_of(*replay, on.timeline().config().program));
+  return {};
+}
+
 constexpr std::array kTimeCommands{
     CommandRow{.name = "back",
                .usage = "[notable] [N]",
@@ -111,6 +119,11 @@ constexpr std::array kTimeCommands{
                .help = "lists the branches of the timeline",
                .example = "branches",
                .act = branches},
+    CommandRow{.name = "rerun",
+               .help = "replays this branch's faults and schedule against your edited program, as "
+                       "a new branch",
+               .example = "rerun",
+               .act = rerun},
 };
 
 }  // namespace

@@ -1,0 +1,158 @@
+#include "cli/own_raft/debuggers.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "debugger_scripts.h"
+#include "platform/files.h"
+#include "platform/foreground_program.h"
+#include "platform/temp_directory.h"
+
+namespace orrery::cli {
+
+namespace {
+
+using CommandWords = std::vector<std::string>;
+
+struct DebuggerCall {
+  CommandWords words;
+  std::string script_name;
+  std::string_view script;
+  std::string_view to_install;
+};
+
+std::string_view program_name(std::string_view path) {
+  return path.substr(path.rfind('/') + 1);
+}
+
+CommandWords followed_by(CommandWords first, const CommandWords& rest, std::size_t from) {
+  first.insert(first.end(), rest.begin() + static_cast<std::ptrdiff_t>(from), rest.end());
+  return first;
+}
+
+DebuggerCall delve_call(const DebuggerPlan& plan, const std::string& folder) {
+  const CommandWords& command = plan.command;
+  const bool is_source = program_name(command[0]) == "go" && command.size() > 2;
+  const CommandWords how =
+      is_source ? CommandWords{"dlv", "debug", command[2], "--output", folder + "program"}
+                : CommandWords{"dlv", "exec", command[0]};
+  const CommandWords options{"--allow-non-terminal-interactive",
+                             "--init",
+                             folder + "init",
+                             "-r",
+                             "stdin:" + folder + "events",
+                             "-r",
+                             "stdout:" + folder + "replies",
+                             "--"};
+  return {.words = followed_by(followed_by(how, options, 0), command, is_source ? 3 : 1),
+          .script_name = "driver.star",
+          .script = kDelveScript,
+          .to_install = "go install github.com/go-delve/delve/cmd/dlv@latest"};
+}
+
+DebuggerCall debugger_call(RealDebugger debugger, const DebuggerPlan& plan,
+                           const std::string& folder) {
+  const std::string& program = plan.command.front();
+  const bool is_probe = plan.file.empty();
+  switch (debugger) {
+    case RealDebugger::Pdb:
+      return {{program, "-B", folder + "driver.py"}, "driver.py", kPdbScript, "Python 3"};
+    case RealDebugger::Gdb:
+      return {{"gdb", "-q", "-x", folder + "driver.py", program},
+              "driver.py",
+              kGdbScript,
+              "the package gdb"};
+    case RealDebugger::Delve: return delve_call(plan, folder);
+    case RealDebugger::NodeInspect: break;
+  }
+  const std::string script = folder + "driver.cjs";
+  return {is_probe ? CommandWords{program, script}
+                   : CommandWords{"env", "NODE_INSPECT_RESUME_ON_START=1", program, "inspect",
+                                  "--port=0", script},
+          "driver.cjs", kNodeScript, "Node.js"};
+}
+
+// `folder` ends in a slash.
+Result<void> run_debugger(RealDebugger debugger, const DebuggerPlan& plan,
+                          const std::string& folder) {
+  const DebuggerCall call = debugger_call(debugger, plan, folder);
+  std::string events;
+  for (const std::string& line : plan.events) events += line + "\n";
+  const std::string plan_text = json_text(Json{{"command", plan.command},
+                                               {"event", plan.event},
+                                               {"file", plan.file},
+                                               {"line", plan.line},
+                                               {"folder", folder}});
+  // Starlark reads no JSON, but this plan is also a Starlark expression.
+  const std::string preamble = debugger == RealDebugger::Delve ? "plan = " + plan_text + "\n" : "";
+  const std::vector<std::pair<std::string, std::string>> files{
+      {"events", events},
+      {"replies", ""},
+      {"lines", ""},
+      {"plan.json", plan_text},
+      {"init",
+       text("source {}{}\n{}", folder, call.script_name, plan.file.empty() ? "exit\n" : "")},
+      {call.script_name, preamble + std::string(call.script)}};
+  for (const auto& [name, bytes] : files) {
+    if (auto done = platform::write_file(folder + name, bytes, {.is_synced = false}); !done)
+      return done;
+  }
+  const auto streams =
+      plan.file.empty() ? platform::ProgramStreams::Silenced : platform::ProgramStreams::Inherited;
+  const auto ended = platform::run_in_foreground(call.words, streams);
+  if (ended) return {};
+  return fail(Errc::WrongUse,
+              text("{}; install it ({}), or write the events to a file with --events FILE",
+                   ended.error().detail, call.to_install));
+}
+
+}  // namespace
+
+std::optional<RealDebugger> debugger_named(std::string_view name) {
+  if (name == "pdb") return RealDebugger::Pdb;
+  if (name == "gdb") return RealDebugger::Gdb;
+  if (name == "dlv") return RealDebugger::Delve;
+  if (name == "node") return RealDebugger::NodeInspect;
+  return std::nullopt;
+}
+
+std::optional<RealDebugger> debugger_for(const std::vector<std::string>& command) {
+  const std::string_view name = program_name(command.front());
+  if (name.starts_with("python") || name.starts_with("pypy")) return RealDebugger::Pdb;
+  if (name == "node" || name == "nodejs") {
+    // The starters in C++, Go and Rust compile to ./node.
+    const auto is_script = [](const std::string& word) { return word.ends_with("js"); };
+    if (std::any_of(command.begin() + 1, command.end(), is_script))
+      return RealDebugger::NodeInspect;
+  }
+  if (name == "go") return RealDebugger::Delve;
+  const std::string bytes = platform::read_file(command.front()).value_or("");
+  if (!bytes.starts_with("\177ELF")) return std::nullopt;
+  return bytes.find("\377 Go buildinf:") != std::string::npos ? RealDebugger::Delve
+                                                              : RealDebugger::Gdb;
+}
+
+std::string_view compile_advice(RealDebugger debugger) {
+  if (debugger == RealDebugger::Gdb) return "Compile it with -g and without optimization.";
+  if (debugger == RealDebugger::Delve) return "Compile it with go build -gcflags='all=-N -l'.";
+  return "";
+}
+
+Result<std::string> probe_under(RealDebugger debugger, const DebuggerPlan& plan) {
+  const platform::TempDirectory temporary;
+  if (temporary.folder().empty()) return fail(Errc::WrongUse, "no temporary folder could be made");
+  const std::string folder = temporary.folder() + "/";
+  return run_debugger(debugger, plan, folder).and_then([&] {
+    return platform::read_file(folder + "lines");
+  });
+}
+
+Result<void> stop_under(RealDebugger debugger, const DebuggerPlan& plan) {
+  const platform::TempDirectory temporary;
+  if (temporary.folder().empty()) return fail(Errc::WrongUse, "no temporary folder could be made");
+  return run_debugger(debugger, plan, temporary.folder() + "/");
+}
+
+}  // namespace orrery::cli

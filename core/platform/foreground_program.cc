@@ -1,0 +1,52 @@
+#include "platform/foreground_program.h"
+
+#include <cerrno>
+#include <csignal>
+#include <cstdio>
+#include <cstring>
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "base/text.h"
+
+extern char** environ;  // NOLINT(readability-redundant-declaration): macOS declares it in no header
+
+namespace orrery::platform {
+
+Result<int> run_in_foreground(const std::vector<std::string>& words, ProgramStreams streams) {
+  std::vector<std::string> copies = words;
+  std::vector<char*> arguments;
+  arguments.reserve(copies.size() + 1);
+  for (std::string& word : copies) arguments.push_back(word.data());
+  arguments.push_back(nullptr);
+
+  posix_spawn_file_actions_t files;
+  ::posix_spawn_file_actions_init(&files);
+  if (streams == ProgramStreams::Silenced) {
+    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
+      ::posix_spawn_file_actions_addopen(&files, stream, "/dev/null", O_RDWR, 0);
+    }
+  }
+  (void)std::fflush(nullptr);
+  pid_t process = 0;
+  const int failed =
+      ::posix_spawnp(&process, arguments[0], &files, nullptr, arguments.data(), environ);
+  ::posix_spawn_file_actions_destroy(&files);
+  if (failed != 0) {
+    return fail(Errc::WrongUse,
+                text("{} could not be started: {}", words[0], std::strerror(failed)));
+  }
+
+  const bool leaves_interrupts = streams == ProgramStreams::Inherited;
+  const auto before = leaves_interrupts ? std::signal(SIGINT, SIG_IGN) : nullptr;
+  int status = 0;
+  while (::waitpid(process, &status, 0) < 0 && errno == EINTR) {
+  }
+  if (leaves_interrupts) (void)std::signal(SIGINT, before);
+  constexpr int kSignaled = 128;
+  return WIFEXITED(status) ? WEXITSTATUS(status) : kSignaled + WTERMSIG(status);
+}
+
+}  // namespace orrery::platform

@@ -1,0 +1,19 @@
+// Runs a tool of the user's, such as a debugger, without a sandbox or limits, and waits for it to end.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+
+namespace orrery::platform {
+
+enum class ProgramStreams : std::uint8_t { Inherited, Silenced };
+
+// Returns the exit status, or 128 plus the signal. words[0] is looked up in PATH. While a program has the terminal,
+// Ctrl+C is left to it.
+// Errors: there is no such program.
+Result<int> run_in_foreground(const std::vector<std::string>& words, ProgramStreams streams);
+
+}  // namespace orrery::platform

@@ -1,0 +1,223 @@
+#include "script/console/runs/edited_replay.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/json.h"
+#include "base/strings/excerpt.h"
+#include "base/text.h"
+#include "script/console/interpreter.h"
+#include "script/console/runs/schedule_follower.h"
+#include "script/console/show/program_tracer.h"
+#include "server/external_node_state.h"
+#include "sim/external_node/determinism_check.h"
+#include "sim/external_node/event_summary.h"
+#include "sim/invariants/external_node_invariants.h"
+
+namespace orrery::script {
+
+namespace {
+
+// The new run goes on for this long after the recording's end, in case the edit has only postponed the violation.
+constexpr Nanos kTimeAfterRecording{1'000'000'000};
+// Beyond a multiple of the recording's length, this bounds a program that now floods the network.
+constexpr std::size_t kSpareSteps = 20'000;
+
+std::size_t steps_on_branch(const sim::Timeline& timeline) {
+  return timeline.branches()[timeline.branch()].length();
+}
+
+// requires: the cursor is at the tip
+std::optional<Finding> first_violation_on(const sim::Timeline& timeline) {
+  ViolationLog log;
+  const Sequence<Finding> findings = log.findings(timeline, timeline.position());
+  if (!findings.empty()) return findings.front();
+  Violations at_end = log.violations(timeline);
+  if (at_end.empty()) at_end = invariants::order_of_answers(timeline.world());
+  if (at_end.empty()) return std::nullopt;
+  return Finding{.position = timeline.position(), .what = at_end.front()};
+}
+
+// The position before the first reply that the program does not repeat exactly, or nothing.
+Result<std::optional<std::size_t>> first_changed_reply(const sim::Timeline& recorded,
+                                                       const sim::ExternalNodeInterface& programs) {
+  sim::World world(recorded.config());
+  for (std::size_t at = 0; at < steps_on_branch(recorded); ++at) {
+    const sim::Action action = recorded.action_before(at + 1);
+    if (const auto* reply = get_if<sim::Reply>(&action)) {
+      const auto now = programs.ask(world, reply->member);
+      if (!now) return fail(now.error());
+      if (*now != *reply) return at;
+    }
+    if (const auto done = world.perform(action); !done) return fail(done.error());
+  }
+  return std::nullopt;
+}
+
+std::string unused_edit_name(const sim::Timeline& timeline) {
+  for (std::size_t number = 1;; ++number) {
+    std::string name = text("edit-{}", number);
+    const auto has_name = [&](const sim::Branch& branch) { return branch.name == name; };
+    if (std::ranges::none_of(timeline.branches(), has_name)) return name;
+  }
+}
+
+Result<void> follow_recording(sim::Timeline recorded, sim::Timeline& edited,
+                              const sim::ExternalNodeInterface& programs, EditedReplay& replay) {
+  const std::size_t fork = edited.position();
+  const std::size_t length = steps_on_branch(recorded);
+  ScheduleFollower follower(edited, programs, 3 * length + kSpareSteps);
+  if (auto heard = follower.hear_programs(); !heard) return heard;
+  sim::World world = recorded.world_at(fork);
+  for (std::size_t at = fork; at < length && !follower.is_exhausted(); ++at) {
+    const sim::Action action = recorded.action_before(at + 1);
+    const sim::World before = world;
+    if (auto done = world.perform(action); !done) return done;
+    if (holds_alternative<sim::Reply>(action)) continue;
+    const auto followed = follower.follow(before, action, world);
+    if (!followed) return fail(followed.error());
+    if (!*followed) ++replay.skipped_steps;
+  }
+  const bool goes_on = replay.old_violation && !first_violation_on(edited);
+  auto done = goes_on ? follower.run_for(kTimeAfterRecording) : Result<void>();
+  replay.is_cut_short = follower.is_exhausted();
+  return done;
+}
+
+std::string event_phrase(const std::string& event) {
+  const external_node::EventSummary told = external_node::told_event(event);
+  if (told.on == "message") return text("gets {} from {}", told.what, told.who);
+  if (told.on == "timer") return text("handles its timer {}", told.what);
+  return told.on == "ask" ? text("gets the request {}", told.what) : "starts";
+}
+
+// The first effect of `reply` that `other` lacks, or an empty string.
+std::string effect_only_in(const std::string& reply, const std::string& other) {
+  const Json effects = parse_json(reply);
+  const Json others = parse_json(other);
+  if (!effects.is_array() || !others.is_array()) return {};
+  for (const Json& effect : effects) {
+    const auto is_it = [&](const Json& one) { return one == effect; };
+    if (!std::any_of(others.begin(), others.end(), is_it)) return json_text(effect);
+  }
+  return {};
+}
+
+// Summaries are easier to read, but leave out fields and timers.
+std::string reply_phrase(const sim::Reply& reply, const sim::Reply& other) {
+  constexpr std::size_t kShown = 200;
+  if (!reply.trouble.empty()) return reply.trouble;
+  std::string summary = external_node::answer_words(reply.said);
+  if (!other.trouble.empty() || summary != external_node::answer_words(other.said)) return summary;
+  const std::string effect = effect_only_in(reply.said, other.said);
+  if (effect.empty()) return "no such effect";
+  return effect.size() <= kShown ? effect : valid_utf8(effect.substr(0, kShown)) + "...";
+}
+
+// The runs take the same steps until a reply has other effects.
+void find_difference(const sim::Timeline& recorded, sim::Timeline& edited, EditedReplay& replay) {
+  const std::size_t common = std::min(steps_on_branch(recorded), steps_on_branch(edited));
+  for (std::size_t step = edited.branches()[edited.branch()].fork + 1; step <= common; ++step) {
+    const sim::Action old_action = recorded.action_before(step);
+    const sim::Action new_action = edited.action_before(step);
+    const auto* before = get_if<sim::Reply>(&old_action);
+    const auto* now = get_if<sim::Reply>(&new_action);
+    if (before == nullptr || now == nullptr) continue;
+    const bool is_same = before->trouble.empty() == now->trouble.empty() &&
+                         external_node::difference(before->said, now->said).empty();
+    if (is_same) continue;
+    const sim::World world = edited.world_at(step - 1);
+    replay.differing_step = step;
+    replay.difference = text("n{} {}. Before: {}. Now: {}.", now->member,
+                             event_phrase(world.member(now->member).program()->next_event()),
+                             reply_phrase(*before, *now), reply_phrase(*now, *before));
+    return;
+  }
+}
+
+std::string violation_phrase(const Finding& finding) {
+  return text("{} at step {}: {}", finding.what.invariant, finding.position, finding.what.sentence);
+}
+
+}  // namespace
+
+Result<EditedReplay> replay_edited(Interpreter& on) {
+  if (on.timeline().config().program.empty()) {
+    return fail(Errc::WrongUse,
+                "this cluster runs Orrery's own Raft, so there is no program to replay; start one "
+                "with cluster 3 --program \"python3 node.py\", or open a failure from the grader");
+  }
+  sim::Timeline recorded = on.timeline();
+  if (const auto done = recorded.jump(steps_on_branch(recorded)); !done) return fail(done.error());
+  EditedReplay replay;
+  replay.old_branch = recorded.branches()[recorded.branch()].name;
+  replay.old_violation = first_violation_on(recorded);
+
+  const sim::ExternalNodeInterface& programs = on.programs();
+  if (programs.restart != nullptr) programs.restart(programs.whose);
+  on.tracer().forget();
+  const auto fork = first_changed_reply(recorded, programs);
+  if (!fork) return fail(fork.error());
+  if (!*fork) {
+    replay.new_violation = replay.old_violation;
+    return replay;
+  }
+
+  sim::Timeline edited = recorded;
+  replay.new_branch = unused_edit_name(edited);
+  const auto followed =
+      edited.jump(**fork)
+          .and_then([&] { return edited.start_branch(replay.new_branch); })
+          .and_then([&] { return follow_recording(recorded, edited, programs, replay); });
+  if (!followed) return fail(followed.error());
+  replay.new_violation = first_violation_on(edited);
+  find_difference(recorded, edited, replay);
+  const std::size_t shown = replay.new_violation ? replay.new_violation->position
+                                                 : std::max(replay.differing_step, **fork + 1);
+  if (const auto done = edited.jump(shown); !done) return fail(done.error());
+  on.extend(std::move(edited));
+  return replay;
+}
+
+std::string verdict_of(const EditedReplay& replay) {
+  const auto& before = replay.old_violation;
+  const auto& now = replay.new_violation;
+  if (now && before && now->what.invariant == before->what.invariant) {
+    return text("This run still violates {}", violation_phrase(*now));
+  }
+  if (now) return text("With your edit, this run violates {}", violation_phrase(*now));
+  if (replay.is_cut_short) {
+    return "There is no verdict: with your edit, the members send so many messages that the run "
+           "was stopped.";
+  }
+  if (before)
+    return text("With your edit, this run no longer violates {}.", before->what.invariant);
+  return "There is no verdict, because the recorded run violates no invariant. If it failed for "
+         "lack of progress, grade or fuzz the program again.";
+}
+
+std::string report_of(const EditedReplay& replay, const std::string& program) {
+  std::string out = verdict_of(replay) + "\n";
+  if (replay.new_branch.empty()) {
+    return out +
+           "The program gives exactly the recorded replies. If you edited it, save the file, "
+           "and compile it if its language needs that.\n";
+  }
+  out +=
+      replay.differing_step == 0
+          ? "Only the program's output differs; its replies are the same.\n"
+          : text("First difference: step {}, where {}\n", replay.differing_step, replay.difference);
+  out += text("The new run is branch {}, and the old one is branch {}.", replay.new_branch,
+              replay.old_branch);
+  if (replay.skipped_steps > 0) {
+    out += text(" {} of the old run's steps no longer happen.", replay.skipped_steps);
+  }
+  out += "\n";
+  if (!replay.is_fixed()) return out;
+  return out + text(
+                   "One passing run does not prove the fix. Try more seeds: orrery fuzz --program "
+                   "{} --seeds 1..1000\n",
+                   word_text(program));
+}
+
+}  // namespace orrery::script

@@ -61,10 +61,10 @@ def lint_python(names: list[str]) -> bool:
     return run("mypy", [*mypy, f"--cache-dir={TOOLS / 'mypy'}", *sources], sources) and passed
 
 
-def check_types(names: list[str]) -> bool:
+def check_types(names: list[str], types: list[str]) -> bool:
     """Runs tsc. It also reports on the exempt modules that a file imports, so only findings in `names` count."""
     options = {"allowJs": True, "checkJs": True, "noEmit": True, "strict": True, "target": "es2022", "module": "es2022"}
-    options |= {"moduleResolution": "bundler", "skipLibCheck": True}
+    options |= {"moduleResolution": "bundler", "skipLibCheck": True, "types": types}
     config = TOOLS / "tsconfig.json"
     config.write_text(json.dumps({"compilerOptions": options, "files": [str(ROOT / name) for name in names]}))
     command = [str(TOOLS / "node_modules/.bin/tsc"), "--pretty", "false", "--project", str(config)]
@@ -87,7 +87,11 @@ def lint_javascript(names: list[str]) -> bool:
     config = shutil.copy(HERE / "eslint.config.mjs", TOOLS)
     passed = run("eslint", [str(TOOLS / "node_modules/.bin/eslint"), "--config", str(config), *names], names)
     sources = [name for name in names if is_source(name) and not name.startswith("tests/")]
-    return (not sources or check_types(sources)) and passed
+    for_node = [name for name in sources if name.endswith(".cjs")]
+    for_browsers = [name for name in sources if name not in for_node]
+    groups = [(for_node, ["node"]), (for_browsers, [])]
+    verdicts = [check_types(group, types) for group, types in groups if group]
+    return all(verdicts) and passed
 
 
 def exempt_scripts() -> set[str]:

@@ -14,22 +14,22 @@ bool is_saving(const server::ProgramState& program) {
   return std::ranges::any_of(program.waiting, is_save);
 }
 
-std::string FirstFault::words(std::size_t step, const std::string& what) {
+std::string FirstRaftFault::words(std::size_t step, const std::string& what) {
   return text(" The first thing that went wrong: at step {}, {}.", step, what);
 }
 
-void FirstFault::find(std::size_t step, std::string what) {
+void FirstRaftFault::find(std::size_t step, std::string what) {
   if (step_ != 0) return;
   step_ = step;
   what_ = std::move(what);
 }
 
-bool FirstFault::has_entry(const server::Member& member, Index index) const {
+bool FirstRaftFault::has_entry(const server::Member& member, Index index) const {
   const raft::Log& log = member.running().raft.log();
   return index < log.first_index() || log.term_or_zero(index) == committed_.at(index);
 }
 
-void FirstFault::note_step(const sim::World& world, std::uint32_t no, std::size_t step) {
+void FirstRaftFault::note_step(const sim::World& world, std::uint32_t no, std::size_t step) {
   const server::Member& member = world.member(no);
   if (step_ != 0 || !member.up()) return;
   SavedLog& saved = logs_[no];
@@ -51,7 +51,7 @@ void FirstFault::note_step(const sim::World& world, std::uint32_t no, std::size_
 }
 
 // A candidate of an earlier term may still collect votes that were cast before the commit.
-void FirstFault::note_election(const sim::World& world, std::uint32_t no, std::size_t step) {
+void FirstRaftFault::note_election(const sim::World& world, std::uint32_t no, std::size_t step) {
   const server::Member& member = world.member(no);
   const Term term = member.running().raft.term();
   if (committed_.empty() || term <= committed_in_) return;
@@ -61,8 +61,8 @@ void FirstFault::note_election(const sim::World& world, std::uint32_t no, std::s
                   term.value(), index.value()));
 }
 
-void FirstFault::note_commit(const sim::World& world, std::uint32_t no, std::size_t step,
-                             Index index) {
+void FirstRaftFault::note_commit(const sim::World& world, std::uint32_t no, std::size_t step,
+                                 Index index) {
   const raft::Raft& raft = world.member(no).running().raft;
   const Term term = raft.log().term_or_zero(index);
   if (step_ != 0 || term == Term(0)) return;

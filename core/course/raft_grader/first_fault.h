@@ -1,4 +1,4 @@
-// FirstFault finds the earliest step at which the members' reported logs break one of Raft's rules. The harm, such as
+// FirstRaftFault finds the earliest step at which the members' reported logs break one of Raft's rules. The harm, such as
 // two entries at one index, often shows only several elections later, far from the faulty line. A report can be late or
 // wrong, so a fault only explains a violation that the safety monitor has found, and costs no points by itself.
 #pragma once
@@ -12,7 +12,7 @@
 
 namespace orrery::course::raft_grader {
 
-class FirstFault {
+class FirstRaftFault {
  public:
   // Each of these reports what member `no` did in this step.
   void note_step(const sim::World& world, std::uint32_t no, std::size_t step);

@@ -193,7 +193,7 @@ SafetyEvent SafetyMonitor::two_entries(const sim::World& world, std::uint32_t no
   const bool was_sound_before = first_fault_.step() == 0 || first_fault_.step() > first.step;
   if (first.is_old && was_sound_before) {
     out.what = SafetyEventKind::OldTermEntry;
-    out.why += FirstFault::words(
+    out.why += FirstRaftFault::words(
         first.step, text("n{} committed entry {} from an earlier term as the leader of term {}, "
                          "before it had committed an entry of its own term",
                          first.member, entry.index, first.applied_in.value()));

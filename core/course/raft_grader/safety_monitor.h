@@ -58,7 +58,7 @@ class SafetyMonitor {
   std::uint64_t last_applied() const { return entries_.empty() ? 0 : entries_.rbegin()->first; }
   bool has_applied_different_values() const;
   const MemberHistory& history(std::uint32_t no) const;
-  const FirstFault& first_fault() const { return first_fault_; }
+  const FirstRaftFault& first_fault() const { return first_fault_; }
 
  private:
   struct Vote {
@@ -98,7 +98,7 @@ class SafetyMonitor {
   std::map<std::pair<std::uint64_t, std::uint32_t>, std::vector<Vote>>
       votes_;                               // by term and member
   std::map<std::uint64_t, Entry> entries_;  // by index
-  FirstFault first_fault_;
+  FirstRaftFault first_fault_;
 };
 
 }  // namespace orrery::course::raft_grader

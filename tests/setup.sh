@@ -224,6 +224,16 @@ END
 page_features=(exception-handling bulk-memory nontrapping-float-to-int sign-ext mutable-globals reference-types multivalue)
 
 # The module for browsers, and build/site with it.
+# Pyodide runs students' Python programs in the web app. The site works without it, and then says so.
+fetch_pyodide() {
+  local to=$root/build/pyodide version=314.0.8
+  if grep -qs "\"version\": \"$version\"" "$to/package.json"; then return; fi
+  say "fetching Pyodide (7 MB)"
+  rm -rf "$to"
+  mkdir -p "$to"
+  (cd "$to" && npm pack --silent "pyodide@$version" >/dev/null && tar xzf pyodide-*.tgz --strip-components=1)
+}
+
 build_page() {
   fetch_llvm_sources
   configure page "$root/build/page" -DORRERY_LLVM="$root/build/llvm" -DORRERY_STRICT=OFF >&2
@@ -233,7 +243,12 @@ build_page() {
     say "making the module smaller"
     wasm-opt -Os "${page_features[@]/#/--enable-}" "$linked" -o "$module"
   fi
-  python3 "$root/gui/browser/make_site.py" "$module" "$root/build/site" \
+  local python=(--pyodide "$root/build/pyodide")
+  if ! fetch_pyodide; then
+    say "npm could not fetch Pyodide, so this site will run JavaScript programs but no Python"
+    python=()
+  fi
+  python3 "$root/gui/browser/make_site.py" "${python[@]}" "$module" "$root/build/site" \
     "$root/build/llvm/libcxxabi/LICENSE.TXT" \
     /usr/share/doc/{libfmt-dev,libexpected-dev,nlohmann-json3-dev,wasi-libc}/copyright
 }

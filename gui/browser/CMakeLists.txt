@@ -10,6 +10,14 @@ add_library(orrery_page_lab STATIC
 target_link_libraries(orrery_page_lab PUBLIC orrery_console orrery_fuzz PRIVATE orrery_warnings)
 orrery_unity(orrery_page_lab)
 
+# The grader of the Raft labs. core/page_coprocess.cc gives it processes.
+file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../tools/node_runner/*.cc)
+add_library(orrery_page_grader STATIC ${grader} ${lab}/function_grader/failure_replay.cc core/page_coprocess.cc)
+target_link_libraries(orrery_page_grader PUBLIC orrery_console orrery_fuzz orrery_narration PRIVATE orrery_warnings)
+# Lets <sys/resource.h> be included. Nothing in it is called.
+target_compile_definitions(orrery_page_grader PRIVATE _WASI_EMULATED_PROCESS_CLOCKS RLIMIT_CPU=0)
+orrery_unity(orrery_page_grader)
+
 # Debian's libc++abi for WebAssembly has no exceptions; LLVM's own sources have them.
 set(ORRERY_LLVM "" CACHE PATH "Where LLVM's libcxx, libcxxabi and libunwind are: labs/page fetches them")
 set(abi ${ORRERY_LLVM}/libcxxabi)
@@ -28,9 +36,10 @@ target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLV
 
 add_executable(orrery-page core/browser_text_measurer.cc core/exports.cc core/queries.cc core/debugger_json.cc
   core/document_json.cc core/layout_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
-  core/page_session.cc core/platform_stubs.cc)
+  core/page_session.cc core/platform_stubs.cc core/program_json.cc)
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)
 target_include_directories(orrery-page PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(orrery-page PRIVATE orrery_session orrery_scene orrery_page_lab orrery_narration orrery_exceptions orrery_warnings)
+target_link_libraries(orrery-page PRIVATE orrery_session orrery_scene orrery_page_lab orrery_page_grader
+  orrery_narration orrery_exceptions orrery_warnings)
 target_link_options(orrery-page PRIVATE -mexec-model=reactor -Wl,--gc-sections,--strip-all,-z,stack-size=8388608)

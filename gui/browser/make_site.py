@@ -33,8 +33,16 @@ def texts() -> dict[str, str]:
     """Labs and questions, as the core finds them: by path."""
     kinds = ["labs/*/*.crank", "labs/*/*.md", "labs/*/hand-out/*.*"]
     kinds += ["labs/*/key/edition-*/*.*"]  # to grade the records that were made in them
-    found = sorted(path for kind in kinds for path in ROOT.glob(kind))
+    kinds += ["labs/*/hand-out/python/*", "labs/*/hand-out/javascript/*"]
+    found = sorted(path for kind in kinds for path in ROOT.glob(kind) if path.is_file())
     return {str(path.relative_to(ROOT)): path.read_text("utf-8") for path in found}
+
+
+def python_files(pyodide: Path) -> dict[str, bytes]:
+    """Pyodide's modules are renamed, because many servers do not know the type of .mjs files."""
+    names = ["pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "pyodide-lock.json", "python_stdlib.zip"]
+    found = [*(pyodide / name for name in names), HERE / "worker/python_host.py", HERE / "worker/pyodide-licence.txt"]
+    return {f"pyodide/{path.name.replace('.mjs', '.js')}": path.read_bytes() for path in found}
 
 
 def packed(data: bytes) -> bytes:
@@ -82,10 +90,12 @@ def main() -> None:
     parser.add_argument("module", type=Path, help="orrery.wasm")
     parser.add_argument("site", type=Path, help="the folder to fill")
     parser.add_argument("licences", type=Path, nargs="+", help="of what is linked into the module")
+    parser.add_argument("--pyodide", type=Path, help="the npm package; without it, the site runs no Python")
     options = parser.parse_args()
 
     files = {path.name: path.read_bytes() for path in (HERE / "page").iterdir() if path.suffix != ".ts"}
     files["index.html"] = files.pop("page.html")
+    files["core.js"] = b"".join(path.read_bytes() for path in sorted(HERE.glob("worker/*.js"))) + files["core.js"]
     files["orrery.wasm.gz"] = packed(options.module.read_bytes())
     licences = "\n\n".join(path.read_text("utf-8") for path in [ROOT / "LICENSE", *options.licences])
     files["licences.txt"] = licences.encode()
@@ -94,6 +104,8 @@ def main() -> None:
     files["index.html"] = with_ways(files["index.html"])
     files |= {name: (HERE / "site" / name).read_bytes() for name in ("text.css", "text.js", "search.js")}
     files |= all_pages()
+    if options.pyodide:
+        files |= python_files(options.pyodide)
 
     for name, data in files.items():
         (options.site / name).parent.mkdir(parents=True, exist_ok=True)

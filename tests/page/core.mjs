@@ -1,11 +1,9 @@
 // The page's core in node, as a worker has it.
 import { readFileSync } from 'node:fs';
 
-const page = new URL('../../gui/browser/page/', import.meta.url);
-
 // `site`: the folder that labs/page fills. Returns ask(name, more), which gives the answer or throws the refusal.
 export async function startCore(site) {
-  const code = readFileSync(new URL('core.js', page), 'utf8');
+  const code = readFileSync(`${site}/core.js`, 'utf8');
   const worker = new Function('postMessage', `${code}; return { start, ask };`)(() => {});
   const packed = (name) => ({ bytes: readFileSync(`${site}/${name}`) });
   await worker.start({ code: packed('orrery.wasm.gz'), texts: packed('texts.json.gz') });

@@ -31,6 +31,8 @@ class Child {
   }
   ~Child() { end(); }
 
+  pid_t id() const { return process_; }
+
   // Ends the process and all its descendants.
   void end();
   // Sends SIGSTOP or SIGCONT.

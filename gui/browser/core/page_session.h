@@ -51,7 +51,7 @@ class PageSession : public gui::Controller {
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t done, std::uint64_t all) override;
   void saved_to(const std::string& file) override { saved_files_.push_back(file); }
-  // The browser is the sandbox: files exist only in the page's memory, and no program can be started.
+  // The browser is the sandbox: files exist only in the page's memory, and the only program is the user's own.
   orrery::course::Capabilities capabilities() override {
     return orrery::course::Capabilities::all();
   }

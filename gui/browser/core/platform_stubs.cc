@@ -15,7 +15,6 @@
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 #include "tools/importer/import_cluster.h"
-#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery {
 namespace browser {
@@ -134,19 +133,6 @@ std::uint64_t free_memory() {
 }
 
 }  // namespace platform
-
-namespace node_runner {
-
-struct NodeProcessPool::Players {};
-
-NodeProcessPool::NodeProcessPool() = default;
-
-// The web app cannot start processes. It only replays their recorded replies.
-sim::ExternalNodeInterface NodeProcessPool::programs() const {
-  return {};
-}
-
-}  // namespace node_runner
 
 namespace importer {
 

@@ -14,9 +14,11 @@
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/page_session.h"
 #include "gui/browser/core/picture_json.h"
+#include "gui/browser/core/program_json.h"
 #include "gui/browser/core/queries.h"
 #include "gui/browser/core/views.h"
 #include "gui/scene/timeline/key_events_line.h"
+#include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
 #include "script/language/text/duration.h"
@@ -179,6 +181,16 @@ Json file(PageSession&, const Json& question) {
                                      : Json{{"text", found->second}};
 }
 
+// The files directly in a folder, by name.
+Json files(PageSession&, const Json& question) {
+  const auto folder = question.at("folder").get<std::string>();
+  Json out = Json::object();
+  for (const std::string& name : platform::names_in(folder)) {
+    if (const auto words = platform::read_file(text("{}/{}", folder, name))) out[name] = *words;
+  }
+  return {{"files", std::move(out)}};
+}
+
 Json run(PageSession& session, const Json&) {
   return {{"text", script::to_text(script::record(session.timeline()))},
           {"digest", text("{:016x}", session.world().digest())}};
@@ -212,6 +224,7 @@ constexpr std::array kActs{
     FactRow{"stand", stand},
     FactRow{"keep", keep},
     FactRow{"file", file},
+    FactRow{"files", files},
     FactRow{"run", run},
     FactRow{"play", play},
     FactRow{"tick", tick},
@@ -219,6 +232,7 @@ constexpr std::array kActs{
     FactRow{"granularity", granularity},
     FactRow{"runs", runs},
     FactRow{"layout", layout_answer},
+    FactRow{"grade_program", program_grade},
 };
 
 std::string refusal(std::string_view why) {

@@ -2,6 +2,8 @@
 //   used by: page.js, and any page that shows a cluster    uses: core.js (in a worker)
 'use strict';
 
+const kSilenceMillis = 10_000; // of a student's program, until it counts as an endless loop
+
 class Core {
   // In one file the core stands in the page; on a server it lies beside it.
   static ofPage(onProgress) {
@@ -24,6 +26,26 @@ class Core {
     return this.send({ question }, Core.acts.has(name));
   }
 
+  // The student's program, which `cluster --program` and the grader start: {files, python, interpreters}.
+  install(program) {
+    return this.send({ program }, true);
+  }
+
+  // Ends the worker for good.
+  close(why = 'Stopped.') {
+    clearTimeout(this.watchdog);
+    this.worker.terminate();
+    for (const { reject } of this.waiting.values()) reject(new Error(why));
+    this.waiting.clear();
+  }
+
+  // Nothing in the worker can interrupt a JavaScript loop, so a worker that runs a program must keep reporting.
+  watch(isOn) {
+    clearTimeout(this.watchdog);
+    const why = `Your program did not answer an event within ${kSilenceMillis / 1000} s and was stopped. Look for an endless loop.`;
+    this.watchdog = isOn ? setTimeout(() => (this.onHang ? this.onHang(why) : this.replace(why)), kSilenceMillis) : 0;
+  }
+
   // What goes on now ends, and the run is as far as it had got; with `goesBack`, where it was before. What was asked
   // after it is answered all the same.
   async stop() {
@@ -36,6 +58,7 @@ class Core {
   // takes its place, and does all again but what went on: the same acts give the same run.
   replace(refused) {
     const [running, ...queued] = this.waiting.values();
+    this.watch(false);
     if (!running) return;
     this.worker.terminate();
     this.waiting.clear();
@@ -67,7 +90,9 @@ class Core {
     });
   }
 
-  hear({ id, answer, broken, done, all }) {
+  hear({ id, answer, broken, done, all, events }) {
+    this.watch(!id && this.waiting.size > 0 && (events !== undefined || this.watchdog));
+    if (events !== undefined) return this.onEvents?.(events);
     if (!id) return this.onProgress(all > 0 ? done / all : null);
     // A worker that was ended may have spoken before.
     if (!this.waiting.has(id)) return null;

@@ -6,6 +6,7 @@ const utf8 = new TextDecoder();
 let core = null; // the module's exports
 let lookedUp = 0; // when the page heard last how far it has come
 let isFull = false;
+const programs = new Programs(bytesAt); // make_site.py puts ../worker/*.js before this file
 
 function bytesAt(from, size) {
   return new Uint8Array(core.memory.buffer, from, size);
@@ -96,7 +97,7 @@ async function start({ code, texts }) {
   const headers = { 'content-type': 'application/wasm' };
   const asked = canPause ? { ...page, goes_on: new WebAssembly.Suspending(page.goes_on) } : page;
   const made = await WebAssembly.instantiateStreaming(new Response(await unpacked(code), { headers }),
-    { wasi_snapshot_preview1: nothing, page: asked });
+    { wasi_snapshot_preview1: nothing, page: asked, programs: programs.imports() });
   core = made.instance.exports;
   core._initialize();
   const files = await new Response(await unpacked(texts)).text();
@@ -125,8 +126,20 @@ function reasonOf(error) {
   return `The simulator crashed (${error && error.message || 'an exception'}).`;
 }
 
-async function answer({ id, begin, question }) {
+// A program that cannot be installed leaves the core as it was.
+async function install(program) {
   try {
+    await programs.install(program);
+    return '{}';
+  } catch (error) {
+    return JSON.stringify({ error: `Python could not be loaded (${error.message}).` });
+  }
+}
+
+async function answer({ id, begin, program, question }) {
+  try {
+    if (program) return void postMessage({ id, answer: await install(program) });
+    programs.beginRequest();
     lookedUp = performance.now();
     isStopped = false;
     if (begin) await start(begin);

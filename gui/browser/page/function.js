@@ -4,39 +4,6 @@
 
 const kKeepAfter = 2000; // milliseconds
 
-class Editor {
-  // `mode`: the language, where CodeMirror has it.
-  constructor(text, onChange, mode = 'text/x-c++src') {
-    this.place = make('div', { className: 'editor' });
-    if (window.CodeMirror) {
-      this.rich = window.CodeMirror(this.place, { value: text, mode, lineNumbers: true, inputStyle: 'contenteditable',
-        extraKeys: { Tab: false, 'Shift-Tab': false }, screenReaderLabel: 'Your code' });
-      this.rich.on('change', onChange);
-    } else {
-      this.makePlain(text, onChange);
-    }
-  }
-
-  makePlain(text, onChange) {
-    this.plain = make('textarea', { value: text, spellcheck: false, wrap: 'off', 'aria-label': 'Your code' });
-    const numbers = make('pre', { 'aria-hidden': 'true' });
-    const count = () => { numbers.textContent = this.plain.value.split('\n').map((_, i) => i + 1).join('\n'); };
-    this.plain.oninput = () => { count(); onChange(); };
-    this.plain.onscroll = () => { numbers.scrollTop = this.plain.scrollTop; };
-    this.place.append(numbers, this.plain);
-    count();
-  }
-
-  get text() {
-    return this.rich ? this.rich.getValue() : this.plain.value;
-  }
-
-  // The sheet is in sight: lines are measured then.
-  begin() {
-    this.rich?.refresh();
-  }
-}
-
 class FunctionDesk {
   constructor(seat) {
     Object.assign(this, { seat, page: seat.page, answer: null });

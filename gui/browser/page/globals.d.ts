@@ -1,12 +1,16 @@
 // Declares, for tsc --checkJs, the messages of the core and what the typed scripts use from the untyped ones.
 /// <reference path="./address.js" />
 /// <reference path="./documents.js" />
+/// <reference path="./editor.js" />
 /// <reference path="./forms.js" />
 /// <reference path="./panel_host.js" />
 /// <reference path="./picture_panel.js" />
+/// <reference path="./program_sheet.js" />
+/// <reference path="./program_store.js" />
 /// <reference path="./router.js" />
 /// <reference path="./toolbar.js" />
 /// <reference path="./view_controls.js" />
+/// <reference path="./zip.js" />
 type Ref = [kind: number, member: number, number: string, text: string];
 type Area = [left: number, top: number, width: number, height: number];
 
@@ -57,8 +61,16 @@ interface PanelsAnswer {
   has_program: boolean;
 }
 
+interface CoreApi {
+  onEvents?: (events: number) => void;
+  onHang?: (why: string) => void;
+  ask(request: string, more?: object): Promise<any>;
+  install(program: object): Promise<unknown>;
+  close(why?: string): void;
+}
+
 interface RunApi extends EventTarget {
-  core: { ask(request: string, more?: object): Promise<any> };
+  core: CoreApi;
   stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number }; runs: OpenRun[]; saved?: string[] };
   chosen: Ref | null;
   member: number;
@@ -94,12 +106,14 @@ interface PageApi {
   toolbar: Toolbar;
   itemMenu: ItemMenu;
   router?: Router;
+  program?: ProgramSheet;
   painter: PainterApi;
   menu: { open(title: string, rows: MenuRow[], anchor: HTMLElement): void };
   console: { draft(line: string): void; revealOutput(): void };
   crank: { pause(): void; changePace(by: number): void; followLayout(): Promise<boolean> };
   look: { mode: string; turn(): void; resize(by: number): void };
-  guide: { lab: { part: number } | null; name: string; keepsSecret: boolean; leave(): Promise<void>;
+  guide: { lab: { part: number } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
+    codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;
     open(lab: object, record?: string, part?: number): Promise<boolean> };
   showStart(): Promise<void>;
   beginFree(isEmpty?: boolean): Promise<boolean>;
@@ -111,7 +125,10 @@ interface PageApi {
 }
 
 declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown) => BoardApi;
-declare const Files: { save(name: string, text: string): void; savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
+declare const Files: { save(name: string, text: BlobPart): void; read(file: File): Promise<string>;
+  savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
+declare const Core: { ofPage(): CoreApi };
+declare const Guide: { kept(lab: string): string };
 declare const Icons: { make(name: string): SVGElement | null };
 declare const Kept: { get(name: string, otherwise?: unknown): any; set(name: string, value: unknown): boolean };
 declare function showHelp(page: PageApi): void;

@@ -151,6 +151,8 @@ class Page {
     at('loading').hidden = true;
     at('bar').hidden = false;
     const shared = Shared.isThere() ? new Shared(page.run, page.host) : null;
+    // A class's server compiles and grades programs itself.
+    if (!document.body.dataset.class) page.program = new ProgramSheet(page);
     if (document.body.dataset.class) await Class.begin(page); // class.js, which a class's server adds
     else if (shared) await page.enter(async () => await shared.open() && page.documents.rename(shared.title), 'overview');
     else if (Beside.isThere()) new Beside(page).begin();

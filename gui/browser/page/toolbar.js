@@ -54,7 +54,8 @@ class Toolbar {
   fileRows() {
     const { page, page: { run, documents, router } } = this;
     const always = [menuRow('forward', 'Explore a cluster', () => page.beginFree()), menuRow('plus', 'Empty cluster', () => page.beginFree(true)),
-      menuRow('folder', 'Open a run or a script…', () => page.open(), 'Ctrl+O')];
+      menuRow('folder', 'Open a run or a script…', () => page.open(), 'Ctrl+O'),
+      ...page.program ? [menuRow('logs', 'Your Raft program', () => page.program?.open())] : []];
     if (at('run').hidden) return always;
     return [menuRow('window', 'Start page', () => page.showStart()), ...always, menuRow('people', 'New cluster…', () => this.openForm('cluster')),
       menuRow('disk', 'Save the run', () => documents.save(), 'Ctrl+S'), menuRow('logs', 'Save as script', () => documents.saveScript()),

@@ -1,0 +1,217 @@
+// The sheet in which a student writes a Raft program, grades it, opens its failures in the debugger and downloads it.
+/// <reference path="./globals.d.ts" />
+/* global at, Editor, Files, Guide, Kept, kLanguages, kRaftLabs, make, openSheet, ProgramStore, zipOf */
+/* exported ProgramSheet */
+'use strict';
+
+const kLargestUpload = 1_000_000; // bytes
+
+/** @type {(words: string, onclick: () => unknown, className?: string) => HTMLButtonElement} */
+const sheetButton = (words, onclick, className = '') => make('button', { type: 'button', className, onclick }, words);
+
+/** @type {(label: string, options: string[][], chosen: string, choose: (value: string) => unknown) => HTMLElement} */
+const sheetChoice = (label, options, chosen, choose) => make('label', {}, `${label} `, make('select',
+  { 'aria-label': label, onchange: (/** @type {Event} */ { target }) => choose(/** @type {HTMLSelectElement} */ (target).value) },
+  ...options.map(([value, words = value]) => make('option', { value, selected: value === chosen }, words))));
+
+class ProgramSheet {
+  /** @param {PageApi} page */
+  constructor(page) {
+    this.page = page;
+    this.store = new ProgramStore(page.run.core);
+    this.lab = Kept.get('program-lab', kRaftLabs.first);
+    /** @type {{number: number, name: string}[]} */
+    this.labs = [];
+    this.file = '';
+    this.scroll = 0;
+    this.offered = '';
+    this.isGrading = false;
+    this.result = make('div', { id: 'program-result', role: 'status', tabIndex: 0 });
+    this.warning = make('p', { className: 'bad', role: 'alert' });
+    this.gradeButton = sheetButton('Grade', () => (this.isGrading ? this.store.stop() : this.grade()), 'first');
+    at('to-program').onclick = () => this.open();
+    at('sheet').addEventListener('close', () => at('sheet').classList.remove('program'));
+    addEventListener('beforeunload', (event) => {
+      if (Object.keys(this.store.unsaved).length) event.preventDefault();
+    });
+    this.joinGuide();
+  }
+
+  get isInRaftLab() {
+    const { lab, number } = this.page.guide;
+    return lab !== null && number >= kRaftLabs.first && number <= kRaftLabs.last;
+  }
+
+  joinGuide() {
+    const { guide, guide: { show, codePoints } } = this.page;
+    guide.show = () => {
+      this.showOffer();
+      return show.call(guide);
+    };
+    guide.codePoints = async () => (this.isInRaftLab
+      ? { points: 0, of: 0, ...Kept.get('program-points', {})[guide.number], note: 'These are the points of the last time that you graded your program here.' }
+      : codePoints.call(guide));
+  }
+
+  /** Says at the start of a lab whether its programming task can be done here. */
+  async showOffer() {
+    const { guide, run } = this.page;
+    const place = guide.lab ? `${guide.name} ${guide.lab.part}` : '';
+    if (place === this.offered) return;
+    this.offered = place;
+    const offer = at('program-offer');
+    offer.hidden = true;
+    if (this.isInRaftLab) {
+      const why = await this.store.whyNoPython();
+      offer.replaceChildren(sheetButton('Write your program', () => this.open()),
+        make('p', { className: 'label' }, `${why || 'Python and JavaScript run in this page.'} Other languages need Orrery installed.`));
+    } else if (guide.lab?.part === 0) {
+      const { files } = await run.core.ask('files', { folder: `${guide.folder}/hand-out` });
+      const name = Object.keys(files).find((one) => /\.(cc|py)$/.test(one));
+      if (!name) return;
+      offer.replaceChildren(make('p', { className: 'label' }, `You can do this lab's parts here. Its programming task, ${name}, needs ${
+        name.endsWith('.cc') ? 'a C++ compiler and ' : ''}Orrery installed, or a class server.`));
+    } else return;
+    offer.hidden = place !== this.offered;
+  }
+
+  /** @param {string} [language] */
+  async open(language) {
+    if (this.isInRaftLab && !language) this.chooseLab(this.page.guide.number);
+    const { labs } = await this.page.run.core.ask('labs');
+    this.labs = labs.filter((/** @type {{number: number}} */ { number }) => number >= kRaftLabs.first && number <= kRaftLabs.last);
+    await this.store.load(language);
+    this.warning.textContent = this.store.language === 'python' ? await this.store.whyNoPython() : '';
+    at('to-program').hidden = false;
+    if (language || !this.result.hasChildNodes()) this.showHelp();
+    this.show();
+  }
+
+  /** @param {number} lab */
+  chooseLab(lab) {
+    if (lab !== this.lab) this.showHelp();
+    this.lab = lab;
+    Kept.set('program-lab', lab);
+  }
+
+  showHelp() {
+    if (this.isGrading) return;
+    this.result.replaceChildren(...['Grade (Ctrl+Enter) runs your program as the members of simulated clusters, with the tests of orrery grade.',
+      'You extend one program from lab to lab. This browser keeps it as you type.',
+      'Tab indents. To leave the editor, press Escape and then Tab.'].map((words) => make('p', { className: 'label' }, words)));
+  }
+
+  show(file = this.file) {
+    const { store } = this;
+    if (file !== this.file) this.scroll = 0;
+    const name = this.file = Object.hasOwn(store.files, file) ? file : store.mainFile;
+    const editor = new Editor(store.files[name], () => this.write(name, editor.text), `text/x-${store.language}`);
+    const upload = make('input', { type: 'file', multiple: true, hidden: true, onchange: () => this.upload([...upload.files ?? []]) });
+    const tools = make('div', { className: 'tools' }, this.gradeButton,
+      sheetChoice('Lab', this.labs.map((one) => [String(one.number), `${one.number} ${one.name}`]), String(this.lab), (lab) => this.chooseLab(Number(lab))),
+      sheetChoice('Language', Object.entries(kLanguages), store.language, (language) => this.open(language)),
+      sheetChoice('File', Object.keys(store.files).map((one) => [one]), name, (other) => this.show(other)),
+      sheetButton('Run a cluster', () => this.runCluster()), sheetButton('Upload files', () => upload.click()), upload,
+      sheetButton('Download submission', () => this.download()), this.warning);
+    const onkeydown = (/** @type {KeyboardEvent} */ event) => {
+      event.stopPropagation(); // the debugger's keys are not for this sheet
+      if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;
+      event.preventDefault();
+      if (event.key === 'Enter' && !this.isGrading) this.grade();
+    };
+    openSheet('Your Raft program', make('div', { onkeydown }, tools, make('div', { className: 'work' }, editor.place, this.result)));
+    at('sheet').classList.add('program');
+    editor.plain.setSelectionRange(0, 0);
+    editor.plain.scrollTop = this.scroll;
+    editor.plain.addEventListener('scroll', () => { this.scroll = editor.plain.scrollTop; });
+  }
+
+  /**
+   * @param {string} name
+   * @param {string} text
+   */
+  write(name, text) {
+    this.store.files[name] = text;
+    if (!this.store.save()) this.warning.textContent = 'This browser cannot keep your program. Download it before you leave.';
+  }
+
+  /** @param {File[]} files */
+  async upload(files) {
+    const texts = await Promise.all(files.map((file) => (file.size > kLargestUpload ? '\0' : Files.read(file))));
+    const unfit = files.find((_, i) => texts[i].includes('\0'));
+    if (unfit) return this.fail(`${unfit.name} is not a text file of at most 1 MB. Upload source files, such as node.py; unpack a zip file first.`);
+    const replaced = files.map(({ name }) => name).filter((name) => Object.hasOwn(this.store.files, name));
+    if (replaced.length && !confirm(`Replace ${replaced.join(', ')}?`)) return undefined;
+    files.forEach(({ name }, i) => this.write(name, texts[i]));
+    return this.show(files.find(({ name }) => name !== 'start')?.name);
+  }
+
+  download() {
+    const name = this.labs.find(({ number }) => number === this.lab)?.name ?? '';
+    const record = Guide.kept(name);
+    Files.save(`${name}.zip`, zipOf({ ...this.store.files, ...record ? { [`${name}.json`]: record } : {} }));
+  }
+
+  /** @param {unknown} error */
+  fail(error) {
+    this.result.replaceChildren(make('p', { className: 'bad' }, error instanceof Error ? error.message : String(error)));
+  }
+
+  async grade() {
+    const { lab, store } = this;
+    const progress = make('p', { 'aria-hidden': 'true', className: 'label' }, 'Starting…');
+    this.result.replaceChildren(make('p', {}, `Grading lab ${lab}.`), progress);
+    this.isGrading = true;
+    this.gradeButton.textContent = 'Stop';
+    try {
+      const program = await store.program();
+      this.showGrade(lab, await store.grade(lab, (events) => { progress.textContent = `${events.toLocaleString('en')} events answered`; }), program);
+    } catch (error) {
+      this.fail(error);
+    }
+    this.isGrading = false;
+    this.gradeButton.textContent = 'Grade';
+  }
+
+  /**
+   * @param {number} lab
+   * @param {ProgramGrade} grade
+   * @param {object} program As it was graded.
+   */
+  showGrade(lab, { points, of, lost }, program) {
+    const counted = (/** @type {number} */ count, /** @type {string} */ noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
+    const rows = lost.map((one) => make('li', {}, make('b', {}, `${one.rule}${one.points ? ` (${counted(one.points, 'point')})` : ''}.`), make('p', {}, one.why),
+      one.run && sheetButton(`Open the failure: ${counted(one.steps, 'step')}`, () => this.openFailure(lab, one, program), 'link')));
+    this.result.replaceChildren(make('h3', { className: lost.length ? '' : 'good' }, `Lab ${lab}: ${points} of ${of} points`), make('ol', {}, ...rows));
+  }
+
+  /**
+   * Gives the debugger the program, so that it can go beyond the recorded steps, and opens a run.
+   * @param {object | Promise<object>} program
+   * @param {() => Promise<boolean>} begin
+   */
+  async debug(program, begin) {
+    const { page } = this;
+    try {
+      await page.run.core.install(await program);
+    } catch (error) {
+      return this.fail(error);
+    }
+    /** @type {HTMLDialogElement} */ (at('sheet')).close();
+    return page.enter(begin, 'debugger');
+  }
+
+  /**
+   * @param {number} lab
+   * @param {LostRule} lost
+   * @param {object} program
+   */
+  openFailure(lab, { name, run }, program) {
+    return this.debug(program, () => this.page.loadText(`lab-${lab}-${name}.orrery`, run));
+  }
+
+  runCluster() {
+    const { page: { run }, store } = this;
+    return this.debug(store.program(), async () => await run.act('runs', { do: 'new' }) && run.execute(`cluster 3 --program ${JSON.stringify(store.command)}`));
+  }
+}

@@ -1,0 +1,132 @@
+// Keeps the student's Raft program in the browser, one for each language, and grades it in a worker of its own.
+/// <reference path="./globals.d.ts" />
+/* global Core, Kept */
+/* exported ProgramStore, kLanguages, kRaftLabs */
+'use strict';
+
+/** @type {Record<string, string>} */
+const kLanguages = { python: 'Python', javascript: 'JavaScript' };
+const kRaftLabs = { first: 21, last: 28 };
+const kStarterFolder = 'labs/21-it-answers/hand-out';
+const kHashSeeds = 3; // the first lab compares a program's replies in this many new processes
+
+/** @typedef {{name: string, rule: string, points: number, why: string, run: string, steps: number}} LostRule */
+/** @typedef {{points: number, of: number, lost: LostRule[]}} ProgramGrade */
+
+class ProgramStore {
+  /** @param {CoreApi} core */
+  constructor(core) {
+    this.core = core;
+    this.language = '';
+    /** @type {Record<string, string>} */
+    this.files = {};
+    /** @type {Record<string, Record<string, string>>} Programs for which the browser's storage had no room. */
+    this.unsaved = {};
+    /** @type {CoreApi | null} */
+    this.grader = null;
+    this.pythonFolder = '';
+    /** @type {Promise<string> | null} */
+    this.pythonCheck = null;
+  }
+
+  /** Resolves to the reason why Python cannot run here, or to an empty string. */
+  whyNoPython() {
+    this.pythonCheck ??= (async () => {
+      if (document.getElementById('core-code')) return 'This single-file page has no Python. Write JavaScript, or open index.html on a web server.';
+      this.pythonFolder = new URL('pyodide/', location.href).href;
+      const answer = await fetch(`${this.pythonFolder}pyodide.asm.wasm`, { method: 'HEAD' }).catch(() => null);
+      if (!answer) this.pythonCheck = null;
+      return answer?.ok ? '' : "This site does not have Python's files (the folder pyodide). You can write JavaScript.";
+    })();
+    return this.pythonCheck;
+  }
+
+  /** @param {string} [language] By default, the one that was used last. */
+  async load(language) {
+    const kept = Kept.get('program', {});
+    const wanted = language ?? (this.language || kept.language);
+    const chosen = wanted in kLanguages ? wanted : await this.whyNoPython() ? 'javascript' : 'python';
+    this.files = this.unsaved[chosen] ?? kept[chosen] ?? await this.starter(chosen);
+    this.language = chosen;
+  }
+
+  /** @param {string} language */
+  async starter(language) {
+    return (await this.core.ask('files', { folder: `${kStarterFolder}/${language}` })).files;
+  }
+
+  /** Returns false if the browser cannot keep it. */
+  save() {
+    const isKept = Kept.set('program', { ...Kept.get('program', {}), language: this.language, [this.language]: this.files });
+    if (isKept) delete this.unsaved[this.language];
+    else this.unsaved[this.language] = this.files;
+    return isKept;
+  }
+
+  /** The last line of the file `start`, as in `orrery grade`. */
+  get command() {
+    return (this.files.start ?? '').split('\n').map((line) => line.trim()).findLast((line) => line && !line.startsWith('#')) ?? '';
+  }
+
+  get mainFile() {
+    return this.command.split(/\s+/).find((word) => Object.hasOwn(this.files, word)) ?? Object.keys(this.files)[0];
+  }
+
+  /** What Core.install takes. */
+  async program(interpreters = 1) {
+    const files = { ...this.files };
+    if (!this.command.startsWith('python')) return { files };
+    const why = await this.whyNoPython();
+    if (why) throw new Error(why);
+    return { files, python: this.pythonFolder, interpreters };
+  }
+
+  /**
+   * @param {number} lab
+   * @param {(events: number) => void} onProgress
+   * @returns {Promise<ProgramGrade>}
+   */
+  async grade(lab, onProgress) {
+    const { command } = this;
+    const program = await this.program(lab === kRaftLabs.first ? kHashSeeds : 1);
+    await ProgramStore.checkSyntax(program.files);
+    const grader = this.grader ??= Object.assign(Core.ofPage(), { onHang: (/** @type {string} */ why) => this.stop(why) });
+    grader.onEvents = onProgress;
+    try {
+      const [, grade] = await Promise.all([grader.install(program), grader.ask('grade_program', { lab, command })]);
+      if (grade.refused) throw new Error(grade.refused.replace(/ The run is back.*/, ''));
+      Kept.set('program-points', { ...Kept.get('program-points', {}), [lab]: { points: grade.points, of: grade.of } });
+      return grade;
+    } catch (error) {
+      this.stop();
+      throw error;
+    }
+  }
+
+  /** @param {string} [why] */
+  stop(why) {
+    this.grader?.close(why);
+    this.grader = null;
+  }
+
+  /**
+   * Only a script that a worker loads gets a line number for its syntax error. The code is parsed and not run.
+   * @param {Record<string, string>} files
+   */
+  static async checkSyntax(files) {
+    for (const [name, text] of Object.entries(files).filter(([one]) => /\.c?js$/.test(one))) {
+      const address = URL.createObjectURL(new Blob([`postMessage(0); (function () {${text.replace(/^#!/, '//')}\n})`], { type: 'text/javascript' }));
+      const worker = new Worker(address);
+      await new Promise((resolve, reject) => {
+        worker.onmessage = resolve;
+        worker.onerror = (event) => {
+          event.preventDefault();
+          reject(new Error(`${event.message.replace('Uncaught ', '')} (${name}:${event.lineno})`));
+        };
+      }).finally(() => {
+        worker.terminate();
+        URL.revokeObjectURL(address);
+      });
+    }
+  }
+}

@@ -78,6 +78,13 @@ Result<Value> time_to_live(const sim::World& world, const server::Member& member
   return Value(lessor.time_to_live(*id, world.clock_of(member.no())));
 }
 
+Value is_permitted(const auth::AuthStore& store, bool writes, const std::vector<Value>& arguments) {
+  const auth::AuthInfo user{get<std::string>(arguments[1].held), store.revision()};
+  const auto& key = get<std::string>(arguments[2].held);
+  return Value(
+      (writes ? store.may_write(user, key, {}) : store.may_read(user, key, {})).has_value());
+}
+
 }  // namespace
 
 std::optional<Result<Value>> service_term(const sim::World& world, std::string_view name,
@@ -91,6 +98,8 @@ std::optional<Result<Value>> service_term(const sim::World& world, std::string_v
   if (name == "cluster_version") return Value(run.membership.version());
   if (name == "leases") return lease_list(run.lessor);
   if (name == "ttl") return time_to_live(world, member, arguments[1]);
+  if (name == "can_read") return is_permitted(run.auth, false, arguments);
+  if (name == "can_write") return is_permitted(run.auth, true, arguments);
   if (name == "alarms") return alarm_list(run.alarms.list(rpc::AlarmType::None));
   if (name == "db_size") return Value(static_cast<std::int64_t>(run.backend.size()));
   if (name == "db_size_in_use") return Value(static_cast<std::int64_t>(run.backend.size_in_use()));

@@ -18,6 +18,7 @@ constexpr std::array kOfMember{Kind::Member, Kind::None, Kind::None};
 constexpr std::array kOfClient{Kind::Client, Kind::None, Kind::None};
 constexpr std::array kOfWatch{Kind::Watch, Kind::None, Kind::None};
 constexpr std::array kOfKey{Kind::Member, Kind::Text, Kind::Integer};
+constexpr std::array kOfUserKey{Kind::Member, Kind::Text, Kind::Text};
 constexpr std::array kOfClientKey{Kind::Client, Kind::Text, Kind::None};
 constexpr std::array kOfVariable{Kind::Member, Kind::Text, Kind::None};
 constexpr std::array kAtIndex{Kind::Member, Kind::Integer, Kind::None};
@@ -175,6 +176,10 @@ constexpr std::array kTerms{
             "a member's compact revision, or -1 if it has never compacted", "n1.compacted == -1"},
     TermRow{"auth_revision", kOfMember, 1, kInteger, "the revision of a member's auth store",
             "n1.auth_revision == n2.auth_revision"},
+    TermRow{"can_read", kOfUserKey, 3, kBoolean, "whether a member would let a user read a key",
+            R"(n1.can_read("alice", "hello"))"},
+    TermRow{"can_write", kOfUserKey, 3, kBoolean, "whether a member would let a user write a key",
+            R"(n1.can_write("alice", "hello"))"},
     TermRow{"keys", kOfMember, 1, kInteger, "the number of keys in a member's store",
             "n1.keys == 1"},
     TermRow{"hashkv", kAtIndex, 1, kInteger,

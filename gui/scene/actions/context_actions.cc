@@ -84,6 +84,10 @@ constexpr std::array kRows{
         "cut {link}"},
     Row{On::Client, carries_no_way, Icon::Hand, "Reconnect {c} to {b}", "", "K", "heal {link}"},
     Row{On::Client, carries_one_way, Icon::Hand, "Reconnect {c} to {b}", "", "K", "heal {link}"},
+    Row{On::Client, sends_freely, Icon::Hold, "Hold {c}'s requests to {b}",
+        "They wait in the network until you release them.", "H", "hold {c}->{b}"},
+    Row{On::Client, has_requests_held, Icon::Play, "Release {c}'s requests to {b}", "", "H",
+        "release {c}->{b}"},
     Row{On::Client, waits_for_answer, Icon::Clock, "Time out {c}'s request",
         "The client stops waiting for the response.", "T", "perform timeout {c} call#{call}"},
     Row{On::Client, always, Icon::Panels, "Show {c}'s requests and responses", "", "", "", false,
@@ -126,6 +130,7 @@ struct Pace {
 
 constexpr std::array kPaces{Pace{50, "{n}'s clock at half speed"}, Pace{0, "{n}'s clock stops"},
                             Pace{200, "{n}'s clock at double speed"},
+                            Pace{400, "{n}'s clock four times as fast"},
                             Pace{100, "{n}'s clock at normal speed"}};
 
 Choice choice_of(const Row& row, const SelectedItem& chosen) {

@@ -10,11 +10,17 @@ namespace orrery::scene {
 namespace {
 
 constexpr std::array kRequestMenu{
-    RequestMenuEntry{"put", "Put"},         RequestMenuEntry{"get", "Get"},
-    RequestMenuEntry{"delete", "Delete"},   RequestMenuEntry{"txn", "Transaction"},
-    RequestMenuEntry{"watch", "Watch"},     RequestMenuEntry{"lease", "Lease", true},
-    RequestMenuEntry{"lock", "Lock"},       RequestMenuEntry{"auth", "Users and roles", true},
-    RequestMenuEntry{"members", "Members"}, RequestMenuEntry{"workload", "Sample workload", true},
+    RequestMenuEntry{"put", "Put"},
+    RequestMenuEntry{"get", "Get"},
+    RequestMenuEntry{"delete", "Delete"},
+    RequestMenuEntry{"txn", "Transaction"},
+    RequestMenuEntry{"watch", "Watch"},
+    RequestMenuEntry{"lease", "Lease", true},
+    RequestMenuEntry{"lock", "Lock"},
+    RequestMenuEntry{"auth", "Users and roles", true},
+    RequestMenuEntry{"members", "Members"},
+    RequestMenuEntry{"maintenance", "Maintenance"},
+    RequestMenuEntry{"workload", "Sample workload", true},
 };
 
 std::vector<FormRow> all_form_rows() {

@@ -123,7 +123,11 @@ void add_grant_fields(const FormContext& context, Form& form) {
             .label = "Key",
             .value = context.key(),
             .placeholder = "only the role's present keys"},
-           {.name = "prefix", .label = "Key is a prefix", .kind = FieldKind::Toggle}}) {
+           {.name = "prefix", .label = "Key is a prefix", .kind = FieldKind::Toggle},
+           {.name = "end",
+            .label = "Or range end",
+            .placeholder = "none",
+            .hint = "The first key that is not in the range"}}) {
     form.fields.push_back(only_when(std::move(field), "operation", {"grant"}));
   }
 }
@@ -162,12 +166,18 @@ AccessGrant grant_in(FormReader& read) {
   const std::string permission = read.one("permission");
   const bool is_prefix = read.is_on("prefix");
   const bool has_keys = read.is_on("key") || is_prefix;
+  std::string extent = is_prefix ? " --prefix" : "";
+  if (read.is_on("end")) {
+    if (is_prefix) read.reject("end", "leave this empty if the key is a prefix");
+    read.required_word("key");
+    if (read.raw("end") <= read.raw("key"))
+      read.reject("end", "enter a key that sorts after the one in the Key field");
+    extent = " " + read.word("end");
+  }
   return {.user = read.raw("user"),
           .password = read.raw("password"),
           .role = read.raw("role"),
-          .permission =
-              has_keys ? text("{} {}{}", permission, read.word("key"), is_prefix ? " --prefix" : "")
-                       : ""};
+          .permission = has_keys ? text("{} {}{}", permission, read.word("key"), extent) : ""};
 }
 
 FormLines auth_lines(FormReader& read) {

@@ -13,6 +13,8 @@
 namespace orrery::scene {
 namespace {
 
+constexpr std::int64_t kMostRepeatedPuts = 10'000;
+
 FormField key_field(const FormContext& context) {
   return {.name = "key", .label = "Key", .value = context.key()};
 }
@@ -61,14 +63,21 @@ void put_fields(const FormContext& context, Form& form) {
     leases.insert(leases.begin(), {"", "None"});
     form.fields.push_back(choice_field("lease", "Attach to lease", std::move(leases)));
   }
+  form.fields.push_back({.name = "times",
+                         .label = "Times",
+                         .kind = FieldKind::Number,
+                         .placeholder = "once",
+                         .hint = "In a repeated put, % in the key or value counts from 1"});
   add_request_fields(context, form, true);
   avoid_partitioned_endpoint(context.world, form);
 }
 
 FormLines put_lines(FormReader& read) {
   const std::string key = read.required_word("key");
-  return {request_text(read, text("put {} {}{}", key, read.word("value"),
-                                  optional_flag("lease", read.one("lease"))))};
+  const std::string times = read.number("times", 1, kMostRepeatedPuts);
+  const std::string put = request_text(read, text("put {} {}{}", key, read.word("value"),
+                                                  optional_flag("lease", read.one("lease"))));
+  return {times.empty() || times == "1" ? put : text("repeat {} {}", times, put)};
 }
 
 void get_fields(const FormContext& context, Form& form) {

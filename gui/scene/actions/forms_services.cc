@@ -1,4 +1,4 @@
-// Defines the Lease, Lock and Members forms. They name leases, lock holders and members, and never show an ID.
+// Defines the Lease, Lock, Members and Maintenance forms. They name leases, lock holders and members, not IDs.
 #include <algorithm>
 #include <array>
 #include <utility>
@@ -101,18 +101,26 @@ void lock_fields(const FormContext& context, Form& form) {
         return (holds ? "holds " : "waits for ") + key_text(work.name.view());
       });
   std::vector<FormOption> operations{{"acquire", "Acquire, or wait in line"}};
-  if (!holders.empty()) operations.push_back({"release", "Release, or stop waiting"});
+  if (!holders.empty()) {
+    operations.insert(operations.end(),
+                      {{"release", "Release, or stop waiting"},
+                       {"pause", "Pause a client's process", "As in a long garbage collection"},
+                       {"resume", "Resume a paused client"}});
+  }
   form.fields = {
       choice_field("operation", "Operation", std::move(operations)),
       only_when({.name = "key", .label = "Lock", .value = "/locks/job"}, "operation", {"acquire"}),
       only_when(ttl_field("10", "The lock is released this long after its holder stops renewing"),
                 "operation", {"acquire"}),
-      only_when(choice_field("holder", "Client", std::move(holders)), "operation", {"release"})};
+      only_when(choice_field("holder", "Client", std::move(holders)), "operation",
+                {"release", "pause", "resume"})};
   add_request_fields(context, form, false);
 }
 
 FormLines lock_lines(FormReader& read) {
-  if (read.one("operation") == "release") return {"cancel " + read.one("holder"), "settle"};
+  const std::string operation = read.one("operation");
+  if (operation == "release") return {"cancel " + read.one("holder"), "settle"};
+  if (operation != "acquire") return {operation + " " + read.one("holder")};
   const std::string key = read.required_word("key");
   return {request_text(read, text("lock {} --ttl={}", key, read.number("ttl", 1, lease::kMaxTtl)))};
 }
@@ -188,6 +196,51 @@ FormLines members_lines(FormReader& read) {
   return out;
 }
 
+// -- maintenance
+
+void maintenance_fields(const FormContext& context, Form& form) {
+  form.fields = {choice_field("operation", "Operation",
+                              {{"hash", "Compare the members' hashes"},
+                               {"defrag", "Defragment the backend file"},
+                               {"save", "Save a snapshot (a backup)"},
+                               {"restore", "Restore all members from a snapshot",
+                                "Replaces their disks, and starts them as a new cluster"}}),
+                 only_when({.name = "file", .label = "File", .value = "backup.db"}, "operation",
+                           {"save", "restore"}),
+                 only_when({.name = "bump",
+                            .label = "Bump the revision by",
+                            .kind = FieldKind::Number,
+                            .placeholder = "nothing",
+                            .hint = "Also marks all revisions before the new one as compacted"},
+                           "operation", {"restore"})};
+  add_request_fields(context, form, false);
+  // A restore sends no request, and must be possible when no member is up.
+  for (FormField& field : form.fields) {
+    if (field.name != "member" && !field.name.starts_with("login")) continue;
+    field = only_when(std::move(field), "operation", {"hash", "defrag", "save"});
+  }
+}
+
+FormLines restore_lines(FormReader& read) {
+  const std::string file = read.required_word("file");
+  const std::string bump = read.number("bump", 1);
+  FormLines out{text("snapshot restore {}{}{}", file, optional_flag("bump-revision", bump),
+                     bump.empty() ? "" : " --mark-compacted")};
+  for (std::uint32_t no = 1; no <= read.world().member_count(); ++no) {
+    out.push_back("restart " + script::member_text(no));
+  }
+  out.emplace_back("settle election");
+  return out;
+}
+
+FormLines maintenance_lines(FormReader& read) {
+  const std::string operation = read.one("operation");
+  if (operation == "restore") return restore_lines(read);
+  if (operation == "save")
+    return {request_text(read, "snapshot save " + read.required_word("file"))};
+  return {request_text(read, operation == "defrag" ? "defrag" : "endpoint hashkv --cluster")};
+}
+
 constexpr std::array kServiceForms{
     FormRow{"lease", "Lease", "Keys that are attached to a lease are deleted when it expires.",
             "Send", lease_fields, lease_lines},
@@ -195,6 +248,8 @@ constexpr std::array kServiceForms{
             "Send", lock_fields, lock_lines},
     FormRow{"members", "Members", "Changes the cluster's membership or its leader.", "Send",
             members_fields, members_lines},
+    FormRow{"maintenance", "Maintenance", "Checks, shrinks, backs up or restores the store.", "Run",
+            maintenance_fields, maintenance_lines},
 };
 
 }  // namespace

@@ -295,6 +295,15 @@ bool carries_no_way(const SelectedItem& chosen) {
   return has_ends(chosen) && !carries_there(chosen) && !carries_back(chosen);
 }
 
+bool has_requests_held(const SelectedItem& chosen) {
+  return has_ends(chosen) &&
+         is_channel_held(chosen.world, {chosen.a, chosen.b, server::Channel::Calls});
+}
+
+bool sends_freely(const SelectedItem& chosen) {
+  return has_ends(chosen) && !has_requests_held(chosen);
+}
+
 bool waits_for_answer(const SelectedItem& chosen) {
   return chosen.waits;
 }
@@ -306,6 +315,10 @@ bool is_watching(const SelectedItem& chosen) {
 bool can_become_victim(const SelectedItem& chosen) {
   return is_watching(chosen) && chosen.watcher != nullptr &&
          chosen.watcher->place != watch::Place::Victim;
+}
+
+bool can_stall(const SelectedItem& chosen) {
+  return is_watching(chosen) && !chosen.watch->paused;
 }
 
 bool reads(const SelectedItem& chosen) {

@@ -67,9 +67,12 @@ bool carries_no_way(const SelectedItem& chosen);
 bool carries_there(const SelectedItem& chosen);
 bool carries_back(const SelectedItem& chosen);
 // A client and a watch.
+bool has_requests_held(const SelectedItem& chosen);
+bool sends_freely(const SelectedItem& chosen);
 bool waits_for_answer(const SelectedItem& chosen);
 bool is_watching(const SelectedItem& chosen);
 bool can_become_victim(const SelectedItem& chosen);
+bool can_stall(const SelectedItem& chosen);  // also while only its application is paused
 bool reads(const SelectedItem& chosen);
 bool reads_not(const SelectedItem& chosen);
 // An entry, on {n}.

@@ -106,6 +106,26 @@ TEST_F(Forms, DefaultsFollowTheSelection) {
   EXPECT_EQ(commands("crash", {}, revision).value(), CommandLines{"crash n2"});
 }
 
+TEST_F(Forms, ARepeatedPutNumbersItsKeys) {
+  submit("put", {{"key", "a b%"}, {"value", "v"}, {"times", "2"}});
+  EXPECT_EQ(submit("get", {{"key", "a b"}, {"scope", "prefix"}}), "a b1\nv\na b2\nv\n");
+}
+
+TEST_F(Forms, ARestoreRestartsEveryMember) {
+  EXPECT_EQ(commands("maintenance", {{"operation", "restore"}, {"bump", "9"}}).value(),
+            (CommandLines{"snapshot restore backup.db --bump-revision=9 --mark-compacted",
+                          "restart n1", "restart n2", "restart n3", "settle election"}));
+}
+
+TEST_F(Forms, TheAuthFormGrantsARangeThatExcludesItsEnd) {
+  submit("auth", {{"operation", "grant"}, {"key", "a"}, {"end", "c"}});
+  EXPECT_EQ(submit("put", {{"key", "b"}, {"login", "bob"}}), "OK\n");
+  EXPECT_NE(submit("put", {{"key", "c"}, {"login", "bob"}}).find("permission denied"),
+            std::string::npos);
+  EXPECT_EQ(error("auth", {{"operation", "grant"}, {"prefix", "1"}, {"end", "z"}}),
+            "Or range end: leave this empty if the key is a prefix");
+}
+
 TEST_F(Forms, PartitionsIntoGroupsOrOneWay) {
   EXPECT_EQ(commands("partition", {{"first", "n2"}}).value(), CommandLines{"partition n2 | n1 n3"});
   EXPECT_EQ(commands("partition", {{"first", "n2"}, {"second", "n3"}}).value(),

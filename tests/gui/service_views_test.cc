@@ -86,6 +86,15 @@ TEST_F(ServiceViews, MetricSamplesRecordAPastDivergenceBetweenMembersAndAreRepro
             session_.series().samples.back().position);
 }
 
+TEST_F(ServiceViews, MetricsChartTheWalFsyncsOnceADiskIsSlow) {
+  elect();
+  type({u"put a 1"_s, u"run 500ms"_s});
+  EXPECT_FALSE(names(members(), u"WAL fsync"_s));
+  type({u"disk n2 slow 300ms"_s, u"put a 2 --via=n2"_s});
+  EXPECT_TRUE(names(members(), u"n1 0, n2 300, n3 0"_s));
+  EXPECT_TRUE(names(members(), u"pending proposals"_s));
+}
+
 TEST_F(ServiceViews, TheClientsViewShowsEachCallsLinearizationPoint) {
   elect();
   type({u"put hello world1"_s, u"get hello"_s});

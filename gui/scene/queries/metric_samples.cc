@@ -4,17 +4,19 @@
 
 #include "gui/scene/base/memo.h"
 #include "mvcc/store.h"
+#include "script/console/debugger/server_log.h"
 
 namespace orrery::scene {
 namespace {
 
 constexpr Nanos kFirstDistance(25'000'000);
+constexpr std::uint64_t kSlowFsyncMs = 10;
 
 Sample sample_of(const sim::World& world, Nanos at, std::size_t position) {
   Sample out{.at = at, .position = position, .members = {}};
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    out.members.push_back(member.up() ? std::optional(figures_of(member.running())) : std::nullopt);
+    out.members.push_back(member.up() ? std::optional(figures_of(member)) : std::nullopt);
   }
   return out;
 }
@@ -44,10 +46,23 @@ std::uint64_t key_count(const server::VolatileState& run) {
       *memo.get(input, [&] { return run.store.index().count(all, revision); }));
 }
 
-Figures figures_of(const server::VolatileState& run) {
+Figures figures_of(const server::Member& member) {
+  const server::VolatileState& run = member.running();
+  const Nanos fsync = script::slow_wal_fsync(member);
   return {.keys = key_count(run),
           .revision = static_cast<std::uint64_t>(run.store.current_revision()),
-          .auth_revision = run.auth.revision()};
+          .auth_revision = run.auth.revision(),
+          .wal_fsync_ms = static_cast<std::uint64_t>(fsync.value() / 1'000'000),
+          .pending_proposals = run.waiters.size()};
+}
+
+bool has_slow_fsync(const Series& series) {
+  const auto is_slow = [](const std::optional<Figures>& member) {
+    return member && member->wal_fsync_ms > kSlowFsyncMs;
+  };
+  return std::ranges::any_of(series.samples, [&](const Sample& sample) {
+    return std::ranges::any_of(sample.members, is_slow);
+  });
 }
 
 std::uint64_t spread(const Sample& sample, std::uint64_t Figures::* figure) {

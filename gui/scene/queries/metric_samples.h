@@ -20,6 +20,8 @@ struct Figures {
   std::uint64_t keys = 0;
   std::uint64_t revision = 0;
   std::uint64_t auth_revision = 0;
+  std::uint64_t wal_fsync_ms = 0;       // of a slow fsync in progress, or 0
+  std::uint64_t pending_proposals = 0;  // etcd_server_proposals_pending
 
   friend bool operator==(const Figures&, const Figures&) = default;
 };
@@ -39,9 +41,12 @@ struct Series {
 };
 
 std::uint64_t key_count(const server::VolatileState& run);
-Figures figures_of(const server::VolatileState& run);
+// requires: member.up()
+Figures figures_of(const server::Member& member);
 // The greatest difference between the members that answered.
 std::uint64_t spread(const Sample& sample, std::uint64_t Figures::* figure);
+// Whether a sampled WAL fsync took longer than the 10 ms that etcd's FAQ allows for the 99th percentile.
+bool has_slow_fsync(const Series& series);
 // Element i is true if the metric differed by more than the tolerance in the kAlertAfter samples up to i.
 std::vector<bool> alerts(const Series& series, std::uint64_t Figures::* figure);
 

@@ -57,6 +57,12 @@ constexpr std::array<MetricChart, 3> kMetricCharts{{{"keys", &Figures::keys},
                                                     {"revision", &Figures::revision},
                                                     {"auth rev", &Figures::auth_revision}}};
 
+// These take their place in a run with a slow disk.
+constexpr std::array<MetricChart, 3> kDiskCharts{
+    {{"WAL fsync, ms", &Figures::wal_fsync_ms},
+     {"pending proposals", &Figures::pending_proposals},
+     {"revision", &Figures::revision}}};
+
 // From n6 on the colors repeat, with dashed lines.
 constexpr std::array kMemberColors{Color::Accent, Color::Good, Color::Warn, Color::Text,
                                    Color::Term3};
@@ -102,14 +108,13 @@ class MetricsPainter {
     canvas_.forbid_zoom();
     const double bottom = canvas_.height() - px(kMetricsFooter);
     const double top = draw_table(bottom) + px(6);
-    const auto charts =
-        std::min(kMetricCharts.size(),
-                 static_cast<std::size_t>(std::max(0.0, bottom - top) / px(kLeastChart)));
+    const auto& shown = has_slow_fsync(series_) ? kDiskCharts : kMetricCharts;
+    const auto charts = std::min(
+        shown.size(), static_cast<std::size_t>(std::max(0.0, bottom - top) / px(kLeastChart)));
     const bool has_charts = charts > 0 && !series_.samples.empty();
     for (std::size_t i = 0; has_charts && i < charts; ++i) {
       const double pitch = (bottom - top) / static_cast<double>(charts);
-      draw_chart(kMetricCharts[i],
-                 canvas_.line_at(top + pitch * static_cast<double>(i), pitch - px(6)));
+      draw_chart(shown[i], canvas_.line_at(top + pitch * static_cast<double>(i), pitch - px(6)));
     }
     canvas_.rule(bottom);
     draw_footer(canvas_.line_at(bottom + 1, px(kMetricsFooter - 2)), has_charts);

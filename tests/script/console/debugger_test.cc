@@ -158,6 +158,53 @@ TEST(ServerLogs, RecordElectionsCompactionsSnapshotsAndRestarts) {
   EXPECT_EQ(console.interpreter.world().digest(), digest);
 }
 
+TEST(ServerLogs, WarnOfLateHeartbeatsAfterTwoIntervalsAndOfFsyncsOverOneSecond) {
+  constexpr const char* kLate = "leader failed to send out heartbeat on time";
+  Stepping console = elected();
+  console.run("disk n3 slow 50ms\nput a 1 --via=n3\nrun 1s");
+  EXPECT_FALSE(has(console.run("show server-log"), kLate));
+  console.run("disk n3 slow 500ms\nput a 2 --via=n3\nrun 2s");
+  EXPECT_TRUE(has(console.run("show server-log n3"), kLate));
+  console.run("disk n3 ok\ndisk n1 slow 1500ms\nrun 2s");
+  EXPECT_FALSE(has(console.run("show server-log"), "slow fdatasync"));
+  console.run("put a 3 --via=n3\nrun 2s");
+  const std::string follower = console.run("show server-log n1");
+  EXPECT_TRUE(has(follower, R"(slow fdatasync {"took":"1.5s","expected-duration":"1s"})"));
+  EXPECT_FALSE(has(follower, kLate));
+}
+
+TEST(ServerLogs, ARewindForgetsTheLaterHeartbeats) {
+  Stepping console = elected();
+  ServerLog cached;
+  for (const char* line : {"run 1s", "mark calm", "run 2s", "jump calm", "disk n3 slow 500ms",
+                           "put a 1 --via=n3", "run 1s"}) {
+    console.run(line);
+    const sim::Timeline& timeline = console.interpreter.timeline();
+    EXPECT_EQ(cached.lines(timeline, 0), ServerLog().lines(timeline, 0)) << line;
+  }
+}
+
+TEST(ClientTerms, WroteCountsOnlyAcknowledgedPutsOfThatKey) {
+  Stepping console = elected();
+  console.run("expect c1.wrote(\"a\") == \"\"\nput a 1\nput b 2\nexpect c1.wrote(\"a\") == \"1\"");
+  console.run("cut n1->c1\nput a 3 --via=n1 &\nrun 6s");
+  console.run("expect leader.value(\"a\") == \"3\" and c1.wrote(\"a\") == \"1\"");
+}
+
+TEST(ClientTerms, ReadBackIgnoresReadsFromBeforeThePut) {
+  Stepping console = elected();
+  console.run("put a 1\nget a\nput a 2\nexpect c1.read_back(\"a\") == \"\"");
+  console.run("get a\nexpect c1.read_back(\"a\") == \"2\"");
+}
+
+TEST(LatencyTerms, ASlowDiskDelaysOnlyTheRequestsThatWaitForIt) {
+  Stepping console = elected();
+  console.run("expect c1.latency == 0s\ndisk n1 slow 300ms");
+  console.run("expect n1.fsync_latency == 300ms and n2.fsync_latency < 10ms");
+  console.run("put a 1 --via=n3\nexpect c1.latency > 0s and c1.latency < 10ms\nrun 2s");
+  console.run("put a 2 --via=n1\nexpect c1.latency >= 300ms");
+}
+
 TEST(ServerLogs, ACachedServerLogEqualsAFreshOneAfterJumpsAndBranchSwitches) {
   Stepping console = elected();
   ServerLog cached;

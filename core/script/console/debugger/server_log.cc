@@ -1,7 +1,9 @@
 #include "script/console/debugger/server_log.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "base/strings/go_duration.h"
 #include "base/text.h"
 #include "script/console/debugger/program_log.h"
 #include "script/console/show/world_terms.h"
@@ -14,6 +16,8 @@ namespace {
 
 using LogLevel = ServerLogLine::Level;
 using LoggedState = ServerLog::MemberState;
+
+constexpr Nanos kWarnSyncDuration = seconds(1);
 
 LoggedState logged_state(const server::Member& member) {
   LoggedState out{.status = member.status(), .starts = member.restarts()};
@@ -28,6 +32,11 @@ LoggedState logged_state(const server::Member& member) {
   if (deletes && !run.compact.jobs.empty()) out.compacting = run.compact.jobs.front().revision;
   out.victims = victim_count(run);
   out.active_peers = run.active_since;
+  out.wal_fsync = slow_wal_fsync(member);
+  if (run.raft_lane.phase != server::RaftLane::Phase::LeaderSend) return out;
+  for (const raftpb::Message& message : run.raft_lane.ready->messages) {
+    if (message.type == raftpb::MessageType::Heartbeat) out.heartbeats_to.push_back(message.to);
+  }
   return out;
 }
 
@@ -62,11 +71,24 @@ class StepLogger {
       start(is);
       return;
     }
+    fsync(was, is);
     role(was, is);
     leader(was, is);
     peers(was, is);
     store(was, is);
     snapshots(was, is, runs_snapshot_lane);
+  }
+
+  // `gap` is the time since the previous heartbeat to that follower.
+  void heartbeat(NodeId to, Nanos gap, Nanos interval) {
+    const Nanos expected(2 * interval.value());
+    if (gap <= expected) return;
+    add(LogLevel::Warn,
+        text(R"(leader failed to send out heartbeat on time; took too long, leader is overloaded )"
+             R"(likely from slow disk {{"to":"{}","heartbeat-interval":"{}",)"
+             R"("expected-duration":"{}","exceeded-duration":"{}"}})",
+             raft_id(to), go_duration_text(interval), go_duration_text(expected),
+             go_duration_text(gap - expected.value())));
   }
 
  private:
@@ -92,6 +114,12 @@ class StepLogger {
     if (run.compact.jobs.empty()) return;
     info(text(R"(resume scheduled compaction {{"scheduled-compact-revision":{}}})",
               run.compact.jobs.front().revision));
+  }
+
+  void fsync(const LoggedState& was, const LoggedState& is) {
+    if (was.wal_fsync <= kWarnSyncDuration || is.wal_fsync != Nanos(0)) return;
+    add(LogLevel::Warn, text(R"(slow fdatasync {{"took":"{}","expected-duration":"{}"}})",
+                             go_duration_text(was.wal_fsync), go_duration_text(kWarnSyncDuration)));
   }
 
   void role(const LoggedState& was, const LoggedState& is) {
@@ -175,6 +203,23 @@ std::string_view to_text(ServerLogLine::Level level) {
   return {};
 }
 
+Nanos slow_wal_fsync(const server::Member& member) {
+  if (!member.up()) return {};
+  const server::RaftLane& lane = member.running().raft_lane;
+  if (lane.phase != server::RaftLane::Phase::WalSync) return {};
+  // The lane may have been held between taking its Ready and writing it, which is not the disk's doing.
+  return std::min(lane.due - lane.taken_at.value(), member.faults().fsync_latency);
+}
+
+Nanos ServerLog::heartbeat_gap(std::uint32_t from, NodeId to, Term term) {
+  std::vector<SentHeartbeat>& sent = heartbeats_[{from, to}];
+  const Nanos clock = world_->clock_of(from);
+  const bool follows = !sent.empty() && sent.back().term == term;
+  const Nanos gap = follows ? clock - sent.back().clock.value() : Nanos(0);
+  sent.push_back({.position = position_, .clock = clock, .term = term});
+  return gap;
+}
+
 void ServerLog::observe(const sim::Action* action) {
   const auto* lane = action == nullptr ? nullptr : get_if<sim::RunLane>(action);
   const bool runs_snapshot_lane = lane != nullptr && lane->lane.kind == server::LaneKind::Snapshot;
@@ -191,6 +236,10 @@ void ServerLog::observe(const sim::Action* action) {
     StepLogger logger(
         member, {.position = position_, .when = world_->now(), .member = no, .text = {}}, lines_);
     logger.log(was, members_[no - 1], runs_snapshot_lane);
+    if (!member.up() || !members_[no - 1].heartbeats_to.empty()) continue;
+    for (const NodeId to : was.heartbeats_to) {
+      logger.heartbeat(to, heartbeat_gap(no, to, was.term), world_->config().settings.raft.tick);
+    }
   }
 }
 
@@ -200,6 +249,9 @@ void ServerLog::replay_until(const sim::Timeline& timeline, std::size_t position
   if (!world_ || shared < position_) {
     position_ = shared;
     std::erase_if(lines_, [&](const ServerLogLine& line) { return line.position > shared; });
+    for (auto& [link, sent] : heartbeats_) {
+      std::erase_if(sent, [&](const SentHeartbeat& one) { return one.position > shared; });
+    }
     const bool is_new = !world_;
     world_ = sim::Timeline(timeline).world_at(shared);
     members_.clear();

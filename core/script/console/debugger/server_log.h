@@ -2,15 +2,18 @@
 //
 // The log is not part of the world, so it changes no digest. Its lines come from replaying the run and comparing each
 // member before and after every step. A crashed process logs nothing, as with kill -9.
-//   from: etcd-io/raft raft.go and node.go; etcd server/etcdserver/{bootstrap,server}.go, server/storage/mvcc
+//   from: etcd-io/raft raft.go and node.go; etcd server/etcdserver/{bootstrap,server}.go, server/storage/mvcc,
+//         server/etcdserver/raft.go (processMessages), server/storage/wal/wal.go (sync)
 //   differs: etcd only counts slow watchers in a gauge. Orrery also logs each change of that gauge.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/timeline.h"
@@ -30,6 +33,9 @@ struct ServerLogLine {
 
 std::string_view to_text(ServerLogLine::Level level);
 
+// How long the WAL fsync that the member is waiting for takes in all; 0 unless it is waiting for a slow disk.
+Nanos slow_wal_fsync(const server::Member& member);
+
 // One ServerLog serves one timeline. It remembers what it has replayed, so asking after each step is cheap.
 class ServerLog {
  public:
@@ -48,9 +54,20 @@ class ServerLog {
     std::int64_t compacting = 0;  // the revision of the compaction that is deleting records
     std::size_t victims = 0;
     OrderedMap<NodeId, Nanos> active_peers = {};
+    Nanos wal_fsync = {};  // see slow_wal_fsync()
+    std::vector<NodeId> heartbeats_to =
+        {};  // the receivers of the heartbeats that it is about to send
   };
 
  private:
+  struct SentHeartbeat {
+    std::size_t position = 0;
+    Nanos clock;  // the sender's
+    Term term;
+  };
+
+  // Records a heartbeat, and returns the time since the previous one on that link in the same term (0 for the first).
+  Nanos heartbeat_gap(std::uint32_t from, NodeId to, Term term);
   void replay_until(const sim::Timeline& timeline, std::size_t position);
   void observe(const sim::Action* action);
 
@@ -59,6 +76,8 @@ class ServerLog {
   std::optional<sim::World> world_;  // at position_
   std::vector<MemberState> members_;
   std::vector<ServerLogLine> lines_;
+  // By sender and receiver. All are kept, because a rewind needs the last one before any position.
+  std::map<std::pair<std::uint32_t, NodeId>, std::vector<SentHeartbeat>> heartbeats_;
 };
 
 }  // namespace orrery::script

@@ -109,18 +109,38 @@ Value counted(std::uint64_t count) {
   return Value(static_cast<std::int64_t>(count));
 }
 
-// The key's value in the client's latest response about it.
-std::string told_to(const client::Client& client, std::string_view key) {
+// The key's value in the client's latest response about it, among the requests sent from `since` on.
+std::string told_to(const client::Client& client, std::string_view key, Nanos since) {
   std::string out;
   Nanos latest;
   for (const auto& [number, call] : client.calls()) {
-    if (call.returned && *call.returned < latest) continue;
+    if (call.invoked < since || (call.returned && *call.returned < latest)) continue;
     auto said = told_by(call, key);
     if (!said) continue;
     latest = *call.returned;
     out = std::move(*said);
   }
   return out;
+}
+
+// The client's latest acknowledged put of the key, or null.
+const client::Call* last_put_of(const client::Client& client, std::string_view key) {
+  const client::Call* out = nullptr;
+  for (const auto& [number, call] : client.calls()) {
+    const auto* put = get_if<rpc::PutRequest>(&call.request);
+    if (put == nullptr || put->key.view() != key || !call.returned || call.answer->error) continue;
+    if (out == nullptr || *call.returned >= *out->returned) out = &call;
+  }
+  return out;
+}
+
+std::string client_key_term(const client::Client& client, std::string_view name,
+                            std::string_view key) {
+  if (name == "told") return told_to(client, key, Nanos(0));
+  const client::Call* put = last_put_of(client, key);
+  if (put == nullptr) return {};
+  if (name == "read_back") return told_to(client, key, *put->returned);
+  return std::string(get<rpc::PutRequest>(put->request).value.view());
 }
 
 Result<Value> hold_term(const sim::World& world, std::string_view name, std::string_view which) {
@@ -142,14 +162,21 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
   const std::uint32_t no = client_number(who);
   if (no == 0) return fail(Errc::WrongUse, text("there is no client {}", who));
   const auto* found = sim::find_client(world, no);
-  if (found == nullptr) return name == "calls" || name == "answers" ? counted(0) : Value("");
+  if (found == nullptr) {
+    return name == "calls" || name == "answers" || name == "latency" ? counted(0) : Value("");
+  }
   const client::Client& client = *found;
   if (name == "calls") return counted(client.open_calls().size());
   if (name == "answers") return counted(client.calls().size() - client.open_calls().size());
-  if (name == "told") return Value(told_to(client, get<std::string>(arguments.back().held)));
+  if (arguments.size() > 1) {
+    return Value(client_key_term(client, name, get<std::string>(arguments.back().held)));
+  }
   const client::Call* last = nullptr;
   for (const auto& [call, state] : client.calls()) {
     if (state.returned && (last == nullptr || *state.returned >= *last->returned)) last = &state;
+  }
+  if (name == "latency") {
+    return last == nullptr ? counted(0) : Value(last->returned->value() - last->invoked.value());
   }
   if (last == nullptr || !last->answer->error) return Value("");
   return Value(last->answer->error->detail);

@@ -11,7 +11,7 @@
 
 namespace orrery::script {
 
-// Evaluates a client's terms: `calls`, `answers`, `error` and `told`. `told` also takes a key.
+// Evaluates a client's terms: `calls`, `answers`, `error`, `latency`, and for a key, `told`, `wrote` and `read_back`.
 Result<Value> client_term(const sim::World& world, std::string_view name,
                           const std::vector<Value>& arguments);
 // Evaluates `events`, `revision`, `revisions`, `values` and `canceled` for a watch, a poll or a program, `pool` for a

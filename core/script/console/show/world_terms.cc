@@ -201,6 +201,10 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
     return log ? Result<Value>(number_of(log->last_index())) : fail(log.error());
   }
   if (name == "bugs" || name == "quirks") return bugs_of(member);
+  if (name == "fsync_latency") {
+    const Nanos slow = member.faults().fsync_latency;
+    return number_of(slow == Nanos(0) ? world.config().settings.disk.fsync_latency : slow);
+  }
   if (!member.up()) return fail(Errc::WrongUse, text("n{} is not up", member.no()));
   return running_term(world, name, member, arguments);
 }

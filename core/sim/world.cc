@@ -301,6 +301,14 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
       return fail(Errc::WrongUse, text("a watch named {} already exists", *new_name));
     }
   }
+  if (const auto* pause = get_if<client::PauseWatch>(&action.command);
+      pause != nullptr && pause->app_only) {
+    const auto* owner = clients_.find(action.client);
+    if (owner == nullptr || (*owner)->find_watch(pause->name) == nullptr) {
+      return fail(Errc::WrongUse,
+                  text("--app needs a watch that `watch` started, and {} is not one", pause->name));
+    }
+  }
   Effects step = effects.step(*this);
   edit_client(action.client).submit(step, action.command);
   run_errands(effects, step, action.client);

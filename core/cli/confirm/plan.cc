@@ -229,6 +229,11 @@ class Planner {
           "only single requests and watches are supported; simulated client programs, such as "
           "locks and informers, and v2 API long polls are not");
     }
+    if (const auto* pause = get_if<client::PauseWatch>(&command);
+        pause != nullptr && pause->app_only) {
+      return unmapped(
+          "`pause --app` models etcd's Go client, and real etcd is watched over raw gRPC");
+    }
     emit(real::WatchCommand{.command = command, .is_background = is_background});
     return play();
   }

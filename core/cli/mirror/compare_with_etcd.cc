@@ -280,7 +280,7 @@ class Mirror {
     Lines out;
     const client::Watch* found = script::find_watch(world(), name).watch;
     if (found == nullptr) return out;
-    for (const auto* responses : {&found->responses, &found->unread}) {
+    for (const auto* responses : {&found->responses, &found->buffered, &found->unread}) {
       for (const rpc::WatchResponse& response : *responses) {
         add_heard(out, net::watch_lines(rpc::encode(response)));
       }

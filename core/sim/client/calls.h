@@ -85,7 +85,7 @@ struct Watch {
   std::int64_t watch_id = 0;  // from the created response
   Sequence<rpc::WatchResponse> responses;
   std::uint64_t events = 0;  // delivered so far
-  bool paused = false;
+  bool paused = false;       // a stalled process or raw gRPC client: nothing reads the stream
   Sequence<rpc::WatchResponse> unread;  // arrived while paused
   std::uint64_t held_bytes = 0;         // bytes received on the stream but not read yet
   std::uint64_t read_bytes = 0;   // bytes read whose flow-control credit has not been returned yet
@@ -93,10 +93,27 @@ struct Watch {
   std::uint32_t frame = 0;        // that connection's maximum frame size
   PrintStyle style;
   bool needs_leader = false;  // see BeginWatch::needs_leader
+  // Only the application has stopped. etcd's Go client then keeps reading the stream into a buffer that has no bound
+  // (watcherStream.buf), so the member sees no backpressure.
+  bool app_paused = false;
+  Sequence<rpc::WatchResponse> buffered;
+  std::uint64_t buffered_events = 0;
+  std::uint64_t buffered_bytes = 0;  // as encoded on the wire
 
-  ORRERY_FIELDS(line, name, stream, program, via, fixed_via, attempts, resumed, next_revision,
-                login, request, state, canceling, asked, watch_id, responses, events, paused,
-                unread, held_bytes, read_bytes, window, frame);
+  bool is_read() const { return !paused && !app_paused; }
+
+  template <class F>
+  void fields(F&& f) const {
+    f("line", line), f("name", name), f("stream", stream), f("program", program), f("via", via);
+    f("fixed_via", fixed_via), f("attempts", attempts), f("resumed", resumed);
+    f("next_revision", next_revision), f("login", login), f("request", request), f("state", state);
+    f("canceling", canceling), f("asked", asked), f("watch_id", watch_id);
+    f("responses", responses), f("events", events), f("paused", paused), f("unread", unread);
+    f("held_bytes", held_bytes), f("read_bytes", read_bytes), f("window", window),
+        f("frame", frame);
+    // Visited only when set, so that the digests in older saved runs stay valid.
+    if (app_paused) f("app_paused", app_paused), f("buffered", buffered);
+  }
   friend bool operator==(const Watch&, const Watch&) = default;
 };
 std::string_view to_text(Watch::State state);

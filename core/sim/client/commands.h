@@ -73,6 +73,7 @@ struct PauseWatch {
   std::string line;
   std::string name;
   bool paused = true;
+  bool app_only = false;  // see Watch::app_paused. It follows from `line` and so is not in digests
 
   ORRERY_FIELDS(line, name, paused);
   friend bool operator==(const PauseWatch&, const PauseWatch&) = default;

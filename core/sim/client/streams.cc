@@ -43,6 +43,29 @@ bool ends_stream(const rpc::WatchResponse& response) {
   return response.canceled && response.cancel_reason == wire_text(Errc::NoLeader);
 }
 
+// Ends the application's pause, and returns what the client library buffered during it.
+Sequence<rpc::WatchResponse> take_buffer(Watch& watch) {
+  watch.app_paused = false;
+  watch.buffered_events = 0;
+  watch.buffered_bytes = 0;
+  return std::exchange(watch.buffered, {});
+}
+
+void hand_to_app(Watch& watch, const rpc::WatchResponse& response) {
+  if (watch.app_paused) {
+    watch.buffered.push_back(response);
+    watch.buffered_events += response.events.size();
+    watch.buffered_bytes += rpc::encode(response).size();
+  } else {
+    watch.responses.push_back(response);
+    watch.events += response.events.size();
+  }
+}
+
+void resume_app(Watch& watch) {
+  for (const rpc::WatchResponse& response : take_buffer(watch)) hand_to_app(watch, response);
+}
+
 }  // namespace
 
 std::string_view to_text(Watch::State state) {
@@ -192,6 +215,7 @@ void Client::cancel_watch(Effects& step, std::uint64_t number) {
   const TimerId again{TimerId::Kind::Watch, number};
   const bool rests = timers_.contains(again);
   set_timer(again, std::nullopt);
+  take_buffer(watch);  // clientv3 discards it when the watch's context ends
   if (awaits_creation(watch)) {
     watch.state = rests ? Watch::State::Canceled : Watch::State::Leaving;
     if (watch.paused) set_paused(step, number, false);
@@ -225,8 +249,14 @@ void Client::begin(Effects& step, const PauseWatch& command) {
   step.guards().trace_call();
   pause_program(step, command.name, command.paused);
   const std::uint64_t* number = named_.find(command.name);
-  if (number == nullptr || watches_.find(*number)->paused == command.paused) return;
-  set_paused(step, *number, command.paused);
+  if (number == nullptr) return;
+  if (command.app_only) {
+    watches_.edit(*number)->app_paused = true;
+    return;
+  }
+  // The buffered responses are older than the unread ones.
+  if (!command.paused && watches_.find(*number)->app_paused) resume_app(*watches_.edit(*number));
+  if (watches_.find(*number)->paused != command.paused) set_paused(step, *number, command.paused);
 }
 
 void Client::set_paused(Effects& step, std::uint64_t number, bool paused) {
@@ -335,7 +365,6 @@ void Client::read_response(Effects& step, std::uint64_t number,
   if (response.compact_revision > 0) {
     new_traffic_.lost += static_cast<std::uint64_t>(response.compact_revision - wanted);
   }
-  watch.events += response.events.size();
   new_traffic_.events += response.events.size();
   if (step.noting()) {
     const std::string what = resumes ? text("resumes at n{}", watch.via)
@@ -345,7 +374,7 @@ void Client::read_response(Effects& step, std::uint64_t number,
     step.note(text("{} {}", watch.name.empty() ? watch.line : watch.name, what));
   }
   // Re-creating a resumed watch is hidden from its reader.
-  if (!resumes || response.canceled) watch.responses.push_back(response);
+  if (!resumes || response.canceled) hand_to_app(watch, response);
   if (watch.program == 0 || resumes) return;
   PendingInput notice;
   notice.watch = number;
@@ -365,7 +394,7 @@ void Client::watches_lost(Effects& step, std::uint32_t from, bool refused) {
   OrderedMap<std::uint64_t, std::uint64_t> streams;
   for (const std::uint64_t number : lost) {
     Watch& watch = *watches_.edit(number);
-    // Buffered events are lost with the connection, and are requested again.
+    // Unread events are lost with the connection, and are requested again. Those in the library's buffer stay.
     watch.unread.clear();
     std::uint64_t& stream = streams.at_or_new(watch.stream);
     if (stream == 0) stream = next_stream_++;

@@ -66,7 +66,8 @@ void RequestLog::observe_watch(std::uint32_t client, std::uint64_t number, const
     }
   }
   if (is.state != client::Watch::State::Canceled || was->state == is.state) return;
-  end_watch(no, is.responses.empty() ? rpc::WatchResponse() : is.responses.back());
+  const auto& received = is.buffered.empty() ? is.responses : is.buffered;
+  end_watch(no, received.empty() ? rpc::WatchResponse() : received.back());
 }
 
 void RequestLog::observe_external_watches(const Scene& scene, const client::Client& was,

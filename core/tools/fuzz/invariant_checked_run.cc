@@ -40,7 +40,7 @@ std::uint32_t newly_panicked(const invariants::PreviousState& before, const sim:
 bool has_paused_watch(const sim::World& world) {
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, watch] : client->watches()) {
-      if (watch.paused) return true;
+      if (!watch.is_read()) return true;
     }
   }
   return false;

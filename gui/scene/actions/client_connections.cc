@@ -70,7 +70,7 @@ std::uint64_t events_under_way(const sim::World& world, std::uint32_t client,
 }
 
 std::uint64_t unread_events(const client::Watch& watch) {
-  std::uint64_t out = 0;
+  std::uint64_t out = watch.buffered_events;
   for (const rpc::WatchResponse& one : watch.unread) out += one.events.size();
   return out;
 }

@@ -93,8 +93,10 @@ constexpr std::array kRows{
     Row{On::Client, always, Icon::Panels, "Show {c}'s requests and responses", "", "", "", false,
         "clients"},
     // -- a watch
-    Row{On::Watcher, reads, Icon::Hold, "{c} stops reading", "The watcher's channel fills up.", "H",
-        "pause {w}"},
+    Row{On::Watcher, reads, Icon::Hold, "Stall {c}'s process",
+        "Nothing reads the stream, so the watcher's channel fills up.", "H", "pause {w}"},
+    Row{On::Watcher, reads, Icon::Hold, "Pause {c}'s application",
+        "The Go client keeps reading into its own buffer.", "", "pause {w} --app"},
     Row{On::Watcher, can_become_victim, Icon::Warn, "Make it a victim",
         "Stops the client from reading, then puts keys until the channel is full.", "",
         "stall {w}"},

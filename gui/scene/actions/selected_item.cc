@@ -326,7 +326,7 @@ bool reads(const SelectedItem& chosen) {
 }
 
 bool reads_not(const SelectedItem& chosen) {
-  return chosen.watch->paused;
+  return !chosen.watch->is_read();
 }
 
 bool would_be_lost(const SelectedItem& chosen) {

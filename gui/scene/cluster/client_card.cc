@@ -18,7 +18,7 @@ bool has_ended(const client::Watch& watch) {
 }
 
 Icon icon_of_watch(const client::Watch& watch) {
-  return has_ended(watch) ? Icon::Cross : watch.paused ? Icon::Pause : Icon::Eye;
+  return has_ended(watch) ? Icon::Cross : watch.is_read() ? Icon::Eye : Icon::Pause;
 }
 
 // The command as typed, without the client and its flags.

@@ -52,6 +52,17 @@ struct ShownWatcher {
   std::string range = {};
 };
 
+// The watch, if only its application is paused, so that its client library keeps reading.
+const client::Watch* buffering_watch(const ShownWatcher& one) {
+  const client::Watch* watch = one.owner.watch;
+  return watch != nullptr && watch->app_paused && !watch->paused ? watch : nullptr;
+}
+
+std::string client_buffer_words(const client::Watch& watch) {
+  return text("client buffer: {} in {} (unbounded)", counted(watch.buffered_events, "event"),
+              size_text(watch.buffered_bytes));
+}
+
 // The x positions of the columns; 0 for one that is left out.
 struct WatcherColumns {
   double name = 0;
@@ -60,6 +71,7 @@ struct WatcherColumns {
   double revision = 0;
   double channel = 0;
   double waiting = 0;
+  double client_buffer = 0;
   double status = 0;
 };
 
@@ -203,6 +215,10 @@ class WatcherPainter {
       return wide >= px(needed_panel) ? right -= px(column) : 0;
     };
     columns_.status = take(0, wide >= px(760) ? 170 : wide >= px(440) ? 122 : 70);
+    const bool has_buffer = std::ranges::any_of(shown_, [](const ShownWatcher& one) {
+      return one.owner.watch != nullptr && one.owner.watch->app_paused;
+    });
+    columns_.client_buffer = take(has_buffer ? 620 : 860, 80);
     columns_.waiting = take(520, 70);
     columns_.channel = take(340, wide >= px(560) ? 90 : 56);
     columns_.revision = take(440, 52);
@@ -251,6 +267,8 @@ class WatcherPainter {
           "batches in the event channel of the watcher's stream");
     title(columns_.waiting, columns_.waiting + px(68), "send queue",
           "responses that wait for the client to open its HTTP/2 flow-control window");
+    title(columns_.client_buffer, columns_.client_buffer + px(78), "client buffer",
+          "events that etcd's Go client has read and the application has not; it has no bound");
     title(columns_.status, canvas_.width() - px(10), "status",
           "what the last step or command did to the watcher, or what is blocking it");
     return px(kColumnHeader);
@@ -318,6 +336,11 @@ class WatcherPainter {
     if (one.line.news == WatcherRelevance::Removed) return {"canceled"};
     if (watcher.place == watch::Place::Compacted) return {"minRev is compacted", "compacted"};
     const char* group = kSectionLooks[one.section].name;
+    const client::Watch* buffering = buffering_watch(one);
+    if (buffering != nullptr && one.section == 0 && one.line.news != WatcherRelevance::Moved) {
+      const std::uint64_t count = buffering->buffered_events;
+      return {text("app paused; {} buffered", count), text("{} buffered", count), "paused"};
+    }
     switch (one.line.news) {
       case WatcherRelevance::Moved: {
         const char* from =
@@ -404,6 +427,28 @@ class WatcherPainter {
                   Color::Warn, Face::SmallStrong);
   }
 
+  // The buffers between the store and the application, in the order in which an event passes them.
+  void draw_buffers(const ShownWatcher& one, const Rect& line, std::vector<std::string>& parts) {
+    const auto cell = [&](double x, double wide) {
+      return Rect(x, line.top(), px(wide), line.height());
+    };
+    if (const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream)) {
+      if (columns_.channel != 0) draw_channel(stream->events, line);
+      parts.push_back(text("channel {}/{}", stream->events.used(), stream->events.slots()));
+    }
+    const SendQueueFill queue = send_queue_of(*run_, one.line.who.stream);
+    if (columns_.waiting != 0) write_send_queue(queue, cell(columns_.waiting, 68));
+    if (queue.responses > 0) parts.push_back(send_queue_words(queue));
+    const client::Watch* watch = one.owner.watch;
+    if (watch == nullptr) return;
+    if (watch->app_paused) parts.push_back(client_buffer_words(*watch));
+    if (columns_.client_buffer == 0) return;
+    const bool is_empty = watch->buffered_events == 0;
+    canvas_.write(cell(columns_.client_buffer, 78), with_commas(watch->buffered_events),
+                  is_empty ? Color::Muted : Color::Warn,
+                  is_empty ? Face::Small : Face::SmallStrong);
+  }
+
   void draw_line(const ShownWatcher& one, double y) {
     const watch::Watcher& watcher = *one.line.watcher;
     const std::string id = watch::to_text(one.line.who);
@@ -428,11 +473,11 @@ class WatcherPainter {
       canvas_.write(cell(columns_.revision, columns_.revision + px(50)),
                     std::to_string(watcher.min_revision));
     }
-    const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream);
-    if (stream != nullptr && columns_.channel != 0) draw_channel(stream->events, line);
-    const SendQueueFill queue = send_queue_of(*run_, one.line.who.stream);
-    if (columns_.waiting != 0)
-      write_send_queue(queue, cell(columns_.waiting, columns_.status - px(2)));
+    std::vector<std::string> parts{
+        text("n{} {} ({}), watches {}, min revision {}, {}", scene_.member, id, one.owner.name,
+             watch::range_text(watcher), watcher.min_revision,
+             one.section == 3 ? "canceled" : watch::to_text(watcher.place))};
+    draw_buffers(one, line, parts);
     const std::vector<std::string> status = status_of(one);
     write_status(status, cell(columns_.status, line.right()), highlight.touched);
     const std::string client = client_view_of(one);
@@ -440,13 +485,6 @@ class WatcherPainter {
       canvas_.write(Rect(columns_.range, line.bottom(), line.right() - columns_.range, px(15)),
                     client, Color::Muted, Face::Small);
     }
-    std::vector<std::string> parts{
-        text("n{} {} ({}), watches {}, min revision {}, {}", scene_.member, id, one.owner.name,
-             watch::range_text(watcher), watcher.min_revision,
-             one.section == 3 ? "canceled" : watch::to_text(watcher.place))};
-    if (stream != nullptr)
-      parts.push_back(text("channel {}/{}", stream->events.used(), stream->events.slots()));
-    if (queue.responses > 0) parts.push_back(send_queue_words(queue));
     if (!status.front().empty()) parts.push_back(status.front());
     if (!client.empty()) parts.push_back(client);
     canvas_.picture().item(
@@ -495,6 +533,16 @@ class WatcherPainter {
     canvas_.link(
         line, "Resume reading",
         {.name = "Resume reading " + name, .command = "resume " + script::word_text(name)});
+    if (const client::Watch* watch = buffering_watch(*paused)) {
+      const std::string buffer = client_buffer_words(*watch);
+      const std::vector<std::string> texts{
+          text("{}: the application is not reading; {}", name, buffer),
+          text("{}: {}", name, buffer),
+          text("{}: {} buffered", name, size_text(watch->buffered_bytes)), name};
+      canvas_.write(line, canvas_.fitting(texts, line.width()), Color::Muted);
+      canvas_.picture().item({.area = line, .name = texts.front()});
+      return;
+    }
     const SendQueueFill queue = send_queue_of(*run_, paused->line.who.stream);
     const std::string stopped = text("{}: client c{} is not reading", name, paused->owner.client);
     const std::string bytes =

@@ -57,7 +57,7 @@ class NewsCollector {
 
   void collect_client(std::uint32_t no, const CopyOnWrite<client::Client>& client) {
     for (const auto& [number, watch] : client->watches()) {
-      if (watch.paused) note(no, watch, WatcherRelevance::StillPaused);
+      if (!watch.is_read()) note(no, watch, WatcherRelevance::StillPaused);
     }
     const auto* before = scene_.before.clients().find(no);
     if (before == nullptr || before->same_box(client)) return;
@@ -65,9 +65,10 @@ class NewsCollector {
         (*before)->watches(), client->watches(),
         [&](std::uint64_t, const client::Watch* old, const client::Watch* now) {
           if (old == nullptr || now == nullptr) return;
-          if (old->paused != now->paused) {
-            note(no, *now, now->paused ? WatcherRelevance::Paused : WatcherRelevance::Resumed);
-          } else if (old->events != now->events || old->unread.size() != now->unread.size()) {
+          if (old->is_read() != now->is_read()) {
+            note(no, *now, now->is_read() ? WatcherRelevance::Resumed : WatcherRelevance::Paused);
+          } else if (old->events != now->events || old->buffered_events != now->buffered_events ||
+                     old->unread.size() != now->unread.size()) {
             note(no, *now, WatcherRelevance::Received);
           }
         });
@@ -221,7 +222,7 @@ WatcherOwner WatcherOwners::find(watch::WatcherKey who) {
   if (out.watch == nullptr) return out;
   const client::Program* program = client->programs().find(out.watch->program);
   const std::string& name = program != nullptr ? program->name : out.watch->name;
-  out.paused = out.watch->paused || (program != nullptr && program->paused);
+  out.paused = !out.watch->is_read() || (program != nullptr && program->paused);
   out.is_named = !name.empty();
   if (out.is_named) out.name = name;
   return out;

@@ -230,7 +230,7 @@ class ClientsPainter {
     const std::string wanted = next == 0 ? "the next event" : "revision " + std::to_string(next);
     const std::string line = text("{} at n{}: {}, {} events, waiting for {}", watch.name, watch.via,
                                   client::to_text(watch.state), watch.events, wanted);
-    const std::string paused = watch.paused ? std::string(", does not read") : std::string();
+    const std::string paused = watch.is_read() ? "" : ", does not read";
     beside(no, line + paused, watch.state == Watch::State::Open ? Color::Text : Color::Warn);
   }
 

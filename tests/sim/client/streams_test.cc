@@ -97,6 +97,22 @@ TEST(Streams, APausedReaderSendsNoWindowUpdateForItsStream) {
   EXPECT_EQ(fixture.client.find_watch("w1")->events, 1U);
 }
 
+TEST(Streams, APausedApplicationStillReturnsCreditAndGetsItsEventsOnResume) {
+  StreamFixture fixture = watching(400);
+  fixture.receive(creation());
+  fixture.submit(
+      PauseWatch{.line = "pause w1 --app", .name = "w1", .paused = true, .app_only = true});
+
+  fixture.receive(answer(200));
+  EXPECT_EQ(fixture.credit(1), 200U);
+  EXPECT_EQ(fixture.client.find_watch("w1")->events, 0U);
+  EXPECT_EQ(fixture.client.find_watch("w1")->buffered_events, 1U);
+
+  fixture.submit(PauseWatch{.line = "resume w1", .name = "w1", .paused = false});
+  EXPECT_EQ(fixture.client.find_watch("w1")->events, 1U);
+  EXPECT_EQ(fixture.client.find_watch("w1")->buffered_bytes, 0U);
+}
+
 TEST(Streams, TheConnectionWindowIsReplenishedEvenWhileTheReaderIsPaused) {
   StreamFixture fixture = watching(65'535);
   fixture.submit(PauseWatch{.line = "pause w1", .name = "w1", .paused = true});

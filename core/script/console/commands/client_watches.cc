@@ -57,7 +57,10 @@ Result<client::ClientCommand> begin_progress(const Arguments& arguments) {
 }
 
 Result<client::ClientCommand> begin_pause(const Arguments& arguments) {
-  return client::PauseWatch{.line = {}, .name = arguments.text("WATCH"), .paused = true};
+  return client::PauseWatch{.line = {},
+                            .name = arguments.text("WATCH"),
+                            .paused = true,
+                            .app_only = arguments.is_on("--app")};
 }
 
 Result<client::ClientCommand> begin_resume(const Arguments& arguments) {
@@ -95,6 +98,12 @@ constexpr std::array kWatchFlags{
             "create the watch on the same gRPC stream as the named watch", "", "", 1},
 };
 
+constexpr std::array kPauseFlags{
+    FlagRow{"app", '\0', "", "",
+            "stop only the application. As etcd's Go client does, the client library keeps reading "
+            "into an unbounded buffer, so the watcher does not become slow"},
+};
+
 constexpr std::array kPollFlags{
     FlagRow{"recursive", '\0', "", "", "include all keys under KEY"},
     FlagRow{"after", '\0', "COUNT", "",
@@ -124,7 +133,9 @@ constexpr std::array kWatchCommands{
                .begin = begin_progress},
     CommandRow{.name = "pause",
                .usage = "WATCH",
-               .help = "makes a client stop reading from its watch, so that events back up on the "
+               .flags = kPauseFlags,
+               .help = "makes a client stop reading from its watch, as a stalled process or raw "
+                       "gRPC client does, so that events back up on the "
                        "server. It can also suspend a long-running client command such as `lock`",
                .example = "pause w1",
                .begin = begin_pause},

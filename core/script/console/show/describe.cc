@@ -121,6 +121,10 @@ void add_client(std::uint32_t no, const client::Client& client, std::vector<Stat
     out.emplace_back(text("c{} watch {}", no, watch.name),
                      text("{} at n{}, {} event(s): {}", client::to_text(watch.state), watch.via,
                           watch.events, watch.line));
+    if (!watch.app_paused) continue;
+    out.emplace_back(
+        text("c{} watch {} client buffer", no, watch.name),
+        text("{} event(s), {} bytes, unbounded", watch.buffered_events, watch.buffered_bytes));
   }
 }
 

@@ -58,7 +58,8 @@ struct Follower {
 Result<Follower> find_follower(const sim::World& world, std::string_view name) {
   for (const auto& [no, client] : world.clients()) {
     if (const client::Watch* watch = client->find_watch(name)) {
-      return Follower{heard_by(*watch), watch->state == client::Watch::State::Canceled};
+      const bool is_over = watch->state == client::Watch::State::Canceled;
+      return Follower{heard_by(*watch), is_over && watch->buffered.empty()};
     }
     if (const client::Poll* poll = client->find_poll(name)) {
       return Follower{heard_by(*poll), poll->state == client::Poll::State::Closed};
@@ -185,9 +186,10 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
 Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which) {
   if (name == "holds" || name == "token") return hold_term(world, name, which);
   const client::Watch* watch = find_watch(world, which).watch;
-  if (name == "pool") {
-    if (watch != nullptr) return Value(pool_of(world, which));
-    return fail(Errc::WrongUse, text("there is no watch {}", which));
+  if (name == "pool" || name.starts_with("buffered")) {
+    if (watch == nullptr) return fail(Errc::WrongUse, text("there is no watch {}", which));
+    if (name == "pool") return Value(pool_of(world, which));
+    return counted(name == "buffered" ? watch->buffered_events : watch->buffered_bytes);
   }
   // `until` evaluates this after every step, so avoid copying the events.
   if (name == "events" && watch != nullptr) return counted(watch->events);

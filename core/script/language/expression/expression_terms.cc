@@ -232,6 +232,11 @@ constexpr std::array kTerms{
     // -- a watch, as its client sees it
     TermRow{"events", kOfWatch, 1, kInteger, "the number of events that a watch has received",
             "events(w1) == 2"},
+    TermRow{"buffered", kOfWatch, 1, kInteger,
+            "the number of events that wait in the client library's buffer after `pause --app`",
+            "w1.buffered == 0"},
+    TermRow{"buffered_bytes", kOfWatch, 1, kInteger, "the size of the responses in that buffer",
+            "w1.buffered_bytes == 0"},
     TermRow{"revision", kOfWatch, 1, kInteger,
             "the highest revision that a watch has received; of a member, the same as `rev`",
             "w1.revision == 3"},

@@ -131,7 +131,8 @@ std::optional<Heard> heard(const StepScene& s) {
              [&](std::uint64_t /*number*/, const Watch* was, const Watch* is) {
                if (out || was == nullptr || is == nullptr) return;
                out = Heard{.response = &answer->response,
-                           .unread = is->unread.size() > was->unread.size(),
+                           .unread = is->unread.size() + is->buffered.size() >
+                                     was->unread.size() + was->buffered.size(),
                            .resumed = was->state == Watch::State::Resuming};
              });
   if (!out && !s.after.told().empty()) out = Heard{.response = &answer->response};

@@ -194,7 +194,8 @@ constexpr auto kActRows = std::to_array<SentenceTemplate>({
      "{c} chose to cancel; nothing in the cluster caused this."},
     {"stops-reading", kStory, kNeutral, stops_reading, "{c} stops reading {name}.",
      "{c} was paused to simulate a slow client.",
-     "Unread events fill the client's buffers, and then the watch channel on the member."},
+     "A stalled process fills the member's watch channel. A stalled Go application fills only its "
+     "own memory."},
     {"reads-on", kStory, kNeutral, submits<client::PauseWatch>, "{c} resumes reading {name}.",
      "{c} is no longer paused."},
     {"asks-progress", kStory, kNeutral, submits<client::AskProgress>,

@@ -6,6 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/student_variant.h"
+#include "course/tracks.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
@@ -87,6 +88,11 @@ Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
     return lab_in(parent, name).value_or(Lab{.folder = path, .number = 0, .name = name});
   }
   const auto number = whole_number<int>(path);
+  // Earlier releases numbered a teacher's own labs from 30, and such a number keeps its meaning.
+  constexpr int kFirstOwnNumber = 30;
+  for (const Lab& lab : labs) {
+    if (lab.number == number && lab.number >= kFirstOwnNumber && !is_built_in(lab)) return lab;
+  }
   std::string known;
   for (const Lab& lab : labs) {
     if (lab.name == path || last_part(lab.folder) == path || lab.number == number) return lab;

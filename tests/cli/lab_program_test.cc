@@ -17,11 +17,11 @@ using net::testing::Terminal;
 
 const std::string kProgram = "'" ORRERY_PROGRAM "'";
 
-TEST(LabProgram, ListsTheLabs) {
+TEST(LabProgram, ListsTheLabsByTrackWithTheirPrerequisites) {
   const Ran ran = orrery("lab");
   EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_NE(ran.out.find("  1  first-watch        the first watch (4 parts)\n"), std::string::npos)
-      << ran.out;
+  EXPECT_TRUE(ran.out.starts_with("Consensus\n  1  first-watch        ")) << ran.out;
+  EXPECT_NE(ran.out.find(", after 5, 12\n\nStorage and MVCC\n  6  power-cut "), std::string::npos);
 }
 
 TEST(LabProgram, CanStartInteractivelyAtAnyPart) {

@@ -5,6 +5,7 @@
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/course/lab_list.h"
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
@@ -27,24 +28,6 @@
 namespace orrery::cli {
 
 namespace {
-
-int list_labs() {
-  const std::vector<course::Lab> labs = course::all_labs();
-  if (labs.empty()) {
-    return stopped(
-        {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
-  }
-  for (const course::Lab& one : labs) {
-    const auto course = course::LabProgress::open(one.folder);
-    if (!course) return stopped(course.error());
-    const std::string& title = course->title();  // "Lab 1: the first watch"
-    const std::size_t colon = title.find(": ");
-    out(text("{:>3}  {:<18} {} ({})\n", one.number, one.name,
-             title.substr(colon == std::string::npos ? 0 : colon + 2),
-             narration::count_words(course->parts().size(), "part")));
-  }
-  return kHolds;
-}
 
 class Lesson {
  public:

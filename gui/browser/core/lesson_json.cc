@@ -6,6 +6,7 @@
 #include "base/json.h"
 #include "base/strings/split.h"
 #include "course/lab_catalog.h"
+#include "course/tracks.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/queries/lab_focus.h"
@@ -195,6 +196,21 @@ Json lab_answer(PageSession& session, const Json& question) {
     return nullptr;
   }
   return lab_state_json(session);
+}
+
+Json tracks_json() {
+  Json out = Json::array();
+  for (const course::Track& track : course::course_map(course::all_labs())) {
+    Json labs = Json::array();
+    for (const course::TrackLab& one : track.labs) {
+      labs.push_back({{"number", one.lab.number},
+                      {"name", one.lab.name},
+                      {"title", one.title},
+                      {"needs", one.needs}});
+    }
+    out.push_back({{"title", std::string(track.title)}, {"labs", std::move(labs)}});
+  }
+  return out;
 }
 
 Json labs_json() {

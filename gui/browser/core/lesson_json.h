@@ -13,5 +13,7 @@ nlohmann::json lab_answer(PageSession& session, const nlohmann::json& question);
 
 // Lists the labs.
 nlohmann::json labs_json();
+// The course map: each track's title and labs.
+nlohmann::json tracks_json();
 
 }  // namespace orrery::browser

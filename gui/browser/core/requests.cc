@@ -161,7 +161,7 @@ Json lab(PageSession& session, const Json& question) {
 }
 
 Json labs(PageSession&, const Json&) {
-  return {{"labs", labs_json()}};
+  return {{"labs", labs_json()}, {"tracks", tracks_json()}};
 }
 
 Json stand(PageSession& session, const Json&) {

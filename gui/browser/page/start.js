@@ -1,10 +1,7 @@
-// The start page: what this is, three ways in, and the labs by group.
+// The start page: what this is, three ways in, and the labs by track.
 //   used by: page.js    uses: run.js, guide.js (what is done of a lab), board.js
 'use strict';
 
-// By the first lab of each.
-const kGroups = [[1, 'First steps'], [3, 'Raft consensus'], [8, 'MVCC and watches'], [12, 'Client guarantees'],
-  [17, 'Real etcd bugs'], [21, 'Implement Raft']];
 const kFrame = 80; // milliseconds between two pictures of the election
 
 class Start {
@@ -20,7 +17,7 @@ class Start {
   }
 
   async show() {
-    const { labs } = await this.run.core.ask('labs');
+    const { labs, tracks } = await this.run.core.ask('labs');
     const last = Kept.get('last');
     const card = (icon, words, then, onclick, isFirst) => make('button', { type: 'button', className: isFirst ? 'way first' : 'way', onclick },
       make('i', {}, Icons.make(icon)), make('span', {}, make('b', {}, words), make('small', {}, then)));
@@ -32,30 +29,26 @@ class Start {
     at('ways').replaceChildren(first, card('forward', 'Explore a cluster', 'Raft logs, revisions and watchers in the debugger', () => page.beginFree()),
       newest ? card('restart', 'Reopen your cluster', 'As you left it', () => page.goOn(newest[0])) : '', older.length ? more : '',
       card('folder', 'Open a run or a script', 'Or drop it on this page', () => page.open()));
-    await this.showLabs(labs);
+    await this.showTracks(tracks);
   }
 
-  async showLabs(labs) {
-    const cards = await Promise.all(labs.map((one) => this.labCard(one)));
-    at('labs').replaceChildren(...kGroups.map(([first, words], i) => {
-      const end = kGroups[i + 1]?.[0] ?? Infinity;
-      const own = cards.filter((_, j) => labs[j].number >= first && labs[j].number < end);
-      return make('section', {}, make('h2', {}, words), make('div', { className: 'shelf' }, ...own));
-    }));
+  async showTracks(tracks) {
+    const section = async ({ title, labs }) => make('section', {}, make('h2', {}, title),
+      make('div', { className: 'shelf' }, ...await Promise.all(labs.map((one) => this.labCard(one)))));
+    at('labs').replaceChildren(...await Promise.all(tracks.map(section)));
   }
 
   async labCard(lab) {
     const path = `labs/${String(lab.number).padStart(2, '0')}-${lab.name}/lab.md`;
     const { text } = await this.run.core.ask('file', { path });
-    const title = text.match(/^# Lab \d+: (.*)/)?.[1] ?? lab.name;
     const [, amount, unit] = text.match(/(?:About|The lab takes about) (\d+(?: to \d+)?) (min|h)/) ?? [];
     const parts = (text.match(/^## Part \d+/gm) ?? []).length;
     const done = Guide.partsDone(lab.name);
     const count = done.filter(Boolean).length;
     const marks = Array.from({ length: parts }, (_, i) => make('i', { className: done[i] ? 'done' : '' }));
-    return make('button', { type: 'button', className: 'lab', onclick: () => this.page.beginLab(lab) },
-      make('span', {}, make('b', {}, String(lab.number)), amount ? make('small', {}, `${amount} ${unit}`) : ''),
-      make('span', { className: 'name' }, title.charAt(0).toUpperCase() + title.slice(1)),
+    const about = [amount ? `${amount} ${unit}` : '', lab.needs.length ? `after ${lab.needs.join(', ')}` : ''].filter(Boolean).join(', ');
+    return make('button', { type: 'button', className: 'lab', onclick: () => this.page.beginLab({ number: lab.number, name: lab.name }) },
+      make('b', {}, String(lab.number)), make('span', { className: 'name' }, lab.title), make('small', {}, about),
       make('span', { className: 'parts', role: 'img', 'aria-label': `${count} of ${parts} parts done` }, ...marks));
   }
 

@@ -22,9 +22,9 @@ namespace {
 constexpr qsizetype kFilesShown = 3;
 constexpr double kWordsLeft = 84;  // of an invitation, behind its icon
 constexpr double kLabWidth = 220;
-constexpr double kLabName = 34;  // from a lab's edge to its name
+constexpr double kLabName = 30;  // from a lab's edge to its name
 constexpr double kLabSide = 4;
-constexpr double kLabFoot = 16;  // a lab's height without its name
+constexpr double kLabFoot = 8;  // a lab's height without its name
 
 // Returns the size of the text when it is wrapped to this width.
 QSizeF wrapped(const Theme& theme, Face face, const QString& words, double width) {
@@ -173,8 +173,10 @@ LabCard::LabCard(const Theme* theme, LabCardWords words, QWidget* parent)
 void LabCard::show_done(std::size_t parts) {
   words_.done = std::min(parts, words_.parts);
   const QString done = phrase("%1 of %2 parts done").arg(words_.done).arg(words_.parts);
-  const QString about =
-      words_.duration.isEmpty() ? done : phrase("%1, %2").arg(words_.duration, done);
+  QString about = words_.duration.isEmpty() ? done : phrase("%1, %2").arg(words_.duration, done);
+  QStringList needs;
+  for (const int number : words_.needs) needs.push_back(phrase("lab %1").arg(number));
+  if (!needs.isEmpty()) about = phrase("%1. Take first: %2").arg(about, needs.join(u", "));
   setAccessibleDescription(about);
   setToolTip(about);
   update();
@@ -193,7 +195,7 @@ QSize LabCard::minimumSizeHint() const {
 // A long name goes on in a second line.
 int LabCard::heightForWidth(int width) const {
   const double room = width - scaled(*theme_, kLabName) - kLabSide;
-  const double name = wrapped(*theme_, Face::Body, words_.name, room).height();
+  const double name = wrapped(*theme_, Face::Dense, words_.name, room).height();
   return static_cast<int>(std::ceil(name + scaled(*theme_, kLabFoot)));
 }
 
@@ -201,15 +203,15 @@ void LabCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   if (is_marked()) paint_frame(painter, Color::Card);
   const double left = scaled(*theme_, kLabName);
-  const double top = scaled(*theme_, 4);
+  const double top = scaled(*theme_, 2);
   const double room = width() - left - kLabSide;
-  const double line = font_measurer(theme_->scale()).height(Face::Body);
-  paint_text(painter, *theme_, {Face::BodyStrong, Color::Accent},
+  const double line = font_measurer(theme_->scale()).height(Face::Dense);
+  paint_text(painter, *theme_, {Face::DenseStrong, Color::Accent},
              QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
              QString::number(words_.number));
-  paint_text(painter, *theme_, {Face::Body, Color::Text}, QRectF(left, top, room, height()),
+  paint_text(painter, *theme_, {Face::Dense, Color::Text}, QRectF(left, top, room, height()),
              Qt::TextWordWrap, words_.name);
-  paint_parts(painter, QRectF(left, height() - scaled(*theme_, 9), room, scaled(*theme_, 4)));
+  paint_parts(painter, QRectF(left, height() - scaled(*theme_, 5), room, scaled(*theme_, 3)));
 }
 
 void LabCard::paint_parts(QPainter& painter, const QRectF& room) const {
@@ -219,8 +221,7 @@ void LabCard::paint_parts(QPainter& painter, const QRectF& room) const {
     const bool done = i < words_.done;
     const double x = room.left() + static_cast<double>(i) * (wide + gap);
     paint_box(painter, QRectF(x, room.top(), wide, room.height()), 2,
-              theme_->color(done ? Color::Good : Color::Faint),
-              QPen(theme_->color(done ? Color::Good : Color::Wire), 1));
+              theme_->color(done ? Color::Good : Color::Line), QPen(Qt::NoPen));
   }
 }
 

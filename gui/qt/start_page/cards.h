@@ -79,7 +79,8 @@ struct LabCardWords {
   QString name;
   QString duration = {};  // "30 minutes" or "4 to 6 hours"; empty if lab.md does not say
   std::size_t parts = 1;
-  std::size_t done = 0;  // how many are done
+  std::vector<int> needs = {};  // the labs to take first
+  std::size_t done = 0;         // how many parts are done
 };
 
 // Shows a lab's number and name, with one progress segment per part.

@@ -1,10 +1,10 @@
 #include "gui/qt/start_page/lab_grid.h"
 
 #include <algorithm>
-#include <array>
 
 #include <QRegularExpression>
 
+#include "course/tracks.h"
 #include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/label.h"
@@ -17,26 +17,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kFirstOwn = 21;  // in this lab's group, students write their own program
-
-struct LabGroup {
-  int first;  // number of a lab
-  const char* words;
-};
-
-constexpr std::array kGroups{LabGroup{1, "First steps"},
-                             LabGroup{3, "Raft consensus"},
-                             LabGroup{8, "MVCC and watches"},
-                             LabGroup{12, "Client guarantees"},
-                             LabGroup{17, "Historical etcd bugs"},
-                             LabGroup{kFirstOwn, "Your own Raft"},
-                             LabGroup{29, "More labs"}};
-
-const LabGroup& group_of(int lab) {
-  const auto next =
-      std::ranges::find_if(kGroups, [=](const LabGroup& one) { return one.first > lab; });
-  return next == kGroups.begin() ? *next : *(next - 1);
-}
+// Short tracks share a column, which is about as tall as the longest track. units: half rows
+constexpr std::size_t kTrackHeading = 3;
+constexpr std::size_t kTrackColumn = 20;
 
 QString duration_of(const QString& text) {
   static const QRegularExpression about(
@@ -44,20 +27,24 @@ QString duration_of(const QString& text) {
   return about.match(text).captured(1);
 }
 
-LabSummary read_shelf_lab(const course::Lab& lab) {
-  const QString folder = q(lab.folder).section(u'/', -1);
-  const OpenLab head = lab_head(folder, q(platform::read_file(lab.text()).value_or("")));
-  return {.path = q(lab.folder),
+LabSummary read_shelf_lab(const course::Track& track, const course::TrackLab& one) {
+  const QString folder = q(one.lab.folder).section(u'/', -1);
+  const OpenLab head = lab_head(folder, q(platform::read_file(one.lab.text()).value_or("")));
+  return {.path = q(one.lab.folder),
           .folder = folder,
-          .name = with_capital(head.name),
-          .number = lab.number,
+          .name = with_capital(q(one.title)),
+          .track = q(std::string(track.title)),
+          .number = one.lab.number,
           .duration = duration_of(head.text),
-          .parts = static_cast<std::size_t>(head.parts.size())};
+          .parts = static_cast<std::size_t>(head.parts.size()),
+          .needs = one.needs};
 }
 
 std::vector<LabSummary> read_shelf() {
   std::vector<LabSummary> out;
-  for (const course::Lab& one : course::all_labs()) out.push_back(read_shelf_lab(one));
+  for (const course::Track& track : course::course_map(course::all_labs())) {
+    for (const course::TrackLab& one : track.labs) out.push_back(read_shelf_lab(track, one));
+  }
   return out;
 }
 
@@ -69,44 +56,48 @@ const std::vector<LabSummary>& shelf_labs() {
 }
 
 LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(theme) {
-  auto* groups = new Flow(this, 16, 16);
-  groups->set_stretched(true);
+  auto* columns = new Flow(this, 12, 12);
+  columns->set_stretched(true);
   QVBoxLayout* column = nullptr;
-  const LabGroup* group = nullptr;
+  QVBoxLayout* board = nullptr;
+  std::size_t filled = kTrackColumn;
+  QString track;
   for (const LabSummary& one : shelf_labs()) {
-    if (group != &group_of(one.number)) {
-      group = &group_of(one.number);
-      column = begin_group(phrase(group->words));
-      QWidget* place = column->parentWidget()->parentWidget();
-      // A sixth column would wrap and push the links off the page. The first column has room.
-      const bool goes_below_first = group == &kGroups.back() && groups->count() > 0;
-      QLayout* layout = goes_below_first ? groups->itemAt(0)->widget()->layout() : groups;
-      layout->addWidget(place);
-      if (group == &group_of(kFirstOwn)) own_ = place;
+    if (one.track != track) {
+      track = one.track;
+      const auto labs = std::ranges::count(shelf_labs(), track, &LabSummary::track);
+      const std::size_t height = kTrackHeading + 2 * static_cast<std::size_t>(labs);
+      if (filled + height > kTrackColumn) {
+        column = new_column(new QWidget(this), 4);
+        columns->addWidget(column->parentWidget());
+        filled = 0;
+      }
+      filled += height;
+      board = begin_track(track, column);
     }
-    cards_.push_back(new LabCard(
-        theme_,
-        {.number = one.number, .name = one.name, .duration = one.duration, .parts = one.parts},
-        column->parentWidget()));
-    // Insert before the final stretch, which keeps the boards equally tall.
-    column->insertWidget(column->count() - 1, cards_.back());
+    cards_.push_back(new LabCard(theme_,
+                                 {.number = one.number,
+                                  .name = one.name,
+                                  .duration = one.duration,
+                                  .parts = one.parts,
+                                  .needs = one.needs},
+                                 board->parentWidget()));
+    // Insert before the final stretch, which keeps the columns equally tall.
+    board->insertWidget(board->count() - 1, cards_.back());
     connect(cards_.back(), &QAbstractButton::clicked, this,
             [this, path = one.path] { Q_EMIT chosen(path); });
   }
-  if (own_ != nullptr) own_->hide();
 }
 
-// A title, and below it a board for what is added.
-QVBoxLayout* LabGrid::begin_group(const QString& words) {
-  auto* place = new QWidget(this);
-  auto* outer = new_column(place, 8);
-  auto* title = new Label(theme_, Face::BodyStrong, Color::Text, place, words);
+// Adds a title to the column, and below it a board for the track's labs.
+QVBoxLayout* LabGrid::begin_track(const QString& title, QVBoxLayout* column) {
+  QWidget* place = column->parentWidget();
   auto* board = new BackgroundWidget(theme_, kBoard, place);
-  auto* column = new_column(board, 0, {2, 4, 2, 4});
-  column->addStretch();
-  outer->addWidget(title);
-  outer->addWidget(board, 1);
-  return column;
+  auto* rows = new_column(board, 0, {2, 2, 2, 3});
+  rows->addStretch();
+  column->addWidget(new Label(theme_, Face::BodyStrong, Color::Text, place, title));
+  column->addWidget(board, 1);
+  return rows;
 }
 
 void LabGrid::show_done(const std::vector<std::pair<QString, std::size_t>>& done) {
@@ -116,7 +107,6 @@ void LabGrid::show_done(const std::vector<std::pair<QString, std::size_t>>& done
       if (folder == shelf_labs()[i].folder) parts = count;
     }
     cards_[i]->show_done(parts);
-    if (parts > 0 && &group_of(shelf_labs()[i].number) == &group_of(kFirstOwn)) unfold();
   }
 }
 

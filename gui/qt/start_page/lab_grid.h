@@ -1,4 +1,4 @@
-// LabGrid lists the labs by group, with the student's progress in each.
+// LabGrid lists the labs by track, with the student's progress in each.
 #pragma once
 
 #include <vector>
@@ -13,13 +13,15 @@ namespace orrery::gui {
 struct LabSummary {
   QString path;
   QString folder;  // its name
-  QString name;    // "The first watch"
+  QString name;    // "Leader election"
+  QString track;   // its title
   int number = 0;
   QString duration = {};  // "30 minutes" or "4 to 6 hours"; empty if lab.md does not say
   std::size_t parts = 1;
+  std::vector<int> needs = {};
 };
 
-// The labs by number, read once.
+// The labs in teaching order, read once.
 const std::vector<LabSummary>& shelf_labs();
 
 class LabGrid : public QWidget {
@@ -31,11 +33,6 @@ class LabGrid : public QWidget {
   // Takes each lab's folder name and its number of completed parts.
   void show_done(const std::vector<std::pair<QString, std::size_t>>& done);
   const std::vector<LabCard*>& cards() const { return cards_; }
-  // The group of labs in which students write their own program is collapsed until it is opened or one of them is
-  // begun.
-  void unfold() {
-    if (own_ != nullptr) own_->show();
-  }
   // The card with this lab number, or null.
   LabCard* card(int number) const;
 
@@ -43,10 +40,9 @@ class LabGrid : public QWidget {
   void chosen(const QString& path);
 
  private:
-  QVBoxLayout* begin_group(const QString& words);
+  QVBoxLayout* begin_track(const QString& title, QVBoxLayout* column);
 
   const Theme* theme_;
-  QWidget* own_ = nullptr;
   std::vector<LabCard*> cards_;
 };
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <string_view>
 
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/text_size.h"
@@ -22,16 +21,12 @@ struct Way {
   const char* words;
 };
 
-constexpr const char* kOwnRaft = "own-raft";
-constexpr int kLastOwnRaftLab = 28;
-
 constexpr std::array kWays{Way{"script", "Reproduce a bug from a script"},
                            Way{"defect", "Replay a historical bug"},
                            Way{"symptoms", "Find a bug by its symptoms"},
                            Way{"door", "Connect etcdctl"},
                            Way{"console", "Console"},
-                           Way{"terminal", "Command line"},
-                           Way{kOwnRaft, "Your own Raft"}};
+                           Way{"terminal", "Command line"}};
 
 std::size_t parts_done(const Bookmarks& record, const QString& folder) {
   const auto at = std::ranges::find(record.done, folder, &std::pair<QString, std::size_t>::first);
@@ -151,22 +146,12 @@ QWidget* StartPage::make_ways() {
   row->addWidget(words);
   for (const Way& way : kWays) {
     auto* link = new Button(theme_, Button::Kind::Link, Icon::None, phrase(way.words), place);
-    if (way.name == std::string_view(kOwnRaft)) {
-      connect(link, &QAbstractButton::clicked, this, &StartPage::show_own_labs);
-    } else {
-      connect(link, &QAbstractButton::clicked, this,
-              [this, name = QString::fromLatin1(way.name)] { Q_EMIT way_chosen(name); });
-    }
+    connect(link, &QAbstractButton::clicked, this,
+            [this, name = QString::fromLatin1(way.name)] { Q_EMIT way_chosen(name); });
     row->addWidget(link);
     ways_.push_back(link);
   }
   return place;
-}
-
-void StartPage::show_own_labs() {
-  shelf_->unfold();
-  page_->adjustSize();
-  if (LabCard* last = shelf_->card(kLastOwnRaftLab)) ensureWidgetVisible(last);
 }
 
 void StartPage::show_record(const Bookmarks& record) {

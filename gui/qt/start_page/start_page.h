@@ -64,7 +64,6 @@ class StartPage : public ScrollPage {
   QWidget* make_invitations();
   QWidget* make_ways();
   void invite(const Bookmarks& record);
-  void show_own_labs();
   void open_numbered();
   void fit() override;
 

@@ -17,7 +17,8 @@ constexpr std::array kParts{
     PartRow{"invitations", "Start a guided lab, explore a cluster, or open a saved run."},
     PartRow{"election", "A live simulation of repeated leader elections, in slow motion."},
     PartRow{"labs",
-            "All labs. The bars below a name are its parts, green when done. Type a lab's "
+            "The labs by track, in teaching order. The bars below a name are its parts, green when "
+            "done. Type a lab's "
             "number to open it."},
     PartRow{"ways", "Tools for reproducing a bug or testing your own program."},
     PartRow{"symptoms",

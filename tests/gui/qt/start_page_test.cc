@@ -5,6 +5,7 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "course/tracks.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/texts.h"
 
@@ -65,18 +66,16 @@ TEST(StartPage, FitsWithoutScrollingAtTheDefaultWindowSize) {
   EXPECT_LE(page.widget()->height(), page.viewport()->height());
 }
 
-TEST(StartPage, TheBuildYourOwnRaftLabsAreHiddenUntilRequested) {
+TEST(StartPage, ShowsEveryLabInTeachingOrderWithItsPrerequisites) {
   ProgramApi hands;
-  StartPage& page = hands.window().start();
-  const LabCard* last_raft_lab = page.labs().at(27);
-  EXPECT_FALSE(last_raft_lab->isVisible());
-  EXPECT_TRUE(page.labs().back()->isVisible());
-
-  page.ways().back()->click();
-
-  EXPECT_TRUE(last_raft_lab->isVisible());
-  ProgramApi::settle();
-  EXPECT_FALSE(last_raft_lab->visibleRegion().isEmpty()) << "the page scrolls to it";
+  const std::vector<LabCard*>& cards = hands.window().start().labs();
+  const std::vector<course::Lab> labs = course::in_teaching_order(course::all_labs());
+  ASSERT_EQ(cards.size(), labs.size());
+  for (std::size_t i = 0; i < labs.size(); ++i) {
+    EXPECT_EQ(cards[i]->words().number, labs[i].number);
+    EXPECT_FALSE(cards[i]->visibleRegion().isEmpty()) << labs[i].name;
+  }
+  EXPECT_TRUE(cards[1]->toolTip().endsWith(u"Take first: lab 1"_s));
 }
 
 TEST(StartPage, TheDemoStartsWithAnElectionAndKeepsItsVotesShownUntilTheNextOne) {

@@ -1,0 +1,57 @@
+#include "cli/course/lab_list.h"
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/print.h"
+#include "course/lab_progress.h"
+#include "course/lab_record.h"
+#include "course/tracks.h"
+#include "sim/narration/key_and_entry_format.h"
+
+namespace orrery::cli {
+
+namespace {
+
+// A listing must not touch the record, so a damaged one only shows no progress.
+std::size_t parts_done_in(const course::Lab& lab, std::size_t parts) {
+  const auto record = course::LabRecord::open(course::usual_record(), lab.record_name());
+  std::size_t out = 0;
+  for (std::size_t i = 0; record && i < parts; ++i) out += record->part(i).is_reached() ? 1U : 0U;
+  return out;
+}
+
+Result<std::string> listed_lab(const course::TrackLab& one) {
+  const auto course = course::LabProgress::open(one.lab.folder);
+  if (!course) return fail(course.error());
+  const std::size_t parts = course->parts().size();
+  const std::size_t done = parts_done_in(one.lab, parts);
+  const std::string all = narration::count_words(parts, "part");
+  std::vector<std::string> needs;
+  needs.reserve(one.needs.size());
+  for (const int number : one.needs) needs.push_back(std::to_string(number));
+  return text("{:>3}  {:<18} {} ({}){}\n", one.lab.number, one.lab.name, one.title,
+              done == 0 ? all : text("{} of {} done", done, all),
+              needs.empty() ? "" : ", after " + joined(needs, ", "));
+}
+
+}  // namespace
+
+int list_labs() {
+  const std::vector<course::Track> tracks = course::course_map(course::all_labs());
+  if (tracks.empty()) {
+    return stopped(
+        {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
+  }
+  for (const course::Track& track : tracks) {
+    out(text("{}{}\n", &track == &tracks.front() ? "" : "\n", track.title));
+    for (const course::TrackLab& one : track.labs) {
+      const auto line = listed_lab(one);
+      if (!line) return stopped(line.error());
+      out(*line);
+    }
+  }
+  return kHolds;
+}
+
+}  // namespace orrery::cli

@@ -102,7 +102,7 @@ def main() -> None:
     files["texts.json.gz"] = packed(json.dumps(texts() | {"licences.txt": licences}, ensure_ascii=False).encode())
     files["orrery.html"] = one_file(files).encode()
     files["index.html"] = with_ways(files["index.html"])
-    files |= {name: (HERE / "site" / name).read_bytes() for name in ("text.css", "text.js", "search.js")}
+    files |= {name: (HERE / "site" / name).read_bytes() for name in ("text.css", "text.js", "search.js", "slides.css", "slides.js")}
     files |= all_pages()
     if options.pyodide:
         files |= python_files(options.pyodide)

@@ -19,8 +19,8 @@ from roster import Trouble
 TEXTS = "texts.json.gz"
 SCRIPT = re.compile(r"labs/([^/]+)/scenario\.crank")
 FOLDED_ANSWER = re.compile(rb"<details.*?</details>", re.DOTALL)
-# The web app in one file and the search index have their own copies of the labs.
-WITHHELD = ("orrery.html", "search-index.js")
+# The web app in one file and the search index have their own copies of the labs, and the slides explain their bugs.
+WITHHELD = ("orrery.html", "search-index.js", "slides.html")
 
 
 def student_copy(orrery: list[str], folder: str) -> dict[str, str]:

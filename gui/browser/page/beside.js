@@ -20,7 +20,7 @@ class Beside {
   }
 
   // `at`: a step, a mark, or "broken", where the first claim broke, or "broken StateEq"; without it the run's end.
-  open({ title, name, text, at: moment }) {
+  open({ title, name, text, at: moment, view }) {
     const { run } = this.page;
     return this.page.enter(async () => {
       if (!await this.page.loadText(name, text)) return false;
@@ -28,7 +28,7 @@ class Beside {
       const isBroken = /^broken\b/.test(moment);
       const step = isBroken ? await this.firstBroken(moment.slice('broken '.length)) : moment;
       return step ? run.execute(`jump ${step}`) : true;
-    }, this.page.host.layout?.name ?? 'overview');
+    }, view ?? this.page.host.layout?.name ?? 'overview');
   }
 
   // What is broken stays so: the steps are halved until one is left.

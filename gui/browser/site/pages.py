@@ -9,10 +9,12 @@ import posixpath
 import re
 from pathlib import Path
 
-from markdown import Link, Page
+from course_map import tracks
+from markdown import Link, Page, slug
 from redirects import read_redirects, redirect_page
 from runs import ROOT, Runs, museum, question
 from search_index import search_index
+from slides import deck
 
 HERE = Path(__file__).resolve().parent
 # What has no reader outside: the teacher's pages, and those for who changes the program.
@@ -124,15 +126,15 @@ def questions() -> bytes:
 
 
 def labs(known: dict[str, str]) -> bytes:
-    """Each lab with the sentence that its own page begins with."""
+    """The course map: each track's labs, with the paragraph that their pages begin with."""
     out = ["<h1>Labs</h1>\n"]
-    for source, place in known.items():
-        if not place.startswith("labs/"):
-            continue
-        title, told, *_ = (ROOT / source).read_text("utf-8").split("\n\n")
-        name = html.escape(title.removeprefix("# "))
-        out.append(f'<h2><a href="{Path(place).name}">{name}</a></h2>\n')
-        out.append(Page(links(source, known)).blocks(told))
+    for track, its_labs in tracks().items():
+        out.append(f'<h2 id="{slug(track)}">{html.escape(track)}</h2>\n')
+        for lab in its_labs:
+            source = next(one for one in known if one.startswith(f"labs/{lab.number:02}-"))
+            told = (ROOT / source).read_text("utf-8").split("\n\n")[1]
+            out.append(f'<h3><a href="{Path(known[source]).name}">Lab {lab.number}: {html.escape(lab.title)}</a></h3>\n')
+            out.append(Page(links(source, known)).blocks(told + (lab.needs and f" Take first: {lab.needs}.")))
     return framed("labs/index.html", "".join(out), Runs("labs"))
 
 
@@ -154,4 +156,5 @@ def all_pages() -> dict[str, bytes]:
     out = {place: text_page(source, known) for source, place in known.items()}
     out |= {"questions.html": questions(), "labs/index.html": labs(known)}
     out["search-index.js"] = search_index(out)
+    out["slides.html"] = deck()
     return redirects(known) | out | {place: (ROOT / path).read_bytes() for path, place in images().items()}

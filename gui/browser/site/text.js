@@ -56,13 +56,13 @@ function titleOf(place) {
 // The run up to one of its lines; without a line up to the moment that it is about.
 function play(place, line = null) {
   const runs = JSON.parse(at('runs').textContent);
-  const { text, at: moment } = runs[place.dataset.run];
+  const { text, at: moment, view } = runs[place.dataset.run];
   for (const one of document.querySelectorAll('[aria-current="step"]')) one.removeAttribute('aria-current');
   line?.setAttribute('aria-current', 'step');
   const count = line ? Number(line.dataset.line) : Infinity;
   const title = line?.textContent ?? titleOf(place);
   beside.last = line ?? place.querySelector('.play');
-  beside.open({ title, name: `${place.dataset.run}.crank`, text: text.split('\n').slice(0, count).join('\n'), at: line ? '' : moment });
+  beside.open({ title, name: `${place.dataset.run}.crank`, text: text.split('\n').slice(0, count).join('\n'), at: line ? '' : moment, view });
 }
 
 function addWays(place) {

@@ -267,6 +267,7 @@ Result<std::string> Repl::answer_of(const script::SourceLine& line) {
     const auto command = one.line ? parsed(one) : std::nullopt;
     if (command && !*command) return fail(command->error());
     script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
+    if (command) tell_executed(**command);
     if (outcome.error) return fail(*outcome.error);
     answer += take_pieces(outcome, script::Piece::Kind::Output);
     outcome.hush();
@@ -305,8 +306,16 @@ bool Repl::take_command(const script::ShellCommand& command) {
   const script::Outcome outcome = redirected(execute(**own), command);
   has_succeeded_ = !outcome.error && outcome.exit_status == 0;
   const bool stays = show(**own, outcome);
-  if (after_) after_(**own);
+  tell_executed(**own);
   return stays;
+}
+
+// A lab's record must have every command that ran, or its replay would end in another state.
+void Repl::tell_executed(const script::Command& command) {
+  const std::vector<script::Command> retries = std::exchange(retries_, {});
+  if (!after_) return;
+  after_(command);
+  for (const script::Command& one : retries) after_(one);
 }
 
 // Retries across a leader election, as a user would, and hides the premature response.
@@ -322,7 +331,7 @@ script::Outcome Repl::execute(const script::Command& command) {
         return piece.kind == script::Piece::Kind::Note || is_too_early;
       });
       const auto next = script::parse_command_text("console", line);
-      if (next) outcome = session_.execute(*next, line);
+      if (next) outcome = session_.execute(retries_.emplace_back(*next), line);
       pieces.insert(pieces.end(), outcome.pieces.begin(), outcome.pieces.end());
       if (!next || outcome.error) break;
     }

@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "course/file_session.h"
 #include "course/script_output_format.h"
@@ -27,7 +28,7 @@ class Repl {
   Repl(course::FileSession& session, course::OutputFormat style);
 
   // Sets a lab's callbacks. `guide` handles `again`, `show me` and `continue` and returns their exit status. The
-  // other runs after each typed line that parses.
+  // other runs after each command that parses, including retries and command substitutions.
   void set_guide(std::function<int(script::Guidance)> guide,
                  std::function<void(const script::Command&)> after);
 
@@ -66,6 +67,7 @@ class Repl {
   // Returns nothing if the user does not give a password that the command needs.
   std::optional<Result<script::Command>> parsed(const script::ShellCommand& command);
   script::Outcome execute(const script::Command& command);
+  void tell_executed(const script::Command& command);
   bool show(const script::Command& command, const script::Outcome& outcome);
   void run_listen_command(const script::Listen& command);
   // Returns the API server's recent activity, in complete lines.
@@ -79,6 +81,7 @@ class Repl {
   std::function<int(script::Guidance)> guide_;
   std::function<void(const script::Command&)> after_;
   std::function<Result<void>(const script::Command&)> gate_;
+  std::vector<script::Command> retries_;  // what execute() added to the last command
   std::uint32_t number_ = 0;
   int status_ = 0;
   bool is_left_ = false;

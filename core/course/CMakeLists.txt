@@ -4,7 +4,7 @@ orrery_library(course
     faulty_line.cc lab_editions.cc lab_parts.cc authoring/text_checks.cc scoring/answer_form.cc
     lab_review.cc program_gate.cc record_integrity.cc script_files.cc
     script_output_format.cc script_player.cc shared_page.cc student_invariants.cc student_variant.cc task_limits.cc
-    tracks.cc
+    tracks.cc gradebook/class_report.cc gradebook/course_gradebook.cc
     authoring/check_lab.cc authoring/mistake_checks.cc authoring/new_lab.cc authoring/starter_package.cc
     authoring/zip_writer.cc function_grader/catch_up_checks.cc function_grader/checker.cc
     function_grader/checker_main.cc function_grader/commit_checks.cc function_grader/compaction_checks.cc

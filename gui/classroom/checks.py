@@ -154,7 +154,9 @@ class Checks:
             write_files(best_of(home, lab), written["files"])
         else:
             write_whole(best_of(home, lab), str(written["code"]))
-        lost = "".join(f"{one['rule']}. {one['why']}\n" for one in grade["lost"])
+        # The grader takes each line that is not indented for another reason.
+        reasons = [f"{one['rule']}. {one['why']}".strip() for one in grade["lost"]]
+        lost = "".join(one.replace("\n", "\n  ") + "\n" for one in reasons)
         write_whole(home / LOST, json.dumps({**read_json(home / LOST), lab: lost}))
         done[lab] = {"points": grade["points"], "of": grade["of"]}
         write_whole(home / FUNCTIONS, json.dumps(done))

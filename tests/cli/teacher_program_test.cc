@@ -68,6 +68,48 @@ TEST_F(Teacher, TerminalEscapesPrintedByStudentCodeAreShownAsPlainText) {
   EXPECT_NE(ran.out.find("It printed:\na ?[2Jnode\n"), std::string::npos) << ran.out;
 }
 
+TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
+  const std::string hand_ins = folder_ + "/hand-ins";
+  for (const char* how :
+       {"13 --record %/anna.json", "29 --record %/anna.json", "13 --record %/ben.json"}) {
+    ASSERT_EQ(orrery("lab " + std::regex_replace(how, std::regex("%"), hand_ins), "step\n").status,
+              0);
+  }
+  ASSERT_TRUE(platform::write_file(hand_ins + "/dora.json", "{\"timed-out 1 li"));
+  const auto gradebook = [&](const std::string& labs) {
+    const Ran ran =
+        orrery("grade " + labs + " --class " + hand_ins + " --csv " + folder_ + "/all.csv");
+    EXPECT_EQ(ran.status, 0) << ran.err;
+    return platform::read_file(folder_ + "/all.csv").value_or("");
+  };
+
+  const std::string all = gradebook("all");
+
+  EXPECT_NE(all.find("trouble,Lab 29,of,Lab 13,of\r\n"), std::string::npos) << all;
+  EXPECT_TRUE(std::regex_search(all, std::regex(R"("anna","",\d+,(\d+),[^]*"ben","",\d+,\1,)")))
+      << all;
+  EXPECT_NE(all.find(R"("dora","",,)"), std::string::npos)
+      << "an unreadable record is not zero points";
+  EXPECT_NE(gradebook("storage,2,13").find("trouble,Lab 6,of,Lab 13,of,Lab 2,of\r\n"),
+            std::string::npos);
+  EXPECT_EQ(orrery("grade all").status, 2);
+  EXPECT_EQ(orrery("grade storage,nothing --class " + hand_ins).status, 2);
+}
+
+TEST_F(Teacher, CommandsThatTheConsoleAddsAreRecordedSoThatAnHonestRecordIsNotFlagged) {
+  const std::string record = folder_ + "/hand-ins/cleo.json";
+  const Ran typed = orrery("lab 1 --record " + record,
+                           "crash leader\nrun 900ms\nsettle\nv=$(etcdctl put a 1)\nprint 1\n");
+  ASSERT_EQ(typed.status, 0) << typed.err;
+
+  const std::string lines = platform::read_file(record).value_or("");
+
+  EXPECT_NE(lines.find("settle election"), std::string::npos) << lines;
+  EXPECT_NE(lines.find("put a 1"), std::string::npos) << lines;
+  EXPECT_EQ(orrery("grade 1 --class " + folder_ + "/hand-ins").out.find("replay"),
+            std::string::npos);
+}
+
 TEST_F(Teacher, OneBadSubmissionDoesNotStopTheClassFromBeingGraded) {
   const std::string hand_ins = folder_ + "/hand-ins";
   ASSERT_TRUE(platform::write_file(hand_ins + "/=anna.crank",

@@ -106,7 +106,11 @@ void add_grade(ProgramCommands& all, const std::string& program) {
   const auto [command, options] =
       all.add("grade", grade, "Grade a lab and explain any lost points");
   options.program = program;
-  command->add_option("LAB", options.what, "A lab's number, name or directory")->required();
+  command
+      ->add_option("LAB", options.what,
+                   "A lab's number, name or directory. With --class also `all`, or labs and tracks "
+                   "separated by commas, for one gradebook")
+      ->required();
   command->add_option("FILE", options.files,
                       "Files to grade: commands saved by `orrery lab --record`, or source code "
                       "such as vote.cc (default: your automatically saved lab session)");

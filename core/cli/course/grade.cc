@@ -140,9 +140,12 @@ Result<void> check_grade_outputs(const GradeOptions& options) {
 
 int grade(const GradeOptions& options) {
   const auto lab = course::find_lab(options.what);
-  if (!lab) return stopped(lab.error());
+  const auto labs =
+      lab ? Result<std::vector<course::Lab>>(std::vector{*lab}) : labs_named_by(options.what);
+  if (!labs) return stopped(labs.error());
   if (const auto writable = check_grade_outputs(options); !writable)
     return stopped(writable.error());
+  if (!lab) return grade_course(options, *labs);
   const bool is_whole =
       !options.gradescope.empty() || !options.junit.empty() || !options.count.empty();
   if (is_whole && options.folder.empty()) return grade_whole_submission(options, *lab);

@@ -4,17 +4,16 @@
 #include <utility>
 #include <vector>
 
-#include "base/strings/split.h"
 #include "base/text.h"
+#include "cli/course/class_outputs.h"
 #include "cli/course/grade_modes.h"
 #include "cli/course/parallel_grading.h"
 #include "cli/course/submission_grader.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "course/authoring/zip_writer.h"
+#include "course/gradebook/class_report.h"
 #include "course/gradebook/feedback.h"
-#include "course/gradebook/gradebook.h"
-#include "course/gradebook/plagiarism.h"
 #include "course/gradebook/test_reports.h"
 #include "course/lab_progress.h"
 #include "platform/files.h"
@@ -23,33 +22,6 @@
 namespace orrery::cli {
 
 namespace {
-
-std::string listed_under(const std::string& heading, const std::vector<std::string>& lines) {
-  return lines.empty() ? "" : text("\n{}:\n{}\n", heading, joined(lines, "\n"));
-}
-
-// Lists the students who were left out or may not be matched, so that none is dropped silently.
-std::string caveats_of(const std::string& file, const course::Gradebook& book) {
-  if (file.empty()) return {};
-  return listed_under("Not in " + file, book.left_out) +
-         listed_under("Check before importing " + file, book.warnings);
-}
-
-// File names and compiler messages come from students, and a terminal would obey escape sequences in them.
-std::string without_controls(std::string words) {
-  const auto is_control = [](char c) { return (c >= 0 && c < ' ' && c != '\n') || c == '\x7f'; };
-  std::ranges::replace_if(words, is_control, ' ');
-  return words;
-}
-
-// Skips the files that have no name, which were not asked for.
-Result<void> write_requested(const course::NamedFiles& files) {
-  for (const auto& [file, bytes] : files) {
-    auto written = file.empty() ? Result<void>() : platform::write_file(file, bytes);
-    if (!written) return written;
-  }
-  return {};
-}
 
 // Collects the feedback pages, which the grading processes write.
 class FeedbackPages {
@@ -104,30 +76,13 @@ class FeedbackPages {
   platform::TempDirectory pages_;
 };
 
-Result<course::Download> class_download(const GradeOptions& options, const course::Lab& lab) {
-  const course::ExpectedWork expected = expected_work(lab);
-  auto download = course::read_download(options.folder, expected);
-  if (!download) return download;
-  if (!download->encoding.empty()) {
-    err(
-        text("orrery: some file names are not UTF-8 and were read as {}. If they look wrong, set "
-             "ORRERY_ARCHIVE_ENCODING, for example to GBK, BIG5, CP932 or CP866.\n",
-             download->encoding));
-  }
-  if (!download->students.empty()) return download;
-  return fail(
-      Errc::WrongUse,
-      text("{}: no submissions were found; expected students' lab records{}", options.folder,
-           expected.function.empty() ? "" : " or files named " + expected.function));
-}
-
 std::string report_of(const course::CohortRow& row) {
   std::string out;
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
     const course::CohortPart& part = row.parts[i];
     out += text("{}: {} of {}\n", part.function.empty() ? text("Part {}", i + 1) : part.function,
                 part.points, part.most);
-    for (const std::string_view line : lines_in(part.lost)) out += text("  - {}\n", line);
+    for (const std::string_view line : course::reasons_in(part.lost)) out += text("  - {}\n", line);
   }
   const std::string total = text("{} of {} points", row.points(), row.most());
   return text("{}{}{}\n", out, row.notes, row.trouble.empty() ? total : row.trouble);
@@ -136,41 +91,27 @@ std::string report_of(const course::CohortRow& row) {
 }  // namespace
 
 int grade_class(const GradeOptions& options, const course::Lab& lab) {
-  const auto download = class_download(options, lab);
+  const auto download = class_download(options, expected_work(lab));
   if (!download) return stopped(download.error());
   const auto course = course::LabProgress::open(options.what);
   if (!course) return stopped(course.error());
   const auto grader = SubmissionGrader::make(options, lab, download->students);
   if (!grader) return stopped(grader.error());
-  std::vector<course::Owner> owners;
-  for (const course::StudentSubmission& one : download->students) owners.push_back(one.owner);
+  const std::vector<course::Owner> owners = owners_of(download->students);
   const FeedbackPages pages(options, owners);
   const std::vector<course::CohortRow> rows = rows_apart(owners, [&](std::size_t at) {
     const GradedSubmission graded = grader->grade(download->students[at]);
     pages.keep(at, graded);
     return graded.row;
   });
-  const std::string& title = course->title();
-  const auto alike = course::alike_in(rows, platform::read_file(lab.scenario()).value_or("") +
-                                                platform::read_file(lab.text()).value_or(""));
-  const course::Gradebook moodle = course::moodle_gradebook(rows, owners);
-  const course::Gradebook canvas = course::canvas_gradebook(title, rows, owners);
-  auto written =
-      write_requested({{options.csv, course::csv_of(rows)},
-                       {options.html, course::html_of(title, rows, course::html_of(alike, rows))},
-                       {options.moodle, moodle.csv},
-                       {options.canvas, canvas.csv},
-                       {options.junit, course::junit_report(title, rows)}});
-  if (written) written = pages.write();
-  if (!written) return stopped(written.error());
-  const std::string_view source = course::platform_name(download->platform);
-  out(without_controls(
-      text("{}\n{}{}{}{}{}{}{}", title, course::table_of(rows),
-           source.empty() ? "" : text("Students were identified by {}'s file names.\n", source),
-           grader->total_in_words(), listed_under("Files of no student", download->unassigned),
-           course::words_of(alike, rows), caveats_of(options.moodle, moodle),
-           caveats_of(options.canvas, canvas))));
-  return kHolds;
+  if (const auto written = pages.write(); !written) return stopped(written.error());
+  const auto alike = similar_work(lab, rows);
+  return write_class_outputs(
+      options, *download, rows,
+      {.title = course->title(),
+       .csv = course::csv_of(rows),
+       .more_html = course::class_report(rows) + course::html_of(alike, rows),
+       .summary = grader->total_in_words() + course::words_of(alike, rows)});
 }
 
 int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) {

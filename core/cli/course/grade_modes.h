@@ -1,5 +1,5 @@
 // Declares the modes of `orrery grade` other than a single lab record: a function, a Raft node or a whole class.
-//   in: grade_code.cc, grade_class.cc
+//   in: grade_code.cc, grade_class.cc, grade_course.cc
 #pragma once
 
 #include "cli/commands.h"
@@ -17,5 +17,9 @@ int grade_program(const GradeOptions& options, const course::Lab& lab);
 int grade_whole_submission(const GradeOptions& options, const course::Lab& lab);
 // Grades a class, and writes grade tables and feedback pages.
 int grade_class(const GradeOptions& options, const course::Lab& lab);
+// Resolves `all`, or labs and tracks separated by commas. Errors: WrongUse.
+Result<std::vector<course::Lab>> labs_named_by(std::string_view what);
+// Grades a class in several labs, and writes one gradebook.
+int grade_course(const GradeOptions& options, const std::vector<course::Lab>& labs);
 
 }  // namespace orrery::cli

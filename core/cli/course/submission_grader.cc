@@ -63,7 +63,7 @@ void take_code_grade(const course::code::CodeGrade& grade, std::vector<course::C
   std::size_t kept = out.most;
   for (const course::code::LostRule& lost : grade.lost) {
     const std::string worth = lost.name.empty() ? "" : text(" ({})", lost.points);
-    out.lost += text("{}{}. {}\n", lost.title(), worth, lost.why);
+    out.lost += course::as_reason(text("{}{}. {}", lost.title(), worth, lost.why));
     const auto rule = std::ranges::find(rules, key(lost), &course::CohortCheck::name);
     if (rule == rules.end()) continue;
     kept -= std::exchange(rule->points, 0);
@@ -73,8 +73,9 @@ void take_code_grade(const course::code::CodeGrade& grade, std::vector<course::C
   if (kept == out.points) out.checks = std::move(rules);
 }
 
-course::CohortPart graded_version(const course::Lab& lab, const course::code::Task& task,
-                                  const course::SubmittedFile& version) {
+// Errors: Io, if this machine cannot compile anything, which must not cost the student points.
+Result<course::CohortPart> graded_version(const course::Lab& lab, const course::code::Task& task,
+                                          const course::SubmittedFile& version) {
   course::CohortPart out{.function = task.file(), .most = task.points.size()};
   const platform::TempDirectory scratch;
   const std::string file = text("{}/{}", scratch.folder(), task.file());
@@ -82,10 +83,12 @@ course::CohortPart graded_version(const course::Lab& lab, const course::code::Ta
   const auto grade = kept ? course::code::grade_submission(
                                 task, file, {.given = course::code::given_file(lab.folder, task)})
                           : fail(kept.error());
+  if (!grade && grade.error().code == Errc::Io) return fail(grade.error());
   if (!grade) {
     // The compiler saw the file under a different name than the student gave it.
     const std::string& why = grade.error().detail;
-    out.lost = (why.starts_with(file) ? version.path + why.substr(file.size()) : why) + "\n";
+    out.lost =
+        course::as_reason(why.starts_with(file) ? version.path + why.substr(file.size()) : why);
     return out;
   }
   std::vector<course::CohortCheck> rules;
@@ -217,13 +220,15 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
 }
 
 // The best of several versions counts.
-course::CohortPart SubmissionGrader::grade_function(const course::StudentSubmission& one) const {
+Result<course::CohortPart> SubmissionGrader::grade_function(
+    const course::StudentSubmission& one) const {
   course::CohortPart best{.function = code_name(),
                           .most = task_->points.size(),
                           .lost = "No submission was received.\n"};
   for (const course::SubmittedFile& version : one.functions) {
-    course::CohortPart next = graded_version(*lab_, *task_, version);
-    if (&version == &one.functions.front() || next.points > best.points) best = std::move(next);
+    auto next = graded_version(*lab_, *task_, version);
+    if (!next) return next;
+    if (&version == &one.functions.front() || next->points > best.points) best = std::move(*next);
   }
   return best;
 }
@@ -245,7 +250,7 @@ course::CohortPart SubmissionGrader::grade_program(const course::StudentSubmissi
                           ? grade_hand_in(*stage_, outermost(one.programs).folder)
                           : course::raft_grader::grade_program(*stage_, options_->program);
   if (!graded) {
-    out.lost = graded.error().detail + "\n";
+    out.lost = course::as_reason(graded.error().detail);
     return out;
   }
   take_code_grade(*graded, std::move(rules), [](const auto& lost) { return lost.rule; }, out);
@@ -270,9 +275,20 @@ void SubmissionGrader::add_code(const course::StudentSubmission& one,
   }
   if (const auto known = code_scores_.find(one.owner.name); known != code_scores_.end()) {
     row.parts.push_back(known->second);
+  } else if (stage_ != nullptr) {
+    row.parts.push_back(grade_program(one));
+  } else if (auto part = grade_function(one)) {
+    row.parts.push_back(std::move(*part));
   } else {
-    row.parts.push_back(stage_ == nullptr ? grade_function(one) : grade_program(one));
+    row.trouble = text("{} was not graded: {}", code_name(), part.error().detail);
   }
+}
+
+std::size_t SubmissionGrader::most_points() const {
+  const course::StudentSubmission nobody{.owner = {}};
+  course::CohortRow row = grade_record(nobody).row;
+  if (counts_code_) add_code(nobody, row);
+  return row.most();
 }
 
 GradedSubmission SubmissionGrader::grade(const course::StudentSubmission& one) const {

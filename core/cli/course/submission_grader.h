@@ -31,6 +31,8 @@ class SubmissionGrader {
                                        const std::vector<course::StudentSubmission>& all);
 
   GradedSubmission grade(const course::StudentSubmission& one) const;
+  // The points available to a student who has submitted nothing.
+  std::size_t most_points() const;
 
   // A line that says what the total includes. Empty for a lab without code.
   std::string total_in_words() const;
@@ -42,7 +44,7 @@ class SubmissionGrader {
   void choose_what_counts(const std::vector<course::StudentSubmission>& all);
   Result<void> read_code_scores();
   GradedSubmission grade_record(const course::StudentSubmission& one) const;
-  course::CohortPart grade_function(const course::StudentSubmission& one) const;
+  Result<course::CohortPart> grade_function(const course::StudentSubmission& one) const;
   course::CohortPart grade_program(const course::StudentSubmission& one) const;
   void add_code(const course::StudentSubmission& one, course::CohortRow& row) const;
 

@@ -139,7 +139,9 @@ Verdict try_all(const GradedPoint& point) {
 
 Verdict try_point(const GradedPoint& point) {
   try {
-    return try_all(point);
+    Verdict verdict = try_all(point);
+    if (verdict.is_won() && point.precondition != nullptr) verdict.why = point.precondition();
+    return verdict;
   } catch (const raft::Panic& panic) {
     return {.why = text("The member panicked: {}.", panic.text)};
   } catch (const std::bad_alloc&) {

@@ -98,6 +98,13 @@ std::string near_the_beginning() {
   return looks_for("0010", "near the beginning");
 }
 
+// A loop over all ranges finds the right ones too, so finding them is worth nothing without a search.
+std::string skips_something() {
+  if (near_the_end().empty() || near_the_beginning().empty()) return "";
+  return "Not counted, because the search skips subtrees neither before nor after the key, like a "
+         "loop over a list.";
+}
+
 // `show n1 matches` counts the nodes that the search visited.
 const std::string many_ranges_scenario = R"(cluster 1
 until leader != none within 5s
@@ -150,10 +157,16 @@ settle
 expect early.events == 0 and long.events == 1 and late.events == 1
 )";
 
+template <std::size_t kCount>
+std::array<GradedPoint, kCount> with_search_required(std::array<GradedPoint, kCount> points) {
+  for (GradedPoint& one : points) one.precondition = skips_something;
+  return points;
+}
+
 }  // namespace
 
 std::span<const GradedPoint> search_points() {
-  static const std::array checks{
+  static const std::array checks = with_search_required(std::array{
       GradedPoint{.rule = "Ranges that begin before the node's are found",
                   .says = "Ranges that begin before the tree node's range are found",
                   .cases = begins_before,
@@ -187,7 +200,7 @@ std::span<const GradedPoint> search_points() {
                   .says = "A range watcher receives events for its keys and no others",
                   .story = kWatched},
       kRandomSchedules,
-  };
+  });
   return checks;
 }
 

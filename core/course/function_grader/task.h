@@ -35,6 +35,8 @@ struct GradedPoint {
   std::uint64_t steps = 0;
   // Raises the time limit. A failing scenario is replayed several times, and that time is not the function's.
   bool has_long_story = false;
+  // Describes why the function cannot earn this point even if it passes, or returns an empty string.
+  std::string (*precondition)() = nullptr;
 };
 
 // The last point of every function.

@@ -1,7 +1,6 @@
 #include "course/gradebook/class_table.h"
 
 #include <algorithm>
-#include <map>
 
 #include "base/json.h"
 #include "base/json_string.h"
@@ -21,34 +20,6 @@ using script::html_text;
 std::string typed_in(const std::vector<script::Command>& commands) {
   std::string out;
   for (const script::Command& one : commands) out += script::to_text(one.body) + "\n";
-  return out;
-}
-
-std::size_t most_parts(const std::vector<CohortRow>& rows) {
-  std::size_t out = 0;
-  for (const CohortRow& row : rows) out = std::max(out, row.parts.size());
-  return out;
-}
-
-// The question or the first sentence. The rest differs per student.
-std::string_view gist_of(std::string_view lost) {
-  const bool is_question = lost.starts_with('"');
-  const std::size_t end = lost.find(is_question ? "\" " : ". ");
-  return lost.substr(0, end == std::string_view::npos || !is_question ? end : end + 1);
-}
-
-// Each lost point, and the number of students who lost it.
-std::vector<std::pair<std::string, std::size_t>> losses(const std::vector<CohortRow>& rows,
-                                                        std::size_t part) {
-  std::map<std::string, std::size_t> counts;
-  for (const CohortRow& row : rows) {
-    if (part >= row.parts.size()) continue;
-    for (const std::string_view line : lines_in(row.parts[part].lost)) {
-      ++counts[std::string(gist_of(line))];
-    }
-  }
-  std::vector<std::pair<std::string, std::size_t>> out(counts.begin(), counts.end());
-  std::ranges::stable_sort(out, std::ranges::greater(), [](const auto& one) { return one.second; });
   return out;
 }
 
@@ -88,11 +59,21 @@ std::string all_trouble(const CohortRow& row) {
   return row.trouble + (row.trouble.empty() || notes.empty() ? "" : "\n") + notes;
 }
 
-std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at) {
-  for (const CohortRow& row : rows) {
-    if (at < row.parts.size() && !row.parts[at].function.empty()) return row.parts[at].function;
+// A matching checksum shows that nobody edited the lines. The replay can still end elsewhere, for example after a real
+// client has connected, which matters only if points were lost.
+std::string differing_replay_note(std::size_t part, const Attempt& attempt,
+                                  const PartGrade& graded) {
+  if (attempt.checksum.empty() || integrity_of(part, attempt) != Integrity::Intact) {
+    return text(
+        "Part {}: replaying its commands does not lead to the recorded state. The record was "
+        "made with another release, or edited.\n",
+        part + 1);
   }
-  return text("Part {}", at + 1);
+  if (graded.points == graded.most || !attempt.is_reached) return {};
+  return text(
+      "Part {}: the record is intact and says that the task was done, but its replay ends in "
+      "another state. Check the lost points with the student.\n",
+      part + 1);
 }
 
 std::string record_notes(const Grade& grade, const LabRecord& record) {
@@ -107,10 +88,7 @@ std::string record_notes(const Grade& grade, const LabRecord& record) {
     const Attempt done = record.attempt(at, graded.attempt);
     if (!graded.is_changed && !done.end.empty() && !graded.end.empty() &&
         !done.led_to(graded.end)) {
-      out += text(
-          "Part {}: replaying its commands does not lead to the recorded state. The record was "
-          "made with another release, or edited.\n",
-          at + 1);
+      out += differing_replay_note(at, done, graded);
     }
     const auto is_unchecked = [&](const Attempt& one) {
       return !shows_solution(one) && integrity_of(at, one) == Integrity::Unknown;
@@ -147,7 +125,67 @@ std::vector<CohortCheck> checks_in(const Json& object, std::size_t part) {
   return out;
 }
 
+Json json_of_predictions(const std::vector<Prediction>& predictions) {
+  Json out = Json::array();
+  for (const Prediction& one : predictions) {
+    out.push_back({{"question", one.question},
+                   {"choices", one.choices},
+                   {"right", one.right},
+                   {"said", one.said},
+                   {"is_right", one.is_right}});
+  }
+  return out;
+}
+
+std::vector<Prediction> predictions_in(const Json& object, std::size_t part) {
+  std::vector<Prediction> out;
+  for (const Json& one : object.value(text("{} predictions", part), Json::array())) {
+    out.push_back({.question = json_words(one, "question"),
+                   .choices = one.value("choices", std::vector<std::string>()),
+                   .right = json_words(one, "right"),
+                   .said = json_words(one, "said"),
+                   .is_right = json_flag(one, "is_right")});
+  }
+  return out;
+}
+
 }  // namespace
+
+std::size_t most_parts(const std::vector<CohortRow>& rows) {
+  std::size_t out = 0;
+  for (const CohortRow& row : rows) out = std::max(out, row.parts.size());
+  return out;
+}
+
+std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at) {
+  for (const CohortRow& row : rows) {
+    if (at < row.parts.size() && !row.parts[at].function.empty()) return row.parts[at].function;
+  }
+  return text("Part {}", at + 1);
+}
+
+std::string remarks_cell(const CohortRow& row) {
+  return spreadsheet_cell(all_trouble(row));
+}
+
+std::string as_reason(std::string_view why) {
+  std::string out;
+  for (const std::string_view line : lines_in(why))
+    out += text("{}{}\n", out.empty() ? "" : "  ", line);
+  return out;
+}
+
+std::vector<std::string_view> reasons_in(std::string_view lost) {
+  std::vector<std::string_view> out;
+  while (!lost.empty()) {
+    std::size_t end = lost.find('\n');
+    while (end != std::string_view::npos && lost.substr(end + 1).starts_with(' '))
+      end = lost.find('\n', end + 1);
+    if (end != 0) out.push_back(lost.substr(0, end));
+    lost.remove_prefix(end == std::string_view::npos ? lost.size() : end + 1);
+  }
+  return out;
+}
 
 std::size_t CohortRow::points() const {
   std::size_t out = 0;
@@ -162,14 +200,15 @@ std::size_t CohortRow::most() const {
 }
 
 CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) {
-  CohortRow out{.name = std::move(name), .student = record.student()};
+  CohortRow out{.name = std::move(name), .student = record.student(), .edition = grade.edition};
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     const PartRecord done = record.part(i);
     CohortPart part{.points = grade.parts[i].points,
                     .most = grade.parts[i].most,
                     .tried = done.tried,
                     .hints = done.hints,
-                    .typed = typed_in(record.commands_of(i, grade.parts[i].attempt))};
+                    .typed = typed_in(record.commands_of(i, grade.parts[i].attempt)),
+                    .predictions = grade.parts[i].predictions};
     for (const LostPoint& one : grade.parts[i].lost) {
       std::string why = one.why;
       std::ranges::replace(why, '\n', ' ');
@@ -192,6 +231,7 @@ std::string to_line(const CohortRow& row) {
                 part.points, part.most, part.tried, part.hints);
     out += text(R"(,"{0} lost":{1},"{0} typed":{2},"{0} function":{3})", i, words(part.lost),
                 words(part.typed), words(part.function));
+    out += text(R"(,"{} predictions":{})", i, json_text(json_of_predictions(part.predictions)));
     out += text(R"(,"{} checks":{})", i, part.checks.size());
     for (std::size_t at = 0; at < part.checks.size(); ++at) {
       const CohortCheck& one = part.checks[at];
@@ -199,7 +239,7 @@ std::string to_line(const CohortRow& row) {
                   text("{}.{}", i, at), words(one.name), one.points, one.most, words(one.why));
     }
   }
-  return out + text(R"(,"code":{}}})", words(row.code)) + "\n";
+  return out + text(R"(,"code":{},"edition":{}}})", words(row.code), row.edition) + "\n";
 }
 
 std::optional<CohortRow> row_in(std::string_view line) {
@@ -213,7 +253,8 @@ std::optional<CohortRow> row_in(std::string_view line) {
                 .student = words("student"),
                 .trouble = words("trouble"),
                 .notes = words("notes"),
-                .code = words("code")};
+                .code = words("code"),
+                .edition = number("edition")};
   for (std::uint32_t i = 0; i < number("parts"); ++i) {
     out.parts.push_back({.function = words(text("{} function", i)),
                          .points = number(text("{} points", i)),
@@ -222,7 +263,8 @@ std::optional<CohortRow> row_in(std::string_view line) {
                          .hints = number(text("{} hints", i)),
                          .lost = words(text("{} lost", i)),
                          .typed = words(text("{} typed", i)),
-                         .checks = checks_in(object, i)});
+                         .checks = checks_in(object, i),
+                         .predictions = predictions_in(object, i)});
   }
   return out;
 }
@@ -238,7 +280,7 @@ std::string csv_of(const std::vector<CohortRow>& rows) {
   out += "\r\n";
   for (const CohortRow& row : rows) {
     out += text("{},{},{},{},{}", csv_cell(row.name), csv_cell(row.student), row.points(),
-                row.most(), spreadsheet_cell(all_trouble(row)));
+                row.most(), remarks_cell(row));
     for (const CohortPart& part : row.parts) {
       out += text(",{},{},{},{},{},{}", part.points, part.most, part.tried, part.hints,
                   spreadsheet_cell(part.lost), spreadsheet_cell(part.typed));
@@ -267,15 +309,6 @@ std::string html_of(const std::string& title, const std::vector<CohortRow>& rows
     for (const CohortPart& part : row.parts) out += part_cell(part);
     for (std::size_t i = row.parts.size(); i < parts; ++i) out += "<td></td>";
     out += "<td class=\"lines\">" + html_text(all_trouble(row)) + "</td></tr>\n";
-  }
-  out +=
-      "</table>\n<h2>Where points were lost</h2>\n<table><tr><th>Part</th><th>Submissions</th>"
-      "<th>What was missing</th></tr>\n";
-  for (std::size_t i = 0; i < parts; ++i) {
-    for (const auto& [what, count] : losses(rows, i)) {
-      out += text("<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n", html_text(name_of_part(rows, i)),
-                  count, html_text(what));
-    }
   }
   return out + "</table>\n" + more + "</body></html>\n";
 }

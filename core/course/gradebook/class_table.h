@@ -23,14 +23,16 @@ struct CohortCheck {
 };
 
 struct CohortPart {
-  std::string function = {};  // such as "vote.cc"; empty for a part of the lab
+  std::string function =
+      {};  // such as "vote.cc", or a whole lab's name; empty for a part of the lab
   std::size_t points = 0;
   std::size_t most = 0;
   std::uint32_t tried = 0;
   std::uint32_t hints = 0;
-  std::string lost = {};                 // why points were lost, one sentence per line
-  std::string typed = {};                // the student's commands, one per line
+  std::string lost = {};   // why points were lost, one reason per line; see as_reason()
+  std::string typed = {};  // the student's commands, one per line
   std::vector<CohortCheck> checks = {};  // of code; empty if it never ran
+  std::vector<Prediction> predictions = {};
 };
 
 struct CohortRow {
@@ -39,13 +41,24 @@ struct CohortRow {
   std::string trouble = {};  // why it earned no points; empty = it was graded
   std::string notes = {};    // remarks for the teacher, such as ignored files, one per line
   std::vector<CohortPart> parts = {};
-  std::string code = {};  // a fingerprint of the student's own code; empty = none
+  std::string code = {};    // a fingerprint of the student's own code; empty = none
+  std::size_t edition = 0;  // of the lab, as graded
 
   std::size_t points() const;
   std::size_t most() const;
 };
 
 CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record);
+
+// Formats one reason for CohortPart::lost. Its further lines, such as a traceback's, are indented.
+std::string as_reason(std::string_view why);
+// Splits CohortPart::lost into reasons, each with its further lines.
+std::vector<std::string_view> reasons_in(std::string_view lost);
+
+std::size_t most_parts(const std::vector<CohortRow>& rows);
+std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at);
+// The row's trouble and notes as one CSV cell.
+std::string remarks_cell(const CohortRow& row);
 
 // Serializes a row as one line for another process, and parses it back. An invalid line gives nothing.
 std::string to_line(const CohortRow& row);

@@ -96,7 +96,7 @@ class Moments {
 // Of a function, whose runs need it: the sentences alone.
 std::string items_of_lines(std::string_view lines) {
   std::string out;
-  for (const std::string_view line : words_in(lines, "\n")) {
+  for (const std::string_view line : reasons_in(lines)) {
     out += "<li>" + html_text(line) + "</li>\n";
   }
   return out;

@@ -61,7 +61,8 @@ struct Found {
 // Goes through folders, and through archives as if they were folders.
 class Finder {
  public:
-  explicit Finder(bool finds_programs) : finds_programs_(finds_programs) {}
+  explicit Finder(const ExpectedWork& expected)
+      : finds_programs_(expected.has_program), beside_program_(expected.beside_program) {}
 
   void add_folder(const std::string& folder, const std::string& shown) {
     // A symbolic link may form a cycle.
@@ -76,9 +77,10 @@ class Finder {
       const std::string path = text("{}/{}", folder, name);
       if (shown.empty()) entry_ = platform::real_path(path);
       if (is_program && depth_ > 0) restore_executable(path);
-      // A program's files are its own business, except for a lab record.
-      if (!is_program || is_one_of(ending_of(name), {"json", "record"}))
-        add_entry(path, shown + name);
+      // A program's files are its own business, except for work on the labs.
+      const bool is_other_work = is_one_of(ending_of(name), {"json", "record"}) ||
+                                 std::ranges::count(beside_program_, name) > 0;
+      if (!is_program || is_other_work) add_entry(path, shown + name);
     }
     // A student who has submitted an empty folder still gets a row.
     if (found_.size() == before && std::ranges::count(shown, '/') == 1 && !is_litter(shown) &&
@@ -187,6 +189,7 @@ class Finder {
   }
 
   bool finds_programs_;
+  std::vector<std::string> beside_program_;
   ScratchFolders extracted_;  // kept because programs are graded from disk
   std::vector<Found> found_;
   std::string entry_;             // the real path of the class directory's entry that is being read
@@ -456,7 +459,7 @@ std::vector<Found> classified(Finder finder, const ExpectedWork& expected, Downl
 }  // namespace
 
 Result<Download> read_download(const std::string& place, const ExpectedWork& expected) {
-  Finder finder(expected.has_program);
+  Finder finder(expected);
   if (platform::folder_exists(place)) {
     finder.add_folder(place, "");
   } else if (platform::is_packed(place)) {
@@ -487,7 +490,7 @@ Result<Download> read_download(const std::string& place, const ExpectedWork& exp
 
 Result<Download> read_submission(const std::vector<std::string>& places,
                                  const ExpectedWork& expected) {
-  Finder finder(expected.has_program);
+  Finder finder(expected);
   for (const std::string& place : places) {
     if (!platform::file_exists(place) && !platform::folder_exists(place)) {
       return fail(Errc::WrongUse, place + ": there is no such file or directory");

@@ -41,6 +41,8 @@ struct ExpectedWork {
   std::string function = {};  // the file that students write ("vote.cc"); empty = none
   bool has_program = false;
   std::vector<std::string> lab_names = {};  // a file named after a lab is not named after a student
+  std::vector<std::string> beside_program =
+      {};  // files of other labs that a program's folder may hold
 };
 
 using ScratchFolders = std::vector<std::shared_ptr<const platform::TempDirectory>>;

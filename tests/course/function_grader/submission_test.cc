@@ -259,6 +259,15 @@ TEST(Submission, TheRunSavedForALostPointReplaysWithTheStudentsFunction) {
   EXPECT_NE(said.find("n1 becomes leader of term 4"), std::string::npos) << said;
 }
 
+TEST(Submission, ARangeSearchThatVisitsTheWholeTreeEarnsNothing) {
+  const Task& task = *find_task("search");
+
+  const auto grade = grade_submission(task, lab_of(task) / "key" / "wrong" / "search-both.cc");
+
+  ASSERT_TRUE(grade) << grade.error().detail;
+  EXPECT_EQ(grade->points, 0U);
+}
+
 TEST(Submission, GradingTheSameFileTwiceGivesTheSameGrade) {
   const std::string file = wrong_answers(*find_task("vote")).front();
 

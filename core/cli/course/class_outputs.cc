@@ -1,0 +1,94 @@
+#include "cli/course/class_outputs.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "cli/print.h"
+#include "course/gradebook/gradebook.h"
+#include "course/gradebook/test_reports.h"
+#include "platform/files.h"
+
+namespace orrery::cli {
+
+namespace {
+
+std::string listed_under(const std::string& heading, const std::vector<std::string>& lines) {
+  return lines.empty() ? "" : text("\n{}:\n{}\n", heading, joined(lines, "\n"));
+}
+
+// Lists the students who were left out or may not be matched, so that none is dropped silently.
+std::string caveats_of(const std::string& file, const course::Gradebook& book) {
+  if (file.empty()) return {};
+  return listed_under("Not in " + file, book.left_out) +
+         listed_under("Check before importing " + file, book.warnings);
+}
+
+}  // namespace
+
+std::string without_controls(std::string words) {
+  const auto is_control = [](char c) { return (c >= 0 && c < ' ' && c != '\n') || c == '\x7f'; };
+  std::ranges::replace_if(words, is_control, ' ');
+  return words;
+}
+
+Result<void> write_requested(const course::NamedFiles& files) {
+  for (const auto& [file, bytes] : files) {
+    auto written = file.empty() ? Result<void>() : platform::write_file(file, bytes);
+    if (!written) return written;
+  }
+  return {};
+}
+
+Result<course::Download> class_download(const GradeOptions& options,
+                                        const course::ExpectedWork& expected) {
+  auto download = course::read_download(options.folder, expected);
+  if (!download) return download;
+  if (!download->encoding.empty()) {
+    err(
+        text("orrery: some file names are not UTF-8 and were read as {}. If they look wrong, set "
+             "ORRERY_ARCHIVE_ENCODING, for example to GBK, BIG5, CP932 or CP866.\n",
+             download->encoding));
+  }
+  if (!download->students.empty()) return download;
+  return fail(
+      Errc::WrongUse,
+      text("{}: no submissions were found; expected students' lab records{}", options.folder,
+           expected.function.ends_with(".cc") ? " or files named " + expected.function : ""));
+}
+
+std::vector<course::Owner> owners_of(const std::vector<course::StudentSubmission>& students) {
+  std::vector<course::Owner> out;
+  out.reserve(students.size());
+  for (const course::StudentSubmission& one : students) out.push_back(one.owner);
+  return out;
+}
+
+std::vector<course::SimilarSubmissions> similar_work(const course::Lab& lab,
+                                                     const std::vector<course::CohortRow>& rows) {
+  return course::alike_in(rows, platform::read_file(lab.scenario()).value_or("") +
+                                    platform::read_file(lab.text()).value_or(""));
+}
+
+int write_class_outputs(const GradeOptions& options, const course::Download& download,
+                        const std::vector<course::CohortRow>& rows, const ClassOutputs& outputs) {
+  const std::vector<course::Owner> owners = owners_of(download.students);
+  const std::string& title = outputs.title;
+  const course::Gradebook moodle = course::moodle_gradebook(rows, owners);
+  const course::Gradebook canvas = course::canvas_gradebook(title, rows, owners);
+  const auto written =
+      write_requested({{options.csv, outputs.csv},
+                       {options.html, course::html_of(title, rows, outputs.more_html)},
+                       {options.moodle, moodle.csv},
+                       {options.canvas, canvas.csv},
+                       {options.junit, course::junit_report(title, rows)}});
+  if (!written) return stopped(written.error());
+  const std::string_view source = course::platform_name(download.platform);
+  out(without_controls(
+      text("{}\n{}{}{}{}{}{}", title, course::table_of(rows),
+           source.empty() ? "" : text("Students were identified by {}'s file names.\n", source),
+           outputs.summary, listed_under("Files of no student", download.unassigned),
+           caveats_of(options.moodle, moodle), caveats_of(options.canvas, canvas))));
+  return kHolds;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,106 @@
+#include "course/gradebook/course_gradebook.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "course/function_grader/submission.h"
+#include "course/lab_record_format.h"
+#include "course/raft_grader/stages.h"
+#include "tools/export/csv.h"
+
+namespace orrery::course {
+
+namespace {
+
+// Platforms and students rename files, so the function's name decides.
+bool implements(const SubmittedFile& file, const code::Task& task) {
+  return file.bytes.find(task.function) != std::string::npos || file.path.ends_with(task.file());
+}
+
+}  // namespace
+
+CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vector<Lab>& known)
+    : all_(&all), row_{.name = all.owner.name} {
+  std::string unreadable;
+  for (const SubmittedFile& file : all.records) {
+    std::vector<std::string>& names = recorded_.emplace_back();
+    const auto record = read_record(file.path, file.bytes);
+    if (!record) {
+      unreadable += record.error().detail + "\n";
+      continue;
+    }
+    if (row_.student.empty()) row_.student = record->student;
+    for (const auto& [name, parts] : record->labs) {
+      if (parts.empty()) continue;
+      names.push_back(name);
+      if (std::ranges::find(known, name, &Lab::name) != known.end()) continue;
+      row_.notes += text("{}: it has work on {}; `orrery grade LAB` grades it\n", file.path,
+                         name.empty() ? "a lab that it does not name" : "the unknown lab " + name);
+    }
+  }
+  for (const SubmittedFile& file : all.functions) {
+    const auto is_its = [&](const code::Task& task) { return implements(file, task); };
+    if (std::ranges::none_of(code::all_tasks(), is_its)) {
+      row_.notes += file.path + ": it defines no function of a lab\n";
+    }
+  }
+  row_.notes += unreadable;
+  for (const std::string& one : all.unread) row_.notes += one + "\n";
+  if (all.is_empty()) row_.trouble = "the submission contains nothing that can be graded";
+  if (!unreadable.empty() &&
+      std::ranges::all_of(recorded_, [](const auto& one) { return one.empty(); })) {
+    row_.trouble = "the lab record cannot be read";
+  }
+}
+
+StudentSubmission CourseSubmission::for_lab(const Lab& lab) const {
+  StudentSubmission out{.owner = all_->owner};
+  for (std::size_t i = 0; i < recorded_.size(); ++i) {
+    if (std::ranges::find(recorded_[i], lab.name) != recorded_[i].end()) {
+      out.records.push_back(all_->records[i]);
+    }
+  }
+  for (const code::Task* task : code::tasks_in(lab.folder)) {
+    std::ranges::copy_if(all_->functions, std::back_inserter(out.functions),
+                         [&](const SubmittedFile& file) { return implements(file, *task); });
+  }
+  if (raft_grader::find_stage(lab.number) != nullptr) out.programs = all_->programs;
+  return out;
+}
+
+void add_lab(const Lab& lab, const CohortRow& graded, CohortRow& row) {
+  CohortPart sum{
+      .function = text("Lab {}", lab.number), .points = graded.points(), .most = graded.most()};
+  for (std::size_t i = 0; i < graded.parts.size(); ++i) {
+    const CohortPart& part = graded.parts[i];
+    if (part.points == part.most) continue;
+    sum.lost +=
+        text("{}: {} of {}\n", part.function.empty() ? text("Part {}", i + 1) : part.function,
+             part.points, part.most);
+  }
+  for (const std::string_view note : lines_in(graded.notes)) {
+    row.notes += text("{}: {}\n", sum.function, note);
+  }
+  if (!graded.trouble.empty()) {
+    row.trouble += text("{}{}: {}", row.trouble.empty() ? "" : "; ", sum.function, graded.trouble);
+  }
+  row.parts.push_back(std::move(sum));
+}
+
+std::string course_csv(const std::vector<CohortRow>& rows) {
+  std::string out = "\ufeffsubmission,student,points,of,trouble";
+  for (std::size_t i = 0; i < most_parts(rows); ++i) out += text(",{},of", name_of_part(rows, i));
+  out += "\r\n";
+  for (const CohortRow& row : rows) {
+    out += text("{},{},{},{},{}", csv_cell(row.name), csv_cell(row.student),
+                row.trouble.empty() ? std::to_string(row.points()) : "", row.most(),
+                remarks_cell(row));
+    for (const CohortPart& part : row.parts) out += text(",{},{}", part.points, part.most);
+    out += "\r\n";
+  }
+  return out;
+}
+
+}  // namespace orrery::course

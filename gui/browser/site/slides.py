@@ -22,7 +22,7 @@ def cluster_steps(script: str) -> str:
 def labs_of(track: str) -> str:
     items = [
         f"<li><b>{lab.number}</b> {html.escape(lab.title)} <small>{lab.needs and 'after ' + lab.needs}</small></li>\n"
-        for lab in tracks()[track]
+        for lab in tracks().get(track, [])
     ]
     return f'<ul class="labs">\n{"".join(items)}</ul>\n'
 

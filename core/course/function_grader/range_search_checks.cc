@@ -99,10 +99,10 @@ std::string near_the_beginning() {
 }
 
 // A loop over all ranges finds the right ones too, so finding them is worth nothing without a search.
-std::string skips_something() {
-  if (near_the_end().empty() || near_the_beginning().empty()) return "";
-  return "Not counted, because the search skips subtrees neither before nor after the key, like a "
-         "loop over a list.";
+std::string stays_logarithmic() {
+  if (near_the_end().empty() && near_the_beginning().empty()) return "";
+  return "Not counted, because for some keys the search visits almost the whole tree, as a loop "
+         "over a list would.";
 }
 
 // `show n1 matches` counts the nodes that the search visited.
@@ -159,7 +159,10 @@ expect early.events == 0 and long.events == 1 and late.events == 1
 
 template <std::size_t kCount>
 std::array<GradedPoint, kCount> with_search_required(std::array<GradedPoint, kCount> points) {
-  for (GradedPoint& one : points) one.precondition = skips_something;
+  for (GradedPoint& one : points) {
+    const bool is_for_skipping = one.look == looks_at_most;
+    if (!is_for_skipping) one.precondition = stays_logarithmic;
+  }
   return points;
 }
 

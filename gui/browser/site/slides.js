@@ -1,6 +1,7 @@
 // Pages through the slides. On a slide with a cluster, Next first plays its commands one by one.
 // The URL fragment names the slide. text.js runs the cluster.
 /* global at, beside, play */
+/// <reference path="./text.d.ts" />
 'use strict';
 
 const slides = [...document.querySelectorAll('main > section')];
@@ -14,7 +15,7 @@ function showSlide(slide) {
   shown = slide;
   for (const one of slides) one.toggleAttribute('hidden', one !== slide);
   const position = slides.indexOf(slide) + 1;
-  const track = slides.slice(0, position).findLast((one) => one.querySelector('h1'));
+  const track = slides.slice(0, position).reverse().find((one) => one.querySelector('h1'));
   at('place').textContent = `${track?.querySelector('h1')?.textContent}, slide ${position} of ${slides.length}`;
   history.replaceState(null, '', `#${slide.querySelector('[id]')?.id}`);
   const [start] = stepsOf(slide);

@@ -47,7 +47,8 @@ def slide(text: str, runs: Runs) -> str:
 
 def contents() -> str:
     items = [
-        f'<li><a href="#{slug(track)}">{html.escape(track)}</a> <small>{", ".join(str(lab.number) for lab in labs)}</small></li>\n'
+        f'<li><a href="#{slug(track)}">{html.escape(track)}</a> <small>{", ".join(str(lab.number) for lab in labs)}</small>'
+        "</li>\n"
         for track, labs in tracks().items()
     ]
     return f'<section>\n<h1 id="course">Raft and etcd, step by step</h1>\n<ol>\n{"".join(items)}</ol>\n</section>\n'

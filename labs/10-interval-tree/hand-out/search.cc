@@ -15,7 +15,7 @@
 // Requirements:
 //   1. Find every range that contains the key, and no other.
 //   2. Skip every subtree that the inputs rule out. With 1,000 ranges and one match, visit at most 40 nodes.
-//      A search that skips nothing earns no points.
+//      A search that visits more earns no points for what it finds.
 //
 // Watches, permission checks and transactions all use this search.
 //

@@ -259,13 +259,13 @@ TEST(Submission, TheRunSavedForALostPointReplaysWithTheStudentsFunction) {
   EXPECT_NE(said.find("n1 becomes leader of term 4"), std::string::npos) << said;
 }
 
-TEST(Submission, ARangeSearchThatVisitsTheWholeTreeEarnsNothing) {
+TEST(Submission, ARangeSearchThatVisitsTheWholeTreeEarnsNothingForItsMatches) {
   const Task& task = *find_task("search");
 
   const auto grade = grade_submission(task, lab_of(task) / "key" / "wrong" / "search-both.cc");
 
   ASSERT_TRUE(grade) << grade.error().detail;
-  EXPECT_EQ(grade->points, 0U);
+  EXPECT_EQ(grade->points, 1U) << "it skips only the subtrees that have ended";
 }
 
 TEST(Submission, GradingTheSameFileTwiceGivesTheSameGrade) {

@@ -266,6 +266,8 @@ Result<std::string> Repl::answer_of(const script::SourceLine& line) {
   for (const script::ShellCommand& one : understood->commands) {
     const auto command = one.line ? parsed(one) : std::nullopt;
     if (command && !*command) return fail(command->error());
+    const auto allowed = command && gate_ ? gate_(**command) : Result<void>();
+    if (!allowed) return fail(allowed.error());
     script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
     if (command) tell_executed(**command);
     if (outcome.error) return fail(*outcome.error);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "course/tracks.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
 
@@ -79,9 +80,12 @@ LabState parse_lab_headings(std::string title, std::string_view markdown) {
 
 std::optional<LabState> find_next_lab(const OpenLabState& lab) {
   const std::string parent = platform::folder_of(without_slash(lab.source));
-  for (const course::Lab& one : course::labs_in(parent.empty() ? "." : without_slash(parent))) {
-    if (one.number <= lab.number) continue;
-    const auto next = find_lab(one.folder);
+  const std::vector<course::Lab> labs =
+      course::labs_in(parent.empty() ? "." : without_slash(parent));
+  const auto current = course::find_lab(lab.source, labs);
+  if (!current) return std::nullopt;
+  for (auto one = course::next_lab(*current, labs); one; one = course::next_lab(*one, labs)) {
+    const auto next = find_lab(one->folder);
     if (next) return *next;
   }
   return std::nullopt;

@@ -33,8 +33,11 @@ class FeedbackPages {
 
   void keep(std::size_t at, const GradedSubmission& graded) const {
     if (options_.feedback.empty()) return;
-    const auto course = course::LabProgress::open(
+    auto course = course::LabProgress::open(
         options_.what, options_.student.empty() ? graded.record.worlds() : options_.student);
+    if (course && !graded.grade.parts.empty() && course->edition() != graded.grade.edition) {
+      course = course->in_edition(graded.grade.edition);
+    }
     if (!course) return;
     course::WebAppSource living;
     if (options_.whole) living.whole = core_;

@@ -14,10 +14,13 @@ namespace orrery::cli {
 namespace {
 
 // A listing must not touch the record, so a damaged one only shows no progress.
-std::size_t parts_done_in(const course::Lab& lab, std::size_t parts) {
+std::size_t parts_done_in(const course::Lab& lab, const course::LabProgress& progress) {
   const auto record = course::LabRecord::open(course::usual_record(), lab.record_name());
+  if (!record) return 0;
+  const course::LabRecord current = record->of_edition(progress.edition());
   std::size_t out = 0;
-  for (std::size_t i = 0; record && i < parts; ++i) out += record->part(i).is_reached() ? 1U : 0U;
+  for (std::size_t i = 0; i < progress.parts().size(); ++i)
+    out += current.part(i).is_reached() ? 1U : 0U;
   return out;
 }
 
@@ -25,7 +28,7 @@ Result<std::string> listed_lab(const course::TrackLab& one) {
   const auto course = course::LabProgress::open(one.lab.folder);
   if (!course) return fail(course.error());
   const std::size_t parts = course->parts().size();
-  const std::size_t done = parts_done_in(one.lab, parts);
+  const std::size_t done = parts_done_in(one.lab, *course);
   const std::string all = narration::count_words(parts, "part");
   std::vector<std::string> needs;
   needs.reserve(one.needs.size());

@@ -209,6 +209,7 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
     auto graded = course ? course::grade(*course, out.record) : fail(course.error());
     if (graded) {
       out.grade = std::move(*graded);
+      out.record = out.record.of_edition(out.grade.edition);
       out.row = course::row_of(one.owner.name, out.grade, out.record);
     } else {
       done.trouble = graded.error().detail;

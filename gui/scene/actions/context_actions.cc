@@ -93,7 +93,7 @@ constexpr std::array kRows{
     Row{On::Client, always, Icon::Panels, "Show {c}'s requests and responses", "", "", "", false,
         "clients"},
     // -- a watch
-    Row{On::Watcher, reads, Icon::Hold, "Stall {c}'s process",
+    Row{On::Watcher, can_stall, Icon::Hold, "Stall {c}'s process",
         "Nothing reads the stream, so the watcher's channel fills up.", "H", "pause {w}"},
     Row{On::Watcher, reads, Icon::Hold, "Pause {c}'s application",
         "The Go client keeps reading into its own buffer.", "", "pause {w} --app"},

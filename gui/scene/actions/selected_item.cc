@@ -322,7 +322,7 @@ bool can_stall(const SelectedItem& chosen) {
 }
 
 bool reads(const SelectedItem& chosen) {
-  return is_watching(chosen) && !chosen.watch->paused;
+  return is_watching(chosen) && chosen.watch->is_read();
 }
 
 bool reads_not(const SelectedItem& chosen) {

@@ -24,7 +24,7 @@ const std::vector<HelpRow> kHelp{
      "snapshot monitor serve etcd"},
     {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust"},
     {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
-    {"lab check", "LAB --all"},
+    {"lab check", "LAB --all --variants"},
     {"lab new", "NAME"},
     {"lab starter", "LAB TO --student --for --github"},
     {"grade",

@@ -57,10 +57,8 @@ TEST(LabProgress, APartsTextComesFromTheLabPage) {
   const LabProgress course = open_course(kHere + "/labs/01-first-watch");
   const std::vector<std::string>& told = course.parts()[0].told;
 
-  ASSERT_EQ(told.size(), 2U);
-  EXPECT_TRUE(told[0].starts_with("An etcd cluster is a group of servers, called members,"));
-  EXPECT_NE(told[0].find("`put hello world1` writes the key hello, and"), std::string::npos);
-  EXPECT_TRUE(told[1].ends_with("`settle` runs it until no work is left.")) << told[1];
+  ASSERT_FALSE(told.empty());
+  EXPECT_EQ(told[0], "etcd stores keys with values, and keeps a copy on each of several servers.");
 }
 
 std::vector<std::string> lab_folders() {
@@ -78,7 +76,7 @@ INSTANTIATE_TEST_SUITE_P(Labs, EachLab, testing::ValuesIn(lab_folders()), [](con
 });
 
 TEST(LabProgress, RestartingAPartResetsTheClusterAndKeepsTheEarlierAttemptAsABranch) {
-  LabProgress course = open_course(kHere + "/labs/01-first-watch");
+  LabProgress course = open_course(kHere + "/labs/01-first-watch/key/edition-1");
   ASSERT_TRUE(course.begin(2, unseen));
   const Digest beginning = course.session().interpreter().world().digest();
   type(course, "put hello mine");
@@ -95,34 +93,19 @@ TEST(LabProgress, RestartingAPartResetsTheClusterAndKeepsTheEarlierAttemptAsABra
 }
 
 TEST(LabProgress, AFinishedTaskShowsOnlyItsConclusion) {
-  LabProgress repair = open_course(kHere + "/labs/04-log-repair");
-  ASSERT_TRUE(repair.begin(0, unseen));
-  EXPECT_EQ(repair.closing_words(),
-            std::vector<std::string>{
-                "The log repairs itself: each rejection tells the leader where to retry."});
-  ASSERT_TRUE(repair.begin(1, unseen));
-  EXPECT_TRUE(repair.closing_words().empty());
-
-  LabProgress first = open_course(kHere + "/labs/01-first-watch");
-  ASSERT_TRUE(first.begin(1, unseen));
-  EXPECT_EQ(
-      first.closing_words(),
-      std::vector<std::string>{
-          "An entry is first committed, then applied to the store (lastApplied in the Raft paper), "
-          "and only then acknowledged to the client. A message labeled leaderCommit is an empty "
-          "AppendEntries that tells a follower the new commitIndex. The lab now rewinds the "
-          "simulation by six steps, to before the leader applied the entry."});
-
   const std::string file = testing::TempDir() + "orrery-closing.crank";
   ASSERT_TRUE(platform::write_file(
       file,
       "cluster 1\nquietly settle\ntask Write a.\nput a 1\ngoal n1.exists(\"a\")\n"
-      "say The store is at revision {n1.rev}.\nsay See for yourself:\nget a\n"));
+      "say The store is at revision {n1.rev}.\nsay See for yourself:\nget a\n"
+      "\n# Part 2\nsay An introduction.\ntask Write c.\nput c 1\ngoal n1.exists(\"c\")\n"));
   LabProgress own = open_course(file);
   ASSERT_TRUE(own.begin(0, unseen));
   type(own, "put b 1");
   type(own, "put a 1");
   EXPECT_EQ(own.closing_words(), std::vector<std::string>{"The store is at revision 3."});
+  ASSERT_TRUE(own.begin(1, unseen));
+  EXPECT_TRUE(own.closing_words().empty());
   ::unlink(file.c_str());
 }
 

@@ -1,4 +1,4 @@
-// Tests grading lab 1: right and wrong answers, and stopping early, late or on time.
+// Tests grading on lab 1's first edition, which never changes: right and wrong answers, and stopping early or late.
 #include "course/grade.h"
 
 #include <set>
@@ -19,7 +19,7 @@ Grade graded(std::string_view record) {
   const std::string file =
       testing::TempDir() + "orrery-grade-" + std::to_string(::getpid()) + ".crank";
   EXPECT_TRUE(platform::write_file(file, record));
-  auto course = LabProgress::open(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch");
+  auto course = LabProgress::open(ORRERY_SOURCE_DIR "/labs/01-first-watch/key/edition-1");
   const auto read = LabRecord::open(file);
   EXPECT_TRUE(course && read);
   ::unlink(file.c_str());
@@ -85,7 +85,7 @@ TEST(Grade, OnlyWaitingEarnsNoPointsInAnyLab) {
     ASSERT_TRUE(course) << lab.name;
     LabRecord waiting;
     for (std::size_t part = 0; part < course->parts().size(); ++part) {
-      waiting.begin(part);
+      waiting.begin(part, "", course->edition());
       waiting.add("settle");
     }
     const auto grade = course::grade(std::move(*course), waiting);

@@ -106,16 +106,12 @@ TEST(Labs, EachPlaysToItsEnd) {
   }
 }
 
-TEST(FirstWatch, TheLabPrintsTwoHistoricalWatchEventsAndThenTheLiveOne) {
+TEST(FirstWatch, TheLabPrintsAHistoricalWatchEventAsText) {
   ScriptPlayer play = open(kRoot + "/labs/01-first-watch/scenario.crank");
 
   const Told told = tell(play);
 
-  const std::string first = "PUT\nhello\nworld1\nPUT\nhello\nworld2\n";
-  const std::string live = "PUT\nhello\nworld3\n";
-  const std::size_t at = told.output.find(first);
-  ASSERT_NE(at, std::string::npos) << told.output;
-  EXPECT_NE(told.output.find(live, at), std::string::npos) << told.output;
+  EXPECT_NE(told.output.find("PUT\nhello\ngray\n"), std::string::npos) << told.output;
   EXPECT_EQ(told.output.find("aGVsbG8="), std::string::npos) << "no JSON on the first day";
 }
 

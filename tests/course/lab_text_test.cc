@@ -1,4 +1,4 @@
-// Checks what every lab offers its student: a view for each part, tasks that need few steps, and a closing review.
+// Checks that every lab has a view for each part and a closing review. lab_goals_test.cc plays the hints.
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -6,74 +6,16 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
 #include "course/lab_review.h"
 #include "platform/files.h"
+#include "platform/temp_directory.h"
 #include "script/language/parser.h"
 #include "source_dir.h"
 
 namespace orrery::course {
 namespace {
-
-constexpr int kMostPresses = 15;
-
-// Follows a part's reference solution as a student would. It types a command that advances time only if the task
-// offers that command, and otherwise presses Step.
-class SteppingStudent {
- public:
-  explicit SteppingStudent(LabProgress& course) : course_(course), task_(run().task_words()) {}
-
-  void follow(const script::Command& command) {
-    std::string line = script::to_text(command.body);
-    if (line.starts_with("quietly ")) line.erase(0, line.find(' ') + 1);
-    const std::string verb(first_word(line));
-    if (verb == "until") return wait_for(line);
-    if (is_one_of(verb, {"goal", "expect", "reveal"})) return;
-    if (!is_one_of(verb, {"settle", "run"}) || offers_to_run()) return type(line);
-    LabProgress ahead = course_;
-    ahead.session().execute(command, line);
-    const std::size_t end = ahead.session().interpreter().timeline().position();
-    while (!course_.is_reached() && run().timeline().position() < end && press()) continue;
-  }
-
-  int presses() const { return presses_; }
-
- private:
-  script::Interpreter& run() { return course_.session().interpreter(); }
-  bool offers(const std::string& start) const { return task_.find(start) != std::string::npos; }
-  bool offers_to_run() const {
-    return offers("`settle`") || offers("`run ") || offers("`quietly run ");
-  }
-
-  void type(const std::string& line) {
-    course_.session().execute(*script::parse_command_text("", line), line);
-  }
-
-  // Gives up well above the limit, so that a failure reports roughly how far off the task is.
-  bool press() {
-    type("step story");
-    return ++presses_ < 20 * kMostPresses;
-  }
-
-  // `settle` and `run` overshoot, so they replace an `until` only if the task does not ask the student to step.
-  void wait_for(const std::string& line) {
-    const auto until = script::parse_command_text("", line);
-    const script::Expression condition =
-        script::arguments_of(until->body, "until")->expression("CONDITION");
-    const bool must_step = offers("`step`") || offers("`step event`");
-    if (offers("`until " + script::to_text(condition)) ||
-        (!must_step && (offers("`until ") || offers_to_run()))) {
-      return type(line);
-    }
-    while (!course_.holds(condition) && press()) continue;
-  }
-
-  LabProgress& course_;
-  std::string task_;
-  int presses_ = 0;
-};
 
 class LabText : public testing::TestWithParam<int> {
  protected:
@@ -91,20 +33,12 @@ void expect_focus_exists(LabProgress& course) {
   EXPECT_FALSE(course.session().execute(*script::parse_command_text("", line), line).error) << line;
 }
 
-TEST_P(LabText, EveryPartHasAValidInitialViewAndNeedsFewPressesOfStep) {
+TEST_P(LabText, EveryPartHasAValidInitialView) {
   LabProgress course = *LabProgress::open(lab_.folder);
-  const ScriptPlayer play = *ScriptPlayer::open(lab_.scenario());
-  const auto commands = commands_of(play.script());
   for (std::size_t i = 0; i < course.parts().size(); ++i) {
     SCOPED_TRACE(text("{} part {}", lab_.name, i + 1));
     ASSERT_TRUE(course.begin(i, [](const LabScene&) {}));
     expect_focus_exists(course);
-    const Part& part = course.parts()[i];
-    SteppingStudent student(course);
-    for (std::size_t at = part.turn; at < part.end; ++at) student.follow(*commands[at]);
-    RecordProperty(text("presses_{}", i + 1), student.presses());
-    EXPECT_LE(student.presses(), kMostPresses);
-    EXPECT_TRUE(part.goals.empty() || course.is_reached()) << course.left_undone();
   }
 }
 
@@ -124,7 +58,7 @@ TEST_P(LabText, NoChoiceRefersToAnotherChoice) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Labs, LabText, testing::Range(1, 30), testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Labs, LabText, testing::Range(1, 33), testing::PrintToStringParamName());
 
 TEST(LabReview, JoinsWrappedLinesAndDropsMarkup) {
   EXPECT_EQ(review_in("# Lab\n\n## Key terms\n\n- **WAL**: the write-ahead\n  log.\n- b\n\n## "
@@ -135,11 +69,15 @@ TEST(LabReview, JoinsWrappedLinesAndDropsMarkup) {
 }
 
 TEST(LabFocus, APartsInitialViewIsReadFromTheLabScript) {
-  const LabProgress course = *LabProgress::open(ORRERY_SOURCE_DIR "/labs/05-commit-rule");
+  const platform::TempDirectory scratch;
+  const std::string file = scratch.folder() + "/focus.crank";
+  ASSERT_TRUE(platform::write_file(file,
+                                   "cluster 3\nfocus cluster\ntask Look.\n\n# Part 2\nfocus "
+                                   "raft-logs n1 --entry=2\ntask Look.\n"));
+  const LabProgress course = LabProgress::open(file).value();
+  EXPECT_EQ(course.parts()[0].focus, LabInitialView());
   EXPECT_EQ(course.parts()[1].focus,
-            (LabInitialView{.view = "raft-logs", .member = 1, .entry = 7}));
-  EXPECT_EQ(LabProgress::open(ORRERY_SOURCE_DIR "/labs/03-voting")->parts()[0].focus,
-            LabInitialView());
+            (LabInitialView{.view = "raft-logs", .member = 1, .entry = 2}));
 }
 
 TEST(LabFocus, TheFocusCommandRejectsUnknownViewsAndInvalidSelections) {

@@ -65,7 +65,7 @@ std::vector<std::string> solution_lines(const LabProgress& course, std::size_t p
 LabRecord solved_with(LabProgress course, std::size_t named_choice) {
   LabRecord record;
   for (std::size_t part = 0; part < course.parts().size(); ++part) {
-    record.begin(part, course.worlds());
+    record.begin(part, course.worlds(), course.edition());
     EXPECT_TRUE(course.begin(part, [&](const LabScene& scene) {
       const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
       if (ask == nullptr) return;
@@ -96,7 +96,8 @@ TEST_P(MissingRule, FullPointsRequireNamingTheSafetyRuleThatIsOff) {
   EXPECT_EQ(right.points(), right.most());
   const std::size_t other = question.right % kRulePool.size() + 1;
   const Grade wrong = grade(course_, solved_with(course_, other)).value();
-  EXPECT_EQ(wrong.points() + 1, right.most());
+  EXPECT_EQ(wrong.parts[kNamingPart].points, 0U);
+  EXPECT_EQ(wrong.points() + right.parts[kNamingPart].most, right.most());
 }
 
 TEST_P(MissingRule, NoOutputRevealsWhichSafetyRuleIsOff) {

@@ -20,6 +20,8 @@ namespace {
 namespace fs = std::filesystem;
 
 const std::string kFirst = ORRERY_SOURCE_DIR "/labs/01-first-watch";
+// These tests type the commands and answers of the first edition, which never changes.
+const std::string kFirstEdition = kFirst + "/key/edition-1";
 const std::string kRecords = ORRERY_SOURCE_DIR "/tests/course/records/";
 
 class Records : public testing::Test {
@@ -32,8 +34,9 @@ class Records : public testing::Test {
   ~Records() override { fs::remove_all(home_); }
 
   // In a folder that its student has named.
-  Lab handed_out_to(const std::string& student, const std::string& folder) const {
-    const auto files = starter_of(*find_lab(kFirst), student);
+  Lab handed_out_to(const std::string& student, const std::string& folder,
+                    const std::string& lab = kFirstEdition) const {
+    const auto files = starter_of(*find_lab(lab), student);
     EXPECT_TRUE(files) << files.error().detail;
     for (const auto& [name, bytes] : *files) {
       fs::create_directories(home_ + folder);
@@ -69,7 +72,7 @@ std::vector<script::Ask> questions_of(LabProgress& course, std::size_t part) {
 // Returns the numbers that a student with this copy of the lab types for the right answers, or for wrong ones.
 std::vector<std::string> answers_to(const Lab& hand_out, const std::string& worlds, bool is_right) {
   auto shown = LabProgress::open(hand_out.folder);
-  auto whole = LabProgress::open(kFirst, worlds);
+  auto whole = LabProgress::open(kFirstEdition, worlds);
   EXPECT_TRUE(shown && whole);
   std::vector<std::string> out;
   for (std::size_t part = 0; part < whole->parts().size(); ++part) {
@@ -133,7 +136,7 @@ TEST_F(Records, ARejectedInputDoesNotCountAsAnAnswer) {
 }
 
 TEST_F(Records, BelongToTheirLabWhateverItsFolderIsCalled) {
-  EXPECT_EQ(handed_out_to("", "Lab 1 (2)").record_name(), "first-watch");
+  EXPECT_EQ(handed_out_to("", "Lab 1 (2)", kFirst).record_name(), "first-watch");
   // Older student copies did not store this, so an unknown name is taken to mean this lab.
   ASSERT_TRUE(platform::write_file(
       home_ + "old.json", "{\"Lab 1 (2) 1 lines\":\"answer 3\\nput hello world1\\nsettle\\n\"}"));

@@ -1,5 +1,6 @@
 // Tests that the reference solution in each teacher's page solves its lab.
 #include <cstddef>
+#include <regex>
 #include <string>
 #include <string_view>
 #include <unistd.h>
@@ -7,6 +8,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "course/grade.h"
 #include "course/lab_catalog.h"
 #include "platform/files.h"
@@ -32,15 +34,19 @@ class TeachersPage : public testing::TestWithParam<std::string> {};
 TEST_P(TeachersPage, HasASolutionThatReachesEveryGoal) {
   const std::string key = key_in(platform::read_file(kPages + GetParam() + ".md").value_or(""));
   ASSERT_FALSE(key.empty());
-  const std::string file =
-      testing::TempDir() + "orrery-key-" + std::to_string(::getpid()) + ".crank";
-  ASSERT_TRUE(platform::write_file(file, key));
-  const auto record = LabRecord::open(file);
-  ::unlink(file.c_str());
   const auto lab = find_lab(GetParam(), labs_in(kSources + "/labs"));
   ASSERT_TRUE(lab) << lab.error().detail;
   auto course = LabProgress::open(lab->folder);
-  ASSERT_TRUE(course && record) << GetParam();
+  ASSERT_TRUE(course) << course.error().detail;
+  // A record that names no edition is graded in the first.
+  const std::string current = std::regex_replace(key, std::regex("# Part \\d+\n"),
+                                                 text("$&# Edition: {}\n", course->edition()));
+  const std::string file =
+      testing::TempDir() + "orrery-key-" + std::to_string(::getpid()) + ".crank";
+  ASSERT_TRUE(platform::write_file(file, current));
+  const auto record = LabRecord::open(file);
+  ::unlink(file.c_str());
+  ASSERT_TRUE(record) << record.error().detail;
   const auto grade = course::grade(std::move(*course), *record);
   ASSERT_TRUE(grade) << grade.error().detail;
   for (const PartGrade& part : grade->parts) {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "base/json.h"
-#include "base/strings/excerpt.h"
+#include "base/json_string.h"
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/schedule_follower.h"

@@ -405,6 +405,45 @@ TEST(GuideOfALab, TheGoalStaysVisibleInEveryLayoutWithTheWhyPanelOpenOrMaximized
   apply_theme(Theme());
 }
 
+class EveryLab : public ::testing::TestWithParam<int> {};
+
+TEST_P(EveryLab, ShowsEachGoalWithoutScrollingAt1280By800) {
+  ProgramApi hands;
+  Session& session = hands.session();
+  ASSERT_TRUE(hands.window().open(QString::number(GetParam())));
+  ProgramApi::settle();
+  Guide& guide = hands.window().guide();
+  const QString pictures = qEnvironmentVariable("ORRERY_PICTURES");
+  for (qsizetype part = 0; part < session.lab().parts.size(); ++part) {
+    const auto is_in_part = [&] {
+      return session.lab().part() == static_cast<std::size_t>(part) && !session.lab().is_over();
+    };
+    if (!is_in_part()) session.begin_part(static_cast<std::size_t>(part));
+    for (int i = 0; i < 30 && is_in_part() && !session.lab().task; ++i) {
+      if (!session.lab().waits_for_answer()) {
+        session.continue_lab();
+      } else {
+        session.answer_lab(session.lab().question->choices.empty() ? 0 : 1);
+      }
+      guide.proof().finish();
+      ProgramApi::settle();
+    }
+    if (!is_in_part()) continue;  // the part has only questions
+    ASSERT_TRUE(session.lab().task) << "part " << part + 1;
+    guide.proof().finish();
+    ProgramApi::settle();
+    if (!pictures.isEmpty())
+      hands.window().grab().save(
+          u"%1/goal-%2-%3.png"_s.arg(pictures).arg(GetParam()).arg(part + 1));
+    GoalCard* goal = guide.goal();
+    EXPECT_FALSE(goal->scrolls()) << "part " << part + 1;
+    EXPECT_EQ(goal->text()->visibleRegion().boundingRect(), goal->text()->rect())
+        << "part " << part + 1;
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(Labs, EveryLab, ::testing::Range(1, 33));
+
 // -- the first ten minutes
 
 TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
@@ -630,7 +669,7 @@ TEST(AViolation, TheBannerIsHiddenInALabUntilTheTaskIsDone) {
   EXPECT_FALSE(is_seen(banner)) << "it opens with an invariant violation, and asks which";
   hands.go_on_to_task();
   EXPECT_FALSE(is_seen(banner));
-  hands.session().execute(u"watch k1 --rev=7 --name mine"_s);
+  hands.session().execute(u"put k2 new"_s);
   hands.session().execute(u"run 1s"_s);
   ProgramApi::settle();
   ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);

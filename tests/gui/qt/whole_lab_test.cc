@@ -1,6 +1,6 @@
 // Completes lab 9 at 1280x800 by mouse alone and by keyboard alone, and checks after every action that the goal is on
 // screen. Under tests/gui/under_xvfb the input comes from xdotool through the X server.
-#include <QCheckBox>
+#include <QContextMenuEvent>
 #include <QProcess>
 #include <QToolButton>
 #include <QUrl>
@@ -79,9 +79,15 @@ class WholeLab : public ::testing::Test {
     FAIL() << words.toStdString() << " is not in the menu";
   }
 
-  // Clicks a command in the goal's text, and then the console's Run button.
+  // Asks for all hints, clicks a command in them, and then the console's Run button.
   void run_link(const QString& command) {
-    LabText* text = guide().goal()->text();
+    while (guide().hints()->next()->isVisible() && lab().hints.size() < 3) {
+      const std::size_t shown = lab().hints.size();
+      click(guide().hints()->next());
+      ASSERT_GT(lab().hints.size(), shown);
+    }
+    auto* text = dynamic_cast<LabText*>(guide().hints()->findChild<QLabel*>());
+    ASSERT_NE(text, nullptr);
     QString hovered;
     const QObject listener;
     QObject::connect(text, &QLabel::linkHovered, &listener, [&](const QString& link) {
@@ -92,11 +98,15 @@ class WholeLab : public ::testing::Test {
       QMouseEvent moves(QEvent::MouseMove, at, text->mapToGlobal(at), Qt::NoButton, {}, {});
       QCoreApplication::sendEvent(text, &moves);
       if (hovered != command) continue;
+      for (QWidget* in = text->parentWidget(); in != nullptr; in = in->parentWidget()) {
+        auto* area = qobject_cast<QScrollArea*>(in);
+        if (area != nullptr) area->ensureVisible(0, text->mapTo(area->widget(), at).y());
+      }
       click(text, at + QPoint(2, 0));
       ASSERT_EQ(user_.window().shell().console()->line()->text(), command);
       return click(user_.window().shell().console()->run_button());
     }
-    FAIL() << "the goal has no link " << command.toStdString();
+    FAIL() << "the hints have no link " << command.toStdString();
   }
 
   FormDialog* form() {
@@ -115,12 +125,28 @@ class WholeLab : public ::testing::Test {
       if (button->defaultAction()->text() != u"Increase"_s) continue;
       for (int i = 0; i < revision; ++i) click(button);
     }
-    for (QCheckBox* box : form()->findChildren<QCheckBox*>()) {
-      if (!form()->preview().endsWith(u'&') && box->objectName() == u"background"_s)
-        click(box, QPoint(8, box->height() / 2));
-    }
-    ASSERT_TRUE(form()->preview().endsWith(u'&')) << form()->preview().toStdString();
     click(form()->submit_button());
+  }
+
+  // Right-clicks the first client's watcher in Watcher groups, and chooses an action.
+  void act_on_watcher(const QString& words) {
+    auto* panel = qobject_cast<PicturePanel*>(user_.window().shell().panel(u"watchers"_s));
+    ASSERT_TRUE(panel != nullptr && panel->isVisible());
+    const auto& items = panel->picture().items;
+    const auto found = std::ranges::find_if(items, [](const Item& item) {
+      return item.ref.kind == Ref::Kind::Watcher && item.ref.text == "s1/0";
+    });
+    ASSERT_NE(found, items.end());
+    const QPoint place = q(found->area.centre()).toPoint();
+    const QPoint at = panel->viewport()->mapToGlobal(place);
+    if (is_real()) {
+      xdotool({u"mousemove"_s, q(at.x()), q(at.y()), u"click"_s, u"3"_s});
+    } else {
+      QContextMenuEvent event(QContextMenuEvent::Mouse, place, at);
+      QCoreApplication::sendEvent(panel->viewport(), &event);
+    }
+    expect_goal_on_screen();
+    choose(words);
   }
 
   void click_to_task() {
@@ -177,25 +203,25 @@ TEST_F(WholeLab, Lab9IsCompletedByMouseAlone) {
   const auto& cards = user_.window().start().labs();
   click(*std::ranges::find(cards, 9, [](const LabCard* card) { return card->words().number; }));
   ASSERT_NO_FATAL_FAILURE(click_to_task());
-  for (const int revision : {0, 0, 2, 2}) ASSERT_NO_FATAL_FAILURE(watch_by_form(revision));
+  ASSERT_NO_FATAL_FAILURE(watch_by_form(3));
   for (int i = 0; i < 20 && !is_done(); ++i) click(user_.window().tools().step());
   ASSERT_TRUE(is_done());
 
   ASSERT_NO_FATAL_FAILURE(click_to_task());
-  run_link(u"pause slow"_s);
-  for (int i = 0; i < 6 && !is_done(); ++i) run_link(u"repeat 50 put k %"_s);
-  ASSERT_TRUE(is_done());
-
-  ASSERT_NO_FATAL_FAILURE(click_to_task());
-  run_link(u"resume slow"_s);
-  run_link(u"until slow.pool != victim"_s);
+  ASSERT_NO_FATAL_FAILURE(act_on_watcher(u"Stall c2's process"_s));
+  run_link(u"repeat 200 put k %"_s);
   ASSERT_TRUE(is_done());
 
   ASSERT_NO_FATAL_FAILURE(click_to_task());
   click(user_.window().tools().form_button(u"compact"_s));
   click(form()->submit_button());
-  run_link(u"resume slow"_s);
-  run_link(u"quietly run 2s"_s);
+  ASSERT_NO_FATAL_FAILURE(act_on_watcher(u"c2 reads again"_s));
+  click(user_.window().tools().continue_button());
+  ASSERT_TRUE(QTest::qWaitFor([&] { return is_done(); }, 60'000));
+
+  ASSERT_NO_FATAL_FAILURE(click_to_task());
+  for (const char* command : {"compact 180", "resume stuck", "resume frozen", "run 2s"})
+    run_link(q(command));
   ASSERT_TRUE(is_done());
   click(guide().continue_button());
   expect_full_points();
@@ -203,16 +229,11 @@ TEST_F(WholeLab, Lab9IsCompletedByMouseAlone) {
 
 TEST_F(WholeLab, Lab9IsCompletedByKeyboardAlone) {
   press("9", Qt::Key_9);
-  ASSERT_NO_FATAL_FAILURE(press_to_task());
-  for (const char* line :
-       {"watch k &", "watch k --rev=5 &", "watch k --rev=2 &", "watch k --rev=4 &"})
-    enter(line);
-  for (int i = 0; i < 20 && !is_done(); ++i) press("F10", Qt::Key_F10);
-  ASSERT_TRUE(is_done());
-  for (const auto& lines :
-       std::vector<std::vector<const char*>>{{"pause slow", "repeat 200 put k %"},
-                                             {"resume slow", "until slow.pool != victim"},
-                                             {"compact 190", "resume slow", "quietly run 2s"}}) {
+  for (const auto& lines : std::vector<std::vector<const char*>>{
+           {"watch k --rev=3", "run 1s"},
+           {"pause slow", "repeat 200 put k %"},
+           {"compact 190", "resume slow", "run 2s"},
+           {"compact 180", "resume stuck", "resume frozen", "run 2s"}}) {
     ASSERT_NO_FATAL_FAILURE(press_to_task());
     for (const char* line : lines) enter(line);
     ASSERT_TRUE(is_done()) << "part " << lab().part() + 1;

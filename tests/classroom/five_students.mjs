@@ -64,14 +64,14 @@ async function until(what, holds) {
 async function doPartOne(page) {
   await page.click('#ways button', 'first lab');
   await page.clickUntil('Boolean(document.querySelector(".choices"))', '#continue');
-  await page.click('.choices button', '2, because');
+  await page.click('.choices button', 'revision 2');
   await page.clickUntil('Boolean(document.querySelector(".task"))', '#continue');
   for (const line of ['put hello world1', 'settle']) await page.type(line);
   await page.until('Boolean(document.querySelector(".task.done"))');
 }
 
 async function writeFunction(page, code) {
-  await page.click('.lab', 'Voting');
+  await page.click('.lab', 'Leader election');
   await page.click('.links button', 'text');
   await page.click('#sheet button', 'Write the function here');
   await page.until('Boolean(document.querySelector("#sheet .editor"))');

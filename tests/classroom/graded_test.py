@@ -27,7 +27,7 @@ from roster import Roster
 
 ORRERY = os.environ["ORRERY"]
 SCRIPT = "labs/01-first-watch/scenario.crank"
-SOLUTION = "\nput hello world1\nsettle\n"
+SOLUTION = "\nput hello world1\n"
 
 
 class Graded(Case):
@@ -73,7 +73,7 @@ class Graded(Case):
         journal = self.folder / "class/seats/01/journal.jsonl"
         before = journal.read_text("utf-8")
         self.assertEqual([json.loads(one)["attempt"] for one in before.splitlines()], [1, 1])
-        self.assertEqual((await self.results("first-watch"))[2:5], ["1", "9", ""])
+        self.assertEqual((await self.results("first-watch"))[2:5], ["1", "13", ""])
 
         await self.say(seat, 0, [], record={"first-watch 1 lines": "answer 3" + SOLUTION})
         await self.start()

@@ -33,11 +33,11 @@ TEST(Program, PlaysTheFirstLabInEveryOutputFormat) {
   EXPECT_EQ(quiet.status, 0);
   EXPECT_EQ(quiet.err, "");
   EXPECT_EQ(quiet.out.find("Predict"), std::string::npos);
-  EXPECT_NE(quiet.out.find("hello\nworld1\n"), std::string::npos);
+  EXPECT_NE(quiet.out.find("hello\nblue\n"), std::string::npos);
 
   const Ran json = orrery("play first-watch --json");
   EXPECT_EQ(json.status, 0);
-  EXPECT_EQ(json.out.find("{\"line\":2,\"command\":\"cluster 3"), 0U);
+  EXPECT_EQ(json.out.find("{\"line\":3,\"command\":\"quietly cluster 3"), 0U);
   EXPECT_NE(json.out.find("{\"holds\":true,"), std::string::npos);
 }
 
@@ -51,10 +51,10 @@ TEST(Program, SavedRunsAreReproducibleAndReplayReportsAnEditedLine) {
   const Ran accepted = orrery("replay " + a);
   EXPECT_EQ(accepted.status, 0) << accepted.err;
 
-  const std::string line = "c1 put hello world2";
+  const std::string line = "c1 put hello green";
   const std::size_t at = bytes.find("  " + line + "  ");
   ASSERT_NE(at, std::string::npos);
-  bytes.replace(at + 2, line.size(), "c1 put hello worldX");
+  bytes.replace(at + 2, line.size(), "c1 put hello greeX");
   const auto number = 1 + std::count(bytes.begin(), bytes.begin() + static_cast<long>(at), '\n');
   ASSERT_TRUE(platform::write_file(b, bytes));
   const Ran refused = orrery("replay " + b);

@@ -29,38 +29,33 @@ TEST(LabProgram, CanStartInteractivelyAtAnyPart) {
        {"play labs/01-first-watch --part 3", "play 1 --part 3", "lab first-watch --part 3"}) {
     const Ran ran = orrery(how,
                            "print rev(n1)\nshow me\nprint w1.events\nagain\nprint rev(n1)\n"
-                           "watch hello --rev=1 &\nsettle\ncontinue\n"
+                           "watch hello --rev=6 &\nsettle\ncontinue\n"
                            "print w1.events\n");
     EXPECT_EQ(ran.status, 0) << ran.err;
     EXPECT_TRUE(
-        ran.out.starts_with("Lab 1: the first watch\nPart 3 of 4: a watch that begins in "
-                            "the past\n"))
+        ran.out.starts_with("Lab 1: Writes and watches\nPart 3 of 4: Watching from the past\n"))
         << ran.out;
-    EXPECT_NE(ran.out.find("\n3\n"), std::string::npos);
+    EXPECT_NE(ran.out.find("\n8\n"), std::string::npos);
     EXPECT_NE(ran.out.find("That was one solution."), std::string::npos);
     EXPECT_NE(
         ran.out.find("Done: this is what the task asks for. `continue` goes to the next part."),
         std::string::npos);
-    EXPECT_NE(ran.out.find("Part 4 of 4: the same watch, live"), std::string::npos);
-    EXPECT_TRUE(ran.out.ends_with("\n2\n")) << ran.out;
+    EXPECT_NE(ran.out.find("Part 4 of 4: A silent watch"), std::string::npos);
+    EXPECT_TRUE(ran.out.ends_with("\n1\n")) << ran.out;
   }
   const Ran none = orrery("lab 1 --part 9");
   EXPECT_EQ(none.status, 2);
   EXPECT_EQ(none.err,
-            "orrery: --part: expected a part of \"Lab 1: the first watch\", from 1 to 4\n");
+            "orrery: --part: expected a part of \"Lab 1: Writes and watches\", from 1 to 4\n");
 }
 
 TEST(LabProgram, AFinishedTaskPrintsItsConclusionAndTheLastOneHowToGrade) {
   const std::string record = scratch("done.crank");
-  const Ran first = orrery("lab 4",
-                           "put hello world1 &\nuntil messages(n1->n3, MsgApp) == 1\n"
-                           "drop n1->n3 MsgApp\nput hello world2 &\nuntil leader.next(n3) == 5\n");
-  EXPECT_NE(first.out.find("The log repairs itself: each rejection tells the leader "
-                           "where to retry.\nDone: this is what the task asks for. `continue`"),
+  const Ran first = orrery("lab 4", "drop n1->n3 MsgApp\nuntil leader.next(n3) == 5\n");
+  EXPECT_NE(first.out.find("to retry.\nDone: this is what the task asks for. `continue`"),
             std::string::npos)
       << first.out;
-  const Ran last =
-      orrery("lab 1 --part 4 --record " + record, "put hello world3 &\nuntil rev(n1) == 4\n");
+  const Ran last = orrery("lab 1 --part 4 --record " + record, "crash n3\nrun 5s\n");
   const std::size_t done =
       last.out.find("Done: this is what the task asks for. This was the last part.\n");
   ASSERT_NE(done, std::string::npos) << last.out;
@@ -73,8 +68,8 @@ TEST(LabProgram, AFinishedTaskPrintsItsConclusionAndTheLastOneHowToGrade) {
 
 TEST(LabProgram, EachTaskIsReportedDoneWhenItsGoalHolds) {
   const Ran ran = orrery("lab 1 --part 3",
-                         "watch hello --rev=1 &\nsettle\ncontinue\n"
-                         "put hello world3 &\nuntil rev(n1) == 4\n");
+                         "watch hello --rev=6 &\nsettle\ncontinue\n"
+                         "crash n3\nrun 5s\n");
 
   const std::size_t third = ran.out.find("Done: this is what the task asks for. `continue`");
   ASSERT_NE(third, std::string::npos) << ran.out;
@@ -87,8 +82,7 @@ TEST(LabProgram, TypedCommandsAreRecordedGradedAndReplayed) {
   const std::string record = scratch("typed.crank");
   const std::string run = scratch("typed.orrery");
   const std::string part = "lab 1 --part 4 --record " + record;
-  const Ran typed =
-      orrery(part + " --save " + run, "put hello world3 &\nuntil rev(n1) == 4\nmark written\n");
+  const Ran typed = orrery(part + " --save " + run, "crash n3\nrun 5s\nmark written\n");
   ASSERT_EQ(typed.status, 0) << typed.err;
 
   const Ran replayed = orrery("replay " + run);
@@ -97,7 +91,7 @@ TEST(LabProgram, TypedCommandsAreRecordedGradedAndReplayed) {
   const Ran late = orrery(part + " --step 99999", "print 40 + 2\n");
 
   EXPECT_EQ(replayed.status, 0) << replayed.err;
-  EXPECT_NE(graded.out.find("Part 4: 1 of 2"), std::string::npos) << graded.out << graded.err;
+  EXPECT_NE(graded.out.find("Part 4: 4 of 5"), std::string::npos) << graded.out << graded.err;
   EXPECT_NE(early.out.find("\n1\n"), std::string::npos) << early.out;
   EXPECT_TRUE(early.out.ends_with("\n4\n")) << early.out << early.err;
   EXPECT_EQ(late.status, 2);
@@ -109,7 +103,7 @@ TEST(LabProgram, TypedCommandsAreRecordedGradedAndReplayed) {
 
 TEST(LabProgram, ContinueReportsUnfinishedTasksAndTheRightAnswer) {
   const Ran ran = orrery("lab 4 --part 2", "step 1\ncontinue\n");
-  const std::size_t undone = ran.out.find("Left undone: entry 8 at n7 is of term 4");
+  const std::size_t undone = ran.out.find("Left undone: n1's last entry is committed");
   ASSERT_NE(undone, std::string::npos) << ran.out;
   const std::size_t answer = ran.out.find("  The answer is ", undone);
   ASSERT_NE(answer, std::string::npos) << ran.out;
@@ -144,7 +138,7 @@ TEST(LabProgram, PlayOnATerminalMentionsHowToSolveTheLabYourself) {
   const std::string words = "to solve them yourself";
   Terminal terminal(kProgram + " play '" + ORRERY_SOURCE_DIR + "/labs/04-log-repair'");
   EXPECT_TRUE(terminal.shows(words));
-  EXPECT_TRUE(terminal.shows("The leader replicates its log"));
+  EXPECT_TRUE(terminal.shows("For each follower, the leader tracks"));
   EXPECT_EQ(orrery("play 4").out.find(words), std::string::npos);
 }
 

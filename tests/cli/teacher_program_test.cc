@@ -42,7 +42,7 @@ TEST_F(Teacher, AStudentCopyIsAWorkingLabWithoutTheSolution) {
 TEST_F(Teacher, TheLabCheckCommandPassesAValidLabAndRejectsAnUnknownOne) {
   const Ran good = orrery("lab check 1");
   EXPECT_EQ(good.status, 0) << good.err;
-  EXPECT_TRUE(good.out.starts_with("  1  first-watch        4 parts, 9 points, ")) << good.out;
+  EXPECT_TRUE(good.out.starts_with("  1  first-watch        4 parts, 13 points, ")) << good.out;
   EXPECT_TRUE(good.out.ends_with(": all passed\n")) << good.out;
   const Ran none = orrery("lab check nothing-here");
   EXPECT_EQ(none.status, 2);
@@ -154,22 +154,19 @@ TEST_F(Teacher, ClassGradingAlsoScoresEachStudentsSubmittedFunction) {
 
 TEST_F(Teacher, AHandEditedLabRecordScoresZero) {
   const std::string record = folder_ + "/hand-ins/anna.json";
-  ASSERT_EQ(orrery("lab 1 --part 4 --record " + record,
-                   "answer 2\nput hello world3 &\nuntil rev(n1) == 4\nmark here\n")
-                .status,
-            0);
+  ASSERT_EQ(orrery("lab 1 --part 4 --record " + record, "crash n3\nrun 5s\nmark here\n").status, 0);
   const std::string line = "grade 1 --class " + folder_ + "/hand-ins";
   const Ran honest = orrery(line);
   EXPECT_EQ(honest.out.find("edited"), std::string::npos) << honest.out;
   std::string kept = platform::read_file(record).value_or("");
-  const std::size_t at = kept.find("put hello world3");
+  const std::size_t at = kept.find("run 5s");
   ASSERT_NE(at, std::string::npos) << kept;
-  ASSERT_TRUE(platform::write_file(record, kept.replace(at, 16, "put hello world4")));
+  ASSERT_TRUE(platform::write_file(record, kept.replace(at, 6, "run 6s")));
 
   const Ran changed = orrery(line);
 
-  EXPECT_NE(honest.out.find("2 of 9"), std::string::npos) << honest.out;
-  EXPECT_NE(changed.out.find("0 of 9"), std::string::npos) << changed.out;
+  EXPECT_NE(honest.out.find("4 of 13"), std::string::npos) << honest.out;
+  EXPECT_NE(changed.out.find("0 of 13"), std::string::npos) << changed.out;
   EXPECT_NE(changed.out.find("Part 4: the record was edited"), std::string::npos) << changed.out;
 }
 
@@ -230,7 +227,7 @@ TEST_F(Teacher, AStarterRepositoryIsGradedByTheCommandInItsGitHubWorkflow) {
   const Ran ran = orrery(text("grade first-watch {0}/course.json --junit {0}/x", repository));
 
   EXPECT_EQ(ran.status, 1);
-  EXPECT_TRUE(ran.out.ends_with("\n1 of 9 points\n")) << ran.out;
+  EXPECT_TRUE(ran.out.ends_with("\n1 of 13 points\n")) << ran.out;
   EXPECT_EQ(orrery("lab starter 1 " + repository + " --github 'a/b; c'").status, 2);
 }
 

@@ -72,11 +72,10 @@ async function stopLongWork(page) {
 }
 
 const kParts = [
-  { expected: '2, because', lines: ['put hello world1', 'settle'] },
-  { expected: 'disks of the leader and n1', lines: ['put hello world2 --via=n1 &', 'until leader.last > leader.commit within 1s',
-    'until leader.commit == leader.last within 1s'] },
-  { expected: 'unsynced', lines: ['watch hello --rev=1 --via=n1 &', 'until w1.events == 2 within 1s'] },
-  { expected: 'the reader', lines: ['put hello world3 &', 'until rev(n1) == 4 within 1s'] },
+  { expected: 'revision 2', lines: ['put hello world1'] },
+  { expected: 'a majority', lines: ['cut n1<->n3', 'run 50ms'] },
+  { expected: 'until hello changes', lines: ['watch hello --rev=6', 'run 1s'] },
+  { expected: 'not even an error', lines: ['crash n3', 'run 5s'] },
 ];
 
 async function doPart(page, { expected, lines }) {
@@ -93,13 +92,13 @@ async function doFirstLab(page) {
   await page.click('#ways button', 'first lab');
   for (const part of kParts) await doPart(page, part);
   await page.click('#continue', 'See your points');
-  assert.match(await page.text('#sheet h2'), /^9 of 9 points/);
+  assert.match(await page.text('#sheet h2'), /^13 of 13 points/);
   await page.click('#sheet button', 'Save your record');
   const record = join(page.folder, 'first-watch.json');
   await page.until(() => existsSync(record));
   const grade = execFileSync(resolve(orrery), ['grade', 'first-watch', record, '--json'], { encoding: 'utf8' });
   const { points, of: most } = JSON.parse(grade);
-  assert.deepEqual([points, most], [9, 9], grade);
+  assert.deepEqual([points, most], [13, 13], grade);
   await page.go(address);
   assert.equal(await page.ask('document.querySelectorAll(".lab")[0].querySelectorAll(".done").length'), 4);
 }
@@ -115,4 +114,4 @@ try {
 } finally {
   await page.close();
 }
-console.log(`In ${basename(program)}, by ${hand}, a write is lost with its leader, and lab 1 is worth 9 of 9 points, natively too.`);
+console.log(`In ${basename(program)}, by ${hand}, a write is lost with its leader, and lab 1 is worth 13 of 13 points, natively too.`);

@@ -56,7 +56,7 @@ class OwnRaftRun : public testing::Test {
     write("node.py", std::string(kPythonVoter));
     write("vote.crank", "cluster 3 --program \"python3 node.py\"\nrun 500ms\n");
     shell(text("'{}' play vote.crank --save run.orrery", ORRERY_PROGRAM));
-    ASSERT_THAT(orrery("replay run.orrery --checks").printed, HasSubstr("ElectionSafety"));
+    ASSERT_THAT(orrery("replay run.orrery --checks").printed, HasSubstr("Election Safety"));
   }
 
   void write(const std::string& name, const std::string& bytes) const {
@@ -108,7 +108,7 @@ class OwnRaftRun : public testing::Test {
 TEST_F(OwnRaftRun, RerunOfAnUnchangedProgramStillViolatesAndAddsNoBranch) {
   const Ended ended = orrery("rerun run.orrery --save both.orrery");
   EXPECT_EQ(ended.status, 1);
-  EXPECT_THAT(ended.printed, HasSubstr("still violates ElectionSafety"));
+  EXPECT_THAT(ended.printed, HasSubstr("still violates Election Safety"));
   EXPECT_THAT(ended.printed, HasSubstr("exactly the recorded replies"));
   EXPECT_THAT(read("both.orrery"), Not(HasSubstr("edit-1")));
 }
@@ -117,7 +117,7 @@ TEST_F(OwnRaftRun, RerunAfterTheFixNamesTheFirstDifferenceAndKeepsBothRuns) {
   refuse_second_votes();
   const Ended ended = orrery("rerun run.orrery --save both.orrery");
   EXPECT_EQ(ended.status, 0);
-  EXPECT_THAT(ended.printed, HasSubstr("no longer violates ElectionSafety"));
+  EXPECT_THAT(ended.printed, HasSubstr("no longer violates Election Safety"));
   EXPECT_THAT(ended.printed,
               HasSubstr("n3 gets ask from n2. Before: sends yes to n2. Now: nothing."));
   EXPECT_THAT(ended.printed, HasSubstr("does not prove the fix"));
@@ -134,7 +134,7 @@ TEST_F(OwnRaftRun, AnEditThatMissesTheBugDoesNotHideTheViolation) {
     edit(reply, changed);
     const Ended ended = orrery("rerun run.orrery");
     EXPECT_EQ(ended.status, 1) << changed;
-    EXPECT_THAT(ended.printed, HasSubstr("still violates ElectionSafety")) << changed;
+    EXPECT_THAT(ended.printed, HasSubstr("still violates Election Safety")) << changed;
     EXPECT_THAT(ended.printed, HasSubstr("First difference")) << changed;
   }
 }

@@ -91,12 +91,14 @@ std::string event_phrase(const std::string& event) {
   return told.on == "ask" ? text("gets the request {}", told.what) : "starts";
 }
 
-// The first effect of `reply` that `other` lacks, or an empty string.
-std::string effect_only_in(const std::string& reply, const std::string& other) {
+// The first effect of `reply` that `other` lacks, or an empty string. A `kind`, such as "send", restricts it.
+std::string effect_only_in(const std::string& reply, const std::string& other,
+                           std::string_view kind = {}) {
   const Json effects = parse_json(reply);
   const Json others = parse_json(other);
   if (!effects.is_array() || !others.is_array()) return {};
   for (const Json& effect : effects) {
+    if (!kind.empty() && json_member(effect, kind) == nullptr) continue;
     const auto is_it = [&](const Json& one) { return one == effect; };
     if (!std::any_of(others.begin(), others.end(), is_it)) return json_text(effect);
   }
@@ -107,9 +109,13 @@ std::string effect_only_in(const std::string& reply, const std::string& other) {
 std::string reply_phrase(const sim::Reply& reply, const sim::Reply& other) {
   constexpr std::size_t kShown = 200;
   if (!reply.trouble.empty()) return reply.trouble;
-  std::string summary = external_node::answer_words(reply.said);
-  if (!other.trouble.empty() || summary != external_node::answer_words(other.said)) return summary;
-  const std::string effect = effect_only_in(reply.said, other.said);
+  std::string effect = effect_only_in(reply.said, other.said, "send");
+  if (effect.empty() || effect_only_in(other.said, reply.said, "send").empty()) {
+    std::string summary = external_node::answer_words(reply.said);
+    if (!other.trouble.empty() || summary != external_node::answer_words(other.said))
+      return summary;
+    effect = effect_only_in(reply.said, other.said);
+  }
   if (effect.empty()) return "no such effect";
   return effect.size() <= kShown ? effect : valid_utf8(effect.substr(0, kShown)) + "...";
 }

@@ -106,6 +106,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   }
   const auto begun = lesson->course.approach(0);
   if (!begun) return begun;
+  lesson->record.begin(0, lesson->course.worlds(), lesson->course.edition());
   lab->has_points = lesson->stepping == Stepping::Reader;
   for (std::size_t i = 0; i < lesson->course.parts().size(); ++i) {
     lab->done.push_back(was_done(lesson->course.parts()[i], lesson->attempts_at(i)));

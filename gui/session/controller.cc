@@ -69,7 +69,8 @@ bool Controller::perform(const std::string& line) {
   branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
   if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
-  if (branched_) announce_branch();
+  // `rerun` has just described its own branch, and the notice must show its verdict.
+  if (branched_ && script::arguments_of(command->body, "rerun") == nullptr) announce_branch();
   return !outcome.error.has_value();
 }
 

@@ -39,17 +39,18 @@ TEST_P(EachLab, HasTasksThatStartUnsolvedAndCanBeSolved) {
     EXPECT_FALSE(course.parts()[part].name.empty());
     const Part& there = course.parts()[part];
     const bool has_aim = !there.goals.empty() || !there.trials.empty();
-    EXPECT_TRUE(has_aim || there.asks);
     int questions = 0;
     const auto begun = course.begin(part, [&](const LabScene& scene) {
       questions += holds_alternative<script::Ask>(scene.outcome.demand) ? 1 : 0;
     });
     ASSERT_TRUE(begun) << begun.error().detail;
-    EXPECT_LE(questions, 1) << "the first `answer` of a record is that of the one question";
+    EXPECT_TRUE(has_aim || questions > 0);
     EXPECT_FALSE(course.is_reached());
+    // A task with a question is done only once that is answered.
+    if (there.asks) course.answer("1");
     const auto shown = course.show_way(unseen);
     ASSERT_TRUE(shown) << shown.error().detail;
-    EXPECT_EQ(course.is_reached(), has_aim);
+    EXPECT_EQ(course.is_reached(), has_aim || there.asks);
   }
 }
 

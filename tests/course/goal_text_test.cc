@@ -6,6 +6,7 @@
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
 #include "course/scoring/unmet_goals.h"
+#include "platform/files.h"
 #include "source_dir.h"
 
 namespace orrery::course {
@@ -33,10 +34,13 @@ TEST(GoalText, GoalsAreDescribedInPlainSentences) {
             "the last entry of n1's log is less than the last entry of n2's log");
 }
 
-TEST(GoalText, EveryGoalOfTheLabsHasASentence) {
+// Later editions name their goals, which the lab check enforces.
+TEST(GoalText, EveryGoalOfTheLabsFirstEditionsHasASentence) {
   std::size_t seen = 0;
   for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
-    const auto course = LabProgress::open(lab.folder);
+    const std::string first = lab.folder + "/key/edition-1";
+    if (!platform::folder_exists(first)) continue;
+    const auto course = LabProgress::open(first);
     ASSERT_TRUE(course) << lab.name;
     for (const Part& part : course->parts()) {
       for (const script::Expression& goal : part.goals) {

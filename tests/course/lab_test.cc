@@ -102,7 +102,9 @@ TEST(Labs, EachPlaysToItsEnd) {
     ScriptPlayer play = open(lab.scenario());
     const Told told = tell(play);
     EXPECT_FALSE(told.error) << told.error->detail;
-    EXPECT_GT(play.held(), 0U) << lab.folder;
+    // A lab that asks for invariants checks them on separate runs.
+    const bool has_trials = platform::folder_exists(lab.folder + "/key/mutants");
+    EXPECT_TRUE(play.held() > 0 || has_trials) << lab.folder;
   }
 }
 

@@ -42,12 +42,13 @@ TEST_P(LabText, EveryPartHasAValidInitialView) {
   }
 }
 
-TEST_P(LabText, EndsWithKeyTermsAndTwoExamQuestions) {
+TEST_P(LabText, EndsWithKeyTermsAndAtLeastTwoExamQuestions) {
   const std::vector<std::string> review = review_in(*platform::read_file(lab_.text()));
   ASSERT_GE(review.size(), 7U);
   EXPECT_EQ(review.front(), "Key terms:");
-  EXPECT_EQ(review[review.size() - 4], "Exam questions:");
-  EXPECT_TRUE(review.back().starts_with("2. ")) << review.back();
+  const auto exam = std::ranges::find(review, "Exam questions:");
+  EXPECT_TRUE(
+      std::any_of(exam, review.end(), [](const auto& one) { return one.starts_with("2. "); }));
 }
 
 // The choices of a question are shuffled, so none may refer to its neighbors.
@@ -72,7 +73,7 @@ TEST(LabFocus, APartsInitialViewIsReadFromTheLabScript) {
   const platform::TempDirectory scratch;
   const std::string file = scratch.folder() + "/focus.crank";
   ASSERT_TRUE(platform::write_file(file,
-                                   "cluster 3\nfocus cluster\ntask Look.\n\n# Part 2\nfocus "
+                                   "cluster 3\nfocus stage\ntask Look.\n\n# Part 2\nfocus "
                                    "raft-logs n1 --entry=2\ntask Look.\n"));
   const LabProgress course = LabProgress::open(file).value();
   EXPECT_EQ(course.parts()[0].focus, LabInitialView());

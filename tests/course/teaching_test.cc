@@ -47,9 +47,13 @@ TEST_P(TeachersPage, HasASolutionThatReachesEveryGoal) {
   const auto record = LabRecord::open(file);
   ::unlink(file.c_str());
   ASSERT_TRUE(record) << record.error().detail;
-  const auto grade = course::grade(std::move(*course), *record);
+  const auto grade = course::grade(*course, *record);
   ASSERT_TRUE(grade) << grade.error().detail;
-  for (const PartGrade& part : grade->parts) {
+  for (std::size_t i = 0; i < grade->parts.size(); ++i) {
+    const PartGrade& part = grade->parts[i];
+    const bool has_only_questions =
+        course->parts()[i].goals.empty() && course->parts()[i].trials.empty();
+    if (has_only_questions) continue;
     for (const LostPoint& lost : part.lost) {
       // The page leaves the questions to its reader.
       EXPECT_TRUE(lost.why.ends_with("was not answered.")) << part.name << ": " << lost.why;

@@ -16,6 +16,7 @@
 #include "cli/script_terminal_io.h"
 #include "course/lab_catalog.h"
 #include "course/record_integrity.h"
+#include "platform/archive/unpack.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "script/language/command.h"
@@ -149,8 +150,14 @@ int grade(const GradeOptions& options) {
   const bool is_whole =
       !options.gradescope.empty() || !options.junit.empty() || !options.count.empty();
   if (is_whole && options.folder.empty()) return grade_whole_submission(options, *lab);
-  const bool is_folder = options.files.size() == 1 && is_hand_in(options.files.front());
-  if (!options.program.empty() || is_folder) return grade_program(options, *lab);
+  if (!options.program.empty()) return grade_program(options, *lab, {});
+  if (options.files.size() == 1) {
+    const std::string& path = options.files.front();
+    if (is_hand_in(path)) return grade_program(options, *lab, path);
+    // The web app downloads a program as a zip file.
+    const auto zip = path.ends_with(".zip") ? platform::unpack(path).value_or(nullptr) : nullptr;
+    if (zip && is_hand_in(zip->folder())) return grade_program(options, *lab, zip->folder());
+  }
   if (options.files.size() == 1 && options.files.front().ends_with(".cc")) {
     return grade_code(options, *lab);
   }

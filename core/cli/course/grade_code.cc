@@ -219,14 +219,14 @@ std::string json_of_program(const GradeOptions& options, const course::Lab& lab,
 }
 
 // Opens the console after the deciding step, with the student's program as the members from there on.
-int see_program(const GradeOptions& options, const std::string& file) {
+int see_program(const GradeOptions& options, const std::string& folder, const std::string& file) {
   auto run = course::read_and_replay(file);
   if (!run) return stopped(run.error());
   const std::vector<std::string> start =
-      options.program.empty() ? start_lines(options.files.front()) : std::vector{options.program};
+      options.program.empty() ? start_lines(folder) : std::vector{options.program};
   // The program is started in that directory from here on.
   std::error_code stays;
-  if (options.program.empty()) std::filesystem::current_path(options.files.front(), stays);
+  if (options.program.empty()) std::filesystem::current_path(folder, stays);
   course::FileSession session;
   session.interpreter().adopt(*std::move(run));
   const sim::Timeline& timeline = session.interpreter().timeline();
@@ -282,7 +282,7 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
   return grade.points == grade.most ? kHolds : kDoesNotHold;
 }
 
-int grade_program(const GradeOptions& options, const course::Lab& lab) {
+int grade_program(const GradeOptions& options, const course::Lab& lab, const std::string& folder) {
   const auto* stage = course::raft_grader::find_stage(lab.number);
   if (stage == nullptr) {
     return stopped(
@@ -291,16 +291,15 @@ int grade_program(const GradeOptions& options, const course::Lab& lab) {
   const LostRuns runs(options, lab, "program");
   if (options.see > 0) {
     const std::string run = runs.file(options.see);
-    return platform::file_exists(run) ? see_program(options, run)
+    return platform::file_exists(run) ? see_program(options, folder, run)
                                       : no_such_run(options, whose_program(options));
   }
   course::remember_own_program(options.program);
   const auto grade = options.program.empty()
-                         ? grade_hand_in(*stage, options.files.front())
+                         ? grade_hand_in(*stage, folder)
                          : course::raft_grader::grade_program(*stage, options.program);
   if (!grade) return stopped(grade.error());
-  if (options.program.empty())
-    tell_origin(course::origin_of_program({"start", options.files.front()}));
+  if (options.program.empty()) tell_origin(course::origin_of_program({"start", folder}));
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
   out(options.json ? json_of_program(options, lab, runs, *grade) : words_of(options, runs, *grade));
   return grade->points == grade->most ? kHolds : kDoesNotHold;

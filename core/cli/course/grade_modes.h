@@ -12,7 +12,8 @@ namespace orrery::cli {
 int grade_code(const GradeOptions& options, const course::Lab& lab);
 // Grades a student's Raft node.
 // requires: a program, or one folder with a `start` file
-int grade_program(const GradeOptions& options, const course::Lab& lab);
+// `folder` holds the program, unless the options have its command.
+int grade_program(const GradeOptions& options, const course::Lab& lab, const std::string& folder);
 // Grades the named files, folders or program as one student's submission, and writes --gradescope and --junit.
 int grade_whole_submission(const GradeOptions& options, const course::Lab& lab);
 // Grades a class, and writes grade tables and feedback pages.

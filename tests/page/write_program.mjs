@@ -84,6 +84,10 @@ const checks = {
     await page.until('document.getElementById("name").textContent.startsWith("lab-22")');
     await page.settle();
     await screenshot('program-failure');
+    await page.click('#to-source');
+    await page.until('document.querySelector("#panels").textContent.includes("node.py")');
+    await page.settle();
+    await screenshot('program-source');
     await page.type('run 1s');
     assert.equal(await page.text('#refused'), '');
     assert.doesNotMatch(await page.text('#said'), /not deterministic|exited/);
@@ -100,11 +104,27 @@ const checks = {
     const zip = join(page.folder, 'it-answers.zip');
     await page.until(() => existsSync(zip));
     execFileSync('python3', ['-m', 'zipfile', '-e', zip, join(page.folder, 'unpacked')]);
-    assert.equal(gradeNatively('21', 'unpacked').points, 5);
+    assert.equal(readFileSync(join(page.folder, 'unpacked/node.py'), 'utf8'), text);
+    assert.equal(gradeNatively('21', zip).points, 5);
     mkdirSync(join(page.folder, 'class'));
     copyFileSync(zip, join(page.folder, 'class', 'ada.zip'));
     const table = spawnSync(orrery, ['grade', '21', '--class', join(page.folder, 'class')], { encoding: 'utf8' }).stdout;
     assert.match(table, /ada\W.*\b5\b/);
+  },
+
+  async givesTheDebuggerTheLatestEdits() {
+    await write(python(starter('python/node.py')));
+    await page.click('#sheet button', 'Run a cluster');
+    await page.until('!document.getElementById("sheet").open && document.getElementById("panel-variables")?.offsetParent');
+    await page.type('run 1s');
+    await page.click('#to-program');
+    await page.until('document.getElementById("sheet").open');
+    await write(python(starter('python/node.py').replaceAll('I lead', 'edited')));
+    await page.click('#sheet header button');
+    await page.click('#to-source');
+    await page.click('#panels button', 'Replay with my edits');
+    await page.until('document.getElementById("run").innerHTML.includes("edited {")');
+    await screenshot('program-replayed');
   },
 
   async reportsPythonErrorsAndLoops() {
@@ -116,6 +136,36 @@ const checks = {
     assert.match(await grade(21), /did not answer event 1 within 5 s/);
     await write(python('import sys\nfor line in sys.stdin:\n    while "timer" in line: pass\n    print(\'[{"set": "t", "ms": 9}]\', flush=True)\n'));
     assert.match(await grade(21), /did not answer event 2 within 2 s of CPU time/);
+    await write(python('while True:\n    try:\n        while True: pass\n    except BaseException: pass\n'));
+    assert.match(await grade(22), /Look for an endless loop/);
+  },
+
+  async givesEachMemberItsOwnModulesAndGenerator() {
+    const library = 'import json\ncount = 0\ndef serve(handle):\n    while True:\n        print(json.dumps(handle(json.loads(input()))))\n';
+    const node = `import random, library
+def handle(event):
+    global others
+    if event["on"] == "start":
+        random.seed(event["me"])
+        library.count, others = 0, [name for name in event["members"] if name != event["me"]]
+    library.count += 1
+    beat = [{"send": {"type": "beat", "n": library.count}, "to": others}, {"set": "t", "ms": random.randint(100, 300)}]
+    return [] if event["on"] == "message" else beat
+library.serve(handle)
+`;
+    await page.ask(`(() => { const dataTransfer = new DataTransfer(); dataTransfer.items.add(new File([${JSON.stringify(library)}], 'library.py'));
+      Object.assign(document.querySelector('#sheet input[type=file]'), { files: dataTransfer.files }).dispatchEvent(new Event('change')); })()`);
+    await page.until('document.querySelector("#sheet [aria-label=File]").value === "library.py"');
+    assert.equal((await gradeBothWays(21, { ...python(node), 'library.py': library })).points, 5);
+    assert.ok((await gradeBothWays(21, { ...python(node.replace('library.count}', 'hash("n")}')), 'library.py': library })).points < 5);
+  },
+
+  async indentsAsTheStudentTypes() {
+    await write(python(''));
+    await page.click('#sheet textarea');
+    for (const key of [...'if x:', 'Enter', 'y', 'Enter', 'Shift+Tab', 'z', 'Escape', 'Tab']) await page.driver.key(key);
+    assert.equal(await page.ask('document.querySelector("#sheet textarea").value'), 'if x:\n    y\nz');
+    assert.equal(await page.ask('document.activeElement.id'), 'program-result');
   },
 
   async runsJavaScriptAndSurvivesItsLoops() {
@@ -147,6 +197,7 @@ const checks = {
   async saysWhatCannotRunHere() {
     await page.go(`${pathToFileURL(resolve(site, 'orrery.html')).href}#lab=a-leader`);
     await page.until('document.getElementById("program-offer").textContent.includes("has no Python")');
+    await page.click('#program-offer p');
     await screenshot('program-no-python');
     await openSheet();
     assert.match(await grade(21), /^Lab 21: 5 of 5 points/);

@@ -17,6 +17,7 @@ Json program_grade(PageSession& /*session*/, const Json& question) {
   if (!grade) return {{"error", grade.error().detail}};
   Json lost = Json::array();
   for (const course::code::LostRule& one : grade->lost) {
+    if (one.why == course::raft_grader::kBlockedByProtocolError) continue;
     lost.push_back({{"name", one.name},
                     {"rule", one.title()},
                     {"points", one.points},

@@ -2,8 +2,6 @@
 //   used by: page.js, and any page that shows a cluster    uses: core.js (in a worker)
 'use strict';
 
-const kSilenceMillis = 10_000; // of a student's program, until it counts as an endless loop
-
 class Core {
   // In one file the core stands in the page; on a server it lies beside it.
   static ofPage(onProgress) {
@@ -39,11 +37,13 @@ class Core {
     this.waiting.clear();
   }
 
-  // Nothing in the worker can interrupt a JavaScript loop, so a worker that runs a program must keep reporting.
-  watch(isOn) {
+  // The worker cannot interrupt every endless loop, so it says how long its silence may last. 0 = any time.
+  watch(millis) {
     clearTimeout(this.watchdog);
-    const why = `Your program did not answer an event within ${kSilenceMillis / 1000} s and was stopped. Look for an endless loop.`;
-    this.watchdog = isOn ? setTimeout(() => (this.onHang ? this.onHang(why) : this.replace(why)), kSilenceMillis) : 0;
+    this.silence = millis;
+    if (!millis) return;
+    const why = `Your program did not answer an event within ${millis / 1000} s and was stopped. Look for an endless loop.`;
+    this.watchdog = setTimeout(() => (this.onHang ? this.onHang(why) : this.replace(why)), millis);
   }
 
   // What goes on now ends, and the run is as far as it had got; with `goesBack`, where it was before. What was asked
@@ -58,7 +58,7 @@ class Core {
   // takes its place, and does all again but what went on: the same acts give the same run.
   replace(refused) {
     const [running, ...queued] = this.waiting.values();
-    this.watch(false);
+    this.watch(0);
     if (!running) return;
     this.worker.terminate();
     this.waiting.clear();
@@ -90,9 +90,10 @@ class Core {
     });
   }
 
-  hear({ id, answer, broken, done, all, events }) {
-    this.watch(!id && this.waiting.size > 0 && (events !== undefined || this.watchdog));
+  hear({ id, answer, broken, done, all, events, silence }) {
+    this.watch(id || !this.waiting.size ? 0 : silence ?? this.silence);
     if (events !== undefined) return this.onEvents?.(events);
+    if (silence !== undefined) return null;
     if (!id) return this.onProgress(all > 0 ? done / all : null);
     // A worker that was ended may have spoken before.
     if (!this.waiting.has(id)) return null;

@@ -26,15 +26,30 @@ class ProgramSheet {
     this.scroll = 0;
     this.offered = '';
     this.isGrading = false;
+    this.isInstalled = false; // the debugger's core has the program, and it has not been edited since
     this.result = make('div', { id: 'program-result', role: 'status', tabIndex: 0 });
     this.warning = make('p', { className: 'bad', role: 'alert' });
     this.gradeButton = sheetButton('Grade', () => (this.isGrading ? this.store.stop() : this.grade()), 'first');
     at('to-program').onclick = () => this.open();
-    at('sheet').addEventListener('close', () => at('sheet').classList.remove('program'));
+    at('sheet').addEventListener('close', () => {
+      at('sheet').classList.remove('program');
+      this.installKept();
+    });
     addEventListener('beforeunload', (event) => {
       if (Object.keys(this.store.unsaved).length) event.preventDefault();
     });
     this.joinGuide();
+    page.run.addEventListener('layout', () => this.installKept());
+  }
+
+  /** Lets a run of the student's program continue after a reload, or be replayed with the latest edits. */
+  async installKept() {
+    const { page: { host, run }, store } = this;
+    if (this.isInstalled || !host.layout?.has_program || !Kept.get('program')) return;
+    this.isInstalled = true;
+    at('to-program').hidden = false;
+    await store.load();
+    if (await run.wait(store.program().then((program) => run.core.install(program)))) await run.act('stand');
   }
 
   get isInRaftLab() {
@@ -56,11 +71,13 @@ class ProgramSheet {
   /** Says at the start of a lab whether its programming task can be done here. */
   async showOffer() {
     const { guide, run } = this.page;
-    const place = guide.lab ? `${guide.name} ${guide.lab.part}` : '';
+    // An open task needs the room for its goal.
+    const place = guide.lab && guide.lab.task !== 'open' ? `${guide.name} ${guide.lab.part}` : '';
     if (place === this.offered) return;
     this.offered = place;
     const offer = at('program-offer');
     offer.hidden = true;
+    if (!place) return;
     if (this.isInRaftLab) {
       const why = await this.store.whyNoPython();
       offer.replaceChildren(sheetButton('Write your program', () => this.open()),
@@ -132,6 +149,7 @@ class ProgramSheet {
    */
   write(name, text) {
     this.store.files[name] = text;
+    this.isInstalled = false;
     if (!this.store.save()) this.warning.textContent = 'This browser cannot keep your program. Download it before you leave.';
   }
 
@@ -181,7 +199,7 @@ class ProgramSheet {
   showGrade(lab, { points, of, lost }, program) {
     const counted = (/** @type {number} */ count, /** @type {string} */ noun) => `${count} ${noun}${count === 1 ? '' : 's'}`;
     const rows = lost.map((one) => make('li', {}, make('b', {}, `${one.rule}${one.points ? ` (${counted(one.points, 'point')})` : ''}.`), make('p', {}, one.why),
-      one.run && sheetButton(`Open the failure: ${counted(one.steps, 'step')}`, () => this.openFailure(lab, one, program), 'link')));
+      one.run && sheetButton('Open the failure in the debugger', () => this.openFailure(lab, one, program), 'link')));
     this.result.replaceChildren(make('h3', { className: lost.length ? '' : 'good' }, `Lab ${lab}: ${points} of ${of} points`), make('ol', {}, ...rows));
   }
 
@@ -192,6 +210,7 @@ class ProgramSheet {
    */
   async debug(program, begin) {
     const { page } = this;
+    this.isInstalled = true;
     try {
       await page.run.core.install(await program);
     } catch (error) {
@@ -206,8 +225,8 @@ class ProgramSheet {
    * @param {LostRule} lost
    * @param {object} program
    */
-  openFailure(lab, { name, run }, program) {
-    return this.debug(program, () => this.page.loadText(`lab-${lab}-${name}.orrery`, run));
+  async openFailure(lab, { name, run, why }, program) {
+    if (await this.debug(program, () => this.page.loadText(`lab-${lab}-${name}.orrery`, run))) this.page.run.complain(why);
   }
 
   runCluster() {

@@ -65,7 +65,7 @@ class ProgramStore {
 
   /** The last line of the file `start`, as in `orrery grade`. */
   get command() {
-    return (this.files.start ?? '').split('\n').map((line) => line.trim()).findLast((line) => line && !line.startsWith('#')) ?? '';
+    return (this.files.start ?? '').split('\n').map((line) => line.trim()).filter((line) => line && !line.startsWith('#')).at(-1) ?? '';
   }
 
   get mainFile() {

@@ -6,6 +6,9 @@
 'use strict';
 
 const kAliveEveryMillis = 250;
+const kEndlessLoopMillis = 10_000;
+// Python enforces its own time limit, except inside a built-in function. The core may also be silent for a while.
+const kLongestSilenceMillis = 120_000;
 
 /**
  * @typedef {object} NodeProcess
@@ -27,7 +30,7 @@ class Programs {
     this.offered = new Uint8Array();
     this.reported = 0;
     this.events = 0;
-    this.python = new PythonRuntime(() => this.reportAlive());
+    this.python = new PythonRuntime(() => this.reportAlive(), () => postMessage({ silence: kEndlessLoopMillis }));
     this.decoder = new TextDecoder();
     this.encoder = new TextEncoder();
   }
@@ -39,11 +42,11 @@ class Programs {
     this.files = files;
   }
 
-  // From the first report until the answer, the page takes silence for an endless loop.
+  // `silence` tells the page how long to wait for the next message before it ends this worker.
   reportAlive() {
     if (performance.now() - this.reported < kAliveEveryMillis || !this.processes.size) return;
     this.reported = performance.now();
-    postMessage({ events: this.events });
+    postMessage({ events: this.events, silence: kLongestSilenceMillis });
   }
 
   beginRequest() {
@@ -58,9 +61,24 @@ class Programs {
     const isPython = /^python3?$/.test(interpreter);
     if (!isPython && interpreter !== 'node') return `The web app cannot start ${interpreter}. It runs "python3 FILE" and "node FILE".`;
     const script = words.find((word) => /^[^\n]+\.(py|c?js)$/.test(word)) ?? '';
-    if (!Object.hasOwn(this.files, script)) return `Your program has no file ${script || 'of that name'}. Write or upload it with File > Your Raft program.`;
+    if (!Object.hasOwn(this.files, script)) return `The web app has no program ${script || 'of that name'}. Write or upload it with File > Your Raft program, and press Run a cluster.`;
     if (!isPython) return new JavaScriptProcess(words, this.files);
-    return this.python.hosts.length ? this.python.start(words) : 'Python is not loaded. Grade the program first: File > Your Raft program.';
+    return this.python.hosts.length ? this.python.start(words) : 'Python is not loaded. Choose it in File > Your Raft program, and press Run a cluster.';
+  }
+
+  /**
+   * @param {NodeProcess} process
+   * @param {string} line
+   * @param {number} millis
+   */
+  ask(process, line, millis) {
+    ++this.events;
+    this.reportAlive();
+    const isWatched = process instanceof JavaScriptProcess;
+    if (isWatched) postMessage({ silence: kEndlessLoopMillis });
+    const reply = process.ask(line, millis);
+    if (isWatched || this.python.wasInterrupted) postMessage({ silence: kLongestSilenceMillis });
+    return reply;
   }
 
   /** @param {string} text */
@@ -82,9 +100,7 @@ class Programs {
         return this.count;
       },
       ask: (id, from, size, millis) => {
-        ++this.events;
-        this.reportAlive();
-        const reply = process(id).ask(textAt(from, size), millis);
+        const reply = this.ask(process(id), textAt(from, size), millis);
         return reply === null ? -1 : this.offer(reply);
       },
       errors: (id) => {

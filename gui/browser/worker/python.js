@@ -6,9 +6,14 @@ const kSignalInterrupt = 2;
 const kLongestPauseMillis = 50; // a longer gap between two polls means that the worker was not running
 
 class PythonRuntime {
-  /** @param {() => void} onAlive Called often while Python computes. */
-  constructor(onAlive) {
+  /**
+   * @param {() => void} onAlive Called often while Python computes.
+   * @param {() => void} onInterrupt Called when it runs out of time.
+   */
+  constructor(onAlive, onInterrupt) {
     this.onAlive = onAlive;
+    this.onInterrupt = onInterrupt;
+    this.wasInterrupted = false; // in the last event
     /** @type {any[]} The globals of python_host.py in each interpreter. */
     this.hosts = [];
     this.started = 0;
@@ -60,9 +65,10 @@ class PythonRuntime {
       return 0;
     }
     // A program that catches the interrupt and goes on is silent from now on, and the page ends the worker.
-    const isFirst = this.millisLeft > -Infinity;
-    this.millisLeft = -Infinity;
-    return isFirst ? kSignalInterrupt : 0;
+    if (this.wasInterrupted) return 0;
+    this.wasInterrupted = true;
+    this.onInterrupt();
+    return kSignalInterrupt;
   }
 
   /** @param {Record<string, string>} files */
@@ -79,7 +85,7 @@ class PythonRuntime {
     const [ask, takeErrors] = [process.ask.copy(), process.take_errors.copy()];
     return {
       ask: (line, millis) => {
-        Object.assign(this, { millisLeft: millis, polled: performance.now() });
+        Object.assign(this, { millisLeft: millis, polled: performance.now(), wasInterrupted: false });
         const reply = ask(line);
         this.millisLeft = Infinity;
         return reply ?? null;

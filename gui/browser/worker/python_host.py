@@ -78,7 +78,7 @@ class AddWaits(ast.NodeTransformer):
 
     def visit_FunctionDef(self, node: ast.FunctionDef) -> ast.AST:
         # A generator stays as it is, and the loop that consumes it waits.
-        is_generator = any(isinstance(one, (ast.Yield, ast.YieldFrom)) for one in own_nodes(node))
+        is_generator = any(isinstance(one, ast.Yield | ast.YieldFrom) for one in own_nodes(node))
         if is_generator or not can_wait(node, self.readers):
             return node
         self.generic_visit(node)
@@ -169,7 +169,7 @@ async def run_path(path: str, **_options: object) -> None:
 
 
 class OwnLoader(importlib.machinery.SourceFileLoader):
-    def get_code(self, _name: str | None) -> types.CodeType:  # type: ignore[override]
+    def get_code(self, _name: str | None) -> types.CodeType:
         code = compiled(text_of(self.path), self.path)
         if code.co_flags & inspect.CO_COROUTINE:
             raise ImportError(f"{self.path} reads events while it is imported; in the web app, do that in a function")

@@ -1,5 +1,6 @@
 // Implements `orrery debug`.
 #include <algorithm>
+#include <iterator>
 
 #include "base/json_string.h"
 #include "base/strings/split.h"
@@ -54,15 +55,19 @@ Result<ProbedLine> line_named(const std::string& place) {
 // The probe sends `start` twice, so that the code before the first read is not taken for a handler.
 Result<ProbedLine> find_handler(RealDebugger debugger, const std::vector<std::string>& command,
                                 const RecordedEvents& events) {
-  DebuggerPlan probe{.command = command,
-                     .events = events.lines,
-                     .event = 1 + events.target - std::min(events.target, kEarlierEvents)};
-  probe.events.insert(probe.events.begin(), events.lines.front());
+  DebuggerPlan probe{.command = command, .events = {events.lines.front()}, .event = 1};
+  if (events.target > kEarlierEvents) {
+    probe.event += events.target - kEarlierEvents;
+  } else {
+    std::ranges::copy(events.of_others, std::back_inserter(probe.events));
+  }
+  const std::size_t target = probe.events.size() + events.target;
+  std::ranges::copy(events.lines, std::back_inserter(probe.events));
   const auto rows = probe_under(debugger, probe);
   if (!rows) return fail(rows.error());
   std::vector<std::string> kinds(probe.events.size());
   std::ranges::transform(probe.events, kinds.begin(), kind_of_event);
-  const auto handler = handler_line(parse_probed_lines(*rows), kinds, events.target + 1);
+  const auto handler = handler_line(parse_probed_lines(*rows), kinds, target);
   if (handler) return *handler;
   const std::string_view advice = compile_advice(debugger);
   return fail(

@@ -12,8 +12,8 @@ namespace orrery::cli {
 
 namespace {
 
-// A dispatcher's test and its call come before the handler's first line.
-constexpr std::size_t kDispatchLines = 2;
+// A dispatcher's tests and its call come before the handler's first line.
+constexpr std::size_t kDispatchLines = 4;
 
 // Which events ran each line, and which functions the events of other kinds ran.
 class LineUsers {

@@ -41,6 +41,19 @@ Result<std::size_t> reply_step_for(const sim::Timeline& timeline, std::size_t st
                    replying_member(timeline, earlier), earlier));
 }
 
+// A member's last event is left out, because it may have crashed the program.
+std::vector<std::string> events_of_others(const sim::World& world, std::uint32_t member) {
+  std::vector<std::string> lines;
+  for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
+    const server::ProgramState* program = world.member(other).program();
+    if (other == member || program == nullptr) continue;
+    for (std::size_t i = 0; i + 1 < program->answers.size() && i < kLaterEvents; ++i) {
+      lines.push_back(sim::wire_event(world, other, i));
+    }
+  }
+  return lines;
+}
+
 }  // namespace
 
 Result<RecordedEvents> events_until(sim::Timeline timeline, std::size_t step) {
@@ -67,6 +80,7 @@ Result<RecordedEvents> events_until(sim::Timeline timeline, std::size_t step) {
     }
     if (!world.perform(timeline.action_before(at))) break;
   }
+  events.of_others = events_of_others(timeline.world_at(length), events.member);
   return events;
 }
 

@@ -17,6 +17,8 @@ struct RecordedEvents {
   std::size_t step = 0;            // at which the program replied to the target
   std::vector<std::string> lines;  // as the program reads them; the first is `start`
   std::size_t target = 0;          // an index into `lines`
+  // The first events of the other members, each from its `start`. They are more samples of the kinds of event.
+  std::vector<std::string> of_others;
 };
 
 // `step` is the arrival of an event or the reply to it; 0 means the last reply of the branch.

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/strings/go_duration.h"
 #include "base/text.h"
 #include "script/console/debugger/program_log.h"
 #include "script/console/show/world_terms.h"
@@ -42,6 +41,16 @@ LoggedState logged_state(const server::Member& member) {
 
 std::string raft_id(NodeId id) {
   return text("{:x}", id.value());
+}
+
+// As Go prints a duration, but only to the millisecond: "462ms", "1.5s".
+std::string logged_duration(Nanos duration) {
+  const std::int64_t ms = duration.value() / 1'000'000;
+  if (ms < 1000) return text("{}ms", ms);
+  std::string out = text("{}.{:03}", ms / 1000, ms % 1000);
+  out.erase(out.find_last_not_of('0') + 1);
+  if (out.back() == '.') out.pop_back();
+  return out + "s";
 }
 
 std::string_view logged_role(raft::RoleName role) {
@@ -87,8 +96,8 @@ class StepLogger {
         text(R"(leader failed to send out heartbeat on time; took too long, leader is overloaded )"
              R"(likely from slow disk {{"to":"{}","heartbeat-interval":"{}",)"
              R"("expected-duration":"{}","exceeded-duration":"{}"}})",
-             raft_id(to), go_duration_text(interval), go_duration_text(expected),
-             go_duration_text(gap - expected.value())));
+             raft_id(to), logged_duration(interval), logged_duration(expected),
+             logged_duration(gap - expected.value())));
   }
 
  private:
@@ -119,7 +128,7 @@ class StepLogger {
   void fsync(const LoggedState& was, const LoggedState& is) {
     if (was.wal_fsync <= kWarnSyncDuration || is.wal_fsync != Nanos(0)) return;
     add(LogLevel::Warn, text(R"(slow fdatasync {{"took":"{}","expected-duration":"{}"}})",
-                             go_duration_text(was.wal_fsync), go_duration_text(kWarnSyncDuration)));
+                             logged_duration(was.wal_fsync), logged_duration(kWarnSyncDuration)));
   }
 
   void role(const LoggedState& was, const LoggedState& is) {

@@ -67,15 +67,15 @@ class Graded(Case):
 
     async def test_what_was_received_cannot_be_taken_back(self) -> None:
         seat = await self.come("Anna")
-        await self.say(seat, 0, [], record=self.record_of("1", "answer 1\n"))
-        honest = self.record_of("1", "answer 1" + SOLUTION)
+        await self.say(seat, 0, [], record=self.record_of("1", "answer 2\n"))
+        honest = self.record_of("1", "answer 2" + SOLUTION)
         await self.say(seat, 0, [], record=honest)
         journal = self.folder / "class/seats/01/journal.jsonl"
         before = journal.read_text("utf-8")
         self.assertEqual([json.loads(one)["attempt"] for one in before.splitlines()], [1, 1])
         self.assertEqual((await self.results("first-watch"))[2:5], ["1", "13", ""])
 
-        await self.say(seat, 0, [], record={"first-watch 1 lines": "answer 3" + SOLUTION})
+        await self.say(seat, 0, [], record={"first-watch 1 lines": "answer 1" + SOLUTION})
         await self.start()
 
         row = await self.results("first-watch")

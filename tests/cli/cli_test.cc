@@ -51,20 +51,19 @@ TEST(Program, SavedRunsAreReproducibleAndReplayReportsAnEditedLine) {
   const Ran accepted = orrery("replay " + a);
   EXPECT_EQ(accepted.status, 0) << accepted.err;
 
-  const std::string line = "c1 put hello green";
+  const std::string line = "c1 put hello green --endpoints=n1";
   const std::size_t at = bytes.find("  " + line + "  ");
   ASSERT_NE(at, std::string::npos);
-  bytes.replace(at + 2, line.size(), "c1 put hello greeX");
+  bytes.replace(at + 2, line.size(), "c1 put hello greeX --endpoints=n1");
   const auto number = 1 + std::count(bytes.begin(), bytes.begin() + static_cast<long>(at), '\n');
   ASSERT_TRUE(platform::write_file(b, bytes));
   const Ran refused = orrery("replay " + b);
 
   EXPECT_EQ(refused.status, 1);
-  EXPECT_NE(
-      refused.err.find(text(
-          "{}:{}:3: the replay diverges from the saved run at the line \"c1 put hello worldX\"", b,
-          number)),
-      std::string::npos)
+  EXPECT_NE(refused.err.find(text("{}:{}:3: the replay diverges from the saved run at the line "
+                                  "\"c1 put hello greeX --endpoints=n1\"",
+                                  b, number)),
+            std::string::npos)
       << refused.err;
   EXPECT_EQ(refused.out, "");
   ::unlink(a.c_str());
@@ -168,7 +167,7 @@ TEST(Program, TheConsoleStartsFromAGivenScriptOrFromALabsCluster) {
   const Ran nothing = orrery("console nothing-here", "print 40 + 2\n");
 
   EXPECT_TRUE(script.out.ends_with("OK\n5\na\n1\n")) << script.out << script.err;
-  EXPECT_TRUE(lab.out.ends_with("\n3\n1\n")) << lab.out << lab.err;
+  EXPECT_EQ(lab.out, "3\n1\n") << lab.err;
   EXPECT_EQ(nothing.status, 2);
   EXPECT_EQ(nothing.out, "");
   EXPECT_NE(nothing.err.find("no such script and no such lab"), std::string::npos) << nothing.err;

@@ -18,7 +18,8 @@ struct HelpRow {
 
 const std::vector<HelpRow> kHelp{
     {"",
-     "--version play ask console lab grade classroom replay share export join raft-script sweep "
+     "--version play ask console lab grade classroom replay rerun debug share export join "
+     "raft-script sweep "
      "fuzz bugs rules check-history mirror-script confirm symptoms open dump-logs dump-db diff-db "
      "check-db "
      "snapshot monitor serve etcd"},

@@ -52,7 +52,7 @@ TEST(LabProgram, CanStartInteractivelyAtAnyPart) {
 TEST(LabProgram, AFinishedTaskPrintsItsConclusionAndTheLastOneHowToGrade) {
   const std::string record = scratch("done.crank");
   const Ran first = orrery("lab 4", "drop n1->n3 MsgApp\nuntil leader.next(n3) == 5\n");
-  EXPECT_NE(first.out.find("to retry.\nDone: this is what the task asks for. `continue`"),
+  EXPECT_NE(first.out.find("where to\nretry.\nDone: this is what the task asks for. `continue`"),
             std::string::npos)
       << first.out;
   const Ran last = orrery("lab 1 --part 4 --record " + record, "crash n3\nrun 5s\n");
@@ -103,7 +103,7 @@ TEST(LabProgram, TypedCommandsAreRecordedGradedAndReplayed) {
 
 TEST(LabProgram, ContinueReportsUnfinishedTasksAndTheRightAnswer) {
   const Ran ran = orrery("lab 4 --part 2", "step 1\ncontinue\n");
-  const std::size_t undone = ran.out.find("Left undone: n1's last entry is committed");
+  const std::size_t undone = ran.out.find("Left undone: \"n1's last entry is committed\"");
   ASSERT_NE(undone, std::string::npos) << ran.out;
   const std::size_t answer = ran.out.find("  The answer is ", undone);
   ASSERT_NE(answer, std::string::npos) << ran.out;
@@ -114,9 +114,9 @@ TEST(LabProgram, ContinueReportsUnfinishedTasksAndTheRightAnswer) {
 
 TEST(LabProgram, TheTaskCommandRepeatsTheLabTaskWithItsOriginalNumbers) {
   const Ran ran = orrery("lab 13", "put cat 1\ntask\n");
-  const std::size_t first = ran.out.find("Task: Make the key cat have create_revision ");
+  const std::size_t first = ran.out.find("Task: Give cat the create_revision ");
   ASSERT_NE(first, std::string::npos) << ran.out;
-  const std::string words = ran.out.substr(first, ran.out.find("\n\n", first) - first);
+  const std::string words = ran.out.substr(first, ran.out.find('\n', first) - first);
   EXPECT_NE(ran.out.find(words, first + 1), std::string::npos) << ran.out;
   EXPECT_EQ(orrery("console", "task\n").err,
             "orrery: console:1:1: there is no lab task to work on; `orrery lab` lists the labs\n");

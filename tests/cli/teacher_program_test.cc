@@ -98,8 +98,8 @@ TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
 
 TEST_F(Teacher, CommandsThatTheConsoleAddsAreRecordedSoThatAnHonestRecordIsNotFlagged) {
   const std::string record = folder_ + "/hand-ins/cleo.json";
-  const Ran typed = orrery("lab 1 --record " + record,
-                           "crash leader\nrun 900ms\nsettle\nv=$(etcdctl put a 1)\nprint 1\n");
+  const Ran typed =
+      orrery("lab 1 --record " + record, "campaign n2\nsettle\nv=$(etcdctl put a 1)\nprint 1\n");
   ASSERT_EQ(typed.status, 0) << typed.err;
 
   const std::string lines = platform::read_file(record).value_or("");

@@ -83,9 +83,9 @@ void StartPage::build() {
   row_->addWidget(make_show(), 21);
   row_->addWidget(make_invitations(), 10);
   column_->addLayout(row_, 1);
-  column_->addSpacing(16);
+  column_->addSpacing(10);
   column_->addWidget(shelf_);
-  column_->addSpacing(16);
+  column_->addSpacing(10);
   column_->addWidget(make_ways());
   column_->addStretch();
   connect(shelf_, &LabGrid::chosen, this,

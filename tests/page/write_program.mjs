@@ -47,7 +47,11 @@ async function openSheet() {
 async function grade(lab) {
   await select('Lab', lab);
   await page.click('#sheet button', 'Grade');
-  await page.until('document.querySelector("#sheet .first").textContent === "Grade"');
+  // A busy machine may take any time, as long as the count of events grows.
+  while (await page.text('#sheet .first') !== 'Grade') {
+    const progress = await page.text('#program-result');
+    await page.until(async () => await page.text('#program-result') !== progress || await page.text('#sheet .first') === 'Grade');
+  }
   return page.text('#program-result');
 }
 
@@ -122,7 +126,7 @@ const checks = {
     await write(python(starter('python/node.py').replaceAll('I lead', 'edited')));
     await page.click('#sheet header button');
     await page.click('#to-source');
-    await page.click('#panels button', 'Replay with my edits');
+    await page.click('#panels button', 'against the program as it is now');
     await page.until('document.getElementById("run").innerHTML.includes("edited {")');
     await screenshot('program-replayed');
   },

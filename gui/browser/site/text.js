@@ -115,7 +115,7 @@ async function turnTo(address) {
 // The way home leads to the cluster's own page.
 function isText(link) {
   const place = link?.href.split(/[?#]/)[0];
-  return place?.endsWith('.html') && link.origin === location.origin && place !== document.querySelector('.home').href &&
+  return place?.endsWith('.html') && link.origin === location.origin && place !== document.querySelector('.home')?.href &&
     link.pathname !== location.pathname;
 }
 

@@ -446,9 +446,12 @@ INSTANTIATE_TEST_SUITE_P(Labs, EveryLab, ::testing::Range(1, 33));
 
 // -- the first ten minutes
 
+// A lab that plays scenes between its passages and names commands in its tasks, as teachers' own labs may.
+constexpr const char* kNarratedLab = "01-first-watch/key/edition-1";
+
 TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
   Student hands;
-  hands.open_lab("01-first-watch");
+  hands.open_lab(kNarratedLab);
   Guide& guide = hands.guide();
   const QString said = guide.text();
   hands.click(guide.continue_button());
@@ -462,7 +465,7 @@ TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
 
 TEST(FirstMinutes, ADoubleClickOnContinueDoesNotSkipTheElection) {
   Student hands;
-  hands.open_lab("01-first-watch");
+  hands.open_lab(kNarratedLab);
   hands.double_click(hands.guide().continue_button());
   EXPECT_TRUE(hands.guide().proof().is_playing());
   EXPECT_EQ(hands.lab().told, 2U);
@@ -506,7 +509,7 @@ TEST(GuideOfALab, EndsWithTheKeyTerms) {
 
 TEST(FirstMinutes, TheFirstTaskCanBeDoneWithButtonsThatShowTheirCommands) {
   Student hands;
-  hands.open_lab("01-first-watch");
+  hands.open_lab(kNarratedLab);
   hands.go_on_to_task();
   const std::vector<OfferedAction> operations = operations_in(hands.lab().given);
   ASSERT_EQ(operations.size(), 1U);

@@ -79,7 +79,7 @@ TEST(ClassroomClient, ReportsTheCurrentLabPartAndClusterMembers) {
   begin_task(at);
   const QJsonObject shown = at.seat().shown();
 
-  EXPECT_EQ(shown[u"lab"_s].toString(), u"the first watch"_s);
+  EXPECT_EQ(shown[u"lab"_s].toString(), u"Writes and watches"_s);
   EXPECT_EQ(shown[u"number"_s].toInt(), 1);
   EXPECT_EQ(shown[u"part"_s].toInt(), 1);
   EXPECT_EQ(shown[u"done"_s].toArray().size(), at.session().lab().parts.size());

@@ -114,7 +114,7 @@ TEST_F(SessionTest, ANewPartOfALabIsNotComparedWithThePreviousCluster) {
 }
 
 TEST_F(SessionTest, ALabHighlightsNoneOfItsSetupAndHidesTheCommitIndexThatItAsksFor) {
-  ASSERT_TRUE(session_.open_lab(testing::lab_path("05-commit-rule")));
+  ASSERT_TRUE(session_.open_lab(testing::lab_path("05-commit-rule/key/edition-1")));
   for (int page = 0; page < 10 && !session_.lab().waits_for_answer(); ++page) {
     ASSERT_TRUE(session_.continue_lab());
   }

@@ -202,7 +202,7 @@ goal any m: m.value("b") == "2"
 
 TEST(GuideOfALab, ATaskWithOnlyAQuestionIsDoneOnceItIsAnswered) {
   Student hands;
-  hands.open_lab("06-power-cut");
+  hands.open_lab("06-power-cut/key/edition-1");
   hands.session().begin_part(1);
   ProgramApi::settle();
   hands.go_on_to_question();
@@ -447,11 +447,20 @@ INSTANTIATE_TEST_SUITE_P(Labs, EveryLab, ::testing::Range(1, 33));
 // -- the first ten minutes
 
 // A lab that plays scenes between its passages and names commands in its tasks, as teachers' own labs may.
-constexpr const char* kNarratedLab = "01-first-watch/key/edition-1";
+constexpr const char* kNarratedLab = R"(# For tests.
+cluster 3 --seed 1 --as v3.6.0
+focus stage
+say This cluster has three members.
+until leader != none within 5s
+say One of them has won the election.
+settle
+task Write the key hello with the value world1: `put hello world1`.
+put hello world1
+goal any m: m.value("hello") == "world1"
+)";
 
 TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
-  Student hands;
-  hands.open_lab(kNarratedLab);
+  Student hands(kNarratedLab);
   Guide& guide = hands.guide();
   const QString said = guide.text();
   hands.click(guide.continue_button());
@@ -464,8 +473,7 @@ TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
 }
 
 TEST(FirstMinutes, ADoubleClickOnContinueDoesNotSkipTheElection) {
-  Student hands;
-  hands.open_lab(kNarratedLab);
+  Student hands(kNarratedLab);
   hands.double_click(hands.guide().continue_button());
   EXPECT_TRUE(hands.guide().proof().is_playing());
   EXPECT_EQ(hands.lab().told, 2U);
@@ -508,8 +516,7 @@ TEST(GuideOfALab, EndsWithTheKeyTerms) {
 }
 
 TEST(FirstMinutes, TheFirstTaskCanBeDoneWithButtonsThatShowTheirCommands) {
-  Student hands;
-  hands.open_lab(kNarratedLab);
+  Student hands(kNarratedLab);
   hands.go_on_to_task();
   const std::vector<OfferedAction> operations = operations_in(hands.lab().given);
   ASSERT_EQ(operations.size(), 1U);

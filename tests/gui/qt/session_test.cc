@@ -6,6 +6,7 @@
 
 #include "gui/qt/paint/qt_strings.h"
 #include "tests/gui/application.h"
+#include "tests/gui/small_lab.h"
 
 namespace orrery::gui {
 namespace {
@@ -114,7 +115,19 @@ TEST_F(SessionTest, ANewPartOfALabIsNotComparedWithThePreviousCluster) {
 }
 
 TEST_F(SessionTest, ALabHighlightsNoneOfItsSetupAndHidesTheCommitIndexThatItAsksFor) {
-  ASSERT_TRUE(session_.open_lab(testing::lab_path("05-commit-rule/key/edition-1")));
+  const testing::SmallLab lab(R"(quietly cluster 3 --seed 1
+quietly until leader != none within 5s
+quietly put a 1
+focus raft-logs n1 --hide-commit
+ask What is n1's commitIndex?
+? n1.commit
+
+reveal
+task Write b.
+put b 2
+goal any m: m.exists("b")
+)");
+  ASSERT_TRUE(session_.open_lab(lab.folder()));
   for (int page = 0; page < 10 && !session_.lab().waits_for_answer(); ++page) {
     ASSERT_TRUE(session_.continue_lab());
   }

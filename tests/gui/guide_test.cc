@@ -36,7 +36,9 @@ bool is_seen(const QWidget* widget) {
 // A student who has just opened the small lab.
 class Student : public ProgramApi {
  public:
-  explicit Student(const char* scenario = kSmallLab) : lab_(scenario) {
+  explicit Student(const char* scenario = kSmallLab, const char* text = testing::kSmallText)
+      : lab_(scenario) {
+    lab_.write(u"lab.md"_s, text);
     EXPECT_TRUE(window().open(lab_.folder()));
     settle();
   }
@@ -202,7 +204,7 @@ goal any m: m.value("b") == "2"
 
 TEST(GuideOfALab, ATaskWithOnlyAQuestionIsDoneOnceItIsAnswered) {
   Student hands;
-  hands.open_lab("06-power-cut/key/edition-1");
+  hands.open_lab("06-power-cut");
   hands.session().begin_part(1);
   ProgramApi::settle();
   hands.go_on_to_question();
@@ -211,7 +213,7 @@ TEST(GuideOfALab, ATaskWithOnlyAQuestionIsDoneOnceItIsAnswered) {
   auto* const field = hands.guide().question()->findChild<QLineEdit*>();
   ASSERT_TRUE(field != nullptr && field->isVisible());
   field->setFocus();
-  QTest::keyClicks(field, u"1-2"_s);
+  QTest::keyClicks(field, u"1 2"_s);
   hands.press(Qt::Key_Return);
   ASSERT_TRUE(hands.lab().task);
   EXPECT_TRUE(is_seen(&hands.guide().verdict())) << "done is not the same as right";
@@ -516,7 +518,7 @@ TEST(GuideOfALab, EndsWithTheKeyTerms) {
 }
 
 TEST(FirstMinutes, TheFirstTaskCanBeDoneWithButtonsThatShowTheirCommands) {
-  Student hands(kNarratedLab);
+  Student hands(kNarratedLab, "# Lab 1: only the first labs have buttons\n\n## Part 1: a put\n");
   hands.go_on_to_task();
   const std::vector<OfferedAction> operations = operations_in(hands.lab().given);
   ASSERT_EQ(operations.size(), 1U);

@@ -191,9 +191,10 @@ library.serve(handle)
   async gradesAnIndependentRaft() {
     if (!existsSync(ownRaft)) return console.log(`not run: ${ownRaft} is missing`);
     const text = readFileSync(ownRaft, 'utf8');
-    assert.deepEqual((await gradeBothWays(25, python(text))).lost, []);
-    for (const [lab, bug] of Object.entries({ 23: 'own-vote-not-saved', 25: 'longer-log-wins', 27: 'local-read' })) {
-      assert.notDeepEqual((await gradeBothWays(Number(lab), python(text, `bug=${bug}`))).lost, []);
+    assert.deepEqual((await gradeBothWays(24, python(text))).lost, []);
+    const bugs = [[22, 'bug=vote-cleared-on-heartbeat noop=0'], [23, 'bug=own-vote-not-saved noop=0'], [25, 'bug=longer-log-wins noop=0']];
+    for (const [lab, options] of bugs) {
+      assert.notDeepEqual((await gradeBothWays(lab, python(text, options))).lost, []);
     }
     return undefined;
   },

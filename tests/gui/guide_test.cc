@@ -520,6 +520,8 @@ TEST(GuideOfALab, EndsWithTheKeyTerms) {
 TEST(FirstMinutes, TheFirstTaskCanBeDoneWithButtonsThatShowTheirCommands) {
   Student hands(kNarratedLab, "# Lab 1: only the first labs have buttons\n\n## Part 1: a put\n");
   hands.go_on_to_task();
+  hands.guide().proof().finish();  // the task is hidden while the scene before it plays
+  ProgramApi::settle();
   const std::vector<OfferedAction> operations = operations_in(hands.lab().given);
   ASSERT_EQ(operations.size(), 1U);
   EXPECT_EQ(operations[0].words, u"Write hello = world1"_s);

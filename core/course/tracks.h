@@ -1,5 +1,5 @@
-// Defines the course: eight tracks, each with its labs in teaching order, and each lab's prerequisites. The start pages,
-// `orrery lab`, the gradebook and the teacher's guide all show this map.
+// Defines the course: eight tracks, each with its labs in teaching order, and each lab's prerequisites. The start
+// pages, `orrery lab`, the gradebook and the teacher's guide all show this map.
 #pragma once
 
 #include <optional>

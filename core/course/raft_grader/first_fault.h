@@ -1,4 +1,4 @@
-// FirstRaftFault finds the earliest step at which the members' reported logs break one of Raft's rules. The harm, such as
+// FirstRaftFault finds the first step at which the members' reported logs break one of Raft's rules. The harm, such as
 // two entries at one index, often shows only several elections later, far from the faulty line. A report can be late or
 // wrong, so a fault only explains a violation that the safety monitor has found, and costs no points by itself.
 #pragma once

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "course/question_scores.h"
 #include "course/record_integrity.h"
-#include "course/scoring/question_scores.h"
 #include "course/scoring/unmet_goals.h"
 #include "script/language/expression/evaluate.h"
 

@@ -4,8 +4,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/question_scores.h"
 #include "course/scoring/answer_form.h"
-#include "course/scoring/question_scores.h"
 #include "gui/session/controller.h"
 #include "script/language/text/ascii.h"
 

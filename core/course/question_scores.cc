@@ -1,4 +1,4 @@
-#include "course/scoring/question_scores.h"
+#include "course/question_scores.h"
 
 #include <algorithm>
 #include <string_view>

@@ -39,7 +39,7 @@ TEST(TermMistakes, TheErrorForAWrongPropertySuggestsTheRightOneOrExplainsTheMism
       {"w1.group", "did you mean pool?"},
       {"w1.rev", "did you mean w1.revision?"},
       {"w1", "as in w1.events"},
-      {"w1.term", "but w1 is a watch, whose properties are events, revision"},
+      {"w1.term", "but w1 is a watch, whose properties are events, buffered"},
       {"c1.term", "but c1 is a client, whose properties are calls, answers"},
       {"c1.revision", "but c1 is a client"},
       {"n1.calls", "`calls` is a property of a client"},

@@ -299,7 +299,9 @@ bool hears_progress(const Invariant& c) {
 bool reads_nothing(const Invariant& c) {
   const auto* client = c.step.after.clients().find(c.no("c"));
   return client != nullptr && std::ranges::any_of((*client)->watches(), [](const auto& one) {
-           return one.second.paused && !one.second.unread.empty();
+           const auto& watch = one.second;
+           return (watch.paused && !watch.unread.empty()) ||
+                  (watch.app_paused && !watch.buffered.empty());
          });
 }
 

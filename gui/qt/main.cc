@@ -205,9 +205,12 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
   if (order.stop && *order.stop > 0) session.begin_part(*order.stop - 1);
   if (order.view) window.show_view(*order.view);
-  if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
   window.ask_before_losing();
   window.show();
+  // A lab opens its own layout once it is visible, and an explicit option overrides that.
+  QCoreApplication::sendPostedEvents();
+  if (order.view && window.view() != *order.view) window.show_view(*order.view);
+  if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
   return QApplication::exec();
 }
 

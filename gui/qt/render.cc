@@ -70,6 +70,8 @@ void show(MainWindow& window, const RenderOrder& order) {
   window.show_view(view);
   window.show();
   settle_events();
+  // The lab has now opened its own layout, which an explicit option overrides.
+  if (order.view && window.view() != view) window.show_view(view);
   if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
   if (view == WindowView::Start) {
     Election& election = window.start().election();

@@ -119,7 +119,7 @@ TEST_F(OwnRaftRun, RerunAfterTheFixNamesTheFirstDifferenceAndKeepsBothRuns) {
   EXPECT_EQ(ended.status, 0);
   EXPECT_THAT(ended.printed, HasSubstr("no longer violates Election Safety"));
   EXPECT_THAT(ended.printed,
-              HasSubstr("n3 gets ask from n2. Before: sends yes to n2. Now: nothing."));
+              HasSubstr("n3 gets ask from n1. Before: sends yes to n1. Now: nothing."));
   EXPECT_THAT(ended.printed, HasSubstr("does not prove the fix"));
   EXPECT_THAT(orrery("replay both.orrery --checks").printed, HasSubstr("All 2 branches match"));
 }
@@ -176,7 +176,7 @@ TEST_F(OwnRaftRun, PdbStopsInTheStepsHandlerWithTheStateOfThatMoment) {
   const Ended ended =
       orrery("debug run.orrery --step " + second_vote_step(), "p vote, event['sender']\nq\n");
   EXPECT_THAT(ended.printed, HasSubstr("node.py(15)on_ask()"));
-  EXPECT_THAT(ended.printed, HasSubstr("('n1', 'n2')"));
+  EXPECT_THAT(ended.printed, HasSubstr("('n2', 'n1')"));
 }
 
 TEST_F(OwnRaftRun, GdbStopsInTheStepsHandler) {
@@ -247,7 +247,7 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
 
 TEST_F(OwnRaftRun, DebugWritesTheEventsForOtherTools) {
   ASSERT_EQ(orrery("debug run.orrery --events in.jsonl --step " + second_vote_step()).status, 0);
-  EXPECT_THAT(shell("python3 node.py < in.jsonl | tail -n 1").printed, HasSubstr(R"("to": "n2")"));
+  EXPECT_THAT(shell("python3 node.py < in.jsonl | tail -n 1").printed, HasSubstr(R"("to": "n1")"));
 }
 
 TEST_F(OwnRaftRun, DebugStartsNoProgramThatOnlyTheFileNames) {

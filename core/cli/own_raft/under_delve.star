@@ -23,7 +23,7 @@ def own_places():
     places = {}
     for entry in entries:
         for one in disassemble({"GoroutineID": -1}, entry.PC, 0, 0).Disassemble:
-            if one.Loc.File == entry.File and one.Loc.Line > entry.Line:
+            if one.Loc.File == entry.File and one.Loc.Line >= entry.Line:
                 places.setdefault((one.Loc.File, one.Loc.Line), one.Loc.PC)
     return places.values()
 

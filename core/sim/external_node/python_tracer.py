@@ -270,7 +270,7 @@ def main() -> None:
     del sys.argv[0]
     tracer = Tracer(sys.argv[0])
     sys.path[0] = tracer.root
-    sys.stdout = io.TextIOWrapper(tracer, encoding="utf-8", write_through=True)  # type: ignore[type-var]
+    sys.stdout = io.TextIOWrapper(tracer, encoding="utf-8", write_through=True)
     sys.settrace(tracer.on_call)
     try:
         runpy.run_path(sys.argv[0], run_name="__main__")

@@ -4,6 +4,33 @@
 
 namespace orrery::cli {
 
+namespace {
+
+void add_lab_starter(ProgramCommands& all, CLI::App* command) {
+  const auto [give, given] = all.add(
+      "starter", hand_out,
+      "Write a copy of a lab for students, with the solutions and answers removed", command);
+  give->alias("hand-out");
+  give->add_option("LAB", given.what, "A lab's number, name or directory")->required();
+  give->add_option("TO", given.to, "Output directory or *.zip file")->required();
+  give->add_option("--student", given.student,
+                   "Student ID for which to write the lab. Each ID gets its own variant, in which "
+                   "details such as key names differ");
+  give->add_option(
+      "--for", given.language,
+      "Programming language of the starter code and instructions: python, go, rust, java, "
+      "javascript or cpp. Applies to labs 21 to 28, in which students implement Raft");
+  give->add_option(
+      "--github", given.github,
+      "Add a GitHub Actions workflow that grades each push. The value is the public repository "
+      "from which the workflow downloads Orrery, as OWNER/NAME or OWNER/NAME@TAG");
+  give->footer(
+      "example: orrery lab starter 1 for-students.zip\n         orrery lab starter 21 mine --for "
+      "python");
+}
+
+}  // namespace
+
 void add_lab_commands(ProgramCommands& all) {
   const auto [command, options] =
       all.add("lab", lab, "Work through a lab interactively, or list the labs");
@@ -45,26 +72,7 @@ void add_lab_commands(ProgramCommands& all) {
   fresh->add_option("NAME", name, "Name of the new lab, such as lost-update")->required();
   fresh->footer("example: orrery lab new lost-update");
 
-  const auto [give, given] = all.add(
-      "starter", hand_out,
-      "Write a copy of a lab for students, with the solutions and answers removed", command);
-  give->alias("hand-out");
-  give->add_option("LAB", given.what, "A lab's number, name or directory")->required();
-  give->add_option("TO", given.to, "Output directory or *.zip file")->required();
-  give->add_option("--student", given.student,
-                   "Student ID for which to write the lab. Each ID gets its own variant, in which "
-                   "details such as key names differ");
-  give->add_option(
-      "--for", given.language,
-      "Programming language of the starter code and instructions: python, go, rust, java, "
-      "javascript or cpp. Applies to labs 21 to 28, in which students implement Raft");
-  give->add_option(
-      "--github", given.github,
-      "Add a GitHub Actions workflow that grades each push. The value is the public repository "
-      "from which the workflow downloads Orrery, as OWNER/NAME or OWNER/NAME@TAG");
-  give->footer(
-      "example: orrery lab starter 1 for-students.zip\n         orrery lab starter 21 mine --for "
-      "python");
+  add_lab_starter(all, command);
 }
 
 }  // namespace orrery::cli

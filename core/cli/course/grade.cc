@@ -137,6 +137,19 @@ Result<void> check_grade_outputs(const GradeOptions& options) {
   return pages ? platform::check_output_folder(options.save) : pages;
 }
 
+int grade_record_files(const GradeOptions& options, const course::Lab& lab) {
+  int worst = kHolds;
+  for (const std::string& file : options.files) {
+    if (!platform::file_exists(file)) {
+      return stopped(
+          {Errc::WrongUse,
+           file + ": there is no such file; expected a file saved by `orrery lab --record`"});
+    }
+    worst = std::max(worst, grade_one(options, lab, file));
+  }
+  return worst;
+}
+
 }  // namespace
 
 int grade(const GradeOptions& options) {
@@ -163,16 +176,7 @@ int grade(const GradeOptions& options) {
   }
   if (!options.folder.empty()) return grade_class(options, *lab);
   if (options.files.empty()) return grade_one(options, *lab, "");
-  int worst = kHolds;
-  for (const std::string& file : options.files) {
-    if (!platform::file_exists(file)) {
-      return stopped(
-          {Errc::WrongUse,
-           file + ": there is no such file; expected a file saved by `orrery lab --record`"});
-    }
-    worst = std::max(worst, grade_one(options, *lab, file));
-  }
-  return worst;
+  return grade_record_files(options, *lab);
 }
 
 }  // namespace orrery::cli

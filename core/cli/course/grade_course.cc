@@ -127,9 +127,10 @@ Result<std::vector<course::Lab>> labs_named_by(std::string_view what) {
       for (const course::TrackLab& one : track->labs) take(one.lab);
     }
   }
-  if (out.empty())
+  if (out.empty()) {
     return fail(Errc::WrongUse,
                 "expected a lab, a track, several of them separated by commas, or `all`");
+  }
   return out;
 }
 

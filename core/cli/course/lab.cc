@@ -146,9 +146,10 @@ class Lesson {
   void tell_progress(const script::Command& command) {
     if (course::is_command(command.body, {"hint"})) {
       const std::vector<std::string> hints = course_.hints();
-      if (hints.empty())
+      if (hints.empty()) {
         return say(
             {"This part has no hints. `show me` shows a solution, which then earns no points."});
+      }
       hints_shown_ = std::min(hints_shown_ + 1, hints.size());
       return say({text("Hint {} of {}: {}", hints_shown_, hints.size(), hints[hints_shown_ - 1])});
     }

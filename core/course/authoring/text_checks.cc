@@ -131,9 +131,10 @@ class TextChecker {
     look_at_text(task->text("TEXT"), kMostTaskWords);
     if (part_.hints.size() != kHintsPerTask)
       add(text("expected {} hints for this task, found {}", kHintsPerTask, part_.hints.size()));
-    if (part_.goals.size() > kMostGoals)
+    if (part_.goals.size() > kMostGoals) {
       add(text("expected at most {} goals for this task, found {}", kMostGoals,
                part_.goals.size()));
+    }
   }
 
   void look_at_text(const std::string& written, std::size_t most) {

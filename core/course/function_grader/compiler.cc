@@ -344,9 +344,10 @@ Result<void> compile(const Sources& sources) {
   if (const auto written = platform::write_file(copy, *source); !written) return written;
   const auto done = platform::run_limited(command_for(sources, *tools, main, copy, includes),
                                           kCompiling, sandbox_paths_of(sources, tools->folders()));
-  if (!done)
+  if (!done) {
     return fail(Errc::Io,
                 text("cannot start the compiler {}: {}", tools->compiler, done.error().detail));
+  }
   const bool is_endless = done->printed.find("CPU time limit") != std::string::npos;
   if (done->how != platform::ProcessEnd::Exited || is_endless) {
     return refusal(sources, "the compiler timed out");

@@ -19,6 +19,17 @@ bool implements(const SubmittedFile& file, const code::Task& task) {
   return file.bytes.find(task.function) != std::string::npos || file.path.ends_with(task.file());
 }
 
+std::string stray_function_notes(const std::vector<SubmittedFile>& functions) {
+  std::string notes;
+  for (const SubmittedFile& file : functions) {
+    const auto is_its = [&](const code::Task& task) { return implements(file, task); };
+    if (std::ranges::none_of(code::all_tasks(), is_its)) {
+      notes += file.path + ": it defines no function of a lab\n";
+    }
+  }
+  return notes;
+}
+
 }  // namespace
 
 CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vector<Lab>& known)
@@ -40,13 +51,7 @@ CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vect
                          name.empty() ? "a lab that it does not name" : "the unknown lab " + name);
     }
   }
-  for (const SubmittedFile& file : all.functions) {
-    const auto is_its = [&](const code::Task& task) { return implements(file, task); };
-    if (std::ranges::none_of(code::all_tasks(), is_its)) {
-      row_.notes += file.path + ": it defines no function of a lab\n";
-    }
-  }
-  row_.notes += unreadable;
+  row_.notes += stray_function_notes(all.functions) + unreadable;
   for (const std::string& one : all.unread) row_.notes += one + "\n";
   if (all.is_empty()) row_.trouble = "the submission contains nothing that can be graded";
   if (!unreadable.empty() &&

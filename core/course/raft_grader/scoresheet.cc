@@ -18,7 +18,7 @@ void Scoresheet::miss(std::string_view rule, const std::string& needed) {
 }
 
 void Scoresheet::violate(std::string_view rule, Counterexample example) {
-  violated_.try_emplace(rule, std::move(example));
+  if (!violated_.contains(rule)) violated_[rule] = std::move(example);
 }
 
 void Scoresheet::block_by_protocol_error(std::string_view rule, Counterexample example) {

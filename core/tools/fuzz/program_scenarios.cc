@@ -111,8 +111,9 @@ Nanos ProgramScenario::beat() const {
 bool ProgramScenario::play(ScenarioLine line) {
   if (run_.found() || player_.storms() > storms_) return false;
   auto played = player_.play(run_, std::move(line));
-  if (played) scenario_.lines.push_back(*std::move(played));
-  return played.has_value();
+  if (!played) return false;
+  scenario_.lines.push_back(*std::move(played));
+  return true;
 }
 
 void ProgramScenario::fault(SwarmFeature feature, std::string words) {

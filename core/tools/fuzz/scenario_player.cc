@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "script/console/client_submission.h"
+#include "script/console/fault_actions.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"

@@ -42,9 +42,10 @@ void ConditionList::paintEvent(QPaintEvent*) {
     painter.setPen(QPen(theme_->color(holds ? Color::Good : Color::Muted), 1.3));
     painter.setBrush(theme_->color(holds ? Color::Good : Color::Page));
     painter.drawEllipse(center, radius, radius);
-    if (holds)
+    if (holds) {
       paint_icon(painter, Icon::Check, square_at(center, radius * 1.4), theme_->color(Color::Page),
                  2);
+    }
   }
 }
 

@@ -543,9 +543,10 @@ class LogPainter {
         [&](const Rect& at) { draw_applied_marker(at.centre()); });
     if (refused_ != 0)
       add("refused", [&](const Rect& at) { draw_cell(at, {.refused = true}, false); });
-    if (scene_.now.config().program.empty())
+    if (scene_.now.config().program.empty()) {
       add("not fsynced",
           [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Text, 1, true); });
+    }
     add(canvas_.fitting({has_snapshot_ ? "conflict" : "conflicts with leader", "conflict"},
                         line.width() - px(20), Face::Small),
         [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Bad, 2, false); });

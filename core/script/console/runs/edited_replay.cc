@@ -100,6 +100,7 @@ std::string effect_only_in(const std::string& reply, const std::string& other,
   for (const Json& effect : effects) {
     if (!kind.empty() && json_member(effect, kind) == nullptr) continue;
     const auto is_it = [&](const Json& one) { return one == effect; };
+    // NOLINTNEXTLINE(modernize-use-ranges): Json's iterators do not model the concepts of ranges
     if (!std::any_of(others.begin(), others.end(), is_it)) return json_text(effect);
   }
   return {};

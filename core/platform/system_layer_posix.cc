@@ -23,7 +23,7 @@ namespace orrery::platform {
 
 namespace {
 
-const std::time_t kLoadedAt = std::time(nullptr);
+const std::time_t loaded_at = std::time(nullptr);
 
 Descriptor with_flags(int number, int flags) {
   if (number < 0) return {};
@@ -153,7 +153,7 @@ std::string runtime_library_folder() {
 }
 
 OwnProcess own_process() {
-  return {.start_time = static_cast<double>(kLoadedAt)};
+  return {.start_time = static_cast<double>(loaded_at)};
 }
 
 }  // namespace orrery::platform

@@ -4,7 +4,7 @@
 #   ideas:   a package is asked for only when it is missing, so a second start costs milliseconds;
 #            both scripts share build/, and neither undoes what the other configured there.
 
-# One list a purpose; a new dependency of core/ belongs in the first, and in environment.yml.
+# One list a purpose; a new dependency of core/ belongs in the first, and in tests/environment.yml.
 build_packages=(
   g++ cmake ninja-build ccache lld
   libfmt-dev libexpected-dev libcli11-dev libmimalloc-dev nlohmann-json3-dev

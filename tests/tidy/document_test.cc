@@ -128,16 +128,9 @@ TEST(Documents, NoFileContainsAMachineSpecificPath) {
 }
 
 TEST(Documents, TheRepositoryRootContainsOnlyAllowedEntries) {
-  static const std::set<std::string> agreed{"CMakeLists.txt",
-                                            "CMakePresets.json",
-                                            "environment.yml",
-                                            "LICENSE",
-                                            "README.md",
-                                            "core",
-                                            "docs",
-                                            "gui",
-                                            "labs",
-                                            "tests"};
+  static const std::set<std::string> agreed{
+      "CMakeLists.txt", "CMakePresets.json", "LICENSE", "README.md", "core", "docs", "gui", "labs",
+      "tests"};
   static const std::set<std::string> not_kept{"build", "compile_commands.json"};
   for (const auto& entry : fs::directory_iterator(root())) {
     const std::string name = entry.path().filename().string();

@@ -6,7 +6,7 @@ set(share ${CMAKE_INSTALL_DATADIR}/orrery)
 install(TARGETS orrery)
 # labs/start builds a checkout. The other files of that name belong to the starter projects.
 install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/start$" EXCLUDE PATTERN man EXCLUDE)
-install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.cc)
+install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.cc)
 get_property(folders DIRECTORY core PROPERTY SUBDIRECTORIES)
 foreach(folder IN LISTS folders)
   file(RELATIVE_PATH name ${PROJECT_SOURCE_DIR}/core ${folder})

@@ -1,6 +1,7 @@
 #include "course/grade.h"
 
 #include <algorithm>
+#include <array>
 #include <deque>
 #include <optional>
 #include <utility>
@@ -224,12 +225,12 @@ Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
 // The lab as each attempt saw it: in a student's variant, and with the server of the release that recorded it.
 class Courses {
  public:
-  explicit Courses(LabProgress first) { current_.push_back(std::move(first)); }
+  explicit Courses(LabProgress first) { by_model_.back().push_back(std::move(first)); }
 
-  LabProgress& usual() { return current_.front(); }
+  LabProgress& usual() { return by_model_.back().front(); }
 
   Result<LabProgress*> of(const std::string& worlds, const std::string& recorded_by) {
-    std::deque<LabProgress>& opened = server::legacy_model_of(recorded_by) ? legacy_ : current_;
+    std::deque<LabProgress>& opened = by_model_.at(server::server_model_of(recorded_by) - 1);
     for (LabProgress& one : opened) {
       if (one.worlds() == worlds) return &one;
     }
@@ -240,8 +241,7 @@ class Courses {
   }
 
  private:
-  std::deque<LabProgress> current_;
-  std::deque<LabProgress> legacy_;
+  std::array<std::deque<LabProgress>, server::kServerModel> by_model_;
 };
 
 void refuse_edited(std::string why, AttemptGrade& out) {

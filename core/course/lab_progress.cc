@@ -53,9 +53,9 @@ Result<LabProgress> LabProgress::open(std::string_view what, std::string_view st
 Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::string_view what,
                                             std::string_view student) {
   auto course = open(what, student);
-  const auto legacy = server::legacy_model_of(release);
-  if (!course || !legacy) return course;
-  course->script_.session().interpreter().use_model(legacy);
+  const std::uint32_t model = server::server_model_of(release);
+  if (!course || model == server::kServerModel) return course;
+  course->script_.session().interpreter().use_model(model);
   course->stage_ = course->script_;
   return course;
 }

@@ -22,6 +22,11 @@ std::string without_spaces(std::string_view words) {
   return out;
 }
 
+// Reports whether the release that recorded the attempt writes commands as this one does.
+bool spells_commands_alike(const Attempt& attempt) {
+  return attempt.release == release() || attempt.release == "0.2.0";
+}
+
 bool is_show_me(const script::Command& command) {
   const script::Arguments* show = script::arguments_of(command.body, "show");
   return show != nullptr && show->has("me");
@@ -45,11 +50,11 @@ Integrity integrity_of(std::size_t part, const Attempt& attempt) {
       expected.checksum = checksum_with(part, expected, one);
     }
     if (expected.checksum == attempt.checksum) return Integrity::Intact;
-    return attempt.release == release() ? Integrity::Edited : Integrity::Unknown;
+    return spells_commands_alike(attempt) ? Integrity::Edited : Integrity::Unknown;
   }
   if (attempt.end.empty()) return Integrity::Unknown;
   if (attempt.has_its_lines()) return Integrity::Intact;
-  const bool is_spelled_alike = attempt.release == release() || attempt.release == "0.1.0";
+  const bool is_spelled_alike = spells_commands_alike(attempt) || attempt.release == "0.1.0";
   return is_spelled_alike ? Integrity::Edited : Integrity::Unknown;
 }
 

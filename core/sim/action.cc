@@ -164,8 +164,11 @@ Result<Action> read_restart(const ActionLine& line) {
 }
 
 Result<Action> read_join(const ActionLine& line) {
-  const auto member = read_party(line[1]);
-  return line.size() == 2 && member ? Action(Join{.member = *member}) : line.bad();
+  const Result<Action> read = read_restart(line);
+  if (!read) return read;
+  const auto& start = get<Restart>(*read);
+  if (start.force_new_cluster) return line.bad();
+  return Action(Join{start.member, start.as, start.bugs, start.patch, start.flags});
 }
 
 Result<Action> read_clock(const ActionLine& line) {
@@ -288,7 +291,7 @@ constexpr auto kVerbs = std::to_array<Verb>({
     {"restart", read_restart,
      "restart MEMBER [as VERSION] [quirks NAMES] [--FLAG=VALUE...], e.g. restart n2 as v3.5 quirks "
      "none"},
-    {"join", read_join, "join MEMBER"},
+    {"join", read_join, "join MEMBER [as VERSION] [quirks NAMES] [--FLAG=VALUE...]"},
     {"install", read_install, "install MEMBER BASE64 [restored]"},
     {"cut", read_link_action<Cut>, kOfLink},
     {"mend", read_link_action<HealLink>, kOfLink},
@@ -302,6 +305,9 @@ constexpr auto kVerbs = std::to_array<Verb>({
     {"disk", read_member_fault,
      "disk MEMBER (free BYTES | errors AREA | fsync NANOSECONDSns), e.g. disk n2 errors wal"},
     {"flip", read_member_fault, "flip MEMBER PATH OFFSET BIT, e.g. flip n2 member/snap/db 8200 3"},
+    {"truncate", read_member_fault,
+     "truncate MEMBER PATH SIZE, e.g. truncate n2 member/snap/db 4096"},
+    {"stop", read_member_fault, "stop MEMBER"},
     {"wipe", read_member_fault, "wipe MEMBER"},
     {"freeze", read_member_fault, "freeze MEMBER"},
     {"thaw", read_member_fault, "thaw MEMBER"},
@@ -311,6 +317,14 @@ constexpr auto kVerbs = std::to_array<Verb>({
     {"link", read_link_quality, "link FROM->TO latency NANOSECONDSns loss PERCENT reorder PERCENT"},
     {"wait", read_wait, "wait NANOSECONDSns [MEMBER], e.g. wait 1500000000ns"},
 });
+
+template <class Start>
+std::string release_and_bugs_text(const Start& start) {
+  std::string out;
+  if (start.as) out += " as " + server::word_of({.line = *start.as, .patch = start.patch});
+  if (start.bugs) out += " quirks " + (start.bugs->empty() ? "none" : server::to_text(*start.bugs));
+  return out;
+}
 
 std::string subject_text(const OneOf<ChannelId, RunLane>& what) {
   if (const auto* channel = get_if<ChannelId>(&what)) return to_text(*channel);
@@ -346,13 +360,14 @@ std::string to_text(const Action& action) {
             return text("crash n{} keep {}", a.member, disk::to_text(a.survivors));
           },
           [](const Restart& a) {
-            std::string out = text("restart n{}", a.member);
-            if (a.as) out += " as " + server::word_of({.line = *a.as, .patch = a.patch});
-            if (a.bugs) out += " quirks " + (a.bugs->empty() ? "none" : server::to_text(*a.bugs));
-            if (a.force_new_cluster) out += " --force-new-cluster";
-            return out + server::to_text(a.flags);
+            return text("restart n{}{}{}{}", a.member, release_and_bugs_text(a),
+                        a.force_new_cluster ? " --force-new-cluster" : "",
+                        server::to_text(a.flags));
           },
-          [](const Join& a) { return text("join n{}", a.member); },
+          [](const Join& a) {
+            return text("join n{}{}{}", a.member, release_and_bugs_text(a),
+                        server::to_text(a.flags));
+          },
           [](const Install& a) {
             return text("install n{} {}{}", a.member, base64(a.archive.packed()),
                         a.is_restored ? " restored" : "");

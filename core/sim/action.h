@@ -136,11 +136,23 @@ struct Restart {
   friend bool operator==(const Restart&, const Restart&) = default;
 };
 
-// A member that was added to the cluster starts for the first time, with an empty disk.
+// A member that was added to the cluster starts for the first time, with an empty disk. It has n1's release and bugs,
+// unless the other fields, which are Restart's, say otherwise.
 struct Join {
   std::uint32_t member = 0;
+  std::optional<server::Version> as = {};
+  std::optional<server::BugSet> bugs = {};
+  std::optional<int> patch = {};
+  server::ServerFlags flags = {};
 
-  ORRERY_FIELDS(member);
+  template <class F>
+  void fields(F&& f) const {
+    f("member", member);
+    if (as) f("as", *as);
+    if (bugs) f("quirks", *bugs);
+    if (patch) f("patch", *patch);
+    if (!flags.empty()) f("flags", flags);
+  }
   friend bool operator==(const Join&, const Join&) = default;
 };
 
@@ -159,7 +171,8 @@ struct Install {
   friend bool operator==(const Install&, const Install&) = default;
 };
 
-// Cuts one direction of a link. Messages in flight wait, and those sent meanwhile are lost.
+// Cuts one direction of a link. Messages in flight wait, and those sent meanwhile are lost, except on a
+// client's stream, where TCP retransmits them.
 struct Cut {
   server::Address from;
   server::Address to;

@@ -117,6 +117,7 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
     if (id.from == action.from && id.to == action.to) unschedule_head(id);
   }
   network_.cut(action.from, action.to);
+  track_peer_streams();
   return {};
 }
 
@@ -128,6 +129,7 @@ Result<void> World::act(ActionContext& effects, const HealLink& action) {
                      server::to_text(action.from), server::to_text(action.to)));
   }
   network_.heal_link(action.from, action.to);
+  track_peer_streams();
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) schedule_head(id);
   }

@@ -55,6 +55,23 @@ struct FlipBit {
   friend bool operator==(const FlipBit&, const FlipBit&) = default;
 };
 
+// Cuts off the end of a file of a member that is down.
+struct TruncateFile {
+  std::string path = {};
+  std::uint64_t size = 0;  // the bytes that remain
+
+  ORRERY_FIELDS(path, size);
+  friend bool operator==(const TruncateFile&, const TruncateFile&) = default;
+};
+
+// SIGTERM. The member exits at a later step of its node lane, a leader after it has transferred its leadership.
+struct StopProcess {
+  template <class F>
+  void fields(F&&) const {}
+
+  friend bool operator==(const StopProcess&, const StopProcess&) = default;
+};
+
 // The process dies, and its disk is replaced with an empty one.
 struct WipeDisk {
   template <class F>
@@ -92,7 +109,7 @@ struct SetFailpoint {
 };
 
 using MemberFaultKind = OneOf<LimitDisk, FailDisk, SlowDisk, FlipBit, WipeDisk, PauseProcess,
-                              SetWallClock, SetFailpoint>;
+                              SetWallClock, SetFailpoint, TruncateFile, StopProcess>;
 
 struct MemberFault {
   std::uint32_t member = 0;

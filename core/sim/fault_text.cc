@@ -69,6 +69,8 @@ std::string to_text(const MemberFault& fault) {
           [&](const FailDisk& a) { return text("disk n{} errors {}", no, to_text(a.area)); },
           [&](const SlowDisk& a) { return text("disk n{} fsync {}ns", no, a.fsync.value()); },
           [&](const FlipBit& a) { return text("flip n{} {} {} {}", no, a.path, a.offset, a.bit); },
+          [&](const TruncateFile& a) { return text("truncate n{} {} {}", no, a.path, a.size); },
+          [&](const StopProcess&) { return text("stop n{}", no); },
           [&](const WipeDisk&) { return text("wipe n{}", no); },
           [&](const PauseProcess& a) { return text("{} n{}", a.paused ? "freeze" : "thaw", no); },
           [&](const SetWallClock& a) { return text("wallclock n{} {}ns", no, a.offset.value()); },
@@ -85,6 +87,10 @@ std::optional<MemberFaultKind> parse_member_fault(std::string_view line) {
   };
   if (is("disk", 4)) return read_disk_fault(words[2], words[3]);
   if (is("flip", 5)) return read_flip(words);
+  if (const auto size = is("truncate", 4) ? whole_number(words[3]) : std::nullopt) {
+    return TruncateFile{.path = std::string(words[2]), .size = *size};
+  }
+  if (is("stop", 2)) return StopProcess{};
   if (is("wipe", 2)) return WipeDisk{};
   if (is("freeze", 2) || is("thaw", 2)) return PauseProcess{.paused = words[0] == "freeze"};
   if (words.size() >= 4 && words[0] == "failpoint") return read_failpoint(line, words);

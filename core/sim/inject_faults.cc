@@ -30,6 +30,33 @@ Result<void> check_flip(const server::Member& member, const FlipBit& flip) {
                                    flip.path, file->durable().size(), flip.offset));
 }
 
+Result<void> check_truncation(const server::Member& member, const TruncateFile& cut) {
+  if (member.up()) {
+    return fail(
+        Errc::WrongUse,
+        text("cannot truncate a file of n{} while it runs; stop or crash it first", member.no()));
+  }
+  const disk::File* file = member.disk().find_file(cut.path);
+  if (file == nullptr) {
+    return fail(Errc::WrongUse,
+                text("n{} has no file {} in its data directory", member.no(), quoted(cut.path)));
+  }
+  if (cut.size < file->size()) return {};
+  return fail(Errc::WrongUse, text("{} has {} bytes, so it cannot be truncated to {}", cut.path,
+                                   file->size(), cut.size));
+}
+
+Result<void> check_stop(const server::Member& member) {
+  if (!member.up()) return fail(Errc::WrongUse, text("n{} is already down", member.no()));
+  if (member.faults().paused) {
+    return fail(
+        Errc::WrongUse,
+        text("n{} is paused and cannot handle SIGTERM until `thaw` resumes it", member.no()));
+  }
+  if (!member.faults().stops_by) return {};
+  return fail(Errc::WrongUse, text("n{} is already shutting down", member.no()));
+}
+
 Result<void> check_pause(const server::Member& member, bool pauses) {
   if (!member.up()) {
     return fail(Errc::WrongUse,
@@ -52,6 +79,8 @@ Result<void> check_member_fault(const server::Member& member, const MemberFaultK
                    return check_fault_duration(a.offset, Nanos(-server::kLongestFault.value()));
                  },
                  [&](const FlipBit& a) { return check_flip(member, a); },
+                 [&](const TruncateFile& a) { return check_truncation(member, a); },
+                 [&](const StopProcess&) { return check_stop(member); },
                  [&](const PauseProcess& a) { return check_pause(member, a.paused); },
                  [](const SetFailpoint& a) { return server::check_failpoint(a.name, a.term); },
                  [](const auto&) { return Result<void>(); }},
@@ -64,19 +93,19 @@ void limit_disk(disk::Disk& disk, std::optional<std::uint64_t> free_bytes) {
   disk.set_capacity(is_limited ? std::optional(used + *free_bytes) : std::nullopt);
 }
 
+// The damage is durable at once, also on a disk whose writes fail.
+void truncate_file(disk::Disk& disk, const TruncateFile& cut) {
+  const std::string failing = disk.faults().failing_prefix;
+  disk.fail_writes("");
+  (void)disk.truncate(cut.path, cut.size);
+  (void)disk.fsync(cut.path);
+  disk.fail_writes(failing);
+}
+
 void set_failpoint(server::InjectedFaults& faults, const SetFailpoint& failpoint) {
   faults.failpoints.erase(failpoint.name);
   if (failpoint.term.kind == server::FailpointTerm::Kind::Off) return;
   faults.failpoints.put(failpoint.name, failpoint.term);
-}
-
-// etcd learns a member's client URLs from the log, but a simulated bootstrap writes them at once. So a peer that has
-// started over itself knows only the members that it has heard from.
-bool knows_as_started(const server::Member& peer, NodeId id) {
-  const bool has_started_over = peer.faults().is_damaged && peer.installs() != 0;
-  if (has_started_over && !peer.running().active_since.contains(id)) return false;
-  const rpc::Member* known = peer.running().membership.find(id);
-  return known != nullptr && !known->client_urls.empty();
 }
 
 }  // namespace
@@ -96,6 +125,16 @@ Result<void> World::act(ActionContext& effects, const MemberFault& action) {
                    [&](const FlipBit& a) {
                      (void)target.edit_disk().flip_bit(a.path, a.offset, a.bit);
                      faults.is_damaged = has_damaged_data_ = true;
+                   },
+                   [&](const TruncateFile& a) {
+                     truncate_file(target.edit_disk(), a);
+                     faults.is_damaged = has_damaged_data_ = true;
+                   },
+                   [&](const StopProcess&) {
+                     server::Effects step = effects.step(*this, no);
+                     server::begin_shutdown(step, target);
+                     flush(step);
+                     refresh_member(no);
                    },
                    [&](const WipeDisk&) {
                      if (target.up()) take_down(effects, no);
@@ -123,27 +162,6 @@ void World::set_paused(std::uint32_t no, bool paused) {
     schedule_head(id);
   }
   for (const server::LaneId& lane : member_lanes(target)) refresh_lane(no, target, lane);
-}
-
-// A member restarts with its original flags. An initial member has --initial-cluster-state=new, so it asks its peers
-// whether it has run before. Starting over under the same ID would break the promises that it made with its old log.
-// from: etcd server/etcdserver/bootstrap.go (bootstrapNewClusterNoWAL), cluster_util.go (isMemberBootstrapped)
-void World::start_on_empty_disk(server::Effects& step, std::uint32_t no) {
-  server::Member& starting = edit_member(no);
-  const server::ClusterPlan& plan = starting.plan();
-  const bool took_a_place = std::ranges::count(plan.replaced, plan.peers[no - 1].peer_url,
-                                               &server::ClusterPlan::Peer::peer_url) != 0;
-  if (no > plan.initial_members || took_a_place) return server::join(step, starting);
-  const server::Address own = server::member_address(no);
-  for (std::uint32_t other = 1; other <= member_count(); ++other) {
-    const server::Address peer = server::member_address(other);
-    const bool answers = is_up(peer) && !is_paused(peer) && !network_.is_cut(own, peer) &&
-                         !network_.is_cut(peer, own);
-    if (answers && knows_as_started(member(other), starting.id())) {
-      step.panic(text("member {:x} has already been bootstrapped", starting.id().value()));
-    }
-  }
-  server::boot(step, starting);
 }
 
 Result<void> World::act(ActionContext& effects, const SetLink& action) {

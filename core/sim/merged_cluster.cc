@@ -321,7 +321,9 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
             own.member = 1;
             return in(a.member, own);
           },
-          [&](const Join& a) { return joined.go_on(common, a.member); },
+          [&](const Join& a) {
+            return a == Join{.member = a.member} ? joined.go_on(common, a.member) : refused();
+          },
           [&](const Install& a) {
             if (a.is_restored) return refused();
             return in(a.member, Install{.member = 1, .archive = a.archive});

@@ -18,6 +18,24 @@ bool is_elsewhere(const World& world, const Address& address) {
          address.no > world.member_count();
 }
 
+// TCP retransmits what a cut link loses, so a stream has no gaps: its messages wait until the link heals. A unary call
+// has a connection of its own, as with etcdctl, which is lost with the call. Before model 3, everything was lost.
+bool is_retransmitted(const World& world, const Packet& packet) {
+  const bool to_client = packet.to.kind == Address::Kind::Client;
+  const auto* owner = world.clients().find(to_client ? packet.to.no : packet.from.no);
+  const bool is_of_client = to_client || packet.from.kind == Address::Kind::Client;
+  if (!is_of_client || owner == nullptr || world.config().settings.model() < 3) return false;
+  const server::Payload& payload = packet.payload;
+  if (holds_alternative<server::ConnectionReset>(payload)) {
+    const client::Client& client = **owner;
+    return !client.watches().empty() || !client.polls().empty() ||
+           !client.external_clients().streams().empty();
+  }
+  if (const auto* reset = get_if<server::CallReset>(&payload)) return reset->is_watch;
+  return !holds_alternative<server::CallRequest>(payload) &&
+         !holds_alternative<server::CallAnswer>(payload);
+}
+
 }  // namespace
 
 void World::flush(Effects& step) {
@@ -36,7 +54,7 @@ void World::transmit(Effects& step, const Packet& packet) {
       packet.from.kind == Address::Kind::Member && packet.to.kind == Address::Kind::Member;
   const bool leaves = is_elsewhere(*this, packet.to);
   const bool is_letter = holds_alternative<server::ProgramMessage>(packet.payload);
-  const bool lost = network_.is_cut(packet.from, packet.to) ||
+  const bool lost = (network_.is_cut(packet.from, packet.to) && !is_retransmitted(*this, packet)) ||
                     (between_members && !leaves && !is_letter && !is_up(packet.to)) ||
                     network_.is_reset(packet);
   if (step.noting()) {
@@ -117,9 +135,25 @@ Nanos World::latency(const Effects& step, const Packet& packet) const {
          static_cast<std::int64_t>(below(random, jitter + 1));
 }
 
+void World::track_peer_streams(std::uint32_t dying) {
+  for (std::uint32_t no = 1; no <= member_count(); ++no) {
+    for (std::uint32_t other = no + 1; other <= member_count(); ++other) {
+      const Address one = server::member_address(no);
+      const Address peer = server::member_address(other);
+      const bool is_open = no != dying && other != dying && is_up(one) && is_up(peer) &&
+                           !network_.is_cut(one, peer) && !network_.is_cut(peer, one);
+      if (is_open == peer_streams_.between(no, other).open_since.has_value()) continue;
+      peer_streams_.set(
+          no, other,
+          {.open_since = is_open ? std::optional(now_) : std::nullopt, .was_broken = true});
+    }
+  }
+}
+
 // Breaks a dead process's connections. Messages in flight to it are lost, and its clients get a connection reset.
 void World::break_connections(Effects& step, std::uint32_t no) {
   const Address dead = server::member_address(no);
+  track_peer_streams(no);
   for (std::uint32_t other = 1; other <= member_count(); ++other) {
     const Address peer = server::member_address(other);
     // External nodes exchange datagrams without connections, so a message may still arrive after a restart.

@@ -50,7 +50,7 @@ bool operator==(const World& a, const World& b) {
     return std::tie(one.config_, one.now_, one.steps_, one.members_, one.clients_, one.network_,
                     one.event_queue_, one.held_, one.clocks_, one.told_, one.elsewhere_.outgoing,
                     one.elsewhere_.joined, one.ever_omitted_rules_, one.own_settings_,
-                    one.recovery_, one.has_damaged_data_);
+                    one.recovery_, one.has_damaged_data_, one.peer_streams_);
   };
   return all(a) == all(b);
 }
@@ -282,7 +282,11 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
     member.edit_slot(action.lane).scheduled = false;
   }
   Effects step = effects.step(*this, action.member);
-  const auto panic = panic_of(*this, [&] { run_member_lane(step, member, action.lane); });
+  const auto panic = panic_of(*this, [&] {
+    const bool exits = action.lane.kind == server::LaneKind::Node && member.faults().stops_by &&
+                       server::may_exit(member, step.now());
+    exits ? exit_process(step, action.member) : run_member_lane(step, member, action.lane);
+  });
   if (panic) panicked(action.member, *panic);
   flush(step);
   refresh_member(action.member);
@@ -393,9 +397,16 @@ Result<void> World::act(ActionContext& effects, const Restart& action) {
     restart_member(step, edit_member(action.member));
   });
   if (panic) panicked(action.member, *panic);
+  track_peer_streams();
   flush(step);
   refresh_member(action.member);
   return {};
+}
+
+void World::exit_process(Effects& step, std::uint32_t no) {
+  unschedule_member(no);
+  server::exit_cleanly(step, edit_member(no));
+  break_connections(step, no);
 }
 
 void World::take_down(const ActionContext& effects, std::uint32_t no) {
@@ -405,10 +416,12 @@ void World::take_down(const ActionContext& effects, std::uint32_t no) {
   flush(step);
 }
 
-void World::start_new(const ActionContext& effects, std::uint32_t no) {
+void World::start_new(const ActionContext& effects, std::uint32_t no,
+                      const std::optional<server::Membership>& cluster) {
   Effects step = effects.step(*this, no);
-  const auto panic = panic_of(*this, [&] { server::join(step, edit_member(no)); });
+  const auto panic = panic_of(*this, [&] { server::join(step, edit_member(no), cluster); });
   if (panic) panicked(no, *panic);
+  track_peer_streams();
   flush(step);
   refresh_member(no);
 }

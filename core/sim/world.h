@@ -151,7 +151,7 @@ class World {
   const RemoteTraffic& elsewhere() const { return elsewhere_; }
   // The safety rules that any member has omitted at any time. The damage outlasts the omission.
   SafetyRuleSet ever_omitted_rules() const { return ever_omitted_rules_; }
-  // Whether any member's disk has ever been wiped or had a bit flipped. Raft does not tolerate such faults.
+  // Whether any member's disk has ever been wiped or damaged. Raft does not tolerate such faults.
   bool has_damaged_data() const { return has_damaged_data_; }
   // Whether this is a member whose process is paused. Messages to it wait.
   bool is_paused(const server::Address& address) const;
@@ -216,7 +216,12 @@ class World {
   void transmit(server::Effects& step, const server::Packet& packet);
   // Unschedules a dead member's lanes and breaks its connections.
   void take_down(const ActionContext& effects, std::uint32_t no);
-  void start_new(const ActionContext& effects, std::uint32_t no);
+  // Starts a member without data, to which a peer has reported `cluster`.
+  void start_new(const ActionContext& effects, std::uint32_t no,
+                 const std::optional<server::Membership>& cluster);
+  void exit_process(server::Effects& step, std::uint32_t no);
+  // Opens and breaks the streams between members. `dying` is a member that counts as down.
+  void track_peer_streams(std::uint32_t dying = 0);
   void start_on_empty_disk(server::Effects& step, std::uint32_t no);
   void set_paused(std::uint32_t no, bool paused);
   bool is_up(const server::Address& address) const;  // whether it is an existing, running member
@@ -251,6 +256,7 @@ class World {
   SafetyRuleSet ever_omitted_rules_;
   OrderedMap<std::uint32_t, server::Settings> own_settings_;
   std::optional<Recovery> recovery_;
+  server::PeerStreams peer_streams_;
 };
 
 // The recorders of one action, from which each of its phases gets its Effects.
@@ -264,7 +270,10 @@ struct World::ActionContext {
 
   // A member's step sees the time that its own clock shows.
   server::Effects step(const World& world, std::uint32_t member) const {
-    return {world.clock_of(member), world.config_.seed, world.settings_of(member), guards, notes};
+    server::Effects out(world.clock_of(member), world.config_.seed, world.settings_of(member),
+                        guards, notes);
+    out.see_streams(world.peer_streams_, world.now_);
+    return out;
   }
 };
 
@@ -273,9 +282,10 @@ static_assert(std::regular<World>);
 // Lists every difference between the event queue and the actions that the state enables. It should be empty.
 std::vector<std::string> event_queue_violations(const World& world);
 
-// Reports whether the member's disk was wiped and the member has not started on it since.
+// Reports whether the member has no data, because its disk was wiped or it was refused when it tried to join.
 inline bool is_wiped(const server::Member& member) {
-  return member.faults().is_damaged && member.disk().files().empty();
+  const server::InjectedFaults& faults = member.faults();
+  return (faults.is_damaged || faults.stopped_by_fault) && member.disk().files().empty();
 }
 
 // Returns false if the rule is already in the requested state on every member that the action names.

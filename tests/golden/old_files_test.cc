@@ -1,5 +1,5 @@
-// Checks that files saved by Orrery 0.1.0 (commit 0d6668e) replay exactly. The files in release-0.1/ were written by
-// that release and must never be regenerated.
+// Checks that files saved by Orrery 0.1.0 (commit 0d6668e) and 0.2.0 replay exactly. The files in release-0.1/ and
+// release-0.2/ were written by those releases and must never be regenerated.
 #include <string>
 #include <vector>
 
@@ -47,18 +47,32 @@ TEST(OldRuns, ReplayAndKeepTheLegacyServerModelWhenSavedAgain) {
   EXPECT_GE(replayed, 6U);
 }
 
+// Each of these runs would go another way on the current server.
+TEST(OldRuns, OfOrrery02ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  const std::string folder = std::string(ORRERY_SOURCE_DIR) + "/tests/golden/release-0.2/";
+  ASSERT_GE(platform::names_in(folder).size(), 3U);
+  for (const std::string& name : platform::names_in(folder)) {
+    const std::string bytes = platform::read_file(folder + name).value_or("");
+    const auto old = replay_text(bytes);
+    ASSERT_TRUE(old) << name << ": " << old.error().detail;
+    EXPECT_NE(script::to_text(script::record(*old)).find("\nset model 2\n"), std::string::npos)
+        << name;
+    EXPECT_FALSE(replay_text(with_replaced(bytes, "model 2", "model 3"))) << name;
+  }
+}
+
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
-  ASSERT_NE(saved.find("\nset model 2\n"), std::string::npos) << saved;
+  ASSERT_NE(saved.find("\nset model 3\n"), std::string::npos) << saved;
   const auto same = replay_text(saved);
   ASSERT_TRUE(same) << same.error().detail;
   EXPECT_FALSE(same->world().config().settings.legacy);
 
-  const auto newer = replay_text(with_replaced(saved, "model 2", "model 3"));
+  const auto newer = replay_text(with_replaced(saved, "model 3", "model 4"));
   ASSERT_FALSE(newer);
-  EXPECT_NE(newer.error().detail.find("version \"3\" of the simulated server"), std::string::npos)
+  EXPECT_NE(newer.error().detail.find("version \"4\" of the simulated server"), std::string::npos)
       << newer.error().detail;
-  EXPECT_FALSE(replay_text(with_replaced(saved, "model 2\n", "model 2\nset stock-details 1\n")));
+  EXPECT_FALSE(replay_text(with_replaced(saved, "model 3\n", "model 3\nset stock-details 1\n")));
 }
 
 LabRecord timed_out_record(const std::string& bytes) {

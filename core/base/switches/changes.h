@@ -7,9 +7,12 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "base/switches/switch_sets.h"
+
 namespace orrery::switches {
 
-enum class Change : std::uint8_t {
+// NOLINTNEXTLINE(performance-enum-size): the type must not limit the number of changes
+enum class Change : std::uint16_t {
   // -- Fixes and additions in patch releases
   AuthenticationRequired,
   NonRootMayList,
@@ -75,28 +78,17 @@ enum class Change : std::uint8_t {
   HashHasRevision,
   SnapshotHasVersion,
   DowngradeOmitsPatch,
+  // -- Starting and changing members. These came with model 3 (compat/legacy/legacy_model.h), and stay last.
+  PromotionWaitsForApply,
+  PromotionIsValidatedWhenApplied,
+  SnapshotRepairsLearners,
+  HealthComesFromStreams,
+  JoinChecksCluster,
+  StartChecksLearners,
+  EmptyBackendIsRecreated,
 };
 
-inline constexpr std::size_t kChanges = 59;
-static_assert(kChanges <= 64, "ChangeSet has one word");
-
-// The changes that one member's release has.
-class ChangeSet {
- public:
-  constexpr bool has(Change change) const { return (bits_ & bit(change)) != 0; }
-
-  constexpr void set(Change change, bool on) {
-    bits_ = on ? bits_ | bit(change) : bits_ & ~bit(change);
-  }
-
-  friend bool operator==(const ChangeSet&, const ChangeSet&) = default;
-
- private:
-  static constexpr std::uint64_t bit(Change change) {
-    return std::uint64_t{1} << static_cast<unsigned>(change);
-  }
-
-  std::uint64_t bits_ = 0;
-};
+inline constexpr std::size_t kChanges = 66;
+static_assert(kChanges <= kMostSwitches, "raise kMostSwitches");
 
 }  // namespace orrery::switches

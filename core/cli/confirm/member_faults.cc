@@ -107,6 +107,12 @@ RealFaults real_faults_of(const sim::MemberFault& fault, const server::Member& b
           },
           [&](const sim::SlowDisk& a) { return slow_fsyncs(no, a.fsync); },
           [&](const sim::FlipBit&) { return real_flip(before, key); },
+          [](const sim::TruncateFile&) {
+            return no_counterpart("files of real etcd are not truncated");
+          },
+          [](const sim::StopProcess&) {
+            return no_counterpart("real etcd is not stopped gracefully");
+          },
           [&](const sim::WipeDisk&) { return one_real_fault({no, RealFaultKind::Wipe}); },
           [&](const sim::PauseProcess& a) {
             return one_real_fault({no, a.paused ? RealFaultKind::Pause : RealFaultKind::Resume});

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/strings/split.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 
 namespace orrery::server {

@@ -1,25 +1,25 @@
-// Describes each historical bug (base/switches/bugs.h): the releases that had it, the invariant that detects it, and
-// the bugs that it requires or excludes. Each member has its own set, so that mixed-version clusters can be simulated.
+// Describes each historical bug (base/switches/bug_table.inc): the releases that had it, the invariant that detects it,
+// and the bugs that it requires or excludes. Each member has its own set, so that a cluster can mix releases.
 //   also in: bug_table.cc (the rows)
 //   from: etcd's issues, as each row names them; docs/museum.md
 #pragma once
 
 #include <array>
 #include <cstdint>
+#include <initializer_list>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/result.h"
-#include "base/switches/bugs.h"
+#include "base/switches/switch_sets.h"
 #include "compat/release.h"
 
 namespace orrery::server {
 
 using switches::Bug;
 using switches::BugSet;
-using switches::kBugs;
 
 enum class Severity : std::uint8_t {
   Critical,  // silent data loss or divergence
@@ -33,27 +33,69 @@ std::string_view to_text(Severity severity);
 struct Releases {
   Version line = Version::V3_4;
   int from = 0;
-  // kOpen = not fixed yet; equal to `from` = only an older minor version had it
+  // kOpen = not fixed yet; equal to `from` = it can be switched on, but no preset has it, because only an older
+  // minor version had it or etcd has not confirmed it
   int until = 0;
 };
 
 inline constexpr int kOpen = 1'000'000;
 
+// At most one Releases for each minor version.
+class AffectedReleases {
+ public:
+  constexpr AffectedReleases() = default;
+  constexpr AffectedReleases(std::initializer_list<Releases> some) {
+    for (const Releases& one : some) all_.at(size_++) = one;
+  }
+
+  const Releases* begin() const { return all_.data(); }
+  const Releases* end() const { return all_.data() + size_; }
+  bool empty() const { return size_ == 0; }
+
+ private:
+  std::array<Releases, kVersions.size()> all_ = {};
+  std::size_t size_ = 0;
+};
+
+// What an operator sees. tools/bug_catalog/symptoms.cc describes each.
+enum class Symptom : std::uint8_t {
+  Differ,
+  Lost,
+  Back,
+  Watch,
+  Stale,
+  Lease,
+  Stops,
+  Stuck,
+  Members,
+  Alarm,
+};
+
+// What a cluster must have or do for a bug to trigger.
+enum class Precondition : std::uint8_t { Auth, Compaction, Restart, OneMember, SeveralMembers };
+
 struct BugRow {
   Bug bug = {};
-  std::string_view name;
+  std::string_view name;   // the enumerator in snake case
   std::string_view card;   // in the museum: "A1"
   std::string_view issue;  // "#19179"
   std::string_view fix;    // "#19188"
   Severity severity = {};
-  std::string_view affected;   // releases, in words
-  std::string_view invariant;  // the check of core/sim/invariants that finds it; empty = none does
-  std::string_view sentence;   // its effect, in one sentence
-  std::span<const Releases> lines;  // the minor versions in which it can be switched on
-  BugSet needs;                     // the bugs that it depends on
-  BugSet bars;                      // the bugs that cannot be combined with it
+  std::string_view affected;  // releases, in words
+  std::string_view invariant =
+      {};                     // the check of core/sim/invariants that finds it; empty = none does
+  std::string_view sentence;  // its effect, in one sentence
+  AffectedReleases lines;     // the minor versions in which it can be switched on
+  BugSet needs = {};          // the bugs that it depends on
+  BugSet bars = {};           // the bugs that cannot be combined with it
+  switches::EnumSet<Symptom> symptoms;
+  switches::EnumSet<Precondition> preconditions = {};
+  std::string_view log_text =
+      {};  // parts of the panics, errors or log lines that it causes, separated by |
+  bool damages_data = false;  // if so, it stays off in a live server, which may hold real keys
 };
 
+// The rows are in the order of the enumerators.
 std::span<const BugRow> bug_table();
 // Returns the bugs in the museum's order: A1, A2, ... B2, ... B10.
 std::vector<const BugRow*> bugs_by_card();

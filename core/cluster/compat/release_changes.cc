@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/switches/changes.h"
 #include "compat/release.h"
 
 namespace orrery::server {
@@ -268,6 +269,37 @@ constexpr std::array kChangeRows{
     ChangeRow{Change::DowngradeOmitsPatch, "DowngradeOmitsPatch", kFrom36,
               "etcdserver/v3_server.go (downgradeValidate)",
               "Downgrade reports the version as 3.6 instead of 3.6.0."},
+    // -- Starting and changing members
+    ChangeRow{Change::PromotionWaitsForApply,
+              "PromotionWaitsForApply",
+              {24, 7, 0, 0},
+              "#15097 #15096",
+              "Before a promotion, a member applies its committed entries, and the leader refuses "
+              "a member that Raft does not know."},
+    ChangeRow{
+        Change::PromotionIsValidatedWhenApplied, "PromotionIsValidatedWhenApplied", kAlways,
+        "etcdserver/server.go (promoteMember)",
+        "Whether a promoted member exists and is a learner is checked when the entry is applied."},
+    ChangeRow{Change::SnapshotRepairsLearners,
+              "SnapshotRepairsLearners",
+              {kNever, 24, kNever, kNever},
+              "#20793",
+              "When a member installs a snapshot, it corrects the record of a learner that the "
+              "snapshot's v2 store lists as a voter."},
+    ChangeRow{Change::HealthComesFromStreams, "HealthComesFromStreams", kAlways,
+              "etcdserver/util.go (isConnectedSince)",
+              "A membership change counts a peer as connected if its stream has been open for five "
+              "seconds, on followers too."},
+    ChangeRow{Change::JoinChecksCluster, "JoinChecksCluster", kAlways,
+              "etcdserver/bootstrap.go (bootstrapExistingClusterNoWAL)",
+              "A joining member starts only if a peer lists it and the cluster version is not "
+              "above its own."},
+    ChangeRow{Change::StartChecksLearners, "StartChecksLearners", kFrom36,
+              "etcdserver/api/membership/cluster.go (ValidateMaxLearnerConfig)",
+              "A member does not start if the cluster has more learners than its --max-learners."},
+    ChangeRow{Change::EmptyBackendIsRecreated, "EmptyBackendIsRecreated", kAlways,
+              "storage/backend/backend.go (newBackend)",
+              "A backend file of size 0 is initialized as a new one, which the log then fills."},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

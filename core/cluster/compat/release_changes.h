@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-#include "base/switches/changes.h"
+#include "base/switches/switch_sets.h"
 #include "compat/version.h"
 
 namespace orrery::server {

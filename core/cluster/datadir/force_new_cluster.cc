@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/switches/bugs.h"
 #include "datadir/member_identity.h"
 #include "datadir/paths.h"
 #include "proto/codec.h"

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "base/switches/bugs.h"
+#include "base/switches/switch_sets.h"
 #include "disk/disk.h"
 
 namespace orrery::datadir {

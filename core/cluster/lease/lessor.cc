@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/big_endian.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
@@ -247,6 +248,10 @@ Violations violations(const Lessor& lessor) {
     out.push_back({"ItemsAreAttached", text("{} of {}", attached, lessor.items_.size())});
   }
   return out;
+}
+
+bool LessorRules::has_any_lease_bug() const {
+  return bugs.has(Bug::LeaseCheckpointFirstLeaderOnly);
 }
 
 }  // namespace orrery::lease

@@ -41,7 +41,7 @@
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "base/strong_types.h"
-#include "base/switches/bugs.h"
+#include "base/switches/switch_sets.h"
 #include "base/violation.h"
 #include "proto/rpc/lease_messages.h"
 
@@ -67,13 +67,14 @@ struct LessorRules {
   bool reads_checkpoints = false;
 
   bool has_bug(Bug bug) const { return bugs.has(bug); }
+  bool has_any_lease_bug() const;
 
   template <class F>
   void fields(F&& f) const {
     f("min_ttl", min_ttl), f("revoke_rate", revoke_rate), f("retry", retry);
     f("checkpoints", checkpoints), f("checkpoint_interval", checkpoint_interval);
     f("persist_checkpoints", persist_checkpoints);
-    if (bugs.has(Bug::LeaseCheckpointFirstLeaderOnly)) f("first_leader_checkpoints_only", true);
+    if (has_any_lease_bug()) f("first_leader_checkpoints_only", true);
     if (reads_checkpoints) f("reads_checkpoints", reads_checkpoints);
   }
   friend bool operator==(const LessorRules&, const LessorRules&) = default;

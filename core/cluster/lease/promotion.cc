@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "base/switches/bugs.h"
 #include "lease/lessor.h"
 
 namespace orrery::lease {

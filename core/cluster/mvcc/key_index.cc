@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "base/containers/galloping_search.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 
 namespace orrery::mvcc {

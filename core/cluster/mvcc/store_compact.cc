@@ -2,6 +2,7 @@
 //   from: etcd server/storage/mvcc/kvstore.go (Compact), kvstore_compaction.go (scheduleCompaction)
 #include "base/assert.h"
 #include "base/safety_rules.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "mvcc/compaction_meta.h"
 #include "mvcc/store.h"

@@ -7,6 +7,7 @@
 #include "base/go_compatible_sort.h"
 #include "base/overloaded.h"
 #include "base/safety_rules.h"
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "mvcc/store.h"
 #include "proto/codec.h"

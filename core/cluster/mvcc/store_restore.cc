@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "mvcc/compaction_meta.h"
 #include "mvcc/restore_key_table.h"

@@ -5,13 +5,14 @@
 //   from: etcd raft raft.go (Config)
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <limits>
 
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "base/strong_types.h"
-#include "base/switches/bugs.h"
+#include "base/switches/switch_sets.h"
 
 namespace orrery::raft {
 
@@ -37,14 +38,12 @@ using switches::Bug;
 struct Bugs {
   switches::BugSet set;
 
-  // Visits the bugs that are in Raft, in the order that digests fix.
+  // Returns the bugs that are in Raft, in the order that digests fix.
+  std::array<switches::NamedSwitch, 5> named() const;
+
   template <class F>
   void fields(F&& f) const {
-    f("commits_unwritten", set.has(Bug::RaftEmitsUnstableCommitted));
-    f("reads_before_commit", set.has(Bug::ReadindexBeforeTermCommit));
-    f("drops_early_reads", set.has(Bug::ReadindexDroppedUntilTimeout));
-    f("ignores_old_pre_votes", set.has(Bug::PrevoteIgnoresLowerTermSilently));
-    f("learners_refuse_votes", set.has(Bug::LearnerRefusesVote));
+    for (const switches::NamedSwitch& one : named()) f(one.name, one.is_on);
   }
   bool any_in_raft() const {
     bool any = false;

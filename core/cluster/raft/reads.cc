@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/safety_rules.h"
+#include "base/switches/bugs.h"
 #include "raft/replication.h"
 
 namespace orrery::raft {

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/safety_rules.h"
+#include "base/switches/bugs.h"
 #include "raft/reads.h"
 
 namespace orrery::raft {

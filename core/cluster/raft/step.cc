@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/safety_rules.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "raft/election.h"
 #include "raft/follower.h"

@@ -9,6 +9,7 @@
 #include "proto/codec.h"
 #include "proto/walpb.h"
 #include "server/context.h"
+#include "server/start_checks.h"
 
 namespace orrery::server {
 namespace {
@@ -39,7 +40,7 @@ void make_wal(Effects& step, Member& member, bool is_initial) {
 
 // If all members are simulated, their client URLs and the cluster version are recorded at once. Otherwise both arrive
 // through the log, as in etcd.
-void write_members(const Context& context, bool all_simulated) {
+void write_members(const Context& context, bool all_simulated, const std::string& version) {
   const Member& member = context.member;
   VolatileState& run = context.run;
   for (rpc::Member& row : initial_members(member.plan())) {
@@ -48,8 +49,7 @@ void write_members(const Context& context, bool all_simulated) {
                     Blob(datadir::to_json(row)));
   }
   if (all_simulated) {
-    run.backend.put(backend::Bucket::Cluster, kClusterVersionKey,
-                    Blob(cluster_version_of(member.plan().version)));
+    run.backend.put(backend::Bucket::Cluster, kClusterVersionKey, Blob(version));
   }
   // Later releases get this record with their first user or role (AuthStore::bump).
   if (context.release_does(Change::AuthRevisionAtBootstrap)) {
@@ -59,7 +59,7 @@ void write_members(const Context& context, bool all_simulated) {
 }
 
 // Creates the backend's file and commits its buckets.
-void make_db(Effects& step, Member& member) {
+void make_db(Effects& step, Member& member, const std::string& cluster_version) {
   disk::Disk& disk = member.edit_disk();
   must(step, disk.create(kDbPath), "create db");
   std::uint64_t number = 0;
@@ -70,10 +70,10 @@ void make_db(Effects& step, Member& member) {
   disk.sync_dir(kSnapDir);
   Context context(step, member);
   const bool all_simulated = !step.settings().members.others_outside;
-  write_members(context, all_simulated);
-  if (context.release_does(Change::WritesStorageVersion) && all_simulated) {
-    context.run.backend.put(backend::Bucket::Meta, "storageVersion",
-                            Blob(cluster_version_of(member.plan().version)));
+  write_members(context, all_simulated, cluster_version);
+  if (context.release_does(Change::WritesStorageVersion) && all_simulated &&
+      !is_older(cluster_version, "3.6.0")) {
+    context.run.backend.put(backend::Bucket::Meta, "storageVersion", Blob(cluster_version));
   }
   commit_at_once(context);
 }
@@ -83,16 +83,29 @@ void make_db(Effects& step, Member& member) {
 void boot(Effects& step, Member& member) {
   choose_behavior(step, member);
   make_wal(step, member, true);
-  make_db(step, member);
+  make_db(step, member, cluster_version_of(member.plan().version));
   restart(step, member);
 }
 
-void join(Effects& step, Member& member) {
+void join(Effects& step, Member& member, const std::optional<Membership>& cluster) {
   step.guards().trace_call();
   choose_behavior(step, member);
+  const Context context(step, member);
+  check_may_join(context, cluster);
+  // A simulated log does not begin with the cluster version, which may be below this member's own.
+  std::string version = cluster_version_of(member.plan().version);
+  if (context.release_does(Change::JoinChecksCluster) && !cluster->version().empty()) {
+    version = cluster->version();
+  }
   make_wal(step, member, false);
-  make_db(step, member);
+  make_db(step, member, version);
   restart(step, member);
+}
+
+void recreate_empty_backend(const Context& context) {
+  Member& member = context.member;
+  if (member.disk().size(kDbPath).value_or(1) != 0) return;
+  make_db(context.step, member, cluster_version_of(member.plan().version));
 }
 
 }  // namespace orrery::server

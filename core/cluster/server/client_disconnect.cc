@@ -21,6 +21,7 @@ bool is_cancelable(HandlerPhase phase) {
     case HandlerPhase::WaitPeer:
     case HandlerPhase::WaitLeader: return true;
     case HandlerPhase::Admit:
+    case HandlerPhase::CatchUp:
     case HandlerPhase::WaitRead:
     case HandlerPhase::Serve:
     case HandlerPhase::CheckPassword:

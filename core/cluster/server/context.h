@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "base/switches/bugs.h"
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "compat/release.h"
 #include "compat/release_behavior.h"
@@ -155,6 +157,10 @@ void take_batch_tx_inside_apply(Context& context);
 // Ends a write transaction, which makes its changes visible to readers. Returns true if the batch must be committed
 // now: the caller then keeps the lock and runs a CommitFrame. Otherwise the lock is released.
 bool end_batch_tx(Context& context);
+
+// -- bootstrap.cc
+// Initializes the backend file if its size is 0, as bbolt does.
+void recreate_empty_backend(const Context& context);
 
 // -- restart.cc
 // Resolves the member's plan into its Behavior. It must precede any Context for a member that is starting.

@@ -12,6 +12,7 @@
 #include "base/seeded_random.h"
 #include "base/strong_types.h"
 #include "server/packet.h"
+#include "server/peer_streams.h"
 #include "server/settings.h"
 
 namespace orrery::server {
@@ -35,6 +36,17 @@ class Effects {
   const Guards& guards() const { return guards_; }
 
   void omit_rules(SafetyRuleSet rules) { guards_.omit(rules); }
+
+  void see_streams(const PeerStreams& streams, Nanos world_time) {
+    streams_ = &streams;
+    world_time_ = world_time;
+  }
+  // Returns the stream between two members, with its time on this member's clock.
+  PeerStream stream_between(std::uint32_t one, std::uint32_t other) const {
+    PeerStream out = streams_ == nullptr ? PeerStream{} : streams_->between(one, other);
+    if (out.open_since) *out.open_since += now_ - world_time_;
+    return out;
+  }
 
   std::uint64_t draw(Purpose purpose, std::uint64_t owner, std::uint64_t counter) const {
     return orrery::draw(seed_, purpose, owner, counter);
@@ -61,6 +73,8 @@ class Effects {
   Guards guards_;
   std::vector<std::string>* notes_;
   std::vector<Packet> outbox_;
+  const PeerStreams* streams_ = nullptr;  // not state
+  Nanos world_time_;
 };
 
 }  // namespace orrery::server

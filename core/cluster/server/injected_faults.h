@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -41,13 +42,14 @@ struct InjectedFaults {
   // -- of the machine, which outlast the process
   Nanos fsync_latency;      // of a slow disk; 0 = the usual latency
   Nanos wall_offset;        // how far the wall clock is ahead of the monotonic clock
-  bool is_damaged = false;  // the disk was wiped or had a bit flipped
+  bool is_damaged = false;  // the disk was wiped, or a file was damaged
 
   // -- of the process
   bool paused = false;
   OrderedMap<std::string, FailpointTerm> failpoints;
   OrderedMap<LaneId, Nanos> sleeping;  // the lanes that sleep in a failpoint, and until when
   bool backend_tx_is_nil = false;      // after a failed defragmentation with etcd #18842
+  std::optional<Nanos> stops_by = {};  // after SIGTERM, the time at which it exits at the latest
 
   // The process has exited, and that was the correct reaction to a fault, such as a failed fsync.
   bool stopped_by_fault = false;
@@ -60,8 +62,13 @@ struct InjectedFaults {
              .sleeping = {}};
   }
 
-  ORRERY_FIELDS(fsync_latency, wall_offset, is_damaged, paused, failpoints, sleeping,
-                backend_tx_is_nil, stopped_by_fault);
+  template <class F>
+  void fields(F&& f) const {
+    f("fsync_latency", fsync_latency), f("wall_offset", wall_offset), f("is_damaged", is_damaged);
+    f("paused", paused), f("failpoints", failpoints), f("sleeping", sleeping);
+    f("backend_tx_is_nil", backend_tx_is_nil), f("stopped_by_fault", stopped_by_fault);
+    if (stops_by) f("stops_by", *stops_by);
+  }
   friend bool operator==(const InjectedFaults&, const InjectedFaults&) = default;
 };
 

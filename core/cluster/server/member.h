@@ -179,8 +179,9 @@ class Member {
 
 // Creates the data directory of one of a new cluster's initial members, and starts the member.
 void boot(Effects& step, Member& member);
-// The same for a member that is added to a running cluster. Its log is empty, and the leader fills it.
-void join(Effects& step, Member& member);
+// The same for a member that is added to a running cluster. Its log is empty, and the leader fills it. `cluster` is
+// what a running peer reports, if one answers. Throws MemberPanic if etcd would refuse to join.
+void join(Effects& step, Member& member, const std::optional<Membership>& cluster);
 
 // -- restart.cc
 
@@ -190,12 +191,22 @@ void restart(Effects& step, Member& member);
 // Throws MemberPanic like restart().
 Index force_new_cluster(Effects& step, Member& member);
 
+// -- start_checks.cc
+
+// Reports whether the message is that of a check after which etcd exits in order, which is correct behavior.
+bool is_refusal_to_start(std::string_view message);
+
 // -- shutdown.cc
 
 // Cuts the power. Memory is lost, and the disk keeps what was synced and the unsynced writes that `survivors` names.
 void crash(Member& member, const disk::CrashOutcome& survivors);
 // Ends the process with this message. The machine stays up, so unsynced writes are not lost.
 void panic(Member& member, const std::string& text);
+// Handles SIGTERM. A leader first hands its leadership to another voter, so the member runs on until may_exit().
+void begin_shutdown(Effects& step, Member& member);
+bool may_exit(const Member& member, Nanos now);
+// Syncs the WAL, commits the backend and ends the process. Throws MemberPanic if it cannot write.
+void exit_cleanly(Effects& step, Member& member);
 // Returns the disk as a clean shutdown would leave it, with the WAL synced and the backend committed. Errors: Io.
 Result<disk::Disk> close(Member member, const Settings& settings);
 // Stops the member, and gives it another disk and the identity in `plan`.

@@ -14,6 +14,7 @@
 #include "datadir/v2_store.h"
 #include "proto/walpb.h"
 #include "server/context.h"
+#include "server/start_checks.h"
 #include "server/zombie_members.h"
 #include "wal/snap.h"
 
@@ -82,23 +83,13 @@ void take_learners_from_v2_store(VolatileState& run) {
   }
 }
 
-// from: etcd server/etcdserver/version/downgrade.go (MustDetectDowngrade)
-void refuse_older_binary(const Context& context) {
-  const Membership& members = context.run.membership;
-  const std::string own = cluster_version_of(context.member.plan().version);
-  if (members.version().empty() || !is_older(own, members.version())) return;
-  if (members.downgrade().enabled && members.downgrade().target_version == own) return;
-  std::string_view problem = "invalid downgrade";
-  if (!context.release_does(Change::DowngradeExists)) problem = "cluster cannot be downgraded";
-  context.panic(text("{}; server version is lower than determined cluster version", problem));
-}
-
 void open_db(const Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
   VolatileState& run = context.run;
   const Behavior& behavior = context.behavior();
   run.store = mvcc::Store({.bugs = behavior.bugs, .changes = behavior.changes});
   run.watches = watch::WatchStore({}, {behavior.bugs});
   remove_leftovers(context);
+  if (context.release_does(Change::EmptyBackendIsRecreated)) recreate_empty_backend(context);
   run.backend = open_newest_backend(context.step, context.member, snapshot);
   recover_index(run, run.backend);
   recover_lessor(context, run.backend);
@@ -108,7 +99,7 @@ void open_db(const Context& context, const std::optional<raftpb::Snapshot>& snap
   if (context.has_bug(Bug::AuthCacheNotRebuiltOnRestart)) run.auth.bug_forget_permissions();
   recover_alarms(context);
   recover_membership(context);
-  refuse_older_binary(context);
+  check_may_restart(context);
   recover_v2_members(run, context.member.plan(), snapshot);
   if (context.release_does(Change::LearnersComeFromV2Store)) take_learners_from_v2_store(run);
   if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
@@ -187,8 +178,8 @@ void choose_behavior(const Effects& step, Member& member) {
   const ClusterPlan& plan = member.plan();
   const Settings& settings = step.settings();
   const Behavior behavior = resolve_behavior(plan.release(), plan.bugs, plan.omitted_rules);
-  member.set_behavior(
-      as_recorded(behavior, plan.release(), settings.legacy, settings.raft.flips_pre_vote));
+  member.set_behavior(as_recorded(behavior, plan.release(), settings.legacy,
+                                  settings.raft.flips_pre_vote, settings.model()));
 }
 
 void restart(Effects& step, Member& member) {

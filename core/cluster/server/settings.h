@@ -138,8 +138,16 @@ struct Settings {
   UserSettings users;
   MemberSettings members;
   CheckSettings checks;
-  // Set only by old files (compat/legacy).
+  // Only old files change these two (compat/legacy).
   std::optional<LegacyModel> legacy;
+  std::uint32_t model_unless_legacy = kServerModel;
+
+  // The version of the simulated server.
+  std::uint32_t model() const { return legacy ? 1 : model_unless_legacy; }
+  void set_model(std::uint32_t model) {
+    legacy = model == 1 ? std::optional(LegacyModel{}) : std::nullopt;
+    model_unless_legacy = model == 1 ? kServerModel : model;
+  }
 
   template <class F>
   void fields(F&& f) const;

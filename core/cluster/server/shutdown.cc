@@ -1,5 +1,6 @@
 // Implements the ways in which a member's process ends: a crash, a panic, a clean shutdown and the replacement of its
 // disk.
+#include <optional>
 #include <utility>
 
 #include "server/context.h"
@@ -10,7 +11,32 @@ namespace {
 // etcd stops on purpose when it cannot write or finds its data damaged, because continuing could lose more.
 bool is_reaction_to_fault(const Member& member, std::string_view text) {
   return member.faults().is_damaged || text.starts_with("failpoint panic: ") ||
-         text.ends_with(disk::kNoSpace) || text.ends_with(disk::kIoError);
+         text.ends_with(disk::kNoSpace) || text.ends_with(disk::kIoError) ||
+         is_refusal_to_start(text);
+}
+
+// from: etcd server/etcdserver/server.go (Cleanup), server/storage/backend/backend.go (Close)
+void close_files(Context& context) {
+  must(context, context.run.wal.sync(context.member.edit_disk()), "cannot sync the log");
+  const Lock& batch = context.run.batch_tx;
+  // Any other holder of the batch lock is in the middle of a transaction.
+  if (!batch.free() && batch.owner != LaneKind::Commit) return;
+  do {
+    run_commit(context);
+  } while (context.run.commit.commit);
+}
+
+// Returns the other voter that has been connected for the longest time, if any is.
+// from: etcd server/etcdserver/util.go (longestConnected)
+std::optional<NodeId> longest_connected_voter(const Context& context) {
+  std::optional<std::pair<Nanos, NodeId>> best;
+  for (const auto& [id, other] : context.run.membership.members()) {
+    if (id == context.member.id() || other.is_learner || other.name.empty()) continue;
+    const std::uint32_t no = number_of(context.member, id);
+    const auto since = context.step.stream_between(context.member.no(), no).open_since;
+    if (since && (!best || *since < best->first)) best = std::pair(*since, id);
+  }
+  return best ? std::optional(best->second) : std::nullopt;
 }
 
 }  // namespace
@@ -33,20 +59,43 @@ void panic(Member& member, const std::string& text) {
   member.edit_disk().crash({.writes = disk::KeepAll{}, .files = {}, .names = {}});
 }
 
-// from: etcd server/etcdserver/server.go (Cleanup), server/storage/backend/backend.go (Close)
+// differs: after SIGTERM, etcd refuses new client calls at once. Orrery serves them until it exits, a tick or two later.
+// from: etcd server/etcdserver/server.go (Stop, TryTransferLeadershipOnShutdown)
+void begin_shutdown(Effects& step, Member& member) {
+  Context context(step, member);
+  context.trace_call();
+  const auto heir = is_leader(context.run) ? longest_connected_voter(context) : std::nullopt;
+  member.edit_faults().stops_by = context.now();
+  if (!context.guards(heir.has_value(), "this member leads, and another voter is connected"))
+    return;
+  member.edit_faults().stops_by = context.now() + context.settings().calls.request_timeout.value();
+  context.run.raft.transfer_leader(raft_io(context), *heir);
+  after_raft(context);
+}
+
+// The apply loop finishes its jobs first, so that the backend is committed between two entries.
+bool may_exit(const Member& member, Nanos now) {
+  const VolatileState& run = member.running();
+  const std::optional<Nanos>& deadline = member.faults().stops_by;
+  if (!deadline || !run.apply.jobs.empty() || !run.batch_tx.free()) return false;
+  const bool has_successor = !is_leader(run) && run.seen_leader != NodeId(0);
+  return has_successor || now >= *deadline;
+}
+
+void exit_cleanly(Effects& step, Member& member) {
+  Context context(step, member);
+  context.trace_call();
+  close_files(context);
+  context.note("has shut down");
+  crash(member, {.writes = disk::KeepAll{}, .files = {}, .names = {}});
+}
+
 Result<disk::Disk> close(Member member, const Settings& settings) {
   const Guards quiet;
   Effects step(Nanos(0), 0, settings, quiet, nullptr);
   Context context(step, member);
   try {
-    must(context, context.run.wal.sync(member.edit_disk()), "cannot sync the log");
-    const Lock& batch = context.run.batch_tx;
-    // Any other holder of the batch lock is in the middle of a transaction.
-    if (batch.free() || batch.owner == LaneKind::Commit) {
-      do {
-        run_commit(context);
-      } while (context.run.commit.commit);
-    }
+    close_files(context);
   } catch (const MemberPanic& panic) {
     return fail(Errc::Io, panic.text);
   }

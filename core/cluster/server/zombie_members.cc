@@ -24,6 +24,21 @@ void take_members_from_v2_store(const Context& context) {
   run.membership = std::move(members);
 }
 
+bool repair_learner_records(Context& context) {
+  VolatileState& run = context.run;
+  bool any = false;
+  for (rpc::Member& one : run.membership.list()) {
+    const rpc::Member* logged = run.v2_members.find(one.id);
+    if (!one.is_learner || logged == nullptr || logged->is_learner) continue;
+    context.note("corrects its record of {:x}, which is a voter", one.id.value());
+    one.is_learner = false;
+    run.membership.restore_member(one);
+    write_member_record(context, one.id);
+    any = true;
+  }
+  return any;
+}
+
 bool remove_zombie_members(const Context& context) {
   // etcd #20967: before 3.5.26, the records stay.
   if (context.has_bug(Bug::ZombieMembersInBackend)) return false;

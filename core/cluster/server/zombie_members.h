@@ -15,6 +15,11 @@ namespace orrery::server {
 // requires: both were just recovered, at startup or from a snapshot
 void take_members_from_v2_store(const Context& context);
 
+// Makes a voter of every learner in the backend that the v2 store lists as a voter. A leader with etcd #19557 sends such
+// records with its snapshot. Returns whether there were any.
+// requires: the caller ends the batch transaction
+bool repair_learner_records(Context& context);
+
 // Deletes the zombies' records, as 3.5.26 does after it publishes its attributes, changes the configuration or installs
 // a snapshot. Returns whether there were any.
 // requires: the v2 store has applied as much as the backend, and the caller ends the batch transaction

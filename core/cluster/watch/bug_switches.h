@@ -1,7 +1,9 @@
 // WatchBugs gives the watch store its member's historical bugs (docs/museum.md), normally none.
 #pragma once
 
-#include "base/switches/bugs.h"
+#include <array>
+
+#include "base/switches/switch_sets.h"
 
 namespace orrery::watch {
 
@@ -10,16 +12,12 @@ using switches::Bug;
 struct WatchBugs {
   switches::BugSet set;
 
-  // Visits the bugs that are in this module, in the order that digests fix.
+  // Returns the bugs that are in this module, in the order that digests fix.
+  std::array<switches::NamedSwitch, 7> named() const;
+
   template <class F>
   void fields(F&& f) const {
-    f("min_revision_stale_when_synced", set.has(Bug::WatchMinrevStaleWhenSynced));
-    f("restore_lowers_min_revision", set.has(Bug::WatchRestoreLowersMinrev));
-    f("progress_for_future_watch", set.has(Bug::ProgressForFutureWatch));
-    f("sync_marks_uncancelled_compacted", set.has(Bug::WatchSyncMarksUncancelledCompacted));
-    f("progress_bypasses_event_channel", set.has(Bug::ProgressBypassesEventChannel));
-    f("progress_deferred_to_next_event", set.has(Bug::ProgressDeferredToNextEvent));
-    f("accepts_negative_start", set.has(Bug::WatchAcceptsRevMinusOne));
+    for (const switches::NamedSwitch& one : named()) f(one.name, one.is_on);
   }
 
   friend bool operator==(const WatchBugs&, const WatchBugs&) = default;

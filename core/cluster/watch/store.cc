@@ -6,6 +6,7 @@
 
 #include "base/assert.h"
 #include "base/safety_rules.h"
+#include "base/switches/bugs.h"
 
 namespace orrery::watch {
 

@@ -2,6 +2,7 @@
 //   from: etcd server/storage/mvcc/watchable_store.go (notify)
 #include "base/assert.h"
 #include "base/safety_rules.h"
+#include "base/switches/bugs.h"
 #include "watch/events_by_watcher.h"
 #include "watch/store.h"
 

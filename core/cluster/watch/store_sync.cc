@@ -4,6 +4,7 @@
 
 #include "base/assert.h"
 #include "base/safety_rules.h"
+#include "base/switches/bugs.h"
 #include "watch/events_by_watcher.h"
 #include "watch/store.h"
 

@@ -8,6 +8,7 @@
 #include "base/assert.h"
 #include "base/overloaded.h"
 #include "base/seeded_random.h"
+#include "base/switches/bugs.h"
 #include "watch/fragment.h"
 
 namespace orrery::watch {

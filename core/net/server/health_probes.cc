@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/strings/split.h"
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "compat/release_changes.h"
 

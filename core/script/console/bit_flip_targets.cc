@@ -37,6 +37,20 @@ std::string path_meant_by(const disk::Disk& disk, std::string_view file) {
   return names.empty() ? "" : text("{}/{}", folder, names.back());
 }
 
+Result<std::string> existing_path(const server::Member& member, std::string_view file) {
+  std::string path = path_meant_by(member.disk(), file);
+  if (member.disk().find_file(path) != nullptr) return path;
+  const std::vector<std::string> paths = member.disk().paths();
+  return fail(Errc::WrongUse, text("n{} has no file {}; its files are: {}", member.no(),
+                                   quoted(file), paths.empty() ? "none" : joined(paths, ", ")));
+}
+
+// Returns the file's size without the zeros at its end, such as the preallocated part of a WAL segment.
+std::uint64_t written_size(const disk::Disk& disk, const std::string& path) {
+  const Bytes data = disk.read(path, 0, disk.stored_size(path).value_or(0)).value_or(Bytes());
+  return data.find_last_not_of('\0') + 1;
+}
+
 }  // namespace
 
 Result<StoredValue> stored_value_of(const server::Member& member, BytesView key) {
@@ -74,18 +88,25 @@ Result<sim::FlipBit> flip_in_value(const server::Member& member, BytesView key) 
 
 Result<sim::FlipBit> flip_in_file(const server::Member& member, std::string_view file,
                                   std::optional<std::uint64_t> offset, std::uint32_t bit) {
-  const disk::Disk& disk = member.disk();
-  std::string path = path_meant_by(disk, file);
-  if (disk.find_file(path) == nullptr) {
-    const std::vector<std::string> paths = disk.paths();
-    return fail(Errc::WrongUse, text("n{} has no file {}; its files are: {}", member.no(),
-                                     quoted(file), paths.empty() ? "none" : joined(paths, ", ")));
+  auto path = existing_path(member, file);
+  if (!path) return fail(path.error());
+  if (!offset) offset = written_size(member.disk(), *path) / 2;
+  return sim::FlipBit{.path = std::move(*path), .offset = *offset, .bit = bit};
+}
+
+Result<sim::TruncateFile> truncation_of(const server::Member& member, std::string_view file,
+                                        std::uint64_t bytes, bool from_end) {
+  auto path = existing_path(member, file);
+  if (!path) return fail(path.error());
+  if (!from_end) return sim::TruncateFile{.path = std::move(*path), .size = bytes};
+  const std::uint64_t end = path->ends_with(".wal") ? written_size(member.disk(), *path)
+                                                    : member.disk().size(*path).value_or(0);
+  if (bytes == 0 || bytes > end) {
+    return fail(Errc::WrongUse,
+                text("{} holds {} bytes, so `by` needs a number from 1 to that, not {}", *path, end,
+                     bytes));
   }
-  if (!offset) {
-    const Bytes data = disk.read(path, 0, disk.stored_size(path).value_or(0)).value_or(Bytes());
-    offset = (data.find_last_not_of('\0') + 1) / 2;
-  }
-  return sim::FlipBit{.path = std::move(path), .offset = *offset, .bit = bit};
+  return sim::TruncateFile{.path = std::move(*path), .size = end - bytes};
 }
 
 }  // namespace orrery::script

@@ -1,4 +1,4 @@
-// Finds the byte on a member's disk that the `flip` command means.
+// Finds the byte on a member's disk that the commands `flip` and `truncate` mean.
 #pragma once
 
 #include <cstdint>
@@ -26,5 +26,9 @@ Result<sim::FlipBit> flip_in_value(const server::Member& member, BytesView key);
 // `file` is a path, or wal, db or snap for the newest file of that kind. The default offset is the middle of its data.
 Result<sim::FlipBit> flip_in_file(const server::Member& member, std::string_view file,
                                   std::optional<std::uint64_t> offset, std::uint32_t bit);
+
+// Leaves `bytes` of the file, or with `from_end` removes that many from the end of its data.
+Result<sim::TruncateFile> truncation_of(const server::Member& member, std::string_view file,
+                                        std::uint64_t bytes, bool from_end);
 
 }  // namespace orrery::script

@@ -43,6 +43,8 @@ struct WatchedInvariant {
   std::optional<bool> light = {};
   std::optional<std::uint64_t> broken_at = {};  // the first step after which it did not hold
   std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
+  std::optional<std::uint64_t> added_at =
+      {};  // the step from which it must hold; older saved runs omit it
 };
 
 // A step that the user named with `mark`.
@@ -166,7 +168,7 @@ class Interpreter {
   }
   // Starts over with the default cluster, and gives it and those of later `cluster` commands this server model. It is
   // for replaying the lines of a lab record that an older Orrery saved.
-  void use_model(const std::optional<server::LegacyModel>& legacy);
+  void use_model(std::uint32_t model);
   // Sets the launcher of the external programs that act as members (cluster --program).
   void set_programs(sim::ExternalNodeInterface programs) {
     programs_ = programs;
@@ -420,7 +422,7 @@ class Interpreter {
   sim::ExternalNodeInterface programs_;
   // The address is never compared.
   mutable std::shared_ptr<ProgramTracer> tracer_;
-  std::optional<server::LegacyModel> legacy_;
+  std::uint32_t model_ = server::kServerModel;
 
   // -- the current command
   Outcome outcome_;

@@ -76,7 +76,7 @@ std::string cluster_line(const sim::WorldConfig& config) {
 
 Result<ReleaseOptions> binaries_of(const std::string& release, const std::string& preset,
                                    const std::string& bugs, std::uint32_t members, bool exact,
-                                   bool is_legacy) {
+                                   std::uint32_t model) {
   auto named = server::preset_of(preset.empty() ? "fixed" : preset, members);
   if (!named) return fail(named.error());
   const auto wanted = server::parse_bugs(bugs.empty() ? "none" : bugs).and_then(server::with_needs);
@@ -86,7 +86,7 @@ Result<ReleaseOptions> binaries_of(const std::string& release, const std::string
   if (!exact) found = whole_line(std::move(*found));
   ReleaseOptions out{.release = found->release, .bugs = {}, .told = std::move(found->told)};
   for (BugSet& one : named->members) {
-    if (is_legacy) one = server::known_to_release_01(one, out.release.line);
+    one = server::known_to_model(one, out.release.line, model);
     one.add(*wanted);
     const auto whole = server::with_needs(one);
     if (!whole) return fail(whole.error());

@@ -21,10 +21,10 @@ struct ReleaseOptions {
 };
 
 // Each argument may be empty. Errors: an unknown name, mutually exclusive bugs, or a release that never had the bug.
-// In a legacy world, a preset has the bugs that it had in Orrery 0.1, so that old lab records replay.
+// With an older server model, a preset has the bugs that it had then, so that old lab records replay.
 Result<ReleaseOptions> binaries_of(const std::string& release, const std::string& preset,
                                    const std::string& bugs, std::uint32_t members,
-                                   bool exact = false, bool is_legacy = false);
+                                   bool exact = false, std::uint32_t model = server::kServerModel);
 
 // For example ", n1: auth_ops_skip_ci_save, n2 and n3: none". Empty if no member has bugs.
 std::string bugs_text(const std::vector<server::BugSet>& bugs);

@@ -44,6 +44,7 @@ std::string_view phase_label(HandlerPhase phase) {
     case HandlerPhase::Refresh: return "restart the TTL";
     case HandlerPhase::Forward: return "forward to the leader";
     case HandlerPhase::WaitPeer: return "wait for the leader's response";
+    case HandlerPhase::CatchUp: return "wait for the apply loop";
     case HandlerPhase::WaitLeader: return "wait for the new leader";
     case HandlerPhase::Defrag: return "defragment the backend";
     case HandlerPhase::SnapshotCommit: return "commit the backend";

@@ -118,7 +118,7 @@ Orrery reproduces these historical etcd bugs. Each can be switched on per member
 `restart n2 --bug NAME`. See also the [invariants](invariants.md) that they violate and
 [how fast the fuzzer finds them](benchmarks.md#time-to-find-each-bug).
 
-Generated from the scripts and `core/cluster/compat/bug_table.cc` by
+Generated from the scripts and `core/base/switches/bug_table.inc` by
 `orrery bugs --page tests/golden/museum > docs/museum.md`.
 
 ## Bugs

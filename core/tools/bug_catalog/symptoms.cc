@@ -11,7 +11,6 @@
 namespace orrery::bug_catalog {
 namespace {
 
-using server::Bug;
 using server::BugRow;
 
 constexpr std::array kSymptoms{
@@ -30,92 +29,19 @@ constexpr std::array kSymptoms{
     SymptomRow{Symptom::Alarm, "alarm", "a CORRUPT alarm is raised"},
 };
 
-enum class Size : std::uint8_t { Any, Alone, Several };
-
-// The preconditions of a bug.
-constexpr unsigned kAuth = 1;
-constexpr unsigned kCompaction = 2;
-constexpr unsigned kRestart = 4;
-
-// The symptoms of a bug.
-struct Signs {
-  Bug bug = {};
-  std::array<std::optional<Symptom>, 2> seen = {};
-  Size size = Size::Any;
-  unsigned needs = 0;
-};
-
-using enum Bug;
-using enum Symptom;
-using enum Size;
-
-constexpr std::array kSigns{
-    Signs{MvccRestoreIgnoresLoneTombstone, {Watch}, Any, kCompaction | kRestart},
-    Signs{AuthOpsSkipCiSave, {Differ, Lost}, Several, kAuth | kRestart},
-    Signs{LeaseRevokeWithoutRootToken, {Differ, Lease}, Several, kAuth},
-    Signs{ApplyChecksLeasePerm, {Differ, Lease}, Several, kAuth},
-    Signs{CompactDropsTombstoneAtRev, {Watch}, Any, kCompaction},
-    Signs{RestoreIgnoresScheduledCompact, {Differ, Lost}, Any, kCompaction | kRestart},
-    Signs{CompactStopsAtGenerationEndingAtRev, {Lost, Stops}, Any, kCompaction},
-    Signs{WatchMinrevStaleWhenSynced, {Watch}, Several},
-    Signs{WatchRestoreLowersMinrev, {Watch}, Several},
-    Signs{ProgressForFutureWatch, {Watch}},
-    Signs{WatchSyncMarksUncancelledCompacted, {Watch}, Any, kCompaction},
-    Signs{ProgressBypassesEventChannel, {Watch}},
-    Signs{ProgressDeferredToNextEvent, {Watch}},
-    Signs{WatchAcceptsRevMinusOne, {Watch}},
-    Signs{StoreHashAfterInterruptedCompaction, {Alarm}, Several, kCompaction | kRestart},
-    Signs{CiHookUsesApplyingEntry, {Differ, Lost}, Any, kRestart},
-    Signs{DefragCommitSkipsHook, {Differ}, Any, kRestart},
-    Signs{CiNotMovedOnFailedApply, {Stops}, Any, kAuth | kRestart},
-    Signs{CiNotMovedOnTxlessApply, {Stops}, Any, kRestart},
-    Signs{RaftEmitsUnstableCommitted, {Lost}, Alone, kRestart},
-    Signs{TxnStripRangesOnNonproposer, {Differ, Lost}, Several},
-    Signs{AuthCacheNotRebuiltOnRestart, {Differ, Lost}, Several, kAuth | kRestart},
-    Signs{AuthCacheNotRebuiltOnSnapshot, {Differ, Lost}, Several, kAuth},
-    Signs{ReadindexReusesRequestId, {Stale}, Several},
-    Signs{ReadindexAnswerBeatsLeaderChange, {Stale}, Several},
-    Signs{ReadindexBeforeTermCommit, {Stale}, Several},
-    Signs{ReadindexDroppedUntilTimeout, {Stuck}, Several},
-    Signs{RevokeWithoutLeadershipCheck, {Lease, Lost}, Several},
-    Signs{LeaseRenewBeforeApplied, {Lease}, Several},
-    Signs{LeaseRenewNoRecheck, {Lease}},
-    Signs{LeaseCheckpointFirstLeaderOnly, {Lease}, Several},
-    Signs{AuthRecoverKeepsTokenProviderOff, {Lease}, Several, kAuth},
-    Signs{DefragReusesTmpFile, {Back, Differ}, Any, kRestart},
-    Signs{WalHardstateBeforeSnapshot, {Stops}, Several, kRestart},
-    Signs{CampaignWithUnappliedConf, {Differ, Lost}, Several},
-    Signs{PrevoteIgnoresLowerTermSilently, {Stuck}, Several},
-    Signs{LearnerRefusesVote, {Stuck}, Several},
-    Signs{MemberUpdateNotOverwritten, {Members}, Several},
-    Signs{MemberUpdateClearsLearner, {Members}, Several},
-    Signs{DefragUnlockedVsSnapshot, {Differ, Stops}, Several},
-    Signs{SnapdbCleanupRacesApply, {Stops}, Several},
-    Signs{SnapdbRenameSkipsDirSync, {Stops}, Several, kRestart},
-    Signs{DefragRenameSkipsDirSync, {Stops}, Any, kRestart},
-    Signs{PromoteReplayChecksBackend, {Stops}, Several, kRestart},
-    Signs{TxnEndBeforePanic, {Differ, Lost}, Any, kRestart},
-    Signs{LeaseRevokeUnsorted, {Differ, Alarm}, Several},
-    Signs{AcceptMsgForOtherId, {Stops}, Several},
-    Signs{ZombieMembersInBackend, {Members}, Any, kRestart},
-    Signs{ForceNewClusterIgnoresApplied, {Members}, Any, kRestart},
-    Signs{ForceNewClusterKeepsLearners, {Members}, Any, kRestart},
-    Signs{DefragFailureLeavesNilTx, {Stops}},
-};
-
-static_assert(kSigns.size() == server::kBugs, "each defect has its signs");
-
-bool fits(const Signs& one, const SymptomAnswers& complaint) {
-  // A bug is less likely if one of its preconditions is known to be absent.
-  const auto lacks = [&](unsigned what, const std::optional<bool>& there) {
-    return (one.needs & what) != 0 && there == false;
+bool fits(const BugRow& row, const SymptomAnswers& complaint) {
+  using server::Precondition;
+  // A bug is ruled out if one of its preconditions is known to be absent.
+  const auto lacks = [&](Precondition what, const std::optional<bool>& is_there) {
+    return row.preconditions.has(what) && is_there == false;
   };
-  const bool looks_like =
-      !complaint.seen || one.seen[0] == complaint.seen || one.seen[1] == complaint.seen;
-  const bool lacks_peers = one.size == Several && complaint.alone == true;
-  const bool has_peers = one.size == Alone && complaint.alone == false;
-  return looks_like && !lacks_peers && !has_peers && !lacks(kAuth, complaint.auth) &&
-         !lacks(kCompaction, complaint.compacted) && !lacks(kRestart, complaint.restarted);
+  const bool looks_like = !complaint.seen || row.symptoms.has(*complaint.seen);
+  const bool lacks_peers =
+      row.preconditions.has(Precondition::SeveralMembers) && complaint.alone == true;
+  return looks_like && !lacks_peers && !lacks(Precondition::OneMember, complaint.alone) &&
+         !lacks(Precondition::Auth, complaint.auth) &&
+         !lacks(Precondition::Compaction, complaint.compacted) &&
+         !lacks(Precondition::Restart, complaint.restarted);
 }
 
 // Finds the script "B7-..." for card B7: the first in name order that mentions the bug, or else the card's first.
@@ -171,9 +97,8 @@ Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
   const std::string folder = museum_folder();
   std::vector<SuspectedBug> out;
   for (const BugRow* row : server::bugs_by_card()) {
-    const auto one = std::ranges::find(kSigns, row->bug, &Signs::bug);
     const bool is_older = !complaint.release.empty() && !had.has(row->bug);
-    if (is_older || !fits(*one, complaint)) continue;
+    if (is_older || !fits(*row, complaint)) continue;
     out.push_back({.row = row, .script = script_for(*row, folder)});
   }
   return out;

@@ -16,18 +16,7 @@
 
 namespace orrery::bug_catalog {
 
-enum class Symptom : std::uint8_t {
-  Differ,
-  Lost,
-  Back,
-  Watch,
-  Stale,
-  Lease,
-  Stops,
-  Stuck,
-  Members,
-  Alarm,
-};
+using server::Symptom;
 
 struct SymptomRow {
   Symptom symptom = {};

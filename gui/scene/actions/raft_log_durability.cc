@@ -3,8 +3,9 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "datadir/paths.h"
 #include "gui/scene/base/memo.h"
-#include "server/context.h"
+#include "server/member.h"
 #include "sim/narration/entry_durability.h"
 #include "wal/wal.h"
 
@@ -16,8 +17,8 @@ constexpr std::uint64_t kMostBytesRead = std::uint64_t{256} * 1024;
 
 bool is_short(const disk::Disk& disk) {
   std::uint64_t bytes = 0;
-  for (const std::string& name : disk.list(server::kWalDir)) {
-    bytes += disk.stored_size(text("{}/{}", server::kWalDir, name)).value_or(0);
+  for (const std::string& name : disk.list(datadir::kWalDir)) {
+    bytes += disk.stored_size(text("{}/{}", datadir::kWalDir, name)).value_or(0);
   }
   return bytes <= kMostBytesRead;
 }
@@ -25,9 +26,9 @@ bool is_short(const disk::Disk& disk) {
 LogEnd read_log(disk::Disk disk, std::size_t most) {
   const LogEnd unknown{.is_known = false};
   if (!is_short(disk)) return unknown;
-  const auto snapshots = wal::valid_snapshots(disk, server::kWalDir);
+  const auto snapshots = wal::valid_snapshots(disk, datadir::kWalDir);
   if (!snapshots || snapshots->empty()) return unknown;
-  const auto opened = wal::open_repairing(disk, server::kWalDir, snapshots->back());
+  const auto opened = wal::open_repairing(disk, datadir::kWalDir, snapshots->back());
   if (!opened) return unknown;
   const std::uint64_t before = snapshots->back().index.value();
   LogEnd out{.last = before, .committed = std::max(before, opened->hard_state.commit.value())};

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "datadir/paths.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/queries/acknowledged_writes.h"
@@ -11,7 +12,7 @@
 #include "mvcc/compaction_meta.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
-#include "server/context.h"
+#include "server/member.h"
 #include "sim/invariants/acknowledged_writes.h"
 #include "sim/world_lookups.h"
 
@@ -138,7 +139,7 @@ RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
 }
 
 void RevisionWindow::read_from_disk() {
-  const disk::File* file = scene_.now.member(scene_.member).disk().find_file(server::kDbPath);
+  const disk::File* file = scene_.now.member(scene_.member).disk().find_file(datadir::kDbPath);
   if (file == nullptr) return;
   static Memo<StoredRecords, 2> memo;
   on_disk_ = memo.get(file->digest(), [&] { return read_stored_records(*file); });

@@ -4,13 +4,14 @@
 #include <set>
 
 #include "base/text.h"
+#include "datadir/paths.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/disk_labels.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
-#include "server/context.h"
+#include "server/member.h"
 
 namespace orrery::scene {
 namespace {
@@ -87,7 +88,7 @@ class DiskPainter {
       const disk::File* file = disk_.find_file(path);
       rows_.push_back({file == nullptr ? Kind::Removed : Kind::File, &path});
       if (file == nullptr) continue;
-      if (path == server::kDbPath || path.ends_with(".snap"))
+      if (path == datadir::kDbPath || path.ends_with(".snap"))
         rows_.push_back({Kind::Summary, &path});
       const auto segment = std::ranges::find(segments_, path, &WalFile::path);
       if (segment != segments_.end()) {
@@ -147,7 +148,7 @@ class DiskPainter {
       case Kind::Summary: {
         const disk::File& file = *disk_.find_file(*row.path);
         return draw_note(row, inner, *row.path,
-                         *row.path == server::kDbPath ? meta_words(file) : snap_words(file));
+                         *row.path == datadir::kDbPath ? meta_words(file) : snap_words(file));
       }
     }
   }

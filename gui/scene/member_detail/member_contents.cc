@@ -4,13 +4,14 @@
 #include <iterator>
 
 #include "datadir/entry_payload.h"
+#include "datadir/paths.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/member_detail/revision_origins.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
-#include "server/context.h"
+#include "server/member.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/narration/key_and_entry_format.h"
 
@@ -41,6 +42,7 @@ std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry,
     case HandlerPhase::WaitApply:
       return entry == 0 ? "waits for its entry" : text("waits for entry {}", entry);
     case HandlerPhase::WaitRead: return text("waits for n{}'s ReadIndex", no);
+    case HandlerPhase::CatchUp: return text("waits for entry {}", handler.awaited.value());
     case HandlerPhase::WaitLeader:
     case HandlerPhase::Forward:
     case HandlerPhase::WaitPeer: return "waits for the leader";
@@ -160,7 +162,7 @@ MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::siz
   keep_newest(out.unsaved, most);
   // Matching records to entries is slow, and the result changes only with a backend commit or a shorter log.
   static Memo<std::vector<HeldChange>, 4> memo;
-  const disk::File* file = member.disk().find_file(server::kDbPath);
+  const disk::File* file = member.disk().find_file(datadir::kDbPath);
   const Digest input =
       combine(combine(file == nullptr ? 0 : file->digest(), digest_of(std::pair(newest, most))),
               digest_of(std::pair(run.consistent_on_disk, run.raft.log().first_index())));

@@ -4,13 +4,14 @@
 #include <cmath>
 
 #include "base/text.h"
+#include "datadir/paths.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "gui/scene/queries/disk_labels.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/views/views.h"
-#include "server/context.h"
+#include "server/member.h"
 
 namespace orrery::scene {
 namespace {
@@ -28,7 +29,7 @@ std::shared_ptr<const PageFileRows> remembered_pages(const disk::File* file) {
 }
 
 const disk::File* backend_file(const sim::World& world, std::uint32_t no) {
-  return no <= world.member_count() ? world.member(no).disk().find_file(server::kDbPath) : nullptr;
+  return no <= world.member_count() ? world.member(no).disk().find_file(datadir::kDbPath) : nullptr;
 }
 
 struct PagesLine {

@@ -4,7 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "server/context.h"
+#include "datadir/paths.h"
+#include "server/member.h"
 #include "wal/wal.h"
 
 namespace orrery::scene {
@@ -42,13 +43,13 @@ void decode_changes(WalFile& file, Bytes stored, std::uint32_t chain, bool is_la
 }  // namespace
 
 const std::vector<WalFile>& WalReader::read(const disk::Disk& disk) {
-  std::vector<std::string> names = disk.list(server::kWalDir);
+  std::vector<std::string> names = disk.list(datadir::kWalDir);
   std::erase_if(names, [](const std::string& name) { return !wal::parse_segment_name(name); });
   files_.resize(names.size());
   std::uint32_t chain = 0;
   for (std::size_t i = 0; i < names.size(); ++i) {
     WalFile& file = files_[i];
-    file.path = text("{}/{}", server::kWalDir, names[i]);
+    file.path = text("{}/{}", datadir::kWalDir, names[i]);
     const disk::File& held = *disk.find_file(file.path);
     file.size = held.size();
     decode_changes(file, held.read(0, held.stored_size()), chain, i + 1 == names.size());

@@ -5,6 +5,7 @@
 #include "base/strings/split.h"
 #include "datadir/bucket_dump.h"
 #include "datadir/entry_payload.h"
+#include "datadir/paths.h"
 #include "datadir/wal_dump.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -14,7 +15,7 @@
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
 #include "script/console/show/describe.h"
-#include "server/context.h"
+#include "server/member.h"
 #include "wal/snap.h"
 
 namespace orrery::scene {
@@ -225,7 +226,7 @@ std::string restart_words(const sim::World& world, std::uint32_t no) {
   constexpr std::int64_t kToldRevisions = 40;
   constexpr std::uint64_t kToldBytes = std::uint64_t{128} * 1024;
   const server::Member& member = world.member(no);
-  const disk::File* file = member.disk().find_file(server::kDbPath);
+  const disk::File* file = member.disk().find_file(datadir::kDbPath);
   if (file == nullptr || file->size() > kToldBytes) return {};
   const bool is_long = member.up() && member.running().store.current_revision() -
                                               member.running().store.compact_revision() >

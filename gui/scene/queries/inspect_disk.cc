@@ -4,11 +4,12 @@
 
 #include "base/strings/split.h"
 #include "datadir/bucket_dump.h"
+#include "datadir/paths.h"
 #include "datadir/wal_dump.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/disk_labels.h"
-#include "server/context.h"
+#include "server/member.h"
 
 namespace orrery::scene {
 namespace {
@@ -23,7 +24,7 @@ const disk::Disk* disk_of(const sim::World& world, const Ref& ref) {
 const disk::File* file_of(const sim::World& world, const Ref& ref) {
   const disk::Disk* disk = disk_of(world, ref);
   if (disk == nullptr) return nullptr;
-  return disk->find_file(ref.kind == Ref::Kind::Page ? std::string(server::kDbPath) : ref.text);
+  return disk->find_file(ref.kind == Ref::Kind::Page ? std::string(datadir::kDbPath) : ref.text);
 }
 
 std::string value_words(const datadir::Tree& tree) {

@@ -6,10 +6,11 @@
 
 #include "base/digest.h"
 #include "base/text.h"
+#include "datadir/paths.h"
 #include "gui/scene/base/memo.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "script/console/show/world_terms.h"
-#include "server/context.h"
+#include "server/member.h"
 #include "sim/invariants/member_invariants.h"
 #include "wal/wal.h"
 
@@ -92,9 +93,9 @@ MemberLog::MemberLog(const server::Member& member) {
 }
 
 MemberLog::OnDisk MemberLog::read(disk::Disk disk) {
-  const auto snapshots = wal::valid_snapshots(disk, server::kWalDir);
+  const auto snapshots = wal::valid_snapshots(disk, datadir::kWalDir);
   if (!snapshots || snapshots->empty()) return {};
-  auto opened = wal::open_repairing(disk, server::kWalDir, snapshots->back());
+  auto opened = wal::open_repairing(disk, datadir::kWalDir, snapshots->back());
   if (!opened) return {};
   const std::uint64_t snapshot = snapshots->back().index.value();
   return {.is_readable = true,

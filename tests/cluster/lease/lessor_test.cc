@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
+
 namespace orrery::lease {
 namespace {
 

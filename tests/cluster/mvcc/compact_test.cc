@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "base/seeded_random.h"
+#include "base/switches/bugs.h"
 #include "tests/cluster/mvcc/kit.h"
 
 namespace orrery::mvcc {

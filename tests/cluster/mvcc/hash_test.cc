@@ -1,6 +1,7 @@
 // Tests HashKV against hashes recorded from upstream etcd.
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
 #include "mvcc/kv_hash.h"
 #include "tests/cluster/mvcc/kit.h"
 

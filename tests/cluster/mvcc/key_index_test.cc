@@ -8,6 +8,7 @@
 
 #include "base/assert.h"
 #include "base/seeded_random.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "mvcc/compaction_keep_set.h"
 #include "mvcc/restore_key_table.h"

@@ -1,6 +1,7 @@
 // Tests membership changes: IDs, validation, joining, learners, promotion and permanent removal.
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "tests/cluster/server/services.h"
 

@@ -8,6 +8,9 @@
 
 #include <gtest/gtest.h>
 
+#include "base/orrery_version.h"
+#include "base/switches/bugs.h"
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "compat/legacy/legacy_model.h"
@@ -92,7 +95,7 @@ TEST(Behavior, ALegacyRunWithoutAPatchNumberKeepsTheBehaviorItWasRecordedWith) {
   EXPECT_TRUE(had("v3.5", Change::AuthenticationRequired));
 }
 
-// `orrery serve` in 0.1 named a patch and set these five switches, so its server is the one that every world has.
+// `orrery serve` in 0.1 named a patch and set these five switches, so its server is that of 0.2.
 TEST(Behavior, MatchesOrrery01sServe) {
   const LegacyModel served{.etcd_details = true,
                            .drops_ended_lanes = true,
@@ -112,16 +115,18 @@ TEST(Behavior, MatchesOrrery01sServe) {
         EXPECT_EQ(then.release_does(change), did);
         then.changes.set(change, release_does(release, change));
       }
-      EXPECT_EQ(resolve_behavior(release, bugs), then) << word_of(release);
+      const Behavior of_02 = as_recorded(resolve_behavior(release, bugs), release, {}, false, 2);
+      EXPECT_EQ(of_02, then) << word_of(release);
     }
   }
 }
 
-TEST(Behavior, TheLegacyServerModelAppliesOnlyToRecordsFromBeforeOrrery02) {
-  EXPECT_TRUE(legacy_model_of(""));
-  EXPECT_TRUE(legacy_model_of("0.1.0"));
-  EXPECT_FALSE(legacy_model_of("0.2.0"));
-  EXPECT_FALSE(legacy_model_of("0.10.0"));
+TEST(Behavior, ARecordIsReplayedOnTheServerModelOfItsRelease) {
+  EXPECT_EQ(server_model_of(""), 1U);
+  EXPECT_EQ(server_model_of("0.1.0"), 1U);
+  EXPECT_EQ(server_model_of("0.2.0"), 2U);
+  EXPECT_EQ(server_model_of("0.10.0"), kServerModel);
+  EXPECT_EQ(server_model_of(orrery::release()), kServerModel);
 }
 
 // Returns the enumerators of the one enum that a header in core/base defines, in order.
@@ -133,6 +138,14 @@ std::vector<std::string> enumerators_in(const std::string& header) {
       out.push_back(line.substr(2, line.size() - 3));
   }
   return out;
+}
+
+std::vector<std::string> bug_enumerators() {
+  return {
+#define ORRERY_BUG(enumerator, ...) #enumerator,
+#include "base/switches/bug_table.inc"
+#undef ORRERY_BUG
+  };
 }
 
 // Checks that each name finds the switch at its own position, by flipping only that one.
@@ -152,9 +165,9 @@ void expect_each_is_found(const std::string& kind, const std::vector<std::string
 }
 
 TEST(Switches, EveryBugChangeAndSafetyRuleCanBeLookedUpAndHasADescriptionAndAReference) {
-  expect_each_is_found(
-      "Bug::", enumerators_in("switches/bugs.h"),
-      [](Behavior& behavior, std::size_t i) { behavior.bugs.add(static_cast<Bug>(i)); });
+  expect_each_is_found("Bug::", bug_enumerators(), [](Behavior& behavior, std::size_t i) {
+    behavior.bugs.add(static_cast<Bug>(i));
+  });
   expect_each_is_found("Change::", enumerators_in("switches/changes.h"),
                        [](Behavior& behavior, std::size_t i) {
                          behavior.changes.set(static_cast<Change>(i), true);

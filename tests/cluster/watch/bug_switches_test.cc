@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
 #include "member.h"
 
 namespace orrery::watch {

@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
+
 namespace orrery::watch {
 namespace {
 

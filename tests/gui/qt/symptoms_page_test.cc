@@ -34,10 +34,10 @@ class SymptomsPageTest : public ::testing::Test {
 
 TEST_F(SymptomsPageTest, EachAnswerNarrowsTheListOfMatchingBugs) {
   ASSERT_EQ(hands_.window().view(), WindowView::Symptoms);
-  EXPECT_EQ(page().known_bugs().size(), server::kBugs);
+  EXPECT_EQ(page().known_bugs().size(), server::bug_table().size());
   hands_.click(page().seen()[1]);  // a write is gone
   const std::size_t lost = page().known_bugs().size();
-  EXPECT_LT(lost, server::kBugs);
+  EXPECT_LT(lost, server::bug_table().size());
   QTest::keyClicks(page().release(), u"v3.5.4"_s);
   const std::size_t of_release = page().known_bugs().size();
   EXPECT_LT(of_release, lost);
@@ -67,9 +67,9 @@ TEST_F(SymptomsPageTest, ABugPlaysWithOneClickAndViolatesItsInvariant) {
 
 TEST_F(SymptomsPageTest, AnAnswerIsTakenBackByASecondClick) {
   hands_.click(page().seen()[4]);
-  EXPECT_LT(page().known_bugs().size(), server::kBugs);
+  EXPECT_LT(page().known_bugs().size(), server::bug_table().size());
   hands_.click(page().seen()[4]);
-  EXPECT_EQ(page().known_bugs().size(), server::kBugs);
+  EXPECT_EQ(page().known_bugs().size(), server::bug_table().size());
 }
 
 TEST_F(SymptomsPageTest, TheKeyboardSelectsOneSymptomAtATimeAndEscapeReturnsToTheStartPage) {

@@ -2,11 +2,12 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "datadir/paths.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/views/views.h"
-#include "server/context.h"
+#include "server/member.h"
 #include "tests/gui/scene/shown_run.h"
 #include "tests/sim/cluster.h"
 #include "wal/wal.h"
@@ -179,7 +180,7 @@ World with_a_tree() {
 
 TEST(PagesView, ShowsBucketsTheirTreesAndEveryPage) {
   const World world = with_a_tree();
-  const disk::File* file = world.member(1).disk().find_file(server::kDbPath);
+  const disk::File* file = world.member(1).disk().find_file(datadir::kDbPath);
   const PageFileRows rows = read_pages(*file);
   ASSERT_TRUE(rows.readable());
   std::uint32_t in_key = 0;
@@ -210,7 +211,7 @@ TEST(PagesView, ShowsABucketsRowCountBeforeAndAfterACompaction) {
   EXPECT_FALSE(names(draw_pages(tall_scene_of(before, before)), "before"));
   ASSERT_TRUE(world.perform(compact(80)));
   ASSERT_TRUE(run_until(world, [&](const World& w) {
-    const PageFileRows rows = read_pages(*w.member(1).disk().find_file(server::kDbPath));
+    const PageFileRows rows = read_pages(*w.member(1).disk().find_file(datadir::kDbPath));
     return committed(w) && rows_of(rows, "key") < 30;
   }));
   EXPECT_TRUE(names(draw_pages(tall_scene_of(world, before)), "key, 12 rows, 90 before"))
@@ -219,7 +220,7 @@ TEST(PagesView, ShowsABucketsRowCountBeforeAndAfterACompaction) {
 
 TEST(PagesView, EmptyBucketsAreListedOnOneLine) {
   const World world = with_a_tree();
-  const PageFileRows rows = read_pages(*world.member(1).disk().find_file(server::kDbPath));
+  const PageFileRows rows = read_pages(*world.member(1).disk().find_file(datadir::kDbPath));
   EXPECT_EQ(rows.tree.back().kind, TreeRow::Kind::Empty);
   EXPECT_EQ(rows_of(rows, "lease"), 0U);
   EXPECT_EQ(rows_of(rows, "key"), 60U);
@@ -239,7 +240,7 @@ TEST(PagesView, NewlyWrittenPagesAreShownAsUnreferencedUntilAMetaPagePointsToThe
   World world = with_a_tree();
   ASSERT_TRUE(world.perform(put("fresh", "value")));
   const auto writing = [](const World& w) {
-    const disk::File* file = w.member(1).disk().find_file(server::kDbPath);
+    const disk::File* file = w.member(1).disk().find_file(datadir::kDbPath);
     return !file->synced();
   };
   const World before = world;

@@ -1,6 +1,7 @@
 // Tests, in a live world, member records from etcd 3.5 that list a voter as a learner (etcd #19557).
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
 #include "tests/net/callers.h"
 
 namespace orrery::net {

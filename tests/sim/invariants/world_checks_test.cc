@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/switches/bugs.h"
 #include "tests/sim/invariants/observed_run.h"
 
 namespace orrery::invariants {

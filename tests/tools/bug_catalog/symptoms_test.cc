@@ -20,7 +20,7 @@ std::vector<std::string> cards_of(const SymptomAnswers& complaint) {
 }
 
 TEST(Symptoms, WithoutAnswersEveryBugIsListed) {
-  EXPECT_EQ(cards_of({}).size(), server::kBugs);
+  EXPECT_EQ(cards_of({}).size(), server::bug_table().size());
 }
 
 TEST(Symptoms, OnlyBugsPresentInTheGivenReleaseAreSuspected) {

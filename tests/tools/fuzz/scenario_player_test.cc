@@ -2,6 +2,7 @@
 #include "tools/fuzz/scenario_player.h"
 
 #include "base/strings/split.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "script/console/interpreter.h"

@@ -9,6 +9,7 @@
 
 #include "base/safety_rules.h"
 #include "base/strings/split.h"
+#include "base/switches/bugs.h"
 #include "base/text.h"
 #include "tests/tidy/tree.h"
 #include "tools/plain_code/source_tokens.h"
@@ -22,7 +23,8 @@ FoldOptions without_bugs() {
 
 FoldOptions with_all_bugs() {
   server::BugSet bugs;
-  for (std::size_t i = 0; i < server::kBugs; ++i) bugs.add(static_cast<server::Bug>(i));
+  for (std::size_t i = 0; i < server::bug_table().size(); ++i)
+    bugs.add(static_cast<server::Bug>(i));
   return {.behavior = server::resolve_behavior({}, bugs)};
 }
 
@@ -201,7 +203,7 @@ TEST(PlainCode, TheCodeOfAnEnabledBugIsNeverFolded) {
         << file->path;
     shown += lines_with(lines, "has_bug(Bug::");
   }
-  EXPECT_GE(shown, server::kBugs);
+  EXPECT_GE(shown, server::bug_table().size());
 }
 
 }  // namespace

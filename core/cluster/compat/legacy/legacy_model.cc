@@ -2,6 +2,9 @@
 
 #include <array>
 
+#include "base/switches/bugs.h"
+#include "base/switches/changes.h"
+
 namespace orrery::server {
 namespace {
 
@@ -94,27 +97,39 @@ void undo_patch_fidelity(Behavior& behavior, Version line, const LegacyModel& le
   changes.set(Change::DowngradeOmitsPatch, false);
 }
 
-}  // namespace
-
-std::optional<LegacyModel> legacy_model_of(std::string_view orrery_release) {
-  const bool is_old = orrery_release.empty() || orrery_release.starts_with("0.0.") ||
-                      orrery_release.starts_with("0.1.");
-  return is_old ? std::optional(LegacyModel{}) : std::nullopt;
+// Model 2 had none of the changes that were named after it.
+void undo_model_3(ChangeSet& changes) {
+  for (const Change change : changes.list()) {
+    if (change >= Change::PromotionWaitsForApply) changes.remove(change);
+  }
 }
 
-BugSet known_to_release_01(const BugSet& bugs, Version line) {
+}  // namespace
+
+std::uint32_t server_model_of(std::string_view orrery_release) {
+  if (orrery_release.starts_with("0.2.")) return 2;
+  const bool is_first = orrery_release.empty() || orrery_release.starts_with("0.0.") ||
+                        orrery_release.starts_with("0.1.");
+  return is_first ? 1 : kServerModel;
+}
+
+BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model) {
+  if (model == kServerModel) return bugs;
+  const Bug last = model == 1 ? Bug::AcceptMsgForOtherId : Bug::DefragFailureLeavesNilTx;
   BugSet out;
   for (const Bug one : bugs.list()) {
-    if (one <= Bug::AcceptMsgForOtherId) out.add(one);
+    if (one <= last) out.add(one);
   }
-  if (line == Version::V3_4) out.remove(Bug::MemberUpdateClearsLearner);
+  if (model == 1 && line == Version::V3_4) out.remove(Bug::MemberUpdateClearsLearner);
   return out;
 }
 
 Behavior as_recorded(Behavior behavior, const Release& release,
-                     const std::optional<LegacyModel>& legacy, bool flips_pre_vote) {
+                     const std::optional<LegacyModel>& legacy, bool flips_pre_vote,
+                     std::uint32_t model) {
   ChangeSet& changes = behavior.changes;
   if (flips_pre_vote) changes.set(Change::PreVoteByDefault, !changes.has(Change::PreVoteByDefault));
+  if (legacy || model < 3) undo_model_3(changes);
   if (!legacy) return behavior;
   undo_patch_changes(changes, release, *legacy);
   undo_corrections(changes);

@@ -1,7 +1,7 @@
-// Describes the server of Orrery 0.1, so that runs and lab records saved by it replay exactly. Nothing in this folder
-// describes etcd, and nothing in it may change, because saved digests depend on it.
-// A new world has no LegacyModel. One is attached only when an old file is loaded (run_settings.cc for saved runs,
-// lab_progress.cc for lab records).
+// Describes the servers of earlier Orrery releases, so that runs and lab records saved by them replay exactly. Nothing
+// in this folder describes etcd, and nothing in it may change, because saved digests depend on it.
+// A new world has model kServerModel and no LegacyModel. It gets an older one only when an old file is loaded
+// (run_settings.cc for saved runs, lab_progress.cc for lab records).
 #pragma once
 
 #include <cstdint>
@@ -33,20 +33,20 @@ struct LegacyModel {
   friend bool operator==(const LegacyModel&, const LegacyModel&) = default;
 };
 
-// Returns the model that labs used in the given Orrery release, or nothing from 0.2 on. The first record format names
-// no release, so an empty string counts as old.
-std::optional<LegacyModel> legacy_model_of(std::string_view orrery_release);
+// The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2. Saved runs carry it from 2 on.
+inline constexpr std::uint32_t kServerModel = 3;
 
-// Returns those of the bugs that Orrery 0.1 knew for this minor version, and so put into its presets.
-BugSet known_to_release_01(const BugSet& bugs, Version line);
+// Returns the model of the given Orrery release. The first record format names no release, so an empty string is old.
+std::uint32_t server_model_of(std::string_view orrery_release);
+
+// Returns those of the bugs that this model knew for this minor version, and so put into its presets.
+BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model);
 
 // Turns a member's behavior into the one with which an old file was recorded. Earlier releases recorded --pre-vote as
-// `flips_pre_vote`, the opposite of the release's default. Without either, the behavior is returned unchanged.
+// `flips_pre_vote`, the opposite of the release's default. With none of these, the behavior is returned unchanged.
 Behavior as_recorded(Behavior behavior, const Release& release,
-                     const std::optional<LegacyModel>& legacy, bool flips_pre_vote = false);
-
-// Saved runs and digests carry this number. Those without it are from Orrery 0.1.
-inline constexpr std::uint32_t kServerModel = 2;
+                     const std::optional<LegacyModel>& legacy, bool flips_pre_vote = false,
+                     std::uint32_t model = kServerModel);
 
 // Visits the last fields of a world's Settings. Two current settings lie among those of the model, because digests
 // fix the order.
@@ -66,7 +66,8 @@ void visit_model_fields(F& f, const std::optional<LegacyModel>& legacy, bool oth
   if_set("confirms_renewals", old.confirms_renewals);
   if_set("reopens_streams", old.reopens_streams);
   if_set("keeps_checkpoints", keeps_checkpoints);
-  if (!legacy) f("model", kServerModel);
+  // Later models keep this number, so that a scenario that they do not affect keeps its digests.
+  if (!legacy) f("model", std::uint32_t{2});
 }
 
 }  // namespace orrery::server

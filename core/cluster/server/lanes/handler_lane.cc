@@ -266,6 +266,7 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
     case HandlerPhase::WaitPeer:
       context.guards(false, "the leader has answered", {{"asked", handler.asked.no}});
       return ready_at(handler.retry_at);
+    case HandlerPhase::CatchUp: return catch_up_readiness(context, handler);
     case HandlerPhase::WaitLeader: return ready_at(handler.retry_at);
     case HandlerPhase::Defrag: return readiness(context, *handler.defrag);
     case HandlerPhase::SnapshotCommit: return snapshot_commit_readiness(context, handler);
@@ -296,6 +297,7 @@ void run_handler(Context& context, std::uint64_t no) {
     case HandlerPhase::Forward: return forward(context, no, *handler);
     case HandlerPhase::WaitRevoked: handler->phase = HandlerPhase::Renew; return;
     case HandlerPhase::WaitPeer: handler->phase = HandlerPhase::Forward; return;
+    case HandlerPhase::CatchUp: return end_catch_up(context, no, *handler);
     case HandlerPhase::WaitLeader: return wait_leader(context, *handler);
     case HandlerPhase::Defrag: return defragment(context, no, *handler);
     case HandlerPhase::SnapshotCommit: return snapshot_commit(context, no, *handler);
@@ -368,6 +370,7 @@ std::string_view to_text(HandlerLane::Phase phase) {
     case HandlerPhase::Refresh: return "refresh";
     case HandlerPhase::Forward: return "forward";
     case HandlerPhase::WaitPeer: return "wait-peer";
+    case HandlerPhase::CatchUp: return "catch-up";
     case HandlerPhase::WaitLeader: return "wait-leader";
     case HandlerPhase::Defrag: return "defrag";
     case HandlerPhase::SnapshotCommit: return "snapshot-commit";

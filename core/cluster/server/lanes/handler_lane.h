@@ -17,6 +17,7 @@
 //   log in       WaitRead -> CheckPassword -> Propose -> WaitApply -> Confirm
 //   renew lease  Renew -> [Propose -> WaitApply] -> Refresh; Renew <-> WaitRevoked
 //   leader only  Forward <-> WaitPeer
+//   promote      CatchUp -> Admit
 //   maintenance  WaitLeader, Defrag, or SnapshotCommit -> SnapshotSend
 //
 //   CheckPassword   compare the password with the stored hash, before the token is proposed
@@ -26,6 +27,7 @@
 //   Refresh         restart the lease's time, unless it has been revoked since Renew
 //   Forward         send the call to the leader; waits for one
 //   WaitPeer        wait for the leader's answer, or until it is time to ask again
+//   CatchUp         wait until the entries that were committed on arrival are applied
 //   WaitLeader      check at each tick whether a leadership transfer is complete
 //   Defrag          copy the backend into a new file (backend_defrag.h)
 //   SnapshotCommit  commit the backend (backend_commit.h)
@@ -82,7 +84,8 @@ struct HandlerLane {
     Defrag,
     SnapshotCommit,
     SnapshotSend,
-    Answer
+    Answer,
+    CatchUp
   };
   Phase phase = Phase::Admit;
   Address client;          // the caller: a client, a forwarding member, or 0 for this one
@@ -106,13 +109,22 @@ struct HandlerLane {
   bool woken = false;  // the apply lane or the read lane has released it
   std::optional<Error> error;
   rpc::Response response;
+  Index awaited;  // the commit index at which CatchUp began; 0 = the call has not been there
 
   // Reports whether the member made this call itself, so that no client waits for it.
   bool is_own() const { return client.no == 0; }
 
-  ORRERY_FIELDS(phase, client, call, request, token, who, proposal, change, changed, defrag,
-                snapshot, after_apply, password_revision, request_id, wakes, asked, retry_at,
-                deadline, woken, error, response);
+  template <class F>
+  void fields(F&& f) const {
+    f("phase", phase), f("client", client), f("call", call), f("request", request),
+        f("token", token);
+    f("who", who), f("proposal", proposal), f("change", change), f("changed", changed);
+    f("defrag", defrag), f("snapshot", snapshot), f("after_apply", after_apply);
+    f("password_revision", password_revision), f("request_id", request_id), f("wakes", wakes);
+    f("asked", asked), f("retry_at", retry_at), f("deadline", deadline), f("woken", woken);
+    f("error", error), f("response", response);
+    if (awaited != Index(0)) f("awaited", awaited);
+  }
   friend bool operator==(const HandlerLane&, const HandlerLane&) = default;
 };
 std::string_view to_text(HandlerLane::Phase phase);

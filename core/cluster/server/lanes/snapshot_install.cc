@@ -83,6 +83,9 @@ void replace_members(Context& context, InstallFrame& frame) {
   recover_membership(context);
   meet_members(context);
   recover_v2_members(context.run, current_snapshot(context.run));
+  if (context.release_does(Change::SnapshotRepairsLearners) && context.run.batch_tx.free()) {
+    if (repair_learner_records(context)) context.run.backend.end_tx();
+  }
   if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
   if (context.release_does(Change::RemovesZombieMembers) && context.run.batch_tx.free()) {
     if (remove_zombie_members(context)) context.run.backend.end_tx();

@@ -12,22 +12,6 @@ namespace {
 
 constexpr std::string_view kUsualLine = "v3.6";
 
-// The bugs that damage stored data. They stay off, because users may keep real keys in a live server.
-constexpr server::BugSet kLosesData{server::Bug::MvccRestoreIgnoresLoneTombstone,
-                                    server::Bug::AuthOpsSkipCiSave,
-                                    server::Bug::RestoreIgnoresScheduledCompact,
-                                    server::Bug::CiHookUsesApplyingEntry,
-                                    server::Bug::CompactStopsAtGenerationEndingAtRev,
-                                    server::Bug::DefragCommitSkipsHook,
-                                    server::Bug::RaftEmitsUnstableCommitted,
-                                    server::Bug::DefragReusesTmpFile,
-                                    server::Bug::WalHardstateBeforeSnapshot,
-                                    server::Bug::DefragUnlockedVsSnapshot,
-                                    server::Bug::SnapdbRenameSkipsDirSync,
-                                    server::Bug::DefragRenameSkipsDirSync,
-                                    server::Bug::PromoteReplayChecksBackend,
-                                    server::Bug::TxnEndBeforePanic};
-
 }  // namespace
 
 Result<server::NamedRelease> release_asked(const std::string& as) {
@@ -52,7 +36,9 @@ Result<void> set_release(const std::string& as, sim::WorldConfig& config) {
   const auto named = server::find_release(as);
   if (!named) return {};  // nothing was named
   server::BugSet known_bugs = server::known_bugs_of(named->release);
-  for (const server::Bug one : kLosesData.list()) known_bugs.remove(one);
+  for (const server::BugRow& row : server::bug_table()) {
+    if (row.damages_data) known_bugs.remove(row.bug);
+  }
   if (!known_bugs.empty()) config.bugs.assign(config.members, known_bugs);
   return {};
 }

@@ -80,17 +80,17 @@ Result<void> crash_at(Interpreter& on, const Arguments& arguments) {
 }
 
 // The flags change the member's release, bugs and settings. Anything that they omit stays as it was.
-Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
-  const auto no = member_of(world, arguments.text("MEMBER"));
-  if (!no) return fail(no.error());
+// `Start` is sim::Restart or sim::Join, and `own` is the release that the member has without them.
+template <class Start>
+Result<Actions> with_start_flags(Start out, const server::Release& own, std::uint32_t model,
+                                 const Arguments& arguments) {
   const std::string version = arguments.text("--as");
   const std::string preset = arguments.text("--preset");
   const std::string bugs = arguments.text("--bug");
   const bool exact = arguments.is_on("--exact");
   const auto flags = server_flags_in(arguments);
   if (!flags) return fail(flags.error());
-  sim::Restart out{
-      .member = *no, .flags = *flags, .force_new_cluster = arguments.is_on("--force-new-cluster")};
+  out.flags = *flags;
   std::string told;
   if (!version.empty()) {
     const auto found = server::find_release(version);
@@ -101,21 +101,57 @@ Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
   }
   if (preset.empty() && bugs.empty()) return Actions{.all = {out}, .told = told, .already = {}};
   std::string release = version;
-  if (preset.empty() && version.empty()) release = word_of(world.member(*no).plan().release());
-  const auto binaries =
-      binaries_of(release, preset, bugs, *no, exact, world.config().settings.legacy.has_value());
+  if (preset.empty() && version.empty()) release = word_of(own);
+  const auto binaries = binaries_of(release, preset, bugs, out.member, exact, model);
   if (!binaries) return fail(binaries.error());
   if (!preset.empty()) {
     out.as = binaries->release.line;
     out.patch = binaries->release.patch;
   }
-  out.bugs = binaries->bugs.empty() ? server::BugSet{} : binaries->bugs[*no - 1];
-  return Actions{.all = {out}, .told = told, .already = {}};
+  out.bugs = binaries->bugs.empty() ? server::BugSet{} : binaries->bugs.back();
+  return Actions{.all = {out}, .told = binaries->told, .already = {}};
 }
 
-Result<Actions> join(const sim::World& /*world*/, const Arguments& arguments) {
+Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
+  const auto no = member_of(world, arguments.text("MEMBER"));
+  if (!no) return fail(no.error());
+  const sim::Restart start{.member = *no,
+                           .force_new_cluster = arguments.is_on("--force-new-cluster")};
+  return with_start_flags(start, world.member(*no).plan().release(),
+                          world.config().settings.model(), arguments);
+}
+
+Result<Actions> join(const sim::World& world, const Arguments& arguments) {
   const std::string name = arguments.text("MEMBER");
-  return one_action(sim::Join{static_cast<std::uint32_t>(std::stoul(name.substr(1)))});
+  sim::Join start{.member = whole_number<std::uint32_t>(name.substr(1)).value_or(0)};
+  // The simulator says which member may join next.
+  if (start.member == 0 || start.member > world.member_count() + 1) return one_action(start);
+  // As in `cluster`, --as selects a release without its bugs.
+  if (!arguments.text("--as").empty()) start.bugs = server::BugSet{};
+  const std::uint32_t like = start.member <= world.member_count() ? start.member : 1;
+  return with_start_flags(start, world.member(like).plan().release(),
+                          world.config().settings.model(), arguments);
+}
+
+Result<Actions> send_sigterm(const sim::World& world, const Arguments& arguments) {
+  const auto no = member_of(world, arguments.text("MEMBER"));
+  if (!no) return fail(no.error());
+  return one_action(sim::MemberFault{.member = *no, .what = sim::StopProcess{}});
+}
+
+Result<void> stop_gracefully(Interpreter& on, const Arguments& arguments) {
+  const auto no = member_of(on.world(), arguments.text("MEMBER"));
+  if (auto sent = on.perform_aloud(send_sigterm(on.world(), arguments)); !sent) return sent;
+  auto has_exited = parse_invariant(text("n{}.status != running", *no));
+  if (!has_exited) return fail(has_exited.error());
+  const auto stop = on.advance(Interpreter::Holds{std::move(*has_exited)},
+                               on.world().now() + seconds(30).value());
+  if (!stop) return fail(stop.error());
+  if (*stop == Interpreter::Stop::Reached || *stop == Interpreter::Stop::Break) return {};
+  return fail(Errc::Budget,
+              text("n{0} did not shut down within 30s, because it cannot finish its work; "
+                   "`release` what is held, or use `crash n{0}`",
+                   *no));
 }
 
 // Accepts "150" or "150%". The simulator rejects impossible rates.
@@ -309,6 +345,8 @@ constexpr std::array kRestartFlags = with_member_flags(std::array{
             "start as a one-member cluster, keeping the data and removing all other members"},
 });
 
+constexpr std::array kJoinFlags = with_member_flags(std::array<FlagRow, 0>{});
+
 constexpr std::array kPartitionFlags{
     FlagRow{"one-way", '\0', "", "",
             "drop only the messages that the first group sends to the others", "", "", -1},
@@ -344,17 +382,27 @@ constexpr std::array kFaultCommands{
         .usual = "keep none",
         .act = crash_at,
         .actions = crash},
+    CommandRow{.name = "stop",
+               .usage = "MEMBER",
+               .help = "stops a member gracefully (SIGTERM) and waits until it is down. A leader "
+                       "first transfers its leadership, and no write is lost",
+               .example = "stop n2",
+               .act = stop_gracefully,
+               .actions = send_sigterm},
     CommandRow{.name = "restart",
                .usage = "MEMBER",
                .flags = kRestartFlags,
-               .help = "restarts a crashed member. Options can change its etcd release, simulated "
-                       "bugs or flags, and later restarts keep those changes",
+               .help =
+                   "restarts a member that is down. Options can change its etcd release, simulated "
+                   "bugs or flags, and later restarts keep those changes",
                .example = "restart n2 --as v3.4.23 --bug none",
                .actions = restart},
     CommandRow{.name = "join",
                .usage = "MEMBER",
-               .help = "starts a new member with an empty disk, after `member add` has added it to "
-                       "the cluster",
+               .flags = kJoinFlags,
+               .help =
+                   "starts a new member with an empty disk, after `member add` has added it to "
+                   "the cluster. It has n1's etcd release and bugs, unless options choose others",
                .example = "join n4",
                .actions = join},
     CommandRow{.name = "clock",

@@ -71,6 +71,13 @@ FaultKinds bit_flip(const server::Member& member, const Arguments& arguments) {
   return only_fault(*flip);
 }
 
+FaultKinds file_truncation(const server::Member& member, const Arguments& arguments) {
+  const auto cut = truncation_of(member, arguments.text("PATH"), arguments.count("BYTES", 0),
+                                 arguments.has("by"));
+  if (!cut) return fail(cut.error());
+  return only_fault(*cut);
+}
+
 FaultKinds disk_wipe(const server::Member& /*member*/, const Arguments& /*arguments*/) {
   return only_fault(sim::WipeDisk{});
 }
@@ -195,6 +202,13 @@ constexpr std::array kLastingFaultCommands{
                        "(wal, db, snap). The member reads the corrupted data when it next starts",
                .example = "flip n2 key hello",
                .actions = on_member<bit_flip>},
+    CommandRow{
+        .name = "truncate",
+        .usage = "MEMBER PATH [by] BYTES",
+        .help = "shortens a file (wal, db, snap) of a member that is down to BYTES. With `by`, it "
+                "removes the last BYTES instead, counted in a WAL from the end of its last record",
+        .example = "truncate n2 wal by 10",
+        .actions = on_member<file_truncation>},
     CommandRow{.name = "wipe",
                .usage = "MEMBER",
                .help = "kills a member and erases its data directory",

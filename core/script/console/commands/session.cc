@@ -16,16 +16,16 @@
 
 namespace orrery::script {
 
-void Interpreter::use_model(const std::optional<server::LegacyModel>& legacy) {
-  legacy_ = legacy;
+void Interpreter::use_model(std::uint32_t model) {
+  model_ = model;
   sim::WorldConfig config;
-  config.settings.legacy = legacy;
+  config.settings.set_model(model);
   adopt(sim::Timeline(config));
 }
 
 Result<void> Interpreter::act(const Cluster& cluster) {
   auto binaries = binaries_of(cluster.version, cluster.preset, cluster.bugs, cluster.members,
-                              cluster.exact, legacy_.has_value());
+                              cluster.exact, model_);
   if (!binaries) return fail(binaries.error());
   auto omitted = server::parse_omitted_rules(cluster.without, cluster.members);
   if (!omitted) return fail(omitted.error());
@@ -35,7 +35,7 @@ Result<void> Interpreter::act(const Cluster& cluster) {
                 "your own Raft implementation (--program)");
   }
   sim::WorldConfig config;
-  config.settings.legacy = legacy_;
+  config.settings.set_model(model_);
   config.seed = cluster.seed;
   config.members = cluster.members;
   config.version = binaries->release.line;

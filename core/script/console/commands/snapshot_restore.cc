@@ -1,6 +1,7 @@
 // Implements `snapshot restore`, which does for each named member what `etcdutl snapshot restore` does on its machine.
 #include <utility>
 
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "datadir/restore.h"
 #include "script/console/interpreter.h"

@@ -143,7 +143,7 @@ void add_unusual(const server::Settings& settings, std::vector<Setting>& out) {
 
 void add_model(const server::Settings& settings, std::vector<Setting>& out) {
   if (!settings.legacy) {
-    out.push_back({"model", number_text(server::kServerModel)});
+    out.push_back({"model", number_text(settings.model())});
     return;
   }
   each_legacy_switch(*settings.legacy, [&](const char* name, bool is_on) {
@@ -152,13 +152,14 @@ void add_model(const server::Settings& settings, std::vector<Setting>& out) {
 }
 
 Result<void> take_model(server::Settings& settings, const std::string& value) {
-  if (value != number_text(server::kServerModel)) {
+  const auto model = whole_number<std::uint32_t>(value).value_or(0);
+  if (model < 2 || model > server::kServerModel) {
     return fail(Errc::Syntax,
                 text("the run was saved with version {} of the simulated server, but this Orrery "
                      "has version {}; open it with the release that saved it",
                      quoted(value), server::kServerModel));
   }
-  settings.legacy.reset();
+  settings.set_model(model);
   return {};
 }
 

@@ -25,14 +25,30 @@ bool injects_fault(const StepScene& s, SentenceValues& v) {
   return true;
 }
 
+std::string damaged_file_words(const std::string& path) {
+  if (path.starts_with(prefix_of(sim::DiskArea::Wal))) return "WAL";
+  return path == "member/snap/db" ? "backend file" : "snapshot file";
+}
+
 bool flips_bit(const StepScene& s, SentenceValues& v) {
   const auto* flip = member_fault_in<sim::FlipBit>(s);
   if (flip == nullptr) return false;
-  v.set("file", flip->path.starts_with(prefix_of(sim::DiskArea::Wal)) ? "WAL"
-                : flip->path == "member/snap/db"                      ? "backend file"
-                                                                      : "snapshot file");
+  v.set("file", damaged_file_words(flip->path));
   v.set("offset", flip->offset);
   return true;
+}
+
+bool truncates_file(const StepScene& s, SentenceValues& v) {
+  const auto* cut = member_fault_in<sim::TruncateFile>(s);
+  if (cut == nullptr) return false;
+  v.set("file", damaged_file_words(cut->path));
+  v.set("offset", cut->size);
+  return true;
+}
+
+bool has_shut_down(const StepScene& s, SentenceValues& /*v*/) {
+  return s.on_lane(server::LaneKind::Node) &&
+         s.after.member(s.member).status() == server::Status::Down;
 }
 
 bool clears_failpoint(const StepScene& s, SentenceValues& v) {
@@ -105,6 +121,13 @@ constexpr auto kFaultActRows = std::to_array<SentenceTemplate>({
      "This fault was injected. {n} reads the damaged file when it next starts.",
      "WAL records and snapshot files have checksums. The backend's data pages have none.",
      "{n} bit flip"},
+    {"file-truncated", kMark, kLost, truncates_file, "{n}'s {file} is truncated at byte {offset}.",
+     "This fault was injected. {n} reads the shortened file when it next starts.",
+     "A member repairs a torn last WAL record, but cannot know that it had acknowledged it.",
+     "{n} file cut"},
+    {"gets-sigterm", kStory, kNeutral, injects_fault<sim::StopProcess>, "{n} begins to shut down.",
+     "The process was sent SIGTERM.",
+     "A leader transfers its leadership before it exits, which avoids an election timeout."},
     {"disk-wiped", kMark, kLost, injects_fault<sim::WipeDisk>,
      "{n} is down, and its data directory is erased.",
      "This fault was injected. {n} has forgotten its term, its vote and its log.",
@@ -135,6 +158,9 @@ constexpr auto kFaultActRows = std::to_array<SentenceTemplate>({
 constexpr RowTable kFaultActs = kFaultActRows;
 
 constexpr auto kFaultOutcomeRows = std::to_array<SentenceTemplate>({
+    {"shuts-down", kMark, kNeutral, has_shut_down, "{n} closes its files and exits.",
+     "The process was sent SIGTERM, and has synced its WAL and committed its backend.", "",
+     "{n} stops"},
     {"failpoint-sleeps", kStory, kNeutral, sleeps_in_failpoint,
      "{n}'s {lane} lane (goroutine) sleeps in a failpoint for {time}.",
      "The goroutine reached a failpoint that is set to sleep. It keeps its locks while it sleeps."},

@@ -1,6 +1,6 @@
 // Handles the calls of the Cluster service: adding, removing, updating, promoting and listing members.
-//   differs: before a membership change, etcd checks which peers are connected. A simulated follower receives
-//            messages only from the leader, so it treats every member that has ever started as connected.
+//   differs: etcd refuses a membership change until its peers have been connected for five seconds. So that scripts need
+//            not wait, a simulated follower does not require this of a peer whose connection has never broken.
 //   from: etcd server/etcdserver/server.go (AddMember, PromoteMember, RemoveMember), api/v3rpc/member.go
 #include <algorithm>
 
@@ -26,15 +26,25 @@ void propose(HandlerLane& handler, ConfChangeType type, const rpc::Member& membe
   handler.phase = HandlerPhase::Propose;
 }
 
+// Returns the stream to a simulated member. It is not open if the member has never started.
+PeerStream stream_to(const Context& context, const rpc::Member& member) {
+  if (member.name.empty()) return {.open_since = std::nullopt};
+  return context.step.stream_between(context.member.no(), number_of(context.member, member.id));
+}
+
 // Whether the connection to a peer has been up for etcd's HealthInterval. Peers in other processes report their
-// connections. In the simulator only the leader hears from every peer, so a follower counts as connected any member
-// that has started at least once.
+// connections.
 bool is_connected(const Context& context, const rpc::Member& member) {
   if (member.id == context.member.id()) return true;
   const VolatileState& run = context.run;
   const bool is_told = context.settings().members.others_outside;
-  if (!is_told && !is_leader(run)) return !member.name.empty();
   const Nanos since = context.now() - seconds(5).value();
+  if (context.release_does(Change::HealthComesFromStreams) && !is_told) {
+    const PeerStream stream = stream_to(context, member);
+    const bool is_exempt = !is_leader(run) && !stream.was_broken;
+    return stream.open_since && (is_exempt || *stream.open_since <= since);
+  }
+  if (!is_told && !is_leader(run)) return !member.name.empty();
   if (active_before(run, member.id, since)) return true;
   if (is_told) return false;
   // A newly elected leader cannot have heard from every member for that long, even if all connections work.
@@ -70,9 +80,11 @@ bool may_remove(const Context& context, NodeId id) {
   const Guards& guards = context.guards;
   const rpc::Member* member = context.run.membership.find(id);
   const bool is_told = context.settings().members.others_outside;
-  const bool is_met = is_told || is_leader(context.run)
-                          ? context.run.active_since.contains(id)
-                          : member == nullptr || !member->name.empty();
+  bool is_met = is_told || is_leader(context.run) ? context.run.active_since.contains(id)
+                                                  : member == nullptr || !member->name.empty();
+  if (context.release_does(Change::HealthComesFromStreams) && !is_told && member != nullptr) {
+    is_met = stream_to(context, *member).open_since.has_value();
+  }
   const bool is_self = id == context.member.id();
   if (guards(!is_self && !is_met, "the member to remove is not connected")) return true;
   const std::size_t connected = connected_voters(context);
@@ -131,9 +143,24 @@ void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateReque
   propose(handler, ConfChangeType::UpdateNode, member);
 }
 
+// A follower may have acknowledged the learner's addition before this member has applied it (etcd #15096). Returns true
+// if the call must wait for the apply lane first.
+bool must_catch_up(Context& context, std::uint64_t no, HandlerLane& handler) {
+  const Index committed = context.run.raft.log().committed();
+  if (handler.awaited != Index(0) || context.run.applied >= committed) return false;
+  handler.awaited = committed;
+  handler.retry_at = context.now() + seconds(1).value();  // etcd: applyTimeout
+  handler.phase = HandlerPhase::CatchUp;
+  context.run.waiting_for_apply.push_back(no);
+  return true;
+}
+
 // Only the leader knows how far a learner has caught up.
-void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteRequest& request) {
+void promote(Context& context, std::uint64_t no, HandlerLane& handler,
+             const rpc::MemberPromoteRequest& request) {
   VolatileState& run = context.run;
+  if (context.release_does(Change::PromotionWaitsForApply) && must_catch_up(context, no, handler))
+    return;
   if (!is_leader(run)) {
     handler.phase = HandlerPhase::Forward;
     // Without the token the leader refuses, and the follower retries until the call times out.
@@ -145,6 +172,10 @@ void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteReq
   }
   const raft::ProgressMap* progress = run.raft.progress();
   const auto* learner = progress == nullptr ? nullptr : progress->find(request.id);
+  if (context.release_does(Change::PromotionWaitsForApply) && progress != nullptr &&
+      learner == nullptr) {
+    return refuse(handler, Errc::MemberNotFound);
+  }
   const std::uint64_t match = learner == nullptr ? 0 : learner->match.value();
   const std::uint64_t own = run.raft.log().last_index().value();
   const bool in_sync =
@@ -153,11 +184,14 @@ void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteReq
                      {{"learner", match}, {"leader", own}});
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = run.membership.find(request.id);
-  if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
-  if (!member->is_learner) return refuse(handler, Errc::MemberNotLearner);
+  if (!context.release_does(Change::PromotionIsValidatedWhenApplied)) {
+    if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
+    if (!member->is_learner) return refuse(handler, Errc::MemberNotLearner);
+  }
   const auto ready = run.membership.ready_to_promote(request.id, context.guards);
   if (context.settings().members.strict_reconfig && !ready) return refuse(handler, ready.error());
-  rpc::Member change = *member;
+  rpc::Member change = member == nullptr ? rpc::Member{} : *member;
+  change.id = request.id;
   propose(handler, ConfChangeType::AddNode, change, true);
 }
 
@@ -169,7 +203,7 @@ void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
             [&](const rpc::MemberAddRequest& r) { add(context, handler, r); },
             [&](const rpc::MemberRemoveRequest& r) { remove(context, handler, r); },
             [&](const rpc::MemberUpdateRequest& r) { update(context, handler, r); },
-            [&](const rpc::MemberPromoteRequest& r) { promote(context, handler, r); },
+            [&](const rpc::MemberPromoteRequest& r) { promote(context, no, handler, r); },
             [&](const rpc::MemberListRequest& r) {
               if (r.linearizable) return await_read(context, no, handler);
               handler.phase = HandlerPhase::Serve;
@@ -177,6 +211,20 @@ void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
             [&](const auto&) { handler.phase = HandlerPhase::Propose; },
         },
         request);
+}
+
+Readiness catch_up_readiness(const ConstContext& context, const HandlerLane& handler) {
+  const bool has_caught_up =
+      context.guards(context.run.applied >= handler.awaited, "the committed entries are applied",
+                     {{"committed", handler.awaited}, {"applied", context.run.applied}});
+  return has_caught_up ? kReady : ready_at(handler.retry_at);
+}
+
+void end_catch_up(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
+  std::erase(context.run.waiting_for_apply, no);
+  if (context.run.applied < handler.awaited) return refuse(handler, Errc::TimeoutWaitApplied);
+  handler.phase = HandlerPhase::Admit;
 }
 
 void serve_cluster(Context& context, HandlerLane& handler, const rpc::ClusterRequest& request) {

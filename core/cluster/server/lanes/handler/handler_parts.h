@@ -43,6 +43,8 @@ void confirm_token(Context& context, HandlerLane& handler);
 void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
                    const rpc::ClusterRequest& request);
 void serve_cluster(Context& context, HandlerLane& handler, const rpc::ClusterRequest& request);
+Readiness catch_up_readiness(const ConstContext& context, const HandlerLane& handler);
+void end_catch_up(Context& context, std::uint64_t no, HandlerLane& handler);
 
 // -- maintenance_calls.cc
 void admit_maintenance(Context& context, std::uint64_t no, HandlerLane& handler,

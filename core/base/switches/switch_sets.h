@@ -1,0 +1,80 @@
+// Defines the sets of bugs and of release changes that a member has. The enumerators are in bugs.h and changes.h, which
+// only the code that names one includes, so that a new switch does not recompile everything that holds a member.
+#pragma once
+
+#include <array>
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <initializer_list>
+#include <vector>
+
+namespace orrery::switches {
+
+// The room in a set. It can be raised in steps of 64 without changing any digest.
+inline constexpr std::size_t kMostSwitches = 256;
+
+// A set of the enumerators of one enum.
+template <class Enum>
+class EnumSet {
+ public:
+  constexpr EnumSet() = default;
+
+  constexpr EnumSet(std::initializer_list<Enum> some) {
+    for (const Enum one : some) add(one);
+  }
+
+  constexpr bool has(Enum one) const { return (words_[word(one)] & bit(one)) != 0; }
+  constexpr bool empty() const { return *this == EnumSet(); }
+
+  constexpr void add(Enum one) { words_[word(one)] |= bit(one); }
+  constexpr void remove(Enum one) { words_[word(one)] &= ~bit(one); }
+  constexpr void set(Enum one, bool on) { on ? add(one) : remove(one); }
+
+  constexpr void add(const EnumSet& more) {
+    for (std::size_t i = 0; i < kWords; ++i) words_[i] |= more.words_[i];
+  }
+
+  // Returns the elements in the order of their enumerators.
+  std::vector<Enum> list() const {
+    std::vector<Enum> out;
+    for (std::size_t i = 0; i < kWords; ++i) {
+      for (std::uint64_t rest = words_[i]; rest != 0; rest &= rest - 1) {
+        out.push_back(static_cast<Enum>(64 * i + static_cast<std::size_t>(std::countr_zero(rest))));
+      }
+    }
+    return out;
+  }
+
+  // Empty words at the end are left out, so that a digest does not depend on kMostSwitches.
+  template <class F>
+  void fields(F&& f) const {
+    std::size_t used = kWords;
+    while (used > 1 && words_[used - 1] == 0) --used;
+    for (std::size_t i = 0; i < used; ++i) f("bits_", words_[i]);
+  }
+  friend constexpr bool operator==(const EnumSet&, const EnumSet&) = default;
+
+ private:
+  static constexpr std::size_t kWords = kMostSwitches / 64;
+
+  static constexpr std::size_t word(Enum one) { return static_cast<std::size_t>(one) / 64; }
+  static constexpr std::uint64_t bit(Enum one) {
+    return std::uint64_t{1} << (static_cast<std::size_t>(one) % 64);
+  }
+
+  std::array<std::uint64_t, kWords> words_ = {};
+};
+
+enum class Bug : std::uint16_t;
+enum class Change : std::uint16_t;
+using BugSet = EnumSet<Bug>;
+using ChangeSet = EnumSet<Change>;
+
+// One switch of a module, under the name that the inspector shows.
+struct NamedSwitch {
+  const char* name = "";  // not state
+  bool is_on = false;
+};
+
+}  // namespace orrery::switches

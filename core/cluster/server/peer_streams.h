@@ -1,0 +1,49 @@
+// PeerStreams records which connections between simulated members are open, and since when. etcd keeps a stream open
+// between every two members, even two followers that exchange no Raft messages, and decides from these streams whether
+// a membership change is safe and who takes over from a leader that shuts down.
+//   note: it follows from the starts, crashes and cuts so far, and is therefore not part of any digest.
+//   from: etcd server/etcdserver/api/rafthttp peer_status.go, transport.go (ActiveSince)
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "base/containers/ordered_map.h"
+#include "base/field_reflection.h"
+#include "base/strong_types.h"
+
+namespace orrery::server {
+
+struct PeerStream {
+  std::optional<Nanos> open_since = Nanos(0);  // in the world's time; absent while it is broken
+  bool was_broken = false;
+
+  ORRERY_FIELDS(open_since, was_broken);
+  friend bool operator==(const PeerStream&, const PeerStream&) = default;
+};
+
+class PeerStreams {
+ public:
+  // Members are named by their address numbers.
+  PeerStream between(std::uint32_t one, std::uint32_t other) const {
+    const PeerStream* found = changed_.find(ends(one, other));
+    return found == nullptr ? PeerStream{} : *found;
+  }
+  void set(std::uint32_t one, std::uint32_t other, const PeerStream& stream) {
+    changed_.put(ends(one, other), stream);
+  }
+
+  friend bool operator==(const PeerStreams&, const PeerStreams&) = default;
+
+ private:
+  using MemberPair = std::pair<std::uint32_t, std::uint32_t>;
+  static MemberPair ends(std::uint32_t one, std::uint32_t other) {
+    return {std::min(one, other), std::max(one, other)};
+  }
+
+  OrderedMap<MemberPair, PeerStream> changed_;  // all others have been open from the beginning
+};
+
+}  // namespace orrery::server

@@ -1,0 +1,68 @@
+#include "server/start_checks.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+
+#include "base/text.h"
+
+namespace orrery::server {
+namespace {
+
+constexpr std::string_view kNoPeerAnswers =
+    "cannot fetch cluster info from peer urls: could not retrieve cluster information from the "
+    "given URLs";
+constexpr std::string_view kNotListed = "error validating peerURLs: member count is unequal";
+constexpr std::string_view kIncompatible = "incompatible with current running cluster";
+constexpr std::string_view kTooManyLearners = "membership: too many learner members in cluster";
+
+// A member cannot apply the entries of a newer cluster. During a downgrade, only the target version may join, and only
+// until the cluster version has been lowered.
+// from: etcd server/etcdserver/cluster_util.go (allowedVersionRange)
+bool is_compatible(const Context& context, const Membership& cluster) {
+  const auto [major, minor] = context.behavior().version_numbers;
+  if (context.release_does(Change::DowngradeExists) && cluster.downgrade().enabled) {
+    return version_numbers(cluster.version()) == std::pair(major, minor + 1);
+  }
+  return version_numbers(cluster.version()) <= std::pair(major, minor);
+}
+
+void check_learners(const Context& context, const Membership& cluster) {
+  if (!context.release_does(Change::StartChecksLearners)) return;
+  const std::size_t learners = cluster.members().size() - cluster.voters();
+  if (learners > context.settings().members.max_learners)
+    context.panic(std::string(kTooManyLearners));
+}
+
+// from: etcd server/etcdserver/version/downgrade.go (MustDetectDowngrade)
+void refuse_older_binary(const Context& context) {
+  const Membership& members = context.run.membership;
+  const std::string own = cluster_version_of(context.member.plan().version);
+  if (members.version().empty() || !is_older(own, members.version())) return;
+  if (members.downgrade().enabled && members.downgrade().target_version == own) return;
+  std::string_view problem = "invalid downgrade";
+  if (!context.release_does(Change::DowngradeExists)) problem = "cluster cannot be downgraded";
+  context.panic(text("{}; server version is lower than determined cluster version", problem));
+}
+
+}  // namespace
+
+void check_may_join(const Context& context, const std::optional<Membership>& cluster) {
+  if (!context.release_does(Change::JoinChecksCluster)) return;
+  if (!cluster) context.panic(std::string(kNoPeerAnswers));
+  if (cluster->find(context.member.id()) == nullptr) context.panic(std::string(kNotListed));
+  if (!is_compatible(context, *cluster)) context.panic(std::string(kIncompatible));
+  check_learners(context, *cluster);
+}
+
+void check_may_restart(const Context& context) {
+  refuse_older_binary(context);
+  check_learners(context, context.run.membership);
+}
+
+bool is_refusal_to_start(std::string_view message) {
+  constexpr std::array kAll{kNoPeerAnswers, kNotListed, kIncompatible, kTooManyLearners};
+  return std::ranges::find(kAll, message) != kAll.end();
+}
+
+}  // namespace orrery::server

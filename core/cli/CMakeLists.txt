@@ -2,12 +2,13 @@ find_package(CLI11 REQUIRED)
 orrery_library(cli
   SOURCES
     console.cc cluster_monitor.cc cluster_monitor_poll.cc play.cc repl.cc replay.cc serve.cc storage_commands.cc crash_sweep_command.cc script_terminal_io.cc
+    cluster_monitor_premises.cc replay_checks.cc
     trust.cc bugs/bugs.cc bugs/rules.cc bugs/symptoms.cc course/faq_command.cc course/classroom.cc course/grade.cc course/grade_class.cc
     course/grade_code.cc course/lab.cc course/lab_tools.cc course/parallel_grading.cc course/raft_submission.cc course/submission_grader.cc
     course/class_outputs.cc course/grade_course.cc course/lab_list.cc
     files/check_history.cc files/export.cc files/join_recordings.cc files/open_data_dirs.cc files/share_as_html.cc fuzz/external_client_run.cc
     fuzz/fuzz.cc fuzz/fuzz_client.cc fuzz/merge_fuzz_reports.cc fuzz/fuzz_seed.cc mirror/real_cluster_client.cc
-    fuzz/coverage_report.cc fuzz/find_groups.cc fuzz/seed_batch.cc
+    fuzz/fuzz_premises.cc fuzz/coverage_report.cc fuzz/find_groups.cc fuzz/seed_batch.cc
     mirror/mirrorable_commands.cc mirror/client_program_replay.cc mirror/compare_with_etcd.cc
     control/control_script.cc control/control_server.cc
   USES base raft_script sim datadir console platform node_runner fuzz course net net_server net_client etcd)

@@ -8,6 +8,7 @@
 
 #include "base/text.h"
 #include "cli/cluster_monitor_poll.h"
+#include "cli/cluster_monitor_premises.h"
 #include "cli/print.h"
 #include "net/api/rpc_events.h"
 #include "net/client/grpc_client.h"
@@ -54,6 +55,20 @@ std::string log_in(Asking& asking, const std::string& user) {
   return is_fine ? "" : answer.error().detail;
 }
 
+// Behind a load balancer, successive requests may reach different members.
+void check_responder(MemberSample& sample, const rpc::ResponseHeader& header) {
+  if (header.member_id == 0 || header.member_id == sample.member) return;
+  sample.trouble = "several members respond at this endpoint";
+}
+
+void ask_members(Asking& asking, MemberSample& sample) {
+  const auto list = ask<rpc::MemberListResponse>(asking, "/etcdserverpb.Cluster/MemberList");
+  if (!list) return;
+  for (const rpc::Member& one : list->members) {
+    sample.members[one.id.value()] = {.name = one.name, .is_learner = one.is_learner};
+  }
+}
+
 void ask_keys(Asking& asking, MemberSample& sample) {
   rpc::RangeRequest range;
   range.key = Blob(std::string_view("\0", 1));
@@ -61,8 +76,13 @@ void ask_keys(Asking& asking, MemberSample& sample) {
   range.count_only = true;
   range.serializable = true;
   const auto found = ask<rpc::RangeResponse>(asking, "/etcdserverpb.KV/Range", rpc::encode(range));
-  if (found) sample.keys = found->count;
-  if (!found) sample.trouble = found.error().detail;
+  if (!found) {
+    sample.trouble = found.error().detail;
+    return;
+  }
+  sample.keys = found->count;
+  sample.keys_revision = found->header.revision;
+  check_responder(sample, found->header);
 }
 
 std::optional<std::uint64_t> ask_auth_revision(Asking& asking) {
@@ -81,6 +101,9 @@ void ask_status(Asking& asking, MemberSample& sample) {
   sample.leader = status->leader.value();
   sample.revision = status->header.revision;
   sample.applied = status->raft_applied_index;
+  sample.cluster = status->header.cluster_id;
+  sample.errors = status->errors;
+  ask_members(asking, sample);
   ask_keys(asking, sample);
   sample.auth_revision = ask_auth_revision(asking);
 }
@@ -105,6 +128,7 @@ void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
   sample.hash = hash->hash;
   sample.compacted = hash->compact_revision;
   sample.hash_revision = revision;
+  check_responder(sample, hash->header);
 }
 
 // Members with the same applied index must have the same revision, or they applied the entries differently. A hash at
@@ -156,6 +180,31 @@ void judge_auth_revisions(std::vector<Asking>& callers, MonitorPoll& round) {
   }
 }
 
+// A hash at a lagging member's revision says nothing about later ones, so the members that have reached `due` are also
+// compared among themselves.
+void judge_members_ahead(std::vector<Asking>& callers, std::int64_t due, MonitorPoll& round) {
+  std::vector<std::size_t> ahead;
+  std::int64_t lowest = INT64_MAX;
+  for (std::size_t i = 0; i < callers.size(); ++i) {
+    if (round.samples[i].revision < due) continue;
+    ahead.push_back(i);
+    lowest = std::min(lowest, round.samples[i].revision);
+  }
+  if (round.diverged || ahead.size() < 2) return;
+  MonitorPoll among;
+  for (const std::size_t i : ahead) {
+    MemberSample sample = round.samples[i];
+    if (sample.hash_revision == lowest) return;
+    sample.trouble.clear();
+    sample.hash_revision = 0;
+    ask_hash(callers[i], sample, lowest);
+    if (sample.trouble.empty()) among.samples.push_back(std::move(sample));
+  }
+  compare_all(among);
+  round.diverged = among.diverged;
+  round.alerts.insert(round.alerts.end(), among.alerts.begin(), among.alerts.end());
+}
+
 MonitorPoll ask_round(std::vector<Asking>& callers, const MonitorOptions& options,
                       const MonitorPoll& last) {
   MonitorPoll round;
@@ -177,6 +226,10 @@ MonitorPoll ask_round(std::vector<Asking>& callers, const MonitorOptions& option
   judge(round, options);
   judge_applied(callers, round);
   judge_auth_revisions(callers, round);
+  // In a busy cluster the members are never at the same revision, but each soon passes any earlier one.
+  const std::int64_t due = highest_revision(last.samples.empty() ? round : last);
+  if (!last.samples.empty()) judge_members_ahead(callers, due, round);
+  judge_premises(round, last, due);
   count_compared(round);
   return round;
 }
@@ -232,17 +285,19 @@ Result<std::optional<net::ClientTls>> tls_of(const MonitorOptions& options) {
   return out;
 }
 
-// Members compact at slightly different times, so their hashes may be comparable a moment later.
+// Members apply entries and compact at slightly different times, so they may be comparable a moment later.
 MonitorPoll ask_until_comparable(std::vector<Asking>& callers, const MonitorOptions& options) {
   constexpr int kTries = 4;
   constexpr useconds_t kPause = 300'000;
   MonitorPoll out;
   for (int i = 0; i < kTries; ++i) {
     if (i > 0) ::usleep(kPause);
-    out = ask_round(callers, options, MonitorPoll());
+    out = ask_round(callers, options, out);
     const bool has_answers = std::ranges::all_of(
         out.samples, [](const MemberSample& one) { return one.trouble.empty(); });
-    if (out.diverged || is_whole(out) || !has_answers) break;
+    // Only a second round confirms a lag or a difference between member lists.
+    const bool is_final = !has_answers && (i > 0 || out.doubts.empty());
+    if (out.diverged || is_whole(out) || is_final) break;
   }
   return out;
 }
@@ -265,6 +320,7 @@ int monitor(const MonitorOptions& options) {
     err(text("orrery: http://127.0.0.1:{}/metrics\n", metrics->port()));
   }
   MonitorPoll round;
+  std::vector<std::string> earlier_doubts;  // a doubt that does not last is not worth an alert
   for (;;) {
     round =
         options.once ? ask_until_comparable(callers, options) : ask_round(callers, options, round);
@@ -274,6 +330,10 @@ int monitor(const MonitorOptions& options) {
       err(verdict_of(round));
       return status_of_round(round);
     }
+    for (const std::string& doubt : round.doubts) {
+      if (std::ranges::count(earlier_doubts, doubt) > 0) err(text("alert: {}\n", doubt));
+    }
+    earlier_doubts = round.doubts;
     if (metrics) {
       metrics->serve(round, seconds(options.every_seconds));
     } else {

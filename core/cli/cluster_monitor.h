@@ -5,7 +5,7 @@
 // revision among them. Members have diverged if their hashes differ at the same compaction revision, if their
 // revisions differ at the same applied index, or if an auth revision is lower than one that another member reported
 // earlier. Lag is reported separately, when a member trails the highest applied index by more than the tolerance for
-// several rounds.
+// several rounds. cluster_monitor_premises.h checks that the comparison means something.
 //
 // Exit status with --once: 0 if all agree, 1 if some differ, 2 if none answers, 3 if not all could be compared.
 //   from: etcd pull request 11652, a divergence that went unnoticed for years; etcdctl endpoint hashkv

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/text.h"
+#include "cli/cluster_monitor_premises.h"
 #include "cli/print.h"
 #include "net/api/metrics_text.h"
 #include "script/etcdctl/text_table.h"
@@ -22,10 +23,35 @@ bool differ(const MemberSample& a, const MemberSample& b) {
   return is_comparable(a, b) && a.hash != b.hash;
 }
 
+// The hash is of the backend, and the count is of the key index, which can be wrong by itself.
+bool differ_in_keys(const MemberSample& a, const MemberSample& b) {
+  return a.keys_revision != 0 && a.keys_revision == b.keys_revision && a.keys != b.keys;
+}
+
+void compare_data(const MemberSample& a, const MemberSample& b, MonitorPoll& round) {
+  if (!a.trouble.empty() || !b.trouble.empty()) return;
+  if (differ(a, b)) {
+    round.alerts.push_back(text("{} and {} DIFFER at revision {}: their hashes are {:x} and {:x}",
+                                a.endpoint, b.endpoint, a.hash_revision, a.hash, b.hash));
+  } else if (differ_in_keys(a, b)) {
+    round.alerts.push_back(text("{} and {} DIFFER at revision {}: they have {} and {} keys",
+                                a.endpoint, b.endpoint, a.keys_revision, a.keys, b.keys));
+  } else {
+    return;
+  }
+  round.diverged = true;
+}
+
 }  // namespace
 
 bool is_whole(const MonitorPoll& round) {
-  return round.compared == round.samples.size();
+  return round.compared == round.samples.size() && round.doubts.empty();
+}
+
+std::int64_t highest_revision(const MonitorPoll& round) {
+  std::int64_t out = 0;
+  for (const MemberSample& one : round.samples) out = std::max(out, one.revision);
+  return out;
 }
 
 // Counts the largest group of mutually comparable responses.
@@ -43,8 +69,7 @@ void count_compared(MonitorPoll& round) {
 void judge(MonitorPoll& round, const MonitorOptions& options) {
   std::uint64_t newest = 0;
   for (const MemberSample& one : round.samples) newest = std::max(newest, one.applied);
-  for (std::size_t i = 0; i < round.samples.size(); ++i) {
-    MemberSample& one = round.samples[i];
+  for (MemberSample& one : round.samples) {
     if (!one.trouble.empty()) {
       round.alerts.push_back(text("{}: {}", one.endpoint, one.trouble));
       continue;
@@ -56,14 +81,13 @@ void judge(MonitorPoll& round, const MonitorOptions& options) {
           text("{} is {} Raft log entries behind, and has lagged in {} checks in a row",
                one.endpoint, behind, one.late_rounds));
     }
-    for (std::size_t j = 0; j < i; ++j) {
-      const MemberSample& other = round.samples[j];
-      if (!differ(one, other)) continue;
-      round.diverged = true;
-      round.alerts.push_back(text("{} and {} DIFFER at revision {}: their hashes are {:x} and {:x}",
-                                  other.endpoint, one.endpoint, one.hash_revision, other.hash,
-                                  one.hash));
-    }
+  }
+  compare_all(round);
+}
+
+void compare_all(MonitorPoll& round) {
+  for (std::size_t i = 0; i < round.samples.size(); ++i) {
+    for (std::size_t j = 0; j < i; ++j) compare_data(round.samples[j], round.samples[i], round);
   }
 }
 
@@ -105,6 +129,8 @@ std::string metrics_of(const MonitorPoll& round) {
               &MemberSample::auth_revision);
   out.gauge("orrery_monitor_diverged", "Whether any two endpoints hold different data.",
             round.diverged ? 1 : 0);
+  out.gauge("orrery_monitor_compared", "Whether the data of all endpoints could be compared.",
+            is_whole(round) ? 1 : 0);
   return out.words();
 }
 
@@ -118,10 +144,15 @@ int status_of_round(const MonitorPoll& round) {
 
 std::string verdict_of(const MonitorPoll& round) {
   const std::size_t all = round.samples.size();
+  if (round.are_other_clusters) return "They are not members of one cluster.\n";
   if (round.diverged) return "They differ.\n";
+  if (!round.doubts.empty()) return text("Could not check: {}.\n", joined(round.doubts, "; "));
   if (is_whole(round)) {
-    return all == 1 ? "Only one endpoint was given, so there is nothing to compare.\n"
-                    : "They agree.\n";
+    if (all == 1) return "The cluster has only one member, so there is nothing to compare.\n";
+    const std::vector<std::string> others = unlisted_members(round);
+    if (others.empty()) return "They agree.\n";
+    return text("They agree. Not checked, because no endpoint was given for them: {}.\n",
+                joined(others, ", "));
   }
   if (round.compared < 2) return text("None of the {} members could be compared.\n", all);
   return text(

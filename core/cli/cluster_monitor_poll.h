@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,6 +10,11 @@
 #include "cli/cluster_monitor.h"
 
 namespace orrery::cli {
+
+struct ListedMember {
+  std::string name;
+  bool is_learner = false;
+};
 
 struct MemberSample {
   std::string endpoint;
@@ -25,6 +31,11 @@ struct MemberSample {
   std::int64_t hash_revision = 0;  // 0 = no hash available
   std::uint32_t hash = 0;
   std::int64_t late_rounds = 0;
+  std::uint64_t cluster = 0;
+  std::int64_t keys_revision = 0;   // the revision at which `keys` was counted
+  std::vector<std::string> errors;  // of its status, such as alarms
+  // Its member list, by ID; empty = not known
+  std::map<std::uint64_t, ListedMember> members;
 };
 
 struct MonitorPoll {
@@ -33,14 +44,21 @@ struct MonitorPoll {
   bool diverged = false;
   // The number of members whose hashes were comparable.
   std::size_t compared = 0;
+  bool are_other_clusters = false;  // the endpoints cannot be members of one cluster
+  bool lists_differ = false;        // which is normal while a membership change is applied
+  // Why equal hashes do not show that the cluster is consistent.
+  std::vector<std::string> doubts;
 };
 
-// Whether all members could be compared.
+// Whether all members could be compared, and nothing puts the comparison in doubt.
 bool is_whole(const MonitorPoll& round);
 // Determines which members lag and whose hashes differ.
 // requires: `late_rounds` is carried over from the previous round
 void judge(MonitorPoll& round, const MonitorOptions& options);
+// Reports each pair of members whose hashes or key counts differ.
+void compare_all(MonitorPoll& round);
 void count_compared(MonitorPoll& round);
+std::int64_t highest_revision(const MonitorPoll& round);
 
 std::string table_of(const MonitorPoll& round);
 // Formats the round in Prometheus's text format.

@@ -4,47 +4,85 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "course/file_session.h"
+#include "cli/replay_checks.h"
 #include "course/script_output_format.h"
 #include "platform/files.h"
-#include "script/console/violation_log.h"
+#include "script/console/runs/debugger_setup.h"
+#include "script/console/runs/run_file.h"
 #include "tools/raft_script/script.h"
 
 namespace orrery::cli {
 
 namespace {
 
-// The first invariant that the run violates, or an empty string.
-std::string violation_found(const sim::Timeline& timeline) {
-  script::ViolationLog ledger;
-  const Violations broken = ledger.violations(timeline);
-  return broken.empty() ? "" : broken.front().invariant + ": " + broken.front().sentence;
+struct ReplayedRun {
+  sim::Timeline timeline;
+  CheckedReplay checked = {};
+};
+
+Result<ReplayedRun> replay_file(const std::string& file, bool checks) {
+  const auto bytes = platform::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  const auto run = script::read_run(file, *bytes);
+  if (!run) return fail(run.error());
+  auto timeline = script::replay(file, *run);
+  if (!timeline) return fail(timeline.error());
+  ReplayedRun out{.timeline = std::move(*timeline)};
+  if (!checks) return out;
+  const auto parsed = script::parse_setup(file, run->setup, out.timeline);
+  if (!parsed) return fail(parsed.error());
+  out.checked = check_invariants(out.timeline, parsed->setup.invariants);
+  if (!run->has_ended) {
+    out.checked.unchecked.emplace_back("the recording was interrupted, so its end is missing");
+  }
+  return out;
+}
+
+int status_of_checks(const CheckedReplay& checked) {
+  if (!checked.violation.empty()) return kDoesNotHold;
+  return checked.unchecked.empty() ? kHolds : kInconclusive;
+}
+
+std::string replay_json(const std::string& file, const Result<ReplayedRun>& run) {
+  if (!run) {
+    return text("{{\"file\":{},\"holds\":false,\"error\":{}}}\n", json_string(file),
+                json_string(run.error().detail));
+  }
+  const CheckedReplay& checked = run->checked;
+  return text("{{\"file\":{},\"holds\":{},\"steps\":{},\"digest\":\"{:016x}\"{}{}}}\n",
+              json_string(file), status_of_checks(checked) == kHolds, run->timeline.position(),
+              run->timeline.world().digest(),
+              checked.violation.empty() ? "" : ",\"broken\":" + json_string(checked.violation),
+              checked.unchecked.empty() ? "" : ",\"unchecked\":" + json_list(checked.unchecked));
+}
+
+std::string replay_text(const std::string& file, const ReplayedRun& run) {
+  const sim::Timeline& timeline = run.timeline;
+  std::string words =
+      text("{}: {} steps, all matching the recording; the final state hash (digest) is {:016x}\n",
+           file, timeline.position(), timeline.world().digest());
+  if (timeline.branches().size() > 1) {
+    words += text("This is branch {}. All {} branches match the recording.\n",
+                  timeline.branches()[timeline.branch()].name, timeline.branches().size());
+  }
+  if (!run.checked.violation.empty()) words += run.checked.violation + "\n";
+  for (const std::string& one : run.checked.unchecked) words += text("Not checked: {}.\n", one);
+  return words;
 }
 
 int replay_one(const std::string& file, bool json, bool checks) {
-  const auto timeline = course::read_and_replay(file);
-  const std::string broken = timeline && checks ? violation_found(*timeline) : "";
-  if (json) {
-    const std::string why = timeline ? "" : ",\"error\":" + json_string(timeline.error().detail);
-    const std::string what = timeline ? text(R"(,"steps":{},"digest":"{:016x}")",
-                                             timeline->position(), timeline->world().digest())
-                                      : "";
-    const std::string invariant = broken.empty() ? "" : ",\"broken\":" + json_string(broken);
-    out(text("{{\"file\":{},\"holds\":{}{}{}{}}}\n", json_string(file),
-             timeline.has_value() && broken.empty(), what, why, invariant));
-  }
-  if (!timeline) return stopped(timeline.error());
-  if (!json) {
-    out(text("{}: {} steps, all matching the recording; the final state hash (digest) is {:016x}\n",
-             file, timeline->position(), timeline->world().digest()));
-  }
-  if (!json && timeline->branches().size() > 1) {
-    out(text("This is branch {}. All {} branches match the recording{}.\n",
-             timeline->branches()[timeline->branch()].name, timeline->branches().size(),
-             checks ? ", but invariants were checked on this one only" : ""));
-  }
-  if (!json && !broken.empty()) out(broken + "\n");
-  return broken.empty() ? kHolds : kDoesNotHold;
+  const auto run = replay_file(file, checks);
+  if (json) out(replay_json(file, run));
+  if (!run) return stopped(run.error());
+  if (!json) out(replay_text(file, *run));
+  for (const std::string& one : run->checked.notes) err(text("{}: note: {}\n", file, one));
+  return status_of_checks(run->checked);
+}
+
+// An incomplete check has the highest status, but must not hide a failure in another file.
+int worse_status(int a, int b) {
+  if (a == kHolds || b == kHolds) return std::max(a, b);
+  return a == kInconclusive || b == kInconclusive ? std::min(a, b) : std::max(a, b);
 }
 
 int raft_script_one(const std::string& file, bool rewrite) {
@@ -73,7 +111,7 @@ int raft_script_one(const std::string& file, bool rewrite) {
 int replay(const ReplayOptions& options) {
   int worst = kHolds;
   for (const std::string& file : options.files) {
-    worst = std::max(worst, replay_one(file, options.json, options.checks));
+    worst = worse_status(worst, replay_one(file, options.json, options.checks));
   }
   return worst;
 }
@@ -81,7 +119,7 @@ int replay(const ReplayOptions& options) {
 int raft_script(const RaftScriptOptions& options) {
   int worst = kHolds;
   for (const std::string& file : options.files) {
-    worst = std::max(worst, raft_script_one(file, options.rewrite));
+    worst = worse_status(worst, raft_script_one(file, options.rewrite));
   }
   return worst;
 }

@@ -2,7 +2,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "compat/bug_switches.h"
+#include "compat/bug_lookup.h"
 #include "script/console/debugger/embedded_sources.h"
 #include "script/console/debugger/source_file.h"
 #include "script/language/text/ascii.h"
@@ -23,12 +23,13 @@ std::string without_word_breaks(std::string_view code) {
 }  // namespace
 
 Result<std::string> find_faulty_line(std::string_view name) {
-  if (!server::parse_bugs(name)) {
+  const auto bugs = server::find_bugs(name);
+  if (!bugs) {
     const auto place = script::find_place(name);
     if (!place) return fail(place.error());
     return text("{}:{}", script::short_file_name(place->file->path()), place->line);
   }
-  const std::string test = without_word_breaks(text("has_bug(Bug::{})", name));
+  const std::string test = without_word_breaks(text("has_bug(Bug::{})", bugs->front()->name));
   for (const script::EmbeddedSource& source : script::embedded_sources()) {
     const std::vector<std::string_view> lines = lines_in(source.text);
     for (std::size_t i = 0; i < lines.size(); ++i) {

@@ -9,6 +9,7 @@
 #include "course/tracks.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
+#include "tools/bug_catalog/museum_scripts.h"
 
 namespace orrery::course {
 
@@ -107,8 +108,10 @@ Result<std::string> find_script(std::string_view wanted) {
   std::string path(wanted);
   if (platform::file_exists(path) && !platform::folder_exists(path)) return path;
   const auto lab = find_lab(wanted);
-  if (!lab) return fail(lab.error());
-  return lab->scenario();
+  if (lab) return lab->scenario();
+  auto of_bug = bug_catalog::find_museum_script(wanted);
+  if (of_bug || bug_catalog::is_issue_reference(wanted)) return of_bug;
+  return fail(lab.error());
 }
 
 }  // namespace orrery::course

@@ -52,7 +52,8 @@ void add_options(QCommandLineParser& parser) {
   parser.addVersionOption();
   parser.addPositionalArgument(
       u"path"_s,
-      phrase("a lab's name, number or folder, a *.crank or *.orrery file, a snapshot, a history of "
+      phrase("a lab's name, number or folder, a bug's name or etcd issue number, a *.crank or "
+             "*.orrery file, a snapshot, a history of "
              "clients' operations, a report of etcd's robustness tests, or the data directories of "
              "one cluster's members"),
       u"[PATH...]"_s);

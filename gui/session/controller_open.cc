@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "course/lab_catalog.h"
 #include "gui/session/controller.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
@@ -245,7 +246,7 @@ Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
   const bool is_script = is_file && path.ends_with(".crank");
   const bool is_lab = is_folder && platform::file_exists(path + "/scenario.crank");
   if (!is_script && !is_lab && importer::holds_members(path)) return open_members({path});
-  if (!is_file && !is_folder && path.find('/') != std::string::npos) {
+  if (!is_file && !is_folder && path.find('/') != std::string::npos && !course::find_script(path)) {
     return fail(Errc::WrongUse, path + ": there is no such file or folder");
   }
   if (is_script || is_lab || (!is_file && !is_folder)) return open_lab(path, stepping);

@@ -99,7 +99,12 @@ Result<LabState> find_lab(const std::string& path) {
     return script;
   }
   const auto found = course::find_lab(wanted, course::all_labs());
-  if (!found) return fail(found.error());
+  if (!found) {
+    // The word may name a bug, which has a script in the museum.
+    const auto script = course::find_script(wanted);
+    if (script && script->ends_with(".crank")) return find_lab(*script);
+    return fail(script ? found.error() : script.error());
+  }
   LabState lab = parse_lab_headings(
       base_name(found->folder), script::utf8_text(platform::read_file(found->text()).value_or("")));
   lab.source = found->folder;

@@ -54,5 +54,31 @@ TEST(MonitorProgram, ServesItsLatestResultsBetweenPolls) {
   EXPECT_NE(second.err.find("bind: address already in use"), std::string::npos) << second.err;
 }
 
+TEST(MonitorProgram, EndpointsOfTwoClustersNeverAgree) {
+  const net::testing::Serving one("--listen-client-port 0");
+  const net::testing::Serving other("--members 2 --listen-client-port 0,0");
+
+  const Ran ran = orrery("monitor --once --endpoints " + one.endpoints() + "," + other.endpoints());
+
+  EXPECT_EQ(ran.status, 1) << ran.err;
+  EXPECT_NE(ran.err.find("They are not members of one cluster."), std::string::npos) << ran.err;
+}
+
+TEST(MonitorProgram, AVerdictNeedsDistinctMembersAndNamesThoseLeftOut) {
+  const net::testing::Serving three("--members 3 --listen-client-port 0,0,0");
+  const std::string all = three.endpoints();
+  const std::string first = all.substr(0, all.find(','));
+  const auto expect = [](const std::string& endpoints, int status, const char* words) {
+    const Ran ran = orrery("monitor --once --endpoints " + endpoints);
+    EXPECT_EQ(ran.status, status) << ran.err;
+    EXPECT_NE(ran.err.find(words), std::string::npos) << ran.err;
+  };
+
+  expect(all, 0, "They agree.\n");
+  expect(all.substr(0, all.rfind(',')), 0, "no endpoint was given for them: n3.");
+  expect(first + "," + first, 3, "are both member");
+  expect(first, 3, "one endpoint cannot be compared");
+}
+
 }  // namespace
 }  // namespace orrery

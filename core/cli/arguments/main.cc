@@ -34,7 +34,8 @@ void add_play(ProgramCommands& all) {
       all.add("play", play, "Run a script or a lab and check its `expect` assertions");
   command
       ->add_option("WHAT", options.what,
-                   "An Orrery script (*.crank), or a lab's number, name or directory")
+                   "An Orrery script (*.crank); a lab's number, name or directory; or a bug's name "
+                   "or etcd issue number")
       ->required();
   CLI::Option* part = command
                           ->add_option("--part", options.part,
@@ -210,14 +211,15 @@ void add_bugs(ProgramCommands& all) {
   command->alias("quirks");
   command->add_option(
       "NAME", options.name,
-      "A bug name, to show only that bug, or an etcd release, to show the bugs that affect it");
+      "A bug's name, museum ID or etcd issue number, to show only that bug, or an etcd release, to "
+      "show the bugs that affect it");
   command->add_option(
       "--page", options.page,
       "Print the documentation page that lists the bugs (docs/museum.md). The value is the "
       "directory of the scripts that reproduce the bugs (tests/golden/museum); the page takes each "
       "script's description from its opening comment");
   command->add_flag("--json", options.json, "Print one JSON object per line");
-  command->footer("example: orrery bugs auth_ops_skip_ci_save");
+  command->footer("example: orrery bugs 19179");
 }
 
 void add_rules(ProgramCommands& all) {
@@ -280,7 +282,8 @@ void add_share(ProgramCommands& all) {
 
 void add_fuzzed_cluster_options(CLI::App* command, fuzz::FuzzOptions& world) {
   command->add_option("--bug,--quirk", world.bugs,
-                      "Switch on these bugs in every member (see `orrery bugs`)");
+                      "Switch on these bugs in every member, by name or etcd issue number (see "
+                      "`orrery bugs`)");
   command->add_option("--without", world.without,
                       "Switch off these safety rules (see `orrery rules`), separated by commas");
   command->add_option("--preset", world.preset,

@@ -1,10 +1,13 @@
 // Implements `orrery bugs`, which lists the etcd bugs that can be switched on, as text or JSON.
 #include "base/json_string.h"
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "compat/bug_switches.h"
+#include "platform/files.h"
 #include "tools/bug_catalog/museum_page.h"
+#include "tools/bug_catalog/museum_scripts.h"
 
 namespace orrery::cli {
 namespace {
@@ -76,14 +79,37 @@ int one_preset(const std::string& name, bool json) {
   return kHolds;
 }
 
+// Shows the bug of a script such as B11a, or else the script of an issue that needs no bug switch.
+int one_script(const std::string& name, const std::string& script, bool json) {
+  const std::string bytes = platform::read_file(script).value_or("");
+  bool has_switch = false;
+  for (const BugRow* row : server::bugs_by_card()) {
+    if (bytes.find(row->name) == std::string::npos) continue;
+    out(json ? json_of(*row) : words_of_row(*row));
+    has_switch = true;
+  }
+  if (json) {
+    if (!has_switch) out(text("{{\"script\":{}}}\n", json_string(script)));
+    return kHolds;
+  }
+  if (!has_switch) out(text("{} has a script, but no bug switch\n", name));
+  out(text("     orrery play {}\n", shell_word(script)));
+  return kHolds;
+}
+
 int one(const std::string& name, bool json) {
   const auto bugs = server::parse_bugs(name);
   if (!bugs) {
     // Accepts a release or a preset. Anything else is reported as an unknown bug name.
-    return server::preset_of(name, 3) ? one_preset(name, json) : stopped(bugs.error());
+    if (server::preset_of(name, 3)) return one_preset(name, json);
+    const auto script = bug_catalog::find_museum_script(name);
+    if (!script) return stopped(bugs.error());
+    return one_script(name, *script, json);
   }
   for (const server::Bug bug : bugs->list()) {
     out(json ? json_of(server::row_of(bug)) : words_of_row(server::row_of(bug)));
+    const std::string script = bug_catalog::script_for(server::row_of(bug));
+    if (!json && !script.empty()) out(text("     orrery play {}\n", shell_word(script)));
   }
   return kHolds;
 }

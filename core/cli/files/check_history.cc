@@ -47,7 +47,7 @@ std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
 // Summarizes the verdict in one sentence, followed by a line for each response that is not linearizable.
 std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
   std::string out = linearizability::to_text(verdict);
-  if (verdict.order == Order::NotKnown) {
+  if (verdict.order == Order::NotKnown && verdict.doubt.empty()) {
     out += text("; it could not be checked within {}", limit_of(verdict, options));
   }
   out += "\n";
@@ -84,8 +84,9 @@ std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
                  one.operations, one.ordered, order_violations,
                  one.begins_with_zero ? R"(,"begins_with":"0")" : "");
   }
-  return text("{{\"file\":{},\"verdict\":\"{}\",\"keys\":[{}]}}\n", json_string(valid_utf8(file)),
-              order_text(verdict.order), keys);
+  return text("{{\"file\":{},\"verdict\":\"{}\",\"keys\":[{}]{}}}\n", json_string(valid_utf8(file)),
+              order_text(verdict.order), keys,
+              verdict.doubt.empty() ? "" : ",\"detail\":" + json_string(valid_utf8(verdict.doubt)));
 }
 
 // Accepts a recorded run, or a history written by another tool.
@@ -122,6 +123,7 @@ Order judge_and_print(const std::string& file, const linearizability::History& h
   Clock::time_point deadline = deadline_of(options);
   const HistoryVerdict verdict = linearizability::judge(
       history, {.bytes = memory_of(options), .go_on = is_before, .whose = &deadline});
+  if (!history.doubt.empty() && verdict.doubt.empty()) err(text("{}: {}\n", file, history.doubt));
   out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
   return verdict.order;
 }
@@ -212,6 +214,7 @@ Result<std::vector<Order>> check_path(const std::string& file, const CheckHistor
     err(text("{}: the verdict does not take these fields into account: {}\n", file,
              quoted(joined(history->ignored_fields, ", "))));
   }
+  for (const std::string& note : history->notes) err(text("{}: {}\n", file, note));
   return std::vector{judge_and_print(file, *history, options)};
 }
 

@@ -14,6 +14,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/fuzz/fuzz_client.h"
+#include "cli/fuzz/fuzz_premises.h"
 #include "cli/fuzz/merge_fuzz_reports.h"
 #include "cli/fuzz/seed_batch.h"
 #include "cli/print.h"
@@ -50,7 +51,8 @@ Result<Seeds> seeds_of(std::string_view words) {
   const std::size_t dots = words.find("..");
   const auto first = whole_number(words.substr(0, dots));
   const auto last = dots == words.npos ? first : whole_number(words.substr(dots + 2));
-  if (first && last && *first <= *last) return Seeds{*first, *last};
+  // The size of the whole 64-bit range does not fit in 64 bits.
+  if (first && last && *first <= *last && *last - *first < UINT64_MAX) return Seeds{*first, *last};
   return fail(Errc::WrongUse, text("--seeds {}: expected A..B, such as 1..200", words));
 }
 
@@ -106,9 +108,21 @@ class Fuzz {
     if (!trouble_.empty()) return stopped({Errc::Io, trouble_});
     sum_up();
     if (!times_.empty() || lost_ > 0) return kDoesNotHold;
-    if (!platform::Interrupt::came()) return kHolds;
-    err(text("Interrupted before all {} seeds were checked.\n", seeds_.size()));
-    return kInconclusive;
+    if (!tally_.ignored.empty()) {
+      err(text("--violates ignored violations of {}.\n",
+               joined({tally_.ignored.begin(), tally_.ignored.end()}, ", ")));
+    }
+    if (platform::Interrupt::came()) {
+      err(text("Interrupted before all {} seeds were checked.\n", seeds_.size()));
+      return kInconclusive;
+    }
+    if (seeds_.size() == 0) {
+      err(text("Nothing was checked: shard {} of the seeds {} is empty.\n", command_.shard,
+               command_.seeds));
+      return kInconclusive;
+    }
+    for (const std::string& one : unevaluated()) err(text("Not checked: {}.\n", one));
+    return unevaluated().empty() ? kHolds : kInconclusive;
   }
 
  private:
@@ -121,6 +135,15 @@ class Fuzz {
 
   bool wants_more() const { return trouble_.empty() && (times_.empty() || command_.all); }
   bool goes_on() const { return wants_more() && !platform::Interrupt::came(); }
+
+  std::vector<std::string> unevaluated() const { return unevaluated_invariants(command_, tally_); }
+
+  // The members of the JSON summary that make a merged report incomplete.
+  std::string gaps_json() const {
+    const std::vector<std::string> all = unevaluated();
+    return (all.empty() || done_ == 0 ? "" : R"(,"unevaluated":)" + json_list(all)) +
+           (platform::Interrupt::came() ? R"(,"interrupted":true)" : "");
+  }
 
   static void hear(void* fuzz, std::uint64_t steps) { static_cast<Fuzz*>(fuzz)->show(steps); }
 
@@ -188,6 +211,11 @@ class Fuzz {
     const SeedReport& report = outcome.report;
     ++done_;
     steps_ += report.steps;
+    tally_.evaluated_own.insert(report.tally.evaluated_own.begin(),
+                                report.tally.evaluated_own.end());
+    tally_.ignored.insert(report.tally.ignored.begin(), report.tally.ignored.end());
+    tally_.was_idle = tally_.was_idle || report.tally.was_idle;
+    tally_.had_watch = tally_.had_watch || report.tally.had_watch;
     check(add_coverage(coverage_, outcome.coverage), "every seed counts the same conditions");
     if (report.seconds) times_.push_back(*report.seconds);
     if (report.seconds && !command_.all) {
@@ -240,7 +268,7 @@ class Fuzz {
               done_, times_.size(), steps_, seconds, json_string(std::string(release())),
               json_string(world_of(command_)), json_string(command_.seeds),
               json_string(command_.shard.empty() ? "1/1" : command_.shard),
-              coverage_member(coverage_)) +
+              gaps_json() + coverage_member(coverage_)) +
           "\n");
       return;
     }
@@ -266,6 +294,7 @@ class Fuzz {
   std::vector<double> times_;  // to each violation. units: seconds
   std::string trouble_;
   CoverageReport coverage_;
+  fuzz::InvariantTally tally_;
   std::map<std::size_t, Batch> batches_;  // not yet reported, by the place of their first seed
   bool has_find_ahead_ = false;           // in one of them, so that later seeds are not needed
   std::optional<std::pair<std::uint64_t, SeedReport>> first_find_;  // with its seed; without --all
@@ -342,6 +371,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
                     "--coverage measures branch coverage of Orrery's own etcd implementation "
                     "during ordinary fuzzing, so it cannot be used with --program or --client"});
   }
+  if (const auto used = refuse_ignored_options(command); !used) return stopped(used.error());
   if (!command.client.empty()) return fuzz_with_client(command);
   const node_runner::NodeProcessPool node_pool;
   command.options.invariants.programs = node_pool.programs();
@@ -351,7 +381,11 @@ int fuzz_seeds(const FuzzCommand& asked) {
   if (!shard) return stopped(shard.error());
   const auto read = read_words(command);
   if (!read) return stopped(read.error());
-  seeds->first += shard->no - 1;
+  if (shard->no > seeds->size()) {
+    *seeds = {.first = 1, .last = 0};
+  } else {
+    seeds->first += shard->no - 1;
+  }
   seeds->stride = shard->of;
   course::remember_own_program(command.options.program);
   // Ctrl+C ends the campaign, and the findings so far are reported.

@@ -78,6 +78,7 @@ struct Judged {
   std::size_t operations = 0;
   std::string words = {};
   std::string order_violation = {};  // the first response that is not linearizable
+  std::string doubt = {};            // why the history itself allows no verdict
 };
 
 Result<Judged> judge_printed(const std::string& printed) {
@@ -93,6 +94,7 @@ Result<Judged> judge_printed(const std::string& printed) {
   Judged out{.order = verdict.order,
              .operations = history->operations.size(),
              .words = linearizability::to_text(verdict) + "\n"};
+  out.doubt = verdict.doubt;
   for (const linearizability::KeyVerdict& one : verdict.keys) {
     for (const linearizability::OrderViolation& order_violation : one.order_violations) {
       out.words += text("  {}\n", linearizability::to_text(order_violation));
@@ -162,6 +164,7 @@ std::string why_unchecked(const TriedClient& tried, const Result<Judged>& judged
   if (!tried.has_ended) return text("the program did not end within {} s", kMostSeconds);
   if (tried.exit_status != 0) return text("the program exited with status {}", tried.exit_status);
   if (!judged) return judged.error().detail;
+  if (!judged->doubt.empty()) return judged->doubt;
   return judged->order == linearizability::Order::NotKnown
              ? "the linearizability checker reached its limit before it could decide"
              : "";

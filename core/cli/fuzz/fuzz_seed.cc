@@ -161,7 +161,11 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
   SeedReport out;
   const Clock::time_point began = Clock::now();
   SeedWatcher watcher{progress, whose};
-  const auto result = fuzz::search_seed(command.options, seed, {&SeedWatcher::goes_on, &watcher});
+  fuzz::InvariantTally tally;
+  fuzz::FuzzOptions options = command.options;
+  options.invariants.tally = &tally;
+  const auto result = fuzz::search_seed(options, seed, {&SeedWatcher::goes_on, &watcher});
+  out.tally = tally;
   if (!result) {
     out.trouble = result.error().detail;
     return out;
@@ -184,6 +188,10 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
 
 std::string to_bytes(const SeedReport& report) {
   Json out{{"steps", report.steps}, {"words", report.words}, {"trouble", report.trouble}};
+  out["evaluated"] = report.tally.evaluated_own;
+  out["ignored"] = report.tally.ignored;
+  out["idle"] = report.tally.was_idle;
+  out["watch"] = report.tally.had_watch;
   if (report.seconds) out["seconds"] = *report.seconds;
   return json_text(out);
 }
@@ -195,6 +203,10 @@ std::optional<SeedReport> report_from(std::string_view bytes) {
                  .seconds = {},
                  .words = read.value("words", ""),
                  .trouble = read.value("trouble", "")};
+  out.tally = {.evaluated_own = read.value("evaluated", std::set<std::size_t>()),
+               .ignored = read.value("ignored", std::set<std::string>()),
+               .was_idle = read.value("idle", false),
+               .had_watch = read.value("watch", false)};
   if (read.contains("seconds")) out.seconds = read.value("seconds", 0.0);
   return out;
 }

@@ -1,8 +1,10 @@
 #include "cli/fuzz/merge_fuzz_reports.h"
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "base/json.h"
 #include "base/strings/excerpt.h"
@@ -37,6 +39,9 @@ struct Merge {
   std::optional<Campaign> campaign;
   std::string first;                           // the first file, which defined the campaign
   std::map<std::uint64_t, std::string> parts;  // by number: the file
+  // The invariants that no shard so far has evaluated; nothing until a shard has run a seed.
+  std::optional<std::vector<std::string>> unevaluated;
+  std::uint64_t unsummed_finds = 0;  // the violations read since the last summary line
 };
 
 // How many of the seeds "A..B" belong to the shard. Returns 0 if the range is not known.
@@ -67,6 +72,16 @@ Result<void> take_coverage(Merge& merge, const std::string& file, const Json& li
                    merge.first, file));
 }
 
+// One shard that evaluated an invariant is enough.
+void take_unevaluated(Merge& merge, const Json& line) {
+  const auto own = line.value("unevaluated", std::vector<std::string>());
+  if (!merge.unevaluated) merge.unevaluated = own;
+  std::erase_if(*merge.unevaluated, [&](const std::string& sentence) {
+    const std::string name = sentence.substr(0, sentence.find(" was never evaluated"));
+    return std::ranges::none_of(own, [&](const std::string& one) { return one.starts_with(name); });
+  });
+}
+
 Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   const auto shard = parse_shard(line.value("shard", "1/1"));
   if (!shard) return fail(shard.error());
@@ -90,9 +105,18 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   merge.campaign = campaign;
   const std::uint64_t done = line.value("seeds", std::uint64_t{0});
   const std::uint64_t due = seeds_in_shard(campaign.seeds, *shard);
-  if (done < due && line.value("violations", std::uint64_t{0}) == 0) {
-    merge.out.remarks.push_back(text("{} checked only {} of its {} seeds", file, done, due));
+  const std::uint64_t violations = line.value("violations", std::uint64_t{0});
+  if (const std::uint64_t finds = std::exchange(merge.unsummed_finds, 0); finds < violations) {
+    return fail(Errc::Syntax, text("{} counts {}, but lists {}; expected the whole output of "
+                                   "`orrery fuzz --json`",
+                                   file, narration::count_words(violations, "violation"), finds));
   }
+  if (done < due && violations == 0) {
+    merge.out.remarks.push_back(text("{} checked only {} of its {} seeds", file, done, due));
+  } else if (line.value("interrupted", false)) {
+    merge.out.remarks.push_back(text("{} was interrupted", file));
+  }
+  if (done > 0) take_unevaluated(merge, line);
   merge.out.seeds += done;
   merge.out.steps += line.value("steps", std::uint64_t{0});
   merge.out.seconds += line.value("seconds", 0.0);
@@ -125,6 +149,7 @@ Result<void> take_file(Merge& merge, const std::string& file) {
         merge.violations.emplace(
             seed, ReportedFind{seed, line.value("claim", ""), line.value("script", ""),
                                std::string(lines[i])});
+        ++merge.unsummed_finds;
         continue;
       }
       if (const auto taken = take_sum(merge, file, line); !taken) return taken;
@@ -133,6 +158,7 @@ Result<void> take_file(Merge& merge, const std::string& file) {
       return no_line(file, i + 1, lines[i]);
     }
   }
+  merge.unsummed_finds = 0;
   if (!ends) {
     merge.out.remarks.push_back(
         text("{} is truncated: its violations are counted, but the number of seeds that it ran is "
@@ -166,6 +192,12 @@ Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& file
     if (merge.parts.contains(no)) continue;
     merge.out.remarks.push_back(
         text("the report of shard {} of {} is missing or incomplete", no, shards));
+  }
+  for (std::string& one : merge.unevaluated.value_or(std::vector<std::string>())) {
+    merge.out.remarks.push_back(std::move(one));
+  }
+  if (merge.out.seeds == 0 && merge.out.remarks.empty()) {
+    merge.out.remarks.emplace_back("nothing was checked: the reports have no seeds");
   }
   return std::move(merge.out);
 }

@@ -20,12 +20,6 @@ constexpr std::array<std::string_view, 9> kPresets{"v3.4.3", "v3.4.20",       "v
 
 constexpr std::array kLines{V3_6, V3_5, V3_4};  // newest first
 
-std::string_view nearest(std::string_view word) {
-  const auto best = std::ranges::min_element(
-      bug_table(), {}, [&](const BugRow& row) { return letters_apart(word, row.name); });
-  return best->name;
-}
-
 bool has_line(const BugRow& row, Version version) {
   return std::ranges::any_of(row.lines, [&](const Releases& one) { return one.line == version; });
 }
@@ -80,25 +74,6 @@ std::string to_text(const BugSet& bugs) {
   std::string out;
   for (const Bug one : bugs.list()) out += (out.empty() ? "" : ",") + std::string(to_text(one));
   return out;
-}
-
-Result<BugSet> parse_bugs(std::string_view names) {
-  BugSet out;
-  if (names == "none") return out;
-  const auto table = bug_table();
-  while (true) {
-    const std::size_t comma = names.find(',');
-    const std::string_view name = names.substr(0, comma);
-    const auto row = std::ranges::find(table, name, &BugRow::name);
-    if (row == table.end()) {
-      return fail(Errc::WrongUse,
-                  text("there is no bug switch named {}; did you mean {}? `orrery bugs` lists them",
-                       quoted(name), nearest(name)));
-    }
-    out.add(row->bug);
-    if (comma == std::string_view::npos) return out;
-    names.remove_prefix(comma + 1);
-  }
 }
 
 Result<BugSet> with_needs(BugSet bugs) {

@@ -52,7 +52,8 @@ Result<void> Interpreter::add_invariant(std::string name, Expression invariant) 
   }
   invariants_.push_back({.name = std::move(name),
                          .invariant = std::move(invariant),
-                         .after_breakpoint = next_break_ - 1});
+                         .after_breakpoint = next_break_ - 1,
+                         .added_at = timeline_.position()});
   return watch_invariants();
 }
 

@@ -4,9 +4,7 @@
 #include <array>
 
 #include "base/text.h"
-#include "platform/files.h"
-#include "platform/user_directories.h"
-#include "script/language/text/ascii.h"
+#include "tools/bug_catalog/museum_scripts.h"
 
 namespace orrery::bug_catalog {
 namespace {
@@ -44,21 +42,6 @@ bool fits(const BugRow& row, const SymptomAnswers& complaint) {
          !lacks(Precondition::Restart, complaint.restarted);
 }
 
-// Finds the script "B7-..." for card B7: the first in name order that mentions the bug, or else the card's first.
-std::string script_for(const BugRow& row, const std::string& folder) {
-  std::string first;
-  for (const std::string& name : platform::names_in(folder)) {
-    const bool is_of_card = name.starts_with(row.card) && name.size() > row.card.size() &&
-                            !script::is_digit(name[row.card.size()]);
-    if (!is_of_card || !name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
-    const std::string file = text("{}/{}", folder, name);
-    const auto bytes = platform::read_file(file);
-    if (bytes && bytes->find(row.name) != std::string::npos) return file;
-    if (first.empty()) first = file;
-  }
-  return first;
-}
-
 }  // namespace
 
 std::span<const SymptomRow> symptom_table() {
@@ -78,10 +61,6 @@ Result<Symptom> parse_symptom(std::string_view word) {
                    quoted(word)));
 }
 
-std::string museum_folder() {
-  return platform::share_folder() + "/tests/golden/museum";
-}
-
 Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
   server::BugSet had;
   if (!complaint.release.empty()) {
@@ -94,12 +73,11 @@ Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
     }
     had = preset->members.front();
   }
-  const std::string folder = museum_folder();
   std::vector<SuspectedBug> out;
   for (const BugRow* row : server::bugs_by_card()) {
     const bool is_older = !complaint.release.empty() && !had.has(row->bug);
     if (is_older || !fits(*row, complaint)) continue;
-    out.push_back({.row = row, .script = script_for(*row, folder)});
+    out.push_back({.row = row, .script = script_for(*row)});
   }
   return out;
 }

@@ -55,7 +55,4 @@ struct SuspectedBug {
 // Returns the bugs that fit the answers. Errors: a release outside 3.4 to 3.7.
 Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint);
 
-// Returns the folder with the scripts that reproduce etcd's historical bugs.
-std::string museum_folder();
-
 }  // namespace orrery::bug_catalog

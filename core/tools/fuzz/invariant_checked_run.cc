@@ -137,8 +137,10 @@ void CheckedRun::judge_behavior(Violations reported) {
 
 void CheckedRun::judge_own_invariants() {
   const script::WorldTerms terms(world_);
-  for (const script::Expression& invariant : invariants_.own) {
+  for (std::size_t i = 0; i < invariants_.own.size(); ++i) {
+    const script::Expression& invariant = invariants_.own[i];
     const auto truth = script::holds(invariant, terms);
+    if (truth && invariants_.tally != nullptr) invariants_.tally->evaluated_own.insert(i);
     if (truth && !*truth)
       judge({{kOwnInvariant, text("{} does not hold", script::to_text(invariant))}});
   }
@@ -149,6 +151,12 @@ void CheckedRun::check_at_rest() {
   // An external node's pending work is not visible to the simulator.
   if (!world_.config().program.empty()) return judge(checks_.run_violations(world_));
   if (!script::are_all_up(world_) || script::why_unsettled(world_)) return;
+  if (InvariantTally* tally = invariants_.tally) {
+    tally->was_idle = true;
+    for (const auto& [no, client] : world_.clients()) {
+      if (!client->watches().empty()) tally->had_watch = true;
+    }
+  }
   judge(invariants::state_violations(world_));
   if (!found_) judge(checks_.run_violations(world_, script::judged_from(world_)));
 }
@@ -173,6 +181,9 @@ void CheckedRun::judge(Violations violations) {
   const auto first = std::ranges::find_if(violations, [&](const Violation& one) {
     return invariants_.alone.empty() || one.invariant == invariants_.alone;
   });
+  for (auto one = violations.begin(); one != first && invariants_.tally != nullptr; ++one) {
+    invariants_.tally->ignored.insert(one->invariant);
+  }
   if (first != violations.end()) found_ = std::move(*first);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,6 +23,14 @@ class LineCounts;
 
 namespace orrery::fuzz {
 
+// Records what the runs of a campaign have evaluated, so that it does not pass an invariant that it never checked.
+struct InvariantTally {
+  std::set<std::size_t> evaluated_own = {};  // indexes into InvariantFilter::own
+  std::set<std::string> ignored = {};        // violated, but excluded by InvariantFilter::alone
+  bool was_idle = false;                     // the checks of an idle cluster ran
+  bool had_watch = false;                    // ... and a client had a watch then
+};
+
 // Selects the invariants to check: additional ones, or one of the built-in ones.
 struct InvariantFilter {
   // User-defined conditions that must hold after every step. One that cannot be evaluated is not violated.
@@ -34,6 +43,7 @@ struct InvariantFilter {
   // Ignores the invariants that rest on the log, vote and commit index that external nodes report.
   bool judges_only_behavior = false;
   ExpectedProgress progress = ExpectedProgress::Measured;  // of external nodes
+  InvariantTally* tally = nullptr;  // optional. not state: the copies of a run share it.
 };
 // The invariant name that a violation of a user-defined condition reports.
 inline constexpr const char* kOwnInvariant = "always";

@@ -168,23 +168,22 @@ class Keys {
   std::map<std::string, std::string> joined_;
 };
 
-std::map<std::string, std::vector<Operation>> by_key(const History& history) {
+std::map<std::string, std::vector<Operation>> by_key(const std::vector<Operation>& operations) {
   Keys keys;
-  for (const Operation& one : history.operations) keys.join(one);
+  for (const Operation& one : operations) keys.join(one);
   std::map<std::string, std::vector<Operation>> out;
-  for (const Operation& one : history.operations) {
+  for (const Operation& one : operations) {
     out[keys.first_of(one.steps.empty() ? one.key : one.steps.front().key)].push_back(one);
   }
   return out;
 }
 
-}  // namespace
-
-HistoryVerdict judge(const History& history, const HistoryBudget& budget) {
+HistoryVerdict judge_operations(const std::vector<Operation>& all, const HeldValue& initial,
+                                const HistoryBudget& budget) {
   HistoryVerdict out;
   std::vector<KeyJudge> judges;
-  for (auto& [key, operations] : by_key(history)) {
-    judges.emplace_back(std::move(operations), history.initial, budget);
+  for (auto& [key, operations] : by_key(all)) {
+    judges.emplace_back(std::move(operations), initial, budget);
     out.keys.push_back({.key = key, .order = Order::NotKnown, .shortage = ExhaustedLimit::Tries});
   }
   const auto is_broken = [](const KeyVerdict& one) { return one.order == Order::None; };
@@ -208,7 +207,27 @@ HistoryVerdict judge(const History& history, const HistoryBudget& budget) {
   return out;
 }
 
+}  // namespace
+
+HistoryVerdict judge(const History& history, const HistoryBudget& budget) {
+  HistoryVerdict out = judge_operations(history.operations, history.initial, budget);
+  if (out.order == Order::Exists) out.doubt = history.doubt;
+  if (!history.by_time.empty() && out.order != Order::NotKnown && out.doubt.empty()) {
+    const Order by_time = judge_operations(history.by_time, history.initial, budget).order;
+    const bool is_linearizable = out.order == Order::Exists;
+    if (is_linearizable ? by_time != Order::Exists : by_time == Order::Exists) {
+      out.doubt = text(
+          "the events are not in the order of their :time fields, and a valid order was found "
+          "only for {}",
+          is_linearizable ? "the order of the file" : "the order of the times");
+    }
+  }
+  if (!out.doubt.empty()) out.order = Order::NotKnown;
+  return out;
+}
+
 std::string to_text(const HistoryVerdict& verdict) {
+  if (!verdict.doubt.empty()) return "not decided: " + verdict.doubt;
   std::size_t operations = 0;
   std::size_t sound = 0;
   for (const KeyVerdict& one : verdict.keys) {

@@ -60,6 +60,7 @@ struct HistoryVerdict {
   // None as soon as one key is not linearizable; other keys may be undecided
   Order order = Order::Exists;
   std::vector<KeyVerdict> keys = {};
+  std::string doubt = {};  // why the file allows no verdict, if that is why the order is NotKnown
 
   friend bool operator==(const HistoryVerdict&, const HistoryVerdict&) = default;
 };

@@ -114,6 +114,12 @@ std::string_view EdnReader::rest_of_line() {
   return text_.substr(begin, at_ - begin);
 }
 
+bool EdnReader::is_indented() const {
+  if (at_ == 0 || (text_[at_ - 1] != ' ' && text_[at_ - 1] != '\t')) return false;
+  const std::size_t before = text_.find_last_not_of(" \t", at_ - 1);
+  return before == std::string_view::npos || text_[before] == '\n';
+}
+
 std::size_t EdnReader::line() {
   const std::string_view passed = text_.substr(counted_, at_ - std::min(at_, counted_));
   line_ += static_cast<std::size_t>(std::ranges::count(passed, '\n'));
@@ -180,6 +186,11 @@ Result<Edn> EdnReader::read_marked(int depth) {
     auto items = read_until('}', depth + 1);
     if (!items) return fail(items.error());
     return Edn{.kind = Edn::Kind::Set, .text = {}, .items = std::move(*items)};
+  }
+  if (at_ < text_.size() && text_[at_] == '#') {
+    // ##Inf, ##-Inf and ##NaN are values, not tags.
+    --at_;
+    return read_word();
   }
   if (at_ < text_.size() && text_[at_] == '_') {
     take();

@@ -42,6 +42,12 @@ class EdnReader {
   // Reads one form. Errors: "column N: ...", on the line that line() returns.
   Result<Edn> read() { return read_one(0); }
   std::string_view rest_of_line();
+  // Returns what rest_of_line() would, without consuming it.
+  std::string_view peek_line() const { return text_.substr(at_, text_.find('\n', at_) - at_); }
+  // Whether only blanks, and at least one, precede the next token on its line.
+  bool is_indented() const;
+  // Consumes the next `count` characters.
+  void skip(std::size_t count) { at_ += count; }
   // Reports an unexpected end of input, at the position after the last token.
   tl::unexpected<Error> ends_early(const std::string& expected);
   // The line of the next token, or of the last error.

@@ -43,13 +43,20 @@ class Reader {
     const auto open = open_.find(pairing_of(event));
     if (open == open_.end()) {
       // An :info event without an invocation comes from the fault injector (Jepsen's nemesis).
-      if (event.type == ClientEvent::Type::Info) return {};
+      if (event.type == ClientEvent::Type::Info) {
+        ++unpaired_;
+        return {};
+      }
       return fail(Errc::Corrupt,
                   text("the history has a response for process {} without an earlier invocation",
                        event.process));
     }
     const std::size_t at = open->second;
     open_.erase(open);
+    if (doubt_.empty() && event.operation == 0 && contradicts(all_[at], event)) {
+      doubt_ = text("the response on line {} is not for the operation that process {} invoked",
+                    event.line, event.process);
+    }
     if (event.type == ClientEvent::Type::Ok) return answer(all_[at], event, moment);
     if (event.type == ClientEvent::Type::Fail) refuse(all_[at], event, moment);
     if (event.is_over) {
@@ -60,7 +67,12 @@ class Reader {
   }
 
   History finish(bool is_by_line) {
-    History out;
+    History out{.doubt = doubt_};
+    if (!open_.empty())
+      out.notes.push_back(text("operations without a response: {}", open_.size()));
+    if (unpaired_ > 0) {
+      out.notes.push_back(text(":info events without an invocation, ignored: {}", unpaired_));
+    }
     // A read without an answer says nothing.
     std::erase_if(all_, [](const Operation& one) {
       const bool changes_nothing =
@@ -127,6 +139,33 @@ class Reader {
     return out;
   }
 
+  // A response may leave out the function, the key or the value, and may acknowledge a write with any word.
+  bool contradicts(const Operation& asked, const ClientEvent& response) const {
+    if (asked.kind == Kind::Transaction) {
+      return response.type == ClientEvent::Type::Ok && has_other_writes(asked, response);
+    }
+    const ValueParts parts = parts_of(response, shape_);
+    if (!parts.key.empty() && parts.key != asked.key) return true;
+    if (response.what == "txn") return false;
+    if (is_swap(response)) {
+      if (asked.kind != Kind::Swap) return true;
+      return response.type == ClientEvent::Type::Ok && parts.value.is_pair() &&
+             (value_of(parts.value.items[0]) != asked.expected ||
+              value_of(parts.value.items[1]) != asked.value);
+    }
+    Operation told;
+    if (!fill(told, response.what, parts.value) || told.kind != asked.kind) return true;
+    if (asked.kind == Kind::Swap) return told.value != asked.value;
+    const std::string word = normalized_name(parts.value.text);
+    const bool is_acknowledgment = word.empty() || word == "ok" || word == "true";
+    return asked.kind == Kind::Write && response.type == ClientEvent::Type::Ok &&
+           !is_acknowledgment && told.value != asked.value;
+  }
+
+  bool has_other_writes(const Operation& transaction, const ClientEvent& response) const {
+    return steps_of(response.value, false).value_or(transaction.steps) != transaction.steps;
+  }
+
   Result<void> begin(const ClientEvent& event, std::size_t moment) {
     if (open_.contains(pairing_of(event))) {
       return fail(
@@ -184,6 +223,8 @@ class Reader {
   ValueTypes shape_;
   std::vector<Operation> all_;           // invoked at 0: it has not happened
   std::map<Pairing, std::size_t> open_;  // the pending operations, as indexes into all_
+  std::size_t unpaired_ = 0;
+  std::string doubt_;
 };
 
 tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Error& error) {
@@ -195,12 +236,15 @@ struct Overview {
   ValueTypes shape = {};
   std::size_t events = 0;
   bool is_by_line = true;  // every event has its own line
+  bool has_times = true;   // every event has a :time
+  bool is_in_time_order = true;
 };
 
 Result<Overview> look_through(std::string_view file, std::string_view bytes) {
   Overview out;
   ValueTypeInference finder;
   EventReader reader(bytes);
+  decltype(ClientEvent::time) last_time;
   for (std::size_t last = 0;;) {
     const auto event = reader.next();
     if (!event) return fail_in(file, reader.line(), event.error());
@@ -209,9 +253,41 @@ Result<Overview> look_through(std::string_view file, std::string_view bytes) {
     ++out.events;
     out.is_by_line = out.is_by_line && (*event)->line > last;
     last = (*event)->line;
+    out.has_times = out.has_times && (*event)->time;
+    out.is_in_time_order = out.is_in_time_order && last_time <= (*event)->time;
+    last_time = (*event)->time;
   }
   out.shape = finder.shape();
   return out;
+}
+
+// The time of each event, with its moment.
+using EventTimes = std::vector<std::pair<decltype(ClientEvent::time), std::size_t>>;
+
+// Jepsen stamps an event a little before it logs it, and per-client logs may have been concatenated.
+void add_order_by_time(History& history, EventTimes times) {
+  std::ranges::sort(times);
+  std::map<std::size_t, std::size_t> rank;
+  for (const auto& [time, moment] : times) rank.emplace(moment, rank.size() + 1);
+  history.by_time = history.operations;
+  for (Operation& one : history.by_time) {
+    const std::size_t line = one.returned;
+    one.invoked = rank[one.invoked];
+    if (one.returned != 0) one.returned = rank[one.returned];
+    if (one.returned == 0 || one.returned > one.invoked) continue;
+    history.doubt = text("the :time of the response in {} {} is before that of its invocation",
+                         one.moments == Moments::Lines ? "line" : "event", line);
+    history.by_time.clear();
+    return;
+  }
+  std::ranges::sort(history.by_time, {}, &Operation::invoked);
+}
+
+void add_skipped(History& history, const SkippedLines& skipped) {
+  if (!skipped.doubt.empty()) history.doubt = skipped.doubt;
+  if (skipped.count == 0) return;
+  history.notes.push_back(text("lines that are not events, skipped: {} (the first is line {})",
+                               skipped.count, skipped.first));
 }
 
 }  // namespace
@@ -240,14 +316,21 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
   }
   Reader reader(overview->shape);
   EventReader events(bytes);
-  for (std::size_t moment = 1; moment <= overview->events; ++moment) {
+  const bool has_other_order = overview->has_times && !overview->is_in_time_order;
+  EventTimes times;
+  // The last call reads the lines after the last event.
+  for (std::size_t number = 1;; ++number) {
     const auto event = events.next();
     if (!event || !*event) break;
-    const std::size_t line = (*event)->line == 0 ? moment : (*event)->line;
-    const auto taken = reader.take(**event, overview->is_by_line ? line : moment);
+    const std::size_t line = (*event)->line == 0 ? number : (*event)->line;
+    const std::size_t moment = overview->is_by_line ? line : number;
+    const auto taken = reader.take(**event, moment);
     if (!taken) return fail_in(file, line, taken.error());
+    if (has_other_order) times.emplace_back((*event)->time, moment);
   }
   History out = reader.finish(overview->is_by_line);
+  if (has_other_order) add_order_by_time(out, std::move(times));
+  add_skipped(out, events.skipped());
   out.ignored_fields.assign(events.ignored_fields().begin(), events.ignored_fields().end());
   return out;
 }

@@ -49,6 +49,12 @@ struct History {
   std::vector<Operation> operations = {};        // sorted by invocation
   std::optional<std::string> initial = {};       // the initial value of every key
   std::vector<std::string> ignored_fields = {};  // in the file's events, with no known meaning
+  // Why a valid order would not show that the store is linearizable: a line that may be an event could not be read, or
+  // the events contradict each other. Empty = no reason.
+  std::string doubt = {};
+  std::vector<std::string> notes = {};  // what the verdict does not cover, such as skipped lines
+  // The operations in the order of their :time fields, if that is not the order of the file.
+  std::vector<Operation> by_time = {};
 
   friend bool operator==(const History&, const History&) = default;
 };

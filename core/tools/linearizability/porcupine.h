@@ -4,7 +4,6 @@
 //   from: porcupine model.go (Operation); MIT 6.5840 models1/kv.go
 #pragma once
 
-#include <cstdint>
 #include <vector>
 
 #include "base/result.h"
@@ -12,11 +11,6 @@
 #include "tools/linearizability/events.h"
 
 namespace orrery::linearizability {
-
-struct TimedEvent {
-  std::int64_t time = 0;
-  ClientEvent event = {};
-};
 
 bool is_porcupine_operation(const Edn& form);
 

@@ -275,5 +275,85 @@ TEST(HistoryFiles, UnknownFieldsAndInvalidTimesAreReportedInsteadOfSilentlyIgnor
   EXPECT_EQ(jepsen->ignored_fields, std::vector<std::string>{"stale"});
 }
 
+constexpr const char* kWroteOne =
+    "{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n";
+constexpr const char* kLoggedWrite = "0 :invoke :write 1\n0 :ok :write 1\n1 :invoke :read nil\n";
+
+TEST(HistoryFiles, AnEventBehindAPrefixIsChecked) {
+  for (const char* prefix : {"retrying...", "INFO:root:", "[12:00:01] ", "# a comment\n"}) {
+    EXPECT_THAT(verdict_on(text(R"({0}{1}{{"process":1,"type":"invoke","f":"read"}}
+{1}{{"process":1,"type":"ok","f":"read","value":2}})",
+                                kWroteOne, prefix)),
+                testing::StartsWith("not linearizable"))
+        << prefix;
+  }
+}
+
+TEST(HistoryFiles, AnUnreadableEventLeavesTheVerdictUndecided) {
+  for (const char* line :
+       {"INFO {'process': 1, 'type': 'ok', 'f': 'read', 'value': 2}",
+        R"({"process":1,"typ":"ok","f":"read","value":2})",
+        R"({"level":"info","event":{"process":1,"type":"ok","f":"read","value":2}})",
+        R"({"msg":"{\"process\":1,\"type\":\"ok\",\"f\":\"read\"}"})",
+        R"(cess":1,"type":"ok","f":"read","value":2})"}) {
+    EXPECT_THAT(verdict_on(std::string(kWroteOne) + line), HasSubstr("not decided: line 3 "))
+        << line;
+  }
+  for (const char* line : {"retrying...1 :ok :read 2", "1 :okay :read 2", "1 ok read 2",
+                           "2 :invoke :read nil 1 :ok :read 2"}) {
+    EXPECT_THAT(verdict_on(std::string(kLoggedWrite) + line), HasSubstr("not decided: line 4 "))
+        << line;
+  }
+}
+
+TEST(HistoryFiles, OtherLinesOfALogAreCountedButDoNotChangeTheVerdict) {
+  const std::string rest =
+      "WARN Process 3 crashed\n\tat jepsen.etcd$read.invoke(etcd.clj:1)\n"
+      "INFO jepsen.core: {:valid? false,\n :op\n {:process 1,\n  :type :ok,\n  :f :read},\n"
+      " :paths\n ([{:op {:process 1, :type :ok, :f :read}}])}\n";
+  const std::string good = text("{}1 :ok :read 1\n{}", kLoggedWrite, rest);
+
+  EXPECT_THAT(verdict_on(good), testing::StartsWith("linearizable"));
+  EXPECT_THAT(read_history("h", good)->notes,
+              testing::ElementsAre(HasSubstr("skipped: 9 (the first is line 5)")));
+  EXPECT_THAT(verdict_on(text("{}1 :ok :read 2\n{}", kLoggedWrite, rest)),
+              testing::StartsWith("not linearizable"));
+}
+
+TEST(HistoryFiles, InfinityAndNaNAreValues) {
+  EXPECT_TRUE(fits({"0 :type :invoke :f :write :rate ##-Inf :value 1",
+                    "0 :type :ok :f :write :value 1 :a ##NaN :rate ##Inf"}));
+}
+
+TEST(HistoryFiles, AResponseForAnotherOperationLeavesTheVerdictUndecided) {
+  for (const char* response :
+       {":f :read :value 2", ":f :write :value 2", ":f :write :key \"b\" :value 1"}) {
+    EXPECT_THAT(verdict_on(maps({"0 :type :invoke :f :write :key \"a\" :value 1",
+                                 text("0 :type :ok {}", response)})),
+                HasSubstr("not decided: the response on line 2"))
+        << response;
+  }
+  EXPECT_THAT(verdict_on(maps({"0 :type :invoke :f :write :value 1 :value 2"})),
+              HasSubstr("two values for the field \"value\""));
+}
+
+TEST(HistoryFiles, TimesThatContradictTheFilesOrderMatterOnlyIfTheyChangeTheVerdict) {
+  const auto with = [](const char* value) {
+    return verdict_on(
+        maps({"1 :type :invoke :f :read :time 3.5", "0 :type :invoke :f :write :value 1 :time 1",
+              "0 :type :ok :f :write :value 1 :time 3.25",
+              text("1 :type :ok :f :read :value {} :time 4", value)}));
+  };
+  EXPECT_THAT(with("1"), testing::StartsWith("linearizable"));
+  EXPECT_THAT(with("nil"),
+              HasSubstr("not decided: the events are not in the order of their :time"));
+}
+
+TEST(HistoryFiles, ALogLineBetweenPorcupineOperationsDoesNotChangeTheirOrder) {
+  EXPECT_THAT(verdict_on(timed(20, 30, R"("Op":0)", R"("Value":"")") + "\nclient 2 is done\n" +
+                         timed(0, 10, R"("Op":1,"Value":"x")", "")),
+              testing::StartsWith("not linearizable"));
+}
+
 }  // namespace
 }  // namespace orrery::linearizability

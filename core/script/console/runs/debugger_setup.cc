@@ -126,9 +126,22 @@ class SetupParser {
       return damaged(probe, text("expected a name that no other invariant has, found {}",
                                  excerpt(probe.label)));
     }
-    const auto arguments = arguments_in(probe, "always", text("{}: {}", probe.label, probe.text));
+    std::string_view condition = probe.text;
+    std::optional<std::uint64_t> added_at;
+    if (constexpr std::string_view kFrom = "from "; condition.starts_with(kFrom)) {
+      condition.remove_prefix(kFrom.size());
+      const std::string_view step = condition.substr(0, condition.find(' '));
+      added_at = whole_number(step);
+      if (!added_at) {
+        return damaged(probe, text("expected a step after `from`, found {}", excerpt(step)));
+      }
+      condition.remove_prefix(step.size());
+    }
+    const auto arguments = arguments_in(probe, "always", text("{}: {}", probe.label, condition));
     if (!arguments) return fail(arguments.error());
-    invariants.push_back({.name = probe.label, .invariant = arguments->expression("CONDITION")});
+    invariants.push_back({.name = probe.label,
+                          .invariant = arguments->expression("CONDITION"),
+                          .added_at = added_at});
     return {};
   }
 
@@ -194,7 +207,11 @@ RecordedSetup record_setup(const Interpreter& run) {
     out.probes.push_back({ProbeKind::Pin, std::to_string(one.number), to_text(one.expression)});
   }
   for (const WatchedInvariant& one : run.invariants()) {
-    out.probes.push_back({ProbeKind::Always, one.name, to_text(one.invariant)});
+    // After a step back, an invariant can fail before the step at which it was added.
+    const std::string from =
+        one.added_at ? text("from {} ", std::min(*one.added_at, one.broken_at.value_or(UINT64_MAX)))
+                     : "";
+    out.probes.push_back({ProbeKind::Always, one.name, from + to_text(one.invariant)});
   }
   return out;
 }

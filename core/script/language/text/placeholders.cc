@@ -72,6 +72,13 @@ bool is_names(std::string_view word) {
   });
 }
 
+// An issue may be written as "#19179" or as its URL.
+bool is_bug_names(std::string_view word) {
+  return !word.empty() && std::ranges::all_of(word, [](char c) {
+    return is_letter(c) || is_digit(c) || std::string_view("_,-#:/.").find(c) != std::string::npos;
+  });
+}
+
 // "commit_own_term,persist_vote@n2"
 bool is_rule_list(std::string_view word) {
   const auto parts = words_in(word, "@,");
@@ -182,7 +189,7 @@ constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"VERSION", "a version (e.g. v3.6.0)", is_name},
     {"TARGET_VERSION", "a minor version (e.g. 3.5)", is_anything, word_text},
     {"PRESET", "a release with its known bugs (e.g. v3.4.23, mixed-3.2-3.3, fixed)", is_name},
-    {"BUGS", "comma-separated bug names, or none", is_names},
+    {"BUGS", "comma-separated bug names or etcd issue numbers, or none", is_bug_names},
     {"RULE", "a safety rule (e.g. commit_own_term)", is_names},
     {"RULES", "comma-separated safety rules; RULE@n2 applies only to n2", is_rule_list},
     {"EXPR", "an expression", is_anything},

@@ -1,0 +1,119 @@
+// `replay --checks` and `fuzz` pass only what they have evaluated, and a bug can be named by its etcd issue.
+#include <string>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "platform/temp_directory.h"
+#include "tests/cli/program.h"
+
+namespace orrery {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+class Premises : public testing::Test {
+ protected:
+  std::string written(const std::string& name, const std::string& bytes) const {
+    const std::string path = folder_.folder() + "/" + name;
+    EXPECT_TRUE(platform::write_file(path, bytes));
+    return path;
+  }
+
+  // Returns the path of the saved run.
+  std::string saved(const std::string& script, const std::string& name = "run") const {
+    const std::string run = text("{}/{}.orrery", folder_.folder(), name);
+    orrery(text("play --quiet {} --save {}", written("a.crank", script), run));
+    return run;
+  }
+
+  static void expect_ending(const std::string& command, int status, const std::string& words) {
+    const Ran ran = orrery(command);
+    EXPECT_EQ(ran.status, status) << command << "\n" << ran.out << ran.err;
+    EXPECT_THAT(ran.out + ran.err, HasSubstr(words)) << command;
+  }
+
+ private:
+  platform::TempDirectory folder_;
+};
+
+TEST_F(Premises, ReplayChecksAnAlwaysFromTheStepAtWhichItWasAdded) {
+  const std::string puts = "cluster 1\nput a 1\ndel a\nput a 2\nalways kept: n1.keys == 1\n";
+
+  expect_ending("replay --checks " + saved(puts + "put a 3\n"), 0, "all matching");
+  expect_ending("replay --checks " + saved(puts + "del a\n"), 1,
+                "always kept: n1.keys == 1 does not");
+}
+
+TEST_F(Premises, ReplayFindsAFailedAlwaysInAFileThatOmitsItsFirstStep) {
+  std::string run =
+      *platform::read_file(saved("cluster 1\nput a 1\nalways kept: n1.keys == 1\ndel a\n"));
+  const std::size_t from = run.find("from ", run.rfind("always kept"));
+  ASSERT_NE(from, std::string::npos) << run;
+  run.erase(from, run.find("n1.keys", from) - from);
+
+  expect_ending("replay --checks " + written("old.orrery", run), 1, "always kept");
+}
+
+TEST_F(Premises, ReplayReportsWhatItCouldNotEvaluateWithoutHidingAFailure) {
+  const std::string unknown = saved("cluster 1\nalways far: rev(n5) < 9\nput a 1\n", "unknown");
+  const std::string failed = saved("cluster 1\nput a 1\nalways low: rev(n1) < 3\nput a 2\n");
+
+  expect_ending("replay --checks " + unknown, 3, "was never evaluated");
+  expect_ending(text("replay --checks {} {}", failed, unknown), 1, "always low");
+  expect_ending("replay --checks " + saved("cluster 1\n"), 3, "the run has no steps");
+}
+
+TEST_F(Premises, ReplayChecksOtherBranches) {
+  const std::string run = saved(
+      "cluster 1\nput a 1\nmark m\nput a 2\nput a 3\njump m\nalways low: rev(n1) < 4\nget a\n");
+
+  expect_ending("replay --checks " + run, 1, "(on branch main)");
+}
+
+TEST_F(Premises, ReplayChecksReadsInARunThatEndsWithACrashedMember) {
+  const std::string museum = ORRERY_SOURCE_DIR "/tests/golden/museum";
+  const std::string stale = *platform::read_file(museum + "/B16-read-before-commit.crank");
+
+  expect_ending("replay --checks " + saved(stale + "\ncrash n3\n"), 1, "LinearizableReads");
+  expect_ending("replay --checks " + saved("cluster 3\nput a 1\ncrash n3\n"), 0, "all matching");
+}
+
+TEST_F(Premises, FuzzingIsInconclusiveIfItEvaluatedNothing) {
+  const std::string fuzz = "fuzz --seeds 1..2 --budget 300 ";
+
+  expect_ending(fuzz + "--shard 3/4", 3, "is empty");
+  expect_ending(fuzz + "--workers 2 --invariant 'rev(n1) < 1000'", 0, "0 violations");
+  expect_ending(fuzz + "--workers 2 --invariant 'rev(n9) < 1'", 3, "was never evaluated");
+  expect_ending(fuzz + "--invariant 'rev(n1) < 1' --violates StateEq", 3, "excludes it");
+  expect_ending(fuzz + "--violates WatchReliable --only crashes", 3, "leaves out watches");
+  expect_ending(fuzz + "--violates OnlyThePrimaryCounts", 3, "unit tests");
+  expect_ending("fuzz --client true --bug 19179", 2, "--bug has no effect");
+}
+
+TEST_F(Premises, MergedShardsKeepTheirGapsAndTheirViolations) {
+  const std::string shard =
+      orrery("fuzz --seeds 1 --budget 300 --json --invariant 'rev(n9) < 1'").out;
+
+  expect_ending("fuzz --merge " + written("a.json", shard), 3, "was never evaluated");
+  expect_ending("fuzz --merge " + written("b.json", R"({"seeds":1,"violations":1,"range":"1"})"), 2,
+                "counts 1 violation, but lists 0");
+}
+
+TEST_F(Premises, ABugCanBeNamedByItsIssueItsFixOrItsMuseumId) {
+  const char* const name = "mvcc_restore_ignores_lone_tombstone";
+  for (const char* word :
+       {"19179", "'#19179'", "19188", "a1", "https://github.com/etcd-io/etcd/issues/19179"}) {
+    expect_ending(text("bugs {}", word), 0, name);
+    EXPECT_THAT(orrery("console", text("cluster 1 --bug {}\n", word)).out, HasSubstr(name)) << word;
+  }
+  expect_ending("play 19179", 0, "Passed");
+  expect_ending("bugs B11a", 0, "progress_for_future_watch");
+  expect_ending("bugs 7512", 0, "7512-removed-member-starts.crank");
+  expect_ending("play 99999", 2, "no bug switch for etcd issue #99999");
+  EXPECT_THAT(orrery("bugs 99999").err, Not(HasSubstr("did you mean")));
+}
+
+}  // namespace
+}  // namespace orrery

@@ -18,7 +18,7 @@ orrery_library(cli_confirm
     confirm/confirm.cc confirm/etcd_binary.cc confirm/failpoints.cc confirm/peer_proxy.cc confirm/plan.cc
     confirm/link_shaper.cc confirm/member_faults.cc
     confirm/processes.cc confirm/real_member.cc confirm/real_run.cc confirm/real_terms.cc confirm/real_watches.cc
-    confirm/summary.cc confirm/member_commands.cc confirm/real_snapshots.cc
+    confirm/summary.cc confirm/member_commands.cc confirm/real_snapshots.cc confirm/response_lines.cc
   USES base proto server client sim console platform course net net_json net_server net_client cli)
 
 orrery_library(cli_own_raft

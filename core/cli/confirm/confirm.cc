@@ -68,8 +68,28 @@ Result<std::string> report_folder(const std::string& wanted) {
   return std::filesystem::absolute(wanted).string();
 }
 
+// A build takes minutes, so the user learns of all of them before the first, and of a wrong path at once.
+Result<void> announce_builds(const ConfirmOptions& options, const ConfirmPlan& plan,
+                             const std::string& scratch) {
+  std::set<std::string> builds;
+  for (const std::string& name : {options.etcd, options.fixed}) {
+    if (name.empty()) continue;
+    const auto etcd = is_release_name(name) ? EtcdBinary{.path = {}, .version = name.substr(1)}
+                                            : find_etcd(name, scratch);
+    if (!etcd) return fail(etcd.error());
+    for (std::string& build : builds_for(plan.starts, *etcd)) builds.insert(std::move(build));
+  }
+  if (builds.empty()) return {};
+  const std::vector<std::string> names(builds.begin(), builds.end());
+  err(text("orrery: to build with Go before the first run, a few minutes each: {}\n",
+           joined(names, ", ")));
+  return {};
+}
+
 Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const ConfirmPlan& plan,
                                          const std::string& scratch) {
+  const auto announced = announce_builds(options, plan, scratch);
+  if (!announced) return fail(announced.error());
   std::vector<RunSeries> all;
   for (const auto& [role, name] : {std::pair("etcd", options.etcd), {"fixed", options.fixed}}) {
     if (name.empty() && !all.empty()) continue;

@@ -1,5 +1,5 @@
 // Implements `orrery confirm`, which plays a script with its faults on real etcd processes and counts the runs that
-// end as the script does in the model. Read plan.h next, then real_run.h. For a cluster that is already running,
+// end as the script expects. Read plan.h next, then real_run.h. For a cluster that is already running,
 // see cli/mirror/compare_with_etcd.h, which says what the two commands share.
 //
 // Exit status: 0 if a run on `etcd` reproduces it and no run on `fixed` does, 1 if none does or one on `fixed` does,

@@ -31,13 +31,6 @@ import (
 func main() { etcdmain.Main(os.Args) }
 )";
 
-bool is_release_name(std::string_view name) {
-  if (!name.starts_with('v')) return false;
-  const auto parts = words_in(name.substr(1), ".");
-  return parts.size() == 3 && std::ranges::count(name, '.') == 2 &&
-         std::ranges::all_of(parts, [](auto part) { return whole_number(part).has_value(); });
-}
-
 // Returns what the program printed.
 Result<std::string> output_of(const std::vector<std::string>& words, const std::string& folder) {
   const platform::TempDirectory place(folder);
@@ -99,8 +92,15 @@ Result<void> build_release(const std::string& release, const std::string& work) 
   const auto source = output_of({"go", "list", "-m", "-f", "{{.Dir}}", module}, work);
   if (!source) return fail(source.error());
   done = run_each({{"cp", "-r", "--no-preserve=mode", *source, "server"}}, work);
-  if (done) done = add_failpoints(work + "/server");
   if (!done) return done;
+  const auto missed = add_failpoints(work + "/server");
+  if (!missed) return fail(missed.error());
+  for (const std::string& name : *missed) {
+    err(text(
+        "orrery: warning: etcd {} lacks a line at which Orrery adds the failpoint {}, so scripts "
+        "that need it cannot be confirmed on this release\n",
+        release, name));
+  }
   return run_each({gofail_enable(work + "/server"),
                    {"go", "mod", "edit", "-replace", module + "=./server"},
                    go_build("etcd", ".")},
@@ -115,20 +115,28 @@ Result<void> build_etcdutl(const std::string& release, const std::string& work) 
                   work);
 }
 
+bool is_go_module(const std::string& release) {
+  const auto parts = words_in(release, "v.");
+  return parts[0] == "3" && leading_number(parts[1]) >= 5;
+}
+
+std::string cached_path(const std::string& program, const std::string& release) {
+  std::string cache = platform::variable("XDG_CACHE_HOME");
+  if (cache.empty()) cache = platform::variable("HOME") + "/.cache";
+  return std::filesystem::absolute(text("{}/orrery/etcd/{}-{}{}", cache, program, release,
+                                        program == "etcd" ? "-" + failpoints_checksum() : ""));
+}
+
 // `program` is "etcd" or "etcdutl".
 Result<std::string> cached_release(const std::string& program, const std::string& release) {
   const bool is_server = program == "etcd";
-  const auto parts = words_in(release, "v.");
-  if (parts[0] != "3" || leading_number(parts[1]) < 5) {
+  if (!is_go_module(release)) {
     return fail(Errc::WrongUse, text("cannot build etcd {}: only v3.5.0 and later can be built as "
                                      "Go modules; give the path of an etcd binary instead",
                                      release));
   }
-  std::string cache = platform::variable("XDG_CACHE_HOME");
-  if (cache.empty()) cache = platform::variable("HOME") + "/.cache";
-  const std::string folder = std::filesystem::absolute(cache + "/orrery/etcd");
-  const std::string binary = text("{}/{}-{}{}", folder, program, release,
-                                  is_server ? text("-{}", failpoints_checksum()) : "");
+  const std::string binary = cached_path(program, release);
+  const std::string folder = platform::folder_of(binary);
   if (platform::file_exists(binary)) return binary;
   auto done = platform::make_folder(folder);
   if (!done) return fail(done.error());
@@ -145,6 +153,23 @@ Result<std::string> cached_release(const std::string& program, const std::string
 }
 
 }  // namespace
+
+bool is_release_name(std::string_view name) {
+  if (!name.starts_with('v')) return false;
+  const auto parts = words_in(name.substr(1), ".");
+  return parts.size() == 3 && std::ranges::count(name, '.') == 2 &&
+         std::ranges::all_of(parts, [](auto part) { return whole_number(part).has_value(); });
+}
+
+bool needs_build(const std::string& program, const std::string& release) {
+  return is_release_name(release) && is_go_module(release) &&
+         !platform::file_exists(cached_path(program, release));
+}
+
+bool has_etcdutl_beside(const EtcdBinary& etcd) {
+  const std::filesystem::path beside = std::filesystem::path(etcd.path).replace_filename("etcdutl");
+  return beside.has_parent_path() && platform::file_exists(beside);
+}
 
 Result<EtcdBinary> find_etcd(const std::string& name, const std::string& scratch) {
   Result<std::string> path = name;
@@ -167,8 +192,9 @@ Result<EtcdBinary> find_etcd(const std::string& name, const std::string& scratch
 }
 
 Result<std::string> find_etcdutl(const EtcdBinary& etcd) {
-  const std::filesystem::path beside = std::filesystem::path(etcd.path).replace_filename("etcdutl");
-  if (beside.has_parent_path() && platform::file_exists(beside)) return beside.string();
+  if (has_etcdutl_beside(etcd)) {
+    return std::filesystem::path(etcd.path).replace_filename("etcdutl").string();
+  }
   if (is_release_name("v" + etcd.version)) return cached_release("etcdutl", "v" + etcd.version);
   return fail(
       Errc::Unavailable,

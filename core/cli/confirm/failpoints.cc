@@ -23,6 +23,8 @@ constexpr std::array kGates{
     HoldFailpoint{LaneKind::StreamSend, "", "holdWatchSend"},
 };
 
+constexpr std::string_view kApplyFileOf37 = "etcdserver/apply/apply.go";
+
 struct SourceEdit {
   std::string_view name;  // of the failpoint or flag
   std::string_view file;  // as in 3.5
@@ -95,7 +97,7 @@ func {1}() error {{
               package, name);
 }
 
-Result<void> apply_source_edit(const std::string& module_folder, const SourceEdit& edit) {
+std::filesystem::path file_to_edit(const std::string& module_folder, const SourceEdit& edit) {
   std::filesystem::path file = text("{}/{}", module_folder, edit.file);
   // 3.6 moved mvcc to storage/mvcc and mvcc/backend to storage/backend.
   if (!platform::file_exists(file) && edit.file.starts_with("mvcc/")) {
@@ -103,10 +105,21 @@ Result<void> apply_source_edit(const std::string& module_folder, const SourceEdi
         edit.file.starts_with("mvcc/backend/") ? edit.file.substr(5) : edit.file;
     file = text("{}/storage/{}", module_folder, moved);
   }
+  // 3.7 moved the decoding of an entry to the package apply.
+  if (edit.name == "holdApplyTransaction" &&
+      platform::read_file(file).value_or("").find(edit.line) == std::string::npos) {
+    file = text("{}/{}", module_folder, kApplyFileOf37);
+  }
+  return file;
+}
+
+// Returns whether the release has the failpoint or flag afterward.
+Result<bool> apply_source_edit(const std::string& module_folder, const SourceEdit& edit) {
+  const std::filesystem::path file = file_to_edit(module_folder, edit);
   const std::string source = platform::read_file(file).value_or("");
   const std::string own =
       edit.is_failpoint ? text("gofail: var {} ", edit.name) : text("{}\"", edit.name);
-  if (source.find(own) != std::string::npos) return {};
+  if (source.find(own) != std::string::npos) return true;
   std::string edited;
   bool is_changed = false;
   std::string_view previous;
@@ -116,14 +129,17 @@ Result<void> apply_source_edit(const std::string& module_folder, const SourceEdi
     edited += matches ? text("{}{}{}\n", edit.before, line, edit.after) : text("{}\n", line);
     is_changed = is_changed || matches;
   }
-  if (!is_changed) return {};
+  if (!is_changed) return false;
   const platform::FileWriteOptions unsynced{.is_private = false, .is_synced = false};
   auto written = platform::write_file(file, edited, unsynced);
-  if (!written || !edit.is_failpoint) return written;
+  if (!written) return fail(written.error());
+  if (!edit.is_failpoint) return true;
   const std::filesystem::path package = file.parent_path();
   const auto source_of = edit.returns_error ? error_failpoint_source : gate_source;
-  return platform::write_file(package / text("{}.go", edit.name),
-                              source_of(package.filename(), edit.name), unsynced);
+  written = platform::write_file(package / text("{}.go", edit.name),
+                                 source_of(package.filename(), edit.name), unsynced);
+  if (!written) return fail(written.error());
+  return true;
 }
 
 }  // namespace
@@ -132,16 +148,20 @@ std::span<const HoldFailpoint> gates() {
   return kGates;
 }
 
-Result<void> add_failpoints(const std::string& module_folder) {
+Result<std::vector<std::string>> add_failpoints(const std::string& module_folder) {
+  std::vector<std::string> missed;
   for (const SourceEdit& edit : kSourceEdits) {
-    auto done = apply_source_edit(module_folder, edit);
-    if (!done) return done;
+    const auto placed = apply_source_edit(module_folder, edit);
+    if (!placed) return fail(placed.error());
+    // From 3.6 on, etcd has the flag itself, in another file.
+    if (!*placed && edit.is_failpoint) missed.emplace_back(edit.name);
   }
-  return {};
+  return missed;
 }
 
 std::string failpoints_checksum() {
-  std::string all = gate_source("", "") + error_failpoint_source("", "");
+  std::string all =
+      gate_source("", "") + error_failpoint_source("", "") + std::string(kApplyFileOf37);
   for (const SourceEdit& edit : kSourceEdits) {
     all += text("{}{}{}{}{}", edit.file, edit.line, edit.before, edit.after, edit.follows);
   }

@@ -10,6 +10,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/result.h"
 #include "server/lane.h"
@@ -26,8 +27,8 @@ std::span<const HoldFailpoint> gates();
 inline constexpr std::string_view kCommitGate = "holdPeriodicCommit";
 
 // Edits a writable copy of the module go.etcd.io/etcd/server. An edit is omitted if the release has that failpoint or
-// flag, or lacks the line. A script that needs a missing failpoint is refused when the member starts.
-Result<void> add_failpoints(const std::string& module_folder);
+// flag. Returns the failpoints whose lines the release lacks. A script that needs one is refused when the member starts.
+Result<std::vector<std::string>> add_failpoints(const std::string& module_folder);
 // Changes whenever the edits do, so that a cached build with other edits is not used.
 std::string failpoints_checksum();
 

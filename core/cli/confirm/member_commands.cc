@@ -16,6 +16,10 @@ server::Version tested_line(const std::vector<MemberStart>& starts, const EtcdBi
   return (own == starts.end() ? starts.front() : *own).release.line;
 }
 
+bool runs_tested_binary(const MemberStart& start, server::Version tested) {
+  return !start.is_exact && start.release.line == tested;
+}
+
 Result<MemberCommand> command_for(const MemberStart& start, const EtcdBinary& etcd,
                                   const std::string& scratch) {
   // The lowest cost keeps a login as fast as the script assumes.
@@ -34,6 +38,23 @@ Result<MemberCommand> command_for(const MemberStart& start, const EtcdBinary& et
 
 }  // namespace
 
+std::vector<std::string> builds_for(const std::vector<MemberStart>& starts,
+                                    const EtcdBinary& tested) {
+  std::vector<std::string> out;
+  const auto add = [&](const std::string& program, const std::string& release) {
+    if (needs_build(program, release)) out.push_back(program + " " + release);
+  };
+  if (tested.path.empty()) add("etcd", "v" + tested.version);
+  const server::Version line = tested_line(starts, tested);
+  for (const MemberStart& start : starts) {
+    const bool is_tested = runs_tested_binary(start, line);
+    const std::string release = is_tested ? "v" + tested.version : server::word_of(start.release);
+    if (!is_tested) add("etcd", release);
+    if (start.needs_etcdutl && !(is_tested && has_etcdutl_beside(tested))) add("etcdutl", release);
+  }
+  return out;
+}
+
 Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart>& starts,
                                                    const EtcdBinary& tested,
                                                    const std::string& scratch) {
@@ -41,7 +62,7 @@ Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart
   std::vector<MemberCommand> out;
   for (const MemberStart& start : starts) {
     Result<EtcdBinary> etcd = tested;
-    if (start.is_exact || start.release.line != line) {
+    if (!runs_tested_binary(start, line)) {
       etcd = find_etcd(server::word_of(start.release), scratch);
     }
     auto command = etcd ? command_for(start, *etcd, scratch) : fail(etcd.error());

@@ -29,6 +29,9 @@ struct MemberCommand {
   std::string etcdutl = {};        // of the same release, if it is needed
 };
 
+// The programs that member_commands() would build, such as "etcd v3.6.4". If `tested` has no path, it is a release.
+std::vector<std::string> builds_for(const std::vector<MemberStart>& starts,
+                                    const EtcdBinary& tested);
 // Returns a command for each start, building the releases that are not cached. The first start is the cluster's.
 Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart>& starts,
                                                    const EtcdBinary& tested,

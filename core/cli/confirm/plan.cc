@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "cli/confirm/failpoints.h"
 #include "cli/confirm/real_terms.h"
+#include "cli/confirm/response_lines.h"
 #include "cli/mirror/mirrorable_commands.h"
 #include "cli/mirror/real_cluster_client.h"
 #include "compat/release.h"
@@ -94,6 +95,8 @@ class Planner {
   // Whether the checked conditions held at the last `expect`.
   bool evidence_held() const { return evidence_held_; }
   bool has_bugs() const { return has_bugs_; }
+  // Whether the script names a bug with --bug, as opposed to getting it from a preset.
+  bool names_bugs() const { return names_bugs_; }
 
  private:
   struct PendingCall {
@@ -166,6 +169,7 @@ class Planner {
     auto done = play();
     if (!done) return done;
     has_cluster_ = true;
+    names_bugs_ = !cluster.bugs.empty() && cluster.bugs != "none";
     const std::string& named = cluster.preset.empty() ? cluster.version : cluster.preset;
     plan_.starts = {{.release = real_release(world().config().release(), named), .flags = *flags}};
     real::StartCluster step;
@@ -205,7 +209,11 @@ class Planner {
       if (auto* other = get_if<real::Expect>(&earlier.what)) other->is_last = false;
     }
     emit(std::move(step));
-    return play();
+    const auto held = play();
+    plan_.model_reproduces = held.has_value();
+    if (!held)
+      plan_.unmet.push_back(text("line {}: {}", command_->place.line, held.error().detail));
+    return {};
   }
 
   // -- clients
@@ -282,9 +290,9 @@ class Planner {
       auto& step = get<real::SendRequest>(plan_.steps[pending.step].what);
       net::Lines lines;
       for (const client::CallPart& part : done->parts) {
-        std::ranges::move(model_lines(done->request, part.answer), std::back_inserter(lines));
+        std::ranges::move(simulated_lines(done->request, part.answer), std::back_inserter(lines));
       }
-      plan_.model[step.label] = done->each ? lines : model_lines(done->request, done->answer);
+      plan_.model[step.label] = done->each ? lines : simulated_lines(done->request, done->answer);
       if (!done->each && done->via != 0) step.members = {done->via};
       if (!done->answer->error) step.model_response = done->answer->response;
       return true;
@@ -471,6 +479,7 @@ class Planner {
       }
     }
     has_bugs_ = has_bugs_ || (!own.is_exact && restart.bugs && !restart.bugs->empty());
+    names_bugs_ = names_bugs_ || (arguments.has("--bug") && arguments.text("--bug") != "none");
     const auto flags = server::etcd_arguments(restart.flags);
     if (!flags) return fail(flags.error());
     own.flags.insert(own.flags.end(), flags->begin(), flags->end());
@@ -604,6 +613,7 @@ class Planner {
   ConfirmPlan plan_;
   bool has_cluster_ = false;
   bool has_bugs_ = false;
+  bool names_bugs_ = false;
   bool evidence_held_ = true;
   LinkFaults links_;
   std::set<std::pair<std::uint32_t, server::LaneKind>> held_;
@@ -633,7 +643,7 @@ void remove_bugs(script::CommandBody& body) {
 }
 
 // Plays the commands without the bugs, and adds what clients see differently to the evidence if it is needed.
-void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands) {
+void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands, bool names_bugs) {
   Planner twin;
   for (script::Command& command : commands) {
     remove_bugs(command.body);
@@ -641,7 +651,10 @@ void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands) {
     (void)twin.add(command);
   }
   if (!twin.evidence_held()) return;
-  for (const auto& [label, lines] : twin.finish().model) {
+  const ConfirmPlan without = twin.finish();
+  // A preset may only name the reporter's release. Its bugs then have nothing to do with the `expect`.
+  if (!names_bugs && without.model_reproduces && !plan.checked.empty()) return;
+  for (const auto& [label, lines] : without.model) {
     const auto with_bugs = plan.model.find(label);
     if (with_bugs != plan.model.end() && !net::are_same(with_bugs->second, lines)) {
       plan.symptoms[label] = lines;
@@ -667,15 +680,15 @@ Result<ConfirmPlan> plan_of(const script::Script& script) {
              done.error().detail));
   }
   ConfirmPlan plan = planner.finish();
-  if (planner.has_bugs()) add_symptoms(plan, *commands);
+  const bool shows_bug = planner.has_bugs() && plan.model_reproduces;
+  if (shows_bug) add_symptoms(plan, *commands, planner.names_bugs());
   if (!plan.checked.empty() || !plan.symptoms.empty()) return plan;
   return unmapped(
       text("{}: nothing to check: {}. End the script with an `expect` about keys, revisions, "
            "watches or a member's status",
            script.file,
-           planner.has_bugs()
-               ? "the script's clients see the same with and without the bug"
-               : "the script's last `expect` has no condition that a client can evaluate"));
+           shows_bug ? "the script's clients see the same with and without the bug"
+                     : "the script's last `expect` has no condition that a client can evaluate"));
 }
 
 std::string final_label(std::uint32_t member, std::string_view term) {

@@ -6,6 +6,7 @@
 // The evidence is the part of the last `expect` that a client can evaluate. If the script switches bugs on, it is
 // played once more without them. When the visible part of the `expect` holds there too, it proves nothing, so the
 // evidence also includes the symptoms: the responses, watch events and final states that differ between the two.
+// An `expect` need not hold in the model: a script may describe a bug that the model does not have.
 #pragma once
 
 #include <array>
@@ -115,9 +116,12 @@ struct ConfirmPlan {
   std::vector<std::string> checked;  // the conditions that count as evidence
   std::vector<std::string>
       unchecked;  // the conditions of the last `expect` that only the model can evaluate
+  std::vector<std::string> unmet;  // each `expect` that fails in the model, with its line
+  bool model_reproduces = true;    // the last `expect` holds in the model
 };
 
-// Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if the script fails in the model.
+// Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if a command but `expect`
+// fails in the model.
 Result<ConfirmPlan> plan_of(const script::Script& script);
 
 // The terms of each member that are observed at the end of a run, and their label.

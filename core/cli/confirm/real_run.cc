@@ -9,6 +9,7 @@
 #include "cli/confirm/processes.h"
 #include "cli/confirm/real_snapshots.h"
 #include "cli/confirm/real_terms.h"
+#include "cli/confirm/response_lines.h"
 #include "platform/interrupt.h"
 #include "script/language/expression/evaluate.h"
 #include "server/membership.h"
@@ -219,7 +220,14 @@ class RealRun {
   }
 
   Result<void> perform(const real::UseGate& step) {
-    if (step.is_optional && !failpoints_.contains(step.failpoint)) return {};
+    if (step.is_optional && !failpoints_.contains(step.failpoint)) {
+      if (step.action != real::UseGate::Action::Close) return {};
+      result_.differences.push_back(text(
+          "line {}, `{}`: this etcd binary lacks the failpoint {}, so the crash may keep writes "
+          "that the simulator loses",
+          step_->line, step_->text, step.failpoint));
+      return {};
+    }
     const auto held = member(step.member);
     if (!held) return fail(held.error());
     if (step.action == real::UseGate::Action::Pass) return (*held)->pass_gate(step.failpoint);
@@ -296,6 +304,14 @@ class RealRun {
     note(get_if<rpc::LeaseKeepAliveResponse>(response));
   }
 
+  // It holds a copy of the URLs, because a call's thread uses it.
+  NumberOfUrl member_numbers() const {
+    std::map<std::string, std::uint32_t> numbers;
+    for (const auto& [no, one] : members_) numbers[one->peer_url()] = no;
+    return
+        [numbers](const std::string& url) { return numbers.contains(url) ? numbers.at(url) : 0U; };
+  }
+
   Result<void> perform(const real::SendRequest& step) {
     note_lease(step);
     rpc::Request request = step.asked.request;
@@ -303,15 +319,16 @@ class RealRun {
     if (!done) return done;
     // Each call has a thread and a copy of the client, so that it can outlast its line and be interrupted.
     const auto own = std::make_shared<MirroredCluster>(client_);
-    auto& call = calls_[step.label] = std::async(std::launch::async, [own, request, &step] {
-      net::Lines lines;
-      const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
-      for (const std::uint32_t no : step.members) {
-        std::ranges::move(own->ask(no, step.asked.login, request, model),
-                          std::back_inserter(lines));
-      }
-      return lines;
-    });
+    auto& call = calls_[step.label] =
+        std::async(std::launch::async, [own, request, &step, numbers = member_numbers()] {
+          net::Lines lines;
+          const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
+          for (const std::uint32_t no : step.members) {
+            const auto reply = own->exchange(no, step.asked.login, request, model);
+            std::ranges::move(real_lines(request, reply, numbers), std::back_inserter(lines));
+          }
+          return lines;
+        });
     const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600), [&] {
       return call.wait_for(std::chrono::milliseconds(25)) == std::future_status::ready;
     });
@@ -446,7 +463,7 @@ class RealRun {
                                            "cannot be compared with the simulator");
       }
       if (seen == seen_.end() || net::are_same(model, seen->second)) continue;
-      const std::string words = text("{}: {} (the model: {})", label,
+      const std::string words = text("{}: {} (the simulator: {})", label,
                                      observation_text(seen->second), observation_text(model));
       if (!is_evidence) result_.differences.push_back(words);
       if (is_evidence && result_.reason.empty()) result_.reason = words;

@@ -84,6 +84,8 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
          list_section(
              text("Other differences between etcd {} and the simulator", all.front().version),
              differences) +
+         list_section("Expectations that fail in the simulator", plan.unmet) +
+         text("The simulator {} the bug.\n", plan.model_reproduces ? "shows" : "does not show") +
          text("{}. {}\n", conclusion_of(all).words, counts_text(all));
 }
 

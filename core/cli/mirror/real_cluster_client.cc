@@ -112,7 +112,7 @@ MirroredCluster::Ticket MirroredCluster::log_in(std::size_t endpoint, const clie
       rpc::AuthRequest(rpc::AuthenticateRequest{.name = who.name, .password = who.password});
   const Reply reply = send(endpoint, request, {});
   if (reply.words == kNoAuth) return {};
-  if (reply.code != 0) return {.token = {}, .refusal = net::error_lines(reply.code, reply.words)};
+  if (reply.code != 0) return {.token = {}, .refusal = reply};
   const auto response = rpc::decode<rpc::AuthenticateResponse>(reply.bytes);
   return {.token = response ? response->token : "", .refusal = {}};
 }
@@ -183,26 +183,36 @@ void MirroredCluster::learn(const rpc::Response* model, const Reply& reply) {
   if (here) members_[added->member.id.value()] = here->member.id.value();
 }
 
-Lines MirroredCluster::ask(std::uint32_t via, const client::Login& login, rpc::Request request,
-                           const rpc::Response* model) {
+Reply MirroredCluster::exchange(std::uint32_t via, const client::Login& login, rpc::Request request,
+                                const rpc::Response* model) {
   const std::size_t endpoint = is_move(request) ? leaders_endpoint(login) : endpoint_of(via);
   translate(request, model);
   const Ticket ticket = log_in(endpoint, login);
-  if (!ticket.refusal.empty()) return ticket.refusal;
+  if (ticket.refusal.code != 0) return ticket.refusal;
   const bool enables = request_in<rpc::AuthRequest, rpc::AuthEnableRequest>(request) != nullptr;
-  const Reply reply = enables                       ? enable_auth(endpoint, request, ticket.token)
-                      : disarms_everything(request) ? disarm(endpoint, request, ticket.token)
-                                                    : send(endpoint, request, ticket.token);
+  Reply reply = enables                       ? enable_auth(endpoint, request, ticket.token)
+                : disarms_everything(request) ? disarm(endpoint, request, ticket.token)
+                                              : send(endpoint, request, ticket.token);
   learn(model, reply);
+  return reply;
+}
+
+Lines MirroredCluster::ask(std::uint32_t via, const client::Login& login, rpc::Request request,
+                           const rpc::Response* model) {
+  const std::string_view method = rpc::method_of(request)->path;
+  const Reply reply = exchange(via, login, std::move(request), model);
   if (reply.code != 0) return net::error_lines(reply.code, reply.words);
-  return net::answer_lines(rpc::method_of(request)->path, reply.bytes);
+  return net::answer_lines(method, reply.bytes);
 }
 
 MirroredCluster::Stream MirroredCluster::open_stream(std::uint32_t via, const client::Login& login,
                                                      std::string_view method) {
   const std::size_t endpoint = endpoint_of(via);
   const Ticket ticket = log_in(endpoint, login);
-  if (!ticket.refusal.empty()) return {.stream = nullptr, .refusal = ticket.refusal};
+  if (ticket.refusal.code != 0) {
+    return {.stream = nullptr,
+            .refusal = net::error_lines(ticket.refusal.code, ticket.refusal.words)};
+  }
   return {
       .stream = std::make_unique<net::GrpcClientStream>(endpoints_[endpoint], method, ticket.token),
       .refusal = {}};

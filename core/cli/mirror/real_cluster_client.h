@@ -44,6 +44,9 @@ class MirroredCluster {
   // Sends a simulated client's request to the real member `via` and returns its response.
   net::Lines ask(std::uint32_t via, const client::Login& login, rpc::Request request,
                  const rpc::Response* model);
+  // The same, with the response as it came.
+  net::GrpcClient::Reply exchange(std::uint32_t via, const client::Login& login,
+                                  rpc::Request request, const rpc::Response* model);
   // Sends a request that is not the script's. It logs in as `root` only if it must, because a login is a log entry.
   Result<Bytes> inspect(std::uint32_t via, const client::Login& root, const rpc::Request& request);
   // A watch stream after its first response. Null if it was refused, with the reason in `refusal`.
@@ -61,7 +64,7 @@ class MirroredCluster {
   std::size_t endpoint_of(std::uint32_t via) const { return (via - 1) % endpoints_.size(); }
   struct Ticket {
     std::string token;
-    net::Lines refusal;  // empty = accepted
+    net::GrpcClient::Reply refusal;  // code 0 = accepted
   };
   Ticket log_in(std::size_t endpoint, const client::Login& login);
   net::GrpcClient::Reply send(std::size_t endpoint, const rpc::Request& request,

@@ -112,6 +112,34 @@ TEST_F(ConfirmCommand, FailpointsArePatchedIntoEtcdSourceInlineUnlessAlreadyPres
   EXPECT_EQ(read("etcdserver/server.go"), "<-apply.notifyc\n" + wait + "; holdApply()\n");
 }
 
+TEST_F(ConfirmCommand, TheApplyGateFollowsItsLineToThePackageApplyAndAMissIsReported) {
+  const std::string line = "var raftReq pb.InternalRaftRequest\n";
+  write("etcdserver/server.go", "e := es[i]\n");
+  EXPECT_THAT(add_failpoints(scratch_.folder()).value(),
+              ::testing::Contains("holdApplyTransaction"));
+
+  write("etcdserver/apply/apply.go", line);
+
+  EXPECT_THAT(add_failpoints(scratch_.folder()).value(),
+              ::testing::Not(::testing::Contains("holdApplyTransaction")));
+  EXPECT_EQ(read("etcdserver/apply/apply.go"), "holdApplyTransaction(); " + line);
+}
+
+TEST_F(ConfirmCommand, EveryBuildIsAnnouncedBeforeTheFirstBegins) {
+  write(
+      "s.crank",
+      "cluster 1 --as v3.5.16\nrun 3s\ncrash n1\nrestart n1 --as v3.6.4\nexpect n1.status == up\n");
+
+  // Without Go, the first build fails at once.
+  const auto ran = net::testing::shell(text(
+      "cd '{0}' && PATH='{0}' XDG_CACHE_HOME='{0}' '{1}' confirm s.crank --etcd v3.5.16 --fixed "
+      "v3.5.21",
+      scratch_.folder(), ORRERY_PROGRAM));
+
+  EXPECT_EQ(ran.status, 3) << ran.words;
+  EXPECT_THAT(ran.words, ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.21, etcd v3.6.4\n"));
+}
+
 TEST(RealMember, ReadsAMetricOverHttpAndReportsAMemberThatIsDown) {
   const platform::TempDirectory scratch;
   PeerLinks links;

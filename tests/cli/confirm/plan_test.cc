@@ -164,11 +164,44 @@ TEST(Plan, AScriptCannotNameAProgramToRun) {
   EXPECT_THAT(plan.error().detail, HasSubstr("only the binaries on the command line"));
 }
 
-TEST(Plan, AScriptWhoseExpectFailsInTheSimulatorIsRejected) {
-  const auto plan = planned("cluster 1\nput a 1\nexpect n1.rev == 7\n");
+TEST(Plan, AnExpectThatFailsInTheSimulatorIsStillCheckedOnRealEtcd) {
+  for (const char* flags : {"", " --preset v3.5.0"}) {
+    const auto plan = planned(text("cluster 1{}\nput a 1\nexpect n1.rev == 7\n", flags));
+
+    ASSERT_TRUE(plan) << plan.error().detail;
+    EXPECT_THAT(plan->checked, ElementsAre("n1.rev == 7"));
+    EXPECT_FALSE(plan->model_reproduces);
+    EXPECT_THAT(plan->unmet, ElementsAre(::testing::StartsWith("line 3: ")));
+  }
+}
+
+TEST(Plan, AnotherCommandThatFailsInTheSimulatorIsRejected) {
+  const auto plan = planned("cluster 1\ncrash n9\nexpect n1.rev == 1\n");
 
   ASSERT_FALSE(plan);
   EXPECT_EQ(plan.error().code, Errc::Expectation);
+}
+
+TEST(Plan, AnExpectThatNeedsNoBugOfThePresetIsEvidenceButNotForANamedBug) {
+  const std::string lines = "\nput a 1\nexpect n1.rev == 2\n";
+  const auto preset = planned("cluster 1 --preset v3.4.23" + lines);
+
+  ASSERT_TRUE(preset) << preset.error().detail;
+  EXPECT_THAT(preset->checked, ElementsAre("n1.rev == 2"));
+  EXPECT_FALSE(planned("cluster 1 --bug compact_drops_tombstone_at_rev" + lines));
+}
+
+TEST(Plan, MembershipResponsesNameTheMembers) {
+  const auto plan = planned(
+      "cluster 1\nrun 6s\nmember add n2 --learner --peer-urls=http://127.0.0.1:22380\n"
+      "member list\nexpect n1.rev == 1\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  using ::testing::Contains;
+  using ::testing::Pair;
+  EXPECT_THAT(plan->model,
+              Contains(Pair(HasSubstr("member add"), Contains("added: n2 (learner)"))));
+  EXPECT_THAT(plan->model.at("line 4, `member list`"), Contains("members: n1, n2 (learner)"));
 }
 
 constexpr std::string_view kDroppedTombstone =

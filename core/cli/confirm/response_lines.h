@@ -1,0 +1,25 @@
+// Turns a response into the lines that `orrery confirm` compares. They are those of net::answer_lines(), except that
+// members are named. IDs and ports differ between the simulator and real etcd, so a member is known by its peer URL.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "net/client/grpc_client.h"
+#include "net/client/response_normalization.h"
+#include "proto/rpc/rpc.h"
+#include "server/packet.h"
+
+namespace orrery::cli {
+
+// Returns the number of the member with this peer URL, or 0.
+using NumberOfUrl = std::function<std::uint32_t(const std::string&)>;
+
+net::Lines real_lines(const rpc::Request& request, const net::GrpcClient::Reply& reply,
+                      const NumberOfUrl& number_of);
+net::Lines simulated_lines(const rpc::Request& request,
+                           const std::optional<server::CallAnswer>& answer);
+
+}  // namespace orrery::cli

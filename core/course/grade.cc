@@ -178,17 +178,13 @@ void weigh(Score& score, std::size_t points) {
 }
 
 // `as_written`: its answers are numbers, of choices in the script's order.
-Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
+Result<AttemptGrade> grade_lines(TaskStarts& starts, std::size_t part,
                                  const std::vector<script::Command>& commands, bool as_written) {
+  auto start = starts.of(part);
+  if (!start) return fail(start.error());
+  LabProgress& course = start->course;
   AttemptGrade out;
-  std::vector<SeenQuestion> questions;
-  const auto begun = course.begin(part, [&](const LabScene& scene) {
-    const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
-    if (ask == nullptr) return;
-    questions.push_back(seen_question(*ask, scene.command.body, course.session().interpreter()));
-  });
-  if (!begun) return fail(begun.error());
-  out.asked = grade_answers(questions, commands, as_written);
+  out.asked = grade_answers(start->questions, commands, as_written);
   for (std::size_t i = 0; i < out.asked.size(); ++i) {
     weigh(out.asked[i], question_worth(course.parts()[part], i, 0));
   }
@@ -225,23 +221,30 @@ Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
 // The lab as each attempt saw it: in a student's variant, and with the server of the release that recorded it.
 class Courses {
  public:
-  explicit Courses(LabProgress first) { by_model_.back().push_back(std::move(first)); }
+  explicit Courses(TaskStarts first) { by_model_.back().push_back(std::move(first)); }
 
-  LabProgress& usual() { return by_model_.back().front(); }
+  TaskStarts& usual() { return by_model_.back().front(); }
 
-  Result<LabProgress*> of(const std::string& worlds, const std::string& recorded_by) {
-    std::deque<LabProgress>& opened = by_model_.at(server::server_model_of(recorded_by) - 1);
-    for (LabProgress& one : opened) {
-      if (one.worlds() == worlds) return &one;
+  Result<TaskStarts*> of(const std::string& worlds, const std::string& recorded_by) {
+    TaskStarts* today = find(by_model_.back(), worlds);
+    if (today == nullptr) {
+      auto other = LabProgress::open(usual().lab().file(), worlds);
+      if (!other) return fail(other.error());
+      today = &by_model_.back().emplace_back(std::move(*other));
     }
-    auto other = LabProgress::open_as_in(recorded_by, usual().file(), worlds);
-    if (!other) return fail(other.error());
-    opened.push_back(std::move(*other));
-    return &opened.back();
+    std::deque<TaskStarts>& opened = by_model_.at(server::server_model_of(recorded_by) - 1);
+    TaskStarts* then = find(opened, worlds);
+    return then != nullptr ? then : &opened.emplace_back(today->lab().as_in(recorded_by));
   }
 
  private:
-  std::array<std::deque<LabProgress>, server::kServerModel> by_model_;
+  static TaskStarts* find(std::deque<TaskStarts>& opened, const std::string& worlds) {
+    const auto found = std::ranges::find_if(
+        opened, [&](const TaskStarts& one) { return one.lab().worlds() == worlds; });
+    return found == opened.end() ? nullptr : &*found;
+  }
+
+  std::array<std::deque<TaskStarts>, server::kServerModel> by_model_;
 };
 
 void refuse_edited(std::string why, AttemptGrade& out) {
@@ -251,7 +254,7 @@ void refuse_edited(std::string why, AttemptGrade& out) {
 
 // Grades with the choices shuffled. If the record does not say in which order they were shown, also tries the order in
 // which they are written, and returns the better grade.
-Result<AttemptGrade> grade_in_best_order(LabProgress& course, std::size_t part,
+Result<AttemptGrade> grade_in_best_order(TaskStarts& course, std::size_t part,
                                          const Attempt& attempt) {
   auto shuffled = grade_lines(course, part, attempt.commands, false);
   if (!shuffled || shuffled->is_perfect()) return shuffled;
@@ -265,7 +268,7 @@ Result<AttemptGrade> grade_in_best_order(LabProgress& course, std::size_t part,
 // have used a starter package. The work was done in one of these variants, so use the one that it fits.
 Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Attempt& attempt) {
   std::optional<AttemptGrade> best;
-  std::vector<std::string> all{attempt.worlds.value_or(courses.usual().worlds())};
+  std::vector<std::string> all{attempt.worlds.value_or(courses.usual().lab().worlds())};
   if (!attempt.worlds && !all.front().empty()) all.emplace_back();
   for (const std::string& worlds : all) {
     const auto course = courses.of(worlds, attempt.release);
@@ -313,8 +316,8 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
 
 Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record) {
   const std::vector<Attempt>& attempts = record.attempts;
-  const std::string name = courses.usual().parts()[part].name;
-  const bool keeps_first_answers = courses.usual().keeps_first_answers();
+  const std::string name = courses.usual().lab().parts()[part].name;
+  const bool keeps_first_answers = courses.usual().lab().keeps_first_answers();
   std::optional<AttemptGrade> best;
   for (std::size_t number = attempts.size(); number > 0; --number) {
     auto one = grade_attempt(courses, part, attempts[number - 1]);
@@ -330,19 +333,6 @@ Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecor
   if (best) return as_part(std::move(*best), name);
   auto nothing = grade_lines(courses.usual(), part, {}, false);
   return nothing ? Result<PartGrade>(as_part(std::move(*nothing), name)) : fail(nothing.error());
-}
-
-// requires: `record` has only attempts of the course's edition
-Result<Grade> grade_edition(LabProgress course, const LabRecord& record) {
-  Grade out{.parts = {}, .edition = course.edition()};
-  const std::size_t parts = course.parts().size();
-  Courses courses(std::move(course));
-  for (std::size_t part = 0; part < parts; ++part) {
-    auto one = grade_part(courses, part, record.part(part));
-    if (!one) return fail(one.error());
-    out.parts.push_back(std::move(*one));
-  }
-  return out;
 }
 
 }  // namespace
@@ -401,9 +391,21 @@ std::size_t question_worth(const Part& part, std::size_t question, std::size_t u
   return is_set ? part.question_points[question] : usual;
 }
 
+Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record) {
+  Grade out{.parts = {}, .edition = starts.lab().edition()};
+  const std::size_t parts = starts.lab().parts().size();
+  Courses courses(std::move(starts));
+  for (std::size_t part = 0; part < parts; ++part) {
+    auto one = grade_part(courses, part, record.part(part));
+    if (!one) return fail(one.error());
+    out.parts.push_back(std::move(*one));
+  }
+  return out;
+}
+
 Result<Grade> grade(LabProgress course, const LabRecord& record) {
   const std::vector<std::uint32_t> editions = record.editions();
-  if (editions.empty()) return grade_edition(std::move(course), record);
+  if (editions.empty()) return grade_edition(TaskStarts(std::move(course)), record);
   std::optional<Grade> best;
   std::optional<Error> missing;
   for (const std::uint32_t edition : editions) {
@@ -412,7 +414,7 @@ Result<Grade> grade(LabProgress course, const LabRecord& record) {
       missing = lab.error();
       continue;
     }
-    auto one = grade_edition(std::move(*lab), record.of_edition(edition));
+    auto one = grade_edition(TaskStarts(std::move(*lab)), record.of_edition(edition));
     if (!one) return one;
     if (!best || one->points() * best->most() > best->points() * one->most())
       best = std::move(*one);

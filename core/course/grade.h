@@ -21,6 +21,7 @@
 #include "course/lab_record.h"
 #include "course/scoring/point_deduction.h"
 #include "course/scoring/prediction.h"
+#include "course/task_starts.h"
 
 namespace orrery::course {
 
@@ -48,6 +49,9 @@ struct Grade {
 // lab.
 // Of several editions, the one with the best share of its points counts. Errors: the lab's script fails.
 Result<Grade> grade(LabProgress course, const LabRecord& record);
+// The same in one edition, reusing the parts that `starts` has played.
+// requires: `record` has only attempts of that edition
+Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record);
 
 // The points available for the current part's task at the moment that the student takes control.
 std::size_t task_worth(LabProgress& course);

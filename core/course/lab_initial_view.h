@@ -16,6 +16,8 @@ struct LabInitialView {
   std::string watcher = {};  // as `show MEMBER watch` names it, such as "s1/0"; empty = none
   // The part asks for commitIndex, so the Raft logs view must not give it away.
   bool hides_commit = false;
+  // The part is a diagnosis, so the views must not name the faults of its setup.
+  bool hides_faults = false;
 
   friend bool operator==(const LabInitialView&, const LabInitialView&) = default;
 };

@@ -69,7 +69,8 @@ LabInitialView focus_of(const script::Arguments& arguments) {
           .revision = arguments.count("--revision", 0),
           .key = arguments.text("--key"),
           .watcher = arguments.text("--watcher"),
-          .hides_commit = arguments.has("--hide-commit")};
+          .hides_commit = arguments.has("--hide-commit"),
+          .hides_faults = arguments.has("--hide-faults")};
 }
 
 // Finds where the student takes control and where the reference solution ends.
@@ -97,6 +98,7 @@ void find_turn(Part& part, const std::vector<const script::Command*>& commands) 
     has_task = has_task || is_task;
     if (is_command(body, {"goal"})) part.end = at + 1;
   }
+  part.has_task = has_task;
   part.has_way = std::any_of(
       commands.begin() + static_cast<std::ptrdiff_t>(part.turn),
       commands.begin() + static_cast<std::ptrdiff_t>(part.behind),

@@ -36,6 +36,7 @@ struct Part {
   std::vector<std::size_t> question_points = {};  // one for each question; 0 = the question's own
   // test runs for the invariants that the task asks for, instead of goals
   std::vector<KeyTrial> trials;
+  bool has_task = false;
   bool asks = false;     // has a question that the student answers while in control
   bool has_way = false;  // has a reference solution; starter packages do not
   std::optional<LabInitialView> focus = {};  // none = leave the front end's view as it is

@@ -50,14 +50,14 @@ Result<LabProgress> LabProgress::open(std::string_view what, std::string_view st
   return out;
 }
 
-Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::string_view what,
-                                            std::string_view student) {
-  auto course = open(what, student);
+LabProgress LabProgress::as_in(std::string_view release) const {
+  LabProgress out = *this;
   const std::uint32_t model = server::server_model_of(release);
-  if (!course || model == server::kServerModel) return course;
-  course->script_.session().interpreter().use_model(model);
-  course->stage_ = course->script_;
-  return course;
+  if (model != server::kServerModel) out.script_.session().interpreter().use_model(model);
+  out.stage_ = out.script_;
+  out.way_.reset();
+  out.part_ = 0;
+  return out;
 }
 
 Result<LabProgress> LabProgress::in_edition(std::uint32_t edition) const {
@@ -86,10 +86,7 @@ Result<void> LabProgress::approach(std::size_t part) {
   const ScriptPlayer& farthest = way_ ? *way_ : stage_;
   // A script that stopped at an error restarts, so that it reports the error again.
   ScriptPlayer stage = part > part_ && !farthest.done() ? farthest : script_;
-  while (stage.position() < parts_[part].first && !stage.done()) {
-    const LabScene scene = stage.next();
-    if (scene.outcome.error) return fail(*scene.outcome.error);
-  }
+  if (const auto played = stage.skip_to(parts_[part].first); !played) return played;
   stage_ = std::move(stage);
   way_.reset();
   part_ = part;

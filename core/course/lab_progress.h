@@ -44,9 +44,9 @@ class LabProgress {
   // Opens a lab (by number, name or folder) or a script, in this student's variant. Errors: WrongUse, Syntax.
   static Result<LabProgress> open(std::string_view what, std::string_view student = {});
 
-  // Opens the lab with the server that the given Orrery release had, so that an attempt recorded there replays exactly.
-  static Result<LabProgress> open_as_in(std::string_view release, std::string_view what,
-                                        std::string_view student);
+  // This lab from its start, with the server that the given Orrery release had, so that an attempt recorded there
+  // replays exactly.
+  LabProgress as_in(std::string_view release) const;
 
   // Returns a title such as "Lab 1: the first watch", or the file name of a plain script.
   const std::string& title() const { return title_; }
@@ -123,6 +123,8 @@ class LabProgress {
   const Result<std::vector<TrialResult>>& verdicts();
 
   FileSession& session() { return student_; }
+  // The run of the part's setup, as far as it has been shown.
+  const sim::Timeline& setup() const { return stage_.session().interpreter().timeline(); }
 
   // Sets the capabilities of the lab's script, which has none otherwise. The student's session keeps its own.
   void grant_script(const Capabilities& capabilities);

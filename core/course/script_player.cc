@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <iterator>
+#include <limits>
+#include <optional>
 #include <utility>
 
 #include "base/assert.h"
@@ -66,19 +68,23 @@ LabScene ScriptPlayer::next() {
     if (!same) scene.outcome.error = same.error();
     if (same && block.has_expectation) ++held_;
   }
-  if (!scene.outcome.error && !is_ahead_) foresee(scene);
+  if (!scene.outcome.error && !is_unseen_) foresee(scene);
   ended_ = scene.outcome.error || holds_alternative<script::Quit>(scene.outcome.demand);
   if (!scene.outcome.error && is_command(scene.command.body, {"expect", "goal", "until"})) ++held_;
   skip_empty_blocks();
   return scene;
 }
 
+Result<void> ScriptPlayer::skip_to(std::size_t position) {
+  const bool was_unseen = std::exchange(is_unseen_, true);
+  std::optional<Error> error;
+  while (!done() && position_ < position) error = next().outcome.error;
+  is_unseen_ = was_unseen;
+  return error ? fail(*error) : Result<void>();
+}
+
 Result<void> ScriptPlayer::to_end() {
-  while (!done()) {
-    const LabScene scene = next();
-    if (scene.outcome.error) return fail(*scene.outcome.error);
-  }
-  return {};
+  return skip_to(std::numeric_limits<std::size_t>::max());
 }
 
 // Finds the question's answer by playing ahead to where the simulation reveals it. A starter package cannot do this.
@@ -86,7 +92,7 @@ void ScriptPlayer::foresee(LabScene& scene) const {
   auto* asked = get_if<script::Ask>(&scene.outcome.demand);
   if (asked == nullptr || asked->is_revealed()) return;
   ScriptPlayer ahead = *this;
-  ahead.is_ahead_ = true;
+  ahead.is_unseen_ = true;
   ahead.looks_at_invariants_ = false;
   ahead.skip_empty_blocks();
   while (!ahead.done()) {

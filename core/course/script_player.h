@@ -42,7 +42,8 @@ class ScriptPlayer {
   // requires: !done()
   LabScene next();
 
-  // Plays the remaining scenes without showing them. Errors: the first one.
+  // Plays scenes without showing them, up to this position or to the end. Errors: the first one.
+  Result<void> skip_to(std::size_t position);
   Result<void> to_end();
 
   const script::Script& script() const { return script_; }
@@ -82,7 +83,7 @@ class ScriptPlayer {
   std::size_t held_ = 0;
   std::vector<ViolatedInvariant> broken_;  // in worlds that have ended
   bool looks_at_invariants_ = false;
-  bool is_ahead_ = false;  // a look-ahead copy
+  bool is_unseen_ = false;  // no question is shown, so none needs its answer in advance
   bool ended_ = false;
 };
 

@@ -2,14 +2,34 @@
 #include <algorithm>
 
 #include <QCloseEvent>
+#include <QDir>
 #include <QSettings>
 
+#include "course/lab_completion.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+// Progress comes from the student's record, which `orrery lab` writes too.
+QVariantMap parts_done_by_lab() {
+  QVariantMap out;
+  for (const course::Lab& lab : course::all_labs()) {
+    const auto record = course::LabRecord::open(course::usual_record(), lab.record_name());
+    if (!record || record->is_empty()) continue;
+    const auto progress = course::LabProgress::open(lab.folder);
+    if (!progress) continue;
+    out[QDir(q(lab.folder)).dirName()] = static_cast<qulonglong>(
+        std::ranges::count(course::parts_done_on_map(*progress, *record), true));
+  }
+  return out;
+}
+
+}  // namespace
 
 void MainWindow::remember_settings() {
   remembers_ = true;
@@ -25,7 +45,7 @@ void MainWindow::remember_settings() {
   saved_layouts_ = settings.value(u"layouts"_s, old_layouts).toMap();
   if (shell_ != nullptr) shell_->restore_layouts(saved_layouts_);
   recent_ = settings.value(u"recent"_s).toStringList();
-  played_ = settings.value(u"labs"_s).toMap();
+  played_ = parts_done_by_lab();
   last_lab_ = settings.value(u"lab"_s).toString();
   last_part_ = settings.value(u"part"_s).toULongLong();
   session_->keep_records();
@@ -69,7 +89,6 @@ void MainWindow::note_lab() {
 
 void MainWindow::keep_labs() const {
   QSettings settings(u"orrery"_s, u"orrery-gui"_s);
-  settings.setValue(u"labs"_s, played_);
   settings.setValue(u"lab"_s, last_lab_);
   settings.setValue(u"part"_s, static_cast<qulonglong>(last_part_));
 }

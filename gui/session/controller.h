@@ -21,7 +21,9 @@
 #include "base/progress_callback.h"
 #include "course/file_session.h"
 #include "course/grade.h"
+#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/base/picture.h"
+#include "gui/scene/base/scene.h"
 #include "gui/scene/base/step_granularity.h"
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
@@ -178,10 +180,11 @@ class Controller : public scene::RunFacts {
     return lesson_ ? lesson_->course.parts()[lab_.at].focus : std::nullopt;
   }
   // Whether the part's question about commitIndex is still to be answered.
-  bool hides_commit() const {
-    const auto focus = lab_focus();
-    return focus && focus->hides_commit && lab_.given.empty() && !lab_.answer;
-  }
+  bool hides_commit() const;
+  // The faults that the student is to diagnose in this part.
+  scene::HiddenFaults hidden_faults() const;
+  // The item's menu, without the actions that the lab's task forbids.
+  scene::Choices choices_for(const scene::Ref& item) const;
   const CursorNarration& told() const;
   std::vector<SmallerStep> smaller_steps() const;
   // Covers the current branch. After a long command it catches up in deferred slices.

@@ -3,6 +3,7 @@
 
 #include "base/strings/split.h"
 #include "course/faulty_line.h"
+#include "course/lab_completion.h"
 #include "gui/session/controller.h"
 #include "script/console/hidden_rule.h"
 
@@ -28,7 +29,15 @@ bool Controller::continue_lab() {
     return true;
   }
   const bool turns_page = lab_.task || lesson_->is_part_over;
-  if (!turns_page) return tell_on({});
+  if (!turns_page) {
+    // A question below the task may send the student back in time, and answering it must leave them there.
+    const bool is_exploring = lab_.question && !lab_.given.empty();
+    const CursorPosition left = stand();
+    tell_on({});
+    if (is_exploring && lab_.task && left.branch == stand().branch && left.position < position())
+      jump(left.position);
+    return true;
+  }
   if (const auto next = lab_.next_part()) return begin_part(*next, lab_.missing);
   keep_record();
   lab_.over = true;
@@ -56,6 +65,7 @@ bool Controller::tell_on(std::optional<std::size_t> part) {
     is_another_run_ = true;
   }
   complaint_.clear();
+  lesson_->owes_verdict = !part && lab_.answer;
   lab_.question.reset();
   lab_.answer.reset();
   become_busy();
@@ -109,7 +119,7 @@ bool Controller::show_scene(const course::LabScene& scene) {
     offer_hints();
   }
   if (course::is_declaration(scene.command.body)) return true;
-  say(LineKind::Command, script::with_rules_hidden(scene.line));
+  if (hidden_faults().until == 0) say(LineKind::Command, script::with_rules_hidden(scene.line));
   show(scene.outcome);
   return true;
 }
@@ -128,7 +138,10 @@ bool Controller::turn_page() {
   }
   if (lab_.shows_way)
     lab_.said = "That was one possible solution. Start the part again to do it yourself.";
-  if (lab_.shows_way || policy_.pauses_after_taskless_part) {
+  if (course::is_part_done(at.course.parts()[lab_.at], at.attempts_at(lab_.at)))
+    lab_.done[lab_.at] = true;
+  // The verdict on an answer belongs beside the cluster that it is about.
+  if (lab_.shows_way || at.owes_verdict || policy_.pauses_after_taskless_part) {
     at.is_part_over = true;
     return false;
   }
@@ -154,6 +167,7 @@ bool Controller::enter_part(std::size_t part) {
   lesson_->plays_way = false;
   lesson_->is_part_over = false;
   lesson_->has_operations = false;
+  lesson_->has_answered = false;
   lesson_->was_shown = false;
   lesson_->told.clear();
   lesson_->earlier.clear();

@@ -62,6 +62,7 @@ void Controller::set_answer(const std::string& words) {
   const bool is_typed = !ask.sought.empty() && words != course::kNoAnswer;
   lab_.answer = is_typed ? 1 : script::choice_of(ask, words);
   lab_.typed = is_typed ? words : "";
+  lesson_->has_answered = true;
   lab_.malformed.clear();
   if (script::is_right(ask, words)) ++lab_.right;
 }

@@ -6,6 +6,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "course/lab_catalog.h"
+#include "course/lab_completion.h"
 #include "gui/session/controller.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
@@ -15,18 +16,6 @@
 namespace orrery::gui {
 
 namespace {
-
-// Whether an earlier visit completed the part. A part with nothing to check only needs one command.
-bool was_done(const course::Part& part, const course::PartRecord& record) {
-  const auto is_operation = [](const script::Command& one) {
-    return script::arguments_of(one.body, "answer") == nullptr;
-  };
-  const bool is_free = part.goals.empty() && part.trials.empty() && !part.asks;
-  return record.is_reached() || (is_free && record.hints == 0 &&
-                                 std::ranges::any_of(record.attempts, [&](const auto& one) {
-                                   return std::ranges::any_of(one.commands, is_operation);
-                                 }));
-}
 
 // Checks the invariants over the whole run, so that violations show as soon as it is open. The cursor stays.
 void look_through(course::FileSession& run, const ProgressCallback& progress_callback) {
@@ -109,9 +98,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   if (!begun) return begun;
   lesson->record.begin(0, lesson->course.worlds(), lesson->course.edition());
   lab->has_points = lesson->stepping == Stepping::Reader;
-  for (std::size_t i = 0; i < lesson->course.parts().size(); ++i) {
-    lab->done.push_back(was_done(lesson->course.parts()[i], lesson->attempts_at(i)));
-  }
+  lab->done = course::parts_done(lesson->course, lesson->record);
   RunOrigin origin{.name = lab->number > 0 ? text("Lab {}", lab->number) : lab->title,
                    .key = lab->source};
   RunVersion version = version_of(lesson->course.session().interpreter());

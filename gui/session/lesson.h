@@ -21,6 +21,8 @@ struct Lesson {
   bool plays_way = false;              // the reference solution is playing
   bool is_part_over = false;           // Continue goes to the next part
   bool has_operations = false;         // the student has run a command in this part
+  bool has_answered = false;           // a question of this part
+  bool owes_verdict = false;           // a question was answered, and the lab has not paused since
   bool was_shown = false;              // the student has asked for this part's solution
   std::vector<std::string> told = {};  // this part's narration before the student's turn
   CursorPosition noted = {};           // where replaying the record leads

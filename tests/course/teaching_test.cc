@@ -1,6 +1,5 @@
 // Tests that the reference solution in each teacher's page solves its lab.
 #include <cstddef>
-#include <regex>
 #include <string>
 #include <string_view>
 #include <unistd.h>
@@ -38,17 +37,15 @@ TEST_P(TeachersPage, HasASolutionThatReachesEveryGoal) {
   ASSERT_TRUE(lab) << lab.error().detail;
   auto course = LabProgress::open(lab->folder);
   ASSERT_TRUE(course) << course.error().detail;
-  // A record that names no edition is graded in the first.
-  const std::string current = std::regex_replace(key, std::regex("# Part \\d+\n"),
-                                                 text("$&# Edition: {}\n", course->edition()));
   const std::string file =
       testing::TempDir() + "orrery-key-" + std::to_string(::getpid()) + ".crank";
-  ASSERT_TRUE(platform::write_file(file, current));
+  ASSERT_TRUE(platform::write_file(file, key));
   const auto record = LabRecord::open(file);
   ::unlink(file.c_str());
   ASSERT_TRUE(record) << record.error().detail;
   const auto grade = course::grade(*course, *record);
   ASSERT_TRUE(grade) << grade.error().detail;
+  ASSERT_EQ(grade->edition, course->edition()) << "each part needs a line `# Edition: N`";
   for (std::size_t i = 0; i < grade->parts.size(); ++i) {
     const PartGrade& part = grade->parts[i];
     const bool has_only_questions =

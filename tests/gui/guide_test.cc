@@ -407,9 +407,19 @@ TEST(GuideOfALab, TheGoalStaysVisibleInEveryLayoutWithTheWhyPanelOpenOrMaximized
   apply_theme(Theme());
 }
 
+// Answers the open question, whose choices must all be on screen.
+void answer_visible_question(ProgramApi& hands) {
+  const script::Ask ask = *hands.session().lab().question;
+  for (const Choosable* choice : hands.window().guide().question()->findChildren<Choosable*>()) {
+    if (choice->isHidden()) continue;
+    EXPECT_EQ(choice->visibleRegion().boundingRect().height(), choice->height()) << ask.question;
+  }
+  hands.session().answer_lab(ask.choices.empty() ? 0 : 1);
+}
+
 class EveryLab : public ::testing::TestWithParam<int> {};
 
-TEST_P(EveryLab, ShowsEachGoalWithoutScrollingAt1280By800) {
+TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
   ProgramApi hands;
   Session& session = hands.session();
   ASSERT_TRUE(hands.window().open(QString::number(GetParam())));
@@ -425,7 +435,8 @@ TEST_P(EveryLab, ShowsEachGoalWithoutScrollingAt1280By800) {
       if (!session.lab().waits_for_answer()) {
         session.continue_lab();
       } else {
-        session.answer_lab(session.lab().question->choices.empty() ? 0 : 1);
+        ProgramApi::settle();
+        answer_visible_question(hands);
       }
       guide.proof().finish();
       ProgramApi::settle();
@@ -510,7 +521,7 @@ TEST(GuideOfALab, EndsWithTheKeyTerms) {
   hands.answer(2);
   ASSERT_TRUE(hands.lab().task);
   EXPECT_TRUE(hands.guide().review().isEmpty());
-  for (const char* line : {"crash n2", "restart n2", "campaign n3", "run 20ms"}) {
+  for (const char* line : {"restart n2", "campaign n3", "run 20ms"}) {
     hands.session().execute(QString::fromLatin1(line));
   }
   ProgramApi::settle();

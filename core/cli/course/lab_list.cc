@@ -1,9 +1,12 @@
 #include "cli/course/lab_list.h"
 
+#include <algorithm>
+
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
+#include "course/lab_completion.h"
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/tracks.h"
@@ -17,11 +20,8 @@ namespace {
 std::size_t parts_done_in(const course::Lab& lab, const course::LabProgress& progress) {
   const auto record = course::LabRecord::open(course::usual_record(), lab.record_name());
   if (!record) return 0;
-  const course::LabRecord current = record->of_edition(progress.edition());
-  std::size_t out = 0;
-  for (std::size_t i = 0; i < progress.parts().size(); ++i)
-    out += current.part(i).is_reached() ? 1U : 0U;
-  return out;
+  return static_cast<std::size_t>(
+      std::ranges::count(course::parts_done_on_map(progress, *record), true));
 }
 
 Result<std::string> listed_lab(const course::TrackLab& one) {

@@ -48,7 +48,8 @@ std::vector<std::string> commands_in_wrong(std::string_view line) {
 // Checks one variant of a lab.
 class Checker {
  public:
-  Checker(const Lab& lab, LabProgress course) : lab_(lab), course_(std::move(course)) {}
+  Checker(const Lab& lab, LabProgress course)
+      : lab_(lab), starts_(course), course_(std::move(course)) {}
 
   LabReport run() {
     if (const auto checked = check_all(); !checked)
@@ -75,7 +76,7 @@ class Checker {
       if (!way) return fail(way.error());
       attempts.push_back(attempts_at(course_.parts()[part], *way));
     }
-    if (const auto graded = grade_attempts(course_, attempts); !graded) return graded;
+    if (const auto graded = grade_attempts(starts_, attempts); !graded) return graded;
     for (std::size_t part = 0; part < report_.parts; ++part) {
       report_.points += attempts[part].front().grade.most;
       for (const TestAttempt& one : attempts[part]) judge(part, one);
@@ -99,16 +100,17 @@ class Checker {
     return commands_[part.turn == 0 ? 0 : part.turn - 1]->place;
   }
 
-  void look_at_shown(const script::TextPlace& place, const std::string& shown) {
-    const std::string untrue = untrue_in(shown, course_.session().interpreter());
+  void look_at_shown(const script::TextPlace& place, const std::string& shown,
+                     script::Interpreter& run) {
+    const std::string untrue = untrue_in(shown, run);
     if (!untrue.empty())
       findings_of_style().push_back(script::fail_at(place, untrue).value().detail);
   }
 
-  void look_at_scene(const LabScene& scene, Way& way) {
+  void look_at_scene(const LabScene& scene, script::Interpreter& run, Way& way) {
     if (holds_alternative<script::Say>(scene.command.body)) {
       for (const script::Piece& one : scene.outcome.pieces)
-        look_at_shown(scene.command.place, one.text);
+        look_at_shown(scene.command.place, one.text, run);
     }
     const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
     if (ask == nullptr) return;
@@ -123,10 +125,13 @@ class Checker {
 
   // Plays the part up to the student's turn, and returns what a student types to solve it.
   Result<Way> solve(std::size_t at) {
-    const Part& part = course_.parts()[at];
     Way way;
-    const auto begun = course_.begin(at, [&](const LabScene& scene) { look_at_scene(scene, way); });
-    if (!begun) return fail(begun.error());
+    auto start = starts_.of(at, [&](const LabScene& scene, script::Interpreter& run) {
+      look_at_scene(scene, run, way);
+    });
+    if (!start) return fail(start.error());
+    course_ = std::move(start->course);
+    const Part& part = course_.parts()[at];
     if (part.goals.empty() && part.trials.empty() && part.question_points.empty()) {
       mistake(place_of(part),
               "expected this part to contain a `goal` below its task, or a question");
@@ -146,7 +151,7 @@ class Checker {
 
   // requires: the course is at the student's turn in this part
   std::vector<TestAttempt> attempts_at(const Part& part, const Way& way) {
-    std::vector<TestAttempt> out = usual_attempts(part, way, place_of(part));
+    std::vector<TestAttempt> out = usual_attempts(course_, way, place_of(part));
     if (!part.hints.empty() && !(part.goals.empty() && part.trials.empty())) {
       out.push_back({TestAttempt::Kind::Hint, place_of(part), way.right});
       for (const std::string& line : code_spans(course_.hints().back())) {
@@ -214,7 +219,8 @@ class Checker {
   }
 
   const Lab& lab_;
-  LabProgress course_;
+  TaskStarts starts_;
+  LabProgress course_;                            // at the start of the task that is being checked
   std::vector<const script::Command*> commands_;  // valid during check_all()
   LabReport report_;
 };

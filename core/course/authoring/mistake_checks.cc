@@ -5,6 +5,8 @@
 #include "base/text.h"
 #include "course/command_tokens.h"
 #include "course/lab_record.h"
+#include "script/language/parser.h"
+#include "sim/narration/step_granularity.h"
 
 namespace orrery::course {
 
@@ -26,25 +28,46 @@ std::vector<std::string> solution_without(const Way& way, const script::Command*
   return out;
 }
 
-std::vector<std::string> followed_by(std::vector<std::string> lines, std::size_t times,
-                                     const std::string& line) {
-  lines.insert(lines.end(), times, line);
+std::vector<std::string> followed_by(std::vector<std::string> lines, const std::string& line) {
+  lines.push_back(line);
+  return lines;
+}
+
+// Adds the lines of a student who only clicks Step: first by phases, and then from one narrated event to the next for
+// as long as there is one.
+std::vector<std::string> followed_by_clicks(std::vector<std::string> lines, LabProgress course) {
+  constexpr std::size_t kSmallClicks = 100;
+  constexpr std::size_t kLargeClicks = 20;
+  using narration::StepPress;
+  const auto click = [&](const std::string& line) {
+    lines.push_back(line);
+    if (const auto command = script::parse_command_text("", line)) play_again(course, {*command});
+  };
+  for (std::size_t i = 0; i < kSmallClicks; ++i) click("step");
+  for (std::size_t i = 0; i < kLargeClicks; ++i) {
+    const sim::World& world = course.session().interpreter().world();
+    const StepPress press =
+        narration::look_ahead(world, narration::Rank::Story, {}, StepPress::CrashWindows::Pass);
+    // This line takes the click's many steps without trying to narrate each of them again.
+    if (press.end() == StepPress::End::Budget)
+      lines.push_back(text("until steps >= {} within 24h", world.steps() + press.steps()));
+    if (press.end() != StepPress::End::Told) break;
+    click("step story");
+  }
   return lines;
 }
 
 }  // namespace
 
-std::vector<TestAttempt> usual_attempts(const Part& part, const Way& way,
+std::vector<TestAttempt> usual_attempts(const LabProgress& course, const Way& way,
                                         const script::TextPlace& place) {
-  constexpr std::size_t kSmallClicks = 100;
-  constexpr std::size_t kLargeClicks = 20;
   using enum TestAttempt::Kind;
+  const Part& part = course.parts()[course.part()];
   std::vector<TestAttempt> out{{Solution, place, solution_without(way, nullptr)},
-                               {Idle, place, followed_by(way.wrong, 1, "step 1")},
-                               {Waiting, place, followed_by(way.wrong, 1, "settle")}};
+                               {Idle, place, followed_by(way.wrong, "step 1")},
+                               {Waiting, place, followed_by(way.wrong, "settle")}};
   if (part.goals.empty() || part.asks) return out;
-  const std::vector<std::string> phases = followed_by(way.right, kSmallClicks, "step");
-  out.push_back({Stepping, place, followed_by(phases, kLargeClicks, "step story")});
+  out.push_back({Stepping, place, followed_by_clicks(way.right, course)});
   return out;
 }
 
@@ -57,8 +80,8 @@ std::vector<TestAttempt> omissions(const Way& way) {
   return out;
 }
 
-// Each round is one record with one attempt for every part, so that the lab is played once for all of them.
-Result<void> grade_attempts(const LabProgress& course,
+// Each round is one record with one attempt for every part.
+Result<void> grade_attempts(const TaskStarts& starts,
                             std::vector<std::vector<TestAttempt>>& attempts) {
   std::size_t rounds = 0;
   for (const auto& of_part : attempts) rounds = std::max(rounds, of_part.size());
@@ -66,10 +89,10 @@ Result<void> grade_attempts(const LabProgress& course,
     LabRecord record;
     for (std::size_t part = 0; part < attempts.size(); ++part) {
       if (round >= attempts[part].size()) continue;
-      record.begin(part, course.worlds(), course.edition());
+      record.begin(part, starts.lab().worlds(), starts.lab().edition());
       for (const std::string& line : attempts[part][round].lines) record.add(line);
     }
-    auto graded = grade(course, record);
+    auto graded = grade_edition(starts, record);
     if (!graded) return fail(graded.error());
     for (std::size_t part = 0; part < attempts.size(); ++part) {
       if (round < attempts[part].size())

@@ -38,14 +38,14 @@ struct TestAttempt {
   PartGrade grade = {};
 };
 
-// The attempts that follow from the solution. `place` is the task's.
-std::vector<TestAttempt> usual_attempts(const Part& part, const Way& way,
+// The attempts that follow from the solution. `course` is at the student's turn, and `place` is the task's.
+std::vector<TestAttempt> usual_attempts(const LabProgress& course, const Way& way,
                                         const script::TextPlace& place);
 // One attempt for each line of the solution that does more than inspect or let time pass.
 std::vector<TestAttempt> omissions(const Way& way);
 
 // Grades the attempts, which are listed by part. Errors: those of the lab's script.
-Result<void> grade_attempts(const LabProgress& course,
+Result<void> grade_attempts(const TaskStarts& starts,
                             std::vector<std::vector<TestAttempt>>& attempts);
 
 // What the attempt's grade shows to be wrong with the lab. Empty if nothing.

@@ -1,11 +1,13 @@
 #include "gui/browser/core/lesson_json.h"
 
+#include <algorithm>
 #include <array>
 #include <optional>
 
 #include "base/json.h"
 #include "base/strings/split.h"
 #include "course/lab_catalog.h"
+#include "course/lab_completion.h"
 #include "course/tracks.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/picture_json.h"
@@ -47,7 +49,7 @@ Json parts_json(const gui::Lesson& lesson) {
     const course::Part& part = lesson.course.parts()[i];
     out.push_back({{"name", part.name},
                    {"told", part.told},
-                   {"reached", lesson.attempts_at(i).is_reached()},
+                   {"reached", course::is_part_done(part, lesson.attempts_at(i))},
                    {"has_way", part.has_way}});
   }
   return out;
@@ -157,10 +159,23 @@ Json open(PageSession& session, const Json& question) {
   if (!record.empty()) page_files()[kRecordFile] = record;
   const auto opened = session.open_lab(found->folder, gui::Stepping::Reader, kRecordFile);
   if (!opened) return {{"error", opened.error().detail}};
+  const std::vector<bool>& done = session.lab().done;
+  const auto first_open = static_cast<std::size_t>(std::ranges::find(done, false) - done.begin());
   // A record in which all parts are done names the part after the last.
-  if (!session.begin_part(question.value("part", std::size_t{0}))) session.begin_part(0);
+  if (!session.begin_part(question.value("part", first_open))) session.begin_part(0);
   if (question.contains("resume")) resume(session, question.at("resume"));
   return lab_state_json(session);
+}
+
+Json parts_done_json(const course::Lab& lab, const Json& records) {
+  const auto bytes = records.value(lab.record_name(), std::string());
+  if (bytes.empty()) return Json::array();
+  const auto record = course::LabRecord::read(kRecordFile, bytes, lab.record_name());
+  const auto progress = course::LabProgress::open(lab.folder);
+  if (!record || !progress) return Json::array();
+  Json out = Json::array();
+  for (const bool is_done : course::parts_done_on_map(*progress, *record)) out.push_back(is_done);
+  return out;
 }
 
 void answer_question(PageSession& session, const std::string& words) {
@@ -198,7 +213,7 @@ Json lab_answer(PageSession& session, const Json& question) {
   return lab_state_json(session);
 }
 
-Json tracks_json() {
+Json tracks_json(const Json& records) {
   Json out = Json::array();
   for (const course::Track& track : course::course_map(course::all_labs())) {
     Json labs = Json::array();
@@ -206,7 +221,8 @@ Json tracks_json() {
       labs.push_back({{"number", one.lab.number},
                       {"name", one.lab.name},
                       {"title", one.title},
-                      {"needs", one.needs}});
+                      {"needs", one.needs},
+                      {"done", parts_done_json(one.lab, records)}});
     }
     out.push_back({{"title", std::string(track.title)}, {"labs", std::move(labs)}});
   }

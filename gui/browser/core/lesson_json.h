@@ -13,7 +13,8 @@ nlohmann::json lab_answer(PageSession& session, const nlohmann::json& question);
 
 // Lists the labs.
 nlohmann::json labs_json();
-// The course map: each track's title and labs.
-nlohmann::json tracks_json();
+// The course map: each track's title and labs, with the parts that are done. `records` has the text of the student's
+// record under each lab's name.
+nlohmann::json tracks_json(const nlohmann::json& records);
 
 }  // namespace orrery::browser

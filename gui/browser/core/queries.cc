@@ -47,7 +47,7 @@ Json choice_json(const scene::Choice& one) {
 // With "values", the debugger's actions on the item's value follow its own.
 Json choices(PageSession& session, const Json& question) {
   const scene::Ref ref = ref_of(question.at("ref"));
-  const scene::Choices found = scene::choices_for(session.world(), ref);
+  const scene::Choices found = session.choices_for(ref);
   Json rows = Json::array();
   for (const scene::Choice& one : scene::menu_rows(found.rows)) {
     rows.push_back(choice_json(one));

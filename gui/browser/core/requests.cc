@@ -160,8 +160,9 @@ Json lab(PageSession& session, const Json& question) {
   return {{"lab", std::move(state)}, {"stand", stand_json(session)}};
 }
 
-Json labs(PageSession&, const Json&) {
-  return {{"labs", labs_json()}, {"tracks", tracks_json()}};
+Json labs(PageSession&, const Json& question) {
+  return {{"labs", labs_json()},
+          {"tracks", tracks_json(question.value("records", Json::object()))}};
 }
 
 Json stand(PageSession& session, const Json&) {

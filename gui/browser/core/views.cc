@@ -76,6 +76,7 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene.view = state;
   scene.steps = &session.steps();
   scene.hides_commit = session.hides_commit();
+  scene.hidden_faults = session.hidden_faults();
   scene.causes = scene::marks_of(session.explanation(), session.position());
   scene.metrics = metrics_of(percent, measurer);
   scene.room = room;

@@ -34,35 +34,12 @@ class Guide {
     return Kept.get('places', {})[name];
   }
 
-  static nextPart(name) {
-    return Guide.place(name)?.part ?? Guide.firstOpen(name, Guide.kept(name));
-  }
-
-  // Where it was left; with a `record` from a file, at the first part that isn't done.
-  async open({ name }, record, part = record ? Guide.firstOpen(name, record) : Guide.nextPart(name)) {
+  // Opens the lab where it was left. With a `record` from a file, or the first time, it opens at the first part that is not done.
+  async open({ name }, record, part = record ? undefined : Guide.place(name)?.part) {
     const resume = !record && Guide.place(name)?.part === part ? Guide.place(name) : undefined;
     Object.assign(this, { lab: null, guess: '', expected: null, way: [] });
     const lab = await this.run.lab({ do: 'open', lab: name, record: record || Guide.kept(name) || '{}', part, resume });
     return lab ? this.take(lab) : false;
-  }
-
-  static firstOpen(name, record) {
-    const parts = Guide.partsDone(name, record);
-    const first = parts.findIndex((done) => !done);
-    return first < 0 ? 0 : first;
-  }
-
-  // Of the record that is kept: whether each part that was begun is done.
-  static partsDone(name, text = Guide.kept(name)) {
-    let record = {};
-    try {
-      record = JSON.parse(text || '{}');
-    } catch { /* nothing that could be read */ }
-    const done = [];
-    for (let i = 1; `${name} ${i} tried` in record || `${name} ${i} reached` in record; ++i) {
-      done.push(Number(record[`${name} ${i} reached`]) > 0);
-    }
-    return done.length ? [...done, false] : [];
   }
 
   async tell(more) {

@@ -1,5 +1,5 @@
 // The start page: what this is, three ways in, and the labs by track.
-//   used by: page.js    uses: run.js, guide.js (what is done of a lab), board.js
+//   used by: page.js    uses: run.js, guide.js (where a lab was left), board.js
 'use strict';
 
 const kFrame = 80; // milliseconds between two pictures of the election
@@ -17,12 +17,13 @@ class Start {
   }
 
   async show() {
-    const { labs, tracks } = await this.run.core.ask('labs');
+    const { labs, tracks } = await this.run.core.ask('labs', { records: Kept.get('labs', {}) });
     const last = Kept.get('last');
     const card = (icon, words, then, onclick, isFirst) => make('button', { type: 'button', className: isFirst ? 'way first' : 'way', onclick },
       make('i', {}, Icons.make(icon)), make('span', {}, make('b', {}, words), make('small', {}, then)));
     const { page } = this;
-    const first = last ? card('play', `Continue lab ${last.number}, part ${Guide.nextPart(last.name) + 1}`, 'Your progress is saved in this browser', () => page.beginLab(last), true)
+    const next = last && Guide.place(last.name);
+    const first = last ? card('play', `Continue lab ${last.number}${next ? `, part ${next.part + 1}` : ''}`, 'Your progress is saved in this browser', () => page.beginLab(last), true)
       : card('play', 'Start the first lab', '30 minutes, no code', () => page.beginLab(labs[0]), true);
     const [newest, ...older] = Documents.drafts();
     const more = card('clock', `${older.length + 1} unsaved runs`, 'Kept in this browser', () => page.documents.showList(more));
@@ -43,7 +44,7 @@ class Start {
     const { text } = await this.run.core.ask('file', { path });
     const [, amount, unit] = text.match(/(?:About|The lab takes about) (\d+(?: to \d+)?) (min|h)/) ?? [];
     const parts = (text.match(/^## Part \d+/gm) ?? []).length;
-    const done = Guide.partsDone(lab.name);
+    const { done } = lab;
     const count = done.filter(Boolean).length;
     const marks = Array.from({ length: parts }, (_, i) => make('i', { className: done[i] ? 'done' : '' }));
     const about = [amount ? `${amount} ${unit}` : '', lab.needs.length ? `after ${lab.needs.join(', ')}` : ''].filter(Boolean).join(', ');

@@ -16,7 +16,7 @@
 namespace orrery::gui {
 namespace {
 
-constexpr double kLetterRoom = 46;  // units: pixels at 100 %
+constexpr double kLetterRoom = 32;  // units: pixels at 100 %
 
 Color edge_of(Choosable::Mark mark) {
   if (mark == Choosable::Mark::Taken) return Color::Accent;
@@ -64,14 +64,14 @@ void Choosable::set_mark(Mark mark) {
 QRectF Choosable::words_area(int width) const {
   const double left = scaled(*theme_, kLetterRoom);
   const bool has_sign = mark_ == Mark::Right || mark_ == Mark::Wrong;
-  const double right = has_sign ? scaled(*theme_, 28) : 8;
+  const double right = has_sign ? scaled(*theme_, 28) : 4;
   const QRectF room(left, 0, std::max(40.0, width - left - right), 10'000);
   return QFontMetricsF(theme_->font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
 }
 
 int Choosable::heightForWidth(int width) const {
-  return std::max(whole(*theme_, 40),
-                  static_cast<int>(words_area(width).height()) + whole(*theme_, 18));
+  return std::max(whole(*theme_, 30),
+                  static_cast<int>(words_area(width).height()) + whole(*theme_, 8));
 }
 
 void Choosable::paintEvent(QPaintEvent*) {
@@ -81,7 +81,7 @@ void Choosable::paintEvent(QPaintEvent*) {
             theme_->color(isDown() ? Color::SelectedTint : ground_of(mark_)),
             QPen(theme_->color(focused ? Color::Accent : edge_of(mark_)), focused ? 2 : 1));
   const double middle = height() / 2.0;
-  paint_key(painter, *theme_, {scaled(*theme_, 34), middle}, letter_, theme_->color(Color::Muted));
+  paint_key(painter, *theme_, {scaled(*theme_, 26), middle}, letter_, theme_->color(Color::Muted));
   QRectF words = words_area(width());
   words.moveTop(middle - words.height() / 2);
   words.setWidth(words.width() + 1);  // measured to the pixel
@@ -99,7 +99,7 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      column_(new_column(this, 6, {10, 10, 10, 8})),
+      column_(new_column(this, 4, {6, 6, 6, 6})),
       head_(new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this)),
       words_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
       below_(new MarkedLabel(theme, Face::Label, Color::Muted, this)),
@@ -107,7 +107,6 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
       skip_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
   column_->addWidget(head_);
   column_->addWidget(words_);
-  column_->addSpacing(4);
   column_->addWidget(typed_);
   column_->addWidget(below_);
   column_->addWidget(skip_, 0, Qt::AlignLeft);

@@ -64,7 +64,8 @@ Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QR
               .room = plain(room),
               .visible = plain(visible),
               .steps = &session.steps(),
-              .hides_commit = session.hides_commit()};
+              .hides_commit = session.hides_commit(),
+              .hidden_faults = session.hidden_faults()};
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     scene.badges.push_back(session.hash_badge(no));
   }
@@ -414,7 +415,7 @@ void PicturePanel::keyPressEvent(QKeyEvent* event) {
 
 void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
   const auto take = [this](const scene::Choice& choice) { session_->take(choice); };
-  const Choices choices = choices_for(session_->world(), item.ref);
+  const Choices choices = session_->choices_for(item.ref);
   if (!choices.rows.empty()) {
     menu.addSection(q(choices.title));
     add_choices(menu, choices.rows, *theme_, take);

@@ -24,6 +24,12 @@ struct CauseMarker {
   friend bool operator==(const CauseMarker&, const CauseMarker&) = default;
 };
 
+// The faults that a lab asks the student to diagnose, which the cluster and the timeline must not name.
+struct HiddenFaults {
+  std::size_t until = 0;                  // those injected up to this step; 0 = none is hidden
+  std::vector<sim::Action> lasting = {};  // those of them that are still in effect at that step
+};
+
 struct Scene {
   const sim::World& now;
   const sim::World& before;  // to compare with
@@ -32,11 +38,12 @@ struct Scene {
   StepGranularity detail = StepGranularity::Engineer;
   std::vector<std::string> badges = {};  // hash of each member's keys, n1 first; may be empty
   Metrics metrics = {};
-  Size room = {};                        // the viewport
-  Rect visible = {};                     // the part of the picture that is seen
-  ViewState view = {};                   // of the panel that shows the picture
-  const StepIndex* steps = nullptr;      // of the run that led to `now`; null if there is none
-  bool hides_commit = false;             // a lab is asking the student for commitIndex
+  Size room = {};                    // the viewport
+  Rect visible = {};                 // the part of the picture that is seen
+  ViewState view = {};               // of the panel that shows the picture
+  const StepIndex* steps = nullptr;  // of the run that led to `now`; null if there is none
+  bool hides_commit = false;         // a lab is asking the student for commitIndex
+  HiddenFaults hidden_faults = {};
   std::vector<CauseMarker> causes = {};  // while "Why?" is open; see cluster/cause_markers.h
 
   // Null while the member is down.

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "gui/scene/cluster/cluster_painter.h"
 #include "gui/scene/cluster/fault_lines.h"
+#include "sim/narration/fault_summary.h"
 
 namespace orrery::scene {
 namespace {
@@ -21,10 +22,17 @@ Line from_edge_of(const Rect& card, const Line& line) {
   return {line.point_at(std::min({x, y, 1.0})), line.p2()};
 }
 
-std::string cluster_health(const std::vector<ShownMember>& members) {
+void hide_faults(const HiddenFaults& hidden, std::vector<ShownMember>& members) {
+  for (const sim::Action& fault : hidden.lasting) {
+    for (ShownMember& member : members) std::erase(member.faults, narration::fault_words(fault));
+  }
+}
+
+std::string cluster_health(const Scene& scene, const std::vector<ShownMember>& members) {
   const ShownMember* leader = newest_leader(members);
   if (leader == nullptr) return "No leader yet";
-  return text("n{} leads term {}; no faults", leader->no, leader->term);
+  return text("n{} leads term {}; {}", leader->no, leader->term,
+              scene.hidden_faults.until == 0 ? "no faults" : "the lab hides its faults");
 }
 
 // Returns where the fault and its button end.
@@ -201,6 +209,7 @@ Picture draw_cluster(const Scene& scene) {
   Canvas canvas(scene);
   canvas.forbid_zoom();
   std::vector<ShownMember> members = shown_members(scene.now);
+  hide_faults(scene.hidden_faults, members);
   if (members.empty()) {
     canvas.empty_state(Rect(Point(), scene.room), "No cluster.", "Start one with New cluster.");
     return canvas.finish({});
@@ -222,7 +231,7 @@ Picture draw_cluster(const Scene& scene) {
   canvas.picture().begin({.name = "footer", .quiet = true});
   const Rect line = canvas.line_at(area.bottom(), pitch);
   if (faults.empty()) {
-    const std::string health = cluster_health(painter.members);
+    const std::string health = cluster_health(scene, painter.members);
     canvas.write(line, health, Color::Muted, Face::Dense, has_legend ? Align::Left : Align::Centre);
     canvas.picture().item({.area = line, .name = health});
   } else {

@@ -1,5 +1,7 @@
 #include "gui/scene/cluster/fault_lines.h"
 
+#include <algorithm>
+
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
 #include "gui/scene/queries/member_status.h"
@@ -78,6 +80,7 @@ std::vector<FaultLine> fault_lines(const Scene& scene) {
   add_member_faults(scene, out);
   add_network_faults(scene.now, out);
   for (const sim::Action& fault : sim::lasting_faults(scene.now)) {
+    if (std::ranges::count(scene.hidden_faults.lasting, fault) > 0) continue;
     out.push_back(
         {narration::fault_words(fault), "End", script::fault_command_of(sim::repair_of(fault))});
   }

@@ -108,6 +108,10 @@ class LandmarkPainter {
         has_words_(scene.room.height() >= kWordsFrom * factor_),
         has_two_rows_(scene.room.height() >= kTwoRowsFrom * factor_) {
     picture_.size = scene.room;
+    // They leave only now, because the scale must stay that of scale_of().
+    std::erase_if(events_.faults, [&](const narration::Landmark& fault) {
+      return fault.position <= scene.hidden_faults.until;
+    });
   }
 
   Picture draw() {

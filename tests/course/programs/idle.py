@@ -7,6 +7,7 @@ Each of these programs is graded in labs 21 to 28, and must have no point at all
 import json
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 
 ANSWERS = "while read -r event; do echo '{}'; done"
 IDLE = {
@@ -29,10 +30,11 @@ def points(orrery: str, lab: str, program: list[str]) -> int:
 
 def main() -> int:
     orrery, *labs = sys.argv[1:]
+    cases = [(lab, name) for lab in labs or map(str, range(21, 29)) for name in IDLE]
     troubles = 0
-    for lab in labs or map(str, range(21, 29)):
-        for name, program in IDLE.items():
-            given = points(orrery, lab, program)
+    # Most of the time is the grader's wait for a silent program, so the waits overlap.
+    with ThreadPoolExecutor(max_workers=2 * len(IDLE)) as pool:
+        for (lab, name), given in zip(cases, pool.map(lambda case: points(orrery, case[0], IDLE[case[1]]), cases)):
             troubles += given > 0
             if given > 0:
                 print(f"lab {lab}: who {name} gets {given} points")

@@ -1,4 +1,6 @@
-// Tests that work in the window earns its points.
+// Tests that work in the window earns its points, and what the controller shows and hides on the way.
+#include "course/lab_completion.h"
+#include "gui/scene/cluster/fault_lines.h"
 #include "tests/gui/session/headless_controller.h"
 
 namespace orrery::gui {
@@ -16,6 +18,106 @@ TEST(LabPoints, ThePartThatALabOpensWithCountsForTheCurrentEdition) {
   ASSERT_TRUE(grade);
   EXPECT_EQ(grade->edition, 2U);
   EXPECT_GT(grade->parts.front().points, 0U);
+}
+
+void go_to_question(HeadlessController& on, const std::string& lab, std::size_t part) {
+  ASSERT_TRUE(on.open_lab(lab, Stepping::Reader));
+  ASSERT_TRUE(on.begin_part(part));
+  for (int presses = 0; presses < 20 && !on.lab().waits_for_answer(); ++presses) on.continue_lab();
+  ASSERT_TRUE(on.lab().waits_for_answer());
+}
+
+void go_to_task(HeadlessController& on) {
+  for (int presses = 0; presses < 20 && !on.lab().task; ++presses) {
+    if (on.lab().waits_for_answer()) on.answer_lab(1);
+    on.continue_lab();
+  }
+  ASSERT_TRUE(on.lab().task);
+}
+
+TEST(LabParts, APartThatEndsWithAQuestionPausesForItsVerdictAndIsThenDone) {
+  HeadlessController on;
+  const std::string lab = on.write_lab();
+  on.write("77-small/scenario.crank",
+           "cluster 1\nsettle\nask Which revision?\n? n1.rev\n\nreveal\n\n# Part 2\nsay Next.\n");
+  go_to_question(on, lab, 0);
+  on.answer_lab_in_words("1");
+  on.continue_lab();
+  EXPECT_EQ(on.lab().part(), 0U);
+  EXPECT_TRUE(on.lab().done[0]);
+  on.continue_lab();
+  EXPECT_EQ(on.lab().part(), 1U);
+}
+
+TEST(LabParts, AnsweringAQuestionBelowTheTaskKeepsTheCursorAndItsPoints) {
+  HeadlessController on;
+  go_to_question(on, "17", 2);
+  on.type("back 40");
+  const std::size_t found = on.position();
+  on.answer_lab(on.lab().question->right);
+  go_to_task(on);
+  EXPECT_EQ(on.position(), found);
+  const course::PartGrade part = on.grade_lab().value().parts[2];
+  EXPECT_EQ(part.points, part.most);
+}
+
+TEST(LabSecrets, TheCommitIndexIsHiddenOnlyUntilItsQuestionIsAnswered) {
+  HeadlessController on;
+  go_to_question(on, "5", 0);
+  EXPECT_TRUE(on.hides_commit());
+  on.answer_lab_in_words("1");
+  on.continue_lab();
+  EXPECT_FALSE(on.hides_commit());
+  on.begin_part(0);
+  EXPECT_TRUE(on.hides_commit());
+}
+
+TEST(LabSecrets, TheFaultsToDiagnoseAreNamedOnlyOnceTheTaskIsDone) {
+  HeadlessController on;
+  const auto named = [&] {
+    const scene::Scene shown{
+        .now = on.world(), .before = on.world(), .hidden_faults = on.hidden_faults()};
+    return scene::fault_lines(shown).size();
+  };
+  go_to_question(on, "32", 0);
+  go_to_task(on);
+  EXPECT_EQ(named(), 0U);
+  EXPECT_THAT(on.console, ::testing::Not(::testing::HasSubstr("slow 400ms")));
+  on.type("crash n2");
+  EXPECT_EQ(named(), 1U) << "the student's own fault";
+  on.type("put a 1 --via=n1");
+  on.run_deferred();
+  EXPECT_EQ(named(), 2U);
+}
+
+TEST(LabSecrets, AMenuDoesNotOfferWhatTheTaskForbids) {
+  HeadlessController on;
+  const auto offers_crash = [&] {
+    const scene::Choices menu = on.choices_for({.kind = scene::Ref::Kind::Member, .member = 1});
+    return std::ranges::count(menu.rows, "crash n1", &scene::Choice::command) > 0;
+  };
+  go_to_question(on, "9", 2);
+  EXPECT_TRUE(offers_crash());
+  go_to_task(on);
+  EXPECT_FALSE(offers_crash());
+}
+
+TEST(LabCompletion, TheMapShowsTheCurrentEditionUnlessAnEarlierOneWasFinished) {
+  const course::LabProgress lab = course::LabProgress::open("1").value();
+  course::LabRecord record;
+  const auto finish = [&](std::size_t part, std::uint32_t edition) {
+    record.begin(part, "", edition);
+    record.add("settle");
+    record.reach();
+  };
+  finish(0, 1);
+  finish(1, 2);
+  const std::vector<bool> second{false, true, false, false};
+  EXPECT_EQ(course::parts_done_on_map(lab, record), second);
+  const std::size_t old_parts = lab.in_edition(1).value().parts().size();
+  for (std::size_t part = 1; part < old_parts; ++part) finish(part, 1);
+  EXPECT_EQ(course::parts_done_on_map(lab, record), std::vector<bool>(4, true));
+  EXPECT_EQ(course::parts_done(lab, record), second);
 }
 
 }  // namespace

@@ -245,6 +245,9 @@ constexpr std::array kFocusFlags{
     FlagRow{"hide-commit", '\0', "", "",
             "in the raft-logs view, hide which entries are committed or applied until the student "
             "answers"},
+    FlagRow{"hide-faults", '\0', "", "",
+            "hide the faults that the part has injected, for the student to diagnose, until the "
+            "task is done"},
 };
 
 Result<void> check_focus(const Arguments& arguments) {

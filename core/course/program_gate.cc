@@ -8,6 +8,7 @@
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
+#include "sim/external_node/go_raft.h"
 
 namespace orrery::course {
 
@@ -20,6 +21,7 @@ std::string own_programs_file() {
 
 // `python3 node.py` is another program in a directory that came with a received run. `python3 /srv/node.py` is not.
 bool depends_on_directory(const std::string& program) {
+  if (const auto raft = external_node::go_raft_of(program)) return !raft->folder.starts_with('/');
   bool is_first = true;
   for (const std::string_view word : words_in(program, " \t'\"")) {
     const bool is_in_path = std::exchange(is_first, false) && word.find('/') == word.npos;

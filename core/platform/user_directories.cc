@@ -15,6 +15,11 @@ std::string data_home() {
   return data.empty() && !home.empty() ? home + "/.local/share" : data;
 }
 
+std::string cache_home() {
+  const std::string cache = variable("XDG_CACHE_HOME");
+  return cache.empty() ? variable("HOME") + "/.cache" : cache;
+}
+
 std::string keys_folder() {
   return variable("ORRERY_KEYS");
 }

@@ -5,6 +5,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "sim/external_node/dispatch.h"
+#include "sim/external_node/go_raft.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -118,6 +119,10 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
   }
   network_.cut(action.from, action.to);
   track_peer_streams();
+  // The network of the 6.5840 labs keeps nothing for a disconnected member.
+  if (external_node::is_go_raft(config_.program) && action.from.kind == action.to.kind) {
+    network_.clear(action.from, action.to);
+  }
   return {};
 }
 

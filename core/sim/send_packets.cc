@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "sim/external_node/go_raft.h"
 #include "sim/external_node/value_text.h"
 #include "sim/world.h"
 
@@ -34,6 +35,13 @@ bool is_retransmitted(const World& world, const Packet& packet) {
   if (const auto* reset = get_if<server::CallReset>(&payload)) return reset->is_watch;
   return !holds_alternative<server::CallRequest>(payload) &&
          !holds_alternative<server::CallAnswer>(payload);
+}
+
+// The network of the 6.5840 labs holds a request back for up to 27 ms, and a reply for 200 ms to 2.2 s.
+std::int64_t lab_network_delay(bool is_reply, std::uint64_t random) {
+  const std::uint64_t delay =
+      is_reply ? 200 + below(random, 1 + below(combine(random, 1), 2'000)) : below(random, 27);
+  return millis(static_cast<std::int64_t>(delay)).value();
 }
 
 }  // namespace
@@ -96,6 +104,12 @@ void World::put_on_link(const Effects& step, const Packet& packet) {
     return;
   }
   if (below(combine(random, 1), 100) >= link->quality.reorder) return send(packet, due);
+  if (external_node::is_go_raft(config_.program)) {
+    const bool is_reply = packet.channel == server::Channel::Append;
+    const auto channel = is_reply ? server::Channel::Snapshot : server::Channel::Pipeline;
+    return send({packet.from, packet.to, channel, packet.payload},
+                due + lab_network_delay(is_reply, combine(random, 2)));
+  }
   // Up to two heartbeat intervals, so that later messages overtake it even on a quiet link.
   const auto longest = static_cast<std::uint64_t>(2 * config_.settings.raft.tick.value());
   due += static_cast<std::int64_t>(below(combine(random, 2), longest));

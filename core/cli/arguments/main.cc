@@ -298,6 +298,18 @@ void add_fuzzed_cluster_options(CLI::App* command, fuzz::FuzzOptions& world) {
                       "this option, the default length of a simulation is about 600 steps");
 }
 
+void add_go_raft_options(CLI::App* command, FuzzCommand& options) {
+  CLI::Option* folder = command->add_option(
+      "--go-raft", options.go_raft,
+      "Fuzz the Raft in this folder of MIT 6.5840 labs. Orrery builds it with your Go, shrinks and "
+      "saves the first failure, and prints the command that opens it (see docs/go-raft.md)");
+  command
+      ->add_option("--part", options.part,
+                   "With --go-raft, the last part of the lab that you have written: 3A, 3B, 3C or "
+                   "3D (the default)")
+      ->needs(folder);
+}
+
 void add_fuzz(ProgramCommands& all) {
   const auto [command, options] = all.add(
       "fuzz", fuzz_seeds,
@@ -306,6 +318,7 @@ void add_fuzz(ProgramCommands& all) {
   command->alias("hunt");
   fuzz::FuzzOptions& world = options.options;
   add_fuzzed_cluster_options(command, world);
+  add_go_raft_options(command, options);
   command->add_option(
       "--only", options.only,
       "Limit the kinds of faults and operations that the fuzzer generates. Reads and writes are "

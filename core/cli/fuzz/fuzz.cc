@@ -15,6 +15,7 @@
 #include "base/text.h"
 #include "cli/fuzz/fuzz_client.h"
 #include "cli/fuzz/fuzz_premises.h"
+#include "cli/fuzz/go_raft_campaign.h"
 #include "cli/fuzz/merge_fuzz_reports.h"
 #include "cli/fuzz/seed_batch.h"
 #include "cli/print.h"
@@ -69,8 +70,9 @@ std::string world_of(const FuzzCommand& command) {
   const auto say = [&](const char* name, const std::string& value) {
     if (!value.empty()) out += text("{}--{} {}", out.empty() ? "" : " ", name, value);
   };
-  say("program", options.program), say("as", options.release), say("preset", options.preset),
-      say("quirk", options.bugs), say("without", options.without);
+  say("program", command.go_raft.empty() ? options.program : "");
+  say("go-raft", command.go_raft), say("part", command.part), say("as", options.release),
+      say("preset", options.preset), say("quirk", options.bugs), say("without", options.without);
   say("members", options.members == 0 ? "" : std::to_string(options.members));
   say("only", command.only), say("claim", joined(command.invariants, " --claim ")),
       say("breaks", options.invariants.alone);
@@ -217,12 +219,18 @@ class Fuzz {
     tally_.was_idle = tally_.was_idle || report.tally.was_idle;
     tally_.had_watch = tally_.had_watch || report.tally.had_watch;
     check(add_coverage(coverage_, outcome.coverage), "every seed counts the same conditions");
+    if (!report.seconds) warn(report.warning);
     if (report.seconds) times_.push_back(*report.seconds);
     if (report.seconds && !command_.all) {
       first_find_ = {seed, report};
     } else {
       print(report);
     }
+  }
+
+  // Further warnings mostly repeat the first.
+  void warn(const std::string& warning) {
+    if (!warning.empty() && !std::exchange(has_warned_, true)) err((shows_ ? "\r" : "") + warning);
   }
 
   void print(const SeedReport& report) {
@@ -281,6 +289,7 @@ class Fuzz {
                    at_share(times_, 0.5), at_share(times_, 0.9));
     }
     out(line + "\n");
+    if (!command_.go_raft.empty() && times_.empty()) out(go_raft_passed(command_, seeds_.last));
   }
 
   const FuzzCommand& command_;
@@ -293,6 +302,7 @@ class Fuzz {
   std::uint64_t steps_ = 0;
   std::vector<double> times_;  // to each violation. units: seconds
   std::string trouble_;
+  bool has_warned_ = false;
   CoverageReport coverage_;
   fuzz::InvariantTally tally_;
   std::map<std::size_t, Batch> batches_;  // not yet reported, by the place of their first seed
@@ -364,6 +374,7 @@ Result<void> read_words(FuzzCommand& command) {
 int fuzz_seeds(const FuzzCommand& asked) {
   FuzzCommand command = asked;
   if (!command.merge.empty()) return merge(command);
+  if (const auto chosen = choose_go_raft(command); !chosen) return stopped(chosen.error());
   if (const auto writable = platform::check_output_folder(command.save); !writable)
     return stopped(writable.error());
   if (command.coverage && !(command.client.empty() && command.options.program.empty())) {
@@ -373,8 +384,8 @@ int fuzz_seeds(const FuzzCommand& asked) {
   }
   if (const auto used = refuse_ignored_options(command); !used) return stopped(used.error());
   if (!command.client.empty()) return fuzz_with_client(command);
-  const node_runner::NodeProcessPool node_pool;
-  command.options.invariants.programs = node_pool.programs();
+  command.nodes = {};
+  command.options.invariants.programs = command.nodes.programs();
   auto seeds = seeds_of(command.seeds);
   if (!seeds) return stopped(seeds.error());
   const auto shard = parse_shard(command.shard.empty() ? "1/1" : command.shard);
@@ -387,6 +398,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
     seeds->first += shard->no - 1;
   }
   seeds->stride = shard->of;
+  if (const auto built = build_go_raft(command); !built) return stopped(built.error());
   course::remember_own_program(command.options.program);
   // Ctrl+C ends the campaign, and the findings so far are reported.
   const platform::Interrupt interrupt;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "tools/fuzz/fuzzer.h"
+#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::cli {
 
@@ -25,6 +26,9 @@ struct FuzzCommand {
   std::string shard;               // "2/8": only these seeds; empty = all
   std::string client;              // an external client (fuzz_client.h); empty = random schedules
   std::vector<std::string> merge;  // outputs of earlier campaigns to merge instead of fuzzing
+  std::string go_raft;             // the folder of a 6.5840 Raft; empty = none
+  std::string part;                // of its lab; empty = all
+  node_runner::NodeProcessPool nodes;
 };
 
 // Exit status: 0 if no invariant was violated, 1 if one was, 2 for wrong usage.

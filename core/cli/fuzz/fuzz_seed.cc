@@ -7,6 +7,7 @@
 #include "base/json_string.h"
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
+#include "cli/fuzz/go_raft_campaign.h"
 #include "cli/print.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
@@ -66,12 +67,19 @@ class Shortening {
   bool is_said_ = false;
 };
 
+// The file's name without its ending. A student pastes a Go Raft's into a shell, so that has no blank.
+std::string failure_stem(const FuzzCommand& command, const fuzz::FuzzFind& find,
+                         std::uint64_t seed) {
+  std::string name = find.violation.invariant;
+  if (!command.go_raft.empty()) std::erase(name, ' ');
+  return text("{}/{}-seed{}", command.save, name, seed);
+}
+
 Result<std::string> keep_run(const FuzzCommand& command, const fuzz::FuzzFind& find,
                              std::uint64_t seed) {
   if (command.save.empty()) return std::string();
   (void)platform::make_folder(command.save);
-  const std::string file =
-      text("{}/{}-seed{}.orrery", command.save, find.violation.invariant, seed);
+  const std::string file = failure_stem(command, find, seed) + ".orrery";
   sim::Timeline run = fuzz::timeline_of(find);
   // Records the violation in the run, so that it is visible when the file is opened.
   run.mark_last(text("# {}: {}", find.violation.invariant, find.violation.sentence));
@@ -87,15 +95,21 @@ struct Shrunk {
   std::uint64_t lines = 0;
   std::string script;
   std::string file;  // where it was saved; empty = not saved
+  fuzz::FuzzFind find;
 };
 
 // The shorter run as a script: in a file beside the saved run, or to be printed.
 Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::FuzzFind& find,
                           std::uint64_t seed) {
-  err(text(
-      "seed {}, step {}: {}: {}\nsearching for a shorter run with the same violation; the search "
-      "may use {} simulation steps\n",
-      seed, find.steps, find.violation.invariant, find.violation.sentence, shrink_budget(command)));
+  if (command.go_raft.empty()) {
+    err(text(
+        "seed {}, step {}: {}: {}\nsearching for a shorter run with the same violation; the search "
+        "may use {} simulation steps\n",
+        seed, find.steps, find.violation.invariant, find.violation.sentence,
+        shrink_budget(command)));
+  } else {
+    err(text("{:<76}\n", text("Seed {} fails after {} steps. Shrinking it.", seed, find.steps)));
+  }
   Shortening shortening;
   const fuzz::FuzzFind shorter =
       fuzz::shrink(find, shrink_budget(command), shortening.progress_callback());
@@ -104,9 +118,14 @@ Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::FuzzFind& find
              .to = written.steps,
              .lines = written.lines,
              .script = written.script,
-             .file = {}};
+             .file = {},
+             .find = shorter};
   if (command.save.empty()) return out;
-  out.file = text("{}/{}-seed{}.crank", command.save, find.violation.invariant, seed);
+  // A script would run the code as it is after an edit, so the run to keep is the short one.
+  if (!command.go_raft.empty()) {
+    if (const auto run = keep_run(command, shorter, seed); !run) return fail(run.error());
+  }
+  out.file = failure_stem(command, find, seed) + ".crank";
   const auto kept = platform::write_file(out.file, out.script);
   if (!kept) return fail(kept.error());
   return out;
@@ -125,6 +144,7 @@ std::string tell_violation(const FuzzCommand& command, const fuzz::FuzzFind& fin
                 json_string(file), shorter) +
            "\n";
   }
+  if (!command.go_raft.empty() && shrunk) return go_raft_failed(command, shrunk->find, seed, file);
   std::string out =
       text("seed {}, step {}: {}: {}\n", seed, find.steps, broken.invariant, broken.sentence);
   if (!file.empty()) out += text("saved {}\n", file);
@@ -171,6 +191,7 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
     return out;
   }
   out.steps = result->steps;
+  if (result->warning) out.warning = guessed_state_warning(text("seed {}", seed), *result->warning);
   if (!result->find) return out;
   const fuzz::FuzzFind& find = *result->find;
   out.seconds = std::chrono::duration<double>(Clock::now() - began).count();
@@ -187,7 +208,10 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
 }
 
 std::string to_bytes(const SeedReport& report) {
-  Json out{{"steps", report.steps}, {"words", report.words}, {"trouble", report.trouble}};
+  Json out{{"steps", report.steps},
+           {"words", report.words},
+           {"trouble", report.trouble},
+           {"warning", report.warning}};
   out["evaluated"] = report.tally.evaluated_own;
   out["ignored"] = report.tally.ignored;
   out["idle"] = report.tally.was_idle;
@@ -202,7 +226,8 @@ std::optional<SeedReport> report_from(std::string_view bytes) {
   SeedReport out{.steps = read.value("steps", std::uint64_t{0}),
                  .seconds = {},
                  .words = read.value("words", ""),
-                 .trouble = read.value("trouble", "")};
+                 .trouble = read.value("trouble", ""),
+                 .warning = read.value("warning", "")};
   out.tally = {.evaluated_own = read.value("evaluated", std::set<std::size_t>()),
                .ignored = read.value("ignored", std::set<std::string>()),
                .was_idle = read.value("idle", false),

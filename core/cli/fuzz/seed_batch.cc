@@ -40,7 +40,7 @@ SeedReport finish_find(const FuzzCommand& command, std::uint64_t seed, const See
 // Each outcome takes two lines.
 std::string search_batch(FuzzCommand command, const std::vector<std::uint64_t>& seeds) noexcept {
   // Node processes cannot be shared with other workers.
-  const node_runner::NodeProcessPool node_pool;
+  const node_runner::NodeProcessPool node_pool = command.nodes.without_processes();
   command.options.invariants.programs = node_pool.programs();
   std::string bytes;
   for (const std::uint64_t seed : seeds) {

@@ -13,6 +13,7 @@
 #include "course/file_session.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
+#include "sim/external_node/go_raft.h"
 
 namespace orrery::cli {
 
@@ -99,6 +100,14 @@ int debug(const DebugOptions& options) {
   const auto events = events_until(*timeline, options.step);
   if (!events) return stopped(events.error());
   const std::string& program = timeline->config().program;
+  if (external_node::is_go_raft(program)) {
+    return stopped(
+        {Errc::WrongUse,
+         text(
+             "a Go Raft runs as WebAssembly, which Delve cannot debug. The window shows its lines, "
+             "variables and goroutines: orrery-gui {}",
+             script::word_text(options.run))});
+  }
   if (!options.events.empty()) return write_events(*events, options.events, program);
 
   const auto command = command_to_debug(options, program);

@@ -7,6 +7,7 @@
 #include "compat/safety_rule_table.h"
 #include "script/language/text/scanner.h"
 #include "server/server_flags.h"
+#include "sim/external_node/go_raft.h"
 
 namespace orrery::script {
 
@@ -71,7 +72,8 @@ std::string cluster_line(const sim::WorldConfig& config) {
     out += " --without " + server::omitted_rules_text(config.omitted_rules);
   }
   out += server::to_text(server::flags_of(config.settings));
-  return config.program.empty() ? out : out + " --program " + word_text(config.program);
+  if (config.program.empty()) return out;
+  return out + " " + external_node::program_options(config.program, word_text);
 }
 
 Result<ReleaseOptions> binaries_of(const std::string& release, const std::string& preset,

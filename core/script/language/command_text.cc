@@ -8,6 +8,7 @@
 #include "script/language/command_table.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/txn_text.h"
+#include "sim/external_node/go_raft.h"
 
 namespace orrery::script {
 
@@ -117,6 +118,10 @@ struct BodyText {
     out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
            word_flag(cluster.names_bug ? "quirk" : "bug", cluster.bugs) +
            switch_flag("exact", cluster.exact) + word_flag("without", cluster.without);
+    if (external_node::is_go_raft(cluster.program)) {
+      return text("{}{} {}", out, server::to_text(cluster.flags),
+                  external_node::program_options(cluster.program, word_text));
+    }
     return out + server::to_text(cluster.flags) +
            (cluster.program.empty() ? "" : " --program=" + word_text(cluster.program));
   }

@@ -6,6 +6,7 @@
 #include "base/overloaded.h"
 #include "base/strings/excerpt.h"
 #include "base/text.h"
+#include "sim/external_node/go_raft.h"
 #include "sim/external_node/reply_parser.h"
 
 namespace orrery::external_node {
@@ -107,12 +108,18 @@ void end_write(ProgramState& program) {
   program.writing = 0;
 }
 
+Channel channel_for(const Member& member, const std::string& type) {
+  return is_go_raft(member.plan().program) && is_rpc_reply(type) ? Channel::Append
+                                                                 : Channel::General;
+}
+
 void carry_out(Effects& step, Member& member, const ProgramOperation& operation) {
   switch (operation.kind) {
     case Kind::Save: return;  // write() does it
     case Kind::Send:
       for (const std::uint32_t to : operation.to) {
-        step.send({member_address(member.no()), member_address(to), Channel::General,
+        step.send({member_address(member.no()), member_address(to),
+                   channel_for(member, operation.name),
                    ProgramMessage{.type = operation.name, .body = operation.value}});
       }
       return;

@@ -6,7 +6,9 @@
 
 #include "base/text.h"
 #include "raft/invariants/raft_invariants.h"
+#include "sim/external_node/go_raft.h"
 #include "sim/invariants/member_names.h"
+#include "sim/invariants/reported_state_checks.h"
 #include "sim/invariants/world_checks.h"
 #include "tools/linearizability/checker.h"
 
@@ -95,8 +97,8 @@ Violations first_order_violation(const linearizability::HistoryVerdict& verdict)
 
 }  // namespace
 
-// Checks the reported state and behavior of external programs, which have no etcd store.
-Violations WorldChecks::observe_programs(const PreviousState& before, const sim::World& after) {
+Violations reported_state_violations(raft::ClusterRecord& record, const PreviousState& before,
+                                     const sim::World& after) {
   Violations out;
   const auto collect = [&](const Violations& more) {
     out.insert(out.end(), more.begin(), more.end());
@@ -107,10 +109,25 @@ Violations WorldChecks::observe_programs(const PreviousState& before, const sim:
     const raft::PreviousRaftState was =
         then.is_same_life(now) ? then.raft : raft::PreviousRaftState{};
     if (then.is_same_life(now)) collect(raft::step_violations(was, now.running().raft));
-    collect(record_.observe(was, now.running().raft));
-    collect(programs_.observe(now));
+    collect(record.observe(was, now.running().raft));
   }
   name_members(out, after);
+  return out;
+}
+
+bool is_guessed(const Violation& violation, const sim::World& world) {
+  return external_node::is_go_raft(world.config().program) &&
+         violation.invariant != "Election Safety";
+}
+
+// Checks the reported state and behavior of external programs, which have no etcd store.
+Violations WorldChecks::observe_programs(const PreviousState& before, const sim::World& after) {
+  Violations out = reported_state_violations(record_, before, after);
+  std::erase_if(out, [&](const Violation& one) { return is_guessed(one, after); });
+  for (const PreviousMemberState& then : before.members()) {
+    if (!after.member(then.no).up()) continue;
+    for (Violation& one : programs_.observe(after.member(then.no))) out.push_back(std::move(one));
+  }
   return out;
 }
 

@@ -11,6 +11,7 @@
 #include "sim/invariants/acknowledged_writes.h"
 #include "sim/invariants/index_order.h"
 #include "sim/invariants/lease_expiry.h"
+#include "sim/invariants/reported_state_checks.h"
 #include "watch/invariants.h"
 
 namespace orrery::invariants {
@@ -381,6 +382,7 @@ Violations state_violations(const World& world) {
     if (run.batch_tx.free()) add(out, lease_violations(member));
   }
   add(out, raft::cluster_violations(rafts));
+  std::erase_if(out, [&](const Violation& one) { return is_guessed(one, world); });
   if (!world.config().program.empty()) return out;
   add(out, equal_histories(world));
   add(out, equal_hashes(world));

@@ -26,7 +26,6 @@ struct FuzzOptions {
   InvariantFilter invariants;
   std::string program = {};  // command line of the external nodes; empty for the built-in etcd
   std::string without = {};  // the omitted safety rules, as `cluster` takes them
-  bool duplicates_messages = true;  // whether the external nodes' network can
 };
 
 // The cluster that the options describe, with default settings. Errors: an unknown release, bug or rule.
@@ -35,6 +34,7 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
 struct SeedResult {
   std::uint64_t steps = 0;  // of all scenarios, including the steps that looked ahead
   std::optional<FuzzFind> find = {};
+  std::optional<Violation> warning = {};  // the first about a Go Raft's guessed state
 };
 
 // Plays scenarios until one violates an invariant, the budget is spent or the caller cancels. Errors: as config_of().

@@ -12,7 +12,6 @@
 #include "script/language/expression/expression.h"
 #include "sim/action.h"
 #include "sim/external_node_interface.h"
-#include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
 #include "tools/fuzz/program_progress.h"
@@ -40,13 +39,17 @@ struct InvariantFilter {
   sim::ExternalNodeInterface programs = {};
   // If set, every step is traced and counted there. not state: the copies of a run share it.
   script::LineCounts* line_counts = nullptr;
-  // Ignores the invariants that rest on the log, vote and commit index that external nodes report.
-  bool judges_only_behavior = false;
   ExpectedProgress progress = ExpectedProgress::Measured;  // of external nodes
   InvariantTally* tally = nullptr;  // optional. not state: the copies of a run share it.
 };
 // The invariant name that a violation of a user-defined condition reports.
 inline constexpr const char* kOwnInvariant = "always";
+
+// A violation that rests on a Go Raft's guessed state, and so is only a warning.
+struct GuessedViolation {
+  Violation what;
+  std::uint64_t step = 0;
+};
 
 class CheckedRun {
  public:
@@ -70,6 +73,7 @@ class CheckedRun {
   const InvariantFilter& invariants() const { return invariants_; }
   const sim::World& world() const { return world_; }
   const std::optional<Violation>& found() const { return found_; }
+  const std::optional<GuessedViolation>& first_warning() const { return warning_; }
   const ProgramProgress& program_progress() const { return program_progress_; }
 
  private:
@@ -77,14 +81,15 @@ class CheckedRun {
   void hear_programs();
   void judge(Violations violations);
   void judge_own_invariants();
-  void judge_behavior(Violations reported);
+  void look_for_warning(const invariants::PreviousState& before);
 
   InvariantFilter invariants_;
   sim::Timeline* recorder_;
   sim::World world_;
   invariants::WorldChecks checks_;
   ProgramProgress program_progress_;
-  invariants::ExternalNodeInvariants applied_entries_;  // only for judges_only_behavior
+  raft::ClusterRecord guessed_state_;
+  std::optional<GuessedViolation> warning_;
   std::optional<Violation> found_;
 };
 

@@ -22,13 +22,14 @@ bool ProgramScenario::needs_five_members(std::uint64_t move) {
 }
 
 void ProgramScenario::play_move(std::uint64_t move) {
+  if (go_raft_) return play_go_raft_move(move);
   constexpr std::array<void (ProgramScenario::*)(), kProgramMoves> kMoves{
       &ProgramScenario::duplicate_messages, &ProgramScenario::change_leaders,
       &ProgramScenario::delay_votes,        &ProgramScenario::restart_between_rivals,
       &ProgramScenario::disturb_links,      &ProgramScenario::leave_follower_behind,
       &ProgramScenario::fail_power,         &ProgramScenario::read_around_election};
   const auto at = static_cast<std::size_t>(move % kProgramMoves);
-  if (at == kDuplicatingMove && !options_.duplicates_messages) return change_leaders();
+  if (at == 3 && move / kProgramMoves % 2 == 1) return restart_after_vote();
   // The election moves have few variations, so later seeds spend part of their time on what no move foresees.
   const bool is_narrow = at == 2 || at == 7;
   if (is_narrow && move > kProgramMoves && chance(50)) {
@@ -46,9 +47,7 @@ void ProgramScenario::change_leaders() {
     // The logs diverge most if every other leader replicates nothing.
     if (round > 0) let_new_leader_work(leader, chance(round % 2 == 1 ? 85 : 15));
     const std::uint32_t companion = isolate(leader);
-    if (companion != 0 && chance(50)) {
-      fault(SwarmFeature::Delays, text("hold n{}->n{}", companion, leader));
-    }
+    if (companion != 0 && chance(50)) hold(companion, leader);
     for (std::uint64_t writes = chance(90) ? 1 + pick(4) / 3 : 0; writes > 0; --writes) {
       write(leader, Sending::AndGoOn);
     }
@@ -77,9 +76,7 @@ void ProgramScenario::let_new_leader_work(std::uint32_t leader, bool is_brief) {
 void ProgramScenario::delay_votes() {
   const std::uint32_t candidate = await_candidate();
   if (candidate == 0) return;
-  for (const std::uint32_t voter : others(candidate)) {
-    fault(SwarmFeature::Delays, text("hold n{}->n{}", voter, candidate));
-  }
+  for (const std::uint32_t voter : others(candidate)) hold(voter, candidate);
   wait_for(WaitKind::Term, other_than(candidate), beat());
   run_for(kRoundTrip);
   fault(SwarmFeature::Cuts, text("partition n{} --one-way", candidate));
@@ -92,9 +89,7 @@ void ProgramScenario::delay_votes() {
 void ProgramScenario::restart_between_rivals() {
   const std::uint32_t rival = await_candidate();
   if (rival == 0) return;
-  for (const std::uint32_t voter : others(rival)) {
-    fault(SwarmFeature::Delays, text("hold n{}->n{}", rival, voter));
-  }
+  for (const std::uint32_t voter : others(rival)) hold(rival, voter);
   const std::uint32_t winner = await_new_leader();
   if (winner == 0) return;
   MemberList voters = others(rival);
@@ -112,6 +107,26 @@ void ProgramScenario::restart_between_rivals() {
     reboot(voters);
   }
   command("release");
+  run_for(beat());
+}
+
+// The deposed leader has missed an election. It stands for the same term, when the winner or its voters have restarted.
+void ProgramScenario::restart_after_vote() {
+  const std::uint32_t old = await_any_leader();
+  if (old == 0) return;
+  fault(SwarmFeature::Cuts, text("partition n{}", old));
+  const std::uint32_t winner = await_new_leader();
+  if (winner == 0 || winner == old) return;
+  MemberList forgetful = others(old);
+  const bool is_winner_away = chance(60);
+  if (is_winner_away) std::erase(forgetful, winner);
+  reboot({old});
+  reboot(forgetful);
+  command("heal");
+  if (is_winner_away) fault(SwarmFeature::Cuts, text("partition n{}", winner));
+  // A restart also restarts the election timer, so that the deposed leader stands first.
+  for (int tries = 0; tries < 4 && !wait_for(WaitKind::Term, old, beat()); ++tries)
+    reboot(forgetful);
   run_for(beat());
 }
 
@@ -221,7 +236,7 @@ void ProgramScenario::inject_random_faults() {
     const std::uint64_t dice = pick(7);
     if (dice == 0) isolate(one);
     if (dice == 1) fault(SwarmFeature::Cuts, text("cut n{}->n{}", one, other_than(one)));
-    if (dice == 2) fault(SwarmFeature::Delays, text("hold n{}->n{}", one, other_than(one)));
+    if (dice == 2) hold(one, other_than(one));
     if (dice == 3) fault(SwarmFeature::Crashes, text("crash n{} keep all", one));
     if (dice == 4) reboot({one});
     if (dice > 4) repair();

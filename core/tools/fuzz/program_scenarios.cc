@@ -30,6 +30,7 @@ SeedResult search_program(const FuzzOptions& options, const sim::WorldConfig& co
   ScenarioPlayer player;
   const ProgramPace pace = ProgramScenario(options, config, {}, player).measure();
   std::optional<FuzzFind> find;
+  std::optional<Violation> warning;
   for (std::uint64_t attempt = 0; !find && (attempt == 0 || player.work() < options.budget);
        ++attempt) {
     if (!progress_callback.lasts(player.work(), options.budget)) break;
@@ -40,15 +41,18 @@ SeedResult search_program(const FuzzOptions& options, const sim::WorldConfig& co
     if (options.members == 0 && (is_large || ProgramScenario::needs_five_members(move))) {
       own.members = 5;
     }
-    find = ProgramScenario(options, own, pace, player).generate(move);
+    ProgramScenario scenario(options, own, pace, player);
+    find = scenario.generate(move);
+    if (!warning && scenario.first_warning()) warning = scenario.first_warning()->what;
     ++player.work();  // a program that does nothing must use up the budget too
   }
-  return {.steps = player.work(), .find = std::move(find)};
+  return {.steps = player.work(), .find = std::move(find), .warning = std::move(warning)};
 }
 
 ProgramScenario::ProgramScenario(const FuzzOptions& options, const sim::WorldConfig& config,
                                  ProgramPace pace, ScenarioPlayer& player)
     : options_(options),
+      go_raft_(external_node::go_raft_of(config.program)),
       pace_(pace),
       player_(player),
       storms_(player.storms()),
@@ -57,8 +61,11 @@ ProgramScenario::ProgramScenario(const FuzzOptions& options, const sim::WorldCon
 
 // The first member to time out has drawn a short timeout, and the longest is usually twice the shortest.
 ProgramPace ProgramScenario::measure() {
+  const bool has_log = go_raft_ && go_raft_->part >= external_node::LabPart::Log;
+  if (has_log) pace_.progress = ExpectedProgress::Writes;
   if (!wait_for(WaitKind::Elected, 0, kLongestFirstElection)) return pace_;
   pace_.timeout = std::max(in_whole_millis(2 * run_.world().now().value()), millis(20));
+  if (go_raft_) return pace_;
   for (int tries = 0; tries < 3 && pace_.progress != ExpectedProgress::Writes; ++tries) {
     if (write(current_leader(), Sending::AndWait)) {
       pace_.progress = ExpectedProgress::Writes;
@@ -79,7 +86,8 @@ std::optional<FuzzFind> ProgramScenario::generate(std::uint64_t move) {
   if (!has_recovered()) await_recovery();
   ScenarioPlayer::finish(run_);
   if (!run_.found()) return std::nullopt;
-  return FuzzFind{scenario_, run_.invariants(), *run_.found(), run_.world().steps()};
+  return FuzzFind{scenario_, run_.invariants(), *run_.found(), run_.world().steps(),
+                  run_.first_warning()};
 }
 
 // -- choices
@@ -117,7 +125,17 @@ bool ProgramScenario::play(ScenarioLine line) {
 }
 
 void ProgramScenario::fault(SwarmFeature feature, std::string words) {
-  if (!options_.only || options_.only->has(feature)) command(std::move(words));
+  if (may_inject(feature)) command(std::move(words));
+}
+
+bool ProgramScenario::may_inject(SwarmFeature feature) const {
+  const bool persists = !go_raft_ || go_raft_->part >= external_node::LabPart::Persistence;
+  if (feature == SwarmFeature::Crashes && !persists) return false;
+  return !options_.only || options_.only->has(feature);
+}
+
+void ProgramScenario::hold(std::uint32_t from, std::uint32_t to) {
+  fault(SwarmFeature::Delays, text("hold n{}->n{}{}", from, to, go_raft_ ? " Msg:Reply" : ""));
 }
 
 bool ProgramScenario::wait_for(WaitKind kind, std::uint32_t member, Nanos limit) {
@@ -143,12 +161,15 @@ std::uint32_t ProgramScenario::await_any_leader() {
 }
 
 std::uint32_t ProgramScenario::await_candidate() {
-  if (current_leader() != 0) {
-    run_for(beat());  // so that the logs are equal, and any member can win
-    reboot({current_leader()});
-  }
+  if (current_leader() != 0) run_for(beat());  // so that the logs are equal, and any member can win
+  const std::uint32_t leader = current_leader();
+  const bool partitions = leader != 0 && !may_inject(SwarmFeature::Crashes);
+  if (partitions) fault(SwarmFeature::Cuts, text("partition n{}", leader));
+  if (leader != 0) reboot({leader});
   const WaitTest test({WaitKind::Campaign}, run_.world());
-  return wait_for(WaitKind::Campaign, 0, timeouts(3)) ? test.new_candidate(run_.world()) : 0;
+  const bool has_come = wait_for(WaitKind::Campaign, 0, timeouts(3));
+  if (partitions) command("heal");
+  return has_come ? test.new_candidate(run_.world()) : 0;
 }
 
 std::uint32_t ProgramScenario::isolate(std::uint32_t member) {
@@ -170,6 +191,7 @@ void ProgramScenario::reboot(const MemberList& members) {
 // Each client has one request at a time, which a program's duplicate detection may rely on.
 bool ProgramScenario::request(const std::string& words, std::uint32_t via, Sending sending,
                               std::uint32_t times) {
+  if (go_raft_ && go_raft_->part == external_node::LabPart::Elections) return false;
   const auto is_busy = [&](std::uint32_t no) {
     const client::Client* found = sim::find_client(run_.world(), no);
     return found != nullptr && !found->open_calls().empty();
@@ -190,7 +212,7 @@ bool ProgramScenario::request(const std::string& words, std::uint32_t via, Sendi
 // No two commands write the same value, so that a read shows which one it saw.
 bool ProgramScenario::write(std::uint32_t via, Sending sending, std::uint32_t times) {
   const std::uint64_t before = values_++;
-  const std::uint64_t dice = before == 0 || times > 1 ? 100 : pick(100);
+  const std::uint64_t dice = before == 0 || times > 1 || go_raft_ ? 100 : pick(100);
   if (dice < 4) return request("del a", via, sending);
   if (dice < 12) {
     return request(text(R"(txn if value("a") = "{}" then put a {})", before, values_), via,
@@ -217,7 +239,7 @@ bool ProgramScenario::has_recovered() {
     if (run_.invariants().progress < ExpectedProgress::Writes) return true;
     // Another key, so that the read still sees what the moves have written.
     if (!request(text("put b {}", ++values_), leader, Sending::AndWait)) continue;
-    request("get a", leader, Sending::AndWait);
+    if (!go_raft_) request("get a", leader, Sending::AndWait);
     run_for(beat());
     if (current_leader() == leader && have_all_applied(run_.world(), leader)) return true;
   }

@@ -5,7 +5,7 @@
 // program's measured election timeout. No move reads a message or holds a timer, so they all work on any Raft.
 //   note: this fuzzer assumes that the program persists what it must, and its moves may be tuned at any time. The labs'
 //            grader has its own schedules (course/raft_grader/fuzz_runs.h), which decide students' points.
-//   in: program_scenarios.cc (plan, steps and ending), program_moves.cc
+//   in: program_scenarios.cc (plan, steps and ending), program_moves.cc, go_raft_moves.cc
 #pragma once
 
 #include <cstdint>
@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/external_node/go_raft.h"
 #include "tools/fuzz/fuzzer.h"
 #include "tools/fuzz/scenario_player.h"
 
@@ -38,6 +39,7 @@ class ProgramScenario {
   std::optional<FuzzFind> generate(std::uint64_t move);
 
   static bool needs_five_members(std::uint64_t move);
+  const std::optional<GuessedViolation>& first_warning() const { return run_.first_warning(); }
 
  private:
   using MemberList = std::vector<std::uint32_t>;
@@ -48,6 +50,7 @@ class ProgramScenario {
   void change_leaders();
   void delay_votes();
   void restart_between_rivals();
+  void restart_after_vote();
   void fail_power();
   void leave_follower_behind();
   void disturb_links();
@@ -55,6 +58,11 @@ class ProgramScenario {
   void duplicate_messages();
   void inject_random_faults();
   void let_new_leader_work(std::uint32_t leader, bool is_brief);
+
+  // -- go_raft_moves.cc
+  void play_go_raft_move(std::uint64_t move);
+  void churn();
+  void race_snapshots();
 
   // -- program_scenarios.cc. After a violation, none of these does anything. A member that is returned may be 0.
   std::uint64_t pick(std::uint64_t bound);
@@ -69,6 +77,9 @@ class ProgramScenario {
   bool play(ScenarioLine line);
   void command(std::string words) { play({.command = std::move(words)}); }
   void fault(SwarmFeature feature, std::string words);
+  bool may_inject(SwarmFeature feature) const;
+  // Of a Go Raft, it holds only the replies.
+  void hold(std::uint32_t from, std::uint32_t to);
   bool wait_for(WaitKind kind, std::uint32_t member, Nanos limit);
   void run_for(Nanos time);
 
@@ -91,6 +102,7 @@ class ProgramScenario {
   void await_recovery();
 
   const FuzzOptions& options_;
+  std::optional<external_node::GoRaft> go_raft_;
   ProgramPace pace_;
   ScenarioPlayer& player_;
   std::uint64_t storms_;  // the player's count at the start

@@ -39,6 +39,7 @@ struct FuzzFind {
   InvariantFilter invariants;
   Violation violation;
   std::uint64_t steps = 0;  // until the violation
+  std::optional<GuessedViolation> warning = {};
 };
 
 }  // namespace orrery::fuzz

@@ -126,7 +126,8 @@ class Shrinker {
     const std::uint64_t cost = reading_cost(replayed.scenario);
     if (cost >= cost_) return false;
     cost_ = cost;
-    best_ = {std::move(replayed.scenario), best_.invariants, *run.found(), run.world().steps()};
+    best_ = {std::move(replayed.scenario), best_.invariants, *run.found(), run.world().steps(),
+             run.first_warning()};
     checkpoints_.erase(checkpoints_.begin() + static_cast<std::ptrdiff_t>(same),
                        checkpoints_.end());
     std::ranges::move(replayed.checkpoints, std::back_inserter(checkpoints_));

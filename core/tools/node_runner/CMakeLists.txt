@@ -1,4 +1,4 @@
 orrery_library(node_runner
   SOURCES
-    node_process_pool.cc
+    go_bridge/go_raft_build.cc node_process_pool.cc
   USES base server external_node sim platform)

@@ -14,6 +14,7 @@
 #include "sim/external_node/crash_cause.h"
 #include "sim/external_node/determinism_check.h"
 #include "sim/external_node/python_tracer.h"
+#include "tools/node_runner/go_bridge/go_raft_build.h"
 
 namespace orrery::node_runner {
 namespace {
@@ -127,11 +128,13 @@ struct NodeProcessPool::Players {
   Result<std::vector<std::string>> trace(const sim::World& world, std::uint32_t member,
                                          std::size_t from);
   Result<void> begin(Player& player, const std::string& program);
+  Result<std::vector<std::string>> command_of(const std::string& program);
   Result<Coprocess> start(std::vector<std::string> words, const Coprocess::Limits& limits);
 
   std::map<std::uint32_t, Player> all;
   std::map<std::uint32_t, Traced> traced;
-  std::map<std::string, std::string> found_behind;  // shims
+  std::map<std::string, std::string> found_behind;        // shims
+  std::map<std::string, std::vector<std::string>> built;  // the commands of Go Rafts
 };
 
 NodeProcessPool::NodeProcessPool() : players_(std::make_shared<Players>()) {}
@@ -146,6 +149,26 @@ sim::ExternalNodeInterface NodeProcessPool::programs() const {
   };
   const auto restart = [](void* players) { *static_cast<Players*>(players) = {}; };
   return {.answer = answer, .whose = players_.get(), .trace = trace, .restart = restart};
+}
+
+Result<void> NodeProcessPool::prepare(const std::string& program) const {
+  const auto command = players_->command_of(program);
+  return command ? Result<void>() : fail(command.error());
+}
+
+NodeProcessPool NodeProcessPool::without_processes() const {
+  NodeProcessPool out;
+  out.players_->built = players_->built;
+  return out;
+}
+
+Result<std::vector<std::string>> NodeProcessPool::Players::command_of(const std::string& program) {
+  const auto raft = external_node::go_raft_of(program);
+  if (!raft) return words_of(program);
+  if (const auto known = built.find(program); known != built.end()) return known->second;
+  auto command = build_go_raft(*raft);
+  if (command) built[program] = *command;
+  return command;
 }
 
 Result<Coprocess> NodeProcessPool::Players::start(std::vector<std::string> words,
@@ -170,7 +193,9 @@ Result<std::vector<std::string>> NodeProcessPool::Players::trace(const sim::Worl
   if (from == 0 || !copy.process || copy.count != from ||
       copy.last_event != state.events[from - 1]) {
     copy = {};
-    auto process = start(with_tracer(words_of(world.config().program)), kTraceLimits);
+    const auto command = command_of(world.config().program);
+    if (!command) return fail(command.error());
+    auto process = start(with_tracer(*command), kTraceLimits);
     if (!process) return fail(process.error());
     copy.process = std::move(*process);
   }
@@ -192,7 +217,9 @@ Result<std::vector<std::string>> NodeProcessPool::Players::trace(const sim::Worl
 
 Result<void> NodeProcessPool::Players::begin(Player& player, const std::string& program) {
   if (player.process && player.program == program) return {};
-  auto process = start(words_of(program), {});
+  const auto command = command_of(program);
+  if (!command) return fail(command.error());
+  auto process = start(*command, {});
   if (!process) return fail(process.error());
   player = {.process = std::move(*process), .program = program, .knows = 0};
   return {};

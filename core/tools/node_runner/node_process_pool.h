@@ -23,6 +23,11 @@ class NodeProcessPool {
   // Returns a handle for worlds of any program. It is valid while this pool or a copy of it lives.
   sim::ExternalNodeInterface programs() const;
 
+  // Builds the program now if it is a Go Raft. Otherwise that happens when its first member starts.
+  Result<void> prepare(const std::string& program) const;
+  // A pool for another process, which runs the same builds even if their sources have changed since.
+  NodeProcessPool without_processes() const;
+
  private:
   struct Players;
 

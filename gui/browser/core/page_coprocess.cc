@@ -3,6 +3,7 @@
 #include "base/json.h"
 #include "platform/sandbox/coprocess.h"
 #include "platform/sandbox/interpreter_shims.h"
+#include "tools/node_runner/go_bridge/go_raft_build.h"
 
 namespace orrery::platform {
 
@@ -88,3 +89,8 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
 }
 
 }  // namespace orrery::platform
+
+orrery::Result<std::vector<std::string>> orrery::node_runner::build_go_raft(
+    const external_node::GoRaft& /*raft*/) {
+  return fail(Errc::WrongUse, "the web app cannot build Go; use --go-raft with Orrery on Linux");
+}

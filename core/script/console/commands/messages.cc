@@ -12,6 +12,7 @@
 #include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "sim/external_node/dispatch.h"
+#include "sim/external_node/go_raft.h"
 
 namespace orrery::script {
 
@@ -55,9 +56,12 @@ Result<sim::MessageId> find_message(const sim::World& world, const Arguments& ar
 }
 
 // The channels that a link's messages of this type use.
-std::vector<Channel> channels_of(const Ends& ends, std::string_view type) {
+std::vector<Channel> channels_of(const sim::World& world, const Ends& ends, std::string_view type) {
   if (ends.from.kind == Address::Kind::Client || ends.to.kind == Address::Kind::Client) {
     return {Channel::Calls};
+  }
+  if (external_node::is_go_raft(world.config().program) && external_node::is_rpc_reply(type)) {
+    return {Channel::Append};
   }
   if (type == "MsgApp") return {Channel::Append};
   if (type == "MsgSnap") return {Channel::Snapshot};
@@ -69,7 +73,7 @@ Result<HeldParts> channels_held(const sim::World& world, const Arguments& argume
   const auto ends = ends_of(world, link_of(arguments.text("LINK")));
   if (!ends) return fail(ends.error());
   HeldParts out;
-  for (const Channel channel : channels_of(*ends, arguments.text("TYPE"))) {
+  for (const Channel channel : channels_of(world, *ends, arguments.text("TYPE"))) {
     out.emplace_back(sim::ChannelId{ends->from, ends->to, channel});
   }
   return out;

@@ -12,6 +12,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
 #include "script/language/help.h"
+#include "sim/external_node/go_raft.h"
 #include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::script {
@@ -59,6 +60,14 @@ Result<void> Interpreter::act(const Cluster& cluster) {
 
 namespace {
 
+Result<std::string> program_named_in(const Arguments& arguments) {
+  if (!arguments.has("--go-raft") && !arguments.has("--part")) return arguments.text("--program");
+  if (arguments.has("--program")) {
+    return fail(Errc::WrongUse, "expected either --program, or --go-raft with an optional --part");
+  }
+  return external_node::go_raft_program(arguments.text("--go-raft"), arguments.text("--part"));
+}
+
 Result<CommandBody> cluster(const Arguments& arguments) {
   const std::uint64_t members = arguments.count("N", 3);
   if (members > 9) {
@@ -69,6 +78,8 @@ Result<CommandBody> cluster(const Arguments& arguments) {
   if (const auto settings = server::with_flags({}, *flags); !settings) {
     return fail_at(arguments.place(), settings.error().detail);
   }
+  const auto program = program_named_in(arguments);
+  if (!program) return fail_at(arguments.place(), program.error().detail);
   return Cluster{.members = static_cast<std::uint32_t>(members),
                  .seed = arguments.count("--seed", 1),
                  .version = arguments.text("--as"),
@@ -76,7 +87,7 @@ Result<CommandBody> cluster(const Arguments& arguments) {
                  .bugs = arguments.text("--bug"),
                  .exact = arguments.is_on("--exact"),
                  .flags = *flags,
-                 .program = arguments.text("--program"),
+                 .program = *program,
                  .names_bug = arguments.has("--quirk"),
                  .without = arguments.text("--without")};
 }
@@ -161,6 +172,10 @@ constexpr std::array kClusterFlags = with_member_flags(std::array{
     FlagRow{"program", '\0', "TEXT", "",
             "shell command that starts your own Raft implementation as a member, such as \"python3 "
             "node.py\""},
+    FlagRow{"go-raft", '\0', "TEXT", "",
+            "folder of your MIT 6.5840 labs, whose Raft runs as each member"},
+    FlagRow{"part", '\0', "TEXT", "",
+            "with --go-raft, the last part that you have written: 3A to 3D"},
 });
 
 constexpr std::array kSaveFlags{

@@ -5,6 +5,7 @@
 
 #include "base/json.h"
 #include "base/json_string.h"
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/schedule_follower.h"
@@ -12,6 +13,7 @@
 #include "server/external_node_state.h"
 #include "sim/external_node/determinism_check.h"
 #include "sim/external_node/event_summary.h"
+#include "sim/external_node/go_raft.h"
 #include "sim/invariants/external_node_invariants.h"
 
 namespace orrery::script {
@@ -222,9 +224,9 @@ std::string report_of(const EditedReplay& replay, const std::string& program) {
   out += "\n";
   if (!replay.is_fixed()) return out;
   return out + text(
-                   "One passing run does not prove the fix. Try more seeds: orrery fuzz --program "
+                   "One passing run does not prove the fix. Try more seeds: orrery fuzz "
                    "{} --seeds 1..1000\n",
-                   word_text(program));
+                   external_node::program_options(program, shell_word));
 }
 
 }  // namespace orrery::script

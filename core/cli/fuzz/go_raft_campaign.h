@@ -1,0 +1,24 @@
+// Holds what `orrery fuzz --go-raft` adds to a campaign: its defaults, the build, and reports written for a student who
+// knows the course's tests and not Orrery.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "base/result.h"
+#include "cli/fuzz/fuzz.h"
+
+namespace orrery::cli {
+
+// Both do nothing without --go-raft. The first sets the program, and turns on saving and shrinking.
+Result<void> choose_go_raft(FuzzCommand& command);
+Result<void> build_go_raft(const FuzzCommand& command);
+
+// `file` is the saved run of the shrunk find.
+std::string go_raft_failed(const FuzzCommand& command, const fuzz::FuzzFind& find,
+                           std::uint64_t seed, const std::string& file);
+std::string go_raft_passed(const FuzzCommand& command, std::uint64_t last_seed);
+// `when` is a seed or a step.
+std::string guessed_state_warning(const std::string& when, const Violation& violation);
+
+}  // namespace orrery::cli

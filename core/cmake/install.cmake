@@ -8,7 +8,8 @@ install(TARGETS orrery)
 install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/start$" EXCLUDE PATTERN man EXCLUDE)
 install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.cc)
 # `--go-raft` builds the bridge with the user's Go.
-install(DIRECTORY core/tools/go_raft DESTINATION ${share}/core/tools PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)
+install(DIRECTORY core/tools/go_raft DESTINATION ${share}/core/tools OPTIONAL
+  PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)
 get_property(folders DIRECTORY core PROPERTY SUBDIRECTORIES)
 foreach(folder IN LISTS folders)
   file(RELATIVE_PATH name ${PROJECT_SOURCE_DIR}/core ${folder})

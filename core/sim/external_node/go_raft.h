@@ -1,5 +1,5 @@
-// A Go Raft is a package written for the Raft lab of MIT's 6.5840, which Orrery builds and runs as an external node
-// (docs/go-raft.md). A world names it by its folder and not by the built program, so a saved run stays valid when the
+// A Go Raft is a package written for the Raft lab of MIT's 6.5840, which Orrery builds and runs as an external node.
+// A world names it by its folder and not by the built program, so a saved run stays valid when the
 // build cache is gone, and `rerun` builds the edited code.
 #pragma once
 

@@ -1,1 +1,1 @@
-orrery_test(node_runner SOURCES node_process_pool_test.cc USES node_runner sim)
+orrery_test(node_runner SOURCES go_raft_test.cc node_process_pool_test.cc USES node_runner sim invariants)

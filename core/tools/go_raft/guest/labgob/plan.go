@@ -1,0 +1,82 @@
+package labgob
+
+import (
+	"encoding"
+	"reflect"
+)
+
+// A plan caches what reflection says about a type.
+type plan struct {
+	of        reflect.Type
+	kind      reflect.Kind
+	isBytes   bool
+	marshals  bool // it has GobEncode or MarshalBinary, as time.Time does
+	key, elem *plan
+	fields    []field
+}
+
+type field struct {
+	name  string
+	index int
+	*plan
+}
+
+var (
+	plans      = map[reflect.Type]*plan{}
+	typeNamed  = map[string]reflect.Type{}
+	nameOfType = map[reflect.Type]string{}
+)
+
+func planOf(t reflect.Type) *plan {
+	if known := plans[t]; known != nil {
+		return known
+	}
+	p := &plan{of: t, kind: t.Kind()}
+	plans[t] = p
+	if p.kind == reflect.Struct {
+		switch reflect.New(t).Interface().(type) {
+		case GobEncoder, encoding.BinaryMarshaler:
+			p.marshals = true
+			return p
+		}
+	}
+	switch p.kind {
+	case reflect.Map:
+		p.key, p.elem = planOf(t.Key()), planOf(t.Elem())
+	case reflect.Pointer, reflect.Array, reflect.Slice:
+		p.elem = planOf(t.Elem())
+		p.isBytes = p.kind == reflect.Slice && p.elem.kind == reflect.Uint8
+	case reflect.Struct:
+		for i := range t.NumField() {
+			f := t.Field(i)
+			if kind := baseOf(f.Type).Kind(); !f.IsExported() {
+				println("warning: the field", t.String()+"."+f.Name, "is not exported, so it is not sent or saved")
+			} else if kind != reflect.Chan && kind != reflect.Func {
+				p.fields = append(p.fields, field{f.Name, i, planOf(f.Type)})
+			}
+		}
+	}
+	return p
+}
+
+func baseOf(t reflect.Type) reflect.Type {
+	for t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return t
+}
+
+// predeclared lists the types that gob registers by itself, except string and int, which are written without a name.
+var predeclared = []any{
+	false, int8(0), int16(0), int32(0), int64(0), uint(0), uint8(0), uint16(0), uint32(0), uint64(0), uintptr(0),
+	float32(0), float64(0), []bool{}, []int{}, []int8{}, []int16{}, []int32{}, []int64{}, []uint{}, []uint8{},
+	[]uint16{}, []uint32{}, []uint64{}, []float32{}, []float64{}, []string{}, "", 0,
+}
+
+// registerPredeclared runs on first use, which keeps it out of the cost of a restart.
+func registerPredeclared() {
+	for _, value := range predeclared {
+		Register(value)
+	}
+	predeclared = nil
+}

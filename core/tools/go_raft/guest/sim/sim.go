@@ -1,0 +1,100 @@
+//go:build wasip1
+
+// Package sim connects the guest to the host. The builder inserts calls to it into its copy of the student's code.
+package sim
+
+import (
+	"reflect"
+	"runtime"
+	"time"
+	"unsafe"
+
+	"orrery/goraft/guest/wire"
+)
+
+var Shared wire.Shared
+
+// OnSave runs after each method that may have changed a persister.
+var OnSave = func() {}
+
+//go:wasmimport orrery request
+//go:noescape
+func request(op, g, goroutine uint32, a, b int64, x unsafe.Pointer, xSize uint32, y unsafe.Pointer, ySize uint32) int32
+
+// currentG returns the runtime's descriptor of the running goroutine.
+func currentG() unsafe.Pointer
+
+func init() {
+	// The layout of g depends on the Go version. Package initialization runs on goroutine 1, whose status is 2
+	// (running), and the status is followed by a zero word and the ID.
+	for *(*[2]uint64)(unsafe.Add(currentG(), Shared.StatusAt)) != [2]uint64{2, 1} {
+		if Shared.StatusAt += 8; Shared.StatusAt > 400 {
+			panic("Orrery does not support " + runtime.Version())
+		}
+	}
+	sample := any(&Shared)
+	Shared.SampleType = *(*uint32)(unsafe.Pointer(&sample))
+	Shared.SampleName = uint32(Address(unsafe.StringData(reflect.TypeOf(sample).String())))
+	Tell(wire.Hello, Address(&Shared), 0)
+}
+
+func Address[T any](pointer *T) int { return int(uintptr(unsafe.Pointer(pointer))) }
+
+// Send makes a request of the host. It never lets another goroutine run.
+func Send(op wire.Op, a, b int, x, y []byte) int {
+	g := currentG()
+	return int(request(uint32(op), uint32(uintptr(g)), *(*uint32)(unsafe.Add(g, Shared.StatusAt+8)), int64(a), int64(b),
+		unsafe.Pointer(unsafe.SliceData(x)), uint32(len(x)), unsafe.Pointer(unsafe.SliceData(y)), uint32(len(y))))
+}
+
+func Tell(op wire.Op, a, b int) int { return Send(op, a, b, nil, nil) }
+
+// At records that the running goroutine begins a statement.
+//
+//go:noinline
+func At(site uint32) {
+	if Shared.Count >= uint32(len(Shared.Lines)) {
+		Tell(wire.Drain, 0, 0)
+	}
+	g := currentG()
+	line := &Shared.Lines[Shared.Count]
+	line.G, line.Goroutine, line.Site = uint32(uintptr(g)), *(*uint32)(unsafe.Add(g, Shared.StatusAt+8)), site
+	Shared.Count++
+}
+
+// Point lets the host pause the goroutine. WebAssembly has no preemption, so without pauses every event would be
+// handled to its end, and no race between two events could occur.
+func Point(place wire.Place) {
+	if ms := Tell(wire.Point, int(place), 0); ms == wire.Yield {
+		runtime.Gosched()
+	} else if ms > 0 {
+		time.Sleep(time.Duration(ms) * time.Millisecond)
+		Tell(wire.Resume, 0, 0)
+	}
+}
+
+// Channel precedes a statement that sends, receives or selects.
+func Channel() { Point(wire.BeforeChannel) }
+
+// Go precedes a go statement.
+func Go() { Tell(wire.Spawn, runtime.NumGoroutine(), 0) }
+
+// Saving begins a method that may change a persister, and returns the function that ends it.
+func Saving() func() {
+	Point(wire.BeforeSave)
+	return OnSave
+}
+
+// A Loop counts the iterations of one loop since time last passed.
+type Loop struct{ epoch, turns uint32 }
+
+// Turn begins an iteration. The virtual clock stands still while a goroutine runs, so a busy wait has to sleep.
+func (l *Loop) Turn(site uint32) {
+	At(site)
+	if l.epoch != Shared.Epoch {
+		*l = Loop{epoch: Shared.Epoch}
+	}
+	if l.turns++; l.turns%wire.TurnsPerCheck == 0 {
+		time.Sleep(time.Duration(Tell(wire.Turns, int(site), int(l.turns))) * time.Millisecond)
+	}
+}

@@ -1,0 +1,220 @@
+package host
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"orrery/goraft/guest/wire"
+)
+
+// scheduler follows the guest's goroutines, pauses them, and stops those that run wild. It counts iterations and
+// goroutines, and measures no real time, so each of its verdicts replays.
+type scheduler struct {
+	pauses, longestPause int
+	visits               []int32 // by site and place
+	spins                []bool  // by site: the loop is a busy wait
+
+	goroutines map[uint32]*goroutine // by the address of their g, which the runtime reuses
+	running    *goroutine            // the last one to begin a statement
+	observer   *goroutine            // calls GetState
+	reader     *goroutine            // calls Make, then reads applyCh
+	sendSite   int                   // the latest statement that sends on a channel, and so the likely source of a message on applyCh
+	paused     []*goroutine
+	spawns     int // in this step
+
+	holds   []hold
+	blocked []*goroutine
+	open    []testerCall
+	checked int64 // when checkDeadlock last looked
+}
+
+type goroutine struct {
+	address, id uint32
+	first, site int
+
+	calling string // the method of its open Call
+	peer    int
+	lock    uint32 // that it is blocked on
+	since   int64  // when it blocked on that
+	place   wire.Place
+	resume  int64 // when its pause ends, or 0
+	loop    int   // the site of the busy wait that it last slept in
+	spun    int64 // when it did so
+}
+
+const (
+	mostGoroutines  = 10_000
+	mostSpawns      = 200_000
+	mostTurns       = 10_000    // before a loop is taken for a busy wait
+	mostClosedTurns = 2_000_000 // before a loop that cannot be waiting is taken for endless
+	spinSleep       = 5
+)
+
+func (l *life) newScheduler() scheduler {
+	return scheduler{
+		pauses:       l.drawn(l.settings.Pauses, 0, 30, 100, 300),
+		longestPause: l.drawn(l.settings.LongestPause, 5, 30, 150),
+		visits:       make([]int32, len(l.manifest.Sites)*int(wire.Places)),
+		spins:        make([]bool, len(l.manifest.Sites)),
+		goroutines:   map[uint32]*goroutine{},
+		running:      &goroutine{},
+		reader:       &goroutine{},
+	}
+}
+
+func (l *life) goroutineAt(address, id uint32) *goroutine {
+	if l.running.id == id {
+		return l.running
+	}
+	g := l.goroutines[address]
+	if g == nil || g.id != id {
+		g = &goroutine{address: address, id: id}
+		l.goroutines[address] = g
+	}
+	return g
+}
+
+func (l *life) isAlive(g *goroutine) bool {
+	const dead = 6
+	status := g.address + l.shared.StatusAt
+	return l.memory.word(status) != dead && l.memory.word(status+8) == g.id
+}
+
+// drain reads the statements that the guest has recorded.
+func (l *life) drain() {
+	if l.shared == nil {
+		return
+	}
+	for _, line := range l.shared.Lines[:min(int(l.shared.Count), len(l.shared.Lines))] {
+		g, site := l.goroutineAt(line.G, line.Goroutine), int(line.Site)
+		if l.running, g.site = g, site; g.first == 0 || site == 0 {
+			g.first = site
+		}
+		if wait := l.manifest.Sites[site].Wait; wait != "" && strings.Contains(wait, "send on") {
+			l.sendSite = site
+		}
+		if l.tracer != nil && g != l.observer && site != 0 {
+			l.tracer.ran(l.manifest.Sites[site])
+		}
+	}
+	l.shared.Count = 0
+}
+
+func (l *life) nameOf(g *goroutine) string {
+	name := l.manifest.Sites[g.first].Function
+	switch {
+	case g.first == 0:
+		return "the tester"
+	case g == l.reader || g == l.observer:
+		return "the tester's call of " + name
+	}
+	return name
+}
+
+func (l *life) schedule(g *goroutine, op wire.Op, a, b int) int {
+	switch op {
+	case wire.Point:
+		return l.point(g, wire.Place(a))
+	case wire.Resume:
+		l.note(g.site, "%s resumes %s", l.nameOf(g), l.placeOf(g))
+		l.paused, g.resume = slices.DeleteFunc(l.paused, func(other *goroutine) bool { return other == g }), 0
+		if l.unchecked = true; strings.Contains(l.manifest.Sites[g.site].Wait, "send on") {
+			l.sendSite = g.site
+		}
+	case wire.Blocked:
+		g.lock, g.since, l.blocked = uint32(a), l.now, append(l.blocked, g)
+	case wire.Locked:
+		l.locked(g, uint32(a))
+	case wire.Unlocked:
+		l.unlocked(g, uint32(a))
+	case wire.Spawn:
+		l.spawn(g, a)
+	case wire.Turns:
+		return l.turns(g, a, b)
+	}
+	return 0
+}
+
+// point decides whether to pause. The chance falls with each visit, so that pauses go to rare paths such as
+// InstallSnapshot and not to a loop that polls.
+func (l *life) point(g *goroutine, place wire.Place) int {
+	isCondWait := place == wire.AfterUnlock && l.manifest.Sites[g.site].Wait != ""
+	if l.pauses == 0 || g == l.observer || isCondWait || g.id == 1 { // Goroutine 1 runs the init functions.
+		return 0
+	}
+	visits := &l.visits[g.site*int(wire.Places)+int(place)]
+	*visits++
+	if l.random.IntN(1000*(8+int(*visits))) >= 8*l.pauses {
+		if l.random.IntN(8) == 0 {
+			return wire.Yield
+		}
+		return 0
+	}
+	length := 1 + l.random.Int64N(int64(l.longestPause))
+	g.place, g.resume, l.paused = place, l.now+length, append(l.paused, g)
+	l.note(g.site, "%s pauses for %d ms %s", l.nameOf(g), length, l.placeOf(g))
+	return int(max(g.resume-l.clock/millisecond, 1))
+}
+
+func (l *life) placeOf(g *goroutine) string {
+	lock := l.lockName(g.site)
+	return [...]string{
+		wire.BeforeLock:     "before it locks " + lock,
+		wire.AfterUnlock:    "after it unlocks " + lock,
+		wire.BeforeChannel:  "before a channel operation",
+		wire.BeforeCall:     "before Call sends its request",
+		wire.AfterCall:      "before Call returns",
+		wire.BeforeSave:     "before it saves",
+		wire.BeforeSnapshot: "before it hands a snapshot to Raft",
+	}[g.place]
+}
+
+func (l *life) nextResume() int64 {
+	next := never
+	for _, g := range l.paused {
+		next = min(next, g.resume)
+	}
+	return next
+}
+
+func (l *life) spawn(g *goroutine, alive int) {
+	if l.spawns++; l.spawns > mostSpawns {
+		l.stop(g.site, "goroutine flood: %d goroutines were started while no time passed, the last by %s", mostSpawns,
+			l.nameOf(g))
+	} else if alive <= mostGoroutines {
+		return
+	}
+	counts, most := make([]int, len(l.manifest.Sites)), 0
+	for _, other := range l.goroutines {
+		if other.site != 0 && l.isAlive(other) {
+			counts[other.site]++
+		}
+	}
+	crowd := ""
+	if most = slices.Index(counts, slices.Max(counts)); counts[most] > mostGoroutines/10 {
+		crowd = fmt.Sprintf("; %d of them wait at %s", counts[most], l.position(most))
+	}
+	l.stop(g.site, "goroutine flood: over %d goroutines are alive, and %s starts another%s", mostGoroutines,
+		l.nameOf(g), crowd)
+}
+
+// turns lets time pass in a busy wait, which works in real Go because other goroutines preempt it.
+func (l *life) turns(g *goroutine, site, count int) int {
+	if l.manifest.Sites[site].Closed {
+		if count >= mostClosedTurns {
+			l.stop(site, "endless loop: this loop in %s has run %d times, and calls nothing that could end it",
+				l.manifest.Sites[site].Function, mostClosedTurns)
+		}
+		return 0
+	}
+	if !l.spins[site] && count < mostTurns {
+		return 0
+	} else if !l.spins[site] {
+		l.spins[site] = true
+		l.note(site, "a loop in %s has run %d times without blocking; it is a busy wait, or endless",
+			l.manifest.Sites[site].Function, mostTurns)
+	}
+	g.loop, g.spun = site, l.now
+	return spinSleep
+}

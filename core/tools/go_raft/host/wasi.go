@@ -1,0 +1,190 @@
+package host
+
+import (
+	"encoding/binary"
+	"unsafe"
+
+	"github.com/tetratelabs/wazero/sys"
+
+	"orrery/goraft/guest/wire"
+)
+
+// This file implements the WASI calls that Go's runtime needs. There are no real files: whatever a logger opens for
+// writing leads to the server log.
+
+const (
+	errAgain    = 6
+	errBadFile  = 8
+	errNoEntry  = 44
+	errNotThere = 52
+
+	rootFolder = wire.InputFile + 1
+	logFile    = wire.InputFile + 2
+
+	wallEpoch  = int64(1_700_000_000e9)
+	mostOutput = 64 << 10 // in one step
+)
+
+var littleEndian = binary.LittleEndian
+
+func systemCall(name string) func(*life, []uint64) int {
+	switch name {
+	case "clock_time_get":
+		return (*life).readClock
+	case "poll_oneoff":
+		return (*life).poll
+	case "fd_read":
+		return (*life).readInput
+	case "fd_write":
+		return (*life).writeOutput
+	}
+	return func(l *life, stack []uint64) int { return l.rareSystemCall(name, stack) }
+}
+
+// readClock ticks a little with each reading, because code may rely on a later time being greater.
+func (l *life) readClock(stack []uint64) int {
+	if (l.clock+20)/millisecond == l.clock/millisecond {
+		l.clock += 20
+	}
+	time := l.clock + millisecond
+	if uint32(stack[0]) == 0 {
+		time = wallEpoch + l.skew + l.clock
+	}
+	littleEndian.PutUint64(l.memory.bytes(uint32(stack[2]), 8), uint64(time))
+	return 0
+}
+
+// poll is how the host learns that the guest is idle: Go's scheduler passes a timeout other than zero only if no
+// goroutine can run.
+func (l *life) poll(stack []uint64) int {
+	const subscriptionSize, eventSize = 48, 32
+	timeout, reader := int64(-1), []byte(nil)
+	for i := range uint32(stack[2]) {
+		if s := l.memory.bytes(uint32(stack[0])+i*subscriptionSize, subscriptionSize); s[8] == 0 {
+			timeout = int64(littleEndian.Uint64(s[24:]))
+		} else {
+			reader = s
+		}
+	}
+	switch {
+	case reader == nil: // the runtime's own sleep, or one in an init function
+		l.clock += max(timeout, 0)
+	case timeout == 0 || len(l.inputs) > 0:
+	case timeout < 0:
+		l.idle(never)
+	default:
+		l.idle(l.clock + timeout)
+	}
+	out := l.memory.bytes(uint32(stack[1]), eventSize)
+	clear(out) // a clock event
+	if reader != nil && len(l.inputs) > 0 {
+		copy(out, reader[:8])
+		out[10] = 1 // readable
+	}
+	l.memory.put32(stack[3], 1)
+	return 0
+}
+
+// vector returns the buffer of a read or a write. Go always passes one.
+func (l *life) vector(stack []uint64) []byte {
+	return l.memory.bytes(l.memory.word(uint32(stack[1])), l.memory.word(uint32(stack[1])+4))
+}
+
+func (l *life) readInput(stack []uint64) int {
+	if uint32(stack[0]) != wire.InputFile {
+		l.memory.put32(stack[3], 0)
+		return 0
+	} else if len(l.inputs) == 0 {
+		return errAgain
+	}
+	next := l.inputs[0]
+	l.inputs, l.payload = l.inputs[:copy(l.inputs, l.inputs[1:])], next.payload
+	*(*wire.Input)(unsafe.Pointer(&l.vector(stack)[0])) = wire.Input{Kind: next.kind, Number: uint32(next.number),
+		Sizes: [2]uint32{uint32(len(next.payload[0])), uint32(len(next.payload[1]))}}
+	l.memory.put32(stack[3], int(unsafe.Sizeof(wire.Input{})))
+	return 0
+}
+
+func (l *life) writeOutput(stack []uint64) int {
+	data := l.vector(stack)
+	// The end is kept, because that is where a panic is.
+	if l.output = append(l.output, data...); len(l.output) > 2*mostOutput {
+		l.output = append(append(l.output[:0], "..."...), l.output[len(l.output)-mostOutput:]...)
+	}
+	l.memory.put32(stack[3], len(data))
+	return 0
+}
+
+func (l *life) rareSystemCall(name string, stack []uint64) int {
+	switch name {
+	case "random_get": // It seeds the runtime, and so math/rand, select and the order of maps.
+		data := l.memory.bytes(uint32(stack[0]), uint32(stack[1]))
+		for i := range data {
+			data[i] = byte(l.random.Uint32())
+		}
+	case "args_sizes_get":
+		l.putSizes(stack, []string{l.settings.Argv0})
+	case "args_get":
+		l.putStrings(stack, []string{l.settings.Argv0})
+	case "environ_sizes_get":
+		l.putSizes(stack, l.settings.Environment)
+	case "environ_get":
+		l.putStrings(stack, l.settings.Environment)
+	case "proc_exit":
+		panic(sys.NewExitError(uint32(stack[0])))
+	case "sched_yield":
+	default:
+		return l.fileSystemCall(name, stack)
+	}
+	return 0
+}
+
+func (l *life) fileSystemCall(name string, stack []uint64) int {
+	switch file := uint32(stack[0]); name {
+	case "fd_fdstat_get":
+		status := l.memory.bytes(uint32(stack[1]), 24)
+		if clear(status); file == wire.InputFile {
+			status[2] = 4 // non-blocking, so that Go polls it
+		}
+	case "fd_prestat_get":
+		if file == wire.InputFile {
+			littleEndian.PutUint64(l.memory.bytes(uint32(stack[1]), 8), 1) // not a folder
+		} else if file == rootFolder {
+			littleEndian.PutUint64(l.memory.bytes(uint32(stack[1]), 8), 1<<32) // a folder whose name has one byte
+		} else {
+			return errBadFile
+		}
+	case "fd_prestat_dir_name":
+		copy(l.memory.bytes(uint32(stack[1]), 1), "/")
+	case "path_open":
+		const writeRight = 1 << 6
+		if stack[5]&writeRight == 0 {
+			return errNoEntry
+		}
+		l.memory.put32(stack[8], logFile)
+	case "path_filestat_get":
+		return errNoEntry
+	case "fd_close", "fd_sync", "fd_seek", "fd_fdstat_set_flags", "fd_filestat_get", "fd_filestat_set_size",
+		"path_create_directory", "path_unlink_file", "path_remove_directory":
+	default:
+		return errNotThere
+	}
+	return 0
+}
+
+func (l *life) putSizes(stack []uint64, texts []string) {
+	size := 0
+	for _, text := range texts {
+		size += len(text) + 1
+	}
+	l.memory.put32(stack[0], len(texts))
+	l.memory.put32(stack[1], size)
+}
+
+func (l *life) putStrings(stack []uint64, texts []string) {
+	at := uint32(stack[1])
+	for i, text := range texts {
+		l.memory.put32(stack[0]+4*uint64(i), int(at))
+		at += uint32(copy(l.memory.bytes(at, uint32(len(text)+1)), text+"\x00"))
+	}
+}

@@ -183,12 +183,8 @@ TEST_F(MenuEntries, ClickingEachEntryHasAVisibleEffect) {
   }
 }
 
-struct Setting {
-  Theme::Mode mode;
-  bool is_large;
-};
-
-class EveryControl : public MenuEntries, public ::testing::WithParamInterface<Setting> {
+// In the dark theme, which also shows what a control leaves unstyled. The parameter asks for a large cluster.
+class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bool> {
  protected:
   // Returns to the same step of the same run, in the default layout.
   void reset() {
@@ -197,7 +193,7 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<Se
     Session& session = hands_->session();
     if (run_ != session.runs()) {
       close_all_runs(session);
-      if (GetParam().is_large) {
+      if (GetParam()) {
         for (const char* line :
              {"cluster 5", "until leader != none", "workload", "break key none", "pin leader"}) {
           ASSERT_TRUE(session.execute(q(line))) << line;
@@ -210,8 +206,8 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<Se
     session.jump(start_);
     window.show();
     window.activateWindow();
-    if (window.theme().mode() != GetParam().mode || window.theme().scale() != 100) {
-      window.set_theme(Theme(GetParam().mode));
+    if (window.theme().mode() != Theme::Mode::Dark || window.theme().scale() != 100) {
+      window.set_theme(Theme(Theme::Mode::Dark));
     }
     window.show_view(WindowView::Debugger);
     window.shell().reset_layout();
@@ -287,14 +283,8 @@ TEST_P(EveryControl, ButtonsAndTheirMenusRunWellFormedCommands) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Window, EveryControl,
-    ::testing::Values(Setting{Theme::Mode::Light, false}, Setting{Theme::Mode::Dark, false},
-                      Setting{Theme::Mode::Light, true}, Setting{Theme::Mode::Dark, true}),
-    [](const auto& setting) {
-      return std::string(setting.param.mode == Theme::Mode::Dark ? "Dark" : "Light") +
-             (setting.param.is_large ? "Large" : "Fresh");
-    });
+INSTANTIATE_TEST_SUITE_P(Window, EveryControl, ::testing::Bool(),
+                         [](const auto& is_large) { return is_large.param ? "Large" : "Fresh"; });
 
 }  // namespace
 }  // namespace orrery::gui

@@ -24,9 +24,9 @@ using Clock = std::chrono::steady_clock;
 constexpr std::size_t kReadSize = 65'536;             // bytes at a time of one connection
 constexpr std::size_t kWriteSize = 65'536;            // bytes that are gathered for one write
 constexpr auto kLookEvery = std::chrono::seconds(1);  // how often idle connections are checked
-// Between two polls for input, this many connections with only watch events are served, or half of them.
-constexpr std::size_t kEventSockets = 32;
-constexpr std::size_t kEventParts = 2;
+// Between two polls for input, this many connections with only watch events are served, or an eighth of them.
+constexpr std::size_t kEventSockets = 8;
+constexpr std::size_t kEventParts = 8;
 
 }  // namespace
 

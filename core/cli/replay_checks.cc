@@ -26,7 +26,7 @@ std::string violation_text(const Violation& one) {
 // Restarts the crashed members and follows the default schedule. Returns false if the cluster does not become idle.
 bool continue_until_idle(sim::Timeline& timeline) {
   constexpr int kMostSteps = 50'000;
-  const Nanos end = timeline.world().now() + seconds(30);
+  const Nanos end(timeline.world().now().value() + seconds(30).value());
   for (std::uint32_t no = 1; no <= timeline.world().member_count(); ++no) {
     const server::Member& member = timeline.world().member(no);
     if (member.up() || invariants::was_removed(member)) continue;

@@ -3,6 +3,7 @@
 
 #include "base/seeded_random.h"
 #include "base/switches/bugs.h"
+#include "base/switches/changes.h"
 #include "tests/cluster/mvcc/kit.h"
 
 namespace orrery::mvcc {

@@ -90,6 +90,9 @@ func (w *workspace) build(target string, manifest []byte) error {
 	if err := w.compile(module, filepath.Join(out, program.WasmFile)); err != nil {
 		return err
 	}
+	if err := mergeData(filepath.Join(out, program.WasmFile)); err != nil {
+		return err
+	}
 	defer debug.SetGCPercent(debug.SetGCPercent(400))
 	engine, _, err := program.Compile(context.Background(), out)
 	if err != nil {

@@ -34,10 +34,22 @@ func instrument(s *source, manifest *program.Manifest, simPath string) {
 		case receiverOf(function) != "Persister":
 			instrumentBody(s, manifest, function.Name.Name, function.Body)
 		case mayChangePersister(function.Name.Name):
-			s.insert(function.Body.Lbrace+1, "defer "+simName+".Saving()();")
+			s.insert(function.Body.Lbrace+1, simName+".BeginSave(); defer "+simName+".EndSave();")
 		}
 	}
+	saltSeeds(s)
 	s.edits = append(s.edits, edit{len(s.text), len(s.text), "\nvar _ = " + simName + ".At\n"})
+}
+
+func saltSeeds(s *source) {
+	ast.Inspect(s.tree, func(node ast.Node) bool {
+		call, ok := node.(*ast.CallExpr)
+		if ok && len(call.Args) == 1 && s.textOf(call.Fun) == "rand.Seed" && s.imports("math/rand") {
+			s.insert(call.Args[0].Pos(), simName+".Salted(")
+			s.insert(call.Args[0].End(), ")")
+		}
+		return true
+	})
 }
 
 func mayChangePersister(method string) bool {
@@ -108,6 +120,10 @@ func (in *instrumenter) statement(statement ast.Stmt, start token.Pos, site int)
 		in.list(s.Body.List)
 	case *ast.RangeStmt:
 		in.manifest.Sites[site].Wait = "waits to receive from " + in.shortText(s.X)
+		if usesChannel(s.Body) { // Two such loops can wake each other forever.
+			in.insert(start, fmt.Sprintf("_loops[%d] = %s.Loop{};", in.loops, simName))
+			in.turn(s.Body.Lbrace+1, site)
+		}
 		in.list(s.Body.List)
 		in.insert(s.Body.Rbrace, ";"+record(site))
 	case *ast.BranchStmt:

@@ -9,6 +9,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"orrery/goraft/program"
 )
 
 // A layout says where the parts of a student's lab are.
@@ -92,12 +94,15 @@ func anyFile(folder string, matches func(text []byte) bool) bool {
 	})
 }
 
-// ignoresOldApplies recognizes the tester of 2021. That of 2022 has CondInstallSnapshot too, but is strict.
-func (l layout) ignoresOldApplies() bool {
+// describeTester tells the editions of the course's tester apart. Those of 2021 and 2022 call CondInstallSnapshot, and
+// all since 2022 have ingestSnap. Without a tester, the Raft's own methods decide.
+func (l layout) describeTester(manifest *program.Manifest) {
 	mentions := func(word string) bool {
 		return anyFile(l.raft, func(text []byte) bool { return bytes.Contains(text, []byte(word)) })
 	}
-	return mentions("CondInstallSnapshot(") && !mentions("ingestSnap(")
+	isStrict := mentions("ingestSnap(")
+	manifest.IgnoresOldApplies = !isStrict && mentions("CondInstallSnapshot(")
+	manifest.CallsCondInstallSnapshot = !isStrict || mentions(".CondInstallSnapshot(m.")
 }
 
 // localFolder returns the folder of the student's package with this import path, or "" if it is not the student's.

@@ -46,7 +46,7 @@ func newWorkspace(l layout, guest fs.FS) (*workspace, error) {
 	w := &workspace{layout: l, guest: guest, files: map[string][]byte{}, origins: map[string]string{},
 		added: map[string]bool{}, testerUses: map[string]bool{}}
 	w.manifest.Sites = []program.Site{{}}
-	w.manifest.IgnoresOldApplies = l.ignoresOldApplies()
+	l.describeTester(&w.manifest)
 	if err := w.addGuest(); err != nil {
 		return nil, err
 	}

@@ -21,6 +21,7 @@ type event struct {
 
 	sender       int // message
 	body         []byte
+	fields       []byte // the values in the body that the Raft has sent
 	method, call string
 	until        int64
 	value        []byte // of a message that is not a struct
@@ -38,7 +39,7 @@ func memberIndex(name []byte) int {
 
 func (p *process) next() {
 	line, err := p.events.ReadBytes('\n')
-	if p.event = (event{}); err != nil {
+	if p.event = (event{fields: p.event.fields[:0]}); err != nil {
 		p.ended = true
 		return
 	}
@@ -122,8 +123,9 @@ func (e *event) readBody(s *wire.Scanner) {
 			e.until = s.Int()
 		case "value":
 			e.value = s.Skip()
+			e.fields = append(e.fields, e.value...)
 		default:
-			s.Skip()
+			e.fields = append(append(e.fields, s.Skip()...), ',')
 		}
 	}
 	if e.body = s.Data[from:s.At]; e.value != nil {

@@ -216,7 +216,8 @@ func (l *life) showLog() bool {
 	}
 	slice := l.follow(l.log)
 	first := 1 + int((&wire.Scanner{Data: l.snapshot}).Int())
-	if !slice.isValid() || first < l.first {
+	// While a lock is held, the log may be half updated, or ahead of the saved snapshot.
+	if !slice.isValid() || first < l.first || len(l.holds) > 0 {
 		return false
 	}
 	log, termBefore := l.readLog(slice, first)

@@ -3,8 +3,6 @@ package host
 import (
 	"fmt"
 	"math"
-	"math/rand/v2"
-	"strconv"
 
 	"github.com/tetratelabs/wazero/sys"
 
@@ -14,22 +12,23 @@ import (
 const (
 	millisecond = int64(1e6) // The guest's clock counts nanoseconds, and Orrery's milliseconds.
 	never       = int64(math.MaxInt64)
+
+	// GetState is called after anything new, and this often while the members only repeat their heartbeats.
+	checkStateEvery = 400
 )
 
 // A life is the member from one start to the next.
 type life struct {
 	*process
 	me, members int
-	random      *rand.Rand
+	dice        dice
 	shared      *wire.Shared // nil until the guest says hello
 	raft        value        // what Make returned
 	failed      bool
 
-	now      int64 // Orrery's time
-	clock    int64 // the guest's, which lags while it catches up with folded timers
-	skew     int64 // of the wall clock
-	lastWake int64 // the guest's time when a timer last woke it
-	timer    timer // the one that is set in Orrery
+	now   int64 // Orrery's time
+	clock int64 // the guest's, which lags while it catches up with folded timers
+	skew  int64 // of the wall clock
 
 	pending bool    // the latest event has not been given to the guest yet
 	inputs  []input // for the guest to read
@@ -37,20 +36,15 @@ type life struct {
 
 	effects   []byte // of this step, each followed by a comma
 	output    []byte // of this step
-	acted     bool   // the guest has sent, saved or applied since the last timer
-	isIdle    bool   // the last timer made it do none of that
 	unchecked bool   // the guest's state may have changed since GetState was called
+	lastCheck int64  // when that was
 
+	timers
 	network
 	service
 	scheduler
 	view
 	tracer *tracer // nil unless the debugger asked
-}
-
-type timer struct {
-	name string
-	due  int64
 }
 
 type input struct {
@@ -62,9 +56,9 @@ type input struct {
 func newLife(p *process) *life {
 	start := p.event
 	l := &life{process: p, me: start.me, members: start.members, now: start.now, clock: start.now * millisecond}
-	l.random = rand.New(rand.NewPCG(start.seed, uint64(start.me)))
+	l.dice = newDice(start.seed, start.me)
 	// Students seed math/rand from time.Now, and would otherwise get the same timeouts on every member.
-	l.skew = l.random.Int64N(millisecond)
+	l.skew = int64(l.dice.below("skew", int(millisecond)))
 	l.timer.due = never
 	l.network = newNetwork(start.seed)
 	l.scheduler = l.newScheduler()
@@ -79,15 +73,26 @@ func newLife(p *process) *life {
 }
 
 // drawn returns a setting, or one of the choices if the user has not set it.
-func (l *life) drawn(setting int, choices ...int) int {
-	if choice := choices[l.random.IntN(len(choices))]; setting < 0 {
-		return choice
+func (l *life) drawn(name string, setting int, choices ...int) int {
+	if setting < 0 {
+		return choices[l.dice.below(name, len(choices))]
 	}
 	return setting
 }
 
 func (l *life) give(kind wire.InputKind, number int, x, y []byte) {
 	l.inputs = append(l.inputs, input{kind, number, [2][]byte{x, y}})
+}
+
+func (l *life) nextInput() int {
+	if len(l.inputs) > 0 {
+		next := l.inputs[0]
+		l.inputs, l.payload = l.inputs[:copy(l.inputs, l.inputs[1:])], next.payload
+		l.shared.Input = wire.Input{Kind: next.kind, Number: uint32(next.number),
+			Sizes: [2]uint32{uint32(len(next.payload[0])), uint32(len(next.payload[1]))}}
+		return len(l.inputs) + 1
+	}
+	return 0
 }
 
 // idle runs when every goroutine is blocked. It returns when the guest has an input or a timer is due, and until then
@@ -99,18 +104,17 @@ func (l *life) idle(deadline int64) {
 	deadline = max(deadline, l.lastWake+millisecond)
 	for len(l.inputs) == 0 {
 		if deadline/millisecond <= l.now {
-			l.clock = max(l.clock, deadline)
-			l.lastWake, l.isIdle, l.acted = l.clock, true, false
+			l.wake(deadline)
 			return
 		}
-		l.clock = max(l.clock, l.now*millisecond)
+		l.clock, l.awake = max(l.clock, l.now*millisecond), false
 		switch {
 		case l.pending:
 			l.pending = false
 			l.handleEvent()
 		case l.expireCalls():
-		case l.unchecked && l.raft.isValid() && !l.isOpen("GetState"):
-			l.unchecked = false
+		case (l.unchecked || l.now-l.lastCheck >= checkStateEvery) && l.raft.isValid() && !l.isOpen("GetState"):
+			l.unchecked, l.lastCheck = false, l.now
 			l.give(wire.GetState, 0, nil, nil)
 			l.begin("GetState", 0)
 		default:
@@ -149,53 +153,12 @@ func (l *life) endStep(deadline int64) {
 	}
 }
 
-// nextTimer folds the timers of a Raft that polls, which would otherwise be most of all steps. After a timer that had
-// no effect, the next step comes a few dozen milliseconds later and runs all timers up to then, each at its own time
-// on the guest's clock. Their effects are late by that much, like messages on the course's unreliable network.
-func (l *life) nextTimer(deadline int64) timer {
-	next := timer{"timer", never}
-	if deadline != never {
-		next.due = deadline / millisecond
-	}
-	resume := l.nextResume()
-	if l.isIdle && !l.acted {
-		next.due = max(next.due, min(l.now+25+l.random.Int64N(21), resume))
-	}
-	if next.due >= resume {
-		next.name = "pause"
-	}
-	if due := l.nextExpiry(); due < next.due {
-		next = timer{"call", due}
-	}
-	if due := l.nextDeadlockCheck(); due < next.due {
-		next = timer{"timer", due}
-	}
-	return next
-}
-
-func (l *life) setTimer(next timer) {
-	if next == l.timer || next.due == never && l.timer.due == never {
-		return
-	}
-	if l.timer.due != never && (next.due == never || next.name != l.timer.name) {
-		l.emit(`{"set":"`, l.timer.name, `","ms":null}`)
-	}
-	if next.due != never {
-		next.due = min(next.due, l.now+1e8)
-		l.emit(`{"set":"`, next.name, `","ms":`, strconv.FormatInt(next.due-l.now, 10), `}`)
-	}
-	l.timer = next
-}
-
 func (l *life) emit(parts ...string) {
 	for _, part := range parts {
 		l.effects = append(l.effects, part...)
 	}
 	l.effects = append(l.effects, ',')
 }
-
-// act notes that the guest did something that other members or the tester can see.
-func (l *life) act() { l.acted, l.unchecked = true, true }
 
 func (l *life) reply() {
 	if l.tracer != nil {
@@ -220,12 +183,16 @@ func (l *life) request(stack []uint64) int {
 	l.drain()
 	g := l.goroutineAt(uint32(stack[1]), uint32(stack[2]))
 	switch op {
+	case wire.Next:
+		return l.nextInput()
 	case wire.Fetch:
 		copy(x, l.payload[0])
 		copy(y, l.payload[1])
 	case wire.Made:
 		l.raft, l.unchecked = l.memory.dynamic(uint32(a), true), true
-		l.reader = g
+		if l.reader = g; b == 0 {
+			l.withoutSnapshots()
+		}
 		l.end("Make", 0)
 	case wire.Call:
 		return l.call(g, a, string(x), y)
@@ -255,6 +222,8 @@ func (l *life) request(stack []uint64) int {
 func (l *life) hello(address uint32) {
 	l.shared = l.memory.shared(address)
 	l.shared.Me, l.shared.Members = uint32(l.me), uint32(l.members)
+	l.shared.Salt = uint32(l.dice.below("salt", 1<<30))
+	l.shared.OffersSnapshots = l.manifest.CallsCondInstallSnapshot
 	l.memory.findNames(l.shared.SampleType, l.shared.SampleName)
 }
 

@@ -28,6 +28,7 @@ type process struct {
 	Streams
 	settings Settings
 	manifest *program.Manifest
+	sites    []siteFacts
 	events   *bufio.Reader
 	event    event // the latest
 	ended    bool  // there are no more events
@@ -41,7 +42,7 @@ func Run(folder string, settings Settings, streams Streams) error {
 	if err != nil {
 		return fmt.Errorf("%s is not a built program; expected the folder that the build command printed: %w", folder, err)
 	}
-	p := &process{Streams: streams, settings: settings, manifest: manifest}
+	p := &process{Streams: streams, settings: settings, manifest: manifest, sites: factsOf(manifest.Sites)}
 	p.events = bufio.NewReaderSize(streams.Events, 1<<16)
 	p.memory.types = map[uint32]*goType{}
 	ctx := experimental.WithMemoryAllocator(context.Background(), &p.memory)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"orrery/goraft/guest/wire"
+	"orrery/goraft/program"
 )
 
 // scheduler follows the guest's goroutines, pauses them, and stops those that run wild. It counts iterations and
@@ -19,7 +20,7 @@ type scheduler struct {
 	running    *goroutine            // the last one to begin a statement
 	observer   *goroutine            // calls GetState
 	reader     *goroutine            // calls Make, then reads applyCh
-	sendSite   int                   // the latest statement that sends on a channel, and so the likely source of a message on applyCh
+	sendSite   int                   // the latest send, the likely source of a message on applyCh
 	paused     []*goroutine
 	spawns     int // in this step
 
@@ -43,6 +44,20 @@ type goroutine struct {
 	spun    int64 // when it did so
 }
 
+// siteFacts are computed once for each site.
+type siteFacts struct {
+	topic topic // of its pauses: the function's name, which an edit seldom changes
+	sends bool  // on a channel
+}
+
+func factsOf(sites []program.Site) []siteFacts {
+	facts := make([]siteFacts, len(sites))
+	for i, site := range sites {
+		facts[i] = siteFacts{topicOf(site.Function), strings.Contains(site.Wait, "send on")}
+	}
+	return facts
+}
+
 const (
 	mostGoroutines  = 10_000
 	mostSpawns      = 200_000
@@ -53,8 +68,8 @@ const (
 
 func (l *life) newScheduler() scheduler {
 	return scheduler{
-		pauses:       l.drawn(l.settings.Pauses, 0, 30, 100, 300),
-		longestPause: l.drawn(l.settings.LongestPause, 5, 30, 150),
+		pauses:       l.drawn("pauses", l.settings.Pauses, 0, 30, 100, 300),
+		longestPause: l.drawn("longest pause", l.settings.LongestPause, 5, 30, 150),
 		visits:       make([]int32, len(l.manifest.Sites)*int(wire.Places)),
 		spins:        make([]bool, len(l.manifest.Sites)),
 		goroutines:   map[uint32]*goroutine{},
@@ -91,7 +106,7 @@ func (l *life) drain() {
 		if l.running, g.site = g, site; g.first == 0 || site == 0 {
 			g.first = site
 		}
-		if wait := l.manifest.Sites[site].Wait; wait != "" && strings.Contains(wait, "send on") {
+		if l.sites[site].sends {
 			l.sendSite = site
 		}
 		if l.tracer != nil && g != l.observer && site != 0 {
@@ -119,7 +134,7 @@ func (l *life) schedule(g *goroutine, op wire.Op, a, b int) int {
 	case wire.Resume:
 		l.note(g.site, "%s resumes %s", l.nameOf(g), l.placeOf(g))
 		l.paused, g.resume = slices.DeleteFunc(l.paused, func(other *goroutine) bool { return other == g }), 0
-		if l.unchecked = true; strings.Contains(l.manifest.Sites[g.site].Wait, "send on") {
+		if l.unchecked = true; l.sites[g.site].sends {
 			l.sendSite = g.site
 		}
 	case wire.Blocked:
@@ -145,13 +160,14 @@ func (l *life) point(g *goroutine, place wire.Place) int {
 	}
 	visits := &l.visits[g.site*int(wire.Places)+int(place)]
 	*visits++
-	if l.random.IntN(1000*(8+int(*visits))) >= 8*l.pauses {
-		if l.random.IntN(8) == 0 {
+	r := l.dice.roll(l.sites[g.site].topic.and(int(place)))
+	if r.below(1000*(8+int(*visits))) >= 8*l.pauses {
+		if r.below(8) == 0 {
 			return wire.Yield
 		}
 		return 0
 	}
-	length := 1 + l.random.Int64N(int64(l.longestPause))
+	length := int64(1 + r.below(l.longestPause))
 	g.place, g.resume, l.paused = place, l.now+length, append(l.paused, g)
 	l.note(g.site, "%s pauses for %d ms %s", l.nameOf(g), length, l.placeOf(g))
 	return int(max(g.resume-l.clock/millisecond, 1))

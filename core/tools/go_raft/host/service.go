@@ -12,6 +12,7 @@ import (
 type service struct {
 	state, snapshot []byte // as saved
 	snapshotEvery   int
+	acceptsRepeats  bool // of an entry on applyCh
 
 	known       []string // the commands of entries 1 and up, as JSON
 	lastApplied int      // It is less than len(known) after an old snapshot, which the course's tester accepts.
@@ -75,8 +76,9 @@ func (l *life) startService(state, snapshot []byte) {
 	l.service = service{state: state, snapshot: snapshot, store: map[string]optional{}, results: map[string]string{},
 		waiting: map[string]bool{}, starting: map[int]string{}}
 	// Frequent snapshots make InstallSnapshot likely, and rare ones leave logs long enough to diverge.
-	if l.snapshotEvery = l.drawn(l.settings.SnapshotEvery, 0, 2, 3, 5, 10, 10); l.settings.Part < 'D' {
-		l.snapshotEvery = 0
+	l.snapshotEvery = l.drawn("snapshots", l.settings.SnapshotEvery, 0, 2, 3, 5, 10, 10)
+	if l.acceptsRepeats = l.manifest.IgnoresOldApplies; l.settings.Part < 'D' {
+		l.withoutSnapshots()
 	}
 	commands, _ := decodeSnapshot(snapshot)
 	for _, command := range commands {
@@ -84,6 +86,9 @@ func (l *life) startService(state, snapshot []byte) {
 	}
 	l.known, l.lastApplied = commands, len(commands)
 }
+
+// withoutSnapshots plays the tester of the parts before 3D, and that of 2020, whose lab had no such part.
+func (l *life) withoutSnapshots() { l.snapshotEvery, l.acceptsRepeats = 0, true }
 
 func (l *life) save(state, snapshot []byte) {
 	out := append(l.effects, `{"save":{`...)
@@ -98,6 +103,7 @@ func (l *life) save(state, snapshot []byte) {
 	}
 	if len(out) > empty {
 		l.effects = append(out[:len(out)-1], "}},"...)
+		l.unchecked = true
 		l.act()
 	}
 }
@@ -130,9 +136,10 @@ func (l *life) applied(index int, command string) int {
 	if l.settings.Part == 'A' {
 		return 0
 	}
-	// The course's tester accepts a repeated entry, unless it takes snapshots.
-	if index >= 1 && index <= l.lastApplied && (l.settings.Part < 'D' || l.manifest.IgnoresOldApplies) {
-		l.learn(index, command)
+	if index >= 0 && index <= l.lastApplied && l.acceptsRepeats {
+		if index > 0 { // The course's tester takes no notice of a placeholder at index 0.
+			l.learn(index, command)
+		}
 		return 0
 	}
 	if index != l.lastApplied+1 {
@@ -176,7 +183,7 @@ func (l *life) learn(index int, command string) {
 		return
 	}
 	l.act()
-	l.known = append(l.known, command)
+	l.known, l.unchecked = append(l.known, command), true
 	l.emit(`{"apply":`, strconv.Itoa(index), `,"value":`, command, `}`)
 	if id := l.execute(command); l.waiting[id] {
 		delete(l.waiting, id)

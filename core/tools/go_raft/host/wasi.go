@@ -2,7 +2,6 @@ package host
 
 import (
 	"encoding/binary"
-	"unsafe"
 
 	"github.com/tetratelabs/wazero/sys"
 
@@ -13,7 +12,6 @@ import (
 // writing leads to the server log.
 
 const (
-	errAgain    = 6
 	errBadFile  = 8
 	errNoEntry  = 44
 	errNotThere = 52
@@ -33,8 +31,6 @@ func systemCall(name string) func(*life, []uint64) int {
 		return (*life).readClock
 	case "poll_oneoff":
 		return (*life).poll
-	case "fd_read":
-		return (*life).readInput
 	case "fd_write":
 		return (*life).writeOutput
 	}
@@ -85,24 +81,9 @@ func (l *life) poll(stack []uint64) int {
 	return 0
 }
 
-// vector returns the buffer of a read or a write. Go always passes one.
+// vector returns the buffer of a write. Go always passes one.
 func (l *life) vector(stack []uint64) []byte {
 	return l.memory.bytes(l.memory.word(uint32(stack[1])), l.memory.word(uint32(stack[1])+4))
-}
-
-func (l *life) readInput(stack []uint64) int {
-	if uint32(stack[0]) != wire.InputFile {
-		l.memory.put32(stack[3], 0)
-		return 0
-	} else if len(l.inputs) == 0 {
-		return errAgain
-	}
-	next := l.inputs[0]
-	l.inputs, l.payload = l.inputs[:copy(l.inputs, l.inputs[1:])], next.payload
-	*(*wire.Input)(unsafe.Pointer(&l.vector(stack)[0])) = wire.Input{Kind: next.kind, Number: uint32(next.number),
-		Sizes: [2]uint32{uint32(len(next.payload[0])), uint32(len(next.payload[1]))}}
-	l.memory.put32(stack[3], int(unsafe.Sizeof(wire.Input{})))
-	return 0
 }
 
 func (l *life) writeOutput(stack []uint64) int {
@@ -119,8 +100,9 @@ func (l *life) rareSystemCall(name string, stack []uint64) int {
 	switch name {
 	case "random_get": // It seeds the runtime, and so math/rand, select and the order of maps.
 		data := l.memory.bytes(uint32(stack[0]), uint32(stack[1]))
+		bits := l.dice.roll(topicOf(name))
 		for i := range data {
-			data[i] = byte(l.random.Uint32())
+			data[i] = byte(bits.below(256))
 		}
 	case "args_sizes_get":
 		l.putSizes(stack, []string{l.settings.Argv0})
@@ -162,6 +144,8 @@ func (l *life) fileSystemCall(name string, stack []uint64) int {
 			return errNoEntry
 		}
 		l.memory.put32(stack[8], logFile)
+	case "fd_read":
+		l.memory.put32(stack[3], 0)
 	case "path_filestat_get":
 		return errNoEntry
 	case "fd_close", "fd_sync", "fd_seek", "fd_fdstat_set_flags", "fd_filestat_get", "fd_filestat_set_size",

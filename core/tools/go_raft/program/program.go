@@ -23,6 +23,9 @@ type Manifest struct {
 
 	// IgnoresOldApplies is set for the tester of 2021, which skips an entry that it has already applied.
 	IgnoresOldApplies bool
+
+	// CallsCondInstallSnapshot is set for the testers of 2021 and 2022. A later Raft may have kept the method, unused.
+	CallsCondInstallSnapshot bool
 }
 
 type File struct {

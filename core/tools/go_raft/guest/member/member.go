@@ -9,7 +9,6 @@ import (
 	"os"
 	"reflect"
 	"runtime/debug"
-	"unsafe"
 
 	"orrery/goraft/guest/labgob"
 	"orrery/goraft/guest/labrpc"
@@ -33,17 +32,10 @@ var raft Raft
 // Run never returns. Its arguments are the student's Make and MakePersister.
 func Run[R Raft, P Persister, M any](makeRaft func([]*labrpc.ClientEnd, int, P, chan M) R, makePersister func() P) {
 	debug.SetMaxStack(4 << 20) // Endless recursion must end before the memory does.
-	inputs, probes := os.NewFile(wire.InputFile, "orrery"), make(chan struct{}, 1)
+	probes := make(chan struct{}, 1)
 	go observe(probes)
-	for input := new(wire.Input); ; {
-		if _, err := inputs.Read(unsafe.Slice((*byte)(unsafe.Pointer(input)), unsafe.Sizeof(*input))); err != nil {
-			panic(err)
-		}
-		number, x, y := int(input.Number), make([]byte, input.Sizes[0]), make([]byte, input.Sizes[1])
-		if len(x)+len(y) > 0 {
-			sim.Send(wire.Fetch, 0, 0, x, y)
-		}
-		switch input.Kind {
+	readInputs(func(kind wire.InputKind, number int, x, y []byte) {
+		switch kind {
 		case wire.Boot:
 			go boot(makeRaft, makePersister(), x, y)
 		case wire.Request:
@@ -57,7 +49,39 @@ func Run[R Raft, P Persister, M any](makeRaft func([]*labrpc.ClientEnd, int, P, 
 		case wire.GetState:
 			probes <- struct{}{}
 		}
+	})
+}
+
+// readInputs waits in the runtime's network poller, which is the only way for the host to wake a goroutine.
+func readInputs(handle func(kind wire.InputKind, number int, x, y []byte)) {
+	file, err := os.NewFile(wire.InputFile, "orrery").SyscallConn()
+	if err == nil {
+		err = file.Read(func(uintptr) (done bool) {
+			for waiting := 2; waiting > 1; {
+				if waiting = sim.Tell(wire.Next, 0, 0); waiting > 0 {
+					input := sim.Shared.Input
+					x, y := fetch(int(input.Sizes[0]), int(input.Sizes[1]))
+					handle(input.Kind, int(input.Number), x, y)
+				}
+			}
+			return false
+		})
 	}
+	panic(err)
+}
+
+// fetch returns nil for an empty string, as an unused persister does.
+func fetch(xSize, ySize int) (x, y []byte) {
+	if xSize > 0 {
+		x = make([]byte, xSize)
+	}
+	if ySize > 0 {
+		y = make([]byte, ySize)
+	}
+	if xSize+ySize > 0 {
+		sim.Send(wire.Fetch, 0, 0, x, y)
+	}
+	return x, y
 }
 
 func boot[R Raft, P Persister, M any](
@@ -71,8 +95,9 @@ func boot[R Raft, P Persister, M any](
 	// The course's tester starts to read applyCh only after Make has returned.
 	raft = makeRaft(labrpc.Peers(int(sim.Shared.Members)), int(sim.Shared.Me), persister, applyCh)
 	sim.At(0)
-	sim.Tell(wire.Made, sim.Address(&raft), 0)
 	fields := fieldsOf(reflect.TypeFor[M]())
+	_, hasSnapshots := fields["SnapshotValid"]
+	sim.Tell(wire.Made, sim.Address(&raft), integer(hasSnapshots))
 	for message := range applyCh {
 		serve(applyMsg{reflect.ValueOf(message), fields})
 		sim.At(0)
@@ -137,7 +162,7 @@ func get[T any](m applyMsg, name string) (value T) {
 func serve(m applyMsg) {
 	if get[bool](m, "SnapshotValid") {
 		term, index, snapshot := get[int](m, "SnapshotTerm"), get[int](m, "SnapshotIndex"), get[[]byte](m, "Snapshot")
-		if r, ok := raft.(interface{ CondInstallSnapshot(int, int, []byte) bool }); ok {
+		if r, ok := raft.(interface{ CondInstallSnapshot(int, int, []byte) bool }); ok && sim.Shared.OffersSnapshots {
 			sim.Point(wire.BeforeSnapshot)
 			if !r.CondInstallSnapshot(term, index, snapshot) {
 				return
@@ -158,8 +183,7 @@ func apply(index int, command any) {
 	if size == 0 {
 		return
 	}
-	snapshot := make([]byte, size)
-	sim.Send(wire.Fetch, 0, 0, snapshot, nil)
+	snapshot, _ := fetch(size, 0)
 	if r, ok := raft.(interface{ Snapshot(int, []byte) }); ok {
 		sim.Point(wire.BeforeSnapshot)
 		r.Snapshot(index, snapshot)

@@ -29,7 +29,7 @@ func init() {
 	// (running), and the status is followed by a zero word and the ID.
 	for *(*[2]uint64)(unsafe.Add(currentG(), Shared.StatusAt)) != [2]uint64{2, 1} {
 		if Shared.StatusAt += 8; Shared.StatusAt > 400 {
-			panic("Orrery does not support " + runtime.Version())
+			panic("Orrery does not know the goroutines of " + runtime.Version() + "; set ORRERY_GO to Go 1.22 to 1.26")
 		}
 	}
 	sample := any(&Shared)
@@ -79,10 +79,25 @@ func Channel() { Point(wire.BeforeChannel) }
 // Go precedes a go statement.
 func Go() { Tell(wire.Spawn, runtime.NumGoroutine(), 0) }
 
-// Saving begins a method that may change a persister, and returns the function that ends it.
-func Saving() func() {
-	Point(wire.BeforeSave)
-	return OnSave
+// Salted wraps the argument of rand.Seed. In the course all servers share one generator, so they draw different
+// timeouts even if each seeds it with the same number, such as time.Now().Unix().
+func Salted(seed int64) int64 { return seed + int64(Shared.Salt) }
+
+// saving counts the persister's methods that are running. An inner one may run with the persister locked.
+var saving int
+
+// BeginSave and EndSave surround each method that may change a persister.
+func BeginSave() {
+	if saving == 0 {
+		Point(wire.BeforeSave)
+	}
+	saving++
+}
+
+func EndSave() {
+	if saving--; saving == 0 {
+		OnSave()
+	}
 }
 
 // A Loop counts the iterations of one loop since time last passed.

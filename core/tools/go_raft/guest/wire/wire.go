@@ -8,9 +8,10 @@ type Op uint32
 
 const (
 	Hello    Op = iota // (address of Shared)
+	Next               // fills Shared.Input, and returns the number of inputs that were waiting
 	Fetch              // fills the two strings with the payload of the last Input, or of Applied
 	Drain              // Shared.Lines is full
-	Made               // (address of an interface that holds the Raft) Make has returned
+	Made               // (address of an interface that holds the Raft, whether ApplyMsg can hold a snapshot) Make has returned
 	Call               // (peer; method, arguments) returns the number of the call
 	Reply              // (number of the request; reply)
 	Save               // (state, snapshot)
@@ -46,7 +47,7 @@ const (
 	Places
 )
 
-// An Input wakes the guest, which reads it from InputFile and then fetches its two strings.
+// An Input makes InputFile readable, which wakes the guest. That asks for it with Next, and fetches its two strings.
 type Input struct {
 	Kind   InputKind
 	Number uint32
@@ -75,11 +76,14 @@ type Line struct{ G, Goroutine, Site uint32 }
 // Shared lies in the guest's memory, where the host reads and writes it. The guest records lines whether or not the
 // debugger wants them, and the host does all tracing. So a traced run cannot differ from the run that it explains.
 type Shared struct {
-	Me, Members uint32
-	Epoch       uint32 // changes whenever all goroutines were blocked
-	StatusAt    uint32 // the offset of the status in the runtime's g; the goroutine ID is 8 bytes further
-	SampleType  uint32 // the address of a type descriptor
-	SampleName  uint32 // the address of the text of that type's name
-	Count       uint32
-	Lines       [1024]Line
+	Me, Members     uint32
+	Epoch           uint32 // changes whenever all goroutines were blocked
+	StatusAt        uint32 // the offset of the status in the runtime's g; the goroutine ID is 8 bytes further
+	SampleType      uint32 // the address of a type descriptor
+	SampleName      uint32 // the address of the text of that type's name
+	Salt            uint32 // differs between members
+	OffersSnapshots bool   // through CondInstallSnapshot
+	Input           Input
+	Count           uint32
+	Lines           [1024]Line
 }

@@ -1,4 +1,4 @@
-"""Lints the C++ that changed since the commit in tests/tidy/baseline, and all scripts that are not exempt.
+"""Lints the C++ that changed since the commit in tests/tidy/baseline, scripts that are not exempt, and the Go bridge.
 
 Exit status: 0 no findings; 1 findings; 2 a linter could not run.
 """
@@ -9,6 +9,7 @@ from pathlib import Path
 
 from checkout import HERE, ROOT, SetupError, changed_since, project_files
 from lint_cpp import lint_cpp
+from lint_go import lint_go
 from lint_scripts import lint_scripts
 
 CONFIGURATION = {".clang-tidy", "tests/.clang-tidy"}
@@ -46,7 +47,11 @@ def main() -> int:
     if options.paths:
         names = [name for name in names if any((ROOT / name).is_relative_to(path.resolve()) for path in options.paths)]
     cpp = names if options.all or options.paths else unchecked_files(names)
-    verdicts = [lint_scripts(names), lint_cpp([name for name in cpp if is_cpp(name)], options.build.resolve())]
+    verdicts = [
+        lint_scripts(names),
+        lint_go(names),
+        lint_cpp([name for name in cpp if is_cpp(name)], options.build.resolve()),
+    ]
     return 0 if all(verdicts) else 1
 
 

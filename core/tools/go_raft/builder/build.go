@@ -126,8 +126,9 @@ func (w *workspace) compile(module, wasm string) error {
 	if tool == "" {
 		tool = "go"
 	}
-	command := exec.Command(tool, "build", "-mod=mod", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=",
-		"-o", wasm, "./"+mainFolder)
+	// The tag keeps loggers such as logrus from looking for a terminal, which they cannot do in WebAssembly.
+	command := exec.Command(tool, "build", "-mod=mod", "-trimpath", "-buildvcs=false", "-tags=appengine",
+		"-ldflags=-s -w -buildid=", "-o", wasm, "./"+mainFolder)
 	command.Dir = module
 	command.Env = append(command.Environ(), "GOOS=wasip1", "GOARCH=wasm", "GOWASM=", "CGO_ENABLED=0", "GO111MODULE=on",
 		"GOWORK=off", "GOFLAGS=-tags=", "GOEXPERIMENT=")

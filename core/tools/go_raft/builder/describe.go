@@ -92,7 +92,10 @@ func (s *source) describe(part ast.Node, site *program.Site) {
 				wait = "waits to receive from " + s.shortText(n.X)
 			}
 		case *ast.CallExpr:
-			if method, ok := n.Fun.(*ast.SelectorExpr); ok {
+			if function, ok := n.Fun.(*ast.Ident); ok {
+				site.Calls = append(site.Calls, function.Name)
+			} else if method, ok := n.Fun.(*ast.SelectorExpr); ok {
+				site.Calls = append(site.Calls, method.Sel.Name)
 				switch method.Sel.Name {
 				case "Lock", "RLock", "Unlock", "RUnlock":
 					site.Lock = s.shortText(method.X)

@@ -9,10 +9,11 @@ import (
 )
 
 // The course's test harness shares packages with the student's code, and needs the real labrpc. It is left out, except
-// for the declarations that the student's code uses: a min function that was added to config.go, or the persister.
+// for the declarations that the student's code uses: a min function that was added to config.go, the tests'
+// RaftElectionTimeout, or the persister.
 
 func isHarness(s *source) bool {
-	return s.imports("testing") && (s.declares("config") || s.declares("Test")) ||
+	return isTest(s.path) || s.imports("testing") && (s.declares("config") || s.declares("Test")) ||
 		s.declares("rfsrv") || s.declares("Rfproxy") || s.declares("TesterProxy")
 }
 

@@ -32,9 +32,11 @@ func instrument(s *source, manifest *program.Manifest, simPath string) {
 			(&instrumenter{source: s, manifest: manifest, function: "a package variable"}).literals(decl)
 		case function.Body == nil:
 		case receiverOf(function) != "Persister":
-			instrumentBody(s, manifest, function.Name.Name, function.Body)
+			if !s.isFallback() {
+				instrumentBody(s, manifest, function.Name.Name, function.Body)
+			}
 		case mayChangePersister(function.Name.Name):
-			s.insert(function.Body.Lbrace+1, simName+".BeginSave(); defer "+simName+".EndSave();")
+			s.insert(function.Body.Lbrace+1, fmt.Sprintf("defer %s.EndSave(%[1]s.BeginSave());", simName))
 		}
 	}
 	saltSeeds(s)

@@ -37,14 +37,14 @@ func parseSource(path string, text []byte) (*source, error) {
 	return &source{path: path, text: text, tree: tree, file: files.File(tree.Package)}, nil
 }
 
-// readPackage parses the files that `go build` would compile.
+// readPackage parses the files that `go test` would compile into the package. It skips a test that does not parse.
 func readPackage(folder string) ([]*source, error) {
 	target := build.Default
 	target.GOOS, target.GOARCH, target.CgoEnabled = "wasip1", "wasm", false
 	names, _ := globIn(folder, "*.go")
 	var sources []*source
 	for _, name := range names {
-		if matches, _ := target.MatchFile(folder, filepath.Base(name)); !matches || strings.HasSuffix(name, "_test.go") {
+		if matches, _ := target.MatchFile(folder, filepath.Base(name)); !matches {
 			continue
 		}
 		text, err := os.ReadFile(name)
@@ -52,13 +52,17 @@ func readPackage(folder string) ([]*source, error) {
 			return nil, err
 		}
 		s, err := parseSource(name, text)
-		if err != nil {
+		if isTest(name) && (err != nil || strings.HasSuffix(s.tree.Name.Name, "_test")) {
+			continue
+		} else if err != nil {
 			return nil, err
 		}
 		sources = append(sources, s)
 	}
 	return sources, nil
 }
+
+func isTest(path string) bool { return strings.HasSuffix(path, "_test.go") }
 
 func (s *source) line(at token.Pos) int { return s.file.PositionFor(at, false).Line }
 

@@ -119,9 +119,13 @@ func (w *workspace) addPackage(folder string) error {
 func (w *workspace) fallback(name, folder, pkg string) *source {
 	text, _ := fs.ReadFile(w.guest, "guest/tester/"+name)
 	text = bytes.Replace(text, []byte("package tester\n"), []byte("package "+pkg+"\n"), 1)
-	s, _ := parseSource(filepath.Join(folder, "orrery_"+name), text)
+	s, _ := parseSource(filepath.Join(folder, fallbackPrefix+name), text)
 	return s
 }
+
+const fallbackPrefix = "orrery_"
+
+func (s *source) isFallback() bool { return strings.HasPrefix(filepath.Base(s.path), fallbackPrefix) }
 
 // addTester adds what the Raft uses of the course's tester1, which has held the persister since 2025.
 func (w *workspace) addTester() error {
@@ -133,7 +137,7 @@ func (w *workspace) addTester() error {
 	if err != nil {
 		return err
 	}
-	sources = slices.DeleteFunc(sources, func(s *source) bool { return s.declares("Annotate") })
+	sources = slices.DeleteFunc(sources, func(s *source) bool { return isTest(s.path) || s.declares("Annotate") })
 	sources = append(sources, w.fallback("annotations.go", folder, "tester"))
 	if !slices.ContainsFunc(sources, func(s *source) bool { return s.declares("Persister") }) {
 		sources = append(sources, w.fallback("persister.go", folder, "tester"))
@@ -151,12 +155,14 @@ func (w *workspace) addSources(sources []*source) error {
 		if filepath.Dir(s.path) == w.raft {
 			shown = filepath.Base(s.path)
 		}
-		text, err := os.ReadFile(s.path) // A file of the harness is shown whole.
-		if err != nil {
-			text = s.text
+		if isTest(name) { // `go build` would skip it.
+			name += ".go"
 		}
-		w.manifest.Files = append(w.manifest.Files,
-			program.File{Name: shown, InStack: path.Join(w.module, name), Text: string(text)})
+		text, _ := os.ReadFile(s.path) // A file of the harness is shown whole.
+		if !s.isFallback() {
+			w.manifest.Files = append(w.manifest.Files,
+				program.File{Name: shown, InStack: path.Join(w.module, name), Text: string(text)})
+		}
 		if !slices.Contains(w.manifest.Packages, s.tree.Name.Name) {
 			w.manifest.Packages = append(w.manifest.Packages, s.tree.Name.Name)
 		}
@@ -185,7 +191,7 @@ func (w *workspace) redirect(s *source, spec *ast.ImportSpec) error {
 	switch base := path.Base(from); {
 	case from == "sync" && !s.declares("Persister"): // The bridge reads the persister, and must not be paused there.
 		return to(w.guestPath("simsync"), "sync")
-	case base == "go-deadlock" && usesOnlyLocks(s, spec):
+	case base == "go-deadlock":
 		return to(w.guestPath("simsync"), "deadlock")
 	case from == "encoding/gob":
 		return to(w.guestPath("labgob"), "gob")
@@ -206,16 +212,6 @@ func (w *workspace) redirect(s *source, spec *ast.ImportSpec) error {
 		return err
 	}
 	return to(path.Join(w.module, w.inModule(folder)), "")
-}
-
-// usesOnlyLocks reports whether a file uses the popular go-deadlock package just as it would use sync.
-func usesOnlyLocks(s *source, spec *ast.ImportSpec) bool {
-	name, used := "deadlock", map[string]bool{}
-	if spec.Name != nil {
-		name = spec.Name.Name
-	}
-	selectedNames(s, name, used)
-	return !used["Opts"]
 }
 
 func (w *workspace) addMain() {

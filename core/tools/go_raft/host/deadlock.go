@@ -17,8 +17,8 @@ const (
 type hold struct {
 	lock   uint32
 	holder *goroutine
-	site   int
-	since  int64
+	location
+	since int64
 }
 
 // A testerCall is a call of Make, Start, GetState or Snapshot that has not returned.
@@ -44,7 +44,7 @@ func (l *life) locked(g *goroutine, lock uint32) {
 	if g.lock != 0 {
 		l.blocked, g.lock = slices.DeleteFunc(l.blocked, func(other *goroutine) bool { return other == g }), 0
 	}
-	l.holds = append(l.holds, hold{lock, g, g.site, l.now})
+	l.holds = append(l.holds, hold{lock, g, g.location, l.now})
 }
 
 func (l *life) unlocked(g *goroutine, lock uint32) {
@@ -93,14 +93,12 @@ func (l *life) checkDeadlock() {
 		return
 	}
 	l.checked = l.now
-	// The student's goroutines come first, because their lines explain more than the tester's GetState.
+	// The student's goroutines are preferred, because their lines explain more than the tester's GetState.
 	for _, g := range l.blocked {
-		if g != l.observer {
+		isRival := func(other *goroutine) bool { return other != g && other.lock == g.lock }
+		if g != l.observer || !slices.ContainsFunc(l.blocked, isRival) {
 			l.checkChain(g)
 		}
-	}
-	if l.observer != nil && l.observer.lock != 0 {
-		l.checkChain(l.observer)
 	}
 	// A Raft that holds its lock during calls is slow in a partition, but not stuck.
 	if len(l.open) > 0 && l.now-l.open[0].since >= waitLimit && len(l.blocked) == 0 && !l.isStalledByCall() {
@@ -134,8 +132,11 @@ func (l *life) checkChain(g *goroutine) {
 	switch {
 	case age < cycleLimit:
 	case g.lock != 0:
-		cycle := waiters[slices.Index(waiters, g):]
-		l.stop(g.site, "deadlock: %s", l.chainText(cycle))
+		cycle, site := waiters[slices.Index(waiters, g):], g.site
+		if caller := l.callerAt(g.location); len(cycle) == 1 && caller != 0 {
+			site = caller // The mistake is to call a function that locks while holding the lock.
+		}
+		l.stop(site, "deadlock: %s", l.chainText(cycle))
 	case !l.isAlive(g) || g.site == 0:
 		l.stop(last.site, "deadlock: %s and returned without unlocking", l.chainText(waiters))
 	case isSpinning && age >= spinLimit:
@@ -164,7 +165,7 @@ func (l *life) reportBlockedHolder(holder *goroutine, waiters []*goroutine) {
 		waiters = []*goroutine{l.reader}
 	}
 	l.stop(holder.site, "deadlock: %s; %s %s at %s", l.chainText(waiters), l.nameOf(holder), l.activity(holder),
-		l.position(holder.site))
+		l.positionAndCaller(holder.location))
 }
 
 func (l *life) chainText(waiters []*goroutine) string {
@@ -176,7 +177,7 @@ func (l *life) chainText(waiters []*goroutine) string {
 			holder = "the same goroutine"
 		}
 		parts = append(parts, fmt.Sprintf("%s waits at %s for %s, which %s locked at %s", l.nameOf(g),
-			l.position(g.site), l.lockName(g.site), holder, l.position(h.site)))
+			l.positionAndCaller(g.location), l.lockName(g.site), holder, l.positionAndCaller(h.location)))
 	}
 	return strings.Join(parts, "; ")
 }
@@ -218,7 +219,7 @@ func (l *life) activity(g *goroutine) string {
 		return fmt.Sprintf("waits for %s's reply to %s", memberName(g.peer), g.calling)
 	case isHeld:
 		return fmt.Sprintf("waits for %s, which %s locked at %s", l.lockName(g.site), l.nameOf(h.holder),
-			l.position(h.site))
+			l.positionAndCaller(h.location))
 	case g.lock != 0:
 		return "waits for " + l.lockName(g.site)
 	case g.loop == g.site:

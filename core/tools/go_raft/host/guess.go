@@ -168,6 +168,9 @@ func entryFieldsOf(t *goType) entryFields {
 		} else if f.isInteger() && strings.Contains(name, "term") {
 			fields.term = i
 		} else if f.isInteger() && (strings.Contains(name, "index") || strings.Contains(name, "idx")) {
+			if fields.index >= 0 { // A log with no-op entries has a second numbering, which cannot be guessed.
+				return entryFields{-1, -1, -1}
+			}
 			fields.index = i
 		}
 	}
@@ -196,8 +199,8 @@ func (l *life) readLog(slice value, first int) (log []entry, termBefore int) {
 	skip := 0
 	if lastIndex >= first-1 {
 		skip = min(max(first-(lastIndex-len(log)+1), 0), len(log))
-	} else if first > 1 && first-2 < len(l.known) {
-		skip = 1 + slices.IndexFunc(log, func(e entry) bool { return e.command == l.known[first-2] })
+	} else if commands, _ := decodeSnapshot(l.snapshot); len(commands) > 0 {
+		skip = 1 + slices.IndexFunc(log, func(e entry) bool { return e.command == commands[len(commands)-1] })
 	}
 	if skip == 0 && len(log) > 0 && log[0].command == "null" {
 		skip = 1 // a placeholder

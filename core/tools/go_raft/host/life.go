@@ -202,6 +202,8 @@ func (l *life) request(stack []uint64) int {
 		l.save(x, y)
 	case wire.Applied:
 		return l.applied(a, string(x))
+	case wire.Compact:
+		copy(x, l.nextSnapshot)
 	case wire.Snapped:
 		l.end("Snapshot", 0)
 	case wire.Install:

@@ -2,6 +2,7 @@ package host
 
 import (
 	"bytes"
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -77,8 +78,8 @@ func (l *life) call(g *goroutine, peer int, method string, args []byte) int {
 	l.send(peer, method, l.prefix+strconv.Itoa(call.number), call.until, args)
 	if len(l.effects) > mostEffects {
 		l.effects = l.effects[:0]
-		l.stop(g.site, "RPC flood: %s and other goroutines sent %d KB of RPCs without waiting. Look for a loop that "+
-			"lacks a Sleep", l.nameOf(g), mostEffects>>10)
+		l.stop(cmp.Or(g.site, l.spawnSite), "RPC flood: %d KB of RPCs were sent while no time passed. Look for a loop "+
+			"that lacks a Sleep", mostEffects>>10)
 	}
 	return call.number
 }

@@ -22,6 +22,7 @@ type scheduler struct {
 	reader     *goroutine            // calls Make, then reads applyCh
 	sendSite   int                   // the latest send, the likely source of a message on applyCh
 	paused     []*goroutine
+	spawnSite  int // the latest go statement
 	spawns     int // in this step
 
 	holds   []hold
@@ -30,9 +31,34 @@ type scheduler struct {
 	checked int64 // when checkDeadlock last looked
 }
 
+// A location is a goroutine's statement, and its latest statements that call a function of the student's.
+type location struct {
+	site  int
+	calls [8]int32 // the newest first
+}
+
+// callerAt returns the statement that called the function of a location, or 0.
+func (p *process) callerAt(at location) int {
+	for _, site := range at.calls {
+		if int(site) != at.site && slices.Contains(p.manifest.Sites[site].Calls, p.manifest.Sites[at.site].Function) {
+			return int(site)
+		}
+	}
+	return 0
+}
+
+// positionAndCaller names the caller too, because a lock is often taken in a getter or a wrapper.
+func (p *process) positionAndCaller(at location) string {
+	if caller := p.callerAt(at); caller != 0 {
+		return fmt.Sprintf("%s (called from %s)", p.position(at.site), p.position(caller))
+	}
+	return p.position(at.site)
+}
+
 type goroutine struct {
 	address, id uint32
-	first, site int
+	first       int
+	location
 
 	calling string // the method of its open Call
 	peer    int
@@ -48,19 +74,24 @@ type goroutine struct {
 type siteFacts struct {
 	topic topic // of its pauses: the function's name, which an edit seldom changes
 	sends bool  // on a channel
+	calls bool  // a function of the student's
 }
 
 func factsOf(sites []program.Site) []siteFacts {
-	facts := make([]siteFacts, len(sites))
+	facts, declared := make([]siteFacts, len(sites)), map[string]bool{}
+	for _, site := range sites {
+		declared[site.Function] = true
+	}
 	for i, site := range sites {
-		facts[i] = siteFacts{topicOf(site.Function), strings.Contains(site.Wait, "send on")}
+		facts[i] = siteFacts{topicOf(site.Function), strings.Contains(site.Wait, "send on"),
+			slices.ContainsFunc(site.Calls, func(name string) bool { return declared[name] })}
 	}
 	return facts
 }
 
 const (
 	mostGoroutines  = 10_000
-	mostSpawns      = 200_000
+	mostSpawns      = 50_000
 	mostTurns       = 10_000    // before a loop is taken for a busy wait
 	mostClosedTurns = 2_000_000 // before a loop that cannot be waiting is taken for endless
 	spinSleep       = 5
@@ -105,6 +136,10 @@ func (l *life) drain() {
 		g, site := l.goroutineAt(line.G, line.Goroutine), int(line.Site)
 		if l.running, g.site = g, site; g.first == 0 || site == 0 {
 			g.first = site
+		}
+		if l.sites[site].calls && g.calls[0] != int32(site) {
+			copy(g.calls[1:], g.calls[:])
+			g.calls[0] = int32(site)
 		}
 		if l.sites[site].sends {
 			l.sendSite = site
@@ -195,6 +230,7 @@ func (l *life) nextResume() int64 {
 }
 
 func (l *life) spawn(g *goroutine, alive int) {
+	l.spawnSite = g.site
 	if l.spawns++; l.spawns > mostSpawns {
 		l.stop(g.site, "goroutine flood: %d goroutines were started while no time passed, the last by %s", mostSpawns,
 			l.nameOf(g))

@@ -11,6 +11,7 @@ import (
 // service is a key-value store on top of Start and applyCh, with the checks that the course's tester makes.
 type service struct {
 	state, snapshot []byte // as saved
+	nextSnapshot    []byte // for the guest to pass to Snapshot
 	snapshotEvery   int
 	acceptsRepeats  bool // of an entry on applyCh
 
@@ -150,9 +151,9 @@ func (l *life) applied(index int, command string) int {
 	if l.lastApplied = index; l.snapshotEvery == 0 || (index+1)%l.snapshotEvery != 0 {
 		return 0
 	}
-	l.payload = [2][]byte{encodeSnapshot(l.known[:index])}
+	l.nextSnapshot = encodeSnapshot(l.known[:index])
 	l.begin("Snapshot", 0)
-	return len(l.payload[0])
+	return len(l.nextSnapshot)
 }
 
 func (l *life) install(index int, snapshot []byte) {

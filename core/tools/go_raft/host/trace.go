@@ -44,9 +44,7 @@ func (l *life) emitTrace() {
 	if !t.sentFiles {
 		sources := map[string]string{}
 		for _, file := range l.manifest.Files {
-			if !strings.Contains(file.Name, "orrery_") {
-				sources[file.Name] = file.Text
-			}
+			sources[file.Name] = file.Text
 		}
 		t.sentFiles, trace["sources"] = true, sources
 	}

@@ -39,9 +39,10 @@ type Site struct {
 	File     int
 	Line     int
 	Function string
-	Wait     string `json:",omitempty"` // what a goroutine that is blocked here does, such as "sleeps"
-	Lock     string `json:",omitempty"` // the expression that it locks or unlocks, such as "rf.mu"
-	Closed   bool   `json:",omitempty"` // a loop that calls nothing and uses no channel, so it cannot be waiting
+	Wait     string   `json:",omitempty"` // what a goroutine that is blocked here does, such as "sleeps"
+	Lock     string   `json:",omitempty"` // the expression that it locks or unlocks, such as "rf.mu"
+	Calls    []string `json:",omitempty"` // the names of the functions and methods that it calls
+	Closed   bool     `json:",omitempty"` // a loop that calls nothing and uses no channel, so it cannot be waiting
 }
 
 func ReadManifest(folder string) (*Manifest, error) {

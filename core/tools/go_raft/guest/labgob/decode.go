@@ -204,11 +204,10 @@ func (d *decoder) dynamic(v reflect.Value) {
 
 // named reads {"type": NAME, "value": VALUE}. Orrery sorts the keys of a message, which keeps this order.
 func (d *decoder) named() reflect.Value {
-	registerPredeclared()
 	d.Open('{')
 	d.Text()
 	name := string(d.Text())
-	t := typeNamed[name]
+	t, _ := lookUp(name, nil)
 	if t == nil {
 		d.fail("name not registered for interface: %q", name)
 		return reflect.Value{}

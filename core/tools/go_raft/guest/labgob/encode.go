@@ -27,7 +27,11 @@ func (e *encoder) top(v reflect.Value) {
 		e.fail("cannot encode nil value")
 		return
 	}
-	e.value(planOf(v.Type()), v)
+	p := planOf(v.Type())
+	if p.private != nil {
+		e.fail("type %s has no exported fields", p.private)
+	}
+	e.value(p, v)
 }
 
 func (e *encoder) value(p *plan, v reflect.Value) {
@@ -115,14 +119,11 @@ func (e *encoder) object(p *plan, v reflect.Value) {
 		e.marshal(v)
 		return
 	}
-	if len(p.fields) == 0 && v.NumField() > 0 {
-		e.fail("type %s has no exported fields", p.of)
-	}
 	e.out = append(e.out, '{')
 	for i := range p.fields {
 		f := &p.fields[i]
 		e.out = append(append(append(e.out, '"'), f.name...), '"', ':')
-		if value := v.Field(f.index); (f.kind == reflect.Pointer || f.kind == reflect.Map) && value.IsNil() {
+		if value := v.Field(f.index); (f.kind == reflect.Pointer || f.kind == reflect.Map || f.marshals) && value.IsZero() {
 			e.out = append(e.out, "null"...)
 		} else {
 			e.value(f.plan, value)
@@ -161,13 +162,12 @@ func (e *encoder) dynamic(v reflect.Value) {
 	case v.Type() == intType:
 		e.out = strconv.AppendInt(e.out, v.Int(), 10)
 	default:
-		registerPredeclared()
-		name, ok := nameOfType[baseOf(v.Type())]
-		if !ok {
+		_, name := lookUp("", baseOf(v.Type()))
+		if name == "" {
 			e.fail("type not registered for interface: %s", v.Type())
 		}
 		e.out = append(wire.AppendString(append(e.out, `{"type":`...), name), `,"value":`...)
-		e.value(planOf(v.Type()), v)
+		e.top(v)
 		e.out = append(e.out, '}')
 	}
 }

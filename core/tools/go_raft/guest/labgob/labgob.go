@@ -87,6 +87,7 @@ func Unmarshal(data []byte, into any) error {
 func Register(value any) { RegisterName(reflect.TypeOf(value).String(), value) }
 
 func RegisterName(name string, value any) {
-	typeNamed[name] = reflect.TypeOf(value)
-	nameOfType[baseOf(reflect.TypeOf(value))] = name
+	tables.Lock()
+	defer tables.Unlock()
+	register(name, reflect.TypeOf(value))
 }

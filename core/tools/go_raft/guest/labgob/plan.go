@@ -3,6 +3,7 @@ package labgob
 import (
 	"encoding"
 	"reflect"
+	"sync"
 )
 
 // A plan caches what reflection says about a type.
@@ -10,7 +11,8 @@ type plan struct {
 	of        reflect.Type
 	kind      reflect.Kind
 	isBytes   bool
-	marshals  bool // it has GobEncode or MarshalBinary, as time.Time does
+	marshals  bool         // it has GobEncode or MarshalBinary, as time.Time does
+	private   reflect.Type // a struct without exported fields in this type, which gob then refuses even if no value has one
 	key, elem *plan
 	fields    []field
 }
@@ -22,12 +24,19 @@ type field struct {
 }
 
 var (
+	tables     sync.Mutex // guards these maps
 	plans      = map[reflect.Type]*plan{}
 	typeNamed  = map[string]reflect.Type{}
 	nameOfType = map[reflect.Type]string{}
 )
 
 func planOf(t reflect.Type) *plan {
+	tables.Lock()
+	defer tables.Unlock()
+	return makePlan(t)
+}
+
+func makePlan(t reflect.Type) *plan {
 	if known := plans[t]; known != nil {
 		return known
 	}
@@ -42,9 +51,11 @@ func planOf(t reflect.Type) *plan {
 	}
 	switch p.kind {
 	case reflect.Map:
-		p.key, p.elem = planOf(t.Key()), planOf(t.Elem())
+		p.key, p.elem = makePlan(t.Key()), makePlan(t.Elem())
+		p.private = p.elem.private
 	case reflect.Pointer, reflect.Array, reflect.Slice:
-		p.elem = planOf(t.Elem())
+		p.elem = makePlan(t.Elem())
+		p.private = p.elem.private
 		p.isBytes = p.kind == reflect.Slice && p.elem.kind == reflect.Uint8
 	case reflect.Struct:
 		for i := range t.NumField() {
@@ -52,8 +63,14 @@ func planOf(t reflect.Type) *plan {
 			if kind := baseOf(f.Type).Kind(); !f.IsExported() {
 				println("warning: the field", t.String()+"."+f.Name, "is not exported, so it is not sent or saved")
 			} else if kind != reflect.Chan && kind != reflect.Func {
-				p.fields = append(p.fields, field{f.Name, i, planOf(f.Type)})
+				p.fields = append(p.fields, field{f.Name, i, makePlan(f.Type)})
+				if private := p.fields[len(p.fields)-1].private; private != nil {
+					p.private = private
+				}
 			}
+		}
+		if len(p.fields) == 0 && t.NumField() > 0 {
+			p.private = t
 		}
 	}
 	return p
@@ -73,10 +90,16 @@ var predeclared = []any{
 	[]uint16{}, []uint32{}, []uint64{}, []float32{}, []float64{}, []string{}, "", 0,
 }
 
-// registerPredeclared runs on first use, which keeps it out of the cost of a restart.
-func registerPredeclared() {
+func register(name string, t reflect.Type) { typeNamed[name], nameOfType[baseOf(t)] = t, name }
+
+// lookUp returns the registered type of a name, and the registered name of a type. It registers the predeclared types
+// on first use, which keeps them out of the cost of a restart.
+func lookUp(name string, t reflect.Type) (reflect.Type, string) {
+	tables.Lock()
+	defer tables.Unlock()
 	for _, value := range predeclared {
-		Register(value)
+		register(reflect.TypeOf(value).String(), reflect.TypeOf(value))
 	}
 	predeclared = nil
+	return typeNamed[name], nameOfType[t]
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"sync"
 
 	"orrery/goraft/guest/labgob"
 	"orrery/goraft/guest/sim"
@@ -16,6 +17,7 @@ import (
 type ClientEnd struct{ peer int }
 
 var (
+	tables   sync.Mutex // guards these maps
 	open     = map[int]chan []byte{}
 	handlers = map[string]reflect.Value{}
 )
@@ -38,7 +40,9 @@ func (e *ClientEnd) Call(name string, args, reply any) bool {
 		panic(fmt.Sprintf("cannot encode the arguments of %s: %v", name, err))
 	}
 	done := make(chan []byte, 1)
+	tables.Lock()
 	open[sim.Send(wire.Call, e.peer, 0, []byte(name[strings.LastIndexByte(name, '.')+1:]), data)] = done
+	tables.Unlock()
 	data = <-done
 	if data != nil {
 		if err := labgob.Unmarshal(data, reply); err != nil {
@@ -51,6 +55,8 @@ func (e *ClientEnd) Call(name string, args, reply any) bool {
 
 // Finish ends a call with a reply, or with nil if it failed.
 func Finish(number int, reply []byte) {
+	tables.Lock()
+	defer tables.Unlock()
 	open[number] <- reply
 	delete(open, number)
 }
@@ -72,6 +78,8 @@ func Serve(server any, number int, method string, data []byte) {
 }
 
 func handlerOf(server any, method string) reflect.Value {
+	tables.Lock()
+	defer tables.Unlock()
 	handler, known := handlers[method]
 	if known {
 		return handler

@@ -38,6 +38,7 @@ func Run[R Raft, P Persister, M any](makeRaft func([]*labrpc.ClientEnd, int, P, 
 		switch kind {
 		case wire.Boot:
 			go boot(makeRaft, makePersister(), x, y)
+			sim.At(0)
 		case wire.Request:
 			go labrpc.Serve(raft, number, string(x), y)
 		case wire.Response:
@@ -183,7 +184,8 @@ func apply(index int, command any) {
 	if size == 0 {
 		return
 	}
-	snapshot, _ := fetch(size, 0)
+	snapshot := make([]byte, size)
+	sim.Send(wire.Compact, 0, 0, snapshot, nil)
 	if r, ok := raft.(interface{ Snapshot(int, []byte) }); ok {
 		sim.Point(wire.BeforeSnapshot)
 		r.Snapshot(index, snapshot)

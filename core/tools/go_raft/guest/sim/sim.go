@@ -1,11 +1,15 @@
 //go:build wasip1
 
 // Package sim connects the guest to the host. The builder inserts calls to it into its copy of the student's code.
+//
+// The guest has one thread, but the garbage collector can switch goroutines at any call or allocation. So state that
+// the guest packages share needs a lock, like any other.
 package sim
 
 import (
 	"reflect"
 	"runtime"
+	"sync"
 	"time"
 	"unsafe"
 
@@ -40,7 +44,7 @@ func init() {
 
 func Address[T any](pointer *T) int { return int(uintptr(unsafe.Pointer(pointer))) }
 
-// Send makes a request of the host. It never lets another goroutine run.
+// Send makes a request of the host.
 func Send(op wire.Op, a, b int, x, y []byte) int {
 	g := currentG()
 	return int(request(uint32(op), uint32(uintptr(g)), *(*uint32)(unsafe.Add(g, Shared.StatusAt+8)), int64(a), int64(b),
@@ -62,7 +66,7 @@ func At(site uint32) {
 	Shared.Count++
 }
 
-// Point lets the host pause the goroutine. WebAssembly has no preemption, so without pauses every event would be
+// Point lets the host pause the goroutine. WebAssembly has no time slices, so without pauses every event would be
 // handled to its end, and no race between two events could occur.
 func Point(place wire.Place) {
 	if ms := Tell(wire.Point, int(place), 0); ms == wire.Yield {
@@ -83,19 +87,26 @@ func Go() { Tell(wire.Spawn, runtime.NumGoroutine(), 0) }
 // timeouts even if each seeds it with the same number, such as time.Now().Unix().
 func Salted(seed int64) int64 { return seed + int64(Shared.Salt) }
 
-// saving counts the persister's methods that are running. An inner one may run with the persister locked.
-var saving int
+var (
+	saver     unsafe.Pointer // the goroutine that is in a method of the persister
+	reporting sync.Mutex     // keeps an older state from being reported after a newer one
+)
 
-// BeginSave and EndSave surround each method that may change a persister.
-func BeginSave() {
-	if saving == 0 {
+// BeginSave and EndSave surround each method that may change a persister. An inner method does nothing in them,
+// because it may run with the persister locked.
+func BeginSave() (isInner bool) {
+	if isInner = saver == currentG(); !isInner {
 		Point(wire.BeforeSave)
+		saver = currentG()
 	}
-	saving++
+	return isInner
 }
 
-func EndSave() {
-	if saving--; saving == 0 {
+func EndSave(isInner bool) {
+	if !isInner {
+		saver = nil
+		reporting.Lock()
+		defer reporting.Unlock()
 		OnSave()
 	}
 }

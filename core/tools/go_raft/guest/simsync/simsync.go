@@ -5,7 +5,9 @@
 package simsync
 
 import (
+	"io"
 	"sync"
+	"time"
 
 	"orrery/goraft/guest/sim"
 	"orrery/goraft/guest/wire"
@@ -25,6 +27,16 @@ func NewCond(l Locker) *Cond                             { return sync.NewCond(l
 func OnceFunc(f func()) func()                           { return sync.OnceFunc(f) }
 func OnceValue[T any](f func() T) func() T               { return sync.OnceValue(f) }
 func OnceValues[T, U any](f func() (T, U)) func() (T, U) { return sync.OnceValues(f) }
+
+// Opts lets this package replace the popular go-deadlock too. The host finds deadlocks, so the settings do nothing.
+var Opts struct {
+	Disable, DisableLockOrderDetection, PrintAllCurrentGoroutines bool
+
+	DeadlockTimeout     time.Duration
+	OnPotentialDeadlock func()
+	MaxMapSize          int
+	LogBuf              io.Writer
+}
 
 type Mutex struct{ inner sync.Mutex }
 

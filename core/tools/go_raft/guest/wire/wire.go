@@ -9,13 +9,14 @@ type Op uint32
 const (
 	Hello    Op = iota // (address of Shared)
 	Next               // fills Shared.Input, and returns the number of inputs that were waiting
-	Fetch              // fills the two strings with the payload of the last Input, or of Applied
+	Fetch              // fills the two strings with the payload of the last Input
 	Drain              // Shared.Lines is full
 	Made               // (address of an interface that holds the Raft, whether ApplyMsg can hold a snapshot) Make has returned
 	Call               // (peer; method, arguments) returns the number of the call
 	Reply              // (number of the request; reply)
 	Save               // (state, snapshot)
 	Applied            // (index; command as JSON) returns the size of a snapshot to take, or 0
+	Compact            // fills the first string with that snapshot
 	Snapped            // Snapshot has returned
 	Install            // (index; snapshot)
 	Started            // (number of the client request, whether the member is the leader)

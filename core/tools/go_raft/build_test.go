@@ -1,0 +1,177 @@
+package main
+
+import (
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"orrery/goraft/builder"
+)
+
+// stub is a Raft that saves and applies whatever it is given. Each edition fills in the words in capitals.
+const stub = `package raft
+
+import (
+	IMPORTS
+)
+
+type ApplyMsg struct {
+	CommandValid bool
+	Command      interface{}
+	CommandIndex int
+	FIELDS
+}
+
+type Raft struct {
+	persister *Persister
+	applyCh   chan ApplyMsg
+}
+
+func Make(_ []*labrpc.ClientEnd, _ int, persister *Persister, applyCh chan ApplyMsg) *Raft {
+	return &Raft{persister, applyCh}
+}
+
+func (rf *Raft) GetState() (int, bool)  { return len(rf.persister.ReadRaftState()), false }
+func (rf *Raft) Snapshot(int, []byte) { println("Snapshot") }
+
+func (rf *Raft) Start(command interface{}) (int, int, bool) {
+	rf.applyCh <- ApplyMsg{CommandValid: true, Command: command, CommandIndex: 1}
+	START
+	return 1, 1, true
+}
+`
+
+const (
+	snapshotFields = "SnapshotValid bool; Snapshot []byte; SnapshotTerm, SnapshotIndex int"
+	condInstall    = `package raft
+func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { println("CondInstallSnapshot"); return true }`
+	install = `rf.applyCh <- ApplyMsg{SnapshotValid: true, SnapshotIndex: 1, Snapshot: []byte("1\n[null,\"c1.1 put k\"]\n")}`
+
+	// The harness does not compile without the course's network, but students add helpers to it.
+	harness = `package raft
+import "testing"
+import "LABRPC"
+type config struct { t *testing.T; net *labrpc.Network }
+func helper() []byte { return []byte("abc") }
+`
+	changedPersister = `package raft
+import "sync"
+type Persister struct { mu sync.Mutex; state, snapshot []byte }
+func MakePersister() *Persister { return &Persister{} }
+func (p *Persister) ReadRaftState() []byte { p.mu.Lock(); defer p.mu.Unlock(); return p.state }
+func (p *Persister) ReadSnapshot() []byte { return p.snapshot }
+func (p *Persister) SetUnlocked(state []byte) { p.state = state }
+func (p *Persister) Save(state, snapshot []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.SetUnlocked(state); snapshot != nil { p.snapshot = snapshot }
+}`
+)
+
+func stubWith(imports, fields, start string) string {
+	return strings.NewReplacer("IMPORTS", imports, "FIELDS", fields, "START", start).Replace(stub)
+}
+
+func writeLab(t *testing.T, files map[string]string) string {
+	lab := filepath.Join(t.TempDir(), "my [lab]")
+	for name, text := range files {
+		name = filepath.Join(lab, name)
+		os.MkdirAll(filepath.Dir(name), 0o755)
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return lab
+}
+
+func readLab(lab string) map[string]string {
+	files := map[string]string{}
+	fs.WalkDir(os.DirFS(lab), ".", func(name string, entry fs.DirEntry, _ error) error {
+		if text, err := os.ReadFile(filepath.Join(lab, name)); err == nil {
+			files[name] = string(text)
+		}
+		return nil
+	})
+	return files
+}
+
+var editions = map[string]struct {
+	files map[string]string
+	calls string // that the tester makes
+}{
+	"2020 with relative imports and no snapshots": {map[string]string{
+		"src/raft/raft.go":      stubWith(`"../labrpc"; "../util"`, "", "rf.persister.SaveRaftState(util.Three()[:three])"),
+		"src/raft/raft_test.go": "package raft\nimport \"testing\"\nconst three = 3\nfunc TestX(*testing.T) { config() }",
+		"src/util/util.go":      "package util\nfunc Three() []byte { return make([]byte, 3) }",
+	}, ""},
+	"2021 with a helper in the harness": {map[string]string{
+		"src/go.mod":         "module 6.824\ngo 1.15\n",
+		"src/raft/raft.go":   stubWith(`"6.824/labrpc"`, snapshotFields, "rf.persister.SaveRaftState(helper());"+install),
+		"src/raft/cond.go":   condInstall,
+		"src/raft/config.go": strings.Replace(harness, "LABRPC", "6.824/labrpc", 1),
+	}, "Snapshot\nCondInstallSnapshot\n"},
+	"2023 with a changed persister, a leftover method and another module": {map[string]string{
+		"go.mod": "module 6.5840\ngo 1.15\nrequire example.com/three v0.0.0\nreplace example.com/three => ./third\n",
+		"raft/raft.go": stubWith(`"6.5840/labrpc"; "example.com/three"`, snapshotFields,
+			"rf.persister.Save(make([]byte, three.N), nil);"+install),
+		"raft/cond.go":      condInstall,
+		"raft/config.go":    strings.Replace(harness, "LABRPC", "6.5840/labrpc", 1) + "func ingestSnap() {}",
+		"raft/persister.go": changedPersister,
+		"third/go.mod":      "module example.com/three\n",
+		"third/three.go":    "package three\nconst N = 3\n",
+	}, "Snapshot\n"},
+}
+
+func TestEachEditionRunsWithItsOwnTesterAndIsNotWrittenTo(t *testing.T) {
+	if os.Getenv("ORRERY_LONG") == "" {
+		t.Skip("it needs ORRERY_LONG=1")
+	}
+	for name, edition := range editions {
+		t.Run(name, func(t *testing.T) {
+			lab := writeLab(t, edition.files)
+			built, err := builder.Build(lab, t.TempDir(), guest)
+			if err != nil {
+				t.Fatal(err)
+			} else if !maps.Equal(readLab(lab), edition.files) {
+				t.Error("the lab has changed")
+			}
+			m := runProgram(t, built.Program)
+			m.reset(nil)
+			m.put("k")
+			if m.log.String() != edition.calls || len(m.all("answer")) != 1 || m.failure() != "" {
+				t.Errorf("the tester called %q, with the effects %v", &m.log, m.effects)
+			}
+			m.start(nil)
+			expectJSON(t, m.latest("show", "term"), "3")
+		})
+	}
+}
+
+func TestABuildIsCachedWhicheverFolderOfTheLabIsNamed(t *testing.T) {
+	first, _ := builtFixture()
+	for _, folder := range []string{"testdata", "testdata/lab", "testdata/lab/src", fixture} {
+		if again, err := builder.Build(folder, cacheFolder, guest); !again.Cached || again.Program != first.Program {
+			t.Errorf("%s: %v, %v", folder, again, err)
+		}
+	}
+}
+
+func TestAFolderThatCannotBeBuiltSaysWhereAndWhy(t *testing.T) {
+	raft := func(start string) string { return stubWith(`"../labrpc"`, "", start) }
+	for expected, files := range map[string]map[string]string{
+		"raft/raft.go:28: undefined: missing":     {"raft/raft.go": raft("missing()")},
+		"raft/raft.go:28:7: expected operand":     {"raft/raft.go": raft("_ = (;")},
+		`raft.go:4: cannot import "../gone"`:      {"raft/raft.go": stubWith(`"../labrpc"; "../gone"`, "", "")},
+		"must keep the course's signatures":       {"raft/raft.go": strings.Replace(raft(""), "_ int", "_, _ int", 1)},
+		"found no Raft in":                        {"raft/notes.go": "package raft"},
+		"has several Rafts; name one of them:\n ": {"a/raft/raft.go": raft(""), "b/raft/raft.go": raft("")},
+	} {
+		_, err := builder.Build(writeLab(t, files), t.TempDir(), guest)
+		if err == nil || !strings.Contains(err.Error(), expected) || strings.Contains(err.Error(), "orrery_") {
+			t.Errorf("expected %q, got %v", expected, err)
+		}
+	}
+}

@@ -1,0 +1,71 @@
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+// Each expectation is the beginning of a message.
+func TestEachFaultIsReportedWithItsLines(t *testing.T) {
+	m := newMember(t)
+	for fault, expected := range map[string]string{
+		"relock": "@relock2: deadlock: relock waits at @GetState (called from @relock2) for rf.mu, " +
+			"which the same goroutine locked at @relock",
+		"invert": "@invert3: deadlock: func in invert waits at @invert3 for rf.mu, which invert locked at @invert1; " +
+			"invert waits at @invert4 for rf.other, which func in invert locked at @invert2",
+		"forget-unlock": "@forget: deadlock: ticker waits at @tick for rf.mu, which forgetUnlock locked at @forget and " +
+			"returned without unlocking",
+		"apply-locked": "@apply: deadlock: the tester's call of Snapshot waits at @Snapshot for rf.mu, which " +
+			"applyLocked locked at @applyLocked; applyLocked waits to send on rf.applyCh at @apply",
+		"closed-loop": "@closed: endless loop: this loop in closedLoop has run",
+		"locked-loop": "@spin: endless loop: ticker waits at @tick for rf.mu, which lockedLoop locked at @lockedLoop, " +
+			"and has been in the loop at @spin",
+		"leak":           "@leak: goroutine flood: over 10000 goroutines are alive, and leak starts another",
+		"respawn":        "@respawn: goroutine flood: 50000 goroutines were started while no time passed",
+		"rpc-flood":      "@flood: RPC flood:",
+		"recurse":        "@recurse: panic: stack overflow",
+		"hoard":          "@hoard: panic: out of memory",
+		"out-of-range":   "@range: panic: runtime error: index out of range [3] with length 0",
+		"fatal":          "@fatal: exit: the Raft ended the process with status 1, after it printed: impossible",
+		"unlock-twice":   "@unlock: panic: sync: unlock of unlocked mutex",
+		"skip":           "@apply: applyCh: entries must be applied in order; expected index 2, but got 3",
+		"repeat":         "@apply: applyCh: entries must be applied in order; expected index 2, but got 1",
+		"wrong-snapshot": "@install: applyCh: SnapshotIndex is 4, but the snapshot ends at index 1",
+	} {
+		m.reset(nil)
+		m.put(fault)
+		if m.run(10_000); !strings.HasPrefix(m.failure(), withLines(expected)) {
+			t.Errorf("%s:\nexpected %s\n     got %s", fault, withLines(expected), m.failure())
+		}
+	}
+}
+
+func TestABusyWaitOrALockHeldDuringCallsIsNoFailure(t *testing.T) {
+	m := newMember(t)
+	for _, habit := range []string{"busy-wait", "slow-call"} {
+		m.reset(nil)
+		m.put(habit)
+		if m.runUntil(15_000, func() bool { return m.log.Len() > 0 }); m.failure() != "" || m.log.String() != "done\n" {
+			t.Errorf("%s printed %q and failed with %q", habit, &m.log, m.failure())
+		}
+	}
+}
+
+func TestBeforePart3DAnEntryMayBeRepeatedButNotChanged(t *testing.T) {
+	m := newMember(t, "part=3C")
+	m.reset(nil)
+	m.put("repeat")
+	expectJSON(t, []any{m.all("apply"), m.failure()}, `[[{"apply":1,"now":0,"value":"a"}],""]`)
+	m.reset(nil)
+	m.put("change")
+	expectJSON(t, m.failure(), `"@apply: applyCh: entry 1 is applied as \"b\", but was applied as \"a\" before"`)
+}
+
+func TestACallOfAMissingMethodNamesIt(t *testing.T) {
+	m := newMember(t)
+	m.reset(nil)
+	m.receive(object{"type": "heartbeat", "call": "x", "until": 100})
+	if !strings.Contains(m.failure(), "*raft.Raft has no exported method heartbeat(args, *reply)") {
+		t.Error(m.failure())
+	}
+}

@@ -50,6 +50,10 @@ const (
 func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { println("CondInstallSnapshot"); return true }`
 	install = `rf.applyCh <- ApplyMsg{SnapshotValid: true, SnapshotIndex: 1, Snapshot: []byte("1\n[null,\"c1.1 put k\"]\n")}`
 
+	wrapSnapshot = `var record bytes.Buffer
+	labgob.NewEncoder(&record).Encode(labrpc.Record{Data: []byte("1\n[null,\"c1.1 put k\"]\n")})
+	rf.persister.SaveStateAndSnapshot(helper(), record.Bytes());`
+
 	// The harness does not compile without the course's network, but students add helpers to it.
 	harness = `package raft
 import "testing"
@@ -107,16 +111,17 @@ var editions = map[string]struct {
 		"src/raft/raft_test.go": "package raft\nimport \"testing\"\nconst three = 3\nfunc TestX(*testing.T) { config() }",
 		"src/util/util.go":      "package util\nfunc Three() []byte { return make([]byte, 3) }",
 	}, ""},
-	"2021 with a helper in the harness": {map[string]string{
-		"src/go.mod":         "module 6.824\ngo 1.15\n",
-		"src/raft/raft.go":   stubWith(`"6.824/labrpc"`, snapshotFields, "rf.persister.SaveRaftState(helper());"+install),
-		"src/raft/cond.go":   condInstall,
-		"src/raft/config.go": strings.Replace(harness, "LABRPC", "6.824/labrpc", 1),
+	"2021 with a helper in the harness and a type in labrpc": {map[string]string{
+		"src/go.mod":           "module 6.824\ngo 1.15\n",
+		"src/raft/raft.go":     stubWith(`"6.824/labrpc"; "6.824/labgob"; "bytes"`, snapshotFields, wrapSnapshot+install),
+		"src/labrpc/labrpc.go": "package labrpc\ntype ClientEnd struct{}\ntype Record struct{ Data []byte; F func(ClientEnd) }",
+		"src/raft/cond.go":     condInstall,
+		"src/raft/config.go":   strings.Replace(harness, "LABRPC", "6.824/labrpc", 1),
 	}, "Snapshot\nCondInstallSnapshot\n"},
-	"2023 with a changed persister, a leftover method and another module": {map[string]string{
+	"2023 with a changed persister, a leftover method, options for Make and another module": {map[string]string{
 		"go.mod": "module 6.5840\ngo 1.15\nrequire example.com/three v0.0.0\nreplace example.com/three => ./third\n",
-		"raft/raft.go": stubWith(`"6.5840/labrpc"; "example.com/three"`, snapshotFields,
-			"rf.persister.Save(make([]byte, three.N), nil);"+install),
+		"raft/raft.go": strings.Replace(stubWith(`"6.5840/labrpc"; "example.com/three"`, snapshotFields,
+			"rf.persister.Save(make([]byte, three.N), nil);"+install), "ApplyMsg) *Raft", "ApplyMsg, _ ...int) *Raft", 1),
 		"raft/cond.go":      condInstall,
 		"raft/config.go":    strings.Replace(harness, "LABRPC", "6.5840/labrpc", 1) + "func ingestSnap() {}",
 		"raft/persister.go": changedPersister,
@@ -145,7 +150,7 @@ func TestEachEditionRunsWithItsOwnTesterAndIsNotWrittenTo(t *testing.T) {
 				t.Errorf("the tester called %q, with the effects %v", &m.log, m.effects)
 			}
 			m.start(nil)
-			expectJSON(t, m.latest("show", "term"), "3")
+			expectJSON(t, []any{m.latest("show", "term"), m.failure()}, `[3,""]`)
 		})
 	}
 }

@@ -61,6 +61,14 @@ func TestBeforePart3DAnEntryMayBeRepeatedButNotChanged(t *testing.T) {
 	expectJSON(t, m.failure(), `"@apply: applyCh: entry 1 is applied as \"b\", but was applied as \"a\" before"`)
 }
 
+func TestARestartWithAChangedSnapshotFails(t *testing.T) {
+	m := newMember(t)
+	m.reset(object{"disk": object{"snapshot": `{"Data":"1\n[null,1]\n"}`}})
+	if !strings.Contains(m.failure(), "restart: the persister's snapshot is not one that was passed to Snapshot") {
+		t.Error(m.failure())
+	}
+}
+
 func TestACallOfAMissingMethodNamesIt(t *testing.T) {
 	m := newMember(t)
 	m.reset(nil)

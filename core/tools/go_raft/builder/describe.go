@@ -3,6 +3,7 @@ package builder
 import (
 	"go/ast"
 	"go/token"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -80,6 +81,8 @@ func (s *source) shortText(node ast.Node) string {
 	return string(text)
 }
 
+var signal = regexp.MustCompile(`^(true|false|nil|[0-9]+|struct ?\{\}\{\})$`)
+
 // describe adds a part of a statement to the site. The cases of a select are joined with "or".
 func (s *source) describe(part ast.Node, site *program.Site) {
 	wait := ""
@@ -87,6 +90,9 @@ func (s *source) describe(part ast.Node, site *program.Site) {
 		switch n := node.(type) {
 		case *ast.SendStmt:
 			wait = "waits to send on " + s.shortText(n.Chan)
+			if !signal.MatchString(s.textOf(n.Value)) {
+				site.Sends = s.shortText(n.Chan)
+			}
 		case *ast.UnaryExpr:
 			if n.Op == token.ARROW {
 				wait = "waits to receive from " + s.shortText(n.X)

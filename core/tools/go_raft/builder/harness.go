@@ -66,14 +66,18 @@ func declaredNames(decl ast.Decl) (names []string) {
 	return slices.DeleteFunc(names, func(name string) bool { return name == "_" })
 }
 
-// prune returns the files reduced to the declarations that the wanted names need. It omits files with none.
-func prune(harness []*source, wanted map[string]bool) ([]*source, error) {
+// prune returns the files reduced to the declarations that the wanted names need. It omits files with none,
+// and what a replacement declares.
+func prune(harness []*source, wanted map[string]bool, replacements ...*source) ([]*source, error) {
+	isWanted := func(name string) bool {
+		return wanted[name] && !slices.ContainsFunc(replacements, func(s *source) bool { return s.declares(name) })
+	}
 	kept, usedIn := map[ast.Decl]bool{}, map[*source]map[string]bool{}
 	for more := true; more; {
 		more = false
 		for _, s := range harness {
 			for _, decl := range s.tree.Decls {
-				if kept[decl] || !slices.ContainsFunc(declaredNames(decl), func(name string) bool { return wanted[name] }) {
+				if kept[decl] || !slices.ContainsFunc(declaredNames(decl), isWanted) {
 					continue
 				}
 				if usedIn[s] == nil {

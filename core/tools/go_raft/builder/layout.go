@@ -62,8 +62,8 @@ func findRaft(dir string) (string, error) {
 	}
 	switch len(found) {
 	case 0:
-		return "", fmt.Errorf("found no Raft in %s; expected a Go package with func Make(peers, me, persister, applyCh) "+
-			"in that folder, or in raft1, raft, src/raft1 or src/raft", dir)
+		return "", fmt.Errorf("found no Raft in %s; expected a Go package with "+
+			"func Make(peers, me, persister, applyCh) in that folder, or in raft1, raft, src/raft1 or src/raft", dir)
 	case 1:
 		return found[0], nil
 	}
@@ -127,9 +127,11 @@ func hasGoFiles(folder string) bool {
 	return folder != "" && len(names) > 0
 }
 
+var standardLibrary = strings.Fields(`archive bufio bytes cmp compress container context crypto database debug embed
+	encoding errors expvar flag fmt go hash html image index io iter log maps math mime net os path plugin reflect
+	regexp runtime slices sort strconv strings structs sync syscall testing text time unicode unique unsafe weak`)
+
 func isStandard(path string) bool {
 	first, _, _ := strings.Cut(path, "/")
-	return slices.Contains(strings.Fields(`archive bufio bytes cmp compress container context crypto database debug embed
-		encoding errors expvar flag fmt go hash html image index io iter log maps math mime net os path plugin reflect
-		regexp runtime slices sort strconv strings structs sync syscall testing text time unicode unique unsafe weak`), first)
+	return slices.Contains(standardLibrary, first)
 }

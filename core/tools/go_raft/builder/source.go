@@ -104,6 +104,18 @@ func (s *source) imports(path string) bool {
 
 func (s *source) declares(name string) bool { return s.tree.Scope.Lookup(name) != nil }
 
+func (s *source) declaresVariadic(name string) bool {
+	return slices.ContainsFunc(s.tree.Decls, func(decl ast.Decl) bool {
+		function, ok := decl.(*ast.FuncDecl)
+		if !ok || function.Recv != nil || function.Name.Name != name || function.Type.Params.NumFields() == 0 {
+			return false
+		}
+		parameters := function.Type.Params.List
+		_, ok = parameters[len(parameters)-1].Type.(*ast.Ellipsis)
+		return ok
+	})
+}
+
 // receiverOf returns the name of the type that a method belongs to, or "" for a function.
 func receiverOf(function *ast.FuncDecl) string {
 	name := ""

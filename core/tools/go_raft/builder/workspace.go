@@ -21,14 +21,22 @@ import (
 type workspace struct {
 	layout
 	guest      fs.FS
-	files      map[string][]byte // by slash-separated path in the module
-	origins    map[string]string // the student's file that each one is a copy of
-	added      map[string]bool   // the folders of the student's packages
-	testerUses map[string]bool   // the names that the student's code needs from the course's tester
+	files      map[string][]byte           // by slash-separated path in the module
+	origins    map[string]string           // the student's file that each one is a copy of
+	added      map[string]bool             // the folders of the student's packages
+	testerUses map[string]bool             // the names that the student's code needs from the course's tester
+	replaced   map[string]*replacedPackage // by name
 	thirdParty bool
 	manifest   program.Manifest
 
 	hasOwnPersister bool // the Raft package declares it
+	makeHasOptions  bool // Make is variadic
+}
+
+// A replacedPackage is the lab's own labrpc or labgob.
+type replacedPackage struct {
+	folder string
+	uses   map[string]bool
 }
 
 const (
@@ -44,7 +52,7 @@ const (
 
 func newWorkspace(l layout, guest fs.FS) (*workspace, error) {
 	w := &workspace{layout: l, guest: guest, files: map[string][]byte{}, origins: map[string]string{},
-		added: map[string]bool{}, testerUses: map[string]bool{}}
+		added: map[string]bool{}, testerUses: map[string]bool{}, replaced: map[string]*replacedPackage{}}
 	w.manifest.Sites = []program.Site{{}}
 	l.describeTester(&w.manifest)
 	if err := w.addGuest(); err != nil {
@@ -55,6 +63,11 @@ func newWorkspace(l layout, guest fs.FS) (*workspace, error) {
 	}
 	if err := w.addTester(); err != nil {
 		return nil, err
+	}
+	for _, name := range []string{"labrpc", "labgob"} {
+		if err := w.addToReplaced(name); err != nil {
+			return nil, err
+		}
 	}
 	w.addMain()
 	w.addModule()
@@ -106,6 +119,9 @@ func (w *workspace) addPackage(folder string) error {
 		return err
 	}
 	own = append(own, harness...)
+	if folder == w.raft {
+		w.makeHasOptions = slices.ContainsFunc(own, func(s *source) bool { return s.declaresVariadic("Make") })
+	}
 	if folder == w.raft && used["Persister"] { // Until 2024 the persister is part of the Raft package.
 		w.hasOwnPersister = true
 		if !slices.ContainsFunc(own, func(s *source) bool { return s.declares("Persister") }) {
@@ -148,12 +164,32 @@ func (w *workspace) addTester() error {
 	return w.addSources(sources)
 }
 
+// addToReplaced gives a guest package the declarations that the student has added to the course's package.
+func (w *workspace) addToReplaced(name string) error {
+	own := w.replaced[name]
+	if own == nil || own.folder == "" {
+		return nil
+	}
+	api, _ := parseSource(name, w.files[path.Join(guestFolder, name, name+".go")])
+	sources, err := readPackage(own.folder)
+	if err == nil {
+		sources, err = prune(sources, own.uses, api)
+	}
+	if err != nil {
+		return err
+	}
+	return w.addSources(sources)
+}
+
 func (w *workspace) addSources(sources []*source) error {
 	for _, s := range sources {
 		name := path.Join(w.inModule(filepath.Dir(s.path)), filepath.Base(s.path))
 		shown := name
 		if filepath.Dir(s.path) == w.raft {
 			shown = filepath.Base(s.path)
+		}
+		if pkg := s.tree.Name.Name; w.replaced[pkg] != nil && w.replaced[pkg].folder == filepath.Dir(s.path) {
+			name = path.Join(guestFolder, pkg, "own_"+filepath.Base(s.path))
 		}
 		if isTest(name) { // `go build` would skip it.
 			name += ".go"
@@ -196,6 +232,10 @@ func (w *workspace) redirect(s *source, spec *ast.ImportSpec) error {
 	case from == "encoding/gob":
 		return to(w.guestPath("labgob"), "gob")
 	case base == "labgob" || base == "labrpc":
+		if w.replaced[base] == nil {
+			w.replaced[base] = &replacedPackage{folder, map[string]bool{}}
+		}
+		selectedNames(s, importName(spec), w.replaced[base].uses)
 		return to(w.guestPath(base), "")
 	case base == testerFolder:
 		selectedNames(s, importName(spec), w.testerUses)
@@ -219,6 +259,10 @@ func (w *workspace) addMain() {
 	if w.hasOwnPersister {
 		persister = raft
 	}
+	makeRaft := "raft.Make"
+	if w.makeHasOptions {
+		makeRaft = "member.WithoutOptions(raft.Make)"
+	}
 	w.files[mainFolder+"/main.go"] = fmt.Appendf(nil, `%s
 package main
 
@@ -228,8 +272,8 @@ import (
 	storage %q
 )
 
-func main() { member.Run(raft.Make, storage.MakePersister) }
-`, languageLine, w.guestPath("member"), raft, persister)
+func main() { member.Run(%s, storage.MakePersister) }
+`, languageLine, w.guestPath("member"), raft, persister, makeRaft)
 }
 
 var (
@@ -244,7 +288,8 @@ func (w *workspace) addModule() {
 	if text == "" { // Outside a module, Go compiles the language of 1.21.
 		text = "module " + w.module + "\ngo 1.21\n"
 	} else if w.thirdParty {
-		text = relativeReplace.ReplaceAllStringFunc(toolchainLine.ReplaceAllString(text, ""), func(found string) string {
+		text = toolchainLine.ReplaceAllString(text, "")
+		text = relativeReplace.ReplaceAllStringFunc(text, func(found string) string {
 			return "=> " + strconv.Quote(filepath.Join(w.root, strings.TrimSpace(found[2:])))
 		})
 		w.files["go.sum"], _ = os.ReadFile(filepath.Join(w.root, "go.sum"))

@@ -149,9 +149,8 @@ func (l *life) checkChain(g *goroutine) {
 
 // blocksApplyCh reports whether a goroutine sends on applyCh while the reader waits for a lock that the sender holds.
 func (l *life) blocksApplyCh(g *goroutine) bool {
-	wait := strings.ToLower(l.manifest.Sites[g.site].Wait)
-	isSending := strings.HasPrefix(wait, "waits to send on") && strings.Contains(wait, "apply") &&
-		!strings.Contains(wait, " or ") && g.resume == 0
+	site := l.manifest.Sites[g.site]
+	isSending := appliesByName(site) && !strings.Contains(site.Wait, " or ") && g.resume == 0
 	return isSending && l.readerWaitsFor(g)
 }
 

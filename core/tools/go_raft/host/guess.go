@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"reflect"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,6 +23,7 @@ type view struct {
 	shown       summary
 	searched    bool
 	log, commit []int // paths of fields
+	baseTerm    []int // the same for the term of the snapshot's last entry
 	entry       entryFields
 	first       int // the first index of shownLog
 	shownLog    []entry
@@ -141,6 +143,8 @@ func (p *process) isStudents(t *goType) bool {
 	return strings.HasPrefix(t.name, "struct {") || slices.Contains(p.manifest.Packages, pkg)
 }
 
+var baseTermName = regexp.MustCompile(`(include|snap).*term`)
+
 // search finds the log by its shape, a slice of structs with a term and an interface, and commitIndex by its name.
 func (l *life) search(t *goType, path []int) {
 	for i, f := range t.fields {
@@ -151,6 +155,8 @@ func (l *life) search(t *goType, path []int) {
 			}
 		} else if f.isInteger() && (l.commit == nil && strings.Contains(name, "commit") || name == "commitindex") {
 			l.commit = here
+		} else if f.isInteger() && l.baseTerm == nil && baseTermName.MatchString(strings.ToLower(t.name)+name) {
+			l.baseTerm = here
 		}
 	}
 	for i, f := range t.fields {
@@ -199,8 +205,8 @@ func (l *life) readLog(slice value, first int) (log []entry, termBefore int) {
 	skip := 0
 	if lastIndex >= first-1 {
 		skip = min(max(first-(lastIndex-len(log)+1), 0), len(log))
-	} else if commands, _ := decodeSnapshot(l.snapshot); len(commands) > 0 {
-		skip = 1 + slices.IndexFunc(log, func(e entry) bool { return e.command == commands[len(commands)-1] })
+	} else if first > 1 {
+		skip = 1 + slices.IndexFunc(log, func(e entry) bool { return e.command == l.compacted[first-2] })
 	}
 	if skip == 0 && len(log) > 0 && log[0].command == "null" {
 		skip = 1 // a placeholder
@@ -218,7 +224,7 @@ func (l *life) showLog() bool {
 		l.search(root.goType, nil)
 	}
 	slice := l.follow(l.log)
-	first := 1 + int((&wire.Scanner{Data: l.snapshot}).Int())
+	first := 1 + len(l.compacted)
 	// While a lock is held, the log may be half updated, or ahead of the saved snapshot.
 	if !slice.isValid() || first < l.first || len(l.holds) > 0 {
 		return false
@@ -235,6 +241,9 @@ func (l *life) showLog() bool {
 		old = nil
 		if at := first - 1 - l.first; termBefore == 0 && at < len(l.shownLog) {
 			termBefore = l.shownLog[at].term
+		}
+		if term := l.follow(l.baseTerm); term.isValid() && term.integer() > 0 {
+			termBefore = int(term.integer())
 		}
 		l.emit(fmt.Sprintf(`{"show":{"first":%d,"snapshot_term":%d}}`, first, termBefore))
 	}

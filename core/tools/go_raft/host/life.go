@@ -193,6 +193,7 @@ func (l *life) request(stack []uint64) int {
 		if l.reader = g; b == 0 {
 			l.withoutSnapshots()
 		}
+		l.checkRestart()
 		l.end("Make", 0)
 	case wire.Call:
 		return l.call(g, a, string(x), y)
@@ -226,7 +227,9 @@ func (l *life) hello(address uint32) {
 	l.shared.Me, l.shared.Members = uint32(l.me), uint32(l.members)
 	l.shared.Salt = uint32(l.dice.below("salt", 1<<30))
 	l.shared.OffersSnapshots = l.manifest.CallsCondInstallSnapshot
-	l.memory.findNames(l.shared.SampleType, l.shared.SampleName)
+	if l.memory.findNames(l.shared.SampleType, l.shared.SampleName); !l.memory.isReadable {
+		l.note(0, "Orrery cannot show the variables or the log with this version of Go; it can with Go 1.22 to 1.26")
+	}
 }
 
 // position returns "raft.go:52", or "" for site 0.

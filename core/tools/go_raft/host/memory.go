@@ -17,6 +17,8 @@ type memory struct {
 	data  []byte
 	types map[uint32]*goType
 	names uint32 // the address that the offsets of type names are relative to
+
+	isReadable bool // If not, every value is opaque.
 }
 
 // reserved serves every life, so that the memory never moves and a restart maps no pages. It is not on the heap,
@@ -84,9 +86,14 @@ type goField struct {
 	*goType
 }
 
-// findNames works back from a type whose name is short enough to follow two bytes of header.
+// findNames works back from a type whose name is short enough to follow two bytes of header. That type is
+// *wire.Shared, so it also shows whether this version of Go has the descriptors that this file expects.
 func (m *memory) findNames(sampleType, sampleName uint32) {
 	m.names = sampleName - 2 - m.word(sampleType+typeName)
+	sample, expected := m.word(sampleType+typeExtra), reflect.TypeFor[wire.Shared]()
+	m.isReadable = reflect.Kind(m.unsigned(sample+typeKind, 1)&31) == reflect.Struct &&
+		m.word(sample) == uint32(expected.Size()) && m.word(sample+typeExtra+16) == uint32(expected.NumField()) &&
+		m.name(m.word(m.word(sample+typeExtra+8)+24)) == expected.Field(1).Name
 }
 
 func (m *memory) name(at uint32) string {
@@ -189,6 +196,9 @@ func (v value) target() value {
 
 // dynamic returns the contents of the interface at an address, which must not be nil.
 func (m *memory) dynamic(at uint32, hasMethod bool) value {
+	if !m.isReadable {
+		return value{&goType{}, m, at}
+	}
 	descriptor := m.word(at)
 	if hasMethod {
 		descriptor = m.word(descriptor + 8)

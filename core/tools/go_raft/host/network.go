@@ -69,7 +69,9 @@ func (l *life) timeout(peer int, method string) int64 {
 func (l *life) call(g *goroutine, peer int, method string, args []byte) int {
 	l.numbered++
 	call := openCall{l.numbered, l.now + l.timeout(peer, method), g}
-	at, _ := slices.BinarySearchFunc(l.calls, call.until, func(c openCall, until int64) int { return int(c.until - until) })
+	at, _ := slices.BinarySearchFunc(l.calls, call.until, func(c openCall, until int64) int {
+		return int(c.until - until)
+	})
 	l.calls = slices.Insert(l.calls, at, call)
 	g.calling, g.peer = method, peer
 	l.act()

@@ -40,7 +40,7 @@ type process struct {
 func Run(folder string, settings Settings, streams Streams) error {
 	manifest, err := program.ReadManifest(folder)
 	if err != nil {
-		return fmt.Errorf("%s is not a built program; expected the folder that the build command printed: %w", folder, err)
+		return fmt.Errorf("%s is not a built program; expected the folder that `build` printed: %w", folder, err)
 	}
 	p := &process{Streams: streams, settings: settings, manifest: manifest, sites: factsOf(manifest.Sites)}
 	p.events = bufio.NewReaderSize(streams.Events, 1<<16)

@@ -73,17 +73,24 @@ type goroutine struct {
 // siteFacts are computed once for each site.
 type siteFacts struct {
 	topic topic // of its pauses: the function's name, which an edit seldom changes
-	sends bool  // on a channel
+	sends bool  // on what may be applyCh
 	calls bool  // a function of the student's
+}
+
+func appliesByName(site program.Site) bool {
+	return strings.Contains(strings.ToLower(site.Sends), "appl")
 }
 
 func factsOf(sites []program.Site) []siteFacts {
 	facts, declared := make([]siteFacts, len(sites)), map[string]bool{}
+	mayApply := func(site program.Site) bool { return site.Sends != "" }
 	for _, site := range sites {
-		declared[site.Function] = true
+		if declared[site.Function] = true; appliesByName(site) {
+			mayApply = appliesByName
+		}
 	}
 	for i, site := range sites {
-		facts[i] = siteFacts{topicOf(site.Function), strings.Contains(site.Wait, "send on"),
+		facts[i] = siteFacts{topicOf(site.Function), mayApply(site),
 			slices.ContainsFunc(site.Calls, func(name string) bool { return declared[name] })}
 	}
 	return facts
@@ -190,7 +197,8 @@ func (l *life) schedule(g *goroutine, op wire.Op, a, b int) int {
 // InstallSnapshot and not to a loop that polls.
 func (l *life) point(g *goroutine, place wire.Place) int {
 	isCondWait := place == wire.AfterUnlock && l.manifest.Sites[g.site].Wait != ""
-	if l.pauses == 0 || g == l.observer || isCondWait || g.id == 1 { // Goroutine 1 runs the init functions.
+	isRestoring := place == wire.BeforeSave && g.site == 0
+	if l.pauses == 0 || g == l.observer || isCondWait || isRestoring || g.id == 1 { // 1 runs the init functions.
 		return 0
 	}
 	visits := &l.visits[g.site*int(wire.Places)+int(place)]

@@ -2,6 +2,7 @@ package host
 
 import (
 	"bytes"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,15 +11,17 @@ import (
 
 // service is a key-value store on top of Start and applyCh, with the checks that the course's tester makes.
 type service struct {
-	state, snapshot []byte // as saved
-	nextSnapshot    []byte // for the guest to pass to Snapshot
+	state, snapshot []byte   // as saved
+	compacted       []string // the commands in that snapshot
+	takesSnapshots  bool     // in this part of the lab, though perhaps not in this life
+	nextSnapshot    []byte   // for the guest to pass to Snapshot
 	snapshotEvery   int
-	acceptsRepeats  bool // of an entry on applyCh
 
-	known       []string // the commands of entries 1 and up, as JSON
-	lastApplied int      // It is less than len(known) after an old snapshot, which the course's tester accepts.
-	store       map[string]optional
-	results     map[string]string // by request ID, so that a retry takes effect once
+	known         []string // the commands of entries 1 and up, as JSON
+	lastApplied   int      // It is less than len(known) after an old snapshot, which the course's tester accepts.
+	afterSnapshot string   // the end of a sentence, if the last message was a snapshot
+	store         map[string]optional
+	results       map[string]string // by request ID, so that a retry takes effect once
 
 	waiting  map[string]bool // requests that have no answer yet
 	starting map[int]string  // the request of each Start that is its first attempt here and has not returned
@@ -49,7 +52,7 @@ func (o optional) json() string {
 func (o operation) command() string {
 	words := []string{o.id, o.op}
 	for _, word := range []optional{{o.key, true}, o.value, o.expect} {
-		isPlain := word.text != "" && !strings.ContainsFunc(word.text, func(r rune) bool { return r <= ' ' || r == '"' })
+		isPlain := word.text != "" && !strings.ContainsFunc(word.text, needsQuotes)
 		if word.isSet && isPlain {
 			words = append(words, word.text)
 		} else if word.isSet {
@@ -58,6 +61,8 @@ func (o operation) command() string {
 	}
 	return strings.Join(words, " ")
 }
+
+func needsQuotes(r rune) bool { return r <= ' ' || r == '"' }
 
 func parseCommand(command string) (o operation, ok bool) {
 	var words [5]optional
@@ -78,18 +83,28 @@ func (l *life) startService(state, snapshot []byte) {
 		waiting: map[string]bool{}, starting: map[int]string{}}
 	// Frequent snapshots make InstallSnapshot likely, and rare ones leave logs long enough to diverge.
 	l.snapshotEvery = l.drawn("snapshots", l.settings.SnapshotEvery, 0, 2, 3, 5, 10, 10)
-	if l.acceptsRepeats = l.manifest.IgnoresOldApplies; l.settings.Part < 'D' {
+	if l.takesSnapshots = true; l.settings.Part < 'D' {
 		l.withoutSnapshots()
 	}
-	commands, _ := decodeSnapshot(snapshot)
-	for _, command := range commands {
+	l.compacted, _ = l.savedCommands()
+	for _, command := range l.compacted {
 		l.execute(command)
 	}
-	l.known, l.lastApplied = commands, len(commands)
+	l.known, l.lastApplied = slices.Clone(l.compacted), len(l.compacted)
+	if l.lastApplied > 0 {
+		l.afterSnapshot = " after a restart with a snapshot up to index " + strconv.Itoa(l.lastApplied)
+	}
+}
+
+// checkRestart runs when Make has returned.
+func (l *life) checkRestart() {
+	if _, ok := l.savedCommands(); !ok && l.takesSnapshots {
+		l.stop(0, "restart: the persister's snapshot is not one that was passed to Snapshot; save it unchanged")
+	}
 }
 
 // withoutSnapshots plays the tester of the parts before 3D, and that of 2020, whose lab had no such part.
-func (l *life) withoutSnapshots() { l.snapshotEvery, l.acceptsRepeats = 0, true }
+func (l *life) withoutSnapshots() { l.snapshotEvery, l.takesSnapshots = 0, false }
 
 func (l *life) save(state, snapshot []byte) {
 	out := append(l.effects, `{"save":{`...)
@@ -100,6 +115,7 @@ func (l *life) save(state, snapshot []byte) {
 	}
 	if !bytes.Equal(snapshot, l.snapshot) {
 		l.snapshot = bytes.Clone(snapshot)
+		l.compacted, _ = l.savedCommands()
 		out = append(wire.AppendBytes(append(out, `"snapshot":`...), snapshot), ',')
 	}
 	if len(out) > empty {
@@ -137,16 +153,18 @@ func (l *life) applied(index int, command string) int {
 	if l.settings.Part == 'A' {
 		return 0
 	}
-	if index >= 0 && index <= l.lastApplied && l.acceptsRepeats {
+	// The course's tester accepts a repeated entry, unless it takes snapshots.
+	if index >= 0 && index <= l.lastApplied && (!l.takesSnapshots || l.manifest.IgnoresOldApplies) {
 		if index > 0 { // The course's tester takes no notice of a placeholder at index 0.
 			l.learn(index, command)
 		}
 		return 0
 	}
 	if index != l.lastApplied+1 {
-		l.stop(l.sendSite, "applyCh: entries must be applied in order; expected index %d, but got %d",
-			l.lastApplied+1, index)
+		l.stop(l.sendSite, "applyCh: entries must be applied in order; expected index %d, but got %d%s",
+			l.lastApplied+1, index, l.afterSnapshot)
 	}
+	l.afterSnapshot = ""
 	l.learn(index, command)
 	if l.lastApplied = index; l.snapshotEvery == 0 || (index+1)%l.snapshotEvery != 0 {
 		return 0
@@ -171,7 +189,7 @@ func (l *life) install(index int, snapshot []byte) {
 	for i, command := range commands {
 		l.learn(i+1, command)
 	}
-	l.lastApplied = index
+	l.lastApplied, l.afterSnapshot = index, " after a snapshot up to index "+strconv.Itoa(index)
 }
 
 // learn reports a new entry to Orrery, which compares the members' entries, or compares an old one with itself.
@@ -216,23 +234,4 @@ func (l *life) execute(command string) string {
 	}
 	l.results[o.id] = result
 	return o.id
-}
-
-// encodeSnapshot writes the last index and all commands, after a nil for index 0. The course's snapshots have this
-// form in labgob, and some Rafts read the index from it.
-func encodeSnapshot(commands []string) []byte {
-	return []byte(strconv.Itoa(len(commands)) + "\n[null," + strings.Join(commands, ",") + "]\n")
-}
-
-func decodeSnapshot(snapshot []byte) (commands []string, ok bool) {
-	s := wire.Scanner{Data: snapshot}
-	count := s.Int()
-	s.Open('[')
-	for s.Skip(); s.More(); {
-		commands = append(commands, string(s.Skip()))
-	}
-	if s.Failed || int64(len(commands)) != count {
-		return nil, false
-	}
-	return commands, true
 }

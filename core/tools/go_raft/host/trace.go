@@ -119,7 +119,7 @@ func (l *life) isShown(t *goType) bool {
 		return false
 	case reflect.Struct:
 		return t.name == "time.Time" || isLock(t) || strings.HasPrefix(t.name, "atomic.") ||
-			l.isStudents(t) && !strings.HasSuffix(t.name, ".Persister")
+			l.isStudents(t) && !strings.HasSuffix(t.name, ".Persister") && t.name != "labrpc.ClientEnd"
 	}
 	return true
 }

@@ -41,6 +41,7 @@ type Site struct {
 	Function string
 	Wait     string   `json:",omitempty"` // what a goroutine that is blocked here does, such as "sleeps"
 	Lock     string   `json:",omitempty"` // the expression that it locks or unlocks, such as "rf.mu"
+	Sends    string   `json:",omitempty"` // the channel on which it sends more than a signal
 	Calls    []string `json:",omitempty"` // the names of the functions and methods that it calls
 	Closed   bool     `json:",omitempty"` // a loop that calls nothing and uses no channel, so it cannot be waiting
 }

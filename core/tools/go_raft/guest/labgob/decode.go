@@ -164,7 +164,8 @@ func (d *decoder) isZero(p *plan) bool {
 		return first == 'n'
 	}
 	second := d.Data[d.At+1]
-	return first == 'f' || first == '0' && second != '.' || first == '"' && second == '"' || first == '[' && second == ']'
+	return first == 'f' || first == '0' && second != '.' ||
+		first == '"' && second == '"' || first == '[' && second == ']'
 }
 
 func (d *decoder) unmarshal(v reflect.Value) {

@@ -123,7 +123,8 @@ func (e *encoder) object(p *plan, v reflect.Value) {
 	for i := range p.fields {
 		f := &p.fields[i]
 		e.out = append(append(append(e.out, '"'), f.name...), '"', ':')
-		if value := v.Field(f.index); (f.kind == reflect.Pointer || f.kind == reflect.Map || f.marshals) && value.IsZero() {
+		isOptional := f.kind == reflect.Pointer || f.kind == reflect.Map || f.marshals
+		if value := v.Field(f.index); isOptional && value.IsZero() {
 			e.out = append(e.out, "null"...)
 		} else {
 			e.value(f.plan, value)

@@ -12,7 +12,7 @@ type plan struct {
 	kind      reflect.Kind
 	isBytes   bool
 	marshals  bool         // it has GobEncode or MarshalBinary, as time.Time does
-	private   reflect.Type // a struct without exported fields in this type, which gob then refuses even if no value has one
+	private   reflect.Type // a struct without exported fields in this type, which makes gob refuse the type
 	key, elem *plan
 	fields    []field
 }

@@ -53,6 +53,15 @@ func Run[R Raft, P Persister, M any](makeRaft func([]*labrpc.ClientEnd, int, P, 
 	})
 }
 
+// WithoutOptions adapts a Make to which the student has added optional arguments.
+func WithoutOptions[R, P, C, O any](
+	makeRaft func([]*labrpc.ClientEnd, int, P, C, ...O) R,
+) func([]*labrpc.ClientEnd, int, P, C) R {
+	return func(peers []*labrpc.ClientEnd, me int, persister P, applyCh C) R {
+		return makeRaft(peers, me, persister, applyCh)
+	}
+}
+
 // readInputs waits in the runtime's network poller, which is the only way for the host to wake a goroutine.
 func readInputs(handle func(kind wire.InputKind, number int, x, y []byte)) {
 	file, err := os.NewFile(wire.InputFile, "orrery").SyscallConn()

@@ -11,7 +11,7 @@ const (
 	Next               // fills Shared.Input, and returns the number of inputs that were waiting
 	Fetch              // fills the two strings with the payload of the last Input
 	Drain              // Shared.Lines is full
-	Made               // (address of an interface that holds the Raft, whether ApplyMsg can hold a snapshot) Make has returned
+	Made               // (address of the Raft's interface, whether ApplyMsg has snapshots) Make has returned
 	Call               // (peer; method, arguments) returns the number of the call
 	Reply              // (number of the request; reply)
 	Save               // (state, snapshot)

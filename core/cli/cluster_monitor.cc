@@ -227,9 +227,9 @@ MonitorPoll ask_round(std::vector<Asking>& callers, const MonitorOptions& option
   judge_applied(callers, round);
   judge_auth_revisions(callers, round);
   // In a busy cluster the members are never at the same revision, but each soon passes any earlier one.
-  const std::int64_t due = highest_revision(last.samples.empty() ? round : last);
-  if (!last.samples.empty()) judge_members_ahead(callers, due, round);
-  judge_premises(round, last, due);
+  if (!last.samples.empty()) judge_members_ahead(callers, highest_revision(last), round);
+  judge_progress(round, last.samples.empty() ? round : last, options.tolerance);
+  judge_premises(round, last);
   count_compared(round);
   return round;
 }
@@ -297,7 +297,7 @@ MonitorPoll ask_until_comparable(std::vector<Asking>& callers, const MonitorOpti
         out.samples, [](const MemberSample& one) { return one.trouble.empty(); });
     // Only a second round confirms a lag or a difference between member lists.
     const bool is_final = !has_answers && (i > 0 || out.doubts.empty());
-    if (out.diverged || is_whole(out) || is_final) break;
+    if (out.diverged || (is_whole(out) && out.lagging.empty()) || is_final) break;
   }
   return out;
 }

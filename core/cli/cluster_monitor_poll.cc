@@ -148,11 +148,14 @@ std::string verdict_of(const MonitorPoll& round) {
   if (round.diverged) return "They differ.\n";
   if (!round.doubts.empty()) return text("Could not check: {}.\n", joined(round.doubts, "; "));
   if (is_whole(round)) {
-    if (all == 1) return "The cluster has only one member, so there is nothing to compare.\n";
-    const std::vector<std::string> others = unlisted_members(round);
-    if (others.empty()) return "They agree.\n";
-    return text("They agree. Not checked, because no endpoint was given for them: {}.\n",
-                joined(others, ", "));
+    std::string words = all == 1 ? "Only one endpoint was given, so there is nothing to compare.\n"
+                                 : "They agree.\n";
+    for (const std::string& one : round.lagging) words += text("Not checked: {}.\n", one);
+    if (const std::vector<std::string> others = unlisted_members(round); !others.empty()) {
+      words +=
+          text("Not checked, because no endpoint was given for them: {}.\n", joined(others, ", "));
+    }
+    return words;
   }
   if (round.compared < 2) return text("None of the {} members could be compared.\n", all);
   return text(

@@ -48,6 +48,7 @@ struct MonitorPoll {
   bool lists_differ = false;        // which is normal while a membership change is applied
   // Why equal hashes do not show that the cluster is consistent.
   std::vector<std::string> doubts;
+  std::vector<std::string> lagging;  // a sentence for each member that lags within the tolerance
 };
 
 // Whether all members could be compared, and nothing puts the comparison in doubt.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "base/text.h"
 
@@ -51,18 +52,14 @@ void judge_identities(const MemberSample& a, const MemberSample& b, const Monito
   }
 }
 
-void judge_health(const MemberSample& one, std::int64_t due, MonitorPoll& round) {
-  if (one.leader == 0) round.doubts.push_back(text("{} has no leader", one.endpoint));
+void judge_health(const MemberSample& one, MonitorPoll& round) {
+  if (one.leader == 0) round.alerts.push_back(text("{} has no leader", one.endpoint));
   for (const std::string& error : one.errors) {
     if (error.find("CORRUPT") != std::string::npos) {
       round.doubts.push_back(text("{} reports a CORRUPT alarm", one.endpoint));
     } else if (error.find("alarm") != std::string::npos) {
       round.alerts.push_back(text("{} reports {}", one.endpoint, error));
     }
-  }
-  if (one.revision < due) {
-    round.doubts.push_back(text("{} is still at revision {}, so later revisions were not compared",
-                                one.endpoint, one.revision));
   }
   if (!one.members.empty() && !one.members.contains(one.member)) {
     round.doubts.push_back(text("{} is not in its own member list", one.endpoint));
@@ -71,19 +68,27 @@ void judge_health(const MemberSample& one, std::int64_t due, MonitorPoll& round)
 
 }  // namespace
 
-void judge_premises(MonitorPoll& round, const MonitorPoll& last, std::int64_t due) {
+void judge_progress(MonitorPoll& round, const MonitorPoll& earlier, std::int64_t tolerance) {
+  std::uint64_t newest = 0;
+  for (const MemberSample& one : earlier.samples) newest = std::max(newest, one.applied);
+  const std::int64_t due = highest_revision(earlier);
+  for (const MemberSample& one : round.samples) {
+    if (!has_status(one) || one.revision >= due) continue;
+    const bool is_far = one.applied < newest && std::cmp_greater(newest - one.applied, tolerance);
+    (is_far ? round.doubts : round.lagging)
+        .push_back(text("{} is still at revision {}, so its later revisions were not compared",
+                        one.endpoint, one.revision));
+  }
+}
+
+void judge_premises(MonitorPoll& round, const MonitorPoll& last) {
   for (std::size_t i = 0; i < round.samples.size(); ++i) {
     if (!has_status(round.samples[i])) continue;
-    judge_health(round.samples[i], due, round);
+    judge_health(round.samples[i], round);
     for (std::size_t j = 0; j < i; ++j) {
       if (!has_status(round.samples[j])) continue;
       judge_identities(round.samples[j], round.samples[i], last, round);
     }
-  }
-  const std::vector<std::string> others = unlisted_members(round);
-  if (round.samples.size() == 1 && !others.empty()) {
-    round.doubts.push_back(text("one endpoint cannot be compared; add those of {} to --endpoints",
-                                joined(others, ", ")));
   }
 }
 

@@ -77,7 +77,7 @@ TEST(MonitorProgram, AVerdictNeedsDistinctMembersAndNamesThoseLeftOut) {
   expect(all, 0, "They agree.\n");
   expect(all.substr(0, all.rfind(',')), 0, "no endpoint was given for them: n3.");
   expect(first + "," + first, 3, "are both member");
-  expect(first, 3, "one endpoint cannot be compared");
+  expect(first, 0, "nothing to compare.\nNot checked, because no endpoint was given for them");
 }
 
 }  // namespace

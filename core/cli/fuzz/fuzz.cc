@@ -382,8 +382,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
                     "--coverage measures branch coverage of Orrery's own etcd implementation "
                     "during ordinary fuzzing, so it cannot be used with --program or --client"});
   }
-  if (const auto used = refuse_ignored_options(command); !used) return stopped(used.error());
-  if (!command.client.empty()) return fuzz_with_client(command);
+  if (!command.client.empty()) return with_ignored_options(command, fuzz_with_client(command));
   command.nodes = {};
   command.options.invariants.programs = command.nodes.programs();
   auto seeds = seeds_of(command.seeds);
@@ -404,7 +403,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
   const platform::Interrupt interrupt;
   Fuzz fuzz(command, *seeds);
   fuzz.run();
-  return fuzz.end();
+  return with_ignored_options(command, fuzz.end());
 }
 
 }  // namespace orrery::cli

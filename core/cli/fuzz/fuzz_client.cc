@@ -208,6 +208,18 @@ int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
   return checked > 0 && unchecked == 0 ? kHolds : kInconclusive;
 }
 
+// Adds the bugs of --bug and --preset to those of the release, and chooses a minor version that can have them.
+Result<void> add_asked_bugs(const fuzz::FuzzOptions& options, sim::WorldConfig& config) {
+  if (options.bugs.empty() && options.preset.empty()) return {};
+  const auto asked = fuzz::config_of(options, 1);
+  if (!asked) return fail(asked.error());
+  if (asked->version != config.version) config.patch = server::served_patch(asked->version);
+  config.version = asked->version;
+  config.bugs.resize(config.members);
+  for (std::size_t i = 0; i < asked->bugs.size(); ++i) config.bugs.at(i).add(asked->bugs[i]);
+  return {};
+}
+
 }  // namespace
 
 int fuzz_with_client(const FuzzCommand& asked) {
@@ -217,6 +229,8 @@ int fuzz_with_client(const FuzzCommand& asked) {
   config.members = command.options.members;
   if (const auto set = etcd::set_release(command.options.release, config); !set)
     return stopped(set.error());
+  if (const auto added = add_asked_bugs(command.options, config); !added)
+    return stopped(added.error());
   // Without --save, a finding goes to the working directory.
   if (const auto writable = platform::check_output_folder(command.save.empty() ? "." : "");
       !writable)

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <span>
-#include <utility>
 
 #include "base/invariant_catalog.h"
 #include "base/text.h"
+#include "cli/print.h"
 
 namespace orrery::cli {
 namespace {
@@ -29,6 +29,12 @@ constexpr std::array kNeededOperations{
     NeededOperations{
         "NoStaleCredentials", {SwarmFeature::Roles, SwarmFeature::Passwords}, "passwords"},
     NeededOperations{"ForcedClusterIsAlone", {SwarmFeature::Recoveries}, "recoveries"},
+};
+
+struct IgnoredOption {
+  std::string_view name;
+  bool is_given = false;
+  bool leaves_gap = false;  // the campaign checks less than the option asks for
 };
 
 bool is_in_group(std::span<const Invariant> group, std::string_view name) {
@@ -71,27 +77,28 @@ std::string why_unevaluated(std::string_view name, const fuzz::FuzzOptions& opti
 
 }  // namespace
 
-Result<void> refuse_ignored_options(const FuzzCommand& command) {
+int with_ignored_options(const FuzzCommand& command, int status) {
   const fuzz::FuzzOptions& options = command.options;
   const bool has_client = !command.client.empty();
-  if (!has_client && options.program.empty()) return {};
-  const std::array<std::pair<const char*, bool>, 9> ignored{{
-      {"--bug", !options.bugs.empty()},
-      {"--preset", !options.preset.empty()},
-      {"--as", !has_client && !options.release.empty()},
-      {"--program", has_client && !options.program.empty()},
-      {"--without", has_client && !options.without.empty()},
-      {"--only", has_client && !command.only.empty()},
-      {"--invariant", has_client && !command.invariants.empty()},
-      {"--violates", has_client && !options.invariants.alone.empty()},
-      {"--shard", has_client && !command.shard.empty()},
-  }};
-  for (const auto& [name, is_given] : ignored) {
-    if (!is_given) continue;
-    return fail(Errc::WrongUse, text("{} has no effect with {}; leave it out", name,
-                                     has_client ? "--client" : "--program"));
+  const bool has_program = !has_client && !options.program.empty();
+  const std::array all{
+      IgnoredOption{"--bug", has_program && !options.bugs.empty(), true},
+      IgnoredOption{"--preset", has_program && !options.preset.empty(), true},
+      IgnoredOption{"--as", has_program && !options.release.empty(), false},
+      IgnoredOption{"--program", has_client && !options.program.empty(), true},
+      IgnoredOption{"--without", has_client && !options.without.empty(), true},
+      IgnoredOption{"--invariant", has_client && !command.invariants.empty(), true},
+      IgnoredOption{"--violates", has_client && !options.invariants.alone.empty(), true},
+      IgnoredOption{"--only", has_client && !command.only.empty(), false},
+      IgnoredOption{"--shard", has_client && !command.shard.empty(), false},
+  };
+  for (const IgnoredOption& one : all) {
+    if (!one.is_given) continue;
+    err(text("{}: {} has no effect with {}.\n", one.leaves_gap ? "Not checked" : "Note", one.name,
+             has_client ? "--client" : "--program"));
+    if (one.leaves_gap && status == kHolds) status = kInconclusive;
   }
-  return {};
+  return status;
 }
 
 std::vector<std::string> unevaluated_invariants(const FuzzCommand& command,

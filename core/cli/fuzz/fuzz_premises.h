@@ -5,13 +5,13 @@
 #include <string>
 #include <vector>
 
-#include "base/result.h"
 #include "cli/fuzz/fuzz.h"
 
 namespace orrery::cli {
 
-// Errors: WrongUse, naming an option that --program or --client would ignore.
-Result<void> refuse_ignored_options(const FuzzCommand& command);
+// Reports the options that --program or --client has ignored, and returns the campaign's status: 3 in place of 0 if one
+// of them asked for a check that was not made.
+int with_ignored_options(const FuzzCommand& command, int status);
 
 // Returns a sentence for each invariant of --invariant or --violates that the campaign never evaluated.
 std::vector<std::string> unevaluated_invariants(const FuzzCommand& command,

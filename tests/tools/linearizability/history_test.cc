@@ -101,7 +101,10 @@ TEST(History, LogAndMapFormatsGiveTheSameHistory) {
                                     .expected = "1"},
                           Operation{.process = 2, .invoked = 6, .returned = 7, .value = "1"}));
   EXPECT_EQ(log.initial, std::nullopt);
-  EXPECT_EQ(log, maps);
+  EXPECT_EQ(log.operations, maps.operations);
+  EXPECT_EQ(log.initial, maps.initial);
+  EXPECT_THAT(log.notes,
+              ElementsAre("lines that are not events, skipped: 1 (the first is line 1)"));
 }
 
 TEST(History, AKeyStartsEmptyInAppendHistories) {

@@ -151,6 +151,9 @@ struct SymptomsOptions {
   std::string compacted;
   std::string restarted;
   std::string members;
+  std::string upgraded;
+  std::vector<std::string> log_words;  // pasted text from etcd's log
+  std::string log_file;                // "-" = standard input
   bool json = false;
 };
 

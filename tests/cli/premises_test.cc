@@ -89,7 +89,11 @@ TEST_F(Premises, FuzzingIsInconclusiveIfItEvaluatedNothing) {
   expect_ending(fuzz + "--invariant 'rev(n1) < 1' --violates StateEq", 3, "excludes it");
   expect_ending(fuzz + "--violates WatchReliable --only crashes", 3, "leaves out watches");
   expect_ending(fuzz + "--violates OnlyThePrimaryCounts", 3, "unit tests");
-  expect_ending("fuzz --client true --bug 19179", 2, "--bug has no effect");
+}
+
+TEST_F(Premises, FuzzingAClientUsesTheBugsAndNamesTheOptionsThatItIgnores) {
+  expect_ending("fuzz --client true --bug 99999", 2, "no bug switch for etcd issue #99999");
+  expect_ending("fuzz --client true --violates StateEq", 2, "--violates has no effect");
 }
 
 TEST_F(Premises, MergedShardsKeepTheirGapsAndTheirViolations) {
@@ -99,6 +103,17 @@ TEST_F(Premises, MergedShardsKeepTheirGapsAndTheirViolations) {
   expect_ending("fuzz --merge " + written("a.json", shard), 3, "was never evaluated");
   expect_ending("fuzz --merge " + written("b.json", R"({"seeds":1,"violations":1,"range":"1"})"), 2,
                 "counts 1 violation, but lists 0");
+}
+
+TEST_F(Premises, SymptomsReadsLogTextAndSaysWhenItFindsNothingInIt) {
+  const std::string log = "starting an etcd server\n\npanic: failed to nodeToMember\n";
+  const char* const first = "  1  B32  promote_replay_checks_backend";
+
+  expect_ending("symptoms 'panic: failed to nodeToMember'", 0, first);
+  expect_ending("symptoms --log " + written("etcd.log", log), 0, first);
+  EXPECT_THAT(orrery("symptoms --log -", log).out, HasSubstr(first));
+  EXPECT_THAT(orrery("symptoms", log).out, HasSubstr(first));
+  expect_ending("symptoms 'all is well'", 3, "no message that shows a known symptom");
 }
 
 TEST_F(Premises, ABugCanBeNamedByItsIssueItsFixOrItsMuseumId) {

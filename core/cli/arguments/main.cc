@@ -256,6 +256,11 @@ void add_symptoms(ProgramCommands& all) {
   command->add_option(
       "--compacted", options.compacted,
       "Whether the cluster's key-value history is compacted periodically (yes or no)");
+  command->add_option("--upgraded", options.upgraded,
+                      "Whether the cluster or its backup ran an earlier release (yes or no). With "
+                      "no, the bugs of earlier releases are left out");
+  command->add_option("TEXT", options.log_words, "Text from etcd's log, such as a panic");
+  command->add_option("--log", options.log_file, "A file with etcd's log, or - for standard input");
   command->add_flag("--json", options.json,
                     "Print each matching bug as a JSON object, and skip the interactive questions");
   command->footer("example: orrery symptoms --seen differ --release v3.4.21 --auth yes");

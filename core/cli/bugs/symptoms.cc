@@ -11,6 +11,7 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "course/command_tokens.h"
+#include "platform/files.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"
 
@@ -65,7 +66,7 @@ std::string what_is_seen() {
   for (const bug_catalog::SymptomRow& row : bug_catalog::symptom_table()) {
     out += text("{:>4}  {}\n", ++number, row.words);
   }
-  return out;
+  return out + "Or paste text from etcd's log.\n";
 }
 
 // Formats a question with its possible answers.
@@ -92,8 +93,23 @@ const std::vector<Question>& questions() {
   return all;
 }
 
-// Repeats the question until the answer is valid. Returns false at the end of input.
-bool ask(platform::LineEditor& console, const Question& question, SymptomAnswers& complaint) {
+// No answer has several words or is this long.
+bool is_log_line(std::string_view line) {
+  constexpr std::size_t kLongestAnswer = 24;
+  return trimmed(line).size() > kLongestAnswer || words_in(line).size() > 1;
+}
+
+// A pasted log arrives line by line. It ends at an empty line in a terminal, and with the input in a pipe.
+void take_pasted_log(platform::LineEditor& console, std::string& log) {
+  while (const auto line = console.read_line("")) {
+    if (line->empty() && console.is_interactive()) return;
+    log += *line + "\n";
+  }
+}
+
+// Repeats the question until the answer is valid or is log text. Returns false at the end of input.
+bool ask(platform::LineEditor& console, const Question& question, SymptomAnswers& complaint,
+         std::string& log) {
   out(question.words);
   while (true) {
     const auto line = console.read_line("press Enter if you don't know > ");
@@ -101,7 +117,17 @@ bool ask(platform::LineEditor& console, const Question& question, SymptomAnswers
     if (line->empty()) return true;
     const auto taken = question.take(complaint, *line);
     if (taken) return true;
-    err(taken.error().detail + "\n");
+    if (!is_log_line(*line)) {
+      err(taken.error().detail + "\n");
+      continue;
+    }
+    log += *line + "\n";
+    if (console.is_interactive()) out("Reading log text; an empty line ends it.\n");
+    take_pasted_log(console, log);
+    complaint.log = bug_catalog::clues_in(log);
+    if (!console.is_interactive() || question.option == &SymptomsOptions::seen)
+      return console.is_interactive();
+    out(question.words);
   }
 }
 
@@ -114,16 +140,20 @@ void show(const std::vector<SuspectedBug>& suspects) {
   for (const SuspectedBug& one : suspects) {
     out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), fixed by {}\n", ++number, one.row->card,
              one.row->name, one.row->sentence, one.row->issue, one.row->affected, one.row->fix));
+    if (one.is_in_log) out("     The log has a message that this bug causes.\n");
+    if (one.is_inherited)
+      out("     Possible only if the cluster ran an affected release before this one.\n");
     if (!one.script.empty()) out(text("     orrery play {}\n", shell_word(one.script)));
   }
 }
 
 void show_json(const std::vector<SuspectedBug>& suspects) {
   for (const SuspectedBug& one : suspects) {
-    out(text(R"({{"card":{},"quirk":{},"issue":{},"affected":{},"sentence":{},"script":{}}})",
+    out(text(R"({{"card":{},"quirk":{},"issue":{},"affected":{},"sentence":{},"script":{}{}{}}})",
              json_string(one.row->card), json_string(one.row->name), json_string(one.row->issue),
              json_string(one.row->affected), json_string(one.row->sentence),
-             json_string(one.script)) +
+             json_string(one.script), one.is_in_log ? R"(,"in_log":true)" : "",
+             one.is_inherited ? R"(,"inherited":true)" : "") +
         "\n");
   }
 }
@@ -145,20 +175,38 @@ void play_some(platform::LineEditor& console, const std::vector<SuspectedBug>& s
 
 // Asks the questions that no flag has answered, until at most one suspect is left.
 void ask_remaining_questions(platform::LineEditor& console, const SymptomsOptions& options,
-                             SymptomAnswers& complaint) {
+                             SymptomAnswers& complaint, std::string& log) {
   for (const Question& question : questions()) {
-    if (!(options.*question.option).empty()) continue;
-    if (!ask(console, question, complaint)) break;
+    const bool is_in_log =
+        question.option == &SymptomsOptions::seen
+            ? !complaint.log.symptoms.empty()
+            : question.option == &SymptomsOptions::release && !complaint.log.release.empty();
+    if (is_in_log || !(options.*question.option).empty()) continue;
+    if (!ask(console, question, complaint, log)) break;
     const auto left = bug_catalog::suspects_of(complaint);
     if (left && left->size() <= 1) break;
   }
 }
 
+Result<std::string> log_of(const SymptomsOptions& options) {
+  const std::string words = joined(options.log_words, " ");
+  if (options.log_file.empty()) return words;
+  const auto bytes = platform::read_file(options.log_file == "-" ? "/dev/stdin" : options.log_file);
+  if (!bytes) return bytes;
+  return words + "\n" + *bytes;
+}
+
 }  // namespace
 
 int symptoms(const SymptomsOptions& options) {
-  SymptomAnswers complaint;
-  bool says_something = false;
+  auto log = log_of(options);
+  if (!log) return stopped(log.error());
+  SymptomAnswers complaint{.log = bug_catalog::clues_in(*log)};
+  if (!options.upgraded.empty()) {
+    const auto taken = take_yes_or_no(complaint.upgraded, options.upgraded);
+    if (!taken) return stopped(taken.error());
+  }
+  bool says_something = !log->empty() || !options.upgraded.empty();
   for (const Question& question : questions()) {
     const std::string& word = options.*question.option;
     if (word.empty()) continue;
@@ -171,7 +219,14 @@ int symptoms(const SymptomsOptions& options) {
       !options.json && (platform::is_terminal(platform::StandardStream::In) || !says_something);
   std::optional<platform::LineEditor> console;
   if (asks) console.emplace("", [](const std::string&) { return platform::Candidates{}; });
-  if (asks) ask_remaining_questions(*console, options, complaint);
+  if (asks) ask_remaining_questions(*console, options, complaint, *log);
+  if (!log->empty() && complaint.log.symptoms.empty()) {
+    err("The log text has no message that shows a known symptom.\n");
+    if (!complaint.seen) {
+      err("Name the symptom with --seen; `orrery symptoms` lists them.\n");
+      return kInconclusive;
+    }
+  }
   const auto suspects = bug_catalog::suspects_of(complaint);
   if (!suspects) return stopped(suspects.error());
   if (options.json) {

@@ -1,4 +1,4 @@
 orrery_library(bug_catalog
   SOURCES
-    museum_page.cc museum_scripts.cc symptoms.cc
+    log_clues.cc museum_page.cc museum_scripts.cc symptoms.cc
   USES compat platform)

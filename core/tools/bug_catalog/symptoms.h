@@ -1,6 +1,6 @@
 // Matches a user's symptoms against etcd's known bugs through six optional questions. A bug remains a candidate
 // unless an answer contradicts its preconditions (auth, a compaction, a restart, several members) or its affected
-// releases.
+// releases. A bug of an earlier release remains one if its damage outlasts an upgrade.
 #pragma once
 
 #include <array>
@@ -13,6 +13,7 @@
 
 #include "base/result.h"
 #include "compat/bug_switches.h"
+#include "tools/bug_catalog/log_clues.h"
 
 namespace orrery::bug_catalog {
 
@@ -44,15 +45,19 @@ struct SymptomAnswers {
   std::optional<bool> auth = {};
   std::optional<bool> compacted = {};
   std::optional<bool> restarted = {};
-  std::optional<bool> alone = {};  // whether the cluster has a single member
+  std::optional<bool> alone = {};     // whether the cluster has a single member
+  std::optional<bool> upgraded = {};  // whether its data was written by an earlier release
+  LogClues log = {};
 };
 
 struct SuspectedBug {
   const server::BugRow* row = nullptr;
-  std::string script;  // the path of a script that triggers it; empty = none
+  std::string script;         // the path of a script that triggers it; empty = none
+  bool is_inherited = false;  // only earlier releases have it
+  bool is_in_log = false;     // the log has a message that it causes
 };
 
-// Returns the bugs that fit the answers. Errors: a release outside 3.4 to 3.7.
+// Returns the bugs that fit the answers: those in the log first, and inherited ones last. Errors: a release outside 3.4 to 3.7.
 Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint);
 
 }  // namespace orrery::bug_catalog

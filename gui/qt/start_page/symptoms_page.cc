@@ -223,11 +223,19 @@ void SymptomsPage::look() {
       return one.row->bug == card->bug();
     }));
   }
-  const std::size_t count = fitting->size();
+  const auto inherited =
+      std::ranges::count(*fitting, true, &bug_catalog::SuspectedBug::is_inherited);
+  const auto count = std::ssize(*fitting) - inherited;
+  const QString matching = count == 0   ? phrase("No bug of this release matches")
+                           : count == 1 ? phrase("One etcd bug matches")
+                                        : phrase("%1 etcd bugs match").arg(count);
   headline_->setText(
-      count == 0   ? phrase("No known bug matches. In a terminal, orrery fuzz searches for others.")
-      : count == 1 ? phrase("One etcd bug matches")
-                   : phrase("%1 etcd bugs match").arg(count));
+      fitting->empty()
+          ? phrase("No known bug matches. In a terminal, orrery fuzz searches for others.")
+      : inherited == 0 ? matching
+                       : phrase("%1; %2 more if the cluster ran an earlier release")
+                             .arg(matching)
+                             .arg(inherited));
 }
 
 std::vector<KnownBugCard*> SymptomsPage::known_bugs() const {

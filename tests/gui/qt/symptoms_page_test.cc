@@ -46,7 +46,9 @@ TEST_F(SymptomsPageTest, EachAnswerNarrowsTheListOfMatchingBugs) {
   hands_.click(page().facts()[1]->part(0));  // restarted
   hands_.click(page().facts()[2]->part(1));  // no users
   hands_.click(page().facts()[3]->part(1));  // never compacted
-  EXPECT_EQ(names(), std::vector<std::string>{"raft_emits_unstable_committed"});
+  EXPECT_EQ(names(), (std::vector<std::string>{"ci_hook_uses_applying_entry",
+                                               "raft_emits_unstable_committed"}));
+  EXPECT_TRUE(page().headline().endsWith(u"1 more if the cluster ran an earlier release"_s));
   EXPECT_TRUE(page().headline().startsWith(u"One etcd bug"_s)) << page().headline().toStdString();
 }
 

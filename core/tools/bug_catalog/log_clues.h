@@ -1,0 +1,19 @@
+// Finds what pasted text from etcd's log says about a problem: its symptoms, its release, and the bugs that print it.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "compat/bug_switches.h"
+
+namespace orrery::bug_catalog {
+
+struct LogClues {
+  switches::EnumSet<server::Symptom> symptoms = {};
+  server::BugSet bugs = {};  // those with a BugRow::log_text that the log has
+  std::string release = {};  // of the log's last start, as in "v3.5.9"; empty = not stated
+};
+
+LogClues clues_in(std::string_view log);
+
+}  // namespace orrery::bug_catalog

@@ -60,6 +60,7 @@ Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
   if (!grpc) return fail(grpc.error());
   net::LiveServerOptions out;
   out.grpc = *grpc;
+  out.grpc.accepts_bearer = etcd::accepts_bearer(options.as);
   out.config.seed = etcd::fresh_seed(options.seed);
   out.config.members = options.members;
   out.config.settings = net::live_settings();

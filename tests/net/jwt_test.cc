@@ -153,7 +153,7 @@ TEST_F(SignedTokens, ATokenSignedWithAnotherKeyIsRefused) {
     const std::string foreign = token_of(two.endpoints());
 
     EXPECT_EQ(get(one.endpoints(), good).code, 0);
-    EXPECT_EQ(get(one.endpoints(), "Bearer " + good).code, 0);
+    expect_refused(get(one.endpoints(), "Bearer " + good));  // as etcd 3.4.23 does
     EXPECT_EQ(watch(one.endpoints(), good).code, 0);
     expect_refused(get(one.endpoints(), foreign));
     expect_refused(get(two.endpoints(), good));

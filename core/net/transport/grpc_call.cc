@@ -116,7 +116,9 @@ bool GrpcCall::reject_headers() {
 void GrpcCall::identify_caller() {
   constexpr std::string_view kBearer = "Bearer ";
   if (caller_.token.empty()) caller_.token = bearer_;
-  if (caller_.token.starts_with(kBearer)) caller_.token.erase(0, kBearer.size());
+  if (server_->options.accepts_bearer && caller_.token.starts_with(kBearer)) {
+    caller_.token.erase(0, kBearer.size());
+  }
   const bool is_word =
       std::ranges::all_of(caller_.token, [](char one) { return one > ' ' && one < '\x7f'; });
   if (!is_word || auth::name_in_certificate_word(caller_.token)) caller_.token = "nobody";

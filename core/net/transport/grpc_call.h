@@ -43,8 +43,9 @@ struct GrpcOptions {
   std::chrono::nanoseconds keepalive_interval = std::chrono::hours(2);
   // how long to wait for a ping's reply
   std::chrono::nanoseconds keepalive_timeout = std::chrono::seconds(20);
-  HttpAccess http = {};       // access rules for JSON clients
-  bool counts_times = false;  // record call durations for /metrics
+  HttpAccess http = {};        // access rules for JSON clients
+  bool accepts_bearer = true;  // a token may have the prefix "Bearer "
+  bool counts_times = false;   // record call durations for /metrics
   // A unary call that takes longer is logged; 0 = never.
   std::chrono::nanoseconds slow_time = std::chrono::nanoseconds(0);
   std::function<void(const SlowCall& call)> on_slow = {};

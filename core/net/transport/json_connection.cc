@@ -97,6 +97,12 @@ void JsonConnection::begin_call(std::string_view head, std::string_view path, Ho
   call_->header(":path", method_.path);
   call_->header("content-type", "application/grpc");
   call_->header("authorization", header_in(head, "authorization"));
+  // As in grpc-gateway, a header Grpc-Metadata-NAME becomes the call's metadata NAME.
+  for (const std::string_view name :
+       {"token", "authorization", "hasleader", "client-api-version"}) {
+    const std::string_view value = header_in(head, text("grpc-metadata-{}", name));
+    if (!value.empty()) call_->header(name, value);
+  }
   call_->header("grpc-timeout", header_in(head, "grpc-timeout"));
   call_->begin(now);
   phase_ = Phase::Body;

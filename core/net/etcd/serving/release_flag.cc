@@ -43,6 +43,21 @@ Result<void> set_release(const std::string& as, sim::WorldConfig& config) {
   return {};
 }
 
+// from: etcd pull request 21910; server/auth/store.go (AuthInfoFromCtx) at the tags
+bool accepts_bearer(const std::string& as) {
+  const auto named = server::find_release(as.empty() ? kUsualLine : std::string_view(as));
+  if (!named) return true;
+  const server::Version line = named->release.line;
+  const int patch = named->release.patch.value_or(server::modeled_patch(line));
+  switch (line) {
+    case server::Version::V3_4: return false;
+    case server::Version::V3_5: return patch >= 32;
+    case server::Version::V3_6: return patch >= 13;
+    case server::Version::V3_7: break;
+  }
+  return true;
+}
+
 void say_instead(const std::string& as) {
   const auto asked = release_asked(as);
   if (asked && !asked->told.empty()) platform::err(text("orrery: {}\n", asked->told));

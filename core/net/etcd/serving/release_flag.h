@@ -16,6 +16,8 @@ Result<server::Version> version_of(const std::string& as);
 // Sets the release of all members. "v3.4.23" selects that release's behavior and its bugs, except those that damage
 // stored data; "3.4" selects the behavior only. Fails with WrongUse.
 Result<void> set_release(const std::string& as, sim::WorldConfig& config);
+// Whether the release accepts "Bearer TOKEN" for a token. A minor version does if its modeled patch release does.
+bool accepts_bearer(const std::string& as);
 // Warns on standard error if an unknown release is replaced by the nearest known one.
 void say_instead(const std::string& as);
 

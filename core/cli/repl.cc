@@ -3,6 +3,7 @@
 #include <string_view>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
 #include "cli/trust.h"
@@ -16,6 +17,7 @@
 #include "script/language/parser.h"
 #include "script/language/shell/pipe_filters.h"
 #include "script/language/shell/shell_input.h"
+#include "script/language/shell/shell_substitution.h"
 #include "script/language/shell/shell_text.h"
 #include "script/language/text/scanner.h"
 #include "script/language/unicode_lookalikes.h"
@@ -105,7 +107,12 @@ Result<script::Command> with_input(script::SourceLine source, const std::string&
   const auto prompt = script::missing_password(source);
   auto as_typed = script::parse_command(source);
   if (prompt && !lines.empty()) {
-    source.text = script::answered_line(source.text, *prompt, lines.front().text);
+    // Without a prompt, etcdctl reads the password with Scanf("%s").
+    const std::vector<std::string_view> words = words_in(lines.front().text);
+    const bool reads_word =
+        source.text.find(" --interactive=false") != std::string::npos && !words.empty();
+    source.text = script::answered_line(
+        source.text, *prompt, reads_word ? std::string(words.front()) : lines.front().text);
   } else if (!as_typed && row != nullptr && row->name == "put") {
     source.text += " " + quoted(input);
   } else if (as_typed) {
@@ -126,6 +133,7 @@ void require_leader_for_watch(script::Command& command) {
 script::Outcome echo_of(const script::ShellCommand& command) {
   script::Outcome out;
   if (!command.line) out.add(script::Piece::Kind::Output, command.input.value_or(""));
+  out.exit_status = command.exit_status;
   return out;
 }
 
@@ -148,16 +156,17 @@ script::Outcome redirected(script::Outcome outcome, const script::ShellCommand& 
     if (is_merged) piece.kind = Kind::Output;
   }
   if (command.filters.empty() && command.output != script::Destination::Nowhere) return outcome;
-  Result<std::string> printed = take_pieces(outcome, Kind::Output);
+  std::string printed = take_pieces(outcome, Kind::Output);
   for (const script::SourceLine& filter : command.filters) {
-    if (printed) printed = script::filtered(*printed, filter);
-    // A pipeline has its last command's status, and grep fails when nothing matches.
-    const bool is_grep = script::Scanner(filter).peek().ends_with("grep");
-    outcome.exit_status = is_grep && printed && printed->empty() ? 1 : 0;
+    auto passed = script::filtered(printed, filter);
+    if (!passed) {
+      outcome.error = passed.error();
+      return outcome;
+    }
+    printed = std::move(passed->text);
+    outcome.exit_status = passed->exit_status;  // a pipeline has its last command's status
   }
-  if (!printed) outcome.error = printed.error();
-  if (printed && command.output != script::Destination::Nowhere)
-    outcome.add(Kind::Output, *printed);
+  if (command.output != script::Destination::Nowhere) outcome.add(Kind::Output, printed);
   return outcome;
 }
 
@@ -215,20 +224,49 @@ bool Repl::take_typed(const std::string& line) {
     source.text += "\n" + *more;
     ++number_;
   }
+  has_succeeded_ = true;
+  status_ = kHolds;
+  if (!script::Shell::is_for_shell(source)) return take_item(source, true);
+  const auto whole = script::with_here_document_inlined(source);
+  if (!whole) {
+    status_ = stopped(whole.error());
+    return true;
+  }
+  const std::vector<script::ListItem> items = script::list_items(*whole);
+  for (const script::ListItem& item : items) {
+    if (!is_skipped(item.runs_if) && !take_item(item.line, &item == items.data())) return false;
+    if (is_line_over() || status_ == kWrongUse) break;
+  }
+  return true;
+}
+
+bool Repl::is_skipped(script::RunsIf runs_if) const {
+  return runs_if == (has_succeeded_ ? script::RunsIf::Failed : script::RunsIf::Succeeded);
+}
+
+// As in a shell, Ctrl-C also cancels the commands that follow on the line.
+bool Repl::is_line_over() const {
+  return platform::Interrupt::came() || (!reader_.is_interactive() && status_ != kHolds);
+}
+
+bool Repl::take_item(const script::SourceLine& line, bool is_first) {
+  // An assignment has the status of its last command substitution.
+  has_succeeded_ = true;
+  const bool is_shells = !is_first || script::Shell::is_for_shell(line);
   const auto understood =
-      answered(source).and_then([&](const script::SourceLine& whole) { return read(whole); });
+      (is_shells ? answered(line) : line).and_then([&](script::SourceLine whole) {
+        if (is_first) return read(whole);
+        whole.text = script::as_it_looks(script::joined_lines(whole.text)).text;
+        return shell_.read_pipelines(whole);
+      });
   if (!understood) {
     status_ = stopped(understood.error());
     return true;
   }
   bool stays = true;
-  has_succeeded_ = true;
   for (const script::ShellCommand& one : understood->commands) {
-    const auto skipped_if = has_succeeded_ ? script::RunsIf::Failed : script::RunsIf::Succeeded;
-    if (one.runs_if != skipped_if) stays = take_command(one);
-    // As in a shell, Ctrl-C also cancels the commands that follow on the line.
-    if (!stays || platform::Interrupt::came()) break;
-    if (!reader_.is_interactive() && status_ != kHolds) break;
+    if (!is_skipped(one.runs_if)) stays = take_command(one);
+    if (!stays || is_line_over()) break;
   }
   for (const std::string& note : understood->notes) out(course::narrate(noted(note), style_));
   return stays;
@@ -244,26 +282,25 @@ Result<script::ShellLine> Repl::read(const script::SourceLine& line) {
 
 // Expands command substitutions such as rev=$(etcdctl ...).
 Result<script::SourceLine> Repl::answered(script::SourceLine line) {
-  if (!script::Shell::is_for_shell(line)) return line;
-  auto inlined = script::with_here_document_inlined(line);
-  if (!inlined) return inlined;
-  line = std::move(*inlined);
   for (auto inner = script::inner_command(line); inner; inner = script::inner_command(line)) {
     auto answer = answer_of(inner->command);
     if (!answer) return fail(answer.error());
-    while (answer->ends_with('\n')) answer->pop_back();
-    line.text.replace(inner->begin, inner->length, script::for_shell(*answer, inner->is_quoted));
+    line.text.replace(inner->begin, inner->length, shell_.variable_with(std::move(*answer)));
   }
   return line;
 }
 
 // What a command substitution is replaced by. Its errors go to the terminal, as in a shell.
 Result<std::string> Repl::answer_of(const script::SourceLine& line) {
+  // The variables that it sets are its own.
+  script::Shell outer = shell_;
   shell_.expect_command();
   const auto understood = read(line);
+  shell_ = std::move(outer);
   if (!understood) return fail(understood.error());
   std::string answer;
   for (const script::ShellCommand& one : understood->commands) {
+    if (is_skipped(one.runs_if)) continue;
     const auto command = one.line ? parsed(one) : std::nullopt;
     if (command && !*command) return fail(command->error());
     const auto allowed = command && gate_ ? gate_(**command) : Result<void>();
@@ -271,7 +308,13 @@ Result<std::string> Repl::answer_of(const script::SourceLine& line) {
     script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
     if (command) tell_executed(**command);
     if (outcome.error) return fail(*outcome.error);
-    answer += take_pieces(outcome, script::Piece::Kind::Output);
+    has_succeeded_ = outcome.exit_status == 0;
+    const std::string printed = take_pieces(outcome, script::Piece::Kind::Output);
+    if (one.output == script::Destination::Terminal) {
+      out(printed);
+    } else {
+      answer += printed;
+    }
     outcome.hush();
     out(course::narrate(outcome, style_));
   }
@@ -289,7 +332,7 @@ std::optional<Result<script::Command>> Repl::parsed(const script::ShellCommand& 
 }
 
 bool Repl::take_command(const script::ShellCommand& command) {
-  has_succeeded_ = !command.line;
+  has_succeeded_ = !command.line && command.exit_status == 0;
   if (!command.line) {
     out(course::narrate(redirected(echo_of(command), command), style_));
     return true;

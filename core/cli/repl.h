@@ -59,6 +59,10 @@ class Repl {
 
  private:
   bool take_typed(const std::string& line);
+  // Returns false if the user quits.
+  bool take_item(const script::SourceLine& line, bool is_first);
+  bool is_skipped(script::RunsIf runs_if) const;
+  bool is_line_over() const;
   Result<script::ShellLine> read(const script::SourceLine& line);
   Result<script::SourceLine> answered(script::SourceLine line);
   Result<std::string> answer_of(const script::SourceLine& line);

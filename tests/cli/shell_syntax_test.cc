@@ -90,6 +90,44 @@ TEST(ShellSyntax, TxnAndPutReadStandardInput) {
   });
 }
 
+TEST(ShellSyntax, FiltersPrintWhatTheRealProgramsPrint) {
+  const std::string value = "echo '/app/web, a+b, 12' | ";
+  expect_outputs({
+      {value + "awk -F', ' '{print $2}'", "a+b\n"},
+      {value + "cut -d/ -f1,3-", "/web, a+b, 12\n"},
+      {value + "cut -f2", "/app/web, a+b, 12\n"},
+      {value + "grep -o 'a+b\\|[0-9]\\+'", "a+b\n12\n"},
+      {value + "grep x || echo none", "none\n"},
+      {"etcdctl get / --prefix | tail -n +4", "2\n"},
+  });
+}
+
+TEST(ShellSyntax, WordsAreExpandedInTheOrderAndWithTheQuotingOfAShell) {
+  expect_outputs({
+      {"etcdctl put /a 7; echo $(etcdctl get /a --print-value-only)", "OK\n7\n"},
+      {"echo a || V=$(etcdctl del /a) # $(etcdctl del /b)\nprint leader.keys", "a\n2\n"},
+      {"V=$(etcdctl get /a); echo \"$V\" $V", "/a\n1 /a 1\n"},
+      {R"(etcdctl put k "a\tb" >/dev/null; get k)", "k\na\\tb\n"},
+      {R"(put k "a\tb" >/dev/null; get k)", "k\na\tb\n"},
+      {R"(etcdctl get / "--prefix" --print-value-only)", "1\n2\n"},
+  });
+}
+
+TEST(EtcdctlFlags, AUserGetsAPasswordFromStandardInputAndItsRolesInDetail) {
+  const std::string users =
+      "echo 'pw ignored' | etcdctl user add root --interactive=false >/dev/null\n"
+      "quietly role add r\nquietly role grant-permission r read /a\n"
+      "quietly user grant-role root r\nquietly auth enable\n";
+  expect_outputs({
+      {users + "etcdctl user get root --detail --user root:pw",
+       "User: root\n\nRole r\nKV Read:\n\t/a\nKV Write:\n\nRole root\nKV Read:\nKV Write:\n"},
+      {users + "echo new | etcdctl user passwd root --interactive=false --user root:pw\n"
+               "get /a --user root:new",
+       "Password updated\n/a\n1\n"},
+      {"user add ann:pw\nuser get ann --detail", "User ann created\nUser: ann\n"},
+  });
+}
+
 TEST(ShellSyntax, UnsupportedSyntaxIsRefusedByName) {
   const Cases cases{
       {"etcdctl del /a > out.txt", "the redirection \"> out.txt\""},
@@ -97,6 +135,10 @@ TEST(ShellSyntax, UnsupportedSyntaxIsRefusedByName) {
       {"etcdctl txn <requests", "the redirection \"<requests\""},
       {"etcdctl del /a | jq .", "found \"jq\""},
       {"etcdctl del /a | grep -c 1", "not \"-c\""},
+      {"etcdctl del /a | cut -c1-3", "not \"-c\""},
+      {"etcdctl del /a | awk '{print $1, $2}'", "not \"{print $1, $2}\""},
+      {"etcdctl del /a | grep '[[:digit:]]'", "not \"[[:digit:]]\""},
+      {"etcdctl del /{a,b}", "the shell expansion"},
       {"etcdctl del /a ${END:-/c}", "the shell expansion"},
       {"etcdctl del /{a..b}", "the shell expansion"},
       {"etcdctl compact $((1+1))", "arithmetic"},

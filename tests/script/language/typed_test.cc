@@ -118,7 +118,7 @@ TEST(Shell, AcceptsLinesWrittenForARealShell) {
 TEST(Shell, OutputCanBePipedThroughCommonFilters) {
   const auto through = [](const std::string& answer, const std::string& program) {
     const auto out = filtered(answer, {.file = "t", .number = 1, .text = program});
-    return out ? *out : out.error().detail;
+    return out ? out->text : out.error().detail;
   };
   EXPECT_EQ(through("{\"revision\":12,\"x\":3}\n", "egrep -o '\"revision\":[0-9]*'"),
             "\"revision\":12\n");

@@ -1,12 +1,17 @@
 #include "script/language/shell/pipe_filters.h"
 
 #include <algorithm>
+#include <array>
+#include <map>
 #include <utility>
+#include <vector>
 
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "script/language/shell/grep_pattern.h"
+#include "script/language/text/ascii.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -15,173 +20,257 @@ namespace {
 
 constexpr std::size_t kLongestLine = 10'000;
 
-// A filter's flags with their values, and its first positional argument.
-struct Program {
+struct FilterCall {
   std::string name;
-  std::string flags;  // each by its letter
-  std::string fields = "1";
-  std::string divider = "\t";
-  std::string operand;
+  std::map<char, std::string> options = {};  // by letter, with their values
+  std::vector<std::string> operands = {};
+
+  std::string option(char letter, std::string_view usual) const {
+    const auto found = options.find(letter);
+    return found == options.end() ? std::string(usual) : found->second;
+  }
 };
 
-// "-o", "-f2", "-d ' '", "-n 3", "-3".
-void take_flag(const std::vector<Word>& words, std::size_t& at, Program& out) {
-  const std::string& word = words[at].text;
-  const char letter = word[1];
-  const bool has_value = letter == 'd' || letter == 'f' || letter == 'n';
-  if (!has_value) {
-    out.flags += word.substr(1);
-    if (letter >= '0' && letter <= '9') out.fields = word.substr(1);
-    return;
-  }
-  const std::string value = word.size() > 2         ? word.substr(2)
-                            : at + 1 < words.size() ? words[++at].text
-                                                    : "";
-  (letter == 'd' ? out.divider : out.fields) = value;
-}
+struct FilterRow {
+  std::string_view name;
+  std::string_view switches;   // the letters of the options without a value
+  std::string_view valued;     // and of those with one
+  std::string_view supported;  // all that it accepts, for messages
+  // Errors: the part of the call that is not supported.
+  Result<FilterOutput> (*apply)(std::string_view input, const FilterCall& call);
+};
 
-Result<Program> program_of(const SourceLine& line) {
-  const auto read = all_words(line);
-  if (!read) return fail(read.error());
-  const std::vector<Word>& words = *read;
-  Program out;
-  if (words.empty()) return fail_at(line.place(0), "expected a program after |");
-  out.name = words.front().text;
-  if (out.name == "head" || out.name == "tail") out.fields = "10";
-  for (std::size_t at = 1; at < words.size() && out.operand.empty(); ++at) {
-    if (words[at].text.size() > 1 && words[at].text.front() == '-') {
-      take_flag(words, at, out);
-    } else {
-      out.operand = words[at].text;
-    }
-  }
-  return out;
+tl::unexpected<Error> unsupported(std::string_view part) {
+  return fail(Errc::Syntax, excerpt(part));
 }
 
 // The pattern's matches in a line, one per output line.
-std::string matches(const LinePattern& pattern, const std::string& line) {
+std::string matches(const LinePattern& pattern, std::u32string_view line) {
   std::string out;
   for (std::size_t at = 0; at <= line.size();) {
     const auto found = pattern.find(line, at);
     if (!found) break;
-    if (found->second > 0) out += line.substr(found->first, found->second) + "\n";
+    for (const char32_t c : line.substr(found->first, found->second)) append_utf8(out, c);
+    if (found->second > 0) out += '\n';
     at = found->first + std::max<std::size_t>(found->second, 1);
   }
   return out;
 }
 
-Result<std::string> grep(const std::vector<SourceLine>& lines, const Program& program,
-                         const TextPlace& place) {
-  if (const auto other = program.flags.find_first_not_of("ovEe"); other != std::string::npos) {
-    return fail_at(place, text("the built-in grep supports -o, -v and -E, not {}",
-                               excerpt("-" + program.flags.substr(other, 1))));
-  }
-  const auto pattern = LinePattern::parse(program.operand);
-  if (!pattern)
-    return fail_at(place, "the built-in grep does not support ( ) { } or | in a pattern");
-  const bool only_matches = program.flags.find('o') != std::string::npos;
-  const bool inverts = program.flags.find('v') != std::string::npos;
-  std::string out;
-  for (const SourceLine& line : lines) {
-    if (line.text.size() > kLongestLine) {
-      return fail_at(
-          place, text("the built-in grep supports lines of at most {} characters", kLongestLine));
+Result<FilterOutput> grep(std::string_view input, const FilterCall& call) {
+  std::vector<std::string> operands = call.operands;
+  if (call.options.contains('e')) operands.insert(operands.begin(), call.option('e', ""));
+  if (operands.empty()) return fail(Errc::Syntax, "a call without a pattern");
+  if (operands.size() > 1) return unsupported(operands[1]);
+  const bool only_matches = call.options.contains('o');
+  const bool inverts = call.options.contains('v');
+  if (only_matches && inverts) return fail(Errc::Syntax, "-o together with -v");
+  const bool is_extended = call.name == "egrep" || call.options.contains('E');
+  const auto pattern = LinePattern::parse(
+      operands[0], is_extended ? LinePattern::Syntax::Extended : LinePattern::Syntax::Basic);
+  if (!pattern) return unsupported(pattern.error().detail);
+  FilterOutput out{.text = {}, .exit_status = 1};
+  for (const std::string_view line : lines_in(input)) {
+    if (line.size() > kLongestLine) {
+      return fail(Errc::Syntax, text("a line of more than {} bytes", kLongestLine));
     }
-    if (only_matches) {
-      out += matches(*pattern, line.text);
-    } else if (pattern->find(line.text).has_value() != inverts) {
-      out += line.text + "\n";
-    }
+    const auto characters = characters_of(line);
+    if (!characters) return fail(Errc::Syntax, "binary input");
+    if (pattern->find(*characters).has_value() == inverts) continue;
+    out.exit_status = 0;
+    out.text += only_matches ? matches(*pattern, *characters) : text("{}\n", line);
   }
   return out;
 }
 
-std::string field_of(std::string_view line, std::string_view divider, std::size_t number) {
-  for (std::size_t field = 1;; ++field) {
-    const std::size_t end = divider.empty() ? line.npos : line.find(divider);
-    if (field == number) return std::string(line.substr(0, end));
-    if (end == line.npos) return {};
-    line.remove_prefix(end + divider.size());
+// Keeps empty fields.
+std::vector<std::string_view> fields_in(std::string_view line, std::string_view separator) {
+  std::vector<std::string_view> out;
+  for (std::size_t end = line.find(separator); end != line.npos; end = line.find(separator)) {
+    out.push_back(line.substr(0, end));
+    line.remove_prefix(end + separator.size());
   }
-}
-
-// As in awk, a run of spaces is one separator.
-std::string word_number(const SourceLine& line, std::size_t number) {
-  Scanner scanner(line);
-  for (std::size_t i = 1; i < number && !scanner.at_end(); ++i) scanner.skip();
-  return std::string(scanner.peek());
-}
-
-std::string joined_texts(const std::vector<SourceLine>& lines, std::size_t begin, std::size_t end) {
-  std::string out;
-  for (std::size_t i = begin; i < end; ++i) out += lines[i].text + "\n";
+  out.push_back(line);
   return out;
 }
 
-// Parses the command substitution that opens at `at`. Returns nothing if it is not closed.
-std::optional<CommandSubstitution> substitution_at(const SourceLine& line, std::size_t at,
-                                                   bool is_quoted) {
-  const std::string_view from = line.text;
-  const std::size_t begin = at + (from[at] == '`' ? 1U : 2U);
-  const char close = from[at] == '`' ? '`' : ')';
-  std::size_t end = begin;
-  while (end < from.size() && from[end] != close) {
-    end = is_quote(from[end]) ? behind_quotes(from, end) : end + 1;
+// The first and last field of each part of a list such as "1,3-4,6-".
+using FieldRanges = std::vector<std::pair<std::uint32_t, std::uint32_t>>;
+
+Result<FieldRanges> field_ranges(std::string_view list) {
+  FieldRanges out;
+  for (const std::string_view part : fields_in(list, ",")) {
+    const std::size_t dash = part.find('-');
+    const auto first = dash == 0 ? 1U : whole_number<std::uint32_t>(part.substr(0, dash));
+    auto last = dash == part.npos ? first : whole_number<std::uint32_t>(part.substr(dash + 1));
+    if (dash != 0 && part.ends_with('-') && dash + 1 == part.size()) last = UINT32_MAX;
+    if (!first || !last || *first == 0 || *first > *last) return unsupported(text("-f{}", list));
+    out.emplace_back(*first, *last);
   }
-  if (end == from.size()) return std::nullopt;
-  return CommandSubstitution{.begin = at,
-                             .length = end + 1 - at,
-                             .command = line.part(begin, end - begin),
-                             .is_quoted = is_quoted};
+  return out;
+}
+
+Result<FilterOutput> cut_fields(std::string_view input, const FilterCall& call) {
+  if (!call.operands.empty()) return unsupported(call.operands[0]);
+  if (!call.options.contains('f')) return fail(Errc::Syntax, "a call without -f");
+  const std::string separator = call.option('d', "\t");
+  if (separator.size() != 1 || separator == "\n") return unsupported("-d" + separator);
+  const auto ranges = field_ranges(call.option('f', ""));
+  if (!ranges) return fail(ranges.error());
+  FilterOutput out;
+  for (const std::string_view line : lines_in(input)) {
+    const std::vector<std::string_view> fields = fields_in(line, separator);
+    std::vector<std::string> kept;
+    for (std::size_t number = 1; number <= fields.size(); ++number) {
+      const bool is_listed = std::ranges::any_of(
+          *ranges, [&](const auto& one) { return one.first <= number && number <= one.second; });
+      // A line without the delimiter is printed whole.
+      if (is_listed || fields.size() == 1) kept.emplace_back(fields[number - 1]);
+    }
+    for (std::size_t i = 0; i < kept.size(); ++i) out.text += (i == 0 ? "" : separator) + kept[i];
+    out.text += '\n';
+  }
+  return out;
+}
+
+// The offset after the first `count` lines.
+std::size_t after_lines(std::string_view input, std::size_t count) {
+  std::size_t at = 0;
+  for (; count > 0 && at < input.size(); --count) {
+    at = std::min(input.find('\n', at), input.size() - 1) + 1;
+  }
+  return at;
+}
+
+Result<FilterOutput> head_or_tail(std::string_view input, const FilterCall& call) {
+  if (!call.operands.empty()) return unsupported(call.operands[0]);
+  const std::string number = call.option('n', "10");
+  const bool is_first_line = call.name == "tail" && number.starts_with('+');
+  const auto count = whole_number<std::uint32_t>(number.substr(is_first_line ? 1 : 0));
+  if (!count) return unsupported("-n " + number);
+  if (call.name == "head") return FilterOutput{std::string(input, 0, after_lines(input, *count))};
+  const std::size_t all = lines_in(input).size();
+  const std::size_t skipped =
+      is_first_line ? std::max(*count, 1U) - 1 : all - std::min<std::size_t>(*count, all);
+  return FilterOutput{std::string(input.substr(after_lines(input, skipped)))};
+}
+
+// Returns FIELD of the program "{print $FIELD}", or an empty string for any other program.
+std::string_view printed_field(std::string_view program) {
+  for (const std::string_view part : {"{", "print", "$"}) {
+    program = trimmed(program);
+    if (!program.starts_with(part)) return {};
+    program.remove_prefix(part.size());
+  }
+  if (!program.ends_with('}')) return {};
+  program = trimmed(program.substr(0, program.size() - 1));
+  return program.ends_with(';') ? trimmed(program.substr(0, program.size() - 1)) : program;
+}
+
+// A separator of several characters is a regular expression, and awk's versions disagree about -Ft.
+bool is_literal_separator(std::string_view separator) {
+  const std::string_view special = separator.size() == 1 ? "\\t\n^" : "\\\n^$.[]|()*+?{}";
+  return !separator.empty() && separator.find_first_of(special) == separator.npos;
+}
+
+Result<FilterOutput> awk(std::string_view input, const FilterCall& call) {
+  if (call.operands.empty()) return fail(Errc::Syntax, "a call without a program");
+  if (call.operands.size() > 1) return unsupported(call.operands[1]);
+  const std::string_view field = printed_field(call.operands[0]);
+  const auto number = whole_number<std::uint8_t>(field);
+  if (field != "NF" && (!number || (field[0] == '0' && field != "0"))) {
+    return unsupported(call.operands[0]);
+  }
+  const std::string separator = call.option('F', " ");
+  if (!is_literal_separator(separator)) return unsupported("-F" + separator);
+  if (input.find_first_of(std::string_view("\0\r\v\f", 4)) != input.npos) {
+    return fail(Errc::Syntax, "control characters in the input");
+  }
+  FilterOutput out;
+  for (const std::string_view line : lines_in(input)) {
+    const auto fields = separator == " " ? words_in(line, " \t") : fields_in(line, separator);
+    const std::size_t wanted = number ? *number : fields.size();
+    out.text += wanted == 0 ? line : wanted <= fields.size() ? fields[wanted - 1] : "";
+    out.text += '\n';
+  }
+  return out;
+}
+
+constexpr std::string_view kGrepSupports =
+    "-o, -v, -E and one pattern of text, ., [a-z], *, +, ?, |, ^ and $";
+constexpr std::array kFilters{
+    FilterRow{"grep", "ovE", "e", kGrepSupports, grep},
+    FilterRow{"egrep", "ovE", "e", kGrepSupports, grep},
+    FilterRow{"cut", "", "df", "-d CHARACTER and -f LIST", cut_fields},
+    FilterRow{"head", "", "n", "-n COUNT", head_or_tail},
+    FilterRow{"tail", "", "n", "-n COUNT and -n +LINE", head_or_tail},
+    FilterRow{"awk", "", "F", "-F TEXT with '{print $N}' or '{print $NF}'", awk},
+};
+
+// Reads "-o", "-oE", "-f2" or "-d ' '", and advances `at` to a value that is a word of its own.
+Result<void> take_options(const FilterRow& row, const std::vector<Word>& words, std::size_t& at,
+                          FilterCall& call) {
+  const std::string& word = words[at].text;
+  if (word.starts_with("--")) return unsupported(word);
+  for (std::size_t i = 1; i < word.size(); ++i) {
+    const std::string option{'-', word[i]};
+    if (row.switches.find(word[i]) != std::string_view::npos) {
+      call.options[word[i]];
+      continue;
+    }
+    if (row.valued.find(word[i]) == std::string_view::npos) return unsupported(option);
+    if (call.options.contains(word[i])) return fail(Errc::Syntax, "a second " + option);
+    const bool is_joined = i + 1 < word.size();
+    if (!is_joined && at + 1 == words.size())
+      return fail(Errc::Syntax, option + " without a value");
+    call.options[word[i]] = is_joined ? word.substr(i + 1) : words[++at].text;
+    break;
+  }
+  return {};
+}
+
+Result<FilterCall> call_of(const FilterRow& row, const std::vector<Word>& words) {
+  FilterCall out{.name = std::string(row.name)};
+  bool are_options_over = false;
+  for (std::size_t at = 1; at < words.size(); ++at) {
+    const std::string& word = words[at].text;
+    if (are_options_over || word.size() < 2 || word[0] != '-') {
+      out.operands.push_back(word);
+      are_options_over = are_options_over || row.name == "awk";
+    } else if (word == "--") {
+      are_options_over = true;
+    } else if (row.valued == "n" && words.size() == 2 && is_digit(word[1])) {
+      out.options['n'] = word.substr(1);
+    } else if (const auto taken = take_options(row, words, at, out); !taken) {
+      return fail(taken.error());
+    }
+  }
+  return out;
 }
 
 }  // namespace
 
-std::optional<CommandSubstitution> inner_command(const SourceLine& line) {
-  const std::string_view from = line.text;
-  bool is_quoted = false;
-  for (std::size_t at = 0; at < from.size(); ++at) {
-    if (from[at] == '\\') {
-      ++at;
-    } else if (from[at] == '"') {
-      is_quoted = !is_quoted;
-    } else if (from[at] == '\'' && !is_quoted) {
-      at = behind_quotes(from, at) - 1;
-    } else if (from.substr(at, 3) == "$((") {
-      at += 2;  // a sum, and no command
-    } else if (from[at] == '`' || from.substr(at, 2) == "$(") {
-      return substitution_at(line, at, is_quoted);
-    }
-  }
-  return std::nullopt;
+bool is_filter(std::string_view program) {
+  return std::ranges::find(kFilters, program, &FilterRow::name) != kFilters.end();
 }
 
-Result<std::string> filtered(const std::string& answer, const SourceLine& source) {
-  const auto program = program_of(source);
-  if (!program) return fail(program.error());
-  const std::vector<SourceLine> lines = lines_of("", answer);
-  const std::string& name = program->name;
-  if (name == "grep" || name == "egrep") return grep(lines, *program, source.place(0));
-  const auto number = leading_number<std::size_t>(program->fields);
-  if (name == "head") return joined_texts(lines, 0, std::min(number, lines.size()));
-  if (name == "tail") {
-    return joined_texts(lines, lines.size() - std::min(number, lines.size()), lines.size());
-  }
-  constexpr std::string_view kPrint = "{print $";
-  const bool is_awk = name == "awk" && program->operand.starts_with(kPrint);
-  if (name != "cut" && !is_awk) {
+Result<FilterOutput> filtered(std::string_view input, const SourceLine& source) {
+  const auto words = all_words(source);
+  if (!words) return fail(words.error());
+  if (words->empty()) return fail_at(source.place(0), "expected a program after |");
+  const auto row = std::ranges::find(kFilters, words->front().text, &FilterRow::name);
+  if (row == kFilters.end()) {
     return fail_at(source.place(0),
                    text("expected grep, cut, head, tail or awk '{{print $1}}' after |, found {}",
-                        excerpt(name)));
+                        excerpt(words->front().text)));
   }
-  std::string out;
-  for (const SourceLine& line : lines) {
-    out += is_awk ? word_number(line,
-                                leading_number<std::size_t>(program->operand.substr(kPrint.size())))
-                  : field_of(line.text, program->divider, number);
-    out += "\n";
-  }
-  return out;
+  auto out = call_of(*row, *words).and_then([&](const FilterCall& call) {
+    return row->apply(input, call);
+  });
+  if (out) return out;
+  return fail_at(
+      source.place(words->front().offset),
+      text("the built-in {} supports {}, not {}", row->name, row->supported, out.error().detail));
 }
 
 }  // namespace orrery::script

@@ -8,11 +8,10 @@
 #include "base/text.h"
 #include "script/language/parser.h"
 #include "script/language/shell/pipe_filters.h"
+#include "script/language/shell/shell_expansion.h"
 #include "script/language/shell/shell_input.h"
 #include "script/language/shell/shell_operators.h"
 #include "script/language/shell/shell_text.h"
-#include "script/language/text/ascii.h"
-#include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/shell_commands.h"
 #include "script/language/unicode_lookalikes.h"
@@ -50,60 +49,13 @@ bool is_known_output(std::string_view line) {
 // Recognizes a synopsis such as "etcdctl del $KEY [$END_KEY]".
 bool is_synopsis(const SourceLine& line) {
   constexpr std::array<std::string_view, 4> kSigns{" [$", " [--", " (--", " [rev="};
-  return is_program(Scanner(line).peek()) &&
-         std::ranges::any_of(kSigns, [&](std::string_view sign) {
-           return line.text.find(sign) != std::string::npos;
-         });
-}
-
-// The variable that a leading "$" refers to.
-struct Reference {
-  std::string_view name;   // empty = the "$" is literal
-  std::size_t length = 1;  // with the "$" and its braces
-};
-
-Reference reference_at(std::string_view text) {
-  const bool in_braces = text.size() > 1 && text[1] == '{';
-  const std::size_t begin = in_braces ? 2U : 1U;
-  const std::size_t length = name_length(text.substr(std::min(begin, text.size())));
-  const std::size_t end = begin + length;
-  if (length == 0 || (in_braces && (end == text.size() || text[end] != '}'))) return {};
-  return {.name = text.substr(begin, length), .length = end + (in_braces ? 1 : 0)};
-}
-
-// Translates a backslash escape to the command language. A shell drops the backslash before its own special
-// characters.
-std::string escaped(std::string_view pair, char quote) {
-  constexpr std::string_view kOfShell = " \"'$&;()|<>*#`\\";
-  const std::string_view last = pair.substr(1);
-  if (quote == '"') return std::string(last == "$" || last == "`" ? last : pair);
-  if (last.empty() || kOfShell.find(last) == std::string_view::npos) return std::string(pair);
-  return last == "'" ? R"("'")" : text("'{}'", last);
-}
-
-// The quote that is open after `c`, or '\0'.
-char quote_behind(char quote, char c) {
-  if (c == quote) return '\0';
-  return quote == '\0' && is_quote(c) ? c : quote;
-}
-
-// The length of the $'...' at the start of the text.
-std::size_t ansi_quoted_length(std::string_view text) {
-  std::size_t at = 2;
-  while (at < text.size() && text[at] != '\'') at += text[at] == '\\' ? 2U : 1U;
-  return std::min(at + 1, text.size());
-}
-
-// Whether a shell would expand the start of the text, which is no plain variable: "$?", "${A:-b}", "{1..3}".
-bool is_unsupported_expansion(std::string_view text, char quote) {
-  if (text.size() < 2 || quote == '\'') return false;
-  if (text[0] == '$') {
-    const bool is_special = std::string_view("?$!#@*({").find(text[1]) != std::string_view::npos;
-    return reference_at(text).name.empty() && (is_special || is_digit(text[1]));
+  const std::string_view all = line.text;
+  if (!is_program(Scanner(line).peek())) return false;
+  for (std::size_t at = 0; at < all.size(); at = behind_shell_token(all, at)) {
+    const auto is_next = [&](std::string_view sign) { return all.substr(at).starts_with(sign); };
+    if (std::ranges::any_of(kSigns, is_next)) return true;
   }
-  if (text[0] != '{' || quote != '\0') return false;
-  const std::string_view inside = text.substr(1, text.find_first_of("} \"'") - 1);
-  return inside.find("..") != std::string_view::npos;
+  return false;
 }
 
 SourceLine help_for_synopsis(const SourceLine& line) {
@@ -129,11 +81,17 @@ Result<SourceLine> without_assignments(const SourceLine& line, Variables& variab
 Result<void> take_filter_stage(const PipelineStage& stage, const SourceLine& line,
                                ShellCommand& command) {
   if (stage.refused) return fail(*stage.refused);
+  if (stage.input)
+    return fail_at(Scanner(line).place(), "a filter reads only from its pipe; remove the <<");
   // Trying the filter finds its errors before the command has had any effect.
   auto passed = filtered(command.line ? "" : *command.input, line);
   if (!passed) return fail(passed.error());
-  if (command.line) command.filters.push_back(line);
-  if (!command.line) command.input = std::move(*passed);
+  if (command.line) {
+    command.filters.push_back(line);
+  } else {
+    command.input = std::move(passed->text);
+    command.exit_status = passed->exit_status;
+  }
   return {};
 }
 
@@ -143,7 +101,13 @@ Result<void> take_text_stage(const PipelineStage& stage, const SourceLine& line,
   auto printed = text_printed_by(line, command.input.value_or(""));
   if (!printed) return fail(printed.error());
   command.input = std::move(*printed);
+  command.exit_status = 0;
   return {};
+}
+
+// Whether a shell would run the command, so that its rules for quotes and escapes apply.
+bool is_shell_command(std::string_view word) {
+  return assigned_name(word) > 0 || word == "export" || is_program(word) || is_text_source(word);
 }
 
 }  // namespace
@@ -151,8 +115,7 @@ Result<void> take_text_stage(const PipelineStage& stage, const SourceLine& line,
 bool Shell::is_for_shell(const SourceLine& line) {
   const std::string_view word = Scanner(line).peek();
   if (line.text.starts_with("etcdctl version: ")) return false;
-  return word == kPrompt || assigned_name(word) > 0 || word == "export" || is_program(word) ||
-         is_text_source(word) || has_shell_syntax(line);
+  return word == kPrompt || is_shell_command(word) || has_shell_syntax(line);
 }
 
 bool Shell::is_whole(const SourceLine& line) {
@@ -163,11 +126,14 @@ bool Shell::is_whole(const SourceLine& line) {
 
 // "$" is literal in the command language, unless it names a variable that was set at this prompt.
 bool Shell::uses_variable(const SourceLine& line) const {
-  const std::string_view all = line.text;
-  for (auto at = all.find('$'); at != std::string_view::npos; at = all.find('$', at + 1)) {
-    if (variables_.contains(reference_at(all.substr(at)).name)) return row_of(line) != nullptr;
-  }
-  return false;
+  return mentions_variable(line.text, variables_) && row_of(line) != nullptr;
+}
+
+std::string Shell::variable_with(std::string output) {
+  const std::string name = text("_output{}", variables_.size());
+  while (output.ends_with('\n')) output.pop_back();
+  variables_[name] = std::move(output);
+  return text("${{{}}}", name);
 }
 
 Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
@@ -196,6 +162,13 @@ Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
     out.commands.push_back({.line = help_for_synopsis(line)});
     return out;
   }
+  auto listed = read_pipelines(line);
+  if (listed) listed->notes.insert(listed->notes.begin(), out.notes.begin(), out.notes.end());
+  return listed;
+}
+
+Result<ShellLine> Shell::read_pipelines(const SourceLine& line) {
+  ShellLine out;
   const auto pipelines = pipelines_of(line);
   if (!pipelines) return fail(pipelines.error());
   for (const Pipeline& pipeline : *pipelines) {
@@ -235,12 +208,13 @@ Result<void> Shell::take_stage(const PipelineStage& stage, ShellCommand& command
   if (const auto instead = instead_of_shell_command(first.peek())) {
     return fail_at(first.place(), *instead);
   }
-  const auto line = expanded(stage.command);
+  const bool filters = command.line || (command.input && is_filter(first.peek()));
+  const bool is_shells = filters || is_shell_command(first.peek()) || first.peek().starts_with('$');
+  const auto line =
+      expanded(stage.command, is_shells ? Quoting::Shell : Quoting::Language, variables_, members_);
   if (!line) return fail(line.error());
-  if (command.output == Destination::Next) command.output = stage.output;
-  if (command.line || (command.input && filtered("", *line))) {
-    return take_filter_stage(stage, *line, command);
-  }
+  command.output = stage.output;
+  if (filters) return take_filter_stage(stage, *line, command);
   if (auto taken = take_input(stage, command); !taken) return taken;
   if (is_text_source(first.peek())) return take_text_stage(stage, *line, command);
   const std::uint64_t clusters = etcd_lines_.clusters();
@@ -259,7 +233,7 @@ Result<void> Shell::take_stage(const PipelineStage& stage, ShellCommand& command
 
 Result<void> Shell::take_input(const PipelineStage& stage, ShellCommand& command) const {
   if (!stage.input) return {};
-  const auto line = expanded(*stage.input);
+  const auto line = expanded(*stage.input, Quoting::HereString, variables_, members_);
   if (!line) return fail(line.error());
   const auto words = all_words(*line);
   if (!words) return fail(words.error());
@@ -286,57 +260,6 @@ Result<TranslatedCommand> Shell::translate(const SourceLine& line) {
     out.lines.push_back(*rest);
   } else if (auto done = take_program(*rest, own, machines_, out); !done) {
     return fail(done.error());
-  }
-  return out;
-}
-
-std::optional<std::string> Shell::value_of(std::string_view name) const {
-  const auto known = variables_.find(name);
-  if (known != variables_.end()) return known->second;
-  // Variables that the documentation defines on an earlier page.
-  for (const std::string_view machine : {"HOST_", "NODE"}) {
-    if (!name.starts_with(machine)) continue;
-    std::string member = "n" + std::string(name.substr(machine.size()));
-    if (is_member_name(member)) return member;
-  }
-  if (name != "ENDPOINTS" && name != "ENDPOINT") return std::nullopt;
-  std::vector<std::string> all;
-  for (std::uint32_t no = 1; no <= members_; ++no) all.push_back(text("n{}", no));
-  return name == "ENDPOINT" ? "n1" : joined(all, ",");
-}
-
-Result<SourceLine> Shell::expanded(const SourceLine& line) const {
-  const std::string_view from = line.text;
-  SourceLine out = line;
-  out.text.clear();
-  char quote = '\0';
-  for (std::size_t at = 0; at < from.size();) {
-    if (from[at] == '\\' && quote != '\'') {
-      out.text += escaped(from.substr(at, 2), quote);
-      at += 2;
-    } else if (quote == '\0' && from.substr(at, 2) == "$'") {
-      const std::size_t length = ansi_quoted_length(from.substr(at));
-      out.text += quoted(unescaped(from.substr(at + 2, std::max<std::size_t>(length, 3) - 3)));
-      at += length;
-    } else if (is_unsupported_expansion(from.substr(at), quote)) {
-      return fail_at(line.place(at),
-                     text("the shell expansion in {} is not supported; put it in single quotes if "
-                          "it is an argument",
-                          excerpt(Scanner(line, at).peek())));
-    } else if (from[at] == '$' && quote != '\'') {
-      const Reference reference = reference_at(from.substr(at));
-      const auto value =
-          reference.name.empty() ? std::optional<std::string>("$") : value_of(reference.name);
-      if (!value) {
-        return fail_at(line.place(at),
-                       text("the variable {0} is not set; set it with {0}=...", reference.name));
-      }
-      out.text += quote == '"' ? in_quotes(*value) : without_quotes(*value);
-      at += reference.length;
-    } else {
-      quote = quote_behind(quote, from[at]);
-      out.text += from[at++];
-    }
   }
   return out;
 }

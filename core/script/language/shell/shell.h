@@ -26,6 +26,7 @@ struct ShellCommand {
   Destination output = Destination::Next;
   Destination errors = Destination::Terminal;
   RunsIf runs_if = RunsIf::Always;
+  int exit_status = 0;  // of a pipeline without a `line`
 };
 
 struct ShellLine {
@@ -44,6 +45,10 @@ class Shell {
   // requires: the line is complete, or the input has ended
   Result<ShellLine> read(const SourceLine& line, std::uint32_t members,
                          std::optional<std::uint64_t> empty_run = {});
+  // Like read(), for a later item of a list (shell_substitution.h), which is shell syntax whatever it begins with.
+  Result<ShellLine> read_pipelines(const SourceLine& line);
+  // Stores the output of a command substitution in a new variable, and returns a reference to it.
+  std::string variable_with(std::string output);
   // The next line is a command, even though pasted sample output could follow the last one.
   void expect_command() { after_prompt_ = false; }
   // Remembers the last output, so that the same lines in pasted documentation are not taken for commands.
@@ -56,8 +61,6 @@ class Shell {
   Result<void> take_stage(const PipelineStage& stage, ShellCommand& command, ShellLine& out);
   Result<void> take_input(const PipelineStage& stage, ShellCommand& command) const;
   Result<TranslatedCommand> translate(const SourceLine& line);
-  Result<SourceLine> expanded(const SourceLine& line) const;
-  std::optional<std::string> value_of(std::string_view name) const;
 
   Variables variables_;
   EtcdLines etcd_lines_;

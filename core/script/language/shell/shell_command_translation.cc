@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <set>
 #include <utility>
 
 #include "base/text.h"
 #include "script/language/command.h"
+#include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 
@@ -58,6 +60,15 @@ struct Written {
   std::string_view name() const { return std::string_view(text).substr(0, text.find('=')); }
 };
 
+// etcdctl cannot see a shell's quotes, so "--prefix" is a flag to it. The command language would take it for a key.
+std::optional<std::string> as_flag(const std::string& word) {
+  const std::string name = word.substr(0, word.find('='));
+  const bool is_flag = name.size() > 2 && name.starts_with("--") && is_letter(name[2]) &&
+                       name.find_first_not_of("abcdefghijklmnopqrstuvwxyz-") == std::string::npos;
+  if (!is_flag) return std::nullopt;
+  return name == word ? name : name + "=" + word_text(word.substr(name.size() + 1));
+}
+
 // An unparsable remainder becomes one word, so that the parser reports the error.
 std::vector<Written> words_of(const SourceLine& line) {
   std::vector<Written> out;
@@ -68,9 +79,9 @@ std::vector<Written> words_of(const SourceLine& line) {
       out.push_back({.text = {}, .raw = line.text.substr(begin), .end = line.text.size()});
       break;
     }
-    const std::size_t end = word->end;
-    out.push_back(
-        {.text = std::move(word->text), .raw = line.text.substr(begin, end - begin), .end = end});
+    std::string raw = line.text.substr(begin, word->end - begin);
+    if (word->quoted && !raw.starts_with('-')) raw = as_flag(word->text).value_or(raw);
+    out.push_back({.text = std::move(word->text), .raw = std::move(raw), .end = word->end});
   }
   return out;
 }
@@ -84,6 +95,7 @@ class EtcdctlLine {
   void take(const SourceLine& line, const std::vector<Written>& words) {
     for (std::size_t i = 0; i < words.size(); ++i) {
       if (!is_over_ && words[i].is_flag()) {
+        if (!line.text.substr(0, words[i].end).ends_with(words[i].raw)) is_changed_ = true;
         take_flag(words, i);
       } else {
         plain_.push_back(words[i].text);

@@ -28,48 +28,98 @@ std::string as_double_quoted(std::string_view body) {
   return out + '"';
 }
 
-std::string echoed(std::span<const Word> words) {
-  std::string flags;
+// Consumes at most `most` digits, and returns the byte with that number.
+char take_byte(std::string_view& rest, int base, std::size_t most) {
+  const std::string_view digits = rest.substr(
+      0, std::min(most, rest.find_first_not_of(base == 8 ? "01234567" : "0123456789abcdefABCDEF")));
+  rest.remove_prefix(digits.size());
+  return static_cast<char>(whole_number<unsigned>(digits, base).value_or(0) & 0xffU);
+}
+
+// Consumes one character or escape, and returns what it stands for. An unknown escape stands for itself.
+Result<char> take_unescaped(std::string_view& rest, Escapes escapes) {
+  constexpr std::string_view kLetters = "abeEfnrtv\\\"'?";
+  constexpr std::string_view kBytes = "\a\b\x1b\x1b\f\n\r\t\v\\\"'?";
+  const char first = rest[0];
+  rest.remove_prefix(1);
+  if (first != '\\' || rest.empty()) return first;
+  const char kind = rest[0];
+  const bool is_echo = escapes == Escapes::Echo;
+  if (const std::size_t letter = kLetters.substr(0, kLetters.size() - (is_echo ? 3 : 0)).find(kind);
+      letter != kLetters.npos) {
+    rest.remove_prefix(1);
+    return kBytes[letter];
+  }
+  if (kind == '0' || (kind >= '1' && kind <= '7' && !is_echo))
+    return take_byte(rest, 8, is_echo ? 4 : 3);
+  if (kind == 'x' && whole_number<unsigned>(rest.substr(1, 1), 16)) {
+    rest.remove_prefix(1);
+    return take_byte(rest, 16, 2);
+  }
+  if (std::string_view("cuUx1234567").find(kind) == std::string_view::npos) return first;
+  return fail(Errc::Syntax,
+              text("the escape \\{} is not supported here; write a byte as \\xNN", kind));
+}
+
+Result<std::string> echoed(std::span<const Word> words) {
+  std::string flags = "E";
   while (!words.empty() && words[0].text.size() > 1 && words[0].text[0] == '-' &&
          words[0].text.find_first_not_of("neE", 1) == std::string::npos) {
     flags += words[0].text;
     words = words.subspan(1);
   }
-  std::vector<std::string> texts;
-  for (const Word& word : words) texts.push_back(word.text);
-  std::string out = joined(texts, " ");
-  if (flags.find('e') != std::string::npos) out = unescaped(out);
-  return flags.find('n') != std::string::npos ? out : out + "\n";
+  std::string out;
+  for (const Word& word : words) out += (&word == words.data() ? "" : " ") + word.text;
+  if (flags.find('n') == std::string::npos) out += '\n';
+  return flags[flags.find_last_of("eE")] == 'e' ? unescaped(out, Escapes::Echo) : out;
+}
+
+Result<std::string> formatted_argument(std::string_view verb, const std::string& argument) {
+  if (verb == "%s") return argument;
+  if (verb == "%b") return unescaped(argument, Escapes::Echo);
+  if (verb != "%d") {
+    return fail(
+        Errc::Syntax,
+        text("the console's printf command supports %s, %d, %b and %%, not {}", excerpt(verb)));
+  }
+  // A shell reads 010 as octal and 0x10 as hexadecimal.
+  std::string number = std::to_string(leading_number<std::int64_t>(argument));
+  if (argument.empty() || argument == number) return number;
+  return fail(Errc::Syntax, text("expected a decimal number for %d, found {}", excerpt(argument)));
 }
 
 // Applies the format once, and removes the arguments that it consumed.
 Result<std::string> formatted_once(std::string_view format, std::span<const Word>& arguments) {
   std::string out;
-  for (std::size_t at = 0; at < format.size(); ++at) {
-    if (format[at] != '%') {
-      out += format[at];
+  while (!format.empty()) {
+    const std::string_view verb = format.substr(0, 2);
+    if (verb == "%%") format.remove_prefix(1);
+    if (verb[0] != '%' || verb == "%%") {
+      const auto c = take_unescaped(format, Escapes::Printf);
+      if (!c) return fail(c.error());
+      out += *c;
       continue;
     }
-    const std::string_view verb = format.substr(at++, 2);
-    if (verb == "%%") {
-      out += '%';
-    } else if (verb != "%s" && verb != "%d" && verb != "%b") {
-      return fail(
-          Errc::Syntax,
-          text("the console's printf command supports %s, %d, %b and %%, not {}", excerpt(verb)));
-    } else if (!arguments.empty()) {
-      out += verb == "%b" ? unescaped(arguments[0].text) : arguments[0].text;
-      arguments = arguments.subspan(1);
-    }
+    const auto more = formatted_argument(verb, arguments.empty() ? "" : arguments[0].text);
+    if (!more) return more;
+    out += *more;
+    format.remove_prefix(verb.size());
+    if (!arguments.empty()) arguments = arguments.subspan(1);
   }
   return out;
 }
 
 // As in a shell, the format is reused until no argument is left.
 Result<std::string> printf_output(const SourceLine& line, std::span<const Word> words) {
-  if (!words.empty() && words[0].text == "--") words = words.subspan(1);
+  if (!words.empty() && words[0].text == "--") {
+    words = words.subspan(1);
+  } else if (!words.empty() && words[0].text.size() > 1 && words[0].text[0] == '-') {
+    return fail_at(
+        line.place(words[0].offset),
+        "the console's printf command has no options; put -- before a format that begins with -");
+  }
   if (words.empty()) return fail_at(line.place(line.text.size()), "expected a format after printf");
-  const std::string format = unescaped(words[0].text);
+  const std::string& format = words[0].text;
   std::span<const Word> arguments = words.subspan(1);
   std::string out;
   std::size_t before = 0;
@@ -105,7 +155,8 @@ Result<SourceLine> with_here_document_inlined(const SourceLine& lines) {
       body += line + "\n";
       continue;
     }
-    if (!body.empty()) body.pop_back();  // a here-string adds the last newline
+    if (body.empty()) return fail_at(lines.place(start->begin), "this here-document is empty");
+    body.pop_back();  // a here-string adds the last newline
     SourceLine out = head;
     out.text.replace(start->begin, delimiter->end - start->begin,
                      "<<<" + (is_literal ? shell_word(body) : as_double_quoted(body)));
@@ -123,31 +174,28 @@ Result<std::string> text_printed_by(const SourceLine& line, const std::string& i
   const auto words = all_words(line);
   if (!words) return fail(words.error());
   const std::span<const Word> arguments = std::span(*words).subspan(1);
+  if (words->back().text == "&" && !words->back().quoted) {
+    return fail_at(line.place(words->back().offset),
+                   "only a request can run in the background; remove the &");
+  }
   if (words->front().text == "true") return std::string();
-  if (words->front().text == "echo") return echoed(arguments);
+  if (words->front().text == "echo") {
+    return echoed(arguments).or_else([&](const Error& error) -> Result<std::string> {
+      return fail_at(line.place(words->front().offset), error.detail);
+    });
+  }
   if (words->front().text == "printf") return printf_output(line, arguments);
   if (arguments.empty() || (arguments.size() == 1 && arguments[0].text == "-")) return input;
   return fail_at(line.place(arguments[0].offset),
                  "the built-in cat does not read files; paste the text as a here-document (<<EOF)");
 }
 
-std::string unescaped(std::string_view text) {
-  constexpr std::string_view kLetters = "abfnrtv\\\"'";
-  constexpr std::string_view kBytes = "\a\b\f\n\r\t\v\\\"'";
+Result<std::string> unescaped(std::string_view text, Escapes escapes) {
   std::string out;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    const char kind = text[at] == '\\' && at + 1 < text.size() ? text[at + 1] : '\0';
-    const auto byte =
-        kind == 'x' ? whole_number<std::uint8_t>(text.substr(at + 2, 2), 16) : std::nullopt;
-    if (const std::size_t letter = kLetters.find(kind); letter != std::string_view::npos) {
-      out += kBytes[letter];
-      ++at;
-    } else if (byte) {
-      out += static_cast<char>(*byte);
-      at += 3;
-    } else {
-      out += text[at];
-    }
+  while (!text.empty()) {
+    const auto c = take_unescaped(text, escapes);
+    if (!c) return fail(c.error());
+    out += *c;
   }
   return out;
 }

@@ -1,7 +1,9 @@
 // Produces the standard input that shell lines give to etcdctl: here-documents, and the output of echo and printf.
 #pragma once
 
+#include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "base/result.h"
 #include "script/language/text/source_location.h"
@@ -18,7 +20,9 @@ bool is_text_source(std::string_view word);
 // requires: the line starts with a text source, and its variables are expanded
 Result<std::string> text_printed_by(const SourceLine& line, const std::string& input);
 
-// Decodes the escapes of printf, `echo -e` and $'...'.
-std::string unescaped(std::string_view text);
+// The three differ in their octal escapes and in which quotes may be escaped.
+enum class Escapes : std::uint8_t { Echo, Printf, AnsiQuotes };
+// Decodes the escapes of `echo -e`, of printf's format, or of $'...'. Errors: \c, \u and \U, which are not supported.
+Result<std::string> unescaped(std::string_view text, Escapes escapes);
 
 }  // namespace orrery::script

@@ -12,6 +12,7 @@
 #include "script/language/matcher.h"
 #include "script/language/parser.h"
 #include "script/language/script.h"
+#include "script/language/shell/shell_text.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
@@ -66,19 +67,14 @@ class InlineTxn {
   Part part_ = Part::None;
 };
 
-bool is_word_start(std::string_view text, std::size_t at) {
-  return at == 0 || text[at - 1] == ' ' || text[at - 1] == '\t' || text[at - 1] == '\n';
-}
-
 std::string_view raw_word_at(std::string_view text, std::size_t at) {
   return text.substr(at, text.find_first_of(" \t\n", at) - at);
 }
 
 std::optional<ShellOperator> operator_at(std::string_view text, std::size_t at) {
   const std::string_view rest = text.substr(at);
-  const bool is_first = is_word_start(text, at);
-  // "#2" selects a message in the command language.
-  if (is_first && rest[0] == '#' && (rest.size() <= 1 || !is_digit(rest[1]))) {
+  const bool is_first = begins_word(text, at);
+  if (begins_comment(text, at)) {
     return ShellOperator{.begin = at, .end = text.size(), .sign = "#"};
   }
   const bool is_numbered =
@@ -159,18 +155,16 @@ std::vector<ShellOperator> operators_of(const SourceLine& line) {
   const std::string_view text = line.text;
   InlineTxn txn;
   for (std::size_t at = 0; at < text.size();) {
-    const std::string_view word = is_word_start(text, at) ? raw_word_at(text, at) : "";
+    const std::string_view word = begins_word(text, at) ? raw_word_at(text, at) : "";
     txn.see(word);
     const auto found = txn.compares() ? std::nullopt : operator_at(text, at);
-    if (is_quote(text[at])) {
-      at = behind_quotes(text, at);
-    } else if (is_link(word)) {
+    if (is_link(word)) {
       at += word.size();
     } else if (found && !(found->sign == ";" && txn.owns_semicolons())) {
       out.push_back(*found);
       at = found->end;
     } else {
-      at += text[at] == '\\' ? 2U : 1U;
+      at = behind_shell_token(text, at);
     }
   }
   return out;

@@ -6,6 +6,7 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "script/language/shell/shell_operators.h"
+#include "script/language/shell/shell_text.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -46,12 +47,13 @@ class PipelineReader {
     if (sign.find_first_of("<>") != std::string_view::npos) return redirect(one, next);
     if (sign == "|&") stage_.errors = stage_.output;
     const bool is_pipe = sign == "|" || sign == "|&";
-    auto ended = end_stage(sign == "&" ? one.end : one.begin, one.end, is_pipe);
-    if (!is_pipe) {
-      end_pipeline(sign == "&&"   ? RunsIf::Succeeded
-                   : sign == "||" ? RunsIf::Failed
-                                  : RunsIf::Always);
+    if (is_pipe && stage_.output != Destination::Next) {
+      return fail_at(line_.place(one.begin),
+                     "the output before this | is redirected, which is not supported; redirect "
+                     "only the last command of a pipeline");
     }
+    auto ended = end_stage(sign == "&" ? one.end : one.begin, one.end, is_pipe);
+    if (!is_pipe) end_pipeline(runs_after(sign));
     return ended;
   }
 
@@ -59,7 +61,7 @@ class PipelineReader {
   std::size_t word_end(std::size_t at, std::size_t limit) const {
     const std::string& all = line_.text;
     while (at < limit && all[at] != ' ' && all[at] != '\t') {
-      at = is_quote(all[at]) ? behind_quotes(all, at) : at + (all[at] == '\\' ? 2U : 1U);
+      at = behind_shell_token(all, at);
     }
     return std::min(at, limit);
   }
@@ -139,6 +141,10 @@ class PipelineReader {
 };
 
 }  // namespace
+
+RunsIf runs_after(std::string_view sign) {
+  return sign == "&&" ? RunsIf::Succeeded : sign == "||" ? RunsIf::Failed : RunsIf::Always;
+}
 
 Result<std::vector<Pipeline>> pipelines_of(const SourceLine& line) {
   return PipelineReader(line).read();

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -15,6 +16,8 @@ namespace orrery::script {
 enum class Destination : std::uint8_t { Next, Terminal, Nowhere };
 // When a pipeline runs, depending on the one before it: after ";", "&&" and "||".
 enum class RunsIf : std::uint8_t { Always, Succeeded, Failed };
+
+RunsIf runs_after(std::string_view sign);
 
 struct PipelineStage {
   SourceLine command;               // its redirections are blanked out, so that columns stay

@@ -5,45 +5,57 @@
 
 namespace orrery::script {
 
-namespace {
-
-bool is_space(char c) {
-  return c == ' ' || c == '\t' || c == '\n';
-}
-
 bool begins_word(std::string_view text, std::size_t at) {
-  return at == 0 || is_space(text[at - 1]);
+  if (at == 0) return true;
+  if (text[at - 1] != ' ' && text[at - 1] != '\t' && text[at - 1] != '\n') return false;
+  std::size_t backslashes = 0;
+  while (backslashes + 1 < at && text[at - backslashes - 2] == '\\') ++backslashes;
+  return backslashes % 2 == 0;
 }
 
-}  // namespace
+bool begins_comment(std::string_view text, std::size_t at) {
+  return text[at] == '#' && begins_word(text, at) &&
+         (at + 1 == text.size() || !is_digit(text[at + 1]));
+}
+
+std::size_t behind_shell_token(std::string_view text, std::size_t at) {
+  if (is_quote(text[at])) return closing_quote(text, at + 1, text[at]) + 1;
+  if (text.substr(at, 2) != "$'") return at + (text[at] == '\\' ? 2U : 1U);
+  for (at += 2; at < text.size() && text[at] != '\'';) at += text[at] == '\\' ? 2U : 1U;
+  return at + 1;
+}
 
 bool goes_on(std::string_view line) {
+  bool ends_in_operator = false;
   for (std::size_t at = 0; at < line.size();) {
-    if (line[at] == '#' && begins_word(line, at)) return false;
-    if (is_quote(line[at])) {
-      at = closing_quote(line, at + 1, line[at]) + 1;
-      if (at > line.size()) return true;
-    } else if (line[at] == '\\') {
-      if (line.find_first_not_of(" \t\r", at + 1) == std::string_view::npos) return true;
-      at += 2;
-    } else {
-      ++at;
-    }
+    const std::string_view rest = line.substr(at);
+    if (rest[0] == '#' && begins_word(line, at)) return false;
+    if (rest[0] == '\\' && rest.find_first_not_of(" \t\r", 1) == rest.npos) return true;
+    if (rest[0] != ' ' && rest[0] != '\t' && rest[0] != '\r')
+      ends_in_operator = rest[0] == '|' || rest.starts_with("&&");
+    at = rest.starts_with("&&") ? at + 2 : behind_shell_token(line, at);
+    if (at > line.size()) return true;
   }
-  line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
-  const bool is_escaped = line.ends_with("\\|");
-  return (line.ends_with('|') && !is_escaped) || line.ends_with("&&");
+  return ends_in_operator;
 }
 
 std::string joined_lines(std::string_view lines) {
   std::string out;
-  for (std::size_t at = 0; at < lines.size(); ++at) {
-    const std::size_t next = lines[at] == '\\' ? lines.find_first_not_of(" \t\r", at + 1) : 0;
-    if (lines[at] == '\\' && next < lines.size() && lines[next] == '\n') {
-      at = next;
-    } else {
-      out += lines[at];
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < lines.size();) {
+    const char c = lines[at];
+    // Pasted text often has spaces after the backslash.
+    const std::size_t next =
+        c == '\\' ? lines.find_first_not_of(is_quoted ? "\r" : " \t\r", at + 1) : lines.npos;
+    if (next < lines.size() && lines[next] == '\n') {
+      at = next + 1;
+      continue;
     }
+    if (c == '"') is_quoted = !is_quoted;
+    const bool is_single = c == '"' || (is_quoted && c != '\\');
+    const std::size_t end = is_single ? at + 1 : behind_shell_token(lines, at);
+    out += lines.substr(at, end - at);
+    at = end;
   }
   return out;
 }
@@ -51,39 +63,6 @@ std::string joined_lines(std::string_view lines) {
 std::size_t assigned_name(std::string_view word) {
   const std::size_t length = name_length(word);
   return length < word.size() && word[length] == '=' ? length : 0;
-}
-
-std::string for_shell(std::string_view value, bool in_quotes) {
-  const std::string_view special = in_quotes ? "\"\\$`" : "\"'\\$`&;()|<>*#";
-  std::string out;
-  for (const char c : value) {
-    if (special.find(c) != std::string_view::npos) out += '\\';
-    out += c == '\n' && !in_quotes ? ' ' : c;
-  }
-  return out;
-}
-
-std::string in_quotes(std::string_view value) {
-  std::string out;
-  for (const char c : value) {
-    if (c == '"' || c == '\\') out += '\\';
-    out += c;
-  }
-  return out;
-}
-
-std::string without_quotes(std::string_view value) {
-  std::string out;
-  for (const char c : value) {
-    if (c == '"') {
-      out += "'\"'";
-    } else if (c == '\'') {
-      out += "\"'\"";
-    } else {
-      out += c;
-    }
-  }
-  return out;
 }
 
 }  // namespace orrery::script

@@ -1,4 +1,4 @@
-// Finds the boundaries of quotes and comments in a line of shell syntax.
+// Finds the boundaries of words, quotes and comments in a line of shell syntax.
 #pragma once
 
 #include <cstddef>
@@ -7,16 +7,18 @@
 
 namespace orrery::script {
 
+// Whether the offset follows white space that is not escaped, or is the first.
+bool begins_word(std::string_view text, std::size_t at);
+// "#2" is not a comment, because it selects a message in the command language.
+bool begins_comment(std::string_view text, std::size_t at);
+// The offset after the quoted text, the escape or the single character at `at`. It exceeds the size of a text that ends
+// too early.
+std::size_t behind_shell_token(std::string_view text, std::size_t at);
 // Whether the line continues, because of an open quote or a trailing "\", "|" or "&&".
 bool goes_on(std::string_view line);
-// Joins continued lines by removing each trailing "\" and its line break.
+// Joins continued lines by removing each trailing "\" and its line break, except in single quotes.
 std::string joined_lines(std::string_view lines);
 // The length of NAME in "NAME=value", or 0 if the word is not an assignment.
 std::size_t assigned_name(std::string_view word);
-// Escapes the value for use in a word of the command language, inside "..." or unquoted.
-std::string in_quotes(std::string_view value);
-std::string without_quotes(std::string_view value);
-// Escapes the value for a line that has yet to be parsed as shell syntax.
-std::string for_shell(std::string_view value, bool in_quotes);
 
 }  // namespace orrery::script

@@ -327,6 +327,11 @@ void Cluster::settle() {
   impl_->execute("settle election");
 }
 
+int Cluster::await_leader() {
+  impl_->execute("settle quorum");
+  return leader();
+}
+
 void Cluster::run_until(std::string_view condition, Duration limit) {
   impl_->execute(text("until {} within {}", condition, duration_word(limit)));
 }

@@ -161,6 +161,17 @@ TEST_F(Api, ARequestWithoutAQuorumExceedsItsDeadline) {
   EXPECT_EQ(etcd.get("k").value().value, "w");
 }
 
+TEST_F(Api, AwaitLeaderReturnsAMemberOfTheMajorityAfterAPartition) {
+  const int isolated = etcd.leader();
+  etcd.partition({isolated});
+
+  const int leader = etcd.await_leader();
+
+  EXPECT_NE(leader, isolated);
+  etcd.connect(leader);
+  EXPECT_EQ(etcd.put("a", "1"), 2);
+}
+
 TEST_F(Api, AdvanceMovesSimulatedTimeByExactlyTheGivenDuration) {
   const Cluster::Duration start = etcd.now();
   for (int i = 0; i < 10; ++i) etcd.advance(35ms);

@@ -35,9 +35,9 @@ class Server:
         assert (response.status, reply["ok"]) == (status, status == 200), reply
         return reply
 
-    def call(self, member, path, request):
+    def call(self, member, path, request, headers=None):
         connection = http.client.HTTPConnection(self.announced["endpoints"][member], timeout=60)
-        connection.request("POST", "/v3/" + path, json.dumps(request))
+        connection.request("POST", "/v3/" + path, json.dumps(request), headers or {})
         return json.load(connection.getresponse())
 
 
@@ -143,6 +143,36 @@ def test_ports_follow_the_members_before_the_reply(server):
         socket.create_connection((host, int(port)))
     assert server.run(f"settle election\nrestart {old}\nsettle")["leader"] != old
     assert server.call(old, "kv/put", {"key": encoded("k")})["header"]["revision"] == "2"
+
+
+@pytest.mark.parametrize("wait", ["settle quorum", "settle election"])
+def test_the_reply_names_a_leader_of_the_majority_after_a_partition(server, wait):
+    isolated = server.run("settle")["leader"]
+    leader = server.run(f"partition leader\n{wait}")["leader"]
+    assert leader != isolated
+    assert server.call(leader, "kv/put", {"key": encoded("k")})["header"]["revision"] == "2"
+
+
+def test_commands_accept_and_print_the_announced_endpoints(tmp_path):
+    with serving(tmp_path, "--record", "run.orrery") as server:
+        endpoints = list(server.announced["endpoints"].values())
+        assert server.run(f"endpoint status --endpoints={endpoints[1]}")["output"].startswith(endpoints[1] + ", ")
+        for command in ["endpoint status -w json", "endpoint hashkv -w fields", "endpoint health", "defrag"]:
+            output = server.run(command + " --cluster")["output"]
+            assert all(endpoint in output for endpoint in endpoints), output
+        assert endpoints[2] in server.run("get a --endpoints=127.0.0.1:1", 400)["error"]
+    subprocess.run([ORRERY, "replay", "run.orrery"], cwd=tmp_path, check=True, capture_output=True)
+
+
+@pytest.mark.parametrize(("release", "accepts_bearer"), [("v3.4.23", False), ("v3.6.13", True), ("v3.6", True)])
+def test_the_gateway_takes_a_token_from_the_headers_that_the_release_reads(tmp_path, release, accepts_bearer):
+    with serving(tmp_path, "--as", release) as server:
+        server.run("user add root:pw\nauth enable")
+        token = server.call("n1", "auth/authenticate", {"name": "root", "password": "pw"})["token"]
+        for header in ["Authorization", "Grpc-Metadata-Token", "Grpc-Metadata-Authorization"]:
+            assert "header" in server.call("n1", "kv/put", {"key": encoded("k")}, {header: token})
+        reply = server.call("n1", "kv/put", {"key": encoded("k")}, {"Authorization": "Bearer " + token})
+        assert ("header" in reply) == accepts_bearer, reply
 
 
 def test_a_conditional_fault_outlasts_its_request(server):

@@ -6,6 +6,8 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/play_lines.h"
+#include "script/console/show/leader_quorum.h"
+#include "script/console/show/quiescence_check.h"
 #include "script/language/parser.h"
 
 namespace orrery::cli {
@@ -70,6 +72,18 @@ Result<script::Script> control_script_of(std::string_view lines) {
   return script;
 }
 
+// A test connects to the leader that the reply names, so after a final `settle election` that must not be an isolated
+// member. The request's own commands have run by then, and real time would bring the same election a moment later.
+void await_usable_leader(script::Interpreter& ahead, const script::Script& script) {
+  const std::vector<script::Command>& commands = script.blocks.back().commands;
+  const script::Arguments* settle =
+      commands.empty() ? nullptr : script::arguments_of(commands.back().body, "settle");
+  if (settle == nullptr || !settle->has("election")) return;
+  if (script::has_leader_with_quorum(ahead.world()) || !script::may_elect(ahead.world())) return;
+  const auto wait = script::parse_command_text("request", "settle quorum");
+  if (wait) (void)ahead.execute(*wait);
+}
+
 script::Outcome refused_with(Error error) {
   script::Outcome out;
   out.error = std::move(error);
@@ -91,6 +105,7 @@ script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live
   script::Outcome outcome;
   try {
     outcome = script::play_lines(ahead, *script);
+    if (!outcome.error) await_usable_leader(ahead, *script);
     check(ahead.timelines() == 0 && ahead.world().config() == live.world().config(),
           "the lines continue the live run");
   } catch (const ContractViolation& violation) {

@@ -50,12 +50,42 @@ std::uint32_t endpoint_number(const sim::World& world, std::string_view word) {
   return member_number(world, word);
 }
 
+// The URLs at which a live server's member listens. Most simulated members have none.
+std::vector<std::string> announced_urls(const sim::World& world, std::uint32_t no) {
+  const std::vector<server::PeerPlace>& places = world.config().places;
+  return comma_parts(no <= places.size() ? places[no - 1].client_url : "");
+}
+
+// Returns 0 if no member has announced the address.
+std::uint32_t announcing_member(const sim::World& world, std::string_view word) {
+  const std::string address = plain_address(word);
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    for (const std::string& url : announced_urls(world, no)) {
+      if (plain_address(url) == address) return no;
+    }
+  }
+  return 0;
+}
+
+// A recorded line may have a default address that another member has announced, so only typed lines are translated.
+void name_announced_endpoints(Arguments& arguments, const sim::World& world) {
+  if (!arguments.has("--endpoints") || world.config().places.empty()) return;
+  std::vector<std::string> words = comma_parts(arguments.text("--endpoints"));
+  for (std::string& word : words) {
+    const std::uint32_t no = announcing_member(world, word);
+    if (no != 0 && no != endpoint_number(world, word)) word = member_text(no);
+  }
+  arguments.set("--endpoints", joined(words, ","));
+}
+
 tl::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word) {
   const std::string what = text("there is no member {}", word);
   if (word.find(':') == std::string_view::npos) return fail(Errc::WrongUse, what);
   std::vector<std::string> known;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    known.push_back(text("n{} is {}", no, plain_address(server::client_url_of(no))));
+    const std::vector<std::string> urls = announced_urls(world, no);
+    const std::string url = urls.empty() ? server::client_url_of(no) : urls.front();
+    known.push_back(text("n{} is {}", no, plain_address(url)));
   }
   return fail(Errc::WrongUse, what + ": " + joined(known, ", "));
 }
@@ -226,6 +256,14 @@ Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
       command);
 }
 
+Result<sim::Submit> submitted(const PlainCommand& plain, const sim::World& world) {
+  auto typed = resolved(plain, world);
+  if (!typed) return fail(typed.error());
+  auto command = typed->row->begin(typed->arguments);
+  if (!command) return fail(command.error());
+  return completed(std::move(*command), std::move(*typed), world);
+}
+
 }  // namespace
 
 std::vector<std::string> comma_parts(std::string_view list) {
@@ -255,11 +293,9 @@ bool is_submission(const CommandBody& body) {
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world) {
   if (!is_submission(body))
     return fail(Errc::WrongUse, "expected a client command, such as put or get");
-  auto typed = resolved(get<PlainCommand>(body), world);
-  if (!typed) return fail(typed.error());
-  auto command = typed->row->begin(typed->arguments);
-  if (!command) return fail(command.error());
-  return completed(std::move(*command), std::move(*typed), world);
+  PlainCommand typed = get<PlainCommand>(body);
+  name_announced_endpoints(typed.arguments, world);
+  return submitted(typed, world);
 }
 
 Result<sim::Submit> parse_submission(std::string_view text_form, const sim::World& world) {
@@ -281,7 +317,7 @@ Result<sim::Submit> parse_submission(std::string_view text_form, const sim::Worl
     return fail(Errc::Syntax,
                 text("{}: expected a client command, such as put or get", excerpt(text_form)));
   }
-  auto submit = submission_of(command->body, world);
+  auto submit = submitted(get<PlainCommand>(command->body), world);
   if (submit) submit->client = client;
   return submit;
 }

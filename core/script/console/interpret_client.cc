@@ -106,7 +106,7 @@ std::string Interpreter::last_output(std::string_view watch) const {
                           [&](const Answered&) {
                             const client::Call* call = last_call();
                             if (call == nullptr || !call->answer) return std::string();
-                            const Printed printed = print_call(*call);
+                            const Printed printed = print_call(*call, world().config().places);
                             return printed.out + printed.err;
                           }},
                last_);

@@ -221,7 +221,7 @@ void Interpreter::print_arrivals(const client::Client& before, const client::Cli
   for (const auto& [number, open] : before.open_calls()) {
     if (after.open_calls().contains(number)) continue;
     const client::Call& call = *after.calls().find(number);
-    if (call.program == 0) say_printed(print_call(call));
+    if (call.program == 0) say_printed(print_call(call, world().config().places));
   }
   using client::Poll;
   using client::Watch;

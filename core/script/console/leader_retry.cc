@@ -23,7 +23,8 @@ bool lacked_leader(const client::CallPart& part) {
 
 std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& done) {
   const Arguments* settle = arguments_of(done, "settle");
-  if (settle != nullptr && !settle->has("election") && why_electing(on.world())) {
+  if (settle != nullptr && !settle->has("election") && !settle->has("quorum") &&
+      why_electing(on.world())) {
     return LeaderRetry{.lines = {"settle election"}, .instead_of = {}};
   }
   const bool asks_endpoints = arguments_of(done, "endpoint") != nullptr;

@@ -42,19 +42,39 @@ bool has_expired(const rpc::Response& response) {
   return renewed != nullptr && renewed->ttl <= 0;
 }
 
-Printed formatted(const client::Call& call, const rpc::Response& response) {
+Printed formatted(const client::Call& call, const rpc::Response& response,
+                  const std::string& endpoint) {
   switch (call.style.write_out) {
-    case WriteOut::Simple: return {.out = simple_text(call, response)};
+    case WriteOut::Simple: return {.out = simple_text(call, response, endpoint)};
     case WriteOut::Json: return {.out = json_text(response) + "\n"};
     case WriteOut::Fields: {
-      const auto lines = fields_text(call, response);
+      const auto lines = fields_text(call, response, endpoint);
       return lines ? Printed{.out = *lines} : no_format("fields");
     }
     case WriteOut::Table: break;
   }
   // etcdctl supports tables only for members and endpoints.
   if (!asks_for<rpc::ClusterRequest, rpc::MemberListRequest>(call)) return no_format("table");
-  return {.out = table_text(headings_of(call), table_rows(call, response))};
+  return {.out = table_text(headings_of(call), table_rows(response, endpoint))};
+}
+
+// `user get --detail`: the call's first part has the user's roles, and each later part has one role.
+Printed print_user_details(const client::Call& call) {
+  const auto& asked = get<rpc::AuthUserGetRequest>(get<rpc::AuthRequest>(call.request));
+  const auto& user =
+      get<rpc::AuthUserGetResponse>(get<rpc::AuthResponse>(call.parts.front().answer.response));
+  Printed printed = call.answer->error ? failure(call.answer->error->detail, 1) : Printed();
+  printed.out = text("User: {}\n", asked.name);
+  client::Call of_role = call;
+  for (std::size_t i = 1; i < call.parts.size(); ++i) {
+    of_role.request = rpc::AuthRequest(rpc::AuthRoleGetRequest{user.roles.at(i - 1)});
+    Printed role = formatted(of_role, call.parts[i].answer.response, {});
+    role.out.insert(0, printed.out + "\n");
+    if (role.exit_status != 0) return role;
+    printed.out = std::move(role.out);
+  }
+  if (call.answer->error) printed.out += "\n";
+  return printed;
 }
 
 std::string formatted(const rpc::WatchResponse& response, const PrintStyle& style) {
@@ -79,11 +99,12 @@ bool is_refused_create(const rpc::WatchResponse& response) {
   return response.watch_id == -1 && response.created && response.canceled;
 }
 
-Printed print_call(const client::Call& call) {
+Printed print_call(const client::Call& call, std::span<const server::PeerPlace> places) {
   check(call.answer.has_value(), "the call has its answer");
   const std::optional<Error>& error = call.answer->error;
   if (call.login_failed) return failure(error->detail, kBadConnection);
-  if (call.each) return print_parts(call);
+  if (call.each) return print_parts(call, places);
+  if (!call.parts.empty()) return print_user_details(call);
   if (error) return failure(refusal(call), 1);
   if (const auto* compaction = get_if<rpc::CompactionRequest>(&call.request)) {
     return {.out = text("compacted revision {}\n", compaction->revision)};
@@ -94,7 +115,7 @@ Printed print_call(const client::Call& call) {
   if (has_expired(call.answer->response) && call.line.find(" --once") != std::string::npos) {
     return failure(wire_text(Errc::LeaseNotFound), kBadConnection);
   }
-  return formatted(call, call.answer->response);
+  return formatted(call, call.answer->response, endpoint_text(call.via, places));
 }
 
 Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response) {

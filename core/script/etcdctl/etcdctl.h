@@ -6,9 +6,11 @@
 //            watch_command.go); output recorded from etcdctl 3.4.23
 #pragma once
 
+#include <span>
 #include <string>
 
 #include "proto/rpc/rpc.h"
+#include "server/cluster_plan.h"
 #include "sim/client/client.h"
 
 namespace orrery::script {
@@ -25,8 +27,9 @@ struct Printed {
 };
 
 // The output and exit status of etcdctl for a completed call. An error's detail is etcd's own message.
+// `places` has the members' addresses where they are not the default ones.
 // requires: call.answer is set
-Printed print_call(const client::Call& call);
+Printed print_call(const client::Call& call, std::span<const server::PeerPlace> places = {});
 // What `watch` prints for one response. A creation response prints nothing, and a cancellation exits with status 5.
 Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response);
 // What `snapshot status` prints for a file's bytes.

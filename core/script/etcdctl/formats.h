@@ -20,26 +20,30 @@ bool asks_for(const client::Call& call) {
   return service != nullptr && holds_alternative<Request>(*service);
 }
 
+// `endpoint` is the address of the member that responded, which the output of some commands includes.
+
 // Formats a response for -w simple. Key-value responses can be formatted without their request.
-std::string simple_text(const client::Call& call, const rpc::Response& response);
+std::string simple_text(const client::Call& call, const rpc::Response& response,
+                        const std::string& endpoint);
 std::string simple_text(const rpc::Response& response, const PrintStyle& style);
 std::string simple_text(const rpc::WatchResponse& response, const PrintStyle& style);
 // Formats a response for -w json, without a trailing newline.
 std::string json_text(const rpc::Response& response);
 std::string json_text(const rpc::WatchResponse& response);
 // Formats a response for -w fields. Returns nothing if etcdctl does not support that.
-std::optional<std::string> fields_text(const client::Call& call, const rpc::Response& response);
+std::optional<std::string> fields_text(const client::Call& call, const rpc::Response& response,
+                                       const std::string& endpoint);
 std::string fields_text(const rpc::WatchResponse& response);
 // Only `endpoint status`, `endpoint hashkv` and `member list` support -w table. Other calls have no rows.
 TableRow headings_of(const client::Call& call);
-std::vector<TableRow> table_rows(const client::Call& call, const rpc::Response& response);
+std::vector<TableRow> table_rows(const rpc::Response& response, const std::string& endpoint);
 
 // Prints a call that was sent to each endpoint separately.
 // requires: call.each
-Printed print_parts(const client::Call& call);
+Printed print_parts(const client::Call& call, std::span<const server::PeerPlace> places);
 // Whether the server refused to create the watch, in which case the client synthesizes the response.
 bool is_refused_create(const rpc::WatchResponse& response);
 // The member's client address, such as "127.0.0.1:2379" for n1.
-std::string endpoint_text(std::uint32_t member);
+std::string endpoint_text(std::uint32_t member, std::span<const server::PeerPlace> places);
 
 }  // namespace orrery::script

@@ -16,8 +16,8 @@ TableRow member_row(const rpc::Member& member) {
           text("{}", member.is_learner)};
 }
 
-TableRow status_row(std::uint32_t via, const rpc::StatusResponse& status) {
-  return {endpoint_text(via),
+TableRow status_row(const std::string& endpoint, const rpc::StatusResponse& status) {
+  return {endpoint,
           text("{:x}", status.header.member_id),
           status.version,
           size_text(status.db_size),
@@ -41,17 +41,15 @@ TableRow headings_of(const client::Call& call) {
   return {"ID", "status", "name", "peer addrs", "client addrs", "is learner"};
 }
 
-std::vector<TableRow> table_rows(const client::Call& call, const rpc::Response& response) {
+std::vector<TableRow> table_rows(const rpc::Response& response, const std::string& endpoint) {
   std::vector<TableRow> out;
-  const auto add =
-      Overloaded{[&](const rpc::StatusResponse& r) { out.push_back(status_row(call.via, r)); },
-                 [&](const rpc::HashKVResponse& r) {
-                   out.push_back({endpoint_text(call.via), text("{}", r.hash)});
-                 },
-                 [&](const rpc::MemberListResponse& r) {
-                   for (const rpc::Member& member : r.members) out.push_back(member_row(member));
-                 },
-                 [](const auto&) {}};
+  const auto add = Overloaded{
+      [&](const rpc::StatusResponse& r) { out.push_back(status_row(endpoint, r)); },
+      [&](const rpc::HashKVResponse& r) { out.push_back({endpoint, text("{}", r.hash)}); },
+      [&](const rpc::MemberListResponse& r) {
+        for (const rpc::Member& member : r.members) out.push_back(member_row(member));
+      },
+      [](const auto&) {}};
   if (const auto* maintenance = get_if<rpc::MaintenanceResponse>(&response)) {
     visit(add, *maintenance);
   }

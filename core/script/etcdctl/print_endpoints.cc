@@ -32,7 +32,7 @@ bool is_healthy(const client::CallPart& part) {
   return !part.answer.error || part.answer.error->code == Errc::PermissionDenied;
 }
 
-Printed print_health(const client::Call& call) {
+Printed print_health(const client::Call& call, std::span<const server::PeerPlace> places) {
   Printed printed;
   std::string json;
   std::string fields;
@@ -40,7 +40,7 @@ Printed print_health(const client::Call& call) {
   for (const client::CallPart& part : call.parts) {
     const bool healthy = is_healthy(part);
     const std::string why = healthy ? "" : part.answer.error->detail;
-    const std::string where = endpoint_text(part.via);
+    const std::string where = endpoint_text(part.via, places);
     const std::string took = duration_of(part.took);
     if (!healthy) printed.exit_status = kUnhealthy;
     json += text(R"({}{{"endpoint":{},"health":{},"took":{}{}}})", json.empty() ? "" : ",",
@@ -74,18 +74,16 @@ std::string failed_operation(const client::Call& call, const std::string& endpoi
 
 }  // namespace
 
-Printed print_parts(const client::Call& call) {
-  if (holds_alternative<rpc::RangeRequest>(call.request)) return print_health(call);
+Printed print_parts(const client::Call& call, std::span<const server::PeerPlace> places) {
+  if (holds_alternative<rpc::RangeRequest>(call.request)) return print_health(call, places);
   const bool is_status = asks_for<rpc::MaintenanceRequest, rpc::StatusRequest>(call);
   const bool is_defrag = asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call);
   const WriteOut format = is_defrag ? WriteOut::Simple : call.style.write_out;
   Printed printed;
   std::vector<std::string> json;
   std::vector<TableRow> rows;
-  client::Call one = call;
   for (const client::CallPart& part : call.parts) {
-    one.via = part.via;
-    const std::string where = endpoint_text(part.via);
+    const std::string where = endpoint_text(part.via, places);
     const rpc::Response& response = part.answer.response;
     if (part.answer.error) {
       const std::string what = failed_operation(call, where);
@@ -95,10 +93,10 @@ Printed print_parts(const client::Call& call) {
       json.push_back(text(R"({{"Endpoint":{},"{}":{}}})", quoted(where),
                           is_status ? "Status" : "HashKV", json_text(response)));
     } else if (format == WriteOut::Table) {
-      std::ranges::move(table_rows(one, response), std::back_inserter(rows));
+      std::ranges::move(table_rows(response, where), std::back_inserter(rows));
     } else {
-      printed.out += format == WriteOut::Fields ? fields_text(one, response).value_or("")
-                                                : simple_text(one, response);
+      printed.out += format == WriteOut::Fields ? fields_text(call, response, where).value_or("")
+                                                : simple_text(call, response, where);
     }
   }
   if (!json.empty()) printed.out = "[" + joined(json, ",") + "]\n";

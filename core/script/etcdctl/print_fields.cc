@@ -136,11 +136,9 @@ struct ClusterLines {
 };
 
 struct MaintenanceLines {
-  const client::Call& call;
+  const std::string& address;
 
-  std::string endpoint() const {
-    return text("\"Endpoint\" : {}\n", quoted(endpoint_text(call.via)));
-  }
+  std::string endpoint() const { return text("\"Endpoint\" : {}\n", quoted(address)); }
 
   Lines operator()(const rpc::StatusResponse& r) const {
     const auto& downgrade = r.downgrade_info;
@@ -179,18 +177,19 @@ struct MaintenanceLines {
 
 }  // namespace
 
-Lines fields_text(const client::Call& call, const rpc::Response& response) {
+Lines fields_text(const client::Call& call, const rpc::Response& response,
+                  const std::string& endpoint) {
   // These print their one line whatever the format is.
   if (asks_for<rpc::AuthRequest, rpc::AuthEnableRequest>(call) ||
       asks_for<rpc::AuthRequest, rpc::AuthDisableRequest>(call)) {
-    return simple_text(call, response);
+    return simple_text(call, response, endpoint);
   }
   return visit(
       Overloaded{
           [](const rpc::LeaseResponse& r) { return visit(LeaseLines{}, r); },
           [](const rpc::AuthResponse& r) { return visit(AuthLines{}, r); },
           [](const rpc::ClusterResponse& r) { return visit(ClusterLines{}, r); },
-          [&](const rpc::MaintenanceResponse& r) { return visit(MaintenanceLines{call}, r); },
+          [&](const rpc::MaintenanceResponse& r) { return visit(MaintenanceLines{endpoint}, r); },
           [](const auto& of_keys) { return Lines(KeyLines{}(of_keys)); },
       },
       response);

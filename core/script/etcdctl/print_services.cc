@@ -215,12 +215,13 @@ std::string simple(const client::Call& call, const rpc::ClusterResponse& respons
                      return changed(get<rpc::MemberPromoteRequest>(request).id, "promoted in",
                                     r.header.cluster_id);
                    },
-                   [&](const auto&) { return row_lines(table_rows(call, response)); },
+                   [&](const auto&) { return row_lines(table_rows(response, {})); },
                },
                response);
 }
 
-std::string simple(const client::Call& call, const rpc::MaintenanceResponse& response) {
+std::string maintenance_text(const client::Call& call, const rpc::MaintenanceResponse& response,
+                             const std::string& endpoint) {
   const auto& request = get<rpc::MaintenanceRequest>(call.request);
   return visit(Overloaded{
                    [](const rpc::AlarmResponse& r) {
@@ -230,8 +231,7 @@ std::string simple(const client::Call& call, const rpc::MaintenanceResponse& res
                      return out;
                    },
                    [&](const rpc::DefragmentResponse&) {
-                     return text("Finished defragmenting etcd member[{}]\n",
-                                 endpoint_text(call.via));
+                     return text("Finished defragmenting etcd member[{}]\n", endpoint);
                    },
                    [&](const rpc::DowngradeResponse& r) {
                      constexpr std::array kActions{"validate", "enable", "cancel"};
@@ -244,24 +244,32 @@ std::string simple(const client::Call& call, const rpc::MaintenanceResponse& res
                      return text("Leadership transferred from {:x} to {:x}\n", from.value(),
                                  get<rpc::MoveLeaderRequest>(request).target_id.value());
                    },
-                   [&](const auto&) { return row_lines(table_rows(call, response)); },
+                   [&](const auto&) { return row_lines(table_rows(response, endpoint)); },
                },
                response);
 }
 
 }  // namespace
 
-std::string endpoint_text(std::uint32_t member) {
-  return server::client_url_of(member).substr(std::string_view("http://").size());
+std::string endpoint_text(std::uint32_t member, std::span<const server::PeerPlace> places) {
+  constexpr std::string_view kPlain = "http://";
+  std::string urls = member >= 1 && member <= places.size() ? places[member - 1].client_url : "";
+  if (urls.empty()) urls = server::client_url_of(member);
+  if (urls.starts_with(kPlain)) urls.erase(0, kPlain.size());
+  return urls.substr(0, urls.find(','));
 }
 
-std::string simple_text(const client::Call& call, const rpc::Response& response) {
-  return visit(
-      [&](const auto& held) {
-        if constexpr (kIsChoice<std::decay_t<decltype(held)>>) return simple(call, held);
-        return simple_text(response, call.style);
-      },
-      response);
+std::string simple_text(const client::Call& call, const rpc::Response& response,
+                        const std::string& endpoint) {
+  return visit(Overloaded{[&](const rpc::MaintenanceResponse& r) {
+                            return maintenance_text(call, r, endpoint);
+                          },
+                          [&](const auto& held) {
+                            if constexpr (kIsChoice<std::decay_t<decltype(held)>>)
+                              return simple(call, held);
+                            return simple_text(response, call.style);
+                          }},
+               response);
 }
 
 }  // namespace orrery::script

@@ -68,6 +68,26 @@ bool goes_on_disarming(Call& call, const CallAnswer& answer) {
   return !call.asides.empty();
 }
 
+// Whether this is `user get --detail`, for which the client also gets each of the user's roles.
+bool asks_for_roles(const Call& call) {
+  return get_if<rpc::AuthUserGetRequest>(get_if<rpc::AuthRequest>(&call.request)) != nullptr &&
+         call.line.find(" --detail") != std::string::npos;
+}
+
+bool goes_on_getting_roles(Call& call, const CallAnswer& answer) {
+  if (answer.error) return false;
+  call.parts.push_back({.via = call.via, .took = {}, .answer = answer});
+  if (!call.asides.empty()) {
+    call.asides.erase(call.asides.begin());
+    return !call.asides.empty();
+  }
+  const auto& user = get<rpc::AuthUserGetResponse>(get<rpc::AuthResponse>(answer.response));
+  for (const std::string& role : user.roles) {
+    call.asides.emplace_back(rpc::AuthRequest(rpc::AuthRoleGetRequest{role}));
+  }
+  return !call.asides.empty();
+}
+
 // Reassembles a streamed snapshot. Its last chunk is the checksum of the others.
 void join_chunks(Call& call, CallAnswer& last) {
   if (call.chunks.empty() || last.error) return;
@@ -194,6 +214,7 @@ void Client::logged_in(Effects& step, std::uint64_t number, const CallAnswer& an
 // Returns true if the call needs another request before it completes: an auxiliary request, or the call itself again.
 bool Client::goes_on(Call& call, const CallAnswer& answer) {
   if (enables_auth(call.request)) return goes_on_enabling(call, answer);
+  if (asks_for_roles(call)) return goes_on_getting_roles(call, answer);
   return disarms_all(call.request) && goes_on_disarming(call, answer);
 }
 
@@ -233,6 +254,7 @@ void Client::on(Effects& step, std::uint32_t from, const CallAnswer& answer) {
   if (goes_on(*open, answer)) return send_call(step, answer.call);
   CallAnswer last = answer;
   join_chunks(*open, last);
+  if (!last.error && asks_for_roles(*open)) last = open->parts.front().answer;
   if (!open->alarms.empty()) {
     last.response = rpc::MaintenanceResponse(rpc::AlarmResponse{{}, open->alarms});
   }

@@ -64,6 +64,20 @@ TEST(Settle, DoesNotWaitForAMemberThatCannotBeElected) {
   EXPECT_EQ(stepping.error("settle election"), "");
 }
 
+TEST(Settle, WaitsForALeaderWithAQuorumOnlyIfAskedTo) {
+  Stepping stepping = elected();
+  const std::string isolated = stepping.run("print leader");
+  stepping.run("partition leader\nsettle election");
+  EXPECT_EQ(stepping.run("print leader"), isolated);
+
+  stepping.run("settle quorum");
+  EXPECT_NE(stepping.run("print leader"), isolated);
+  EXPECT_EQ(stepping.run("put a 1 --endpoints=leader"), "OK\n");
+
+  stepping.run("partition leader");
+  EXPECT_TRUE(has(stepping.error("settle quorum"), "leader"));
+}
+
 TEST(Watches, ExistWhenTheCommandReturnsUnlessItRunsInTheBackground) {
   Stepping stepping = elected();
   stepping.run("watch k --name w1\nexpect w1.pool == synced");

@@ -154,6 +154,8 @@ class Cluster {
   // Runs until there is a leader, the members that it reaches have caught up, and watches have their events. A
   // partitioned leader counts until it steps down. Throws after 30 virtual seconds.
   void settle();
+  // Like settle(), but waits for a leader that reaches a majority, and returns it.
+  int await_leader();
   // Runs until a condition holds, testing it after every step. Throws if it does not hold within the limit. The first
   // form takes an expression of the command language, such as "n2.applied == leader.commit". The function of the
   // second form may call only the cluster's const functions.

@@ -175,6 +175,12 @@ constexpr std::array kUserFlags{
     FlagRow{"new-user-password", '\0', "TEXT", "",
             "`add` only: the new user's password, instead of `user add NAME:PASSWORD`", "",
             "!--no-password add"},
+    FlagRow{
+        "interactive", '\0', "", "",
+        "`add` and `passwd` only: with =false, the prompt reads the password from standard input",
+        "", "add passwd"},
+    FlagRow{"detail", '\0', "", "", "`get` only: print the permissions of the user's roles", "",
+            "get"},
 };
 
 constexpr std::array kRoleFlags{

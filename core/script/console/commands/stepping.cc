@@ -9,6 +9,7 @@
 #include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
+#include "script/console/show/leader_quorum.h"
 #include "script/console/show/quiescence_check.h"
 #include "script/console/show/show_story.h"
 #include "script/language/expression/evaluate.h"
@@ -210,13 +211,23 @@ Result<void> quietly(Interpreter& on, const Arguments& arguments) {
   return on.quietly(*arguments.find("TEXT"));
 }
 
-// Settles. With `elects`, also settles again after each tick that starts a campaign, so that the election completes.
-Result<Interpreter::Stop> settled(Interpreter& on, bool elects) {
+// What `settle election` or `settle quorum` still waits for in an idle cluster.
+std::optional<std::string> why_waiting(const sim::World& world, const Arguments& arguments) {
+  if (arguments.has("quorum") && !has_leader_with_quorum(world)) return "no leader has a quorum";
+  return arguments.has("quorum") || arguments.has("election") ? why_electing(world) : std::nullopt;
+}
+
+// Settles, and settles again after each tick for as long as there is an election to wait for.
+Result<Interpreter::Stop> settled(Interpreter& on, const Arguments& arguments) {
   using Stop = Interpreter::Stop;
   const Nanos until = on.world().now() + kSettleTime.value();
   auto stop = on.advance(Interpreter::Settled{}, until);
-  while (elects && stop && *stop == Stop::Reached && why_electing(on.world())) {
-    const Nanos tick = on.world().now() + on.world().config().settings.raft.tick.value();
+  // The clock stays at the last step, so without steps only `tick` advances.
+  Nanos tick;
+  while (stop && *stop == Stop::Reached && why_waiting(on.world(), arguments)) {
+    const Nanos from =
+        arguments.has("quorum") ? std::max(tick, on.world().now()) : on.world().now();
+    tick = from + on.world().config().settings.raft.tick.value();
     stop = on.advance(Interpreter::Never{}, std::min(tick, until));
     if (!stop || *stop != Stop::TimeUp || tick >= until) return stop;
     stop = on.advance(Interpreter::Settled{}, until);
@@ -227,13 +238,13 @@ Result<Interpreter::Stop> settled(Interpreter& on, bool elects) {
 Result<void> settle(Interpreter& on, const Arguments& arguments) {
   using Stop = Interpreter::Stop;
   const std::uint64_t before = on.world().steps();
-  const auto stop = settled(on, arguments.has("election"));
+  const auto stop = settled(on, arguments);
   if (!stop) return fail(stop.error());
   if (*stop == Stop::TimeUp || *stop == Stop::NothingLeft || *stop == Stop::Budget) {
     return fail(
         Errc::Budget,
         text("the cluster did not settle (become idle) within {}: {}", duration_text(kSettleTime),
-             why_unsettled(on.world()).value_or(why_electing(on.world()).value_or(""))));
+             why_unsettled(on.world()).value_or(why_waiting(on.world(), arguments).value_or(""))));
   }
   on.note(text("settled after {}, the clock shows {}",
                narration::count_words(on.world().steps() - before, "step"),
@@ -323,10 +334,12 @@ constexpr std::array kSteppingCommands{
         .act = quietly,
         .check = is_a_line},
     CommandRow{.name = "settle",
-               .usage = "[election]",
-               .help = "runs until the cluster is idle: all requests are answered, all committed "
-                       "entries are applied, and only heartbeats are in flight. `settle election` "
-                       "also waits for any election to finish",
+               .usage = "[election | quorum]",
+               .help =
+                   "runs until the cluster is idle: all requests are answered, all committed "
+                   "entries are applied, and only heartbeats are in flight. `settle election` "
+                   "also waits for any election to finish, but a partitioned leader counts until "
+                   "it steps down. `settle quorum` waits for a leader that reaches a majority",
                .example = "settle",
                .act = settle},
     CommandRow{

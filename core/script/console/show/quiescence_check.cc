@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "script/console/show/leader_quorum.h"
 #include "script/console/show/world_terms.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
@@ -223,6 +224,19 @@ Index judged_from(const sim::World& world) {
   for (const VolatileState* run : sim::all_running(world))
     last = std::max(last, run->raft.log().last_index());
   return last;
+}
+
+bool has_leader_with_quorum(const sim::World& world) {
+  const std::uint32_t leader = leader_number(world);
+  if (leader == 0 || !goes_ahead(world, leader) || !has_majority(world, leader)) return false;
+  const VolatileState& own = world.member(leader).running();
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    const bool is_heard = goes_ahead(world, no) && reaches(world, leader, no) &&
+                          own.membership.find(member.id()) != nullptr;
+    if (is_heard && member.running().raft.term() > own.raft.term()) return false;
+  }
+  return true;
 }
 
 bool may_elect(const sim::World& world) {

@@ -58,7 +58,7 @@ func mirror(ctx context.Context, client *clientv3.Client, prefix string, states 
 
 func TestAWatcherSurvivesAFailoverAndACompaction(t *testing.T) {
 	orrery := StartOrrery(t)
-	client := connect(t, orrery.Endpoints[orrery.Run("settle election").Leader])
+	client := connect(t, orrery.Endpoints[orrery.Run("settle quorum").Leader])
 	states := make(chan map[string]string, 16)
 	go mirror(testContext(t), client, "/jobs/", states)
 	expect := func(want map[string]string) {
@@ -73,7 +73,7 @@ func TestAWatcherSurvivesAFailoverAndACompaction(t *testing.T) {
 
 	// The watch is on the leader. It cannot reconnect between these lines, so it always misses revision 3.
 	client.SetEndpoints(slices.Collect(maps.Values(orrery.Endpoints))...)
-	orrery.Run("crash leader", "settle election", "del /jobs/a", "put /jobs/b 2", "compact 4", "settle")
+	orrery.Run("crash leader", "settle quorum", "del /jobs/a", "put /jobs/b 2", "compact 4", "settle")
 	expect(map[string]string{"/jobs/b": "2"})
 
 	orrery.Run("put /jobs/c 3")
@@ -101,7 +101,7 @@ func (w worker) write(ctx context.Context, t *testing.T, value string) bool {
 
 func TestALockIsLostInAPartition(t *testing.T) {
 	orrery, ctx := StartOrrery(t), testContext(t)
-	isolated := orrery.Run("settle election").Leader
+	isolated := orrery.Run("settle quorum").Leader
 	alice := newWorker(t, orrery.Endpoints[isolated])
 	must(t, alice.lock.Lock(ctx))
 	if !alice.write(ctx, t, "alice") {
@@ -119,7 +119,7 @@ func TestALockIsLostInAPartition(t *testing.T) {
 		t.Fatal("the new holder of the lock could not write")
 	}
 
-	orrery.Run("heal", "settle election")
+	orrery.Run("heal", "settle quorum")
 	if alice.write(ctx, t, "alice again") {
 		t.Fatal("a worker wrote after it had lost the lock")
 	}

@@ -13,6 +13,9 @@ from urllib.parse import urlsplit
 
 import pytest
 
+# python-etcd3's generated code predates protobuf 4, whose native implementation refuses to load it.
+os.environ.setdefault("PROTOCOL_BUFFERS_PYTHON_IMPLEMENTATION", "python")
+
 
 class Orrery:
     def __init__(self, announcement: str) -> None:
@@ -31,7 +34,8 @@ class Orrery:
         return reply
 
     def leader(self) -> str:
-        return str(self.run("settle election")["leader"])
+        """Skips time until a leader reaches a majority, and returns its name."""
+        return str(self.run("settle quorum")["leader"])
 
 
 @pytest.fixture

@@ -54,7 +54,7 @@ def test_a_watcher_survives_a_failover_and_a_compaction(orrery: Orrery) -> None:
     assert next(states) == {b"/jobs/a": b"1"}
 
     # The watcher cannot reconnect between these lines, so it always misses revision 3.
-    orrery.run("crash leader", "settle election", "del /jobs/a", "put /jobs/b 2", "compact 4", "settle")
+    orrery.run("crash leader", "settle quorum", "del /jobs/a", "put /jobs/b 2", "compact 4", "settle")
     assert next(states) == {b"/jobs/b": b"2"}
 
     orrery.run("put /jobs/c 3")
@@ -82,6 +82,6 @@ def test_a_lock_is_lost_in_a_partition(orrery: Orrery) -> None:
         assert bobs_lock.acquire()
         assert write_if_owner(bob, bobs_lock, "/result", "bob")
 
-        orrery.run("heal", "settle election")
+        orrery.run("heal", "settle quorum")
         assert not write_if_owner(alice, alices_lock, "/result", "alice again")
         assert alice.get("/result")[0] == b"bob"

@@ -58,7 +58,7 @@ TEST_F(SymptomsPageTest, ABugPlaysWithOneClickAndViolatesItsInvariant) {
   hands_.click(page().facts()[0]->part(0));
   hands_.click(page().facts()[3]->part(1));
   ASSERT_FALSE(page().known_bugs().empty());
-  hands_.click(page().known_bugs().front()->play());
+  hands_.click(page().known_bugs().back()->play());
   EXPECT_EQ(hands_.window().view(), WindowView::Overview);
   EXPECT_GT(hands_.session().position(), 0U);
   EXPECT_TRUE(QTest::qWaitFor([&] {

@@ -57,7 +57,8 @@ struct SuspectedBug {
   bool is_in_log = false;     // the log has a message that it causes
 };
 
-// Returns the bugs that fit the answers: those in the log first, and inherited ones last. Errors: a release outside 3.4 to 3.7.
+// Returns the bugs that fit the answers: those in the log first, and inherited ones last.
+// Errors: a release outside 3.4 to 3.7.
 Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint);
 
 }  // namespace orrery::bug_catalog

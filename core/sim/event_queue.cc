@@ -118,7 +118,6 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
     if (id.from == action.from && id.to == action.to) unschedule_head(id);
   }
   network_.cut(action.from, action.to);
-  track_peer_streams();
   // The network of the 6.5840 labs keeps nothing for a disconnected member.
   if (external_node::is_go_raft(config_.program) && action.from.kind == action.to.kind) {
     network_.clear(action.from, action.to);
@@ -134,7 +133,6 @@ Result<void> World::act(ActionContext& effects, const HealLink& action) {
                      server::to_text(action.from), server::to_text(action.to)));
   }
   network_.heal_link(action.from, action.to);
-  track_peer_streams();
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) schedule_head(id);
   }

@@ -149,13 +149,13 @@ Nanos World::latency(const Effects& step, const Packet& packet) const {
          static_cast<std::int64_t>(below(random, jitter + 1));
 }
 
+// A cut link closes no stream at once: only the end of a process does.
 void World::track_peer_streams(std::uint32_t dying) {
   for (std::uint32_t no = 1; no <= member_count(); ++no) {
     for (std::uint32_t other = no + 1; other <= member_count(); ++other) {
       const Address one = server::member_address(no);
       const Address peer = server::member_address(other);
-      const bool is_open = no != dying && other != dying && is_up(one) && is_up(peer) &&
-                           !network_.is_cut(one, peer) && !network_.is_cut(peer, one);
+      const bool is_open = no != dying && other != dying && is_up(one) && is_up(peer);
       if (is_open == peer_streams_.between(no, other).open_since.has_value()) continue;
       peer_streams_.set(
           no, other,

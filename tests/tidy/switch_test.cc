@@ -35,7 +35,8 @@ std::string misspelling(const File& file, std::size_t line) {
   static const std::regex opens_if(
       R"(^ *(\} else )?if \(!?(\w+\.)*(has_bug\(Bug|release_does\(Change)::\w+\)(\)| &&| \|\|))");
   // A module lists its switches for the digest, and one safety rule is the absence of a bug.
-  static const std::regex is_data(R"(\bf\(|^ *\w+\.has\(Bug::\w+\)\);|\.add\(Bug::)");
+  static const std::regex is_data(
+      R"(\w\.has\(Bug::\w+\)\},$|^  return (bugs|changes)\.has\(\w+::\w+\);$|\.add\(Bug::)");
   const std::string& code = file.code[line];
   std::smatch match;
   if (!std::regex_search(code, match, named)) return "";

@@ -83,7 +83,7 @@ void take_learners_from_v2_store(VolatileState& run) {
   }
 }
 
-void open_db(const Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
+void open_db(Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
   VolatileState& run = context.run;
   const Behavior& behavior = context.behavior();
   run.store = mvcc::Store({.bugs = behavior.bugs, .changes = behavior.changes});
@@ -99,8 +99,9 @@ void open_db(const Context& context, const std::optional<raftpb::Snapshot>& snap
   if (context.has_bug(Bug::AuthCacheNotRebuiltOnRestart)) run.auth.bug_forget_permissions();
   recover_alarms(context);
   recover_membership(context);
-  check_may_restart(context);
   recover_v2_members(run, context.member.plan(), snapshot);
+  if (snapshot && repairs_learners_at_start(context)) repair_learner_records(context);
+  check_may_restart(context);
   if (context.release_does(Change::LearnersComeFromV2Store)) take_learners_from_v2_store(run);
   if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
 }

@@ -1,5 +1,5 @@
-// Implements the ways in which a member's process ends: a crash, a panic, a clean shutdown and the replacement of its
-// disk.
+// Implements the ways in which a member's process ends: a crash, a panic, a clean shutdown and a replaced disk.
+//   from: etcd server/etcdserver/server.go (Stop, Cleanup)
 #include <optional>
 #include <utility>
 
@@ -31,7 +31,8 @@ void close_files(Context& context) {
 std::optional<NodeId> longest_connected_voter(const Context& context) {
   std::optional<std::pair<Nanos, NodeId>> best;
   for (const auto& [id, other] : context.run.membership.members()) {
-    if (id == context.member.id() || other.is_learner || other.name.empty()) continue;
+    if (id == context.member.id() || other.is_learner) continue;
+    if (!context.run.active_since.contains(id)) continue;
     const std::uint32_t no = number_of(context.member, id);
     const auto since = context.step.stream_between(context.member.no(), no).open_since;
     if (since && (!best || *since < best->first)) best = std::pair(*since, id);
@@ -59,7 +60,7 @@ void panic(Member& member, const std::string& text) {
   member.edit_disk().crash({.writes = disk::KeepAll{}, .files = {}, .names = {}});
 }
 
-// differs: after SIGTERM, etcd refuses new client calls at once. Orrery serves them until it exits, a tick or two later.
+// differs: after SIGTERM, etcd refuses new client calls at once. Orrery serves them until it exits, a moment later.
 // from: etcd server/etcdserver/server.go (Stop, TryTransferLeadershipOnShutdown)
 void begin_shutdown(Effects& step, Member& member) {
   Context context(step, member);

@@ -27,6 +27,8 @@ bool is_compatible(const Context& context, const Membership& cluster) {
   return version_numbers(cluster.version()) <= std::pair(major, minor);
 }
 
+// differs: etcd does not start with a flag that its release lacks, such as --max-learners in 3.5. A script may give any
+//          flag to any simulated member.
 void check_learners(const Context& context, const Membership& cluster) {
   if (!context.release_does(Change::StartChecksLearners)) return;
   const std::size_t learners = cluster.members().size() - cluster.voters();

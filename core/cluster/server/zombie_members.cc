@@ -24,19 +24,27 @@ void take_members_from_v2_store(const Context& context) {
   run.membership = std::move(members);
 }
 
-bool repair_learner_records(Context& context) {
+void repair_learner_record(Context& context, NodeId id) {
   VolatileState& run = context.run;
-  bool any = false;
-  for (rpc::Member& one : run.membership.list()) {
-    const rpc::Member* logged = run.v2_members.find(one.id);
-    if (!one.is_learner || logged == nullptr || logged->is_learner) continue;
-    context.note("corrects its record of {:x}, which is a voter", one.id.value());
-    one.is_learner = false;
-    run.membership.restore_member(one);
-    write_member_record(context, one.id);
-    any = true;
-  }
-  return any;
+  const rpc::Member* stored = run.membership.find(id);
+  const rpc::Member* logged = run.v2_members.find(id);
+  if (stored == nullptr || !stored->is_learner || logged == nullptr || logged->is_learner) return;
+  context.note("corrects its record of {:x}, which is a voter", id.value());
+  rpc::Member voter = *stored;
+  voter.is_learner = false;
+  run.membership.restore_member(voter);
+  write_member_record(context, id);
+  run.backend.end_tx();
+}
+
+void repair_learner_records(Context& context) {
+  for (const rpc::Member& one : context.run.membership.list())
+    repair_learner_record(context, one.id);
+}
+
+bool repairs_learners_at_start(const Context& context) {
+  if (!context.release_does(Change::StartChecksLearners)) return false;
+  return context.member.plan().patch.has_value();
 }
 
 bool remove_zombie_members(const Context& context) {

@@ -15,10 +15,15 @@ namespace orrery::server {
 // requires: both were just recovered, at startup or from a snapshot
 void take_members_from_v2_store(const Context& context);
 
-// Makes a voter of every learner in the backend that the v2 store lists as a voter. A leader with etcd #19557 sends such
-// records with its snapshot. Returns whether there were any.
-// requires: the caller ends the batch transaction
-bool repair_learner_records(Context& context);
+// Makes a voter of every learner in the backend that the v2 store lists as a voter, which etcd #19557 leaves behind.
+// requires: the batch lock is free
+void repair_learner_records(Context& context);
+// The same for one member, whose promotion is being replayed.
+void repair_learner_record(Context& context, NodeId id);
+// Reports whether the member does both when it starts, as 3.6.0 and later do.
+//   differs: without --exact, a simulated 3.6 member does not repair learner records (etcd #19557) when it starts,
+//            like 3.6's first release candidates, so that the museum can show that bug.
+bool repairs_learners_at_start(const Context& context);
 
 // Deletes the zombies' records, as 3.5.26 does after it publishes its attributes, changes the configuration or installs
 // a snapshot. Returns whether there were any.

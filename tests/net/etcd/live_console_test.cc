@@ -39,7 +39,7 @@ TEST(LiveConsole, InjectsFaultsAndShowsTheirEffects) {
   console.type("show n2 disk");
   EXPECT_TRUE(console.shows(".wal")) << console.shown();
   console.type("help");
-  EXPECT_TRUE(console.shows("restarts a crashed member")) << console.shown();
+  EXPECT_TRUE(console.shows("restarts a member that is down")) << console.shown();
   console.type("quit");
   EXPECT_EQ(console.end(), 0) << console.shown();
 }

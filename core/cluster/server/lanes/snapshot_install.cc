@@ -84,7 +84,7 @@ void replace_members(Context& context, InstallFrame& frame) {
   meet_members(context);
   recover_v2_members(context.run, current_snapshot(context.run));
   if (context.release_does(Change::SnapshotRepairsLearners) && context.run.batch_tx.free()) {
-    if (repair_learner_records(context)) context.run.backend.end_tx();
+    repair_learner_records(context);
   }
   if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
   if (context.release_does(Change::RemovesZombieMembers) && context.run.batch_tx.free()) {

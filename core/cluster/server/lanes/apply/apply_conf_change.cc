@@ -110,6 +110,9 @@ raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange chang
   if (context.release_does(Change::LearnersComeFromV2Store) && !is_new) {
     change_members(context, run.membership, change);
   }
+  if (!is_new && repairs_learners_at_start(context) && run.batch_tx.free()) {
+    repair_learner_record(context, change.node_id);
+  }
   return as_v2(change);
 }
 

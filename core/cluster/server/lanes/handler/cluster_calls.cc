@@ -1,6 +1,7 @@
 // Handles the calls of the Cluster service: adding, removing, updating, promoting and listing members.
-//   differs: etcd refuses a membership change until its peers have been connected for five seconds. So that scripts need
-//            not wait, a simulated follower does not require this of a peer whose connection has never broken.
+//   differs: etcd refuses a membership change until its peers have been connected for five seconds. A simulated
+//            follower requires this only of a peer that has restarted, so that scripts need not wait. It also does
+//            not notice a cut link, which etcd does after five seconds, and a simulated leader at its next heartbeat.
 //   from: etcd server/etcdserver/server.go (AddMember, PromoteMember, RemoveMember), api/v3rpc/member.go
 #include <algorithm>
 
@@ -42,7 +43,7 @@ bool is_connected(const Context& context, const rpc::Member& member) {
   if (context.release_does(Change::HealthComesFromStreams) && !is_told) {
     const PeerStream stream = stream_to(context, member);
     const bool is_exempt = !is_leader(run) && !stream.was_broken;
-    return stream.open_since && (is_exempt || *stream.open_since <= since);
+    if (!stream.open_since || (!is_exempt && *stream.open_since > since)) return false;
   }
   if (!is_told && !is_leader(run)) return !member.name.empty();
   if (active_before(run, member.id, since)) return true;
@@ -83,7 +84,7 @@ bool may_remove(const Context& context, NodeId id) {
   bool is_met = is_told || is_leader(context.run) ? context.run.active_since.contains(id)
                                                   : member == nullptr || !member->name.empty();
   if (context.release_does(Change::HealthComesFromStreams) && !is_told && member != nullptr) {
-    is_met = stream_to(context, *member).open_since.has_value();
+    is_met = is_met && stream_to(context, *member).open_since.has_value();
   }
   const bool is_self = id == context.member.id();
   if (guards(!is_self && !is_met, "the member to remove is not connected")) return true;

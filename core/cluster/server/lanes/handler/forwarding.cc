@@ -52,8 +52,11 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   handler->phase = HandlerPhase::Answer;
   if (answer.error) return;
   const rpc::ResponseHeader* own = rpc::header_of(handler->response);
-  const std::int64_t revision =
-      own->revision != 0 ? own->revision : context.run.store.current_revision();
+  std::int64_t revision = own->revision != 0 ? own->revision : context.run.store.current_revision();
+  if (context.release_does(Change::PromotionIsValidatedWhenApplied) &&
+      holds_alternative<rpc::ClusterRequest>(handler->request)) {
+    revision = 0;  // the Cluster service reports no revision
+  }
   handler->response = answer.response;
   rpc::ResponseHeader* top = rpc::edit_header(handler->response);
   if (top != nullptr) *top = header(context, revision);

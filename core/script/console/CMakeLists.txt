@@ -1,7 +1,8 @@
 orrery_library(console
   SOURCES
     client_submission.cc conditional_faults.cc interpret_client.cc interpreter.cc lab_questions.cc leader_retry.cc
-    live_timeline.cc member_references.cc password_hashing.cc password_prompt.cc expected_output_comparison.cc
+    live_timeline.cc member_references.cc panic_cause.cc password_hashing.cc password_prompt.cc
+    expected_output_comparison.cc
     release_options.cc replay_searches.cc state_exploration.cc
     timeline_positions.cc user_invariants.cc violation_log.cc commands/client.cc commands/client_keys.cc
     commands/client_programs.cc commands/client_services.cc commands/client_watches.cc commands/conditional_faults.cc

@@ -10,6 +10,7 @@
 #include "script/console/client_submission.h"
 #include "script/console/hidden_rule.h"
 #include "script/console/member_references.h"
+#include "script/console/panic_cause.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/program_tracer.h"
@@ -186,7 +187,8 @@ std::vector<server::Status> Interpreter::statuses() const {
 void Interpreter::print_panics(const std::vector<server::Status>& before) {
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const server::Member& member = world().member(no);
-    if (member.status() != server::Status::Panicked || before[no - 1] == member.status()) continue;
+    const bool is_unchanged = no <= before.size() && before[no - 1] == member.status();
+    if (member.status() != server::Status::Panicked || is_unchanged) continue;
     if (invariants::has_exited(member)) {
       outcome_.add(Piece::Kind::Output, text("n{} stopped: {}\n", no, member.panic_text()),
                    Piece::Wording::Free);
@@ -195,6 +197,7 @@ void Interpreter::print_panics(const std::vector<server::Status>& before) {
     // An external node's failure is already a complete sentence.
     const std::string head = member.program() == nullptr ? text("n{} panicked: ", no) : "";
     say(Piece::Kind::Error, text("{}{}\n", head, member.panic_text()));
+    if (std::string cause = panic_cause_text(member); !cause.empty()) note(std::move(cause));
   }
 }
 

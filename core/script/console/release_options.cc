@@ -34,14 +34,15 @@ Result<NamedRelease> release_named(const std::string& release, const std::string
 }
 
 // Reduces a release to its minor version, when the exact one was not requested.
-NamedRelease whole_line(NamedRelease named) {
+NamedRelease whole_line(NamedRelease named, bool is_preset) {
   const server::Release line{.line = named.release.line, .patch = {}};
-  // "v3.6.0" commonly means the minor version.
-  const bool is_line = named.release.patch.value_or(0) == 0;
-  if (!is_line && named.told.empty() &&
-      server::release_of(named.release) != server::release_of(line)) {
-    named.told = text("{} is simulated as {}; add --exact to simulate that patch release",
-                      server::word_of(named.release), server::release_of(line));
+  const server::Release modeled{.line = line.line, .patch = server::modeled_patch(line.line)};
+  // With --as, "v3.6.0" commonly means the minor version.
+  const bool is_line = !named.release.patch || (named.release.patch == 0 && !is_preset);
+  if (!is_line && named.told.empty() && named.release.patch != modeled.patch) {
+    named.told = text("{} is simulated as {}{}; add --exact to simulate that patch release",
+                      server::word_of(named.release), server::release_of(modeled),
+                      is_preset ? " with the preset's bugs" : "");
   }
   named.release = line;
   return named;
@@ -85,7 +86,7 @@ Result<ReleaseOptions> binaries_of(const std::string& release, const std::string
   if (!wanted) return fail(wanted.error());
   auto found = release_named(release, preset, *named, *wanted);
   if (!found) return fail(found.error());
-  if (!exact) found = whole_line(std::move(*found));
+  if (!exact) found = whole_line(std::move(*found), preset.starts_with('v'));
   ReleaseOptions out{.release = found->release, .bugs = {}, .told = std::move(found->told)};
   for (BugSet& one : named->members) {
     one = server::known_to_model(one, out.release.line, model);

@@ -125,5 +125,28 @@ TEST(WatchNames, ContinueInOrderAfterHundredsOfWatches) {
   EXPECT_TRUE(has(stepping.notes("watch a"), "w301"));
 }
 
+TEST(Presets, SayWhenTheyDoNotSimulateTheExactRelease) {
+  Stepping stepping;
+  for (const char* release : {"v3.5.21", "v3.6.0"}) {
+    const std::string line = std::string("cluster 1 --preset ") + release;
+    EXPECT_TRUE(has(stepping.notes(line), "with the preset's bugs; add --exact")) << release;
+    EXPECT_FALSE(has(stepping.notes(line + " --exact"), "add --exact")) << release;
+  }
+  EXPECT_FALSE(has(stepping.notes("cluster 1 --preset v3.4.23"), "add --exact"));
+  EXPECT_FALSE(has(stepping.notes("cluster 1 --as v3.6.0"), "add --exact"));
+}
+
+TEST(Panics, NameTheBugSwitchThatCausesThemButNoOther) {
+  Stepping stepping;
+  stepping.run("cluster 1 --preset v3.5.16\nput a 1\nfailpoint n1 defragdbFail return\ndefrag");
+  EXPECT_TRUE(has(stepping.notes("put a 2"),
+                  "n1 has a bug that is known to cause this panic: defrag_failure_leaves_nil_tx "
+                  "(etcd #18810)\n"));
+
+  stepping.run("restart n1\nrun 3s\nfailpoint n1 raftBeforeSave panic");
+  EXPECT_FALSE(has(stepping.notes("put a 3"), "known to cause"));
+  stepping.run("expect n1.status == panicked");
+}
+
 }  // namespace
 }  // namespace orrery::script

@@ -76,6 +76,10 @@ Result<client::ClientCommand> begin_get(const Arguments& arguments) {
   request.serializable = arguments.text("--consistency") == "s";
   request.keys_only = arguments.is_on("--keys-only");
   request.count_only = arguments.is_on("--count-only");
+  request.min_mod_revision = arguments.integer("--min-mod-rev", 0);
+  request.max_mod_revision = arguments.integer("--max-mod-rev", 0);
+  request.min_create_revision = arguments.integer("--min-create-rev", 0);
+  request.max_create_revision = arguments.integer("--max-create-rev", 0);
   return asks(std::move(request));
 }
 
@@ -134,6 +138,12 @@ constexpr std::array kGetFlags{
     FlagRow{"consistency", '\0', "", "l s",
             "consistency of the read: l is linearizable, s is serializable (may be stale)", "l"},
     FlagRow{"print-value-only", '\0', "", "", "print values without their keys", "", "", 1},
+    FlagRow{"min-mod-rev", '\0', "REVISION", "", "omit keys last modified before this revision",
+            "0"},
+    FlagRow{"max-mod-rev", '\0', "REVISION", "", "omit keys last modified after this revision",
+            "0"},
+    FlagRow{"min-create-rev", '\0', "REVISION", "", "omit keys created before this revision", "0"},
+    FlagRow{"max-create-rev", '\0', "REVISION", "", "omit keys created after this revision", "0"},
 };
 
 constexpr std::array kDelFlags{

@@ -142,7 +142,7 @@ Result<Actions> send_sigterm(const sim::World& world, const Arguments& arguments
 Result<void> stop_gracefully(Interpreter& on, const Arguments& arguments) {
   const auto no = member_of(on.world(), arguments.text("MEMBER"));
   if (auto sent = on.perform_aloud(send_sigterm(on.world(), arguments)); !sent) return sent;
-  auto has_exited = parse_invariant(text("n{}.status != running", *no));
+  auto has_exited = parse_invariant(text("n{}.status != up", *no));
   if (!has_exited) return fail(has_exited.error());
   const auto stop = on.advance(Interpreter::Holds{std::move(*has_exited)},
                                on.world().now() + seconds(30).value());

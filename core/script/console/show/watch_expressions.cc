@@ -111,10 +111,10 @@ Value counted(std::uint64_t count) {
 }
 
 // The key's value in the client's latest response about it, among the requests sent from `since` on.
-std::string told_to(const client::Client& client, std::string_view key, Nanos since) {
+std::string told_to(const CallHistory& calls, std::string_view key, Nanos since) {
   std::string out;
   Nanos latest;
-  for (const auto& [number, call] : client.calls()) {
+  for (const auto& [number, call] : calls) {
     if (call.invoked < since || (call.returned && *call.returned < latest)) continue;
     auto said = told_by(call, key);
     if (!said) continue;
@@ -125,9 +125,9 @@ std::string told_to(const client::Client& client, std::string_view key, Nanos si
 }
 
 // The client's latest acknowledged put of the key, or null.
-const client::Call* last_put_of(const client::Client& client, std::string_view key) {
+const client::Call* last_put_of(const CallHistory& calls, std::string_view key) {
   const client::Call* out = nullptr;
-  for (const auto& [number, call] : client.calls()) {
+  for (const auto& [number, call] : calls) {
     const auto* put = get_if<rpc::PutRequest>(&call.request);
     if (put == nullptr || put->key.view() != key || !call.returned || call.answer->error) continue;
     if (out == nullptr || *call.returned >= *out->returned) out = &call;
@@ -135,12 +135,11 @@ const client::Call* last_put_of(const client::Client& client, std::string_view k
   return out;
 }
 
-std::string client_key_term(const client::Client& client, std::string_view name,
-                            std::string_view key) {
-  if (name == "told") return told_to(client, key, Nanos(0));
-  const client::Call* put = last_put_of(client, key);
+std::string client_key_term(const CallHistory& calls, std::string_view name, std::string_view key) {
+  if (name == "told") return told_to(calls, key, Nanos(0));
+  const client::Call* put = last_put_of(calls, key);
   if (put == nullptr) return {};
-  if (name == "read_back") return told_to(client, key, *put->returned);
+  if (name == "read_back") return told_to(calls, key, *put->returned);
   return std::string(get<rpc::PutRequest>(put->request).value.view());
 }
 
@@ -169,11 +168,16 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
   const client::Client& client = *found;
   if (name == "calls") return counted(client.open_calls().size());
   if (name == "answers") return counted(client.calls().size() - client.open_calls().size());
+  return response_term(client.calls(), name, arguments);
+}
+
+Value response_term(const CallHistory& calls, std::string_view name,
+                    const std::vector<Value>& arguments) {
   if (arguments.size() > 1) {
-    return Value(client_key_term(client, name, get<std::string>(arguments.back().held)));
+    return Value(client_key_term(calls, name, get<std::string>(arguments.back().held)));
   }
   const client::Call* last = nullptr;
-  for (const auto& [call, state] : client.calls()) {
+  for (const auto& [call, state] : calls) {
     if (state.returned && (last == nullptr || *state.returned >= *last->returned)) last = &state;
   }
   if (name == "latency") {

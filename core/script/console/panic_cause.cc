@@ -1,0 +1,29 @@
+#include "script/console/panic_cause.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "compat/bug_switches.h"
+
+namespace orrery::script {
+
+std::string panic_cause_text(const server::Member& member) {
+  const auto is_in_panic = [&](std::string_view part) {
+    return member.panic_text().find(part) != std::string::npos;
+  };
+  std::vector<std::string> names;
+  for (const server::BugRow* row : server::bugs_by_card()) {
+    if (!member.plan().bugs.has(row->bug)) continue;
+    if (std::ranges::none_of(words_in(row->log_text, "|"), is_in_panic)) continue;
+    names.push_back(row->issue.find('#') == std::string_view::npos
+                        ? std::string(row->name)
+                        : text("{} (etcd {})", row->name, row->issue));
+  }
+  if (names.empty()) return {};
+  return text("n{} has {} known to cause this panic: {}", member.no(),
+              names.size() == 1 ? "a bug that is" : "bugs that are", joined(names, ", "));
+}
+
+}  // namespace orrery::script

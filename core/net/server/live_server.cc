@@ -8,6 +8,7 @@
 #include "datadir/force_new_cluster.h"
 #include "datadir/member_identity.h"
 #include "datadir/v2_content.h"
+#include "net/server/defrag_space.h"
 #include "net/server/start_without_wal.h"
 #include "platform/data_dir.h"
 #include "platform/parent_process.h"
@@ -155,11 +156,10 @@ Result<void> LiveServer::start(const LiveServerOptions& options) {
 // Before anybody is let in.
 void LiveServer::defragment(std::uint32_t member) {
   has_defragmented_ = true;
-  const Ticket ticket = new_ticket();
-  live_->submit({RpcRequest{.ticket = ticket,
-                            .caller = {.member = member, .peer = "the start"},
-                            .request = rpc::MaintenanceRequest(rpc::DefragmentRequest())}},
-                live_->world().now());
+  const RpcRequest request{.ticket = new_ticket(),
+                           .caller = {.member = member, .peer = "the start"},
+                           .request = rpc::MaintenanceRequest(rpc::DefragmentRequest())};
+  submit_within_free_space(*live_, {request}, live_->world().now(), mirrors_);
   while (live_->take_told().empty()) {
     const auto due = live_->world().next_due();
     check(due.has_value(), "the defragmentation finishes");
@@ -176,6 +176,7 @@ void LiveServer::defragment_from(std::uint64_t unused_bytes) {
 
 Result<void> LiveServer::load_disk(std::uint32_t no, bool goes_on_alone) {
   platform::DiskMirror& mirror = *mirrors_[no - 1];
+  remove_defrag_leftovers(mirror.folder());
   auto disk = platform::read_data_dir(mirror.folder());
   if (!disk) return fail(disk.error());
   // from: etcd server/storage/util.go (AssertNoV2StoreContent); 3.7 doesn't look any more
@@ -381,7 +382,9 @@ void LiveServer::fast_forward(const sim::Timeline& ahead, Nanos idle) {
 void LiveServer::handle(std::vector<Incoming> incoming) {
   run_tasks();
   hear_others();
-  live_->submit(dispatcher_.dispatch(std::move(incoming), live_->world(), now()), now());
+  const std::vector<RpcEvent> events =
+      dispatcher_.dispatch(std::move(incoming), live_->world(), now());
+  submit_within_free_space(*live_, events, now(), mirrors_);
   // New requests wait until all of this is done, but clients that already have their responses continue meanwhile.
   const Nanos until = now();
   bool has_more = true;

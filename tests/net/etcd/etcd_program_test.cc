@@ -404,5 +404,43 @@ TEST(ProgramEtcd, TheVersionFlagPrintsTheEmulatedPatchReleaseOrSuggestsTheNeares
   EXPECT_NE(version("v3.5.99").find("the nearest known release is v3.5.37"), std::string::npos);
 }
 
+TEST(ProgramEtcd, ADefragmentationFailsOnAFullDiskAndTheMemberKeepsServing) {
+  const TempDirectory folder;
+  std::filesystem::create_directories(folder.path() + "/small");
+  if (shell("unshare -rmpf mount -t tmpfs none '" + folder.path() + "/small'").status != 0) {
+    GTEST_SKIP() << "no small disk can be made here";
+  }
+  // The WAL and the backend fit, but a copy of the backend does not.
+  Etcd etcd(folder.path(), kAnyPort + "--data-dir small/d", "",
+            text("unshare -rmpf --kill-child sh -c 'mount -t tmpfs -o size=5m none small && exec "
+                 "\"{}\" etcd \"$@\"' sh",
+                 ORRERY_PROGRAM));
+  const std::string endpoint = etcd.endpoint();
+  const auto post = [&](const std::string& path, const std::string& body) {
+    return answer(endpoint, "POST /v3/" + path, "Connection: close\r\n", body);
+  };
+  const auto put = [&](const char* key, std::size_t size) {
+    return post("kv/put", text(R"({{"key":"{}","value":"{}"}})", key, std::string(size, 'A')));
+  };
+  for (const char* key : {"YQ==", "Yg=="}) ASSERT_TRUE(put(key, 1'200'000).starts_with("200 "));
+
+  const std::string refused = post("maintenance/defragment", "{}");
+
+  EXPECT_NE(refused.find("no space left on device"), std::string::npos) << refused;
+  EXPECT_TRUE(put("Yw==", 4).starts_with("200 ")) << etcd.words();
+}
+
+TEST(ProgramEtcd, TheCopyOfAnInterruptedDefragmentationIsRemovedAtStartup) {
+  const TempDirectory folder;
+  const std::string copy = folder.path() + "/d/member/snap/db.tmp.1";
+  ASSERT_TRUE(Etcd(folder.path(), kAnyPort + "--data-dir d").says(kReady));
+  ASSERT_TRUE(platform::write_file(copy, "half a copy"));
+
+  const Etcd again(folder.path(), kAnyPort + "--data-dir d");
+
+  ASSERT_TRUE(again.says(kReady)) << again.words();
+  EXPECT_FALSE(platform::file_exists(copy));
+}
+
 }  // namespace
 }  // namespace orrery::net

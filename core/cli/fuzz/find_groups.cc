@@ -15,12 +15,13 @@ namespace orrery::cli {
 namespace {
 
 std::vector<std::string> operations_and_faults_in(std::string_view script) {
-  constexpr std::array<std::string_view, 7> kIgnored{"cluster", "run",  "step",  "until",
-                                                     "settle",  "show", "expect"};
+  constexpr std::array<std::string_view, 6> kIgnored{"cluster", "run",    "step",
+                                                     "until",   "settle", "show"};
   std::set<std::string> names;
   for (const std::string_view line : lines_in(script)) {
     const std::vector<std::string_view> words = words_in(line);
     if (words.empty() || words[0].starts_with('#')) continue;
+    if (words[0] == "expect") break;  // what follows only shows the harm
     const std::string_view name = words[0] == "repeat" && words.size() > 2 ? words[2] : words[0];
     if (std::ranges::find(kIgnored, name) == kIgnored.end()) names.emplace(name);
   }

@@ -9,6 +9,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/script.h"
 #include "sim/invariants/member_names.h"
+#include "tools/fuzz/client_harm.h"
 
 namespace orrery::fuzz {
 namespace {
@@ -126,7 +127,10 @@ WrittenScript write_script(const FuzzFind& find) {
           text("# {}: {}\n", invariant, invariants::with_member_names(sentence, *world));
       const std::string roles = roles_text(*world);
       if (!roles.empty()) head += text("# At the end {}.\n", roles);
-      return {head + body, lines.size(), find.steps, true};
+      const bool is_internal = find.scenario.config.program.empty() && invariant != kOwnInvariant &&
+                               invariant != "NobodyPanics";
+      const std::string harm = is_internal ? client_harm_lines(find, lines_text(lines)) : "";
+      return {text("{}{}{}", head, body, harm), lines.size(), find.steps, true};
     }
   }
   return {text("# {}: {}\n# The console does not reproduce this violation; the saved run "

@@ -1,4 +1,5 @@
-// Writes a find as a script that ends by expecting the violation, and checks the script in the console.
+// Writes a find as a script that expects the violation and then the harm that a client sees, and checks
+// the script in the console.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +11,7 @@ namespace orrery::fuzz {
 
 struct WrittenScript {
   std::string script;
-  std::uint64_t lines = 0;  // excluding comments, `cluster` and the invariant check
+  std::uint64_t lines = 0;  // excluding comments, `cluster`, and all from the invariant check on
   std::uint64_t steps = 0;  // until the violation
   bool is_checked = false;  // the console has played it to the end, and its expectation held
 };

@@ -32,6 +32,17 @@ TEST(Script, AShrunkFailureViolatesTheSameInvariantInAFewHighLevelCommands) {
   }
 }
 
+TEST(Script, AShrunkScriptEndsWithTheHarmThatAClientSees) {
+  const FuzzFind find = first_find(with_bug("compact_drops_tombstone_at_rev"), 20).value();
+
+  const std::string script = write_script(shrink(find, kEnoughSteps)).script;
+
+  EXPECT_NE(script.find("# What a client sees. In a correct cluster, late.revisions == [3].\n"),
+            std::string::npos)
+      << script;
+  EXPECT_TRUE(script.ends_with("\nexpect late.revisions == []\n")) << script;
+}
+
 // Only the flag makes the last request delete a key. The clients, members and seed do not matter.
 TEST(Script, ShrinkingARecordedRunKeepsOnlyWhatViolatesTheInvariant) {
   sim::WorldConfig config;

@@ -19,7 +19,13 @@ orrery_library(cli_confirm
     confirm/link_shaper.cc confirm/member_faults.cc
     confirm/processes.cc confirm/real_member.cc confirm/real_run.cc confirm/real_terms.cc confirm/real_watches.cc
     confirm/summary.cc confirm/member_commands.cc confirm/real_snapshots.cc confirm/response_lines.cc
-  USES base proto server client sim console platform course net net_json net_server net_client cli)
+    confirm/real_calls.cc confirm/go_test.cc confirm/go_conditions.cc confirm/go_helpers.cc
+    confirm/go_requests.cc
+  USES base proto server client sim console platform bug_catalog course net net_json net_server net_client cli)
+file(READ confirm/go_test_cluster.go.in go_test_cluster)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS confirm/go_test_cluster.go.in)
+configure_file(confirm/go_test_cluster.h.in ${PROJECT_BINARY_DIR}/generated/go_test_cluster.h @ONLY)
+target_include_directories(orrery_cli_confirm PRIVATE ${PROJECT_BINARY_DIR}/generated)
 
 orrery_library(cli_own_raft
   SOURCES own_raft/debug.cc own_raft/debuggers.cc own_raft/handler_line.cc own_raft/recorded_events.cc own_raft/rerun.cc

@@ -152,15 +152,25 @@ void add_confirm(ProgramCommands& all) {
       "shows the bug and the --fixed binary never does.\nExits with 1 if the --etcd binary never "
       "shows the bug, or if the --fixed binary shows it.\nExits with 3 if a script line cannot run "
       "on real etcd, or if errors leave the result unknown.");
-  command->add_option("SCRIPT", options.file, "An Orrery script (*.crank)")->required();
   command
-      ->add_option(
-          "--etcd", options.etcd,
-          "Path of the etcd binary to test, or a release such as v3.5.16. If you name a release, "
-          "Go must be installed, because Orrery compiles that release with failpoints enabled")
+      ->add_option("SCRIPT", options.file,
+                   "An Orrery script (*.crank), or a bug's etcd issue number, ID or name")
       ->required();
+  command->add_option(
+      "--etcd", options.etcd,
+      "Path of the etcd binary to test, or a release such as v3.5.16. If you name a release, "
+      "Go must be installed, because Orrery compiles that release with failpoints enabled. For a "
+      "bug in the catalog, --etcd and --fixed default to the releases on which it was confirmed");
   command->add_option("--fixed", options.fixed,
                       "A second etcd binary or release, in which the bug should be fixed");
+  command
+      ->add_option("--with", options.with,
+                   "An etcd binary for members that the script starts as another release, which "
+                   "then need not be built. May be repeated")
+      ->allow_extra_args(false);
+  command->add_option("--go-test", options.go_test,
+                      "If the bug is confirmed, write a test for etcd's end-to-end suite to this "
+                      "file (NAME_test.go)");
   command->add_option("--runs", options.runs, "Number of runs on each binary (default: 10)")
       ->check(CLI::Range(1, 10'000));
   command->add_option("--jobs", options.jobs, "Number of runs to execute in parallel (default: 1)")

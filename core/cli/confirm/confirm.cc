@@ -7,16 +7,20 @@
 #include <set>
 #include <thread>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/confirm/etcd_binary.h"
+#include "cli/confirm/go_test.h"
 #include "cli/confirm/summary.h"
 #include "cli/print.h"
 #include "course/file_session.h"
 #include "net/client/grpc_client.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
+#include "tools/bug_catalog/museum_scripts.h"
 
 namespace orrery::cli {
 namespace {
@@ -70,14 +74,15 @@ Result<std::string> report_folder(const std::string& wanted) {
 
 // A build takes minutes, so the user learns of all of them before the first, and of a wrong path at once.
 Result<void> announce_builds(const ConfirmOptions& options, const ConfirmPlan& plan,
-                             const std::string& scratch) {
+                             const std::vector<EtcdBinary>& others, const std::string& scratch) {
   std::set<std::string> builds;
   for (const std::string& name : {options.etcd, options.fixed}) {
     if (name.empty()) continue;
     const auto etcd = is_release_name(name) ? EtcdBinary{.path = {}, .version = name.substr(1)}
                                             : find_etcd(name, scratch);
     if (!etcd) return fail(etcd.error());
-    for (std::string& build : builds_for(plan.starts, *etcd)) builds.insert(std::move(build));
+    for (std::string& build : builds_for(plan.starts, *etcd, others))
+      builds.insert(std::move(build));
   }
   if (builds.empty()) return {};
   const std::vector<std::string> names(builds.begin(), builds.end());
@@ -88,14 +93,23 @@ Result<void> announce_builds(const ConfirmOptions& options, const ConfirmPlan& p
 
 Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const ConfirmPlan& plan,
                                          const std::string& scratch) {
-  const auto announced = announce_builds(options, plan, scratch);
+  std::vector<EtcdBinary> others;
+  for (const std::string& name : options.with) {
+    if (is_release_name(name)) {
+      return fail(Errc::WrongUse, text("--with {}: expected the path of an etcd binary", name));
+    }
+    auto etcd = find_etcd(name, scratch);
+    if (!etcd) return fail(etcd.error());
+    others.push_back(std::move(*etcd));
+  }
+  const auto announced = announce_builds(options, plan, others, scratch);
   if (!announced) return fail(announced.error());
   std::vector<RunSeries> all;
   for (const auto& [role, name] : {std::pair("etcd", options.etcd), {"fixed", options.fixed}}) {
     if (name.empty() && !all.empty()) continue;
     const auto etcd = find_etcd(name, scratch);
     if (!etcd) return fail(etcd.error());
-    const auto commands = member_commands(plan.starts, *etcd, scratch);
+    const auto commands = member_commands(plan.starts, *etcd, others, scratch);
     if (!commands) return fail(commands.error());
     all.push_back({.role = role, .version = etcd->version, .commands = *commands});
   }
@@ -107,13 +121,65 @@ int status_of_error(const Error& error) {
   return error.code == Errc::Unavailable ? could_not_check(error.detail) : stopped(error);
 }
 
-}  // namespace
+// Replaces a bug's name with its script, and takes the releases on which the museum confirmed that script.
+Result<ConfirmOptions> with_museum_defaults(ConfirmOptions options) {
+  if (!platform::file_exists(options.file)) {
+    const auto found = bug_catalog::find_museum_script(options.file);
+    if (!found && bug_catalog::is_issue_reference(options.file)) return fail(found.error());
+    if (!found) return options;  // reading the file reports the error
+    options.file = *found;
+    err(text("orrery: running {}\n", options.file));
+  }
+  if (!options.etcd.empty()) return options;
+  const std::string table =
+      platform::read_file(platform::folder_of(options.file) + "/confirmations.tsv").value_or("");
+  const std::string stem = std::filesystem::path(options.file).stem();
+  for (const std::string_view line : lines_in(table)) {
+    const std::vector<std::string_view> cells = words_in(line, "\t");
+    if (cells.size() < 4 || cells[1] != stem) continue;
+    options.etcd = text("v{}", cells[2]);
+    if (options.fixed.empty()) options.fixed = text("v{}", cells[3]);
+    return options;
+  }
+  return fail(Errc::WrongUse,
+              "--etcd is required: name an etcd binary, or a release such as v3.5.16");
+}
 
-int confirm(const ConfirmOptions& options) {
+// Returns the exit status.
+int conclude(const ConfirmOptions& options, const ConfirmPlan& plan,
+             const std::vector<RunSeries>& all, const std::string& go_test) {
+  if (platform::Interrupt::came()) return could_not_check("interrupted");
+  const int status = conclusion_of(plan, all).status;
+  if (options.go_test.empty()) return status;
+  if (status != kHolds) {
+    err(text("orrery: {} was not written, because the bug is not confirmed\n", options.go_test));
+    return status;
+  }
+  const auto written = platform::write_file(options.go_test, go_test);
+  if (!written) return stopped(written.error());
+  err(text("orrery: wrote {}; copy it to tests/e2e in etcd's repository\n", options.go_test));
+  return status;
+}
+
+// The test is made before the first run, so that a script that cannot be exported is refused at once.
+Result<std::string> go_test_for(const ConfirmOptions& options, const ConfirmPlan& plan) {
+  if (options.go_test.empty()) return std::string();
+  if (!options.go_test.ends_with("_test.go")) {
+    return fail(Errc::WrongUse, text("--go-test {}: expected a file name that ends with _test.go",
+                                     options.go_test));
+  }
+  const auto writable = platform::check_destination(options.go_test, {options.file});
+  if (!writable) return fail(writable.error());
+  return go_test_of(plan, options.file, options.go_test);
+}
+
+int confirm_script(const ConfirmOptions& options) {
   const auto script = course::script_in(options.file);
   if (!script) return stopped(script.error());
   const auto plan = plan_of(*script);
   if (!plan) return status_of_error(plan.error());
+  const auto go_test = go_test_for(options, *plan);
+  if (!go_test) return stopped(go_test.error());
   const platform::DeferredHangup hangup;
   const platform::Interrupt interrupt;
   const platform::TempDirectory scratch;
@@ -140,7 +206,14 @@ int confirm(const ConfirmOptions& options) {
         platform::write_file(*folder + "/summary.md", summary_markdown(*script, *plan, *all));
     if (!written) return stopped(written.error());
   }
-  return platform::Interrupt::came() ? could_not_check("interrupted") : conclusion_of(*all).status;
+  return conclude(options, *plan, *all, *go_test);
+}
+
+}  // namespace
+
+int confirm(const ConfirmOptions& options) {
+  const auto completed = with_museum_defaults(options);
+  return completed ? confirm_script(*completed) : stopped(completed.error());
 }
 
 }  // namespace orrery::cli

@@ -8,16 +8,19 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace orrery::cli {
 
 struct ConfirmOptions {
-  std::string file;
-  std::string etcd;   // a binary, or a release to build
+  std::string file;   // a script, or a bug of the museum
+  std::string etcd;   // a binary, or a release to build; a bug of the museum has a default
   std::string fixed;  // the same for a release with the fix; empty = no control runs
+  std::vector<std::string> with;  // binaries for the script's other releases
   std::uint32_t runs = 10;
   std::uint32_t jobs = 1;  // runs at a time
   std::string report;      // a new folder; empty = keep nothing
+  std::string go_test;     // the file to which a confirmed script is exported; empty = none
 };
 
 int confirm(const ConfirmOptions& options);

@@ -27,7 +27,7 @@ std::span<const HoldFailpoint> gates();
 inline constexpr std::string_view kCommitGate = "holdPeriodicCommit";
 
 // Edits a writable copy of the module go.etcd.io/etcd/server. An edit is omitted if the release has that failpoint or
-// flag. Returns the failpoints whose lines the release lacks. A script that needs one is refused when the member starts.
+// flag. Returns the failpoints whose lines the release lacks. A script that needs one is refused in its first run.
 Result<std::vector<std::string>> add_failpoints(const std::string& module_folder);
 // Changes whenever the edits do, so that a cached build with other edits is not used.
 std::string failpoints_checksum();

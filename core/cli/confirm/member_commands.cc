@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "compat/release.h"
 
 namespace orrery::cli {
@@ -36,35 +37,52 @@ Result<MemberCommand> command_for(const MemberStart& start, const EtcdBinary& et
   return out;
 }
 
+// Returns the binary for this start, which has no path if it is a release to build.
+EtcdBinary binary_for(const MemberStart& start, server::Version line, const EtcdBinary& tested,
+                      const std::vector<EtcdBinary>& others) {
+  if (runs_tested_binary(start, line)) return tested;
+  const std::string version = server::release_of(start.release);
+  const std::string minor = version.substr(0, version.rfind('.') + 1);
+  const auto given = std::ranges::find_if(others, [&](const EtcdBinary& one) {
+    return start.is_exact ? one.version == version : one.version.starts_with(minor);
+  });
+  return given == others.end() ? EtcdBinary{.path = {}, .version = version} : *given;
+}
+
 }  // namespace
 
 std::vector<std::string> builds_for(const std::vector<MemberStart>& starts,
-                                    const EtcdBinary& tested) {
+                                    const EtcdBinary& tested,
+                                    const std::vector<EtcdBinary>& others) {
   std::vector<std::string> out;
-  const auto add = [&](const std::string& program, const std::string& release) {
-    if (needs_build(program, release)) out.push_back(program + " " + release);
+  const auto add = [&](const std::string& program, const EtcdBinary& etcd) {
+    if (needs_build(program, "v" + etcd.version)) out.push_back(program + " v" + etcd.version);
   };
-  if (tested.path.empty()) add("etcd", "v" + tested.version);
+  if (tested.path.empty()) add("etcd", tested);
   const server::Version line = tested_line(starts, tested);
   for (const MemberStart& start : starts) {
-    const bool is_tested = runs_tested_binary(start, line);
-    const std::string release = is_tested ? "v" + tested.version : server::word_of(start.release);
-    if (!is_tested) add("etcd", release);
-    if (start.needs_etcdutl && !(is_tested && has_etcdutl_beside(tested))) add("etcdutl", release);
+    const EtcdBinary etcd = binary_for(start, line, tested, others);
+    if (etcd.path.empty()) add("etcd", etcd);
+    if (start.needs_etcdutl && !has_etcdutl_beside(etcd)) add("etcdutl", etcd);
   }
   return out;
 }
 
 Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart>& starts,
                                                    const EtcdBinary& tested,
+                                                   const std::vector<EtcdBinary>& others,
                                                    const std::string& scratch) {
   const server::Version line = tested_line(starts, tested);
   std::vector<MemberCommand> out;
   for (const MemberStart& start : starts) {
-    Result<EtcdBinary> etcd = tested;
-    if (!runs_tested_binary(start, line)) {
-      etcd = find_etcd(server::word_of(start.release), scratch);
+    Result<EtcdBinary> etcd = binary_for(start, line, tested, others);
+    if (etcd->path.empty() && start.release.line == server::Version::V3_4) {
+      return fail(Errc::Unavailable,
+                  text("the script starts etcd {}, and Orrery cannot build releases before v3.5.0; "
+                       "name its binary with --with",
+                       etcd->version));
     }
+    if (etcd->path.empty()) etcd = find_etcd("v" + etcd->version, scratch);
     auto command = etcd ? command_for(start, *etcd, scratch) : fail(etcd.error());
     if (!command) return fail(command.error());
     out.push_back(std::move(*command));

@@ -2,7 +2,7 @@
 // real members.
 //
 // The binary under test stands for one minor version: its own if the script uses that, and otherwise the one that the
-// cluster begins with. Any other minor version, and any restart with --exact, runs the release that the script names.
+// cluster begins with. Any other minor version, and any start with --exact, runs the release that the script names.
 #pragma once
 
 #include <string>
@@ -31,10 +31,13 @@ struct MemberCommand {
 
 // The programs that member_commands() would build, such as "etcd v3.6.4". If `tested` has no path, it is a release.
 std::vector<std::string> builds_for(const std::vector<MemberStart>& starts,
-                                    const EtcdBinary& tested);
-// Returns a command for each start, building the releases that are not cached. The first start is the cluster's.
+                                    const EtcdBinary& tested,
+                                    const std::vector<EtcdBinary>& others);
+// Returns a command for each start, building the releases that are neither among `others` nor cached. The first
+// start is the cluster's.
 Result<std::vector<MemberCommand>> member_commands(const std::vector<MemberStart>& starts,
                                                    const EtcdBinary& tested,
+                                                   const std::vector<EtcdBinary>& others,
                                                    const std::string& scratch);
 
 }  // namespace orrery::cli

@@ -1,9 +1,13 @@
 #include "cli/confirm/member_faults.h"
 
+#include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "cli/confirm/real_member.h"
+#include "platform/file_descriptor.h"
 #include "platform/files.h"
 
 namespace orrery::cli {
@@ -78,10 +82,50 @@ Result<void> flip_stored_value(const std::string& path, const script::StoredValu
   return platform::write_file(path, *file);
 }
 
+RealFaults real_truncation(const server::Member& before, const sim::TruncateFile& cut,
+                           const script::Arguments& arguments) {
+  const std::size_t slash = cut.path.rfind('/');
+  const std::string name = cut.path.substr(slash + 1);
+  const std::size_t dot = name.find('.');
+  real::RealTruncation out{.folder = cut.path.substr(0, slash),
+                           .suffix = dot == std::string::npos ? name : name.substr(dot),
+                           .is_from_end = arguments.has("by")};
+  out.newer = static_cast<std::size_t>(
+      std::ranges::count_if(before.disk().list(out.folder, out.suffix),
+                            [&](const std::string& other) { return other > name; }));
+  out.bytes = out.is_from_end ? arguments.count("BYTES", 0) : cut.size;
+  return one_real_fault(
+      {.member = before.no(), .kind = RealFaultKind::Truncate, .truncation = std::move(out)});
+}
+
+Result<void> truncate_real_file(const std::string& data_dir, const real::RealTruncation& cut) {
+  const std::string folder = text("{}/{}", data_dir, cut.folder);
+  std::vector<std::string> names = platform::names_in(folder);
+  std::erase_if(names, [&](const std::string& name) {
+    return cut.suffix.starts_with('.') ? !name.ends_with(cut.suffix) : name != cut.suffix;
+  });
+  if (names.size() <= cut.newer) {
+    return fail(Errc::Unavailable, text("the real member has no such file in {}", cut.folder));
+  }
+  const std::string path = text("{}/{}", folder, names[names.size() - 1 - cut.newer]);
+  const auto data = platform::read_file(path);
+  if (!data) return fail(data.error());
+  // A WAL segment is preallocated with zeros.
+  const bool ends_at_record = cut.is_from_end && cut.suffix == ".wal";
+  const std::uint64_t size = ends_at_record ? data->find_last_not_of('\0') + 1 : data->size();
+  if (cut.bytes > size) {
+    return fail(Errc::Unavailable, text("the real member's file has only {} bytes", size));
+  }
+  std::error_code error;
+  std::filesystem::resize_file(path, cut.is_from_end ? size - cut.bytes : cut.bytes, error);
+  if (error) return platform::failed("truncate", path);
+  return {};
+}
+
 }  // namespace
 
 RealFaults real_faults_of(const sim::MemberFault& fault, const server::Member& before,
-                          const std::string& key) {
+                          const script::Arguments& arguments) {
   const std::uint32_t no = fault.member;
   const bool needs_gofail = holds_alternative<sim::SlowDisk>(fault.what) ||
                             holds_alternative<sim::SetFailpoint>(fault.what);
@@ -106,13 +150,9 @@ RealFaults real_faults_of(const sim::MemberFault& fault, const server::Member& b
             return no_counterpart("the wall clock cannot be changed for a single etcd process");
           },
           [&](const sim::SlowDisk& a) { return slow_fsyncs(no, a.fsync); },
-          [&](const sim::FlipBit&) { return real_flip(before, key); },
-          [](const sim::TruncateFile&) {
-            return no_counterpart("files of real etcd are not truncated");
-          },
-          [](const sim::StopProcess&) {
-            return no_counterpart("real etcd is not stopped gracefully");
-          },
+          [&](const sim::FlipBit&) { return real_flip(before, arguments.text("KEY")); },
+          [&](const sim::TruncateFile& a) { return real_truncation(before, a, arguments); },
+          [&](const sim::StopProcess&) { return one_real_fault({no, RealFaultKind::Stop}); },
           [&](const sim::WipeDisk&) { return one_real_fault({no, RealFaultKind::Wipe}); },
           [&](const sim::PauseProcess& a) {
             return one_real_fault({no, a.paused ? RealFaultKind::Pause : RealFaultKind::Resume});
@@ -132,7 +172,12 @@ Result<void> inject_fault(RealMember& member, const real::InjectFault& fault) {
       break;
     case RealFaultKind::Failpoint: return member.set_term(fault.failpoint, fault.term, false);
     case RealFaultKind::LastingFailpoint: return member.set_term(fault.failpoint, fault.term, true);
-    case RealFaultKind::FlipValue: return flip_stored_value(member.backend_file(), fault.value);
+    case RealFaultKind::FlipValue:
+      return flip_stored_value(member.data_dir() + "/member/snap/db", fault.value);
+    case RealFaultKind::Stop: return member.stop();
+    case RealFaultKind::Truncate:
+      member.kill();  // it may have survived what ended the model's member
+      return truncate_real_file(member.data_dir(), fault.truncation);
   }
   return {};
 }

@@ -15,6 +15,7 @@
 #include "proto/rpc/methods.h"
 #include "script/console/client_submission.h"
 #include "script/console/interpreter.h"
+#include "script/etcdctl/etcdctl.h"
 #include "script/language/command_table.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
@@ -58,6 +59,21 @@ bool has_only_member_urls(const rpc::Request& request) {
   return (add == nullptr || std::ranges::all_of(add->peer_urls, is_member)) &&
          (update == nullptr || std::ranges::all_of(update->peer_urls, is_member));
 }
+
+// Whether the action only decides what happens first, or which single message is lost.
+bool is_of_the_schedule(const sim::Action& action) {
+  return holds_alternative<sim::Deliver>(action) || holds_alternative<sim::Drop>(action) ||
+         holds_alternative<sim::Duplicate>(action) || holds_alternative<sim::Delay>(action) ||
+         holds_alternative<sim::ClientTimeout>(action) ||
+         holds_alternative<sim::ClientWake>(action) || holds_alternative<sim::Wait>(action) ||
+         holds_alternative<sim::SetClock>(action) || holds_alternative<sim::SetSelect>(action) ||
+         holds_alternative<sim::RunLane>(action);
+}
+
+constexpr std::string_view kNoTornWrite =
+    "a real member is killed by a signal, which tears no write";
+constexpr std::string_view kOwnSchedule =
+    "real etcd schedules its own goroutines, timers and messages";
 
 // Plays commands in the model, and collects the steps and what the model's clients saw.
 class Planner {
@@ -119,6 +135,16 @@ class Planner {
     return fail(Errc::Expectation, outcome.error->detail);
   }
 
+  std::string at_this_line(std::string_view words) const {
+    return text("line {}, `{}`: {}", command_->place.line, script::to_text(command_->body), words);
+  }
+
+  void approximate(std::string_view reason) {
+    std::string words = at_this_line(reason);
+    if (std::ranges::count(plan_.approximated, words) == 0)
+      plan_.approximated.push_back(std::move(words));
+  }
+
   Result<void> map_command() {
     if (const auto* cluster = get_if<script::Cluster>(&command_->body)) return start(*cluster);
     const auto* plain = get_if<script::PlainCommand>(&command_->body);
@@ -132,17 +158,19 @@ class Planner {
     if (name == "snapshot" && plain->arguments.has("save")) return save_snapshot(plain->arguments);
     if (name == "snapshot" && plain->arguments.has("restore")) return restore_snapshot();
     if (script::is_submission(command_->body)) return submit(plain->arguments);
-    if (course::is_one_of(name, {"run", "settle", "until"})) return wait(name, plain->arguments);
-    if (name == "crash") return crash(plain->arguments);
-    if (name == "hold" && plain->arguments.has("POINT")) {
-      return unmapped(
-          "`hold ... at POINT` works only in the simulator; to pause a real goroutine at a "
-          "failpoint, use the `failpoint` command with a sleep");
+    if (course::is_one_of(name, {"run", "settle", "until", "step"})) {
+      return wait(name, plain->arguments);
     }
-    if (course::is_one_of(name, {"restart", "join", "partition", "cut", "heal", "hold", "release",
-                                 "fire", "perform"}) ||
+    if (name == "stop") return stop(plain->arguments);
+    // A point such as apply.change is a phase of the model, not a gofail failpoint.
+    if (name == "crash" && plain->arguments.text("POINT").find('.') == std::string::npos) {
+      return crash(plain->arguments);
+    }
+    if (course::is_one_of(name, {"crash", "restart", "join", "partition", "cut", "heal", "hold",
+                                 "release", "fire", "perform", "link", "freeze", "thaw"}) ||
+        course::is_one_of(name, {"disk", "flip", "truncate", "wipe", "wallclock", "failpoint"}) ||
         course::is_one_of(
-            name, {"link", "freeze", "thaw", "disk", "flip", "wipe", "wallclock", "failpoint"})) {
+            name, {"deliver", "drop", "duplicate", "delay", "clock", "select", "campaign"})) {
       return map_actions();
     }
     return unmapped(text("the command `{}` works only in the simulator", name));
@@ -183,18 +211,34 @@ class Planner {
   }
 
   Result<void> expect(const script::Arguments& arguments) {
-    if (!arguments.has("ASSERTION")) return {};  // `expect output`: responses are compared anyway
-    const script::Expression whole = arguments.expression("ASSERTION");
-    if (script::eventually_within(whole)) {
-      return unmapped(
-          "`eventually within` is not supported; wait for the condition with `until`, then check "
-          "it with `expect`");
-    }
+    const bool is_output = !arguments.has("ASSERTION");
+    // The output of a watch or a program is compared with the model's anyway.
+    if (is_output && !is_output_of_last_request(arguments)) return {};
     plan_.checked.clear();
     plan_.unchecked.clear();
+    for (real::Step& earlier : plan_.steps) {
+      if (auto* other = get_if<real::Expect>(&earlier.what)) other->is_last = false;
+    }
+    const auto held = play();
+    plan_.model_reproduces = evidence_held_ = held.has_value();
+    if (!held) add_unmet(held.error());
+    emit(is_output ? expected_output(arguments) : visible_part(arguments.expression("ASSERTION")));
+    return {};
+  }
+
+  void add_unmet(const Error& error) {
+    const std::string place = script::to_text(command_->place) + ": ";
+    const std::size_t words = error.detail.starts_with(place) ? place.size() : 0;
+    plan_.unmet.push_back(text("line {}: {}", command_->place.line, error.detail.substr(words)));
+  }
+
+  real::Expect visible_part(const script::Expression& whole) {
+    const auto within = script::eventually_within(whole);
+    real::Expect step{.conditions = {}, .is_last = true, .within = within.value_or(Nanos(0))};
+    script::Expression body = whole;
+    if (within) body.nodes.pop_back();
     evidence_held_ = true;
-    real::Expect step{.conditions = {}, .is_last = true};
-    for (const script::Expression& operand : course::conditions_in(whole)) {
+    for (const script::Expression& operand : course::conditions_in(body)) {
       // Parsing the text again drops the nodes of the earlier operands.
       const script::Expression part =
           script::parse_invariant(script::to_text(operand)).value_or(operand);
@@ -205,15 +249,21 @@ class Planner {
       evidence_held_ =
           evidence_held_ && script::holds(part, script::WorldTerms(world())).value_or(false);
     }
-    for (real::Step& earlier : plan_.steps) {
-      if (auto* other = get_if<real::Expect>(&earlier.what)) other->is_last = false;
-    }
-    emit(std::move(step));
-    const auto held = play();
-    plan_.model_reproduces = held.has_value();
-    if (!held)
-      plan_.unmet.push_back(text("line {}: {}", command_->place.line, held.error().detail));
-    return {};
+    return step;
+  }
+
+  bool is_output_of_last_request(const script::Arguments& arguments) const {
+    const client::Call* last = model_.last_call();
+    if (arguments.has("WATCH") || last == nullptr || !last->answer || last->each) return false;
+    const script::Printed printed = script::print_call(*last);
+    return !last_label_.empty() && printed.out + printed.err == model_.last_output("");
+  }
+
+  real::Expect expected_output(const script::Arguments& arguments) {
+    real::Expect step{.conditions = {}, .is_last = true, .output_of = last_label_};
+    for (const script::SourceLine& line : arguments.lines_below()) step.output.push_back(line.text);
+    plan_.checked.push_back("the output of " + last_label_);
+    return step;
   }
 
   // -- clients
@@ -226,16 +276,22 @@ class Planner {
     if (const auto* asked = get_if<client::BeginCall>(&command)) {
       return call(*asked, submission->client, is_background);
     }
+    const auto* program = get_if<client::BeginProgram>(&command);
+    if (program != nullptr && holds_alternative<client::KeepAlive>(program->work)) {
+      return keep_alive(*program);
+    }
+    const auto* cancel = get_if<client::CancelWatch>(&command);
     if (const auto* watch = get_if<client::BeginWatch>(&command)) {
       if (watch->window != 0 || watch->frame != 0 || watch->needs_leader ||
           arguments.has("--slow")) {
-        return unmapped("--window, --frame, --slow and --require-leader are not supported");
+        approximate("the real watch has no --window, --frame, --slow or --require-leader");
       }
       watches_.insert(watch->name);
-    } else if (!watches_.contains(watch_name_in(command))) {
+    } else if (!watches_.contains(watch_name_in(command)) &&
+               (cancel == nullptr || !keep_alives_.contains(cancel->name))) {
       return unmapped(
-          "only single requests and watches are supported; simulated client programs, such as "
-          "locks and informers, and v2 API long polls are not");
+          "only requests, watches and lease keep-alives are supported; simulated client programs, "
+          "such as locks and informers, and v2 API long polls are not");
     }
     if (const auto* pause = get_if<client::PauseWatch>(&command);
         pause != nullptr && pause->app_only) {
@@ -243,6 +299,17 @@ class Planner {
           "`pause --app` models etcd's Go client, and real etcd is watched over raw gRPC");
     }
     emit(real::WatchCommand{.command = command, .is_background = is_background});
+    return play();
+  }
+
+  Result<void> keep_alive(const client::BeginProgram& program) {
+    std::vector<std::uint32_t> members;
+    for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+      if (program.via == 0 || program.via == no) members.push_back(no);
+    }
+    keep_alives_.insert(program.name);
+    emit(real::KeepLeaseAlive{program.name, get<client::KeepAlive>(program.work).lease,
+                              program.login, std::move(members)});
     return play();
   }
 
@@ -272,10 +339,12 @@ class Planner {
     std::string label = text("line {}, `{}`", command_->place.line, asked.line);
     if (const std::size_t times = ++labels_[label]; times > 1) label += text(" ({})", times);
     plan_.model[label] = {"no answer"};
+    last_label_ = label;
     const client::Client* known = sim::find_client(world(), client_no);
     pending_.push_back({plan_.steps.size(), client_no, known == nullptr ? 1 : known->next_call()});
     emit(real::SendRequest{
         .label = label,
+        .client = client_no,
         .asked = asked,
         .members = asked.each ? asked.among : std::vector{std::max(asked.via, 1U)},
         .is_background = is_background});
@@ -312,23 +381,35 @@ class Planner {
   }
 
   Result<void> wait(std::string_view name, const script::Arguments& arguments) {
-    real::WaitUntil step;
-    if (name == "until") step.until = arguments.expression("CONDITION");
-    if (const std::string term = hidden_term(step.until); !term.empty()) {
-      return unmapped(text("a client cannot observe `{}`", term));
+    script::Expression until;
+    if (name == "until") until = arguments.expression("CONDITION");
+    if (const std::string term = hidden_term(until); !term.empty()) {
+      approximate(text("a client cannot observe `{}`, so the wait is as long as simulated", term));
+      until = {};
     }
+    if (name == "step") approximate(kOwnSchedule);
     const Nanos before = world().now();
     auto done = play();
-    step.time = Nanos(world().now().value() - before.value());
+    emit_wait(before, until);
+    if (done || until.empty()) return done;
+    add_unmet(done.error());  // it may wait for a bug that the model does not have
+    return {};
+  }
+
+  // Lets the real cluster come as far as the model has since the time `before`.
+  void emit_wait(Nanos before, const script::Expression& until = {}) {
+    real::WaitUntil step{.time = Nanos(world().now().value() - before.value()), .until = until};
     step.leader = script::leader_number(world());
-    for (std::uint32_t no = 1; step.leader != 0 && no <= world().member_count(); ++no) {
-      if (!world().member(no).up() || is_stalled(no) || !are_connected(no, step.leader)) continue;
-      if (world().member(no).running().applied >= world().member(step.leader).running().applied) {
+    for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+      const auto status = script::WorldTerms(world())("status", {script::member_text(no)});
+      step.statuses.push_back(get<std::string>(status.value().held));
+      if (step.leader == 0 || !world().member(no).up() || is_stalled(no)) continue;
+      if (are_connected(no, step.leader) &&
+          world().member(no).running().applied >= world().member(step.leader).running().applied) {
         step.caught_up.push_back(no);
       }
     }
     emit(std::move(step));
-    return done;
   }
 
   // -- faults
@@ -359,9 +440,14 @@ class Planner {
     return member.up() && member.running().backend.pending() > 0;
   }
 
+  Result<void> stop(const script::Arguments& arguments) {
+    emit(real::InjectFault{.member = script::member_number(world(), arguments.text("MEMBER")),
+                           .kind = real::InjectFault::Kind::Stop});
+    return play();
+  }
+
   Result<void> crash(const script::Arguments& arguments) {
-    if (arguments.has("torn"))
-      return unmapped("real members are crashed with a signal, which cannot cause a torn write");
+    if (arguments.has("torn")) approximate(kNoTornWrite);
     const std::uint32_t member = script::member_number(world(), arguments.text("MEMBER"));
     const std::string point = arguments.text("POINT");
     const bool loses_writes = member != 0 && has_uncommitted_writes(member) &&
@@ -394,6 +480,8 @@ class Planner {
     const sim::World before = world();
     const std::size_t first = model_.timeline().position();
     auto done = play();
+    // A real step takes about as long as a shorter wait.
+    if (world().now() > before.now() + millis(100).value()) emit_wait(before.now());
     for (std::size_t at = first + 1; done && at <= model_.timeline().position(); ++at) {
       done = map_action(model_.timeline().action_before(at), before);
     }
@@ -407,13 +495,20 @@ class Planner {
     }
     if (const auto* hold = get_if<sim::Hold>(&action)) return set_hold(hold->what, true);
     if (const auto* end = get_if<sim::ReleaseHold>(&action)) return set_hold(end->what, false);
-    if (const auto* run = get_if<sim::RunLane>(&action)) return run_lane(*run, before);
-    if (const auto* join = get_if<sim::Join>(&action)) return start_member(join->member, true);
+    const auto* run = get_if<sim::RunLane>(&action);
+    if (run != nullptr && is_stepped(*run)) return run_lane(*run, before);
+    if (is_of_the_schedule(action)) {
+      approximate(kOwnSchedule);
+      return {};
+    }
+    if (const auto* join = get_if<sim::Join>(&action)) {
+      auto done = take_start_options(*join);
+      return done ? start_member(join->member, true) : done;
+    }
     if (const auto* crashed = get_if<sim::Crash>(&action)) {
-      if (!holds_alternative<disk::KeepTorn>(crashed->survivors.writes)) {
-        emit(real::CrashMember{crashed->member});
-        return {};
-      }
+      if (holds_alternative<disk::KeepTorn>(crashed->survivors.writes)) approximate(kNoTornWrite);
+      emit(real::CrashMember{crashed->member});
+      return {};
     }
     if (const auto* link = get_if<sim::SetLink>(&action)) return degrade_link(*link);
     if (const auto* fault = get_if<sim::MemberFault>(&action)) return inject(*fault, before);
@@ -421,15 +516,14 @@ class Planner {
     if (restart == nullptr) return unmapped("this action works only in the simulator");
     // A member that was added later has --initial-cluster-state=existing, which matters only on an empty disk.
     const server::Member& stopped = before.member(restart->member);
-    if (sim::is_wiped(stopped) && stopped.no() > stopped.plan().initial_members) {
-      return start_member(restart->member, true);
-    }
-    return restart_member(*restart);
+    const bool joins = sim::is_wiped(stopped) && stopped.no() > stopped.plan().initial_members;
+    auto done = take_start_options(*restart);
+    return done ? start_member(restart->member, joins, restart->force_new_cluster) : done;
   }
 
   Result<void> inject(const sim::MemberFault& fault, const sim::World& before) {
-    const std::string key = get<script::PlainCommand>(command_->body).arguments.text("KEY");
-    auto steps = real_faults_of(fault, before.member(fault.member), key);
+    auto steps = real_faults_of(fault, before.member(fault.member),
+                                get<script::PlainCommand>(command_->body).arguments);
     if (!steps) return fail(steps.error());
     for (real::InjectFault& step : *steps) {
       if (!step.failpoint.empty()) require_failpoint(step.failpoint);
@@ -466,24 +560,22 @@ class Planner {
     return index;
   }
 
-  Result<void> restart_member(const sim::Restart& restart) {
-    MemberStart& own = start_of(restart.member);
+  // `Start` is sim::Restart or sim::Join.
+  template <class Start>
+  Result<void> take_start_options(const Start& start) {
+    MemberStart& own = start_of(start.member);
     const script::Arguments& arguments = get<script::PlainCommand>(command_->body).arguments;
-    if (restart.as) {
-      own.release = real_release({.line = *restart.as, .patch = restart.patch},
+    if (start.as) {
+      own.release = real_release({.line = *start.as, .patch = start.patch},
                                  arguments.text(arguments.has("--preset") ? "--preset" : "--as"));
-      own.is_exact = restart.patch.has_value();
-      const bool is_built = own.is_exact || own.release.line != plan_.starts.front().release.line;
-      if (is_built && own.release.line == server::Version::V3_4) {
-        return unmapped("Orrery cannot build etcd releases before v3.5.0");
-      }
+      own.is_exact = start.patch.has_value();
     }
-    has_bugs_ = has_bugs_ || (!own.is_exact && restart.bugs && !restart.bugs->empty());
+    has_bugs_ = has_bugs_ || (!own.is_exact && start.bugs && !start.bugs->empty());
     names_bugs_ = names_bugs_ || (arguments.has("--bug") && arguments.text("--bug") != "none");
-    const auto flags = server::etcd_arguments(restart.flags);
+    const auto flags = server::etcd_arguments(start.flags);
     if (!flags) return fail(flags.error());
     own.flags.insert(own.flags.end(), flags->begin(), flags->end());
-    return start_member(restart.member, false, restart.force_new_cluster);
+    return {};
   }
 
   Result<void> save_snapshot(const script::Arguments& arguments) {
@@ -569,10 +661,8 @@ class Planner {
     }
     const auto& [member, lane] = get<sim::RunLane>(what);
     if (std::ranges::count(gates(), lane.kind, &HoldFailpoint::lane) == 0) {
-      return unmapped(
-          "real etcd has no failpoint that pauses this goroutine; `hold` can pause only raft, "
-          "apply, "
-          "commit, compact, sync-watchers and stream-send");
+      if (is_on) approximate("real etcd has no failpoint that pauses this goroutine");
+      return {};
     }
     if (is_on) held_.insert({member, lane.kind});
     if (!is_on) held_.erase({member, lane.kind});
@@ -592,14 +682,14 @@ class Planner {
     return {};
   }
 
+  // Whether a real goroutine can follow this step, because it waits at a gate.
+  bool is_stepped(const sim::RunLane& run) const {
+    return held_.contains({run.member, run.lane.kind}) &&
+           run.lane.kind != server::LaneKind::StreamSend;
+  }
+
   // A real goroutine runs from gate to gate, so it has already done the phases that lie between them.
   Result<void> run_lane(const sim::RunLane& run, const sim::World& before) {
-    if (!held_.contains({run.member, run.lane.kind}) ||
-        run.lane.kind == server::LaneKind::StreamSend) {
-      return unmapped(
-          "only the raft, apply, commit, compact and sync-watchers goroutines can be run step by "
-          "step, and only after `hold` has paused them");
-    }
     const std::string phase = server::position_of(before.member(run.member), run.lane);
     for (const HoldFailpoint& gate : gates()) {
       if (gate.lane != run.lane.kind || gate.phase != phase) continue;
@@ -618,6 +708,8 @@ class Planner {
   LinkFaults links_;
   std::set<std::pair<std::uint32_t, server::LaneKind>> held_;
   std::set<std::string> watches_;
+  std::set<std::string> keep_alives_;
+  std::string last_label_;  // of a request
   std::map<std::uint32_t, MemberStart> starts_;
   std::map<std::string, std::pair<std::size_t, Blob>> snapshots_;  // by file name: line and content
   std::map<std::string, std::size_t> labels_;                      // how often each was used
@@ -626,14 +718,17 @@ class Planner {
   std::map<std::uint32_t, std::size_t> committed_before_;
 };
 
-// A restart with --exact runs the same release whichever binary is tested, so it keeps its bugs.
+// A start with --exact runs the same release whichever binary is tested, so it keeps its bugs.
 void remove_bugs(script::CommandBody& body) {
   if (auto* cluster = get_if<script::Cluster>(&body)) {
     if (cluster->preset.starts_with('v')) cluster->version = cluster->preset;
     cluster->preset.clear();
     cluster->bugs.clear();
   }
-  if (script::arguments_of(body, "restart") == nullptr) return;
+  if (script::arguments_of(body, "restart") == nullptr &&
+      script::arguments_of(body, "join") == nullptr) {
+    return;
+  }
   script::Arguments& arguments = get<script::PlainCommand>(body).arguments;
   if (arguments.is_on("--exact")) return;
   const std::string preset = arguments.text("--preset");
@@ -650,8 +745,10 @@ void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands, bool
     // The expectations are about the bugs, so some lines fail without them.
     (void)twin.add(command);
   }
-  if (!twin.evidence_held()) return;
+  const bool holds_without_bugs = twin.evidence_held();
   const ConfirmPlan without = twin.finish();
+  plan.without_bugs = without.model;
+  if (!holds_without_bugs) return;
   // A preset may only name the reporter's release. Its bugs then have nothing to do with the `expect`.
   if (!names_bugs && without.model_reproduces && !plan.checked.empty()) return;
   for (const auto& [label, lines] : without.model) {

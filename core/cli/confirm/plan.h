@@ -1,7 +1,8 @@
 // Translates a script into a ConfirmPlan: the steps on real etcd processes, and the evidence that decides a run.
 //
-// The script is first played in the model, which resolves endpoints, lease IDs, links and lane phases. A line without
-// a real counterpart is an error here, before any process starts.
+// The script is first played in the model, which resolves endpoints, lease IDs, links and lane phases. A line that
+// only controls the schedule, such as `deliver`, is approximated and listed. Any other line without a real counterpart
+// is an error here, before any process starts.
 //
 // The evidence is the part of the last `expect` that a client can evaluate. If the script switches bugs on, it is
 // played once more without them. When the visible part of the `expect` holds there too, it proves nothing, so the
@@ -34,10 +35,18 @@ struct StartCluster {
 };
 struct SendRequest {
   std::string label;  // its key in Observations
+  std::uint32_t client = 0;
   client::BeginCall asked;
   std::vector<std::uint32_t> members = {};  // that receive the request
   bool is_background = false;
   std::optional<rpc::Response> model_response = {};
+};
+// Renews a lease in the background, until a WatchCommand cancels this name.
+struct KeepLeaseAlive {
+  std::string name;
+  LeaseId lease;
+  client::Login login;
+  std::vector<std::uint32_t> members;  // tried in turn
 };
 struct WatchCommand {
   client::ClientCommand command;
@@ -49,6 +58,7 @@ struct WaitUntil {
   script::Expression until = {};
   std::vector<std::uint32_t> caught_up = {};  // members that have applied every entry in the model
   std::uint32_t leader = 0;
+  std::vector<std::string> statuses = {};  // of n1, n2, ... in the model
 };
 struct SetLinks {
   LinkFaults faults;
@@ -90,14 +100,17 @@ struct RestoreMember {
 struct Expect {
   std::vector<script::Expression> conditions;
   bool is_last = false;
+  Nanos within = {};                     // how long the conditions may take to come true
+  std::string output_of = {};            // for `expect output`, the label of a request
+  std::vector<std::string> output = {};  // and the lines that it must print
 };
 
 struct Step {
   std::uint32_t line = 0;
   std::string text;
   Nanos model_time;  // when the command began in the model, or when a wait ended
-  OneOf<StartCluster, SendRequest, WatchCommand, WaitUntil, SetLinks, UseGate, ArmCrash,
-        CrashMember, StartMember, SaveSnapshot, RestoreMember, InjectFault, Expect>
+  OneOf<StartCluster, SendRequest, KeepLeaseAlive, WatchCommand, WaitUntil, SetLinks, UseGate,
+        ArmCrash, CrashMember, StartMember, SaveSnapshot, RestoreMember, InjectFault, Expect>
       what;
 };
 
@@ -112,16 +125,18 @@ struct ConfirmPlan {
   std::map<std::string, std::uint32_t> failpoints;  // each with the first line that needs it
   client::Login root;                               // if the script creates that user
   Observations model;
-  Observations symptoms;  // the labels that count as evidence, with the values without the bugs
+  Observations without_bugs;  // empty unless the script was also played without its bugs
+  Observations symptoms;      // the labels that count as evidence, with the values without the bugs
   std::vector<std::string> checked;  // the conditions that count as evidence
   std::vector<std::string>
       unchecked;  // the conditions of the last `expect` that only the model can evaluate
-  std::vector<std::string> unmet;  // each `expect` that fails in the model, with its line
-  bool model_reproduces = true;    // the last `expect` holds in the model
+  std::vector<std::string> unmet;         // each `expect` that fails in the model, with its line
+  std::vector<std::string> approximated;  // the lines that real etcd cannot follow exactly, and why
+  bool model_reproduces = true;           // the last `expect` holds in the model
 };
 
 // Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if a command but `expect`
-// fails in the model.
+// and `until` fails in the model.
 Result<ConfirmPlan> plan_of(const script::Script& script);
 
 // The terms of each member that are observed at the end of a run, and their label.

@@ -1,5 +1,7 @@
 #include "cli/confirm/real_member.h"
 
+#include <algorithm>
+#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <netinet/in.h>
@@ -50,7 +52,7 @@ Result<std::unique_ptr<RealMember>> RealMember::create(std::uint32_t no, const s
 
 Result<void> RealMember::start(std::vector<std::string> words) {
   kill();
-  words.insert(words.end(), {"--name=" + name_, text("--data-dir={}/{}.etcd", folder_, name_),
+  words.insert(words.end(), {"--name=" + name_, "--data-dir=" + data_dir(),
                              "--listen-client-urls=http://" + endpoint(),
                              "--advertise-client-urls=http://" + endpoint(),
                              text("--listen-peer-urls=http://127.0.0.1:{}", peer_.number),
@@ -77,18 +79,24 @@ void RealMember::kill() {
   is_paused_ = false;
 }
 
+Result<void> RealMember::stop() {
+  if (is_up() && process_) ::kill(process_->id(), SIGTERM);
+  if (poll_until(seconds(60), [&] { return !is_up(); })) return {};
+  return fail(Errc::Unavailable, text("the etcd member {} did not exit after SIGTERM", name_));
+}
+
 void RealMember::set_paused(bool is_paused) {
   is_paused_ = is_paused && is_up();
   if (process_) process_->set_paused(is_paused_);
 }
 
-std::string RealMember::backend_file() const {
-  return text("{}/{}.etcd/member/snap/db", folder_, name_);
+std::string RealMember::data_dir() const {
+  return text("{}/{}.etcd", folder_, name_);
 }
 
 void RealMember::erase_data() const {
   std::error_code ignored;
-  std::filesystem::remove_all(text("{}/{}.etcd", folder_, name_), ignored);
+  std::filesystem::remove_all(data_dir(), ignored);
 }
 
 std::string RealMember::status() {
@@ -118,6 +126,15 @@ Result<std::string> RealMember::ask_http(const Port& port, std::string_view meth
   return fail(Errc::Unavailable,
               text("the etcd member {} rejected the HTTP request {} /{}: {}", name_, method, path,
                    answer.status != 0 ? trimmed(answer.body) : "no response"));
+}
+
+Result<std::string> RealMember::cluster_version() const {
+  const auto page = ask_http(client_, "GET", "version");
+  if (!page) return fail(page.error());
+  const std::vector<std::string_view> words = words_in(*page, "{}\":,");
+  const auto key = std::ranges::find(words, "etcdcluster");
+  if (words.end() - key < 2 || key[1] == "not_decided") return std::string();
+  return std::string(key[1]);
 }
 
 Result<std::uint64_t> RealMember::metric(std::string_view name) const {

@@ -26,8 +26,10 @@ class RealMember {
   // `words` are the binary and the flags that are not addresses or paths.
   Result<void> start(std::vector<std::string> words);
   void kill();
+  // Sends SIGTERM and waits until the process has ended.
+  Result<void> stop();
   void erase_data() const;
-  std::string backend_file() const;
+  std::string data_dir() const;
   void set_paused(bool is_paused);
   bool is_paused() const { return is_paused_; }
 
@@ -38,6 +40,8 @@ class RealMember {
   std::string endpoint() const;
   std::string peer_url() const { return proxy_->url(); }
 
+  // As /version reports it.
+  Result<std::string> cluster_version() const;
   // The value of a metric without labels.
   Result<std::uint64_t> metric(std::string_view name) const;
 

@@ -2,11 +2,12 @@
 
 #include <algorithm>
 #include <chrono>
-#include <future>
 #include <set>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/confirm/processes.h"
+#include "cli/confirm/real_calls.h"
 #include "cli/confirm/real_snapshots.h"
 #include "cli/confirm/real_terms.h"
 #include "cli/confirm/response_lines.h"
@@ -24,6 +25,7 @@ constexpr Nanos kShortestWait = millis(250);
 // Before evidence is read, so that an event that is merely late does not count as lost.
 constexpr Nanos kQuietTime = millis(500);
 constexpr Nanos kCatchUpLimit = seconds(10);
+constexpr Nanos kExitLimit = seconds(3);
 constexpr Nanos kStartLimit = seconds(30);
 
 class RealRun {
@@ -146,23 +148,25 @@ class RealRun {
     return done;
   }
 
-  // The --initial-cluster of a joining member, from the first member whose list is current.
-  Result<std::vector<std::string>> current_peers() {
+  // The --initial-cluster of a joining member, from the first member whose list is current. An operator names the
+  // joining member even if no list does, and all members if none answers.
+  std::vector<std::string> current_peers(std::uint32_t joining) {
+    std::vector<std::string> peers;
     for (const auto& [asked, unused] : members_) {
       if (stale_.contains(asked)) continue;
       const auto list =
           terms_.ask<rpc::MemberListResponse>(asked, rpc::ClusterRequest(rpc::MemberListRequest{}));
       if (!list) continue;
-      std::vector<std::string> peers;
       for (const auto& [no, one] : members_) {
         const std::vector<std::string> urls{one->peer_url()};
-        if (std::ranges::count(list->members, urls, &rpc::Member::peer_urls) == 0) continue;
+        if (no != joining && std::ranges::count(list->members, urls, &rpc::Member::peer_urls) == 0)
+          continue;
         peers.push_back(text("n{}={}", no, one->peer_url()));
       }
       return peers;
     }
-    return fail(Errc::Unavailable,
-                "no member of the real etcd cluster answered a MemberList request");
+    for (const auto& [no, one] : members_) peers.push_back(text("n{}={}", no, one->peer_url()));
+    return peers;
   }
 
   Result<void> perform(const real::StartMember& step) {
@@ -171,9 +175,8 @@ class RealRun {
     (*started)->kill();
     if (step.joins) (*started)->erase_data();
     // A member that has a WAL ignores the list.
-    const auto peers = step.joins ? current_peers() : first_peers_;
-    if (!peers) return fail(peers.error());
-    auto done = start(step.member, *peers, step.joins, step.start);
+    const auto peers = step.joins ? current_peers(step.member) : first_peers_;
+    auto done = start(step.member, peers, step.joins, step.start);
     if (done) done = wait_until_listening(step.member);
     if (!done) return done;
     (void)poll_until(step.can_serve ? kStartLimit : seconds(5), [&] {
@@ -238,7 +241,10 @@ class RealRun {
   }
 
   Result<void> perform(const real::InjectFault& step) {
-    return inject_fault(*members_.at(step.member), step);
+    RealMember& target = *members_.at(step.member);
+    // etcd would wait for this idle connection to close.
+    if (step.kind == real::InjectFault::Kind::Stop) client_.connect(step.member, target.endpoint());
+    return inject_fault(target, step);
   }
 
   Result<void> perform(const real::ArmCrash& step) {
@@ -319,23 +325,16 @@ class RealRun {
     if (!done) return done;
     // Each call has a thread and a copy of the client, so that it can outlast its line and be interrupted.
     const auto own = std::make_shared<MirroredCluster>(client_);
-    auto& call = calls_[step.label] =
-        std::async(std::launch::async, [own, request, &step, numbers = member_numbers()] {
-          net::Lines lines;
-          const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
-          for (const std::uint32_t no : step.members) {
-            const auto reply = own->exchange(no, step.asked.login, request, model);
-            std::ranges::move(real_lines(request, reply, numbers), std::back_inserter(lines));
-          }
-          return lines;
-        });
-    const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600), [&] {
-      return call.wait_for(std::chrono::milliseconds(25)) == std::future_status::ready;
-    });
-    if (!has_returned) return {};
-    client_ = *own;  // it may have learned the ID of a new member
-    seen_[step.label] = call.get();
-    calls_.erase(step.label);
+    calls_.start(step, request, own, member_numbers());
+    const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600),
+                                         [&] { return calls_.has_returned(step.label); });
+    if (has_returned) client_ = *own;  // it may have learned the ID of a new member
+    return {};
+  }
+
+  Result<void> perform(const real::KeepLeaseAlive& step) {
+    leases_.erase(step.lease.value());
+    calls_.keep_alive(step, client_);
     return {};
   }
 
@@ -353,7 +352,7 @@ class RealRun {
       (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
                        [&] { return watches_.all().at(asked->name).is_created; });
     } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
-      watches_.cancel(cancel->name);
+      if (!calls_.cancel_keep_alive(cancel->name)) watches_.cancel(cancel->name);
     } else if (const auto* progress = get_if<client::AskProgress>(&step.command)) {
       watches_.ask_progress(progress->name);
     } else if (const auto* pause = get_if<client::PauseWatch>(&step.command)) {
@@ -413,30 +412,64 @@ class RealRun {
                "simulated members did",
                step_->line, step_->text));
     }
+    compare_statuses(step.statuses);
     return {};
+  }
+
+  // Reports a member that starts or ends in only one of the two clusters, once for each time that this happens.
+  void compare_statuses(const std::vector<std::string>& model) {
+    for (const auto& [no, one] : members_) {
+      if (no > model.size()) continue;
+      const std::string& simulated = model[no - 1];
+      // A process takes a moment to exit.
+      if (simulated != "up" && !other_status_.contains(no)) {
+        (void)wait_until(kExitLimit, [&member = *one] { return !member.is_up(); });
+      }
+      const std::string status = one->status();
+      if (status == simulated) other_status_.erase(no);
+      if (status == simulated || !other_status_.insert(no).second) continue;
+      result_.differences.push_back(text("line {}, `{}`: n{} is {} (the simulator: {})",
+                                         step_->line, step_->text, no, status, simulated));
+    }
   }
 
   // -- evidence
 
+  void add_miss(const real::Expect& step, const std::string& what) {
+    const std::string words = text("line {}, {}", step_->line, what);
+    if (!step.is_last) result_.differences.push_back(words);
+    if (step.is_last && result_.reason.empty()) result_.reason = words;
+  }
+
+  Result<void> compare_output(const real::Expect& step) {
+    const auto printed = calls_.output_of(step.output_of);
+    if (!printed) return step.is_last ? fail(printed.error()) : Result<void>();
+    if (trimmed(*printed) == trimmed(joined(step.output, "\n"))) return {};
+    add_miss(step, "the output is " + quoted(*printed));
+    return {};
+  }
+
   Result<void> perform(const real::Expect& step) {
+    if (!step.output_of.empty()) return compare_output(step);
     if (!step.conditions.empty()) wait_for(kQuietTime);
+    const auto is_true = [&](const script::Expression& condition) {
+      return script::holds(condition, terms_).value_or(false);
+    };
+    if (step.within != Nanos(0) &&
+        wait_until(step.within, [&] { return std::ranges::all_of(step.conditions, is_true); })) {
+      return {};
+    }
     for (const script::Expression& condition : step.conditions) {
       const auto holds = script::holds(condition, terms_);
-      if (!holds && step.is_last) return fail(holds.error());
-      if (holds.value_or(false)) continue;
-      const std::string words =
-          text("line {}, `{}` is false", step_->line, script::to_text(condition));
-      if (!step.is_last) result_.differences.push_back(words);
-      if (step.is_last && result_.reason.empty()) result_.reason = words;
+      // After a false condition, a member that cannot be asked no longer matters.
+      if (!holds && step.is_last && result_.reason.empty()) return fail(holds.error());
+      if (!holds.value_or(false)) add_miss(step, text("`{}` is false", script::to_text(condition)));
     }
     return {};
   }
 
   void observe_the_end() {
-    for (auto& [label, call] : calls_) {
-      const bool has_returned = call.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
-      seen_[label] = has_returned ? call.get() : net::Lines{"no answer"};
-    }
+    seen_ = calls_.observations();
     for (const auto& [name, watch] : watches_.all()) {
       if (!watch.is_created) continue;
       net::Lines& lines = seen_["watch " + name];
@@ -482,8 +515,9 @@ class RealRun {
   std::vector<std::string> first_peers_;
   MirroredCluster client_;
   RealWatches watches_{[this](const client::BeginWatch& asked) { return connect_watch(asked); }};
-  RealTerms terms_{members_, client_, watches_, plan_.root};
-  std::map<std::string, std::future<net::Lines>> calls_;  // that have not returned, by label
+  RealCalls calls_;
+  RealTerms terms_{members_, client_, watches_, calls_, plan_.root};
+  std::set<std::uint32_t> other_status_;  // the members whose status differs from the model's
   std::map<std::int64_t, Renewal> leases_;
   Observations seen_;
   RunResult result_;

@@ -30,7 +30,7 @@ Result<void> restore_real_member(RealMember& member, const std::string& name,
                                  std::vector<std::string> words, const std::string& folder) {
   member.kill();
   member.erase_data();
-  words.insert(words.end(), {"--name=" + name, text("--data-dir={}/{}.etcd", folder, name),
+  words.insert(words.end(), {"--name=" + name, "--data-dir=" + member.data_dir(),
                              "--initial-advertise-peer-urls=" + member.peer_url()});
   const std::string log = text("{}/{}-restore.log", folder, name);
   const auto passed = run_to_end({.words = std::move(words), .log = log, .folder = folder});

@@ -14,7 +14,23 @@ namespace {
 using script::Value;
 
 bool is_watch_term(std::string_view name) {
-  return course::is_one_of(name, {"events", "revisions", "values", "canceled"});
+  return course::is_one_of(name, {"events", "revision", "revisions", "values", "canceled"});
+}
+
+bool is_client_term(std::string_view name) {
+  return course::is_one_of(name,
+                           {"calls", "answers", "error", "latency", "wrote", "read_back", "told"});
+}
+
+bool is_list_of_names(std::string_view name) {
+  return course::is_one_of(name, {"members", "clients", "watches"});
+}
+
+// A client sees whether a member leads, but not whether it campaigns.
+bool names_other_role(const script::ExpressionNode& node) {
+  const auto* literal = get_if<script::Literal>(&node.what);
+  const auto* word = literal == nullptr ? nullptr : get_if<std::string>(&literal->value.held);
+  return word != nullptr && course::is_one_of(*word, {"follower", "precandidate", "candidate"});
 }
 
 bool is_range_term(std::string_view name) {
@@ -39,9 +55,11 @@ std::string hidden_term(const script::Expression& expression) {
     if (term == nullptr) continue;
     const bool is_visible =
         script::is_list_function(term->name) || is_watch_term(term->name) ||
-        is_range_term(term->name) || is_service_term(term->name) ||
-        course::is_one_of(term->name, {"leader", "members", "status", "term", "commit", "applied",
-                                       "hashkv", "compacted", "auth_revision"});
+        is_range_term(term->name) || is_service_term(term->name) || is_client_term(term->name) ||
+        is_list_of_names(term->name) ||
+        (term->name == "role" && std::ranges::none_of(expression.nodes, names_other_role)) ||
+        course::is_one_of(term->name, {"leader", "lead", "status", "term", "commit", "applied",
+                                       "hashkv", "compacted", "auth_revision", "cluster_version"});
     if (!is_visible) return term->name;
   }
   return "";
@@ -72,12 +90,12 @@ std::uint32_t RealTerms::leader() const {
 Result<Value> RealTerms::operator()(std::string_view name,
                                     const std::vector<Value>& arguments) const {
   if (name == "leader") return Value(script::member_text(leader()));
-  if (name == "members") {
-    std::vector<Value> names;
-    for (const auto& [no, member] : members_) names.emplace_back(script::member_text(no));
-    return Value(std::move(names));
-  }
+  if (is_list_of_names(name)) return Value(names_of(name));
+  if (is_client_term(name)) return calls_.term(name, arguments);
   const auto& subject = get<std::string>(arguments.front().held);
+  if (name == "revision" && !watches_.all().contains(subject)) {
+    return (*this)("rev", {Value(subject == "leader" ? script::member_text(leader()) : subject)});
+  }
   if (is_watch_term(name)) return watch_term(name, subject);
   if (subject.empty()) {
     return fail(Errc::WrongUse,
@@ -86,9 +104,32 @@ Result<Value> RealTerms::operator()(std::string_view name,
   const auto member = leading_number<std::uint32_t>(std::string_view(subject).substr(1));
   if (!members_.contains(member)) return fail(Errc::WrongUse, "there is no member " + subject);
   if (name == "status") return Value(members_.at(member)->status());
+  if (name == "cluster_version") {
+    const auto version = members_.at(member)->cluster_version();
+    return version ? Result<Value>(Value(*version)) : fail(version.error());
+  }
   if (is_range_term(name)) return key_term(name, member, arguments);
   if (is_service_term(name)) return service_term(name, member, arguments);
   return member_term(name, member, arguments);
+}
+
+std::vector<Value> RealTerms::names_of(std::string_view list) const {
+  if (list == "clients") return calls_.client_names();
+  std::vector<Value> names;
+  if (list == "members") {
+    for (const auto& [no, member] : members_) names.emplace_back(script::member_text(no));
+  } else {
+    for (const auto& [name, watch] : watches_.all()) names.emplace_back(name);
+  }
+  return names;
+}
+
+std::string RealTerms::listed_name(const rpc::Member& listed) const {
+  const auto known = std::ranges::find_if(members_, [&](const auto& one) {
+    return std::ranges::count(listed.peer_urls, one.second->peer_url()) > 0;
+  });
+  return known == members_.end() ? text("{:x}", listed.id.value())
+                                 : script::member_text(known->first);
 }
 
 Result<Value> RealTerms::member_list(std::uint32_t member, bool only_learners) const {
@@ -97,14 +138,23 @@ Result<Value> RealTerms::member_list(std::uint32_t member, bool only_learners) c
   if (!list) return fail(list.error());
   std::vector<std::string> names;
   for (const rpc::Member& listed : list->members) {
-    if (only_learners && !listed.is_learner) continue;
-    const auto known = std::ranges::find_if(members_, [&](const auto& one) {
-      return std::ranges::count(listed.peer_urls, one.second->peer_url()) > 0;
-    });
-    names.push_back(known == members_.end() ? text("{:x}", listed.id.value())
-                                            : script::member_text(known->first));
+    if (!only_learners || listed.is_learner) names.push_back(listed_name(listed));
   }
   return script::sorted_list(std::move(names));
+}
+
+// A learner does not list members, so every member is asked.
+Result<Value> RealTerms::known_leader(const rpc::StatusResponse& status,
+                                      std::uint32_t member) const {
+  if (status.leader.value() == 0) return Value(script::member_text(0));
+  for (const auto& [no, unused] : members_) {
+    const auto list =
+        ask<rpc::MemberListResponse>(no, rpc::ClusterRequest(rpc::MemberListRequest{}));
+    if (!list) continue;
+    const auto found = std::ranges::find(list->members, status.leader, &rpc::Member::id);
+    if (found != list->members.end()) return Value(listed_name(*found));
+  }
+  return fail(Errc::Unavailable, text("no member lists the leader that n{} follows", member));
 }
 
 Result<Value> RealTerms::service_term(std::string_view name, std::uint32_t member,
@@ -150,12 +200,15 @@ Result<Value> RealTerms::watch_term(std::string_view name, const std::string& wa
   }
   if (name == "canceled") return Value(found->second.is_canceled);
   std::vector<Value> items;
+  std::int64_t highest = 0;
   for (const rpc::WatchResponse& response : found->second.responses) {
     for (const rpc::Event& event : response.events) {
+      highest = std::max(highest, event.kv.mod_revision);
       items.push_back(name == "values" ? Value(std::string(event.kv.value.view()))
                                        : Value(event.kv.mod_revision));
     }
   }
+  if (name == "revision") return Value(highest);
   return name == "events" ? signed_value(items.size()) : Value(std::move(items));
 }
 
@@ -197,6 +250,10 @@ Result<Value> RealTerms::member_term(std::string_view name, std::uint32_t member
   }
   const auto status = status_of(member);
   if (!status) return fail(status.error());
+  if (name == "lead") return known_leader(*status, member);
+  if (name == "role") {
+    return Value(status->leader.value() == status->header.member_id ? "leader" : "follower");
+  }
   if (name == "term") return signed_value(status->raft_term);
   return signed_value(name == "commit" ? status->raft_index : status->raft_applied_index);
 }

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "cli/confirm/real_calls.h"
 #include "cli/confirm/real_member.h"
 #include "cli/confirm/real_watches.h"
 #include "cli/mirror/real_cluster_client.h"
@@ -25,10 +26,14 @@ using RealMembers = std::map<std::uint32_t, std::unique_ptr<RealMember>>;
 
 class RealTerms {
  public:
-  // `root` is used once authentication is enabled. requires: the first three outlive this object
+  // `root` is used once authentication is enabled. requires: the first four outlive this object
   RealTerms(const RealMembers& members, MirroredCluster& client, const RealWatches& watches,
-            client::Login root)
-      : members_(members), client_(client), watches_(watches), root_(std::move(root)) {}
+            RealCalls& calls, client::Login root)
+      : members_(members),
+        client_(client),
+        watches_(watches),
+        calls_(calls),
+        root_(std::move(root)) {}
 
   // requires: a term that is not hidden, with type-checked arguments
   Result<script::Value> operator()(std::string_view name,
@@ -42,11 +47,14 @@ class RealTerms {
   Result<Response> ask(std::uint32_t member, const rpc::Request& request) const;
 
  private:
+  std::vector<script::Value> names_of(std::string_view list) const;
+  Result<script::Value> known_leader(const rpc::StatusResponse& status, std::uint32_t member) const;
   Result<script::Value> watch_term(std::string_view name, const std::string& watch_name) const;
   Result<script::Value> key_term(std::string_view name, std::uint32_t member,
                                  const std::vector<script::Value>& arguments) const;
   Result<script::Value> member_term(std::string_view name, std::uint32_t member,
                                     const std::vector<script::Value>& arguments) const;
+  std::string listed_name(const rpc::Member& listed) const;
   Result<script::Value> member_list(std::uint32_t member, bool only_learners) const;
   Result<script::Value> service_term(std::string_view name, std::uint32_t member,
                                      const std::vector<script::Value>& arguments) const;
@@ -54,6 +62,7 @@ class RealTerms {
   const RealMembers& members_;
   MirroredCluster& client_;
   const RealWatches& watches_;
+  RealCalls& calls_;
   client::Login root_;
 };
 

@@ -42,14 +42,15 @@ std::string list_section(std::string_view title, const std::vector<std::string>&
 
 }  // namespace
 
-Conclusion conclusion_of(const std::vector<RunSeries>& all) {
+Conclusion conclusion_of(const ConfirmPlan& plan, const std::vector<RunSeries>& all) {
   const RunSeries& affected = all.front();
   const RunSeries* fixed = all.size() > 1 ? &all.back() : nullptr;
   if (fixed != nullptr && reproduced_runs(*fixed) > 0) {
     return {kDoesNotHold, "Not confirmed, because the --fixed binary also shows the bug"};
   }
   if (reproduced_runs(affected) == 0 && undecided_runs(affected) == 0) {
-    return {kDoesNotHold, "Not confirmed"};
+    if (plan.approximated.empty()) return {kDoesNotHold, "Not confirmed"};
+    return {kInconclusive, "Could not check, because the bug may need the approximated lines"};
   }
   if (reproduced_runs(affected) == 0 || (fixed != nullptr && undecided_runs(*fixed) > 0)) {
     return {kInconclusive, "Could not check"};
@@ -81,12 +82,13 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
   return list_section("Checked on real etcd", checked) +
          list_section("Not checked, because only the simulator can evaluate these conditions",
                       plan.unchecked) +
+         list_section("Approximated on real etcd", plan.approximated) +
          list_section(
              text("Other differences between etcd {} and the simulator", all.front().version),
              differences) +
          list_section("Expectations that fail in the simulator", plan.unmet) +
          text("The simulator {} the bug.\n", plan.model_reproduces ? "shows" : "does not show") +
-         text("{}. {}\n", conclusion_of(all).words, counts_text(all));
+         text("{}. {}\n", conclusion_of(plan, all).words, counts_text(all));
 }
 
 std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,

@@ -22,7 +22,8 @@ struct Conclusion {
 };
 
 // `all` holds the series of --etcd, and then that of --fixed if there is one.
-Conclusion conclusion_of(const std::vector<RunSeries>& all);
+// If lines of the plan were approximated, runs without the bug prove nothing.
+Conclusion conclusion_of(const ConfirmPlan& plan, const std::vector<RunSeries>& all);
 std::string result_text(const RunResult& result);
 std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& all);
 std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,

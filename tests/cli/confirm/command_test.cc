@@ -31,7 +31,7 @@ RunSeries series_from(std::string_view runs) {
 
 TEST(Conclusion, RunsWithoutAVerdictCountForNeitherSide) {
   const auto status = [](std::string_view affected, std::string_view fixed) {
-    return conclusion_of({series_from(affected), series_from(fixed)}).status;
+    return conclusion_of({}, {series_from(affected), series_from(fixed)}).status;
   };
 
   EXPECT_EQ(status("rn?", "nn"), 0);
@@ -39,6 +39,14 @@ TEST(Conclusion, RunsWithoutAVerdictCountForNeitherSide) {
   EXPECT_EQ(status("rr", "nr"), 1);
   EXPECT_EQ(status("n?", "nn"), 3);
   EXPECT_EQ(status("rr", "n?"), 3);
+}
+
+TEST(Conclusion, AnApproximatedScriptCanConfirmABugButNotRuleItOut) {
+  ConfirmPlan plan;
+  plan.approximated = {"line 2"};
+
+  EXPECT_EQ(conclusion_of(plan, {series_from("rn"), series_from("nn")}).status, 0);
+  EXPECT_EQ(conclusion_of(plan, {series_from("nn")}).status, 3);
 }
 
 class ConfirmCommand : public ::testing::Test {
@@ -66,8 +74,58 @@ class ConfirmCommand : public ::testing::Test {
              scratch_.folder(), ORRERY_PROGRAM, more));
   }
 
+  // `orrery etcd` stands in for etcd.
+  net::testing::Output run_on_orrery(std::string_view script, const std::string& more = "") const {
+    const std::string etcd =
+        write("etcd", text("#!/bin/sh\nexec '{}' etcd \"$@\"\n", ORRERY_PROGRAM));
+    std::filesystem::permissions(etcd, std::filesystem::perms::owner_all);
+    write("s.crank", script);
+    return net::testing::shell(text("cd '{}' && '{}' confirm s.crank --etcd ./etcd --runs 1 {}",
+                                    scratch_.folder(), ORRERY_PROGRAM, more));
+  }
+
   platform::TempDirectory scratch_;
 };
+
+TEST_F(ConfirmCommand, StopsAndTruncatesARealMemberAndEvaluatesWhatItsClientsSaw) {
+  const auto ran = run_on_orrery(
+      "cluster 1\nput a 1\nstop n1\ntruncate n1 db 0\nrestart n1\nsettle election\n"
+      "get a\nexpect output\na\n1\n\n"
+      "get a --rev=9\nexpect c1.told(\"a\") == \"1\" and c1.error != \"\" and c1.answers == 3 and "
+      "n1.lead == n1 and n1.role == leader\n");
+
+  EXPECT_EQ(ran.status, 0) << ran.words;
+  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Not checked")));
+  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Other differences")));
+}
+
+TEST_F(ConfirmCommand, AnUnconfirmedScriptIsNotExported) {
+  const auto ran = run_on_orrery("cluster 1\nput a 1\nexpect n1.rev == 7\n", "--go-test a_test.go");
+
+  EXPECT_EQ(ran.status, 1) << ran.words;
+  EXPECT_THAT(ran.words, ::testing::HasSubstr("a_test.go was not written"));
+  EXPECT_EQ(read("a_test.go"), "");
+}
+
+TEST_F(ConfirmCommand, AnIssueNumberSelectsItsScriptAndTheReleasesThatConfirmedIt) {
+  const auto ran = net::testing::shell(text("PATH='{0}' XDG_CACHE_HOME='{0}' '{1}' confirm 19179",
+                                            scratch_.folder(), ORRERY_PROGRAM));
+
+  EXPECT_THAT(ran.words, ::testing::HasSubstr("A1-lost-delete.crank\n"));
+  EXPECT_THAT(ran.words, ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.37\n"));
+}
+
+TEST(MemberCommands, AGivenBinaryIsNotBuiltAndEtcd34MustBeGiven) {
+  const EtcdBinary tested{.path = "/new/etcd", .version = "3.5.21"};
+  const std::vector<MemberStart> starts{{.release = {server::Version::V3_5, 21}},
+                                        {.release = {server::Version::V3_4, 23}}};
+
+  const auto given = member_commands(starts, tested, {{"/old/etcd", "3.4.30"}}, "");
+
+  ASSERT_TRUE(given);
+  EXPECT_EQ(given->back().words.front(), "/old/etcd");
+  EXPECT_EQ(member_commands(starts, tested, {}, "").error().code, Errc::Unavailable);
+}
 
 TEST_F(ConfirmCommand, AMemberThatDoesNotStartGivesNoVerdict) {
   const auto ran = run("echo \"name=$ETCD_NAME $*\"; exit 1\n", "--report out");

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 
 #include "base/text.h"
+#include "cli/confirm/go_test.h"
 
 namespace orrery::cli {
 namespace {
@@ -117,22 +118,53 @@ TEST(Plan, ASavedSnapshotIsRestoredOnEachNamedMember) {
 
 TEST(Plan, ALineThatRealEtcdCannotRunIsRefusedWithItsPosition) {
   for (const char* line :
-       {"clock n1 50",           "campaign n2",
-        "crash n1 keep torn 1",  "restart n3 --as v3.4.23",
-        "disk n1 full",          "disk n1 errors",
-        "wallclock n1 ahead 1h", "flip n3 wal",
-        "link c1 latency 1s",    "cluster 1",
-        "hold n1 lease",         "cut c1->n1",
-        "fire n1 tick",          "lock m",
-        "until n1.durable > 0",  "step",
-        "quietly clock n1 50",   "snapshot restore file",
-        "include other.crank",   "member add n4 --peer-urls=http://example.invalid:42380"}) {
+       {"disk n1 full", "disk n1 errors", "wallclock n1 ahead 1h", "flip n3 wal",
+        "link c1 latency 1s", "cluster 1", "cut c1->n1", "lock m", "snapshot restore file",
+        "include other.crank", "member add n4 --peer-urls=http://example.invalid:42380"}) {
     const auto plan = planned(text("cluster 3\ncrash n3\n{}\nexpect n1.rev == 1\n", line));
 
     ASSERT_FALSE(plan) << line;
     EXPECT_EQ(plan.error().code, Errc::Unavailable) << plan.error().detail;
     EXPECT_THAT(plan.error().detail, ::testing::StartsWith("s.crank:3: "));
   }
+}
+
+TEST(Plan, ALineThatOnlyControlsTheScheduleIsApproximatedAndListed) {
+  for (const char* line :
+       {"clock n1 50", "campaign n2", "crash n1 keep torn 1", "hold n1 lease", "fire n1 tick",
+        "until n1.durable > 4", "until n1.role == candidate or now > 2s", "step",
+        "quietly clock n1 50", "drop n3->n1", "crash n1 at apply.begin",
+        "hold n1 apply at raftBeforeSave"}) {
+    const auto plan =
+        planned(text("cluster 3\nsettle election\nput a 1 &\n"
+                     "until messages(n3->n1, MsgApp) > 0\n{}\nexpect n2.rev > 0\n",
+                     line));
+
+    ASSERT_TRUE(plan) << line << ": " << plan.error().detail;
+    EXPECT_THAT(plan->approximated.front(), ::testing::StartsWith("line 4, "));
+    EXPECT_THAT(plan->approximated.back(), ::testing::StartsWith("line 5, ")) << line;
+  }
+}
+
+TEST(Plan, AJoiningMemberGetsItsOwnReleaseAndFlags) {
+  const auto plan = planned(
+      "cluster 1 --as v3.5.21\nrun 6s\nmember add n2 --learner --peer-urls=http://127.0.0.1:22380\n"
+      "join n2 --as v3.6.4 --exact --snapshot-count=7\nexpect n2.status == up\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_EQ(plan->starts.back(), (MemberStart{.release = {server::Version::V3_6, 4},
+                                              .is_exact = true,
+                                              .flags = {"--snapshot-count=7"}}));
+}
+
+TEST(Plan, AWaitForABugThatTheSimulatorLacksIsStillRunOnRealEtcd) {
+  const auto plan = planned(
+      "cluster 1\nuntil n1.status == panicked within 2s\n"
+      "expect eventually within 3s: n1.status == panicked and n1.durable > 0\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_EQ(plan->unmet.size(), 2U);
+  EXPECT_THAT(plan->checked, ElementsAre("n1.status == panicked"));
 }
 
 TEST(Plan, FaultsOfAMemberBecomeSignalsAndGofailTerms) {
@@ -227,6 +259,40 @@ TEST(Plan, AnExpectThatAlsoHoldsWithoutTheBugNeedsAClientVisibleDifference) {
   EXPECT_EQ(watched->symptoms, (Observations{{"watch w", {"DELETE \"k\" at revision 3"}}}));
   ASSERT_FALSE(unwatched);
   EXPECT_THAT(unwatched.error().detail, HasSubstr("the same with and without the bug"));
+}
+
+Result<std::string> exported(const std::string& lines) {
+  return planned(lines).and_then([](const ConfirmPlan& plan) {
+    return go_test_of(plan, "s.crank", "out/lost_delete_test.go");
+  });
+}
+
+// tests/stock/exported_go_tests.py compiles and runs such tests.
+TEST(GoTest, FailsOnTheEvidenceAndHasOnlyTheHelpersAndImportsThatItUses) {
+  const auto test = exported(
+      text("{}put c.isolate( os.\nwatch k --rev=3 --name w\nrun 1s\nexpect w.revisions == []\n",
+           kDroppedTombstone));
+
+  ASSERT_TRUE(test) << test.error().detail;
+  for (const char* part :
+       {"func TestLostDelete(t *testing.T) {", R"(= c.client("n1").Delete(c.ctx(), "k"))",
+        R"(hasBug := slices.Equal(c.received("w").revisions, []int64{}))",
+        "require.False(t, hasBug, ", "func (c *lostDeleteCluster) received("}) {
+    EXPECT_THAT(*test, HasSubstr(part));
+  }
+  EXPECT_THAT(*test, ::testing::Not(HasSubstr(") isolate(")));
+  EXPECT_THAT(*test, ::testing::Not(HasSubstr("\t\"os\"\n")));
+}
+
+TEST(GoTest, ALineThatEtcdsFrameworkCannotPerformIsRefusedWithItsPosition) {
+  for (const char* line : {"hold n1 apply", "cut n1->n2", "freeze n2", "expect n1.term > 0"}) {
+    const bool is_last = std::string_view(line).starts_with("expect");
+    const auto test =
+        exported(text("cluster 3\n{}\n{}", line, is_last ? "" : "expect n3.rev == 1\n"));
+
+    ASSERT_FALSE(test) << line;
+    EXPECT_THAT(test.error().detail, ::testing::StartsWith("s.crank:2: "));
+  }
 }
 
 }  // namespace

@@ -1,0 +1,187 @@
+#include "cli/confirm/real_calls.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "cli/confirm/processes.h"
+#include "platform/interrupt.h"
+#include "proto/codec.h"
+#include "script/console/show/world_terms.h"
+#include "script/etcdctl/etcdctl.h"
+
+namespace orrery::cli {
+namespace {
+
+using CallReply = net::GrpcClient::Reply;
+
+Nanos steady_time() {
+  const auto now = std::chrono::steady_clock::now().time_since_epoch();
+  return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count());
+}
+
+// etcdctl, which the model imitates, keeps dialing a member that is down, and gives up before the server does.
+CallReply as_etcdctl_sees(CallReply reply, Nanos took) {
+  constexpr int kDeadlineExceeded = 4;
+  const bool is_late = took > seconds(5) && reply.words.starts_with(wire_text(Errc::Timeout));
+  if (reply.code == kDeadlineExceeded || is_late || reply.words.starts_with("failed to connect")) {
+    return {.code = grpc_code(Errc::Timeout), .words = "context deadline exceeded", .bytes = {}};
+  }
+  return reply;
+}
+
+template <class Request, class Response>
+bool decodes_as(const rpc::Request& request, BytesView bytes, rpc::Response& to) {
+  if (!holds_alternative<Request>(request)) return false;
+  auto response = rpc::decode<Response>(bytes);
+  if (!response) return false;
+  if (const auto* model = get_if<Response>(&to)) {
+    const std::int64_t revision = response->header.revision;
+    response->header = model->header;
+    response->header.revision = revision;
+  }
+  to = std::move(*response);
+  return true;
+}
+
+// Replaces the model's response in `to`, but keeps the IDs and the term of its header, which a script may expect.
+bool decodes_kv_response(const rpc::Request& request, BytesView bytes, rpc::Response& to) {
+  return decodes_as<rpc::RangeRequest, rpc::RangeResponse>(request, bytes, to) ||
+         decodes_as<rpc::PutRequest, rpc::PutResponse>(request, bytes, to) ||
+         decodes_as<rpc::DeleteRangeRequest, rpc::DeleteRangeResponse>(request, bytes, to) ||
+         decodes_as<rpc::TxnRequest, rpc::TxnResponse>(request, bytes, to) ||
+         decodes_as<rpc::CompactionRequest, rpc::CompactionResponse>(request, bytes, to);
+}
+
+// Like etcd's client, it renews after a third of the TTL, and tries another member after an error.
+void renew_until_stopped(const std::stop_token& token, const real::KeepLeaseAlive& step,
+                         MirroredCluster& cluster) {
+  const rpc::LeaseRequest request(rpc::LeaseKeepAliveRequest{step.lease});
+  for (std::size_t turn = 0; !token.stop_requested() && !platform::Interrupt::came();) {
+    const std::uint32_t no = step.members[turn % step.members.size()];
+    const CallReply reply = cluster.exchange(no, step.login, request, nullptr);
+    const auto renewed = rpc::decode<rpc::LeaseKeepAliveResponse>(reply.bytes);
+    const bool has_failed = reply.code != 0 || !renewed;
+    if (!has_failed && renewed->ttl <= 0) return;
+    if (has_failed) ++turn;
+    const Nanos pause = millis(has_failed ? 500 : renewed->ttl * 1000 / 3);
+    (void)poll_until(pause, [&] { return token.stop_requested(); });
+  }
+}
+
+}  // namespace
+
+void RealCalls::start(const real::SendRequest& step, const rpc::Request& request,
+                      const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers) {
+  const auto send = [&step, request, cluster, numbers] {
+    Returned out;
+    out.call.line = step.asked.line;
+    out.call.request = request;
+    out.call.style = step.asked.style;
+    out.call.invoked = steady_time();
+    const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
+    CallReply reply;
+    for (const std::uint32_t no : step.members) {
+      const Nanos before = steady_time();
+      reply = cluster->exchange(no, step.asked.login, request, model);
+      reply = as_etcdctl_sees(std::move(reply), Nanos(steady_time() - before));
+      std::ranges::move(real_lines(request, reply, numbers), std::back_inserter(out.lines));
+    }
+    out.call.returned = steady_time();
+    server::CallAnswer answer;
+    if (model != nullptr) answer.response = *model;
+    if (reply.code != 0) {
+      answer.error = Error{Errc::Unmapped, reply.words};
+    } else if (!decodes_kv_response(request, reply.bytes, answer.response)) {
+      // Other responses have IDs that differ. If all else is the same, the model's can stand for them.
+      out.has_response =
+          model != nullptr && net::are_same(simulated_lines(request, answer), out.lines);
+    }
+    out.call.answer = std::move(answer);
+    return out;
+  };
+  Sent sent{.client = step.client,
+            .number = sent_.size(),
+            .pending = std::async(std::launch::async, send)};
+  sent_.emplace(step.label, std::move(sent));
+}
+
+void RealCalls::collect() {
+  for (auto& [label, sent] : sent_) {
+    if (!sent.pending.valid()) continue;
+    if (sent.pending.wait_for(std::chrono::seconds(0)) != std::future_status::ready) continue;
+    sent.returned = sent.pending.get();
+  }
+}
+
+bool RealCalls::has_returned(const std::string& label) {
+  Sent& sent = sent_.at(label);
+  if (!sent.pending.valid()) return true;
+  if (sent.pending.wait_for(std::chrono::milliseconds(25)) != std::future_status::ready)
+    return false;
+  sent.returned = sent.pending.get();
+  return true;
+}
+
+void RealCalls::keep_alive(const real::KeepLeaseAlive& step, MirroredCluster cluster) {
+  keep_alives_[step.name] =
+      std::jthread([step, own = std::move(cluster)](const std::stop_token& token) mutable {
+        renew_until_stopped(token, step, own);
+      });
+}
+
+bool RealCalls::cancel_keep_alive(const std::string& name) {
+  const auto found = keep_alives_.find(name);
+  if (found != keep_alives_.end()) found->second.request_stop();
+  return found != keep_alives_.end();
+}
+
+Observations RealCalls::observations() {
+  collect();
+  Observations out;
+  for (const auto& [label, sent] : sent_) {
+    out[label] = sent.pending.valid() ? net::Lines{"no answer"} : sent.returned.lines;
+  }
+  return out;
+}
+
+Result<std::string> RealCalls::output_of(const std::string& label) {
+  if (!has_returned(label)) return fail(Errc::Unavailable, label + " has not been answered");
+  const Returned& returned = sent_.at(label).returned;
+  if (!returned.has_response) {
+    return fail(
+        Errc::Unavailable,
+        text("the output of {} cannot be printed; check `c1.error` or the members instead", label));
+  }
+  const script::Printed printed = script::print_call(returned.call);
+  return printed.out + printed.err;
+}
+
+script::Value RealCalls::term(std::string_view name, const std::vector<script::Value>& arguments) {
+  collect();
+  const std::uint32_t client = script::client_number(get<std::string>(arguments.front().held));
+  script::CallHistory answered;
+  std::int64_t pending = 0;
+  for (const auto& [label, sent] : sent_) {
+    if (sent.client != client) continue;
+    if (sent.pending.valid()) ++pending;
+    if (!sent.pending.valid()) answered.put(sent.number, sent.returned.call);
+  }
+  if (name == "calls") return {pending};
+  if (name == "answers") return {static_cast<std::int64_t>(answered.size())};
+  return script::response_term(answered, name, arguments);
+}
+
+std::vector<script::Value> RealCalls::client_names() const {
+  std::set<std::uint32_t> numbers;
+  for (const auto& [label, sent] : sent_) numbers.insert(sent.client);
+  std::vector<script::Value> out;
+  out.reserve(numbers.size());
+  for (const std::uint32_t no : numbers) out.emplace_back(text("c{}", no));
+  return out;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,61 @@
+// RealCalls sends a script's requests to real members, each in a thread of its own, and keeps each client's history
+// in the form that the simulated client has. It also renews the leases that the script keeps alive.
+#pragma once
+
+#include <cstdint>
+#include <future>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <vector>
+
+#include "cli/confirm/plan.h"
+#include "cli/confirm/response_lines.h"
+#include "cli/mirror/real_cluster_client.h"
+#include "script/console/show/watch_expressions.h"
+
+namespace orrery::cli {
+
+class RealCalls {
+ public:
+  // `request` is the step's, with real peer URLs. The thread uses `cluster` until the call has returned.
+  // requires: the step outlives this object
+  void start(const real::SendRequest& step, const rpc::Request& request,
+             const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers);
+  bool has_returned(const std::string& label);
+
+  void keep_alive(const real::KeepLeaseAlive& step, MirroredCluster cluster);
+  // Returns false if no keep-alive has this name.
+  bool cancel_keep_alive(const std::string& name);
+
+  // By label. A call that is pending has "no answer".
+  Observations observations();
+  // What etcdctl would print. Errors: Unavailable, if the call is pending or its response cannot be printed.
+  Result<std::string> output_of(const std::string& label);
+  // Evaluates a client's term, such as `error` or `told`.
+  script::Value term(std::string_view name, const std::vector<script::Value>& arguments);
+  std::vector<script::Value> client_names() const;
+
+ private:
+  struct Returned {
+    client::Call call;
+    net::Lines lines;
+    bool has_response = true;  // false if call.answer lacks it
+  };
+
+  struct Sent {
+    std::uint32_t client = 0;
+    std::uint64_t number = 0;
+    std::future<Returned> pending;
+    Returned returned = {};
+  };
+
+  void collect();
+
+  std::map<std::string, Sent> sent_;  // by label
+  std::map<std::string, std::jthread> keep_alives_;
+};
+
+}  // namespace orrery::cli

@@ -153,6 +153,17 @@ TEST_F(LabGoals, TheCheckFindsBadHintsGoalsAndTexts) {
               HasSubstr("61 words"));
 }
 
+// A click by event passes over the short moment, and nothing is narrated during the long wait.
+TEST_F(LabGoals, TheCheckFindsAGoalThatSteppingReachesOnlyBrieflyOrLate) {
+  for (const char* goal : {"steps == {steps} + 177", "now > {now} + 30s"}) {
+    write(lab_.folder, text("cluster 1\nsettle\ntask Wait.\nhint A.\nhint B.\nhint C.\n"
+                            "until {0}\ngoal {0} as It is time\n",
+                            goal));
+    EXPECT_THAT(joined(check_lab(lab_, 0).mistakes, "\n"), testing::HasSubstr("only clicks Step"))
+        << goal;
+  }
+}
+
 TEST(AnswerForm, AnAnswerOfAnotherKindIsMalformedAndAWrongOneIsNot) {
   script::Ask ask = get<script::Ask>(script::parse_command_text("", "ask Who?\n? leader")->body);
   ask.found = "n2";

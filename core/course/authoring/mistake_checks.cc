@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/assert.h"
 #include "base/text.h"
 #include "course/command_tokens.h"
 #include "course/lab_record.h"
@@ -33,27 +34,52 @@ std::vector<std::string> followed_by(std::vector<std::string> lines, const std::
   return lines;
 }
 
-// Adds the lines of a student who only clicks Step: first by phases, and then from one narrated event to the next for
-// as long as there is one.
+// Counts the longest clicks of Step that the default schedule has room for. They do not stop at narrated events, so
+// they go at least as far as a student's, and no step has to be narrated.
+struct LongClicks {
+  static constexpr std::size_t kClicks = 20;
+
+  const script::Interpreter& run;
+  std::uint64_t most_steps = 0;  // of one click
+  std::uint64_t began = run.world().steps();
+  narration::StepPress press = narration::StepPress();
+  std::size_t done = 0;
+
+  static bool go_on(void* whose) {
+    LongClicks& clicks = *static_cast<LongClicks*>(whose);
+    const sim::World& world = clicks.run.world();
+    if (!clicks.press.next(world) || world.steps() - clicks.began >= clicks.most_steps) {
+      clicks.press = narration::StepPress();
+      clicks.began = world.steps();
+      ++clicks.done;
+    }
+    return clicks.done < kClicks;
+  }
+};
+
+script::Command command_of_line(const std::string& line) {
+  auto command = script::parse_command_text("", line);
+  check(command.has_value(), "a blind attempt consists of commands");
+  return std::move(*command);
+}
+
+// Adds the lines of the luckiest student who only clicks Step. Every granularity and Continue follow the same schedule,
+// so that student stops at the first step after which the goals hold, if there is one.
 std::vector<std::string> followed_by_clicks(std::vector<std::string> lines, LabProgress course) {
   constexpr std::size_t kSmallClicks = 100;
-  constexpr std::size_t kLargeClicks = 20;
-  using narration::StepPress;
-  const auto click = [&](const std::string& line) {
-    lines.push_back(line);
-    if (const auto command = script::parse_command_text("", line)) play_again(course, {*command});
-  };
-  for (std::size_t i = 0; i < kSmallClicks; ++i) click("step");
-  for (std::size_t i = 0; i < kLargeClicks; ++i) {
-    const sim::World& world = course.session().interpreter().world();
-    const StepPress press =
-        narration::look_ahead(world, narration::Rank::Story, {}, StepPress::CrashWindows::Pass);
-    // This line takes the click's many steps without trying to narrate each of them again.
-    if (press.end() == StepPress::End::Budget)
-      lines.push_back(text("until steps >= {} within 24h", world.steps() + press.steps()));
-    if (press.end() != StepPress::End::Told) break;
-    click("step story");
-  }
+  lines.insert(lines.end(), kSmallClicks, "step");
+  std::vector<std::string> goals;
+  for (const script::Expression& goal : course.parts()[course.part()].goals)
+    goals.push_back(text("({})", script::to_text(goal)));
+  const std::string until_solved = text("until {} within 24h", joined(goals, " and "));
+  play_again(course, {command_of_line(text("step {}", kSmallClicks))});
+  // While a timer is pending, a click is StepPress's 20,000 steps, which is minutes of heartbeats. Variants have the
+  // lab's own timers, so a tenth of that is enough for them.
+  const std::uint64_t most_steps = course.variation() == Variation() ? 20'000 : 2'000;
+  LongClicks clicks{.run = course.session().interpreter(), .most_steps = most_steps};
+  play_again(course, {command_of_line(until_solved)}, LongClicks::go_on, &clicks);
+  const auto holds = [&](const TaskCondition& one) { return course.holds(one.expression); };
+  if (std::ranges::all_of(course.conditions(), holds)) lines.push_back(until_solved);
   return lines;
 }
 
@@ -66,7 +92,7 @@ std::vector<TestAttempt> usual_attempts(const LabProgress& course, const Way& wa
   std::vector<TestAttempt> out{{Solution, place, solution_without(way, nullptr)},
                                {Idle, place, followed_by(way.wrong, "step 1")},
                                {Waiting, place, followed_by(way.wrong, "settle")}};
-  if (part.goals.empty() || part.asks) return out;
+  if (part.goals.empty()) return out;
   out.push_back({Stepping, place, followed_by_clicks(way.right, course)});
   return out;
 }
@@ -86,17 +112,24 @@ Result<void> grade_attempts(const TaskStarts& starts,
   std::size_t rounds = 0;
   for (const auto& of_part : attempts) rounds = std::max(rounds, of_part.size());
   for (std::size_t round = 0; round < rounds; ++round) {
+    // The last hint often repeats the solution.
+    const auto first_alike = [&](std::size_t part) {
+      return std::ranges::find(attempts[part], attempts[part][round].lines, &TestAttempt::lines);
+    };
+    const auto is_new = [&](std::size_t part) {
+      return &*first_alike(part) == &attempts[part][round];
+    };
     LabRecord record;
     for (std::size_t part = 0; part < attempts.size(); ++part) {
-      if (round >= attempts[part].size()) continue;
+      if (round >= attempts[part].size() || !is_new(part)) continue;
       record.begin(part, starts.lab().worlds(), starts.lab().edition());
       for (const std::string& line : attempts[part][round].lines) record.add(line);
     }
-    auto graded = grade_edition(starts, record);
+    const auto graded = grade_edition(starts, record);
     if (!graded) return fail(graded.error());
     for (std::size_t part = 0; part < attempts.size(); ++part) {
-      if (round < attempts[part].size())
-        attempts[part][round].grade = std::move(graded->parts[part]);
+      if (round >= attempts[part].size()) continue;
+      attempts[part][round].grade = is_new(part) ? graded->parts[part] : first_alike(part)->grade;
     }
   }
   return {};

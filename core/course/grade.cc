@@ -226,24 +226,16 @@ class Courses {
   TaskStarts& usual() { return by_model_.back().front(); }
 
   Result<TaskStarts*> of(const std::string& worlds, const std::string& recorded_by) {
-    TaskStarts* today = find(by_model_.back(), worlds);
-    if (today == nullptr) {
-      auto other = LabProgress::open(usual().lab().file(), worlds);
-      if (!other) return fail(other.error());
-      today = &by_model_.back().emplace_back(std::move(*other));
-    }
     std::deque<TaskStarts>& opened = by_model_.at(server::server_model_of(recorded_by) - 1);
-    TaskStarts* then = find(opened, worlds);
-    return then != nullptr ? then : &opened.emplace_back(today->lab().as_in(recorded_by));
+    for (TaskStarts& one : opened) {
+      if (one.lab().worlds() == worlds) return &one;
+    }
+    auto other = LabProgress::open_as_in(recorded_by, usual().lab().file(), worlds);
+    if (!other) return fail(other.error());
+    return &opened.emplace_back(std::move(*other));
   }
 
  private:
-  static TaskStarts* find(std::deque<TaskStarts>& opened, const std::string& worlds) {
-    const auto found = std::ranges::find_if(
-        opened, [&](const TaskStarts& one) { return one.lab().worlds() == worlds; });
-    return found == opened.end() ? nullptr : &*found;
-  }
-
   std::array<std::deque<TaskStarts>, server::kServerModel> by_model_;
 };
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/orrery_version.h"
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/lab_editions.h"
@@ -32,11 +33,19 @@ std::string TaskCondition::wish() const {
 }
 
 Result<LabProgress> LabProgress::open(std::string_view what, std::string_view student) {
+  return open_as_in(release(), what, student);
+}
+
+Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::string_view what,
+                                            std::string_view student) {
   const auto file = find_script(what);
   if (!file) return fail(file.error());
-  const Variation variation = variation_for(*file, student);
+  const std::uint32_t model = server::server_model_of(release);
+  // Orrery 0.2 graded the records of 0.1 in the variants of its own model, and those grades must stay.
+  const Variation variation = variation_for(*file, student, std::max<std::uint32_t>(model, 2));
   auto play = ScriptPlayer::open(*file, variation);
   if (!play) return fail(play.error());
+  if (model != server::kServerModel) play->session().interpreter().use_model(model);
   auto parts = parts_of(play->script(), platform::folder_of(*file));
   if (!parts) return fail(parts.error());
   std::string title = read_page(platform::folder_of(*file), variation, *parts);
@@ -47,16 +56,6 @@ Result<LabProgress> LabProgress::open(std::string_view what, std::string_view st
   out.variation_ = variation;
   out.file_ = *file;
   out.worlds_ = student_in(*file).value_or(std::string(student));
-  return out;
-}
-
-LabProgress LabProgress::as_in(std::string_view release) const {
-  LabProgress out = *this;
-  const std::uint32_t model = server::server_model_of(release);
-  if (model != server::kServerModel) out.script_.session().interpreter().use_model(model);
-  out.stage_ = out.script_;
-  out.way_.reset();
-  out.part_ = 0;
   return out;
 }
 

@@ -44,9 +44,10 @@ class LabProgress {
   // Opens a lab (by number, name or folder) or a script, in this student's variant. Errors: WrongUse, Syntax.
   static Result<LabProgress> open(std::string_view what, std::string_view student = {});
 
-  // This lab from its start, with the server that the given Orrery release had, so that an attempt recorded there
-  // replays exactly.
-  LabProgress as_in(std::string_view release) const;
+  // Opens the lab in the variant and with the server that the given Orrery release had, so that an attempt recorded
+  // there replays exactly.
+  static Result<LabProgress> open_as_in(std::string_view release, std::string_view what,
+                                        std::string_view student);
 
   // Returns a title such as "Lab 1: the first watch", or the file name of a plain script.
   const std::string& title() const { return title_; }

@@ -175,7 +175,8 @@ std::optional<std::string> lab_named_in(const std::string& file) {
   return lines[1].text.substr(kOfLab.size());
 }
 
-Variation variation_for(const std::string& file, std::string_view student, std::string* why) {
+Variation variation_for(const std::string& file, std::string_view student, std::uint32_t model,
+                        std::string* why) {
   const auto bytes = platform::read_file(file);
   if (student.empty() || !bytes || student_in(file)) return {};
   const std::vector<script::SourceLine> lines = all_lines(file, *bytes);
@@ -186,6 +187,7 @@ Variation variation_for(const std::string& file, std::string_view student, std::
     // The last attempts keep the members' names, which may appear in IDs and addresses.
     if (attempt + 2 < kMostTries) exchange_members(lines, dice, out);
     auto play = ScriptPlayer::open(file, out);
+    if (play && model != server::kServerModel) play->session().interpreter().use_model(model);
     const auto played = play ? play->to_end() : fail(play.error());
     if (played) return out;
     if (why != nullptr && attempt == 0) *why = played.error().detail;

@@ -3,7 +3,7 @@
 // Member names are permuted, a line such as `vary hello greeting motto` supplies alternatives for a word, and each
 // cluster gets another seed, which changes elections and the order of choices. A script may depend on its original
 // seed, so candidates are tried in turn and the first that meets all of the script's expectations is used.
-//   invariant: the variant depends only on the lab and the student's ID.
+//   invariant: the variant depends only on the lab, the student's ID and the server model.
 #pragma once
 
 #include <cstdint>
@@ -28,8 +28,8 @@ struct Variation {
 std::string varied(std::string_view text, const Variation& variation);
 
 // Varies nothing for an empty ID, for a starter package (already varied), or for a script that works in no other
-// world. `why` receives the expectation that failed in the first candidate.
-Variation variation_for(const std::string& file, std::string_view student,
+// world. The candidates are played on this server model. `why` receives the expectation that failed in the first one.
+Variation variation_for(const std::string& file, std::string_view student, std::uint32_t model,
                         std::string* why = nullptr);
 
 // Writes the header lines of a starter package's script, and reads the student and lab back from them. Both are

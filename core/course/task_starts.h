@@ -22,7 +22,7 @@ struct TaskStart {
 
 class TaskStarts {
  public:
-  // Receives a scene of the part's setup, and the run just after it.
+  // Receives a scene of the part's setup, and the run just after it. Passed down, never a member.
   using Observer = std::function<void(const LabScene& scene, script::Interpreter& run)>;
 
   explicit TaskStarts(LabProgress lab) : lab_(std::move(lab)) {}

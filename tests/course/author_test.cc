@@ -124,7 +124,7 @@ TEST_F(Author, EachStudentGetsADifferentCluster) {
     auto course = LabProgress::open(lab_.folder, student);
     ASSERT_TRUE(course);
     ASSERT_NE(course->variation(), Variation()) << student;
-    EXPECT_EQ(course->variation(), variation_for(lab_.scenario(), student));
+    EXPECT_EQ(course->variation(), variation_for(lab_.scenario(), student, server::kServerModel));
     EXPECT_EQ(course->parts().size(), 2U);
     std::string said;
     ASSERT_TRUE(course->begin(1, [&](const LabScene& scene) {

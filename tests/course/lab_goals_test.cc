@@ -139,6 +139,15 @@ TEST_F(LabGoals, AnAttemptIsGradedByItsOwnEdition) {
   }
 }
 
+// Only today's server appends an entry for a promotion that it refuses.
+TEST_F(LabGoals, AnOldAttemptKeepsAVariantThatFailsOnTodaysServer) {
+  write(lab_.folder,
+        "cluster 3\nrun 200ms\ncampaign n1\nrun 6s\nmember promote n2 --via=n1\nsettle\n"
+        "expect leader.last == 4\ntask Write.\nput a x\ngoal leader.exists(\"a\")\n");
+  EXPECT_EQ(LabProgress::open(lab_.folder, "anna").value().variation(), Variation());
+  EXPECT_NE(LabProgress::open_as_in("0.2.0", lab_.folder, "anna").value().variation(), Variation());
+}
+
 TEST_F(LabGoals, TheCheckFindsBadHintsGoalsAndTexts) {
   using testing::HasSubstr;
   EXPECT_EQ(mistakes_with("Write.", "Write."), "");

@@ -230,7 +230,7 @@ bool check_variant(const Lab& lab, const std::string& student, LabReport& report
   auto course = LabProgress::open(lab.folder, student);
   if (!course || course->variation() == Variation()) {
     std::string why;
-    variation_for(lab.scenario(), student, &why);
+    variation_for(lab.scenario(), student, server::kServerModel, &why);
     report.mistakes.push_back(
         "the reference solution passes only with the script's original key names and seed. It "
         "fails in a student's variant, where they differ: " +

@@ -80,13 +80,11 @@ class Moments {
   // None = it can't be played again.
   std::optional<sim::Timeline> run_to(std::size_t part, const Attempt& attempt,
                                       std::size_t step) const {
-    const auto variant =
-        LabProgress::open(course_.file(), attempt.worlds.value_or(course_.worlds()));
-    if (!variant) return std::nullopt;
-    LabProgress course = variant->as_in(attempt.release);
-    if (!course.begin(part, [](const LabScene&) {})) return std::nullopt;
-    play_again(course, attempt.commands);
-    sim::Timeline run = course.session().interpreter().timeline();
+    auto course = LabProgress::open_as_in(attempt.release, course_.file(),
+                                          attempt.worlds.value_or(course_.worlds()));
+    if (!course || !course->begin(part, [](const LabScene&) {})) return std::nullopt;
+    play_again(*course, attempt.commands);
+    sim::Timeline run = course->session().interpreter().timeline();
     return run.jump(step) ? std::optional(std::move(run)) : std::nullopt;
   }
 

@@ -32,14 +32,14 @@ struct PoolRule {
 };
 
 constexpr std::array kRulePool{
-    PoolRule{"one_vote_per_term", "anna", "one candidate per term"},
-    PoolRule{"persist_vote", "kim", "remembers its vote"},
-    PoolRule{"election_restriction", "omar", "up to date"},
+    PoolRule{"one_vote_per_term", "anna", "per term"},
+    PoolRule{"persist_vote", "kim", "Save the vote"},
+    PoolRule{"election_restriction", "omar", "up-to-date"},
     PoolRule{"truncate_conflicts", "ben", "conflict"},
-    PoolRule{"fsync_before_reply", "carla", "syncs its WAL"},
-    PoolRule{"reply_after_apply", "gita", "told OK"},
+    PoolRule{"fsync_before_reply", "carla", "Fsync"},
+    PoolRule{"reply_after_apply", "gita", "its OK"},
     PoolRule{"read_waits_for_apply", "lea", "read index"},
-    PoolRule{"skip_applied_entries", "dan", "skips"},
+    PoolRule{"skip_applied_entries", "dan", "Skip"},
 };
 
 // Returns all that the line prints, including its error.

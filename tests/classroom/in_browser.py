@@ -118,15 +118,14 @@ def press_with_control(student, key):
 
 
 def do_part_one(student):
-    """By mouse: the first card of the start page. By keys: on, answer C, on, the client's line, settle."""
-    student.click(930, 250)
-    for _ in range(3):
+    """Opens lab 1 by its number, goes on to the question, takes the first choice, and sends the put."""
+    student.click(640, 60)  # on the start page's heading, which gives the window the keyboard
+    student.press("1")
+    time.sleep(3)
+    for _ in range(2):
         press_with_control(student, Keys.RETURN)
-    student.press(Keys.DOWN, Keys.DOWN, Keys.DOWN, Keys.RETURN)
-    time.sleep(6)  # the world shows who was right
-    press_with_control(student, Keys.RETURN)
+    student.press(Keys.DOWN, Keys.RETURN)
     student.press("put hello world1", Keys.RETURN)
-    student.press("settle", Keys.RETURN)
 
 
 def try_the_walls(student, folder):
@@ -242,7 +241,7 @@ def play(lesson, student, teacher):
 
     teacher.driver.get(lesson.teacher + "0/")
     teacher.wait_for_window()
-    teacher.press("n")
+    teacher.press(Keys.F10)
     teacher.look("own")
     teacher.driver.get(lesson.teacher)
     teacher.driver.find_element(By.ID, "gather").click()

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Completes lab 9 at 1280x800 by mouse alone or by keyboard alone. Its goal must be on screen after every action, and a
-// reload must return to the same step.
+// reload must return to the same step and must not allow a second prediction.
 //   use: use_lab.mjs CHROMIUM SITE (mouse | keys) [FOLDER]      FOLDER receives screenshots
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -42,18 +42,22 @@ async function type(line) {
   await expectGoal();
 }
 
-/** @param {string} command One that the goal quotes. */
+/** @param {string} command One that the last hint quotes. */
 async function clickCommand(command) {
-  await click('#goal button', command);
+  while (await page.ask(has('button.hint'))) await click('button.hint');
+  await click('p.hint button', command);
   await click('#send');
 }
 
-/** @param {string} [choice] */
-async function readUntilTask(choice) {
-  if (choice) {
-    await page.clickUntil(has('.choices'), '#continue');
-    await page.click('.choices button', choice);
-  }
+/** @param {string} choice */
+async function predict(choice) {
+  await page.clickUntil(has('.choices button[aria-pressed]:enabled'), '#continue');
+  assert(await page.ask(`[...document.querySelectorAll('.choices button[aria-pressed]')].every((one) =>
+    one.getBoundingClientRect().bottom <= document.querySelector('#guide-body').getBoundingClientRect().bottom)`), 'every choice is on screen');
+  await page.click('.choices button', choice);
+}
+
+async function readUntilTask() {
   await page.clickUntil(has('#goal'), '#continue');
   await expectGoal();
 }
@@ -73,64 +77,67 @@ async function expectSameAfterReload() {
   assert.deepEqual(await state(), before);
 }
 
+async function expectNoSecondPrediction() {
+  await expectSameAfterReload();
+  assert(await page.ask(has('.choices .taken')), 'the first prediction is still shown');
+  assert(!await page.ask(has('.choices button[aria-pressed]:enabled')), 'no choice can be clicked');
+}
+
 const byMouse = {
-  async startWatches() {
-    for (const isPast of [false, false, true, true]) {
-      await click('#request');
-      await page.click('#menu button', 'Watch');
-      await page.until('document.getElementById("form").open');
-      // The upper half of the spin button counts up.
-      const spin = await page.ask(`(() => { const { right, top, height } = document.querySelector('#form [name=revision]').getBoundingClientRect();
-        return { x: right - 18, y: top + height / 2 - 4 }; })()`);
-      for (let i = 0; isPast && i < 4 && await page.ask('document.querySelector("#form [name=revision]").value < 2'); ++i) await page.driver.point(spin, 'mouse');
-      await page.click('#form [name=background]');
-      assert.match(await page.text('#form-commands'), isPast ? /^> watch k .*--rev=2.* &$/ : /^> watch k .*&$/);
-      await click('#form button.first');
-    }
+  async catchUp() {
+    await click('#request');
+    await page.click('#menu button', 'Watch');
+    await page.until('document.getElementById("form").open');
+    // The upper half of the spin button counts up.
+    const spin = await page.ask(`(() => { const { right, top, height } = document.querySelector('#form [name=revision]').getBoundingClientRect();
+      return { x: right - 18, y: top + height / 2 - 4 }; })()`);
+    for (let i = 0; i < 5 && await page.ask('document.querySelector("#form [name=revision]").value < 3'); ++i) await page.driver.point(spin, 'mouse');
+    await page.until('/^> watch k .*--rev=3/.test(document.querySelector("#form-commands").textContent)');
+    await click('#form button.first');
     for (let i = 0; i < 40 && !await page.ask(has('#goal.done')); ++i) await click('#step');
   },
   async fillBuffers() {
-    await clickCommand('pause slow');
-    for (let i = 0; i < 6 && !await page.ask(has('#goal.done')); ++i) await clickCommand('repeat 50');
+    for (const command of ['pause slow', 'repeat 200']) await clickCommand(command);
   },
-  async drain() {
-    await clickCommand('resume slow');
-    await clickCommand('until slow.pool');
-  },
-  async compact() {
+  async cancelWatch() {
     await click('#actions button', 'Compact');
     await click('#form button.first');
     await clickCommand('resume slow');
-    await clickCommand('quietly run 2s');
+    await click('#resume');
+  },
+  async compactSafely() {
+    for (const command of ['compact 180', 'resume stuck', 'resume frozen', 'run 2s']) await clickCommand(command);
   },
 };
 
 const byKeys = {
-  async startWatches() {
-    for (const line of ['watch k &', 'watch k --rev=5 &', 'watch k --rev=2 &', 'watch k --rev=4 &']) await type(line);
+  async catchUp() {
+    await type('watch k --rev=3');
     for (let i = 0; i < 40 && !await page.ask(has('#goal.done')); ++i) await page.press('F10');
   },
   async fillBuffers() {
     for (const line of ['pause slow', 'repeat 200 put k %']) await type(line);
   },
-  async drain() {
-    for (const line of ['resume slow', 'until slow.pool != victim']) await type(line);
+  async cancelWatch() {
+    for (const line of ['compact 190', 'resume slow', 'run 2s']) await type(line);
   },
-  async compact() {
-    for (const line of ['compact 190', 'resume slow', 'quietly run 2s']) await type(line);
+  async compactSafely() {
+    for (const line of ['compact 180', 'resume stuck', 'resume frozen', 'run 2s']) await type(line);
   },
 };
 
 try {
   const student = hand === 'mouse' ? byMouse : byKeys;
   await page.driver.resize(1280, 800);
-  await page.click('.lab', 'groups of watchers');
-  await readUntilTask('or with start revision 5');
-  await student.startWatches();
+  await page.click('.lab', 'Slow watchers');
+  await predict('It makes it unsynced');
+  await expectNoSecondPrediction();
+  await readUntilTask();
+  await student.catchUp();
   await finishPart('part1');
-  await page.click('#continue');
   await expectSameAfterReload();
-  await readUntilTask('kept with the watcher');
+  await predict('It stays synced');
+  await readUntilTask();
   await student.fillBuffers();
   await click('#back');
   await expectSameAfterReload();
@@ -140,15 +147,18 @@ try {
   await screenshot('why');
   await click('#to-guide');
   await finishPart('part2');
-  await readUntilTask('unsynced, because');
-  await student.drain();
+  await predict('To unsynced');
+  await readUntilTask();
+  await student.cancelWatch();
   await finishPart('part3');
   await readUntilTask();
-  await student.compact();
+  await student.compactSafely();
   await finishPart('part4');
   await page.click('#continue', 'See your points');
   const points = await page.text('#sheet h2');
-  assert.match(points, /^([1-9]\d*) of \1 points/, await page.text('#sheet'));
+  assert.match(points, /^12 of 12 points/, await page.text('#sheet'));
+  assert.match(await page.text('#sheet'), /Your code/);
+  await screenshot('points');
   assert.deepEqual(page.faults, []);
   console.log(`By ${hand} alone, lab 9 earns ${points}, with its goal always on screen.`);
 } finally {

@@ -113,7 +113,7 @@ interface PageApi {
   console: { draft(line: string): void; revealOutput(): void };
   crank: { pause(): void; changePace(by: number): void; followLayout(): Promise<boolean> };
   look: { mode: string; turn(): void; resize(by: number): void };
-  guide: { lab: { part: number; task: string } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
+  guide: { lab: { part: number; task: string; question: object | null } | null; name: string; number: number; folder: string; keepsSecret: boolean; show(): unknown;
     codePoints(): Promise<{ points: number; of: number; note: string } | null>; leave(): Promise<void>;
     open(lab: object, record?: string, part?: number): Promise<boolean> };
   showStart(): Promise<void>;

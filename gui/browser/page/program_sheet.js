@@ -71,8 +71,9 @@ class ProgramSheet {
   /** Says at the start of a lab whether its programming task can be done here. */
   async showOffer() {
     const { guide, run } = this.page;
-    // An open task needs the room for its goal.
-    const place = guide.lab && guide.lab.task !== 'open' ? `${guide.name} ${guide.lab.part}` : '';
+    // An open task needs the room for its goal, and an open question for its choices. A Raft lab's offer has a button.
+    const asks = !this.isInRaftLab && guide.lab?.question && !('answered' in guide.lab.question);
+    const place = guide.lab && guide.lab.task !== 'open' && !asks ? `${guide.name} ${guide.lab.part}` : '';
     if (place === this.offered) return;
     this.offered = place;
     const offer = at('program-offer');

@@ -24,7 +24,7 @@ class Start {
     const { page } = this;
     const next = last && Guide.place(last.name);
     const first = last ? card('play', `Continue lab ${last.number}${next ? `, part ${next.part + 1}` : ''}`, 'Your progress is saved in this browser', () => page.beginLab(last), true)
-      : card('play', 'Start the first lab', '30 minutes, no code', () => page.beginLab(labs[0]), true);
+      : card('play', 'Start the first lab', '25 minutes, no code', () => page.beginLab(labs[0]), true);
     const [newest, ...older] = Documents.drafts();
     const more = card('clock', `${older.length + 1} unsaved runs`, 'Kept in this browser', () => page.documents.showList(more));
     at('ways').replaceChildren(first, card('forward', 'Explore a cluster', 'Raft logs, revisions and watchers in the debugger', () => page.beginFree()),

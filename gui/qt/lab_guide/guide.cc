@@ -101,9 +101,9 @@ void Guide::lay_out() {
   setFocusProxy(continue_);
 }
 
-// The goal may take all but the room for the title, the button and a few lines of text.
+// The goal may take all but the room for the title, the button and one line of text.
 void Guide::fit() {
-  goal_->fit(width(), std::max(height() / 3, height() - whole(*theme_, 170)));
+  goal_->fit(width(), std::max(height() / 3, height() - whole(*theme_, 124)));
 }
 
 void Guide::go_on() {

@@ -38,6 +38,12 @@ QStringList switcher_titles() {
   return titles;
 }
 
+void show_form_icons(Button& request, const std::vector<Button*>& faults, bool shown) {
+  request.set_words(shown ? Icon::Plus : Icon::None, request.text());
+  for (std::size_t i = 0; i < faults.size(); ++i)
+    faults[i]->set_words(shown ? kFaultButtons.at(i).icon : Icon::None, faults[i]->text());
+}
+
 }  // namespace
 
 void drop_down(QMenu& menu, const QWidget& button) {
@@ -143,10 +149,17 @@ void ToolBar::fit() {
   for (Button* button : buttons()) button->set_bare(button == run_to_);
   granularity_->set_words(Icon::None, granularity_->text());
   granularity_->setMinimumWidth(whole(*theme_, 88));
+  show_form_icons(*request_, forms_, true);
   search_->set_bare(false);
   if (overflows()) search_->set_bare(true);
   for (Button* button : buttons()) {
     if (!overflows()) return;
+    // The labs call the remaining buttons by their labels, so icons go first if that is enough.
+    if (button == back_) {
+      show_form_icons(*request_, forms_, false);
+      if (!overflows()) return;
+      show_form_icons(*request_, forms_, true);
+    }
     button->set_bare(true);
     if (button != granularity_) continue;
     button->set_words(Icon::Down, button->text());

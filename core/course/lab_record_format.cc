@@ -132,8 +132,11 @@ Result<RecordText> read_json(const std::string& file, std::string_view words) {
   const Json object = parse_json(valid_utf8(words));
   if (!object.is_object()) {
     return fail(Errc::Syntax, text("{}: this is not a lab record (a session saved by `orrery "
-                                   "lab`): expected a JSON object",
-                                   file));
+                                   "lab`): expected a JSON object{}",
+                                   file,
+                                   object.is_discarded() ? ", but the text is incomplete, invalid "
+                                                           "or nested too deeply"
+                                                         : ""));
   }
   RecordText out;
   std::map<std::pair<std::string, std::size_t>, std::map<std::size_t, Attempt>> attempts;

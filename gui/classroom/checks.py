@@ -15,6 +15,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from bounded_json import parse_json
 from kept import FUNCTIONS, read_json, write_whole
 from members import PROGRAM, is_for_members, keep_member, kept_member, write_files
 from places import LABS
@@ -122,7 +123,7 @@ class Checks:
             await grading.wait()
             return {"trouble": f"The check was stopped after {LONGEST // 60} minutes."}
         try:
-            grade = json.loads(said)
+            grade = parse_json(said)
         except ValueError:
             words = complaint.decode("utf-8", "replace").strip()
             return {"trouble": words.replace(f"{home}/", "").removeprefix("orrery: ")}

@@ -9,13 +9,13 @@ from __future__ import annotations
 
 import asyncio
 import contextlib
-import json
 import os
 import time
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from bounded_json import parse_json
 from display import Display, last_line
 from limits import Account, Limits
 from roster import Trouble
@@ -126,8 +126,8 @@ class Desk:
         assert window.stdout
         with contextlib.suppress(ValueError):  # a line without end
             async for line in window.stdout:
-                with contextlib.suppress(json.JSONDecodeError):
-                    self._hear(json.loads(line))
+                with contextlib.suppress(ValueError):
+                    self._hear(parse_json(line))
         status = await window.wait()
         if status == 0 or window is not self._window:
             return

@@ -13,6 +13,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from bounded_json import parse_json
 from kept import append
 
 JOURNAL = "journal.jsonl"
@@ -56,7 +57,7 @@ class Journal:
         self._is_torn = bool(text) and not text.endswith("\n")
         for line in text.split("\n"):
             with contextlib.suppress(ValueError, KeyError, TypeError, IndexError):
-                self._apply(json.loads(line))
+                self._apply(parse_json(line))
 
     def _apply(self, entry: dict[str, Any]) -> None:
         attempts = self._parts.setdefault(entry["part"], [])

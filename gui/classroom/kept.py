@@ -7,11 +7,11 @@ from __future__ import annotations
 
 import contextlib
 import errno
-import json
 import os
 from pathlib import Path
 from typing import Any
 
+from bounded_json import parse_json
 from roster import Trouble
 
 # In a student's folder.
@@ -44,7 +44,7 @@ def append(file: Path, text: str, most: int) -> int:
 
 def read_json(file: Path) -> dict[str, Any]:
     with contextlib.suppress(OSError, ValueError):
-        found = json.loads(file.read_text("utf-8-sig"))
+        found = parse_json(file.read_text("utf-8-sig"))
         if isinstance(found, dict):
             return found
     return {}

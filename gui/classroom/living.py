@@ -17,6 +17,7 @@ from typing import Any
 
 from aiohttp import web
 from answers import top_of
+from bounded_json import parse_json
 from checks import Checks
 from classroom import Classroom
 from kept import read_json, write_whole
@@ -242,7 +243,7 @@ class Living(Classroom):
 async def said_in(request: web.Request) -> dict[str, Any]:
     """What a page has sent: an object of JSON."""
     try:
-        said = json.loads(await request.read())
+        said = parse_json(await request.read())
     except ValueError:
         raise web.HTTPBadRequest from None
     if not isinstance(said, dict):

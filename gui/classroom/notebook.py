@@ -16,6 +16,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from bounded_json import parse_json
 from journal import Journal
 from kept import RECORD, TOO_LONG, append, encoded, read_json, write_whole
 from roster import Trouble
@@ -85,7 +86,7 @@ class Notebook:
         # Not splitlines(), which also splits at U+2028 and U+0085 inside a value.
         for line in text.split("\n"):
             try:
-                out.append(json.loads(line))
+                out.append(parse_json(line))
             except ValueError:
                 break
         return out if out and isinstance(out[0], dict) else []
@@ -184,7 +185,7 @@ class Notebook:
         record = read_json(self.home / RECORD)
         for line in new.read_text("utf-8", "replace").split("\n"):
             with contextlib.suppress(ValueError, TypeError):
-                record.update(json.loads(line))
+                record.update(parse_json(line))
         text = json.dumps(record, ensure_ascii=False, indent=1)
         if len(text) > MOST_RECORD:
             return  # what has no room stays where it is

@@ -15,6 +15,8 @@ from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
 
+from bounded_json import parse_json
+
 KEY_BYTES = 16
 LONGEST_NAME = 60
 
@@ -88,7 +90,7 @@ class Roster:
 
     def _read(self) -> None:
         try:
-            kept = json.loads(self._file().read_text("utf-8-sig"))
+            kept = parse_json(self._file().read_text("utf-8-sig"))
             self.teacher = student_in(kept["teacher"])
             self.door = str(kept["door"])
             self.is_graded = bool(kept.get("graded"))

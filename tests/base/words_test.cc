@@ -9,6 +9,7 @@
 #include "base/assert.h"
 #include "base/condition_trace.h"
 #include "base/hashes/crc32c.h"
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/overloaded.h"
 #include "base/result.h"
@@ -17,6 +18,17 @@
 
 namespace orrery {
 namespace {
+
+TEST(ParseJson, RejectsMoreThan256LevelsButIgnoresBracketsInStrings) {
+  const auto nested = [](std::size_t depth) {
+    return std::string(depth, '[') + std::string(depth, ']');
+  };
+  EXPECT_TRUE(parse_json(nested(256)).is_array());
+  EXPECT_TRUE(parse_json(nested(257)).is_discarded());
+  EXPECT_TRUE(parse_json(R"(["\\",)" + nested(256) + "]").is_discarded());
+  EXPECT_TRUE(parse_json(R"(["\")" + nested(1000) + "\"]").is_array());
+  EXPECT_TRUE(parse_json("[" + nested(255) + "," + nested(255) + "]").is_array());
+}
 
 TEST(Text, AnExcerptIsShortHoweverLongTheTextIs) {
   EXPECT_EQ(excerpt("a \"b\""), R"("a \"b\"")");

@@ -19,6 +19,8 @@ try:
 except ImportError:
     print("left out: python3-aiohttp is not installed")
     sys.exit(77)
+from bounded_json import parse_json
+from kept import read_json
 from limits import Account, Limits, seconds_used
 from places import usual_site
 from results import as_text
@@ -30,6 +32,20 @@ KEY = bytes([4, 1, 0, 0, 0, 0, 0, 65])
 CLICK = bytes([5, 1, 0, 9, 0, 9])
 SIDE_BUTTON = bytes([5, 0x80, 0, 9, 0, 9, 1])
 LOOK = bytes([3, 1]) + bytes(8)
+
+
+class Nesting(unittest.TestCase):
+    def test_json_may_be_256_levels_deep(self):
+        self.assertIsInstance(parse_json("[" * 256 + "1" + "]" * 256), list)
+        for depth in (257, 200_000):
+            with self.assertRaisesRegex(ValueError, "nested"):
+                parse_json('{"a":' * depth + "1" + "}" * depth)
+
+    def test_a_deeply_nested_record_counts_as_unreadable(self):
+        with tempfile.TemporaryDirectory() as folder:
+            record = Path(folder) / "course.json"
+            record.write_text('{"a":' + "[" * 200_000 + "]" * 200_000 + "}")
+            self.assertEqual(read_json(record), {})
 
 
 class Links(unittest.TestCase):

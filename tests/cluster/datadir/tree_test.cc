@@ -123,12 +123,12 @@ TEST(V2Store, SerializesToTheSameJsonAsEtcd) {
              ""));
 }
 
-TEST(V2Store, DeeplyNestedJsonIsParsedOrRejectedWithoutCrashing) {
+TEST(V2Store, DeeplyNestedJsonIsRejected) {
   const std::string deep =
       R"({"a":)" + Bytes(500'000, '[') + Bytes(500'000, ']') + R"(,"name":"n1"})";
 
   EXPECT_FALSE(read_v2_members(deep));
-  EXPECT_EQ(decode_attributes(deep)->name, "n1");
+  EXPECT_FALSE(decode_attributes(deep));
 }
 
 TEST(V2Store, ANameThatIsNotUtf8IsStillWritten) {

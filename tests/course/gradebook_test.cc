@@ -2,6 +2,7 @@
 #include "course/gradebook/gradebook.h"
 
 #include <filesystem>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <gtest/gtest.h>
@@ -163,6 +164,14 @@ TEST_F(HandIns, ADamagedFileInAnArchiveIsReportedAndTheOthersAreStillRead) {
             "anna: 1 0\n"
             "ben: 1 0\n"
             "  ben/vote.cc: the archive is damaged or truncated\n");
+}
+
+TEST_F(HandIns, ADeeplyNestedRecordOrANamedPipeDoesNotStopTheOthersFromBeingRead) {
+  write("anna.json", kRecord);
+  write("ben.json", R"({"x":)" + std::string(200'000, '[') + std::string(200'000, ']') + "}");
+  ASSERT_EQ(::mkfifo((home_ + "/carla.json").c_str(), 0600), 0);
+
+  EXPECT_EQ(found(), "anna: 1 0\nben: 1 0\n");
 }
 
 TEST_F(HandIns, ASymlinkLoopIsNotFollowed) {

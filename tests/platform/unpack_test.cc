@@ -256,6 +256,36 @@ TEST_F(Unpack, AWrongChecksumOrATruncatedArchiveIsReportedAsDamaged) {
   }
 }
 
+TEST_F(Unpack, AZipNameThatIsWronglyMarkedAsUtf8IsReadAsALegacyName) {
+  std::string zip = zip_of({{"J\x94rg/a", "abc"}, {"b", "abc"}});
+  zip[7] = zip[zip.find("PK\x01\x02") + 9] = 8;  // bit 11 of the flags
+
+  const auto unpacked = unpack(file("a.zip", zip));
+
+  ASSERT_TRUE(unpacked) << unpacked.error().detail;
+  EXPECT_THAT(names_in((*unpacked)->folder()), ElementsAre("J\u00f6rg", "b"));
+  EXPECT_EQ(read_file((*unpacked)->folder() + "/J\u00f6rg/a"), "abc");
+}
+
+TEST_F(Unpack, AFileWithAnUnusablePathIsReportedAndTheOthersAreExtracted) {
+  std::string deep;
+  std::string wide;
+  for (int i = 0; i < 101; ++i) deep += "d/";
+  for (int i = 0; i < 30; ++i) wide += std::string(200, 'w') + "/";
+  const std::vector<Packed> files{{"a", "1"}, {"a/b", "2"}, {"..", "3"}, {"z", "4"}};
+  std::vector<Packed> more = files;
+  more.insert(more.begin(), {{deep + "x", "5"}, {wide + "x", "6"}});
+
+  for (const auto& [archive, unread] : {std::pair(tar_of(files), 2U), {zip_of(more), 4U}}) {
+    std::uint64_t room = 1000;
+    const auto unpacked = unpack_what_can_be(file("archive", archive), room);
+    ASSERT_TRUE(unpacked) << unpacked.error().detail;
+    EXPECT_EQ(unpacked->unread.size(), unread);
+    for (const Unread& one : unpacked->unread) EXPECT_NE(one.name, "") << one.error.detail;
+    EXPECT_EQ(read_file(unpacked->files->folder() + "/z"), "4");
+  }
+}
+
 TEST_F(Unpack, ZipExtractionContinuesPastAFileThatCannotBeInflated) {
   std::string zip = zip_of({{"a", "abc"}, {"b", "abc"}});
   zip[31] = '\x07';  // a reserved type of block

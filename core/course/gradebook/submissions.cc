@@ -15,6 +15,7 @@
 #include "course/gradebook/folder_layout.h"
 #include "course/lab_record_format.h"
 #include "platform/archive/unpack.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "script/language/text/encoding.h"
@@ -80,7 +81,9 @@ class Finder {
       // A program's files are its own business, except for work on the labs.
       const bool is_other_work = is_one_of(ending_of(name), {"json", "record"}) ||
                                  std::ranges::count(beside_program_, name) > 0;
-      if (!is_program || is_other_work) add_entry(path, shown + name);
+      // Reading a named pipe would wait forever.
+      if ((!is_program || is_other_work) && !platform::is_stream(path))
+        add_entry(path, shown + name);
     }
     // A student who has submitted an empty folder still gets a row.
     if (found_.size() == before && std::ranges::count(shown, '/') == 1 && !is_litter(shown) &&

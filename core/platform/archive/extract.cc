@@ -1,5 +1,6 @@
 #include "platform/archive/extract.h"
 
+#include <algorithm>
 #include <archive.h>
 #include <archive_entry.h>
 #include <filesystem>
@@ -27,11 +28,41 @@ bool ends_unpacking(const Error& error) {
   return error.code == Errc::Io || error.code == Errc::Budget;
 }
 
+// The entries after one whose name is unusable can still be read.
+Result<void> skip_entry(const Error& error, const std::string& name, NewFolder& folder) {
+  if (ends_unpacking(error)) return fail(error);
+  folder.unread.push_back({.name = name, .error = error});
+  return {};
+}
+
+// Reads a name from the local file header that ends at `end`. Returns an empty string if there is no such header.
+// from: the zip specification (APPNOTE.TXT), section 4.3.7
+std::string stored_zip_name(const std::string& path, std::int64_t end) {
+  constexpr std::size_t kFixed = 30;  // bytes, followed by the name and the extra field
+  const std::int64_t size = std::min<std::int64_t>(end, kFixed + 2 * std::size_t{0xffff});
+  std::string bytes(static_cast<std::size_t>(size), '\0');
+  if (!std::ifstream(path, std::ios::binary).seekg(end - size).read(bytes.data(), size)) return {};
+  const auto length_at = [&](std::size_t at) {
+    return static_cast<std::uint8_t>(bytes[at]) +
+           std::size_t{256} * static_cast<std::uint8_t>(bytes[at + 1]);
+  };
+  for (std::size_t header = kFixed; header <= bytes.size(); ++header) {
+    const std::size_t at = bytes.size() - header;
+    if (bytes.compare(at, 4, "PK\x03\x04") != 0) continue;
+    if (kFixed + length_at(at + 26) + length_at(at + 28) != header) continue;
+    const std::string name = bytes.substr(at + kFixed, length_at(at + 26));
+    return name.substr(0, name.find('\0'));
+  }
+  return {};
+}
+
 // One pass through an archive's entries.
 class ArchiveReader {
  public:
   ArchiveReader(const std::string& path, ArchiveFormat packing)
-      : archive_(::archive_read_new(), ::archive_read_free), gzip_(nullptr, ::gzclose) {
+      : archive_(::archive_read_new(), ::archive_read_free),
+        gzip_(nullptr, ::gzclose),
+        zip_path_(packing == ArchiveFormat::Zip ? path : "") {
     archive* const reader = archive_.get();
     // The central directory is authoritative, and tells a truncated zip from a whole one.
     if (packing == ArchiveFormat::Zip) ::archive_read_support_format_zip_seekable(reader);
@@ -61,13 +92,21 @@ class ArchiveReader {
     if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return damaged_archive();
     // Other warnings are about metadata, such as an owner's name in an unknown encoding.
     is_inconsistent_ = status == ARCHIVE_WARN && complaint().starts_with("Inconsistent");
+    const char* const name = ::archive_entry_pathname(entry_);
+    name_ = name == nullptr ? "" : name;
+    // libarchive drops a name that is marked as UTF-8 but is not.
+    if (name == nullptr && !zip_path_.empty()) {
+      name_ = stored_zip_name(zip_path_, ::archive_filter_bytes(archive_.get(), 0));
+    }
+    if (name_.empty()) name_ = "unnamed-" + std::to_string(::archive_file_count(archive_.get()));
     return true;
   }
 
   bool is_single_file() const { return ::archive_format(archive_.get()) == ARCHIVE_FORMAT_RAW; }
 
   bool is_regular_file() const {
-    return ::archive_entry_filetype(entry_) == AE_IFREG && hard_link_target().empty();
+    return ::archive_entry_filetype(entry_) == AE_IFREG && hard_link_target().empty() &&
+           !name_.ends_with('/');
   }
 
   // The name of the earlier entry that has this one's contents. Empty if this is no hard link.
@@ -76,18 +115,16 @@ class ArchiveReader {
     return name == nullptr ? "" : name;
   }
 
-  std::string name() const {
-    const char* const name = ::archive_entry_pathname(entry_);
-    return name == nullptr ? "" : name;
-  }
+  const std::string& name() const { return name_; }
 
   Result<void> copy_to(NewFolder& folder, const std::string& name,
                        const ProgressCallback& progress_callback) {
     if (::archive_entry_is_encrypted(entry_) != 0) {
       return fail(Errc::WrongUse, "the archive is password-protected");
     }
-    if (is_inconsistent_ || name.empty()) return damaged_archive();
+    if (is_inconsistent_) return damaged_archive();
     NewFile file(folder, name);
+    if (!file.created()) return skip_entry(file.created().error(), name, folder);
     const auto size = static_cast<std::uint64_t>(::archive_entry_size(entry_));
     while (true) {
       const void* block = nullptr;
@@ -149,6 +186,8 @@ class ArchiveReader {
 
   std::unique_ptr<archive, int (*)(archive*)> archive_;
   std::unique_ptr<gzFile_s, int (*)(gzFile)> gzip_;
+  std::string zip_path_;  // empty for other formats
+  std::string name_;      // of the current entry; never empty
   std::vector<char> buffer_ = std::vector<char>(65'536);
   archive_entry* entry_ = nullptr;
   bool is_open_ = false;
@@ -218,6 +257,7 @@ Result<void> copy_hard_link(const ArchiveReader& reader, NewFolder& folder) {
   if (name == target || !std::filesystem::is_regular_file(folder.path + target, error)) return {};
   std::ifstream source(folder.path + target, std::ios::binary);
   NewFile file(folder, name);
+  if (!file.created()) return skip_entry(file.created().error(), reader.name(), folder);
   std::vector<char> block(65'536);
   while (source) {
     source.read(block.data(), static_cast<std::streamsize>(block.size()));

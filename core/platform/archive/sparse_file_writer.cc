@@ -1,11 +1,13 @@
 #include "platform/archive/sparse_file_writer.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <fcntl.h>
 #include <filesystem>
 #include <unistd.h>
 
 #include "base/strings/split.h"
+#include "base/text.h"
 #include "base/utf8.h"
 #include "platform/archive/lazy_file_copy.h"
 
@@ -15,6 +17,8 @@ namespace {
 constexpr std::size_t kHole = 4096;
 // Room is looked for once for so many bytes.
 constexpr std::uint64_t kRoomAtOnce = 64'000'000;
+// Callers walk the extracted folders recursively.
+constexpr std::size_t kDeepestEntry = 100;
 
 // Shortens a name that is too long for the file system, keeping its beginning and its extension.
 std::string short_part(std::string_view part) {
@@ -48,10 +52,28 @@ int open_new(const std::string& path) {
   return ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC | O_NOFOLLOW, 0600);
 }
 
+Result<void> why_not_created(const std::string& path) {
+  if (errno == ENAMETOOLONG) return fail(Errc::WrongUse, "its path is too long");
+  if (errno == EILSEQ || errno == EINVAL) {
+    return fail(Errc::WrongUse, "the file system does not accept its name");
+  }
+  if (errno == ENOTDIR || errno == EISDIR) {
+    return fail(Errc::WrongUse, "the archive uses its path for both a file and a folder");
+  }
+  return failed("write", path);
+}
+
 }  // namespace
 
 NewFile::NewFile(NewFolder& folder, std::string_view name)
-    : folder_(folder), path_(path_in(folder.path, name)), file_(open_new(path_)) {}
+    : folder_(folder), path_(path_in(folder.path, name)) {
+  if (words_in(name, "/\\").size() > kDeepestEntry) {
+    created_ = fail(Errc::WrongUse, text("it is more than {} folders deep", kDeepestEntry));
+    return;
+  }
+  file_ = Descriptor(open_new(path_));
+  if (!file_.is_open()) created_ = why_not_created(path_);
+}
 
 NewFile::~NewFile() {
   if (!is_whole_ && file_.is_open()) ::unlink(path_.c_str());
@@ -74,7 +96,6 @@ Result<void> NewFile::write_block(std::string_view block) {
 }
 
 Result<void> NewFile::add(std::string_view bytes) {
-  if (!file_.is_open()) return failed("write", path_);
   if (bytes.size() > folder_.room)
     return fail(Errc::WrongUse, "the unpacked data exceeds the size limit");
   folder_.room -= bytes.size();
@@ -96,7 +117,7 @@ Result<void> NewFile::skip_to(std::uint64_t offset) {
 }
 
 Result<void> NewFile::end() {
-  is_whole_ = file_.is_open() && ::ftruncate(file_.number(), static_cast<off_t>(size_)) == 0;
+  is_whole_ = ::ftruncate(file_.number(), static_cast<off_t>(size_)) == 0;
   return is_whole_ ? Result<void>() : failed("write", path_);
 }
 

@@ -34,6 +34,10 @@ class NewFile {
   NewFile& operator=(const NewFile&) = delete;
   ~NewFile();
 
+  // An error other than Io is about the name, so other files can still be written.
+  const Result<void>& created() const { return created_; }
+
+  // requires, for these three: created()
   Result<void> add(std::string_view bytes);
   // Leaves a hole up to this offset, if the file is shorter.
   Result<void> skip_to(std::uint64_t offset);
@@ -45,6 +49,7 @@ class NewFile {
   NewFolder& folder_;
   std::string path_;
   Descriptor file_;
+  Result<void> created_;
   std::uint64_t size_ = 0;
   std::uint64_t room_ = 0;  // the free space found at the last check
   bool is_whole_ = false;

@@ -13,6 +13,31 @@
 namespace orrery::platform {
 namespace {
 
+// A write that fills the disk is short, and only the next one tells why.
+bool write_at(const Descriptor& file, BytesView bytes, std::uint64_t offset) {
+  while (!bytes.empty()) {
+    const ssize_t put =
+        ::pwrite(file.number(), bytes.data(), bytes.size(), static_cast<off_t>(offset));
+    if (put <= 0) return false;
+    bytes.remove_prefix(static_cast<std::size_t>(put));
+    offset += static_cast<std::uint64_t>(put);
+  }
+  return true;
+}
+
+// Removes what a failed write has left, which would block the retry. `existing` is the innermost folder on the path
+// that existed before.
+void remove_written(const disk::Disk& disk, const std::filesystem::path& folder,
+                    const std::filesystem::path& existing) {
+  std::error_code ignored;
+  for (const std::string& path : disk.paths()) {
+    // Only a file or an empty folder is removed, so nothing else can be lost.
+    for (auto at = folder / path; at != existing && at.has_relative_path(); at = at.parent_path()) {
+      std::filesystem::remove(at, ignored);
+    }
+  }
+}
+
 Result<void> write_one(const disk::Disk& disk, const std::string& path, const std::string& to) {
   if (const auto made = make_parents(to); !made) return made;
   const Descriptor file(::open(to.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
@@ -27,9 +52,7 @@ Result<void> write_one(const disk::Disk& disk, const std::string& path, const st
     const std::uint64_t offset = number * disk::kBlockBytes;
     const auto length =
         static_cast<std::size_t>(std::min<std::uint64_t>(block->size(), size - offset));
-    const ssize_t put =
-        ::pwrite(file.number(), block->view().data(), length, static_cast<off_t>(offset));
-    if (put != static_cast<ssize_t>(length)) return failed("write", to);
+    if (!write_at(file, block->view().substr(0, length), offset)) return failed("write", to);
   }
   if (::fsync(file.number()) != 0) return failed("sync", to);
   return {};
@@ -52,9 +75,23 @@ Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder) {
     return fail(Errc::WrongUse,
                 text("{}: the directory is not empty; expected a new or empty directory", folder));
   }
+  // A folder that cannot be listed looks empty, and the cleanup below must not remove its files.
+  if (file_exists(folder + "/member")) {
+    return fail(Errc::WrongUse, text("{}: the directory already has a member", folder));
+  }
+  std::filesystem::path place = folder;
+  if (!place.has_filename()) place = place.parent_path();
+  std::filesystem::path existing = place;
+  std::error_code ignored;
+  while (existing.has_relative_path() &&
+         !std::filesystem::exists(std::filesystem::symlink_status(existing, ignored))) {
+    existing = existing.parent_path();
+  }
   for (const std::string& path : disk.paths()) {
     const auto written = write_one(disk, path, text("{}/{}", folder, path));
-    if (!written) return written;
+    if (written) continue;
+    remove_written(disk, place, existing);
+    return written;
   }
   return {};
 }

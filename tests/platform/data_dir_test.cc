@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "platform/disk_quota.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 
@@ -38,6 +39,21 @@ TEST(DataDir, AWrittenDiskReadsBackUnchangedAndIsStoredSparsely) {
   EXPECT_EQ(read->paths(), disk.paths());
   for (const char* path : {kStore, kSegment}) EXPECT_EQ(read->read_all(path), disk.read_all(path));
   EXPECT_LT(bytes_on_disk(folder), 1'000'000U) << "holes take nothing";
+}
+
+TEST(DataDir, AWriteThatRunsOutOfSpaceLeavesNothingThatBlocksTheRetry) {
+  const TempDirectory scratch;
+  const disk::Disk disk = disk_with(Bytes(10'000, 's'));
+  for (const char* inner : {"/new/n1/", ""}) {
+    limit_room(scratch.folder(), 500'000);  // enough for the store, but not for the log
+    const auto written = write_data_dir(disk, scratch.folder() + inner);
+    limit_room("", 0);
+
+    EXPECT_FALSE(written);
+    EXPECT_TRUE(folder_exists(scratch.folder()));
+    EXPECT_EQ(names_in(scratch.folder()), std::vector<std::string>()) << inner;
+  }
+  EXPECT_TRUE(write_data_dir(disk, scratch.folder()));
 }
 
 TEST(DataDir, WritingIntoANonEmptyDirectoryFailsAndChangesNothing) {

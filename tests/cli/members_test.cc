@@ -8,6 +8,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/cli/ejected_directories.h"
 #include "tests/cli/program.h"
 
 namespace orrery {
@@ -19,34 +20,6 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 using testing::StartsWith;
-
-// What `eject` writes of a cluster that did these lines, gone with the object.
-class Directories {
- public:
-  Directories(const std::string& name, const std::string& lines) : folder_(scratch(name)) {
-    fs::remove_all(folder_);
-    eject(lines);
-  }
-  Directories(const Directories&) = delete;
-  Directories& operator=(const Directories&) = delete;
-  ~Directories() { fs::remove_all(folder_); }
-
-  std::string operator/(const std::string& name) const { return folder_ + "/" + name; }
-
-  // `@` stands for the folder.
-  void eject(std::string lines) const {
-    for (std::size_t at = lines.find('@'); at != std::string::npos; at = lines.find('@')) {
-      lines.replace(at, 1, folder_);
-    }
-    const Ran ran = orrery("console", lines);
-    ASSERT_EQ(ran.status, 0) << ran.err;
-  }
-
-  std::string all() const { return text("{0}/n1 {0}/n2 {0}/n3", folder_); }
-
- private:
-  std::string folder_;
-};
 
 constexpr const char* kThree =
     "cluster 3\nuntil leader != none within 5s\nput a 1\nput b 2\nput c 3\nsettle\nrun 300ms\n";
@@ -61,14 +34,6 @@ std::map<std::string, std::pair<std::string, fs::file_time_type>> state_of(
     out[one.path()] = {platform::read_file(one.path()).value_or(""), one.last_write_time()};
   }
   return out;
-}
-
-// The only file of a log.
-std::string log_of(const std::string& member) {
-  for (const auto& one : fs::directory_iterator(member + "/member/wal")) {
-    if (one.path().extension() == ".wal") return one.path();
-  }
-  return {};
 }
 
 void overwrite(const std::string& file, std::size_t at, const std::string& bytes) {

@@ -11,6 +11,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
+#include "datadir/former_members.h"
 #include "datadir/paths.h"
 #include "datadir/v2_store.h"
 #include "proto/codec.h"
@@ -26,9 +27,9 @@ using Members = std::map<NodeId, MemberInfo>;
 
 // The change's context is JSON with id, peerURLs, name, clientURLs and isLearner. For a known member it has only what
 // changed: the ID for a promotion, or the URLs for an update.
-Result<void> apply_change(Members& members, const raftpb::ConfChange& change) {
+Result<void> apply_change(Members& members, Members& former, const raftpb::ConfChange& change) {
   if (change.type == raftpb::ConfChangeType::RemoveNode) {
-    members.erase(change.node_id);
+    former.insert(members.extract(change.node_id));
     return {};
   }
   auto said = parse_member(change.context);
@@ -56,7 +57,8 @@ void follow_request(Members& members, BytesView payload) {
   member->second.client_urls = said->attributes.client_urls;
 }
 
-Result<void> read_record(const walpb::Record& record, Identity& out, Members& members) {
+Result<void> read_record(const walpb::Record& record, Identity& out, Members& members,
+                         Members& former) {
   if (record.type == walpb::RecordType::Metadata) {
     const auto metadata = walpb::decode<walpb::Metadata>(record.data);
     if (!metadata) return fail(metadata.error());
@@ -70,7 +72,7 @@ Result<void> read_record(const walpb::Record& record, Identity& out, Members& me
   if (entry->type != raftpb::EntryType::ConfChange) return {};
   const auto change = raftpb::decode<raftpb::ConfChange>(entry->data);
   if (!change) return fail(change.error());
-  return apply_change(members, *change);
+  return apply_change(members, former, *change);
 }
 
 // Reads the members from the newest .snap file that holds a v2 store. Returns none if there is no such file.
@@ -97,6 +99,28 @@ std::string json_ids(const std::vector<NodeId>& ids) {
   std::string out;
   for (const NodeId id : ids) out += text("{}{}", out.empty() ? "" : ",", id.value());
   return "[" + out + "]";
+}
+
+Result<Identity> follow_membership(const disk::Disk& disk, Members& former) {
+  Identity out;
+  bool has_metadata = false;
+  Members members = members_of_snap(disk);
+  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+    while (const wal::Located* const at = log.next()) {
+      has_metadata = has_metadata || at->record.type == walpb::RecordType::Metadata;
+      const auto read = read_record(at->record, out, members, former);
+      if (!read) {
+        return fail(read.error().code, text("cannot read the WAL record in {} at offset {}: {}",
+                                            log.path(), at->offset, read.error().detail));
+      }
+    }
+  }
+  if (!has_metadata) {
+    return fail(Errc::WrongUse,
+                "member/wal has no WAL metadata record, so the member and cluster IDs are unknown");
+  }
+  for (auto& [id, member] : members) out.members.push_back(std::move(member));
+  return out;
 }
 
 }  // namespace
@@ -166,24 +190,16 @@ Result<MemberInfo> parse_member(BytesView bytes) {
 }
 
 Result<Identity> read_identity(const disk::Disk& disk) {
-  Identity out;
-  bool has_metadata = false;
-  Members members = members_of_snap(disk);
-  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
-    while (const wal::Located* const at = log.next()) {
-      has_metadata = has_metadata || at->record.type == walpb::RecordType::Metadata;
-      const auto read = read_record(at->record, out, members);
-      if (!read) {
-        return fail(read.error().code, text("cannot read the WAL record in {} at offset {}: {}",
-                                            log.path(), at->offset, read.error().detail));
-      }
-    }
-  }
-  if (!has_metadata) {
-    return fail(Errc::WrongUse,
-                "member/wal has no WAL metadata record, so the member and cluster IDs are unknown");
-  }
-  for (auto& [id, member] : members) out.members.push_back(std::move(member));
+  Members former;
+  return follow_membership(disk, former);
+}
+
+std::vector<MemberInfo> former_members(const disk::Disk& disk) {
+  Members former;
+  (void)follow_membership(disk, former);
+  std::vector<MemberInfo> out;
+  out.reserve(former.size());
+  for (auto& [id, member] : former) out.push_back(std::move(member));
   return out;
 }
 

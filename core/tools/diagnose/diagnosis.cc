@@ -2,14 +2,17 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <numeric>
 #include <optional>
 #include <set>
 #include <utility>
 
 #include "base/text.h"
+#include "tools/diagnose/directory_damage.h"
 #include "tools/diagnose/divergence_report.h"
+#include "tools/diagnose/forecast.h"
 #include "tools/diagnose/identity_check.h"
+#include "tools/diagnose/member_list.h"
+#include "tools/diagnose/misplaced_files.h"
 #include "tools/diagnose/record_differences.h"
 #include "tools/diagnose/zombie_members.h"
 
@@ -19,24 +22,26 @@ namespace {
 class Finder {
  public:
   explicit Finder(std::span<const DirectoryScan> members)
-      : members_(members.begin(), members.end()) {}
+      : as_found_(members), members_(members.begin(), members.end()) {}
 
   Diagnosis find() {
-    find_others_logs();
+    find_misplaced();
     for (std::size_t i = 0; i < members_.size(); ++i) find_damage(i);
     find_strangers();
     find_removed();
     if (is_one_cluster_) compare();
     find_alarms();
     find_zombies();
-    for (const DirectoryScan& one : members_) find_leftovers(one);
     std::ranges::stable_sort(found_, {}, &Weighed::weight);
     for (Weighed& one : found_) out_.findings.push_back(std::move(one.finding));
-    if (is_one_cluster_) out_.advice = advice_of(members_, agreement_groups_, suspects_);
+    if (out_.findings.empty()) return {};
+    out_.forecast = forecast_of(members_, starts_, agreement_groups_, suspects_);
+    if (is_one_cluster_ && out_.advice.what.empty()) {
+      out_.advice = advice_of(members_, agreement_groups_, suspects_);
+    }
     if (out_.advice.what.empty() && !zombies_.empty()) {
       out_.advice = zombie_advice(members_, zombies_);
     }
-    if (!is_one_cluster_ || !others_logs_.empty()) out_.refusal = out_.findings.front();
     return std::move(out_);
   }
 
@@ -58,72 +63,34 @@ class Finder {
     suspects_.push_back({.who = who, .why = std::move(why), .wrong_if = std::move(wrong_if)});
   }
 
+  bool is_suspect(std::size_t who) const {
+    return std::ranges::find(suspects_, who, &Suspect::who) != suspects_.end();
+  }
+
+  // Reports a finding because of which the simulator must not run the members together.
+  void refuse(const std::string& words, const std::string& why) {
+    say(Weight::Unusable, words, why);
+    if (!out_.refusal) out_.refusal = found_.back().finding;
+  }
+
+  void find_misplaced() {
+    for (const Misplacement& one : set_aside_misplaced(members_)) {
+      refuse(one.words, one.why);
+      suspect(one.who, one.evidence, one.wrong_if);
+      if (one.evidence.empty()) out_.advice = mixed_files_advice(members_, one.who);
+    }
+  }
+
   void find_damage(std::size_t who) {
-    const DirectoryScan& one = members_[who];
-    if (!one.stranger.empty()) {
-      say(Weight::Unusable, text("{}'s directory can't be read", one.name), one.stranger);
-      return suspect(who, "its directory can't be read");
-    }
-    if (one.log.is_damaged) {
-      say(Weight::Unusable, text("{}'s log has {}", one.name, one.log.end),
-          text("{} cannot read the entries after that point, and etcd won't start with this log.",
-               one.name));
-      suspect(who, text("its log has {}", one.log.end));
-    }
-    if (!one.store.is_readable) {
-      say(Weight::Unusable, text("{}'s store is damaged ({})", one.name, one.store.fault),
-          text("{} won't start.", one.name));
-      return suspect(who, "its store is damaged");
-    }
-    if (!one.store.danger.empty()) {
-      say(Weight::Unusable, text("{}'s store has a corrupt freelist", one.name),
-          text("The keys are still readable, but the next write may overwrite them ({}).",
-               one.store.danger));
-      suspect(who, "its store has a corrupt freelist");
-    }
-    if (!one.log.is_damaged) find_lost_end(who);
-  }
-
-  static bool is_short(const DirectoryScan& one) {
-    return one.log.last != Index(0) && one.log.last < one.store.applied;
-  }
-
-  // An entry is on disk before it is applied, so a log that ends before the applied index has lost data.
-  void find_lost_end(std::size_t who) {
-    const DirectoryScan& one = members_[who];
-    if (!is_short(one) && !one.log.is_cut) return;
-    const std::string what =
-        is_short(one) ? text("its log ends at entry {}, and its store has applied entry {}",
-                             one.log.last.value(), one.store.applied.value())
-                      : text("its log was truncated: {}", one.log.end);
-    say(Weight::Unusable, text("{}'s log is missing its last entries", one.name),
-        text(
-            "{}{}. A member that loses acknowledged entries can cause the other members to lose "
-            "them too. The likely cause is {}.",
-            static_cast<char>(what[0] - 'a' + 'A'), what.substr(1),
-            one.log.is_cut
-                ? "an incomplete copy of the file: etcd preallocates WAL segments, so an intact "
-                  "one never ends within a record"
-                : "a log from an older backup than the store, or a disk that lost fsynced writes"));
-    suspect(who, what);
-  }
-
-  // Looked at with its store alone from here on.
-  void find_others_logs() {
-    const std::vector<DirectoryScan> as_found = members_;
-    for (std::size_t i = 0; i < as_found.size(); ++i) {
-      const DirectoryScan& one = as_found[i];
-      if (!has_anothers_log(one)) continue;
-      say(Weight::Unusable, text("{}'s log belongs to another cluster", one.name),
-          text("The log belongs to member {:x} of cluster {:x}, but {}'s store has no record of "
-               "that member or cluster. Do not start this member: it would act as a member of that "
-               "cluster, with this "
-               "cluster's keys. If its own log still exists (--wal-dir), put that back.",
-               one.identity.node.value(), one.identity.cluster, one.name));
-      suspect(i, "its log belongs to another cluster",
-              "its own log still exists: with that log it can start normally.");
-      others_logs_.insert(i);
-      members_[i] = with_own_store_alone(one, as_found);
+    starts_.push_back(check_start(as_found_[who]));
+    if (is_suspect(who)) return;  // misplaced files contradict each other in many ways
+    for (DirectoryDamage& one : damage_of(as_found_[who], starts_.back())) {
+      const Weight weight = one.kind == DamageKind::NeedsRepair   ? Weight::Unusable
+                            : one.kind == DamageKind::SelfHealing ? Weight::Full
+                                                                  : Weight::Harmless;
+      say(weight, std::move(one.words), std::move(one.why));
+      if (weight == Weight::Unusable)
+        suspect(who, std::move(one.evidence), std::move(one.wrong_if));
     }
   }
 
@@ -143,7 +110,7 @@ class Finder {
       suspect(who, "its store was restored from a snapshot, and the other members' stores were not",
               "you meant to restore the whole cluster from the snapshot: then restore the other "
               "members too.");
-      removed_.insert(who);
+      suspects_.back().has_wrong_store = true;
     }
   }
 
@@ -151,32 +118,83 @@ class Finder {
     const auto found = strangers_in(members_);
     if (!found) return find_restored();
     is_one_cluster_ = false;
-    say(Weight::Unusable, found->words, found->why);
+    refuse(found->words, found->why);
     out_.advice = found->advice;
     out_.keys = key_table(members_, found->agreement_groups);
   }
 
-  static bool has_removed(const DirectoryScan& by, const DirectoryScan& whom) {
-    return is_among(by.store.removed, whom.identity.node);
+  static bool is_removed_by(const DirectoryScan& one, const DirectoryScan& by) {
+    return has_removed(by, one.identity.node) &&
+           (&one == &by || !has_removed(one, by.identity.node));
   }
 
-  // A member that was forced into a new cluster has removed all others, which is diagnosed separately.
+  // Whether it has written no key since `forced` left it behind, so that nothing is lost with its directory.
+  static bool has_nothing_beyond(const DirectoryScan& one, const DirectoryScan& forced) {
+    if (!forced.store.is_readable) return false;
+    if (committed(one) < forced.log.forced) return true;
+    return one.store.is_readable && one.store.applied >= committed(one) &&
+           one.store.revision <= forced.store.revision && difference_of_stores(one, forced) == 0;
+  }
+
+  // If both sides of a --force-new-cluster have accepted writes, they are diagnosed as diverged instead.
+  bool is_sole_heir(const DirectoryScan& forced) const {
+    return std::ranges::all_of(members_, [&](const DirectoryScan& one) {
+      return !has_forced_out(forced, one.identity.node) ||
+             (!has_removed(one, forced.identity.node) && has_nothing_beyond(one, forced));
+    });
+  }
+
   void find_removed() {
     for (std::size_t i = 0; i < members_.size(); ++i) {
       const DirectoryScan& one = members_[i];
       const auto by = std::ranges::find_if(members_, [&](const DirectoryScan& other) {
-        return other.log.forced == Index(0) && has_removed(other, one) && !has_removed(one, other);
+        return is_removed_by(one, other) &&
+               (!has_forced_out(other, one.identity.node) || is_sole_heir(other));
       });
       if (by == members_.end()) continue;
+      const bool is_forced = has_forced_out(*by, one.identity.node);
       say(Weight::Unusable, text("{} was removed from the cluster", one.name),
-          text("{} has recorded the removal of member {:x}. {} has entries up to {}, which do not "
-               "include its removal; the other members will reject its messages.",
-               by->name, one.identity.node.value(), one.name, one.log.last.value()));
-      suspects_.insert(
-          suspects_.begin(),
-          Suspect{
-              .who = i, .why = "was removed, according to the other members", .was_removed = true});
-      removed_.insert(i);
+          is_forced ? text("{} was started with --force-new-cluster, which removed all other "
+                           "members at entry {}. {} has no write that {} lacks.",
+                           by->name, by->log.forced.value(), one.name, by->name)
+                    : text("{} has recorded the removal of member {:x}. A removed member cannot "
+                           "rejoin with its old directory.",
+                           by->name, one.identity.node.value()));
+      suspects_.push_back(
+          {.who = i, .why = text("{} has recorded its removal", by->name), .was_removed = true});
+      if (is_forced) forced_out_.push_back(i);
+    }
+  }
+
+  // A committed entry is in the logs of a majority. If a majority lacks it, they can elect a leader that overwrites it.
+  void find_rolled_back() {
+    Which current = everyone(members_);
+    std::erase_if(current, [&](std::size_t who) {
+      return std::ranges::any_of(suspects_, [&](const Suspect& one) {
+        return one.who == who && (one.was_removed || one.has_wrong_store);
+      });
+    });
+    if (current.empty()) return;
+    const DirectoryScan& newest = members_[*std::ranges::max_element(
+        current, {}, [&](std::size_t who) { return committed(members_[who]); })];
+    Which lacking = current;
+    std::erase_if(lacking, [&](std::size_t who) {
+      return is_suspect(who) || last_held(members_[who]) >= committed(newest);
+    });
+    const MemberList list = member_list(members_, current);
+    const std::size_t voters =
+        std::max(voter_count(members_, current), voters_among(members_, current, list));
+    if (voters_among(members_, lacking, list) <= voters / 2) return;
+    say(Weight::Behind,
+        text("{} lack entries that {} has committed", names_of(members_, lacking), newest.name),
+        text("{} has committed entries up to {}, so a majority had them once. Some directories "
+             "come from an earlier time, and together they can elect a leader that discards those "
+             "entries.",
+             newest.name, committed(newest).value()));
+    for (const std::size_t who : lacking) {
+      suspect(who, "it lacks committed entries",
+              "the directories were copied at different times, and the members' own are newer: "
+              "stop all members, and copy them again.");
     }
   }
 
@@ -184,15 +202,16 @@ class Finder {
     std::vector<DirectoryScan> readable;
     Which places;
     for (std::size_t i = 0; i < members_.size(); ++i) {
-      if (!members_[i].store.is_readable || !members_[i].stranger.empty()) continue;
+      if (!members_[i].store.is_readable || is_among(forced_out_, i)) continue;
       readable.push_back(members_[i]);
       places.push_back(i);
     }
-    if (readable.size() < 2) return;
+    if (readable.size() < 2) return find_rolled_back();
     const AgreementGroups agreement_groups = agreement_groups_of(readable);
     if (agreement_groups.sides.size() > 1) tell_parting(readable, agreement_groups, places);
+    if (agreement_groups.sides.size() == 1) find_rolled_back();
     for (std::size_t i = 0; i < readable.size(); ++i) {
-      if (!is_among(agreement_groups.behind, i) && !removed_.contains(places[i]))
+      if (!is_among(agreement_groups.behind, i) && !is_suspect(places[i]))
         find_behind(readable, agreement_groups, i);
     }
     agreement_groups_ = agreement_groups;
@@ -215,8 +234,9 @@ class Finder {
     out_.keys = key_table(readable, agreement_groups);
     out_.logs = strips_of(readable, agreement_groups);
     if (!witness) return;
-    for (const std::size_t who : agreement_groups.sides[witness->wrong])
-      suspect(places[who], witness->words);
+    for (const std::size_t who : agreement_groups.sides[witness->wrong]) {
+      suspects_.push_back({.who = places[who], .why = witness->words, .has_wrong_store = true});
+    }
   }
 
   static std::string missing_words(const DirectoryScan& one, const DirectoryScan& foremost) {
@@ -323,7 +343,9 @@ class Finder {
   }
 
   void find_zombies() {
-    for (const DirectoryScan& one : members_) {
+    for (std::size_t who = 0; who < members_.size(); ++who) {
+      if (is_suspect(who)) continue;
+      const DirectoryScan& one = members_[who];
       std::vector<std::string> names;
       for (const NodeId zombie : zombies_of(one)) {
         names.push_back(zombie_text(one, zombie));
@@ -341,26 +363,14 @@ class Finder {
     }
   }
 
-  void find_leftovers(const DirectoryScan& one) {
-    const bool has_all = !one.log.is_damaged && !one.log.is_cut && !is_short(one);
-    if (!one.log.end.empty() && has_all) {
-      say(Weight::Harmless,
-          text("{}'s log ends in a half-written record, which etcd truncates at startup", one.name),
-          text("The member stopped during a write: {}.", one.log.end));
-    }
-    if (one.store.is_readable && one.store.faults > 0 && one.store.danger.empty()) {
-      say(Weight::Harmless, text("{}'s store has {} leaked pages", one.name, one.store.faults),
-          text("{}; defragmentation reclaims them.", one.store.fault));
-    }
-  }
-
-  std::vector<DirectoryScan> members_;
+  std::span<const DirectoryScan> as_found_;
+  std::vector<DirectoryScan> members_;  // without the files that belong elsewhere
+  std::vector<StartCheck> starts_;
   bool is_one_cluster_ = true;
   AgreementGroups agreement_groups_;
   std::vector<Suspect> suspects_;
   std::vector<NodeId> zombies_;
-  std::set<std::size_t> removed_;  // or else not to be started: that they are behind says nothing
-  std::set<std::size_t> others_logs_;  // members whose WAL belongs to another cluster
+  Which forced_out_;  // removed by --force-new-cluster, with no data of their own
   std::vector<Weighed> found_;
   Diagnosis out_;
 };
@@ -376,11 +386,9 @@ std::string headline(std::span<const DirectoryScan> members, std::span<const Sca
   if (!out.empty()) return out + ".";
   const StoreScan& store = members.front().store;
   const bool is_one = members.size() == 1;
-  Which all(members.size());
-  std::iota(all.begin(), all.end(), std::size_t{0});
-  return text("{} {} sound{}: revision {}, entries applied up to {}.", names_of(members, all),
-              is_one ? "is" : "are", is_one ? "" : " and have the same data", store.revision,
-              store.applied.value());
+  return text("{} {} sound{}: revision {}, entries applied up to {}.",
+              names_of(members, everyone(members)), is_one ? "is" : "are",
+              is_one ? "" : " and have the same data", store.revision, store.applied.value());
 }
 
 }  // namespace

@@ -28,6 +28,8 @@ struct Diagnosis {
   // Most serious first; empty if all members are intact and agree.
   std::vector<ScanFinding> findings = {};
   std::string headline = {};  // a one-sentence summary
+  // What etcd will do if the members are started as they are, in sentences; empty if there is no finding.
+  std::vector<std::string> forecast = {};
   KeyTable keys = {};
   LogComparison logs = {};  // empty unless members have diverged
   Advice advice = {};

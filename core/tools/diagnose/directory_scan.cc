@@ -10,20 +10,36 @@
 #include "base/text.h"
 #include "datadir/bucket_dump.h"
 #include "datadir/dump.h"
+#include "datadir/former_members.h"
 #include "datadir/paths.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "wal/log_reader.h"
+#include "wal/snap.h"
+#include "wal/wal.h"
 
 namespace orrery::diagnose {
 namespace {
 
-// Recognizes the member removals that --force-new-cluster appends, which no client requested.
-bool is_forced(const raftpb::Entry& entry) {
-  if (entry.type != raftpb::EntryType::ConfChange) return false;
+void mention(NodeId member, LogScan& out) {
+  if (!is_among(out.members, member)) out.members.push_back(member);
+}
+
+void follow_conf_change(const raftpb::Entry& entry, LogScan& out) {
   const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
-  return change && change->type == raftpb::ConfChangeType::RemoveNode && change->id == 0;
+  if (!change) return;
+  mention(change->node_id, out);
+  if (change->type != raftpb::ConfChangeType::RemoveNode) return;
+  // No client requested the removals that --force-new-cluster appends, so they have no request ID.
+  const bool is_forced = change->id == 0;
+  out.removals.push_back({.member = change->node_id, .entry = entry.index, .is_forced = is_forced});
+  if (out.forced == Index(0) && is_forced) out.forced = entry.index;
+}
+
+void extend_runs(Index entry, std::vector<EntryRun>& runs) {
+  if (runs.empty() || runs.back().last + 1 != entry) runs.push_back({.first = entry});
+  runs.back().last = entry;
 }
 
 void follow_entry(const raftpb::Entry& entry, LogScan& out) {
@@ -42,20 +58,31 @@ void follow_entry(const raftpb::Entry& entry, LogScan& out) {
   out.last = entry.index;
   out.last_term = entry.term;
   if (out.forced >= entry.index) out.forced = {};
-  if (out.forced == Index(0) && is_forced(entry)) out.forced = entry.index;
+  while (!out.removals.empty() && out.removals.back().entry >= entry.index) out.removals.pop_back();
+  if (entry.type == raftpb::EntryType::ConfChange) follow_conf_change(entry, out);
 }
 
 // A snapshot from the leader replaces all entries up to its index.
 void follow_snapshot(BytesView data, LogScan& out) {
   const auto snapshot = walpb::decode<walpb::Snapshot>(data);
-  if (!snapshot || snapshot->index <= out.last) return;
+  if (!snapshot) return;
+  out.snapshots.push_back(*snapshot);
+  if (snapshot->conf_state) {
+    for (const NodeId voter : snapshot->conf_state->voters) mention(voter, out);
+  }
+  if (snapshot->index <= out.last) return;
   out.entries.clear();
   out.first = {};
   out.last = snapshot->index;
   out.last_term = snapshot->term;
 }
 
-void follow_log(const walpb::Record& record, LogScan& out) {
+void follow_log(const walpb::Record& record, SegmentScan& segment, LogScan& out) {
+  if (record.type == walpb::RecordType::Metadata) {
+    const auto metadata = walpb::decode<walpb::Metadata>(record.data);
+    if (metadata) mention(metadata->node_id, out);
+    segment.has_metadata = metadata.has_value();
+  }
   if (record.type == walpb::RecordType::State) {
     if (const auto state = raftpb::decode<raftpb::HardState>(record.data))
       out.commit = state->commit;
@@ -63,12 +90,15 @@ void follow_log(const walpb::Record& record, LogScan& out) {
   if (record.type == walpb::RecordType::Snapshot) follow_snapshot(record.data, out);
   if (record.type != walpb::RecordType::Entry) return;
   const auto entry = raftpb::decode<raftpb::Entry>(record.data);
-  if (entry) follow_entry(*entry, out);
+  if (!entry) return;
+  extend_runs(entry->index, segment.runs);
+  follow_entry(*entry, out);
 }
 
 // Said of what is no clean end.
 void say_end(const wal::LogReader& log, LogScan& out) {
   out.is_damaged = log.segment().ending == wal::Ending::Damaged;
+  out.has_crc_mismatch = log.segment().reason.find("crc mismatch") != std::string::npos;
   out.is_cut = !out.is_damaged && log.file_size() - log.stored().size() < disk::kSectorBytes;
   const char* const what = out.is_damaged ? "a damaged record"
                            : out.is_cut   ? "a truncated record"
@@ -78,22 +108,58 @@ void say_end(const wal::LogReader& log, LogScan& out) {
 
 LogScan scan_log(const disk::Disk& disk) {
   LogScan out;
-  for (wal::LogReader log(disk, datadir::kWalDir); log.next_segment();) {
-    while (const wal::Located* const at = log.next()) follow_log(at->record, out);
-    if (log.segment().ends_well()) continue;
+  for (const std::string& name : wal::segment_names(disk, datadir::kWalDir)) {
+    const auto parsed = wal::parse_segment_name(name).value_or(wal::SegmentName{});
+    out.segments.push_back({.sequence = parsed.sequence, .first = parsed.first});
+  }
+  wal::LogReader log(disk, datadir::kWalDir);
+  for (SegmentScan& segment : out.segments) {
+    log.next_segment();
+    while (const wal::Located* const at = log.next()) follow_log(at->record, segment, out);
+    segment.is_whole = log.segment().ends_well();
+    if (segment.is_whole) continue;
     say_end(log, out);
     break;
   }
   return out;
 }
 
-Sequence<Blob> db_blocks(const disk::Disk& disk) {
-  Sequence<Blob> out;
-  const std::uint64_t size = disk.size(datadir::kDbPath).value_or(0);
-  for (std::uint64_t number = 0; number * disk::kBlockBytes < size; ++number) {
-    out.push_back(disk.block(datadir::kDbPath, number).value_or(Blob()));
+std::vector<SnapScan> scan_snaps(const disk::Disk& disk, const LogScan& log) {
+  const auto is_mentioned = [&](NodeId id) { return is_among(log.members, id); };
+  std::vector<SnapScan> out;
+  for (const std::string& name : wal::snaps_newest_first(disk, datadir::kSnapDir)) {
+    const auto snapshot = wal::read_snap(disk, datadir::kSnapDir, name);
+    out.push_back({.name = name, .is_readable = snapshot.has_value()});
+    if (!snapshot) continue;
+    const raftpb::ConfState& conf = snapshot->conf_state;
+    out.back().index = snapshot->index;
+    out.back().term = snapshot->term;
+    out.back().is_foreign = !log.members.empty() && !conf.voters.empty() &&
+                            std::ranges::none_of(conf.voters, is_mentioned) &&
+                            std::ranges::none_of(conf.learners, is_mentioned);
   }
   return out;
+}
+
+Sequence<Blob> db_blocks(const disk::Disk& disk, std::string_view path) {
+  Sequence<Blob> out;
+  const std::uint64_t size = disk.size(path).value_or(0);
+  for (std::uint64_t number = 0; number * disk::kBlockBytes < size; ++number) {
+    out.push_back(disk.block(path, number).value_or(Blob()));
+  }
+  return out;
+}
+
+// bbolt does not compare the file's size with its page count. It crashes when it reads a page beyond the end, which it
+// does at startup unless those pages are free. A page that is cut in the middle reads as zeros.
+bool lacks_used_page(Sequence<Blob> blocks, std::uint64_t page_count) {
+  const std::uint64_t present = blocks.size();
+  if (page_count > 2 * present + 64) return true;  // too much to fill in
+  while (blocks.size() < page_count) blocks.push_back(Blob());
+  const backend::Inspection found = backend::inspect(blocks);
+  return std::ranges::any_of(found.pages, [&](const backend::PageInfo& page) {
+    return page.id.value() >= present && page.kind != backend::PageKind::Free;
+  });
 }
 
 std::uint64_t number_in(const backend::PageFile& file, backend::Bucket bucket, BytesView key) {
@@ -151,16 +217,23 @@ void count_faults(const backend::Inspection& found, StoreScan& out) {
   }
 }
 
-StoreScan scan_store(const disk::Disk& disk) {
-  StoreScan out;
-  if (!disk.exists(datadir::kDbPath)) {
-    out.fault = "there is no member/snap/db";
+StoreScan scan_store(const disk::Disk& disk, std::string_view path) {
+  StoreScan out{.path = std::string(path), .bytes = disk.size(path).value_or(0)};
+  if (out.bytes == 0) {
+    out.is_absent = true;
+    out.fault = text("{} is {}", path, disk.exists(path) ? "empty" : "missing");
     out.faults = 1;
     return out;
   }
-  out.bytes = disk.size(datadir::kDbPath).value_or(0);
-  backend::Inspection found = backend::inspect(db_blocks(disk));
+  const Sequence<Blob> blocks = db_blocks(disk, path);
+  backend::Inspection found = backend::inspect(blocks);
   count_faults(found, out);
+  const std::uint64_t page_count = found.file.meta.high_water.value();
+  if (blocks.size() > 2 && out.bytes / disk::kBlockBytes < page_count) {
+    if (out.is_readable) out.fault = text("the bbolt file ends within page {}", blocks.size() - 1);
+    out.is_readable = false;
+    out.may_open = !lacks_used_page(blocks, page_count);
+  }
   if (!out.is_readable) return out;
   out.file = std::move(found.file);
   out.applied = Index(number_in(out.file, backend::Bucket::Meta, "consistent_index"));
@@ -177,7 +250,55 @@ StoreScan scan_store(const disk::Disk& disk) {
   return out;
 }
 
+// After a crash during the installation of a leader's snapshot, etcd completes it at startup.
+void take_received_store(DirectoryScan& one) {
+  const SnapScan* const snapshot = start_snapshot(one);
+  const bool opens =
+      one.store.is_readable || (one.store.is_absent && one.disk.exists(datadir::kDbPath));
+  if (snapshot == nullptr || snapshot->index <= one.store.applied || !opens) return;
+  const std::string path = received_store_path(snapshot->index);
+  if (one.disk.exists(path)) one.store = scan_store(one.disk, path);
+}
+
+void identify(DirectoryScan& one) {
+  disk::Disk own = one.disk;
+  for (const SnapScan& snap : one.snaps) {
+    if (snap.is_foreign) (void)own.remove(text("{}/{}", datadir::kSnapDir, snap.name));
+  }
+  auto identity = datadir::read_identity(own);
+  if (!identity) {
+    one.stranger = identity.error().detail;
+    return;
+  }
+  one.identity = std::move(*identity);
+  if (!one.log.removals.empty()) one.former = datadir::former_members(own);
+}
+
 }  // namespace
+
+Index last_held(const DirectoryScan& one) {
+  return std::max(one.log.last, one.store.applied);
+}
+
+bool has_short_log(const DirectoryScan& one) {
+  const bool has_log = one.log.last != Index(0) || !one.log.segments.empty();
+  return has_log && one.log.last < one.store.applied;
+}
+
+// from: etcd server/storage/wal/wal.go (ValidSnapshotEntries), api/snap/snapshotter.go (LoadNewestAvailable)
+const SnapScan* start_snapshot(const DirectoryScan& one) {
+  const auto found = std::ranges::find_if(one.snaps, [&](const SnapScan& snap) {
+    return snap.is_readable && snap.index <= one.log.commit &&
+           std::ranges::any_of(one.log.snapshots, [&](const walpb::Snapshot& record) {
+             return record.index == snap.index && record.term == snap.term;
+           });
+  });
+  return found == one.snaps.end() ? nullptr : &*found;
+}
+
+std::string received_store_path(Index snapshot) {
+  return text("{}/{:016x}.snap.db", datadir::kSnapDir, snapshot.value());
+}
 
 Index committed(const DirectoryScan& one) {
   return std::max(std::min(one.log.commit, one.log.last), one.store.applied);
@@ -205,15 +326,12 @@ StoreScan scan_pages(BytesView db) {
 
 DirectoryScan directory_scan(std::string name, const disk::Disk& disk) {
   DirectoryScan out{.name = std::move(name)};
-  auto identity = datadir::read_identity(disk);
-  if (identity) {
-    out.identity = std::move(*identity);
-  } else {
-    out.stranger = identity.error().detail;
-  }
-  out.log = scan_log(disk);
-  out.store = scan_store(disk);
   out.disk = disk;
+  out.log = scan_log(disk);
+  out.snaps = scan_snaps(disk, out.log);
+  out.store = scan_store(disk, datadir::kDbPath);
+  take_received_store(out);
+  identify(out);
   return out;
 }
 

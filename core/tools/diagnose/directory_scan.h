@@ -11,6 +11,7 @@
 #include "datadir/member_identity.h"
 #include "disk/disk.h"
 #include "proto/raftpb.h"
+#include "proto/walpb.h"
 
 namespace orrery::diagnose {
 
@@ -21,6 +22,26 @@ struct EntryMark {
   std::uint64_t digest = 0;  // the digest of its request
 
   friend bool operator==(const EntryMark&, const EntryMark&) = default;
+};
+
+// Entries that were written one after the other, in the order of their indexes.
+struct EntryRun {
+  Index first = {};
+  Index last = {};
+};
+
+struct SegmentScan {
+  std::uint64_t sequence = 0;
+  Index first = {};  // from its name
+  std::vector<EntryRun> runs = {};
+  bool has_metadata = false;
+  bool is_whole = false;  // it was read to its end
+};
+
+struct MemberRemoval {
+  NodeId member = {};
+  Index entry = {};
+  bool is_forced = false;  // written by --force-new-cluster
 };
 
 struct LogScan {
@@ -34,7 +55,12 @@ struct LogScan {
   bool is_damaged = false;
   // The file ends inside a record. etcd preallocates WAL files, so it must have been truncated afterward.
   bool is_cut = false;
-  Index forced = {};  // the first removal written by --force-new-cluster; 0 = none
+  Index forced = {};              // the first removal written by --force-new-cluster; 0 = none
+  bool has_crc_mismatch = false;  // the kind of damage
+  std::vector<SegmentScan> segments = {};
+  std::vector<walpb::Snapshot> snapshots = {};  // the snapshots that the log records
+  std::vector<MemberRemoval> removals = {};     // committed or not
+  std::vector<NodeId> members = {};             // every member that a record mentions
 
   // requires: first <= at <= last
   const EntryMark& mark(Index at) const { return entries[at.value() - first.value()]; }
@@ -50,6 +76,9 @@ struct AlarmRow {
 struct StoreScan {
   backend::PageFile file = {};  // requires: is_readable
   bool is_readable = false;     // the backend file can be opened
+  bool is_absent = false;       // the file is missing or empty, so etcd creates a new one
+  bool may_open = false;        // the file is truncated, but etcd may not notice
+  std::string path = {};        // within the data directory
   std::uint64_t bytes = 0;      // of the file
   std::uint64_t faults = 0;     // the number of problems found in its pages
   std::string fault = {};       // describes the first problem
@@ -64,11 +93,23 @@ struct StoreScan {
   std::vector<NodeId> removed = {};  // former members
 };
 
+// One .snap file.
+struct SnapScan {
+  std::string name = {};
+  bool is_readable = false;
+  bool is_foreign = false;  // the log mentions none of its members
+  Index index = {};
+  Term term = {};
+};
+
 struct DirectoryScan {
   std::string name = {};      // the member's name in the report: "n3"
   std::string path = {};      // as given by the user; may be empty
-  std::string stranger = {};  // why it is not a data directory; empty if it is one
+  std::string log_path = {};  // the WAL's folder, if it is separate
+  std::string stranger = {};  // why the log does not tell whose directory it is; empty if it does
   datadir::Identity identity = {};
+  std::vector<datadir::MemberInfo> former = {};  // the members whose removal is in the log
+  std::vector<SnapScan> snaps = {};              // newest first
   LogScan log = {};
   StoreScan store = {};
   disk::Disk disk = {};  // the scanned disk
@@ -86,6 +127,19 @@ bool is_among(const std::vector<T>& all, const T& one) {
 
 // Returns the highest index that the member knows to be committed.
 Index committed(const DirectoryScan& one);
+
+// Returns the highest index that the member has, in its log or in its store.
+Index last_held(const DirectoryScan& one);
+
+// Whether the log ends before the store's applied index. An entry is on disk before it is applied, so such a log has
+// lost data.
+bool has_short_log(const DirectoryScan& one);
+
+// Returns the snapshot that etcd starts from: the newest readable one that the log records as committed, or null.
+const SnapScan* start_snapshot(const DirectoryScan& one);
+
+// "member/snap/000000000000002c.snap.db": where a follower keeps the leader's store until it has installed it.
+std::string received_store_path(Index snapshot);
 
 // Returns the WAL's entries in this index range, without those that a later leader has overwritten.
 std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, Index to);

@@ -9,22 +9,6 @@
 namespace orrery::diagnose {
 namespace {
 
-// The one that is in the others' list and has no directory here; 0 = several could be it.
-NodeId missing_member(std::span<const DirectoryScan> others) {
-  NodeId out;
-  for (const DirectoryScan& one : others) {
-    if (has_anothers_log(one)) continue;
-    for (const datadir::MemberInfo& info : one.identity.members) {
-      const bool is_here = std::ranges::any_of(
-          others, [&](const DirectoryScan& other) { return other.identity.node == info.id; });
-      if (is_here || info.id == out) continue;
-      if (out != NodeId(0)) return NodeId(0);
-      out = info.id;
-    }
-  }
-  return out;
-}
-
 std::string as_far_as(const DirectoryScan& one) {
   return text("{} has entries up to {}", one.path_or_name(), committed(one).value());
 }
@@ -69,7 +53,7 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
 IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
   IdentityMismatch out{.words = "the directories belong to different clusters"};
   for (const DirectoryScan& one : members) {
-    if (!one.stranger.empty()) continue;
+    if (one.identity.cluster == 0) continue;
     out.why +=
         text("{}{} of {:x}", out.why.empty() ? "" : ", ", one.path_or_name(), one.identity.cluster);
   }
@@ -128,29 +112,6 @@ std::int64_t sure_changes(const DirectoryScan& one, Index from, Index to) {
 
 }  // namespace
 
-bool has_anothers_log(const DirectoryScan& one) {
-  const auto& known = one.identity.members;
-  if (!one.stranger.empty() || one.store.members.empty() || known.empty()) return false;
-  // etcdctl 3.4 restores a snapshot with a new log, and leaves the old cluster's members in the store.
-  if (one.log.last_term == Term(1) && one.log.last == one.store.applied) return false;
-  return std::ranges::none_of(known, [&](const datadir::MemberInfo& info) {
-    return is_among(one.store.members, info.id) || is_among(one.store.removed, info.id);
-  });
-}
-
-DirectoryScan with_own_store_alone(const DirectoryScan& one,
-                                   std::span<const DirectoryScan> others) {
-  DirectoryScan out = one;
-  out.log = {};
-  out.identity.node = missing_member(others);
-  for (const DirectoryScan& other : others) {
-    if (has_anothers_log(other) || !other.stranger.empty()) continue;
-    out.identity.cluster = other.identity.cluster;
-    out.identity.members = other.identity.members;
-  }
-  return out;
-}
-
 bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other) {
   if (!has_more_than_its_log(one) || other.store.applied <= one.store.applied) return false;
   const bool are_alike = other.log.first == Index(1) && other.log.last >= other.store.applied &&
@@ -161,9 +122,9 @@ bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other) {
 
 std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> members) {
   for (std::size_t b = 0; b < members.size(); ++b) {
-    if (!members[b].stranger.empty()) continue;
+    if (members[b].identity.node == NodeId(0)) continue;
     for (std::size_t a = 0; a < b; ++a) {
-      if (!members[a].stranger.empty()) continue;
+      if (members[a].identity.node == NodeId(0)) continue;
       const datadir::Identity& one = members[a].identity;
       const datadir::Identity& other = members[b].identity;
       if (one.cluster != other.cluster) return clusters(members, a, b);

@@ -1,6 +1,6 @@
-// Checks the identity of data directories, detecting a WAL and backend that do not belong together, copies of one
-// member, and separate clusters restored from one snapshot. Such directories must not run together, because etcd
-// trusts the identity in the WAL. Their contents are still compared, to help the operator choose.
+// Checks the identity of data directories, detecting copies of one member and separate clusters restored from one
+// snapshot. Such directories must not run together, because etcd trusts the identity in the WAL. Their contents are
+// still compared, to help the operator choose.
 #pragma once
 
 #include <optional>
@@ -12,11 +12,6 @@
 #include "tools/diagnose/repair_advice.h"
 
 namespace orrery::diagnose {
-
-// Reports whether the WAL belongs to another cluster, because it shares no member with the store.
-bool has_anothers_log(const DirectoryScan& one);
-// Drops the foreign WAL, and takes the member's identity from the other members. requires: has_anothers_log(one)
-DirectoryScan with_own_store_alone(const DirectoryScan& one, std::span<const DirectoryScan> others);
 
 // Reports whether its store came from a snapshot instead of the entries that it shares with the other member. Running
 // together, it would apply those entries again.

@@ -3,82 +3,65 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/strings/shell_quote.h"
 #include "base/text.h"
+#include "tools/diagnose/member_list.h"
+#include "tools/diagnose/rebuild_source.h"
+#include "tools/diagnose/repair_steps.h"
 
 namespace orrery::diagnose {
 namespace {
-
-// Without a slash at its end: other names are made from it.
-std::string path_of(const DirectoryScan& one) {
-  std::string_view path = one.path_or_name();
-  while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
-  return shell_word(path);
-}
 
 class Adviser {
  public:
   Adviser(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
           const std::vector<Suspect>& suspects)
       : members_(members), agreement_groups_(agreement_groups), suspects_(suspects) {
+    Which wrong;
     for (const Suspect& one : suspects) {
-      if (!is_among(out_, one.who)) out_.push_back(one.who);
+      if (one.was_removed) removed_.push_back(one.who);
+      if (one.has_wrong_store) wrong.push_back(one.who);
     }
-    for (std::size_t i = 0; i < members.size(); ++i) {
-      if (!is_among(out_, i)) rest_.push_back(i);
+    current_ = without(everyone(members), removed_);
+    for (const std::size_t who : current_) {
+      const bool is_suspect = std::ranges::find(suspects, who, &Suspect::who) != suspects.end();
+      (is_suspect ? faulty_ : intact_).push_back(who);
+    }
+    for (const Which& side : agreement_groups.sides) {
+      Which left = without(without(side, removed_), wrong);
+      if (!left.empty()) sides_.push_back(std::move(left));
     }
   }
 
-  Advice advise() {
-    if (!suspects_.empty() && suspects_.front().was_removed) return leave_out(suspects_.front());
-    const Which* const largest = largest_side();
-    if (!suspects_.empty() && voters({}) == 1) return go_back();
-    if (!suspects_.empty()) return has_majority(rest_) ? replace_suspects() : look_further();
-    if (largest == nullptr || agreement_groups_.sides.size() < 2) return {};
-    if (!agreement_groups_.differ_in_keys) return repair_records(*largest);
-    return has_majority(*largest) ? go_on_with(*largest) : keep_all();
+  Advice advise() const {
+    if (suspects_.empty() && sides_.size() < 2) return {};
+    if (current_.empty()) return leave_out_all();
+    if (!unidentified().empty() && members_.size() > 1) return identify();
+    if (sides_.size() > 1) return choose_side();
+    if (faulty_.empty()) return leave_out();
+    if (has_majority(intact_)) return replace_faulty();
+    return are_all_here() ? rebuild() : look_further();
   }
 
  private:
-  const Which* largest_side() const {
-    const auto found = std::ranges::max_element(agreement_groups_.sides, {}, &Which::size);
-    return found == agreement_groups_.sides.end() ? nullptr : &*found;
+  Which unidentified() const {
+    Which out = faulty_;
+    std::erase_if(out, [&](std::size_t who) { return members_[who].identity.node != NodeId(0); });
+    return out;
   }
 
-  Which all_but(const Which& side) const {
-    Which others;
-    for (const Which& one : agreement_groups_.sides) {
-      if (&one != &side) others.insert(others.end(), one.begin(), one.end());
-    }
-    return others;
-  }
-
-  // How many have a vote, as these know it; none = as any of them does.
+  // How many have a vote, as these know it. A member that was forced into a new cluster counts only itself.
   std::size_t voters(const Which& side) const {
-    std::size_t out = 0;
-    for (std::size_t i = 0; i < members_.size(); ++i) {
-      if (!side.empty() && !is_among(side, i)) continue;
-      const auto& known = members_[i].identity.members;
-      const auto count = std::ranges::count(known, false, &datadir::MemberInfo::is_learner);
-      out = std::max(out, static_cast<std::size_t>(count));
-    }
-    return std::max(out, members_.size());
+    const Which& asked = side.empty() ? current_ : side;
+    return std::max(voter_count(members_, asked),
+                    voters_among(members_, current_, member_list(members_, asked)));
   }
 
-  bool has_majority(const Which& side) const { return side.size() > voters(side) / 2; }
-
-  const datadir::MemberInfo* known(std::size_t who) const {
-    for (const DirectoryScan& one : members_) {
-      for (const datadir::MemberInfo& info : one.identity.members) {
-        if (info.id == members_[who].identity.node) return &info;
-      }
-    }
-    return nullptr;
+  bool has_majority(const Which& side) const {
+    return voters_among(members_, side, member_list(members_, side)) > voters(side) / 2;
   }
 
-  std::string endpoint_of(const Which& side) const {
-    const datadir::MemberInfo* const info = known(side.front());
-    return info == nullptr || info->client_urls.empty() ? "ENDPOINT" : info->client_urls.front();
+  bool are_all_here() const {
+    return voters_among(members_, current_, member_list(members_, current_)) >= voters(current_);
   }
 
   // Every piece of advice begins with keeping the directories.
@@ -88,37 +71,62 @@ class Adviser {
     return out;
   }
 
-  void add_again(Advice& out, std::size_t who, const Which& side) const {
-    const datadir::MemberInfo* const info = known(who);
-    const std::string name = info == nullptr || info->name.empty() ? "NAME" : info->name;
-    const std::string url =
-        info == nullptr || info->peer_urls.empty() ? "URL" : joined(info->peer_urls, ",");
-    out.commands.push_back(text("mv -T {0} {0}.old", path_of(members_[who])));
-    out.commands.push_back(text("etcdctl --endpoints={} member add {} --peer-urls={}",
-                                endpoint_of(side), shell_word(name), shell_word(url)));
-    out.commands.push_back(
-        text("start {} as before, but with --initial-cluster-state=existing", shell_word(name)));
-  }
-
-  void replace(Advice& out, std::size_t who, const Which& side) const {
-    out.commands.push_back(text("etcdctl --endpoints={} member remove {:x}", endpoint_of(side),
-                                members_[who].identity.node.value()));
-    add_again(out, who, side);
-  }
-
-  Advice replace_suspects() const {
-    Advice out = begin_with(text("Replace {0}. First start {1} without {0}.",
-                                 names_of(members_, out_), names_of(members_, rest_)));
-    for (const std::size_t who : out_) replace(out, who, rest_);
-    for (const Suspect& one : suspects_) {
-      out.rests_on +=
-          text("{}{}: {}", out.rests_on.empty() ? "" : "; ", members_[one.who].name, one.why);
+  // Ends the repair with the optional return of the removed members.
+  void finish(RepairSteps& steps, Advice& out) const {
+    Which returning = removed_;
+    std::erase_if(returning, [&](std::size_t who) { return steps.has_successor(who); });
+    if (!returning.empty()) {
+      steps.comment(text("only to bring {} back:", names_of(members_, returning)));
+      steps.add(returning);
     }
-    out.rests_on += text(". {} have the same data and are a majority.", names_of(members_, rest_));
-    const std::string& wrong_if = suspects_.front().wrong_if;
-    out.wrong_if = !wrong_if.empty() ? wrong_if
-                                     : "these are copies that were damaged in transit, and the "
-                                       "member's own directory is intact: compare their checksums.";
+    out.commands.insert(out.commands.end(), steps.lines().begin(), steps.lines().end());
+  }
+
+  // Replaces every current member that is not `kept`.
+  void keep_only(const Which& kept, const std::string& condition, Advice& out) const {
+    RepairSteps steps(members_, member_list(members_, kept));
+    steps.start(kept);
+    if (!condition.empty()) steps.comment(condition);
+    steps.replace(without(current_, kept));
+    finish(steps, out);
+  }
+
+  std::string evidence() const {
+    std::vector<std::string> out;
+    out.reserve(suspects_.size());
+    for (const Suspect& one : suspects_) {
+      out.push_back(text("{}: {}", members_[one.who].name, one.why));
+    }
+    return joined(out, "; ") + ".";
+  }
+
+  std::string disproof() const {
+    for (const Suspect& one : suspects_) {
+      if (!one.was_removed && !one.wrong_if.empty()) return one.wrong_if;
+    }
+    return "these are copies that were damaged in transit, and the member's own directory is "
+           "intact: compare their checksums.";
+  }
+
+  Advice replace_faulty() const {
+    Advice out = begin_with(text("Replace {0}. First start {1} without {0}.",
+                                 names_of(members_, faulty_), names_of(members_, intact_)));
+    keep_only(intact_, "", out);
+    out.rests_on =
+        text("{} {} {}.", evidence(), names_of(members_, intact_),
+             intact_.size() == 1 ? "is a majority" : "have the same data and are a majority");
+    out.wrong_if = disproof();
+    return out;
+  }
+
+  Advice identify() const {
+    const std::string names = names_of(members_, unidentified());
+    Advice out = begin_with(
+        text("Do not remove a member yet: it is not known to which member {} belongs. Open all "
+             "members' directories, each named after its member, as in infra0.etcd.",
+             names));
+    out.rests_on = evidence();
+    out.wrong_if = text("{} is only a copy: then open the other directories without it.", names);
     return out;
   }
 
@@ -126,7 +134,7 @@ class Adviser {
     Advice out =
         begin_with(text("Do not remove a member yet. Open the other members' directories too: only "
                         "{} of {} are known to be intact, which is not a majority.",
-                        rest_.size(), voters(rest_)));
+                        intact_.size(), voters(current_)));
     out.rests_on = "if the cluster loses another member now, it can no longer accept writes.";
     out.wrong_if =
         "the members that you have not opened are running and agree: `orrery monitor --once` "
@@ -134,48 +142,110 @@ class Adviser {
     return out;
   }
 
-  Advice go_back() const {
-    Advice out = begin_with(
-        "No other member can supply the data: restore from the last snapshot, or from this "
-        "member's store alone if that is intact.");
-    out.rests_on = "the cluster had only this member.";
-    out.wrong_if = "there were other members: open their directories too.";
+  std::string rebuild_words(const std::optional<RebuildSource>& source) const {
+    if (!source) {
+      return "Restore your newest snapshot (SNAPSHOT below). No store or log here is usable, so "
+             "the writes since that snapshot are lost.";
+    }
+    Index newest;
+    for (const std::size_t who : current_) newest = std::max(newest, committed(members_[who]));
+    return text("Rebuild the cluster from {}'s {}, which has the entries up to {}. {}",
+                members_[source->who].name, source->replays_log ? "log" : "store",
+                source->reach.value(),
+                newest > source->reach
+                    ? text("The committed entries after that, up to {}, are lost unless you have "
+                           "a newer snapshot.",
+                           newest.value())
+                    : "If there were later writes, only a newer snapshot can have them.");
+  }
+
+  Advice rebuild() const {
+    const auto source = rebuild_source(members_, current_, suspects_);
+    const MemberList list = member_list(members_, current_);
+    Advice out = begin_with(rebuild_words(source));
+    RepairSteps steps(members_, list);
+    steps.rebuild(current_, source);
+    finish(steps, out);
+    if (list.empty()) {
+      out.what =
+          "If the cluster has other members, open their directories too. Otherwise: " + out.what;
+      out.rests_on = evidence() + " Nothing here lists the cluster's members.";
+      out.wrong_if = "the cluster has other members.";
+      return out;
+    }
+    out.rests_on = text("{} {}", evidence(),
+                        list.size() == 1 ? "The cluster has only this member."
+                                         : "The intact members are not a majority.");
+    out.wrong_if = disproof();
     return out;
   }
 
-  Advice leave_out(const Suspect& suspect) const {
-    const std::string& name = members_[suspect.who].name;
-    Advice out =
-        begin_with(text("Leave {} out: etcd would reject it with this directory. To bring it back, "
-                        "add it again as a new member.",
-                        name));
-    add_again(out, suspect.who, rest_);
-    out.rests_on = text("{} {}.", name, suspect.why);
+  Advice leave_out() const {
+    const bool is_one = removed_.size() == 1;
+    Advice out = begin_with(
+        text("Leave {} out: etcd rejects the directory of a removed member. To bring {} back, add "
+             "{} again as {}.",
+             names_of(members_, removed_), is_one ? "it" : "them", is_one ? "it" : "them",
+             is_one ? "a new member" : "new members"));
+    keep_only(intact_, "", out);
+    out.rests_on = evidence();
     out.wrong_if = text(
         "the directories of {} were copied before the member was added back; `etcdctl member list` "
         "shows the current members.",
-        names_of(members_, rest_));
+        names_of(members_, intact_));
     return out;
+  }
+
+  Advice leave_out_all() const {
+    Advice out = begin_with(
+        text("Leave {} out: etcd rejects the directory of a removed member. For the steps that "
+             "bring a member back, open the current members' directories too.",
+             names_of(members_, removed_)));
+    out.rests_on = evidence();
+    out.wrong_if = "no other member is left: then restore a snapshot, or this member's store.";
+    return out;
+  }
+
+  Advice choose_side() const {
+    Which largest;
+    for (const Which& side : sides_) {
+      Which intact = without(side, faulty_);
+      if (intact.size() > largest.size()) largest = std::move(intact);
+    }
+    std::ranges::sort(largest);
+    if (!agreement_groups_.differ_in_keys) return repair_records(largest);
+    if (!has_majority(largest)) return keep_all();
+    return opposed_to(largest).empty() ? replace_faulty() : go_on_with(largest);
+  }
+
+  // Returns the intact members that contradict this side.
+  Which opposed_to(const Which& side) const {
+    Which out;
+    for (const Which& one : sides_) out.insert(out.end(), one.begin(), one.end());
+    return without(without(out, side), faulty_);
   }
 
   // The others' writes were confirmed, too.
   Advice go_on_with(const Which& side) const {
-    const Which others = all_but(side);
+    const Which others = opposed_to(side);
     const bool is_in_logs = agreement_groups_.parting.entry != Index(0);
     Advice out = begin_with(
         text("{} can keep running: they are a majority and have the same data. Leave {} stopped, "
              "review the keys that differ with their owners, and copy the keys that only {} has to "
-             "the running cluster. Only then run the commands below.",
+             "the running cluster. Only then replace it.",
              names_of(members_, side), names_of(members_, others), names_of(members_, others)));
-    out.commands.emplace_back("# after the keys that differ have been reviewed:");
-    for (const std::size_t who : others) replace(out, who, side);
-    out.rests_on = text(
-        "this advice relies only on which group of members is larger{}.",
-        is_in_logs ? text(". Both groups committed their conflicting entries, so one of {} must "
-                          "have lost entries that it had acknowledged, and nothing shows a fault "
-                          "in {}. Check the members' disks, and where their directories came from",
-                          names_of(members_, side), names_of(members_, others))
-                   : "; no log shows which store is right");
+    keep_only(without(intact_, others), "after the keys that differ have been reviewed:", out);
+    const bool is_forced = std::ranges::any_of(
+        others, [&](std::size_t who) { return members_[who].log.forced != Index(0); });
+    out.rests_on =
+        text("this advice relies only on which group of members is larger{}.",
+             is_forced ? ""
+             : is_in_logs
+                 ? text(". Both groups committed their conflicting entries, so one of {} must "
+                        "have lost entries that it had acknowledged, and nothing shows a fault "
+                        "in {}. Check the members' disks, and where their directories came from",
+                        names_of(members_, side), names_of(members_, others))
+                 : "; no log shows which store is right");
     out.wrong_if = text(
         "{} got their data from one faulty copy, or {} has data that must not be lost: in that "
         "case, rebuild the cluster from the minority's data directory.",
@@ -185,7 +255,7 @@ class Adviser {
 
   // The keys agree, so replacing a member loses none of them.
   Advice repair_records(const Which& side) const {
-    const Which others = all_but(side);
+    const Which others = opposed_to(side);
     if (!has_majority(side)) {
       Advice out = begin_with(
           "Find out which version of these records is the intended one, and open the other "
@@ -195,11 +265,12 @@ class Adviser {
       out.wrong_if = "a directory was copied while its member was running: copy it again.";
       return out;
     }
+    if (others.empty()) return replace_faulty();
     Advice out =
         begin_with(text("Check that {} have the intended records, and then replace {}. All members "
                         "have the same keys, so no key will be lost.",
                         names_of(members_, side), names_of(members_, others)));
-    for (const std::size_t who : others) replace(out, who, side);
+    keep_only(without(intact_, others), "", out);
     out.rests_on = text(
         "this advice relies only on the fact that {} have the same records and are a majority.",
         names_of(members_, side));
@@ -212,27 +283,32 @@ class Adviser {
 
   Advice keep_all() const {
     std::string names;
-    for (const Which& side : agreement_groups_.sides) {
+    for (const Which& side : sides_) {
       names += (names.empty() ? "" : " or ") + members_[side.front()].name;
     }
-    const bool are_all_here = members_.size() >= voters({});
+    const bool is_complete = std::ranges::all_of(
+        sides_, [&](const Which& side) { return voters(side) <= current_.size(); });
     Advice out = begin_with(text(
         "Keep all copies, and do not start them together. These directories do not show whether {} "
         "is right: ask the owners of the keys that differ{}. Then start the chosen one, with "
         "--force-new-cluster if necessary, and add the others again, with empty directories.",
-        names, are_all_here ? "" : ", and open the other members' directories, too"));
+        names, is_complete ? "" : ", and open the other members' directories, too"));
     out.rests_on =
         "each group of members has data that the others lack, and no group is a majority.";
-    out.wrong_if = are_all_here ? "one of the copies was only a test, and no client has used it."
-                                : "another member's directory agrees with one of the copies.";
+    out.wrong_if = is_complete ? "one of the copies was only a test, and no client has used it."
+                               : "another member's directory agrees with one of the copies.";
     return out;
   }
 
   std::span<const DirectoryScan> members_;
   const AgreementGroups& agreement_groups_;  // not state: for one piece of advice
   const std::vector<Suspect>& suspects_;     // not state: for one piece of advice
-  Which out_;
-  Which rest_;
+  Which removed_;
+  Which current_;  // all others, which are either faulty or intact
+  Which faulty_;
+  Which intact_;
+  std::vector<Which>
+      sides_;  // without the removed members, and the stores that are known to be wrong
 };
 
 }  // namespace
@@ -250,7 +326,9 @@ std::string names_of(std::span<const DirectoryScan> members, const Which& which)
 
 Advice keep_copies_of(std::span<const DirectoryScan> members) {
   std::string all;
-  for (const DirectoryScan& one : members) all += (all.empty() ? "" : " ") + path_of(one);
+  for (const DirectoryScan& one : members) {
+    all += (all.empty() ? "" : " ") + joined(folders_of(one), " ");
+  }
   Advice out;
   out.commands = {text(
       R"(for d in {}; do [ -e "$d.kept" ] || cp -a "$d" "$d.kept"; done   # with all members stopped)",

@@ -26,6 +26,8 @@ struct Suspect {
   std::size_t who = 0;
   std::string why = {};      // "its log has a damaged record"
   bool was_removed = false;  // the other members have removed it from the cluster
+  bool has_wrong_store =
+      false;  // its keys contradict the log, so nothing may be restored from them
   // What would disprove the evidence; empty = that the directory was damaged while it was copied.
   std::string wrong_if = {};
 };

@@ -45,11 +45,10 @@ std::optional<MemberPlace> member_at(const std::string& path) {
     if (!is_database(path)) return std::nullopt;
     return MemberPlace{.path = path, .shown = path, .is_database = true};
   }
-  for (const char* const inner : {"/member/snap/db", "/snap/db"}) {
-    if (is_database(path + inner))
-      return MemberPlace{.path = path, .shown = path, .lacks_log = true};
+  if (!platform::folder_exists(path + "/member/snap") && !is_database(path + "/snap/db")) {
+    return std::nullopt;
   }
-  return std::nullopt;
+  return MemberPlace{.path = path, .shown = path, .lacks_log = true};
 }
 
 std::string path_in(const std::string& folder, const std::string& name) {

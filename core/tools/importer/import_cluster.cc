@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "datadir/paths.h"
 #include "datadir/restore.h"
 #include "datadir/snapshot_file.h"
 #include "platform/archive/lazy_file_copy.h"
@@ -44,10 +45,16 @@ bool is_read_whole(const MemberPlace& place) {
 }
 
 const datadir::MemberInfo* self_of(const diagnose::DirectoryScan& directory_scan) {
-  const auto& members = directory_scan.identity.members;
-  const auto found =
-      std::ranges::find(members, directory_scan.identity.node, &datadir::MemberInfo::id);
-  return found == members.end() ? nullptr : &*found;
+  for (const auto* members : {&directory_scan.identity.members, &directory_scan.former}) {
+    const auto found =
+        std::ranges::find(*members, directory_scan.identity.node, &datadir::MemberInfo::id);
+    if (found != members->end()) return &*found;
+  }
+  return nullptr;
+}
+
+bool is_stranger(const FoundMember& one) {
+  return !one.directory_scan.stranger.empty();
 }
 
 std::string own_name(const FoundMember& member) {
@@ -60,9 +67,12 @@ server::Version version_of(std::string_view version) {
   return version.starts_with("3.5") ? server::Version::V3_5 : server::Version::V3_6;
 }
 
-// Orders members by their etcd names, so that infra0, infra1 and infra2 become n1, n2 and n3.
+// Orders members by their etcd names, so that infra0, infra1 and infra2 become n1, n2 and n3. Those without a usable
+// log come last, because the simulated cluster leaves them out.
 void put_in_order(std::vector<FoundMember>& members) {
-  std::ranges::stable_sort(members, {}, own_name);
+  std::ranges::stable_sort(members, {}, [](const FoundMember& one) {
+    return std::pair(is_stranger(one), own_name(one));
+  });
   for (std::size_t i = 0; i < members.size(); ++i)
     members[i].directory_scan.name = text("n{}", i + 1);
 }
@@ -133,14 +143,14 @@ std::string keys_text(const diagnose::KeyTable& keys) {
 Result<FoundMember> read_member(const MemberPlace& place,
                                 const ProgressCallback& progress_callback) {
   diagnose::StoreScan original;
-  auto disk = is_read_whole(place)
-                  ? disk_of_store(place, original)
-                  : platform::read_dir(place.path, platform::DataDirStorage::InCopies,
-                                       progress_callback, place.log);
+  auto disk = place.is_database ? disk_of_store(place, original)
+                                : platform::read_dir(place.path, platform::DataDirStorage::InCopies,
+                                                     progress_callback, place.log);
   if (!disk) return fail(disk.error());
   FoundMember out{.path = place.shown, .disk = std::move(*disk), .directory_scan = {}};
   out.directory_scan = diagnose::directory_scan("", out.disk);
   out.directory_scan.path = place.shown;
+  out.directory_scan.log_path = place.log;
   if (original.faults > 0) {
     out.directory_scan.store.faults = original.faults;
     out.directory_scan.store.fault = original.fault;
@@ -154,13 +164,6 @@ Result<void> are_few(const std::vector<MemberPlace>& members) {
   return fail(Errc::WrongUse,
               text("{} directories were given, but a simulated cluster has at most {} members",
                    members.size(), kMostMembers));
-}
-
-diagnose::ScanFinding lacks_log(const MemberPlace& place) {
-  return {.words = place.shown + " has no log",
-          .why = text("{} has no log (member/wal), so only its store is loaded. If etcd ran with "
-                      "--wal-dir, open that folder too.",
-                      place.shown)};
 }
 
 // Checks that the members fit in memory. Directories are copied to temporary files where there is space, whereas a
@@ -230,15 +233,25 @@ Result<FoundCluster> diagnose_members(const std::vector<MemberPlace>& places,
   if (const auto fits = index_fits(out.members, free_memory); !fits) return fail(fits.error());
   put_in_order(out.members);
   out.account = diagnose::account_of(scans_of(out.members));
-  for (const MemberPlace& place : places) {
-    if (place.lacks_log) out.account.findings.push_back(lacks_log(place));
+  if (places.size() == 1 && places.front().is_database) {
+    // No member starts from a snapshot file as it is.
+    out.account.forecast.clear();
+    out.account.advice = {};
   }
-
   return out;
 }
 
-bool is_stranger(const FoundMember& one) {
-  return !one.directory_scan.stranger.empty();
+// A member that is opened alone and has lost its log runs on its store, as if that were a snapshot.
+void load_store_alone(const MemberPlace& place, FoundMember& member) {
+  diagnose::StoreScan ignored;
+  auto disk = disk_of_store(place, ignored);
+  if (!disk) return;
+  member.disk = std::move(*disk);
+  member.directory_scan.stranger.clear();
+}
+
+bool has_no_files(const FoundMember& one) {
+  return one.directory_scan.log.segments.empty() && one.disk.list(datadir::kSnapDir).empty();
 }
 
 void prepare_start(FoundCluster& found) {
@@ -275,11 +288,15 @@ Result<FoundCluster> read_members(const std::vector<MemberPlace>& places,
                                   std::uint64_t free_memory) {
   auto out = diagnose_members(places, progress_callback, free_memory);
   if (!out) return out;
-  if (std::ranges::all_of(out->members, is_stranger)) {
+  if (std::ranges::all_of(out->members, has_no_files)) {
     const FoundMember& first = out->members.front();
     return fail(Errc::Corrupt, text("{}: {}", first.path, first.directory_scan.stranger));
   }
   out->table = table_of(out->members);
+  FoundMember& first = out->members.front();
+  if (places.size() == 1 && is_stranger(first) && first.directory_scan.store.is_readable) {
+    load_store_alone(places.front(), first);
+  }
   prepare_start(*out);
   return out;
 }
@@ -306,8 +323,13 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths,
                                   std::uint64_t free_memory) {
   const auto places = places_of(paths, progress_callback);
   if (!places) return fail(places.error());
-  return places->reports.empty() ? read_members(places->members, progress_callback, free_memory)
-                                 : worst_report(places->reports, progress_callback, free_memory);
+  if (!places->reports.empty()) {
+    return worst_report(places->reports, progress_callback, free_memory);
+  }
+  auto out = read_members(places->members, progress_callback, free_memory);
+  if (!out || !out->members.empty()) return out;
+  return fail(Errc::Corrupt, text("{} No member can run; `orrery open` prints the repair steps.",
+                                  out->account.headline));
 }
 
 std::string to_text(const FoundCluster& found) {
@@ -319,7 +341,12 @@ std::string to_text(const FoundCluster& found) {
     const bool is_only = account.findings.size() == 1;
     out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.words, one.why);
   }
-  return out + keys_text(account.keys) + diagnose::to_text(account.advice) + found.table;
+  out += keys_text(account.keys);
+  // A test's members are never started again.
+  if (!account.forecast.empty() && !found.report) {
+    out += text("If started as they are:\n  {}\n", joined(account.forecast, "\n  "));
+  }
+  return out + diagnose::to_text(account.advice) + found.table;
 }
 
 }  // namespace orrery::importer

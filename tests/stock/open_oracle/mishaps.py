@@ -26,9 +26,12 @@ class Case:
             directory.write(content, folder / name)
         (folder / BACKUP).write_bytes(self.base.backup)
 
-    def is_intact(self, name: str) -> bool:
-        is_current = self.moment in ("now", "recent") or name != self.base.members[-1].name
-        return name not in self.victims and is_current
+    def has_all_keys(self) -> bool:
+        """Whether some member still has the latest store, so that a repair must lose no key."""
+        names = list(self.directories)
+        is_last_behind = self.moment not in ("now", "recent") and len(names) > 1
+        return any(self.directories[name].get(DB) == self.base.moments[self.moment][name][DB]
+                   for name in (names[:-1] if is_last_behind else names))
 
 
 def _choose_files(own: Directory, draw: random.Random) -> tuple[str, list[str]]:
@@ -92,7 +95,9 @@ def _strike(case: Case, victim: str, draw: random.Random) -> None:
         _damage(own, names, how, draw)
     if own == case.base.moments[case.moment][victim]:
         return
-    case.is_risky |= not prefix.startswith("member/snap") or "another cluster" in how or case.base.shape.origin == "restored"
+    # Another member's store may be ahead of this log, and etcd does not notice every truncation of a store.
+    is_store_risky = how.startswith(("from another", "from infra", "cut")) or case.base.shape.origin == "restored"
+    case.is_risky |= is_store_risky or not prefix.startswith("member/snap")
     case.mishaps.append(f"{victim}: {prefix} {how}")
     if victim not in case.victims:
         case.victims.append(victim)

@@ -50,25 +50,36 @@ def _outcomes(cluster: Cluster, seconds: float) -> dict[str, Outcome]:
     return out
 
 
-def start(case: Case, names: list[str], programs: Path, folder: Path) -> dict[str, Outcome]:
+def start(case: Case, names: list[str], programs: Path, folder: Path, expects_quorum: bool) -> dict[str, Outcome]:
     case.write(folder)
     with Cluster(programs, folder, case.base.members) as cluster:
         for name in names:
             cluster.start(name)
-        return _outcomes(cluster, STUCK_AFTER)
+        return _outcomes(cluster, TIME_LIMIT if expects_quorum else STUCK_AFTER)
 
 
 def _run_step(cluster: Cluster, step: str) -> str:
-    """Returns the error of a shell command. As the advice says, a refused etcdctl command is repeated."""
-    until = time.monotonic() + TIME_LIMIT / 2
+    """Returns the error of a shell command. An etcdctl command is repeated if it came too early or timed out."""
+    until = time.monotonic() + 2 * TIME_LIMIT
+    may_be_done = False
     while True:
         done = cluster.shell(step)
-        is_early = step.startswith("etcdctl") and re.search("unhealthy|deadline exceeded|timed out", done.stderr)
-        if done.returncode == 0:
+        if done.returncode == 0 or (may_be_done and re.search("member not found|already exists", done.stderr)):
             return ""
-        if not is_early or time.monotonic() > until:
+        has_timed_out = bool(re.search("deadline exceeded|timed out|leader changed", done.stderr))
+        may_be_done |= has_timed_out
+        is_early = has_timed_out or "unhealthy" in done.stderr
+        if not (step.startswith("etcdctl") and is_early) or time.monotonic() > until:
             return f"`{step}` failed: {done.stderr.strip().splitlines()[-1:]}"
         time.sleep(2)
+
+
+def _fill_in(case: Case, step: str) -> str:
+    """Supplies what only the operator knows: the backup, and the name and URL of a single member that lost both."""
+    step = step.replace("SNAPSHOT", BACKUP)
+    if len(case.base.members) > 1:
+        return step
+    return step.replace("NAME", case.base.members[0].name).replace("PEER_URL", case.base.members[0].peer_url)
 
 
 def repair(case: Case, steps: list[str], programs: Path, folder: Path) -> tuple[str, dict[str, Outcome]]:
@@ -76,15 +87,17 @@ def repair(case: Case, steps: list[str], programs: Path, folder: Path) -> tuple[
     case.write(folder)
     with Cluster(programs, folder, case.base.members) as cluster:
         started = 0.0
-        for step in steps:
+        for step in (_fill_in(case, one) for one in steps):
             if found := START.fullmatch(step):
                 if found[1] not in cluster.members or cluster.runs(found[1]):
                     return f"cannot `{step}`", {}
                 cluster.start(found[1], *shlex.split(found[2] or ""))
                 started = time.monotonic()
                 continue
+            if step.startswith("etcdctl"):
+                _outcomes(cluster, TIME_LIMIT)  # waits until the members serve requests
             if " member add " in step and len(cluster.processes) > 1:
                 time.sleep(max(0, started + HEALTH_INTERVAL + 1 - time.monotonic()))
-            if error := _run_step(cluster, step.replace("SNAPSHOT", BACKUP)):
+            if error := _run_step(cluster, step):
                 return error, {}
-        return "", _outcomes(cluster, TIME_LIMIT / 2)
+        return "", _outcomes(cluster, TIME_LIMIT)

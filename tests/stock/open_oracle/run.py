@@ -19,6 +19,7 @@ from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
@@ -32,8 +33,10 @@ from observe import Outcome, without_probes
 T = TypeVar("T")
 RELEASES = ["3.5.21", "3.6.4"]
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "stock-etcd"
-FORECASTS = {"will be up to date": "works", "won't start": "fails", "will be rejected as removed": "rejected",
-             "will have no quorum": "stuck", "must not be started": "unsafe", "will start": "starts"}
+FORECASTS = {"will start and": "works", "won't start": "fails", "will exit as a removed member": "rejected",
+             "will start, but without a quorum": "stuck", "must not be started": "unsafe", "will start;": "starts"}
+# Advice without steps: the directories do not show which copy to keep, so only their owner can decide.
+CHOICES = re.compile("What to do: (Start only one|Keep all copies|Keep both|Find out whether)|belong to different clusters")
 
 
 @dataclass
@@ -47,11 +50,13 @@ class Report:
 def read_report(text: str, status: int) -> Report:
     directories = dict(re.findall(r"^\| +(n\d) \| +(\S+) \|", text, re.MULTILINE))
     forecast = dict.fromkeys(directories.values(), "works") if status == 0 else {}
-    line = re.search(r"^If started as they are: (.*)\.$", text, re.MULTILINE)
-    for part in line[1].split("; ") if line else []:
-        kind = next(kind for words, kind in FORECASTS.items() if part.endswith(words))
-        forecast.update({directories[name]: kind for name in re.findall(r"\bn\d\b", part)})
-    errors = {directories[name]: error for name, error in re.findall(r'(n\d) won\'t start: etcd exits with "(.*?)"', text)}
+    errors = {}
+    section = re.search(r"^If started as they are:\n((  n\d.*\n)+)", text, re.MULTILINE)
+    for line in section[1].splitlines() if section else []:
+        kind = next(kind for words, kind in FORECASTS.items() if words in line)
+        for name in re.findall(r"\bn\d\b", line):
+            forecast[directories[name]] = kind
+            errors[directories[name]] = "".join(re.findall(r'etcd exits with "(.*)"', line))
     return Report(text, forecast, errors, re.findall(r"^    (\S.*)$", text, re.MULTILINE))
 
 
@@ -96,11 +101,14 @@ class Oracle:
         names = [name for name in case.directories if report.forecast[name] != "unsafe"]
         if len(names) < len(case.directories) and not case.is_risky:
             return ["a member is called unsafe without a reason"]
-        outcomes = self.observed(case, names, observe.start)
+        start = partial(observe.start, expects_quorum="works" in report.forecast.values())
+        outcomes = self.observed(case, names, start)
         self.counts += [f"members: {kind}" for kind in report.forecast.values()]
         wrong = _differences(outcomes)
         for name, outcome in outcomes.items():
-            if report.forecast[name] != outcome.kind:
+            # Without all of a cluster's directories, `open` predicts only that a member starts.
+            is_open_ended = report.forecast[name] == "starts" and outcome.kind in ("works", "stuck") and case.is_risky
+            if report.forecast[name] != outcome.kind and not is_open_ended:
                 wrong.append(f"{name} {outcome.kind}, but open says: {report.forecast[name]}. {_last_words(outcome)}")
             elif report.errors.get(name, "") not in outcome.log:
                 wrong.append(f"{name} exits with another error. {_last_words(outcome)}")
@@ -113,8 +121,7 @@ class Oracle:
     def check_repair(self, case: Case, report: Report) -> list[str]:
         if not any(observe.START.fullmatch(step) for step in report.steps):
             is_fine = set(report.forecast.values()) == {"works"}
-            # The directories do not show which copy to keep, and only their owner can decide.
-            is_choice = re.search("What to do: (Start only one|Keep all copies|Keep both)", report.text) and case.is_risky
+            is_choice = CHOICES.search(report.text) and case.is_risky
             self.counts.append("repair: none needed" if is_fine else "repair: left to the user's choice")
             return [] if is_fine or is_choice else ["no repair steps"]
         self.counts.append("repair: followed")
@@ -125,7 +132,7 @@ class Oracle:
                  if one.kind != "works"]
         wrong += [f"the repair does not start {name}" for name in case.directories if name not in outcomes]
         kept = case.base.keys["now" if case.moment == "forced-recent" else case.moment]
-        if any(map(case.is_intact, case.directories)) and not wrong:
+        if case.has_all_keys() and not wrong:
             wrong += [f"the repair loses keys of {name}" for name, one in outcomes.items() if without_probes(one.keys) != kept]
         return wrong or [f"after the repair, {one}" for one in _differences(outcomes)]
 

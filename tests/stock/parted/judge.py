@@ -42,7 +42,7 @@ EXPECTED = {
     "snapshot_restored_by_one_alone": [
         "n3 was restored from a snapshot, and n1 wasn't", "apply them twice", "Replace n3", "-only behind"],
     "full_disk": ["n3 is missing revision", "only behind", "-parted", "-What to do"],
-    "another_members_folder": ["n2 and n3 are the same member", "older copy", "Start only one of them", "-member remove"],
+    "another_members_folder": ["n2 and n3 are the same member", "named after infra2", "Replace n3"],
     "half_an_upgrade": ["n1, n2 and n3 are sound and have the same data", "-What to do"],
     "compacted_on_one_side": ["n3 is missing revision 24", "only behind", "-parted", "-What to do"],
     "log_of_another_cluster": ["n2's log belongs to another cluster", "put that back", "Replace n2"],

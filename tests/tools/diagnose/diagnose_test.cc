@@ -12,7 +12,8 @@
 #include "proto/mvccpb.h"
 #include "proto/rpc/rpc.h"
 #include "tools/diagnose/diagnosis.h"
-#include "tools/diagnose/identity_check.h"
+#include "tools/diagnose/misplaced_files.h"
+#include "tools/diagnose/start_check.h"
 
 namespace orrery::diagnose {
 namespace {
@@ -275,19 +276,83 @@ TEST(IdentityCheck, AWalFromAnotherClusterMeansReplacingOnlyThatMember) {
       << to_text(account.advice);
 }
 
-// An operator may follow the advice under pressure, so every step must be reversible.
 TEST(IdentityCheck, AFreshlyRestoredStoreIsNotMistakenForAForeignWal) {
   DirectoryScan one = member(1, kAll, 1);
   one.identity.members.emplace_back().id = NodeId(1);
   one.store.members = {NodeId(7), NodeId(8)};
   one.log.last = Index(1);
   one.log.last_term = Term(1);
-  EXPECT_FALSE(has_anothers_log(one));
+  EXPECT_FALSE(mixes_clusters(one));
 
   one.log.last_term = Term(2);
-  EXPECT_TRUE(has_anothers_log(one));
+  EXPECT_TRUE(mixes_clusters(one));
 }
 
+TEST(IdentityCheck, AForcedMemberIsKeptOnlyIfTheOthersHaveNoWritesOfTheirOwn) {
+  const History older{{2, "a"}, {3, "b"}};
+  std::vector<DirectoryScan> members{member(1, kAll), member(2, older, 5), member(3, older, 5)};
+  members[0].log.forced = Index(5);
+  for (const std::uint64_t id : {2ULL, 3ULL}) {
+    members[0].log.removals.push_back({.member = NodeId(id), .entry = Index(5), .is_forced = true});
+  }
+  const Words forecast{"n1 will start and serve requests.",
+                       "n2 and n3 will exit as a removed member."};
+
+  EXPECT_EQ(account_of(members).forecast, forecast);
+  EXPECT_TRUE(account_of(members).advice.what.starts_with("Leave n2 and n3 out"));
+
+  members[1] = member(2, {{2, "a"}, {3, "b"}, {4, "own"}}, 6);
+  members[2] = member(3, {{2, "a"}, {3, "b"}, {4, "own"}}, 6);
+  EXPECT_EQ(account_of(members).forecast, forecast);
+  EXPECT_TRUE(account_of(members).advice.what.starts_with("n2 and n3 can keep running"));
+}
+
+// A member whose log has segments of ten entries each, and whose snapshot is in the second of three.
+DirectoryScan member_with_segments() {
+  DirectoryScan out = member(1, kAll, 30);
+  for (std::uint64_t i = 1; i <= 3; ++i) {
+    const EntryRun run{.first = Index(10 * i - 9), .last = Index(10 * i)};
+    out.log.segments.push_back(
+        {.sequence = i, .first = run.first, .runs = {run}, .has_metadata = true, .is_whole = true});
+  }
+  out.log.last = out.log.commit = Index(30);
+  out.log.snapshots = {{.index = Index(15), .term = Term(2), .conf_state = {}}};
+  out.snaps = {{.is_readable = true, .index = Index(15), .term = Term(2)}};
+  return out;
+}
+
+TEST(StartCheck, OnlyTheSegmentsFromTheSnapshotOnAreNeeded) {
+  DirectoryScan one = member_with_segments();
+  one.log.segments.erase(one.log.segments.begin());
+  EXPECT_FALSE(check_start(one).fails());
+
+  one.snaps.front().is_readable = false;
+  EXPECT_EQ(check_start(one).error, "failed to open WAL");
+}
+
+TEST(StartCheck, EntriesThatALeadersSnapshotReplacedCannotBeReplayedWithoutIt) {
+  DirectoryScan one = member_with_segments();
+  one.log.segments[0].first = Index(0);
+  one.log.segments[1].runs = {{.first = Index(16), .last = Index(20)}};
+  EXPECT_FALSE(check_start(one).fails());
+
+  one.snaps.clear();
+  EXPECT_EQ(check_start(one).error, "failed to read WAL, cannot be repaired");
+
+  one.log.segments.resize(1);
+  EXPECT_EQ(check_start(one).error, "is out of range") << "the commit index is beyond the log";
+}
+
+TEST(StartCheck, OnlyTheLastSegmentMayBeTruncated) {
+  DirectoryScan one = member_with_segments();
+  one.log.segments[2].is_whole = false;
+  EXPECT_FALSE(check_start(one).fails());
+
+  one.log.segments[1].is_whole = false;
+  EXPECT_EQ(check_start(one).obstacle, StartObstacle::DamagedLog);
+}
+
+// An operator may follow the advice under pressure, so every step must be reversible.
 TEST(Advice, SuggestsMovingADataDirAsideInsteadOfDeletingIt) {
   History other = kAll;
   other[8] = "x";

@@ -1,0 +1,245 @@
+// Tests what `orrery open` predicts and advises after ordinary mishaps. Each expectation is what real etcd does with
+// such directories, which tests/stock/open_oracle checks.
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/cli/ejected_directories.h"
+#include "tests/cli/program.h"
+
+namespace orrery {
+namespace {
+
+namespace fs = std::filesystem;
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+using testing::StartsWith;
+
+constexpr const char* kDbFile = "/member/snap/db";
+constexpr const char* kStaleStore =
+    "won't start: etcd exits with \"failed to recover v3 backend from snapshot\".";
+
+// A cluster's directories n1, n2, ..., and an earlier backup of each in old/.
+class OpenForecast : public testing::Test {
+ protected:
+  void make(int members, const std::string& flags = "", const std::string& later = "") {
+    std::string backup;
+    std::string now;
+    for (int i = 1; i <= members; ++i) {
+      backup += text("eject n{0} @/old/n{0}\n", i);
+      now += text("eject n{0} @/n{0}\n", i);
+    }
+    found_.eject(
+        text("cluster {} {}\nsettle election\nput a 1\nrun 1s\n{}repeat 25 put b 2\n{}"
+             "run 1s\n{}",
+             members, flags, backup, later, now));
+  }
+
+  std::string at(const std::string& name) const { return found_ / name; }
+
+  // Renames instead of copying, because a WAL segment has 64 MB.
+  void put_over(const std::string& from, const std::string& to) const {
+    fs::remove_all(at(to));
+    fs::rename(at(from), at(to));
+  }
+
+  void take_from_backup(const std::string& name) const { put_over("old/" + name, name); }
+
+  // Makes a new cluster of one from n1's keys.
+  void restore_n1_as(const std::string& name) const {
+    const std::string file = at("backup.db");
+    ASSERT_EQ(orrery(text("snapshot save {} {}", at("n1"), file)).status, 0);
+    ASSERT_EQ(orrery(text("snapshot restore {} --data-dir {}", file, at(name))).status, 0);
+  }
+
+  // Returns the report, with the paths relative to the test's folder.
+  std::string report(const std::vector<std::string>& names = {"n1", "n2", "n3"},
+                     int status = 1) const {
+    std::string arguments = "open";
+    for (const std::string& name : names) arguments += " " + at(name);
+    Ran ran = orrery(arguments);
+    EXPECT_EQ(ran.status, status) << ran.out << ran.err;
+    const std::string folder = at("");
+    for (std::size_t i = ran.out.find(folder); i != std::string::npos; i = ran.out.find(folder)) {
+      ran.out.erase(i, folder.size());
+    }
+    return ran.out;
+  }
+
+  Directories found_{"forecast", ""};
+};
+
+TEST_F(OpenForecast, AStoreOlderThanTheSnapshotKeepsTheMemberFromStarting) {
+  make(3, "--snapshot-count=10");
+  take_from_backup(std::string("n2") + kDbFile);
+
+  EXPECT_THAT(report(), AllOf(StartsWith("n2's store is older than its Raft snapshot.\n"),
+                              HasSubstr("  n1 and n3 will start and serve requests.\n"),
+                              HasSubstr(std::string("  n2 ") + kStaleStore),
+                              HasSubstr("Replace n2"), Not(HasSubstr("only behind"))));
+  EXPECT_THAT(report({"n2"}), AllOf(HasSubstr(kStaleStore), HasSubstr("Do not remove a member")));
+}
+
+TEST_F(OpenForecast, AStoreThatTheLeaderHasSentTakesThePlaceOfTheOlderOne) {
+  make(1, "--snapshot-count=10");
+  const std::string newest = platform::names_in(at("n1/member/snap")).rbegin()[1];
+  put_over(std::string("n1") + kDbFile, "n1/member/snap/" + newest.substr(17) + ".db");
+  take_from_backup(std::string("n1") + kDbFile);
+
+  EXPECT_THAT(report({"n1"}, 0), StartsWith("n1 is sound: revision 27"));
+}
+
+TEST_F(OpenForecast, ASingleMemberWithAnOldStoreIsRepairedFromItsLog) {
+  make(1, "--snapshot-count=10");
+  take_from_backup(std::string("n1") + kDbFile);
+
+  EXPECT_THAT(report({"n1"}), AllOf(HasSubstr("Rebuild the cluster from n1's log"),
+                                    HasSubstr("000b.snap.old\n    start n1 as before\n"),
+                                    Not(HasSubstr("snapshot restore"))));
+}
+
+TEST_F(OpenForecast, ALostStoreIsRebuiltFromALogThatHasEveryEntry) {
+  make(3);
+  fs::remove(at("n1") + kDbFile);
+  fs::resize_file(at("n2") + kDbFile, 0);
+
+  EXPECT_THAT(report(), AllOf(HasSubstr("  n1 and n2 will start and catch up.\n"),
+                              Not(HasSubstr("What to do"))));
+}
+
+TEST_F(OpenForecast, ALostStoreOfARestoredClusterIsNotRebuiltFromItsLog) {
+  make(1);
+  restore_n1_as("new");
+  fs::remove_all(at("new/member/snap"));
+
+  EXPECT_THAT(report({"new"}), AllOf(HasSubstr("  n1 must not be started.\n"),
+                                     HasSubstr("etcdutl snapshot restore SNAPSHOT ")));
+}
+
+TEST_F(OpenForecast, AMemberWithAnEmptyWalIsReplacedUnderItsRealId) {
+  make(3);
+  fs::resize_file(log_of(at("n1")), 0);
+  fs::rename(at("n1"), at("unnamed"));
+
+  EXPECT_THAT(report({"unnamed", "n2", "n3"}),
+              AllOf(HasSubstr("  n3 won't start: etcd exits with \"cannot use none as id\".\n"),
+                    HasSubstr("member remove b71f75320dc06a6c\n    mv -T unnamed unnamed.old\n"),
+                    HasSubstr("member add n1 --peer-urls=http://127.0.0.1:2380\n")));
+  const Ran ran = orrery("console", text("open {} {} {}\nsettle election\nput c 3\n", at("unnamed"),
+                                         at("n2"), at("n3")));
+  EXPECT_EQ(ran.status, 0) << ran.err;
+}
+
+TEST_F(OpenForecast, AMemberWithoutAWalIsNotTakenForAnotherCluster) {
+  make(3);
+  fs::remove_all(at("n3/member/wal"));
+
+  EXPECT_THAT(report(), AllOf(StartsWith("n3 has no log.\n"),
+                              HasSubstr("  n3 must not be started.\n"), HasSubstr("Replace n3")));
+}
+
+TEST_F(OpenForecast, ASingleMemberWithAnEmptyWalIsRestoredFromItsStore) {
+  make(1);
+  fs::resize_file(log_of(at("n1")), 0);
+
+  EXPECT_THAT(report({"n1"}), HasSubstr("etcdutl snapshot restore n1.old/member/snap/db "
+                                        "--skip-hash-check --name=n1 --data-dir=n1 "));
+}
+
+TEST_F(OpenForecast, AllFaultyMembersAreRemovedBeforeAnyIsAddedWithTheCurrentMemberList) {
+  make(5);
+  take_from_backup("n4/member/wal");
+  take_from_backup("n5/member/wal");
+
+  const std::string words = report({"n1", "n2", "n3", "n4", "n5"});
+
+  EXPECT_LT(words.rfind(" member remove "), words.find(" member add ")) << words;
+  EXPECT_THAT(words,
+              testing::ContainsRegex("start n4 as before, but with [^ ]*=existing "
+                                     "--initial-cluster='?n1=[^,]*,n2=[^,]*,n3=[^,]*,n4=[^,]*\n"));
+}
+
+TEST_F(OpenForecast, WithoutAnIntactMajorityTheClusterIsRebuiltFromTheNewestStore) {
+  make(3);
+  take_from_backup("n1/member/wal");
+  take_from_backup("n2/member/wal");
+
+  EXPECT_THAT(report(), AllOf(HasSubstr("  n1 and n2 must not be started.\n"
+                                        "  n3 will start, but without a quorum.\n"),
+                              HasSubstr("Rebuild the cluster from n3's store"),
+                              Not(HasSubstr("Open the other members"))));
+}
+
+TEST_F(OpenForecast, AMajorityFromAnOlderBackupMustNotBeStarted) {
+  make(3);
+  take_from_backup("n1");
+  EXPECT_THAT(report(), HasSubstr("  n1 will start and catch up.\n"));
+
+  take_from_backup("n2");
+  EXPECT_THAT(report(), AllOf(StartsWith("n1 and n2 lack entries that n3 has committed.\n"),
+                              HasSubstr("  n1 and n2 must not be started.\n")));
+}
+
+TEST_F(OpenForecast, ACopyOfAnotherMembersDirectoryIsRecognizedByItsName) {
+  make(3);
+  put_over("old/n1", "n3");
+
+  EXPECT_THAT(report({"n1", "n2", "n3"}, 2),
+              AllOf(HasSubstr("are the same member"), HasSubstr("mv -T n3 n3.old\n"),
+                    HasSubstr("member add n3 ")));
+}
+
+TEST_F(OpenForecast, AStoreFromAnotherClusterIsNotBlamedOnTheLog) {
+  make(3);
+  restore_n1_as("other");
+  put_over("other/member/snap", "n3/member/snap");
+
+  EXPECT_THAT(report({"n1", "n2", "n3"}, 2),
+              AllOf(StartsWith("n3's store belongs to another cluster.\n"),
+                    HasSubstr("  n3 must not be started.\n"), HasSubstr("member add n3 ")));
+  EXPECT_THAT(report({"n3"}, 2), HasSubstr("Find out whether member/wal or member/snap"));
+}
+
+TEST_F(OpenForecast, ARemovedMemberKeepsItsNameAndUrlInTheRepairSteps) {
+  make(3, "", "run 6s\nmember remove n3\n");
+
+  EXPECT_THAT(report(), AllOf(HasSubstr("  n3 will exit as a removed member.\n"),
+                              HasSubstr("member add n3 --peer-urls=http://127.0.0.1:32380\n"),
+                              Not(HasSubstr("member remove"))));
+}
+
+TEST_F(OpenForecast, MembersThatForceNewClusterLeftBehindAreNotMerelyBehind) {
+  make(3, "",
+       "run 1s\ncrash n2\ncrash n3\ncrash n1\nrestart n1 --force-new-cluster\nsettle election\n"
+       "put c 3 --via=n1\n");
+
+  EXPECT_THAT(report(), AllOf(HasSubstr("--endpoints=http://127.0.0.1:2379 member add n2 "),
+                              HasSubstr("  n2 and n3 will exit as a removed member.\n"),
+                              Not(HasSubstr("only behind"))));
+}
+
+TEST_F(OpenForecast, ADamagedSnapFileIsReportedThoughTheMemberStarts) {
+  make(1, "--snapshot-count=10");
+  const std::string newest = platform::names_in(at("n1/member/snap")).rbegin()[1];
+  fs::resize_file(at("n1/member/snap/" + newest), 100);
+
+  EXPECT_THAT(report({"n1"}), AllOf(StartsWith("n1 has 1 unusable .snap file.\n"),
+                                    HasSubstr("  n1 will start and serve requests.\n")));
+}
+
+TEST_F(OpenForecast, ASeparateWalFolderIsBackedUpAndMovedAsideWithItsDirectory) {
+  make(3);
+  fs::remove_all(at("n3/member/wal"));
+  put_over("old/n3/member/wal", "fast");
+
+  EXPECT_THAT(report({"n1", "n2", "n3", "fast"}),
+              AllOf(HasSubstr("for d in n1 n2 n3 fast;"), HasSubstr("mv -T fast fast.old\n")));
+}
+
+}  // namespace
+}  // namespace orrery

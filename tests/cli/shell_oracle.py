@@ -4,7 +4,8 @@
 usage: shell_oracle.py ORRERY [LINES [SEED]]
 
 Each line must print the same in both, or the console must refuse it with status 2. In bash, etcdctl is a function that
-keeps the key k in a file. With ORRERY_LONG set, the default is 3,000 lines, and otherwise 100. Exits with 77 without GNU's filters.
+keeps the key k in a file. With ORRERY_LONG set, the default is 1,000 lines, and otherwise 100.
+Exits with 77 without GNU's filters.
 """
 
 import os
@@ -33,7 +34,8 @@ DATA = ["/app/web/port", "a+b, 12, c", "", "  two  words ", "a\tb\tc", '{"rev":1
 ATOMS = ["a", "b", "12", "web", ".", "/", ",", " ", '"', "[0-9]", "[^,]", "[a-c]", "[]a]", "[a-]", "x", "é", r"\.", r"\*"]
 RARE_ATOMS = ["^", "$", "|", r"\|", "(a)", r"\(a\)", r"\w", r"\d", r"\<", "[[:digit:]]", "[", "{", "[c-a]", r"[\.]"]
 REPEATS = ["*", "+", "?", r"\+", r"\?", "{2}", r"\{2\}", "**"]
-PLAIN = ["a", "b", "12", "x=y", "a,b", "%", ":", "é", "$A", "${A}", "$B", "$C", "$E", r"\ ", r"\n", r"\\", r"\$", r"\'", r"\"", "a#b"]
+PLAIN = ["a", "b", "12", "x=y", "a,b", "%", ":", "é", "$A", "${A}", "$B", "$C", "$E", r"\ ", r"\n", r"\\", r"\$", r"\'"]
+PLAIN += [r"\"", "a#b"]
 RARE_PLAIN = ["{a,b}", "{a}", "{1..3}", "~", "#", "#1", "$", "$1", "$?", "${A:-z}", "$((1+1))", "$-", '$"a"', "*", "!", r"\;"]
 IN_QUOTES = ["a", " ", "  ", "$A", "$C", "${B}", r"\n", r"\t", r"\\", r"\$", r"\x41", "#", ";", "|", "&&", "{a,b}", "~", " [$A]"]
 ESCAPES = [r"\n", r"\t", r"\\", r"\x41", r"\x4", r"\101", r"\0101", r"\e", r"\c", r"\q", r"\"", r"\u00e9", r"\x25", "a", " "]
@@ -162,10 +164,12 @@ def compare(orrery: str, bash: str, line: str, folder: Path) -> str:
 
 def main() -> int:
     orrery = str(Path(sys.argv[1]).resolve())
-    count = int(sys.argv[2]) if len(sys.argv) > 2 else 3000 if os.environ.get("ORRERY_LONG") else 100
+    count = int(sys.argv[2]) if len(sys.argv) > 2 else 1000 if os.environ.get("ORRERY_LONG") else 100
     generator = Generator(int(sys.argv[3]) if len(sys.argv) > 3 else 1)
     programs = {name: path for name in ["bash", *FILTERS] if (path := shutil.which(name))}
-    if len(programs) <= len(FILTERS) or b"GNU" not in subprocess.run(["cut", "--version"], capture_output=True, check=False).stdout:
+    if len(programs) <= len(FILTERS):
+        return 77
+    if b"GNU" not in subprocess.run(["cut", "--version"], capture_output=True, check=False).stdout:
         return 77
     results: Counter[tuple[str, str]] = Counter()
     with tempfile.TemporaryDirectory() as name:

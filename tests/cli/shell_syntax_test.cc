@@ -139,6 +139,7 @@ TEST(ShellSyntax, UnsupportedSyntaxIsRefusedByName) {
       {"etcdctl del /a | awk '{print $1, $2}'", "not \"{print $1, $2}\""},
       {"etcdctl del /a | grep '[[:digit:]]'", "not \"[[:digit:]]\""},
       {"etcdctl del /{a,b}", "the shell expansion"},
+      {"export V={1..3}", "the shell expansion"},
       {"etcdctl del /a ${END:-/c}", "the shell expansion"},
       {"etcdctl del /{a..b}", "the shell expansion"},
       {"etcdctl compact $((1+1))", "arithmetic"},

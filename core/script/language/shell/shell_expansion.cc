@@ -81,7 +81,9 @@ class Expander {
     if (is_one_of(rest()[0], " \t\n")) return;
     if (!assigning_.empty()) assigned_.insert(assigning_);
     assigning_ = may_assign_ ? rest().substr(0, assigned_name(rest())) : "";
-    may_assign_ = may_assign_ && (!assigning_.empty() || rest().starts_with("export "));
+    const bool is_export = may_assign_ && rest().starts_with("export ");
+    exports_ = exports_ || is_export;
+    may_assign_ = is_export || !assigning_.empty();
     follows_flag_ = is_flag_;
     is_flag_ = rest().starts_with("--") && Scanner(line_, at_).peek().find('=') == rest().npos;
   }
@@ -117,10 +119,12 @@ class Expander {
       return reference_at(next).name.empty() && (is_special || is_digit(next[1]));
     }
     if (quote_ != '\0') return false;
-    if (next[0] == '{') return !is_one_word() && is_brace_expansion(next, is_shells);
+    // The assignments after `export` are arguments, so their braces are expanded.
+    if (next[0] == '{') return (exports_ || !is_one_word()) && is_brace_expansion(next, is_shells);
     if (!is_shells || !begins_word(line_.text, at_)) return false;
-    if (next[0] == '~')
+    if (next[0] == '~') {
       return quoting_ == Quoting::HereString || (!follows_flag_ && takes_text(line_));
+    }
     return next[0] == '#';  // "#2" is a comment in a shell, and a word in the command language
   }
 
@@ -220,6 +224,7 @@ class Expander {
   std::set<std::string_view> assigned_;           // those that earlier words set
   bool is_flag_ = false;                          // the current word is a flag without "="
   bool follows_flag_ = false;
+  bool exports_ = false;
 };
 
 }  // namespace

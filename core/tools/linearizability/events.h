@@ -1,7 +1,7 @@
 // Reads a history file as a sequence of invocation and completion events. It accepts Jepsen's log ("INFO jepsen.util
 // - 3 :invoke :read nil"), history.txt, history.edn and the same maps in JSON. It counts the other lines, and reports
-// those that resemble events. A Porcupine operation, which has a call time and a return time, becomes two events in time
-// order.
+// those that resemble events. A Porcupine operation, which has a call time and a return time, becomes two events in
+// time order.
 //   from: jepsen.print/op->str; knossos.cli/read-history; porcupine's Operation
 #pragma once
 

@@ -1,5 +1,5 @@
 // Expands the variables and escapes of one shell command, and rewrites it in the quoting of the command language, so
-// that Scanner finds the words that a shell would pass. An expansion that is not implemented is an error.
+// that Scanner finds the words that a shell would pass. Any other expansion is an error.
 #pragma once
 
 #include <cstdint>

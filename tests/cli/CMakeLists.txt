@@ -20,3 +20,5 @@ add_test(NAME cli_installed_starter_has_start
   COMMAND sh -c "rm -rf installed && '${CMAKE_COMMAND}' --install . --prefix installed > /dev/null && \
 installed/bin/orrery lab starter 21 installed/mine --for python && test -f installed/mine/start && rm -rf installed"
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
+add_test(NAME go_raft_command COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/go_raft_command.py $<TARGET_FILE:orrery>)
+set_tests_properties(go_raft_command PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900)

@@ -39,7 +39,8 @@ const std::vector<HelpRow> kHelp{
     {"raft-script", "FILE --rewrite"},
     {"sweep", "WHAT --from --every --json --trust"},
     {"fuzz",
-     "--bug --without --preset --as --members --program --only --invariant --violates --seeds "
+     "--bug --without --preset --as --members --program --go-raft --part --only --invariant "
+     "--violates --seeds "
      "--workers --coverage "
      "--budget --save --shrink --time-limit --all --json --shard --client --merge"},
     {"bugs", "NAME --page --json"},

@@ -117,7 +117,7 @@ TEST_F(OwnRaftRun, RerunAfterTheFixNamesTheFirstDifferenceAndKeepsBothRuns) {
   refuse_second_votes();
   const Ended ended = orrery("rerun run.orrery --save both.orrery");
   EXPECT_EQ(ended.status, 0);
-  EXPECT_THAT(ended.printed, HasSubstr("no longer violates Election Safety"));
+  EXPECT_THAT(ended.printed, HasSubstr("no longer fails. Before, it violated Election Safety"));
   EXPECT_THAT(ended.printed,
               HasSubstr("n3 gets ask from n1. Before: sends yes to n1. Now: nothing."));
   EXPECT_THAT(ended.printed, HasSubstr("does not prove the fix"));
@@ -168,7 +168,7 @@ TEST_F(OwnRaftRun, TheConsoleRestartsAProgramThatWasEditedWhileItRan) {
       text("(echo rerun; until grep -q exactly printed; do sleep 0.05; done; cp fixed.py node.py; "
            "echo rerun; echo branches) | '{}' console run.orrery",
            ORRERY_PROGRAM));
-  EXPECT_THAT(ended.printed, HasSubstr("no longer violates"));
+  EXPECT_THAT(ended.printed, HasSubstr("no longer fails"));
   EXPECT_THAT(ended.printed, HasSubstr("* edit-1"));
 }
 

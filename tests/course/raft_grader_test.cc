@@ -75,6 +75,8 @@ fuzz::FuzzOptions fuzzing(const std::string& script, const node_runner::NodeProc
   fuzz::FuzzOptions out;
   out.program = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/'" + script;
   out.invariants.programs = pool.programs();
+  out.invariants.judges_only_behavior = true;
+  out.duplicates_messages = false;
   out.budget = 1;  // one scenario per seed
   return out;
 }
@@ -92,7 +94,7 @@ TEST(ProgramFuzzer, FindsEachMistakeInFewRunsAndShrinksItToAScript) {
     const fuzz::WrittenScript written = fuzz::write_script(fuzz::shrink(*find, 100'000));
     EXPECT_TRUE(written.is_checked) << written.script;
     EXPECT_LE(written.lines, 25U) << written.script;
-    EXPECT_THAT(written.script, testing::Not(testing::ContainsRegex("\nperform ")));
+    EXPECT_THAT(written.script, testing::Not(testing::ContainsRegex("\n(perform|duplicate) ")));
   }
 }
 

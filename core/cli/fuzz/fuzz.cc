@@ -157,11 +157,11 @@ class Fuzz {
 
   // A process for each batch of seeds, several at a time.
   void with_workers(std::uint64_t workers) {
-    const std::uint64_t batch_size = std::clamp<std::uint64_t>(
-        kStepsPerBatch / command_.options.budget, 1, seeds_.size() / workers);
     platform::WorkerPool worker_pool;
     while (wants_batch() || worker_pool.size() > 0) {
-      while (wants_batch() && worker_pool.size() < workers) begin_batch(worker_pool, batch_size);
+      while (wants_batch() && worker_pool.size() < workers) {
+        begin_batch(worker_pool, batch_size(workers));
+      }
       // Workers are interrupted and not killed, so that they end their external nodes, and one that is shrinking
       // returns its shortest run so far.
       if (!goes_on()) worker_pool.interrupt();
@@ -171,6 +171,15 @@ class Fuzz {
       take_finished_batches();
       if (wants_more()) show(0);
     }
+  }
+
+  // A Go Raft's seeds are slow, so its first batches are small and report soon. Each batch starts the members anew.
+  std::uint64_t batch_size(std::uint64_t workers) const {
+    constexpr std::uint64_t kMostOfGoRaft = 24;
+    const std::uint64_t wanted = command_.go_raft.empty()
+                                     ? kStepsPerBatch / command_.options.budget
+                                     : std::min(4 + at_ / workers, kMostOfGoRaft);
+    return std::clamp<std::uint64_t>(wanted, 1, seeds_.size() / workers);
   }
 
   bool wants_batch() const {
@@ -341,7 +350,9 @@ Result<void> read_words(FuzzCommand& command) {
   // Long runs find little in student programs, whose bugs show up around elections.
   constexpr std::uint64_t kOfPrograms = 600;
   const bool is_usual = command.options.budget == fuzz::FuzzOptions().budget;
-  if (!command.options.program.empty() && is_usual) command.options.budget = kOfPrograms;
+  if (!command.options.program.empty() && is_usual) {
+    command.options.budget = command.go_raft.empty() ? kOfPrograms : 1;  // 1 is one scenario
+  }
   if (command.options.budget == 0) {
     return fail(Errc::WrongUse, "--budget 0: expected at least 1 step per seed");
   }

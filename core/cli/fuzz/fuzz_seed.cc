@@ -27,6 +27,7 @@ using Clock = std::chrono::steady_clock;
 // --time-limit is converted to steps at a rate that a slow machine reaches, so that the script does not depend on the
 // machine or its load. Each step of an external node is a request to a process.
 std::uint64_t shrink_budget(const FuzzCommand& command) {
+  if (!command.go_raft.empty()) return command.time_limit * std::uint64_t{2'000};
   const std::uint64_t steps_per_second = command.options.program.empty() ? 100'000 : 10'000;
   return command.time_limit * steps_per_second;
 }
@@ -76,10 +77,10 @@ std::string failure_stem(const FuzzCommand& command, const fuzz::FuzzFind& find,
 }
 
 Result<std::string> keep_run(const FuzzCommand& command, const fuzz::FuzzFind& find,
-                             std::uint64_t seed) {
+                             std::uint64_t seed, std::string_view ending = ".orrery") {
   if (command.save.empty()) return std::string();
   (void)platform::make_folder(command.save);
-  const std::string file = failure_stem(command, find, seed) + ".orrery";
+  const std::string file = failure_stem(command, find, seed).append(ending);
   sim::Timeline run = fuzz::timeline_of(find);
   // Records the violation in the run, so that it is visible when the file is opened.
   run.mark_last(text("# {}: {}", find.violation.invariant, find.violation.sentence));
@@ -96,6 +97,7 @@ struct Shrunk {
   std::string script;
   std::string file;  // where it was saved; empty = not saved
   fuzz::FuzzFind find;
+  std::string run = {};  // of an external program, the file with the shorter run
 };
 
 // The shorter run as a script: in a file beside the saved run, or to be printed.
@@ -121,9 +123,11 @@ Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::FuzzFind& find
              .file = {},
              .find = shorter};
   if (command.save.empty()) return out;
-  // A script would run the code as it is after an edit, so the run to keep is the short one.
-  if (!command.go_raft.empty()) {
-    if (const auto run = keep_run(command, shorter, seed); !run) return fail(run.error());
+  // A script opens before its first step, and runs the program as it is after an edit. A saved run does neither.
+  if (!command.options.program.empty()) {
+    const auto run = keep_run(command, shorter, seed, "-shrunk.orrery");
+    if (!run) return fail(run.error());
+    out.run = *run;
   }
   out.file = failure_stem(command, find, seed) + ".crank";
   const auto kept = platform::write_file(out.file, out.script);
@@ -144,7 +148,8 @@ std::string tell_violation(const FuzzCommand& command, const fuzz::FuzzFind& fin
                 json_string(file), shorter) +
            "\n";
   }
-  if (!command.go_raft.empty() && shrunk) return go_raft_failed(command, shrunk->find, seed, file);
+  if (!command.go_raft.empty() && shrunk)
+    return go_raft_failed(command, shrunk->find, seed, shrunk->run);
   std::string out =
       text("seed {}, step {}: {}: {}\n", seed, find.steps, broken.invariant, broken.sentence);
   if (!file.empty()) out += text("saved {}\n", file);
@@ -153,8 +158,8 @@ std::string tell_violation(const FuzzCommand& command, const fuzz::FuzzFind& fin
     out += text("shrunk from {} steps to {}: {}\n", shrunk->from, shrunk->to, shrunk->file);
   }
   if (command.options.program.empty() || file.empty()) return out;
-  return out + text("To open it in the window: orrery-gui {}\n",
-                    shell_word(shrunk ? shrunk->file : file));
+  return out +
+         text("To open it in the window: orrery-gui {}\n", shell_word(shrunk ? shrunk->run : file));
 }
 
 // Passes a search's progress on, and ends the search on Ctrl+C.

@@ -7,6 +7,7 @@
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::cli {
 namespace {
@@ -16,16 +17,6 @@ std::string failures_folder(const std::string& raft_folder) {
   const std::string home = platform::data_home();
   return text("{}/orrery/failures/{}-{:04x}", home.empty() ? platform::cache_home() : home,
               raft_folder.substr(raft_folder.rfind('/') + 1), digest_of(raft_folder) & 0xffffU);
-}
-
-// A member's failure names the member and its cause, and needs no invariant's name.
-std::string failure_sentence(const Violation& violation) {
-  const std::size_t colon = violation.sentence.find(": ");
-  if (violation.invariant != "NobodyPanics" || colon == std::string::npos) {
-    return text("{} is violated: {}", violation.invariant, violation.sentence);
-  }
-  const std::string cause = violation.sentence.substr(colon + 2);
-  return cause.starts_with(violation.sentence.substr(0, colon)) ? cause : violation.sentence;
 }
 
 }  // namespace
@@ -58,7 +49,7 @@ Result<void> build_go_raft(const FuzzCommand& command) {
 
 std::string go_raft_failed(const FuzzCommand& command, const fuzz::FuzzFind& find,
                            std::uint64_t seed, const std::string& file) {
-  std::string out = text("\nSeed {}: {}\n", seed, failure_sentence(find.violation));
+  std::string out = text("\nSeed {}: {}\n", seed, invariants::failure_sentence(find.violation));
   const std::size_t count = find.scenario.lines.size();
   out += text("It fails in step {}, with {} members{}\n", find.steps, find.scenario.config.members,
               count == 0 ? ", as they start." : ", after these commands:");

@@ -13,6 +13,7 @@
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/traffic_budget.h"
 #include "script/console/runs/run_file.h"
+#include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::course::raft_grader {
 
@@ -27,12 +28,17 @@ constexpr int kReplicationLab = 24;
 Counterexample counterexample_of(const SafetyEvent& found, const sim::Timeline& run,
                                  std::size_t begin) {
   Counterexample out{.what = found.what, .shown = {.why = found.why}};
+  const std::string hint = invariants::misnamed_field_hint(run.world());
+  if (!hint.empty()) out.shown.why += " " + hint;
   if (found.step == 0) return out;
   const std::size_t end = std::min(found.step, run.position());
   sim::Timeline shown = code::shown_up_to(run, end, begin);
   if (code::presses_of(shown) > code::kMostPresses) shown = code::shown_up_to(run, end);
-  out.shown.run = script::to_text(script::record(shown));
   out.shown.presses = code::presses_of(shown);
+  // The debugger shows this comment if no invariant explains the failure.
+  if (shown.position() > 0)
+    shown.mark_last("# Lab requirement: " + found.why.substr(0, found.why.find('\n')));
+  out.shown.run = script::to_text(script::record(shown));
   return out;
 }
 

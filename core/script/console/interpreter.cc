@@ -161,6 +161,7 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
 
 ProgramTracer& Interpreter::tracer() const {
   if (!tracer_) tracer_ = std::make_shared<ProgramTracer>(programs_);
+  tracer_->follow(timelines_, timeline_.branch());
   return *tracer_;
 }
 

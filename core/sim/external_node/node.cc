@@ -135,7 +135,13 @@ void carry_out(Effects& step, Member& member, const ProgramOperation& operation)
 void go_on(Effects& step, Member& member) {
   while (member.program()->writing == 0 && !member.program()->waiting.empty()) {
     const ProgramOperation next = member.program()->waiting.front();
-    if (next.kind == Kind::Save) return write(step, member);
+    if (next.kind == Kind::Save) {
+      if (!is_go_raft(member.plan().program)) return write(step, member);
+      // The course's Save is durable when it returns, and GetState may already have reported what it saved.
+      member.edit_program().writing = 1;
+      end_write(member.edit_program());
+      continue;
+    }
     member.edit_program().waiting.drop_front(1);
     carry_out(step, member, next);
   }

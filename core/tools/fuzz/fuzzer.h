@@ -26,6 +26,7 @@ struct FuzzOptions {
   InvariantFilter invariants;
   std::string program = {};  // command line of the external nodes; empty for the built-in etcd
   std::string without = {};  // the omitted safety rules, as `cluster` takes them
+  bool duplicates_messages = true;  // whether the external nodes' network can
 };
 
 // The cluster that the options describe, with default settings. Errors: an unknown release, bug or rule.

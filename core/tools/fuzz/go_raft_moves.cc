@@ -27,7 +27,7 @@ void ProgramScenario::churn() {
   constexpr std::array kMoments{WaitKind::Term, WaitKind::Last, WaitKind::Commit};
   const std::string link = text("link all loss 10 reorder {}", chance(50) ? 20 : 66);
   fault(SwarmFeature::Delays, link);
-  for (std::uint64_t rounds = 2 + pick(4); rounds > 0; --rounds) {
+  for (std::uint64_t rounds = 2 + pick(may_be_long() ? 4 : 2); rounds > 0; --rounds) {
     const std::uint32_t leader = await_any_leader();
     for (std::uint64_t writes = pick(4); writes > 0; --writes) write(leader, Sending::AndGoOn);
     wait_for(kMoments[static_cast<std::size_t>(pick(kMoments.size()))], other_than(0), beat());
@@ -42,11 +42,18 @@ void ProgramScenario::churn() {
 
 // A follower installs a snapshot while it is applying older entries, and while later entries and snapshots arrive.
 void ProgramScenario::race_snapshots() {
-  for (std::uint64_t rounds = 1 + pick(3); rounds > 0; --rounds) {
+  for (std::uint64_t rounds = 1 + pick(2); rounds > 0; --rounds) {
     const std::uint32_t leader = await_any_leader();
     if (leader == 0) return;
     const std::uint32_t behind = other_than(leader);
     write(leader, Sending::AndWait);
+    // A leader that hears no replies sends snapshots to a follower that is still busy with the same entries.
+    for (std::uint64_t lags = chance(60) ? 2 + pick(3) : 0; lags > 0; --lags) {
+      hold(behind, leader);
+      write(leader, Sending::AndWait, static_cast<std::uint32_t>(2 + pick(5)));
+      command("release");
+      run_for(millis(5));
+    }
     fault(SwarmFeature::Cuts, text("partition n{}", behind));
     write(leader, Sending::AndWait, static_cast<std::uint32_t>(2 + pick(10)));
     command("heal");

@@ -114,7 +114,11 @@ bool CheckedRun::perform_one(const sim::Action& action) {
   const invariants::PreviousState before(world_, action);
   if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
   if (recorder_ != nullptr) check(recorder_->perform(action).has_value(), "a run can be recorded");
-  judge(checks_.observe(before, world_));
+  if (invariants_.judges_only_behavior) {
+    judge_behavior(checks_.observe(before, world_));
+  } else {
+    judge(checks_.observe(before, world_));
+  }
   if (!warning_ && external_node::is_go_raft(world_.config().program)) look_for_warning(before);
   if (!world_.config().program.empty()) program_progress_.observe(world_, action);
   const std::uint32_t panicked = newly_panicked(before, world_);
@@ -125,10 +129,20 @@ bool CheckedRun::perform_one(const sim::Action& action) {
   return true;
 }
 
+// State Machine Safety is also reported for committed entries, so the applied ones are compared separately.
+void CheckedRun::judge_behavior(Violations reported) {
+  std::erase_if(reported, [](const Violation& one) { return one.invariant != "Election Safety"; });
+  judge(std::move(reported));
+  for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
+    if (world_.member(no).up()) judge(applied_entries_.observe(world_.member(no)));
+  }
+}
+
 void CheckedRun::look_for_warning(const invariants::PreviousState& before) {
   for (Violation& one : invariants::reported_state_violations(guessed_state_, before, world_)) {
-    if (!warning_ && invariants::is_guessed(one, world_))
+    if (!warning_ && invariants::is_guessed(one, world_)) {
       warning_ = GuessedViolation{std::move(one), world_.steps()};
+    }
   }
 }
 

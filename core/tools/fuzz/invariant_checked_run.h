@@ -12,6 +12,7 @@
 #include "script/language/expression/expression.h"
 #include "sim/action.h"
 #include "sim/external_node_interface.h"
+#include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
 #include "tools/fuzz/program_progress.h"
@@ -39,6 +40,8 @@ struct InvariantFilter {
   sim::ExternalNodeInterface programs = {};
   // If set, every step is traced and counted there. not state: the copies of a run share it.
   script::LineCounts* line_counts = nullptr;
+  // Ignores the invariants that rest on the log, vote and commit index that external nodes report.
+  bool judges_only_behavior = false;
   ExpectedProgress progress = ExpectedProgress::Measured;  // of external nodes
   InvariantTally* tally = nullptr;  // optional. not state: the copies of a run share it.
 };
@@ -81,6 +84,7 @@ class CheckedRun {
   void hear_programs();
   void judge(Violations violations);
   void judge_own_invariants();
+  void judge_behavior(Violations reported);
   void look_for_warning(const invariants::PreviousState& before);
 
   InvariantFilter invariants_;
@@ -88,6 +92,7 @@ class CheckedRun {
   sim::World world_;
   invariants::WorldChecks checks_;
   ProgramProgress program_progress_;
+  invariants::ExternalNodeInvariants applied_entries_;  // only for judges_only_behavior
   raft::ClusterRecord guessed_state_;
   std::optional<GuessedViolation> warning_;
   std::optional<Violation> found_;

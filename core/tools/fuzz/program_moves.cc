@@ -29,6 +29,7 @@ void ProgramScenario::play_move(std::uint64_t move) {
       &ProgramScenario::disturb_links,      &ProgramScenario::leave_follower_behind,
       &ProgramScenario::fail_power,         &ProgramScenario::read_around_election};
   const auto at = static_cast<std::size_t>(move % kProgramMoves);
+  if (at == kDuplicatingMove && !options_.duplicates_messages) return change_leaders();
   if (at == 3 && move / kProgramMoves % 2 == 1) return restart_after_vote();
   // The election moves have few variations, so later seeds spend part of their time on what no move foresees.
   const bool is_narrow = at == 2 || at == 7;
@@ -42,7 +43,7 @@ void ProgramScenario::play_move(std::uint64_t move) {
 void ProgramScenario::change_leaders() {
   std::uint32_t leader = await_any_leader();
   if (chance(30)) write(leader, Sending::AndWait);
-  const std::uint64_t rounds = chance(70) ? 3 : 5;
+  const std::uint64_t rounds = !may_be_long() || chance(70) ? 3 : 5;
   for (std::uint64_t round = 0; round < rounds && leader != 0; ++round) {
     // The logs diverge most if every other leader replicates nothing.
     if (round > 0) let_new_leader_work(leader, chance(round % 2 == 1 ? 85 : 15));
@@ -125,8 +126,9 @@ void ProgramScenario::restart_after_vote() {
   command("heal");
   if (is_winner_away) fault(SwarmFeature::Cuts, text("partition n{}", winner));
   // A restart also restarts the election timer, so that the deposed leader stands first.
-  for (int tries = 0; tries < 4 && !wait_for(WaitKind::Term, old, beat()); ++tries)
+  for (int tries = 0; tries < 4 && !wait_for(WaitKind::Term, old, beat()); ++tries) {
     reboot(forgetful);
+  }
   run_for(beat());
 }
 

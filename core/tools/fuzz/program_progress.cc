@@ -7,6 +7,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
 #include "sim/fault_repairs.h"
+#include "sim/invariants/program_diagnostics.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::fuzz {
@@ -74,8 +75,10 @@ Violations ProgramProgress::violations(const sim::World& world, ExpectedProgress
     return {};
   const std::uint32_t leader = script::leader_number(world);
   if (leader == 0) {
-    return {{"Progress", text("no member is the leader after {} without faults",
-                              script::duration_text(time_limit()))}};
+    const std::string hint = invariants::misnamed_field_hint(world);
+    return {
+        {"Progress", text("no member is the leader after {} without faults{}",
+                          script::duration_text(time_limit()), hint.empty() ? "" : ". " + hint)}};
   }
   return expected == ExpectedProgress::Writes ? write_violations(world, leader) : Violations{};
 }

@@ -23,12 +23,20 @@ InvariantFilter expecting(InvariantFilter invariants, ExpectedProgress measured)
   return invariants;
 }
 
+// The part of the lab says what to expect, and each scenario measures the timeout in its first election.
+ProgramPace pace_of(const external_node::GoRaft& raft) {
+  const bool has_log = raft.part >= external_node::LabPart::Log;
+  return {.progress = has_log ? ExpectedProgress::Writes : ExpectedProgress::Leader};
+}
+
 }  // namespace
 
 SeedResult search_program(const FuzzOptions& options, const sim::WorldConfig& config,
                           const ProgressCallback& progress_callback) {
   ScenarioPlayer player;
-  const ProgramPace pace = ProgramScenario(options, config, {}, player).measure();
+  const auto go_raft = external_node::go_raft_of(config.program);
+  const ProgramPace pace =
+      go_raft ? pace_of(*go_raft) : ProgramScenario(options, config, {}, player).measure();
   std::optional<FuzzFind> find;
   std::optional<Violation> warning;
   for (std::uint64_t attempt = 0; !find && (attempt == 0 || player.work() < options.budget);
@@ -61,8 +69,6 @@ ProgramScenario::ProgramScenario(const FuzzOptions& options, const sim::WorldCon
 
 // The first member to time out has drawn a short timeout, and the longest is usually twice the shortest.
 ProgramPace ProgramScenario::measure() {
-  const bool has_log = go_raft_ && go_raft_->part >= external_node::LabPart::Log;
-  if (has_log) pace_.progress = ExpectedProgress::Writes;
   if (!wait_for(WaitKind::Elected, 0, kLongestFirstElection)) return pace_;
   pace_.timeout = std::max(in_whole_millis(2 * run_.world().now().value()), millis(20));
   if (go_raft_) return pace_;
@@ -77,9 +83,10 @@ ProgramPace ProgramScenario::measure() {
 }
 
 std::optional<FuzzFind> ProgramScenario::generate(std::uint64_t move) {
+  if (go_raft_) measure();
   play_move(move);
   repair();
-  if (chance(30)) {
+  if (may_be_long() && chance(30)) {
     play_move(pick(1'000));
     repair();
   }
@@ -91,6 +98,12 @@ std::optional<FuzzFind> ProgramScenario::generate(std::uint64_t move) {
 }
 
 // -- choices
+
+// Long scenarios shrink poorly when each step is slow, so a Go Raft's first seeds look for a short failure.
+bool ProgramScenario::may_be_long() const {
+  constexpr std::uint64_t kShortSeeds = 120;
+  return !go_raft_ || scenario_.config.seed > kShortSeeds;
+}
 
 std::uint64_t ProgramScenario::pick(std::uint64_t bound) {
   return below(draw(scenario_.config.seed, Purpose::TestData, 3, ++draws_), bound);

@@ -67,6 +67,7 @@ class ProgramScenario {
   // -- program_scenarios.cc. After a violation, none of these does anything. A member that is returned may be 0.
   std::uint64_t pick(std::uint64_t bound);
   bool chance(std::uint64_t percent) { return pick(100) < percent; }
+  bool may_be_long() const;
   MemberList others(std::uint32_t member) const;
   // A random one, or the member itself if it is alone.
   std::uint32_t other_than(std::uint32_t member);

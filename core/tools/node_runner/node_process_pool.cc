@@ -265,7 +265,9 @@ Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std
         external_node::difference(state.answers[i], one_line(answers.lines[i]));
     if (changed.empty()) continue;
     player.process.reset();
-    reply.trouble = text("n{}, event {}: {}", member, first + i, changed);
+    reply.trouble =
+        text("n{}, event {}: {}. If you edited the program during this run, use `rerun`", member,
+             first + i, changed);
     return reply;
   }
   reply.said = one_line(answers.lines.back());

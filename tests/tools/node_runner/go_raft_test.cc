@@ -74,6 +74,15 @@ TEST(GoRaft, RepliesHaveTheirOwnChannelAndACutLosesWhatIsInFlight) {
   }
 }
 
+TEST(GoRaft, ASaveIsDurableAtOnce) {
+  for (const bool is_go : {true, false}) {
+    RepliedWorld run(is_go ? kGoProgram : "node");
+    run.reply(1, R"([{"save": {"raft": "a"}}, {"send": {"type": "Vote"}, "to": "n2"}])");
+    EXPECT_EQ(run.world.member(1).program()->disk.find("raft") != nullptr, is_go);
+    EXPECT_EQ(run.first_to_n2(server::Channel::General) != nullptr, is_go);
+  }
+}
+
 TEST(GoRaft, ReorderingDelaysARequestBrieflyAndAReplyForLong) {
   RepliedWorld run(kGoProgram);
   run.perform(sim::SetLink{server::member_address(1), server::member_address(2), {.reorder = 100}});

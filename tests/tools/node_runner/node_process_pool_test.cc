@@ -78,7 +78,8 @@ TEST_F(Companies, NoticesANondeterministicReply) {
   EXPECT_EQ(then.member(1).panic_text(),
             "n1, event 1: the program is not deterministic: it first replied {\"note\":\"1\"}, and "
             "on replay {\"note\":\"5\"}. Only a number differs. Look for a random number, a clock "
-            "other than `now`, or a counter that `start` does not reset");
+            "other than `now`, or a counter that `start` does not reset. If you edited the program "
+            "during this run, use `rerun`");
 }
 
 TEST_F(Companies, ReportsHowAProgramEnded) {

@@ -15,6 +15,7 @@
 #include "sim/external_node/event_summary.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/invariants/external_node_invariants.h"
+#include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::script {
 
@@ -144,8 +145,17 @@ void find_difference(const sim::Timeline& recorded, sim::Timeline& edited, Edite
   }
 }
 
+bool is_crash(const Finding& finding) {
+  return finding.what.invariant == "NobodyPanics";
+}
+
 std::string violation_phrase(const Finding& finding) {
-  return text("{} at step {}: {}", finding.what.invariant, finding.position, finding.what.sentence);
+  if (is_crash(finding)) {
+    return text("fails at step {}: {}", finding.position,
+                invariants::failure_sentence(finding.what));
+  }
+  return text("violates {} at step {}: {}", finding.what.invariant, finding.position,
+              finding.what.sentence);
 }
 
 }  // namespace
@@ -164,10 +174,10 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
 
   const sim::ExternalNodeInterface& programs = on.programs();
   if (programs.restart != nullptr) programs.restart(programs.whose);
-  on.tracer().forget();
   const auto fork = first_changed_reply(recorded, programs);
   if (!fork) return fail(fork.error());
   if (!*fork) {
+    on.tracer().forget();
     replay.new_violation = replay.old_violation;
     return replay;
   }
@@ -184,6 +194,7 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
   const std::size_t shown = replay.new_violation ? replay.new_violation->position
                                                  : std::max(replay.differing_step, **fork + 1);
   if (const auto done = edited.jump(shown); !done) return fail(done.error());
+  on.tracer().retire(recorded.branches().size());
   on.extend(std::move(edited));
   return replay;
 }
@@ -192,15 +203,18 @@ std::string verdict_of(const EditedReplay& replay) {
   const auto& before = replay.old_violation;
   const auto& now = replay.new_violation;
   if (now && before && now->what.invariant == before->what.invariant) {
-    return text("This run still violates {}", violation_phrase(*now));
+    return text("This run still {}", violation_phrase(*now));
   }
-  if (now) return text("With your edit, this run violates {}", violation_phrase(*now));
+  if (now) return text("With your edit, this run {}", violation_phrase(*now));
   if (replay.is_cut_short) {
     return "There is no verdict: with your edit, the members send so many messages that the run "
            "was stopped.";
   }
-  if (before)
-    return text("With your edit, this run no longer violates {}.", before->what.invariant);
+  if (before) {
+    return text("With your edit, this run no longer fails. Before, {} at step {}.",
+                is_crash(*before) ? "a member stopped" : "it violated " + before->what.invariant,
+                before->position);
+  }
   return "There is no verdict, because the recorded run violates no invariant. If it failed for "
          "lack of progress, grade or fuzz the program again.";
 }

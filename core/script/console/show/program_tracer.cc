@@ -43,6 +43,15 @@ void read_traced_lines(const Json& runs, EventTrace& out) {
   }
 }
 
+void read_goroutines(const Json& list, EventTrace& out) {
+  auto all = std::make_shared<std::vector<ProgramGoroutine>>();
+  for (const Json& one : list) {
+    all->push_back({json_words(one, "name"), json_words(one, "state"),
+                    parse_program_line(json_words(one, "at"))});
+  }
+  out.goroutines = std::move(all);
+}
+
 void read_trace_effect(const Json& trace, EventTrace& out) {
   read_traced_lines(structure_in(trace, "lines"), out);
   for (const auto& [name, value] : structure_in(trace, "state").items()) {
@@ -58,6 +67,8 @@ void read_trace_effect(const Json& trace, EventTrace& out) {
     (*sources)[path] = code.get<std::string>();
     out.sources = std::move(sources);
   }
+  if (const Json& list = structure_in(trace, "goroutines"); list.is_array())
+    read_goroutines(list, out);
   out.note = json_words(trace, "note");
   out.at = parse_program_line(json_words(trace, "at"));
 }
@@ -114,8 +125,10 @@ EventTrace next_event_trace(const EventTrace& previous, const std::string& recor
     const bool differs =
         recorded.is_array() && effects != recorded &&
         !external_node::difference(json_text(recorded), json_text(effects)).empty();
-    if (!differs) read_trace_effect(trace, out);
-    if (differs) {
+    if (!differs) {
+      out.goroutines = previous.goroutines;
+      read_trace_effect(trace, out);
+    } else {
       out.error = text(
           "the program's reply to {} differs from the one in this run. If you edited the program, "
           "use `rerun`",
@@ -173,6 +186,9 @@ const ProgramPlace* EventTrace::line_at(std::string_view file, unsigned line) co
 Result<std::vector<std::string>> ProgramTracer::replay(const sim::World& world,
                                                        std::uint32_t member, const Head& head) {
   if (head.last != nullptr && !head.last->error.empty()) return std::vector<std::string>();
+  if (retired_.contains(branch_)) {
+    return fail(Errc::WrongUse, "this branch was recorded before you edited the program");
+  }
   if (programs_.trace == nullptr) {
     return fail(Errc::WrongUse, "the program cannot be started here");
   }
@@ -186,10 +202,12 @@ const EventTrace& ProgramTracer::last_event(const sim::World& world, std::uint32
   const server::ProgramState* state = exists ? world.member(member).program() : nullptr;
   if (state == nullptr || state->answers.empty()) return none_;
   const Digest start = combine(digest_of(world.config().program), sim::start_seed(world, member));
-  const auto known = traces_.find(combine(start, state->so_far));
-  if (known != traces_.end()) return known->second;
+  const auto retired = retired_.find(branch_);
+  Edition& edition = retired == retired_.end() ? *current_ : *retired->second;
+  const auto known = edition.traces.find(combine(start, state->so_far));
+  if (known != edition.traces.end()) return known->second;
 
-  Head& head = heads_[member];
+  Head& head = edition.heads[member];
   const std::size_t count = state->answers.size();
   Digest continued = head.so_far;
   for (std::size_t i = head.count; i < count; ++i) {
@@ -208,7 +226,8 @@ const EventTrace& ProgramTracer::last_event(const sim::World& world, std::uint32
     EventTrace trace =
         next_event_trace(head.last == nullptr ? none_ : *head.last, recorded, traced, event);
     head.so_far = server::chained(head.so_far, state->events[head.count], recorded);
-    head.last = &(traces_[combine(start, head.so_far)] = std::move(trace));
+    head.last =
+        &edition.traces.try_emplace(combine(start, head.so_far), std::move(trace)).first->second;
   }
   return *head.last;
 }
@@ -230,13 +249,19 @@ ProgramSources ProgramTracer::sources(const sim::World& world) {
 }
 
 void ProgramTracer::forget() {
-  traces_.clear();
-  heads_.clear();
+  retired_.erase(branch_);
+  *current_ = {};
+  was_refused_ = false;
+}
+
+void ProgramTracer::retire(std::size_t branches) {
+  for (std::size_t no = 0; no < branches; ++no) retired_.try_emplace({branch_.first, no}, current_);
+  current_ = std::make_shared<Edition>();
   was_refused_ = false;
 }
 
 void ProgramTracer::forget_refusal() {
-  if (was_refused_) forget();
+  if (std::exchange(was_refused_, false)) *current_ = {};
 }
 
 }  // namespace orrery::script

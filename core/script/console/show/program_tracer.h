@@ -1,7 +1,8 @@
 // ProgramTracer finds out what an external node did for each event: the lines that ran, and its variables afterward.
 // It replays the member's events to a second copy of the program (docs/own-raft.md, "Tracing"), only when asked, so a
 // run stores nothing for it. Traces are kept by the digest of the events and replies that led to them, which makes
-// them valid on every branch.
+// them valid on every branch, until `rerun` starts an edited program. The earlier branches then keep the traces that they
+// have, and get no more.
 #pragma once
 
 #include <cstdint>
@@ -11,6 +12,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/external_node/value_text.h"
@@ -34,6 +36,14 @@ bool names_file(std::string_view name, std::string_view path);
 // The text of each source file, by path.
 using ProgramSources = std::map<std::string, std::string, std::less<>>;
 
+struct ProgramGoroutine {
+  std::string name;   // of the function that it runs
+  std::string state;  // such as "waits to send on rf.applyCh"
+  ProgramPlace at;
+
+  friend bool operator==(const ProgramGoroutine&, const ProgramGoroutine&) = default;
+};
+
 struct EventTrace {
   // Most variables keep their value from one event to the next, so traces share them.
   // The address is never compared.
@@ -49,6 +59,9 @@ struct EventTrace {
   std::vector<Variable> variables;
   // The address is never compared.
   std::shared_ptr<const ProgramSources> sources = std::make_shared<ProgramSources>();
+  // The address is never compared.
+  std::shared_ptr<const std::vector<ProgramGoroutine>> goroutines =
+      std::make_shared<std::vector<ProgramGoroutine>>();
   bool has_state = false;  // the program reports variables in its traces, and not only with `show`
   std::string error;       // why there is no trace. The variables from `show` are known even then
 
@@ -71,8 +84,12 @@ class ProgramTracer {
   // The files that any member has reported up to this world.
   ProgramSources sources(const sim::World& world);
 
-  // For when the program's files have changed.
+  // Selects the branch that later calls are about. `timeline` changes whenever another run replaces this one.
+  void follow(std::uint64_t timeline, std::size_t branch) { branch_ = {timeline, branch}; }
+  // For when the program as it is now repeats the selected branch.
   void forget();
+  // For when it does not. The timeline's first `branches` belong to an earlier program from now on.
+  void retire(std::size_t branches);
   // For when the program has been started, so that an earlier refusal to start it no longer applies.
   void forget_refusal();
 
@@ -85,12 +102,22 @@ class ProgramTracer {
     const EventTrace* last = nullptr;
   };
 
+  // The traces of one version of the program.
+  struct Edition {
+    std::map<Digest, EventTrace> traces;
+    std::map<std::uint32_t, Head> heads;
+  };
+  using BranchKey = std::pair<std::uint64_t, std::size_t>;
+
   Result<std::vector<std::string>> replay(const sim::World& world, std::uint32_t member,
                                           const Head& head);
 
   sim::ExternalNodeInterface programs_;
-  std::map<Digest, EventTrace> traces_;
-  std::map<std::uint32_t, Head> heads_;
+  // The address is never compared.
+  std::shared_ptr<Edition> current_ = std::make_shared<Edition>();
+  // The address is never compared.
+  std::map<BranchKey, std::shared_ptr<Edition>> retired_;
+  BranchKey branch_;
   EventTrace none_;
   bool was_refused_ = false;
 };

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
+#include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::script {
 namespace {
@@ -61,7 +62,8 @@ std::optional<Result<std::string>> show_program(const sim::World& world, const S
     for (std::uint32_t one = 1; one <= world.member_count(); ++one) {
       if (no == 0 || no == one) out += variable_lines(world, one, tracer);
     }
-    return out;
+    const std::string hint = invariants::misnamed_field_hint(world);
+    return hint.empty() ? out : out + hint + "\n";
   }
   if (is_etcd || no == 0) return std::nullopt;
   if (wanted.aspect == "disk") return saved_lines(world.member(no));

@@ -174,6 +174,8 @@ bool MainWindow::open(const QStringList& paths) {
 
 void MainWindow::tell_findings() {
   if (session_->findings().isEmpty()) return;
+  // The banner names a program's failure, and its author wants to see the code.
+  if (!session_->world().config().program.empty()) return show_view(WindowView::Source);
   if (session_->opened_report()) {
     report().show_report(session_->opened_report(), course::holds_disks(session_->timeline()));
     show_view(WindowView::Report);

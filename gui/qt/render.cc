@@ -55,11 +55,12 @@ void settle_events() {
   for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
 }
 
-// Diverged members and reports open on their own pages.
+// Diverged members and reports open on their own pages, and a program's failure in Source.
 WindowView view_to_render(const RenderOrder& order, const MainWindow& window) {
   if (order.view) return *order.view;
-  const bool has_own_page =
-      window.view() == WindowView::Diverged || window.view() == WindowView::Report;
+  const bool has_own_page = window.view() == WindowView::Diverged ||
+                            window.view() == WindowView::Report ||
+                            window.view() == WindowView::Source;
   if (has_own_page && !order.at) return window.view();
   return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Overview;
 }

@@ -27,8 +27,9 @@ add_library(orrery_scene STATIC
   timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc timeline/imported_members.cc
   timeline/key_events.cc timeline/divergence_picture.cc timeline/message_sequence.cc
   views/branch_comparison_view.cc views/message_sequence_view.cc timeline/report_picture.cc
+  queries/program_lights.cc
   program/program_code_view.cc program/program_event_view.cc program/program_state_views.cc
-  program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
+  program/program_goroutines_view.cc program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
   views/debugger_lists.cc)
 orrery_unity(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})

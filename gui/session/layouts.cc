@@ -48,16 +48,18 @@ LayoutNode source_tree() {
        tabs(805, {"source"}), tabs(330, {"counterexample"})});
 }
 
-LayoutNode program_source_tree() {
+LayoutNode program_source_tree(bool has_goroutines) {
+  const LayoutNode below =
+      has_goroutines ? tabs(170, {"goroutines", "server-log"}) : tabs(140, {"server-log"});
   return across(kLayoutWidth, {down(250, {tabs(250, {"cluster"}), tabs(200, {"step-functions"}),
                                           tabs(105, {"breakpoints"}), tabs(105, {"pinned"})}),
-                               down(700, {tabs(520, {"source"}), tabs(140, {"server-log"})}),
+                               down(700, {tabs(520, {"source"}), below}),
                                down(460, {tabs(440, {"variables"}), tabs(220, {"event"})})});
 }
 
 // An external program has no revisions, watchers, leases or files, and its own panels take their place.
-LayoutNode program_tree(const LayoutSpec& layout) {
-  if (layout.name == "source") return program_source_tree();
+LayoutNode program_tree(const LayoutSpec& layout, bool has_goroutines) {
+  if (layout.name == "source") return program_source_tree(has_goroutines);
   if (layout.name == "storage") {
     return across(kLayoutWidth, {tabs(780, {"storage"}),
                                  down(630, {tabs(2, {"variables"}), tabs(1, {"event"})})});
@@ -166,7 +168,7 @@ std::string_view host_of(const LayoutSpec& layout, bool has_program) {
 }
 
 LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel, const LayoutNeeds& needs) {
-  LayoutNode root = needs.has_program ? program_tree(layout) : layout.root;
+  LayoutNode root = needs.has_program ? program_tree(layout, needs.has_goroutines) : layout.root;
   if (!needs.focus.empty() && has_panel(needs.focus)) {
     put_in_front(root, needs.focus, host_of(layout, needs.has_program));
   }

@@ -48,6 +48,7 @@ struct LayoutNeeds {
   bool has_guide = false;    // a lab is open
   std::string focus = {};    // a panel that must be in front, such as the one a lab part is about
   bool has_program = false;  // the members are an external program
+  bool has_goroutines = false;  // that program is a Go Raft
 };
 
 // The panel beside which a panel without a place opens.

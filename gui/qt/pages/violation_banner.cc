@@ -23,17 +23,20 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
           new Button(theme, Button::Kind::Chip, Icon::None, phrase("Go to the violation"), this)),
       shorter_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Shrink"), this)),
       save_(
-          new Button(theme, Button::Kind::Chip, Icon::None, phrase("Save as script\u2026"), this)) {
+          new Button(theme, Button::Kind::Chip, Icon::None, phrase("Save as script\u2026"), this)),
+      rerun_(
+          new Button(theme, Button::Kind::Chip, Icon::None, phrase("Replay with my edits"), this)) {
   auto* row = new_row(this, 8, {18, 4, 12, 4});
   auto* texts = new_column(nullptr, 2);
   add_all(texts, {promise_, witness_});
   row->addLayout(texts, 1);
-  add_all(row, {to_moment_, shorter_, save_});
+  add_all(row, {to_moment_, shorter_, save_, rerun_});
   shorter_->setToolTip(phrase("Open a shorter run with the same violation beside this one"));
   connect(to_moment_, &QAbstractButton::clicked, this,
           [this] { session_->go_to_violation(since_); });
   connect(shorter_, &QAbstractButton::clicked, this, &ViolationBanner::shrink);
   connect(save_, &QAbstractButton::clicked, this, &ViolationBanner::ask_for_file);
+  connect(rerun_, &QAbstractButton::clicked, this, [this] { session_->execute(u"rerun"_s); });
   connect(session_, &Session::cursor_moved, this, &ViolationBanner::mark);
   connect(session_, &Session::lab_changed, this, &ViolationBanner::mark);
   hide();
@@ -72,6 +75,11 @@ void ViolationBanner::show_light(const CheckLight& light) {
   promise_->setText(q(said.text));
   witness_->setText(q(invariants::with_member_names(said.why, session_->world())));
   to_moment_->setVisible(since_ != session_->position());
+  // Only `orrery fuzz` and the grader shrink the runs of an external program.
+  const bool has_program = !session_->world().config().program.empty();
+  shorter_->setVisible(!has_program);
+  save_->setVisible(!has_program);
+  rerun_->setVisible(has_program);
   show();
   if (is_new) announce(promise_);
 }

@@ -42,6 +42,7 @@ class ViolationBanner : public QWidget {
   Button* to_moment_;
   Button* shorter_;
   Button* save_;
+  Button* rerun_;
   std::size_t since_ = 0;  // the step that broke it
   bool posted_ = false;
 };

@@ -4,6 +4,7 @@
 
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/shell/shell.h"
+#include "sim/external_node/go_raft.h"
 
 namespace orrery::gui {
 
@@ -46,7 +47,10 @@ QString WindowShell::current_name(const QString& panel) const {
 
 DockLayout WindowShell::default_plan(const QString& focus) const {
   const LayoutNeeds needs{
-      .has_guide = has_guide_, .focus = focus.toStdString(), .has_program = has_program_};
+      .has_guide = has_guide_,
+      .focus = focus.toStdString(),
+      .has_program = has_program_,
+      .has_goroutines = external_node::is_go_raft(session_->world().config().program)};
   return {.root = area_of(arrange(*layout_, has_panel(), needs))};
 }
 

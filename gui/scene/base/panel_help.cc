@@ -94,6 +94,8 @@ constexpr std::array kParts{
             "to its last change."},
     PartRow{"event",
             "The message, timer or request that your program handled in this step, and its reply."},
+    PartRow{"goroutines",
+            "What each goroutine of your Go Raft is waiting for. Click one to see its line."},
     PartRow{"safety-rules",
             "Rules in the code that keep the cluster correct. Switch a rule off to see what "
             "breaks, or click its name to read its code."},

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/program/program_views.h"
+#include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::scene {
 namespace {
@@ -111,11 +112,13 @@ Picture draw_program_variables(const script::Interpreter& run, std::uint32_t act
     draw_variable_actions(canvas, Rect(0, foot, canvas.width(), canvas.height() - foot), selected,
                           columns[selected.member - 1]);
   } else {
-    const std::string hint = error.empty()
-                                 ? "Click a value to pin it, break on it or go to its last change."
-                                 : "Only the fields of `show`, because " + error;
-    canvas.picture().say(canvas.line_at(foot + canvas.px(2), canvas.px(20)), hint,
-                         error.empty() ? Color::Muted : Color::Bad, Face::Small);
+    const std::string trouble = error.empty() ? invariants::misnamed_field_hint(scene.now)
+                                              : "Only the fields of `show`, because " + error;
+    canvas.picture().say(canvas.line_at(foot + canvas.px(2), canvas.px(20)),
+                         trouble.empty()
+                             ? "Click a value to pin it, break on it or go to its last change."
+                             : trouble,
+                         trouble.empty() ? Color::Muted : Color::Bad, Face::Small);
   }
   return canvas.finish(changed == 0 ? "" : text("{} changed", changed));
 }

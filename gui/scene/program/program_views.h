@@ -1,5 +1,5 @@
 // Draws the panels that show a member's own program in place of Orrery's Raft: its source, variables, event and disk.
-//   in: program_code_view.cc, program_event_view.cc, program_state_views.cc
+//   in: program_code_view.cc, program_event_view.cc, program_goroutines_view.cc, program_state_views.cc
 #pragma once
 
 #include <cstddef>
@@ -43,6 +43,9 @@ Picture draw_program_event(const ProgramStep& step, const MessageOrigin& origin,
 // Below the tree, it offers to pin the selected value, to break on it and to go to its last change.
 Picture draw_program_variables(const script::Interpreter& run, std::uint32_t active_member,
                                const ValueCell& selected, const Scene& scene);
+// The active member comes first. A click on a goroutine gives the view action `open FILE:LINE`.
+Picture draw_program_goroutines(const script::Interpreter& run, std::uint32_t active_member,
+                                const Scene& scene);
 // The keys that each member has saved, and the saves that are not yet durable.
 Picture draw_program_storage(const Scene& scene);
 

@@ -12,6 +12,31 @@ bool was_sent(const sim::World& world, const sim::MessageId& id) {
   return channel != nullptr && channel->sent >= id.number;
 }
 
+// A message that follows a save leaves in the step that ends the disk write. Returns the step whose handler sent it.
+std::size_t sending_handler(sim::Timeline& timeline, std::size_t sent, const sim::MessageId& id,
+                            const server::ProgramMessage& message) {
+  if (!holds_alternative<sim::RunLane>(timeline.action_before(sent))) return sent;
+  const auto waiting_at = [&](std::size_t at) {
+    return timeline.world_at(at).member(id.from.no).program()->waiting;
+  };
+  const auto waiting = waiting_at(sent - 1);
+  std::size_t place = 0;
+  for (; place < waiting.size(); ++place) {
+    if (waiting[place].value == message.body && std::ranges::count(waiting[place].to, id.to.no) > 0)
+      break;
+  }
+  std::size_t behind = waiting.size() - place;  // counting the message itself
+  for (std::size_t at = sent - 1; behind > 0 && at > 0; --at) {
+    const sim::Action action = timeline.action_before(at);
+    const auto* reply = get_if<sim::Reply>(&action);
+    if (reply == nullptr || reply->member != id.from.no) continue;
+    const std::size_t added = waiting_at(at).size() - waiting_at(at - 1).size();
+    if (added >= behind) return at;
+    behind -= added;
+  }
+  return sent;
+}
+
 // Searches backward in growing strides, because most messages were sent only a few steps earlier.
 MessageOrigin origin_of(const script::Interpreter& run, const ProgramStep& step) {
   const std::size_t position = run.timeline().position();
@@ -27,6 +52,11 @@ MessageOrigin origin_of(const script::Interpreter& run, const ProgramStep& step)
     stride = std::min(stride, (sent - unsent) / 2);
     const std::size_t at = sent - stride;
     (was_sent(timeline.world_at(at), deliver->message) ? sent : unsent) = at;
+  }
+  const server::Payload payload =
+      timeline.world_at(delivery - 1).network().find(deliver->message)->payload;
+  if (const auto* message = get_if<server::ProgramMessage>(&payload)) {
+    sent = sending_handler(timeline, sent, deliver->message, *message);
   }
   return {sent, Nanos(run.world().now().value() - timeline.world_at(sent).now().value())};
 }
@@ -78,6 +108,7 @@ void ProgramWorkspace::follow(const script::Interpreter& run) {
   lookup_error_.clear();
   views_["step-functions"].row.reset();
   views_["event"].row.reset();
+  views_["goroutines"].row.reset();
   // Without code of its own, a step leaves the reader where they were.
   const auto place =
       script::find_program_place(sources_, script::to_text(step_line(run, step_.trace).place));
@@ -92,6 +123,7 @@ Picture ProgramWorkspace::draw(std::string_view panel, const script::Interpreter
                                Scene& scene) {
   scene.view = views_[std::string(panel)];
   if (panel == "variables") return draw_program_variables(run, step_.member, selected_, scene);
+  if (panel == "goroutines") return draw_program_goroutines(run, step_.member, scene);
   if (panel == "event") {
     if (!origin_) origin_ = origin_of(run, step_);
     return draw_program_event(step_, *origin_, scene);

@@ -8,6 +8,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/program_lights.h"
 
 namespace orrery::scene {
 namespace {
@@ -195,18 +196,21 @@ InvariantSummary summarize_invariants(const std::vector<CheckLight>& lights) {
 std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes) {
   const sim::World& world = run.timeline().world();
   std::vector<CheckLight> out = check_lights(world, hashes);
+  const bool has_program = !world.config().program.empty();
+  if (has_program) adapt_to_program(out, world);
   const std::size_t unseen = run.steps_to_look_at();
   std::optional<script::Report> report;
   if (unseen <= kLookedAtAtOnce) report = run.report(is_small(world));
   if (report) add_earlier_violations(out, *report);
   // Without the report, nothing at all is known about external nodes.
   for (CheckLight& light : out) {
-    if (report || world.config().program.empty() || light.state != State::Holds) continue;
+    if (report || !has_program || light.state != State::Holds) continue;
     light.state = State::Unknown;
     light.sentence = unchecked_steps_text(unseen);
     light.check_command = "show violations";
   }
   std::ranges::move(invariant_lights(report, unseen, world), std::back_inserter(out));
+  if (has_program) add_recorded_failure(out, run.timeline());
   for (const script::WatchedInvariant& invariant : run.invariants())
     out.push_back(invariant_light(invariant));
   return out;

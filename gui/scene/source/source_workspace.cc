@@ -282,7 +282,7 @@ std::string SourceWorkspace::State::apply(std::string_view panel, std::string_vi
 Picture SourceWorkspace::State::draw(std::string_view panel, const script::Interpreter& run,
                                      Scene& scene) {
   if (runs_program(run)) return program_.draw(panel, run, scene);
-  if (panel == "variables" || panel == "event") {
+  if (panel == "variables" || panel == "event" || panel == "goroutines") {
     return draw_notice(scene, "This panel shows a program of your own.",
                        "These members run etcd. The Inspector shows their fields and messages.");
   }

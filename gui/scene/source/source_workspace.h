@@ -24,7 +24,8 @@ inline constexpr std::array kSourcePanels{SourcePanelRow{"step-functions", "This
                                           SourcePanelRow{"safety-rules", "Safety rules"},
                                           SourcePanelRow{"counterexample", "Without this rule"},
                                           SourcePanelRow{"variables", "Variables"},
-                                          SourcePanelRow{"event", "Event"}};
+                                          SourcePanelRow{"event", "Event"},
+                                          SourcePanelRow{"goroutines", "Goroutines"}};
 
 // While a story plays, the front end applies the action "tick" at this interval.
 inline constexpr int kStoryTickMillis = 1'400;

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "base/strings/split.h"
+#include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/source/source_workspace.h"
 #include "platform/files.h"
 #include "platform/sandbox/seccomp_filter.h"
@@ -59,6 +60,21 @@ class TracedProgram : public ::testing::Test {
     if (item->is_button) shown_.run(item->command);
   }
 
+  void edit(std::string_view before, std::string_view after) {
+    std::string code(kCountingNode);
+    ASSERT_TRUE(platform::write_file(path_, code.replace(code.find(before), before.size(), after)));
+  }
+
+  // The sentence of the violation that the banner shows.
+  std::string banner() {
+    HashCache hashes;
+    for (const CheckLight& light : lights_of(interpreter(), hashes)) {
+      if (light.state == CheckLight::State::Broken && !light.invariant.empty())
+        return light.sentence;
+    }
+    return {};
+  }
+
   platform::TempDirectory folder_;
   std::string path_ = folder_.folder() + "/node.py";
   node_runner::NodeProcessPool pool_;
@@ -103,9 +119,10 @@ TEST_F(TracedProgram, GoesToTheLastChangeOfANestedVariableAndShowsItsMessage) {
   EXPECT_EQ(draw("event").subtitle, "Tick, n1 \u2192 n2");
   EXPECT_TRUE(names(draw("event"), "count " + count));
   click("event", "sent in step");
-  EXPECT_TRUE(script::has(shown_.run("show network"), "Tick {count: " + count + "}"));
-  shown_.run("back");
-  EXPECT_EQ(shown_.run("show network"), "nothing in flight\n");
+  // The message left only after the save before it was durable.
+  EXPECT_EQ(draw("event").subtitle, "n1's timer tick");
+  EXPECT_TRUE(names(draw("event"), "Tick {count: " + count + "}"));
+  EXPECT_TRUE(names(draw("source"), "self.ticks += 1; ran in this step"));
 }
 
 TEST_F(TracedProgram, ShowsOnlyItsOwnOutputAndSaves) {
@@ -125,6 +142,57 @@ TEST_F(TracedProgram, LeadsToTheLineOfACrash) {
   EXPECT_TRUE(shown_.world().member(1).panic_text().ends_with("too many (node.py:9)"));
   EXPECT_EQ(source_link(interpreter()).text, "node.py:9");
   EXPECT_TRUE(names(draw("variables"), "n1 ticks: 4 \u2192 6"));
+  EXPECT_EQ(banner(), shown_.world().member(1).panic_text());
+}
+
+TEST_F(TracedProgram, TheFailureThatARunWasSavedForIsAViolationAtItsEnd) {
+  EXPECT_EQ(banner(), "");
+  sim::Timeline saved = shown_.timeline();
+  saved.mark_last("# Progress: no member is the leader");
+  interpreter().extend(saved);
+
+  EXPECT_EQ(banner(), "no member is the leader");
+  shown_.run("back");
+  EXPECT_EQ(banner(), "");
+}
+
+TEST_F(TracedProgram, AfterARerunEachBranchShowsTheCodeThatRanOnIt) {
+  ASSERT_TRUE(names(draw("source"), "self.ticks += 1"));
+  edit("self.ticks += 1", "self.ticks += 1 + self.ticks // 3");
+
+  shown_.run("rerun");
+
+  EXPECT_TRUE(names(draw("source"), "self.ticks // 3"));
+  shown_.run("switch main");
+  for (const char* command : {"back", "jump 3"}) {
+    shown_.run(command);
+    EXPECT_TRUE(names(draw("source"), "self.ticks += 1"));
+    EXPECT_FALSE(names(draw("source"), "self.ticks // 3"));
+  }
+}
+
+TEST_F(TracedProgram, AMisnamedFieldOfShowGetsAHint) {
+  EXPECT_FALSE(names(draw("variables"), "did you mean"));
+  edit("nextIndex", "comit");
+
+  shown_.run("rerun");
+
+  EXPECT_TRUE(names(draw("variables"), "`comit` of `show`; did you mean `commit`?"));
+  EXPECT_TRUE(shown_.run("show variables").ends_with("did you mean `commit`?\n"));
+}
+
+TEST_F(TracedProgram, ListsTheGoroutinesOfATraceAndOpensTheirLines) {
+  const std::string waiter = R"({"name": "send", "state": "waits for mu", "at": "a.go:1"})";
+  ASSERT_TRUE(platform::write_file(
+      folder_.folder() + "/node.sh",
+      R"(while read -r e; do echo '[{"trace": {"sources": {"a.go": "lock", "0.go": "x"}, )" +
+          text(R"("goroutines": [{0}, {0}]}}}}]'; done)", waiter)));
+  shown_.run(text("cluster 1 --program \"sh {}/node.sh\"", folder_.folder()));
+  EXPECT_EQ(draw("source").subtitle, "0.go");
+
+  click("goroutines", "n1: send \u00d72 waits for mu at a.go:1");
+
+  EXPECT_EQ(draw("source").subtitle, "a.go");
 }
 
 TEST_F(TracedProgram, FallsBackToTheFieldsOfShowWhenItWasEdited) {

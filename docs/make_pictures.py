@@ -3,10 +3,11 @@
 
 usage: docs/make_pictures.py [PATH_TO_ORRERY_GUI]
 
-Needs Pillow 10.1 or later. The animation also needs Xvfb and xdotool, because `--render` cannot press "Why?".
+Needs Go, and Pillow 10.1 or later. The animation also needs Xvfb and xdotool, because `--render` cannot press "Why?".
 """
 
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -109,6 +110,26 @@ def render(gui: str, folder: Path, name: str, script: str, options: list[str]) -
     subprocess.run([gui, "--render", str(DOCS / f"{name}.png"), "--scenario", str(scenario), *options], check=True)
 
 
+def render_go_raft(gui: str, folder: Path) -> None:
+    """Plants a deadlock in the bridge's fixture, which only elects leaders, and renders what the fuzzer finds."""
+    lab = shutil.copytree(DOCS.parent / "core/tools/go_raft/testdata/lab", folder / "6.5840")
+    (lab / "src/raft1/faults.go").unlink()
+    source = lab / "src/raft1/raft.go"
+    lines = [line.split("// @")[0].rstrip() for line in source.read_text().splitlines()]
+    code = "\n".join(line for line in lines if "faults" not in line and "misbehave" not in line)
+    check = "\tif rf.isLeader && term > rf.term {\n\t\told, _ := rf.GetState()\n"
+    check += '\t\tprintln("no longer the leader of term", old)\n\t}\n'
+    code += "\n\nfunc (rf *Raft) Snapshot(int, []byte) {}\n"
+    source.write_text(code.replace("\tif term > rf.term {", check + "\tif term > rf.term {"))
+    env = os.environ | {"XDG_DATA_HOME": str(folder)}
+    fuzz = [str(Path(gui).with_name("orrery")), "fuzz", "--go-raft", str(lab), "--part", "3A", "--members", "3"]
+    subprocess.run([*fuzz, "--save", str(folder)], env=env, check=False)
+    run = next(folder.glob("*-shrunk.orrery"))
+    # The picture shows the path of the run, so that is relative.
+    picture = [str(Path(gui).resolve()), "--render", str(DOCS / "go-raft.png"), "--size", "1440x900", run.name]
+    subprocess.run(picture, cwd=folder, env=env, check=True)
+
+
 @contextmanager
 def running(command: list[str], env: dict[str, str] | None = None) -> Iterator[subprocess.Popen[str]]:
     with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as process:
@@ -180,6 +201,7 @@ def main() -> None:
         render(gui, folder, "requests", REQUESTS, ["--view", "requests", "--size", "1440x900"])
         render(gui, folder, "source", SOURCE, ["--view", "source", "--size", "1440x900"])
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
+        render_go_raft(gui, folder)
         animate(gui, folder)
 
 

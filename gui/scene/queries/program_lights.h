@@ -12,7 +12,7 @@ namespace orrery::scene {
 void adapt_to_program(std::vector<CheckLight>& lights, const sim::World& world);
 
 // The fuzzer and the grader also judge progress and the clients' history, which no step violates. They end a saved run
-// with the comment "# NAME: SENTENCE". At that run's last step, this adds it as a violation unless there is one already.
+// with the comment "# NAME: SENTENCE". At that run's last step, this adds it as a violation, if there is no other.
 void add_recorded_failure(std::vector<CheckLight>& lights, const sim::Timeline& timeline);
 
 }  // namespace orrery::scene

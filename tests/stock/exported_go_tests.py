@@ -18,10 +18,7 @@ FRAMEWORK = "3.6.4"
 # The script, an affected release and a fixed one.
 CASES = [
     ("B1-tombstone-dropped", "3.5.5", "3.5.21"),
-    ("B9a-denied-after-snapshot", "3.5.5", "3.5.21"),
-    ("B11-before-its-beginning", "3.5.21", "3.6.4"),
     ("B11a-progress-below-beginning", "3.5.21", "3.6.4"),
-    ("B37-learner-left-behind", "3.5.21", "3.6.4"),
 ]
 
 

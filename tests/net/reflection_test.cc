@@ -109,7 +109,7 @@ TEST(Reflection, DescribesEveryMethodThatIsServedAndNoOther) {
     const pb::ServiceDescriptor* service = (*pool).FindServiceByName(name);
     ASSERT_NE(service, nullptr) << name;
     for (int i = 0; i < service->method_count(); ++i) {
-      const std::string path = "/" + name + "/" + service->method(i)->name();
+      const std::string path = "/" + name + "/" + std::string(service->method(i)->name());
       EXPECT_TRUE(rpc::find_method(path) != nullptr || find_extra_method(path)) << path;
       ++described;
     }
@@ -258,6 +258,14 @@ TEST(ReflectionCall, AnEmptyRequestEndsTheStreamWithInvalidArgumentAsInGrpcGo) {
   EXPECT_EQ(status_of(client.heard(stream)), "3");
 }
 
+std::size_t allocated_bytes() {
+#if __GLIBC_PREREQ(2, 33)
+  return ::mallinfo2().uordblks;
+#else
+  return static_cast<unsigned>(::mallinfo().uordblks);
+#endif
+}
+
 // Three thousand requests are in the first window; their answers would be fifty megabytes.
 TEST(ReflectionCall, AClientThatDoesNotReadCannotExhaustMemory) {
   ServerFixture fixture;
@@ -265,10 +273,10 @@ TEST(ReflectionCall, AClientThatDoesNotReadCannotExhaustMemory) {
   std::string many;
   for (int i = 0; i < 100'000; ++i) many += message(asking(4, "etcdserverpb.KV"));
   (void)client.ask(kPaths[0], std::move(many), true);
-  const std::size_t before = ::mallinfo2().uordblks;
+  const std::size_t before = allocated_bytes();
   for (int i = 0; i < 500; ++i) fixture.server().poll(Nanos(0));
 
-  EXPECT_LT(::mallinfo2().uordblks, before + 1'000'000);
+  EXPECT_LT(allocated_bytes(), before + 1'000'000);
 }
 
 // Programs of others, as far as they are here.

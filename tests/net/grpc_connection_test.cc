@@ -361,7 +361,7 @@ TEST(ServerConnection, WatchEventsAreSentInBatchesAndDoNotDelayResponses) {
   EXPECT_TRUE(putter.heard(put).is_over);
   EXPECT_EQ(who_heard(message("1")), 0U);
   fixture.server().poll(seconds(60));
-  EXPECT_EQ(who_heard(message("1")), kWatchers / 2);
+  EXPECT_EQ(who_heard(message("1")), kWatchers / 8);
   tell_all("2");
   fixture.server().flush();
   EXPECT_EQ(who_heard(message("1") + message("2")), kWatchers);

@@ -57,7 +57,7 @@ SUBJECTS = [
             "on_candidate": (22, 23, 25),
             "on_vote": (22,),
             "on_message": (22, 23, 26),
-            "lead": (24, 25),
+            "lead": (22, 24, 25),
             "on_has": (24, 25, 26),
             "count_entries": (24, 25),
             "write": (24, 26),

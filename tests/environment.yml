@@ -45,3 +45,4 @@ dependencies:
   - curl
   - parallel
   - patchelf
+  - xz

@@ -77,17 +77,20 @@ class JsonLine {
     if (server_.waiting.empty()) return;
     const auto [ticket, call] = *server_.waiting.begin();
     call->respond({.ticket = ticket,
-                   .message = could_answer(bytes) ? Bytes(bytes) : Bytes(),
+                   .message = response_in(bytes),
                    .error = {},
                    .is_last = kind % 8 == 3});
   }
 
-  // Any bytes that are a message of the method's.
-  bool could_answer(BytesView bytes) const {
+  // The known fields of the method's response, if the bytes are one. A member sends no others.
+  Bytes response_in(BytesView bytes) const {
     const auto method = net::find_json_method(path_, server_.options.version);
-    if (!method) return false;
+    if (!method) return {};
     const auto& schema = net::Schema::of_api_server();
-    return schema.read(schema.method(method->path)->output_type(), bytes) != nullptr;
+    const auto message = schema.read(schema.method(method->path)->output_type(), bytes);
+    if (message == nullptr) return {};
+    message->DiscardUnknownFields();
+    return message->SerializeAsString();
   }
 
   void drain() {

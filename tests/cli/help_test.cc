@@ -75,10 +75,10 @@ const std::vector<HelpRow> kHelp{
     {"mirror-script", "FILE --endpoints --user --quiet"}};
 
 // What has an explanation, behind it or below it in the same column. A range that fills the first column leaves
-// only one space before the explanation.
+// only one space before the explanation. Newer releases of CLI11 indent long options.
 std::string explained_in(const std::string& page) {
   static const std::regex entry(
-      R"(\n  (?:-\w,)?([\w-]+)[^\n]*?(?:  +|\n {30}|\] (?=[A-Z][a-z]))\S)");
+      R"(\n  (?:-\w, *| {8})?([\w-]+)[^\n]*?(?:  +|\n {30}|[\]A-Z] (?=[A-Z][a-z]))\S)");
   std::string out;
   for (std::sregex_iterator it(page.begin(), page.end(), entry), end; it != end; ++it) {
     const std::string name = (*it)[1];

@@ -178,7 +178,7 @@ TEST_F(Others, TwoMembersContinueBesideAMisbehavingOne) {
   const std::string port = peers_[2].substr(peers_[2].rfind(':') + 1);
   const Etcd odd(
       folder_.path(), port, "",
-      std::string("/usr/bin/python3 -B '") + ORRERY_SOURCE_DIR + "/tests/net/peer/odd_member.py'");
+      std::string("python3 -B '") + ORRERY_SOURCE_DIR + "/tests/net/peer/odd_member.py'");
   ASSERT_TRUE(odd.says("serves")) << odd.words();
   for (std::size_t at = 0; at < 2; ++at) start(at, 3);
   for (std::size_t at = 0; at < 2; ++at) {

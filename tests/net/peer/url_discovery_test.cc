@@ -22,9 +22,9 @@ class UrlDiscovery : public testing::Others {
 
   void start_service(const std::string& size) {
     const std::string port = clients_[kService].substr(clients_[kService].rfind(':') + 1);
-    service_ = std::make_unique<Etcd>(folder_.path(), port + " '" + size + "'", "",
-                                      std::string("/usr/bin/python3 -B '") + ORRERY_SOURCE_DIR +
-                                          "/tests/net/peer/discovery_service.py'");
+    service_ = std::make_unique<Etcd>(
+        folder_.path(), port + " '" + size + "'", "",
+        std::string("python3 -B '") + ORRERY_SOURCE_DIR + "/tests/net/peer/discovery_service.py'");
     ASSERT_TRUE(service_->says("serves")) << service_->words();
   }
 

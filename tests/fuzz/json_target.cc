@@ -76,10 +76,8 @@ class JsonLine {
     now_ += std::chrono::seconds(1);
     if (server_.waiting.empty()) return;
     const auto [ticket, call] = *server_.waiting.begin();
-    call->respond({.ticket = ticket,
-                   .message = response_in(bytes),
-                   .error = {},
-                   .is_last = kind % 8 == 3});
+    call->respond(
+        {.ticket = ticket, .message = response_in(bytes), .error = {}, .is_last = kind % 8 == 3});
   }
 
   // The known fields of the method's response, if the bytes are one. A member sends no others.

@@ -5,7 +5,8 @@ set(share ${CMAKE_INSTALL_DATADIR}/orrery)
 
 install(TARGETS orrery)
 # labs/start builds a checkout. The other files of that name belong to the starter projects.
-install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/start$" EXCLUDE PATTERN man EXCLUDE)
+install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/start$" EXCLUDE PATTERN man EXCLUDE
+  PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.cc)
 # `--go-raft` builds the bridge with the user's Go.
 install(DIRECTORY core/tools/go_raft DESTINATION ${share}/core/tools OPTIONAL

@@ -85,7 +85,8 @@ std::vector<File> read_tree() {
     const fs::path folder = fs::path(root()) / top;
     if (!fs::exists(folder)) continue;
     for (const auto& entry : fs::recursive_directory_iterator(folder)) {
-      const bool hidden = entry.path().filename().string().starts_with(".");
+      const bool hidden = entry.path().filename().string().starts_with(".") ||
+                          entry.path().parent_path().filename() == "__pycache__";
       if (entry.is_regular_file() && !hidden) out.push_back(read_file(entry.path()));
     }
   }

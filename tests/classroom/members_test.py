@@ -8,7 +8,7 @@ from living_test import Case, Checks
 from members import LABS, is_for_members
 
 # Stands in for `orrery grade --json --save RUNS -- LAB FOLDER`: the program loses a rule, which a run shows.
-GRADER = """#!/usr/bin/python3
+GRADER = """#!/usr/bin/env python3
 import json, sys
 from pathlib import Path
 _, act, _, _, runs, _, lab, folder = sys.argv

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Stands in for the window: says what it shows and does what it is told, without Qt.
 
 Lines of its own for tests: `crash`, `busy`, `show JSON`.

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Stands in for `orrery grade --class FOLDER --csv FILE -- LAB`: everybody has three points of four. For a platform's
 file (--moodle FILE) it tells what was handed in; who has no address isn't in it."""
 

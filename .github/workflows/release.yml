@@ -74,6 +74,7 @@ jobs:
           path: |
             release/*.tar.gz
             release/*.whl
+            release/orrery-site.zip
           if-no-files-found: error
 
   publish:
@@ -91,7 +92,7 @@ jobs:
           merge-multiple: true
       - name: Attach the files to the release
         run: |
-          sha256sum -- *.deb *.tar.gz *.whl orrery.html > SHA256SUMS
+          sha256sum -- *.deb *.tar.gz *.whl orrery.html orrery-site.zip > SHA256SUMS
           gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1 ||
             gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
-          gh release upload "$GITHUB_REF_NAME" --clobber ./*.deb ./*.tar.gz ./*.whl orrery.html SHA256SUMS
+          gh release upload "$GITHUB_REF_NAME" --clobber ./*.deb ./*.tar.gz ./*.whl orrery.html orrery-site.zip SHA256SUMS

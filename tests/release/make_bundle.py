@@ -2,7 +2,8 @@
 
 usage: make_bundle.py PREFIX CONDA_ENVIRONMENT OUTPUT_FOLDER
 
-Everything that `cmake --install` put into PREFIX is kept, except the C++ library for other projects.
+Everything that `cmake --install` put into PREFIX is kept, except the C++ library for other projects, the tools' sources,
+Pyodide, and the second copy of the manual's pictures. The whole web app, with Pyodide, goes into an archive of its own.
 """
 
 import platform
@@ -17,8 +18,7 @@ from bundled_libraries import add_libraries
 from bundled_licenses import add_licenses
 from pack_wheel import pack_wheel
 
-# Catches files that were packed by accident.
-SIZE_LIMIT = 80_000_000
+SIZE_LIMIT = 70_000_000
 # What Orrery's headers include, and so a student's function too.
 HEADER_FOLDERS = ("fmt", "tl", "nlohmann")
 # Libraries without a shared object, whose code is in the programs.
@@ -36,6 +36,30 @@ def remove_cpp_library(prefix: Path) -> None:
             shutil.rmtree(path)
         else:
             path.unlink()
+
+
+def pack_site(prefix: Path, folder: Path) -> None:
+    """A web server needs Pyodide, but the bundle's user grades Python programs natively."""
+    share = prefix / "share/orrery"
+    print(shutil.make_archive(str(folder / "orrery-site"), "zip", share, "site"))
+    if (share / "site/pyodide").exists():
+        shutil.rmtree(share / "site/pyodide")
+
+
+def remove_repeated_pictures(prefix: Path) -> None:
+    """The web app has the manual with all its pictures."""
+    share = prefix / "share/orrery"
+    for picture in [*share.glob("docs/**/*.png"), *share.glob("docs/**/*.gif")]:
+        if (share / "site" / picture.relative_to(share / "docs")).exists():
+            picture.unlink()
+
+
+def remove_tool_sources(prefix: Path) -> None:
+    """Grading needs only their headers. The cluster's code stays, for students to read."""
+    core = prefix / "share/orrery/core"
+    for source in list(core.rglob("*.cc")):
+        if not source.is_relative_to(core / "cluster"):
+            source.unlink()
 
 
 def add_grading_files(prefix: Path, environment: Path) -> None:
@@ -79,7 +103,7 @@ def pack_tarball(prefix: Path, folder: Path) -> Path:
         return entry
 
     path = folder / f"orrery-linux-{platform.machine()}.tar.gz"
-    with tarfile.open(path, "w:gz", compresslevel=7) as archive:
+    with tarfile.open(path, "w:gz", compresslevel=9) as archive:
         archive.add(prefix, "orrery", filter=without_owner)
     return path
 
@@ -97,6 +121,9 @@ def main() -> int:
         sys.exit(__doc__)
     prefix, environment, output = (Path(word).resolve() for word in sys.argv[1:])
     remove_cpp_library(prefix)
+    pack_site(prefix, output)
+    remove_repeated_pictures(prefix)
+    remove_tool_sources(prefix)
     add_grading_files(prefix, environment)
     add_terminal_descriptions(prefix, environment)
     copied = add_libraries(prefix, environment) + add_fonts(prefix, environment)

@@ -57,7 +57,7 @@ def pack_wheel(prefix: Path, version: str, folder: Path) -> Path:
         def add(name: str, data: bytes, mode: int = 0o100644) -> None:
             entry = zipfile.ZipInfo(name)
             entry.external_attr = mode << 16
-            wheel.writestr(entry, data, zipfile.ZIP_DEFLATED, compresslevel=7)
+            wheel.writestr(entry, data, zipfile.ZIP_DEFLATED, compresslevel=9)
             digest = base64.urlsafe_b64encode(hashlib.sha256(data).digest()).decode().rstrip("=")
             record.append(f'"{name}",sha256={digest},{len(data)}\n')
 

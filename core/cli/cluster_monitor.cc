@@ -302,6 +302,14 @@ MonitorPoll ask_until_comparable(std::vector<Asking>& callers, const MonitorOpti
   return out;
 }
 
+// A doubt that does not last is not worth an alert.
+void alert_lasting(const std::vector<std::string>& doubts,
+                   const std::vector<std::string>& earlier) {
+  for (const std::string& doubt : doubts) {
+    if (std::ranges::count(earlier, doubt) > 0) err(text("alert: {}\n", doubt));
+  }
+}
+
 }  // namespace
 
 int monitor(const MonitorOptions& options) {
@@ -320,7 +328,7 @@ int monitor(const MonitorOptions& options) {
     err(text("orrery: http://127.0.0.1:{}/metrics\n", metrics->port()));
   }
   MonitorPoll round;
-  std::vector<std::string> earlier_doubts;  // a doubt that does not last is not worth an alert
+  std::vector<std::string> earlier_doubts;
   for (;;) {
     round =
         options.once ? ask_until_comparable(callers, options) : ask_round(callers, options, round);
@@ -330,9 +338,7 @@ int monitor(const MonitorOptions& options) {
       err(verdict_of(round));
       return status_of_round(round);
     }
-    for (const std::string& doubt : round.doubts) {
-      if (std::ranges::count(earlier_doubts, doubt) > 0) err(text("alert: {}\n", doubt));
-    }
+    alert_lasting(round.doubts, earlier_doubts);
     earlier_doubts = round.doubts;
     if (metrics) {
       metrics->serve(round, seconds(options.every_seconds));

@@ -301,24 +301,28 @@ Result<std::string> Repl::answer_of(const script::SourceLine& line) {
   std::string answer;
   for (const script::ShellCommand& one : understood->commands) {
     if (is_skipped(one.runs_if)) continue;
-    const auto command = one.line ? parsed(one) : std::nullopt;
-    if (command && !*command) return fail(command->error());
-    const auto allowed = command && gate_ ? gate_(**command) : Result<void>();
-    if (!allowed) return fail(allowed.error());
-    script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
-    if (command) tell_executed(**command);
-    if (outcome.error) return fail(*outcome.error);
-    has_succeeded_ = outcome.exit_status == 0;
-    const std::string printed = take_pieces(outcome, script::Piece::Kind::Output);
-    if (one.output == script::Destination::Terminal) {
-      out(printed);
-    } else {
-      answer += printed;
-    }
-    outcome.hush();
-    out(course::narrate(outcome, style_));
+    const auto printed = output_of(one);
+    if (!printed) return fail(printed.error());
+    answer += *printed;
   }
   return answer;
+}
+
+// Runs one command of a substitution, and returns the output that it does not send to the terminal.
+Result<std::string> Repl::output_of(const script::ShellCommand& one) {
+  const auto command = one.line ? parsed(one) : std::nullopt;
+  if (command && !*command) return fail(command->error());
+  const auto allowed = command && gate_ ? gate_(**command) : Result<void>();
+  if (!allowed) return fail(allowed.error());
+  script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
+  if (command) tell_executed(**command);
+  if (outcome.error) return fail(*outcome.error);
+  has_succeeded_ = outcome.exit_status == 0;
+  std::string printed = take_pieces(outcome, script::Piece::Kind::Output);
+  if (one.output == script::Destination::Terminal) out(std::exchange(printed, {}));
+  outcome.hush();
+  out(course::narrate(outcome, style_));
+  return printed;
 }
 
 std::optional<Result<script::Command>> Repl::parsed(const script::ShellCommand& command) {

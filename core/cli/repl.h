@@ -66,6 +66,7 @@ class Repl {
   Result<script::ShellLine> read(const script::SourceLine& line);
   Result<script::SourceLine> answered(script::SourceLine line);
   Result<std::string> answer_of(const script::SourceLine& line);
+  Result<std::string> output_of(const script::ShellCommand& one);
   // Returns false if the user quits.
   bool take_command(const script::ShellCommand& command);
   // Returns nothing if the user does not give a password that the command needs.

@@ -160,7 +160,7 @@ CheckedReplay check_invariants(const sim::Timeline& timeline,
   bool has_steps = timeline.position() > 0;
   for (const sim::Branch& branch : timeline.branches()) {
     if (!out.violation.empty()) return out;
-    if (&branch == &timeline.branches()[timeline.branch()] || branch.actions.size() == 0) continue;
+    if (&branch == &timeline.branches()[timeline.branch()] || branch.actions.empty()) continue;
     sim::Timeline other = timeline;
     if (!other.switch_to(branch.name)) continue;
     has_steps = true;

@@ -128,16 +128,16 @@ Result<void> take_fact(const RecordFact& fact, const Json& object, const std::st
   return {};
 }
 
+std::string why_no_record(const std::string& file, const Json& parsed) {
+  return text(
+      "{}: this is not a lab record (a session saved by `orrery lab`): expected a JSON object{}",
+      file,
+      parsed.is_discarded() ? ", but the text is incomplete, invalid or nested too deeply" : "");
+}
+
 Result<RecordText> read_json(const std::string& file, std::string_view words) {
   const Json object = parse_json(valid_utf8(words));
-  if (!object.is_object()) {
-    return fail(Errc::Syntax, text("{}: this is not a lab record (a session saved by `orrery "
-                                   "lab`): expected a JSON object{}",
-                                   file,
-                                   object.is_discarded() ? ", but the text is incomplete, invalid "
-                                                           "or nested too deeply"
-                                                         : ""));
-  }
+  if (!object.is_object()) return fail(Errc::Syntax, why_no_record(file, object));
   RecordText out;
   std::map<std::pair<std::string, std::size_t>, std::map<std::size_t, Attempt>> attempts;
   for (const auto& [name, value] : object.items()) {

@@ -84,6 +84,12 @@ server::ClusterPlan plan_of_new_member(const World& world, std::uint32_t no,
   return plan;
 }
 
+Result<void> take_release(const Join& action, server::ClusterPlan& plan) {
+  if (action.as) plan.version = *action.as, plan.patch = action.patch;
+  plan.bugs = action.bugs.value_or(plan.bugs);
+  return server::check_fits(plan.bugs, plan.version);
+}
+
 }  // namespace
 
 // Starts a new member, or the replacement of a removed one. A replacement has the same address as its predecessor, but
@@ -107,9 +113,7 @@ Result<void> World::act(ActionContext& effects, const Join& action) {
   }
   server::ClusterPlan plan =
       informed == nullptr ? member(no).plan() : plan_of_new_member(*this, no, *informed);
-  if (action.as) plan.version = *action.as, plan.patch = action.patch;
-  plan.bugs = action.bugs.value_or(plan.bugs);
-  if (auto fits = server::check_fits(plan.bugs, plan.version); !fits) return fits;
+  if (auto fits = take_release(action, plan); !fits) return fits;
   const auto settings = server::with_flags(settings_of(no), action.flags);
   if (!settings) return fail(settings.error());
   if (!action.flags.empty()) own_settings_.put(no, *settings);

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "base/assert.h"
+#include "base/blob.h"
 #include "base/condition_trace.h"
 #include "base/hashes/crc32c.h"
 #include "base/json.h"

@@ -196,24 +196,32 @@ Result<std::string> log_of(const SymptomsOptions& options) {
   return words + "\n" + *bytes;
 }
 
+// Returns whether any flag answers a question.
+Result<bool> take_flags(const SymptomsOptions& options, SymptomAnswers& complaint) {
+  bool has_any = !options.upgraded.empty();
+  if (has_any) {
+    const auto taken = take_yes_or_no(complaint.upgraded, options.upgraded);
+    if (!taken) return fail(taken.error());
+  }
+  for (const Question& question : questions()) {
+    const std::string& word = options.*question.option;
+    if (word.empty()) continue;
+    has_any = true;
+    const auto taken = question.take(complaint, word);
+    if (!taken) return fail(taken.error());
+  }
+  return has_any;
+}
+
 }  // namespace
 
 int symptoms(const SymptomsOptions& options) {
   auto log = log_of(options);
   if (!log) return stopped(log.error());
   SymptomAnswers complaint{.log = bug_catalog::clues_in(*log)};
-  if (!options.upgraded.empty()) {
-    const auto taken = take_yes_or_no(complaint.upgraded, options.upgraded);
-    if (!taken) return stopped(taken.error());
-  }
-  bool says_something = !log->empty() || !options.upgraded.empty();
-  for (const Question& question : questions()) {
-    const std::string& word = options.*question.option;
-    if (word.empty()) continue;
-    says_something = true;
-    const auto taken = question.take(complaint, word);
-    if (!taken) return stopped(taken.error());
-  }
+  const auto has_flags = take_flags(options, complaint);
+  if (!has_flags) return stopped(has_flags.error());
+  const bool says_something = *has_flags || !log->empty();
   // A script that passes flags is not prompted for the rest.
   const bool asks =
       !options.json && (platform::is_terminal(platform::StandardStream::In) || !says_something);

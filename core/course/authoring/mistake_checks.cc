@@ -106,11 +106,16 @@ std::vector<TestAttempt> omissions(const Way& way) {
   return out;
 }
 
+std::size_t most_attempts(const std::vector<std::vector<TestAttempt>>& attempts) {
+  std::size_t most = 0;
+  for (const auto& of_part : attempts) most = std::max(most, of_part.size());
+  return most;
+}
+
 // Each round is one record with one attempt for every part.
 Result<void> grade_attempts(const TaskStarts& starts,
                             std::vector<std::vector<TestAttempt>>& attempts) {
-  std::size_t rounds = 0;
-  for (const auto& of_part : attempts) rounds = std::max(rounds, of_part.size());
+  const std::size_t rounds = most_attempts(attempts);
   for (std::size_t round = 0; round < rounds; ++round) {
     // The last hint often repeats the solution.
     const auto first_alike = [&](std::size_t part) {

@@ -69,6 +69,13 @@ std::string pending_saves_text(const server::Member& member) {
       kLongest);
 }
 
+void draw_variables_hint(Canvas& canvas, double top, const std::string& trouble) {
+  canvas.picture().say(
+      canvas.line_at(top + canvas.px(2), canvas.px(20)),
+      trouble.empty() ? "Click a value to pin it, break on it or go to its last change." : trouble,
+      trouble.empty() ? Color::Muted : Color::Bad, Face::Small);
+}
+
 }  // namespace
 
 Picture draw_notice(const Scene& scene, const std::string& heading,
@@ -114,11 +121,7 @@ Picture draw_program_variables(const script::Interpreter& run, std::uint32_t act
   } else {
     const std::string trouble = error.empty() ? invariants::misnamed_field_hint(scene.now)
                                               : "Only the fields of `show`, because " + error;
-    canvas.picture().say(canvas.line_at(foot + canvas.px(2), canvas.px(20)),
-                         trouble.empty()
-                             ? "Click a value to pin it, break on it or go to its last change."
-                             : trouble,
-                         trouble.empty() ? Color::Muted : Color::Bad, Face::Small);
+    draw_variables_hint(canvas, foot, trouble);
   }
   return canvas.finish(changed == 0 ? "" : text("{} changed", changed));
 }

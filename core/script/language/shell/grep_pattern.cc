@@ -18,16 +18,22 @@ bool is_plain_range(char32_t first, char32_t last) {
   return first <= last && (is_within('0', '9') || is_within('a', 'z') || is_within('A', 'Z'));
 }
 
+// Consumes one character or range of a class. Returns false if it is not supported.
+bool take_class_item(std::u32string_view& rest, std::u32string& characters) {
+  if (rest.size() > 1 && rest[0] == '[' && is_among(rest[1], U":.=")) return false;
+  const bool is_range = rest.size() > 2 && rest[1] == '-' && rest[2] != ']';
+  if (is_range && !is_plain_range(rest[0], rest[2])) return false;
+  if (rest[0] == '-' && !characters.empty() && !rest.starts_with(U"-]")) return false;
+  for (char32_t c = rest[0]; c <= rest[is_range ? 2 : 0]; ++c) characters += c;
+  rest.remove_prefix(is_range ? 3 : 1);
+  return true;
+}
+
 // Consumes the rest of a class such as "[0-9a-f]". Returns false if it is not closed or not supported.
 bool take_class(std::u32string_view& rest, std::u32string& characters) {
   if (rest.starts_with(U':') && rest.find(U":]", 1) != rest.npos) return false;
   while (!rest.empty() && (rest[0] != ']' || characters.empty())) {
-    if (rest.size() > 1 && rest[0] == '[' && is_among(rest[1], U":.=")) return false;
-    const bool is_range = rest.size() > 2 && rest[1] == '-' && rest[2] != ']';
-    if (is_range && !is_plain_range(rest[0], rest[2])) return false;
-    if (rest[0] == '-' && !characters.empty() && !rest.starts_with(U"-]")) return false;
-    for (char32_t c = rest[0]; c <= rest[is_range ? 2 : 0]; ++c) characters += c;
-    rest.remove_prefix(is_range ? 3 : 1);
+    if (!take_class_item(rest, characters)) return false;
   }
   if (rest.empty()) return false;
   rest.remove_prefix(1);
@@ -68,24 +74,31 @@ bool LinePattern::take_element(std::u32string_view& rest, Syntax syntax) {
   if (is_among(c, U"+?|(){}") ? is_escaped == is_basic : c == '*' && !is_escaped) {
     return take_operator(c);
   }
+  if (!is_escaped) return take_unescaped(c, rest, is_basic);
+  // \w, \b, \1 and \< are not literals.
+  if (!is_among(c, U"+?|(){}*.[]^$\\/-\":,= ")) return false;
+  alternatives_.back().parts.push_back({.characters = std::u32string(1, c)});
+  return true;
+}
+
+bool LinePattern::take_unescaped(char32_t c, std::u32string_view& rest, bool is_basic) {
   Alternative& last = alternatives_.back();
-  Part part{.characters = std::u32string(1, c)};
-  if (is_escaped) {
-    // \w, \b, \1 and \< are not literals.
-    if (!is_among(c, U"+?|(){}*.[]^$\\/-\":,= ")) return false;
-  } else if (c == '^' && last.parts.empty() && !last.from_begin) {
+  if (c == '^' && last.parts.empty() && !last.from_begin) {
     last.from_begin = true;
     return true;
-  } else if (c == '$' && (rest.empty() || rest.starts_with(is_basic ? U"\\|" : U"|"))) {
+  }
+  if (c == '$' && (rest.empty() || rest.starts_with(is_basic ? U"\\|" : U"|"))) {
     last.to_end = true;
     return true;
-  } else if (c == '^' || c == '$' || c == '\n') {
+  }
+  Part part{.characters = std::u32string(1, c)};
+  if (c == '^' || c == '$' || c == '\n') {
     if (!is_basic || c == '\n' || rest.starts_with(U'|')) return false;
   } else if (c == '.') {
     part = {.is_negated = true};
   } else if (c == '[') {
     part = {.is_negated = rest.starts_with(U'^')};
-    rest.remove_prefix(part.is_negated ? 1 : 0);
+    rest.remove_prefix(static_cast<std::size_t>(part.is_negated));
     if (!take_class(rest, part.characters)) return false;
   }
   last.parts.push_back(std::move(part));

@@ -52,6 +52,7 @@ class LinePattern {
 
   // These extend the pattern, or return false if the element at the front of `rest` or the operator is not supported.
   bool take_element(std::u32string_view& rest, Syntax syntax);
+  bool take_unescaped(char32_t c, std::u32string_view& rest, bool is_basic);
   bool take_operator(char32_t sign);
 
   std::vector<Alternative> alternatives_;  // never empty

@@ -8,6 +8,8 @@ install(TARGETS orrery)
 install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/start$" EXCLUDE PATTERN man EXCLUDE
   PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.cc)
+# `orrery symptoms` and issue numbers lead to these scripts.
+install(DIRECTORY tests/golden/museum DESTINATION ${share}/tests/golden)
 # `--go-raft` builds the bridge with the user's Go.
 install(DIRECTORY core/tools/go_raft DESTINATION ${share}/core/tools OPTIONAL
   PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)

@@ -83,6 +83,12 @@ std::vector<std::string> followed_by_clicks(std::vector<std::string> lines, LabP
   return lines;
 }
 
+std::size_t most_attempts(const std::vector<std::vector<TestAttempt>>& attempts) {
+  std::size_t most = 0;
+  for (const auto& of_part : attempts) most = std::max(most, of_part.size());
+  return most;
+}
+
 }  // namespace
 
 std::vector<TestAttempt> usual_attempts(const LabProgress& course, const Way& way,
@@ -104,12 +110,6 @@ std::vector<TestAttempt> omissions(const Way& way) {
       out.push_back({TestAttempt::Kind::Omission, one->place, solution_without(way, one)});
   }
   return out;
-}
-
-std::size_t most_attempts(const std::vector<std::vector<TestAttempt>>& attempts) {
-  std::size_t most = 0;
-  for (const auto& of_part : attempts) most = std::max(most, of_part.size());
-  return most;
 }
 
 // Each round is one record with one attempt for every part.

@@ -12,6 +12,8 @@ namespace {
 constexpr std::int64_t kDefragTime = 1000;  // units: nanoseconds
 // For the file system's own records, and for the writes that follow.
 constexpr std::uint64_t kSpareBytes = std::uint64_t{256} * 1024;
+// The backend's size omits the open batch, which the defragmentation commits first.
+constexpr std::uint64_t kOpenBatchBytes = std::uint64_t{64} * 1024 * 1024;
 
 // Returns the member that the event asks to defragment, or 0.
 std::uint32_t defragmented_member(const RpcEvent& event) {
@@ -28,7 +30,7 @@ bool limit_to_free_space(LiveWorld& live, std::uint32_t no, const std::string& f
   std::error_code error;
   const std::uint64_t free = std::filesystem::space(folder + "/member/snap", error).available;
   const auto size = static_cast<std::uint64_t>(member.running().backend.size());
-  if (error || free > 2 * size + kSpareBytes) return false;
+  if (error || free > 2 * (size + kOpenBatchBytes)) return false;
   const sim::LimitDisk limit{.free_bytes = free > kSpareBytes ? free - kSpareBytes : 0};
   return live.act(sim::MemberFault{.member = no, .what = limit}).has_value();
 }

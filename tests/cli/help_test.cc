@@ -47,7 +47,7 @@ const std::vector<HelpRow> kHelp{
     {"rules", "NAME --script --page --json"},
     {"share", "RUN --page --title --at --text --anonymize --trust"},
     {"symptoms",
-     "--seen --release --members --restarted --auth --compacted --upgraded --log --json"},
+     "TEXT --seen --release --members --restarted --auth --compacted --upgraded --log --json"},
     {"open", "PATH"},
     {"dump-logs", "DATADIR --json"},
     {"dump-db", "FILE --json"},
@@ -71,7 +71,7 @@ const std::vector<HelpRow> kHelp{
     {"monitor",
      "--endpoints --user --cacert --cert --key --once --every --tolerance --rounds "
      "--metrics-port"},
-    {"confirm", "SCRIPT --etcd --fixed --runs --jobs --report"},
+    {"confirm", "SCRIPT --etcd --fixed --with --go-test --runs --jobs --report"},
     {"mirror-script", "FILE --endpoints --user --quiet"}};
 
 // What has an explanation, behind it or below it in the same column. A range that fills the first column leaves

@@ -97,7 +97,7 @@ class OwnRaftRun : public testing::Test {
     refuse_second_votes();
     const std::string report = orrery("rerun run.orrery").printed;
     write("node.py", std::string(kPythonVoter));
-    const std::size_t at = report.find("step ") + 5;
+    const std::size_t at = report.find("step ", report.find("\nFirst ")) + 5;
     return report.substr(at, report.find(',', at) - at);
   }
 

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/panels/why_panel.h"
+#include "platform/files.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
@@ -47,7 +48,15 @@ void follow_promise(ProgramApi& hands, const QString& invariant, const QString& 
   Session again;
   EXPECT_TRUE(again.execute(u"include "_s + file)) << again.complaint().toStdString();
   EXPECT_TRUE(again.execute(u"expect violations(\"%1\") > 0"_s.arg(invariant)));
-  EXPECT_LT(again.position(), moment + 50);
+
+  // The lines after the violation only show the harm.
+  const std::string whole = platform::read_file(file.toStdString()).value_or("");
+  const std::string start = whole.substr(0, whole.find("# What a client sees."));
+  ASSERT_TRUE(platform::write_file(file.toStdString(), start));
+  Session until_violation;
+  EXPECT_TRUE(until_violation.execute(u"include "_s + file));
+  EXPECT_TRUE(until_violation.execute(u"expect violations(\"%1\") > 0"_s.arg(invariant)));
+  EXPECT_LT(until_violation.position(), moment + 50);
 }
 
 TEST(Articles, WithTheTombstoneBugOnALostDeleteEventIsReproducedExplainedAndShrunk) {

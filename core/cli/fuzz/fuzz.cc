@@ -173,7 +173,7 @@ class Fuzz {
     }
   }
 
-  // A Go Raft's seeds are slow, so its first batches are small and report soon. Each batch starts the members anew.
+  // A Go Raft's seeds are slow, so its first batches are small and report soon. Each batch restarts the members.
   std::uint64_t batch_size(std::uint64_t workers) const {
     constexpr std::uint64_t kMostOfGoRaft = 24;
     const std::uint64_t wanted = command_.go_raft.empty()

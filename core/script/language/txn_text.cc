@@ -127,9 +127,35 @@ bool says_how(const Arguments& arguments) {
   });
 }
 
-Result<PlainCommand> parse_op(const SourceLine& line) {
+Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, std::size_t depth);
+
+// txn 'if ... then ...'. The quotes show where the nested transaction ends.
+Result<PlainCommand> parse_nested(const SourceLine& line, std::size_t depth) {
+  constexpr std::size_t kDeepest = 8;
+  constexpr std::string_view kIf = "if ";
+  Scanner scanner(line);
+  const TextPlace place = scanner.place();
+  if (depth == kDeepest) {
+    return fail_at(place, text("transactions may be nested at most {} levels deep", kDeepest));
+  }
+  scanner.skip();
+  const auto body = scanner.at_end() ? Result<Word>(Word()) : scanner.word();
+  if (!body) return fail(body.error());
+  if (!body->text.starts_with(kIf) || !scanner.at_end()) {
+    return fail_at(place, "expected a nested transaction in quotes: txn 'if ... then ...'");
+  }
+  const auto parts = parse_line(body->text.substr(kIf.size()),
+                                line.place(body->offset + 1 + kIf.size()), depth + 1);
+  if (!parts) return fail(parts.error());
+  PlainCommand out{.row = row_of(line), .arguments = Arguments(place, {}, {})};
+  out.arguments.set("TXN", to_text(*parts));
+  return out;
+}
+
+Result<PlainCommand> parse_op(const SourceLine& line, std::size_t depth) {
+  if (Scanner(line).peek() == "txn") return parse_nested(line, depth);
   if (!may_be_op(line)) {
-    return fail_at(Scanner(line).place(), "expected put, get or del inside txn");
+    return fail_at(Scanner(line).place(), "expected put, get, del or txn inside txn");
   }
   auto command = parse_command(line);
   if (!command) return fail(command.error());
@@ -220,11 +246,12 @@ Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>
 
 using Sections = std::array<std::vector<Part>, kTxnSections>;
 
-Result<TxnParts> parts_of(const Sections& sections) {
+Result<TxnParts> parts_of(const Sections& sections, std::size_t depth) {
+  const auto read_op = [&](const SourceLine& line) { return parse_op(line, depth); };
   TxnParts parts;
   auto done = add_all(sections[0], parse_compare, parts.compares);
-  if (done) done = add_all(sections[1], parse_op, parts.success);
-  if (done) done = add_all(sections[2], parse_op, parts.failure);
+  if (done) done = add_all(sections[1], read_op, parts.success);
+  if (done) done = add_all(sections[2], read_op, parts.failure);
   if (!done) return fail(done.error());
   return parts;
 }
@@ -237,11 +264,11 @@ Result<TxnParts> parse_block(const std::vector<SourceLine>& lines) {
     if (is_content && section < sections.size()) sections.at(section).push_back({0, line});
     section = section_behind(section, line);
   }
-  return parts_of(sections);
+  return parts_of(sections, 0);
 }
 
 // Parses the one-line form. `text` is what follows "txn if", and `place` is where it begins.
-Result<TxnParts> parse_line(const std::string& text, const TextPlace& place) {
+Result<TxnParts> parse_line(const std::string& text, const TextPlace& place, std::size_t depth) {
   const SourceLine line = line_at(place, text);
   const Divided compares = divide(line, place.column - 1, "and", "then");
   if (!compares.stop) {
@@ -250,13 +277,15 @@ Result<TxnParts> parse_line(const std::string& text, const TextPlace& place) {
   }
   const Divided success = divide(line, *compares.stop, ";", "else");
   const Divided failure = divide(line, success.stop.value_or(line.text.size()), ";", "");
-  return parts_of({compares.parts, success.parts, failure.parts});
+  return parts_of({compares.parts, success.parts, failure.parts}, depth);
 }
 
 std::string ops_text(const std::vector<PlainCommand>& ops) {
   std::string out;
   for (const PlainCommand& op : ops) {
-    out += (out.empty() ? " " : "; ") + to_text(op);
+    out += out.empty() ? " " : "; ";
+    out += op.row->block == Block::Txn ? "txn " + quoted("if " + op.arguments.text("TXN"))
+                                       : to_text(op);
   }
   return out;
 }
@@ -269,7 +298,7 @@ std::size_t section_behind(std::size_t section, const SourceLine& line) {
 
 Result<TxnParts> parse_txn(const Arguments& arguments) {
   const Capture* line = arguments.find("TXN");
-  return line == nullptr ? parse_block(arguments.block()) : parse_line(line->text, line->place);
+  return line == nullptr ? parse_block(arguments.block()) : parse_line(line->text, line->place, 0);
 }
 
 std::string to_text(const rpc::Compare& compare) {

@@ -24,7 +24,7 @@ namespace orrery::script {
 
 struct TxnParts {
   std::vector<rpc::Compare> compares;  // a lease's name is in `value` until the console resolves it
-  std::vector<PlainCommand> success;   // put, get and del
+  std::vector<PlainCommand> success;   // put, get, del and txn
   std::vector<PlainCommand> failure;
 };
 

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "script/language/parser.h"
 
 namespace orrery::script {
@@ -99,7 +100,9 @@ TEST(ParserErrors, EachErrorGivesTheLineTheColumnAndWhatWasExpected) {
       {"txn\n\nput k",
        "t.crank:3:1: expected put KEY VALUE, found no value (--ignore-value keeps the key's "
        "current value)"},
-      {"txn\n\nstep", "t.crank:3:1: expected put, get or del inside txn"},
+      {"txn\n\nstep", "t.crank:3:1: expected put, get, del or txn inside txn"},
+      {"txn if then txn 'if then put k v; step'",
+       "t.crank:1:35: expected put, get, del or txn inside txn"},
       {"put k v\nput k w", "t.crank:2:1: expected a single command, found more lines"},
   };
   for (const ErrorRow& row : rows) EXPECT_EQ(error_of(row.line), row.error);
@@ -115,7 +118,11 @@ std::string repeated(std::string_view words, int times) {
 TEST(ParserErrors, NestingDepthIsLimited) {
   constexpr int kDeep = 100'000;
   EXPECT_EQ(error_of("txn if then " + repeated("txn if then ", kDeep) + "get k"),
-            "t.crank:1:13: expected put, get or del inside txn");
+            "t.crank:1:13: expected a nested transaction in quotes: txn 'if ... then ...'");
+  std::string nested = "if then get k";
+  for (int depth = 0; depth < 9; ++depth) nested = "if then txn " + quoted(nested);
+  EXPECT_TRUE(
+      error_of("txn " + nested).ends_with("transactions may be nested at most 8 levels deep"));
   EXPECT_EQ(error_of(repeated("repeat 1 ", kDeep) + "step"),
             "t.crank:1:10: commands may be nested at most 20 levels deep");
   EXPECT_EQ(error_of("print n1" + repeated(".a", kDeep)),

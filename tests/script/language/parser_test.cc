@@ -219,6 +219,15 @@ TEST(Parser, AOneLineTransactionParsesTheSameAsTheThreeSectionForm) {
   EXPECT_EQ(line.success.size(), 2U);
 }
 
+TEST(Parser, ATransactionInQuotesIsARequestOfTheOuterOne) {
+  const std::string inner = R"(if value("k") = "v" then put a 1; put b 2 else del a)";
+  const auto outer = request<rpc::TxnRequest>("txn if then txn '" + inner + "'; get a else get b");
+
+  ASSERT_EQ(outer.success.size(), 2U);
+  EXPECT_EQ(outer.success[0], rpc::RequestOp{request<rpc::TxnRequest>("txn " + inner)});
+  EXPECT_EQ(outer, request<rpc::TxnRequest>("txn\n\ntxn '" + inner + "'\nget a\n\nget b\n"));
+}
+
 TEST(Parser, TheKeyOfATxnCompareFollowsTheUsualQuotingRules) {
   const auto key = [](const std::string& written) {
     return request<rpc::TxnRequest>("txn if value(" + written + ") = x then").compare.at(0).key;

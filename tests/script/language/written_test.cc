@@ -102,7 +102,8 @@ TEST(RoundTrips, EveryCommandRoundTrips) {
       "open @ @",
       "include @",
       "eject n1 @",
-      "txn if value(@) = @ and mod(@) > 3 then put @ @; get @ else del @ @"};
+      "txn if value(@) = @ and mod(@) > 3 then put @ @; get @ else del @ @",
+      R"(txn if then put @ @; txn "if then put 'a; b' 'else' else txn 'if then get k'" else del @)"};
   for (std::uint64_t round = 0; round < kRounds; ++round) {
     std::string line = lines[round % lines.size()];
     std::uint64_t which = 0;

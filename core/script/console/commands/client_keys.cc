@@ -99,6 +99,7 @@ Result<std::vector<rpc::RequestOp>> requests_of(const std::vector<PlainCommand>&
         Overloaded{[&](const rpc::PutRequest& one) { out.push_back(rpc::RequestOp{one}); },
                    [&](const rpc::RangeRequest& one) { out.push_back(rpc::RequestOp{one}); },
                    [&](const rpc::DeleteRangeRequest& one) { out.push_back(rpc::RequestOp{one}); },
+                   [&](const rpc::TxnRequest& one) { out.push_back(rpc::RequestOp{one}); },
                    [](const auto& /*not in a transaction*/) {}},
         get<client::BeginCall>(*begun).request);
   }

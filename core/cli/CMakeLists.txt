@@ -20,7 +20,7 @@ orrery_library(cli_confirm
     confirm/processes.cc confirm/real_member.cc confirm/real_run.cc confirm/real_terms.cc confirm/real_watches.cc
     confirm/summary.cc confirm/member_commands.cc confirm/real_snapshots.cc confirm/response_lines.cc
     confirm/real_calls.cc confirm/go_test.cc confirm/go_conditions.cc confirm/go_helpers.cc
-    confirm/go_requests.cc
+    confirm/go_requests.cc confirm/go_loops.cc confirm/real_session.cc
   USES base proto server client sim console platform bug_catalog course net net_json net_server net_client cli)
 file(READ confirm/go_test_cluster.go.in go_test_cluster)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS confirm/go_test_cluster.go.in)

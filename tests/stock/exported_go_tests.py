@@ -17,8 +17,13 @@ MUSEUM = Path(__file__).resolve().parent.parent / "golden" / "museum"
 FRAMEWORK = "3.6.4"
 # The script, an affected release and a fixed one.
 CASES = [
-    ("B1-tombstone-dropped", "3.5.5", "3.5.21"),
+    ("B1-tombstone-dropped", "3.5.5", "3.6.4"),
+    ("B2-revision-falls", "3.5.5", "3.7.5"),
+    ("B8-two-outcomes", "3.6.4", "3.7.5"),
+    ("B9a-denied-after-snapshot", "3.5.5", "3.6.4"),
+    ("B11-before-its-beginning", "3.5.21", "3.6.4"),
     ("B11a-progress-below-beginning", "3.5.21", "3.6.4"),
+    ("B37-learner-left-behind", "3.5.21", "3.7.5"),
 ]
 
 
@@ -48,8 +53,9 @@ def binary_folder(folder: Path, release: str, given: dict[str, Path], orrery: st
         script = out / "start.crank"
         script.write_text("cluster 1\nexpect n1.status == up\n")
         command = [orrery, "confirm", str(script), "--runs=1", f"--etcd=v{release}"]
-        subprocess.run(command, check=True, env={**os.environ, "XDG_CACHE_HOME": str(out)})
-        given[release] = next((out / "orrery" / "etcd").glob("etcd-*"))
+        subprocess.run(command, check=True)
+        cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "orrery" / "etcd"
+        given[release] = max(cache.glob(f"etcd-v{release}-*"), key=lambda binary: binary.stat().st_mtime)
     (out / "etcd").symlink_to(given[release].resolve())
     return out
 
@@ -71,6 +77,9 @@ def main() -> int:
             command += [f"--etcd={bins[affected]}/etcd", f"--go-test={suite}/{script}_test.go"]
             subprocess.run(command, check=True)
         subprocess.run(["go", "test", "-mod=mod", "-c", "-o", "exported"], cwd=suite, check=True)
+        # etcd's checks reject a file that gofmt would change.
+        unformatted = subprocess.run(["gofmt", "-d", "."], cwd=suite, capture_output=True, text=True, check=False).stdout
+        print(unformatted, end="")
         passed = 0
         for script, affected, fixed in CASES:
             name = "Test" + "".join(word[0].upper() + word[1:] for word in script.split("-"))
@@ -90,7 +99,7 @@ def main() -> int:
             if not (fails and passes):
                 print((without if fails else with_bug).stdout[-3000:])
             passed += fails and passes
-    return 0 if passed == len(CASES) else 1
+    return 0 if passed == len(CASES) and not unformatted else 1
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "cli/mirror/nested_message.h"
 #include "server/membership.h"
 
 namespace orrery::cli {
@@ -88,97 +89,113 @@ class GoCallWriter {
                 text("{}{}", r.revision, r.physical ? ", clientv3.WithCompactPhysical()" : ""));
   }
 
-  std::string of(const rpc::LeaseRequest& request) const {
-    return visit(
-        Overloaded{
-            [&](const rpc::LeaseGrantRequest& r) { return grant(r); },
-            [&](const rpc::LeaseRevokeRequest& r) { return call("Revoke", lease(r.id)); },
-            [&](const rpc::LeaseKeepAliveRequest& r) { return call("KeepAliveOnce", lease(r.id)); },
-            [&](const rpc::LeaseTimeToLiveRequest& r) {
-              return call("TimeToLive",
-                          lease(r.id) + (r.keys ? ", clientv3.WithAttachedKeys()" : ""));
-            },
-            [&](const rpc::LeaseLeasesRequest&) { return call("Leases"); },
-            [](const auto&) { return std::string(); },
-        },
-        request);
+  std::string of(const rpc::LeaseGrantRequest& r) const {
+    const auto* granted = nested_message<rpc::LeaseResponse, rpc::LeaseGrantResponse>(model_);
+    const std::string name = text("lease{}", names_.leases.size() + 1);
+    if (granted != nullptr) names_.leases[granted->id.value()] = name;
+    return text("c.grant({}, {}, {})", client_, quoted(name), r.ttl);
+  }
+  std::string of(const rpc::LeaseRevokeRequest& r) const { return call("Revoke", lease(r.id)); }
+  std::string of(const rpc::LeaseKeepAliveRequest& r) const {
+    return call("KeepAliveOnce", lease(r.id));
+  }
+  std::string of(const rpc::LeaseTimeToLiveRequest& r) const {
+    return call("TimeToLive", lease(r.id) + (r.keys ? ", clientv3.WithAttachedKeys()" : ""));
+  }
+  std::string of(const rpc::LeaseLeasesRequest& /*r*/) const { return call("Leases"); }
+
+  std::string of(const rpc::AuthEnableRequest& /*r*/) const {
+    return text("c.enableAuth({})", client_);
+  }
+  std::string of(const rpc::AuthDisableRequest& /*r*/) const { return call("AuthDisable"); }
+  std::string of(const rpc::AuthStatusRequest& /*r*/) const { return call("AuthStatus"); }
+  std::string of(const rpc::AuthUserAddRequest& r) const {
+    if (!r.hashed_password.empty()) return {};
+    if (!r.options || !r.options->no_password) return call_with("UserAdd", r.name, r.password);
+    return call("UserAddWithOptions",
+                quoted(r.name) + R"(, "", &clientv3.UserAddOptions{NoPassword: true})");
+  }
+  std::string of(const rpc::AuthUserListRequest& /*r*/) const { return call("UserList"); }
+  std::string of(const rpc::AuthUserGetRequest& r) const { return call_with("UserGet", r.name); }
+  std::string of(const rpc::AuthUserDeleteRequest& r) const {
+    return call_with("UserDelete", r.name);
+  }
+  std::string of(const rpc::AuthUserChangePasswordRequest& r) const {
+    return r.hashed_password.empty() ? call_with("UserChangePassword", r.name, r.password) : "";
+  }
+  std::string of(const rpc::AuthUserGrantRoleRequest& r) const {
+    return call_with("UserGrantRole", r.user, r.role);
+  }
+  std::string of(const rpc::AuthUserRevokeRoleRequest& r) const {
+    return call_with("UserRevokeRole", r.name, r.role);
+  }
+  std::string of(const rpc::AuthRoleAddRequest& r) const { return call_with("RoleAdd", r.name); }
+  std::string of(const rpc::AuthRoleListRequest& /*r*/) const { return call("RoleList"); }
+  std::string of(const rpc::AuthRoleGetRequest& r) const { return call_with("RoleGet", r.role); }
+  std::string of(const rpc::AuthRoleDeleteRequest& r) const {
+    return call_with("RoleDelete", r.role);
+  }
+  std::string of(const rpc::AuthRoleGrantPermissionRequest& r) const {
+    constexpr std::array<std::string_view, 3> kTypes{"Read", "Write", "ReadWrite"};
+    if (!r.permission) return {};
+    const rpc::Permission& one = *r.permission;
+    return call(
+        "RoleGrantPermission",
+        text("{}, {}, {}, clientv3.PermissionType(clientv3.Perm{})", quoted(r.name),
+             quoted(one.key.view()), quoted(one.range_end.view()), go_constant(kTypes, one.type)));
+  }
+  std::string of(const rpc::AuthRoleRevokePermissionRequest& r) const {
+    return call_with("RoleRevokePermission", r.role, r.key.view(), r.range_end.view());
   }
 
-  std::string of(const rpc::AuthRequest& request) const {
-    const auto with = [&](std::string_view method, const auto&... words) {
-      return call(method, joined(std::vector<std::string>{quoted(words)...}, ", "));
-    };
-    return visit(
-        Overloaded{
-            [&](const rpc::AuthEnableRequest&) { return text("c.enableAuth({})", client_); },
-            [&](const rpc::AuthDisableRequest&) { return call("AuthDisable"); },
-            [&](const rpc::AuthStatusRequest&) { return call("AuthStatus"); },
-            [&](const rpc::AuthUserListRequest&) { return call("UserList"); },
-            [&](const rpc::AuthRoleListRequest&) { return call("RoleList"); },
-            [&](const rpc::AuthUserAddRequest& r) { return add_user(r); },
-            [&](const rpc::AuthUserGetRequest& r) { return with("UserGet", r.name); },
-            [&](const rpc::AuthUserDeleteRequest& r) { return with("UserDelete", r.name); },
-            [&](const rpc::AuthUserChangePasswordRequest& r) {
-              return r.hashed_password.empty() ? with("UserChangePassword", r.name, r.password)
-                                               : "";
-            },
-            [&](const rpc::AuthUserGrantRoleRequest& r) {
-              return with("UserGrantRole", r.user, r.role);
-            },
-            [&](const rpc::AuthUserRevokeRoleRequest& r) {
-              return with("UserRevokeRole", r.name, r.role);
-            },
-            [&](const rpc::AuthRoleAddRequest& r) { return with("RoleAdd", r.name); },
-            [&](const rpc::AuthRoleGetRequest& r) { return with("RoleGet", r.role); },
-            [&](const rpc::AuthRoleDeleteRequest& r) { return with("RoleDelete", r.role); },
-            [&](const rpc::AuthRoleGrantPermissionRequest& r) { return grant_permission(r); },
-            [&](const rpc::AuthRoleRevokePermissionRequest& r) {
-              return with("RoleRevokePermission", r.role, r.key.view(), r.range_end.view());
-            },
-            [](const auto&) { return std::string(); },
-        },
-        request);
+  std::string of(const rpc::MemberAddRequest& r) const {
+    if (r.peer_urls.size() != 1) return {};
+    const std::string name = owner_of(r.peer_urls.front());
+    const auto* added = nested_message<rpc::ClusterResponse, rpc::MemberAddResponse>(model_);
+    if (added != nullptr) names_.members[added->member.id.value()] = name;
+    return text("c.addMember({}.{}, {})", client_,
+                r.is_learner ? "MemberAddAsLearner" : "MemberAdd", quoted(name));
+  }
+  std::string of(const rpc::MemberRemoveRequest& r) const {
+    return call("MemberRemove", member(r.id));
+  }
+  std::string of(const rpc::MemberPromoteRequest& r) const {
+    return call("MemberPromote", member(r.id));
+  }
+  std::string of(const rpc::MemberUpdateRequest& r) const {
+    if (r.peer_urls.size() != 1) return {};
+    return call("MemberUpdate",
+                text("{}, c.peerURLs({})", member(r.id), quoted(owner_of(r.peer_urls.front()))));
+  }
+  std::string of(const rpc::MemberListRequest& r) const {
+    return call("MemberList", r.linearizable ? "" : "clientv3.WithSerializable()");
   }
 
-  std::string of(const rpc::ClusterRequest& request) const {
-    return visit(
-        Overloaded{
-            [&](const rpc::MemberAddRequest& r) { return add_member(r); },
-            [&](const rpc::MemberRemoveRequest& r) { return call("MemberRemove", member(r.id)); },
-            [&](const rpc::MemberPromoteRequest& r) { return call("MemberPromote", member(r.id)); },
-            [&](const rpc::MemberUpdateRequest& r) {
-              if (r.peer_urls.size() != 1) return std::string();
-              return call("MemberUpdate", text("{}, c.peerURLs({})", member(r.id),
-                                               quoted(owner_of(r.peer_urls.front()))));
-            },
-            [&](const rpc::MemberListRequest& r) {
-              return call("MemberList", r.linearizable ? "" : "clientv3.WithSerializable()");
-            },
-            [](const auto&) { return std::string(); },
-        },
-        request);
+  std::string of(const rpc::DefragmentRequest& /*r*/) const {
+    return text("c.defragment({})", client_);
   }
-
-  std::string of(const rpc::MaintenanceRequest& request) const {
+  std::string of(const rpc::AlarmRequest& r) const {
+    if (r.action == rpc::AlarmAction::Get) return call("AlarmList");
+    const bool disarms = r.action == rpc::AlarmAction::Deactivate;
+    return disarms ? call("AlarmDisarm", "&clientv3.AlarmMember{}") : "";
+  }
+  std::string of(const rpc::MoveLeaderRequest& r) const {
+    return text("c.admin(c.leader()).MoveLeader(c.ctx(), {})", member(r.target_id));
+  }
+  std::string of(const rpc::DowngradeRequest& r) const {
     constexpr std::array<std::string_view, 3> kActions{"Validate", "Enable", "Cancel"};
-    return visit(
-        Overloaded{
-            [&](const rpc::DefragmentRequest&) { return text("c.defragment({})", client_); },
-            [&](const rpc::AlarmRequest& r) {
-              if (r.action == rpc::AlarmAction::Get) return call("AlarmList");
-              const bool disarms = r.action == rpc::AlarmAction::Deactivate;
-              return disarms ? call("AlarmDisarm", "&clientv3.AlarmMember{}") : "";
-            },
-            [&](const rpc::MoveLeaderRequest& r) {
-              return text("c.admin(c.leader()).MoveLeader(c.ctx(), {})", member(r.target_id));
-            },
-            [&](const rpc::DowngradeRequest& r) {
-              return call("Downgrade", text("clientv3.Downgrade{}, {}",
-                                            go_constant(kActions, r.action), quoted(r.version)));
-            },
-            [](const auto&) { return std::string(); },
-        },
-        request);
+    return call("Downgrade", text("clientv3.Downgrade{}, {}", go_constant(kActions, r.action),
+                                  quoted(r.version)));
+  }
+
+  // All requests, or those of one service.
+  template <class Kinds, bool kIsState>
+  std::string of(const Choice<Kinds, kIsState>& any) const {
+    return visit([this](const auto& one) { return this->of(one); }, any);
+  }
+  template <class Other>
+  std::string of(const Other& /*request*/) const {
+    return {};
   }
 
  private:
@@ -186,59 +203,23 @@ class GoCallWriter {
     return text("{}.{}(c.ctx(){}{})", client_, method, arguments.empty() ? "" : ", ", arguments);
   }
 
-  template <class Outer, class Inner>
-  const Inner* model_response() const {
-    const auto* outer = model_ == nullptr ? nullptr : get_if<Outer>(model_);
-    return outer == nullptr ? nullptr : get_if<Inner>(outer);
+  template <class... Words>
+  std::string call_with(std::string_view method, const Words&... words) const {
+    return call(method, joined(std::vector<std::string>{quoted(words)...}, ", "));
   }
 
-  std::string lease(LeaseId id) const {
-    const auto found = names_.leases.find(id.value());
-    return found == names_.leases.end() ? std::to_string(id.value())
-                                        : text("c.leases[{}]", quoted(found->second));
+  // A real ID is looked up in the test's map, under the name that it got when it was introduced.
+  template <class Id>
+  static std::string go_id(std::string_view map, const std::map<Id, std::string>& names, Id id) {
+    const auto found = names.find(id);
+    return found == names.end() ? std::to_string(id) : text("c.{}[{}]", map, quoted(found->second));
   }
 
-  std::string member(NodeId id) const {
-    const auto found = names_.members.find(id.value());
-    return found == names_.members.end() ? std::to_string(id.value())
-                                         : text("c.ids[{}]", quoted(found->second));
-  }
+  std::string lease(LeaseId id) const { return go_id("leases", names_.leases, id.value()); }
+  std::string member(NodeId id) const { return go_id("ids", names_.members, id.value()); }
 
   static std::string owner_of(const std::string& peer_url) {
     return text("n{}", server::number_of_url(peer_url));
-  }
-
-  std::string grant(const rpc::LeaseGrantRequest& request) const {
-    const auto* granted = model_response<rpc::LeaseResponse, rpc::LeaseGrantResponse>();
-    const std::string name = text("lease{}", names_.leases.size() + 1);
-    if (granted != nullptr) names_.leases[granted->id.value()] = name;
-    return text("c.grant({}, {}, {})", client_, quoted(name), request.ttl);
-  }
-
-  std::string add_member(const rpc::MemberAddRequest& request) const {
-    if (request.peer_urls.size() != 1) return {};
-    const std::string name = owner_of(request.peer_urls.front());
-    const auto* added = model_response<rpc::ClusterResponse, rpc::MemberAddResponse>();
-    if (added != nullptr) names_.members[added->member.id.value()] = name;
-    return text("c.addMember({}.{}, {})", client_,
-                request.is_learner ? "MemberAddAsLearner" : "MemberAdd", quoted(name));
-  }
-
-  std::string add_user(const rpc::AuthUserAddRequest& request) const {
-    if (!request.hashed_password.empty()) return {};
-    const std::string arguments = text("{}, {}", quoted(request.name), quoted(request.password));
-    if (!request.options || !request.options->no_password) return call("UserAdd", arguments);
-    return call("UserAddWithOptions", arguments + ", &clientv3.UserAddOptions{NoPassword: true}");
-  }
-
-  std::string grant_permission(const rpc::AuthRoleGrantPermissionRequest& request) const {
-    constexpr std::array<std::string_view, 3> kTypes{"Read", "Write", "ReadWrite"};
-    if (!request.permission) return {};
-    const rpc::Permission& one = *request.permission;
-    return call(
-        "RoleGrantPermission",
-        text("{}, {}, {}, clientv3.PermissionType(clientv3.Perm{})", quoted(request.name),
-             quoted(one.key.view()), quoted(one.range_end.view()), go_constant(kTypes, one.type)));
   }
 
   std::string put_arguments(const rpc::PutRequest& put) const {
@@ -297,8 +278,7 @@ class GoCallWriter {
 
 Result<std::string> go_call(const std::string& client, const rpc::Request& request,
                             const rpc::Response* model, GoIdNames& names) {
-  const GoCallWriter writer(client, model, names);
-  std::string call = visit([&](const auto& one) { return writer.of(one); }, request);
+  std::string call = GoCallWriter(client, model, names).of(request);
   if (call.empty()) return fail(Errc::WrongUse, "Orrery cannot write this request in Go");
   return call;
 }

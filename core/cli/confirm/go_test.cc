@@ -12,7 +12,9 @@
 #include "base/text.h"
 #include "cli/confirm/go_conditions.h"
 #include "cli/confirm/go_helpers.h"
+#include "cli/confirm/go_loops.h"
 #include "cli/confirm/go_requests.h"
+#include "cli/mirror/nested_message.h"
 
 namespace orrery::cli {
 namespace {
@@ -37,8 +39,19 @@ std::string go_client(std::uint32_t member, const client::Login& login) {
               login.name.empty() ? "" : go_strings({login.name, login.password}));
 }
 
+// The time is rounded up to a tenth of a second.
 std::string go_sleep(Nanos time) {
-  return text("time.Sleep({} * time.Millisecond)", time.value() / millis(1).value());
+  const std::int64_t tenths = (time.value() + millis(100).value() - 1) / millis(100).value();
+  if (tenths == 10) return "time.Sleep(time.Second)";
+  if (tenths % 10 == 0) return text("time.Sleep({} * time.Second)", tenths / 10);
+  return text("time.Sleep({} * time.Millisecond)", tenths * 100);
+}
+
+// A raw string is easier to read, because the words often have quotes.
+std::string go_message(const std::string& words) {
+  const bool is_plain =
+      std::ranges::all_of(words, [](char one) { return one >= ' ' && one <= '~' && one != '`'; });
+  return is_plain && words.find('"') != std::string::npos ? text("`{}`", words) : quoted(words);
 }
 
 bool is_error_observation(const net::Lines& lines) {
@@ -71,7 +84,11 @@ class GoTestWriter {
         holds_alternative<real::SetLinks>(next->what)) {
       return {};
     }
+    if (step_ != nullptr && step_->line != step.line) end_script_line();
     step_ = &step;
+    next_ = next;
+    turns_.emplace_back();
+    has_acted_ = has_acted_ || (at > 0 && !holds_alternative<real::WaitUntil>(step.what));
     return visit([&](const auto& what) { return write(what); }, step.what);
   }
 
@@ -84,22 +101,25 @@ class GoTestWriter {
                   "Orrery cannot write the evidence in Go; end the script with an `expect` about "
                   "keys, revisions, watches or members that holds only with the bug");
     }
-    body_ += "\n";
+    end_script_line();
+    turns_.emplace_back();
     if (!plan_.symptoms.empty()) line(go_sleep(millis(500)));
     for (const std::string& code : last_statements_) line(code);
-    line(text("require.False(t, hasBug, {})", quoted("the bug shows: " + joined(evidence_, "; "))));
-    return body_;
+    line(text("require.Falsef(t, hasBug, \"the bug shows: %s\", {})",
+              go_message(joined(evidence_, "; "))));
+    body_ += turns_.back();
+    // The variable is declared first, because its first use may be inside a loop.
+    return body_.insert(body_.find("\n\n") + 1, uses_error_ ? "\tvar err error\n" : "");
   }
 
  private:
-  void line(const std::string& code) { body_ += text("\t{}\n", code); }
+  void line(const std::string& code) { turns_.back() += text("\t{}\n", code); }
 
-  // The first statement for a line of the script follows that line as a comment.
-  void statement(const std::string& code) {
-    const std::string comment(lines_in(step_->text).front());
-    if (comment != comment_) body_ += text("\n\t// {}\n", comment);
-    comment_ = comment;
-    line(code);
+  // Each line of the script becomes a paragraph.
+  void end_script_line() {
+    std::erase(turns_, "");
+    if (!turns_.empty()) body_ += (body_.empty() ? "" : "\n") + go_loop_of(turns_);
+    turns_.clear();
   }
 
   // Returns the statement that evaluates one piece of evidence.
@@ -150,12 +170,6 @@ class GoTestWriter {
     const auto arguments = binary_and_flags(plan_.starts.front());
     if (!arguments) return fail(arguments.error());
     std::string options = text("e2e.WithClusterSize({})", step.model_ids.size());
-    const auto sets_links = [](const real::Step& one) {
-      return holds_alternative<real::SetLinks>(one.what);
-    };
-    if (std::ranges::any_of(plan_.steps, sets_links)) {
-      options += ", e2e.WithIsPeerTLS(true), e2e.WithPeerProxy(true)";
-    }
     if (!plan_.failpoints.empty()) options += ", e2e.WithGoFailEnabled(true)";
     line("e2e.BeforeTest(t)");
     line(text("cfg := e2e.NewConfig({})", options));
@@ -170,13 +184,14 @@ class GoTestWriter {
   // Follows the model's member list and its authentication.
   void follow(const real::SendRequest& step) {
     if (!step.model_response) return;
-    const auto* auth = get_if<rpc::AuthRequest>(&step.asked.request);
-    if (auth != nullptr && holds_alternative<rpc::AuthEnableRequest>(*auth)) {
+    const rpc::Request* request = &step.asked.request;
+    if (nested_message<rpc::AuthRequest, rpc::AuthEnableRequest>(request) != nullptr) {
       line(text("c.root = []string{{\"root\", {}}}", quoted(plan_.root.password)));
     }
-    if (auth != nullptr && holds_alternative<rpc::AuthDisableRequest>(*auth)) line("c.root = nil");
-    const auto* cluster = get_if<rpc::ClusterResponse>(&*step.model_response);
-    const auto* added = cluster == nullptr ? nullptr : get_if<rpc::MemberAddResponse>(cluster);
+    if (nested_message<rpc::AuthRequest, rpc::AuthDisableRequest>(request) != nullptr)
+      line("c.root = nil");
+    const auto* added =
+        nested_message<rpc::ClusterResponse, rpc::MemberAddResponse>(&*step.model_response);
     if (added == nullptr) return;
     listed_.clear();
     for (const rpc::Member& one : added->members) listed_.insert(names_.members[one.id.value()]);
@@ -190,10 +205,11 @@ class GoTestWriter {
           go_call(step.is_background ? "client" : client, step.asked.request, model, names_);
       if (!call) return fail(call.error());
       if (step.is_background) {
-        statement(text("go func(client *clientv3.Client) {{ {} }}({})", *call, client));
+        line(text("go func(client *clientv3.Client) {{ {} }}({})", *call, client));
         line(go_sleep(millis(250)));
       } else {
-        statement(text("_, err {}= {}", std::exchange(has_error_, true) ? "" : ":", *call));
+        uses_error_ = true;
+        line("_, err = " + *call);
         check_error(step);
       }
     }
@@ -222,8 +238,8 @@ class GoTestWriter {
     }
   }
 
-  static Result<void> write(const real::KeepLeaseAlive& /*step*/) {
-    return fail(Errc::WrongUse, "Orrery can write a keep-alive in Go only with --once");
+  static Result<void> write(const real::StartSession& /*step*/) {
+    return fail(Errc::WrongUse, "Orrery cannot write a lock in Go, or a keep-alive without --once");
   }
 
   Result<void> write(const real::WatchCommand& step) {
@@ -231,42 +247,46 @@ class GoTestWriter {
       const std::string client = asked->shares.empty()
                                      ? go_client(std::max(asked->via, 1U), asked->login)
                                      : text("c.watches[{}].client", quoted(asked->shares));
-      statement(text("c.watch({}, {}, {})", quoted(asked->name), client,
-                     go_watch_arguments(asked->request)));
+      line(text("c.watch({}, {}, {})", quoted(asked->name), client,
+                go_watch_arguments(asked->request)));
     } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
-      statement(text("c.watches[{}].cancel()", quoted(cancel->name)));
+      line(text("c.watches[{}].cancel()", quoted(cancel->name)));
     } else if (const auto* progress = get_if<client::AskProgress>(&step.command)) {
-      statement(
-          text("require.NoError(t, c.watches[{0}].client.RequestProgress(c.watches[{0}].ctx))",
-               quoted(progress->name)));
+      line(text("require.NoError(t, c.watches[{0}].client.RequestProgress(c.watches[{0}].ctx))",
+                quoted(progress->name)));
     } else {
       return beyond_framework("pause a watch");
     }
     return {};
   }
 
+  // Consecutive waits become one. A new cluster has a leader already, and a single member needs no catching up.
   Result<void> write(const real::WaitUntil& step) {
-    if (step_ == &plan_.steps.back() && plan_.symptoms.empty()) return {};
-    statement(go_sleep(std::max(step.time, millis(250))));
-    if (std::ranges::count(step.caught_up, step.leader) == 0) return {};
+    const bool awaits_first_leader = !has_acted_ && step.leader != 0 && step.time < seconds(3) &&
+                                     !step_->text.starts_with("run");
+    if (!awaits_first_leader) sleep_ = std::max(sleep_ + step.time.value(), millis(250));
+    const bool is_followed = next_ != nullptr && holds_alternative<real::WaitUntil>(next_->what);
+    const bool is_unobserved = next_ == nullptr && plan_.symptoms.empty();
+    if (is_followed || is_unobserved) return {};
+    if (sleep_ != Nanos(0)) line(go_sleep(std::exchange(sleep_, Nanos(0))));
+    if (std::ranges::count(step.caught_up, step.leader) == 0 || listed_.size() == 1) return {};
     std::string members;
-    for (const std::uint32_t no : step.caught_up) members += ", " + go_member(no);
+    for (const std::uint32_t no : step.caught_up) {
+      if (no != step.leader) members += ", " + go_member(no);
+    }
     line(text("c.settle({}{})", go_member(step.leader), members));
     return {};
   }
 
   Result<void> write(const real::SetLinks& step) {
-    const LinkFaults& links = step.faults;
-    if (!links.held.empty() || !links.degraded.empty())
+    if (!step.faults.held.empty() || !step.faults.degraded.empty()) {
       return beyond_framework("hold or degrade a link");
-    for (std::uint32_t no = 0; no <= listed_.size() + 1; ++no) {
-      const auto is_its = [&](const auto& link) { return link.first == no || link.second == no; };
-      const std::size_t links_of_one = no == 0 ? 0 : 2 * (listed_.size() - 1);
-      if (links.cut.size() != links_of_one || !std::ranges::all_of(links.cut, is_its)) continue;
-      statement(text("c.isolate({})", no == 0 ? "" : go_member(no)));
-      return {};
     }
-    return beyond_framework("cut links, except all those of one member");
+    std::vector<std::string> links;
+    links.reserve(step.faults.cut.size());
+    for (const auto& [from, to] : step.faults.cut) links.push_back(text("\"n{}->n{}\"", from, to));
+    line(text("c.cutLinks({})", joined(links, ", ")));
+    return {};
   }
 
   static Result<void> write(const real::UseGate& step) {
@@ -275,16 +295,14 @@ class GoTestWriter {
   }
 
   Result<void> write(const real::ArmCrash& step) {
-    statement(
-        text("c.failpoint({}, {}, \"panic\")", go_member(step.member), quoted(step.failpoint)));
+    line(text("c.failpoint({}, {}, \"panic\")", go_member(step.member), quoted(step.failpoint)));
     return {};
   }
 
   Result<void> write(const real::CrashMember& step) {
     const std::string member = go_member(step.member);
-    statement(step.failpoint.empty()
-                  ? text("c.kill({})", member)
-                  : text("require.NoError(t, c.procs[{}].Wait(c.ctx()))", member));
+    line(step.failpoint.empty() ? text("c.kill({})", member)
+                                : text("require.NoError(t, c.procs[{}].Wait(c.ctx()))", member));
     return {};
   }
 
@@ -293,11 +311,11 @@ class GoTestWriter {
     if (!arguments) return fail(arguments.error());
     if (step.joins) {
       listed_.insert(text("n{}", step.member));
-      statement(text("c.prepareJoin({}{})", go_member(step.member),
-                     go_strings({listed_.begin(), listed_.end()})));
+      line(text("c.prepareJoin({}{})", go_member(step.member),
+                go_strings({listed_.begin(), listed_.end()})));
     }
-    statement(text("c.start({}, {}*time.Second, {})", go_member(step.member),
-                   step.can_serve ? 30 : 5, *arguments));
+    line(text("c.start({}, {}*time.Second, {})", go_member(step.member), step.can_serve ? 30 : 5,
+              *arguments));
     return {};
   }
 
@@ -313,11 +331,11 @@ class GoTestWriter {
     using enum real::InjectFault::Kind;
     const std::string member = go_member(step.member);
     if (step.kind == Failpoint) {
-      statement(text("c.failpoint({}{})", member, go_strings({step.failpoint, step.term})));
+      line(text("c.failpoint({}{})", member, go_strings({step.failpoint, step.term})));
     } else if (step.kind == Stop) {
-      statement(text("require.NoError(t, c.procs[{}].Stop())", member));
+      line(text("require.NoError(t, c.procs[{}].Stop())", member));
     } else if (step.kind == Wipe) {
-      statement(text("c.kill({})", member));
+      line(text("c.kill({})", member));
       line(text("require.NoError(t, os.RemoveAll(c.configs[{}].DataDirPath))", member));
     } else {
       return beyond_framework("inject this fault");
@@ -327,7 +345,7 @@ class GoTestWriter {
 
   Result<void> write(const real::Expect& step) {
     if (!step.is_last || step.conditions.empty()) return {};
-    statement(go_sleep(step.within + millis(500).value()));
+    line(go_sleep(step.within + millis(500).value()));
     for (const script::Expression& condition : step.conditions) {
       const auto code = go_condition(condition);
       if (!code) return fail(code.error());
@@ -339,9 +357,12 @@ class GoTestWriter {
   const ConfirmPlan& plan_;
   std::string name_;
   const real::Step* step_ = nullptr;
+  const real::Step* next_ = nullptr;
   std::string body_;
-  std::string comment_;     // the last one
-  bool has_error_ = false;  // whether `err` is declared
+  std::vector<std::string> turns_;  // the code of each step of the current script line
+  Nanos sleep_;                     // that is not written yet
+  bool has_acted_ = false;          // the script has done more than start the cluster and wait
+  bool uses_error_ = false;
   GoIdNames names_;
   std::set<std::string> listed_;                         // the cluster's members
   std::vector<std::string> evidence_;                    // in words
@@ -365,10 +386,12 @@ Result<std::string> go_test_of(const ConfirmPlan& plan, const std::string& scrip
   const auto body = writer.finish();
   if (!body) return fail(Errc::WrongUse, text("{}: {}", script_file, body.error().detail));
   const std::string script = quoted(std::filesystem::path(script_file).filename().string());
-  return go_file_with(text("// Test{0} fails if etcd has the bug that the Orrery script {1} "
-                           "reproduces.\nfunc Test{0}(t *testing.T) {{\n{2}}}\n",
-                           name, script, *body),
-                      name);
+  const std::string bug = plan.issue_url.empty() ? "a bug" : plan.issue_url;
+  return go_file_with(
+      text("// Test{0} reproduces {1}.\n// It was generated from the Orrery script {2}.\n"
+           "func Test{0}(t *testing.T) {{\n{3}}}\n",
+           name, bug, script, *body),
+      name);
 }
 
 }  // namespace orrery::cli

@@ -138,13 +138,13 @@ RealFaults real_faults_of(const sim::MemberFault& fault, const server::Member& b
       Overloaded{
           [](const sim::LimitDisk&) {
             return no_counterpart(
-                "a full disk needs a file system of its own, which only root can mount; inject the "
-                "error with a failpoint such as defragdbFail instead");
+                "a full disk needs a file system of its own, which only root can mount; use `disk "
+                "MEMBER errors` or a failpoint such as defragdbFail instead");
           },
-          [](const sim::FailDisk&) {
-            return no_counterpart(
-                "I/O errors need a faulty block device, which only root can set up; inject the "
-                "error with a failpoint such as defragdbFail instead");
+          [&](const sim::FailDisk& a) {
+            const bool ends = a.area == sim::DiskArea::None;
+            return one_real_fault(
+                {no, ends ? RealFaultKind::AllowWrites : RealFaultKind::FailWrites});
           },
           [](const sim::SetWallClock&) {
             return no_counterpart("the wall clock cannot be changed for a single etcd process");
@@ -169,7 +169,9 @@ Result<void> inject_fault(RealMember& member, const real::InjectFault& fault) {
       member.kill();
       member.erase_data();
       member.forget_terms();
-      break;
+      return member.set_writes_fail(false);
+    case RealFaultKind::FailWrites: return member.set_writes_fail(true);
+    case RealFaultKind::AllowWrites: return member.set_writes_fail(false);
     case RealFaultKind::Failpoint: return member.set_term(fault.failpoint, fault.term, false);
     case RealFaultKind::LastingFailpoint: return member.set_term(fault.failpoint, fault.term, true);
     case RealFaultKind::FlipValue:

@@ -34,7 +34,9 @@ struct InjectFault {
     LastingFailpoint,
     FlipValue,
     Stop,
-    Truncate
+    Truncate,
+    FailWrites,
+    AllowWrites
   };
   std::uint32_t member = 0;
   Kind kind = Kind::Pause;

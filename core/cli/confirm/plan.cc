@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <set>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/confirm/failpoints.h"
 #include "cli/confirm/real_terms.h"
 #include "cli/confirm/response_lines.h"
 #include "cli/mirror/mirrorable_commands.h"
-#include "cli/mirror/real_cluster_client.h"
+#include "cli/mirror/nested_message.h"
+#include "compat/bug_switches.h"
 #include "compat/release.h"
 #include "course/command_tokens.h"
 #include "course/scoring/unmet_goals.h"
@@ -46,16 +48,20 @@ server::Release real_release(server::Release modeled, const std::string& named) 
   return modeled;
 }
 
+std::string issue_url_of(const std::string& bug_name) {
+  const auto row = std::ranges::find(server::bug_table(), bug_name, &server::BugRow::name);
+  if (row == server::bug_table().end() || !row->issue.starts_with('#')) return "";
+  return text("https://github.com/etcd-io/etcd/issues/{}", leading_number(row->issue.substr(1)));
+}
+
 // A script may name any address, but real members must dial only each other.
 bool has_only_member_urls(const rpc::Request& request) {
-  const auto* cluster = get_if<rpc::ClusterRequest>(&request);
-  if (cluster == nullptr) return true;
   const auto is_member = [](const std::string& url) {
     const std::uint32_t no = server::number_of_url(url);
     return no != 0 && server::peer_url_of(no) == url;
   };
-  const auto* add = get_if<rpc::MemberAddRequest>(cluster);
-  const auto* update = get_if<rpc::MemberUpdateRequest>(cluster);
+  const auto* add = nested_message<rpc::ClusterRequest, rpc::MemberAddRequest>(&request);
+  const auto* update = nested_message<rpc::ClusterRequest, rpc::MemberUpdateRequest>(&request);
   return (add == nullptr || std::ranges::all_of(add->peer_urls, is_member)) &&
          (update == nullptr || std::ranges::all_of(update->peer_urls, is_member));
 }
@@ -91,7 +97,8 @@ class Planner {
 
   // Lets the model settle, as the real cluster will have by the time it is observed.
   ConfirmPlan finish() {
-    const auto settle = script::parse_command_text("", "settle");
+    auto settle = script::parse_command_text("", "settle");
+    if (settle) settle->place.line = 0;
     if (settle && has_cluster_) (void)add(*settle);
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
       for (const std::string_view term : kFinalTerms) {
@@ -104,6 +111,10 @@ class Planner {
       const client::Watch* watch = script::find_watch(world(), name).watch;
       if (watch == nullptr) continue;
       for (const rpc::WatchResponse& one : watch->responses) add_watch_response(lines, one);
+    }
+    for (const std::string& name : sessions_) {
+      const auto holds = script::WorldTerms(world())("holds", {script::Value(name)});
+      if (holds) plan_.model[lock_label(name)] = {script::to_text(*holds)};
     }
     return plan_;
   }
@@ -198,6 +209,7 @@ class Planner {
     if (!done) return done;
     has_cluster_ = true;
     names_bugs_ = !cluster.bugs.empty() && cluster.bugs != "none";
+    if (names_bugs_) plan_.issue_url = issue_url_of(cluster.bugs.substr(0, cluster.bugs.find(',')));
     const std::string& named = cluster.preset.empty() ? cluster.version : cluster.preset;
     plan_.starts = {{.release = real_release(world().config().release(), named), .flags = *flags}};
     real::StartCluster step;
@@ -277,21 +289,21 @@ class Planner {
       return call(*asked, submission->client, is_background);
     }
     const auto* program = get_if<client::BeginProgram>(&command);
-    if (program != nullptr && holds_alternative<client::KeepAlive>(program->work)) {
-      return keep_alive(*program);
+    if (program != nullptr && (holds_alternative<client::KeepAlive>(program->work) ||
+                               holds_alternative<client::LockHold>(program->work))) {
+      return start_session(*program, is_background);
     }
-    const auto* cancel = get_if<client::CancelWatch>(&command);
     if (const auto* watch = get_if<client::BeginWatch>(&command)) {
       if (watch->window != 0 || watch->frame != 0 || watch->needs_leader ||
           arguments.has("--slow")) {
         approximate("the real watch has no --window, --frame, --slow or --require-leader");
       }
       watches_.insert(watch->name);
-    } else if (!watches_.contains(watch_name_in(command)) &&
-               (cancel == nullptr || !keep_alives_.contains(cancel->name))) {
+    } else if (const std::string name = watch_name_in(command);
+               !watches_.contains(name) && !sessions_.contains(name)) {
       return unmapped(
-          "only requests, watches and lease keep-alives are supported; simulated client programs, "
-          "such as locks and informers, and v2 API long polls are not");
+          "only requests, watches, lease keep-alives, locks and campaigns are supported; other "
+          "simulated clients, such as informers and v2 API long polls, are not");
     }
     if (const auto* pause = get_if<client::PauseWatch>(&command);
         pause != nullptr && pause->app_only) {
@@ -302,15 +314,24 @@ class Planner {
     return play();
   }
 
-  Result<void> keep_alive(const client::BeginProgram& program) {
+  Result<void> start_session(const client::BeginProgram& program, bool is_background) {
     std::vector<std::uint32_t> members;
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
       if (program.via == 0 || program.via == no) members.push_back(no);
     }
-    keep_alives_.insert(program.name);
-    emit(real::KeepLeaseAlive{program.name, get<client::KeepAlive>(program.work).lease,
-                              program.login, std::move(members)});
-    return play();
+    sessions_.insert(program.name);
+    emit(real::StartSession{program, LeaseId(), std::move(members), is_background});
+    auto done = play();
+    // The real lock gets the model's lease ID, so that the script can name its lease and its key.
+    LeaseId& lease = get<real::StartSession>(plan_.steps.back().what).lease;
+    if (const client::LockHold* lock = lock_named(program.name)) lease = lock->lease;
+    if (const auto* renewal = get_if<client::KeepAlive>(&program.work)) lease = renewal->lease;
+    return done;
+  }
+
+  const client::LockHold* lock_named(const std::string& name) const {
+    const client::Program* program = script::find_program(world(), name).program;
+    return program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
   }
 
   static std::string watch_name_in(const client::ClientCommand& command) {
@@ -332,8 +353,7 @@ class Planner {
     if (is_background && holds_alternative<rpc::ClusterRequest>(asked.request)) {
       return unmapped("a membership request cannot run in the background");
     }
-    const auto* auth = get_if<rpc::AuthRequest>(&asked.request);
-    const auto* user = auth == nullptr ? nullptr : get_if<rpc::AuthUserAddRequest>(auth);
+    const auto* user = nested_message<rpc::AuthRequest, rpc::AuthUserAddRequest>(&asked.request);
     if (user != nullptr && user->name == "root") plan_.root = {user->name, user->password};
     if (asked.login.name == "root" && plan_.root.password.empty()) plan_.root = asked.login;
     std::string label = text("line {}, `{}`", command_->place.line, asked.line);
@@ -525,6 +545,11 @@ class Planner {
     auto steps = real_faults_of(fault, before.member(fault.member),
                                 get<script::PlainCommand>(command_->body).arguments);
     if (!steps) return fail(steps.error());
+    const auto* errors = get_if<sim::FailDisk>(&fault.what);
+    if (errors != nullptr && errors->area != sim::DiskArea::None &&
+        errors->area != sim::DiskArea::All) {
+      approximate("the real member's writes fail in all of its files");
+    }
     for (real::InjectFault& step : *steps) {
       if (!step.failpoint.empty()) require_failpoint(step.failpoint);
       emit(std::move(step));
@@ -618,13 +643,30 @@ class Planner {
     return {};
   }
 
-  Result<void> start_member(std::uint32_t member, bool joins, bool is_forced = false) {
-    std::uint32_t reachable = 0;
-    bool is_any_stalled = false;
+  // Removed members do not count, so the voters are those of the running member that has applied most.
+  bool reaches_quorum(std::uint32_t member) const {
+    std::uint32_t newest = member;
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-      if (no == member || (world().member(no).up() && are_connected(no, member))) ++reachable;
-      is_any_stalled = is_any_stalled || is_stalled(no);
+      if (is_stalled(no)) return false;
+      if (!world().member(no).up()) continue;
+      const server::Member& other = world().member(newest);
+      if (!other.up() || world().member(no).running().applied > other.running().applied)
+        newest = no;
     }
+    script::WorldTerms terms(world());
+    using Names = std::vector<script::Value>;
+    const auto known = terms("voters", {script::member_text(newest)});
+    // A member that has not replayed its log knows none.
+    const bool knows_voters = known && !get<Names>(known->held).empty();
+    const Names voters = get<Names>((knows_voters ? known : terms("members", {})).value().held);
+    const auto reachable = std::ranges::count_if(voters, [&](const script::Value& voter) {
+      const std::uint32_t no = script::member_number(world(), get<std::string>(voter.held));
+      return no == member || (no != 0 && world().member(no).up() && are_connected(no, member));
+    });
+    return 2 * reachable > std::ssize(voters);
+  }
+
+  Result<void> start_member(std::uint32_t member, bool joins, bool is_forced = false) {
     MemberStart start = start_of(member);
     if (is_forced) start.flags.emplace_back("--force-new-cluster");
     const server::Member& started = world().member(member);
@@ -632,8 +674,7 @@ class Planner {
     if (joins && started.plan().version != start.release.line) {
       start.release = start_of(member).release = real_release(started.plan().release(), "");
     }
-    const bool has_quorum = is_forced || 2 * reachable > world().member_count();
-    emit(real::StartMember{member, joins, has_quorum && !is_any_stalled, index_of(start),
+    emit(real::StartMember{member, joins, is_forced || reaches_quorum(member), index_of(start),
                            started.id().value()});
     return {};
   }
@@ -708,7 +749,7 @@ class Planner {
   LinkFaults links_;
   std::set<std::pair<std::uint32_t, server::LaneKind>> held_;
   std::set<std::string> watches_;
-  std::set<std::string> keep_alives_;
+  std::set<std::string> sessions_;
   std::string last_label_;  // of a request
   std::map<std::uint32_t, MemberStart> starts_;
   std::map<std::string, std::pair<std::size_t, Blob>> snapshots_;  // by file name: line and content
@@ -790,6 +831,10 @@ Result<ConfirmPlan> plan_of(const script::Script& script) {
 
 std::string final_label(std::uint32_t member, std::string_view term) {
   return text("n{}.{} at the end", member, term);
+}
+
+std::string lock_label(const std::string& name) {
+  return text("holds({}) at the end", name);
 }
 
 void add_watch_response(net::Lines& to, const rpc::WatchResponse& response) {

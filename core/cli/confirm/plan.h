@@ -41,12 +41,12 @@ struct SendRequest {
   bool is_background = false;
   std::optional<rpc::Response> model_response = {};
 };
-// Renews a lease in the background, until a WatchCommand cancels this name.
-struct KeepLeaseAlive {
-  std::string name;
-  LeaseId lease;
-  client::Login login;
+// Starts a `lease keep-alive`, `lock` or `elect` client. A WatchCommand with its name pauses or cancels it.
+struct StartSession {
+  client::BeginProgram program;
+  LeaseId lease;                       // 0 = etcd chooses the ID
   std::vector<std::uint32_t> members;  // tried in turn
+  bool is_background = false;
 };
 struct WatchCommand {
   client::ClientCommand command;
@@ -106,10 +106,10 @@ struct Expect {
 };
 
 struct Step {
-  std::uint32_t line = 0;
+  std::uint32_t line = 0;  // 0 = the wait after the script
   std::string text;
   Nanos model_time;  // when the command began in the model, or when a wait ended
-  OneOf<StartCluster, SendRequest, KeepLeaseAlive, WatchCommand, WaitUntil, SetLinks, UseGate,
+  OneOf<StartCluster, SendRequest, StartSession, WatchCommand, WaitUntil, SetLinks, UseGate,
         ArmCrash, CrashMember, StartMember, SaveSnapshot, RestoreMember, InjectFault, Expect>
       what;
 };
@@ -132,6 +132,7 @@ struct ConfirmPlan {
       unchecked;  // the conditions of the last `expect` that only the model can evaluate
   std::vector<std::string> unmet;         // each `expect` that fails in the model, with its line
   std::vector<std::string> approximated;  // the lines that real etcd cannot follow exactly, and why
+  std::string issue_url;                  // of the bug that `cluster --bug` names first
   bool model_reproduces = true;           // the last `expect` holds in the model
 };
 
@@ -142,6 +143,7 @@ Result<ConfirmPlan> plan_of(const script::Script& script);
 // The terms of each member that are observed at the end of a run, and their label.
 inline constexpr std::array<std::string_view, 3> kFinalTerms{"status", "rev", "keys"};
 std::string final_label(std::uint32_t member, std::string_view term);
+std::string lock_label(const std::string& name);
 // Adds a response's events, progress notification or cancellation to a watch's observation.
 void add_watch_response(net::Lines& to, const rpc::WatchResponse& response);
 

@@ -7,8 +7,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "cli/confirm/processes.h"
-#include "platform/interrupt.h"
 #include "proto/codec.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
@@ -25,9 +23,9 @@ Nanos steady_time() {
 
 // etcdctl, which the model imitates, keeps dialing a member that is down, and gives up before the server does.
 CallReply as_etcdctl_sees(CallReply reply, Nanos took) {
-  constexpr int kDeadlineExceeded = 4;
   const bool is_late = took > seconds(5) && reply.words.starts_with(wire_text(Errc::Timeout));
-  if (reply.code == kDeadlineExceeded || is_late || reply.words.starts_with("failed to connect")) {
+  if (reply.code == kGrpcDeadlineExceeded || is_late ||
+      reply.words.starts_with("failed to connect")) {
     return {.code = grpc_code(Errc::Timeout), .words = "context deadline exceeded", .bytes = {}};
   }
   return reply;
@@ -54,22 +52,6 @@ bool decodes_kv_response(const rpc::Request& request, BytesView bytes, rpc::Resp
          decodes_as<rpc::DeleteRangeRequest, rpc::DeleteRangeResponse>(request, bytes, to) ||
          decodes_as<rpc::TxnRequest, rpc::TxnResponse>(request, bytes, to) ||
          decodes_as<rpc::CompactionRequest, rpc::CompactionResponse>(request, bytes, to);
-}
-
-// Like etcd's client, it renews after a third of the TTL, and tries another member after an error.
-void renew_until_stopped(const std::stop_token& token, const real::KeepLeaseAlive& step,
-                         MirroredCluster& cluster) {
-  const rpc::LeaseRequest request(rpc::LeaseKeepAliveRequest{step.lease});
-  for (std::size_t turn = 0; !token.stop_requested() && !platform::Interrupt::came();) {
-    const std::uint32_t no = step.members[turn % step.members.size()];
-    const CallReply reply = cluster.exchange(no, step.login, request, nullptr);
-    const auto renewed = rpc::decode<rpc::LeaseKeepAliveResponse>(reply.bytes);
-    const bool has_failed = reply.code != 0 || !renewed;
-    if (!has_failed && renewed->ttl <= 0) return;
-    if (has_failed) ++turn;
-    const Nanos pause = millis(has_failed ? 500 : renewed->ttl * 1000 / 3);
-    (void)poll_until(pause, [&] { return token.stop_requested(); });
-  }
 }
 
 }  // namespace
@@ -124,19 +106,6 @@ bool RealCalls::has_returned(const std::string& label) {
     return false;
   sent.returned = sent.pending.get();
   return true;
-}
-
-void RealCalls::keep_alive(const real::KeepLeaseAlive& step, MirroredCluster cluster) {
-  keep_alives_[step.name] =
-      std::jthread([step, own = std::move(cluster)](const std::stop_token& token) mutable {
-        renew_until_stopped(token, step, own);
-      });
-}
-
-bool RealCalls::cancel_keep_alive(const std::string& name) {
-  const auto found = keep_alives_.find(name);
-  if (found != keep_alives_.end()) found->second.request_stop();
-  return found != keep_alives_.end();
 }
 
 Observations RealCalls::observations() {

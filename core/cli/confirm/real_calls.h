@@ -1,5 +1,5 @@
 // RealCalls sends a script's requests to real members, each in a thread of its own, and keeps each client's history
-// in the form that the simulated client has. It also renews the leases that the script keeps alive.
+// in the form that the simulated client has.
 #pragma once
 
 #include <cstdint>
@@ -8,7 +8,6 @@
 #include <memory>
 #include <string>
 #include <string_view>
-#include <thread>
 #include <vector>
 
 #include "cli/confirm/plan.h"
@@ -25,10 +24,6 @@ class RealCalls {
   void start(const real::SendRequest& step, const rpc::Request& request,
              const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers);
   bool has_returned(const std::string& label);
-
-  void keep_alive(const real::KeepLeaseAlive& step, MirroredCluster cluster);
-  // Returns false if no keep-alive has this name.
-  bool cancel_keep_alive(const std::string& name);
 
   // By label. A call that is pending has "no answer".
   Observations observations();
@@ -55,7 +50,6 @@ class RealCalls {
   void collect();
 
   std::map<std::string, Sent> sent_;  // by label
-  std::map<std::string, std::jthread> keep_alives_;
 };
 
 }  // namespace orrery::cli

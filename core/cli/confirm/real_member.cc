@@ -7,6 +7,7 @@
 #include <netinet/in.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
+#include <utility>
 
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -57,6 +58,13 @@ Result<void> RealMember::start(std::vector<std::string> words) {
                              "--advertise-client-urls=http://" + endpoint(),
                              text("--listen-peer-urls=http://127.0.0.1:{}", peer_.number),
                              "--initial-advertise-peer-urls=" + peer_url()});
+  if (writes_fail_) words.insert(words.begin(), {"prlimit", "--fsize=0:"});
+  if (is_log_piped_) {
+    words.insert(
+        words.begin(),
+        {"sh", "-c", R"(mkfifo "$0" || exit; { rm "$0"; cat; } <"$0" & exec "$@" >"$0" 2>&1)",
+         name_ + ".pipe"});
+  }
   std::vector<std::string> terms;
   terms.reserve(closed_gates_.size());
   for (const std::string& gate : closed_gates_) terms.push_back(gate + "=return");
@@ -88,6 +96,18 @@ Result<void> RealMember::stop() {
 void RealMember::set_paused(bool is_paused) {
   is_paused_ = is_paused && is_up();
   if (process_) process_->set_paused(is_paused_);
+}
+
+Result<void> RealMember::set_writes_fail(bool writes_fail) {
+  if (std::exchange(writes_fail_, writes_fail) == writes_fail) return {};
+  const bool is_running = is_up() && process_;
+  // Without a process, this only finds out whether the next start will work.
+  const auto passed =
+      run_to_end({.words = {"prlimit", writes_fail ? "--fsize=0:" : "--fsize=unlimited:",
+                            is_running ? text("--pid={}", process_->id()) : "true"},
+                  .log = "/dev/null"});
+  if (passed.value_or(false) || (is_running && !is_up())) return {};
+  return fail(Errc::Unavailable, "failing writes need Linux and its program prlimit");
 }
 
 std::string RealMember::data_dir() const {
@@ -160,10 +180,6 @@ Result<void> RealMember::set_failpoint(const std::string& name, const std::strin
   const auto response = ask_http(gofail_, term.empty() ? "DELETE" : "PUT", name, term);
   if (!response) return fail(response.error());
   return {};
-}
-
-Result<void> RealMember::panic_at(const std::string& failpoint) {
-  return set_failpoint(failpoint, "panic");
 }
 
 Result<void> RealMember::set_term(const std::string& failpoint, const std::string& term,

@@ -32,6 +32,10 @@ class RealMember {
   std::string data_dir() const;
   void set_paused(bool is_paused);
   bool is_paused() const { return is_paused_; }
+  // Makes every write to a file fail with EFBIG, in later processes too, by limiting the file size to 0.
+  Result<void> set_writes_fail(bool writes_fail);
+  // Has another process write the log, so that set_writes_fail() does not lose it. Call it before start().
+  void pipe_log() { is_log_piped_ = true; }
 
   // "up", "down" or "panicked", as in the expression language.
   std::string status();
@@ -47,7 +51,6 @@ class RealMember {
 
   // Empty if the binary was built without gofail.
   std::set<std::string> failpoints() const;
-  Result<void> panic_at(const std::string& failpoint);
   // Sets a gofail term, in the next process if the member is down. A lasting term is set in every later process too.
   Result<void> set_term(const std::string& failpoint, const std::string& term, bool is_lasting);
   void forget_terms();
@@ -79,6 +82,8 @@ class RealMember {
   std::map<std::string, std::string> lasting_terms_;
   std::map<std::string, std::string> next_terms_;
   bool is_paused_ = false;
+  bool writes_fail_ = false;
+  bool is_log_piped_ = false;
   std::optional<platform::Child> process_;
   bool has_panicked_ = false;
 };

@@ -11,6 +11,7 @@
 #include "cli/confirm/real_snapshots.h"
 #include "cli/confirm/real_terms.h"
 #include "cli/confirm/response_lines.h"
+#include "cli/mirror/nested_message.h"
 #include "platform/interrupt.h"
 #include "script/language/expression/evaluate.h"
 #include "server/membership.h"
@@ -27,6 +28,11 @@ constexpr Nanos kQuietTime = millis(500);
 constexpr Nanos kCatchUpLimit = seconds(10);
 constexpr Nanos kExitLimit = seconds(3);
 constexpr Nanos kStartLimit = seconds(30);
+
+bool makes_writes_fail(const real::Step& step) {
+  const auto* fault = get_if<real::InjectFault>(&step.what);
+  return fault != nullptr && fault->kind == real::InjectFault::Kind::FailWrites;
+}
 
 class RealRun {
  public:
@@ -48,14 +54,16 @@ class RealRun {
       if (platform::Interrupt::came()) return {.verdict = Verdict::None, .reason = "interrupted"};
       if (result_.verdict == Verdict::Unmapped) return result_;
       if (!done) {
-        return without_verdict(
-            text("line {}, `{}`: {}", step.line, step.text, done.error().detail));
+        compare_responses_so_far();
+        return without_verdict(at_this_step(done.error().detail));
       }
       watches_.receive();
     }
     wait_for(kQuietTime);
     const auto compared = compare_observations();
     if (!compared) return without_verdict(compared.error().detail);
+    // A missing leader may be the bug, but it may also have kept the script from triggering the bug.
+    if (!result_.reason.empty() && !other_leader_.empty()) return without_verdict(other_leader_);
     result_.verdict = result_.reason.empty() ? Verdict::Reproduced : Verdict::NotReproduced;
     return result_;
   }
@@ -71,6 +79,15 @@ class RealRun {
   RunResult without_verdict(const std::string& reason) {
     result_.reason = reason;
     return result_;
+  }
+
+  std::string at_this_step(std::string_view words) const {
+    if (step_->line == 0) return text("after the script, {}", words);
+    return text("line {}, `{}`: {}", step_->line, step_->text, words);
+  }
+
+  void add_difference(std::string_view words) {
+    result_.differences.push_back(at_this_step(words));
   }
 
   bool wait_until(Nanos limit, const std::function<bool()>& condition) {
@@ -90,6 +107,7 @@ class RealRun {
     if (!members_.contains(no)) {
       auto created = RealMember::create(no, folder_, links_);
       if (!created) return fail(created.error());
+      if (std::ranges::any_of(plan_.steps, makes_writes_fail)) (*created)->pipe_log();
       client_.connect(no, (*created)->endpoint());
       members_[no] = std::move(*created);
     }
@@ -225,10 +243,10 @@ class RealRun {
   Result<void> perform(const real::UseGate& step) {
     if (step.is_optional && !failpoints_.contains(step.failpoint)) {
       if (step.action != real::UseGate::Action::Close) return {};
-      result_.differences.push_back(text(
-          "line {}, `{}`: this etcd binary lacks the failpoint {}, so the crash may keep writes "
-          "that the simulator loses",
-          step_->line, step_->text, step.failpoint));
+      add_difference(
+          text("this etcd binary lacks the failpoint {}, so the crash may keep writes "
+               "that the simulator loses",
+               step.failpoint));
       return {};
     }
     const auto held = member(step.member);
@@ -248,7 +266,7 @@ class RealRun {
   }
 
   Result<void> perform(const real::ArmCrash& step) {
-    return members_.at(step.member)->panic_at(step.failpoint);
+    return members_.at(step.member)->set_term(step.failpoint, "panic", false);
   }
 
   Result<void> perform(const real::CrashMember& step) {
@@ -265,11 +283,13 @@ class RealRun {
 
   // Replaces the model's peer URLs with those of the proxies.
   Result<void> translate_urls(rpc::Request& request) {
-    auto* cluster = get_if<rpc::ClusterRequest>(&request);
-    if (cluster == nullptr) return {};
     std::vector<std::string>* urls = nullptr;
-    if (auto* add = get_if<rpc::MemberAddRequest>(cluster)) urls = &add->peer_urls;
-    if (auto* update = get_if<rpc::MemberUpdateRequest>(cluster)) urls = &update->peer_urls;
+    if (auto* add = nested_message<rpc::ClusterRequest, rpc::MemberAddRequest>(&request)) {
+      urls = &add->peer_urls;
+    }
+    if (auto* update = nested_message<rpc::ClusterRequest, rpc::MemberUpdateRequest>(&request)) {
+      urls = &update->peer_urls;
+    }
     if (urls == nullptr) return {};
     for (std::string& url : *urls) {
       const auto named = member(server::number_of_url(url));
@@ -291,7 +311,7 @@ class RealRun {
       }
       return fail(Errc::Unavailable,
                   text("real etcd ran so slowly that a lease with a TTL of {} s may have expired "
-                       "earlier than in the simulator; try fewer --jobs",
+                       "earlier than in the simulator; try a longer TTL or fewer --jobs",
                        lease.ttl));
     }
     return {};
@@ -332,9 +352,13 @@ class RealRun {
     return {};
   }
 
-  Result<void> perform(const real::KeepLeaseAlive& step) {
+  Result<void> perform(const real::StartSession& step) {
     leases_.erase(step.lease.value());
-    calls_.keep_alive(step, client_);
+    sessions_.erase(step.program.name);
+    const RealSession& session =
+        sessions_.try_emplace(step.program.name, step, client_).first->second;
+    (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
+                     [&] { return session.phase() >= RealSession::Phase::Wait; });
     return {};
   }
 
@@ -346,17 +370,28 @@ class RealRun {
     return nullptr;
   }
 
+  void cancel_named(const std::string& name) {
+    if (!sessions_.contains(name)) return watches_.cancel(name);
+    RealSession& session = sessions_.at(name);
+    session.cancel();
+    (void)wait_until(kCatchUpLimit, [&] { return session.phase() == RealSession::Phase::Over; });
+  }
+
   Result<void> perform(const real::WatchCommand& step) {
     if (const auto* asked = get_if<client::BeginWatch>(&step.command)) {
       watches_.open(*asked);
       (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
                        [&] { return watches_.all().at(asked->name).is_created; });
     } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
-      if (!calls_.cancel_keep_alive(cancel->name)) watches_.cancel(cancel->name);
+      cancel_named(cancel->name);
     } else if (const auto* progress = get_if<client::AskProgress>(&step.command)) {
-      watches_.ask_progress(progress->name);
+      if (!sessions_.contains(progress->name)) watches_.ask_progress(progress->name);
     } else if (const auto* pause = get_if<client::PauseWatch>(&step.command)) {
-      watches_.pause(pause->name, pause->paused);
+      if (sessions_.contains(pause->name)) {
+        sessions_.at(pause->name).set_paused(pause->paused);
+      } else {
+        watches_.pause(pause->name, pause->paused);
+      }
     }
     return {};
   }
@@ -376,11 +411,11 @@ class RealRun {
   }
 
   // Real elections are random, but the script's later lines rely on the member that leads in the model.
-  Result<void> follow_leader(const real::WaitUntil& step) {
+  void follow_leader(const real::WaitUntil& step) {
     const auto is_free = [&](std::uint32_t no) {
       return std::ranges::count(step.caught_up, no) > 0 && members_.at(no)->is_up();
     };
-    if (!is_free(step.leader)) return {};
+    if (!is_free(step.leader)) return;
     const bool leads = wait_until(kCatchUpLimit, [&] {
       const std::uint32_t now = terms_.leader();
       if (now == step.leader || !is_free(step.leader)) return true;
@@ -390,27 +425,26 @@ class RealRun {
       (void)client_.inspect(now, plan_.root, rpc::MaintenanceRequest(move));
       return false;
     });
-    if (leads) return {};
-    return fail(Errc::Unavailable, text("n{} is the leader in the simulator, but did not become "
-                                        "the leader of the real etcd cluster",
-                                        step.leader));
+    if (leads) return;
+    add_difference(
+        text("n{} is the leader in the simulator, but did not become the leader of the "
+             "real etcd cluster",
+             step.leader));
+    if (other_leader_.empty()) other_leader_ = result_.differences.back();
   }
 
   Result<void> perform(const real::WaitUntil& step) {
     if (step.until.empty()) wait_for(std::max(step.time, kShortestWait));
     // A condition such as `leader == n2` holds only after the transfer.
-    auto done = follow_leader(step);
-    if (!done) return done;
+    follow_leader(step);
     const auto holds = [&] { return script::holds(step.until, terms_).value_or(false); };
     if (!step.until.empty() && !wait_until(step.time + kStartLimit.value(), holds)) {
       return fail(Errc::Unavailable,
                   "the `until` condition did not become true on the real etcd cluster in time");
     }
     if (!wait_until(kCatchUpLimit, [&] { return have_caught_up(step.caught_up); })) {
-      result_.differences.push_back(
-          text("line {}, `{}`: the real etcd members did not catch up in time, although the "
-               "simulated members did",
-               step_->line, step_->text));
+      add_difference(
+          "the real etcd members did not catch up in time, although the simulated members did");
     }
     compare_statuses(step.statuses);
     return {};
@@ -428,8 +462,7 @@ class RealRun {
       const std::string status = one->status();
       if (status == simulated) other_status_.erase(no);
       if (status == simulated || !other_status_.insert(no).second) continue;
-      result_.differences.push_back(text("line {}, `{}`: n{} is {} (the simulator: {})",
-                                         step_->line, step_->text, no, status, simulated));
+      add_difference(text("n{} is {} (the simulator: {})", no, status, simulated));
     }
   }
 
@@ -476,12 +509,28 @@ class RealRun {
       for (const rpc::WatchResponse& response : watch.responses)
         add_watch_response(lines, response);
     }
+    for (const auto& [name, session] : sessions_) {
+      seen_[lock_label(name)] = {session.phase() == RealSession::Phase::Held ? "true" : "false"};
+    }
     for (const auto& [no, one] : members_) {
       for (const std::string_view term : kFinalTerms) {
         const auto value = terms_(term, {text("n{}", no)});
         if (value) seen_[final_label(no, term)] = {script::to_text(*value)};
         if (!value && !one->is_up()) seen_[final_label(no, term)] = {"unknown"};
       }
+    }
+  }
+
+  std::string difference_text(const std::string& label, const net::Lines& seen) const {
+    return text("{}: {} (the simulator: {})", label, observation_text(seen),
+                observation_text(plan_.model.at(label)));
+  }
+
+  // A step often fails because an earlier request had another response than in the model.
+  void compare_responses_so_far() {
+    for (const auto& [label, seen] : calls_.observations()) {
+      if (net::are_same(plan_.model.at(label), seen)) continue;
+      result_.differences.push_back(difference_text(label, seen));
     }
   }
 
@@ -496,8 +545,7 @@ class RealRun {
                                            "cannot be compared with the simulator");
       }
       if (seen == seen_.end() || net::are_same(model, seen->second)) continue;
-      const std::string words = text("{}: {} (the simulator: {})", label,
-                                     observation_text(seen->second), observation_text(model));
+      const std::string words = difference_text(label, seen->second);
       if (!is_evidence) result_.differences.push_back(words);
       if (is_evidence && result_.reason.empty()) result_.reason = words;
     }
@@ -516,7 +564,9 @@ class RealRun {
   MirroredCluster client_;
   RealWatches watches_{[this](const client::BeginWatch& asked) { return connect_watch(asked); }};
   RealCalls calls_;
-  RealTerms terms_{members_, client_, watches_, calls_, plan_.root};
+  RealSessions sessions_;
+  RealTerms terms_{members_, client_, watches_, calls_, sessions_, plan_.root};
+  std::string other_leader_;              // the first time that the model's leader did not lead
   std::set<std::uint32_t> other_status_;  // the members whose status differs from the model's
   std::map<std::int64_t, Renewal> leases_;
   Observations seen_;

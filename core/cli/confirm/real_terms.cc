@@ -22,6 +22,10 @@ bool is_client_term(std::string_view name) {
                            {"calls", "answers", "error", "latency", "wrote", "read_back", "told"});
 }
 
+bool is_lock_term(std::string_view name) {
+  return name == "holds" || name == "token";
+}
+
 bool is_list_of_names(std::string_view name) {
   return course::is_one_of(name, {"members", "clients", "watches"});
 }
@@ -56,7 +60,7 @@ std::string hidden_term(const script::Expression& expression) {
     const bool is_visible =
         script::is_list_function(term->name) || is_watch_term(term->name) ||
         is_range_term(term->name) || is_service_term(term->name) || is_client_term(term->name) ||
-        is_list_of_names(term->name) ||
+        is_list_of_names(term->name) || is_lock_term(term->name) ||
         (term->name == "role" && std::ranges::none_of(expression.nodes, names_other_role)) ||
         course::is_one_of(term->name, {"leader", "lead", "status", "term", "commit", "applied",
                                        "hashkv", "compacted", "auth_revision", "cluster_version"});
@@ -97,6 +101,7 @@ Result<Value> RealTerms::operator()(std::string_view name,
     return (*this)("rev", {Value(subject == "leader" ? script::member_text(leader()) : subject)});
   }
   if (is_watch_term(name)) return watch_term(name, subject);
+  if (is_lock_term(name)) return lock_term(name, subject);
   if (subject.empty()) {
     return fail(Errc::WrongUse,
                 "the expression refers to the leader, but the real etcd cluster has no leader now");
@@ -210,6 +215,13 @@ Result<Value> RealTerms::watch_term(std::string_view name, const std::string& wa
   }
   if (name == "revision") return Value(highest);
   return name == "events" ? signed_value(items.size()) : Value(std::move(items));
+}
+
+Result<Value> RealTerms::lock_term(std::string_view name, const std::string& lock_name) const {
+  const auto found = sessions_.find(lock_name);
+  if (found == sessions_.end()) return fail(Errc::WrongUse, "there is no lock " + lock_name);
+  if (name == "token") return Value(found->second.token());
+  return Value(found->second.phase() == RealSession::Phase::Held);
 }
 
 // A serializable read shows the member's own store.

@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "cli/confirm/real_calls.h"
 #include "cli/confirm/real_member.h"
+#include "cli/confirm/real_session.h"
 #include "cli/confirm/real_watches.h"
 #include "cli/mirror/real_cluster_client.h"
 #include "proto/codec.h"
@@ -26,13 +27,14 @@ using RealMembers = std::map<std::uint32_t, std::unique_ptr<RealMember>>;
 
 class RealTerms {
  public:
-  // `root` is used once authentication is enabled. requires: the first four outlive this object
+  // `root` is used once authentication is enabled. requires: the first five outlive this object
   RealTerms(const RealMembers& members, MirroredCluster& client, const RealWatches& watches,
-            RealCalls& calls, client::Login root)
+            RealCalls& calls, const RealSessions& sessions, client::Login root)
       : members_(members),
         client_(client),
         watches_(watches),
         calls_(calls),
+        sessions_(sessions),
         root_(std::move(root)) {}
 
   // requires: a term that is not hidden, with type-checked arguments
@@ -50,6 +52,7 @@ class RealTerms {
   std::vector<script::Value> names_of(std::string_view list) const;
   Result<script::Value> known_leader(const rpc::StatusResponse& status, std::uint32_t member) const;
   Result<script::Value> watch_term(std::string_view name, const std::string& watch_name) const;
+  Result<script::Value> lock_term(std::string_view name, const std::string& lock_name) const;
   Result<script::Value> key_term(std::string_view name, std::uint32_t member,
                                  const std::vector<script::Value>& arguments) const;
   Result<script::Value> member_term(std::string_view name, std::uint32_t member,
@@ -63,6 +66,7 @@ class RealTerms {
   MirroredCluster& client_;
   const RealWatches& watches_;
   RealCalls& calls_;
+  const RealSessions& sessions_;
   client::Login root_;
 };
 

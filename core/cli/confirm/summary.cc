@@ -1,8 +1,11 @@
 #include "cli/confirm/summary.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
+#include <ranges>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/print.h"
 
@@ -40,6 +43,30 @@ std::string list_section(std::string_view title, const std::vector<std::string>&
   return text("{}:\n- {}\n\n", title, joined(items, "\n- "));
 }
 
+// In the script's order. A `repeat` may differ in hundreds of turns, so only the first few of a line are listed.
+std::vector<std::string> differences_of(const RunSeries& series) {
+  constexpr std::size_t kMostOfALine = 5;
+  constexpr std::string_view kLine = "line ";
+  std::map<std::uint64_t, std::map<std::string, std::size_t>> by_line;  // the times of each
+  for (const RunResult& run : series.runs) {
+    for (const std::string& words : run.differences) {
+      const bool has_line = words.starts_with(kLine);
+      ++by_line[has_line ? leading_number(words.substr(kLine.size())) : UINT64_MAX][words];
+    }
+  }
+  std::vector<std::string> out;
+  for (const auto& [line, times] : by_line) {
+    const std::size_t shown =
+        line == UINT64_MAX ? times.size() : std::min(times.size(), kMostOfALine);
+    for (const auto& [words, count] : times | std::views::take(shown)) {
+      out.push_back(text("in {} of the runs, {}", count, words));
+    }
+    if (shown < times.size())
+      out.push_back(text("and {} more of line {}", times.size() - shown, line));
+  }
+  return out;
+}
+
 }  // namespace
 
 Conclusion conclusion_of(const ConfirmPlan& plan, const std::vector<RunSeries>& all) {
@@ -70,22 +97,13 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
     checked.push_back(text("{}: {} (without the bug: {})", label,
                            observation_text(plan.model.at(label)), observation_text(without)));
   }
-  std::map<std::string, std::size_t> times;
-  for (const RunResult& run : all.front().runs) {
-    for (const std::string& difference : run.differences) ++times[difference];
-  }
-  std::vector<std::string> differences;
-  differences.reserve(times.size());
-  for (const auto& [words, count] : times) {
-    differences.push_back(text("in {} of the runs, {}", count, words));
-  }
   return list_section("Checked on real etcd", checked) +
          list_section("Not checked, because only the simulator can evaluate these conditions",
                       plan.unchecked) +
          list_section("Approximated on real etcd", plan.approximated) +
          list_section(
              text("Other differences between etcd {} and the simulator", all.front().version),
-             differences) +
+             differences_of(all.front())) +
          list_section("Expectations that fail in the simulator", plan.unmet) +
          text("The simulator {} the bug.\n", plan.model_reproduces ? "shows" : "does not show") +
          text("{}. {}\n", conclusion_of(plan, all).words, counts_text(all));

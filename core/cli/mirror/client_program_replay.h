@@ -15,11 +15,6 @@
 
 namespace orrery::cli {
 
-// Whether the program crashes members, which cannot be mirrored on a real cluster.
-inline bool is_beyond_calls(const client::Work& work) {
-  return holds_alternative<client::Monkey>(work);
-}
-
 class ProgramCalls {
  public:
   struct Asked {

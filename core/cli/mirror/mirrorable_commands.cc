@@ -1,7 +1,7 @@
 #include "cli/mirror/mirrorable_commands.h"
 
 #include "base/text.h"
-#include "cli/mirror/client_program_replay.h"
+#include "cli/mirror/nested_message.h"
 #include "course/command_tokens.h"
 #include "course/file_session.h"
 #include "script/language/command_table.h"
@@ -13,14 +13,15 @@ namespace {
 
 MirrorKind kind_of_client(const client::ClientCommand& begun) {
   if (const auto* call = get_if<client::BeginCall>(&begun)) {
-    const auto* asked = get_if<rpc::MaintenanceRequest>(&call->request);
-    const bool is_file = asked != nullptr && holds_alternative<rpc::SnapshotRequest>(*asked);
+    const bool is_file =
+        nested_message<rpc::MaintenanceRequest, rpc::SnapshotRequest>(&call->request) != nullptr;
     return is_file ? MirrorKind::Unmapped : MirrorKind::Call;
   }
   if (holds_alternative<client::BeginWatch>(begun)) return MirrorKind::Watch;
   if (holds_alternative<client::CancelWatch>(begun)) return MirrorKind::Cancel;
   const auto* program = get_if<client::BeginProgram>(&begun);
-  const bool calls = program != nullptr && !is_beyond_calls(program->work);
+  // The monkey also crashes members.
+  const bool calls = program != nullptr && !holds_alternative<client::Monkey>(program->work);
   return calls ? MirrorKind::Program : MirrorKind::Unmapped;
 }
 

@@ -1,6 +1,7 @@
 #include "cli/mirror/real_cluster_client.h"
 
 #include "base/text.h"
+#include "cli/mirror/nested_message.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "proto/rpc/rpc.h"
@@ -18,26 +19,13 @@ constexpr Nanos kInspectLimit = seconds(2);
 constexpr Nanos kFirstResponse = seconds(5);
 constexpr std::string_view kNoAuth = "etcdserver: authentication is not enabled";
 
-// Extracts a specific request from the nested variants, or returns null.
-template <class Outer, class Inner>
-Inner* request_in(rpc::Request& request) {
-  auto* outer = get_if<Outer>(&request);
-  return outer == nullptr ? nullptr : get_if<Inner>(outer);
-}
-
-template <class Outer, class Inner>
-const Inner* answer_in(const rpc::Response* response) {
-  const auto* outer = response == nullptr ? nullptr : get_if<Outer>(response);
-  return outer == nullptr ? nullptr : get_if<Inner>(outer);
-}
-
-bool is_move(rpc::Request& request) {
-  return request_in<rpc::MaintenanceRequest, rpc::MoveLeaderRequest>(request) != nullptr;
+bool is_move(const rpc::Request& request) {
+  return nested_message<rpc::MaintenanceRequest, rpc::MoveLeaderRequest>(&request) != nullptr;
 }
 
 // "alarm disarm" without naming whose.
-bool disarms_everything(rpc::Request& request) {
-  const auto* alarm = request_in<rpc::MaintenanceRequest, rpc::AlarmRequest>(request);
+bool disarms_everything(const rpc::Request& request) {
+  const auto* alarm = nested_message<rpc::MaintenanceRequest, rpc::AlarmRequest>(&request);
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Deactivate &&
          alarm->member_id == rpc::AlarmRequest{}.member_id;
 }
@@ -138,16 +126,13 @@ Reply MirroredCluster::enable_auth(std::size_t endpoint, const rpc::Request& req
 }
 
 // Lists the alarms and disarms each. The last response is the result.
-Reply MirroredCluster::disarm(std::size_t endpoint, const rpc::Request& request,
-                              const std::string& token) {
+Reply MirroredCluster::disarm(std::size_t endpoint, const std::string& token) {
   Reply reply = send(endpoint, rpc::MaintenanceRequest(rpc::AlarmRequest{}), token);
   const auto listed = rpc::decode<rpc::AlarmResponse>(reply.bytes);
   if (reply.code != 0 || !listed) return reply;
   for (const rpc::AlarmMember& alarm : listed->alarms) {
-    rpc::Request one = request;
-    *request_in<rpc::MaintenanceRequest, rpc::AlarmRequest>(one) = {rpc::AlarmAction::Deactivate,
-                                                                    alarm.member_id, alarm.alarm};
-    reply = send(endpoint, one, token);
+    const rpc::AlarmRequest one{rpc::AlarmAction::Deactivate, alarm.member_id, alarm.alarm};
+    reply = send(endpoint, rpc::MaintenanceRequest(one), token);
   }
   return reply;
 }
@@ -163,21 +148,21 @@ std::size_t MirroredCluster::leaders_endpoint(const client::Login& login) {
 }
 
 void MirroredCluster::translate(rpc::Request& request, const rpc::Response* model) const {
-  const auto* granted = answer_in<rpc::LeaseResponse, rpc::LeaseGrantResponse>(model);
-  auto* grant = request_in<rpc::LeaseRequest, rpc::LeaseGrantRequest>(request);
+  const auto* granted = nested_message<rpc::LeaseResponse, rpc::LeaseGrantResponse>(model);
+  auto* grant = nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request);
   if (grant != nullptr && granted != nullptr) grant->id = granted->id;
   const auto rename = [&](auto* asked) {
     if (asked != nullptr) asked->id = decltype(asked->id)(there(asked->id.value()));
   };
-  rename(request_in<rpc::ClusterRequest, rpc::MemberRemoveRequest>(request));
-  rename(request_in<rpc::ClusterRequest, rpc::MemberUpdateRequest>(request));
-  rename(request_in<rpc::ClusterRequest, rpc::MemberPromoteRequest>(request));
-  auto* move = request_in<rpc::MaintenanceRequest, rpc::MoveLeaderRequest>(request);
+  rename(nested_message<rpc::ClusterRequest, rpc::MemberRemoveRequest>(&request));
+  rename(nested_message<rpc::ClusterRequest, rpc::MemberUpdateRequest>(&request));
+  rename(nested_message<rpc::ClusterRequest, rpc::MemberPromoteRequest>(&request));
+  auto* move = nested_message<rpc::MaintenanceRequest, rpc::MoveLeaderRequest>(&request);
   if (move != nullptr) move->target_id = NodeId(there(move->target_id.value()));
 }
 
 void MirroredCluster::learn(const rpc::Response* model, const Reply& reply) {
-  const auto* added = answer_in<rpc::ClusterResponse, rpc::MemberAddResponse>(model);
+  const auto* added = nested_message<rpc::ClusterResponse, rpc::MemberAddResponse>(model);
   if (added == nullptr || reply.code != 0) return;
   const auto here = rpc::decode<rpc::MemberAddResponse>(reply.bytes);
   if (here) members_[added->member.id.value()] = here->member.id.value();
@@ -189,9 +174,10 @@ Reply MirroredCluster::exchange(std::uint32_t via, const client::Login& login, r
   translate(request, model);
   const Ticket ticket = log_in(endpoint, login);
   if (ticket.refusal.code != 0) return ticket.refusal;
-  const bool enables = request_in<rpc::AuthRequest, rpc::AuthEnableRequest>(request) != nullptr;
+  const bool enables =
+      nested_message<rpc::AuthRequest, rpc::AuthEnableRequest>(&request) != nullptr;
   Reply reply = enables                       ? enable_auth(endpoint, request, ticket.token)
-                : disarms_everything(request) ? disarm(endpoint, request, ticket.token)
+                : disarms_everything(request) ? disarm(endpoint, ticket.token)
                                               : send(endpoint, request, ticket.token);
   learn(model, reply);
   return reply;

@@ -23,6 +23,9 @@
 
 namespace orrery::cli {
 
+inline constexpr int kGrpcDeadlineExceeded = 4;
+inline constexpr int kGrpcUnavailable = 14;
+
 class MirroredCluster {
  public:
   // A cluster without endpoints, for a caller that starts the members and then calls connect() and pair_member().
@@ -71,8 +74,7 @@ class MirroredCluster {
                               const std::string& token);
   net::GrpcClient::Reply enable_auth(std::size_t endpoint, const rpc::Request& request,
                                      const std::string& token);
-  net::GrpcClient::Reply disarm(std::size_t endpoint, const rpc::Request& request,
-                                const std::string& token);
+  net::GrpcClient::Reply disarm(std::size_t endpoint, const std::string& token);
   std::size_t leaders_endpoint(const client::Login& login);
   std::uint64_t there(std::uint64_t model_id) const;
   void translate(rpc::Request& request, const rpc::Response* model) const;

@@ -49,6 +49,18 @@ TEST(Conclusion, AnApproximatedScriptCanConfirmABugButNotRuleItOut) {
   EXPECT_EQ(conclusion_of(plan, {series_from("nn")}).status, 3);
 }
 
+TEST(Summary, ListsDifferencesInTheScriptsOrderAndOnlyAFewOfEachLine) {
+  RunSeries series = series_from("r");
+  series.runs[0].differences = {"watch w", "line 10, get"};
+  for (int turn = 1; turn <= 7; ++turn)
+    series.runs[0].differences.push_back(text("line 9, put {}", turn));
+
+  EXPECT_THAT(summary_text({}, {series}),
+              ::testing::HasSubstr(
+                  "line 9, put 5\n- and 2 more of line 9\n- in 1 of the runs, line 10, get\n"
+                  "- in 1 of the runs, watch w\n"));
+}
+
 class ConfirmCommand : public ::testing::Test {
  protected:
   std::string write(const std::string& name, std::string_view content) const {
@@ -93,6 +105,17 @@ TEST_F(ConfirmCommand, StopsAndTruncatesARealMemberAndEvaluatesWhatItsClientsSaw
       "get a\nexpect output\na\n1\n\n"
       "get a --rev=9\nexpect c1.told(\"a\") == \"1\" and c1.error != \"\" and c1.answers == 3 and "
       "n1.lead == n1 and n1.role == leader\n");
+
+  EXPECT_EQ(ran.status, 0) << ran.words;
+  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Not checked")));
+  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Other differences")));
+}
+
+TEST_F(ConfirmCommand, ACanceledLockPassesToTheNextRealClient) {
+  const auto ran = run_on_orrery(
+      "cluster 1\nsettle election\nlock m --name a\nlock m --name b --client c2\n"
+      "expect holds(a) and not holds(b)\ncancel a\nsettle\n"
+      "expect holds(b) and not holds(a) and token(b) == 3 and n1.keys == 1\n");
 
   EXPECT_EQ(ran.status, 0) << ran.words;
   EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Not checked")));
@@ -211,6 +234,30 @@ TEST(RealMember, ReadsAMetricOverHttpAndReportsAMemberThatIsDown) {
   EXPECT_TRUE(
       poll_until(seconds(60), [&] { return member.metric("etcd_server_has_leader") == 1U; }));
   EXPECT_TRUE(member.failpoints().empty());
+}
+
+TEST(RealMember, FailingWritesSpareTheLog) {
+  const platform::TempDirectory scratch;
+  PeerLinks links;
+  const auto created = RealMember::create(1, scratch.folder(), links);
+  ASSERT_TRUE(created);
+  RealMember& member = **created;
+  member.pipe_log();
+  if (!member.set_writes_fail(true)) GTEST_SKIP() << "prlimit is not installed";
+  const auto log_has = [&](std::string_view words) {
+    return poll_until(seconds(60), [&] {
+      return platform::read_file(scratch.folder() + "/n1.log").value_or("").find(words) !=
+             std::string::npos;
+    });
+  };
+
+  ASSERT_TRUE(member.start({"sh", "-c",
+                            "trap '' XFSZ; until echo a >file; do echo failed; sleep 0.1; done; "
+                            "echo written; sleep 60"}));
+
+  EXPECT_TRUE(log_has("failed"));
+  EXPECT_TRUE(member.set_writes_fail(false));
+  EXPECT_TRUE(log_has("written"));
 }
 
 }  // namespace

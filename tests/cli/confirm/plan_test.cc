@@ -118,9 +118,9 @@ TEST(Plan, ASavedSnapshotIsRestoredOnEachNamedMember) {
 
 TEST(Plan, ALineThatRealEtcdCannotRunIsRefusedWithItsPosition) {
   for (const char* line :
-       {"disk n1 full", "disk n1 errors", "wallclock n1 ahead 1h", "flip n3 wal",
-        "link c1 latency 1s", "cluster 1", "cut c1->n1", "lock m", "snapshot restore file",
-        "include other.crank", "member add n4 --peer-urls=http://example.invalid:42380"}) {
+       {"disk n1 full", "wallclock n1 ahead 1h", "flip n3 wal", "link c1 latency 1s", "cluster 1",
+        "cut c1->n1", "informer /a", "snapshot restore file", "include other.crank",
+        "member add n4 --peer-urls=http://example.invalid:42380"}) {
     const auto plan = planned(text("cluster 3\ncrash n3\n{}\nexpect n1.rev == 1\n", line));
 
     ASSERT_FALSE(plan) << line;
@@ -187,6 +187,45 @@ TEST(Plan, FaultsOfAMemberBecomeSignalsAndGofailTerms) {
       ElementsAre("n1 lasting walBeforeSync=sleep(20)", "n1 lasting beforeCommit=sleep(40)",
                   "n2 once defragdbFail=2*return(\"defragdbFail\")", "n2 pause =", "n3 wipe ="));
   EXPECT_EQ(plan->failpoints.at("defragdbFail"), 3U);
+}
+
+TEST(Plan, ALockBecomesASessionWithTheSimulatedLeaseAndItsTermsAreEvidence) {
+  const auto plan = planned(
+      "cluster 1\nsettle election\nlock m --ttl 2 --name a\nelect m x --name b --client c2\n"
+      "pause a\nrun 4s\nresume a\nsettle\nexpect holds(b) and token(b) > token(a)\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_NE(get<real::StartSession>(plan->steps[2].what).lease.value(), 0);
+  EXPECT_EQ(plan->checked.size(), 2U);
+  EXPECT_THAT(plan->model.at(lock_label("a")), ElementsAre("false"));
+  EXPECT_THAT(plan->model.at(lock_label("b")), ElementsAre("true"));
+}
+
+TEST(Plan, ErrorsOfOnlyAPartOfTheDiskAreApproximated) {
+  const auto whole = planned("cluster 3\ndisk n1 errors\ndisk n1 ok\nexpect n2.rev == 1\n");
+  const auto part = planned("cluster 3\ndisk n1 errors wal\nexpect n2.rev == 1\n");
+
+  ASSERT_TRUE(whole && part);
+  EXPECT_EQ(get<real::InjectFault>(whole->steps[1].what).kind, real::InjectFault::Kind::FailWrites);
+  EXPECT_EQ(get<real::InjectFault>(whole->steps[2].what).kind,
+            real::InjectFault::Kind::AllowWrites);
+  EXPECT_TRUE(whole->approximated.empty());
+  EXPECT_EQ(part->approximated.size(), 1U);
+}
+
+TEST(Plan, RemovedMembersDoNotCountAgainstTheQuorumOfAStartingMember) {
+  const auto plan = planned(
+      "cluster 3\nrun 3s\ncrash n1\ncrash n2\ncrash n3\nrestart n1 --force-new-cluster\nrun 3s\n"
+      "member add n4 --peer-urls=http://127.0.0.1:42380\njoin n4\nrun 3s\n"
+      "crash n1\ncrash n4\nrestart n4\nexpect n4.status == up\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  std::vector<bool> can_serve;
+  for (const real::Step& step : plan->steps) {
+    if (const auto* start = get_if<real::StartMember>(&step.what))
+      can_serve.push_back(start->can_serve);
+  }
+  EXPECT_THAT(can_serve, ElementsAre(true, true, false));
 }
 
 TEST(Plan, AScriptCannotNameAProgramToRun) {
@@ -270,22 +309,47 @@ Result<std::string> exported(const std::string& lines) {
 // tests/stock/exported_go_tests.py compiles and runs such tests.
 TEST(GoTest, FailsOnTheEvidenceAndHasOnlyTheHelpersAndImportsThatItUses) {
   const auto test = exported(
-      text("{}put c.isolate( os.\nwatch k --rev=3 --name w\nrun 1s\nexpect w.revisions == []\n",
+      text("{}put c.cutLinks( os.\nwatch k --rev=3 --name w\nrun 1s\nexpect w.revisions == []\n",
            kDroppedTombstone));
 
   ASSERT_TRUE(test) << test.error().detail;
   for (const char* part :
        {"func TestLostDelete(t *testing.T) {", R"(= c.client("n1").Delete(c.ctx(), "k"))",
         R"(hasBug := slices.Equal(c.received("w").revisions, []int64{}))",
-        "require.False(t, hasBug, ", "func (c *lostDeleteCluster) received("}) {
+        "require.Falsef(t, hasBug, ", "reproduces https://github.com/etcd-io/etcd/issues/18089.",
+        "func (c *lostDeleteCluster) received("}) {
     EXPECT_THAT(*test, HasSubstr(part));
   }
-  EXPECT_THAT(*test, ::testing::Not(HasSubstr(") isolate(")));
+  EXPECT_THAT(*test, ::testing::Not(HasSubstr(") cutLinks(")));
   EXPECT_THAT(*test, ::testing::Not(HasSubstr("\t\"os\"\n")));
+  EXPECT_THAT(*test, ::testing::Not(HasSubstr("leases")));
+  EXPECT_THAT(*test, ::testing::Not(HasSubstr("//if")));
+}
+
+// The framework's own proxy lets a partitioned member receive entries, so that it never needs a snapshot.
+TEST(GoTest, CutsEachDirectionOfALinkWithItsOwnProxy) {
+  const auto test = exported(
+      "cluster 3\nsettle election\ncut n1->n2\nget a --consistency=s\npartition n3\nget a "
+      "--consistency=s\nheal\nexpect n1.rev == 1\n");
+
+  ASSERT_TRUE(test) << test.error().detail;
+  EXPECT_THAT(*test, HasSubstr(R"(c.cutLinks("n1->n2"))"));
+  EXPECT_THAT(*test, HasSubstr(R"("n1->n3", "n2->n3", "n3->n1", "n3->n2"))"));
+  EXPECT_THAT(*test, HasSubstr("c.cutLinks()"));
+}
+
+TEST(GoTest, ARepeatBecomesALoopIfItsTurnsDifferOnlyInStrings) {
+  const auto test =
+      exported("cluster 1\nrepeat 11 put k%-% %\nrepeat 3 compact %\nexpect n1.rev > 1\n");
+
+  ASSERT_TRUE(test) << test.error().detail;
+  EXPECT_THAT(*test, HasSubstr("\tfor i := 1; i <= 11; i++ {\n"));
+  EXPECT_THAT(*test, HasSubstr(R"(Put(c.ctx(), fmt.Sprintf("k%[1]d-%[1]d", i), strconv.Itoa(i)))"));
+  EXPECT_THAT(*test, HasSubstr("Compact(c.ctx(), 3)"));
 }
 
 TEST(GoTest, ALineThatEtcdsFrameworkCannotPerformIsRefusedWithItsPosition) {
-  for (const char* line : {"hold n1 apply", "cut n1->n2", "freeze n2", "expect n1.term > 0"}) {
+  for (const char* line : {"hold n1 apply", "hold n1->n2", "freeze n2", "expect n1.term > 0"}) {
     const bool is_last = std::string_view(line).starts_with("expect");
     const auto test =
         exported(text("cluster 3\n{}\n{}", line, is_last ? "" : "expect n3.rev == 1\n"));

@@ -1,0 +1,15 @@
+// Finds a specific request or response, such as rpc::LeaseGrantRequest, in the union of its service's messages.
+#pragma once
+
+#include "base/containers/tagged_union.h"
+
+namespace orrery::cli {
+
+// `message` points to an rpc::Request or an rpc::Response. Returns null if it is null or holds another message.
+template <class Service, class Wanted, class Message>
+auto* nested_message(Message* message) {
+  auto* service = message == nullptr ? nullptr : get_if<Service>(message);
+  return service == nullptr ? nullptr : get_if<Wanted>(service);
+}
+
+}  // namespace orrery::cli

@@ -23,7 +23,8 @@ CASES = [
     ("B9a-denied-after-snapshot", "3.5.5", "3.6.4"),
     ("B11-before-its-beginning", "3.5.21", "3.6.4"),
     ("B11a-progress-below-beginning", "3.5.21", "3.6.4"),
-    ("B37-learner-left-behind", "3.5.21", "3.7.5"),
+    # On 3.5.21, the framework's ETCD_VERIFY makes another bug of --force-new-cluster panic first.
+    ("B37-learner-left-behind", "3.6.4", "3.7.5"),
 ]
 
 

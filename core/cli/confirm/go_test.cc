@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <map>
 #include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -217,15 +218,27 @@ class GoTestWriter {
     return {};
   }
 
+  // Whether the last `expect` is about this step's error, which is so only for the client's last request before it.
+  bool is_error_checked(std::uint32_t client) const {
+    for (const real::Step& later : std::span(step_ + 1, &plan_.steps.back() + 1)) {
+      const auto* request = get_if<real::SendRequest>(&later.what);
+      if (request != nullptr && request->client == client && !request->is_background) return false;
+      const auto* expect = get_if<real::Expect>(&later.what);
+      if (expect == nullptr || !expect->is_last) continue;
+      return std::ranges::any_of(plan_.checked, [&](const std::string& condition) {
+        return condition.find(text("c{}.error", client)) != std::string::npos;
+      });
+    }
+    return false;
+  }
+
   // A request must succeed if it does so both with and without the bug.
   void check_error(const real::SendRequest& step) {
     const bool fails = is_error_observation(plan_.model.at(step.label));
     const auto twin = plan_.without_bugs.find(step.label);
     const bool fails_without =
         twin == plan_.without_bugs.end() ? fails : is_error_observation(twin->second);
-    const bool is_evidence = std::ranges::any_of(plan_.checked, [&](const std::string& condition) {
-      return condition.find(text("c{}.error", step.client)) != std::string::npos;
-    });
+    const bool is_evidence = is_error_checked(step.client);
     if (is_evidence) line(text("c.record(\"c{}\", err)", step.client));
     if (fails != fails_without && plan_.symptoms.contains(step.label) && step.members.size() == 1) {
       const std::string name = text("failed{}", request_symptoms_.size() + 1);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <deque>
 #include <set>
 
 #include "base/strings/split.h"
@@ -311,7 +312,8 @@ class RealRun {
       }
       return fail(Errc::Unavailable,
                   text("real etcd ran so slowly that a lease with a TTL of {} s may have expired "
-                       "earlier than in the simulator; try a longer TTL or fewer --jobs",
+                       "earlier than in the simulator; try a longer TTL, fewer --jobs, or `&` "
+                       "after repeated grants",
                        lease.ttl));
     }
     return {};
@@ -338,6 +340,16 @@ class RealRun {
         [numbers](const std::string& url) { return numbers.contains(url) ? numbers.at(url) : 0U; };
   }
 
+  // One by one, thousands of grants take longer than their TTL. Their order does not matter: the IDs are the model's.
+  void overlap_grant(const std::string& label) {
+    constexpr std::size_t kMostInFlight = 128;
+    const bool is_repeated = step_ != &plan_.steps.back() && std::next(step_)->line == step_->line;
+    grants_.push_back(label);
+    for (; grants_.size() > (is_repeated ? kMostInFlight : 0); grants_.pop_front()) {
+      (void)poll_until(kShortestWait, [&] { return calls_.has_returned(grants_.front()); });
+    }
+  }
+
   Result<void> perform(const real::SendRequest& step) {
     note_lease(step);
     rpc::Request request = step.asked.request;
@@ -346,6 +358,11 @@ class RealRun {
     // Each call has a thread and a copy of the client, so that it can outlast its line and be interrupted.
     const auto own = std::make_shared<MirroredCluster>(client_);
     calls_.start(step, request, own, member_numbers());
+    if (step.is_background &&
+        nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request) != nullptr) {
+      overlap_grant(step.label);
+      return {};
+    }
     const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600),
                                          [&] { return calls_.has_returned(step.label); });
     if (has_returned) client_ = *own;  // it may have learned the ID of a new member
@@ -569,6 +586,7 @@ class RealRun {
   std::string other_leader_;              // the first time that the model's leader did not lead
   std::set<std::uint32_t> other_status_;  // the members whose status differs from the model's
   std::map<std::int64_t, Renewal> leases_;
+  std::deque<std::string> grants_;  // the labels of those in flight
   Observations seen_;
   RunResult result_;
 };

@@ -122,6 +122,14 @@ TEST_F(ConfirmCommand, ACanceledLockPassesToTheNextRealClient) {
   EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Other differences")));
 }
 
+TEST_F(ConfirmCommand, OverlappingGrantsAllTakeEffect) {
+  const auto ran = run_on_orrery(
+      "cluster 1\nsettle election\nrepeat 150 lease grant 600 &\nsettle\n"
+      "expect eventually within 30s: count(n1.leases) == 150\n");
+
+  EXPECT_EQ(ran.status, 0) << ran.words;
+}
+
 TEST_F(ConfirmCommand, AnUnconfirmedScriptIsNotExported) {
   const auto ran = run_on_orrery("cluster 1\nput a 1\nexpect n1.rev == 7\n", "--go-test a_test.go");
 

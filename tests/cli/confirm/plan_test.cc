@@ -338,6 +338,14 @@ TEST(GoTest, CutsEachDirectionOfALinkWithItsOwnProxy) {
   EXPECT_THAT(*test, HasSubstr("c.cutLinks()"));
 }
 
+TEST(GoTest, RequestsBeforeTheOneWhoseErrorIsCheckedMustSucceed) {
+  const auto test = exported("cluster 1\nput a 1\nget a --rev=9\nexpect c1.error != \"\"\n");
+
+  ASSERT_TRUE(test) << test.error().detail;
+  EXPECT_THAT(*test, HasSubstr("\"a\", \"1\")\n\trequire.NoError(t, err)\n"));
+  EXPECT_THAT(*test, HasSubstr("WithRev(9))\n\tc.record(\"c1\", err)\n"));
+}
+
 TEST(GoTest, ARepeatBecomesALoopIfItsTurnsDifferOnlyInStrings) {
   const auto test =
       exported("cluster 1\nrepeat 11 put k%-% %\nrepeat 3 compact %\nexpect n1.rev > 1\n");

@@ -111,12 +111,26 @@ var editions = map[string]struct {
 		"src/raft/raft_test.go": "package raft\nimport \"testing\"\nconst three = 3\nfunc TestX(*testing.T) { config() }",
 		"src/util/util.go":      "package util\nfunc Three() []byte { return make([]byte, 3) }",
 	}, ""},
-	"2021 with a helper in the harness and a type in labrpc": {map[string]string{
+	"an older ApplyMsg and persister, with the student's own form of snapshots": {map[string]string{
+		"raft/raft.go": strings.NewReplacer("CommandValid bool", "", "CommandValid: true, ", "", "CommandIndex", "Index").
+			Replace(stubWith(`"../labrpc"`, "SnapshotValid bool; SnapshotIndex int; State []byte",
+				"rf.persister.SaveRaftState(make([]byte, 3))")),
+		"raft/persister.go": `package raft
+type Persister struct { state, snapshot []byte }
+func MakePersister() *Persister { return &Persister{} }
+func (p *Persister) ReadRaftState() []byte { return p.state }
+func (p *Persister) ReadSnapshot() []byte { return p.snapshot }
+func (p *Persister) SaveRaftState(state []byte) { p.state = state }
+func (p *Persister) SaveSnapshot(snapshot []byte) { p.snapshot = snapshot }`,
+	}, ""},
+	"2021 with a helper in the harness, and a type and an argument added to labrpc": {map[string]string{
 		"src/go.mod":           "module 6.824\ngo 1.15\n",
 		"src/raft/raft.go":     stubWith(`"6.824/labrpc"; "6.824/labgob"; "bytes"`, snapshotFields, wrapSnapshot+install),
 		"src/labrpc/labrpc.go": "package labrpc\ntype ClientEnd struct{}\ntype Record struct{ Data []byte; F func(ClientEnd) }",
 		"src/raft/cond.go":     condInstall,
-		"src/raft/config.go":   strings.Replace(harness, "LABRPC", "6.824/labrpc", 1),
+		"src/raft/call.go": `package raft; import "6.824/labrpc"
+func call(peer *labrpc.ClientEnd) bool { return peer.Call("Raft.Ping", 1, new(int), "a label") }`,
+		"src/raft/config.go": strings.Replace(harness, "LABRPC", "6.824/labrpc", 1),
 	}, "Snapshot\nCondInstallSnapshot\n"},
 	"2023 with a changed persister, a leftover method, options for Make and another module": {map[string]string{
 		"go.mod": "module 6.5840\ngo 1.15\nrequire example.com/three v0.0.0\nreplace example.com/three => ./third\n",

@@ -51,6 +51,19 @@ func TestABusyWaitOrALockHeldDuringCallsIsNoFailure(t *testing.T) {
 	}
 }
 
+func TestALoopThatRetriesAtOnceIsSlowedDownAfterAWhile(t *testing.T) {
+	m := newMember(t)
+	m.reset(nil)
+	m.put("retry")
+	for range 70 {
+		calls := m.sent("Ping")
+		m.receive(object{"type": "PingReply", "call": calls[len(calls)-1]["call"]})
+		m.runUntil(100, func() bool { return len(m.sent("Ping")) > len(calls) })
+	}
+	calls := m.sent("Ping")
+	expectJSON(t, []any{calls[50]["now"], calls[70]["now"].(float64) >= 190, m.failure()}, `[0,true,""]`)
+}
+
 func TestBeforePart3DAnEntryMayBeRepeatedButNotChanged(t *testing.T) {
 	m := newMember(t, "part=3C")
 	m.reset(nil)

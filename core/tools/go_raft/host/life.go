@@ -41,6 +41,7 @@ type life struct {
 
 	timers
 	network
+	retries
 	service
 	scheduler
 	view
@@ -61,6 +62,7 @@ func newLife(p *process) *life {
 	l.skew = int64(l.dice.below("skew", int(millisecond)))
 	l.timer.due = never
 	l.network = newNetwork(start.seed)
+	l.returned = map[int]int64{}
 	l.scheduler = l.newScheduler()
 	l.view = view{first: 1}
 	if start.trace {

@@ -74,6 +74,7 @@ func (l *life) call(g *goroutine, peer int, method string, args []byte) int {
 	})
 	l.calls = slices.Insert(l.calls, at, call)
 	g.calling, g.peer = method, peer
+	l.countRetry(g)
 	l.act()
 	l.noteMessage(route{peer, sentRequest}, args)
 	l.guessFromCall(method, args)
@@ -107,6 +108,7 @@ func (l *life) receive(message *event) {
 		number, _ := strconv.Atoi(digits)
 		if at := slices.IndexFunc(l.calls, func(c openCall) bool { return c.number == number }); isOurs && at >= 0 {
 			l.noteMessage(route{message.sender, receivedReply}, message.fields)
+			l.returned[message.sender] = l.now
 			l.finish(at, wire.Response, message.body)
 		}
 		return

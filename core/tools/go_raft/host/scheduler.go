@@ -68,6 +68,8 @@ type goroutine struct {
 	resume  int64 // when its pause ends, or 0
 	loop    int   // the site of the busy wait that it last slept in
 	spun    int64 // when it did so
+
+	isRetrying bool // its latest Call began as soon as another to that peer had returned
 }
 
 // siteFacts are computed once for each site.
@@ -175,6 +177,9 @@ func (l *life) schedule(g *goroutine, op wire.Op, a, b int) int {
 		return l.point(g, wire.Place(a))
 	case wire.Resume:
 		l.note(g.site, "%s resumes %s", l.nameOf(g), l.placeOf(g))
+		if g.place == wire.AfterCall {
+			l.returned[g.peer] = l.now
+		}
 		l.paused, g.resume = slices.DeleteFunc(l.paused, func(other *goroutine) bool { return other == g }), 0
 		if l.unchecked = true; l.sites[g.site].sends {
 			l.sendSite = g.site
@@ -196,6 +201,9 @@ func (l *life) schedule(g *goroutine, op wire.Op, a, b int) int {
 // point decides whether to pause. The chance falls with each visit, so that pauses go to rare paths such as
 // InstallSnapshot and not to a loop that polls.
 func (l *life) point(g *goroutine, place wire.Place) int {
+	if delay := l.retryDelay(g); place == wire.AfterCall && delay > 0 {
+		return l.pause(g, place, delay, ", because it retries without waiting")
+	}
 	isCondWait := place == wire.AfterUnlock && l.manifest.Sites[g.site].Wait != ""
 	isRestoring := place == wire.BeforeSave && g.site == 0
 	if l.pauses == 0 || g == l.observer || isCondWait || isRestoring || g.id == 1 { // 1 runs the init functions.
@@ -210,9 +218,13 @@ func (l *life) point(g *goroutine, place wire.Place) int {
 		}
 		return 0
 	}
-	length := int64(1 + r.below(l.longestPause))
+	return l.pause(g, place, int64(1+r.below(l.longestPause)), "")
+}
+
+// pause returns how long the goroutine has to sleep.
+func (l *life) pause(g *goroutine, place wire.Place, length int64, why string) int {
 	g.place, g.resume, l.paused = place, l.now+length, append(l.paused, g)
-	l.note(g.site, "%s pauses for %d ms %s", l.nameOf(g), length, l.placeOf(g))
+	l.note(g.site, "%s pauses for %d ms %s%s", l.nameOf(g), length, l.placeOf(g), why)
 	return int(max(g.resume-l.clock/millisecond, 1))
 }
 

@@ -120,7 +120,7 @@ func (l *life) save(state, snapshot []byte) {
 	}
 	if len(out) > empty {
 		l.effects = append(out[:len(out)-1], "}},"...)
-		l.unchecked = true
+		l.unchecked, l.streak = true, 0
 		l.act()
 	}
 }
@@ -202,7 +202,7 @@ func (l *life) learn(index int, command string) {
 		return
 	}
 	l.act()
-	l.known, l.unchecked = append(l.known, command), true
+	l.known, l.unchecked, l.streak = append(l.known, command), true, 0
 	l.emit(`{"apply":`, strconv.Itoa(index), `,"value":`, command, `}`)
 	if id := l.execute(command); l.waiting[id] {
 		delete(l.waiting, id)

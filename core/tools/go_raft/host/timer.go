@@ -37,7 +37,7 @@ func (l *life) act() {
 // on the guest's clock. Their effects are late by that much, like messages on a slow network. A fold ends when the next
 // heartbeat is expected, so that steady heartbeats are on time.
 func (l *life) nextTimer(deadline int64) timer {
-	next := timer{"timer", never}
+	next := timer{"wakeup", never}
 	if deadline != never {
 		next.due = deadline / millisecond
 	}
@@ -57,7 +57,7 @@ func (l *life) nextTimer(deadline int64) timer {
 		next = timer{"call", due}
 	}
 	if due := l.nextDeadlockCheck(); due < next.due {
-		next = timer{"timer", due}
+		next = timer{"watchdog", due}
 	}
 	return next
 }

@@ -32,7 +32,8 @@ func Peers(count int) []*ClientEnd {
 }
 
 // Call sends a request such as "Raft.AppendEntries" and waits. It returns false if the host gives up on the reply.
-func (e *ClientEnd) Call(name string, args, reply any) bool {
+// Some students add arguments to the course's Call, to label requests in their logs.
+func (e *ClientEnd) Call(name string, args, reply any, _ ...any) bool {
 	// The pause comes before the encoding, so it exposes arguments that share memory with the log.
 	sim.Point(wire.BeforeCall)
 	data, err := labgob.Marshal(args)

@@ -106,8 +106,7 @@ func boot[R Raft, P Persister, M any](
 	raft = makeRaft(labrpc.Peers(int(sim.Shared.Members)), int(sim.Shared.Me), persister, applyCh)
 	sim.At(0)
 	fields := fieldsOf(reflect.TypeFor[M]())
-	_, hasSnapshots := fields["SnapshotValid"]
-	sim.Tell(wire.Made, sim.Address(&raft), integer(hasSnapshots))
+	sim.Tell(wire.Made, sim.Address(&raft), integer(hasSnapshotFields(fields)))
 	for message := range applyCh {
 		serve(applyMsg{reflect.ValueOf(message), fields})
 		sim.At(0)
@@ -120,6 +119,12 @@ func restore(persister any, state, snapshot []byte) {
 		p.SaveStateAndSnapshot(state, snapshot)
 	case interface{ Save(_, _ []byte) }:
 		p.Save(state, snapshot)
+	case interface { // as in the oldest editions
+		SaveRaftState([]byte)
+		SaveSnapshot([]byte)
+	}:
+		p.SaveRaftState(state)
+		p.SaveSnapshot(snapshot)
 	default:
 		panic("the persister has neither Save(state, snapshot) nor SaveStateAndSnapshot(state, snapshot)")
 	}
@@ -161,6 +166,16 @@ func fieldsOf(t reflect.Type) map[string]int {
 	return fields
 }
 
+// hasSnapshotFields reports whether snapshots have the course's form. In 2020, each student designed their own.
+func hasSnapshotFields(fields map[string]int) bool {
+	for _, name := range []string{"SnapshotValid", "Snapshot", "SnapshotIndex"} {
+		if _, ok := fields[name]; !ok {
+			return false
+		}
+	}
+	return true
+}
+
 // get returns the zero value if the message has no such field.
 func get[T any](m applyMsg, name string) (value T) {
 	if i, ok := m.fields[name]; ok {
@@ -181,6 +196,8 @@ func serve(m applyMsg) {
 		sim.Send(wire.Install, index, 0, snapshot, nil)
 	} else if get[bool](m, "CommandValid") {
 		apply(get[int](m, "CommandIndex"), get[any](m, "Command"))
+	} else if _, isNew := m.fields["CommandValid"]; !isNew && !get[bool](m, "UseSnapshot") { // the oldest editions
+		apply(get[int](m, "Index"), get[any](m, "Command"))
 	}
 }
 

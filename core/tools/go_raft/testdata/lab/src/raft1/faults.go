@@ -39,7 +39,7 @@ var faultNamed = map[string]func(*Raft){
 	"leak": leak, "respawn": respawn, "rpc-flood": rpcFlood, "recurse": recurse, "hoard": hoard,
 	"out-of-range": outOfRange, "fatal": fatal, "unlock-twice": unlockTwice,
 	"skip": skip, "repeat": repeat, "change": change, "wrong-snapshot": wrongSnapshot, "compact": compact,
-	"draw": func(*Raft) { fmt.Println(rand.Int()) },
+	"retry": retry, "draw": func(*Raft) { fmt.Println(rand.Int()) },
 }
 
 func relock(rf *Raft) {
@@ -105,6 +105,11 @@ func slowCall(rf *Raft) {
 		rf.peers[1].Call("Raft.Heartbeat", &Args{}, &Reply{})
 	}
 	fmt.Println("done")
+}
+
+func retry(rf *Raft) {
+	for rf.peers[1].Call("Raft.Ping", &Args{}, &Reply{}) {
+	}
 }
 
 func leak(*Raft) {

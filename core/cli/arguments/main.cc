@@ -356,7 +356,8 @@ void add_fuzz(ProgramCommands& all) {
                       "Approximate time limit in seconds for minimizing one failing run with "
                       "--shrink (default: 26). Orrery converts the limit to a number of simulation "
                       "steps, so that fast and slow machines give the same result. One second "
-                      "equals 100,000 steps, 10,000 with --program, and 2,000 with --go-raft");
+                      "equals 100,000 steps, 10,000 with --program, and 2,000 with --go-raft. A Go "
+                      "Raft's run gets five times as long while it has over 25 commands");
   command->add_flag("--all", options.all, "Continue with the next seed after a violation");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->add_option("--shard", options.shard,

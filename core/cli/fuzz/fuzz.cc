@@ -298,7 +298,9 @@ class Fuzz {
                    at_share(times_, 0.5), at_share(times_, 0.9));
     }
     out(line + "\n");
-    if (!command_.go_raft.empty() && times_.empty()) out(go_raft_passed(command_, seeds_.last));
+    if (!command_.go_raft.empty() && times_.empty() && done_ > 0) {
+      out(go_raft_passed(command_, seeds_[done_ - 1]));
+    }
   }
 
   const FuzzCommand& command_;

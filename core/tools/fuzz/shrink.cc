@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "script/console/show/world_terms.h"
+#include "sim/external_node/go_raft.h"
 #include "tools/fuzz/delta_debugging.h"
 #include "tools/fuzz/line_placeholders.h"
 #include "tools/fuzz/line_simplification.h"
@@ -85,9 +86,18 @@ class Shrinker {
   const ScenarioLines& lines() const { return best_.scenario.lines; }
 
   bool goes_on() {
-    is_canceled_ =
-        is_canceled_ || !progress_callback_.lasts(std::min(player_.work(), budget_), budget_);
-    return !is_canceled_ && player_.work() < budget_;
+    const std::uint64_t all = budget();
+    is_canceled_ = is_canceled_ || !progress_callback_.lasts(std::min(player_.work(), all), all);
+    return !is_canceled_ && player_.work() < all;
+  }
+
+  // A long run of a Go Raft uses up the budget in a few dozen replays, which can leave it too long to read.
+  std::uint64_t budget() const {
+    constexpr std::size_t kLongestScript = 25;
+    constexpr std::uint64_t kOvertime = 5;
+    const bool is_long =
+        lines().size() > kLongestScript && external_node::is_go_raft(best_.scenario.config.program);
+    return is_long ? kOvertime * budget_ : budget_;
   }
 
   // The first `same` lines are those of the best scenario.

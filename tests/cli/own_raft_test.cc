@@ -160,6 +160,67 @@ TEST_F(OwnRaftRun, RerunOfARunWithoutAViolationGivesNoVerdict) {
   EXPECT_EQ(orrery("rerun short.orrery").status, 3);
 }
 
+TEST_F(OwnRaftRun, RerunOfARunWithoutProgressJudgesWhetherTheClusterRecovers) {
+  edit(R"(    role = "leader")", "    pass");
+  const std::string found =
+      orrery("fuzz --program 'python3 node.py' --seeds 1 --members 3 --save .").printed;
+  ASSERT_THAT(found, HasSubstr("no member is the leader"));
+  const auto rerun = [&](int status) {
+    const Ended ended = orrery("rerun Progress-seed1.orrery --save both.orrery");
+    EXPECT_EQ(ended.status, status) << ended.printed;
+    return ended.printed;
+  };
+  EXPECT_THAT(rerun(1), HasSubstr("still violates Progress"));
+  edit("    pass", "    role = 'follower'");
+  EXPECT_THAT(rerun(1), HasSubstr("First difference"));
+  EXPECT_THAT(read("both.orrery"), testing::ContainsRegex("edit-1.*# Progress: no member"));
+  edit("    role = 'follower'", "    role = 'leader' if me == 'n1' else role");
+  EXPECT_THAT(rerun(0), HasSubstr("no longer fails. Before, it violated Progress"));
+}
+
+TEST_F(OwnRaftRun, ALeaderThatKeepsSteppingDownIsNotCalledAMissingOne) {
+  // n1 leads for one millisecond in every second. Some writes are answered, so the fuzzer expects all to be.
+  write("node.py", R"(import json, sys
+for line in sys.stdin:
+    event, effects = json.loads(line), []
+    if event["on"] == "ask":
+        effects = [{"answer": event["id"], "value": None}] if event["key"] + event["op"] == "aput" else []
+    elif event["on"] == "timer" or event.get("me") == "n1":
+        leads = event.get("name") == "lead"
+        effects = [{"set": "resign", "ms": 1} if leads else {"set": "lead", "ms": 999},
+                   {"show": {"role": "leader" if leads else "follower", "term": event["now"]}}]
+    print(json.dumps(effects), flush=True)
+)");
+  EXPECT_THAT(orrery("fuzz --program 'python3 node.py' --seeds 1 --budget 1").printed,
+              HasSubstr("no leader lasts"));
+}
+
+TEST_F(OwnRaftRun, RerunOfAnUnansweredWriteProbesTheNewLeader) {
+  // The only leader answers a write if its key is in KEYS, and the fuzzer probes with the key b.
+  write("node.py", R"(import json, sys
+LEADER, KEYS = "n1", "a"
+for line in sys.stdin:
+    event, effects = json.loads(line), []
+    if event["on"] == "start":
+        role = "follower"
+        effects = [{"set": "lead", "ms": 10}] if event["me"] == LEADER else []
+    elif event["on"] == "timer":
+        role = "leader"
+        effects = [{"show": {"role": role, "term": event["now"]}}]
+    elif event["on"] == "ask" and role == "leader" and event["key"] in KEYS:
+        effects = [{"answer": event["id"], "value": None}] if event["op"] == "put" else []
+    print(json.dumps(effects), flush=True)
+)");
+  ASSERT_THAT(orrery("fuzz --program 'python3 node.py' --seeds 1 --shrink --save .").printed,
+              HasSubstr("the leader n1 does not acknowledge a write"));
+  const std::string rerun = "rerun Progress-seed1-shrunk.orrery --save both.orrery";
+  edit(R"("n1", "a")", R"("n2", "a")");
+  EXPECT_THAT(orrery(rerun).printed, HasSubstr("the leader n2 does not acknowledge a write"));
+  edit(R"("n2", "a")", R"("n2", "ab")");
+  EXPECT_THAT(orrery(rerun).printed, HasSubstr("no longer fails"));
+  EXPECT_THAT(orrery("replay both.orrery").printed, HasSubstr("All 2 branches match"));
+}
+
 TEST_F(OwnRaftRun, TheConsoleRestartsAProgramThatWasEditedWhileItRan) {
   refuse_second_votes();
   write("fixed.py", read("node.py"));

@@ -1,5 +1,6 @@
 #include "cli/fuzz/fuzz_seed.h"
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -15,6 +16,7 @@
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
+#include "sim/invariants/program_diagnostics.h"
 #include "tools/fuzz/scenario_player.h"
 #include "tools/fuzz/script_writer.h"
 #include "tools/fuzz/shrink.h"
@@ -72,7 +74,11 @@ class Shortening {
 std::string failure_stem(const FuzzCommand& command, const fuzz::FuzzFind& find,
                          std::uint64_t seed) {
   std::string name = find.violation.invariant;
-  if (!command.go_raft.empty()) std::erase(name, ' ');
+  if (!command.go_raft.empty()) {
+    const std::string kind = invariants::failure_kind(find.violation);
+    if (!kind.empty()) name = kind;
+    std::ranges::replace(name, ' ', '-');
+  }
   return text("{}/{}-seed{}", command.save, name, seed);
 }
 
@@ -83,7 +89,7 @@ Result<std::string> keep_run(const FuzzCommand& command, const fuzz::FuzzFind& f
   const std::string file = failure_stem(command, find, seed).append(ending);
   sim::Timeline run = fuzz::timeline_of(find);
   // Records the violation in the run, so that it is visible when the file is opened.
-  run.mark_last(text("# {}: {}", find.violation.invariant, find.violation.sentence));
+  invariants::record_failure(run, find.violation);
   const auto written = platform::write_file(file, script::to_text(script::record(run)));
   if (!written) return fail(written.error());
   return file;

@@ -1,4 +1,4 @@
-#include "tools/fuzz/program_progress.h"
+#include "script/console/program_progress.h"
 
 #include <algorithm>
 #include <string>
@@ -10,7 +10,7 @@
 #include "sim/invariants/program_diagnostics.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::fuzz {
+namespace orrery::script {
 namespace {
 
 bool is_fault_or_repair(const sim::Action& action) {
@@ -45,15 +45,26 @@ std::uint32_t member_behind(const sim::World& world, std::uint32_t leader) {
 
 }  // namespace
 
+std::string probing_write(std::uint32_t leader) {
+  return text("put b 0 --via=n{}", leader);
+}
+
 bool have_all_applied(const sim::World& world, std::uint32_t leader) {
   return member_behind(world, leader) == 0;
 }
 
 void ProgramProgress::observe(const sim::World& world, const sim::Action& action) {
-  if (!first_election_ && script::leader_number(world) != 0) first_election_ = world.now();
+  if (const std::uint32_t leader = leader_number(world)) {
+    if (!first_election_) first_election_ = world.now();
+    const Term term = world.member(leader).running().raft.term();
+    if (term > leader_term_) ++elections_;
+    leader_term_ = std::max(leader_term_, term);
+    last_led_ = world.now();
+  }
   if (is_fault_or_repair(action)) {
     last_fault_ = world.now();
     has_idled_ = false;
+    elections_ = 0;
   }
   has_idled_ = has_idled_ || (world.awaited_program() == 0 && !world.next_due());
 }
@@ -73,14 +84,23 @@ bool ProgramProgress::has_had_time(Nanos at) const {
 Violations ProgramProgress::violations(const sim::World& world, ExpectedProgress expected) const {
   if (expected < ExpectedProgress::Leader || !is_whole(world) || !has_had_time(world.now()))
     return {};
-  const std::uint32_t leader = script::leader_number(world);
-  if (leader == 0) {
-    const std::string hint = invariants::misnamed_field_hint(world);
-    return {
-        {"Progress", text("no member is the leader after {} without faults{}",
-                          script::duration_text(time_limit()), hint.empty() ? "" : ". " + hint)}};
-  }
+  const std::uint32_t leader = leader_number(world);
+  if (leader == 0) return leader_violations(world);
   return expected == ExpectedProgress::Writes ? write_violations(world, leader) : Violations{};
+}
+
+// A cluster that is merely between two leaders at this moment has not stalled, unless that keeps happening.
+Violations ProgramProgress::leader_violations(const sim::World& world) const {
+  constexpr std::uint32_t kMostElections = 3;
+  const bool had_leader = first_election_ && world.now() - last_led_ < time_limit().value() / 2;
+  if (had_leader && !has_idled_) {
+    if (elections_ <= kMostElections) return {};
+    return {
+        {"Progress", text("no leader lasts: {} were elected since the last fault", elections_)}};
+  }
+  const std::string hint = invariants::misnamed_field_hint(world);
+  return {{"Progress", text("no member is the leader after {} without faults{}",
+                            duration_text(time_limit()), hint.empty() ? "" : ". " + hint)}};
 }
 
 Violations ProgramProgress::write_violations(const sim::World& world, std::uint32_t leader) const {
@@ -88,7 +108,7 @@ Violations ProgramProgress::write_violations(const sim::World& world, std::uint3
   const client::Call* call = client == nullptr ? nullptr : client->calls().find(1);
   if (call == nullptr || call->via != leader || !has_had_time(call->invoked)) return {};
   const bool has_waited = world.now() - call->invoked >= time_limit().value() / 4 || has_idled_;
-  const std::string calm = script::duration_text(time_limit());
+  const std::string calm = duration_text(time_limit());
   if (call->answer ? call->answer->error.has_value() : has_waited) {
     return {{"Progress", text("the leader n{} does not acknowledge a write after {} without faults",
                               leader, calm)}};
@@ -101,4 +121,4 @@ Violations ProgramProgress::write_violations(const sim::World& world, std::uint3
                 applied_or_installed(world.member(leader)))}};
 }
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::script

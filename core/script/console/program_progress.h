@@ -5,11 +5,12 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "base/violation.h"
 #include "sim/world.h"
 
-namespace orrery::fuzz {
+namespace orrery::script {
 
 enum class ExpectedProgress : std::uint8_t {
   Measured,  // the fuzzer expects what the program does without faults
@@ -20,6 +21,8 @@ enum class ExpectedProgress : std::uint8_t {
 
 // Only this client's write is judged, because the faults may have doomed any earlier one.
 inline constexpr std::uint32_t kProbingClient = 99;
+// That client's command.
+std::string probing_write(std::uint32_t leader);
 
 class ProgramProgress {
  public:
@@ -28,18 +31,23 @@ class ProgramProgress {
 
   // How long the cluster may take to recover. A write may take half as long.
   Nanos time_limit() const;
+  // Whether enough time has passed since the last fault to judge the cluster at this moment.
+  bool has_had_time(Nanos at) const;
   Violations violations(const sim::World& world, ExpectedProgress expected) const;
 
  private:
-  bool has_had_time(Nanos at) const;
+  Violations leader_violations(const sim::World& world) const;
   Violations write_violations(const sim::World& world, std::uint32_t leader) const;
 
   std::optional<Nanos> first_election_;
-  Nanos last_fault_;        // or repair
-  bool has_idled_ = false;  // since then, it had no events left, so that no time could pass
+  Nanos last_fault_;             // or repair
+  bool has_idled_ = false;       // since then, it had no events left, so that no time could pass
+  std::uint32_t elections_ = 0;  // since then
+  Term leader_term_;
+  Nanos last_led_;  // when it last had a leader
 };
 
 // Reports whether every running member has applied as much as the leader, or has a snapshot of it.
 bool have_all_applied(const sim::World& world, std::uint32_t leader);
 
-}  // namespace orrery::fuzz
+}  // namespace orrery::script

@@ -68,6 +68,39 @@ std::string failure_sentence(const Violation& violation) {
   return cause.starts_with(violation.sentence.substr(0, colon)) ? cause : violation.sentence;
 }
 
+std::string failure_kind(const Violation& violation) {
+  constexpr std::size_t kLongest = 20;
+  // "n1 fails at raft.go:72: deadlock: ..."
+  const std::string sentence = failure_sentence(violation);
+  const std::size_t colon = sentence.find(": ");
+  if (violation.invariant != "NobodyPanics" || colon == std::string::npos ||
+      sentence.find(" fails") > colon)
+    return {};
+  const std::string cause = sentence.substr(colon + 2);
+  const std::string kind = cause.substr(0, cause.find(": "));
+  const auto is_plain = [](char c) {
+    return c == ' ' || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+  };
+  const bool is_kind = kind != cause && kind.size() <= kLongest;
+  return is_kind && std::ranges::all_of(kind, is_plain) ? kind : "";
+}
+
+void record_failure(sim::Timeline& run, const Violation& violation) {
+  run.mark_last(text("# {}: {}", violation.invariant, violation.sentence));
+}
+
+std::optional<Violation> recorded_failure(const sim::Timeline& run) {
+  const sim::Branch& branch = run.branches()[run.branch()];
+  if (branch.commands.empty()) return std::nullopt;
+  const sim::CommandMark& last = branch.commands.back();
+  const std::size_t colon = last.line.find(": ");
+  if (last.at + 1 != branch.length() || !last.line.starts_with("# ") ||
+      colon == std::string::npos) {
+    return std::nullopt;
+  }
+  return Violation{last.line.substr(2, colon - 2), last.line.substr(colon + 2)};
+}
+
 std::string misnamed_field_hint(const sim::World& world) {
   std::set<std::string, std::less<>> names;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {

@@ -9,19 +9,21 @@
 #include <vector>
 
 #include "base/violation.h"
+#include "script/console/program_progress.h"
 #include "script/language/expression/expression.h"
 #include "sim/action.h"
 #include "sim/external_node_interface.h"
 #include "sim/invariants/external_node_invariants.h"
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
-#include "tools/fuzz/program_progress.h"
 
 namespace orrery::script {
 class LineCounts;
 }
 
 namespace orrery::fuzz {
+
+using script::ExpectedProgress;
 
 // Records what the runs of a campaign have evaluated, so that it does not pass an invariant that it never checked.
 struct InvariantTally {
@@ -77,7 +79,7 @@ class CheckedRun {
   const sim::World& world() const { return world_; }
   const std::optional<Violation>& found() const { return found_; }
   const std::optional<GuessedViolation>& first_warning() const { return warning_; }
-  const ProgramProgress& program_progress() const { return program_progress_; }
+  const script::ProgramProgress& program_progress() const { return program_progress_; }
 
  private:
   bool perform_one(const sim::Action& action);
@@ -91,7 +93,7 @@ class CheckedRun {
   sim::Timeline* recorder_;
   sim::World world_;
   invariants::WorldChecks checks_;
-  ProgramProgress program_progress_;
+  script::ProgramProgress program_progress_;
   invariants::ExternalNodeInvariants applied_entries_;  // only for judges_only_behavior
   raft::ClusterRecord guessed_state_;
   std::optional<GuessedViolation> warning_;

@@ -254,7 +254,7 @@ bool ProgramScenario::has_recovered() {
     if (!request(text("put b {}", ++values_), leader, Sending::AndWait)) continue;
     if (!go_raft_) request("get a", leader, Sending::AndWait);
     run_for(beat());
-    if (current_leader() == leader && have_all_applied(run_.world(), leader)) return true;
+    if (current_leader() == leader && script::have_all_applied(run_.world(), leader)) return true;
   }
   return false;
 }
@@ -265,7 +265,7 @@ void ProgramScenario::await_recovery() {
   const Nanos limit = run_.program_progress().time_limit();
   run_for(limit);
   if (current_leader() == 0 || run_.invariants().progress != ExpectedProgress::Writes) return;
-  command(text("as c{}: put b 0 --via=n{}", kProbingClient, current_leader()));
+  command(text("as c{}: {}", script::kProbingClient, script::probing_write(current_leader())));
   run_for(Nanos(limit.value() / 2));
 }
 

@@ -45,7 +45,7 @@ std::vector<std::string> expectations_of(const FuzzFind& find) {
   }
   if (invariant == "Progress" && !find.scenario.config.program.empty()) {
     return {"expect leader == none\n",
-            text("expect c{0}.calls > 0 or c{0}.error != \"\"\n", kProbingClient),
+            text("expect c{0}.calls > 0 or c{0}.error != \"\"\n", script::kProbingClient),
             "expect any m: m.applied < leader.applied\n"};
   }
   if (invariant == "Progress") out.emplace_back("expect not settled\n");

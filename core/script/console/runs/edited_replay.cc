@@ -8,6 +8,7 @@
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "script/console/interpreter.h"
+#include "script/console/runs/recovery_check.h"
 #include "script/console/runs/schedule_follower.h"
 #include "script/console/show/program_tracer.h"
 #include "server/external_node_state.h"
@@ -41,6 +42,22 @@ std::optional<Finding> first_violation_on(const sim::Timeline& timeline) {
   return Finding{.position = timeline.position(), .what = at_end.front()};
 }
 
+// No step violates progress, so only the comment that the fuzzer left tells of it.
+std::optional<Finding> recorded_stall(const sim::Timeline& timeline) {
+  const auto failure = invariants::recorded_failure(timeline);
+  if (!failure || failure->invariant != "Progress") return std::nullopt;
+  return Finding{.position = steps_on_branch(timeline), .what = *failure};
+}
+
+std::optional<Finding> first_failure_on(const sim::Timeline& timeline) {
+  const auto violation = first_violation_on(timeline);
+  return violation ? violation : recorded_stall(timeline);
+}
+
+bool is_stall(const std::optional<Finding>& finding) {
+  return finding && finding->what.invariant == "Progress";
+}
+
 // The position before the first reply that the program does not repeat exactly, or nothing.
 Result<std::optional<std::size_t>> first_changed_reply(const sim::Timeline& recorded,
                                                        const sim::ExternalNodeInterface& programs) {
@@ -69,10 +86,14 @@ Result<void> follow_recording(sim::Timeline recorded, sim::Timeline& edited,
                               const sim::ExternalNodeInterface& programs, EditedReplay& replay) {
   const std::size_t fork = edited.position();
   const std::size_t length = steps_on_branch(recorded);
-  ScheduleFollower follower(edited, programs, 3 * length + kSpareSteps);
+  const bool has_stalled = is_stall(replay.old_violation);
+  // A cluster that had stalled may take far more steps in the same time when it works.
+  ScheduleFollower follower(edited, programs, 3 * length + (has_stalled ? 10 : 1) * kSpareSteps);
   if (auto heard = follower.hear_programs(); !heard) return heard;
+  // A cluster that now recovers behaves quite unlike the recording, which must not hold its timers back.
+  const std::size_t end = has_stalled ? recovery_start(recorded) : length;
   sim::World world = recorded.world_at(fork);
-  for (std::size_t at = fork; at < length && !follower.is_exhausted(); ++at) {
+  for (std::size_t at = fork; at < end && !follower.is_exhausted(); ++at) {
     const sim::Action action = recorded.action_before(at + 1);
     const sim::World before = world;
     if (auto done = world.perform(action); !done) return done;
@@ -81,8 +102,11 @@ Result<void> follow_recording(sim::Timeline recorded, sim::Timeline& edited,
     if (!followed) return fail(followed.error());
     if (!*followed) ++replay.skipped_steps;
   }
-  const bool goes_on = replay.old_violation && !first_violation_on(edited);
-  auto done = goes_on ? follower.run_for(kTimeAfterRecording) : Result<void>();
+  Result<void> done;
+  if (replay.old_violation && !first_violation_on(edited)) {
+    done = has_stalled ? check_recovery(recorded, edited, follower)
+                       : follower.run_for(kTimeAfterRecording);
+  }
   replay.is_cut_short = follower.is_exhausted();
   return done;
 }
@@ -170,7 +194,7 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
   if (const auto done = recorded.jump(steps_on_branch(recorded)); !done) return fail(done.error());
   EditedReplay replay;
   replay.old_branch = recorded.branches()[recorded.branch()].name;
-  replay.old_violation = first_violation_on(recorded);
+  replay.old_violation = first_failure_on(recorded);
 
   const sim::ExternalNodeInterface& programs = on.programs();
   if (programs.restart != nullptr) programs.restart(programs.whose);
@@ -189,7 +213,7 @@ Result<EditedReplay> replay_edited(Interpreter& on) {
           .and_then([&] { return edited.start_branch(replay.new_branch); })
           .and_then([&] { return follow_recording(recorded, edited, programs, replay); });
   if (!followed) return fail(followed.error());
-  replay.new_violation = first_violation_on(edited);
+  replay.new_violation = first_failure_on(edited);
   find_difference(recorded, edited, replay);
   const std::size_t shown = replay.new_violation ? replay.new_violation->position
                                                  : std::max(replay.differing_step, **fork + 1);
@@ -215,8 +239,9 @@ std::string verdict_of(const EditedReplay& replay) {
                 is_crash(*before) ? "a member stopped" : "it violated " + before->what.invariant,
                 before->position);
   }
-  return "There is no verdict, because the recorded run violates no invariant. If it failed for "
-         "lack of progress, grade or fuzz the program again.";
+  return "There is no verdict, because the recorded run violates no invariant. If it missed a "
+         "lab's "
+         "requirement, grade the program again.";
 }
 
 std::string report_of(const EditedReplay& replay, const std::string& program) {

@@ -28,6 +28,8 @@ class ScheduleFollower {
   // Repeats the action that led from `before` to `after` in the recording. Returns false if it has no counterpart.
   // requires: the action is not a Reply
   Result<bool> follow(const sim::World& before, const sim::Action& action, const sim::World& after);
+  // Returns false if the action is not possible now.
+  Result<bool> perform(const sim::Action& action);
   // Runs the default schedule.
   Result<void> run_for(Nanos time);
 
@@ -35,8 +37,6 @@ class ScheduleFollower {
 
  private:
   const sim::World& world() const { return timeline_.world(); }
-  // Returns false if the action is not possible now.
-  Result<bool> perform(const sim::Action& action);
   // The first action due by `until` that was not pending in `recorded`.
   std::optional<sim::Action> next_new_action(const sim::World& recorded, Nanos until) const;
   Result<void> deliver_those_ahead_of(const sim::MessageId& message);

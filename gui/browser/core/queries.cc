@@ -16,9 +16,9 @@
 #include "gui/scene/base/panel_help.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/queries/program_lights.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "script/language/completion.h"
-#include "sim/invariants/member_names.h"
 
 namespace orrery::browser {
 namespace {
@@ -116,9 +116,7 @@ Json invariants(PageSession& session, const Json&) {
     if (!one.check_command.empty()) row["check"] = one.check_command;
     if (one.since) row["since"] = *one.since;
     if (one.state == scene::CheckLight::State::Broken && !one.invariant.empty()) {
-      row["promise"] = sentence_json(narration::violated_invariant(
-          {.invariant = one.invariant,
-           .sentence = invariants::with_member_names(one.sentence, session.world())}));
+      row["promise"] = sentence_json(scene::violation_sentence(one, session.world()));
     }
     out.push_back(std::move(row));
   }

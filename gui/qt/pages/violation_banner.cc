@@ -5,9 +5,9 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/queries/program_lights.h"
 #include "gui/session/violation_script.h"
 #include "platform/files.h"
-#include "sim/invariants/member_names.h"
 
 namespace orrery::gui {
 
@@ -68,12 +68,11 @@ void ViolationBanner::look() {
 }
 
 void ViolationBanner::show_light(const CheckLight& light) {
-  const narration::Sentence said =
-      narration::violated_invariant({.invariant = light.invariant, .sentence = light.sentence});
+  const narration::Sentence said = scene::violation_sentence(light, session_->world());
   const bool is_new = !isVisible() || promise_->text() != q(said.text);
   since_ = light.since.value_or(session_->position());
   promise_->setText(q(said.text));
-  witness_->setText(q(invariants::with_member_names(said.why, session_->world())));
+  witness_->setText(q(said.why));
   to_moment_->setVisible(since_ != session_->position());
   // Only `orrery fuzz` and the grader shrink the runs of an external program.
   const bool has_program = !session_->world().config().program.empty();

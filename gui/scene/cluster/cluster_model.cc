@@ -172,7 +172,8 @@ ShownMember shown_member(const sim::World& world, std::uint32_t no) {
     out.role = Role::Down;
     const bool panicked = member.status() == server::Status::Panicked &&
                           !(member.faults().stopped_by_fault && invariants::has_exited(member));
-    out.words = panicked ? "panicked" : sim::is_wiped(member) ? "wiped" : "down";
+    const char* stopped = member.program() == nullptr ? "panicked" : "failed";
+    out.words = panicked ? stopped : sim::is_wiped(member) ? "wiped" : "down";
     return out;
   }
   const raft::Raft& raft = member.running().raft;

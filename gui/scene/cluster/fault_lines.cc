@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "gui/scene/base/canvas.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/member_status.h"
 #include "gui/scene/queries/step_index.h"
 #include "script/console/fault_actions.h"
@@ -46,7 +47,7 @@ void add_member_faults(const Scene& scene, std::vector<FaultLine>& out) {
     if (!divergence_of(world, no).empty()) out.push_back({text("n{} has diverged", no), "", ""});
     if (member.up() || invariants::was_removed(member)) continue;
     const bool panicked = invariants::visible_status(member) == server::Status::Panicked;
-    FaultLine line{text("n{} {}", no, panicked ? "panicked" : "is down"), "Restart",
+    FaultLine line{text("n{} {}", no, panicked ? role_words(member) : "is down"), "Restart",
                    text("restart n{}", no)};
     const auto step =
         scene.steps == nullptr ? std::nullopt : scene.steps->crashed_at(no, world.steps());

@@ -241,7 +241,9 @@ std::string command_words(std::string_view line) {
 
 std::string role_words(const server::Member& member) {
   if (invariants::was_removed(member)) return "removed";
-  if (invariants::visible_status(member) == server::Status::Panicked) return "panicked";
+  if (invariants::visible_status(member) == server::Status::Panicked) {
+    return member.program() == nullptr ? "panicked" : "failed";
+  }
   if (!member.up()) return "down";
   if (member.faults().paused) return "paused";
   switch (member.running().raft.role()) {

@@ -35,7 +35,7 @@ std::string due_words(Nanos now, Nanos due);
 std::string guard_words(const GuardRecord& guard);
 // The command as typed, with any password hash masked.
 std::string command_words(std::string_view line);
-// "leader", "candidate", "panicked", "down"
+// "leader", "candidate", "panicked" (or "failed", of an external node), "down"
 std::string role_words(const server::Member& member);
 // The same, but "learner" for a follower that has no vote.
 std::string role_words(const sim::World& world, std::uint32_t no);

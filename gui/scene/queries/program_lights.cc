@@ -3,8 +3,10 @@
 #include <algorithm>
 
 #include "base/invariant_catalog.h"
+#include "base/text.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "sim/external_node/go_raft.h"
+#include "sim/invariants/member_names.h"
 #include "sim/invariants/program_diagnostics.h"
 
 namespace orrery::scene {
@@ -24,27 +26,30 @@ void adapt_to_program(std::vector<CheckLight>& lights, const sim::World& world) 
 }
 
 void add_recorded_failure(std::vector<CheckLight>& lights, const sim::Timeline& timeline) {
-  const sim::Branch& branch = timeline.branches()[timeline.branch()];
-  if (branch.commands.empty() || timeline.position() != branch.length()) return;
-  const sim::CommandMark& last = branch.commands.back();
-  const std::size_t colon = last.line.find(": ");
+  const auto failure = invariants::recorded_failure(timeline);
   const auto is_violation = [](const CheckLight& one) {
     return one.state == CheckLight::State::Broken && !one.invariant.empty();
   };
-  if (last.at + 1 != branch.length() || !last.line.starts_with("# ") ||
-      colon == std::string::npos || std::ranges::any_of(lights, is_violation)) {
-    return;
-  }
-  const std::string name = last.line.substr(2, colon - 2);
+  if (!failure || !timeline.at_tip() || std::ranges::any_of(lights, is_violation)) return;
+  const std::string& name = failure->invariant;
   CheckLight light =
       find_invariant(name) != nullptr
           ? unlit(name)
           : CheckLight{.name = name, .meaning = "What this run was saved for.", .sentence = {}};
   light.state = CheckLight::State::Broken;
-  light.sentence = last.line.substr(colon + 2);
+  light.sentence = failure->sentence;
   light.invariant = name;
   std::erase_if(lights, [&](const CheckLight& one) { return one.name == light.name; });
   lights.push_back(std::move(light));
+}
+
+narration::Sentence violation_sentence(const CheckLight& light, const sim::World& world) {
+  const Violation violation{light.invariant, invariants::with_member_names(light.sentence, world)};
+  narration::Sentence out = narration::violated_invariant(violation);
+  if (world.config().program.empty() || light.invariant != "NobodyPanics") return out;
+  const std::string kind = invariants::failure_kind(violation);
+  out.text = kind.empty() ? "Your program failed." : text("Your program failed: {}.", kind);
+  return out;
 }
 
 }  // namespace orrery::scene

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "gui/scene/queries/cluster_checks.h"
+#include "sim/narration/branch_summary.h"
 
 namespace orrery::scene {
 
@@ -11,8 +12,10 @@ namespace orrery::scene {
 // requires: the lights are those of check_lights()
 void adapt_to_program(std::vector<CheckLight>& lights, const sim::World& world);
 
-// The fuzzer and the grader also judge progress and the clients' history, which no step violates. They end a saved run
-// with the comment "# NAME: SENTENCE". At that run's last step, this adds it as a violation, if there is no other.
+// At the last step of a run that was saved for a failure, this adds that as a violation, if there is no other.
 void add_recorded_failure(std::vector<CheckLight>& lights, const sim::Timeline& timeline);
+
+// Words a violated light for the banner. A program's own failure is named by its kind, which need not be a panic.
+narration::Sentence violation_sentence(const CheckLight& light, const sim::World& world);
 
 }  // namespace orrery::scene

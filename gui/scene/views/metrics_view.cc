@@ -183,7 +183,7 @@ class MetricsPainter {
     canvas_.write(from_x(name, name.left() + px(22)), role,
                   member.up() ? Color::Muted : Color::Bad);
     std::string all = text("n{}, {}", no, role);
-    if (role == "panicked") all += ": " + member.panic_text();
+    if (role == "panicked" || role == "failed") all += ": " + member.panic_text();
     for (const MetricColumn& column : columns_) {
       if (column.values[no - 1].empty()) continue;
       all +=

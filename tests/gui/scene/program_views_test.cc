@@ -3,6 +3,8 @@
 
 #include "base/strings/split.h"
 #include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/queries/program_lights.h"
 #include "gui/scene/source/source_workspace.h"
 #include "platform/files.h"
 #include "platform/sandbox/seccomp_filter.h"
@@ -143,6 +145,18 @@ TEST_F(TracedProgram, LeadsToTheLineOfACrash) {
   EXPECT_EQ(source_link(interpreter()).text, "node.py:9");
   EXPECT_TRUE(names(draw("variables"), "n1 ticks: 4 \u2192 6"));
   EXPECT_EQ(banner(), shown_.world().member(1).panic_text());
+}
+
+TEST_F(TracedProgram, AFailureIsNamedByItsKindAndNotCalledAPanic) {
+  edit("        effects = node.tick()", R"(        effects = [{"fail": "deadlock: tick waits"}])");
+  shown_.run("rerun");
+
+  HashCache hashes;
+  const std::vector<CheckLight> lights = lights_of(interpreter(), hashes);
+  const auto light = std::ranges::find(lights, "NobodyPanics", &CheckLight::invariant);
+  ASSERT_NE(light, lights.end());
+  EXPECT_EQ(violation_sentence(*light, shown_.world()).text, "Your program failed: deadlock.");
+  EXPECT_EQ(role_words(shown_.world().member(1)), "failed");
 }
 
 TEST_F(TracedProgram, TheFailureThatARunWasSavedForIsAViolationAtItsEnd) {

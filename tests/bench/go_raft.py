@@ -3,6 +3,7 @@
 
 The project holds no complete Raft for the course, so EXAMPLE is a folder with a go.mod and a raft.go of your own. In
 that file, `bug("NAME")` selects a mistake, and the line that starts with `func bug(` is replaced to plant one.
+With --speed, EXAMPLE is any lab folder, and the script prints its virtual seconds per CPU second.
 """
 
 import argparse
@@ -19,6 +20,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 MOST_SEEDS = 2000
+SPEED_SEEDS = (1, 2, 3)  # the seed decides how often goroutines pause
+SPEED_SECONDS = 15
 TEST_SECONDS = 120  # the course's limit for one test
 # The files of the course's raft1 folder that belong to its tests.
 TEST_FILES = {"raft_test.go", "server.go", "test.go"}
@@ -30,15 +33,33 @@ def planted(example: Path, bug: str) -> str:
     return re.sub(r"(?m)^func bug\(.*$", selector, source)
 
 
-def fuzz(orrery: Path, folder: Path, options: list[str]) -> tuple[dict[str, int | str], float]:
-    """Returns the first line of the report, and the CPU time of Orrery and all members."""
+def timed(command: list[str], worst_status: int = 0) -> tuple[str, float]:
+    """Returns the command's output, and the CPU time of Orrery and all members."""
     before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    command = [str(orrery), "fuzz", "--go-raft", str(folder), "--json", "--workers", "1", *options]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    if done.returncode > 1:
-        raise SystemExit(done.stderr)
-    return json.loads(done.stdout.splitlines()[0]), after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+    if not 0 <= done.returncode <= worst_status:
+        raise SystemExit(done.stdout + done.stderr)
+    return done.stdout, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def fuzz(orrery: Path, folder: Path, options: list[str]) -> tuple[dict[str, int | str], float]:
+    """Returns the first line of the report, and the CPU time."""
+    report, seconds = timed([str(orrery), "fuzz", "--go-raft", str(folder), "--json", "--workers", "1", *options], 1)
+    return json.loads(report.splitlines()[0]), seconds
+
+
+def speed(orrery: Path, folder: Path, work: Path) -> float:
+    """Returns the virtual seconds per CPU second of three members without faults, after their first second."""
+
+    def play(seed: int, seconds: int) -> float:
+        script = work / "speed.crank"
+        script.write_text(f'cluster 3 --seed {seed} --go-raft "{folder}"\nrun {seconds}s\n')
+        return timed([str(orrery), "play", "--quiet", "--trust", str(script)])[1]
+
+    play(1, 1)  # fills the build cache
+    start = play(1, 1)
+    return len(SPEED_SEEDS) * SPEED_SECONDS / sum(play(seed, 1 + SPEED_SECONDS) - start for seed in SPEED_SEEDS)
 
 
 def time_orrery(orrery: Path, example: Path, bug: str, starts: list[int], work: Path) -> str:
@@ -90,12 +111,16 @@ def main() -> None:
     parser.add_argument("--starts", default="1", help="comma-separated first seeds, one for each search")
     parser.add_argument("--course", type=Path, help="time the tests in this src folder of the 2025 labs instead")
     parser.add_argument("--limit", type=int, default=1800, help="seconds for the course's tests")
+    parser.add_argument("--speed", action="store_true", help="measure a run without faults instead")
     options = parser.parse_args()
-    named = sorted(set(re.findall(r'bug\("([\w-]+)"\)', (options.example / "raft.go").read_text())))
-    bugs = options.bugs.split(",") if options.bugs else named
     with tempfile.TemporaryDirectory() as name:
         work = Path(name)
         os.environ["XDG_DATA_HOME"] = name
+        if options.speed:
+            print(f"{speed(options.orrery.resolve(), options.example.resolve(), work):.1f} virtual s per CPU s")
+            return
+        named = sorted(set(re.findall(r'bug\("([\w-]+)"\)', (options.example / "raft.go").read_text())))
+        bugs = options.bugs.split(",") if options.bugs else named
         if options.course:
             print("| Bug | Real time to the first failure | Tests passed | Failure |\n|---|---|---|---|")
             # The tests mostly sleep, so all bugs are tried at once.

@@ -4,6 +4,7 @@ from __future__ import annotations
 import random
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Any
 
 import directory
 from bases import BACKUP, Base
@@ -18,13 +19,16 @@ class Case:
     mishaps: list[str] = field(default_factory=list)
     victims: list[str] = field(default_factory=list)
     # Whether a member may have forgotten what it acknowledged, or taken on another identity. Only then may `open`
-    # answer that starting is unsafe, which no single run of etcd can refute.
+    # answer that starting is unsafe.
     is_risky: bool = False
 
     def write(self, folder: Path) -> None:
         for name, content in self.directories.items():
             directory.write(content, folder / name)
         (folder / BACKUP).write_bytes(self.base.backup)
+
+    def acknowledged_keys(self) -> list[Any]:
+        return self.base.keys["now" if self.moment == "forced-recent" else self.moment]
 
     def has_all_keys(self) -> bool:
         """Whether some member still has the latest store, so that a repair must lose no key."""

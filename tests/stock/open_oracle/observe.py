@@ -58,6 +58,18 @@ def start(case: Case, names: list[str], programs: Path, folder: Path, expects_qu
         return _outcomes(cluster, TIME_LIMIT if expects_quorum else STUCK_AFTER)
 
 
+def start_first(case: Case, names: list[str], programs: Path, folder: Path) -> list[dict[str, Outcome]]:
+    """Returns the outcomes with only these members running, and then with all."""
+    case.write(folder)
+    out = []
+    with Cluster(programs, folder, case.base.members) as cluster:
+        for stage in (names, [name for name in case.directories if name not in names]):
+            for name in stage:
+                cluster.start(name)
+            out.append(_outcomes(cluster, STUCK_AFTER))
+    return out
+
+
 def _run_step(cluster: Cluster, step: str) -> str:
     """Returns the error of a shell command. An etcdctl command is repeated if it came too early or timed out."""
     until = time.monotonic() + 2 * TIME_LIMIT

@@ -2,7 +2,8 @@
 """Checks `orrery open` against real etcd on generated data directories.
 
 For each seed, it damages the directories of a cluster that real etcd wrote, and compares what `open` says with what
-etcd does: which members start, join and catch up, with which error the others exit, and whether the repair steps work.
+etcd does: which members start, join and catch up, with which error the others exit, whether starting a member that "must not
+be started" does harm, and whether the repair steps work.
 Exit status: 0 no disagreement; 1 some; 2 wrong use.
 """
 from __future__ import annotations
@@ -18,12 +19,13 @@ import tempfile
 from collections import Counter
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 from typing import TypeVar
 
 import bases
+import harm
 import mishaps
 import observe
 from cluster import reserve
@@ -36,7 +38,11 @@ CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "stoc
 FORECASTS = {"will start and": "works", "won't start": "fails", "will exit as a removed member": "rejected",
              "will start, but without a quorum": "stuck", "must not be started": "unsafe", "will start;": "starts"}
 # Advice without steps: the directories do not show which copy to keep, so only their owner can decide.
-CHOICES = re.compile("What to do: (Start only one|Keep all copies|Keep both|Find out whether)|belong to different clusters")
+CHOICES = re.compile("What to do: (Start only one|Keep all copies|Keep both)|directories belong to different clusters")
+# "Must not be started" says that harm can follow, which depends on timing and on later faults. So one harmless start is
+# no disagreement, but more than this share of them is.
+MOST_HARMLESS = 0.25
+LOG_OR_STORE = re.compile(r"What to do: Find out whether member/wal or member/snap of (\S+) is the wrong one")
 
 
 @dataclass
@@ -64,6 +70,7 @@ class Oracle:
     def __init__(self, orrery: Path, programs: Path, kept: Path) -> None:
         self.orrery, self.programs, self.kept = orrery, programs, kept
         self.counts: list[str] = []
+        self.harms: list[str] = []  # one for each case with a member that must not be started
 
     def remembered(self, name: str, compute: Callable[[Path], T]) -> T:
         file = self.kept / name
@@ -81,12 +88,13 @@ class Oracle:
             reserve(member.peer)
         return out
 
-    def observed(self, case: Case, steps: list[str], run: Callable[[Case, list[str], Path, Path], T]) -> T:
+    def observed(self, case: Case, steps: list[str], run: Callable[[Case, list[str], Path, Path], T],
+                 trial: str = "") -> T:
         # A directory that the steps only move aside cannot affect the outcome.
         used = {name: content for name, content in case.directories.items()
                 if f"mv -T {name} {name}.old" not in steps or f"{name}.old/" in "".join(steps)}
         key = hashlib.sha256(repr((case.base.members, used, steps)).encode()).hexdigest()[:20]
-        return self.remembered(key, lambda folder: run(case, steps, self.programs / case.base.release, folder))
+        return self.remembered(trial + key, lambda folder: run(case, steps, self.programs / case.base.release, folder))
 
     def ask(self, case: Case, names: list[str]) -> Report:
         with tempfile.TemporaryDirectory() as folder:
@@ -118,20 +126,47 @@ class Oracle:
                     wrong.append(f"{name} {outcome.kind}, but open says of it alone: {alone}")
         return wrong
 
+    def look_for_harm(self, case: Case, report: Report) -> None:
+        unsafe = [name for name, kind in report.forecast.items() if kind == "unsafe"]
+        if not unsafe:
+            return
+        together = self.observed(case, list(case.directories), partial(observe.start, expects_quorum=False))
+        found = harm.harm_of(case, unsafe, together, partial(self.observed, run=observe.start_first, trial="first-"))
+        self.harms.append(found)
+        if found == harm.NONE_SEEN:
+            print(f"{found}: {_title(case)}", flush=True)
+
+    def check_choices(self, case: Case, name: str) -> list[str]:
+        """Moves aside first the member's log and then its store, and follows the advice for what is left."""
+        wrong = []
+        for folder in ("member/wal/", "member/snap/"):
+            left = {path: file for path, file in case.directories[name].items() if not path.startswith(folder)}
+            chosen = replace(case, directories=case.directories | {name: left})
+            report = self.ask(chosen, list(chosen.directories))
+            steps = report.steps or [f"start {one} as before" for one in chosen.directories]
+            wrong += [f"without {folder}: {one}\n{report.text}" for one in self.follow(chosen, steps)]
+        return wrong
+
     def check_repair(self, case: Case, report: Report) -> list[str]:
+        if choice := LOG_OR_STORE.search(report.text):
+            self.counts.append("repair: the user chooses, and each choice was followed")
+            return self.check_choices(case, choice[1])
         if not any(observe.START.fullmatch(step) for step in report.steps):
             is_fine = set(report.forecast.values()) == {"works"}
             is_choice = CHOICES.search(report.text) and case.is_risky
-            self.counts.append("repair: none needed" if is_fine else "repair: left to the user's choice")
+            self.counts.append("repair: none needed" if is_fine else "repair: the user chooses, not followed")
             return [] if is_fine or is_choice else ["no repair steps"]
         self.counts.append("repair: followed")
-        error, outcomes = self.observed(case, report.steps, observe.repair)
+        return self.follow(case, report.steps)
+
+    def follow(self, case: Case, steps: list[str]) -> list[str]:
+        error, outcomes = self.observed(case, steps, observe.repair)
         if error:
             return [f"repair: {error}"]
         wrong = [f"after the repair, {name} {one.kind}. {_last_words(one)}" for name, one in outcomes.items()
                  if one.kind != "works"]
         wrong += [f"the repair does not start {name}" for name in case.directories if name not in outcomes]
-        kept = case.base.keys["now" if case.moment == "forced-recent" else case.moment]
+        kept = case.acknowledged_keys()
         if case.has_all_keys() and not wrong:
             wrong += [f"the repair loses keys of {name}" for name, one in outcomes.items() if without_probes(one.keys) != kept]
         return wrong or [f"after the repair, {one}" for one in _differences(outcomes)]
@@ -139,10 +174,15 @@ class Oracle:
     def judge(self, seed: int, case: Case) -> bool:
         report = self.ask(case, list(case.directories))
         wrong = self.check_forecast(case, report) + self.check_repair(case, report)
+        self.look_for_harm(case, report)
         if wrong:
-            title = f"seed {seed}: etcd {case.base.release}, {case.base.shape.name}, {case.moment}; {'; '.join(case.mishaps)}"
+            title = f"seed {seed}: {_title(case)}"
             print("\n".join([title, *(f"  DISAGREES: {one}" for one in wrong), report.text]), flush=True)
         return not wrong
+
+
+def _title(case: Case) -> str:
+    return f"etcd {case.base.release}, {case.base.shape.name}, {case.moment}; {'; '.join(case.mishaps)}"
 
 
 def _differences(outcomes: dict[str, Outcome]) -> list[str]:
@@ -176,10 +216,13 @@ def main() -> int:
             return [oracle.judge(seed, case) for seed, case in cases.items() if case.base is base]
 
         verdicts = [one for some in pool.map(judge_all, made) for one in some]
-    for what, count in sorted(Counter(oracle.counts).items()):
+    for what, count in sorted(Counter(oracle.counts + [f"must not be started: {one}" for one in oracle.harms]).items()):
         print(f"{count:5} {what}")
     print(f"{len(verdicts)} cases, {verdicts.count(False)} disagreements")
-    return 0 if all(verdicts) else 1
+    is_alarmist = oracle.harms.count(harm.NONE_SEEN) > MOST_HARMLESS * max(len(oracle.harms), 20)
+    if is_alarmist:
+        print('too many members that "must not be started" did no harm')
+    return 0 if all(verdicts) and not is_alarmist else 1
 
 
 if __name__ == "__main__":

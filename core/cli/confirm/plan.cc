@@ -371,17 +371,28 @@ class Planner {
     return play();
   }
 
+  net::Lines lines_of(const client::Call& done) const {
+    const auto lines_from = [&](std::uint32_t no, const std::optional<server::CallAnswer>& answer) {
+      if (no == 0 || no > world().member_count()) return simulated_lines(done.request, answer);
+      return simulated_lines(done.request, answer, world().member(no).plan().version);
+    };
+    if (!done.each) return lines_from(done.via, done.answer);
+    net::Lines lines;
+    for (const client::CallPart& part : done.parts)
+      std::ranges::move(lines_from(part.via, part.answer), std::back_inserter(lines));
+    // A failed login ends the call. The real run logs in at each endpoint that is left.
+    for (std::size_t i = done.parts.size(); i < done.among.size(); ++i)
+      std::ranges::move(lines_from(done.among[i], done.answer), std::back_inserter(lines));
+    return lines;
+  }
+
   void collect_answers() {
     std::erase_if(pending_, [&](const PendingCall& pending) {
       const client::Client* client = sim::find_client(world(), pending.client);
       const client::Call* done = client == nullptr ? nullptr : client->calls().find(pending.number);
       if (done == nullptr || !done->answer) return false;
       auto& step = get<real::SendRequest>(plan_.steps[pending.step].what);
-      net::Lines lines;
-      for (const client::CallPart& part : done->parts) {
-        std::ranges::move(simulated_lines(done->request, part.answer), std::back_inserter(lines));
-      }
-      plan_.model[step.label] = done->each ? lines : simulated_lines(done->request, done->answer);
+      plan_.model[step.label] = lines_of(*done);
       if (!done->each && done->via != 0) step.members = {done->via};
       if (!done->answer->error) step.model_response = done->answer->response;
       return true;
@@ -424,6 +435,9 @@ class Planner {
       const auto status = script::WorldTerms(world())("status", {script::member_text(no)});
       step.statuses.push_back(get<std::string>(status.value().held));
       if (step.leader == 0 || !world().member(no).up() || is_stalled(no)) continue;
+      // A member that the leader does not know may have another log, whose indexes mean nothing here.
+      const server::Membership& members = world().member(step.leader).running().membership;
+      if (no != step.leader && members.find(world().member(no).id()) == nullptr) continue;
       if (are_connected(no, step.leader) &&
           world().member(no).running().applied >= world().member(step.leader).running().applied) {
         step.caught_up.push_back(no);

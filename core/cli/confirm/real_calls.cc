@@ -28,6 +28,9 @@ CallReply as_etcdctl_sees(CallReply reply, Nanos took) {
       reply.words.starts_with("failed to connect")) {
     return {.code = grpc_code(Errc::Timeout), .words = "context deadline exceeded", .bytes = {}};
   }
+  // gRPC's C++ library has other words than Go's for a connection that ends during a call.
+  if (reply.words == "Socket closed" || reply.words.ends_with("Connection reset by peer"))
+    reply.words = wire_text(Errc::Unavailable);
   return reply;
 }
 

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "cli/mirror/real_cluster_client.h"
+#include "net/transport/grpc_status.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"
 #include "server/membership.h"
@@ -49,7 +50,12 @@ net::Lines real_lines(const rpc::Request& request, const net::GrpcClient::Reply&
 }
 
 net::Lines simulated_lines(const rpc::Request& request,
-                           const std::optional<server::CallAnswer>& answer) {
+                           const std::optional<server::CallAnswer>& answer,
+                           server::Version version) {
+  if (answer && answer->error && answer->error->code == Errc::NotForLearner) {
+    const net::GrpcStatus status = net::status_of(*answer->error, version);
+    return net::error_lines(status.code, status.words);
+  }
   if (!answer || answer->error) return model_lines(request, answer);
   return named_lines(request, rpc::encode_response(answer->response),
                      [](const std::string& url) { return server::number_of_url(url); });

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "compat/version.h"
 #include "net/client/grpc_client.h"
 #include "net/client/response_normalization.h"
 #include "proto/rpc/rpc.h"
@@ -19,7 +20,9 @@ using NumberOfUrl = std::function<std::uint32_t(const std::string&)>;
 
 net::Lines real_lines(const rpc::Request& request, const net::GrpcClient::Reply& reply,
                       const NumberOfUrl& number_of);
+// `version` is that of the member that answered. It decides the gRPC code of some errors.
 net::Lines simulated_lines(const rpc::Request& request,
-                           const std::optional<server::CallAnswer>& answer);
+                           const std::optional<server::CallAnswer>& answer,
+                           server::Version version = server::Version::V3_6);
 
 }  // namespace orrery::cli

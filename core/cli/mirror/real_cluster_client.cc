@@ -81,7 +81,12 @@ Result<Bytes> MirroredCluster::inspect(std::uint32_t via, const client::Login& r
   const bool needs_login =
       reply.words.find("auth") != std::string::npos || reply.words.ends_with("user name is empty");
   if (needs_login && !root.name.empty()) {
-    root_token_ = log_in(endpoint, root).token;
+    Ticket ticket = log_in(endpoint, root);
+    // A learner serves no login, but accepts the token of another member.
+    const bool is_learner = ticket.refusal.words == wire_text(Errc::NotForLearner);
+    for (std::size_t i = 0; is_learner && ticket.token.empty() && i < callers_.size(); ++i)
+      ticket = log_in(i, root);
+    root_token_ = ticket.token;
     reply = attempt();
   }
   if (reply.code != 0) return fail(Errc::Unavailable, text("n{}: {}", via, reply.words));

@@ -45,6 +45,39 @@ TEST(Plan, ACrashPointIsArmedBeforeTheRequestThatLeadsToIt) {
   EXPECT_EQ(plan->failpoints.at("defragBeforeCopy"), 5U);
 }
 
+TEST(Plan, AFailedLoginIsTheResponseOfACallToEachEndpoint) {
+  const auto plan = planned(
+      "cluster 1\nuser add root:pw\nauth enable\ndefrag --user=root:wrong\nexpect n1.status == "
+      "up\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(plan->model.at("line 4, `defrag --user=root:wrong`"),
+              ElementsAre(HasSubstr("authentication failed")));
+}
+
+TEST(Plan, ALearnerRefusesWithTheGrpcCodeOfItsRelease) {
+  for (const auto& [release, code] : {std::pair("v3.5", 14), {"v3.6", 9}}) {
+    const auto plan = planned(
+        text("cluster 1 --as v3.5\nsettle election\n"
+             "member add n2 --learner --peer-urls=http://127.0.0.1:22380\njoin n2 --as {}\nrun 1s\n"
+             "put a 1 --endpoints=n2\nexpect n1.status == up\n",
+             release));
+
+    ASSERT_TRUE(plan) << plan.error().detail;
+    EXPECT_THAT(plan->model.at("line 6, `put a 1 --endpoints=n2`"),
+                ElementsAre(text("error {}: etcdserver: rpc not supported for learner", code)));
+  }
+}
+
+TEST(Plan, AMemberThatTheLeaderDoesNotKnowIsNotExpectedToCatchUp) {
+  const auto plan = planned(
+      "cluster 1\nsettle election\nmember add n2 --learner --peer-urls=http://127.0.0.1:22380\n"
+      "join n2\nrun 1s\nstop n1\nwipe n1\nrestart n1\nrun 4s\nexpect n1.status == up\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(get<real::WaitUntil>(plan->steps.back().what).caught_up, ElementsAre(1U));
+}
+
 TEST(Plan, BackendCommitsAreHeldForWritesThatTheSimulatedCrashLoses) {
   const auto plan =
       planned("cluster 1\nput a 1\nrun 1s\nput b 1\ncrash n1\nexpect n1.status == down\n");

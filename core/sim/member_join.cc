@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/switches/changes.h"
 #include "base/text.h"
 #include "sim/world.h"
 
@@ -142,7 +143,12 @@ void World::start_on_empty_disk(server::Effects& step, std::uint32_t no) {
                                                &server::ClusterPlan::Peer::peer_url) != 0;
   if (no > plan.initial_members || took_a_place)
     return server::join(step, starting, reported_cluster(*this, no));
-  for (std::uint32_t other = 1; other <= member_count(); ++other) {
+  // Its --initial-cluster does not name the members that were added later.
+  std::uint32_t asked = member_count();
+  const server::Behavior& behavior = starting.behavior();
+  if (behavior.release_does(server::Change::JoinChecksCluster))
+    asked = std::min<std::uint32_t>(asked, plan.initial_members);
+  for (std::uint32_t other = 1; other <= asked; ++other) {
     if (answers_request(*this, other, no) && knows_as_started(member(other), starting.id())) {
       step.panic(text("member {:x} has already been bootstrapped", starting.id().value()));
     }

@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "server/empty_backend.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"
 
@@ -18,6 +19,14 @@ using server::Member;
 using server::Packet;
 
 namespace {
+
+// Returns the cluster version that the first running member knows, or "".
+std::string running_cluster_version(const World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (world.member(no).up()) return world.member(no).running().membership.version();
+  }
+  return "";
+}
 
 // Runs a member's code and returns the text of its panic, if any. A failed check is normally a bug in Orrery. Once a
 // safety rule has been omitted or a disk damaged, it is a consequence of that, and stops the member as etcd's own
@@ -390,6 +399,8 @@ Result<void> World::act(ActionContext& effects, const Restart& action) {
   Effects step = effects.step(*this, action.member);
   const auto panic = panic_of(*this, [&] {
     if (is_wiped(member(action.member))) return start_on_empty_disk(step, action.member);
+    if (const std::string version = running_cluster_version(*this); !version.empty())
+      server::recreate_empty_backend(step, edit_member(action.member), version);
     if (action.force_new_cluster) {
       const Index alone_at = server::force_new_cluster(step, edit_member(action.member));
       recovery_ = Recovery{steps_, now_, action.member, alone_at};

@@ -7,6 +7,7 @@ real etcd depends on timing.
 """
 
 import argparse
+import os
 import random
 import re
 import subprocess
@@ -15,6 +16,17 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+RELEASES = ["3.5.21", "3.6.4"]
+CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "stock-etcd"
+# Members are only killed, so fsync changes nothing that a script can see. These settings save time and CPU.
+ETCD_ENVIRONMENT = {"ETCD_UNSAFE_NO_FSYNC": "true", "GOMAXPROCS": "1", "GOGC": "400"}
+# The first difference of each script that meets a limit in docs/differences.md.
+LISTED = {
+    7: "line 25, `run 4s`: n3 is up (the simulator: down)",  # "A new etcd cluster logs ... its version"
+    86: "line 29, `run 4s`: n1 is panicked (the simulator: down)",  # "... reaches --snapshot-count later"
+    123: "line 21, `run 4s`: n1 is up (the simulator: panicked)",  # "etcd can take seconds to stop and start again"
+    288: "line 17, `run 4s`: n1 is down (the simulator: panicked)",  # "... performs --force-new-cluster as one step"
+}
 MOST_MEMBERS = 4
 COMMON_FLAGS = ["--snapshot-count=4", "--pre-vote=false", "--strict-reconfig-check=false", "--max-txn-ops=1"]
 FLAGS_OF_36 = ["--max-learners=2", "--max-learners=0"]
@@ -188,9 +200,21 @@ def differences(orrery: str, script: Path, binaries: list[Path], seed: int) -> s
     """Runs the script once on real etcd. Failing to run it counts as a difference."""
     command = [orrery, "confirm", str(script), "--runs=1", f"--etcd={binaries[seed % 2]}"]
     command += [f"--with={binary}" for binary in binaries]
-    ran = subprocess.run(command, capture_output=True, text=True, check=False)
+    ran = subprocess.run(command, capture_output=True, text=True, check=False, env=os.environ | ETCD_ENVIRONMENT)
     found = set(re.findall(r"^- in 1 of the runs, (.*)", ran.stdout, re.MULTILINE))
     return found if ran.returncode == 0 else found | {ran.stderr.strip()}
+
+
+def is_listed(seed: int, found: set[str]) -> bool:
+    """Returns whether the script's first difference is its listed one. The later ones follow from that."""
+    lines = {int(match[1]): one for one in sorted(found) if (match := re.match(r"line (\d+)", one))}
+    return bool(lines) and lines[min(lines)] == LISTED.get(seed)
+
+
+def fetched(release: str) -> Path:
+    """Returns the etcd binary of a release, which is built the first time."""
+    subprocess.run([Path(__file__).parent / "fetch-release", release, CACHE / release], check=True)
+    return CACHE / release / "etcd"
 
 
 def release_of(binary: Path) -> str:
@@ -200,21 +224,26 @@ def release_of(binary: Path) -> str:
 
 
 def main() -> int:
-    """Returns 0 if no script differs."""
+    """Returns 0 if no script has a difference that is not listed."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("orrery", help="the orrery program")
-    parser.add_argument("binaries", nargs=2, type=Path, metavar="ETCD", help="etcd 3.5, then etcd 3.6")
+    parser.add_argument("binaries", nargs="*", type=Path, metavar="ETCD", help=f"3.5, then 3.6 (default: {RELEASES})")
     parser.add_argument("--first", type=int, default=1, help="the first seed")
     parser.add_argument("--count", type=int, default=300, help="the number of scripts")
     parser.add_argument("--jobs", type=int, default=8, help="scripts at a time")
     parser.add_argument("--keep", type=Path, help="a folder for the scripts")
     options = parser.parse_args()
+    if len(options.binaries) not in (0, len(RELEASES)):
+        parser.error("name both etcd 3.5 and etcd 3.6, or neither")
+    options.binaries = options.binaries or [fetched(release) for release in RELEASES]
     releases = [release_of(binary) for binary in options.binaries]
 
     def check(folder: Path, seed: int) -> str:
         script = folder / f"{seed}.crank"
         Generator(options.orrery, releases, seed, script).write()
         first = differences(options.orrery, script, options.binaries, seed)
+        if is_listed(seed, first):
+            return "listed"
         second = first and differences(options.orrery, script, options.binaries, seed)
         if second:
             print(f"seed {seed} differs:", *sorted(second), script.read_text(), sep="\n", flush=True)
@@ -225,7 +254,8 @@ def main() -> int:
         folder.mkdir(parents=True, exist_ok=True)
         seeds = range(options.first, options.first + options.count)
         results = list(pool.map(lambda seed: check(folder, seed), seeds))
-    print(f"{len(results)} scripts: {results.count('differs')} differ, {results.count('timing')} in one run of two")
+    differs, listed, timing = (results.count(kind) for kind in ("differs", "listed", "timing"))
+    print(f"{len(results)} scripts: {differs} differ, {listed} in a listed way, {timing} in one run of two")
     return 1 if "differs" in results else 0
 
 

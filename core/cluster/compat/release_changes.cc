@@ -293,10 +293,12 @@ constexpr std::array kChangeRows{
     ChangeRow{Change::JoinChecksCluster, "JoinChecksCluster", kAlways,
               "etcdserver/bootstrap.go (bootstrapExistingClusterNoWAL)",
               "A joining member starts only if a peer lists it and the cluster version is not "
-              "above its own."},
+              "above its own. A member with data exits if it is. An initial member without data "
+              "asks only the other initial members whether it has run before."},
     ChangeRow{Change::StartChecksLearners, "StartChecksLearners", kFrom36,
               "etcdserver/api/membership/cluster.go (ValidateMaxLearnerConfig)",
-              "A member does not start if the cluster has more learners than its --max-learners."},
+              "A member does not start if the cluster has more learners than its --max-learners, "
+              "and panics when a learner that it has rejected publishes its URLs."},
     ChangeRow{Change::EmptyBackendIsRecreated, "EmptyBackendIsRecreated", kAlways,
               "storage/backend/backend.go (newBackend)",
               "A backend file of size 0 is initialized as a new one, which the log then fills."},

@@ -9,6 +9,7 @@
 #include "proto/codec.h"
 #include "proto/walpb.h"
 #include "server/context.h"
+#include "server/empty_backend.h"
 #include "server/start_checks.h"
 
 namespace orrery::server {
@@ -40,6 +41,10 @@ void make_wal(Effects& step, Member& member, bool is_initial) {
 
 // If all members are simulated, their client URLs and the cluster version are recorded at once. Otherwise both arrive
 // through the log, as in etcd.
+// differs: a new etcd cluster logs its members' client URLs and its version; simulated members start with both in their
+//          backends. So a simulated log is a few entries shorter, and reaches --snapshot-count later. A member that
+//          joins knows the cluster version before it applies an entry, and one that rebuilds its backend from the log
+//          takes it from a running peer, or assumes its own. This can decide whether a damaged member starts.
 void write_members(const Context& context, bool all_simulated, const std::string& version) {
   const Member& member = context.member;
   VolatileState& run = context.run;
@@ -102,10 +107,16 @@ void join(Effects& step, Member& member, const std::optional<Membership>& cluste
   restart(step, member);
 }
 
-void recreate_empty_backend(const Context& context) {
-  Member& member = context.member;
+void recreate_empty_backend(Effects& step, Member& member, const std::string& cluster_version) {
   if (member.disk().size(kDbPath).value_or(1) != 0) return;
-  make_db(context.step, member, cluster_version_of(member.plan().version));
+  choose_behavior(step, member);
+  const Context context(step, member);
+  if (context.release_does(Change::EmptyBackendIsRecreated)) make_db(step, member, cluster_version);
+}
+
+void recreate_empty_backend(const Context& context) {
+  const std::string own = cluster_version_of(context.member.plan().version);
+  recreate_empty_backend(context.step, context.member, own);
 }
 
 }  // namespace orrery::server

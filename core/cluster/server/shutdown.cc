@@ -4,12 +4,16 @@
 #include <utility>
 
 #include "server/context.h"
+#include "server/start_checks.h"
 
 namespace orrery::server {
 namespace {
 
 // etcd stops on purpose when it cannot write or finds its data damaged, because continuing could lose more.
 bool is_reaction_to_fault(const Member& member, std::string_view text) {
+  const Behavior& behavior = member.behavior();
+  if (behavior.release_does(Change::JoinChecksCluster) && is_refusal_of_older_binary(text))
+    return true;
   return member.faults().is_damaged || text.starts_with("failpoint panic: ") ||
          text.ends_with(disk::kNoSpace) || text.ends_with(disk::kIoError) ||
          is_refusal_to_start(text);
@@ -61,6 +65,8 @@ void panic(Member& member, const std::string& text) {
 }
 
 // differs: after SIGTERM, etcd refuses new client calls at once. Orrery serves them until it exits, a moment later.
+// differs: etcd can take seconds to stop and start again, and a simulated member takes milliseconds. So a peer may
+//          still lead when the simulated member returns, and have stepped down when etcd does.
 // from: etcd server/etcdserver/server.go (Stop, TryTransferLeadershipOnShutdown)
 void begin_shutdown(Effects& step, Member& member) {
   Context context(step, member);

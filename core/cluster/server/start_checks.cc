@@ -15,6 +15,7 @@ constexpr std::string_view kNoPeerAnswers =
 constexpr std::string_view kNotListed = "error validating peerURLs: member count is unequal";
 constexpr std::string_view kIncompatible = "incompatible with current running cluster";
 constexpr std::string_view kTooManyLearners = "membership: too many learner members in cluster";
+constexpr std::string_view kOlderBinary = "server version is lower than determined cluster version";
 
 // A member cannot apply the entries of a newer cluster. During a downgrade, only the target version may join, and only
 // until the cluster version has been lowered.
@@ -44,7 +45,7 @@ void refuse_older_binary(const Context& context) {
   if (members.downgrade().enabled && members.downgrade().target_version == own) return;
   std::string_view problem = "invalid downgrade";
   if (!context.release_does(Change::DowngradeExists)) problem = "cluster cannot be downgraded";
-  context.panic(text("{}; server version is lower than determined cluster version", problem));
+  context.panic(text("{}; {}", problem, kOlderBinary));
 }
 
 }  // namespace
@@ -65,6 +66,10 @@ void check_may_restart(const Context& context) {
 bool is_refusal_to_start(std::string_view message) {
   constexpr std::array kAll{kNoPeerAnswers, kNotListed, kIncompatible, kTooManyLearners};
   return std::ranges::find(kAll, message) != kAll.end();
+}
+
+bool is_refusal_of_older_binary(std::string_view message) {
+  return message.ends_with(kOlderBinary);
 }
 
 }  // namespace orrery::server

@@ -12,5 +12,7 @@ namespace orrery::server {
 void check_may_join(const Context& context, const std::optional<Membership>& cluster);
 // Checks a member against the cluster version and the members that it has recovered from its disk.
 void check_may_restart(const Context& context);
+// Reports whether this is the message of a restart with a release below the cluster version.
+bool is_refusal_of_older_binary(std::string_view message);
 
 }  // namespace orrery::server

@@ -139,7 +139,13 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   const std::uint32_t told = party.kind == server::Address::Kind::Client ? party.no : 0;
   const auto* found = told == 0 ? nullptr : sim::find_client(world(), told);
   const client::Client before = found == nullptr ? client::Client() : *found;
-  const std::vector<server::Status> statuses_before = statuses();
+  std::vector<server::Status> statuses_before = statuses();
+  // A start that fails is news even if the last one failed too.
+  std::uint32_t started = 0;
+  if (const auto* join = get_if<sim::Join>(&action)) started = join->member;
+  if (const auto* restart = get_if<sim::Restart>(&action)) started = restart->member;
+  if (started != 0 && started <= statuses_before.size())
+    statuses_before[started - 1] = server::Status::Down;
   const sim::BranchNo branch = timeline_.branch();
   for (Breakpoint& one : breakpoints_) {
     one.at_cursor.is_matching_step = is_matching_step(one.trigger, world(), action, tracer());

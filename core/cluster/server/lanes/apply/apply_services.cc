@@ -169,7 +169,17 @@ Outcome apply(Context& context, const rpc::AlarmRequest& request) {
   return rpc::Response(rpc::MaintenanceResponse(out));
 }
 
+// A member whose --max-learners is lower than the others' rejects a learner that they add, and so does not know it.
+// from: etcd server/etcdserver/api/membership/cluster.go (UpdateAttributes)
+void check_member_is_known(const Context& context, NodeId id) {
+  if (!context.release_does(Change::StartChecksLearners)) return;
+  const Membership& members = context.run.membership;
+  if (members.find(id) != nullptr || members.removed().contains(id)) return;
+  if (!context.settings().members.others_outside) context.panic("failed to update; member unknown");
+}
+
 Outcome apply(Context& context, const rpc::ClusterMemberAttrSetRequest& request) {
+  check_member_is_known(context, request.member_id);
   context.run.membership.set_attributes(request.member_id, request.attributes);
   write_member_record(context, request.member_id);
   if (request.member_id == context.member.id()) {

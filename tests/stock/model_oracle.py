@@ -25,6 +25,7 @@ LISTED = {
     7: "line 25, `run 4s`: n3 is up (the simulator: down)",  # "A new etcd cluster logs ... its version"
     86: "line 29, `run 4s`: n1 is panicked (the simulator: down)",  # "... reaches --snapshot-count later"
     123: "line 21, `run 4s`: n1 is up (the simulator: panicked)",  # "etcd can take seconds to stop and start again"
+    127: "line 28, `run 4s`: n2 is panicked (the simulator: down)",  # as 7
     288: "line 17, `run 4s`: n1 is down (the simulator: panicked)",  # "... performs --force-new-cluster as one step"
 }
 MOST_MEMBERS = 4
@@ -245,6 +246,8 @@ def main() -> int:
         if is_listed(seed, first):
             return "listed"
         second = first and differences(options.orrery, script, options.binaries, seed)
+        if is_listed(seed, second):
+            return "listed"
         if second:
             print(f"seed {seed} differs:", *sorted(second), script.read_text(), sep="\n", flush=True)
         return "differs" if second else "timing" if first else "same"

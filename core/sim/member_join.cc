@@ -146,7 +146,7 @@ void World::start_on_empty_disk(server::Effects& step, std::uint32_t no) {
   // Its --initial-cluster does not name the members that were added later.
   std::uint32_t asked = member_count();
   const server::Behavior& behavior = starting.behavior();
-  if (behavior.release_does(server::Change::JoinChecksCluster))
+  if (behavior.release_does(server::Change::AsksOnlyInitialMembers))
     asked = std::min<std::uint32_t>(asked, plan.initial_members);
   for (std::uint32_t other = 1; other <= asked; ++other) {
     if (answers_request(*this, other, no) && knows_as_started(member(other), starting.id())) {

@@ -7,7 +7,6 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "server/empty_backend.h"
 #include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"
 

@@ -86,9 +86,12 @@ enum class Change : std::uint16_t {
   JoinChecksCluster,
   StartChecksLearners,
   EmptyBackendIsRecreated,
+  OlderBinaryExits,
+  AsksOnlyInitialMembers,
+  RemovedMemberClosesFiles,
 };
 
-inline constexpr std::size_t kChanges = 66;
+inline constexpr std::size_t kChanges = 69;
 static_assert(kChanges <= kMostSwitches, "raise kMostSwitches");
 
 }  // namespace orrery::switches

@@ -293,8 +293,7 @@ constexpr std::array kChangeRows{
     ChangeRow{Change::JoinChecksCluster, "JoinChecksCluster", kAlways,
               "etcdserver/bootstrap.go (bootstrapExistingClusterNoWAL)",
               "A joining member starts only if a peer lists it and the cluster version is not "
-              "above its own. A member with data exits if it is. An initial member without data "
-              "asks only the other initial members whether it has run before."},
+              "above its own."},
     ChangeRow{Change::StartChecksLearners, "StartChecksLearners", kFrom36,
               "etcdserver/api/membership/cluster.go (ValidateMaxLearnerConfig)",
               "A member does not start if the cluster has more learners than its --max-learners, "
@@ -302,6 +301,16 @@ constexpr std::array kChangeRows{
     ChangeRow{Change::EmptyBackendIsRecreated, "EmptyBackendIsRecreated", kAlways,
               "storage/backend/backend.go (newBackend)",
               "A backend file of size 0 is initialized as a new one, which the log then fills."},
+    ChangeRow{Change::OlderBinaryExits, "OlderBinaryExits", kAlways,
+              "etcdserver/version/downgrade.go (MustDetectDowngrade)",
+              "A member whose release is below its stored cluster version exits with an error."},
+    ChangeRow{Change::AsksOnlyInitialMembers, "AsksOnlyInitialMembers", kAlways,
+              "etcdserver/cluster_util.go (isMemberBootstrapped)",
+              "An initial member without data asks only the other initial members whether it has "
+              "run before."},
+    ChangeRow{Change::RemovedMemberClosesFiles, "RemovedMemberClosesFiles", kAlways,
+              "etcdserver/server.go (Cleanup)",
+              "A removed member closes its files, and so remembers its removal at a restart."},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

@@ -9,7 +9,6 @@
 #include "proto/codec.h"
 #include "proto/walpb.h"
 #include "server/context.h"
-#include "server/empty_backend.h"
 #include "server/start_checks.h"
 
 namespace orrery::server {

@@ -182,6 +182,9 @@ void boot(Effects& step, Member& member);
 // The same for a member that is added to a running cluster. Its log is empty, and the leader fills it. `cluster` is
 // what a running peer reports, if one answers. Throws MemberPanic if etcd would refuse to join.
 void join(Effects& step, Member& member, const std::optional<Membership>& cluster);
+// Initializes the backend file of a member that is down, if its size is 0. etcd reads the cluster version from its log
+// again. A simulated log lacks that entry, so the caller supplies it.
+void recreate_empty_backend(Effects& step, Member& member, const std::string& cluster_version);
 
 // -- restart.cc
 

@@ -80,8 +80,8 @@ void publish(Context& context) {
 void stop_if_removed(const Context& context) {
   const std::optional<Nanos>& at = context.run.node.stop_at;
   if (!at || context.now() < *at) return;
-  // etcd closes its files, so the member remembers its removal if it is started again. Earlier models did not.
-  if (context.settings().model() >= 3) exit_cleanly(context.step, context.member);
+  if (context.release_does(Change::RemovedMemberClosesFiles))
+    exit_cleanly(context.step, context.member);
   context.panic("the member has been permanently removed from the cluster");
 }
 

@@ -1,5 +1,5 @@
-// Checks that files saved by Orrery 0.1.0 (commit 0d6668e) and 0.2.0 replay exactly. The files in release-0.1/ and
-// release-0.2/ were written by those releases and must never be regenerated.
+// Checks that files saved by Orrery 0.1.0 (commit 0d6668e), 0.2.0 and 0.3.0 replay exactly. The files in the folders
+// release-* were written by those releases and must never be regenerated.
 #include <string>
 #include <vector>
 
@@ -48,31 +48,40 @@ TEST(OldRuns, ReplayAndKeepTheLegacyServerModelWhenSavedAgain) {
 }
 
 // Each of these runs would go another way on the current server.
-TEST(OldRuns, OfOrrery02ReplayAndKeepTheirServerModelWhenSavedAgain) {
-  const std::string folder = std::string(ORRERY_SOURCE_DIR) + "/tests/golden/release-0.2/";
+void expect_runs_to_keep_model(const std::string& release, const std::string& model) {
+  const std::string folder = ORRERY_SOURCE_DIR "/tests/golden/release-" + release + "/";
   ASSERT_GE(platform::names_in(folder).size(), 3U);
   for (const std::string& name : platform::names_in(folder)) {
     const std::string bytes = platform::read_file(folder + name).value_or("");
     const auto old = replay_text(bytes);
     ASSERT_TRUE(old) << name << ": " << old.error().detail;
-    EXPECT_NE(script::to_text(script::record(*old)).find("\nset model 2\n"), std::string::npos)
+    EXPECT_NE(script::to_text(script::record(*old)).find("\nset " + model + "\n"),
+              std::string::npos)
         << name;
-    EXPECT_FALSE(replay_text(with_replaced(bytes, "model 2", "model 3"))) << name;
+    EXPECT_FALSE(replay_text(with_replaced(bytes, model, "model 4"))) << name;
   }
+}
+
+TEST(OldRuns, OfOrrery02ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  expect_runs_to_keep_model("0.2", "model 2");
+}
+
+TEST(OldRuns, OfOrrery030ReplayAndKeepTheirServerModelWhenSavedAgain) {
+  expect_runs_to_keep_model("0.3.0", "model 3");
 }
 
 TEST(NewRuns, RecordTheServerModelVersionAndANewerVersionIsRefused) {
   const std::string saved = script::to_text(script::record(sim::Timeline()));
-  ASSERT_NE(saved.find("\nset model 3\n"), std::string::npos) << saved;
+  ASSERT_NE(saved.find("\nset model 4\n"), std::string::npos) << saved;
   const auto same = replay_text(saved);
   ASSERT_TRUE(same) << same.error().detail;
   EXPECT_FALSE(same->world().config().settings.legacy);
 
-  const auto newer = replay_text(with_replaced(saved, "model 3", "model 4"));
+  const auto newer = replay_text(with_replaced(saved, "model 4", "model 5"));
   ASSERT_FALSE(newer);
-  EXPECT_NE(newer.error().detail.find("version \"4\" of the simulated server"), std::string::npos)
+  EXPECT_NE(newer.error().detail.find("version \"5\" of the simulated server"), std::string::npos)
       << newer.error().detail;
-  EXPECT_FALSE(replay_text(with_replaced(saved, "model 3\n", "model 3\nset stock-details 1\n")));
+  EXPECT_FALSE(replay_text(with_replaced(saved, "model 4\n", "model 4\nset stock-details 1\n")));
 }
 
 LabRecord timed_out_record(const std::string& bytes) {

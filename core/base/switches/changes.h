@@ -78,7 +78,7 @@ enum class Change : std::uint16_t {
   HashHasRevision,
   SnapshotHasVersion,
   DowngradeOmitsPatch,
-  // -- Starting and changing members. These came with model 3 (compat/legacy/legacy_model.h), and stay last.
+  // -- Starting and changing members. These came with model 3 (compat/legacy/legacy_model.h).
   PromotionWaitsForApply,
   PromotionIsValidatedWhenApplied,
   SnapshotRepairsLearners,
@@ -86,12 +86,15 @@ enum class Change : std::uint16_t {
   JoinChecksCluster,
   StartChecksLearners,
   EmptyBackendIsRecreated,
+  // -- These came with model 4.
   OlderBinaryExits,
   AsksOnlyInitialMembers,
   RemovedMemberClosesFiles,
+  EmptyBackendRecoversFromLog,
+  UnknownMemberPanics,
 };
 
-inline constexpr std::size_t kChanges = 69;
+inline constexpr std::size_t kChanges = 71;
 static_assert(kChanges <= kMostSwitches, "raise kMostSwitches");
 
 }  // namespace orrery::switches

@@ -296,8 +296,7 @@ constexpr std::array kChangeRows{
               "above its own."},
     ChangeRow{Change::StartChecksLearners, "StartChecksLearners", kFrom36,
               "etcdserver/api/membership/cluster.go (ValidateMaxLearnerConfig)",
-              "A member does not start if the cluster has more learners than its --max-learners, "
-              "and panics when a learner that it has rejected publishes its URLs."},
+              "A member does not start if the cluster has more learners than its --max-learners."},
     ChangeRow{Change::EmptyBackendIsRecreated, "EmptyBackendIsRecreated", kAlways,
               "storage/backend/backend.go (newBackend)",
               "A backend file of size 0 is initialized as a new one, which the log then fills."},
@@ -311,6 +310,13 @@ constexpr std::array kChangeRows{
     ChangeRow{Change::RemovedMemberClosesFiles, "RemovedMemberClosesFiles", kAlways,
               "etcdserver/server.go (Cleanup)",
               "A removed member closes its files, and so remembers its removal at a restart."},
+    ChangeRow{Change::EmptyBackendRecoversFromLog, "EmptyBackendRecoversFromLog", kAlways,
+              "etcdserver/bootstrap.go (bootstrapBackend)",
+              "A backend that is rebuilt from the log gets the cluster's version, and "
+              "--force-new-cluster can start from one."},
+    ChangeRow{Change::UnknownMemberPanics, "UnknownMemberPanics", kFrom36,
+              "etcdserver/api/membership/cluster.go (UpdateAttributes)",
+              "A member panics when a learner that it has rejected publishes its URLs."},
 };
 static_assert(kChangeRows.size() == switches::kChanges, "each change has its row");
 

@@ -109,13 +109,15 @@ void join(Effects& step, Member& member, const std::optional<Membership>& cluste
 void recreate_empty_backend(Effects& step, Member& member, const std::string& cluster_version) {
   if (member.disk().size(kDbPath).value_or(1) != 0) return;
   choose_behavior(step, member);
-  const Context context(step, member);
-  if (context.release_does(Change::EmptyBackendIsRecreated)) make_db(step, member, cluster_version);
+  const Behavior& behavior = member.behavior();
+  if (behavior.release_does(Change::EmptyBackendRecoversFromLog))
+    make_db(step, member, cluster_version);
 }
 
 void recreate_empty_backend(const Context& context) {
-  const std::string own = cluster_version_of(context.member.plan().version);
-  recreate_empty_backend(context.step, context.member, own);
+  Member& member = context.member;
+  if (member.disk().size(kDbPath).value_or(1) != 0) return;
+  make_db(context.step, member, cluster_version_of(member.plan().version));
 }
 
 }  // namespace orrery::server

@@ -89,7 +89,7 @@ void open_db(Context& context, const std::optional<raftpb::Snapshot>& snapshot) 
   run.store = mvcc::Store({.bugs = behavior.bugs, .changes = behavior.changes});
   run.watches = watch::WatchStore({}, {behavior.bugs});
   remove_leftovers(context);
-  recreate_empty_backend(context);
+  if (context.release_does(Change::EmptyBackendIsRecreated)) recreate_empty_backend(context);
   run.backend = open_newest_backend(context.step, context.member, snapshot);
   recover_index(run, run.backend);
   recover_lessor(context, run.backend);
@@ -217,7 +217,7 @@ Index force_new_cluster(Effects& step, Member& member) {
   plan.is_recovered = true;
   member.set_plan(std::move(plan));
   const datadir::ForceNewClusterBugs bugs{member.behavior().bugs};
-  recreate_empty_backend(Context(step, member));
+  recreate_empty_backend(step, member, cluster_version_of(member.plan().version));
   const Index applied = consistent_index_of(open_backend(step, member.disk(), kDbPath));
   return must(step, datadir::force_new_cluster(member.edit_disk(), applied, bugs),
               "force a new cluster");

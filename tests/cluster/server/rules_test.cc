@@ -125,6 +125,7 @@ TEST(Behavior, ARecordIsReplayedOnTheServerModelOfItsRelease) {
   EXPECT_EQ(server_model_of(""), 1U);
   EXPECT_EQ(server_model_of("0.1.0"), 1U);
   EXPECT_EQ(server_model_of("0.2.0"), 2U);
+  EXPECT_EQ(server_model_of("0.3.0"), 3U);
   EXPECT_EQ(server_model_of("0.10.0"), kServerModel);
   EXPECT_EQ(server_model_of(orrery::release()), kServerModel);
 }

@@ -97,16 +97,17 @@ void undo_patch_fidelity(Behavior& behavior, Version line, const LegacyModel& le
   changes.set(Change::DowngradeOmitsPatch, false);
 }
 
-// Model 2 had none of the changes that were named after it.
-void undo_model_3(ChangeSet& changes) {
+// A model had none of the changes that were named after it.
+void undo_from(Change first, ChangeSet& changes) {
   for (const Change change : changes.list()) {
-    if (change >= Change::PromotionWaitsForApply) changes.remove(change);
+    if (change >= first) changes.remove(change);
   }
 }
 
 }  // namespace
 
 std::uint32_t server_model_of(std::string_view orrery_release) {
+  if (orrery_release == "0.3.0") return 3;
   if (orrery_release.starts_with("0.2.")) return 2;
   const bool is_first = orrery_release.empty() || orrery_release.starts_with("0.0.") ||
                         orrery_release.starts_with("0.1.");
@@ -114,7 +115,7 @@ std::uint32_t server_model_of(std::string_view orrery_release) {
 }
 
 BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model) {
-  if (model == kServerModel) return bugs;
+  if (model >= 3) return bugs;
   const Bug last = model == 1 ? Bug::AcceptMsgForOtherId : Bug::DefragFailureLeavesNilTx;
   BugSet out;
   for (const Bug one : bugs.list()) {
@@ -129,7 +130,8 @@ Behavior as_recorded(Behavior behavior, const Release& release,
                      std::uint32_t model) {
   ChangeSet& changes = behavior.changes;
   if (flips_pre_vote) changes.set(Change::PreVoteByDefault, !changes.has(Change::PreVoteByDefault));
-  if (legacy || model < 3) undo_model_3(changes);
+  if (model < 4) undo_from(Change::OlderBinaryExits, changes);
+  if (legacy || model < 3) undo_from(Change::PromotionWaitsForApply, changes);
   if (!legacy) return behavior;
   undo_patch_changes(changes, release, *legacy);
   undo_corrections(changes);

@@ -33,8 +33,8 @@ struct LegacyModel {
   friend bool operator==(const LegacyModel&, const LegacyModel&) = default;
 };
 
-// The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2. Saved runs carry it from 2 on.
-inline constexpr std::uint32_t kServerModel = 3;
+// The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0. Saved runs carry it from 2 on.
+inline constexpr std::uint32_t kServerModel = 4;
 
 // Returns the model of the given Orrery release. The first record format names no release, so an empty string is old.
 std::uint32_t server_model_of(std::string_view orrery_release);

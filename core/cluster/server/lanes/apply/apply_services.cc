@@ -172,7 +172,7 @@ Outcome apply(Context& context, const rpc::AlarmRequest& request) {
 // A member whose --max-learners is lower than the others' rejects a learner that they add, and so does not know it.
 // from: etcd server/etcdserver/api/membership/cluster.go (UpdateAttributes)
 void check_member_is_known(const Context& context, NodeId id) {
-  if (!context.release_does(Change::StartChecksLearners)) return;
+  if (!context.release_does(Change::UnknownMemberPanics)) return;
   const Membership& members = context.run.membership;
   if (members.find(id) != nullptr || members.removed().contains(id)) return;
   if (!context.settings().members.others_outside) context.panic("failed to update; member unknown");

@@ -59,6 +59,8 @@ func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { println("CondInstal
 import "testing"
 import "LABRPC"
 type config struct { t *testing.T; net *labrpc.Network }
+func (cfg *config) connect() { cfg.net.MakeEnd() }
+func (cfg *config) size() int { return 3 }
 func helper() []byte { return []byte("abc") }
 `
 	changedPersister = `package raft
@@ -102,6 +104,20 @@ func readLab(lab string) map[string]string {
 	return files
 }
 
+// loggerLab uses a module that declares one function in two files with these build constraints, as logrus does.
+func loggerLab(first, second string) map[string]string {
+	const check = "\n\npackage logger\nfunc checkIfTerminal() int { return 3 }\n"
+	return map[string]string{
+		"go.mod": "module lab\ngo 1.21\nrequire example.com/logger v0.0.0\nreplace example.com/logger => ./third\n",
+		"raft/raft.go": stubWith(`"lab/labrpc"; "example.com/logger"`, "",
+			"rf.persister.SaveRaftState(make([]byte, logger.N))"),
+		"third/go.mod":    "module example.com/logger\n",
+		"third/logger.go": "package logger\nvar N = checkIfTerminal()\n",
+		"third/first.go":  "//go:build " + first + check,
+		"third/second.go": "//go:build " + second + check,
+	}
+}
+
 var editions = map[string]struct {
 	files map[string]string
 	calls string // that the tester makes
@@ -132,6 +148,19 @@ func (p *Persister) SaveSnapshot(snapshot []byte) { p.snapshot = snapshot }`,
 func call(peer *labrpc.ClientEnd) bool { return peer.Call("Raft.Ping", 1, new(int), "a label") }`,
 		"src/raft/config.go": strings.Replace(harness, "LABRPC", "6.824/labrpc", 1),
 	}, "Snapshot\nCondInstallSnapshot\n"},
+	"2022 with a named type of commands, and a function that takes the tester's config": {map[string]string{
+		"go.mod": "module 6.824\ngo 1.15\n",
+		"raft/raft.go": strings.Replace(stubWith(`"6.824/labrpc"`, "", "rf.persister.SaveRaftState(make([]byte, size(nil)))"),
+			"Start(command interface{})", "Start(command Command)", 1),
+		"raft/util.go":   "package raft\ntype Command interface{}\nfunc size(cfg *config) int { return cfg.size() }",
+		"raft/config.go": strings.Replace(harness, "LABRPC", "6.824/labrpc", 1),
+		"labrpc/labrpc.go": `package labrpc
+type ClientEnd struct{ name string }
+type Network struct{ ends []*ClientEnd }
+func (n *Network) MakeEnd() *ClientEnd { return &ClientEnd{name: "end"} }`,
+	}, ""},
+	"a logger that only builds without the tag appengine": {loggerLab("appengine", "wasip1"), ""},
+	"a logger that only builds with it":                   {loggerLab("appengine", "linux"), ""},
 	"2023 with a changed persister, a leftover method, options for Make and another module": {map[string]string{
 		"go.mod": "module 6.5840\ngo 1.15\nrequire example.com/three v0.0.0\nreplace example.com/three => ./third\n",
 		"raft/raft.go": strings.Replace(stubWith(`"6.5840/labrpc"; "example.com/three"`, snapshotFields,

@@ -3,6 +3,7 @@
 package builder
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -126,13 +127,20 @@ func (w *workspace) compile(module, wasm string) error {
 	if tool == "" {
 		tool = "go"
 	}
-	// The tag keeps loggers such as logrus from looking for a terminal, which they cannot do in WebAssembly.
-	command := exec.Command(tool, "build", "-mod=mod", "-trimpath", "-buildvcs=false", "-tags=appengine",
-		"-ldflags=-s -w -buildid=", "-o", wasm, "./"+mainFolder)
-	command.Dir = module
-	command.Env = append(command.Environ(), "GOOS=wasip1", "GOARCH=wasm", "GOWASM=", "CGO_ENABLED=0", "GO111MODULE=on",
-		"GOWORK=off", "GOFLAGS=-tags=", "GOEXPERIMENT=")
-	output, err := command.CombinedOutput()
+	build := func(tags string) ([]byte, error) {
+		command := exec.Command(tool, "build", "-mod=mod", "-trimpath", "-buildvcs=false", "-tags="+tags,
+			"-ldflags=-s -w -buildid=", "-o", wasm, "./"+mainFolder)
+		command.Dir = module
+		command.Env = append(command.Environ(), "GOOS=wasip1", "GOARCH=wasm", "GOWASM=", "CGO_ENABLED=0",
+			"GO111MODULE=on", "GOWORK=off", "GOFLAGS=-tags=", "GOEXPERIMENT=")
+		return command.CombinedOutput()
+	}
+	// The tag keeps older versions of loggers such as logrus from looking for a terminal, which they cannot do in
+	// WebAssembly. Newer versions know that, and may not compile with the tag.
+	output, err := build("appengine")
+	if err != nil && bytes.Contains(output, []byte("checkIfTerminal redeclared")) {
+		output, err = build("")
+	}
 	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {
 		return compileError(w.layout, w.translate(string(output)))
 	} else if err != nil {

@@ -17,12 +17,13 @@ func isHarness(s *source) bool {
 		s.declares("rfsrv") || s.declares("Rfproxy") || s.declares("TesterProxy")
 }
 
-// usedNames adds the identifiers in a node that may refer to the top level of its package.
+// usedNames adds the identifiers in a node that may refer to the top level of its package, and ".NAME" for selectors.
 func usedNames(s *source, node ast.Node, names map[string]bool) {
 	ast.Inspect(node, func(node ast.Node) bool {
 		switch n := node.(type) {
 		case *ast.SelectorExpr:
 			usedNames(s, n.X, names)
+			names["."+n.Sel.Name] = true
 			return false
 		case *ast.KeyValueExpr:
 			if _, isField := n.Key.(*ast.Ident); isField {
@@ -66,6 +67,14 @@ func declaredNames(decl ast.Decl) (names []string) {
 	return slices.DeleteFunc(names, func(name string) bool { return name == "_" })
 }
 
+// isUncalled reports whether this is a method of the tester or of its network that no wanted code calls. A student's
+// function may take the tester as an argument, but most of its methods need the course's labrpc.
+func isUncalled(decl ast.Decl, wanted map[string]bool) bool {
+	method, ok := decl.(*ast.FuncDecl)
+	return ok && method.Recv != nil && slices.Contains([]string{"config", "Network"}, receiverOf(method)) &&
+		!wanted["."+method.Name.Name]
+}
+
 // prune returns the files reduced to the declarations that the wanted names need. It omits files with none,
 // and what a replacement declares.
 func prune(harness []*source, wanted map[string]bool, replacements ...*source) ([]*source, error) {
@@ -77,7 +86,7 @@ func prune(harness []*source, wanted map[string]bool, replacements ...*source) (
 		more = false
 		for _, s := range harness {
 			for _, decl := range s.tree.Decls {
-				if kept[decl] || !slices.ContainsFunc(declaredNames(decl), isWanted) {
+				if kept[decl] || !slices.ContainsFunc(declaredNames(decl), isWanted) || isUncalled(decl, wanted) {
 					continue
 				}
 				if usedIn[s] == nil {

@@ -18,8 +18,13 @@ import (
 
 // Raft has the methods that every edition of the lab requires.
 type Raft interface {
-	Start(command any) (int, int, bool)
 	GetState() (int, bool)
+}
+
+// A Starter also has Start. Its C is any, or the student's own name for that.
+type Starter[C any] interface {
+	Raft
+	Start(command C) (int, int, bool)
 }
 
 type Persister interface {
@@ -30,7 +35,9 @@ type Persister interface {
 var raft Raft
 
 // Run never returns. Its arguments are the student's Make and MakePersister.
-func Run[R Raft, P Persister, M any](makeRaft func([]*labrpc.ClientEnd, int, P, chan M) R, makePersister func() P) {
+func Run[R Starter[C], P Persister, M, C any](
+	makeRaft func([]*labrpc.ClientEnd, int, P, chan M) R, makePersister func() P,
+) {
 	debug.SetMaxStack(4 << 20) // Endless recursion must end before the memory does.
 	probes := make(chan struct{}, 1)
 	go observe(probes)
@@ -46,7 +53,7 @@ func Run[R Raft, P Persister, M any](makeRaft func([]*labrpc.ClientEnd, int, P, 
 		case wire.Timeout:
 			labrpc.Finish(number, nil)
 		case wire.Start:
-			go start(number, string(x))
+			go start[C](number, string(x))
 		case wire.GetState:
 			probes <- struct{}{}
 		}
@@ -140,8 +147,8 @@ func observe(probes chan struct{}) {
 	}
 }
 
-func start(number int, command string) {
-	_, _, isLeader := raft.Start(command)
+func start[C any](number int, command any) {
+	_, _, isLeader := raft.(Starter[C]).Start(command.(C))
 	sim.Tell(wire.Started, number, integer(isLeader))
 }
 

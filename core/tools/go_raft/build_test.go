@@ -127,6 +127,12 @@ var editions = map[string]struct {
 		"src/raft/raft_test.go": "package raft\nimport \"testing\"\nconst three = 3\nfunc TestX(*testing.T) { config() }",
 		"src/util/util.go":      "package util\nfunc Three() []byte { return make([]byte, 3) }",
 	}, ""},
+	"2020, whose tester reads applyCh while Make runs": {map[string]string{
+		"raft/raft.go": strings.Replace(stubWith(`"../labrpc"`, "", "rf.persister.SaveRaftState(make([]byte, 3))"),
+			"return &Raft", "applyCh <- ApplyMsg{}; return &Raft", 1),
+		"raft/config.go": strings.Replace(harness, "LABRPC", "../labrpc", 1) +
+			"func start1() { go func() { for range applyCh {} }(); Make(ends, 0, nil, applyCh) }",
+	}, ""},
 	"an older ApplyMsg and persister, with the student's own form of snapshots": {map[string]string{
 		"raft/raft.go": strings.NewReplacer("CommandValid bool", "", "CommandValid: true, ", "", "CommandIndex", "Index").
 			Replace(stubWith(`"../labrpc"`, "SnapshotValid bool; SnapshotIndex int; State []byte",

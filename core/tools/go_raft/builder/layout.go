@@ -105,6 +105,14 @@ func (l layout) describeTester(manifest *program.Manifest) {
 	manifest.CallsCondInstallSnapshot = !isStrict || mentions(".CondInstallSnapshot(m.")
 }
 
+// testerReadsDuringMake recognizes the tester of 2020, which reads applyCh in a function literal before it calls Make.
+func (l layout) testerReadsDuringMake() bool {
+	return anyFile(l.raft, func(text []byte) bool {
+		before, _, callsMake := bytes.Cut(text, []byte("Make(ends"))
+		return callsMake && bytes.Contains(before, []byte("range applyCh")) && !bytes.Contains(text, []byte("applier("))
+	})
+}
+
 // localFolder returns the folder of the student's package with this import path, or "" if it is not the student's.
 func (l layout) localFolder(importer, path string) string {
 	if strings.HasPrefix(path, ".") {

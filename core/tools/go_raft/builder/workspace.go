@@ -272,8 +272,11 @@ import (
 	storage %q
 )
 
-func main() { member.Run(%s, storage.MakePersister) }
-`, languageLine, w.guestPath("member"), raft, persister, makeRaft)
+func main() {
+	member.ReadsDuringMake = %t
+	member.Run(%s, storage.MakePersister)
+}
+`, languageLine, w.guestPath("member"), raft, persister, w.testerReadsDuringMake(), makeRaft)
 }
 
 var (

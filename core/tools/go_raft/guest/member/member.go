@@ -34,6 +34,9 @@ type Persister interface {
 
 var raft Raft
 
+// ReadsDuringMake is set for the tester of 2020. Later ones start to read applyCh only after Make has returned.
+var ReadsDuringMake bool
+
 // Run never returns. Its arguments are the student's Make and MakePersister.
 func Run[R Starter[C], P Persister, M, C any](
 	makeRaft func([]*labrpc.ClientEnd, int, P, chan M) R, makePersister func() P,
@@ -109,14 +112,21 @@ func boot[R Raft, P Persister, M any](
 	}
 	sim.OnSave = func() { sim.Send(wire.Save, 0, 0, persister.ReadRaftState(), persister.ReadSnapshot()) }
 	applyCh := make(chan M)
-	// The course's tester starts to read applyCh only after Make has returned.
+	fields := fieldsOf(reflect.TypeFor[M]())
+	readApplyCh := func() {
+		for message := range applyCh {
+			serve(applyMsg{reflect.ValueOf(message), fields})
+			sim.At(0)
+		}
+	}
+	if ReadsDuringMake {
+		go readApplyCh()
+	}
 	raft = makeRaft(labrpc.Peers(int(sim.Shared.Members)), int(sim.Shared.Me), persister, applyCh)
 	sim.At(0)
-	fields := fieldsOf(reflect.TypeFor[M]())
 	sim.Tell(wire.Made, sim.Address(&raft), integer(hasSnapshotFields(fields)))
-	for message := range applyCh {
-		serve(applyMsg{reflect.ValueOf(message), fields})
-		sim.At(0)
+	if !ReadsDuringMake {
+		readApplyCh()
 	}
 }
 

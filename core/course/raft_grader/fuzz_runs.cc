@@ -191,7 +191,8 @@ class Schedule {
     if (s_.now() < state.next_request || s_.is_open(state.call)) return;
     state.next_request = s_.now() + up_to(think_time_);
     Group endpoints = s_.all();
-    std::ranges::rotate(endpoints, endpoints.begin() + static_cast<std::ptrdiff_t>(some_member() - 1));
+    std::ranges::rotate(endpoints,
+                        endpoints.begin() + static_cast<std::ptrdiff_t>(some_member() - 1));
     state.call = s_.submit(request(), endpoints, client);
     if (plan_.asks_twice && chance(50)) s_.copy_request(state.call, s_.now() + some_delay());
   }

@@ -9,6 +9,12 @@
 
 namespace orrery {
 
+std::string text_detail::formatted(fmt::string_view format,
+                                   std::initializer_list<Argument> arguments) {
+  return fmt::vformat(format,
+                      fmt::format_args(arguments.begin(), static_cast<int>(arguments.size())));
+}
+
 namespace {
 
 // Spaces other than ' ', controls, format and private characters.

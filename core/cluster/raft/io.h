@@ -92,11 +92,10 @@ template <class T>
 using Words = decltype(words(std::declval<const T&>()));
 
 template <class... Args>
-void say(const Io& io, LogLevel level, fmt::format_string<Words<Args>...> format,
-         const Args&... args) {
+void say(const Io& io, LogLevel level, FormatString<Words<Args>...> format, const Args&... args) {
   if (io.log == nullptr) [[likely]]
     return;
-  io.log->lines.push_back({level, fmt::format(format, words(args)...)});
+  io.log->lines.push_back({level, text(format, words(args)...)});
 }
 
 }  // namespace orrery::raft

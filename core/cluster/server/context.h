@@ -76,9 +76,9 @@ struct Context {
 
   // Records a note about this member, prefixed with its name, if notes are being collected.
   template <class... Args>
-  void note(fmt::format_string<Args...> words, Args&&... args) const {
+  void note(FormatString<Args...> words, const Args&... args) const {
     if (!step.noting()) return;
-    step.note(text("n{} {}", member.no(), text(words, std::forward<Args>(args)...)));
+    step.note(text("n{} {}", member.no(), text(words, args...)));
   }
 };
 

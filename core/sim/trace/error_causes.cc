@@ -543,7 +543,7 @@ std::string error_cause(const Decision& decision) {
   const auto named = std::ranges::find(kNameCauses, decision.error->code, &NameCause::code);
   if (named == kNameCauses.end()) return unmapped(decision);
   const AuthNames names = names_in(decision);
-  return text(fmt::runtime(named->words), shown(names.user), shown(names.role));
+  return fmt::format(fmt::runtime(named->words), shown(names.user), shown(names.role));
 }
 
 }  // namespace orrery::trace

@@ -12,11 +12,11 @@ class InvariantFilter {
   explicit InvariantFilter(NodeId id) : id_(id) {}
 
   template <class... Args>
-  void holds(bool condition, std::string_view invariant, fmt::format_string<Words<Args>...> format,
+  void holds(bool condition, std::string_view invariant, FormatString<Words<Args>...> format,
              const Args&... args) {
     if (condition) return;
     out_.push_back(
-        {std::string(invariant), text("{}: {}", words(id_), fmt::format(format, words(args)...))});
+        {std::string(invariant), text("{}: {}", words(id_), text(format, words(args)...))});
   }
 
   void add(Violations more) { out_.insert(out_.end(), more.begin(), more.end()); }

@@ -425,7 +425,7 @@ std::string deprecation_of(std::string_view flag, server::Version version) {
   const auto* renamed = std::ranges::find(kRenamed, successor_of(flag), &Renamed::name);
   if (renamed == kRenamed.end() || renamed->deprecated.empty()) return {};
   return text("--{} is deprecated {}", flag,
-              text(fmt::runtime(renamed->deprecated), renamed->name));
+              fmt::format(fmt::runtime(renamed->deprecated), renamed->name));
 }
 
 std::string_view successor_of(std::string_view flag) {

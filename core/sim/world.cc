@@ -123,6 +123,10 @@ Digest World::digest() const {
   return out;
 }
 
+Digest World::member_digest(std::uint32_t no) const {
+  return digest_of(member(no));
+}
+
 std::uint32_t World::number_of(NodeId id) const {
   for (const auto& member : members_) {
     if (member->id() == id) return member->no();

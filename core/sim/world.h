@@ -159,6 +159,7 @@ class World {
   std::uint32_t number_of(NodeId id) const;
 
   Digest digest() const;
+  Digest member_digest(std::uint32_t no) const;
 
   template <class F>
   void fields(F&& f) const {

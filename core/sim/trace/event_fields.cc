@@ -42,9 +42,13 @@ class FieldLister {
       line(name,
            is_secret(name) ? "(hidden)" : narration::shown_key(bytes, kMostCharactersOfValue));
     } else if constexpr (std::is_same_v<T, raftpb::Entry>) {
-      group(name, narration::entry_words(world_, value), [&] { add_entry(value); });
+      const std::size_t start = open_group(name, narration::entry_words(world_, value));
+      add_entry(value);
+      close_group(start);
     } else if constexpr (requires { value.fields(AnyField{}); }) {
-      group(name, {}, [&] { add_members(value); });
+      const std::size_t start = open_group(name);
+      value.fields(*this);
+      close_group(start);
     } else if constexpr (requires { value.index(); }) {
       visit([&](const auto& held) { add(name, held); }, value);
     } else if constexpr (requires { value.has_value(); }) {
@@ -61,24 +65,32 @@ class FieldLister {
   template <class T>
   void add_members(const T& value) {
     if constexpr (requires { value.fields(AnyField{}); }) {
-      value.fields([&](const char* name, const auto& field) { add(name, field); });
+      value.fields(*this);
     } else {
       add("body", value);
     }
   }
 
+  // What fields() calls.
+  template <class T>
+  void operator()(const char* name, const T& value) {
+    add(name, value);
+  }
+
   std::vector<EventField> take() { return std::move(fields_); }
 
  private:
-  // An empty group is left out.
-  template <class Fill>
-  void group(std::string_view name, std::string value, const Fill& fill) {
-    line(name, std::move(value));
-    const std::size_t size = fields_.size();
+  // Returns the index at which the group's fields start.
+  std::size_t open_group(std::string_view name, std::string_view value = {}) {
+    line(name, std::string(value));
     ++depth_;
-    fill();
+    return fields_.size();
+  }
+
+  // An empty group is left out.
+  void close_group(std::size_t start) {
     --depth_;
-    if (fields_.size() == size && fields_.back().value.empty()) fields_.pop_back();
+    if (fields_.size() == start && fields_.back().value.empty()) fields_.pop_back();
   }
 
   template <class Items>

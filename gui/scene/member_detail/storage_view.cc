@@ -27,7 +27,7 @@ constexpr std::size_t kMostStorageRows = 24;
 // A restart reads the whole store, which takes longer than a frame.
 std::shared_ptr<const AfterCrash> remembered_crash(const sim::World& world, std::uint32_t no) {
   static Memo<AfterCrash, 4> memo;
-  return memo.get(digest_of(world.member(no)),
+  return memo.get(world.member_digest(no),
                   [&] { return ask_after_crash(world, no, kMostStorageRows); });
 }
 

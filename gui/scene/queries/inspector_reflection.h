@@ -12,6 +12,7 @@
 #include "base/blob.h"
 #include "base/digest.h"
 #include "base/strong_types.h"
+#include "base/text.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -29,29 +30,11 @@ struct InspectorNode {
 constexpr std::size_t kReflectedItems = 64;
 constexpr int kReflectedDepth = 7;
 
-template <class T>
-InspectorNode reflect(const std::string& name, const T& value, int depth = 0);
-
 namespace reflect_detail {
-
-struct AnyVisitor {
-  template <class T>
-  void operator()(const char*, const T&) const {}
-};
-
-template <class T>
-concept HasFields = requires(const T& value) { value.fields(AnyVisitor{}); };
 
 template <class T>
 concept HasText = requires(const T& value) {
   { to_text(value) } -> std::convertible_to<std::string_view>;
-};
-
-template <class T>
-concept IsRange = requires(const T& value) {
-  value.begin();
-  value.end();
-  value.size();
 };
 
 template <class T>
@@ -105,61 +88,74 @@ std::string label(const T& key, std::size_t i) {
   }
 }
 
-template <class T>
-void add_item(InspectorNode& node, const T& item, std::size_t i, int depth) {
-  if constexpr (IsPair<T>::value) {
-    node.children.push_back(reflect(label(item.first, i), item.second, depth + 1));
-  } else {
-    node.children.push_back(reflect(std::to_string(i), item, depth + 1));
-  }
-}
+// Fills one node. As a class, and not a lambda for each struct, it is compiled once for each type.
+struct NodeFiller {
+  InspectorNode* node;
+  int depth;
 
-template <class T>
-void add_range(InspectorNode& node, const T& range, int depth) {
-  node.value = text("{} items", range.size());
-  std::size_t i = 0;
-  for (const auto& item : range) {
-    if (i >= kReflectedItems) {
-      node.children.push_back({.name = "\u2026"});
-      return;
-    }
-    add_item(node, item, i++, depth);
+  NodeFiller child(std::string_view name) const;
+  NodeFiller field(std::string_view name) const;
+  // Each shows an ellipsis if it returns true.
+  bool is_too_deep() const;
+  bool is_full() const;
+
+  template <class T>
+  void operator()(const char* name, const T& value) const {
+    field(name)(value);
   }
-}
+
+  template <class T>
+  void operator()(const T& value) const {
+    if constexpr (kScalar<T>) {
+      node->value = scalar(value);
+    } else if constexpr (IsOptional<T>::value) {
+      value ? (*this)(*value) : (*this)(std::monostate{});
+    } else if constexpr (kIsChoice<T>) {
+      visit(*this, value);
+    } else if constexpr (std::is_same_v<T, std::monostate>) {
+      node->value = "none";
+    } else if (!is_too_deep()) {
+      add_parts(value);
+    }
+  }
+
+  template <class T>
+  void add_parts(const T& value) const {
+    if constexpr (IsPointer<T>) {
+      NodeFiller{node, depth + 1}(*value);
+    } else if constexpr (IsPair<T>::value) {
+      child("first")(value.first);
+      child("second")(value.second);
+    } else if constexpr (StdRange<T>) {
+      add_items(value);
+    } else if constexpr (HasFields<T>) {
+      value.fields(*this);
+    } else {
+      node->value = "\u2026";
+    }
+  }
+
+  template <class Range>
+  void add_items(const Range& range) const {
+    node->value = text("{} items", range.size());
+    for (const auto& item : range) {
+      if (is_full()) return;
+      const std::size_t i = node->children.size();
+      if constexpr (IsPair<std::remove_cvref_t<decltype(item)>>::value) {
+        child(label(item.first, i))(item.second);
+      } else {
+        child(std::to_string(i))(item);
+      }
+    }
+  }
+};
 
 }  // namespace reflect_detail
 
 template <class T>
-InspectorNode reflect(const std::string& name, const T& value, int depth) {
-  using namespace reflect_detail;
+InspectorNode reflect(const std::string& name, const T& value) {
   InspectorNode node{.name = name};
-  if constexpr (kScalar<T>) {
-    node.value = scalar(value);
-  } else if constexpr (IsOptional<T>::value) {
-    if (!value) return {.name = name, .value = "none"};
-    return reflect(name, *value, depth);
-  } else if constexpr (kIsChoice<T>) {
-    return visit([&](const auto& held) { return reflect(name, held, depth); }, value);
-  } else if constexpr (std::is_same_v<T, std::monostate>) {
-    node.value = "none";
-  } else {
-    if (depth > kReflectedDepth) return {.name = name, .value = "\u2026"};
-    if constexpr (IsPointer<T>) {
-      return reflect(name, *value, depth + 1);
-    } else if constexpr (IsPair<T>::value) {
-      node.children.push_back(reflect("first", value.first, depth + 1));
-      node.children.push_back(reflect("second", value.second, depth + 1));
-    } else if constexpr (IsRange<T>) {
-      add_range(node, value, depth);
-    } else if constexpr (HasFields<T>) {
-      value.fields([&](std::string_view field, const auto& part) {
-        if (field.ends_with('_')) field.remove_suffix(1);  // a private member's
-        node.children.push_back(reflect(std::string(field), part, depth + 1));
-      });
-    } else {
-      node.value = "\u2026";
-    }
-  }
+  reflect_detail::NodeFiller{&node, 0}(value);
   return node;
 }
 

@@ -1,7 +1,6 @@
 #include "gui/scene/queries/labels_and_tooltips.h"
 
 #include <algorithm>
-#include <regex>
 #include <utility>
 
 #include "base/json_string.h"
@@ -18,6 +17,16 @@
 
 namespace orrery::scene {
 namespace {
+
+constexpr std::size_t kHashSize = 60;
+
+// bcrypt's form: "$2a$", two digits of cost, "$", then the salt and the hash.
+bool is_password_hash(std::string_view word) {
+  constexpr std::string_view kLetters =
+      "./ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+  return word.size() == kHashSize && word.starts_with("$2") && word[3] == '$' && word[6] == '$' &&
+         word.find_first_not_of(kLetters, 7) == std::string_view::npos;
+}
 
 using raftpb::Message;
 using raftpb::MessageType;
@@ -235,8 +244,12 @@ std::string guard_words(const GuardRecord& guard) {
 }
 
 std::string command_words(std::string_view line) {
-  static const std::regex hash(R"(\$2[aby]\$[0-9]{2}\$[./A-Za-z0-9]{53})");
-  return std::regex_replace(std::string(line), hash, "\u2022\u2022\u2022");
+  std::string out(line);
+  for (std::size_t at = out.find("$2"); at != std::string::npos; at = out.find("$2", at + 1)) {
+    if (is_password_hash(std::string_view(out).substr(at, kHashSize)))
+      out.replace(at, kHashSize, "\u2022\u2022\u2022");
+  }
+  return out;
 }
 
 std::string role_words(const server::Member& member) {

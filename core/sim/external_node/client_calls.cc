@@ -1,6 +1,5 @@
 // Translates etcd client requests into events for an external node, and its replies into etcd responses.
-#include <nlohmann/json.hpp>
-
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/overloaded.h"
 #include "base/text.h"
@@ -23,8 +22,6 @@ using server::WatchAnswer;
 using server::WatchCall;
 
 namespace {
-
-using nlohmann::json;
 
 // A request for a program, or the reason why it cannot be passed on.
 struct Question {
@@ -135,7 +132,7 @@ rpc::Response response_of(const ProgramCall& call, const std::string& value) {
   if (value == "null") return out;
   rpc::KeyValue found;
   found.key = Blob(call.key);
-  found.value = Blob(json::parse(value).get<std::string>());
+  found.value = Blob(parse_json(value).get<std::string>());
   out.kvs.push_back(std::move(found));
   out.count = 1;
   return out;

@@ -40,7 +40,7 @@ void append_effect_phrases(const Json& effect, std::string& out) {
   if (effect.contains("save") && effect["save"].is_object()) {
     add("saves " + saved_keys_text(effect["save"]));
   }
-  if (effect.contains("apply")) add("applies entry " + effect["apply"].dump());
+  if (effect.contains("apply")) add("applies entry " + json_text(effect["apply"]));
   if (effect.contains("answer")) add("answers the client");
   if (effect.contains("refuse")) add("refuses the client");
   if (effect.contains("fail")) add("fails: " + json_words(effect, "fail"));

@@ -109,7 +109,7 @@ ProgramOperation Reader::send() {
   allow(effect_, "send", std::array<std::string_view, 2>{"send", "to"});
   ProgramOperation out{.kind = ProgramOperation::Kind::Send};
   const Json& body = *find("send");
-  out.value = body.dump();
+  out.value = json_text(body);
   const bool has_type = body.is_object() && body.contains("type") && body["type"].is_string();
   out.name = has_type ? body["type"].get<std::string>() : short_text(body);
   const Json* to = find("to");
@@ -132,7 +132,7 @@ ProgramOperation Reader::save() {
     return out;
   }
   for (const auto& [key, value] : all.items()) {
-    out.saves.push_back({.key = key, .value = value.is_null() ? "" : value.dump()});
+    out.saves.push_back({.key = key, .value = value.is_null() ? "" : json_text(value)});
   }
   return out;
 }
@@ -179,7 +179,7 @@ ProgramOperation Reader::apply() {
   out.index = count(*find("apply"), "apply");
   if (out.index == 0) wrong("`apply` is 0, but must be a log index, and log indexes start at 1");
   const Json* value = find("value");
-  out.value = value == nullptr ? "null" : value->dump();
+  out.value = value == nullptr ? "null" : json_text(*value);
   return out;
 }
 
@@ -188,7 +188,7 @@ ProgramOperation Reader::answer() {
   ProgramOperation out{.kind = ProgramOperation::Kind::Answer};
   out.name = words(*find("answer"), "answer");
   const Json* value = find("value");
-  out.value = value == nullptr ? "null" : value->dump();
+  out.value = value == nullptr ? "null" : json_text(*value);
   return out;
 }
 
@@ -215,7 +215,7 @@ std::vector<std::pair<std::uint64_t, std::string>> Reader::log(const Json& value
                  short_text(entry)));
       break;
     }
-    out.emplace_back(entry[0].get<std::uint64_t>(), entry[1].dump());
+    out.emplace_back(entry[0].get<std::uint64_t>(), json_text(entry[1]));
   }
   return out;
 }

@@ -20,12 +20,14 @@ bool is_elsewhere(const World& world, const Address& address) {
 }
 
 // TCP retransmits what a cut link loses, so a stream has no gaps: its messages wait until the link heals. A unary call
-// has a connection of its own, as with etcdctl, which is lost with the call. Before model 3, everything was lost.
+// has a connection of its own, as with etcdctl, which is lost with the call.
 bool is_retransmitted(const World& world, const Packet& packet) {
   const bool to_client = packet.to.kind == Address::Kind::Client;
   const auto* owner = world.clients().find(to_client ? packet.to.no : packet.from.no);
   const bool is_of_client = to_client || packet.from.kind == Address::Kind::Client;
-  if (!is_of_client || owner == nullptr || world.config().settings.model() < 3) return false;
+  if (!is_of_client || owner == nullptr ||
+      server::cuts_lose_streams(world.config().settings.model()))
+    return false;
   const server::Payload& payload = packet.payload;
   if (holds_alternative<server::ConnectionReset>(payload)) {
     const client::Client& client = **owner;

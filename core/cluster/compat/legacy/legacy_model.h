@@ -42,6 +42,11 @@ std::uint32_t server_model_of(std::string_view orrery_release);
 // Returns those of the bugs that this model knew for this minor version, and so put into its presets.
 BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model);
 
+// Whether a cut link loses the messages of a client's stream, instead of delaying them.
+constexpr bool cuts_lose_streams(std::uint32_t model) {
+  return model < 3;
+}
+
 // Turns a member's behavior into the one with which an old file was recorded. Earlier releases recorded --pre-vote as
 // `flips_pre_vote`, the opposite of the release's default. With none of these, the behavior is returned unchanged.
 Behavior as_recorded(Behavior behavior, const Release& release,

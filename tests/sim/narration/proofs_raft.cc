@@ -213,8 +213,10 @@ bool committed(const Invariant& c) {
   if (!c.is_sound()) return raft.log().committed() >= last;
   // The entry whose replicas the sentence counts must be of the leader's term (section 5.4.2).
   const Index counted = c.word("own").empty() ? last : Index(c.number("own"));
+  const bool is_too_early = c.said.text.starts_with("Committed too early");
+  if (is_too_early && c.step.after.ever_omitted_rules().empty()) return false;
   return c.span("e").last == last && counted >= last && raft.log().committed() >= counted &&
-         raft.log().term_or_zero(counted) == raft.term() &&
+         (raft.log().term_or_zero(counted) != raft.term()) == is_too_early &&
          disks_with_entry(c.step.after, raft, counted) >= c.number("disks") &&
          c.number("disks") > half_of(raft) && c.number("voters") == voters_of(raft);
 }
@@ -262,7 +264,8 @@ bool throws_away(const Invariant& c) {
   const Span gone = c.span("e");
   for (Index at = gone.first; at <= gone.last; ++at) {
     const auto term = was.term(at);
-    if (!term || c.is().raft.log().term(at) == term || c.past.is_committed(at, *term)) return false;
+    if (!term || c.is().raft.log().term(at) == term) return false;
+    if (c.past.is_committed(at, *term) && c.step.after.ever_omitted_rules().empty()) return false;
   }
   return true;
 }

@@ -67,7 +67,10 @@ std::vector<std::string> usual_scripts(bool all) {
   if (all) return scripts_in({"tests/sim/narration/tales", "tests/golden", "labs"});
   std::vector<std::string> out = scripts_in({"tests/sim/narration/tales", "tests/golden"});
   std::erase_if(out, [](const std::string& file) {
-    return file.find("/museum/") != std::string::npos || file.ends_with("old-watch.crank");
+    const bool in_museum = file.find("/museum/") != std::string::npos;
+    // B34 has the only backend that a crash can take back after its fsync.
+    return (in_museum && file.find("/B34-") == std::string::npos) ||
+           file.ends_with("old-watch.crank");
   });
   return out;
 }

@@ -67,6 +67,13 @@ bool committed_indirectly(const StepScene& s, SentenceValues& v) {
   return true;
 }
 
+// Only a leader that lacks the commit rule does this.
+bool committed_too_early(const StepScene& s, SentenceValues& v) {
+  if (!leader_commits(s)) return false;
+  const raft::Raft& raft = s.is->raft;
+  return raft.log().term_or_zero(raft.log().committed()) != raft.term() && committed(s, v);
+}
+
 bool committed_own(const StepScene& s, SentenceValues& v) {
   if (!leader_commits(s)) return false;
   const Index last = s.is->raft.log().committed();
@@ -219,6 +226,13 @@ constexpr auto kLogOutcomeRows = std::to_array<SentenceTemplate>({
      "done so, which also commits every entry before it.",
      "An entry of an earlier term commits only when a later entry of the current term commits.",
      "committed {own}"},
+    otherwise(
+        {"committed", kMark, kLost, committed_too_early,
+         "Committed too early: {e} {is} on {disks} of {voters} disks, from an old term.",
+         "{n} lacks the commit rule. A member whose last entry has a later term can still win an "
+         "election and overwrite {it}.",
+         "An entry of an earlier term commits only when a later entry of the current term commits.",
+         "committed {last}"}),
     otherwise({"committed", kMark, kSafe, committed,
                "Committed: {e} {is} on {disks} of {voters} disks, a quorum.",
                "A quorum has acknowledged {e}, so the leader advances its commitIndex. A future "
@@ -250,7 +264,8 @@ constexpr auto kLogOutcomeRows = std::to_array<SentenceTemplate>({
     {"throws-away", kStory, kLost, throws_away,
      "{n} truncates {e} because of a conflict with the leader's log.",
      "A new leader was elected without {it}, and followers must match the leader's log.",
-     "A follower deletes entries that conflict with the leader's. They were never committed."},
+     "A follower deletes entries that conflict with the leader's. Raft's safety rules ensure that "
+     "they were never committed."},
     {"follower-takes", kStory, kNeutral, follower_takes,
      "{n} accepts AppendEntries and appends {e} in memory.",
      "The leader sent {e}, and the consistency check passed: {n}'s log matches the leader's at the "

@@ -200,6 +200,8 @@ bool version_decided(const StepScene& s, SentenceValues& v) {
 bool file_holds(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.was->apply.install) return false;
   if (s.is->consistent_on_disk <= s.was->consistent_on_disk) return false;
+  // Nothing in the file is durable while a crash can undo the rename that put it there.
+  if (s.after.member(s.member).disk().names().replaced_file()) return false;
   v.set("last", s.is->consistent_on_disk);
   v.about().last_entry = s.is->consistent_on_disk;
   return true;

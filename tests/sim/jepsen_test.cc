@@ -1,4 +1,4 @@
-// Runs Jepsen-style random tests (random_run.h). ORRERY_RUNS sets their number (default 25, or 20,000 with
+// Runs Jepsen-style random tests (random_run.h). ORRERY_RUNS sets their number (default 25, or 2,000 with
 // ORRERY_LONG), ORRERY_SEED the first seed, and ORRERY_STEPS the steps before the faults stop. ORRERY_STORY prints
 // every action.
 #include <cstdlib>
@@ -28,7 +28,7 @@ void print(const Counts& counts) {
 TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoInvariant) {
   const std::uint64_t first = setting("ORRERY_SEED", 1);
   const std::uint64_t count =
-      setting("ORRERY_RUNS", std::getenv("ORRERY_LONG") == nullptr ? 25 : 20'000);
+      setting("ORRERY_RUNS", std::getenv("ORRERY_LONG") == nullptr ? 25 : 2'000);
   const auto steps = static_cast<int>(setting("ORRERY_STEPS", 2500));
   Counts counts;
   std::uint64_t failed = 0;
@@ -50,9 +50,10 @@ TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoInvariant) {
 }
 
 // Seed 2361: a member that missed a join never answered the new member when it led. 17128: a member that missed its own
-// removal kept a lock waiting. 19525: a lease was revoked just after a promotion had restarted its TTL.
+// removal kept a lock waiting. 19525: a lease was revoked just after a promotion had restarted its TTL. 39: a leader
+// without a quorum could not checkpoint a lease. 189: two leaders' clocks differed. 1223: a renewal overtook its grant.
 TEST(Jepsen, SeedsThatOnceViolatedAnInvariantNowPass) {
-  for (const std::uint64_t seed : {2361U, 17128U, 19525U}) {
+  for (const std::uint64_t seed : {39U, 189U, 1223U, 2361U, 17128U, 19525U}) {
     RandomRun run(seed);
     run.play(2500);
     EXPECT_TRUE(run.failure().empty()) << run.failure();

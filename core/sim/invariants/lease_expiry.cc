@@ -14,6 +14,11 @@ using sim::World;
 
 constexpr std::int64_t kMillisecond = 1'000'000;
 
+// A leader without a quorum, or with a slow disk, proposes checkpoints that its successor may never see.
+bool has_applied_all_it_proposed(const server::VolatileState& run) {
+  return run.raft.is_leader() && run.applied == run.raft.log().last_index();
+}
+
 // A leader that has applied an entry of its own term has applied everything ever committed. Until then, a crashed or
 // lagging member may still have the lease.
 bool is_surely_gone(const World& world, LeaseId lease) {
@@ -49,8 +54,11 @@ void judge_renewal(const World& world, const client::Call& call, Violations& out
   const bool may_live = ttl > 0 && !is_surely_gone(world, renewal->id);
   if (ttl <= 0 && has_deposed_primary(world)) return;
   if (may_live || was_revoked_by_a_client(world, renewal->id)) return;
-  Violations found =
-      early_end_violations(renewal->id, world.now(), promises_of(world, renewal->id));
+  std::vector<LeasePromise> promises = promises_of(world, renewal->id);
+  // A renewal that was sent before the grant returned may have come first.
+  if (ttl <= 0)
+    std::erase_if(promises, [&](const LeasePromise& one) { return one.returned > call.invoked; });
+  Violations found = early_end_violations(renewal->id, world.now(), promises);
   out.insert(out.end(), found.begin(), found.end());
 }
 
@@ -104,9 +112,10 @@ void LeaseEnds::observe(const PreviousState& before, const World& after, Violati
   if (primary == nullptr) return;
   const PreviousMemberState* then = before.find(primary->no());
   const bool is_new = then != nullptr && !then->counts_leases;
-  const Nanos now = after.now();
+  // Each leader has its own clock, so the pause also converts the last leader's times to those of this one.
+  const Nanos now = after.clock_of(primary->no());
   const std::int64_t pause = now - counted_;
-  counted_ = now;
+  if (is_new || has_applied_all_it_proposed(primary->running())) counted_ = now;
   if (then == nullptr) return;  // unchanged
   // Twice the election timeout: the promotion adds one, and the log takes its time.
   const std::int64_t more = settings.leases.checkpoint_interval.value() + pause +

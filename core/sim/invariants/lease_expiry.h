@@ -29,7 +29,7 @@ class LeaseEnds {
 
  private:
   OrderedMap<LeaseId, Nanos> ends_;  // each lease's expiry according to the last leader
-  Nanos counted_;                    // when a leader that tracks expiry was last observed
+  Nanos counted_;                    // when a leader was last seen with all its checkpoints applied
 };
 
 }  // namespace orrery::invariants

@@ -236,7 +236,7 @@ std::vector<LeasePromise> promises_of(const World& world, LeaseId lease) {
       const auto [id, ttl] = promised(call.answer->response);
       if (id != lease || ttl <= 0) continue;
       out.push_back({text("`{}` of c{}", call.line, no), id, call.invoked, ttl,
-                     gained_since(world, call.invoked)});
+                     gained_since(world, call.invoked), *call.returned});
     }
   }
   return out;

@@ -30,6 +30,7 @@ struct LeasePromise {
   Nanos asked;
   std::int64_t ttl = 0;  // units: seconds
   Nanos gained = {};     // how far the fastest member's clock has run ahead since `asked`
+  Nanos returned = {};
 };
 
 // Collects all clients' acknowledged grants and renewals of a lease.

@@ -105,7 +105,6 @@ class AnyEvents {
     worked_ = work_done();
     plan_next();
     loop_.exec();
-    while (QWidget* open = waiting()) open->close();
   }
 
   double longest_silence() const { return longest_; }
@@ -140,7 +139,7 @@ class AnyEvents {
       longest_after_ = last_;
     }
     ++seen_[static_cast<std::size_t>(window_.view())];
-    if (left_ == 0) return loop_.quit();
+    if (left_ == 0) return finish();
     --left_;
     plan_next();
     if (!window_.isVisible()) window_.show();
@@ -153,6 +152,12 @@ class AnyEvents {
       worked_ = work_done();
       operation.act();
     }
+  }
+
+  // A menu or a dialog may run an event loop of its own, which has to end first.
+  void finish() {
+    while (QWidget* open = waiting()) open->close();
+    loop_.quit();
   }
 
   static QWidget* waiting() {

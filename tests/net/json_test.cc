@@ -272,6 +272,17 @@ TEST(Json, AMalformedRequestIsRefused) {
   }
 }
 
+TEST(Json, Release34AnswersAMalformedWatchRequestWithStatus500) {
+  GrpcOptions options;
+  options.version = server::Version::V3_4;
+  ServerFixture fixture(options);
+  JsonClient client(fixture);
+
+  client.post("/v3/watch", R"({"create_re)");
+
+  EXPECT_TRUE(client.heard().starts_with("HTTP/1.1 500")) << client.heard();
+}
+
 TEST(Json, ABodyWithoutAProperLengthIsRefused) {
   constexpr std::string_view kHead = "POST /v3/kv/put HTTP/1.1\r\n";
   const std::string chunked = "Transfer-Encoding: chunked\r\n\r\n";

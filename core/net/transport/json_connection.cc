@@ -166,7 +166,10 @@ void JsonConnection::refuse(HttpResponse response) {
 void JsonConnection::reject(const std::string& what) {
   phase_ = Phase::Answer;
   if (is_stream_of_requests()) return call_->end_of_requests();
-  end({GrpcCode::InvalidArgument, what});
+  // The gateway of 3.4 passes on the JSON decoder's error for a stream, and that error has no code.
+  const bool has_no_code =
+      method_.takes_stream && server_->options.version == server::Version::V3_4;
+  end({has_no_code ? GrpcCode::Unknown : GrpcCode::InvalidArgument, what});
   call_.reset();
 }
 

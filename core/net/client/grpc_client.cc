@@ -16,7 +16,7 @@ namespace {
 
 void prepare(grpc::ClientContext& context, Nanos timeout, const std::string& token) {
   context.set_deadline(std::chrono::system_clock::now() +
-                       std::chrono::nanoseconds(timeout.value()));
+                       std::chrono::microseconds(timeout.value() / 1000));
   if (!token.empty()) context.AddMetadata("token", token);
 }
 

@@ -16,7 +16,7 @@ namespace {
 constexpr Nanos kConnectTime = seconds(5);
 
 std::chrono::system_clock::time_point in(Nanos time) {
-  return std::chrono::system_clock::now() + std::chrono::nanoseconds(time.value());
+  return std::chrono::system_clock::now() + std::chrono::microseconds(time.value() / 1000);
 }
 
 }  // namespace

@@ -89,13 +89,21 @@ TEST(Pages, TheHostWhitelistAndCorsFlagsRestrictHostsAndOrigins) {
   EXPECT_EQ(other.find("Access-Control-Allow-Origin"), std::string::npos) << other;
 }
 
-TEST(Pages, DebugVarsShowTheCommandLineAndRaftStatus) {
+TEST(Pages, DebugVarsShowTheCommandLine) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--name 'a \"b\"'");
 
   const std::string said = answer(etcd.endpoint(), "GET /debug/vars");
 
   EXPECT_NE(said.find(R"("--name","a \"b\""])"), std::string::npos) << said;
+}
+
+TEST(Pages, DebugVarsShowTheRaftStatus) {
+  const TempDirectory folder;
+  const Etcd etcd(folder.path(), kAnyPort);
+
+  const std::string said = answer(etcd.endpoint(), "GET /debug/vars");
+
   EXPECT_NE(said.find(R"("raftState":"StateLeader")"), std::string::npos) << said;
   EXPECT_NE(said.find(R"("state":"StateReplicate"}},"leadtransferee":"0"})"), std::string::npos)
       << said;

@@ -222,7 +222,7 @@ INSTANTIATE_TEST_SUITE_P(
                     "had not returned"},
         // Depending on the allocator, it aborts or throws; both messages name the memory.
         Misbehavior{"TakesAllMemory",
-                    "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]());",
+                    "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]);",
                     "#include <vector>\n", "memory"},
         Misbehavior{"WritesAFile", "std::ofstream(\"/tmp/orrery-was-here\") << 1;",
                     "#include <fstream>\n", "tried to open or change a file"},

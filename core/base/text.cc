@@ -10,7 +10,7 @@
 namespace orrery {
 
 std::string text_detail::formatted(fmt::string_view format,
-                                   std::initializer_list<Argument> arguments) {
+                                   std::initializer_list<FormatArgument> arguments) {
   return fmt::vformat(format,
                       fmt::format_args(arguments.begin(), static_cast<int>(arguments.size())));
 }

@@ -53,7 +53,9 @@ void drop(MainWindow& window, const QStringList& paths) {
   QList<QUrl> urls;
   for (const QString& path : paths) urls << QUrl::fromLocalFile(path);
   data.setUrls(urls);
-  QDragEnterEvent enters(QPoint(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+  // Qt 6.12 deprecates the only constructor that Qt 6.4 has.
+  QT_IGNORE_DEPRECATIONS(QDragEnterEvent enters(QPoint(200, 200), Qt::CopyAction, &data,
+                                                Qt::LeftButton, Qt::NoModifier);)
   QCoreApplication::sendEvent(&window, &enters);
   QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
   QCoreApplication::sendEvent(&window, &event);

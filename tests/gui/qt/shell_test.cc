@@ -320,7 +320,9 @@ TEST(Size, NoPageMakesTheWindowLargerThanItsScreen) {
 void drop(MainWindow& window, const QString& path) {
   QMimeData data;
   data.setUrls({QUrl::fromLocalFile(path)});
-  QDragEnterEvent enters(QPoint(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
+  // Qt 6.12 deprecates the only constructor that Qt 6.4 has.
+  QT_IGNORE_DEPRECATIONS(QDragEnterEvent enters(QPoint(200, 200), Qt::CopyAction, &data,
+                                                Qt::LeftButton, Qt::NoModifier);)
   QCoreApplication::sendEvent(&window, &enters);
   QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
   QCoreApplication::sendEvent(&window, &event);

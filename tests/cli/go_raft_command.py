@@ -62,5 +62,6 @@ class GoRaftCommand(unittest.TestCase):
 
 if __name__ == "__main__":
     if not os.environ.get("ORRERY_LONG") or not shutil.which("go"):
+        print("it needs Go and tests/run --full")
         sys.exit(SKIPPED)
     unittest.main(argv=sys.argv[:1])

@@ -214,6 +214,11 @@ class StormOfFaults : public ::testing::Test {
 
   // What a new watcher of one member is told, up to this revision.
   std::vector<Change> history_at(const std::string& endpoint, std::int64_t last) const {
+    // A member refuses a watch until it knows the leader.
+    const auto serves_reads = [&] { return shell(ctl(endpoint, "get storm/last")).status == 0; };
+    EXPECT_TRUE(becomes_true(serves_reads, milliseconds(30'000))) << endpoint;
+    // The background job may open the file after the first grep, which must not see the previous member's history.
+    std::ofstream(file("history"), std::ios::trunc).close();
     const Output told = shell(
         text("{0} >'{1}' & pid=$!; i=0; until [ $i = 200 ] || grep -q 'mod_revision\":{2},' '{1}'; "
              "do i=$((i+1)); sleep 0.1; done; kill $pid; cat '{1}'",

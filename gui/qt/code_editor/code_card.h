@@ -28,7 +28,6 @@ class CodeCard : public BackgroundWidget {
   QString file();
   QString state() const { return state_->text(); }
   const QStringList& reasons() const { return reasons_; }
-  Button* open_button() { return open_; }
   Button* check_button() { return check_; }
   // Opens the built-in editor next to the task.
   void edit();

@@ -32,8 +32,8 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
       title_(new Label(theme, Face::Name, Color::Text, this)),
       verdict_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
       next_(new Button(theme, Button::Kind::Primary, Icon::Forward, {}, this)),
-      farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("Zoom out"), this)),
-      nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Zoom in"), this)),
+      zoom_out_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("Zoom out"), this)),
+      zoom_in_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Zoom in"), this)),
       panel_(new PicturePanel(
           session, theme,
           [this](const Session&, const Scene& scene) {
@@ -49,8 +49,8 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
   title_->setText(phrase("No client history is open. Use File > Open to choose one."));
   connect(back_, &QAbstractButton::clicked, this, &HistoryPage::left);
   connect(next_, &QAbstractButton::clicked, this, &HistoryPage::show_next);
-  connect(farther_, &QAbstractButton::clicked, this, [this] { zoom(0.5); });
-  connect(nearer_, &QAbstractButton::clicked, this, [this] { zoom(2); });
+  connect(zoom_out_, &QAbstractButton::clicked, this, [this] { zoom(0.5); });
+  connect(zoom_in_, &QAbstractButton::clicked, this, [this] { zoom(2); });
   connect(panel_, &PicturePanel::chosen, this, &HistoryPage::look_at);
 }
 
@@ -61,9 +61,9 @@ void HistoryPage::lay_out() {
   head->addWidget(back_);
   head->addWidget(title_);
   head->addStretch();
-  add_all(head, {next_, farther_, nearer_});
-  farther_->set_bare(true);
-  nearer_->set_bare(true);
+  add_all(head, {next_, zoom_out_, zoom_in_});
+  zoom_out_->set_bare(true);
+  zoom_in_->set_bare(true);
   column->addLayout(head);
   column->addWidget(verdict_);
   column->addWidget(panel_, 1);
@@ -156,8 +156,8 @@ void HistoryPage::zoom(double by) {
   if (after <= room) moment_ = 0;
   bar->setValue(static_cast<int>(middle * after / before - room / 2));
   panel_->stale();
-  farther_->setEnabled(moment_ != 0);
-  nearer_->setEnabled(moment_ < kWidestMoment);
+  zoom_out_->setEnabled(moment_ != 0);
+  zoom_in_->setEnabled(moment_ < kWidestMoment);
 }
 
 Picture HistoryPage::whole() const {

@@ -35,8 +35,6 @@ class HistoryPage : public BackgroundWidget {
   PicturePanel* panel() { return panel_; }
   Button* back() { return back_; }
   Button* next() { return next_; }
-  Button* nearer() { return nearer_; }
-  Button* farther() { return farther_; }
   QString verdict() const { return verdict_->text(); }
   // The description of the selected operation.
   QString words() const { return words_->text(); }
@@ -60,8 +58,8 @@ class HistoryPage : public BackgroundWidget {
   Label* title_;
   Label* verdict_;
   Button* next_;
-  Button* farther_;
-  Button* nearer_;
+  Button* zoom_out_;
+  Button* zoom_in_;
   PicturePanel* panel_;
   Label* words_;
 };

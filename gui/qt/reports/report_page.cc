@@ -50,8 +50,8 @@ ReportPage::ReportPage(Session* session, const Theme* theme, QWidget* parent)
       cluster_(
           new Button(theme, Button::Kind::Plain, Icon::None, phrase("Show the cluster"), this)),
       next_(new Button(theme, Button::Kind::Primary, Icon::Forward, {}, this)),
-      farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("Zoom out"), this)),
-      nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Zoom in"), this)),
+      zoom_out_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("Zoom out"), this)),
+      zoom_in_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Zoom in"), this)),
       panel_(new PicturePanel(
           session, theme,
           [this](const Session&, const Scene& view) {
@@ -68,8 +68,8 @@ ReportPage::ReportPage(Session* session, const Theme* theme, QWidget* parent)
   next_->hide();
   connect(cluster_, &QAbstractButton::clicked, this, &ReportPage::cluster_wanted);
   connect(next_, &QAbstractButton::clicked, this, &ReportPage::show_next);
-  connect(farther_, &QAbstractButton::clicked, this, [this] { zoom(0.25); });
-  connect(nearer_, &QAbstractButton::clicked, this, [this] { zoom(4); });
+  connect(zoom_out_, &QAbstractButton::clicked, this, [this] { zoom(0.25); });
+  connect(zoom_in_, &QAbstractButton::clicked, this, [this] { zoom(4); });
   connect(panel_, &PicturePanel::chosen, this, &ReportPage::describe);
   for (QScrollBar* bar : {panel_->horizontalScrollBar(), panel_->verticalScrollBar()}) {
     connect(bar, &QScrollBar::valueChanged, this, &ReportPage::drop_moving_selection);
@@ -78,12 +78,12 @@ ReportPage::ReportPage(Session* session, const Theme* theme, QWidget* parent)
 
 void ReportPage::lay_out() {
   panel_->setAccessibleName(phrase("the timeline of the report"));
-  farther_->set_bare(true);
-  nearer_->set_bare(true);
+  zoom_out_->set_bare(true);
+  zoom_in_->set_bare(true);
   auto* column = new_column(this, 8, {32, 16, 32, 16});
   auto* head = new_row(nullptr, 12);
   head->addWidget(title_, 1);
-  add_all(head, {cluster_, next_, farther_, nearer_});
+  add_all(head, {cluster_, next_, zoom_out_, zoom_in_});
   column->addLayout(head);
   add_all(column, {verdict_, checks_});
   column->addWidget(panel_, 1);
@@ -135,8 +135,8 @@ void ReportPage::set_length(double length) {
   panel_->stale();
   const double width = panel_->picture().size.width();
   bar->setValue(static_cast<int>(middle * width - half));
-  farther_->setEnabled(length_ > 0);
-  nearer_->setEnabled(length_ < kLongestReportAxis);
+  zoom_out_->setEnabled(length_ > 0);
+  zoom_in_->setEnabled(length_ < kLongestReportAxis);
 }
 
 void ReportPage::describe(int item) {

@@ -51,8 +51,8 @@ class ReportPage : public BackgroundWidget {
   Label* checks_;
   Button* cluster_;
   Button* next_;
-  Button* farther_;
-  Button* nearer_;
+  Button* zoom_out_;
+  Button* zoom_in_;
   PicturePanel* panel_;
   Label* words_;
 };

@@ -16,7 +16,6 @@ class Point {
 
   constexpr double x() const { return x_; }
   constexpr double y() const { return y_; }
-  constexpr void set_x(double x) { x_ = x; }
   constexpr bool is_null() const { return x_ == 0 && y_ == 0; }
 
   constexpr Point& operator+=(Point by) { return *this = *this + by; }
@@ -46,9 +45,6 @@ class Size {
   constexpr void set_width(double width) { width_ = width; }
   constexpr void set_height(double height) { height_ = height; }
   constexpr bool empty() const { return width_ <= 0 || height_ <= 0; }
-  constexpr Size expanded_to(Size other) const {
-    return {std::max(width_, other.width_), std::max(height_, other.height_)};
-  }
 
   friend constexpr bool operator==(Size, Size) = default;
 

@@ -105,10 +105,6 @@ std::string glyph(ItemChange change) {
   return {};
 }
 
-std::string with_glyph(ItemChange change, const std::string& words) {
-  return change == ItemChange::Same ? words : glyph(change) + " " + words;
-}
-
 Color tint(ItemChange change) {
   switch (change) {
     case ItemChange::Same: return Color::None;

@@ -140,8 +140,6 @@ struct Picture {
 // What changed between two worlds: a glyph and a tint, the same in every view.
 enum class ItemChange : std::uint8_t { Same, Added, Changed, Removed };
 std::string glyph(ItemChange change);
-// Prefixes the change's glyph, as in "+ hello". Unchanged text gets none.
-std::string with_glyph(ItemChange change, const std::string& words);
 Color tint(ItemChange change);
 
 template <class T>

@@ -187,8 +187,8 @@ std::int64_t RevisionWindow::followed_revision(std::int64_t columns) {
   const bool has_compacted = before_ != nullptr && run_ != nullptr &&
                              (running_job(before_) != nullptr ||
                               before_->store.compact_revision() != run_->store.compact_revision());
-  follows_compaction_ = newest_ == newest_before_ && (job() != nullptr || has_compacted);
-  if (!follows_compaction_) return last_possible_;
+  const bool follows_compaction = newest_ == newest_before_ && (job() != nullptr || has_compacted);
+  if (!follows_compaction) return last_possible_;
   if (job() == nullptr) return compacted_ + 1;
   const std::int64_t cursor = std::max<std::int64_t>(job()->next.main, job()->prev_revision);
   return std::min(cursor + columns / 2, job()->revision + 1);

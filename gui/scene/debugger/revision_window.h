@@ -75,7 +75,6 @@ class RevisionWindow {
   const std::vector<KeyLine>& rows() const { return rows_; }
   std::size_t first_row() const { return first_row_; }
   std::size_t row_total() const { return row_total_; }
-  bool follows_compaction() const { return follows_compaction_; }
 
   const mvcc::CompactionJob* job() const;  // null if no compaction is running
   // requires: job() has done its index pass
@@ -109,7 +108,6 @@ class RevisionWindow {
   std::int64_t compacted_ = 0;
   std::int64_t first_ = 2;
   std::int64_t last_ = 1;
-  bool follows_compaction_ = false;
   RecordsByKey scanned_;
   RecordsByKey missing_;
   std::vector<Blob> order_;  // the keys of the rows, from the first on

@@ -140,6 +140,9 @@ TEST(Program, FuzzesWithWorkersAndUserInvariants) {
   for (int seed = 1; seed <= 4; ++seed) {
     EXPECT_NE(two.out.find(text("seed {}, step", seed)), std::string::npos) << two.out;
   }
+}
+
+TEST(Program, FuzzRejectsZeroWorkersAnUnknownSwarmFeatureAndAMalformedInvariant) {
   EXPECT_EQ(orrery("fuzz --workers 0").status, 2);
   const Ran storms = orrery("fuzz --only storms");
   EXPECT_EQ(storms.status, 2);

@@ -28,7 +28,7 @@ Ran judged(const std::string& lines, const std::string& flags = "") {
   return ran;
 }
 
-TEST(CheckHistory, AReadThatOverlapsAWriteMaySeeTheOldOrTheNewValue) {
+TEST(CheckHistory, AReadThatOverlapsAWriteMaySeeTheNewValue) {
   const Ran ran = judged(
       "0 :invoke :write 1\n1 :invoke :read nil\n1 :ok :read 1\n2 :invoke :read nil\n2 :ok :read 1\n"
       "0 :ok :write 1\n");

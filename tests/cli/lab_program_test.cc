@@ -24,7 +24,7 @@ TEST(LabProgram, ListsTheLabsByTrackWithTheirPrerequisites) {
   EXPECT_NE(ran.out.find(", after 5, 12\n\nStorage and MVCC\n  6  power-cut "), std::string::npos);
 }
 
-TEST(LabProgram, CanStartInteractivelyAtAnyPart) {
+TEST(LabProgram, ThePartFlagStartsAtThatPartAndRejectsOneOutOfRange) {
   for (const std::string how :
        {"play labs/01-first-watch --part 3", "play 1 --part 3", "lab first-watch --part 3"}) {
     const Ran ran = orrery(how,

@@ -183,7 +183,7 @@ TEST(OpenMembers, TheSavedRunContainsTheMembersDisks) {
   fs::remove(run);
 }
 
-TEST(OpenMembers, InputThatIsNoClusterIsRefusedInOneSentence) {
+TEST(OpenMembers, AMissingPathADuplicateMemberAndMixedClustersAreRefused) {
   const Directories found("refused", std::string(kThree) + "eject n1 @/n1\n");
   found.eject("cluster 5\nuntil leader != none within 5s\neject n2 @/other\n");
 

@@ -81,7 +81,7 @@ TEST_F(OddFiles, AnErrorQuotesOnlyTheStartOfAHugeLine) {
   }
 }
 
-TEST_F(OddFiles, AnOversizedFileIsRefusedBeforeItIsRead) {
+TEST_F(OddFiles, AnOversizedOrEndlessFileIsRefusedWithTheSizeLimit) {
   for (const std::string name : {"a.orrery", "a.crank", "a.edn"}) {
     const std::string path = file_of(name, 2'000'000'000);
     const std::string command = name == "a.orrery" ? "replay"

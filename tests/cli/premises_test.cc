@@ -91,7 +91,7 @@ TEST_F(Premises, FuzzingIsInconclusiveIfItEvaluatedNothing) {
   expect_ending(fuzz + "--violates OnlyThePrimaryCounts", 3, "unit tests");
 }
 
-TEST_F(Premises, FuzzingAClientUsesTheBugsAndNamesTheOptionsThatItIgnores) {
+TEST_F(Premises, FuzzingAClientRejectsAnUnknownBugAndAnOptionWithoutEffect) {
   expect_ending("fuzz --client true --bug 99999", 2, "no bug switch for etcd issue #99999");
   expect_ending("fuzz --client true --violates StateEq", 2, "--violates has no effect");
 }

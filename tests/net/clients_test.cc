@@ -72,7 +72,7 @@ struct PythonClient {
 
 class OfPython : public ::testing::TestWithParam<PythonClient> {};
 
-TEST_P(OfPython, ThePythonClientLibrariesWork) {
+TEST_P(OfPython, KvTxnWatchLeaseAndLockCallsReturnTheExpectedResults) {
   const std::string module = GetParam().module;
   if (shell("/usr/bin/python3 -c 'import " + module + "'").status != 0) {
     GTEST_SKIP() << "python3-" << module << " is not installed";
@@ -110,7 +110,7 @@ class Secured : public ::testing::Test {
   TempDirectory folder_;
 };
 
-TEST_F(Secured, PythonsEtcd3Works) {
+TEST_F(Secured, PythonsEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   if (shell("/usr/bin/python3 -c 'import etcd3'").status != 0) {
     GTEST_SKIP() << "python3-etcd3 is not installed";
   }
@@ -118,7 +118,7 @@ TEST_F(Secured, PythonsEtcd3Works) {
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Secured, NodesEtcd3Works) {
+TEST_F(Secured, NodesEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   const Output fetched = shell("'" + kHere + "npm/fetch' '" + ORRERY_NPM_FOLDER + "'");
   if (fetched.status != 0) GTEST_SKIP() << fetched.words;
   const Output ran = play(std::string("env NODE_PATH='") + ORRERY_NPM_FOLDER +
@@ -126,7 +126,7 @@ TEST_F(Secured, NodesEtcd3Works) {
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Secured, JavasJetcdWorks) {
+TEST_F(Secured, JavasJetcdLogsInOverTlsAndIsLimitedToItsRolesKeys) {
   const Output fetched = shell("'" + kHere + "secure/fetch-jetcd' '" + ORRERY_JAVA_FOLDER + "'");
   if (fetched.status != 0) GTEST_SKIP() << fetched.words;
   const Output ran = play(std::string("java -cp '") + ORRERY_JAVA_FOLDER + "/*' '" + kHere +
@@ -135,7 +135,7 @@ TEST_F(Secured, JavasJetcdWorks) {
 }
 
 // Not among the packages that tests/run installs: on most machines PostgreSQL's starts a service.
-TEST(Patroni, ManagesTwoPostgresServersWithOrreryAsItsStore) {
+TEST(Patroni, PostgresKeepsItsRowsThroughASwitchoverAndAFailover) {
   const std::string both = "test -x /usr/bin/patroni && ls /usr/lib/postgresql/*/bin/postgres";
   if (shell(both).status != 0) GTEST_SKIP() << "patroni and postgresql are not both installed";
   const Serving serving("--as v3.4.23 --members 3 --listen-client-port 0,0,0");

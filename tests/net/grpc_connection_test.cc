@@ -78,7 +78,7 @@ TEST(ServerConnection, ARequestSplitIntoManyFramesIsReassembled) {
   EXPECT_FALSE(client.heard(call).is_over);
 }
 
-TEST(ServerConnection, ARequestThatIsNotGrpcIsRefused) {
+TEST(ServerConnection, AMalformedOrUnsupportedRequestGetsItsHttpOrGrpcErrorStatus) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
   const auto unknown_method = client.ask("/etcdserverpb.KV/Nothing", put_bytes());
@@ -233,7 +233,7 @@ TEST(ServerConnection, AClientThatPingsTooOftenIsDisconnected) {
   EXPECT_TRUE(client.is_closed);
 }
 
-TEST(ServerConnection, TheMinimumPingIntervalAppliesWhileACallIsOpen) {
+TEST(ServerConnection, PingsThatRespectTheMinimumIntervalAreAllowedDuringACall) {
   ServerFixture fixture({.keepalive_min_time = std::chrono::nanoseconds(1)});
   Http2Client client(fixture.connect());
   (void)client.ask(std::string(kWatch), watch_bytes(), true);
@@ -368,7 +368,7 @@ TEST(ServerConnection, WatchEventsAreSentInBatchesAndDoNotDelayResponses) {
 }
 
 // For the thread sanitizer: one thread reads, one answers, one opens and closes connections, and callers vanish.
-TEST(ServerConnection, ThreadsShareOnlyTheMailbox) {
+TEST(ServerConnection, ConcurrentCallsAreAnsweredWhileOtherClientsDisconnect) {
   ServerFixture fixture;
   std::atomic<bool> over = false;
   std::thread reader([&] {

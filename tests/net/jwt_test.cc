@@ -212,7 +212,7 @@ TEST_F(SignedTokens, ATokenIsInvalidatedByANewAuthRevision) {
   EXPECT_EQ(late.words, wire_text(Errc::AuthOldRevision));
 }
 
-TEST_F(SignedTokens, ATokenSurvivesARestartButNotAKeyChange) {
+TEST_F(SignedTokens, ATokenSurvivesARestartButNotAKeyChangeAndAPublicKeyOnlyVerifies) {
   const std::string arguments =
       "--as v3.4.23 --listen-client-port 0 --data-dir '" + file("data") + "' ";
   std::string token;

@@ -22,7 +22,7 @@ rpc::PutRequest empty_put(std::string_view key) {
   return request;
 }
 
-TEST(LiveWorld, APutIsAnsweredWithinTheTimeOfItsFsyncs) {
+TEST(LiveWorld, APutIsAnsweredWithinAMicrosecondOfSimulatedTime) {
   Callers callers(3);
   ASSERT_TRUE(callers.settled());
   const Nanos before = callers.world().now();
@@ -254,7 +254,7 @@ TEST(LiveWorld, ASavedSessionReplaysToTheSameState) {
   EXPECT_TRUE(again->world() == callers.world());
 }
 
-TEST(LiveWorld, FromV35OnARecordingContainsNoPlaintextPassword) {
+TEST(LiveWorld, InV35OnlyTheRightPasswordLogsInAndItIsNotRecordedInPlaintext) {
   Callers callers(1, server::Version::V3_5);
   rpc::AuthUserAddRequest add;
   add.name = "root";
@@ -284,7 +284,7 @@ TEST(LiveWorld, FromV35OnARecordingContainsNoPlaintextPassword) {
   EXPECT_EQ(file.find(base64("a-secret-word").substr(0, 12)), std::string::npos);
 }
 
-TEST(LiveWorld, ATokenGrantsItsUsersPermissions) {
+TEST(LiveWorld, WithAuthEnabledAPutNeedsAValidToken) {
   Callers callers;
   rpc::AuthUserAddRequest add;
   add.name = "root";

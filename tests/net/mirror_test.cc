@@ -111,7 +111,7 @@ class MirroredByStock : public Mirrored {
   }
 };
 
-TEST_F(MirroredByStock, UpstreamEtcdAnswersEveryClientOnlyScriptAsTheSimulatorDoes) {
+TEST_F(MirroredByStock, UpstreamEtcdAnswersShortClientOnlyScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
     const auto wanted = goal_texts_of(file);
@@ -172,7 +172,7 @@ TEST_F(Mirrored, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
   EXPECT_GE(played, 6U);
 }
 
-TEST_F(Mirrored, EveryKindOfCallIsCompared) {
+TEST_F(Mirrored, KvLeaseClusterMaintenanceAndAuthCallsAreCompared) {
   const Serving serving("--as v3.5.9 --members 3 --listen-client-port 0,0,0");
   const Output ran = mirror(
       script(

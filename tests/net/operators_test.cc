@@ -55,7 +55,7 @@ class Operators : public testing::Others {
   }
 };
 
-TEST_F(Operators, ALearnerIsLiveButNotReady) {
+TEST_F(Operators, ALearnerIsHealthyButNotReadyRefusesRpcsAndAppearsInPeerMetrics) {
   start_with_flags(0, 1, "--as v3.7.0");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const std::string learner = R"({"peerURLs":["http://)" + peers_[1] + R"("],"isLearner":true})";

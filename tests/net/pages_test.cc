@@ -20,7 +20,7 @@ using testing::TempDirectory;
 
 constexpr const char* kOk = "200 ok\n";
 
-TEST(Pages, HealthResponsesMatchTheRelease) {
+TEST(Pages, HealthAndVersionResponsesMatchTheRelease) {
   const TempDirectory folder;
   const Etcd old(folder.path(), kAnyPort + "--data-dir a --as v3.4.23");
   const Etcd now(folder.path(), kAnyPort + "--data-dir b");

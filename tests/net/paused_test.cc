@@ -178,7 +178,7 @@ TEST_F(Paused, ARequireLeaderWatchEndsWithNoLeaderWhenQuorumIsLost) {
   EXPECT_NE(ended.words.find("etcdserver: no leader"), std::string::npos) << ended.words;
 }
 
-TEST_F(Paused, TheConsoleOpensAndClosesTheApiServer) {
+TEST_F(Paused, ListenStartsTheApiServerAndANewClusterStopsIt) {
   Terminal console(std::string("'") + ORRERY_PROGRAM + "' console");
   console.type("settle");
   console.type("listen close");

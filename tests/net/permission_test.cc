@@ -341,7 +341,7 @@ TEST(Permissions, InProcessCallsMatchTheExpectedPermissionTable) {
 }
 
 // The expected answers below are those of the upstream releases.
-TEST(Permissions, EachPatchReleaseChecksCallersAsUpstreamDoes) {
+TEST(Permissions, AuthorizationOfTheStatusRpcDependsOnThePatchRelease) {
   const auto codes_of = [](const std::string& release, const std::string& call) {
     const Serving serving(text("--as {} --listen-client-port 0", release));
     GrpcClient caller(serving.endpoints());

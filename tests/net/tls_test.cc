@@ -76,7 +76,7 @@ TEST_F(Tls, OnePortServesGrpcAndHttpButNoPlaintext) {
   EXPECT_NE(plain.status, 0);
 }
 
-TEST_F(Tls, AClientWithoutACertificateFromTheCaIsRejected) {
+TEST_F(Tls, WithATrustedCaAClientWithoutACertificateIsRejected) {
   const Serving serving("--listen-client-port 0 --trusted-ca-file " + file("ca.crt") + " " +
                         server_flags());
 

@@ -35,7 +35,7 @@ TEST_F(Companions, AnswerEachLineAndKeepStderrSeparate) {
   EXPECT_NE(two.beside.find("beside"), std::string::npos);
 }
 
-TEST_F(Companions, ACoprocessHandlesInputLargerThanThePipeBuffer) {
+TEST_F(Companions, AnswerEveryLineOfAnInputLargerThanThePipeBuffer) {
   Coprocess echo = shell("while read -r line; do echo \"$line\"; done");
   std::string lines;
   for (int i = 0; i < 5'000; ++i) lines += "a line of some forty characters, and more\n";
@@ -84,7 +84,7 @@ TEST_F(Companions, ACoprocessThatExitsBetweenRequestsReportsItsExitStatus) {
   EXPECT_EQ(end.status, 3);
 }
 
-TEST_F(Companions, CannotWriteFilesOrStartPrograms) {
+TEST_F(Companions, CannotCreateAFileFromASubshell) {
   const std::string file = ::testing::TempDir() + "/companion";
   std::filesystem::remove(file);
   Coprocess one = shell("read -r line; (echo x > " + file + "); echo still there");

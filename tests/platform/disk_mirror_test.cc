@@ -198,7 +198,7 @@ class Work {
   std::uint64_t count_ = 0;
 };
 
-TEST(DiskMirror, FollowsRandomDiskOperations) {
+TEST(DiskMirror, TheHostFolderMatchesTheDurableStateAfterRandomOperations) {
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
     SCOPED_TRACE(seed);
     const MirrorFolder folder("random");

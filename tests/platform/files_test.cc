@@ -82,7 +82,7 @@ TEST(Files, AnErrorNamesThePathAndTheReason) {
   EXPECT_FALSE(read_file(folder.file("")));
 }
 
-TEST(Files, AFailedWriteLeavesTheOldFileAlone) {
+TEST(Files, AWriteOntoADirectoryFailsAndLeavesNoTemporaryFile) {
   const Folder folder;
   const std::string path = folder.file("a");
   ASSERT_TRUE(write_file(path, "old"));

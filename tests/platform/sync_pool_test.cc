@@ -51,7 +51,7 @@ TEST(SyncPool, NamesTheFileThatCouldNotBeSynced) {
   EXPECT_TRUE(pool.finish()) << "the failure was told";
 }
 
-TEST(SyncPool, ClosesAFileAfterSyncingIt) {
+TEST(SyncPool, HoldsOneReferenceToAFileAndReleasesItAfterSyncing) {
   SyncPool pool;
   const File file = temporary_file();
   pool.add(file, "a/file");

@@ -293,10 +293,13 @@ TEST_F(Unpack, ZipExtractionContinuesPastAFileThatCannotBeInflated) {
   const auto unpacked = unpack_what_can_be(file("a.zip", zip), room);
   ASSERT_TRUE(unpacked && unpacked->unread.size() == 1);
   EXPECT_THAT(names_in(unpacked->files->folder()), ElementsAre("b"));
+}
+
+TEST_F(Unpack, AnEmptyZipArchiveUnpacksWithoutAnError) {
   EXPECT_EQ(error_of("empty.zip", zip_of({})), "");
 }
 
-TEST_F(Unpack, ACorruptOrTruncatedArchiveIsNeverReadBeyondItsEnd) {
+TEST_F(Unpack, ACorruptOrTruncatedArchiveCausesNoCrash) {
   const std::string zip = zip_of({{"a/b", "abcabcabcabc"}, {"c", "abc"}});
   const std::string tar = gzip_of(tar_of({{"a/b", "abcabcabcabc"}, {"c", "abc"}}));
   for (const std::string& whole : {zip, tar}) {

@@ -62,7 +62,7 @@ TEST_F(Eject, ThreeExportedDataDirsBootAsAnUpstreamEtcdCluster) {
   EXPECT_EQ(members[2]->etcdctl("get after").out, "after\nboot\n");
 }
 
-TEST_F(Eject, AtEveryStepOfAPutUpstreamEtcdBootsFromTheDisk) {
+TEST_F(Eject, UpstreamEtcdBootsFromDisksExportedInTheMiddleOfAPut) {
   const TempDirectory scratch("eject-steps");
   sim::World world = world_of(1, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));

@@ -244,7 +244,7 @@ TEST(RealMember, ReadsAMetricOverHttpAndReportsAMemberThatIsDown) {
   EXPECT_TRUE(member.failpoints().empty());
 }
 
-TEST(RealMember, FailingWritesSpareTheLog) {
+TEST(RealMember, OutputIsStillLoggedWhileFileWritesFail) {
   const platform::TempDirectory scratch;
   PeerLinks links;
   const auto created = RealMember::create(1, scratch.folder(), links);

@@ -360,7 +360,7 @@ TEST(GoTest, FailsOnTheEvidenceAndHasOnlyTheHelpersAndImportsThatItUses) {
 }
 
 // The framework's own proxy lets a partitioned member receive entries, so that it never needs a snapshot.
-TEST(GoTest, CutsEachDirectionOfALinkWithItsOwnProxy) {
+TEST(GoTest, CutPartitionAndHealBecomeCutLinksCallsThatListEachDirection) {
   const auto test = exported(
       "cluster 3\nsettle election\ncut n1->n2\nget a --consistency=s\npartition n3\nget a "
       "--consistency=s\nheal\nexpect n1.rev == 1\n");

@@ -81,7 +81,7 @@ TEST(EtcdFlags, AreRefusedWithGosMessages) {
   for (const Row& row : rows) EXPECT_EQ(refusal(row.words), row.said);
 }
 
-TEST(EtcdFlags, AFlagOverridesItsEnvironmentVariable) {
+TEST(EtcdFlags, VariablesAreReadAndUnknownConflictingOrInvalidOnesAreReported) {
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse({"--name", "kim"}));
 
@@ -100,7 +100,7 @@ TEST(EtcdFlags, AFlagOverridesItsEnvironmentVariable) {
   EXPECT_EQ(wrong.error().detail, "invalid value \"many\" for ETCD_MAX_WALS: parse error");
 }
 
-TEST(EtcdFlags, AConfigFileOverridesFlagsAndVariables) {
+TEST(EtcdFlags, AConfigFileReplacesEtcdsFlagsButKeepsOrrerysOwn) {
   const net::testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/etcd.yml";
@@ -170,7 +170,7 @@ void expect_complaints(const std::vector<SymptomAnswers>& rows) {
   for (const SymptomAnswers& row : rows) EXPECT_EQ(complaint(row.words), row.said);
 }
 
-TEST(EtcdServerOptions, ReportsErrorsAsEtcdDoes) {
+TEST(EtcdServerOptions, AListenUrlWithAHostNameOrANonLoopbackAddressIsRefused) {
   expect_complaints(
       {{{"--listen-peer-urls", "http://example.com:1"},
         "expected IP in URL for binding (http://example.com:1)"},

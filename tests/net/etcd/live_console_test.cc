@@ -44,7 +44,7 @@ TEST(LiveConsole, InjectsFaultsAndShowsTheirEffects) {
   EXPECT_EQ(console.end(), 0) << console.shown();
 }
 
-TEST(LiveConsole, WarnsBeforeAFaultThatCostsTheLeadership) {
+TEST(LiveConsole, WarnsWhenAHoldPausesTheLeadersRaftLoop) {
   Terminal console(serve_running("--members 3"));
   ASSERT_TRUE(console.shows("press Ctrl-C to stop")) << console.shown();
   console.type("print leader");

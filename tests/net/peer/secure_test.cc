@@ -106,7 +106,7 @@ TEST_F(SecureOthers, ACertificateForAnotherAddressIsAcceptedOnlyWithoutSanVerifi
   EXPECT_TRUE(running_[0]->says(R"(\"127.0.0.1\" does not match any name)")) << words(0);
 }
 
-TEST_F(SecureOthers, SelfSignedCertificatesWork) {
+TEST_F(SecureOthers, MembersWithPeerAutoTlsFormAClusterAndCommitAWrite) {
   for (std::size_t at = 0; at < 3; ++at) start_with(at, " --peer-auto-tls");
 
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);

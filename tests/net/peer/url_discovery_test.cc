@@ -96,7 +96,7 @@ TEST_F(UrlDiscoveryAlone, AnUnreachableDiscoveryServiceIsReachedThroughAnHttpDis
   expect_end(1, "the proxy URL must use http");
 }
 
-TEST_F(UrlDiscoveryAlone, AnInvalidServiceFailsTheStart) {
+TEST_F(UrlDiscoveryAlone, AnInvalidServiceOrInvalidDiscoveryFlagsFailTheStart) {
   start_service("");
   struct Case {
     std::string flags;

@@ -49,7 +49,7 @@ class ServingThread {
   std::thread thread_;
 };
 
-TEST(LiveServer, ANewSnapshotIsLogged) {
+TEST(LiveServer, ANewSnapshotsIndexIsPassedToTheCallback) {
   Mailbox<Index> told;
   LiveServerOptions options = server_of_one();
   options.config.settings.snapshots.count = 10;

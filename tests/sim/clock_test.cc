@@ -108,7 +108,7 @@ TEST(Clock, AFarDeadlineOnASlowClockDoesNotOverflow) {
   EXPECT_GT(*due, seconds(1'000'000'000));
 }
 
-TEST(Clocks, AMemberWithAFastClockTicksMoreOften) {
+TEST(Clocks, AFastClockRunsAheadAndItsMembersTickTimerFollowsIt) {
   const World right = elected();
   const std::uint32_t follower = leader_of(right) % 3 + 1;
   World world = with_clock(right, follower, 300);
@@ -171,7 +171,7 @@ TEST(Clocks, ALeaseOutlivesItsTtlWhenTheLeadersClockIsSlow) {
   EXPECT_FALSE(has_lease(world, leader));
 }
 
-TEST(Clocks, ALeasesTtlIsMeasuredOnTheFastestClock) {
+TEST(Clocks, TimeGainedByAFastClockCountsTowardALeasesTtl) {
   const invariants::LeasePromise promise{.call = "`lease grant 60` of c1",
                                          .lease = LeaseId(7),
                                          .asked = seconds(1),

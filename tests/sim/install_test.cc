@@ -86,7 +86,7 @@ TEST(Install, MembersAreMatchedByTheirConfiguredUrls) {
   EXPECT_EQ(world.member(3).running().store.current_revision(), 2);
 }
 
-TEST(Install, AMemberWithRemotePeersKnowsThemAll) {
+TEST(Install, AMemberWithRemotePeersTakesItsPeersAndClusterIdFromTheDirectory) {
   const World old = used(cluster_at(3, kPlaces));
   const server::ClusterPlan& plan = old.member(1).plan();
   WorldConfig config = cluster_at(1, {});

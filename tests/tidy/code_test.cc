@@ -101,7 +101,7 @@ TEST(Code, SimulationCodeUsesNoBannedSourceOfNondeterminism) {
   }
 }
 
-TEST(Code, OnlyCoreBaseUsesRawNewAndDelete) {
+TEST(Code, SimulationCodeOutsideCoreBaseUsesNoRawNewOrDelete) {
   static const std::regex deleted(R"(=\s*delete\b)");
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core")) continue;
@@ -279,7 +279,7 @@ TEST(Code, NeitherCoreNorGuiSceneIncludesQt) {
 }
 
 // clang-format keeps code within 100 columns and leaves comments as written; this keeps those in bounds.
-TEST(Code, NoLineIsWiderThan120Columns) {
+TEST(Code, NoBreakableLineIsWiderThan120Columns) {
   for (const File& file : files()) {
     if (!file.is_code()) continue;
     for (std::size_t i = 0; i < file.lines.size(); ++i) {

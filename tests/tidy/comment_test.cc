@@ -79,7 +79,7 @@ TEST(Comments, UpstreamSourceReferencesUseSymbolsInsteadOfLineNumbers) {
 }
 
 // A comment must give its reason in place or cite a public source.
-TEST(Comments, NoCommentCitesAPageOutsideTheProject) {
+TEST(Comments, NoCommentCitesAnUnpublishedPageOrAnUnnamedArticleOrLecture) {
   static const std::regex cited(
       R"(\b(facts|design|style|brief|course)(\.md)? (section )?([A-Z]\.)?\d|\betcd\.md\b)"
       R"(|\bthe articles?\b|\blecture's\b|\bof the lecture\b|\bfacts \"|\.\./shared)",

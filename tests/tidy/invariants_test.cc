@@ -74,7 +74,7 @@ TEST(Invariants, NamesAreUnique) {
 }
 
 // A check that never fails proves nothing. A script must expect the violation, and a test must name the invariant.
-TEST(Invariants, EachIsViolatedBySomeTest) {
+TEST(Invariants, EachIsNamedInTheTestThatTheCatalogListsAsViolatingIt) {
   for (const InvariantGroup& group : kInvariantGroups) {
     for (const Invariant& invariant : group.invariants) {
       const File* file = find_file(invariant.broken_in);

@@ -90,7 +90,7 @@ TEST(Switches, EachSafetyRuleIsUsedOnlyAsTheFirstArgumentOfTheRuleFunction) {
   }
 }
 
-TEST(Switches, OnlyTheCompatFolderComparesEtcdVersions) {
+TEST(Switches, NoClusterSourceFileOutsideCompatComparesEtcdVersions) {
   static const std::regex compared(R"([<>=!]=? *Version::V3_)");
   for (const File& file : files()) {
     if (!uses_switches(file) || file.is_header()) continue;

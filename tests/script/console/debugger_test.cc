@@ -105,7 +105,7 @@ TEST(Debugger, AViolationBreakpointStopsAtTheSameStepRunningForwardAndInReverse)
   EXPECT_EQ(cursor_of(console), found);
 }
 
-TEST(Debugger, ABreakpointThatCouldNeverStopIsRejected) {
+TEST(Debugger, ABreakpointOnAnUnknownMessageTypeOrMemberIsRejected) {
   Stepping console = elected();
   EXPECT_TRUE(has(console.error("break message MsgAppend"), "expected one of MsgProp, MsgApp,"));
   EXPECT_TRUE(has(console.error("break message MsgApp n1->n7"), "n7"));

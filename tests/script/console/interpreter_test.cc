@@ -113,7 +113,7 @@ TEST(Interpreter, MovingThroughHistoryChangesNothingAndActingInThePastStartsABra
   EXPECT_EQ(stepping.run("branches").substr(0, 6), "* main");
 }
 
-TEST(Interpreter, InspectionCommandsLeaveTheTimelineUnchanged) {
+TEST(Interpreter, InspectionCommandsAreNotRecordedInTheTimeline) {
   Stepping stepping = elected();
   const auto marks = stepping.interpreter.timeline().branches()[0].commands.size();
 
@@ -173,7 +173,7 @@ TEST(Interpreter, ACrashedMemberCannotBeInspectedAndRecoversItsDataOnRestart) {
   stepping.run("restart n1\nsettle\nexpect rev(n1) == 2 and n1.value(\"hello\") == \"world1\"");
 }
 
-TEST(Interpreter, EveryNamedCrashPointOfAPutIsReached) {
+TEST(Interpreter, AMemberCrashesAtFailpointsOfAPutAndRecoversTheLeadersHash) {
   for (const std::string_view point :
        {"raftBeforeSave", "walBeforeSync", "walAfterSync", "raftAfterSave", "raftBeforeAdvance",
         "beforeApplyOneEntryNormal", "beforeWritebackBuf", "afterWritebackBuf",
@@ -189,7 +189,7 @@ TEST(Interpreter, EveryNamedCrashPointOfAPutIsReached) {
   }
 }
 
-TEST(Interpreter, EveryNamedCrashPointOfACompactionIsReached) {
+TEST(Interpreter, AMemberThatCrashesAtFailpointsOfACompactionFinishesItAfterARestart) {
   for (const std::string_view point :
        {"compactBeforeCommitScheduledCompact", "compactAfterCommitScheduledCompact",
         "compactAfterAcquiredBatchTxLock", "compactBeforeSetFinishedCompact",
@@ -336,7 +336,7 @@ TEST(Interpreter, TheSettleCommandGivesUpWithoutAQuorumAndReportsThatThereIsNoLe
   EXPECT_NE(outcome.error->detail.find("there is no leader"), std::string::npos);
 }
 
-TEST(Interpreter, TheExampleOfEveryExpressionTermCanBeEvaluated) {
+TEST(Interpreter, EachTermsExampleEvaluatesOrFailsOnlyBecauseOfTheClustersState) {
   Stepping stepping = elected();
   stepping.run("put hello world1\nput hello world2\nwatch hello --rev=1 --name w1\nsettle");
   for (const TermRow& row : term_table()) {

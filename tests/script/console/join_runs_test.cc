@@ -32,7 +32,7 @@ void expect_like_records(const JoinedRuns& joined) {
   EXPECT_EQ(again->world().digest(), joined.timeline.world().digest());
 }
 
-TEST(RunWriter, ARecordingTruncatedAnywhereStillLoads) {
+TEST(RunWriter, ARecordingTruncatedAfterItsHeaderLoadsAndAWholeOneReplays) {
   Processes processes;
   processes.run_until(seconds(2));
   const std::string text = processes.all[0].record();
@@ -155,7 +155,7 @@ TEST(JoinRuns, AMergedRunCanBeContinuedWithANewPut) {
   }
 }
 
-TEST(JoinRuns, RecordingsOfDifferentClustersAreRefused) {
+TEST(JoinRuns, DuplicateForeignWholeClusterAndEmptyRecordingsAreRefused) {
   Processes processes;
   processes.run_until(seconds(2));
   Processes others("another");

@@ -143,6 +143,9 @@ TEST(SavedRun, ARunIsExtractedFromAnHtmlPageThatABrowserSavedAgain) {
         "\r\n<HTML><SCRIPT id=orrery-run\r\n type='text/plain'>\r\nrun</SCRIPT>"}) {
     EXPECT_EQ(run_within(page), "run") << page;
   }
+}
+
+TEST(SavedRun, BinaryBytesAreEscapedInHtmlAndExtractedUnchanged) {
   const std::string binary("k\xff\0&#xff;", 9);
   EXPECT_EQ(html_text(binary), "k&#xff;&#x00;&amp;#xff;");
   EXPECT_EQ(run_within(embed_run(binary)), binary);

@@ -24,7 +24,7 @@ TEST(Settle, DoesNotWaitForAMemberWhoseSnapshotIsHeld) {
 }
 
 // A learner never requests votes, so no member tells it of its removal.
-TEST(Settle, ForgetsALearnerThatWasRemovedWhilePartitioned) {
+TEST(Settle, DoesNotWaitForALearnerThatWasRemovedWhilePartitioned) {
   Stepping stepping = elected();
   stepping.run("run 6s");
   const std::string added =

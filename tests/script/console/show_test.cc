@@ -57,7 +57,7 @@ TEST(Show, ClientsListsRunningAndFinishedPrograms) {
   EXPECT_TRUE(has(clients, "c1 program i2: is over: informer /b/")) << clients;
 }
 
-TEST(Show, CountersComparePollsWithStreams) {
+TEST(Show, CountersShowAWatchStreamsDeliveredAndLostEvents) {
   Stepping stepping = elected();
   stepping.run("watch k --name w1\nsettle\nput k 1\nput k 2\nsettle");
 

@@ -46,8 +46,11 @@ TEST(Workloads, TheSameSeedGivesTheSameWorkloadAndAnotherSeedADifferentOne) {
   EXPECT_NE(digest_with("1"), digest_with("2"));
 }
 
-TEST(Workloads, StopWhenARequestFailsOrABreakpointIsHit) {
+TEST(Workloads, MoreThanTenThousandKeysAreRejected) {
   EXPECT_FALSE(parse_command_text("", "workload --keys 10001"));
+}
+
+TEST(Workloads, StopWhenARequestFailsOrABreakpointIsHit) {
   Stepping console = elected();
   console.run("break key /registry/pods/db-0");
   EXPECT_TRUE(has(console.notes("workload"), "stopped at a breakpoint"));

@@ -273,7 +273,7 @@ TEST(Etcdctl, PrintsInnerHeadersOfATxnAsFields) {
 )");
 }
 
-TEST(Etcdctl, PrintsCompactionTheSameInEveryFormat) {
+TEST(Etcdctl, PrintsCompactionTheSameInTheSimpleJsonAndFieldsFormats) {
   for (const char* line : {"compact 5", "compaction 5 -w json", "compact 5 -w fields"}) {
     EXPECT_EQ(printed(line, rpc::CompactionResponse{}), "compacted revision 5\n");
   }

@@ -46,7 +46,7 @@ TEST(Requests, AscendingKeyOrderSendsNoSortOption) {
             rpc::SortTarget::Value);
 }
 
-TEST(Requests, EachFlagSetsItsRequestField) {
+TEST(Requests, FlagsOfGetPutWatchAndCompactSetTheirRequestFields) {
   const auto range =
       request<rpc::RangeRequest>("get a b --rev 3 --limit 2 --consistency s --keys-only");
   const auto put = request<rpc::PutRequest>("put k v --lease 2a --prev-kv --ignore-lease");

@@ -70,7 +70,7 @@ TEST(RoundTrips, QuotedStringsRoundTrip) {
   }
 }
 
-TEST(RoundTrips, EveryCommandRoundTrips) {
+TEST(RoundTrips, CommandsWithRandomBytesAsArgumentsRoundTrip) {
   const std::vector<std::string> lines{
       "put @ @",
       "put @ @ --lease=2a --user=@",

@@ -143,7 +143,7 @@ TEST(Election, AnObserverStartedBeforeAnyCandidateReportsTheFirstLeader) {
 }
 
 // Not the one whose key comes first.
-TEST(Election, TheFirstCandidateLeads) {
+TEST(Election, TheCandidateWithTheLowestCreateRevisionLeads) {
   Stepping stepping;
   stepping.run("put boss/c carol\nput boss/b bob\nput boss/a alice");
 
@@ -152,7 +152,7 @@ TEST(Election, TheFirstCandidateLeads) {
   EXPECT_EQ(stepping.said("eyes"), "boss/c\ncarol\n");
 }
 
-TEST(KeepAlive, ALeaseLivesAsLongAsSomebodyRenewsIt) {
+TEST(KeepAlive, ALeaseOutlivesItsTtlWhileRenewedAndExpiresOnceRenewalsStop) {
   Stepping stepping;
   stepping.run("lease grant 6");
   const std::string id = stepping.run("lease list").substr(15, 16);

@@ -140,7 +140,7 @@ TEST(ExternalNodeInterface, GetASeedThatDependsOnTheMemberAndTheStartButIsNoPart
   EXPECT_NE(start_seed(world, 1), first);
 }
 
-TEST(ExternalNodeInterface, MayReportAnyStateAndATrace) {
+TEST(ExternalNodeInterface, MayReportExtraStateFieldsAndATrace) {
   const World world = begun(R"([{"show": {"term": 2, "nextIndex": {"n2": 1}}}, {"trace": {}}])");
 
   ASSERT_TRUE(world.member(1).up());

@@ -32,7 +32,7 @@ rpc::DeleteRangeResponse erased(std::int64_t deleted, std::int64_t revision) {
   return response;
 }
 
-TEST(Acknowledged, APutPromisesItsValueAndLease) {
+TEST(Acknowledged, APutImpliesAnEventWithItsValueLeaseAndRevision) {
   rpc::PutRequest request = put("a", "1");
   request.lease = LeaseId(7);
   rpc::PutResponse response;
@@ -46,13 +46,13 @@ TEST(Acknowledged, APutPromisesItsValueAndLease) {
   EXPECT_EQ(events[0].kv.value, Blob("1"));
 }
 
-TEST(Acknowledged, APutWithIgnoreFlagsPromisesNothing) {
+TEST(Acknowledged, APutWithIgnoreValueImpliesNoEvent) {
   rpc::PutRequest request = put("a", "");
   request.ignore_value = true;
   EXPECT_TRUE(events_told_of(request, rpc::PutResponse{}).empty());
 }
 
-TEST(Acknowledged, ADeletePromisesAbsenceOnlyIfItDeletedAKey) {
+TEST(Acknowledged, ADeleteImpliesADeleteEventOnlyIfItDeletedAKey) {
   const auto events = events_told_of(erase("a"), erased(1, 6));
 
   ASSERT_EQ(events.size(), 1U);

@@ -36,7 +36,7 @@ class ShowingPrograms : public ::testing::Test {
   WorldChecks checks_;
 };
 
-TEST_F(ShowingPrograms, MayReportALogWithAnyFirstIndexAfterARestart) {
+TEST_F(ShowingPrograms, MayReportACompactedLogAfterARestart) {
   say(1, R"([{"show": {"term": 1, "log": [[1, "a"], [1, "b"], [1, "c"]], "commit": 3}}])");
   perform(sim::Crash{.member = 1, .survivors = {}});
   perform(sim::Restart{.member = 1});

@@ -36,7 +36,7 @@ TEST(Linearization, AnOverlappingReadMayBeLinearizedBeforeOrAfterAWrite) {
   EXPECT_EQ(linearization_points(after), (std::vector<std::optional<Nanos>>{Nanos(10), Nanos(20)}));
 }
 
-TEST(Linearization, AStaleReadHasNoLinearizationPoint) {
+TEST(Linearization, AWriteThatALaterReadMissesHasNoLinearizationPoint) {
   const std::vector effects{write_of(2, 10, 20), read_of(1, 30, 40)};
 
   const auto points = linearization_points(effects);

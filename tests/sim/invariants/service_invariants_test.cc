@@ -34,7 +34,7 @@ TEST(LeaseNeverEarly, AnExpiryExactlyAtTheTtlIsAllowed) {
   EXPECT_TRUE(early_end_violations(kLease, seconds(61), promises).empty());
 }
 
-TEST(LeaseNeverEarly, TheLatestRenewalCounts) {
+TEST(LeaseNeverEarly, AnExpiryWithinTheTtlOfTheLatestRenewalIsReported) {
   const std::vector<LeasePromise> promises{promise(seconds(1), 60), promise(seconds(30), 60)};
   EXPECT_EQ(early_end_violations(kLease, seconds(80), promises).size(), 1U);
 }

@@ -213,7 +213,7 @@ TEST(WatchGuarantees, AnIncompleteLastTransactionIsAllowedOnlyIfMarkedAsAFragmen
   EXPECT_TRUE(watch_reliable(watch, history()).empty());
 }
 
-TEST(WatchGuarantees, PrevKvMustBeCorrectAndMayBeMissingOnceCompacted) {
+TEST(WatchGuarantees, ARequestedPrevKvMayBeMissingOnlyOnceCompacted) {
   WatchRecord watch = faultless();
   watch.request.prev_kv = true;
   watch.responses[0].events[1].prev_kv = history().events[0].kv;

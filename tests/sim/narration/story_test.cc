@@ -66,7 +66,7 @@ class Listener {
   std::vector<std::string> wrong_;
 };
 
-TEST(Story, EverySentenceOccursAndIsCheckedAgainstTheState) {
+TEST(Story, EverySentenceIsTrueAndEachKindOccursUnlessMarkedAsRare) {
   Listener listener;
   const Look look = [&](const Step& step) { listener.hear(step); };
   for (const std::string& file : usual_scripts(is_long())) {

@@ -39,7 +39,7 @@ TEST(IdNames, AnUnknownMemberOrLeaseNameIsAnErrorAndSendsNoRequest) {
   EXPECT_EQ(run.timeline().position(), position);
 }
 
-TEST(IdNames, ALeaseNameWorksInEveryCommandAndInsideATransaction) {
+TEST(IdNames, ALeaseNameIsResolvedInPutTxnAndLeaseCommandsButNotInValues) {
   TracedRun run;
   run.play("lease grant 60 --endpoints=n3\nlease grant 70\nput a L1 --lease=L2");
   EXPECT_THAT(

@@ -93,7 +93,7 @@ TEST(Symptoms, EachSuspectedBugHasAScenarioScript) {
     EXPECT_TRUE(platform::file_exists(one.script)) << one.row->name;
 }
 
-TEST(Symptoms, PlaysTheScriptThatEnablesTheSuspectedBug) {
+TEST(Symptoms, ASuspectedBugPointsToItsOwnScenarioScript) {
   const auto all = suspects_of({.seen = Symptom::Watch});
   ASSERT_TRUE(all);
   const auto progress = std::ranges::find(*all, "progress_for_future_watch",
@@ -103,12 +103,15 @@ TEST(Symptoms, PlaysTheScriptThatEnablesTheSuspectedBug) {
       << progress->script;
 }
 
-TEST(Symptoms, AnInvalidAnswerListsTheValidOnes) {
+TEST(Symptoms, ASymptomParsesByNameOrNumberAndAnUnknownOneIsQuotedInTheError) {
   EXPECT_EQ(parse_symptom("stale").value_or(Symptom::Lost), Symptom::Stale);
   EXPECT_EQ(parse_symptom("1").value_or(Symptom::Lost), Symptom::Differ);
   const auto unknown = parse_symptom("slow");
   ASSERT_FALSE(unknown);
   EXPECT_NE(unknown.error().detail.find("found \"slow\""), std::string::npos);
+}
+
+TEST(Symptoms, AnUnknownOrIncompleteReleaseIsRejected) {
   for (const char* release : {"v2.3", "fixed", "3.5"}) {
     EXPECT_FALSE(suspects_of({.seen = {}, .release = release})) << release;
   }

@@ -29,7 +29,7 @@ std::size_t place_of(const std::string& text, const std::string& words) {
   return at;
 }
 
-TEST(RunTrace, KnowsTheSenderAndArrivalOfEachMessage) {
+TEST(RunTrace, RecordsTheSendingAndArrivalStepOfEachDeliveredMessage) {
   const RunTrace trace = trace_of(written());
 
   ASSERT_EQ(trace.steps.size(), 301U);

@@ -17,7 +17,7 @@ namespace {
 
 using namespace testing;
 
-TEST(Fuzz, EachEnabledBugIsCaughtByTheExpectedInvariant) {
+TEST(Fuzz, SelectedBugsAreCaughtByTheExpectedInvariants) {
   for (const auto& [bug, invariant] : {std::pair{"auth_ops_skip_ci_save", "CiCoupled"},
                                        {"compact_drops_tombstone_at_rev", "WatchResumable"},
                                        {"progress_for_future_watch", "WatchBookmarkable"},

@@ -74,7 +74,7 @@ const std::vector<std::string> kForms{
     R"({"ClientId":1,"Input":{"Op":0,"Key":"a"},"Call":30,"Output":{"Value":"1"},"Return":40}
 {"ClientId":0,"Input":{"Op":1,"Key":"a","Value":"1"},"Call":10,"Output":{"Value":""},"Return":20})"};
 
-TEST(HistoryFiles, EveryFormatGivesTheSameHistory) {
+TEST(HistoryFiles, EveryFormatGivesTheSameVerdicts) {
   for (const std::string& file : kForms) {
     EXPECT_EQ(verdict_on(file), "linearizable: a valid order exists for 2 operations") << file;
     std::string other = file;

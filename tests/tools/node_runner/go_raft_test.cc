@@ -48,7 +48,7 @@ struct RepliedWorld {
 constexpr const char* kRequestAndReply =
     R"([{"send": {"type": "Vote"}, "to": "n2"}, {"send": {"type": "VoteReply"}, "to": "n2"}])";
 
-TEST(GoRaft, AProgramKeepsItsFolderAndPart) {
+TEST(GoRaft, TheFolderAndLabPartRoundTripThroughTheProgramString) {
   const std::string program = go_raft_program("my labs/it's", "2b").value();
   EXPECT_EQ(external_node::go_raft_of(program).value().folder, "my labs/it's");
   EXPECT_EQ(external_node::go_raft_of(program).value().part, external_node::LabPart::Log);

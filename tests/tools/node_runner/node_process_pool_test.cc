@@ -65,7 +65,7 @@ TEST_F(Companies, ReplaysEventsToAProcessAfterTimeTravel) {
   EXPECT_EQ(then.digest(), world.digest());
 }
 
-TEST_F(Companies, NoticesANondeterministicReply) {
+TEST_F(Companies, ANondeterministicReplyPanicsTheMemberWithBothReplies) {
   sim::World world = world_of(
       R"(n=0; while read -r e; do n=$((n+1)); echo "[{\"set\": \"a\", \"ms\": 5}, {\"note\": \"$n\"}]"; done)");
   const NodeProcessPool node_pool;

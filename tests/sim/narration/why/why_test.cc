@@ -183,7 +183,7 @@ TEST(Why, EveryNarrationTemplateHasAnExplanation) {
     EXPECT_TRUE(kinds.contains(one.kind)) << one.kind;
 }
 
-TEST(Why, EveryNarratedSentenceIsExplainedAtTheStepWhereItOccurs) {
+TEST(Why, EachKindOfSentenceNotMarkedAsRareIsExplainedWhereItOccurs) {
   Asker asker;
   const Look look = [&](const Step& step) { asker.hear(step); };
   for (const std::string& file : usual_scripts(std::getenv("ORRERY_LONG") != nullptr)) {

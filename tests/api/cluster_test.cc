@@ -28,7 +28,7 @@ std::string error_of(const Call& call) {
   return "no error";
 }
 
-TEST_F(Api, ReadsCurrentAndOldRevisions) {
+TEST_F(Api, ReadsCurrentAndOldRevisionsAndDelReportsWhetherTheKeyExisted) {
   const std::int64_t first = etcd.put("/a/1", "x");
   etcd.put("/a/1", "y");
   etcd.put("/a/2", "z");
@@ -101,7 +101,7 @@ TEST_F(Api, ATransactionRunsOneOfItsBranches) {
   EXPECT_EQ(etcd.txn({}, {Cluster::Del{"lock"}}).revision, 3);
 }
 
-TEST_F(Api, ALeaseLastsWhileItIsRenewed) {
+TEST_F(Api, ALeaseLastsWhileRenewedAndExpiryOrRevocationDeletesItsKey) {
   const std::int64_t lease = etcd.grant(5s);
   etcd.put("k", "v", lease);
   etcd.advance(4s);
@@ -231,6 +231,9 @@ TEST(ApiOptions, SetTheMemberCountTheEtcdReleaseAndTheEnabledBugs) {
   EXPECT_EQ(etcd.run("print count(members)"), "5\n");
   EXPECT_THAT(etcd.run("version"), HasSubstr("API version: 3.4"));
   EXPECT_THAT(etcd.run("print n5.bugs"), HasSubstr("auth_ops_skip_ci_save"));
+}
+
+TEST(ApiOptions, ZeroMembersOrAnUnknownBugIsAnError) {
   EXPECT_EQ(error_of([] { Cluster({.members = 0}); }), "expected 1 to 9 members, found 0");
   EXPECT_THAT(error_of([] { Cluster({.bugs = {"nonsense"}}); }), HasSubstr("nonsense"));
 }

@@ -86,7 +86,7 @@ class Adversary {
   std::uint64_t looks_ = 0;
 };
 
-TEST(GoSort, IsNotQuadraticForAnyInputOrder) {
+TEST(GoSort, IsNotQuadraticAgainstMcIlroysAdversary) {
   constexpr std::uint64_t kSize = 16'384;
   Adversary adversary(kSize);
   std::vector<std::uint64_t> items(kSize);

@@ -130,7 +130,7 @@ TEST(HashMap, MatchesStdMapAcrossManyCopies) {
   }
 }
 
-TEST(HashMap, GrowsAndShrinksByOneBucketAtATime) {
+TEST(HashMap, StaysValidWhileGrowingAndShrinkingToEmpty) {
   Table map;
   TableModel model;
   for (std::uint64_t i = 0; i < 2000; ++i) {
@@ -248,7 +248,7 @@ TEST(HashMap, DiffListsTheChangedEntries) {
   }
 }
 
-TEST(HashMap, DiffCostDependsOnTheChangesNotTheSize) {
+TEST(HashMap, DiffListsOnlyTheAddedEntriesAfterBucketsSplit) {
   Table map;
   for (std::uint64_t i = 0; i < 50'000; ++i) map.put(i, i);
   Table other = map;

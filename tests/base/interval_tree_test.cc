@@ -177,7 +177,7 @@ TEST(IntervalTree, StaysValidAndPointQueriesMatchALinearScanAfterEveryOperation)
   EXPECT_GT(largest, 60U);
 }
 
-TEST(IntervalTree, StaysRedBlackForEveryInsertAndEraseOrder) {
+TEST(IntervalTree, StaysRedBlackUnderAscendingAndDescendingInsertsAndErases) {
   for (const bool up_in : {true, false}) {
     for (const bool up_out : {true, false}) {
       Tree tree;

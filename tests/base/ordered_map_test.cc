@@ -138,7 +138,7 @@ TEST(OrderedMap, MatchesStdMapAcrossManyCopies) {
   }
 }
 
-TEST(OrderedMap, GrowsAndShrinksInEveryOrderAndStaysABTree) {
+TEST(OrderedMap, StaysABTreeUnderAscendingAndDescendingInsertsAndErases) {
   for (const bool up_in : {true, false}) {
     for (const bool up_out : {true, false}) {
       Deep map;

@@ -35,7 +35,7 @@ class AuthStoreTest : public testing::Test {
   AuthStore store;
 };
 
-TEST_F(AuthStoreTest, EachChangeRaisesTheRevisionByOne) {
+TEST_F(AuthStoreTest, UserAndRoleEditsRaiseTheRevisionByOneButRegrantingARoleDoesNot) {
   EXPECT_EQ(store.revision(), 1U);
   add_user("u", "pw");
   EXPECT_EQ(store.revision(), 2U);
@@ -52,7 +52,7 @@ TEST_F(AuthStoreTest, EachChangeRaisesTheRevisionByOne) {
   EXPECT_TRUE(store.get_user("u")->roles.empty());
 }
 
-TEST_F(AuthStoreTest, EnablingNeedsARootUserWithTheRootRole) {
+TEST_F(AuthStoreTest, EnablingNeedsRootWithItsRoleAndUnlikeDisablingKeepsTheRevision) {
   EXPECT_EQ(store.enable(backend).error().code, Errc::RootUserNotExist);
   add_user("root", "root");
   EXPECT_EQ(store.enable(backend).error().code, Errc::RootRoleNotExist);
@@ -73,7 +73,7 @@ TEST_F(AuthStoreTest, RootCannotBeDeletedOrDemotedWhileAuthIsOn) {
   EXPECT_TRUE(store.delete_user(backend, "root"));
 }
 
-TEST_F(AuthStoreTest, MissingUsersRolesAndPermissionsGiveEtcdsErrors) {
+TEST_F(AuthStoreTest, MissingEmptyOrDuplicateNamesAndMissingGrantsGiveEtcdsErrors) {
   EXPECT_EQ(store.delete_user(backend, "u").error().code, Errc::UserNotFound);
   EXPECT_EQ(store.get_role("r").error().code, Errc::RoleNotFound);
   EXPECT_EQ(store.add_role(backend, "").error().code, Errc::RoleEmpty);
@@ -121,7 +121,7 @@ TEST_F(AuthStoreTest, AnOldAuthRevisionIsRefusedForKeyAccessButNotForAdministrat
   EXPECT_EQ(store.may_administer(now("nobody")).error().code, Errc::PermissionDenied);
 }
 
-TEST_F(AuthStoreTest, InvertedRangesAreRefusedFromVersion35On) {
+TEST_F(AuthStoreTest, AnInvertedRangeIsRefusedUnlessRangeChecksAreOff) {
   ASSERT_TRUE(store.add_role(backend, "r"));
   const rpc::AuthRoleGrantPermissionRequest inverted{
       "r", rpc::Permission{rpc::PermissionType::Read, Blob("b"), Blob("a")}};

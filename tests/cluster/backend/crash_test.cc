@@ -89,7 +89,7 @@ TEST(Crash, ATornMetaPageFallsBackToTheOtherMetaPage) {
   }
 }
 
-TEST(Crash, AMetaPageWithoutItsDataIsDetected) {
+TEST(Crash, AMetaPageWithoutItsDataFailsToOpenOrLacksTheNewState) {
   const Setting start;
   File file = start.file;
   file.write(start.plan.meta);

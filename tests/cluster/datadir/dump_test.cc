@@ -53,7 +53,7 @@ Bytes some_db(int puts = 3) {
   return file_of(backend);
 }
 
-TEST(DumpDb, ShowsEachBucketAndRow) {
+TEST(DumpDb, ShowsBucketsAndDecodedMetaAndKeyRecords) {
   const auto lines =
       lines_of([](const Sink& sink) { EXPECT_TRUE(dump_db(blocks_of(some_db()), sink)); });
 
@@ -107,7 +107,7 @@ TEST(CheckDb, ReportsHashKvRevisionsAndNoFaultsForAValidFile) {
   EXPECT_THAT(lines[1], HasSubstr("revision=3 compact_revision=-1 current_revision=4"));
 }
 
-TEST(CheckDb, ListsDamageAndRefusesUnknownRevisions) {
+TEST(CheckDb, ADamagedFileFailsTheCheckAndAFutureRevisionIsRefused) {
   Bytes broken = some_db();
   for (std::size_t at = 3 * backend::kPageSize; at < broken.size(); at += 64) broken[at] = '\x7f';
 

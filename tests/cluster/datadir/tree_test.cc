@@ -184,7 +184,7 @@ TEST(Archive, ADiskInAnActionRoundTripsThroughItsText) {
   EXPECT_TRUE(archive.disk().unsynced().empty());
 }
 
-TEST(Archive, EveryTruncationIsRefused) {
+TEST(Archive, ATruncatedArchiveIsRefusedOrHoldsOnlyTheFirstFile) {
   disk::Disk disk;
   disk.install("a", "some bytes");
   disk.install("b", "more");
@@ -196,6 +196,9 @@ TEST(Archive, EveryTruncationIsRefused) {
       EXPECT_EQ(cut->paths(), std::vector<std::string>{"a"});
     }
   }
+}
+
+TEST(Archive, Base64WithASpaceIsRefused) {
   EXPECT_FALSE(unbase64("a b"));
 }
 

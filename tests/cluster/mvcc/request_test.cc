@@ -157,7 +157,7 @@ TEST(Validate, MissesTheSameTwoDuplicateKeyCasesAsEtcd) {
   });
 }
 
-TEST(Validate, ACompactionIsValidatedOnlyWhenApplied) {
+TEST(Validate, ACompactionAtANegativeRevisionPassesValidation) {
   EXPECT_EQ(verdict(rpc::CompactionRequest{.revision = -9, .physical = false}), "ok");
 }
 

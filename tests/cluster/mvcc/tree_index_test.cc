@@ -83,7 +83,7 @@ TEST(TreeIndex, CompactionDropsDeletedKeysAndReturnsTheRevisionsToKeep) {
   EXPECT_EQ(before, three_keys()) << "a copy taken before goes its own way";
 }
 
-TEST(TreeIndex, KeepChangesNothingAndOmitsTombstones) {
+TEST(TreeIndex, KeepOmitsTheTombstoneThatCompactRetains) {
   const TreeIndex index = three_keys();
 
   EXPECT_EQ(index.keep(5, {}).sorted(), (std::vector<Revision>{{2, 0}, {4, 0}}));

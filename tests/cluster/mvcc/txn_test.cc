@@ -301,7 +301,7 @@ TEST(Txn, AnInvalidRevisionInTheBranchNotTakenIsIgnored) {
   EXPECT_EQ(error_of(kit, txn_of({op(put_of("a"))}, {op(range_of("k", {}, 99))})), "ok");
 }
 
-TEST(Txn, IgnoreValueOnAKeyThatItDeletedPanics) {
+TEST(Txn, IgnoreValueOnAKeyThatItDeletedFailsMidwayWithKeyNotFound) {
   Kit kit;
   kit.put("a");
   rpc::PutRequest keep = put_of("a", "");

@@ -84,7 +84,7 @@ void expect_in_log(const Request& request) {
   EXPECT_EQ(*back, out);
 }
 
-TEST(ServiceMessages, RequestsThatChangeReplicatedStateGoThroughTheLog) {
+TEST(ServiceMessages, LeaseAuthAlarmAndClusterRequestsRoundTripAsLogPayloads) {
   expect_in_log(LeaseRequest(LeaseGrantRequest{.ttl = 5, .id = LeaseId(9)}));
   expect_in_log(LeaseRequest(LeaseRevokeRequest{.id = LeaseId(9)}));
   expect_in_log(LeaseRequest(LeaseCheckpointRequest{{{LeaseId(9), 3}}}));

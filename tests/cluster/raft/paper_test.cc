@@ -228,7 +228,7 @@ TEST(Paper52, ACandidatesOwnVoteCountsOnlyOncePersisted) {
 }
 
 // from: raft paper 5.2: a leader of the same or a later term ends the candidacy
-TEST(Paper52, ACandidateYieldsToALeaderOfItsTerm) {
+TEST(Paper52, ACandidateYieldsToALeaderOfTheSameOrALaterTerm) {
   for (const std::uint64_t term : Terms{1, 2}) {
     Raft raft = member({});
     raft.campaign(Io{});
@@ -374,7 +374,7 @@ TEST(Paper53, CommittingAnEntryCommitsAllEarlierEntries) {
 }
 
 // from: raft paper 5.3: the commit index goes along with later appends and heartbeats
-TEST(Paper53, FollowersLearnTheCommitIndex) {
+TEST(Paper53, AppendsCarryTheCommitIndexAndHeartbeatsCapItAtMatchIndex) {
   Raft raft = leader({});
 
   const auto sent = answers(raft, acknowledgement(2, 1, 1));

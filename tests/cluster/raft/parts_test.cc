@@ -370,7 +370,7 @@ TEST(Snapshots, ASnapshotWhoseConfStateOmitsThisMemberIsIgnored) {
   EXPECT_EQ(sent[0].index, Index(1));
 }
 
-TEST(Leader, AnAcknowledgementThatCommitsNothingSendsNoMessages) {
+TEST(Leader, AnAcknowledgementThatCommitsNothingSendsNothingToOtherFollowers) {
   Raft raft = leader({.voters = {1, 2, 3, 4, 5}});
 
   for (const Message& m : answers(raft, acknowledgement(2, raft.term().value(), 1))) {
@@ -380,7 +380,7 @@ TEST(Leader, AnAcknowledgementThatCommitsNothingSendsNoMessages) {
 }
 
 // A majority has an entry, but of an earlier term: who has everything already hears nothing.
-TEST(Leader, AnEarlierTermsEntryOnAMajoritySendsNoMessages) {
+TEST(Leader, AnEarlierTermsEntryOnAMajoritySendsNothingToOtherFollowers) {
   Raft raft = leader({.voters = {1, 2, 3, 4, 5}, .log = {1, 1}, .term = 1});
   answers(raft, acknowledgement(3, 2, 1));
 
@@ -395,7 +395,7 @@ struct BadConfig {
   Config config;
 };
 
-TEST(Config, ValidationNamesTheInvalidSetting) {
+TEST(Config, ValidationRejectsInvalidSettings) {
   const std::vector<BadConfig> rows{
       {"no id", {}},
       {"storage thread", {.id = kAppendThread}},
@@ -534,7 +534,7 @@ TEST(InvariantFilter, ALeaderMissingACommittedEntryViolatesLeaderCompleteness) {
   EXPECT_EQ(record.observe(Raft(), leads).front().invariant, "Leader Completeness");
 }
 
-TEST(InvariantFilter, LogsThatDifferBeforeACommonEntryAreNoticed) {
+TEST(InvariantFilter, LogsThatDifferBeforeACommonEntryViolateLogMatching) {
   const Raft one = member({.log = {1, 1, 3}, .term = 3});
   const Raft two = member({.id = 2, .log = {1, 2, 3}, .term = 3});
   const std::vector<const Raft*> members{&one, &two};

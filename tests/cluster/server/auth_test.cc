@@ -33,7 +33,7 @@ bool log_holds(const World& world, std::uint32_t no, std::string_view secret) {
   return false;
 }
 
-TEST(AuthCluster, ATokenFromOneMemberIsValidOnAnother) {
+TEST(AuthCluster, EveryMemberStoresTheTokensThatTheOthersIssued) {
   World world = elected();
   enable_auth(world);
   for (std::uint32_t via = 1; via <= 3; ++via) {
@@ -68,7 +68,7 @@ TEST(AuthCluster, RefusalsUseEtcdsErrors) {
   EXPECT_EQ(ask(world, get_request("k")), "ok");
 }
 
-TEST(AuthCluster, AWriteIsRefusedAtApplyIfItsPermissionWasRevokedMeanwhile) {
+TEST(AuthCluster, AfterARoleIsAddedTheOldAuthRevisionFailsTheWriteCheck) {
   World world = alone();
   enable_auth(world);
   // The proposal carries the auth revision it was made at; a role added before it is applied makes that old.
@@ -89,7 +89,7 @@ TEST(AuthCluster, AWriteIsRefusedAtApplyIfItsPermissionWasRevokedMeanwhile) {
   EXPECT_FALSE(store.may_write({old.username, old.auth_revision}, "k", ""));
 }
 
-TEST(AuthCluster, From35OnTheLogContainsNoPassword) {
+TEST(AuthCluster, ByDefaultTheLogContainsNoPasswordAndMembersStoreTheSameHash) {
   World world = elected();
   ASSERT_EQ(ask_auth(world, rpc::AuthUserAddRequest{"eve", "se-cret", std::nullopt, ""}), "ok");
   ASSERT_EQ(ask_auth(world, rpc::AuthUserChangePasswordRequest{"eve", "se-cret-2", ""}), "ok");
@@ -147,7 +147,7 @@ TEST(AuthCluster, AJwtIsNotStoredAndItsClientCanStillWriteAfterAnAuthChange) {
   EXPECT_EQ(ask(world, put_request("k"), 0, "root"), "ok");
 }
 
-TEST(AuthCluster, AWatchNeedsPermissionToRead) {
+TEST(AuthCluster, AWatchWithoutAUserIsCanceledAndOneAsRootOpens) {
   World world = alone();
   enable_auth(world);
   client::BeginWatch watch;

@@ -99,7 +99,7 @@ std::string read(std::string_view file) {
   return all.str();
 }
 
-TEST(Errors, EachHasACodeAMessageAndATestThatTriggersIt) {
+TEST(Errors, EachListedErrorHasACodeAMessageAndATestFileThatMentionsIt) {
   for (const Row& row : kRows) {
     const std::string words(wire_text(row.code));
     EXPECT_FALSE(words.empty());

@@ -130,7 +130,7 @@ TEST(Frames, BehindAClosedWindowTheChannelFillsAndTheWatcherBecomesAVictim) {
 }
 
 // from: etcd watchable_store.go (syncVictimsLoop)
-TEST(Frames, AVictimIsRetriedAfterAPause) {
+TEST(Frames, AVictimsRetryIsScheduledForALaterTime) {
   World world = watched(200, 100);
   ASSERT_TRUE(world.perform(pause("w1", true)));
   for (int i = 0; i < 140; ++i) ASSERT_TRUE(world.perform(put("a", std::to_string(i), 2)));

@@ -30,6 +30,9 @@ TEST(MemberIds, MatchTheIdsEtcdDerivesFromPeerUrls) {
   EXPECT_EQ(member_id({"http://127.0.0.1:41380"}, 0), NodeId(17010963214147749224U));
   EXPECT_EQ(member_id({"http://127.0.0.1:2380"}, 0), NodeId(0xb71f75320dc06a6cU));
   EXPECT_NE(member_id({"http://127.0.0.1:2380"}, 1), NodeId(0xb71f75320dc06a6cU));
+}
+
+TEST(MemberIds, ADefaultPeerUrlGivesItsMemberNumberAndAnotherUrlGivesZero) {
   EXPECT_EQ(number_of_url("http://127.0.0.1:2380"), 1U);
   EXPECT_EQ(number_of_url("http://127.0.0.1:42380"), 4U);
   EXPECT_EQ(number_of_url("http://127.0.0.1:12380"), 0U);

@@ -178,7 +178,7 @@ TEST(Corruption, AnUnreachableMemberGetsNoAlarm) {
   EXPECT_TRUE(accused(world).empty());
 }
 
-TEST(Corruption, TheAlarmBlocksOnlySomeRequests) {
+TEST(Corruption, TheAlarmBlocksWritesCompactionAndLeasesButNotReadsUntilDisarmed) {
   Settings settings;
   settings.checks.every = seconds(5);
   World world = with_keys(settings);
@@ -234,7 +234,7 @@ TEST(Corruption, TheCompactHashCheckRaisesAnAlarmOnlyForACorruptedMember) {
   EXPECT_EQ(accused(world), std::vector<NodeId>{world.member(victim).id()});
 }
 
-TEST(SnapshotStream, SendsTheBackendFileInChunksFollowedByItsSha256) {
+TEST(SnapshotStream, SendsTheBackendFileInChunksFollowedByA32ByteTrailer) {
   World world = alone();
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
   ASSERT_EQ(ask(world, rpc::MaintenanceRequest(rpc::SnapshotRequest{})), "ok");
@@ -257,13 +257,13 @@ TEST(SnapshotStream, SendsTheBackendFileInChunksFollowedByItsSha256) {
   EXPECT_EQ(last.remaining_bytes, 0U);
 }
 
-TEST(ApplyTrace, OnlySlowEntriesAreTraced) {
+TEST(ApplyTrace, AFastEntryIsNotTraced) {
   World world = alone();
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
   EXPECT_TRUE(memory(world, 1).apply.traces.empty());
 }
 
-TEST(ApplyTrace, AOneNanosecondWarningThresholdTracesEveryApplyWithItsIndexes) {
+TEST(ApplyTrace, AFailedApplyOverTheWarningThresholdIsTracedWithItsErrorAndIndexes) {
   Settings settings;
   settings.calls.apply_warning = Nanos(1);
   World world = alone(settings);
@@ -279,7 +279,7 @@ TEST(ApplyTrace, AOneNanosecondWarningThresholdTracesEveryApplyWithItsIndexes) {
   EXPECT_LE(last.applied, last.committed);
 }
 
-TEST(Timeouts, ErrorsNameTheLikelyCause) {
+TEST(Timeouts, AnIsolatedFollowerReportsAPlainTimeout) {
   Settings settings;
   settings.calls.client_timeout = seconds(60);
   World world = cluster_of(Version::V3_6, settings);

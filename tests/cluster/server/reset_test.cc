@@ -33,7 +33,7 @@ bool has_watchers(const World& world, std::size_t count) {
   return memory(world, 1).watches.watchers().size() == count;
 }
 
-TEST(ConnectionResets, ADefragmentationFinishesAfterItsClientDisconnects) {
+TEST(ConnectionResets, ADefragmentationReleasesTheBatchTxAfterItsClientDisconnects) {
   World world = alone();
   const rpc::Request defragment = rpc::MaintenanceRequest(rpc::DefragmentRequest{});
   const client::ExternalClientRequest ask_for_it{
@@ -64,7 +64,7 @@ TEST(ConnectionResets, ClosingAStreamRemovesItsWatchersAndTheLastOneItsConnectio
   EXPECT_TRUE(memory(world, 1).connections.empty());
 }
 
-TEST(ConnectionResets, FramesQueuedForAClosedConnectionAreNeverSent) {
+TEST(ConnectionResets, ClosingAStreamWithQueuedFramesKeepsTheEventQueueConsistent) {
   World world = alone();
   ASSERT_TRUE(world.perform(watches(1, "a")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return has_watchers(w, 1); }));

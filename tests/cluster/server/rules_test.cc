@@ -121,7 +121,7 @@ TEST(Behavior, MatchesOrrery01sServe) {
   }
 }
 
-TEST(Behavior, ARecordIsReplayedOnTheServerModelOfItsRelease) {
+TEST(Behavior, AnOrreryReleaseMapsToItsServerModel) {
   EXPECT_EQ(server_model_of(""), 1U);
   EXPECT_EQ(server_model_of("0.1.0"), 1U);
   EXPECT_EQ(server_model_of("0.2.0"), 2U);

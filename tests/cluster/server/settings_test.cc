@@ -9,7 +9,7 @@
 namespace orrery::server {
 namespace {
 
-TEST(Settings, ChangingASettingChangesTheSettingsDigest) {
+TEST(Settings, TheLegacyDigestMatchesOrrery01AndEachListedSettingChangesIt) {
   Settings legacy;
   legacy.legacy.emplace();
   EXPECT_EQ(digest_of(legacy), 16'420'366'984'406'993'964U) << "runs of Orrery 0.1 have this one";

@@ -54,7 +54,7 @@ std::set<std::uint64_t> unprotected(const Segment& segment) {
   return out;
 }
 
-TEST(WalDamage, AnyFlippedBitIsRefusedOrLeavesAPrefix) {
+TEST(WalDamage, ABitFlipOutsideARecordsTypeFieldIsRefusedOrLeavesAPrefix) {
   const LogBench log = small_log();
   const Bytes bytes = *log.disk.read_all(kFirst);
   const auto types = unprotected(decode_wal(bytes));

@@ -69,7 +69,7 @@ TEST(Snap, OnlySnapshotsRecordedInTheWalAreLoaded) {
   EXPECT_EQ(disk.list(kSnapFolder).size(), 2U);
 }
 
-TEST(Snap, AnyFlippedBitOrTruncationIsRefused) {
+TEST(Snap, ATruncationOrBitFlipIsRefusedExceptInUnusedChecksumBits) {
   const auto snap = snapshot(3, 7, "the whole store");
   const Bytes bytes = encode_snap(snap);
   ASSERT_EQ(*decode_snap(bytes), snap);

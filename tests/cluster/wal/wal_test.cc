@@ -140,7 +140,7 @@ TEST(Wal, ASegmentIsCutOnceItExceedsItsSize) {
   EXPECT_EQ(opened->wal.offset(), log.wal.offset());
 }
 
-TEST(Wal, EverySegmentBeginsWithCrcMetadataAndHardState) {
+TEST(Wal, TheSegmentAfterACutBeginsWithCrcMetadataAndHardState) {
   LogBench log(1);
   log.save({entry(1, 1, "a")}, state(1, 1, 0));  // the new log is over a byte already: cut at once
 

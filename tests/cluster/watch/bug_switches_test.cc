@@ -76,7 +76,7 @@ TEST(WatchBug, RestoreLowersTheStartOfAFutureWatch) {
   EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
 }
 
-TEST(WatchBug, ProgressForAFutureWatchMovesItsClientBack) {
+TEST(WatchBug, WithTheBugOnAFutureWatchGetsProgressThatViolatesWatchBookmarkable) {
   for (const bool bug : {true, false}) {
     Member member(
         {}, {.set = bug ? switches::BugSet{Bug::ProgressForFutureWatch} : switches::BugSet{}});

@@ -35,7 +35,7 @@ WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateReq
   return store;
 }
 
-TEST(Explain, SaysWhyEachWatcherGetsTheEvent) {
+TEST(Explain, SaysWhyEachWatcherAcceptsOrRejectsTheEvent) {
   rpc::WatchCreateRequest only_deletions = wish("a");
   only_deletions.filters = {rpc::WatchFilter::NoPut};
   const WatchStore store = store_at(9, {wish("a"), wish("b"), wish("a", "c"), wish("a", {}, 12),

@@ -73,7 +73,7 @@ std::uint64_t first_seed_breaking(const std::string& invariant, WatchBugs bugs) 
   return 0;
 }
 
-TEST(WatchSimulation, EachHistoricalBugViolatesItsInvariantForSomeSeedWhenTurnedOn) {
+TEST(WatchSimulation, EachListedBugViolatesItsInvariantForSomeSeed) {
   EXPECT_NE(first_seed_breaking("WatchUnique", {.set = {Bug::WatchMinrevStaleWhenSynced}}), 0U);
   EXPECT_NE(first_seed_breaking("WatchFilter", {.set = {Bug::WatchRestoreLowersMinrev}}), 0U);
   EXPECT_NE(first_seed_breaking("WatchBookmarkable", {.set = {Bug::ProgressForFutureWatch}}), 0U);

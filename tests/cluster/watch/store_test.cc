@@ -111,7 +111,7 @@ TEST(WatchStore, AWatcherBecomesAVictimWhenItsChannelIsFull) {
   EXPECT_TRUE(violations(member.store, member.revision).empty());
 }
 
-TEST(WatchStore, AVictimWithoutNewEventsIsSyncedAfterOneRound) {
+TEST(WatchStore, AVictimBehindTheStoreBecomesUnsyncedOnRetryAndSyncedAfterASyncRound) {
   Member member = member_with_stream({.event_slots = 1});
   member.watch(1, create("a"));
   member.put("a");

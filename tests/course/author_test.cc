@@ -60,6 +60,9 @@ TEST_F(Author, ANewLabPassesTheLabCheck) {
   const LabReport report = check_lab(lab_);
   EXPECT_TRUE(report.mistakes.empty()) << all_of(report.mistakes);
   EXPECT_EQ(report.parts, 2U);
+}
+
+TEST_F(Author, ANewLabNeedsAnUnusedValidNameAndGetsTheNextNumber) {
   EXPECT_FALSE(make_lab("first-try"));
   EXPECT_FALSE(make_lab("Mine!"));
   EXPECT_EQ(*make_lab("second"), "labs/34-second");
@@ -137,7 +140,7 @@ TEST_F(Author, EachStudentGetsADifferentCluster) {
   EXPECT_GT(leaders.size(), 1U);
 }
 
-TEST_F(Author, AStudentCopyHasNoAnswersAndCanBeSolved) {
+TEST_F(Author, AStudentCopyHasNoAnswersAndItsPartsStartFromTheOriginalsStates) {
   ASSERT_TRUE(platform::make_folder(lab_.folder + "/key"));
   ASSERT_TRUE(platform::write_file(lab_.folder + "/key/vote.cc", "secret"));
   const auto files = starter_of(lab_, "anna");

@@ -389,7 +389,7 @@ TEST(Plagiarism, SimilarSubmissionsAreReportedOncePerGroup) {
   EXPECT_EQ(groups[2].members, (std::vector<std::size_t>{20, 21}));
 }
 
-TEST(Plagiarism, ArePairsThatShareRareCommands) {
+TEST(Plagiarism, SubmissionsThatShareRareCommandsAreReportedAsAPair) {
   const std::string lab = "put hello world1\nsettle\n";
   std::vector<CohortRow> rows;
   rows.reserve(20);

@@ -117,7 +117,7 @@ TEST_F(Records, AnAnswerFromAStudentCopyIsGradedByItsText) {
 }
 
 // The record's numbers refer to the copy made for the whole class, but the record does not say so.
-TEST_F(Records, AnOldRecordFromAStudentCopyIsGradedCorrectly) {
+TEST_F(Records, RightAnswersInAnOldRecordFromAStudentCopyAreNotMarkedWrong) {
   const std::vector<std::string> answers = answers_to(handed_out_to("", "a"), "", true);
   std::string json = "{\"student\":\"anna\"";
   for (std::size_t i = 0; i < answers.size(); ++i) {
@@ -218,7 +218,7 @@ TEST_F(Records, AShortCorrectAttemptKeepsItsPointsAfterManyLongerWrongOnes) {
   EXPECT_EQ(graded(mine).parts[1].points, points);
 }
 
-TEST_F(Records, Format1IsGradedCorrectly) {
+TEST_F(Records, Format1EarnsFullPointsForItsSolvedParts) {
   for (const char* name : {"first-format.json", "first-format.crank"}) {
     const auto old = LabRecord::open(kRecords + name, "first-watch");
     ASSERT_TRUE(old) << old.error().detail;
@@ -229,7 +229,7 @@ TEST_F(Records, Format1IsGradedCorrectly) {
   }
 }
 
-TEST_F(Records, Format1LosesNothingWhenRewritten) {
+TEST_F(Records, Format1KeepsItsPointsAndAttemptCountWhenRewrittenAsFormat2) {
   ASSERT_TRUE(fs::copy_file(kRecords + "first-format.json", home_ + "course.json"));
   const Grade before = graded(record());
   LabRecord mine = record();

@@ -301,7 +301,7 @@ TEST(Debugger, AHiddenPanelIsNotDrawn) {
   EXPECT_EQ(drawn[u"closed"_s], 0);
 }
 
-TEST(Debugger, TheActiveTabsTitleStaysVisibleAtDoubleTextSize) {
+TEST(Debugger, TheActiveTabKeepsAtLeastHalfItsPreferredWidthAtDoubleTextSize) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.window().show_view(WindowView::Debugger);

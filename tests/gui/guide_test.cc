@@ -586,7 +586,7 @@ TEST(NowWords, TheStatusTextNamesTheLeaderReplicationProgressAndCrashedMembers) 
 
 // -- time
 
-TEST(Landmarks, TheTimelineLabelsEachClientRequestAndEachNewLeader) {
+TEST(Landmarks, TheTimelineLabelsAClientRequestANewLeaderAndTheCurrentStep) {
   testing::application();
   Session session;
   session.execute(u"until leader != none within 5s"_s);

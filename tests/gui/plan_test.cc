@@ -168,7 +168,7 @@ TEST(DockLayout, AnInvalidLayoutIsRefusedAsAWhole) {
   }
 }
 
-TEST(DockLayout, StacksFillTheAreaWithoutOverlapping) {
+TEST(DockLayout, StacksStayInsideTheAreaWithoutOverlapping) {
   for (const LayoutSpec& layout : layouts()) {
     const Area root = root_of(layout, true);
     for (const QRect& room : {kFreePlace, QRect(8, 8, 1264, 600), QRect(0, 0, 500, 300)}) {

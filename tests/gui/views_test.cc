@@ -76,7 +76,7 @@ TEST(Views, LogsAreAlignedAndDecoded) {
   EXPECT_EQ(lefts[1], lefts[2]);
 }
 
-TEST(Views, ANewEntryIsMarkedAsAdded) {
+TEST(Views, ANewEntryIsMarkedAsTouchedInEachMembersLog) {
   const World before = elected();
   const World now = with_history();
   const Picture picture = draw_raft_logs(scene_of(now, before));

@@ -71,7 +71,7 @@ constexpr std::array kLost{
          "but it must find a to z."},
 };
 
-TEST(IdleFunction, GetsTheFirstFailingCaseOfEachRule) {
+TEST(IdleFunction, SampledRulesReportTheExpectedAndActualResultOfAFailingCase) {
   for (const Lost& lost : kLost) {
     SCOPED_TRACE(lost.rule);
     const auto points = find_task(lost.task)->points;

@@ -98,7 +98,7 @@ TEST_F(Workspace, AFormExplainsABadValueAndRunsNothing) {
   EXPECT_TRUE(session().typed().isEmpty());
 }
 
-TEST_F(Workspace, AFormStaysOpenWithTheErrorOfItsCommand) {
+TEST_F(Workspace, TheErrorOfAFormsCommandIsShownInTheFormOrTheConsole) {
   run({"until leader != none"});
   choose(u"Client"_s, u"Get"_s);
   set(u"revision"_s, u"999"_s);

@@ -307,7 +307,7 @@ TEST(Files, TheWindowExportsAsWellFormedSvgWithShapesAndText) {
   EXPECT_GT(shapes, 50);
 }
 
-TEST(Files, TheMenuOffersEveryFormatOfTheExportCommand) {
+TEST(Files, EveryFormatOfTheExportCommandHasAWindowCommand) {
   ProgramApi hands;
   const auto& commands = hands.window().commands();
   for (const narration::Format& format : narration::formats()) {

@@ -248,7 +248,7 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bo
   std::size_t start_ = 0;
 };
 
-TEST_P(EveryControl, MenuItemsRunWellFormedCommands) {
+TEST_P(EveryControl, MenuItemsRunWellFormedCommandsAndTheDarkThemeStaysDark) {
   reset();
   std::vector<EntryPath> all;
   gather_entries(hands_->window().menuBar()->actions(), {}, all);
@@ -261,7 +261,7 @@ TEST_P(EveryControl, MenuItemsRunWellFormedCommands) {
   }
 }
 
-TEST_P(EveryControl, ButtonsAndTheirMenusRunWellFormedCommands) {
+TEST_P(EveryControl, ButtonsAndTheirMenusRunWellFormedCommandsAndTheDarkThemeStaysDark) {
   reset();
   const std::size_t count = visible_buttons().size();
   EXPECT_GE(count, 35U);

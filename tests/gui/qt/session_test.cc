@@ -20,7 +20,7 @@ class SessionTest : public ::testing::Test {
   Session session_;
 };
 
-TEST_F(SessionTest, EveryActionIsEchoedAsACommand) {
+TEST_F(SessionTest, AStepIsEchoedInTheConsoleAsACommand) {
   session_.step();
   ASSERT_FALSE(session_.console().empty());
   EXPECT_EQ(session_.console().front().kind, ConsoleLine::Kind::Command);

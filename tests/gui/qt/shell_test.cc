@@ -295,7 +295,7 @@ TEST_F(Remembered, ThemeTextSizeAndLabProgressSurviveARestart) {
   apply_theme(Theme());
 }
 
-TEST(Size, NoPageMakesTheWindowLargerThanItsScreen) {
+TEST(Size, SwitchingViewsDoesNotResizeASmallWindowEvenAtDoubleTextSize) {
   testing::application();
   Session session;
   ASSERT_TRUE(session.open_lab(testing::lab_path("01-first-watch")));

@@ -140,7 +140,7 @@ TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
   EXPECT_TRUE(QTest::qWaitFor([&] { return hands.session().lab().number == 1; }));
 }
 
-TEST(StartPage, ARecentFileReopensWithOneClickAndIsUnlistedOnceMissing) {
+TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) {
   ProgramApi hands;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);

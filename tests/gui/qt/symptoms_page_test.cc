@@ -52,7 +52,7 @@ TEST_F(SymptomsPageTest, EachAnswerNarrowsTheListOfMatchingBugs) {
   EXPECT_TRUE(page().headline().startsWith(u"One etcd bug"_s)) << page().headline().toStdString();
 }
 
-TEST_F(SymptomsPageTest, ABugPlaysWithOneClickAndViolatesItsInvariant) {
+TEST_F(SymptomsPageTest, ABugPlaysWithOneClickAndShowsTheViolationBanner) {
   hands_.click(page().seen()[1]);
   QTest::keyClicks(page().release(), u"v3.5.4"_s);
   hands_.click(page().facts()[0]->part(0));

@@ -88,7 +88,7 @@ TEST_F(WindowTest, ADoubleClickPerformsANextStepAndASingleClickDoesNot) {
 }
 
 // Qt opens it all the same.
-TEST_F(WindowTest, PlusAndMinusOnASingleNextStepDoNothing) {
+TEST_F(WindowTest, PlusMinusAndAsteriskOnASingleNextStepDoNotPerformIt) {
   NextStepsModel* model = window_->shell().next_steps()->model();
   const QModelIndex row = model->index_of(1);
   ASSERT_EQ(model->group_at(row), nullptr);
@@ -266,7 +266,7 @@ TEST_F(WindowTest, ChangingTheThemeRecolorsTheConsoleAndKeepsItsText) {
   window_->set_theme(Theme());
 }
 
-TEST_F(WindowTest, RenderingALabWritesOnePngPerPart) {
+TEST_F(WindowTest, RenderingALabWritesAsManyPngFilesAsItReports) {
   const QTemporaryDir folder;
   const RenderOrder order{.out = {},
                           .scenario = testing::lab_path("01-first-watch"),

@@ -46,7 +46,7 @@ TEST(ClusterLayout, FiveMembersHaveLogsAndAClientBesideTheLabGuide) {
   EXPECT_FALSE(layout.cards.empty());
 }
 
-TEST(ClusterView, RandomClustersAreLegibleAtAnySizeAndEveryItemHasActions) {
+TEST(ClusterView, RandomClustersAreLegibleAndSelectableItemsExceptEntriesHaveActions) {
   for (std::uint32_t seed = 0; seed < 18; ++seed) {
     const std::uint32_t members = 1 + seed % 9;
     std::mt19937_64 random(seed);

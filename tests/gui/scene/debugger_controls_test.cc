@@ -101,10 +101,14 @@ TEST(DebuggerControls, AFilterLeavesExactlyWhatMatches) {
 }
 
 TEST(DebuggerControls, AFilterWithoutAMatchShowsANoMatchesNotice) {
-  for (const auto draw : {draw_raft_logs, draw_revisions, draw_watchers}) {
+  const std::vector<std::pair<Picture (*)(const Scene&), const char*>> views{
+      {draw_raft_logs, "No entry matches."},
+      {draw_revisions, "No key matches the filter."},
+      {draw_watchers, "No watcher matches the filter."}};
+  for (const auto& [draw, notice] : views) {
     OperatedView view(draw);
     view.apply("filter nowhere");
-    EXPECT_TRUE(script::has(view.picture().text_twin(), "matches")) << view.picture().text_twin();
+    EXPECT_TRUE(script::has(view.picture().text_twin(), notice)) << view.picture().text_twin();
   }
 }
 

@@ -134,7 +134,7 @@ TEST_F(Forms, PartitionsIntoGroupsOrOneWay) {
             CommandLines{"partition --one-way n1 n3 | n2"});
 }
 
-TEST_F(Forms, EveryRequestFormPassesTheChosenMemberAndUserAsFlags) {
+TEST_F(Forms, EveryRequestFormButTheWorkloadPassesTheChosenMemberAndUserAsFlags) {
   submit("auth");
   for (const RequestMenuEntry& entry : request_menu()) {
     if (entry.form == "workload") continue;

@@ -51,7 +51,7 @@ TEST(PanelViews, ALongTableScrollsInsideItsPanel) {
   EXPECT_FALSE(names(run.draw("clients", room), "put k40 v"));
 }
 
-TEST(PanelViews, EveryViewCallsALearnerALearner) {
+TEST(PanelViews, TheClusterLogAndMetricsViewsLabelALearner) {
   ShownRun run;
   run.run(kAddLearner);
   for (const char* line : {"step 3", "run 2s"}) {
@@ -62,7 +62,7 @@ TEST(PanelViews, EveryViewCallsALearnerALearner) {
   }
 }
 
-TEST(PanelViews, ACrashedMemberShowsEveryKeyInItsFile) {
+TEST(PanelViews, ACrashedMemberShowsAnOldKeyBehindAHundredNewerRevisions) {
   ShownRun run;
   run.run("put old 1\nrepeat 100 put k v\nrun 1s\ncrash n1");
   EXPECT_TRUE(names(run.draw("revisions", {580, 305}), "old at revision 2, put 1"));
@@ -77,7 +77,7 @@ TEST(PanelViews, ARecordShowsItsValueAndSpellsOutItsVersion) {
   EXPECT_TRUE(names(run.draw("revisions"), "version 1"));
 }
 
-TEST(PanelViews, WatchersThatACompactionCanceledAreCountedNowhere) {
+TEST(PanelViews, TheWatchersViewDoesNotCountAWatcherThatACompactionCanceled) {
   ShownRun run;
   run.run("repeat 3 put k %\ncompact 4\nwatch k --rev=1 --via n2 --name w1 &\npause w1\nrun 300ms");
   ASSERT_EQ(run.world().member(2).running().watches.watchers().size(), 1U);
@@ -210,7 +210,7 @@ TEST(MetricsView, MarksMetricsThatDifferBetweenMembersAndShowsTheAlert) {
   EXPECT_TRUE(names(run.draw("metrics"), "n1 6, n2 0, n3 6; difference 6, alert"));
 }
 
-TEST(MetricsView, EveryColumnIsReachedInANarrowPanel) {
+TEST(MetricsView, ScrollingRightReachesTheIdColumnInANarrowPanel) {
   ShownRun run;
   const Size room(360, 200);
   for (int i = 0; i < 12 && run.draw("metrics", room).gestures.contains("right"); ++i) {

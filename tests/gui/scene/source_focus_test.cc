@@ -150,7 +150,7 @@ std::string opened_function(const script::Interpreter& run, const sim::World& be
   return "nothing";
 }
 
-TEST(SourceFocus, OpensOnTheFunctionThatDidTheWorkInRandomStepsOfTheLabs) {
+TEST(SourceFocus, OpensOnTheFunctionThatDidTheWorkInAtLeast90PercentOfSampledLabSteps) {
   constexpr std::uint64_t kSamples = 200;
   std::vector<std::vector<script::Interpreter>> labs;
   for (const auto& one : course::labs_in(std::string(ORRERY_SOURCE_DIR) + "/labs")) {

@@ -139,12 +139,17 @@ TEST_F(SourceViews, PlayingACounterexampleAgainStaysInItsRun) {
   EXPECT_EQ(console_.interpreter.marks().size(), 1U);
 }
 
-TEST_F(SourceViews, ScrollingReachesBothEndsOfAFileAndAnySizeCanBeDrawn) {
+TEST_F(SourceViews, ScrollingReachesBothEndsOfAFile) {
   apply("source", "lookup apply_lane.cc");
   EXPECT_FALSE(picture("source").gestures.contains("up"));
   apply("source", picture("source").gestures.at("end"));
   EXPECT_TRUE(has(picture("source").text_twin(), "}  // namespace orrery::server"));
   EXPECT_FALSE(picture("source").gestures.contains("down"));
+}
+
+TEST_F(SourceViews, NoItemOverflowsASmallPanel) {
+  apply("source", "lookup apply_lane.cc");
+  apply("source", picture("source").gestures.at("end"));
   for (const SourcePanelRow& panel : kSourcePanels) {
     for (const Size room : {Size(0, 0), Size(80, 40), Size(240, 120), Size(370, 360)}) {
       for (const Item& item : picture(panel.name, room).items) {

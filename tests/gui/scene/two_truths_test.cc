@@ -92,7 +92,7 @@ TEST(TwoTruths, AnInFlightAppendEntriesIsDescribedAsAppendingAnEntryTheFollowerL
   EXPECT_EQ(said.find("already has " + next), std::string::npos) << said;
 }
 
-TEST(TwoTruths, AMemberThatIsDownShowsNoActivity) {
+TEST(TwoTruths, ACrashedSenderIsDescribedAsUnableToRetransmit) {
   Waiting waiting;
   const std::string sender = text("n{}", waiting.leader);
   EXPECT_NE(outlooks(waiting.world(), waiting.follower).find(sender + " will retransmit it."),
@@ -248,7 +248,7 @@ TEST(TwoTruths, AnElectionIsOfferedOnlyToMembersThatCanCampaign) {
   }
 }
 
-TEST(TwoTruths, ACrashedLeaderIsShownAsAFormerLeader) {
+TEST(TwoTruths, TheVoteTallySaysWasElectedOnceTheWinnerNoLongerLeads) {
   Ballot ballot{.candidate = 3,
                 .term = 2,
                 .votes = {{.member = 3, .mark = Vote::Mark::Yes},

@@ -151,7 +151,7 @@ TEST(Export, CsvRowsHaveEqualCellCountsAndSpreadsheetFormulasAreEscaped) {
     for (const auto& row : rows) {
       EXPECT_EQ(row.size(), rows.front().size()) << format;
       for (const std::string& cell : row) {
-        EXPECT_EQ(std::string("=+-@").find(cell.substr(0, 1)) == 0 && !cell.empty(), false) << cell;
+        EXPECT_NE(cell.find_first_of("=+-@"), 0U) << cell;
       }
     }
   }

@@ -72,8 +72,9 @@ TEST_F(FilesystemJail, FilesOutsideTheJailCannotBeReadByPathOrSymlink) {
   EXPECT_EQ(read_file(folder_ + "/own/link"), "words") << "without an enclosure it leads there";
 }
 
+// If exec succeeds, the child ends with the status of that program, so it must be one that fails.
 TEST_F(FilesystemJail, ExecFailsInsideTheJail) {
-  EXPECT_TRUE(holds_within([] { return ::execl("/bin/true", "true", nullptr) == -1; }));
+  EXPECT_TRUE(holds_within([] { return ::execl("/bin/false", "false", nullptr) == -1; }));
 }
 
 TEST(ProcessIsolation, TheProcessCanOpenNoSocketAndStartNoProgram) {
@@ -82,7 +83,7 @@ TEST(ProcessIsolation, TheProcessCanOpenNoSocketAndStartNoProgram) {
     const bool stands = stand_alone();
     const bool is_refused = ::socket(AF_INET, SOCK_STREAM, 0) == -1 && errno == EPERM &&
                             ::socket(AF_UNIX, SOCK_STREAM, 0) == -1 &&
-                            ::execl("/bin/true", "true", nullptr) == -1;
+                            ::execl("/bin/false", "false", nullptr) == -1;
     ::_exit(stands && is_refused ? 0 : 1);
   }
   int status = 0;

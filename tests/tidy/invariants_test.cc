@@ -99,14 +99,15 @@ std::string literal_after(const std::string& words, std::size_t at) {
 // Finds the places where a check reports a violation. Whitespace is ignored because clang-format may break any line.
 TEST(Invariants, EveryReportedNameIsInTheCatalog) {
   static const std::array<std::string, 8> beginnings{
-      "push_back({\"", "judge({{\"", "return{{\"",           ".what={\"",
-      "broken(\"",     "holds(",     "expect_not_fallen(\"", "report_missing(\""};
+      "push_back({\"", "judge({{\"",        "return{{\"",           ".what={\"",
+      "broken(\"",     "invariants.holds(", "expect_not_fallen(\"", "report_missing(\""};
   std::set<std::string> known;
   for (const InvariantGroup& group : kInvariantGroups) {
     for (const Invariant& invariant : group.invariants)
       known.insert(without_blanks(std::string(invariant.name)));
   }
   std::set<std::string> found;
+  std::set<std::string> matched;
   for (const File& file : files()) {
     if (!file.path.ends_with(".cc") || !(file.in("core") || file.in("gui"))) continue;
     const std::string words = without_blanks(joined(file));
@@ -114,13 +115,14 @@ TEST(Invariants, EveryReportedNameIsInTheCatalog) {
     for (const std::string& beginning : beginnings) {
       for (std::size_t at = words.find(beginning); at != std::string::npos;
            at = words.find(beginning, at + 1)) {
-        if (beginning == "holds(" && words.compare(at - 7, 7, "claims.") != 0) continue;
+        matched.insert(beginning);
         const std::string name = literal_after(words, at);
         EXPECT_TRUE(known.contains(name)) << file.path << ": no invariant is called " << name;
         found.insert(name);
       }
     }
   }
+  EXPECT_EQ(matched, std::set<std::string>(beginnings.begin(), beginnings.end()));
   EXPECT_GT(found.size(), known.size() / 2) << "the patterns above no longer match the checks";
 }
 

@@ -152,10 +152,13 @@ TEST(Paper6, ALearnerReplicatesEntriesButDoesNotCountTowardQuorum) {
   Raft raft = leader({.voters = {1, 2}, .learners = {3}});
 
   propose(raft, "x");
-  const auto sent = only(MessageType::App, drain(raft));
+  drain(raft);
+  const auto sent = only(MessageType::App, answers(raft, acknowledgement(3, 1, 1)));
   answers(raft, acknowledgement(3, 1, 2));
 
-  EXPECT_FALSE(sent.empty() && raft.progress()->find(NodeId(3)) == nullptr);
+  ASSERT_EQ(sent.size(), 1U);
+  EXPECT_EQ(sent.front().to, NodeId(3));
+  EXPECT_EQ(sent.front().entries.size(), 1U);
   EXPECT_TRUE(raft.progress()->find(NodeId(3))->is_learner);
   EXPECT_EQ(raft.progress()->find(NodeId(3))->match, Index(2));
   EXPECT_EQ(raft.log().committed(), Index(0));

@@ -104,7 +104,9 @@ TEST(Errors, EachListedErrorHasACodeAMessageAndATestFileThatMentionsIt) {
     const std::string words(wire_text(row.code));
     EXPECT_FALSE(words.empty());
     EXPECT_EQ(grpc_code(row.code), row.grpc) << words;
-    const std::string test = read(row.file);
+    std::string test = read(row.file);
+    // The table above must not count as a test.
+    test.erase(0, test.find("\nTEST"));
     EXPECT_TRUE(test.find(words) != std::string::npos || test.find(row.name) != std::string::npos)
         << words << " is not in tests/" << row.file;
   }
@@ -167,7 +169,7 @@ TEST(Errors, ALeaderWithTooFewActiveMembersRefusesMemberAdd) {
     }
     return true;
   });
-  if (!memory(world, leader).raft.is_leader()) return;
+  ASSERT_TRUE(memory(world, leader).raft.is_leader());
   EXPECT_EQ(ask(world, rpc::ClusterRequest(rpc::MemberAddRequest{{peer_url_of(4)}, true}), leader),
             "etcdserver: unhealthy cluster");
 }

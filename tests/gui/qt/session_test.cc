@@ -90,6 +90,7 @@ TEST_F(SessionTest, ContinuingALabSetsTheDiffBaseToTheStateBeforeAllItsSteps) {
   ASSERT_TRUE(session_.open_lab(testing::lab_path("02-crash-and-cut")));
   // The first page only sets the lab up, so nothing on it is highlighted.
   ASSERT_TRUE(session_.continue_lab());
+  int compared = 0;
   for (int part = 0; part < 6 && !session_.lab().is_over(); ++part) {
     if (session_.lab().waits_for_answer()) session_.answer_lab(1);
     const auto before = session_.world();
@@ -98,8 +99,9 @@ TEST_F(SessionTest, ContinuingALabSetsTheDiffBaseToTheStateBeforeAllItsSteps) {
     ASSERT_TRUE(session_.continue_lab());
     if (session_.position() <= from || session_.lab().at != at) continue;
     EXPECT_EQ(session_.base(), before);
+    ++compared;
   }
-  EXPECT_GT(session_.position(), 0U);
+  EXPECT_GT(compared, 0);
 }
 
 // Part 1 ends with a longer log on n3, whose extra entry must not be drawn as lost in part 2.

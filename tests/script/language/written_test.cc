@@ -1,4 +1,5 @@
 // Tests that random bytes survive a round trip through each writer and its reader.
+#include <set>
 #include <string>
 #include <vector>
 
@@ -104,6 +105,7 @@ TEST(RoundTrips, CommandsWithRandomBytesAsArgumentsRoundTrip) {
       "eject n1 @",
       "txn if value(@) = @ and mod(@) > 3 then put @ @; get @ else del @ @",
       R"(txn if then put @ @; txn "if then put 'a; b' 'else' else txn 'if then get k'" else del @)"};
+  std::set<std::string> never_parsed(lines.begin(), lines.end());
   for (std::uint64_t round = 0; round < kRounds; ++round) {
     std::string line = lines[round % lines.size()];
     std::uint64_t which = 0;
@@ -114,6 +116,7 @@ TEST(RoundTrips, CommandsWithRandomBytesAsArgumentsRoundTrip) {
     }
     const auto first = parse_command_text("t", line);
     if (!first) continue;  // an empty list of URLs, say
+    never_parsed.erase(lines[round % lines.size()]);
     const std::string written = to_text(first->body);
 
     const auto again = parse_command_text("t", written);
@@ -122,6 +125,7 @@ TEST(RoundTrips, CommandsWithRandomBytesAsArgumentsRoundTrip) {
     ASSERT_EQ(first->body, again->body) << line << "\n" << written;
     ASSERT_EQ(to_text(again->body), written);
   }
+  EXPECT_EQ(never_parsed, std::set<std::string>());
 }
 
 TEST(RoundTrips, ASavedRunRoundTrips) {

@@ -6,6 +6,8 @@
 
 #include <gtest/gtest.h>
 
+#include "base/invariant_catalog.h"
+
 namespace orrery::invariants {
 namespace {
 
@@ -74,6 +76,14 @@ WatchRecord faultless() {
   return out;
 }
 
+void add_previous_values(WatchRecord& watch) {
+  const std::vector<Event> all = history().events;
+  watch.request.prev_kv = true;
+  watch.responses[0].events[1].prev_kv = all[0].kv;
+  watch.responses[0].events[3].prev_kv = all[2].kv;
+  watch.responses[1].events[0].prev_kv = all[1].kv;
+}
+
 std::set<std::string> violated_invariants(const WatchRecord& watch, const WatchHistory& events) {
   std::set<std::string> out;
   for (const Violation& violation : watch_violations(watch, events))
@@ -84,7 +94,10 @@ std::set<std::string> violated_invariants(const WatchRecord& watch, const WatchH
 }
 
 TEST(WatchGuarantees, ACorrectSequenceOfWatchResponsesViolatesNothing) {
-  EXPECT_TRUE(violated_invariants(faultless(), history()).empty());
+  WatchRecord watch = faultless();
+  EXPECT_TRUE(violated_invariants(watch, history()).empty());
+  add_previous_values(watch);
+  EXPECT_TRUE(violated_invariants(watch, history()).empty());
 }
 
 struct Fault {
@@ -140,7 +153,7 @@ const std::vector<Fault>& faults() {
        [](WatchRecord& w) { w.request.prev_kv = true; }},
       {"WatchPrevKv", "the value before is another one",
        [](WatchRecord& w) {
-         w.request.prev_kv = true;
+         add_previous_values(w);
          w.responses[1].events[0].prev_kv = history().events[0].kv;
        }},
       {"WatchTrue", "another value",
@@ -175,11 +188,10 @@ TEST(WatchGuarantees, EachDetectsTheFaultSeededForIt) {
 TEST(WatchGuarantees, EachHasASeededFault) {
   std::set<std::string> seeded;
   for (const Fault& fault : faults()) seeded.insert(fault.invariant);
+  std::set<std::string> in_catalog;
+  for (const auto& invariant : kWatches) in_catalog.emplace(invariant.name);
 
-  EXPECT_EQ(seeded,
-            (std::set<std::string>{"WatchOrdered", "WatchUnique", "WatchAtomic", "WatchReliable",
-                                   "WatchResumable", "WatchBookmarkable", "WatchFilter",
-                                   "WatchPrevKv", "WatchTrue", "WatchFramed", "WatchComplete"}));
+  EXPECT_EQ(seeded, in_catalog);
 }
 
 TEST(WatchGuarantees, AViolationNamesTheWatchAndTheEvent) {

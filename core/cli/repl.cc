@@ -411,8 +411,8 @@ bool Repl::show(const script::Command& command, const script::Outcome& outcome) 
     out(course::question_text(*ask, style_));
   }
   status_ = outcome.error ? stopped(*outcome.error) : kHolds;
-  if (const auto* api_server = get_if<script::Listen>(&outcome.demand))
-    run_listen_command(*api_server);
+  if (const auto* listen_request = get_if<script::Listen>(&outcome.demand))
+    run_listen_command(*listen_request);
   if (const auto* wish = get_if<script::Guidance>(&outcome.demand)) status_ = guide_(*wish);
   out(poll_server());
   return !holds_alternative<script::Quit>(outcome.demand);

@@ -42,16 +42,16 @@ std::optional<Nanos> read_time(std::string_view word) {
 }
 
 // Splits a word at the separator. The second part is empty if there is none.
-std::pair<std::string_view, std::string_view> diverged_at(std::string_view word,
-                                                          std::string_view sign) {
+std::pair<std::string_view, std::string_view> split_at(std::string_view word,
+                                                       std::string_view sign) {
   const std::size_t at = word.find(sign);
   if (at == std::string_view::npos) return {word, ""};
   return {word.substr(0, at), word.substr(at + sign.size())};
 }
 
 std::optional<std::pair<Address, Address>> read_link(std::string_view word) {
-  const auto from = read_address(diverged_at(word, "->").first);
-  const auto to = read_address(diverged_at(word, "->").second);
+  const auto from = read_address(split_at(word, "->").first);
+  const auto to = read_address(split_at(word, "->").second);
   if (!from || !to) return std::nullopt;
   return std::pair(*from, *to);
 }
@@ -67,8 +67,8 @@ std::optional<Channel> read_channel(std::string_view word) {
 // "n1->n2", "append#17"
 std::optional<MessageId> read_message(std::string_view between, std::string_view name) {
   const auto link = read_link(between);
-  const auto channel = read_channel(diverged_at(name, "#").first);
-  const auto number = whole_number(diverged_at(name, "#").second);
+  const auto channel = read_channel(split_at(name, "#").first);
+  const auto number = whole_number(split_at(name, "#").second);
   if (!link || !channel || !number) return std::nullopt;
   return MessageId{link->first, link->second, *channel, *number};
 }
@@ -76,8 +76,8 @@ std::optional<MessageId> read_message(std::string_view between, std::string_view
 // "n1", "stream-send#3.control"
 std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) {
   const auto member = read_party(whose);
-  const auto [name, choice] = diverged_at(word, ".");
-  const auto [kind_name, digits] = diverged_at(name, "#");
+  const auto [name, choice] = split_at(word, ".");
+  const auto [kind_name, digits] = split_at(name, "#");
   const auto no = whole_number(kind_name == name ? "0" : digits);
   if (!member || !no) return std::nullopt;
   LaneId lane{.no = *no};
@@ -153,7 +153,7 @@ Result<Action> read_restart(const ActionLine& line) {
     at += 2;
   }
   for (; line[at].starts_with("--"); ++at) {
-    const auto [name, value] = diverged_at(line[at].substr(2), "=");
+    const auto [name, value] = split_at(line[at].substr(2), "=");
     if (line[at] == "--force-new-cluster") {
       out.force_new_cluster = true;
     } else {
@@ -218,7 +218,7 @@ Result<Action> read_install(const ActionLine& line) {
 
 Result<Action> read_timeout(const ActionLine& line) {
   const auto client = read_party(line[1], Address::Kind::Client);
-  const auto [name, digits] = diverged_at(line[2], "#");
+  const auto [name, digits] = split_at(line[2], "#");
   const auto call = whole_number(digits);
   if (line.size() != 3 || !client || name != "call" || !call) return line.bad();
   return Action(ClientTimeout{.client = *client, .call = *call});
@@ -226,7 +226,7 @@ Result<Action> read_timeout(const ActionLine& line) {
 
 Result<Action> read_wake(const ActionLine& line) {
   const auto client = read_party(line[1], Address::Kind::Client);
-  const auto [name, digits] = diverged_at(line[2], "#");
+  const auto [name, digits] = split_at(line[2], "#");
   const auto number = whole_number(digits);
   if (line.size() != 3 || !client || !number) return line.bad();
   using Kind = client::TimerId::Kind;

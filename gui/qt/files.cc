@@ -85,11 +85,10 @@ void MainWindow::add_file_commands() {
   add_export_commands();
   file.add("Share: copy the run", {}, [this] { copy_run(); });
   file.add_line();
-  const MenuPart api_server{commands_, WindowCommand::Menu::File, phrase("External clients")};
-  api_server.add("Start the API server", {}, [this] { session_->execute(u"listen"_s); });
-  api_server.add("Serve clients from this step", {},
-                 [this] { session_->execute(u"listen here"_s); });
-  api_server.add("Stop the API server", {}, [this] { session_->execute(u"listen close"_s); });
+  const MenuPart api_menu{commands_, WindowCommand::Menu::File, phrase("External clients")};
+  api_menu.add("Start the API server", {}, [this] { session_->execute(u"listen"_s); });
+  api_menu.add("Serve clients from this step", {}, [this] { session_->execute(u"listen here"_s); });
+  api_menu.add("Stop the API server", {}, [this] { session_->execute(u"listen close"_s); });
   file.add_line();
   file.add("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
 }

@@ -358,24 +358,24 @@ TEST(Sequence, UnsharedElementsAreMovedNotCopied) {
 }
 
 // Counts how many of it there are.
-struct WebAppSource {
-  WebAppSource() { ++count; }
-  WebAppSource(const WebAppSource&) { ++count; }
-  WebAppSource& operator=(const WebAppSource&) = default;
-  ~WebAppSource() { --count; }
+struct InstanceCounter {
+  InstanceCounter() { ++count; }
+  InstanceCounter(const InstanceCounter&) { ++count; }
+  InstanceCounter& operator=(const InstanceCounter&) = default;
+  ~InstanceCounter() { --count; }
   static inline std::int64_t count = 0;
 };
 
 TEST(Sequence, DroppedElementsAreFreed) {
-  Sequence<WebAppSource> sequence;
+  Sequence<InstanceCounter> sequence;
   for (int i = 0; i < 10'000; ++i) sequence.push_back({});
-  EXPECT_EQ(WebAppSource::count, 10'000);
+  EXPECT_EQ(InstanceCounter::count, 10'000);
   sequence.drop_front(9876);
-  EXPECT_EQ(WebAppSource::count, 124);
+  EXPECT_EQ(InstanceCounter::count, 124);
   sequence.truncate(3);
-  EXPECT_EQ(WebAppSource::count, 3);
+  EXPECT_EQ(InstanceCounter::count, 3);
   sequence.drop_front(3);
-  EXPECT_EQ(WebAppSource::count, 0);
+  EXPECT_EQ(InstanceCounter::count, 0);
 }
 
 }  // namespace

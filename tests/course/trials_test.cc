@@ -13,7 +13,7 @@
 namespace orrery::course {
 namespace {
 
-const std::string kFuzz = std::string(ORRERY_SOURCE_DIR) + "/labs/20-hunt/";
+const std::string kFuzzLab = std::string(ORRERY_SOURCE_DIR) + "/labs/20-hunt/";
 
 std::vector<script::WatchedInvariant> invariants(const std::string& line) {
   script::Interpreter student;
@@ -30,7 +30,7 @@ struct Score {
 };
 
 Score score(std::size_t part, const std::string& line) {
-  const auto trials = trials_of(kFuzz, part);
+  const auto trials = trials_of(kFuzzLab, part);
   EXPECT_TRUE(trials) << trials.error().detail;
   const auto verdicts = try_invariants(*trials, invariants(line));
   EXPECT_TRUE(verdicts) << verdicts.error().detail;
@@ -52,12 +52,12 @@ TEST(MutantTrials, TheSolutionFolderCanBeElsewhere) {
   namespace fs = std::filesystem;
   const std::string keys = testing::TempDir() + "orrery-keys-" + std::to_string(::getpid());
   fs::create_directories(keys + "/20-hunt/mutants");
-  fs::copy(kFuzz + "key/mutants", keys + "/20-hunt/mutants", fs::copy_options::recursive);
+  fs::copy(kFuzzLab + "key/mutants", keys + "/20-hunt/mutants", fs::copy_options::recursive);
   ::setenv("ORRERY_KEYS", keys.c_str(), 1);
   const auto there = trials_of("public/20-hunt/", 0);
   const auto none = trials_of("public/21-it-answers/", 0);
   ::unsetenv("ORRERY_KEYS");
-  const auto own = trials_of(kFuzz, 0);
+  const auto own = trials_of(kFuzzLab, 0);
   fs::remove_all(keys);
   ASSERT_TRUE(there && none && own);
   EXPECT_GT(own->size(), 0U);

@@ -11,11 +11,11 @@ namespace orrery::gui {
 namespace {
 
 using namespace Qt::Literals::StringLiterals;
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 // Each panel with where it is seen, or that it has a window of its own.
 std::string look_of(MainWindow& window) {
-  ProgramApi::settle();
+  WindowDriver::settle();
   QStringList out;
   DockArea* dock_area = window.shell().dock_area();
   for (const QString& name : window.shell().panel_names()) {
@@ -49,7 +49,7 @@ void drag(MainWindow& window, const QString& panel, QPoint to) {
     QCoreApplication::sendEvent(tab, &moves);
   }
   QTest::mouseRelease(tab, Qt::LeftButton, Qt::NoModifier, tab->mapFrom(&window, to));
-  ProgramApi::settle();
+  WindowDriver::settle();
 }
 
 QPoint place_in(MainWindow& window, const QString& panel, double across, double down) {
@@ -82,7 +82,7 @@ class SavedLayout : public ::testing::Test {
     window->resize(1600, 1000);
     window->show();
     window->show_view(WindowView::Debugger);
-    ProgramApi::settle();
+    WindowDriver::settle();
     return window;
   }
 
@@ -105,7 +105,7 @@ TEST_F(SavedLayout, MovedStackedFloatedAndClosedPanelsAreRestoredOnRestart) {
     // Into a window of its own, and one closed.
     window->shell().raise_panel(u"pages"_s);
     choose_in_panel_menu(*dock_area, u"pages"_s, u"Float"_s);
-    ProgramApi::settle();
+    WindowDriver::settle();
     ASSERT_TRUE(dock_area->card_of(u"pages"_s)->isWindow());
     dock_area->card_of(u"pages"_s)->setGeometry(300, 200, 500, 400);
     window->shell().raise_panel(u"disk"_s);
@@ -217,7 +217,7 @@ const QStringList kPanelsThereWere{u"cluster"_s,    u"raft-logs"_s,     u"revisi
                                    u"source"_s,     u"checks"_s};
 
 TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.session().execute(u"until leader != none"_s);
   WindowShell& shell = hands.window().shell();
   for (const QString& name : kPanelsThereWere)
@@ -228,7 +228,7 @@ TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
       SCOPED_TRACE(name.toStdString() + " in " + std::string(layout.name));
       shell.reset_layout();
       shell.add_to_layout(name);
-      ProgramApi::settle();
+      WindowDriver::settle();
       const QWidget* panel = shell.panel(name);
       EXPECT_TRUE(panel->isVisible());
       EXPECT_GE(panel->width(), 200);
@@ -241,7 +241,7 @@ TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
 // -- whose
 
 TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
-  ProgramApi hands(QSize(1920, 1080));
+  WindowDriver hands(QSize(1920, 1080));
   hands.session().begin_again();
   for (const QString& line :
        {u"until leader != none"_s, u"put hello world1"_s,
@@ -258,7 +258,7 @@ TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
       if (!row.of_one) continue;
       const QString name = QString::fromLatin1(row.name);
       shell.raise_panel(name);
-      ProgramApi::settle();
+      WindowDriver::settle();
       EXPECT_EQ(shell.dock_area()->faces().at(name).link.text, u"n%1, pinned"_s.arg(no));
       auto* panel = qobject_cast<PicturePanel*>(shell.panel(name));
       const QSizeF room = panel->viewport()->size();
@@ -294,7 +294,7 @@ TEST(Debugger, AHiddenPanelIsNotDrawn) {
   dock_area.show();
   for (int i = 0; i < 5; ++i) {
     session.execute(u"step"_s);
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
   EXPECT_GE(drawn[u"seen"_s], 5);
   EXPECT_EQ(drawn[u"behind"_s], 0);
@@ -302,11 +302,11 @@ TEST(Debugger, AHiddenPanelIsNotDrawn) {
 }
 
 TEST(Debugger, TheActiveTabKeepsAtLeastHalfItsPreferredWidthAtDoubleTextSize) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.window().show_view(WindowView::Debugger);
   hands.window().set_theme(Theme(Theme::Mode::Light, 200));
-  ProgramApi::settle();
+  WindowDriver::settle();
   for (const QString& name : hands.window().shell().panel_names()) {
     const PanelStack* card = hands.window().shell().dock_area()->card_of(name);
     if (card == nullptr || card->front() != name || card->tab(name) == nullptr) continue;
@@ -317,12 +317,12 @@ TEST(Debugger, TheActiveTabKeepsAtLeastHalfItsPreferredWidthAtDoubleTextSize) {
 }
 
 TEST(Debugger, ALabQuestionReopensAClosedLabPanel) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.window().show_view(WindowView::Debugger);
   hands.window().shell().dock_area()->close_panel(u"lab"_s);
   ASSERT_TRUE(hands.session().open_lab(testing::lab_path("01-first-watch")));
   while (!hands.session().lab().waits_for_answer()) ASSERT_TRUE(hands.session().continue_lab());
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_TRUE(hands.window().shell().panel(u"lab"_s)->isVisible());
 }
 

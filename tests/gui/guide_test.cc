@@ -24,8 +24,8 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 using testing::kSmallLab;
-using testing::ProgramApi;
 using testing::SmallLab;
+using testing::WindowDriver;
 
 bool is_seen(const QWidget* widget) {
   // A panel's own region excludes its opaque viewport.
@@ -34,7 +34,7 @@ bool is_seen(const QWidget* widget) {
 }
 
 // A student who has just opened the small lab.
-class Student : public ProgramApi {
+class Student : public WindowDriver {
  public:
   explicit Student(const char* scenario = kSmallLab, const char* text = testing::kSmallText)
       : lab_(scenario) {
@@ -171,7 +171,7 @@ TEST(GuideOfALab, AnUnfinishedTaskShowsTheCostOfSkippingAndCanBeResumedLater) {
 TEST(GuideOfALab, AnOperationRevealsTheAnswerToTheQuestionBeforeIt) {
   Student hands;
   hands.session().begin_part(1);
-  ProgramApi::settle();
+  WindowDriver::settle();
   ASSERT_TRUE(hands.lab().waits_for_answer());
   hands.answer(2);
   Guide& guide = hands.guide();
@@ -206,10 +206,10 @@ TEST(GuideOfALab, ATaskWithOnlyAQuestionIsDoneOnceItIsAnswered) {
   Student hands;
   hands.open_lab("06-power-cut");
   hands.session().begin_part(1);
-  ProgramApi::settle();
+  WindowDriver::settle();
   hands.go_on_to_question();
   hands.guide().proof().finish();
-  ProgramApi::settle();
+  WindowDriver::settle();
   auto* const field = hands.guide().question()->findChild<QLineEdit*>();
   ASSERT_TRUE(field != nullptr && field->isVisible());
   field->setFocus();
@@ -245,7 +245,7 @@ TEST(GuideOfALab, ThePartsTextStaysVisibleAfterACommandOrATaskRestart) {
   const QString told = u"A leader is elected.\nIt is written."_s;
   EXPECT_EQ(hands.guide().text(), told);
   hands.session().execute(u"crash n1"_s);
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_EQ(hands.guide().text(), told);
   hands.click(hands.guide().task()->again());
   EXPECT_EQ(hands.guide().text(), told);
@@ -283,10 +283,10 @@ TEST(GuideOfALab, ANewPartClearsTheSelection) {
   Student hands;
   hands.go_on_to_task();
   hands.session().select({.kind = Ref::Kind::Link, .text = "c1->n1"});
-  ProgramApi::settle();
+  WindowDriver::settle();
   ASSERT_EQ(hands.session().selected().kind, Ref::Kind::Link);
   hands.session().begin_part(1);
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Nothing);
 }
 
@@ -333,7 +333,7 @@ TEST(GuideOfALab, BacktickedCodeIsRenderedWithoutRawMarkupInAllLabText) {
   Guide& guide = hands.guide();
   const LabPanel& panel = *hands.window().shell().lab();
   const auto expect_no_marks = [&](const char* when) {
-    ProgramApi::settle();
+    WindowDriver::settle();
     EXPECT_EQ(raw_marks(guide), 0) << when;
     EXPECT_EQ(raw_marks(panel), 0) << when;
   };
@@ -344,7 +344,7 @@ TEST(GuideOfALab, BacktickedCodeIsRenderedWithoutRawMarkupInAllLabText) {
   expect_no_marks("answered");
   hands.session().execute(u"campaign n2"_s);
   hands.session().execute(u"until leader == n2 within 1s"_s);
-  ProgramApi::settle();
+  WindowDriver::settle();
   ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
   expect_no_marks("done");
@@ -389,7 +389,7 @@ TEST(GuideOfALab, TheGoalStaysVisibleInEveryLayoutWithTheWhyPanelOpenOrMaximized
   Student hands;
   hands.go_on_to_task();
   const auto expect_goal = [&](std::string_view where) {
-    ProgramApi::settle();
+    WindowDriver::settle();
     const LabText* text = hands.guide().goal()->text();
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << where;
     EXPECT_TRUE(is_seen(hands.window().shell().console()->line())) << where;
@@ -408,7 +408,7 @@ TEST(GuideOfALab, TheGoalStaysVisibleInEveryLayoutWithTheWhyPanelOpenOrMaximized
 }
 
 // Answers the open question, whose choices must all be on screen.
-void answer_visible_question(ProgramApi& hands) {
+void answer_visible_question(WindowDriver& hands) {
   const script::Ask ask = *hands.session().lab().question;
   for (const Choosable* choice : hands.window().guide().question()->findChildren<Choosable*>()) {
     if (choice->isHidden()) continue;
@@ -420,10 +420,10 @@ void answer_visible_question(ProgramApi& hands) {
 class EveryLab : public ::testing::TestWithParam<int> {};
 
 TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
-  ProgramApi hands;
+  WindowDriver hands;
   Session& session = hands.session();
   ASSERT_TRUE(hands.window().open(QString::number(GetParam())));
-  ProgramApi::settle();
+  WindowDriver::settle();
   Guide& guide = hands.window().guide();
   const QString pictures = qEnvironmentVariable("ORRERY_PICTURES");
   for (qsizetype part = 0; part < session.lab().parts.size(); ++part) {
@@ -435,16 +435,16 @@ TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
       if (!session.lab().waits_for_answer()) {
         session.continue_lab();
       } else {
-        ProgramApi::settle();
+        WindowDriver::settle();
         answer_visible_question(hands);
       }
       guide.proof().finish();
-      ProgramApi::settle();
+      WindowDriver::settle();
     }
     if (!is_in_part()) continue;  // the part has only questions
     ASSERT_TRUE(session.lab().task) << "part " << part + 1;
     guide.proof().finish();
-    ProgramApi::settle();
+    WindowDriver::settle();
     if (!pictures.isEmpty())
       hands.window().grab().save(
           u"%1/goal-%2-%3.png"_s.arg(pictures).arg(GetParam()).arg(part + 1));
@@ -503,7 +503,7 @@ TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
   Student hands;
   hands.open_lab("05-commit-rule");
   hands.session().begin_part(1);
-  ProgramApi::settle();
+  WindowDriver::settle();
   const QWidget* inside = hands.window().shell().panel(u"raft-logs"_s);
   EXPECT_TRUE(is_seen(inside));
   EXPECT_EQ(hands.session().selected(), (Ref{.kind = Ref::Kind::Entry, .member = 1, .number = 7}));
@@ -524,7 +524,7 @@ TEST(GuideOfALab, EndsWithTheKeyTerms) {
   for (const char* line : {"restart n2", "campaign n3", "run 20ms"}) {
     hands.session().execute(QString::fromLatin1(line));
   }
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_TRUE(hands.guide().review().startsWith(u"Key terms:"_s));
 }
 
@@ -532,12 +532,12 @@ TEST(FirstMinutes, TheFirstTaskCanBeDoneWithButtonsThatShowTheirCommands) {
   Student hands(kNarratedLab, "# Lab 1: only the first labs have buttons\n\n## Part 1: a put\n");
   hands.go_on_to_task();
   hands.guide().proof().finish();  // the task is hidden while the scene before it plays
-  ProgramApi::settle();
-  const std::vector<OfferedAction> operations = operations_in(hands.lab().given);
+  WindowDriver::settle();
+  const std::vector<OfferedAction> operations = actions_in(hands.lab().given);
   ASSERT_EQ(operations.size(), 1U);
   EXPECT_EQ(operations[0].words, u"Write hello = world1"_s);
   EXPECT_EQ(operations[0].line, u"put hello world1"_s);
-  const ActionButtons& offered = *hands.guide().task()->operations();
+  const ActionButtons& offered = *hands.guide().task()->action_buttons();
   // What is done needs no more buttons.
   for (std::size_t i = 0; i < offered.buttons().size(); ++i) hands.click(offered.buttons()[i]);
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done) << "no line had to be typed";
@@ -554,7 +554,7 @@ TEST(FirstMinutes, GlossaryTermsInLabTextLinkToTheirDefinitionsExceptInCode) {
 }
 
 TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QTemporaryDir folder;
   const auto title_of = [&](const char* text) {
     const QString script = folder.filePath(u"mine.crank"_s);
@@ -604,7 +604,7 @@ TEST(Landmarks, TheTimelineLabelsAClientRequestANewLeaderAndTheCurrentStep) {
 }
 
 TEST(Branches, TheTimelineMenuListsSwitchesAndComparesBranches) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (const char* line :
        {"until leader != none within 5s", "settle", "mark calm", "crash n1", "back", "crash n2"}) {
@@ -646,7 +646,7 @@ settle
 )";
 
 TEST(AViolation, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"forgetful.crank"_s);
   QFile file(script);
@@ -655,9 +655,9 @@ TEST(AViolation, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
   file.close();
   ASSERT_TRUE(hands.window().open(script));
   ViolationBanner* banner = hands.window().shell().banner();
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_FALSE(is_seen(banner)) << "all promises hold at the beginning";
-  while (hands.session().continue_lab()) ProgramApi::settle();
+  while (hands.session().continue_lab()) WindowDriver::settle();
   ASSERT_TRUE(is_seen(banner));
   EXPECT_TRUE(banner->promise().startsWith(u"Invariant violated: Watch"_s))
       << banner->promise().toStdString();
@@ -670,7 +670,7 @@ TEST(AViolation, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
   ASSERT_TRUE(is_seen(banner)) << "the shrunk run violates it too";
   ASSERT_TRUE(banner->save(shorter)) << banner->witness().toStdString();
   ASSERT_TRUE(hands.session().switch_run(original));
-  ProgramApi::settle();
+  WindowDriver::settle();
   Session again;
   ASSERT_TRUE(again.open(shorter));
   while (again.continue_lab()) {
@@ -696,7 +696,7 @@ TEST(AViolation, TheBannerIsHiddenInALabUntilTheTaskIsDone) {
   EXPECT_FALSE(is_seen(banner));
   hands.session().execute(u"put k2 new"_s);
   hands.session().execute(u"run 1s"_s);
-  ProgramApi::settle();
+  WindowDriver::settle();
   ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(banner));
 }
@@ -704,7 +704,7 @@ TEST(AViolation, TheBannerIsHiddenInALabUntilTheTaskIsDone) {
 // -- a lecture
 
 TEST(ALecture, TheLectureViewEnlargesTextAndLeavingItRestoresTheSize) {
-  ProgramApi hands(QSize(1920, 1080));
+  WindowDriver hands(QSize(1920, 1080));
   hands.press(Qt::Key_6, Qt::ControlModifier);
   ASSERT_EQ(hands.window().view(), WindowView::Lecture);
   EXPECT_EQ(hands.window().theme().scale(), 150);

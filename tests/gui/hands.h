@@ -31,9 +31,9 @@ inline double share_of_white(const QImage& image) {
   return static_cast<double>(white) / (image.width() * image.height());
 }
 
-class ProgramApi {
+class WindowDriver {
  public:
-  explicit ProgramApi(QSize size = QSize(1280, 800)) {
+  explicit WindowDriver(QSize size = QSize(1280, 800)) {
     application();
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());

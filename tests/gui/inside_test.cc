@@ -13,7 +13,7 @@ namespace orrery::gui {
 namespace {
 
 using namespace Qt::Literals::StringLiterals;
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 // Something to show in every panel, and different things at each member.
 const QStringList kLines{
@@ -68,7 +68,7 @@ TEST(Inside, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize) {
 }
 
 TEST(Inside, SteppingInTheStorageViewStopsAtWalWritesAppliesAndPageWritesAndSyncs) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.session().begin_again();
   play(hands.session());
   hands.press(Qt::Key_4, Qt::ControlModifier);

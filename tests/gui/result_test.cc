@@ -14,17 +14,17 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
 using testing::SmallLab;
+using testing::WindowDriver;
 
 class LabPoints : public ::testing::Test {
  protected:
   void SetUp() override {
     qputenv("XDG_DATA_HOME", home_.path().toUtf8());
-    hands_ = std::make_unique<ProgramApi>();
+    hands_ = std::make_unique<WindowDriver>();
     hands_->session().keep_records();
     ASSERT_TRUE(hands_->window().open(lab_.folder()));
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
 
   // The program ends, and begins again.
@@ -38,7 +38,7 @@ class LabPoints : public ::testing::Test {
     qunsetenv("XDG_DATA_HOME");
   }
 
-  ProgramApi& hands() { return *hands_; }
+  WindowDriver& hands() { return *hands_; }
   const OpenLab& lab() { return hands_->session().lab(); }
 
   void go_to_task(std::uint32_t answer) {
@@ -67,7 +67,7 @@ class LabPoints : public ::testing::Test {
     hands_->session().execute(u"crash n1"_s);
     hands_->session().execute(u"until leader != none within 5s"_s);
     hands_->session().execute(u"restart n1"_s);
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
 
   course::Grade grade_by_terminal() {
@@ -83,7 +83,7 @@ class LabPoints : public ::testing::Test {
  private:
   QTemporaryDir home_;
   SmallLab lab_;
-  std::unique_ptr<ProgramApi> hands_;
+  std::unique_ptr<WindowDriver> hands_;
 };
 
 TEST_F(LabPoints, TheResultPageShowsTheSameGradeAsTheCommandLine) {
@@ -149,7 +149,7 @@ TEST_F(LabPoints, ARetryVisitsOnlyPartsWithMissingPointsAndKeepsEarnedPoints) {
   go_to_task(1);
   hands().session().execute(u"crash n2"_s);
   hands().session().execute(u"until leader != none within 5s"_s);
-  ProgramApi::settle();
+  WindowDriver::settle();
   hands().press(Qt::Key_R, Qt::ControlModifier);
   const course::Grade before = grade_by_terminal();
   EXPECT_EQ(before.points() + 1, before.most());
@@ -172,7 +172,7 @@ TEST_F(LabPoints, ACompletedTaskKeepsItsMarkAndPointsAfterARestart) {
   const std::size_t points = grade_by_terminal().points();
   EXPECT_GT(points, 0U);
   hands().session().begin_part(0);
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_TRUE(lab().done[0]) << "who looks again loses nothing";
   begin_again();
   EXPECT_TRUE(lab().done[0]);
@@ -187,9 +187,9 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
   const auto twice = [&] {
     QTest::mouseClick(hands().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
     QTest::mouseDClick(hands().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
-    ProgramApi::settle();
+    WindowDriver::settle();
     hands().window().guide().proof().finish();
-    ProgramApi::settle();
+    WindowDriver::settle();
   };
   for (int i = 0; i < 4; ++i) twice();
   ASSERT_TRUE(lab().waits_for_answer());

@@ -78,8 +78,8 @@ TEST_F(ServiceViews, MetricSamplesRecordAPastDivergenceBetweenMembersAndAreRepro
   EXPECT_LE(series.samples.size(), kMostSamples);
   EXPECT_TRUE(names(members(), u"alert"_s));
 
-  Sampler once_again;
-  EXPECT_EQ(once_again.update(session_.timeline()).samples, series.samples);
+  Sampler fresh_sampler;
+  EXPECT_EQ(fresh_sampler.update(session_.timeline()).samples, series.samples);
   type({u"jump 20"_s});
   Sampler early;
   EXPECT_EQ(early.update(session_.timeline()).samples.back().position,

@@ -10,7 +10,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 constexpr int kMostActs = 15;
 
@@ -31,7 +31,7 @@ Ref member_ref(std::uint32_t member) {
 }
 
 // A cluster with a leader: three acts.
-void begin_with_leader(ProgramApi& hands) {
+void begin_with_leader(WindowDriver& hands) {
   hands.press(Qt::Key_N, Qt::ControlModifier);
   ASSERT_EQ(hands.window().view(), WindowView::Overview);
   hands.click(hands.window().tools().run_to());
@@ -39,7 +39,7 @@ void begin_with_leader(ProgramApi& hands) {
   ASSERT_NE(leader_of(hands.world()), 0U);
 }
 
-void run_to(ProgramApi& hands, const QString& goal) {
+void run_to(WindowDriver& hands, const QString& goal) {
   hands.click(hands.window().tools().run_to());
   hands.choose(goal);
 }
@@ -51,7 +51,7 @@ bool has_answer(const sim::World& world, std::size_t call) {
 
 // The leader gets the first put and crashes before anybody else hears of it; the second is answered.
 TEST(Tales, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
-  ProgramApi hands;
+  WindowDriver hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
   hands.act_in_cluster(member_ref(leader), u"Send a request"_s);
@@ -79,7 +79,7 @@ TEST(Tales, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
 }
 
 TEST(Tales, AnAcknowledgedPutSurvivesALeaderCrash) {
-  ProgramApi hands;
+  WindowDriver hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
   hands.enter(u"put hello world1 &"_s);
@@ -95,7 +95,7 @@ TEST(Tales, AnAcknowledgedPutSurvivesALeaderCrash) {
 
 // All three stand at the same time, each votes for itself; then one of them is alone in time.
 TEST(Tales, ASplitVoteElectsNobodyAndALaterElectionSucceeds) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.act_in_cluster(member_ref(no), u"election timeout"_s);
@@ -112,7 +112,7 @@ TEST(Tales, ASplitVoteElectsNobodyAndALaterElectionSucceeds) {
 }
 
 TEST(Tales, AWatchFromAPastRevisionStartsUnsyncedAndCatchesUp) {
-  ProgramApi hands;
+  WindowDriver hands;
   begin_with_leader(hands);
   hands.enter(u"put hello world1 &"_s);
   run_to(hands, u"a response to a client"_s);
@@ -137,7 +137,7 @@ TEST(Tales, AWatchFromAPastRevisionStartsUnsyncedAndCatchesUp) {
 // -- what went wrong before
 
 TEST(Regression, EnterDeliversTheSelectedMessageAndASecondEnterDoesNothing) {
-  ProgramApi hands;
+  WindowDriver hands;
   begin_with_leader(hands);
   hands.enter(u"put hello world1 &"_s);
   hands.press(Qt::Key_Escape);
@@ -152,7 +152,7 @@ TEST(Regression, EnterDeliversTheSelectedMessageAndASecondEnterDoesNothing) {
 }
 
 TEST(Regression, TheWindowStaysResponsiveDuringALongRunAndEscapeStopsTheRun) {
-  ProgramApi hands;
+  WindowDriver hands;
   begin_with_leader(hands);
   int seen = 0;
   QTimer beat;
@@ -170,7 +170,7 @@ TEST(Regression, TheWindowStaysResponsiveDuringALongRunAndEscapeStopsTheRun) {
 }
 
 TEST(Regression, TypingACommandWhileAQuizQuestionHasFocusDoesNotAnswerIt) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.click(hands.window().start().invitations()[0]);
   while (!hands.session().lab().waits_for_answer())
     hands.press(Qt::Key_Return, Qt::ControlModifier);
@@ -206,7 +206,7 @@ TEST(Regression, PerMemberPanelsShowTheMemberSelectedLast) {
 }
 
 TEST(Regression, ActivatingACutLinkHealsOnlyThatLink) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.window().show_view(WindowView::Debugger);
   hands.session().execute(u"cut n1<->n2"_s);
   hands.session().execute(u"cut n1<->n3"_s);
@@ -223,7 +223,7 @@ TEST(Regression, ActivatingACutLinkHealsOnlyThatLink) {
 // -- what can't be opened
 
 TEST(Opening, ABadFileShowsANoticeWithItsPathAndTheStartPageStaysUsable) {
-  ProgramApi hands;
+  WindowDriver hands;
   QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
   ASSERT_TRUE(QImage(4, 4, QImage::Format_RGB32).save(picture));
@@ -241,7 +241,7 @@ TEST(Opening, ABadFileShowsANoticeWithItsPathAndTheStartPageStaysUsable) {
 }
 
 TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
   const QString data = folder.filePath(u"n1.etcd"_s);
@@ -267,7 +267,7 @@ TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
 // -- by keyboard alone
 
 TEST(ByKeys, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleName) {
-  ProgramApi hands;
+  WindowDriver hands;
   begin_with_leader(hands);
   PicturePanel* stage = hands.window().shell().cluster();
   ASSERT_TRUE(stage->hasFocus());
@@ -286,7 +286,7 @@ TEST(ByKeys, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleName) {
 
 // The tale of the lost put without a mouse.
 TEST(ByKeys, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
-  ProgramApi hands;
+  WindowDriver hands;
   const auto step_until = [&](const auto& is_so) {
     for (int i = 0; i < 60 && !is_so(); ++i) hands.press(Qt::Key_F10);
     ASSERT_TRUE(is_so());
@@ -312,7 +312,7 @@ TEST(ByKeys, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
 }
 
 TEST(ByKeys, EachLayoutHasAShortcutAndPresenterRemoteKeysControlTheLectureView) {
-  ProgramApi hands;
+  WindowDriver hands;
   int key = Qt::Key_1;
   for (const LayoutSpec& layout : layouts()) {
     hands.press(static_cast<Qt::Key>(key++), Qt::ControlModifier);
@@ -333,7 +333,7 @@ TEST(ByKeys, EachLayoutHasAShortcutAndPresenterRemoteKeysControlTheLectureView) 
 }
 
 TEST(ByKeys, SearchingForAKeySelectsItsRevision) {
-  ProgramApi hands;
+  WindowDriver hands;
   begin_with_leader(hands);
   hands.session().execute(u"put color blue"_s);
   hands.session().execute(u"settle"_s);

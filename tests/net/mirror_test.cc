@@ -72,7 +72,7 @@ std::int64_t time_limit_for(const script::Command& command) {
 
 // Returns the script's cluster, or nothing if the script has more than client commands, uses bugs or takes long.
 // Scripts with a quota are excluded too, because file sizes depend on timing.
-std::optional<script::Cluster> goal_texts_of(const std::string& file) {
+std::optional<script::Cluster> cluster_command_of(const std::string& file) {
   const auto words = platform::read_file(file);
   const auto script = words ? script::read_script(file, *words) : fail(words.error());
   const auto all = script ? cli::unrolled_commands(*script) : fail(script.error());
@@ -114,7 +114,7 @@ class MirroredByStock : public Mirrored {
 TEST_F(MirroredByStock, UpstreamEtcdAnswersShortClientOnlyScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
-    const auto wanted = goal_texts_of(file);
+    const auto wanted = cluster_command_of(file);
     if (!wanted || !wants_release(*wanted, "v3.4")) continue;
     SCOPED_TRACE(file);
     const upstream::TempDirectory place("mirror");
@@ -156,7 +156,7 @@ TEST_F(MirroredByStock, ABugOfTheRealClusterIsADifferenceUnlessTheModelHasItToo)
 TEST_F(Mirrored, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
-    const auto wanted = goal_texts_of(file);
+    const auto wanted = cluster_command_of(file);
     if (!wanted) continue;
     SCOPED_TRACE(file);
     std::string flags = "--members " + std::to_string(wanted->members) + " --listen-client-port 0";

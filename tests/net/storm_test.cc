@@ -105,7 +105,7 @@ class Weather {
  public:
   Weather(StormyCluster& cluster, std::uint64_t seed) : cluster_(&cluster), random_(seed) {}
 
-  void pending_fault() {
+  void inject_fault() {
     const int first = draw(1, kMembers);
     const int second = first % kMembers + 1;
     switch (draw(1, 6)) {
@@ -268,7 +268,7 @@ TEST_F(StormOfFaults, LosesNoAcknowledgedWriteAndTheWatcherSeesAll) {
   }
   for (const auto until = Clock::now() + std::chrono::seconds(seconds); Clock::now() < until;) {
     std::this_thread::sleep_for(milliseconds(700));
-    weather.pending_fault();
+    weather.inject_fault();
   }
   std::ofstream(file("stop")).put('\n');
   std::vector<std::vector<Attempt>> loops;

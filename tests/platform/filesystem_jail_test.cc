@@ -97,14 +97,14 @@ TEST_F(FilesystemJail, AWriteOverTheQuotaFailsAndKeepsExistingFiles) {
 
   EXPECT_TRUE(write_file(own + "/small", std::string(500'000, 'x')));
   const auto refused = write_file(own + "/large", std::string(600'000, 'x'));
-  const auto once_again = write_file(own + "/small", std::string(700'000, 'x'));
+  const auto overwritten = write_file(own + "/small", std::string(700'000, 'x'));
   limit_room("", 0);
 
   ASSERT_FALSE(refused);
   EXPECT_NE(refused.error().detail.find("/large: disk quota exceeded"), std::string::npos)
       << refused.error().detail;
   EXPECT_FALSE(file_exists(own + "/large"));
-  EXPECT_FALSE(once_again);
+  EXPECT_FALSE(overwritten);
   EXPECT_EQ(read_file(own + "/small")->size(), 500'000U);
 }
 

@@ -22,15 +22,15 @@ class KnownBugs : public BesideStock {};
 using Lines = std::vector<std::string>;
 
 constexpr const char* kAsDebian = "--preset v3.4.23";
-constexpr const char* kHealed = "--preset fixed";
+constexpr const char* kFixedPreset = "--preset fixed";
 
 // Returns what the last line prints on an Orrery cluster, including the next two seconds.
 std::string on_ours(const std::string& cluster, const Lines& lines) {
-  script::Interpreter stepping;
+  script::Interpreter interpreter;
   const auto run = [&](const std::string& line) {
     const auto command = script::parse_command_text("t.crank", line);
     EXPECT_TRUE(command) << command.error().detail;
-    return script::output_of(stepping.execute(*command));
+    return script::output_of(interpreter.execute(*command));
   };
   run("cluster " + cluster);
   run("until leader != none within 5s");
@@ -62,7 +62,7 @@ TEST_F(KnownBugs, BothMissTheDeletionInAWatchFromTheCompactedRevision) {
   story.insert(story.end(), {"settle", "watch k --rev=5 --name w"});
   EXPECT_EQ(upstream, "PUT\nk\n4\n");
   EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), upstream);
-  EXPECT_EQ(on_ours(text("1 {}", kHealed), story), "DELETE\nk\n\n" + upstream);
+  EXPECT_EQ(on_ours(text("1 {}", kFixedPreset), story), "DELETE\nk\n\n" + upstream);
 }
 
 // B8
@@ -105,7 +105,7 @@ TEST_F(KnownBugs, BothGiveOneTransactionTwoOutcomes) {
     return out;
   };
   EXPECT_EQ(revisions(kAsDebian), upstream);
-  EXPECT_EQ(revisions(kHealed), "2\n2\n2\n");
+  EXPECT_EQ(revisions(kFixedPreset), "2\n2\n2\n");
 }
 
 // B11
@@ -119,7 +119,7 @@ TEST_F(KnownBugs, BothSendAFutureWatchProgressBelowItsStart) {
   const Lines story{"put a 1", "watch a --rev=10 --name w", "settle", "progress w"};
   EXPECT_EQ(upstream, "progress notify: 2\n");
   EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), upstream);
-  EXPECT_EQ(on_ours(text("1 {}", kHealed), story), "");
+  EXPECT_EQ(on_ours(text("1 {}", kFixedPreset), story), "");
 }
 
 // B14
@@ -133,7 +133,7 @@ TEST_F(KnownBugs, BothSendNothingToAWatchFromRevisionMinusOne) {
   const Lines story{"put a 1", "put a 2", "watch a --rev=-1 --name w"};
   EXPECT_EQ(upstream, "");
   EXPECT_EQ(on_ours(text("1 {}", kAsDebian), story), upstream);
-  EXPECT_NE(on_ours(text("1 {}", kHealed), story), upstream);
+  EXPECT_NE(on_ours(text("1 {}", kFixedPreset), story), upstream);
 }
 
 }  // namespace

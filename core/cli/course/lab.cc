@@ -65,7 +65,7 @@ class Lesson {
     hints_shown_ = 0;
     open_question_.reset();
     skipped_ = 0;
-    has_control_ = false;
+    is_task_shown_ = false;
     over_ = 0;
     was_done_ = false;
     leads_there_ = true;
@@ -93,11 +93,11 @@ class Lesson {
   // `answer 2`.
   void set_the_scene(const course::LabScene& scene) {
     if (conversation_.is_left()) return;
-    has_control_ = has_control_ || script::arguments_of(scene.command.body, "task") != nullptr;
+    is_task_shown_ = is_task_shown_ || script::arguments_of(scene.command.body, "task") != nullptr;
     const auto* question = get_if<script::Ask>(&scene.outcome.demand);
     if (question != nullptr) open_question_ = *question;
     if (question != nullptr && (looks_back_ || repeat_answer(*question))) return;
-    if (question != nullptr && (has_control_ || !conversation_.reader().is_interactive())) {
+    if (question != nullptr && (is_task_shown_ || !conversation_.reader().is_interactive())) {
       out(course::question_text(*question, terminal_style()) +
           "  Type `answer` followed by your prediction when you are ready.\n");
       return;
@@ -320,11 +320,11 @@ class Lesson {
   std::vector<course::GoalCondition> checklist_;  // as it was last shown
   std::size_t hints_shown_ = 0;
   bool looks_back_ = false;
-  std::size_t attempt_ = 0;   // the attempt being viewed
-  bool has_control_ = false;  // the task has been presented
-  std::size_t over_ = 0;      // limits, and said
-  bool is_done_ = false;      // its completion has been announced
-  bool was_done_ = false;     // before `again`, too
+  std::size_t attempt_ = 0;     // the attempt being viewed
+  bool is_task_shown_ = false;  // the task has been presented
+  std::size_t over_ = 0;        // limits, and said
+  bool is_done_ = false;        // its completion has been announced
+  bool was_done_ = false;       // before `again`, too
   bool is_warned_ = false;
   bool leads_there_ = true;  // replaying the part's lines reaches the same state
 };

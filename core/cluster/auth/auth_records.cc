@@ -101,7 +101,7 @@ Violations violations(const AuthStore& store, const Backend& backend) {
     out.push_back({"AuthRowsCanBeRead", read.error().detail});
     return out;
   }
-  const auto invariant = [&](bool equal, std::string_view what) {
+  const auto expect_same = [&](bool equal, std::string_view what) {
     if (!equal) {
       out.push_back(
           {"AuthIsWhatItsRowsSay",
@@ -109,11 +109,11 @@ Violations violations(const AuthStore& store, const Backend& backend) {
                 what)});
     }
   };
-  invariant(again.enabled() == store.enabled(), "values for whether auth is enabled");
-  invariant(again.revision() == store.revision(), "revisions");
-  invariant(again.users() == store.users(), "users");
-  invariant(again.roles() == store.roles(), "roles");
-  invariant(again.cache() == store.cache(), "permissions");
+  expect_same(again.enabled() == store.enabled(), "values for whether auth is enabled");
+  expect_same(again.revision() == store.revision(), "revisions");
+  expect_same(again.users() == store.users(), "users");
+  expect_same(again.roles() == store.roles(), "roles");
+  expect_same(again.cache() == store.cache(), "permissions");
   return out;
 }
 

@@ -174,9 +174,9 @@ Result<void> validate_txn(const rpc::TxnRequest& txn, std::size_t max_ops, const
   return {};
 }
 
-template <class Invariant>
-bool all_ops(const rpc::TxnRequest& txn, Invariant&& invariant) {
-  return std::ranges::all_of(txn.success, invariant) && std::ranges::all_of(txn.failure, invariant);
+template <class Predicate>
+bool all_ops(const rpc::TxnRequest& txn, Predicate&& predicate) {
+  return std::ranges::all_of(txn.success, predicate) && std::ranges::all_of(txn.failure, predicate);
 }
 
 }  // namespace

@@ -26,9 +26,9 @@ script::Expression condition_of(const script::Command& command) {
   }
   const auto* expect = script::arguments_of(command.body, "expect");
   if (expect == nullptr || expect->has("output")) return {};
-  script::Expression invariant = expect->expression("ASSERTION");
-  if (script::eventually_within(invariant)) invariant.nodes.pop_back();
-  return invariant;
+  script::Expression assertion = expect->expression("ASSERTION");
+  if (script::eventually_within(assertion)) assertion.nodes.pop_back();
+  return assertion;
 }
 
 }  // namespace

@@ -15,7 +15,7 @@ namespace {
 using server::Version;
 
 // The timeout of a health check's read in 3.4. Later releases use the ordinary request timeout.
-constexpr Nanos kOldTimeout = seconds(1);
+constexpr Nanos kV34ReadTimeout = seconds(1);
 
 constexpr std::string_view kSerializable = "serializable_read";
 constexpr std::string_view kLinearizable = "linearizable_read";
@@ -109,10 +109,11 @@ void Probes::add_health_checks(Probe& probe, const sim::World& world,
   const HttpRequest& request = probe.request;
   const server::Member& member = world.member(request.member);
   const std::vector<std::string> excluded = values_in(request.query, "exclude");
-  const std::vector<std::string> goal_texts = values_in(request.query, "serializable");
+  const std::vector<std::string> serializable_values = values_in(request.query, "serializable");
   const bool is_old =
       !server::release_does(release_in(world, request.member), server::Change::LivezAndReadyz);
-  const bool is_serializable = !is_old && !goal_texts.empty() && goal_texts.front() == "true";
+  const bool is_serializable =
+      !is_old && !serializable_values.empty() && serializable_values.front() == "true";
   Check alarms{.name = kAlarms, .read = {}};
   for (const auto& [type, name] : {std::pair(rpc::AlarmType::NoSpace, "NOSPACE"),
                                    std::pair(rpc::AlarmType::Corrupt, "CORRUPT")}) {
@@ -151,7 +152,7 @@ std::optional<HttpResponse> Probes::begin(const HttpRequest& request, const sim:
                                           Nanos now, std::vector<RpcEvent>& events) {
   const Version version = world.config().version;
   const Nanos time_limit =
-      version == Version::V3_4 ? kOldTimeout : world.config().settings.calls.request_timeout;
+      version == Version::V3_4 ? kV34ReadTimeout : world.config().settings.calls.request_timeout;
   Probe probe{.request = request, .checks = {}, .deadline = now + time_limit.value()};
   if (request.path == "/health") {
     add_health_checks(probe, world, events);

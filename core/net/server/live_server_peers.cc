@@ -12,7 +12,8 @@ namespace orrery::net {
 
 namespace {
 
-constexpr auto kNewTimeout = std::chrono::milliseconds(1'000);  // for each member that may be there
+constexpr auto kBootstrapCheckTimeout =
+    std::chrono::milliseconds(1'000);  // for each member that may be there
 constexpr auto kJoinTimeout = std::chrono::seconds(10);
 
 std::vector<std::string> urls_of_others(const LiveServerOptions::Others& others) {
@@ -62,7 +63,8 @@ Result<bool> LiveServer::begin_among(const LiveServerOptions::Others& others) {
     return true;
   }
   const NodeId self = live_->world().member(1).id();
-  if (const auto view = ask_for_cluster(urls_of_others(others), outside_->tls(), kNewTimeout)) {
+  if (const auto view =
+          ask_for_cluster(urls_of_others(others), outside_->tls(), kBootstrapCheckTimeout)) {
     const auto known = std::ranges::find(view->members, self, &rpc::Member::id);
     if (known != view->members.end() && !known->client_urls.empty()) {
       return fail(Errc::Unavailable,

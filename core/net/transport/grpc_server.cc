@@ -51,7 +51,7 @@ struct GrpcServer::Impl {
     bool is_stuck = false;     // the socket takes no more
   };
 
-  enum class FaultOutcome : std::uint8_t { Lives, Ends };
+  enum class SocketState : std::uint8_t { Lives, Ends };
 
   Impl(const GrpcOptions& options, Mailbox<Incoming>& to) {
     state.options = options;
@@ -64,8 +64,8 @@ struct GrpcServer::Impl {
   void adopt(int descriptor, std::uint32_t member, More&&... more);
   static bool gather(Socket& socket);
   std::span<const platform::Poller::Ready> wait(Nanos timeout);
-  FaultOutcome read(Socket& socket, HostTime now);
-  FaultOutcome write(Socket& socket, std::uint64_t id);
+  SocketState read(Socket& socket, HostTime now);
+  SocketState write(Socket& socket, std::uint64_t id);
   void mark(std::uint64_t id, Socket& socket);
   void schedule_output(const GrpcCall::Place& place, bool may_wait = false);
   void end_late_calls(HostTime now);
@@ -113,22 +113,22 @@ void GrpcServer::Impl::schedule_output(const GrpcCall::Place& place, bool may_wa
   if (!std::exchange(socket.has_events, true)) telling.push_back(place.connection);
 }
 
-GrpcServer::Impl::FaultOutcome GrpcServer::Impl::read(Socket& socket, HostTime now) {
+GrpcServer::Impl::SocketState GrpcServer::Impl::read(Socket& socket, HostTime now) {
   const ssize_t size = ::recv(socket.descriptor, buffer.data(), buffer.size(), MSG_DONTWAIT);
-  if (size == 0) return FaultOutcome::Ends;
-  if (size < 0) return errno == EAGAIN || errno == EINTR ? FaultOutcome::Lives : FaultOutcome::Ends;
+  if (size == 0) return SocketState::Ends;
+  if (size < 0) return errno == EAGAIN || errno == EINTR ? SocketState::Lives : SocketState::Ends;
   const bool is_good =
       socket.connection->receive({buffer.data(), static_cast<std::size_t>(size)}, now);
-  return is_good ? FaultOutcome::Lives : FaultOutcome::Ends;
+  return is_good ? SocketState::Lives : SocketState::Ends;
 }
 
-GrpcServer::Impl::FaultOutcome GrpcServer::Impl::write(Socket& socket, std::uint64_t id) {
+GrpcServer::Impl::SocketState GrpcServer::Impl::write(Socket& socket, std::uint64_t id) {
   const bool was_stuck = std::exchange(socket.is_stuck, false);
   while (!socket.is_stuck && gather(socket)) {
     const ssize_t sent = ::send(socket.descriptor, socket.out.data() + socket.out_at,
                                 socket.out.size() - socket.out_at, MSG_DONTWAIT | MSG_NOSIGNAL);
     if (sent < 0 && errno == EINTR) continue;
-    if (sent < 0 && errno != EAGAIN) return FaultOutcome::Ends;
+    if (sent < 0 && errno != EAGAIN) return SocketState::Ends;
     if (sent < 0) {
       socket.is_stuck = true;
     } else {
@@ -136,15 +136,14 @@ GrpcServer::Impl::FaultOutcome GrpcServer::Impl::write(Socket& socket, std::uint
     }
   }
   if (socket.is_stuck != was_stuck) poller.watch_output(socket.descriptor, id, socket.is_stuck);
-  return !socket.is_stuck && socket.connection->is_over() ? FaultOutcome::Ends
-                                                          : FaultOutcome::Lives;
+  return !socket.is_stuck && socket.connection->is_over() ? SocketState::Ends : SocketState::Lives;
 }
 
 void GrpcServer::Impl::write_one(std::uint64_t id) {
   const auto found = sockets.find(id);
   if (found == sockets.end()) return;
   found->second->has_answers = found->second->has_events = false;
-  if (write(*found->second, id) == FaultOutcome::Ends) sockets.erase(found);
+  if (write(*found->second, id) == SocketState::Ends) sockets.erase(found);
 }
 
 void GrpcServer::Impl::write_answers() {
@@ -239,7 +238,7 @@ void GrpcServer::poll(Nanos timeout) {
   for (const auto& [id, can_read] : ready) {
     const auto found = impl_->sockets.find(id);
     if (found == impl_->sockets.end()) continue;
-    if (can_read && impl_->read(*found->second, now) == Impl::FaultOutcome::Ends) {
+    if (can_read && impl_->read(*found->second, now) == Impl::SocketState::Ends) {
       impl_->sockets.erase(found);
       continue;
     }

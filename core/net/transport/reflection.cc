@@ -71,8 +71,8 @@ Reflection::Reflection(BytesView descriptor_set) {
 }
 
 const Reflection& Reflection::of_api_server() {
-  static const Reflection api_server(service_descriptors());
-  return api_server;
+  static const Reflection reflection(service_descriptors());
+  return reflection;
 }
 
 void Reflection::read_file(BytesView descriptor) {

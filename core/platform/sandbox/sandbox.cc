@@ -38,9 +38,9 @@ class Watch {
         streams_{pollfd{printed, POLLIN, 0}, pollfd{told, POLLIN, 0}} {}
 
   Ended until_the_end() {
-    constexpr int kTimeLimit = 20;  // units: ms
+    constexpr int kPollInterval = 20;  // units: ms
     while (streams_[0].fd >= 0 || streams_[1].fd >= 0) {
-      ::poll(streams_.data(), streams_.size(), kTimeLimit);
+      ::poll(streams_.data(), streams_.size(), kPollInterval);
       listen(streams_[0], out_.printed);
       listen(streams_[1], out_.told);
       if (const auto passed = passed_limit()) return end(*passed);

@@ -45,11 +45,11 @@ void Interpreter::remember(const sim::Submit& submit) {
 
 // Runs until the point at which a real client command would return.
 Result<void> Interpreter::await(const client::ClientCommand& command) {
-  const auto until = [&](const Goal& goal, std::int64_t progress_callback,
+  const auto until = [&](const Goal& goal, std::int64_t timeout_seconds,
                          const std::string& failed) {
-    const auto stop = advance(goal, world().now() + seconds(progress_callback).value());
+    const auto stop = advance(goal, world().now() + seconds(timeout_seconds).value());
     if (stop && *stop == Stop::TimeUp && !failed.empty()) {
-      note(text("{} within {}s", failed, progress_callback));
+      note(text("{} within {}s", failed, timeout_seconds));
     }
     return stop ? Result<void>() : fail(stop.error());
   };

@@ -162,12 +162,12 @@ Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expr
       std::max<std::size_t>(1, (last + places - 1) / std::max<std::size_t>(places, 1));
   for (std::size_t step = 0;; step = std::min(step + between, last)) {
     const sim::World world = timeline.world_at(step);
-    FaultOutcome outcome_kind{.step = step, .ends_so = 0};
+    FaultOutcome outcome{.step = step, .ends_so = 0};
     for (std::uint64_t future = 1; future <= count; ++future) {
       if (!progress_callback.lasts(step, last)) return not_awaited();
-      outcome_kind.ends_so += ends_so(world, bad, future) ? 1U : 0U;
+      outcome.ends_so += ends_so(world, bad, future) ? 1U : 0U;
     }
-    out.push_back(outcome_kind);
+    out.push_back(outcome);
     if (step == last) return out;
   }
 }

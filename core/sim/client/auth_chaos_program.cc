@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint64_t kNames = 4;  // users u0 .. u3, roles r0 .. r3, keys k0 .. k3
 
-struct TrafficEvent {
+struct ChaosOperation {
   std::string words;
   std::optional<rpc::Request> request;  // none = a restart
   std::uint32_t member = 0;
@@ -33,7 +33,7 @@ class Dice {
   std::uint64_t counter_;
 };
 
-TrafficEvent auth_operation(Dice& dice, std::uint64_t kind) {
+ChaosOperation auth_operation(Dice& dice, std::uint64_t kind) {
   const std::string user = dice.name('u');
   const std::string role = dice.name('r');
   if (kind == 0) {
@@ -55,7 +55,7 @@ TrafficEvent auth_operation(Dice& dice, std::uint64_t kind) {
           rpc::AuthRequest(rpc::AuthRoleGrantPermissionRequest{role, permission}), 0};
 }
 
-TrafficEvent operation_of(ProgramApi& hands, const Monkey& work) {
+ChaosOperation operation_of(ProgramApi& hands, const Monkey& work) {
   Dice dice(hands, work.done);
   const std::uint64_t kinds = work.restarts ? 11 : 10;
   const std::uint64_t kind = dice.below(kinds);
@@ -72,7 +72,7 @@ TrafficEvent operation_of(ProgramApi& hands, const Monkey& work) {
 
 void act(ProgramApi& hands, Monkey& work) {
   ++work.done;
-  const TrafficEvent operation = operation_of(hands, work);
+  const ChaosOperation operation = operation_of(hands, work);
   hands.say(text("{:>6} ms  {}", hands.now().value() / 1'000'000, operation.words));
   if (operation.request) {
     hands.ask(*operation.request);

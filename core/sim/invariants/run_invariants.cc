@@ -14,7 +14,7 @@ namespace {
 using server::Member;
 using sim::World;
 
-constexpr std::int64_t kTimeLimit = 20;  // units: election timeouts
+constexpr std::int64_t kMaxElectionTimeouts = 20;  // units: election timeouts
 
 constexpr std::int64_t kStableFor = 5;  // units: election timeouts
 
@@ -100,8 +100,8 @@ Violations progress_violations(const World& world) {
   if (has_omitted_a_liveness_rule(world)) return stability_violations(world);
   if (any_member_leads(world) || !must_make_progress(world)) return {};
   World later = world;
-  const Nanos time_limit = world.config().settings.raft.election_timeout();
-  const Nanos end = world.now() + kTimeLimit * time_limit.value();
+  const Nanos election_timeout = world.config().settings.raft.election_timeout();
+  const Nanos end = world.now() + kMaxElectionTimeouts * election_timeout.value();
   while (later.now() < end) {
     const auto next = later.next();
     if (!next || !later.perform(*next)) break;
@@ -120,7 +120,7 @@ Violations stability_violations(const World& world) {
   Term term;
   Index committed;
   std::int64_t stable_for = 0;
-  for (std::int64_t round = 1; round <= kTimeLimit; ++round) {
+  for (std::int64_t round = 1; round <= kMaxElectionTimeouts; ++round) {
     const Nanos until = world.now() + round * timeout;
     for (auto next = later.next(); next && later.now() < until; next = later.next()) {
       if (!later.perform(*next)) break;
@@ -139,7 +139,7 @@ Violations stability_violations(const World& world) {
     }
   }
   return {{"Progress", text("{} in the next {} s, although a quorum is up and connected", problem,
-                            kTimeLimit * timeout / 1'000'000'000)}};
+                            kMaxElectionTimeouts * timeout / 1'000'000'000)}};
 }
 
 }  // namespace orrery::invariants

@@ -91,17 +91,17 @@ AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members) {
                            [&](std::size_t i) { return committed(members[i]); });
   // Place the members that define a group first, because a lagging member may seem to match only the first group
   // until the others exist.
-  Which initial_members;
+  Which representatives;
   for (const std::size_t who : order) {
-    const bool is_new = std::ranges::all_of(initial_members, [&](std::size_t founder) {
+    const bool is_new = std::ranges::all_of(representatives, [&](std::size_t founder) {
       return parting_of(members[founder], members[who]).has_value();
     });
-    if (is_new) initial_members.push_back(who);
+    if (is_new) representatives.push_back(who);
   }
   AgreementGroups out;
-  for (const std::size_t who : initial_members) out.sides.push_back({who});
+  for (const std::size_t who : representatives) out.sides.push_back({who});
   for (const std::size_t who : order) {
-    if (!is_among(initial_members, who)) seat(members, who, out);
+    if (!is_among(representatives, who)) seat(members, who, out);
   }
   if (out.sides.size() > 1) {
     std::ranges::stable_sort(out.sides, std::less(), [](const auto& side) { return side.front(); });

@@ -21,15 +21,15 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
       .words = text("{} and {} are the same member", one.name, other.name),
       .why = text("Both directories belong to member {:x}. ", one.identity.node.value()),
       .advice = keep_copies_of(members)};
-  const auto diverged = parting_of(one, other);
-  if (diverged) {
-    const std::string where = diverged->entry != Index(0)
-                                  ? text("entry {}", diverged->entry.value())
-                                  : text("revision {}", diverged->revision);
+  const auto divergence = parting_of(one, other);
+  if (divergence) {
+    const std::string where = divergence->entry != Index(0)
+                                  ? text("entry {}", divergence->entry.value())
+                                  : text("revision {}", divergence->revision);
     out.why += text(
         "A member has run on each directory since the copy was made, and they differ from {} on.",
         where);
-    out.agreement_groups = {.sides = {{a}, {b}}, .parting = *diverged};
+    out.agreement_groups = {.sides = {{a}, {b}}, .parting = *divergence};
   } else if (committed(one) == committed(other)) {
     out.why += "They have the same data.";
   } else {

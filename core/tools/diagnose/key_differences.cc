@@ -88,7 +88,7 @@ std::string words_of_cell(const Cell& cell) {
   return when.empty() ? "-" : "deleted" + when;
 }
 
-std::vector<const DirectoryScan*> initial_members_of(std::span<const DirectoryScan> members,
+std::vector<const DirectoryScan*> representatives_of(std::span<const DirectoryScan> members,
                                                      const AgreementGroups& agreement_groups) {
   std::vector<const DirectoryScan*> out;
   out.reserve(agreement_groups.sides.size());
@@ -120,7 +120,7 @@ KeyTable key_table(std::span<const DirectoryScan> members,
   KeyTable out;
   if (agreement_groups.sides.size() < 2) return out;
   std::set<Bytes, std::less<>> keys =
-      unlike_rows(initial_members_of(members, agreement_groups), kEver).keys;
+      unlike_rows(representatives_of(members, agreement_groups), kEver).keys;
   std::vector<std::vector<LogChange>> pending;
   for (const DirectoryScan& one : members) {
     out.members.push_back(one.name);
@@ -156,7 +156,7 @@ std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> membe
                                             const AgreementGroups& agreement_groups) {
   if (agreement_groups.sides.size() != 2 || agreement_groups.parting.entry != Index(0))
     return std::nullopt;
-  const std::vector<const DirectoryScan*> both = initial_members_of(members, agreement_groups);
+  const std::vector<const DirectoryScan*> both = representatives_of(members, agreement_groups);
   const std::array<Puts, 2> asked{last_puts(*both[0]), last_puts(*both[1])};
   std::set<Bytes, std::less<>> keys;
   for (const auto& [key, change] : asked[0]) {

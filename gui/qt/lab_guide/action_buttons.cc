@@ -15,23 +15,23 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 // The button label of a command, with slots for its first two arguments. Other commands must be typed.
-struct OperationWords {
+struct ActionLabel {
   const char* name;
   int arguments;
   const char* words;
   Icon icon = Icon::None;
 };
 
-constexpr std::array kOperationWords{
-    OperationWords{"put", 2, "Write %1 = %2"},
-    OperationWords{"get", 1, "Read %1"},
-    OperationWords{"watch", 1, "Watch %1"},
-    OperationWords{"settle", 0, "Run until the cluster is idle", Icon::Play},
-    OperationWords{"step", 0, "One small step", Icon::Step},
-    OperationWords{"run", 1, "Run for %1", Icon::Play},
-    OperationWords{"campaign", 1, "Start an election at %1", Icon::Flag},
-    OperationWords{"crash", 1, "Crash %1", Icon::Bolt},
-    OperationWords{"restart", 1, "Restart %1", Icon::Restart},
+constexpr std::array kActionLabels{
+    ActionLabel{"put", 2, "Write %1 = %2"},
+    ActionLabel{"get", 1, "Read %1"},
+    ActionLabel{"watch", 1, "Watch %1"},
+    ActionLabel{"settle", 0, "Run until the cluster is idle", Icon::Play},
+    ActionLabel{"step", 0, "One small step", Icon::Step},
+    ActionLabel{"run", 1, "Run for %1", Icon::Play},
+    ActionLabel{"campaign", 1, "Start an election at %1", Icon::Flag},
+    ActionLabel{"crash", 1, "Crash %1", Icon::Bolt},
+    ActionLabel{"restart", 1, "Restart %1", Icon::Restart},
 };
 
 // A word such as "FROM" is a value that the student has to find.
@@ -39,12 +39,12 @@ bool is_placeholder(const QString& word) {
   return word == word.toUpper() && word != word.toLower();
 }
 
-OfferedAction operation_of(const QString& line) {
+OfferedAction offered_action_of(const QString& line) {
   const QStringList parts = line.split(u' ', Qt::SkipEmptyParts);
-  const auto row = std::ranges::find_if(kOperationWords, [&](const OperationWords& one) {
+  const auto row = std::ranges::find_if(kActionLabels, [&](const ActionLabel& one) {
     return parts.value(0) == QLatin1String(one.name);
   });
-  if (row == kOperationWords.end() || parts.size() <= row->arguments ||
+  if (row == kActionLabels.end() || parts.size() <= row->arguments ||
       std::ranges::any_of(parts, is_placeholder)) {
     return {};
   }
@@ -55,11 +55,11 @@ OfferedAction operation_of(const QString& line) {
 
 }  // namespace
 
-std::vector<OfferedAction> operations_in(const QString& text) {
+std::vector<OfferedAction> actions_in(const QString& text) {
   static const QRegularExpression code(u"`([^`]+)`"_s);
   std::vector<OfferedAction> out;
   for (auto at = code.globalMatch(text); at.hasNext();) {
-    OfferedAction one = operation_of(at.next().captured(1));
+    OfferedAction one = offered_action_of(at.next().captured(1));
     if (!one.words.isEmpty() && std::ranges::find(out, one) == out.end()) out.push_back(one);
   }
   return out;
@@ -73,19 +73,19 @@ ActionButtons::ActionButtons(Session* session, const Theme* theme, QWidget* pare
 void ActionButtons::mark_done() {
   const auto& commands = session_->branch().commands;
   for (std::size_t i = 0; i < buttons_.size(); ++i) {
-    const OfferedAction& operation = shown_[i];
-    if (operation.icon != Icon::None || operation.is_draft) continue;
+    const OfferedAction& action = shown_[i];
+    if (action.icon != Icon::None || action.is_draft) continue;
     const bool is_done = std::ranges::any_of(commands, [&](const sim::CommandMark& one) {
-      return one.line == operation.line.toStdString() && one.at < session_->position();
+      return one.line == action.line.toStdString() && one.at < session_->position();
     });
-    buttons_[i]->set_words(is_done ? Icon::Check : Icon::None, operation.words);
+    buttons_[i]->set_words(is_done ? Icon::Check : Icon::None, action.words);
   }
 }
 
-void ActionButtons::show_operations(const std::vector<OfferedAction>& operations) {
-  setVisible(!operations.empty());
-  if (shown_ == operations) return;
-  shown_ = operations;
+void ActionButtons::show_actions(const std::vector<OfferedAction>& offered) {
+  setVisible(!offered.empty());
+  if (shown_ == offered) return;
+  shown_ = offered;
   // Delete later, because one of them may be the button whose click is being handled.
   for (QWidget* old : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
     column_->removeWidget(old);
@@ -93,7 +93,7 @@ void ActionButtons::show_operations(const std::vector<OfferedAction>& operations
     old->deleteLater();
   }
   buttons_.clear();
-  for (const OfferedAction& one : operations) {
+  for (const OfferedAction& one : offered) {
     auto* button = new Button(theme_, Button::Kind::Plain, one.icon, one.words, this);
     button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(button, &QAbstractButton::clicked, session_, [this, one] {

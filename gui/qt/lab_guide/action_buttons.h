@@ -23,13 +23,13 @@ struct OfferedAction {
 };
 
 // The actions that this text asks the student to take, in order: the code spans that have a button label.
-std::vector<OfferedAction> operations_in(const QString& text);
+std::vector<OfferedAction> actions_in(const QString& text);
 
 class ActionButtons : public QWidget {
  public:
   ActionButtons(Session* session, const Theme* theme, QWidget* parent);
 
-  void show_operations(const std::vector<OfferedAction>& operations);
+  void show_actions(const std::vector<OfferedAction>& offered);
   const std::vector<Button*>& buttons() const { return buttons_; }
 
  private:

@@ -87,7 +87,7 @@ void GoalCard::paintEvent(QPaintEvent*) {
 TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
-      operations_(new ActionButtons(session, theme, this)),
+      action_buttons_(new ActionButtons(session, theme, this)),
       expected_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       closing_(new LabText(session, theme, Face::Body, this)),
       to_line_(new Button(theme, Button::Kind::Link, Icon::Forward, phrase("Show the faulty line"),
@@ -98,7 +98,7 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
       show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
                           phrase("Show me (forfeits the points)"), this)) {
   auto* column = new_column(this, 8);
-  add_all(column, {operations_, expected_, closing_});
+  add_all(column, {action_buttons_, expected_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);
   add_all(ways, {to_line_, to_done_, again_, show_me_});
   column->addLayout(ways);
@@ -115,7 +115,7 @@ void TaskCard::refresh(const QString& expected) {
   if (!lab.task && !lab.shows_way) return;
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
   const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done;
-  operations_->show_operations(is_first ? operations_in(lab.given) : std::vector<OfferedAction>());
+  action_buttons_->show_actions(is_first ? actions_in(lab.given) : std::vector<OfferedAction>());
   expected_->setText(expected.isEmpty()
                          ? QString()
                          : phrase("Your prediction: %1. Complete the task to check it.")

@@ -52,7 +52,7 @@ class TaskCard : public QWidget {
 
   // The text shown once the task is done.
   QString closing() const { return closing_->words(); }
-  ActionButtons* operations() { return operations_; }
+  ActionButtons* action_buttons() { return action_buttons_; }
   Button* to_line() { return to_line_; }
   Button* to_done() { return to_done_; }
   Button* again() { return again_; }
@@ -60,7 +60,7 @@ class TaskCard : public QWidget {
 
  private:
   Session* session_;
-  ActionButtons* operations_;
+  ActionButtons* action_buttons_;
   Label* expected_;
   LabText* closing_;
   Button* to_line_;  // to the faulty line in Source

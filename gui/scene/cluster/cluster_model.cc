@@ -121,7 +121,7 @@ std::vector<Vote> votes_for(const sim::World& world, const raft::Raft& raft) {
 }
 
 // A whole ring is the longest possible timeout, so that members with different random timeouts look different.
-double election_timeout_of(const raft::Raft& raft, Role role) {
+double timeout_left_of(const raft::Raft& raft, Role role) {
   if (role != Role::Follower && role != Role::Candidate) return -1;
   const raft::State& state = raft.state();
   if (state.randomized_election_timeout == 0) return 1;
@@ -180,7 +180,7 @@ ShownMember shown_member(const sim::World& world, std::uint32_t no) {
   out.role = shown_role(raft, out.is_learner);
   out.words = member.faults().paused ? "paused" : role_says(world, raft, out.role);
   out.term = raft.term().value();
-  out.time_limit = election_timeout_of(raft, out.role);
+  out.timeout_left = timeout_left_of(raft, out.role);
   out.votes = votes_for(world, raft);
   return out;
 }

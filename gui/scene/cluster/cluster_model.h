@@ -29,7 +29,7 @@ struct ShownMember {
   std::uint64_t term = 0;   // 0 = unknown, because the member is down
   bool is_learner = false;  // also while it is down
   // The time left until it asks for votes, as a share of the longest timeout; -1 = none runs.
-  double time_limit = -1;
+  double timeout_left = -1;
   std::vector<Vote> votes = {};  // its votes, during or just after an election; may be empty
   LogEnd log = {};
   std::vector<std::string> faults = {};  // its lasting faults and paused lanes, one clause each

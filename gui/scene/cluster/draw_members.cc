@@ -74,13 +74,13 @@ class MemberPainter {
       return picture.circle(place_.centre, layout_.ring(), Color::None, Color::Text, width * 0.8);
     }
     // In a thumbnail, an arc would look like a leader's ring.
-    if (member_.time_limit < 0 || layout_.radius < px(16)) return;
+    if (member_.timeout_left < 0 || layout_.radius < px(16)) return;
     picture.circle(place_.centre, layout_.ring(), Color::None, Color::Line, width);
     picture.add({.kind = Shape::Kind::Arc,
                  .at = Rect::around(place_.centre, layout_.ring()),
                  .pen = Color::Muted,
                  .width = width,
-                 .share = member_.time_limit * kWholeArc});
+                 .share = member_.timeout_left * kWholeArc});
   }
 
   void draw_body() {

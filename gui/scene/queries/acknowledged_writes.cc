@@ -49,7 +49,7 @@ bool is_live(const VolatileState& run, const AcknowledgedWriteStatus& write) {
 
 KeptAt absent(const sim::World& world, const VolatileState& run,
               const AcknowledgedWriteStatus& write) {
-  if (const auto at = elsewhere(run, write.event)) return {WriteState::RemoteMembers, *at};
+  if (const auto at = elsewhere(run, write.event)) return {WriteState::OtherRevision, *at};
   const bool behind = write.event.kv.mod_revision > run.store.current_revision();
   if (behind && !is_refused(world, run, write.via)) return {WriteState::NotYet};
   return {WriteState::Missing};

@@ -20,7 +20,7 @@ std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world, std:
 
 enum class WriteState : std::uint8_t {
   There,
-  RemoteMembers,  // the same write, at another revision than its client was told
+  OtherRevision,  // the same write, at another revision than its client was told
   Missing,
   NotYet,
   Compacted,

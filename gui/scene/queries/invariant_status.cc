@@ -30,24 +30,24 @@ bool is_small(const sim::World& world) {
 }
 
 // The invariants that always have a status light.
-struct InvariantStatus {
+struct ListedInvariant {
   const char* name;
   bool at_rest = false;    // checked only in a settled world
   bool repairable = true;  // it may hold again
 };
 
 constexpr std::array kLit{
-    InvariantStatus{"CiCoupled"_invariant},
-    InvariantStatus{"AuthRevEq"_invariant},
-    InvariantStatus{"StateEq"_invariant},
-    InvariantStatus{"RevMonotone"_invariant},
-    InvariantStatus{"WatchResumable"_invariant},
-    InvariantStatus{.name = "MembersAgree"_invariant, .at_rest = true},
-    InvariantStatus{.name = "AcknowledgedWriteSurvives"_invariant, .at_rest = true},
-    InvariantStatus{.name = "ReadsTellTheTruth"_invariant, .at_rest = true},
-    InvariantStatus{.name = "LinearizableReads"_invariant, .at_rest = true},
-    InvariantStatus{.name = "NothingWithoutPermission"_invariant, .repairable = false},
-    InvariantStatus{.name = "LeaseNeverEarly"_invariant, .repairable = false},
+    ListedInvariant{"CiCoupled"_invariant},
+    ListedInvariant{"AuthRevEq"_invariant},
+    ListedInvariant{"StateEq"_invariant},
+    ListedInvariant{"RevMonotone"_invariant},
+    ListedInvariant{"WatchResumable"_invariant},
+    ListedInvariant{.name = "MembersAgree"_invariant, .at_rest = true},
+    ListedInvariant{.name = "AcknowledgedWriteSurvives"_invariant, .at_rest = true},
+    ListedInvariant{.name = "ReadsTellTheTruth"_invariant, .at_rest = true},
+    ListedInvariant{.name = "LinearizableReads"_invariant, .at_rest = true},
+    ListedInvariant{.name = "NothingWithoutPermission"_invariant, .repairable = false},
+    ListedInvariant{.name = "LeaseNeverEarly"_invariant, .repairable = false},
 };
 
 // Lights of their own say the same of every moment: cluster_checks.cc.
@@ -102,7 +102,7 @@ CheckLight light_named(std::string_view invariant) {
   return out;
 }
 
-CheckLight light_of(const InvariantStatus& invariant, const script::Report& report,
+CheckLight light_of(const ListedInvariant& invariant, const script::Report& report,
                     const sim::World& world) {
   CheckLight out = light_named(invariant.name);
   judge(out, gather_invariant(report, invariant.name), invariant.repairable);
@@ -118,7 +118,7 @@ CheckLight light_of(const InvariantStatus& invariant, const script::Report& repo
 }
 
 bool has_a_light(std::string_view invariant) {
-  return std::ranges::find(kLit, invariant, &InvariantStatus::name) != kLit.end() ||
+  return std::ranges::find(kLit, invariant, &ListedInvariant::name) != kLit.end() ||
          std::ranges::find(kSaidElsewhere, invariant) != kSaidElsewhere.end();
 }
 
@@ -153,7 +153,7 @@ CheckLight unlit(std::string_view invariant) {
 std::vector<CheckLight> invariant_lights(const std::optional<script::Report>& report,
                                          std::size_t unseen, const sim::World& world) {
   std::vector<CheckLight> out;
-  for (const InvariantStatus& invariant : kLit) {
+  for (const ListedInvariant& invariant : kLit) {
     if (report) {
       out.push_back(light_of(invariant, *report, world));
       continue;

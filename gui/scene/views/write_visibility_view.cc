@@ -27,7 +27,7 @@ Cell seen_on(const sim::World& world, std::uint32_t member, const AcknowledgedWr
   const bool deleted = write.event.type == mvccpb::EventType::Delete;
   switch (found.kept) {
     case WriteState::There: return {.words = "\u2713", .color = Color::Good};
-    case WriteState::RemoteMembers:
+    case WriteState::OtherRevision:
       return {.words = text("! at {}", found.revision), .color = Color::Warn};
     case WriteState::Missing:
       return {.words = deleted ? "\u2717 no trace" : "\u2717 missing", .color = Color::Bad};

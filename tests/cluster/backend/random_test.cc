@@ -25,9 +25,9 @@ constexpr Shape kShapes[] = {
 
 constexpr Bucket kUsed[] = {Bucket::Key, Bucket::Lease, Bucket::Meta};
 
-class CheckedRun {
+class RandomWorkload {
  public:
-  CheckedRun(const Shape& shape, std::uint64_t seed) : shape_(shape), draws_(seed) {}
+  RandomWorkload(const Shape& shape, std::uint64_t seed) : shape_(shape), draws_(seed) {}
 
   void operate() {
     const Bucket bucket = kUsed[draws_.below(3)];
@@ -116,7 +116,7 @@ TEST(Random, BackendOperationsAndCommitsAgreeWithAReferenceMapAndEveryFileOpens)
     SCOPED_TRACE(shape.name);
     for (std::uint64_t seed = 0; seed < 4; ++seed) {
       SCOPED_TRACE(seed);
-      CheckedRun trial(shape, seed);
+      RandomWorkload trial(shape, seed);
       trial.run(shape.batch >= 4000 ? 4 : 15);
       ASSERT_FALSE(testing::Test::HasFatalFailure());
     }

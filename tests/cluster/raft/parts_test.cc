@@ -494,7 +494,7 @@ TEST(Raft, ACopyIsIndependent) {
   EXPECT_EQ(log_of(before), Terms{1});
 }
 
-TEST(InvariantFilter, TwoLeadersInOneTermViolateElectionSafety) {
+TEST(RaftInvariants, TwoLeadersInOneTermViolateElectionSafety) {
   const Raft one = leader({.id = 1});
   const Raft two = leader({.id = 2});
   const std::vector<const Raft*> members{&one, &two};
@@ -511,7 +511,7 @@ TEST(InvariantFilter, TwoLeadersInOneTermViolateElectionSafety) {
   EXPECT_EQ(over_time[0].invariant, "Election Safety");
 }
 
-TEST(InvariantFilter, DifferentCommittedEntriesAtOneIndexViolateStateMachineSafety) {
+TEST(RaftInvariants, DifferentCommittedEntriesAtOneIndexViolateStateMachineSafety) {
   const Raft one = member({.log = {1, 1}, .term = 2, .commit = 2});
   const Raft two = member({.id = 2, .log = {1, 2}, .term = 2, .commit = 2});
   const std::vector<const Raft*> members{&one, &two};
@@ -523,7 +523,7 @@ TEST(InvariantFilter, DifferentCommittedEntriesAtOneIndexViolateStateMachineSafe
   EXPECT_EQ(record.observe(Raft(), two).size(), 1U);
 }
 
-TEST(InvariantFilter, ALeaderMissingACommittedEntryViolatesLeaderCompleteness) {
+TEST(RaftInvariants, ALeaderMissingACommittedEntryViolatesLeaderCompleteness) {
   const Raft has_it = member({.id = 2, .log = {1, 1}, .term = 1, .commit = 2});
   const Raft leads = leader({.log = {1}, .term = 4});
   const std::vector<const Raft*> members{&has_it, &leads};
@@ -534,7 +534,7 @@ TEST(InvariantFilter, ALeaderMissingACommittedEntryViolatesLeaderCompleteness) {
   EXPECT_EQ(record.observe(Raft(), leads).front().invariant, "Leader Completeness");
 }
 
-TEST(InvariantFilter, LogsThatDifferBeforeACommonEntryViolateLogMatching) {
+TEST(RaftInvariants, LogsThatDifferBeforeACommonEntryViolateLogMatching) {
   const Raft one = member({.log = {1, 1, 3}, .term = 3});
   const Raft two = member({.id = 2, .log = {1, 2, 3}, .term = 3});
   const std::vector<const Raft*> members{&one, &two};
@@ -542,7 +542,7 @@ TEST(InvariantFilter, LogsThatDifferBeforeACommonEntryViolateLogMatching) {
   EXPECT_EQ(log_matching(members).size(), 1U);
 }
 
-TEST(InvariantFilter, AVoteChangedWithinATermOrADecreasingTermIsAViolation) {
+TEST(RaftInvariants, AVoteChangedWithinATermOrADecreasingTermIsAViolation) {
   const Raft before = member({.term = 2, .vote = 1});
   const Raft after = member({.term = 2, .vote = 3});
 

@@ -26,7 +26,7 @@ std::set<std::string> violated_invariants(Member& member, std::uint64_t client) 
   return out;
 }
 
-using InvariantFilter = std::set<std::string>;
+using InvariantNames = std::set<std::string>;
 
 Member b10(WatchBugs bugs) {
   Member member({}, bugs);
@@ -48,7 +48,7 @@ TEST(WatchBug, AStaleMinRevRepeatsEventsAfterASnapshot) {
             "PUT a@2, PUT a@3, PUT a@4, PUT a@2, PUT a@3, PUT a@4");
   EXPECT_EQ(brief(without.clients[1].responses()), "PUT a@2, PUT a@3, PUT a@4");
   EXPECT_TRUE(violated_invariants(with, 1).contains("WatchUnique"));
-  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
+  EXPECT_EQ(violated_invariants(without, 1), InvariantNames());
 }
 
 Member b11(WatchBugs bugs) {
@@ -72,8 +72,8 @@ TEST(WatchBug, RestoreLowersTheStartOfAFutureWatch) {
 
   EXPECT_EQ(brief(with.read(1)), "PUT a@3");
   EXPECT_EQ(brief(without.read(1)), "");
-  EXPECT_EQ(violated_invariants(with, 1), InvariantFilter{"WatchFilter"});
-  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
+  EXPECT_EQ(violated_invariants(with, 1), InvariantNames{"WatchFilter"});
+  EXPECT_EQ(violated_invariants(without, 1), InvariantNames());
 }
 
 TEST(WatchBug, WithTheBugOnAFutureWatchGetsProgressThatViolatesWatchBookmarkable) {
@@ -88,7 +88,7 @@ TEST(WatchBug, WithTheBugOnAFutureWatchGetsProgressThatViolatesWatchBookmarkable
 
     EXPECT_EQ(member.read(1).size(), bug ? 1U : 0U);
     EXPECT_EQ(violated_invariants(member, 1),
-              bug ? InvariantFilter{"WatchBookmarkable"} : InvariantFilter());
+              bug ? InvariantNames{"WatchBookmarkable"} : InvariantNames());
   }
 }
 
@@ -113,8 +113,8 @@ TEST(WatchBug, WithTheBugOnACompactedWatcherWithAFullChannelIsMarkedSyncedAndMis
   EXPECT_EQ(brief(with.clients[1].responses()), "PUT foo@12");
   EXPECT_EQ(brief(without.clients[1].responses()), "");
   EXPECT_EQ(without.clients[1].responses().back().compact_revision, 5);
-  EXPECT_EQ(violated_invariants(with, 1), (InvariantFilter{"WatchComplete", "WatchResumable"}));
-  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
+  EXPECT_EQ(violated_invariants(with, 1), (InvariantNames{"WatchComplete", "WatchResumable"}));
+  EXPECT_EQ(violated_invariants(without, 1), InvariantNames());
 }
 
 TEST(WatchBug, WithTheBugOnAProgressNotificationOvertakesEarlierEvents) {
@@ -133,7 +133,7 @@ TEST(WatchBug, WithTheBugOnAProgressNotificationOvertakesEarlierEvents) {
       EXPECT_EQ(responses[0].header.revision, 100);
     }
     EXPECT_EQ(violated_invariants(member, 1),
-              bug ? InvariantFilter{"WatchBookmarkable"} : InvariantFilter());
+              bug ? InvariantNames{"WatchBookmarkable"} : InvariantNames());
   }
 }
 
@@ -170,8 +170,8 @@ TEST(WatchBug, AWatchAtMinusOneMakesTheOthersOfItsRoundMissEvents) {
 
   EXPECT_EQ(brief(with.clients[1].responses()), "PUT a@5");
   EXPECT_EQ(brief(without.clients[1].responses()), "PUT a@2, PUT a@3, PUT a@4, PUT a@5");
-  EXPECT_EQ(violated_invariants(with, 1), (InvariantFilter{"WatchComplete", "WatchResumable"}));
-  EXPECT_EQ(violated_invariants(without, 1), InvariantFilter());
+  EXPECT_EQ(violated_invariants(with, 1), (InvariantNames{"WatchComplete", "WatchResumable"}));
+  EXPECT_EQ(violated_invariants(without, 1), InvariantNames());
 }
 
 // Not in the museum: progress for the whole stream (id -1) names no watches. One that is created while the
@@ -185,7 +185,7 @@ TEST(WatchBug, StreamProgressWronglyCoversAWatchCreatedMeanwhile) {
 
   member.watch(1, create("a", 1));
 
-  EXPECT_EQ(violated_invariants(member, 1), InvariantFilter{"WatchBookmarkable"});
+  EXPECT_EQ(violated_invariants(member, 1), InvariantNames{"WatchBookmarkable"});
 }
 
 }  // namespace

@@ -26,10 +26,10 @@ Event put_at(std::int64_t revision, std::string_view key) {
   return out;
 }
 
-WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateRequest>& goal_texts) {
+WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateRequest>& requests) {
   WatchStore store;
   store.open_stream(StreamId(1));
-  for (const auto& one : goal_texts) {
+  for (const auto& one : requests) {
     EXPECT_TRUE(store.watch(StreamId(1), one, revision, quiet).has_value());
   }
   return store;
@@ -57,13 +57,13 @@ TEST(Explain, SaysWhyEachWatcherAcceptsOrRejectsTheEvent) {
 }
 
 TEST(Explain, ReportsIntervalTreeNodesVisitedAndTheCostOfALinearScan) {
-  std::vector<rpc::WatchCreateRequest> goal_texts;
-  goal_texts.reserve(1'001);
+  std::vector<rpc::WatchCreateRequest> requests;
+  requests.reserve(1'001);
   for (int i = 0; i < 1'000; ++i) {
-    goal_texts.push_back(wish(text("k{:04}", i), text("k{:04}", i + 1)));
+    requests.push_back(wish(text("k{:04}", i), text("k{:04}", i + 1)));
   }
-  goal_texts.push_back(wish("k0500"));
-  const WatchStore store = store_at(1, goal_texts);
+  requests.push_back(wish("k0500"));
+  const WatchStore store = store_at(1, requests);
 
   const EventVerdicts all = verdicts_of(store, put_at(2, "k0500"));
 
@@ -102,11 +102,11 @@ TEST(Explain, PrintsOneLinePerWatcherWithWhyItMatchedOrNotAndThenTheLookupCost) 
 }
 
 TEST(Explain, NamesAFewUnvisitedWatchersAndCountsTheRest) {
-  std::vector<rpc::WatchCreateRequest> goal_texts;
-  goal_texts.reserve(100);
-  for (int i = 0; i < 100; ++i) goal_texts.push_back(wish(text("k{:02}", i)));
-  goal_texts.push_back(wish("z"));
-  const WatchStore store = store_at(1, goal_texts);
+  std::vector<rpc::WatchCreateRequest> requests;
+  requests.reserve(100);
+  for (int i = 0; i < 100; ++i) requests.push_back(wish(text("k{:02}", i)));
+  requests.push_back(wish("z"));
+  const WatchStore store = store_at(1, requests);
 
   const std::vector<std::string> lines = lines_of(verdicts_of(store, put_at(2, "z")), store);
 

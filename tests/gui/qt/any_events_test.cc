@@ -113,7 +113,7 @@ class AnyEvents {
   const std::string& longest_after() const { return longest_after_; }
 
  private:
-  struct TrafficEvent {
+  struct InputEvent {
     std::string name;
     std::function<void()> act;
   };
@@ -145,7 +145,7 @@ class AnyEvents {
     if (!window_.isVisible()) window_.show();
     if (operations_.empty()) think_of_something();
     if (!operations_.empty()) {
-      const TrafficEvent operation = std::move(operations_.front());
+      const InputEvent operation = std::move(operations_.front());
       operations_.pop_front();
       last_ = operation.name;
       if (tells_) std::cerr << left_ << " " << operation.name << '\n';
@@ -357,7 +357,7 @@ class AnyEvents {
   std::size_t left_;
   QString folder_;
   QStringList lines_;
-  std::deque<TrafficEvent> operations_;
+  std::deque<InputEvent> operations_;
   std::array<std::size_t, kViewNames.size()> seen_{};
   double worked_ = 0;
   double longest_ = 0;

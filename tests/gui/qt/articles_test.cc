@@ -15,9 +15,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
-void type_in_console(ProgramApi& hands, std::initializer_list<const char*> lines) {
+void type_in_console(WindowDriver& hands, std::initializer_list<const char*> lines) {
   hands.press(Qt::Key_G, Qt::ControlModifier);
   for (const char* line : lines) {
     hands.type(QString::fromLatin1(line));
@@ -26,7 +26,7 @@ void type_in_console(ProgramApi& hands, std::initializer_list<const char*> lines
 }
 
 // Follows the banner to the violation and its causes, and saves a script that violates the same invariant.
-void follow_promise(ProgramApi& hands, const QString& invariant, const QString& file) {
+void follow_promise(WindowDriver& hands, const QString& invariant, const QString& file) {
   ViolationBanner* banner = hands.window().shell().banner();
   ASSERT_TRUE(banner->isVisibleTo(&hands.window()));
   if (banner->to_moment()->isVisibleTo(banner)) hands.click(banner->to_moment());
@@ -61,7 +61,7 @@ void follow_promise(ProgramApi& hands, const QString& invariant, const QString& 
 
 TEST(Articles, WithTheTombstoneBugOnALostDeleteEventIsReproducedExplainedAndShrunk) {
   const QTemporaryDir folder;
-  ProgramApi hands;
+  WindowDriver hands;
   hands.click(hands.window().start().invitations()[1]);
   type_in_console(hands, {("cluster 1 --bug mvcc_restore_ignores_lone_tombstone "
                            "--compaction-batch-limit 5"),
@@ -114,7 +114,7 @@ TEST(Articles, DivergenceInImportedDataDirectoriesIsReportedExplainedAndShrunk) 
   const QTemporaryDir folder;
   const QString left = folder.filePath(u"left"_s);
   leave_directories(left);
-  ProgramApi hands;
+  WindowDriver hands;
 
   hands.press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
   hands.type(left);

@@ -253,7 +253,7 @@ TEST(LabFocus, ALabThatWasOpenedBeforeTheWindowShowsItsView) {
   MainWindow window(&session, Theme());
   window.show_view(WindowView::Overview);
   window.show();
-  testing::ProgramApi::settle();
+  testing::WindowDriver::settle();
   EXPECT_TRUE(window.shell().panel(u"revisions"_s)->isVisible());
 }
 

@@ -25,7 +25,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 void type(Session& session, std::initializer_list<QString> lines) {
   for (const QString& line : lines) {
@@ -59,13 +59,13 @@ void drop(MainWindow& window, const QStringList& paths) {
   QCoreApplication::sendEvent(&window, &enters);
   QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
   QCoreApplication::sendEvent(&window, &event);
-  ProgramApi::settle();
+  WindowDriver::settle();
 }
 
 TEST(Files, DroppedDataDirectoriesReportTheirDivergenceAndRunAsACluster) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
-  ProgramApi hands;
+  WindowDriver hands;
 
   drop(hands.window(), members);
 
@@ -115,7 +115,7 @@ bool click_on_row(OpenDialog& dialog, const QString& name, Qt::KeyboardModifiers
 TEST(Files, TheStartPageOpensDirectoriesByMouse) {
   const QTemporaryDir folder;
   make_members(folder);
-  ProgramApi hands;
+  WindowDriver hands;
   hands.click(hands.window().start().invitations().back());
   OpenDialog* dialog = asked_what_to_open();
   ASSERT_NE(dialog, nullptr);
@@ -126,7 +126,7 @@ TEST(Files, TheStartPageOpensDirectoriesByMouse) {
       << dialog->folder_button()->text().toStdString();
   ASSERT_TRUE(click_on_row(*dialog, u"n3"_s, Qt::ControlModifier));
   QTest::mouseClick(dialog->folder_button(), Qt::LeftButton);
-  ProgramApi::settle();
+  WindowDriver::settle();
 
   EXPECT_EQ(hands.window().view(), WindowView::Overview);
   EXPECT_EQ(hands.world().member_count(), 2U);
@@ -136,7 +136,7 @@ TEST(Files, TheStartPageOpensDirectoriesByMouse) {
 
 TEST(Files, TheOpenDialogAlsoOpensASavedRunFile) {
   const QTemporaryDir folder;
-  ProgramApi hands;
+  WindowDriver hands;
   const QString file = folder.filePath(u"a.orrery"_s);
   type(hands.session(), {u"cluster 5"_s, u"step"_s, u"save "_s + file, u"cluster 1"_s});
   hands.press(Qt::Key_O, Qt::ControlModifier);
@@ -149,7 +149,7 @@ TEST(Files, TheOpenDialogAlsoOpensASavedRunFile) {
 TEST(Files, TheSaveDialogClosesBeforeTheFileIsWritten) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"a.orrery"_s);
-  ProgramApi hands;
+  WindowDriver hands;
   type(hands.session(), {u"cluster 1"_s, u"step"_s});
   hands.press(Qt::Key_S, Qt::ControlModifier);
   auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
@@ -157,12 +157,12 @@ TEST(Files, TheSaveDialogClosesBeforeTheFileIsWritten) {
   QTest::keyClicks(QApplication::focusWidget(), file);
   static_cast<QDialog*>(dialog)->accept();
   EXPECT_FALSE(QFileInfo::exists(file));
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_TRUE(QFileInfo::exists(file));
 }
 
 TEST(Files, TheSearchFindsRevisionsLeasesAndSteps) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s,
                          u"lease grant 60"_s, u"settle"_s});
@@ -180,7 +180,7 @@ TEST(Files, TheSearchFindsRevisionsLeasesAndSteps) {
 }
 
 TEST(Files, AltLeftAndAltRightNavigateTheSelectionHistory) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.session().select({.kind = Ref::Kind::Member, .member = no});
@@ -217,7 +217,7 @@ TEST(Files, AnItemLeadsToTheStepThatCreatedIt) {
 
 TEST(Files, AnAutosavedRunCanBeRestoredAfterTheApplicationCrashes) {
   const QTemporaryDir folder;
-  ProgramApi hands;
+  WindowDriver hands;
   type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s});
   const Digest digest = hands.world().digest();
   Autosave kept(&hands.session(), folder.path(), nullptr);
@@ -231,9 +231,9 @@ TEST(Files, AnAutosavedRunCanBeRestoredAfterTheApplicationCrashes) {
   ASSERT_TRUE(
       QFile::rename(folder.filePath(files.front()), folder.filePath(u"999999999.orrery"_s)));
 
-  ProgramApi next;
+  WindowDriver next;
   next.window().keep_run(folder.path());
-  ProgramApi::settle();
+  WindowDriver::settle();
   ASSERT_TRUE(next.window().notices().words().contains(u"exited unexpectedly"_s));
   next.click(next.window().notices().act_button());
 
@@ -288,7 +288,7 @@ TEST(Files, AutosaveStopsAtAnImportedDiskThatExceedsItsSizeLimit) {
 }
 
 TEST(Files, TheWindowExportsAsWellFormedSvgWithShapesAndText) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   type(hands.session(), {u"until leader != none within 5s"_s, u"put '<b>&' 1 &"_s});
   SvgDevice drawing(hands.window().size());
@@ -308,7 +308,7 @@ TEST(Files, TheWindowExportsAsWellFormedSvgWithShapesAndText) {
 }
 
 TEST(Files, EveryFormatOfTheExportCommandHasAWindowCommand) {
-  ProgramApi hands;
+  WindowDriver hands;
   const auto& commands = hands.window().commands();
   for (const narration::Format& format : narration::formats()) {
     EXPECT_TRUE(std::ranges::any_of(commands, [&](const WindowCommand& one) {

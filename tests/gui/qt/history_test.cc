@@ -25,7 +25,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 const std::string kPublic = std::string(ORRERY_SOURCE_DIR) + "/../shared/histories";
 
@@ -53,7 +53,7 @@ QStringList words_in(const Picture& picture) {
 
 TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
   const QTemporaryDir folder;
-  ProgramApi hands;
+  WindowDriver hands;
 
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
 
@@ -70,7 +70,7 @@ TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
 
 TEST(HistoryPage, ABarSpansCallToResponseOrRunsToTheEndIfThereIsNoResponse) {
   const QTemporaryDir folder;
-  ProgramApi hands;
+  WindowDriver hands;
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
   const HistoryLayout& plan = hands.window().history().plan();
   const std::vector<Item>& items = hands.window().history().panel()->picture().items;
@@ -84,7 +84,7 @@ TEST(HistoryPage, ABarSpansCallToResponseOrRunsToTheEndIfThereIsNoResponse) {
 
 TEST(HistoryPage, AClickDescribesAnOperationAndEscapeReturnsToTheOverview) {
   const QTemporaryDir folder;
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   ASSERT_EQ(hands.window().view(), WindowView::Overview);
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
@@ -104,7 +104,7 @@ TEST(HistoryPage, AClickDescribesAnOperationAndEscapeReturnsToTheOverview) {
 
 TEST(HistoryPage, AnInvalidHistoryIsRefusedWithItsPosition) {
   const QTemporaryDir folder;
-  ProgramApi hands;
+  WindowDriver hands;
   EXPECT_FALSE(hands.window().open(write_log(folder, "1 :ok :read 4\n1 :invoke :read nil\n")));
   EXPECT_TRUE(
       hands.window().notices().words().contains(u":1: the history has a response for process 1"_s))
@@ -121,7 +121,7 @@ TEST(HistoryPage, TheSvgExportContainsTheWholeHistoryAndEscapesUserText) {
                            "{:process 0, :type :ok, :f :append, :key \"a\", :value \"<b>&\"}\n"
                            "{:process 1, :type :invoke, :f :get, :key \"a\", :value nil}\n"
                            "{:process 1, :type :ok, :f :get, :key \"a\", :value \"</text>\"}\n"));
-  ProgramApi hands;
+  WindowDriver hands;
   ASSERT_TRUE(hands.window().open(file));
   const Picture whole = hands.window().history().whole();
   SvgDevice drawing(q(whole.size).toSize());
@@ -168,7 +168,7 @@ TEST(ReportPage, OpensAtTheFirstViolationAndEnterGoesToTheNext) {
   ASSERT_TRUE(platform::write_file(
       client + "/watch.json",
       records::watch_of("a", 1, {records::events({records::put_event("b", "1", 2)})})));
-  ProgramApi hands;
+  WindowDriver hands;
 
   ASSERT_TRUE(hands.window().open(folder.path()));
 
@@ -191,7 +191,7 @@ TEST(ReportPage, OpensAtTheFirstViolationAndEnterGoesToTheNext) {
 TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
   if (!platform::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
   std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
-  ProgramApi hands;
+  WindowDriver hands;
   for (std::string line; std::getline(expected, line);) {
     const std::string file = line.substr(0, line.find('\t'));
     SCOPED_TRACE(file);
@@ -207,7 +207,7 @@ TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
     if (folder.isEmpty()) continue;
     for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
       hands.window().set_theme(Theme(mode));
-      ProgramApi::settle();
+      WindowDriver::settle();
       const QString name = q(file).section(u'/', -1).section(u'.', 0, 0);
       EXPECT_TRUE(hands.window().grab().save(u"%1/history-%2-%3.png"_s.arg(
           folder, name, mode == Theme::Mode::Dark ? u"dark"_s : u"light"_s)));

@@ -35,7 +35,7 @@ class InspectorOfAMember : public ::testing::Test {
     return out;
   }
 
-  testing::ProgramApi user_;
+  testing::WindowDriver user_;
 };
 
 TEST_F(InspectorOfAMember, AChangedFieldIsVisibleAfterEveryStepThatChangesTheMember) {

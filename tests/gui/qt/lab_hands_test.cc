@@ -22,10 +22,10 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using InvariantFilter = std::set<std::string>;
+using InvariantNames = std::set<std::string>;
 
-InvariantFilter in_state(const Session& session, CheckLight::State state) {
-  InvariantFilter out;
+InvariantNames in_state(const Session& session, CheckLight::State state) {
+  InvariantNames out;
   for (const CheckLight& light : session.checks()) {
     if (light.state == state) out.insert(light.invariant.empty() ? light.name : light.invariant);
   }
@@ -229,8 +229,8 @@ TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterViolatesFiveInvariants) {
     ASSERT_TRUE(session.continue_lab());
   }
   EXPECT_EQ(in_state(session, CheckLight::State::Broken),
-            (InvariantFilter{"StateEq", "MembersAgree", "AcknowledgedWriteSurvives",
-                             "LinearizableReads", "ReadsTellTheTruth"}));
+            (InvariantNames{"StateEq", "MembersAgree", "AcknowledgedWriteSurvives",
+                            "LinearizableReads", "ReadsTellTheTruth"}));
 }
 
 INSTANTIATE_TEST_SUITE_P(Museum, LabByHands, ::testing::Values("17", "18", "19"));

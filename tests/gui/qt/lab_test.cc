@@ -30,15 +30,15 @@ QString errors_of(const Session& session) {
 }
 
 TEST_P(LabTest, IsPlayedToItsEndByKeys) {
-  testing::ProgramApi hands;
+  testing::WindowDriver hands;
   Session& session = hands.session();
   MainWindow& window = hands.window();
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
   window.show_view(WindowView::Debugger);
-  testing::ProgramApi::settle();
+  testing::WindowDriver::settle();
   for (int presses = 0; presses < 200 && !session.lab().is_over(); ++presses) {
     window.guide().proof().finish();
-    testing::ProgramApi::settle();
+    testing::WindowDriver::settle();
     session.lab().waits_for_answer() ? hands.answer(session.lab().question->right)
                                      : hands.press(Qt::Key_Return, Qt::ControlModifier);
     ASSERT_NE(session.lab().said, u"The scenario stopped; the console shows the reason."_s)
@@ -103,10 +103,10 @@ TEST_P(AnyLabTest, OnlyTheCurrentQuestionsChoicesAreShown) {
 }
 
 TEST(LabInDebugger, OneClickSwitchesBetweenTheGuideAndTheFullLabText) {
-  testing::ProgramApi hands;
+  testing::WindowDriver hands;
   ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
   hands.window().show_view(WindowView::Debugger);
-  testing::ProgramApi::settle();
+  testing::WindowDriver::settle();
   LabPanel& panel = *hands.window().shell().lab();
   EXPECT_EQ(&hands.window().guide(), &panel.guide());
   EXPECT_TRUE(panel.guide().isVisible());

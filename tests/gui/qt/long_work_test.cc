@@ -16,7 +16,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 // Counts the progress callbacks and the work done between two of them.
 struct Waiter {
@@ -95,7 +95,7 @@ TEST(LongWork, ShrinkingAViolationReportsProgressAndReturnsAPartialResultIfCance
 }
 
 TEST(LongWork, TheWindowKeepsHandlingEventsAndEscapeCancelsTheOperation) {
-  ProgramApi hands;
+  WindowDriver hands;
   bool is_over = false;
   hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
     // As the event loop would bring it.
@@ -112,7 +112,7 @@ TEST(LongWork, TheWindowKeepsHandlingEventsAndEscapeCancelsTheOperation) {
 }
 
 TEST(LongWork, ANoticeShowsThePercentDoneAndDisappearsWhenTheOperationIsStopped) {
-  ProgramApi hands;
+  WindowDriver hands;
   QString told;
   hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
     while (progress_callback.lasts(40, 100)) {
@@ -121,7 +121,7 @@ TEST(LongWork, ANoticeShowsThePercentDoneAndDisappearsWhenTheOperationIsStopped)
     }
   });
   EXPECT_EQ(told, u"Something long. 40 % done."_s);
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_FALSE(hands.window().notices().isVisibleTo(&hands.window()));
 }
 

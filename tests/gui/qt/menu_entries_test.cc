@@ -15,7 +15,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 // The words of the entries that lead to it, from the bar on.
 using EntryPath = QStringList;
@@ -45,7 +45,7 @@ class MenuEntries : public ::testing::Test {
     testing::application();
     QApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
     QApplication::setQuitOnLastWindowClosed(false);
-    hands_ = std::make_unique<ProgramApi>();
+    hands_ = std::make_unique<WindowDriver>();
     ASSERT_TRUE(QDir::setCurrent(folder_.path()));
   }
 
@@ -76,7 +76,7 @@ class MenuEntries : public ::testing::Test {
     if (window.theme().mode() != mode) window.set_theme(Theme(mode));
     window.show_view(view);
     window.shell().reset_layout();
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
 
   // Whatever an entry could change.
@@ -128,7 +128,7 @@ class MenuEntries : public ::testing::Test {
       if (!menu->rect().contains(place)) return false;
       QTest::mouseClick(menu, Qt::LeftButton, Qt::NoModifier, place);
     }
-    ProgramApi::settle();
+    WindowDriver::settle();
     return true;
   }
 
@@ -139,7 +139,7 @@ class MenuEntries : public ::testing::Test {
       session.continue_lab();
     }
     session.execute(u"step"_s);
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
 
   // In one of two surroundings, since "Dark" does nothing in the dark.
@@ -154,7 +154,7 @@ class MenuEntries : public ::testing::Test {
       const bool is_of_a_part = path.back().contains(u"part"_s);
       if (is_of_a_part || path.back().contains(u"the lab"_s)) {
         EXPECT_TRUE(hands_->window().open(testing::lab_path("01-first-watch")));
-        ProgramApi::settle();
+        WindowDriver::settle();
       }
       if (is_of_a_part) go_to_task(hands_->session());
       const QString before = look();
@@ -166,7 +166,7 @@ class MenuEntries : public ::testing::Test {
 
   QString before_ = QDir::currentPath();
   QTemporaryDir folder_;
-  std::unique_ptr<ProgramApi> hands_;
+  std::unique_ptr<WindowDriver> hands_;
 };
 
 TEST_F(MenuEntries, ClickingEachEntryHasAVisibleEffect) {
@@ -212,7 +212,7 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bo
     window.show_view(WindowView::Debugger);
     window.shell().reset_layout();
     window.shell().console()->show_transcript(false);
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
 
   // Submits a form that the control has opened, and checks the command that it ran.
@@ -222,7 +222,7 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bo
       if (form == nullptr || !form->isVisible()) continue;
       QTest::mouseClick(form->submit_button(), Qt::LeftButton);
     }
-    ProgramApi::settle();
+    WindowDriver::settle();
     const Session& session = hands_->session();
     const auto command = script::parse_command_text("", session.typed().back().toStdString());
     EXPECT_TRUE(command) << control.toStdString() << ": " << command.error().detail;

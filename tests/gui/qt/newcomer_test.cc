@@ -13,20 +13,20 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 class Newcomer : public ::testing::Test {
  protected:
   Newcomer() {
     hands_.window().show_view(WindowView::Overview);
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
 
   void type(std::initializer_list<const char*> lines) {
     for (const char* line : lines) {
       ASSERT_TRUE(hands_.session().execute(QString::fromLatin1(line))) << line;
     }
-    ProgramApi::settle();
+    WindowDriver::settle();
   }
 
   QString notice() { return hands_.window().notices().words(); }
@@ -36,7 +36,7 @@ class Newcomer : public ::testing::Test {
     return {widget->mapTo(&hands_.window(), QPoint()), widget->size()};
   }
 
-  ProgramApi hands_;
+  WindowDriver hands_;
 };
 
 TEST_F(Newcomer, TheNoticeAboutActingAtAnEarlierStepDoesNotCarryOverToANewCluster) {
@@ -60,7 +60,7 @@ TEST_F(Newcomer, RestartingALabTaskShowsNoNoticeAboutActingAtAnEarlierStep) {
   type({"back", "campaign n2"});
   EXPECT_TRUE(notice().startsWith(u"You acted at an earlier step"_s)) << "that was another act";
   ASSERT_TRUE(session.begin_part(1));
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_EQ(notice(), QString()) << "the lab goes on, and nobody has acted";
 }
 
@@ -131,11 +131,11 @@ TEST_F(Newcomer, CrashesAndRestartsAMemberByClickingIt) {
 
 TEST_F(Newcomer, TakingATasksCommandsIntoTheConsoleKeepsTheGuideVisible) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("07-timed-out")));
-  ProgramApi::settle();
+  WindowDriver::settle();
   const Guide& guide = hands_.window().guide();
   for (const char* line : {"put ticket ann --via=n1 &", "run 6s"}) {
     hands_.session().take({.words = "From the lab", .command = line, .is_draft = true});
-    ProgramApi::settle();
+    WindowDriver::settle();
     EXPECT_EQ(shell().console()->line()->text(), QString::fromLatin1(line));
     EXPECT_TRUE(guide.isVisible()) << line;
   }
@@ -205,11 +205,11 @@ TEST_F(Newcomer, ALeadersVoteCountIsHiddenOnceAnotherMemberCampaigns) {
 
 TEST_F(Newcomer, TheResultsPageOpensTheNextLab) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("01-first-watch")));
-  ProgramApi::settle();
+  WindowDriver::settle();
   hands_.press(Qt::Key_R, Qt::ControlModifier);
   ASSERT_EQ(hands_.window().view(), WindowView::Result);
   hands_.window().result().next()->click();
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_EQ(hands_.session().lab().number, 2);
 }
 
@@ -219,7 +219,7 @@ TEST_F(Newcomer, ALostPointsReplayOpensInTheOverviewWithANoticeExplainingIt) {
   type({"campaign n1", "mark begin", "settle"});
   ASSERT_TRUE(hands_.session().execute(u"save "_s + run));
   Q_EMIT hands_.window().result().run_wanted(run, u"Asked by n2, it said no."_s);
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_EQ(hands_.window().view(), WindowView::Overview);
   EXPECT_TRUE(notice().startsWith(u"The replay stops"_s)) << notice().toStdString();
   EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
@@ -235,7 +235,7 @@ TEST_F(Newcomer, AScriptWithoutNarrationPlaysWithoutOpeningTheLabPanel) {
   ASSERT_TRUE(hands_.window().open(script));
   while (hands_.session().continue_lab()) {
   }
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_FALSE(shell().panel(u"lab"_s)->isVisible());
 }
 

@@ -45,7 +45,7 @@ class OpenRuns : public ::testing::Test {
 
   QString before_ = QDir::currentPath();
   QTemporaryDir folder_;
-  testing::ProgramApi user_;
+  testing::WindowDriver user_;
 };
 
 TEST_F(OpenRuns, TheTitleShowsTheNameAndCtrlSSavesInPlace) {

@@ -22,7 +22,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 // -- menus and keys
 
@@ -41,7 +41,7 @@ void gather(const QMenu& menu, QStringList& out) {
 }
 
 TEST(Menus, TheRunMenuListsEveryConsoleCommand) {
-  ProgramApi hands;
+  WindowDriver hands;
   QStringList entries;
   gather(*menu_of(hands.window(), u"Run"_s), entries);
   for (const script::CommandRow& row : script::command_table()) {
@@ -50,7 +50,7 @@ TEST(Menus, TheRunMenuListsEveryConsoleCommand) {
 }
 
 TEST(Menus, EachOfTheSixMenusHasItsExpectedEntries) {
-  ProgramApi hands;
+  WindowDriver hands;
   const std::map<QString, QStringList> wanted{
       {u"File"_s,
        {u"New empty cluster"_s, u"Recent"_s, u"Save"_s, u"Save as\u2026"_s,
@@ -75,7 +75,7 @@ TEST(Menus, EachOfTheSixMenusHasItsExpectedEntries) {
 }
 
 TEST(Menus, SteppingFromTheStartPageSwitchesToTheOverview) {
-  ProgramApi hands;
+  WindowDriver hands;
   for (QAction* action : menu_of(hands.window(), u"Run"_s)->actions()) {
     if (action->text().startsWith(u"Step\t"_s)) action->trigger();
   }
@@ -84,7 +84,7 @@ TEST(Menus, SteppingFromTheStartPageSwitchesToTheOverview) {
 }
 
 TEST(Keys, TheQuestionMarkKeyListsTheKeyboardShortcuts) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_Question);
   const auto* text = hands.window().findChild<QTextBrowser*>();
   ASSERT_NE(text, nullptr);
@@ -99,7 +99,7 @@ TEST(Keys, TheQuestionMarkKeyListsTheKeyboardShortcuts) {
 }
 
 TEST(Keys, CtrlF5OpensTheMenuOfEventsToRunUntil) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.press(Qt::Key_F5, Qt::ControlModifier);
   hands.choose(u"a new leader"_s);
@@ -107,7 +107,7 @@ TEST(Keys, CtrlF5OpensTheMenuOfEventsToRunUntil) {
 }
 
 TEST(Keys, NoShortcutIsABareLetter) {
-  ProgramApi hands;
+  WindowDriver hands;
   for (const WindowCommand& command : hands.window().commands()) {
     for (const QString& key : command.keys) {
       EXPECT_FALSE(QString(key).remove(u"Shift+"_s).contains(QRegularExpression(u"^[A-Z]$"_s)))
@@ -117,7 +117,7 @@ TEST(Keys, NoShortcutIsABareLetter) {
 }
 
 TEST(Keys, TypingReachesTheConsoleFromEveryPanelOfEveryLayout) {
-  ProgramApi hands;
+  WindowDriver hands;
   int count = 0;
   for (const LayoutSpec& layout : layouts()) {
     hands.window().show_view(view_of(layout));
@@ -135,7 +135,7 @@ TEST(Keys, TypingReachesTheConsoleFromEveryPanelOfEveryLayout) {
 }
 
 TEST(Keys, F5ContinuesF10StepsAndF11StepsIntoEvenFromTheConsole) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.enter(u"break leader != none"_s);
   hands.press(Qt::Key_F11);
@@ -154,7 +154,7 @@ TEST(Keys, F5ContinuesF10StepsAndF11StepsIntoEvenFromTheConsole) {
 TEST(Size, TheFirstWindowFitsTheScreenWithItsFrame) {
   for (const QSize screen :
        {QSize(1024, 768), QSize(1366, 768), QSize(1440, 900), QSize(2560, 1440)}) {
-    ProgramApi hands(first_window_size(screen));
+    WindowDriver hands(first_window_size(screen));
     hands.click(hands.window().start().invitations()[1]);
     EXPECT_LE(hands.window().height() + 40, screen.height());
     EXPECT_LT(hands.window().width(), screen.width());
@@ -162,7 +162,7 @@ TEST(Size, TheFirstWindowFitsTheScreenWithItsFrame) {
 }
 
 TEST(Keys, TheSearchFindsMembersEntriesAndMessages) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1 &"_s);
@@ -180,7 +180,7 @@ TEST(Keys, TheSearchFindsMembersEntriesAndMessages) {
 }
 
 TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.session().execute(u"cluster 1"_s);
   for (int i = 0; i < 45; ++i) {
     QStringList puts;
@@ -197,7 +197,7 @@ TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
 // -- a long run
 
 TEST(LongRun, ALongRunCommandShowsProgressAndEscapeStopsIt) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_F7);
   CommandLine* line = hands.window().shell().console()->line();
   line->setFocus();
@@ -227,7 +227,7 @@ QString first_rows(InspectorPanel& inspector) {
 }
 
 TEST(Inspector, DropsTheSelectedEntryAfterAJumpToAStepBeforeItExisted) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_F7);
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1"_s);
@@ -235,11 +235,11 @@ TEST(Inspector, DropsTheSelectedEntryAfterAJumpToAStepBeforeItExisted) {
   InspectorPanel& inspector = *hands.window().shell().inspector();
   hands.window().shell().raise_panel(u"inspector"_s);
   hands.session().select({.kind = Ref::Kind::Entry, .member = 1, .number = 5});
-  ProgramApi::settle();
+  WindowDriver::settle();
   const QString chosen = first_rows(inspector);
   EXPECT_TRUE(chosen.contains(u"entry 5"_s)) << chosen.toStdString();
   hands.session().execute(u"jump 5"_s);
-  ProgramApi::settle();
+  WindowDriver::settle();
   const QString then = first_rows(inspector);
   EXPECT_FALSE(then.contains(u"entry 5"_s)) << then.toStdString();
 }
@@ -259,7 +259,7 @@ class Remembered : public ::testing::Test {
     window->resize(1600, 1000);
     window->remember_settings();
     window->show();
-    ProgramApi::settle();
+    WindowDriver::settle();
     return window;
   }
 
@@ -308,7 +308,7 @@ TEST(Size, SwitchingViewsDoesNotResizeASmallWindowEvenAtDoubleTextSize) {
     for (const WindowView view : {WindowView::Start, WindowView::Overview, WindowView::Storage,
                                   WindowView::Debugger, WindowView::Lecture}) {
       window.show_view(view);
-      ProgramApi::settle();
+      WindowDriver::settle();
       EXPECT_EQ(window.size(), QSize(1024, 700)) << static_cast<int>(view) << " at " << scale;
     }
   }
@@ -326,7 +326,7 @@ void drop(MainWindow& window, const QString& path) {
   QCoreApplication::sendEvent(&window, &enters);
   QDropEvent event(QPointF(200, 200), Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);
   QCoreApplication::sendEvent(&window, &event);
-  ProgramApi::settle();
+  WindowDriver::settle();
 }
 
 void write(const QString& path, const QByteArray& bytes) {
@@ -336,7 +336,7 @@ void write(const QString& path, const QByteArray& bytes) {
 }
 
 TEST(Dropping, AnUnsupportedFileIsNamedInANoticeAndTheStartPageStaysUsable) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
   write(picture, "\x89PNG");
@@ -349,7 +349,7 @@ TEST(Dropping, AnUnsupportedFileIsNamedInANoticeAndTheStartPageStaysUsable) {
 }
 
 TEST(Dropping, AScriptWithAnErrorIsReportedWithFileLineAndColumn) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);
   write(script, "cluster 3\nstep 5\nputt hello world1\n");
@@ -360,7 +360,7 @@ TEST(Dropping, AScriptWithAnErrorIsReportedWithFileLineAndColumn) {
 }
 
 TEST(Dropping, AScriptInAnotherEncodingOpens) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QTemporaryDir folder;
   const QString text = u"cluster 3\r\nstep 5\r\nput name \u00e9t\u00e9\r\n"_s;
   const QString script = folder.filePath(u"mine.crank"_s);

@@ -41,7 +41,7 @@ class SourceWindow : public ::testing::Test {
     return user_.world().member(no).running().raft.log();
   }
 
-  testing::ProgramApi user_{QSize(1440, 900)};
+  testing::WindowDriver user_{QSize(1440, 900)};
 };
 
 TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {

@@ -14,7 +14,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 constexpr int kFrame = 100;  // units: milliseconds
 
@@ -36,7 +36,7 @@ TEST(StartPage, NothingIsClippedOrOverlapsAtAnyWindowOrTextSize) {
       for (const Bookmarks& record : records) {
         window.resize(size);
         window.start().show_record(record);
-        ProgramApi::settle();
+        WindowDriver::settle();
         const QWidget& page = *window.start().widget();
         EXPECT_EQ(window.size(), size);
         EXPECT_EQ(page.width(), window.start().viewport()->width());
@@ -49,7 +49,7 @@ TEST(StartPage, NothingIsClippedOrOverlapsAtAnyWindowOrTextSize) {
 }
 
 TEST(StartPage, IncreasingTheTextSizeTakesEffectImmediately) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QWidget& page = *hands.window().start().widget();
   const auto height = [&] { return page.findChild<QLabel*>()->fontMetrics().height(); };
   const int before = height();
@@ -61,13 +61,13 @@ TEST(StartPage, IncreasingTheTextSizeTakesEffectImmediately) {
 }
 
 TEST(StartPage, FitsWithoutScrollingAtTheDefaultWindowSize) {
-  ProgramApi hands;
+  WindowDriver hands;
   const StartPage& page = hands.window().start();
   EXPECT_LE(page.widget()->height(), page.viewport()->height());
 }
 
 TEST(StartPage, ShowsEveryLabInTeachingOrderWithItsPrerequisites) {
-  ProgramApi hands;
+  WindowDriver hands;
   const std::vector<LabCard*>& cards = hands.window().start().labs();
   const std::vector<course::Lab> labs = course::in_teaching_order(course::all_labs());
   ASSERT_EQ(cards.size(), labs.size());
@@ -106,7 +106,7 @@ TEST(StartPage, TheDemoStartsWithAnElectionAndKeepsItsVotesShownUntilTheNextOne)
 }
 
 TEST(StartPage, TheContinueButtonResumesTheLabAtTheNextUnfinishedPart) {
-  ProgramApi hands;
+  WindowDriver hands;
   StartPage& page = hands.window().start();
   EXPECT_EQ(page.invitations()[0]->text(), u"Start the first lab"_s);
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
@@ -118,7 +118,7 @@ TEST(StartPage, TheContinueButtonResumesTheLabAtTheNextUnfinishedPart) {
 }
 
 TEST(StartPage, TheContinueButtonOffersTheNextLabAfterAFinishedOne) {
-  ProgramApi hands;
+  WindowDriver hands;
   StartPage& page = hands.window().start();
   const std::size_t parts = shelf_labs()[0].parts;
   page.show_record(
@@ -127,7 +127,7 @@ TEST(StartPage, TheContinueButtonOffersTheNextLabAfterAFinishedOne) {
 }
 
 TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_8);
   EXPECT_EQ(hands.session().lab().number, 8);
   hands.window().show_view(WindowView::Start);
@@ -141,7 +141,7 @@ TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
 }
 
 TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) {
-  ProgramApi hands;
+  WindowDriver hands;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
   hands.session().execute(u"step 20"_s);
@@ -149,7 +149,7 @@ TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) 
   ASSERT_TRUE(hands.window().open(run));
   hands.session().begin_again();
   hands.window().show_view(WindowView::Start);
-  ProgramApi::settle();
+  WindowDriver::settle();
   RecentCard& recent = hands.window().start().recent();
   ASSERT_EQ(recent.files().size(), 1U);
   EXPECT_EQ(recent.files()[0]->text(), u"a.orrery"_s);
@@ -158,7 +158,7 @@ TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) 
   EXPECT_EQ(hands.session().position(), 20U);
 
   hands.window().show_view(WindowView::Start);
-  ProgramApi::settle();
+  WindowDriver::settle();
   hands.click(recent.new_cluster());
   EXPECT_TRUE(hands.session().execute(u"expect leader != none and n1.watchers > 0"_s));
   hands.click(hands.window().tools().views()->part(0));
@@ -170,7 +170,7 @@ TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) 
 }
 
 TEST(StartPage, F1StartsTheGuidedTourAndEscapeClosesIt) {
-  ProgramApi hands;
+  WindowDriver hands;
   hands.press(Qt::Key_F1);
   EXPECT_TRUE(hands.window().tour().isVisible());
   EXPECT_TRUE(hands.window().tour().words().startsWith(u"Start a guided lab"_s));

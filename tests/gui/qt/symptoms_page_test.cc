@@ -10,7 +10,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
 class SymptomsPageTest : public ::testing::Test {
  protected:
@@ -29,7 +29,7 @@ class SymptomsPageTest : public ::testing::Test {
     return out;
   }
 
-  ProgramApi hands_;
+  WindowDriver hands_;
 };
 
 TEST_F(SymptomsPageTest, EachAnswerNarrowsTheListOfMatchingBugs) {

@@ -13,9 +13,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-using testing::ProgramApi;
+using testing::WindowDriver;
 
-class Explorer : public ProgramApi {
+class Explorer : public WindowDriver {
  public:
   Explorer() {
     window().show_view(WindowView::Overview);
@@ -61,7 +61,7 @@ TEST(UnderTheHand, MenusAndSearchFollowTheThemeAtOnce) {
   for (const Theme::Mode mode : {Theme::Mode::Dark, Theme::Mode::Light}) {
     const Theme theme(mode, 150);
     hands.window().set_theme(theme);
-    ProgramApi::settle();
+    WindowDriver::settle();
     const QImage menus = hands.window().menuBar()->grab().toImage();
     EXPECT_EQ(menus.pixelColor(menus.width() - 4, 4), theme.color(Color::Card));
     const auto* line = hands.window().tools().search()->findChild<QLineEdit*>();
@@ -76,7 +76,7 @@ TEST(UnderTheHand, F1HelpForTheFocusedPanelIsNotClippedAtAnyTextScale) {
   Explorer hands;
   for (const int scale : {100, 200}) {
     hands.window().set_theme(Theme(Theme::Mode::Light, scale));
-    ProgramApi::settle();
+    WindowDriver::settle();
     hands.window().shell().cluster()->setFocus();
     hands.press(Qt::Key_F1);
     ASSERT_TRUE(hands.window().tour().isVisible()) << scale;
@@ -115,7 +115,7 @@ TEST(UnderTheHand, AViolationIsShownAsSoonAsTheRunOpens) {
   ASSERT_TRUE(made.execute(u"save "_s + file));
   Explorer hands;
   ASSERT_TRUE(hands.window().open(file));
-  ProgramApi::settle();
+  WindowDriver::settle();
   EXPECT_TRUE(hands.window().shell().banner()->isVisible());
 }
 

@@ -195,7 +195,7 @@ class WholeLab : public ::testing::Test {
     std::cout << "lab 9 took " << actions_ << " actions\n";
   }
 
-  testing::ProgramApi user_;
+  testing::WindowDriver user_;
   int actions_ = 0;
 };
 

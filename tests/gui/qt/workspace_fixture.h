@@ -164,7 +164,7 @@ class Workspace : public ::testing::Test {
     return *std::ranges::find(session().checks(), name, &CheckLight::invariant);
   }
 
-  testing::ProgramApi user_{QSize(1440, 900)};
+  testing::WindowDriver user_{QSize(1440, 900)};
   int actions_ = 0;
 };
 

@@ -125,7 +125,7 @@ class ConsoleAgreement {
     EXPECT_TRUE(names(cluster, n + ", down"));
     EXPECT_TRUE(names(run_.draw("raft-logs"), n + " is down"));
     const Picture revisions = run_.draw("revisions");
-    script::Stepping restarted{script::Interpreter(run_.timeline())};
+    script::TestConsole restarted{script::Interpreter(run_.timeline())};
     restarted.run("perform restart " + n);
     const auto ask = [&](const std::string& term) {
       return std::string(trimmed(restarted.run(text("print {}.{}", n, term))));

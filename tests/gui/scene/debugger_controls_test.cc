@@ -18,9 +18,9 @@ namespace {
 
 const sim::World& workload_world() {
   static const sim::World world = [] {
-    script::Stepping stepping = script::elected();
-    stepping.run("workload --keys 60 --watchers 210 --via n1\nput /registry/pods/web-3 x\nsettle");
-    return stepping.interpreter.world();
+    script::TestConsole console = script::elected();
+    console.run("workload --keys 60 --watchers 210 --via n1\nput /registry/pods/web-3 x\nsettle");
+    return console.interpreter.world();
   }();
   return world;
 }

@@ -24,12 +24,12 @@ namespace {
 
 class DebuggerHistory : public ::testing::Test {
  protected:
-  const sim::World& world() const { return stepping_.interpreter.world(); }
-  const sim::Timeline& timeline() const { return stepping_.interpreter.timeline(); }
+  const sim::World& world() const { return console_.interpreter.world(); }
+  const sim::Timeline& timeline() const { return console_.interpreter.timeline(); }
 
   void run(std::string_view lines) {
     const sim::World before = world();
-    stepping_.run(lines);
+    console_.run(lines);
     steps_.update(timeline());
     follower_.follow(before, world(), 1);
   }
@@ -47,7 +47,7 @@ class DebuggerHistory : public ::testing::Test {
     return follower_.member_for(topic, world(), choice);
   }
 
-  script::Stepping stepping_ = script::elected();
+  script::TestConsole console_ = script::elected();
   StepIndex steps_;
   narration::BranchSummary summary_;
   MemberFollower follower_;
@@ -164,7 +164,7 @@ TEST_F(DebuggerHistory, AWatcherThatCaughtUpShowsItsEarlierGroupAndItsEventsInOr
 TEST_F(DebuggerHistory, TheEntryThatCommitsFigure8IsNamedInTheLogAndOnTheTimeline) {
   std::ifstream script(ORRERY_SOURCE_DIR "/labs/05-commit-rule/figure-8.crank");
   for (std::string line; std::getline(script, line);) {
-    if (!line.starts_with('#')) stepping_.run(line);
+    if (!line.starts_with('#')) console_.run(line);
   }
   run("release n1->n3 MsgApp\nuntil leader.commit > 6 within 1s");
   const server::VolatileState& leader = world().member(1).running();
@@ -350,8 +350,8 @@ TEST_F(DebuggerHistory, ALongerRingMeansMoreTimeUntilTheElectionTimeout) {
   };
   std::set<double> rings;
   for (const ShownMember& one : members) {
-    rings.insert(one.time_limit);
-    EXPECT_EQ(one.time_limit < members[0].time_limit, ticks_left(one) < ticks_left(members[0]));
+    rings.insert(one.timeout_left);
+    EXPECT_EQ(one.timeout_left < members[0].timeout_left, ticks_left(one) < ticks_left(members[0]));
   }
   EXPECT_GT(rings.size(), 1U);
 }

@@ -17,7 +17,7 @@
 namespace orrery::scene {
 namespace {
 
-using script::Stepping;
+using script::TestConsole;
 
 constexpr int kKeyShapes = 7;
 
@@ -89,26 +89,26 @@ void check_write(const Scene& scene, const std::string& key) {
 void check_cluster(int members, std::uint64_t count, int shape) {
   SCOPED_TRACE(text("{} members, {} keys of shape {}", members, count, shape));
   std::mt19937_64 random(count + static_cast<std::uint64_t>(shape));
-  Stepping stepping;
-  stepping.run(text("cluster {} --seed 1\nuntil leader != none within 10s\nsettle", members));
+  TestConsole console;
+  console.run(text("cluster {} --seed 1\nuntil leader != none within 10s\nsettle", members));
   for (std::uint64_t n = 0; n < count; ++n) {
     const std::string key = script::word_text(shaped_key(shape, n));
-    stepping.run(text("put {} old &", key));
-    if (n % 100 == 99 || n + 1 == count) stepping.run("settle");
+    console.run(text("put {} old &", key));
+    if (n % 100 == 99 || n + 1 == count) console.run("settle");
   }
   for (std::uint64_t n = 0; n < count; ++n) {
-    stepping.run(text("watch {} --prefix --via n1 &", script::word_text(shaped_key(shape, n))));
-    if (n % 100 == 99 || n + 1 == count) stepping.run("settle");
+    console.run(text("watch {} --prefix --via n1 &", script::word_text(shaped_key(shape, n))));
+    if (n % 100 == 99 || n + 1 == count) console.run("settle");
   }
   for (int round = 0; round < 3; ++round) {
     const std::string key = shaped_key(shape, random() % count);
-    const sim::World before = stepping.interpreter.world();
-    stepping.run(text("put {} new\nsettle", script::word_text(key)));
+    const sim::World before = console.interpreter.world();
+    console.run(text("put {} new\nsettle", script::word_text(key)));
     const Size any(240 + static_cast<double>(random() % 1200),
                    120 + static_cast<double>(random() % 600));
     for (const Size room : {kSmallestPanel, Size(500, 255), Size(580, 305), Size(1400, 700), any}) {
       SCOPED_TRACE(text("{} by {}", room.width(), room.height()));
-      check_write(panel_scene(stepping.interpreter.world(), before, room), key);
+      check_write(panel_scene(console.interpreter.world(), before, room), key);
     }
   }
 }
@@ -129,18 +129,18 @@ bool has_label(const Picture& picture, std::string_view words) {
 }
 
 TEST(Shells, ATallRevisionsViewHasALegend) {
-  Stepping stepping;
-  stepping.run("cluster 1\nsettle\nput a 1\nput a 2");
+  TestConsole console;
+  console.run("cluster 1\nsettle\nput a 1\nput a 2");
   const auto revisions = [&](Size room) {
     return draw_revisions(
-        panel_scene(stepping.interpreter.world(), stepping.interpreter.world(), room));
+        panel_scene(console.interpreter.world(), console.interpreter.world(), room));
   };
   const Size story(890, 370);
   EXPECT_TRUE(has_label(revisions(story), "key exists"));
   EXPECT_FALSE(has_label(revisions(story), "compacted"));
   EXPECT_FALSE(has_label(revisions({890, 250}), "key exists"));
 
-  stepping.run("compact 3");
+  console.run("compact 3");
 
   EXPECT_TRUE(has_label(revisions(story), "compacted"));
   EXPECT_TRUE(has_label(revisions(story), "selected")) << "the last item fits";
@@ -148,11 +148,11 @@ TEST(Shells, ATallRevisionsViewHasALegend) {
 }
 
 TEST(Shells, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
-  Stepping stepping;
-  stepping.run("cluster 3\nsettle");
-  const sim::World before = stepping.interpreter.world();
-  stepping.run("put a 1\nsettle");
-  const sim::World& now = stepping.interpreter.world();
+  TestConsole console;
+  console.run("cluster 3\nsettle");
+  const sim::World before = console.interpreter.world();
+  console.run("put a 1\nsettle");
+  const sim::World& now = console.interpreter.world();
   const Size wide(1200, 400);
 
   EXPECT_TRUE(has_label(draw_raft_logs(panel_scene(now, before, wide)), "just applied"));
@@ -161,41 +161,41 @@ TEST(Shells, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
 }
 
 TEST(Shells, WithTheLostDeleteBugOnTheRevisionsViewShowsATombstoneMissingFromTheIndex) {
-  Stepping stepping;
-  stepping.run(
+  TestConsole console;
+  console.run(
       "cluster 1 --bug mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5\n"
       "until leader != none within 5s\nrepeat 5 put k% v%\ndel k1\nhold n1 compact\ncompact 7\n"
       "repeat 7 fire n1 compact\nrelease n1 compact\ncrash n1 at compactBeforeSetFinishedCompact");
   const auto revisions = [&] {
-    return draw_revisions(panel_scene(stepping.interpreter.world(), stepping.interpreter.world()));
+    return draw_revisions(panel_scene(console.interpreter.world(), console.interpreter.world()));
   };
   EXPECT_TRUE(says(revisions(), "scheduled on disk, not finished")) << revisions().text_twin();
-  stepping.run("restart n1\nhold n1 compact\nuntil leader != none within 5s\nsettle");
+  console.run("restart n1\nhold n1 compact\nuntil leader != none within 5s\nsettle");
   EXPECT_TRUE(says(revisions(), "Key k1; not in the key index")) << revisions().text_twin();
   EXPECT_TRUE(says(revisions(), "k1 at revision 7, deleted; pending"));
-  stepping.run("release n1 compact\nsettle\nrun 200ms");
+  console.run("release n1 compact\nsettle\nrun 200ms");
   EXPECT_TRUE(says(revisions(), "k1 at revision 7, deleted; acknowledged"));
 }
 
 TEST(Shells, WithTheAuthRevisionBugOnTheViewsShowARefusedEntryAndADivergedMember) {
-  Stepping stepping;
-  stepping.run(
+  TestConsole console;
+  console.run(
       "cluster 3 --as v3.4.3 --bug auth_ops_skip_ci_save --seed 2\n"
       "until leader != none within 5s\nsettle\nrole add root\nuser add root:pw\n"
       "user grant-role root root\nrole add r1\nauth enable\nput b 1 --user root:pw\n"
       "role grant-permission r1 readwrite a --user root:pw\nsettle\nrun 200ms\n"
       "crash n3 keep all\nrestart n3\nsettle\nput /t/1 x --endpoints=n1 --user root:pw\nsettle");
-  const sim::World& world = stepping.interpreter.world();
+  const sim::World& world = console.interpreter.world();
   const Picture logs = draw_raft_logs(panel_scene(world, world));
   EXPECT_TRUE(says(logs, "refused by n3: auth revision 6 < 7")) << logs.text_twin();
   EXPECT_TRUE(says(draw_revisions(panel_scene(world, world)), "n3 has diverged"));
 }
 
 TEST(Shells, SelectingAnEntryHighlightsItsRevisionWatcherAndRange) {
-  Stepping stepping = script::elected();
-  stepping.run("watch a --prefix --via n1 &\nwatch b --prefix --via n1 &\nsettle");
-  stepping.run("put a1 x\nput b1 y\nsettle");
-  const sim::World& world = stepping.interpreter.world();
+  TestConsole console = script::elected();
+  console.run("watch a --prefix --via n1 &\nwatch b --prefix --via n1 &\nsettle");
+  console.run("put a1 x\nput b1 y\nsettle");
+  const sim::World& world = console.interpreter.world();
   Scene scene = panel_scene(world, world);
   scene.selected = {Ref::Kind::Entry, 1, world.member(1).running().applied.value() - 1};
   for (const auto draw : {draw_revisions, draw_watchers, draw_interval_tree}) {

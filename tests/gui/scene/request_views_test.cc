@@ -80,7 +80,7 @@ class RequestPanels : public testing::Test {
     }
   }
 
-  script::Stepping run_ = script::elected();
+  script::TestConsole run_ = script::elected();
   sim::World before_ = run_.interpreter.world();
   RequestFacts facts_;
   Ref selected_;

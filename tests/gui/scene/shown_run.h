@@ -63,7 +63,7 @@ class ShownRun : public RunFacts {
     return picture_row(name).draw(*this, scene(room));
   }
 
-  script::Stepping console;
+  script::TestConsole console;
   Ref selected;
   std::uint32_t member = 1;
   ViewState view;

@@ -34,7 +34,7 @@ std::string commit_rule_line() {
   return line_with("commit.cc", "SafetyRule::CommitOwnTerm");
 }
 
-std::vector<std::size_t> line_stops(Stepping& console, const std::string& command) {
+std::vector<std::size_t> line_stops(TestConsole& console, const std::string& command) {
   std::vector<std::size_t> stops;
   for (console.run(command); console.interpreter.break_met(); console.run(command)) {
     stops.push_back(console.interpreter.timeline().position());
@@ -68,7 +68,7 @@ TEST(EmbeddedSources, EachTracedLineCanBeNamedInABreakpoint) {
 }
 
 TEST(EmbeddedSources, EveryTracedLineOfARunIsAKnownTracePointInsideAFunction) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run(
       "watch a --prefix &\nput a 1\nget a\nlease grant 2\nuser add root:pw\ncrash n2\ndel a\n"
       "compact 2\nrestart n2\ndefrag\nrun 3s");
@@ -90,7 +90,7 @@ TEST(EmbeddedSources, EveryTracedLineOfARunIsAKnownTracePointInsideAFunction) {
 }
 
 TEST(LineBreakpoint, StopsWhereTheLeaderCommitsLiveReplayedAndInReverse) {
-  Stepping console = elected();
+  TestConsole console = elected();
   const std::size_t start = console.interpreter.timeline().position();
   console.run("break " + commit_rule_line() + " true");
   std::vector<std::size_t> live;
@@ -114,15 +114,15 @@ TEST(LineBreakpoint, StopsWhereTheLeaderCommitsLiveReplayedAndInReverse) {
 }
 
 TEST(LineBreakpoint, DoesNotChangeTheSimulatedState) {
-  Stepping plain = elected();
-  Stepping traced = elected();
+  TestConsole plain = elected();
+  TestConsole traced = elected();
   traced.run("break " + commit_rule_line() + " false\nsource");
-  for (Stepping* one : {&plain, &traced}) one->run("put a 1\nrun 1s");
+  for (TestConsole* one : {&plain, &traced}) one->run("put a 1\nrun 1s");
   EXPECT_EQ(traced.interpreter.world().digest(), plain.interpreter.world().digest());
 }
 
 TEST(LineBreakpoint, OnOneMemberIgnoresTheOthersAndReplacesTheOneOnItsLine) {
-  Stepping console = elected();
+  TestConsole console = elected();
   const std::string line = line_with("raft_lane.cc", "void wal_write(");
   console.run("break " + line + "\nbreak " + line + " on n2\nput a 1 &");
   ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
@@ -137,7 +137,7 @@ TEST(LineBreakpoint, OnOneMemberIgnoresTheOthersAndReplacesTheOneOnItsLine) {
 }
 
 TEST(LineBreakpoint, AnInvalidFileLineOrMemberIsRejectedWithASpecificError) {
-  Stepping console;
+  TestConsole console;
   EXPECT_TRUE(has(console.error("break comit.cc:19"), "the nearest name is commit.cc"));
   EXPECT_TRUE(
       has(console.error("break membership.cc:19"), "raft/membership.cc or server/membership.cc"));
@@ -155,7 +155,7 @@ TEST(LineBreakpoint, AnInvalidFileLineOrMemberIsRejectedWithASpecificError) {
 }
 
 TEST(Executions, OfASourceLineAreCountedOverTheBranchAndVisitedInBothDirections) {
-  Stepping console = elected();
+  TestConsole console = elected();
   const std::string line = commit_rule_line();
   console.run("put a 1\nput a 2\nsettle\njump 0");
   // The leader's empty entry and the two puts.
@@ -176,7 +176,7 @@ TEST(Executions, OfASourceLineAreCountedOverTheBranchAndVisitedInBothDirections)
 }
 
 TEST(Executions, AreRecountedAfterASwitchToAShorterBranch) {
-  Stepping console = elected();
+  TestConsole console = elected();
   const SourceSite site = *find_site(commit_rule_line());
   const std::size_t fork = console.interpreter.timeline().position();
   console.run("put a 1\nput a 2");
@@ -203,7 +203,7 @@ TEST(Counterexample, WithEachSafetyRuleOffItsCounterexampleEndsByViolatingItsInv
 }
 
 TEST(Counterexample, KeepsLineBreakpointsAndViolatesAnInvariantOnlyWithTheRuleOff) {
-  Stepping console;
+  TestConsole console;
   console.run("break " + commit_rule_line() + " false\nbreak key a");
   EXPECT_TRUE(
       has(console.run("counterexample commit_own_term on at 0"), "no invariant is violated"));

@@ -49,7 +49,7 @@ class SourceViews : public testing::Test {
         SafetyRule::CommitOwnTerm);
   }
 
-  script::Stepping console_ = script::elected();
+  script::TestConsole console_ = script::elected();
   SourceWorkspace workspace_;
 };
 
@@ -187,7 +187,7 @@ TEST_F(SourceViews, ABugIsFoldedUnlessItIsOpenedOrOn) {
 
 using FunctionSet = std::set<std::pair<const script::SourceFile*, const script::SourceFunction*>>;
 
-FunctionSet functions_of_a_put(script::Stepping& console) {
+FunctionSet functions_of_a_put(script::TestConsole& console) {
   console.run("settle\nput a 1 &");
   sim::World world = console.interpreter.world();
   FunctionSet functions;

@@ -16,7 +16,7 @@
 namespace orrery::scene {
 namespace {
 
-using script::Stepping;
+using script::TestConsole;
 
 std::uint32_t leader_of(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -53,23 +53,23 @@ std::string outlooks(const sim::World& world, std::uint32_t to) {
 
 // The leader's put waits before a follower that has four entries.
 struct Waiting {
-  Stepping stepping = script::elected();
-  std::uint32_t leader = leader_of(stepping.interpreter.world());
+  TestConsole console = script::elected();
+  std::uint32_t leader = leader_of(console.interpreter.world());
   std::uint32_t follower = leader % 3 + 1;
 
   Waiting() {
-    stepping.run(text("hold n{}->n{}", leader, follower));
-    stepping.run(text("put hello world1 --endpoints=n{} &", leader));
-    stepping.run("until leader.last > 4 within 1s\nstep 3");
+    console.run(text("hold n{}->n{}", leader, follower));
+    console.run(text("put hello world1 --endpoints=n{} &", leader));
+    console.run("until leader.last > 4 within 1s\nstep 3");
   }
-  const sim::World& world() const { return stepping.interpreter.world(); }
+  const sim::World& world() const { return console.interpreter.world(); }
 };
 
 TEST(TwoTruths, AVoteStillInFlightIsNotCounted) {
-  Stepping stepping;
-  stepping.run("cluster 3");
-  stepping.run("until leader != none within 5s");
-  const sim::World& world = stepping.interpreter.world();
+  TestConsole console;
+  console.run("cluster 3");
+  console.run("until leader != none within 5s");
+  const sim::World& world = console.interpreter.world();
 
   const std::vector<ShownMember> members = shown_members(world);
 
@@ -97,7 +97,7 @@ TEST(TwoTruths, ACrashedSenderIsDescribedAsUnableToRetransmit) {
   const std::string sender = text("n{}", waiting.leader);
   EXPECT_NE(outlooks(waiting.world(), waiting.follower).find(sender + " will retransmit it."),
             std::string::npos);
-  waiting.stepping.run("crash " + sender);
+  waiting.console.run("crash " + sender);
 
   const std::string said = outlooks(waiting.world(), waiting.follower);
 
@@ -106,53 +106,52 @@ TEST(TwoTruths, ACrashedSenderIsDescribedAsUnableToRetransmit) {
       << said;
 }
 
-Picture groups(const Stepping& stepping, std::uint32_t member) {
-  Scene scene = whole_scene(stepping.interpreter.world());
+Picture groups(const TestConsole& console, std::uint32_t member) {
+  Scene scene = whole_scene(console.interpreter.world());
   scene.member = member;
   return draw_watchers(scene);
 }
 
 TEST(TwoTruths, ACanceledWatchIsNeverShownWithAFullChannel) {
-  Stepping stepping = script::elected();
-  stepping.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
+  TestConsole console = script::elected();
+  console.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
   for (int i = 0; i < 60; ++i) {
-    EXPECT_FALSE(is_said(groups(stepping, 1), "channel 128/128"))
-        << groups(stepping, 1).text_twin();
-    stepping.run("step");
+    EXPECT_FALSE(is_said(groups(console, 1), "channel 128/128")) << groups(console, 1).text_twin();
+    console.run("step");
   }
-  EXPECT_FALSE(is_said(groups(stepping, 1), "watches \"hello\"")) << "nobody keeps it";
+  EXPECT_FALSE(is_said(groups(console, 1), "watches \"hello\"")) << "nobody keeps it";
 }
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
 TEST(TwoTruths, ANewWatchIsShownAsAwaitingNewEventsInBothClusterAndWatcherViews) {
-  Stepping stepping = script::elected();
-  stepping.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
-  const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));
+  TestConsole console = script::elected();
+  console.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
+  const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "awaits new events")) << stage.text_twin();
-  EXPECT_TRUE(is_said(groups(stepping, 1), "awaits new events")) << groups(stepping, 1).text_twin();
-  EXPECT_FALSE(is_said(groups(stepping, 1), "next ")) << groups(stepping, 1).text_twin();
+  EXPECT_TRUE(is_said(groups(console, 1), "awaits new events")) << groups(console, 1).text_twin();
+  EXPECT_FALSE(is_said(groups(console, 1), "next ")) << groups(console, 1).text_twin();
 }
 
 TEST(TwoTruths, APausedClientsUnreadEventCountIsShownInBothClusterAndWatcherViews) {
-  Stepping stepping = script::elected();
-  stepping.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
-  for (int i = 0; i < 12; ++i) stepping.run(text("put hello {}", i));
-  stepping.run("settle");
-  EXPECT_TRUE(is_said(groups(stepping, 1), "12 unread events")) << groups(stepping, 1).text_twin();
-  EXPECT_TRUE(is_said(draw_cluster(whole_scene(stepping.interpreter.world())), "12 unread events"));
+  TestConsole console = script::elected();
+  console.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
+  for (int i = 0; i < 12; ++i) console.run(text("put hello {}", i));
+  console.run("settle");
+  EXPECT_TRUE(is_said(groups(console, 1), "12 unread events")) << groups(console, 1).text_twin();
+  EXPECT_TRUE(is_said(draw_cluster(whole_scene(console.interpreter.world())), "12 unread events"));
 }
 
 // The headline, the stage and the logs, from a put to its end.
 TEST(TwoTruths, TheHeadlineAndTheLogViewAgreeOnWhenAnEntryIsOnDisk) {
-  Stepping stepping = script::elected();
-  stepping.run("put hello world1 &");
+  TestConsole console = script::elected();
+  console.run("put hello world1 &");
   std::size_t told = 0;
   for (int i = 0; i < 120; ++i) {
-    const sim::World before = stepping.interpreter.world();
-    stepping.run("step");
-    const sim::World& after = stepping.interpreter.world();
+    const sim::World before = console.interpreter.world();
+    console.run("step");
+    const sim::World& after = console.interpreter.world();
     const auto& action =
-        stepping.interpreter.timeline().action_before(stepping.interpreter.timeline().position());
+        console.interpreter.timeline().action_before(console.interpreter.timeline().position());
     Statements said;
     hear_members(after, said);
     hear_story(narration::tell(before, action, after), said);
@@ -163,40 +162,40 @@ TEST(TwoTruths, TheHeadlineAndTheLogViewAgreeOnWhenAnEntryIsOnDisk) {
 }
 
 TEST(TwoTruths, AMemberWithEntriesIsNeverShownSendingMatchIndexZero) {
-  Stepping stepping = script::elected();
-  stepping.run("put a 1\nput a 2");
-  const std::uint32_t old = leader_of(stepping.interpreter.world());
-  stepping.run(text("partition n{}\nput a 3 --endpoints=n{} &\nuntil leader != n{} within 9s", old,
-                    old % 3 + 1, old));
-  stepping.run("heal");
+  TestConsole console = script::elected();
+  console.run("put a 1\nput a 2");
+  const std::uint32_t old = leader_of(console.interpreter.world());
+  console.run(text("partition n{}\nput a 3 --endpoints=n{} &\nuntil leader != n{} within 9s", old,
+                   old % 3 + 1, old));
+  console.run("heal");
   for (int i = 0; i < 600; ++i) {
-    stepping.run("step");
-    const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));
+    console.run("step");
+    const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
     EXPECT_FALSE(is_said(stage, "matchIndex 0")) << stage.text_twin();
   }
 }
 
 TEST(TwoTruths, TheNarrationReportsARequestLostOnACutLink) {
-  Stepping stepping = script::elected();
-  stepping.run("cut c1<->n1");
-  const sim::World before = stepping.interpreter.world();
-  stepping.run("put hello world1 --via n1 &");
-  const auto& run = stepping.interpreter.timeline();
+  TestConsole console = script::elected();
+  console.run("cut c1<->n1");
+  const sim::World before = console.interpreter.world();
+  console.run("put hello world1 --via n1 &");
+  const auto& run = console.interpreter.timeline();
   const narration::StepNarration told =
-      narration::tell(before, run.action_before(run.position()), stepping.interpreter.world());
+      narration::tell(before, run.action_before(run.position()), console.interpreter.world());
   EXPECT_EQ(told.said.text,
             "c1 sends n1 a request: put hello world1. The link is cut, so the request is lost.");
 }
 
 // One way, the other, both: the cluster view and the console say the same.
 TEST(TwoTruths, AllViewsAgreeOnWhichDirectionsOfALinkAreCut) {
-  Stepping stepping = script::elected();
+  TestConsole console = script::elected();
   for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
-    stepping.run(line);
+    console.run(line);
     Statements said;
-    hear_members(stepping.interpreter.world(), said);
+    hear_members(console.interpreter.world(), said);
     EXPECT_EQ(said.contradictions(), std::vector<std::string>{}) << line;
-    const sim::Network& network = stepping.interpreter.world().network();
+    const sim::Network& network = console.interpreter.world().network();
     const auto n1 = server::member_address(1);
     const auto n2 = server::member_address(2);
     EXPECT_EQ(said.value("n1->n2 open") == "no", network.is_cut(n1, n2)) << line;
@@ -205,12 +204,12 @@ TEST(TwoTruths, AllViewsAgreeOnWhichDirectionsOfALinkAreCut) {
 }
 
 TEST(TwoTruths, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
-  Stepping stepping = script::elected();
-  stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
+  TestConsole console = script::elected();
+  console.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
   bool was_under_way = false;
   for (int i = 0; i < 80; ++i) {
-    stepping.run("step");
-    const sim::World& world = stepping.interpreter.world();
+    console.run("step");
+    const sim::World& world = console.interpreter.world();
     const Picture stage = draw_cluster(whole_scene(world));
     const bool is_sent = is_said(stage, "hello = world1, revision 2") &&
                          !messages_to(world, server::client_address(5)).empty();
@@ -218,14 +217,14 @@ TEST(TwoTruths, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
     was_under_way = was_under_way || is_said(stage, "1 on its way");
   }
   EXPECT_TRUE(was_under_way);
-  EXPECT_TRUE(is_said(draw_cluster(whole_scene(stepping.interpreter.world())),
+  EXPECT_TRUE(is_said(draw_cluster(whole_scene(console.interpreter.world())),
                       "received 2; awaits new events"));
 }
 
 TEST(TwoTruths, ACanceledWatchIsShownAsEndedOnItsClientsCard) {
-  Stepping stepping = script::elected();
-  stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
-  const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));
+  TestConsole console = script::elected();
+  console.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
+  const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "c5, client of n1, watched hello, has ended")) << stage.text_twin();
 }
 
@@ -234,15 +233,15 @@ TEST(TwoTruths, AnElectionIsOfferedOnlyToMembersThatCanCampaign) {
   const auto campaign = script::parse_command_text("menu", "campaign n4");
   ASSERT_TRUE(campaign);
   for (const char* as : {"", " --learner"}) {
-    Stepping stepping = script::elected();
-    stepping.run(text("member add n4{} --peer-urls=http://127.0.0.1:42380\njoin n4", as));
+    TestConsole console = script::elected();
+    console.run(text("member add n4{} --peer-urls=http://127.0.0.1:42380\njoin n4", as));
     for (int i = 0; i < 150; ++i) {
-      stepping.run("step");
+      console.run("step");
       const Choices found =
-          choices_for(stepping.interpreter.world(), {.kind = Ref::Kind::Member, .member = 4});
+          choices_for(console.interpreter.world(), {.kind = Ref::Kind::Member, .member = 4});
       const bool is_offered = std::ranges::any_of(
           found.rows, [](const Choice& one) { return one.command == "campaign n4"; });
-      script::Interpreter hand(stepping.interpreter.timeline());
+      script::Interpreter hand(console.interpreter.timeline());
       EXPECT_EQ(is_offered, !hand.execute(*campaign).error) << "step " << i << as;
     }
   }

@@ -157,17 +157,17 @@ std::string complaint(const Words& words, Version version = Version::V3_6) {
   if (verified) verified = check_log(flags.options(), version);
   if (verified) verified = verify_flags(flags.options(), version, must_advertise);
   if (!verified) return verified.error().detail;
-  const auto api_server = etcd_server_options(flags.options());
-  return api_server ? "" : api_server.error().detail;
+  const auto server_options = etcd_server_options(flags.options());
+  return server_options ? "" : server_options.error().detail;
 }
 
-struct SymptomAnswers {
+struct RejectedFlags {
   Words words;
   std::string said;
 };
 
-void expect_complaints(const std::vector<SymptomAnswers>& rows) {
-  for (const SymptomAnswers& row : rows) EXPECT_EQ(complaint(row.words), row.said);
+void expect_complaints(const std::vector<RejectedFlags>& rows) {
+  for (const RejectedFlags& row : rows) EXPECT_EQ(complaint(row.words), row.said);
 }
 
 TEST(EtcdServerOptions, AListenUrlWithAHostNameOrANonLoopbackAddressIsRefused) {
@@ -266,12 +266,12 @@ TEST(EtcdServerOptions, EachListenPeerUrlBecomesAPeerListenAddress) {
   ASSERT_TRUE(flags.parse({"--listen-any", "--listen-peer-urls",
                            "http://127.0.0.1:5,http://[0:0:0:0:0:0:0:1]:6,unix://localhost:7"}));
 
-  const auto api_server = etcd_server_options(flags.options());
+  const auto server_options = etcd_server_options(flags.options());
 
-  ASSERT_TRUE(api_server) << api_server.error().detail;
-  ASSERT_TRUE(api_server->others);
+  ASSERT_TRUE(server_options) << server_options.error().detail;
+  ASSERT_TRUE(server_options->others);
   std::string all;
-  for (const auto& place : api_server->others->listen)
+  for (const auto& place : server_options->others->listen)
     all += text("{} {}, ", place.host, place.port);
   EXPECT_EQ(all, "127.0.0.1 5, 0:0:0:0:0:0:0:1 6, unix:localhost:7 0, ");
 }
@@ -281,13 +281,13 @@ TEST(EtcdServerOptions, AMultiMemberProcessTakesItsMemberNamesFromInitialCluster
   ASSERT_TRUE(flags.parse({"--members=3", "--name=b", "--initial-cluster",
                            "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}));
 
-  const auto api_server = etcd_server_options(flags.options());
+  const auto server_options = etcd_server_options(flags.options());
 
-  ASSERT_TRUE(api_server) << api_server.error().detail;
-  ASSERT_EQ(api_server->config.places.size(), 3U);
-  EXPECT_EQ(api_server->config.places[0].name, "b");
-  EXPECT_EQ(api_server->config.places[1].name, "a");
-  EXPECT_EQ(api_server->config.places[2].name, "c");
+  ASSERT_TRUE(server_options) << server_options.error().detail;
+  ASSERT_EQ(server_options->config.places.size(), 3U);
+  EXPECT_EQ(server_options->config.places[0].name, "b");
+  EXPECT_EQ(server_options->config.places[1].name, "a");
+  EXPECT_EQ(server_options->config.places[2].name, "c");
   EXPECT_EQ(complaint({"--members=2", "--initial-cluster",
                        "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}),
             "--initial-cluster names 3 members, but --members is 2");
@@ -366,16 +366,16 @@ TEST(FlagRows, SupportedFlagsAreAppliedToTheServerOptions) {
                            "--tls-min-version=TLS1.3"}));
   ASSERT_TRUE(flags.without_effect().empty());
 
-  const auto api_server = etcd_server_options(flags.options());
+  const auto server_options = etcd_server_options(flags.options());
 
-  ASSERT_TRUE(api_server) << api_server.error().detail;
-  EXPECT_EQ(api_server->places.front().wal_dir, "/w");
-  EXPECT_FALSE(api_server->grpc.http.lets_in("c:2379"));
-  EXPECT_TRUE(api_server->grpc.http.lets_in("b:2379"));
-  EXPECT_EQ(api_server->grpc.http.reader_for("http://x:1"), "http://x:1");
-  EXPECT_EQ(api_server->grpc.http.reader_for("http://y:1"), "");
-  EXPECT_FALSE(api_server->grpc.http.has_gateway);
-  const server::Settings& settings = api_server->config.settings;
+  ASSERT_TRUE(server_options) << server_options.error().detail;
+  EXPECT_EQ(server_options->places.front().wal_dir, "/w");
+  EXPECT_FALSE(server_options->grpc.http.lets_in("c:2379"));
+  EXPECT_TRUE(server_options->grpc.http.lets_in("b:2379"));
+  EXPECT_EQ(server_options->grpc.http.reader_for("http://x:1"), "http://x:1");
+  EXPECT_EQ(server_options->grpc.http.reader_for("http://y:1"), "");
+  EXPECT_FALSE(server_options->grpc.http.has_gateway);
+  const server::Settings& settings = server_options->config.settings;
   EXPECT_EQ(settings.watches.progress_interval, seconds(5));
   EXPECT_TRUE(settings.checks.at_start);
   EXPECT_EQ(settings.checks.compactions_every, seconds(60));
@@ -386,9 +386,9 @@ TEST(FlagRows, SupportedFlagsAreAppliedToTheServerOptions) {
 TEST(EtcdServerOptions, TheRequestTimeoutIsFiveSecondsPlusTwoElectionTimeouts) {
   EtcdFlags flags;
   ASSERT_TRUE(flags.parse({"--election-timeout=3000", "--heartbeat-interval=300"}));
-  const auto api_server = etcd_server_options(flags.options());
-  ASSERT_TRUE(api_server) << api_server.error().detail;
-  EXPECT_EQ(api_server->config.settings.calls.request_timeout, seconds(11));
+  const auto server_options = etcd_server_options(flags.options());
+  ASSERT_TRUE(server_options) << server_options.error().detail;
+  EXPECT_EQ(server_options->config.settings.calls.request_timeout, seconds(11));
 }
 
 TEST(Settings, DiscoveryConfigIsParsedWithTheFieldsOfTheGoClient) {

@@ -9,29 +9,29 @@ namespace orrery::script {
 namespace {
 
 TEST(Conditions, TheWhenCommandInjectsItsFaultOnceItsConditionBecomesTrue) {
-  Stepping stepping = elected();
-  stepping.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
-  EXPECT_EQ(stepping.notes("release"), "none of those links or goroutines (lanes) is held\n");
+  TestConsole console = elected();
+  console.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
+  EXPECT_EQ(console.notes("release"), "none of those links or goroutines (lanes) is held\n");
 
-  const std::string notes = stepping.notes("put /lock A");
+  const std::string notes = console.notes("put /lock A");
 
   EXPECT_TRUE(has(notes, "now: hold n1->n3\n")) << notes;
-  EXPECT_EQ(stepping.notes("hold n1->n3"), "those links or goroutines (lanes) are already held\n");
+  EXPECT_EQ(console.notes("hold n1->n3"), "those links or goroutines (lanes) are already held\n");
 }
 
 TEST(Conditions, ATimedFaultEndsByVirtualTime) {
-  Stepping stepping = elected();
-  stepping.run(
+  TestConsole console = elected();
+  console.run(
       "when value(\"a\") == \"1\" crash n2 for 2s\nput a 1\nexpect n2.status != up\nrun 1s");
-  stepping.run("expect n2.status != up\nrun 2s\nexpect n2.status == up");
+  console.run("expect n2.status != up\nrun 2s\nexpect n2.status == up");
 }
 
 TEST(Conditions, EachFiresOnlyOnce) {
-  Stepping stepping = elected();
-  stepping.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
+  TestConsole console = elected();
+  console.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
 
-  EXPECT_EQ(stepping.notes("release"), "none of those links or goroutines (lanes) is held\n");
-  EXPECT_FALSE(has(stepping.notes("put a 1"), "now: "));
+  EXPECT_EQ(console.notes("release"), "none of those links or goroutines (lanes) is held\n");
+  EXPECT_FALSE(has(console.notes("put a 1"), "now: "));
 }
 
 TEST(Conditions, ANonFaultOrAnInvalidDurationIsRefused) {

@@ -17,7 +17,7 @@ inline bool has(const std::string& text, std::string_view part) {
 }
 
 // A session that takes lines.
-class Stepping {
+class TestConsole {
  public:
   // What the lines printed; a failure of the test when one of them stops with an error.
   std::string run(std::string_view lines) {
@@ -57,10 +57,10 @@ class Stepping {
   Interpreter interpreter;
 };
 
-inline Stepping elected() {
-  Stepping stepping;
-  stepping.run("cluster 3 --seed 1\nuntil leader != none within 5s\nsettle");
-  return stepping;
+inline TestConsole elected() {
+  TestConsole console;
+  console.run("cluster 3 --seed 1\nuntil leader != none within 5s\nsettle");
+  return console;
 }
 
 }  // namespace orrery::script

@@ -13,12 +13,12 @@
 namespace orrery::script {
 namespace {
 
-std::size_t cursor_of(const Stepping& console) {
+std::size_t cursor_of(const TestConsole& console) {
   return console.interpreter.timeline().position();
 }
 
 // Repeats a command until it no longer stops at a breakpoint.
-std::vector<std::size_t> stops_of(Stepping& console, std::string_view line) {
+std::vector<std::size_t> stops_of(TestConsole& console, std::string_view line) {
   std::vector<std::size_t> stops;
   for (console.run(line); console.interpreter.break_met(); console.run(line)) {
     stops.push_back(cursor_of(console));
@@ -29,7 +29,7 @@ std::vector<std::size_t> stops_of(Stepping& console, std::string_view line) {
 class EachBreakpoint : public testing::TestWithParam<const char*> {};
 
 TEST_P(EachBreakpoint, StopsAtTheSameStepsLiveReplayedAndInReverse) {
-  Stepping console = elected();
+  TestConsole console = elected();
   const std::size_t start = cursor_of(console);
   console.run(GetParam());
   std::vector<std::size_t> live;
@@ -63,14 +63,14 @@ INSTANTIATE_TEST_SUITE_P(Debugger, EachBreakpoint,
                                          "break message MsgProp", "break message MsgApp n3->n1"));
 
 TEST(Debugger, AKeyBreakpointHitsOncePerWriteOfThatKey) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("break hit 9 key a\nput a 1\nput b 1\nput a 1\ndel a\ndel a\ncompact 5\nsettle");
   console.run("crash n1\nrestart n1\nsettle");
   EXPECT_EQ(console.run("breakpoints"), "1: key a changes (3 hits, stops from hit 9 on)\n");
 }
 
 TEST(Debugger, TheContinueCommandRunsPastTheRecordedStepsAndReportsWhenNoBreakpointIsHit) {
-  Stepping console = elected();
+  TestConsole console = elected();
   const std::size_t end = cursor_of(console);
   console.run("break key a\njump 3\ncontinue steps 4");
   EXPECT_EQ(cursor_of(console), 7U);
@@ -83,7 +83,7 @@ TEST(Debugger, TheContinueCommandRunsPastTheRecordedStepsAndReportsWhenNoBreakpo
 }
 
 TEST(Debugger, InALabTheContinueCommandAdvancesTheLabOnlyWhenGivenNoArguments) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.interpreter.enter_lab();
   const std::size_t start = cursor_of(console);
   EXPECT_TRUE(holds_alternative<Guidance>(console.execute("continue").demand));
@@ -93,7 +93,7 @@ TEST(Debugger, InALabTheContinueCommandAdvancesTheLabOnlyWhenGivenNoArguments) {
 }
 
 TEST(Debugger, AViolationBreakpointStopsAtTheSameStepRunningForwardAndInReverse) {
-  Stepping console;
+  TestConsole console;
   console.run("cluster 1 --bug compact_drops_tombstone_at_rev\nsettle\nput a 1\ndel a");
   console.run("break violation\ncompact 3 &\ncontinue");
   ASSERT_TRUE(console.interpreter.break_met());
@@ -106,7 +106,7 @@ TEST(Debugger, AViolationBreakpointStopsAtTheSameStepRunningForwardAndInReverse)
 }
 
 TEST(Debugger, ABreakpointOnAnUnknownMessageTypeOrMemberIsRejected) {
-  Stepping console = elected();
+  TestConsole console = elected();
   EXPECT_TRUE(has(console.error("break message MsgAppend"), "expected one of MsgProp, MsgApp,"));
   EXPECT_TRUE(has(console.error("break message MsgApp n1->n7"), "n7"));
   EXPECT_TRUE(has(console.error("break key a on n7"), "n7"));
@@ -114,7 +114,7 @@ TEST(Debugger, ABreakpointOnAnUnknownMessageTypeOrMemberIsRejected) {
 }
 
 TEST(Debugger, TheLastChangeCommandGoesBackToEachChangeAndPinsShowOldAndNewValues) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("pin n1.rev\npin leader\npin n1.rev\nput a 1\nput b 1\nsettle\nlast-change n1.rev");
   EXPECT_EQ(console.run("pins"), "1: n1.rev = 2 -> 3\n2: leader = n3\n");
   console.run("last-change key a on n1\nunpin 2");
@@ -125,7 +125,7 @@ TEST(Debugger, TheLastChangeCommandGoesBackToEachChangeAndPinsShowOldAndNewValue
 }
 
 TEST(Debugger, TheSearchCommandMatchesFaultsMessagesErrorsAndLogLinesOnTheWholeBranch) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("put a 1\nget a --rev 99\ncrash n2\njump 0");
   EXPECT_TRUE(has(console.run("search fault"), "fault    crash n2"));
   EXPECT_TRUE(has(console.run("search FUTURE revision"), "error    c1 get a --rev=99"));
@@ -138,7 +138,7 @@ TEST(Debugger, TheSearchCommandMatchesFaultsMessagesErrorsAndLogLinesOnTheWholeB
 }
 
 TEST(ServerLogs, RecordElectionsCompactionsSnapshotsAndRestarts) {
-  Stepping console;
+  TestConsole console;
   console.run("cluster 3 --snapshot-count 5 --snapshot-catchup-entries 2\nsettle election");
   console.run("until leader == n3 within 5s\ncrash n1\nrepeat 20 put a %\ncompact 9 --physical");
   console.run("restart n1\nrun 2s\ncrash n3\nrun 5s");
@@ -160,7 +160,7 @@ TEST(ServerLogs, RecordElectionsCompactionsSnapshotsAndRestarts) {
 
 TEST(ServerLogs, WarnOfLateHeartbeatsAfterTwoIntervalsAndOfFsyncsOverOneSecond) {
   constexpr const char* kLate = "leader failed to send out heartbeat on time";
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("disk n3 slow 50ms\nput a 1 --via=n3\nrun 1s");
   EXPECT_FALSE(has(console.run("show server-log"), kLate));
   console.run("disk n3 slow 500ms\nput a 2 --via=n3\nrun 2s");
@@ -174,7 +174,7 @@ TEST(ServerLogs, WarnOfLateHeartbeatsAfterTwoIntervalsAndOfFsyncsOverOneSecond) 
 }
 
 TEST(ServerLogs, ARewindForgetsTheLaterHeartbeats) {
-  Stepping console = elected();
+  TestConsole console = elected();
   ServerLog cached;
   for (const char* line : {"run 1s", "mark calm", "run 2s", "jump calm", "disk n3 slow 500ms",
                            "put a 1 --via=n3", "run 1s"}) {
@@ -185,20 +185,20 @@ TEST(ServerLogs, ARewindForgetsTheLaterHeartbeats) {
 }
 
 TEST(ClientTerms, WroteCountsOnlyAcknowledgedPutsOfThatKey) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("expect c1.wrote(\"a\") == \"\"\nput a 1\nput b 2\nexpect c1.wrote(\"a\") == \"1\"");
   console.run("cut n1->c1\nput a 3 --via=n1 &\nrun 6s");
   console.run("expect leader.value(\"a\") == \"3\" and c1.wrote(\"a\") == \"1\"");
 }
 
 TEST(ClientTerms, ReadBackIgnoresReadsFromBeforeThePut) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("put a 1\nget a\nput a 2\nexpect c1.read_back(\"a\") == \"\"");
   console.run("get a\nexpect c1.read_back(\"a\") == \"2\"");
 }
 
 TEST(LatencyTerms, ASlowDiskDelaysOnlyTheRequestsThatWaitForIt) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("expect c1.latency == 0s\ndisk n1 slow 300ms");
   console.run("expect n1.fsync_latency == 300ms and n2.fsync_latency < 10ms");
   console.run("put a 1 --via=n3\nexpect c1.latency > 0s and c1.latency < 10ms\nrun 2s");
@@ -206,7 +206,7 @@ TEST(LatencyTerms, ASlowDiskDelaysOnlyTheRequestsThatWaitForIt) {
 }
 
 TEST(ServerLogs, ACachedServerLogEqualsAFreshOneAfterJumpsAndBranchSwitches) {
-  Stepping console = elected();
+  TestConsole console = elected();
   ServerLog cached;
   for (const char* line : {"crash n3", "run 4s", "back 200", "jump 150", "restart n3", "jump 20",
                            "crash n1", "run 4s", "switch main"}) {
@@ -217,7 +217,7 @@ TEST(ServerLogs, ACachedServerLogEqualsAFreshOneAfterJumpsAndBranchSwitches) {
 }
 
 TEST(StepGranularity, SteppingStopsBetweenTheBatchesOfACompaction) {
-  Stepping console;
+  TestConsole console;
   console.run("cluster 1 --compaction-batch-limit 2\nrepeat 9 put a %\nsettle\ncompact 9 &");
   std::vector<std::size_t> inside;
   std::uint64_t deleted = 0;
@@ -245,11 +245,11 @@ TEST(Spellings, OldAndNewCommandSpellingsBothWorkAndAreEchoedAsTyped) {
     EXPECT_EQ(to_text(command->body), line);
   }
   for (const std::string flag : {"--bug", "--quirk"}) {
-    Stepping console;
+    TestConsole console;
     console.run("cluster 1 " + flag + " auth_ops_skip_ci_save\nexpect count(n1.bugs) == 1");
     console.run("crash n1\nrestart n1 " + flag + " none\nexpect count(n1.quirks) == 0");
   }
-  Stepping console;
+  TestConsole console;
   console.run("break steps > 9\nalways small: steps < 99");
   EXPECT_EQ(console.run("invariants"), "always small: steps < 99 (holds)\n");
   EXPECT_EQ(console.run("claims"),

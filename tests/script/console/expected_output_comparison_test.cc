@@ -13,7 +13,7 @@ namespace {
 
 // Returns the error of comparing what the commands print with `expected`, or "" if they match.
 std::string prose_mismatch(std::string_view commands, const std::string& expected) {
-  Stepping console;
+  TestConsole console;
   console.run("cluster 1\nput a 1\nsettle\ncrash n1\nrestart n1\nsettle\nput b 2");
   std::vector<Piece> pieces;
   for (const std::string& line : line_texts(commands)) {

@@ -16,15 +16,15 @@ std::string said(const Outcome& outcome) {
 }
 
 TEST(Labs, ARepeatedTaskKeepsItsInitialValues) {
-  Stepping stepping = elected();
-  EXPECT_EQ(stepping.error("task"),
+  TestConsole console = elected();
+  EXPECT_EQ(console.error("task"),
             "t.crank:1:1: there is no lab task to work on; `orrery lab` lists the labs");
 
-  EXPECT_EQ(said(stepping.execute("task Put a key at revision {leader.rev + 1}.")),
+  EXPECT_EQ(said(console.execute("task Put a key at revision {leader.rev + 1}.")),
             "Task: Put a key at revision 2.\n");
-  stepping.run("put hello world1");
+  console.run("put hello world1");
 
-  EXPECT_EQ(said(stepping.execute("task")), "Task: Put a key at revision 2.\n");
+  EXPECT_EQ(said(console.execute("task")), "Task: Put a key at revision 2.\n");
 }
 
 TEST(Labs, ALimitNamesOperationsOrOneCommand) {
@@ -40,19 +40,18 @@ TEST(Labs, ALimitNamesOperationsOrOneCommand) {
 }
 
 TEST(Labs, AnExplanationUsesTheValuesAtTheReveal) {
-  Stepping stepping = elected();
-  stepping.execute(
-      "ask Which revision does the next put get?\n? leader.rev\n= It is {leader.rev}.");
-  stepping.run("put hello world1");
+  TestConsole console = elected();
+  console.execute("ask Which revision does the next put get?\n? leader.rev\n= It is {leader.rev}.");
+  console.run("put hello world1");
 
-  EXPECT_EQ(said(stepping.execute("reveal")), "The answer is 2\nIt is 2.\n");
+  EXPECT_EQ(said(console.execute("reveal")), "The answer is 2\nIt is 2.\n");
 }
 
 TEST(Labs, AQuestionWithTwoCorrectChoicesIsAnErrorWhenRevealed) {
-  Stepping stepping = elected();
-  stepping.execute("ask Where is it?\n* here | leader.rev == 1\n* there | leader.rev < 9\n= So.");
+  TestConsole console = elected();
+  console.execute("ask Where is it?\n* here | leader.rev == 1\n* there | leader.rev < 9\n= So.");
 
-  const std::string error = stepping.error("reveal");
+  const std::string error = console.error("reveal");
 
   EXPECT_TRUE(has(error, "but these are all correct: ")) << error;
   EXPECT_TRUE(has(error, "\"here\" and \"there\"") || has(error, "\"there\" and \"here\""))
@@ -61,14 +60,14 @@ TEST(Labs, AQuestionWithTwoCorrectChoicesIsAnErrorWhenRevealed) {
 
 // From the request on it comes to this by itself.
 TEST(Labs, BlameFindsTheRequestThatDecidedTheOutcome) {
-  Stepping stepping = elected();
-  stepping.run("put hello world1\nsettle\nrun 100ms\nput other x\nsettle");
+  TestConsole console = elected();
+  console.run("put hello world1\nsettle\nrun 100ms\nput other x\nsettle");
 
-  const Outcome outcome = stepping.execute("blame leader.version(\"hello\") == 1");
+  const Outcome outcome = console.execute("blame leader.version(\"hello\") == 1");
 
   ASSERT_FALSE(outcome.error) << outcome.error->detail;
   const std::size_t step = std::stoul(get<Ask>(outcome.demand).found);
-  const sim::Action& action = stepping.interpreter.timeline().action_before(step);
+  const sim::Action& action = console.interpreter.timeline().action_before(step);
   ASSERT_TRUE(holds_alternative<sim::Submit>(action)) << to_text(action);
   EXPECT_TRUE(has(to_text(action), "put hello world1")) << to_text(action);
 }

@@ -10,18 +10,18 @@
 namespace orrery::script {
 namespace {
 
-std::uint32_t leader_of(const Stepping& stepping) {
-  return leader_number(stepping.interpreter.world());
+std::uint32_t leader_of(const TestConsole& console) {
+  return leader_number(console.interpreter.world());
 }
 
 void expect_each_follower_can_win(const std::string& cluster, const std::string& fault) {
-  Stepping start;
+  TestConsole start;
   start.run(cluster + "\nput a 1\nsettle");
   for (std::uint32_t no = 1; no <= start.interpreter.world().member_count(); ++no) {
     if (no == leader_of(start)) continue;
-    Stepping stepping = start;
-    stepping.run(text("{}\ncampaign n{}\nrun 90ms", fault, no));
-    EXPECT_EQ(leader_of(stepping), no) << cluster << ", " << fault;
+    TestConsole console = start;
+    console.run(text("{}\ncampaign n{}\nrun 90ms", fault, no));
+    EXPECT_EQ(leader_of(console), no) << cluster << ", " << fault;
   }
 }
 
@@ -37,10 +37,10 @@ TEST(Campaign, TheCampaignCommandElectsTheChosenFollowerWhenTheLeaderIsDownOrPar
 }
 
 TEST(Campaign, FollowersWithinTheLeaderLeaseIgnoreACandidatesVoteRequests) {
-  Stepping healthy = elected();
+  TestConsole healthy = elected();
   const std::uint32_t leader = leader_of(healthy);
   const std::uint32_t other = leader % 3 + 1;
-  Stepping alone = healthy;
+  TestConsole alone = healthy;
 
   healthy.run(text("campaign n{}\nrun 50ms", other));
   alone.run(text("crash leader\ncampaign n{} --alone\nrun 50ms", other));
@@ -50,7 +50,7 @@ TEST(Campaign, FollowersWithinTheLeaderLeaseIgnoreACandidatesVoteRequests) {
 }
 
 TEST(MemberReferences, ACommandAcceptsAMemberExpressionAndRecordsTheResolvedName) {
-  const Stepping start = elected();
+  const TestConsole start = elected();
   const std::string leader = member_text(leader_of(start));
   for (const auto& [typed, recorded] :
        {std::pair{"crash leader", "crash " + leader},
@@ -59,42 +59,42 @@ TEST(MemberReferences, ACommandAcceptsAMemberExpressionAndRecordsTheResolvedName
         {"cut c1<->leader", "cut c1<->" + leader},
         {"hold leader apply", "hold " + leader + " apply"},
         {"get a --via=leader", "get a --endpoints=" + leader}}) {
-    Stepping stepping = start;
-    stepping.run(typed);
-    EXPECT_EQ(stepping.interpreter.timeline().branches()[0].commands.back().line, recorded);
+    TestConsole console = start;
+    console.run(typed);
+    EXPECT_EQ(console.interpreter.timeline().branches()[0].commands.back().line, recorded);
   }
 }
 
 TEST(MemberReferences, AnExpressionThatDoesNotEvaluateToAMemberIsAnError) {
-  EXPECT_TRUE(has(Stepping().error("crash leader"), "leader refers to no member"));
+  EXPECT_TRUE(has(TestConsole().error("crash leader"), "leader refers to no member"));
   EXPECT_TRUE(has(elected().error("crash {1+1}"), "expected a member, but {1+1} is 2"));
 }
 
 TEST(MemberReferences, ATimedCrashRestartsTheSameMember) {
-  Stepping stepping = elected();
-  const std::uint32_t leader = leader_of(stepping);
-  stepping.run("when leader.rev == 2 crash leader for 4s\nput a 1 &\nrun 3s");
-  EXPECT_FALSE(stepping.interpreter.world().member(leader).up());
-  stepping.run("run 3s\nexpect all m: m.status == up");
+  TestConsole console = elected();
+  const std::uint32_t leader = leader_of(console);
+  console.run("when leader.rev == 2 crash leader for 4s\nput a 1 &\nrun 3s");
+  EXPECT_FALSE(console.interpreter.world().member(leader).up());
+  console.run("run 3s\nexpect all m: m.status == up");
 }
 
 TEST(CrashedMember, TheShowCommandPrintsTheRaftLogFromTheCrashedMembersDisk) {
-  Stepping stepping = elected();
-  const std::string leader = member_text(leader_of(stepping));
-  stepping.run("partition leader\nput lonely 2 --via=leader &\nrun 50ms");
-  const std::string durable = stepping.run("print leader.durable");
-  stepping.run("crash leader");
+  TestConsole console = elected();
+  const std::string leader = member_text(leader_of(console));
+  console.run("partition leader\nput lonely 2 --via=leader &\nrun 50ms");
+  const std::string durable = console.run("print leader.durable");
+  console.run("crash leader");
 
-  const std::string logs = stepping.run("show logs");
+  const std::string logs = console.run("show logs");
   EXPECT_TRUE(has(logs, leader + " (down)") && has(logs, "put \"lonely\" \"2\"")) << logs;
-  EXPECT_TRUE(has(stepping.run("show " + leader + " log"), "on disk   put \"lonely\""));
-  EXPECT_EQ(stepping.run("print " + leader + ".durable"), durable);
+  EXPECT_TRUE(has(console.run("show " + leader + " log"), "on disk   put \"lonely\""));
+  EXPECT_EQ(console.run("print " + leader + ".durable"), durable);
 }
 
 TEST(RemovedMember, StopsWithoutAPanic) {
-  Stepping stepping = elected();
-  const std::uint64_t id = stepping.interpreter.world().member(2).id().value();
-  const std::string printed = stepping.run(
+  TestConsole console = elected();
+  const std::uint64_t id = console.interpreter.world().member(2).id().value();
+  const std::string printed = console.run(
       text("run 6s\nmember remove {:x}\nrun 3s\nexpect n2.status == down\nshow\nshow n2", id));
 
   EXPECT_TRUE(has(printed, "n2 stopped: the member has been permanently removed")) << printed;
@@ -102,15 +102,15 @@ TEST(RemovedMember, StopsWithoutAPanic) {
 }
 
 TEST(RequireLeader, EndsTheWatchThreeElectionTimeoutsAfterTheLeaderIsLost) {
-  Stepping stepping = elected();
-  stepping.run(
+  TestConsole console = elected();
+  console.run(
       "etcdctl watch a --via=n1\nwatch a --via=n1\netcdctl watch a --via=n2\npartition n1\n"
       "until n1.lead == none within 3s\nrun 2500ms\nexpect not w1.canceled");
 
-  EXPECT_TRUE(has(stepping.run("run 1s"), "watch was canceled (etcdserver: no leader)"));
-  EXPECT_TRUE(has(stepping.run("etcdctl watch a --via=n1"), "no leader"));
-  stepping.run("expect w1.canceled and not w2.canceled and not w3.canceled and w4.canceled");
-  stepping.run("heal\nrun 3s\nput a 1\nsettle\nexpect n1.watchers == 1 and violations == 0");
+  EXPECT_TRUE(has(console.run("run 1s"), "watch was canceled (etcdserver: no leader)"));
+  EXPECT_TRUE(has(console.run("etcdctl watch a --via=n1"), "no leader"));
+  console.run("expect w1.canceled and not w2.canceled and not w3.canceled and w4.canceled");
+  console.run("heal\nrun 3s\nput a 1\nsettle\nexpect n1.watchers == 1 and violations == 0");
 }
 
 TEST(FullWidthSigns, FullWidthPunctuationIsAcceptedOrQuotedInTheError) {
@@ -120,32 +120,32 @@ TEST(FullWidthSigns, FullWidthPunctuationIsAcceptedOrQuotedInTheError) {
 }
 
 TEST(WatchNames, ContinueInOrderAfterHundredsOfWatches) {
-  Stepping stepping = elected();
-  stepping.run("watch a --name w2\nrepeat 299 watch a &");
-  EXPECT_TRUE(has(stepping.notes("watch a"), "w301"));
+  TestConsole console = elected();
+  console.run("watch a --name w2\nrepeat 299 watch a &");
+  EXPECT_TRUE(has(console.notes("watch a"), "w301"));
 }
 
 TEST(Presets, SayWhenTheyDoNotSimulateTheExactRelease) {
-  Stepping stepping;
+  TestConsole console;
   for (const char* release : {"v3.5.21", "v3.6.0"}) {
     const std::string line = std::string("cluster 1 --preset ") + release;
-    EXPECT_TRUE(has(stepping.notes(line), "with the preset's bugs; add --exact")) << release;
-    EXPECT_FALSE(has(stepping.notes(line + " --exact"), "add --exact")) << release;
+    EXPECT_TRUE(has(console.notes(line), "with the preset's bugs; add --exact")) << release;
+    EXPECT_FALSE(has(console.notes(line + " --exact"), "add --exact")) << release;
   }
-  EXPECT_FALSE(has(stepping.notes("cluster 1 --preset v3.4.23"), "add --exact"));
-  EXPECT_FALSE(has(stepping.notes("cluster 1 --as v3.6.0"), "add --exact"));
+  EXPECT_FALSE(has(console.notes("cluster 1 --preset v3.4.23"), "add --exact"));
+  EXPECT_FALSE(has(console.notes("cluster 1 --as v3.6.0"), "add --exact"));
 }
 
 TEST(Panics, NameTheBugSwitchThatCausesThemButNoOther) {
-  Stepping stepping;
-  stepping.run("cluster 1 --preset v3.5.16\nput a 1\nfailpoint n1 defragdbFail return\ndefrag");
-  EXPECT_TRUE(has(stepping.notes("put a 2"),
+  TestConsole console;
+  console.run("cluster 1 --preset v3.5.16\nput a 1\nfailpoint n1 defragdbFail return\ndefrag");
+  EXPECT_TRUE(has(console.notes("put a 2"),
                   "n1 has a bug that is known to cause this panic: defrag_failure_leaves_nil_tx "
                   "(etcd #18810)\n"));
 
-  stepping.run("restart n1\nrun 3s\nfailpoint n1 raftBeforeSave panic");
-  EXPECT_FALSE(has(stepping.notes("put a 3"), "known to cause"));
-  stepping.run("expect n1.status == panicked");
+  console.run("restart n1\nrun 3s\nfailpoint n1 raftBeforeSave panic");
+  EXPECT_FALSE(has(console.notes("put a 3"), "known to cause"));
+  console.run("expect n1.status == panicked");
 }
 
 }  // namespace

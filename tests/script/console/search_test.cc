@@ -15,9 +15,9 @@ bool says(const std::string& words, std::string_view part) {
 }
 
 TEST(Content, SchedulesWithTheSameResultHaveTheSameFingerprint) {
-  Stepping stepping = elected();
-  stepping.run("hold n3->n1\nhold n3->n2\nas c1: put a 1 --endpoints=n3 &\nrun 2ms\nrelease");
-  const sim::World& start = stepping.interpreter.world();
+  TestConsole console = elected();
+  console.run("hold n3->n1\nhold n3->n2\nas c1: put a 1 --endpoints=n3 &\nrun 2ms\nrelease");
+  const sim::World& start = console.interpreter.world();
   const auto enabled = start.enabled();
   // A step on n1 and one on n2: neither knows of the other.
   const auto on = [&](std::uint32_t no) {
@@ -41,59 +41,59 @@ TEST(Content, SchedulesWithTheSameResultHaveTheSameFingerprint) {
 
 // The usual order tells the leader first. There are others, and the nearest is found on a branch.
 TEST(Find, ReachesAStateThatTheDefaultScheduleSkips) {
-  Stepping stepping = elected();
-  stepping.run("as c1: put a 1 --endpoints=n3 &");
-  const std::string run = stepping.run("print n3.applied");
-  stepping.run("find n1.applied > n2.applied and n3.applied > n2.applied");
-  EXPECT_EQ(stepping.run("print n1.applied > n2.applied and n3.applied > n2.applied"), "true\n");
-  EXPECT_EQ(stepping.interpreter.timeline().branches().size(), 2U);
-  stepping.run("switch main");
-  EXPECT_EQ(stepping.run("print n3.applied"), run);
+  TestConsole console = elected();
+  console.run("as c1: put a 1 --endpoints=n3 &");
+  const std::string run = console.run("print n3.applied");
+  console.run("find n1.applied > n2.applied and n3.applied > n2.applied");
+  EXPECT_EQ(console.run("print n1.applied > n2.applied and n3.applied > n2.applied"), "true\n");
+  EXPECT_EQ(console.interpreter.timeline().branches().size(), 2U);
+  console.run("switch main");
+  EXPECT_EQ(console.run("print n3.applied"), run);
 }
 
 TEST(Find, CanIncludeACrashInThePath) {
-  Stepping stepping = elected();
+  TestConsole console = elected();
   EXPECT_TRUE(
-      says(stepping.error("find n2.status == down among 300"), "states searched; raise the limit"));
-  EXPECT_EQ(stepping.error("find n2.status == down crashes 1"), "");
+      says(console.error("find n2.status == down among 300"), "states searched; raise the limit"));
+  EXPECT_EQ(console.error("find n2.status == down crashes 1"), "");
 }
 
 TEST(Find, TheFindCommandReachesAStateWhereEitherFollowerReplacesACrashedLeader) {
   for (const char* follower : {"n1", "n2"}) {
-    Stepping stepping;
-    stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
-    EXPECT_EQ(stepping.error(std::string("find ") + follower + ".role == leader"), "");
+    TestConsole console;
+    console.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
+    EXPECT_EQ(console.error(std::string("find ") + follower + ".role == leader"), "");
   }
 }
 
 // Each follower's election adds about 40,000 states.
 TEST(Find, AFailedSearchReportsWhatItDidNotVaryWhetherOrNotItHitTheStateLimit) {
-  Stepping stepping;
-  stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
-  const std::string limited = stepping.error("find n3.role == leader among 300");
+  TestConsole console;
+  console.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
+  const std::string limited = console.error("find n3.role == leader among 300");
   EXPECT_TRUE(says(limited, "raise the limit")) << limited;
   EXPECT_TRUE(says(limited, "does not vary other timeouts")) << limited;
-  const std::string complete = stepping.error("find n3.role == leader among 100000");
+  const std::string complete = console.error("find n3.role == leader among 100000");
   EXPECT_TRUE(says(complete, "holds in none")) << complete;
   EXPECT_TRUE(says(complete, "does not vary other timeouts")) << complete;
 }
 
 TEST(Find, CanSearchForAnInvariantViolation) {
-  Stepping stepping;
-  stepping.run("cluster 1 --bug compact_drops_tombstone_at_rev\nuntil leader != none within 5s");
-  stepping.run("put a 1\ndel a\nas c1: compaction 3 &");
-  EXPECT_EQ(stepping.error("find violations(\"WatchResumable\") > 0"), "");
-  EXPECT_TRUE(says(stepping.run("show violations"), "WatchResumable"));
+  TestConsole console;
+  console.run("cluster 1 --bug compact_drops_tombstone_at_rev\nuntil leader != none within 5s");
+  console.run("put a 1\ndel a\nas c1: compaction 3 &");
+  EXPECT_EQ(console.error("find violations(\"WatchResumable\") > 0"), "");
+  EXPECT_TRUE(says(console.run("show violations"), "WatchResumable"));
 }
 
 TEST(Searches, StopWhenTheCallerCancels) {
-  Stepping stepping = elected();
+  TestConsole console = elected();
   int left = 0;
   const auto goes_on = [](void* of) { return --*static_cast<int*>(of) > 0; };
-  stepping.interpreter.set_look_up(goes_on, &left);
+  console.interpreter.set_look_up(goes_on, &left);
   for (const char* line : {"find n1.term == 99", "futures n1.term == 99"}) {
     left = 5;
-    EXPECT_TRUE(says(stepping.error(line), "stopped")) << line;
+    EXPECT_TRUE(says(console.error(line), "stopped")) << line;
     EXPECT_EQ(left, 0) << line;
   }
 }
@@ -101,10 +101,10 @@ TEST(Searches, StopWhenTheCallerCancels) {
 // The put needs 1.2 ms to arrive and be written.
 TEST(Blame, CountsWhatFinishesExactlyAtItsTimeLimit) {
   const auto blame_after = [](std::string_view delay) {
-    Stepping stepping;
-    stepping.run("cluster 1 --seed 1\nuntil leader != none within 5s\nsettle\nas c1: put a 1 &");
-    stepping.run("delay c1->n1 " + std::string(delay));
-    return stepping.error("blame rev(n1) == 2");
+    TestConsole console;
+    console.run("cluster 1 --seed 1\nuntil leader != none within 5s\nsettle\nas c1: put a 1 &");
+    console.run("delay c1->n1 " + std::string(delay));
+    return console.error("blame rev(n1) == 2");
   };
 
   EXPECT_EQ(blame_after("9998800us"), "");
@@ -113,9 +113,9 @@ TEST(Blame, CountsWhatFinishesExactlyAtItsTimeLimit) {
 
 // Once no member has the entry, no future can have it.
 TEST(Futures, MarksTheStepAtWhichTheOutcomeWasDecided) {
-  Stepping stepping = elected();
-  stepping.run("partition n3\nas c1: put a 1 --endpoints=n3 &\nrun 5ms\ncrash n3\nrun 3s\nheal");
-  const std::string curve = stepping.run("futures leader.version(\"a\") == 0 of 3");
+  TestConsole console = elected();
+  console.run("partition n3\nas c1: put a 1 --endpoints=n3 &\nrun 5ms\ncrash n3\nrun 3s\nheal");
+  const std::string curve = console.run("futures leader.version(\"a\") == 0 of 3");
   EXPECT_TRUE(says(curve, "of 3 futures so many end with")) << curve;
   EXPECT_TRUE(says(curve, "<- most was decided here")) << curve;
 }

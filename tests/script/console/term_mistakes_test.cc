@@ -7,13 +7,13 @@
 namespace orrery::script {
 namespace {
 
-std::string print_error(Stepping& console, const std::string& expression) {
+std::string print_error(TestConsole& console, const std::string& expression) {
   const auto command = parse_command_text("t.crank", "print " + expression);
   return command ? console.error("print " + expression) : command.error().detail;
 }
 
 TEST(TermMistakes, TheRevisionPropertyWorksOnBothMembersAndWatches) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("watch a &\nput a 1\nput b 2\nsettle");
   EXPECT_EQ(console.run("print n3.revision\nprint leader.revision\nprint w1.revision"),
             "3\n3\n2\n");
@@ -23,7 +23,7 @@ TEST(TermMistakes, TheRevisionPropertyWorksOnBothMembersAndWatches) {
 }
 
 TEST(TermMistakes, TheErrorForAWrongPropertySuggestsTheRightOneOrExplainsTheMismatch) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("watch a &\nsettle");
   const std::pair<std::string, std::string> rows[] = {
       {"n1.commitIndex", "did you mean commit?"},

@@ -9,14 +9,14 @@
 namespace orrery::script {
 namespace {
 
-void expect_replays(const Stepping& console) {
+void expect_replays(const TestConsole& console) {
   const auto replayed = replay("t.orrery", record(console.interpreter.timeline()));
   ASSERT_TRUE(replayed) << replayed.error().detail;
   EXPECT_EQ(replayed->world().digest(), console.interpreter.world().digest());
 }
 
 TEST(Workloads, HaveTheRequestedSizeAndEveryKindOfWatcher) {
-  Stepping console;
+  TestConsole console;
   console.run("workload --keys 300 --watchers 20 --deletes 7\nsettle");
   console.run("expect n1.keys == 293 and count(watches) == 20 and w1.events > 0");
   int single = 0;
@@ -38,7 +38,7 @@ TEST(Workloads, HaveTheRequestedSizeAndEveryKindOfWatcher) {
 
 TEST(Workloads, TheSameSeedGivesTheSameWorkloadAndAnotherSeedADifferentOne) {
   const auto digest_with = [](const std::string& seed) {
-    Stepping console;
+    TestConsole console;
     console.run("cluster 1\nworkload --keys 20 --watchers 12 --seed " + seed);
     return console.interpreter.world().digest();
   };
@@ -51,7 +51,7 @@ TEST(Workloads, MoreThanTenThousandKeysAreRejected) {
 }
 
 TEST(Workloads, StopWhenARequestFailsOrABreakpointIsHit) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("break key /registry/pods/db-0");
   EXPECT_TRUE(has(console.notes("workload"), "stopped at a breakpoint"));
   console.run("delete\ncrash n2\ncrash n3");
@@ -60,24 +60,24 @@ TEST(Workloads, StopWhenARequestFailsOrABreakpointIsHit) {
 
 TEST(Stall, TheStallCommandMakesAWatcherAVictimThatCatchesUpWhenResumed) {
   for (const std::string watch : {"a", "a --prefix --slow", "a b --window 100", "\"\" --prefix"}) {
-    Stepping console;
+    TestConsole console;
     console.run("cluster 1\nsettle\nwatch " + watch +
                 "\nstall w1\nexpect victims == 1 and n1.rev < 200");
     EXPECT_TRUE(has(console.run("show server-log"), "slow_watcher_total\":1"));
     console.run("resume w1\nrun 1s\nexpect victims == 0 and w1.events == n1.rev - 1");
   }
-  EXPECT_TRUE(has(Stepping().error("stall w1"), "there is no open watch w1"));
+  EXPECT_TRUE(has(TestConsole().error("stall w1"), "there is no open watch w1"));
 }
 
 TEST(SlowWatches, ReadNothingUntilResumed) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run(
       "watch a --slow\nput a 1\nrun 1s\nexpect w1.events == 0\nresume w1\nexpect w1.events == 1");
   expect_replays(console);
 }
 
 TEST(Compactions, TheCompactCommandCanCrashAMemberBetweenTwoBatches) {
-  Stepping console = elected();
+  TestConsole console = elected();
   console.run("repeat 9 put a %\nmark written\nback 5\nput b 1\nswitch main");
   console.run("compact 9 --batch-limit 2 --crash n2\nexpect n2.status == down");
   const sim::World before =
@@ -95,7 +95,7 @@ TEST(Compactions, TheCompactCommandCanCrashAMemberBetweenTwoBatches) {
 
 TEST(Partitions, AOneWayPartitionDropsOnlyMessagesSentByTheFirstGroup) {
   for (const char* line : {"partition --one-way n1 | n2 n3", "partition n1 --one-way"}) {
-    Stepping console = elected();
+    TestConsole console = elected();
     console.run(line);
     const sim::Network& network = console.interpreter.world().network();
     EXPECT_EQ(network.cuts().size(), 2U);

@@ -13,9 +13,9 @@
 namespace orrery::client {
 namespace {
 
-class Stepping {
+class ClusterConsole {
  public:
-  explicit Stepping(const std::string& cluster = "cluster 3 --seed 1") {
+  explicit ClusterConsole(const std::string& cluster = "cluster 3 --seed 1") {
     run(cluster + "\nuntil leader != none within 5s\nsettle");
   }
 
@@ -60,30 +60,30 @@ class Stepping {
 };
 
 TEST(Lock, WaitersAcquireTheLockOneAtATimeInCreationOrder) {
-  Stepping stepping;
-  stepping.run("as c1: lock m --name a\nas c2: lock m --name b\nas c3: lock m --name c");
+  ClusterConsole console;
+  console.run("as c1: lock m --name a\nas c2: lock m --name b\nas c3: lock m --name c");
 
-  EXPECT_EQ(stepping.work<LockHold>("a").phase, LockHold::Phase::Held);
-  EXPECT_EQ(stepping.work<LockHold>("b").phase, LockHold::Phase::WatchOwner);
-  stepping.run("cancel a\nuntil holds(b) within 5s");
-  EXPECT_EQ(stepping.run("print holds(c)"), "false\n") << "the queue is in the order of creation";
-  stepping.run("settle");
-  EXPECT_FALSE(stepping.watches(2)) << "nobody is before it any more";
-  stepping.run("cancel b\nuntil holds(c) within 5s\ncancel c\nsettle");
-  EXPECT_EQ(stepping.run("get m --prefix --keys-only"), "");
-  EXPECT_EQ(stepping.run("lease list"), "found 0 leases\n");
+  EXPECT_EQ(console.work<LockHold>("a").phase, LockHold::Phase::Held);
+  EXPECT_EQ(console.work<LockHold>("b").phase, LockHold::Phase::WatchOwner);
+  console.run("cancel a\nuntil holds(b) within 5s");
+  EXPECT_EQ(console.run("print holds(c)"), "false\n") << "the queue is in the order of creation";
+  console.run("settle");
+  EXPECT_FALSE(console.watches(2)) << "nobody is before it any more";
+  console.run("cancel b\nuntil holds(c) within 5s\ncancel c\nsettle");
+  EXPECT_EQ(console.run("get m --prefix --keys-only"), "");
+  EXPECT_EQ(console.run("lease list"), "found 0 leases\n");
 }
 
 // Its lease ends too, and with it the key; but who waits need not wait for that.
 TEST(Lock, IsReleasedByDeletingItsKey) {
-  Stepping stepping;
-  stepping.run("as c1: lock m --name a");
-  const Blob key = stepping.work<LockHold>("a").key;
+  ClusterConsole console;
+  console.run("as c1: lock m --name a");
+  const Blob key = console.work<LockHold>("a").key;
 
-  stepping.run("cancel a\nsettle");
+  console.run("cancel a\nsettle");
 
   std::int64_t deleted = 0;
-  for (const auto& [number, call] : (*stepping.interpreter.world().clients().find(1))->calls()) {
+  for (const auto& [number, call] : (*console.interpreter.world().clients().find(1))->calls()) {
     const auto* erase = get_if<rpc::DeleteRangeRequest>(&call.request);
     if (erase == nullptr || erase->key != key || !call.answer || call.answer->error) continue;
     deleted += get<rpc::DeleteRangeResponse>(call.answer->response).deleted;
@@ -92,165 +92,165 @@ TEST(Lock, IsReleasedByDeletingItsKey) {
 }
 
 TEST(Lock, TheLockIsHeldWhileItsCommandRunsAndReleasedAfterward) {
-  Stepping stepping;
+  ClusterConsole console;
 
-  const std::string out = stepping.run("lock m --name a sh -c \"echo key $ETCD_LOCK_KEY\"");
+  const std::string out = console.run("lock m --name a sh -c \"echo key $ETCD_LOCK_KEY\"");
 
-  EXPECT_EQ(out, text("key {}\n", stepping.work<LockHold>("a").key.view()));
-  EXPECT_TRUE(stepping.program("a").over);
-  EXPECT_EQ(stepping.run("get m --prefix --keys-only"), "");
+  EXPECT_EQ(out, text("key {}\n", console.work<LockHold>("a").key.view()));
+  EXPECT_TRUE(console.program("a").over);
+  EXPECT_EQ(console.run("get m --prefix --keys-only"), "");
 }
 
 TEST(Lock, APausedHolderLosesTheLockAndSeesSessionExpiredWhenResumed) {
-  Stepping stepping;
-  stepping.run("as c1: lock m --ttl=5 --name a\nas c2: lock m --ttl=5 --name b\npause a");
+  ClusterConsole console;
+  console.run("as c1: lock m --ttl=5 --name a\nas c2: lock m --ttl=5 --name b\npause a");
 
-  stepping.run("until holds(b) within 30s");
-  EXPECT_EQ(stepping.run("print holds(a)"), "true\n") << "it believes so";
-  EXPECT_EQ(stepping.run("print token(b) > token(a)"), "true\n");
-  EXPECT_EQ(stepping.run("resume a\nrun 1s"), "Error: session expired\n");
-  EXPECT_EQ(stepping.program("a").status, 1);
+  console.run("until holds(b) within 30s");
+  EXPECT_EQ(console.run("print holds(a)"), "true\n") << "it believes so";
+  EXPECT_EQ(console.run("print token(b) > token(a)"), "true\n");
+  EXPECT_EQ(console.run("resume a\nrun 1s"), "Error: session expired\n");
+  EXPECT_EQ(console.program("a").status, 1);
 }
 
 TEST(Lock, ARunningHolderKeepsTheLockBeyondItsTtl) {
-  Stepping stepping;
-  stepping.run("as c1: lock m --ttl=5 --name a\nas c2: lock m --ttl=5 --name b\nrun 60s");
+  ClusterConsole console;
+  console.run("as c1: lock m --ttl=5 --name a\nas c2: lock m --ttl=5 --name b\nrun 60s");
 
-  EXPECT_EQ(stepping.run("print holds(a) and not holds(b)"), "true\n");
+  EXPECT_EQ(console.run("print holds(a) and not holds(b)"), "true\n");
 }
 
 TEST(Election, TheNextCandidateLeadsWhenTheLeaderResigns) {
-  Stepping stepping;
-  stepping.run("as c1: elect boss alice --name a\nas c2: elect boss bob --name b");
-  stepping.run("as c3: elect boss --listen --name eyes");
-  const std::string alice = text("{}\nalice\n", stepping.work<LockHold>("a").key.view());
-  EXPECT_EQ(stepping.said("eyes"), alice);
+  ClusterConsole console;
+  console.run("as c1: elect boss alice --name a\nas c2: elect boss bob --name b");
+  console.run("as c3: elect boss --listen --name eyes");
+  const std::string alice = text("{}\nalice\n", console.work<LockHold>("a").key.view());
+  EXPECT_EQ(console.said("eyes"), alice);
 
-  stepping.run("cancel a\nuntil holds(b) within 5s\nrun 100ms");
+  console.run("cancel a\nuntil holds(b) within 5s\nrun 100ms");
 
-  EXPECT_EQ(stepping.said("eyes"),
-            alice + text("{}\nbob\n", stepping.work<LockHold>("b").key.view()));
+  EXPECT_EQ(console.said("eyes"),
+            alice + text("{}\nbob\n", console.work<LockHold>("b").key.view()));
 }
 
 TEST(Election, AnObserverStartedBeforeAnyCandidateReportsTheFirstLeader) {
-  Stepping stepping;
-  stepping.run("as c3: elect boss --listen --name eyes &\nsettle");
-  EXPECT_EQ(stepping.said("eyes"), "");
+  ClusterConsole console;
+  console.run("as c3: elect boss --listen --name eyes &\nsettle");
+  EXPECT_EQ(console.said("eyes"), "");
 
-  stepping.run("as c1: elect boss alice --name a\nsettle");
+  console.run("as c1: elect boss alice --name a\nsettle");
 
-  EXPECT_EQ(stepping.said("eyes"), text("{}\nalice\n", stepping.work<LockHold>("a").key.view()));
+  EXPECT_EQ(console.said("eyes"), text("{}\nalice\n", console.work<LockHold>("a").key.view()));
 }
 
 // Not the one whose key comes first.
 TEST(Election, TheCandidateWithTheLowestCreateRevisionLeads) {
-  Stepping stepping;
-  stepping.run("put boss/c carol\nput boss/b bob\nput boss/a alice");
+  ClusterConsole console;
+  console.run("put boss/c carol\nput boss/b bob\nput boss/a alice");
 
-  stepping.run("as c3: elect boss --listen --name eyes");
+  console.run("as c3: elect boss --listen --name eyes");
 
-  EXPECT_EQ(stepping.said("eyes"), "boss/c\ncarol\n");
+  EXPECT_EQ(console.said("eyes"), "boss/c\ncarol\n");
 }
 
 TEST(KeepAlive, ALeaseOutlivesItsTtlWhileRenewedAndExpiresOnceRenewalsStop) {
-  Stepping stepping;
-  stepping.run("lease grant 6");
-  const std::string id = stepping.run("lease list").substr(15, 16);
+  ClusterConsole console;
+  console.run("lease grant 6");
+  const std::string id = console.run("lease list").substr(15, 16);
 
-  stepping.run("lease keep-alive " + id + " --name k\nput a 1 --lease=" + id + "\nrun 30s");
-  EXPECT_EQ(stepping.run("get a --print-value-only"), "1\n");
-  EXPECT_GE(stepping.program("k").lines.size(), 14U) << "each third of its time";
-  stepping.run("cancel k\nrun 10s");
-  EXPECT_EQ(stepping.run("get a"), "");
+  console.run("lease keep-alive " + id + " --name k\nput a 1 --lease=" + id + "\nrun 30s");
+  EXPECT_EQ(console.run("get a --print-value-only"), "1\n");
+  EXPECT_GE(console.program("k").lines.size(), 14U) << "each third of its time";
+  console.run("cancel k\nrun 10s");
+  EXPECT_EQ(console.run("get a"), "");
 }
 
 TEST(Transfer, TwoConcurrentTransfersLoseNoUpdate) {
-  Stepping stepping;
-  stepping.run("put x 100\nput y 0");
+  ClusterConsole console;
+  console.run("put x 100\nput y 0");
 
-  stepping.run("as c1: transfer x y 10 --name t1 &\nas c2: transfer x y 5 --name t2 &\nsettle");
+  console.run("as c1: transfer x y 10 --name t1 &\nas c2: transfer x y 5 --name t2 &\nsettle");
 
-  EXPECT_EQ(stepping.run("get x --print-value-only\nget y --print-value-only"), "85\n15\n");
-  EXPECT_EQ(stepping.work<Transfer>("t1").attempts + stepping.work<Transfer>("t2").attempts, 3U);
+  EXPECT_EQ(console.run("get x --print-value-only\nget y --print-value-only"), "85\n15\n");
+  EXPECT_EQ(console.work<Transfer>("t1").attempts + console.work<Transfer>("t2").attempts, 3U);
 }
 
 TEST(Transfer, ReadCommittedLosesAnUpdate) {
-  Stepping stepping;
-  stepping.run("put x 100\nput y 0");
+  ClusterConsole console;
+  console.run("put x 100\nput y 0");
 
-  stepping.run(
+  console.run(
       "as c1: transfer x y 10 --isolation=read-committed --name t1 &\n"
       "as c2: transfer x y 5 --isolation=read-committed --name t2 &\nsettle");
 
-  EXPECT_NE(stepping.run("get x --print-value-only\nget y --print-value-only"), "85\n15\n");
+  EXPECT_NE(console.run("get x --print-value-only\nget y --print-value-only"), "85\n15\n");
 }
 
 TEST(Transfer, RepeatableReadsRetryAfterAConflictingWrite) {
-  Stepping stepping;
-  stepping.run("put x 100\nput y 0");
-  stepping.run(
+  ClusterConsole console;
+  console.run("put x 100\nput y 0");
+  console.run(
       "as c1: transfer x y 10 --isolation=repeatable-reads --name t1 &\n"
       "as c2: transfer x y 5 --isolation=repeatable-reads --name t2 &\nsettle");
-  EXPECT_EQ(stepping.run("get y --print-value-only"), "15\n");
+  EXPECT_EQ(console.run("get y --print-value-only"), "15\n");
 }
 
 TEST(Agent, AFaultyAgentMissesAWriteBetweenItsListAndItsWatch) {
-  Stepping stepping;
-  stepping.run("as c9: put /task/1 a");
-  stepping.run("as c1: agent /task/ --faulty --name faulty &\nuntil c1.answers == 1 within 1s");
-  stepping.run("hold c1->n1\nhold c1->n2\nhold c1->n3");
-  stepping.run("as c2: agent /task/ --name right &\nuntil c2.answers == 1 within 1s");
-  stepping.run("hold c2->n1\nhold c2->n2\nhold c2->n3");
-  stepping.run("as c9: put /task/2 b");
-  stepping.run("release\nsettle\nas c9: put /task/3 c\nsettle");
+  ClusterConsole console;
+  console.run("as c9: put /task/1 a");
+  console.run("as c1: agent /task/ --faulty --name faulty &\nuntil c1.answers == 1 within 1s");
+  console.run("hold c1->n1\nhold c1->n2\nhold c1->n3");
+  console.run("as c2: agent /task/ --name right &\nuntil c2.answers == 1 within 1s");
+  console.run("hold c2->n1\nhold c2->n2\nhold c2->n3");
+  console.run("as c9: put /task/2 b");
+  console.run("release\nsettle\nas c9: put /task/3 c\nsettle");
 
-  EXPECT_EQ(stepping.program("right").lines.size(), 3U);
-  EXPECT_EQ(stepping.program("faulty").lines.size(), 2U);
+  EXPECT_EQ(console.program("right").lines.size(), 3U);
+  EXPECT_EQ(console.program("faulty").lines.size(), 2U);
 }
 
 TEST(Informer, APausedInformersCacheCatchesUpWithTheStoreAfterACompaction) {
-  Stepping stepping;
-  stepping.run("put /p/a 1\nput /p/b 1\nas c2: informer /p/ --name copy\npause copy");
-  stepping.run("del /p/a\nput /p/b 2\nput /p/c 1\nput other x\ncompact 6\nsettle");
+  ClusterConsole console;
+  console.run("put /p/a 1\nput /p/b 1\nas c2: informer /p/ --name copy\npause copy");
+  console.run("del /p/a\nput /p/b 2\nput /p/c 1\nput other x\ncompact 6\nsettle");
 
-  const std::string out = stepping.run("resume copy\nsettle\nrun 1s");
+  const std::string out = console.run("resume copy\nsettle\nrun 1s");
 
-  EXPECT_EQ(stepping.work<ListWatch>("copy").known.size(), 2U);
+  EXPECT_EQ(console.work<ListWatch>("copy").known.size(), 2U);
   EXPECT_NE(out.find("copy: DELETED /p/a\n"), std::string::npos);
   EXPECT_NE(out.find("copy: MODIFIED /p/b 2\n"), std::string::npos);
   EXPECT_NE(out.find("copy: ADDED /p/c 1\n"), std::string::npos);
 }
 
 TEST(Informer, AnInformerRelistsWhenItsRevisionHasBeenCompacted) {
-  Stepping stepping;
-  stepping.run("put /p/z 1\nput /p/a 1\nas c2: informer /p/ --endpoints=n1 --name copy");
-  stepping.run(
+  ClusterConsole console;
+  console.run("put /p/z 1\nput /p/a 1\nas c2: informer /p/ --endpoints=n1 --name copy");
+  console.run(
       "crash n1\nput /p/a 2 --endpoints=n2\nput /p/b 1 --endpoints=n2\ndel /p/a --endpoints=n2");
-  stepping.run("compact 6 --endpoints=n2\nsettle\nrestart n1");
+  console.run("compact 6 --endpoints=n2\nsettle\nrestart n1");
 
-  const std::string out = stepping.run("run 3s\nsettle");
+  const std::string out = console.run("run 3s\nsettle");
 
-  EXPECT_EQ(stepping.work<ListWatch>("copy").lists, 2U) << out;
+  EXPECT_EQ(console.work<ListWatch>("copy").lists, 2U) << out;
   EXPECT_NE(out.find("copy: DELETED /p/a\n"), std::string::npos) << out;
   EXPECT_NE(out.find("copy: ADDED /p/b 1\n"), std::string::npos) << out;
   EXPECT_EQ(out.find("/p/z"), std::string::npos) << "it has not changed\n" << out;
 }
 
 TEST(Informer, AnInformerRetriesItsListUntilThereIsAQuorum) {
-  Stepping stepping;
-  stepping.run("put /p/a 1\ncrash n2\ncrash n3");
+  ClusterConsole console;
+  console.run("put /p/a 1\ncrash n2\ncrash n3");
 
-  stepping.run("as c2: informer /p/ --name copy &\nrun 12s");
-  EXPECT_EQ(stepping.said("copy"), "");
-  stepping.run("restart n2\nrun 12s");
+  console.run("as c2: informer /p/ --name copy &\nrun 12s");
+  EXPECT_EQ(console.said("copy"), "");
+  console.run("restart n2\nrun 12s");
 
-  EXPECT_EQ(stepping.said("copy"), "ADDED /p/a 1\n");
+  EXPECT_EQ(console.said("copy"), "ADDED /p/a 1\n");
 }
 
 TEST(Monkey, RandomOperationsAreReproducibleAndLeaveAllMembersWithTheSameHash) {
   const std::string operations = "monkey --operations=40 --restarts --name m";
-  Stepping one;
-  Stepping two;
+  ClusterConsole one;
+  ClusterConsole two;
 
   const std::string log = one.run(operations);
   EXPECT_EQ(two.run(operations), log);
@@ -263,19 +263,19 @@ TEST(Monkey, RandomOperationsAreReproducibleAndLeaveAllMembersWithTheSameHash) {
 }
 
 TEST(Program, APermanentErrorEndsIt) {
-  Stepping stepping;
+  ClusterConsole console;
 
-  stepping.run("lock m --ttl=9000000001 --name a &\nrun 1s");
+  console.run("lock m --ttl=9000000001 --name a &\nrun 1s");
 
-  EXPECT_EQ(stepping.said("a"), "Error: etcdserver: too large lease TTL\n");
-  EXPECT_EQ(stepping.program("a").status, 1);
+  EXPECT_EQ(console.said("a"), "Error: etcdserver: too large lease TTL\n");
+  EXPECT_EQ(console.program("a").status, 1);
 }
 
 TEST(Program, ALockWaiterStillAcquiresTheLockAfterItsMemberCrashes) {
-  Stepping stepping;
-  stepping.run("as c1: lock m --name a\nas c2: lock m --name b\ncrash n1\ncancel a");
-  stepping.run("until holds(b) within 10s");
-  EXPECT_EQ(stepping.run("print holds(b)"), "true\n");
+  ClusterConsole console;
+  console.run("as c1: lock m --name a\nas c2: lock m --name b\ncrash n1\ncancel a");
+  console.run("until holds(b) within 10s");
+  EXPECT_EQ(console.run("print holds(b)"), "true\n");
 }
 
 }  // namespace

@@ -95,7 +95,7 @@ TEST(BranchSummary, APartitionOfSeveralLinksIsOneFaultAndOneSteppingStop) {
     for (const std::string_view action : actions) act(timeline, action);
   };
   perform({"cut n1->n2", "cut n1->n3", "cut n2->n1", "cut n3->n1"}, "partition n1");
-  const std::size_t diverged = timeline.position();
+  const std::size_t partitioned = timeline.position();
   perform({"cut n2->n3"}, "cut n2->n3");
   perform({"mend n1->n2", "mend n1->n3", "mend n2->n1", "mend n2->n3", "mend n3->n1"}, "heal");
 
@@ -105,8 +105,8 @@ TEST(BranchSummary, APartitionOfSeveralLinksIsOneFaultAndOneSteppingStop) {
   EXPECT_EQ(labels(branch_summary.faults()),
             (std::vector<std::string>{"partition n1", "n2 x n3", "network healed"}));
   EXPECT_EQ(branch_summary.faults().front().text, "n1 is partitioned from the other members.");
-  EXPECT_EQ(branch_summary.stop_before(diverged), whole);
-  EXPECT_EQ(branch_summary.stop_after(whole), diverged);
+  EXPECT_EQ(branch_summary.stop_before(partitioned), whole);
+  EXPECT_EQ(branch_summary.stop_after(whole), partitioned);
 }
 
 // Whatever branch it has seen before, it holds what one holds that has seen only this one.

@@ -114,12 +114,12 @@ bool Past::has_heard(std::uint32_t leader, std::uint32_t from, std::uint64_t tic
 
 // -- a sentence
 
-std::string Invariant::word(std::string_view name) const {
+std::string Statement::word(std::string_view name) const {
   const auto found = words.find(name);
   return found == words.end() ? std::string() : found->second;
 }
 
-std::uint32_t Invariant::no(std::string_view name) const {
+std::uint32_t Statement::no(std::string_view name) const {
   std::string found = word(name);
   if (found == "itself" || found == "its own") return no("n");
   if (found.empty() && name == "n" && !said.about.members.empty()) {
@@ -131,33 +131,33 @@ std::uint32_t Invariant::no(std::string_view name) const {
   return is_name ? static_cast<std::uint32_t>(number_at(found)) : 0;
 }
 
-std::uint64_t Invariant::number(std::string_view name) const {
+std::uint64_t Statement::number(std::string_view name) const {
   return number_at(word(name));
 }
 
-Span Invariant::span(std::string_view name) const {
+Span Statement::span(std::string_view name) const {
   const std::string found = word(name);
   const std::size_t to = std::min(found.find(" to "), found.find(" and "));
   const Index first(number_at(found));
   return {first, to == std::string::npos ? first : Index(number_at(found.substr(to)))};
 }
 
-const server::Member& Invariant::member(std::string_view name) const {
+const server::Member& Statement::member(std::string_view name) const {
   return member_of(step.after, no(name));
 }
 
-const server::VolatileState& Invariant::was(std::string_view name) const {
+const server::VolatileState& Statement::was(std::string_view name) const {
   return member_of(step.before, no(name)).running();
 }
 
-const server::Payload* Invariant::payload() const {
+const server::Payload* Statement::payload() const {
   const auto* deliver = get_if<sim::Deliver>(&step.action);
   const sim::InFlight* flying =
       deliver == nullptr ? nullptr : step.before.network().find(deliver->message);
   return flying == nullptr ? nullptr : &flying->payload;
 }
 
-bool Invariant::is_sound() const {
+bool Statement::is_sound() const {
   for (std::uint32_t no = 1; no <= step.after.member_count(); ++no) {
     const server::Member& one = step.after.member(no);
     if (!one.plan().bugs.empty() || one.installs() != 0) return false;
@@ -183,14 +183,14 @@ std::string Judge::doubt(const Step& step, const Sentence& said) {
     for (const auto& [name, value] : *words) {
       if (value == "{" + name + "}") return "a name is missing";
     }
-    const Invariant invariant{.step = step, .said = said, .words = *words, .past = past_};
-    if (words->contains("sent") && (invariant.span("sent").first != said.about.first_entry ||
-                                    invariant.span("sent").last != said.about.last_entry)) {
+    const Statement statement{.step = step, .said = said, .words = *words, .past = past_};
+    if (words->contains("sent") && (statement.span("sent").first != said.about.first_entry ||
+                                    statement.span("sent").last != said.about.last_entry)) {
       return "it points at other entries than it names";
     }
     for (const auto* proofs : {&raft_proofs(), &store_proofs()}) {
       const auto proof = proofs->find(said.kind);
-      if (proof != proofs->end() && !proof->second(invariant)) return "the worlds don't prove it";
+      if (proof != proofs->end() && !proof->second(statement)) return "the worlds don't prove it";
     }
     past_.rule_out(step, said, *words);
     return {};

@@ -55,7 +55,7 @@ struct Span {
 };
 
 // One sentence about a step.
-struct Invariant {
+struct Statement {
   const Step& step;
   const Sentence& said;
   const Words& words;
@@ -84,9 +84,9 @@ struct Invariant {
   bool is_sound() const;
 };
 
-using AnswerReveal = bool (*)(const Invariant& invariant);
-const std::map<std::string_view, AnswerReveal>& raft_proofs();
-const std::map<std::string_view, AnswerReveal>& store_proofs();
+using StatementCheck = bool (*)(const Statement& statement);
+const std::map<std::string_view, StatementCheck>& raft_proofs();
+const std::map<std::string_view, StatementCheck>& store_proofs();
 
 class Judge {
  public:

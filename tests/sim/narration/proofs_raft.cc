@@ -47,31 +47,31 @@ std::size_t disks_with_entry(const sim::World& world, const raft::Raft& raft, In
 
 // -- elections
 
-bool elected(const Invariant& c) {
+bool elected(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   return raft.is_leader() && raft.term().value() == c.number("term") &&
          votes_for(c.step.after, raft) > half_of(raft);
 }
 
-bool leads(const Invariant& c) {
+bool leads(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   return elected(c) && votes_for(c.step.after, raft) >= c.number("votes") &&
          c.number("votes") > half_of(raft) && c.number("voters") == voters_of(raft);
 }
 
-bool two_lead(const Invariant& c) {
+bool two_lead(const Statement& c) {
   const raft::Raft& old = c.is("m").raft;
   return elected(c) && old.is_leader() && old.term().value() == c.number("old") &&
          c.number("old") < c.number("term");
 }
 
-bool deposed(const Invariant& c) {
+bool deposed(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   return !raft.is_leader() && c.was().raft.is_leader() && raft.term().value() == c.number("term") &&
          c.was().raft.term() < raft.term();
 }
 
-bool lost_majority(const Invariant& c) {
+bool lost_majority(const Statement& c) {
   const raft::Raft& was = c.was().raft;
   const auto ticks = static_cast<std::uint64_t>(c.step.after.config().settings.raft.election_ticks);
   const std::size_t heard = voters_that(c.step.after, was, [&](const server::Member& voter) {
@@ -80,7 +80,7 @@ bool lost_majority(const Invariant& c) {
   return was.is_leader() && !c.is().raft.is_leader() && heard <= half_of(was);
 }
 
-bool nobody_leads(const Invariant& c) {
+bool nobody_leads(const Statement& c) {
   for (std::uint32_t no = 1; no <= c.step.after.member_count(); ++no) {
     const server::Member& one = c.step.after.member(no);
     const raft::Raft& raft = one.running().raft;
@@ -89,95 +89,95 @@ bool nobody_leads(const Invariant& c) {
   return c.was().raft.term().value() == c.number("term");
 }
 
-bool does_not_win(const Invariant& c) {
+bool does_not_win(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   return !raft.is_leader() || raft.term().value() != c.number("term");
 }
 
-bool stands(const Invariant& c) {
+bool stands(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   return raft.role() == RoleName::Candidate && raft.term().value() == c.number("term") &&
          raft.vote() == raft.id() && c.was().raft.term() < raft.term();
 }
 
-bool asks_first(const Invariant& c) {
+bool asks_first(const Statement& c) {
   return c.is().raft.role() == RoleName::PreCandidate && c.is().raft.term() == c.was().raft.term();
 }
 
-bool would_not_win(const Invariant& c) {
+bool would_not_win(const Statement& c) {
   return c.is().raft.role() == RoleName::Follower && c.is().raft.term().value() == c.number("term");
 }
 
-bool votes(const Invariant& c) {
+bool votes(const Statement& c) {
   const raft::Raft& is = c.is().raft;
   const raft::Raft& was = c.was().raft;
   const bool again = was.vote() == is.vote() && was.term() == is.term();
   return !again && is.vote() == c.member("m").id() && is.term().value() == c.number("term");
 }
 
-bool refuses_having_voted(const Invariant& c) {
+bool refuses_having_voted(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   const NodeId voted = c.word("voted") == "itself" ? raft.id() : c.member("voted").id();
   return raft.vote() == voted && voted != c.member("m").id() &&
          raft.term().value() == c.number("term");
 }
 
-bool refuses_older_log(const Invariant& c) {
+bool refuses_older_log(const Statement& c) {
   const auto* request = c.arrived<Message>();
   if (request == nullptr) return false;
   const raft::EntryId own = c.is().raft.log().last_entry();
   return std::pair(request->log_term, request->index) < std::pair(own.term, own.index);
 }
 
-bool refuses_past_term(const Invariant& c) {
+bool refuses_past_term(const Statement& c) {
   const auto* request = c.arrived<Message>();
   return request != nullptr && request->term.value() < c.number("term") &&
          c.is().raft.term().value() == c.number("term");
 }
 
-bool refuses(const Invariant& c) {
+bool refuses(const Statement& c) {
   return c.is().raft.leader() != NodeId(0) && c.is().raft.vote() != c.member("m").id();
 }
 
-bool learns_term(const Invariant& c) {
+bool learns_term(const Statement& c) {
   return c.is().raft.term().value() == c.number("term") && c.was().raft.term() < c.is().raft.term();
 }
 
-bool counts_vote(const Invariant& c) {
+bool counts_vote(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   return c.number("votes") <= votes_for(c.step.after, raft) &&
          c.number("needed") == half_of(raft) + 1;
 }
 
-bool follows_sender(const Invariant& c) {
+bool follows_sender(const Statement& c) {
   return c.is().raft.leader() == c.member("m").id();
 }
 
 // -- what disks hold
 
-bool vote_on_disk(const Invariant& c) {
+bool vote_on_disk(const Statement& c) {
   const raftpb::HardState state = log_on_disk(c.member()).state;
   const NodeId voted = c.word("voted") == "itself" ? c.member().id() : c.member("voted").id();
   return state.term.value() == c.number("term") && state.vote == voted;
 }
 
-bool term_on_disk(const Invariant& c) {
+bool term_on_disk(const Statement& c) {
   return log_on_disk(c.member()).state.term.value() == c.number("term");
 }
 
 // What it overwrites ends there too.
-bool entries_on_disk(const Invariant& c) {
+bool entries_on_disk(const Statement& c) {
   return log_on_disk(c.member()).last() == c.span("e").last;
 }
 
-bool not_yet_on_disk(const Invariant& c) {
+bool not_yet_on_disk(const Statement& c) {
   const Index last = c.span("e").last;
   const DurableLog log = log_on_disk(c.member());
   return last == Index(0) || c.is().raft.log().last_index() < last ||
          !log.has(last, c.is().raft.log().term_or_zero(last));
 }
 
-bool crash_loses(const Invariant& c) {
+bool crash_loses(const Statement& c) {
   const raft::Log& was = c.was().raft.log();
   const DurableLog log = log_on_disk(c.member());
   const Span lost = c.span("e");
@@ -187,7 +187,7 @@ bool crash_loses(const Invariant& c) {
   return was.last_index() == lost.last;
 }
 
-bool crash_keeps_log(const Invariant& c) {
+bool crash_keeps_log(const Statement& c) {
   const raft::Log& was = c.was().raft.log();
   const DurableLog log = log_on_disk(c.member());
   for (Index at = was.first_index(); at <= was.last_index(); ++at) {
@@ -196,18 +196,18 @@ bool crash_keeps_log(const Invariant& c) {
   return true;
 }
 
-bool starts_again(const Invariant& c) {
+bool starts_again(const Statement& c) {
   return c.member().up() && c.is().raft.log().last_index().value() == c.number("last") &&
          log_on_disk(c.member()).last().value() == c.number("last");
 }
 
-bool knows_of_entries(const Invariant& c) {
+bool knows_of_entries(const Statement& c) {
   return !c.is_sound() || log_on_disk(c.member("m")).last().value() >= c.number("last");
 }
 
 // -- the log
 
-bool committed(const Invariant& c) {
+bool committed(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   const Index last = c.said.about.last_entry;
   if (!c.is_sound()) return raft.log().committed() >= last;
@@ -221,7 +221,7 @@ bool committed(const Invariant& c) {
          c.number("disks") > half_of(raft) && c.number("voters") == voters_of(raft);
 }
 
-bool committed_own(const Invariant& c) {
+bool committed_own(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
   const Index last = c.span("e").last;
   return raft.log().committed() == last &&
@@ -229,7 +229,7 @@ bool committed_own(const Invariant& c) {
 }
 
 // Any client that was acknowledged has been told of a committed entry.
-bool vanishes(const Invariant& c) {
+bool vanishes(const Statement& c) {
   const raft::Log& was = c.was().raft.log();
   const Span gone = c.span("e");
   for (Index at = gone.first; at <= gone.last; ++at) {
@@ -239,7 +239,7 @@ bool vanishes(const Invariant& c) {
 }
 
 // The bytes that a proposal has are what its words say.
-bool leader_takes(const Invariant& c) {
+bool leader_takes(const Statement& c) {
   const raft::Log& log = c.is().raft.log();
   const Index at = c.span("e").last;
   if (c.was().raft.log().last_index() + 1 != at || log.last_index() != at) return false;
@@ -253,13 +253,13 @@ bool leader_takes(const Invariant& c) {
          (value == "\"\"" || bytes.find(value) != BytesView::npos);
 }
 
-bool leader_takes_many(const Invariant& c) {
+bool leader_takes_many(const Statement& c) {
   const Span taken = c.span("e");
   return c.was().raft.log().last_index() + 1 == taken.first &&
          c.is().raft.log().last_index() == taken.last;
 }
 
-bool throws_away(const Invariant& c) {
+bool throws_away(const Statement& c) {
   const raft::Log& was = c.was().raft.log();
   const Span gone = c.span("e");
   for (Index at = gone.first; at <= gone.last; ++at) {
@@ -270,7 +270,7 @@ bool throws_away(const Invariant& c) {
   return true;
 }
 
-bool follower_takes(const Invariant& c) {
+bool follower_takes(const Statement& c) {
   const Span taken = c.span("e");
   for (Index at = taken.first; at <= taken.last; ++at) {
     const auto term = c.is().raft.log().term(at);
@@ -279,16 +279,16 @@ bool follower_takes(const Invariant& c) {
   return c.is().raft.log().last_index() == taken.last;
 }
 
-bool lacks_entry(const Invariant& c) {
+bool lacks_entry(const Statement& c) {
   return c.is().raft.log().last_index().value() < c.number("before");
 }
 
-bool has_other_entry(const Invariant& c) {
+bool has_other_entry(const Statement& c) {
   const auto* append = c.arrived<Message>();
   return append != nullptr && c.is().raft.log().term(Index(c.number("before"))) != append->log_term;
 }
 
-bool learns_commit(const Invariant& c) {
+bool learns_commit(const Statement& c) {
   const raft::Log& log = c.is().raft.log();
   const Span known = c.span("e");
   for (Index at = std::max(known.first, log.first_index()); at <= known.last; ++at) {
@@ -297,26 +297,26 @@ bool learns_commit(const Invariant& c) {
   return log.committed() == known.last;
 }
 
-bool snapshot_sent(const Invariant& c) {
+bool snapshot_sent(const Statement& c) {
   return std::ranges::any_of(c.is().snap_send.transfers, [&](const auto& one) {
     return one.second.to_no == c.no("m") && !one.second.arrived;
   });
 }
 
-bool snapshot_installed(const Invariant& c) {
+bool snapshot_installed(const Statement& c) {
   return c.is().applied.value() == c.number("last") &&
          c.is().raft.log().committed().value() >= c.number("last");
 }
 
 // A leader may record one before the commit index that allowed it: a restart passes that one over.
-bool snapshot_on_disk(const Invariant& c) {
+bool snapshot_on_disk(const Statement& c) {
   const auto ending = text("-{:016x}.snap", c.number("last"));
   return std::ranges::any_of(after_crash(c.member()).list(datadir::kSnapDir),
                              [&](const std::string& name) { return name.ends_with(ending); });
 }
 
 // What the message brought is there, each entry in the right term; what lies below a snapshot was there.
-bool has_already(const Invariant& c) {
+bool has_already(const Statement& c) {
   const auto* append = c.arrived<Message>();
   const raft::Log& log = c.is().raft.log();
   return append != nullptr && std::ranges::all_of(append->entries, [&](const auto& entry) {
@@ -324,21 +324,21 @@ bool has_already(const Invariant& c) {
          });
 }
 
-bool ignores_old_leader(const Invariant& c) {
+bool ignores_old_leader(const Statement& c) {
   const auto* append = c.arrived<Message>();
   return append != nullptr && append->term.value() == c.number("term") &&
          c.is().raft.term() > append->term &&
          c.is().raft.log().last_index() == c.was().raft.log().last_index();
 }
 
-bool tells_how_far(const Invariant& c) {
+bool tells_how_far(const Statement& c) {
   return c.is().raft.log().last_index().value() >= c.number("last");
 }
 
 }  // namespace
 
-const std::map<std::string_view, AnswerReveal>& raft_proofs() {
-  static const std::map<std::string_view, AnswerReveal> all{
+const std::map<std::string_view, StatementCheck>& raft_proofs() {
+  static const std::map<std::string_view, StatementCheck> all{
       {"leads", leads},
       {"two-lead", two_lead},
       {"deposed", deposed},

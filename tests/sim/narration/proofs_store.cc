@@ -33,7 +33,7 @@ std::vector<mvccpb::Event> changes_of(const VolatileState& run, std::int64_t rev
 }
 
 // Of the members whose store has this revision, does one hold what the words say of it? True where none can say.
-bool some_store_holds(const Invariant& c, std::string_view words, std::int64_t revision) {
+bool some_store_holds(const Statement& c, std::string_view words, std::int64_t revision) {
   if (!c.is_sound()) return true;
   bool asked = false;
   for (std::uint32_t no = 1; no <= c.step.after.member_count(); ++no) {
@@ -50,7 +50,7 @@ bool some_store_holds(const Invariant& c, std::string_view words, std::int64_t r
 
 // -- stores
 
-bool holds_value(const Invariant& c) {
+bool holds_value(const Statement& c) {
   const auto revision = static_cast<std::int64_t>(c.number("rev"));
   const auto events = changes_of(c.is(), revision);
   return events.size() == 1 && shows(c.word("key"), events.front().kv.key) &&
@@ -58,7 +58,7 @@ bool holds_value(const Invariant& c) {
          c.is().store.current_revision() == revision;
 }
 
-bool holds_key_no_more(const Invariant& c) {
+bool holds_key_no_more(const Statement& c) {
   const auto events = changes_of(c.is(), static_cast<std::int64_t>(c.number("rev")));
   if (events.size() != 1 || !shows(c.word("key"), events.front().kv.key)) return false;
   const auto found = c.is().store.find(c.is().backend, backend::View::Read, events.front().kv.key,
@@ -66,12 +66,12 @@ bool holds_key_no_more(const Invariant& c) {
   return found && !*found;
 }
 
-bool holds_changes(const Invariant& c) {
+bool holds_changes(const Statement& c) {
   return changes_of(c.is(), static_cast<std::int64_t>(c.number("rev"))).size() == c.number("count");
 }
 
 // Reads before it are refused, reads at it are not.
-bool compacted(const Invariant& c) {
+bool compacted(const Statement& c) {
   const auto revision = static_cast<std::int64_t>(c.number("rev"));
   const auto is_gone = [&](std::int64_t at) {
     rpc::RangeRequest request;
@@ -83,100 +83,100 @@ bool compacted(const Invariant& c) {
   return (revision < 2 || is_gone(revision - 1)) && !is_gone(revision);
 }
 
-bool file_holds(const Invariant& c) {
+bool file_holds(const Statement& c) {
   return store_on_disk(c.member()).value() == c.number("last");
 }
 
-bool file_shows_old_state(const Invariant& c) {
+bool file_shows_old_state(const Statement& c) {
   return store_in(c.member().disk()) == store_in(c.step.before.member(c.no("n")).disk());
 }
 
-bool crash_shows_old_state(const Invariant& c) {
+bool crash_shows_old_state(const Statement& c) {
   return store_on_disk(c.member()) == store_on_disk(c.step.before.member(c.no("n")));
 }
 
-bool is_full(const Invariant& c) {
+bool is_full(const Statement& c) {
   const server::Member& full = c.member(c.word("m").empty() ? "whose" : "m");
   return std::ranges::any_of(
       c.is().alarms.list(rpc::AlarmType::NoSpace),
       [&](const rpc::AlarmMember& one) { return one.member_id == full.id(); });
 }
 
-bool has_space(const Invariant& c) {
+bool has_space(const Statement& c) {
   return !c.is().alarms.any(rpc::AlarmType::NoSpace);
 }
 
-bool releases_readers(const Invariant& c) {
+bool releases_readers(const Statement& c) {
   return c.is().applied.value() >= c.number("last");
 }
 
-bool releases_readers_early(const Invariant& c) {
+bool releases_readers_early(const Statement& c) {
   return !releases_readers(c);
 }
 
 // -- leases, users, members
 
-LeaseId lease_of(const Invariant& c) {
+LeaseId lease_of(const Statement& c) {
   const std::string digits = c.word("lease");
   return LeaseId(static_cast<std::int64_t>(std::strtoull(digits.c_str(), nullptr, 16)));
 }
 
-bool lease_over(const Invariant& c) {
+bool lease_over(const Statement& c) {
   const bool had_it = c.was().lessor.find(lease_of(c)) != nullptr;
   return had_it && c.is().lessor.find(lease_of(c)) == nullptr;
 }
 
-bool lease_begins(const Invariant& c) {
+bool lease_begins(const Statement& c) {
   const lease::Lease* lease = c.is().lessor.find(lease_of(c));
   return lease != nullptr && static_cast<std::uint64_t>(lease->ttl) == c.number("ttl");
 }
 
-bool lease_renewed(const Invariant& c) {
+bool lease_renewed(const Statement& c) {
   const lease::Lease* lease = c.is().lessor.find(lease_of(c));
   const Nanos clock = c.step.after.clock_of(c.no("n"));
   return lease != nullptr &&
          lease->expiry == clock + seconds(static_cast<std::int64_t>(c.number("ttl"))).value();
 }
 
-bool lease_run_out(const Invariant& c) {
+bool lease_run_out(const Statement& c) {
   const Nanos clock = c.step.after.clock_of(c.no("n"));
   return std::ranges::any_of(c.is().lessor.leases(), [&](const auto& one) {
     return one.second.expiry && *one.second.expiry <= clock;
   });
 }
 
-bool users_on(const Invariant& c) {
+bool users_on(const Statement& c) {
   return c.is().auth.enabled() && !c.was().auth.enabled();
 }
 
-bool users_off(const Invariant& c) {
+bool users_off(const Statement& c) {
   return !c.is().auth.enabled() && c.was().auth.enabled();
 }
 
-bool counts_majority(const Invariant& c) {
+bool counts_majority(const Statement& c) {
   const std::size_t voters = c.is().raft.cluster().voters.ids().size();
   return c.number("voters") == voters && c.number("needed") == voters / 2 + 1;
 }
 
-bool member_in(const Invariant& c) {
+bool member_in(const Statement& c) {
   const NodeId id = c.member("whom").id();
   // The replacement of a removed member has no ID there until it joins.
   const bool is_to_come = id == NodeId(0) || c.is().membership.removed().contains(id);
   return counts_majority(c) && (is_to_come || c.is().raft.cluster().is_voter(id));
 }
 
-bool member_out(const Invariant& c) {
+bool member_out(const Statement& c) {
   const NodeId id = c.member("whom").id();
   return counts_majority(c) && !c.is().raft.cluster().is_member(id);
 }
 
-bool version_decided(const Invariant& c) {
+bool version_decided(const Statement& c) {
   return c.is().membership.version() == c.word("version");
 }
 
 // -- watches
 
-bool has_watcher(const Invariant& c, watch::Place place) {
+bool has_watcher(const Statement& c, watch::Place place) {
   if (c.no("c") == 0) return true;
   for (const auto& [who, watcher] : c.is().watches.watchers()) {
     const server::StreamLane* stream = c.is().streams.find(who.stream.value());
@@ -186,16 +186,16 @@ bool has_watcher(const Invariant& c, watch::Place place) {
   return false;
 }
 
-bool watcher_behind(const Invariant& c) {
+bool watcher_behind(const Statement& c) {
   return has_watcher(c, watch::Place::Unsynced);
 }
 
-bool watcher_in_step(const Invariant& c) {
+bool watcher_in_step(const Statement& c) {
   return has_watcher(c, watch::Place::Synced);
 }
 
 // Whether one of the client's watchers has moved from the group that the sentence names to this one.
-bool has_moved_to(const Invariant& c, watch::Place place) {
+bool has_moved_to(const Statement& c, watch::Place place) {
   const std::map<std::string, watch::Place> groups{{"synced", watch::Place::Synced},
                                                    {"unsynced", watch::Place::Unsynced},
                                                    {"victims", watch::Place::Victim}};
@@ -209,43 +209,43 @@ bool has_moved_to(const Invariant& c, watch::Place place) {
   return has_moved;
 }
 
-bool watcher_is_victim(const Invariant& c) {
+bool watcher_is_victim(const Statement& c) {
   return has_moved_to(c, watch::Place::Victim);
 }
 
-bool watcher_caught_up(const Invariant& c) {
+bool watcher_caught_up(const Statement& c) {
   return has_moved_to(c, watch::Place::Synced);
 }
 
 // The revision is the one being written, which readers cannot see yet.
-bool matches_watchers(const Invariant& c) {
+bool matches_watchers(const Statement& c) {
   return c.word("rev").empty() ||
          (static_cast<std::int64_t>(c.number("rev")) == c.is().store.current_revision() + 1 &&
           c.number("count") == c.is().apply.notify.sends.size());
 }
 
-bool watcher_compacted(const Invariant& c) {
+bool watcher_compacted(const Statement& c) {
   return has_watcher(c, watch::Place::Compacted) &&
          c.is().store.compact_revision() >= static_cast<std::int64_t>(c.number("rev"));
 }
 
 // Who asks for that revision now doesn't get it yet.
-bool events_ready(const Invariant& c) {
+bool events_ready(const Statement& c) {
   return static_cast<std::int64_t>(c.number("rev")) == c.is().store.current_revision() + 1;
 }
 
-bool reads_too(const Invariant& c) {
+bool reads_too(const Statement& c) {
   return static_cast<std::int64_t>(c.number("rev")) <= c.is().store.current_revision();
 }
 
 // -- clients
 
-const server::CallAnswer* answer_to(const Invariant& c) {
+const server::CallAnswer* answer_to(const Statement& c) {
   return c.arrived<server::CallAnswer>();
 }
 
 // Two words of it: "{hello = world2} at revision {3}"
-bool hears_ok(const Invariant& c) {
+bool hears_ok(const Statement& c) {
   const server::CallAnswer* answer = answer_to(c);
   if (answer == nullptr || answer->error) return false;
   const auto written = read_as("{pair} at revision {rev}", c.word("what"));
@@ -253,7 +253,7 @@ bool hears_ok(const Invariant& c) {
          some_store_holds(c, written->at("pair"), leading_number<std::int64_t>(written->at("rev")));
 }
 
-bool hears_value(const Invariant& c) {
+bool hears_value(const Statement& c) {
   const server::CallAnswer* answer = answer_to(c);
   if (answer == nullptr || answer->error) return false;
   const auto read = read_as("{pair}, revision {rev}", c.word("what"));
@@ -261,7 +261,7 @@ bool hears_value(const Invariant& c) {
          some_store_holds(c, read->at("pair"), leading_number<std::int64_t>(read->at("rev")));
 }
 
-bool hears_error(const Invariant& c) {
+bool hears_error(const Statement& c) {
   const server::CallAnswer* answer = answer_to(c);
   return answer != nullptr && answer->error &&
          answer->error->detail.find(c.word("reason")) != std::string::npos;
@@ -275,7 +275,7 @@ std::size_t waiting_calls(const sim::World& world, std::uint32_t no) {
 }
 
 // A client program may send its next request at once, in which case a new call has replaced this one.
-bool gives_up(const Invariant& c) {
+bool gives_up(const Statement& c) {
   const std::uint32_t no = c.no("c");
   const auto* client = c.step.after.clients().find(no);
   if (client == nullptr) return false;
@@ -283,7 +283,7 @@ bool gives_up(const Invariant& c) {
   return asks_again || waiting_calls(c.step.after, no) < waiting_calls(c.step.before, no);
 }
 
-bool hears_events(const Invariant& c) {
+bool hears_events(const Statement& c) {
   const auto* answer = c.arrived<server::WatchAnswer>();
   if (answer == nullptr || answer->response.events.empty()) return false;
   const auto one = read_as("{pair}, revision {rev}", c.word("what"));
@@ -291,12 +291,12 @@ bool hears_events(const Invariant& c) {
          some_store_holds(c, one->at("pair"), leading_number<std::int64_t>(one->at("rev")));
 }
 
-bool hears_progress(const Invariant& c) {
+bool hears_progress(const Statement& c) {
   const auto* answer = c.arrived<server::WatchAnswer>();
   return answer != nullptr && answer->response.events.empty();
 }
 
-bool reads_nothing(const Invariant& c) {
+bool reads_nothing(const Statement& c) {
   const auto* client = c.step.after.clients().find(c.no("c"));
   return client != nullptr && std::ranges::any_of((*client)->watches(), [](const auto& one) {
            const auto& watch = one.second;
@@ -307,29 +307,29 @@ bool reads_nothing(const Invariant& c) {
 
 // -- links
 
-server::Address address(const Invariant& c, std::string_view name) {
+server::Address address(const Statement& c, std::string_view name) {
   const bool is_client = c.word(name).starts_with('c');
   return is_client ? server::client_address(c.no(name)) : server::member_address(c.no(name));
 }
 
-bool is_cut(const Invariant& c) {
+bool is_cut(const Statement& c) {
   return c.step.after.network().is_cut(address(c, "a"), address(c, "b"));
 }
 
-bool is_cut_both_ways(const Invariant& c) {
+bool is_cut_both_ways(const Statement& c) {
   return is_cut(c) && c.step.after.network().is_cut(address(c, "b"), address(c, "a"));
 }
 
-bool carries_one_way(const Invariant& c) {
+bool carries_one_way(const Statement& c) {
   return !is_cut(c);
 }
 
-bool carries_both_ways(const Invariant& c) {
+bool carries_both_ways(const Statement& c) {
   return !is_cut(c) && !c.step.after.network().is_cut(address(c, "b"), address(c, "a"));
 }
 
 // Those who are named reach none of those who aren't.
-bool is_cut_off(const Invariant& c) {
+bool is_cut_off(const Statement& c) {
   const auto is_named = [&](std::uint32_t no) {
     const auto& members = c.said.about.members;
     return std::ranges::find(members, no) != members.end();
@@ -345,14 +345,14 @@ bool is_cut_off(const Invariant& c) {
   return true;
 }
 
-bool carries_everything(const Invariant& c) {
+bool carries_everything(const Statement& c) {
   return c.step.after.network().cuts().empty();
 }
 
 }  // namespace
 
-const std::map<std::string_view, AnswerReveal>& store_proofs() {
-  static const std::map<std::string_view, AnswerReveal> all{
+const std::map<std::string_view, StatementCheck>& store_proofs() {
+  static const std::map<std::string_view, StatementCheck> all{
       {"holds-value", holds_value},
       {"holds-key-no-more", holds_key_no_more},
       {"holds-changes", holds_changes},

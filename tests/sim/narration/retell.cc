@@ -34,7 +34,7 @@ void go_to_a_fresh_folder() {
 
 }  // namespace
 
-std::string retime(const std::string& file, const Look& look) {
+std::string replay_script(const std::string& file, const Look& look) {
   go_to_a_fresh_folder();
   auto play = course::ScriptPlayer::open(file);
   if (!play) return play.error().detail;

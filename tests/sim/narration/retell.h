@@ -13,7 +13,7 @@ namespace orrery::narration::testing {
 using Look = std::function<void(const Step& step)>;
 
 // Each run of the script on its own: `look` hears position 1 when another begins. Gives what stopped it, or nothing.
-std::string retime(const std::string& file, const Look& look);
+std::string replay_script(const std::string& file, const Look& look);
 
 // The scripts below these folders of the project's.
 std::vector<std::string> scripts_in(const std::vector<std::string>& folders);

@@ -70,7 +70,7 @@ TEST(Story, EverySentenceIsTrueAndEachKindOccursUnlessMarkedAsRare) {
   Listener listener;
   const Look look = [&](const Step& step) { listener.hear(step); };
   for (const std::string& file : usual_scripts(is_long())) {
-    EXPECT_EQ(retime(file, look), "") << file;
+    EXPECT_EQ(replay_script(file, look), "") << file;
     listener.expect_truth(file);
   }
   tell_special_worlds(look, is_long());
@@ -119,7 +119,7 @@ TEST(Judge, DetectsFalseSentences) {
                         {"file-holds", "entry ", "entry 1"},
                         {"learns-commit", "entry ", "entry 1"}};
   Judge judge;
-  retime(file, [&](const Step& step) {
+  replay_script(file, [&](const Step& step) {
     const StepNarration telling = tell(step.before, step.action, step.after);
     std::erase_if(lies, [&](const Lie& lie) {
       if (telling.said.kind != lie.kind) return false;

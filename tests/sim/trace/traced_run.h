@@ -82,7 +82,7 @@ class TracedRun {
   }
 
  private:
-  script::Stepping console_;
+  script::TestConsole console_;
   EventIndex index_;
 };
 

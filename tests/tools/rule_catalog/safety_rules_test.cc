@@ -22,7 +22,7 @@
 namespace orrery::rule_catalog {
 namespace {
 
-using script::Stepping;
+using script::TestConsole;
 using testing::HasSubstr;
 
 std::string in_source_tree(std::string_view path) {
@@ -39,13 +39,13 @@ SafetyRule named(std::string_view name) {
   return server::parse_safety_rule(name).value();
 }
 
-// Stepping::run takes commands only.
-Stepping played(const std::string& script) {
-  Stepping stepping;
+// TestConsole::run takes commands only.
+TestConsole played(const std::string& script) {
+  TestConsole console;
   for (const std::string_view line : lines_in(script)) {
-    if (!line.starts_with('#')) stepping.run(line);
+    if (!line.starts_with('#')) console.run(line);
   }
-  return stepping;
+  return console;
 }
 
 class Counterexample : public testing::TestWithParam<std::string> {
@@ -54,25 +54,25 @@ class Counterexample : public testing::TestWithParam<std::string> {
 };
 
 TEST_P(Counterexample, ViolatesTheInvariantWhenItsSafetyRuleIsOff) {
-  Stepping stepping = played(counterexample_of(rule(), RuleState::Off));
+  TestConsole console = played(counterexample_of(rule(), RuleState::Off));
 
   SafetyRuleSet only;
   only.set(rule(), true);
-  EXPECT_EQ(stepping.interpreter.world().ever_omitted_rules(), only);
-  stepping.run(text("expect violations(\"{}\") > 0", server::row_of(rule()).invariant));
+  EXPECT_EQ(console.interpreter.world().ever_omitted_rules(), only);
+  console.run(text("expect violations(\"{}\") > 0", server::row_of(rule()).invariant));
 }
 
 // Some invariants are checked only in a settled cluster, so the faults are ended first.
 TEST_P(Counterexample, ViolatesNoInvariantWhenItsSafetyRuleIsOn) {
-  Stepping stepping = played(counterexample_of(rule(), RuleState::On));
+  TestConsole console = played(counterexample_of(rule(), RuleState::On));
 
-  stepping.run("heal\nrelease");
-  for (std::uint32_t no = 1; no <= stepping.interpreter.world().member_count(); ++no) {
-    if (!stepping.interpreter.world().member(no).up()) stepping.run(text("restart n{}", no));
+  console.run("heal\nrelease");
+  for (std::uint32_t no = 1; no <= console.interpreter.world().member_count(); ++no) {
+    if (!console.interpreter.world().member(no).up()) console.run(text("restart n{}", no));
   }
-  stepping.run("run 3s\nsettle election\nexpect violations == 0");
-  EXPECT_TRUE(stepping.interpreter.world().ever_omitted_rules().empty());
-  EXPECT_EQ(invariants::stability_violations(stepping.interpreter.world()), Violations{});
+  console.run("run 3s\nsettle election\nexpect violations == 0");
+  EXPECT_TRUE(console.interpreter.world().ever_omitted_rules().empty());
+  EXPECT_EQ(invariants::stability_violations(console.interpreter.world()), Violations{});
 }
 
 TEST_P(Counterexample, IsAShortScriptOfNumberedStepsThatEndsByExpectingTheViolation) {
@@ -119,49 +119,49 @@ TEST(SafetyRules, PageInTheDocsMatchesTheCatalog) {
 }
 
 TEST(SafetyRules, Figure8LosesACommittedEntryWhenTheCommitOwnTermRuleIsOff) {
-  Stepping stepping = played(counterexample_of(named("commit_own_term")));
+  TestConsole console = played(counterexample_of(named("commit_own_term")));
 
-  stepping.run("expect n5.log_term(7) == 3 and n5.commit >= 7 and not n5.exists(\"x\")");
-  stepping.run("last-change n1.status\nback\nexpect n1.log_term(7) == 2 and n1.commit == 7");
-  stepping.run("expect n1.exists(\"x\")");
+  console.run("expect n5.log_term(7) == 3 and n5.commit >= 7 and not n5.exists(\"x\")");
+  console.run("last-change n1.status\nback\nexpect n1.log_term(7) == 2 and n1.commit == 7");
+  console.run("expect n1.exists(\"x\")");
 }
 
 TEST(SafetyRules, ARuleCanBeOffOnOneMemberAndStaysOffAcrossRestarts) {
-  Stepping stepping;
-  stepping.run("cluster 3 --without skip_applied_entries@n2\nput x 1\nrun 200ms");
+  TestConsole console;
+  console.run("cluster 3 --without skip_applied_entries@n2\nput x 1\nrun 200ms");
 
-  stepping.run("crash n2\ncrash n3\nrestart n2\nrestart n3\nsettle election");
+  console.run("crash n2\ncrash n3\nrestart n2\nrestart n3\nsettle election");
 
-  stepping.run("expect n1.rev == 2 and n2.rev == 3 and n3.rev == 2");
+  console.run("expect n1.rev == 2 and n2.rev == 3 and n3.rev == 2");
 }
 
 TEST(SafetyRules, SwitchingARuleOffUnblocksAReadThatWasWaitingBecauseOfIt) {
-  Stepping stepping;
-  stepping.run("cluster 3 --seed 2\nsettle\nhold n2 apply\nput x 1\nget x --endpoints=n2 &");
-  stepping.run("run 50ms\nexpect c1.calls == 1");
+  TestConsole console;
+  console.run("cluster 3 --seed 2\nsettle\nhold n2 apply\nput x 1\nget x --endpoints=n2 &");
+  console.run("run 50ms\nexpect c1.calls == 1");
 
-  stepping.run("rule read_waits_for_apply off n2");
+  console.run("rule read_waits_for_apply off n2");
 
-  EXPECT_THAT(sim::event_queue_violations(stepping.interpreter.world()), testing::IsEmpty());
-  stepping.run("run 1ms\nexpect c1.calls == 0");
+  EXPECT_THAT(sim::event_queue_violations(console.interpreter.world()), testing::IsEmpty());
+  console.run("run 1ms\nexpect c1.calls == 0");
 }
 
 TEST(SafetyRules, ARuleSwitchedBackOnIsEnforcedAgain) {
-  Stepping stepping;
-  stepping.run("cluster 3 --seed 2 --without commit_quorum\nsettle\nrule commit_quorum on");
+  TestConsole console;
+  console.run("cluster 3 --seed 2 --without commit_quorum\nsettle\nrule commit_quorum on");
 
-  stepping.run("partition n1\nput x 1 &\nrun 100ms\nexpect n1.commit < n1.last");
+  console.run("partition n1\nput x 1 &\nrun 100ms\nexpect n1.commit < n1.last");
 }
 
 TEST(SafetyRules, WithApplyOnlyCommittedOffUncommittedEntriesAreAppliedButNotCompacted) {
-  Stepping stepping;
-  stepping.run("cluster 3 --seed 2 --snapshot-count 4 --snapshot-catchup-entries 1\nsettle");
-  stepping.run("rule apply_only_committed off n1\nhold n2->n1\nhold n3->n1");
+  TestConsole console;
+  console.run("cluster 3 --seed 2 --snapshot-count 4 --snapshot-catchup-entries 1\nsettle");
+  console.run("rule apply_only_committed off n1\nhold n2->n1\nhold n3->n1");
 
-  stepping.run("repeat 12 put x % &\nrun 50ms");
+  console.run("repeat 12 put x % &\nrun 50ms");
 
-  stepping.run("expect n1.applied > n1.commit and n1.first <= n1.commit + 1");
-  stepping.run("release\nrun 50ms\nshow story 100\nexpect n1.status == up");
+  console.run("expect n1.applied > n1.commit and n1.first <= n1.commit + 1");
+  console.run("release\nrun 50ms\nshow story 100\nexpect n1.status == up");
 }
 
 // A proposal without entries fails an assertion in the leader.
@@ -191,51 +191,50 @@ TEST(SafetyRules, OnceARuleWasOffAFailedAssertionPanicsTheMemberInsteadOfTheSimu
 }
 
 TEST(SafetyRules, DisabledRulesAreSavedWithARunAndReplayed) {
-  Stepping stepping;
-  stepping.run("cluster 3 --without persist_vote,persist_term@n3 --max-append-entries 2\nsettle");
-  stepping.run("rule commit_quorum off n2\nrule persist_vote on\nput x 1");
+  TestConsole console;
+  console.run("cluster 3 --without persist_vote,persist_term@n3 --max-append-entries 2\nsettle");
+  console.run("rule commit_quorum off n2\nrule persist_vote on\nput x 1");
 
-  const auto saved =
-      script::read_run("t", to_text(script::record(stepping.interpreter.timeline())));
+  const auto saved = script::read_run("t", to_text(script::record(console.interpreter.timeline())));
   ASSERT_TRUE(saved) << saved.error().detail;
   const auto replayed = script::replay("t", *saved);
 
   ASSERT_TRUE(replayed) << replayed.error().detail;
-  EXPECT_EQ(replayed->world().digest(), stepping.interpreter.world().digest());
+  EXPECT_EQ(replayed->world().digest(), console.interpreter.world().digest());
   EXPECT_TRUE(replayed->world().member(2).plan().omitted_rules.has(named("commit_quorum")));
   EXPECT_TRUE(replayed->world().member(3).plan().omitted_rules.has(named("persist_term")));
   EXPECT_FALSE(replayed->world().member(3).plan().omitted_rules.has(named("persist_vote")));
 }
 
 TEST(SafetyRules, ANewMemberHasOnlyThoseRulesOffThatAreOffOnAllOthers) {
-  Stepping stepping;
-  stepping.run("cluster 3 --without persist_vote,persist_term@n1\nrun 7s");
+  TestConsole console;
+  console.run("cluster 3 --without persist_vote,persist_term@n1\nrun 7s");
 
-  stepping.run("member add n4 --learner --peer-urls=http://127.0.0.1:42380\njoin n4");
+  console.run("member add n4 --learner --peer-urls=http://127.0.0.1:42380\njoin n4");
 
-  const SafetyRuleSet omitted = stepping.interpreter.world().member(4).plan().omitted_rules;
+  const SafetyRuleSet omitted = console.interpreter.world().member(4).plan().omitted_rules;
   EXPECT_EQ(server::omitted_rules_text({&omitted, 1}), "persist_vote");
 }
 
 TEST(SafetyRules, TheWhyCommandReportsThatARuleIsOff) {
-  Stepping stepping;
-  stepping.run("cluster 3 --without election_quorum\ncampaign n1\nuntil n1.role == leader");
+  TestConsole console;
+  console.run("cluster 3 --without election_quorum\ncampaign n1\nuntil n1.role == leader");
 
-  EXPECT_THAT(stepping.run("why"), HasSubstr("the rule is off"));
+  EXPECT_THAT(console.run("why"), HasSubstr("the rule is off"));
 }
 
 TEST(SafetyRules, AnInvalidRuleNameMemberOrOptionGetsAnExplanatoryError) {
-  Stepping stepping;
+  TestConsole console;
 
-  EXPECT_THAT(stepping.error("cluster 3 --without comit_quorum"),
+  EXPECT_THAT(console.error("cluster 3 --without comit_quorum"),
               HasSubstr("did you mean commit_quorum?"));
-  EXPECT_THAT(stepping.error("cluster 3 --without commit_quorum@n4"), HasSubstr("n1 to n3"));
-  EXPECT_THAT(stepping.error("cluster 3 --without commit_quorum@"), HasSubstr("n1 to n3"));
-  EXPECT_THAT(stepping.error("cluster 3 --without commit_quorum --program true"),
+  EXPECT_THAT(console.error("cluster 3 --without commit_quorum@n4"), HasSubstr("n1 to n3"));
+  EXPECT_THAT(console.error("cluster 3 --without commit_quorum@"), HasSubstr("n1 to n3"));
+  EXPECT_THAT(console.error("cluster 3 --without commit_quorum --program true"),
               HasSubstr("built-in etcd"));
-  EXPECT_THAT(stepping.error("rule nothing off"), HasSubstr("no safety rule"));
-  EXPECT_THAT(stepping.error("rule commit_quorum off n7"), HasSubstr("n7"));
-  EXPECT_EQ(stepping.notes("rule commit_quorum on"), "commit_quorum is already on\n");
+  EXPECT_THAT(console.error("rule nothing off"), HasSubstr("no safety rule"));
+  EXPECT_THAT(console.error("rule commit_quorum off n7"), HasSubstr("n7"));
+  EXPECT_EQ(console.notes("rule commit_quorum on"), "commit_quorum is already on\n");
   EXPECT_FALSE(sim::parse_action("rule commit_quorum maybe"));
 }
 

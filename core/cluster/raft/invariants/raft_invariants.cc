@@ -7,9 +7,9 @@ namespace orrery::raft {
 namespace {
 
 // Collects what does not hold.
-class InvariantFilter {
+class ViolationCollector {
  public:
-  explicit InvariantFilter(NodeId id) : id_(id) {}
+  explicit ViolationCollector(NodeId id) : id_(id) {}
 
   template <class... Args>
   void holds(bool condition, std::string_view invariant, FormatString<Words<Args>...> format,
@@ -30,7 +30,7 @@ class InvariantFilter {
   Violations out_;
 };
 
-void check_cursors(InvariantFilter& invariants, const Log& log) {
+void check_cursors(ViolationCollector& invariants, const Log& log) {
   invariants.holds(log.applied() <= log.applying() && log.applying() <= log.committed() &&
                        log.committed() <= log.last_index(),
                    "applied <= applying <= committed <= last index", "{}, last index {}", log,
@@ -46,7 +46,7 @@ void check_cursors(InvariantFilter& invariants, const Log& log) {
       log.storage().last_index(), log);
 }
 
-void check_entries(InvariantFilter& invariants, const Raft& raft) {
+void check_entries(ViolationCollector& invariants, const Raft& raft) {
   const Log& log = raft.log();
   Term last = log.term_or_zero(log.first_index() - 1);
   for (Index index = log.first_index(); index <= log.last_index(); ++index) {
@@ -63,7 +63,7 @@ void check_entries(InvariantFilter& invariants, const Raft& raft) {
                    raft.term());
 }
 
-void check_progress(InvariantFilter& invariants, const Raft& raft, NodeId id,
+void check_progress(ViolationCollector& invariants, const Raft& raft, NodeId id,
                     const Progress& each) {
   invariants.holds(each.match < each.next, "match < next", "{} {}", id, each);
   invariants.holds(each.match <= raft.log().last_index(), "match is within the leader's log",
@@ -77,7 +77,7 @@ void check_progress(InvariantFilter& invariants, const Raft& raft, NodeId id,
                    "{} {}", id, each);
 }
 
-void check_leader(InvariantFilter& invariants, const Raft& raft) {
+void check_leader(ViolationCollector& invariants, const Raft& raft) {
   invariants.holds(raft.vote() == raft.id(), "a leader has voted for itself",
                    "its recorded vote is {}", raft.vote());
   const ProgressMap& progress = *raft.progress();
@@ -93,7 +93,7 @@ void check_leader(InvariantFilter& invariants, const Raft& raft) {
 }  // namespace
 
 Violations violations(const Raft& raft) {
-  InvariantFilter invariants(raft.id());
+  ViolationCollector invariants(raft.id());
   check_cursors(invariants, raft.log());
   // If the log's bounds are wrong, reading its entries is unsafe.
   if (!invariants.all_hold()) return invariants.take();
@@ -109,7 +109,7 @@ Violations violations(const Raft& raft) {
 
 Violations step_violations(const PreviousRaftState& before, const Raft& after) {
   const auto whom = [](NodeId id) { return id == kNobody ? "nobody" : words(id); };
-  InvariantFilter invariants(after.id());
+  ViolationCollector invariants(after.id());
   invariants.holds(after.term() >= before.term(), "the term never falls",
                    "the term decreased from {} to {}", before.term(), after.term());
   invariants.holds(

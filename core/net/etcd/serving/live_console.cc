@@ -66,11 +66,11 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
     if (!is_raft || !world.member(lane->member).up()) continue;
     const server::VolatileState& run = world.member(lane->member).running();
     if (run.seen_role != raft::RoleName::Leader || run.membership.members().size() == 1) continue;
-    const Nanos time_limit = world.config().settings.raft.election_timeout();
+    const Nanos election_timeout = world.config().settings.raft.election_timeout();
     return text(
         "n{} is the leader, and `hold` has paused its Raft loop; unless you `release` it within {} "
         "ms, the other members will elect a new leader\n",
-        lane->member, time_limit.value() / 1'000'000);
+        lane->member, election_timeout.value() / 1'000'000);
   }
   return {};
 }

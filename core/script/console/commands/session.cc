@@ -138,7 +138,7 @@ Result<void> is_a_port(const Arguments& arguments) {
   return fail_at(arguments.find("N")->place, "expected a port");
 }
 
-Result<void> api_server(Interpreter& on, const Arguments& arguments) {
+Result<void> request_listen(Interpreter& on, const Arguments& arguments) {
   Listen wish{.port = static_cast<std::uint16_t>(arguments.count("N", 0))};
   if (arguments.has("here")) wish.kind = Listen::Kind::Here;
   if (arguments.has("close")) wish.kind = Listen::Kind::Close;
@@ -228,7 +228,7 @@ constexpr std::array kSessionCommands{
                        "member n1 listens on port N. After you rewind, `listen here` serves "
                        "clients from the rewound state. `listen close` closes the ports",
                .example = "listen 2379",
-               .act = api_server,
+               .act = request_listen,
                .check = is_a_port},
     CommandRow{.name = "version",
                .help = "prints the members' version, like etcdctl version",
@@ -255,7 +255,7 @@ CommandRow listen_command() {
       .usage = "(open [N] | here | close)",
       .help = "an old name for `listen`, which starts or stops the API server for external clients",
       .example = "listen",
-      .act = api_server,
+      .act = request_listen,
       .check = is_a_port};
 }
 

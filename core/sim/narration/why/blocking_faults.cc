@@ -62,10 +62,10 @@ bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32
     return clock == nullptr ? sim::kRightPace : clock->pace();
   };
   const auto beat = static_cast<std::uint32_t>(leads->raft.state().config.heartbeat_ticks);
-  const auto time_limit =
+  const auto election_ticks =
       static_cast<std::uint32_t>(waits->raft.state().randomized_election_timeout);
   return pace_of(leader) < sim::kRightPace &&
-         beat * pace_of(member) >= time_limit * pace_of(leader);
+         beat * pace_of(member) >= election_ticks * pace_of(leader);
 }
 
 bool names_lost_leader(const StepScene& s, SentenceValues& v) {

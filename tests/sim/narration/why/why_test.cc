@@ -187,7 +187,7 @@ TEST(Why, EachKindOfSentenceNotMarkedAsRareIsExplainedWhereItOccurs) {
   Asker asker;
   const Look look = [&](const Step& step) { asker.hear(step); };
   for (const std::string& file : usual_scripts(std::getenv("ORRERY_LONG") != nullptr)) {
-    EXPECT_EQ(retime(file, look), "") << file;
+    EXPECT_EQ(replay_script(file, look), "") << file;
   }
   tell_special_worlds(look, false);
   for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL, 4ULL, 5ULL, 6ULL, 7ULL, 8ULL, 31ULL}) {
@@ -203,16 +203,16 @@ TEST(Why, EachKindOfSentenceNotMarkedAsRareIsExplainedWhereItOccurs) {
   }
 }
 
-std::uint32_t leader_in(const script::Stepping& stepping) {
-  return sim::testing::leader_of(stepping.interpreter.world());
+std::uint32_t leader_in(const script::TestConsole& console) {
+  return sim::testing::leader_of(console.interpreter.world());
 }
 
 // One step after the other, until one of these is told.
-Answer why_at_next(script::Stepping& stepping, const std::set<std::string_view>& kinds) {
-  const sim::Timeline& run = stepping.interpreter.timeline();
+Answer why_at_next(script::TestConsole& console, const std::set<std::string_view>& kinds) {
+  const sim::Timeline& run = console.interpreter.timeline();
   for (int steps = 0; steps < 5'000; ++steps) {
     const sim::World before = run.world();
-    stepping.run("step");
+    console.run("step");
     const StepNarration told = tell(before, run.action_before(run.position()), run.world());
     if (kinds.contains(told.said.kind)) return why(run, run.position());
   }
@@ -222,11 +222,11 @@ Answer why_at_next(script::Stepping& stepping, const std::set<std::string_view>&
 
 // A leader whose clock is very slow sends heartbeats too rarely, although no link is cut and no member is down.
 TEST(Why, AnElectionIsAttributedToTheLeadersVerySlowClock) {
-  script::Stepping stepping = script::elected();
-  const std::uint32_t leader = leader_in(stepping);
-  stepping.run(text("clock n{} 5", leader));
+  script::TestConsole console = script::elected();
+  const std::uint32_t leader = leader_in(console);
+  console.run(text("clock n{} 5", leader));
 
-  const Answer answer = why_at_next(stepping, {"asks-first", "stands"});
+  const Answer answer = why_at_next(console, {"asks-first", "stands"});
 
   EXPECT_TRUE(answer.text.starts_with(
       text("The leader n{} sends heartbeats too rarely: its clock is slow. ", leader)))
@@ -240,24 +240,24 @@ TEST(Why, AnElectionIsAttributedToTheLeadersVerySlowClock) {
 
 // Half as fast as the others, a leader is still heard in time: its clock is no reason.
 TEST(Why, AnElectionIsAttributedToTheLeadersCrashAndNotItsSlightlySlowClock) {
-  script::Stepping stepping = script::elected();
-  const std::uint32_t leader = leader_in(stepping);
-  stepping.run(text("clock n{} 50\ncrash n{}", leader, leader));
+  script::TestConsole console = script::elected();
+  const std::uint32_t leader = leader_in(console);
+  console.run(text("clock n{} 50\ncrash n{}", leader, leader));
 
-  const Answer answer = why_at_next(stepping, {"asks-first", "stands"});
+  const Answer answer = why_at_next(console, {"asks-first", "stands"});
 
   EXPECT_TRUE(answer.text.starts_with(text("The leader n{} is down. ", leader))) << answer.text;
 }
 
 // The leader dies before its disk has written what a client wants.
 TEST(Why, ALostWriteIsAttributedToTheLeadersCrash) {
-  script::Stepping stepping;
-  stepping.run("cluster 3 --seed 7\nuntil leader != none within 5s\nsettle\nput hello world1");
-  const std::uint32_t leader = leader_in(stepping);
-  stepping.run(text("as c1: put hello world2 --endpoints=n{} &", leader));
-  stepping.run("until leader.last > leader.commit within 1s");
-  stepping.run(text("crash n{}", leader));
-  const sim::Timeline& run = stepping.interpreter.timeline();
+  script::TestConsole console;
+  console.run("cluster 3 --seed 7\nuntil leader != none within 5s\nsettle\nput hello world1");
+  const std::uint32_t leader = leader_in(console);
+  console.run(text("as c1: put hello world2 --endpoints=n{} &", leader));
+  console.run("until leader.last > leader.commit within 1s");
+  console.run(text("crash n{}", leader));
+  const sim::Timeline& run = console.interpreter.timeline();
 
   const Answer answer = why(run, run.position());
 
@@ -271,20 +271,20 @@ TEST(Why, ALostWriteIsAttributedToTheLeadersCrash) {
   EXPECT_EQ(answer.what_if.front().words, text("What if n{} hadn't crashed?", leader));
 
   const std::size_t crashed = run.position();
-  stepping.run(answer.what_if.front().line + "\nsettle");
-  EXPECT_EQ(stepping.interpreter.timeline().branch(), 1U);
-  EXPECT_GT(stepping.interpreter.timeline().position(), crashed);
-  stepping.run("expect leader.value(\"hello\") == \"world2\"");
+  console.run(answer.what_if.front().line + "\nsettle");
+  EXPECT_EQ(console.interpreter.timeline().branch(), 1U);
+  EXPECT_GT(console.interpreter.timeline().position(), crashed);
+  console.run("expect leader.value(\"hello\") == \"world2\"");
 }
 
 // A partitioned leader accepts a write, and the leader that replaces it overwrites the entry.
 TEST(Why, AnOverwrittenEntryIsAttributedToThePartitionAndTheNewElection) {
-  script::Stepping stepping = script::elected();
-  const std::uint32_t old = leader_in(stepping);
-  stepping.run(text("settle\npartition n{}\nas c1: put hello world --endpoints=n{} &", old, old));
-  stepping.run("run 4s\nheal");
+  script::TestConsole console = script::elected();
+  const std::uint32_t old = leader_in(console);
+  console.run(text("settle\npartition n{}\nas c1: put hello world --endpoints=n{} &", old, old));
+  console.run("run 4s\nheal");
 
-  const Answer answer = why_at_next(stepping, {"vanishes"});
+  const Answer answer = why_at_next(console, {"vanishes"});
 
   std::string causes;
   for (const Cause& one : answer.causes) causes += one.text + "\n";
@@ -296,18 +296,18 @@ TEST(Why, AnOverwrittenEntryIsAttributedToThePartitionAndTheNewElection) {
 
 // Figure 8 of the Raft paper: the old entries are on a quorum long before they commit.
 TEST(Why, ExplainsThatEntriesOfAnEarlierTermCommitThroughACurrentTermEntry) {
-  script::Stepping stepping = script::elected();
-  const std::uint32_t old = leader_in(stepping);
-  stepping.run("settle");
+  script::TestConsole console = script::elected();
+  const std::uint32_t old = leader_in(console);
+  console.run("settle");
   for (std::uint32_t no = 1; no <= 3; ++no) {
-    if (no != old) stepping.run(text("cut n{}->n{}", no, old));
+    if (no != old) console.run(text("cut n{}->n{}", no, old));
   }
-  stepping.run(text("as c1: put hello world --endpoints=n{} &\nrun 50ms", old));
+  console.run(text("as c1: put hello world --endpoints=n{} &\nrun 50ms", old));
   const std::uint64_t index =
-      stepping.interpreter.world().member(old).running().raft.log().last_index().value();
-  stepping.run(text("crash n{}", old));
+      console.interpreter.world().member(old).running().raft.log().last_index().value();
+  console.run(text("crash n{}", old));
 
-  const Answer answer = why_at_next(stepping, {"committed"});
+  const Answer answer = why_at_next(console, {"committed"});
 
   ASSERT_FALSE(answer.causes.empty());
   EXPECT_EQ(

@@ -116,8 +116,12 @@ std::string_view to_text(Rank rank) {
   return "";
 }
 
+std::string member_words(std::uint32_t no) {
+  return no == 0 ? "another member" : text("n{}", no);
+}
+
 void SentenceValues::set_member(std::string_view name, std::uint32_t no) {
-  set(name, no == 0 ? "another member" : text("n{}", no));
+  set(name, member_words(no));
   if (no != 0) about_.members.push_back(no);
 }
 

@@ -18,6 +18,9 @@
 
 namespace orrery::narration {
 
+// "n2", or "another member" for 0: a member whose peer URL belongs to no simulated node.
+std::string member_words(std::uint32_t no);
+
 class SentenceValues {
  public:
   // If a placeholder is set twice, the first value wins.

@@ -1,6 +1,8 @@
 // Tests that each kind of sentence occurs in some script, matches its pattern, and is proven by the worlds around its
 // step.
 #include <cstdlib>
+#include <filesystem>
+#include <fstream>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -81,6 +83,21 @@ TEST(Story, EverySentenceIsTrueAndEachKindOccursUnlessMarkedAsRare) {
     listener.expect_truth(text("seed {}", seed));
   }
   EXPECT_EQ(listener.missing(), "");
+}
+
+TEST(Story, AnAddedMemberWithAForeignPeerUrlIsCalledAnotherMember) {
+  const std::string file = ::testing::TempDir() + "orrery-foreign-peer-url.crank";
+  std::ofstream(file)
+      << "cluster 1\nrun 7s\nmember add infra --learner --peer-urls=http://infra:2380\n";
+  std::set<std::string> said;
+  const Look look = [&](const Step& step) {
+    said.insert(tell(step.before, step.action, step.after).said.text);
+  };
+
+  EXPECT_EQ(replay_script(file, look), "");
+  std::filesystem::remove(file);
+
+  EXPECT_TRUE(said.contains("n1 adds another member as a learner."));
 }
 
 TEST(Story, EverySentenceTemplateHasACheck) {

@@ -124,7 +124,7 @@ bool alarm_moves(const StepScene& s, SentenceValues& v, rpc::AlarmType type, boo
   if (!with.any(type) || without.any(type)) return false;
   const std::uint32_t member = number_of(s.after, with.list(type).front().member_id);
   v.set_member("m", member);
-  v.set("whose", member == s.member ? "its own" : text("n{}'s", member));
+  v.set("whose", member == s.member ? "its own" : member_words(member) + "'s");
   return true;
 }
 
@@ -163,7 +163,7 @@ std::optional<NodeId> changed_member(const StepScene& s, SentenceValues& v) {
   std::uint32_t no = number_of(s.after, change->node_id);
   if (no == 0) no = number_of(s.before, change->node_id);
   v.set_member("m", no);
-  v.set("whom", no == s.member ? "itself" : text("n{}", no));
+  v.set("whom", no == s.member ? "itself" : member_words(no));
   tell_majority(s.is->raft, v);
   return change->node_id;
 }

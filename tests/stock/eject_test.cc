@@ -36,6 +36,7 @@ TEST_F(Eject, UpstreamEtcdBootsFromOurExportedDataDirAfterTwentyThousandOperatio
 }
 
 TEST_F(Eject, ThreeExportedDataDirsBootAsAnUpstreamEtcdCluster) {
+  ASSERT_TRUE(reserve_default_ports());
   const TempDirectory scratch("eject3");
   sim::World world = world_of(3, server::Version::V3_4);
   ASSERT_TRUE(quiet(world));

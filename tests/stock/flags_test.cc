@@ -102,6 +102,7 @@ constexpr std::array kRefused{
 };
 
 TEST_P(BesideRelease, InvalidStartupFlagsFailWithTheSameMessageAndStatusAsUpstreamEtcd) {
+  ASSERT_TRUE(reserve_default_ports());
   const TempDirectory scratch("refused");
   for (const char* flags : kRefused) {
     const auto run = [&](const std::string& program) {

@@ -251,6 +251,7 @@ TEST_F(Services, OurMemberContinuesFromUpstreamEtcdsDataDirAndUpstreamCanBootFro
 }
 
 TEST_F(Services, DataDirsExportedAfterMembershipChangesBootAsAnUpstreamEtcdCluster) {
+  ASSERT_TRUE(reserve_default_ports());
   const TempDirectory scratch("services-members");
   Ours ours("3");
   use_services([&](const std::string& line) { return ours.say(line); });

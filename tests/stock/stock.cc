@@ -9,6 +9,7 @@
 #include <filesystem>
 #include <fstream>
 #include <sstream>
+#include <sys/file.h>
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
@@ -94,6 +95,21 @@ Ran shell(const std::string& command) {
   const int status = ::pclose(pipe);
   ran.status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   return ran;
+}
+
+bool reserve_default_ports() {
+  static const int lock =
+      ::open((kFolder + "-ports.lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+  if (::flock(lock, LOCK_EX) != 0) return false;
+  // 42380 is an ephemeral port, so any client's closed connection can block it for the minute of TIME_WAIT.
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(3);
+  for (const std::uint16_t port : std::to_array<std::uint16_t>({2379, 2380, 22380, 32380, 42380})) {
+    while (!net::testing::try_reserve_port(port)) {
+      if (std::chrono::steady_clock::now() >= deadline) return false;
+      std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+  }
+  return true;
 }
 
 Upstream::Upstream(Options options)

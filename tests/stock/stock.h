@@ -52,6 +52,10 @@ struct Ran {
 // A command of the shell, its stderr with its stdout.
 Ran shell(const std::string& command);
 
+// Waits until etcd's default ports and the peer ports of n1 to n4 are free, and keeps other tests off them until this
+// process ends. Returns false if one stays in use.
+bool reserve_default_ports();
+
 struct Options {
   std::string release = kDebians;
   std::string name = "n1";

@@ -57,7 +57,7 @@ MainWindow::MainWindow(Session* session, const Theme& theme)
       views_(new QStackedWidget(workspace_)),
       runs_(new Button(&theme_, Button::Kind::Link, Icon::None, {}, menuBar())),
       blank_(new QWidget(this)),
-      tour_(new PartsTour(&theme_, this)) {
+      tour_(new UiTour(&theme_, this)) {
   setWindowTitle(u"Orrery"_s);
   dress_menu();
   setAcceptDrops(true);

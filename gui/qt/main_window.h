@@ -89,7 +89,7 @@ class MainWindow : public QMainWindow {
   Button& runs() { return *runs_; }
   ToolBar& tools() { return *tools_; }
   NoticeBar& notices() { return *notices_; }
-  PartsTour& tour() { return *tour_; }
+  UiTour& tour() { return *tour_; }
   Player& player() { return *player_; }
   const std::vector<WindowCommand>& commands() const { return commands_; }
 
@@ -238,7 +238,7 @@ class MainWindow : public QMainWindow {
   QStackedWidget* views_;
   Button* runs_;
   QWidget* blank_;  // covers the window during a lecture
-  PartsTour* tour_;
+  UiTour* tour_;
   QMenu* goals_ = nullptr;
   StartPage* start_ = nullptr;
   SymptomsPage* symptoms_ = nullptr;

@@ -18,7 +18,7 @@ constexpr int kCardWidth = 340;
 
 }  // namespace
 
-PartsTour::PartsTour(const Theme* theme, QWidget* window)
+UiTour::UiTour(const Theme* theme, QWidget* window)
     : QWidget(window),
       theme_(theme),
       card_(new QWidget(this)),
@@ -34,7 +34,7 @@ PartsTour::PartsTour(const Theme* theme, QWidget* window)
   hide();
 }
 
-void PartsTour::begin(std::vector<ScreenPart> parts) {
+void UiTour::begin(std::vector<ScreenPart> parts) {
   // A part that is covered by its own children still counts as visible.
   std::erase_if(parts, [](const ScreenPart& part) {
     return part.widget == nullptr || part.words.isEmpty() || !part.widget->isVisible() ||
@@ -51,12 +51,13 @@ void PartsTour::begin(std::vector<ScreenPart> parts) {
   show_part();
 }
 
-QRect PartsTour::frame() const {
+QRect UiTour::frame() const {
   const QWidget* part = parts_[at_].widget;
+  if (part == nullptr) return {};
   return QRect(part->mapTo(parentWidget(), QPoint()), part->size()).intersected(rect());
 }
 
-void PartsTour::show_part() {
+void UiTour::show_part() {
   words_->setText(parts_[at_].words);
   setAccessibleName(parts_[at_].words);
   hint_->setText(at_ + 1 < parts_.size()
@@ -78,20 +79,20 @@ void PartsTour::show_part() {
   update();
 }
 
-void PartsTour::go_on() {
+void UiTour::go_on() {
   if (at_ + 1 >= parts_.size()) return end();
   ++at_;
   show_part();
 }
 
-void PartsTour::end() {
+void UiTour::end() {
   if (!isVisible()) return;
   hide();
   if (focus_before_ != nullptr) focus_before_->setFocus();
   focus_before_ = nullptr;
 }
 
-void PartsTour::paintEvent(QPaintEvent*) {
+void UiTour::paintEvent(QPaintEvent*) {
   if (parts_.empty()) return;
   QPainter painter(this);
   paint_box(painter, frame().adjusted(2, 2, -3, -3), 8, Qt::NoBrush,
@@ -100,16 +101,16 @@ void PartsTour::paintEvent(QPaintEvent*) {
   painter.drawRect(card_->geometry().adjusted(-2, -2, 1, 1));
 }
 
-void PartsTour::keyPressEvent(QKeyEvent* event) {
+void UiTour::keyPressEvent(QKeyEvent* event) {
   if (event->key() == Qt::Key_Escape) return end();
   go_on();
 }
 
-void PartsTour::mousePressEvent(QMouseEvent*) {
+void UiTour::mousePressEvent(QMouseEvent*) {
   go_on();
 }
 
-bool PartsTour::eventFilter(QObject*, QEvent* event) {
+bool UiTour::eventFilter(QObject*, QEvent* event) {
   if (event->type() == QEvent::Resize) end();
   return false;
 }

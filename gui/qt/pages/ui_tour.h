@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include <QPointer>
 #include <QWidget>
 
 #include "gui/qt/controls/button.h"
@@ -12,13 +13,13 @@
 namespace orrery::gui {
 
 struct ScreenPart {
-  QWidget* widget = nullptr;
+  QPointer<QWidget> widget;  // menus and shortcuts still work during the tour, and may delete it
   QString words;
 };
 
-class PartsTour : public QWidget {
+class UiTour : public QWidget {
  public:
-  PartsTour(const Theme* theme, QWidget* window);
+  UiTour(const Theme* theme, QWidget* window);
 
   // Hidden parts are skipped.
   void begin(std::vector<ScreenPart> parts);
@@ -42,7 +43,7 @@ class PartsTour : public QWidget {
   QWidget* card_;
   Label* words_;
   Label* hint_;
-  QWidget* focus_before_ = nullptr;
+  QPointer<QWidget> focus_before_;
 };
 
 }  // namespace orrery::gui

@@ -1,6 +1,7 @@
 // Tests what confuses first-time users: no text is out of date, nothing happens unasked, and the screen explains
 // itself.
 #include <algorithm>
+#include <memory>
 
 #include <QHelpEvent>
 #include <QTemporaryDir>
@@ -166,6 +167,22 @@ TEST_F(Newcomer, TheGuidedTourCoversEveryPartOfEveryLayout) {
     EXPECT_FALSE(told.join(u' ').contains(u"three views"_s));
   }
   apply_theme(Theme());
+}
+
+TEST_F(Newcomer, TheGuidedTourContinuesAfterItsPartAndTheFocusedWidgetAreDeleted) {
+  UiTour& tour = hands_.window().tour();
+  auto part = std::make_unique<QWidget>(&hands_.window());
+  part->show();
+  part->setFocus();
+  ASSERT_EQ(QApplication::focusWidget(), part.get());
+  tour.begin({{part.get(), u"first"_s}, {part.get(), u"second"_s}});
+
+  part.reset();
+
+  hands_.press(Qt::Key_Return);
+  EXPECT_EQ(tour.words(), u"second"_s);
+  hands_.press(Qt::Key_Return);
+  EXPECT_FALSE(tour.isVisible());
 }
 
 TEST_F(Newcomer, LabShortcutsShowANoticeWhenNoLabIsOpen) {

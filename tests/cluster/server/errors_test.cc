@@ -106,7 +106,7 @@ TEST(Errors, EachListedErrorHasACodeAMessageAndATestFileThatMentionsIt) {
     EXPECT_EQ(grpc_code(row.code), row.grpc) << words;
     std::string test = read(row.file);
     // The table above must not count as a test.
-    test.erase(0, test.find("\nTEST"));
+    if (row.file.ends_with("/errors_test.cc")) test.erase(0, test.find("\nTEST"));
     EXPECT_TRUE(test.find(words) != std::string::npos || test.find(row.name) != std::string::npos)
         << words << " is not in tests/" << row.file;
   }

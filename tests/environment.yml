@@ -32,6 +32,7 @@ dependencies:
   - qt6-main
   - libgl-devel
   - font-ttf-dejavu
+  - font-ttf-ubuntu
   # The class server, and the labs in Python.
   - python
   - aiohttp

@@ -51,8 +51,9 @@ QColor Theme::color(Color color) const {
 
 QFont Theme::font(Face face) const {
   const scene::Font row = scene::type_of(face);
+  // conda-forge has no Inter. With the wider DejaVu Sans, some labs' choices need scrolling at 1280x800.
   QFont font(row.mono ? QStringList{u"DejaVu Sans Mono"_s}
-                      : QStringList{u"Inter"_s, u"DejaVu Sans"_s});
+                      : QStringList{u"Inter"_s, u"Ubuntu"_s, u"DejaVu Sans"_s});
   font.setStyleHint(row.mono ? QFont::Monospace : QFont::SansSerif);
   font.setPixelSize(row.pixels * scale_ / 100);
   font.setWeight(static_cast<QFont::Weight>(row.weight));

@@ -22,7 +22,7 @@ class Companions : public ::testing::Test {
   static Coprocess shell(const std::string& script, const Coprocess::Limits& limits = {}) {
     auto out = Coprocess::start({"/bin/sh", "-c", script}, limits);
     EXPECT_TRUE(out) << out.error().detail;
-    return std::move(*out);
+    return std::move(out).value();
   }
 };
 

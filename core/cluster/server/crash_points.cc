@@ -190,6 +190,7 @@ bool finishes(const VolatileState& run, const Settings& settings) {
   if (run.compact.jobs.empty()) return false;
   mvcc::Store store = run.store;
   backend::Backend backend = run.backend;
+  if (backend.is_committing()) backend.finish_commit();  // the real compaction waits for it
   mvcc::CompactionJob job = run.compact.jobs.front().job;
   const auto limit = static_cast<std::size_t>(settings.compaction.batch);
   return store.compact_batch(backend, job, limit).done;

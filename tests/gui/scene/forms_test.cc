@@ -56,6 +56,8 @@ class Forms : public testing::Test {
     return outcome.error ? outcome.error->detail : "succeeded";
   }
 
+  const sim::World& world() const { return interpreter_.world(); }
+
  private:
   script::Interpreter interpreter_;
 };
@@ -64,6 +66,21 @@ TEST_F(Forms, EveryFormRunsWithItsDefaults) {
   for (const std::string_view id : form_ids()) {
     EXPECT_EQ(submit(id).find("Error"), std::string::npos) << id;
   }
+}
+
+TEST_F(Forms, EveryFormOpensAtEveryStepOfAWriteACompactionAndADefragmentation) {
+  submit("cluster", {{"size", "1"}});
+  submit("put");
+  int steps_in_a_commit = 0;
+  for (const char* request : {"put a 1 &", "compact 2 &", "defrag &"}) {
+    run(request);
+    for (int step = 0; step < 80; ++step) {
+      run("step");
+      if (world().member(1).running().backend.is_committing()) ++steps_in_a_commit;
+      for (const std::string_view id : form_ids()) ASSERT_NO_THROW((void)commands(id)) << id;
+    }
+  }
+  EXPECT_GT(steps_in_a_commit, 0);
 }
 
 TEST_F(Forms, ShellAndFlagCharactersInAFieldAreTakenLiterally) {

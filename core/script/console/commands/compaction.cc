@@ -144,6 +144,7 @@ std::string why_point_is_missed(const server::VolatileState& run, std::int64_t r
   if (!is_between && point != "compactAfterSetFinishedCompact") return {};
   mvcc::Store store = run.store;
   backend::Backend backend = run.backend;
+  if (backend.is_committing()) backend.finish_commit();  // the real compaction waits for it
   auto job = store.schedule_compaction(backend, revision);
   if (!job) return job.error().detail;
   store.compact_index(*job);

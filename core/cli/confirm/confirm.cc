@@ -38,17 +38,17 @@ void remove_data_directories(const std::string& folder) {
 }
 
 // etcd preallocates 128 MB of WAL per member, so only the first run with each verdict keeps its data directories.
-void run_series(RunSeries& series, const ConfirmPlan& plan, const ConfirmOptions& options,
-                const std::string& folder) {
+void run_series(RunSeries& series, const std::vector<ConfirmPlan>& plans,
+                const ConfirmOptions& options, const std::string& folder) {
   series.runs.assign(options.runs, {.verdict = RunResult::Verdict::None, .reason = "not started"});
   std::atomic<std::uint32_t> next = 0;
   std::mutex mutex;
   std::set<RunResult::Verdict> kept;
-  const auto work = [&] {
+  const auto work = [&](const ConfirmPlan* plan) {
     for (std::uint32_t i = next++; i < options.runs && !platform::Interrupt::came(); i = next++) {
       const std::string place = text("{}/{}/run-{}", folder, series.role, i + 1);
       const auto made = platform::make_folder(place);
-      const RunResult result = made ? run_on_real_etcd(plan, series.commands, place)
+      const RunResult result = made ? run_on_real_etcd(*plan, series.commands, place)
                                     : RunResult{.reason = made.error().detail};
       const std::scoped_lock lock(mutex);
       series.runs[i] = result;
@@ -58,9 +58,20 @@ void run_series(RunSeries& series, const ConfirmPlan& plan, const ConfirmOptions
     }
   };
   std::vector<std::jthread> workers;
-  workers.reserve(std::min(options.jobs, options.runs));
-  for (std::uint32_t i = 0; i < std::min(options.jobs, options.runs); ++i)
-    workers.emplace_back(work);
+  workers.reserve(plans.size());
+  for (const ConfirmPlan& plan : plans) workers.emplace_back(work, &plan);
+}
+
+// Makes a plan for each worker. Copies of one plan would share Blobs, whose reference counts are not atomic.
+Result<std::vector<ConfirmPlan>> plans_for_workers(const script::Script& script,
+                                                   const ConfirmOptions& options) {
+  std::vector<ConfirmPlan> plans;
+  while (plans.empty() || plans.size() < std::min(options.jobs, options.runs)) {
+    auto plan = plan_of(script);
+    if (!plan) return fail(plan.error());
+    plans.push_back(std::move(*plan));
+  }
+  return plans;
 }
 
 Result<std::string> report_folder(const std::string& wanted) {
@@ -176,9 +187,10 @@ Result<std::string> go_test_for(const ConfirmOptions& options, const ConfirmPlan
 int confirm_script(const ConfirmOptions& options) {
   const auto script = course::script_in(options.file);
   if (!script) return stopped(script.error());
-  const auto plan = plan_of(*script);
-  if (!plan) return status_of_error(plan.error());
-  const auto go_test = go_test_for(options, *plan);
+  const auto plans = plans_for_workers(*script, options);
+  if (!plans) return status_of_error(plans.error());
+  const ConfirmPlan& plan = plans->front();
+  const auto go_test = go_test_for(options, plan);
   if (!go_test) return stopped(go_test.error());
   const platform::DeferredHangup hangup;
   const platform::Interrupt interrupt;
@@ -187,12 +199,12 @@ int confirm_script(const ConfirmOptions& options) {
     return stopped(platform::failed("create", "a temporary folder").value());
   const auto folder = options.report.empty() ? scratch.folder() : report_folder(options.report);
   if (!folder) return stopped(folder.error());
-  auto all = series_of(options, *plan, scratch.folder());
+  auto all = series_of(options, plan, scratch.folder());
   if (!all) return status_of_error(all.error());
   // gRPC shuts down with its last channel and logs errors if it is restarted at once. This one never connects.
   const net::GrpcClient keeps_grpc_running("127.0.0.1:0");
   for (RunSeries& series : *all) {
-    run_series(series, *plan, options, *folder);
+    run_series(series, *plans, options, *folder);
     const auto refused =
         std::ranges::find(series.runs, RunResult::Verdict::Unmapped, &RunResult::verdict);
     if (refused != series.runs.end()) {
@@ -200,13 +212,13 @@ int confirm_script(const ConfirmOptions& options) {
           text("{} on etcd {}: {}", options.file, series.version, refused->reason));
     }
   }
-  out(summary_text(*plan, *all));
+  out(summary_text(plan, *all));
   if (!options.report.empty()) {
     const auto written =
-        platform::write_file(*folder + "/summary.md", summary_markdown(*script, *plan, *all));
+        platform::write_file(*folder + "/summary.md", summary_markdown(*script, plan, *all));
     if (!written) return stopped(written.error());
   }
-  return conclude(options, *plan, *all, *go_test);
+  return conclude(options, plan, *all, *go_test);
 }
 
 }  // namespace

@@ -6,8 +6,10 @@
 #include <set>
 #include <utility>
 
+#include "base/assert.h"
 #include "base/text.h"
 #include "proto/codec.h"
+#include "proto/rpc/methods.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
 
@@ -61,44 +63,60 @@ bool decodes_kv_response(const rpc::Request& request, BytesView bytes, rpc::Resp
 
 void RealCalls::start(const real::SendRequest& step, const rpc::Request& request,
                       const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers) {
-  const auto send = [&step, request, cluster, numbers] {
-    Returned out;
-    out.call.line = step.asked.line;
-    out.call.request = request;
-    out.call.style = step.asked.style;
-    out.call.invoked = steady_time();
+  // A Blob belongs to one thread, so the call's thread gets the request as bytes and returns bytes.
+  const rpc::Method* method = rpc::method_of(request);
+  const auto send = [&step, method, bytes = method->encode(request), cluster] {
+    const Result<rpc::Request> own = method->decode(bytes);
+    check(own.has_value(), "a script's request survives encoding");
     const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
-    CallReply reply;
+    Exchanged out;
+    out.invoked = steady_time();
     for (const std::uint32_t no : step.members) {
       const Nanos before = steady_time();
-      reply = cluster->exchange(no, step.asked.login, request, model);
-      reply = as_etcdctl_sees(std::move(reply), Nanos(steady_time() - before));
-      std::ranges::move(real_lines(request, reply, numbers), std::back_inserter(out.lines));
+      CallReply reply = cluster->exchange(no, step.asked.login, *own, model);
+      out.replies.push_back(as_etcdctl_sees(std::move(reply), Nanos(steady_time() - before)));
     }
-    out.call.returned = steady_time();
-    server::CallAnswer answer;
-    if (model != nullptr) answer.response = *model;
-    if (reply.code != 0) {
-      answer.error = Error{Errc::Unmapped, reply.words};
-    } else if (!decodes_kv_response(request, reply.bytes, answer.response)) {
-      // Other responses have IDs that differ. If all else is the same, the model's can stand for them.
-      out.has_response =
-          model != nullptr && net::are_same(simulated_lines(request, answer), out.lines);
-    }
-    out.call.answer = std::move(answer);
+    out.returned = steady_time();
     return out;
   };
-  Sent sent{.client = step.client,
+  Sent sent{.step = &step,
             .number = sent_.size(),
+            .numbers = numbers,
             .pending = std::async(std::launch::async, send)};
+  sent.returned.call.request = request;
   sent_.emplace(step.label, std::move(sent));
+}
+
+void RealCalls::finish(Sent& sent) {
+  const Exchanged exchanged = sent.pending.get();
+  const real::SendRequest& step = *sent.step;
+  Returned& out = sent.returned;
+  const rpc::Request& request = out.call.request;
+  out.call.line = step.asked.line;
+  out.call.style = step.asked.style;
+  out.call.invoked = exchanged.invoked;
+  out.call.returned = exchanged.returned;
+  for (const CallReply& reply : exchanged.replies) {
+    std::ranges::move(real_lines(request, reply, sent.numbers), std::back_inserter(out.lines));
+  }
+  const CallReply last = exchanged.replies.empty() ? CallReply() : exchanged.replies.back();
+  server::CallAnswer answer;
+  if (step.model_response) answer.response = *step.model_response;
+  if (last.code != 0) {
+    answer.error = Error{Errc::Unmapped, last.words};
+  } else if (!decodes_kv_response(request, last.bytes, answer.response)) {
+    // Other responses have IDs that differ. If all else is the same, the model's can stand for them.
+    out.has_response =
+        step.model_response && net::are_same(simulated_lines(request, answer), out.lines);
+  }
+  out.call.answer = std::move(answer);
 }
 
 void RealCalls::collect() {
   for (auto& [label, sent] : sent_) {
     if (!sent.pending.valid()) continue;
     if (sent.pending.wait_for(std::chrono::seconds(0)) != std::future_status::ready) continue;
-    sent.returned = sent.pending.get();
+    finish(sent);
   }
 }
 
@@ -107,7 +125,7 @@ bool RealCalls::has_returned(const std::string& label) {
   if (!sent.pending.valid()) return true;
   if (sent.pending.wait_for(std::chrono::milliseconds(25)) != std::future_status::ready)
     return false;
-  sent.returned = sent.pending.get();
+  finish(sent);
   return true;
 }
 
@@ -138,7 +156,7 @@ script::Value RealCalls::term(std::string_view name, const std::vector<script::V
   script::CallHistory answered;
   std::int64_t pending = 0;
   for (const auto& [label, sent] : sent_) {
-    if (sent.client != client) continue;
+    if (sent.step->client != client) continue;
     if (sent.pending.valid()) ++pending;
     if (!sent.pending.valid()) answered.put(sent.number, sent.returned.call);
   }
@@ -149,7 +167,7 @@ script::Value RealCalls::term(std::string_view name, const std::vector<script::V
 
 std::vector<script::Value> RealCalls::client_names() const {
   std::set<std::uint32_t> numbers;
-  for (const auto& [label, sent] : sent_) numbers.insert(sent.client);
+  for (const auto& [label, sent] : sent_) numbers.insert(sent.step->client);
   std::vector<script::Value> out;
   out.reserve(numbers.size());
   for (const std::uint32_t no : numbers) out.emplace_back(text("c{}", no));

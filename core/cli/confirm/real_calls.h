@@ -34,6 +34,12 @@ class RealCalls {
   std::vector<script::Value> client_names() const;
 
  private:
+  struct Exchanged {
+    std::vector<net::GrpcClient::Reply> replies;  // one for each of the step's members
+    Nanos invoked;
+    Nanos returned;
+  };
+
   struct Returned {
     client::Call call;
     net::Lines lines;
@@ -41,12 +47,14 @@ class RealCalls {
   };
 
   struct Sent {
-    std::uint32_t client = 0;
+    const real::SendRequest* step = nullptr;
     std::uint64_t number = 0;
-    std::future<Returned> pending;
+    NumberOfUrl numbers;
+    std::future<Exchanged> pending;
     Returned returned = {};
   };
 
+  static void finish(Sent& sent);
   void collect();
 
   std::map<std::string, Sent> sent_;  // by label

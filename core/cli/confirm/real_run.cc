@@ -332,7 +332,7 @@ class RealRun {
     note(get_if<rpc::LeaseKeepAliveResponse>(response));
   }
 
-  // It holds a copy of the URLs, because a call's thread uses it.
+  // It holds a copy of the URLs, because members may change before a call returns.
   NumberOfUrl member_numbers() const {
     std::map<std::string, std::uint32_t> numbers;
     for (const auto& [no, one] : members_) numbers[one->peer_url()] = no;

@@ -61,8 +61,8 @@ void RealSession::renew() {
 }
 
 void RealSession::try_to_hold() {
-  const auto txn =
-      ask<rpc::TxnResponse>(client::stand_for(lock_->name, key_, lock_->value, lease_));
+  const Blob value(lock_->value.view());  // the plan's Blob belongs to the run's thread
+  const auto txn = ask<rpc::TxnResponse>(client::stand_for(lock_->name, key_, value, lease_));
   if (!txn) return;
   // The key exists already if an earlier attempt took effect without a response.
   const auto first_revision = [&](std::size_t op) {

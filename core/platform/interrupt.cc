@@ -1,5 +1,6 @@
 #include "platform/interrupt.h"
 
+#include <atomic>
 #include <cerrno>
 #include <fcntl.h>
 #include <sys/time.h>
@@ -9,8 +10,10 @@ namespace orrery::platform {
 
 namespace {
 
-volatile std::sig_atomic_t interrupted = 0;
-volatile std::sig_atomic_t ends_waiting = 0;
+// Any thread may run a handler or read these flags. Lock-free atomics are safe for both.
+static_assert(std::atomic<int>::is_always_lock_free);
+std::atomic<int> interrupted = 0;
+std::atomic<int> ends_waiting = 0;
 
 void set_alarm(suseconds_t period) {
   const itimerval times{.it_interval = {.tv_sec = 0, .tv_usec = period},
@@ -22,13 +25,15 @@ void set_alarm(suseconds_t period) {
 // been read.
 void note_interrupt(int /*signal*/) {
   constexpr suseconds_t kPeriod = 10'000;  // units: microseconds
+  const int before = errno;
   interrupted = 1;
   if (ends_waiting != 0) set_alarm(kPeriod);
+  errno = before;
 }
 
 void end_the_call(int /*signal*/) {}
 
-volatile std::sig_atomic_t deferred_signal = 0;
+std::atomic<int> deferred_signal = 0;
 
 // Replacing the descriptor ends the input even if the signal arrives just before a read.
 void note_hangup(int signal) {

@@ -23,9 +23,7 @@ void take_limits(const Limits& limits, bool is_sandboxed) {
   set_limit(RLIMIT_CPU,
             (limits.process_cpu_ms > 0 ? limits.process_cpu_ms : limits.cpu_ms) / 1000 + 2);
   set_limit(RLIMIT_FSIZE, is_sandboxed ? 0 : limits.written);
-#ifndef __SANITIZE_ADDRESS__
   set_limit(RLIMIT_AS, limits.memory);
-#endif
 }
 
 // Watches over a process until it ends; the first limit that it passes ends it.

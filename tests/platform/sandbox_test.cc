@@ -86,9 +86,7 @@ TEST(Sandboxed, FileSizeAndMemoryAreLimited) {
   ASSERT_TRUE(writes && memory);
   EXPECT_NE(writes->status, 0);
   EXPECT_LE(read_file(file)->size(), 1'000'000U);
-#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
   EXPECT_EQ(memory->printed, "524288\n") << "units: KB";
-#endif
 }
 
 // As a compiler does that works for a stranger.

@@ -38,7 +38,7 @@ std::vector<course::CohortRow> rows_apart(
     for (; next < rows.size() && worker_pool.size() < most; ++next) {
       const bool begun = worker_pool.begin(next, [&] {
         platform::set_limit(RLIMIT_CPU, kCpuSecondsPerStudent);
-        platform::set_limit(RLIMIT_AS, kMostBytes);
+        platform::limit_own_memory(RLIMIT_AS, kMostBytes);
         return course::to_line(row_of(next));
       });
       if (!begun) rows[next].trouble = "cannot start a process to grade this submission";

@@ -121,7 +121,7 @@ Result<course::code::CodeGrade> grade_here(const course::raft_grader::Stage& sta
   }
   // These are lifetime limits of every process started from here on.
   platform::set_limit(RLIMIT_CPU, 120);
-  platform::set_limit(RLIMIT_DATA, std::uint64_t{2} << 30U);
+  platform::limit_own_memory(RLIMIT_DATA, std::uint64_t{2} << 30U);
   Result<course::code::CodeGrade> out;
   const auto confined = platform::do_within(rooms_of_member(folder, languages), [&] {
     out = course::raft_grader::grade_program(stage, program);

@@ -61,14 +61,17 @@ std::uint64_t Child::computed_by_group() const {
 }
 
 void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most) {
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-  // A sanitizer's shadow memory alone exceeds any limit on the address space.
-  if (what == RLIMIT_AS) return;
-#endif
   rlimit known{};
   if (::getrlimit(what, &known) == 0) most = std::min<std::uint64_t>(most, known.rlim_max);
   const rlimit both{most, most};
   ::setrlimit(what, &both);
+}
+
+void limit_own_memory([[maybe_unused]] decltype(RLIMIT_AS) what,
+                      [[maybe_unused]] std::uint64_t bytes) {
+#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
+  set_limit(what, bytes);
+#endif
 }
 
 std::uint64_t milliseconds_of(clockid_t clock) {

@@ -221,7 +221,8 @@ TEST_F(ProgramEtcdAsked, ListensOnAUnixSocket) {
 
 TEST_F(ProgramEtcdAsked, ASimpleTokenHasTheConfiguredTtl) {
   const TempDirectory folder;
-  const Etcd etcd(folder.path(), kAnyPort + "--auth-token-ttl 2");
+  // At the default cost, a sanitized build spends the whole TTL on checking the password.
+  const Etcd etcd(folder.path(), kAnyPort + "--auth-token-ttl 2 --bcrypt-cost 4");
   const std::string endpoint = etcd.endpoint();
   for (const char* line : {"user add root:pw", "user grant-role root root", "auth enable"}) {
     EXPECT_EQ(ctl(endpoint, line).status, 0) << line;

@@ -70,7 +70,9 @@ TEST_F(SecureOthers, ALaggingMemberCatchesUpFromALargeSnapshotOverTls) {
   start_with(2, more);
 
   ASSERT_TRUE(running_[2]->says(kReady)) << words(2);
-  EXPECT_EQ(asked(2, "get k19 --print-value-only").size(), 900'001U);
+  // etcdctl may first warn that it retried.
+  const std::string printed = "\n" + asked(2, "get k19 --print-value-only");
+  EXPECT_TRUE(printed.ends_with("\n" + std::string(900'000, 'x') + "\n")) << printed.substr(0, 500);
   const auto same = hashes("21");
   EXPECT_EQ(same, std::vector<std::string>(3, same.front()));
 }

@@ -16,6 +16,8 @@ orrery_library(cli
 orrery_library(cli_confirm
   SOURCES
     confirm/confirm.cc confirm/etcd_binary.cc confirm/failpoints.cc confirm/peer_proxy.cc confirm/plan.cc
+    confirm/planner.cc confirm/planner_clients.cc confirm/planner_faults.cc confirm/planner_links.cc
+    confirm/planner_starts.cc confirm/planner_time.cc
     confirm/link_shaper.cc confirm/member_faults.cc
     confirm/processes.cc confirm/real_member.cc confirm/real_run.cc confirm/real_terms.cc confirm/real_watches.cc
     confirm/summary.cc confirm/member_commands.cc confirm/real_snapshots.cc confirm/response_lines.cc

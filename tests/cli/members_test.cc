@@ -122,7 +122,7 @@ TEST(OpenMembers, AMemberOverItsQuotaIsReportedWithTheNospaceAlarmAndHowToDisarm
   EXPECT_THAT(ran.out, HasSubstr("etcdctl alarm disarm"));
 }
 
-TEST(OpenMembers, ATornWalIsTruncatedAndTheMemberStarts) {
+TEST(OpenMembers, AMemberWithATornWalStartsAfterAWarningAboutItsMissingEntries) {
   const std::string value(3000, 'x');
   const Directories found("torn", text("cluster 1\nsettle\nput a 1\nput b {}\nrun 300ms\neject n1 "
                                        "@/n1\n",

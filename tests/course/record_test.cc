@@ -126,6 +126,7 @@ TEST_F(Records, RightAnswersInAnOldRecordFromAStudentCopyAreNotMarkedWrong) {
   ASSERT_TRUE(platform::write_file(home_ + "course.json", json + "}"));
 
   EXPECT_EQ(wrong_answers(graded(record())), 0U);
+  EXPECT_GT(graded(record()).parts[0].points, graded(LabRecord()).parts[0].points);
 }
 
 TEST_F(Records, ARejectedInputDoesNotCountAsAnAnswer) {
@@ -133,6 +134,7 @@ TEST_F(Records, ARejectedInputDoesNotCountAsAnAnswer) {
   mine.begin(0, "");
   for (const char* line : {"answer 9", "answer what", "answer 3"}) mine.add(line);
   EXPECT_EQ(wrong_answers(graded(mine)), 0U);
+  EXPECT_GT(graded(mine).parts[0].points, graded(LabRecord()).parts[0].points);
 }
 
 TEST_F(Records, BelongToTheirLabWhateverItsFolderIsCalled) {

@@ -117,12 +117,14 @@ TEST(Views, TheWatchersViewShowsAWatcherAsUnsyncedAndThenSynced) {
     return w.member(1).running().watches.unsynced().size() == 1;
   };
   ASSERT_TRUE(run_until(world, registered));
-  EXPECT_TRUE(names(draw_watchers(scene_of(world, world)), u"unsynced"_s));
+  EXPECT_TRUE(names(draw_watchers(scene_of(world, world)), u", unsynced"_s));
+  EXPECT_FALSE(names(draw_watchers(scene_of(world, world)), u", synced"_s));
   const auto caught = [](const World& w) {
     return w.member(1).running().watches.synced().size() == 1;
   };
   ASSERT_TRUE(run_until(world, caught));
   EXPECT_TRUE(names(draw_watchers(scene_of(world, world)), u", synced"_s));
+  EXPECT_FALSE(names(draw_watchers(scene_of(world, world)), u", unsynced"_s));
 }
 
 TEST(Views, TheIntervalTreeShowsRangesAndMarksThoseContainingALookedUpKey) {

@@ -123,6 +123,7 @@ TEST(Identity, TheMemberListReflectsTheConfChangesInAllWalSegments) {
   for (int i = 0; i < 6; ++i) log.save(raftpb::EntryType::Normal, Blob(Bytes(900, 'x')));
   log.change(raftpb::ConfChangeType::RemoveNode, member_of(1));
   log.change(raftpb::ConfChangeType::AddNode, member_of(3));
+  ASSERT_GT(log.disk().list(kWalDir, ".wal").size(), 1U);
 
   const auto identity = read_identity(log.disk());
 

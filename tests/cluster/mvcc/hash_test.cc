@@ -53,7 +53,7 @@ TEST(HashKv, MatchesEtcdAfterEachCompaction) {
   EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->revision, 5);
 }
 
-TEST(HashKv, MatchesEtcdAtEveryRevisionBeforeAndAfterEachCompaction) {
+TEST(HashKv, MatchesEtcdsRecordedHashesBeforeAndAfterEachCompaction) {
   struct Row {
     std::int64_t compacted;
     std::vector<std::pair<std::int64_t, std::uint32_t>> hashes;  // revision, hash

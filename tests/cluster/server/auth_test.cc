@@ -71,22 +71,17 @@ TEST(AuthCluster, RefusalsUseEtcdsErrors) {
 TEST(AuthCluster, AfterARoleIsAddedTheOldAuthRevisionFailsTheWriteCheck) {
   World world = alone();
   enable_auth(world);
-  // The proposal carries the auth revision it was made at; a role added before it is applied makes that old.
-  ASSERT_EQ(ask(world, put_request("k"), 0, "root"), "ok");
-  hold(world, lane(1, LaneKind::Apply));
-  client::BeginCall role;
-  role.line = "role add r";
-  role.request = rpc::AuthRequest(rpc::AuthRoleAddRequest{"r"});
-  role.login = {"root", "root"};
-  ASSERT_TRUE(world.perform(sim::Submit{2, role}));
-  unhold(world, lane(1, LaneKind::Apply));
-  ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w, 2); }));
-  const auth::AuthStore& store = memory(world, 1).auth;
-  const rpc::InternalRequest old{.id = 1,
-                                 .username = "root",
-                                 .auth_revision = store.revision() - 1,
-                                 .request = put_request("k")};
-  EXPECT_FALSE(store.may_write({old.username, old.auth_revision}, "k", ""));
+  const auto may_write_at = [&](auto revision) {
+    return memory(world, 1).auth.may_write({"root", revision}, "k", "");
+  };
+  const auto before = memory(world, 1).auth.revision();
+  ASSERT_TRUE(may_write_at(before));
+
+  ASSERT_EQ(ask_auth(world, rpc::AuthRoleAddRequest{"r"}, "root"), "ok");
+
+  ASSERT_FALSE(may_write_at(before));
+  EXPECT_EQ(may_write_at(before).error().code, Errc::AuthOldRevision);
+  EXPECT_TRUE(may_write_at(memory(world, 1).auth.revision()));
 }
 
 TEST(AuthCluster, ByDefaultTheLogContainsNoPasswordAndMembersStoreTheSameHash) {

@@ -60,6 +60,7 @@ TEST(Bootstrap, EveryMemberStartsFromTheSameLog) {
 TEST(Bootstrap, TheInitialLogEntriesSurviveACrash) {
   World world;
   const auto entries = log_of(world.member(1)).entries;
+  ASSERT_FALSE(entries.empty());
 
   ASSERT_TRUE(world.perform(sim::Crash{.member = 1, .survivors = {}}));
   EXPECT_EQ(log_of(world.member(1)).entries, entries);

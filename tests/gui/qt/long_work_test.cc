@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <set>
 
+#include <QDeadlineTimer>
 #include <QTimer>
 #include <gtest/gtest.h>
 
@@ -96,17 +97,15 @@ TEST(LongWork, ShrinkingAViolationReportsProgressAndReturnsAPartialResultIfCance
 
 TEST(LongWork, TheWindowKeepsHandlingEventsAndEscapeCancelsTheOperation) {
   WindowDriver hands;
-  bool is_over = false;
+  bool is_canceled = false;
   hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
     // As the event loop would bring it.
     QTimer::singleShot(0, &hands.window(),
                        [&] { QTest::keyClick(&hands.window(), Qt::Key_Escape); });
-    std::uint64_t done = 0;
-    while (progress_callback.lasts(++done % 100, 100)) {
-    }
-    is_over = true;
+    const QDeadlineTimer give_up(60'000);
+    while (!is_canceled && !give_up.hasExpired()) is_canceled = !progress_callback.lasts(40, 100);
   });
-  EXPECT_TRUE(is_over);
+  EXPECT_TRUE(is_canceled);
   EXPECT_FALSE(hands.session().is_busy());
   EXPECT_TRUE(hands.session().execute(u"step"_s));
 }

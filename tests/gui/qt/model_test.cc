@@ -53,7 +53,7 @@ TEST_F(Models, EveryBlockedNextStepShowsAReason) {
   }
 }
 
-TEST_F(Models, StudentGranularityShowsNoMoreNextStepsThanEngineerGranularity) {
+TEST_F(Models, StudentGranularityShowsFewerNextStepsThanEngineerGranularity) {
   ASSERT_TRUE(session_.execute(u"put a 1"_s) ||
               session_.execute(u"until leader != none within 5s"_s));
   const auto open_rows = [&](StepGranularity detail) {
@@ -63,7 +63,7 @@ TEST_F(Models, StudentGranularityShowsNoMoreNextStepsThanEngineerGranularity) {
     }
     return rows;
   };
-  EXPECT_LE(open_rows(StepGranularity::Student), open_rows(StepGranularity::Engineer));
+  EXPECT_LT(open_rows(StepGranularity::Student), open_rows(StepGranularity::Engineer));
 }
 
 TEST_F(Models, TheInspectorModelPassesQtsModelTester) {

@@ -49,7 +49,7 @@ TEST(LabParts, APartThatEndsWithAQuestionPausesForItsVerdictAndIsThenDone) {
   EXPECT_EQ(on.lab().part(), 1U);
 }
 
-TEST(LabParts, AnsweringAQuestionBelowTheTaskKeepsTheCursorAndItsPoints) {
+TEST(LabParts, AnsweringAfterSteppingBackKeepsTheCursorAndEarnsFullPoints) {
   HeadlessController on;
   go_to_question(on, "17", 2);
   on.type("back 40");

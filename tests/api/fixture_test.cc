@@ -30,7 +30,7 @@ TEST_F(Child, DISABLED_ViolatesAnInvariant) {
   etcd.run("counterexample one_vote_per_term");
 }
 
-class Fixture : public ::testing::Test {
+class GtestFixture : public ::testing::Test {
  protected:
   void SetUp() override { ASSERT_NE(::mkdtemp(folder.data()), nullptr); }
   void TearDown() override { std::filesystem::remove_all(folder); }
@@ -54,12 +54,12 @@ class Fixture : public ::testing::Test {
   std::string folder = ::testing::TempDir() + "orrery fixture XXXXXX";
 };
 
-TEST_F(Fixture, APassingTestSavesNoRunFile) {
+TEST_F(GtestFixture, APassingTestSavesNoRunFile) {
   EXPECT_THAT(run_child("Passes"), ::testing::HasSubstr("[  PASSED  ] 1 test"));
   EXPECT_TRUE(std::filesystem::is_empty(folder));
 }
 
-TEST_F(Fixture, AFailingTestSavesARunFileThatTheConsoleCanOpen) {
+TEST_F(GtestFixture, AFailingTestSavesARunFileThatTheConsoleCanOpen) {
   const std::string file = "Child.DISABLED_Throws.orrery";
 
   EXPECT_THAT(run_child("Throws"), ::testing::ContainsRegex("orrery-gui '/.*/" + file + "'"));
@@ -67,7 +67,7 @@ TEST_F(Fixture, AFailingTestSavesARunFileThatTheConsoleCanOpen) {
               ::testing::HasSubstr("a b"));
 }
 
-TEST_F(Fixture, AViolatedInvariantFailsTheTest) {
+TEST_F(GtestFixture, AViolatedInvariantFailsTheTest) {
   const std::string output = run_child("ViolatesAnInvariant");
 
   EXPECT_THAT(output, ::testing::HasSubstr(" is violated: "));

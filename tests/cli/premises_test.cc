@@ -13,7 +13,7 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-class Premises : public testing::Test {
+class CheckCoverage : public testing::Test {
  protected:
   std::string written(const std::string& name, const std::string& bytes) const {
     const std::string path = folder_.folder() + "/" + name;
@@ -38,7 +38,7 @@ class Premises : public testing::Test {
   platform::TempDirectory folder_;
 };
 
-TEST_F(Premises, ReplayChecksAnAlwaysFromTheStepAtWhichItWasAdded) {
+TEST_F(CheckCoverage, ReplayChecksAnAlwaysFromTheStepAtWhichItWasAdded) {
   const std::string puts = "cluster 1\nput a 1\ndel a\nput a 2\nalways kept: n1.keys == 1\n";
 
   expect_ending("replay --checks " + saved(puts + "put a 3\n"), 0, "all matching");
@@ -46,7 +46,7 @@ TEST_F(Premises, ReplayChecksAnAlwaysFromTheStepAtWhichItWasAdded) {
                 "always kept: n1.keys == 1 does not");
 }
 
-TEST_F(Premises, ReplayFindsAFailedAlwaysInAFileThatOmitsItsFirstStep) {
+TEST_F(CheckCoverage, ReplayFindsAFailedAlwaysInAFileThatOmitsItsFirstStep) {
   std::string run =
       *platform::read_file(saved("cluster 1\nput a 1\nalways kept: n1.keys == 1\ndel a\n"));
   const std::size_t from = run.find("from ", run.rfind("always kept"));
@@ -56,7 +56,7 @@ TEST_F(Premises, ReplayFindsAFailedAlwaysInAFileThatOmitsItsFirstStep) {
   expect_ending("replay --checks " + written("old.orrery", run), 1, "always kept");
 }
 
-TEST_F(Premises, ReplayReportsWhatItCouldNotEvaluateWithoutHidingAFailure) {
+TEST_F(CheckCoverage, ReplayReportsWhatItCouldNotEvaluateWithoutHidingAFailure) {
   const std::string unknown = saved("cluster 1\nalways far: rev(n5) < 9\nput a 1\n", "unknown");
   const std::string failed = saved("cluster 1\nput a 1\nalways low: rev(n1) < 3\nput a 2\n");
 
@@ -65,14 +65,14 @@ TEST_F(Premises, ReplayReportsWhatItCouldNotEvaluateWithoutHidingAFailure) {
   expect_ending("replay --checks " + saved("cluster 1\n"), 3, "the run has no steps");
 }
 
-TEST_F(Premises, ReplayChecksOtherBranches) {
+TEST_F(CheckCoverage, ReplayChecksOtherBranches) {
   const std::string run = saved(
       "cluster 1\nput a 1\nmark m\nput a 2\nput a 3\njump m\nalways low: rev(n1) < 4\nget a\n");
 
   expect_ending("replay --checks " + run, 1, "(on branch main)");
 }
 
-TEST_F(Premises, ReplayChecksReadsInARunThatEndsWithACrashedMember) {
+TEST_F(CheckCoverage, ReplayChecksReadsInARunThatEndsWithACrashedMember) {
   const std::string museum = ORRERY_SOURCE_DIR "/tests/golden/museum";
   const std::string stale = *platform::read_file(museum + "/B16-read-before-commit.crank");
 
@@ -80,7 +80,7 @@ TEST_F(Premises, ReplayChecksReadsInARunThatEndsWithACrashedMember) {
   expect_ending("replay --checks " + saved("cluster 3\nput a 1\ncrash n3\n"), 0, "all matching");
 }
 
-TEST_F(Premises, FuzzingIsInconclusiveIfItEvaluatedNothing) {
+TEST_F(CheckCoverage, FuzzingIsInconclusiveIfItEvaluatedNothing) {
   const std::string fuzz = "fuzz --seeds 1..2 --budget 300 ";
 
   expect_ending(fuzz + "--shard 3/4", 3, "is empty");
@@ -91,12 +91,12 @@ TEST_F(Premises, FuzzingIsInconclusiveIfItEvaluatedNothing) {
   expect_ending(fuzz + "--violates OnlyThePrimaryCounts", 3, "unit tests");
 }
 
-TEST_F(Premises, FuzzingAClientRejectsAnUnknownBugAndAnOptionWithoutEffect) {
+TEST_F(CheckCoverage, FuzzingAClientRejectsAnUnknownBugAndAnOptionWithoutEffect) {
   expect_ending("fuzz --client true --bug 99999", 2, "no bug switch for etcd issue #99999");
   expect_ending("fuzz --client true --violates StateEq", 2, "--violates has no effect");
 }
 
-TEST_F(Premises, MergedShardsKeepTheirGapsAndTheirViolations) {
+TEST_F(CheckCoverage, MergedShardsKeepTheirGapsAndTheirViolations) {
   const std::string shard =
       orrery("fuzz --seeds 1 --budget 300 --json --invariant 'rev(n9) < 1'").out;
 
@@ -105,7 +105,7 @@ TEST_F(Premises, MergedShardsKeepTheirGapsAndTheirViolations) {
                 "counts 1 violation, but lists 0");
 }
 
-TEST_F(Premises, SymptomsReadsLogTextAndSaysWhenItFindsNothingInIt) {
+TEST_F(CheckCoverage, SymptomsReadsLogTextAndSaysWhenItFindsNothingInIt) {
   const std::string log = "starting an etcd server\n\npanic: failed to nodeToMember\n";
   const char* const first = "  1  B32  promote_replay_checks_backend";
 
@@ -116,7 +116,7 @@ TEST_F(Premises, SymptomsReadsLogTextAndSaysWhenItFindsNothingInIt) {
   expect_ending("symptoms 'all is well'", 3, "no message that shows a known symptom");
 }
 
-TEST_F(Premises, ABugCanBeNamedByItsIssueItsFixOrItsMuseumId) {
+TEST_F(CheckCoverage, ABugCanBeNamedByItsIssueItsFixOrItsMuseumId) {
   const char* const name = "mvcc_restore_ignores_lone_tombstone";
   for (const char* word :
        {"19179", "'#19179'", "19188", "a1", "https://github.com/etcd-io/etcd/issues/19179"}) {

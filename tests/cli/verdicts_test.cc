@@ -16,7 +16,7 @@ namespace {
 using testing::HasSubstr;
 using testing::Not;
 
-class Verdicts : public testing::Test {
+class CliSafeguards : public testing::Test {
  protected:
   std::string in(const std::string& name) const { return scratch_.folder() + "/" + name; }
 
@@ -73,7 +73,7 @@ std::string with_every_page_free(std::string db) {
   return db + sha256(db);
 }
 
-TEST_F(Verdicts, ASnapshotWithACorruptFreelistFailsStatusOpenAndCheckDb) {
+TEST_F(CliSafeguards, ASnapshotWithACorruptFreelistFailsStatusOpenAndCheckDb) {
   const std::string good = snapshot("v3.6.4");
   const std::string bad = file("bad.db", with_every_page_free(bytes_of("v3.6.4.db")));
 
@@ -85,14 +85,14 @@ TEST_F(Verdicts, ASnapshotWithACorruptFreelistFailsStatusOpenAndCheckDb) {
   }
 }
 
-TEST_F(Verdicts, SnapshotStatusCountsKeysLikeTheEtcdReleaseThatWroteTheFile) {
+TEST_F(CliSafeguards, SnapshotStatusCountsKeysLikeTheEtcdReleaseThatWroteTheFile) {
   EXPECT_THAT(orrery("snapshot status --json " + snapshot("v3.6.4")).out,
               HasSubstr("\"totalKey\":1,"));
   EXPECT_THAT(orrery("snapshot status --json " + snapshot("v3.5.16")).out,
               Not(HasSubstr("\"totalKey\":1,")));
 }
 
-TEST_F(Verdicts, ExportingAScriptThatStopsEarlyFailsAndWritesNoFileOrWarnsOfPartialOutput) {
+TEST_F(CliSafeguards, ExportingAScriptThatStopsEarlyFailsAndWritesNoFileOrWarnsOfPartialOutput) {
   const std::string broken = file("a.crank", "cluster 1\nput a 1\ninclude missing.crank\n");
   const std::string failing = file("b.crank", "cluster 1\nput a 1\nexpect rev(n1) == 9\nput b 2\n");
 
@@ -113,7 +113,7 @@ TEST_F(Verdicts, ExportingAScriptThatStopsEarlyFailsAndWritesNoFileOrWarnsOfPart
   }
 }
 
-TEST_F(Verdicts, ACheckWithEmptyOrIncompleteInputExitsAsInconclusive) {
+TEST_F(CliSafeguards, ACheckWithEmptyOrIncompleteInputExitsAsInconclusive) {
   const std::string empty = file("empty.txt", "");
   const std::string faults = file("faults.edn", "{:process :nemesis, :type :info, :f :start}\n");
   const std::string shard =
@@ -126,7 +126,7 @@ TEST_F(Verdicts, ACheckWithEmptyOrIncompleteInputExitsAsInconclusive) {
   }
 }
 
-TEST_F(Verdicts, FuzzingDoesNotPassAClientThatFailsOrWritesNoKey) {
+TEST_F(CliSafeguards, FuzzingDoesNotPassAClientThatFailsOrWritesNoKey) {
   const std::string history = file("history", "0 :invoke :write 1\n0 :ok :write 1\n");
   const std::string fuzz = text("fuzz --members 1 --save {} --client ", in("found"));
 
@@ -139,7 +139,7 @@ TEST_F(Verdicts, FuzzingDoesNotPassAClientThatFailsOrWritesNoKey) {
   EXPECT_THAT(idle.out, HasSubstr("wrote no key"));
 }
 
-TEST_F(Verdicts, OutputThatCannotBeWrittenIsAnError) {
+TEST_F(CliSafeguards, OutputThatCannotBeWrittenIsAnError) {
   const std::string script = file("a.crank", "cluster 1\nput a 1\n");
   for (const std::string& command : {std::string("--help"), std::string("bugs"), "play " + script,
                                      "export " + script + " keys"}) {
@@ -151,7 +151,7 @@ TEST_F(Verdicts, OutputThatCannotBeWrittenIsAnError) {
   }
 }
 
-TEST_F(Verdicts, AnUnwritableOutputPathIsRejectedBeforeAnyWork) {
+TEST_F(CliSafeguards, AnUnwritableOutputPathIsRejectedBeforeAnyWork) {
   const std::string script = file("a.crank", "cluster 1\nput a 1\n");
   for (const std::string& command :
        {"play " + script + " --save", "export " + script + " keys --to",
@@ -166,7 +166,7 @@ TEST_F(Verdicts, AnUnwritableOutputPathIsRejectedBeforeAnyWork) {
   }
 }
 
-TEST_F(Verdicts, AnOutputNeverReplacesItsInput) {
+TEST_F(CliSafeguards, AnOutputNeverReplacesItsInput) {
   const std::string script = file("a.crank", "cluster 1\nput a 1\n");
   std::filesystem::create_symlink(script, in("link"));
   for (const std::string& command :
@@ -180,7 +180,7 @@ TEST_F(Verdicts, AnOutputNeverReplacesItsInput) {
   EXPECT_EQ(bytes_of("a.crank"), "cluster 1\nput a 1\n");
 }
 
-TEST_F(Verdicts, AClassReportNeverReplacesASubmission) {
+TEST_F(CliSafeguards, AClassReportNeverReplacesASubmission) {
   const std::string record = "# Lab: first-watch\n# Part 1\nanswer 3\n";
   const std::string grade = "grade first-watch --class " + in("") + " --csv ";
 
@@ -192,7 +192,7 @@ TEST_F(Verdicts, AClassReportNeverReplacesASubmission) {
   EXPECT_EQ(orrery(grade + file("grades.csv", "old")).status, 0);
 }
 
-TEST_F(Verdicts, SavingWritesThroughSymlinksAndToDevStdout) {
+TEST_F(CliSafeguards, SavingWritesThroughSymlinksAndToDevStdout) {
   const std::string script = file("a.crank", "cluster 1\nput a 1\n");
   std::filesystem::create_symlink("real.orrery", in("link.orrery"));
 
@@ -203,7 +203,7 @@ TEST_F(Verdicts, SavingWritesThroughSymlinksAndToDevStdout) {
   EXPECT_THAT(orrery(text("export {} keys --to /dev/stdout", script)).out, HasSubstr("\"a\",2,2"));
 }
 
-TEST_F(Verdicts, ALinkInsideAnOutputFolderIsReplacedAndNotFollowed) {
+TEST_F(CliSafeguards, ALinkInsideAnOutputFolderIsReplacedAndNotFollowed) {
   std::filesystem::create_directories(in("out"));
   std::filesystem::create_symlink(file("thesis", "mine"), in("out/lab.md"));
 
@@ -213,7 +213,7 @@ TEST_F(Verdicts, ALinkInsideAnOutputFolderIsReplacedAndNotFollowed) {
 }
 
 // The pipe stays open, so only the signal can end the session.
-TEST_F(Verdicts, SighupStillSavesTheLabRecordAndTheRunFile) {
+TEST_F(CliSafeguards, SighupStillSavesTheLabRecordAndTheRunFile) {
   const std::string session = file("session.sh", text(R"(cd '{}' && mkfifo typed
 '{}' lab '{}/labs/01-first-watch' --record mine.json --save mine.orrery <typed >out &
 exec 3>typed
@@ -231,7 +231,7 @@ test $? = 129
   EXPECT_THAT(bytes_of("mine.orrery"), HasSubstr("put kept yes"));
 }
 
-TEST_F(Verdicts, BinaryKeysAndValuesAreEscapedInCsvAndHtmlOutput) {
+TEST_F(CliSafeguards, BinaryKeysAndValuesAreEscapedInCsvAndHtmlOutput) {
   const std::string script = file("a.crank", "cluster 1\nput \"k\\xff\" \"\\x00\\x1b\\\\\"\n");
 
   EXPECT_THAT(orrery("export " + script + " keys").out,
@@ -242,7 +242,7 @@ TEST_F(Verdicts, BinaryKeysAndValuesAreEscapedInCsvAndHtmlOutput) {
             orrery("export " + script + " keys").out);
 }
 
-TEST_F(Verdicts, EmptyAndCommentOnlyFilesCrashNoCommand) {
+TEST_F(CliSafeguards, EmptyAndCommentOnlyFilesCrashNoCommand) {
   for (const char* const bytes : {"", "# only a comment\n"}) {
     std::filesystem::create_directories(in("lab"));
     file("lab/lab.md", bytes);

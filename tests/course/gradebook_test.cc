@@ -63,13 +63,13 @@ TEST(Platform, AttributesEachFileToItsStudent) {
   EXPECT_EQ(read_platform({"smithanna_12_345_my_vote.cc"}).files[0]->own_path, "my_vote.cc");
 }
 
-class HandIns : public testing::Test {
+class SubmittedFiles : public testing::Test {
  protected:
-  HandIns() : home_(testing::TempDir() + text("orrery-hand-ins-{}/", ::getpid())) {
+  SubmittedFiles() : home_(testing::TempDir() + text("orrery-hand-ins-{}/", ::getpid())) {
     fs::remove_all(home_);
   }
 
-  ~HandIns() override { fs::remove_all(home_); }
+  ~SubmittedFiles() override { fs::remove_all(home_); }
 
   void write(const std::string& name, std::string_view bytes) const {
     fs::create_directories((home_ + name).substr(0, (home_ + name).rfind('/')));
@@ -104,7 +104,7 @@ class HandIns : public testing::Test {
   std::string home_;
 };
 
-TEST_F(HandIns, AreRecognizedByTheirContent) {
+TEST_F(SubmittedFiles, AreRecognizedByTheirContent) {
   write("anna.json", kRecord);
   write("anna.cc", "int x;");
   write("ben/course.json.txt", kRecord);
@@ -118,7 +118,7 @@ TEST_F(HandIns, AreRecognizedByTheirContent) {
   EXPECT_EQ(found(), "anna: 1 1\nben: 1 1\ncarla: 1 0\ndora: 0 1\nemil: 2 0\n");
 }
 
-TEST_F(HandIns, AnUnrecognizedFileIsReportedWithTheReason) {
+TEST_F(SubmittedFiles, AnUnrecognizedFileIsReportedWithTheReason) {
   write("anna/report.pdf", "%PDF");
   write("anna/course.json", "\n");
   write("anna/empty.txt", "");
@@ -138,7 +138,7 @@ TEST_F(HandIns, AnUnrecognizedFileIsReportedWithTheReason) {
       "  carla.7z: this archive format cannot be read directly; unpack it first, with `7z x`\n");
 }
 
-TEST_F(HandIns, ArchivesInArchivesAreOpened) {
+TEST_F(SubmittedFiles, ArchivesInArchivesAreOpened) {
   const std::string inner = zip_of({{"lab/course.json", std::string(kRecord)},
                                     {"__MACOSX/lab/._course.json", "x"},
                                     {"lab/vote.cc", "int x;"}});
@@ -154,7 +154,7 @@ TEST_F(HandIns, ArchivesInArchivesAreOpened) {
   EXPECT_EQ(found(), expected) << "in a folder, too";
 }
 
-TEST_F(HandIns, ADamagedFileInAnArchiveIsReportedAndTheOthersAreStillRead) {
+TEST_F(SubmittedFiles, ADamagedFileInAnArchiveIsReportedAndTheOthersAreStillRead) {
   std::string all = zip_of({{"anna/course.json", std::string(kRecord)},
                             {"ben/course.json", std::string(kRecord)},
                             {"ben/vote.cc", "int damaged;"}});
@@ -166,7 +166,7 @@ TEST_F(HandIns, ADamagedFileInAnArchiveIsReportedAndTheOthersAreStillRead) {
             "  ben/vote.cc: the archive is damaged or truncated\n");
 }
 
-TEST_F(HandIns, ADeeplyNestedRecordOrANamedPipeDoesNotStopTheOthersFromBeingRead) {
+TEST_F(SubmittedFiles, ADeeplyNestedRecordOrANamedPipeDoesNotStopTheOthersFromBeingRead) {
   write("anna.json", kRecord);
   write("ben.json", R"({"x":)" + std::string(200'000, '[') + std::string(200'000, ']') + "}");
   ASSERT_EQ(::mkfifo((home_ + "/carla.json").c_str(), 0600), 0);
@@ -174,14 +174,14 @@ TEST_F(HandIns, ADeeplyNestedRecordOrANamedPipeDoesNotStopTheOthersFromBeingRead
   EXPECT_EQ(found(), "anna: 1 0\nben: 1 0\n");
 }
 
-TEST_F(HandIns, ASymlinkLoopIsNotFollowed) {
+TEST_F(SubmittedFiles, ASymlinkLoopIsNotFollowed) {
   write("anna/.local/share/orrery/course.json", kRecord);
   write("ben/course.json", kRecord);
   fs::create_directory_symlink(home_ + "anna", home_ + "anna/again");
   EXPECT_EQ(found(), "anna: 1 0\nben: 1 0\n");
 }
 
-TEST_F(HandIns, ALinkOutOfASubmissionIsNotFollowed) {
+TEST_F(SubmittedFiles, ALinkOutOfASubmissionIsNotFollowed) {
   write("key/course.json", kRecord);
   write("class/anna/vote.cc", "int x;");
   fs::create_symlink(home_ + "key/course.json", home_ + "class/anna/course.json");
@@ -192,7 +192,7 @@ TEST_F(HandIns, ALinkOutOfASubmissionIsNotFollowed) {
             "ben: 1 0\n");
 }
 
-TEST_F(HandIns, AWrapperFolderIsNotTakenForAStudent) {
+TEST_F(SubmittedFiles, AWrapperFolderIsNotTakenForAStudent) {
   write("all/hand-ins/anna/course.json", kRecord);
   write("all/hand-ins/ben/course.json", kRecord);
   EXPECT_EQ(found(), "anna: 1 0\nben: 1 0\n");
@@ -201,7 +201,7 @@ TEST_F(HandIns, AWrapperFolderIsNotTakenForAStudent) {
   EXPECT_NE(found("nothing").find("expected a directory or archive"), std::string::npos);
 }
 
-TEST_F(HandIns, StudentsAreParsedFromIliasFolderNamesEvenWithMangledLetters) {
+TEST_F(SubmittedFiles, StudentsAreParsedFromIliasFolderNamesEvenWithMangledLetters) {
   const std::string in = "VS_WS26_Blatt_12/Abgaben/";
   EXPECT_EQ(students_of({in + "Y__lmaz_Ali_ayilmaz_346/course.json",
                          in + "Petrovi___Ana_ap_348/my_first_lab_11/course.json",
@@ -216,7 +216,7 @@ TEST_F(HandIns, StudentsAreParsedFromIliasFolderNamesEvenWithMangledLetters) {
       found().ends_with("nobody's: Lab/Lab.xlsx: it is neither a lab record nor vote.cc\n"));
 }
 
-TEST_F(HandIns, ANameThatResemblesAnLmsPatternMergesNoStudents) {
+TEST_F(SubmittedFiles, ANameThatResemblesAnLmsPatternMergesNoStudents) {
   EXPECT_EQ(students_of({"ds_2026_lab_11/anna.json", "ds_2026_lab_11/ben.json"}), "anna, ben");
   EXPECT_EQ(students_of({"lab_1_2_anna.json", "lab_1_2_ben.json"}), "lab_1_2_anna, lab_1_2_ben");
   EXPECT_EQ(students_of({"ds_26_1_anna.json", "ds_26_2_ben.json"}), "ds_26_1_anna, ds_26_2_ben");
@@ -228,13 +228,13 @@ TEST_F(HandIns, ANameThatResemblesAnLmsPatternMergesNoStudents) {
             "anna#12, ben#13");
 }
 
-TEST_F(HandIns, AmbiguousNumbersInACanvasFileNameAreResolvedUsingTheOtherFiles) {
+TEST_F(SubmittedFiles, AmbiguousNumbersInACanvasFileNameAreResolvedUsingTheOtherFiles) {
   EXPECT_EQ(students_of({"owls_3_5120_88001_course.json", "li_5121_88002_1_course.json",
                          "roe_5122_88003_course.json"}),
             "li#5121, owls_3#5120, roe#5122");
 }
 
-TEST_F(HandIns, ACanvasTextEntryIsReadWithoutItsHeading) {
+TEST_F(SubmittedFiles, ACanvasTextEntryIsReadWithoutItsHeading) {
   write("anna_14_text.html",
         text("<html><head><title>Lab 1: Anna</title></head>\n<body>\n<h1>Lab 1: Anna</h1>\n"
              "<div><p>{}</p></div></body></html>",
@@ -242,7 +242,7 @@ TEST_F(HandIns, ACanvasTextEntryIsReadWithoutItsHeading) {
   EXPECT_EQ(found(), "anna: 1 0\n");
 }
 
-TEST_F(HandIns, AFolderWithSeveralStudentsRecordsIsSplitIntoOneSubmissionEach) {
+TEST_F(SubmittedFiles, AFolderWithSeveralStudentsRecordsIsSplitIntoOneSubmissionEach) {
   EXPECT_EQ(students_of({"monday/anna.json", "monday/ben/course.json", "friday/carla.json"}),
             "friday/carla, monday/anna, monday/ben");
   EXPECT_EQ(students_of({"anna-ben/anna.json", "anna-ben/ben.json", "dora/course.json"}),
@@ -255,7 +255,7 @@ TEST_F(HandIns, AFolderWithSeveralStudentsRecordsIsSplitIntoOneSubmissionEach) {
   EXPECT_NE(found().find("anna/carla: 1 0\n"), std::string::npos) << found();
 }
 
-TEST_F(HandIns, RecordsOfTwoStudentsAreNeverMerged) {
+TEST_F(SubmittedFiles, RecordsOfTwoStudentsAreNeverMerged) {
   const std::string in = "Owls_5_assignsubmission_file/";
   write(in + "course.json", R"({"student": "anna", "voting 1 lines": "step\n"})");
   write(in + "course (1).json", R"({"student": "ben", "voting 1 lines": "step\n"})");
@@ -269,7 +269,7 @@ TEST_F(HandIns, RecordsOfTwoStudentsAreNeverMerged) {
   EXPECT_EQ(all->students[1].owner.name, "Owls (ben)");
 }
 
-TEST_F(HandIns, AProgramIsCollectedFromAZipOrFromSeparatelyUploadedFiles) {
+TEST_F(SubmittedFiles, AProgramIsCollectedFromAZipOrFromSeparatelyUploadedFiles) {
   const NamedFiles program{{"mine/start", "python3 node.py\n"}, {"mine/node.py", "pass\n"}};
   write("all.zip", zip_of({{"anna_12_900_mine.zip", zip_of(program)},
                            {"ben_13_901_start-1.txt", "python3 node.py\n"},

@@ -21,9 +21,9 @@ std::string world(int seed = 1) {
   return out.replace(out.find("{}"), 2, std::to_string(seed));
 }
 
-class Revealed : public testing::Test {
+class RevealedQuestions : public testing::Test {
  protected:
-  ~Revealed() override { ::unlink(file_.c_str()); }
+  ~RevealedQuestions() override { ::unlink(file_.c_str()); }
 
   LabProgress course(const std::string& script) {
     EXPECT_TRUE(platform::write_file(file_, script));
@@ -64,7 +64,7 @@ const std::string kDisks =
     "= {count(m.durable == leader.commit)} disks have it.\n\n"
     "hold n1->n3 MsgApp\nput hello world1 &\nuntil leader.commit == 5 within 1s\nreveal\n";
 
-TEST_F(Revealed, TheRightChoiceComesFromTheRunAndItsPositionVaries) {
+TEST_F(RevealedQuestions, TheRightChoiceComesFromTheRunAndItsPositionVaries) {
   std::array<int, 3> places{};
   for (int seed = 1; seed <= 60; ++seed) {
     const auto questions = asked(world(seed) +
@@ -77,7 +77,7 @@ TEST_F(Revealed, TheRightChoiceComesFromTheRunAndItsPositionVaries) {
   for (const int count : places) EXPECT_GT(count, 9);
 }
 
-TEST_F(Revealed, TextsUseTheRunsNumbers) {
+TEST_F(RevealedQuestions, TextsUseTheRunsNumbers) {
   const auto questions = asked(world() + kDisks + "task Look around.\nstep 1\n");
   ASSERT_EQ(questions.size(), 1U);
   EXPECT_EQ(questions.front().question,
@@ -86,7 +86,7 @@ TEST_F(Revealed, TextsUseTheRunsNumbers) {
   EXPECT_EQ(questions.front().explanation, "2 disks have it.");
 }
 
-TEST_F(Revealed, ATypedAnswerIsComparedWithTheExpressionsValue) {
+TEST_F(RevealedQuestions, ATypedAnswerIsComparedWithTheExpressionsValue) {
   const std::string script =
       world() +
       "ask Who leads?\n? leader\n\nreveal\ntask Write a = 1.\nput a 1\nsettle\n"
@@ -99,14 +99,14 @@ TEST_F(Revealed, ATypedAnswerIsComparedWithTheExpressionsValue) {
   EXPECT_EQ(wrong.lost.front().why, "\"Who leads?\" The answer is \"n1\", not \"n2\". ");
 }
 
-TEST_F(Revealed, AQuestionWithTwoCorrectChoicesIsALabError) {
+TEST_F(RevealedQuestions, AQuestionWithTwoCorrectChoicesIsALabError) {
   LabProgress lab = course(world() + "ask What?\n* this | true\n* that | true\n\nreveal\n");
   const auto begun = lab.begin(0, [](const LabScene&) {});
   ASSERT_FALSE(begun);
   EXPECT_NE(begun.error().detail.find("must have exactly one correct choice"), std::string::npos);
 }
 
-TEST_F(Revealed, BracesInAGoalAreEvaluatedWhenTheTaskBegins) {
+TEST_F(RevealedQuestions, BracesInAGoalAreEvaluatedWhenTheTaskBegins) {
   const std::string script = world() +
                              "some 7 put old% 1\nsettle\ntask Write twice.\n"
                              "put a 1\nput a 2\ngoal leader.rev == {leader.rev + 2}\n";
@@ -114,7 +114,7 @@ TEST_F(Revealed, BracesInAGoalAreEvaluatedWhenTheTaskBegins) {
   EXPECT_EQ(graded(script, {"put b 1"}).points, 0U);
 }
 
-TEST_F(Revealed, AGoalThatHeldBeforeTheTaskEarnsNoPoint) {
+TEST_F(RevealedQuestions, AGoalThatHeldBeforeTheTaskEarnsNoPoint) {
   const std::string script = world() +
                              "task Write a.\nput a 1\nsettle\n"
                              "goal leader == n1 and all m: m.value(\"a\") == \"1\"\n";
@@ -124,7 +124,7 @@ TEST_F(Revealed, AGoalThatHeldBeforeTheTaskEarnsNoPoint) {
   EXPECT_EQ(done.most, 1U);
 }
 
-TEST_F(Revealed, StayingWithinALimitEarnsAPoint) {
+TEST_F(RevealedQuestions, StayingWithinALimitEarnsAPoint) {
   const std::string script =
       world() +
       "task Write a = 1.\nlimit operations 2\nlimit crash 0\nput a 1\nsettle\n"
@@ -138,7 +138,7 @@ TEST_F(Revealed, StayingWithinALimitEarnsAPoint) {
 }
 
 // Until n1 is gone for a moment too long, its entry could still reach the others.
-TEST_F(Revealed, TheBlameCommandAsksForTheStepThatMadeALostWriteInevitable) {
+TEST_F(RevealedQuestions, TheBlameCommandAsksForTheStepThatMadeALostWriteInevitable) {
   const std::string run = world() +
                           "hold n1->n2 MsgApp\nhold n1->n3 MsgApp\nput a 1 &\nrun 20ms\n"
                           "crash n1\nuntil leader != none and leader != n1 within 9s\n"
@@ -151,7 +151,7 @@ TEST_F(Revealed, TheBlameCommandAsksForTheStepThatMadeALostWriteInevitable) {
   EXPECT_EQ(graded(script, {"answer 1"}).points, 0U);
 }
 
-TEST_F(Revealed, EachCrashKindOfASweepIsGradedSeparately) {
+TEST_F(RevealedQuestions, EachCrashKindOfASweepIsGradedSeparately) {
   const std::string script =
       "cluster 1 --seed 1 --as v3.6.0\nsettle\nput a 1\n"
       "task When is a lost?\nsweep n1.exists(\"a\")\n";
@@ -164,7 +164,7 @@ TEST_F(Revealed, EachCrashKindOfASweepIsGradedSeparately) {
   EXPECT_EQ(graded(script, {"answer " + ask.found + " 99"}).points, 2U);
 }
 
-TEST_F(Revealed, EndlessCommandsAreStoppedAndReportedAsSuch) {
+TEST_F(RevealedQuestions, EndlessCommandsAreStoppedAndReportedAsSuch) {
   const std::string script =
       world() + "task Write a.\nput a 1\ngoal leader.value(\"a\") == \"1\"\n";
   for (const std::string endless : {"repeat 1000000000 print 1", "repeat 1000000000 put a %"}) {

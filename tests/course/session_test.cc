@@ -13,7 +13,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-class BesideTheScript : public testing::Test {
+class ScriptRelativePaths : public testing::Test {
  protected:
   void SetUp() override {
     folder_ = fs::path(testing::TempDir()) / ("orrery-beside-" + std::to_string(::getpid()));
@@ -50,7 +50,7 @@ class BesideTheScript : public testing::Test {
   std::string printed_;
 };
 
-TEST_F(BesideTheScript, TheLoadCommandAcceptsASavedRunOrAScriptNextToTheCurrentScript) {
+TEST_F(ScriptRelativePaths, TheLoadCommandAcceptsASavedRunOrAScriptNextToTheCurrentScript) {
   write("scripts/near.crank", "cluster 1\nput near 1\n");
   write("scripts/main.crank",
         "load \"near.crank\"\nexpect count(members) == 1 and n1.value(\"near\") == \"1\"\n"
@@ -63,7 +63,7 @@ TEST_F(BesideTheScript, TheLoadCommandAcceptsASavedRunOrAScriptNextToTheCurrentS
   EXPECT_EQ(play("scripts/main.crank"), "");
 }
 
-TEST_F(BesideTheScript, TheIncludeCommandRunsNestedScriptsAndReportsCyclesAndMissingFiles) {
+TEST_F(ScriptRelativePaths, TheIncludeCommandRunsNestedScriptsAndReportsCyclesAndMissingFiles) {
   fs::create_directories(folder_ / "scripts/more");
   write("scripts/users.crank", "put a 1\n----\nOK\n\ninclude more/keys.crank\n");
   write("scripts/more/keys.crank", "put b 2\n");
@@ -81,7 +81,7 @@ TEST_F(BesideTheScript, TheIncludeCommandRunsNestedScriptsAndReportsCyclesAndMis
             std::string::npos);
 }
 
-TEST_F(BesideTheScript, ARunSavedAsAScriptKeepsItsReleaseBugsAndFlags) {
+TEST_F(ScriptRelativePaths, ARunSavedAsAScriptKeepsItsReleaseBugsAndFlags) {
   for (const std::string line :
        {"cluster 3 --as v3.5.16 --exact --bug watch_accepts_rev_minus_one --pre-vote=false "
         "--heartbeat-interval 50 --auto-compaction-retention 1 --feature-gates "
@@ -102,14 +102,14 @@ TEST_F(BesideTheScript, ARunSavedAsAScriptKeepsItsReleaseBugsAndFlags) {
   }
 }
 
-TEST_F(BesideTheScript, SnapshotSaveToAFullDeviceFailsWithoutPrintingSuccess) {
+TEST_F(ScriptRelativePaths, SnapshotSaveToAFullDeviceFailsWithoutPrintingSuccess) {
   write("scripts/main.crank", "cluster 1\nsnapshot save /dev/full\n");
 
   EXPECT_NE(play("scripts/main.crank").find("/dev/full"), std::string::npos);
   EXPECT_EQ(printed_, "");
 }
 
-TEST_F(BesideTheScript, LabCommandsAreRefusedInAPlainScript) {
+TEST_F(ScriptRelativePaths, LabCommandsAreRefusedInAPlainScript) {
   write("scripts/main.crank", "again\n");
   EXPECT_NE(play("scripts/main.crank").find("main.crank:1:1: this command works only in a lab"),
             std::string::npos);

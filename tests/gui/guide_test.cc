@@ -569,7 +569,7 @@ TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) 
   EXPECT_EQ(title_of("cluster 3\n"), u"mine.crank"_s);
 }
 
-TEST(NowWords, TheStatusTextNamesTheLeaderReplicationProgressAndCrashedMembers) {
+TEST(ClusterStatusText, TheStatusTextNamesTheLeaderReplicationProgressAndCrashedMembers) {
   Session session;
   EXPECT_EQ(now_words(session.world()), "There is no leader.");
   session.execute(u"until leader != none within 5s"_s);
@@ -645,7 +645,7 @@ compact 3
 settle
 )";
 
-TEST(AViolation, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
+TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
   WindowDriver hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"forgetful.crank"_s);
@@ -687,7 +687,7 @@ TEST(AViolation, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
   EXPECT_FALSE(is_seen(banner)) << "it wasn't broken yet";
 }
 
-TEST(AViolation, TheBannerIsHiddenInALabUntilTheTaskIsDone) {
+TEST(ViolationInGuide, TheBannerIsHiddenInALabUntilTheTaskIsDone) {
   Student hands;
   hands.open_lab("17-lost-delete");
   const ViolationBanner* banner = hands.window().shell().banner();

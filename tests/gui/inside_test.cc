@@ -50,7 +50,7 @@ Picture drawn(const Session& session, const PictureRow& row, int percent, QSizeF
   return row.draw(session, scene);
 }
 
-TEST(Inside, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize) {
+TEST(MemberDetailViews, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize) {
   testing::application();
   Session session;
   play(session);
@@ -67,7 +67,7 @@ TEST(Inside, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize) {
   }
 }
 
-TEST(Inside, SteppingInTheStorageViewStopsAtWalWritesAppliesAndPageWritesAndSyncs) {
+TEST(MemberDetailViews, SteppingInTheStorageViewStopsAtWalWritesAppliesAndPageWritesAndSyncs) {
   WindowDriver hands;
   hands.session().begin_again();
   play(hands.session());

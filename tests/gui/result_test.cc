@@ -231,7 +231,7 @@ echo '"see":"orrery grade","run":"vote-1.orrery"}]}'
 exit 1
 )";
 
-TEST(AFunctionToWrite, TheCheckButtonRunsAGraderProcessAndShowsItsErrorsAndFailures) {
+TEST(CodingTaskPanel, TheCheckButtonRunsAGraderProcessAndShowsItsErrorsAndFailures) {
   testing::application();
   const QTemporaryDir home;
   qputenv("XDG_DATA_HOME", home.path().toUtf8());
@@ -261,7 +261,7 @@ TEST(AFunctionToWrite, TheCheckButtonRunsAGraderProcessAndShowsItsErrorsAndFailu
   qunsetenv("XDG_DATA_HOME");
 }
 
-TEST(AFunctionToWrite, TheBuiltInEditorGetsTheTaskTextAndSavesTheStudentsFile) {
+TEST(CodingTaskPanel, TheBuiltInEditorGetsTheTaskTextAndSavesTheStudentsFile) {
   testing::application();
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"vote.cc"_s);

@@ -50,7 +50,7 @@ bool has_answer(const sim::World& world, std::size_t call) {
 }
 
 // The leader gets the first put and crashes before anybody else hears of it; the second is answered.
-TEST(Tales, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
+TEST(FailoverScenarios, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
   WindowDriver hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
@@ -78,7 +78,7 @@ TEST(Tales, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
   EXPECT_TRUE(has_key(hands.world(), leader_of(hands.world()), "hello"));
 }
 
-TEST(Tales, AnAcknowledgedPutSurvivesALeaderCrash) {
+TEST(FailoverScenarios, AnAcknowledgedPutSurvivesALeaderCrash) {
   WindowDriver hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
@@ -94,7 +94,7 @@ TEST(Tales, AnAcknowledgedPutSurvivesALeaderCrash) {
 }
 
 // All three stand at the same time, each votes for itself; then one of them is alone in time.
-TEST(Tales, ASplitVoteElectsNobodyAndALaterElectionSucceeds) {
+TEST(FailoverScenarios, ASplitVoteElectsNobodyAndALaterElectionSucceeds) {
   WindowDriver hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -111,7 +111,7 @@ TEST(Tales, ASplitVoteElectsNobodyAndALaterElectionSucceeds) {
   EXPECT_LE(hands.acts(), kMostActs);
 }
 
-TEST(Tales, AWatchFromAPastRevisionStartsUnsyncedAndCatchesUp) {
+TEST(FailoverScenarios, AWatchFromAPastRevisionStartsUnsyncedAndCatchesUp) {
   WindowDriver hands;
   begin_with_leader(hands);
   hands.enter(u"put hello world1 &"_s);
@@ -266,7 +266,7 @@ TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
 
 // -- by keyboard alone
 
-TEST(ByKeys, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleName) {
+TEST(KeyboardOnly, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleName) {
   WindowDriver hands;
   begin_with_leader(hands);
   PicturePanel* stage = hands.window().shell().cluster();
@@ -285,7 +285,7 @@ TEST(ByKeys, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleName) {
 }
 
 // The tale of the lost put without a mouse.
-TEST(ByKeys, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
+TEST(KeyboardOnly, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
   WindowDriver hands;
   const auto step_until = [&](const auto& is_so) {
     for (int i = 0; i < 60 && !is_so(); ++i) hands.press(Qt::Key_F10);
@@ -311,7 +311,7 @@ TEST(ByKeys, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
   EXPECT_TRUE(has_key(hands.world(), leader_of(hands.world()), "hello"));
 }
 
-TEST(ByKeys, EachLayoutHasAShortcutAndPresenterRemoteKeysControlTheLectureView) {
+TEST(KeyboardOnly, EachLayoutHasAShortcutAndPresenterRemoteKeysControlTheLectureView) {
   WindowDriver hands;
   int key = Qt::Key_1;
   for (const LayoutSpec& layout : layouts()) {
@@ -332,7 +332,7 @@ TEST(ByKeys, EachLayoutHasAShortcutAndPresenterRemoteKeysControlTheLectureView) 
   EXPECT_EQ(hands.window().view(), WindowView::Source);
 }
 
-TEST(ByKeys, SearchingForAKeySelectsItsRevision) {
+TEST(KeyboardOnly, SearchingForAKeySelectsItsRevision) {
   WindowDriver hands;
   begin_with_leader(hands);
   hands.session().execute(u"put color blue"_s);

@@ -17,7 +17,7 @@ using testing::TempDirectory;
 
 const std::string kHere = std::string(ORRERY_SOURCE_DIR) + "/tests/net/";
 
-class Etcd3OfNpm : public ::testing::Test {
+class NodeEtcd3Client : public ::testing::Test {
  protected:
   void SetUp() override {
     const Output fetched = shell("'" + kHere + "npm/fetch' '" + ORRERY_NPM_FOLDER + "'");
@@ -34,32 +34,32 @@ class Etcd3OfNpm : public ::testing::Test {
   TempDirectory folder_;
 };
 
-TEST_F(Etcd3OfNpm, PutsGetsAndMakesTransactions) {
+TEST_F(NodeEtcd3Client, PutsGetsAndMakesTransactions) {
   const Output ran = play("kv");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, AWatcherReceivesEveryEventOnceAcrossThreeServerKills) {
+TEST_F(NodeEtcd3Client, AWatcherReceivesEveryEventOnceAcrossThreeServerKills) {
   const Output ran = play("watch");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, LeasesAreKeptAliveExpireAndAreRevoked) {
+TEST_F(NodeEtcd3Client, LeasesAreKeptAliveExpireAndAreRevoked) {
   const Output ran = play("lease");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, LocksAreMutuallyExclusive) {
+TEST_F(NodeEtcd3Client, LocksAreMutuallyExclusive) {
   const Output ran = play("lock");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, ElectionsAreWonObservedAndResigned) {
+TEST_F(NodeEtcd3Client, ElectionsAreWonObservedAndResigned) {
   const Output ran = play("election");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Etcd3OfNpm, UsersLogIn) {
+TEST_F(NodeEtcd3Client, UsersLogIn) {
   const Output ran = play("auth");
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
@@ -70,9 +70,9 @@ struct PythonClient {
   const char* script;
 };
 
-class OfPython : public ::testing::TestWithParam<PythonClient> {};
+class PythonEtcd3Client : public ::testing::TestWithParam<PythonClient> {};
 
-TEST_P(OfPython, KvTxnWatchLeaseAndLockCallsReturnTheExpectedResults) {
+TEST_P(PythonEtcd3Client, KvTxnWatchLeaseAndLockCallsReturnTheExpectedResults) {
   const std::string module = GetParam().module;
   if (shell("/usr/bin/python3 -c 'import " + module + "'").status != 0) {
     GTEST_SKIP() << "python3-" << module << " is not installed";
@@ -85,13 +85,13 @@ TEST_P(OfPython, KvTxnWatchLeaseAndLockCallsReturnTheExpectedResults) {
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-INSTANTIATE_TEST_SUITE_P(Clients, OfPython,
+INSTANTIATE_TEST_SUITE_P(Clients, PythonEtcd3Client,
                          ::testing::Values(PythonClient{"etcd3", "with_etcd3.py"},
                                            PythonClient{"etcd3gw", "with_etcd3gw.py"}),
                          [](const auto& client) { return std::string(client.param.module); });
 
 // Their main job over TLS and with users, as the people who run an etcd in earnest have it.
-class Secured : public ::testing::Test {
+class ClientsOverTls : public ::testing::Test {
  protected:
   void SetUp() override {
     if (shell("openssl version").status != 0) GTEST_SKIP() << "no openssl program";
@@ -110,7 +110,7 @@ class Secured : public ::testing::Test {
   TempDirectory folder_;
 };
 
-TEST_F(Secured, PythonsEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
+TEST_F(ClientsOverTls, PythonsEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   if (shell("/usr/bin/python3 -c 'import etcd3'").status != 0) {
     GTEST_SKIP() << "python3-etcd3 is not installed";
   }
@@ -118,7 +118,7 @@ TEST_F(Secured, PythonsEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Secured, NodesEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
+TEST_F(ClientsOverTls, NodesEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   const Output fetched = shell("'" + kHere + "npm/fetch' '" + ORRERY_NPM_FOLDER + "'");
   if (fetched.status != 0) GTEST_SKIP() << fetched.words;
   const Output ran = play(std::string("env NODE_PATH='") + ORRERY_NPM_FOLDER +
@@ -126,7 +126,7 @@ TEST_F(Secured, NodesEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   EXPECT_EQ(ran.status, 0) << ran.words;
 }
 
-TEST_F(Secured, JavasJetcdLogsInOverTlsAndIsLimitedToItsRolesKeys) {
+TEST_F(ClientsOverTls, JavasJetcdLogsInOverTlsAndIsLimitedToItsRolesKeys) {
   const Output fetched = shell("'" + kHere + "secure/fetch-jetcd' '" + ORRERY_JAVA_FOLDER + "'");
   if (fetched.status != 0) GTEST_SKIP() << fetched.words;
   const Output ran = play(std::string("java -cp '") + ORRERY_JAVA_FOLDER + "/*' '" + kHere +

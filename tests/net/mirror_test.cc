@@ -34,7 +34,7 @@ std::string plain(const std::string& url) {
 }
 
 // A script of this test's own, in a file.
-class Mirrored : public ::testing::Test {
+class MirrorCommand : public ::testing::Test {
  protected:
   void SetUp() override { std::filesystem::create_directories(folder_.path()); }
 
@@ -97,11 +97,11 @@ bool wants_release(const script::Cluster& wanted, std::string_view line) {
   return wanted.version.empty() || wanted.version.starts_with(line);
 }
 
-class MirroredByStock : public Mirrored {
+class MirrorOnUpstreamEtcd : public MirrorCommand {
  protected:
   void SetUp() override {
     if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
-    Mirrored::SetUp();
+    MirrorCommand::SetUp();
   }
 
   static upstream::Options options(const upstream::TempDirectory& place, const std::string& name) {
@@ -111,7 +111,7 @@ class MirroredByStock : public Mirrored {
   }
 };
 
-TEST_F(MirroredByStock, UpstreamEtcdAnswersShortClientOnlyScriptsAsTheSimulatorDoes) {
+TEST_F(MirrorOnUpstreamEtcd, UpstreamEtcdAnswersShortClientOnlyScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
     const auto wanted = cluster_command_of(file);
@@ -131,7 +131,7 @@ TEST_F(MirroredByStock, UpstreamEtcdAnswersShortClientOnlyScriptsAsTheSimulatorD
 }
 
 // Upstream 3.4.23 has this bug (etcd #18089), so only the model with the bug agrees with it.
-TEST_F(MirroredByStock, ABugOfTheRealClusterIsADifferenceUnlessTheModelHasItToo) {
+TEST_F(MirrorOnUpstreamEtcd, ABugOfTheRealClusterIsADifferenceUnlessTheModelHasItToo) {
   const std::string story =
       "until leader != none within 5s\nput a 1\ndel a\nput b 1\ncompact 3 --physical\n"
       "watch a --rev=3\nput a 2\n";
@@ -153,7 +153,7 @@ TEST_F(MirroredByStock, ABugOfTheRealClusterIsADifferenceUnlessTheModelHasItToo)
   }
 }
 
-TEST_F(Mirrored, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
+TEST_F(MirrorCommand, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
     const auto wanted = cluster_command_of(file);
@@ -172,7 +172,7 @@ TEST_F(Mirrored, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
   EXPECT_GE(played, 6U);
 }
 
-TEST_F(Mirrored, KvLeaseClusterMaintenanceAndAuthCallsAreCompared) {
+TEST_F(MirrorCommand, KvLeaseClusterMaintenanceAndAuthCallsAreCompared) {
   const Serving serving("--as v3.5.9 --members 3 --listen-client-port 0,0,0");
   const Output ran = mirror(
       script(
@@ -196,7 +196,7 @@ TEST_F(Mirrored, KvLeaseClusterMaintenanceAndAuthCallsAreCompared) {
 }
 
 // 3.4 has no method for the second line, and later releases do.
-TEST_F(Mirrored, AScriptThatNamesNoReleaseIsSimulatedAsTheRealClustersRelease) {
+TEST_F(MirrorCommand, AScriptThatNamesNoReleaseIsSimulatedAsTheRealClustersRelease) {
   const Serving serving("--as v3.4.23 --listen-client-port 0");
 
   const Output ran = mirror(script("put a 1\nauth status\n"), serving.endpoints());
@@ -205,7 +205,7 @@ TEST_F(Mirrored, AScriptThatNamesNoReleaseIsSimulatedAsTheRealClustersRelease) {
   EXPECT_NE(ran.words.find("   2 auth status\n     same\n"), std::string::npos) << ran.words;
 }
 
-TEST_F(Mirrored, EventsAreComparedInTheirOrderWhenAWatchEnds) {
+TEST_F(MirrorCommand, EventsAreComparedInTheirOrderWhenAWatchEnds) {
   const Serving serving("--listen-client-port 0");
   const Output ran =
       mirror(script("cluster 1\nsettle\nwatch k --prefix --name w1\nput k1 1\nput k2 2\ndel k1\n"
@@ -220,7 +220,7 @@ TEST_F(Mirrored, EventsAreComparedInTheirOrderWhenAWatchEnds) {
   EXPECT_NE(ran.words.find("--name=w3 (1 line(s) received)"), std::string::npos) << ran.words;
 }
 
-TEST_F(Mirrored, AMismatchIsReportedWithTheScriptLineAndBothResponses) {
+TEST_F(MirrorCommand, AMismatchIsReportedWithTheScriptLineAndBothResponses) {
   const Serving serving("--listen-client-port 0");
   EXPECT_EQ(mirror(script("cluster 1\nput a 1\n"), serving.endpoints()).status, 0);
 
@@ -234,7 +234,7 @@ TEST_F(Mirrored, AMismatchIsReportedWithTheScriptLineAndBothResponses) {
       << ran.words;
 }
 
-TEST_F(Mirrored, AScriptThatInjectsAFaultIsRefusedBeforeAnythingIsSent) {
+TEST_F(MirrorCommand, AScriptThatInjectsAFaultIsRefusedBeforeAnythingIsSent) {
   const Serving serving("--members 3 --listen-client-port 0,0,0");
   for (const std::string line :
        {"crash n1", "cut n2->n3", "cluster 1", "repeat 2 quietly crash n1"}) {
@@ -248,7 +248,7 @@ TEST_F(Mirrored, AScriptThatInjectsAFaultIsRefusedBeforeAnythingIsSent) {
   EXPECT_EQ(mirror(script("cluster 3\nget a\n"), serving.endpoints()).status, 0);
 }
 
-TEST_F(Mirrored, CommandsUnderQuietlyAreSentAndInspectionCommandsAreReportedAsSkipped) {
+TEST_F(MirrorCommand, CommandsUnderQuietlyAreSentAndInspectionCommandsAreReportedAsSkipped) {
   const Serving serving("--listen-client-port 0");
   const Output ran = mirror(script("cluster 1\nsettle\nquietly put a 1\nget a\nprint n1.rev\n"),
                             serving.endpoints(), "--quiet");
@@ -261,7 +261,7 @@ TEST_F(Mirrored, CommandsUnderQuietlyAreSentAndInspectionCommandsAreReportedAsSk
   }
 }
 
-TEST_F(Mirrored, AWaitThatIsTooLongStopsTheScript) {
+TEST_F(MirrorCommand, AWaitThatIsTooLongStopsTheScript) {
   const Serving serving("--listen-client-port 0");
   const Output ran = mirror(script("cluster 1\nput a 1\nrun 2m\nget a\n"), serving.endpoints());
 
@@ -269,7 +269,7 @@ TEST_F(Mirrored, AWaitThatIsTooLongStopsTheScript) {
   EXPECT_NE(ran.words.find("and the limit is 60 s"), std::string::npos) << ran.words;
 }
 
-TEST_F(Mirrored, TheLockAndElectCommandsAreComparedRpcByRpc) {
+TEST_F(MirrorCommand, TheLockAndElectCommandsAreComparedRpcByRpc) {
   const Serving serving("--listen-client-port 0");
   const Output ran =
       mirror(script("cluster 1\nsettle\nlock m --name a\nlock m --name b &\nget m --prefix\n"
@@ -285,7 +285,7 @@ TEST_F(Mirrored, TheLockAndElectCommandsAreComparedRpcByRpc) {
   }
 }
 
-TEST_F(Mirrored, TheUserFlagAuthenticatesCallsThatNameNoUser) {
+TEST_F(MirrorCommand, TheUserFlagAuthenticatesCallsThatNameNoUser) {
   const Serving serving("--as v3.4.23 --listen-client-port 0");
   const std::string enable =
       "cluster 1 --as v3.4.23\nuser add root:pw\nuser grant-role root root\n"
@@ -301,7 +301,7 @@ TEST_F(Mirrored, TheUserFlagAuthenticatesCallsThatNameNoUser) {
   EXPECT_EQ(as_root.status, 0) << as_root.words;
 }
 
-TEST_F(Mirrored, AFailureToStartGivesItsReason) {
+TEST_F(MirrorCommand, AFailureToStartGivesItsReason) {
   const std::string silent = testing::reserve_address();
   const Output missing = mirror("/nonexistent.crank", silent);
   EXPECT_EQ(missing.status, 2);

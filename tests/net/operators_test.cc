@@ -26,7 +26,7 @@ using testing::Output;
 using testing::shell;
 
 // Makes its own requests, so it needs no upstream program.
-class Operators : public testing::Others {
+class OperatorInterfaces : public testing::ProcessCluster {
  protected:
   void SetUp() override {}
 
@@ -55,7 +55,7 @@ class Operators : public testing::Others {
   }
 };
 
-TEST_F(Operators, ALearnerIsHealthyButNotReadyRefusesRpcsAndAppearsInPeerMetrics) {
+TEST_F(OperatorInterfaces, ALearnerIsHealthyButNotReadyRefusesRpcsAndAppearsInPeerMetrics) {
   start_with_flags(0, 1, "--as v3.7.0");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const std::string learner = R"({"peerURLs":["http://)" + peers_[1] + R"("],"isLearner":true})";
@@ -89,7 +89,7 @@ TEST_F(Operators, ALearnerIsHealthyButNotReadyRefusesRpcsAndAppearsInPeerMetrics
   }
 }
 
-TEST_F(Operators, MetricsAndHealthAreShownBeforeThereIsALeader) {
+TEST_F(OperatorInterfaces, MetricsAndHealthAreShownBeforeThereIsALeader) {
   const std::string watched = testing::reserve_address();
   start_with_flags(0, 3, "--listen-metrics-urls http://" + watched);
 
@@ -99,7 +99,7 @@ TEST_F(Operators, MetricsAndHealthAreShownBeforeThereIsALeader) {
   EXPECT_EQ(answer(watched, "GET /livez"), "200 ok\n");
 }
 
-TEST_F(Operators, PeerUrlsServeGrpcUntil35) {
+TEST_F(OperatorInterfaces, PeerUrlsServeGrpcUntil35) {
   start_with_flags(0, 1, "--as v3.5.21");
   start_with_flags(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
@@ -110,7 +110,7 @@ TEST_F(Operators, PeerUrlsServeGrpcUntil35) {
   EXPECT_NE(called(peers_[1], "/etcdserverpb.Maintenance/Status"), "");
 }
 
-TEST_F(Operators, ThePeerHashKvEndpointReturnsAHashOrASpecificError) {
+TEST_F(OperatorInterfaces, ThePeerHashKvEndpointReturnsAHashOrASpecificError) {
   start_with_flags(0, 1, "");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const auto hash = [&](const std::string& request, const std::string& body) {
@@ -124,7 +124,7 @@ TEST_F(Operators, ThePeerHashKvEndpointReturnsAHashOrASpecificError) {
   EXPECT_EQ(hash("POST", R"({"revision":0})"), "405 Method Not Allowed\n");
 }
 
-TEST_F(Operators, V36RefusesToStartWithCustomKeysInTheV2Store) {
+TEST_F(OperatorInterfaces, V36RefusesToStartWithCustomKeysInTheV2Store) {
   start_with_flags(0, 1, "--as v3.5.21 --snapshot-count=2");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   for (int i = 0; i < 8; ++i) (void)as_client("kv/put", R"({"key":"YQ==","value":"YQ=="})");
@@ -153,7 +153,7 @@ TEST_F(Operators, V36RefusesToStartWithCustomKeysInTheV2Store) {
   EXPECT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
 }
 
-TEST_F(Operators, LivezAndReadyzExistSinceTheirPatch) {
+TEST_F(OperatorInterfaces, LivezAndReadyzExistSinceTheirPatch) {
   start_with_flags(0, 1, "--as v3.4.28");
   start_with_flags(1, 2, "--as v3.4.29 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
@@ -165,7 +165,7 @@ TEST_F(Operators, LivezAndReadyzExistSinceTheirPatch) {
             "200 [+]data_corruption ok\n[+]serializable_read ok\n[+]linearizable_read ok\nok\n");
 }
 
-TEST_F(Operators, ADowngradeIsAnsweredWithTheClustersVersion) {
+TEST_F(OperatorInterfaces, ADowngradeIsAnsweredWithTheClustersVersion) {
   start_with_flags(0, 1, "--as v3.6.4");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
 
@@ -173,7 +173,7 @@ TEST_F(Operators, ADowngradeIsAnsweredWithTheClustersVersion) {
               HasSubstr(R"("version":"3.6")"));
 }
 
-TEST_F(Operators, Base64MayHaveLineBreaks) {
+TEST_F(OperatorInterfaces, Base64MayHaveLineBreaks) {
   start_with_flags(0, 1, "--as v3.4.23");
   start_with_flags(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
@@ -193,7 +193,7 @@ TEST_F(Operators, Base64MayHaveLineBreaks) {
               HasSubstr("illegal base64 data at input byte 4"));
 }
 
-TEST(OperatorsFlags, FlagsOfOtherReleasesAreAcceptedIfNoReleaseIsNamed) {
+TEST(OperatorFlags, FlagsOfOtherReleasesAreAcceptedIfNoReleaseIsNamed) {
   const auto run = [](const std::string& arguments) {
     return shell(std::string("'") + ORRERY_PROGRAM + "' etcd " + arguments + " --version");
   };
@@ -211,7 +211,7 @@ TEST(OperatorsFlags, FlagsOfOtherReleasesAreAcceptedIfNoReleaseIsNamed) {
 }
 
 // The log is not there yet, so the terminal has the reason.
-TEST(OperatorsFlags, AnInvalidLogConfigurationIsReportedOnTheTerminal) {
+TEST(OperatorFlags, AnInvalidLogConfigurationIsReportedOnTheTerminal) {
   const testing::TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string file = folder.path() + "/log";

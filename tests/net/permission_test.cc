@@ -379,9 +379,9 @@ TEST(Permissions, GrpcCallsMatchTheExpectedPermissionTableWhichCoversEveryMethod
   }
 }
 
-class BesideRelease : public ::testing::TestWithParam<const char*> {};
+class AgainstUpstreamRelease : public ::testing::TestWithParam<const char*> {};
 
-TEST_P(BesideRelease, EveryMethodAnswersEveryKindOfCallerAsUpstreamEtcdDoes) {
+TEST_P(AgainstUpstreamRelease, EveryMethodAnswersEveryKindOfCallerAsUpstreamEtcdDoes) {
   const std::string release = GetParam();
   if (const std::string why = upstream::unavailable(release); !why.empty()) GTEST_SKIP() << why;
   const upstream::TempDirectory folder("permissions");
@@ -411,7 +411,7 @@ TEST_P(BesideRelease, EveryMethodAnswersEveryKindOfCallerAsUpstreamEtcdDoes) {
   EXPECT_EQ(differ, "");
 }
 
-INSTANTIATE_TEST_SUITE_P(Releases, BesideRelease,
+INSTANTIATE_TEST_SUITE_P(Releases, AgainstUpstreamRelease,
                          ::testing::Values(upstream::kDebians, "3.5.21", "3.6.4", "3.7.0"),
                          [](const auto& release) {
                            std::string name = release.param;

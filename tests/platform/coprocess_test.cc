@@ -12,7 +12,7 @@
 namespace orrery::platform {
 namespace {
 
-class Companions : public ::testing::Test {
+class Coprocesses : public ::testing::Test {
  protected:
   void SetUp() override {
     if (!why_not_sandboxed().empty()) GTEST_SKIP() << why_not_sandboxed();
@@ -26,7 +26,7 @@ class Companions : public ::testing::Test {
   }
 };
 
-TEST_F(Companions, AnswerEachLineAndKeepStderrSeparate) {
+TEST_F(Coprocesses, AnswerEachLineAndKeepStderrSeparate) {
   Coprocess echo = shell("while read -r line; do echo \"$line!\"; echo beside >&2; done");
 
   EXPECT_EQ(echo.ask("a\n", 1).lines, std::vector<std::string>{"a!"});
@@ -35,7 +35,7 @@ TEST_F(Companions, AnswerEachLineAndKeepStderrSeparate) {
   EXPECT_NE(two.beside.find("beside"), std::string::npos);
 }
 
-TEST_F(Companions, AnswerEveryLineOfAnInputLargerThanThePipeBuffer) {
+TEST_F(Coprocesses, AnswerEveryLineOfAnInputLargerThanThePipeBuffer) {
   Coprocess echo = shell("while read -r line; do echo \"$line\"; done");
   std::string lines;
   for (int i = 0; i < 5'000; ++i) lines += "a line of some forty characters, and more\n";
@@ -43,7 +43,7 @@ TEST_F(Companions, AnswerEveryLineOfAnInputLargerThanThePipeBuffer) {
   EXPECT_EQ(echo.ask(lines, 5'000).lines.size(), 5'000U);
 }
 
-TEST_F(Companions, ReportTheirExitStatusAndLastStderr) {
+TEST_F(Coprocesses, ReportTheirExitStatusAndLastStderr) {
   Coprocess one = shell("read -r line; echo why >&2; exit 3");
 
   const Coprocess::Answers end = one.ask("a\n", 1);
@@ -54,7 +54,7 @@ TEST_F(Companions, ReportTheirExitStatusAndLastStderr) {
   EXPECT_EQ(end.beside, "why\n");
 }
 
-TEST_F(Companions, AreKilledWhenTheyExceedCpuIdleOrOutputLimits) {
+TEST_F(Coprocesses, AreKilledWhenTheyExceedCpuIdleOrOutputLimits) {
   const Coprocess::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
   const Coprocess::Limits short_timeout{.cpu_ms = 20'000, .idle_ms = 40};
   const Coprocess::Limits few_words{.line = 1000};
@@ -65,7 +65,7 @@ TEST_F(Companions, AreKilledWhenTheyExceedCpuIdleOrOutputLimits) {
             ProcessEnd::Talked);
 }
 
-TEST_F(Companions, TheCpuLimitHoldsWhateverTheyDoWithTheirStreams) {
+TEST_F(Coprocesses, TheCpuLimitHoldsWhateverTheyDoWithTheirStreams) {
   const Coprocess::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
 
   for (const char* script : {"while :; do echo here >&2; done", "exec 2>&-; while :; do :; done",
@@ -74,7 +74,7 @@ TEST_F(Companions, TheCpuLimitHoldsWhateverTheyDoWithTheirStreams) {
   }
 }
 
-TEST_F(Companions, ACoprocessThatExitsBetweenRequestsReportsItsExitStatus) {
+TEST_F(Coprocesses, ACoprocessThatExitsBetweenRequestsReportsItsExitStatus) {
   Coprocess one = shell("read -r line; exec <&-; echo once; exit 3");
   ASSERT_EQ(one.ask("a\n", 1).lines.size(), 1U);
 
@@ -84,7 +84,7 @@ TEST_F(Companions, ACoprocessThatExitsBetweenRequestsReportsItsExitStatus) {
   EXPECT_EQ(end.status, 3);
 }
 
-TEST_F(Companions, CannotCreateAFileFromASubshell) {
+TEST_F(Coprocesses, CannotCreateAFileFromASubshell) {
   const std::string file = ::testing::TempDir() + "/companion";
   std::filesystem::remove(file);
   Coprocess one = shell("read -r line; (echo x > " + file + "); echo still there");

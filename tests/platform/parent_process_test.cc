@@ -27,7 +27,7 @@ void listen_at(const std::string& path, const Descriptor& socket) {
   EXPECT_EQ(::bind(socket.number(), named, sizeof address), 0);
 }
 
-TEST(Surroundings, SystemdIsNotifiedOnItsSocket) {
+TEST(ProcessEnvironment, SystemdIsNotifiedOnItsSocket) {
   const TempDirectory scratch;
   const std::string path = scratch.folder() + "/notify";
   const Descriptor manager(::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
@@ -44,7 +44,7 @@ TEST(Surroundings, SystemdIsNotifiedOnItsSocket) {
   EXPECT_STREQ(heard.data(), "READY=1");
 }
 
-TEST(Surroundings, TheOpenFileLimitIsRaisedToTheHardLimit) {
+TEST(ProcessEnvironment, TheOpenFileLimitIsRaisedToTheHardLimit) {
   rlimit before{};
   ASSERT_EQ(::getrlimit(RLIMIT_NOFILE, &before), 0);
   const rlimit fewer{.rlim_cur = 100, .rlim_max = before.rlim_max};

@@ -17,7 +17,7 @@
 namespace orrery::upstream {
 namespace {
 
-class BesideRelease : public testing::TestWithParam<const char*> {
+class AgainstUpstreamRelease : public testing::TestWithParam<const char*> {
  protected:
   void SetUp() override {
     if (const std::string why = unavailable(GetParam()); !why.empty()) GTEST_SKIP() << why;
@@ -39,7 +39,7 @@ std::string answers_to_words(const std::string& program, const std::string& file
   return ran.out;
 }
 
-TEST_P(BesideRelease, EveryFlagAcceptsAndRejectsTheSameValuesAsUpstreamEtcd) {
+TEST_P(AgainstUpstreamRelease, EveryFlagAcceptsAndRejectsTheSameValuesAsUpstreamEtcd) {
   const TempDirectory scratch("flags");
   std::filesystem::create_directories(scratch / "here");
   std::filesystem::current_path(scratch / "here");
@@ -101,7 +101,7 @@ constexpr std::array kRefused{
     "nonsense",
 };
 
-TEST_P(BesideRelease, InvalidStartupFlagsFailWithTheSameMessageAndStatusAsUpstreamEtcd) {
+TEST_P(AgainstUpstreamRelease, InvalidStartupFlagsFailWithTheSameMessageAndStatusAsUpstreamEtcd) {
   ASSERT_TRUE(reserve_default_ports());
   const TempDirectory scratch("refused");
   for (const char* flags : kRefused) {
@@ -115,8 +115,8 @@ TEST_P(BesideRelease, InvalidStartupFlagsFailWithTheSameMessageAndStatusAsUpstre
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Releases, BesideRelease, testing::Values(kDebians, "3.5.21", "3.6.4"),
-                         [](const auto& release) {
+INSTANTIATE_TEST_SUITE_P(Releases, AgainstUpstreamRelease,
+                         testing::Values(kDebians, "3.5.21", "3.6.4"), [](const auto& release) {
                            std::string name = release.param;
                            std::ranges::replace(name, '.', '_');
                            return "v" + name;

@@ -87,7 +87,7 @@ bool is_exempt(const File& file, const Ban& ban) {
   return file.path == "core/course/script_files.h" && word == "std::shared_ptr";
 }
 
-TEST(Code, SimulationCodeUsesNoBannedSourceOfNondeterminism) {
+TEST(SourceRules, SimulationCodeUsesNoBannedSourceOfNondeterminism) {
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core") || outside_the_world(file)) continue;
     for (std::size_t i = 0; i < file.code.size(); ++i) {
@@ -101,7 +101,7 @@ TEST(Code, SimulationCodeUsesNoBannedSourceOfNondeterminism) {
   }
 }
 
-TEST(Code, SimulationCodeOutsideCoreBaseUsesNoRawNewOrDelete) {
+TEST(SourceRules, SimulationCodeOutsideCoreBaseUsesNoRawNewOrDelete) {
   static const std::regex deleted(R"(=\s*delete\b)");
   for (const File& file : files()) {
     if (!file.is_code() || !file.in("core")) continue;
@@ -114,7 +114,7 @@ TEST(Code, SimulationCodeOutsideCoreBaseUsesNoRawNewOrDelete) {
   }
 }
 
-TEST(Code, SimulationCodeHasNoMutableStaticOrGlobalVariable) {
+TEST(SourceRules, SimulationCodeHasNoMutableStaticOrGlobalVariable) {
   // A static that is neither constant nor a function: no bracket opens before it ends or is set.
   static const std::regex variable(R"(^\s*(inline )?static [^(]*[;={])");
   static const std::regex at_namespace_level(
@@ -146,7 +146,7 @@ bool says_not_state(const std::string& line) {
 
 // Pointers as members would be compared and digested by address. What is not state says so, beside the
 // member or in the header's map.
-TEST(Code, StateTypesHaveNoPointerOrReferenceFieldUnlessMarkedAsNotState) {
+TEST(SourceRules, StateTypesHaveNoPointerOrReferenceFieldUnlessMarkedAsNotState) {
   static const std::regex member(R"(^ {2,6}(const )?[\w:<>, ]+[*&]( const)? \w+( = nullptr)?;)");
   static const std::regex statement(R"(^\s*(return|delete|using|typedef|throw)\b)");
   for (const File& file : files()) {
@@ -180,7 +180,7 @@ std::optional<std::size_t> layer_of(const std::vector<std::string>& order, std::
   return found;
 }
 
-TEST(Code, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
+TEST(SourceRules, CoreFoldersIncludeOnlyTheirOwnOrLowerLayers) {
   const std::vector<std::string> order = folder_order();
   static const std::regex include(R"inc(^#include "(\w+/[\w./]+)")inc");
   for (const File& file : files()) {
@@ -223,7 +223,7 @@ std::map<std::string, std::set<std::string>> included_folders() {
 }
 
 // Without include cycles, a folder can be understood from the folders that it includes.
-TEST(Code, ThereIsNoIncludeCycleBetweenFolders) {
+TEST(SourceRules, ThereIsNoIncludeCycleBetweenFolders) {
   const auto included = included_folders();
   ASSERT_FALSE(included.empty());
   for (const auto& [folder, direct] : included) {
@@ -242,7 +242,7 @@ TEST(Code, ThereIsNoIncludeCycleBetweenFolders) {
 }
 
 // The page for browsers names the sources that it needs, and is built more seldom than they move.
-TEST(Code, TheWebAppsSourceListNamesExistingFiles) {
+TEST(SourceRules, TheWebAppsSourceListNamesExistingFiles) {
   static const std::regex named(R"(\$\{lab\}/([a-z_/.]+\.cc))");
   const File* build = find_file("gui/browser/CMakeLists.txt");
   ASSERT_NE(build, nullptr);
@@ -256,7 +256,7 @@ TEST(Code, TheWebAppsSourceListNamesExistingFiles) {
   EXPECT_GT(count, 0U);
 }
 
-TEST(Code, OnlyCoreNetIncludesLibprotobuf) {
+TEST(SourceRules, OnlyCoreNetIncludesLibprotobuf) {
   static const std::regex theirs(R"(^#include .*(\.pb\.h|google/protobuf))");
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");
@@ -268,7 +268,7 @@ TEST(Code, OnlyCoreNetIncludesLibprotobuf) {
   }
 }
 
-TEST(Code, NeitherCoreNorGuiSceneIncludesQt) {
+TEST(SourceRules, NeitherCoreNorGuiSceneIncludesQt) {
   static const std::regex qt(R"(^#include <Q\w+)");
   for (const File& file : files()) {
     if (!file.is_code() || !(file.in("core") || file.in("gui/scene"))) continue;
@@ -279,7 +279,7 @@ TEST(Code, NeitherCoreNorGuiSceneIncludesQt) {
 }
 
 // clang-format keeps code within 100 columns and leaves comments as written; this keeps those in bounds.
-TEST(Code, NoBreakableLineIsWiderThan120Columns) {
+TEST(SourceRules, NoBreakableLineIsWiderThan120Columns) {
   for (const File& file : files()) {
     if (!file.is_code()) continue;
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
@@ -298,7 +298,7 @@ bool is_scenario_vocabulary(const File& file, const std::string& name) {
 }
 
 // A search for a type's name should find one definition. Messages keep their names from etcd's .proto files.
-TEST(Code, NoTwoHeadersGiveATypeTheSameName) {
+TEST(SourceRules, NoTwoHeadersGiveATypeTheSameName) {
   const std::regex definition(
       R"(^(?:(?:struct|class|enum class) (\w+)(?: final)?(?: : .*)? \{|using (\w+) =))");
   std::map<std::string, std::string> homes;
@@ -318,7 +318,7 @@ TEST(Code, NoTwoHeadersGiveATypeTheSameName) {
   EXPECT_EQ(homes["World"], "core/sim/world.h");
 }
 
-TEST(Code, EveryFolderOfCoreHasItsTests) {
+TEST(SourceRules, EveryFolderOfCoreHasItsTests) {
   for (const std::string& folder : folder_order()) {
     EXPECT_TRUE(exists("tests/" + folder)) << "no tests of core/" << folder;
   }

@@ -68,13 +68,13 @@ void expect_in_page(const std::string& block) {
   EXPECT_EQ(words.substr(open, close - open), block);
 }
 
-TEST(Rows, EachBucketHasItsOwnRecordFormat) {
+TEST(BucketRecordFormats, EachBucketHasItsOwnRecordFormat) {
   for (const RowCase& row : rows_of_every_bucket()) {
     EXPECT_EQ(to_text(describe_row(row.bucket, row.key, row.value)), row.text);
   }
 }
 
-TEST(Rows, TheFormatPageMatchesRealRecords) {
+TEST(BucketRecordFormats, TheFormatPageMatchesRealRecords) {
   std::string block;
   for (const RowCase& row : rows_of_every_bucket()) {
     block += text("{:<15} {:<38} {}\n    {}\n", row.bucket, hex(row.key),

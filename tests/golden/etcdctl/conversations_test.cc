@@ -234,9 +234,9 @@ std::vector<std::string> cases() {
   return out;
 }
 
-class Conversation : public testing::TestWithParam<std::string> {};
+class RecordedSessions : public testing::TestWithParam<std::string> {};
 
-TEST_P(Conversation, ARecordedEtcdctlSessionGetsTheSameOutputAsFromRealEtcd) {
+TEST_P(RecordedSessions, ARecordedEtcdctlSessionGetsTheSameOutputAsFromRealEtcd) {
   if (GetParam() == kNoCases) GTEST_SKIP() << "no recorded conversations at " << kFolder;
   const auto bytes = platform::read_file(kFolder + "/" + GetParam());
   ASSERT_TRUE(bytes);
@@ -251,11 +251,12 @@ TEST_P(Conversation, ARecordedEtcdctlSessionGetsTheSameOutputAsFromRealEtcd) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Recorded, Conversation, testing::ValuesIn(cases()), [](const auto& one) {
-  std::string name = one.param.substr(0, one.param.find('.'));
-  for (char& c : name) c = c == '-' ? '_' : c;
-  return "case_" + name;
-});
+INSTANTIATE_TEST_SUITE_P(Recorded, RecordedSessions, testing::ValuesIn(cases()),
+                         [](const auto& one) {
+                           std::string name = one.param.substr(0, one.param.find('.'));
+                           for (char& c : name) c = c == '-' ? '_' : c;
+                           return "case_" + name;
+                         });
 
 }  // namespace
 }  // namespace orrery::conversation

@@ -59,7 +59,7 @@ void follow_promise(WindowDriver& hands, const QString& invariant, const QString
   EXPECT_LT(until_violation.position(), moment + 50);
 }
 
-TEST(Articles, WithTheTombstoneBugOnALostDeleteEventIsReproducedExplainedAndShrunk) {
+TEST(BugWalkthroughs, WithTheTombstoneBugOnALostDeleteEventIsReproducedExplainedAndShrunk) {
   const QTemporaryDir folder;
   WindowDriver hands;
   hands.click(hands.window().start().invitations()[1]);
@@ -110,7 +110,7 @@ void leave_directories(const QString& folder) {
   }
 }
 
-TEST(Articles, DivergenceInImportedDataDirectoriesIsReportedExplainedAndShrunk) {
+TEST(BugWalkthroughs, DivergenceInImportedDataDirectoriesIsReportedExplainedAndShrunk) {
   const QTemporaryDir folder;
   const QString left = folder.filePath(u"left"_s);
   leave_directories(left);

@@ -32,7 +32,7 @@ InvariantNames in_state(const Session& session, CheckLight::State state) {
   return out;
 }
 
-class LabByHands : public ::testing::TestWithParam<const char*> {
+class LabPlaythrough : public ::testing::TestWithParam<const char*> {
  protected:
   void SetUp() override {
     testing::application();
@@ -168,7 +168,7 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
   std::unique_ptr<MainWindow> window_;
 };
 
-TEST_P(LabByHands, ABugLabCanBePlayedThroughItsViolationToTheEndByKeyboard) {
+TEST_P(LabPlaythrough, ABugLabCanBePlayedThroughItsViolationToTheEndByKeyboard) {
   bool diagnosed = false;
   for (int presses = 0; presses < 200 && !session().lab().is_over(); ++presses) {
     // The cluster shows an answer: any key goes to the end.
@@ -192,7 +192,7 @@ TEST_P(LabByHands, ABugLabCanBePlayedThroughItsViolationToTheEndByKeyboard) {
   expect_the_repair();
 }
 
-TEST_P(LabByHands, ABugLabCanBePlayedThroughItsViolationToTheEndByMouse) {
+TEST_P(LabPlaythrough, ABugLabCanBePlayedThroughItsViolationToTheEndByMouse) {
   LabPanel& panel = *window().shell().lab();
   bool diagnosed = false;
   for (int clicks = 0; clicks < 200 && !session().lab().is_over(); ++clicks) {
@@ -233,7 +233,7 @@ TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterViolatesFiveInvariants) {
                             "LinearizableReads", "ReadsTellTheTruth"}));
 }
 
-INSTANTIATE_TEST_SUITE_P(Museum, LabByHands, ::testing::Values("17", "18", "19"));
+INSTANTIATE_TEST_SUITE_P(Museum, LabPlaythrough, ::testing::Values("17", "18", "19"));
 
 }  // namespace
 }  // namespace orrery::gui

@@ -191,7 +191,7 @@ class Typist {
   std::unique_ptr<MainWindow> window_;
 };
 
-TEST(LabByHand, APartitionAndACrashMadeByKeyboardLoseNoAcknowledgedWrite) {
+TEST(LabFaultsByKeyboard, APartitionAndACrashMadeByKeyboardLoseNoAcknowledgedWrite) {
   Typist hands;
   hands.type(u"cluster 3 --seed 1 --as v3.6.0"_s);
   hands.type(u"until leader != none within 5s"_s);

@@ -151,7 +151,7 @@ TEST(Keys, F5ContinuesF10StepsAndF11StepsIntoEvenFromTheConsole) {
   EXPECT_EQ(hands.session().position(), elected);
 }
 
-TEST(Size, TheFirstWindowFitsTheScreenWithItsFrame) {
+TEST(WindowSize, TheFirstWindowFitsTheScreenWithItsFrame) {
   for (const QSize screen :
        {QSize(1024, 768), QSize(1366, 768), QSize(1440, 900), QSize(2560, 1440)}) {
     WindowDriver hands(first_window_size(screen));
@@ -246,7 +246,7 @@ TEST(Inspector, DropsTheSelectedEntryAfterAJumpToAStepBeforeItExisted) {
 
 // -- what is remembered
 
-class Remembered : public ::testing::Test {
+class SavedPreferences : public ::testing::Test {
  protected:
   void SetUp() override {
     testing::application();
@@ -267,7 +267,7 @@ class Remembered : public ::testing::Test {
   Session session_;
 };
 
-TEST_F(Remembered, LabProgressIsSavedEvenIfTheWindowIsNotClosedCleanly) {
+TEST_F(SavedPreferences, LabProgressIsSavedEvenIfTheWindowIsNotClosedCleanly) {
   auto first = start();
   ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
   while (session_.lab().part() == 0) {
@@ -278,7 +278,7 @@ TEST_F(Remembered, LabProgressIsSavedEvenIfTheWindowIsNotClosedCleanly) {
   EXPECT_EQ(start()->start().invitations()[0]->text(), u"Continue: lab 2, part 2"_s);
 }
 
-TEST_F(Remembered, ThemeTextSizeAndLabProgressSurviveARestart) {
+TEST_F(SavedPreferences, ThemeTextSizeAndLabProgressSurviveARestart) {
   auto first = start();
   first->set_theme(Theme(Theme::Mode::Dark, 130));
   ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
@@ -295,7 +295,7 @@ TEST_F(Remembered, ThemeTextSizeAndLabProgressSurviveARestart) {
   apply_theme(Theme());
 }
 
-TEST(Size, SwitchingViewsDoesNotResizeASmallWindowEvenAtDoubleTextSize) {
+TEST(WindowSize, SwitchingViewsDoesNotResizeASmallWindowEvenAtDoubleTextSize) {
   testing::application();
   Session session;
   ASSERT_TRUE(session.open_lab(testing::lab_path("01-first-watch")));
@@ -335,7 +335,7 @@ void write(const QString& path, const QByteArray& bytes) {
   file.write(bytes);
 }
 
-TEST(Dropping, AnUnsupportedFileIsNamedInANoticeAndTheStartPageStaysUsable) {
+TEST(DroppedFiles, AnUnsupportedFileIsNamedInANoticeAndTheStartPageStaysUsable) {
   WindowDriver hands;
   const QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
@@ -348,7 +348,7 @@ TEST(Dropping, AnUnsupportedFileIsNamedInANoticeAndTheStartPageStaysUsable) {
   EXPECT_EQ(hands.window().view(), WindowView::Debugger);
 }
 
-TEST(Dropping, AScriptWithAnErrorIsReportedWithFileLineAndColumn) {
+TEST(DroppedFiles, AScriptWithAnErrorIsReportedWithFileLineAndColumn) {
   WindowDriver hands;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);
@@ -359,7 +359,7 @@ TEST(Dropping, AScriptWithAnErrorIsReportedWithFileLineAndColumn) {
   EXPECT_EQ(hands.window().view(), WindowView::Start);
 }
 
-TEST(Dropping, AScriptInAnotherEncodingOpens) {
+TEST(DroppedFiles, AScriptInAnotherEncodingOpens) {
   WindowDriver hands;
   const QTemporaryDir folder;
   const QString text = u"cluster 3\r\nstep 5\r\nput name \u00e9t\u00e9\r\n"_s;

@@ -27,7 +27,7 @@ class Explorer : public WindowDriver {
   }
 };
 
-TEST(UnderTheHand, SelectingAMemberOrShowingAnErrorDoesNotShiftTheLayout) {
+TEST(WindowUsability, SelectingAMemberOrShowingAnErrorDoesNotShiftTheLayout) {
   Explorer hands;
   const PicturePanel* stage = hands.window().shell().cluster();
   const QRect before = hands.place_of(stage);
@@ -41,7 +41,7 @@ TEST(UnderTheHand, SelectingAMemberOrShowingAnErrorDoesNotShiftTheLayout) {
   EXPECT_EQ(hands.place_of(hands.window().tools().step()), step);
 }
 
-TEST(UnderTheHand, ASavedRunIsListedFirstInTheRecentMenu) {
+TEST(WindowUsability, ASavedRunIsListedFirstInTheRecentMenu) {
   Explorer hands;
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"mine.orrery"_s);
@@ -56,7 +56,7 @@ TEST(UnderTheHand, ASavedRunIsListedFirstInTheRecentMenu) {
   EXPECT_TRUE((*recent)->actions().front()->text().contains(u"mine.orrery"_s));
 }
 
-TEST(UnderTheHand, MenusAndSearchFollowTheThemeAtOnce) {
+TEST(WindowUsability, MenusAndSearchFollowTheThemeAtOnce) {
   Explorer hands;
   for (const Theme::Mode mode : {Theme::Mode::Dark, Theme::Mode::Light}) {
     const Theme theme(mode, 150);
@@ -72,7 +72,7 @@ TEST(UnderTheHand, MenusAndSearchFollowTheThemeAtOnce) {
   apply_theme(Theme());
 }
 
-TEST(UnderTheHand, F1HelpForTheFocusedPanelIsNotClippedAtAnyTextScale) {
+TEST(WindowUsability, F1HelpForTheFocusedPanelIsNotClippedAtAnyTextScale) {
   Explorer hands;
   for (const int scale : {100, 200}) {
     hands.window().set_theme(Theme(Theme::Mode::Light, scale));
@@ -88,7 +88,7 @@ TEST(UnderTheHand, F1HelpForTheFocusedPanelIsNotClippedAtAnyTextScale) {
   apply_theme(Theme());
 }
 
-TEST(UnderTheHand, PlayingALabForRenderingStopsAtTheRequestedPart) {
+TEST(WindowUsability, PlayingALabForRenderingStopsAtTheRequestedPart) {
   testing::application();
   for (const std::size_t part : {1U, 2U, 4U}) {
     Session session;
@@ -102,7 +102,7 @@ TEST(UnderTheHand, PlayingALabForRenderingStopsAtTheRequestedPart) {
 }
 
 // Longer than what is looked at whenever the cursor moves.
-TEST(UnderTheHand, AViolationIsShownAsSoonAsTheRunOpens) {
+TEST(WindowUsability, AViolationIsShownAsSoonAsTheRunOpens) {
   testing::application();
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"long.orrery"_s);

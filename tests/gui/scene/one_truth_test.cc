@@ -73,7 +73,7 @@ class Findings {
 
 // ORRERY_STEPS takes so many steps, 2,000 of each world, and ORRERY_EVERY looks at each so manieth; ORRERY_SEED begins
 // elsewhere.
-TEST(OneTruth, AllViewsAndNarrationOfTheSameStepAgree) {
+TEST(ViewConsistency, AllViewsAndNarrationOfTheSameStepAgree) {
   constexpr std::uint64_t kOfOne = 2'000;
   const std::uint64_t steps = number_from("ORRERY_STEPS", 8'000);
   const std::uint64_t every = number_from("ORRERY_EVERY", 4);
@@ -96,7 +96,7 @@ TEST(OneTruth, AllViewsAndNarrationOfTheSameStepAgree) {
   EXPECT_GT(found.agreed("story"), 30U);
 }
 
-TEST(OneTruth, TheCheckerReportsTwoViewsThatContradictEachOther) {
+TEST(ViewConsistency, TheCheckerReportsTwoViewsThatContradictEachOther) {
   Statements said;
   said.say("stage", "n1 entry 5 on disk", true);
   said.say("logs", "n1 entry 5 on disk", false);

@@ -65,7 +65,7 @@ struct Waiting {
   const sim::World& world() const { return console.interpreter.world(); }
 };
 
-TEST(TwoTruths, AVoteStillInFlightIsNotCounted) {
+TEST(ViewsMatchState, AVoteStillInFlightIsNotCounted) {
   TestConsole console;
   console.run("cluster 3");
   console.run("until leader != none within 5s");
@@ -78,7 +78,7 @@ TEST(TwoTruths, AVoteStillInFlightIsNotCounted) {
   EXPECT_EQ(leader.yes(), 2U) << "the third one is still to come";
 }
 
-TEST(TwoTruths, AnInFlightAppendEntriesIsDescribedAsAppendingAnEntryTheFollowerLacks) {
+TEST(ViewsMatchState, AnInFlightAppendEntriesIsDescribedAsAppendingAnEntryTheFollowerLacks) {
   const Waiting waiting;
   const auto last = waiting.world().member(waiting.follower).running().raft.log().last_index();
 
@@ -92,7 +92,7 @@ TEST(TwoTruths, AnInFlightAppendEntriesIsDescribedAsAppendingAnEntryTheFollowerL
   EXPECT_EQ(said.find("already has " + next), std::string::npos) << said;
 }
 
-TEST(TwoTruths, ACrashedSenderIsDescribedAsUnableToRetransmit) {
+TEST(ViewsMatchState, ACrashedSenderIsDescribedAsUnableToRetransmit) {
   Waiting waiting;
   const std::string sender = text("n{}", waiting.leader);
   EXPECT_NE(outlooks(waiting.world(), waiting.follower).find(sender + " will retransmit it."),
@@ -112,7 +112,7 @@ Picture groups(const TestConsole& console, std::uint32_t member) {
   return draw_watchers(scene);
 }
 
-TEST(TwoTruths, ACanceledWatchIsNeverShownWithAFullChannel) {
+TEST(ViewsMatchState, ACanceledWatchIsNeverShownWithAFullChannel) {
   TestConsole console = script::elected();
   console.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
   for (int i = 0; i < 60; ++i) {
@@ -123,7 +123,7 @@ TEST(TwoTruths, ACanceledWatchIsNeverShownWithAFullChannel) {
 }
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
-TEST(TwoTruths, ANewWatchIsShownAsAwaitingNewEventsInBothClusterAndWatcherViews) {
+TEST(ViewsMatchState, ANewWatchIsShownAsAwaitingNewEventsInBothClusterAndWatcherViews) {
   TestConsole console = script::elected();
   console.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
   const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
@@ -132,7 +132,7 @@ TEST(TwoTruths, ANewWatchIsShownAsAwaitingNewEventsInBothClusterAndWatcherViews)
   EXPECT_FALSE(is_said(groups(console, 1), "next ")) << groups(console, 1).text_twin();
 }
 
-TEST(TwoTruths, APausedClientsUnreadEventCountIsShownInBothClusterAndWatcherViews) {
+TEST(ViewsMatchState, APausedClientsUnreadEventCountIsShownInBothClusterAndWatcherViews) {
   TestConsole console = script::elected();
   console.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
   for (int i = 0; i < 12; ++i) console.run(text("put hello {}", i));
@@ -142,7 +142,7 @@ TEST(TwoTruths, APausedClientsUnreadEventCountIsShownInBothClusterAndWatcherView
 }
 
 // The headline, the stage and the logs, from a put to its end.
-TEST(TwoTruths, TheHeadlineAndTheLogViewAgreeOnWhenAnEntryIsOnDisk) {
+TEST(ViewsMatchState, TheHeadlineAndTheLogViewAgreeOnWhenAnEntryIsOnDisk) {
   TestConsole console = script::elected();
   console.run("put hello world1 &");
   std::size_t told = 0;
@@ -161,7 +161,7 @@ TEST(TwoTruths, TheHeadlineAndTheLogViewAgreeOnWhenAnEntryIsOnDisk) {
   EXPECT_GT(told, 6U) << "three members have it in memory, and on disk";
 }
 
-TEST(TwoTruths, AMemberWithEntriesIsNeverShownSendingMatchIndexZero) {
+TEST(ViewsMatchState, AMemberWithEntriesIsNeverShownSendingMatchIndexZero) {
   TestConsole console = script::elected();
   console.run("put a 1\nput a 2");
   const std::uint32_t old = leader_of(console.interpreter.world());
@@ -175,7 +175,7 @@ TEST(TwoTruths, AMemberWithEntriesIsNeverShownSendingMatchIndexZero) {
   }
 }
 
-TEST(TwoTruths, TheNarrationReportsARequestLostOnACutLink) {
+TEST(ViewsMatchState, TheNarrationReportsARequestLostOnACutLink) {
   TestConsole console = script::elected();
   console.run("cut c1<->n1");
   const sim::World before = console.interpreter.world();
@@ -188,7 +188,7 @@ TEST(TwoTruths, TheNarrationReportsARequestLostOnACutLink) {
 }
 
 // One way, the other, both: the cluster view and the console say the same.
-TEST(TwoTruths, AllViewsAgreeOnWhichDirectionsOfALinkAreCut) {
+TEST(ViewsMatchState, AllViewsAgreeOnWhichDirectionsOfALinkAreCut) {
   TestConsole console = script::elected();
   for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
     console.run(line);
@@ -203,7 +203,7 @@ TEST(TwoTruths, AllViewsAgreeOnWhichDirectionsOfALinkAreCut) {
   }
 }
 
-TEST(TwoTruths, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
+TEST(ViewsMatchState, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
   TestConsole console = script::elected();
   console.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
   bool was_under_way = false;
@@ -221,7 +221,7 @@ TEST(TwoTruths, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
                       "received 2; awaits new events"));
 }
 
-TEST(TwoTruths, ACanceledWatchIsShownAsEndedOnItsClientsCard) {
+TEST(ViewsMatchState, ACanceledWatchIsShownAsEndedOnItsClientsCard) {
   TestConsole console = script::elected();
   console.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
   const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
@@ -229,7 +229,7 @@ TEST(TwoTruths, ACanceledWatchIsShownAsEndedOnItsClientsCard) {
 }
 
 // Who joins hears first of its cluster, and then whether it has a vote there.
-TEST(TwoTruths, AnElectionIsOfferedOnlyToMembersThatCanCampaign) {
+TEST(ViewsMatchState, AnElectionIsOfferedOnlyToMembersThatCanCampaign) {
   const auto campaign = script::parse_command_text("menu", "campaign n4");
   ASSERT_TRUE(campaign);
   for (const char* as : {"", " --learner"}) {
@@ -247,7 +247,7 @@ TEST(TwoTruths, AnElectionIsOfferedOnlyToMembersThatCanCampaign) {
   }
 }
 
-TEST(TwoTruths, TheVoteTallySaysWasElectedOnceTheWinnerNoLongerLeads) {
+TEST(ViewsMatchState, TheVoteTallySaysWasElectedOnceTheWinnerNoLongerLeads) {
   Ballot ballot{.candidate = 3,
                 .term = 2,
                 .votes = {{.member = 3, .mark = Vote::Mark::Yes},

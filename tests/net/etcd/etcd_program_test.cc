@@ -204,9 +204,9 @@ TEST(ProgramEtcd, TheJoinCommandTurnsAProcessRecordingIntoAReplayableRun) {
   EXPECT_NE(none.words.find("the first line of a saved run"), std::string::npos) << none.words;
 }
 
-class ProgramEtcdAsked : public testing::WithEtcdctl {};
+class RunningEtcdProgram : public testing::WithEtcdctl {};
 
-TEST_F(ProgramEtcdAsked, ListensOnAUnixSocket) {
+TEST_F(RunningEtcdProgram, ListensOnAUnixSocket) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(),
                   "--listen-client-urls unix://localhost:1 "
@@ -219,7 +219,7 @@ TEST_F(ProgramEtcdAsked, ListensOnAUnixSocket) {
   EXPECT_EQ(put.words, "OK\n");
 }
 
-TEST_F(ProgramEtcdAsked, ASimpleTokenHasTheConfiguredTtl) {
+TEST_F(RunningEtcdProgram, ASimpleTokenHasTheConfiguredTtl) {
   const TempDirectory folder;
   // At the default cost, a sanitized build spends the whole TTL on checking the password.
   const Etcd etcd(folder.path(), kAnyPort + "--auth-token-ttl 2 --bcrypt-cost 4");
@@ -246,7 +246,7 @@ TEST_F(ProgramEtcdAsked, ASimpleTokenHasTheConfiguredTtl) {
   EXPECT_EQ(shell(ask).words, "200\n200\n200\n401\n");
 }
 
-TEST_F(ProgramEtcdAsked, ForceNewClusterTurnsOneMemberIntoACluster) {
+TEST_F(RunningEtcdProgram, ForceNewClusterTurnsOneMemberIntoACluster) {
   const TempDirectory folder;
   std::string data;
   {
@@ -270,7 +270,7 @@ TEST_F(ProgramEtcdAsked, ForceNewClusterTurnsOneMemberIntoACluster) {
 }
 
 // Who puts back an old store behind a newer snapshot of the log is told which file would be needed.
-TEST_F(ProgramEtcdAsked, ABackendOlderThanTheWalSnapshotFailsStartup) {
+TEST_F(RunningEtcdProgram, ABackendOlderThanTheWalSnapshotFailsStartup) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--data-dir a --snapshot-count 5";
   const std::string store = folder.path() + "/a/member/snap/db";
@@ -296,7 +296,7 @@ TEST_F(ProgramEtcdAsked, ABackendOlderThanTheWalSnapshotFailsStartup) {
       << third.words();
 }
 
-TEST_F(ProgramEtcdAsked, AGracefulStopCommitsTheNewestKeys) {
+TEST_F(RunningEtcdProgram, AGracefulStopCommitsTheNewestKeys) {
   for (const std::string release : {"3.4", "3.6"}) {
     const TempDirectory folder;
     Etcd one(folder.path(), text("{}--logger zap --data-dir a --as {}", kAnyPort, release));
@@ -311,7 +311,7 @@ TEST_F(ProgramEtcdAsked, AGracefulStopCommitsTheNewestKeys) {
 }
 
 // The WAL's disk has failed or been removed, and the backend is on another.
-TEST_F(ProgramEtcdAsked, ASingleMemberKeepsItsKeysWhenItsWalIsMissing) {
+TEST_F(RunningEtcdProgram, ASingleMemberKeepsItsKeysWhenItsWalIsMissing) {
   for (const std::string& more : {std::string(), std::string(" --wal-dir log")}) {
     const TempDirectory folder;
     const std::string flags = text("{}--data-dir a{}", kAnyPort, more);
@@ -333,7 +333,7 @@ TEST_F(ProgramEtcdAsked, ASingleMemberKeepsItsKeysWhenItsWalIsMissing) {
   }
 }
 
-TEST_F(ProgramEtcdAsked, AClusterMemberWithoutItsWalRefusesToStartAndKeepsItsStore) {
+TEST_F(RunningEtcdProgram, AClusterMemberWithoutItsWalRefusesToStartAndKeepsItsStore) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--members 3 --data-dir three";
   const std::string path = folder.path() + "/three/n2/member/snap/db";
@@ -361,7 +361,7 @@ TEST_F(ProgramEtcdAsked, AClusterMemberWithoutItsWalRefusesToStartAndKeepsItsSto
 }
 
 // Without a key it may still have voted.
-TEST_F(ProgramEtcdAsked, AClusterMemberWithoutItsWalRefusesToStartEvenWithoutKeys) {
+TEST_F(RunningEtcdProgram, AClusterMemberWithoutItsWalRefusesToStartEvenWithoutKeys) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--members 3 --data-dir three";
   {
@@ -376,7 +376,7 @@ TEST_F(ProgramEtcdAsked, AClusterMemberWithoutItsWalRefusesToStartEvenWithoutKey
   EXPECT_TRUE(second.says("the member's WAL is missing")) << second.words();
 }
 
-TEST_F(ProgramEtcdAsked, AWalFromAnotherClusterIsRejectedAndTheBackendIsUnchanged) {
+TEST_F(RunningEtcdProgram, AWalFromAnotherClusterIsRejectedAndTheBackendIsUnchanged) {
   const TempDirectory folder;
   const auto flags = [](const std::string& name) {
     return kAnyPort + "--data-dir " + name + " --initial-cluster-token " + name;

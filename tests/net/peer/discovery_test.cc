@@ -12,7 +12,7 @@ namespace {
 using testing::Etcd;
 using testing::kReady;
 
-class Discovery : public testing::Others {
+class Discovery : public testing::ProcessCluster {
  protected:
   static constexpr std::size_t kRegistry = 3;
 
@@ -58,12 +58,12 @@ class Discovery : public testing::Others {
 };
 
 // These tests need no upstream etcd programs.
-class DiscoveryInOurs : public Discovery {
+class DiscoveryServedByOrrery : public Discovery {
  protected:
   void SetUp() override {}
 };
 
-TEST_F(DiscoveryInOurs, TwoMembersBecomeOneCluster) {
+TEST_F(DiscoveryServedByOrrery, TwoMembersBecomeOneCluster) {
   start_registry("2", ours_);
   for (std::size_t at = 0; at < 2; ++at) {
     find_others(at, " --heartbeat-interval 20 --election-timeout 200");
@@ -77,7 +77,7 @@ TEST_F(DiscoveryInOurs, TwoMembersBecomeOneCluster) {
   EXPECT_NE(found.find(text(R"("value":"{}")", base64("1"))), std::string::npos) << found;
 }
 
-TEST_F(DiscoveryInOurs, StartupFailsWhenTheDiscoverySizeKeyIsMissing) {
+TEST_F(DiscoveryServedByOrrery, StartupFailsWhenTheDiscoverySizeKeyIsMissing) {
   start_registry("", ours_);
   find_others(0);
 

@@ -16,7 +16,7 @@
 
 namespace orrery::net::testing {
 
-class Others : public WithEtcdctl {
+class ProcessCluster : public WithEtcdctl {
  protected:
   static constexpr std::array<const char*, 4> kNames{"a", "b", "c", "d"};
 

@@ -19,10 +19,10 @@ namespace {
 
 using testing::Etcd;
 using testing::kReady;
-using testing::Others;
 using testing::Output;
+using testing::ProcessCluster;
 
-TEST_F(Others, ThreeProcessesFormAClusterThatSurvivesTheLossOfEach) {
+TEST_F(ProcessCluster, ThreeProcessesFormAClusterThatSurvivesTheLossOfEach) {
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) {
     ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
@@ -52,7 +52,7 @@ std::string id_in(const std::string& list, const std::string& address) {
   return list.substr(begin, list.find(',', begin) - begin);
 }
 
-TEST_F(Others, AMemberJoinsAsALearnerIsPromotedAndIsRemoved) {
+TEST_F(ProcessCluster, AMemberJoinsAsALearnerIsPromotedAndIsRemoved) {
   start(0, 1);
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   EXPECT_EQ(asked(0, "put before 1"), "OK\n");
@@ -73,7 +73,7 @@ TEST_F(Others, AMemberJoinsAsALearnerIsPromotedAndIsRemoved) {
 }
 
 // Without the leadership transfer, no leader would be elected within two seconds.
-TEST_F(Others, AStoppingLeaderTransfersItsLeadership) {
+TEST_F(ProcessCluster, AStoppingLeaderTransfersItsLeadership) {
   for (std::size_t at = 0; at < 3; ++at) {
     running_.at(at) =
         std::make_unique<Etcd>(folder_.path(), flags(at, 3) + " --election-timeout 5000");
@@ -89,7 +89,7 @@ TEST_F(Others, AStoppingLeaderTransfersItsLeadership) {
   EXPECT_EQ(ctl(clients_[(leader + 1) % 3], "--command-timeout=2s put a 1").words, "OK\n");
 }
 
-TEST_F(Others, ForceNewClusterRestartsOneOfThreeKilledMembersAloneWithItsData) {
+TEST_F(ProcessCluster, ForceNewClusterRestartsOneOfThreeKilledMembersAloneWithItsData) {
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady));
   EXPECT_EQ(asked(0, "put a 1"), "OK\n");
@@ -105,7 +105,7 @@ TEST_F(Others, ForceNewClusterRestartsOneOfThreeKilledMembersAloneWithItsData) {
   EXPECT_EQ(asked(0, "get a"), "a\n1\n");
 }
 
-TEST_F(Others, AWipedMemberCannotBootstrapAgain) {
+TEST_F(ProcessCluster, AWipedMemberCannotBootstrapAgain) {
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady));
   (void)running_[2]->end(SIGKILL);
@@ -116,7 +116,7 @@ TEST_F(Others, AWipedMemberCannotBootstrapAgain) {
   EXPECT_TRUE(running_[2]->says("has already been bootstrapped")) << running_[2]->words();
 }
 
-TEST_F(Others, RecordingsOfKilledAndRestartedProcessesJoinIntoOneReplayableRun) {
+TEST_F(ProcessCluster, RecordingsOfKilledAndRestartedProcessesJoinIntoOneReplayableRun) {
   is_recorded_ = true;
   for (std::size_t at = 0; at < 3; ++at) start(at, 3);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady));
@@ -141,7 +141,7 @@ TEST_F(Others, RecordingsOfKilledAndRestartedProcessesJoinIntoOneReplayableRun) 
   EXPECT_EQ(replayed.status, 0) << replayed.words;
 }
 
-TEST_F(Others, AnswersUnknownPeersAsEtcdDoes) {
+TEST_F(ProcessCluster, AnswersUnknownPeersAsEtcdDoes) {
   start(0, 1);
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const std::string head =
@@ -174,7 +174,7 @@ TEST_F(Others, AnswersUnknownPeersAsEtcdDoes) {
 }
 
 // One of three whose clock is behind and whose streams break, or carry nonsense.
-TEST_F(Others, TwoMembersContinueBesideAMisbehavingOne) {
+TEST_F(ProcessCluster, TwoMembersContinueBesideAMisbehavingOne) {
   const std::string port = peers_[2].substr(peers_[2].rfind(':') + 1);
   const Etcd odd(
       folder_.path(), port, "",
@@ -194,7 +194,7 @@ TEST_F(Others, TwoMembersContinueBesideAMisbehavingOne) {
   }
 }
 
-TEST_F(Others, MembersWithDifferentClusterTokensLogAClusterIdMismatch) {
+TEST_F(ProcessCluster, MembersWithDifferentClusterTokensLogAClusterIdMismatch) {
   start(0, 2);
   running_[1] =
       std::make_unique<Etcd>(folder_.path(), flags(1, 2) + " --initial-cluster-token other");
@@ -214,7 +214,7 @@ std::string on_small_disk(const std::string& folder) {
          "; exit $status' sh";
 }
 
-TEST_F(Others, AFullDiskStopsOnlyItsMemberWhichRestartsOnceThereIsSpace) {
+TEST_F(ProcessCluster, AFullDiskStopsOnlyItsMemberWhichRestartsOnceThereIsSpace) {
   std::filesystem::create_directories(folder_.path() + "/small");
   if (testing::shell("unshare -rmpf mount -t tmpfs none '" + folder_.path() + "/small'").status !=
       0) {

@@ -15,10 +15,10 @@ using testing::kReady;
 using testing::Output;
 using testing::shell;
 
-class SecureOthers : public testing::Others {
+class ProcessClusterOverTls : public testing::ProcessCluster {
  protected:
   void SetUp() override {
-    Others::SetUp();
+    ProcessCluster::SetUp();
     if (IsSkipped()) return;
     if (shell("openssl version").status != 0) GTEST_SKIP() << "no openssl program";
     scheme_ = "https://";
@@ -39,7 +39,7 @@ class SecureOthers : public testing::Others {
   std::string words(std::size_t at) const { return running_.at(at)->words(); }
 };
 
-TEST_F(SecureOthers, MembersWithCertificatesFromOneCaFormAClusterAndRejectOtherCallers) {
+TEST_F(ProcessClusterOverTls, MembersWithCertificatesFromOneCaFormAClusterAndRejectOtherCallers) {
   for (std::size_t at = 0; at < 3; ++at) start_with(at, shown("server"));
 
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
@@ -56,7 +56,7 @@ TEST_F(SecureOthers, MembersWithCertificatesFromOneCaFormAClusterAndRejectOtherC
 }
 
 // What one of them lacks comes as a snapshot: many records of TLS, in one request.
-TEST_F(SecureOthers, ALaggingMemberCatchesUpFromALargeSnapshotOverTls) {
+TEST_F(ProcessClusterOverTls, ALaggingMemberCatchesUpFromALargeSnapshotOverTls) {
   const std::string more = shown("server") + " --snapshot-count 10 --snapshot-catchup-entries 5";
   for (std::size_t at = 0; at < 3; ++at) start_with(at, more);
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
@@ -77,7 +77,7 @@ TEST_F(SecureOthers, ALaggingMemberCatchesUpFromALargeSnapshotOverTls) {
   EXPECT_EQ(same, std::vector<std::string>(3, same.front()));
 }
 
-TEST_F(SecureOthers, APeerWithADisallowedNameIsRejectedWithTheReason) {
+TEST_F(ProcessClusterOverTls, APeerWithADisallowedNameIsRejectedWithTheReason) {
   start_with(0, shown("server") + "--peer-cert-allowed-cn server,root");
   start_with(1, shown("root") + "--peer-cert-allowed-cn server,root");
   start_with(2, shown("bob"));
@@ -90,7 +90,7 @@ TEST_F(SecureOthers, APeerWithADisallowedNameIsRejectedWithTheReason) {
 }
 
 // The certificates are for 127.0.0.1 and localhost; bob's is for another address.
-TEST_F(SecureOthers, ACertificateForAnotherAddressIsAcceptedOnlyWithoutSanVerification) {
+TEST_F(ProcessClusterOverTls, ACertificateForAnotherAddressIsAcceptedOnlyWithoutSanVerification) {
   const Output made = shell(
       "cd '" + folder_.path() +
       "' && printf 'subjectAltName=IP:192.0.2.1' > elsewhere && openssl x509 -req -in bob.csr "
@@ -108,14 +108,14 @@ TEST_F(SecureOthers, ACertificateForAnotherAddressIsAcceptedOnlyWithoutSanVerifi
   EXPECT_TRUE(running_[0]->says(R"(\"127.0.0.1\" does not match any name)")) << words(0);
 }
 
-TEST_F(SecureOthers, MembersWithPeerAutoTlsFormAClusterAndCommitAWrite) {
+TEST_F(ProcessClusterOverTls, MembersWithPeerAutoTlsFormAClusterAndCommitAWrite) {
   for (std::size_t at = 0; at < 3; ++at) start_with(at, " --peer-auto-tls");
 
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
   EXPECT_EQ(asked(1, "put a 1"), "OK\n");
 }
 
-TEST_F(SecureOthers, AnOrreryMemberJoinsTwoUpstreamMembers) {
+TEST_F(ProcessClusterOverTls, AnOrreryMemberJoinsTwoUpstreamMembers) {
   const std::string upstream = std::string("'") + ORRERY_STOCK_FOLDER + "/usr/bin/etcd'";
   for (std::size_t at = 0; at < 2; ++at) {
     running_.at(at) =

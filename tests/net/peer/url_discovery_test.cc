@@ -16,7 +16,7 @@ using testing::Etcd;
 using testing::kReady;
 using testing::shell;
 
-class UrlDiscovery : public testing::Others {
+class UrlDiscovery : public testing::ProcessCluster {
  protected:
   static constexpr std::size_t kService = 3;
 

@@ -28,7 +28,7 @@ using testing::Line;
 using testing::TempDirectory;
 using testing::Terminal;
 
-TEST(Surroundings, NotifiesSystemdWhenReady) {
+TEST(ProcessEnvironment, NotifiesSystemdWhenReady) {
   const TempDirectory folder;
   std::filesystem::create_directories(folder.path());
   const std::string path = folder.path() + "/notify";
@@ -53,7 +53,7 @@ TEST(Surroundings, NotifiesSystemdWhenReady) {
 const std::string kElsewhere =
     "--listen-client-urls http://192.0.2.1:2379 --advertise-client-urls http://192.0.2.1:2379 ";
 
-TEST(Surroundings, ANonLoopbackAddressNeedsListenAnyOnlyAtATerminal) {
+TEST(ProcessEnvironment, ANonLoopbackAddressNeedsListenAnyOnlyAtATerminal) {
   const TempDirectory folder;
   const Etcd started(folder.path(), kElsewhere);
   EXPECT_TRUE(started.says("tcp 192.0.2.1:2379")) << started.words();
@@ -69,9 +69,9 @@ TEST(Surroundings, ANonLoopbackAddressNeedsListenAnyOnlyAtATerminal) {
   EXPECT_EQ(typed.end(), 2);
 }
 
-class LogElsewhere : public testing::WithEtcdctl {};
+class SeparateWalDir : public testing::WithEtcdctl {};
 
-TEST_F(LogElsewhere, AMemberRecoversFromASeparateWalDirAfterAKill) {
+TEST_F(SeparateWalDir, AMemberRecoversFromASeparateWalDirAfterAKill) {
   const TempDirectory folder;
   const std::string flags = kAnyPort + "--data-dir data --wal-dir log ";
   {
@@ -96,7 +96,7 @@ double cpu_seconds_of(const std::string& page) {
   return figure_of(page, "process_cpu_seconds_total");
 }
 
-TEST(Surroundings, TheServerRaisesItsLimitOfOpenFiles) {
+TEST(ProcessEnvironment, TheServerRaisesItsLimitOfOpenFiles) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort, "ulimit -Sn 48; ulimit -Hn 200;");
 
@@ -105,7 +105,7 @@ TEST(Surroundings, TheServerRaisesItsLimitOfOpenFiles) {
   EXPECT_EQ(figure_of(page, "process_max_fds"), 200) << page;
 }
 
-TEST(Surroundings, AServerOutOfFileDescriptorsWaitsInsteadOfSpinning) {
+TEST(ProcessEnvironment, AServerOutOfFileDescriptorsWaitsInsteadOfSpinning) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort, "ulimit -n 48;");
   const std::string at = etcd.endpoint();

@@ -32,7 +32,7 @@ rpc::DeleteRangeResponse erased(std::int64_t deleted, std::int64_t revision) {
   return response;
 }
 
-TEST(Acknowledged, APutImpliesAnEventWithItsValueLeaseAndRevision) {
+TEST(ImpliedEvents, APutImpliesAnEventWithItsValueLeaseAndRevision) {
   rpc::PutRequest request = put("a", "1");
   request.lease = LeaseId(7);
   rpc::PutResponse response;
@@ -46,13 +46,13 @@ TEST(Acknowledged, APutImpliesAnEventWithItsValueLeaseAndRevision) {
   EXPECT_EQ(events[0].kv.value, Blob("1"));
 }
 
-TEST(Acknowledged, APutWithIgnoreValueImpliesNoEvent) {
+TEST(ImpliedEvents, APutWithIgnoreValueImpliesNoEvent) {
   rpc::PutRequest request = put("a", "");
   request.ignore_value = true;
   EXPECT_TRUE(events_told_of(request, rpc::PutResponse{}).empty());
 }
 
-TEST(Acknowledged, ADeleteImpliesADeleteEventOnlyIfItDeletedAKey) {
+TEST(ImpliedEvents, ADeleteImpliesADeleteEventOnlyIfItDeletedAKey) {
   const auto events = events_told_of(erase("a"), erased(1, 6));
 
   ASSERT_EQ(events.size(), 1U);
@@ -60,7 +60,7 @@ TEST(Acknowledged, ADeleteImpliesADeleteEventOnlyIfItDeletedAKey) {
   EXPECT_TRUE(events_told_of(erase("a"), erased(0, 6)).empty());
 }
 
-TEST(Acknowledged, OnlyTheExecutedBranchOfATransactionCountsAsAcknowledgedWrites) {
+TEST(ImpliedEvents, OnlyTheExecutedBranchOfATransactionCountsAsAcknowledgedWrites) {
   rpc::TxnRequest inner;
   inner.success = {{put("c", "3")}};
   rpc::TxnRequest txn;

@@ -12,9 +12,9 @@ namespace orrery::narration::testing {
 namespace {
 
 // Members whose programs say what a test wants.
-class ToldPrograms : public ::testing::Test {
+class ExternalNodeNarration : public ::testing::Test {
  protected:
-  ToldPrograms() : run_(config()) {}
+  ExternalNodeNarration() : run_(config()) {}
 
   void perform(const sim::Action& action) {
     const auto done = run_.perform(action);
@@ -43,7 +43,7 @@ class ToldPrograms : public ::testing::Test {
   }
 };
 
-TEST_F(ToldPrograms, TheNarrationOfAnExternalNodesCrashAndRestartListsWhatIsOnItsDisk) {
+TEST_F(ExternalNodeNarration, TheNarrationOfAnExternalNodesCrashAndRestartListsWhatIsOnItsDisk) {
   say(1, R"([{"save": {"term": 2, "1": "a", "2": "b"}}])");
   say(2, "[]");
   say(3, "[]");
@@ -60,7 +60,7 @@ TEST_F(ToldPrograms, TheNarrationOfAnExternalNodesCrashAndRestartListsWhatIsOnIt
             "the state that it had saved to disk, in its `start` event.");
 }
 
-TEST_F(ToldPrograms, TheNarrationOfAnExternalNodesCrashOmitsWritesThatHadNotReachedDisk) {
+TEST_F(ExternalNodeNarration, TheNarrationOfAnExternalNodesCrashOmitsWritesThatHadNotReachedDisk) {
   say(1, R"([{"save": {"vote": "n2"}}])");
   say(2, "[]");
   say(3, "[]");
@@ -73,7 +73,7 @@ TEST_F(ToldPrograms, TheNarrationOfAnExternalNodesCrashOmitsWritesThatHadNotReac
 }
 
 // n2 votes for n1, loses power, and votes for n3.
-TEST_F(ToldPrograms, WhyTracesTwoLeadersToADoubleVote) {
+TEST_F(ExternalNodeNarration, WhyTracesTwoLeadersToADoubleVote) {
   say(1, R"([{"set": "a", "ms": 5}, {"show": {"role": "leader", "term": 1}}])");
   say(2, R"([{"show": {"term": 1, "vote": "n1"}}])");
   say(3, R"([{"set": "a", "ms": 9}])");

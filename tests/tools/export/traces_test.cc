@@ -80,7 +80,7 @@ TEST(Svg, DrawsNarratedStepsInsideThePicture) {
   EXPECT_LT(number_behind(picture.rfind("cx=")), number_behind(place_of(picture, "width=")));
 }
 
-TEST(Words, AKeyRangeIsDescribedAsAKeyAPrefixAnIntervalOrOpenEnded) {
+TEST(ExportDescriptions, AKeyRangeIsDescribedAsAKeyAPrefixAnIntervalOrOpenEnded) {
   const BytesView zero("\0", 1);
   EXPECT_EQ(range_words("a", ""), "a");
   EXPECT_EQ(range_words("a", "b"), "a*");
@@ -89,7 +89,7 @@ TEST(Words, AKeyRangeIsDescribedAsAKeyAPrefixAnIntervalOrOpenEnded) {
   EXPECT_EQ(range_words(zero, zero), "all keys");
 }
 
-TEST(Words, ListingAlarmsIsNotAWrite) {
+TEST(ExportDescriptions, ListingAlarmsIsNotAWrite) {
   const auto asks = [](rpc::AlarmAction action) {
     rpc::AlarmRequest request;
     request.action = action;

@@ -15,14 +15,14 @@
 namespace orrery::importer {
 namespace {
 
-class FoundMembers : public testing::Test {
+class ImportedClusterTest : public testing::Test {
  protected:
   std::string in(const std::string& name) const { return scratch_.folder() + "/" + name; }
 
   platform::TempDirectory scratch_;
 };
 
-TEST_F(FoundMembers, DataDirsOfOneClusterAreImportedWithTheirMemberNamesAndPeerUrls) {
+TEST_F(ImportedClusterTest, DataDirsOfOneClusterAreImportedWithTheirMemberNamesAndPeerUrls) {
   course::played({"cluster 3", "until leader != none within 5s", "put a 1", "run 300ms",
                   "eject n2 " + in("b"), "eject n1 " + in("c"), "eject n3 " + in("a")});
 
@@ -36,7 +36,7 @@ TEST_F(FoundMembers, DataDirsOfOneClusterAreImportedWithTheirMemberNamesAndPeerU
   EXPECT_EQ(found->config.places[1].peer_url, "http://127.0.0.1:22380");
 }
 
-TEST_F(FoundMembers, AMemberInTheStoreButNotInTheRaftConfigurationIsReportedAsAZombie) {
+TEST_F(ImportedClusterTest, AMemberInTheStoreButNotInTheRaftConfigurationIsReportedAsAZombie) {
   course::played({"cluster 3", "until leader != none within 5s", "run 6s",
                   "member remove b71f75320dc06a6c", "run 1s", "eject n3 " + in("a")});
   const auto found = find_members({in("a")});
@@ -52,9 +52,9 @@ TEST_F(FoundMembers, AMemberInTheStoreButNotInTheRaftConfigurationIsReportedAsAZ
 }
 
 // A member with one key, left behind.
-class FoundMember1 : public FoundMembers {
+class ImportedMemberTest : public ImportedClusterTest {
  protected:
-  FoundMember1() {
+  ImportedMemberTest() {
     course::played({"cluster 1", "until leader != none within 5s", "put key treasure", "run 300ms",
                     "eject n1 " + in("data")});
   }
@@ -74,7 +74,7 @@ class FoundMember1 : public FoundMembers {
   }
 };
 
-TEST_F(FoundMember1, ADataDirIsLocatedFromAParentFolderASubfolderOrItsDbFile) {
+TEST_F(ImportedMemberTest, ADataDirIsLocatedFromAParentFolderASubfolderOrItsDbFile) {
   EXPECT_TRUE(has_key(in("data")));
   EXPECT_TRUE(has_key(in("data") + "/member"));
   EXPECT_TRUE(has_key(in("data") + "/member/snap/db"));
@@ -83,7 +83,7 @@ TEST_F(FoundMember1, ADataDirIsLocatedFromAParentFolderASubfolderOrItsDbFile) {
   EXPECT_TRUE(has_key(in("backup")));
 }
 
-TEST_F(FoundMember1, TheWalMayBeInASeparateDirectory) {
+TEST_F(ImportedMemberTest, TheWalMayBeInASeparateDirectory) {
   std::filesystem::rename(in("data/member/wal"), in("log"));
 
   EXPECT_TRUE(has_key(in("data") + " " + in("log")));
@@ -105,7 +105,7 @@ TEST_F(FoundMember1, TheWalMayBeInASeparateDirectory) {
           ": this directory contains only a WAL; also name the data directory that it belongs to");
 }
 
-TEST_F(FoundMember1, ADataDirIsLocatedInsideAnArchive) {
+TEST_F(ImportedMemberTest, ADataDirIsLocatedInsideAnArchive) {
   course::NamedFiles files;
   for (const auto& one : std::filesystem::recursive_directory_iterator(in("data"))) {
     if (!one.is_regular_file() || one.path().extension() == ".tmp") continue;
@@ -127,7 +127,7 @@ TEST_F(FoundMember1, ADataDirIsLocatedInsideAnArchive) {
             in("other.zip") + ": contains neither a data directory (member/wal) nor a snapshot");
 }
 
-TEST_F(FoundMembers, DataDirsOfTwoClustersAreRefusedWithAdviceToOpenThemSeparately) {
+TEST_F(ImportedClusterTest, DataDirsOfTwoClustersAreRefusedWithAdviceToOpenThemSeparately) {
   course::played(
       {"cluster 1", "until leader != none within 5s", "settle", "eject n1 " + in("alone")});
   course::played(

@@ -34,14 +34,14 @@ void go_on(sim::World& world, const NodeProcessPool& node_pool, int steps) {
   }
 }
 
-class Companies : public ::testing::Test {
+class NodeProcessPoolTest : public ::testing::Test {
  protected:
   void SetUp() override {
     if (!platform::why_not_sandboxed().empty()) GTEST_SKIP() << platform::why_not_sandboxed();
   }
 };
 
-TEST_F(Companies, RunsAProcessForEveryMember) {
+TEST_F(NodeProcessPoolTest, RunsAProcessForEveryMember) {
   sim::World world =
       world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)", 3);
   const NodeProcessPool node_pool;
@@ -52,7 +52,7 @@ TEST_F(Companies, RunsAProcessForEveryMember) {
   EXPECT_EQ(world.member(3).program()->told, 3U);
 }
 
-TEST_F(Companies, ReplaysEventsToAProcessAfterTimeTravel) {
+TEST_F(NodeProcessPoolTest, ReplaysEventsToAProcessAfterTimeTravel) {
   sim::World world = world_of(R"(while read -r e; do echo "[{\"set\": \"a\", \"ms\": 5}]"; done)");
   const NodeProcessPool node_pool;
   go_on(world, node_pool, 2);
@@ -65,7 +65,7 @@ TEST_F(Companies, ReplaysEventsToAProcessAfterTimeTravel) {
   EXPECT_EQ(then.digest(), world.digest());
 }
 
-TEST_F(Companies, ANondeterministicReplyPanicsTheMemberWithBothReplies) {
+TEST_F(NodeProcessPoolTest, ANondeterministicReplyPanicsTheMemberWithBothReplies) {
   sim::World world = world_of(
       R"(n=0; while read -r e; do n=$((n+1)); echo "[{\"set\": \"a\", \"ms\": 5}, {\"note\": \"$n\"}]"; done)");
   const NodeProcessPool node_pool;
@@ -82,7 +82,7 @@ TEST_F(Companies, ANondeterministicReplyPanicsTheMemberWithBothReplies) {
             "during this run, use `rerun`");
 }
 
-TEST_F(Companies, ReportsHowAProgramEnded) {
+TEST_F(NodeProcessPoolTest, ReportsHowAProgramEnded) {
   sim::World world = world_of("read -r e; echo oops >&2; exit 4");
   const NodeProcessPool node_pool;
 
@@ -94,7 +94,7 @@ TEST_F(Companies, ReportsHowAProgramEnded) {
             "n1 ended in event 1 (exit status 4): oops");
 }
 
-TEST_F(Companies, ReportsAMissingProgram) {
+TEST_F(NodeProcessPoolTest, ReportsAMissingProgram) {
   sim::WorldConfig config;
   config.members = 1;
   config.program = "no-such-program-here node.py";

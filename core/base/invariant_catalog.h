@@ -380,8 +380,13 @@ constexpr const Invariant* find_invariant(std::string_view name) {
 
 // "StateEq"_invariant yields the name, and fails to compile if no invariant has that name.
 consteval const char* operator""_invariant(const char* name, std::size_t size) {
-  if (find_invariant({name, size}) == nullptr) throw "no invariant has this name";
-  return name;
+  // With UndefinedBehaviorSanitizer, g++ cannot compare find_invariant's pointer with null at compile time.
+  for (const InvariantGroup& group : kInvariantGroups) {
+    for (const Invariant& invariant : group.invariants) {
+      if (invariant.name == std::string_view(name, size)) return name;
+    }
+  }
+  throw "no invariant has this name";
 }
 
 }  // namespace orrery

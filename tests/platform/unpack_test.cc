@@ -63,7 +63,7 @@ std::string gzip_of(const std::string& bytes, int window = MAX_WBITS + 16) {
 
 std::string little(std::size_t value, int bytes) {
   std::string out;
-  for (int i = 0; i < bytes; ++i) out += static_cast<char>(value >> (8 * i));
+  for (int i = 0; i < bytes; ++i, value >>= 8U) out += static_cast<char>(value);
   return out;
 }
 

@@ -46,7 +46,7 @@ std::string role_lines(const trace::PermissionCheck& check) {
                             narration::range_words(one.key, one.range_end)));
     }
     out += text("  role {}: {}\n", narration::shown(roles[i].role),
-                roles[i].role == auth::kRoot ? "everything" : first_few(std::move(grants)));
+                roles[i].role == auth::kRoot ? "everything" : first_few(grants));
   }
   if (roles.size() > kMostListed) out += text("  and {} more roles\n", roles.size() - kMostListed);
   return out;

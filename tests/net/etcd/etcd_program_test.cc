@@ -420,8 +420,9 @@ TEST(ProgramEtcd, ADefragmentationFailsOnAFullDiskAndTheMemberKeepsServing) {
   const auto post = [&](const std::string& path, const std::string& body) {
     return answer(endpoint, "POST /v3/" + path, "Connection: close\r\n", body);
   };
+  // The values must not decode to zeros, which become holes in the file and take no space.
   const auto put = [&](const char* key, std::size_t size) {
-    return post("kv/put", text(R"({{"key":"{}","value":"{}"}})", key, std::string(size, 'A')));
+    return post("kv/put", text(R"({{"key":"{}","value":"{}"}})", key, std::string(size, 'x')));
   };
   for (const char* key : {"YQ==", "Yg=="}) ASSERT_TRUE(put(key, 1'200'000).starts_with("200 "));
 

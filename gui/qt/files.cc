@@ -336,7 +336,7 @@ void MainWindow::play_script(const QString& path) {
 void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto bytes = platform::read_file(run.toStdString());
   if (!bytes) return notices_->complain(bytes.error());
-  const auto agreed = course::code::agreed_part(run.toStdString(), *bytes);
+  const auto agreed = course::function_grader::agreed_part(run.toStdString(), *bytes);
   if (!agreed) return notices_->complain(agreed.error());
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"watched.orrery"_s);
@@ -346,7 +346,8 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   if (!opened) return notices_->complain(opened.error());
   show_view(WindowView::Overview);
   const auto& lines = session_->branch().commands;
-  const auto begin = std::ranges::find(lines, course::code::kBegin, &sim::CommandMark::line);
+  const auto begin =
+      std::ranges::find(lines, course::function_grader::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
   watched_run_ = session_->runs();
   notices_->tell(

@@ -432,10 +432,11 @@ TEST(Plagiarism, ACopiedRecordNamesItsOriginalStudent) {
 
 TEST(UnmodifiedStarter, IgnoresCommentsAndWhitespaceButNotCode) {
   const std::string given = "// Write it here.\nint one() {\n  return 0;  // yours\n}\n";
-  EXPECT_TRUE(code::is_untouched(given, given));
-  EXPECT_TRUE(code::is_untouched("/* Anna */\r\nint one() { return 0; }\r\n", given));
-  EXPECT_FALSE(code::is_untouched("int one() { return 1; }", given));
-  EXPECT_FALSE(code::is_untouched("const char* a = \"// x\";", "const char* a = \"// y\";"));
+  EXPECT_TRUE(function_grader::is_untouched(given, given));
+  EXPECT_TRUE(function_grader::is_untouched("/* Anna */\r\nint one() { return 0; }\r\n", given));
+  EXPECT_FALSE(function_grader::is_untouched("int one() { return 1; }", given));
+  EXPECT_FALSE(
+      function_grader::is_untouched("const char* a = \"// x\";", "const char* a = \"// y\";"));
 }
 
 }  // namespace

@@ -106,13 +106,13 @@ TEST(ProgramFuzzer, FindsNothingInTheReferenceSolution) {
   }
 }
 
-code::CodeGrade grade_of_mistake(int lab, const std::string& mistake) {
+function_grader::CodeGrade grade_of_mistake(int lab, const std::string& mistake) {
   const std::string wrong = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/wrong.py' ";
   return grade_program(*find_stage(lab), wrong + mistake).value();
 }
 
 TEST(RaftGrader, AStrayPrintIsReportedAsAProtocolErrorAndNothingElse) {
-  const code::CodeGrade grade = grade_of_mistake(24, "21-answers");
+  const function_grader::CodeGrade grade = grade_of_mistake(24, "21-answers");
   ASSERT_EQ(grade.lost.size(), 6U);
   EXPECT_EQ(grade.lost.front().name, kProtocolError);
   EXPECT_THAT(grade.lost.front().why, HasSubstr("became leader"));
@@ -122,7 +122,7 @@ TEST(RaftGrader, AStrayPrintIsReportedAsAProtocolErrorAndNothingElse) {
 }
 
 TEST(RaftGrader, AFigure8FailureNamesTheCommitThatCausedIt) {
-  const code::CodeGrade grade = grade_of_mistake(25, "25-old-term");
+  const function_grader::CodeGrade grade = grade_of_mistake(25, "25-old-term");
   ASSERT_FALSE(grade.lost.empty());
   EXPECT_THAT(grade.lost.front().why,
               HasSubstr("before it had committed an entry of its own term"));

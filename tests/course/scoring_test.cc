@@ -17,7 +17,7 @@
 #include "script/console/runs/saved_run.h"
 #include "tests/course/played.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 namespace {
 
 TEST(Points, EveryGradedPointHasADescription) {
@@ -165,4 +165,4 @@ TEST(Judge, OpensAFailedRunAtItsLastStepAndReadsCommands) {
 }
 
 }  // namespace
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

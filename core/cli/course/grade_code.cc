@@ -29,10 +29,10 @@ namespace orrery::cli {
 
 namespace {
 
-using course::code::CodeGrade;
-using course::code::Executable;
-using course::code::LostRule;
-using course::code::Task;
+using course::function_grader::CodeGrade;
+using course::function_grader::Executable;
+using course::function_grader::LostRule;
+using course::function_grader::Task;
 
 // Saves the runs that show lost points, numbered like the points from 1.
 class LostRuns {
@@ -152,7 +152,7 @@ void tell_origin(const course::CodeOrigin& origin) {
 
 // The file's name says which function it is.
 Result<const Task*> task_of(const course::Lab& lab, const std::string& file) {
-  const std::vector<const Task*> tasks = course::code::tasks_in(lab.folder);
+  const std::vector<const Task*> tasks = course::function_grader::tasks_in(lab.folder);
   const std::string_view name = std::string_view(file).substr(platform::folder_of(file).size());
   std::string names;
   for (const Task* task : tasks) {
@@ -190,11 +190,12 @@ std::string json_of_function(const GradeOptions& options, const course::Lab& lab
 Result<void> save_page_core(const GradeOptions& options, const Task& task,
                             const std::string& scratch) {
   const std::string module = scratch + "/orrery.wasm";
-  const auto made = course::code::compile_for_page({.file = options.files.front(),
-                                                    .name = task.file(),
-                                                    .function = std::string(task.function),
-                                                    .build = options.page,
-                                                    .program = module});
+  const auto made =
+      course::function_grader::compile_for_page({.file = options.files.front(),
+                                                 .name = task.file(),
+                                                 .function = std::string(task.function),
+                                                 .build = options.page,
+                                                 .program = module});
   if (!made) return made;
   const auto bytes = platform::read_file(module);
   return bytes ? platform::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
@@ -239,7 +240,8 @@ int see_program(const GradeOptions& options, const std::string& folder, const st
               "program's; first run `orrery grade {} -- {}`",
               options.what, whose, shell_word(options.what), shell_command(options.program))});
   }
-  const std::string story = script::show_story(timeline, course::code::presses_of(timeline));
+  const std::string story =
+      script::show_story(timeline, course::function_grader::presses_of(timeline));
   out(text("These events led to the failure:\n\n{}\n", story));
   Repl conversation(session, terminal_style());
   // Naming the program or its folder on the command line approves it.
@@ -260,7 +262,7 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
   const platform::TempDirectory scratch;
   const auto program = Executable::make(
       **task, file, scratch.folder(),
-      {.build = options.build, .given = course::code::given_file(lab.folder, **task)});
+      {.build = options.build, .given = course::function_grader::given_file(lab.folder, **task)});
   if (!program) return stopped(program.error());
   const LostRuns runs(options, lab, (*task)->name);
   if (options.see > 0) {

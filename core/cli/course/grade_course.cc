@@ -24,7 +24,7 @@ constexpr std::string_view kAllLabs = "all";
 course::ExpectedWork work_of_any_lab() {
   course::ExpectedWork out{.function = "a lab's function", .has_program = true};
   for (const course::Lab& one : course::all_labs()) out.lab_names.push_back(one.name);
-  for (const course::code::Task& task : course::code::all_tasks()) {
+  for (const course::function_grader::Task& task : course::function_grader::all_tasks()) {
     out.lab_names.emplace_back(task.name);
     out.beside_program.push_back(task.file());
   }

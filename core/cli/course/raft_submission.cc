@@ -100,8 +100,8 @@ platform::SandboxPaths rooms_of_member(const std::string& folder, const Language
   return out;
 }
 
-Result<course::code::CodeGrade> grade_here(const course::raft_grader::Stage& stage,
-                                           const std::string& folder) {
+Result<course::function_grader::CodeGrade> grade_here(const course::raft_grader::Stage& stage,
+                                                      const std::string& folder) {
   // Compilers need a writable location, such as Go's build cache.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
   ::setenv("TMPDIR", folder.c_str(), 1);
@@ -122,7 +122,7 @@ Result<course::code::CodeGrade> grade_here(const course::raft_grader::Stage& sta
   // These are lifetime limits of every process started from here on.
   platform::set_limit(RLIMIT_CPU, 120);
   platform::limit_own_memory(RLIMIT_DATA, std::uint64_t{2} << 30U);
-  Result<course::code::CodeGrade> out;
+  Result<course::function_grader::CodeGrade> out;
   const auto confined = platform::do_within(rooms_of_member(folder, languages), [&] {
     out = course::raft_grader::grade_program(stage, program);
   });
@@ -142,8 +142,8 @@ bool is_hand_in(const std::string& folder) {
   return platform::file_exists(folder + "/start");
 }
 
-Result<course::code::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
-                                              const std::string& handed_in) {
+Result<course::function_grader::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
+                                                         const std::string& handed_in) {
   if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   std::error_code error;
   const fs::path before = fs::current_path(error);

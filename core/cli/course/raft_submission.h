@@ -16,7 +16,7 @@ bool is_hand_in(const std::string& folder);
 std::vector<std::string> start_lines(const std::string& folder);
 
 // Changes the working directory to a copy of the folder while grading. Errors are written for the student.
-Result<course::code::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
-                                              const std::string& folder);
+Result<course::function_grader::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
+                                                         const std::string& folder);
 
 }  // namespace orrery::cli

@@ -17,8 +17,8 @@ namespace orrery::cli {
 namespace {
 
 // The lab's function that students write; null = it has none.
-const course::code::Task* function_of(const course::Lab& lab) {
-  const auto tasks = course::code::tasks_in(lab.folder);
+const course::function_grader::Task* function_of(const course::Lab& lab) {
+  const auto tasks = course::function_grader::tasks_in(lab.folder);
   return tasks.empty() ? nullptr : tasks.front();
 }
 
@@ -57,11 +57,11 @@ Recorded recorded_in(const course::StudentSubmission& one, const course::Lab& la
 
 // `rules` are all rules with their full points, named as `key` finds them in a lost one.
 template <class Key>
-void take_code_grade(const course::code::CodeGrade& grade, std::vector<course::CohortCheck> rules,
-                     Key key, course::CohortPart& out) {
+void take_code_grade(const course::function_grader::CodeGrade& grade,
+                     std::vector<course::CohortCheck> rules, Key key, course::CohortPart& out) {
   out.points = grade.points;
   std::size_t kept = out.most;
-  for (const course::code::LostRule& lost : grade.lost) {
+  for (const course::function_grader::LostRule& lost : grade.lost) {
     const std::string worth = lost.name.empty() ? "" : text(" ({})", lost.points);
     out.lost += course::as_reason(text("{}{}. {}", lost.title(), worth, lost.why));
     const auto rule = std::ranges::find(rules, key(lost), &course::CohortCheck::name);
@@ -74,15 +74,17 @@ void take_code_grade(const course::code::CodeGrade& grade, std::vector<course::C
 }
 
 // Errors: Io, if this machine cannot compile anything, which must not cost the student points.
-Result<course::CohortPart> graded_version(const course::Lab& lab, const course::code::Task& task,
+Result<course::CohortPart> graded_version(const course::Lab& lab,
+                                          const course::function_grader::Task& task,
                                           const course::SubmittedFile& version) {
   course::CohortPart out{.function = task.file(), .most = task.points.size()};
   const platform::TempDirectory scratch;
   const std::string file = text("{}/{}", scratch.folder(), task.file());
   const auto kept = platform::write_file(file, version.bytes);
-  const auto grade = kept ? course::code::grade_submission(
-                                task, file, {.given = course::code::given_file(lab.folder, task)})
-                          : fail(kept.error());
+  const auto grade =
+      kept ? course::function_grader::grade_submission(
+                 task, file, {.given = course::function_grader::given_file(lab.folder, task)})
+           : fail(kept.error());
   if (!grade && grade.error().code == Errc::Io) return fail(grade.error());
   if (!grade) {
     // The compiler saw the file under a different name than the student gave it.
@@ -92,7 +94,7 @@ Result<course::CohortPart> graded_version(const course::Lab& lab, const course::
     return out;
   }
   std::vector<course::CohortCheck> rules;
-  for (const course::code::GradedPoint& one : task.points) {
+  for (const course::function_grader::GradedPoint& one : task.points) {
     rules.push_back({std::string(one.says.empty() ? one.rule : one.says), 1, 1});
   }
   take_code_grade(*grade, std::move(rules), [](const auto& lost) { return lost.title(); }, out);
@@ -109,7 +111,7 @@ const course::SubmittedProgram& outermost(const std::vector<course::SubmittedPro
 }  // namespace
 
 course::ExpectedWork expected_work(const course::Lab& lab) {
-  const course::code::Task* task = function_of(lab);
+  const course::function_grader::Task* task = function_of(lab);
   course::ExpectedWork out{.function = task == nullptr ? "" : task->file(),
                            .has_program = course::raft_grader::find_stage(lab.number) != nullptr};
   for (const course::Lab& one : course::all_labs()) out.lab_names.push_back(one.name);

@@ -50,8 +50,8 @@ class SubmissionGrader {
 
   const GradeOptions* options_;
   const course::Lab* lab_;
-  const course::code::Task* task_;           // null = the lab has no function to write
-  const course::raft_grader::Stage* stage_;  // null = it is no Raft programming lab
+  const course::function_grader::Task* task_;  // null = the lab has no function to write
+  const course::raft_grader::Stage* stage_;    // null = it is no Raft programming lab
   bool counts_record_ = true;
   bool counts_code_ = false;
   std::map<std::string, course::CohortPart> code_scores_;  // by submission, from --code-scores

@@ -133,7 +133,7 @@ Result<NamedFiles> github_files(const Lab& lab, const std::string& source, bool 
   page += has_program
               ? "To move on to another lab, change `LAB` in the workflow.\n"
               : "Do the lab with `orrery lab . --record course.json`, and commit `course.json`.\n";
-  for (const code::Task* task : code::tasks_in(lab.folder)) {
+  for (const function_grader::Task* task : function_grader::tasks_in(lab.folder)) {
     files += " submission/hand-out/" + task->file();
     page += text("Write your function in `hand-out/{}`.\n", task->file());
   }

@@ -5,7 +5,7 @@
 #include "course/function_grader/task.h"
 #include "watch/store.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -266,4 +266,4 @@ std::span<const GradedPoint> catch_up_points() {
   return checks;
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -18,7 +18,7 @@
 #include "tools/fuzz/scenario_player.h"
 #include "tools/fuzz/shrink.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -151,4 +151,4 @@ Verdict try_point(const GradedPoint& point) {
   }
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

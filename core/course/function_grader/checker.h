@@ -5,12 +5,12 @@
 #include "course/function_grader/task.h"
 #include "course/function_grader/verdict.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 // Returns a verdict whatever the function does, unless it terminates the process.
 Verdict try_point(const GradedPoint& point);
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader
 
 // `judge try TASK POINT` checks one point inside the sandbox. `judge open FILE` opens a saved run at its last step in
 // the console.

@@ -18,7 +18,7 @@
 #include "script/language/completion.h"
 #include "script/language/parser.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -85,10 +85,10 @@ int open_run(const std::string& file) {
 
 }  // namespace
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader
 
 extern "C" int orrery_judge(int count, char** words) {
-  using namespace orrery::course::code;
+  using namespace orrery::course::function_grader;
   const std::span<char*> all(words, static_cast<std::size_t>(count));
   if (all.size() == 4 && std::string_view(all[1]) == "try") {
     return tell_point(all[2], static_cast<std::size_t>(std::stoul(all[3])));

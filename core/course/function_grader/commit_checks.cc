@@ -6,7 +6,7 @@
 #include "course/function_grader/task.h"
 #include "raft/replication.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -205,4 +205,4 @@ std::span<const GradedPoint> commit_points() {
   return checks;
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

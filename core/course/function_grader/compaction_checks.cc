@@ -8,7 +8,7 @@
 #include "course/function_grader/task.h"
 #include "mvcc/key_index.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -194,4 +194,4 @@ std::span<const GradedPoint> survivors_points() {
   return checks;
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -12,7 +12,7 @@
 #include "platform/sandbox/sandbox.h"
 #include "platform/user_directories.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -363,4 +363,4 @@ Result<void> compile(const Sources& sources) {
   return foreign.empty() ? Result<void>() : refusal_of_include(sources, foreign);
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -7,7 +7,7 @@
 
 #include "base/result.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 struct Sources {
   std::string file;      // the student's source file
@@ -32,4 +32,4 @@ std::string first_error(std::string_view report, std::string_view name, std::str
 // The prerequisites in the compiler's make dependency output.
 std::vector<std::string> included_files(std::string_view rules);
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -9,7 +9,7 @@
 #include "script/language/text/source_location.h"
 #include "sim/narration/narration.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -99,4 +99,4 @@ std::size_t presses_of(const sim::Timeline& shown) {
   return stops_between(shown, begin == lines.end() ? 0 : begin->at, shown.position()).size();
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -10,7 +10,7 @@
 #include "script/console/runs/saved_run.h"
 #include "sim/timeline.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 // Ends the setup, both in a point's scenario and in the saved run.
 inline constexpr std::string_view kBegin = "mark begin";
@@ -32,4 +32,4 @@ script::SavedRun step_by_step(const sim::Timeline& run);
 // Errors: the run cannot be parsed.
 Result<script::SavedRun> agreed_part(std::string_view file, std::string_view run);
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

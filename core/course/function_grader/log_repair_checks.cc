@@ -6,7 +6,7 @@
 #include "course/function_grader/raft_fixture.h"
 #include "course/function_grader/task.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -252,4 +252,4 @@ std::span<const GradedPoint> repair_points() {
   return checks;
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

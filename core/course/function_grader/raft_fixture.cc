@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "raft/raft.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -61,4 +61,4 @@ until leader == n1 within 1s
 )" + std::string(lines);
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -9,7 +9,7 @@
 
 #include "raft/state.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 // The term of each entry, from index 1.
 using Terms = std::vector<std::uint64_t>;
@@ -28,4 +28,4 @@ std::string text_of(const Terms& terms);
 // A three-member scenario that elects n1 and then runs these lines.
 std::string led_by_n1(std::string_view lines);
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

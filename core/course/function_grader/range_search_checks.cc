@@ -12,7 +12,7 @@
 #include "sim/narration/list_format.h"
 #include "watch/explain_match.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -207,4 +207,4 @@ std::span<const GradedPoint> search_points() {
   return checks;
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

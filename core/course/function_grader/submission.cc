@@ -10,7 +10,7 @@
 #include "platform/sandbox/sandbox.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -150,4 +150,4 @@ Result<CodeGrade> grade_submission(const Task& task, const std::string& file,
   return program->grade();
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

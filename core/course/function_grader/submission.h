@@ -12,7 +12,7 @@
 #include "base/result.h"
 #include "course/function_grader/task.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 struct LostRule {
   std::string rule = {};    // what should hold
@@ -69,4 +69,4 @@ class Executable {
 Result<CodeGrade> grade_submission(const Task& task, const std::string& file,
                                    const SubmissionOptions& options = {});
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 std::span<const Task> all_tasks() {
   static const std::array all{
@@ -23,4 +23,4 @@ const Task* find_task(std::string_view name) {
   return task == tasks.end() ? nullptr : &*task;
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

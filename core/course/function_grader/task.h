@@ -13,7 +13,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 // A failure that a check found in a run, and the step after which it is visible.
 struct Seen {
@@ -64,4 +64,4 @@ std::span<const GradedPoint> survivors_points();
 std::span<const GradedPoint> catch_up_points();
 std::span<const GradedPoint> search_points();
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

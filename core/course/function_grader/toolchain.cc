@@ -10,7 +10,7 @@
 #include "platform/real_path.h"
 #include "platform/sandbox/interpreter_shims.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -118,4 +118,4 @@ Result<Toolchain> find_toolchain(const std::string& build) {
       "later (without root: the package gxx of conda-forge) and grade again");
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 struct Toolchain {
   std::string compiler;                     // its path
@@ -27,4 +27,4 @@ Result<Toolchain> find_toolchain(const std::string& build);
 // Where the system keeps compilers, headers and libraries.
 std::vector<std::string> system_compiler_folders();
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -46,4 +46,4 @@ bool is_untouched(std::string_view source, std::string_view handed_out) {
   return bare(source) == bare(handed_out);
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -37,4 +37,4 @@ Result<Verdict> read_verdict(std::string_view said) {
   return fail(Errc::WrongUse, "the submitted function exited the process instead of returning");
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

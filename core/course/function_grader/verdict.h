@@ -7,7 +7,7 @@
 
 #include "base/result.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 struct Verdict {
   std::string why = {};  // empty = the point is won
@@ -23,4 +23,4 @@ std::string to_text(const Verdict& verdict);
 // Errors: the text is not a verdict, because the function terminated the process.
 Result<Verdict> read_verdict(std::string_view said);
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

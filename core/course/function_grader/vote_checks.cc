@@ -8,7 +8,7 @@
 #include "course/function_grader/task.h"
 #include "raft/election.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 
 namespace {
 
@@ -258,4 +258,4 @@ std::span<const GradedPoint> vote_points() {
   return checks;
 }
 
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -15,15 +15,15 @@ namespace orrery::course {
 namespace {
 
 // Platforms and students rename files, so the function's name decides.
-bool implements(const SubmittedFile& file, const code::Task& task) {
+bool implements(const SubmittedFile& file, const function_grader::Task& task) {
   return file.bytes.find(task.function) != std::string::npos || file.path.ends_with(task.file());
 }
 
 std::string stray_function_notes(const std::vector<SubmittedFile>& functions) {
   std::string notes;
   for (const SubmittedFile& file : functions) {
-    const auto is_its = [&](const code::Task& task) { return implements(file, task); };
-    if (std::ranges::none_of(code::all_tasks(), is_its)) {
+    const auto is_its = [&](const function_grader::Task& task) { return implements(file, task); };
+    if (std::ranges::none_of(function_grader::all_tasks(), is_its)) {
       notes += file.path + ": it defines no function of a lab\n";
     }
   }
@@ -67,7 +67,7 @@ StudentSubmission CourseSubmission::for_lab(const Lab& lab) const {
       out.records.push_back(all_->records[i]);
     }
   }
-  for (const code::Task* task : code::tasks_in(lab.folder)) {
+  for (const function_grader::Task* task : function_grader::tasks_in(lab.folder)) {
     std::ranges::copy_if(all_->functions, std::back_inserter(out.functions),
                          [&](const SubmittedFile& file) { return implements(file, *task); });
   }

@@ -82,12 +82,12 @@ std::size_t percent_shared(const std::string& solution, const CodeLines& starter
 CodeOrigin origin_of_function(const Lab& lab, const std::string& name, const SubmittedFile& file) {
   // A function is so short that anything less than equality can be a coincidence.
   for (const std::string& solution : solutions_of(lab.folder, name)) {
-    if (!code::is_untouched(file.bytes, solution)) continue;
+    if (!function_grader::is_untouched(file.bytes, solution)) continue;
     return {.remark = text("{} is the reference solution, apart from comments and whitespace.",
                            file.path)};
   }
   const auto starter = platform::read_file(text("{}/hand-out/{}", lab.folder, name));
-  if (code::is_untouched(file.bytes, starter.value_or(""))) return {};
+  if (function_grader::is_untouched(file.bytes, starter.value_or(""))) return {};
   CodeLines lines;
   add_code_lines(file.bytes, lines);
   return {.fingerprint = fingerprint_of(lines)};

@@ -32,9 +32,10 @@ Counterexample counterexample_of(const SafetyEvent& found, const sim::Timeline& 
   if (!hint.empty()) out.shown.why += " " + hint;
   if (found.step == 0) return out;
   const std::size_t end = std::min(found.step, run.position());
-  sim::Timeline shown = code::shown_up_to(run, end, begin);
-  if (code::presses_of(shown) > code::kMostPresses) shown = code::shown_up_to(run, end);
-  out.shown.presses = code::presses_of(shown);
+  sim::Timeline shown = function_grader::shown_up_to(run, end, begin);
+  if (function_grader::presses_of(shown) > function_grader::kMostPresses)
+    shown = function_grader::shown_up_to(run, end);
+  out.shown.presses = function_grader::presses_of(shown);
   // The debugger shows this comment if no invariant explains the failure.
   if (shown.position() > 0)
     shown.mark_last("# Lab requirement: " + found.why.substr(0, found.why.find('\n')));
@@ -93,7 +94,7 @@ class Grader {
         budget_(host.programs),
         sheet_(stage) {}
 
-  Result<code::CodeGrade> grade() {
+  Result<function_grader::CodeGrade> grade() {
     Scenario first(config_for(program_, 5, 1), budget_.programs(), Timing{});
     if (first.failure()) {
       // Without even a reply, the program could not be started.
@@ -268,8 +269,8 @@ class Grader {
 
 }  // namespace
 
-Result<code::CodeGrade> grade_program(const Stage& stage, const std::string& program,
-                                      const ProgramHost& host) {
+Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::string& program,
+                                                 const ProgramHost& host) {
   return Grader(stage, program, host).grade();
 }
 

@@ -21,9 +21,9 @@ inline constexpr std::string_view kBlockedByProtocolError =
 
 // `program` is the command that starts a node. Lost rules are worded as in the lab's text. Errors: the program
 // cannot be started.
-Result<code::CodeGrade> grade_program(const Stage& stage, const std::string& program,
-                                      const ProgramHost& host);
+Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::string& program,
+                                                 const ProgramHost& host);
 // The same, with a process for each member.
-Result<code::CodeGrade> grade_program(const Stage& stage, const std::string& program);
+Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::string& program);
 
 }  // namespace orrery::course::raft_grader

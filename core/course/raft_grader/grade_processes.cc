@@ -4,7 +4,7 @@
 
 namespace orrery::course::raft_grader {
 
-Result<code::CodeGrade> grade_program(const Stage& stage, const std::string& program) {
+Result<function_grader::CodeGrade> grade_program(const Stage& stage, const std::string& program) {
   using node_runner::NodeProcessPool;
   NodeProcessPool pool;
   const auto answer = [](void* whose, const sim::World& world, std::uint32_t member) {

@@ -59,7 +59,7 @@ bool Scoresheet::is_due_to_protocol_error(std::string_view rule) const {
   return !blocked_by_lab_.contains(rule);
 }
 
-code::LostRule Scoresheet::reason_for(std::string_view rule) const {
+function_grader::LostRule Scoresheet::reason_for(std::string_view rule) const {
   if (is_due_to_protocol_error(rule)) return {.why = std::string(kBlockedByProtocolError)};
   if (is_violated(rule)) return violated_.at(rule).shown;
   if (const auto found = blocked_by_lab_.find(rule); found != blocked_by_lab_.end()) {
@@ -74,10 +74,10 @@ code::LostRule Scoresheet::reason_for(std::string_view rule) const {
   return {.why = "Not checked: fix the other failures first."};
 }
 
-code::CodeGrade Scoresheet::total() const {
-  code::CodeGrade out;
+function_grader::CodeGrade Scoresheet::total() const {
+  function_grader::CodeGrade out;
   if (protocol_error_) {
-    code::LostRule& lost = out.lost.emplace_back(protocol_error_->shown);
+    function_grader::LostRule& lost = out.lost.emplace_back(protocol_error_->shown);
     lost.rule = "Protocol error";
     lost.name = kProtocolError;
     lost.points = 0;
@@ -88,13 +88,14 @@ code::CodeGrade Scoresheet::total() const {
       out.points += rule.points;
       continue;
     }
-    code::LostRule& lost = out.lost.emplace_back(reason_for(rule.name));
+    function_grader::LostRule& lost = out.lost.emplace_back(reason_for(rule.name));
     lost.rule = rule.says;
     lost.name = rule.name;
     lost.points = rule.points;
   }
-  std::ranges::stable_partition(
-      out.lost, [](const code::LostRule& one) { return one.why != kBlockedByProtocolError; });
+  std::ranges::stable_partition(out.lost, [](const function_grader::LostRule& one) {
+    return one.why != kBlockedByProtocolError;
+  });
   return out;
 }
 

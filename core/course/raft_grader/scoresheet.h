@@ -17,7 +17,7 @@ namespace orrery::course::raft_grader {
 // A failure's sentence and the run that shows it.
 struct Counterexample {
   SafetyEventKind what = SafetyEventKind::Stopped;
-  code::LostRule shown = {};
+  function_grader::LostRule shown = {};
 };
 
 class Scoresheet {
@@ -39,12 +39,12 @@ class Scoresheet {
   bool has_failure() const;
   const std::map<std::string_view, std::string>& misses() const { return missed_; }
 
-  code::CodeGrade total() const;
+  function_grader::CodeGrade total() const;
 
  private:
   bool is_earned(std::string_view rule) const;
   bool is_due_to_protocol_error(std::string_view rule) const;
-  code::LostRule reason_for(std::string_view rule) const;
+  function_grader::LostRule reason_for(std::string_view rule) const;
 
   // The keys are names in the stage's tables.
   const Stage* stage_;

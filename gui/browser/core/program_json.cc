@@ -16,7 +16,7 @@ Json program_grade(PageSession& /*session*/, const Json& question) {
       course::raft_grader::grade_program(*stage, question.at("command").get<std::string>());
   if (!grade) return {{"error", grade.error().detail}};
   Json lost = Json::array();
-  for (const course::code::LostRule& one : grade->lost) {
+  for (const course::function_grader::LostRule& one : grade->lost) {
     if (one.why == course::raft_grader::kBlockedByProtocolError) continue;
     lost.push_back({{"name", one.name},
                     {"rule", one.title()},

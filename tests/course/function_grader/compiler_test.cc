@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 namespace {
 
 constexpr std::string_view kSource = "int one() {\n  return 1\n}\n";
@@ -28,4 +28,4 @@ TEST(FirstError, AnErrorInAHeaderIsReportedAtTheIncludingLine) {
 }
 
 }  // namespace
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -44,7 +44,7 @@ void mvcc::KeyIndex::survivors(std::int64_t at, const Rules& /*rules*/,
   kept.push_back({at, 0});
 }
 
-namespace course::code {
+namespace course::function_grader {
 namespace {
 
 struct Lost {
@@ -84,5 +84,5 @@ TEST(IdleFunction, SampledRulesReportTheExpectedAndActualResultOfAFailingCase) {
 }
 
 }  // namespace
-}  // namespace course::code
+}  // namespace course::function_grader
 }  // namespace orrery

@@ -12,7 +12,7 @@
 #include "platform/temp_directory.h"
 #include "source_dir.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 namespace {
 
 namespace fs = std::filesystem;
@@ -279,4 +279,4 @@ TEST(Submission, GradingTheSameFileTwiceGivesTheSameGrade) {
 }
 
 }  // namespace
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

@@ -13,7 +13,7 @@
 #include "platform/system_calls.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::course::code {
+namespace orrery::course::function_grader {
 namespace {
 
 using testing::Contains;
@@ -114,4 +114,4 @@ TEST(IncludedFiles, EscapedCharactersInTheCompilersListBelongToThePath) {
 }
 
 }  // namespace
-}  // namespace orrery::course::code
+}  // namespace orrery::course::function_grader

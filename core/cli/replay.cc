@@ -88,7 +88,7 @@ int worse_status(int a, int b) {
 int raft_script_one(const std::string& file, bool rewrite) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return stopped(bytes.error());
-  const auto report = raft::run_script(file, *bytes);
+  const auto report = raft_script::run_script(file, *bytes);
   if (!report) return stopped(report.error());
   if (report->directives == 0) {
     return stopped(

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 tl::unexpected<Error> wrong(std::string why) {
   return fail(Errc::WrongUse, std::move(why));
@@ -66,4 +66,4 @@ Result<std::vector<NodeId>> id_list(const Directive& d, std::string_view key,
   return out;
 }
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -10,7 +10,7 @@
 #include "tools/raft_script/datadriven.h"
 #include "tools/raft_script/environment.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 tl::unexpected<Error> wrong(std::string why);
 
@@ -27,4 +27,4 @@ Result<std::uint64_t> number(const Directive& d, std::string_view key, std::uint
 Result<std::vector<NodeId>> id_list(const Directive& d, std::string_view key,
                                     std::optional<std::string_view> none = {});
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

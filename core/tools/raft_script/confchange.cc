@@ -5,12 +5,12 @@
 #include "raft/membership.h"
 #include "tools/raft_script/arguments.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 namespace {
 
-Result<Reconfiguration> next_config(const ClusterConfig& config, const Directive& d) {
-  const auto changes = parse_changes(d.input);
+Result<raft::Reconfiguration> next_config(const raft::ClusterConfig& config, const Directive& d) {
+  const auto changes = raft::parse_changes(d.input);
   if (!changes) return fail(changes.error());
   if (d.command == "simple") return simple_change(config, *changes);
   if (d.command == "enter-joint") return enter_joint(config, flag(d, "autoleave"), *changes);
@@ -26,7 +26,7 @@ std::string perform_conf_change(Changer& changer, const Directive& directive) {
   ++changer.last_index;
   auto next = next_config(changer.config, directive);
   if (!next) return next.error().detail;
-  adapt_progress(changer.progress, *next, last, Inflights(10, kNoLimit));
+  adapt_progress(changer.progress, *next, last, raft::Inflights(10, raft::kNoLimit));
   changer.config = std::move(next->config);
   return to_text(changer.config) + "\n" + to_text(changer.progress);
 }
@@ -35,4 +35,4 @@ bool is_conf_change_command(std::string_view command) {
   return command == "simple" || command == "enter-joint" || command == "leave-joint";
 }
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

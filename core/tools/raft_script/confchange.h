@@ -9,11 +9,11 @@
 #include "raft/tracker/progress.h"
 #include "tools/raft_script/datadriven.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 struct Changer {
-  ClusterConfig config;
-  ProgressMap progress;
+  raft::ClusterConfig config;
+  raft::ProgressMap progress;
   Index last_index;  // counts the directives
 };
 
@@ -21,4 +21,4 @@ std::string perform_conf_change(Changer& changer, const Directive& directive);
 
 bool is_conf_change_command(std::string_view command);
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -6,7 +6,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 namespace {
 
@@ -195,4 +195,4 @@ Result<std::uint64_t> parse_number(std::string_view word) {
   return fail(Errc::Syntax, text("expected a number, found {}", word));
 }
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -11,7 +11,7 @@
 
 #include "base/result.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 struct Argument {
   std::string key;
@@ -43,4 +43,4 @@ std::string answer_block(std::string_view answer);
 
 Result<std::uint64_t> parse_number(std::string_view word);
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -3,15 +3,15 @@
 #include "base/text.h"
 #include "raft/quorum/conf_change.h"
 
-namespace orrery::raft {
+namespace orrery::raft_script {
 
 namespace {
 
 std::string address(NodeId id) {
-  if (id == kNobody) return "None";
-  if (id == kAppendThread) return "AppendThread";
-  if (id == kApplyThread) return "ApplyThread";
-  return words(id);
+  if (id == raft::kNobody) return "None";
+  if (id == raft::kAppendThread) return "AppendThread";
+  if (id == raft::kApplyThread) return "ApplyThread";
+  return raft::words(id);
 }
 
 std::string ids_text(const std::vector<NodeId>& ids) {
@@ -40,24 +40,25 @@ std::string entries_text(const std::vector<raftpb::Entry>& entries, const std::s
   return out + "\n" + indent + "]";
 }
 
-std::string message_text(const Message& m, const std::string& indent) {
+std::string message_text(const raft::Message& m, const std::string& indent) {
   std::string out = text("{}{}->{} {} Term:{} Log:{}/{}", indent, address(m.from), address(m.to),
                          to_text(m.type), m.term.value(), m.log_term.value(), m.index.value());
   if (m.reject) out += text(" Rejected (Hint: {})", m.reject_hint.value());
   if (m.commit != Index(0)) out += text(" Commit:{}", m.commit.value());
-  if (m.vote != kNobody) out += text(" Vote:{}", m.vote.value());
+  if (m.vote != raft::kNobody) out += text(" Vote:{}", m.vote.value());
   if (!m.entries.empty()) out += entries_text(m.entries, indent);
   if (!m.snapshot.empty()) out += text("\n{}  Snapshot: {}", indent, snapshot_text(m.snapshot));
   if (m.responses.empty()) return out;
   out += " Responses:[";
-  for (const Message& response : m.responses) out += "\n" + message_text(response, indent + "  ");
+  for (const raft::Message& response : m.responses)
+    out += "\n" + message_text(response, indent + "  ");
   return out + "\n" + indent + "]";
 }
 
 // As Go prints a slice of structs with a slice of bytes: "[{11 [102 111]}]".
-std::string read_states_text(const std::vector<ReadState>& states) {
+std::string read_states_text(const std::vector<raft::ReadState>& states) {
   std::string out = "[";
-  for (const ReadState& state : states) {
+  for (const raft::ReadState& state : states) {
     if (out.size() > 1) out += ' ';
     std::string bytes;
     for (const char byte : state.context.view()) {
@@ -71,7 +72,7 @@ std::string read_states_text(const std::vector<ReadState>& states) {
 
 }  // namespace
 
-std::string describe(const Message& message) {
+std::string describe(const raft::Message& message) {
   return message_text(message, "");
 }
 
@@ -82,8 +83,8 @@ std::string describe(const raftpb::Entry& entry) {
   }
   const bool is_v1 = entry.type == raftpb::EntryType::ConfChange;
   std::string out = text("{} {}", head, is_v1 ? "EntryConfChange" : "EntryConfChangeV2");
-  const auto change = change_of(entry);
-  const std::string what = change ? to_text(change->changes) : change.error().detail;
+  const auto change = raft::change_of(entry);
+  const std::string what = change ? raft::to_text(change->changes) : change.error().detail;
   return what.empty() ? out : out + " " + what;
 }
 
@@ -93,7 +94,7 @@ std::string describe(std::span<const raftpb::Entry> entries) {
   return out;
 }
 
-std::string describe(const Ready& ready) {
+std::string describe(const raft::Ready& ready) {
   std::string out;
   if (ready.soft_state) {
     out += text("Lead:{} State:{}\n", ready.soft_state->leader.value(),
@@ -102,7 +103,7 @@ std::string describe(const Ready& ready) {
   if (ready.hard_state) {
     const raftpb::HardState& state = *ready.hard_state;
     out += text("HardState Term:{}", state.term.value());
-    if (state.vote != kNobody) out += text(" Vote:{}", state.vote.value());
+    if (state.vote != raft::kNobody) out += text(" Vote:{}", state.vote.value());
     out += text(" Commit:{}\n", state.commit.value());
   }
   if (!ready.read_states.empty()) {
@@ -114,9 +115,9 @@ std::string describe(const Ready& ready) {
     out += "CommittedEntries:\n" + describe(std::span(ready.committed_entries));
   }
   if (!ready.messages.empty()) out += "Messages:\n";
-  for (const Message& m : ready.messages) out += describe(m) + "\n";
+  for (const raft::Message& m : ready.messages) out += describe(m) + "\n";
   if (out.empty()) return "<empty Ready>";
   return text("Ready MustSync={}:\n{}", ready.must_sync, out);
 }
 
-}  // namespace orrery::raft
+}  // namespace orrery::raft_script

@@ -9,10 +9,10 @@
 
 #include "raft/ready.h"
 
-namespace orrery::raft {
+namespace orrery::raft_script {
 
 // "1->2 MsgApp Term:1 Log:1/10 Commit:11 Entries:[1/12 EntryNormal "x"]", over several lines if need be.
-std::string describe(const Message& message);
+std::string describe(const raft::Message& message);
 
 // "1/12 EntryNormal "x""
 std::string describe(const raftpb::Entry& entry);
@@ -21,6 +21,6 @@ std::string describe(const raftpb::Entry& entry);
 std::string describe(std::span<const raftpb::Entry> entries);
 
 // "Ready MustSync=true:" and what is in it; "<empty Ready>" without a newline.
-std::string describe(const Ready& ready);
+std::string describe(const raft::Ready& ready);
 
-}  // namespace orrery::raft
+}  // namespace orrery::raft_script

@@ -6,12 +6,12 @@
 #include "base/strings/split.h"
 #include "tools/raft_script/describe.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 namespace {
 
-bool never_lost(const Message& m) {
-  return m.from == m.to || is_storage_thread(m.from) || is_storage_thread(m.to);
+bool never_lost(const raft::Message& m) {
+  return m.from == m.to || raft::is_storage_thread(m.from) || raft::is_storage_thread(m.to);
 }
 
 }  // namespace
@@ -24,7 +24,7 @@ std::vector<NodeId> Environment::ids() const {
 
 void Environment::print_log() {
   constexpr std::array<std::string_view, 4> kLevels{"DEBUG", "INFO", "WARN", "ERROR"};
-  for (const LogLine& line : std::exchange(log_.lines, {})) {
+  for (const raft::LogLine& line : std::exchange(log_.lines, {})) {
     const auto level = static_cast<std::size_t>(line.level);
     if (static_cast<int>(level) < output.level) continue;
     output.write_line(text("{} {}", kLevels.at(level), line.text));
@@ -36,13 +36,13 @@ void Environment::indent_after(const std::string& before) {
   for (const std::string_view line : lines_in(inner)) output.write_line(text("  {}", line));
 }
 
-Result<void> Environment::add_members(std::size_t count, const Config& stub,
+Result<void> Environment::add_members(std::size_t count, const raft::Config& stub,
                                       const raftpb::Snapshot& bootstrap) {
   for (std::size_t i = 0; i < count; ++i) {
-    Config config = stub;
+    raft::Config config = stub;
     config.id = NodeId(members_.size() + 1);
     raftpb::Snapshot snapshot = bootstrap;
-    Storage storage;
+    raft::Storage storage;
     if (bootstrap != raftpb::Snapshot{}) {
       if (snapshot.index <= Index(1)) {
         return fail(Errc::WrongUse, "index must be specified as > 1 due to bootstrap");
@@ -52,7 +52,8 @@ Result<void> Environment::add_members(std::size_t count, const Config& stub,
     }
     if (auto valid = validate(config); !valid) return valid;
     members_.push_back({{}, {snapshot}, {}, {}});
-    run(config.id, [&](Raft& raft, const Io& io) { raft = Raft(config, storage, io); });
+    run(config.id,
+        [&](raft::Raft& raft, const raft::Io& io) { raft = raft::Raft(config, storage, io); });
   }
   return {};
 }
@@ -60,7 +61,7 @@ Result<void> Environment::add_members(std::size_t count, const Config& stub,
 Result<void> Environment::append_to_storage(ScriptedMember& member, const raftpb::HardState& state,
                                             const std::vector<raftpb::Entry>& entries,
                                             const raftpb::Snapshot& snapshot) {
-  Storage& storage = member.raft.storage();
+  raft::Storage& storage = member.raft.storage();
   if (!state.empty()) storage.set_hard_state(state);
   if (snapshot.empty()) {
     storage.append(entries);
@@ -79,12 +80,13 @@ void Environment::apply(NodeId id, const std::vector<raftpb::Entry>& entries) {
   for (const raftpb::Entry& entry : entries) {
     raftpb::Snapshot next = member(id).history.back();
     Blob update = entry.data;
-    if (is_conf_change(entry.type)) {
-      const auto change = change_of(entry);
-      if (!change) panic(change.error().detail);
+    if (raft::is_conf_change(entry.type)) {
+      const auto change = raft::change_of(entry);
+      if (!change) raft::panic(change.error().detail);
       update = change->context;
-      next.conf_state =
-          run(id, [&](Raft& raft, const Io& io) { return raft.apply_conf_change(io, *change); });
+      next.conf_state = run(id, [&](raft::Raft& raft, const raft::Io& io) {
+        return raft.apply_conf_change(io, *change);
+      });
     }
     next.index = entry.index;
     next.term = entry.term;
@@ -94,13 +96,13 @@ void Environment::apply(NodeId id, const std::vector<raftpb::Entry>& entries) {
   }
 }
 
-std::deque<Message>& Environment::work_of(NodeId id, NodeId thread) {
-  return thread == kAppendThread ? member(id).append_work : member(id).apply_work;
+std::deque<raft::Message>& Environment::work_of(NodeId id, NodeId thread) {
+  return thread == raft::kAppendThread ? member(id).append_work : member(id).apply_work;
 }
 
-void Environment::route(NodeId from, std::vector<Message> messages) {
-  for (Message& m : messages) {
-    if (is_storage_thread(m.to)) {
+void Environment::route(NodeId from, std::vector<raft::Message> messages) {
+  for (raft::Message& m : messages) {
+    if (raft::is_storage_thread(m.to)) {
       work_of(from, m.to).push_back(std::move(m));
     } else {
       post(std::move(m));
@@ -109,7 +111,7 @@ void Environment::route(NodeId from, std::vector<Message> messages) {
 }
 
 Result<void> Environment::process_ready(NodeId id) {
-  Ready ready = member(id).raft.take_ready();
+  raft::Ready ready = member(id).raft.take_ready();
   output.write(describe(ready));
   const bool async = member(id).raft.state().config.async_storage_writes;
   if (!async) {
@@ -119,20 +121,20 @@ Result<void> Environment::process_ready(NodeId id) {
     apply(id, ready.committed_entries);
   }
   route(id, std::move(ready.messages));
-  if (!async) run(id, [](Raft& raft, const Io& io) { raft.advance(io); });
+  if (!async) run(id, [](raft::Raft& raft, const raft::Io& io) { raft.advance(io); });
   return {};
 }
 
 Result<void> Environment::process_thread(NodeId id, NodeId thread) {
-  const bool appends = thread == kAppendThread;
+  const bool appends = thread == raft::kAppendThread;
   auto& work = work_of(id, thread);
   if (work.empty()) {
     output.write(appends ? "no append work to perform" : "no apply work to perform");
     return {};
   }
-  Message m = std::move(work.front());
+  raft::Message m = std::move(work.front());
   work.pop_front();
-  std::vector<Message> responses = std::exchange(m.responses, {});
+  std::vector<raft::Message> responses = std::exchange(m.responses, {});
   output.write_line("Processing:");
   output.write_line(describe(m));
   if (appends) {
@@ -142,18 +144,18 @@ Result<void> Environment::process_thread(NodeId id, NodeId thread) {
     apply(id, m.entries);
   }
   output.write_line("Responses:");
-  for (Message& response : responses) {
+  for (raft::Message& response : responses) {
     output.write_line(describe(response));
     post(std::move(response));
   }
   return {};
 }
 
-std::vector<Message> Environment::take_messages(const Recipient& to,
-                                                std::optional<MessageType> type) {
-  std::vector<Message> taken;
-  std::vector<Message> kept;
-  for (Message& m : messages_) {
+std::vector<raft::Message> Environment::take_messages(const Recipient& to,
+                                                      std::optional<raft::MessageType> type) {
+  std::vector<raft::Message> taken;
+  std::vector<raft::Message> kept;
+  for (raft::Message& m : messages_) {
     const bool wanted = m.to == to.id && !(to.drop && never_lost(m)) && (!type || m.type == *type);
     (wanted ? taken : kept).push_back(std::move(m));
   }
@@ -162,18 +164,19 @@ std::vector<Message> Environment::take_messages(const Recipient& to,
 }
 
 bool Environment::has_messages(NodeId to) const {
-  return std::ranges::any_of(messages_, [to](const Message& m) { return m.to == to; });
+  return std::ranges::any_of(messages_, [to](const raft::Message& m) { return m.to == to; });
 }
 
 std::size_t Environment::deliver(const std::vector<Recipient>& recipients,
-                                 std::optional<MessageType> type) {
+                                 std::optional<raft::MessageType> type) {
   std::size_t count = 0;
   for (const Recipient& to : recipients) {
-    for (const Message& m : take_messages(to, type)) {
+    for (const raft::Message& m : take_messages(to, type)) {
       ++count;
       output.write_line((to.drop ? "dropped: " : "") + describe(m));
       if (to.drop || !has(to.id)) continue;
-      const auto stepped = run(to.id, [&](Raft& raft, const Io& io) { return raft.step(io, m); });
+      const auto stepped =
+          run(to.id, [&](raft::Raft& raft, const raft::Io& io) { return raft.step(io, m); });
       if (!stepped) output.write_line(stepped.error().detail);
     }
   }
@@ -183,8 +186,8 @@ std::size_t Environment::deliver(const std::vector<Recipient>& recipients,
 // Processes all the work of a member's append or apply thread. Returns whether there was any.
 Result<bool> Environment::drain_thread(NodeId id, NodeId thread) {
   if (work_of(id, thread).empty()) return false;
-  output.write_line(
-      text("> {} processing {} thread", id.value(), thread == kAppendThread ? "append" : "apply"));
+  output.write_line(text("> {} processing {} thread", id.value(),
+                         thread == raft::kAppendThread ? "append" : "apply"));
   while (!work_of(id, thread).empty()) {
     const auto done = indented([&] { return process_thread(id, thread); });
     if (!done) return fail(done.error());
@@ -212,7 +215,7 @@ Result<bool> Environment::stabilize_round(const std::vector<NodeId>& ids) {
     deliver({{id}}, std::nullopt);
     indent_after(before);
   }
-  for (const NodeId thread : {kAppendThread, kApplyThread}) {
+  for (const NodeId thread : {raft::kAppendThread, raft::kApplyThread}) {
     for (const NodeId id : ids) {
       const auto worked = drain_thread(id, thread);
       if (!worked) return worked;
@@ -231,4 +234,4 @@ Result<void> Environment::stabilize(const std::vector<NodeId>& chosen) {
   }
 }
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -11,7 +11,7 @@
 
 #include "raft/raft.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 // Collects a script's output. The log levels are etcd's, and kQuiet also suppresses the commands' own output.
 struct Output {
@@ -30,10 +30,10 @@ struct Output {
 };
 
 struct ScriptedMember {
-  Raft raft;
+  raft::Raft raft;
   std::vector<raftpb::Snapshot> history;  // the state machine after each applied entry
-  std::deque<Message> append_work;        // asynchronous variant: for the append thread
-  std::deque<Message> apply_work;         // and for the apply thread
+  std::deque<raft::Message> append_work;  // asynchronous variant: for the append thread
+  std::deque<raft::Message> apply_work;   // and for the apply thread
 };
 
 struct Recipient {
@@ -45,7 +45,7 @@ class Environment {
  public:
   Output output;
 
-  Result<void> add_members(std::size_t count, const Config& config,
+  Result<void> add_members(std::size_t count, const raft::Config& config,
                            const raftpb::Snapshot& bootstrap);
 
   bool has(NodeId id) const { return id > NodeId(0) && id.value() <= members_.size(); }
@@ -59,7 +59,7 @@ class Environment {
   template <class Action>
   auto run(NodeId id, Action action) {
     const Printing printing{*this};
-    return action(member(id).raft, Io{no_guards(), 0, &log_});
+    return action(member(id).raft, raft::Io{raft::no_guards(), 0, &log_});
   }
 
   // -- the operations of etcd's test harness
@@ -68,10 +68,10 @@ class Environment {
   // Processes one queued message of the append thread or the apply thread.
   Result<void> process_thread(NodeId id, NodeId thread);
   // Delivers or drops the recipients' messages, optionally only those of one type. Returns how many it handled.
-  std::size_t deliver(const std::vector<Recipient>& to, std::optional<MessageType> type);
+  std::size_t deliver(const std::vector<Recipient>& to, std::optional<raft::MessageType> type);
   Result<void> stabilize(const std::vector<NodeId>& ids);
 
-  void post(Message message) { messages_.push_back(std::move(message)); }
+  void post(raft::Message message) { messages_.push_back(std::move(message)); }
 
   // Runs `action` under a header line, its output indented by two spaces.
   template <class Action>
@@ -102,16 +102,17 @@ class Environment {
                                  const std::vector<raftpb::Entry>& entries,
                                  const raftpb::Snapshot& snapshot);
   void apply(NodeId id, const std::vector<raftpb::Entry>& entries);
-  std::deque<Message>& work_of(NodeId id, NodeId thread);
-  void route(NodeId from, std::vector<Message> messages);
-  std::vector<Message> take_messages(const Recipient& to, std::optional<MessageType> type);
+  std::deque<raft::Message>& work_of(NodeId id, NodeId thread);
+  void route(NodeId from, std::vector<raft::Message> messages);
+  std::vector<raft::Message> take_messages(const Recipient& to,
+                                           std::optional<raft::MessageType> type);
   bool has_messages(NodeId to) const;
   Result<bool> drain_thread(NodeId id, NodeId thread);
   Result<bool> stabilize_round(const std::vector<NodeId>& ids);
 
   std::deque<ScriptedMember> members_;  // id = position + 1
-  std::vector<Message> messages_;
-  LogSink log_;
+  std::vector<raft::Message> messages_;
+  raft::LogSink log_;
 };
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -9,7 +9,7 @@
 #include "tools/raft_script/arguments.h"
 #include "tools/raft_script/describe.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 namespace {
 
@@ -32,11 +32,11 @@ Done set_level(Environment& environment, std::string_view name) {
 
 // -- building the group
 
-Result<Config> member_config(const Directive& d) {
-  Config config;
+Result<raft::Config> member_config(const Directive& d) {
+  raft::Config config;
   config.election_ticks = 3;
   config.heartbeat_ticks = 1;
-  config.max_size_per_msg = kNoLimit;
+  config.max_size_per_msg = raft::kNoLimit;
   const auto inflight = number(d, "inflight", 0x7fffffff);
   const auto page = number(d, "max-committed-size-per-ready", 0);
   const auto applied = number(d, "index", 0);
@@ -55,7 +55,8 @@ Result<Config> member_config(const Directive& d) {
   if (reads != nullptr && *reads != "safe" && *reads != "lease-based") {
     return wrong(text("invalid read-only option {}", quoted(*reads)));
   }
-  if (reads != nullptr && *reads == "lease-based") config.read_only = ReadOnlyOption::LeaseBased;
+  if (reads != nullptr && *reads == "lease-based")
+    config.read_only = raft::ReadOnlyOption::LeaseBased;
   return config;
 }
 
@@ -94,7 +95,7 @@ Done on_first(Environment& environment, const Directive& d, Action action) {
 }
 
 Done campaign(Environment& environment, const Directive& d) {
-  return on_first(environment, d, [](Raft& raft, const Io& io) -> Done {
+  return on_first(environment, d, [](raft::Raft& raft, const raft::Io& io) -> Done {
     raft.campaign(io);
     return {};
   });
@@ -104,8 +105,9 @@ Done propose(Environment& environment, const Directive& d) {
   if (d.arguments.size() != 2) return wrong("propose needs a node and one word");
   const Argument& word = d.arguments[1];
   const std::string data = word.values.empty() ? word.key : word.key + "=" + word.values[0];
-  return on_first(environment, d,
-                  [&](Raft& raft, const Io& io) { return raft.propose(io, Blob(data)); });
+  return on_first(environment, d, [&](raft::Raft& raft, const raft::Io& io) {
+    return raft.propose(io, Blob(data));
+  });
 }
 
 Result<raftpb::ConfChangeTransition> transition_of(const Directive& d) {
@@ -124,24 +126,26 @@ Result<raftpb::ConfChangeTransition> transition_of(const Directive& d) {
 Done propose_conf_change(Environment& environment, const Directive& d) {
   const auto transition = transition_of(d);
   if (!transition) return fail(transition.error());
-  const auto changes = parse_changes(d.input);
+  const auto changes = raft::parse_changes(d.input);
   if (!changes) return fail(changes.error());
   if (!flag(d, "v1")) {
     const raftpb::ConfChangeV2 change{*transition, *changes, {}};
-    return on_first(environment, d,
-                    [&](Raft& raft, const Io& io) { return raft.propose_conf_change(io, change); });
+    return on_first(environment, d, [&](raft::Raft& raft, const raft::Io& io) {
+      return raft.propose_conf_change(io, change);
+    });
   }
   if (changes->size() != 1 || *transition != raftpb::ConfChangeTransition::Auto) {
     return wrong("v1 conf change can only have one operation and no transition");
   }
   const raftpb::ConfChange change{0, changes->front().type, changes->front().node_id, {}};
-  return on_first(environment, d,
-                  [&](Raft& raft, const Io& io) { return raft.propose_conf_change(io, change); });
+  return on_first(environment, d, [&](raft::Raft& raft, const raft::Io& io) {
+    return raft.propose_conf_change(io, change);
+  });
 }
 
 Done tick(Environment& environment, const Directive& d) {
-  return on_first(environment, d, [&](Raft& raft, const Io& io) -> Done {
-    const Config& config = raft.state().config;
+  return on_first(environment, d, [&](raft::Raft& raft, const raft::Io& io) -> Done {
+    const raft::Config& config = raft.state().config;
     const int ticks = d.command == "tick-election" ? config.election_ticks : config.heartbeat_ticks;
     for (int i = 0; i < ticks; ++i) raft.tick(io);
     return {};
@@ -151,7 +155,7 @@ Done tick(Environment& environment, const Directive& d) {
 Done set_timeout(Environment& environment, const Directive& d) {
   const auto timeout = number(d, "timeout", 0);
   if (!timeout) return fail(timeout.error());
-  return on_first(environment, d, [&](Raft& raft, const Io&) -> Done {
+  return on_first(environment, d, [&](raft::Raft& raft, const raft::Io&) -> Done {
     raft.set_randomized_election_timeout(static_cast<int>(*timeout));
     return {};
   });
@@ -162,18 +166,20 @@ Done transfer_leadership(Environment& environment, const Directive& d) {
   if (!from) return fail(from.error());
   const auto to = number(d, "to", 0);
   if (!to) return fail(to.error());
-  environment.run(*from, [&](Raft& raft, const Io& io) { raft.transfer_leader(io, NodeId(*to)); });
+  environment.run(
+      *from, [&](raft::Raft& raft, const raft::Io& io) { raft.transfer_leader(io, NodeId(*to)); });
   return {};
 }
 
 Done forget_leader(Environment& environment, const Directive& d) {
-  return on_first(environment, d, [](Raft& raft, const Io& io) { return raft.forget_leader(io); });
+  return on_first(environment, d,
+                  [](raft::Raft& raft, const raft::Io& io) { return raft.forget_leader(io); });
 }
 
 Done report_unreachable(Environment& environment, const Directive& d) {
   const auto about = node_at(environment, d, 1);
   if (!about) return fail(about.error());
-  return on_first(environment, d, [&](Raft& raft, const Io& io) -> Done {
+  return on_first(environment, d, [&](raft::Raft& raft, const raft::Io& io) -> Done {
     raft.report_unreachable(io, *about);
     return {};
   });
@@ -184,8 +190,8 @@ Done send_snapshot(Environment& environment, const Directive& d) {
   const auto to = node_at(environment, d, 1);
   if (!from) return fail(from.error());
   if (!to) return fail(to.error());
-  Message m;
-  m.type = MessageType::Snap;
+  raft::Message m;
+  m.type = raft::MessageType::Snap;
   m.from = *from;
   m.to = *to;
   m.term = environment.member(*from).raft.term();
@@ -219,17 +225,17 @@ Done process_ready(Environment& environment, const Directive& d) {
 
 Done process_append_thread(Environment& environment, const Directive& d) {
   return for_nodes(environment, d, "processing append thread",
-                   [&](NodeId id) { return environment.process_thread(id, kAppendThread); });
+                   [&](NodeId id) { return environment.process_thread(id, raft::kAppendThread); });
 }
 
 Done process_apply_thread(Environment& environment, const Directive& d) {
   return for_nodes(environment, d, "processing apply thread",
-                   [&](NodeId id) { return environment.process_thread(id, kApplyThread); });
+                   [&](NodeId id) { return environment.process_thread(id, raft::kApplyThread); });
 }
 
-Result<MessageType> type_named(std::string_view name) {
-  for (int number = 0; number <= static_cast<int>(MessageType::ForgetLeader); ++number) {
-    const auto type = static_cast<MessageType>(number);
+Result<raft::MessageType> type_named(std::string_view name) {
+  for (int number = 0; number <= static_cast<int>(raft::MessageType::ForgetLeader); ++number) {
+    const auto type = static_cast<raft::MessageType>(number);
     if (to_text(type) == name) return type;
   }
   return wrong(text("unknown message type {}", name));
@@ -237,7 +243,7 @@ Result<MessageType> type_named(std::string_view name) {
 
 Done deliver_msgs(Environment& environment, const Directive& d) {
   std::vector<Recipient> recipients;
-  std::optional<MessageType> type;
+  std::optional<raft::MessageType> type;
   for (const Argument& argument : d.arguments) {
     if (argument.key == "type" && !argument.values.empty()) {
       const auto named = type_named(argument.values[0]);
@@ -271,7 +277,7 @@ Done stabilize(Environment& environment, const Directive& d) {
 // -- looking
 
 Done print_log(Environment& environment, NodeId id) {
-  const Storage& storage = environment.member(id).raft.storage();
+  const raft::Storage& storage = environment.member(id).raft.storage();
   const Index first = storage.first_index();
   const Index last = storage.last_index();
   if (last < first) {
@@ -279,7 +285,7 @@ Done print_log(Environment& environment, NodeId id) {
         text("log is empty: first index={}, last index={}", first.value(), last.value()));
     return {};
   }
-  const auto entries = storage.entries(first, last + 1, kNoLimit);
+  const auto entries = storage.entries(first, last + 1, raft::kNoLimit);
   if (!entries) return fail(entries.error());
   environment.output.write(describe(std::span(*entries)));
   return {};
@@ -304,8 +310,9 @@ Done compact(Environment& environment, const Directive& d) {
 
 Done raft_state(Environment& environment, const Directive&) {
   for (const NodeId id : environment.ids()) {
-    const Raft& raft = environment.member(id).raft;
-    environment.output.write_line(text("{}: {} {} Term:{} Lead:{}", words(id), to_text(raft.role()),
+    const raft::Raft& raft = environment.member(id).raft;
+    environment.output.write_line(text("{}: {} {} Term:{} Lead:{}", raft::words(id),
+                                       to_text(raft.role()),
                                        raft.cluster().is_voter(id) ? "(Voter)" : "(Non-Voter)",
                                        raft.term().value(), raft.leader().value()));
   }
@@ -315,7 +322,7 @@ Done raft_state(Environment& environment, const Directive&) {
 Done status(Environment& environment, const Directive& d) {
   const auto id = node_at(environment, d, 0);
   if (!id) return fail(id.error());
-  const ProgressMap* progress = environment.member(*id).raft.progress();
+  const raft::ProgressMap* progress = environment.member(*id).raft.progress();
   if (progress != nullptr) environment.output.write(to_text(*progress));
   return {};
 }
@@ -363,7 +370,7 @@ const Command* find_command(std::string_view name) {
 Done perform_guarded(const Command& command, Environment& environment, const Directive& d) {
   try {
     return command.perform(environment, d);
-  } catch (const Panic& panic) {
+  } catch (const raft::Panic& panic) {
     return wrong("panic: " + panic.text);
   } catch (const ContractViolation& violation) {
     return wrong(std::string("contract violated: ") + violation.what());
@@ -383,4 +390,4 @@ std::string perform(Environment& environment, const Directive& directive) {
   return out.empty() ? "ok" : out;
 }
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

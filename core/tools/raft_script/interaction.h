@@ -7,9 +7,9 @@
 #include "tools/raft_script/datadriven.h"
 #include "tools/raft_script/environment.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 // Performs one command, and returns its output followed by any error, or "ok" if there is neither.
 std::string perform(Environment& environment, const Directive& directive);
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -7,14 +7,14 @@
 #include "raft/quorum/joint.h"
 #include "tools/raft_script/arguments.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 namespace {
 
-using Known = IdMap<Index>;
+using Known = raft::IdMap<Index>;
 
 struct Question {
-  JointConfig config;
+  raft::JointConfig config;
   std::vector<NodeId> order;                 // ids of both halves as written, without repetition
   std::vector<std::optional<Index>> values;  // idx= or votes=; nothing for _
 };
@@ -50,7 +50,7 @@ Result<Question> question_of(const Directive& d, std::string_view values_key) {
 }
 
 std::string index_text(Index index) {
-  return index == kEverything ? "\u221e" : std::to_string(index.value());
+  return index == raft::kEverything ? "\u221e" : std::to_string(index.value());
 }
 
 // As Go prints a set and a slice.
@@ -75,7 +75,7 @@ Known known_of(const Question& question) {
 }
 
 // A bar for each voter, as long as there are voters that are behind it.
-std::string bars(const IdSet& voters, const Known& known) {
+std::string bars(const raft::IdSet& voters, const Known& known) {
   if (voters.empty()) return "<empty majority quorum>";
   std::string out = std::string(voters.size(), ' ') + "    idx\n";
   for (const NodeId id : voters) {
@@ -106,7 +106,7 @@ std::string committed(const Question& question) {
 }
 
 std::string vote(const Question& question) {
-  Votes votes;
+  raft::Votes votes;
   for (const auto& [id, value] : known_of(question)) votes.add(id, value == Index(2));
   return std::string(to_text(vote_result(question.config, votes))) + "\n";
 }
@@ -122,4 +122,4 @@ std::string perform_quorum(const Directive& directive) {
   return is_vote ? vote(*question) : committed(*question);
 }
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

@@ -6,8 +6,8 @@
 
 #include "tools/raft_script/datadriven.h"
 
-namespace orrery::raft::script {
+namespace orrery::raft_script {
 
 std::string perform_quorum(const Directive& directive);
 
-}  // namespace orrery::raft::script
+}  // namespace orrery::raft_script

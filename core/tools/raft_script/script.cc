@@ -7,25 +7,23 @@
 #include "tools/raft_script/interaction.h"
 #include "tools/raft_script/quorum.h"
 
-namespace orrery::raft {
+namespace orrery::raft_script {
 
 namespace {
 
-using script::Directive;
-
 // The state that persists between directives.
 struct Runner {
-  script::Environment environment;
-  script::Changer changer;
+  Environment environment;
+  Changer changer;
 
   std::string answer(const Directive& directive) {
     if (directive.command == "committed" || directive.command == "vote") {
-      return script::perform_quorum(directive);
+      return perform_quorum(directive);
     }
-    if (script::is_conf_change_command(directive.command)) {
-      return script::perform_conf_change(changer, directive);
+    if (is_conf_change_command(directive.command)) {
+      return perform_conf_change(changer, directive);
     }
-    return script::perform(environment, directive);
+    return perform(environment, directive);
   }
 };
 
@@ -50,7 +48,7 @@ std::string difference(std::string_view expected, std::string_view actual) {
 }  // namespace
 
 Result<ScriptReport> run_script(std::string_view name, std::string_view content) {
-  const auto directives = script::parse(name, content);
+  const auto directives = parse(name, content);
   if (!directives) return fail(directives.error());
   ScriptReport report;
   Runner runner;
@@ -65,11 +63,11 @@ Result<ScriptReport> run_script(std::string_view name, std::string_view content)
                           difference(directive.expected, actual));
     }
     report.rewritten += content.substr(copied, directive.answer_begin - copied);
-    report.rewritten += script::answer_block(actual);
+    report.rewritten += answer_block(actual);
     copied = directive.answer_end;
   }
   report.rewritten += content.substr(copied);
   return report;
 }
 
-}  // namespace orrery::raft
+}  // namespace orrery::raft_script

@@ -10,7 +10,7 @@
 
 #include "base/result.h"
 
-namespace orrery::raft {
+namespace orrery::raft_script {
 
 struct ScriptReport {
   int directives = 0;     // how many commands there are
@@ -24,4 +24,4 @@ struct ScriptReport {
 // `name` appears in messages. Fails if the text is not a well-formed script.
 Result<ScriptReport> run_script(std::string_view name, std::string_view text);
 
-}  // namespace orrery::raft
+}  // namespace orrery::raft_script

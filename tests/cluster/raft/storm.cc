@@ -148,7 +148,8 @@ void Storm::report(const Message& m, bool arrived) {
 
 void Storm::hand_over(std::size_t i, const Message& m) {
   if (m.type == MessageType::ReadIndex) excuse_a_lone_leader(i, m.entries.front().data);
-  watched(i, "receives " + describe(m), [&](Raft& raft) { static_cast<void>(raft.step(io(), m)); });
+  watched(i, "receives " + raft_script::describe(m),
+          [&](Raft& raft) { static_cast<void>(raft.step(io(), m)); });
   if (m.type == MessageType::Snap) ++snapshots_;
 }
 
@@ -323,7 +324,7 @@ void Storm::apply(std::size_t i, const std::vector<raftpb::Entry>& entries) {
   for (const raftpb::Entry& entry : entries) {
     if (!is_conf_change(entry.type)) continue;
     const auto change = change_of(entry);
-    watched(i, "apply " + describe(entry), [&](Raft& raft) {
+    watched(i, "apply " + raft_script::describe(entry), [&](Raft& raft) {
       members_[i].conf_state = raft.apply_conf_change(io(), entry.index, *change);
     });
     ++changes_;

@@ -12,7 +12,7 @@
 #include "source_dir.h"
 #include "tools/raft_script/script.h"
 
-namespace orrery::raft {
+namespace orrery::raft_script {
 namespace {
 
 namespace fs = std::filesystem;
@@ -150,4 +150,4 @@ INSTANTIATE_TEST_SUITE_P(
     [](const auto& row) { return row.param.name; });
 
 }  // namespace
-}  // namespace orrery::raft
+}  // namespace orrery::raft_script

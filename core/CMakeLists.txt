@@ -5,7 +5,7 @@ set(folders
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   sim/model tools/raft_script tools/diagnose tools/robustness tools/rule_catalog tools/plain_code
   sim/client sim/external_node sim tools/linearizability sim/invariants sim/narration sim/trace
-  sim/narration/why tools/export
+  sim/narration/why tools/exporter
   script/language script/etcdctl script/console tools/fuzz
   api
   platform tools/node_runner net net/etcd

@@ -26,7 +26,7 @@
 #include "gui/scene/timeline/imported_members.h"
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 #include "tools/importer/run_to_script.h"
 
 namespace orrery::gui {
@@ -249,7 +249,7 @@ void MainWindow::save_picture() {
       this, {phrase("Save picture"), u"orrery.png"_s, phrase("Pictures (*.png *.svg)")}, save);
 }
 
-void MainWindow::export_to(const QString& file, const narration::Format& format) {
+void MainWindow::export_to(const QString& file, const exporter::Format& format) {
   if (session_->is_busy()) return;
   std::optional<std::string> bytes;
   session_->work(phrase("Exporting the run."), [&](const ProgressCallback& progress_callback) {
@@ -260,7 +260,7 @@ void MainWindow::export_to(const QString& file, const narration::Format& format)
 
 void MainWindow::add_export_commands() {
   const MenuPart exports{commands_, WindowCommand::Menu::File, phrase("Export")};
-  for (const narration::Format& format : narration::formats()) {
+  for (const exporter::Format& format : exporter::formats()) {
     const auto act = [this, &format] {
       const auto save = [this, &format](const QString& file) { export_to(file, format); };
       const QString ending = q(format.ending);

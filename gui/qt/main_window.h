@@ -24,7 +24,7 @@
 #include "gui/qt/shell/tool_bar.h"
 #include "gui/qt/start_page/start_page.h"
 #include "gui/qt/start_page/symptoms_page.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
 namespace orrery::gui {
 
@@ -209,7 +209,7 @@ class MainWindow : public QMainWindow {
   void save_script();
   void save_picture();
   void add_export_commands();
-  void export_to(const QString& file, const narration::Format& format);
+  void export_to(const QString& file, const exporter::Format& format);
   void recover_runs(const QStringList& files);
   void copy_run();
   // Plays the lab up to the part.

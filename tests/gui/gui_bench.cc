@@ -436,7 +436,7 @@ void write_a_file(Person& person, const char* entry, const char* file) {
 }
 
 void export_all(Person& person) {
-  for (const narration::Format& one : narration::formats()) {
+  for (const exporter::Format& one : exporter::formats()) {
     write_a_file(person, std::string(one.words).c_str(), std::string(one.name).c_str());
   }
 }

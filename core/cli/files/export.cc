@@ -9,7 +9,7 @@
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
 namespace orrery::cli {
 
@@ -40,14 +40,14 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
 
 std::string format_list() {
   std::string out;
-  for (const narration::Format& one : narration::formats()) {
+  for (const exporter::Format& one : exporter::formats()) {
     out += text("{}{}: {}", out.empty() ? "" : "\n", one.name, one.words);
   }
   return out;
 }
 
 int export_run(const ExportOptions& options) {
-  const narration::Format* const format = narration::find_format(options.format);
+  const exporter::Format* const format = exporter::find_format(options.format);
   if (format == nullptr) {
     return stopped({Errc::WrongUse, text("unknown format {}; the formats are:\n{}",
                                          quoted(options.format), format_list())});

@@ -9,7 +9,7 @@
 #include "course/record_integrity.h"
 #include "script/console/runs/run_in_html.h"
 #include "sim/narration/key_and_entry_format.h"
-#include "tools/export/csv.h"
+#include "tools/exporter/csv.h"
 
 namespace orrery::course {
 
@@ -107,10 +107,10 @@ std::string record_notes(const Grade& grade, const LabRecord& record) {
 // Excel spills a cell of more than 32,767 characters into the following rows.
 std::string spreadsheet_cell(std::string_view words) {
   constexpr std::size_t kLongestCell = 30'000;
-  if (words.size() <= kLongestCell) return csv_cell(words);
+  if (words.size() <= kLongestCell) return exporter::csv_cell(words);
   const std::size_t line = words.rfind('\n', kLongestCell);
   const std::string_view kept = words.substr(0, std::min(line, kLongestCell));
-  return csv_cell(valid_utf8(kept) + "\n(shortened)");
+  return exporter::csv_cell(valid_utf8(kept) + "\n(shortened)");
 }
 
 std::vector<CohortCheck> checks_in(const Json& object, std::size_t part) {
@@ -279,8 +279,8 @@ std::string csv_of(const std::vector<CohortRow>& rows) {
   }
   out += "\r\n";
   for (const CohortRow& row : rows) {
-    out += text("{},{},{},{},{}", csv_cell(row.name), csv_cell(row.student), row.points(),
-                row.most(), remarks_cell(row));
+    out += text("{},{},{},{},{}", exporter::csv_cell(row.name), exporter::csv_cell(row.student),
+                row.points(), row.most(), remarks_cell(row));
     for (const CohortPart& part : row.parts) {
       out += text(",{},{},{},{},{},{}", part.points, part.most, part.tried, part.hints,
                   spreadsheet_cell(part.lost), spreadsheet_cell(part.typed));

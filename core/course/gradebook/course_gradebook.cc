@@ -8,7 +8,7 @@
 #include "course/function_grader/submission.h"
 #include "course/lab_record_format.h"
 #include "course/raft_grader/stages.h"
-#include "tools/export/csv.h"
+#include "tools/exporter/csv.h"
 
 namespace orrery::course {
 
@@ -99,7 +99,7 @@ std::string course_csv(const std::vector<CohortRow>& rows) {
   for (std::size_t i = 0; i < most_parts(rows); ++i) out += text(",{},of", name_of_part(rows, i));
   out += "\r\n";
   for (const CohortRow& row : rows) {
-    out += text("{},{},{},{},{}", csv_cell(row.name), csv_cell(row.student),
+    out += text("{},{},{},{},{}", exporter::csv_cell(row.name), exporter::csv_cell(row.student),
                 row.trouble.empty() ? std::to_string(row.points()) : "", row.most(),
                 remarks_cell(row));
     for (const CohortPart& part : row.parts) out += text(",{},{}", part.points, part.most);

@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "script/console/runs/run_in_html.h"
-#include "tools/export/csv.h"
+#include "tools/exporter/csv.h"
 
 namespace orrery::course {
 
@@ -48,7 +48,7 @@ std::string comment_of(const CohortRow& row) {
 }
 
 std::string name_cell(const CohortRow& row) {
-  return csv_cell(without_backslashes(row.name, "/"));
+  return exporter::csv_cell(without_backslashes(row.name, "/"));
 }
 
 // An import would give one person the points of whichever of these rows comes last.
@@ -62,8 +62,8 @@ std::string shared_id_reason(const CohortRow& row) {
 
 // For the assignment's grading worksheet, which identifies students by Moodle's own numbers.
 Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector<Owner>& owners) {
-  Gradebook out{.csv = csv_line({"Identifier", "Full name", "Grade", "Maximum Grade",
-                                 "Last modified (grade)", "Feedback comments"})};
+  Gradebook out{.csv = exporter::csv_line({"Identifier", "Full name", "Grade", "Maximum Grade",
+                                           "Last modified (grade)", "Feedback comments"})};
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
     if (owners[i].platform != Platform::Moodle || owners[i].id.empty()) {
@@ -72,8 +72,9 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
     }
     // An empty grade still imports the comment, and keeps any earlier points.
     const std::string points = row.trouble.empty() ? std::to_string(row.points()) : "";
-    out.csv += csv_line({"Participant " + owners[i].id, name_cell(row), points,
-                         std::to_string(most_points(rows)), "-", csv_cell(comment_of(row))});
+    out.csv += exporter::csv_line({"Participant " + owners[i].id, name_cell(row), points,
+                                   std::to_string(most_points(rows)), "-",
+                                   exporter::csv_cell(comment_of(row))});
   }
   return out;
 }
@@ -85,8 +86,8 @@ Gradebook moodle_by_student(const std::vector<CohortRow>& rows) {
   };
   const bool by_mail = count_of(is_mail) >= count_of(is_number);
   const std::string_view column = by_mail ? "Email address" : "ID number";
-  Gradebook out{.csv = csv_line({std::string(column), "Full name", "Grade", "Maximum Grade",
-                                 "Feedback comments"})};
+  Gradebook out{.csv = exporter::csv_line({std::string(column), "Full name", "Grade",
+                                           "Maximum Grade", "Feedback comments"})};
   for (const CohortRow& row : rows) {
     const bool is_known = by_mail ? is_mail(row.student) : is_number(row.student);
     if (!row.trouble.empty()) {
@@ -97,8 +98,9 @@ Gradebook moodle_by_student(const std::vector<CohortRow>& rows) {
     } else if (is_shared_id(rows, row.student)) {
       out.left_out.push_back(shared_id_reason(row));
     } else {
-      out.csv += csv_line({csv_cell(row.student), name_cell(row), std::to_string(row.points()),
-                           std::to_string(most_points(rows)), csv_cell(comment_of(row))});
+      out.csv += exporter::csv_line(
+          {exporter::csv_cell(row.student), name_cell(row), std::to_string(row.points()),
+           std::to_string(most_points(rows)), exporter::csv_cell(comment_of(row))});
     }
   }
   return out;
@@ -114,9 +116,10 @@ Gradebook moodle_gradebook(const std::vector<CohortRow>& rows, const std::vector
 
 Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow>& rows,
                            const std::vector<Owner>& owners) {
-  Gradebook out{.csv = csv_line(
-                    {"Student", "ID", "SIS User ID", "SIS Login ID", "Section", csv_cell(title)})};
-  out.csv += csv_line({"    Points Possible", "", "", "", "", std::to_string(most_points(rows))});
+  Gradebook out{.csv = exporter::csv_line({"Student", "ID", "SIS User ID", "SIS Login ID",
+                                           "Section", exporter::csv_cell(title)})};
+  out.csv += exporter::csv_line(
+      {"    Points Possible", "", "", "", "", std::to_string(most_points(rows))});
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
     if (!row.trouble.empty()) {
@@ -134,9 +137,9 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
       out.warnings.push_back(
           row.name + ": the row has no Canvas ID, student number or e-mail address, only a name");
     }
-    out.csv +=
-        csv_line({csv_cell(row.name), id, is_number(student) ? csv_cell(student) : "",
-                  is_mail(student) ? csv_cell(student) : "", "", std::to_string(row.points())});
+    out.csv += exporter::csv_line(
+        {exporter::csv_cell(row.name), id, is_number(student) ? exporter::csv_cell(student) : "",
+         is_mail(student) ? exporter::csv_cell(student) : "", "", std::to_string(row.points())});
   }
   return out;
 }

@@ -17,7 +17,7 @@
 #include "gui/qt/render.h"
 #include "platform/data_dir.h"
 #include "tests/gui/hands.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 #include "tools/importer/import_cluster.h"
 
 namespace orrery::gui {
@@ -310,7 +310,7 @@ TEST(Files, TheWindowExportsAsWellFormedSvgWithShapesAndText) {
 TEST(Files, EveryFormatOfTheExportCommandHasAWindowCommand) {
   WindowDriver hands;
   const auto& commands = hands.window().commands();
-  for (const narration::Format& format : narration::formats()) {
+  for (const exporter::Format& format : exporter::formats()) {
     EXPECT_TRUE(std::ranges::any_of(commands, [&](const WindowCommand& one) {
       return one.words == q(format.words);
     })) << format.name;

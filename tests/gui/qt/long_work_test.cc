@@ -10,7 +10,7 @@
 
 #include "gui/session/violation_script.h"
 #include "tests/gui/hands.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
 namespace orrery::gui {
 namespace {
@@ -55,7 +55,7 @@ TEST(LongWork, EveryLongExportReportsProgressRegularlyAndCanBeCanceled) {
   ASSERT_NO_FATAL_FAILURE(run_long(session));
   const std::size_t steps = session.position();
   ASSERT_GT(steps, 5'000U);
-  for (const narration::Format& format : narration::formats()) {
+  for (const exporter::Format& format : exporter::formats()) {
     SCOPED_TRACE(format.name);
     Waiter waiter;
     const auto whole = format.write(session.timeline(), waiter.progress_callback());

@@ -11,7 +11,7 @@
 #include "sim/narration/narration.h"
 #include "sim/timeline.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 
 struct TracedStep {
   std::size_t position = 0;
@@ -20,8 +20,8 @@ struct TracedStep {
   std::string part = {};  // a member's lane, such as "apply"; "network" for a delivery; else empty
   std::string action = {};  // in the syntax of saved runs
   std::string text = {};    // the narration; may be empty
-  Rank rank = Rank::Quiet;
-  int heard = -1;  // the delivered message, in RunTrace::letters; -1 = none
+  narration::Rank rank = narration::Rank::Quiet;
+  int delivered = -1;  // the delivered message, in RunTrace::messages; -1 = none
 };
 
 // A message that was delivered, dropped or is still in flight. Messages lost to a crash or a cut link are omitted.
@@ -29,19 +29,19 @@ struct TracedMessage {
   sim::MessageId id = {};
   std::string words = {};   // a short label: "hello = world2"
   std::size_t sent = 0;     // the step that sent it; 0 = it was there from the beginning
-  std::size_t came = 0;     // the step that delivered it; 0 = still in flight
-  bool is_dropped = false;  // the step `came` dropped it instead
+  std::size_t arrived = 0;  // the step that delivered it; 0 = still in flight
+  bool is_dropped = false;  // the step `arrived` dropped it instead
   bool is_quiet = false;    // a heartbeat or its answer
 };
 
 struct RunTrace {
   std::vector<server::Address> parties = {};  // clients, then members
   std::vector<TracedStep> steps = {};
-  std::vector<TracedMessage> letters = {};  // in order of arrival, then those in flight
+  std::vector<TracedMessage> messages = {};  // in order of arrival, then those in flight
   Nanos end = {};
 };
 
 // Traces the run up to the timeline's cursor, or until canceled.
 RunTrace trace_of(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

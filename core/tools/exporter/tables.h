@@ -5,9 +5,9 @@
 
 #include "base/progress_callback.h"
 #include "sim/timeline.h"
-#include "tools/export/run_trace.h"
+#include "tools/exporter/run_trace.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 
 std::string steps_table(const RunTrace& trace, const ProgressCallback& progress_callback);
 std::string members_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
@@ -16,4 +16,4 @@ std::string keys_table(const sim::Timeline& timeline, const ProgressCallback& pr
 std::string changes_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 std::string calls_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

@@ -4,9 +4,9 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 using VectorClock = std::map<std::string, std::uint64_t>;
@@ -40,8 +40,8 @@ std::string shiviz_event(const TracedStep& step, const std::string& host,
 std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback) {
   std::map<std::string, VectorClock> clocks;
   std::map<std::size_t, VectorClock> sent;  // by the step that sent a message
-  for (const TracedMessage& one : trace.letters) {
-    if (!one.is_quiet && one.came != 0) sent[one.sent];
+  for (const TracedMessage& one : trace.messages) {
+    if (!one.is_quiet && one.arrived != 0) sent[one.sent];
   }
   std::string out;
   for (const TracedStep& step : trace.steps) {
@@ -49,9 +49,9 @@ std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_ca
     if (step.at.no == 0) continue;
     const std::string host = server::to_text(step.at);
     VectorClock& clock = clocks[host];
-    if (step.rank != Rank::Quiet) {
-      if (step.heard >= 0) {
-        const auto& message = trace.letters[static_cast<std::size_t>(step.heard)];
+    if (step.rank != narration::Rank::Quiet) {
+      if (step.delivered >= 0) {
+        const auto& message = trace.messages[static_cast<std::size_t>(step.delivered)];
         merge_clock(clock, sent[message.sent]);
       }
       ++clock[host];
@@ -63,4 +63,4 @@ std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_ca
   return out;
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

@@ -1,12 +1,12 @@
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
 #include <algorithm>
 #include <array>
 
-#include "tools/export/requests.h"
-#include "tools/export/tables.h"
+#include "tools/exporter/requests.h"
+#include "tools/exporter/tables.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 // Reports progress over work that has two halves of equal length.
@@ -89,4 +89,4 @@ const Format* find_format(std::string_view name) {
   return found == kFormats.end() ? nullptr : &*found;
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

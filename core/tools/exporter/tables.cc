@@ -1,4 +1,4 @@
-#include "tools/export/tables.h"
+#include "tools/exporter/tables.h"
 
 #include <algorithm>
 #include <array>
@@ -11,9 +11,9 @@
 #include "sim/invariants/member_status.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/world_lookups.h"
-#include "tools/export/csv.h"
+#include "tools/exporter/csv.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 using Cells = std::vector<std::string>;
@@ -122,21 +122,21 @@ std::string changes_table(const sim::Timeline& timeline,
 std::string calls_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
   std::string out =
       csv_line({"client", "call", "asked at step", "answered at step", "outcome", "request"});
-  BranchSummary branch_summary;
+  narration::BranchSummary branch_summary;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   while (!branch_summary.follow(timeline, kStepsAtOnce)) {
     if (!progress_callback.lasts(branch_summary.ranks().size(), length)) return out;
   }
-  for (const Bar& one : branch_summary.calls()) {
+  for (const narration::Bar& one : branch_summary.calls()) {
     if (one.from > timeline.position()) continue;
     const bool is_open = one.to == 0 || one.to > timeline.position();
-    const std::string outcome = is_open                  ? "waits"
-                                : one.tone == Tone::Safe ? "answered"
-                                                         : "refused or given up";
+    const std::string outcome = is_open                             ? "waits"
+                                : one.tone == narration::Tone::Safe ? "answered"
+                                                                    : "refused or given up";
     out += csv_line({text("c{}", one.client), number(one.call), number(one.from),
                      is_open ? std::string() : number(one.to), outcome, csv_cell(one.label)});
   }
   return out;
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

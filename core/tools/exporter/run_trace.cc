@@ -1,4 +1,4 @@
-#include "tools/export/run_trace.h"
+#include "tools/exporter/run_trace.h"
 
 #include <algorithm>
 #include <map>
@@ -8,19 +8,19 @@
 #include "sim/narration/step_context.h"
 #include "sim/replay.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 using server::Address;
 
 // No. 0 = it happened to a link, to time, or outside.
-Address party_of(const StepScene& s) {
+Address party_of(const narration::StepScene& s) {
   if (s.client != 0) return server::client_address(s.client);
   const bool is_outside = s.act<sim::Arrive>() != nullptr || s.act<sim::Reply>() != nullptr;
   return server::member_address(is_outside ? 0 : s.member);
 }
 
-std::string part_of(const StepScene& s) {
+std::string part_of(const narration::StepScene& s) {
   if (s.lane != nullptr) return server::to_text(*s.lane);
   return s.is_arrival() ? "network" : "";
 }
@@ -59,8 +59,8 @@ class Tracer {
  private:
   void look(const sim::World& before, const sim::Action& action, const sim::World& after,
             std::size_t at) {
-    const StepScene scene(before, action, after);
-    const StepNarration telling = tell(before, action, after);
+    const narration::StepScene scene(before, action, after);
+    const narration::StepNarration telling = narration::tell(before, action, after);
     TracedStep step{.position = at,
                     .when = after.now(),
                     .at = party_of(scene),
@@ -68,33 +68,35 @@ class Tracer {
                     .action = action_text(action),
                     .text = telling.said.text,
                     .rank = telling.said.rank};
-    if (scene.is_arrival()) step.heard = add_letter(before, *scene.message, at, step.rank);
+    if (scene.is_arrival()) step.delivered = add_message(before, *scene.message, at, step.rank);
     if (scene.act<sim::Drop>() != nullptr &&
-        add_letter(before, *scene.message, at, step.rank) >= 0) {
-      out_.letters.back().is_dropped = true;
+        add_message(before, *scene.message, at, step.rank) >= 0) {
+      out_.messages.back().is_dropped = true;
     }
     if (step.at.no != 0) parties_.insert(step.at);
     out_.steps.push_back(std::move(step));
     note_sent(before, after, at);
   }
 
-  int add_letter(const sim::World& before, const sim::MessageId& id, std::size_t came, Rank rank) {
-    const sim::InFlight* const letter = before.network().find(id);
-    if (letter == nullptr) return -1;
+  int add_message(const sim::World& before, const sim::MessageId& id, std::size_t arrived,
+                  narration::Rank rank) {
+    const sim::InFlight* const message = before.network().find(id);
+    if (message == nullptr) return -1;
     const auto sent = sent_.find(id);
-    out_.letters.push_back({.id = id,
-                            .words = carries(before, letter->payload),
-                            .sent = sent == sent_.end() ? 0 : sent->second,
-                            .came = came,
-                            .is_quiet = rank == Rank::Quiet});
+    out_.messages.push_back({.id = id,
+                             .words = narration::carries(before, message->payload),
+                             .sent = sent == sent_.end() ? 0 : sent->second,
+                             .arrived = arrived,
+                             .is_quiet = rank == narration::Rank::Quiet});
     parties_.insert({id.from, id.to});
-    return static_cast<int>(out_.letters.size()) - 1;
+    return static_cast<int>(out_.messages.size()) - 1;
   }
 
   void add_flying(const sim::World& world) {
     for (const auto& [channel, state] : world.network().channels()) {
       for (const sim::InFlight& one : state.queue) {
-        add_letter(world, {channel.from, channel.to, channel.channel, one.number}, 0, Rank::Detail);
+        add_message(world, {channel.from, channel.to, channel.channel, one.number}, 0,
+                    narration::Rank::Detail);
       }
     }
   }
@@ -121,4 +123,4 @@ RunTrace trace_of(const sim::Timeline& timeline, const ProgressCallback& progres
   return Tracer().trace(timeline, progress_callback);
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

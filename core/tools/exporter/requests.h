@@ -6,7 +6,7 @@
 #include "base/progress_callback.h"
 #include "sim/timeline.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 
 // Describes a request with full keys and the sizes of values: `if mod /a = 5: put /a (412 bytes), else: get /a`.
 std::string asked_words(const rpc::Request& request);
@@ -17,4 +17,4 @@ std::string requests_table(const sim::Timeline& timeline,
 // Replays the run, because responses are not recorded. Connections are named as in the run.
 std::string answers_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

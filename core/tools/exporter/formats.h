@@ -10,9 +10,9 @@
 
 #include "base/progress_callback.h"
 #include "sim/timeline.h"
-#include "tools/export/run_trace.h"
+#include "tools/exporter/run_trace.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 
 struct Format {
   std::string_view name;    // "shiviz"
@@ -45,4 +45,4 @@ std::string to_json_lines(const RunTrace& trace, const ProgressCallback& progres
 // Members as lanes, messages as arrows from left to right, as SVG.
 std::string to_svg(const RunTrace& trace, const ProgressCallback& progress_callback);
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

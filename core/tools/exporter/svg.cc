@@ -5,9 +5,9 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 constexpr std::size_t kLeft = 50;
@@ -35,11 +35,11 @@ class Drawing {
  public:
   Drawing(const RunTrace& trace, const ProgressCallback& progress_callback)
       : trace_(trace), progress_callback_(progress_callback) {
-    for (const TracedMessage& one : trace.letters) {
-      if (!progress_callback.lasts(one.came, trace.steps.size())) return;
+    for (const TracedMessage& one : trace.messages) {
+      if (!progress_callback.lasts(one.arrived, trace.steps.size())) return;
       if (!is_shown(one)) continue;
       columns_[one.sent];
-      columns_[one.came];
+      columns_[one.arrived];
     }
     for (const TracedStep& one : trace.steps) {
       if (!progress_callback.lasts(one.position, trace.steps.size())) return;
@@ -68,8 +68,8 @@ class Drawing {
           kLeft, y_of(party), width_ - 10, y_of(party) + 5, server::to_text(party));
     }
     const std::size_t all = trace_.steps.size();
-    for (const TracedMessage& one : trace_.letters) {
-      if (!progress_callback_.lasts(one.came, all)) break;
+    for (const TracedMessage& one : trace_.messages) {
+      if (!progress_callback_.lasts(one.arrived, all)) break;
       out += arrow(one);
     }
     for (const TracedStep& one : trace_.steps) {
@@ -81,11 +81,12 @@ class Drawing {
 
  private:
   static bool is_shown(const TracedMessage& one) {
-    return !one.is_quiet && one.sent != 0 && one.came != 0;
+    return !one.is_quiet && one.sent != 0 && one.arrived != 0;
   }
 
   static bool is_told(const TracedStep& one) {
-    return one.at.no != 0 && one.heard < 0 && one.rank <= Rank::Story && !one.text.empty();
+    return one.at.no != 0 && one.delivered < 0 && one.rank <= narration::Rank::Story &&
+           !one.text.empty();
   }
 
   std::size_t y_of(const server::Address& party) const {
@@ -94,14 +95,15 @@ class Drawing {
   }
 
   std::string arrow(const TracedMessage& one) const {
-    if (!is_shown(one) || !columns_.contains(one.sent) || !columns_.contains(one.came)) return {};
+    if (!is_shown(one) || !columns_.contains(one.sent) || !columns_.contains(one.arrived))
+      return {};
     return text(
         "<line x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\" stroke=\"#55606e\"{}>"
         "<title>{} to {}: {} (steps {} to {})</title></line>\n",
-        columns_.at(one.sent), y_of(one.id.from), columns_.at(one.came), y_of(one.id.to),
+        columns_.at(one.sent), y_of(one.id.from), columns_.at(one.arrived), y_of(one.id.to),
         one.is_dropped ? " stroke-dasharray=\"3 3\"" : " marker-end=\"url(#tip)\"",
         server::to_text(one.id.from), server::to_text(one.id.to), xml(one.words), one.sent,
-        one.came);
+        one.arrived);
   }
 
   std::string operation(const TracedStep& one) const {
@@ -124,4 +126,4 @@ std::string to_svg(const RunTrace& trace, const ProgressCallback& progress_callb
   return Drawing(trace, progress_callback).draw();
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

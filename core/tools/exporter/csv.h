@@ -8,11 +8,11 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery {
+namespace orrery::exporter {
 
 // Returns a quoted cell, for text that users typed or stored.
 std::string csv_cell(std::string_view words);
 // Returns one CSV line, including its line ending.
 std::string csv_line(const std::vector<std::string>& cells);
 
-}  // namespace orrery
+}  // namespace orrery::exporter

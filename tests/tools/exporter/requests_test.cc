@@ -1,11 +1,11 @@
 // Tests exporting external clients' requests in full.
-#include "tools/export/requests.h"
+#include "tools/exporter/requests.h"
 
 #include <gtest/gtest.h>
 
 #include "sim/client/external_clients.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 // As Kubernetes changes an object that it has read.
@@ -66,4 +66,4 @@ TEST(Requests, TheTableListsExternalRequestsUpToTheCursor) {
 }
 
 }  // namespace
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

@@ -1,14 +1,14 @@
 #include "base/json_string.h"
 #include "base/text.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
-std::string letter_json(const TracedMessage& letter) {
+std::string message_json(const TracedMessage& message) {
   return text(R"({{"from":"{}","to":"{}","sent":{},"carries":{}}})",
-              server::to_text(letter.id.from), server::to_text(letter.id.to), letter.sent,
-              json_string(valid_utf8(letter.words)));
+              server::to_text(message.id.from), server::to_text(message.id.to), message.sent,
+              json_string(valid_utf8(message.words)));
 }
 
 }  // namespace
@@ -23,12 +23,13 @@ std::string to_json_lines(const RunTrace& trace, const ProgressCallback& progres
     out += text(R"(,"action":{},"rank":"{}")", json_string(valid_utf8(step.action)),
                 to_text(step.rank));
     if (!step.text.empty()) out += text(",\"text\":{}", json_string(valid_utf8(step.text)));
-    if (step.heard >= 0) {
-      out += ",\"message\":" + letter_json(trace.letters[static_cast<std::size_t>(step.heard)]);
+    if (step.delivered >= 0) {
+      out +=
+          ",\"message\":" + message_json(trace.messages[static_cast<std::size_t>(step.delivered)]);
     }
     out += "}\n";
   }
   return out;
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

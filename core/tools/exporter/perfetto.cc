@@ -3,9 +3,9 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 // Clients are numbered after the members.
@@ -33,9 +33,9 @@ class Writer {
       add_step(step);
     }
     std::uint64_t id = 0;
-    for (const TracedMessage& letter : trace_.letters) {
-      if (!progress_callback.lasts(letter.came, all)) break;
-      add_letter(letter, ++id);
+    for (const TracedMessage& message : trace_.messages) {
+      if (!progress_callback.lasts(message.arrived, all)) break;
+      add_message(message, ++id);
     }
     return "{\"displayTimeUnit\":\"ns\",\"traceEvents\":[\n" + out_ + "\n]}\n";
   }
@@ -54,7 +54,7 @@ class Writer {
   }
 
   void add_step(const TracedStep& step) {
-    if (step.at.no == 0 || step.rank == Rank::Quiet) return;
+    if (step.at.no == 0 || step.rank == narration::Rank::Quiet) return;
     const std::uint32_t process = process_of(step.at);
     const std::uint32_t thread = thread_of(process, step.part);
     const std::string& name = step.text.empty() ? step.action : step.text;
@@ -65,15 +65,16 @@ class Writer {
   }
 
   // A span of its own, since many are on their way at once.
-  void add_letter(const TracedMessage& letter, std::uint64_t id) {
-    if (letter.is_quiet || letter.sent == 0) return;
-    const Nanos sent = trace_.steps[letter.sent - 1].when;
-    const Nanos came = letter.came == 0 ? trace_.end : trace_.steps[letter.came - 1].when;
-    const std::string name = text("{} to {}: {}", server::to_text(letter.id.from),
-                                  server::to_text(letter.id.to), letter.words);
-    for (const auto& [phase, when] : {std::pair("b", sent), std::pair("e", came)}) {
+  void add_message(const TracedMessage& message, std::uint64_t id) {
+    if (message.is_quiet || message.sent == 0) return;
+    const Nanos sent = trace_.steps[message.sent - 1].when;
+    const Nanos arrived =
+        message.arrived == 0 ? trace_.end : trace_.steps[message.arrived - 1].when;
+    const std::string name = text("{} to {}: {}", server::to_text(message.id.from),
+                                  server::to_text(message.id.to), message.words);
+    for (const auto& [phase, when] : {std::pair("b", sent), std::pair("e", arrived)}) {
       add(text(R"("ph":"{}","cat":"message","id":{},"name":{},"ts":{},"pid":{},"tid":0)", phase, id,
-               json_string(valid_utf8(name)), time_text(when), process_of(letter.id.from)));
+               json_string(valid_utf8(name)), time_text(when), process_of(message.id.from)));
     }
   }
 
@@ -88,4 +89,4 @@ std::string to_perfetto(const RunTrace& trace, const ProgressCallback& progress_
   return Writer(trace).write(progress_callback);
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

@@ -1,9 +1,9 @@
-#include "tools/export/csv.h"
+#include "tools/exporter/csv.h"
 
 #include "base/text.h"
 #include "base/utf8.h"
 
-namespace orrery {
+namespace orrery::exporter {
 
 namespace {
 
@@ -36,4 +36,4 @@ std::string csv_line(const std::vector<std::string>& cells) {
   return joined(cells, ",") + "\r\n";
 }
 
-}  // namespace orrery
+}  // namespace orrery::exporter

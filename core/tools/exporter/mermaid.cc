@@ -3,9 +3,9 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 // Mermaid refuses diagrams of more than 50,000 characters; some are for its head.
@@ -27,13 +27,13 @@ std::string mermaid_text(std::string_view words) {
 }
 
 std::string line_of(const RunTrace& trace, const TracedStep& step) {
-  if (step.heard >= 0) {
-    const TracedMessage& letter = trace.letters[static_cast<std::size_t>(step.heard)];
-    if (letter.is_quiet) return {};
-    return text("  {}->>{}: {}\n", server::to_text(letter.id.from), server::to_text(letter.id.to),
-                mermaid_text(letter.words));
+  if (step.delivered >= 0) {
+    const TracedMessage& message = trace.messages[static_cast<std::size_t>(step.delivered)];
+    if (message.is_quiet) return {};
+    return text("  {}->>{}: {}\n", server::to_text(message.id.from), server::to_text(message.id.to),
+                mermaid_text(message.words));
   }
-  if (step.rank > Rank::Story || step.at.no == 0 || step.text.empty()) return {};
+  if (step.rank > narration::Rank::Story || step.at.no == 0 || step.text.empty()) return {};
   return text("  Note over {}: {}\n", server::to_text(step.at), mermaid_text(step.text));
 }
 
@@ -65,4 +65,4 @@ std::string to_mermaid(const RunTrace& trace, const ProgressCallback& progress_c
   return out;
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

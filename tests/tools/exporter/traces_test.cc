@@ -6,9 +6,9 @@
 
 #include "script/console/client_submission.h"
 #include "sim/narration/key_and_entry_format.h"
-#include "tools/export/formats.h"
+#include "tools/exporter/formats.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 // A leader is elected, and a key written.
@@ -33,17 +33,17 @@ TEST(RunTrace, RecordsTheSendingAndArrivalStepOfEachDeliveredMessage) {
   const RunTrace trace = trace_of(written());
 
   ASSERT_EQ(trace.steps.size(), 301U);
-  std::size_t heard = 0;
+  std::size_t delivered = 0;
   for (const TracedStep& step : trace.steps) {
-    if (step.heard < 0) continue;
-    const TracedMessage& letter = trace.letters[static_cast<std::size_t>(step.heard)];
-    EXPECT_EQ(letter.came, step.position);
-    ASSERT_TRUE(letter.sent > 0 && letter.sent < letter.came) << letter.words;
-    const TracedStep& sender = trace.steps[letter.sent - 1];
-    EXPECT_EQ(server::to_text(sender.at), server::to_text(letter.id.from)) << sender.action;
-    ++heard;
+    if (step.delivered < 0) continue;
+    const TracedMessage& message = trace.messages[static_cast<std::size_t>(step.delivered)];
+    EXPECT_EQ(message.arrived, step.position);
+    ASSERT_TRUE(message.sent > 0 && message.sent < message.arrived) << message.words;
+    const TracedStep& sender = trace.steps[message.sent - 1];
+    EXPECT_EQ(server::to_text(sender.at), server::to_text(message.id.from)) << sender.action;
+    ++delivered;
   }
-  EXPECT_GT(heard, 10U);
+  EXPECT_GT(delivered, 10U);
 }
 
 TEST(RunTrace, StopsWhenTheCallerCancels) {
@@ -82,18 +82,18 @@ TEST(Svg, DrawsNarratedStepsInsideThePicture) {
 
 TEST(ExportDescriptions, AKeyRangeIsDescribedAsAKeyAPrefixAnIntervalOrOpenEnded) {
   const BytesView zero("\0", 1);
-  EXPECT_EQ(range_words("a", ""), "a");
-  EXPECT_EQ(range_words("a", "b"), "a*");
-  EXPECT_EQ(range_words("a", "c"), "a to c");
-  EXPECT_EQ(range_words("a", zero), "a and on");
-  EXPECT_EQ(range_words(zero, zero), "all keys");
+  EXPECT_EQ(narration::range_words("a", ""), "a");
+  EXPECT_EQ(narration::range_words("a", "b"), "a*");
+  EXPECT_EQ(narration::range_words("a", "c"), "a to c");
+  EXPECT_EQ(narration::range_words("a", zero), "a and on");
+  EXPECT_EQ(narration::range_words(zero, zero), "all keys");
 }
 
 TEST(ExportDescriptions, ListingAlarmsIsNotAWrite) {
   const auto asks = [](rpc::AlarmAction action) {
     rpc::AlarmRequest request;
     request.action = action;
-    return is_write(rpc::MaintenanceRequest(request));
+    return narration::is_write(rpc::MaintenanceRequest(request));
   };
   EXPECT_FALSE(asks(rpc::AlarmAction::Get));
   EXPECT_TRUE(asks(rpc::AlarmAction::Activate));
@@ -101,4 +101,4 @@ TEST(ExportDescriptions, ListingAlarmsIsNotAWrite) {
 }
 
 }  // namespace
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

@@ -1,4 +1,4 @@
-#include "tools/export/requests.h"
+#include "tools/exporter/requests.h"
 
 #include <array>
 #include <map>
@@ -8,9 +8,9 @@
 #include "sim/client/external_clients.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
-#include "tools/export/csv.h"
+#include "tools/exporter/csv.h"
 
-namespace orrery::narration {
+namespace orrery::exporter {
 namespace {
 
 // "/a", "/a/*" for all that begin with it, "/a to /b"
@@ -36,7 +36,7 @@ std::string asked_get(const rpc::RangeRequest& get) {
 
 std::string asked_put(const rpc::PutRequest& put) {
   const std::string lease =
-      put.lease == LeaseId(0) ? "" : text(", lease {}", lease_words(put.lease));
+      put.lease == LeaseId(0) ? "" : text(", lease {}", narration::lease_words(put.lease));
   return text("put {} ({} bytes){}", put.key.view(), put.value.size(), lease);
 }
 
@@ -97,7 +97,8 @@ std::string answer_of(const rpc::Request& request, const client::ExternalClientR
   if (told.error) return told.error->detail;
   const auto* response = get_if<rpc::Response>(&told.what);
   if (response == nullptr) return "answered";
-  return is_write(request) ? written_words(request, *response) : read_words(request, *response);
+  return narration::is_write(request) ? narration::written_words(request, *response)
+                                      : narration::read_words(request, *response);
 }
 
 std::string conversation_line(const Conversation& one) {
@@ -114,7 +115,7 @@ std::string asked_words(const rpc::Request& request) {
   if (const auto* get = get_if<rpc::RangeRequest>(&request)) return asked_get(*get);
   if (const auto* put = get_if<rpc::PutRequest>(&request)) return asked_put(*put);
   if (const auto* txn = get_if<rpc::TxnRequest>(&request)) return asked_txn(*txn);
-  return request_words(request);
+  return narration::request_words(request);
 }
 
 std::string asked_words(const rpc::WatchRequest& request) {
@@ -178,4 +179,4 @@ std::string answers_table(const sim::Timeline& timeline,
   return out;
 }
 
-}  // namespace orrery::narration
+}  // namespace orrery::exporter

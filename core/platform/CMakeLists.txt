@@ -20,7 +20,7 @@ orrery_library(platform
     archive/name_encoding.cc usable_cores.cc foreground_program.cc
     disk_mirror/disk_mirror.cc disk_mirror/memory_mapped_wal.cc disk_mirror/fsync_thread_pool.cc sandbox/child_process.cc
     sandbox/coprocess.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
-    sandbox/sandbox.cc sandbox/seccomp_filter.cc system_layer_${system}.cc poller_${system}.cc
+    sandbox/resource_limits.cc sandbox/sandbox.cc sandbox/seccomp_filter.cc system_layer_${system}.cc poller_${system}.cc
   USES base disk language
   LINKS ${ORRERY_EDITLINE} ${seccomp} LibArchive::LibArchive ZLIB::ZLIB)
 target_compile_definitions(orrery_platform PRIVATE $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)

@@ -16,8 +16,6 @@ orrery_unity(orrery_page_lab)
 file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../tools/node_runner/*.cc)
 add_library(orrery_page_grader STATIC ${grader} ${lab}/function_grader/failure_replay.cc core/page_coprocess.cc)
 target_link_libraries(orrery_page_grader PUBLIC orrery_console orrery_fuzz orrery_narration PRIVATE orrery_warnings)
-# Lets <sys/resource.h> be included. Nothing in it is called.
-target_compile_definitions(orrery_page_grader PRIVATE _WASI_EMULATED_PROCESS_CLOCKS RLIMIT_CPU=0)
 orrery_unity(orrery_page_grader)
 
 # Debian's libc++abi for WebAssembly has no exceptions; LLVM's own sources have them.

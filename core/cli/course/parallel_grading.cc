@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "cli/print.h"
-#include "platform/sandbox/child_process.h"
+#include "platform/sandbox/resource_limits.h"
 #include "platform/terminal.h"
 #include "platform/usable_cores.h"
 #include "platform/worker_pool.h"

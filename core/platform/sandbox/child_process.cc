@@ -1,10 +1,10 @@
 #include "platform/sandbox/child_process.h"
 
-#include <algorithm>
 #include <csignal>
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "platform/sandbox/resource_limits.h"
 #include "platform/system_calls.h"
 #include "platform/system_layer.h"
 
@@ -58,20 +58,6 @@ std::uint64_t Child::computed() const {
 
 std::uint64_t Child::computed_by_group() const {
   return cpu_ms_of_group(process_);
-}
-
-void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most) {
-  rlimit known{};
-  if (::getrlimit(what, &known) == 0) most = std::min<std::uint64_t>(most, known.rlim_max);
-  const rlimit both{most, most};
-  ::setrlimit(what, &both);
-}
-
-void limit_own_memory([[maybe_unused]] decltype(RLIMIT_AS) what,
-                      [[maybe_unused]] std::uint64_t bytes) {
-#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
-  set_limit(what, bytes);
-#endif
 }
 
 std::uint64_t milliseconds_of(clockid_t clock) {

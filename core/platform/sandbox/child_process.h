@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 #include <string>
-#include <sys/resource.h>
+#include <sys/types.h>
 #include <utility>
 #include <vector>
 
@@ -51,11 +51,6 @@ class Child {
   pid_t process_;  // -1 once it has been reaped
 };
 
-// Sets a resource limit on the calling process, unless it has inherited a tighter one.
-void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most);
-// The same for RLIMIT_AS or RLIMIT_DATA, in a process that goes on running Orrery's code. It does nothing in a build
-// with a sanitizer, whose shadow memory alone exceeds any limit.
-void limit_own_memory(decltype(RLIMIT_AS) what, std::uint64_t bytes);
 std::uint64_t milliseconds_of(clockid_t clock);
 
 }  // namespace orrery::platform

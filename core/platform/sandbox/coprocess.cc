@@ -9,6 +9,7 @@
 #include <unistd.h>
 #include <utility>
 
+#include "platform/sandbox/resource_limits.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"
 

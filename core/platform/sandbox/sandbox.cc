@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "platform/sandbox/child_process.h"
+#include "platform/sandbox/resource_limits.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/system_calls.h"
 

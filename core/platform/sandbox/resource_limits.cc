@@ -1,0 +1,21 @@
+#include "platform/sandbox/resource_limits.h"
+
+#include <algorithm>
+
+namespace orrery::platform {
+
+void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most) {
+  rlimit known{};
+  if (::getrlimit(what, &known) == 0) most = std::min<std::uint64_t>(most, known.rlim_max);
+  const rlimit both{most, most};
+  ::setrlimit(what, &both);
+}
+
+void limit_own_memory([[maybe_unused]] decltype(RLIMIT_AS) what,
+                      [[maybe_unused]] std::uint64_t bytes) {
+#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
+  set_limit(what, bytes);
+#endif
+}
+
+}  // namespace orrery::platform

@@ -1,4 +1,4 @@
-# Runs the test suite, the sanitizers and the linters on each pull request and on main.
+# Runs the test suite, the sanitizers and the linters, and builds the web app, on each pull request and on main.
 name: tests
 
 on:
@@ -35,3 +35,21 @@ jobs:
           key: tests-${{ github.sha }}
           restore-keys: tests-
       - run: ./tests/run --ci
+
+  # Only `tests/run --full` compiles for WebAssembly. On main, pages.yml does this.
+  web-app:
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: debian:13
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/cache/restore@v4
+        with:
+          path: ~/.cache/ccache
+          key: page-${{ github.sha }}
+          restore-keys: page-
+      - run: ./labs/page

@@ -61,6 +61,8 @@ async function reloadAndGoBack() {
   const isRestored = `document.getElementById('where')?.textContent === '${where}' &&
     document.getElementById('panel-pinned').textContent.includes('n1.rev')`;
   await page.until(`location.hash.includes('step=${await step()}&')`);
+  // The address can name this step from an earlier stop at it. The draft is current once leaving needs no question.
+  await page.until('dispatchEvent(new Event("beforeunload", { cancelable: true }))');
   await page.reload();
   await page.until(isRestored);
   assert.match(await page.text('#panel-breakpoints'), /key hello/);

@@ -108,6 +108,22 @@ async function discardOnlyWhenTold() {
   assert.equal(await page.ask('Documents.drafts().length'), 0);
 }
 
+// The core takes a while to write out a long run.
+async function askBeforeLeavingWhileDraftIsWritten() {
+  const mayLeave = 'dispatchEvent(new Event("beforeunload", { cancelable: true }))';
+  await page.until(mayLeave);
+  await page.ask(`(() => { const { textOf } = Documents.prototype;
+    const held = new Promise((resume) => { window.resumeDraft = resume; });
+    Documents.prototype.textOf = function (id) { window.isHeld = true; return held.then(() => textOf.call(this, id)); }; })()`);
+  await page.type('put slow draft');
+  await page.until('window.isHeld');
+  await page.settle();
+  assert.equal(await page.ask(mayLeave), false);
+  await page.ask('resumeDraft()');
+  await page.until(mayLeave);
+  assert(await page.ask('Documents.drafts().some(([, { text }]) => text.includes("put slow draft"))'));
+}
+
 async function askBeforeLeavingWithoutDraft() {
   await page.ask('Storage.prototype.setItem = () => { throw new Error("full"); }; 0');
   await page.type('put not kept');
@@ -155,6 +171,7 @@ try {
   await typeWithoutClicking();
   await keepWorkThroughEverything(await branchAndCompare());
   await discardOnlyWhenTold();
+  await askBeforeLeavingWhileDraftIsWritten();
   await askBeforeLeavingWithoutDraft();
   await shrinkViolation();
   await checkUncheckedInvariants();

@@ -23,8 +23,8 @@ class Documents {
     this.visit = '';
     /** @type {Map<number, {key: string, name: string, given: string}>} The runs that the page has named. */
     this.named = new Map();
-    /** @type {Set<number>} The runs whose drafts are out of date. */
-    this.stale = new Set();
+    /** @type {Map<number, symbol>} The runs whose drafts are out of date, each with its latest change. */
+    this.stale = new Map();
     this.forget();
     this.run.addEventListener('stand', () => this.follow());
     at('name').onclick = () => this.showList(at('name'));
@@ -92,7 +92,7 @@ class Documents {
     if (!at('run').hidden && this.page.router) document.title = `${name}${edited ? ' (edited)' : ''} – Orrery`;
     // The `save` command writes to the page's memory only.
     for (const path of this.run.stand.saved?.splice(0) ?? []) this.run.core.ask('file', { path }).then(({ text }) => Files.save(path, text));
-    this.stale.add(id);
+    this.stale.set(id, Symbol('change'));
     this.keepSoon();
   }
 
@@ -104,11 +104,13 @@ class Documents {
   async keep() {
     if (!this.keepsDrafts) return;
     for (const { id, name, edited } of this.open.filter((one) => this.stale.has(one.id))) {
-      this.stale.delete(id);
+      const change = this.stale.get(id);
       const text = edited ? await this.textOf(id) : '';
       const fits = text !== '' && text.length <= kLongestDraft;
       if (!edited) Documents.store(this.keyOf(id), null);
-      else if (!fits || !Documents.store(this.keyOf(id), { name, text, time: Date.now() })) this.stale.add(id);
+      else if (!fits || !Documents.store(this.keyOf(id), { name, text, time: Date.now() })) continue;
+      // Leaving the page asks first until the draft is stored, and the run may have changed again by then.
+      if (this.stale.get(id) === change) this.stale.delete(id);
     }
   }
 

@@ -72,6 +72,18 @@ async function reloadAndGoBack() {
   await page.until(`!document.getElementById('run').hidden && ${isRestored}`);
 }
 
+async function keepAddressWhileLeaving() {
+  await page.settle();
+  await page.ask(`window.updateSoon = Router.prototype.updateSoon;
+    Router.prototype.updateSoon = function () { updateSoon.call(this); dispatchEvent(new Event('beforeunload')); }; 0`);
+  await page.click('#back');
+  await page.ask('new Promise((resume) => setTimeout(resume, 5 * kAddressDelayMillis))');
+  assert.equal(await page.ask(`location.hash.includes('step=${await step()}&')`), false);
+  await page.ask('Router.prototype.updateSoon = updateSoon; 0');
+  await page.click('#back');
+  await page.until(`location.hash.includes('step=${await step()}&')`);
+}
+
 async function usePhone() {
   await page.driver.resize(390, 844);
   await page.until('document.documentElement.classList.contains("narrow")');
@@ -113,6 +125,7 @@ try {
   await useForms();
   await stopAtBreakpoint();
   await reloadAndGoBack();
+  await keepAddressWhileLeaving();
   await usePhone();
   await openOldLinks();
   await refuseBadLinks();

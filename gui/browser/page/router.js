@@ -19,6 +19,13 @@ class Router {
     this.restored = Promise.resolve();
     for (const name of ['stand', 'layout']) page.run.addEventListener(name, () => this.updateSoon());
     addEventListener('popstate', () => this.restore());
+    addEventListener('beforeunload', () => this.cancelUpdate());
+  }
+
+  /** Chromium drops an entry's state if the entry is replaced during a reload, and the old address then opens as a link. */
+  cancelUpdate() {
+    clearTimeout(this.timer);
+    if (!this.isRestoring) this.entry += 1;
   }
 
   /** Called when the page goes to another place. */

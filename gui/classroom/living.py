@@ -42,7 +42,7 @@ EDITOR = [
     for name in ("lib/codemirror.js", "lib/codemirror.css", "mode/clike/clike.js")
 ]
 STYLES = ("codemirror.css", "class.css")
-SCRIPTS = ("codemirror.js", "clike.js", "class.js", "function.js", "member.js")
+SCRIPTS = ("codemirror.js", "clike.js", "class.js", "code_saver.js", "function.js", "member.js")
 
 
 class Living(Classroom):

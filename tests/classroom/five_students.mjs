@@ -4,45 +4,19 @@
 //   use: five_students.mjs CHROMIUM ORRERY [FOLDER FOR PICTURES]
 //   ORRERY_WITHOUT_CLANG=1: the server cannot compile for browsers, so it must grade a function without offering a replay.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Browser } from '../page/browser.mjs';
+import { come, end, startClass } from './class_server.mjs';
 
 const [chromium, orrery, pictures] = process.argv.slice(2);
 const kPort = 18860;
 const labs = resolve(fileURLToPath(import.meta.url), '../../../labs');
 const folder = mkdtempSync(join(tmpdir(), 'orrery-class-'));
 if (pictures) mkdirSync(pictures, { recursive: true });
-
-// `orrery classroom`, as a teacher starts it.
-async function startClass() {
-  const server = spawn(orrery, ['classroom', '--listen', `127.0.0.1:${kPort}`, '--folder', folder], { stdio: ['ignore', 'pipe', 'inherit'] });
-  let said = '';
-  // It is heard to its end: a program whose words nobody takes is stopped.
-  await new Promise((done) => {
-    server.stdout.on('data', (piece) => {
-      said += piece;
-      if (said.includes('Ctrl+C')) done();
-    });
-  });
-  const [door, teacher] = [...said.matchAll(/http:\S+/g)].map(([link]) => link);
-  return { server, door, teacher };
-}
-
-async function end({ server }, signal) {
-  const gone = new Promise((done) => { server.on('exit', done); });
-  server.kill(signal);
-  await gone;
-}
-
-async function come(door, name) {
-  const form = new URLSearchParams({ name });
-  const answer = await fetch(door, { method: 'POST', body: form, redirect: 'manual' });
-  return { status: answer.status, seat: answer.status === 303 ? new URL(answer.headers.get('location'), door).href : '' };
-}
 
 async function look(page, name) {
   if (!pictures) return;
@@ -104,7 +78,7 @@ async function replayLostPoint(coder) {
   console.log('ok: a lost point plays to its end with the function in the cluster');
 }
 
-let lesson = await startClass();
+let lesson = await startClass(orrery, folder, kPort);
 const { door, teacher } = lesson;
 const open = [];
 const visit = async (address) => {
@@ -141,7 +115,7 @@ try {
   await page.type('put hello world2');
   await page.type('settle');
   const after = await told(page);
-  lesson = await startClass();
+  lesson = await startClass(orrery, folder, kPort);
   assert.equal(lesson.teacher, teacher);
   const lines = () => readFileSync(join(folder, 'seats/01/run.jsonl'), 'utf8');
   await until('what was done without a server is there', () => lines().endsWith('"put hello world2"\n"settle"\n'));

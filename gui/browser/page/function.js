@@ -2,11 +2,10 @@
 //   used by: class.js, member.js    from: gui/classroom/checks.py (what is asked there), CodeMirror where the class has it
 'use strict';
 
-const kKeepAfter = 2000; // milliseconds
-
 class FunctionDesk {
   constructor(seat) {
     Object.assign(this, { seat, page: seat.page, answer: null });
+    this.saver = new CodeSaver((code) => Class.ask('function', { ...code, only_keep: true }));
     const { guide } = this.page;
     const { handOut, codePoints } = guide;
     guide.codePoints = async () => {
@@ -27,10 +26,20 @@ class FunctionDesk {
     return others.length ? 'Write the function here' : '';
   }
 
+  exerciseOf(lab) {
+    return lab;
+  }
+
+  // The server's copy, with the edits that it lacked when it was asked.
+  async latest(lab) {
+    const unsaved = structuredClone(this.saver.unsaved.get(this.exerciseOf(lab)));
+    return { ...await Class.ask(`function?lab=${lab}`), ...unsaved };
+  }
+
   async open() {
     const { guide, run } = this.page;
     const lab = guide.name;
-    const kept = await Class.ask(`function?lab=${lab}`);
+    const kept = await this.latest(lab);
     const given = kept.code ? null : await run.core.ask('file', { path: `${guide.folder}/hand-out/${kept.file}` });
     const written = () => ({ code: editor.text });
     const editor = new Editor(kept.code || given.text, () => this.keepSoon(lab, written));
@@ -42,23 +51,24 @@ class FunctionDesk {
   openDesk(title, lab, written, ...inner) {
     const said = make('div', { role: 'status' });
     const check = make('button', { type: 'button', className: 'first', onclick: () => this.check(lab, written, said, check) }, 'Check it');
-    openSheet(title, ...inner, make('p', {}, check), said);
+    openSheet(title, ...inner, this.saver.warning, make('p', {}, check), said);
     at('sheet').classList.add('with-editor');
     at('sheet').addEventListener('close', () => at('sheet').classList.remove('with-editor'), { once: true });
     if (this.answer?.lab === lab) this.show(this.answer, said);
   }
 
   keepSoon(lab, written) {
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => Class.ask('function', { lab, ...written(), only_keep: true }).catch(() => {}), kKeepAfter);
+    this.saver.save(this.exerciseOf(lab), { lab, ...written() });
   }
 
   async check(lab, written, said, button) {
-    clearTimeout(this.timer);
+    const code = structuredClone(written());
     button.disabled = true;
     said.replaceChildren('Compiling and testing. This takes a few seconds.');
     try {
-      this.answer = { ...await Class.ask('function', { lab, ...written() }), lab };
+      // A check saves the code too, so no older version may follow it.
+      await this.saver.flush();
+      this.answer = { ...await Class.ask('function', { lab, ...code }), lab };
       this.show(this.answer, said);
     } catch (error) {
       said.replaceChildren(error.message);

@@ -11,9 +11,14 @@ class MemberDesk extends FunctionDesk {
     return /orrery grade \d+ -- /.test(text) ? 'Write the program here' : '';
   }
 
+  // All Raft labs share one program.
+  exerciseOf() {
+    return 'program';
+  }
+
   async open() {
     const { guide } = this.page;
-    const kept = await Class.ask(`function?lab=${guide.name}`);
+    const kept = await this.latest(guide.name);
     const first = kept.languages.python ? 'python' : Object.keys(kept.languages)[0];
     this.languages = kept.languages;
     this.language = kept.language || first;
@@ -40,6 +45,12 @@ class MemberDesk extends FunctionDesk {
     editor.begin();
   }
 
+  replaceFiles(lab, language, files, shown = undefined) {
+    Object.assign(this, { language, files });
+    this.keepSoon(lab, () => ({ language, files }));
+    this.showFile(lab, shown);
+  }
+
   choice(label, names, chosen, choose, words = {}) {
     const options = names.map((name) => make('option', { value: name, selected: name === chosen }, words[name] ?? name));
     return make('label', {}, `${label} `, make('select', { onchange: ({ target }) => choose(target.value) }, ...options));
@@ -49,17 +60,25 @@ class MemberDesk extends FunctionDesk {
   chooseLanguage(lab) {
     return this.choice('Language', Object.keys(this.languages), this.language, (language) => {
       const isSure = confirm(`Replace what you have written with the ${kNames[language]} starter code?`);
-      if (isSure) Object.assign(this, { language, files: { ...this.languages[language] } });
-      this.showFile(lab);
+      if (isSure) this.replaceFiles(lab, language, { ...this.languages[language] });
+      else this.showFile(lab);
     }, kNames);
   }
 
   // Files from the student's own computer, each in the place of the one that has its name.
   bring(lab, written) {
     const take = async ({ target }) => {
-      written();
-      for (const file of target.files) this.files[file.name] = await file.text();
-      this.showFile(lab, target.files[0]?.name);
+      const uploaded = await ProgramSheet.readUpload([...target.files], this.files, (problem) => this.saver.warn(problem));
+      target.value = '';
+      if (!uploaded) return;
+      const { language, files } = written();
+      this.replaceFiles(lab, language, { ...files, ...uploaded }, Object.keys(uploaded)[0]);
+      const refusal = await this.saver.flush();
+      if (!refusal) return;
+      // The editor cannot delete a file, so a refused one would block every later save.
+      this.replaceFiles(lab, language, files);
+      await this.saver.flush();
+      this.saver.warn(`The files were not uploaded. ${refusal}`);
     };
     return make('label', {}, 'Upload files ', make('input', { type: 'file', multiple: true, onchange: take }));
   }

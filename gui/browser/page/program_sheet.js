@@ -154,14 +154,26 @@ class ProgramSheet {
     if (!this.store.save()) this.warning.textContent = 'This browser cannot keep your program. Download it before you leave.';
   }
 
-  /** @param {File[]} files */
-  async upload(files) {
+  /**
+   * Returns the texts by file name, or nothing if a file is unfit or the user declines to replace one.
+   * @param {File[]} files
+   * @param {Record<string, string>} existing
+   * @param {(problem: string) => unknown} fail
+   */
+  static async readUpload(files, existing, fail) {
     const texts = await Promise.all(files.map((file) => (file.size > kLargestUpload ? '\0' : Files.read(file))));
     const unfit = files.find((_, i) => texts[i].includes('\0'));
-    if (unfit) return this.fail(`${unfit.name} is not a text file of at most 1 MB. Upload source files, such as node.py; unpack a zip file first.`);
-    const replaced = files.map(({ name }) => name).filter((name) => Object.hasOwn(this.store.files, name));
+    if (unfit) return void fail(`${unfit.name} is not a text file of at most 1 MB. Upload source files, such as node.py; unpack a zip file first.`);
+    const replaced = files.map(({ name }) => name).filter((name) => Object.hasOwn(existing, name));
     if (replaced.length && !confirm(`Replace ${replaced.join(', ')}?`)) return undefined;
-    files.forEach(({ name }, i) => this.write(name, texts[i]));
+    return Object.fromEntries(files.map(({ name }, i) => [name, texts[i]]));
+  }
+
+  /** @param {File[]} files */
+  async upload(files) {
+    const uploaded = await ProgramSheet.readUpload(files, this.store.files, (problem) => this.fail(problem));
+    if (!uploaded) return undefined;
+    for (const [name, text] of Object.entries(uploaded)) this.write(name, text);
     return this.show(files.find(({ name }) => name !== 'start')?.name);
   }
 

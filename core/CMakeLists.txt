@@ -3,13 +3,13 @@ set(folders
   base
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
-  sim/model tools/raft_script tools/diagnose tools/robustness tools/rule_catalog tools/plain_code
-  sim/client sim/external_node sim tools/linearizability sim/invariants sim/narration sim/trace
-  sim/narration/why tools/exporter
-  script/language script/etcdctl script/console tools/fuzz
+  sim/model sim/client sim/external_node sim sim/linearizability sim/invariants sim/narration sim/trace
+  sim/narration/why
+  script/rule_catalog script/plain_code script/language script/etcdctl script/console
+  analysis/raft_script analysis/diagnose analysis/robustness analysis/exporter analysis/fuzz
   api
-  platform tools/node_runner net net/etcd
-  tools/importer tools/anonymize tools/bug_catalog
+  platform net net/etcd
+  host/node_runner host/importer host/anonymize host/bug_catalog host/mirror host/confirm
   course
   cli)
 if(ORRERY_PAGE)

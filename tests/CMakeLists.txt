@@ -19,8 +19,8 @@ set(folders
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/server
   sim/client sim/model sim sim/invariants sim/narration sim/trace
-  script/etcdctl script/language script/console api
-  platform tools/fuzz tools/node_runner course course/function_grader net net/etcd cli cli/confirm
+  script/etcdctl script/language script/console analysis/fuzz api
+  platform net net/etcd host/node_runner course course/function_grader cli cli/confirm
   golden stock fuzz tidy bench gui/scene gui/session gui classroom)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})

@@ -238,7 +238,7 @@ inline constexpr std::array kServices{
               "No member applies a request whose user was deleted or given a new password after "
               "the request was authenticated.",
               "etcd server/auth/store.go (isOpPermitted)",
-              "core/tools/rule_catalog/counterexamples/auth_revision_check.crank"},
+              "core/script/rule_catalog/counterexamples/auth_revision_check.crank"},
     Invariant{"AlarmIsTrue", "No CORRUPT alarm is raised while all members have the same data.",
               "etcd issue #15919", "tests/golden/museum/B27-false-alarm.crank"},
     Invariant{"OneHolder",
@@ -336,7 +336,7 @@ inline constexpr std::array kRuns{
               "current state.",
               "core/sim/world.h", "tests/sim/invariants/invariants_test.cc", "Event queue"},
     Invariant{"NobodyPanics", "No member has panicked on a failed internal check.",
-              "core/cluster/server/member.h", "tests/tools/fuzz/fuzzer_test.cc", "No panic"},
+              "core/cluster/server/member.h", "tests/analysis/fuzz/fuzzer_test.cc", "No panic"},
     Invariant{"Progress",
               "Liveness: once faults stop, the cluster elects a leader and serves requests.",
               "Raft paper 5.6", "tests/golden/museum/B24-silent-pre-vote.crank"},

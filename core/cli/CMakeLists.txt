@@ -7,27 +7,14 @@ orrery_library(cli
     course/grade_code.cc course/lab.cc course/lab_tools.cc course/parallel_grading.cc course/raft_submission.cc course/submission_grader.cc
     course/class_outputs.cc course/grade_course.cc course/lab_list.cc
     files/check_history.cc files/export.cc files/join_recordings.cc files/open_data_dirs.cc files/share_as_html.cc fuzz/external_client_run.cc
-    fuzz/fuzz.cc fuzz/fuzz_client.cc fuzz/merge_fuzz_reports.cc fuzz/fuzz_seed.cc mirror/real_cluster_client.cc
+    fuzz/fuzz.cc fuzz/fuzz_client.cc fuzz/merge_fuzz_reports.cc fuzz/fuzz_seed.cc
     fuzz/fuzz_premises.cc fuzz/go_raft_campaign.cc fuzz/coverage_report.cc fuzz/find_groups.cc fuzz/seed_batch.cc
-    mirror/mirrorable_commands.cc mirror/client_program_replay.cc mirror/compare_with_etcd.cc
+    mirror/client_program_replay.cc mirror/compare_with_etcd.cc
     control/control_script.cc control/control_server.cc
-  USES base raft_script sim datadir console platform node_runner fuzz course net net_server net_client etcd)
+  USES base raft_script sim datadir console platform node_runner fuzz course net net_server net_client etcd
+    mirror)
 
-orrery_library(cli_confirm
-  SOURCES
-    confirm/confirm.cc confirm/etcd_binary.cc confirm/failpoints.cc confirm/peer_proxy.cc confirm/plan.cc
-    confirm/planner.cc confirm/planner_clients.cc confirm/planner_faults.cc confirm/planner_links.cc
-    confirm/planner_starts.cc confirm/planner_time.cc
-    confirm/link_shaper.cc confirm/member_faults.cc
-    confirm/processes.cc confirm/real_member.cc confirm/real_run.cc confirm/real_terms.cc confirm/real_watches.cc
-    confirm/summary.cc confirm/member_commands.cc confirm/real_snapshots.cc confirm/response_lines.cc
-    confirm/real_calls.cc confirm/go_test.cc confirm/go_conditions.cc confirm/go_helpers.cc
-    confirm/go_requests.cc confirm/go_loops.cc confirm/real_session.cc
-  USES base proto server client sim console platform bug_catalog course net net_json net_server net_client cli)
-file(READ confirm/go_test_cluster.go.in go_test_cluster)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS confirm/go_test_cluster.go.in)
-configure_file(confirm/go_test_cluster.h.in ${PROJECT_BINARY_DIR}/generated/go_test_cluster.h @ONLY)
-target_include_directories(orrery_cli_confirm PRIVATE ${PROJECT_BINARY_DIR}/generated)
+orrery_library(cli_confirm SOURCES confirm/confirm.cc USES base platform net_client bug_catalog confirm course)
 
 orrery_library(cli_own_raft
   SOURCES own_raft/debug.cc own_raft/debuggers.cc own_raft/handler_line.cc own_raft/recorded_events.cc own_raft/rerun.cc

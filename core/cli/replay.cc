@@ -1,5 +1,6 @@
 // Implements `orrery replay`, which replays saved runs, and `orrery raft-script`, which runs etcd-io/raft's test
 // scripts.
+#include "analysis/raft_script/script.h"
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -9,7 +10,6 @@
 #include "platform/files.h"
 #include "script/console/runs/debugger_setup.h"
 #include "script/console/runs/run_file.h"
-#include "tools/raft_script/script.h"
 
 namespace orrery::cli {
 

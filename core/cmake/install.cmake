@@ -11,15 +11,18 @@ install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *
 # `orrery symptoms` and issue numbers lead to these scripts.
 install(DIRECTORY tests/golden/museum DESTINATION ${share}/tests/golden)
 # `--go-raft` builds the bridge with the user's Go.
-install(DIRECTORY core/tools/go_raft DESTINATION ${share}/core/tools OPTIONAL
-  PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)
+# Releases up to 0.3.1 installed it in core/tools, where users' files may still look for it.
+foreach(layer host tools)
+  install(DIRECTORY core/host/go_raft DESTINATION ${share}/core/${layer} OPTIONAL
+    PATTERN *_test.go EXCLUDE PATTERN testdata EXCLUDE)
+endforeach()
 get_property(folders DIRECTORY core PROPERTY SUBDIRECTORIES)
 foreach(folder IN LISTS folders)
   file(RELATIVE_PATH name ${PROJECT_SOURCE_DIR}/core ${folder})
   get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
   foreach(target IN LISTS targets)
     get_target_property(type ${target} TYPE)
-    if(type STREQUAL STATIC_LIBRARY AND NOT name MATCHES "^(net|net/etcd|cli)$")
+    if(type STREQUAL STATIC_LIBRARY AND NOT name MATCHES "^(net|net/etcd|host/mirror|host/confirm|cli)$")
       install(TARGETS ${target} ARCHIVE DESTINATION lib/orrery/core/${name} OPTIONAL)
     endif()
   endforeach()

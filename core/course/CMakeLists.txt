@@ -21,5 +21,5 @@ orrery_library(course
     raft_grader/first_fault.cc raft_grader/grade_processes.cc raft_grader/scoresheet.cc
     raft_grader/safety_monitor.cc raft_grader/scenario.cc raft_grader/shrink.cc raft_grader/stages.cc
     raft_grader/test_cluster.cc raft_grader/traffic_budget.cc scoring/failure_text.cc scoring/goal_text.cc question_scores.cc
-    scoring/unmet_goals.cc lab_completion.cc task_starts.cc
+    lab_completion.cc task_starts.cc
   USES datadir server console sim invariants narration platform node_runner fuzz exporter importer anonymize bug_catalog)

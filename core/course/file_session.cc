@@ -4,8 +4,12 @@
 #include <iterator>
 #include <utility>
 
+#include "analysis/fuzz/rule_search.h"
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "host/importer/find_data_dirs.h"
+#include "host/importer/import_cluster.h"
+#include "host/importer/run_to_script.h"
 #include "platform/archive/read_data_dir.h"
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
@@ -20,10 +24,6 @@
 #include "script/language/shell/shell_operators.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
-#include "tools/fuzz/rule_search.h"
-#include "tools/importer/find_data_dirs.h"
-#include "tools/importer/import_cluster.h"
-#include "tools/importer/run_to_script.h"
 
 namespace orrery::course {
 

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "course/question_scores.h"
 #include "course/record_integrity.h"
-#include "course/scoring/unmet_goals.h"
+#include "script/console/show/unmet_goals.h"
 #include "script/language/expression/evaluate.h"
 
 namespace orrery::course {

@@ -7,9 +7,9 @@
 #include "base/text.h"
 #include "course/student_variant.h"
 #include "course/tracks.h"
+#include "host/bug_catalog/museum_scripts.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "tools/bug_catalog/museum_scripts.h"
 
 namespace orrery::course {
 

@@ -10,8 +10,8 @@
 #include "course/lab_catalog.h"
 #include "course/lab_editions.h"
 #include "course/scoring/goal_text.h"
-#include "course/scoring/unmet_goals.h"
 #include "platform/files.h"
+#include "script/console/show/unmet_goals.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
 

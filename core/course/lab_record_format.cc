@@ -9,8 +9,8 @@
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "script/language/script.h"
+#include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::course {

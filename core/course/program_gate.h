@@ -7,7 +7,7 @@
 #include <string>
 
 #include "course/capabilities.h"
-#include "tools/node_runner/node_process_pool.h"
+#include "host/node_runner/node_process_pool.h"
 
 namespace orrery::course {
 

@@ -7,11 +7,11 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 #include "script/console/violation_log.h"
+#include "script/language/text/command_tokens.h"
 #include "script/language/text/duration.h"
 #include "sim/invariants/member_status.h"
 #include "sim/narration/branch_summary.h"

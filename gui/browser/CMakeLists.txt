@@ -7,13 +7,13 @@ add_library(orrery_page_lab STATIC
   ${lab}/lab_record.cc ${lab}/lab_record_format.cc ${lab}/file_session.cc ${lab}/program_gate.cc ${lab}/script_files.cc
   ${lab}/faulty_line.cc ${lab}/lab_completion.cc ${lab}/task_starts.cc ${lab}/lab_editions.cc ${lab}/lab_parts.cc ${lab}/scoring/answer_form.cc
   ${lab}/record_integrity.cc ${lab}/student_invariants.cc ${lab}/student_variant.cc ${lab}/tracks.cc
-  ${lab}/../tools/bug_catalog/museum_scripts.cc
-  ${lab}/../tools/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/unmet_goals.cc ${lab}/scoring/goal_text.cc)
+  ${lab}/../host/bug_catalog/museum_scripts.cc
+  ${lab}/../host/importer/run_to_script.cc ${lab}/question_scores.cc ${lab}/scoring/goal_text.cc)
 target_link_libraries(orrery_page_lab PUBLIC orrery_console orrery_fuzz PRIVATE orrery_warnings)
 orrery_unity(orrery_page_lab)
 
 # The grader of the Raft labs. core/page_coprocess.cc gives it processes.
-file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../tools/node_runner/*.cc)
+file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../host/node_runner/*.cc)
 add_library(orrery_page_grader STATIC ${grader} ${lab}/function_grader/failure_replay.cc core/page_coprocess.cc)
 target_link_libraries(orrery_page_grader PUBLIC orrery_console orrery_fuzz orrery_narration PRIVATE orrery_warnings)
 orrery_unity(orrery_page_grader)

@@ -14,6 +14,7 @@
 #include <QPainter>
 #include <QTemporaryDir>
 
+#include "analysis/exporter/formats.h"
 #include "base/text.h"
 #include "course/function_grader/failure_replay.h"
 #include "gui/qt/controls/save_dialog.h"
@@ -24,10 +25,9 @@
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/reports/report_page.h"
 #include "gui/scene/timeline/imported_members.h"
+#include "host/importer/run_to_script.h"
 #include "platform/user_directories.h"
 #include "script/console/runs/run_file.h"
-#include "tools/exporter/formats.h"
-#include "tools/importer/run_to_script.h"
 
 namespace orrery::gui {
 

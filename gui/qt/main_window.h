@@ -11,6 +11,7 @@
 #include <QMainWindow>
 #include <QStackedWidget>
 
+#include "analysis/exporter/formats.h"
 #include "gui/qt/command.h"
 #include "gui/qt/controls/notice_bar.h"
 #include "gui/qt/lab_guide/guide.h"
@@ -24,7 +25,6 @@
 #include "gui/qt/shell/tool_bar.h"
 #include "gui/qt/start_page/start_page.h"
 #include "gui/qt/start_page/symptoms_page.h"
-#include "tools/exporter/formats.h"
 
 namespace orrery::gui {
 

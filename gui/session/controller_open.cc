@@ -8,10 +8,10 @@
 #include "course/lab_catalog.h"
 #include "course/lab_completion.h"
 #include "gui/session/controller.h"
+#include "host/importer/find_data_dirs.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/language/parser.h"
-#include "tools/importer/find_data_dirs.h"
 
 namespace orrery::gui {
 

@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
+#include "analysis/fuzz/recorded_scenario.h"
+#include "analysis/fuzz/script_writer.h"
+#include "analysis/fuzz/shrink.h"
 #include "script/console/interpreter.h"
 #include "script/language/script.h"
-#include "tools/fuzz/recorded_scenario.h"
-#include "tools/fuzz/script_writer.h"
-#include "tools/fuzz/shrink.h"
 
 namespace orrery::gui {
 namespace {

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-LAB = Path(__file__).resolve().parents[2] / "core/tools/go_raft/testdata/lab"
+LAB = Path(__file__).resolve().parents[2] / "core/host/go_raft/testdata/lab"
 SKIPPED = 77
 
 

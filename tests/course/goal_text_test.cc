@@ -5,8 +5,8 @@
 
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
-#include "course/scoring/unmet_goals.h"
 #include "platform/files.h"
+#include "script/console/show/unmet_goals.h"
 #include "source_dir.h"
 
 namespace orrery::course {

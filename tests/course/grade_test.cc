@@ -7,8 +7,8 @@
 #include <gtest/gtest.h>
 
 #include "course/lab_catalog.h"
-#include "course/scoring/unmet_goals.h"
 #include "platform/files.h"
+#include "script/console/show/unmet_goals.h"
 #include "source_dir.h"
 #include "tests/course/played.h"
 

@@ -6,19 +6,19 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "analysis/fuzz/fuzzer.h"
+#include "analysis/fuzz/script_writer.h"
+#include "analysis/fuzz/shrink.h"
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
 #include "course/raft_grader/scenario.h"
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/stages.h"
+#include "host/node_runner/node_process_pool.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "source_dir.h"
-#include "tools/fuzz/fuzzer.h"
-#include "tools/fuzz/script_writer.h"
-#include "tools/fuzz/shrink.h"
-#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::course::raft_grader {
 namespace {

@@ -8,9 +8,9 @@
 
 #include "base/text.h"
 #include "course/script_player.h"
+#include "host/bug_catalog/museum_page.h"
 #include "platform/files.h"
 #include "source_dir.h"
-#include "tools/bug_catalog/museum_page.h"
 
 namespace orrery::course {
 namespace {

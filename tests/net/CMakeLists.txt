@@ -2,7 +2,7 @@ find_package(Protobuf REQUIRED MODULE)
 orrery_test(net
   SOURCES external_clients_test.cc live_world_test.cc recipes_test.cc etcdctl_test.cc
           metrics_test.cc paused_test.cc permission_test.cc tls_test.cc grpc_connection_test.cc limits_test.cc jwt_test.cc
-          reflection_test.cc json_test.cc api/range_parts_test.cc clients_test.cc mirror_test.cc
+          reflection_test.cc json_test.cc api/range_parts_test.cc clients_test.cc ../host/mirror/mirror_test.cc
           peer/message_stream_test.cc peer/discovery_test.cc peer/others_test.cc peer/secure_test.cc peer/url_discovery_test.cc
           operators_test.cc pages_test.cc server/surroundings_test.cc
           storm_test.cc storm_history.cc

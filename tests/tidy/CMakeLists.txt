@@ -2,6 +2,6 @@
 if(NOT ORRERY_SANITIZE)
   orrery_test(tidy
     SOURCES tree.cc invariants_test.cc code_test.cc comment_test.cc document_test.cc snippet_test.cc switch_test.cc
-            ../tools/plain_code/plain_code_test.cc
+            ../script/plain_code/plain_code_test.cc
     USES base plain_code)
 endif()

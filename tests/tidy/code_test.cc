@@ -16,8 +16,9 @@ namespace {
 
 // May know threads, clocks and files: nothing of it is reached by a World.
 bool outside_the_world(const File& file) {
-  return file.in("core/platform") || file.in("core/net") || file.in("core/tools/node_runner") ||
-         file.in("core/cli") || file.in("core/api");
+  return file.in("core/platform") || file.in("core/net") || file.in("core/host/node_runner") ||
+         file.in("core/host/mirror") || file.in("core/host/confirm") || file.in("core/cli") ||
+         file.in("core/api");
 }
 
 // The values of core/base that count their users or build nodes by hand.

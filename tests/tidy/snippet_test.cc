@@ -16,8 +16,8 @@
 #include <gtest/gtest.h>
 
 #include "base/strings/split.h"
+#include "script/plain_code/plain_code.h"
 #include "tests/tidy/tree.h"
-#include "tools/plain_code/plain_code.h"
 
 namespace orrery::tidy {
 namespace {

@@ -5,9 +5,9 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "compat/bug_switches.h"
+#include "host/bug_catalog/museum_page.h"
+#include "host/bug_catalog/museum_scripts.h"
 #include "platform/files.h"
-#include "tools/bug_catalog/museum_page.h"
-#include "tools/bug_catalog/museum_scripts.h"
 
 namespace orrery::cli {
 namespace {

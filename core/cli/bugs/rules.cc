@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "tools/rule_catalog/rule_catalog.h"
+#include "script/rule_catalog/rule_catalog.h"
 
 namespace orrery::cli {
 namespace {

@@ -1,5 +1,5 @@
 // Implements `orrery symptoms`, which asks up to six questions, lists the matching etcd bugs and plays each of them.
-#include "tools/bug_catalog/symptoms.h"
+#include "host/bug_catalog/symptoms.h"
 
 #include <optional>
 #include <vector>
@@ -10,10 +10,10 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "course/command_tokens.h"
 #include "platform/files.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"
+#include "script/language/text/command_tokens.h"
 
 namespace orrery::cli {
 namespace {

@@ -9,18 +9,18 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "cli/confirm/etcd_binary.h"
-#include "cli/confirm/go_test.h"
-#include "cli/confirm/summary.h"
 #include "cli/print.h"
 #include "course/file_session.h"
+#include "host/bug_catalog/museum_scripts.h"
+#include "host/confirm/etcd_binary.h"
+#include "host/confirm/go_test.h"
+#include "host/confirm/summary.h"
 #include "net/client/grpc_client.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
-#include "tools/bug_catalog/museum_scripts.h"
 
 namespace orrery::cli {
 namespace {

@@ -7,6 +7,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "host/node_runner/node_process_pool.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/sandbox/interpreter_shims.h"
@@ -15,7 +16,6 @@
 #include "platform/system_calls.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
-#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::cli {
 

@@ -2,20 +2,20 @@
 #include <algorithm>
 #include <chrono>
 
+#include "analysis/robustness/client_files.h"
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "course/file_session.h"
+#include "host/importer/import_cluster.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/language/text/encoding.h"
+#include "sim/linearizability/checker.h"
+#include "sim/linearizability/run_history.h"
 #include "sim/narration/key_and_entry_format.h"
-#include "tools/importer/import_cluster.h"
-#include "tools/linearizability/checker.h"
-#include "tools/linearizability/run_history.h"
-#include "tools/robustness/client_files.h"
 
 namespace orrery::cli {
 namespace {

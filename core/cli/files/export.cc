@@ -1,4 +1,5 @@
 // Implements `orrery export`, which converts a run to another tool's format or to a table.
+#include "analysis/exporter/formats.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
@@ -9,7 +10,6 @@
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
-#include "tools/exporter/formats.h"
 
 namespace orrery::cli {
 

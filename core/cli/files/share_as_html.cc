@@ -5,10 +5,10 @@
 #include "cli/print.h"
 #include "course/file_session.h"
 #include "course/shared_page.h"
+#include "host/anonymize/anonymize_run.h"
+#include "host/anonymize/leak_check.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "tools/anonymize/anonymize_run.h"
-#include "tools/anonymize/leak_check.h"
 
 namespace orrery::cli {
 namespace {

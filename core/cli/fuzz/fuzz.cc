@@ -20,12 +20,12 @@
 #include "cli/fuzz/seed_batch.h"
 #include "cli/print.h"
 #include "course/program_gate.h"
+#include "host/node_runner/node_process_pool.h"
 #include "platform/destination.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "platform/usable_cores.h"
 #include "platform/worker_pool.h"
-#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::cli {
 namespace {

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "tools/fuzz/fuzzer.h"
-#include "tools/node_runner/node_process_pool.h"
+#include "analysis/fuzz/fuzzer.h"
+#include "host/node_runner/node_process_pool.h"
 
 namespace orrery::cli {
 

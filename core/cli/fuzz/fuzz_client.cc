@@ -13,7 +13,7 @@
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/user_directories.h"
-#include "tools/linearizability/checker.h"
+#include "sim/linearizability/checker.h"
 
 namespace orrery::cli {
 namespace {

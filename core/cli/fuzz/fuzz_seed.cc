@@ -4,6 +4,9 @@
 #include <chrono>
 #include <utility>
 
+#include "analysis/fuzz/scenario_player.h"
+#include "analysis/fuzz/script_writer.h"
+#include "analysis/fuzz/shrink.h"
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/strings/shell_quote.h"
@@ -17,9 +20,6 @@
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
 #include "sim/invariants/program_diagnostics.h"
-#include "tools/fuzz/scenario_player.h"
-#include "tools/fuzz/script_writer.h"
-#include "tools/fuzz/shrink.h"
 
 namespace orrery::cli {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "host/node_runner/node_process_pool.h"
 #include "platform/interrupt.h"
-#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::cli {
 

@@ -12,10 +12,10 @@
 
 #include "base/text.h"
 #include "cli/mirror/client_program_replay.h"
-#include "cli/mirror/mirrorable_commands.h"
-#include "cli/mirror/real_cluster_client.h"
 #include "cli/print.h"
 #include "course/file_session.h"
+#include "host/mirror/mirrorable_commands.h"
+#include "host/mirror/real_cluster_client.h"
 #include "net/etcd/serving/release_flag.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"

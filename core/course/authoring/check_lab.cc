@@ -8,13 +8,13 @@
 #include "base/text.h"
 #include "course/authoring/mistake_checks.h"
 #include "course/authoring/text_checks.h"
-#include "course/command_tokens.h"
 #include "course/faulty_line.h"
 #include "course/grade.h"
 #include "course/lab_progress.h"
 #include "course/student_variant.h"
 #include "platform/files.h"
 #include "script/language/parser.h"
+#include "script/language/text/command_tokens.h"
 
 namespace orrery::course {
 

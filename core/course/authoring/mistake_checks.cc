@@ -4,9 +4,9 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "course/lab_record.h"
 #include "script/language/parser.h"
+#include "script/language/text/command_tokens.h"
 #include "sim/narration/step_granularity.h"
 
 namespace orrery::course {

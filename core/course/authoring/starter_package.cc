@@ -6,12 +6,12 @@
 #include "base/digest.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "course/lab_editions.h"
 #include "course/lab_progress.h"
 #include "course/raft_grader/stages.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
+#include "script/language/text/command_tokens.h"
 
 namespace orrery::course {
 

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/fuzz/fuzzer.h"
+#include "analysis/fuzz/recorded_scenario.h"
+#include "analysis/fuzz/scenario_player.h"
+#include "analysis/fuzz/shrink.h"
 #include "base/assert.h"
 #include "base/invariant_catalog.h"
 #include "base/text.h"
@@ -13,10 +17,6 @@
 #include "script/language/script.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
-#include "tools/fuzz/fuzzer.h"
-#include "tools/fuzz/recorded_scenario.h"
-#include "tools/fuzz/scenario_player.h"
-#include "tools/fuzz/shrink.h"
 
 namespace orrery::course::function_grader {
 

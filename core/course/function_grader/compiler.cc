@@ -34,11 +34,17 @@ constexpr platform::Limits kCompiling{.cpu_ms = 40'000,
 
 constexpr std::array<std::string_view, 2> kIncludeRoots{"core", "core/cluster"};
 
+// The checker is linked with the archives in these folders of core/, except for those in the subfolders below.
+constexpr std::array<std::string_view, 8> kLinkedLayers{"analysis", "base",     "cluster", "course",
+                                                        "host",     "platform", "script",  "sim"};
+constexpr std::array<std::string_view, 3> kUnlinkedFolders{"CMakeFiles", "confirm", "mirror"};
+
 void add_archives(const std::string& folder, std::vector<std::string>& to) {
   for (const std::string& name : platform::names_in(folder)) {
     const std::string path = text("{}/{}", folder, name);
     if (name.ends_with(".a")) to.push_back(path);
-    if (name != "CMakeFiles" && platform::folder_exists(path)) add_archives(path, to);
+    if (std::ranges::find(kUnlinkedFolders, name) != kUnlinkedFolders.end()) continue;
+    if (platform::folder_exists(path)) add_archives(path, to);
   }
 }
 
@@ -46,7 +52,8 @@ std::vector<std::string> libraries_in(const std::string& build) {
   std::vector<std::string> out;
   const std::string core = build + "/core";
   for (const std::string& layer : platform::names_in(core)) {
-    if (layer != "net" && layer != "cli") add_archives(text("{}/{}", core, layer), out);
+    if (std::ranges::find(kLinkedLayers, layer) == kLinkedLayers.end()) continue;
+    add_archives(text("{}/{}", core, layer), out);
   }
   return out;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "analysis/exporter/csv.h"
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/strings/split.h"
@@ -9,7 +10,6 @@
 #include "course/record_integrity.h"
 #include "script/console/runs/run_in_html.h"
 #include "sim/narration/key_and_entry_format.h"
-#include "tools/exporter/csv.h"
 
 namespace orrery::course {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "analysis/exporter/csv.h"
 #include "base/text.h"
 #include "script/console/runs/run_in_html.h"
-#include "tools/exporter/csv.h"
 
 namespace orrery::course {
 

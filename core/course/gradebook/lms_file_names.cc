@@ -11,8 +11,8 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "script/language/text/ascii.h"
+#include "script/language/text/command_tokens.h"
 
 namespace orrery::course {
 

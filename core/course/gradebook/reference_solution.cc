@@ -8,11 +8,11 @@
 #include "base/digest.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "course/function_grader/unmodified_starter.h"
 #include "course/gradebook/folder_layout.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
+#include "script/language/text/command_tokens.h"
 
 namespace orrery::course {
 

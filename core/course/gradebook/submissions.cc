@@ -11,13 +11,13 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "course/command_tokens.h"
 #include "course/gradebook/folder_layout.h"
 #include "course/lab_record_format.h"
 #include "platform/archive/unpack.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
+#include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::course {

@@ -1,11 +1,11 @@
 #include "course/raft_grader/test_cluster.h"
 
+#include "analysis/fuzz/invariant_checked_run.h"
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/client_submission.h"
 #include "sim/invariants/external_node_invariants.h"
 #include "sim/world_lookups.h"
-#include "tools/fuzz/invariant_checked_run.h"
 
 namespace orrery::course::raft_grader {
 

@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "course/scoring/goal_text.h"
-#include "course/scoring/unmet_goals.h"
+#include "script/console/show/unmet_goals.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "analysis/diagnose/directory_scan.h"
 #include "base/assert.h"
 #include "datadir/disk_archive.h"
 #include "datadir/force_new_cluster.h"
@@ -12,7 +13,6 @@
 #include "net/server/start_without_wal.h"
 #include "platform/data_dir.h"
 #include "platform/parent_process.h"
-#include "tools/diagnose/directory_scan.h"
 
 namespace orrery::net {
 

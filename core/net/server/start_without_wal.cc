@@ -1,11 +1,11 @@
 #include "net/server/start_without_wal.h"
 
+#include "analysis/diagnose/directory_scan.h"
 #include "base/text.h"
 #include "datadir/paths.h"
 #include "datadir/restore.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "tools/diagnose/directory_scan.h"
 
 namespace orrery::net {
 

@@ -10,7 +10,7 @@
 #include "sim/invariants/member_names.h"
 #include "sim/invariants/reported_state_checks.h"
 #include "sim/invariants/world_checks.h"
-#include "tools/linearizability/checker.h"
+#include "sim/linearizability/checker.h"
 
 namespace orrery::invariants {
 namespace {

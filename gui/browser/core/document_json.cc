@@ -8,8 +8,8 @@
 #include "base/text.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/session/violation_script.h"
+#include "host/importer/run_to_script.h"
 #include "script/language/text/scanner.h"
-#include "tools/importer/run_to_script.h"
 
 namespace orrery::browser {
 namespace {

@@ -11,7 +11,7 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/start_page/cards.h"
-#include "tools/bug_catalog/symptoms.h"
+#include "host/bug_catalog/symptoms.h"
 
 namespace orrery::gui {
 

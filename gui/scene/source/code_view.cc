@@ -7,8 +7,8 @@
 #include "base/text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/hidden_rule.h"
-#include "tools/plain_code/plain_code.h"
-#include "tools/plain_code/source_tokens.h"
+#include "script/plain_code/plain_code.h"
+#include "script/plain_code/source_tokens.h"
 
 namespace orrery::scene {
 namespace {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/linearizability/checker.h"
+#include "sim/linearizability/checker.h"
 
 namespace orrery::scene {
 

@@ -4,8 +4,8 @@
 
 #include <optional>
 
+#include "analysis/diagnose/diagnosis.h"
 #include "sim/timeline.h"
-#include "tools/diagnose/diagnosis.h"
 
 namespace orrery::scene {
 

@@ -4,10 +4,10 @@
 #include <array>
 #include <utility>
 
+#include "analysis/raft_script/describe.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "raft/invariants/raft_invariants.h"
-#include "tools/raft_script/describe.h"
 
 namespace orrery::raft {
 

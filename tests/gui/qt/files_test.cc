@@ -12,13 +12,13 @@
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "analysis/exporter/formats.h"
 #include "gui/qt/open_dialog.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/render.h"
+#include "host/importer/import_cluster.h"
 #include "platform/data_dir.h"
 #include "tests/gui/hands.h"
-#include "tools/exporter/formats.h"
-#include "tools/importer/import_cluster.h"
 
 namespace orrery::gui {
 namespace {

@@ -8,9 +8,9 @@
 #include <QTimer>
 #include <gtest/gtest.h>
 
+#include "analysis/exporter/formats.h"
 #include "gui/session/violation_script.h"
 #include "tests/gui/hands.h"
-#include "tools/exporter/formats.h"
 
 namespace orrery::gui {
 namespace {

@@ -6,11 +6,11 @@
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/queries/program_lights.h"
 #include "gui/scene/source/source_workspace.h"
+#include "host/node_runner/node_process_pool.h"
 #include "platform/files.h"
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/temp_directory.h"
 #include "tests/gui/scene/shown_run.h"
-#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::scene {
 namespace {

@@ -10,8 +10,8 @@
 #include "compat/safety_rule_table.h"
 #include "gui/scene/source/source_workspace.h"
 #include "script/console/debugger/step_trace.h"
+#include "script/plain_code/plain_code.h"
 #include "tests/script/console/console_fixture.h"
-#include "tools/plain_code/plain_code.h"
 
 namespace orrery::scene {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "script/console/interpreter.h"
-#include "tools/rule_catalog/rule_catalog.h"
+#include "script/rule_catalog/rule_catalog.h"
 
 namespace orrery::script {
 

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "script/console/debugger/embedded_sources.h"
 #include "script/language/text/ascii.h"
-#include "tools/plain_code/source_tokens.h"
+#include "script/plain_code/source_tokens.h"
 
 namespace orrery::script {
 namespace {

@@ -1,0 +1,151 @@
+#include "analysis/diagnose/forecast.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "analysis/diagnose/member_list.h"
+#include "base/text.h"
+
+namespace orrery::diagnose {
+namespace {
+
+class Forecaster {
+ public:
+  explicit Forecaster(std::span<const DirectoryScan> members)
+      : members_(members), outcomes_(members.size()) {}
+
+  void decide_failures(std::span<const StartCheck> starts) {
+    for (const std::size_t who : undecided()) {
+      if (!starts[who].fails()) continue;
+      // The messages are those of 3.5 and later.
+      const bool is_known = !starts[who].error.empty() && !runs_before_3_5();
+      outcomes_[who] =
+          is_known ? text("won't start: etcd exits with \"{}\"", starts[who].error) : "won't start";
+    }
+  }
+
+  void decide_unsafe(const std::vector<Suspect>& suspects) {
+    for (const Suspect& one : suspects) {
+      if (!one.was_removed && outcomes_[one.who].empty()) outcomes_[one.who] = kUnsafe;
+    }
+    for (const std::size_t who : undecided()) {
+      const auto is_same = [&](const DirectoryScan& other) {
+        return other.identity.node == members_[who].identity.node &&
+               other.identity.cluster == members_[who].identity.cluster;
+      };
+      if (std::ranges::count_if(members_, is_same) > 1) outcomes_[who] = kUnsafe;
+    }
+  }
+
+  // A removed member exits when it applies its removal, or when it dials a member that has.
+  void decide_removed(const std::vector<Suspect>& suspects) {
+    const Which running = undecided();
+    for (const std::size_t who : running) {
+      const DirectoryScan& one = members_[who];
+      const auto rejects = [&](std::size_t i) {
+        return has_removed(members_[i], one.identity.node) &&
+               (i == who || !has_removed(one, members_[i].identity.node));
+      };
+      if (std::ranges::any_of(running, rejects)) outcomes_[who] = "will exit as a removed member";
+    }
+    for (const Suspect& one : suspects) {
+      if (outcomes_[one.who].empty()) outcomes_[one.who] = kUnsafe;
+    }
+  }
+
+  void decide_diverged(const AgreementGroups& agreement_groups) {
+    const Which running = undecided();
+    const Which stopped = without(everyone(members_), running);
+    std::vector<Which> sides;
+    for (const Which& side : agreement_groups.sides) {
+      if (Which left = without(side, stopped); !left.empty()) sides.push_back(std::move(left));
+    }
+    if (sides.size() < 2) return;
+    for (const Which& side : sides) {
+      if (side.size() > std::max(voter_count(members_, side), running.size()) / 2) continue;
+      for (const std::size_t who : side) outcomes_[who] = kUnsafe;
+    }
+  }
+
+  void decide_quorums() {
+    while (!undecided().empty()) {
+      Which cluster = undecided();
+      const std::uint64_t id = members_[cluster.front()].identity.cluster;
+      std::erase_if(cluster, [&](std::size_t i) { return members_[i].identity.cluster != id; });
+      decide_quorum(cluster);
+    }
+  }
+
+  std::vector<std::string> sentences() const {
+    std::vector<std::string> out;
+    for (Which left = everyone(members_); !left.empty();) {
+      const std::string& outcome = outcomes_[left.front()];
+      Which alike = left;
+      std::erase_if(alike, [&](std::size_t who) { return outcomes_[who] != outcome; });
+      out.push_back(text("{} {}.", names_of(members_, alike), outcome));
+      left = without(left, alike);
+    }
+    return out;
+  }
+
+ private:
+  static constexpr const char* kUnsafe = "must not be started";
+
+  Which undecided() const {
+    Which out = everyone(members_);
+    std::erase_if(out, [&](std::size_t who) { return !outcomes_[who].empty(); });
+    return out;
+  }
+
+  bool runs_before_3_5() const {
+    return std::ranges::any_of(
+        members_, [](const DirectoryScan& one) { return one.store.version.starts_with("3.4"); });
+  }
+
+  bool is_opened(NodeId id) const {
+    return std::ranges::any_of(members_,
+                               [&](const DirectoryScan& one) { return one.identity.node == id; });
+  }
+
+  void decide_quorum(const Which& running) {
+    const MemberList list = member_list(members_, running);
+    const std::size_t up = voters_among(members_, running, list);
+    const std::size_t half = std::max(voter_count(members_, running), up) / 2;
+    const auto unopened =
+        static_cast<std::size_t>(std::ranges::count_if(list, [&](const datadir::MemberInfo& one) {
+          return !one.is_learner && !is_opened(one.id);
+        }));
+    Index newest;
+    for (const std::size_t who : running) newest = std::max(newest, committed(members_[who]));
+    for (const std::size_t who : running) {
+      const bool is_behind = members_[who].store.applied < newest;
+      if (up > half) {
+        outcomes_[who] = is_behind ? "will start and catch up" : "will start and serve requests";
+      } else {
+        outcomes_[who] = up + unopened > half
+                             ? "will start; a quorum needs members that you have not opened"
+                             : "will start, but without a quorum";
+      }
+    }
+  }
+
+  std::span<const DirectoryScan> members_;
+  std::vector<std::string> outcomes_;  // each continues the member's name; empty = undecided
+};
+
+}  // namespace
+
+std::vector<std::string> forecast_of(std::span<const DirectoryScan> members,
+                                     std::span<const StartCheck> starts,
+                                     const AgreementGroups& agreement_groups,
+                                     const std::vector<Suspect>& suspects) {
+  Forecaster forecaster(members);
+  forecaster.decide_failures(starts);
+  forecaster.decide_unsafe(suspects);
+  forecaster.decide_removed(suspects);
+  forecaster.decide_diverged(agreement_groups);
+  forecaster.decide_quorums();
+  return forecaster.sentences();
+}
+
+}  // namespace orrery::diagnose

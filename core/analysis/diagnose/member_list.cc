@@ -1,0 +1,106 @@
+#include "analysis/diagnose/member_list.h"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+#include "datadir/paths.h"
+#include "datadir/v2_store.h"
+#include "wal/snap.h"
+
+namespace orrery::diagnose {
+namespace {
+
+void fill_in(datadir::MemberInfo& info, const MemberList& from) {
+  const auto known = std::ranges::find(from, info.id, &datadir::MemberInfo::id);
+  if (known == from.end()) return;
+  if (info.peer_urls.empty()) {
+    info.peer_urls = known->peer_urls;
+    info.is_learner = known->is_learner;
+  }
+  if (info.name.empty()) info.name = known->name;
+  if (info.client_urls.empty()) info.client_urls = known->client_urls;
+}
+
+Which most_advanced_first(std::span<const DirectoryScan> all, Which which) {
+  std::ranges::stable_sort(which, std::greater(), [&](std::size_t i) { return last_held(all[i]); });
+  return which;
+}
+
+}  // namespace
+
+MemberList members_without_log(const DirectoryScan& one) {
+  MemberList out;
+  if (one.store.is_readable) {
+    auto at = backend::TreeCursor::seek(one.store.file, backend::Bucket::Members);
+    for (; at.valid(); at.next()) {
+      if (auto info = datadir::parse_member(at.value())) out.push_back(std::move(*info));
+    }
+  }
+  for (const SnapScan& snap : one.snaps) {
+    if (!out.empty()) break;
+    const auto read = wal::read_snap(one.disk, datadir::kSnapDir, snap.name);
+    if (read) out = datadir::read_v2_members(read->data).value_or(MemberList());
+  }
+  return out;
+}
+
+MemberList member_list(std::span<const DirectoryScan> all, const Which& which) {
+  for (const std::size_t who : most_advanced_first(all, which)) {
+    MemberList out = all[who].identity.members;
+    for (datadir::MemberInfo& info : out) fill_in(info, {member_info(all, info.id)});
+    if (!out.empty()) return out;
+  }
+  return {};
+}
+
+datadir::MemberInfo member_info(std::span<const DirectoryScan> all, NodeId id) {
+  datadir::MemberInfo out;
+  out.id = id;
+  for (const std::size_t who : most_advanced_first(all, everyone(all))) {
+    fill_in(out, all[who].identity.members);
+    fill_in(out, all[who].former);
+    if (out.client_urls.empty()) fill_in(out, members_without_log(all[who]));
+  }
+  return out;
+}
+
+std::size_t voter_count(std::span<const DirectoryScan> all, const Which& which) {
+  const MemberList list = member_list(all, which);
+  return static_cast<std::size_t>(
+      std::ranges::count(list, false, &datadir::MemberInfo::is_learner));
+}
+
+std::size_t voters_among(std::span<const DirectoryScan> all, const Which& which,
+                         const MemberList& list) {
+  return static_cast<std::size_t>(std::ranges::count_if(which, [&](std::size_t who) {
+    const auto info = std::ranges::find(list, all[who].identity.node, &datadir::MemberInfo::id);
+    return info == list.end() || !info->is_learner;
+  }));
+}
+
+bool has_removed(const DirectoryScan& by, NodeId member) {
+  return is_among(by.store.removed, member) ||
+         std::ranges::any_of(by.log.removals, [&](const MemberRemoval& one) {
+           return one.member == member && one.entry <= committed(by);
+         });
+}
+
+bool has_forced_out(const DirectoryScan& by, NodeId member) {
+  return std::ranges::any_of(by.log.removals, [&](const MemberRemoval& one) {
+    return one.member == member && one.is_forced;
+  });
+}
+
+Which everyone(std::span<const DirectoryScan> all) {
+  Which out(all.size());
+  std::iota(out.begin(), out.end(), std::size_t{0});
+  return out;
+}
+
+Which without(Which which, const Which& left_out) {
+  std::erase_if(which, [&](std::size_t who) { return is_among(left_out, who); });
+  return which;
+}
+
+}  // namespace orrery::diagnose

@@ -1,0 +1,139 @@
+#include "analysis/diagnose/record_differences.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "base/strings/excerpt.h"
+#include "base/text.h"
+#include "proto/codec.h"
+#include "proto/rpc/rpc.h"
+
+namespace orrery::diagnose {
+namespace {
+
+using BucketRecords = std::map<Bytes, Bytes>;
+
+// Up to 3.4, each member hashes a password with its own salt, so equal passwords have different hashes.
+Bytes without_hash(BytesView user) {
+  auto row = rpc::decode<rpc::UserRow>(user);
+  if (!row) return Bytes(user);
+  row->password = {};
+  return rpc::encode(*row);
+}
+
+BucketRecords records_in(const DirectoryScan& one, backend::Bucket bucket) {
+  BucketRecords out;
+  for (auto at = backend::TreeCursor::seek(one.store.file, bucket); at.valid(); at.next()) {
+    out.emplace(at.key(), bucket == backend::Bucket::AuthUsers ? without_hash(at.value())
+                                                               : Bytes(at.value()));
+  }
+  return out;
+}
+
+std::string undecodable_text(BytesView value) {
+  return "the undecodable record " + excerpt(value);
+}
+
+std::string lease_record_text(BytesView value) {
+  const auto row = rpc::decode<rpc::LeaseRow>(value);
+  if (!row) return undecodable_text(value);
+  return text("a TTL of {} s{}", row->ttl,
+              row->remaining_ttl == 0 ? "" : text(", checkpointed at {} s", row->remaining_ttl));
+}
+
+std::string user_record_text(BytesView value) {
+  const auto row = rpc::decode<rpc::UserRow>(value);
+  if (!row) return undecodable_text(value);
+  std::vector<std::string> roles(row->roles.size());
+  std::ranges::transform(row->roles, roles.begin(), excerpt);
+  return (roles.empty() ? "no roles" : "the roles " + joined(roles, ", ")) +
+         (row->options && row->options->no_password ? " and no password" : "");
+}
+
+std::string role_record_text(BytesView value) {
+  const auto row = rpc::decode<rpc::RoleRow>(value);
+  if (!row) return undecodable_text(value);
+  std::vector<std::string> permissions;
+  permissions.reserve(row->permissions.size());
+  for (const rpc::Permission& one : row->permissions) {
+    const char* const writing = one.type == rpc::PermissionType::Write ? "write" : "readwrite";
+    const BytesView end = one.range_end.view();
+    permissions.push_back(text("{} {}{}", one.type == rpc::PermissionType::Read ? "read" : writing,
+                               quoted(one.key.view()), end.empty() ? "" : " to " + quoted(end)));
+  }
+  return permissions.empty() ? "no permissions" : joined(permissions, ", ");
+}
+
+std::string member_record_text(BytesView value) {
+  const auto info = datadir::parse_member(value);
+  if (!info) return undecodable_text(value);
+  return text("the {} {} with peer URLs {} and client URLs {}",
+              info->is_learner ? "learner" : "voter", quoted(info->name),
+              quoted(joined(info->peer_urls, ",")), quoted(joined(info->client_urls, ",")));
+}
+
+struct ComparedBucket {
+  backend::Bucket bucket;
+  const char* kind;
+  std::string (*describe)(BytesView value);
+};
+
+constexpr std::array<ComparedBucket, 4> kComparedBuckets{{
+    {backend::Bucket::Lease, "lease", lease_record_text},
+    {backend::Bucket::AuthUsers, "user", user_record_text},
+    {backend::Bucket::AuthRoles, "role", role_record_text},
+    {backend::Bucket::Members, "member", member_record_text},
+}};
+
+// Spells a lease's or a member's ID as etcdctl does.
+std::string record_name(backend::Bucket bucket, const Bytes& key) {
+  if (bucket == backend::Bucket::Lease) return hex(key);
+  const bool is_id = bucket == backend::Bucket::Members &&
+                     key.find_first_not_of("0123456789abcdef") == Bytes::npos;
+  return is_id ? key : excerpt(key);
+}
+
+std::set<Bytes> differing_names(const BucketRecords& a, const BucketRecords& b) {
+  std::vector<std::pair<Bytes, Bytes>> records;
+  std::ranges::set_symmetric_difference(a, b, std::back_inserter(records));
+  std::set<Bytes> out;
+  for (auto& record : records) out.insert(std::move(record.first));
+  return out;
+}
+
+}  // namespace
+
+std::vector<RecordDifference> record_differences(const DirectoryScan& one,
+                                                 const DirectoryScan& other) {
+  constexpr std::size_t kMostNamed = 5;
+  std::vector<RecordDifference> out;
+  for (const ComparedBucket& row : kComparedBuckets) {
+    const BucketRecords own = records_in(one, row.bucket);
+    const BucketRecords others = records_in(other, row.bucket);
+    const std::set<Bytes> keys = differing_names(own, others);
+    if (keys.empty()) continue;
+    std::vector<std::string> names;
+    std::vector<std::string> details;
+    for (const Bytes& key : keys) {
+      if (names.size() == kMostNamed) break;
+      const auto held_by = [&](const BucketRecords& records) {
+        const auto found = records.find(key);
+        return found == records.end() ? "no record" : row.describe(found->second);
+      };
+      names.push_back(record_name(row.bucket, key));
+      details.push_back(text("For {} {}, {} has {}, and {} has {}.", row.kind, names.back(),
+                             one.name, held_by(own), other.name, held_by(others)));
+    }
+    if (keys.size() > kMostNamed) names.push_back(text("and {} more", keys.size() - kMostNamed));
+    out.push_back({.kind = text("{}s", row.kind),
+                   .names = joined(names, ", "),
+                   .details = joined(details, " ")});
+  }
+  return out;
+}
+
+}  // namespace orrery::diagnose

@@ -1,0 +1,168 @@
+#include "analysis/diagnose/repair_steps.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "base/strings/shell_quote.h"
+#include "base/text.h"
+
+namespace orrery::diagnose {
+namespace {
+
+// Other names are made by appending to it.
+std::string folder_word(std::string_view path) {
+  while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
+  if (path.size() > 7 && path.ends_with("/member")) path.remove_suffix(7);
+  return shell_word(path);
+}
+
+std::string peer_urls_word(const datadir::MemberInfo& info) {
+  return shell_word(joined(info.peer_urls, ","));
+}
+
+}  // namespace
+
+std::vector<std::string> folders_of(const DirectoryScan& one) {
+  std::vector<std::string> out{folder_word(one.path_or_name())};
+  if (!one.log_path.empty()) out.push_back(folder_word(one.log_path));
+  return out;
+}
+
+RepairSteps::RepairSteps(std::span<const DirectoryScan> members, MemberList list)
+    : members_(members), list_(std::move(list)) {}
+
+datadir::MemberInfo RepairSteps::info_of(std::size_t who) const {
+  datadir::MemberInfo out = member_info(members_, members_[who].identity.node);
+  if (out.name.empty()) out.name = "NAME";
+  if (out.peer_urls.empty()) out.peer_urls = {"PEER_URL"};
+  return out;
+}
+
+std::string RepairSteps::etcdctl() const {
+  return "etcdctl --endpoints=" + shell_word(endpoint_.empty() ? "ENDPOINT" : endpoint_);
+}
+
+std::string RepairSteps::initial_cluster() const {
+  std::vector<std::string> pairs;
+  for (const datadir::MemberInfo& info : list_) {
+    // A member that has never started has no name, and etcd compares only the URLs.
+    const std::string name = info.name.empty() ? text("{:x}", info.id.value()) : info.name;
+    for (const std::string& url : info.peer_urls) pairs.push_back(text("{}={}", name, url));
+  }
+  std::ranges::sort(pairs);
+  return "--initial-cluster=" + shell_word(joined(pairs, ","));
+}
+
+void RepairSteps::comment(const std::string& words) {
+  lines_.push_back("# " + words);
+}
+
+void RepairSteps::start_one(std::size_t who, const std::string& flags) {
+  const datadir::MemberInfo info = info_of(who);
+  if (endpoint_.empty() && !info.client_urls.empty() && !info.is_learner) {
+    endpoint_ = info.client_urls.front();
+  }
+  lines_.push_back(text("start {} as before{}{}", shell_word(info.name),
+                        flags.empty() ? "" : ", but with ", flags));
+}
+
+void RepairSteps::start(const Which& which) {
+  for (const std::size_t who : which) start_one(who, "");
+  const bool are_all_here = std::ranges::all_of(list_, [&](const datadir::MemberInfo& info) {
+    return std::ranges::any_of(
+        members_, [&](const DirectoryScan& one) { return one.identity.node == info.id; });
+  });
+  if (!are_all_here) comment("also start the members whose directories you have not opened");
+}
+
+void RepairSteps::move_aside(std::size_t who) {
+  for (const std::string& folder : folders_of(members_[who])) {
+    lines_.push_back(text("mv -T {0} {0}.old", folder));
+  }
+}
+
+void RepairSteps::replace(const Which& which) {
+  for (const std::size_t who : which) {
+    const NodeId id = members_[who].identity.node;
+    lines_.push_back(text("{} member remove {:x}", etcdctl(), id.value()));
+    std::erase_if(list_, [&](const datadir::MemberInfo& info) { return info.id == id; });
+  }
+  add(which);
+}
+
+void RepairSteps::add(const Which& which) {
+  for (const std::size_t who : which) {
+    const datadir::MemberInfo info = info_of(who);
+    move_aside(who);
+    if (!std::exchange(has_warned_, true)) {
+      comment("etcd refuses `member add` as \"unhealthy cluster\" for 5 seconds after a start");
+    }
+    lines_.push_back(text("{} member add {} --peer-urls={}{}", etcdctl(), shell_word(info.name),
+                          peer_urls_word(info), info.is_learner ? " --learner" : ""));
+    list_.push_back(info);
+    // The list that the member was first started with may be outdated, and etcd rejects any difference.
+    start_one(who, "--initial-cluster-state=existing " + initial_cluster());
+  }
+}
+
+bool RepairSteps::has_successor(std::size_t who) const {
+  const datadir::MemberInfo former = info_of(who);
+  return std::ranges::any_of(list_, [&](const datadir::MemberInfo& info) {
+    return info.id != former.id && (info.name == former.name || info.peer_urls == former.peer_urls);
+  });
+}
+
+void RepairSteps::restore(const Which& which, const std::string& file, Index reach) {
+  const bool has_etcdutl = std::ranges::none_of(
+      members_, [](const DirectoryScan& one) { return one.store.version.starts_with("3.4"); });
+  list_.clear();
+  for (const std::size_t who : which) {
+    list_.push_back(info_of(who));
+    move_aside(who);
+  }
+  for (const std::size_t who : which) {
+    const datadir::MemberInfo info = info_of(who);
+    const std::vector<std::string> folders = folders_of(members_[who]);
+    // A new token gives new IDs, so that a directory of the old cluster cannot join by mistake.
+    lines_.push_back(
+        text("{} snapshot restore {} --name={} --data-dir={}{} --initial-advertise-peer-urls={} {} "
+             "--initial-cluster-token=rebuilt-{:x}-{}",
+             has_etcdutl ? "etcdutl" : "etcdctl", file, shell_word(info.name), folders.front(),
+             folders.size() > 1 ? " --wal-dir=" + folders.back() : "", peer_urls_word(info),
+             initial_cluster(), members_[which.front()].identity.node.value(), reach.value()));
+  }
+  for (const std::size_t who : which) start_one(who, "");
+}
+
+void RepairSteps::replay(const RebuildSource& source) {
+  const std::string folder = folders_of(members_[source.who]).front();
+  for (const std::string& path : source.in_the_way) {
+    lines_.push_back(text("mv -T {0}/{1} {0}/{1}.old", folder, shell_word(path)));
+  }
+  start_one(source.who, list_.size() > 1 ? "--force-new-cluster   # this one time only" : "");
+  list_ = {info_of(source.who)};
+}
+
+void RepairSteps::rebuild(const Which& which, const std::optional<RebuildSource>& source) {
+  if (source && source->replays_log) {
+    replay(*source);
+    return add(without(which, {source->who}));
+  }
+  Which learners = which;
+  std::erase_if(learners, [&](std::size_t who) { return !info_of(who).is_learner; });
+  if (learners.size() == which.size()) learners.clear();
+  const Which voters = without(which, learners);
+  if (!source) {
+    restore(voters, "SNAPSHOT", Index(0));
+  } else {
+    const DirectoryScan& from = members_[source->who];
+    const char* const moved = is_among(voters, source->who) ? ".old" : "";
+    restore(voters,
+            text("{}{}/{} --skip-hash-check", folders_of(from).front(), moved, from.store.path),
+            source->reach);
+  }
+  add(learners);
+}
+
+}  // namespace orrery::diagnose

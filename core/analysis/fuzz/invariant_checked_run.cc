@@ -1,0 +1,201 @@
+#include "analysis/fuzz/invariant_checked_run.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "script/console/debugger/line_counts.h"
+#include "script/console/show/quiescence_check.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/text/duration.h"
+#include "sim/external_node/go_raft.h"
+#include "sim/fault_repairs.h"
+#include "sim/invariants/member_invariants.h"
+#include "sim/invariants/reported_state_checks.h"
+#include "sim/invariants/run_invariants.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::fuzz {
+namespace {
+
+bool perform_and_count(sim::World& world, const sim::Action& action, script::LineCounts* counts) {
+  if (counts == nullptr) return world.perform(action).has_value();
+  const auto position = static_cast<std::size_t>(world.steps() + 1);
+  if (!counts->perform(world, action, position)) return false;
+  counts->count_blocked(world, position);
+  return true;
+}
+
+// The member that has just ended itself, and not because it was removed; 0 = none.
+std::uint32_t newly_panicked(const invariants::PreviousState& before, const sim::World& after) {
+  for (std::uint32_t no = 1; no <= after.member_count(); ++no) {
+    if (after.member(no).status() != server::Status::Panicked) continue;
+    const invariants::PreviousMemberState* then = before.find(no);
+    const bool is_new = then == nullptr ? before.has_joined_since(no) : !then->panicked;
+    if (is_new && invariants::has_panicked(after.member(no))) return no;
+  }
+  return 0;
+}
+
+bool has_paused_watch(const sim::World& world) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, watch] : client->watches()) {
+      if (!watch.is_read()) return true;
+    }
+  }
+  return false;
+}
+
+// It may take the majority away as soon as it is applied.
+bool has_pending_membership_change(const server::VolatileState* run) {
+  const raft::Log& log = run->raft.log();
+  for (Index index = log.last_index(); index > run->applied && index >= log.first_index();
+       --index) {
+    // The first term's entries name the initial members.
+    const raftpb::Entry& entry = log.at(index);
+    if (entry.type != raftpb::EntryType::Normal && entry.term > Term(1)) return true;
+  }
+  return false;
+}
+
+bool is_fault_free(const sim::World& world) {
+  for (const auto& [no, clock] : world.clocks()) {
+    if (clock.pace() != sim::kRightPace) return false;
+  }
+  return world.config().program.empty() && world.network().cuts().empty() && world.held().empty() &&
+         sim::lasting_faults(world).empty() && !has_paused_watch(world) && has_quorum(world) &&
+         std::ranges::none_of(sim::all_running(world), has_pending_membership_change);
+}
+
+}  // namespace
+
+bool is_next(const sim::World& world, const sim::Action& action) {
+  const auto next = world.next();
+  return next && *next == action;
+}
+
+// A member that has missed a membership change may need the vote of one that is gone. etcd has the same limit.
+bool has_quorum(const sim::World& world) {
+  bool has_voter = false;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::VolatileState* run = sim::find_running(world, no);
+    if (run == nullptr || !run->raft.cluster().is_voter(world.member(no).id())) continue;
+    std::size_t voters = 0;
+    std::size_t up = 0;
+    for (const NodeId id : run->raft.cluster().members()) {
+      if (!run->raft.cluster().is_voter(id)) continue;
+      ++voters;
+      up += sim::find_running(world, world.number_of(id)) != nullptr ? 1U : 0U;
+    }
+    if (up <= voters / 2) return false;
+    has_voter = true;
+  }
+  // Before the first entry is applied, no member knows that it votes.
+  return has_voter || (world.now() == Nanos(0) && script::are_all_up(world));
+}
+
+bool CheckedRun::perform(const sim::Action& action) {
+  if (!perform_one(action)) return false;
+  hear_programs();
+  return true;
+}
+
+void CheckedRun::hear_programs() {
+  while (const std::uint32_t no = found_ ? 0 : world_.awaited_program()) {
+    const auto reply = invariants_.programs.ask(world_, no);
+    if (!reply) return judge({{"NobodyPanics", text("n{}: {}", no, reply.error().detail)}});
+    perform_one(*reply);
+  }
+}
+
+bool CheckedRun::perform_one(const sim::Action& action) {
+  const invariants::PreviousState before(world_, action);
+  if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
+  if (recorder_ != nullptr) check(recorder_->perform(action).has_value(), "a run can be recorded");
+  if (invariants_.judges_only_behavior) {
+    judge_behavior(checks_.observe(before, world_));
+  } else {
+    judge(checks_.observe(before, world_));
+  }
+  if (!warning_ && external_node::is_go_raft(world_.config().program)) look_for_warning(before);
+  if (!world_.config().program.empty()) program_progress_.observe(world_, action);
+  const std::uint32_t panicked = newly_panicked(before, world_);
+  if (panicked != 0) {
+    judge({{"NobodyPanics", text("n{}: {}", panicked, world_.member(panicked).panic_text())}});
+  }
+  if (!invariants_.own.empty()) judge_own_invariants();
+  return true;
+}
+
+// State Machine Safety is also reported for committed entries, so the applied ones are compared separately.
+void CheckedRun::judge_behavior(Violations reported) {
+  std::erase_if(reported, [](const Violation& one) { return one.invariant != "Election Safety"; });
+  judge(std::move(reported));
+  for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
+    if (world_.member(no).up()) judge(applied_entries_.observe(world_.member(no)));
+  }
+}
+
+void CheckedRun::look_for_warning(const invariants::PreviousState& before) {
+  for (Violation& one : invariants::reported_state_violations(guessed_state_, before, world_)) {
+    if (!warning_ && invariants::is_guessed(one, world_)) {
+      warning_ = GuessedViolation{std::move(one), world_.steps()};
+    }
+  }
+}
+
+void CheckedRun::judge_own_invariants() {
+  const script::WorldTerms terms(world_);
+  for (std::size_t i = 0; i < invariants_.own.size(); ++i) {
+    const script::Expression& invariant = invariants_.own[i];
+    const auto truth = script::holds(invariant, terms);
+    if (truth && invariants_.tally != nullptr) invariants_.tally->evaluated_own.insert(i);
+    if (truth && !*truth)
+      judge({{kOwnInvariant, text("{} does not hold", script::to_text(invariant))}});
+  }
+}
+
+void CheckedRun::check_at_rest() {
+  if (found_) return;
+  // An external node's pending work is not visible to the simulator.
+  if (!world_.config().program.empty()) return judge(checks_.run_violations(world_));
+  if (!script::are_all_up(world_) || script::why_unsettled(world_)) return;
+  if (InvariantTally* tally = invariants_.tally) {
+    tally->was_idle = true;
+    for (const auto& [no, client] : world_.clients()) {
+      if (!client->watches().empty()) tally->had_watch = true;
+    }
+  }
+  judge(invariants::state_violations(world_));
+  if (!found_) judge(checks_.run_violations(world_, script::judged_from(world_)));
+}
+
+void CheckedRun::check_progress() {
+  if (!world_.config().program.empty()) {
+    return judge(program_progress_.violations(world_, invariants_.progress));
+  }
+  if (!found_ && is_fault_free(world_)) judge(invariants::progress_violations(world_));
+}
+
+void CheckedRun::report_unsettled(Nanos waited) {
+  check_progress();
+  const auto why = found_ || !is_fault_free(world_) ? std::nullopt : script::why_unsettled(world_);
+  if (!why) return;
+  judge({{"Progress",
+          text("the cluster has not settled within {}: {}", script::duration_text(waited), *why)}});
+}
+
+void CheckedRun::judge(Violations violations) {
+  if (found_) return;
+  const auto first = std::ranges::find_if(violations, [&](const Violation& one) {
+    return invariants_.alone.empty() || one.invariant == invariants_.alone;
+  });
+  for (auto one = violations.begin(); one != first && invariants_.tally != nullptr; ++one) {
+    invariants_.tally->ignored.insert(one->invariant);
+  }
+  if (first != violations.end()) found_ = std::move(*first);
+}
+
+}  // namespace orrery::fuzz

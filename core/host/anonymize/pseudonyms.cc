@@ -1,0 +1,212 @@
+#include "host/anonymize/pseudonyms.h"
+
+#include <algorithm>
+#include <span>
+#include <vector>
+
+#include "auth/auth_store.h"
+#include "auth/bcrypt.h"
+#include "base/digest.h"
+
+namespace orrery::anonymize {
+namespace {
+
+// "$2a$10$": what a bcrypt hash says of itself.
+constexpr std::size_t kHashHead = 7;
+// Shorter texts are words of the language as well.
+constexpr std::size_t kTelling = 4;
+
+using Entry = Pseudonyms::Texts::value_type;
+using Entries = std::span<Entry* const>;
+
+// Texts whose first letters are the same. What comes next lies between two letters.
+struct Family {
+  Entries texts;
+  std::size_t depth = 0;
+  std::uint64_t mark = 0;  // of the letters that stand there already
+  int low = -1;
+  int high = 256;
+};
+
+int letter_of(const Entry& entry, std::size_t at) {
+  return static_cast<unsigned char>(entry.first[at]);
+}
+
+// What divides a key, or means something in a range.
+bool stays(Datum kind, int letter) {
+  return kind == Datum::Key && (letter == 0 || letter == '/' || letter == 0xff);
+}
+
+// One group for each letter that comes next.
+std::vector<Entries> groups_of(Entries texts, std::size_t at) {
+  std::vector<Entries> out;
+  for (std::size_t begin = 0; begin < texts.size();) {
+    std::size_t end = begin + 1;
+    while (end < texts.size() && letter_of(*texts[end], at) == letter_of(*texts[begin], at)) ++end;
+    out.push_back(texts.subspan(begin, end - begin));
+    begin = end;
+  }
+  return out;
+}
+
+// Alternates vowels and consonants, so that pseudonyms are pronounceable.
+int lone_letter(std::uint64_t random, const Entry& entry, std::size_t at) {
+  constexpr std::string_view kVowels = "aeiou";
+  constexpr std::string_view kOthers = "bdfgklmnprstvz";
+  const bool after_vowel = at > 0 && kVowels.find(entry.second[at - 1]) != kVowels.npos;
+  const std::string_view from = after_vowel || at == 0 ? kOthers : kVowels;
+  return from[random % from.size()];
+}
+
+// Where so many letters in a row begin, above `low` and below `high`.
+int first_letter(int low, int high, int count, std::uint64_t random) {
+  const int begin = std::max<int>(low + 1, 'a');
+  const int room = std::min<int>(high, 'z' + 1) - begin - count;
+  if (room >= 0) return begin + static_cast<int>(random % static_cast<std::uint64_t>(room + 1));
+  return std::max(low + 1, std::min<int>(high - count, '!'));
+}
+
+class Naming {
+ public:
+  explicit Naming(Datum kind) : kind_(kind) {}
+
+  void name(Family family) {
+    open_.push_back(family);
+    while (!open_.empty()) {
+      family = open_.back();
+      open_.pop_back();
+      go_on(family);
+    }
+  }
+
+ private:
+  void go_on(Family family) {
+    // The one that ends here comes first.
+    if (!family.texts.empty() && family.texts[0]->first.size() == family.depth) {
+      family.texts = family.texts.subspan(1);
+    }
+    const std::vector<Entries> groups = groups_of(family.texts, family.depth);
+    for (std::size_t begin = 0; begin < groups.size();) {
+      const int letter = letter_of(*groups[begin][0], family.depth);
+      if (stays(kind_, letter)) {
+        put(family, groups[begin++], letter);
+        family.low = letter;
+        continue;
+      }
+      std::size_t end = begin;
+      int high = family.high;
+      for (; end < groups.size(); ++end) {
+        const int next = letter_of(*groups[end][0], family.depth);
+        if (!stays(kind_, next)) continue;
+        high = next;
+        break;
+      }
+      put_row(family, std::span(groups).subspan(begin, end - begin), high);
+      begin = end;
+    }
+  }
+
+  // Neighbours stay neighbours.
+  void put_row(const Family& family, std::span<const Entries> groups, int high) {
+    const Entry& first = *groups[0][0];
+    const int count = static_cast<int>(groups.size());
+    int letter = first_letter(family.low, high, count, family.mark);
+    if (stays(kind_, family.low) && letter_of(first, family.depth) == family.low + 1) {
+      letter = family.low + 1;
+    } else if (count == 1) {
+      const int spoken = lone_letter(family.mark, first, family.depth);
+      if (spoken > family.low && spoken < high) letter = spoken;
+    }
+    for (const Entries& group : groups) put(family, group, letter++);
+  }
+
+  void put(const Family& family, Entries group, int letter) {
+    for (Entry* entry : group) entry->second[family.depth] = static_cast<char>(letter);
+    open_.push_back({.texts = group,
+                     .depth = family.depth + 1,
+                     .mark = mix(family.mark ^ static_cast<std::uint64_t>(letter))});
+  }
+
+  Datum kind_;
+  std::vector<Family> open_;
+};
+
+void name_all(Datum kind, Pseudonyms::Texts& texts) {
+  std::vector<Entry*> all;
+  all.reserve(texts.size());
+  std::size_t before_root = 0;
+  bool has_root = false;
+  for (Entry& entry : texts) {
+    entry.second.resize(entry.first.size());
+    const bool is_root = kind == Datum::Name && entry.first == auth::kRoot;
+    has_root = has_root || is_root;
+    if (is_root) {
+      entry.second = entry.first;
+      before_root = all.size();
+    } else {
+      all.push_back(&entry);
+    }
+  }
+  Naming naming(kind);
+  // Keys and values that begin alike have nothing to do with each other.
+  const std::uint64_t mark = mix(static_cast<std::uint64_t>(kind));
+  if (!has_root) return naming.name({.texts = all, .mark = mark});
+  naming.name({.texts = Entries(all).first(before_root), .mark = mark, .high = auth::kRoot[0]});
+  naming.name({.texts = Entries(all).subspan(before_root), .mark = mark, .low = auth::kRoot[0]});
+}
+
+// The longest of the texts with which the words begin; null = none.
+const Entry* longest(const Pseudonyms::Texts& texts, std::string_view words) {
+  for (auto next = texts.upper_bound(words); next != texts.begin();) {
+    const Entry& entry = *std::prev(next);
+    const auto [here, there] = std::ranges::mismatch(entry.first, words);
+    if (here == entry.first.end()) return entry.first.empty() ? nullptr : &entry;
+    next = texts.upper_bound(words.substr(0, static_cast<std::size_t>(there - words.begin())));
+  }
+  return nullptr;
+}
+
+bool is_quoted(std::string_view words, std::size_t at, std::size_t size) {
+  if (at == 0 || at + size >= words.size()) return false;
+  const char quote = words[at - 1];
+  return (quote == '"' || quote == '\'') && words[at + size] == quote;
+}
+
+}  // namespace
+
+Bytes Pseudonyms::operator()(Datum kind, BytesView text) {
+  if (kind == Datum::Secret && auth::is_hash(text)) {
+    return Bytes(text.substr(0, kHashHead)) + (*this)(kind, text.substr(kHashHead));
+  }
+  Texts& known = texts_[static_cast<std::size_t>(kind)];
+  if (!is_settled_) {
+    known.try_emplace(Bytes(text));
+    return Bytes(text);
+  }
+  const auto found = known.find(text);
+  return found == known.end() ? Bytes(text.size(), 'x') : found->second;
+}
+
+void Pseudonyms::settle() {
+  for (std::size_t i = 0; i < kDatumKinds; ++i) name_all(static_cast<Datum>(i), texts_[i]);
+  is_settled_ = true;
+}
+
+std::string Pseudonyms::in_words(std::string_view words) const {
+  std::string out;
+  for (std::size_t at = 0; at < words.size();) {
+    const Entry* best = nullptr;
+    for (const Texts& texts : texts_) {
+      const Entry* found = longest(texts, words.substr(at));
+      if (found == nullptr || (best != nullptr && best->first.size() >= found->first.size()))
+        continue;
+      if (found->first.size() >= kTelling || is_quoted(words, at, found->first.size()))
+        best = found;
+    }
+    out += best == nullptr ? std::string(1, words[at]) : best->second;
+    at += best == nullptr ? 1 : best->first.size();
+  }
+  return out;
+}
+
+}  // namespace orrery::anonymize

@@ -1,0 +1,80 @@
+#include "host/bug_catalog/museum_scripts.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "base/text.h"
+#include "compat/bug_lookup.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::bug_catalog {
+namespace {
+
+// The file names of the scripts that trigger a bug, in order.
+std::vector<std::string> triggering_scripts_in(const std::string& folder) {
+  std::vector<std::string> names = platform::names_in(folder);
+  std::erase_if(names, [](const std::string& name) {
+    return !name.ends_with(".crank") || name.ends_with("-fixed.crank");
+  });
+  return names;
+}
+
+// Finds "ID-....crank". Returns an empty string if there is none.
+std::string script_with_id(const std::string& folder, std::string_view id) {
+  for (const std::string& name : triggering_scripts_in(folder)) {
+    const std::string_view own = std::string_view(name).substr(0, name.find('-'));
+    if (std::ranges::equal(own, id, {}, script::lower_case, script::lower_case)) {
+      return text("{}/{}", folder, name);
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string museum_folder() {
+  return platform::share_folder() + "/tests/golden/museum";
+}
+
+// Of the scripts "B7-..." and "B7a-..." for ID B7, takes the first that enables this bug alone, or else the first
+// that mentions it, or else the first.
+std::string script_for(const server::BugRow& row) {
+  const std::string folder = museum_folder();
+  std::string best;
+  int best_rank = -1;
+  for (const std::string& name : triggering_scripts_in(folder)) {
+    if (!name.starts_with(row.card) || script::is_digit(name[row.card.size()])) continue;
+    const std::string file = text("{}/{}", folder, name);
+    const std::string bytes = platform::read_file(file).value_or("");
+    const auto has = [&](std::string_view part) { return bytes.find(part) != std::string::npos; };
+    const bool is_alone = has(text("--bug {} ", row.name)) || has(text("--bug {}\n", row.name));
+    const int rank = (has(row.name) ? 1 : 0) + (is_alone ? 1 : 0);
+    if (rank <= best_rank) continue;
+    best = file;
+    best_rank = rank;
+  }
+  return best;
+}
+
+Result<std::string> find_museum_script(std::string_view word) {
+  const std::string folder = museum_folder();
+  const auto number = server::issue_number_in(word);
+  const auto rows = server::find_bugs(word);
+  std::string found = rows ? script_for(*rows->front()) : "";
+  if (found.empty()) {
+    found = number ? script_with_id(folder + "/reports", std::to_string(*number))
+                   : script_with_id(folder, word);
+  }
+  if (!found.empty()) return found;
+  if (!rows) return fail(rows.error());
+  return fail(Errc::WrongUse, text("{} has no script for the bug {}", folder, rows->front()->name));
+}
+
+bool is_issue_reference(std::string_view word) {
+  constexpr std::uint64_t kBeyondLabs = 1000;
+  return server::issue_number_in(word).value_or(0) >= kBeyondLabs;
+}
+
+}  // namespace orrery::bug_catalog

@@ -1,0 +1,91 @@
+// Plans network faults and holds for a real cluster.
+#include <algorithm>
+
+#include "host/confirm/failpoints.h"
+#include "host/confirm/planner.h"
+
+namespace orrery::cli {
+namespace {
+
+tl::unexpected<Error> not_between_members() {
+  return unmapped(
+      "network faults can be injected only between members, because client connections bypass "
+      "the fault-injecting proxy");
+}
+
+}  // namespace
+
+Result<void> Planner::degrade_link(const sim::SetLink& link) {
+  if (link.from.kind != link.to.kind) {
+    return not_between_members();
+  }
+  const std::pair ends(link.from.no, link.to.no);
+  links_.degraded[ends] = link.quality;
+  if (link.quality == sim::LinkQuality{}) links_.degraded.erase(ends);
+  // One command can change many links, and each change makes the real run wait.
+  const real::Step& last = plan_.steps.back();
+  if (last.line == command_->place.line && holds_alternative<real::SetLinks>(last.what)) {
+    plan_.steps.pop_back();
+  }
+  emit(real::SetLinks{links_});
+  return {};
+}
+
+Result<void> Planner::set_link(const server::Address& from, const server::Address& to,
+                               std::optional<server::Channel> channel, bool is_on) {
+  constexpr auto kMember = server::Address::Kind::Member;
+  if (from.kind != kMember || to.kind != kMember) {
+    return not_between_members();
+  }
+  const auto set = [&](auto& faults, const auto& fault) {
+    if (is_on) faults.insert(fault);
+    if (!is_on) faults.erase(fault);
+  };
+  if (channel) set(links_.held, std::tuple(from.no, to.no, *channel));
+  if (!channel) set(links_.cut, std::pair(from.no, to.no));
+  emit(real::SetLinks{links_});
+  return {};
+}
+
+Result<void> Planner::set_hold(const OneOf<sim::ChannelId, sim::RunLane>& what, bool is_on) {
+  if (const auto* id = get_if<sim::ChannelId>(&what)) {
+    return set_link(id->from, id->to, id->channel, is_on);
+  }
+  const auto& [member, lane] = get<sim::RunLane>(what);
+  if (std::ranges::count(gates(), lane.kind, &HoldFailpoint::lane) == 0) {
+    if (is_on) approximate("real etcd has no failpoint that pauses this goroutine");
+    return {};
+  }
+  if (is_on) held_.insert({member, lane.kind});
+  if (!is_on) held_.erase({member, lane.kind});
+  for (const HoldFailpoint& gate : gates()) {
+    if (gate.lane != lane.kind) continue;
+    require_failpoint(std::string(gate.failpoint));
+    // A hold right after a start must be in effect when the process begins to run.
+    const bool follows_start = holds_alternative<real::StartMember>(plan_.steps.back().what);
+    emit(real::UseGate{member, std::string(gate.failpoint),
+                       is_on ? GateAction::Close : GateAction::Open});
+    if (is_on && follows_start) move_last_step_to(plan_.steps.size() - 2);
+  }
+  if (is_stalled(member) != links_.stale.contains(member)) {
+    if (links_.stale.erase(member) == 0) links_.stale.insert(member);
+    emit(real::SetLinks{links_});
+  }
+  return {};
+}
+
+bool Planner::is_stepped(const sim::RunLane& run) const {
+  return held_.contains({run.member, run.lane.kind}) &&
+         run.lane.kind != server::LaneKind::StreamSend;
+}
+
+Result<void> Planner::run_lane(const sim::RunLane& run, const sim::World& before) {
+  const std::string phase = server::position_of(before.member(run.member), run.lane);
+  for (const HoldFailpoint& gate : gates()) {
+    if (gate.lane != run.lane.kind || gate.phase != phase) continue;
+    emit(real::UseGate{run.member, std::string(gate.failpoint), GateAction::Pass});
+  }
+  return {};
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,54 @@
+// Plans waits for a real cluster.
+#include "base/text.h"
+#include "host/confirm/planner.h"
+#include "host/confirm/real_terms.h"
+#include "script/language/expression/evaluate.h"
+#include "server/membership.h"
+
+namespace orrery::cli {
+
+bool Planner::is_stalled(std::uint32_t no) const {
+  return held_.contains({no, server::LaneKind::Raft}) ||
+         held_.contains({no, server::LaneKind::Apply}) ||
+         world().is_paused(server::member_address(no));
+}
+
+bool Planner::are_connected(std::uint32_t a, std::uint32_t b) const {
+  return !links_.cut.contains({a, b}) && !links_.cut.contains({b, a});
+}
+
+Result<void> Planner::wait(std::string_view name, const script::Arguments& arguments) {
+  script::Expression until;
+  if (name == "until") until = arguments.expression("CONDITION");
+  if (const std::string term = hidden_term(until); !term.empty()) {
+    approximate(text("a client cannot observe `{}`, so the wait is as long as simulated", term));
+    until = {};
+  }
+  if (name == "step") approximate(kOwnSchedule);
+  const Nanos before = world().now();
+  auto done = play();
+  emit_wait(before, until);
+  if (done || until.empty()) return done;
+  add_unmet(done.error());  // it may wait for a bug that the model does not have
+  return {};
+}
+
+void Planner::emit_wait(Nanos before, const script::Expression& until) {
+  real::WaitUntil step{.time = Nanos(world().now().value() - before.value()), .until = until};
+  step.leader = script::leader_number(world());
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    const auto status = script::WorldTerms(world())("status", {script::member_text(no)});
+    step.statuses.push_back(get<std::string>(status.value().held));
+    if (step.leader == 0 || !world().member(no).up() || is_stalled(no)) continue;
+    // A member that the leader does not know may have another log, whose indexes mean nothing here.
+    const server::Membership& members = world().member(step.leader).running().membership;
+    if (no != step.leader && members.find(world().member(no).id()) == nullptr) continue;
+    if (are_connected(no, step.leader) &&
+        world().member(no).running().applied >= world().member(step.leader).running().applied) {
+      step.caught_up.push_back(no);
+    }
+  }
+  emit(std::move(step));
+}
+
+}  // namespace orrery::cli

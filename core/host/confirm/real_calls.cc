@@ -1,0 +1,177 @@
+#include "host/confirm/real_calls.h"
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <set>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/text.h"
+#include "proto/codec.h"
+#include "proto/rpc/methods.h"
+#include "script/console/show/world_terms.h"
+#include "script/etcdctl/etcdctl.h"
+
+namespace orrery::cli {
+namespace {
+
+using CallReply = net::GrpcClient::Reply;
+
+Nanos steady_time() {
+  const auto now = std::chrono::steady_clock::now().time_since_epoch();
+  return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(now).count());
+}
+
+// etcdctl, which the model imitates, keeps dialing a member that is down, and gives up before the server does.
+CallReply as_etcdctl_sees(CallReply reply, Nanos took) {
+  const bool is_late = took > seconds(5) && reply.words.starts_with(wire_text(Errc::Timeout));
+  if (reply.code == kGrpcDeadlineExceeded || is_late ||
+      reply.words.starts_with("failed to connect")) {
+    return {.code = grpc_code(Errc::Timeout), .words = "context deadline exceeded", .bytes = {}};
+  }
+  // gRPC's C++ library has other words than Go's for a connection that ends during a call.
+  if (reply.words == "Socket closed" || reply.words.ends_with("Connection reset by peer"))
+    reply.words = wire_text(Errc::Unavailable);
+  return reply;
+}
+
+template <class Request, class Response>
+bool decodes_as(const rpc::Request& request, BytesView bytes, rpc::Response& to) {
+  if (!holds_alternative<Request>(request)) return false;
+  auto response = rpc::decode<Response>(bytes);
+  if (!response) return false;
+  if (const auto* model = get_if<Response>(&to)) {
+    const std::int64_t revision = response->header.revision;
+    response->header = model->header;
+    response->header.revision = revision;
+  }
+  to = std::move(*response);
+  return true;
+}
+
+// Replaces the model's response in `to`, but keeps the IDs and the term of its header, which a script may expect.
+bool decodes_kv_response(const rpc::Request& request, BytesView bytes, rpc::Response& to) {
+  return decodes_as<rpc::RangeRequest, rpc::RangeResponse>(request, bytes, to) ||
+         decodes_as<rpc::PutRequest, rpc::PutResponse>(request, bytes, to) ||
+         decodes_as<rpc::DeleteRangeRequest, rpc::DeleteRangeResponse>(request, bytes, to) ||
+         decodes_as<rpc::TxnRequest, rpc::TxnResponse>(request, bytes, to) ||
+         decodes_as<rpc::CompactionRequest, rpc::CompactionResponse>(request, bytes, to);
+}
+
+}  // namespace
+
+void RealCalls::start(const real::SendRequest& step, const rpc::Request& request,
+                      const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers) {
+  // A Blob belongs to one thread, so the call's thread gets the request as bytes and returns bytes.
+  const rpc::Method* method = rpc::method_of(request);
+  const auto send = [&step, method, bytes = method->encode(request), cluster] {
+    const Result<rpc::Request> own = method->decode(bytes);
+    check(own.has_value(), "a script's request survives encoding");
+    const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
+    Exchanged out;
+    out.invoked = steady_time();
+    for (const std::uint32_t no : step.members) {
+      const Nanos before = steady_time();
+      CallReply reply = cluster->exchange(no, step.asked.login, *own, model);
+      out.replies.push_back(as_etcdctl_sees(std::move(reply), Nanos(steady_time() - before)));
+    }
+    out.returned = steady_time();
+    return out;
+  };
+  Sent sent{.step = &step,
+            .number = sent_.size(),
+            .numbers = numbers,
+            .pending = std::async(std::launch::async, send)};
+  sent.returned.call.request = request;
+  sent_.emplace(step.label, std::move(sent));
+}
+
+void RealCalls::finish(Sent& sent) {
+  const Exchanged exchanged = sent.pending.get();
+  const real::SendRequest& step = *sent.step;
+  Returned& out = sent.returned;
+  const rpc::Request& request = out.call.request;
+  out.call.line = step.asked.line;
+  out.call.style = step.asked.style;
+  out.call.invoked = exchanged.invoked;
+  out.call.returned = exchanged.returned;
+  for (const CallReply& reply : exchanged.replies) {
+    std::ranges::move(real_lines(request, reply, sent.numbers), std::back_inserter(out.lines));
+  }
+  const CallReply last = exchanged.replies.empty() ? CallReply() : exchanged.replies.back();
+  server::CallAnswer answer;
+  if (step.model_response) answer.response = *step.model_response;
+  if (last.code != 0) {
+    answer.error = Error{Errc::Unmapped, last.words};
+  } else if (!decodes_kv_response(request, last.bytes, answer.response)) {
+    // Other responses have IDs that differ. If all else is the same, the model's can stand for them.
+    out.has_response =
+        step.model_response && net::are_same(simulated_lines(request, answer), out.lines);
+  }
+  out.call.answer = std::move(answer);
+}
+
+void RealCalls::collect() {
+  for (auto& [label, sent] : sent_) {
+    if (!sent.pending.valid()) continue;
+    if (sent.pending.wait_for(std::chrono::seconds(0)) != std::future_status::ready) continue;
+    finish(sent);
+  }
+}
+
+bool RealCalls::has_returned(const std::string& label) {
+  Sent& sent = sent_.at(label);
+  if (!sent.pending.valid()) return true;
+  if (sent.pending.wait_for(std::chrono::milliseconds(25)) != std::future_status::ready)
+    return false;
+  finish(sent);
+  return true;
+}
+
+Observations RealCalls::observations() {
+  collect();
+  Observations out;
+  for (const auto& [label, sent] : sent_) {
+    out[label] = sent.pending.valid() ? net::Lines{"no answer"} : sent.returned.lines;
+  }
+  return out;
+}
+
+Result<std::string> RealCalls::output_of(const std::string& label) {
+  if (!has_returned(label)) return fail(Errc::Unavailable, label + " has not been answered");
+  const Returned& returned = sent_.at(label).returned;
+  if (!returned.has_response) {
+    return fail(
+        Errc::Unavailable,
+        text("the output of {} cannot be printed; check `c1.error` or the members instead", label));
+  }
+  const script::Printed printed = script::print_call(returned.call);
+  return printed.out + printed.err;
+}
+
+script::Value RealCalls::term(std::string_view name, const std::vector<script::Value>& arguments) {
+  collect();
+  const std::uint32_t client = script::client_number(get<std::string>(arguments.front().held));
+  script::CallHistory answered;
+  std::int64_t pending = 0;
+  for (const auto& [label, sent] : sent_) {
+    if (sent.step->client != client) continue;
+    if (sent.pending.valid()) ++pending;
+    if (!sent.pending.valid()) answered.put(sent.number, sent.returned.call);
+  }
+  if (name == "calls") return {pending};
+  if (name == "answers") return {static_cast<std::int64_t>(answered.size())};
+  return script::response_term(answered, name, arguments);
+}
+
+std::vector<script::Value> RealCalls::client_names() const {
+  std::set<std::uint32_t> numbers;
+  for (const auto& [label, sent] : sent_) numbers.insert(sent.step->client);
+  std::vector<script::Value> out;
+  out.reserve(numbers.size());
+  for (const std::uint32_t no : numbers) out.emplace_back(text("c{}", no));
+  return out;
+}
+
+}  // namespace orrery::cli

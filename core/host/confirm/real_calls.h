@@ -1,0 +1,63 @@
+// RealCalls sends a script's requests to real members, each in a thread of its own, and keeps each client's history
+// in the form that the simulated client has.
+#pragma once
+
+#include <cstdint>
+#include <future>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "host/confirm/plan.h"
+#include "host/confirm/response_lines.h"
+#include "host/mirror/real_cluster_client.h"
+#include "script/console/show/watch_expressions.h"
+
+namespace orrery::cli {
+
+class RealCalls {
+ public:
+  // `request` is the step's, with real peer URLs. The thread uses `cluster` until the call has returned.
+  // requires: the step outlives this object
+  void start(const real::SendRequest& step, const rpc::Request& request,
+             const std::shared_ptr<MirroredCluster>& cluster, const NumberOfUrl& numbers);
+  bool has_returned(const std::string& label);
+
+  // By label. A call that is pending has "no answer".
+  Observations observations();
+  // What etcdctl would print. Errors: Unavailable, if the call is pending or its response cannot be printed.
+  Result<std::string> output_of(const std::string& label);
+  // Evaluates a client's term, such as `error` or `told`.
+  script::Value term(std::string_view name, const std::vector<script::Value>& arguments);
+  std::vector<script::Value> client_names() const;
+
+ private:
+  struct Exchanged {
+    std::vector<net::GrpcClient::Reply> replies;  // one for each of the step's members
+    Nanos invoked;
+    Nanos returned;
+  };
+
+  struct Returned {
+    client::Call call;
+    net::Lines lines;
+    bool has_response = true;  // false if call.answer lacks it
+  };
+
+  struct Sent {
+    const real::SendRequest* step = nullptr;
+    std::uint64_t number = 0;
+    NumberOfUrl numbers;
+    std::future<Exchanged> pending;
+    Returned returned = {};
+  };
+
+  static void finish(Sent& sent);
+  void collect();
+
+  std::map<std::string, Sent> sent_;  // by label
+};
+
+}  // namespace orrery::cli

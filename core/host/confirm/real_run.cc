@@ -1,0 +1,609 @@
+#include "host/confirm/real_run.h"
+
+#include <algorithm>
+#include <chrono>
+#include <deque>
+#include <set>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "host/confirm/processes.h"
+#include "host/confirm/real_calls.h"
+#include "host/confirm/real_snapshots.h"
+#include "host/confirm/real_terms.h"
+#include "host/confirm/response_lines.h"
+#include "host/mirror/nested_message.h"
+#include "platform/interrupt.h"
+#include "script/language/expression/evaluate.h"
+#include "server/membership.h"
+
+namespace orrery::cli {
+namespace {
+
+using Verdict = RunResult::Verdict;
+
+// Longer than etcd's periodic work (backend commits, syncing watchers), which runs every 100 ms.
+constexpr Nanos kShortestWait = millis(250);
+// Before evidence is read, so that an event that is merely late does not count as lost.
+constexpr Nanos kQuietTime = millis(500);
+constexpr Nanos kCatchUpLimit = seconds(10);
+constexpr Nanos kExitLimit = seconds(3);
+constexpr Nanos kStartLimit = seconds(30);
+
+bool makes_writes_fail(const real::Step& step) {
+  const auto* fault = get_if<real::InjectFault>(&step.what);
+  return fault != nullptr && fault->kind == real::InjectFault::Kind::FailWrites;
+}
+
+class RealRun {
+ public:
+  RealRun(const ConfirmPlan& plan, std::vector<MemberCommand> commands, std::string folder)
+      : plan_(plan), commands_(std::move(commands)), folder_(std::move(folder)) {}
+  RealRun(const RealRun&) = delete;
+  RealRun& operator=(const RealRun&) = delete;
+
+  // Ending the members first also ends the calls that are still waiting for them.
+  ~RealRun() {
+    for (const auto& [no, member] : members_) member->kill();
+  }
+
+  RunResult run() {
+    for (const real::Step& step : plan_.steps) {
+      step_ = &step;
+      auto done = visit([&](const auto& what) { return perform(what); }, step.what);
+      if (done) done = check_lease_timing();
+      if (platform::Interrupt::came()) return {.verdict = Verdict::None, .reason = "interrupted"};
+      if (result_.verdict == Verdict::Unmapped) return result_;
+      if (!done) {
+        compare_responses_so_far();
+        return without_verdict(at_this_step(done.error().detail));
+      }
+      watches_.receive();
+    }
+    wait_for(kQuietTime);
+    const auto compared = compare_observations();
+    if (!compared) return without_verdict(compared.error().detail);
+    // A missing leader may be the bug, but it may also have kept the script from triggering the bug.
+    if (!result_.reason.empty() && !other_leader_.empty()) return without_verdict(other_leader_);
+    result_.verdict = result_.reason.empty() ? Verdict::Reproduced : Verdict::NotReproduced;
+    return result_;
+  }
+
+ private:
+  // The last grant or renewal of a lease.
+  struct Renewal {
+    std::int64_t ttl = 0;  // units: seconds
+    Nanos model_time;
+    std::chrono::steady_clock::time_point time;
+  };
+
+  RunResult without_verdict(const std::string& reason) {
+    result_.reason = reason;
+    return result_;
+  }
+
+  std::string at_this_step(std::string_view words) const {
+    if (step_->line == 0) return text("after the script, {}", words);
+    return text("line {}, `{}`: {}", step_->line, step_->text, words);
+  }
+
+  void add_difference(std::string_view words) {
+    result_.differences.push_back(at_this_step(words));
+  }
+
+  bool wait_until(Nanos limit, const std::function<bool()>& condition) {
+    return poll_until(limit, [&] {
+      watches_.receive();
+      return condition();
+    });
+  }
+
+  void wait_for(Nanos time) {
+    (void)wait_until(time, [] { return false; });
+  }
+
+  // -- members
+
+  Result<RealMember*> member(std::uint32_t no) {
+    if (!members_.contains(no)) {
+      auto created = RealMember::create(no, folder_, links_);
+      if (!created) return fail(created.error());
+      if (std::ranges::any_of(plan_.steps, makes_writes_fail)) (*created)->pipe_log();
+      client_.connect(no, (*created)->endpoint());
+      members_[no] = std::move(*created);
+    }
+    return members_.at(no).get();
+  }
+
+  Result<void> start(std::uint32_t no, const std::vector<std::string>& peers, bool joins,
+                     std::size_t command = 0) {
+    std::vector<std::string> words = commands_.at(command).words;
+    words.push_back("--initial-cluster=" + joined(peers, ","));
+    if (joins) words.emplace_back("--initial-cluster-state=existing");
+    client_.connect(no, members_.at(no)->endpoint());
+    return members_.at(no)->start(std::move(words));
+  }
+
+  // gRPC would back off for a second after a refused connection, so the port is tried first.
+  Result<void> wait_until_listening(std::uint32_t no) {
+    RealMember& started = *members_.at(no);
+    if (poll_until(kStartLimit, [&] { return !started.is_up() || started.is_listening(); }))
+      return {};
+    return fail(Errc::Unavailable,
+                text("the etcd process for n{} did not open its client port in time", no));
+  }
+
+  void check_failpoints() {
+    failpoints_ = members_.at(1)->failpoints();
+    for (const auto& [name, line] : plan_.failpoints) {
+      if (failpoints_.contains(name)) continue;
+      result_ = {
+          .verdict = Verdict::Unmapped,
+          .reason = text("line {} needs the failpoint {}, which this etcd binary does not have",
+                         line, name)};
+    }
+  }
+
+  Result<void> perform(const real::StartCluster& step) {
+    const auto count = static_cast<std::uint32_t>(step.model_ids.size());
+    for (std::uint32_t no = 1; no <= count; ++no) {
+      const auto created = member(no);
+      if (!created) return fail(created.error());
+      first_peers_.push_back(text("n{}={}", no, (*created)->peer_url()));
+    }
+    Result<void> done;
+    for (std::uint32_t no = 1; done && no <= count; ++no) done = start(no, first_peers_, false);
+    for (std::uint32_t no = 1; done && no <= count; ++no) done = wait_until_listening(no);
+    for (std::uint32_t no = 1; done && no <= count; ++no) {
+      Result<rpc::StatusResponse> status = fail(Errc::Unavailable, "interrupted");
+      (void)poll_until(kStartLimit, [&] {
+        status = terms_.status_of(no);
+        return status.has_value() || !members_.at(no)->is_up();
+      });
+      if (!status) return fail(status.error());
+      client_.pair_member(step.model_ids[no - 1], status->header.member_id);
+    }
+    if (done) check_failpoints();
+    return done;
+  }
+
+  // The --initial-cluster of a joining member, from the first member whose list is current. An operator names the
+  // joining member even if no list does, and all members if none answers.
+  std::vector<std::string> current_peers(std::uint32_t joining) {
+    std::vector<std::string> peers;
+    for (const auto& [asked, unused] : members_) {
+      if (stale_.contains(asked)) continue;
+      const auto list =
+          terms_.ask<rpc::MemberListResponse>(asked, rpc::ClusterRequest(rpc::MemberListRequest{}));
+      if (!list) continue;
+      for (const auto& [no, one] : members_) {
+        const std::vector<std::string> urls{one->peer_url()};
+        if (no != joining && std::ranges::count(list->members, urls, &rpc::Member::peer_urls) == 0)
+          continue;
+        peers.push_back(text("n{}={}", no, one->peer_url()));
+      }
+      return peers;
+    }
+    for (const auto& [no, one] : members_) peers.push_back(text("n{}={}", no, one->peer_url()));
+    return peers;
+  }
+
+  Result<void> perform(const real::StartMember& step) {
+    const auto started = member(step.member);
+    if (!started) return fail(started.error());
+    (*started)->kill();
+    if (step.joins) (*started)->erase_data();
+    // A member that has a WAL ignores the list.
+    const auto peers = step.joins ? current_peers(step.member) : first_peers_;
+    auto done = start(step.member, peers, step.joins, step.start);
+    if (done) done = wait_until_listening(step.member);
+    if (!done) return done;
+    (void)poll_until(step.can_serve ? kStartLimit : seconds(5), [&] {
+      const auto status = terms_.status_of(step.member);
+      // A restored member has a new ID.
+      if (status) client_.pair_member(step.model_id, status->header.member_id);
+      return status.has_value() || !(*started)->is_up();
+    });
+    return {};
+  }
+
+  std::string snapshot_file(std::size_t number) const {
+    return text("{}/snapshot-{}.db", folder_, number);
+  }
+
+  Result<void> perform(const real::SaveSnapshot& step) {
+    const auto call =
+        client_.open_stream(step.member, step.login, "/etcdserverpb.Maintenance/Snapshot");
+    if (call.stream == nullptr) return fail(Errc::Unavailable, observation_text(call.refusal));
+    return save_real_snapshot(*call.stream, snapshot_file(step.file));
+  }
+
+  Result<void> perform(const real::RestoreMember& step) {
+    std::vector<std::string> peers;
+    peers.reserve(step.cluster.size());
+    for (const std::uint32_t no : step.cluster) {
+      peers.push_back(text("n{}={}", no, members_.at(no)->peer_url()));
+    }
+    std::vector<std::string> words{commands_.at(step.start).etcdutl, "snapshot", "restore",
+                                   snapshot_file(step.file),
+                                   "--initial-cluster=" + joined(peers, ",")};
+    words.insert(words.end(), step.flags.begin(), step.flags.end());
+    return restore_real_member(*members_.at(step.member), text("n{}", step.member), words, folder_);
+  }
+
+  // -- faults
+
+  Result<void> perform(const real::SetLinks& step) {
+    links_.set(step.faults);
+    stale_ = step.faults.stale;
+    // The streams of a link that begins to lose messages are dialed again, which etcd does every 100 ms.
+    if (!step.faults.degraded.empty()) wait_for(kShortestWait);
+    return {};
+  }
+
+  Result<void> perform(const real::UseGate& step) {
+    if (step.is_optional && !failpoints_.contains(step.failpoint)) {
+      if (step.action != real::UseGate::Action::Close) return {};
+      add_difference(
+          text("this etcd binary lacks the failpoint {}, so the crash may keep writes "
+               "that the simulator loses",
+               step.failpoint));
+      return {};
+    }
+    const auto held = member(step.member);
+    if (!held) return fail(held.error());
+    if (step.action == real::UseGate::Action::Pass) return (*held)->pass_gate(step.failpoint);
+    const bool closes = step.action == real::UseGate::Action::Close;
+    auto done = (*held)->set_gate(step.failpoint, closes);
+    if (closes) wait_for(millis(100));  // for the goroutine to finish what it had begun
+    return done;
+  }
+
+  Result<void> perform(const real::InjectFault& step) {
+    RealMember& target = *members_.at(step.member);
+    // etcd would wait for this idle connection to close.
+    if (step.kind == real::InjectFault::Kind::Stop) client_.connect(step.member, target.endpoint());
+    return inject_fault(target, step);
+  }
+
+  Result<void> perform(const real::ArmCrash& step) {
+    return members_.at(step.member)->set_term(step.failpoint, "panic", false);
+  }
+
+  Result<void> perform(const real::CrashMember& step) {
+    RealMember& crashing = *members_.at(step.member);
+    if (!step.failpoint.empty() && !wait_until(kStartLimit, [&] { return !crashing.is_up(); })) {
+      return fail(Errc::Unavailable,
+                  "the etcd member did not reach the gofail failpoint at which it should crash");
+    }
+    crashing.kill();
+    return {};
+  }
+
+  // -- clients
+
+  // Replaces the model's peer URLs with those of the proxies.
+  Result<void> translate_urls(rpc::Request& request) {
+    std::vector<std::string>* urls = nullptr;
+    if (auto* add = nested_message<rpc::ClusterRequest, rpc::MemberAddRequest>(&request)) {
+      urls = &add->peer_urls;
+    }
+    if (auto* update = nested_message<rpc::ClusterRequest, rpc::MemberUpdateRequest>(&request)) {
+      urls = &update->peer_urls;
+    }
+    if (urls == nullptr) return {};
+    for (std::string& url : *urls) {
+      const auto named = member(server::number_of_url(url));
+      if (!named) return fail(named.error());
+      url = (*named)->peer_url();
+    }
+    return {};
+  }
+
+  // On a slow machine a lease may expire although the script renews it in time, which would look like a bug.
+  Result<void> check_lease_timing() const {
+    for (const auto& [id, lease] : leases_) {
+      const std::chrono::seconds ttl(lease.ttl);
+      const std::chrono::nanoseconds in_model(step_->model_time.value() - lease.model_time.value());
+      if (std::chrono::floor<std::chrono::seconds>(in_model) >= ttl ||
+          std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - lease.time) <
+              ttl) {
+        continue;
+      }
+      return fail(Errc::Unavailable,
+                  text("real etcd ran so slowly that a lease with a TTL of {} s may have expired "
+                       "earlier than in the simulator; try a longer TTL, fewer --jobs, or `&` "
+                       "after repeated grants",
+                       lease.ttl));
+    }
+    return {};
+  }
+
+  void note_lease(const real::SendRequest& step) {
+    const auto* response =
+        step.model_response ? get_if<rpc::LeaseResponse>(&*step.model_response) : nullptr;
+    if (response == nullptr) return;
+    const auto note = [&](const auto* renewed) {
+      if (renewed == nullptr) return;
+      leases_[renewed->id.value()] = {renewed->ttl, step_->model_time,
+                                      std::chrono::steady_clock::now()};
+    };
+    note(get_if<rpc::LeaseGrantResponse>(response));
+    note(get_if<rpc::LeaseKeepAliveResponse>(response));
+  }
+
+  // It holds a copy of the URLs, because members may change before a call returns.
+  NumberOfUrl member_numbers() const {
+    std::map<std::string, std::uint32_t> numbers;
+    for (const auto& [no, one] : members_) numbers[one->peer_url()] = no;
+    return
+        [numbers](const std::string& url) { return numbers.contains(url) ? numbers.at(url) : 0U; };
+  }
+
+  // One by one, thousands of grants take longer than their TTL. Their order does not matter: the IDs are the model's.
+  void overlap_grant(const std::string& label) {
+    constexpr std::size_t kMostInFlight = 128;
+    const bool is_repeated = step_ != &plan_.steps.back() && std::next(step_)->line == step_->line;
+    grants_.push_back(label);
+    for (; grants_.size() > (is_repeated ? kMostInFlight : 0); grants_.pop_front()) {
+      (void)poll_until(kShortestWait, [&] { return calls_.has_returned(grants_.front()); });
+    }
+  }
+
+  Result<void> perform(const real::SendRequest& step) {
+    note_lease(step);
+    rpc::Request request = step.asked.request;
+    auto done = translate_urls(request);
+    if (!done) return done;
+    // Each call has a thread and a copy of the client, so that it can outlast its line and be interrupted.
+    const auto own = std::make_shared<MirroredCluster>(client_);
+    calls_.start(step, request, own, member_numbers());
+    if (step.is_background &&
+        nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request) != nullptr) {
+      overlap_grant(step.label);
+      return {};
+    }
+    const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600),
+                                         [&] { return calls_.has_returned(step.label); });
+    if (has_returned) client_ = *own;  // it may have learned the ID of a new member
+    return {};
+  }
+
+  Result<void> perform(const real::StartSession& step) {
+    leases_.erase(step.lease.value());
+    sessions_.erase(step.program.name);
+    const RealSession& session =
+        sessions_.try_emplace(step.program.name, step, client_).first->second;
+    (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
+                     [&] { return session.phase() >= RealSession::Phase::Wait; });
+    return {};
+  }
+
+  std::unique_ptr<net::GrpcClientStream> connect_watch(const client::BeginWatch& asked) {
+    for (const auto& [no, one] : members_) {
+      if ((asked.via != 0 && asked.via != no) || !one->is_up()) continue;
+      return client_.open_stream(no, asked.login).stream;
+    }
+    return nullptr;
+  }
+
+  void cancel_named(const std::string& name) {
+    if (!sessions_.contains(name)) return watches_.cancel(name);
+    RealSession& session = sessions_.at(name);
+    session.cancel();
+    (void)wait_until(kCatchUpLimit, [&] { return session.phase() == RealSession::Phase::Over; });
+  }
+
+  Result<void> perform(const real::WatchCommand& step) {
+    if (const auto* asked = get_if<client::BeginWatch>(&step.command)) {
+      watches_.open(*asked);
+      (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
+                       [&] { return watches_.all().at(asked->name).is_created; });
+    } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
+      cancel_named(cancel->name);
+    } else if (const auto* progress = get_if<client::AskProgress>(&step.command)) {
+      if (!sessions_.contains(progress->name)) watches_.ask_progress(progress->name);
+    } else if (const auto* pause = get_if<client::PauseWatch>(&step.command)) {
+      if (sessions_.contains(pause->name)) {
+        sessions_.at(pause->name).set_paused(pause->paused);
+      } else {
+        watches_.pause(pause->name, pause->paused);
+      }
+    }
+    return {};
+  }
+
+  // -- time
+
+  // A member that has ended is not waited for, since its end may be what the script is about.
+  bool have_caught_up(const std::vector<std::uint32_t>& wanted) const {
+    std::set<std::uint64_t> indexes;
+    for (const std::uint32_t no : wanted) {
+      if (!members_.at(no)->is_up()) continue;
+      const auto status = terms_.status_of(no);
+      if (!status || status->leader.value() == 0) return false;
+      indexes.insert({status->raft_applied_index, status->raft_index});
+    }
+    return indexes.size() <= 1;
+  }
+
+  // Real elections are random, but the script's later lines rely on the member that leads in the model.
+  void follow_leader(const real::WaitUntil& step) {
+    const auto is_free = [&](std::uint32_t no) {
+      return std::ranges::count(step.caught_up, no) > 0 && members_.at(no)->is_up();
+    };
+    if (!is_free(step.leader)) return;
+    const bool leads = wait_until(kCatchUpLimit, [&] {
+      const std::uint32_t now = terms_.leader();
+      if (now == step.leader || !is_free(step.leader)) return true;
+      const auto target = terms_.status_of(step.leader);
+      if (!is_free(now) || !target) return false;
+      const rpc::MoveLeaderRequest move{NodeId(target->header.member_id)};
+      (void)client_.inspect(now, plan_.root, rpc::MaintenanceRequest(move));
+      return false;
+    });
+    if (leads) return;
+    add_difference(
+        text("n{} is the leader in the simulator, but did not become the leader of the "
+             "real etcd cluster",
+             step.leader));
+    if (other_leader_.empty()) other_leader_ = result_.differences.back();
+  }
+
+  Result<void> perform(const real::WaitUntil& step) {
+    if (step.until.empty()) wait_for(std::max(step.time, kShortestWait));
+    // A condition such as `leader == n2` holds only after the transfer.
+    follow_leader(step);
+    const auto holds = [&] { return script::holds(step.until, terms_).value_or(false); };
+    if (!step.until.empty() && !wait_until(step.time + kStartLimit.value(), holds)) {
+      return fail(Errc::Unavailable,
+                  "the `until` condition did not become true on the real etcd cluster in time");
+    }
+    if (!wait_until(kCatchUpLimit, [&] { return have_caught_up(step.caught_up); })) {
+      add_difference(
+          "the real etcd members did not catch up in time, although the simulated members did");
+    }
+    compare_statuses(step.statuses);
+    return {};
+  }
+
+  // Reports a member that starts or ends in only one of the two clusters, once for each time that this happens.
+  void compare_statuses(const std::vector<std::string>& model) {
+    for (const auto& [no, one] : members_) {
+      if (no > model.size()) continue;
+      const std::string& simulated = model[no - 1];
+      // A process takes a moment to exit.
+      if (simulated != "up" && !other_status_.contains(no)) {
+        (void)wait_until(kExitLimit, [&member = *one] { return !member.is_up(); });
+      }
+      const std::string status = one->status();
+      if (status == simulated) other_status_.erase(no);
+      if (status == simulated || !other_status_.insert(no).second) continue;
+      add_difference(text("n{} is {} (the simulator: {})", no, status, simulated));
+    }
+  }
+
+  // -- evidence
+
+  void add_miss(const real::Expect& step, const std::string& what) {
+    const std::string words = text("line {}, {}", step_->line, what);
+    if (!step.is_last) result_.differences.push_back(words);
+    if (step.is_last && result_.reason.empty()) result_.reason = words;
+  }
+
+  Result<void> compare_output(const real::Expect& step) {
+    const auto printed = calls_.output_of(step.output_of);
+    if (!printed) return step.is_last ? fail(printed.error()) : Result<void>();
+    if (trimmed(*printed) == trimmed(joined(step.output, "\n"))) return {};
+    add_miss(step, "the output is " + quoted(*printed));
+    return {};
+  }
+
+  Result<void> perform(const real::Expect& step) {
+    if (!step.output_of.empty()) return compare_output(step);
+    if (!step.conditions.empty()) wait_for(kQuietTime);
+    const auto is_true = [&](const script::Expression& condition) {
+      return script::holds(condition, terms_).value_or(false);
+    };
+    if (step.within != Nanos(0) &&
+        wait_until(step.within, [&] { return std::ranges::all_of(step.conditions, is_true); })) {
+      return {};
+    }
+    for (const script::Expression& condition : step.conditions) {
+      const auto holds = script::holds(condition, terms_);
+      // After a false condition, a member that cannot be asked no longer matters.
+      if (!holds && step.is_last && result_.reason.empty()) return fail(holds.error());
+      if (!holds.value_or(false)) add_miss(step, text("`{}` is false", script::to_text(condition)));
+    }
+    return {};
+  }
+
+  void observe_the_end() {
+    seen_ = calls_.observations();
+    for (const auto& [name, watch] : watches_.all()) {
+      if (!watch.is_created) continue;
+      net::Lines& lines = seen_["watch " + name];
+      for (const rpc::WatchResponse& response : watch.responses)
+        add_watch_response(lines, response);
+    }
+    for (const auto& [name, session] : sessions_) {
+      seen_[lock_label(name)] = {session.phase() == RealSession::Phase::Held ? "true" : "false"};
+    }
+    for (const auto& [no, one] : members_) {
+      for (const std::string_view term : kFinalTerms) {
+        const auto value = terms_(term, {text("n{}", no)});
+        if (value) seen_[final_label(no, term)] = {script::to_text(*value)};
+        if (!value && !one->is_up()) seen_[final_label(no, term)] = {"unknown"};
+      }
+    }
+  }
+
+  std::string difference_text(const std::string& label, const net::Lines& seen) const {
+    return text("{}: {} (the simulator: {})", label, observation_text(seen),
+                observation_text(plan_.model.at(label)));
+  }
+
+  // A step often fails because an earlier request had another response than in the model.
+  void compare_responses_so_far() {
+    for (const auto& [label, seen] : calls_.observations()) {
+      if (net::are_same(plan_.model.at(label), seen)) continue;
+      result_.differences.push_back(difference_text(label, seen));
+    }
+  }
+
+  Result<void> compare_observations() {
+    observe_the_end();
+    for (const auto& [label, model] : plan_.model) {
+      const auto seen = seen_.find(label);
+      const bool is_evidence = plan_.symptoms.contains(label);
+      if (seen == seen_.end() && is_evidence) {
+        return fail(Errc::Unavailable, label +
+                                           " could not be read from the real etcd cluster, so it "
+                                           "cannot be compared with the simulator");
+      }
+      if (seen == seen_.end() || net::are_same(model, seen->second)) continue;
+      const std::string words = difference_text(label, seen->second);
+      if (!is_evidence) result_.differences.push_back(words);
+      if (is_evidence && result_.reason.empty()) result_.reason = words;
+    }
+    return {};
+  }
+
+  const ConfirmPlan& plan_;
+  std::vector<MemberCommand> commands_;
+  std::string folder_;
+  const real::Step* step_ = nullptr;
+  PeerLinks links_;
+  std::set<std::uint32_t> stale_;
+  std::set<std::string> failpoints_;  // that the binary has
+  RealMembers members_;
+  std::vector<std::string> first_peers_;
+  MirroredCluster client_;
+  RealWatches watches_{[this](const client::BeginWatch& asked) { return connect_watch(asked); }};
+  RealCalls calls_;
+  RealSessions sessions_;
+  RealTerms terms_{members_, client_, watches_, calls_, sessions_, plan_.root};
+  std::string other_leader_;              // the first time that the model's leader did not lead
+  std::set<std::uint32_t> other_status_;  // the members whose status differs from the model's
+  std::map<std::int64_t, Renewal> leases_;
+  std::deque<std::string> grants_;  // the labels of those in flight
+  Observations seen_;
+  RunResult result_;
+};
+
+}  // namespace
+
+RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<MemberCommand>& commands,
+                           const std::string& folder) {
+  return RealRun(plan, commands, folder).run();
+}
+
+std::string observation_text(const net::Lines& lines) {
+  constexpr std::size_t kMostShown = 6;
+  if (lines.empty()) return "nothing";
+  if (lines.size() <= kMostShown) return joined(lines, "; ");
+  const net::Lines first(lines.begin(), lines.begin() + kMostShown);
+  return text("{}; and {} more", joined(first, "; "), lines.size() - kMostShown);
+}
+
+}  // namespace orrery::cli

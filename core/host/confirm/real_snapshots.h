@@ -1,0 +1,20 @@
+// Saves a snapshot from a real member and restores it with etcdutl, as an operator would.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "host/confirm/real_member.h"
+#include "net/client/grpc_client_stream.h"
+
+namespace orrery::cli {
+
+// `stream` is a new call of the Snapshot method.
+Result<void> save_real_snapshot(net::GrpcClientStream& stream, const std::string& file);
+
+// Replaces the member's data directory. `words` are etcdutl and the arguments that are the same for all members.
+Result<void> restore_real_member(RealMember& member, const std::string& name,
+                                 std::vector<std::string> words, const std::string& folder);
+
+}  // namespace orrery::cli

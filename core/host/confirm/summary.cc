@@ -1,0 +1,133 @@
+#include "host/confirm/summary.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <ranges>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "platform/print.h"
+
+namespace orrery::cli {
+namespace {
+
+std::size_t runs_with(const RunSeries& series, RunResult::Verdict verdict) {
+  return static_cast<std::size_t>(std::ranges::count(series.runs, verdict, &RunResult::verdict));
+}
+
+std::size_t reproduced_runs(const RunSeries& series) {
+  return runs_with(series, RunResult::Verdict::Reproduced);
+}
+
+std::size_t undecided_runs(const RunSeries& series) {
+  return series.runs.size() - reproduced_runs(series) -
+         runs_with(series, RunResult::Verdict::NotReproduced);
+}
+
+// "3.5.16: 10 of 10; 3.5.18: 0 of 10"
+std::string counts_text(const std::vector<RunSeries>& all) {
+  std::vector<std::string> parts;
+  for (const RunSeries& series : all) {
+    parts.push_back(
+        text("{}: {} of {}", series.version, reproduced_runs(series), series.runs.size()));
+    if (undecided_runs(series) > 0) {
+      parts.back() += text(" ({} without a verdict)", undecided_runs(series));
+    }
+  }
+  return joined(parts, "; ");
+}
+
+std::string list_section(std::string_view title, const std::vector<std::string>& items) {
+  if (items.empty()) return "";
+  return text("{}:\n- {}\n\n", title, joined(items, "\n- "));
+}
+
+// In the script's order. A `repeat` may differ in hundreds of turns, so only the first few of a line are listed.
+std::vector<std::string> differences_of(const RunSeries& series) {
+  constexpr std::size_t kMostOfALine = 5;
+  constexpr std::string_view kLine = "line ";
+  std::map<std::uint64_t, std::map<std::string, std::size_t>> by_line;  // the times of each
+  for (const RunResult& run : series.runs) {
+    for (const std::string& words : run.differences) {
+      const bool has_line = words.starts_with(kLine);
+      ++by_line[has_line ? leading_number(words.substr(kLine.size())) : UINT64_MAX][words];
+    }
+  }
+  std::vector<std::string> out;
+  for (const auto& [line, times] : by_line) {
+    const std::size_t shown =
+        line == UINT64_MAX ? times.size() : std::min(times.size(), kMostOfALine);
+    for (const auto& [words, count] : times | std::views::take(shown)) {
+      out.push_back(text("in {} of the runs, {}", count, words));
+    }
+    if (shown < times.size())
+      out.push_back(text("and {} more of line {}", times.size() - shown, line));
+  }
+  return out;
+}
+
+}  // namespace
+
+Conclusion conclusion_of(const ConfirmPlan& plan, const std::vector<RunSeries>& all) {
+  const RunSeries& affected = all.front();
+  const RunSeries* fixed = all.size() > 1 ? &all.back() : nullptr;
+  if (fixed != nullptr && reproduced_runs(*fixed) > 0) {
+    return {platform::kDoesNotHold, "Not confirmed, because the --fixed binary also shows the bug"};
+  }
+  if (reproduced_runs(affected) == 0 && undecided_runs(affected) == 0) {
+    if (plan.approximated.empty()) return {platform::kDoesNotHold, "Not confirmed"};
+    return {platform::kInconclusive, "Could not check, because the bug may need the approximated lines"};
+  }
+  if (reproduced_runs(affected) == 0 || (fixed != nullptr && undecided_runs(*fixed) > 0)) {
+    return {platform::kInconclusive, "Could not check"};
+  }
+  return {platform::kHolds, "Confirmed"};
+}
+
+std::string result_text(const RunResult& result) {
+  if (result.verdict == RunResult::Verdict::Reproduced) return "reproduced";
+  const bool is_decided = result.verdict == RunResult::Verdict::NotReproduced;
+  return text("{}: {}", is_decided ? "not reproduced" : "no verdict", result.reason);
+}
+
+std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& all) {
+  std::vector<std::string> checked = plan.checked;
+  for (const auto& [label, without] : plan.symptoms) {
+    checked.push_back(text("{}: {} (without the bug: {})", label,
+                           observation_text(plan.model.at(label)), observation_text(without)));
+  }
+  return list_section("Checked on real etcd", checked) +
+         list_section("Not checked, because only the simulator can evaluate these conditions",
+                      plan.unchecked) +
+         list_section("Approximated on real etcd", plan.approximated) +
+         list_section(
+             text("Other differences between etcd {} and the simulator", all.front().version),
+             differences_of(all.front())) +
+         list_section("Expectations that fail in the simulator", plan.unmet) +
+         text("The simulator {} the bug.\n", plan.model_reproduces ? "shows" : "does not show") +
+         text("{}. {}\n", conclusion_of(plan, all).words, counts_text(all));
+}
+
+std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,
+                             const std::vector<RunSeries>& all) {
+  std::string page = text("## Reproduction on etcd {}\n\n{}\n### Runs\n\n", all.front().version,
+                          summary_text(plan, all));
+  std::vector<std::string> failpoints;
+  failpoints.reserve(plan.failpoints.size());
+  for (const auto& [name, line] : plan.failpoints) failpoints.push_back(text("`{}`", name));
+  page += list_section("Failpoints", failpoints);
+  for (const RunSeries& series : all) {
+    std::vector<std::string> runs;
+    runs.reserve(series.runs.size());
+    for (const RunResult& run : series.runs) {
+      runs.push_back(text("`{}/run-{}`: {}", series.role, runs.size() + 1, result_text(run)));
+    }
+    const std::vector<std::string>& words = series.commands.front().words;
+    const std::vector<std::string> flags(words.begin() + 1, words.end());
+    page += list_section(text("etcd {} with `{}`", series.version, joined(flags, " ")), runs);
+  }
+  return page + text("### Script\n\n````\n{}````\n", script::to_text(script));
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,32 @@
+// Draws the conclusion of `orrery confirm` from its runs, and words it for the terminal and for an issue report.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "host/confirm/real_run.h"
+
+namespace orrery::cli {
+
+// The runs on one binary.
+struct RunSeries {
+  std::string role;  // "etcd" or "fixed"
+  std::string version;
+  std::vector<MemberCommand> commands = {};  // for each of the plan's starts
+  std::vector<RunResult> runs = {};
+};
+
+struct Conclusion {
+  int status = 0;  // the exit status
+  std::string words;
+};
+
+// `all` holds the series of --etcd, and then that of --fixed if there is one.
+// If lines of the plan were approximated, runs without the bug prove nothing.
+Conclusion conclusion_of(const ConfirmPlan& plan, const std::vector<RunSeries>& all);
+std::string result_text(const RunResult& result);
+std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& all);
+std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,
+                             const std::vector<RunSeries>& all);
+
+}  // namespace orrery::cli

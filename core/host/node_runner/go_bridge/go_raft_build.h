@@ -1,0 +1,17 @@
+// Builds a Go Raft with the bridge in core/host/go_raft, after building the bridge itself if need be. Both are kept in
+// the user's cache directory under a digest of their sources. The student's folder is only read.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "sim/external_node/go_raft.h"
+
+namespace orrery::node_runner {
+
+// Returns the command that runs one member, with the code as it is now.
+// Errors: Go is not installed; the folder has no Raft package, or it does not compile.
+Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft);
+
+}  // namespace orrery::node_runner

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "script/console/play_lines.h"
 #include "script/console/runs/run_file.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
 
 namespace orrery {

@@ -91,6 +91,11 @@ std::string_view wire_text(Errc code) {
   return "";
 }
 
+int exit_status(const Error& error) {
+  if (error.code == Errc::Budget) return 3;
+  return error.code == Errc::Expectation ? 1 : 2;
+}
+
 int grpc_code(Errc code) {
   for (const Row& row : kRows) {
     if (row.code == code) return row.grpc;

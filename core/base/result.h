@@ -108,6 +108,9 @@ using Result = tl::expected<T, Error>;
 std::string_view wire_text(Errc code);
 // The gRPC status code etcd gives it (google.rpc.Code numbers); 2 (Unknown) where etcd maps none.
 int grpc_code(Errc code);
+// The exit status for this error: 1 if an expectation or invariant failed, 2 for wrong usage or unreadable input, 3
+// if the budget ran out.
+int exit_status(const Error& error);
 
 // Returns an error with etcd's own message, for the first two groups of codes.
 inline tl::unexpected<Error> fail(Errc code) {

@@ -11,7 +11,7 @@
 #include "course/lab_catalog.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::cli {
 

@@ -13,14 +13,14 @@
 #include "script/console/leader_retry.h"
 #include "script/console/password_hashing.h"
 #include "script/console/password_prompt.h"
-#include "script/language/completion.h"
-#include "script/language/parser.h"
-#include "script/language/shell/pipe_filters.h"
-#include "script/language/shell/shell_input.h"
-#include "script/language/shell/shell_substitution.h"
-#include "script/language/shell/shell_text.h"
+#include "script/console/shell/pipe_filters.h"
+#include "script/console/shell/shell_input.h"
+#include "script/console/shell/shell_substitution.h"
+#include "script/console/shell/shell_text.h"
+#include "script/console/syntax/completion.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/unicode_lookalikes.h"
 #include "script/language/text/scanner.h"
-#include "script/language/unicode_lookalikes.h"
 
 namespace orrery::cli {
 

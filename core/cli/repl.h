@@ -14,8 +14,8 @@
 #include "course/script_output_format.h"
 #include "net/server/debugger_api_server.h"
 #include "platform/line_editor.h"
-#include "script/language/script.h"
-#include "script/language/shell/shell.h"
+#include "script/console/shell/shell.h"
+#include "script/console/syntax/script.h"
 
 namespace orrery::cli {
 

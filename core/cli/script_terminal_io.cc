@@ -6,7 +6,7 @@
 #include "course/scoring/answer_form.h"
 #include "platform/line_editor.h"
 #include "platform/terminal.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::cli {
 

@@ -8,7 +8,7 @@
 #include "course/lab_catalog.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/encoding.h"
 

@@ -18,10 +18,10 @@
 #include "script/console/expected_output_comparison.h"
 #include "script/console/runs/debugger_setup.h"
 #include "script/console/runs/run_file.h"
+#include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/syntax/script.h"
 #include "script/etcdctl/etcdctl.h"
-#include "script/language/script.h"
-#include "script/language/shell/shell_operators.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/scanner.h"
 

@@ -16,7 +16,7 @@
 #include "course/script_files.h"
 #include "course/student_variant.h"
 #include "script/console/interpreter.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 
 namespace orrery::robustness {
 struct CheckedReport;

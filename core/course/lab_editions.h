@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 
 namespace orrery::course {
 

@@ -7,7 +7,7 @@
 #include "base/strings/split.h"
 #include "course/file_session.h"
 #include "platform/files.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::course {

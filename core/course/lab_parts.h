@@ -15,8 +15,8 @@
 #include "course/student_invariants.h"
 #include "course/student_variant.h"
 #include "course/task_limits.h"
+#include "script/console/syntax/script.h"
 #include "script/language/expression/expression.h"
-#include "script/language/script.h"
 
 namespace orrery::course {
 

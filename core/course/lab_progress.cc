@@ -12,8 +12,8 @@
 #include "course/scoring/goal_text.h"
 #include "platform/files.h"
 #include "script/console/show/unmet_goals.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/parser.h"
 
 namespace orrery::course {
 

@@ -18,7 +18,7 @@
 #include "platform/user_directories.h"
 #include "script/console/interpreter.h"
 #include "script/console/runs/saved_run.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::course {
 

@@ -14,7 +14,7 @@
 
 #include "base/result.h"
 #include "course/scoring/point_deduction.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/timeline.h"
 
 namespace orrery::course {

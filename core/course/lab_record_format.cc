@@ -9,7 +9,7 @@
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "script/language/text/command_tokens.h"
 #include "script/language/text/encoding.h"
 

@@ -12,7 +12,7 @@
 #include "course/scoring/point_deduction.h"
 #include "course/scoring/prediction.h"
 #include "script/console/interpreter.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::course {
 

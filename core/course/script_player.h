@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "course/file_session.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "sim/narration/branch_summary.h"
 
 namespace orrery::course {

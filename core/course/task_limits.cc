@@ -5,7 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::course {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/timeline.h"
 
 namespace orrery::course {

@@ -21,7 +21,7 @@ orrery_library(platform
     disk_mirror/disk_mirror.cc disk_mirror/memory_mapped_wal.cc disk_mirror/fsync_thread_pool.cc sandbox/child_process.cc
     sandbox/coprocess.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
     sandbox/resource_limits.cc sandbox/sandbox.cc sandbox/seccomp_filter.cc system_layer_${system}.cc poller_${system}.cc
-  USES base disk language
+  USES base disk
   LINKS ${ORRERY_EDITLINE} ${seccomp} LibArchive::LibArchive ZLIB::ZLIB)
 target_compile_definitions(orrery_platform PRIVATE $<$<STREQUAL:${system},linux>:ORRERY_LINUX>)
 if(ORRERY_ICONV)

@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #include "platform/terminal.h"
-#include "script/language/text/source_location.h"
 
 namespace orrery::platform {
 
@@ -34,7 +33,7 @@ void err(const std::string& words) {
 int stopped(const Error& error) {
   const bool colour = wants_colour(StandardStream::Err);
   err((colour ? "\x1b[31morrery:\x1b[0m " : "orrery: ") + error.detail + "\n");
-  return script::exit_status(error);
+  return exit_status(error);
 }
 
 void reserve_standard_streams() {

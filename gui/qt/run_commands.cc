@@ -9,7 +9,7 @@
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/scene/actions/forms.h"
 #include "gui/scene/actions/run_until_targets.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::gui {
 

@@ -9,7 +9,7 @@
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/member_status.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
 namespace {

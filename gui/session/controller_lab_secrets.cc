@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "gui/session/controller.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "sim/fault_repairs.h"
 
 namespace orrery::gui {

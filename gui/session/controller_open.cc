@@ -11,7 +11,7 @@
 #include "host/importer/find_data_dirs.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
 

@@ -13,7 +13,7 @@
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
 #include "gui/session/status_text.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::gui {
 

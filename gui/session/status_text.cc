@@ -2,8 +2,8 @@
 
 #include "base/text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
-#include "script/language/parser.h"
-#include "script/language/shell/shell_operators.h"
+#include "script/console/shell/shell_operators.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
 namespace {

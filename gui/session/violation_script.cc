@@ -6,7 +6,7 @@
 #include "analysis/fuzz/script_writer.h"
 #include "analysis/fuzz/shrink.h"
 #include "script/console/interpreter.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 
 namespace orrery::gui {
 namespace {

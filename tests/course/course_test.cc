@@ -6,7 +6,7 @@
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
 #include "platform/files.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "source_dir.h"
 
 namespace orrery::course {

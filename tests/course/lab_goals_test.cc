@@ -17,7 +17,7 @@
 #include "platform/files.h"
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "source_dir.h"
 
 namespace orrery::course {

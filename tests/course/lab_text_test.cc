@@ -11,7 +11,7 @@
 #include "course/lab_review.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "source_dir.h"
 
 namespace orrery::course {

@@ -12,7 +12,7 @@
 #include "course/grade.h"
 #include "course/script_output_format.h"
 #include "script/console/hidden_rule.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "source_dir.h"
 
 namespace orrery::course {

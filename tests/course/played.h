@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "course/file_session.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::course {
 

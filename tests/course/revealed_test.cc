@@ -8,7 +8,7 @@
 #include "course/grade.h"
 #include "course/lab_progress.h"
 #include "platform/files.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::course {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "course/script_player.h"
 #include "platform/files.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::course {
 namespace {

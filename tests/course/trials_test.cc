@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "course/student_invariants.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "source_dir.h"
 
 namespace orrery::course {

@@ -10,7 +10,7 @@
 
 #include "base/text.h"
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "tests/net/reserved_port.h"
 #include "tests/stock/stock.h"
 

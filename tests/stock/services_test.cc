@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "platform/data_dir.h"
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "tests/stock/ours.h"
 #include "tests/stock/stock.h"
 

@@ -9,8 +9,8 @@
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/syntax/script.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/script.h"
 #include "sim/invariants/member_status.h"
 
 namespace orrery::fuzz {

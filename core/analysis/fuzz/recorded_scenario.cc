@@ -5,7 +5,7 @@
 
 #include "analysis/fuzz/scenario_player.h"
 #include "base/text.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::fuzz {

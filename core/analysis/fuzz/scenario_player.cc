@@ -9,7 +9,7 @@
 #include "script/console/fault_actions.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
 #include "sim/world_lookups.h"
 

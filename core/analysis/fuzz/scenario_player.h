@@ -10,7 +10,7 @@
 #include <string>
 
 #include "analysis/fuzz/scenario.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/timeline.h"
 
 namespace orrery::fuzz {

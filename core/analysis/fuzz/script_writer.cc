@@ -8,7 +8,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "sim/invariants/member_names.h"
 
 namespace orrery::fuzz {

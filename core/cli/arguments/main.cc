@@ -19,7 +19,7 @@
 #include "cli/trust.h"
 #include "net/etcd/etcd.h"
 #include "platform/sandbox/filesystem_jail.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::cli {
 

@@ -8,7 +8,7 @@
 #include "script/console/play_lines.h"
 #include "script/console/show/leader_quorum.h"
 #include "script/console/show/quiescence_check.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::cli {
 

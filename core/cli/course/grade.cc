@@ -19,7 +19,7 @@
 #include "platform/archive/unpack.h"
 #include "platform/destination.h"
 #include "platform/files.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::cli {
 

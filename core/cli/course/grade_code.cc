@@ -22,7 +22,7 @@
 #include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 #include "script/console/show/show_story.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {

@@ -19,7 +19,7 @@
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 #include "script/console/conditional_faults.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "sim/world_lookups.h"
 
 // POSIX has no header that declares it.

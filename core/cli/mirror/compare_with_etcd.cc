@@ -23,8 +23,8 @@
 #include "script/console/client_submission.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/parser.h"
-#include "script/language/script.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/script.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::cli {

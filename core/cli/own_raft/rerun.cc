@@ -5,7 +5,7 @@
 #include "cli/trust.h"
 #include "course/file_session.h"
 #include "script/console/runs/edited_replay.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::cli {
 

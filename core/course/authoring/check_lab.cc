@@ -13,7 +13,7 @@
 #include "course/lab_progress.h"
 #include "course/student_variant.h"
 #include "platform/files.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/command_tokens.h"
 
 namespace orrery::course {

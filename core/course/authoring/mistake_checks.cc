@@ -5,7 +5,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "course/lab_record.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/command_tokens.h"
 #include "sim/narration/step_granularity.h"
 

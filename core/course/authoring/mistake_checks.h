@@ -10,7 +10,7 @@
 #include "base/result.h"
 #include "course/grade.h"
 #include "course/lab_progress.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::course {
 

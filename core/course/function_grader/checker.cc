@@ -14,7 +14,7 @@
 #include "course/function_grader/failure_replay.h"
 #include "course/scoring/failure_text.h"
 #include "script/console/interpreter.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
 

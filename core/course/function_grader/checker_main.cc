@@ -15,8 +15,8 @@
 #include "platform/system_calls.h"
 #include "platform/terminal.h"
 #include "script/console/show/show_story.h"
-#include "script/language/completion.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/completion.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::course::function_grader {
 

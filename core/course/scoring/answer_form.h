@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "base/result.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::course {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/world.h"
 
 namespace orrery::course {

@@ -8,9 +8,9 @@
 #include "base/text.h"
 #include "host/anonymize/message_fields.h"
 #include "script/console/client_submission.h"
-#include "script/language/command_table.h"
-#include "script/language/parser.h"
-#include "script/language/txn_text.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/txn_text.h"
 
 namespace orrery::anonymize {
 namespace {

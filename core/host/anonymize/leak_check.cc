@@ -12,8 +12,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/runs/run_file.h"
-#include "script/language/command_table.h"
-#include "script/language/help.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/help.h"
 
 namespace orrery::anonymize {
 namespace {

@@ -4,7 +4,7 @@
 #include "host/confirm/planner.h"
 #include "host/confirm/response_lines.h"
 #include "host/mirror/mirrorable_commands.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::cli {
 namespace {

@@ -23,7 +23,7 @@
 #include "host/confirm/member_faults.h"
 #include "host/confirm/peer_proxy.h"
 #include "net/client/response_normalization.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "sim/client/client.h"
 
 namespace orrery::cli {

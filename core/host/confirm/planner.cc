@@ -7,10 +7,10 @@
 #include "host/mirror/mirrorable_commands.h"
 #include "script/console/client_submission.h"
 #include "script/console/show/unmet_goals.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "script/etcdctl/etcdctl.h"
-#include "script/language/command_table.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/parser.h"
 #include "script/language/text/command_tokens.h"
 
 namespace orrery::cli {

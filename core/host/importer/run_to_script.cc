@@ -7,8 +7,8 @@
 #include "platform/files.h"
 #include "script/console/release_options.h"
 #include "script/console/runs/run_file.h"
-#include "script/language/command.h"
-#include "script/language/shell/shell_operators.h"
+#include "script/console/shell/shell_operators.h"
+#include "script/console/syntax/command.h"
 
 namespace orrery::importer {
 namespace {

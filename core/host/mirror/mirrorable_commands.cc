@@ -2,8 +2,8 @@
 
 #include "base/text.h"
 #include "host/mirror/nested_message.h"
-#include "script/language/command_table.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/command_tokens.h"
 
 namespace orrery::cli {

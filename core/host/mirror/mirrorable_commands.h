@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "script/language/command.h"
-#include "script/language/script.h"
+#include "script/console/syntax/command.h"
+#include "script/console/syntax/script.h"
 
 namespace orrery::cli {
 

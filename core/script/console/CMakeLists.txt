@@ -22,8 +22,14 @@ orrery_library(console
     runs/edited_replay.cc runs/schedule_follower.cc program_progress.cc runs/recovery_check.cc show/unmet_goals.cc
   USES base auth mvcc watch datadir external_node sim invariants narration trace why language etcdctl client rule_catalog plain_code)
 
-# The table of commands that lang reads lines by stands here, beside the functions that its rows name.
-target_link_libraries(orrery_language PUBLIC orrery_console)
+# The parser reads the command table, whose rows name functions of the interpreter, which calls the parser. So they
+# are one library.
+orrery_add_unit(orrery_console syntax
+  syntax/command_table.cc syntax/command_text.cc syntax/completion.cc syntax/help.cc syntax/matcher.cc
+  syntax/parser.cc syntax/script.cc syntax/txn_text.cc syntax/unicode_lookalikes.cc shell/grep_pattern.cc
+  shell/shell_command_translation.cc shell/pipe_filters.cc shell/shell.cc shell/etcd_line.cc shell/shell_input.cc
+  shell/shell_operators.cc shell/shell_pipeline.cc shell/shell_expansion.cc shell/shell_substitution.cc
+  shell/shell_text.cc)
 
 # The Source layout's copy of the reference implementation. It is a unit of its own, so that an edit there does not
 # recompile the console.

@@ -10,9 +10,9 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/member_references.h"
+#include "script/console/shell/shell_command_translation.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/parser.h"
-#include "script/language/shell/shell_command_translation.h"
+#include "script/console/syntax/parser.h"
 #include "server/membership.h"
 
 namespace orrery::script {

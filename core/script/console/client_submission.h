@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/world.h"
 
 namespace orrery::script {

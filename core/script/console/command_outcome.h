@@ -13,7 +13,7 @@
 #include "base/blob.h"
 #include "base/containers/tagged_union.h"
 #include "base/result.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/client/print_style.h"
 
 namespace orrery::script {

@@ -8,9 +8,9 @@
 #include "base/text.h"
 #include "script/console/member_references.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/parser.h"
 #include "script/language/text/duration.h"
 
 namespace orrery::script {

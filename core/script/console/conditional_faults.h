@@ -11,7 +11,7 @@
 
 #include "base/result.h"
 #include "script/console/fault_actions.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "script/language/expression/expression.h"
 #include "sim/world.h"
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "script/console/command_outcome.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 
 namespace orrery::script {
 

@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "base/result.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/world.h"
 
 namespace orrery::script {

@@ -6,7 +6,7 @@
 #include "auth/bcrypt.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

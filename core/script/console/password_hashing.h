@@ -8,7 +8,7 @@
 #pragma once
 
 #include "base/result.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/world.h"
 
 namespace orrery::script {

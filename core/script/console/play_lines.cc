@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "script/console/client_submission.h"
 #include "script/console/expected_output_comparison.h"
-#include "script/language/shell/shell_operators.h"
+#include "script/console/shell/shell_operators.h"
 
 namespace orrery::script {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "script/console/interpreter.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 
 namespace orrery::script {
 

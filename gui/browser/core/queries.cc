@@ -18,7 +18,7 @@
 #include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/program_lights.h"
 #include "gui/scene/queries/search_by_name.h"
-#include "script/language/completion.h"
+#include "script/console/syntax/completion.h"
 
 namespace orrery::browser {
 namespace {

@@ -9,7 +9,7 @@
 #include "gui/scene/actions/forms_parts.h"
 #include "gui/scene/base/key_labels.h"
 #include "gui/scene/queries/entry_effects.h"
-#include "script/language/shell/shell_operators.h"
+#include "script/console/shell/shell_operators.h"
 
 namespace orrery::scene {
 namespace {

@@ -7,8 +7,8 @@
 #include "base/text.h"
 #include "gui/scene/actions/forms_parts.h"
 #include "gui/scene/base/key_labels.h"
+#include "script/console/shell/shell_operators.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/shell/shell_operators.h"
 #include "server/membership.h"
 #include "sim/trace/lease_names.h"
 

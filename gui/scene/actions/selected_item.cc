@@ -11,8 +11,8 @@
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
-#include "script/language/command.h"
-#include "script/language/shell/shell_operators.h"
+#include "script/console/shell/shell_operators.h"
+#include "script/console/syntax/command.h"
 #include "sim/invariants/member_invariants.h"
 
 namespace orrery::scene {

@@ -8,7 +8,7 @@
 #include "datadir/disk_archive.h"
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "tests/analysis/fuzz/fuzz_fixture.h"
 
 namespace orrery::fuzz {

@@ -30,7 +30,7 @@
 
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 #include "tests/base/random_numbers.h"
 #include "tests/gui/application.h"
 

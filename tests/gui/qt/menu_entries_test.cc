@@ -7,7 +7,7 @@
 
 #include "gui/qt/pages/form_dialog.h"
 #include "gui/qt/panels/why_panel.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {

@@ -13,8 +13,8 @@
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/scene/queries/search_by_name.h"
-#include "script/language/command_table.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {

@@ -7,7 +7,7 @@
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/message_label.h"
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::scene {
 namespace {

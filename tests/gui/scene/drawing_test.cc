@@ -4,7 +4,7 @@
 #include "gui/scene/cluster/votes.h"
 #include "gui/scene/views/view_registry.h"
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "tests/gui/scene/shown_run.h"
 
 #if __has_include(<QString>)

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::scene {
 namespace {

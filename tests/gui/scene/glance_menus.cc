@@ -4,7 +4,7 @@
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/views/views.h"
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "tests/gui/scene/glance.h"
 
 namespace orrery::scene {

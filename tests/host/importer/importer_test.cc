@@ -9,7 +9,7 @@
 #include "host/importer/import_cluster.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "tests/course/played.h"
 
 namespace orrery::importer {

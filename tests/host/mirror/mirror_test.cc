@@ -10,7 +10,7 @@
 #include "cli/mirror/compare_with_etcd.h"
 #include "host/mirror/mirrorable_commands.h"
 #include "platform/files.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "tests/net/programs.h"
 #include "tests/net/reserved_port.h"
 #include "tests/stock/stock.h"

@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::script {
 

@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/expression/expression_terms.h"
-#include "script/language/parser.h"
 #include "tests/script/console/console_fixture.h"
 #include "tests/sim/invariants/inside.h"
 

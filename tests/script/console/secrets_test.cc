@@ -5,7 +5,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/password_hashing.h"
 #include "script/console/runs/run_file.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::script {
 namespace {

@@ -3,9 +3,9 @@
 
 #include "script/console/client_submission.h"
 #include "script/console/interpreter.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/txn_text.h"
 #include "script/etcdctl/text_table.h"
-#include "script/language/parser.h"
-#include "script/language/txn_text.h"
 
 namespace orrery::script {
 namespace {

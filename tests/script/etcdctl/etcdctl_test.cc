@@ -6,8 +6,8 @@
 #include <gtest/gtest.h>
 
 #include "script/console/client_submission.h"
+#include "script/console/syntax/parser.h"
 #include "script/etcdctl/go_text.h"
-#include "script/language/parser.h"
 
 namespace orrery::script {
 namespace {

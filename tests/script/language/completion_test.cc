@@ -1,12 +1,12 @@
 // Tests that tab completion and help are derived from the command table.
-#include "script/language/completion.h"
+#include "script/console/syntax/completion.h"
 
 #include <string>
 #include <vector>
 
 #include <gtest/gtest.h>
 
-#include "script/language/help.h"
+#include "script/console/syntax/help.h"
 
 namespace orrery::script {
 namespace {

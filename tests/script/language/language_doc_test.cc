@@ -8,10 +8,10 @@
 
 #include <gtest/gtest.h>
 
+#include "script/console/syntax/help.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/script.h"
 #include "script/language/expression/expression_terms.h"
-#include "script/language/help.h"
-#include "script/language/parser.h"
-#include "script/language/script.h"
 #include "script/language/text/placeholders.h"
 #include "source_dir.h"
 

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::script {
 namespace {

@@ -1,5 +1,5 @@
 // Tests parsing every row of the command table, and printing each command back to its text.
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 #include <string>
 #include <vector>

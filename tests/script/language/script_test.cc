@@ -1,11 +1,11 @@
 // Tests the format, source positions and playing of scripts.
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 
 #include <string>
 
 #include <gtest/gtest.h>
 
-#include "script/language/txn_text.h"
+#include "script/console/syntax/txn_text.h"
 
 namespace orrery::script {
 namespace {

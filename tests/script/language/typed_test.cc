@@ -4,10 +4,10 @@
 
 #include <gtest/gtest.h>
 
-#include "script/language/parser.h"
-#include "script/language/shell/pipe_filters.h"
-#include "script/language/shell/shell.h"
-#include "script/language/unicode_lookalikes.h"
+#include "script/console/shell/pipe_filters.h"
+#include "script/console/shell/shell.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/unicode_lookalikes.h"
 
 namespace orrery::script {
 namespace {

@@ -10,10 +10,10 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "script/console/runs/saved_run.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/txn_text.h"
 #include "script/etcdctl/go_text.h"
-#include "script/language/parser.h"
 #include "script/language/text/scanner.h"
-#include "script/language/txn_text.h"
 
 namespace orrery::script {
 namespace {

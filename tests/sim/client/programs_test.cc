@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/world_terms.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::client {

@@ -11,9 +11,9 @@
 #include "script/console/member_references.h"
 #include "script/console/show/show.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/syntax/help.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/help.h"
-#include "script/language/parser.h"
 
 namespace orrery::etcd {
 

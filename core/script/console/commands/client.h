@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "proto/rpc/rpc.h"
 #include "script/console/commands/command_groups.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 #include "sim/trace/request.h"
 
 namespace orrery::script {

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "script/console/commands/client.h"
-#include "script/language/txn_text.h"
+#include "script/console/syntax/txn_text.h"
 
 namespace orrery::script {
 

@@ -6,7 +6,7 @@
 #include <array>
 #include <span>
 
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::script {
 

@@ -8,7 +8,7 @@
 #include "script/console/commands/client.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 namespace orrery::script {
 namespace {

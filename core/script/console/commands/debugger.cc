@@ -11,7 +11,7 @@
 #include "script/console/debugger/program_source.h"
 #include "script/console/debugger/step_search.h"
 #include "script/console/interpreter.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/duration.h"
 #include "sim/narration/key_and_entry_format.h"
 

@@ -10,7 +10,7 @@
 #include "script/console/show/describe.h"
 #include "script/console/show/world_terms.h"
 #include "script/console/state_exploration.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "sim/narration/step_granularity.h"
 #include "sim/narration/why/why.h"
 

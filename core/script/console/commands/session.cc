@@ -11,7 +11,7 @@
 #include "script/console/commands/server_flag_rows.h"
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
-#include "script/language/help.h"
+#include "script/console/syntax/help.h"
 #include "sim/external_node/go_raft.h"
 #include "sim/narration/key_and_entry_format.h"
 

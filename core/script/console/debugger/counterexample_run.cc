@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 #include "sim/invariants/member_names.h"
 
 namespace orrery::script {

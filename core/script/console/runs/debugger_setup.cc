@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "script/console/debugger/line_trigger.h"
 #include "script/console/debugger/source_file.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {

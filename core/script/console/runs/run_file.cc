@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "script/console/client_submission.h"
 #include "script/console/runs/incremental_save.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {

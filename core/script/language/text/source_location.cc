@@ -68,9 +68,4 @@ std::optional<TextPlace> place_of(const Error& error) {
   return TextPlace{.file = std::string(where), .line = *line, .column = *column};
 }
 
-int exit_status(const Error& error) {
-  if (error.code == Errc::Budget) return 3;
-  return error.code == Errc::Expectation ? 1 : 2;
-}
-
 }  // namespace orrery::script

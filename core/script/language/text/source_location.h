@@ -50,8 +50,4 @@ tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message,
 // The location at the start of the error's text, if there is one.
 std::optional<TextPlace> place_of(const Error& error);
 
-// The exit status for this error: 1 if an expectation or invariant failed, 2 for wrong usage or unreadable input, 3
-// if the budget ran out.
-int exit_status(const Error& error);
-
 }  // namespace orrery::script

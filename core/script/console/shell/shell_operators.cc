@@ -1,4 +1,4 @@
-#include "script/language/shell/shell_operators.h"
+#include "script/console/shell/shell_operators.h"
 
 #include <algorithm>
 #include <array>
@@ -9,10 +9,10 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/matcher.h"
-#include "script/language/parser.h"
-#include "script/language/script.h"
-#include "script/language/shell/shell_text.h"
+#include "script/console/shell/shell_text.h"
+#include "script/console/syntax/matcher.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/script.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"

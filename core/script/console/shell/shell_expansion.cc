@@ -1,4 +1,4 @@
-#include "script/language/shell/shell_expansion.h"
+#include "script/console/shell/shell_expansion.h"
 
 #include <algorithm>
 #include <optional>
@@ -7,8 +7,8 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "script/language/shell/shell_input.h"
-#include "script/language/shell/shell_text.h"
+#include "script/console/shell/shell_input.h"
+#include "script/console/shell/shell_text.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"

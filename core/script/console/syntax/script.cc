@@ -1,12 +1,12 @@
-#include "script/language/script.h"
+#include "script/console/syntax/script.h"
 
 #include <algorithm>
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/unicode_lookalikes.h"
 #include "script/language/text/encoding.h"
-#include "script/language/unicode_lookalikes.h"
 
 namespace orrery::script {
 

@@ -1,4 +1,4 @@
-#include "script/language/unicode_lookalikes.h"
+#include "script/console/syntax/unicode_lookalikes.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/utf8.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/scanner.h"
 

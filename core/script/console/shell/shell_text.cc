@@ -1,4 +1,4 @@
-#include "script/language/shell/shell_text.h"
+#include "script/console/shell/shell_text.h"
 
 #include "script/language/text/ascii.h"
 #include "script/language/text/scanner.h"

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "proto/rpc/rpc.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {

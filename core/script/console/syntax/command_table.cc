@@ -1,5 +1,5 @@
 // Implements the operations common to all rows of the command table.
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 
 #include <array>
 

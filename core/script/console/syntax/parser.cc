@@ -1,4 +1,4 @@
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,11 +6,11 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/matcher.h"
+#include "script/console/syntax/matcher.h"
+#include "script/console/syntax/txn_text.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/shell_commands.h"
-#include "script/language/txn_text.h"
 
 namespace orrery::script {
 

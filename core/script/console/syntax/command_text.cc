@@ -4,10 +4,10 @@
 #include "base/assert.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/command.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/txn_text.h"
 #include "script/language/text/placeholders.h"
-#include "script/language/txn_text.h"
 #include "sim/external_node/go_raft.h"
 
 namespace orrery::script {

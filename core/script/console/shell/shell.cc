@@ -1,4 +1,4 @@
-#include "script/language/shell/shell.h"
+#include "script/console/shell/shell.h"
 
 #include <algorithm>
 #include <array>
@@ -6,15 +6,15 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "script/language/parser.h"
-#include "script/language/shell/pipe_filters.h"
-#include "script/language/shell/shell_expansion.h"
-#include "script/language/shell/shell_input.h"
-#include "script/language/shell/shell_operators.h"
-#include "script/language/shell/shell_text.h"
+#include "script/console/shell/pipe_filters.h"
+#include "script/console/shell/shell_expansion.h"
+#include "script/console/shell/shell_input.h"
+#include "script/console/shell/shell_operators.h"
+#include "script/console/shell/shell_text.h"
+#include "script/console/syntax/parser.h"
+#include "script/console/syntax/unicode_lookalikes.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/shell_commands.h"
-#include "script/language/unicode_lookalikes.h"
 
 namespace orrery::script {
 

@@ -1,4 +1,4 @@
-#include "script/language/matcher.h"
+#include "script/console/syntax/matcher.h"
 
 #include <algorithm>
 #include <iterator>

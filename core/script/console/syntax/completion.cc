@@ -1,13 +1,13 @@
-#include "script/language/completion.h"
+#include "script/console/syntax/completion.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
 #include "compat/bug_switches.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/matcher.h"
 #include "script/language/expression/expression_terms.h"
-#include "script/language/matcher.h"
 
 namespace orrery::script {
 

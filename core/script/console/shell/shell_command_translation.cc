@@ -1,4 +1,4 @@
-#include "script/language/shell/shell_command_translation.h"
+#include "script/console/shell/shell_command_translation.h"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"

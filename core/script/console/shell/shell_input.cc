@@ -1,4 +1,4 @@
-#include "script/language/shell/shell_input.h"
+#include "script/console/shell/shell_input.h"
 
 #include <algorithm>
 #include <span>
@@ -8,7 +8,7 @@
 #include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/shell/shell_operators.h"
+#include "script/console/shell/shell_operators.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {

@@ -1,12 +1,12 @@
-#include "script/language/shell/shell_pipeline.h"
+#include "script/console/shell/shell_pipeline.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "script/language/shell/shell_operators.h"
-#include "script/language/shell/shell_text.h"
+#include "script/console/shell/shell_operators.h"
+#include "script/console/shell/shell_text.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {

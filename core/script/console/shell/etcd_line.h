@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-#include "script/language/shell/shell_command_translation.h"
+#include "script/console/shell/shell_command_translation.h"
 
 namespace orrery::script {
 

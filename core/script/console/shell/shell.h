@@ -11,9 +11,9 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/language/shell/etcd_line.h"
-#include "script/language/shell/shell_command_translation.h"
-#include "script/language/shell/shell_pipeline.h"
+#include "script/console/shell/etcd_line.h"
+#include "script/console/shell/shell_command_translation.h"
+#include "script/console/shell/shell_pipeline.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {

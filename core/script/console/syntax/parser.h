@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <vector>
 
-#include "script/language/command.h"
-#include "script/language/command_table.h"
+#include "script/console/syntax/command.h"
+#include "script/console/syntax/command_table.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {

@@ -1,4 +1,4 @@
-#include "script/language/shell/grep_pattern.h"
+#include "script/console/shell/grep_pattern.h"
 
 #include <algorithm>
 

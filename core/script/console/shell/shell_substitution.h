@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "script/language/shell/shell_pipeline.h"
+#include "script/console/shell/shell_pipeline.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {

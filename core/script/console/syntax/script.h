@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "script/language/command.h"
+#include "script/console/syntax/command.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {

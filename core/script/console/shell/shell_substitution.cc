@@ -1,10 +1,10 @@
-#include "script/language/shell/shell_substitution.h"
+#include "script/console/shell/shell_substitution.h"
 
 #include <algorithm>
 #include <string_view>
 
-#include "script/language/shell/shell_operators.h"
-#include "script/language/shell/shell_text.h"
+#include "script/console/shell/shell_operators.h"
+#include "script/console/shell/shell_text.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {

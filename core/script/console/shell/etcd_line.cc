@@ -1,4 +1,4 @@
-#include "script/language/shell/etcd_line.h"
+#include "script/console/shell/etcd_line.h"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "server/server_flags.h"

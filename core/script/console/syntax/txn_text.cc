@@ -1,4 +1,4 @@
-#include "script/language/txn_text.h"
+#include "script/console/syntax/txn_text.h"
 
 #include <algorithm>
 #include <array>
@@ -8,8 +8,8 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/language/command_table.h"
-#include "script/language/parser.h"
+#include "script/console/syntax/command_table.h"
+#include "script/console/syntax/parser.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 

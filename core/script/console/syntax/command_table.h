@@ -12,8 +12,8 @@
 #include <string_view>
 #include <vector>
 
+#include "script/console/syntax/command.h"
 #include "script/language/arguments.h"
-#include "script/language/command.h"
 #include "sim/client/commands.h"
 
 namespace orrery::sim {
@@ -91,7 +91,7 @@ struct CommandRow {
 };
 
 // All commands, ordered by group. It is defined in script/console/commands/table.cc, because the rows point to the
-// interpreter's functions, on which script/language must not depend.
+// interpreter's functions, which this folder must not include.
 std::span<const CommandRow> command_table();
 // The spellings of earlier releases. They work, and are echoed as typed, but help and completion leave them out.
 std::span<const CommandRow> legacy_command_table();

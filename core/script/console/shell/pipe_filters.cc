@@ -1,4 +1,4 @@
-#include "script/language/shell/pipe_filters.h"
+#include "script/console/shell/pipe_filters.h"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +10,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "base/utf8.h"
-#include "script/language/shell/grep_pattern.h"
+#include "script/console/shell/grep_pattern.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/scanner.h"
 

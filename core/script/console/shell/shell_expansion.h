@@ -5,7 +5,7 @@
 #include <cstdint>
 
 #include "base/result.h"
-#include "script/language/shell/shell_command_translation.h"
+#include "script/console/shell/shell_command_translation.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {

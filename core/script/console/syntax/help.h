@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "script/language/command_table.h"
+#include "script/console/syntax/command_table.h"
 
 namespace orrery::script {
 

@@ -1,4 +1,4 @@
-#include "script/language/help.h"
+#include "script/console/syntax/help.h"
 
 #include <algorithm>
 #include <vector>

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "script/console/syntax/command_table.h"
 #include "script/language/arguments.h"
-#include "script/language/command_table.h"
 #include "script/language/grammar.h"
 #include "script/language/text/scanner.h"
 

@@ -10,7 +10,7 @@ set(folders
   api
   platform net net/etcd
   host/node_runner host/importer host/anonymize host/bug_catalog host/mirror host/confirm
-  course
+  course course/function_grader course/raft_grader course/gradebook course/authoring
   cli)
 if(ORRERY_PAGE)
   # The web app has no operating system below it, so it takes only the folders up to the fuzzer.

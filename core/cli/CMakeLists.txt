@@ -12,7 +12,7 @@ orrery_library(cli
     mirror/client_program_replay.cc mirror/compare_with_etcd.cc
     control/control_script.cc control/control_server.cc
   USES base raft_script sim datadir console platform node_runner fuzz course net net_server net_client etcd
-    mirror)
+    exporter anonymize mirror function_grader raft_grader gradebook authoring)
 
 orrery_library(cli_confirm SOURCES confirm/confirm.cc USES base platform net_client bug_catalog confirm course)
 

@@ -14,7 +14,7 @@ orrery_unity(orrery_page_lab)
 
 # The grader of the Raft labs. core/page_coprocess.cc gives it processes.
 file(GLOB grader CONFIGURE_DEPENDS ${lab}/raft_grader/*.cc ${lab}/../host/node_runner/*.cc)
-add_library(orrery_page_grader STATIC ${grader} ${lab}/function_grader/failure_replay.cc core/page_coprocess.cc)
+add_library(orrery_page_grader STATIC ${grader} ${lab}/failure_replay.cc core/page_coprocess.cc)
 target_link_libraries(orrery_page_grader PUBLIC orrery_console orrery_fuzz orrery_narration PRIVATE orrery_warnings)
 orrery_unity(orrery_page_grader)
 

@@ -16,7 +16,7 @@
 
 #include "analysis/exporter/formats.h"
 #include "base/text.h"
-#include "course/function_grader/failure_replay.h"
+#include "course/failure_replay.h"
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/open_dialog.h"

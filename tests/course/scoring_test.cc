@@ -8,8 +8,8 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "course/failure_replay.h"
 #include "course/function_grader/checker.h"
-#include "course/function_grader/failure_replay.h"
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"

@@ -5,9 +5,9 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "course/failure_replay.h"
 #include "course/file_session.h"
 #include "course/function_grader/checker.h"
-#include "course/function_grader/failure_replay.h"
 #include "course/script_output_format.h"
 #include "platform/interrupt.h"
 #include "platform/line_editor.h"

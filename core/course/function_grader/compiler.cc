@@ -37,7 +37,8 @@ constexpr std::array<std::string_view, 2> kIncludeRoots{"core", "core/cluster"};
 // The checker is linked with the archives in these folders of core/, except for those in the subfolders below.
 constexpr std::array<std::string_view, 8> kLinkedLayers{"analysis", "base",     "cluster", "course",
                                                         "host",     "platform", "script",  "sim"};
-constexpr std::array<std::string_view, 3> kUnlinkedFolders{"CMakeFiles", "confirm", "mirror"};
+constexpr std::array<std::string_view, 6> kUnlinkedFolders{
+    "CMakeFiles", "authoring", "confirm", "gradebook", "mirror", "raft_grader"};
 
 void add_archives(const std::string& folder, std::vector<std::string>& to) {
   for (const std::string& name : platform::names_in(folder)) {

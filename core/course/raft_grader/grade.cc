@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "course/function_grader/failure_replay.h"
+#include "course/failure_replay.h"
 #include "course/raft_grader/determinism_check.h"
 #include "course/raft_grader/scoresheet.h"
 #include "course/raft_grader/shrink.h"

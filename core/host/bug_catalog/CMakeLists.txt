@@ -1,4 +1,4 @@
 orrery_library(bug_catalog
   SOURCES
     log_clues.cc museum_page.cc museum_scripts.cc symptoms.cc
-  USES compat platform)
+  USES compat language platform)

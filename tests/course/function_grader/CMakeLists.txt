@@ -1,2 +1,2 @@
-orrery_test(function_grader SOURCES compiler_test.cc idle_test.cc submission_test.cc sandbox_test.cc toolchain_test.cc USES course
+orrery_test(function_grader SOURCES compiler_test.cc idle_test.cc submission_test.cc sandbox_test.cc toolchain_test.cc USES function_grader
   OVERRIDES_CORE)

@@ -1,4 +1,4 @@
-#include "course/function_grader/failure_replay.h"
+#include "course/failure_replay.h"
 
 #include <algorithm>
 #include <string>

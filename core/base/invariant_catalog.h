@@ -117,7 +117,7 @@ inline constexpr std::array kMembers{
     Invariant{"StateEq", "Members that have applied the same entries are at the same revision.",
               "Raft paper 2 (replicated state machines)", kDiverged, "Same entries, same revision"},
     Invariant{"RevMonotone", "A member's revision never decreases, even across a restart.",
-              "etcd issue #17780", "tests/golden/museum/B2-revision-falls.crank",
+              "etcd issue #17780", "labs/museum/B2-revision-falls.crank",
               "Revision never decreases"},
     Invariant{"CiCoupled",
               "The backend's consistent index is at least the index of the last entry that changed "
@@ -167,12 +167,12 @@ inline constexpr std::array kAtRest{
               "On each member, the member list and the Raft configuration have the same voters and "
               "learners.",
               "etcd server/etcdserver/api/membership/cluster.go",
-              "tests/golden/museum/B26-learner-again.crank"},
+              "labs/museum/B26-learner-again.crank"},
     Invariant{"ForcedClusterIsAlone",
               "A member started with --force-new-cluster is the cluster's only member until "
               "another is added.",
               "etcd server/storage/util.go (CreateConfigChangeEnts)",
-              "tests/golden/museum/B37-learner-left-behind.crank"},
+              "labs/museum/B37-learner-left-behind.crank"},
 };
 
 inline constexpr std::string_view kEtcdWatch = "etcd tests/robustness/validate/watch.go";
@@ -191,7 +191,7 @@ inline constexpr std::array kWatches{
     Invariant{"WatchResumable",
               "A watch that starts at an uncompacted revision receives every event from that "
               "revision on. Compaction must keep those events.",
-              kEtcdWatch, "tests/golden/museum/A1-lost-delete.crank", "A watch misses nothing"},
+              kEtcdWatch, "labs/museum/A1-lost-delete.crank", "A watch misses nothing"},
     Invariant{
         "WatchBookmarkable",
         "A progress notification for a revision arrives after all events up to that revision.",
@@ -226,10 +226,10 @@ inline constexpr std::array kServices{
               "An unrenewed lease eventually expires. If its remaining TTL was checkpointed, a new "
               "leader does not restore the full TTL.",
               "etcd server/lease/lessor.go (Lessor)",
-              "tests/golden/museum/B20-leases-for-ever.crank"},
+              "labs/museum/B20-leases-for-ever.crank"},
     Invariant{
         "AuthRevEq", "Members that have applied the same entries have the same auth revision.",
-        "etcd issue #11651", "tests/golden/museum/A2-three-years.crank", "Equal auth revision"},
+        "etcd issue #11651", "labs/museum/A2-three-years.crank", "Equal auth revision"},
     Invariant{"NothingWithoutPermission",
               "No member applies a request that the user's roles do not permit.",
               "etcd server/auth/store.go (AuthStore)", "tests/script/console/interpreter_test.cc",
@@ -240,7 +240,7 @@ inline constexpr std::array kServices{
               "etcd server/auth/store.go (isOpPermitted)",
               "core/script/rule_catalog/counterexamples/auth_revision_check.crank"},
     Invariant{"AlarmIsTrue", "No CORRUPT alarm is raised while all members have the same data.",
-              "etcd issue #15919", "tests/golden/museum/B27-false-alarm.crank"},
+              "etcd issue #15919", "labs/museum/B27-false-alarm.crank"},
     Invariant{"OneHolder",
               "If several clients believe they hold the same lock, at most one of their lock keys "
               "still exists.",
@@ -339,7 +339,7 @@ inline constexpr std::array kRuns{
               "core/cluster/server/member.h", "tests/analysis/fuzz/fuzzer_test.cc", "No panic"},
     Invariant{"Progress",
               "Liveness: once faults stop, the cluster elects a leader and serves requests.",
-              "Raft paper 5.6", "tests/golden/museum/B24-silent-pre-vote.crank"},
+              "Raft paper 5.6", "labs/museum/B24-silent-pre-vote.crank"},
 };
 
 }  // namespace invariants

@@ -8,8 +8,8 @@ install(TARGETS orrery)
 install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/start$" EXCLUDE PATTERN man EXCLUDE
   PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.inc PATTERN *.cc)
-# `orrery symptoms` and issue numbers lead to these scripts.
-install(DIRECTORY tests/golden/museum DESTINATION ${share}/tests/golden)
+# The museum came with labs above. This copy keeps the path of releases up to 0.3.1 working.
+install(DIRECTORY labs/museum DESTINATION ${share}/tests/golden)
 # `--go-raft` builds the bridge with the user's Go.
 # Releases up to 0.3.1 installed it in core/tools, where users' files may still look for it.
 foreach(layer host tools)

@@ -35,6 +35,7 @@ def texts() -> dict[str, str]:
     kinds += ["labs/*/key/edition-*/*.*"]  # to grade the records that were made in them
     kinds += ["labs/*/hand-out/python/*", "labs/*/hand-out/javascript/*"]
     found = sorted(path for kind in kinds for path in ROOT.glob(kind) if path.is_file())
+    found = [path for path in found if path.parent.name != "museum"]  # not a lab: site/runs.py publishes it
     return {str(path.relative_to(ROOT)): path.read_text("utf-8") for path in found}
 
 

@@ -22,7 +22,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 ROOT = Path(__file__).resolve().parents[2]
-MUSEUM = ROOT / "tests/golden/museum"
+MUSEUM = ROOT / "labs/museum"
 COUNTEREXAMPLES = ROOT / "core/script/rule_catalog/counterexamples"
 SEEDS = 100_000  # of a range; more than fit into the time
 MOST_LINES = 50

@@ -253,7 +253,7 @@ TEST(Program, ShardsWithDifferentInvariantsAreNotMerged) {
 
 TEST(Program, TheShareCommandWritesAnHtmlPageThatCanBeReplayed) {
   const std::string page = scratch("page.html");
-  const Ran shared = orrery("share tests/golden/museum/B1-tombstone-dropped.crank --page " + page);
+  const Ran shared = orrery("share labs/museum/B1-tombstone-dropped.crank --page " + page);
   ASSERT_EQ(shared.status, 0) << shared.err;
   const Ran again = orrery("replay " + page);
   EXPECT_EQ(again.status, 0) << again.err;

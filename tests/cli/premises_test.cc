@@ -73,7 +73,7 @@ TEST_F(CheckCoverage, ReplayChecksOtherBranches) {
 }
 
 TEST_F(CheckCoverage, ReplayChecksReadsInARunThatEndsWithACrashedMember) {
-  const std::string museum = ORRERY_SOURCE_DIR "/tests/golden/museum";
+  const std::string museum = ORRERY_SOURCE_DIR "/labs/museum";
   const std::string stale = *platform::read_file(museum + "/B16-read-before-commit.crank");
 
   expect_ending("replay --checks " + saved(stale + "\ncrash n3\n"), 1, "LinearizableReads");

@@ -83,7 +83,7 @@ TEST(Museum, ItsPageMatchesTheBugTableAndScripts) {
   ASSERT_TRUE(page) << page.error().detail;
   EXPECT_EQ(platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/museum.md").value_or(""),
             *page)
-      << "orrery bugs --page tests/golden/museum > docs/museum.md";
+      << "orrery bugs --page labs/museum > docs/museum.md";
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ import { Browser } from './browser.mjs';
 
 const [program, site, orrery] = process.argv.slice(2);
 const address = pathToFileURL(resolve(site, 'orrery.html')).href;
-const kScript = 'tests/golden/museum/A1-lost-delete.crank';
+const kScript = 'labs/museum/A1-lost-delete.crank';
 const kFewPages = 1200; // of 64 kB: the module starts with them, and soon wants more
 
 const folder = mkdtempSync(join(tmpdir(), 'orrery-trouble-'));

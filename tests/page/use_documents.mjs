@@ -133,7 +133,7 @@ async function askBeforeLeavingWithoutDraft() {
 }
 
 async function shrinkViolation() {
-  await drop('bug.crank', readFileSync('tests/golden/museum/A1-lost-delete.crank', 'utf8'));
+  await drop('bug.crank', readFileSync('labs/museum/A1-lost-delete.crank', 'utf8'));
   await page.until('!document.getElementById("promise").hidden');
   const whole = await steps();
   await page.click('#save-violation');

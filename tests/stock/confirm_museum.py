@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Plays the museum's scripts on real etcd releases, as listed in tests/golden/museum/confirmations.tsv.
+"""Plays the museum's scripts on real etcd releases, as listed in labs/museum/confirmations.tsv.
 
 A bug passes if it reproduces in at least 8 of 10 runs on the affected release, and every run on the control has a
 verdict and does not reproduce it. With --record, the counts are written back to the file.
@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-MUSEUM = Path(__file__).resolve().parent.parent / "golden" / "museum"
+MUSEUM = Path(__file__).resolve().parents[2] / "labs" / "museum"
 TABLE = MUSEUM / "confirmations.tsv"
 RESULT_COLUMNS = 7
 PASSING_SHARE = 0.8

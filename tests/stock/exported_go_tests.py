@@ -13,7 +13,7 @@ import sys
 import tempfile
 from pathlib import Path
 
-MUSEUM = Path(__file__).resolve().parent.parent / "golden" / "museum"
+MUSEUM = Path(__file__).resolve().parents[2] / "labs" / "museum"
 FRAMEWORK = "3.6.4"
 # The script, an affected release and a fixed one.
 CASES = [

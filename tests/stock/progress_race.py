@@ -3,7 +3,7 @@
 usage:  /usr/bin/python3 tests/stock/progress_race.py PORT [SECONDS]
 On the etcd at this port of 127.0.0.1, ours or a stock one, it writes a key, and asks for progress and for a watch from the
 key's first revision again and again. Exit status: 0 it was seen, 1 it was not within the time (default: 20 seconds).
-tests/golden/museum/reports/progress-of-another-watch.crank tells why it happens.
+labs/museum/reports/progress-of-another-watch.crank tells why it happens.
 """
 import queue
 import sys

@@ -1,6 +1,6 @@
 // Triggers the bugs of Debian's etcd release from outside, and tests that Orrery has them only with that release's
 // preset.
-//   note:    a bug that needs precise timing or a snapshot transfer has only a script in tests/golden/museum.
+//   note:    a bug that needs precise timing or a snapshot transfer has only a script in labs/museum.
 #include <array>
 #include <memory>
 #include <string>

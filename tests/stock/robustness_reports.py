@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "orrery"
-MUSEUM = Path(__file__).resolve().parent.parent / "golden" / "museum"
+MUSEUM = Path(__file__).resolve().parents[2] / "labs" / "museum"
 GO_ENVIRONMENT = {**os.environ, "CGO_ENABLED": "0", "GOWORK": "off"}
 GO_FLAGS = ["-mod=mod", "-vet=off", "-buildvcs=false", "-trimpath", "-gcflags=all=-dwarf=false", "-ldflags=-w"]
 

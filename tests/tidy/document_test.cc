@@ -102,7 +102,7 @@ TEST(Documents, EveryLabHasItsTextAndItsScenario) {
   static const std::regex lab(R"(^\d\d-[a-z0-9-]+$)");
   for (const auto& entry : fs::directory_iterator(fs::path(root()) / "labs")) {
     const std::string name = entry.path().filename().string();
-    if (!entry.is_directory() || name == "questions") continue;
+    if (!entry.is_directory() || name == "questions" || name == "museum") continue;
     EXPECT_TRUE(std::regex_match(name, lab)) << "labs/" << name;
     EXPECT_TRUE(fs::exists(entry.path() / "lab.md")) << "labs/" << name;
     EXPECT_TRUE(fs::exists(entry.path() / "scenario.crank")) << "labs/" << name;

@@ -216,7 +216,7 @@ void add_bugs(ProgramCommands& all) {
   command->add_option(
       "--page", options.page,
       "Print the documentation page that lists the bugs (docs/museum.md). The value is the "
-      "directory of the scripts that reproduce the bugs (tests/golden/museum); the page takes each "
+      "directory of the scripts that reproduce the bugs (labs/museum); the page takes each "
       "script's description from its opening comment");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->footer("example: orrery bugs 19179");

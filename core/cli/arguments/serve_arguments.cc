@@ -178,7 +178,7 @@ void add_confirm(ProgramCommands& all) {
   command->add_option("--report", options.report,
                       "Keep logs, data directories and a Markdown summary in this new folder");
   command->footer(
-      "example: orrery confirm tests/golden/museum/A1-lost-delete.crank --etcd v3.5.16 --fixed "
+      "example: orrery confirm labs/museum/A1-lost-delete.crank --etcd v3.5.16 --fixed "
       "v3.5.37");
 }
 

@@ -119,12 +119,12 @@ Orrery reproduces these historical etcd bugs. Each can be switched on per member
 [how fast the fuzzer finds them](benchmarks.md#time-to-find-each-bug).
 
 Generated from the scripts and `core/base/switches/bug_table.inc` by
-`orrery bugs --page tests/golden/museum > docs/museum.md`.
+`orrery bugs --page labs/museum > docs/museum.md`.
 
 ## Bugs
 
 "On real etcd" counts the runs in which [`orrery confirm`](reproduce-a-bug.md#confirm-it-on-real-etcd) reproduced the
-bug, on an affected release and then on one without it. `tests/golden/museum/confirmations.tsv` has the scripts and the
+bug, on an affected release and then on one without it. `labs/museum/confirmations.tsv` has the scripts and the
 method.
 
 | ID | Bug | Issue | Fix | Severity | Releases | Violated invariant | Effect | On real etcd |
@@ -134,7 +134,7 @@ method.
 constexpr std::string_view kScripts = R"(
 ## Scripts
 
-Each script in `tests/golden/museum` reproduces a bug, and `NAME-fixed.crank` runs the same scenario without it.
+Each script in `labs/museum` reproduces a bug, and `NAME-fixed.crank` runs the same scenario without it.
 Run one with `orrery play FILE`; `show violations` lists the violated invariants.
 
 | Script | Scenario | Look at |
@@ -145,7 +145,7 @@ constexpr std::string_view kReports = R"(
 ## Reports
 
 etcd's users or Orrery's fuzzer found these bugs and surprising behaviors. They have no `--bug` switch.
-Each script in `tests/golden/museum/reports` reproduces one, usually by following etcd's regression test.
+Each script in `labs/museum/reports` reproduces one, usually by following etcd's regression test.
 
 | Script | Scenario | Look at |
 | --- | --- | --- |

@@ -35,7 +35,7 @@ std::string script_with_id(const std::string& folder, std::string_view id) {
 }  // namespace
 
 std::string museum_folder() {
-  return platform::share_folder() + "/tests/golden/museum";
+  return platform::share_folder() + "/labs/museum";
 }
 
 // Of the scripts "B7-..." and "B7a-..." for ID B7, takes the first that enables this bug alone, or else the first

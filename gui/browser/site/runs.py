@@ -60,7 +60,7 @@ def typed_line(line: str, number: int) -> str:
 
 def museum(page: str, runs: Runs) -> str:
     """The museum's tables: each script's row has its run, and each defect's that of a script with this defect."""
-    scripts = {path.stem: path for path in sorted((ROOT / "tests/golden/museum").rglob("*.crank"))}
+    scripts = {path.stem: path for path in sorted((ROOT / "labs/museum").rglob("*.crank"))}
     known: dict[str, str] = {}
 
     def run_of(name: str) -> str:

@@ -51,7 +51,7 @@ class MirrorCommand : public ::testing::Test {
 std::vector<std::string> all_scripts() {
   std::vector<std::string> out;
   const std::string root = ORRERY_SOURCE_DIR;
-  for (const std::string folder : {"/tests/golden", "/tests/golden/museum", "/labs"}) {
+  for (const std::string folder : {"/tests/golden", "/labs"}) {
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root + folder)) {
       const bool is_nested =
           folder == "/tests/golden" && entry.path().parent_path() != root + folder;

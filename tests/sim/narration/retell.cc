@@ -65,7 +65,8 @@ std::vector<std::string> scripts_in(const std::vector<std::string>& folders) {
 
 std::vector<std::string> usual_scripts(bool all) {
   if (all) return scripts_in({"tests/sim/narration/tales", "tests/golden", "labs"});
-  std::vector<std::string> out = scripts_in({"tests/sim/narration/tales", "tests/golden"});
+  std::vector<std::string> out =
+      scripts_in({"tests/sim/narration/tales", "tests/golden", "labs/museum"});
   std::erase_if(out, [](const std::string& file) {
     const bool in_museum = file.find("/museum/") != std::string::npos;
     // B34 has the only backend that a crash can take back after its fsync.

@@ -83,18 +83,29 @@ enum class Errc : std::uint8_t {
   Canceled,
   Unmapped,  // an internal error that etcd passes to the client untranslated
   // -- Orrery's own
-  Corrupt,      // bytes that violate their format
-  Torn,         // bytes that end too early: an unexpected end of file
-  OutOfRange,   // a position that does not exist
-  Io,           // the disk refused: full, failed fsync, missing file
-  Syntax,       // a command or script that cannot be read
-  WrongUse,     // a well-formed request that cannot be carried out
-  Expectation,  // an `expect` that did not hold
-  Budget,       // no answer within the steps allowed
+  Corrupt,          // bytes that violate their format
+  Torn,             // bytes that end too early: an unexpected end of file
+  OutOfRange,       // a position that does not exist
+  Io,               // the disk refused: full, failed fsync, missing file
+  Syntax,           // a command or script that cannot be read
+  InvalidArgument,  // an argument or input that is not acceptable; its value is hashed in state digests
+  Expectation,      // an `expect` that did not hold
+  Budget,           // no answer within the steps allowed
+  NotFound,         // no such member, branch, lab, bug or message
+  InvalidState,     // well-formed, but not possible now: already down, link already cut
+  Unsupported,      // something that Orrery does not do, or not in this mode
+  LimitExceeded,    // too large, too deep or too many
+  Internal,         // a broken assertion or invariant of Orrery's own
 };
 
+// Whether Orrery could not carry out a well-formed request. Includes Internal, which is reported in the same way.
+constexpr bool is_usage_error(Errc code) {
+  return code == Errc::InvalidArgument || code == Errc::NotFound || code == Errc::InvalidState ||
+         code == Errc::Unsupported || code == Errc::LimitExceeded || code == Errc::Internal;
+}
+
 struct Error {
-  Errc code = Errc::WrongUse;
+  Errc code = Errc::InvalidArgument;
   std::string detail;  // the full message; for the first two groups of codes, etcd's own
 
   ORRERY_FIELDS(code, detail);

@@ -26,7 +26,7 @@ void show(const course::SweepFinding& finding, bool json) {
 }  // namespace
 
 int sweep(const SweepCommand& options) {
-  if (options.every == 0) return stopped({Errc::WrongUse, "--every must be at least 1"});
+  if (options.every == 0) return stopped({Errc::InvalidArgument, "--every must be at least 1"});
   const auto file = course::find_script(options.what);
   auto play = file ? course::ScriptPlayer::open(*file) : fail(file.error());
   if (!play) return stopped(play.error());

@@ -212,7 +212,7 @@ std::string Repl::poll_server() {
 // Returns false if the user quits.
 bool Repl::take_typed(const std::string& line) {
   if (line.size() > platform::kLongestLine) {
-    status_ = stopped(Error{.code = Errc::WrongUse,
+    status_ = stopped(Error{.code = Errc::LimitExceeded,
                             .detail = text("line {} is longer than the limit of {} bytes",
                                            number_ + 1, platform::kLongestLine)});
     return true;

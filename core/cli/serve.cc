@@ -26,11 +26,11 @@ constexpr std::uint32_t kMostMembers = 9;
 
 Result<void> check_reach(const ServeOptions& options) {
   if (options.members < 1 || options.members > kMostMembers) {
-    return fail(Errc::WrongUse, text("--members {}: expected a number from 1 to {}",
+    return fail(Errc::InvalidArgument, text("--members {}: expected a number from 1 to {}",
                                      options.members, kMostMembers));
   }
   if (!etcd::is_loopback(options.host) && !options.listen_any) {
-    return fail(Errc::WrongUse, text("--listen-host {}: anyone who can reach that address could "
+    return fail(Errc::InvalidArgument, text("--listen-host {}: anyone who can reach that address could "
                                      "read and change all data; pass --listen-any to allow this",
                                      options.host));
   }
@@ -96,11 +96,11 @@ int save(net::LiveServer& api_server, const std::string& file) {
 int serve_paused(const ServeOptions& options, const net::LiveServerOptions& wanted) {
   if (!options.tls.empty()) {
     return stopped(
-        Error{.code = Errc::WrongUse, .detail = "--cert-file cannot be combined with --paused"});
+        Error{.code = Errc::InvalidArgument, .detail = "--cert-file cannot be combined with --paused"});
   }
   if (!options.data_dir.empty()) {
     return stopped(Error{
-        .code = Errc::WrongUse,
+        .code = Errc::InvalidArgument,
         .detail =
             "--data-dir cannot be combined with --paused, because files on disk cannot be rolled "
             "back when you rewind the simulation; use the console's `eject` and `load` to "

@@ -52,7 +52,7 @@ Result<datadir::StorageVersion> release_of(std::string_view version) {
   if (version.starts_with("3.6") || version.starts_with("3.7"))
     return datadir::StorageVersion::V3_6;
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidArgument,
       text("expected an etcd release from 3.4 to 3.7, such as v3.6.0, found {}", quoted(version)));
 }
 

@@ -79,13 +79,13 @@ Result<Question> find_question(std::string_view wanted, const std::vector<Questi
   if (found.size() == 1) return *found.front();
   if (found.empty()) {
     return fail(
-        Errc::WrongUse,
+        Errc::NotFound,
         text("{}: no question matches this number, name or text; `orrery ask` lists the questions",
              wanted));
   }
   std::string which;
   for (const Question* one : found) which += text("\n  {:>2}  {}", one->number, one->text);
-  return fail(Errc::WrongUse, text("{}: more than one question matches:{}", wanted, which));
+  return fail(Errc::InvalidArgument, text("{}: more than one question matches:{}", wanted, which));
 }
 
 }  // namespace orrery::course

@@ -21,7 +21,7 @@ struct Question {
 // Sorted by number. Empty if there is no labs/questions folder.
 std::vector<Question> all_questions();
 
-// Finds a question by number, name or keywords. Errors: WrongUse, unless exactly one matches.
+// Finds a question by number, name or keywords. Errors: NotFound or InvalidArgument, unless exactly one matches.
 Result<Question> find_question(std::string_view wanted, const std::vector<Question>& questions);
 
 }  // namespace orrery::course

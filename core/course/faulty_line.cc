@@ -39,7 +39,7 @@ Result<std::string> find_faulty_line(std::string_view name) {
     }
   }
   return fail(
-      Errc::WrongUse,
+      Errc::NotFound,
       text("no line in the Source layout tests the bug {}; name a function or FILE:LINE", name));
 }
 

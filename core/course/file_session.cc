@@ -97,7 +97,7 @@ Result<void> fuzz_without(const script::FuzzWithoutRule& wish, script::Interpret
 }
 
 tl::unexpected<Error> may_not_listen() {
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidState,
               "a script opened from a file is untrusted, so it may not start the API server. "
               "Type `listen` yourself, or use --trust");
 }
@@ -105,7 +105,7 @@ tl::unexpected<Error> may_not_listen() {
 Result<void> leave_to_lab(const script::Guidance& wish, const script::Interpreter& run,
                           script::Outcome& outcome) {
   if (!run.in_lab()) {
-    return fail(Errc::WrongUse, "this command works only in a lab; `orrery lab` lists the labs");
+    return fail(Errc::InvalidState, "this command works only in a lab; `orrery lab` lists the labs");
   }
   outcome.demand = wish;
   return {};
@@ -328,7 +328,7 @@ Result<void> FileSession::open(const std::vector<std::string>& names, const scri
   }
   auto found = importer::find_members(paths, progress_callback_);
   if (!found) return fail(found.error());
-  if (!found->refusal.empty() && !found->report) return fail(Errc::WrongUse, found->refusal);
+  if (!found->refusal.empty() && !found->report) return fail(Errc::InvalidArgument, found->refusal);
   outcome.add(script::Piece::Kind::Output, importer::to_text(*found), script::Piece::Wording::Free);
   // A report has a verdict even if it has no members that can be started.
   const bool starts_members = !found->members.empty() && found->refusal.empty();
@@ -378,7 +378,7 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script, 
 // Runs the script's commands and expectations. Questions and quitting are interactive, so they do not apply here.
 Result<void> FileSession::include(const script::Script& script, script::Outcome& outcome) {
   if (depth_ == kDeepest) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::LimitExceeded,
                 text("{}: includes are nested {} levels deep; does a script include itself?",
                      script.file, kDeepest));
   }

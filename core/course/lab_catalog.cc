@@ -99,7 +99,7 @@ Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
     if (lab.name == path || last_part(lab.folder) == path || lab.number == number) return lab;
     known += (known.empty() ? "" : ", ") + last_part(lab.folder);
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("{}: no such script and no such lab; {}", path,
                    known.empty() ? "the `labs` directory was not found" : "the labs are " + known));
 }

@@ -37,7 +37,7 @@ Result<std::string> edition_script(const std::string& file, std::uint32_t editio
     std::string script = text("{}/edition-{}/scenario.crank", key, edition);
     if (platform::file_exists(script)) return script;
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("the record was made in edition {0} of this lab, which this copy does not have; "
                    "expected {1}key/edition-{0}/scenario.crank",
                    edition, lab));

@@ -14,7 +14,7 @@ namespace orrery::course {
 std::uint32_t edition_of(const script::Script& script);
 // The comment that names the edition, as a whole line. Empty for the first edition.
 std::string edition_line(std::uint32_t edition);
-// The script of another edition of the lab whose script is `file`. Errors: WrongUse, if this copy does not have it.
+// The script of another edition of the lab whose script is `file`. Errors: NotFound, if this copy does not have it.
 Result<std::string> edition_script(const std::string& file, std::uint32_t edition);
 
 }  // namespace orrery::course

@@ -41,7 +41,7 @@ using ShowScene = std::function<void(const LabScene& scene)>;
 
 class LabProgress {
  public:
-  // Opens a lab (by number, name or folder) or a script, in this student's variant. Errors: WrongUse, Syntax.
+  // Opens a lab (by number, name or folder) or a script, in this student's variant. Errors: NotFound, InvalidArgument, LimitExceeded, Syntax.
   static Result<LabProgress> open(std::string_view what, std::string_view student = {});
 
   // Opens the lab in the variant and with the server that the given Orrery release had, so that an attempt recorded
@@ -110,7 +110,7 @@ class LabProgress {
   std::vector<std::string> hints();
   // Fills in the values of the task's start.
   std::string as_at_start(const std::string& words);
-  // Errors: WrongUse, if the task forbids the command.
+  // Errors: InvalidState, if the task forbids the command.
   Result<void> allows(const script::Command& command) const;
   // Evaluates at the student's cursor, using the whole run, since the world alone does not record violated
   // invariants.

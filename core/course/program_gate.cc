@@ -74,7 +74,7 @@ sim::ExternalNodeInterface ProgramGate::programs() {
     gate.is_in_command_ = was_in_command;
     if (!admitted) return fail(admitted.error());
     const sim::ExternalNodeInterface pool = gate.pool_.programs();
-    if (pool.trace == nullptr) return fail(Errc::WrongUse, "the program cannot be started here");
+    if (pool.trace == nullptr) return fail(Errc::Unsupported, "the program cannot be started here");
     return pool.trace(pool.whose, world, member, from);
   };
   const auto restart = [](void* whose) {
@@ -113,7 +113,7 @@ Result<void> ProgramGate::admit(const std::string& program) {
     admitted_.insert(program);
     return {};
   }
-  return fail(Errc::WrongUse, text("the program {} was not started, because an untrusted file "
+  return fail(Errc::InvalidState, text("the program {} was not started, because an untrusted file "
                                    "asked to run it. If you trust the file, use --trust",
                                    json_string(program)));
 }

@@ -41,7 +41,7 @@ Result<std::string> ScriptFiles::to_read(const std::string& name, const std::str
   const std::string beside = platform::folder_of(script) + name;
   const std::string path = !name.starts_with('/') && platform::file_exists(beside) ? beside : name;
   if (capabilities.reads_files || belongs_to_script(path, script)) return path;
-  return fail(Errc::WrongUse, text("{}: either the file does not exist, or the script is untrusted "
+  return fail(Errc::NotFound, text("{}: either the file does not exist, or the script is untrusted "
                                    "and is not allowed to read it. If you trust "
                                    "the script, run it with `orrery play` or use --trust",
                                    name));

@@ -267,7 +267,7 @@ Result<std::string> living_page(std::string_view shell, const std::string& title
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&
       replace_once(page, "<!-- shared -->", shared + script::embed_run(script::to_text(run)));
   if (!is_shell) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "this HTML file is not Orrery's web app, so a run cannot be embedded in it; run "
                 "the script `labs/page` to build the web app");
   }

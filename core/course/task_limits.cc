@@ -90,7 +90,7 @@ Result<void> check_allowed(const script::CommandBody& body,
   const std::vector<std::string_view> words = words_in(line);
   for (const std::string& what : forbidden) {
     if (!uses(words, carries_command, what)) continue;
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("this task does not allow `{}`; reach the goal in another way", what));
   }
   return {};

@@ -25,7 +25,7 @@ std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::s
 // The limit as a condition, such as "At most 3 operations".
 std::string to_text(const Limit& limit);
 
-// Errors: WrongUse, if the command is, contains or has one of these commands and flags.
+// Errors: InvalidState, if the command is, contains or has one of these commands and flags.
 Result<void> check_allowed(const script::CommandBody& body,
                            const std::vector<std::string>& forbidden);
 

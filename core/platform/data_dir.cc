@@ -72,12 +72,12 @@ std::uint64_t bytes_on_disk(const std::string& path) {
 
 Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder) {
   if (!names_in(folder).empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("{}: the directory is not empty; expected a new or empty directory", folder));
   }
   // A folder that cannot be listed looks empty, and the cleanup below must not remove its files.
   if (file_exists(folder + "/member")) {
-    return fail(Errc::WrongUse, text("{}: the directory already has a member", folder));
+    return fail(Errc::InvalidState, text("{}: the directory already has a member", folder));
   }
   std::filesystem::path place = folder;
   if (!place.has_filename()) place = place.parent_path();

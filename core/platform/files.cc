@@ -34,7 +34,7 @@ mode_t mode_for(const std::string& path, bool is_private) {
 }
 
 tl::unexpected<Error> too_long(const std::string& path, std::uint64_t most) {
-  return fail(Errc::WrongUse,
+  return fail(Errc::LimitExceeded,
               text("{}: the file is larger than the limit of {} MB for this kind of input", path,
                    most / 1'000'000));
 }

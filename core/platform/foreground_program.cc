@@ -35,7 +35,7 @@ Result<int> run_in_foreground(const std::vector<std::string>& words, ProgramStre
       ::posix_spawnp(&process, arguments[0], &files, nullptr, arguments.data(), environ);
   ::posix_spawn_file_actions_destroy(&files);
   if (failed != 0) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{} could not be started: {}", words[0], std::strerror(failed)));
   }
 

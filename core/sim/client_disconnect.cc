@@ -47,7 +47,7 @@ bool World::can_leave(std::uint32_t client) const {
 Result<void> World::leave(std::uint32_t client) {
   if (!can_leave(client)) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidState,
         text("c{} cannot disconnect: it does not exist, or has a request in progress", client));
   }
   clients_.erase(client);

@@ -76,17 +76,17 @@ Result<void> World::act(ActionContext& effects, const SetClock& action) {
   effects.guards.trace_call();
   const std::uint32_t no = action.member;
   if (no < 1 || no > members_.size()) {
-    return fail(Errc::WrongUse, text("there is no member n{}", no));
+    return fail(Errc::NotFound, text("there is no member n{}", no));
   }
   if (action.pace > kFastestPace) {
     return fail(
-        Errc::WrongUse,
+        Errc::LimitExceeded,
         text("a member's clock can run at no more than {} percent of normal speed", kFastestPace));
   }
   const Clock* known = clocks_.find(no);
   Clock clock = known == nullptr ? Clock{} : *known;
   if (clock.pace() == action.pace) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("n{}'s clock already runs at {} percent of normal speed", no, action.pace));
   }
   clock.set_pace(now_, action.pace);

@@ -60,7 +60,7 @@ Action action_of(const World& world, const Subject& subject) {
 Result<void> World::act(ActionContext& effects, const Hold& action) {
   effects.guards.trace_call();
   if (!held_.put(subject_of(action.what), true)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("{}: these messages or goroutines are already paused by `hold`",
                      to_text(Action(action))));
   }
@@ -70,7 +70,7 @@ Result<void> World::act(ActionContext& effects, const Hold& action) {
 Result<void> World::act(ActionContext& effects, const ReleaseHold& action) {
   effects.guards.trace_call();
   if (!held_.erase(subject_of(action.what))) {
-    return fail(Errc::WrongUse, text("{}: there is nothing to release, because these messages or "
+    return fail(Errc::InvalidState, text("{}: there is nothing to release, because these messages or "
                                      "goroutines are not paused by `hold`",
                                      to_text(Action(action))));
   }
@@ -80,7 +80,7 @@ Result<void> World::act(ActionContext& effects, const ReleaseHold& action) {
 Result<void> World::act(ActionContext& effects, const Delay& action) {
   effects.guards.trace_call();
   if (network_.find(action.message) == nullptr) {
-    return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
+    return fail(Errc::NotFound, text("{}: no such message in flight", to_text(Action(action))));
   }
   const ChannelId channel{action.message.from, action.message.to, action.message.channel};
   unschedule_head(channel);
@@ -92,7 +92,7 @@ Result<void> World::act(ActionContext& effects, const Delay& action) {
 Result<void> World::act(ActionContext& effects, const Wait& action) {
   effects.guards.trace_call();
   if (action.member != 0) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("{}: cannot advance time for one member only, because all members share the "
                      "simulated time. Members have separate times only in a run merged from their "
                      "recordings (`orrery join`)",
@@ -100,7 +100,7 @@ Result<void> World::act(ActionContext& effects, const Wait& action) {
   }
   const EventQueueKey* row = first_row();
   if (row != nullptr && row->due < action.until) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("{}: cannot advance the clock that far, because {} is due earlier",
                      to_text(Action(action)), to_text(action_of(*this, row->subject))));
   }
@@ -111,7 +111,7 @@ Result<void> World::act(ActionContext& effects, const Wait& action) {
 Result<void> World::act(ActionContext& effects, const Cut& action) {
   effects.guards.trace_call();
   if (network_.is_cut(action.from, action.to)) {
-    return fail(Errc::WrongUse, text("the network link {}->{} is already cut",
+    return fail(Errc::InvalidState, text("the network link {}->{} is already cut",
                                      server::to_text(action.from), server::to_text(action.to)));
   }
   for (const auto& [id, channel] : network_.channels()) {
@@ -128,7 +128,7 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
 Result<void> World::act(ActionContext& effects, const HealLink& action) {
   effects.guards.trace_call();
   if (!network_.is_cut(action.from, action.to)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("the network link {}->{} is not cut, so there is nothing to heal",
                      server::to_text(action.from), server::to_text(action.to)));
   }

@@ -20,7 +20,7 @@ tl::unexpected<Error> no_reply(std::string_view why) {
 
 Result<Reply> ExternalNodeInterface::ask(const World& world, std::uint32_t member) const {
   if (answer != nullptr) return answer(whose, world, member);
-  return fail(Errc::WrongUse, text("n{} is implemented by the external program `{}`, but this "
+  return fail(Errc::Unsupported, text("n{} is implemented by the external program `{}`, but this "
                                    "Orrery command or view cannot start external programs",
                                    member, world.config().program));
 }
@@ -98,7 +98,7 @@ Result<void> World::act(ActionContext& effects, const Reply& action) {
   const std::uint32_t no = action.member;
   const bool is_program = !config_.program.empty() && no >= 1 && no <= members_.size();
   if (!is_program || !member(no).up() || !member(no).program()->awaits_answer()) {
-    return fail(Errc::WrongUse, text("unexpected reply from n{}'s external program: the simulator "
+    return fail(Errc::InvalidState, text("unexpected reply from n{}'s external program: the simulator "
                                      "is not waiting for a reply from it",
                                      no));
   }

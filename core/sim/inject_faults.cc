@@ -13,63 +13,63 @@ namespace {
 
 Result<void> check_fault_duration(Nanos duration, Nanos least = {}) {
   if (duration >= least && duration <= server::kLongestFault) return {};
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               "the fault's delay or clock offset is out of range; the longest is 8760h (one year)");
 }
 
 Result<void> check_flip(const server::Member& member, const FlipBit& flip) {
   if (flip.bit > 7)
-    return fail(Errc::WrongUse, "cannot flip that bit: the bits of a byte are numbered 0 to 7");
+    return fail(Errc::InvalidArgument, "cannot flip that bit: the bits of a byte are numbered 0 to 7");
   const disk::File* file = member.disk().find_file(flip.path);
   if (file == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("n{} has no file {} in its data directory", member.no(), quoted(flip.path)));
   }
   if (flip.offset < file->durable().size()) return {};
-  return fail(Errc::WrongUse, text("{} has only {} bytes on disk, so offset {} is beyond its end",
+  return fail(Errc::InvalidArgument, text("{} has only {} bytes on disk, so offset {} is beyond its end",
                                    flip.path, file->durable().size(), flip.offset));
 }
 
 Result<void> check_truncation(const server::Member& member, const TruncateFile& cut) {
   if (member.up()) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidState,
         text("cannot truncate a file of n{} while it runs; stop or crash it first", member.no()));
   }
   const disk::File* file = member.disk().find_file(cut.path);
   if (file == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("n{} has no file {} in its data directory", member.no(), quoted(cut.path)));
   }
   if (cut.size < file->size()) return {};
-  return fail(Errc::WrongUse, text("{} has {} bytes, so it cannot be truncated to {}", cut.path,
+  return fail(Errc::InvalidArgument, text("{} has {} bytes, so it cannot be truncated to {}", cut.path,
                                    file->size(), cut.size));
 }
 
 Result<void> check_stop(const server::Member& member) {
-  if (!member.up()) return fail(Errc::WrongUse, text("n{} is already down", member.no()));
+  if (!member.up()) return fail(Errc::InvalidState, text("n{} is already down", member.no()));
   if (member.faults().paused) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidState,
         text("n{} is paused and cannot handle SIGTERM until `thaw` resumes it", member.no()));
   }
   if (!member.faults().stops_by) return {};
-  return fail(Errc::WrongUse, text("n{} is already shutting down", member.no()));
+  return fail(Errc::InvalidState, text("n{} is already shutting down", member.no()));
 }
 
 Result<void> check_pause(const server::Member& member, bool pauses) {
   if (!member.up()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("n{} is down, so it has no process to pause or resume; restart it first",
                      member.no()));
   }
   if (member.faults().paused != pauses) return {};
-  return fail(Errc::WrongUse, text("n{} is {} paused", member.no(), pauses ? "already" : "not"));
+  return fail(Errc::InvalidState, text("n{} is {} paused", member.no(), pauses ? "already" : "not"));
 }
 
 Result<void> check_member_fault(const server::Member& member, const MemberFaultKind& what) {
   if (!member.plan().program.empty()) {
-    return fail(Errc::WrongUse, text("n{} is an external node, which supports crashes and network "
+    return fail(Errc::Unsupported, text("n{} is an external node, which supports crashes and network "
                                      "faults but not disk, process or wall-clock faults",
                                      member.no()));
   }
@@ -114,7 +114,7 @@ Result<void> World::act(ActionContext& effects, const MemberFault& action) {
   effects.guards.trace_call();
   const std::uint32_t no = action.member;
   if (no < 1 || no > members_.size()) {
-    return fail(Errc::WrongUse, text("there is no member n{}", no));
+    return fail(Errc::NotFound, text("there is no member n{}", no));
   }
   if (auto allowed = check_member_fault(member(no), action.what); !allowed) return allowed;
   server::Member& target = edit_member(no);
@@ -170,17 +170,17 @@ Result<void> World::act(ActionContext& effects, const SetLink& action) {
   const int members = (action.from.kind == server::Address::Kind::Member ? 1 : 0) +
                       (action.to.kind == server::Address::Kind::Member ? 1 : 0);
   if (members == 0 || action.from == action.to) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 "there is no such network link: a link connects a member with another member or a "
                 "client, as in n1->n2 or c1->n1");
   }
   if (quality.loss > 100 || quality.reorder > 100) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         "a link's loss and reorder are percentages from 0 to 100, as in `link n1->n2 loss 10`");
   }
   if (members == 1 && (quality.loss != 0 || quality.reorder != 0)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "a client's TCP connection does not lose or reorder messages; use latency or cut");
   }
   if (auto allowed = check_fault_duration(quality.latency); !allowed) return allowed;

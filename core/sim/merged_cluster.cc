@@ -59,7 +59,7 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
                    [](auto&) {}},
         command);
   if (!is_possible) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("in a run merged from member recordings, the client c{} can connect only to "
                      "n{}, the member in whose recording it appears",
                      client, member));
@@ -74,7 +74,7 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
 Result<void> MergedCluster::perform_in(World& common, std::uint32_t no, const Action& own,
                                        const Guards& guards, std::vector<std::string>* notes) {
   if (no < 1 || no > current.size())
-    return fail(Errc::WrongUse, text("there is no member n{}", no));
+    return fail(Errc::NotFound, text("there is no member n{}", no));
   World& world = worlds[current[no - 1]].edit();
   const Before before(world);
   std::vector<std::string> said;
@@ -120,13 +120,13 @@ Result<void> MergedCluster::deliver(World& common, const Deliver& action, const 
   const std::uint32_t holder = holder_of(channel);
   const InFlight* shown = common.network_.front(channel);
   if (holder == 0 || shown == nullptr || shown->number != id.number) {
-    return fail(Errc::WrongUse, text("{}: this message is not the next one on its channel; "
+    return fail(Errc::InvalidState, text("{}: this message is not the next one on its channel; "
                                      "messages on a channel are delivered in order",
                                      to_text(Action(action))));
   }
   if (world_of(holder).network().front(own_channel(holder, channel)) == nullptr) {
     if (common.network_.is_cut(id.from, id.to)) {
-      return fail(Errc::WrongUse, text("{}: the link is cut", to_text(Action(action))));
+      return fail(Errc::InvalidState, text("{}: the link is cut", to_text(Action(action))));
     }
     common.now_ = std::max(common.now_, shown->due);
     const Arrive arrival{.sender = id_of(id.from.no),
@@ -146,7 +146,7 @@ Result<void> MergedCluster::drop(World& common, const Drop& action, const Guards
   const ChannelId channel{id.from, id.to, id.channel};
   const std::uint32_t holder = holder_of(channel);
   if (holder == 0 || common.network_.find(id) == nullptr) {
-    return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
+    return fail(Errc::NotFound, text("{}: no such message in flight", to_text(Action(action))));
   }
   const ChannelId own = own_channel(holder, channel);
   const ChannelState* arrived = world_of(holder).network().channels().find(own);
@@ -181,7 +181,7 @@ Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards
   }
   const EventQueueKey* row = common.first_row();
   if (row != nullptr && row->due < action.until) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("{}: cannot advance the clock that far, because {} is due earlier",
                      to_text(Action(action)), to_text(action_of(common, row->subject))));
   }
@@ -197,7 +197,7 @@ Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
       member >= 1 && member <= current.size() ? current[member - 1] + 1 : worlds.size();
   while (next < worlds.size() && configs[next].joins_as != member) ++next;
   if (next >= worlds.size()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("n{} cannot restart: this run was built by `orrery join` from the members' "
                      "recordings, and they contain no later restart of this member",
                      member));
@@ -282,7 +282,7 @@ bool MergedCluster::is_of_links(const Action& action) {
 // An external client's request keeps its recorded time. A user's request is made now, so the member's clock catches up.
 Result<void> MergedCluster::submit(World& common, const Submit& action, const Guards& guards,
                                    std::vector<std::string>* notes) {
-  if (action.client == 0) return fail(Errc::WrongUse, "clients are named c1, c2, ...");
+  if (action.client == 0) return fail(Errc::InvalidArgument, "clients are named c1, c2, ...");
   const std::uint32_t member = member_of_client(action.client, current.size());
   auto command = own_command(action.command, action.client, member);
   if (!command) return fail(command.error());
@@ -298,12 +298,12 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
     return joined.perform_in(common, member, own, guards, notes);
   };
   const auto of_client = [&](std::uint32_t client, const Action& own) {
-    if (client == 0) return Result<void>(fail(Errc::WrongUse, "clients are named c1, c2, ..."));
+    if (client == 0) return Result<void>(fail(Errc::InvalidArgument, "clients are named c1, c2, ..."));
     return in(member_of_client(client, joined.current.size()), own);
   };
   const auto refused = [&] {
     return Result<void>(fail(
-        Errc::WrongUse,
+        Errc::Unsupported,
         to_text(action) + ": this action is not possible in a run merged from member recordings"));
   };
   return visit(

@@ -38,7 +38,7 @@ Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint
   if (is_told) return plan_by_address(plan, identity);
   // Other members that the directory lists are not started, such as a learner that was added but never joined.
   if (plan.peers.size() != 1 || self == identity.members.end()) {
-    return fail(Errc::WrongUse, text("the directory belongs to member {:x} of cluster {:x}, but "
+    return fail(Errc::InvalidArgument, text("the directory belongs to member {:x} of cluster {:x}, but "
                                      "n{} is member {:x} of cluster {:x}",
                                      identity.node.value(), identity.cluster, no, known.id.value(),
                                      plan.cluster_id));
@@ -87,7 +87,7 @@ Result<server::ClusterPlan> restored_plan(server::ClusterPlan plan, std::uint32_
                                           const datadir::Identity& identity) {
   plan = plan_by_address(std::move(plan), identity);
   if (plan.peers[no - 1].id != identity.node) {
-    return fail(Errc::WrongUse, text("cannot give n{} this restored data directory: it was "
+    return fail(Errc::InvalidArgument, text("cannot give n{} this restored data directory: it was "
                                      "restored for a member with another peer URL",
                                      no));
   }
@@ -102,7 +102,7 @@ Result<server::ClusterPlan> restored_plan(server::ClusterPlan plan, std::uint32_
 Result<void> World::act(ActionContext& effects, const Install& action) {
   effects.guards.trace_call();
   if (action.member < 1 || action.member > members_.size()) {
-    return fail(Errc::WrongUse, text("there is no member n{}", action.member));
+    return fail(Errc::NotFound, text("there is no member n{}", action.member));
   }
   const disk::Disk& disk = action.archive.disk();
   const auto identity = datadir::read_identity(disk);

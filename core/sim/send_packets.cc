@@ -123,7 +123,7 @@ Result<void> World::act(ActionContext& effects, const Arrive& action) {
   effects.guards.trace_call();
   const Address to = server::member_address(action.member);
   if (!config_.settings.members.others_outside || action.member == 0 || is_elsewhere(*this, to)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "cannot deliver a message from a remote peer: only a member started with `orrery "
                 "etcd` has peers outside the simulator");
   }

@@ -16,15 +16,15 @@ bool changes_a_member(const World& world, const SetRule& action) {
 
 Result<void> World::act(ActionContext& /*effects*/, const SetRule& action) {
   if (action.member > members_.size()) {
-    return fail(Errc::WrongUse, text("there is no member n{}", action.member));
+    return fail(Errc::NotFound, text("there is no member n{}", action.member));
   }
   if (!config_.program.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "safety rules can be turned on or off only in the built-in etcd, not in an "
                 "external program");
   }
   if (!changes_a_member(*this, action)) {
-    return fail(Errc::WrongUse, text("the safety rule {} is already {}",
+    return fail(Errc::InvalidState, text("the safety rule {} is already {}",
                                      server::row_of(action.rule).name, action.on ? "on" : "off"));
   }
   ever_omitted_rules_.set(action.rule, true);

@@ -78,7 +78,7 @@ Result<void> Timeline::perform(const Action& action, std::vector<std::string>* n
     if (!done) return done;
   } catch (const ContractViolation& violation) {
     world_ = past ? *past : world_at(position_);
-    return fail(Errc::WrongUse,
+    return fail(Errc::Internal,
                 text("internal error in Orrery; the step was undone: {}", violation.what()));
   }
   if (past) {
@@ -115,7 +115,7 @@ Result<void> Timeline::start_branch(std::string name) {
     for (int n = 2; has_branch(name); ++n) name = text("at-{}.{}", position_, n);
   }
   if (has_branch(name)) {
-    return fail(Errc::WrongUse, text("a branch named {} already exists", name));
+    return fail(Errc::InvalidState, text("a branch named {} already exists", name));
   }
   // If the cursor is before this branch's own fork, the parent is the ancestor that owns that position.
   BranchNo parent = branch_;
@@ -137,7 +137,7 @@ Result<void> Timeline::switch_to(std::string_view name) {
     position_ = tip;
     return {};
   }
-  return fail(Errc::WrongUse, text("there is no branch named {}", name));
+  return fail(Errc::NotFound, text("there is no branch named {}", name));
 }
 
 Result<void> Timeline::jump(std::size_t position) {

@@ -176,15 +176,15 @@ Result<void> World::possible(const Deliver& action, const Guards& guards) const 
   const InFlight* head = network_.front({id.from, id.to, id.channel});
   if (!guards(head != nullptr && head->number == id.number,
               "the message is the first on its channel")) {
-    return fail(Errc::WrongUse, text("{}: this message is not the next one on its channel; "
+    return fail(Errc::InvalidState, text("{}: this message is not the next one on its channel; "
                                      "messages on a channel are delivered in order",
                                      to_text(Action(action))));
   }
   if (!guards(!network_.is_cut(id.from, id.to), "the network link is not cut")) {
-    return fail(Errc::WrongUse, text("{}: the link is cut", to_text(Action(action))));
+    return fail(Errc::InvalidState, text("{}: the link is cut", to_text(Action(action))));
   }
   if (is_paused(id.to) && !guards(false, "the recipient's process is not paused")) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("{}: n{} is paused and receives no messages until `thaw` resumes it",
                      to_text(Action(action)), id.to.no));
   }
@@ -239,7 +239,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
 Result<void> World::act(ActionContext& effects, const Drop& action) {
   effects.guards.trace_call();
   if (network_.find(action.message) == nullptr) {
-    return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
+    return fail(Errc::NotFound, text("{}: no such message in flight", to_text(Action(action))));
   }
   const ChannelId channel{action.message.from, action.message.to, action.message.channel};
   unschedule_head(channel);
@@ -252,7 +252,7 @@ Result<void> World::act(ActionContext& effects, const Duplicate& action) {
   effects.guards.trace_call();
   const InFlight* message = network_.find(action.message);
   if (message == nullptr) {
-    return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
+    return fail(Errc::NotFound, text("{}: no such message in flight", to_text(Action(action))));
   }
   const MessageId& id = action.message;
   const Packet copy{id.from, id.to, id.channel, message->payload};
@@ -264,20 +264,20 @@ Result<void> World::act(ActionContext& effects, const Duplicate& action) {
 
 Result<void> World::act(ActionContext& effects, const RunLane& action) {
   if (action.member < 1 || action.member > members_.size()) {
-    return fail(Errc::WrongUse, text("there is no member n{}", action.member));
+    return fail(Errc::NotFound, text("there is no member n{}", action.member));
   }
   const Member& before = member(action.member);
   if (!effects.guards(before.up(), "the member is up", {{"member", action.member}})) {
-    return fail(Errc::WrongUse, text("n{} is down", action.member));
+    return fail(Errc::InvalidState, text("n{} is down", action.member));
   }
   const server::Readiness ready = readiness(before, action.lane, effects.guards);
   if (before.faults().paused) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("n{} is paused and takes no steps until `thaw` resumes it", action.member));
   }
   if (!ready.enabled) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidState,
         text("n{} {}: this lane (simulated goroutine) is idle or blocked, so it cannot take a step",
              action.member, server::to_text(action.lane)));
   }
@@ -306,7 +306,7 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
 }
 
 Result<void> World::act(ActionContext& effects, const Submit& action) {
-  if (action.client == 0) return fail(Errc::WrongUse, "clients are named c1, c2, ...");
+  if (action.client == 0) return fail(Errc::InvalidArgument, "clients are named c1, c2, ...");
   const auto* external_client = get_if<client::ExternalClientCommand>(&action.command);
   if (external_client != nullptr && holds_alternative<client::ExternalClientLeft>(*external_client))
     return leave(action.client);
@@ -314,14 +314,14 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
   for (const auto& [no, other] : clients_) {
     if (new_name == nullptr) break;
     if (other->has(*new_name)) {
-      return fail(Errc::WrongUse, text("a watch named {} already exists", *new_name));
+      return fail(Errc::InvalidState, text("a watch named {} already exists", *new_name));
     }
   }
   if (const auto* pause = get_if<client::PauseWatch>(&action.command);
       pause != nullptr && pause->app_only) {
     const auto* owner = clients_.find(action.client);
     if (owner == nullptr || (*owner)->find_watch(pause->name) == nullptr) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("--app needs a watch that `watch` started, and {} is not one", pause->name));
     }
   }
@@ -334,7 +334,7 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
 Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
   const auto* client = clients_.find(action.client);
   if (client == nullptr || !(*client)->open_calls().contains(action.call)) {
-    return fail(Errc::WrongUse, text("the client c{} has no pending request {} that could time out",
+    return fail(Errc::NotFound, text("the client c{} has no pending request {} that could time out",
                                      action.client, action.call));
   }
   now_ = std::max(now_, (*client)->calls().find(action.call)->deadline);
@@ -348,7 +348,7 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
   const auto* client = clients_.find(action.client);
   const Nanos* due = client == nullptr ? nullptr : (*client)->timers().find(action.timer);
   if (due == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 "cannot fire the client timer named in this `wake` action: no such timer is set");
   }
   now_ = std::max(now_, *due);
@@ -361,10 +361,10 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
 Result<void> World::act(ActionContext& effects, const Crash& action) {
   effects.guards.trace_call();
   if (action.member < 1 || action.member > members_.size()) {
-    return fail(Errc::WrongUse, text("there is no member n{}", action.member));
+    return fail(Errc::NotFound, text("there is no member n{}", action.member));
   }
   if (!member(action.member).up()) {
-    return fail(Errc::WrongUse, text("n{} is already down", action.member));
+    return fail(Errc::InvalidState, text("n{} is already down", action.member));
   }
   Effects step = effects.step(*this, action.member);
   unschedule_member(action.member);
@@ -378,13 +378,13 @@ Result<void> World::act(ActionContext& effects, const Crash& action) {
 Result<void> World::act(ActionContext& effects, const Restart& action) {
   effects.guards.trace_call();
   if (action.member < 1 || action.member > members_.size()) {
-    return fail(Errc::WrongUse, text("there is no member n{}", action.member));
+    return fail(Errc::NotFound, text("there is no member n{}", action.member));
   }
   if (member(action.member).up()) {
-    return fail(Errc::WrongUse, text("n{} is already up", action.member));
+    return fail(Errc::InvalidState, text("n{} is already up", action.member));
   }
   if (!config_.program.empty() && action.force_new_cluster) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "--force-new-cluster applies only to the built-in etcd, not to your own Raft "
                 "implementation (--program)");
   }

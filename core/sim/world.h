@@ -109,7 +109,7 @@ class World {
   // nothing.
   std::uint32_t awaited_program() const;
 
-  // Errors: WrongUse when the action is not possible here; the world is unchanged then. `notes`, if given, receives
+  // Errors: a usage error when the action is not possible here; the world is unchanged then. `notes`, if given, receives
   // sentences about what happened.
   Result<void> perform(const Action& action, std::vector<std::string>* notes = nullptr);
   // The same, while `guards` records the conditions and calls.

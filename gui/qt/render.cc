@@ -124,7 +124,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     window.resize(order.size);
     window.show();
     if (!window.open(order.scenario)) {
-      return fail(Errc::WrongUse, window.notices().words().toStdString());
+      return fail(Errc::InvalidArgument, window.notices().words().toStdString());
     }
     settle_events();
     take(window);
@@ -139,7 +139,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   WindowShell& shell = window.shell();
   QWidget* panel = part_named(shell, order.panel);
   if (panel == nullptr) {
-    return fail(Errc::WrongUse, "there is no panel " + order.panel.toStdString() + "; there are " +
+    return fail(Errc::NotFound, "there is no panel " + order.panel.toStdString() + "; there are " +
                                     shell.panel_names().join(QStringLiteral(", ")).toStdString() +
                                     ", timeline, console");
   }
@@ -192,7 +192,7 @@ Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder
     const QString file =
         QStringLiteral("%1/%2.png").arg(folder).arg(++parts, 2, 10, QLatin1Char('0'));
     if (!window.grab().save(file))
-      return fail(Errc::WrongUse, "cannot write " + file.toStdString());
+      return fail(Errc::InvalidArgument, "cannot write " + file.toStdString());
     if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
   }
   return parts;

@@ -17,11 +17,11 @@ std::optional<bool> Controller::take_lab_input(const script::Command& command) {
   const script::Arguments* answer = script::arguments_of(command.body, "answer");
   if (answer != nullptr && lab_.waits_for_answer()) {
     if (take_answer(answer->text("TEXT"))) return true;
-    complain({Errc::WrongUse, lab_.malformed});
+    complain({Errc::InvalidArgument, lab_.malformed});
     return false;
   }
   if (answer != nullptr && lab_.has_points) {
-    complain({Errc::WrongUse, "no question is waiting for an answer"});
+    complain({Errc::InvalidState, "no question is waiting for an answer"});
     return false;
   }
   if (course::is_command(command.body, {"hint"})) {

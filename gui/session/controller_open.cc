@@ -122,7 +122,7 @@ void Controller::become_idle() {
 }
 
 tl::unexpected<Error> Controller::still_busy() {
-  return fail(Errc::WrongUse, "a command is still running; Escape stops it");
+  return fail(Errc::InvalidState, "a command is still running; Escape stops it");
 }
 
 void Controller::work(std::string words,
@@ -189,7 +189,7 @@ Result<script::Outcome> Controller::take_over(const std::string& line, std::uint
 
 Result<void> Controller::open(const std::vector<std::string>& paths, Stepping stepping) {
   if (busy_) return still_busy();
-  if (paths.empty()) return fail(Errc::WrongUse, "no file or folder was given to open");
+  if (paths.empty()) return fail(Errc::InvalidArgument, "no file or folder was given to open");
   return paths.size() == 1 ? open_one(paths.front(), stepping) : open_members(paths);
 }
 
@@ -234,10 +234,10 @@ Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
   const bool is_lab = is_folder && platform::file_exists(path + "/scenario.crank");
   if (!is_script && !is_lab && importer::holds_members(path)) return open_members({path});
   if (!is_file && !is_folder && path.find('/') != std::string::npos && !course::find_script(path)) {
-    return fail(Errc::WrongUse, path + ": there is no such file or folder");
+    return fail(Errc::NotFound, path + ": there is no such file or folder");
   }
   if (is_script || is_lab || (!is_file && !is_folder)) return open_lab(path, stepping);
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               path + (is_folder ? ": this folder is neither a lab (it has no scenario.crank) nor "
                                   "an etcd data directory (it has no member/wal)"
                                 : ": Orrery opens saved runs (*.orrery), scripts (*.crank), labs, "

@@ -49,7 +49,7 @@ void Controller::keep_record() {
 
 Result<course::Grade> Controller::grade_lab() {
   if (busy_) return still_busy();
-  if (!lesson_) return fail(Errc::WrongUse, "no lab is open");
+  if (!lesson_) return fail(Errc::InvalidState, "no lab is open");
   if (lab_.task && lesson_->has_operations) note_place();
   keep_record();
   become_busy();

@@ -281,14 +281,14 @@ void Controller::forget_saved() {
 
 Result<void> Controller::save() {
   const std::string file = document().origin.file;
-  if (file.empty()) return fail(Errc::WrongUse, "this run has no file yet; `save FILE` names one");
+  if (file.empty()) return fail(Errc::InvalidState, "this run has no file yet; `save FILE` names one");
   return save_as(file);
 }
 
 Result<void> Controller::save_as(const std::string& file) {
   if (busy_) return still_busy();
   if (execute("save " + script::word_text(file))) return {};
-  return fail(Errc::WrongUse, complaint_);
+  return fail(Errc::InvalidArgument, complaint_);
 }
 
 Result<std::string> Controller::saved_text() {

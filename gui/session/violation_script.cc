@@ -29,7 +29,7 @@ Result<fuzz::FuzzFind> violating_scenario(const sim::Timeline& timeline, std::si
   }
   recorder.settle();
   auto find = recorder.finish();
-  if (!find) return fail(Errc::WrongUse, "no invariant is violated up to this step");
+  if (!find) return fail(Errc::InvalidState, "no invariant is violated up to this step");
   return *std::move(find);
 }
 
@@ -41,7 +41,7 @@ Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::siz
   if (!find) return fail(find.error());
   if (shorter) find = fuzz::shrink(*find, kShorteningBudget, progress_callback);
   if (!have_same_bugs(find->scenario.config)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "this run can be saved as a script only if all members have the same bugs switched "
                 "on, but they differ; save it as a run file (*.orrery) instead");
   }

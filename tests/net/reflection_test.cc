@@ -202,8 +202,8 @@ TEST(Reflection, AnAnswerRepeatsTheRequestAndTheHost) {
 TEST(Reflection, InvalidRequestsAreRefused) {
   const Reflection& reflection = Reflection::of_api_server();
 
-  EXPECT_EQ(reflection.answer("").error().code, Errc::WrongUse);
-  EXPECT_EQ(reflection.answer(asking(1, "host")).error().code, Errc::WrongUse);
+  EXPECT_EQ(reflection.answer("").error().code, Errc::InvalidArgument);
+  EXPECT_EQ(reflection.answer(asking(1, "host")).error().code, Errc::InvalidArgument);
   EXPECT_EQ(reflection.answer("\x22\x7f").error().code, Errc::Corrupt);
   EXPECT_EQ(reflection.answer(asking(4, std::string(5'000, 'x'))).error().code,
             Errc::RequestTooLarge);

@@ -15,7 +15,7 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
   config.program = options.program;
   config.members = options.members != 0 ? options.members : 3;
   if (!options.program.empty() && !options.without.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "--without turns off safety rules of the built-in etcd, so it cannot be used with "
                 "your own Raft implementation (--program)");
   }

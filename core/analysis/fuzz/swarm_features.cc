@@ -30,7 +30,7 @@ Result<SwarmFeatures> parse_features(std::string_view words) {
   for (const std::string& word : split_list(words)) {
     const auto name = std::ranges::find(kNames, documented_feature_name(word));
     if (name == kNames.end()) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("--only {}: expected all, none, or some of {}", quoted(word),
                        joined(std::vector<std::string>(kNames.begin(), kNames.end()), ", ")));
     }

@@ -67,7 +67,7 @@ class SwarmFeatures {
   std::uint64_t bits_ = 0;
 };
 
-// Parses a list such as "crashes,leases", or "all" or "none". Errors: WrongUse, listing the features.
+// Parses a list such as "crashes,leases", or "all" or "none". Errors: InvalidArgument, listing the features.
 Result<SwarmFeatures> parse_features(std::string_view words);
 
 }  // namespace orrery::fuzz

@@ -9,7 +9,7 @@
 namespace orrery::raft_script {
 
 tl::unexpected<Error> wrong(std::string why) {
-  return fail(Errc::WrongUse, std::move(why));
+  return fail(Errc::InvalidArgument, std::move(why));
 }
 
 Result<NodeId> node_of(Environment& environment, std::string_view word) {

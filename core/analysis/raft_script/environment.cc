@@ -45,7 +45,7 @@ Result<void> Environment::add_members(std::size_t count, const raft::Config& stu
     raft::Storage storage;
     if (bootstrap != raftpb::Snapshot{}) {
       if (snapshot.index <= Index(1)) {
-        return fail(Errc::WrongUse, "index must be specified as > 1 due to bootstrap");
+        return fail(Errc::InvalidArgument, "index must be specified as > 1 due to bootstrap");
       }
       snapshot.term = Term(1);
       if (auto applied = storage.apply_snapshot(snapshot); !applied) return applied;
@@ -68,7 +68,7 @@ Result<void> Environment::append_to_storage(ScriptedMember& member, const raftpb
     return {};
   }
   if (!entries.empty()) {
-    return fail(Errc::WrongUse, "can't apply snapshot and entries at the same time");
+    return fail(Errc::InvalidArgument, "can't apply snapshot and entries at the same time");
   }
   auto applied = storage.apply_snapshot(snapshot);
   // What this harness sends as a snapshot is always its own state machine's newest state.

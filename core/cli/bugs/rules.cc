@@ -67,7 +67,7 @@ int safety_rules(const RulesOptions& options) {
   if (!options.name.empty()) return print_rule(options);
   if (options.script) {
     return stopped(
-        {Errc::WrongUse, "--script needs a rule: orrery rules commit_own_term --script"});
+        {Errc::InvalidArgument, "--script needs a rule: orrery rules commit_own_term --script"});
   }
   std::string_view area;
   for (const SafetyRuleRow& row : server::safety_rule_table()) {

@@ -76,7 +76,7 @@ Result<std::vector<ConfirmPlan>> plans_for_workers(const script::Script& script,
 
 Result<std::string> report_folder(const std::string& wanted) {
   if (!platform::names_in(wanted).empty()) {
-    return fail(Errc::WrongUse, text("--report {}: expected a new or empty folder", wanted));
+    return fail(Errc::InvalidArgument, text("--report {}: expected a new or empty folder", wanted));
   }
   const auto made = platform::make_folder(wanted);
   if (!made) return fail(made.error());
@@ -107,7 +107,7 @@ Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const Co
   std::vector<EtcdBinary> others;
   for (const std::string& name : options.with) {
     if (is_release_name(name)) {
-      return fail(Errc::WrongUse, text("--with {}: expected the path of an etcd binary", name));
+      return fail(Errc::InvalidArgument, text("--with {}: expected the path of an etcd binary", name));
     }
     auto etcd = find_etcd(name, scratch);
     if (!etcd) return fail(etcd.error());
@@ -152,7 +152,7 @@ Result<ConfirmOptions> with_museum_defaults(ConfirmOptions options) {
     if (options.fixed.empty()) options.fixed = text("v{}", cells[3]);
     return options;
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               "--etcd is required: name an etcd binary, or a release such as v3.5.16");
 }
 
@@ -176,7 +176,7 @@ int conclude(const ConfirmOptions& options, const ConfirmPlan& plan,
 Result<std::string> go_test_for(const ConfirmOptions& options, const ConfirmPlan& plan) {
   if (options.go_test.empty()) return std::string();
   if (!options.go_test.ends_with("_test.go")) {
-    return fail(Errc::WrongUse, text("--go-test {}: expected a file name that ends with _test.go",
+    return fail(Errc::InvalidArgument, text("--go-test {}: expected a file name that ends with _test.go",
                                      options.go_test));
   }
   const auto writable = platform::check_destination(options.go_test, {options.file});

@@ -40,14 +40,14 @@ Result<void> check_control_command(const script::Command& command) {
     return script::fail_at(
         command.place,
         text("this command is not available through --control, which accepts {}", kControlCommands),
-        Errc::WrongUse);
+        Errc::Unsupported);
   }
   if (replays_history(*plain)) {
     return script::fail_at(
         command.place,
         "this command needs the run's history, which a live server does not keep; start "
         "it with --record FILE and open that file in `orrery console`",
-        Errc::WrongUse);
+        Errc::Unsupported);
   }
   if (plain->row->name != "repeat" && plain->row->name != "quietly") return {};
   const script::Capture& nested = *plain->arguments.find("TEXT");
@@ -110,7 +110,7 @@ script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live
           "the lines continue the live run");
   } catch (const ContractViolation& violation) {
     return refused_with(
-        {.code = Errc::WrongUse,
+        {.code = Errc::Internal,
          .detail = text("internal error in Orrery; the request was undone: {}", violation.what())});
   }
   live.conditions() = std::move(ahead.conditions());

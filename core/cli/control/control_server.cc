@@ -54,7 +54,7 @@ net::HttpResponse control_reply(const script::Outcome& outcome, const sim::World
            world.now().value() / millis(1).value());
   if (!outcome.error) return control_reply(200, members);
   const bool is_mistake =
-      outcome.error->code == Errc::Syntax || outcome.error->code == Errc::WrongUse;
+      outcome.error->code == Errc::Syntax || is_usage_error(outcome.error->code);
   return control_reply(is_mistake ? 400 : 409,
                        json_member_text("error", outcome.error->detail) + "," + members);
 }
@@ -77,14 +77,14 @@ Result<net::SocketAddress> control_address(const std::string& host_and_port) {
   const auto port = whole_number<std::uint16_t>(
       colon == std::string::npos ? "" : std::string_view(host_and_port).substr(colon + 1));
   if (!port) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("--control {}: expected HOST:PORT, such as 127.0.0.1:0", host_and_port));
   }
   std::string host = host_and_port.substr(0, colon);
   if (host == "[::1]") host = "::1";
   if (host == "localhost") host = "127.0.0.1";
   if (!net::is_ip_address(host) || !etcd::is_loopback(host)) {
-    return fail(Errc::WrongUse, text("--control {}: expected a loopback address, such as "
+    return fail(Errc::InvalidArgument, text("--control {}: expected a loopback address, such as "
                                      "127.0.0.1:0, because only this machine may inject faults",
                                      host_and_port));
   }

@@ -14,7 +14,7 @@
 
 namespace orrery::cli {
 
-// Parses HOST:PORT. Errors: WrongUse, also if other machines could reach the address.
+// Parses HOST:PORT. Errors: InvalidArgument, also if other machines could reach the address.
 Result<net::SocketAddress> control_address(const std::string& host_and_port);
 
 class ControlServer {

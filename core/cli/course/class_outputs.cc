@@ -51,7 +51,7 @@ Result<course::Download> class_download(const GradeOptions& options,
   }
   if (!download->students.empty()) return download;
   return fail(
-      Errc::WrongUse,
+      Errc::NotFound,
       text("{}: no submissions were found; expected students' lab records{}", options.folder,
            expected.function.ends_with(".cc") ? " or files named " + expected.function : ""));
 }

@@ -56,7 +56,7 @@ int classroom(const std::vector<std::string>& words) {
   const std::string window = own.parent_path() / "orrery-gui";
   if (wants_window(words) && !platform::file_exists(window)) {
     return stopped(
-        {Errc::WrongUse,
+        {Errc::NotFound,
          text("{}: the debugger program is missing. Build it with `./labs/start` or install the "
               "Orrery package, or build the web app with `./labs/page`, which needs no debugger",
               window)});
@@ -73,7 +73,7 @@ int classroom(const std::vector<std::string>& words) {
   command.push_back(nullptr);
   ::execv(python.c_str(), command.data());
   return stopped(
-      {Errc::WrongUse, text("{}: {}; install the package python3", python, std::strerror(errno))});
+      {Errc::NotFound, text("{}: {}; install the package python3", python, std::strerror(errno))});
 }
 
 }  // namespace orrery::cli

@@ -48,7 +48,7 @@ class OwnFolder {
 int list(const std::vector<course::Question>& questions) {
   if (questions.empty()) {
     return stopped(
-        {Errc::WrongUse,
+        {Errc::NotFound,
          "cannot find the directory labs/questions in the current directory or its parents"});
   }
   for (const course::Question& one : questions) out(text("{:>3}  {}\n", one.number, one.text));

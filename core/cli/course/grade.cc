@@ -127,7 +127,7 @@ Result<void> check_grade_outputs(const GradeOptions& options) {
     const auto is_same = [&](const std::string& one) { return platform::is_same_file(one, *file); };
     if (std::any_of(files.begin(), file, is_same) && !platform::is_stream(*file)) {
       return fail(
-          Errc::WrongUse,
+          Errc::InvalidArgument,
           text(
               "{}: two output options would write to this same file; give each option its own file",
               *file));
@@ -142,7 +142,7 @@ int grade_record_files(const GradeOptions& options, const course::Lab& lab) {
   for (const std::string& file : options.files) {
     if (!platform::file_exists(file)) {
       return stopped(
-          {Errc::WrongUse,
+          {Errc::NotFound,
            file + ": there is no such file; expected a file saved by `orrery lab --record`"});
     }
     worst = std::max(worst, grade_one(options, lab, file));

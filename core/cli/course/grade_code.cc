@@ -68,7 +68,7 @@ class LostRuns {
 
 // `graded`: as the command line has it
 int no_such_run(const GradeOptions& options, const std::string& graded) {
-  return stopped({Errc::WrongUse, text("there is no counterexample {}: `orrery grade {} {}` lists "
+  return stopped({Errc::NotFound, text("there is no counterexample {}: `orrery grade {} {}` lists "
                                        "the failed checks that have one",
                                        options.see, shell_word(options.what), graded)});
 }
@@ -161,11 +161,11 @@ Result<const Task*> task_of(const course::Lab& lab, const std::string& file) {
   }
   if (names.empty()) {
     return fail(
-        Errc::WrongUse,
+        Errc::Unsupported,
         text("lab {} has no programming exercise, so there is no function to grade", lab.name));
   }
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidArgument,
       text("{}: lab {} expects a file named {}; the file name selects the function to grade", file,
            lab.name, names));
 }
@@ -235,7 +235,7 @@ int see_program(const GradeOptions& options, const std::string& folder, const st
   const std::string& whose = timeline.config().program;
   if (!options.program.empty() && whose != options.program) {
     return stopped(
-        {Errc::WrongUse,
+        {Errc::InvalidState,
          text("the last program graded in lab {} was `{}`, so the saved failures are not your "
               "program's; first run `orrery grade {} -- {}`",
               options.what, whose, shell_word(options.what), shell_command(options.program))});
@@ -288,7 +288,7 @@ int grade_program(const GradeOptions& options, const course::Lab& lab, const std
   const auto* stage = course::raft_grader::find_stage(lab.number);
   if (stage == nullptr) {
     return stopped(
-        {Errc::WrongUse, text("lab {} does not grade a program; only labs 21 to 28 do", lab.name)});
+        {Errc::Unsupported, text("lab {} does not grade a program; only labs 21 to 28 do", lab.name)});
   }
   const LostRuns runs(options, lab, "program");
   if (options.see > 0) {

@@ -95,13 +95,13 @@ class CourseGrader {
 Result<void> check_course_options(const GradeOptions& options) {
   if (options.folder.empty() || !options.files.empty() || !options.program.empty()) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text(
             "{}: several labs are graded only for a class; use `orrery grade {} --class DIRECTORY`",
             options.what, options.what));
   }
   if (!options.feedback.empty() || !options.code_scores.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "--feedback writes the pages of one lab; name that lab instead of " + options.what);
   }
   return {};
@@ -128,7 +128,7 @@ Result<std::vector<course::Lab>> labs_named_by(std::string_view what) {
     }
   }
   if (out.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "expected a lab, a track, several of them separated by commas, or `all`");
   }
   return out;

@@ -18,7 +18,7 @@ int grade_program(const GradeOptions& options, const course::Lab& lab, const std
 int grade_whole_submission(const GradeOptions& options, const course::Lab& lab);
 // Grades a class, and writes grade tables and feedback pages.
 int grade_class(const GradeOptions& options, const course::Lab& lab);
-// Resolves `all`, or labs and tracks separated by commas. Errors: WrongUse.
+// Resolves `all`, or labs and tracks separated by commas. Errors: NotFound or InvalidArgument.
 Result<std::vector<course::Lab>> labs_named_by(std::string_view what);
 // Grades a class in several labs, and writes one gradebook.
 int grade_course(const GradeOptions& options, const std::vector<course::Lab>& labs);

@@ -391,7 +391,7 @@ int lab(const LabOptions& options) {
   if (!course) return stopped(course.error());
   course->grant_script(user_capabilities());
   if (options.part > course->parts().size()) {
-    return stopped({Errc::WrongUse, text("--part: expected a part of \"{}\", from 1 to {}",
+    return stopped({Errc::InvalidArgument, text("--part: expected a part of \"{}\", from 1 to {}",
                                          course->title(), course->parts().size())});
   }
   const platform::DeferredHangup hangup;

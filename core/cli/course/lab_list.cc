@@ -44,7 +44,7 @@ int list_labs() {
   const std::vector<course::Track> tracks = course::course_map(course::all_labs());
   if (tracks.empty()) {
     return stopped(
-        {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
+        {Errc::NotFound, "cannot find the directory labs; give the path of a lab's directory"});
   }
   for (const course::Track& track : tracks) {
     out(text("{}{}\n", &track == &tracks.front() ? "" : "\n", track.title));

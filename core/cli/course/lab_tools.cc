@@ -28,7 +28,7 @@ std::string seconds_since(std::chrono::steady_clock::time_point begin) {
 Result<void> check_starter_output(const StarterOptions& options, const course::Lab& lab,
                                   const course::NamedFiles& files) {
   if (platform::is_same_file(options.to, lab.folder)) {
-    return fail(Errc::WrongUse, text("{}: writing the students' copy here would overwrite the "
+    return fail(Errc::InvalidArgument, text("{}: writing the students' copy here would overwrite the "
                                      "original lab; name another directory",
                                      options.to));
   }
@@ -36,7 +36,7 @@ Result<void> check_starter_output(const StarterOptions& options, const course::L
   for (const auto& [name, bytes] : files) {
     const std::string file = text("{}/{}", options.to, name);
     if (platform::read_file(file).value_or(bytes) == bytes) continue;
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("{} differs from the starter code and would be replaced; name another "
                      "directory",
                      file));
@@ -56,7 +56,7 @@ int check_labs(const CheckLabOptions& options) {
   }
   if (labs.empty()) {
     return stopped(
-        {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
+        {Errc::NotFound, "cannot find the directory labs; give the path of a lab's directory"});
   }
   const auto begin = std::chrono::steady_clock::now();
   std::size_t points = 0;

@@ -107,7 +107,7 @@ Result<course::function_grader::CodeGrade> grade_here(const course::raft_grader:
   ::setenv("TMPDIR", folder.c_str(), 1);
   std::vector<std::string> lines = start_lines(folder);
   if (lines.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "the submission's file `start` must contain the command that starts a member, such "
                 "as: python3 node.py");
   }
@@ -117,7 +117,7 @@ Result<course::function_grader::CodeGrade> grade_here(const course::raft_grader:
   lines.pop_back();
   for (const std::string& line : lines) {
     const std::string trouble = make_program(line, folder, languages);
-    if (!trouble.empty()) return fail(Errc::WrongUse, trouble);
+    if (!trouble.empty()) return fail(Errc::InvalidArgument, trouble);
   }
   // These are lifetime limits of every process started from here on.
   platform::set_limit(RLIMIT_CPU, 120);

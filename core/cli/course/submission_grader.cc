@@ -130,11 +130,11 @@ Result<SubmissionGrader> SubmissionGrader::make(const GradeOptions& options, con
   if (const auto read = out.read_code_scores(); !read) return fail(read.error());
   out.choose_what_counts(all);
   if (!options.program.empty() && out.stage_ == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("lab {} does not grade a program; only labs 21 to 28 do", lab.name));
   }
   if (out.counts_code_ && out.code_name().empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("--count {}: lab {} has no programming exercise to count toward the grade",
                      options.count, lab.name));
   }

@@ -99,7 +99,7 @@ Result<linearizability::History> history_in(const std::string& file, const std::
   if (!run) return fail(run.error());
   linearizability::History out = linearizability::history_of(*run);
   if (!out.operations.empty()) return out;
-  return fail(Errc::WrongUse, text("{}: this run contains no key requests from external clients, "
+  return fail(Errc::InvalidArgument, text("{}: this run contains no key requests from external clients, "
                                    "so there is no history to check",
                                    file));
 }

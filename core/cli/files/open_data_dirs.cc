@@ -36,7 +36,7 @@ int open_members(const std::vector<std::string>& paths) {
   const auto found = importer::read_members(places->members);
   if (!found) return stopped(found.error());
   out(importer::to_text(*found));
-  if (!found->refusal.empty()) return stopped({Errc::WrongUse, found->refusal});
+  if (!found->refusal.empty()) return stopped({Errc::InvalidArgument, found->refusal});
   return found->account.findings.empty() ? kHolds : kDoesNotHold;
 }
 

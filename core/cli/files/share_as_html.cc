@@ -53,7 +53,7 @@ int share(const ShareOptions& options) {
   if (!run) return stopped(run.error());
   Result<sim::Timeline> timeline = std::move(run->timeline);
   if (options.at && *options.at > timeline->position()) {
-    return stopped({Errc::WrongUse,
+    return stopped({Errc::InvalidArgument,
                     text("--at {}: the run has only {} steps", *options.at, timeline->position())});
   }
   const std::string data = course::data_within(*timeline);

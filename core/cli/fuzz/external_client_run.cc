@@ -76,7 +76,7 @@ Result<script::Condition> condition_in(const std::string& line) {
   const auto* plain = get_if<script::PlainCommand>(&command->body);
   if (plain == nullptr || plain->row->name != "when") {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text("expected a conditional fault (a line that begins with `when`), found {}", line));
   }
   return script::condition_of(plain->arguments);

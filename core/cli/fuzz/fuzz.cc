@@ -54,7 +54,7 @@ Result<Seeds> seeds_of(std::string_view words) {
   const auto last = dots == words.npos ? first : whole_number(words.substr(dots + 2));
   // The size of the whole 64-bit range does not fit in 64 bits.
   if (first && last && *first <= *last && *last - *first < UINT64_MAX) return Seeds{*first, *last};
-  return fail(Errc::WrongUse, text("--seeds {}: expected A..B, such as 1..200", words));
+  return fail(Errc::InvalidArgument, text("--seeds {}: expected A..B, such as 1..200", words));
 }
 
 double at_share(std::vector<double> times, double share) {
@@ -326,7 +326,7 @@ int merge(const FuzzCommand& command) {
   if (!merged) return stopped(merged.error());
   if (command.coverage && merged->coverage.empty()) {
     return stopped(
-        {Errc::WrongUse,
+        {Errc::InvalidArgument,
          "--coverage: the reports have no coverage data; run each shard with --coverage --json"});
   }
   for (const ReportedFind& find : merged->violations) out(find.line + "\n");
@@ -356,10 +356,10 @@ Result<void> read_words(FuzzCommand& command) {
     command.options.budget = command.go_raft.empty() ? kOfPrograms : 1;  // 1 is one scenario
   }
   if (command.options.budget == 0) {
-    return fail(Errc::WrongUse, "--budget 0: expected at least 1 step per seed");
+    return fail(Errc::InvalidArgument, "--budget 0: expected at least 1 step per seed");
   }
   if (command.workers && (*command.workers == 0 || *command.workers > kMostWorkers)) {
-    return fail(Errc::WrongUse, text("--workers {}: expected a number from 1 to {}",
+    return fail(Errc::InvalidArgument, text("--workers {}: expected a number from 1 to {}",
                                      *command.workers, kMostWorkers));
   }
   if (!command.only.empty()) {
@@ -369,12 +369,12 @@ Result<void> read_words(FuzzCommand& command) {
   }
   for (const std::string& words : command.invariants) {
     auto invariant = script::parse_invariant(words);
-    if (!invariant) return fail(Errc::WrongUse, text("--invariant: {}", invariant.error().detail));
+    if (!invariant) return fail(Errc::InvalidArgument, text("--invariant: {}", invariant.error().detail));
     command.options.invariants.own.push_back(*std::move(invariant));
   }
   const std::string& alone = command.options.invariants.alone;
   if (!alone.empty() && find_invariant(alone) == nullptr) {
-    return fail(Errc::WrongUse, text("--violates {}: expected the name of an invariant from "
+    return fail(Errc::InvalidArgument, text("--violates {}: expected the name of an invariant from "
                                      "docs/invariants.md, such as StateEq",
                                      alone));
   }
@@ -391,7 +391,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
   if (const auto writable = platform::check_output_folder(command.save); !writable)
     return stopped(writable.error());
   if (command.coverage && !(command.client.empty() && command.options.program.empty())) {
-    return stopped({Errc::WrongUse,
+    return stopped({Errc::InvalidArgument,
                     "--coverage measures branch coverage of Orrery's own etcd implementation "
                     "during ordinary fuzzing, so it cannot be used with --program or --client"});
   }

@@ -85,7 +85,7 @@ Result<Judged> judge_printed(const std::string& printed) {
   const auto history = linearizability::read_history("the program's output", printed);
   if (!history) return fail(history.error());
   if (!linearizability::has_response(*history)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "the program printed no history: expected one line per invocation and per "
                 "response, such as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
   }
@@ -239,7 +239,7 @@ int fuzz_with_client(const FuzzCommand& asked) {
   const auto first = try_client(command.client, config, {});
   if (!first) return stopped(first.error());
   if (!first->has_ended) {
-    return stopped({Errc::WrongUse,
+    return stopped({Errc::LimitExceeded,
                     text("the program did not exit within {} s, although no fault was injected",
                          kMostSeconds)});
   }
@@ -248,7 +248,7 @@ int fuzz_with_client(const FuzzCommand& asked) {
   if (usual && usual->order == linearizability::Order::None)
     return report_finding(command, "", *first, *usual);
   if (first->exit_status != 0) {
-    return stopped({Errc::WrongUse, text("the program exited with status {}, although no fault was "
+    return stopped({Errc::InvalidArgument, text("the program exited with status {}, although no fault was "
                                          "injected",
                                          first->exit_status)});
   }

@@ -26,7 +26,7 @@ Result<void> choose_go_raft(FuzzCommand& command) {
   const fuzz::FuzzOptions& options = command.options;
   if (!options.program.empty() || !command.client.empty() || command.coverage ||
       !(options.bugs + options.without + options.preset + options.release).empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "--go-raft runs your Raft in place of Orrery's etcd, so it cannot be used with "
                 "--program, --client, --coverage, --bug, --without, --preset or --as");
   }

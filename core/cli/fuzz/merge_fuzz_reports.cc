@@ -66,7 +66,7 @@ Result<void> take_coverage(Merge& merge, const std::string& file, const Json& li
     return {};
   }
   if (add_coverage(merge.out.coverage, *coverage)) return {};
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               text("{} and {} have incompatible coverage data; run every shard with the same build "
                    "of Orrery, and pass --coverage to all shards or to none",
                    merge.first, file));
@@ -90,13 +90,13 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
                           .seeds = line.value("range", ""),
                           .shards = shard->of};
   if (merge.campaign && *merge.campaign != campaign) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{} and {} come from fuzzing runs with different options: {}; {}", merge.first,
                      file, to_text(*merge.campaign), to_text(campaign)));
   }
   const auto [known, is_new] = merge.parts.emplace(shard->no, file);
   if (!is_new) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{} and {} are both reports of shard {} of {}; give each shard only once",
                      known->second, file, shard->no, shard->of));
   }
@@ -176,7 +176,7 @@ Result<Shard> parse_shard(const std::string& word) {
   const auto of = whole_number(word.substr(slash + 1));
   if (slash != word.npos && no && of && *no >= 1 && *no <= *of) return Shard{*no, *of};
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidArgument,
       text("--shard {}: expected K/N, such as 2/8 for the second of eight shards", quoted(word)));
 }
 

@@ -18,7 +18,7 @@ struct Shard {
   std::uint64_t of = 1;
 };
 
-// "2/8". Errors: WrongUse.
+// "2/8". Errors: InvalidArgument.
 Result<Shard> parse_shard(const std::string& word);
 
 struct MergedFuzzReport {

@@ -46,7 +46,7 @@ Result<ProbedLine> line_named(const std::string& place) {
   named.line = whole_number<std::size_t>(place.substr(colon + 1)).value_or(0);
   if (colon == std::string::npos || named.line == 0 ||
       !platform::file_exists(place.substr(0, colon))) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("--at {}: expected a source file and a line, such as node.py:42", place));
   }
   named.file = platform::real_path(place.substr(0, colon));
@@ -72,7 +72,7 @@ Result<ProbedLine> find_handler(RealDebugger debugger, const std::vector<std::st
   if (handler) return *handler;
   const std::string_view advice = compile_advice(debugger);
   return fail(
-      Errc::WrongUse,
+      Errc::NotFound,
       text("the debugger saw no line of the program run in step {}. {}{}Run this command in "
            "the program's folder, and check that the program gets that far: --events FILE "
            "writes its input",
@@ -86,7 +86,7 @@ Result<std::vector<std::string>> command_to_debug(const DebugOptions& options,
   std::vector<std::string> words = node_runner::words_of(program);
   if (!words.empty() && (options.trust || course::is_own_program(program))) return words;
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidState,
       text("the run names the program {}, which you have not started in this folder before, "
            "and a debugger runs it without the sandbox. Give the command after --, or use --trust",
            json_string(program)));
@@ -102,7 +102,7 @@ int debug(const DebugOptions& options) {
   const std::string& program = timeline->config().program;
   if (external_node::is_go_raft(program)) {
     return stopped(
-        {Errc::WrongUse,
+        {Errc::Unsupported,
          text(
              "a Go Raft runs as WebAssembly, which Delve cannot debug. The window shows its lines, "
              "variables and goroutines: orrery-gui {}",

@@ -103,7 +103,7 @@ Result<void> run_debugger(RealDebugger debugger, const DebuggerPlan& plan,
       plan.file.empty() ? platform::ProgramStreams::Silenced : platform::ProgramStreams::Inherited;
   const auto ended = platform::run_in_foreground(call.words, streams);
   if (ended) return {};
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("{}; install it ({}), or write the events to a file with --events FILE",
                    ended.error().detail, call.to_install));
 }
@@ -142,7 +142,7 @@ std::string_view compile_advice(RealDebugger debugger) {
 
 Result<std::string> probe_under(RealDebugger debugger, const DebuggerPlan& plan) {
   const platform::TempDirectory temporary;
-  if (temporary.folder().empty()) return fail(Errc::WrongUse, "no temporary folder could be made");
+  if (temporary.folder().empty()) return fail(Errc::InvalidState, "no temporary folder could be made");
   const std::string folder = temporary.folder() + "/";
   return run_debugger(debugger, plan, folder).and_then([&] {
     return platform::read_file(folder + "lines");
@@ -151,7 +151,7 @@ Result<std::string> probe_under(RealDebugger debugger, const DebuggerPlan& plan)
 
 Result<void> stop_under(RealDebugger debugger, const DebuggerPlan& plan) {
   const platform::TempDirectory temporary;
-  if (temporary.folder().empty()) return fail(Errc::WrongUse, "no temporary folder could be made");
+  if (temporary.folder().empty()) return fail(Errc::InvalidState, "no temporary folder could be made");
   return run_debugger(debugger, plan, temporary.folder() + "/");
 }
 

@@ -27,14 +27,14 @@ std::size_t last_reply_until(const sim::Timeline& timeline, std::size_t step) {
 Result<std::size_t> reply_step_for(const sim::Timeline& timeline, std::size_t step) {
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   if (step > length) {
-    return fail(Errc::WrongUse, text("there is no step {}; the run has {} steps", step, length));
+    return fail(Errc::NotFound, text("there is no step {}; the run has {} steps", step, length));
   }
   if (step > 0 && replying_member(timeline, step) != 0) return step;
   if (step > 0 && step < length && replying_member(timeline, step + 1) != 0) return step + 1;
   const std::size_t earlier = last_reply_until(timeline, step == 0 ? length : step);
-  if (earlier == 0) return fail(Errc::WrongUse, "no program has handled an event by that step");
+  if (earlier == 0) return fail(Errc::InvalidState, "no program has handled an event by that step");
   if (step == 0) return earlier;
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidState,
               text("no program runs in step {} ({}); the last one that ran before it is n{}, in "
                    "step {}",
                    step, sim::to_text(timeline.action_before(step)),
@@ -58,7 +58,7 @@ std::vector<std::string> events_of_others(const sim::World& world, std::uint32_t
 
 Result<RecordedEvents> events_until(sim::Timeline timeline, std::size_t step) {
   if (timeline.config().program.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "this run's members are Orrery's own, so there is no program to debug; open it "
                 "with orrery-gui and use the Source layout");
   }

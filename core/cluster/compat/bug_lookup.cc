@@ -33,13 +33,13 @@ std::string_view similar_bug_name(std::string_view word) {
 
 tl::unexpected<Error> no_such_bug(std::string_view word) {
   if (const auto number = issue_number_in(word)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("there is no bug switch for etcd issue #{}; `orrery bugs` lists the issues "
                      "that have one",
                      *number));
   }
   const std::string_view similar = similar_bug_name(word.substr(0, kExcerpt * 2));
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("there is no bug switch named {}; {}`orrery bugs` lists them", quoted(word),
                    similar.empty() ? "" : text("did you mean {}? ", similar)));
 }

@@ -16,7 +16,7 @@ namespace orrery::server {
 std::optional<std::uint64_t> issue_number_in(std::string_view word);
 
 // Returns at least one bug, in the museum's order. One issue can have several switches.
-// Errors: WrongUse, suggesting a name only if one is close.
+// Errors: NotFound, suggesting a name only if one is close.
 Result<std::vector<const BugRow*>> find_bugs(std::string_view word);
 
 }  // namespace orrery::server

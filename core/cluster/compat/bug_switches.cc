@@ -82,7 +82,7 @@ Result<BugSet> with_needs(BugSet bugs) {
     for (const Bug other : row_of(one).bars.list()) {
       if (!bugs.has(other)) continue;
       return fail(
-          Errc::WrongUse,
+          Errc::InvalidArgument,
           text("the bugs {} and {} cannot be enabled together, because no etcd release had both",
                to_text(one), to_text(other)));
     }
@@ -93,7 +93,7 @@ Result<BugSet> with_needs(BugSet bugs) {
 Result<void> check_fits(const BugSet& bugs, Version version) {
   for (const Bug one : bugs.list()) {
     if (has_line(row_of(one), version)) continue;
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("the bug {} exists only in etcd {}, so it cannot be enabled in {}",
                      to_text(one), lines_text(row_of(one)), to_text(version)));
   }
@@ -104,7 +104,7 @@ Result<Version> fitting_version(const BugSet& bugs) {
   for (const Version version : kLines) {
     if (check_fits(bugs, version)) return version;
   }
-  return fail(Errc::WrongUse, text("the bugs {} cannot be enabled together, because no minor "
+  return fail(Errc::InvalidArgument, text("the bugs {} cannot be enabled together, because no minor "
                                    "version of etcd had all of them",
                                    to_text(bugs)));
 }
@@ -128,7 +128,7 @@ Result<Preset> preset_of(std::string_view name, std::uint32_t members) {
     return Preset{.release = named->release,
                   .members = std::vector<BugSet>(members, known_bugs_of(named->release))};
   }
-  return fail(Errc::WrongUse, text("there is no preset named {}; a preset selects known bugs, and "
+  return fail(Errc::NotFound, text("there is no preset named {}; a preset selects known bugs, and "
                                    "must be one of {}, or any etcd release from 3.4 to 3.7",
                                    quoted(name), joined({kPresets.begin(), kPresets.end()}, ", ")));
 }

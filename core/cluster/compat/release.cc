@@ -31,7 +31,7 @@ const Line& line_of(Version version) {
 
 tl::unexpected<Error> no_release(std::string_view word) {
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidArgument,
       text("expected an etcd release from 3.4 to 3.7, such as v3.6.0, found {}", quoted(word)));
 }
 

@@ -242,7 +242,7 @@ Result<SafetyRule> parse_safety_rule(std::string_view name) {
   const auto closest = std::ranges::min_element(
       safety::kRows, {}, [&](const SafetyRuleRow& row) { return letters_apart(name, row.name); });
   if (closest->name == name) return closest->rule;
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("there is no safety rule named {}; did you mean {}? `orrery rules` lists them",
                    quoted(name), closest->name));
 }
@@ -263,7 +263,7 @@ Result<std::vector<SafetyRuleSet>> parse_omitted_rules(std::string_view list,
     const std::uint32_t no =
         member.starts_with('n') ? whole_number<std::uint32_t>(member.substr(1)).value_or(0) : 0;
     if (no < 1 || no > members) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("{}: expected a member from n1 to n{} after the @", quoted(item), members));
     }
     out[no - 1].set(*rule, true);

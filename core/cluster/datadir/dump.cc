@@ -152,7 +152,7 @@ Bytes joined_blocks(const Sequence<Blob>& blocks) {
 
 Result<bool> dump_logs(const disk::Disk& disk, const Sink& sink) {
   if (!wal::exists(disk, kWalDir)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "the data directory has no WAL: expected at least one .wal file in member/wal");
   }
   bool is_sound = true;

@@ -57,7 +57,7 @@ Result<rpc::InternalRequest> from_v2(const rpc::V2Request& request) {
   }
   const auto member = member_of(request.path);
   if (request.method != "PUT" || !member) {
-    return fail(Errc::WrongUse, text("the v2 API request {} {} is not supported; only v2 requests "
+    return fail(Errc::InvalidArgument, text("the v2 API request {} {} is not supported; only v2 requests "
                                      "that set member attributes or the cluster version are",
                                      request.method, request.path));
   }

@@ -116,7 +116,7 @@ Result<Identity> follow_membership(const disk::Disk& disk, Members& former) {
     }
   }
   if (!has_metadata) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "member/wal has no WAL metadata record, so the member and cluster IDs are unknown");
   }
   for (auto& [id, member] : members) out.members.push_back(std::move(member));

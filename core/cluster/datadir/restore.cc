@@ -43,7 +43,7 @@ Result<Plan> plan_cluster(const RestoreOptions& options) {
     if (peer.name == options.name) plan.self = id;
   }
   if (plan.self == NodeId(0)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("--initial-cluster does not list the member {}", options.name));
   }
   return plan;
@@ -65,7 +65,7 @@ Result<void> bump_revision(backend::Backend& backend, std::int64_t amount) {
                   latest = mvcc::decode_bucket_key(key).value_or(mvcc::BucketKey{}).revision.main;
                 });
   if (latest < 0 || amount > INT64_MAX / 2 - latest) {
-    return fail(Errc::WrongUse, text("--bump-revision {} would overflow the revision; the "
+    return fail(Errc::InvalidArgument, text("--bump-revision {} would overflow the revision; the "
                                      "snapshot's revision plus this amount must be below 2^62",
                                      amount));
   }
@@ -132,7 +132,7 @@ Result<std::vector<RestoreOptions::Peer>> parse_cluster(std::string_view words) 
     const std::string_view word = words.substr(0, comma);
     const std::size_t equals = word.find('=');
     if (equals == 0 || equals == std::string_view::npos || equals + 1 == word.size()) {
-      return fail(Errc::WrongUse, text("expected NAME=URL,..., found {}", quoted(word)));
+      return fail(Errc::InvalidArgument, text("expected NAME=URL,..., found {}", quoted(word)));
     }
     out.push_back(
         {.name = std::string(word.substr(0, equals)), .url = std::string(word.substr(equals + 1))});

@@ -61,7 +61,7 @@ Result<BytesView> checked_db(BytesView file, bool needs_hash) {
   if (!has_hash) {
     if (!needs_hash) return file;
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text("no SHA-256 at the end of the snapshot ({} bytes): a file copied out of a data "
              "directory needs --skip-hash-check",
              file.size()));

@@ -103,7 +103,7 @@ std::optional<Bytes> encoded(const Result<T>& decoded) {
 std::optional<Bytes> re_encode_request(BytesView payload) {
   const auto request = decode_payload(payload);
   if (!request) {
-    if (request.error().code != Errc::WrongUse) return std::nullopt;
+    if (request.error().code != Errc::InvalidArgument) return std::nullopt;
     return Bytes(payload);
   }
   return encode_payload(is_v2_request(payload) ? StorageVersion::V3_4 : StorageVersion::V3_6,

@@ -58,12 +58,12 @@ class Planner {
             },
             [](const rpc::CompactionRequest&) {
               return Result<void>(fail(
-                  Errc::WrongUse,
+                  Errc::InvalidArgument,
                   "a compaction cannot run as a transaction; it must be scheduled separately"));
             },
             [](const auto& /*other_service*/) {
               return Result<void>(
-                  fail(Errc::WrongUse,
+                  fail(Errc::InvalidArgument,
                        "the MVCC store can execute only range, put, delete and txn requests"));
             },
         },

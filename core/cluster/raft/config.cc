@@ -15,7 +15,7 @@ std::array<switches::NamedSwitch, 5> Bugs::named() const {
 }
 
 Result<void> validate(const Config& config) {
-  const auto wrong = [](const char* why) { return fail(Errc::WrongUse, why); };
+  const auto wrong = [](const char* why) { return fail(Errc::InvalidArgument, why); };
   if (config.id == kNobody) return wrong("cannot use none as id");
   if (is_storage_thread(config.id)) return wrong("cannot use local target as id");
   if (config.heartbeat_ticks <= 0) return wrong("heartbeat tick must be greater than 0");

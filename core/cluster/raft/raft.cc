@@ -127,10 +127,10 @@ void Raft::tick(const Io& io) {
 
 Result<void> Raft::step(const Io& io, const Message& m) {
   if (is_local(m.type) && !is_storage_thread(m.from)) {
-    return fail(Errc::WrongUse, "raft: cannot step raft local message");
+    return fail(Errc::InvalidArgument, "raft: cannot step raft local message");
   }
   if (is_answer(m.type) && !is_storage_thread(m.from) && !state_.cluster.is_member(m.from)) {
-    return fail(Errc::WrongUse, "raft: cannot step as peer not found");
+    return fail(Errc::InvalidArgument, "raft: cannot step as peer not found");
   }
   return raft::step(state_, io, m);
 }

@@ -50,7 +50,7 @@ void Storage::append(const std::vector<raftpb::Entry>& entries) {
 }
 
 Result<void> Storage::apply_snapshot(raftpb::Snapshot snapshot) {
-  if (snapshot_.index >= snapshot.index) return fail(Errc::WrongUse, kOutOfDate);
+  if (snapshot_.index >= snapshot.index) return fail(Errc::InvalidArgument, kOutOfDate);
   compacted_index_ = snapshot.index;
   compacted_term_ = snapshot.term;
   entries_.clear();
@@ -59,7 +59,7 @@ Result<void> Storage::apply_snapshot(raftpb::Snapshot snapshot) {
 }
 
 Result<void> Storage::create_snapshot(Index index, raftpb::ConfState conf_state, Blob data) {
-  if (index <= snapshot_.index) return fail(Errc::WrongUse, kOutOfDate);
+  if (index <= snapshot_.index) return fail(Errc::InvalidArgument, kOutOfDate);
   const auto at_index = term(index);
   if (!at_index) return fail(at_index.error());
   snapshot_ = {std::move(data), std::move(conf_state), index, *at_index};

@@ -300,7 +300,7 @@ Result<CrashPoint> find_crash_point(std::string_view name) {
   }
   if (!point.places.empty()) return point;
   const std::string known = joined(crash_point_names(), ", ");
-  return fail(Errc::WrongUse, text("there is no crash point {}; expected one of {}", name, known));
+  return fail(Errc::NotFound, text("there is no crash point {}; expected one of {}", name, known));
 }
 
 bool is_at(const Member& member, const LaneId& lane, const CrashPoint& point,
@@ -323,21 +323,21 @@ bool can_return(std::string_view name) {
 Result<void> check_failpoint(std::string_view name, const FailpointTerm& term) {
   const bool is_phase = find_crash_point(name).has_value();
   if (!is_phase && !can_return(name)) {
-    return fail(Errc::WrongUse, text("there is no failpoint {}; expected one of {}, {}", name,
+    return fail(Errc::NotFound, text("there is no failpoint {}; expected one of {}, {}", name,
                                      kReturning.back(), joined(crash_point_names(), ", ")));
   }
   const bool returns = term.kind == FailpointTerm::Kind::Return;
   if (returns && !can_return(name)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("the failpoint {} does not support `return`; use sleep or panic "
                      "there, or use `return` with one of {}",
                      name, joined({kReturning.begin(), kReturning.end()}, ", ")));
   }
   if (!is_phase && !returns && term.kind != FailpointTerm::Kind::Off) {
-    return fail(Errc::WrongUse, text("the failpoint {} supports only `return` and `off`", name));
+    return fail(Errc::Unsupported, text("the failpoint {} supports only `return` and `off`", name));
   }
   if (parse_failpoint_term(to_text(term)) != term) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("a gofail failpoint cannot be set to {}: a sleep must last from 0 to 8760h, "
                      "and the text given to `return` or `panic` must be printable ASCII without "
                      "quotes or backslashes",

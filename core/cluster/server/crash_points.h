@@ -46,7 +46,7 @@ struct CrashPoint {
   friend bool operator==(const CrashPoint&, const CrashPoint&) = default;
 };
 
-// Fails with WrongUse for an unknown name, and lists the valid ones.
+// Fails with NotFound for an unknown name, and lists the valid ones.
 Result<CrashPoint> find_crash_point(std::string_view name);
 std::vector<std::string> crash_point_names();
 // Reports whether the phase that this lane runs next is at the crash point.
@@ -57,7 +57,7 @@ bool is_at_failpoint(const Member& member, const LaneId& lane, std::string_view 
                      const Settings& settings);
 // Reports whether the failpoint has code to run for the term `return`.
 bool can_return(std::string_view name);
-// Errors: WrongUse, if there is no such failpoint or the term would have no effect on it.
+// Errors: NotFound, Unsupported or InvalidArgument, if there is no such failpoint or the term would have no effect on it.
 Result<void> check_failpoint(std::string_view name, const FailpointTerm& term);
 
 }  // namespace orrery::server

@@ -77,11 +77,11 @@ Result<void> set_flag(ServerOptions& options, const ServerFlag& flag) {
     if (row.name == flag.name) expected = read_flag_value(in_etcd_units(flag), options.*field);
   });
   if (!expected) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("the simulator has no setting for the flag {}", excerpt("--" + flag.name)));
   }
   if (!expected->empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("expected {} for --{}, found {}",
                      counts_milliseconds(flag.name) ? "whole milliseconds (1000 or 1s)" : *expected,
                      flag.name, excerpt(flag.value)));
@@ -231,11 +231,11 @@ Result<Settings> with_flags(const Settings& settings, const ServerFlags& flags) 
     if (const auto set = set_flag(options, flag); !set) return fail(set.error());
   }
   if (std::string problem = option_problem(options); !problem.empty()) {
-    return fail(Errc::WrongUse, std::move(problem));
+    return fail(Errc::InvalidArgument, std::move(problem));
   }
   auto out = with_options(settings, options);
   if (out) return out;
-  return fail(Errc::WrongUse, text("expected a duration, or a number of hours or revisions, for "
+  return fail(Errc::InvalidArgument, text("expected a duration, or a number of hours or revisions, for "
                                    "--auto-compaction-retention, found {}",
                                    excerpt(options.auto_compaction_retention)));
 }

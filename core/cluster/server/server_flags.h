@@ -185,7 +185,7 @@ struct ServerFlag {
 using ServerFlags = std::vector<ServerFlag>;
 
 // Returns the settings with these flags changed. Unlike in etcd, --compact-hash-check-time also enables the check.
-// Errors: WrongUse, naming the flag that is unknown or has an impossible value.
+// Errors: Unsupported or InvalidArgument, naming the flag that is unknown or has an impossible value.
 Result<Settings> with_flags(const Settings& settings, const ServerFlags& flags);
 // Returns the flags that turn the default settings into these, as far as flags can.
 ServerFlags flags_of(const Settings& settings);

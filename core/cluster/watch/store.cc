@@ -91,7 +91,7 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
   const bool has_keys =
       watcher.is_single() || watcher.is_open_ended() || watcher.key < watcher.range_end;
   if (!guards(has_keys, "the watched key range is not empty") || half == nullptr || half->closed) {
-    return fail(Errc::WrongUse, "mvcc: watcher range is empty");
+    return fail(Errc::InvalidArgument, "mvcc: watcher range is empty");
   }
   WatcherKey who{stream, request.watch_id};
   if (who.id == kAutoWatchId) {
@@ -99,7 +99,7 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
     half->next_id = who.id + 1;
   } else if (!guards(!watchers_.contains(who), "the watch ID is not in use on this stream",
                      {{"watch id", who.id}})) {
-    return fail(Errc::WrongUse, "mvcc: duplicate watch ID provided on the WatchStream");
+    return fail(Errc::InvalidArgument, "mvcc: duplicate watch ID provided on the WatchStream");
   }
   // A synced watcher gets only new events, so one that starts in the past would miss the rest (etcd's watch).
   const bool synced = guards.rule(

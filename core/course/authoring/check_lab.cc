@@ -65,7 +65,7 @@ class Checker {
     if (!play) return fail(play.error());
     commands_ = commands_of(play->script());
     if (commands_.empty()) {
-      return fail(Errc::WrongUse, text("{}: the script has no commands; `orrery lab new NAME` "
+      return fail(Errc::InvalidArgument, text("{}: the script has no commands; `orrery lab new NAME` "
                                        "writes a lab to start from",
                                        lab_.scenario()));
     }

@@ -87,13 +87,13 @@ bool is_good_name(std::string_view name) {
 
 Result<std::string> make_lab(const std::string& name) {
   if (!is_good_name(name)) {
-    return fail(Errc::WrongUse, text("expected a name of lowercase letters, digits and dashes "
+    return fail(Errc::InvalidArgument, text("expected a name of lowercase letters, digits and dashes "
                                      "(such as lost-update), found {}",
                                      quoted(name)));
   }
   int number = 1;
   for (const Lab& one : all_labs()) {
-    if (one.name == name) return fail(Errc::WrongUse, one.folder + " already exists");
+    if (one.name == name) return fail(Errc::InvalidState, one.folder + " already exists");
     number = std::max(number, one.number + 1);
   }
   // The installed labs are left untouched. The user's own labs start in the working directory.

@@ -157,13 +157,13 @@ Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
     if (platform::folder_exists(folder + name)) known += (known.empty() ? "" : ", ") + name;
   }
   if (known.empty()) {
-    return fail(Errc::WrongUse, text("lab {} does not ask for a Raft implementation, so it has no "
+    return fail(Errc::Unsupported, text("lab {} does not ask for a Raft implementation, so it has no "
                                      "starter program; use lab 21",
                                      lab.name));
   }
   if (language.empty() || !platform::folder_exists(folder + language)) {
     return fail(
-        Errc::WrongUse,
+        Errc::NotFound,
         text("there is no starter code for the language {}; expected one of {}", language, known));
   }
   NamedFiles out;

@@ -205,7 +205,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
 }
 
 tl::unexpected<Error> refusal(const Sources& sources, const std::string& why) {
-  return fail(Errc::WrongUse, text("{}: {}", sources.file, why));
+  return fail(Errc::InvalidArgument, text("{}: {}", sources.file, why));
 }
 
 tl::unexpected<Error> refusal_of_include(const Sources& sources, const std::string& foreign) {
@@ -279,7 +279,7 @@ tl::unexpected<Error> compile_failure(const Sources& sources, const Toolchain& t
   }
   const std::string foreign = foreign_file_in_report(report, copy, tools);
   if (!foreign.empty()) return refusal_of_include(sources, foreign);
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               text("{}:{}", sources.file, first_error(report, sources.name, source)));
 }
 
@@ -329,7 +329,7 @@ Result<void> compile_for_page(const Sources& sources) {
                                           sandbox_paths_of(sources, system_compiler_folders()));
   const bool is_made = done && done->how == platform::ProcessEnd::Exited && done->status == 0;
   if (is_made) return {};
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               text("{}: cannot link the web app's WebAssembly module: {}", sources.build,
                    done ? first_line_with_error(done->printed) : "no clang++-19"));
 }

@@ -104,7 +104,7 @@ class Finder {
   Result<void> add_archive(const std::string& path, const std::string& shown) {
     if (depth_ == kMostNested) {
       return fail(
-          Errc::WrongUse,
+          Errc::LimitExceeded,
           "the submission has too many levels of archives inside archives; unpack it first");
     }
     // The outermost archive may hold a whole class.
@@ -467,9 +467,9 @@ Result<Download> read_download(const std::string& place, const ExpectedWork& exp
     finder.add_folder(place, "");
   } else if (platform::is_packed(place)) {
     const auto added = finder.add_archive(place, "");
-    if (!added) return fail(Errc::WrongUse, text("{}: {}", place, added.error().detail));
+    if (!added) return fail(Errc::InvalidArgument, text("{}: {}", place, added.error().detail));
   } else {
-    return fail(Errc::WrongUse, text("{}: expected a directory or archive of submissions", place));
+    return fail(Errc::InvalidArgument, text("{}: expected a directory or archive of submissions", place));
   }
   Download out;
   std::vector<Found> found = classified(std::move(finder), expected, out);
@@ -496,7 +496,7 @@ Result<Download> read_submission(const std::vector<std::string>& places,
   Finder finder(expected);
   for (const std::string& place : places) {
     if (!platform::file_exists(place) && !platform::folder_exists(place)) {
-      return fail(Errc::WrongUse, place + ": there is no such file or directory");
+      return fail(Errc::NotFound, place + ": there is no such file or directory");
     }
     finder.add_named(place);
   }

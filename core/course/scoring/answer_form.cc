@@ -40,17 +40,17 @@ std::vector<std::string_view> answer_items(std::string_view answer) {
 Result<void> check_answer_form(const script::Ask& ask, std::string_view answer) {
   if (ask.sought.empty()) {
     if (script::choice_of(ask, answer) != 0) return {};
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("expected the number of one of the question's choices, from 1 to {}",
                      ask.choices.size()));
   }
   const std::vector<std::string_view> given = answer_items(answer);
-  if (given.empty()) return fail(Errc::WrongUse, "expected the value that the question asks for");
+  if (given.empty()) return fail(Errc::InvalidArgument, "expected the value that the question asks for");
   const std::vector<std::string_view> right = answer_items(ask.found);
   if (right.empty() || answer == "none") return {};
   for (const AnswerShape& kind : kAnswerKinds) {
     if (!std::ranges::all_of(right, kind.fits) || std::ranges::all_of(given, kind.fits)) continue;
-    return fail(Errc::WrongUse, text("expected {}, found {}; the question is still open",
+    return fail(Errc::InvalidArgument, text("expected {}, found {}; the question is still open",
                                      kind.expected, excerpt(answer)));
   }
   return {};

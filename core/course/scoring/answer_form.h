@@ -8,7 +8,7 @@
 
 namespace orrery::course {
 
-// Errors: WrongUse, if the answer is no choice, or not the kind of value that the question asks for.
+// Errors: InvalidArgument, if the answer is no choice, or not the kind of value that the question asks for.
 Result<void> check_answer_form(const script::Ask& ask, std::string_view answer);
 
 }  // namespace orrery::course

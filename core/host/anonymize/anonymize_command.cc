@@ -106,7 +106,7 @@ Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line) 
   const auto command = script::parse_command_text("", line);
   if (!command) return fail(command.error());
   if (script::arguments_of(command->body, "transfer") != nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "the run cannot be anonymized, because its `transfer` command (a bank transfer "
                 "between two keys) needs the stored values to remain numbers");
   }

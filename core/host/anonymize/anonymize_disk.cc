@@ -172,7 +172,7 @@ void write_file(disk::Disk& out, const std::string& path, BytesView bytes, std::
 
 Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
   if (datadir::holds_v2_content(disk)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "the data directory contains etcd v2 keys, which cannot be anonymized");
   }
   const std::vector<std::string> paths = disk.paths();

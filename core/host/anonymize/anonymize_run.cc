@@ -22,7 +22,7 @@ Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
   // A JWT has three parts and says who the user is.
   const std::size_t dot = token.find('.');
   if (dot != std::string::npos && token.find('.', dot + 1) != std::string::npos) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "the run's auth tokens are JWTs, whose user names cannot be anonymized");
   }
   const auto& known = words.all(Datum::Secret);
@@ -99,7 +99,7 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used
   if (!words) return fail(words.error());
   const bool has_data = !words->all(Datum::Key).empty() || !words->all(Datum::Value).empty();
   if (has_data && !timeline.config().program.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "the run cannot be anonymized, because its members are an external program "
                 "(cluster --program) that stores keys and values in its own format");
   }

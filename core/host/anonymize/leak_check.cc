@@ -101,7 +101,7 @@ class LeakSearch {
     }
     if (!found && least < kLeastInProse) found = find(decoded_words(words), kLeastInData, excuse);
     if (!found) return {};
-    return fail(Errc::WrongUse,
+    return fail(Errc::Internal,
                 text("anonymization is incomplete: the original text {} would remain in {}",
                      excerpt(*found), place));
   }

@@ -90,7 +90,7 @@ Result<Bytes> anonymized_bytes(Pseudonyms& words, BytesView bytes) {
   if (!message) return fail(message.error());
   if (wire::encode(*message) != bytes) {
     return fail(
-        Errc::WrongUse,
+        Errc::Unsupported,
         "a protobuf message has fields that Orrery does not know, so it cannot be anonymized");
   }
   MessageTexts(words).replace(*message);

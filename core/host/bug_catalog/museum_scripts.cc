@@ -69,7 +69,7 @@ Result<std::string> find_museum_script(std::string_view word) {
   }
   if (!found.empty()) return found;
   if (!rows) return fail(rows.error());
-  return fail(Errc::WrongUse, text("{} has no script for the bug {}", folder, rows->front()->name));
+  return fail(Errc::NotFound, text("{} has no script for the bug {}", folder, rows->front()->name));
 }
 
 bool is_issue_reference(std::string_view word) {

@@ -18,7 +18,7 @@ std::string museum_folder();
 std::string script_for(const server::BugRow& row);
 
 // Returns the path of the script that a word selects: a script's ID ("B11a"), or a bug in any spelling of
-// compat/bug_lookup.h. An issue that needs no bug switch has its script in the folder `reports`. Errors: WrongUse.
+// compat/bug_lookup.h. An issue that needs no bug switch has its script in the folder `reports`. Errors: NotFound.
 Result<std::string> find_museum_script(std::string_view word);
 
 // Whether the word can only mean a bug: it is an issue's URL, or a number too large for a lab.

@@ -98,7 +98,7 @@ Result<Symptom> parse_symptom(std::string_view word) {
     }
     known += (known.empty() ? "" : ", ") + std::string(kSymptoms.at(i).name);
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               text("expected one of the symptoms {}, or a symptom's number, found {}", known,
                    quoted(word)));
 }
@@ -110,7 +110,7 @@ Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
     const bool is_number = named.find_first_not_of("v.0123456789") == std::string::npos;
     const auto preset = server::preset_of(named, 1);
     if (!is_number || !preset) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("expected an etcd release from 3.4 to 3.7, such as v3.5.9, found {}",
                        quoted(named)));
     }

@@ -26,7 +26,7 @@ struct SymptomRow {
 };
 
 std::span<const SymptomRow> symptom_table();
-// Accepts a symptom's name or its number, counted from 1. Errors: WrongUse, listing the symptoms.
+// Accepts a symptom's name or its number, counted from 1. Errors: InvalidArgument, listing the symptoms.
 Result<Symptom> parse_symptom(std::string_view word);
 
 // The questions to ask, the most informative first.

@@ -131,7 +131,7 @@ std::string cached_path(const std::string& program, const std::string& release) 
 Result<std::string> cached_release(const std::string& program, const std::string& release) {
   const bool is_server = program == "etcd";
   if (!is_go_module(release)) {
-    return fail(Errc::WrongUse, text("cannot build etcd {}: only v3.5.0 and later can be built as "
+    return fail(Errc::Unsupported, text("cannot build etcd {}: only v3.5.0 and later can be built as "
                                      "Go modules; give the path of an etcd binary instead",
                                      release));
   }
@@ -183,7 +183,7 @@ Result<EtcdBinary> find_etcd(const std::string& name, const std::string& scratch
   constexpr std::string_view kLabel = "etcd Version: ";
   if (!output || !output->starts_with(kLabel)) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text("{}: expected an etcd binary or a release such as v3.5.16, but {}", name,
              output ? "its --version output names no etcd release" : output.error().detail));
   }

@@ -150,7 +150,7 @@ Result<std::string> go_condition(const script::Expression& condition) {
   GoConditionWriter writer(condition);
   std::string code = writer.at(condition.root());
   if (writer.unknown().empty()) return code;
-  return fail(Errc::WrongUse, text("Orrery cannot write {} in Go", writer.unknown()));
+  return fail(Errc::Unsupported, text("Orrery cannot write {} in Go", writer.unknown()));
 }
 
 }  // namespace orrery::cli

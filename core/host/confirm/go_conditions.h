@@ -8,7 +8,7 @@
 
 namespace orrery::cli {
 
-// Errors: WrongUse, naming the first term that the test cannot evaluate.
+// Errors: Unsupported, naming the first term that the test cannot evaluate.
 Result<std::string> go_condition(const script::Expression& condition);
 
 }  // namespace orrery::cli

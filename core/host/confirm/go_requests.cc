@@ -279,7 +279,7 @@ class GoCallWriter {
 Result<std::string> go_call(const std::string& client, const rpc::Request& request,
                             const rpc::Response* model, GoIdNames& names) {
   std::string call = GoCallWriter(client, model, names).of(request);
-  if (call.empty()) return fail(Errc::WrongUse, "Orrery cannot write this request in Go");
+  if (call.empty()) return fail(Errc::Unsupported, "Orrery cannot write this request in Go");
   return call;
 }
 

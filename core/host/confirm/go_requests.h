@@ -17,7 +17,7 @@ struct GoIdNames {
 };
 
 // Returns an expression that yields a response and an error. `client` is an expression for a *clientv3.Client. An ID
-// that `model`, the model's response, introduces is added to `names`. Errors: WrongUse.
+// that `model`, the model's response, introduces is added to `names`. Errors: Unsupported.
 Result<std::string> go_call(const std::string& client, const rpc::Request& request,
                             const rpc::Response* model, GoIdNames& names);
 // Returns the key and the options of Watch().

@@ -21,7 +21,7 @@ namespace orrery::cli {
 namespace {
 
 tl::unexpected<Error> beyond_framework(std::string_view what) {
-  return fail(Errc::WrongUse, text("etcd's end-to-end framework cannot {}", what));
+  return fail(Errc::Unsupported, text("etcd's end-to-end framework cannot {}", what));
 }
 
 std::string go_member(std::uint32_t no) {
@@ -98,7 +98,7 @@ class GoTestWriter {
     const std::size_t conditions = evidence_.size();
     for (const auto& [label, without] : plan_.symptoms) add_symptom(label);
     if (evidence_.empty() || (!plan_.symptoms.empty() && evidence_.size() == conditions)) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::Unsupported,
                   "Orrery cannot write the evidence in Go; end the script with an `expect` about "
                   "keys, revisions, watches or members that holds only with the bug");
     }
@@ -252,7 +252,7 @@ class GoTestWriter {
   }
 
   static Result<void> write(const real::StartSession& /*step*/) {
-    return fail(Errc::WrongUse, "Orrery cannot write a lock in Go, or a keep-alive without --once");
+    return fail(Errc::Unsupported, "Orrery cannot write a lock in Go, or a keep-alive without --once");
   }
 
   Result<void> write(const real::WatchCommand& step) {
@@ -333,11 +333,11 @@ class GoTestWriter {
   }
 
   static Result<void> write(const real::SaveSnapshot& /*step*/) {
-    return fail(Errc::WrongUse, "Orrery cannot write `snapshot save` in Go");
+    return fail(Errc::Unsupported, "Orrery cannot write `snapshot save` in Go");
   }
 
   static Result<void> write(const real::RestoreMember& /*step*/) {
-    return fail(Errc::WrongUse, "Orrery cannot write `snapshot restore` in Go");
+    return fail(Errc::Unsupported, "Orrery cannot write `snapshot restore` in Go");
   }
 
   Result<void> write(const real::InjectFault& step) {
@@ -392,12 +392,12 @@ Result<std::string> go_test_of(const ConfirmPlan& plan, const std::string& scrip
   for (std::size_t at = 0; at < plan.steps.size(); ++at) {
     const auto done = writer.add(at);
     if (done) continue;
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("{}:{}: `{}` cannot be exported as a Go test: {}", script_file,
                      plan.steps[at].line, plan.steps[at].text, done.error().detail));
   }
   const auto body = writer.finish();
-  if (!body) return fail(Errc::WrongUse, text("{}: {}", script_file, body.error().detail));
+  if (!body) return fail(Errc::Unsupported, text("{}: {}", script_file, body.error().detail));
   const std::string script = quoted(std::filesystem::path(script_file).filename().string());
   const std::string bug = plan.issue_url.empty() ? "a bug" : plan.issue_url;
   return go_file_with(

@@ -12,7 +12,7 @@
 namespace orrery::cli {
 
 // The test is named after `go_file`: lost_delete_test.go has TestLostDelete.
-// Errors: WrongUse, naming the first line that etcd's framework cannot perform or check.
+// Errors: Unsupported, naming the first line that etcd's framework cannot perform or check.
 Result<std::string> go_test_of(const ConfirmPlan& plan, const std::string& script_file,
                                const std::string& go_file);
 

@@ -103,11 +103,11 @@ Result<Value> RealTerms::operator()(std::string_view name,
   if (is_watch_term(name)) return watch_term(name, subject);
   if (is_lock_term(name)) return lock_term(name, subject);
   if (subject.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 "the expression refers to the leader, but the real etcd cluster has no leader now");
   }
   const auto member = leading_number<std::uint32_t>(std::string_view(subject).substr(1));
-  if (!members_.contains(member)) return fail(Errc::WrongUse, "there is no member " + subject);
+  if (!members_.contains(member)) return fail(Errc::NotFound, "there is no member " + subject);
   if (name == "status") return Value(members_.at(member)->status());
   if (name == "cluster_version") {
     const auto version = members_.at(member)->cluster_version();
@@ -199,7 +199,7 @@ Result<Value> RealTerms::watch_term(std::string_view name, const std::string& wa
   // A watch that never started has received no events either, which must not pass for a lost event.
   if (found == watches_.all().end() || !found->second.is_created) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidState,
         text("etcd has not confirmed the creation of the watch {}, so its events cannot be checked",
              watch_name));
   }
@@ -219,7 +219,7 @@ Result<Value> RealTerms::watch_term(std::string_view name, const std::string& wa
 
 Result<Value> RealTerms::lock_term(std::string_view name, const std::string& lock_name) const {
   const auto found = sessions_.find(lock_name);
-  if (found == sessions_.end()) return fail(Errc::WrongUse, "there is no lock " + lock_name);
+  if (found == sessions_.end()) return fail(Errc::NotFound, "there is no lock " + lock_name);
   if (name == "token") return Value(found->second.token());
   return Value(found->second.phase() == RealSession::Phase::Held);
 }

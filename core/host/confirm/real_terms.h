@@ -74,11 +74,11 @@ template <class Response>
 Result<Response> RealTerms::ask(std::uint32_t member, const rpc::Request& request) const {
   const auto found = members_.find(member);
   if (found == members_.end() || !found->second->is_up()) {
-    return fail(Errc::WrongUse, text("n{} is not up", member));
+    return fail(Errc::InvalidState, text("n{} is not up", member));
   }
   if (found->second->is_paused()) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidState,
         text("n{} is paused, so the real etcd member cannot be queried; `thaw` it first", member));
   }
   const auto bytes = client_.inspect(member, root_, request);

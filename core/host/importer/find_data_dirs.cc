@@ -143,7 +143,7 @@ Result<void> take_unpacked(const std::string& path, MemberPlaces& out,
   const std::string& folder = (*unpacked)->folder();
   MemberPlaces found = places_at(folder);
   if (is_empty(found)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}: contains neither a data directory (member/wal) nor a snapshot", path));
   }
   const auto show = [&](auto& one) { one.shown = path + one.shown.substr(folder.size()); };
@@ -167,7 +167,7 @@ Result<void> give_logs(const std::vector<std::string>& logs, std::vector<MemberP
   }
   if (given == logs.size()) return {};
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidArgument,
       text(
           "{}: this directory contains only a WAL; also name the data directory that it belongs to",
           logs[given]));
@@ -193,13 +193,13 @@ Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
     if (is_empty(found) && platform::is_log_folder(path)) {
       logs.push_back(path);
     } else if (is_empty(found) && is_of_client(path)) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("{}: this is only part of a robustness test report; open the folder that "
                        "contains the client-N folders",
                        path));
     } else if (is_empty(found)) {
       const bool is_there = platform::folder_exists(path) || platform::file_exists(path);
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   is_there ? text("{}: neither a data directory (it has no member/wal) nor a "
                                   "snapshot",
                                   path)
@@ -208,7 +208,7 @@ Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
     add_places(std::move(found), out);
   }
   if (!out.reports.empty() && !out.members.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{} is a report of etcd's robustness tests, and {} is not part of it; open "
                      "them one at a time",
                      out.reports.front().shown, out.members.front().shown));

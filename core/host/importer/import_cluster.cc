@@ -161,7 +161,7 @@ Result<FoundMember> read_member(const MemberPlace& place,
 
 Result<void> are_few(const std::vector<MemberPlace>& members) {
   if (members.size() <= kMostMembers) return {};
-  return fail(Errc::WrongUse,
+  return fail(Errc::LimitExceeded,
               text("{} directories were given, but a simulated cluster has at most {} members",
                    members.size(), kMostMembers));
 }
@@ -185,7 +185,7 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
   if (!has_room) needed += copied;
   if (needed <= free_memory) return {};
   return fail(
-      Errc::WrongUse,
+      Errc::LimitExceeded,
       text("{}: opening {} needs {} of memory, but only {} are free{}", joined(names, ", "),
            names.size() == 1 ? "it" : "them", said_size(needed), said_size(free_memory),
            has_room ? ""
@@ -207,7 +207,7 @@ Result<void> index_fits(const std::vector<FoundMember>& members, std::uint64_t f
   std::uint64_t revisions = 0;
   for (const FoundMember& one : members) revisions += revisions_in(one.directory_scan.store);
   if (revisions * kBytesOfOne <= free_memory) return {};
-  return fail(Errc::WrongUse,
+  return fail(Errc::LimitExceeded,
               text("the key index for {} revisions needs about {} of memory, but only {} are free",
                    revisions, said_size(revisions * kBytesOfOne), said_size(free_memory)));
 }

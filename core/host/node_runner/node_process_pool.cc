@@ -174,7 +174,7 @@ Result<std::vector<std::string>> NodeProcessPool::Players::command_of(const std:
 Result<Coprocess> NodeProcessPool::Players::start(std::vector<std::string> words,
                                                   const Coprocess::Limits& limits) {
   if (words.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "the command that starts your Raft implementation is empty; expected a command "
                 "such as \"python3 node.py\"");
   }
@@ -205,7 +205,7 @@ Result<std::vector<std::string>> NodeProcessPool::Players::trace(const sim::Worl
   if (answers.has_ended) copy.process.reset();
   if (answers.lines.empty() && copy.count == 0) {
     const std::string cause = external_node::crash_cause(answers.beside);
-    return fail(Errc::WrongUse, text("`{}` does not start in this directory{}{}",
+    return fail(Errc::InvalidArgument, text("`{}` does not start in this directory{}{}",
                                      world.config().program, cause.empty() ? "" : ": ", cause));
   }
   const auto known = static_cast<std::ptrdiff_t>(std::min(from - copy.count, answers.lines.size()));
@@ -252,7 +252,7 @@ Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std
     // A program that cannot be started at all is a setup error, not a faulty member.
     if (!was_there && answers.lines.empty() && answers.how == ProcessEnd::Exited &&
         answers.status == platform::Child::kNoProgram) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::NotFound,
                   text("{}: there is no such program", words_of(player.program).front()));
     }
     if (answers.lines.size() < count) {

@@ -106,7 +106,7 @@ int end_fatally(const EtcdLog& log, const Error& error) {
   constexpr std::string_view kPanic = "panic: ";
   if (error.detail.starts_with(kPanic)) say_panic(log, error.detail.substr(kPanic.size()));
   if (const std::string why = unwritten(error); !why.empty()) return end_unwritten(log, why);
-  if (error.code == Errc::WrongUse) return platform::stopped(error);
+  if (is_usage_error(error.code)) return platform::stopped(error);
   if (error.code == Errc::Stopped && error.detail.find("removed") != std::string::npos) {
     return end_removed(log, error);
   }

@@ -31,7 +31,7 @@ GoFlags::Read deprecation_into(std::optional<server::Version> version, EtcdOptio
     const bool is_known = std::ranges::find(kStages, value) != kStages.end();
     const bool is_old = !version || *version == server::Version::V3_5;
     if (!is_known || (value == "not-yet" && !is_old)) {
-      return fail(Errc::WrongUse, text("invalid value {}", quoted(value)));
+      return fail(Errc::InvalidArgument, text("invalid value {}", quoted(value)));
     }
     to.idle["v2-deprecation"] = value;
     return {};
@@ -129,7 +129,7 @@ Result<void> EtcdFlags::read_own_variables(const GoFlags::Variables& variables) 
       if (name != variable || value.empty() || flags_.is_set(flag)) continue;
       const auto set = flags_.set(flag, value);
       if (set) continue;
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("invalid value {} for {}: {}", quoted(value), name, set.error().detail));
     }
   }
@@ -164,7 +164,7 @@ Result<void> EtcdFlags::read_file(const std::string& path) {
     const auto set = flags_.set(setting.flag, setting.value);
     if (set) continue;
     if (setting.flag == "initial-cluster-state") {
-      return fail(Errc::WrongUse, text("unexpected clusterState {}", quoted(setting.value)));
+      return fail(Errc::InvalidArgument, text("unexpected clusterState {}", quoted(setting.value)));
     }
     const bool is_address = setting.flag.ends_with("-urls");
     if (!is_address) return fail(set.error());

@@ -30,17 +30,17 @@ class EtcdFlags {
   EtcdFlags(const EtcdFlags&) = delete;
   EtcdFlags& operator=(const EtcdFlags&) = delete;
 
-  // Errors: WrongUse, in Go's words.
+  // Errors: InvalidArgument, in Go's words.
   Result<GoFlags::Words> parse(const std::vector<std::string>& words) {
     return flags_.parse(words);
   }
-  // ORRERY_AS, ORRERY_MEMBERS and ORRERY_LISTEN_ANY, where no flag says the same, and ORRERY_RECORD. Errors: WrongUse.
+  // ORRERY_AS, ORRERY_MEMBERS and ORRERY_LISTEN_ANY, where no flag says the same, and ORRERY_RECORD. Errors: InvalidArgument.
   Result<void> read_own_variables(const GoFlags::Variables& variables);
-  // Errors: WrongUse.
+  // Errors: InvalidArgument.
   Result<GoFlags::Surroundings> read_variables(const GoFlags::Variables& variables) {
     return flags_.read_variables("ETCD", variables);
   }
-  // Reads a configuration file, which replaces all etcd flags and variables. Errors: Io, Syntax, WrongUse, or Unmapped
+  // Reads a configuration file, which replaces all etcd flags and variables. Errors: Io, Syntax, InvalidArgument, or Unmapped
   // for a message that etcd prints without its usual prefix.
   Result<void> read_file(const std::string& path);
 
@@ -52,7 +52,7 @@ class EtcdFlags {
   bool is_set(const std::string& flag) const { return flags_.is_set(flag); }
   const EtcdOptions& options() const { return options_; }
 
-  // Rejects contradicting flags, such as a flag and its successor. Errors: WrongUse, with etcd's message.
+  // Rejects contradicting flags, such as a flag and its successor. Errors: InvalidArgument, with etcd's message.
   Result<void> check_pairs() const;
 
   struct Idle {
@@ -72,7 +72,7 @@ class EtcdFlags {
  private:
   GoFlags::Read reader_of(const EtcdFlag& row);
   bool knows(const std::string& name) const;
-  // Rejects an experimental flag that is set along with its feature gate. Errors: WrongUse, with etcd's message.
+  // Rejects an experimental flag that is set along with its feature gate. Errors: InvalidArgument, with etcd's message.
   Result<void> check_gates() const;
 
   std::optional<server::Version> version_;

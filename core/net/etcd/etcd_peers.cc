@@ -90,7 +90,7 @@ Result<net::LiveServerOptions::Others> others_of(const EtcdOptions& options,
     if (options.listen_any || url.is_local()) {
       out.listen.push_back(url.address());
     } else if (cluster.size() > 1) {
-      return fail(Errc::WrongUse, text("--listen-peer-urls {}: {}", url.words, kReachable));
+      return fail(Errc::InvalidArgument, text("--listen-peer-urls {}: {}", url.words, kReachable));
     }
   }
   return out;

@@ -20,7 +20,7 @@ namespace {
 constexpr std::uint32_t kMostEtcdMembers = 9;
 
 tl::unexpected<Error> not_here(std::string words) {
-  return fail(Errc::WrongUse, std::move(words));
+  return fail(Errc::InvalidArgument, std::move(words));
 }
 
 Result<std::vector<net::SocketAddress>> addresses_of(const EtcdOptions& options,

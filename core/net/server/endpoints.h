@@ -39,7 +39,7 @@ class Endpoints {
   Endpoints& operator=(const Endpoints&) = delete;
 
   // Binds each member's addresses, n1's first, but accepts nothing until open(). Fails with Unavailable for an
-  // address, or WrongUse for a certificate.
+  // address, or InvalidArgument for a certificate.
   Result<void> listen(const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
                       const TlsOptions& tls = {}, const GrpcOptions& calls = {});
   void open();

@@ -60,7 +60,7 @@ Result<void> check_same_cluster(const server::Member& member) {
   const auto log = datadir::read_identity(member.disk());
   const auto is_one = [&](const datadir::MemberInfo& one) { return is_stored(one.id); };
   if (!log || std::ranges::any_of(log->members, is_one)) return {};
-  return fail(Errc::WrongUse, text("member/snap/db belongs to a different cluster than the WAL in "
+  return fail(Errc::InvalidState, text("member/snap/db belongs to a different cluster than the WAL in "
                                    "member/wal: it does not list member {:x}. Nothing was changed. "
                                    "Restore the database and WAL that belong together",
                                    member.id().value()));
@@ -93,7 +93,7 @@ Result<void> LiveServer::open_mirrors(const LiveServerOptions& options) {
 Result<void> LiveServer::open_record(const LiveServerOptions& options) {
   if (options.record.empty()) return {};
   auto record = RecordFile::open(options.record);
-  if (!record) return fail(Errc::WrongUse, record.error().detail);
+  if (!record) return fail(Errc::InvalidArgument, record.error().detail);
   record_ = std::move(*record);
   on_record_lost_ = options.on_record_lost;
   return {};
@@ -243,7 +243,7 @@ Result<void> LiveServer::start_members(const std::vector<std::uint32_t>& members
     const auto started = live_->act(sim::Restart{.member = no});
     if (!started) return started;
     const server::Member& member = live_->world().member(no);
-    if (!member.up()) return fail(Errc::WrongUse, "panic: " + member.panic_text());
+    if (!member.up()) return fail(Errc::InvalidState, "panic: " + member.panic_text());
     if (const auto same = check_same_cluster(member); !same) return same;
   }
   return {};

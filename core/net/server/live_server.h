@@ -121,7 +121,7 @@ class LiveServer {
   Result<void> start(const LiveServerOptions& options);
   void defragment(std::uint32_t member);
   Result<void> open_mirrors(const LiveServerOptions& options);
-  // Errors: WrongUse.
+  // Errors: InvalidArgument.
   Result<void> open_record(const LiveServerOptions& options);
   // Fills in the advertised client URLs that were not configured.
   void tell_addresses(sim::WorldConfig& config) const;

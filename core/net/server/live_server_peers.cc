@@ -88,7 +88,7 @@ Result<void> LiveServer::wait_for_leader(const LiveServerOptions::Others& others
   began_at_ = live_->world().now();
   if (outside_ == nullptr) return fail(Errc::Unavailable, why_alone_);
   if (others.listen.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "the other members cannot reach this member, because it is not allowed to listen "
                 "on any address in --listen-peer-urls");
   }

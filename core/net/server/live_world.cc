@@ -183,7 +183,7 @@ std::vector<client::ExternalClientResponse> LiveWorld::take_told() {
 
 Result<script::SavedRun> LiveWorld::saved() const {
   if (!recording_) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 "this session cannot be saved, because the server was started without --record");
   }
   script::RunRecorder recorder(script::run_head(world_.config()));

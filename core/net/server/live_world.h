@@ -48,7 +48,7 @@ class LiveWorld {
   // Runs everything that is due by `now`. Returns false if work remains, because each call is bounded in steps and in
   // responses.
   bool run_until(Nanos now, std::size_t most_told = std::numeric_limits<std::size_t>::max());
-  // Performs an operator's action, such as a crash or a partition. Errors: WrongUse.
+  // Performs an operator's action, such as a crash or a partition. Errors: a usage error.
   Result<void> act(const sim::Action& action);
 
   // Arms a conditional fault. It is injected in the same step that satisfies the condition, before any response

@@ -29,7 +29,7 @@ class RemoteMembers {
                                                        OnTrouble on_trouble);
 
   // Up to 3.5 the peer port also serves gRPC; such connections are passed to this callback, on any thread. Set it
-  // before open(). Fails with WrongUse for a bad certificate.
+  // before open(). Fails with InvalidArgument for a bad certificate.
   using OnCaller = std::function<void(int descriptor)>;
   Result<void> let_in_callers(OnCaller on_caller, const TlsOptions& tls);
   // Starts exchanging messages between the world's first member and its peers. `on_news` is called on another thread

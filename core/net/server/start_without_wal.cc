@@ -36,7 +36,7 @@ datadir::StorageVersion layout_of(server::Version version) {
 
 tl::unexpected<Error> refused(const std::string& store, std::string_view why) {
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidState,
       text("the member's WAL is missing, and the member cannot start from its database {} alone: "
            "{}. Nothing was changed. To keep the keys, create a new member from the database with "
            "`orrery snapshot restore`. To start without them, move the data directory away",

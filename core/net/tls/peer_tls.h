@@ -53,7 +53,7 @@ struct PeerTlsOptions {
 
 class PeerTls {
  public:
-  // Errors: WrongUse, with the file and what is wrong with it.
+  // Errors: InvalidArgument, with the file and what is wrong with it.
   static Result<std::shared_ptr<PeerTls>> open(const PeerTlsOptions& options);
   PeerTls(const PeerTls&) = delete;
   PeerTls& operator=(const PeerTls&) = delete;

@@ -52,7 +52,7 @@ Result<std::string> cipher_list(const std::string& suites) {
     const std::string full = suite.ends_with("_CHACHA20_POLY1305") ? suite + "_SHA256" : suite;
     const std::string_view name = ::OPENSSL_cipher_name(full.c_str());
     if (name == "(NONE)") {
-      return fail(Errc::WrongUse, text("unexpected TLS cipher suite {}", orrery::quoted(suite)));
+      return fail(Errc::InvalidArgument, text("unexpected TLS cipher suite {}", orrery::quoted(suite)));
     }
     out += out.empty() ? "" : ":";
     out += name;
@@ -66,7 +66,7 @@ Result<void> trust(SSL_CTX* context, const TlsOptions& options) {
   if (options.trusted_ca_file.empty()) {
     ::SSL_CTX_set_default_verify_paths(context);
   } else if (::SSL_CTX_load_verify_file(context, options.trusted_ca_file.c_str()) != 1) {
-    return fail(Errc::WrongUse, text("{}trusted-ca-file {}: {}", options.flags,
+    return fail(Errc::InvalidArgument, text("{}trusted-ca-file {}: {}", options.flags,
                                      options.trusted_ca_file, tls_reason()));
   }
   return {};
@@ -108,7 +108,7 @@ bool lists(const X509_CRL* list, const X509* certificate) {
 // Creates a context with the restrictions that clients and servers share, apart from certificates.
 Result<TlsContext> limited_context(const SSL_METHOD* method, const TlsOptions& options) {
   TlsContext context(::SSL_CTX_new(method));
-  if (context == nullptr) return fail(Errc::WrongUse, "TLS: " + tls_reason());
+  if (context == nullptr) return fail(Errc::InvalidArgument, "TLS: " + tls_reason());
   const bool only_new = options.min_version == "TLS1.3";
   ::SSL_CTX_set_min_proto_version(context.get(), only_new ? TLS1_3_VERSION : TLS1_2_VERSION);
   if (options.max_version == "TLS1.2") {
@@ -120,7 +120,7 @@ Result<TlsContext> limited_context(const SSL_METHOD* method, const TlsOptions& o
     const auto ciphers = cipher_list(options.cipher_suites);
     if (!ciphers) return fail(ciphers.error());
     if (::SSL_CTX_set_cipher_list(context.get(), ciphers->c_str()) != 1) {
-      return fail(Errc::WrongUse, text("--cipher-suites: {}", tls_reason()));
+      return fail(Errc::InvalidArgument, text("--cipher-suites: {}", tls_reason()));
     }
   }
   return context;
@@ -128,13 +128,13 @@ Result<TlsContext> limited_context(const SSL_METHOD* method, const TlsOptions& o
 
 Result<void> show_certificate(SSL_CTX* context, const TlsOptions& options) {
   if (::SSL_CTX_use_certificate_chain_file(context, options.cert_file.c_str()) != 1) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}cert-file {}: {}", options.flags, options.cert_file, tls_reason()));
   }
   const bool has_key =
       ::SSL_CTX_use_PrivateKey_file(context, options.key_file.c_str(), SSL_FILETYPE_PEM) == 1;
   if (!has_key || ::SSL_CTX_check_private_key(context) != 1) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}key-file {}: {}", options.flags, options.key_file, tls_reason()));
   }
   return {};

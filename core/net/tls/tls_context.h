@@ -12,7 +12,7 @@
 
 namespace orrery::net {
 
-// Errors: WrongUse, with the file and what is wrong with it.
+// Errors: InvalidArgument, with the file and what is wrong with it.
 Result<TlsContext> tls_context_of(const TlsOptions& options);
 // Creates a client context that verifies servers against the trusted CA, or else the system's. A client certificate
 // is optional. Errors are as above.

@@ -32,7 +32,7 @@ class TlsTerminator {
   };
   using Handler = std::function<void(const Come& come)>;
 
-  // Errors: WrongUse, with the file and what is wrong with it.
+  // Errors: InvalidArgument, with the file and what is wrong with it.
   static Result<std::unique_ptr<TlsTerminator>> open(const TlsOptions& options);
   ~TlsTerminator();
   TlsTerminator(const TlsTerminator&) = delete;

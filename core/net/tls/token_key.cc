@@ -88,11 +88,11 @@ Pkey read_public(const std::string& pem) {
 Result<void> fits(const SigningMethod& method, const EVP_PKEY* key, std::string_view which) {
   const bool is_curve = method.family == Family::Ecdsa;
   if (::EVP_PKEY_get_base_id(key) != (is_curve ? EVP_PKEY_EC : EVP_PKEY_RSA)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}: key is not a valid {} key", which, is_curve ? "ECDSA" : "RSA"));
   }
   if (is_curve && ::EVP_PKEY_get_bits(key) != method.curve_bits) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}: {} requires a curve of {} bits, but this key has {}", which, method.name,
                      method.curve_bits, ::EVP_PKEY_get_bits(key)));
   }
@@ -104,7 +104,7 @@ Result<Pkey> read_key(const SigningMethod& method, const std::string& pem, bool 
   ::ERR_clear_error();
   Pkey key = is_private ? read_private(pem) : read_public(pem);
   if (key == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}: expected a key in PEM format: {}", which, openssl_reason()));
   }
   if (const auto fitting = fits(method, key.get(), which); !fitting) return fail(fitting.error());
@@ -224,11 +224,11 @@ Result<void> TokenKey::read_pair(const TokenKeyOptions& options) {
   if (!read) return fail(read.error());
   key_ = std::move(*read);
   if (shown != nullptr && ::EVP_PKEY_eq(shown.get(), key_.get()) != 1) {
-    return fail(Errc::WrongUse, "auth: public and private keys don't match");
+    return fail(Errc::InvalidArgument, "auth: public and private keys don't match");
   }
   // A key that is too short for the method shows now.
   const auto tried = signature_of("tried");
-  if (!tried) return fail(Errc::WrongUse, "priv-key: " + tried.error().detail);
+  if (!tried) return fail(Errc::InvalidArgument, "priv-key: " + tried.error().detail);
   return {};
 }
 
@@ -238,13 +238,13 @@ bool is_signing_method(std::string_view name) {
 
 Result<std::shared_ptr<const TokenKey>> TokenKey::make(const TokenKeyOptions& options) {
   const SigningMethod* method = find_signing_method(options.method);
-  if (method == nullptr) return fail(Errc::WrongUse, "auth: invalid auth signature method");
+  if (method == nullptr) return fail(Errc::InvalidArgument, "auth: invalid auth signature method");
   std::shared_ptr<TokenKey> out(new TokenKey());
   out->method_ = method;
   out->ttl_ = options.ttl;
   const bool is_secret = method->family == Family::Hmac;
   if (options.private_key.empty() && (is_secret || options.public_key.empty())) {
-    return fail(Errc::WrongUse, "auth: missing key data");
+    return fail(Errc::InvalidArgument, "auth: missing key data");
   }
   out->secret_ = is_secret ? options.private_key : "";
   if (!is_secret) {

@@ -32,7 +32,7 @@ bool is_signing_method(std::string_view name);
 
 class TokenKey {
  public:
-  // Errors: WrongUse, with what is wrong, in etcd's words where it has some.
+  // Errors: InvalidArgument, with what is wrong, in etcd's words where it has some.
   static Result<std::shared_ptr<const TokenKey>> make(const TokenKeyOptions& options);
 
   bool can_sign() const { return can_sign_; }

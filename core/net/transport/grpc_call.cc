@@ -275,7 +275,7 @@ void GrpcCall::answer_health_check(const ExtraRequest& request) {
 void GrpcCall::on_reflection_request(BytesView bytes) {
   const auto answer = Reflection::of_api_server().answer(bytes);
   if (answer) return push(*answer);
-  const bool is_empty = answer.error().code == Errc::WrongUse;
+  const bool is_empty = answer.error().code == Errc::InvalidArgument;
   if (is_empty) return finish({GrpcCode::InvalidArgument, answer.error().detail});
   finish(status_of(answer.error()));
 }

@@ -28,7 +28,7 @@ std::optional<JsonMethod> find_json_method(std::string_view http_path, server::V
 HttpResponse no_call_page(const HttpAccess& access, std::string_view http_path,
                           server::Version version);
 
-// Fails with WrongUse and the reason. Unknown fields are ignored.
+// Fails with InvalidArgument and the reason. Unknown fields are ignored.
 Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json,
                                 server::Version version);
 // requires: `bytes` is an encoded response of this method

@@ -24,7 +24,7 @@ Result<std::optional<std::string_view>> JsonValues::next() {
   if (depth_ == 0) {
     begin_ = at_ = std::min(text_.find_first_not_of(kSpace, at_), text_.size());
     if (at_ < text_.size() && text_[at_] != '{') {
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("invalid character '{}' looking for beginning of value", text_[at_]));
     }
   }

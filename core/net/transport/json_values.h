@@ -19,7 +19,7 @@ class JsonValues {
   std::size_t size() const { return text_.size() - begin_; }
 
   // Returns the next object, found by matching braces, or nothing if it is incomplete. It is valid until the next call.
-  // Errors: WrongUse if the input does not begin an object.
+  // Errors: InvalidArgument if the input does not begin an object.
   Result<std::optional<std::string_view>> next();
   // After next() has returned nothing, reports whether an incomplete object is pending.
   bool has_begun_one() const { return depth_ > 0; }

@@ -120,7 +120,7 @@ class ArchiveReader {
   Result<void> copy_to(NewFolder& folder, const std::string& name,
                        const ProgressCallback& progress_callback) {
     if (::archive_entry_is_encrypted(entry_) != 0) {
-      return fail(Errc::WrongUse, "the archive is password-protected");
+      return fail(Errc::Unsupported, "the archive is password-protected");
     }
     if (is_inconsistent_) return damaged_archive();
     NewFile file(folder, name);
@@ -167,7 +167,7 @@ class ArchiveReader {
   tl::unexpected<Error> read_error(int status) {
     has_failed_ = status == ARCHIVE_FATAL;
     if (!complaint().starts_with("Unsupported")) return damaged_archive();
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "the archive uses an unsupported compression method; unpack it first");
   }
 

@@ -158,7 +158,7 @@ Result<disk::Disk> read_dir(const std::string& folder, DataDirStorage kept,
   } else if (is_log_folder(folder)) {
     read = read_folder(folder, "member/wal", out, kept, progress_callback);
   } else {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}: not a data directory: expected member/wal or member/snap in it", folder));
   }
   if (read && !log.empty()) read = read_folder(log, "member/wal", out, kept, progress_callback);

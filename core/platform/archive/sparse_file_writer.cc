@@ -53,12 +53,12 @@ int open_new(const std::string& path) {
 }
 
 Result<void> why_not_created(const std::string& path) {
-  if (errno == ENAMETOOLONG) return fail(Errc::WrongUse, "its path is too long");
+  if (errno == ENAMETOOLONG) return fail(Errc::LimitExceeded, "its path is too long");
   if (errno == EILSEQ || errno == EINVAL) {
-    return fail(Errc::WrongUse, "the file system does not accept its name");
+    return fail(Errc::InvalidArgument, "the file system does not accept its name");
   }
   if (errno == ENOTDIR || errno == EISDIR) {
-    return fail(Errc::WrongUse, "the archive uses its path for both a file and a folder");
+    return fail(Errc::InvalidArgument, "the archive uses its path for both a file and a folder");
   }
   return failed("write", path);
 }
@@ -68,7 +68,7 @@ Result<void> why_not_created(const std::string& path) {
 NewFile::NewFile(NewFolder& folder, std::string_view name)
     : folder_(folder), path_(path_in(folder.path, name)) {
   if (words_in(name, "/\\").size() > kDeepestEntry) {
-    created_ = fail(Errc::WrongUse, text("it is more than {} folders deep", kDeepestEntry));
+    created_ = fail(Errc::LimitExceeded, text("it is more than {} folders deep", kDeepestEntry));
     return;
   }
   file_ = Descriptor(open_new(path_));
@@ -97,7 +97,7 @@ Result<void> NewFile::write_block(std::string_view block) {
 
 Result<void> NewFile::add(std::string_view bytes) {
   if (bytes.size() > folder_.room)
-    return fail(Errc::WrongUse, "the unpacked data exceeds the size limit");
+    return fail(Errc::LimitExceeded, "the unpacked data exceeds the size limit");
   folder_.room -= bytes.size();
   while (!bytes.empty()) {
     const std::string_view block = bytes.substr(0, kHole - size_ % kHole);
@@ -110,7 +110,7 @@ Result<void> NewFile::add(std::string_view bytes) {
 
 Result<void> NewFile::skip_to(std::uint64_t offset) {
   const std::uint64_t hole = offset - std::min(offset, size_);
-  if (hole > folder_.room) return fail(Errc::WrongUse, "the unpacked data exceeds the size limit");
+  if (hole > folder_.room) return fail(Errc::LimitExceeded, "the unpacked data exceeds the size limit");
   folder_.room -= hole;
   size_ += hole;
   return {};

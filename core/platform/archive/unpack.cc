@@ -64,9 +64,9 @@ bool is_packed(const std::string& path) {
 Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
                                     const ProgressCallback& progress_callback) {
   const Mark* const mark = mark_of(path);
-  if (mark == nullptr) return fail(Errc::WrongUse, "the file is not an archive");
+  if (mark == nullptr) return fail(Errc::InvalidArgument, "the file is not an archive");
   if (!can_extract(mark->packing)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("this archive format cannot be read directly; unpack it first, with `{}`",
                      mark->tool));
   }
@@ -106,7 +106,7 @@ Result<std::string> read_stored(const std::string& path, const std::string& show
     if (bytes || path == shown) return bytes;
     return fail(bytes.error().code, shown + bytes.error().detail.substr(path.size()));
   }
-  return fail(Errc::WrongUse, text("{}: the file is {} MB, but only {} MB of memory is free", shown,
+  return fail(Errc::LimitExceeded, text("{}: the file is {} MB, but only {} MB of memory is free", shown,
                                    size / kMega, free / kMega));
 }
 
@@ -129,7 +129,7 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
   }
   if (files.size() == 1) return read_stored(files.front(), path, most);
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidArgument,
       text("{}: expected one file in the archive, found {}: unpack it first", path, files.size()));
 }
 

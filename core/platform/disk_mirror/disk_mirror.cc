@@ -63,7 +63,7 @@ Result<std::unique_ptr<DiskMirror>> DiskMirror::open(const std::string& folder,
   if (lock < 0) return failed("open", lock_path);
   while (::flock(lock, LOCK_EX | LOCK_NB) != 0 || !mirror->lock_store()) {
     if (!keep_waiting || !keep_waiting()) {
-      return fail(Errc::WrongUse, text("{}: another process is using this directory", folder));
+      return fail(Errc::InvalidState, text("{}: another process is using this directory", folder));
     }
     ::usleep(kLockRetry);
   }
@@ -89,7 +89,7 @@ Result<void> DiskMirror::lead_log_to(const std::string& folder) const {
   if (errno != EEXIST) return failed("make", link);
   if (std::filesystem::canonical(link, error).string() == target) return {};
   return fail(
-      Errc::WrongUse,
+      Errc::InvalidState,
       text("cannot use --wal-dir {}: this member already has a WAL in a different directory, {}",
            folder, link));
 }

@@ -26,11 +26,11 @@ class DiskMirror {
  public:
   // Called repeatedly while another process has locked the folder. Returns false to stop waiting.
   using KeepWaiting = std::function<bool()>;
-  // Creates the folder if necessary. Errors: Io; WrongUse if another process has locked it.
+  // Creates the folder if necessary. Errors: Io; InvalidState if another process has locked it.
   static Result<std::unique_ptr<DiskMirror>> open(const std::string& folder,
                                                   const KeepWaiting& keep_waiting = {});
   // Keeps the WAL in a separate folder, possibly on another disk, to which member/wal links. Fails with Io, or
-  // WrongUse if the WAL is already elsewhere.
+  // InvalidState if the WAL is already elsewhere.
   Result<void> lead_log_to(const std::string& folder) const;
   // Reports whether the folder already holds a member's files.
   bool has_member() const;

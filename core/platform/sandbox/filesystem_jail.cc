@@ -97,7 +97,7 @@ int landlock_abi() {
 }
 
 Result<Descriptor> rules_for(const SandboxPaths& rooms, int abi) {
-  if (abi == 0) return fail(Errc::WrongUse, kNoLandlock);
+  if (abi == 0) return fail(Errc::Unsupported, kNoLandlock);
   const linux_abi::LandlockRuleset restricted = restricted_by(abi);
   Descriptor rules(static_cast<int>(
       ::syscall(linux_abi::kLandlockCreateRuleset, &restricted, sizeof(restricted), 0)));
@@ -130,7 +130,7 @@ int landlock_abi() {
 }
 
 Result<Descriptor> rules_for(const SandboxPaths& /*rooms*/, int /*abi*/) {
-  return fail(Errc::WrongUse, kNoLandlock);
+  return fail(Errc::Unsupported, kNoLandlock);
 }
 
 bool enter(int) {
@@ -146,7 +146,7 @@ void allow_unconfined() {
 Result<void> check_confinement() {
   const std::string why = landlock_abi() == 0 ? kNoLandlock : why_not_sandboxed();
   if (why.empty() || variable(kAllowUnconfined) == "1") return {};
-  return fail(Errc::WrongUse, "submitted code is not run, because " + why +
+  return fail(Errc::Unsupported, "submitted code is not run, because " + why +
                                   ". To run it with access to all of your files, use `orrery grade "
                                   "--allow-unconfined` or set ORRERY_ALLOW_UNCONFINED=1");
 }

@@ -41,7 +41,7 @@ Result<std::string> existing_path(const server::Member& member, std::string_view
   std::string path = path_meant_by(member.disk(), file);
   if (member.disk().find_file(path) != nullptr) return path;
   const std::vector<std::string> paths = member.disk().paths();
-  return fail(Errc::WrongUse, text("n{} has no file {}; its files are: {}", member.no(),
+  return fail(Errc::NotFound, text("n{} has no file {}; its files are: {}", member.no(),
                                    quoted(file), paths.empty() ? "none" : joined(paths, ", ")));
 }
 
@@ -57,7 +57,7 @@ Result<StoredValue> stored_value_of(const server::Member& member, BytesView key)
   Bytes record = newest_record_on(member.disk(), key);
   const auto pair = mvccpb::decode<mvccpb::KeyValue>(record);
   if (!pair || pair->value.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("n{}'s backend file has no value for the key {}; a put reaches that file with "
                      "the next backend commit, within 100ms",
                      member.no(), quoted(key)));
@@ -81,7 +81,7 @@ Result<sim::FlipBit> flip_in_value(const server::Member& member, BytesView key) 
     if (!trial.flip_bit(flip.path, flip.offset, flip.bit)) continue;
     if (newest_record_on(trial, key) != stored->record) return flip;
   }
-  return fail(Errc::WrongUse, text("cannot flip a bit in the value of {}, because n{} has not yet "
+  return fail(Errc::InvalidState, text("cannot flip a bit in the value of {}, because n{} has not yet "
                                    "fsynced it to its backend file; try again after `run 100ms`",
                                    quoted(key), member.no()));
 }
@@ -102,7 +102,7 @@ Result<sim::TruncateFile> truncation_of(const server::Member& member, std::strin
   const std::uint64_t end = path->ends_with(".wal") ? written_size(member.disk(), *path)
                                                     : member.disk().size(*path).value_or(0);
   if (bytes == 0 || bytes > end) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{} holds {} bytes, so `by` needs a number from 1 to that, not {}", *path, end,
                      bytes));
   }

@@ -18,7 +18,7 @@ struct StoredValue {
   Bytes record;
   std::size_t last_byte = 0;
 };
-// Errors: WrongUse, if the file has no value for the key.
+// Errors: NotFound, if the file has no value for the key.
 Result<StoredValue> stored_value_of(const server::Member& member, BytesView key);
 
 // Flips the lowest bit of that byte, which leaves a valid record with a different value.

@@ -24,7 +24,7 @@ Result<std::uint32_t> client_of(const Arguments& arguments) {
   if (client == nullptr) return 1U;
   const std::uint32_t number = client_number(client->text);
   if (number == 0) {
-    return fail(Errc::WrongUse, text("{}: clients are named c1, c2, ...", client->text));
+    return fail(Errc::InvalidArgument, text("{}: clients are named c1, c2, ...", client->text));
   }
   return number;
 }
@@ -80,14 +80,14 @@ void name_announced_endpoints(Arguments& arguments, const sim::World& world) {
 
 tl::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word) {
   const std::string what = text("there is no member {}", word);
-  if (word.find(':') == std::string_view::npos) return fail(Errc::WrongUse, what);
+  if (word.find(':') == std::string_view::npos) return fail(Errc::InvalidArgument, what);
   std::vector<std::string> known;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const std::vector<std::string> urls = announced_urls(world, no);
     const std::string url = urls.empty() ? server::client_url_of(no) : urls.front();
     known.push_back(text("n{} is {}", no, plain_address(url)));
   }
-  return fail(Errc::WrongUse, what + ": " + joined(known, ", "));
+  return fail(Errc::InvalidArgument, what + ": " + joined(known, ", "));
 }
 
 using Endpoints = std::vector<std::uint32_t>;
@@ -218,12 +218,12 @@ template <class OfNamed>
 Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::World& world) {
   if (one.name.empty()) one.name = last_watch(world);
   if (one.name.empty())
-    return fail(Errc::WrongUse, "no watch has been created; start one with `watch KEY`");
+    return fail(Errc::InvalidState, "no watch has been created; start one with `watch KEY`");
   typed.arguments.set("WATCH", one.name);
   const std::uint32_t client = client_of_watch(world, one.name);
   if (client == 0) {
     const bool is_member = member_number(world, one.name) != 0;
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("there is no watch {}{}", one.name,
                      is_member ? "; that name belongs to a member, and this command applies only "
                                  "to watches. To pause and resume a member, use `freeze` and `thaw`"
@@ -249,7 +249,7 @@ Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
           one.line = line_of(std::move(typed));
           return sim::Submit{.client = *client, .command = std::move(command)};
         }
-        return fail(Errc::WrongUse,
+        return fail(Errc::Unsupported,
                     "this request came from a real etcd client over the network, so it cannot be "
                     "entered as a console command");
       },
@@ -292,7 +292,7 @@ bool is_submission(const CommandBody& body) {
 
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world) {
   if (!is_submission(body))
-    return fail(Errc::WrongUse, "expected a client command, such as put or get");
+    return fail(Errc::InvalidArgument, "expected a client command, such as put or get");
   PlainCommand typed = get<PlainCommand>(body);
   name_announced_endpoints(typed.arguments, world);
   return submitted(typed, world);

@@ -360,7 +360,7 @@ Result<void> Interpreter::act(const PlainCommand& command) {
   const CommandRow& row = *command.row;
   // `rule` is refused, because its notice that a rule is already off would reveal the hidden one.
   if (row.name == "rule" && hides_rules(*this)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 "safety rules cannot be turned on or off in this lab, because its task is to find "
                 "out which one is off");
   }
@@ -379,7 +379,7 @@ Result<Expression> Interpreter::as_begun(const Expression& expression) const {
   });
   if (!asks) return expression;
   if (!task_) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 "an expression in braces can be used only during a lab task, because it stands for "
                 "a value at the task's start");
   }
@@ -449,7 +449,7 @@ Outcome Interpreter::install(const LoadMember& load, const disk::Disk& disk) {
 
 Result<void> Interpreter::start_from(const LoadMember& load, const disk::Disk& disk) {
   const std::uint32_t no = member_number(world(), load.member);
-  if (no == 0) return fail(Errc::WrongUse, text("there is no member {}", load.member));
+  if (no == 0) return fail(Errc::NotFound, text("there is no member {}", load.member));
   const auto installed = perform(sim::Install{.member = no, .archive = datadir::Archive(disk)});
   if (!installed) return installed;
   const auto started = perform(sim::Restart{.member = no});

@@ -160,10 +160,10 @@ void Interpreter::put_question(Ask ask) {
 }
 
 Result<void> Interpreter::answer(const std::string& words) {
-  if (!asked_) return fail(Errc::WrongUse, "there is no lab question to answer at this point");
+  if (!asked_) return fail(Errc::InvalidState, "there is no lab question to answer at this point");
   const Ask& ask = asked_->ask;
   if (ask.sought.empty() && choice_of(ask, words) == 0) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("expected the number of one of the question's choices, from 1 to {}",
                      ask.choices.size()));
   }
@@ -192,7 +192,7 @@ void Interpreter::tell_answer() {
 }
 
 Result<void> Interpreter::reveal() {
-  if (!asked_) return fail(Errc::WrongUse, "there is no lab question to answer at this point");
+  if (!asked_) return fail(Errc::InvalidState, "there is no lab question to answer at this point");
   Ask& ask = asked_->ask;
   if (!ask.is_revealed()) {
     const auto why = filled(ask.explanation);

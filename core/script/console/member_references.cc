@@ -31,12 +31,12 @@ Result<std::string> member_named_by(std::string_view reference, const sim::World
   if (!value) return fail(value.error());
   const auto* name = get_if<std::string>(&value->held);
   if (name != nullptr && name->empty()) {
-    return fail(Errc::WrongUse, text("{} refers to no member at this step; if the cluster has no "
+    return fail(Errc::InvalidState, text("{} refers to no member at this step; if the cluster has no "
                                      "leader yet, run `settle election` to wait for one",
                                      reference));
   }
   if (name != nullptr && member_number(world, *name) != 0) return *name;
-  return fail(Errc::WrongUse, text("expected a member, but {} is {}", reference, to_text(*value)));
+  return fail(Errc::InvalidArgument, text("expected a member, but {} is {}", reference, to_text(*value)));
 }
 
 // What separates the names in this kind of argument. Returns nothing if it names no members.
@@ -91,7 +91,7 @@ Result<NodeId> id_of_member(const std::string& name, const sim::World& world) {
     }
   }
   if (added) return *added;
-  return fail(Errc::WrongUse, text("there is no member {}; `member list` shows the members", name));
+  return fail(Errc::NotFound, text("there is no member {}; `member list` shows the members", name));
 }
 
 Result<std::string> member_id_for(const std::string& word, const sim::World& world) {

@@ -38,7 +38,7 @@ Result<void> play_block(Interpreter& on, std::string_view name, const ScriptBloc
       return fail_at(command.place,
                      "this command needs files, sockets or user input, so it works only in `orrery "
                      "console` and the debugger",
-                     Errc::WrongUse);
+                     Errc::Unsupported);
     }
     if (one.exit_status != 0 && is_submission(command.body) && !is_examined(block, at)) {
       return fail_at(command.place, last_error_text(one), Errc::Expectation);

@@ -23,7 +23,7 @@ Result<NamedRelease> release_named(const std::string& release, const std::string
     const auto found = server::find_release(release);
     if (!found || preset.empty() || found->release.line == named.release.line) return found;
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text("--preset {} selects etcd {}, but --as selects {}; use only one of the two options",
              preset, server::to_text(named.release.line), release));
   }

@@ -47,7 +47,7 @@ Result<void> Interpreter::go_to_mark(const std::string& name) {
   const auto* mark = marks_.find(name);
   if (mark == nullptr) {
     return fail(
-        Errc::WrongUse,
+        Errc::NotFound,
         text("no step of the timeline is marked {}; `mark NAME` gives the current step a name",
              name));
   }

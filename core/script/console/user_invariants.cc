@@ -47,7 +47,7 @@ Result<void> Interpreter::require(const Expression& invariant, std::string_view 
 Result<void> Interpreter::add_invariant(std::string name, Expression invariant) {
   for (const WatchedInvariant& one : invariants_) {
     if (one.name == name) {
-      return fail(Errc::WrongUse, text("an invariant named {} already exists", name));
+      return fail(Errc::InvalidState, text("an invariant named {} already exists", name));
     }
   }
   invariants_.push_back({.name = std::move(name),
@@ -60,7 +60,7 @@ Result<void> Interpreter::add_invariant(std::string name, Expression invariant) 
 Result<void> Interpreter::forget_invariant(const std::string& name) {
   if (std::erase_if(invariants_, [&](const WatchedInvariant& one) { return one.name == name; }) ==
       0) {
-    return fail(Errc::WrongUse, text("there is no invariant named {}", name));
+    return fail(Errc::NotFound, text("there is no invariant named {}", name));
   }
   return {};
 }

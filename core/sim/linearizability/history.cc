@@ -294,7 +294,7 @@ void add_skipped(History& history, const SkippedLines& skipped) {
 
 Result<History> read_history(std::string_view file, std::string_view bytes) {
   if (const std::size_t zero = bytes.find('\0'); zero != std::string_view::npos) {
-    return fail(Errc::WrongUse, text("{}: not a text file: byte {} is zero", file, zero + 1));
+    return fail(Errc::InvalidArgument, text("{}: not a text file: byte {} is zero", file, zero + 1));
   }
   const auto overview = look_through(file, bytes);
   if (!overview) return fail(overview.error());
@@ -302,7 +302,7 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
   const bool has_faults = bytes.find("nemesis") != std::string_view::npos;
   if (overview->events == 0 && !has_faults) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text(
             "{}: not a history of client operations: expected lines like \"INFO  jepsen.util - 3 "
             ":invoke :read nil\" or {{:process 0, :type :invoke, :f :get, :key \"a\", :value nil}}",
@@ -311,7 +311,7 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
   if (overview->shape.is_odd) {
     return fail_in(
         file, overview->shape.odd_line,
-        {Errc::WrongUse,
+        {Errc::Unsupported,
          "can't check this history: its reads return lists, but its writes store single values"});
   }
   Reader reader(overview->shape);

@@ -285,7 +285,7 @@ Result<void> check_request(const ModelState& state, const rpc::Request& request)
                      return check_revision(state, compaction.revision);
                    },
                    [](const auto& /*other_service*/) -> Result<void> {
-                     return fail(Errc::WrongUse,
+                     return fail(Errc::InvalidArgument,
                                  "the reference model supports only range, put, delete, txn and "
                                  "compaction requests");
                    },

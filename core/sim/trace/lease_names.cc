@@ -58,10 +58,10 @@ Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world
     const std::size_t number = whole_number<std::size_t>(name.substr(1)).value_or(0);
     if (number >= 1 && number <= ids_.size()) return ids_[number - 1];
     if (ids_.empty()) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::NotFound,
                   text("there is no lease {}: none has been granted; use `lease grant TTL`", name));
     }
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("there is no lease {}: the last one granted is L{}", name, ids_.size()));
   }
   std::set<LeaseId> found;
@@ -71,7 +71,7 @@ Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world
     }
   }
   if (found.size() == 1) return *found.begin();
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("{} {}; give an ID that `lease list` prints",
                    found.empty() ? "there is no lease" : "several leases have the name", name));
 }

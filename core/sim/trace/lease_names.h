@@ -28,7 +28,7 @@ class LeaseNames {
   std::string name_of(LeaseId id) const;
   // The name that the next lease of a simulated client will get.
   std::string next_name() const;
-  // requires: the name has one of the two forms above. Errors: WrongUse, if no lease has the name or several do.
+  // requires: the name has one of the two forms above. Errors: NotFound, if no lease has the name or several do.
   Result<LeaseId> id_of(std::string_view name, const sim::World& world) const;
 
  private:

@@ -66,7 +66,7 @@ struct PermissionCheck {
 };
 
 // Checks an access without sending a request, on the member that has applied most if `member` is 0.
-// Errors: WrongUse, if the member is not running.
+// Errors: InvalidState, if the member is not running.
 Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member,
                                    const std::string& user, rpc::PermissionType type,
                                    const KeyRange& keys);

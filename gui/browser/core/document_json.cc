@@ -80,7 +80,7 @@ Result<void> load_beside(PageSession& session, const std::string& path) {
   if (session.execute("load " + script::word_text(path))) return {};
   const std::string why = session.complaint();
   if (is_in_lab) session.close_run(blank, gui::Unsaved::Discard);
-  return fail(Errc::WrongUse, why);
+  return fail(Errc::InvalidArgument, why);
 }
 
 constexpr std::array kDocumentFacts{
@@ -116,10 +116,10 @@ Result<void> change_runs(PageSession& session, const Json& question) {
   } else if (operation == "new") {
     session.begin_again();
   } else if (operation != "switch" && operation != "close") {
-    return fail(Errc::WrongUse, "`do` must be explore, new, open, recover, switch or close");
+    return fail(Errc::InvalidArgument, "`do` must be explore, new, open, recover, switch or close");
   } else if (!(operation == "switch" ? session.switch_run(id)
                                      : session.close_run(id, gui::Unsaved::Discard))) {
-    return fail(Errc::WrongUse, text("no open run has the id {}", id));
+    return fail(Errc::NotFound, text("no open run has the id {}", id));
   }
   return {};
 }

@@ -54,7 +54,7 @@ Result<Child> Child::start(const std::vector<std::string>& words,
                            const std::function<bool()>& /*prepare*/) {
   const std::string command = json_text(Json(words));
   const int process = programs_start(command.data(), command.size());
-  if (process < 0) return fail(Errc::WrongUse, taken_text(-process));
+  if (process < 0) return fail(Errc::InvalidArgument, taken_text(-process));
   return Child(process);
 }
 
@@ -92,5 +92,5 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
 
 orrery::Result<std::vector<std::string>> orrery::node_runner::build_go_raft(
     const external_node::GoRaft& /*raft*/) {
-  return fail(Errc::WrongUse, "the web app cannot build Go; use --go-raft with Orrery on Linux");
+  return fail(Errc::Unsupported, "the web app cannot build Go; use --go-raft with Orrery on Linux");
 }

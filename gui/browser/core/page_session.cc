@@ -58,7 +58,7 @@ void PageSession::report_progress(std::uint64_t done, std::uint64_t all) {
 
 Result<std::string> PageSession::listen(const script::Listen& /*command*/,
                                         script::Interpreter& /*run*/) {
-  return fail(Errc::WrongUse,
+  return fail(Errc::Unsupported,
               "the web app cannot listen for etcd clients; use orrery-gui or orrery serve");
 }
 

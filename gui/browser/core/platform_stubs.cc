@@ -33,7 +33,7 @@ std::map<std::string, disk::Disk>& disks() {
 }
 
 tl::unexpected<Error> missing(const std::string& path) {
-  return fail(Errc::WrongUse, text("{}: the web app has no such file", path));
+  return fail(Errc::NotFound, text("{}: the web app has no such file", path));
 }
 
 }  // namespace
@@ -142,7 +142,7 @@ bool holds_members(const std::string& /*path*/) {
 
 Result<FoundCluster> find_members(const std::vector<std::string>& paths, const ProgressCallback&,
                                   std::uint64_t /*free_memory*/) {
-  return fail(Errc::WrongUse, text("{}: the web app opens scripts and saved runs; use orrery-gui "
+  return fail(Errc::Unsupported, text("{}: the web app opens scripts and saved runs; use orrery-gui "
                                    "for data directories",
                                    paths.empty() ? "" : paths.front()));
 }

@@ -38,7 +38,7 @@ Result<FormRow> find_form_row(std::string_view id) {
     if (row.id == id) return row;
     known.emplace_back(row.id);
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("there is no form \"{}\"; the forms are {}", id, joined(known, ", ")));
 }
 

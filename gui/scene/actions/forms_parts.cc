@@ -83,7 +83,7 @@ std::vector<std::string> FormReader::many(std::string_view name) {
 }
 
 void FormReader::reject(std::string_view name, std::string_view why) {
-  if (!error_) error_ = Error{Errc::WrongUse, text("{}: {}", field(name).label, why)};
+  if (!error_) error_ = Error{Errc::InvalidArgument, text("{}: {}", field(name).label, why)};
 }
 
 void FormReader::check_option(std::string_view name, std::string_view value) {

@@ -67,7 +67,7 @@ TEST(Payload, AUsersV2RequestIsRefusedByName) {
       rpc::encode(rpc::V2Request{.id = 1, .method = "DELETE", .path = "/1/foo", .val = {}}));
 
   ASSERT_FALSE(request);
-  EXPECT_EQ(request.error().code, Errc::WrongUse);
+  EXPECT_EQ(request.error().code, Errc::InvalidArgument);
   EXPECT_THAT(request.error().detail, testing::HasSubstr("DELETE /1/foo"));
 }
 

@@ -218,7 +218,7 @@ TEST(MalformedBytes, UnknownEnumNumbersAreCorrupt) {
 TEST(MalformedBytes, AV2OrEmptyInternalRaftRequestIsRejected) {
   EXPECT_EQ(
       rpc::decode<rpc::InternalRequest>(Bytes("\x12\x00", 2)).error(),
-      (Error{Errc::WrongUse,
+      (Error{Errc::InvalidArgument,
              "InternalRaftRequest: the entry holds a v2 request, which Orrery cannot apply"}));
   EXPECT_EQ(rpc::decode<rpc::InternalRequest>("").error().code, Errc::Corrupt);
 }

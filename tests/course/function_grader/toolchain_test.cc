@@ -104,7 +104,7 @@ TEST_F(OwnToolchain, ACallOfAnUndefinedFunctionIsTheStudentsMistakeAndNamesThatF
   const Error error = error_with(
       "vote.cc:(.text+0x5): undefined reference to 'helper()'\ncollect2: error: ld returned");
 
-  EXPECT_EQ(error.code, Errc::WrongUse);
+  EXPECT_EQ(error.code, Errc::InvalidArgument);
   EXPECT_THAT(error.detail, HasSubstr("undefined reference to 'helper()'"));
 }
 

@@ -83,7 +83,7 @@ class HeadlessController : public Controller {
   void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {}
   Result<std::string> listen(const script::Listen& /*command*/,
                              script::Interpreter& /*run*/) override {
-    return fail(Errc::WrongUse, "the tests do not listen");
+    return fail(Errc::Unsupported, "the tests do not listen");
   }
 
   std::vector<std::function<void()>> deferred_;

@@ -34,7 +34,7 @@ class BenchController : public Controller {
   void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {}
   Result<std::string> listen(const script::Listen& /*command*/,
                              script::Interpreter& /*run*/) override {
-    return fail(Errc::WrongUse, "the benchmark does not listen");
+    return fail(Errc::Unsupported, "the benchmark does not listen");
   }
 
   std::deque<std::function<void()>> deferred_;

@@ -44,7 +44,7 @@ Result<Value> lookup(std::string_view name, const std::vector<Value>& arguments)
     key += " " + (words != nullptr ? *words : to_text(argument));
   }
   const auto found = kFacts.find(key);
-  if (found == kFacts.end()) return fail(Errc::WrongUse, "no fact " + key);
+  if (found == kFacts.end()) return fail(Errc::NotFound, "no fact " + key);
   return found->second;
 }
 

@@ -68,7 +68,7 @@ class PayloadReader {
           text("the data ({} bytes) cannot be decoded as a protobuf InternalRaftRequest", size));
     }
     if (!found_ && !foreign.empty()) {
-      faults_.add(Errc::WrongUse,
+      faults_.add(Errc::InvalidArgument,
                   text("the entry holds a {} request, which Orrery cannot apply", foreign));
     } else if (!found_) {
       faults_.add(Errc::Corrupt, "none of the message's request fields is set");

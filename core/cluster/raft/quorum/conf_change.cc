@@ -54,7 +54,7 @@ Result<void> apply(Reconfiguration& next, const Changes& changes) {
       case ConfChangeType::UpdateNode: break;
     }
   }
-  if (next.config.voters.incoming.empty()) return fail(Errc::WrongUse, "removed all voters");
+  if (next.config.voters.incoming.empty()) return fail(Errc::InvalidArgument, "removed all voters");
   return {};
 }
 
@@ -68,21 +68,21 @@ std::size_t voters_moved(const IdSet& before, const IdSet& after) {
 
 Result<Reconfiguration> simple_change(const ClusterConfig& config, const Changes& changes) {
   if (config.voters.is_joint()) {
-    return fail(Errc::WrongUse, "can't apply simple config change in joint config");
+    return fail(Errc::InvalidArgument, "can't apply simple config change in joint config");
   }
   Reconfiguration next{config, {}};
   if (const auto applied = apply(next, changes); !applied) return fail(applied.error());
   if (voters_moved(config.voters.incoming, next.config.voters.incoming) > 1) {
-    return fail(Errc::WrongUse, "more than one voter changed without entering joint config");
+    return fail(Errc::InvalidArgument, "more than one voter changed without entering joint config");
   }
   return next;
 }
 
 Result<Reconfiguration> enter_joint(const ClusterConfig& config, bool auto_leave,
                                     const Changes& changes) {
-  if (config.voters.is_joint()) return fail(Errc::WrongUse, "config is already joint");
+  if (config.voters.is_joint()) return fail(Errc::InvalidArgument, "config is already joint");
   if (config.voters.incoming.empty()) {
-    return fail(Errc::WrongUse, "can't make a zero-voter config joint");
+    return fail(Errc::InvalidArgument, "can't make a zero-voter config joint");
   }
   Reconfiguration next{config, {}};
   next.config.voters.outgoing = config.voters.incoming;
@@ -92,7 +92,7 @@ Result<Reconfiguration> enter_joint(const ClusterConfig& config, bool auto_leave
 }
 
 Result<Reconfiguration> leave_joint(const ClusterConfig& config) {
-  if (!config.voters.is_joint()) return fail(Errc::WrongUse, "can't leave a non-joint config");
+  if (!config.voters.is_joint()) return fail(Errc::InvalidArgument, "can't leave a non-joint config");
   Reconfiguration next{config, {}};
   for (const NodeId id : config.learners_next) next.config.learners.add(id);
   next.config.learners_next.clear();

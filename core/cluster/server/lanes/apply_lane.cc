@@ -54,7 +54,7 @@ void decode_and_plan(Context& context, const raftpb::Entry& entry) {
   const auto request = datadir::decode_payload(entry.data);
   if (!request) {
     // A user's v2 request in a 3.4 member's log changes nothing in this store.
-    if (request.error().code == Errc::WrongUse) return refuse(lane, request.error());
+    if (request.error().code == Errc::InvalidArgument) return refuse(lane, request.error());
     context.panic(text("entry {}: {}", entry.index.value(), request.error().detail));
   }
   if (is_traced(context, Nanos(0))) lane.what = name_of(request->request);

@@ -75,13 +75,13 @@ Result<std::string> built_bridge(const std::string& cache, const std::string& sc
                   scratch);
   if (!built) return fail(built.error());
   if (built->status == platform::Child::kNoProgram) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("--go-raft needs Go 1.22 or later, but the program `{}` was not "
                      "found. Install Go, or set ORRERY_GO to its path",
                      go));
   }
   if (built->status != 0) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("Orrery's Go bridge could not be built. It needs Go 1.22 or later, "
                      "and the first build downloads the module wazero.\n{}",
                      built->err));
@@ -95,7 +95,7 @@ Result<std::string> built_bridge(const std::string& cache, const std::string& sc
 
 Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft) {
   if (!platform::folder_exists(raft.folder)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::NotFound,
                 text("--go-raft {}: there is no such folder; expected the folder of "
                      "your 6.5840 labs, or its src/raft1",
                      raft.folder));
@@ -113,7 +113,7 @@ Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft
   if (!built) return fail(built.error());
   const std::string program = json_words(parse_json(built->out), "program");
   if (built->status != 0 || program.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 built->err.empty()
                     ? text("{} failed without a message; delete it and try again", *bridge)
                     : built->err);

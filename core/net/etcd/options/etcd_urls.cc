@@ -33,7 +33,7 @@ Result<UrlParts> cut_url(std::string_view words) {
   const std::size_t slash = words.find('/');
   if (colon == std::string_view::npos || slash < colon) return UrlParts{.path = words};
   if (!is_scheme(words.substr(0, colon))) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("parse {}: first path segment in URL cannot contain colon", quoted(words)));
   }
   UrlParts out{.scheme = words.substr(0, colon)};
@@ -64,24 +64,24 @@ Result<EtcdUrl> parse_url(std::string_view words) {
   if (!parts) return fail(parts.error());
   EtcdUrl out{.words = std::string(words), .scheme = std::string(parts->scheme), .host = {}};
   const bool is_known = out.scheme == "http" || out.scheme == "https" || out.is_file();
-  if (!is_known) return fail(Errc::WrongUse, text("{}{}", kSchemes, words));
+  if (!is_known) return fail(Errc::InvalidArgument, text("{}{}", kSchemes, words));
   if (out.is_file()) {
     out.host = std::string(parts->authority) + std::string(parts->path);
     return out;
   }
   std::string_view port;
   if (!split_host(parts->authority, out, port)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("URL address does not have the form \"host:port\": {}", words));
   }
   const auto number = whole_number<std::uint16_t>(port.empty() ? "0" : port);
   if (!number) {
-    return fail(Errc::WrongUse, text("parse {}: invalid port {} after host", quoted(words),
+    return fail(Errc::InvalidArgument, text("parse {}: invalid port {} after host", quoted(words),
                                      quoted(text(":{}", port))));
   }
   out.port = *number;
   if (!parts->path.empty()) {
-    return fail(Errc::WrongUse, text("URL must not contain a path: {}", words));
+    return fail(Errc::InvalidArgument, text("URL must not contain a path: {}", words));
   }
   return out;
 }

@@ -29,7 +29,7 @@ struct EtcdUrl {
   }
 };
 
-// Parses a comma-separated list of URLs. Errors: WrongUse, with etcd's message.
+// Parses a comma-separated list of URLs. Errors: InvalidArgument, with etcd's message.
 Result<std::vector<EtcdUrl>> parse_urls(std::string_view list);
 // Returns a flag reader that validates and stores a list of URLs. An empty list leaves the field unchanged.
 GoFlags::Read urls_into(std::string& field);
@@ -43,7 +43,7 @@ inline constexpr std::string_view kReachable =
 
 // The parsed form of "n1=http://...,n2=http://...": each name with its URLs, sorted by name.
 using EtcdCluster = std::vector<std::pair<std::string, std::vector<std::string>>>;
-// Errors: WrongUse, in etcd's words.
+// Errors: InvalidArgument, in etcd's words.
 Result<EtcdCluster> parse_initial_cluster(const std::string& words);
 
 }  // namespace orrery::etcd

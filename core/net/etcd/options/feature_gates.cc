@@ -68,12 +68,12 @@ Result<Gates> parse_gates(std::string_view words) {
     const std::size_t equals = one.find('=');
     const std::string name(trimmed(std::string_view(one).substr(0, equals)));
     if (equals == std::string::npos) {
-      return fail(Errc::WrongUse, text("missing bool value for {}", name));
+      return fail(Errc::InvalidArgument, text("missing bool value for {}", name));
     }
     const std::string_view value = trimmed(std::string_view(one).substr(equals + 1));
     const auto is_on = parse_go_bool(value);
     if (!is_on) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidArgument,
                   text("invalid value of {}={}, err: strconv.ParseBool: parsing {}: invalid syntax",
                        name, value, quoted(value)));
     }
@@ -99,7 +99,7 @@ Result<Gates> spelled_out(const Gates& gates, server::Version version) {
     }
     const auto* known = std::ranges::find(kGates, name, &GateRow::name);
     if (known == kGates.end() || known->since > version) {
-      return fail(Errc::WrongUse, text("unrecognized feature gate: {}", name));
+      return fail(Errc::InvalidArgument, text("unrecognized feature gate: {}", name));
     }
     out[name] = is_on;
   }

@@ -12,7 +12,7 @@
 
 namespace orrery::etcd {
 
-// "CompactHashCheck=true,AllAlpha=false". Errors: WrongUse, in etcd's words.
+// "CompactHashCheck=true,AllAlpha=false". Errors: InvalidArgument, in etcd's words.
 Result<void> set_feature_gates(std::string_view words, server::Version version,
                                EtcdOptions& options);
 

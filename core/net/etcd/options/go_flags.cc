@@ -37,16 +37,16 @@ Result<void> GoFlags::take(std::string word, const std::vector<std::string>& wor
   }
   const auto found = flags_.find(word);
   if (found == flags_.end()) {
-    return fail(Errc::WrongUse, text("flag provided but not defined: -{}", word));
+    return fail(Errc::InvalidArgument, text("flag provided but not defined: -{}", word));
   }
   const Flag& flag = found->second;
   if (!value && flag.is_switch) value = "true";
   if (!value && at == words.size()) {
-    return fail(Errc::WrongUse, text("flag needs an argument: -{}", word));
+    return fail(Errc::InvalidArgument, text("flag needs an argument: -{}", word));
   }
   if (!value) value = words[at++];
   if (const auto read = flag.read(*value); !read) {
-    return fail(Errc::WrongUse, flag.is_switch ? text("invalid boolean value {} for -{}: {}",
+    return fail(Errc::InvalidArgument, flag.is_switch ? text("invalid boolean value {} for -{}: {}",
                                                       quoted(*value), word, read.error().detail)
                                                : text("invalid value {} for flag -{}: {}",
                                                       quoted(*value), word, read.error().detail));
@@ -64,7 +64,7 @@ Result<GoFlags::Words> GoFlags::parse(const std::vector<std::string>& words) {
     if (word == "--") break;
     const std::string bare = word.substr(word[1] == '-' ? 2 : 1);
     if (bare.starts_with('-') || bare.starts_with('=')) {
-      return fail(Errc::WrongUse, text("bad flag syntax: {}", word));
+      return fail(Errc::InvalidArgument, text("bad flag syntax: {}", word));
     }
     if ((bare == "h" || bare == "help") && !flags_.contains(bare)) {
       return Words{.rest = {}, .wants_help = true};
@@ -87,7 +87,7 @@ Result<GoFlags::Surroundings> GoFlags::read_variables(std::string_view prefix,
     } else if (found == flag_of.end() || value.empty()) {
       out.unknown.push_back(text("{}={}", variable, value));
     } else if (const auto read = flags_.at(found->second).read(value); !read) {
-      return fail(Errc::WrongUse, text("invalid value {} for {}: {}", quoted(value), variable,
+      return fail(Errc::InvalidArgument, text("invalid value {} for {}: {}", quoted(value), variable,
                                        read.error().detail));
     }
   }
@@ -127,7 +127,7 @@ GoFlags::Read uint32_into(std::uint32_t& field) {
     const auto number = parse_go_number<std::uint64_t>(value);
     const bool fits = number && *number <= std::numeric_limits<std::uint32_t>::max();
     if (!fits) {
-      return fail(Errc::WrongUse, text("strconv.ParseUint: parsing {}: {}", quoted(value),
+      return fail(Errc::InvalidArgument, text("strconv.ParseUint: parsing {}: {}", quoted(value),
                                        number ? "value out of range" : "invalid syntax"));
     }
     field = static_cast<std::uint32_t>(*number);
@@ -181,7 +181,7 @@ GoFlags::Read one_of(std::initializer_list<std::string_view> words, std::string&
   return [&field, known = std::vector<std::string>(words.begin(), words.end())](
              const std::string& value) -> Result<void> {
     if (std::ranges::find(known, value) == known.end()) {
-      return fail(Errc::WrongUse, "invalid value");
+      return fail(Errc::InvalidArgument, "invalid value");
     }
     field = value;
     return {};

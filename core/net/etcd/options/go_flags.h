@@ -25,7 +25,7 @@ namespace orrery::etcd {
 
 class GoFlags {
  public:
-  // Parses and stores a flag's value. Errors: WrongUse, with only the reason, such as "parse error".
+  // Parses and stores a flag's value. Errors: InvalidArgument, with only the reason, such as "parse error".
   using Read = std::function<Result<void>(const std::string& value)>;
 
   struct Flag {
@@ -41,7 +41,7 @@ class GoFlags {
     std::vector<std::string> rest;  // the arguments after the flags
     bool wants_help = false;
   };
-  // Errors: WrongUse: an unknown flag, a value that cannot be read.
+  // Errors: InvalidArgument: an unknown flag, a value that cannot be read.
   Result<Words> parse(const std::vector<std::string>& words);
 
   using Variables = std::vector<std::pair<std::string, std::string>>;
@@ -50,10 +50,10 @@ class GoFlags {
     std::vector<std::string> unknown;  // "ETCD_FOO=abc": has the prefix but matches no flag
     std::string conflicting;           // a variable that duplicates a given flag; empty = none
   };
-  // Sets a flag such as "data-dir" from PREFIX_DATA_DIR. Empty variables are ignored. Errors: WrongUse.
+  // Sets a flag such as "data-dir" from PREFIX_DATA_DIR. Empty variables are ignored. Errors: InvalidArgument.
   Result<Surroundings> read_variables(std::string_view prefix, const Variables& variables);
 
-  // Sets a flag by name, as a configuration file does. Returns false if there is no such flag. Errors: WrongUse.
+  // Sets a flag by name, as a configuration file does. Returns false if there is no such flag. Errors: InvalidArgument.
   Result<bool> set(const std::string& name, const std::string& value);
   bool is_set(const std::string& name) const { return set_.contains(name); }
   // Treats all flags but these as unset.
@@ -74,7 +74,7 @@ class GoFlags {
 // -- readers
 
 inline tl::unexpected<Error> parse_error() {
-  return fail(Errc::WrongUse, "parse error");
+  return fail(Errc::InvalidArgument, "parse error");
 }
 
 // "10", "-1", "0x10"

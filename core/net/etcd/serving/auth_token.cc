@@ -33,7 +33,7 @@ std::vector<std::string> split(const std::string& words, char by) {
 }
 
 tl::unexpected<Error> wrong(const std::string& flag, std::string_view why) {
-  return fail(Errc::WrongUse, text("--auth-token {}: {}", flag, why));
+  return fail(Errc::InvalidArgument, text("--auth-token {}: {}", flag, why));
 }
 
 Result<Pairs> pairs_of(const std::string& flag) {

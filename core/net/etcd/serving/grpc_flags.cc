@@ -11,7 +11,7 @@ Result<std::chrono::nanoseconds> time_of(std::string_view flag, const std::strin
                                          std::chrono::nanoseconds by_itself) {
   const auto time = parse_go_duration(words);
   if (!time) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("invalid value {} for flag -{}: parse error", quoted(words), flag));
   }
   return *time <= Nanos(0) ? by_itself : std::chrono::nanoseconds(time->value());

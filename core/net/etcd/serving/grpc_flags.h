@@ -17,7 +17,7 @@ struct GrpcFlags {
   std::string keepalive_timeout = "20s";
 };
 
-// A duration of 0 selects grpc-go's default. Errors: WrongUse.
+// A duration of 0 selects grpc-go's default. Errors: InvalidArgument.
 Result<net::GrpcOptions> grpc_options_of(const GrpcFlags& flags);
 
 }  // namespace orrery::etcd

@@ -38,12 +38,12 @@ std::string help() {
 Result<std::string> show(const sim::World& world, const script::Arguments& arguments) {
   const script::ShowTarget wanted = script::what_to_show(arguments);
   if (wanted.party.empty() && wanted.aspect == "violations") {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "`show violations` is not available on a running server; save the run with "
                 "--record and check it with `orrery replay --checks`");
   }
   if (arguments.has("story")) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "`show story` is not available on a running server; save the run with --record and "
                 "`load` it in `orrery console`");
   }

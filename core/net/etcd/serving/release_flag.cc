@@ -16,7 +16,7 @@ constexpr std::string_view kUsualLine = "v3.6";
 
 Result<server::NamedRelease> release_asked(const std::string& as) {
   auto out = server::find_release(as.empty() ? kUsualLine : std::string_view(as));
-  if (!out) return fail(Errc::WrongUse, text("--as {}: {}", as, out.error().detail));
+  if (!out) return fail(Errc::InvalidArgument, text("--as {}: {}", as, out.error().detail));
   if (!out->told.empty()) out->told = text("--as {}: {}", as, out->told);
   if (!out->release.patch) out->release.patch = server::served_patch(out->release.line);
   return out;

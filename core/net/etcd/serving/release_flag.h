@@ -9,12 +9,12 @@
 
 namespace orrery::etcd {
 
-// Resolves --as: "v3.4.23" is that release, "3.4" its newest patch, and "" the newest 3.6. Errors: WrongUse.
+// Resolves --as: "v3.4.23" is that release, "3.4" its newest patch, and "" the newest 3.6. Errors: InvalidArgument.
 Result<server::NamedRelease> release_asked(const std::string& as);
 // Returns the minor version of that release.
 Result<server::Version> version_of(const std::string& as);
 // Sets the release of all members. "v3.4.23" selects that release's behavior and its bugs, except those that damage
-// stored data; "3.4" selects the behavior only. Fails with WrongUse.
+// stored data; "3.4" selects the behavior only. Fails with InvalidArgument.
 Result<void> set_release(const std::string& as, sim::WorldConfig& config);
 // Whether the release accepts "Bearer TOKEN" for a token. A minor version does if its modeled patch release does.
 bool accepts_bearer(const std::string& as);

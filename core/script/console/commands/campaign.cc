@@ -187,7 +187,7 @@ class CampaignPlan {
 Result<Actions> campaign_of(const sim::World& world, std::uint32_t member, bool alone) {
   const std::string name = text("n{}", member);
   const server::Member& chosen = world.member(member);
-  if (!chosen.up()) return fail(Errc::WrongUse, name + " is not up");
+  if (!chosen.up()) return fail(Errc::InvalidState, name + " is not up");
   if (chosen.running().raft.is_leader()) return Actions{.all = {}, .already = name + " leads"};
   if (campaigns(chosen)) return Actions{.all = {}, .already = name + " is already a candidate"};
   for (const bool applies_first : {false, true}) {
@@ -199,7 +199,7 @@ Result<Actions> campaign_of(const sim::World& world, std::uint32_t member, bool 
     if (!stands) return fail(stands.error());
     if (*stands) return Actions{.all = plan.take_actions()};
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidState,
               text("{} cannot start an election: either it is not a voting member, or its log has "
                    "a committed configuration change that it has not applied yet",
                    name));

@@ -30,7 +30,7 @@ Result<client::ClientCommand> begin_snapshot(const Arguments& arguments) {
 Result<void> ask_to_restore(Interpreter& on, const Arguments& arguments) {
   const sim::World& world = on.world();
   if (!world.config().program.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "`snapshot restore` applies only to the built-in etcd, not to your own Raft "
                 "implementation (--program)");
   }
@@ -42,7 +42,7 @@ Result<void> ask_to_restore(Interpreter& on, const Arguments& arguments) {
       .skip_hash_check = arguments.is_on("--skip-hash-check"),
       .line = to_text(PlainCommand{.row = find_command("snapshot"), .arguments = arguments})};
   if (wish.bump_revision < 0 || (wish.bump_revision > 0) != arguments.is_on("--mark-compacted")) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "expected a positive --bump-revision together with --mark-compacted, or neither");
   }
   for (const std::string& name : arguments.texts("MEMBER")) {

@@ -12,7 +12,7 @@ namespace {
 Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
   // Only an interpreter can follow the watch with a pause, and it removes the flag first.
   if (arguments.is_on("--slow")) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "--slow works only in a script or at the console of a simulated cluster, not in a "
                 "command that is sent to real etcd or stored as a step of a saved run");
   }

@@ -35,7 +35,7 @@ Result<void> set_batch_limit(Interpreter& on, std::int64_t limit) {
   sim::WorldConfig config = on.timeline().config();
   if (config.settings.compaction.batch == limit) return {};
   if (has_compacted(on.timeline())) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("this run has already compacted with a batch limit of {}; to use a different "
                      "limit, start a new cluster with --compaction-batch-limit={}",
                      config.settings.compaction.batch, limit));
@@ -51,7 +51,7 @@ Result<void> compact(Interpreter& on, const Arguments& arguments) {
   if (!victim.empty()) {
     const auto member = member_of(on.world(), victim);
     if (!member) return fail(member.error());
-    if (!on.world().member(*member).up()) return fail(Errc::WrongUse, victim + " is not up");
+    if (!on.world().member(*member).up()) return fail(Errc::InvalidState, victim + " is not up");
   }
   if (arguments.has("--batch-limit")) {
     auto set = set_batch_limit(on, arguments.integer("--batch-limit", 1));
@@ -81,7 +81,7 @@ Result<client::ClientCommand> begin_compaction(const Arguments& arguments) {
   for (const std::string_view flag : kSimulatorFlags) {
     if (!arguments.has(flag)) continue;
     return fail(
-        Errc::WrongUse,
+        Errc::Unsupported,
         text(
             "{} is a simulator flag, so it works only in a script or at the console of a simulated "
             "cluster. Remove it from commands that are sent to real etcd or stored in a saved run",

@@ -33,7 +33,7 @@ Result<void> check_message_type(const sim::World& world, const std::string& type
     if (!is_local) known.emplace_back(raftpb::to_text(one));
   }
   if (std::ranges::find(known, type) != known.end()) return {};
-  return fail(Errc::WrongUse, text("members send no message of type {}; expected one of {}",
+  return fail(Errc::NotFound, text("members send no message of type {}; expected one of {}",
                                    excerpt(type), joined(known, ", ")));
 }
 

@@ -48,7 +48,7 @@ Result<Actions> fire(const sim::World& world, const Arguments& arguments) {
   if (timer == kTimers.end()) {
     std::string known;
     for (const Timer& each : kTimers) known += (known.empty() ? "" : ", ") + std::string(each.name);
-    return fail(Errc::WrongUse, text("there is no timer {}; expected one of {}", name, known));
+    return fail(Errc::NotFound, text("there is no timer {}; expected one of {}", name, known));
   }
   return one_action(sim::RunLane{*member, server::LaneId{.kind = timer->lane}});
 }
@@ -68,7 +68,7 @@ Result<Actions> crash(const sim::World& world, const Arguments& arguments) {
   auto now = crash_now(world, arguments);
   if (!now || !arguments.has("POINT")) return now;
   return fail(
-      Errc::WrongUse,
+      Errc::Unsupported,
       text("cannot wait for the crash point (failpoint) {} while the cluster runs in real time",
            arguments.text("POINT")));
 }
@@ -195,7 +195,7 @@ Result<Actions> select_case(const sim::World& world, const Arguments& arguments)
       return one_action(sim::SetSelect{.member = *member, .select = row.select, .choice = choice});
     }
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               "`select` chooses which case wins in one of etcd's Go select statements. Expected "
               "the statement (`read` or `proposal`) and a case, as in `select n1 read answer`; "
               "`help select` lists the cases");

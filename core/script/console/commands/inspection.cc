@@ -62,7 +62,7 @@ Result<void> why_step(Interpreter& on, std::size_t step) {
   const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
   if (step == 0 || step > length) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text("expected a step number from 1 to {}, the last step of this timeline branch", length));
   }
   const sim::World before = on.world_at(step - 1);
@@ -85,7 +85,7 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
   auto action = parse_any_action(line, on.world());
   if (!action) action = parse_any_action("run " + line, on.world());
   if (!action) {
-    return fail(Errc::WrongUse, text("expected a step number, an action (deliver n1->n2 append#3) "
+    return fail(Errc::InvalidArgument, text("expected a step number, an action (deliver n1->n2 append#3) "
                                      "or a member's goroutine (n1 apply), found {}",
                                      excerpt(wanted)));
   }
@@ -101,7 +101,7 @@ Result<void> why(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("ACTION")) return why_action(on, arguments.text("ACTION"));
   const std::size_t position = on.timeline().position();
   if (!arguments.has("N") && position == 0) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 "there is no step to explain, because the simulation has not taken one yet");
   }
   return why_step(on, arguments.count("N", position));
@@ -178,7 +178,7 @@ Result<void> diff(Interpreter& on, const Arguments& arguments) {
   const std::size_t end = on.timeline().position();
   const std::uint64_t count = arguments.count("N", 1);
   if (count > end) {
-    return fail(Errc::WrongUse, text("there are only {} steps before the current one", end));
+    return fail(Errc::InvalidArgument, text("there are only {} steps before the current one", end));
   }
   auto before = state_lines(on.world_at(end - count));
   auto after = state_lines(on.world());

@@ -121,7 +121,7 @@ Result<void> task(Interpreter& on, const Arguments& arguments) {
     on.begin_task(*words);
   }
   if (on.task_words().empty())
-    return fail(Errc::WrongUse, "there is no lab task to work on; `orrery lab` lists the labs");
+    return fail(Errc::InvalidState, "there is no lab task to work on; `orrery lab` lists the labs");
   on.say(Piece::Kind::Say, "Task: " + on.task_words() + "\n");
   return {};
 }
@@ -205,7 +205,7 @@ Result<void> state(Interpreter& /*on*/, const Arguments& /*arguments*/) {
 // With text, it declares a hint. Without, it is the student's request, which the lab runner answers.
 Result<void> hint(Interpreter& on, const Arguments& arguments) {
   if (on.in_lab() || !arguments.text("TEXT").empty()) return {};
-  return fail(Errc::WrongUse, "this command works only in a lab; `orrery lab` lists the labs");
+  return fail(Errc::InvalidState, "this command works only in a lab; `orrery lab` lists the labs");
 }
 
 Result<void> check_points(const Arguments& arguments) {

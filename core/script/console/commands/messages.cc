@@ -50,7 +50,7 @@ Result<sim::MessageId> find_message(const sim::World& world, const Arguments& ar
   const std::uint64_t ordinal = arguments.count("#K", 1);
   if (ordinal <= found.size()) return found[ordinal - 1].second;
   return fail(
-      Errc::WrongUse,
+      Errc::NotFound,
       text("cannot find message #{}: the number of {}messages in flight from {} to {} is {}",
            ordinal, type.empty() ? "" : type + " ", link.from, link.to, found.size()));
 }
@@ -86,7 +86,7 @@ Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments
   const std::string wanted = arguments.text("LANE");
   const auto member = member_of(world, name);
   if (!member) return fail(member.error());
-  if (!world.member(*member).up()) return fail(Errc::WrongUse, name + " is not up");
+  if (!world.member(*member).up()) return fail(Errc::InvalidState, name + " is not up");
   HeldParts out;
   std::string known;
   for (const server::LaneId& lane : sim::member_lanes(world.member(*member))) {
@@ -98,7 +98,7 @@ Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments
   }
   if (!out.empty()) return out;
   return fail(
-      Errc::WrongUse,
+      Errc::NotFound,
       text("{} has no lane (simulated goroutine) named {}; its lanes are {}", name, wanted, known));
 }
 
@@ -141,7 +141,7 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
 
 Result<Actions> hold_now(const sim::World& world, const Arguments& arguments) {
   if (!arguments.has("POINT")) return on_parts<sim::Hold>(world, arguments);
-  return fail(Errc::WrongUse, text("cannot wait for the crash point (failpoint) {}: `hold ... at` "
+  return fail(Errc::Unsupported, text("cannot wait for the crash point (failpoint) {}: `hold ... at` "
                                    "must advance the simulation step by step, which is impossible "
                                    "while the cluster follows the wall clock, as in `orrery serve`",
                                    arguments.text("POINT")));

@@ -20,12 +20,12 @@ Result<server::Address> address_of(const sim::World& world, std::string_view nam
     return server::member_address(member);
   }
   if (const std::uint32_t client = client_number(name)) return server::client_address(client);
-  return fail(Errc::WrongUse, text("there is no member or client {}", name));
+  return fail(Errc::NotFound, text("there is no member or client {}", name));
 }
 
 Result<std::uint32_t> member_of(const sim::World& world, std::string_view name) {
   const std::uint32_t member = member_number(world, name);
-  if (member == 0) return fail(Errc::WrongUse, text("there is no member {}", name));
+  if (member == 0) return fail(Errc::NotFound, text("there is no member {}", name));
   return member;
 }
 
@@ -35,7 +35,7 @@ Result<Ends> ends_of(const sim::World& world, const Link& link) {
   const auto to = address_of(world, link.to);
   if (!to) return fail(to.error());
   if (*from == *to)
-    return fail(Errc::WrongUse, "a network link needs two different endpoints, as in n1->n2");
+    return fail(Errc::InvalidArgument, "a network link needs two different endpoints, as in n1->n2");
   return Ends{*from, *to};
 }
 

@@ -24,7 +24,7 @@ struct Ends {
   server::Address to;
 };
 
-// Errors: WrongUse, if no member or client has that name.
+// Errors: NotFound, if no member or client has that name.
 Result<server::Address> address_of(const sim::World& world, std::string_view name);
 Result<std::uint32_t> member_of(const sim::World& world, std::string_view name);
 Result<Ends> ends_of(const sim::World& world, const Link& link);

@@ -30,7 +30,7 @@ bool index_up_to(Interpreter& on, trace::EventIndex& index, std::size_t position
 Result<trace::RequestNo> request_named(const trace::EventIndex& index, const std::string& name) {
   const std::vector<trace::TracedRequest>& all = index.requests().all();
   if (all.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 "no request has been sent up to this step; send one, as in `put hello world`");
   }
   for (const trace::TracedRequest& one : all | std::views::reverse) {
@@ -40,7 +40,7 @@ Result<trace::RequestNo> request_named(const trace::EventIndex& index, const std
   if (name.empty()) return all.back().no;
   const trace::RequestNo no = trace::request_number(name);
   if (no >= 1 && no <= all.size()) return no;
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("there is no request or watch {}: the requests up to this step are r1 to r{}, "
                    "and `events request` lists them",
                    excerpt(name), all.size()));
@@ -88,7 +88,7 @@ Result<void> decode_event(Interpreter& on, const Arguments& arguments) {
   const std::size_t step = arguments.count("N", on.timeline().position());
   if (step == 0 || step > length) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text("expected a step number from 1 to {}, the last step of this timeline branch", length));
   }
   trace::EventIndex index;

@@ -118,13 +118,13 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
   if (step == 0 || step > length) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidArgument,
         text("expected a step number from 1 to {}, the last step of this timeline branch", length));
   }
   const sim::World before = on.world_at(step - 1);
   const sim::Action left_out = on.timeline().action_before(step);
   if (!narration::is_fault(left_out)) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("step {} ({}) is not an injected fault; `without` replays the run with one "
                      "fault left out, so give the step number of a fault, such as a crash",
                      step, describe(before, left_out)));

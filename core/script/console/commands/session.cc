@@ -31,7 +31,7 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   auto omitted = server::parse_omitted_rules(cluster.without, cluster.members);
   if (!omitted) return fail(omitted.error());
   if (!omitted->empty() && !cluster.program.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "--without turns off safety rules of the built-in etcd, so it cannot be used with "
                 "your own Raft implementation (--program)");
   }
@@ -63,7 +63,7 @@ namespace {
 Result<std::string> program_named_in(const Arguments& arguments) {
   if (!arguments.has("--go-raft") && !arguments.has("--part")) return arguments.text("--program");
   if (arguments.has("--program")) {
-    return fail(Errc::WrongUse, "expected either --program, or --go-raft with an optional --part");
+    return fail(Errc::InvalidArgument, "expected either --program, or --go-raft with an optional --part");
   }
   return external_node::go_raft_program(arguments.text("--go-raft"), arguments.text("--part"));
 }
@@ -156,7 +156,7 @@ Result<void> help(Interpreter& on, const Arguments& arguments) {
   } else if (row != nullptr) {
     on.say_prose(Piece::Wording::Free, help_text(*row));
   } else {
-    return fail(Errc::WrongUse, text("there is no command {}", name));
+    return fail(Errc::NotFound, text("there is no command {}", name));
   }
   return {};
 }

@@ -29,7 +29,7 @@ Result<Actions> restored_disks(const sim::World& world, const RestoreSnapshot& w
     options.keeps_old_members =
         member.behavior().release_does(server::Change::RestoreKeepsOldMembers);
     const auto disk = datadir::restore_snapshot(file, options);
-    if (!disk) return fail(Errc::WrongUse, text("{}: {}", wish.file, disk.error().detail));
+    if (!disk) return fail(Errc::InvalidArgument, text("{}: {}", wish.file, disk.error().detail));
     out.all.emplace_back(
         sim::Install{.member = no, .archive = datadir::Archive(*disk), .is_restored = true});
   }

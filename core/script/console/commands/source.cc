@@ -68,7 +68,7 @@ Result<SourcePlace> place_of_work(const StepTrace& trace) {
   const TracedLine* work = work_line(trace);
   const SourceFile* file = work == nullptr ? nullptr : source_file(work->file);
   if (file != nullptr) return SourcePlace{file, work->line};
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidState,
               "there is no source code to show for the current step; take a step, or name a "
               "function, as in `source maybe_commit`");
 }
@@ -79,9 +79,9 @@ Result<void> list_program_source(Interpreter& on, const Arguments& arguments) {
                                          : on.tracer().step(on.world_at(position - 1),
                                                             on.timeline().action_before(position));
   const EventTrace trace = last == nullptr ? EventTrace() : *last;
-  if (!trace.error.empty()) return fail(Errc::WrongUse, "there is no trace: " + trace.error);
+  if (!trace.error.empty()) return fail(Errc::InvalidState, "there is no trace: " + trace.error);
   if (!arguments.has("PLACE") && work_line(trace).file.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 "the program reported no lines for the current step; go to a step in which it "
                 "handles an event, or name a file or function, as in `source node.py:40`");
   }
@@ -117,7 +117,7 @@ Result<Executions> executions_of(Interpreter& on, const Trigger& trigger) {
 Result<SourceSite> program_site_of(const Arguments& arguments) {
   const ProgramPlace place = parse_program_line(arguments.text("FILE:LINE"));
   if (place.file.empty() || arguments.has("true") || arguments.has("false")) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "expected a line of your program, such as node.py:40, without `true` or `false`");
   }
   return SourceSite{.file = place.file, .first_line = place.line, .last_line = place.line};
@@ -190,7 +190,7 @@ Result<void> next_execution(Interpreter& on, const Arguments& arguments) {
 Result<SafetyRule> rule_for_new_run(const Interpreter& on, const Arguments& arguments) {
   if (!on.in_lab() || on.task_words().empty())
     return server::parse_safety_rule(arguments.text("RULE"));
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidState,
               "loading a counterexample would replace the cluster that this lab's task uses; start "
               "a new cluster outside the lab first");
 }
@@ -279,7 +279,7 @@ Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments
   Trigger out{.kind = Trigger::Kind::Line, .site = *site};
   if (arguments.has("true") || arguments.has("false")) out.outcome = arguments.has("true");
   if (out.outcome && !site->is_condition) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("the source line {} starts a function and does not test a condition, so it "
                      "has no true or false outcome; leave out `{}`",
                      to_text(*site), *out.outcome));

@@ -122,7 +122,7 @@ Result<void> perform(Interpreter& on, const Arguments& arguments) {
     const auto enabled = on.world().enabled();
     const std::uint64_t number = arguments.count("N", 1);
     if (number > enabled.size()) {
-      return fail(Errc::WrongUse, text("the simulator has only {} possible next actions; `enabled` "
+      return fail(Errc::InvalidArgument, text("the simulator has only {} possible next actions; `enabled` "
                                        "lists them with their numbers",
                                        enabled.size()));
     }
@@ -161,7 +161,7 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t before = on.world().steps();
   const Nanos until = time_limit_after(on.world().now() + on.idle().value(), duration);
   if (until == kEndOfTime) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::LimitExceeded,
                 text("run {}: expected a shorter time, because the virtual clock ends "
                      "after 250 years",
                      duration_text(duration)));

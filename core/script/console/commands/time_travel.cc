@@ -28,7 +28,7 @@ Result<void> back(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("notable")) return back_notable(on, count);
   const std::size_t position = on.timeline().position();
   if (count > position) {
-    return fail(Errc::WrongUse, text("there are only {} steps before the current one", position));
+    return fail(Errc::InvalidState, text("there are only {} steps before the current one", position));
   }
   return on.go_to(position - count);
 }
@@ -39,7 +39,7 @@ Result<void> forward(Interpreter& on, const Arguments& arguments) {
   const std::size_t left = length_of_branch(on.timeline()) - position;
   if (count > left) {
     return fail(
-        Errc::WrongUse,
+        Errc::InvalidState,
         text("there are only {} recorded steps after the current one; `step` runs new ones", left));
   }
   return on.go_to(position + count);

@@ -19,7 +19,7 @@ Result<void> run_request(Interpreter& on, const std::string& line) {
   auto done = on.run_line(line);
   const client::Call* call = on.last_call();
   if (!done || call == nullptr || !call->answer || !call->answer->error) return done;
-  return fail(Errc::WrongUse, "the command stopped because one of its requests failed: " +
+  return fail(Errc::InvalidState, "the command stopped because one of its requests failed: " +
                                   call->answer->error->detail);
 }
 
@@ -145,7 +145,7 @@ class Workload {
           text("watch {} --name={} --client=c2{}", watched_range(watcher), name, via_));
       if (!done) return done;
       if (on_.break_met() || !pool_of(on_.world(), name).empty()) continue;
-      return fail(Errc::WrongUse,
+      return fail(Errc::InvalidState,
                   text("the command stopped because no member accepted the watch {}", name));
     }
     return {};
@@ -203,7 +203,7 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
   constexpr std::int64_t kLargestValue = 4096;
   const std::string name = arguments.text("WATCH");
   if (pool_of(on.world(), name).empty()) {
-    return fail(Errc::WrongUse, text("there is no open watch {}; `show clients` lists them", name));
+    return fail(Errc::NotFound, text("there is no open watch {}; `show clients` lists them", name));
   }
   if (!find_watch(on.world(), name).watch->paused) {
     if (auto paused = on.run_line("pause " + name); !paused) return paused;
@@ -211,7 +211,7 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
   for (std::uint64_t puts = 0; puts < kMostPuts && !on.break_met(); ++puts) {
     const std::string pool = pool_of(on.world(), name);
     if (pool.empty()) {
-      return fail(Errc::WrongUse, text("the watch {} ended before its channel filled up, so it "
+      return fail(Errc::InvalidState, text("the watch {} ended before its channel filled up, so it "
                                        "never became a victim (a blocked watcher)",
                                        name));
     }

@@ -68,7 +68,7 @@ Result<void> Interpreter::delete_breakpoint(std::optional<std::uint64_t> number)
   const auto deleted = std::erase_if(
       breakpoints_, [&](const Breakpoint& one) { return !number || one.number == *number; });
   if (deleted != 0 || !number) return {};
-  return fail(Errc::WrongUse, text("there is no breakpoint {}; `breakpoints` lists them", *number));
+  return fail(Errc::NotFound, text("there is no breakpoint {}; `breakpoints` lists them", *number));
 }
 
 void Interpreter::report_stop(std::vector<std::uint64_t> numbers) {

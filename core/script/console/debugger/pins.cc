@@ -32,7 +32,7 @@ Result<void> Interpreter::unpin(std::optional<std::uint64_t> number) {
   const auto removed =
       std::erase_if(pins_, [&](const Pin& one) { return !number || one.number == *number; });
   if (removed != 0 || !number) return {};
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("there is no pinned expression with the number {}; `pins` lists them", *number));
 }
 

@@ -62,7 +62,7 @@ Result<ProgramPlace> find_program_place(const ProgramSources& sources, std::stri
     if (!names_file(wanted.file, path)) continue;
     const std::size_t count = lines_in(code).size();
     if (wanted.line <= count) return ProgramPlace{path, wanted.line};
-    return fail(Errc::WrongUse, text("{} has no line {}; expected a number from 1 to {}", path,
+    return fail(Errc::NotFound, text("{} has no line {}; expected a number from 1 to {}", path,
                                      wanted.line, count));
   }
   for (const auto& [path, code] : sources) {
@@ -71,7 +71,7 @@ Result<ProgramPlace> find_program_place(const ProgramSources& sources, std::stri
     if (found == lines.end()) continue;
     return ProgramPlace{path, static_cast<unsigned>(found - lines.begin()) + 1};
   }
-  return fail(Errc::WrongUse, text("the program has no file or function {}; {}",
+  return fail(Errc::NotFound, text("the program has no file or function {}; {}",
                                    excerpt(wanted.file), reported_files(sources)));
 }
 

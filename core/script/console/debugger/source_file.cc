@@ -144,13 +144,13 @@ Result<const SourceFile*> find_source_file(std::string_view name) {
       return letters_apart(name.substr(0, kExcerpt), short_file_name(one.path));
     };
     const auto nearest = std::ranges::min_element(embedded_sources(), {}, distance);
-    return fail(Errc::WrongUse, text("Orrery's source code has no file {}; the nearest name is {}",
+    return fail(Errc::NotFound, text("Orrery's source code has no file {}; the nearest name is {}",
                                      excerpt(name), short_file_name(nearest->path)));
   }
   std::vector<std::string> names;
   names.reserve(paths.size());
   for (const std::string_view path : paths) names.push_back(short_file_name(path));
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               text("several source files are named {}; specify {}", name, joined(names, " or ")));
 }
 
@@ -168,11 +168,11 @@ Result<SourcePlace> find_function(std::string_view name) {
   }
   if (places.size() == 1) return places.front();
   if (places.empty()) {
-    return fail(Errc::WrongUse, text("Orrery's source code has no function {}; expected a name "
+    return fail(Errc::NotFound, text("Orrery's source code has no function {}; expected a name "
                                      "such as maybe_commit, or a file such as commit.cc",
                                      excerpt(name)));
   }
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               text("several functions are named {}; specify {}", name, joined(names, " or ")));
 }
 
@@ -312,7 +312,7 @@ Result<SourcePlace> find_place(std::string_view name) {
   if (colon == std::string_view::npos) return SourcePlace{*file, 1};
   const unsigned line = whole_number<unsigned>(name.substr(colon + 1)).value_or(0);
   if (line >= 1 && line <= (*file)->line_count()) return SourcePlace{*file, line};
-  return fail(Errc::WrongUse,
+  return fail(Errc::NotFound,
               text("{} has no line {}; expected a number from 1 to {}", name.substr(0, colon),
                    excerpt(name.substr(colon + 1)), (*file)->line_count()));
 }
@@ -328,7 +328,7 @@ Result<SourceSite> find_site(std::string_view file_and_line) {
     if (site.last_line >= place->line) break;
   }
   if (found != nullptr) return *found;
-  return fail(Errc::WrongUse,
+  return fail(Errc::Unsupported,
               text("{}:{} is not in a traced function (the debugger records the execution of "
                    "selected functions only); {}",
                    short_file_name(place->file->path()), place->line, traced_lines_near(*place)));

@@ -69,7 +69,7 @@ Result<std::string> current_line(std::string_view saved, std::string_view functi
   const auto place =
       nearest != nullptr ? SourcePlace{old_file->file, nearest->first_line} : find_place(function);
   if (!place)
-    return fail(Errc::WrongUse, text("this release has no function {}", excerpt(function)));
+    return fail(Errc::NotFound, text("this release has no function {}", excerpt(function)));
   const SourceFunction* found = place->file->function_at(place->line);
   const unsigned line =
       found == nullptr ? place->line : std::min(found->first_line + offset, found->last_line);

@@ -186,7 +186,7 @@ std::string violation_phrase(const Finding& finding) {
 
 Result<EditedReplay> replay_edited(Interpreter& on) {
   if (on.timeline().config().program.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 "this cluster runs Orrery's own Raft, so there is no program to replay; start one "
                 "with cluster 3 --program \"python3 node.py\", or open a failure from the grader");
   }

@@ -42,21 +42,21 @@ Result<void> check_together(const std::vector<RecordedMember>& records) {
   for (std::size_t i = 0; i < records.size(); ++i) {
     const RecordedMember& one = records[i];
     if (one.cluster() != first.cluster()) {
-      return fail(Errc::WrongUse, text("{} belongs to cluster {:x} and {} to cluster {:x}: only "
+      return fail(Errc::InvalidArgument, text("{} belongs to cluster {:x} and {} to cluster {:x}: only "
                                        "recordings of the same cluster can be joined",
                                        first.file, first.cluster(), one.file, one.cluster()));
     }
     for (std::size_t other = 0; other < i; ++other) {
       const RecordedMember& before = records[other];
       if (is_same(before, one)) {
-        return fail(Errc::WrongUse, text("{} and {} are the same recording: name it only once",
+        return fail(Errc::InvalidArgument, text("{} and {} are the same recording: name it only once",
                                          before.file, one.file));
       }
       const bool overlap = before.member() == one.member() && !before.times.empty() &&
                            !one.times.empty() && before.begin() < one.times.back() &&
                            one.begin() < before.times.back();
       if (overlap) {
-        return fail(Errc::WrongUse, text("{} and {} both record member {} during the same period",
+        return fail(Errc::InvalidArgument, text("{} and {} both record member {} during the same period",
                                          before.file, one.file, one.end.member(1).name()));
       }
     }
@@ -298,7 +298,7 @@ class Joiner {
 
 Result<JoinedRuns> join_runs(std::vector<RecordedMember> records) {
   if (records.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 "there are no member recordings to merge into one run; name at least one file");
   }
   if (const auto together = check_together(records); !together) return fail(together.error());

@@ -24,7 +24,7 @@ struct JoinedRuns {
   std::vector<std::string> differences;
 };
 
-// Errors: WrongUse, if the recordings do not belong together.
+// Errors: InvalidArgument, if the recordings do not belong together.
 Result<JoinedRuns> join_runs(std::vector<RecordedMember> records);
 
 }  // namespace orrery::script

@@ -113,7 +113,7 @@ Result<RecordedMember> read_member_record(const std::string& file, const SavedRu
   if (!config) return fail(config.error());
   if (run.position || config->members != 1 || !config->settings.members.others_outside ||
       !config->worlds.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}: this is a saved run of a whole cluster; `join` merges only recordings of "
                      "single members, which `orrery etcd` writes when ORRERY_RECORD is set",
                      file));
@@ -123,7 +123,7 @@ Result<RecordedMember> read_member_record(const std::string& file, const SavedRu
   if (!read && record.actions.empty()) return fail(read.error());
   if (!read) record.broken = read.error().detail;
   if (record.actions.empty()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 text("{}: the recording is empty because the member exited before "
                      "its first step; run `orrery join` with only the other recordings",
                      file));

@@ -187,10 +187,10 @@ Result<std::vector<std::string>> ProgramTracer::replay(const sim::World& world,
                                                        std::uint32_t member, const Head& head) {
   if (head.last != nullptr && !head.last->error.empty()) return std::vector<std::string>();
   if (retired_.contains(branch_)) {
-    return fail(Errc::WrongUse, "this branch was recorded before you edited the program");
+    return fail(Errc::InvalidState, "this branch was recorded before you edited the program");
   }
   if (programs_.trace == nullptr) {
-    return fail(Errc::WrongUse, "the program cannot be started here");
+    return fail(Errc::Unsupported, "the program cannot be started here");
   }
   auto replies = programs_.trace(programs_.whose, world, member, head.count);
   was_refused_ = was_refused_ || !replies;
@@ -219,7 +219,7 @@ const EventTrace& ProgramTracer::last_event(const sim::World& world, std::uint32
   for (std::size_t at = 0; head.count < count; ++at, ++head.count) {
     const std::string event = text("n{}'s event {}", member, earlier + head.count + 1);
     Result<std::string_view> traced =
-        replies ? fail(Errc::WrongUse, "the program stopped while " + event + " was replayed")
+        replies ? fail(Errc::InvalidState, "the program stopped while " + event + " was replayed")
                 : fail(replies.error());
     if (replies && at < replies->size()) traced = std::string_view((*replies)[at]);
     const std::string& recorded = state->answers[head.count];

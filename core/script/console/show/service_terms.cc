@@ -71,7 +71,7 @@ Result<Value> time_to_live(const sim::World& world, const server::Member& member
   if (!id) return fail(id.error());
   const lease::Lessor& lessor = member.running().lessor;
   if (!lessor.is_primary()) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("n{} is not the leader, and only the leader counts down leases", member.no()));
   }
   if (lessor.find(*id) == nullptr) return Value(std::int64_t{-1});
@@ -119,7 +119,7 @@ Result<LeaseId> lease_id_in(const Value& argument) {
   const auto& digits = get<std::string>(argument.held);
   const auto id = whole_number<std::int64_t>(digits, 16);
   if (id) return LeaseId(*id);
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidArgument,
               text("expected a lease ID in hexadecimal, found {}", excerpt(digits)));
 }
 

@@ -17,7 +17,7 @@ struct ShowTarget {
 // Parses the arguments. A single word is a member or client if it looks like one ("show n2"), else an aspect.
 ShowTarget what_to_show(const Arguments& arguments);
 
-// Errors: WrongUse, for an unknown member, client or aspect.
+// Errors: NotFound or InvalidArgument, for an unknown member, client or aspect.
 // requires: the aspect is not `violations`, which needs a timeline
 Result<std::string> shown(const sim::World& world, const ShowTarget& wanted);
 

@@ -55,7 +55,7 @@ std::optional<Result<std::string>> show_program(const sim::World& world, const S
   const bool is_etcd = world.config().program.empty();
   if (wanted.aspect == "variables" && (no != 0 || wanted.party.empty())) {
     if (is_etcd) {
-      return fail(Errc::WrongUse,
+      return fail(Errc::Unsupported,
                   "these members run etcd, and only a program of your own reports variables");
     }
     std::string out;
@@ -79,18 +79,18 @@ Result<Value> variable_term(const sim::World& world, std::string_view name,
   const auto& who = get<std::string>(arguments[0].held);
   const auto& path = get<std::string>(arguments[1].held);
   const std::uint32_t no = member_number(world, who);
-  if (who.empty()) return fail(Errc::WrongUse, "there is no leader now");
-  if (no == 0) return fail(Errc::WrongUse, text("there is no member {}", who));
+  if (who.empty()) return fail(Errc::InvalidState, "there is no leader now");
+  if (no == 0) return fail(Errc::NotFound, text("there is no member {}", who));
   if (world.member(no).program() == nullptr || tracer == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::Unsupported,
                 text("`{}` reads the variables of your own program, in the debugger only", name));
   }
   if (world.member(no).status() == server::Status::Down) {
-    return fail(Errc::WrongUse, text("{} is not up", who));
+    return fail(Errc::InvalidState, text("{} is not up", who));
   }
   const auto value = tracer->last_event(world, no).value_at(path);
   if (!value) {
-    return fail(Errc::WrongUse, text("{} has no variable {}; `show {} variables` lists them", who,
+    return fail(Errc::NotFound, text("{} has no variable {}; `show {} variables` lists them", who,
                                      excerpt(path), who));
   }
   if (name == "var") {
@@ -99,7 +99,7 @@ Result<Value> variable_term(const sim::World& world, std::string_view name,
     return Value(is_quoted ? words.substr(1, words.size() - 2) : words);
   }
   if (const auto number = whole_number<std::int64_t>(*value)) return Value(*number);
-  return fail(Errc::WrongUse, text("{}'s {} is {}, which is not an integer; `var` gives its text",
+  return fail(Errc::InvalidArgument, text("{}'s {} is {}, which is not an integer; `var` gives its text",
                                    who, excerpt(path), excerpt(*value)));
 }
 

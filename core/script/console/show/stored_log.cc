@@ -11,7 +11,7 @@ namespace orrery::script {
 
 Result<raft::Storage> stored_log(const server::Member& member) {
   const auto unreadable = [&](std::string_view why) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("n{} is down, and its log cannot be read: {}", member.no(), why));
   };
   if (member.program() != nullptr) return unreadable("only its program knows the format");

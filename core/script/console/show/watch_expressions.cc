@@ -68,7 +68,7 @@ Result<Follower> find_follower(const sim::World& world, std::string_view name) {
       if (program.name == name) return Follower{heard_by(*client, number), program.over};
     }
   }
-  return fail(Errc::WrongUse, text("there is no watch {}", name));
+  return fail(Errc::NotFound, text("there is no watch {}", name));
 }
 
 // The key's value according to a response, or nothing if the response does not cover it.
@@ -147,7 +147,7 @@ Result<Value> hold_term(const sim::World& world, std::string_view name, std::str
   const client::Program* program = find_program(world, which).program;
   const auto* hold = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
   if (hold == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("the client {} is not running a `lock` or `elect` command", which));
   }
   if (name == "token") return Value(hold->revision);
@@ -160,7 +160,7 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
                           const std::vector<Value>& arguments) {
   const auto& who = get<std::string>(arguments.front().held);
   const std::uint32_t no = client_number(who);
-  if (no == 0) return fail(Errc::WrongUse, text("there is no client {}", who));
+  if (no == 0) return fail(Errc::NotFound, text("there is no client {}", who));
   const auto* found = sim::find_client(world, no);
   if (found == nullptr) {
     return name == "calls" || name == "answers" || name == "latency" ? counted(0) : Value("");
@@ -191,7 +191,7 @@ Result<Value> watch_term(const sim::World& world, std::string_view name, std::st
   if (name == "holds" || name == "token") return hold_term(world, name, which);
   const client::Watch* watch = find_watch(world, which).watch;
   if (name == "pool" || name.starts_with("buffered")) {
-    if (watch == nullptr) return fail(Errc::WrongUse, text("there is no watch {}", which));
+    if (watch == nullptr) return fail(Errc::NotFound, text("there is no watch {}", which));
     if (name == "pool") return Value(pool_of(world, which));
     return counted(name == "buffered" ? watch->buffered_events : watch->buffered_bytes);
   }

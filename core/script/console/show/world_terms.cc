@@ -61,9 +61,9 @@ Value role_of(raft::RoleName role) {
 // -- members
 
 Result<const Member*> find_member(const sim::World& world, const Value& name) {
-  if (word(name).empty()) return fail(Errc::WrongUse, "there is no leader now");
+  if (word(name).empty()) return fail(Errc::InvalidState, "there is no leader now");
   const std::uint32_t no = member_number(world, word(name));
-  if (no == 0) return fail(Errc::WrongUse, text("there is no member {}", word(name)));
+  if (no == 0) return fail(Errc::NotFound, text("there is no member {}", word(name)));
   return &world.member(no);
 }
 
@@ -78,11 +78,11 @@ Result<Value> progress_term(const sim::World& world, std::string_view name, cons
   if (!other) return fail(other.error());
   const raft::ProgressMap* progress = member.running().raft.progress();
   if (progress == nullptr) {
-    return fail(Errc::WrongUse, text("n{} is not the leader", member.no()));
+    return fail(Errc::InvalidState, text("n{} is not the leader", member.no()));
   }
   const raft::Progress* found = progress->find((*other)->id());
   if (found == nullptr) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidState,
                 text("n{} is not in the leader's cluster configuration", (*other)->no()));
   }
   return number_of(name == "match" ? found->match : found->next);
@@ -91,16 +91,16 @@ Result<Value> progress_term(const sim::World& world, std::string_view name, cons
 Result<Value> hash_term(const VolatileState& run, const Values& arguments) {
   const std::int64_t revision = arguments.size() > 1 ? number(arguments[1]) : 0;
   const auto hash = run.store.hash_kv(run.backend, revision);
-  if (!hash) return fail(Errc::WrongUse, hash.error().detail);
+  if (!hash) return fail(Errc::InvalidState, hash.error().detail);
   return Value(std::int64_t{hash->hash});
 }
 
 Result<Value> key_term(std::string_view name, const VolatileState& run, const Values& arguments) {
   const std::int64_t current = run.store.current_revision();
   const std::int64_t at = arguments.size() > 2 ? number(arguments[2]) : current;
-  if (at > current) return fail(Errc::WrongUse, text("revision {} does not exist yet", at));
+  if (at > current) return fail(Errc::InvalidState, text("revision {} does not exist yet", at));
   const auto found = run.store.find(run.backend, backend::View::Read, word(arguments[1]), at);
-  if (!found) return fail(Errc::WrongUse, found.error().detail);
+  if (!found) return fail(Errc::InvalidState, found.error().detail);
   const mvccpb::KeyValue pair = found->value_or(mvccpb::KeyValue{});
   if (name == "exists") return Value(found->has_value());
   if (name == "value") return Value(std::string(pair.value.view()));
@@ -205,7 +205,7 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
     const Nanos slow = member.faults().fsync_latency;
     return number_of(slow == Nanos(0) ? world.config().settings.disk.fsync_latency : slow);
   }
-  if (!member.up()) return fail(Errc::WrongUse, text("n{} is not up", member.no()));
+  if (!member.up()) return fail(Errc::InvalidState, text("n{} is not up", member.no()));
   return running_term(world, name, member, arguments);
 }
 
@@ -268,7 +268,7 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
 // Rejects unknown names, because a misspelled invariant would never be reported as violated.
 Result<Value> violations_of(std::string_view invariant, const std::vector<std::string>& broken) {
   if (invariant != "always" && find_invariant(invariant) == nullptr) {
-    return fail(Errc::WrongUse, text("no invariant is named {}; docs/invariants.md lists them",
+    return fail(Errc::NotFound, text("no invariant is named {}; docs/invariants.md lists them",
                                      excerpt(invariant)));
   }
   return Value(std::int64_t{std::ranges::count(broken, invariant)});
@@ -381,7 +381,7 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
     return member_term(world_, "rev",
                        {Value(who == "leader" ? member_text(leader_number(world_)) : who)});
   }
-  return fail(Errc::WrongUse, wrong_subject_text(*find_term(name), who, named));
+  return fail(Errc::InvalidArgument, wrong_subject_text(*find_term(name), who, named));
 }
 
 }  // namespace orrery::script

@@ -1,6 +1,6 @@
 // WorldTerms evaluates the expression language's terms against a world. evaluate() looks up each term by its name in
 // expression_terms.h. A term with no current value (no leader, a member that is down, an unknown watch) gives a
-// WrongUse error, and the caller decides what that means for its condition.
+// NotFound or InvalidState error, and the caller decides what that means for its condition.
 #pragma once
 
 #include <cstdint>

@@ -159,11 +159,11 @@ std::string shown(const std::string* line) {
 
 Result<Script> read_script(std::string_view file, std::string_view bytes) {
   if (bytes.size() > kLongestScript) {
-    return fail(Errc::WrongUse, orrery::text("{}: the script is larger than the limit of {} MB",
+    return fail(Errc::LimitExceeded, orrery::text("{}: the script is larger than the limit of {} MB",
                                              file, kLongestScript / 1'000'000));
   }
   if (bytes.starts_with("orrery 1") || bytes.starts_with("orrery 2")) {
-    return fail(Errc::WrongUse,
+    return fail(Errc::InvalidArgument,
                 orrery::text("{}: this is a saved run, not a script: use `orrery replay` to replay "
                              "it, or `load` in a console to continue it",
                              file));

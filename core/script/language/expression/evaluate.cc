@@ -37,7 +37,7 @@ Result<Value> list_function(std::string_view name, const Value& list) {
   const auto& all = items(list);
   if (name == "count") return Value(static_cast<std::int64_t>(all.size()));
   if (all.empty()) {
-    return fail(Errc::WrongUse, text("cannot compute the {} of an empty list", name));
+    return fail(Errc::InvalidState, text("cannot compute the {} of an empty list", name));
   }
   const auto less = [](const Value& a, const Value& b) { return number(a) < number(b); };
   return name == "min" ? *std::ranges::min_element(all, less)
@@ -46,7 +46,7 @@ Result<Value> list_function(std::string_view name, const Value& list) {
 
 Result<Value> the_only(const std::vector<Value>& found) {
   if (found.size() == 1) return found.front();
-  return fail(Errc::WrongUse,
+  return fail(Errc::InvalidState,
               text("{} members satisfy the condition, but the expression must select exactly one",
                    found.size()));
 }

@@ -48,7 +48,7 @@ Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
 // The remaining requests never reach this file. A lease's revocation has its own phases in apply_lane.cc.
 template <class Other>
 Outcome apply(Context& /*context*/, const Other& /*request*/) {
-  return fail(Errc::WrongUse, "internal error: the apply loop has no handler for this request");
+  return fail(Errc::InvalidArgument, "internal error: the apply loop has no handler for this request");
 }
 
 // Returns the hash that the entry carries. An entry of 3.4 has the password instead, and each member hashes it with its
@@ -141,7 +141,7 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
             return done<rpc::AuthRoleRevokePermissionResponse>(store.revoke_permission(rows, r));
           },
           [&](const rpc::AuthenticateRequest&) {
-            return Outcome(fail(Errc::WrongUse,
+            return Outcome(fail(Errc::InvalidArgument,
                                 "internal error: an Authenticate request reached the apply loop, "
                                 "but passwords are checked before a proposal"));
           },
@@ -222,7 +222,7 @@ void apply_service(Context& context, const rpc::InternalRequest& request) {
           },
           [](const auto&) {
             return Outcome(
-                fail(Errc::WrongUse,
+                fail(Errc::InvalidArgument,
                      "internal error: a KV request reached the code that applies non-KV requests"));
           },
       },

@@ -225,11 +225,10 @@ inline constexpr std::array kServices{
     Invariant{"LeaseEnds",
               "An unrenewed lease eventually expires. If its remaining TTL was checkpointed, a new "
               "leader does not restore the full TTL.",
-              "etcd server/lease/lessor.go (Lessor)",
-              "labs/museum/B20-leases-for-ever.crank"},
-    Invariant{
-        "AuthRevEq", "Members that have applied the same entries have the same auth revision.",
-        "etcd issue #11651", "labs/museum/A2-three-years.crank", "Equal auth revision"},
+              "etcd server/lease/lessor.go (Lessor)", "labs/museum/B20-leases-for-ever.crank"},
+    Invariant{"AuthRevEq",
+              "Members that have applied the same entries have the same auth revision.",
+              "etcd issue #11651", "labs/museum/A2-three-years.crank", "Equal auth revision"},
     Invariant{"NothingWithoutPermission",
               "No member applies a request that the user's roles do not permit.",
               "etcd server/auth/store.go (AuthStore)", "tests/script/console/interpreter_test.cc",

@@ -92,10 +92,10 @@ enum class Errc : std::uint8_t {
   Expectation,      // an `expect` that did not hold
   Budget,           // no answer within the steps allowed
   NotFound,         // no such member, branch, lab, bug or message
-  InvalidState,     // well-formed, but not possible now: already down, link already cut
-  Unsupported,      // something that Orrery does not do, or not in this mode
-  LimitExceeded,    // too large, too deep or too many
-  Internal,         // a broken assertion or invariant of Orrery's own
+  InvalidState,   // well-formed, but not possible now: already down, link already cut
+  Unsupported,    // something that Orrery does not do, or not in this mode
+  LimitExceeded,  // too large, too deep or too many
+  Internal,       // a broken assertion or invariant of Orrery's own
 };
 
 // Whether Orrery could not carry out a well-formed request. Includes Internal, which is reported in the same way.

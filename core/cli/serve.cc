@@ -27,12 +27,13 @@ constexpr std::uint32_t kMostMembers = 9;
 Result<void> check_reach(const ServeOptions& options) {
   if (options.members < 1 || options.members > kMostMembers) {
     return fail(Errc::InvalidArgument, text("--members {}: expected a number from 1 to {}",
-                                     options.members, kMostMembers));
+                                            options.members, kMostMembers));
   }
   if (!etcd::is_loopback(options.host) && !options.listen_any) {
-    return fail(Errc::InvalidArgument, text("--listen-host {}: anyone who can reach that address could "
-                                     "read and change all data; pass --listen-any to allow this",
-                                     options.host));
+    return fail(Errc::InvalidArgument,
+                text("--listen-host {}: anyone who can reach that address could "
+                     "read and change all data; pass --listen-any to allow this",
+                     options.host));
   }
   return {};
 }
@@ -95,8 +96,8 @@ int save(net::LiveServer& api_server, const std::string& file) {
 // Links and disks have latency here, so that there are steps to take.
 int serve_paused(const ServeOptions& options, const net::LiveServerOptions& wanted) {
   if (!options.tls.empty()) {
-    return stopped(
-        Error{.code = Errc::InvalidArgument, .detail = "--cert-file cannot be combined with --paused"});
+    return stopped(Error{.code = Errc::InvalidArgument,
+                         .detail = "--cert-file cannot be combined with --paused"});
   }
   if (!options.data_dir.empty()) {
     return stopped(Error{

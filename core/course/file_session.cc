@@ -105,7 +105,8 @@ tl::unexpected<Error> may_not_listen() {
 Result<void> leave_to_lab(const script::Guidance& wish, const script::Interpreter& run,
                           script::Outcome& outcome) {
   if (!run.in_lab()) {
-    return fail(Errc::InvalidState, "this command works only in a lab; `orrery lab` lists the labs");
+    return fail(Errc::InvalidState,
+                "this command works only in a lab; `orrery lab` lists the labs");
   }
   outcome.demand = wish;
   return {};

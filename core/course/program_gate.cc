@@ -114,8 +114,8 @@ Result<void> ProgramGate::admit(const std::string& program) {
     return {};
   }
   return fail(Errc::InvalidState, text("the program {} was not started, because an untrusted file "
-                                   "asked to run it. If you trust the file, use --trust",
-                                   json_string(program)));
+                                       "asked to run it. If you trust the file, use --trust",
+                                       json_string(program)));
 }
 
 }  // namespace orrery::course

@@ -65,7 +65,8 @@ bool is_same_file(const std::string& one, const std::string& other) {
 Result<void> check_destination(const std::string& path, const std::vector<std::string>& inputs) {
   if (path.empty() || is_stream(path)) return {};
   if (folder_exists(path)) {
-    return fail(Errc::InvalidArgument, text("{}: cannot write: it is a directory; name a file", path));
+    return fail(Errc::InvalidArgument,
+                text("{}: cannot write: it is a directory; name a file", path));
   }
   for (const std::string& input : inputs) {
     if (!is_same_file(path, input)) continue;

@@ -36,7 +36,8 @@ Result<void> make_folder(const std::string& path) {
   std::error_code error;
   std::filesystem::create_directories(path, error);
   if (error)
-    return fail(Errc::InvalidArgument, text("{}: cannot create the directory: {}", path, error.message()));
+    return fail(Errc::InvalidArgument,
+                text("{}: cannot create the directory: {}", path, error.message()));
   return {};
 }
 

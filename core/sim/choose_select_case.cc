@@ -15,9 +15,10 @@ Result<void> World::act(ActionContext& /*effects*/, const SetSelect& action) {
   }
   const server::SelectRow& row = server::row_of(action.select);
   if (action.choice >= row.cases.size()) {
-    return fail(Errc::InvalidArgument, text("the Go select statement `{}` has no case number {}; its {} "
-                                     "cases are numbered from 0, and `help select` names them",
-                                     row.name, int{action.choice}, row.cases.size()));
+    return fail(Errc::InvalidArgument,
+                text("the Go select statement `{}` has no case number {}; its {} "
+                     "cases are numbered from 0, and `help select` names them",
+                     row.name, int{action.choice}, row.cases.size()));
   }
   // No lane becomes ready or blocked, because the choice is only among cases that are ready.
   edit_member(action.member).choose_case(action.select, action.choice);

@@ -70,9 +70,10 @@ Result<void> World::act(ActionContext& effects, const Hold& action) {
 Result<void> World::act(ActionContext& effects, const ReleaseHold& action) {
   effects.guards.trace_call();
   if (!held_.erase(subject_of(action.what))) {
-    return fail(Errc::InvalidState, text("{}: there is nothing to release, because these messages or "
-                                     "goroutines are not paused by `hold`",
-                                     to_text(Action(action))));
+    return fail(Errc::InvalidState,
+                text("{}: there is nothing to release, because these messages or "
+                     "goroutines are not paused by `hold`",
+                     to_text(Action(action))));
   }
   return {};
 }
@@ -112,7 +113,7 @@ Result<void> World::act(ActionContext& effects, const Cut& action) {
   effects.guards.trace_call();
   if (network_.is_cut(action.from, action.to)) {
     return fail(Errc::InvalidState, text("the network link {}->{} is already cut",
-                                     server::to_text(action.from), server::to_text(action.to)));
+                                         server::to_text(action.from), server::to_text(action.to)));
   }
   for (const auto& [id, channel] : network_.channels()) {
     if (id.from == action.from && id.to == action.to) unschedule_head(id);

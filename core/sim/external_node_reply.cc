@@ -21,8 +21,8 @@ tl::unexpected<Error> no_reply(std::string_view why) {
 Result<Reply> ExternalNodeInterface::ask(const World& world, std::uint32_t member) const {
   if (answer != nullptr) return answer(whose, world, member);
   return fail(Errc::Unsupported, text("n{} is implemented by the external program `{}`, but this "
-                                   "Orrery command or view cannot start external programs",
-                                   member, world.config().program));
+                                      "Orrery command or view cannot start external programs",
+                                      member, world.config().program));
 }
 
 Result<void> ExternalNodeInterface::settle(World& world) const {
@@ -98,9 +98,10 @@ Result<void> World::act(ActionContext& effects, const Reply& action) {
   const std::uint32_t no = action.member;
   const bool is_program = !config_.program.empty() && no >= 1 && no <= members_.size();
   if (!is_program || !member(no).up() || !member(no).program()->awaits_answer()) {
-    return fail(Errc::InvalidState, text("unexpected reply from n{}'s external program: the simulator "
-                                     "is not waiting for a reply from it",
-                                     no));
+    return fail(Errc::InvalidState,
+                text("unexpected reply from n{}'s external program: the simulator "
+                     "is not waiting for a reply from it",
+                     no));
   }
   server::Effects step = step_of(effects, no);
   if (!action.beside.empty()) step.note(text("n{} prints {}", no, quoted(action.beside)));

@@ -19,15 +19,17 @@ Result<void> check_fault_duration(Nanos duration, Nanos least = {}) {
 
 Result<void> check_flip(const server::Member& member, const FlipBit& flip) {
   if (flip.bit > 7)
-    return fail(Errc::InvalidArgument, "cannot flip that bit: the bits of a byte are numbered 0 to 7");
+    return fail(Errc::InvalidArgument,
+                "cannot flip that bit: the bits of a byte are numbered 0 to 7");
   const disk::File* file = member.disk().find_file(flip.path);
   if (file == nullptr) {
     return fail(Errc::NotFound,
                 text("n{} has no file {} in its data directory", member.no(), quoted(flip.path)));
   }
   if (flip.offset < file->durable().size()) return {};
-  return fail(Errc::InvalidArgument, text("{} has only {} bytes on disk, so offset {} is beyond its end",
-                                   flip.path, file->durable().size(), flip.offset));
+  return fail(Errc::InvalidArgument,
+              text("{} has only {} bytes on disk, so offset {} is beyond its end", flip.path,
+                   file->durable().size(), flip.offset));
 }
 
 Result<void> check_truncation(const server::Member& member, const TruncateFile& cut) {
@@ -42,8 +44,8 @@ Result<void> check_truncation(const server::Member& member, const TruncateFile& 
                 text("n{} has no file {} in its data directory", member.no(), quoted(cut.path)));
   }
   if (cut.size < file->size()) return {};
-  return fail(Errc::InvalidArgument, text("{} has {} bytes, so it cannot be truncated to {}", cut.path,
-                                   file->size(), cut.size));
+  return fail(Errc::InvalidArgument, text("{} has {} bytes, so it cannot be truncated to {}",
+                                          cut.path, file->size(), cut.size));
 }
 
 Result<void> check_stop(const server::Member& member) {
@@ -64,14 +66,16 @@ Result<void> check_pause(const server::Member& member, bool pauses) {
                      member.no()));
   }
   if (member.faults().paused != pauses) return {};
-  return fail(Errc::InvalidState, text("n{} is {} paused", member.no(), pauses ? "already" : "not"));
+  return fail(Errc::InvalidState,
+              text("n{} is {} paused", member.no(), pauses ? "already" : "not"));
 }
 
 Result<void> check_member_fault(const server::Member& member, const MemberFaultKind& what) {
   if (!member.plan().program.empty()) {
-    return fail(Errc::Unsupported, text("n{} is an external node, which supports crashes and network "
-                                     "faults but not disk, process or wall-clock faults",
-                                     member.no()));
+    return fail(Errc::Unsupported,
+                text("n{} is an external node, which supports crashes and network "
+                     "faults but not disk, process or wall-clock faults",
+                     member.no()));
   }
   return visit(
       Overloaded{[](const SlowDisk& a) { return check_fault_duration(a.fsync); },

@@ -100,17 +100,19 @@ Result<void> World::act(ActionContext& effects, const Join& action) {
   const std::uint32_t no = action.member;
   const bool again = no >= 1 && no <= members_.size();
   if (!again && no != members_.size() + 1) {
-    return fail(Errc::InvalidArgument, text("members must join in numerical order; the next one is n{}",
-                                     members_.size() + 1));
+    return fail(
+        Errc::InvalidArgument,
+        text("members must join in numerical order; the next one is n{}", members_.size() + 1));
   }
   if (again && member(no).up()) return fail(Errc::InvalidState, text("n{} is already up", no));
   const server::Member* informed =
       informed_member(*this, server::peer_url_of(no), again ? member(no).id() : NodeId(0));
   // Without a new `member add`, a wiped member starts with --initial-cluster-state=existing under its old ID.
   if (informed == nullptr && !(again && is_wiped(member(no)))) {
-    return fail(Errc::InvalidState, text("cannot join: no running member knows of a {}member with the "
-                                     "peer URL {}; run `member add` first",
-                                     again ? "new " : "", server::peer_url_of(no)));
+    return fail(Errc::InvalidState,
+                text("cannot join: no running member knows of a {}member with the "
+                     "peer URL {}; run `member add` first",
+                     again ? "new " : "", server::peer_url_of(no)));
   }
   server::ClusterPlan plan =
       informed == nullptr ? member(no).plan() : plan_of_new_member(*this, no, *informed);

@@ -121,8 +121,8 @@ Result<void> MergedCluster::deliver(World& common, const Deliver& action, const 
   const InFlight* shown = common.network_.front(channel);
   if (holder == 0 || shown == nullptr || shown->number != id.number) {
     return fail(Errc::InvalidState, text("{}: this message is not the next one on its channel; "
-                                     "messages on a channel are delivered in order",
-                                     to_text(Action(action))));
+                                         "messages on a channel are delivered in order",
+                                         to_text(Action(action))));
   }
   if (world_of(holder).network().front(own_channel(holder, channel)) == nullptr) {
     if (common.network_.is_cut(id.from, id.to)) {
@@ -298,7 +298,8 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
     return joined.perform_in(common, member, own, guards, notes);
   };
   const auto of_client = [&](std::uint32_t client, const Action& own) {
-    if (client == 0) return Result<void>(fail(Errc::InvalidArgument, "clients are named c1, c2, ..."));
+    if (client == 0)
+      return Result<void>(fail(Errc::InvalidArgument, "clients are named c1, c2, ..."));
     return in(member_of_client(client, joined.current.size()), own);
   };
   const auto refused = [&] {

@@ -38,10 +38,11 @@ Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint
   if (is_told) return plan_by_address(plan, identity);
   // Other members that the directory lists are not started, such as a learner that was added but never joined.
   if (plan.peers.size() != 1 || self == identity.members.end()) {
-    return fail(Errc::InvalidArgument, text("the directory belongs to member {:x} of cluster {:x}, but "
-                                     "n{} is member {:x} of cluster {:x}",
-                                     identity.node.value(), identity.cluster, no, known.id.value(),
-                                     plan.cluster_id));
+    return fail(
+        Errc::InvalidArgument,
+        text("the directory belongs to member {:x} of cluster {:x}, but "
+             "n{} is member {:x} of cluster {:x}",
+             identity.node.value(), identity.cluster, no, known.id.value(), plan.cluster_id));
   }
   server::ClusterPlan out = plan;
   out.cluster_id = identity.cluster;
@@ -88,8 +89,8 @@ Result<server::ClusterPlan> restored_plan(server::ClusterPlan plan, std::uint32_
   plan = plan_by_address(std::move(plan), identity);
   if (plan.peers[no - 1].id != identity.node) {
     return fail(Errc::InvalidArgument, text("cannot give n{} this restored data directory: it was "
-                                     "restored for a member with another peer URL",
-                                     no));
+                                            "restored for a member with another peer URL",
+                                            no));
   }
   plan.initial_members = 0;  // the restored snapshot lists them
   plan.replaced.clear();

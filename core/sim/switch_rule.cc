@@ -24,8 +24,9 @@ Result<void> World::act(ActionContext& /*effects*/, const SetRule& action) {
                 "external program");
   }
   if (!changes_a_member(*this, action)) {
-    return fail(Errc::InvalidState, text("the safety rule {} is already {}",
-                                     server::row_of(action.rule).name, action.on ? "on" : "off"));
+    return fail(Errc::InvalidState,
+                text("the safety rule {} is already {}", server::row_of(action.rule).name,
+                     action.on ? "on" : "off"));
   }
   ever_omitted_rules_.set(action.rule, true);
   for (std::uint32_t no = 1; no <= members_.size(); ++no) {

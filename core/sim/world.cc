@@ -177,8 +177,8 @@ Result<void> World::possible(const Deliver& action, const Guards& guards) const 
   if (!guards(head != nullptr && head->number == id.number,
               "the message is the first on its channel")) {
     return fail(Errc::InvalidState, text("{}: this message is not the next one on its channel; "
-                                     "messages on a channel are delivered in order",
-                                     to_text(Action(action))));
+                                         "messages on a channel are delivered in order",
+                                         to_text(Action(action))));
   }
   if (!guards(!network_.is_cut(id.from, id.to), "the network link is not cut")) {
     return fail(Errc::InvalidState, text("{}: the link is cut", to_text(Action(action))));

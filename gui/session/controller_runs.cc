@@ -281,7 +281,8 @@ void Controller::forget_saved() {
 
 Result<void> Controller::save() {
   const std::string file = document().origin.file;
-  if (file.empty()) return fail(Errc::InvalidState, "this run has no file yet; `save FILE` names one");
+  if (file.empty())
+    return fail(Errc::InvalidState, "this run has no file yet; `save FILE` names one");
   return save_as(file);
 }
 

@@ -1,4 +1,4 @@
-// Switches mutations at run time. ORRERY_FAULT=N enables mutation N. ORRERY_FAULTS_MET=FILE names a file of kMost
+// Switches mutations at run time. ORRERY_FAULT=N enables mutation N. ORRERY_FAULTS_MET=FILE names a file of kMaxFaults
 // bytes, in which the byte of each mutation that the program reaches is set to 1.
 #pragma once
 
@@ -9,8 +9,8 @@
 
 namespace faults {
 
-inline constexpr int kMost = 1 << 20;
-inline bool unwatched[kMost];
+inline constexpr int kMaxFaults = 1 << 20;
+inline bool unwatched[kMaxFaults];
 inline bool* met = unwatched;
 inline int wanted = 0;
 
@@ -22,7 +22,7 @@ inline const bool is_ready = [] {
   const char* const file = std::getenv("ORRERY_FAULTS_MET");
   const int opened = file == nullptr ? -1 : ::open(file, O_RDWR | O_CLOEXEC);
   if (opened == -1) return false;
-  void* const shared = ::mmap(nullptr, kMost, PROT_READ | PROT_WRITE, MAP_SHARED, opened, 0);
+  void* const shared = ::mmap(nullptr, kMaxFaults, PROT_READ | PROT_WRITE, MAP_SHARED, opened, 0);
   ::close(opened);
   if (shared != MAP_FAILED) met = static_cast<bool*>(shared);
   return true;

@@ -23,7 +23,8 @@ using bug_catalog::SymptomAnswers;
 
 Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
   if (!course::is_one_of(word, {"y", "yes", "n", "no"})) {
-    return fail(Errc::InvalidArgument, text("expected the answer yes or no, found {}", quoted(word)));
+    return fail(Errc::InvalidArgument,
+                text("expected the answer yes or no, found {}", quoted(word)));
   }
   out = word.starts_with('y');
   return {};
@@ -32,7 +33,8 @@ Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
 Result<void> take_members(SymptomAnswers& out, const std::string& word) {
   const unsigned count = whole_number<unsigned>(word).value_or(0);
   if (count == 0) {
-    return fail(Errc::InvalidArgument, text("expected the number of members, found {}", quoted(word)));
+    return fail(Errc::InvalidArgument,
+                text("expected the number of members, found {}", quoted(word)));
   }
   out.alone = count == 1;
   return {};

@@ -107,7 +107,8 @@ Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const Co
   std::vector<EtcdBinary> others;
   for (const std::string& name : options.with) {
     if (is_release_name(name)) {
-      return fail(Errc::InvalidArgument, text("--with {}: expected the path of an etcd binary", name));
+      return fail(Errc::InvalidArgument,
+                  text("--with {}: expected the path of an etcd binary", name));
     }
     auto etcd = find_etcd(name, scratch);
     if (!etcd) return fail(etcd.error());
@@ -176,8 +177,9 @@ int conclude(const ConfirmOptions& options, const ConfirmPlan& plan,
 Result<std::string> go_test_for(const ConfirmOptions& options, const ConfirmPlan& plan) {
   if (options.go_test.empty()) return std::string();
   if (!options.go_test.ends_with("_test.go")) {
-    return fail(Errc::InvalidArgument, text("--go-test {}: expected a file name that ends with _test.go",
-                                     options.go_test));
+    return fail(
+        Errc::InvalidArgument,
+        text("--go-test {}: expected a file name that ends with _test.go", options.go_test));
   }
   const auto writable = platform::check_destination(options.go_test, {options.file});
   if (!writable) return fail(writable.error());

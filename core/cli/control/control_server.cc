@@ -84,9 +84,10 @@ Result<net::SocketAddress> control_address(const std::string& host_and_port) {
   if (host == "[::1]") host = "::1";
   if (host == "localhost") host = "127.0.0.1";
   if (!net::is_ip_address(host) || !etcd::is_loopback(host)) {
-    return fail(Errc::InvalidArgument, text("--control {}: expected a loopback address, such as "
-                                     "127.0.0.1:0, because only this machine may inject faults",
-                                     host_and_port));
+    return fail(Errc::InvalidArgument,
+                text("--control {}: expected a loopback address, such as "
+                     "127.0.0.1:0, because only this machine may inject faults",
+                     host_and_port));
   }
   return net::SocketAddress{.host = host, .port = *port};
 }

@@ -287,8 +287,8 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
 int grade_program(const GradeOptions& options, const course::Lab& lab, const std::string& folder) {
   const auto* stage = course::raft_grader::find_stage(lab.number);
   if (stage == nullptr) {
-    return stopped(
-        {Errc::Unsupported, text("lab {} does not grade a program; only labs 21 to 28 do", lab.name)});
+    return stopped({Errc::Unsupported,
+                    text("lab {} does not grade a program; only labs 21 to 28 do", lab.name)});
   }
   const LostRuns runs(options, lab, "program");
   if (options.see > 0) {

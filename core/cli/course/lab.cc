@@ -392,7 +392,7 @@ int lab(const LabOptions& options) {
   course->grant_script(user_capabilities());
   if (options.part > course->parts().size()) {
     return stopped({Errc::InvalidArgument, text("--part: expected a part of \"{}\", from 1 to {}",
-                                         course->title(), course->parts().size())});
+                                                course->title(), course->parts().size())});
   }
   const platform::DeferredHangup hangup;
   const int status = Lesson(*course, *record, grade_command(options, *record))

@@ -28,9 +28,10 @@ std::string seconds_since(std::chrono::steady_clock::time_point begin) {
 Result<void> check_starter_output(const StarterOptions& options, const course::Lab& lab,
                                   const course::NamedFiles& files) {
   if (platform::is_same_file(options.to, lab.folder)) {
-    return fail(Errc::InvalidArgument, text("{}: writing the students' copy here would overwrite the "
-                                     "original lab; name another directory",
-                                     options.to));
+    return fail(Errc::InvalidArgument,
+                text("{}: writing the students' copy here would overwrite the "
+                     "original lab; name another directory",
+                     options.to));
   }
   if (options.language.empty()) return {};
   for (const auto& [name, bytes] : files) {

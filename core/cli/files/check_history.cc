@@ -99,9 +99,10 @@ Result<linearizability::History> history_in(const std::string& file, const std::
   if (!run) return fail(run.error());
   linearizability::History out = linearizability::history_of(*run);
   if (!out.operations.empty()) return out;
-  return fail(Errc::InvalidArgument, text("{}: this run contains no key requests from external clients, "
-                                   "so there is no history to check",
-                                   file));
+  return fail(Errc::InvalidArgument,
+              text("{}: this run contains no key requests from external clients, "
+                   "so there is no history to check",
+                   file));
 }
 
 Clock::time_point deadline_of(const CheckHistoryOptions& options) {

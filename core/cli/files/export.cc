@@ -50,7 +50,7 @@ int export_run(const ExportOptions& options) {
   const exporter::Format* const format = exporter::find_format(options.format);
   if (format == nullptr) {
     return stopped({Errc::InvalidArgument, text("unknown format {}; the formats are:\n{}",
-                                         quoted(options.format), format_list())});
+                                                quoted(options.format), format_list())});
   }
   const auto run = run_of(options.what, options.to, options.trust);
   if (!run) return stopped(run.error());

@@ -360,7 +360,7 @@ Result<void> read_words(FuzzCommand& command) {
   }
   if (command.workers && (*command.workers == 0 || *command.workers > kMostWorkers)) {
     return fail(Errc::InvalidArgument, text("--workers {}: expected a number from 1 to {}",
-                                     *command.workers, kMostWorkers));
+                                            *command.workers, kMostWorkers));
   }
   if (!command.only.empty()) {
     const auto only = fuzz::parse_features(command.only);
@@ -369,14 +369,15 @@ Result<void> read_words(FuzzCommand& command) {
   }
   for (const std::string& words : command.invariants) {
     auto invariant = script::parse_invariant(words);
-    if (!invariant) return fail(Errc::InvalidArgument, text("--invariant: {}", invariant.error().detail));
+    if (!invariant)
+      return fail(Errc::InvalidArgument, text("--invariant: {}", invariant.error().detail));
     command.options.invariants.own.push_back(*std::move(invariant));
   }
   const std::string& alone = command.options.invariants.alone;
   if (!alone.empty() && find_invariant(alone) == nullptr) {
     return fail(Errc::InvalidArgument, text("--violates {}: expected the name of an invariant from "
-                                     "docs/invariants.md, such as StateEq",
-                                     alone));
+                                            "docs/invariants.md, such as StateEq",
+                                            alone));
   }
   const auto config = fuzz::config_of(command.options, 1);
   return config ? Result<void>() : fail(config.error());

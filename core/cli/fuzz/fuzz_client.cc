@@ -248,9 +248,10 @@ int fuzz_with_client(const FuzzCommand& asked) {
   if (usual && usual->order == linearizability::Order::None)
     return report_finding(command, "", *first, *usual);
   if (first->exit_status != 0) {
-    return stopped({Errc::InvalidArgument, text("the program exited with status {}, although no fault was "
-                                         "injected",
-                                         first->exit_status)});
+    return stopped(
+        {Errc::InvalidArgument, text("the program exited with status {}, although no fault was "
+                                     "injected",
+                                     first->exit_status)});
   }
   if (!usual) return stopped(usual.error());
   if (usual->order == linearizability::Order::NotKnown) return kInconclusive;

@@ -142,7 +142,8 @@ std::string_view compile_advice(RealDebugger debugger) {
 
 Result<std::string> probe_under(RealDebugger debugger, const DebuggerPlan& plan) {
   const platform::TempDirectory temporary;
-  if (temporary.folder().empty()) return fail(Errc::InvalidState, "no temporary folder could be made");
+  if (temporary.folder().empty())
+    return fail(Errc::InvalidState, "no temporary folder could be made");
   const std::string folder = temporary.folder() + "/";
   return run_debugger(debugger, plan, folder).and_then([&] {
     return platform::read_file(folder + "lines");
@@ -151,7 +152,8 @@ Result<std::string> probe_under(RealDebugger debugger, const DebuggerPlan& plan)
 
 Result<void> stop_under(RealDebugger debugger, const DebuggerPlan& plan) {
   const platform::TempDirectory temporary;
-  if (temporary.folder().empty()) return fail(Errc::InvalidState, "no temporary folder could be made");
+  if (temporary.folder().empty())
+    return fail(Errc::InvalidState, "no temporary folder could be made");
   return run_debugger(debugger, plan, temporary.folder() + "/");
 }
 

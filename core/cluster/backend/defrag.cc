@@ -26,9 +26,10 @@ Result<Defrag> Defrag::begin(const Backend& source, Backend target) {
   for (TreeCursor at = TreeCursor::seek(file, root_bucket(file.meta), {}); at.valid(); at.next()) {
     const std::optional<Bucket> bucket = find_bucket(at.key());
     if (!bucket || !at.is_bucket()) {
-      return fail(Errc::InvalidArgument, text("the database has the bucket {}, which etcd does not use "
-                                       "and defragmentation would lose",
-                                       quoted(at.key())));
+      return fail(Errc::InvalidArgument,
+                  text("the database has the bucket {}, which etcd does not use "
+                       "and defragmentation would lose",
+                       quoted(at.key())));
     }
     out.target_.create_bucket(*bucket);
   }

@@ -104,9 +104,10 @@ Result<Version> fitting_version(const BugSet& bugs) {
   for (const Version version : kLines) {
     if (check_fits(bugs, version)) return version;
   }
-  return fail(Errc::InvalidArgument, text("the bugs {} cannot be enabled together, because no minor "
-                                   "version of etcd had all of them",
-                                   to_text(bugs)));
+  return fail(Errc::InvalidArgument,
+              text("the bugs {} cannot be enabled together, because no minor "
+                   "version of etcd had all of them",
+                   to_text(bugs)));
 }
 
 BugSet known_bugs_of(const Release& release) {

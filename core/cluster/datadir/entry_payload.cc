@@ -57,9 +57,10 @@ Result<rpc::InternalRequest> from_v2(const rpc::V2Request& request) {
   }
   const auto member = member_of(request.path);
   if (request.method != "PUT" || !member) {
-    return fail(Errc::InvalidArgument, text("the v2 API request {} {} is not supported; only v2 requests "
-                                     "that set member attributes or the cluster version are",
-                                     request.method, request.path));
+    return fail(Errc::InvalidArgument,
+                text("the v2 API request {} {} is not supported; only v2 requests "
+                     "that set member attributes or the cluster version are",
+                     request.method, request.path));
   }
   auto attributes = decode_attributes(request.val);
   if (!attributes) return fail(attributes.error());

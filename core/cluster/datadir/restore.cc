@@ -65,9 +65,10 @@ Result<void> bump_revision(backend::Backend& backend, std::int64_t amount) {
                   latest = mvcc::decode_bucket_key(key).value_or(mvcc::BucketKey{}).revision.main;
                 });
   if (latest < 0 || amount > INT64_MAX / 2 - latest) {
-    return fail(Errc::InvalidArgument, text("--bump-revision {} would overflow the revision; the "
-                                     "snapshot's revision plus this amount must be below 2^62",
-                                     amount));
+    return fail(Errc::InvalidArgument,
+                text("--bump-revision {} would overflow the revision; the "
+                     "snapshot's revision plus this amount must be below 2^62",
+                     amount));
   }
   backend.put(backend::Bucket::Key, mvcc::BucketKeyBytes({latest + amount, 0}).view(), Blob());
   mvcc::write_meta_revision(backend, mvcc::kScheduledCompactRev, latest + amount);

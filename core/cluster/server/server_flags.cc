@@ -235,9 +235,10 @@ Result<Settings> with_flags(const Settings& settings, const ServerFlags& flags) 
   }
   auto out = with_options(settings, options);
   if (out) return out;
-  return fail(Errc::InvalidArgument, text("expected a duration, or a number of hours or revisions, for "
-                                   "--auto-compaction-retention, found {}",
-                                   excerpt(options.auto_compaction_retention)));
+  return fail(Errc::InvalidArgument,
+              text("expected a duration, or a number of hours or revisions, for "
+                   "--auto-compaction-retention, found {}",
+                   excerpt(options.auto_compaction_retention)));
 }
 
 ServerFlags flags_of(const Settings& settings) {

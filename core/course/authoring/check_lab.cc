@@ -65,9 +65,10 @@ class Checker {
     if (!play) return fail(play.error());
     commands_ = commands_of(play->script());
     if (commands_.empty()) {
-      return fail(Errc::InvalidArgument, text("{}: the script has no commands; `orrery lab new NAME` "
-                                       "writes a lab to start from",
-                                       lab_.scenario()));
+      return fail(Errc::InvalidArgument,
+                  text("{}: the script has no commands; `orrery lab new NAME` "
+                       "writes a lab to start from",
+                       lab_.scenario()));
     }
     report_.parts = course_.parts().size();
     std::vector<std::vector<TestAttempt>> attempts;

@@ -119,14 +119,16 @@ Result<NamedFiles> github_files(const Lab& lab, const std::string& source, bool 
   if (!is_plain_name(repository) || words_in(repository, "/").size() != 2 ||
       std::ranges::count(repository, '/') != 1 ||
       (at != std::string::npos && !is_plain_name(ref))) {
-    return fail(Errc::InvalidArgument, text("--github {}: expected the public GitHub repository with "
-                                     "Orrery's source, as OWNER/NAME or OWNER/NAME@TAG",
-                                     source));
+    return fail(Errc::InvalidArgument,
+                text("--github {}: expected the public GitHub repository with "
+                     "Orrery's source, as OWNER/NAME or OWNER/NAME@TAG",
+                     source));
   }
   if (!is_plain_name(lab.name)) {
-    return fail(Errc::InvalidArgument, text("{}: to generate a GitHub Actions workflow, the lab's name "
-                                     "must contain only letters, digits and dashes",
-                                     lab.name));
+    return fail(Errc::InvalidArgument,
+                text("{}: to generate a GitHub Actions workflow, the lab's name "
+                     "must contain only letters, digits and dashes",
+                     lab.name));
   }
   std::string files = has_program ? "submission --count code" : "submission/course.json";
   std::string page(kGradingPage);

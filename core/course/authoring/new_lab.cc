@@ -87,9 +87,10 @@ bool is_good_name(std::string_view name) {
 
 Result<std::string> make_lab(const std::string& name) {
   if (!is_good_name(name)) {
-    return fail(Errc::InvalidArgument, text("expected a name of lowercase letters, digits and dashes "
-                                     "(such as lost-update), found {}",
-                                     quoted(name)));
+    return fail(Errc::InvalidArgument,
+                text("expected a name of lowercase letters, digits and dashes "
+                     "(such as lost-update), found {}",
+                     quoted(name)));
   }
   int number = 1;
   for (const Lab& one : all_labs()) {

@@ -157,9 +157,10 @@ Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
     if (platform::folder_exists(folder + name)) known += (known.empty() ? "" : ", ") + name;
   }
   if (known.empty()) {
-    return fail(Errc::Unsupported, text("lab {} does not ask for a Raft implementation, so it has no "
-                                     "starter program; use lab 21",
-                                     lab.name));
+    return fail(Errc::Unsupported,
+                text("lab {} does not ask for a Raft implementation, so it has no "
+                     "starter program; use lab 21",
+                     lab.name));
   }
   if (language.empty() || !platform::folder_exists(folder + language)) {
     return fail(

@@ -34,7 +34,8 @@ Result<Verdict> read_verdict(std::string_view said) {
       return out;
     }
   }
-  return fail(Errc::InvalidArgument, "the submitted function exited the process instead of returning");
+  return fail(Errc::InvalidArgument,
+              "the submitted function exited the process instead of returning");
 }
 
 }  // namespace orrery::course::function_grader

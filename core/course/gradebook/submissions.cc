@@ -469,7 +469,8 @@ Result<Download> read_download(const std::string& place, const ExpectedWork& exp
     const auto added = finder.add_archive(place, "");
     if (!added) return fail(Errc::InvalidArgument, text("{}: {}", place, added.error().detail));
   } else {
-    return fail(Errc::InvalidArgument, text("{}: expected a directory or archive of submissions", place));
+    return fail(Errc::InvalidArgument,
+                text("{}: expected a directory or archive of submissions", place));
   }
   Download out;
   std::vector<Found> found = classified(std::move(finder), expected, out);

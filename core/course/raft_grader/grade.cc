@@ -98,7 +98,8 @@ class Grader {
     Scenario first(config_for(program_, 5, 1), budget_.programs(), Timing{});
     if (first.failure()) {
       // Without even a reply, the program could not be started.
-      if (first.cluster().actions().empty()) return fail(Errc::InvalidArgument, first.failure()->why);
+      if (first.cluster().actions().empty())
+        return fail(Errc::InvalidArgument, first.failure()->why);
       const std::string_view rule = stage_.rules.front().name;
       if (!is_protocol_error(first, rule)) sheet_.violate(rule, counterexample_of(first));
       return sheet_.total();

@@ -45,13 +45,14 @@ Result<void> check_answer_form(const script::Ask& ask, std::string_view answer) 
                      ask.choices.size()));
   }
   const std::vector<std::string_view> given = answer_items(answer);
-  if (given.empty()) return fail(Errc::InvalidArgument, "expected the value that the question asks for");
+  if (given.empty())
+    return fail(Errc::InvalidArgument, "expected the value that the question asks for");
   const std::vector<std::string_view> right = answer_items(ask.found);
   if (right.empty() || answer == "none") return {};
   for (const AnswerShape& kind : kAnswerKinds) {
     if (!std::ranges::all_of(right, kind.fits) || std::ranges::all_of(given, kind.fits)) continue;
     return fail(Errc::InvalidArgument, text("expected {}, found {}; the question is still open",
-                                     kind.expected, excerpt(answer)));
+                                            kind.expected, excerpt(answer)));
   }
   return {};
 }

@@ -131,9 +131,10 @@ std::string cached_path(const std::string& program, const std::string& release) 
 Result<std::string> cached_release(const std::string& program, const std::string& release) {
   const bool is_server = program == "etcd";
   if (!is_go_module(release)) {
-    return fail(Errc::Unsupported, text("cannot build etcd {}: only v3.5.0 and later can be built as "
-                                     "Go modules; give the path of an etcd binary instead",
-                                     release));
+    return fail(Errc::Unsupported,
+                text("cannot build etcd {}: only v3.5.0 and later can be built as "
+                     "Go modules; give the path of an etcd binary instead",
+                     release));
   }
   const std::string binary = cached_path(program, release);
   const std::string folder = platform::folder_of(binary);
@@ -141,7 +142,7 @@ Result<std::string> cached_release(const std::string& program, const std::string
   auto done = platform::make_folder(folder);
   if (!done) return fail(done.error());
   platform::err(text("orrery: building {} {}{} in {}; this takes a few minutes\n", program, release,
-           is_server ? " with failpoints" : "", folder));
+                     is_server ? " with failpoints" : "", folder));
   const platform::TempDirectory work(folder);
   if (work.folder().empty()) return platform::failed("write in", folder);
   done = (is_server ? build_release : build_etcdutl)(release, work.folder());

@@ -252,7 +252,8 @@ class GoTestWriter {
   }
 
   static Result<void> write(const real::StartSession& /*step*/) {
-    return fail(Errc::Unsupported, "Orrery cannot write a lock in Go, or a keep-alive without --once");
+    return fail(Errc::Unsupported,
+                "Orrery cannot write a lock in Go, or a keep-alive without --once");
   }
 
   Result<void> write(const real::WatchCommand& step) {

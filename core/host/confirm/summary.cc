@@ -77,7 +77,8 @@ Conclusion conclusion_of(const ConfirmPlan& plan, const std::vector<RunSeries>& 
   }
   if (reproduced_runs(affected) == 0 && undecided_runs(affected) == 0) {
     if (plan.approximated.empty()) return {platform::kDoesNotHold, "Not confirmed"};
-    return {platform::kInconclusive, "Could not check, because the bug may need the approximated lines"};
+    return {platform::kInconclusive,
+            "Could not check, because the bug may need the approximated lines"};
   }
   if (reproduced_runs(affected) == 0 || (fixed != nullptr && undecided_runs(*fixed) > 0)) {
     return {platform::kInconclusive, "Could not check"};

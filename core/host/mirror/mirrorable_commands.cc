@@ -36,7 +36,8 @@ MirrorKind kind_of_row(const script::CommandRow& row) {
 Result<void> unroll(const script::Command& command, std::vector<script::Command>& to) {
   constexpr std::size_t kMostCommands = 100'000;
   const auto located = [&](const std::string& detail) {
-    return fail(Errc::InvalidArgument, text("{}:{}: {}", command.place.file, command.place.line, detail));
+    return fail(Errc::InvalidArgument,
+                text("{}:{}: {}", command.place.file, command.place.line, detail));
   };
   if (to.size() >= kMostCommands) {
     return located(

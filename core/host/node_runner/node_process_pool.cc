@@ -205,8 +205,9 @@ Result<std::vector<std::string>> NodeProcessPool::Players::trace(const sim::Worl
   if (answers.has_ended) copy.process.reset();
   if (answers.lines.empty() && copy.count == 0) {
     const std::string cause = external_node::crash_cause(answers.beside);
-    return fail(Errc::InvalidArgument, text("`{}` does not start in this directory{}{}",
-                                     world.config().program, cause.empty() ? "" : ": ", cause));
+    return fail(Errc::InvalidArgument,
+                text("`{}` does not start in this directory{}{}", world.config().program,
+                     cause.empty() ? "" : ": ", cause));
   }
   const auto known = static_cast<std::ptrdiff_t>(std::min(from - copy.count, answers.lines.size()));
   answers.lines.erase(answers.lines.begin(), answers.lines.begin() + known);

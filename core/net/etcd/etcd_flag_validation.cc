@@ -179,9 +179,10 @@ Result<void> EtcdFlags::check_gates() const {
     for (const auto& [flag, unused] : flags_.flags()) {
       if (gate_of_flag(flag) != gate || !is_set(flag)) continue;
       const std::string same = text("--feature-gates={}={}", gate, is_on);
-      return fail(Errc::InvalidArgument, text("cannot specify both flags: --{}={} and {} at the same "
-                                       "time, please just use {}",
-                                       flag, is_on, same, same));
+      return fail(Errc::InvalidArgument,
+                  text("cannot specify both flags: --{}={} and {} at the same "
+                       "time, please just use {}",
+                       flag, is_on, same, same));
     }
   }
   return {};
@@ -193,9 +194,10 @@ Result<void> EtcdFlags::check_pairs() const {
   for (const auto& [name, flag] : flags_.flags()) {
     const std::string successor(successor_of(name));
     if (successor.empty() || !is_set(name) || !is_set(successor)) continue;
-    return fail(Errc::InvalidArgument, text("cannot set --{} and --{} at the same time, please use --{} "
-                                     "only",
-                                     name, successor, successor));
+    return fail(Errc::InvalidArgument,
+                text("cannot set --{} and --{} at the same time, please use --{} "
+                     "only",
+                     name, successor, successor));
   }
   if (is_set("warning-unary-request-duration") &&
       is_set("experimental-warning-unary-request-duration")) {

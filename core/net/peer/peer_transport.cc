@@ -194,7 +194,7 @@ void PeerTransport::post_snapshot(NodeId to, Ticket ticket, const raftpb::Messag
 void PeerTransport::answer(Ticket ticket, const PeerAnswer& answer) {
   const std::scoped_lock lock(mutex_);
   const auto found =
-      std::ranges::find_if(incoming_, [&](const auto& line) { return line->ticket() == ticket; });
+      std::ranges::find_if(incoming_, [&](const auto& line) { return line->call_id() == ticket; });
   if (found == incoming_.end()) return;
   (*found)->answer(answer);
   wake_pipe_.wake();

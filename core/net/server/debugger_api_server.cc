@@ -198,7 +198,8 @@ Result<std::string> run_listen_command(const script::Listen& command,
                                        std::unique_ptr<SteppedServer>& api_server,
                                        script::Interpreter& interpreter) {
   if (command.kind == script::Listen::Kind::Open) return open_at(command, api_server, interpreter);
-  if (!api_server) return fail(Errc::InvalidState, "the API server is not running: `listen` starts it");
+  if (!api_server)
+    return fail(Errc::InvalidState, "the API server is not running: `listen` starts it");
   if (command.kind == script::Listen::Kind::Close) {
     api_server->end(interpreter);
     api_server.reset();

@@ -60,10 +60,11 @@ Result<void> check_same_cluster(const server::Member& member) {
   const auto log = datadir::read_identity(member.disk());
   const auto is_one = [&](const datadir::MemberInfo& one) { return is_stored(one.id); };
   if (!log || std::ranges::any_of(log->members, is_one)) return {};
-  return fail(Errc::InvalidState, text("member/snap/db belongs to a different cluster than the WAL in "
-                                   "member/wal: it does not list member {:x}. Nothing was changed. "
-                                   "Restore the database and WAL that belong together",
-                                   member.id().value()));
+  return fail(Errc::InvalidState,
+              text("member/snap/db belongs to a different cluster than the WAL in "
+                   "member/wal: it does not list member {:x}. Nothing was changed. "
+                   "Restore the database and WAL that belong together",
+                   member.id().value()));
 }
 
 }  // namespace

@@ -52,7 +52,8 @@ Result<std::string> cipher_list(const std::string& suites) {
     const std::string full = suite.ends_with("_CHACHA20_POLY1305") ? suite + "_SHA256" : suite;
     const std::string_view name = ::OPENSSL_cipher_name(full.c_str());
     if (name == "(NONE)") {
-      return fail(Errc::InvalidArgument, text("unexpected TLS cipher suite {}", orrery::quoted(suite)));
+      return fail(Errc::InvalidArgument,
+                  text("unexpected TLS cipher suite {}", orrery::quoted(suite)));
     }
     out += out.empty() ? "" : ":";
     out += name;
@@ -67,7 +68,7 @@ Result<void> trust(SSL_CTX* context, const TlsOptions& options) {
     ::SSL_CTX_set_default_verify_paths(context);
   } else if (::SSL_CTX_load_verify_file(context, options.trusted_ca_file.c_str()) != 1) {
     return fail(Errc::InvalidArgument, text("{}trusted-ca-file {}: {}", options.flags,
-                                     options.trusted_ca_file, tls_reason()));
+                                            options.trusted_ca_file, tls_reason()));
   }
   return {};
 }

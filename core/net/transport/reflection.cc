@@ -176,7 +176,8 @@ Result<Bytes> Reflection::answer(BytesView request) const {
     about = field;
   }
   if (reader.broken()) return fail(Errc::Corrupt, "proto: cannot parse the message");
-  if (asked == 0) return fail(Errc::InvalidArgument, "invalid MessageRequest: the request is empty");
+  if (asked == 0)
+    return fail(Errc::InvalidArgument, "invalid MessageRequest: the request is empty");
   Bytes out;
   if (!host.empty()) wire::append_bytes_field(out, response_field::kHost, host);
   wire::append_bytes_field(out, response_field::kRequest, request);

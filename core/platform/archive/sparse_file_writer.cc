@@ -110,7 +110,8 @@ Result<void> NewFile::add(std::string_view bytes) {
 
 Result<void> NewFile::skip_to(std::uint64_t offset) {
   const std::uint64_t hole = offset - std::min(offset, size_);
-  if (hole > folder_.room) return fail(Errc::LimitExceeded, "the unpacked data exceeds the size limit");
+  if (hole > folder_.room)
+    return fail(Errc::LimitExceeded, "the unpacked data exceeds the size limit");
   folder_.room -= hole;
   size_ += hole;
   return {};

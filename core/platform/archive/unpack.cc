@@ -106,8 +106,8 @@ Result<std::string> read_stored(const std::string& path, const std::string& show
     if (bytes || path == shown) return bytes;
     return fail(bytes.error().code, shown + bytes.error().detail.substr(path.size()));
   }
-  return fail(Errc::LimitExceeded, text("{}: the file is {} MB, but only {} MB of memory is free", shown,
-                                   size / kMega, free / kMega));
+  return fail(Errc::LimitExceeded, text("{}: the file is {} MB, but only {} MB of memory is free",
+                                        shown, size / kMega, free / kMega));
 }
 
 }  // namespace

@@ -146,9 +146,10 @@ void allow_unconfined() {
 Result<void> check_confinement() {
   const std::string why = landlock_abi() == 0 ? kNoLandlock : why_not_sandboxed();
   if (why.empty() || variable(kAllowUnconfined) == "1") return {};
-  return fail(Errc::Unsupported, "submitted code is not run, because " + why +
-                                  ". To run it with access to all of your files, use `orrery grade "
-                                  "--allow-unconfined` or set ORRERY_ALLOW_UNCONFINED=1");
+  return fail(Errc::Unsupported,
+              "submitted code is not run, because " + why +
+                  ". To run it with access to all of your files, use `orrery grade "
+                  "--allow-unconfined` or set ORRERY_ALLOW_UNCONFINED=1");
 }
 
 Result<Descriptor> rules_or_none(const SandboxPaths& rooms) {

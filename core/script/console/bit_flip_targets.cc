@@ -81,9 +81,10 @@ Result<sim::FlipBit> flip_in_value(const server::Member& member, BytesView key) 
     if (!trial.flip_bit(flip.path, flip.offset, flip.bit)) continue;
     if (newest_record_on(trial, key) != stored->record) return flip;
   }
-  return fail(Errc::InvalidState, text("cannot flip a bit in the value of {}, because n{} has not yet "
-                                   "fsynced it to its backend file; try again after `run 100ms`",
-                                   quoted(key), member.no()));
+  return fail(Errc::InvalidState,
+              text("cannot flip a bit in the value of {}, because n{} has not yet "
+                   "fsynced it to its backend file; try again after `run 100ms`",
+                   quoted(key), member.no()));
 }
 
 Result<sim::FlipBit> flip_in_file(const server::Member& member, std::string_view file,

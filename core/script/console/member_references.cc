@@ -31,12 +31,14 @@ Result<std::string> member_named_by(std::string_view reference, const sim::World
   if (!value) return fail(value.error());
   const auto* name = get_if<std::string>(&value->held);
   if (name != nullptr && name->empty()) {
-    return fail(Errc::InvalidState, text("{} refers to no member at this step; if the cluster has no "
-                                     "leader yet, run `settle election` to wait for one",
-                                     reference));
+    return fail(Errc::InvalidState,
+                text("{} refers to no member at this step; if the cluster has no "
+                     "leader yet, run `settle election` to wait for one",
+                     reference));
   }
   if (name != nullptr && member_number(world, *name) != 0) return *name;
-  return fail(Errc::InvalidArgument, text("expected a member, but {} is {}", reference, to_text(*value)));
+  return fail(Errc::InvalidArgument,
+              text("expected a member, but {} is {}", reference, to_text(*value)));
 }
 
 // What separates the names in this kind of argument. Returns nothing if it names no members.

@@ -16,7 +16,8 @@
 
 namespace orrery::rule_catalog {
 
-inline constexpr std::string_view kCounterexampleFolder = "core/script/rule_catalog/counterexamples";
+inline constexpr std::string_view kCounterexampleFolder =
+    "core/script/rule_catalog/counterexamples";
 
 struct RuleLocation {
   std::string_view file;  // from the root of the source tree

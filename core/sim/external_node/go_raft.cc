@@ -28,17 +28,19 @@ std::string to_text(LabPart part) {
 Result<std::string> go_raft_program(std::string_view folder, std::string_view part) {
   const auto named = part.empty() ? LabPart::Snapshots : lab_part_named(part);
   if (!named) {
-    return fail(Errc::InvalidArgument, text("--part {}: expected 3A (leader election), 3B (log), 3C "
-                                     "(persistence) or 3D (log compaction)",
-                                     part));
+    return fail(Errc::InvalidArgument,
+                text("--part {}: expected 3A (leader election), 3B (log), 3C "
+                     "(persistence) or 3D (log compaction)",
+                     part));
   }
   if (folder.empty()) {
     return fail(Errc::InvalidArgument, "expected --go-raft with the folder of your 6.5840 labs");
   }
   if (std::ranges::any_of(folder, [](char c) { return static_cast<unsigned char>(c) < ' '; })) {
-    return fail(Errc::InvalidArgument, text("--go-raft {}: expected a folder without control characters "
-                                     "in its name",
-                                     quoted(folder)));
+    return fail(Errc::InvalidArgument,
+                text("--go-raft {}: expected a folder without control characters "
+                     "in its name",
+                     quoted(folder)));
   }
   return text("{}{} {}", kGoRaftMark, to_text(*named), folder);
 }

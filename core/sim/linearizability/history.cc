@@ -294,7 +294,8 @@ void add_skipped(History& history, const SkippedLines& skipped) {
 
 Result<History> read_history(std::string_view file, std::string_view bytes) {
   if (const std::size_t zero = bytes.find('\0'); zero != std::string_view::npos) {
-    return fail(Errc::InvalidArgument, text("{}: not a text file: byte {} is zero", file, zero + 1));
+    return fail(Errc::InvalidArgument,
+                text("{}: not a text file: byte {} is zero", file, zero + 1));
   }
   const auto overview = look_through(file, bytes);
   if (!overview) return fail(overview.error());

@@ -281,8 +281,9 @@ Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member
   const server::VolatileState* run =
       member == 0 ? sim::find_furthest(world) : sim::find_running(world, member);
   if (run == nullptr) {
-    return fail(Errc::InvalidState, member == 0 ? "no member is running, so none can check a permission"
-                                            : text("n{} is not running", member));
+    return fail(Errc::InvalidState, member == 0
+                                        ? "no member is running, so none can check a permission"
+                                        : text("n{} is not running", member));
   }
   const auto check_at = [&](std::uint32_t no) {
     // As with a token that this member has just issued.

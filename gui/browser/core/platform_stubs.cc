@@ -142,9 +142,10 @@ bool holds_members(const std::string& /*path*/) {
 
 Result<FoundCluster> find_members(const std::vector<std::string>& paths, const ProgressCallback&,
                                   std::uint64_t /*free_memory*/) {
-  return fail(Errc::Unsupported, text("{}: the web app opens scripts and saved runs; use orrery-gui "
-                                   "for data directories",
-                                   paths.empty() ? "" : paths.front()));
+  return fail(Errc::Unsupported,
+              text("{}: the web app opens scripts and saved runs; use orrery-gui "
+                   "for data directories",
+                   paths.empty() ? "" : paths.front()));
 }
 
 std::string to_text(const FoundCluster& /*found*/) {

@@ -107,8 +107,7 @@ TEST(WindowUsability, AViolationIsShownAsSoonAsTheRunOpens) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"long.orrery"_s);
   Session made;
-  ASSERT_TRUE(
-      made.open(QStringLiteral(ORRERY_SOURCE_DIR "/labs/museum/A1-lost-delete.crank")));
+  ASSERT_TRUE(made.open(QStringLiteral(ORRERY_SOURCE_DIR "/labs/museum/A1-lost-delete.crank")));
   while (made.continue_lab()) {
   }
   ASSERT_TRUE(made.execute(u"step 4000"_s));

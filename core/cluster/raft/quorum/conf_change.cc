@@ -92,7 +92,8 @@ Result<Reconfiguration> enter_joint(const ClusterConfig& config, bool auto_leave
 }
 
 Result<Reconfiguration> leave_joint(const ClusterConfig& config) {
-  if (!config.voters.is_joint()) return fail(Errc::InvalidArgument, "can't leave a non-joint config");
+  if (!config.voters.is_joint())
+    return fail(Errc::InvalidArgument, "can't leave a non-joint config");
   Reconfiguration next{config, {}};
   for (const NodeId id : config.learners_next) next.config.learners.add(id);
   next.config.learners_next.clear();

@@ -77,7 +77,7 @@ Result<EtcdUrl> parse_url(std::string_view words) {
   const auto number = whole_number<std::uint16_t>(port.empty() ? "0" : port);
   if (!number) {
     return fail(Errc::InvalidArgument, text("parse {}: invalid port {} after host", quoted(words),
-                                     quoted(text(":{}", port))));
+                                            quoted(text(":{}", port))));
   }
   out.port = *number;
   if (!parts->path.empty()) {

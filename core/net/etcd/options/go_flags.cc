@@ -46,10 +46,11 @@ Result<void> GoFlags::take(std::string word, const std::vector<std::string>& wor
   }
   if (!value) value = words[at++];
   if (const auto read = flag.read(*value); !read) {
-    return fail(Errc::InvalidArgument, flag.is_switch ? text("invalid boolean value {} for -{}: {}",
-                                                      quoted(*value), word, read.error().detail)
-                                               : text("invalid value {} for flag -{}: {}",
-                                                      quoted(*value), word, read.error().detail));
+    return fail(Errc::InvalidArgument, flag.is_switch
+                                           ? text("invalid boolean value {} for -{}: {}",
+                                                  quoted(*value), word, read.error().detail)
+                                           : text("invalid value {} for flag -{}: {}",
+                                                  quoted(*value), word, read.error().detail));
   }
   set_.insert(word);
   return {};
@@ -87,8 +88,8 @@ Result<GoFlags::Surroundings> GoFlags::read_variables(std::string_view prefix,
     } else if (found == flag_of.end() || value.empty()) {
       out.unknown.push_back(text("{}={}", variable, value));
     } else if (const auto read = flags_.at(found->second).read(value); !read) {
-      return fail(Errc::InvalidArgument, text("invalid value {} for {}: {}", quoted(value), variable,
-                                       read.error().detail));
+      return fail(Errc::InvalidArgument, text("invalid value {} for {}: {}", quoted(value),
+                                              variable, read.error().detail));
     }
   }
   // Only now: a variable is no conflict with itself.
@@ -128,7 +129,7 @@ GoFlags::Read uint32_into(std::uint32_t& field) {
     const bool fits = number && *number <= std::numeric_limits<std::uint32_t>::max();
     if (!fits) {
       return fail(Errc::InvalidArgument, text("strconv.ParseUint: parsing {}: {}", quoted(value),
-                                       number ? "value out of range" : "invalid syntax"));
+                                              number ? "value out of range" : "invalid syntax"));
     }
     field = static_cast<std::uint32_t>(*number);
     return {};

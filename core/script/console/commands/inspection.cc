@@ -85,9 +85,10 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
   auto action = parse_any_action(line, on.world());
   if (!action) action = parse_any_action("run " + line, on.world());
   if (!action) {
-    return fail(Errc::InvalidArgument, text("expected a step number, an action (deliver n1->n2 append#3) "
-                                     "or a member's goroutine (n1 apply), found {}",
-                                     excerpt(wanted)));
+    return fail(Errc::InvalidArgument,
+                text("expected a step number, an action (deliver n1->n2 append#3) "
+                     "or a member's goroutine (n1 apply), found {}",
+                     excerpt(wanted)));
   }
   const sim::Explanation explanation = as_shown(on, on.world().explain(*action));
   const bool is_free = explanation.guards.empty() && explanation.outcome;

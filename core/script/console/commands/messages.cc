@@ -141,10 +141,11 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
 
 Result<Actions> hold_now(const sim::World& world, const Arguments& arguments) {
   if (!arguments.has("POINT")) return on_parts<sim::Hold>(world, arguments);
-  return fail(Errc::Unsupported, text("cannot wait for the crash point (failpoint) {}: `hold ... at` "
-                                   "must advance the simulation step by step, which is impossible "
-                                   "while the cluster follows the wall clock, as in `orrery serve`",
-                                   arguments.text("POINT")));
+  return fail(Errc::Unsupported,
+              text("cannot wait for the crash point (failpoint) {}: `hold ... at` "
+                   "must advance the simulation step by step, which is impossible "
+                   "while the cluster follows the wall clock, as in `orrery serve`",
+                   arguments.text("POINT")));
 }
 
 Result<void> hold_at(Interpreter& on, const Arguments& arguments) {

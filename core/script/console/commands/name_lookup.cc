@@ -35,7 +35,8 @@ Result<Ends> ends_of(const sim::World& world, const Link& link) {
   const auto to = address_of(world, link.to);
   if (!to) return fail(to.error());
   if (*from == *to)
-    return fail(Errc::InvalidArgument, "a network link needs two different endpoints, as in n1->n2");
+    return fail(Errc::InvalidArgument,
+                "a network link needs two different endpoints, as in n1->n2");
   return Ends{*from, *to};
 }
 

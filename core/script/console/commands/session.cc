@@ -63,7 +63,8 @@ namespace {
 Result<std::string> program_named_in(const Arguments& arguments) {
   if (!arguments.has("--go-raft") && !arguments.has("--part")) return arguments.text("--program");
   if (arguments.has("--program")) {
-    return fail(Errc::InvalidArgument, "expected either --program, or --go-raft with an optional --part");
+    return fail(Errc::InvalidArgument,
+                "expected either --program, or --go-raft with an optional --part");
   }
   return external_node::go_raft_program(arguments.text("--go-raft"), arguments.text("--part"));
 }

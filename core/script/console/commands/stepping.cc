@@ -122,9 +122,10 @@ Result<void> perform(Interpreter& on, const Arguments& arguments) {
     const auto enabled = on.world().enabled();
     const std::uint64_t number = arguments.count("N", 1);
     if (number > enabled.size()) {
-      return fail(Errc::InvalidArgument, text("the simulator has only {} possible next actions; `enabled` "
-                                       "lists them with their numbers",
-                                       enabled.size()));
+      return fail(Errc::InvalidArgument,
+                  text("the simulator has only {} possible next actions; `enabled` "
+                       "lists them with their numbers",
+                       enabled.size()));
     }
     return on.perform_aloud(enabled[number - 1].action);
   }

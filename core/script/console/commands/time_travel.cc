@@ -28,7 +28,8 @@ Result<void> back(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("notable")) return back_notable(on, count);
   const std::size_t position = on.timeline().position();
   if (count > position) {
-    return fail(Errc::InvalidState, text("there are only {} steps before the current one", position));
+    return fail(Errc::InvalidState,
+                text("there are only {} steps before the current one", position));
   }
   return on.go_to(position - count);
 }

@@ -20,7 +20,7 @@ Result<void> run_request(Interpreter& on, const std::string& line) {
   const client::Call* call = on.last_call();
   if (!done || call == nullptr || !call->answer || !call->answer->error) return done;
   return fail(Errc::InvalidState, "the command stopped because one of its requests failed: " +
-                                  call->answer->error->detail);
+                                      call->answer->error->detail);
 }
 
 // -- workload
@@ -212,8 +212,8 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
     const std::string pool = pool_of(on.world(), name);
     if (pool.empty()) {
       return fail(Errc::InvalidState, text("the watch {} ended before its channel filled up, so it "
-                                       "never became a victim (a blocked watcher)",
-                                       name));
+                                           "never became a victim (a blocked watcher)",
+                                           name));
     }
     if (pool == watch::to_text(watch::Place::Victim) ||
         pool == watch::to_text(watch::Place::Moving)) {

@@ -42,22 +42,25 @@ Result<void> check_together(const std::vector<RecordedMember>& records) {
   for (std::size_t i = 0; i < records.size(); ++i) {
     const RecordedMember& one = records[i];
     if (one.cluster() != first.cluster()) {
-      return fail(Errc::InvalidArgument, text("{} belongs to cluster {:x} and {} to cluster {:x}: only "
-                                       "recordings of the same cluster can be joined",
-                                       first.file, first.cluster(), one.file, one.cluster()));
+      return fail(Errc::InvalidArgument,
+                  text("{} belongs to cluster {:x} and {} to cluster {:x}: only "
+                       "recordings of the same cluster can be joined",
+                       first.file, first.cluster(), one.file, one.cluster()));
     }
     for (std::size_t other = 0; other < i; ++other) {
       const RecordedMember& before = records[other];
       if (is_same(before, one)) {
-        return fail(Errc::InvalidArgument, text("{} and {} are the same recording: name it only once",
-                                         before.file, one.file));
+        return fail(
+            Errc::InvalidArgument,
+            text("{} and {} are the same recording: name it only once", before.file, one.file));
       }
       const bool overlap = before.member() == one.member() && !before.times.empty() &&
                            !one.times.empty() && before.begin() < one.times.back() &&
                            one.begin() < before.times.back();
       if (overlap) {
-        return fail(Errc::InvalidArgument, text("{} and {} both record member {} during the same period",
-                                         before.file, one.file, one.end.member(1).name()));
+        return fail(Errc::InvalidArgument,
+                    text("{} and {} both record member {} during the same period", before.file,
+                         one.file, one.end.member(1).name()));
       }
     }
   }

@@ -34,13 +34,15 @@ ShowTarget what_to_show(const Arguments& arguments) {
 Result<std::string> shown(const sim::World& world, const ShowTarget& wanted) {
   if (wanted.party.empty()) {
     if (has(cluster_aspects(), wanted.aspect)) return show_cluster(world, wanted.aspect);
-    return fail(Errc::InvalidArgument, text("`show` expects one of {}, or a member or client, found {}",
-                                     joined(cluster_aspects(), ", "), excerpt(wanted.aspect)));
+    return fail(Errc::InvalidArgument,
+                text("`show` expects one of {}, or a member or client, found {}",
+                     joined(cluster_aspects(), ", "), excerpt(wanted.aspect)));
   }
   if (const std::uint32_t member = member_number(world, wanted.party)) {
     if (has(member_aspects(), wanted.aspect)) return show_member(world, member, wanted.aspect);
-    return fail(Errc::InvalidArgument, text("after a member, `show` expects one of {}, found {}",
-                                     joined(member_aspects(), ", "), excerpt(wanted.aspect)));
+    return fail(Errc::InvalidArgument,
+                text("after a member, `show` expects one of {}, found {}",
+                     joined(member_aspects(), ", "), excerpt(wanted.aspect)));
   }
   const std::uint32_t client = client_number(wanted.party);
   if (client == 0 || world.clients().find(client) == nullptr) {

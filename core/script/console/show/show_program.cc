@@ -99,8 +99,9 @@ Result<Value> variable_term(const sim::World& world, std::string_view name,
     return Value(is_quoted ? words.substr(1, words.size() - 2) : words);
   }
   if (const auto number = whole_number<std::int64_t>(*value)) return Value(*number);
-  return fail(Errc::InvalidArgument, text("{}'s {} is {}, which is not an integer; `var` gives its text",
-                                   who, excerpt(path), excerpt(*value)));
+  return fail(Errc::InvalidArgument,
+              text("{}'s {} is {}, which is not an integer; `var` gives its text", who,
+                   excerpt(path), excerpt(*value)));
 }
 
 }  // namespace orrery::script

@@ -159,8 +159,9 @@ std::string shown(const std::string* line) {
 
 Result<Script> read_script(std::string_view file, std::string_view bytes) {
   if (bytes.size() > kLongestScript) {
-    return fail(Errc::LimitExceeded, orrery::text("{}: the script is larger than the limit of {} MB",
-                                             file, kLongestScript / 1'000'000));
+    return fail(Errc::LimitExceeded,
+                orrery::text("{}: the script is larger than the limit of {} MB", file,
+                             kLongestScript / 1'000'000));
   }
   if (bytes.starts_with("orrery 1") || bytes.starts_with("orrery 2")) {
     return fail(Errc::InvalidArgument,

@@ -48,7 +48,8 @@ Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
 // The remaining requests never reach this file. A lease's revocation has its own phases in apply_lane.cc.
 template <class Other>
 Outcome apply(Context& /*context*/, const Other& /*request*/) {
-  return fail(Errc::InvalidArgument, "internal error: the apply loop has no handler for this request");
+  return fail(Errc::InvalidArgument,
+              "internal error: the apply loop has no handler for this request");
 }
 
 // Returns the hash that the entry carries. An entry of 3.4 has the password instead, and each member hashes it with its

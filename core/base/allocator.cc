@@ -16,8 +16,8 @@ namespace {
 [[noreturn]] void exit_for_lack_of_memory() {
   constexpr int kBudget = 3;
   // The message is written without allocating, because that would fail again.
-  constexpr std::string_view kWords = "orrery: out of memory\n";
-  (void)!::write(STDERR_FILENO, kWords.data(), kWords.size());
+  constexpr std::string_view kMessage = "orrery: out of memory\n";
+  (void)!::write(STDERR_FILENO, kMessage.data(), kMessage.size());
   ::_exit(kBudget);
 }
 

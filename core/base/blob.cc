@@ -12,15 +12,15 @@ Blob::Blob(BytesView bytes) {
   if (bytes.empty()) return;
   check(bytes.size() <= std::numeric_limits<std::uint32_t>::max(), "a blob is smaller than 4 GiB");
   const Body head{.count = 1, .size = static_cast<std::uint32_t>(bytes.size()), .digest = 0};
-  char* room = nullptr;
+  char* buffer = nullptr;
   if (bytes.size() >= kApart) {
-    room = static_cast<char*>(::operator new(bytes.size()));
-    body_ = new ApartBody{head, room, nullptr};
+    buffer = static_cast<char*>(::operator new(bytes.size()));
+    body_ = new ApartBody{head, buffer, nullptr};
   } else {
     body_ = new (::operator new(sizeof(Body) + bytes.size())) Body(head);
-    room = reinterpret_cast<char*>(body_ + 1);
+    buffer = reinterpret_cast<char*>(body_ + 1);
   }
-  std::memcpy(room, bytes.data(), bytes.size());
+  std::memcpy(buffer, bytes.data(), bytes.size());
 }
 
 void Blob::destroy() {

@@ -17,7 +17,7 @@ struct Invariant {
   std::string_view from;  // the source that guarantees it
   // A script or test that violates it, which shows that the check can fail.
   std::string_view broken_in = "tests/sim/invariants/invariants_test.cc";
-  std::string_view light = {};  // its label in the debugger; if empty, the name is shown
+  std::string_view label = {};  // its label in the debugger; if empty, the name is shown
 };
 
 struct InvariantGroup {

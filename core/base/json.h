@@ -24,7 +24,7 @@ inline const Json* json_member(const Json& object, std::string_view name) {
 }
 
 // Returns an empty string if the member is missing or is not a string.
-inline std::string json_words(const Json& object, std::string_view name) {
+inline std::string json_string_field(const Json& object, std::string_view name) {
   const Json* found = json_member(object, name);
   return found != nullptr && found->is_string() ? found->get<std::string>() : std::string();
 }

@@ -31,19 +31,19 @@ std::string escape(std::string_view character, JsonEscapes escapes) {
 
 }  // namespace
 
-std::string json_string(std::string_view words, JsonEscapes escapes) {
+std::string json_string(std::string_view text, JsonEscapes escapes) {
   std::string out = "\"";
-  while (!words.empty()) {
-    const std::size_t length = std::max<std::size_t>(first_rune(words).length, 1);
-    out += escape(words.substr(0, length), escapes);
-    words.remove_prefix(length);
+  while (!text.empty()) {
+    const std::size_t length = std::max<std::size_t>(first_rune(text).length, 1);
+    out += escape(text.substr(0, length), escapes);
+    text.remove_prefix(length);
   }
   return out + '"';
 }
 
-std::string json_list(const std::vector<std::string>& words, JsonEscapes escapes) {
+std::string json_list(const std::vector<std::string>& strings, JsonEscapes escapes) {
   std::string out;
-  for (const std::string& word : words)
+  for (const std::string& word : strings)
     out += (out.empty() ? "" : ",") + json_string(word, escapes);
   return "[" + out + "]";
 }

@@ -15,8 +15,8 @@ enum class JsonEscapes : std::uint8_t {
 };
 // Returns a JSON string, including the quotes.
 // requires: valid UTF-8; pass arbitrary bytes through valid_utf8()
-std::string json_string(std::string_view words, JsonEscapes escapes = JsonEscapes::Fewest);
-std::string json_list(const std::vector<std::string>& words,
+std::string json_string(std::string_view text, JsonEscapes escapes = JsonEscapes::Fewest);
+std::string json_list(const std::vector<std::string>& strings,
                       JsonEscapes escapes = JsonEscapes::Fewest);
 // Replaces each byte that is not valid UTF-8 with U+FFFD.
 std::string valid_utf8(std::string_view bytes);

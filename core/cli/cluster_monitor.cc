@@ -36,8 +36,8 @@ template <class Response>
 Result<Response> ask(Asking& asking, std::string_view method, BytesView request = {}) {
   constexpr int kUnavailable = 14;  // gRPC's
   const net::GrpcClient::Reply reply = asking.caller.ask(method, request, kTimeout, asking.token);
-  asking.is_connected = reply.code != kUnavailable || reply.words.starts_with("etcdserver: ");
-  if (reply.code != 0) return fail(Errc::Unavailable, reply.words);
+  asking.is_connected = reply.code != kUnavailable || reply.message.starts_with("etcdserver: ");
+  if (reply.code != 0) return fail(Errc::Unavailable, reply.message);
   return rpc::decode<Response>(reply.bytes);
 }
 
@@ -58,7 +58,7 @@ std::string log_in(Asking& asking, const std::string& user) {
 // Behind a load balancer, successive requests may reach different members.
 void check_responder(MemberSample& sample, const rpc::ResponseHeader& header) {
   if (header.member_id == 0 || header.member_id == sample.member) return;
-  sample.trouble = "several members respond at this endpoint";
+  sample.error = "several members respond at this endpoint";
 }
 
 void ask_members(Asking& asking, MemberSample& sample) {
@@ -77,7 +77,7 @@ void ask_keys(Asking& asking, MemberSample& sample) {
   range.serializable = true;
   const auto found = ask<rpc::RangeResponse>(asking, "/etcdserverpb.KV/Range", rpc::encode(range));
   if (!found) {
-    sample.trouble = found.error().detail;
+    sample.error = found.error().detail;
     return;
   }
   sample.keys = found->count;
@@ -93,7 +93,7 @@ std::optional<std::uint64_t> ask_auth_revision(Asking& asking) {
 void ask_status(Asking& asking, MemberSample& sample) {
   const auto status = ask<rpc::StatusResponse>(asking, "/etcdserverpb.Maintenance/Status");
   if (!status) {
-    sample.trouble = status.error().detail;
+    sample.error = status.error().detail;
     return;
   }
   sample.version = status->version;
@@ -122,7 +122,7 @@ void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
     if (hash && hash->header.revision != revision) return;
   }
   if (!hash) {
-    sample.trouble = hash.error().detail;
+    sample.error = hash.error().detail;
     return;
   }
   sample.hash = hash->hash;
@@ -133,7 +133,7 @@ void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
 
 // Members with the same applied index must have the same revision, or they applied the entries differently. A hash at
 // the lower revision would miss that. A member may advance between two requests, so both are queried twice.
-void judge_applied(std::vector<Asking>& callers, MonitorPoll& round) {
+void check_applied(std::vector<Asking>& callers, MonitorPoll& round) {
   const auto again = [&](std::size_t i) {
     const auto status = ask<rpc::StatusResponse>(callers[i], "/etcdserverpb.Maintenance/Status");
     const MemberSample& one = round.samples[i];
@@ -144,7 +144,7 @@ void judge_applied(std::vector<Asking>& callers, MonitorPoll& round) {
     for (std::size_t j = 0; j < i; ++j) {
       const MemberSample& a = round.samples[j];
       const MemberSample& b = round.samples[i];
-      const bool is_known = a.trouble.empty() && b.trouble.empty() && a.applied != 0;
+      const bool is_known = a.error.empty() && b.error.empty() && a.applied != 0;
       if (!is_known || a.applied != b.applied || a.revision == b.revision) continue;
       if (!again(j) || !again(i)) continue;
       round.diverged = true;
@@ -158,31 +158,34 @@ void judge_applied(std::vector<Asking>& callers, MonitorPoll& round) {
 
 // These requests go through the log, so a later one never returns a lower auth revision, on any member. If the
 // revisions differ, the first member is queried again.
-void judge_auth_revisions(std::vector<Asking>& callers, MonitorPoll& round) {
-  std::vector<std::size_t> told;
+void check_auth_revisions(std::vector<Asking>& callers, MonitorPoll& round) {
+  std::vector<std::size_t> reporting;
   for (std::size_t i = 0; i < callers.size(); ++i) {
-    if (round.samples[i].auth_revision) told.push_back(i);
+    if (round.samples[i].auth_revision) reporting.push_back(i);
   }
-  if (told.empty()) return;
+  if (reporting.empty()) return;
   const auto revision_of = [&](std::size_t i) { return round.samples[i].auth_revision; };
-  const auto is_first = [&](std::size_t i) { return revision_of(i) == revision_of(told.front()); };
-  if (std::ranges::all_of(told, is_first)) return;
-  told.push_back(told.front());
-  for (std::size_t i = 1; i < told.size(); ++i) {
-    const bool is_again = i + 1 == told.size();
-    const auto earlier = revision_of(told[i - 1]);
-    const auto later = is_again ? ask_auth_revision(callers[told[i]]) : revision_of(told[i]);
+  const auto is_first = [&](std::size_t i) {
+    return revision_of(i) == revision_of(reporting.front());
+  };
+  if (std::ranges::all_of(reporting, is_first)) return;
+  reporting.push_back(reporting.front());
+  for (std::size_t i = 1; i < reporting.size(); ++i) {
+    const bool is_again = i + 1 == reporting.size();
+    const auto earlier = revision_of(reporting[i - 1]);
+    const auto later =
+        is_again ? ask_auth_revision(callers[reporting[i]]) : revision_of(reporting[i]);
     if (!later || *later >= *earlier) continue;
     round.diverged = true;
     round.alerts.push_back(text("{} and {} DIFFER in their auth revisions: {} and {}",
-                                round.samples[told[i - 1]].endpoint,
-                                round.samples[told[i]].endpoint, *earlier, *later));
+                                round.samples[reporting[i - 1]].endpoint,
+                                round.samples[reporting[i]].endpoint, *earlier, *later));
   }
 }
 
 // A hash at a lagging member's revision says nothing about later ones, so the members that have reached `due` are also
 // compared among themselves.
-void judge_members_ahead(std::vector<Asking>& callers, std::int64_t due, MonitorPoll& round) {
+void check_members_ahead(std::vector<Asking>& callers, std::int64_t due, MonitorPoll& round) {
   std::vector<std::size_t> ahead;
   std::int64_t lowest = INT64_MAX;
   for (std::size_t i = 0; i < callers.size(); ++i) {
@@ -195,10 +198,10 @@ void judge_members_ahead(std::vector<Asking>& callers, std::int64_t due, Monitor
   for (const std::size_t i : ahead) {
     MemberSample sample = round.samples[i];
     if (sample.hash_revision == lowest) return;
-    sample.trouble.clear();
+    sample.error.clear();
     sample.hash_revision = 0;
     ask_hash(callers[i], sample, lowest);
-    if (sample.trouble.empty()) among.samples.push_back(std::move(sample));
+    if (sample.error.empty()) among.samples.push_back(std::move(sample));
   }
   compare_all(among);
   round.diverged = among.diverged;
@@ -213,23 +216,23 @@ MonitorPoll ask_round(std::vector<Asking>& callers, const MonitorOptions& option
     MemberSample sample;
     sample.endpoint = options.endpoints[i];
     if (i < last.samples.size()) sample.late_rounds = last.samples[i].late_rounds;
-    sample.trouble = log_in(callers[i], options.user);
-    if (sample.trouble.empty()) ask_status(callers[i], sample);
-    const bool counts = sample.trouble.empty();
+    sample.error = log_in(callers[i], options.user);
+    if (sample.error.empty()) ask_status(callers[i], sample);
+    const bool counts = sample.error.empty();
     if (counts && (lowest == 0 || sample.revision < lowest)) lowest = sample.revision;
     round.samples.push_back(std::move(sample));
   }
   for (std::size_t i = 0; i < callers.size(); ++i) {
-    if (round.samples[i].trouble.empty()) ask_hash(callers[i], round.samples[i], lowest);
+    if (round.samples[i].error.empty()) ask_hash(callers[i], round.samples[i], lowest);
     round.samples[i].is_connected = callers[i].is_connected;
   }
-  judge(round, options);
-  judge_applied(callers, round);
-  judge_auth_revisions(callers, round);
+  check_poll(round, options);
+  check_applied(callers, round);
+  check_auth_revisions(callers, round);
   // In a busy cluster the members are never at the same revision, but each soon passes any earlier one.
-  if (!last.samples.empty()) judge_members_ahead(callers, highest_revision(last), round);
-  judge_progress(round, last.samples.empty() ? round : last, options.tolerance);
-  judge_premises(round, last);
+  if (!last.samples.empty()) check_members_ahead(callers, highest_revision(last), round);
+  check_progress(round, last.samples.empty() ? round : last, options.tolerance);
+  check_premises(round, last);
   count_compared(round);
   return round;
 }
@@ -259,7 +262,7 @@ class MetricsPort {
                       .type = "text/plain; version=0.0.4; charset=utf-8",
                       .body = metrics_of(round)};
         }
-        http_.deliver(request->ticket, response);
+        http_.deliver(request->call_id, response);
       }
     }
   }
@@ -293,8 +296,8 @@ MonitorPoll ask_until_comparable(std::vector<Asking>& callers, const MonitorOpti
   for (int i = 0; i < kTries; ++i) {
     if (i > 0) ::usleep(kPause);
     out = ask_round(callers, options, out);
-    const bool has_answers = std::ranges::all_of(
-        out.samples, [](const MemberSample& one) { return one.trouble.empty(); });
+    const bool has_answers =
+        std::ranges::all_of(out.samples, [](const MemberSample& one) { return one.error.empty(); });
     // Only a second round confirms a lag or a difference between member lists.
     const bool is_final = !has_answers && (i > 0 || out.doubts.empty());
     if (out.diverged || (is_whole(out) && out.lagging.empty()) || is_final) break;

@@ -29,7 +29,7 @@ bool differ_in_keys(const MemberSample& a, const MemberSample& b) {
 }
 
 void compare_data(const MemberSample& a, const MemberSample& b, MonitorPoll& round) {
-  if (!a.trouble.empty() || !b.trouble.empty()) return;
+  if (!a.error.empty() || !b.error.empty()) return;
   if (differ(a, b)) {
     round.alerts.push_back(text("{} and {} DIFFER at revision {}: their hashes are {:x} and {:x}",
                                 a.endpoint, b.endpoint, a.hash_revision, a.hash, b.hash));
@@ -57,21 +57,21 @@ std::int64_t highest_revision(const MonitorPoll& round) {
 // Counts the largest group of mutually comparable responses.
 void count_compared(MonitorPoll& round) {
   for (const MemberSample& one : round.samples) {
-    if (!one.trouble.empty()) continue;
+    if (!one.error.empty()) continue;
     const auto fits = [&](const MemberSample& other) {
-      return other.trouble.empty() && is_comparable(one, other);
+      return other.error.empty() && is_comparable(one, other);
     };
     const auto fitting = std::ranges::count_if(round.samples, fits);
     round.compared = std::max(round.compared, static_cast<std::size_t>(fitting));
   }
 }
 
-void judge(MonitorPoll& round, const MonitorOptions& options) {
+void check_poll(MonitorPoll& round, const MonitorOptions& options) {
   std::uint64_t newest = 0;
   for (const MemberSample& one : round.samples) newest = std::max(newest, one.applied);
   for (MemberSample& one : round.samples) {
-    if (!one.trouble.empty()) {
-      round.alerts.push_back(text("{}: {}", one.endpoint, one.trouble));
+    if (!one.error.empty()) {
+      round.alerts.push_back(text("{}: {}", one.endpoint, one.error));
       continue;
     }
     const auto behind = static_cast<std::int64_t>(newest - one.applied);
@@ -95,7 +95,7 @@ void compare_all(MonitorPoll& round) {
 std::string table_of(const MonitorPoll& round) {
   std::vector<std::vector<std::string>> rows;
   for (const MemberSample& one : round.samples) {
-    const bool answered = one.trouble.empty();
+    const bool answered = one.error.empty();
     rows.push_back({one.endpoint, answered ? one.version : "-",
                     answered && one.member == one.leader ? "leader" : "",
                     answered ? std::to_string(one.revision) : "-",
@@ -103,7 +103,7 @@ std::string table_of(const MonitorPoll& round) {
                     answered ? std::to_string(one.keys) : "-",
                     answered ? text("{:x} at {}", one.hash, one.hash_revision) : "-",
                     one.auth_revision ? std::to_string(*one.auth_revision) : "-",
-                    answered || one.is_connected ? one.trouble : "no connection"});
+                    answered || one.is_connected ? one.error : "no connection"});
   }
   return script::table_text(
       {"ENDPOINT", "VERSION", "ROLE", "REVISION", "APPLIED", "KEYS", "HASH", "AUTH REV", "TROUBLE"},
@@ -121,7 +121,7 @@ std::string metrics_of(const MonitorPoll& round) {
     }
   };
   by_endpoint("orrery_monitor_up", "Whether the endpoint responded.",
-              [](const MemberSample& one) { return one.trouble.empty() ? 1 : 0; });
+              [](const MemberSample& one) { return one.error.empty() ? 1 : 0; });
   by_endpoint("orrery_monitor_revision", "The current revision of the endpoint.",
               &MemberSample::revision);
   by_endpoint("orrery_monitor_keys", "The number of keys on the endpoint.", &MemberSample::keys);
@@ -131,13 +131,13 @@ std::string metrics_of(const MonitorPoll& round) {
             round.diverged ? 1 : 0);
   out.gauge("orrery_monitor_compared", "Whether the data of all endpoints could be compared.",
             is_whole(round) ? 1 : 0);
-  return out.words();
+  return out.contents();
 }
 
 int status_of_round(const MonitorPoll& round) {
   const bool nobody = std::ranges::all_of(
-      round.samples, [](const MemberSample& one) { return !one.trouble.empty(); });
-  if (nobody) return kWrongUse;
+      round.samples, [](const MemberSample& one) { return !one.error.empty(); });
+  if (nobody) return kUsageError;
   if (round.diverged) return kDoesNotHold;
   return is_whole(round) ? kHolds : kInconclusive;
 }
@@ -148,14 +148,14 @@ std::string verdict_of(const MonitorPoll& round) {
   if (round.diverged) return "They differ.\n";
   if (!round.doubts.empty()) return text("Could not check: {}.\n", joined(round.doubts, "; "));
   if (is_whole(round)) {
-    std::string words = all == 1 ? "Only one endpoint was given, so there is nothing to compare.\n"
-                                 : "They agree.\n";
-    for (const std::string& one : round.lagging) words += text("Not checked: {}.\n", one);
+    std::string output = all == 1 ? "Only one endpoint was given, so there is nothing to compare.\n"
+                                  : "They agree.\n";
+    for (const std::string& one : round.lagging) output += text("Not checked: {}.\n", one);
     if (const std::vector<std::string> others = unlisted_members(round); !others.empty()) {
-      words +=
+      output +=
           text("Not checked, because no endpoint was given for them: {}.\n", joined(others, ", "));
     }
-    return words;
+    return output;
   }
   if (round.compared < 2) return text("None of the {} members could be compared.\n", all);
   return text(

@@ -18,7 +18,7 @@ struct ListedMember {
 
 struct MemberSample {
   std::string endpoint;
-  std::string trouble;       // the error; empty if the member responded
+  std::string error;         // the error; empty if the member responded
   bool is_connected = true;  // it responded, possibly with an error
   std::string version;
   std::uint64_t member = 0;
@@ -55,7 +55,7 @@ struct MonitorPoll {
 bool is_whole(const MonitorPoll& round);
 // Determines which members lag and whose hashes differ.
 // requires: `late_rounds` is carried over from the previous round
-void judge(MonitorPoll& round, const MonitorOptions& options);
+void check_poll(MonitorPoll& round, const MonitorOptions& options);
 // Reports each pair of members whose hashes or key counts differ.
 void compare_all(MonitorPoll& round);
 void count_compared(MonitorPoll& round);

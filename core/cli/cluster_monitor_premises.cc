@@ -30,7 +30,7 @@ std::string member_list_text(const MemberSample& sample) {
 }
 
 // The cluster ID alone is not enough: --force-new-cluster keeps it, and equal bootstrap flags give equal IDs.
-void judge_identities(const MemberSample& a, const MemberSample& b, const MonitorPoll& last,
+void check_identities(const MemberSample& a, const MemberSample& b, const MonitorPoll& last,
                       MonitorPoll& round) {
   const std::string both = text("{} and {}", a.endpoint, b.endpoint);
   if (a.cluster != b.cluster) {
@@ -52,7 +52,7 @@ void judge_identities(const MemberSample& a, const MemberSample& b, const Monito
   }
 }
 
-void judge_health(const MemberSample& one, MonitorPoll& round) {
+void check_health(const MemberSample& one, MonitorPoll& round) {
   if (one.leader == 0) round.alerts.push_back(text("{} has no leader", one.endpoint));
   for (const std::string& error : one.errors) {
     if (error.find("CORRUPT") != std::string::npos) {
@@ -68,7 +68,7 @@ void judge_health(const MemberSample& one, MonitorPoll& round) {
 
 }  // namespace
 
-void judge_progress(MonitorPoll& round, const MonitorPoll& earlier, std::int64_t tolerance) {
+void check_progress(MonitorPoll& round, const MonitorPoll& earlier, std::int64_t tolerance) {
   std::uint64_t newest = 0;
   for (const MemberSample& one : earlier.samples) newest = std::max(newest, one.applied);
   const std::int64_t due = highest_revision(earlier);
@@ -81,13 +81,13 @@ void judge_progress(MonitorPoll& round, const MonitorPoll& earlier, std::int64_t
   }
 }
 
-void judge_premises(MonitorPoll& round, const MonitorPoll& last) {
+void check_premises(MonitorPoll& round, const MonitorPoll& last) {
   for (std::size_t i = 0; i < round.samples.size(); ++i) {
     if (!has_status(round.samples[i])) continue;
-    judge_health(round.samples[i], round);
+    check_health(round.samples[i], round);
     for (std::size_t j = 0; j < i; ++j) {
       if (!has_status(round.samples[j])) continue;
-      judge_identities(round.samples[j], round.samples[i], last, round);
+      check_identities(round.samples[j], round.samples[i], last, round);
     }
   }
 }

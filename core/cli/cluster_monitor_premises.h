@@ -11,10 +11,10 @@
 namespace orrery::cli {
 
 // Adds alerts and doubts about the endpoints' identities and alarms to the round.
-void judge_premises(MonitorPoll& round, const MonitorPoll& last);
+void check_premises(MonitorPoll& round, const MonitorPoll& last);
 // Notes each member that has not reached the highest revision of the `earlier` round, which may be the same one. That
 // is a doubt if the member is more than `tolerance` entries behind.
-void judge_progress(MonitorPoll& round, const MonitorPoll& earlier, std::int64_t tolerance);
+void check_progress(MonitorPoll& round, const MonitorPoll& earlier, std::int64_t tolerance);
 
 // Names the members that some endpoint lists, but that are not among the endpoints.
 std::vector<std::string> unlisted_members(const MonitorPoll& round);

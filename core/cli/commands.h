@@ -59,11 +59,11 @@ struct StarterOptions {
 
 int hand_out(const StarterOptions& options);
 
-// Serves the debugger to a class's browsers. `words` are the remaining arguments. Returns only if it fails to start.
-int classroom(const std::vector<std::string>& words);
+// Serves the debugger to a class's browsers. `args` are the remaining arguments. Returns only if it fails to start.
+int classroom(const std::vector<std::string>& args);
 
-// Answers a question about etcd by playing a scenario. `words` is its number, name or keywords. Empty lists them all.
-int ask(const std::vector<std::string>& words);
+// Answers a question about etcd by playing a scenario. `args` is its number, name or keywords. Empty lists them all.
+int ask(const std::vector<std::string>& args);
 
 struct GradeOptions {
   std::string what;                // a lab's number, name or folder
@@ -152,8 +152,8 @@ struct SymptomsOptions {
   std::string restarted;
   std::string members;
   std::string upgraded;
-  std::vector<std::string> log_words;  // pasted text from etcd's log
-  std::string log_file;                // "-" = standard input
+  std::vector<std::string> log_text;  // pasted text from etcd's log
+  std::string log_file;               // "-" = standard input
   bool json = false;
 };
 

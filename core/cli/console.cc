@@ -45,7 +45,7 @@ std::string greeting_of(const sim::World& world) {
                                                       "Five", "Six", "Seven", "Eight", "Nine"};
   const std::uint32_t members = world.member_count();
   const bool is_one = members == 1;
-  const std::string who =
+  const std::string subject =
       (members < kNumbers.size() ? std::string(kNumbers[members]) : std::to_string(members)) +
       (is_one ? " member waits" : " members wait");
   const std::uint32_t leader = script::leader_number(world);
@@ -55,7 +55,7 @@ std::string greeting_of(const sim::World& world) {
                          is_one ? "it" : "they");
   return text(
       "{} for your commands. `help` lists the commands, Tab completes them,\n{}`quit` exits.\n",
-      who, next);
+      subject, next);
 }
 
 }  // namespace

@@ -36,11 +36,11 @@ bool show(const LabScene& scene, ScriptPlayer& play, const PlayOptions& options,
     }
     return true;
   }
-  return tell_scene(scene, play, style, reasons);
+  return print_scene(scene, play, style, reasons);
 }
 
 // A user who plays a lab may have wanted to do it interactively, so say how.
-void tell_who_controls(const PlayOptions& options) {
+void print_controller(const PlayOptions& options) {
   const bool is_read =
       platform::is_terminal(platform::StandardStream::Out) && !options.json && !options.quiet;
   if (!is_read || !course::find_lab(options.what)) return;
@@ -50,7 +50,8 @@ void tell_who_controls(const PlayOptions& options) {
 }
 
 // An invariant can be violated even though all of the script's expectations hold, so report it.
-void tell_broken(const std::vector<course::ViolatedInvariant>& broken, const std::string& file) {
+void print_violations(const std::vector<course::ViolatedInvariant>& broken,
+                      const std::string& file) {
   for (const course::ViolatedInvariant& one : broken) {
     err(text("An invariant was violated: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
@@ -95,10 +96,10 @@ int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOpti
   }
   if (status == kHolds) {
     err(text("Passed: {}, {} steps, {} ms of virtual time.\n",
-             narration::count_words(play.held(), "expectation"), world.steps(),
+             narration::count_text(play.held(), "expectation"), world.steps(),
              world.now().value() / 1'000'000));
   }
-  tell_broken(broken, play.script().file);
+  print_violations(broken, play.script().file);
   return status;
 }
 
@@ -135,7 +136,7 @@ int play(const PlayOptions& options) {
   const OutputFormat style = terminal_style();
   std::optional<Error> error;
   narration::ShownGlosses reasons;
-  tell_who_controls(options);
+  print_controller(options);
   for (bool stays = true; stays && !play->done();) {
     const LabScene scene = play->next();
     stays = show(scene, *play, options, style, reasons);

@@ -9,7 +9,7 @@ using platform::err;
 using platform::kDoesNotHold;
 using platform::kHolds;
 using platform::kInconclusive;
-using platform::kWrongUse;
+using platform::kUsageError;
 using platform::out;
 using platform::stopped;
 

@@ -32,7 +32,7 @@ constexpr std::string_view kMore = "  ... ";
 constexpr int kTurns = 20;
 
 // The maximum number of continuation lines.
-constexpr int kLinesMost = 1000;
+constexpr int kMaxLines = 1000;
 
 // Reads the lines of a multi-line command until its block is complete or the input ends.
 std::vector<script::SourceLine> own_lines(platform::LineEditor& reader, script::Block block,
@@ -87,9 +87,9 @@ void choose_password(script::SourceLine& source) {
   err(text("{}{}\n", prompt->ask, kPassword));
 }
 
-script::Outcome noted(const std::string& words) {
+script::Outcome noted(const std::string& message) {
   script::Outcome out;
-  out.add(script::Piece::Kind::Note, words + "\n");
+  out.add(script::Piece::Kind::Note, message + "\n");
   return out;
 }
 
@@ -108,7 +108,7 @@ Result<script::Command> with_input(script::SourceLine source, const std::string&
   auto as_typed = script::parse_command(source);
   if (prompt && !lines.empty()) {
     // Without a prompt, etcdctl reads the password with Scanf("%s").
-    const std::vector<std::string_view> words = words_in(lines.front().text);
+    const std::vector<std::string_view> words = split_fields(lines.front().text);
     const bool reads_word =
         source.text.find(" --interactive=false") != std::string::npos && !words.empty();
     source.text = script::answered_line(
@@ -218,7 +218,7 @@ bool Repl::take_typed(const std::string& line) {
     return true;
   }
   script::SourceLine source{.file = "console", .number = ++number_, .text = line};
-  for (int lines = 1; lines < kLinesMost && !script::Shell::is_whole(source); ++lines) {
+  for (int lines = 1; lines < kMaxLines && !script::Shell::is_whole(source); ++lines) {
     const auto more = reader_.read_line(std::string(kMore));
     if (!more) break;
     source.text += "\n" + *more;
@@ -235,7 +235,7 @@ bool Repl::take_typed(const std::string& line) {
   const std::vector<script::ListItem> items = script::list_items(*whole);
   for (const script::ListItem& item : items) {
     if (!is_skipped(item.runs_if) && !take_item(item.line, &item == items.data())) return false;
-    if (is_line_over() || status_ == kWrongUse) break;
+    if (is_line_over() || status_ == kUsageError) break;
   }
   return true;
 }
@@ -315,7 +315,7 @@ Result<std::string> Repl::output_of(const script::ShellCommand& one) {
   const auto allowed = command && gate_ ? gate_(**command) : Result<void>();
   if (!allowed) return fail(allowed.error());
   script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
-  if (command) tell_executed(**command);
+  if (command) print_executed(**command);
   if (outcome.error) return fail(*outcome.error);
   has_succeeded_ = outcome.exit_status == 0;
   std::string printed = take_pieces(outcome, script::Piece::Kind::Output);
@@ -355,12 +355,12 @@ bool Repl::take_command(const script::ShellCommand& command) {
   const script::Outcome outcome = redirected(execute(**own), command);
   has_succeeded_ = !outcome.error && outcome.exit_status == 0;
   const bool stays = show(**own, outcome);
-  tell_executed(**own);
+  print_executed(**own);
   return stays;
 }
 
 // A lab's record must have every command that ran, or its replay would end in another state.
-void Repl::tell_executed(const script::Command& command) {
+void Repl::print_executed(const script::Command& command) {
   const std::vector<script::Command> retries = std::exchange(retries_, {});
   if (!after_) return;
   after_(command);
@@ -413,7 +413,7 @@ bool Repl::show(const script::Command& command, const script::Outcome& outcome) 
   status_ = outcome.error ? stopped(*outcome.error) : kHolds;
   if (const auto* listen_request = get_if<script::Listen>(&outcome.demand))
     run_listen_command(*listen_request);
-  if (const auto* wish = get_if<script::Guidance>(&outcome.demand)) status_ = guide_(*wish);
+  if (const auto* guidance = get_if<script::Guidance>(&outcome.demand)) status_ = guide_(*guidance);
   out(poll_server());
   return !holds_alternative<script::Quit>(outcome.demand);
 }

@@ -72,7 +72,7 @@ class Repl {
   // Returns nothing if the user does not give a password that the command needs.
   std::optional<Result<script::Command>> parsed(const script::ShellCommand& command);
   script::Outcome execute(const script::Command& command);
-  void tell_executed(const script::Command& command);
+  void print_executed(const script::Command& command);
   bool show(const script::Command& command, const script::Outcome& outcome);
   void run_listen_command(const script::Listen& command);
   // Returns the API server's recent activity, in complete lines.

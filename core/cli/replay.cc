@@ -58,16 +58,16 @@ std::string replay_json(const std::string& file, const Result<ReplayedRun>& run)
 
 std::string replay_text(const std::string& file, const ReplayedRun& run) {
   const sim::Timeline& timeline = run.timeline;
-  std::string words =
+  std::string output =
       text("{}: {} steps, all matching the recording; the final state hash (digest) is {:016x}\n",
            file, timeline.position(), timeline.world().digest());
   if (timeline.branches().size() > 1) {
-    words += text("This is branch {}. All {} branches match the recording.\n",
-                  timeline.branches()[timeline.branch()].name, timeline.branches().size());
+    output += text("This is branch {}. All {} branches match the recording.\n",
+                   timeline.branches()[timeline.branch()].name, timeline.branches().size());
   }
-  if (!run.checked.violation.empty()) words += run.checked.violation + "\n";
-  for (const std::string& one : run.checked.unchecked) words += text("Not checked: {}.\n", one);
-  return words;
+  if (!run.checked.violation.empty()) output += run.checked.violation + "\n";
+  for (const std::string& one : run.checked.unchecked) output += text("Not checked: {}.\n", one);
+  return output;
 }
 
 int replay_one(const std::string& file, bool json, bool checks) {

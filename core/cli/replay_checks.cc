@@ -25,14 +25,14 @@ std::string violation_text(const Violation& one) {
 
 // Restarts the crashed members and follows the default schedule. Returns false if the cluster does not become idle.
 bool continue_until_idle(sim::Timeline& timeline) {
-  constexpr int kMostSteps = 50'000;
+  constexpr int kMaxSteps = 50'000;
   const Nanos end(timeline.world().now().value() + seconds(30).value());
   for (std::uint32_t no = 1; no <= timeline.world().member_count(); ++no) {
     const server::Member& member = timeline.world().member(no);
     if (member.up() || invariants::was_removed(member)) continue;
     if (!timeline.perform(sim::Restart{.member = no})) return false;
   }
-  for (int i = 0; i < kMostSteps && timeline.world().now() < end; ++i) {
+  for (int i = 0; i < kMaxSteps && timeline.world().now() < end; ++i) {
     if (is_idle_cluster(timeline.world())) return true;
     const auto next = timeline.world().next();
     if (!next || !timeline.perform(*next)) return false;
@@ -116,7 +116,7 @@ std::vector<StatedValues> values_of_stated(const sim::Timeline& timeline,
   return out;
 }
 
-void judge_stated(const script::WatchedInvariant& one, const StatedValues& values, std::size_t end,
+void check_stated(const script::WatchedInvariant& one, const StatedValues& values, std::size_t end,
                   CheckedReplay& out) {
   const std::string name = text("always {}: {}", one.name, script::to_text(one.invariant));
   if (values.is_false_at_end || (values.first_false && one.added_at)) {
@@ -146,7 +146,7 @@ CheckedReplay check_branch(const sim::Timeline& timeline,
   const std::vector<StatedValues> values = values_of_stated(timeline, stated);
   for (std::size_t i = 0; i < stated.size(); ++i) {
     if (values[i].was_evaluated) evaluated[i] = true;
-    judge_stated(stated[i], values[i], timeline.position(), out);
+    check_stated(stated[i], values[i], timeline.position(), out);
   }
   return out;
 }
@@ -165,8 +165,8 @@ CheckedReplay check_invariants(const sim::Timeline& timeline,
     if (!other.switch_to(branch.name)) continue;
     has_steps = true;
     const CheckedReplay found = check_branch(other, stated, evaluated);
-    const auto on_branch = [&](const std::string& words) {
-      return text("{} (on branch {})", words, branch.name);
+    const auto on_branch = [&](const std::string& message) {
+      return text("{} (on branch {})", message, branch.name);
     };
     if (!found.violation.empty()) out.violation = on_branch(found.violation);
     for (const std::string& one : found.unchecked) out.unchecked.push_back(on_branch(one));

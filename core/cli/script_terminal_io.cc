@@ -20,24 +20,23 @@ bool is_command(const std::string& line, std::string_view name) {
 }
 
 // Returns no answer at the end of input or on an empty line.
-TerminalAnswer hear(platform::LineEditor& reader, const script::Ask& ask) {
+TerminalAnswer read_answer(platform::LineEditor& reader, const script::Ask& ask) {
   const std::string prompt =
-      ask.sought.empty()
+      ask.query.empty()
           ? text("  your choice (1-{}, or Enter to see the answer): ", ask.choices.size())
           : "  your answer (or Enter to see the correct answer): ";
   while (const auto line = reader.read_line(prompt)) {
     const std::size_t begin = line->find_first_not_of(' ');
     if (begin == std::string::npos) return {};
-    std::string words = line->substr(begin, line->find_last_not_of(' ') + 1 - begin);
-    if (is_command(words, "quit")) return {.answer = {}, .quits = true};
-    if (words.starts_with(kAnswerCommand))
-      words = std::string(trimmed(std::string_view(words).substr(kAnswerCommand.size())));
-    const bool asks_for_help = is_command(words, "help") || is_command(words, "hint");
-    const auto form = course::check_answer_form(ask, asks_for_help ? "" : words);
-    if (form) return {.answer = words};
-    std::string why = ask.sought.empty()
-                          ? text("expected a number from 1 to {}", ask.choices.size())
-                          : form.error().detail;
+    std::string answer = line->substr(begin, line->find_last_not_of(' ') + 1 - begin);
+    if (is_command(answer, "quit")) return {.answer = {}, .quits = true};
+    if (answer.starts_with(kAnswerCommand))
+      answer = std::string(trimmed(std::string_view(answer).substr(kAnswerCommand.size())));
+    const bool asks_for_help = is_command(answer, "help") || is_command(answer, "hint");
+    const auto form = course::check_answer_form(ask, asks_for_help ? "" : answer);
+    if (form) return {.answer = answer};
+    std::string why = ask.query.empty() ? text("expected a number from 1 to {}", ask.choices.size())
+                                        : form.error().detail;
     why.front() = 'E';
     out(
         text("  {}. Press Enter to skip the question, or type `quit`; other commands work "
@@ -51,16 +50,16 @@ TerminalAnswer hear(platform::LineEditor& reader, const script::Ask& ask) {
 TerminalAnswer ask(const script::Ask& question, bool is_shown, const course::OutputFormat& style,
                    platform::LineEditor* reader) {
   out(course::question_text(question, style));
-  TerminalAnswer heard;
+  TerminalAnswer input;
   if (reader != nullptr) {
-    if (reader->is_interactive()) heard = hear(*reader, question);
+    if (reader->is_interactive()) input = read_answer(*reader, question);
   } else if (platform::is_terminal(platform::StandardStream::In) &&
              platform::is_terminal(platform::StandardStream::Out)) {
     platform::LineEditor own("", {});
-    heard = hear(own, question);
+    input = read_answer(own, question);
   }
-  if (!is_shown && !heard.quits) out(course::answer_text(question, heard.answer, style));
-  return heard;
+  if (!is_shown && !input.quits) out(course::answer_text(question, input.answer, style));
+  return input;
 }
 
 }  // namespace
@@ -81,15 +80,15 @@ TerminalAnswer show_scene(const course::LabScene& scene, const course::OutputFor
   return ask(*question, written != nullptr && !written->is_revealed(), style, reader);
 }
 
-bool tell_scene(const course::LabScene& scene, course::ScriptPlayer& play,
-                const course::OutputFormat& style, narration::ShownGlosses& reasons) {
-  constexpr std::size_t kMostLandmarks = 6;
+bool print_scene(const course::LabScene& scene, course::ScriptPlayer& play,
+                 const course::OutputFormat& style, narration::ShownGlosses& reasons) {
+  constexpr std::size_t kMaxLandmarks = 6;
   const std::string became =
       scene.outcome.quiet ? ""
-                          : course::narrate(play.landmarks(scene, kMostLandmarks), reasons, style);
-  const TerminalAnswer heard = show_scene(scene, style, nullptr, became);
-  if (heard.answer) (void)play.session().interpreter().answer(*heard.answer);
-  return !heard.quits;
+                          : course::narrate(play.landmarks(scene, kMaxLandmarks), reasons, style);
+  const TerminalAnswer input = show_scene(scene, style, nullptr, became);
+  if (input.answer) (void)play.session().interpreter().answer(*input.answer);
+  return !input.quits;
 }
 
 }  // namespace orrery::cli

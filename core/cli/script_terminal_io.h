@@ -29,7 +29,7 @@ TerminalAnswer show_scene(const course::LabScene& scene, const course::OutputFor
 
 // Prints the script's latest scene and narrates its effects. An answer is passed to `play`, which checks it. Returns
 // false if the user quits.
-bool tell_scene(const course::LabScene& scene, course::ScriptPlayer& play,
-                const course::OutputFormat& style, narration::ShownGlosses& reasons);
+bool print_scene(const course::LabScene& scene, course::ScriptPlayer& play,
+                 const course::OutputFormat& style, narration::ShownGlosses& reasons);
 
 }  // namespace orrery::cli

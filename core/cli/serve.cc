@@ -22,12 +22,12 @@ namespace orrery::cli {
 
 namespace {
 
-constexpr std::uint32_t kMostMembers = 9;
+constexpr std::uint32_t kMaxMembers = 9;
 
 Result<void> check_reach(const ServeOptions& options) {
-  if (options.members < 1 || options.members > kMostMembers) {
-    return fail(Errc::InvalidArgument, text("--members {}: expected a number from 1 to {}",
-                                            options.members, kMostMembers));
+  if (options.members < 1 || options.members > kMaxMembers) {
+    return fail(Errc::InvalidArgument,
+                text("--members {}: expected a number from 1 to {}", options.members, kMaxMembers));
   }
   if (!etcd::is_loopback(options.host) && !options.listen_any) {
     return fail(Errc::InvalidArgument,
@@ -39,13 +39,14 @@ Result<void> check_reach(const ServeOptions& options) {
 }
 
 net::LiveServerOptions::Place served_place(const ServeOptions& options, std::uint32_t no) {
-  const auto usual = static_cast<std::uint16_t>(no == 1 ? 2'379 : no * 10'000 + 2'379);
+  const auto default_port = static_cast<std::uint16_t>(no == 1 ? 2'379 : no * 10'000 + 2'379);
   const std::uint16_t given = no <= options.ports.size() ? options.ports[no - 1] : 0;
   // Tests run side by side, so they must not compete for the usual ports.
-  const bool is_usual = options.ports.empty() && options.control.empty();
+  const bool uses_default_port = options.ports.empty() && options.control.empty();
   net::LiveServerOptions::Place place;
-  place.addresses.clients = {
-      {.host = options.host, .port = is_usual ? usual : given, .is_secure = !options.tls.empty()}};
+  place.addresses.clients = {{.host = options.host,
+                              .port = uses_default_port ? default_port : given,
+                              .is_secure = !options.tls.empty()}};
   if (no <= options.metrics_ports.size()) {
     place.addresses.metrics = {{.host = options.host, .port = options.metrics_ports[no - 1]}};
   }
@@ -94,7 +95,7 @@ int save(net::LiveServer& api_server, const std::string& file) {
 }
 
 // Links and disks have latency here, so that there are steps to take.
-int serve_paused(const ServeOptions& options, const net::LiveServerOptions& wanted) {
+int serve_paused(const ServeOptions& options, const net::LiveServerOptions& server_options) {
   if (!options.tls.empty()) {
     return stopped(Error{.code = Errc::InvalidArgument,
                          .detail = "--cert-file cannot be combined with --paused"});
@@ -107,14 +108,14 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
             "back when you rewind the simulation; use the console's `eject` and `load` to "
             "write and read data directories"});
   }
-  sim::WorldConfig config = wanted.config;
+  sim::WorldConfig config = server_options.config;
   config.settings = server::Settings();
-  config.settings.users.jwt_tokens = wanted.config.settings.users.jwt_tokens;
+  config.settings.users.jwt_tokens = server_options.config.settings.users.jwt_tokens;
   std::vector<net::MemberAddresses> addresses;
-  addresses.reserve(wanted.places.size());
-  for (const net::LiveServerOptions::Place& place : wanted.places)
+  addresses.reserve(server_options.places.size());
+  for (const net::LiveServerOptions::Place& place : server_options.places)
     addresses.push_back(place.addresses);
-  auto api_server = net::SteppedServer::listen(config, addresses, wanted.token_key);
+  auto api_server = net::SteppedServer::listen(config, addresses, server_options.token_key);
   if (!api_server) return stopped(api_server.error());
   const std::vector<std::string> endpoints = (*api_server)->endpoints();
   config.places.resize(config.members);
@@ -179,21 +180,22 @@ int serve(const ServeOptions& options) {
   const auto control =
       is_controlled ? control_address(options.control) : Result<net::SocketAddress>();
   if (!control) return stopped(control.error());
-  auto wanted = api_options(options);
-  if (!wanted) return stopped(wanted.error());
+  auto server_options = api_options(options);
+  if (!server_options) return stopped(server_options.error());
   etcd::say_instead(options.as);
-  if (options.paused) return serve_paused(options, *wanted);
+  if (options.paused) return serve_paused(options, *server_options);
   etcd::stop_on_hangup();
   etcd::hold_back_signals();
-  wanted->grpc.on_full = [] {
+  server_options->grpc.on_full = [] {
     err("orrery: too many clients are connected, so new connections are refused; raise the limit "
         "on open files with `ulimit -n`\n");
   };
-  auto api_server = net::LiveServer::open(*wanted);
+  auto api_server = net::LiveServer::open(*server_options);
   if (!api_server) return stopped(api_server.error());
   if (!(*api_server)->lost_log().empty()) err(text("orrery: {}\n", (*api_server)->lost_log()));
-  const auto served = is_controlled ? serve_with_control(**api_server, options, *control, parent)
-                                    : serve_for_user(**api_server, options, wanted->config.version);
+  const auto served = is_controlled
+                          ? serve_with_control(**api_server, options, *control, parent)
+                          : serve_for_user(**api_server, options, server_options->config.version);
   if (!served) return stopped(served.error());
   return options.record.empty() ? kHolds : save(**api_server, options.record);
 }

@@ -129,9 +129,9 @@ int snapshot_status(const SnapshotOptions& options) {
 int snapshot_restore(const SnapshotOptions& options) {
   const auto release = release_of(options.version);
   if (!release) return stopped(release.error());
-  const std::string words =
+  const std::string initial_cluster =
       options.cluster.empty() ? options.name + "=" + options.url : options.cluster;
-  const auto cluster = datadir::parse_cluster(words);
+  const auto cluster = datadir::parse_cluster(initial_cluster);
   if (!cluster) return stopped(cluster.error());
   if (const auto writable = platform::check_output_folder(options.to); !writable)
     return stopped(writable.error());

@@ -28,7 +28,7 @@ struct Watched {
   }
 
   // The same, but also reports an action that cannot be performed, and a member that does not start.
-  std::string trouble_with(const sim::Action& action) {
+  std::string error_from(const sim::Action& action) {
     const auto done = perform(action);
     if (!done || !done->empty()) return done ? *done : done.error().detail;
     const auto* restart = get_if<sim::Restart>(&action);
@@ -41,16 +41,16 @@ struct Watched {
 // Describes what is wrong with the recovery from this crash, or returns an empty string.
 std::string recover(Watched run, std::uint32_t member, const disk::CrashOutcome& survivors,
                     std::uint64_t budget) {
-  std::string trouble;
+  std::string error;
   const auto perform = [&](const sim::Action& action) {
-    trouble = run.trouble_with(action);
-    return trouble.empty();
+    error = run.error_from(action);
+    return error.empty();
   };
   if (!std::ranges::all_of(script::power_failure_of(run.world, member, survivors), perform))
-    return trouble;
+    return error;
   const auto next = [&](std::uint64_t) { return run.world.next(); };
   switch (script::recover(run.world, budget, next, perform)) {
-    case script::RecoveryEnd::Stopped: return trouble;
+    case script::RecoveryEnd::Stopped: return error;
     case script::RecoveryEnd::OutOfEvents:
       return "the simulation ran out of events before the cluster recovered";
     case script::RecoveryEnd::OutOfSteps:
@@ -86,19 +86,19 @@ void crash_with_every_policy(const Watched& run, SweepFinding finding, const Swe
 }  // namespace
 
 std::vector<disk::CrashOutcome> sweep_policies(const sim::World& world) {
-  std::uint32_t most = 0;
+  std::uint32_t max_pieces = 0;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     for (const auto& [path, pieces] : world.member(no).disk().unsynced()) {
-      most = std::max(most, pieces);
+      max_pieces = std::max(max_pieces, pieces);
     }
   }
   std::vector<disk::CrashOutcome> out(2);
   out[1].writes = disk::KeepAll{};
-  std::vector<std::uint32_t> torn = {1, most / 2, most - std::min(most, 1U)};
+  std::vector<std::uint32_t> torn = {1, max_pieces / 2, max_pieces - std::min(max_pieces, 1U)};
   std::ranges::sort(torn);
   torn.erase(std::ranges::unique(torn).begin(), torn.end());
   for (const std::uint32_t pieces : torn) {
-    if (pieces == 0 || pieces >= most) continue;
+    if (pieces == 0 || pieces >= max_pieces) continue;
     out.emplace_back().writes = disk::KeepTorn{pieces};
   }
   return out;

@@ -27,7 +27,7 @@ std::vector<std::size_t> stops_between(const sim::Timeline& run, std::size_t beg
     const sim::Action action = run.action_before(at);
     if (!world.perform(action)) break;
     if (at <= begin) continue;
-    if (narration::tell(before, action, world).said.rank <= narration::Rank::Story)
+    if (narration::narrate(before, action, world).sentence.rank <= narration::Rank::Story)
       out.push_back(at);
   }
   out.push_back(end);  // always include the last step
@@ -37,7 +37,7 @@ std::vector<std::size_t> stops_between(const sim::Timeline& run, std::size_t beg
 // Returns 0 if the whole run is within the limit on presses.
 std::size_t last_presses(const sim::Timeline& run, std::size_t step) {
   const std::vector<std::size_t> stops = stops_between(run, 0, step);
-  return stops.size() > kMostPresses ? stops[stops.size() - kMostPresses - 1] : 0;
+  return stops.size() > kMaxPresses ? stops[stops.size() - kMaxPresses - 1] : 0;
 }
 
 }  // namespace

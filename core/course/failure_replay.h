@@ -16,7 +16,7 @@ namespace orrery::course::function_grader {
 inline constexpr std::string_view kBegin = "mark begin";
 // The maximum length of a scenario after its setup.
 // units: presses of Step
-inline constexpr std::size_t kMostPresses = 30;
+inline constexpr std::size_t kMaxPresses = 30;
 
 // Returns the run up to `step`, with its command lines. The interesting part starts at `begin`. If `begin` is not
 // before `step`, as in a fuzzed run, the last few steps are used.

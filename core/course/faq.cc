@@ -36,7 +36,7 @@ std::optional<Question> question_in(const std::string& folder, std::string_view 
 }
 
 // In lower case, without what people leave out.
-std::vector<std::string> plain_words(std::string_view text) {
+std::vector<std::string> normalized_tokens(std::string_view text) {
   std::vector<std::string> out(1);
   for (const char c : text) {
     if (script::is_letter(c) || script::is_digit(c) || c == '\'') {
@@ -49,10 +49,10 @@ std::vector<std::string> plain_words(std::string_view text) {
   return out;
 }
 
-bool holds_all(const std::string& text, const std::vector<std::string>& wanted) {
-  const std::vector<std::string> words = plain_words(text);
+bool holds_all(const std::string& text, const std::vector<std::string>& search_terms) {
+  const std::vector<std::string> words = normalized_tokens(text);
   return std::ranges::all_of(
-      wanted, [&](const std::string& one) { return std::ranges::count(words, one) > 0; });
+      search_terms, [&](const std::string& one) { return std::ranges::count(words, one) > 0; });
 }
 
 }  // namespace
@@ -68,12 +68,12 @@ std::vector<Question> all_questions() {
   return out;
 }
 
-Result<Question> find_question(std::string_view wanted, const std::vector<Question>& questions) {
-  const auto number = whole_number<int>(wanted);
-  const std::vector<std::string> words = plain_words(wanted);
+Result<Question> find_question(std::string_view query, const std::vector<Question>& questions) {
+  const auto number = whole_number<int>(query);
+  const std::vector<std::string> words = normalized_tokens(query);
   std::vector<const Question*> found;
   for (const Question& one : questions) {
-    if (one.name == wanted || one.number == number) return one;
+    if (one.name == query || one.number == number) return one;
     if (!number && !words.empty() && holds_all(one.text, words)) found.push_back(&one);
   }
   if (found.size() == 1) return *found.front();
@@ -81,11 +81,11 @@ Result<Question> find_question(std::string_view wanted, const std::vector<Questi
     return fail(
         Errc::NotFound,
         text("{}: no question matches this number, name or text; `orrery ask` lists the questions",
-             wanted));
+             query));
   }
   std::string which;
   for (const Question* one : found) which += text("\n  {:>2}  {}", one->number, one->text);
-  return fail(Errc::InvalidArgument, text("{}: more than one question matches:{}", wanted, which));
+  return fail(Errc::InvalidArgument, text("{}: more than one question matches:{}", query, which));
 }
 
 }  // namespace orrery::course

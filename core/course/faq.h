@@ -22,6 +22,6 @@ struct Question {
 std::vector<Question> all_questions();
 
 // Finds a question by number, name or keywords. Errors: NotFound or InvalidArgument, unless exactly one matches.
-Result<Question> find_question(std::string_view wanted, const std::vector<Question>& questions);
+Result<Question> find_question(std::string_view query, const std::vector<Question>& questions);
 
 }  // namespace orrery::course

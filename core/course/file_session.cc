@@ -71,20 +71,20 @@ bool says_snapshot_is_saved(const script::Piece& piece) {
   return piece.text.starts_with("Snapshot saved at ");
 }
 
-Result<void> restore_from(const script::RestoreSnapshot& wish, const std::string& file,
+Result<void> restore_from(const script::RestoreSnapshot& request, const std::string& file,
                           script::Interpreter& run, script::Outcome& outcome) {
   const auto bytes = platform::read_unpacked(file);
   if (!bytes) return fail(bytes.error());
   const bool is_quiet = outcome.quiet;
-  outcome = run.restore(wish, *bytes);
+  outcome = run.restore(request, *bytes);
   outcome.quiet = is_quiet;
   if (outcome.error) return fail(*outcome.error);
   return {};
 }
 
-Result<void> fuzz_without(const script::FuzzWithoutRule& wish, script::Interpreter& run,
+Result<void> fuzz_without(const script::FuzzWithoutRule& request, script::Interpreter& run,
                           script::Outcome& outcome) {
-  auto found = fuzz::search_without_rule(wish.rule, wish.seed, script::kSeedsPerSearch,
+  auto found = fuzz::search_without_rule(request.rule, request.seed, script::kSeedsPerSearch,
                                          run.progress_callback());
   if (!found) return fail(found.error());
   outcome.add(
@@ -102,13 +102,13 @@ tl::unexpected<Error> may_not_listen() {
               "Type `listen` yourself, or use --trust");
 }
 
-Result<void> leave_to_lab(const script::Guidance& wish, const script::Interpreter& run,
+Result<void> leave_to_lab(const script::Guidance& guidance, const script::Interpreter& run,
                           script::Outcome& outcome) {
   if (!run.in_lab()) {
     return fail(Errc::InvalidState,
                 "this command works only in a lab; `orrery lab` lists the labs");
   }
-  outcome.demand = wish;
+  outcome.demand = guidance;
   return {};
 }
 
@@ -253,7 +253,9 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
           [&](const script::FuzzWithoutRule& one) {
             return fuzz_without(one, interpreter_, outcome);
           },
-          [&](const script::Guidance& wish) { return leave_to_lab(wish, interpreter_, outcome); },
+          [&](const script::Guidance& guidance) {
+            return leave_to_lab(guidance, interpreter_, outcome);
+          },
           [&](const auto& callers) -> Result<void> {
             outcome.demand = callers;
             return {};
@@ -292,11 +294,11 @@ Result<void> FileSession::eject(const std::string& member, const std::string& fo
   return platform::write_data_dir(world.member(no).disk(), folder);
 }
 
-Result<void> FileSession::snapshot_status(const script::InspectSnapshot& asked,
+Result<void> FileSession::snapshot_status(const script::InspectSnapshot& command,
                                           const std::string& file, script::Outcome& outcome) {
   const auto bytes = platform::read_unpacked(file);
   if (!bytes) return fail(bytes.error());
-  const script::Printed printed = script::print_snapshot_status(*bytes, asked.style);
+  const script::Printed printed = script::print_snapshot_status(*bytes, command.style);
   outcome.add(script::Piece::Kind::Output, printed.out);
   outcome.add(script::Piece::Kind::Error, printed.err);
   outcome.exit_status = printed.exit_status;

@@ -90,8 +90,8 @@ class FileSession {
   Result<void> eject(const std::string& member, const std::string& folder) const;
   Result<void> load_member(const script::LoadMember& load, const std::string& folder,
                            script::Outcome& outcome);
-  static Result<void> snapshot_status(const script::InspectSnapshot& asked, const std::string& file,
-                                      script::Outcome& outcome);
+  static Result<void> snapshot_status(const script::InspectSnapshot& command,
+                                      const std::string& file, script::Outcome& outcome);
 
   // Runs external nodes, catching up each process as needed.
   // Copies of the session share it, and it is never compared.

@@ -18,7 +18,7 @@ namespace {
 
 // Limits the interpreter's progress callbacks while it replays a part. One occurs every 16 steps and in each `repeat`
 // iteration.
-constexpr std::uint64_t kMostLooks = 40'000;
+constexpr std::uint64_t kMaxProgressCallbacks = 40'000;
 
 // The last position of the student's run, from this one on, at which all of them held; 0 = never.
 std::size_t last_time(script::Interpreter& run, std::size_t from,
@@ -36,13 +36,13 @@ std::size_t last_time(script::Interpreter& run, std::size_t from,
 }
 
 // What the task asks for, each condition by itself.
-struct Wanted {
+struct RequiredConditions {
   std::vector<TaskCondition> all;
   std::vector<TaskCondition> open;  // those that did not hold yet when the task began
 };
 
-Wanted wanted_of(LabProgress& course) {
-  Wanted out{.all = course.conditions(), .open = {}};
+RequiredConditions conditions_of(LabProgress& course) {
+  RequiredConditions out{.all = course.conditions(), .open = {}};
   for (const TaskCondition& one : out.all) {
     if (!course.holds(one.expression)) out.open.push_back(one);
   }
@@ -68,28 +68,28 @@ void look_whether_done(LabProgress& course, bool is_end, std::optional<Done>& be
 }
 
 // A point for each condition that was to be brought about; who has broken another one on the way loses one again.
-void grade_goals(LabProgress& course, std::size_t from, const Wanted& wanted, bool is_done,
-                 PartGrade& out) {
-  out.most += wanted.open.size();
+void grade_goals(LabProgress& course, std::size_t from, const RequiredConditions& conditions,
+                 bool is_done, PartGrade& out) {
+  out.max_points += conditions.open.size();
   if (is_done) {
-    out.points += wanted.open.size();
+    out.points += conditions.open.size();
     return;
   }
   script::Interpreter& run = course.session().interpreter();
   const std::size_t before = out.points;
   const bool same_run = run.timeline().position() >= from;
   std::optional<std::size_t> done;
-  for (const TaskCondition& one : wanted.all) {
-    const bool counts = std::ranges::find(wanted.open, one) != wanted.open.end();
+  for (const TaskCondition& one : conditions.all) {
+    const bool counts = std::ranges::find(conditions.open, one) != conditions.open.end();
     if (course.holds(one.expression)) {
       out.points += counts ? 1 : 0;
       continue;
     }
     if (!counts && out.points > before) --out.points;
-    if (!done) done = last_time(run, same_run ? from : 0, wanted.all);
+    if (!done) done = last_time(run, same_run ? from : 0, conditions.all);
     const std::string late =
         *done == 0 ? "" : text(" The goal held at step {}, but not afterward.", *done);
-    out.lost.push_back({text("Expected that {}, but that is not the case. {}{}", one.wish(),
+    out.lost.push_back({text("Expected that {}, but that is not the case. {}{}", one.goal_text(),
                              facts_behind(one.expression, run.world()), late),
                         *done == 0 ? run.timeline().position() : *done});
   }
@@ -97,7 +97,7 @@ void grade_goals(LabProgress& course, std::size_t from, const Wanted& wanted, bo
 
 void grade_limits(const LabProgress& course, const std::optional<Done>& done, PartGrade& out) {
   const std::size_t limits = course.parts()[course.part()].limits.size();
-  out.most += limits;
+  out.max_points += limits;
   if (limits == 0) return;
   if (!done) {
     out.lost.push_back(
@@ -112,7 +112,7 @@ void grade_limits(const LabProgress& course, const std::optional<Done>& done, Pa
 
 // `whose`: how often it has been asked.
 bool has_budget(void* whose) {
-  return ++*static_cast<std::uint64_t*>(whose) <= kMostLooks;
+  return ++*static_cast<std::uint64_t*>(whose) <= kMaxProgressCallbacks;
 }
 
 // One point for each bad run that the student's invariants catch, minus one for each good run that they flag.
@@ -122,7 +122,7 @@ Result<void> grade_trials(LabProgress& course, PartGrade& out) {
   std::size_t accused = 0;
   std::size_t caught = 0;
   for (const TrialResult& one : *verdicts) {
-    out.most += one.trial.is_bad ? 1U : 0U;
+    out.max_points += one.trial.is_bad ? 1U : 0U;
     caught += one.trial.is_bad && one.is_just() ? 1U : 0U;
     accused += one.trial.is_bad || one.is_just() ? 0U : 1U;
     if (one.is_just()) continue;
@@ -142,25 +142,25 @@ Result<void> grade_trials(LabProgress& course, PartGrade& out) {
 // The score of one attempt. Questions are scored separately, so a right answer in one attempt and a solved task in
 // another both count.
 struct AttemptGrade {
-  std::vector<AskedGrade> asked;
+  std::vector<QuestionGrade> questions;
   PartGrade task;
 
   std::size_t points() const {
     std::size_t out = task.points;
-    for (const AskedGrade& one : asked) out += one.points;
+    for (const QuestionGrade& one : questions) out += one.points;
     return out;
   }
 
-  std::size_t most() const {
-    std::size_t out = task.most;
-    for (const AskedGrade& one : asked) out += one.most;
+  std::size_t max_points() const {
+    std::size_t out = task.max_points;
+    for (const QuestionGrade& one : questions) out += one.max_points;
     return out;
   }
 
-  bool is_perfect() const { return most() > 0 && points() == most(); }
+  bool is_perfect() const { return max_points() > 0 && points() == max_points(); }
 
   void lose_all(std::string why) {
-    for (AskedGrade& one : asked) {
+    for (QuestionGrade& one : questions) {
       one.points = 0;
       one.lost.clear();
     }
@@ -172,9 +172,9 @@ struct AttemptGrade {
 // Converts a score to the points that the lab's author has set, if any. Only a perfect score earns all of them.
 template <class Score>
 void weigh(Score& score, std::size_t points) {
-  if (points == 0 || score.most == 0) return;
-  score.points = score.points * points / score.most;
-  score.most = points;
+  if (points == 0 || score.max_points == 0) return;
+  score.points = score.points * points / score.max_points;
+  score.max_points = points;
 }
 
 // `as_written`: its answers are numbers, of choices in the script's order.
@@ -184,31 +184,31 @@ Result<AttemptGrade> grade_lines(TaskStarts& starts, std::size_t part,
   if (!start) return fail(start.error());
   LabProgress& course = start->course;
   AttemptGrade out;
-  out.asked = grade_answers(start->questions, commands, as_written);
-  for (std::size_t i = 0; i < out.asked.size(); ++i) {
-    weigh(out.asked[i], question_worth(course.parts()[part], i, 0));
+  out.questions = grade_answers(start->questions, commands, as_written);
+  for (std::size_t i = 0; i < out.questions.size(); ++i) {
+    weigh(out.questions[i], question_worth(course.parts()[part], i, 0));
   }
   PartGrade& task = out.task;
   script::Interpreter& run = course.session().interpreter();
   const std::size_t from = run.timeline().position();
-  const Wanted wanted = wanted_of(course);
+  const RequiredConditions conditions = conditions_of(course);
   std::uint64_t looks = 0;
   bool alone = true;
   std::optional<Done> done;
   for (const script::Command& one : commands) {
     alone = play_again(course, {one}, has_budget, &looks) && alone;
-    if (looks > kMostLooks) break;
+    if (looks > kMaxProgressCallbacks) break;
     look_whether_done(course, &one == &commands.back(), done);
   }
-  if (looks > kMostLooks) {
-    task.most = wanted.open.size() + course.parts()[part].limits.size();
+  if (looks > kMaxProgressCallbacks) {
+    task.max_points = conditions.open.size() + course.parts()[part].limits.size();
     task.lost.push_back(
         {"Stopped: replaying this part's commands exceeded the grader's time limit.", 0});
     weigh(task, course.parts()[part].points);
     return out;
   }
   task.end = end_of(run.timeline());
-  grade_goals(course, from, wanted, done.has_value(), task);
+  grade_goals(course, from, conditions, done.has_value(), task);
   grade_limits(course, done, task);
   const auto tried = grade_trials(course, task);
   if (!tried) return fail(tried.error());
@@ -223,14 +223,14 @@ class Courses {
  public:
   explicit Courses(TaskStarts first) { by_model_.back().push_back(std::move(first)); }
 
-  TaskStarts& usual() { return by_model_.back().front(); }
+  TaskStarts& default_starts() { return by_model_.back().front(); }
 
   Result<TaskStarts*> of(const std::string& worlds, const std::string& recorded_by) {
     std::deque<TaskStarts>& opened = by_model_.at(server::server_model_of(recorded_by) - 1);
     for (TaskStarts& one : opened) {
       if (one.lab().worlds() == worlds) return &one;
     }
-    auto other = LabProgress::open_as_in(recorded_by, usual().lab().file(), worlds);
+    auto other = LabProgress::open_as_in(recorded_by, default_starts().lab().file(), worlds);
     if (!other) return fail(other.error());
     return &opened.emplace_back(std::move(*other));
   }
@@ -260,7 +260,7 @@ Result<AttemptGrade> grade_in_best_order(TaskStarts& course, std::size_t part,
 // have used a starter package. The work was done in one of these variants, so use the one that it fits.
 Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Attempt& attempt) {
   std::optional<AttemptGrade> best;
-  std::vector<std::string> all{attempt.worlds.value_or(courses.usual().lab().worlds())};
+  std::vector<std::string> all{attempt.worlds.value_or(courses.default_starts().lab().worlds())};
   if (!attempt.worlds && !all.front().empty()) all.emplace_back();
   for (const std::string& worlds : all) {
     const auto course = courses.of(worlds, attempt.release);
@@ -278,13 +278,13 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
 
 // Adds whatever an earlier attempt scored better than the later ones, and its answers if only first answers count.
 void add_earlier(AttemptGrade earlier, bool keeps_first_answers, AttemptGrade& best) {
-  for (std::size_t i = 0; i < std::min(earlier.asked.size(), best.asked.size()); ++i) {
-    AskedGrade& now = best.asked[i];
-    AskedGrade& then = earlier.asked[i];
+  for (std::size_t i = 0; i < std::min(earlier.questions.size(), best.questions.size()); ++i) {
+    QuestionGrade& now = best.questions[i];
+    QuestionGrade& then = earlier.questions[i];
     // Between equal scores, prefer the one with an explanation.
     const bool says_more = then.points == now.points && now.lost.empty() && !then.lost.empty();
     const bool is_better = then.points > now.points || says_more;
-    Prediction first = then.prediction.said.empty() ? now.prediction : then.prediction;
+    Prediction first = then.prediction.answer.empty() ? now.prediction : then.prediction;
     if (keeps_first_answers ? then.is_answered : is_better) now = std::move(then);
     now.prediction = std::move(first);
   }
@@ -295,9 +295,9 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
   PartGrade out = std::move(grade.task);
   out.name = name;
   std::vector<LostPoint> lost;
-  for (AskedGrade& one : grade.asked) {
+  for (QuestionGrade& one : grade.questions) {
     out.points += one.points;
-    out.most += one.most;
+    out.max_points += one.max_points;
     if (!one.prediction.question.empty()) out.predictions.push_back(std::move(one.prediction));
     std::ranges::move(one.lost, std::back_inserter(lost));
   }
@@ -308,8 +308,8 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
 
 Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record) {
   const std::vector<Attempt>& attempts = record.attempts;
-  const std::string name = courses.usual().lab().parts()[part].name;
-  const bool keeps_first_answers = courses.usual().lab().keeps_first_answers();
+  const std::string name = courses.default_starts().lab().parts()[part].name;
+  const bool keeps_first_answers = courses.default_starts().lab().keeps_first_answers();
   std::optional<AttemptGrade> best;
   for (std::size_t number = attempts.size(); number > 0; --number) {
     auto one = grade_attempt(courses, part, attempts[number - 1]);
@@ -317,13 +317,13 @@ Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecor
     if (number < attempts.size()) one->task.attempt = number;
     if (best) add_earlier(std::move(*one), keeps_first_answers, *best);
     if (!best) best = std::move(*one);
-    if (best->is_perfect() && best->asked.empty()) break;
+    if (best->is_perfect() && best->questions.empty()) break;
   }
   if (best && lacks_show_me(record)) {
     refuse_edited("The record was edited: a `show me` was removed from it.", *best);
   }
   if (best) return as_part(std::move(*best), name);
-  auto nothing = grade_lines(courses.usual(), part, {}, false);
+  auto nothing = grade_lines(courses.default_starts(), part, {}, false);
   return nothing ? Result<PartGrade>(as_part(std::move(*nothing), name)) : fail(nothing.error());
 }
 
@@ -335,9 +335,9 @@ std::size_t Grade::points() const {
   return out;
 }
 
-std::size_t Grade::most() const {
+std::size_t Grade::max_points() const {
   std::size_t out = 0;
-  for (const PartGrade& one : parts) out += one.most;
+  for (const PartGrade& one : parts) out += one.max_points;
   return out;
 }
 
@@ -375,12 +375,12 @@ std::size_t task_worth(LabProgress& course) {
   const Part& part = course.parts()[course.part()];
   if (part.points > 0) return part.points;
   const auto bad = std::ranges::count_if(part.trials, &KeyTrial::is_bad);
-  return wanted_of(course).open.size() + part.limits.size() + static_cast<std::size_t>(bad);
+  return conditions_of(course).open.size() + part.limits.size() + static_cast<std::size_t>(bad);
 }
 
-std::size_t question_worth(const Part& part, std::size_t question, std::size_t usual) {
+std::size_t question_worth(const Part& part, std::size_t question, std::size_t default_points) {
   const bool is_set = question < part.question_points.size() && part.question_points[question] > 0;
-  return is_set ? part.question_points[question] : usual;
+  return is_set ? part.question_points[question] : default_points;
 }
 
 Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record) {
@@ -408,7 +408,7 @@ Result<Grade> grade(LabProgress course, const LabRecord& record) {
     }
     auto one = grade_edition(TaskStarts(std::move(*lab)), record.of_edition(edition));
     if (!one) return one;
-    if (!best || one->points() * best->most() > best->points() * one->most())
+    if (!best || one->points() * best->max_points() > best->points() * one->max_points())
       best = std::move(*one);
   }
   if (!best) return fail(*missing);

@@ -28,7 +28,7 @@ namespace orrery::course {
 struct PartGrade {
   std::string name;
   std::size_t points = 0;
-  std::size_t most = 0;
+  std::size_t max_points = 0;
   std::vector<LostPoint> lost;
   std::size_t attempt = 0;  // index in the record, from 1; 0 = the latest, or none
   std::string end = {};     // the final state, as given by end_of()
@@ -42,7 +42,7 @@ struct Grade {
   std::uint32_t edition = 1;  // of the lab, whose parts these are
 
   std::size_t points() const;
-  std::size_t most() const;
+  std::size_t max_points() const;
 };
 
 // Replays each attempt in the variant that the record names, or else in the course's, and in its own edition of the
@@ -56,8 +56,8 @@ Result<Grade> grade_edition(TaskStarts starts, const LabRecord& record);
 // The points available for the current part's task at the moment that the student takes control.
 std::size_t task_worth(LabProgress& course);
 
-// The points for the part's question with this index, or `usual` if the lab sets none.
-std::size_t question_worth(const Part& part, std::size_t question, std::size_t usual);
+// The points for the part's question with this index, or `default_points` if the lab sets none.
+std::size_t question_worth(const Part& part, std::size_t question, std::size_t default_points);
 
 // Replays a part's commands from its start until `look_up` cancels (Interpreter::set_look_up). Returns false if they
 // include `show me`.

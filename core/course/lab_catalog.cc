@@ -77,12 +77,12 @@ std::vector<Lab> labs_in(const std::string& parent) {
   return out;
 }
 
-Result<Lab> find_lab(std::string_view wanted) {
-  return find_lab(wanted, all_labs());
+Result<Lab> find_lab(std::string_view query) {
+  return find_lab(query, all_labs());
 }
 
-Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
-  const std::string path = without_slash(wanted);
+Result<Lab> find_lab(std::string_view query, const std::vector<Lab>& labs) {
+  const std::string path = without_slash(query);
   if (platform::file_exists(path + "/scenario.crank")) {
     const std::string name = last_part(path);
     const std::string parent = path == name ? "." : path.substr(0, path.size() - name.size() - 1);
@@ -104,13 +104,13 @@ Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
                    known.empty() ? "the `labs` directory was not found" : "the labs are " + known));
 }
 
-Result<std::string> find_script(std::string_view wanted) {
-  std::string path(wanted);
+Result<std::string> find_script(std::string_view query) {
+  std::string path(query);
   if (platform::file_exists(path) && !platform::folder_exists(path)) return path;
-  const auto lab = find_lab(wanted);
+  const auto lab = find_lab(query);
   if (lab) return lab->scenario();
-  auto of_bug = bug_catalog::find_museum_script(wanted);
-  if (of_bug || bug_catalog::is_issue_reference(wanted)) return of_bug;
+  auto of_bug = bug_catalog::find_museum_script(query);
+  if (of_bug || bug_catalog::is_issue_reference(query)) return of_bug;
   return fail(lab.error());
 }
 

@@ -30,9 +30,9 @@ std::vector<Lab> labs_in(const std::string& parent);
 // The built-in labs and those of the nearest folder, which replace built-in labs of the same name.
 std::vector<Lab> all_labs();
 // By folder ("labs/01-first-watch"), number ("1", "01") or name ("first-watch"). Errors: NotFound, listing the labs.
-Result<Lab> find_lab(std::string_view wanted);
-Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs);
+Result<Lab> find_lab(std::string_view query);
+Result<Lab> find_lab(std::string_view query, const std::vector<Lab>& labs);
 // Resolves a script's path or a lab's name to the script to play.
-Result<std::string> find_script(std::string_view wanted);
+Result<std::string> find_script(std::string_view query);
 
 }  // namespace orrery::course

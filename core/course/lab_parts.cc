@@ -88,7 +88,7 @@ void find_turn(Part& part, const std::vector<const script::Command*>& commands) 
       part.turn = at + 1;
       part.asks = part.asks || asks(body);
       if (const script::Arguments* limit = script::arguments_of(body, "limit")) {
-        part.limits.push_back({.what = limit->text("NAME"), .most = limit->count("COUNT", 0)});
+        part.limits.push_back({.what = limit->text("NAME"), .maximum = limit->count("COUNT", 0)});
       }
     }
     // Where nothing is to be done, it is over when the world has shown the answer.
@@ -108,18 +108,19 @@ void find_turn(Part& part, const std::vector<const script::Command*>& commands) 
 void take_declaration(const script::PlainCommand& command, Part& part) {
   const std::string_view name = command.row->name;
   const script::Arguments& arguments = command.arguments;
-  const std::string words = arguments.text("TEXT");
+  const std::string declaration_text = arguments.text("TEXT");
   if (name == "goal" || name == "aim") {
     part.goals.push_back(arguments.expression("CONDITION"));
-    part.goal_names.push_back(words);
+    part.goal_names.push_back(declaration_text);
   }
-  if (name == "hint" && !words.empty()) part.hints.push_back(words);
+  if (name == "hint" && !declaration_text.empty()) part.hints.push_back(declaration_text);
   if (name == "focus") part.focus = focus_of(arguments);
   if (name == "layout") part.layout = arguments.captures().front().name;
-  if (name == "reading") part.reading = words;
+  if (name == "reading") part.reading = declaration_text;
   if (name == "faulty-line") part.faulty_line = arguments.text("PLACE");
   if (name != "forbid") return;
-  for (const std::string_view word : words_in(words)) part.forbidden.emplace_back(word);
+  for (const std::string_view word : split_fields(declaration_text))
+    part.forbidden.emplace_back(word);
 }
 
 void take_declarations(Part& part, const std::vector<const script::Command*>& commands) {
@@ -152,7 +153,7 @@ std::string without_emphasis(std::string_view line) {
 }
 
 // One more line of the page. An empty one ends the paragraph.
-void add_words(std::string_view line, std::vector<std::string>& paragraphs) {
+void add_text(std::string_view line, std::vector<std::string>& paragraphs) {
   if (paragraphs.empty() || (line.empty() && !paragraphs.back().empty())) paragraphs.emplace_back();
   std::string& last = paragraphs.back();
   if (!last.empty()) last += ' ';
@@ -187,14 +188,14 @@ std::string read_page(const std::string& folder, const Variation& variation,
        script::lines_of("", varied(script::utf8_text(*bytes), variation))) {
     if (title.empty() && line.text.starts_with("# ")) title = line.text.substr(2);
     if (!line.text.starts_with("## ")) {
-      if (part != nullptr) add_words(line.text, part->told);
+      if (part != nullptr) add_text(line.text, part->paragraphs);
       continue;
     }
     const auto heading = heading_in_page(line.text);
     part = heading && heading->number <= parts.size() ? &parts[heading->number - 1] : nullptr;
     if (part != nullptr) part->name = heading->name;
   }
-  for (Part& one : parts) std::erase(one.told, "");
+  for (Part& one : parts) std::erase(one.paragraphs, "");
   return title;
 }
 

@@ -21,12 +21,12 @@
 namespace orrery::course {
 
 struct Part {
-  std::string name;                    // "where one put goes"; empty = it has none
-  std::vector<std::string> told = {};  // its paragraphs in lab.md, without markup
-  std::size_t first = 0;               // the index of its first command in the script
-  std::size_t turn = 0;                // the student takes control before this command
-  std::size_t end = 0;                 // the reference solution ends before this command
-  std::size_t behind = 0;              // the first command of the next part
+  std::string name;                          // "where one put goes"; empty = it has none
+  std::vector<std::string> paragraphs = {};  // its paragraphs in lab.md, without markup
+  std::size_t first = 0;                     // the index of its first command in the script
+  std::size_t turn = 0;                      // the student takes control before this command
+  std::size_t end = 0;                       // the reference solution ends before this command
+  std::size_t behind = 0;                    // the first command of the next part
   std::vector<script::Expression> goals;
   std::vector<std::string> goal_names = {};  // one for each goal; empty = it has no text
   std::vector<Limit> limits;

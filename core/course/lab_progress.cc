@@ -20,16 +20,16 @@ namespace orrery::course {
 namespace {
 
 // "It's over. See for yourself:" is followed by what `orrery play` prints there, and means nothing without it.
-std::string_view without_announcement(std::string_view words) {
-  if (!words.ends_with(':')) return words;
-  const std::size_t end = words.rfind(". ");
-  return end == std::string_view::npos ? "" : words.substr(0, end + 1);
+std::string_view without_announcement(std::string_view text) {
+  if (!text.ends_with(':')) return text;
+  const std::size_t end = text.rfind(". ");
+  return end == std::string_view::npos ? "" : text.substr(0, end + 1);
 }
 
 }  // namespace
 
-std::string TaskCondition::wish() const {
-  return name.empty() ? wish_of(expression) : text("\"{}\"", name);
+std::string TaskCondition::goal_text() const {
+  return name.empty() ? describe_goal(expression) : text("\"{}\"", name);
 }
 
 Result<LabProgress> LabProgress::open(std::string_view what, std::string_view student) {
@@ -166,22 +166,22 @@ Result<void> LabProgress::show_way(const ShowScene& show) {
   return show_all(show);
 }
 
-void LabProgress::answer(const std::string& words) {
+void LabProgress::answer(const std::string& answer_text) {
   for (FileSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
-    (void)one->interpreter().answer(words);
+    (void)one->interpreter().answer(answer_text);
   }
 }
 
-std::vector<std::string> LabProgress::closing_words() const {
+std::vector<std::string> LabProgress::closing_text() const {
   const auto commands = commands_of(script_.script());
   script::Interpreter run = student_.interpreter();
   std::vector<std::string> out;
   for (std::size_t at = parts_[part_].end; at < parts_[part_].behind; ++at) {
-    const auto* said = get_if<script::Say>(&commands[at]->body);
-    if (said == nullptr) continue;
+    const auto* say = get_if<script::Say>(&commands[at]->body);
+    if (say == nullptr) continue;
     // Skip a sentence that needs a value which this run does not have.
-    const auto words = run.filled(without_announcement(said->words));
-    if (words && !words->empty()) out.push_back(*words);
+    const auto message = run.filled(without_announcement(say->text));
+    if (message && !message->empty()) out.push_back(*message);
   }
   return out;
 }
@@ -198,16 +198,16 @@ std::vector<std::string> LabProgress::over_limits() const {
 
 const Result<std::vector<TrialResult>>& LabProgress::verdicts() {
   const auto& invariants = student_.interpreter().invariants();
-  std::string words = text("{}", part_);
+  std::string summary = text("{}", part_);
   for (const script::WatchedInvariant& one : invariants)
-    words += " " + script::to_text(one.invariant);
-  if (std::exchange(tried_, words) != words)
+    summary += " " + script::to_text(one.invariant);
+  if (std::exchange(tried_, summary) != summary)
     verdicts_ = try_invariants(parts_[part_].trials, invariants);
   return verdicts_;
 }
 
-std::string LabProgress::as_at_start(const std::string& words) {
-  return stage_.session().interpreter().filled(words).value_or(words);
+std::string LabProgress::as_at_start(const std::string& answer_text) {
+  return stage_.session().interpreter().filled(answer_text).value_or(answer_text);
 }
 
 std::vector<TaskCondition> LabProgress::conditions() {
@@ -229,7 +229,8 @@ std::vector<GoalCondition> LabProgress::checklist() {
   const Part& part = parts_[part_];
   std::vector<GoalCondition> out;
   for (const TaskCondition& one : conditions()) {
-    out.push_back({one.name.empty() ? wish_of(one.expression) : one.name, holds(one.expression)});
+    out.push_back(
+        {one.name.empty() ? describe_goal(one.expression) : one.name, holds(one.expression)});
   }
   if (!part.trials.empty() && verdicts()) out.push_back({score_of(*verdicts()), is_reached()});
   const std::size_t from = stage_.session().interpreter().timeline().position();
@@ -264,7 +265,7 @@ std::string LabProgress::left_undone() {
   if (!part.trials.empty()) return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
   std::string missing;
   for (const TaskCondition& one : conditions()) {
-    if (!holds(one.expression)) missing += (missing.empty() ? "" : " and ") + one.wish();
+    if (!holds(one.expression)) missing += (missing.empty() ? "" : " and ") + one.goal_text();
   }
   if (!missing.empty()) return text("Left undone: {}.", missing);
   return part.asks ? "Left undone: you have not answered the question." : "";
@@ -287,7 +288,7 @@ bool LabProgress::is_reached() {
   const Part& part = parts_[part_];
   if (part.goals.empty() && !part.asks) return false;
   if (!part.asks && stands_before_turn()) return false;
-  if (part.asks && (!run.asked() || !run.asked()->answer)) return false;
+  if (part.asks && (!run.last_question() || !run.last_question()->answer)) return false;
   return std::ranges::all_of(part.goals, [&](const script::Expression& written) {
     const auto goal = run.as_begun(written);
     return goal && holds(*goal);

@@ -23,7 +23,7 @@ struct TaskCondition {
   std::string name = {};
 
   // The condition as part of a sentence.
-  std::string wish() const;
+  std::string goal_text() const;
 
   friend bool operator==(const TaskCondition&, const TaskCondition&) = default;
 };
@@ -93,11 +93,11 @@ class LabProgress {
   Result<void> show_way(const ShowScene& show);
 
   // Answers the most recent question.
-  void answer(const std::string& words);
+  void answer(const std::string& answer_text);
 
   // The text to show once the task is done: the `say` lines after the last goal, with values from the student's run.
   // Sentences that only introduce output of `orrery play` are omitted.
-  std::vector<std::string> closing_words() const;
+  std::vector<std::string> closing_text() const;
 
   // One sentence for each limit that the student's run exceeds.
   std::vector<std::string> over_limits() const;
@@ -109,7 +109,7 @@ class LabProgress {
   // The task's hints, with the values of its start.
   std::vector<std::string> hints();
   // Fills in the values of the task's start.
-  std::string as_at_start(const std::string& words);
+  std::string as_at_start(const std::string& answer_text);
   // Errors: InvalidState, if the task forbids the command.
   Result<void> allows(const script::Command& command) const;
   // Evaluates at the student's cursor, using the whole run, since the world alone does not record violated

@@ -24,7 +24,7 @@ namespace orrery::course {
 
 namespace {
 
-constexpr std::size_t kMostAttempts = 16;
+constexpr std::size_t kMaxAttempts = 16;
 
 // Drops the earlier attempt with the least work, sparing those that completed the task while others remain. An
 // older edition's attempts go last, because the student cannot make them again.
@@ -75,7 +75,7 @@ void merge_part(const PartRecord& before, const PartRecord& now, PartRecord& in_
     if (stale != newest_first.end()) all.erase(std::next(stale).base());
   }
   all.insert(all.end(), added.begin(), added.end());
-  while (all.size() > kMostAttempts) forget_one(all);
+  while (all.size() > kMaxAttempts) forget_one(all);
   in_file.tried += now.tried - before.tried;
   in_file.hints += now.hints - before.hints;
 }
@@ -102,10 +102,10 @@ std::string end_of(const sim::Timeline& run) {
 }
 
 std::string answer_line(const script::Ask& ask, std::string_view answer) {
-  const std::uint32_t choice = ask.sought.empty() ? script::choice_of(ask, answer) : 0;
-  const std::string words =
+  const std::uint32_t choice = ask.query.empty() ? script::choice_of(ask, answer) : 0;
+  const std::string answer_text =
       choice == 0 ? std::string(answer) : text("{}) {}", choice, ask.choices[choice - 1]);
-  return "answer " + words;
+  return "answer " + answer_text;
 }
 
 Result<LabRecord> LabRecord::open(std::string file, std::string lab) {
@@ -131,22 +131,22 @@ Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std:
   return out;
 }
 
-Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::string& told) {
+Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::string& warning) {
   auto out = open(file, lab);
   if (out || out.error().code != Errc::Syntax) return out;
   if (platform::read_file(file) == std::string()) return LabRecord(std::move(file), std::move(lab));
   const auto aside = put_aside(file);
   if (!aside) return fail(aside.error());
-  told = text("{}\nThe file was renamed to {}, and a new record was started.\n", out.error().detail,
-              *aside);
+  warning = text("{}\nThe file was renamed to {}, and a new record was started.\n",
+                 out.error().detail, *aside);
   LabRecord fresh(std::move(file), std::move(lab));
   fresh.is_changed_ = true;
   return fresh;
 }
 
-Result<LabRecord> LabRecord::open_usual(const std::string& lab, std::string& told) {
-  const std::string file = usual_record();
-  auto out = open_own(file, lab, told);
+Result<LabRecord> LabRecord::open_default(const std::string& lab, std::string& warning) {
+  const std::string file = default_record_path();
+  auto out = open_own(file, lab, warning);
   const std::string old_file = text("{}/orrery/labs/{}.crank", platform::data_home(), lab);
   if (!out || file.empty() || !out->parts_.empty() || !platform::file_exists(old_file)) return out;
   auto old = open(old_file);
@@ -169,7 +169,7 @@ void LabRecord::add(const std::string& line) {
   if (std::exchange(is_fresh_, false)) {
     record.attempts.push_back(
         {.worlds = worlds_, .release = std::string(release()), .edition = edition_});
-    if (record.attempts.size() > kMostAttempts) forget_one(record.attempts);
+    if (record.attempts.size() > kMaxAttempts) forget_one(record.attempts);
     ++record.tried;
   }
   if (asks_for_solution(*command)) ++record.hints;
@@ -313,7 +313,7 @@ Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string
   return out;
 }
 
-std::string usual_record() {
+std::string default_record_path() {
   const std::string home = platform::data_home();
   return home.empty() ? "" : text("{}/orrery/course.json", home);
 }

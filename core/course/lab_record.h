@@ -64,10 +64,10 @@ class LabRecord {
   static Result<LabRecord> open(std::string file, std::string lab = {});
   // The same for bytes that were already read. `file` is their name.
   static Result<LabRecord> read(std::string file, std::string_view bytes, std::string lab);
-  // The same, for writing. A damaged record is backed up and a new one is started, which `told` reports.
-  static Result<LabRecord> open_own(std::string file, std::string lab, std::string& told);
+  // The same, for writing. A damaged record is backed up and a new one is started, which `warning` reports.
+  static Result<LabRecord> open_own(std::string file, std::string lab, std::string& warning);
   // Opens the record at the default location, including the older one-file-per-lab layout.
-  static Result<LabRecord> open_usual(const std::string& lab, std::string& told);
+  static Result<LabRecord> open_default(const std::string& lab, std::string& warning);
 
   // Attributes the following lines to this part, counted from 0, in the variant of the student `worlds`.
   void begin(std::size_t part, std::string worlds = {}, std::uint32_t edition = 1);
@@ -131,6 +131,6 @@ Result<LabRecord> record_of(const Lab& lab, const std::string& file);
 Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string_view bytes);
 
 // The default path of the user's record. Empty if there is no home directory.
-std::string usual_record();
+std::string default_record_path();
 
 }  // namespace orrery::course

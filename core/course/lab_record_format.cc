@@ -81,20 +81,20 @@ std::optional<RecordFact> record_fact(std::string_view name) {
 }
 
 // Normalizes the spaces, including non-breaking ones, that editors and web pages insert.
-std::string plain_fact(std::string_view words) {
+std::string plain_fact(std::string_view text) {
   constexpr std::string_view kHard = "\u00a0";
   std::string out;
-  while (!words.empty()) {
-    const bool is_hard = words.starts_with(kHard);
-    out += is_hard ? ' ' : words.front();
-    words.remove_prefix(is_hard ? kHard.size() : 1);
+  while (!text.empty()) {
+    const bool is_hard = text.starts_with(kHard);
+    out += is_hard ? ' ' : text.front();
+    text.remove_prefix(is_hard ? kHard.size() : 1);
   }
   return std::string(trimmed(out));
 }
 
 // Accepts only the form "57 1f3a9c02 7be4d015", and ignores anything else.
-std::string end_in(std::string_view words) {
-  const std::string out = plain_fact(words);
+std::string end_in(std::string_view text) {
+  const std::string out = plain_fact(text);
   const bool is_one = !out.empty() && out.find(' ') != std::string::npos &&
                       out.find_first_not_of("0123456789abcdef ") == std::string::npos;
   return is_one ? out : "";
@@ -115,14 +115,14 @@ Result<std::vector<script::Command>> commands_in(const std::string& place,
 Result<void> take_fact(const RecordFact& fact, const Json& object, const std::string& name,
                        const std::string& file, Attempt& out) {
   if (fact.what == "reached") out.is_reached = json_count(object, name) != 0;
-  if (fact.what == "worlds") out.worlds = plain_fact(json_words(object, name));
-  if (fact.what == "release") out.release = plain_fact(json_words(object, name));
+  if (fact.what == "worlds") out.worlds = plain_fact(json_string_field(object, name));
+  if (fact.what == "release") out.release = plain_fact(json_string_field(object, name));
   if (fact.what == "edition")
     out.edition = std::max(static_cast<std::uint32_t>(json_count(object, name)), 1U);
-  if (fact.what == "end") out.end = end_in(json_words(object, name));
-  if (fact.what == "checksum") out.checksum = plain_fact(json_words(object, name));
+  if (fact.what == "end") out.end = end_in(json_string_field(object, name));
+  if (fact.what == "checksum") out.checksum = plain_fact(json_string_field(object, name));
   if (fact.what != "lines") return {};
-  auto commands = commands_in(text("{}: {}", file, name), json_words(object, name));
+  auto commands = commands_in(text("{}: {}", file, name), json_string_field(object, name));
   if (!commands) return fail(commands.error());
   out.commands = std::move(*commands);
   return {};
@@ -135,14 +135,14 @@ std::string why_no_record(const std::string& file, const Json& parsed) {
       parsed.is_discarded() ? ", but the text is incomplete, invalid or nested too deeply" : "");
 }
 
-Result<RecordText> read_json(const std::string& file, std::string_view words) {
-  const Json object = parse_json(valid_utf8(words));
+Result<RecordText> read_json(const std::string& file, std::string_view input) {
+  const Json object = parse_json(valid_utf8(input));
   if (!object.is_object()) return fail(Errc::Syntax, why_no_record(file, object));
   RecordText out;
   std::map<std::pair<std::string, std::size_t>, std::map<std::size_t, Attempt>> attempts;
   for (const auto& [name, value] : object.items()) {
     if (name == "student") {
-      out.student = plain_fact(json_words(object, name));
+      out.student = plain_fact(json_string_field(object, name));
       continue;
     }
     if (name == kFormatName && json_count(object, name) > kFormat) {
@@ -176,11 +176,11 @@ Result<RecordText> read_json(const std::string& file, std::string_view words) {
 // The lines of a script, and what its comments say of them.
 class ScriptReader {
  public:
-  Result<RecordText> read(const std::string& file, std::string_view words) {
-    auto script = script::read_script(file, words);
+  Result<RecordText> read(const std::string& file, std::string_view input) {
+    auto script = script::read_script(file, input);
     if (!script) return fail(script.error());
     for (script::ScriptBlock& block : script->blocks) {
-      for (const std::string& comment : block.comments) hear(comment);
+      for (const std::string& comment : block.comments) on_line(comment);
       if (part_ == 0) {
         return fail(
             Errc::Syntax,
@@ -196,7 +196,7 @@ class ScriptReader {
   }
 
  private:
-  void hear(const std::string& line) {
+  void on_line(const std::string& line) {
     const std::string comment = plain_fact(line);
     const auto fact = [&](std::string_view name) -> std::optional<std::string> {
       if (!comment.starts_with(name)) return std::nullopt;
@@ -230,9 +230,9 @@ class ScriptReader {
 };
 
 // A comment is one line.
-std::string on_one_line(std::string words) {
-  for (char& c : words) c = c == '\n' || c == '\r' ? ' ' : c;
-  return words;
+std::string on_one_line(std::string text) {
+  for (char& c : text) c = c == '\n' || c == '\r' ? ' ' : c;
+  return text;
 }
 
 // Adds the JSON members of each attempt. Their names begin with `prefix`; those of earlier attempts end with a number.
@@ -257,9 +257,9 @@ void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& 
 }  // namespace
 
 Result<RecordText> read_record(const std::string& file, std::string_view bytes) {
-  const std::string words = script::utf8_text(bytes);
-  const bool is_json = file.ends_with(".json") || trimmed(words).starts_with('{');
-  return is_json ? read_json(file, words) : ScriptReader().read(file, words);
+  const std::string text = script::utf8_text(bytes);
+  const bool is_json = file.ends_with(".json") || trimmed(text).starts_with('{');
+  return is_json ? read_json(file, text) : ScriptReader().read(file, text);
 }
 
 std::string to_script(const std::string& lab, const std::string& student,

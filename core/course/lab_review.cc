@@ -27,16 +27,16 @@ std::vector<std::string> review_in(std::string_view markdown) {
   std::vector<std::string> out;
   bool is_continued = false;
   for (const std::string_view line : lines_in(markdown.substr(begin))) {
-    const std::string words = without_bold(trimmed(line));
+    const std::string line_text = without_bold(trimmed(line));
     const bool is_heading = line.starts_with("## ");
     if (is_heading) {
-      out.push_back(words.substr(std::min<std::size_t>(3, words.size())) + ":");
-    } else if (is_continued && !words.empty() && !starts_list_item(line)) {
-      out.back() += " " + words;
-    } else if (!words.empty()) {
-      out.push_back(words);
+      out.push_back(line_text.substr(std::min<std::size_t>(3, line_text.size())) + ":");
+    } else if (is_continued && !line_text.empty() && !starts_list_item(line)) {
+      out.back() += " " + line_text;
+    } else if (!line_text.empty()) {
+      out.push_back(line_text);
     }
-    is_continued = !is_heading && !words.empty();
+    is_continued = !is_heading && !line_text.empty();
   }
   return out;
 }

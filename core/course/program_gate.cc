@@ -23,7 +23,7 @@ std::string own_programs_file() {
 bool depends_on_directory(const std::string& program) {
   if (const auto raft = external_node::go_raft_of(program)) return !raft->folder.starts_with('/');
   bool is_first = true;
-  for (const std::string_view word : words_in(program, " \t'\"")) {
+  for (const std::string_view word : split_fields(program, " \t'\"")) {
     const bool is_in_path = std::exchange(is_first, false) && word.find('/') == word.npos;
     if (!is_in_path && !word.starts_with('/')) return true;
   }

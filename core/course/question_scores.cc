@@ -10,7 +10,7 @@ namespace orrery::course {
 namespace {
 
 // Converts a choice number from an old starter package, such as "2", to the words that records store.
-std::string in_words(const SeenQuestion& question, const std::string& answer) {
+std::string choice_text(const SeenQuestion& question, const std::string& answer) {
   const std::size_t choice = script::choice_of(question.ask, answer);
   const bool is_number = answer.find(')') == std::string::npos;
   if (!is_number || choice == 0 || choice > question.as_written.size()) return answer;
@@ -24,7 +24,7 @@ bool is_choice_of(const script::Ask& ask, std::string_view answer) {
 
 // Whether the question accepted the answer. One that is not a choice was rejected.
 bool is_taken(const script::Ask& ask, std::string_view answer) {
-  return !ask.sought.empty() || answer == kNoAnswer || script::choice_of(ask, answer) != 0;
+  return !ask.query.empty() || answer == kNoAnswer || script::choice_of(ask, answer) != 0;
 }
 
 // Answers are stored in question order. Answering a question again in words does not answer the next one.
@@ -52,24 +52,24 @@ std::vector<std::string> answers_in(const std::vector<script::Command>& commands
   return out;
 }
 
-AskedGrade grade_answer(const script::Ask& ask, const std::string* answer) {
-  AskedGrade out{.is_answered = answer != nullptr};
+QuestionGrade grade_answer(const script::Ask& ask, const std::string* answer) {
+  QuestionGrade out{.is_answered = answer != nullptr};
   if (!ask.is_revealed()) return out;  // a starter package does not contain the answer
-  out.most = ask.points;
+  out.max_points = ask.points;
   const std::string question = ask.question.substr(0, ask.question.find('\n'));
   if (answer == nullptr || *answer == kNoAnswer) {
     out.lost.push_back({text("\"{}\" was not answered.", question), 0});
     return out;
   }
   out.points = script::points_for(ask, *answer);
-  if (out.points == out.most) return out;
+  if (out.points == out.max_points) return out;
   const std::uint32_t choice = script::choice_of(ask, *answer);
-  const bool is_choice = ask.sought.empty();
-  const std::string said = !is_choice || choice == 0 ? *answer : ask.choices[choice - 1];
+  const bool is_choice = ask.query.empty();
+  const std::string given_answer = !is_choice || choice == 0 ? *answer : ask.choices[choice - 1];
   const std::string right = is_choice ? ask.choices[ask.right - 1] : ask.found;
-  out.lost.push_back(
-      {text(R"("{}" The answer is "{}", not "{}". {})", question, right, said, ask.explanation),
-       0});
+  out.lost.push_back({text(R"("{}" The answer is "{}", not "{}". {})", question, right,
+                           given_answer, ask.explanation),
+                      0});
   return out;
 }
 
@@ -78,11 +78,11 @@ Prediction prediction_of(const SeenQuestion& question, const std::string* answer
   if (!ask.is_revealed()) return {};
   Prediction out{.question = ask.question.substr(0, ask.question.find('\n')),
                  .choices = question.as_written,
-                 .right = ask.sought.empty() ? ask.choices[ask.right - 1] : ask.found,
-                 .said = {}};
+                 .right = ask.query.empty() ? ask.choices[ask.right - 1] : ask.found,
+                 .answer = {}};
   if (answer == nullptr || *answer == kNoAnswer) return out;
-  const std::uint32_t choice = ask.sought.empty() ? script::choice_of(ask, *answer) : 0;
-  out.said = choice == 0 ? *answer : ask.choices[choice - 1];
+  const std::uint32_t choice = ask.query.empty() ? script::choice_of(ask, *answer) : 0;
+  out.answer = choice == 0 ? *answer : ask.choices[choice - 1];
   out.is_right = script::is_right(ask, *answer);
   return out;
 }
@@ -100,28 +100,28 @@ SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& bo
   return out;
 }
 
-std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
-                                      const std::vector<script::Command>& commands,
-                                      bool as_written) {
+std::vector<QuestionGrade> grade_answers(const std::vector<SeenQuestion>& questions,
+                                         const std::vector<script::Command>& commands,
+                                         bool as_written) {
   std::vector<std::string> answers = answers_in(commands);
   for (std::size_t i = 0; as_written && i < std::min(answers.size(), questions.size()); ++i) {
-    answers[i] = in_words(questions[i], answers[i]);
+    answers[i] = choice_text(questions[i], answers[i]);
   }
-  const std::vector<const std::string*> said = by_question(questions, answers);
-  std::vector<AskedGrade> out;
+  const std::vector<const std::string*> given_answers = by_question(questions, answers);
+  std::vector<QuestionGrade> out;
   out.reserve(questions.size());
   for (std::size_t i = 0; i < questions.size(); ++i) {
-    out.push_back(grade_answer(questions[i].ask, said[i]));
-    out.back().prediction = prediction_of(questions[i], said[i]);
+    out.push_back(grade_answer(questions[i].ask, given_answers[i]));
+    out.back().prediction = prediction_of(questions[i], given_answers[i]);
   }
   return out;
 }
 
-std::optional<std::string> first_answer(const std::vector<script::Ask>& asked,
+std::optional<std::string> first_answer(const std::vector<script::Ask>& asks,
                                         const PartRecord& record) {
   std::vector<SeenQuestion> questions;
-  questions.reserve(asked.size());
-  for (const script::Ask& one : asked) questions.push_back({.ask = one, .as_written = {}});
+  questions.reserve(asks.size());
+  for (const script::Ask& one : asks) questions.push_back({.ask = one, .as_written = {}});
   for (const Attempt& attempt : record.attempts) {
     const std::vector<std::string> answers = answers_in(attempt.commands);
     if (const std::string* answer = by_question(questions, answers).back()) return *answer;

@@ -27,21 +27,21 @@ struct SeenQuestion {
 SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& body,
                            script::Interpreter& run);
 
-struct AskedGrade {
+struct QuestionGrade {
   std::size_t points = 0;
-  std::size_t most = 0;
+  std::size_t max_points = 0;
   std::vector<LostPoint> lost = {};
   bool is_answered = false;    // or skipped, which also shows the answer
   Prediction prediction = {};  // its question is empty if the answer is not revealed
 };
 
 // Returns one grade per question. `as_written` means that answers are choice numbers in script order.
-std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
-                                      const std::vector<script::Command>& commands,
-                                      bool as_written);
+std::vector<QuestionGrade> grade_answers(const std::vector<SeenQuestion>& questions,
+                                         const std::vector<script::Command>& commands,
+                                         bool as_written);
 
 // The answer that the student first gave to the last of these questions of a part, or kNoAnswer if it was skipped.
-std::optional<std::string> first_answer(const std::vector<script::Ask>& asked,
+std::optional<std::string> first_answer(const std::vector<script::Ask>& asks,
                                         const PartRecord& record);
 
 bool has_answers(const std::vector<script::Command>& commands);

@@ -12,9 +12,9 @@ namespace orrery::course {
 namespace {
 
 // Editors, mail programs and web forms change whitespace, which must not look like an edit.
-std::string without_spaces(std::string_view words) {
+std::string without_spaces(std::string_view text) {
   constexpr std::string_view kHardSpace = "\u00a0";
-  std::string out = valid_utf8(words);
+  std::string out = valid_utf8(text);
   for (auto at = out.find(kHardSpace); at != std::string::npos; at = out.find(kHardSpace, at)) {
     out.erase(at, kHardSpace.size());
   }

@@ -17,19 +17,20 @@ constexpr std::string_view kBold = "1";
 constexpr std::string_view kGreen = "32";
 constexpr std::string_view kRed = "31";
 
-std::string painted(const OutputFormat& style, std::string_view code, std::string_view words) {
-  return style.colour ? text("\x1b[{}m{}\x1b[0m", code, words) : std::string(words);
+std::string painted(const OutputFormat& style, std::string_view code, std::string_view input) {
+  return style.colour ? text("\x1b[{}m{}\x1b[0m", code, input) : std::string(input);
 }
 
 // Cut at blanks to the width, every line indented.
-std::string wrapped(std::string_view words, std::size_t indent, const OutputFormat& style) {
-  const std::size_t room =
+std::string wrapped(std::string_view text, std::size_t indent, const OutputFormat& style) {
+  const std::size_t available_width =
       std::max<std::size_t>(std::min<std::size_t>(style.width, 100), 40) - indent;
   std::string out;
-  for (const script::SourceLine& line : script::lines_of("", words)) {
+  for (const script::SourceLine& line : script::lines_of("", text)) {
     std::string_view left = line.text;
     do {
-      std::size_t cut = left.size() <= room ? left.size() : left.rfind(' ', room);
+      std::size_t cut =
+          left.size() <= available_width ? left.size() : left.rfind(' ', available_width);
       if (cut == std::string_view::npos || cut == 0) cut = std::min(left.find(' '), left.size());
       out += std::string(indent, ' ') + std::string(left.substr(0, cut)) + "\n";
       left.remove_prefix(std::min(left.size(), cut + 1));
@@ -64,12 +65,13 @@ std::string json_of(std::string_view printed) {
 }
 
 // The hanging indent: the description's column in a help line, or else a little after the first word.
-std::size_t text_column(std::string_view line, std::size_t room) {
+std::size_t text_column(std::string_view line, std::size_t available_width) {
   const std::size_t first = std::min(line.find_first_not_of(' '), line.size());
   const std::size_t gap = line.find("  ", first);
   const std::size_t column = line.find_first_not_of(' ', gap);
-  return gap == std::string_view::npos || column > room / 2 ? std::min(first + 2, room / 2)
-                                                            : column;
+  return gap == std::string_view::npos || column > available_width / 2
+             ? std::min(first + 2, available_width / 2)
+             : column;
 }
 
 }  // namespace
@@ -77,13 +79,13 @@ std::size_t text_column(std::string_view line, std::size_t room) {
 std::string fitted(std::string_view lines, const OutputFormat& style) {
   constexpr std::size_t kLeast = 20;
   if (!style.is_terminal) return std::string(lines);
-  const std::size_t room = std::max<std::size_t>(style.width, kLeast);
+  const std::size_t available_width = std::max<std::size_t>(style.width, kLeast);
   std::string out;
   for (const script::SourceLine& line : script::lines_of("", lines)) {
     std::string left = line.text;
-    const std::size_t column = text_column(left, room);
-    while (left.size() > room) {
-      std::size_t cut = left.rfind(' ', room);
+    const std::size_t column = text_column(left, available_width);
+    while (left.size() > available_width) {
+      std::size_t cut = left.rfind(' ', available_width);
       if (cut == std::string::npos || cut < column) cut = left.find(' ', column);
       const std::size_t rest = left.find_first_not_of(' ', cut);
       if (cut == std::string::npos || rest == std::string::npos) break;
@@ -127,10 +129,10 @@ std::string narrate(const LabScene& scene, const OutputFormat& style) {
   return out + narrate(scene.command.body, scene.outcome, style);
 }
 
-std::string narrate(const std::vector<narration::Told>& landmarks, narration::ShownGlosses& reasons,
-                    const OutputFormat& style) {
+std::string narrate(const std::vector<narration::NarratedStep>& landmarks,
+                    narration::ShownGlosses& reasons, const OutputFormat& style) {
   std::string out;
-  const auto tell = [&](const narration::Sentence& one) {
+  const auto print_sentence = [&](const narration::Sentence& one) {
     if (one.rank != narration::Rank::Landmark) return;
     const std::string_view code = one.tone == narration::Tone::Safe   ? kGreen
                                   : one.tone == narration::Tone::Lost ? kRed
@@ -139,9 +141,9 @@ std::string narrate(const std::vector<narration::Told>& landmarks, narration::Sh
     if (one.why.empty() || !reasons.are_new(one.kind)) return;
     out += lines_painted(wrapped(one.why, 6, style), kDim, "", style);
   };
-  for (const narration::Told& told : landmarks) {
-    tell(told.telling.said);
-    for (const narration::Sentence& one : told.telling.more) tell(one);
+  for (const narration::NarratedStep& landmark : landmarks) {
+    print_sentence(landmark.telling.sentence);
+    for (const narration::Sentence& one : landmark.telling.more) print_sentence(one);
   }
   return out;
 }
@@ -159,7 +161,7 @@ std::string answer_text(const script::Ask& ask, const std::optional<std::string>
                         const OutputFormat& style) {
   if (!ask.is_revealed()) return "  The answer is only in the teacher's copy of the lab.\n";
   const std::string right =
-      ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
+      ask.query.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
   const bool good = !answer || script::is_right(ask, *answer);
   const std::string verdict = !answer ? "The answer is " + right
                               : good  ? "Correct: " + right

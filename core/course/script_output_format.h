@@ -25,8 +25,8 @@ std::string narrate(const script::Outcome& outcome, const OutputFormat& style);
 std::string narrate(const script::CommandBody& command, const script::Outcome& outcome,
                     const OutputFormat& style);
 // Narrates a scene's last notable events. Each kind of event is explained the first two times that it occurs.
-std::string narrate(const std::vector<narration::Told>& landmarks, narration::ShownGlosses& reasons,
-                    const OutputFormat& style);
+std::string narrate(const std::vector<narration::NarratedStep>& landmarks,
+                    narration::ShownGlosses& reasons, const OutputFormat& style);
 // On a terminal, wraps long lines at word boundaries with a hanging indent.
 std::string fitted(std::string_view lines, const OutputFormat& style);
 // Formats a question with its choices, and the correct answer compared with the reader's, if one was given.

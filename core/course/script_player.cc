@@ -89,8 +89,8 @@ Result<void> ScriptPlayer::to_end() {
 
 // Finds the question's answer by playing ahead to where the simulation reveals it. A starter package cannot do this.
 void ScriptPlayer::foresee(LabScene& scene) const {
-  auto* asked = get_if<script::Ask>(&scene.outcome.demand);
-  if (asked == nullptr || asked->is_revealed()) return;
+  auto* ask = get_if<script::Ask>(&scene.outcome.demand);
+  if (ask == nullptr || ask->is_revealed()) return;
   ScriptPlayer ahead = *this;
   ahead.is_unseen_ = true;
   ahead.looks_at_invariants_ = false;
@@ -101,7 +101,7 @@ void ScriptPlayer::foresee(LabScene& scene) const {
     if (next.outcome.error) return;
     if (holds_alternative<script::Ask>(next.command.body)) return;
     if (script::arguments_of(next.command.body, "reveal") == nullptr) continue;
-    *asked = ahead.session_.interpreter().asked()->ask;
+    *ask = ahead.session_.interpreter().last_question()->ask;
     return;
   }
 }
@@ -130,11 +130,11 @@ std::vector<ViolatedInvariant> ScriptPlayer::violated_invariants() {
   return out;
 }
 
-std::vector<narration::Told> ScriptPlayer::landmarks(const LabScene& scene,
-                                                     std::size_t most) const {
-  return narration::told_lately(
+std::vector<narration::NarratedStep> ScriptPlayer::landmarks(const LabScene& scene,
+                                                             std::size_t max_count) const {
+  return narration::recent_narration(
       session_.interpreter().timeline(),
-      {.from = scene.from, .most = most, .limit = narration::Rank::Landmark});
+      {.from = scene.from, .max_steps = max_count, .limit = narration::Rank::Landmark});
 }
 
 Result<script::Script> rewrite(script::Script script, const Capabilities& capabilities) {

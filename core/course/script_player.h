@@ -62,9 +62,10 @@ class ScriptPlayer {
   // requires: look_at_invariants() was called
   std::vector<ViolatedInvariant> violated_invariants();
 
-  // The last `most` notable events of this scene, including faults.
+  // The last `max_count` notable events of this scene, including faults.
   // requires: it is the latest scene
-  std::vector<narration::Told> landmarks(const LabScene& scene, std::size_t most) const;
+  std::vector<narration::NarratedStep> landmarks(const LabScene& scene,
+                                                 std::size_t max_count) const;
 
   // The number of checks, such as `expect` and `always`, that have passed so far.
   std::size_t held() const { return held_; }

@@ -24,8 +24,8 @@ namespace {
 using script::html_text;
 using std::string_view_literals::operator""sv;
 
-constexpr std::size_t kMostSentences = 2000;
-constexpr std::size_t kMostInvariants = 50;
+constexpr std::size_t kMaxSentences = 2000;
+constexpr std::size_t kMaxInvariants = 50;
 
 // Of a page that goes wherever its reader takes it.
 constexpr std::string_view kGoOn =
@@ -45,7 +45,7 @@ struct Span {
   std::uint32_t member = 0;
   std::size_t from = 0;
   std::size_t to = 0;
-  std::string words;
+  std::string description;
   std::string_view colour;
 };
 
@@ -68,13 +68,16 @@ std::vector<Span> spans_of(const sim::Timeline& timeline) {
   sim::World world(timeline.config());
   for (std::size_t at = 0;; ++at) {
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-      auto [words, colour] = condition_of(world.member(no));
+      auto [description, colour] = condition_of(world.member(no));
       const auto known = open.find(no);
       if (known != open.end()) out[known->second].to = at;
-      if (known != open.end() && out[known->second].words == words) continue;
+      if (known != open.end() && out[known->second].description == description) continue;
       open[no] = out.size();
-      out.push_back(
-          {.member = no, .from = at, .to = at, .words = std::move(words), .colour = colour});
+      out.push_back({.member = no,
+                     .from = at,
+                     .to = at,
+                     .description = std::move(description),
+                     .colour = colour});
     }
     if (at == timeline.position() || !world.perform(timeline.action_before(at + 1))) return out;
   }
@@ -97,11 +100,11 @@ std::string picture_of(const sim::Timeline& timeline, const std::vector<std::siz
     out += text(
         "<rect x=\"{}\" y=\"{}\" width=\"{}\" height=\"22\" fill=\"{}\"><title>n{} {}, "
         "steps {} to {}</title></rect>\n",
-        place(one.from), top, width, one.colour, one.member, html_text(one.words), one.from,
+        place(one.from), top, width, one.colour, one.member, html_text(one.description), one.from,
         one.to);
-    if (width < 7 * one.words.size()) continue;
+    if (width < 7 * one.description.size()) continue;
     out += text("<text x=\"{}\" y=\"{}\">{}</text>\n", place(one.from) + 4, top + 15,
-                html_text(one.words));
+                html_text(one.description));
   }
   for (std::size_t no = 1; no <= rows; ++no) {
     out += text("<text x=\"4\" y=\"{}\">n{}</text>\n", (no - 1) * kRow + 19, no);
@@ -119,13 +122,14 @@ std::string picture_of(const sim::Timeline& timeline, const std::vector<std::siz
 }
 
 std::string story_of(const script::SavedRun& run, const sim::Timeline& timeline) {
-  const std::vector<narration::Told> told = narration::last_told(timeline, kMostSentences);
+  const std::vector<narration::NarratedStep> narrated =
+      narration::last_narrated_steps(timeline, kMaxSentences);
   std::string out = "<ol>\n";
-  auto next = told.begin();
-  const auto tell_until = [&](std::size_t position) {
-    for (; next != told.end() && next->position <= position; ++next) {
+  auto next = narrated.begin();
+  const auto narrate_until = [&](std::size_t position) {
+    for (; next != narrated.end() && next->position <= position; ++next) {
       out += text("<li><time>{} {}</time> {}</li>\n", next->position,
-                  script::clock_text(next->when), html_text(next->telling.said.text));
+                  script::clock_text(next->when), html_text(next->telling.sentence.text));
       for (const narration::Sentence& one : next->telling.more) {
         out += text("<li><time></time> {}</li>\n", html_text(one.text));
       }
@@ -135,7 +139,7 @@ std::string story_of(const script::SavedRun& run, const sim::Timeline& timeline)
   for (const script::RecordedCommand& command : run.commands) {
     out += text("<li class=\"typed\">{}</li>\n", html_text(command.text));
     for (const script::RecordedAction& action : command.actions) position += action.times;
-    tell_until(position);
+    narrate_until(position);
   }
   return out + "</ol>\n";
 }
@@ -175,7 +179,7 @@ std::string invariants_of(const script::Report& report, const Violations& all) {
   std::string out = "<ul>\n";
   std::size_t shown = 0;
   for (const Violation& one : all) {
-    if (shown == kMostInvariants) break;
+    if (shown == kMaxInvariants) break;
     const std::string step =
         shown < report.steps.size() ? text(" (step {})", report.steps[shown].position) : "";
     out += text("<li class=\"broken\"><b>{}</b>{}: {}</li>\n", html_text(one.invariant), step,
@@ -187,7 +191,7 @@ std::string invariants_of(const script::Report& report, const Violations& all) {
 }
 
 // All but the run itself. `level`: of its headlines.
-std::string told(const script::SavedRun& run, const sim::Timeline& timeline, int level) {
+std::string describe_run(const script::SavedRun& run, const sim::Timeline& timeline, int level) {
   script::ViolationLog ledger;
   const Violations all = ledger.violations(timeline);
   const script::Report report = ledger.report(timeline, false);
@@ -197,8 +201,8 @@ std::string told(const script::SavedRun& run, const sim::Timeline& timeline, int
   }
   std::string script;
   for (const script::RecordedCommand& command : run.commands) script += command.text + "\n";
-  const auto headline = [&](std::string_view words) {
-    return text("<h{0}>{1}</h{0}>\n", level, words);
+  const auto headline = [&](std::string_view title) {
+    return text("<h{0}>{1}</h{0}>\n", level, title);
   };
   std::string out =
       text("<p>A run of an etcd cluster in Orrery {}: {} steps, {} of virtual time; {}.</p>\n",
@@ -214,24 +218,24 @@ std::string told(const script::SavedRun& run, const sim::Timeline& timeline, int
 // "12 keys with their values, /a/b among them, and 2 users"
 std::string in_store(const sim::World& world) {
   const rpc::RangeRequest all{.key = Blob("\0"sv), .range_end = Blob("\0"sv), .limit = 1};
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    const auto found = run->store.range(run->backend, all);
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const auto found = memory->store.range(memory->backend, all);
     if (!found || found->kvs.empty()) continue;
     const std::string example = excerpt(found->kvs[0].key.view());
     const std::string keys =
         found->count == 1 ? text("the key {} with its value", example)
                           : text("{} keys with their values, {} among them", found->count, example);
-    const std::size_t users = run->auth.users().size();
-    return users == 0 ? keys : text("{}, and {}", keys, narration::count_words(users, "user"));
+    const std::size_t users = memory->auth.users().size();
+    return users == 0 ? keys : text("{}, and {}", keys, narration::count_text(users, "user"));
   }
   return "keys and values";
 }
 
 // False = the page has no such words.
-bool replace_once(std::string& page, std::string_view words, std::string_view by) {
-  const std::size_t at = page.find(words);
+bool replace_once(std::string& page, std::string_view title, std::string_view by) {
+  const std::size_t at = page.find(title);
   if (at == std::string::npos) return false;
-  page.replace(at, words.size(), by);
+  page.replace(at, title.size(), by);
   return true;
 }
 
@@ -246,14 +250,14 @@ std::string whole_page(const std::string& title, const std::string& body,
       html_text(title), kPageStyle, more_style, body);
 }
 
-std::string told_run(const sim::Timeline& timeline, int level) {
-  return told(script::record(timeline), timeline, level);
+std::string run_html(const sim::Timeline& timeline, int level) {
+  return describe_run(script::record(timeline), timeline, level);
 }
 
 std::string shared_page(const std::string& title, const sim::Timeline& timeline) {
   const script::SavedRun run = script::record(timeline);
-  return whole_page(
-      title, told(run, timeline, 2) + std::string(kGoOn) + script::embed_run(script::to_text(run)));
+  return whole_page(title, describe_run(run, timeline, 2) + std::string(kGoOn) +
+                               script::embed_run(script::to_text(run)));
 }
 
 Result<std::string> living_page(std::string_view shell, const std::string& title,
@@ -261,7 +265,7 @@ Result<std::string> living_page(std::string_view shell, const std::string& title
   const script::SavedRun run = script::record(timeline);
   const std::string shared =
       text("<section id=\"shared\" data-at=\"{}\">\n<h1>{}</h1>\n{}</section>\n", at,
-           html_text(title), told(run, timeline, 2) + std::string(kGoOn));
+           html_text(title), describe_run(run, timeline, 2) + std::string(kGoOn));
   std::string page(shell);
   const bool is_shell =
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&

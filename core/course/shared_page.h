@@ -17,7 +17,7 @@ namespace orrery::course {
 std::string shared_page(const std::string& title, const sim::Timeline& timeline);
 
 // The body for one run, for a page that shows several. `level` is the heading level, with 2 for <h2>.
-std::string told_run(const sim::Timeline& timeline, int level);
+std::string run_html(const sim::Timeline& timeline, int level);
 // Wraps an HTML body in a full page. `more_style` is appended to the default CSS.
 std::string whole_page(const std::string& title, const std::string& body,
                        std::string_view more_style = {});

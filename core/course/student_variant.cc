@@ -17,7 +17,7 @@ namespace orrery::course {
 
 namespace {
 
-constexpr std::uint64_t kMostTries = 8;
+constexpr std::uint64_t kMaxTries = 8;
 constexpr std::string_view kBlanks = " \t";
 constexpr std::string_view kSeedFlag = "--seed";
 constexpr std::string_view kHandedTo = "# Handed out to: ";
@@ -29,7 +29,7 @@ bool is_word_letter(char c) {
 
 // The arguments of a `cluster` line, or nothing for any other line.
 std::optional<std::string_view> cluster_in(std::string_view line) {
-  const std::vector<std::string_view> words = words_in(line, kBlanks);
+  const std::vector<std::string_view> words = split_fields(line, kBlanks);
   const std::size_t at = !words.empty() && words.front() == "quietly" ? 1 : 0;
   if (at >= words.size() || words[at] != "cluster") return std::nullopt;
   return at + 1 < words.size() ? words[at + 1] : std::string_view();
@@ -48,24 +48,24 @@ std::string with_seed(std::string line, std::uint64_t seed) {
   return line.replace(begin, end - begin, other(leading_number(line.substr(begin, end - begin))));
 }
 
-std::string with_words(std::string_view line, const Variation& variation) {
+std::string with_replacements(std::string_view line, const Variation& variation) {
   std::string out;
   while (!line.empty()) {
     const auto end = std::ranges::find_if_not(line, is_word_letter);
     const auto size = std::max<std::size_t>(1, static_cast<std::size_t>(end - line.begin()));
     const std::string_view word = line.substr(0, size);
     const auto found = std::ranges::find(
-        variation.words, word, [](const auto& one) { return std::string_view(one.first); });
-    out += found == variation.words.end() ? word : std::string_view(found->second);
+        variation.replacements, word, [](const auto& one) { return std::string_view(one.first); });
+    out += found == variation.replacements.end() ? word : std::string_view(found->second);
     line.remove_prefix(size);
   }
   return out;
 }
 
 // Random values seeded by the student's ID.
-class Dice {
+class Rng {
  public:
-  explicit Dice(std::uint64_t seed) : seed_(seed) {}
+  explicit Rng(std::uint64_t seed) : seed_(seed) {}
 
   std::size_t below(std::size_t bound) {
     return orrery::below(draw(seed_, Purpose::TestData, 0, ++count_), bound);
@@ -93,16 +93,16 @@ void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std:
   std::vector<std::string> original;
   if (is_reworded) original = script::original_wording(lines[end]);
   // The original wording seeds the order, so that a numbered answer keeps its meaning.
-  const Dice dice(
+  const Rng rng(
       combine(seed, digest_bytes(is_reworded ? "ask " + original.front() : lines[question])));
-  Dice(dice).shuffle(choices);
+  Rng(rng).shuffle(choices);
   if (original.size() != choices.size() + 1) return;
-  Dice(dice).shuffle(std::span(original).subspan(1));
+  Rng(rng).shuffle(std::span(original).subspan(1));
   lines[end] = "~ " + joined(original, " | ");
 }
 
 // Permutes only the members that every cluster in the script has.
-void exchange_members(const std::vector<script::SourceLine>& lines, Dice& dice, Variation& out) {
+void exchange_members(const std::vector<script::SourceLine>& lines, Rng& rng, Variation& out) {
   std::uint64_t members = 9;
   for (const script::SourceLine& line : lines) {
     const auto size = cluster_in(line.text);
@@ -111,17 +111,17 @@ void exchange_members(const std::vector<script::SourceLine>& lines, Dice& dice, 
   std::vector<std::string> names;
   for (std::uint64_t i = 1; i <= members && members < 9; ++i) names.push_back(text("n{}", i));
   std::vector<std::string> others = names;
-  dice.shuffle(others);
-  for (std::size_t i = 0; i < names.size(); ++i) out.words.emplace_back(names[i], others[i]);
+  rng.shuffle(others);
+  for (std::size_t i = 0; i < names.size(); ++i) out.replacements.emplace_back(names[i], others[i]);
 }
 
 // vary hello greeting motto
-void choose_words(const std::vector<script::SourceLine>& lines, Dice& dice, Variation& out) {
+void choose_replacements(const std::vector<script::SourceLine>& lines, Rng& rng, Variation& out) {
   for (const script::SourceLine& line : lines) {
-    const std::vector<std::string_view> words = words_in(line.text, kBlanks);
+    const std::vector<std::string_view> words = split_fields(line.text, kBlanks);
     if (words.size() < 2 || words.front() != "vary") continue;
-    const std::string_view other = words[1 + dice.below(words.size() - 1)];
-    out.words.emplace_back(words[1], other);
+    const std::string_view other = words[1 + rng.below(words.size() - 1)];
+    out.replacements.emplace_back(words[1], other);
   }
 }
 
@@ -130,7 +130,7 @@ std::vector<script::SourceLine> all_lines(const std::string& file, std::string_v
   std::vector<script::SourceLine> out = script::lines_of(file, bytes);
   const std::vector<script::SourceLine> own = out;
   for (const script::SourceLine& line : own) {
-    const std::vector<std::string_view> words = words_in(line.text, kBlanks);
+    const std::vector<std::string_view> words = split_fields(line.text, kBlanks);
     if (words.size() < 2 || words[words.size() - 2] != "include") continue;
     const auto more = platform::read_file(platform::folder_of(file) + std::string(words.back()));
     if (!more) continue;
@@ -145,7 +145,7 @@ std::string varied(std::string_view text, const Variation& variation) {
   if (variation == Variation()) return std::string(text);
   std::vector<std::string> lines;
   for (const std::string_view written : lines_in(text)) {
-    std::string line = with_words(written, variation);
+    std::string line = with_replacements(written, variation);
     if (variation.seed != 0 && cluster_in(line)) line = with_seed(std::move(line), variation.seed);
     lines.push_back(std::move(line));
   }
@@ -180,12 +180,12 @@ Variation variation_for(const std::string& file, std::string_view student, std::
   const auto bytes = platform::read_file(file);
   if (student.empty() || !bytes || student_in(file)) return {};
   const std::vector<script::SourceLine> lines = all_lines(file, *bytes);
-  for (std::uint64_t attempt = 0; attempt < kMostTries; ++attempt) {
-    Variation out{.seed = combine(digest_bytes(student), attempt), .words = {}};
-    Dice dice(out.seed);
-    choose_words(lines, dice, out);
+  for (std::uint64_t attempt = 0; attempt < kMaxTries; ++attempt) {
+    Variation out{.seed = combine(digest_bytes(student), attempt), .replacements = {}};
+    Rng rng(out.seed);
+    choose_replacements(lines, rng, out);
     // The last attempts keep the members' names, which may appear in IDs and addresses.
-    if (attempt + 2 < kMostTries) exchange_members(lines, dice, out);
+    if (attempt + 2 < kMaxTries) exchange_members(lines, rng, out);
     auto play = ScriptPlayer::open(file, out);
     if (play && model != server::kServerModel) play->session().interpreter().use_model(model);
     const auto played = play ? play->to_end() : fail(play.error());

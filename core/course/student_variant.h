@@ -18,8 +18,8 @@
 namespace orrery::course {
 
 struct Variation {
-  std::uint64_t seed = 0;                                  // 0 = keep each cluster's own seed
-  std::vector<std::pair<std::string, std::string>> words;  // original word -> replacement
+  std::uint64_t seed = 0;  // 0 = keep each cluster's own seed
+  std::vector<std::pair<std::string, std::string>> replacements;  // original word -> replacement
 
   friend bool operator==(const Variation&, const Variation&) = default;
 };

@@ -38,7 +38,7 @@ std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
                                const std::string& what) {
   std::uint64_t out = 0;
   std::size_t end = timeline.position();
-  for (sim::BranchNo at = timeline.branch();; at = timeline.branches()[at].parent) {
+  for (sim::BranchId at = timeline.branch();; at = timeline.branches()[at].parent) {
     const sim::Branch& branch = timeline.branches()[at];
     for (const sim::CommandMark& mark : branch.commands) {
       if (mark.at < from || mark.at >= end) continue;
@@ -74,10 +74,10 @@ bool uses(const std::vector<std::string_view>& words, bool carries_command, std:
 
 std::string to_text(const Limit& limit) {
   if (limits_all(limit.what))
-    return text("At most {} operation{}", limit.most, limit.most == 1 ? "" : "s");
-  if (limit.most == 0) return text("No `{}`", limit.what);
+    return text("At most {} operation{}", limit.maximum, limit.maximum == 1 ? "" : "s");
+  if (limit.maximum == 0) return text("No `{}`", limit.what);
   return text("`{}` at most {}", limit.what,
-              limit.most == 1 ? "once" : text("{} times", limit.most));
+              limit.maximum == 1 ? "once" : text("{} times", limit.maximum));
 }
 
 Result<void> check_allowed(const script::CommandBody& body,
@@ -87,7 +87,7 @@ Result<void> check_allowed(const script::CommandBody& body,
   const bool carries_command = plain != nullptr && !plain->row->is_call &&
                                (plain->arguments.has("TEXT") || plain->arguments.has("ACTION"));
   const std::string line = script::to_text(body);
-  const std::vector<std::string_view> words = words_in(line);
+  const std::vector<std::string_view> words = split_fields(line);
   for (const std::string& what : forbidden) {
     if (!uses(words, carries_command, what)) continue;
     return fail(Errc::InvalidState,
@@ -98,10 +98,10 @@ Result<void> check_allowed(const script::CommandBody& body,
 
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from) {
   const std::uint64_t count = count_operations(timeline, from, limit.what);
-  if (count <= limit.most) return {};
+  if (count <= limit.maximum) return {};
   const std::string what = limits_all(limit.what) ? text("{} operations", count)
                                                   : text("`{}` {} times", limit.what, count);
-  return text("You used {}, but the task allows at most {}.", what, limit.most);
+  return text("You used {}, but the task allows at most {}.", what, limit.maximum);
 }
 
 }  // namespace orrery::course

@@ -15,7 +15,7 @@ namespace orrery::course {
 
 struct Limit {
   std::string what;  // "operations" (or its alias "deeds"), or a command such as "crash"
-  std::uint64_t most = 0;
+  std::uint64_t maximum = 0;
 };
 
 // Counts the lines from this position to the cursor. Returns a sentence if they exceed the limit, else an empty

@@ -44,7 +44,7 @@ Result<void> write_one(const disk::Disk& disk, const std::string& path, const st
   if (!file.is_open()) return failed("write", to);
   const std::uint64_t size = disk.size(path).value_or(0);
   const std::uint64_t stored = disk.stored_size(path).value_or(0);
-  if (const auto room = room_for(to, stored); !room) return room;
+  if (const auto quota_check = check_quota(to, stored); !quota_check) return quota_check;
   if (::ftruncate(file.number(), static_cast<off_t>(size)) != 0) return failed("write", to);
   for (std::uint64_t number = 0; number * disk::kBlockBytes < stored; ++number) {
     const auto block = disk.block(path, number);

@@ -32,9 +32,9 @@ Result<void> try_creating(const std::string& beside, const std::string& shown) {
 }  // namespace
 
 std::string link_target(const std::string& path) {
-  constexpr int kMostLinks = 40;  // as in Linux
+  constexpr int kMaxLinks = 40;  // as in Linux
   std::filesystem::path at = path;
-  for (int links = 0; links < kMostLinks && !names_descriptor(at.string()); ++links) {
+  for (int links = 0; links < kMaxLinks && !names_descriptor(at.string()); ++links) {
     std::error_code error;
     const std::filesystem::path next = std::filesystem::read_symlink(at, error);
     if (error) break;

@@ -12,13 +12,13 @@ namespace {
 
 constexpr std::uint64_t kMegabyte = 1'000'000;
 
-struct Room {
+struct Quota {
   std::string folder;
   std::uint64_t bytes = 0;  // 0 = no limit
 };
 
-Room& room() {
-  static Room own;
+Quota& disk_quota() {
+  static Quota own;
   return own;
 }
 
@@ -42,17 +42,17 @@ std::uint64_t taken_in(const std::string& folder) {
 
 }  // namespace
 
-void limit_room(std::string folder, std::uint64_t bytes) {
-  room() = {.folder = std::move(folder), .bytes = bytes};
+void set_disk_quota(std::string folder, std::uint64_t bytes) {
+  disk_quota() = {.folder = std::move(folder), .bytes = bytes};
 }
 
-Result<void> room_for(const std::string& path, std::uint64_t bytes) {
-  if (room().bytes == 0) return {};
-  const std::uint64_t taken = taken_in(room().folder);
-  if (taken + bytes <= room().bytes) return {};
+Result<void> check_quota(const std::string& path, std::uint64_t bytes) {
+  if (disk_quota().bytes == 0) return {};
+  const std::uint64_t taken = taken_in(disk_quota().folder);
+  if (taken + bytes <= disk_quota().bytes) return {};
   return fail(Errc::Io, text("{}: disk quota exceeded: your folder holds {} MB of {}. Use the file "
                              "dialog to delete files that you do not need",
-                             path, taken / kMegabyte, room().bytes / kMegabyte));
+                             path, taken / kMegabyte, disk_quota().bytes / kMegabyte));
 }
 
 }  // namespace orrery::platform

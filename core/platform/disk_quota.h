@@ -10,9 +10,9 @@ namespace orrery::platform {
 
 // From now on, rejects this process's writes that would take the folder over the limit. The process writes nowhere
 // else.
-void limit_room(std::string folder, std::uint64_t bytes);
+void set_disk_quota(std::string folder, std::uint64_t bytes);
 
 // Errors name the file, and say how full the folder is.
-Result<void> room_for(const std::string& path, std::uint64_t bytes);
+Result<void> check_quota(const std::string& path, std::uint64_t bytes);
 
 }  // namespace orrery::platform

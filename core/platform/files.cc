@@ -33,10 +33,10 @@ mode_t mode_for(const std::string& path, bool is_private) {
   return ::stat(path.c_str(), &facts) == 0 ? facts.st_mode & 0777U : 0666U;
 }
 
-tl::unexpected<Error> too_long(const std::string& path, std::uint64_t most) {
+tl::unexpected<Error> too_long(const std::string& path, std::uint64_t max_bytes) {
   return fail(Errc::LimitExceeded,
               text("{}: the file is larger than the limit of {} MB for this kind of input", path,
-                   most / 1'000'000));
+                   max_bytes / 1'000'000));
 }
 
 Result<void> write_stream(const std::string& path, std::string_view bytes) {
@@ -47,13 +47,13 @@ Result<void> write_stream(const std::string& path, std::string_view bytes) {
 
 }  // namespace
 
-Result<std::string> read_file(const std::string& path, std::uint64_t most) {
+Result<std::string> read_file(const std::string& path, std::uint64_t max_bytes) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.is_open()) return failed("read", path);
   // An endless file is detected while it is read.
   struct stat facts = {};
   if (::fstat(file.number(), &facts) != 0) return failed("read", path);
-  if (static_cast<std::uint64_t>(facts.st_size) > most) return too_long(path, most);
+  if (static_cast<std::uint64_t>(facts.st_size) > max_bytes) return too_long(path, max_bytes);
   std::string out;
   std::array<char, 65536> buffer{};
   while (true) {
@@ -61,14 +61,14 @@ Result<std::string> read_file(const std::string& path, std::uint64_t most) {
     if (got < 0 && errno == EINTR) continue;
     if (got < 0) return failed("read", path);
     if (got == 0) return out;
-    if (out.size() + static_cast<std::size_t>(got) > most) return too_long(path, most);
+    if (out.size() + static_cast<std::size_t>(got) > max_bytes) return too_long(path, max_bytes);
     out.append(buffer.data(), static_cast<std::size_t>(got));
   }
 }
 
 Result<void> write_file(const std::string& path, std::string_view bytes,
                         const FileWriteOptions& how) {
-  if (const auto room = room_for(path, bytes.size()); !room) return room;
+  if (const auto quota_check = check_quota(path, bytes.size()); !quota_check) return quota_check;
   if (is_stream(path)) return write_stream(path, bytes);
   // A rename ignores the permissions of the file that it replaces.
   if (::access(path.c_str(), W_OK) != 0 && errno != ENOENT) return failed("write", path);

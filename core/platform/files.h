@@ -21,12 +21,12 @@ struct FileWriteOptions {
 
 // The size limit for files that are read whole, such as runs, records and histories.
 // units: bytes
-inline constexpr std::uint64_t kMostRead = 200'000'000;
+inline constexpr std::uint64_t kMaxReadBytes = 200'000'000;
 // The size limit for a database or snapshot, which is above what etcd supports.
-inline constexpr std::uint64_t kMostStored = 20'000'000'000;
+inline constexpr std::uint64_t kMaxStoredBytes = 20'000'000'000;
 
 // Errors name the path, and either the system's reason or the limit that was exceeded.
-Result<std::string> read_file(const std::string& path, std::uint64_t most = kMostRead);
+Result<std::string> read_file(const std::string& path, std::uint64_t max_bytes = kMaxReadBytes);
 Result<void> write_file(const std::string& path, std::string_view bytes,
                         const FileWriteOptions& how = {});
 bool file_exists(const std::string& path);

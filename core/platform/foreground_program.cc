@@ -15,8 +15,8 @@ extern char** environ;  // NOLINT(readability-redundant-declaration): macOS decl
 
 namespace orrery::platform {
 
-Result<int> run_in_foreground(const std::vector<std::string>& words, ProgramStreams streams) {
-  std::vector<std::string> copies = words;
+Result<int> run_in_foreground(const std::vector<std::string>& argv, ProgramStreams streams) {
+  std::vector<std::string> copies = argv;
   std::vector<char*> arguments;
   arguments.reserve(copies.size() + 1);
   for (std::string& word : copies) arguments.push_back(word.data());
@@ -36,7 +36,7 @@ Result<int> run_in_foreground(const std::vector<std::string>& words, ProgramStre
   ::posix_spawn_file_actions_destroy(&files);
   if (failed != 0) {
     return fail(Errc::InvalidArgument,
-                text("{} could not be started: {}", words[0], std::strerror(failed)));
+                text("{} could not be started: {}", argv[0], std::strerror(failed)));
   }
 
   const bool leaves_interrupts = streams == ProgramStreams::Inherited;

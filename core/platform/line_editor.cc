@@ -107,9 +107,9 @@ int wait_for_key() {
                               pollfd{.fd = events.descriptor, .events = POLLIN, .revents = 0}};
   (void)::poll(waits.data(), waits.size(), kTimeout);
   if ((waits[0].revents & POLLIN) != 0) return 0;
-  const std::string news = events.poll();
-  if (news.empty()) return 0;
-  const std::string lines = "\r\033[K" + news;
+  const std::string output = events.poll();
+  if (output.empty()) return 0;
+  const std::string lines = "\r\033[K" + output;
   (void)!::write(STDOUT_FILENO, lines.data(), lines.size());
   rl_forced_update_display();
   return 0;
@@ -158,8 +158,8 @@ bool LineEditor::wait_for_input() {
                                 pollfd{.fd = other, .events = POLLIN, .revents = 0}};
     (void)::poll(waits.data(), waits.size(), events_ ? kTimeout : -1);
     if (events_) {
-      const std::string news = events_->poll();
-      (void)!::write(STDOUT_FILENO, news.data(), news.size());
+      const std::string output = events_->poll();
+      (void)!::write(STDOUT_FILENO, output.data(), output.size());
     }
     if (waits[0].revents != 0) break;
   }

@@ -30,7 +30,7 @@ bool is_typed_by_user() {
   return terminal.is_open() && !is_in_container();
 }
 
-bool tell_service_manager(std::string_view words) {
+bool notify_service_manager(std::string_view message) {
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   const std::string name = variable("NOTIFY_SOCKET");
@@ -39,11 +39,11 @@ bool tell_service_manager(std::string_view words) {
   if (name.front() == '@') address.sun_path[0] = '\0';  // a name that is no file's
   const Descriptor socket = open_socket(AF_UNIX, SOCK_DGRAM, SocketMode::Blocking);
   const auto size = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + name.size());
-  return socket.is_open() && ::sendto(socket.number(), words.data(), words.size(), MSG_NOSIGNAL,
+  return socket.is_open() && ::sendto(socket.number(), message.data(), message.size(), MSG_NOSIGNAL,
                                       reinterpret_cast<const sockaddr*>(&address), size) >= 0;
 }
 
-void allow_most_open_files() {
+void raise_open_file_limit() {
   rlimit limit{};
   if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
   limit.rlim_cur = limit.rlim_max;

@@ -11,10 +11,10 @@ namespace orrery::platform {
 bool is_typed_by_user();
 
 // Notifies the service manager (sd_notify), for example with "READY=1". Returns false if none is listening.
-bool tell_service_manager(std::string_view words);
+bool notify_service_manager(std::string_view message);
 
 // Raises the open file limit to the maximum, as Go programs do. Shells start with 1,024, which a thousand clients
 // exhaust.
-void allow_most_open_files();
+void raise_open_file_limit();
 
 }  // namespace orrery::platform

@@ -26,7 +26,7 @@ class Poller {
   // Watches for input. requires: id is not 0
   void add(int socket, std::uint64_t id);
   // Sets whether room to write is reported too.
-  void watch_output(int socket, std::uint64_t id, bool is_wanted);
+  void watch_output(int socket, std::uint64_t id, bool enabled);
   // Stops watching the socket and closes it. A wait() in progress may still report its ID.
   void close(int socket);
 

@@ -13,8 +13,8 @@ struct Poller::Backend {
   static constexpr int kBatch = 256;
   static constexpr std::uint64_t kWakeId = 0;
 
-  bool control(int operation, int socket, std::uint64_t id, std::uint32_t wanted) const {
-    epoll_event event{.events = wanted, .data = {.u64 = id}};
+  bool control(int operation, int socket, std::uint64_t id, std::uint32_t event_mask) const {
+    epoll_event event{.events = event_mask, .data = {.u64 = id}};
     return ::epoll_ctl(epoll.number(), operation, socket, &event) == 0;
   }
 
@@ -37,9 +37,9 @@ void Poller::add(int socket, std::uint64_t id) {
   backend_->control(EPOLL_CTL_ADD, socket, id, EPOLLIN);
 }
 
-void Poller::watch_output(int socket, std::uint64_t id, bool is_wanted) {
+void Poller::watch_output(int socket, std::uint64_t id, bool enabled) {
   backend_->control(EPOLL_CTL_MOD, socket, id,
-                    EPOLLIN | (is_wanted ? static_cast<std::uint32_t>(EPOLLOUT) : 0U));
+                    EPOLLIN | (enabled ? static_cast<std::uint32_t>(EPOLLOUT) : 0U));
 }
 
 // Closing alone would leave the socket watched while a forked child still has it.

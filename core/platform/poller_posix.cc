@@ -44,8 +44,8 @@ void Poller::add(int socket, std::uint64_t id) {
   watch_output(socket, id, false);
 }
 
-void Poller::watch_output(int socket, std::uint64_t id, bool is_wanted) {
-  backend_->change([&](auto& sockets) { sockets[socket] = {.id = id, .wants_output = is_wanted}; });
+void Poller::watch_output(int socket, std::uint64_t id, bool enabled) {
+  backend_->change([&](auto& sockets) { sockets[socket] = {.id = id, .wants_output = enabled}; });
 }
 
 void Poller::close(int socket) {
@@ -59,8 +59,8 @@ std::span<const Poller::Ready> Poller::wait(int timeout_ms) {
   std::vector<std::uint64_t> ids;
   std::unique_lock lock(own.mutex);
   for (const auto& [socket, interest] : own.sockets) {
-    const short wanted = interest.wants_output ? POLLIN | POLLOUT : POLLIN;
-    polled.push_back({.fd = socket, .events = wanted, .revents = 0});
+    const short events = interest.wants_output ? POLLIN | POLLOUT : POLLIN;
+    polled.push_back({.fd = socket, .events = events, .revents = 0});
     ids.push_back(interest.id);
   }
   polled.push_back({.fd = own.wakes.descriptor(), .events = POLLIN, .revents = 0});

@@ -15,19 +15,19 @@ namespace {
 
 std::atomic<int> output_errno = 0;
 
-bool put(std::FILE* stream, const std::string& words) {
-  const bool is_whole = std::fwrite(words.data(), 1, words.size(), stream) == words.size();
+bool put(std::FILE* stream, const std::string& text) {
+  const bool is_whole = std::fwrite(text.data(), 1, text.size(), stream) == text.size();
   return std::fflush(stream) == 0 && is_whole;
 }
 
 }  // namespace
 
-void out(const std::string& words) {
-  if (!put(stdout, words)) output_errno = errno;
+void out(const std::string& text) {
+  if (!put(stdout, text)) output_errno = errno;
 }
 
-void err(const std::string& words) {
-  put(stderr, words);
+void err(const std::string& text) {
+  put(stderr, text);
 }
 
 int stopped(const Error& error) {
@@ -48,7 +48,7 @@ int status_after_output(int status) {
   if (std::ferror(stdout) == 0) return status;
   const int reason = output_errno == 0 ? EIO : output_errno.load();
   (void)stopped({Errc::Io, std::string("standard output: cannot write: ") + std::strerror(reason)});
-  return status == kHolds ? kWrongUse : status;
+  return status == kHolds ? kUsageError : status;
 }
 
 }  // namespace orrery::platform

@@ -31,8 +31,8 @@ std::array<Descriptor, 2> open_pipe(int flags);
 
 // Makes the file's bytes and length durable. Returns false on an error, with errno set.
 bool sync_data(int file);
-// Copies up to `most` bytes at offset `at` to the same offset in another file. Returns the count, 0 on an error.
-std::size_t copy_file_bytes(int from, int to, off_t at, std::size_t most);
+// Copies up to `max_bytes` bytes at offset `at` to the same offset in another file. Returns the count, 0 on an error.
+std::size_t copy_file_bytes(int from, int to, off_t at, std::size_t max_bytes);
 std::timespec modification_time(const struct stat& file);
 
 // -- Between fork() and exec(). These do not allocate.

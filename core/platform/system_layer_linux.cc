@@ -24,7 +24,7 @@ namespace {
 std::uint64_t sum_of_stat_fields(const std::string& process, std::size_t first, std::size_t count) {
   constexpr std::size_t kFirstAfterName = 3;  // the name may contain spaces and parentheses
   const std::string line = read_file(text("/proc/{}/stat", process)).value_or("");
-  const auto fields = words_in(std::string_view(line).substr(line.rfind(')') + 1));
+  const auto fields = split_fields(std::string_view(line).substr(line.rfind(')') + 1));
   std::uint64_t sum = 0;
   for (std::size_t i = first; i < std::min(first + count, fields.size() + kFirstAfterName); ++i) {
     sum += whole_number<std::uint64_t>(fields[i - kFirstAfterName]).value_or(0);
@@ -70,14 +70,14 @@ bool sync_data(int file) {
   return ::fdatasync(file) == 0;
 }
 
-std::size_t copy_file_bytes(int from, int to, off_t at, std::size_t most) {
+std::size_t copy_file_bytes(int from, int to, off_t at, std::size_t max_bytes) {
   off_t source = at;
   off_t target = at;
-  ssize_t copied = ::copy_file_range(from, &source, to, &target, most, 0);
+  ssize_t copied = ::copy_file_range(from, &source, to, &target, max_bytes, 0);
   // That call fails between two kinds of file systems.
   if (copied < 0 && ::lseek(to, at, SEEK_SET) == at) {
     source = at;
-    copied = ::sendfile(to, from, &source, most);
+    copied = ::sendfile(to, from, &source, max_bytes);
   }
   return copied < 0 ? 0 : static_cast<std::size_t>(copied);
 }
@@ -151,8 +151,8 @@ OwnProcess own_process() {
   const std::uint64_t after_boot = ticks_to_ms(sum_of_stat_fields("self", kStartTime, 1));
   out.start_time = clock_seconds(CLOCK_REALTIME) - clock_seconds(CLOCK_BOOTTIME) +
                    static_cast<double>(after_boot) / 1000;
-  std::ifstream words("/proc/self/cmdline");
-  for (std::string word; std::getline(words, word, '\0');) out.command_line.push_back(word);
+  std::ifstream cmdline("/proc/self/cmdline");
+  for (std::string word; std::getline(cmdline, word, '\0');) out.command_line.push_back(word);
   return out;
 }
 

@@ -73,8 +73,8 @@ bool sync_data(int file) {
   return ::fsync(file) == 0;
 }
 
-std::size_t copy_file_bytes(int from, int to, off_t at, std::size_t most) {
-  std::vector<char> buffer(std::min<std::size_t>(most, 1U << 20U));
+std::size_t copy_file_bytes(int from, int to, off_t at, std::size_t max_bytes) {
+  std::vector<char> buffer(std::min<std::size_t>(max_bytes, 1U << 20U));
   const ssize_t count = ::pread(from, buffer.data(), buffer.size(), at);
   if (count <= 0) return 0;
   const ssize_t copied = ::pwrite(to, buffer.data(), static_cast<std::size_t>(count), at);
@@ -91,9 +91,9 @@ std::timespec modification_time(const struct stat& file) {
 
 // The limit can be a billion, and descriptors are numbered from the lowest that is free.
 void close_inherited_on_exec() {
-  constexpr long kMostChecked = 65'536;
+  constexpr long kMaxChecked = 65'536;
   const long limit = ::sysconf(_SC_OPEN_MAX);
-  const long end = limit < 0 ? kMostChecked : std::min(limit, kMostChecked);
+  const long end = limit < 0 ? kMaxChecked : std::min(limit, kMaxChecked);
   for (int number = 3; number < end; ++number) ::fcntl(number, F_SETFD, FD_CLOEXEC);
 }
 

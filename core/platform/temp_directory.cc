@@ -10,7 +10,7 @@ namespace orrery::platform {
 
 namespace {
 
-std::string usual_place() {
+std::string default_directory() {
   std::error_code error;
   const auto place = std::filesystem::temp_directory_path(error);
   return error ? std::string("/tmp") : place.string();
@@ -18,7 +18,7 @@ std::string usual_place() {
 
 }  // namespace
 
-TempDirectory::TempDirectory() : TempDirectory(usual_place()) {}
+TempDirectory::TempDirectory() : TempDirectory(default_directory()) {}
 
 TempDirectory::TempDirectory(const std::string& place) {
   std::string name = place + "/orrery-XXXXXX";

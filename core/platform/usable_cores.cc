@@ -31,11 +31,11 @@ std::vector<std::string> cpu_cgroup_folders(const std::string& root, std::string
   line.remove_prefix(line.find(':') + 1);
   const std::size_t colon = line.find(':');
   if (colon == std::string_view::npos) return {};
-  const std::vector<std::string_view> controllers = words_in(line.substr(0, colon), ",");
+  const std::vector<std::string_view> controllers = split_fields(line.substr(0, colon), ",");
   const bool is_v2 = controllers.empty();
   if (!is_v2 && std::ranges::find(controllers, "cpu") == controllers.end()) return {};
   std::vector<std::string> folders{root + (is_v2 ? "/sys/fs/cgroup" : "/sys/fs/cgroup/cpu")};
-  for (const std::string_view name : words_in(line.substr(colon + 1), "/")) {
+  for (const std::string_view name : split_fields(line.substr(colon + 1), "/")) {
     folders.push_back(folders.back() + "/" + std::string(name));
   }
   return folders;

@@ -44,14 +44,14 @@ void WorkerPool::end_with(int to, std::string_view bytes) {
 
 WorkerPool::Done WorkerPool::part_with(Worker worker) {
   ::close(worker.from);
-  Done out{.job = worker.job, .bytes = std::move(worker.bytes), .trouble = {}};
+  Done out{.job = worker.job, .bytes = std::move(worker.bytes), .error = {}};
   const int status = status_of(worker.process);
   if (WIFSIGNALED(status)) {
     out.signal = WTERMSIG(status);
-    out.trouble = text("ended by signal {}", out.signal);
+    out.error = text("ended by signal {}", out.signal);
   }
   if (WIFEXITED(status) && WEXITSTATUS(status) != 0) {
-    out.trouble = text("ended with status {}", WEXITSTATUS(status));
+    out.error = text("ended with status {}", WEXITSTATUS(status));
   }
   return out;
 }

@@ -18,8 +18,8 @@ class WorkerPool {
   struct Done {
     std::size_t job = 0;
     std::string bytes;
-    std::string trouble;  // how its process failed, if it did; `bytes` is then incomplete
-    int signal = 0;       // the signal that ended it; 0 = none
+    std::string error;  // how its process failed, if it did; `bytes` is then incomplete
+    int signal = 0;     // the signal that ended it; 0 = none
   };
 
   WorkerPool() = default;

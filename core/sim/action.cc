@@ -94,12 +94,12 @@ std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) 
 // An action's line, split into words once its first word has been recognized.
 struct ActionLine {
   std::string_view all;
-  std::vector<std::string_view> words;
+  std::vector<std::string_view> tokens;
   std::string_view form;  // what is expected
 
-  std::size_t size() const { return words.size(); }
+  std::size_t size() const { return tokens.size(); }
   // Returns an empty word for an index past the end.
-  std::string_view operator[](std::size_t i) const { return i < size() ? words[i] : ""; }
+  std::string_view operator[](std::size_t i) const { return i < size() ? tokens[i] : ""; }
 
   Result<Action> bad() const {
     return fail(Errc::Syntax, text("cannot parse the action {}: expected {}", excerpt(all), form));
@@ -408,7 +408,7 @@ std::string to_text(const Action& action) {
 
 Result<Action> parse_action(std::string_view line) {
   ActionLine read{.all = line,
-                  .words = words_in(line, " "),
+                  .tokens = split_fields(line, " "),
                   .form =
                       "an action name such as deliver, drop, duplicate, delay, hold, release, run, "
                       "timeout, wake, crash, restart, install, cut, mend, clock, rule or wait"};

@@ -9,7 +9,7 @@
 namespace orrery::sim {
 
 // The last position that the two branches have in common.
-std::size_t common_past(const Timeline& timeline, BranchNo a, BranchNo b);
+std::size_t common_past(const Timeline& timeline, BranchId a, BranchId b);
 
 // Reports whether the step that led to this position of the current branch is the first step of a user's command.
 // requires: 1 <= position <= length

@@ -19,11 +19,11 @@ constexpr std::size_t checkpoint_interval(std::size_t distance, std::size_t leng
                                           std::size_t least) {
   // A run keeps up to 512 distant checkpoints. Once it is longer than that allows, each doubling halves their number,
   // because both the world and what changes between two checkpoints have grown.
-  constexpr std::size_t kMostKept = 512;
+  constexpr std::size_t kMaxKept = 512;
   constexpr std::size_t kFewestKept = 32;
   const std::size_t rounded = std::bit_ceil(length);
-  const std::size_t excess = std::max<std::size_t>(1, rounded / (kMostKept * least));
-  const std::size_t widest = rounded / std::max(kFewestKept, kMostKept / excess);
+  const std::size_t excess = std::max<std::size_t>(1, rounded / (kMaxKept * least));
+  const std::size_t widest = rounded / std::max(kFewestKept, kMaxKept / excess);
   return std::max(least, std::min(widest, std::bit_floor(distance) / 4));
 }
 

@@ -213,10 +213,12 @@ void World::unschedule_head(const ChannelId& id) {
   event_queue_.erase(EventQueueKey{head->due, message_subject(id)});
 }
 
-void World::run_errands(ActionContext& effects, server::Effects& step, std::uint32_t client) {
-  flush(step);
+void World::run_errands(ActionContext& effects, server::Effects& member_effects,
+                        std::uint32_t client) {
+  flush(member_effects);
   client::PendingClientWork errands = edit_client(client).take_errands();
-  for (client::ExternalClientResponse& told : errands.told) told_.push_back(std::move(told));
+  for (client::ExternalClientResponse& response : errands.responses)
+    external_responses_.push_back(std::move(response));
   const auto& calls = (*clients_.find(client))->calls();
   for (const std::uint64_t call : errands.opened) {
     event_queue_.put(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)},

@@ -56,10 +56,10 @@ std::string to_text(const Reply& reply) {
       reply.said.starts_with('[') && reply.trouble.empty() && reply.beside.empty();
   if (is_plain) return head + reply.said;
   std::string out;
-  for (const auto& [name, words] :
+  for (const auto& [name, value] :
        {std::pair("said", &reply.said), {"trouble", &reply.trouble}, {"beside", &reply.beside}}) {
-    if (!words->empty())
-      out += text("{}\"{}\": {}", out.empty() ? "" : ", ", name, json_string(*words));
+    if (!value->empty())
+      out += text("{}\"{}\": {}", out.empty() ? "" : ", ", name, json_string(*value));
   }
   return head + "{" + out + "}";
 }
@@ -80,9 +80,9 @@ Result<Action> parse_reply(std::string_view line) {
   }
   const Json parts = parse_json(line);
   if (!parts.is_object()) return no_reply("expected a JSON array or object");
-  out.said = json_words(parts, "said");
-  out.trouble = json_words(parts, "trouble");
-  out.beside = json_words(parts, "beside");
+  out.said = json_string_field(parts, "said");
+  out.trouble = json_string_field(parts, "trouble");
+  out.beside = json_string_field(parts, "beside");
   return Action(std::move(out));
 }
 
@@ -103,14 +103,14 @@ Result<void> World::act(ActionContext& effects, const Reply& action) {
                      "is not waiting for a reply from it",
                      no));
   }
-  server::Effects step = step_of(effects, no);
-  if (!action.beside.empty()) step.note(text("n{} prints {}", no, quoted(action.beside)));
+  server::Effects member_effects = step_of(effects, no);
+  if (!action.beside.empty()) member_effects.note(text("n{} prints {}", no, quoted(action.beside)));
   try {
-    external_node::take_answer(step, edit_member(no), action.said, action.trouble);
+    external_node::take_answer(member_effects, edit_member(no), action.said, action.trouble);
   } catch (const server::MemberPanic& panic) {
     panicked(no, panic.text);
   }
-  flush(step);
+  flush(member_effects);
   refresh_member(no);
   return {};
 }

@@ -12,7 +12,7 @@
 namespace orrery::sim {
 namespace {
 
-using FaultWords = std::vector<std::string_view>;
+using FaultTokens = std::vector<std::string_view>;
 
 std::optional<Nanos> read_offset(std::string_view word) {
   if (!word.ends_with("ns")) return std::nullopt;
@@ -30,19 +30,19 @@ std::optional<MemberFaultKind> read_disk_fault(std::string_view what, std::strin
   return std::nullopt;
 }
 
-std::optional<MemberFaultKind> read_flip(const FaultWords& words) {
-  const auto offset = whole_number(words[3]);
-  const auto bit = whole_number<std::uint32_t>(words[4]);
+std::optional<MemberFaultKind> read_flip(const FaultTokens& tokens) {
+  const auto offset = whole_number(tokens[3]);
+  const auto bit = whole_number<std::uint32_t>(tokens[4]);
   if (!offset || !bit) return std::nullopt;
-  return FlipBit{.path = std::string(words[2]), .offset = *offset, .bit = *bit};
+  return FlipBit{.path = std::string(tokens[2]), .offset = *offset, .bit = *bit};
 }
 
 // The term is the rest of the line, because its message can contain spaces.
-std::optional<MemberFaultKind> read_failpoint(std::string_view line, const FaultWords& words) {
-  const auto at = static_cast<std::size_t>(words[3].data() - line.data());
+std::optional<MemberFaultKind> read_failpoint(std::string_view line, const FaultTokens& tokens) {
+  const auto at = static_cast<std::size_t>(tokens[3].data() - line.data());
   auto term = server::parse_failpoint_term(line.substr(at));
   if (!term) return std::nullopt;
-  return SetFailpoint{.name = std::string(words[2]), .term = std::move(*term)};
+  return SetFailpoint{.name = std::string(tokens[2]), .term = std::move(*term)};
 }
 
 }  // namespace
@@ -81,20 +81,20 @@ std::string to_text(const MemberFault& fault) {
 }
 
 std::optional<MemberFaultKind> parse_member_fault(std::string_view line) {
-  const FaultWords words = words_in(line, " ");
+  const FaultTokens tokens = split_fields(line, " ");
   const auto is = [&](std::string_view verb, std::size_t size) {
-    return words.size() == size && words[0] == verb;
+    return tokens.size() == size && tokens[0] == verb;
   };
-  if (is("disk", 4)) return read_disk_fault(words[2], words[3]);
-  if (is("flip", 5)) return read_flip(words);
-  if (const auto size = is("truncate", 4) ? whole_number(words[3]) : std::nullopt) {
-    return TruncateFile{.path = std::string(words[2]), .size = *size};
+  if (is("disk", 4)) return read_disk_fault(tokens[2], tokens[3]);
+  if (is("flip", 5)) return read_flip(tokens);
+  if (const auto size = is("truncate", 4) ? whole_number(tokens[3]) : std::nullopt) {
+    return TruncateFile{.path = std::string(tokens[2]), .size = *size};
   }
   if (is("stop", 2)) return StopProcess{};
   if (is("wipe", 2)) return WipeDisk{};
-  if (is("freeze", 2) || is("thaw", 2)) return PauseProcess{.paused = words[0] == "freeze"};
-  if (words.size() >= 4 && words[0] == "failpoint") return read_failpoint(line, words);
-  const auto offset = is("wallclock", 3) ? read_offset(words[2]) : std::nullopt;
+  if (is("freeze", 2) || is("thaw", 2)) return PauseProcess{.paused = tokens[0] == "freeze"};
+  if (tokens.size() >= 4 && tokens[0] == "failpoint") return read_failpoint(line, tokens);
+  const auto offset = is("wallclock", 3) ? read_offset(tokens[2]) : std::nullopt;
   if (!offset) return std::nullopt;
   return SetWallClock{*offset};
 }

@@ -135,9 +135,9 @@ Result<void> World::act(ActionContext& effects, const MemberFault& action) {
                      faults.is_damaged = has_damaged_data_ = true;
                    },
                    [&](const StopProcess&) {
-                     server::Effects step = effects.step(*this, no);
-                     server::begin_shutdown(step, target);
-                     flush(step);
+                     server::Effects member_effects = effects.step(*this, no);
+                     server::begin_shutdown(member_effects, target);
+                     flush(member_effects);
                      refresh_member(no);
                    },
                    [&](const WipeDisk&) {

@@ -40,10 +40,10 @@ server::ClusterPlan plan_with(server::ClusterPlan plan, const server::Membership
   return plan;
 }
 
-bool answers_request(const World& world, std::uint32_t peer_no, std::uint32_t asking) {
-  const server::Address peer = server::member_address(peer_no);
+bool answers_request(const World& world, std::uint32_t peer_number, std::uint32_t asking) {
+  const server::Address peer = server::member_address(peer_number);
   const server::Address own = server::member_address(asking);
-  return peer_no != asking && world.member(peer_no).up() && !world.is_paused(peer) &&
+  return peer_number != asking && world.member(peer_number).up() && !world.is_paused(peer) &&
          !world.network().is_cut(own, peer) && !world.network().is_cut(peer, own);
 }
 
@@ -138,24 +138,24 @@ Result<void> World::act(ActionContext& effects, const Join& action) {
 // A member restarts with its original flags. An initial member has --initial-cluster-state=new, so it asks its peers
 // whether it has run before. Starting over under the same ID would break the promises that it made with its old log.
 // from: etcd server/etcdserver/bootstrap.go (bootstrapNewClusterNoWAL), cluster_util.go (isMemberBootstrapped)
-void World::start_on_empty_disk(server::Effects& step, std::uint32_t no) {
+void World::start_on_empty_disk(server::Effects& effects, std::uint32_t no) {
   server::Member& starting = edit_member(no);
   const server::ClusterPlan& plan = starting.plan();
   const bool took_a_place = std::ranges::count(plan.replaced, plan.peers[no - 1].peer_url,
                                                &server::ClusterPlan::Peer::peer_url) != 0;
   if (no > plan.initial_members || took_a_place)
-    return server::join(step, starting, reported_cluster(*this, no));
+    return server::join(effects, starting, reported_cluster(*this, no));
   // Its --initial-cluster does not name the members that were added later.
-  std::uint32_t asked = member_count();
+  std::uint32_t peer_count = member_count();
   const server::Behavior& behavior = starting.behavior();
   if (behavior.release_does(server::Change::AsksOnlyInitialMembers))
-    asked = std::min<std::uint32_t>(asked, plan.initial_members);
-  for (std::uint32_t other = 1; other <= asked; ++other) {
+    peer_count = std::min<std::uint32_t>(peer_count, plan.initial_members);
+  for (std::uint32_t other = 1; other <= peer_count; ++other) {
     if (answers_request(*this, other, no) && knows_as_started(member(other), starting.id())) {
-      step.panic(text("member {:x} has already been bootstrapped", starting.id().value()));
+      effects.panic(text("member {:x} has already been bootstrapped", starting.id().value()));
     }
   }
-  server::boot(step, starting);
+  server::boot(effects, starting);
 }
 
 }  // namespace orrery::sim

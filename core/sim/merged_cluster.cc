@@ -77,10 +77,10 @@ Result<void> MergedCluster::perform_in(World& common, std::uint32_t no, const Ac
     return fail(Errc::NotFound, text("there is no member n{}", no));
   World& world = worlds[current[no - 1]].edit();
   const Before before(world);
-  std::vector<std::string> said;
-  const auto done = world.perform_guarded(own, guards, notes == nullptr ? nullptr : &said);
+  std::vector<std::string> sentences;
+  const auto done = world.perform_guarded(own, guards, notes == nullptr ? nullptr : &sentences);
   if (!done) return fail(done.error().code, renamed(done.error().detail, no));
-  for (std::string& sentence : said) {
+  for (std::string& sentence : sentences) {
     // send() narrates the messages that are sent.
     const bool is_sent = sentence.starts_with("n1 -> n") || sentence.starts_with("n1 x n");
     if (!is_sent) notes->push_back(renamed(std::move(sentence), no));

@@ -204,7 +204,8 @@ void MergedCluster::show(World& common, std::uint32_t no, const Before& before) 
   difference(before.channels, world.network().channels(),
              [&](const ChannelId& id, const auto*, const auto*) { changed.push_back(id); });
   for (const ChannelId& id : changed) show_channel(common, common_channel(no, id));
-  for (const client::ExternalClientResponse& told : world.told()) common.told_.push_back(told);
+  for (const client::ExternalClientResponse& response : world.external_responses())
+    common.external_responses_.push_back(response);
 }
 
 // Returns the payload's Raft message, or null. Only Raft messages are shown in flight before they arrive.

@@ -21,7 +21,7 @@ namespace orrery::sim {
 namespace {
 
 using server::Payload;
-using Words = std::vector<std::string_view>;
+using Tokens = std::vector<std::string_view>;
 
 constexpr std::size_t kHead = 5;  // the words that precede the payload's own fields
 
@@ -75,12 +75,12 @@ std::string text_of(const server::CallAnswer& answer) {
 }
 
 // Recovers the error code from the error's text on the wire.
-Error error_of(std::string words) {
+Error error_of(std::string message) {
   for (int code = 0; code < static_cast<int>(Errc::Unmapped); ++code) {
     const auto one = static_cast<Errc>(code);
-    if (wire_text(one) == words) return {.code = one, .detail = std::move(words)};
+    if (wire_text(one) == message) return {.code = one, .detail = std::move(message)};
   }
-  return {.code = Errc::Unmapped, .detail = std::move(words)};
+  return {.code = Errc::Unmapped, .detail = std::move(message)};
 }
 
 std::string text_of(const server::CallRequest& request) {
@@ -125,16 +125,16 @@ tl::unexpected<Error> unreadable(std::string_view why) {
               text("received a malformed message from another Orrery process: {}", why));
 }
 
-Result<Payload> read_answer(std::uint64_t call, const Words& words) {
-  const auto bytes = decoded(words[kHead + 2]);
+Result<Payload> read_answer(std::uint64_t call, const Tokens& tokens) {
+  const auto bytes = decoded(tokens[kHead + 2]);
   if (!bytes) return fail(bytes.error());
   server::CallAnswer out{.call = call, .error = {}, .response = {}};
-  if (words[kHead + 1] == "error") {
+  if (tokens[kHead + 1] == "error") {
     out.error = error_of(*bytes);
     return Payload(std::move(out));
   }
   for (const AnswerKind& kind : kAnswers) {
-    if (kind.name != words[kHead + 1]) continue;
+    if (kind.name != tokens[kHead + 1]) continue;
     auto response = kind.decode(*bytes);
     if (!response) return fail(response.error());
     out.response = std::move(*response);
@@ -143,19 +143,19 @@ Result<Payload> read_answer(std::uint64_t call, const Words& words) {
   return unreadable("unknown response type");
 }
 
-Result<Payload> read_request(std::uint64_t call, const Words& words) {
-  const rpc::Method* method = rpc::find_method(words[kHead + 1]);
+Result<Payload> read_request(std::uint64_t call, const Tokens& tokens) {
+  const rpc::Method* method = rpc::find_method(tokens[kHead + 1]);
   if (method == nullptr || method->decode == nullptr) return unreadable("unknown method");
-  const auto bytes = decoded(words[kHead + 2]);
+  const auto bytes = decoded(tokens[kHead + 2]);
   if (!bytes) return fail(bytes.error());
   auto request = method->decode(*bytes);
   if (!request) return fail(request.error());
   return Payload(server::CallRequest{.call = call, .request = std::move(*request), .token = {}});
 }
 
-Result<Payload> read_snapshot(std::uint64_t transfer, const Words& words) {
-  const auto message = decoded(words[kHead + 1]);
-  const auto db = decoded(words[kHead + 2]);
+Result<Payload> read_snapshot(std::uint64_t transfer, const Tokens& tokens) {
+  const auto message = decoded(tokens[kHead + 1]);
+  const auto db = decoded(tokens[kHead + 2]);
   if (!message || !db) return unreadable("the snapshot is not valid base64");
   auto read = raftpb::decode<raftpb::Message>(*message);
   if (!read) return fail(read.error());
@@ -164,32 +164,32 @@ Result<Payload> read_snapshot(std::uint64_t transfer, const Words& words) {
 }
 
 // Parses a payload of the form KIND NUMBER WORD [WORD].
-Result<Payload> read_numbered(const Words& words) {
-  const std::string_view kind = words[kHead - 1];
-  const auto number = words.size() > kHead ? whole_number(words[kHead]) : std::nullopt;
+Result<Payload> read_numbered(const Tokens& tokens) {
+  const std::string_view kind = tokens[kHead - 1];
+  const auto number = tokens.size() > kHead ? whole_number(tokens[kHead]) : std::nullopt;
   if (!number) return unreadable("a number is missing");
-  if (kind == "got" && words.size() == kHead + 2) {
-    return Payload(server::SnapshotReply{.transfer = *number, .ok = words.back() == "ok"});
+  if (kind == "got" && tokens.size() == kHead + 2) {
+    return Payload(server::SnapshotReply{.transfer = *number, .ok = tokens.back() == "ok"});
   }
-  if (words.size() != kHead + 3) return unreadable("it has the wrong number of fields");
-  if (kind == "answer") return read_answer(*number, words);
-  if (kind == "ask") return read_request(*number, words);
-  if (kind == "snapshot") return read_snapshot(*number, words);
+  if (tokens.size() != kHead + 3) return unreadable("it has the wrong number of fields");
+  if (kind == "answer") return read_answer(*number, tokens);
+  if (kind == "ask") return read_request(*number, tokens);
+  if (kind == "snapshot") return read_snapshot(*number, tokens);
   return unreadable("unknown message kind");
 }
 
-Result<Payload> read_payload(const Words& words) {
-  const std::string_view kind = words[kHead - 1];
+Result<Payload> read_payload(const Tokens& tokens) {
+  const std::string_view kind = tokens[kHead - 1];
   if (kind == "lost") return Payload(server::ConnectionReset{});
   if (kind == "connected") return Payload(server::ConnectionMade{});
-  if (kind != "message" && kind != "removed") return read_numbered(words);
-  if (words.size() != kHead + 1) return unreadable("it has the wrong number of fields");
+  if (kind != "message" && kind != "removed") return read_numbered(tokens);
+  if (tokens.size() != kHead + 1) return unreadable("it has the wrong number of fields");
   if (kind == "removed") {
-    const auto id = whole_number(words.back(), 16);
+    const auto id = whole_number(tokens.back(), 16);
     if (!id) return unreadable("the ID of the removed member is not a hexadecimal number");
     return Payload(server::RemovedNotice{NodeId(*id)});
   }
-  const auto bytes = decoded(words.back());
+  const auto bytes = decoded(tokens.back());
   if (!bytes) return fail(bytes.error());
   auto message = raftpb::decode<raftpb::Message>(*bytes);
   if (!message) return fail(message.error());
@@ -204,10 +204,10 @@ std::string to_text(const Arrive& arrival) {
 }
 
 Result<Action> parse_arrival(std::string_view line) {
-  const Words words = words_in(line, " ");
-  if (words.size() < kHead || !words[1].starts_with('n')) return unreadable("fields are missing");
-  const auto member = whole_number(words[1].substr(1));
-  const auto sender = whole_number(words[2], 16);
+  const Tokens tokens = split_fields(line, " ");
+  if (tokens.size() < kHead || !tokens[1].starts_with('n')) return unreadable("fields are missing");
+  const auto member = whole_number(tokens[1].substr(1));
+  const auto sender = whole_number(tokens[2], 16);
   if (!member || !sender) return unreadable("the sender or the receiver is missing");
   Arrive out{.sender = NodeId(*sender),
              .member = static_cast<std::uint32_t>(*member),
@@ -215,9 +215,9 @@ Result<Action> parse_arrival(std::string_view line) {
              .payload = {}};
   for (const auto channel :
        {server::Channel::Append, server::Channel::Snapshot, server::Channel::Calls}) {
-    if (server::to_text(channel) == words[3]) out.channel = channel;
+    if (server::to_text(channel) == tokens[3]) out.channel = channel;
   }
-  auto payload = read_payload(words);
+  auto payload = read_payload(tokens);
   if (!payload) return fail(payload.error());
   out.payload = CopyOnWrite<Payload>(std::move(*payload));
   return Action(std::move(out));

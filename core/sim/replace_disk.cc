@@ -33,9 +33,9 @@ Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint
   const auto& known = plan.peers[no - 1];
   if (known.id == identity.node && plan.cluster_id == identity.cluster) return plan;
   const auto self = std::ranges::find(identity.members, identity.node, &datadir::MemberInfo::id);
-  const bool is_told = plan.peers.size() > 1 && self != identity.members.end() &&
-                       !place.peer_url.empty() && stands_at(*self, place.peer_url);
-  if (is_told) return plan_by_address(plan, identity);
+  const bool matches_address = plan.peers.size() > 1 && self != identity.members.end() &&
+                               !place.peer_url.empty() && stands_at(*self, place.peer_url);
+  if (matches_address) return plan_by_address(plan, identity);
   // Other members that the directory lists are not started, such as a learner that was added but never joined.
   if (plan.peers.size() != 1 || self == identity.members.end()) {
     return fail(

@@ -48,18 +48,18 @@ std::int64_t lab_network_delay(bool is_reply, std::uint64_t random) {
 
 }  // namespace
 
-void World::flush(Effects& step) {
+void World::flush(Effects& effects) {
   // A failed transmission may be reported to the sender's Raft, but that sends nothing, so one pass is enough.
-  const std::vector<Packet> packets = std::move(step.outbox());
-  step.outbox().clear();
-  for (const Packet& packet : packets) transmit(step, packet);
+  const std::vector<Packet> packets = std::move(effects.outbox());
+  effects.outbox().clear();
+  for (const Packet& packet : packets) transmit(effects, packet);
 }
 
 bool World::is_up(const Address& address) const {
   return address.no >= 1 && address.no <= members_.size() && member(address.no).up();
 }
 
-void World::transmit(Effects& step, const Packet& packet) {
+void World::transmit(Effects& effects, const Packet& packet) {
   const bool between_members =
       packet.from.kind == Address::Kind::Member && packet.to.kind == Address::Kind::Member;
   const bool leaves = is_elsewhere(*this, packet.to);
@@ -67,13 +67,13 @@ void World::transmit(Effects& step, const Packet& packet) {
   const bool lost = (network_.is_cut(packet.from, packet.to) && !is_retransmitted(*this, packet)) ||
                     (between_members && !leaves && !is_letter && !is_up(packet.to)) ||
                     network_.is_reset(packet);
-  if (step.noting()) {
-    step.note(text("{} {} {} {}", server::to_text(packet.from), lost ? "x" : "->",
-                   server::to_text(packet.to), external_node::payload_text(packet.payload)));
+  if (effects.noting()) {
+    effects.note(text("{} {} {} {}", server::to_text(packet.from), lost ? "x" : "->",
+                      server::to_text(packet.to), external_node::payload_text(packet.payload)));
   }
   if (lost) {
     if (between_members && !is_letter && member(packet.from.no).up()) {
-      server::peer_unreachable(step, edit_member(packet.from.no), packet);
+      server::peer_unreachable(effects, edit_member(packet.from.no), packet);
     }
     return;
   }
@@ -81,17 +81,17 @@ void World::transmit(Effects& step, const Packet& packet) {
     elsewhere_.outgoing.push_back(packet);
     return;
   }
-  put_on_link(step, packet);
+  put_on_link(effects, packet);
 }
 
-void World::put_on_link(const Effects& step, const Packet& packet) {
+void World::put_on_link(const Effects& effects, const Packet& packet) {
   const auto send = [&](const Packet& sent, Nanos due) {
     const ChannelId id{sent.from, sent.to, sent.channel};
     const bool was_empty = network_.front(id) == nullptr;
     network_.send(sent, due);
     if (was_empty) schedule_head(id);
   };
-  Nanos due = now_ + latency(step, packet).value();
+  Nanos due = now_ + latency(effects, packet).value();
   DegradedLink* link = network_.edit_degraded(packet.from, packet.to);
   if (link == nullptr) return send(packet, due);
   due += link->quality.latency.value();
@@ -100,9 +100,9 @@ void World::put_on_link(const Effects& step, const Packet& packet) {
     return send(packet, due);
   }
   const std::uint64_t ends = (std::uint64_t{packet.from.no} << 32U) | packet.to.no;
-  const std::uint64_t random = step.draw(Purpose::Fault, ends, link->draws++);
+  const std::uint64_t random = effects.draw(Purpose::Fault, ends, link->draws++);
   if (below(random, 100) < link->quality.loss) {
-    step.note("the link loses that message");
+    effects.note("the link loses that message");
     return;
   }
   if (below(combine(random, 1), 100) >= link->quality.reorder) return send(packet, due);
@@ -139,12 +139,12 @@ Result<void> World::act(ActionContext& effects, const Arrive& action) {
   return {};
 }
 
-Nanos World::latency(const Effects& step, const Packet& packet) const {
+Nanos World::latency(const Effects& effects, const Packet& packet) const {
   if (packet.channel == server::Channel::Calls) return config_.settings.network.call_latency;
   const auto* channel = network_.channels().find(ChannelId{packet.from, packet.to, packet.channel});
   const std::uint64_t number = channel == nullptr ? 0 : channel->sent;
   const std::uint64_t link = (std::uint64_t{packet.from.no} << 32U) | packet.to.no;
-  const std::uint64_t random = step.draw(
+  const std::uint64_t random = effects.draw(
       Purpose::LinkLatency, combine(link, static_cast<std::uint64_t>(packet.channel)), number);
   const auto jitter = static_cast<std::uint64_t>(config_.settings.network.link_jitter.value());
   return config_.settings.network.link_latency +
@@ -167,7 +167,7 @@ void World::track_peer_streams(std::uint32_t dying) {
 }
 
 // Breaks a dead process's connections. Messages in flight to it are lost, and its clients get a connection reset.
-void World::break_connections(Effects& step, std::uint32_t no) {
+void World::break_connections(Effects& effects, std::uint32_t no) {
   const Address dead = server::member_address(no);
   track_peer_streams(no);
   for (std::uint32_t other = 1; other <= member_count(); ++other) {
@@ -184,14 +184,14 @@ void World::break_connections(Effects& step, std::uint32_t no) {
   for (std::uint32_t other = 1; other <= member_count(); ++other) {
     if (other == no || !member(other).up()) continue;
     if (member(other).running().snap_send.transfers.empty()) continue;
-    server::peer_ended(step, edit_member(other), no);
+    server::peer_ended(effects, edit_member(other), no);
     refresh_member(other);
   }
   for (const auto& [client, state] : clients_) {
     const Address address = server::client_address(client);
     unschedule_head({address, dead, server::Channel::Calls});
     network_.clear(address, dead);
-    step.send({dead, address, server::Channel::Calls, server::ConnectionReset{}});
+    effects.send({dead, address, server::Channel::Calls, server::ConnectionReset{}});
   }
 }
 

@@ -58,7 +58,7 @@ Timeline::Timeline(WorldConfig config, World start)
   checkpoints_[0].put(0, world_);
 }
 
-Action Timeline::action_at(BranchNo branch, std::size_t index) const {
+Action Timeline::action_at(BranchId branch, std::size_t index) const {
   while (index < branches_[branch].fork) branch = branches_[branch].parent;
   return branches_[branch].actions[index - branches_[branch].fork];
 }
@@ -118,7 +118,7 @@ Result<void> Timeline::start_branch(std::string name) {
     return fail(Errc::InvalidState, text("a branch named {} already exists", name));
   }
   // If the cursor is before this branch's own fork, the parent is the ancestor that owns that position.
-  BranchNo parent = branch_;
+  BranchId parent = branch_;
   while (position_ < branches_[parent].fork) parent = branches_[parent].parent;
   branches_.push_back(Branch{
       .name = std::move(name), .parent = parent, .fork = position_, .actions = {}, .commands = {}});
@@ -129,7 +129,7 @@ Result<void> Timeline::start_branch(std::string name) {
 }
 
 Result<void> Timeline::switch_to(std::string_view name) {
-  for (BranchNo no = 0; no < branches_.size(); ++no) {
+  for (BranchId no = 0; no < branches_.size(); ++no) {
     if (branches_[no].name != name) continue;
     const std::size_t tip = branches_[no].length();
     branch_ = no;
@@ -158,7 +158,7 @@ Result<void> Timeline::jump(std::size_t position) {
 }
 
 World Timeline::world_at(std::size_t position) {
-  BranchNo holder = branch_;
+  BranchId holder = branch_;
   while (position < branches_[holder].fork) holder = branches_[holder].parent;
   auto& checkpoints = checkpoints_[holder];
   auto nearest = checkpoints.upper_bound(position);
@@ -189,7 +189,7 @@ void Timeline::place_checkpoint() {
 }
 
 // The branch's first checkpoint always stays, and so do those that would take long to rebuild.
-void Timeline::thin(BranchNo branch, std::size_t focus) {
+void Timeline::thin(BranchId branch, std::size_t focus) {
   Checkpoints& checkpoints = checkpoints_[branch];
   const Grid grid = grid_for(world_);
   if (checkpoints.size() < grid.span / grid.near + 2) return;

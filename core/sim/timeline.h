@@ -20,7 +20,7 @@
 
 namespace orrery::sim {
 
-using BranchNo = std::size_t;
+using BranchId = std::size_t;
 
 // A command that the user typed or clicked. It produced the actions from `at` up to the next mark.
 struct CommandMark {
@@ -32,7 +32,7 @@ struct CommandMark {
 
 struct Branch {
   std::string name;
-  BranchNo parent = 0;   // itself for the root
+  BranchId parent = 0;   // itself for the root
   std::size_t fork = 0;  // the position on the parent at which it begins
   ActionLog actions;     // actions[i] leads from position fork + i to fork + i + 1
   Sequence<CommandMark> commands;
@@ -52,7 +52,7 @@ class Timeline {
   // The world at the cursor.
   const World& world() const { return world_; }
   std::size_t position() const { return position_; }
-  BranchNo branch() const { return branch_; }
+  BranchId branch() const { return branch_; }
   const std::vector<Branch>& branches() const { return branches_; }
   bool at_tip() const { return position_ == branches_[branch_].length(); }
   // The action that led to this position of the current branch. requires: 1 <= position <= length
@@ -86,15 +86,15 @@ class Timeline {
   Timeline(WorldConfig config, World start);
 
   bool has_branch(std::string_view name) const;
-  Action action_at(BranchNo branch, std::size_t index) const;
+  Action action_at(BranchId branch, std::size_t index) const;
   void place_checkpoint();
   // Drops the branch's checkpoints that are needed neither near the cursor nor near `focus`.
-  void thin(BranchNo branch, std::size_t focus);
+  void thin(BranchId branch, std::size_t focus);
 
   WorldConfig config_;
   std::vector<Branch> branches_;
   std::vector<Checkpoints> checkpoints_;  // for each branch, those in its own steps, by position
-  BranchNo branch_ = 0;
+  BranchId branch_ = 0;
   std::size_t position_ = 0;
   World world_;
   bool keeps_few_ = false;

@@ -56,9 +56,9 @@ World::~World() = default;
 bool operator==(const World& a, const World& b) {
   const auto all = [](const World& one) {
     return std::tie(one.config_, one.now_, one.steps_, one.members_, one.clients_, one.network_,
-                    one.event_queue_, one.held_, one.clocks_, one.told_, one.elsewhere_.outgoing,
-                    one.elsewhere_.joined, one.ever_omitted_rules_, one.own_settings_,
-                    one.recovery_, one.has_damaged_data_, one.peer_streams_);
+                    one.event_queue_, one.held_, one.clocks_, one.external_responses_,
+                    one.elsewhere_.outgoing, one.elsewhere_.joined, one.ever_omitted_rules_,
+                    one.own_settings_, one.recovery_, one.has_damaged_data_, one.peer_streams_);
   };
   return all(a) == all(b);
 }
@@ -69,7 +69,7 @@ World::World(WorldConfig config) : config_(std::move(config)) {
     return;
   }
   const Guards guards;
-  Effects step(now_, config_.seed, config_.settings, guards, nullptr);
+  Effects effects(now_, config_.seed, config_.settings, guards, nullptr);
   const bool has_others =
       config_.settings.members.others_outside && config_.places.size() > config_.members;
   const auto initial_members =
@@ -84,10 +84,10 @@ World::World(WorldConfig config) : config_(std::move(config)) {
         no <= config_.omitted_rules.size() ? config_.omitted_rules[no - 1] : SafetyRuleSet{};
     ever_omitted_rules_.add(plan.omitted_rules);
     members_.emplace_back(Member(no, plan));
-    boot_member(step, edit_member(no));
+    boot_member(effects, edit_member(no));
     refresh_member(no);
   }
-  check(step.outbox().empty(), "no member sends a message before the first action");
+  check(effects.outbox().empty(), "no member sends a message before the first action");
 }
 
 const Member& World::member(std::uint32_t no) const {
@@ -161,7 +161,7 @@ Effects World::step_of(const ActionContext& effects, std::uint32_t member) const
 Result<void> World::perform_guarded(const Action& action, const Guards& guards,
                                     std::vector<std::string>* notes) {
   ActionContext effects{.guards = guards, .notes = notes};
-  told_.clear();
+  external_responses_.clear();
   elsewhere_.outgoing.clear();
   const bool is_own = elsewhere_.joined.empty() || MergedCluster::is_of_links(action);
   const Result<void> done =
@@ -207,18 +207,19 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
       unschedule_head({id.to, id.from, server::Channel::Calls});
       network_.clear(id.to, id.from);
     }
-    Effects step = effects.step(*this);
-    edit_client(id.to.no).receive(step, packet);
-    run_errands(effects, step, id.to.no);
+    Effects member_effects = effects.step(*this);
+    edit_client(id.to.no).receive(member_effects, packet);
+    run_errands(effects, member_effects, id.to.no);
     return {};
   }
-  Effects step = effects.step(*this, id.to.no);
+  Effects member_effects = effects.step(*this, id.to.no);
   Member& member = edit_member(id.to.no);
   if (!effects.guards(member.up(), "the recipient is up", {{"member", id.to.no}})) {
     if (id.from.kind == Address::Kind::Client) {
-      step.send({id.to, id.from, server::Channel::Calls, server::ConnectionReset{.refused = true}});
+      member_effects.send(
+          {id.to, id.from, server::Channel::Calls, server::ConnectionReset{.refused = true}});
     }
-    flush(step);
+    flush(member_effects);
     return {};
   }
   // etcd's peer transport rejects a request whose cluster ID is not its own.
@@ -229,9 +230,9 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   }
   // The member was just down and refused the client's earlier packets, so the client will resend all of them.
   if (network_.is_reset(packet)) return {};
-  const auto panic = panic_of(*this, [&] { deliver_to_member(step, member, packet); });
+  const auto panic = panic_of(*this, [&] { deliver_to_member(member_effects, member, packet); });
   if (panic) panicked(id.to.no, *panic);
-  flush(step);
+  flush(member_effects);
   refresh_member(id.to.no);
   return {};
 }
@@ -293,14 +294,15 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
                                       .number = 0}});
     member.edit_slot(action.lane).scheduled = false;
   }
-  Effects step = effects.step(*this, action.member);
+  Effects member_effects = effects.step(*this, action.member);
   const auto panic = panic_of(*this, [&] {
     const bool exits = action.lane.kind == server::LaneKind::Node && member.faults().stops_by &&
-                       server::may_exit(member, step.now());
-    exits ? exit_process(step, action.member) : run_member_lane(step, member, action.lane);
+                       server::may_exit(member, member_effects.now());
+    exits ? exit_process(member_effects, action.member)
+          : run_member_lane(member_effects, member, action.lane);
   });
   if (panic) panicked(action.member, *panic);
-  flush(step);
+  flush(member_effects);
   refresh_member(action.member);
   return {};
 }
@@ -325,9 +327,9 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
                   text("--app needs a watch that `watch` started, and {} is not one", pause->name));
     }
   }
-  Effects step = effects.step(*this);
-  edit_client(action.client).submit(step, action.command);
-  run_errands(effects, step, action.client);
+  Effects member_effects = effects.step(*this);
+  edit_client(action.client).submit(member_effects, action.command);
+  run_errands(effects, member_effects, action.client);
   return {};
 }
 
@@ -338,9 +340,9 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
                                      action.client, action.call));
   }
   now_ = std::max(now_, (*client)->calls().find(action.call)->deadline);
-  Effects step = effects.step(*this);
-  edit_client(action.client).time_out(step, action.call);
-  run_errands(effects, step, action.client);
+  Effects member_effects = effects.step(*this);
+  edit_client(action.client).time_out(member_effects, action.call);
+  run_errands(effects, member_effects, action.client);
   return {};
 }
 
@@ -352,9 +354,9 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
                 "cannot fire the client timer named in this `wake` action: no such timer is set");
   }
   now_ = std::max(now_, *due);
-  Effects step = effects.step(*this);
-  edit_client(action.client).wake(step, action.timer);
-  run_errands(effects, step, action.client);
+  Effects member_effects = effects.step(*this);
+  edit_client(action.client).wake(member_effects, action.timer);
+  run_errands(effects, member_effects, action.client);
   return {};
 }
 
@@ -366,11 +368,11 @@ Result<void> World::act(ActionContext& effects, const Crash& action) {
   if (!member(action.member).up()) {
     return fail(Errc::InvalidState, text("n{} is already down", action.member));
   }
-  Effects step = effects.step(*this, action.member);
+  Effects member_effects = effects.step(*this, action.member);
   unschedule_member(action.member);
   crash_member(edit_member(action.member), action.survivors);
-  break_connections(step, action.member);
-  flush(step);
+  break_connections(member_effects, action.member);
+  flush(member_effects);
   refresh_member(action.member);
   return {};
 }
@@ -399,44 +401,45 @@ Result<void> World::act(ActionContext& effects, const Restart& action) {
     edit_member(action.member).set_plan(std::move(plan));
   }
   if (!action.flags.empty()) own_settings_.put(action.member, *settings);
-  Effects step = effects.step(*this, action.member);
+  Effects member_effects = effects.step(*this, action.member);
   const auto panic = panic_of(*this, [&] {
-    if (is_wiped(member(action.member))) return start_on_empty_disk(step, action.member);
+    if (is_wiped(member(action.member))) return start_on_empty_disk(member_effects, action.member);
     if (const std::string version = running_cluster_version(*this); !version.empty())
-      server::recreate_empty_backend(step, edit_member(action.member), version);
+      server::recreate_empty_backend(member_effects, edit_member(action.member), version);
     if (action.force_new_cluster) {
-      const Index alone_at = server::force_new_cluster(step, edit_member(action.member));
+      const Index alone_at = server::force_new_cluster(member_effects, edit_member(action.member));
       recovery_ = Recovery{steps_, now_, action.member, alone_at};
     }
-    restart_member(step, edit_member(action.member));
+    restart_member(member_effects, edit_member(action.member));
   });
   if (panic) panicked(action.member, *panic);
   track_peer_streams();
-  flush(step);
+  flush(member_effects);
   refresh_member(action.member);
   return {};
 }
 
-void World::exit_process(Effects& step, std::uint32_t no) {
+void World::exit_process(Effects& effects, std::uint32_t no) {
   unschedule_member(no);
-  server::exit_cleanly(step, edit_member(no));
-  break_connections(step, no);
+  server::exit_cleanly(effects, edit_member(no));
+  break_connections(effects, no);
 }
 
 void World::take_down(const ActionContext& effects, std::uint32_t no) {
-  Effects step = effects.step(*this, no);
+  Effects member_effects = effects.step(*this, no);
   unschedule_member(no);
-  break_connections(step, no);
-  flush(step);
+  break_connections(member_effects, no);
+  flush(member_effects);
 }
 
 void World::start_new(const ActionContext& effects, std::uint32_t no,
                       const std::optional<server::Membership>& cluster) {
-  Effects step = effects.step(*this, no);
-  const auto panic = panic_of(*this, [&] { server::join(step, edit_member(no), cluster); });
+  Effects member_effects = effects.step(*this, no);
+  const auto panic =
+      panic_of(*this, [&] { server::join(member_effects, edit_member(no), cluster); });
   if (panic) panicked(no, *panic);
   track_peer_streams();
-  flush(step);
+  flush(member_effects);
   refresh_member(no);
 }
 
@@ -444,9 +447,9 @@ void World::panicked(std::uint32_t no, const std::string& text) {
   unschedule_member(no);
   panic_member(edit_member(no), text);
   const Guards guards;
-  Effects step(now_, config_.seed, config_.settings, guards, nullptr);
-  break_connections(step, no);
-  flush(step);
+  Effects effects(now_, config_.seed, config_.settings, guards, nullptr);
+  break_connections(effects, no);
+  flush(effects);
 }
 
 }  // namespace orrery::sim

@@ -146,7 +146,9 @@ class World {
   // The held subjects, which the default schedule skips.
   const OrderedMap<Subject, bool>& held() const { return held_; }
   // The last action's responses to external clients. The next action clears them.
-  const std::vector<client::ExternalClientResponse>& told() const { return told_; }
+  const std::vector<client::ExternalClientResponse>& external_responses() const {
+    return external_responses_;
+  }
   // The members that run in other processes.
   const RemoteTraffic& elsewhere() const { return elsewhere_; }
   // The safety rules that any member has omitted at any time. The damage outlasts the omission.
@@ -167,7 +169,7 @@ class World {
     f("clients", clients_), f("network", network_), f("agenda", event_queue_), f("held", held_);
     // These are visited only when set, so that the digests in runs saved before they existed stay valid.
     if (!clocks_.empty()) f("clocks", clocks_);
-    if (!told_.empty()) f("told", told_);
+    if (!external_responses_.empty()) f("told", external_responses_);
     if (has_damaged_data_) f("has_damaged_data", has_damaged_data_);
     if (!elsewhere_.outgoing.empty()) f("outgoing", elsewhere_.outgoing);
     if (!ever_omitted_rules_.empty()) f("ever_omitted_rules", ever_omitted_rules_);
@@ -213,24 +215,24 @@ class World {
   server::Effects step_of(const ActionContext& effects, std::uint32_t member) const;
   client::Client& edit_client(std::uint32_t no);
   Result<void> leave(std::uint32_t client);
-  void flush(server::Effects& step);
-  void transmit(server::Effects& step, const server::Packet& packet);
+  void flush(server::Effects& effects);
+  void transmit(server::Effects& effects, const server::Packet& packet);
   // Unschedules a dead member's lanes and breaks its connections.
   void take_down(const ActionContext& effects, std::uint32_t no);
   // Starts a member without data, to which a peer has reported `cluster`.
   void start_new(const ActionContext& effects, std::uint32_t no,
                  const std::optional<server::Membership>& cluster);
-  void exit_process(server::Effects& step, std::uint32_t no);
+  void exit_process(server::Effects& effects, std::uint32_t no);
   // Opens and breaks the streams between members. `dying` is a member that counts as down.
   void track_peer_streams(std::uint32_t dying = 0);
-  void start_on_empty_disk(server::Effects& step, std::uint32_t no);
+  void start_on_empty_disk(server::Effects& effects, std::uint32_t no);
   void set_paused(std::uint32_t no, bool paused);
   bool is_up(const server::Address& address) const;  // whether it is an existing, running member
   // Puts the packet in flight, unless a degraded link loses it.
-  void put_on_link(const server::Effects& step, const server::Packet& packet);
-  Nanos latency(const server::Effects& step, const server::Packet& packet) const;
+  void put_on_link(const server::Effects& effects, const server::Packet& packet);
+  Nanos latency(const server::Effects& effects, const server::Packet& packet) const;
   void panicked(std::uint32_t no, const std::string& text);
-  void break_connections(server::Effects& step, std::uint32_t no);
+  void break_connections(server::Effects& effects, std::uint32_t no);
   const EventQueueKey* first_row() const;
   void schedule_head(const ChannelId& id);
   void unschedule_head(const ChannelId& id);
@@ -240,7 +242,7 @@ class World {
                               const Guards& guards) const;
   void refresh_lane(std::uint32_t no, server::Member& member, const server::LaneId& lane);
   // Carries out the effects of a client's step, messages first.
-  void run_errands(ActionContext& effects, server::Effects& step, std::uint32_t client);
+  void run_errands(ActionContext& effects, server::Effects& member_effects, std::uint32_t client);
 
   WorldConfig config_;
   Nanos now_;
@@ -251,7 +253,7 @@ class World {
   OrderedMap<EventQueueKey, bool> event_queue_;
   OrderedMap<Subject, bool> held_;
   OrderedMap<std::uint32_t, Clock> clocks_;
-  std::vector<client::ExternalClientResponse> told_;
+  std::vector<client::ExternalClientResponse> external_responses_;
   bool has_damaged_data_ = false;
   RemoteTraffic elsewhere_;
   SafetyRuleSet ever_omitted_rules_;

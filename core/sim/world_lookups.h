@@ -18,7 +18,7 @@ inline const server::VolatileState* find_running(const World& world, std::uint32
 inline std::vector<const server::VolatileState*> all_running(const World& world) {
   std::vector<const server::VolatileState*> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (const server::VolatileState* run = find_running(world, no)) out.push_back(run);
+    if (const server::VolatileState* memory = find_running(world, no)) out.push_back(memory);
   }
   return out;
 }
@@ -27,8 +27,8 @@ inline std::vector<const server::VolatileState*> all_running(const World& world)
 inline const server::VolatileState* find_furthest(const World& world) {
   const server::VolatileState* out = nullptr;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* run = find_running(world, no);
-    if (run != nullptr && (out == nullptr || run->applied > out->applied)) out = run;
+    const server::VolatileState* memory = find_running(world, no);
+    if (memory != nullptr && (out == nullptr || memory->applied > out->applied)) out = memory;
   }
   return out;
 }

@@ -22,7 +22,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kTellAfter = 300;  // units: milliseconds
+constexpr int kReportDelayMs = 300;  // units: milliseconds
 constexpr int kKeepAfter = 2000;
 
 const QString seat_file_name = u"seat.json"_s;
@@ -86,9 +86,9 @@ ClassroomClient::ClassroomClient(MainWindow* window, Session* session, QString f
       input_(input, QSocketNotifier::Read) {
   soon_.setSingleShot(true);
   later_.setSingleShot(true);
-  connect(&soon_, &QTimer::timeout, this, &ClassroomClient::tell);
+  connect(&soon_, &QTimer::timeout, this, &ClassroomClient::send_status);
   connect(&later_, &QTimer::timeout, this, &ClassroomClient::keep);
-  connect(&input_, &QSocketNotifier::activated, this, &ClassroomClient::hear);
+  connect(&input_, &QSocketNotifier::activated, this, &ClassroomClient::on_readable);
   connect(session_, &Session::cursor_moved, this, &ClassroomClient::note_change);
   connect(session_, &Session::lab_changed, this, [this] {
     // The student opened something else.
@@ -106,7 +106,7 @@ void ClassroomClient::begin() {
   fill_screen();
   window_->activateWindow();
   open_kept();
-  tell();
+  send_status();
 }
 
 // There is no window manager to maximize the window or give it the focus.
@@ -115,7 +115,7 @@ void ClassroomClient::fill_screen() {
 }
 
 void ClassroomClient::note_change() {
-  if (!soon_.isActive()) soon_.start(kTellAfter);
+  if (!soon_.isActive()) soon_.start(kReportDelayMs);
   if (!later_.isActive()) later_.start(kKeepAfter);
 }
 
@@ -132,14 +132,14 @@ QJsonObject ClassroomClient::shown() const {
   out[u"part"_s] = static_cast<int>(lab.part() + 1);
   out[u"done"_s] = flags(lab.done);
   out[u"over"_s] = lab.is_over();
-  out[u"wrong"_s] = static_cast<int>(lab.asked - lab.right - waiting);
+  out[u"wrong"_s] = static_cast<int>(lab.question_count - lab.right - waiting);
   return out;
 }
 
-void ClassroomClient::tell() {
+void ClassroomClient::send_status() {
   const QJsonObject now = shown();
-  if (now == told_) return;
-  told_ = now;
+  if (now == last_report_) return;
+  last_report_ = now;
   const QByteArray line = QJsonDocument(now).toJson(QJsonDocument::Compact) + '\n';
   std::fwrite(line.constData(), 1, static_cast<std::size_t>(line.size()), stdout);
   std::fflush(stdout);
@@ -147,7 +147,7 @@ void ClassroomClient::tell() {
 
 // -- what the class says
 
-void ClassroomClient::hear() {
+void ClassroomClient::on_readable() {
   std::array<char, 4096> bytes{};
   const ssize_t count = ::read(static_cast<int>(input_.socket()), bytes.data(), bytes.size());
   if (count <= 0) {
@@ -156,10 +156,10 @@ void ClassroomClient::hear() {
     window_->close();
     return;
   }
-  heard_.append(bytes.data(), count);
-  for (qsizetype end = heard_.indexOf('\n'); end >= 0; end = heard_.indexOf('\n')) {
-    const QString line = QString::fromUtf8(heard_.first(end));
-    heard_.remove(0, end + 1);
+  received_.append(bytes.data(), count);
+  for (qsizetype end = received_.indexOf('\n'); end >= 0; end = received_.indexOf('\n')) {
+    const QString line = QString::fromUtf8(received_.first(end));
+    received_.remove(0, end + 1);
     do_line(line);
   }
 }
@@ -180,7 +180,7 @@ void ClassroomClient::visit(const QString& file) {
   keep();
   session_->stop();
   if (session_->is_busy()) {
-    QTimer::singleShot(kTellAfter, this, [this, file] { visit(file); });
+    QTimer::singleShot(kReportDelayMs, this, [this, file] { visit(file); });
     return;
   }
   if (!is_visiting_) own_run_ = session_->current_run().id;
@@ -190,11 +190,11 @@ void ClassroomClient::visit(const QString& file) {
   if (!is_open) return;
   is_visiting_ = true;
   window_->show_view(WindowView::Overview);
-  window_->notices().tell({.topic = Notice::Topic::Visit,
-                           .words = phrase("This is your teacher's run. Yours is kept."),
-                           .act = phrase("Back to mine"),
-                           .on_act = [this] { end_visit(); }});
-  tell();
+  window_->notices().show_notice({.topic = Notice::Topic::Visit,
+                                  .message = phrase("This is your teacher's run. Yours is kept."),
+                                  .act = phrase("Back to mine"),
+                                  .on_act = [this] { end_visit(); }});
+  send_status();
 }
 
 // An unedited run gives way to the visited one, and is then opened again from its file.
@@ -220,7 +220,7 @@ void ClassroomClient::keep() {
   if (has_run) save(path(last_run_file_name));
   const QJsonObject place{{u"lab"_s, lab.title},
                           {u"part"_s, static_cast<int>(lab.part)},
-                          {u"told"_s, lab.was_told},
+                          {u"told"_s, lab.had_started},
                           {u"acted"_s, lab.has_acted},
                           {u"done"_s, flags(lab.done)},
                           {u"run"_s, has_run},
@@ -237,7 +237,7 @@ void ClassroomClient::open_kept() {
   const QJsonObject place = QJsonDocument::fromJson(QByteArray::fromStdString(bytes)).object();
   const LeftLab lab{.title = place[u"lab"_s].toString(),
                     .part = static_cast<std::size_t>(std::max(0, place[u"part"_s].toInt())),
-                    .was_told = place[u"told"_s].toBool(),
+                    .had_started = place[u"told"_s].toBool(),
                     .has_acted = place[u"acted"_s].toBool(),
                     .done = flags_in(place[u"done"_s])};
   Result<void> opened;

@@ -36,8 +36,8 @@ class ClassroomClient : public QObject {
   void keep();
 
  private:
-  void hear();
-  void tell();
+  void on_readable();
+  void send_status();
   void fill_screen();
   void note_change();
   void save(const QString& file);
@@ -50,8 +50,8 @@ class ClassroomClient : public QObject {
   Session* session_;
   QString folder_;
   QSocketNotifier input_;
-  QByteArray heard_;
-  QJsonObject told_;
+  QByteArray received_;
+  QJsonObject last_report_;
   QTimer soon_;        // delays the report of a change
   QTimer later_;       // delays saving the changes
   RunId own_run_ = 0;  // stays open during a visit

@@ -18,7 +18,7 @@ struct WindowCommand {
   enum class Menu : std::uint8_t { File, Run, Client, Faults, View, Help };
   Menu menu = Menu::File;
   QString group = {};     // the submenu; empty for none
-  QString words = {};     // empty for a separator
+  QString label = {};     // empty for a separator
   QStringList keys = {};  // such as "N" or "Ctrl+O"; the menu shows the first
   std::function<void()> act = {};
   QMenu* more = nullptr;  // if set, the item is this submenu, which `act` opens
@@ -30,8 +30,8 @@ struct MenuPart {
   WindowCommand::Menu menu;
   QString group = {};
 
-  void add(const char* words, const QStringList& keys, std::function<void()> act) const {
-    all.push_back({menu, group, phrase(words), keys, std::move(act)});
+  void add(const char* label, const QStringList& keys, std::function<void()> act) const {
+    all.push_back({menu, group, phrase(label), keys, std::move(act)});
   }
 
   void add_line() const { all.push_back({.menu = menu}); }

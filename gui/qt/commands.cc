@@ -23,14 +23,14 @@ using Menu = WindowCommand::Menu;
 
 struct MenuRow {
   Menu menu;
-  const char* words;
+  const char* label;
 };
 
 constexpr std::array kMenus{MenuRow{Menu::File, "&File"},     MenuRow{Menu::Run, "&Run"},
                             MenuRow{Menu::Client, "&Client"}, MenuRow{Menu::Faults, "Fa&ults"},
                             MenuRow{Menu::View, "&View"},     MenuRow{Menu::Help, "&Help"}};
 
-struct GranularityWords {
+struct GranularityLabels {
   StepGranularity granularity;
   const char* name;
   const char* description;
@@ -38,15 +38,15 @@ struct GranularityWords {
 
 // From the coarsest to the finest.
 constexpr std::array kGranularities{
-    GranularityWords{
+    GranularityLabels{
         StepGranularity::Notable, "notable",
         "Notable event: an election, a commit, a watcher changing group, a snapshot or an error"},
-    GranularityWords{StepGranularity::Student, "by event",
-                     "Event: a message, a commit, a reply or a fault"},
-    GranularityWords{StepGranularity::Storage, "by write",
-                     "Disk write: every event, WAL write, fsync and backend commit"},
-    GranularityWords{StepGranularity::Engineer, "by phase",
-                     "Phase: every step of every goroutine"}};
+    GranularityLabels{StepGranularity::Student, "by event",
+                      "Event: a message, a commit, a reply or a fault"},
+    GranularityLabels{StepGranularity::Storage, "by write",
+                      "Disk write: every event, WAL write, fsync and backend commit"},
+    GranularityLabels{StepGranularity::Engineer, "by phase",
+                      "Phase: every step of every goroutine"}};
 
 }  // namespace
 
@@ -66,7 +66,7 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
   std::map<QString, QMenu*> groups;
   for (const WindowCommand& command : commands_) {
     if (command.menu != which) continue;
-    if (command.words.isEmpty()) {
+    if (command.label.isEmpty()) {
       menu->addSeparator();
       continue;
     }
@@ -81,7 +81,7 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
       leave_start_for(which);
       what();
     };
-    QAction* action = place->addAction(command.words + key, this, act);
+    QAction* action = place->addAction(command.label + key, this, act);
     if (command.more != nullptr) action->setMenu(command.more);
   }
 }
@@ -94,7 +94,7 @@ void MainWindow::leave_start_for(Menu which) {
 
 void MainWindow::make_menus() {
   for (const MenuRow& row : kMenus) {
-    QMenu* menu = menuBar()->addMenu(phrase(row.words));
+    QMenu* menu = menuBar()->addMenu(phrase(row.label));
     fill_menu(menu, row.menu);
     if (row.menu == Menu::Run) add_every_command(menu);
     if (row.menu == Menu::View) fill_panels(menu);
@@ -124,7 +124,7 @@ void MainWindow::add_view_commands() {
   });
   const auto look_again = [this](int by) {
     if (!session_->look_again(by))
-      notices_->tell({.words = phrase("There is no other selection to return to.")});
+      notices_->show_notice({.message = phrase("There is no other selection to return to.")});
   };
   view.add("Previous selection", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
   view.add("Next selection", {u"Alt+Right"_s}, [look_again] { look_again(1); });
@@ -196,8 +196,9 @@ void MainWindow::add_help_commands() {
     session_->execute(u"help"_s);
   });
   help.add("About Orrery", {}, [this] {
-    notices_->tell({.words = phrase("Orrery is an educational implementation of etcd v3 with a "
-                                    "time-travel debugger. Apache License 2.0.")});
+    notices_->show_notice(
+        {.message = phrase("Orrery is an educational implementation of etcd v3 with a "
+                           "time-travel debugger. Apache License 2.0.")});
   });
 }
 
@@ -206,8 +207,8 @@ void MainWindow::show_branches() {
   const sim::Timeline& timeline = session_->timeline();
   const std::size_t count = timeline.branches().size();
   if (count < 2) {
-    notices_->tell({.words = phrase("There is only one branch. Step back and do something "
-                                    "different to start a second one.")});
+    notices_->show_notice({.message = phrase("There is only one branch. Step back and do something "
+                                             "different to start a second one.")});
     return;
   }
   const std::size_t other = timeline.branch() + 1 == count ? count - 2 : count - 1;
@@ -218,7 +219,7 @@ void MainWindow::show_branches() {
 std::vector<ScreenPart> MainWindow::parts_on_screen() {
   std::vector<ScreenPart> out;
   const auto part = [&out](QWidget* widget, const QString& name) {
-    out.push_back({.widget = widget, .words = q(part_words(name.toStdString()))});
+    out.push_back({.widget = widget, .description = q(part_description(name.toStdString()))});
   };
   if (view_ == WindowView::Start) {
     for (QWidget* one : start().parts()) part(one, one->objectName());
@@ -262,13 +263,13 @@ void MainWindow::explain_focus() {
 void MainWindow::set_granularity(StepGranularity detail) {
   granularities_[shell_view_] = detail;
   tools_->show_granularity(
-      phrase(std::ranges::find(kGranularities, detail, &GranularityWords::granularity)->name));
+      phrase(std::ranges::find(kGranularities, detail, &GranularityLabels::granularity)->name));
   session_->set_detail(detail);
 }
 
 void MainWindow::show_granularity_menu() {
   auto* menu = new_popup(this);
-  for (const GranularityWords& row : kGranularities) {
+  for (const GranularityLabels& row : kGranularities) {
     QAction* action = menu->addAction(phrase(row.description), this,
                                       [this, &row] { set_granularity(row.granularity); });
     action->setCheckable(true);

@@ -102,8 +102,8 @@ void MainWindow::fill_recent(QMenu* menu) {
   connect(recent, &QMenu::aboutToShow, this, [this, recent] {
     recent->clear();
     for (const QString& file : recent_) {
-      const QString words = QString(file).replace(u"&"_s, u"&&"_s).replace(u"\n"_s, u", "_s);
-      recent->addAction(words, this, [this, file] { open(file.split(u'\n')); });
+      const QString label = QString(file).replace(u"&"_s, u"&&"_s).replace(u"\n"_s, u", "_s);
+      recent->addAction(label, this, [this, file] { open(file.split(u'\n')); });
     }
     if (recent_.isEmpty())
       recent->addAction(phrase("Nothing has been opened yet"))->setEnabled(false);
@@ -114,9 +114,10 @@ void MainWindow::explore() {
   player_->stop();
   session_->explore();
   show_view(WindowView::Debugger);
-  notices_->tell({.words = phrase("This cluster has a leader, a few keys and range watchers."),
-                  .act = phrase("Start with an empty cluster"),
-                  .on_act = [this] { new_cluster(); }});
+  notices_->show_notice(
+      {.message = phrase("This cluster has a leader, a few keys and range watchers."),
+       .act = phrase("Start with an empty cluster"),
+       .on_act = [this] { new_cluster(); }});
 }
 
 void MainWindow::new_cluster() {
@@ -143,10 +144,10 @@ bool MainWindow::open_history(const QString& file) {
     notices_->complain(read.error(), phrase("This can't be opened. "));
     return false;
   }
-  notices_->dismiss(Notice::Topic::Trouble);
+  notices_->dismiss(Notice::Topic::Error);
   note_opened({file});
   show_view(WindowView::History);
-  history().judge();
+  history().check_history();
   return true;
 }
 
@@ -162,42 +163,42 @@ bool MainWindow::open(const QStringList& paths) {
     notices_->complain(opened.error(), phrase("This can't be opened. "));
     return false;
   }
-  notices_->dismiss(Notice::Topic::Trouble);
+  notices_->dismiss(Notice::Topic::Error);
   if (session_->lab().number == 0) note_opened(paths);
   show_record();
   // A lab starts in Overview, which has room for the panel that each part is about.
   if (session_->lab().number != 0) shell_view_ = WindowView::Overview;
   show_shell();
-  tell_findings();
+  report_findings();
   return true;
 }
 
-void MainWindow::tell_findings() {
+void MainWindow::report_findings() {
   if (session_->findings().isEmpty()) return;
   // The banner names a program's failure, and its author wants to see the code.
   if (!session_->world().config().program.empty()) return show_view(WindowView::Source);
   if (session_->opened_report()) {
     report().show_report(session_->opened_report(), course::holds_disks(session_->timeline()));
     show_view(WindowView::Report);
-    return notices_->tell({.words = phrase("A report of etcd's robustness tests is open."),
-                           .act = phrase("Show the report"),
-                           .on_act = [this] { show_view(WindowView::Report); }});
+    return notices_->show_notice({.message = phrase("A report of etcd's robustness tests is open."),
+                                  .act = phrase("Show the report"),
+                                  .on_act = [this] { show_view(WindowView::Report); }});
   }
   const auto found = scene::opened_in(session_->timeline());
   if (found && !found->logs.members.empty()) {
     diverged().show_account(*found);
     show_view(WindowView::Diverged);
-    return notices_->tell({.words = session_->findings(),
-                           .act = phrase("Show the divergence"),
-                           .on_act = [this] { show_view(WindowView::Diverged); }});
+    return notices_->show_notice({.message = session_->findings(),
+                                  .act = phrase("Show the divergence"),
+                                  .on_act = [this] { show_view(WindowView::Diverged); }});
   }
   const bool is_one = session_->world().member_count() == 1;
-  notices_->tell({.words = session_->findings(),
-                  .act = is_one ? phrase("Show the member") : phrase("Compare the members"),
-                  .on_act = [this] {
-                    show_shell();
-                    shell().feature_panel(u"metrics"_s);
-                  }});
+  notices_->show_notice({.message = session_->findings(),
+                         .act = is_one ? phrase("Show the member") : phrase("Compare the members"),
+                         .on_act = [this] {
+                           show_shell();
+                           shell().feature_panel(u"metrics"_s);
+                         }});
 }
 
 void MainWindow::open_lab(const QString& folder, std::size_t part) {
@@ -269,7 +270,7 @@ void MainWindow::add_export_commands() {
                          u"%1 (*.%2)"_s.arg(q(format.name), ending)},
                         save);
     };
-    exports.add(std::string(format.words).c_str(), {}, act);
+    exports.add(std::string(format.description).c_str(), {}, act);
   }
 }
 
@@ -279,10 +280,11 @@ void MainWindow::copy_run() {
   if (!saved) return notices_->complain(saved.error());
   const std::string& text = *saved;
   QApplication::clipboard()->setText(q(text));
-  notices_->tell(
-      {.words = phrase("The run is on the clipboard, %1 lines. Anyone who saves it as a file that "
-                       "ends in .orrery can open it.")
-                    .arg(std::ranges::count(text, '\n'))});
+  notices_->show_notice(
+      {.message =
+           phrase("The run is on the clipboard, %1 lines. Anyone who saves it as a file that "
+                  "ends in .orrery can open it.")
+               .arg(std::ranges::count(text, '\n'))});
 }
 
 // -- drag and drop
@@ -306,9 +308,10 @@ void MainWindow::keep_run(const QString& folder) {
   kept_ = new Autosave(session_, folder, this);
   const QStringList left = kept_->left_behind();
   if (left.isEmpty()) return;
-  notices_->tell({.words = phrase("Orrery exited unexpectedly. Its unsaved work was kept."),
-                  .act = phrase("Open it"),
-                  .on_act = [this, left] { recover_runs(left); }});
+  notices_->show_notice(
+      {.message = phrase("Orrery exited unexpectedly. Its unsaved work was kept."),
+       .act = phrase("Open it"),
+       .on_act = [this, left] { recover_runs(left); }});
 }
 
 // A recovered run is autosaved under this process's name before the old file is deleted.
@@ -350,11 +353,11 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
       std::ranges::find(lines, course::function_grader::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
   watched_run_ = session_->runs();
-  notices_->tell(
+  notices_->show_notice(
       {.topic = Notice::Topic::Watched,
-       .words = phrase("The replay stops where your function's result first differs from that of "
-                       "Orrery's own function. Press Step to see the correct behavior.") +
-                u'\n' + why,
+       .message = phrase("The replay stops where your function's result first differs from that of "
+                         "Orrery's own function. Press Step to see the correct behavior.") +
+                  u'\n' + why,
        .act = phrase("Back to your points"),
        .on_act = [this, lab] {
          if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
@@ -367,15 +370,16 @@ void MainWindow::take_way(const QString& way) {
   if (way == u"defect"_s) return open_lab(u"17"_s, 0);
   if (way == u"symptoms"_s) return show_view(WindowView::Symptoms);
   if (way == u"terminal"_s) {
-    notices_->tell({.words = phrase("In a terminal, orrery console runs this cluster without the "
-                                    "GUI, and orrery help lists the other commands.")});
+    notices_->show_notice(
+        {.message = phrase("In a terminal, orrery console runs this cluster without the "
+                           "GUI, and orrery help lists the other commands.")});
     return;
   }
   show_view(way == u"door"_s ? WindowView::Overview : WindowView::Debugger);
   if (way == u"door"_s) {
     if (!session_->execute(u"door open"_s)) return;
-    notices_->tell({.words = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
-                                 .arg(session_->api_endpoints().join(u","_s))});
+    notices_->show_notice({.message = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
+                                          .arg(session_->api_endpoints().join(u","_s))});
   } else {
     shell().type_in_console({});
   }

@@ -12,25 +12,25 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-struct KeyWords {
+struct KeyDescription {
   const char* keys;
-  const char* words;
+  const char* description;
 };
 
 // The shortcuts that are not menu items.
 constexpr std::array kBesideMenus{
-    KeyWords{"Any letter", "start typing a command in the console"},
-    KeyWords{"Enter", "run the selected step, or list the actions of the selected item"},
-    KeyWords{"1 to 9", "select a next step, or a message in the cluster view"},
-    KeyWords{"Arrow keys", "select an item in a panel, or a choice of a lab's question"},
-    KeyWords{"Page Down, Page Up, period",
-             "in the lecture layout: step forward, step back, blank the screen"},
-    KeyWords{"Ctrl+C", "copy the focused panel as text"},
-    KeyWords{"Escape", "stop a running command, leave the console, or close Why?"}};
+    KeyDescription{"Any letter", "start typing a command in the console"},
+    KeyDescription{"Enter", "run the selected step, or list the actions of the selected item"},
+    KeyDescription{"1 to 9", "select a next step, or a message in the cluster view"},
+    KeyDescription{"Arrow keys", "select an item in a panel, or a choice of a lab's question"},
+    KeyDescription{"Page Down, Page Up, period",
+                   "in the lecture layout: step forward, step back, blank the screen"},
+    KeyDescription{"Ctrl+C", "copy the focused panel as text"},
+    KeyDescription{"Escape", "stop a running command, leave the console, or close Why?"}};
 
-QString table_row(const QString& keys, const QString& words) {
+QString table_row(const QString& keys, const QString& description) {
   return u"<tr><td><b>%1</b>&nbsp;&nbsp;</td><td>%2</td></tr>"_s.arg(keys.toHtmlEscaped(),
-                                                                     words.toHtmlEscaped());
+                                                                     description.toHtmlEscaped());
 }
 
 QString table_of(const QString& rows) {
@@ -47,9 +47,10 @@ void MainWindow::show_keys() {
   auto* text = new QTextBrowser(dialog);
   column->addWidget(text);
   QString rows;
-  for (const KeyWords& row : kBesideMenus) rows += table_row(phrase(row.keys), phrase(row.words));
+  for (const KeyDescription& row : kBesideMenus)
+    rows += table_row(phrase(row.keys), phrase(row.description));
   for (const WindowCommand& command : commands_) {
-    if (!command.keys.isEmpty()) rows += table_row(command.keys.join(u", "_s), command.words);
+    if (!command.keys.isEmpty()) rows += table_row(command.keys.join(u", "_s), command.label);
   }
   text->setHtml(table_of(rows));
   dialog->resize(560, 620);

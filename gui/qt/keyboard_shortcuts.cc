@@ -173,7 +173,7 @@ bool MainWindow::on_enter() {
   if (!shows_shell() || focus != shell().next_steps()->view()) return false;
   const QString command = shell().next_steps()->chosen_command();
   if (command.isEmpty()) {
-    notices_->tell({.words = phrase("No step is selected. Click one, or press 1 to 9.")});
+    notices_->show_notice({.message = phrase("No step is selected. Click one, or press 1 to 9.")});
   } else {
     session_->execute(command);
   }

@@ -39,11 +39,11 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kWrongUse = 2;
+constexpr int kUsageError = 2;
 
-int complain(const QString& words) {
-  QTextStream(stderr) << "orrery-gui: " << words << "\n";
-  return kWrongUse;
+int complain(const QString& message) {
+  QTextStream(stderr) << "orrery-gui: " << message << "\n";
+  return kUsageError;
 }
 
 void add_options(QCommandLineParser& parser) {
@@ -167,10 +167,11 @@ int render_lab(const QCommandLineParser& parser, const RenderOrder& order) {
 // Sandboxes the process (no sockets, no child processes) and puts a quota on its folder.
 int open_classroom_client(const QCommandLineParser& parser) {
   bool fine = true;
-  const std::uint64_t room = parser.value(u"disk-quota"_s).toULongLong(&fine);
-  if (!fine || room == 0) return complain(phrase("--disk-quota: expected a number of megabytes"));
+  const std::uint64_t quota_mb = parser.value(u"disk-quota"_s).toULongLong(&fine);
+  if (!fine || quota_mb == 0)
+    return complain(phrase("--disk-quota: expected a number of megabytes"));
   const QString folder = parser.value(u"seat"_s);
-  platform::limit_room(folder.toStdString(), room * 1'000'000);
+  platform::set_disk_quota(folder.toStdString(), quota_mb * 1'000'000);
   if (!platform::stand_alone()) return complain(q(platform::why_not_sandboxed()));
   Session session;
   const Theme theme(Theme::Mode::Light);
@@ -201,7 +202,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   QStringList given = parser.positionalArguments();
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
   // A path on the command line that cannot be opened is a fatal error.
-  if (!given.isEmpty() && !window.open(given)) return complain(window.notices().words());
+  if (!given.isEmpty() && !window.open(given)) return complain(window.notices().text());
   const QString home = q(platform::data_home());
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
   if (order.stop && *order.stop > 0) session.begin_part(*order.stop - 1);
@@ -225,13 +226,13 @@ int complain_of_no_display(const QString& why) {
 }
 
 // Replaces Qt's long message and abort with one line when the display does not answer.
-void say_what_matters(QtMsgType type, const QMessageLogContext&, const QString& words) {
+void say_what_matters(QtMsgType type, const QMessageLogContext&, const QString& message) {
   if (type == QtFatalMsg) {
     std::_Exit(complain_of_no_display(phrase("no display server responds at ") +
                                       qEnvironmentVariable("DISPLAY", u"WAYLAND_DISPLAY"_s)));
   }
   const bool is_before_that = QCoreApplication::startingUp();
-  if (!is_before_that) QTextStream(stderr) << words << "\n";
+  if (!is_before_that) QTextStream(stderr) << message << "\n";
 }
 
 bool wants_no_screen(int argc, char** argv) {
@@ -285,7 +286,7 @@ int main(int argc, char** argv) {
   const bool wants_pictures = parser.isSet(u"pictures"_s);
   if (!wants_pictures && parser.isSet(u"seat"_s)) return open_classroom_client(parser);
   RenderOrder order;
-  if (const QString wrong = read_order(parser, order); !wrong.isEmpty()) return complain(wrong);
+  if (const QString error = read_order(parser, order); !error.isEmpty()) return complain(error);
   if (wants_pictures) return render_lab(parser, order);
   return parser.isSet(u"render"_s) ? render_to_file(order) : open_window(parser, order);
 }

@@ -26,7 +26,7 @@ const LayoutSpec* layout_of(WindowView view) {
 }
 
 // Hidden pages must not contribute to the window's minimum size.
-void give_room_to_current(const QStackedWidget& pages) {
+void give_space_to_current(const QStackedWidget& pages) {
   for (int i = 0; i < pages.count(); ++i) {
     const bool is_seen = i == pages.currentIndex();
     const auto policy = is_seen ? QSizePolicy::Expanding : QSizePolicy::Ignored;
@@ -40,9 +40,9 @@ WindowView view_of(const LayoutSpec& layout) {
   return static_cast<WindowView>(std::ranges::find(kViewNames, layout.name) - kViewNames.begin());
 }
 
-QSize first_window_size(QSize room) {
+QSize first_window_size(QSize screen_size) {
   constexpr QSize kFrame(16, 56);
-  return QSize(1440, 900).boundedTo(room - kFrame);
+  return QSize(1440, 900).boundedTo(screen_size - kFrame);
 }
 
 MainWindow::MainWindow(Session* session, const Theme& theme)
@@ -118,7 +118,7 @@ void MainWindow::connect_tools() {
           &MainWindow::continue_or_pause);
   connect(tools_->granularity(), &QAbstractButton::clicked, this,
           &MainWindow::show_granularity_menu);
-  connect(tools_, &ToolBar::form_wanted, this, &MainWindow::show_form);
+  connect(tools_, &ToolBar::form_requested, this, &MainWindow::show_form);
   connect(tools_->run_to(), &QAbstractButton::clicked, this, &MainWindow::show_goals);
   connect(tools_->views(), &Switch::changed, this,
           [this](int part) { show_view(view_of(layouts()[static_cast<std::size_t>(part)])); });
@@ -136,9 +136,10 @@ void MainWindow::connect_session() {
   connect(session_, &Session::rested, this, &MainWindow::rest);
   connect(session_, &Session::idled, this, [this] {
     if (player_->is_playing()) return;
-    notices_->tell({.words = phrase("The cluster is idle: only heartbeats are being sent.")});
+    notices_->show_notice(
+        {.message = phrase("The cluster is idle: only heartbeats are being sent.")});
   });
-  connect(session_, &Session::look_wanted, this, &MainWindow::look_at);
+  connect(session_, &Session::panel_focus_requested, this, &MainWindow::look_at);
   connect(session_, &Session::drafted, this, &MainWindow::draft);
   connect(session_, &Session::runs_changed, this, &MainWindow::follow_runs);
   shown_run_ = session_->current_run().id;
@@ -194,19 +195,21 @@ WindowShell& MainWindow::shell() {
   views_->addWidget(shell_);
   shell_->restore_layouts(saved_layouts_);
   shell_->set_motion(motion_);
-  connect(shell_, &WindowShell::source_wanted, this, [this] { show_view(WindowView::Source); });
+  connect(shell_, &WindowShell::source_requested, this, [this] { show_view(WindowView::Source); });
   connect(&guide().proof(), &AnswerReveal::changed, this, [this] {
     if (!guide().proof().is_playing()) follow_question();
   });
-  connect(&guide(), &Guide::result_wanted, this, [this] { show_view(WindowView::Result); });
-  connect(&guide(), &Guide::panel_wanted, this, &MainWindow::feature_panel);
-  connect(&guide(), &Guide::layout_wanted, this, [this](const QString& name, const QString& panel) {
-    const auto choice = find_layout(name.toStdString());
-    if (!choice || shell_view_ == WindowView::Lecture) return feature_panel(panel);
-    show_view(view_of(*choice->layout));
-    if (!panel.isEmpty() || shell_view_ == WindowView::Overview) shell().feature_panel(panel);
-  });
-  connect(&guide(), &Guide::line_wanted, this, [this](const QString& place) {
+  connect(&guide(), &Guide::result_requested, this, [this] { show_view(WindowView::Result); });
+  connect(&guide(), &Guide::panel_requested, this, &MainWindow::feature_panel);
+  connect(&guide(), &Guide::layout_requested, this,
+          [this](const QString& name, const QString& panel) {
+            const auto choice = find_layout(name.toStdString());
+            if (!choice || shell_view_ == WindowView::Lecture) return feature_panel(panel);
+            show_view(view_of(*choice->layout));
+            if (!panel.isEmpty() || shell_view_ == WindowView::Overview)
+              shell().feature_panel(panel);
+          });
+  connect(&guide(), &Guide::line_requested, this, [this](const QString& place) {
     show_view(WindowView::Source);
     shell().show_source(place);
   });
@@ -217,9 +220,9 @@ ResultPage& MainWindow::result() {
   if (result_ != nullptr) return *result_;
   result_ = new ResultPage(session_, &theme_, views_);
   views_->addWidget(result_);
-  connect(result_, &ResultPage::cluster_wanted, this, &MainWindow::show_shell);
-  connect(result_, &ResultPage::run_wanted, this, &MainWindow::watch_function);
-  connect(result_, &ResultPage::lab_wanted, this,
+  connect(result_, &ResultPage::cluster_requested, this, &MainWindow::show_shell);
+  connect(result_, &ResultPage::run_requested, this, &MainWindow::watch_function);
+  connect(result_, &ResultPage::lab_requested, this,
           [this](const QString& folder) { open_lab(folder, 0); });
   return *result_;
 }
@@ -236,7 +239,7 @@ DivergencePage& MainWindow::diverged() {
   if (diverged_ != nullptr) return *diverged_;
   diverged_ = new DivergencePage(session_, &theme_, this);
   pages_->addWidget(diverged_);
-  connect(diverged_, &DivergencePage::cluster_wanted, this, &MainWindow::show_shell);
+  connect(diverged_, &DivergencePage::cluster_requested, this, &MainWindow::show_shell);
   return *diverged_;
 }
 
@@ -244,7 +247,7 @@ ReportPage& MainWindow::report() {
   if (report_ != nullptr) return *report_;
   report_ = new ReportPage(session_, &theme_, this);
   pages_->addWidget(report_);
-  connect(report_, &ReportPage::cluster_wanted, this, &MainWindow::show_shell);
+  connect(report_, &ReportPage::cluster_requested, this, &MainWindow::show_shell);
   return *report_;
 }
 
@@ -293,7 +296,7 @@ void MainWindow::show_view(WindowView view) {
   pages_->setCurrentWidget(page_in_view());
   if (view == WindowView::Start) show_record();
   if (view == WindowView::Result) views_->setCurrentWidget(&result());
-  give_room_to_current(*views_);
+  give_space_to_current(*views_);
   refresh_title();
   main_part()->setFocus();
   follow_question();

@@ -51,7 +51,7 @@ inline constexpr std::array kViewNames{"start",  "overview", "storage", "debugge
 
 WindowView view_of(const LayoutSpec& layout);
 // The size of a first window on a screen with this much room. It leaves space for the window's frame.
-QSize first_window_size(QSize room);
+QSize first_window_size(QSize screen_size);
 
 class ReportPage;
 
@@ -72,7 +72,7 @@ class MainWindow : public QMainWindow {
   // Several paths are the data directories of one cluster's members.
   bool open(const QStringList& paths);
   // Reports how the imported members differ.
-  void tell_findings();
+  void report_findings();
   // Opens the form with this id; see gui/scene/actions/forms.h.
   void show_form(const QString& id);
 
@@ -190,7 +190,7 @@ class MainWindow : public QMainWindow {
   // -- progress.cc
   void look_up();
   void rest();
-  bool do_elsewhere(const QString& words, const std::function<Result<void>()>& act);
+  bool do_elsewhere(const QString& description, const std::function<Result<void>()>& act);
   void write_out(const QString& file, const std::string& bytes);
 
   // -- saved_settings.cc

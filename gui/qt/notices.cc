@@ -28,32 +28,32 @@ void MainWindow::place_notices() {
   const int least = std::max(notices_->minimumSizeHint().height(), runs_->sizeHint().height() + 3);
   bar->setMinimumHeight(least);
   const int high = std::max(bar->height(), least);
-  const int room = std::max(0, bar->width() - left);
+  const int available_width = std::max(0, bar->width() - left);
   // In a narrow window the name gives its room to the notices, and an icon opens the list of runs.
   runs_->set_bare(false);
-  runs_->set_words(Icon::None, runs_->text());
-  if (runs_->sizeHint().width() > room / 3) {
+  runs_->set_label(Icon::None, runs_->text());
+  if (runs_->sizeHint().width() > available_width / 3) {
     runs_->set_bare(true);
-    runs_->set_words(Icon::Folder, runs_->text());
+    runs_->set_label(Icon::Folder, runs_->text());
   }
-  const int name = runs_->isHidden() ? 0 : std::min(room, runs_->sizeHint().width() + 8);
+  const int name = runs_->isHidden() ? 0 : std::min(available_width, runs_->sizeHint().width() + 8);
   runs_->setGeometry(bar->width() - name, 1, std::max(0, name - 8), high - 3);
-  notices_->stand_in(bar, QRect(left, 0, room - name, high));
+  notices_->stand_in(bar, QRect(left, 0, available_width - name, high));
 }
 
 void MainWindow::follow_console() {
   rest();
-  notices_->dismiss(Notice::Topic::Trouble);
+  notices_->dismiss(Notice::Topic::Error);
   notices_->dismiss(Notice::Topic::Hint);
   if (watched_run_ != session_->runs()) notices_->dismiss(Notice::Topic::Watched);
   // In the shell, the console shows the error.
-  if (!session_->complaint().isEmpty() && !shows_shell()) {
-    notices_->tell({.topic = Notice::Topic::Trouble, .words = session_->complaint()});
+  if (!session_->error_message().isEmpty() && !shows_shell()) {
+    notices_->show_notice({.topic = Notice::Topic::Error, .message = session_->error_message()});
   } else if (session_->has_just_branched()) {
-    notices_->tell({.topic = Notice::Topic::Hint,
-                    .words = session_->console().back().text,
-                    .act = phrase("Undo"),
-                    .on_act = [this] { session_->undo(); }});
+    notices_->show_notice({.topic = Notice::Topic::Hint,
+                           .message = session_->console().back().text,
+                           .act = phrase("Undo"),
+                           .on_act = [this] { session_->undo(); }});
   }
 }
 
@@ -61,9 +61,9 @@ void MainWindow::follow_callers() {
   const bool waits = !player_->is_playing() && !session_->api_endpoints().isEmpty() &&
                      external_client_waits(session_->world());
   if (!waits) return notices_->dismiss(Notice::Topic::Waiting);
-  notices_->tell(
+  notices_->show_notice(
       {.topic = Notice::Topic::Waiting,
-       .words =
+       .message =
            phrase("etcdctl is waiting for a response. Press Play, or step through the request."),
        .act = phrase("Play"),
        .on_act = [this] { player_->toggle(); }});

@@ -38,7 +38,7 @@ void MainWindow::refresh_title() {
   QString label =
       run_label(run, fontMetrics().elidedText(q(run.name), Qt::ElideMiddle, kRunNameWidth));
   if (count > 1) label += phrase(" (%1 runs open)").arg(count);
-  if (label != runs_->text()) runs_->set_words(Icon::None, label);
+  if (label != runs_->text()) runs_->set_label(Icon::None, label);
   runs_->setVisible(has_run);
   place_notices();
 }
@@ -51,10 +51,10 @@ void MainWindow::follow_runs() {
   const auto before = std::ranges::find(runs, left, &OpenRun::id);
   if (left != shown_run_) notices_->dismiss(Notice::Topic::Beside);
   if (is_new && left != shown_run_ && before != runs.end() && before->is_edited) {
-    notices_->tell({.topic = Notice::Topic::Beside,
-                    .words = phrase("%1 is still open.").arg(q(before->name)),
-                    .act = phrase("Go back to it"),
-                    .on_act = [this, left] { show_run(left); }});
+    notices_->show_notice({.topic = Notice::Topic::Beside,
+                           .message = phrase("%1 is still open.").arg(q(before->name)),
+                           .act = phrase("Go back to it"),
+                           .on_act = [this, left] { show_run(left); }});
   }
   refresh_title();
 }

@@ -20,13 +20,14 @@ constexpr int kSoon = 300;  // milliseconds before progress is shown
 void MainWindow::look_up() {
   if (!busy_since_.isValid()) busy_since_.start();
   if (busy_since_.elapsed() > kSoon) {
-    const QString work = session_->work_words();
-    notices_->tell({.topic = Notice::Topic::Busy,
-                    .words = work.isEmpty() ? phrase("Still running: the virtual time is %1.")
-                                                  .arg(q(time_words(session_->world().now())))
-                                            : work,
-                    .act = phrase("Stop (Escape)"),
-                    .on_act = [this] { session_->stop(); }});
+    const QString work = session_->work_description();
+    notices_->show_notice({.topic = Notice::Topic::Busy,
+                           .message = work.isEmpty()
+                                          ? phrase("Still running: the virtual time is %1.")
+                                                .arg(q(time_text(session_->world().now())))
+                                          : work,
+                           .act = phrase("Stop (Escape)"),
+                           .on_act = [this] { session_->stop(); }});
   }
   QCoreApplication::processEvents();
 }
@@ -38,10 +39,11 @@ void MainWindow::rest() {
 
 // Runs `act` on another thread, for work such as a slow disk write that touches no world and cannot be split up.
 // Returns true on success.
-bool MainWindow::do_elsewhere(const QString& words, const std::function<Result<void>()>& act) {
+bool MainWindow::do_elsewhere(const QString& description,
+                              const std::function<Result<void>()>& act) {
   if (session_->is_busy()) return false;
   Result<void> done;
-  session_->work(words, [&](const ProgressCallback& progress_callback) {
+  session_->work(description, [&](const ProgressCallback& progress_callback) {
     std::atomic<bool> is_over = false;
     const std::jthread worker([&] {
       done = act();

@@ -46,9 +46,9 @@ void play_scenario(Session& session, const RenderOrder& order) {
 
 namespace {
 
-void select(Session& session, const QString& words) {
-  if (!words.startsWith(QLatin1Char('n'))) return;
-  session.select({.kind = Ref::Kind::Member, .member = words.mid(1).toUInt()});
+void select(Session& session, const QString& selector) {
+  if (!selector.startsWith(QLatin1Char('n'))) return;
+  session.select({.kind = Ref::Kind::Member, .member = selector.mid(1).toUInt()});
 }
 
 void settle_events() {
@@ -124,14 +124,14 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     window.resize(order.size);
     window.show();
     if (!window.open(order.scenario)) {
-      return fail(Errc::InvalidArgument, window.notices().words().toStdString());
+      return fail(Errc::InvalidArgument, window.notices().text().toStdString());
     }
     settle_events();
     take(window);
     return {};
   }
   if (order.panel.isEmpty()) {
-    window.tell_findings();
+    window.report_findings();
     show(window, order);
     take(window);
     return {};

@@ -23,10 +23,10 @@ using Menu = WindowCommand::Menu;
 const QString continue_command_text = u"continue within 10s"_s;
 
 // Shortens a menu label at a word boundary.
-QString cut_short(const QString& words) {
+QString cut_short(const QString& text) {
   constexpr qsizetype kLongest = 60;
-  if (words.size() <= kLongest) return words;
-  const QString kept = words.left(words.lastIndexOf(u' ', kLongest));
+  if (text.size() <= kLongest) return text;
+  const QString kept = text.left(text.lastIndexOf(u' ', kLongest));
   return kept + u"\u2026"_s;
 }
 
@@ -54,7 +54,7 @@ void MainWindow::make_goals() {
   goals_->addAction(phrase("the next event marked on the timeline"), this,
                     [this] { session_->step_to(narration::Rank::Landmark); });
   for (const scene::RunUntilTarget& goal : scene::goals()) {
-    goals_->addAction(phrase(goal.words), this, [this, &goal] {
+    goals_->addAction(phrase(goal.label), this, [this, &goal] {
       session_->execute(q(goal.line(session_->world(), session_->shown_member())));
     });
     if (goal.ends_group) goals_->addSeparator();
@@ -85,15 +85,15 @@ void MainWindow::add_every_command(QMenu* menu) {
       }
     };
     // An ampersand is no mnemonic.
-    const QString words = q(row.name) + u'\t' + cut_short(help);
-    group->addAction(QString(words).replace(u'&', u"&&"_s), this, act)->setToolTip(help);
+    const QString text = q(row.name) + u'\t' + cut_short(help);
+    group->addAction(QString(text).replace(u'&', u"&&"_s), this, act)->setToolTip(help);
   }
 }
 
 void MainWindow::add_run_commands() {
   const MenuPart run{commands_, Menu::Run};
-  const auto line = [&](const char* words, const QStringList& keys, const QString& text) {
-    run.add(words, keys, [this, text] { session_->execute(text); });
+  const auto line = [&](const char* label, const QStringList& keys, const QString& text) {
+    run.add(label, keys, [this, text] { session_->execute(text); });
   };
   run.add("Continue", {u"F5"_s, u"F8"_s}, [this] { continue_or_pause(); });
   run.add("Reverse continue", {u"Shift+F5"_s, u"Shift+F8"_s},
@@ -163,10 +163,10 @@ void MainWindow::add_client_commands() {
 
 void MainWindow::add_lab_commands() {
   const MenuPart run{commands_, Menu::Run};
-  const auto act = [&](const char* words, const char* key, const std::function<void()>& what) {
-    run.add(words, {q(key)}, [this, what] {
+  const auto act = [&](const char* label, const char* key, const std::function<void()>& what) {
+    run.add(label, {q(key)}, [this, what] {
       if (session_->lab().is_open()) return what();
-      notices_->tell({.words = phrase("No lab is open. File > Start page lists them.")});
+      notices_->show_notice({.message = phrase("No lab is open. File > Start page lists them.")});
     });
   };
   act("Continue the lab", "Ctrl+Return", [this] {

@@ -19,7 +19,7 @@ namespace {
 QVariantMap parts_done_by_lab() {
   QVariantMap out;
   for (const course::Lab& lab : course::all_labs()) {
-    const auto record = course::LabRecord::open(course::usual_record(), lab.record_name());
+    const auto record = course::LabRecord::open(course::default_record_path(), lab.record_name());
     if (!record || record->is_empty()) continue;
     const auto progress = course::LabProgress::open(lab.folder);
     if (!progress) continue;
@@ -78,7 +78,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
 
 void MainWindow::note_lab() {
   const OpenLab& lab = session_->lab();
-  if (!lab.has_points || lab.told == 0) return;
+  if (!lab.has_points || lab.text_counter == 0) return;
   last_lab_ = lab.title;
   last_part_ = lab.is_over() ? lab.done.size() : lab.part();
   const auto done = static_cast<qulonglong>(std::ranges::count(lab.done, true));

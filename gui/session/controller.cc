@@ -41,14 +41,14 @@ bool Controller::execute(std::string_view line) {
   checks_.reset();  // `always` adds an invariant without changing the world
   if (current_ == run_before && stand() != before) undo_stack_.push_back(before);
   notify(Change::Console);
-  if (const auto wish = std::exchange(wish_, {})) guide(*wish);
+  if (const auto guidance = std::exchange(pending_guidance_, {})) guide(*guidance);
   return done;
 }
 
 bool Controller::perform(const std::string& line) {
   const Place before = place();
   const std::size_t branches = timeline().branches().size();
-  complaint_.clear();
+  error_message_.clear();
   const auto command = parse_typed(line);
   if (!command) {
     complain(command.error());
@@ -57,8 +57,9 @@ bool Controller::perform(const std::string& line) {
   if (const auto taken = take_lab_input(*command)) return *taken;
   if (lab_.task) note_place();
   script::Outcome outcome = run(*command, line);
-  if (const auto* wish = get_if<script::Guidance>(&outcome.demand)) wish_ = *wish;
-  if (lab_.task && !wish_) note_operation(*command);
+  if (const auto* guidance = get_if<script::Guidance>(&outcome.demand))
+    pending_guidance_ = *guidance;
+  if (lab_.task && !pending_guidance_) note_operation(*command);
   const bool is_new_run = separate_replaced(*command);
   serve_demand(*command, outcome);
   show(outcome);
@@ -88,8 +89,8 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
 }
 
 void Controller::serve_demand(const script::Command& command, script::Outcome& outcome) {
-  if (const auto* wish = get_if<script::Listen>(&outcome.demand)) {
-    const auto done = listen(*wish, run_->interpreter());
+  if (const auto* request = get_if<script::Listen>(&outcome.demand)) {
+    const auto done = listen(*request, run_->interpreter());
     if (done) outcome.add(script::Piece::Kind::Output, *done + "\n");
     if (!done) outcome.error = done.error();
   }
@@ -111,9 +112,9 @@ void Controller::serve_clients() {
   if (!lines.empty()) notify(Change::Console);
 }
 
-void Controller::say(LineKind kind, const std::string& words) {
+void Controller::say(LineKind kind, const std::string& description) {
   ++printed_;
-  print(kind, words);
+  print(kind, description);
 }
 
 void Controller::show(const script::Outcome& outcome) {
@@ -124,13 +125,13 @@ void Controller::show(const script::Outcome& outcome) {
 }
 
 void Controller::complain(const Error& error) {
-  complaint_ = complaint_of(error);
-  say(LineKind::Error, complaint_);
+  error_message_ = error_message_of(error);
+  say(LineKind::Error, error_message_);
 }
 
 // No command was run, so nothing is printed.
-bool Controller::refuse(std::string words) {
-  complaint_ = std::move(words);
+bool Controller::refuse(std::string description) {
+  error_message_ = std::move(description);
   notify(Change::Console);
   return false;
 }
@@ -189,9 +190,9 @@ void Controller::moved(const Place& before) {
                                    ? scene::StepMark()
                                    : scene::mark_of(timeline().action_before(now.position));
   const bool is_hit = last.kind == scene::StepKind::Fault && last.owner != 0;
-  follower_.follow(pinned_ ? before.world : base_, world(), is_hit ? last.owner : usual_member());
+  follower_.follow(pinned_ ? before.world : base_, world(), is_hit ? last.owner : default_member());
   forget_derived();
-  if (const std::size_t headline = told().position; headline != 0 && !is_hit) {
+  if (const std::size_t headline = cursor_narration().position; headline != 0 && !is_hit) {
     follower_.follow_action(timeline().action_before(headline));
   }
   drop_stale_selection();
@@ -227,7 +228,7 @@ void Controller::drop_stale_selection() {
 
 void Controller::forget_derived() {
   tells_exact_step_ = false;
-  told_.reset();
+  cursor_narration_.reset();
   checks_.reset();
 }
 
@@ -287,7 +288,7 @@ void Controller::show_selected(const scene::Ref& ref) {
 void Controller::set_detail(scene::StepGranularity detail) {
   if (detail_ == detail) return;
   detail_ = detail;
-  told_.reset();
+  cursor_narration_.reset();
   notify(Change::Cursor);
 }
 
@@ -303,7 +304,7 @@ void Controller::unpin_base() {
   notify(Change::Cursor);
 }
 
-const std::vector<scene::CheckLight>& Controller::checks() const {
+const std::vector<scene::CheckStatus>& Controller::checks() const {
   if (checks_) return *checks_;
   checks_ = scene::lights_of(run_->interpreter(), hashes_);
   return *checks_;
@@ -314,15 +315,15 @@ std::uint32_t Controller::chosen_member() const {
 }
 
 std::uint32_t Controller::shown_member() const {
-  return chosen_member() != 0 ? chosen_member() : usual_member();
+  return chosen_member() != 0 ? chosen_member() : default_member();
 }
 
 std::uint32_t Controller::member_for(scene::MemberTopic topic, const scene::Ref& selected,
                                      std::uint32_t pinned) const {
-  return follower_.member_for(topic, world(), {usual_member(), pinned, selected});
+  return follower_.member_for(topic, world(), {default_member(), pinned, selected});
 }
 
-std::uint32_t Controller::usual_member() const {
+std::uint32_t Controller::default_member() const {
   std::uint32_t shown = 1;
   int best = 0;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {

@@ -106,16 +106,16 @@ class Controller : public scene::RunFacts {
   // For a front end that stores the text itself, and then calls note_saved().
   Result<std::string> saved_text();
   void note_saved(const std::string& file);
-  // For autosave: records up to `most_steps` more steps of a run, and returns its text once it has caught up. The text
+  // For autosave: records up to `max_steps` more steps of a run, and returns its text once it has caught up. The text
   // is empty if the run is too large or was closed.
-  std::optional<std::string> draft(RunId id, std::size_t most_steps);
+  std::optional<std::string> draft(RunId id, std::size_t max_steps);
 
   // -- Labs
   // Advances to the next text, question or task. Returns false if the lab is over or waits for an answer.
   bool continue_lab();
   void answer_lab(std::uint32_t choice);
   // Answers a question that has no choices.
-  void answer_lab_in_words(std::string_view words);
+  void answer_lab_with_text(std::string_view answer);
   // Shows the task's next hint. Fails if there is none.
   bool show_hint();
   // Starts any part from its beginning; the best attempt counts. If `missing` is given, the lab visits only
@@ -142,9 +142,10 @@ class Controller : public scene::RunFacts {
   // -- Long work
   bool is_busy() const { return busy_; }
   // Runs long work that is not a command. `act` should report its progress often. requires: !is_busy()
-  void work(std::string words, const std::function<void(ProgressCallback progress_callback)>& act);
+  void work(std::string description,
+            const std::function<void(ProgressCallback progress_callback)>& act);
   // Describes the work and its progress; empty during a command.
-  std::string work_words() const;
+  std::string work_description() const;
   // Ends the running command before its next step.
   void stop() { stops_ = busy_; }
 
@@ -161,7 +162,7 @@ class Controller : public scene::RunFacts {
   CursorPosition stand() const { return stand_of(timeline()); }
   const scene::Ref& selected() const { return selected_; }
   // Why the last action failed; empty if it succeeded.
-  const std::string& complaint() const { return complaint_; }
+  const std::string& error_message() const { return error_message_; }
   // One sentence on what was found in the data directories or the fuzzer's run that is open; otherwise empty.
   const std::string& findings() const { return findings_; }
   // The report of etcd's robustness tests that the run was opened from, or null.
@@ -185,11 +186,11 @@ class Controller : public scene::RunFacts {
   scene::HiddenFaults hidden_faults() const;
   // The item's menu, without the actions that the lab's task forbids.
   scene::Choices choices_for(const scene::Ref& item) const;
-  const CursorNarration& told() const;
+  const CursorNarration& cursor_narration() const;
   std::vector<SmallerStep> smaller_steps() const;
   // Covers the current branch. After a long command it catches up in deferred slices.
   const narration::BranchSummary& branch_summary() const override { return branch_summary_; }
-  const std::vector<scene::CheckLight>& checks() const override;
+  const std::vector<scene::CheckStatus>& checks() const override;
   const scene::StepIndex& steps() const { return steps_; }
   // The member that was last selected, directly or through one of its items; 0 if none.
   std::uint32_t chosen_member() const;
@@ -242,7 +243,7 @@ class Controller : public scene::RunFacts {
   explicit Controller(Policy policy);
 
   // -- What a front end supplies
-  virtual void print(LineKind kind, const std::string& words) = 0;
+  virtual void print(LineKind kind, const std::string& description) = 0;
   virtual void notify(Change change) = 0;
   // Runs `task` once the current action has returned.
   virtual void defer(std::function<void()> task) = 0;
@@ -271,7 +272,7 @@ class Controller : public scene::RunFacts {
   struct Place {
     sim::World world;
     std::size_t position = 0;
-    sim::BranchNo branch = 0;
+    sim::BranchId branch = 0;
     std::size_t length = 0;
   };
 
@@ -279,10 +280,10 @@ class Controller : public scene::RunFacts {
   bool perform(const std::string& line);
   script::Outcome run(const script::Command& command, const std::string& line);
   void serve_demand(const script::Command& command, script::Outcome& outcome);
-  void say(LineKind kind, const std::string& words);
+  void say(LineKind kind, const std::string& description);
   void show(const script::Outcome& outcome);
   void complain(const Error& error);
-  bool refuse(std::string words);
+  bool refuse(std::string description);
   Place place() const;
   void moved(const Place& before);
   bool forget_old_timeline();
@@ -291,7 +292,7 @@ class Controller : public scene::RunFacts {
   void drop_stale_selection();
   void announce_branch();
   void show_selected(const scene::Ref& ref);
-  std::uint32_t usual_member() const;
+  std::uint32_t default_member() const;
 
   // -- controller_time.cc
   void follow_story();
@@ -331,8 +332,8 @@ class Controller : public scene::RunFacts {
   void forget_saved();
 
   // -- controller_lab.cc
-  bool tell_on(std::optional<std::size_t> part);
-  bool tell_next();
+  bool play_lab_until(std::optional<std::size_t> part);
+  bool play_next_scene();
   bool stop_telling(const Error& why);
   bool show_scene(const course::LabScene& scene);
   bool turn_page();
@@ -340,17 +341,17 @@ class Controller : public scene::RunFacts {
   void leave_behind();
   void arrive(const Place& before);
   void hand_over();
-  void guide(script::Guidance wish);
+  void guide(script::Guidance guidance);
   void check_task_later();
   void check_task();
   void note_done();
 
   // -- controller_lab_input.cc
   std::optional<bool> take_lab_input(const script::Command& command);
-  bool take_answer(std::string words);
+  bool take_answer(std::string description);
   void put_question(const script::Ask& ask);
-  void set_answer(const std::string& words);
-  void note_answer(const std::string& words);
+  void set_answer(const std::string& description);
+  void note_answer(const std::string& description);
   void offer_hints();
 
   // -- controller_record.cc
@@ -381,7 +382,7 @@ class Controller : public scene::RunFacts {
   std::uint64_t printed_ = 0;  // the number of lines printed
   std::uint64_t played_ = 0;   // new steps that Play has not echoed yet
   std::string findings_;
-  std::string complaint_;
+  std::string error_message_;
   bool branched_ = false;
   bool starts_over_ = false;  // a part was restarted, so the next new branch is not announced
   scene::StepGranularity detail_ = scene::StepGranularity::Engineer;
@@ -396,7 +397,8 @@ class Controller : public scene::RunFacts {
   LabState lab_;
   bool keeps_records_ = false;
   bool is_task_check_due_ = false;
-  std::optional<script::Guidance> wish_;  // what the line being executed asks of the lab
+  std::optional<script::Guidance>
+      pending_guidance_;  // what the line being executed asks of the lab
 
   bool busy_ = false;
   bool stops_ = false;
@@ -409,8 +411,8 @@ class Controller : public scene::RunFacts {
   bool is_slice_skipped_ = false;  // one was due during long work, and follows it
   // Narrate the step at the cursor even if it is minor; cleared when the cursor moves.
   bool tells_exact_step_ = false;
-  mutable std::optional<CursorNarration> told_;
-  mutable std::optional<std::vector<scene::CheckLight>> checks_;
+  mutable std::optional<CursorNarration> cursor_narration_;
+  mutable std::optional<std::vector<scene::CheckStatus>> checks_;
   mutable scene::HashCache hashes_;
   mutable scene::Sampler sampler_;
   mutable scene::RequestFacts requests_;

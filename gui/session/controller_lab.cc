@@ -33,7 +33,7 @@ bool Controller::continue_lab() {
     // A question below the task may send the student back in time, and answering it must leave them there.
     const bool is_exploring = lab_.question && !lab_.given.empty();
     const CursorPosition left = stand();
-    tell_on({});
+    play_lab_until({});
     if (is_exploring && lab_.task && left.branch == stand().branch && left.position < position())
       jump(left.position);
     return true;
@@ -41,7 +41,7 @@ bool Controller::continue_lab() {
   if (const auto next = lab_.next_part()) return begin_part(*next, lab_.missing);
   keep_record();
   lab_.over = true;
-  ++lab_.told;
+  ++lab_.text_counter;
   notify(Change::Lab);
   return true;
 }
@@ -50,39 +50,39 @@ bool Controller::begin_part(std::size_t part, std::vector<std::size_t> missing) 
   if (busy_ || !lesson_ || part >= lesson_->course.parts().size()) return false;
   keep_record();
   lab_.missing = std::move(missing);
-  return tell_on(part);
+  return play_lab_until(part);
 }
 
 // Plays the script up to its next text, question or task. With `part`, it first plays all that precedes that part.
-bool Controller::tell_on(std::optional<std::size_t> part) {
+bool Controller::play_lab_until(std::optional<std::size_t> part) {
   const Place before = place();
-  const std::size_t told_in = lab_.at;
+  const std::size_t part_before = lab_.at;
   leave_behind();
   // Only playing on extends the timeline. A task may have branches from before `again`, and an earlier part has fewer
   // steps.
-  if (lab_.task || (part && *part <= lab_.at && lab_.told > 0)) {
+  if (lab_.task || (part && *part <= lab_.at && lab_.text_counter > 0)) {
     undo_stack_.clear();
     is_another_run_ = true;
   }
-  complaint_.clear();
+  error_message_.clear();
   lesson_->owes_verdict = !part && lab_.answer;
   lab_.question.reset();
   lab_.answer.reset();
   become_busy();
   bool goes_on = !part || enter_part(*part);
-  while (goes_on) goes_on = tell_next();
+  while (goes_on) goes_on = play_next_scene();
   become_idle();
-  const bool opens_lab = lab_.told == 0;
-  ++lab_.told;
+  const bool opens_lab = lab_.text_counter == 0;
+  ++lab_.text_counter;
   arrive(before);
   // The commands that set up a part are not news to the student. Later parts get this from their new timeline.
   if (opens_lab && !pinned_) unpin_base();
-  if (part || lab_.at != told_in) select({});
+  if (part || lab_.at != part_before) select({});
   return true;
 }
 
 // Returns false when the lab waits for the student.
-bool Controller::tell_next() {
+bool Controller::play_next_scene() {
   const auto scene = lesson_->course.next_scene();
   if (!scene) return stop_telling(scene.error());
   const bool goes_on = *scene ? show_scene(**scene) : turn_page();
@@ -95,8 +95,8 @@ bool Controller::tell_next() {
 
 bool Controller::stop_telling(const Error& why) {
   say(LineKind::Error, why.detail);
-  complaint_ = why.detail;
-  lab_.said = "The scenario stopped; the console shows the reason.";
+  error_message_ = why.detail;
+  lab_.narration_text = "The scenario stopped; the console shows the reason.";
   lab_.over = lesson_->stepping == Stepping::Script;
   lesson_->is_part_over = true;
   return false;
@@ -108,8 +108,8 @@ bool Controller::show_scene(const course::LabScene& scene) {
     return false;
   }
   if (holds_alternative<script::Say>(scene.command.body)) {
-    lab_.said = trimmed(words_said(scene.outcome));
-    if (!lesson_->plays_way) lesson_->told.push_back(lab_.said);
+    lab_.narration_text = trimmed(outcome_text(scene.outcome));
+    if (!lesson_->plays_way) lesson_->narration_lines.push_back(lab_.narration_text);
     // The passage before a goal stays beside it, so pausing here would show it twice.
     return lesson_->stepping == Stepping::Reader && lesson_->course.has_hints() &&
            lesson_->course.is_task_next();
@@ -137,7 +137,7 @@ bool Controller::turn_page() {
     return true;
   }
   if (lab_.shows_way)
-    lab_.said = "That was one possible solution. Start the part again to do it yourself.";
+    lab_.narration_text = "That was one possible solution. Start the part again to do it yourself.";
   if (course::is_part_done(at.course.parts()[lab_.at], at.attempts_at(lab_.at)))
     lab_.done[lab_.at] = true;
   // The verdict on an answer belongs beside the cluster that it is about.
@@ -157,7 +157,7 @@ bool Controller::enter_part(std::size_t part) {
   lab_.task.reset();
   lab_.shows_way = false;
   lab_.over = false;
-  lab_.said.clear();
+  lab_.narration_text.clear();
   lab_.given.clear();
   lab_.hints.clear();
   lab_.hint_count = 0;
@@ -169,9 +169,9 @@ bool Controller::enter_part(std::size_t part) {
   lesson_->has_operations = false;
   lesson_->has_answered = false;
   lesson_->was_shown = false;
-  lesson_->told.clear();
+  lesson_->narration_lines.clear();
   lesson_->earlier.clear();
-  lesson_->asked.clear();
+  lesson_->questions.clear();
   lesson_->repeated.clear();
   lesson_->record.begin(part, lesson_->course.worlds(), lesson_->course.edition());
   return true;
@@ -215,8 +215,10 @@ void Controller::hand_over() {
   if (costs) lab_.task->worth = course::task_worth(lesson_->course);
   lab_.task->conditions = lesson_->course.checklist();
   // A lab without hints was written to be read whole during its task.
-  lab_.earlier = lesson_->course.has_hints() ? lesson_->told : std::vector<std::string>();
-  lab_.said = lab_.earlier.empty() ? joined_lines(lesson_->told) : lab_.earlier.back();
+  lab_.earlier =
+      lesson_->course.has_hints() ? lesson_->narration_lines : std::vector<std::string>();
+  lab_.narration_text =
+      lab_.earlier.empty() ? joined_lines(lesson_->narration_lines) : lab_.earlier.back();
   if (!lab_.earlier.empty()) lab_.earlier.pop_back();
   lab_.shows_way = false;
   lesson_->plays_way = false;
@@ -229,7 +231,7 @@ void Controller::hand_over() {
 bool Controller::begin_task_again() {
   if (busy_ || !lesson_ || (!lab_.task && !lab_.shows_way)) return false;
   const Place before = place();
-  complaint_.clear();
+  error_message_.clear();
   note_place();
   lesson_->record.add("again");
   keep_lab_work(*run_);
@@ -256,9 +258,9 @@ bool Controller::show_way() {
   lesson_->was_shown = true;
   lab_.task.reset();
   lab_.shows_way = true;
-  lab_.said.clear();
+  lab_.narration_text.clear();
   is_another_run_ = true;
-  return tell_on({});
+  return play_lab_until({});
 }
 
 bool Controller::return_to_done() {
@@ -269,10 +271,10 @@ bool Controller::return_to_done() {
 }
 
 // Handles `again`, `show me` and `continue` typed in the console.
-void Controller::guide(script::Guidance wish) {
-  if (wish == script::Guidance::Again) {
+void Controller::guide(script::Guidance guidance) {
+  if (guidance == script::Guidance::Again) {
     begin_task_again();
-  } else if (wish == script::Guidance::ShowMe) {
+  } else if (guidance == script::Guidance::ShowMe) {
     show_way();
   } else {
     continue_lab();
@@ -300,7 +302,7 @@ void Controller::check_task() {
     now.state = TaskState::State::Done;
     now.done_at = stand();
     now.is_left = false;
-    now.closing = joined_lines(course.closing_words());
+    now.closing = joined_lines(course.closing_text());
   } else {
     now.state = now.done_at.branch.empty() ? TaskState::State::Open : TaskState::State::Undone;
     now.closing.clear();

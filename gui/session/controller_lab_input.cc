@@ -43,12 +43,12 @@ void Controller::put_question(const script::Ask& ask) {
   lab_.question = ask;
   lab_.malformed.clear();
   lab_.question_points =
-      course::question_worth(at.course.parts()[lab_.at], at.asked.size(), ask.points);
-  ++lab_.asked;
+      course::question_worth(at.course.parts()[lab_.at], at.questions.size(), ask.points);
+  ++lab_.question_count;
   if (at.stepping != Stepping::Reader || at.plays_way) return;
-  at.asked.push_back(ask);
+  at.questions.push_back(ask);
   if (!at.course.keeps_first_answers()) return;
-  const auto first = course::first_answer(at.asked, at.attempts_at(lab_.at));
+  const auto first = course::first_answer(at.questions, at.attempts_at(lab_.at));
   if (!first) return;
   say(LineKind::Note, "You have answered this question before, and your first answer counts.");
   set_answer(*first);
@@ -57,25 +57,26 @@ void Controller::put_question(const script::Ask& ask) {
 }
 
 // requires: the words are a well-formed answer to the open question, or kNoAnswer
-void Controller::set_answer(const std::string& words) {
+void Controller::set_answer(const std::string& description) {
   const script::Ask& ask = *lab_.question;
-  const bool is_typed = !ask.sought.empty() && words != course::kNoAnswer;
-  lab_.answer = is_typed ? 1 : script::choice_of(ask, words);
-  lab_.typed = is_typed ? words : "";
+  const bool is_typed = !ask.query.empty() && description != course::kNoAnswer;
+  lab_.answer = is_typed ? 1 : script::choice_of(ask, description);
+  lab_.typed = is_typed ? description : "";
   lesson_->has_answered = true;
   lab_.malformed.clear();
-  if (script::is_right(ask, words)) ++lab_.right;
+  if (script::is_right(ask, description)) ++lab_.right;
 }
 
 // A malformed answer leaves the question open.
-bool Controller::take_answer(std::string words) {
+bool Controller::take_answer(std::string description) {
   // The Qt application labels the choices with letters.
-  if (lab_.question->sought.empty() && words.size() == 1 && script::is_letter(words.front())) {
-    words = std::to_string(script::lower_case(words.front()) - 'a' + 1);
+  if (lab_.question->query.empty() && description.size() == 1 &&
+      script::is_letter(description.front())) {
+    description = std::to_string(script::lower_case(description.front()) - 'a' + 1);
   }
-  const auto form = course::check_answer_form(*lab_.question, words);
+  const auto form = course::check_answer_form(*lab_.question, description);
   if (form) {
-    note_answer(words);
+    note_answer(description);
   } else {
     lab_.malformed = form.error().detail;
     notify(Change::Lab);
@@ -88,16 +89,17 @@ void Controller::answer_lab(std::uint32_t choice) {
   note_answer(choice == 0 ? std::string(course::kNoAnswer) : std::to_string(choice));
 }
 
-void Controller::answer_lab_in_words(std::string_view words) {
-  if (lab_.waits_for_answer() && !trimmed(words).empty()) take_answer(std::string(trimmed(words)));
+void Controller::answer_lab_with_text(std::string_view answer) {
+  if (lab_.waits_for_answer() && !trimmed(answer).empty())
+    take_answer(std::string(trimmed(answer)));
 }
 
-void Controller::note_answer(const std::string& words) {
-  set_answer(words);
+void Controller::note_answer(const std::string& description) {
+  set_answer(description);
   if (lesson_->stepping == Stepping::Reader && !lab_.shows_way) {
     note_pending();
-    lesson_->record.add(course::answer_line(*lab_.question, words));
-    if (lesson_->course.parts()[lab_.at].asks) lesson_->course.answer(words);
+    lesson_->record.add(course::answer_line(*lab_.question, description));
+    if (lesson_->course.parts()[lab_.at].asks) lesson_->course.answer(description);
     if (lesson_->course.keeps_first_answers()) keep_record();
   }
   notify(Change::Lab);
@@ -109,13 +111,13 @@ void Controller::note_answer(const std::string& words) {
 void Controller::offer_hints() {
   lab_.hints = lesson_->course.hints();
   lab_.hint_count = lab_.hints.size();
-  std::size_t asked_for = 0;
+  std::size_t requested = 0;
   const course::PartRecord record = lesson_->attempts_at(lab_.at);
   for (const course::Attempt& one : record.attempts) {
     for (const script::Command& line : one.commands)
-      asked_for += course::is_command(line.body, {"hint"}) ? 1U : 0U;
+      requested += course::is_command(line.body, {"hint"}) ? 1U : 0U;
   }
-  lab_.hints.resize(std::min(asked_for, lab_.hint_count));
+  lab_.hints.resize(std::min(requested, lab_.hint_count));
 }
 
 bool Controller::show_hint() {

@@ -85,14 +85,14 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   lesson->course.grant_script(capabilities().for_opened_file());
   const bool is_script = lab->source.ends_with(".crank");
   lesson->stepping = is_script ? Stepping::Script : stepping;
-  std::string trouble;
+  std::string error;
   // The lab that is open now may write the record that is read here.
   keep_record();
   if (lesson->stepping == Stepping::Reader && keeps_records_ && record_file.empty()) {
-    std::string told;
-    auto record = course::LabRecord::open_usual(lab->record_name(), told);
+    std::string notice;
+    auto record = course::LabRecord::open_default(lab->record_name(), notice);
     if (record) lesson->record = std::move(*record);
-    trouble = record ? told : record.error().detail;
+    error = record ? notice : record.error().detail;
   }
   const auto begun = lesson->course.approach(0);
   if (!begun) return begun;
@@ -106,7 +106,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
          .saved = std::move(version),
          .lesson = std::move(lesson),
          .lab = std::move(*lab)});
-  if (!trouble.empty()) say(LineKind::Error, trouble);
+  if (!error.empty()) say(LineKind::Error, error);
   return {};
 }
 
@@ -125,10 +125,10 @@ tl::unexpected<Error> Controller::still_busy() {
   return fail(Errc::InvalidState, "a command is still running; Escape stops it");
 }
 
-void Controller::work(std::string words,
+void Controller::work(std::string description,
                       const std::function<void(ProgressCallback progress_callback)>& act) {
   become_busy();
-  work_ = std::move(words);
+  work_ = std::move(description);
   percent_done_ = 0;
   act(progress_callback());
   become_idle();
@@ -157,7 +157,7 @@ void Controller::index_new_steps() {
   if (timelines_ == interpreter().timelines()) steps_.update(timeline());
 }
 
-std::string Controller::work_words() const {
+std::string Controller::work_description() const {
   if (percent_done_ == 0 || work_.empty()) return work_;
   return text("{} {} % done.", work_, percent_done_);
 }
@@ -248,7 +248,7 @@ LabBookmark Controller::bookmark() const {
   if (!lab_.has_points) return {};
   return {.title = lab_.title,
           .part = lab_.at,
-          .was_told = lab_.told > 0,
+          .had_started = lab_.text_counter > 0,
           .has_acted = lab_.task && lesson_->has_acts(),
           .done = lab_.done};
 }
@@ -256,7 +256,7 @@ LabBookmark Controller::bookmark() const {
 Result<void> Controller::return_to(const LabBookmark& left, const std::string& record_file) {
   const auto opened = open_lab(left.title, Stepping::Reader, record_file);
   if (!opened) return opened;
-  if (left.part >= lab_.done.size() || !left.was_told) return {};
+  if (left.part >= lab_.done.size() || !left.had_started) return {};
   for (std::size_t i = 0; i < std::min(left.done.size(), lab_.done.size()); ++i) {
     lab_.done[i] = lab_.done[i] || left.done[i];
   }

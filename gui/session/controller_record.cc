@@ -67,7 +67,7 @@ void Controller::take_grade(const course::Grade& grade) {
   lesson_->graded = grade.parts;
   for (std::size_t i = 0; i < std::min(grade.parts.size(), lab_.done.size()); ++i) {
     const course::PartGrade& one = grade.parts[i];
-    if (one.most > 0 && one.points == one.most) lab_.done[i] = true;
+    if (one.max_points > 0 && one.points == one.max_points) lab_.done[i] = true;
   }
 }
 
@@ -100,7 +100,7 @@ bool Controller::look_back(std::size_t part, std::size_t step) {
     lesson_->earlier = done;
   }
   become_idle();
-  ++lab_.told;
+  ++lab_.text_counter;
   arrive(before);
   select({});
   if (goes_on && step > 0) scrub(step);

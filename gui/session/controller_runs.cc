@@ -18,8 +18,8 @@ constexpr std::size_t kLargestDraft = 20'000'000;
 
 bool is_large(const sim::World& world) {
   constexpr std::int64_t kLargeHistory = 100'000;  // revisions
-  return std::ranges::any_of(sim::all_running(world), [](const server::VolatileState* run) {
-    return run->store.current_revision() > kLargeHistory;
+  return std::ranges::any_of(sim::all_running(world), [](const server::VolatileState* memory) {
+    return memory->store.current_revision() > kLargeHistory;
   });
 }
 
@@ -78,13 +78,13 @@ void Controller::announce_runs() {
 
 RunId Controller::add_document(RunDocument one) {
   one.id = ++last_id_;
-  const std::string wanted = one.origin.name.empty() ? "Untitled" : one.origin.name;
+  const std::string base_name = one.origin.name.empty() ? "Untitled" : one.origin.name;
   const auto is_taken = [&](const std::string& name) {
     return std::ranges::any_of(documents_,
                                [&](const RunDocument& other) { return other.origin.name == name; });
   };
-  one.origin.name = wanted;
-  for (int n = 2; is_taken(one.origin.name); ++n) one.origin.name = text("{} ({})", wanted, n);
+  one.origin.name = base_name;
+  for (int n = 2; is_taken(one.origin.name); ++n) one.origin.name = text("{} ({})", base_name, n);
   documents_.push_back(std::move(one));
   return last_id_;
 }
@@ -134,7 +134,7 @@ void Controller::reset_views() {
   selections_end_ = 0;
   member_ = 0;
   pinned_member_ = 0;
-  complaint_.clear();
+  error_message_.clear();
   forget_timeline();
   steps_.update(timeline());
   follow_story();
@@ -289,7 +289,7 @@ Result<void> Controller::save() {
 Result<void> Controller::save_as(const std::string& file) {
   if (busy_) return still_busy();
   if (execute("save " + script::word_text(file))) return {};
-  return fail(Errc::InvalidArgument, complaint_);
+  return fail(Errc::InvalidArgument, error_message_);
 }
 
 Result<std::string> Controller::saved_text() {
@@ -316,13 +316,13 @@ void Controller::note_saved(const std::string& file) {
   announce_runs();
 }
 
-std::optional<std::string> Controller::draft(RunId id, std::size_t most_steps) {
+std::optional<std::string> Controller::draft(RunId id, std::size_t max_steps) {
   RunDocument* one = find_document(id);
   if (one == nullptr) return std::string();
   if (busy_) return std::nullopt;
   const script::Interpreter& run = interpreter_of(*one);
   if (!one->draft) one->draft.emplace(kLargestDraft);
-  if (!one->draft->follow(run.timeline(), most_steps)) return std::nullopt;
+  if (!one->draft->follow(run.timeline(), max_steps)) return std::nullopt;
   if (one->draft->has_given_up()) return std::string();
   std::string out = script::to_text(one->draft->run(run.timeline(), script::record_setup(run)));
   return out.size() > kLargestDraft ? std::string() : out;

@@ -38,8 +38,8 @@ void Controller::defer_slice() {
 }
 
 scene::RequestFacts& Controller::requests() const {
-  const std::size_t most = !defer_tracing_ ? SIZE_MAX : is_tracing_due_ ? 0 : kTracedAtOnce;
-  if (!requests_.follow(timeline(), most) && !std::exchange(is_tracing_due_, true))
+  const std::size_t max_steps = !defer_tracing_ ? SIZE_MAX : is_tracing_due_ ? 0 : kTracedAtOnce;
+  if (!requests_.follow(timeline(), max_steps) && !std::exchange(is_tracing_due_, true))
     defer_tracing_();
   return requests_;
 }
@@ -124,10 +124,11 @@ void Controller::end_play() {
   if (played_ > 0) echo(text("step {}", std::exchange(played_, 0)));
 }
 
-const CursorNarration& Controller::told() const {
+const CursorNarration& Controller::cursor_narration() const {
   const narration::Rank limit = tells_exact_step_ ? narration::Rank::Quiet : limit_of(detail_);
-  if (!told_) told_ = told_here(timeline(), branch_summary_, limit);
-  return *told_;
+  if (!cursor_narration_)
+    cursor_narration_ = narration_at_cursor(timeline(), branch_summary_, limit);
+  return *cursor_narration_;
 }
 
 std::vector<SmallerStep> Controller::smaller_steps() const {
@@ -142,7 +143,7 @@ bool Controller::go_to_violation(std::size_t position) {
   if (!jump(position)) return false;
   // The violating step is often a minor one, and the last narrated step may belong to a healthy member.
   tells_exact_step_ = true;
-  told_.reset();
+  cursor_narration_.reset();
   const std::uint32_t owner =
       position == 0 ? 0U : scene::mark_of(timeline().action_before(position)).owner;
   select(owner == 0 ? scene::Ref() : scene::Ref{.kind = scene::Ref::Kind::Member, .member = owner});

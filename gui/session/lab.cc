@@ -92,16 +92,16 @@ std::optional<LabState> find_next_lab(const OpenLabState& lab) {
 }
 
 Result<LabState> find_lab(const std::string& path) {
-  const std::string wanted = without_slash(path);
-  if (wanted.ends_with(".crank")) {
-    LabState script = parse_lab_headings(title_of_script(wanted), {});
-    script.source = wanted;
+  const std::string lab_path = without_slash(path);
+  if (lab_path.ends_with(".crank")) {
+    LabState script = parse_lab_headings(title_of_script(lab_path), {});
+    script.source = lab_path;
     return script;
   }
-  const auto found = course::find_lab(wanted, course::all_labs());
+  const auto found = course::find_lab(lab_path, course::all_labs());
   if (!found) {
     // The word may name a bug, which has a script in the museum.
-    const auto script = course::find_script(wanted);
+    const auto script = course::find_script(lab_path);
     if (script && script->ends_with(".crank")) return find_lab(*script);
     return fail(script ? found.error() : script.error());
   }

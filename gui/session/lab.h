@@ -46,8 +46,8 @@ struct OpenLabState {
   std::string source;  // the lab's folder or the script's path; empty if no lab is open
   bool has_points = false;
 
-  std::size_t at = 0;    // the current part
-  std::size_t told = 0;  // incremented whenever the lab has something new to show
+  std::size_t at = 0;            // the current part
+  std::size_t text_counter = 0;  // incremented whenever the lab has something new to show
   std::optional<script::Ask> question;
   std::optional<std::uint32_t> answer;  // the choice, from 1; 0 if the student did not guess
   std::string typed;                    // the answer to a question without choices
@@ -64,7 +64,7 @@ struct OpenLabState {
   // If not empty, the lab visits only these parts, in which the student is missing points.
   std::vector<std::size_t> missing;
   bool over = false;
-  std::uint32_t asked = 0;
+  std::uint32_t question_count = 0;
   std::uint32_t right = 0;
 
   bool is_open() const { return !source.empty(); }
@@ -92,7 +92,7 @@ struct LabState : OpenLabState {
   std::string name;                // from the heading of lab.md; empty for a plain script
   std::string text;                // lab.md
   std::vector<std::string> parts;  // their names; at least one
-  std::string said;                // the current narration
+  std::string narration_text;      // the current narration
   std::string given;               // the text of the task, once the lab has reached it
 
   // The name under which `orrery grade` knows the lab, such as "first-watch".
@@ -105,7 +105,7 @@ struct LabState : OpenLabState {
 struct LabBookmark {
   std::string title;  // empty if no graded lab was open
   std::size_t part = 0;
-  bool was_told = false;  // the lab had started
+  bool had_started = false;  // the lab had started
   bool has_acted = false;
   std::vector<bool> done = {};  // for each part
 };

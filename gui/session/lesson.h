@@ -18,17 +18,17 @@ struct Lesson {
   course::LabProgress course;
   Stepping stepping = Stepping::Script;
   course::LabRecord record = {};
-  bool plays_way = false;              // the reference solution is playing
-  bool is_part_over = false;           // Continue goes to the next part
-  bool has_operations = false;         // the student has run a command in this part
-  bool has_answered = false;           // a question of this part
-  bool owes_verdict = false;           // a question was answered, and the lab has not paused since
-  bool was_shown = false;              // the student has asked for this part's solution
-  std::vector<std::string> told = {};  // this part's narration before the student's turn
-  CursorPosition noted = {};           // where replaying the record leads
+  bool plays_way = false;       // the reference solution is playing
+  bool is_part_over = false;    // Continue goes to the next part
+  bool has_operations = false;  // the student has run a command in this part
+  bool has_answered = false;    // a question of this part
+  bool owes_verdict = false;    // a question was answered, and the lab has not paused since
+  bool was_shown = false;       // the student has asked for this part's solution
+  std::vector<std::string> narration_lines = {};  // this part's narration before the student's turn
+  CursorPosition noted = {};                      // where replaying the record leads
   // The commands of an earlier attempt that is being viewed. They are recorded along with the first new command.
   std::vector<script::Command> earlier = {};
-  std::vector<script::Ask> asked = {};  // this part's questions so far
+  std::vector<script::Ask> questions = {};  // this part's questions so far
   // Answers that an earlier attempt gave for good. They are recorded along with the first new line.
   std::vector<std::string> repeated = {};
   std::vector<course::PartGrade> graded = {};  // the most recent grade

@@ -11,7 +11,7 @@ std::vector<BranchRow> branch_rows(const sim::Timeline& timeline) {
   const std::vector<sim::Branch>& all = timeline.branches();
   std::vector<BranchRow> out;
   out.reserve(all.size());
-  for (sim::BranchNo no = 0; no < all.size(); ++no) {
+  for (sim::BranchId no = 0; no < all.size(); ++no) {
     const sim::Branch& one = all[no];
     const std::string line =
         one.actions.empty() || one.commands.empty() ? "" : one.commands[0].line;
@@ -35,7 +35,7 @@ RunVersion version_of(const script::Interpreter& run) {
 bool has_own_work(const script::Interpreter& run, const RunVersion& then) {
   const std::vector<sim::Branch>& branches = run.timeline().branches();
   if (run.timelines() != then.timelines || branches.size() != then.steps.size()) return true;
-  for (sim::BranchNo no = 0; no < branches.size(); ++no) {
+  for (sim::BranchId no = 0; no < branches.size(); ++no) {
     const sim::ActionLog& actions = branches[no].actions;
     for (std::size_t at = then.steps[no]; at < actions.size(); ++at) {
       if (narration::is_act_of_people(actions[at])) return true;
@@ -45,7 +45,7 @@ bool has_own_work(const script::Interpreter& run, const RunVersion& then) {
 }
 
 RunOrigin origin_of_file(const std::string& path) {
-  const std::vector<std::string_view> parts = words_in(path, "/");
+  const std::vector<std::string_view> parts = split_fields(path, "/");
   // Saving in place must not replace a shared page, a script or a data directory.
   const bool is_writable = path.ends_with(".orrery");
   return {.name = parts.empty() ? path : std::string(parts.back()),

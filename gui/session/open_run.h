@@ -32,7 +32,7 @@ struct OpenRun {
 enum class Unsaved : std::uint8_t { Keep, Discard };
 
 struct BranchRow {
-  sim::BranchNo no = 0;
+  sim::BranchId no = 0;
   std::string name;
   std::string parent;  // empty for the root
   std::size_t fork = 0;

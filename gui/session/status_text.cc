@@ -14,15 +14,15 @@ constexpr std::string_view kTyped = "console";
 narration::StepNarration beginning(const sim::World& world) {
   const std::size_t members = world.member_count();
   narration::StepNarration out;
-  out.said.text = members == 1
-                      ? "One member has been started."
-                      : text("{} members have been started. There is no leader yet.", members);
-  out.said.why = "The member whose election timeout fires first becomes a candidate.";
+  out.sentence.text = members == 1
+                          ? "One member has been started."
+                          : text("{} members have been started. There is no leader yet.", members);
+  out.sentence.why = "The member whose election timeout fires first becomes a candidate.";
   return out;
 }
 
-std::size_t last_told_step(std::size_t at, const narration::BranchSummary& branch_summary,
-                           narration::Rank limit) {
+std::size_t last_narrated_step(std::size_t at, const narration::BranchSummary& branch_summary,
+                               narration::Rank limit) {
   const auto& ranks = branch_summary.ranks();
   const bool runs_along = at > 0 && at <= ranks.size() && ranks[at - 1] > limit;
   return runs_along ? branch_summary.stop_before(at, limit) : at;
@@ -44,14 +44,15 @@ sim::World world_before(const sim::Timeline& timeline) {
   return copy.world_at(timeline.position() == 0 ? 0 : timeline.position() - 1);
 }
 
-CursorNarration told_here(const sim::Timeline& timeline,
-                          const narration::BranchSummary& branch_summary, narration::Rank limit) {
-  const std::size_t at = last_told_step(timeline.position(), branch_summary, limit);
+CursorNarration narration_at_cursor(const sim::Timeline& timeline,
+                                    const narration::BranchSummary& branch_summary,
+                                    narration::Rank limit) {
+  const std::size_t at = last_narrated_step(timeline.position(), branch_summary, limit);
   if (at == 0) return {.telling = beginning(timeline.world())};
   sim::Timeline copy = timeline;
   const sim::World before = copy.world_at(at - 1);
   CursorNarration out{
-      .telling = narration::tell(before, timeline.action_before(at), copy.world_at(at)),
+      .telling = narration::narrate(before, timeline.action_before(at), copy.world_at(at)),
       .position = at};
   const auto& ranks = branch_summary.ranks();
   for (std::size_t i = branch_summary.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
@@ -65,14 +66,16 @@ std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
                                      narration::Rank limit) {
   std::vector<SmallerStep> out;
   const auto& ranks = branch_summary.ranks();
-  const std::size_t end = last_told_step(timeline.position(), branch_summary, limit);
+  const std::size_t end = last_narrated_step(timeline.position(), branch_summary, limit);
   sim::Timeline copy = timeline;
   for (std::size_t i = branch_summary.stop_before(end, limit); i + 1 < end; ++i) {
     if (i < ranks.size() && ranks[i] == narration::Rank::Quiet) continue;
     const sim::World before = copy.world_at(i);
     const sim::Action& action = timeline.action_before(i + 1);
-    const std::string words = narration::tell(before, action, copy.world_at(i + 1)).said.text;
-    out.push_back({i + 1, words.empty() ? scene::action_words(before, action) : words});
+    const std::string description =
+        narration::narrate(before, action, copy.world_at(i + 1)).sentence.text;
+    out.push_back(
+        {i + 1, description.empty() ? scene::describe_action(before, action) : description});
   }
   return out;
 }
@@ -88,13 +91,13 @@ Result<script::Command> parse_typed(const std::string& line) {
   return script::parse_command_text(kTyped, line);
 }
 
-std::string complaint_of(const Error& error) {
+std::string error_message_of(const Error& error) {
   const auto place = script::place_of(error);
   const bool is_typed = place && place->file == kTyped;
   return is_typed ? error.detail.substr(script::to_text(*place).size() + 2) : error.detail;
 }
 
-std::string words_said(const script::Outcome& outcome) {
+std::string outcome_text(const script::Outcome& outcome) {
   std::string out;
   for (const script::Piece& piece : outcome.pieces) {
     if (piece.kind == script::Piece::Kind::Say) out += piece.text;
@@ -105,8 +108,8 @@ std::string words_said(const script::Outcome& outcome) {
 
 std::string task_given(const script::Outcome& outcome) {
   constexpr std::string_view kMark = "Task: ";
-  const std::string said = words_said(outcome);
-  return said.starts_with(kMark) ? said.substr(kMark.size()) : said;
+  const std::string output = outcome_text(outcome);
+  return output.starts_with(kMark) ? output.substr(kMark.size()) : output;
 }
 
 }  // namespace orrery::gui

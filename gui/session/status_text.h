@@ -37,13 +37,13 @@ struct CursorNarration {
 
 struct SmallerStep {
   std::size_t position = 0;
-  std::string words;
+  std::string description;
 };
 
 // Narrates the last step before the cursor that is not minor.
-CursorNarration told_here(const sim::Timeline& timeline,
-                          const narration::BranchSummary& branch_summary,
-                          narration::Rank limit = narration::Rank::Story);
+CursorNarration narration_at_cursor(const sim::Timeline& timeline,
+                                    const narration::BranchSummary& branch_summary,
+                                    narration::Rank limit = narration::Rank::Story);
 // Lists the steps that CursorNarration::smaller counts.
 std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
                                      const narration::BranchSummary& branch_summary,
@@ -56,10 +56,10 @@ enum class LineKind : std::uint8_t { Command, Output, Error, Note };
 LineKind kind_of(const script::Piece& piece);
 Result<script::Command> parse_typed(const std::string& line);
 // Omits the source location of a typed line, which is shown right above; a location in a script is kept.
-std::string complaint_of(const Error& error);
+std::string error_message_of(const Error& error);
 
 // The text of a lab's `say` or `task`, with its expressions evaluated.
-std::string words_said(const script::Outcome& outcome);
+std::string outcome_text(const script::Outcome& outcome);
 std::string task_given(const script::Outcome& outcome);
 
 }  // namespace orrery::gui

@@ -45,8 +45,8 @@ Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::siz
                 "this run can be saved as a script only if all members have the same bugs switched "
                 "on, but they differ; save it as a run file (*.orrery) instead");
   }
-  const fuzz::WrittenScript said = fuzz::write_script(*find);
-  return ViolationScript{.text = said.script, .steps = said.steps};
+  const fuzz::WrittenScript written = fuzz::write_script(*find);
+  return ViolationScript{.text = written.script, .steps = written.steps};
 }
 
 Result<sim::Timeline> shrunk_run(const sim::Timeline& timeline, std::size_t until,

@@ -307,7 +307,7 @@ TEST(IntervalTree, ExposesParentsDepthsColorsAndMaxEndsForDrawing) {
     const Tree::Place& parent = places[*places[i].parent];
     EXPECT_EQ(places[i].depth, parent.depth + 1);
     EXPECT_FALSE(places[i].red && parent.red);
-    EXPECT_TRUE(end_at_most(places[i].largest_end, parent.largest_end));
+    EXPECT_TRUE(end_less_or_equal(places[i].largest_end, parent.largest_end));
   }
 }
 

@@ -20,7 +20,7 @@ namespace orrery {
 namespace {
 
 using Numbers = OrderedMap<std::uint64_t, std::uint64_t>;
-using Words = OrderedMap<std::string, std::string>;
+using StringMap = OrderedMap<std::string, std::string>;
 
 // Entries too large for a wide node, so that few of them make a deep tree.
 struct Large {
@@ -34,11 +34,11 @@ struct Large {
 
 using Deep = OrderedMap<std::uint64_t, Large>;
 
-static_assert(std::regular<Numbers> && std::regular<Words> && std::regular<Deep>);
+static_assert(std::regular<Numbers> && std::regular<StringMap> && std::regular<Deep>);
 static_assert(std::bidirectional_iterator<Numbers::const_iterator>);
-static_assert(sizeof(Words) == sizeof(void*));
-static_assert(kBTreeEntries<Numbers::value_type>.most == 63);
-static_assert(kBTreeEntries<Deep::value_type>.most == 7);
+static_assert(sizeof(StringMap) == sizeof(void*));
+static_assert(kBTreeEntries<Numbers::value_type>.max_entries == 63);
+static_assert(kBTreeEntries<Deep::value_type>.max_entries == 7);
 
 std::uint64_t number_of(std::uint64_t value) {
   return value;
@@ -189,19 +189,19 @@ TEST(OrderedMap, EqualContentsHaveEqualDigestsWhateverTheHistory) {
 }
 
 TEST(OrderedMap, DigestsAreTheSameInEveryBuild) {
-  Words words;
-  for (std::uint64_t i = 0; i < 100; ++i) words.put(numbered("k", i), numbered("value", i));
+  StringMap strings;
+  for (std::uint64_t i = 0; i < 100; ++i) strings.put(numbered("k", i), numbered("value", i));
 
-  EXPECT_EQ(Words().digest(), mix(0));
-  EXPECT_EQ(words.digest(), 424332670896076932U);
+  EXPECT_EQ(StringMap().digest(), mix(0));
+  EXPECT_EQ(strings.digest(), 424332670896076932U);
 }
 
 TEST(OrderedMap, AnEditOfACopyLeavesTheOriginalAlone) {
-  Words original;
+  StringMap original;
   for (std::uint64_t i = 0; i < 1000; ++i) original.put(numbered("k", i), "old");
   const Digest before = original.digest();
 
-  Words copy = original;
+  StringMap copy = original;
   *copy.edit("k000500") = "new";
   copy.erase("k000001");
   copy.at_or_new("zzz") = "more";

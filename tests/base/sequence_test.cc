@@ -91,8 +91,8 @@ void change(Sequence<T>& sequence, Model& model, RandomNumbers& random) {
     sequence.drop_front(count);
     model.erase(model.begin(), model.begin() + static_cast<std::ptrdiff_t>(count));
   } else if (what < 90) {
-    const std::uint64_t most = random(4) == 0 ? model.size() + 1 : model.size() / 8 + 1;
-    const std::uint64_t count = model.size() - random(most);
+    const std::uint64_t max_removed = random(4) == 0 ? model.size() + 1 : model.size() / 8 + 1;
+    const std::uint64_t count = model.size() - random(max_removed);
     sequence.truncate(count);
     model.resize(count);
   } else if (!model.empty()) {
@@ -177,11 +177,11 @@ TEST(Sequence, EqualContentsHaveEqualDigestsWhateverTheHistory) {
 }
 
 TEST(Sequence, DigestsAreTheSameInEveryBuild) {
-  Sequence<std::string> words;
-  for (std::uint64_t i = 0; i < 100; ++i) words.push_back(numbered("word", i));
+  Sequence<std::string> strings;
+  for (std::uint64_t i = 0; i < 100; ++i) strings.push_back(numbered("word", i));
 
   EXPECT_EQ(Sequence<std::string>().digest(), mix(0));
-  EXPECT_EQ(words.digest(), 4015868173422322987U);
+  EXPECT_EQ(strings.digest(), 4015868173422322987U);
 }
 
 TEST(Sequence, TheDigestDependsOnOrderAndLength) {

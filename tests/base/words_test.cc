@@ -67,10 +67,10 @@ TEST(Text, QuotesAsGoDoes) {
 }
 
 TEST(Text, JsonStringsUseMinimalOrGoStyleEscapesAndInvalidUtf8IsReplaced) {
-  const std::string words = "a\"b\\c\n\x01<\xe2\x80\xa8é";
+  const std::string text = "a\"b\\c\n\x01<\xe2\x80\xa8é";
 
-  EXPECT_EQ(json_string(words), "\"a\\\"b\\\\c\\u000a\\u0001<\xe2\x80\xa8é\"");
-  EXPECT_EQ(json_string(words, JsonEscapes::Go), R"("a\"b\\c\n\u0001\u003c\u2028é")");
+  EXPECT_EQ(json_string(text), "\"a\\\"b\\\\c\\u000a\\u0001<\xe2\x80\xa8é\"");
+  EXPECT_EQ(json_string(text, JsonEscapes::Go), R"("a\"b\\c\n\u0001\u003c\u2028é")");
   EXPECT_EQ(json_list({"a", "b"}), R"(["a","b"])");
   EXPECT_EQ(valid_utf8("a\xff"
                        "é\xe9"),
@@ -168,9 +168,9 @@ TEST(Guards, RecordTheDecidingConditionAndItsSourceLine) {
   EXPECT_FALSE(records[0].held);
   EXPECT_EQ(records[0].facts[0], (std::pair<std::string, std::int64_t>("its term", 2)));
   EXPECT_NE(records[0].file.find("words_test.cc"), std::string::npos);
-  const std::string said = to_text(records[0]);
-  EXPECT_EQ(said.find("no: the candidate's log is up to date (its term 2, our term 3)  ["), 0U)
-      << said;
+  const std::string formatted = to_text(records[0]);
+  EXPECT_EQ(formatted.find("no: the candidate's log is up to date (its term 2, our term 3)  ["), 0U)
+      << formatted;
 }
 
 TEST(Overloaded, CallsTheLambdaThatMatchesTheArgumentType) {

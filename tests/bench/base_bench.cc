@@ -165,30 +165,30 @@ void edit_then_difference_10k(benchmark::State& state) {
 
 using OurNumbers = OrderedMap<std::uint64_t, std::uint64_t>;
 using StdNumbers = std::map<std::uint64_t, std::uint64_t>;
-using OurWords = OrderedMap<std::string, std::uint64_t>;
-using StdWords = std::map<std::string, std::uint64_t>;
+using OurStringMap = OrderedMap<std::string, std::uint64_t>;
+using StdStringMap = std::map<std::string, std::uint64_t>;
 
 BENCHMARK(find_in_10k<OurNumbers>);
 BENCHMARK(find_in_10k<StdNumbers>);
-BENCHMARK(find_in_10k<OurWords>);
-BENCHMARK(find_in_10k<StdWords>);
+BENCHMARK(find_in_10k<OurStringMap>);
+BENCHMARK(find_in_10k<StdStringMap>);
 BENCHMARK(replace_in_10k<OurNumbers>);
 BENCHMARK(replace_in_10k<StdNumbers>);
-BENCHMARK(replace_in_10k<OurWords>);
-BENCHMARK(replace_in_10k<StdWords>);
+BENCHMARK(replace_in_10k<OurStringMap>);
+BENCHMARK(replace_in_10k<StdStringMap>);
 BENCHMARK(insert_and_erase_in_10k<OurNumbers>);
 BENCHMARK(insert_and_erase_in_10k<StdNumbers>);
-BENCHMARK(insert_and_erase_in_10k<OurWords>);
-BENCHMARK(insert_and_erase_in_10k<StdWords>);
-BENCHMARK(fill_to_10k<OurWords>);
-BENCHMARK(fill_to_10k<StdWords>);
-BENCHMARK(walk_10k<OurWords>);
-BENCHMARK(walk_10k<StdWords>);
+BENCHMARK(insert_and_erase_in_10k<OurStringMap>);
+BENCHMARK(insert_and_erase_in_10k<StdStringMap>);
+BENCHMARK(fill_to_10k<OurStringMap>);
+BENCHMARK(fill_to_10k<StdStringMap>);
+BENCHMARK(walk_10k<OurStringMap>);
+BENCHMARK(walk_10k<StdStringMap>);
 BENCHMARK(copy_then_edit_10k<OurNumbers>);
-BENCHMARK(copy_then_edit_10k<OurWords>);
-BENCHMARK(copy_then_edit_10k<StdWords>);
-BENCHMARK(edit_then_digest_10k<OurWords>);
-BENCHMARK(edit_then_difference_10k<OurWords>);
+BENCHMARK(copy_then_edit_10k<OurStringMap>);
+BENCHMARK(copy_then_edit_10k<StdStringMap>);
+BENCHMARK(edit_then_digest_10k<OurStringMap>);
+BENCHMARK(edit_then_difference_10k<OurStringMap>);
 
 // -- sequences
 

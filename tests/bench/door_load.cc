@@ -118,7 +118,7 @@ class Client {
   static int on_close(nghttp2_session* session, std::int32_t stream, std::uint32_t code,
                       void* self);
   static ssize_t on_fill(nghttp2_session* session, std::int32_t stream, std::uint8_t* to,
-                         std::size_t most, std::uint32_t* flags, nghttp2_data_source* source,
+                         std::size_t max_bytes, std::uint32_t* flags, nghttp2_data_source* source,
                          void* self);
 
   nghttp2_session* session_ = nullptr;
@@ -168,19 +168,19 @@ nghttp2_nv Client::field(const std::string& name, const std::string& value) {
 }
 
 void Client::begin(const Call& call, bool stays_open) {
-  static const std::array<std::string, 13> kWords{":method",
-                                                  "POST",
-                                                  ":scheme",
-                                                  "http",
-                                                  ":path",
-                                                  ":authority",
-                                                  "door",
-                                                  "te",
-                                                  "trailers",
-                                                  "content-type",
-                                                  "application/grpc",
-                                                  "user-agent",
-                                                  "orrery-door-load"};
+  static const std::array<std::string, 13> kHeaderStrings{":method",
+                                                          "POST",
+                                                          ":scheme",
+                                                          "http",
+                                                          ":path",
+                                                          ":authority",
+                                                          "door",
+                                                          "te",
+                                                          "trailers",
+                                                          "content-type",
+                                                          "application/grpc",
+                                                          "user-agent",
+                                                          "orrery-door-load"};
   request_ = framed(call.request);
   request_at_ = 0;
   stays_open_ = stays_open;
@@ -188,21 +188,22 @@ void Client::begin(const Call& call, bool stays_open) {
   messages.clear();
   incoming_.clear();
   began = Clock::now();
-  const std::array<nghttp2_nv, 7> head{field(kWords[0], kWords[1]),  field(kWords[2], kWords[3]),
-                                       field(kWords[4], call.path),  field(kWords[5], kWords[6]),
-                                       field(kWords[7], kWords[8]),  field(kWords[9], kWords[10]),
-                                       field(kWords[11], kWords[12])};
+  const std::array<nghttp2_nv, 7> head{
+      field(kHeaderStrings[0], kHeaderStrings[1]),  field(kHeaderStrings[2], kHeaderStrings[3]),
+      field(kHeaderStrings[4], call.path),          field(kHeaderStrings[5], kHeaderStrings[6]),
+      field(kHeaderStrings[7], kHeaderStrings[8]),  field(kHeaderStrings[9], kHeaderStrings[10]),
+      field(kHeaderStrings[11], kHeaderStrings[12])};
   nghttp2_data_provider provider{};
   provider.read_callback = on_fill;
   nghttp2_submit_request(session_, nullptr, head.data(), head.size(), &provider, nullptr);
 }
 
 ssize_t Client::on_fill(nghttp2_session* /*session*/, std::int32_t /*stream*/, std::uint8_t* to,
-                        std::size_t most, std::uint32_t* flags, nghttp2_data_source* /*source*/,
-                        void* self) {
+                        std::size_t max_bytes, std::uint32_t* flags,
+                        nghttp2_data_source* /*source*/, void* self) {
   auto& client = *static_cast<Client*>(self);
   const std::size_t size =
-      client.request_.copy(reinterpret_cast<char*>(to), most, client.request_at_);
+      client.request_.copy(reinterpret_cast<char*>(to), max_bytes, client.request_at_);
   client.request_at_ += size;
   if (client.request_at_ < client.request_.size()) return static_cast<ssize_t>(size);
   if (!client.stays_open_) *flags |= NGHTTP2_DATA_FLAG_EOF;
@@ -309,7 +310,7 @@ class Load {
   // Keys for reads to find.
   void fill() {
     Load writer(endpoints_.front(), "put", 16, {});
-    writer.most_ = kKeys;
+    writer.max_calls_ = kKeys;
     writer.run_calls();
   }
 
@@ -328,7 +329,7 @@ class Load {
     const Call call{"/etcdserverpb.Watch/Watch", rpc::encode(rpc::WatchRequest(watch))};
     const std::size_t watchers = clients_.size();
     for (const auto& client : clients_) begin(*client, call, true);
-    while (created_ < watchers && is_connected_) turn([this](Client& one) { hear(one); });
+    while (created_ < watchers && is_connected_) turn([this](Client& one) { receive(one); });
     Client& writer = add();
     begin_measuring();
     while (Clock::now() - measured_since_ < time && is_connected_) {
@@ -336,7 +337,7 @@ class Load {
       begin(writer, call_of("put", next_++), false);
       while (!writer.is_ended && is_connected_) {
         turn([&](Client& one) {
-          if (&one != &writer) hear(one);
+          if (&one != &writer) receive(one);
         });
       }
       if (writer.is_failed) ++failed_;
@@ -363,14 +364,14 @@ class Load {
 
   // Reads what has come, once.
   template <class F>
-  void turn(F&& on_news) {
+  void turn(F&& on_event) {
     std::array<epoll_event, 256> events{};
     const int count = ::epoll_wait(epoll_, events.data(), static_cast<int>(events.size()), 20'000);
     if (count <= 0) is_connected_ = false;
     for (int i = 0; i < count; ++i) {
       auto& client = *static_cast<Client*>(events[static_cast<std::size_t>(i)].data.ptr);
       is_connected_ = client.read() && client.write() && is_connected_;
-      on_news(client);
+      on_event(client);
     }
   }
 
@@ -382,7 +383,7 @@ class Load {
         if (!client.is_ended) return;
         if (client.is_failed) ++failed_;
         took(Clock::now() - client.began);
-        if (most_ == 0 ? Clock::now() < end_ : next_ < most_) {
+        if (max_calls_ == 0 ? Clock::now() < end_ : next_ < max_calls_) {
           begin(client, call_of(kind_, next_++), false);
         } else {
           --open;
@@ -395,7 +396,7 @@ class Load {
     micros_.push_back(std::chrono::duration<double, std::micro>(time).count());
   }
 
-  void hear(Client& watcher) {
+  void receive(Client& watcher) {
     for (const Bytes& message : watcher.messages) {
       const auto response = rpc::decode<rpc::WatchResponse>(message);
       if (!response) continue;
@@ -445,7 +446,7 @@ class Load {
   Clock::time_point measured_since_;
   Clock::time_point end_;
   std::size_t created_ = 0;
-  int most_ = 0;  // calls; 0 = until the time is over
+  int max_calls_ = 0;  // calls; 0 = until the time is over
   int next_ = 0;
   int failed_ = 0;
   bool is_connected_ = true;
@@ -454,19 +455,19 @@ class Load {
 }  // namespace
 }  // namespace orrery::bench
 
-int main(int count, char** words) {
+int main(int count, char** argv) {
   if (count < 5) {
     std::fputs(
         "usage: orrery-door-load ENDPOINTS put|get|range|txn|watch CLIENTS SECONDS [PID...]\n",
         stderr);
     return 2;
   }
-  const std::string kind = words[2];
-  const std::chrono::seconds time(orrery::leading_number<int>(words[4]));
-  orrery::bench::Load load(words[1], kind, orrery::leading_number<int>(words[3]),
-                           {words + 5, words + count});
+  const std::string kind = argv[2];
+  const std::chrono::seconds time(orrery::leading_number<int>(argv[4]));
+  orrery::bench::Load load(argv[1], kind, orrery::leading_number<int>(argv[3]),
+                           {argv + 5, argv + count});
   if (!load.is_connected()) {
-    std::fprintf(stderr, "cannot connect to %s\n", words[1]);
+    std::fprintf(stderr, "cannot connect to %s\n", argv[1]);
     return 2;
   }
   if (kind == "watch") return load.run_watch(time);

@@ -217,7 +217,7 @@ constexpr std::uint64_t kPermissions = 100;  // a role
 struct Permitted {
   backend::Backend backend = backend::Backend::create();
   auth::AuthStore auth{auth::AuthRules{}};
-  auth::AuthInfo who;
+  auth::AuthInfo auth_info;
 
   Permitted() {
     ok(auth.add_user(backend, {"root", "", std::nullopt, ""}, "x"));
@@ -225,7 +225,7 @@ struct Permitted {
     ok(auth.add_user(backend, {"u", "", std::nullopt, ""}, "x"));
     for (std::uint64_t role = 0; role < kRoles; ++role) add_role(role);
     ok(auth.enable(backend));
-    who = {.username = "u", .revision = auth.revision()};
+    auth_info = {.username = "u", .revision = auth.revision()};
   }
 
   void add_role(std::uint64_t role) {
@@ -248,7 +248,7 @@ void auth_check(benchmark::State& state, bool is_range) {
   std::uint64_t allowed = 0;
   for (auto _ : state) {
     const std::uint64_t at = scrambled(i++ % 100'000, 100'000);
-    const auto done = permitted.auth.may_read(permitted.who, key_of(at).view(),
+    const auto done = permitted.auth.may_read(permitted.auth_info, key_of(at).view(),
                                               is_range ? key_of(at + 3).view() : BytesView());
     allowed += done.has_value() ? 1U : 0U;
   }

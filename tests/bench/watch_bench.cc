@@ -24,13 +24,13 @@ using orrery::bench::Work;
 using Tree = IntervalTree<std::uint64_t>;
 
 // Short ranges side by side, and every hundredth a long one.
-Interval range_no(std::uint64_t i) {
+Interval nth_range(std::uint64_t i) {
   return {key_of(i * 10), key_of(i * 10 + (i % 100 == 0 ? 500 : 9))};
 }
 
 Tree full_tree(std::uint64_t size) {
   Tree tree;
-  for (std::uint64_t i = 0; i < size; ++i) tree.put(range_no(scrambled(i, size)), i);
+  for (std::uint64_t i = 0; i < size; ++i) tree.put(nth_range(scrambled(i, size)), i);
   return tree;
 }
 
@@ -39,7 +39,7 @@ void tree_insert(benchmark::State& state) {
   Tree tree;
   std::uint64_t i = 0;
   for (auto _ : state) {
-    tree.put(range_no(scrambled(i, size)), i);
+    tree.put(nth_range(scrambled(i, size)), i);
     ++i;
   }
   report(state, {.messages = tree.size()});
@@ -90,7 +90,7 @@ void tree_delete(benchmark::State& state) {
   Tree tree = full_tree(size);
   std::uint64_t i = 0;
   for (auto _ : state) {
-    check(tree.erase(range_no(scrambled(i++ + 17, size))), "the range was there");
+    check(tree.erase(nth_range(scrambled(i++ + 17, size))), "the range was there");
   }
   report(state, {.messages = tree.size()});
 }
@@ -103,7 +103,7 @@ BENCHMARK(tree_delete)->Name("watch/tree_delete")->Arg(1'000'000)->Iterations(1'
 const Guards quiet;
 constexpr StreamId kStream{1};
 
-rpc::WatchCreateRequest wish(std::uint64_t i, bool range, std::int64_t start = 0) {
+rpc::WatchCreateRequest watch_request(std::uint64_t i, bool range, std::int64_t start = 0) {
   rpc::WatchCreateRequest out;
   out.key = key_of(i * 10);
   if (range) out.range_end = key_of(i * 10 + 9);
@@ -115,7 +115,8 @@ WatchStore with_watchers(std::uint64_t count, bool range, WatchLimits limits = {
   WatchStore store(limits);
   store.open_stream(kStream);
   for (std::uint64_t i = 0; i < count; ++i) {
-    check(store.watch(kStream, wish(i, range), 1, quiet).has_value(), "a watcher is registered");
+    check(store.watch(kStream, watch_request(i, range), 1, quiet).has_value(),
+          "a watcher is registered");
   }
   return store;
 }
@@ -169,7 +170,8 @@ void notify_all(benchmark::State& state) {
   WatchStore store;
   for (std::uint64_t i = 0; i < count; ++i) {
     if (i < 100) store.open_stream(StreamId(i + 1));
-    check(store.watch(StreamId(i % 100 + 1), wish(0, false), 1, quiet).has_value(), "registered");
+    check(store.watch(StreamId(i % 100 + 1), watch_request(0, false), 1, quiet).has_value(),
+          "registered");
   }
   Work work;
   std::int64_t revision = 1;
@@ -196,7 +198,7 @@ void register_one(benchmark::State& state) {
   store.open_stream(kStream);
   std::uint64_t i = 0;
   for (auto _ : state) {
-    check(store.watch(kStream, wish(i++, false), 1, quiet).has_value(), "registered");
+    check(store.watch(kStream, watch_request(i++, false), 1, quiet).has_value(), "registered");
   }
   report(state, {.messages = store.watchers().size()});
 }
@@ -234,7 +236,7 @@ void catch_up(benchmark::State& state) {
   store.open_stream(kStream);
   const std::int64_t now = rows.current_revision();
   for (std::uint64_t i = 0; i < count; ++i) {
-    check(store.watch(kStream, wish(i, false, 2), now, quiet).has_value(), "registered");
+    check(store.watch(kStream, watch_request(i, false, 2), now, quiet).has_value(), "registered");
   }
   Work work;
   for (auto _ : state) {

@@ -15,27 +15,27 @@ namespace {
 TEST(Program, InvalidArgumentsExitWithStatus2) {
   for (const std::string arguments : {"", "fly", "play", "play --fast labs/01-first-watch",
                                       "play nothing-here", "replay nothing-here"}) {
-    const Ran ran = orrery(arguments);
-    EXPECT_EQ(ran.status, 2) << arguments;
-    EXPECT_NE(ran.err, "") << arguments;
-    EXPECT_EQ(ran.out, "") << arguments;
+    const ProcessResult result = orrery(arguments);
+    EXPECT_EQ(result.status, 2) << arguments;
+    EXPECT_NE(result.err, "") << arguments;
+    EXPECT_EQ(result.out, "") << arguments;
   }
 }
 
 TEST(Program, PlaysTheFirstLabInEveryOutputFormat) {
-  const Ran told = orrery("play labs/01-first-watch");
-  EXPECT_EQ(told.status, 0) << told.err;
-  EXPECT_NE(told.out.find("Predict:"), std::string::npos);
-  EXPECT_EQ(told.out.find('\x1b'), std::string::npos);
-  EXPECT_EQ(told.err.find("Passed: "), 0U);
+  const ProcessResult result = orrery("play labs/01-first-watch");
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_NE(result.out.find("Predict:"), std::string::npos);
+  EXPECT_EQ(result.out.find('\x1b'), std::string::npos);
+  EXPECT_EQ(result.err.find("Passed: "), 0U);
 
-  const Ran quiet = orrery("play 1 --quiet");
+  const ProcessResult quiet = orrery("play 1 --quiet");
   EXPECT_EQ(quiet.status, 0);
   EXPECT_EQ(quiet.err, "");
   EXPECT_EQ(quiet.out.find("Predict"), std::string::npos);
   EXPECT_NE(quiet.out.find("hello\nblue\n"), std::string::npos);
 
-  const Ran json = orrery("play first-watch --json");
+  const ProcessResult json = orrery("play first-watch --json");
   EXPECT_EQ(json.status, 0);
   EXPECT_EQ(json.out.find("{\"line\":3,\"command\":\"quietly cluster 3"), 0U);
   EXPECT_NE(json.out.find("{\"holds\":true,"), std::string::npos);
@@ -48,7 +48,7 @@ TEST(Program, SavedRunsAreReproducibleAndReplayReportsAnEditedLine) {
   ASSERT_EQ(orrery("play 1 --quiet --save " + b).status, 0);
   std::string bytes = platform::read_file(a).value_or("");
   EXPECT_EQ(platform::read_file(b).value_or("?"), bytes);
-  const Ran accepted = orrery("replay " + a);
+  const ProcessResult accepted = orrery("replay " + a);
   EXPECT_EQ(accepted.status, 0) << accepted.err;
 
   const std::string line = "c1 put hello green --endpoints=n1";
@@ -57,7 +57,7 @@ TEST(Program, SavedRunsAreReproducibleAndReplayReportsAnEditedLine) {
   bytes.replace(at + 2, line.size(), "c1 put hello greeX --endpoints=n1");
   const auto number = 1 + std::count(bytes.begin(), bytes.begin() + static_cast<long>(at), '\n');
   ASSERT_TRUE(platform::write_file(b, bytes));
-  const Ran refused = orrery("replay " + b);
+  const ProcessResult refused = orrery("replay " + b);
 
   EXPECT_EQ(refused.status, 1);
   EXPECT_NE(refused.err.find(text("{}:{}:3: the replay diverges from the saved run at the line "
@@ -74,10 +74,10 @@ TEST(Program, AScriptSyntaxErrorReportsFileLineAndColumn) {
   const std::string file = scratch("bad.crank");
   ASSERT_TRUE(platform::write_file(file, "cluster 3\nstep fast\n"));
 
-  const Ran ran = orrery("play " + file);
+  const ProcessResult result = orrery("play " + file);
 
-  EXPECT_EQ(ran.status, 2);
-  EXPECT_EQ(ran.err,
+  EXPECT_EQ(result.status, 2);
+  EXPECT_EQ(result.err,
             "orrery: " + file +
                 ":2:6: expected phase, event, round, story, notable or a positive number, found "
                 "\"fast\"\n");
@@ -97,31 +97,31 @@ TEST(Program, ExitStatusDistinguishesFailedExpectationTimeoutAndMisuse) {
 }
 
 TEST(Program, TheBugsCommandListsBugSwitchesAndRejectsAnUnknownName) {
-  const Ran all = orrery("bugs");
+  const ProcessResult all = orrery("bugs");
   EXPECT_EQ(all.status, 0);
   EXPECT_NE(
       all.out.find("A2   auth_ops_skip_ci_save\n     issue #11651, fix #11652, critical; 3.0"),
       std::string::npos)
       << all.out;
   EXPECT_NE(all.out.find("     violates CiCoupled\n"), std::string::npos);
-  const Ran json = orrery("bugs compact_drops_tombstone_at_rev --json");
+  const ProcessResult json = orrery("bugs compact_drops_tombstone_at_rev --json");
   EXPECT_EQ(json.status, 0);
   EXPECT_NE(json.out.find(R"("issue":"#18089","fix":"#18274","severity":"high")"),
             std::string::npos)
       << json.out;
-  const Ran unknown = orrery("bugs auth_ops");
+  const ProcessResult unknown = orrery("bugs auth_ops");
   EXPECT_EQ(unknown.status, 2);
   EXPECT_NE(unknown.err.find("there is no bug switch named \"auth_ops\""), std::string::npos);
 }
 
 TEST(Program, FuzzesUntilAnInvariantIsViolatedAndSavesTheRun) {
   const std::string folder = scratch("found");
-  const Ran found =
+  const ProcessResult found =
       orrery("fuzz --bug auth_ops_skip_ci_save --seeds 2..3 --workers 1 --save '" + folder + "'");
   EXPECT_EQ(found.status, 1);
   EXPECT_TRUE(found.out.starts_with("seed 2, step ")) << found.out;
   EXPECT_NE(found.out.find(": CiCoupled: n"), std::string::npos) << found.out;
-  const Ran replayed = orrery("replay --checks '" + folder + "/CiCoupled-seed2.orrery'");
+  const ProcessResult replayed = orrery("replay --checks '" + folder + "/CiCoupled-seed2.orrery'");
   EXPECT_EQ(replayed.status, 1) << replayed.err;
   EXPECT_NE(replayed.out.find("CiCoupled: n"), std::string::npos) << replayed.out;
   EXPECT_EQ(orrery("fuzz --seeds 1..2 --budget 500 --workers 1").status, 0);
@@ -134,7 +134,7 @@ TEST(Program, FuzzesUntilAnInvariantIsViolatedAndSavesTheRun) {
 TEST(Program, FuzzesWithWorkersAndUserInvariants) {
   const std::string fuzz =
       "fuzz --only none --invariant 'rev(n1) < 5' --members 1 --budget 900 --all ";
-  const Ran two = orrery(fuzz + "--seeds 1..4 --workers 2");
+  const ProcessResult two = orrery(fuzz + "--seeds 1..4 --workers 2");
   EXPECT_EQ(two.status, 1) << two.err;
   EXPECT_NE(two.out.find("4 seeds, 4 violations"), std::string::npos) << two.out;
   for (int seed = 1; seed <= 4; ++seed) {
@@ -144,30 +144,30 @@ TEST(Program, FuzzesWithWorkersAndUserInvariants) {
 
 TEST(Program, FuzzRejectsZeroWorkersAnUnknownSwarmFeatureAndAMalformedInvariant) {
   EXPECT_EQ(orrery("fuzz --workers 0").status, 2);
-  const Ran storms = orrery("fuzz --only storms");
+  const ProcessResult storms = orrery("fuzz --only storms");
   EXPECT_EQ(storms.status, 2);
   EXPECT_NE(storms.err.find("expected all, none, or some of crashes"), std::string::npos);
   EXPECT_EQ(orrery("fuzz --invariant 'rev(n1) <'").status, 2);
 }
 
 TEST(Program, TheConsoleTakesLinesFromAPipe) {
-  const Ran ran = orrery("console", "put hello world1\nget hello\n");
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_EQ(ran.out, "OK\nhello\nworld1\n");
+  const ProcessResult result = orrery("console", "put hello world1\nget hello\n");
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_EQ(result.out, "OK\nhello\nworld1\n");
 
-  const Ran wrong = orrery("console", "put hello world1\nputt\nget hello\n");
-  EXPECT_EQ(wrong.status, 2);
-  EXPECT_EQ(wrong.out, "OK\n");
-  EXPECT_EQ(wrong.err.find("orrery: console:2:1: "), 0U) << wrong.err;
+  const ProcessResult failed = orrery("console", "put hello world1\nputt\nget hello\n");
+  EXPECT_EQ(failed.status, 2);
+  EXPECT_EQ(failed.out, "OK\n");
+  EXPECT_EQ(failed.err.find("orrery: console:2:1: "), 0U) << failed.err;
 }
 
 TEST(Program, TheConsoleStartsFromAGivenScriptOrFromALabsCluster) {
   const std::string file = scratch("five.crank");
   ASSERT_TRUE(platform::write_file(file, "cluster 5\nsettle\nput a 1\n"));
 
-  const Ran script = orrery("console " + file, "print count(members)\nget a\n");
-  const Ran lab = orrery("console log-repair", "print count(members)\nprint rev(n1)\n");
-  const Ran nothing = orrery("console nothing-here", "print 40 + 2\n");
+  const ProcessResult script = orrery("console " + file, "print count(members)\nget a\n");
+  const ProcessResult lab = orrery("console log-repair", "print count(members)\nprint rev(n1)\n");
+  const ProcessResult nothing = orrery("console nothing-here", "print 40 + 2\n");
 
   EXPECT_TRUE(script.out.ends_with("OK\n5\na\n1\n")) << script.out << script.err;
   EXPECT_EQ(lab.out, "3\n1\n") << lab.err;
@@ -181,9 +181,9 @@ TEST(Program, TheRaftScriptCommandReportsAMismatchAndCanRewriteTheExpectedOutput
   const std::string file = scratch("why.txt");
   ASSERT_TRUE(platform::write_file(file, "vote cfg=(1,2,3) votes=(y,y,_)\n----\nVoteLost\n"));
 
-  const Ran ran = orrery("raft-script " + file);
-  EXPECT_EQ(ran.status, 1);
-  EXPECT_NE(ran.out.find("+VoteWon"), std::string::npos);
+  const ProcessResult result = orrery("raft-script " + file);
+  EXPECT_EQ(result.status, 1);
+  EXPECT_NE(result.out.find("+VoteWon"), std::string::npos);
   EXPECT_EQ(orrery("raft-script --rewrite " + file).status, 0);
   EXPECT_EQ(orrery("raft-script " + file).status, 0);
   ::unlink(file.c_str());
@@ -194,22 +194,22 @@ TEST(Program, FuzzerShardsAreMerged) {
   const std::string fuzz = "fuzz --bug auth_ops_skip_ci_save --all --budget 3000 --json --seeds ";
   const auto part = [&](const std::string& seeds, const std::string& shard) {
     const std::string file = scratch("part" + shard.substr(0, 1) + seeds.substr(3));
-    const Ran ran = orrery(fuzz + seeds + " --workers 1 --shard " + shard);
-    EXPECT_TRUE(platform::write_file(file, ran.out)) << file;
+    const ProcessResult result = orrery(fuzz + seeds + " --workers 1 --shard " + shard);
+    EXPECT_TRUE(platform::write_file(file, result.out)) << file;
     return file;
   };
   const std::string one = part("1..4", "1/2");
   const std::string two = part("1..4", "2/2");
 
-  const Ran both = orrery("fuzz --merge " + one + " " + two);
+  const ProcessResult both = orrery("fuzz --merge " + one + " " + two);
 
   EXPECT_NE(both.out.find("4 seeds, "), std::string::npos) << both.out;
   EXPECT_EQ(both.err, "");
   EXPECT_NE(orrery("fuzz --merge " + one).err.find("shard 2 of 2 is missing"), std::string::npos);
-  const Ran twice = orrery("fuzz --merge " + one + " " + one);
+  const ProcessResult twice = orrery("fuzz --merge " + one + " " + one);
   EXPECT_EQ(twice.status, 2);
   EXPECT_NE(twice.err.find("are both reports of shard 1 of 2"), std::string::npos) << twice.err;
-  const Ran mixed = orrery("fuzz --merge " + one + " " + part("1..6", "2/2"));
+  const ProcessResult mixed = orrery("fuzz --merge " + one + " " + part("1..6", "2/2"));
   EXPECT_EQ(mixed.status, 2);
   EXPECT_NE(mixed.err.find("with different options"), std::string::npos) << mixed.err;
   EXPECT_EQ(orrery("fuzz --shard 3/2").status, 2);
@@ -218,7 +218,7 @@ TEST(Program, FuzzerShardsAreMerged) {
   const auto bytes = platform::read_file(two);
   ASSERT_TRUE(bytes);
   ASSERT_TRUE(platform::write_file(two, bytes->substr(0, bytes->size() - 9)));
-  const Ran cut = orrery("fuzz --merge " + one + " " + two);
+  const ProcessResult cut = orrery("fuzz --merge " + one + " " + two);
   EXPECT_NE(cut.err.find("is truncated"), std::string::npos) << cut.err;
   EXPECT_NE(cut.status, 2);
 }
@@ -227,24 +227,25 @@ TEST(Program, MergeErrorsCountBlankLinesInTheirLineNumber) {
   const std::string file = scratch("gaps.json");
   ASSERT_TRUE(platform::write_file(file, "\n\nnonsense\n"));
 
-  const Ran ran = orrery("fuzz --merge " + file);
+  const ProcessResult result = orrery("fuzz --merge " + file);
 
-  EXPECT_EQ(ran.status, 2);
-  EXPECT_NE(ran.err.find(file + ":3: expected a line"), std::string::npos) << ran.err;
+  EXPECT_EQ(result.status, 2);
+  EXPECT_NE(result.err.find(file + ":3: expected a line"), std::string::npos) << result.err;
 }
 
 TEST(Program, ShardsWithDifferentInvariantsAreNotMerged) {
   const auto part = [](const std::string& shard, const std::string& limit) {
     const std::string file = scratch("claim" + shard + limit);
-    const Ran ran = orrery("fuzz --only none --budget 50 --seeds 1..2 --json --shard " + shard +
-                           "/2 --invariant 'rev(n1) < " + limit + "'");
-    EXPECT_TRUE(platform::write_file(file, ran.out)) << ran.err;
+    const ProcessResult result =
+        orrery("fuzz --only none --budget 50 --seeds 1..2 --json --shard " + shard +
+               "/2 --invariant 'rev(n1) < " + limit + "'");
+    EXPECT_TRUE(platform::write_file(file, result.out)) << result.err;
     return file + " ";
   };
   const std::string one = part("1", "500");
 
-  const Ran same = orrery("fuzz --merge " + one + part("2", "500"));
-  const Ran other = orrery("fuzz --merge " + one + part("2", "600"));
+  const ProcessResult same = orrery("fuzz --merge " + one + part("2", "500"));
+  const ProcessResult other = orrery("fuzz --merge " + one + part("2", "600"));
 
   EXPECT_EQ(same.status, 0) << same.err;
   EXPECT_EQ(other.status, 2);
@@ -253,20 +254,22 @@ TEST(Program, ShardsWithDifferentInvariantsAreNotMerged) {
 
 TEST(Program, TheShareCommandWritesAnHtmlPageThatCanBeReplayed) {
   const std::string page = scratch("page.html");
-  const Ran shared = orrery("share labs/museum/B1-tombstone-dropped.crank --page " + page);
+  const ProcessResult shared =
+      orrery("share labs/museum/B1-tombstone-dropped.crank --page " + page);
   ASSERT_EQ(shared.status, 0) << shared.err;
-  const Ran again = orrery("replay " + page);
+  const ProcessResult again = orrery("replay " + page);
   EXPECT_EQ(again.status, 0) << again.err;
   EXPECT_NE(again.out.find("all matching the recording"), std::string::npos) << again.out;
   EXPECT_EQ(orrery("share nothing.orrery").status, 2);
 }
 
 TEST(Program, TheSymptomsCommandSuggestsMatchingBugsFromFlagsOrPrompts) {
-  const Ran told = orrery("symptoms --seen lost --release v3.5.4 --members 1 --restarted yes");
-  EXPECT_EQ(told.status, 0);
-  EXPECT_NE(told.out.find("raft_emits_unstable_committed"), std::string::npos) << told.out;
-  const Ran asked = orrery("symptoms", "lost\nv3.5.4\n1\nyes\n\n\n\n");
-  EXPECT_NE(asked.out.find("raft_emits_unstable_committed"), std::string::npos) << asked.out;
+  const ProcessResult played =
+      orrery("symptoms --seen lost --release v3.5.4 --members 1 --restarted yes");
+  EXPECT_EQ(played.status, 0);
+  EXPECT_NE(played.out.find("raft_emits_unstable_committed"), std::string::npos) << played.out;
+  const ProcessResult result = orrery("symptoms", "lost\nv3.5.4\n1\nyes\n\n\n\n");
+  EXPECT_NE(result.out.find("raft_emits_unstable_committed"), std::string::npos) << result.out;
   EXPECT_EQ(orrery("symptoms --seen slowness").status, 2);
   EXPECT_EQ(orrery("symptoms --release v9").status, 2);
 }

@@ -28,8 +28,8 @@ class Directories {
     for (std::size_t at = lines.find('@'); at != std::string::npos; at = lines.find('@')) {
       lines.replace(at, 1, folder_);
     }
-    const Ran ran = orrery("console", lines);
-    ASSERT_EQ(ran.status, 0) << ran.err;
+    const ProcessResult result = orrery("console", lines);
+    ASSERT_EQ(result.status, 0) << result.err;
   }
 
   std::string all() const { return text("{0}/n1 {0}/n2 {0}/n3", folder_); }

@@ -22,21 +22,22 @@ using testing::HasSubstr;
 std::string exported(const std::string& format) {
   static const std::string run = [] {
     std::string file = scratch("exported.orrery");
-    const Ran ran = orrery("console", text("cluster 3\nuntil leader != none within 5s\n"
-                                           "put '=1+1' '<b>;#end\"'\nput hello 'a,b'\nsettle\n"
-                                           "run 300ms\nsave {}\n",
-                                           file));
-    EXPECT_EQ(ran.status, 0) << ran.err;
+    const ProcessResult result =
+        orrery("console", text("cluster 3\nuntil leader != none within 5s\n"
+                               "put '=1+1' '<b>;#end\"'\nput hello 'a,b'\nsettle\n"
+                               "run 300ms\nsave {}\n",
+                               file));
+    EXPECT_EQ(result.status, 0) << result.err;
     return file;
   }();
-  const Ran ran = orrery(text("export {} {}", run, format));
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  return ran.out;
+  const ProcessResult result = orrery(text("export {} {}", run, format));
+  EXPECT_EQ(result.status, 0) << result.err;
+  return result.out;
 }
 
-std::vector<std::string> lines_of(const std::string& words) {
+std::vector<std::string> lines_of(const std::string& text) {
   std::vector<std::string> out;
-  std::istringstream in(words);
+  std::istringstream in(text);
   for (std::string line; std::getline(in, line);) out.push_back(line);
   return out;
 }
@@ -70,7 +71,7 @@ TEST(Export, ShivizOutputHasAVectorClockInEveryEvent) {
   ASSERT_GT(lines.size(), 20U);
   ASSERT_EQ(lines.size() % 2, 0U);
   std::map<std::string, std::uint64_t> counts;
-  std::size_t heard = 0;
+  std::size_t received = 0;
   for (std::size_t i = 1; i < lines.size(); i += 2) {
     std::smatch parts;
     ASSERT_TRUE(std::regex_match(lines[i], parts, std::regex(R"((\S*) (\{.*\}))"))) << lines[i];
@@ -79,9 +80,9 @@ TEST(Export, ShivizOutputHasAVectorClockInEveryEvent) {
     for (const auto& [host, count] : clock.items()) {
       EXPECT_LE(count, counts[host]) << "a clock knows of what hasn't happened: " << lines[i];
     }
-    if (clock.size() > 1) ++heard;
+    if (clock.size() > 1) ++received;
   }
-  EXPECT_GT(heard, 10U);
+  EXPECT_GT(received, 10U);
 }
 
 // The Trace Event Format: what each phase needs, and each span's end behind its beginning.
@@ -113,10 +114,10 @@ TEST(Export, MermaidOutputHasParticipantsMessagesAndNotes) {
   const auto lines = lines_of(exported("mermaid"));
   ASSERT_EQ(lines.front(), "sequenceDiagram");
   // Text ends at a line's end; # and ; stand only in the numbers of characters.
-  const std::string words = R"((?:[^#;]|#\d+;)+)";
+  const std::string text = R"((?:[^#;]|#\d+;)+)";
   const std::regex participant(R"(  participant ([nc]\d+))");
-  const std::regex message(R"(  ([nc]\d+)->>([nc]\d+): )" + words);
-  const std::regex note(R"(  Note over ([nc]\d+): )" + words);
+  const std::regex message(R"(  ([nc]\d+)->>([nc]\d+): )" + text);
+  const std::regex note(R"(  Note over ([nc]\d+): )" + text);
   std::set<std::string> known;
   std::size_t messages = 0;
   for (std::size_t i = 1; i < lines.size(); ++i) {
@@ -183,9 +184,9 @@ TEST(Export, TheSvgIsWellFormed) {
 }
 
 TEST(Export, AnUnknownFormatListsTheValidOnes) {
-  const Ran ran = orrery("export labs/01-first-watch pdf");
-  EXPECT_EQ(ran.status, 2);
-  EXPECT_THAT(ran.err, HasSubstr("unknown format \"pdf\"; the formats are:\nshiviz: "));
+  const ProcessResult result = orrery("export labs/01-first-watch pdf");
+  EXPECT_EQ(result.status, 2);
+  EXPECT_THAT(result.err, HasSubstr("unknown format \"pdf\"; the formats are:\nshiviz: "));
 }
 
 }  // namespace

@@ -16,13 +16,13 @@ using testing::HasSubstr;
 using testing::Not;
 
 // Without the times, which end the last line.
-std::string untimed_report(const Ran& ran) {
-  return ran.out.substr(0, ran.out.rfind(" steps in "));
+std::string untimed_report(const ProcessResult& result) {
+  return result.out.substr(0, result.out.rfind(" steps in "));
 }
 
-std::string coverage_lines(const Ran& ran) {
+std::string coverage_lines(const ProcessResult& result) {
   std::string lines;
-  for (const std::string_view line : lines_in(ran.out)) {
+  for (const std::string_view line : lines_in(result.out)) {
     if (line.starts_with("core/") || line.starts_with("coverage: ")) lines += text("{}\n", line);
   }
   return lines;
@@ -43,10 +43,10 @@ constexpr std::string_view kSmallCoverage =
 TEST(FuzzCampaign, TheFirstViolationAndItsSavedFilesDoNotDependOnTheWorkerCount) {
   const std::string folder = scratch("first");
   const auto results_with = [&](int workers) {
-    const Ran ran = orrery(
+    const ProcessResult result = orrery(
         text("{} --shrink --time-limit 1 --save {} --workers {}", kAlwaysFinds, folder, workers));
-    EXPECT_EQ(ran.status, 1) << ran.err;
-    std::vector<std::string> results{untimed_report(ran), ran.err};
+    EXPECT_EQ(result.status, 1) << result.err;
+    std::vector<std::string> results{untimed_report(result), result.err};
     for (const std::string& name : platform::names_in(folder)) {
       results.push_back(name + platform::read_file(text("{}/{}", folder, name)).value_or(""));
     }
@@ -62,7 +62,7 @@ TEST(FuzzCampaign, TheFirstViolationAndItsSavedFilesDoNotDependOnTheWorkerCount)
 }
 
 TEST(FuzzCampaign, AllViolationsAreReportedInSeedOrderForAnyWorkerCount) {
-  const Ran alone = orrery(text("{} --all --workers 1", kAlwaysFinds));
+  const ProcessResult alone = orrery(text("{} --all --workers 1", kAlwaysFinds));
 
   EXPECT_THAT(alone.out, HasSubstr("6 seeds, 6 violations"));
   EXPECT_EQ(untimed_report(orrery(text("{} --all --workers 3", kAlwaysFinds))),
@@ -70,16 +70,16 @@ TEST(FuzzCampaign, AllViolationsAreReportedInSeedOrderForAnyWorkerCount) {
 }
 
 TEST(FuzzCampaign, TheCoverageReportListsConditionOutcomesThatWereNeverReached) {
-  const Ran ran = orrery(text("{} --workers 1", kSmallCoverage));
+  const ProcessResult result = orrery(text("{} --workers 1", kSmallCoverage));
 
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_THAT(ran.out, ContainsRegex("auth_store.cc:[0-9]+: never ran: there is a user root\n"));
-  EXPECT_THAT(ran.out, HasSubstr(": never false: the network link is not cut\n"));
-  EXPECT_THAT(ran.out, HasSubstr(": never true: a watcher is a victim\n"));
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_THAT(result.out, ContainsRegex("auth_store.cc:[0-9]+: never ran: there is a user root\n"));
+  EXPECT_THAT(result.out, HasSubstr(": never false: the network link is not cut\n"));
+  EXPECT_THAT(result.out, HasSubstr(": never true: a watcher is a victim\n"));
   // The sentence of a safety rule is its third argument.
-  EXPECT_THAT(ran.out, HasSubstr(": never false: the entry is of the leader's own term\n"));
+  EXPECT_THAT(result.out, HasSubstr(": never false: the entry is of the leader's own term\n"));
   // The false outcome of a lane's readiness is not a step.
-  EXPECT_THAT(ran.out, Not(HasSubstr("a committed entry waits to be applied")));
+  EXPECT_THAT(result.out, Not(HasSubstr("a committed entry waits to be applied")));
   // This condition is the constant `true`.
   EXPECT_THAT(orrery("fuzz --members 3 --budget 100 --seeds 1 --coverage").out,
               Not(HasSubstr("term {} is higher than {}")));
@@ -87,13 +87,16 @@ TEST(FuzzCampaign, TheCoverageReportListsConditionOutcomesThatWereNeverReached) 
 }
 
 TEST(FuzzCampaign, CoverageIsTheSameAcrossWorkersAndShards) {
-  const Ran alone = orrery(text("{} --workers 1", kSmallCoverage));
+  const ProcessResult alone = orrery(text("{} --workers 1", kSmallCoverage));
   const auto shard = [](int no) {
-    const Ran ran = orrery(text("{} --workers 1 --json --shard {}/2", kSmallCoverage, no));
-    return report_file(text("covered{}", no), ran.out);
+    const ProcessResult result =
+        orrery(text("{} --workers 1 --json --shard {}/2", kSmallCoverage, no));
+    return report_file(text("covered{}", no), result.out);
   };
   const std::string shards = shard(1) + shard(2);
-  const auto counts = [](const Ran& ran) { return ran.out.substr(ran.out.find("\"coverage\":")); };
+  const auto counts = [](const ProcessResult& result) {
+    return result.out.substr(result.out.find("\"coverage\":"));
+  };
 
   EXPECT_EQ(coverage_lines(orrery("fuzz --merge " + shards)), coverage_lines(alone));
   EXPECT_EQ(counts(orrery("fuzz --json --merge " + shards)),

@@ -20,21 +20,22 @@ std::string program(const std::string& name, const std::string& lines) {
   return text("fuzz --members 1 --save {} --client 'sh {}'", scratch(name + ".found"), file);
 }
 
-std::string told(int process, const char* type, const char* what, const std::string& value) {
+std::string echo_event(int process, const char* type, const char* what, const std::string& value) {
   return text(R"(echo '{{"process": {}, "type": "{}", "f": "{}", "value": {}}}')"
               "\n",
               process, type, what, value);
 }
 
 TEST(ClientFuzz, ANonLinearizableHistoryIsSavedWithItsRun) {
-  const std::string lines = told(1, "invoke", "write", "1") + told(1, "ok", "write", "1") +
-                            told(2, "invoke", "read", "null") + told(2, "ok", "read", "2");
+  const std::string lines =
+      echo_event(1, "invoke", "write", "1") + echo_event(1, "ok", "write", "1") +
+      echo_event(2, "invoke", "read", "null") + echo_event(2, "ok", "read", "2");
 
-  const Ran ran = orrery(program("bad.sh", lines));
+  const ProcessResult result = orrery(program("bad.sh", lines));
 
-  EXPECT_EQ(ran.status, 1) << ran.err;
-  EXPECT_THAT(ran.out, HasSubstr("without a fault: not linearizable"));
-  EXPECT_THAT(ran.out, HasSubstr("process 2 reads 2"));
+  EXPECT_EQ(result.status, 1) << result.err;
+  EXPECT_THAT(result.out, HasSubstr("without a fault: not linearizable"));
+  EXPECT_THAT(result.out, HasSubstr("process 2 reads 2"));
   EXPECT_EQ(orrery("check-history " + scratch("bad.sh.found") + "/client.history").status, 1);
   const std::string run = scratch("bad.sh.found") + "/client.orrery";
   EXPECT_EQ(orrery("replay " + run).status, 0);
@@ -43,10 +44,10 @@ TEST(ClientFuzz, ANonLinearizableHistoryIsSavedWithItsRun) {
 }
 
 TEST(ClientFuzz, AProgramWithoutOutputIsToldWhatIsExpected) {
-  const Ran ran = orrery(program("silent.sh", "echo hello\n"));
+  const ProcessResult result = orrery(program("silent.sh", "echo hello\n"));
 
-  EXPECT_EQ(ran.status, 2) << ran.out;
-  EXPECT_THAT(ran.err, HasSubstr("not a history of client operations: expected lines like"));
+  EXPECT_EQ(result.status, 2) << result.out;
+  EXPECT_THAT(result.err, HasSubstr("not a history of client operations: expected lines like"));
 }
 
 // Appends to a key and repeats the write after an error, without looking whether the first attempt took effect.
@@ -72,11 +73,12 @@ TEST(ClientFuzz, CatchesAClientWhoseBlindRetryAppliesAWriteTwice) {
   const std::string file = scratch("retry.py");
   ASSERT_TRUE(platform::write_file(file, kBlindRetry));
 
-  const Ran ran = orrery(text("fuzz --save {} --client 'python3 {}'", scratch("retried"), file));
+  const ProcessResult result =
+      orrery(text("fuzz --save {} --client 'python3 {}'", scratch("retried"), file));
 
-  EXPECT_EQ(ran.status, 1) << ran.out << ran.err;
-  EXPECT_THAT(ran.out, HasSubstr("when n1.value(\"k\") == \"x\" crash n1 for 4s"));
-  EXPECT_THAT(ran.out, HasSubstr("reads \"xx\""));
+  EXPECT_EQ(result.status, 1) << result.out << result.err;
+  EXPECT_THAT(result.out, HasSubstr("when n1.value(\"k\") == \"x\" crash n1 for 4s"));
+  EXPECT_THAT(result.out, HasSubstr("reads \"xx\""));
 }
 
 }  // namespace

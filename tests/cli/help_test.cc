@@ -92,11 +92,11 @@ class HelpPage : public testing::TestWithParam<HelpRow> {};
 TEST_P(HelpPage, ExplainsEveryArgumentOfTheCommandAndHasAnExample) {
   const std::string& command = GetParam().command;
 
-  const Ran ran = orrery(command + " --help");
+  const ProcessResult result = orrery(command + " --help");
 
-  EXPECT_EQ(ran.status, 0);
-  EXPECT_EQ(explained_in(ran.out), GetParam().takes);
-  EXPECT_NE(ran.out.find("\nexample: orrery " + command), std::string::npos) << ran.out;
+  EXPECT_EQ(result.status, 0);
+  EXPECT_EQ(explained_in(result.out), GetParam().takes);
+  EXPECT_NE(result.out.find("\nexample: orrery " + command), std::string::npos) << result.out;
 }
 
 INSTANTIATE_TEST_SUITE_P(Commands, HelpPage, testing::ValuesIn(kHelp), [](const auto& one) {
@@ -107,14 +107,14 @@ INSTANTIATE_TEST_SUITE_P(Commands, HelpPage, testing::ValuesIn(kHelp), [](const 
 
 TEST(OldSpellings, AreListedByHelpAllButNotByHelp) {
   const std::string all = orrery("--help-all").out;
-  const std::string usual = orrery("--help").out + orrery("fuzz --help").out +
-                            orrery("lab --help").out + orrery("share --help").out;
+  const std::string help = orrery("--help").out + orrery("fuzz --help").out +
+                           orrery("lab --help").out + orrery("share --help").out;
 
   for (const char* old : {"hunt", "quirks", "hand-out", "--quirk", "--claim", "--breaks",
                           "--patience", "--without-values", "favours", "--view engine",
                           "--layout hunt", "limit deeds", "--deeds"}) {
     EXPECT_NE(all.find(text(" {} ", old)), std::string::npos) << old;
-    EXPECT_EQ(usual.find(old), std::string::npos) << old;
+    EXPECT_EQ(help.find(old), std::string::npos) << old;
   }
 }
 
@@ -135,8 +135,8 @@ TEST(OldSpellings, BehaveLikeTheDocumentedOnes) {
       {"share missing.orrery --anonymize", "share missing.orrery --without-values", 2}};
 
   for (const Row& row : rows) {
-    const Ran documented = orrery(row.documented);
-    const Ran old = orrery(row.old);
+    const ProcessResult documented = orrery(row.documented);
+    const ProcessResult old = orrery(row.old);
 
     EXPECT_EQ(documented.status, row.status) << row.documented;
     EXPECT_EQ(old.status, row.status) << row.old;

@@ -17,33 +17,33 @@ using testing::HasSubstr;
 const std::string kPublic = std::string(ORRERY_SOURCE_DIR) + "/../shared/histories";
 
 // Lines of Jepsen's log, without what stands before the process.
-Ran judged(const std::string& lines, const std::string& flags = "") {
+ProcessResult judged(const std::string& lines, const std::string& flags = "") {
   const std::string file = scratch("history");
   std::istringstream in(lines);
   std::string out;
   for (std::string line; std::getline(in, line);) out += "INFO  jepsen.util - " + line + "\n";
   EXPECT_TRUE(platform::write_file(file, out));
-  Ran ran = orrery(text("check-history {} {}", file, flags));
+  ProcessResult result = orrery(text("check-history {} {}", file, flags));
   std::filesystem::remove(file);
-  return ran;
+  return result;
 }
 
 TEST(CheckHistory, AReadThatOverlapsAWriteMaySeeTheNewValue) {
-  const Ran ran = judged(
+  const ProcessResult result = judged(
       "0 :invoke :write 1\n1 :invoke :read nil\n1 :ok :read 1\n2 :invoke :read nil\n2 :ok :read 1\n"
       "0 :ok :write 1\n");
 
-  EXPECT_EQ(ran.status, 0);
-  EXPECT_THAT(ran.out, HasSubstr("linearizable: a valid order exists for 3 operations"));
+  EXPECT_EQ(result.status, 0);
+  EXPECT_THAT(result.out, HasSubstr("linearizable: a valid order exists for 3 operations"));
 }
 
 TEST(CheckHistory, AStaleReadIsReportedWithThePossibleValues) {
-  const Ran ran = judged(
+  const ProcessResult result = judged(
       "0 :invoke :write 1\n0 :ok :write 1\n0 :invoke :write 2\n0 :ok :write 2\n"
       "1 :invoke :read nil\n1 :ok :read 1\n");
 
-  EXPECT_EQ(ran.status, 1);
-  EXPECT_THAT(ran.out,
+  EXPECT_EQ(result.status, 1);
+  EXPECT_THAT(result.out,
               HasSubstr("process 1 reads 1 (lines 5 to 6): the value could only have been 2"));
 }
 
@@ -68,12 +68,12 @@ TEST(CheckHistory, KeysAreCheckedIndependently) {
                            "{:process 1, :type :invoke, :f :get, :key \"b\", :value nil}\n"
                            "{:process 1, :type :ok, :f :get, :key \"b\", :value \"x\"}\n"));
 
-  const Ran ran = orrery("check-history --json " + file);
+  const ProcessResult result = orrery("check-history --json " + file);
 
-  EXPECT_EQ(ran.status, 1);
-  EXPECT_THAT(ran.out, HasSubstr(R"("key":"a","verdict":"linearizable")"));
-  EXPECT_THAT(ran.out, HasSubstr(R"("key":"b","verdict":"not linearizable")"));
-  EXPECT_THAT(ran.out, HasSubstr("no operation had written that value"));
+  EXPECT_EQ(result.status, 1);
+  EXPECT_THAT(result.out, HasSubstr(R"("key":"a","verdict":"linearizable")"));
+  EXPECT_THAT(result.out, HasSubstr(R"("key":"b","verdict":"not linearizable")"));
+  EXPECT_THAT(result.out, HasSubstr("no operation had written that value"));
   std::filesystem::remove(file);
 }
 
@@ -84,11 +84,11 @@ TEST(CheckHistory, ReachingTheMemoryLimitIsReportedAsUndecided) {
   lines += "90 :invoke :read nil\n90 :ok :read 99\n";
   for (int i = 0; i < 26; ++i) lines += text("{} :ok :write {}\n", i, i);
 
-  const Ran ran = judged(lines, "--memory 1 --seconds 20");
+  const ProcessResult result = judged(lines, "--memory 1 --seconds 20");
 
-  EXPECT_EQ(ran.status, 3);
-  EXPECT_THAT(ran.out, HasSubstr("not decided: the search limit was reached"));
-  EXPECT_THAT(ran.out, HasSubstr("it could not be checked within 1 MB (--memory)"));
+  EXPECT_EQ(result.status, 3);
+  EXPECT_THAT(result.out, HasSubstr("not decided: the search limit was reached"));
+  EXPECT_THAT(result.out, HasSubstr("it could not be checked within 1 MB (--memory)"));
 }
 
 TEST(CheckHistory, AFileSavedOnWindowsIsRead) {
@@ -110,7 +110,7 @@ TEST(CheckHistory, AnInvalidHistoryIsRefusedWithItsPosition) {
   EXPECT_THAT(
       judged("1 :ok :read 4\n").err,
       HasSubstr(":1: the history has a response for process 1 without an earlier invocation"));
-  const Ran other = orrery("check-history README.md");
+  const ProcessResult other = orrery("check-history README.md");
   EXPECT_EQ(other.status, 2);
   EXPECT_THAT(other.err, HasSubstr("not a history of client operations"));
 }

@@ -18,32 +18,34 @@ using net::testing::Terminal;
 const std::string kProgram = "'" ORRERY_PROGRAM "'";
 
 TEST(LabProgram, ListsTheLabsByTrackWithTheirPrerequisites) {
-  const Ran ran = orrery("lab");
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_TRUE(ran.out.starts_with("Consensus\n  1  first-watch        ")) << ran.out;
-  EXPECT_NE(ran.out.find(", after 5, 12\n\nStorage and MVCC\n  6  power-cut "), std::string::npos);
+  const ProcessResult result = orrery("lab");
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_TRUE(result.out.starts_with("Consensus\n  1  first-watch        ")) << result.out;
+  EXPECT_NE(result.out.find(", after 5, 12\n\nStorage and MVCC\n  6  power-cut "),
+            std::string::npos);
 }
 
 TEST(LabProgram, ThePartFlagStartsAtThatPartAndRejectsOneOutOfRange) {
   for (const std::string how :
        {"play labs/01-first-watch --part 3", "play 1 --part 3", "lab first-watch --part 3"}) {
-    const Ran ran = orrery(how,
-                           "print rev(n1)\nshow me\nprint w1.events\nagain\nprint rev(n1)\n"
-                           "watch hello --rev=6 &\nsettle\ncontinue\n"
-                           "print w1.events\n");
-    EXPECT_EQ(ran.status, 0) << ran.err;
+    const ProcessResult result =
+        orrery(how,
+               "print rev(n1)\nshow me\nprint w1.events\nagain\nprint rev(n1)\n"
+               "watch hello --rev=6 &\nsettle\ncontinue\n"
+               "print w1.events\n");
+    EXPECT_EQ(result.status, 0) << result.err;
     EXPECT_TRUE(
-        ran.out.starts_with("Lab 1: Writes and watches\nPart 3 of 4: Watching from the past\n"))
-        << ran.out;
-    EXPECT_NE(ran.out.find("\n8\n"), std::string::npos);
-    EXPECT_NE(ran.out.find("That was one solution."), std::string::npos);
+        result.out.starts_with("Lab 1: Writes and watches\nPart 3 of 4: Watching from the past\n"))
+        << result.out;
+    EXPECT_NE(result.out.find("\n8\n"), std::string::npos);
+    EXPECT_NE(result.out.find("That was one solution."), std::string::npos);
     EXPECT_NE(
-        ran.out.find("Done: this is what the task asks for. `continue` goes to the next part."),
+        result.out.find("Done: this is what the task asks for. `continue` goes to the next part."),
         std::string::npos);
-    EXPECT_NE(ran.out.find("Part 4 of 4: A silent watch"), std::string::npos);
-    EXPECT_TRUE(ran.out.ends_with("\n1\n")) << ran.out;
+    EXPECT_NE(result.out.find("Part 4 of 4: A silent watch"), std::string::npos);
+    EXPECT_TRUE(result.out.ends_with("\n1\n")) << result.out;
   }
-  const Ran none = orrery("lab 1 --part 9");
+  const ProcessResult none = orrery("lab 1 --part 9");
   EXPECT_EQ(none.status, 2);
   EXPECT_EQ(none.err,
             "orrery: --part: expected a part of \"Lab 1: Writes and watches\", from 1 to 4\n");
@@ -51,11 +53,11 @@ TEST(LabProgram, ThePartFlagStartsAtThatPartAndRejectsOneOutOfRange) {
 
 TEST(LabProgram, AFinishedTaskPrintsItsConclusionAndTheLastOneHowToGrade) {
   const std::string record = scratch("done.crank");
-  const Ran first = orrery("lab 4", "drop n1->n3 MsgApp\nuntil leader.next(n3) == 5\n");
+  const ProcessResult first = orrery("lab 4", "drop n1->n3 MsgApp\nuntil leader.next(n3) == 5\n");
   EXPECT_NE(first.out.find("where to\nretry.\nDone: this is what the task asks for. `continue`"),
             std::string::npos)
       << first.out;
-  const Ran last = orrery("lab 1 --part 4 --record " + record, "crash n3\nrun 5s\n");
+  const ProcessResult last = orrery("lab 1 --part 4 --record " + record, "crash n3\nrun 5s\n");
   const std::size_t done =
       last.out.find("Done: this is what the task asks for. This was the last part.\n");
   ASSERT_NE(done, std::string::npos) << last.out;
@@ -67,28 +69,29 @@ TEST(LabProgram, AFinishedTaskPrintsItsConclusionAndTheLastOneHowToGrade) {
 }
 
 TEST(LabProgram, EachTaskIsReportedDoneWhenItsGoalHolds) {
-  const Ran ran = orrery("lab 1 --part 3",
-                         "watch hello --rev=6 &\nsettle\ncontinue\n"
-                         "crash n3\nrun 5s\n");
+  const ProcessResult result = orrery("lab 1 --part 3",
+                                      "watch hello --rev=6 &\nsettle\ncontinue\n"
+                                      "crash n3\nrun 5s\n");
 
-  const std::size_t third = ran.out.find("Done: this is what the task asks for. `continue`");
-  ASSERT_NE(third, std::string::npos) << ran.out;
-  EXPECT_NE(ran.out.find("Done: this is what the task asks for. This was the last part.", third),
+  const std::size_t third = result.out.find("Done: this is what the task asks for. `continue`");
+  ASSERT_NE(third, std::string::npos) << result.out;
+  EXPECT_NE(result.out.find("Done: this is what the task asks for. This was the last part.", third),
             std::string::npos)
-      << ran.out;
+      << result.out;
 }
 
 TEST(LabProgram, TypedCommandsAreRecordedGradedAndReplayed) {
   const std::string record = scratch("typed.crank");
   const std::string run = scratch("typed.orrery");
   const std::string part = "lab 1 --part 4 --record " + record;
-  const Ran typed = orrery(part + " --save " + run, "crash n3\nrun 5s\nmark written\n");
+  const ProcessResult typed = orrery(part + " --save " + run, "crash n3\nrun 5s\nmark written\n");
   ASSERT_EQ(typed.status, 0) << typed.err;
 
-  const Ran replayed = orrery("replay " + run);
-  const Ran graded = orrery("grade 1 " + record);
-  const Ran early = orrery(part + " --step 2", "print rev(n1)\njump written\nprint rev(n1)\n");
-  const Ran late = orrery(part + " --step 99999", "print 40 + 2\n");
+  const ProcessResult replayed = orrery("replay " + run);
+  const ProcessResult graded = orrery("grade 1 " + record);
+  const ProcessResult early =
+      orrery(part + " --step 2", "print rev(n1)\njump written\nprint rev(n1)\n");
+  const ProcessResult late = orrery(part + " --step 99999", "print 40 + 2\n");
 
   EXPECT_EQ(replayed.status, 0) << replayed.err;
   EXPECT_NE(graded.out.find("Part 4: 4 of 5"), std::string::npos) << graded.out << graded.err;
@@ -102,22 +105,22 @@ TEST(LabProgram, TypedCommandsAreRecordedGradedAndReplayed) {
 }
 
 TEST(LabProgram, ContinueReportsUnfinishedTasksAndTheRightAnswer) {
-  const Ran ran = orrery("lab 4 --part 2", "step 1\ncontinue\n");
-  const std::size_t undone = ran.out.find("Left undone: \"n1's last entry is committed\"");
-  ASSERT_NE(undone, std::string::npos) << ran.out;
-  const std::size_t answer = ran.out.find("  The answer is ", undone);
-  ASSERT_NE(answer, std::string::npos) << ran.out;
-  EXPECT_NE(ran.out.find("Part 3 of 3", answer), std::string::npos) << ran.out;
-  const Ran done = orrery("lab 4 --part 2", "show me\ncontinue\n");
+  const ProcessResult result = orrery("lab 4 --part 2", "step 1\ncontinue\n");
+  const std::size_t undone = result.out.find("Left undone: \"n1's last entry is committed\"");
+  ASSERT_NE(undone, std::string::npos) << result.out;
+  const std::size_t answer = result.out.find("  The answer is ", undone);
+  ASSERT_NE(answer, std::string::npos) << result.out;
+  EXPECT_NE(result.out.find("Part 3 of 3", answer), std::string::npos) << result.out;
+  const ProcessResult done = orrery("lab 4 --part 2", "show me\ncontinue\n");
   EXPECT_EQ(done.out.find("Left undone"), std::string::npos) << done.out;
 }
 
 TEST(LabProgram, TheTaskCommandRepeatsTheLabTaskWithItsOriginalNumbers) {
-  const Ran ran = orrery("lab 13", "put cat 1\ntask\n");
-  const std::size_t first = ran.out.find("Task: Give cat the create_revision ");
-  ASSERT_NE(first, std::string::npos) << ran.out;
-  const std::string words = ran.out.substr(first, ran.out.find('\n', first) - first);
-  EXPECT_NE(ran.out.find(words, first + 1), std::string::npos) << ran.out;
+  const ProcessResult result = orrery("lab 13", "put cat 1\ntask\n");
+  const std::size_t first = result.out.find("Task: Give cat the create_revision ");
+  ASSERT_NE(first, std::string::npos) << result.out;
+  const std::string text = result.out.substr(first, result.out.find('\n', first) - first);
+  EXPECT_NE(result.out.find(text, first + 1), std::string::npos) << result.out;
   EXPECT_EQ(orrery("console", "task\n").err,
             "orrery: console:1:1: there is no lab task to work on; `orrery lab` lists the labs\n");
 }
@@ -135,11 +138,11 @@ TEST(LabProgram, AQuestionExplainsTheExpectedInputAndAcceptsQuit) {
 }
 
 TEST(LabProgram, PlayOnATerminalMentionsHowToSolveTheLabYourself) {
-  const std::string words = "to solve them yourself";
+  const std::string text = "to solve them yourself";
   Terminal terminal(kProgram + " play '" + ORRERY_SOURCE_DIR + "/labs/04-log-repair'");
-  EXPECT_TRUE(terminal.shows(words));
+  EXPECT_TRUE(terminal.shows(text));
   EXPECT_TRUE(terminal.shows("For each follower, the leader tracks"));
-  EXPECT_EQ(orrery("play 4").out.find(words), std::string::npos);
+  EXPECT_EQ(orrery("play 4").out.find(text), std::string::npos);
 }
 
 TEST(LabProgram, AViolatedInvariantIsReportedAtTheEndOfAScript) {
@@ -147,11 +150,12 @@ TEST(LabProgram, AViolatedInvariantIsReportedAtTheEndOfAScript) {
   ASSERT_TRUE(platform::write_file(file,
                                    "cluster 3 --bug auth_ops_skip_ci_save --seed 2\nsettle\n"
                                    "put a 1\nsettle\nrole add r\nsettle\nrun 200ms\n"));
-  const Ran ran = orrery("play " + file);
-  EXPECT_EQ(ran.status, 0);
-  const std::size_t at = ran.err.find("An invariant was violated: CiCoupled, at step ");
-  ASSERT_NE(at, std::string::npos) << ran.err;
-  EXPECT_NE(ran.err.find("To see it: orrery console " + file, at), std::string::npos) << ran.err;
+  const ProcessResult result = orrery("play " + file);
+  EXPECT_EQ(result.status, 0);
+  const std::size_t at = result.err.find("An invariant was violated: CiCoupled, at step ");
+  ASSERT_NE(at, std::string::npos) << result.err;
+  EXPECT_NE(result.err.find("To see it: orrery console " + file, at), std::string::npos)
+      << result.err;
   EXPECT_NE(orrery("play --json " + file).out.find("\"broken\":[\"CiCoupled\"]}"),
             std::string::npos);
   EXPECT_EQ(orrery("play 1").err.find("An invariant was violated"), std::string::npos);

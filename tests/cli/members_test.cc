@@ -47,13 +47,14 @@ TEST(OpenMembers, SoundDirectoriesResumeAsTheirOriginalCluster) {
   const Directories found("sound", std::string(kThree) + kEjectAll);
   const auto before = state_of(found / "");
 
-  const Ran ran = orrery("console", text("open {}\nuntil leader != none within 10s\nput d 4\nget a "
-                                         "--prefix\nget d\nprint rev(n3)\n",
-                                         found.all()));
+  const ProcessResult result =
+      orrery("console", text("open {}\nuntil leader != none within 10s\nput d 4\nget a "
+                             "--prefix\nget d\nprint rev(n3)\n",
+                             found.all()));
 
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound and have the same data: revision 4"));
-  EXPECT_THAT(ran.out, testing::EndsWith("OK\na\n1\nd\n4\n5\n"));
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_THAT(result.out, StartsWith("n1, n2 and n3 are sound and have the same data: revision 4"));
+  EXPECT_THAT(result.out, testing::EndsWith("OK\na\n1\nd\n4\n5\n"));
   EXPECT_EQ(state_of(found / ""), before);
 }
 
@@ -64,18 +65,18 @@ TEST(OpenMembers, UsersThatDifferOnlyInPasswordSaltAreEqual) {
                                "user add root:pw\nput b 2\nsettle\nrun 300ms\n{}",
                                kEjectAll));
 
-  const Ran ran = orrery("console", text("open {}\n", found.all()));
+  const ProcessResult result = orrery("console", text("open {}\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound and have the same data: revision 3"));
+  EXPECT_THAT(result.out, StartsWith("n1, n2 and n3 are sound and have the same data: revision 3"));
 }
 
 TEST(OpenMembers, AFolderOfDataDirectoriesOpensAsACluster) {
   const Directories found("parent", std::string(kThree) + kEjectAll);
 
-  const Ran ran = orrery("console", text("open {}\nprint members\n", found / ""));
+  const ProcessResult result = orrery("console", text("open {}\nprint members\n", found / ""));
 
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound"));
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_THAT(result.out, StartsWith("n1, n2 and n3 are sound"));
 }
 
 TEST(OpenMembers, ALaggingMemberMissesTheLastRevisionsAndCatchesUp) {
@@ -85,13 +86,13 @@ TEST(OpenMembers, ALaggingMemberMissesTheLastRevisionsAndCatchesUp) {
                     "n2.role == leader within 9s\nput d 4 --via=n1\nput e 5 --via=n1\nput "
                     "f 6 --via=n1\nrun 300ms\neject n1 @/n1\neject n2 @/n2\n");
 
-  const Ran ran = orrery(
+  const ProcessResult result = orrery(
       "console",
       text("open {}\nuntil leader != none within 10s\nsettle\nprint rev(n3)\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n3 is missing revisions 5 to 7"));
-  EXPECT_THAT(ran.out, HasSubstr("It is only behind: it has entries up to "));
-  EXPECT_THAT(ran.out, testing::EndsWith("\n7\n")) << ran.err;
+  EXPECT_THAT(result.out, StartsWith("n3 is missing revisions 5 to 7"));
+  EXPECT_THAT(result.out, HasSubstr("It is only behind: it has entries up to "));
+  EXPECT_THAT(result.out, testing::EndsWith("\n7\n")) << result.err;
 }
 
 TEST(OpenMembers, AMemberThatAppliedDifferentEntriesHasDiverged) {
@@ -101,11 +102,11 @@ TEST(OpenMembers, AMemberThatAppliedDifferentEntriesHasDiverged) {
       "cluster 3\nuntil leader != none within 5s\nput a 1\nput b two\nput c 3\nsettle\nrun "
       "300ms\neject n3 @/n3\n");
 
-  const Ran ran = orrery("console", text("open {}\n", found.all()));
+  const ProcessResult result = orrery("console", text("open {}\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n3 has diverged from n1 and n2 at entry "));
-  EXPECT_THAT(ran.out, HasSubstr("two leaders in one term"));
-  EXPECT_THAT(ran.out, HasSubstr("| \"b\" | \"2\" at 3 | \"2\" at 3 | \"two\" at 3 |"));
+  EXPECT_THAT(result.out, StartsWith("n3 has diverged from n1 and n2 at entry "));
+  EXPECT_THAT(result.out, HasSubstr("two leaders in one term"));
+  EXPECT_THAT(result.out, HasSubstr("| \"b\" | \"2\" at 3 | \"2\" at 3 | \"two\" at 3 |"));
 }
 
 TEST(OpenMembers, AMemberOverItsQuotaIsReportedWithTheNospaceAlarmAndHowToDisarmIt) {
@@ -114,12 +115,12 @@ TEST(OpenMembers, AMemberOverItsQuotaIsReportedWithTheNospaceAlarmAndHowToDisarm
                    "300ms\nput b 1\nrun 300ms\neject n1 @/n1\n",
                    std::string(30'000, 'x')));
 
-  const Ran ran = orrery("console", text("open {}\n", found / "n1"));
+  const ProcessResult result = orrery("console", text("open {}\n", found / "n1"));
 
   EXPECT_THAT(
-      ran.out,
+      result.out,
       StartsWith("n1 has run out of space, and the cluster rejects writes (alarm NOSPACE).\n"));
-  EXPECT_THAT(ran.out, HasSubstr("etcdctl alarm disarm"));
+  EXPECT_THAT(result.out, HasSubstr("etcdctl alarm disarm"));
 }
 
 TEST(OpenMembers, AMemberWithATornWalStartsAfterAWarningAboutItsMissingEntries) {
@@ -133,12 +134,12 @@ TEST(OpenMembers, AMemberWithATornWalStartsAfterAWarningAboutItsMissingEntries) 
   const std::size_t torn = middle - middle % 512;
   overwrite(log, torn, std::string(6000, '\0'));
 
-  const Ran ran = orrery("console", text("open {}\nsettle\nget a\n", found / "n1"));
+  const ProcessResult result = orrery("console", text("open {}\nsettle\nget a\n", found / "n1"));
 
-  EXPECT_THAT(ran.out,
+  EXPECT_THAT(result.out,
               AllOf(StartsWith("n1's log is missing its last entries."),
                     HasSubstr("Its log ends at entry 3, and its store has applied entry 4.")));
-  EXPECT_THAT(ran.out, testing::EndsWith("\na\n1\n")) << ran.err;
+  EXPECT_THAT(result.out, testing::EndsWith("\na\n1\n")) << result.err;
 }
 
 TEST(OpenMembers, ACorruptBboltPageKeepsOnlyThatMemberDown) {
@@ -147,11 +148,11 @@ TEST(OpenMembers, ACorruptBboltPageKeepsOnlyThatMemberDown) {
   const auto size = static_cast<std::size_t>(fs::file_size(db));
   overwrite(db, 8192, std::string(size - 8192, '\xff'));
 
-  const Ran ran =
+  const ProcessResult result =
       orrery("console", text("open {}\nuntil leader != none within 10s\nput d 4\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n2's store is damaged"));
-  EXPECT_THAT(ran.out, testing::EndsWith("\nOK\n")) << ran.err;
+  EXPECT_THAT(result.out, StartsWith("n2's store is damaged"));
+  EXPECT_THAT(result.out, testing::EndsWith("\nOK\n")) << result.err;
 }
 
 TEST(OpenMembers, ASnapshotFileOpensAsAMember) {
@@ -160,24 +161,24 @@ TEST(OpenMembers, ASnapshotFileOpensAsAMember) {
   ASSERT_EQ(orrery(text("snapshot save {} {}", found / "n1", file)).status, 0);
   const auto before = state_of(found / "");
 
-  const Ran ran = orrery("console", text("open {}\nsettle\nget b\n", file));
+  const ProcessResult result = orrery("console", text("open {}\nsettle\nget b\n", file));
 
-  EXPECT_THAT(ran.out, StartsWith("n1 is sound: revision 4"));
-  EXPECT_THAT(ran.out, testing::EndsWith("\nb\n2\n")) << ran.err;
+  EXPECT_THAT(result.out, StartsWith("n1 is sound: revision 4"));
+  EXPECT_THAT(result.out, testing::EndsWith("\nb\n2\n")) << result.err;
   EXPECT_EQ(state_of(found / ""), before);
 }
 
 TEST(OpenMembers, TheSavedRunContainsTheMembersDisks) {
   const Directories found("kept", std::string(kThree) + kEjectAll);
   const std::string run = scratch("kept.orrery");
-  const Ran saved =
+  const ProcessResult saved =
       orrery("console", text("open {}\nuntil leader != none within 10s\nput d 4\nsave "
                              "{}\n",
                              found.all(), run));
   ASSERT_EQ(saved.status, 0) << saved.err;
   for (const char* member : {"n1", "n2", "n3"}) fs::remove_all(found / member);
 
-  const Ran replayed = orrery("replay " + run);
+  const ProcessResult replayed = orrery("replay " + run);
 
   EXPECT_EQ(replayed.status, 0) << replayed.err;
   fs::remove(run);
@@ -187,15 +188,16 @@ TEST(OpenMembers, AMissingPathADuplicateMemberAndMixedClustersAreRefused) {
   const Directories found("refused", std::string(kThree) + "eject n1 @/n1\n");
   found.eject("cluster 5\nuntil leader != none within 5s\neject n2 @/other\n");
 
-  const Ran nothing = orrery("console", text("open {}\n", found / "nowhere"));
-  const Ran twice = orrery("console", text("open {0} {0}\n", found / "n1"));
-  const Ran mixed = orrery("console", text("open {} {}\n", found / "n1", found / "other"));
+  const ProcessResult nothing = orrery("console", text("open {}\n", found / "nowhere"));
+  const ProcessResult twice = orrery("console", text("open {0} {0}\n", found / "n1"));
+  const ProcessResult mixed =
+      orrery("console", text("open {} {}\n", found / "n1", found / "other"));
 
   EXPECT_THAT(nothing.err, HasSubstr("there is no such file or folder"));
   EXPECT_THAT(twice.err, AllOf(HasSubstr("n1 and n2 are the same member."),
                                HasSubstr("Open them one at a time.")));
   EXPECT_THAT(mixed.err, HasSubstr("the directories belong to different clusters"));
-  for (const Ran& ran : {nothing, twice, mixed}) EXPECT_NE(ran.status, 0);
+  for (const ProcessResult& result : {nothing, twice, mixed}) EXPECT_NE(result.status, 0);
 }
 
 }  // namespace

@@ -17,21 +17,22 @@ TEST(MonitorProgram, AnUnreachableMemberStillGetsItsTableRow) {
   ASSERT_FALSE(gone.empty());
   down.end();
 
-  const Ran ran = orrery("monitor --once --endpoints " + up.endpoints() + "," + gone);
+  const ProcessResult result = orrery("monitor --once --endpoints " + up.endpoints() + "," + gone);
 
-  EXPECT_EQ(ran.status, 3) << ran.err;
-  EXPECT_NE(ran.err.find("None of the 2 members could be compared."), std::string::npos) << ran.err;
-  const std::size_t row = ran.out.find(gone);
-  ASSERT_NE(row, std::string::npos) << ran.out;
-  EXPECT_NE(ran.out.find("no connection", row), std::string::npos) << ran.out;
-  const std::size_t width = ran.out.find('\n');
-  for (std::size_t at = 0; at < ran.out.size(); at = ran.out.find('\n', at) + 1) {
-    EXPECT_EQ(ran.out.find('\n', at) - at, width) << ran.out;
+  EXPECT_EQ(result.status, 3) << result.err;
+  EXPECT_NE(result.err.find("None of the 2 members could be compared."), std::string::npos)
+      << result.err;
+  const std::size_t row = result.out.find(gone);
+  ASSERT_NE(row, std::string::npos) << result.out;
+  EXPECT_NE(result.out.find("no connection", row), std::string::npos) << result.out;
+  const std::size_t width = result.out.find('\n');
+  for (std::size_t at = 0; at < result.out.size(); at = result.out.find('\n', at) + 1) {
+    EXPECT_EQ(result.out.find('\n', at) - at, width) << result.out;
   }
-  EXPECT_LT(width, 140U) << ran.out;
-  const std::size_t alert = ran.err.find("alert: " + gone + ": ");
-  ASSERT_NE(alert, std::string::npos) << ran.err;
-  EXPECT_NE(ran.err.find("onnect", alert + gone.size() + 9), std::string::npos) << ran.err;
+  EXPECT_LT(width, 140U) << result.out;
+  const std::size_t alert = result.err.find("alert: " + gone + ": ");
+  ASSERT_NE(alert, std::string::npos) << result.err;
+  EXPECT_NE(result.err.find("onnect", alert + gone.size() + 9), std::string::npos) << result.err;
 }
 
 TEST(MonitorProgram, ServesItsLatestResultsBetweenPolls) {
@@ -39,13 +40,13 @@ TEST(MonitorProgram, ServesItsLatestResultsBetweenPolls) {
   const net::testing::TempDirectory folder;
   const std::string flags = "--every 1 --endpoints " + up.endpoints() + " --metrics-port ";
   const net::testing::Etcd monitor(folder.path(), flags + "0", "", "'" ORRERY_PROGRAM "' monitor");
-  ASSERT_TRUE(monitor.says("/metrics\n")) << monitor.words();
-  const std::string words = monitor.words();
-  const std::size_t begin = words.find("http://") + 7;
-  const std::string address = words.substr(begin, words.find("/metrics") - begin);
+  ASSERT_TRUE(monitor.says("/metrics\n")) << monitor.output();
+  const std::string output = monitor.output();
+  const std::size_t begin = output.find("http://") + 7;
+  const std::string address = output.substr(begin, output.find("/metrics") - begin);
 
   const std::string page = net::testing::answer(address, "GET /metrics", "Connection: close\r\n");
-  const Ran second = orrery("monitor " + flags + address.substr(address.find(':') + 1));
+  const ProcessResult second = orrery("monitor " + flags + address.substr(address.find(':') + 1));
 
   EXPECT_NE(page.find("\norrery_monitor_up{endpoint=\"" + up.endpoints() + "\"} 1\n"),
             std::string::npos)
@@ -58,20 +59,22 @@ TEST(MonitorProgram, EndpointsOfTwoClustersNeverAgree) {
   const net::testing::Serving one("--listen-client-port 0");
   const net::testing::Serving other("--members 2 --listen-client-port 0,0");
 
-  const Ran ran = orrery("monitor --once --endpoints " + one.endpoints() + "," + other.endpoints());
+  const ProcessResult result =
+      orrery("monitor --once --endpoints " + one.endpoints() + "," + other.endpoints());
 
-  EXPECT_EQ(ran.status, 1) << ran.err;
-  EXPECT_NE(ran.err.find("They are not members of one cluster."), std::string::npos) << ran.err;
+  EXPECT_EQ(result.status, 1) << result.err;
+  EXPECT_NE(result.err.find("They are not members of one cluster."), std::string::npos)
+      << result.err;
 }
 
 TEST(MonitorProgram, AVerdictNeedsDistinctMembersAndNamesThoseLeftOut) {
   const net::testing::Serving three("--members 3 --listen-client-port 0,0,0");
   const std::string all = three.endpoints();
   const std::string first = all.substr(0, all.find(','));
-  const auto expect = [](const std::string& endpoints, int status, const char* words) {
-    const Ran ran = orrery("monitor --once --endpoints " + endpoints);
-    EXPECT_EQ(ran.status, status) << ran.err;
-    EXPECT_NE(ran.err.find(words), std::string::npos) << ran.err;
+  const auto expect = [](const std::string& endpoints, int status, const char* expected) {
+    const ProcessResult result = orrery("monitor --once --endpoints " + endpoints);
+    EXPECT_EQ(result.status, status) << result.err;
+    EXPECT_NE(result.err.find(expected), std::string::npos) << result.err;
   };
 
   expect(all, 0, "They agree.\n");

@@ -50,24 +50,24 @@ TEST_F(OddFiles, ASnapshotIsReadWithOrWithoutItsHashGzippedOrNot) {
     ASSERT_EQ(std::system(text("gzip -k {}", in(name)).c_str()), 0);
     for (const std::string& path : {in(name), in(name) + ".gz"}) {
       EXPECT_EQ(orrery("snapshot status " + path).out, status) << path;
-      const Ran opened = orrery("console", text("open {}\nget key\n", path));
+      const ProcessResult opened = orrery("console", text("open {}\nget key\n", path));
       EXPECT_THAT(opened.out, HasSubstr("treasure")) << path << opened.err;
     }
   }
 }
 
 TEST_F(OddFiles, AnUnterminatedInputLineOverTheLengthLimitIsRejected) {
-  const Ran ran = orrery("console", std::string(20'000'000, 'a'));
+  const ProcessResult result = orrery("console", std::string(20'000'000, 'a'));
 
-  EXPECT_NE(ran.status, 0);
-  EXPECT_EQ(ran.err, "orrery: line 1 is longer than the limit of 10000000 bytes\n");
+  EXPECT_NE(result.status, 0);
+  EXPECT_EQ(result.err, "orrery: line 1 is longer than the limit of 10000000 bytes\n");
 }
 
 TEST_F(OddFiles, ATextFileIsRefusedAsASnapshot) {
-  const Ran ran = orrery("snapshot status " + file("a.txt", "some words\n"));
+  const ProcessResult result = orrery("snapshot status " + file("a.txt", "some words\n"));
 
-  EXPECT_NE(ran.status, 0);
-  EXPECT_THAT(ran.err, HasSubstr("this is not an etcd database"));
+  EXPECT_NE(result.status, 0);
+  EXPECT_THAT(result.err, HasSubstr("this is not an etcd database"));
 }
 
 TEST_F(OddFiles, AnErrorQuotesOnlyTheStartOfAHugeLine) {
@@ -75,9 +75,9 @@ TEST_F(OddFiles, AnErrorQuotesOnlyTheStartOfAHugeLine) {
   const std::string line = file("line.orrery", "orrery 1\n" + std::string(1'000'000, 'a') + "\n");
 
   for (const std::string& path : {zeros, line}) {
-    const Ran ran = orrery("replay " + path);
-    EXPECT_EQ(ran.status, 2);
-    EXPECT_LT(ran.err.size(), path.size() + 250) << path;
+    const ProcessResult result = orrery("replay " + path);
+    EXPECT_EQ(result.status, 2);
+    EXPECT_LT(result.err.size(), path.size() + 250) << path;
   }
 }
 
@@ -87,18 +87,18 @@ TEST_F(OddFiles, AnOversizedOrEndlessFileIsRefusedWithTheSizeLimit) {
     const std::string command = name == "a.orrery" ? "replay"
                                 : name == "a.edn"  ? "check-history"
                                                    : "play";
-    const Ran ran = orrery(text("{} {}", command, path));
-    EXPECT_EQ(ran.status, 2);
+    const ProcessResult result = orrery(text("{} {}", command, path));
+    EXPECT_EQ(result.status, 2);
     EXPECT_THAT(
-        ran.err,
+        result.err,
         EndsWith(path + ": the file is larger than the limit of 200 MB for this kind of input\n"));
   }
-  const Ran script = orrery("play " + file("b.crank", std::string(10'000'001, '\n')));
+  const ProcessResult script = orrery("play " + file("b.crank", std::string(10'000'001, '\n')));
   EXPECT_EQ(script.status, 2);
   EXPECT_THAT(script.err, EndsWith(": the script is larger than the limit of 10 MB\n"));
   const auto page = platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/diagnose.md");
   EXPECT_THAT(page.value_or(""),
-              HasSubstr(text("histories | {} MB |", platform::kMostRead / 1'000'000)));
+              HasSubstr(text("histories | {} MB |", platform::kMaxReadBytes / 1'000'000)));
   EXPECT_THAT(orrery("check-history /dev/zero").err,
               HasSubstr("/dev/zero: the file is larger than the limit of 200 MB"));
 }

@@ -62,13 +62,14 @@ class OpenForecast : public testing::Test {
                      int status = 1) const {
     std::string arguments = "open";
     for (const std::string& name : names) arguments += " " + at(name);
-    Ran ran = orrery(arguments);
-    EXPECT_EQ(ran.status, status) << ran.out << ran.err;
+    ProcessResult result = orrery(arguments);
+    EXPECT_EQ(result.status, status) << result.out << result.err;
     const std::string folder = at("");
-    for (std::size_t i = ran.out.find(folder); i != std::string::npos; i = ran.out.find(folder)) {
-      ran.out.erase(i, folder.size());
+    for (std::size_t i = result.out.find(folder); i != std::string::npos;
+         i = result.out.find(folder)) {
+      result.out.erase(i, folder.size());
     }
-    return ran.out;
+    return result.out;
   }
 
   Directories found_{"forecast", ""};
@@ -130,9 +131,9 @@ TEST_F(OpenForecast, AMemberWithAnEmptyWalIsReplacedUnderItsRealId) {
               AllOf(HasSubstr("  n3 won't start: etcd exits with \"cannot use none as id\".\n"),
                     HasSubstr("member remove b71f75320dc06a6c\n    mv -T unnamed unnamed.old\n"),
                     HasSubstr("member add n1 --peer-urls=http://127.0.0.1:2380\n")));
-  const Ran ran = orrery("console", text("open {} {} {}\nsettle election\nput c 3\n", at("unnamed"),
-                                         at("n2"), at("n3")));
-  EXPECT_EQ(ran.status, 0) << ran.err;
+  const ProcessResult result = orrery("console", text("open {} {} {}\nsettle election\nput c 3\n",
+                                                      at("unnamed"), at("n2"), at("n3")));
+  EXPECT_EQ(result.status, 0) << result.err;
 }
 
 TEST_F(OpenForecast, AMemberWithoutAWalIsNotTakenForAnotherCluster) {
@@ -156,10 +157,10 @@ TEST_F(OpenForecast, AllFaultyMembersAreRemovedBeforeAnyIsAddedWithTheCurrentMem
   take_from_backup("n4/member/wal");
   take_from_backup("n5/member/wal");
 
-  const std::string words = report({"n1", "n2", "n3", "n4", "n5"});
+  const std::string output = report({"n1", "n2", "n3", "n4", "n5"});
 
-  EXPECT_LT(words.rfind(" member remove "), words.find(" member add ")) << words;
-  EXPECT_THAT(words,
+  EXPECT_LT(output.rfind(" member remove "), output.find(" member add ")) << output;
+  EXPECT_THAT(output,
               testing::ContainsRegex("start n4 as before, but with [^ ]*=existing "
                                      "--initial-cluster='?n1=[^,]*,n2=[^,]*,n3=[^,]*,n4=[^,]*\n"));
 }

@@ -21,14 +21,14 @@ void hold(const std::vector<Line>& lines) {
   for (std::size_t i = 0; i < lines.size(); ++i) {
     input += text("{}\nprint \"@{}\"\n", lines[i].typed, i);
   }
-  const Ran ran = orrery("console", input);
-  EXPECT_EQ(ran.status, 0) << ran.err;
+  const ProcessResult result = orrery("console", input);
+  EXPECT_EQ(result.status, 0) << result.err;
   std::size_t begin = 0;
   for (std::size_t i = 0; i < lines.size(); ++i) {
     const std::string mark = text("\"@{}\"\n", i);
-    const std::size_t end = ran.out.find(mark, begin);
-    ASSERT_NE(end, std::string::npos) << lines[i].typed << "\n" << ran.out << ran.err;
-    const std::string answer = ran.out.substr(begin, end - begin);
+    const std::size_t end = result.out.find(mark, begin);
+    ASSERT_NE(end, std::string::npos) << lines[i].typed << "\n" << result.out << result.err;
+    const std::string answer = result.out.substr(begin, end - begin);
     begin = end + mark.size();
     if (lines[i].answer.empty()) {
       EXPECT_EQ(answer, "") << lines[i].typed;

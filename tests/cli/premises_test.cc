@@ -28,10 +28,10 @@ class CheckCoverage : public testing::Test {
     return run;
   }
 
-  static void expect_ending(const std::string& command, int status, const std::string& words) {
-    const Ran ran = orrery(command);
-    EXPECT_EQ(ran.status, status) << command << "\n" << ran.out << ran.err;
-    EXPECT_THAT(ran.out + ran.err, HasSubstr(words)) << command;
+  static void expect_ending(const std::string& command, int status, const std::string& expected) {
+    const ProcessResult result = orrery(command);
+    EXPECT_EQ(result.status, status) << command << "\n" << result.out << result.err;
+    EXPECT_THAT(result.out + result.err, HasSubstr(expected)) << command;
   }
 
  private:

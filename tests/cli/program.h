@@ -16,7 +16,7 @@
 
 namespace orrery {
 
-struct Ran {
+struct ProcessResult {
   int status = -1;
   std::string out;
   std::string err;
@@ -26,24 +26,24 @@ inline std::string scratch(const std::string& name) {
   return text("{}orrery-cli-{}-{}", testing::TempDir(), ::getpid(), name);
 }
 
-inline Ran orrery(const std::string& arguments, const std::string& input = "") {
+inline ProcessResult orrery(const std::string& arguments, const std::string& input = "") {
   const std::string in = scratch("in");
   const std::string err = scratch("err");
   EXPECT_TRUE(platform::write_file(in, input));
   const std::string line = text("cd '{}' && '{}' {} <'{}' 2>'{}'", ORRERY_SOURCE_DIR,
                                 ORRERY_PROGRAM, arguments, in, err);
-  Ran ran;
+  ProcessResult result;
   std::FILE* pipe = ::popen(line.c_str(), "r");
   std::array<char, 4096> buffer{};
   while (const std::size_t got = std::fread(buffer.data(), 1, buffer.size(), pipe)) {
-    ran.out.append(buffer.data(), got);
+    result.out.append(buffer.data(), got);
   }
   const int status = ::pclose(pipe);
-  ran.status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  ran.err = platform::read_file(err).value_or("");
+  result.status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  result.err = platform::read_file(err).value_or("");
   ::unlink(in.c_str());
   ::unlink(err.c_str());
-  return ran;
+  return result;
 }
 
 }  // namespace orrery

@@ -20,15 +20,15 @@ bool mentions(const std::string& all, std::string_view part) {
 }
 
 // Types the lines into a cluster that has the keys /a and /b.
-Ran typed_with_keys(const std::string& lines) {
+ProcessResult typed_with_keys(const std::string& lines) {
   return orrery("console", "put /a 1 >/dev/null\nput /b 2 >/dev/null\n" + lines + "\n");
 }
 
 void expect_outputs(const Cases& cases) {
   for (const auto& [lines, output] : cases) {
-    const Ran ran = typed_with_keys(lines);
-    EXPECT_EQ(ran.status, 0) << lines << "\n" << ran.err;
-    EXPECT_EQ(ran.out, output) << lines;
+    const ProcessResult result = typed_with_keys(lines);
+    EXPECT_EQ(result.status, 0) << lines << "\n" << result.err;
+    EXPECT_EQ(result.out, output) << lines;
   }
 }
 
@@ -148,18 +148,18 @@ TEST(ShellSyntax, UnsupportedSyntaxIsRefusedByName) {
       {"for i in 1 2; do etcdctl put $i v; done", "`repeat "},
       {"etcdctl del /a; sleep 1", "`run 2s`"},
   };
-  for (const auto& [line, complaint] : cases) {
-    const Ran ran = typed_with_keys(line);
-    EXPECT_EQ(ran.status, 2) << line;
-    EXPECT_EQ(ran.out, "") << line;
-    EXPECT_TRUE(mentions(ran.err, complaint)) << line << "\n" << ran.err;
+  for (const auto& [line, expected_error] : cases) {
+    const ProcessResult result = typed_with_keys(line);
+    EXPECT_EQ(result.status, 2) << line;
+    EXPECT_EQ(result.out, "") << line;
+    EXPECT_TRUE(mentions(result.err, expected_error)) << line << "\n" << result.err;
   }
 }
 
 TEST(ShellSyntax, AScriptRefusesShellSyntaxAndASavedScriptQuotesIt) {
   const std::string file = scratch("it's $(here).crank");
   ASSERT_TRUE(platform::write_file(file, "put /a 1\n# why\ndel /a >/dev/null\n"));
-  const Ran refused = orrery("play " + shell_word(file));
+  const ProcessResult refused = orrery("play " + shell_word(file));
   EXPECT_EQ(refused.status, 2);
   EXPECT_TRUE(mentions(refused.err, ":3:8: \">/dev/null\" is shell syntax")) << refused.err;
 
@@ -174,7 +174,8 @@ TEST(ShellSyntax, TheCommandThatShareSuggestsQuotesTheFileNameAndWorksWhenPasted
   const std::string script = scratch("Bob's $(run).crank");
   const std::string page = scratch("Bob's $(run).html");
   ASSERT_TRUE(platform::write_file(script, "cluster 1\nput a b\n"));
-  const Ran shared = orrery("share --text " + shell_word(script) + " --page " + shell_word(page));
+  const ProcessResult shared =
+      orrery("share --text " + shell_word(script) + " --page " + shell_word(page));
   const std::size_t advice = shared.out.find("orrery console ");
   ASSERT_NE(advice, std::string::npos) << shared.out << shared.err;
 
@@ -189,7 +190,7 @@ TEST(EtcdLine, FlagsOfAPastedEtcdCommandAreAppliedOrReportedAsIgnored) {
   const std::string start =
       "ETCD_SNAPSHOT_COUNT=5 etcd --name a --quota-backend-bytes 65536 --election-timeout=2000 "
       "--initial-cluster a=http://x:1,b=http://y:1 > etcd.log 2>&1 &\n";
-  const Ran fresh = orrery("console", start + "print members\n");
+  const ProcessResult fresh = orrery("console", start + "print members\n");
   EXPECT_TRUE(mentions(fresh.out,
                        "`cluster 2 --election-timeout=2000ms "
                        "--quota-backend-bytes=65536 --snapshot-count=5`"))
@@ -197,22 +198,23 @@ TEST(EtcdLine, FlagsOfAPastedEtcdCommandAreAppliedOrReportedAsIgnored) {
   EXPECT_TRUE(mentions(fresh.out, "ignored --name;"));
   EXPECT_TRUE(fresh.out.ends_with("[\"n1\", \"n2\"]\n"));
 
-  const Ran late = typed_with_keys("etcd --quota-backend-bytes=65536\nprint leader.keys");
+  const ProcessResult late = typed_with_keys("etcd --quota-backend-bytes=65536\nprint leader.keys");
   EXPECT_TRUE(mentions(late.out, "ignored --quota-backend-bytes")) << late.out;
   EXPECT_TRUE(late.out.ends_with("\n2\n"));
 }
 
 TEST(Prompt, AWatchIsCanceledWhenItsMemberHasNoLeaderAsInEtcdctl) {
-  const Ran ran = typed_with_keys("watch /a --via=n1\npartition n1\nrun 10s\nprint w1.canceled");
-  EXPECT_TRUE(mentions(ran.out, "watch was canceled (etcdserver: no leader)")) << ran.out;
-  EXPECT_TRUE(ran.out.ends_with("true\n"));
+  const ProcessResult result =
+      typed_with_keys("watch /a --via=n1\npartition n1\nrun 10s\nprint w1.canceled");
+  EXPECT_TRUE(mentions(result.out, "watch was canceled (etcdserver: no leader)")) << result.out;
+  EXPECT_TRUE(result.out.ends_with("true\n"));
 }
 
 TEST(Prompt, ATypoInPipedConsoleInputDoesNotStopAPausedServer) {
-  const Ran ran = orrery("serve --members 1 --listen-client-port 0 --paused --console",
-                         "bogus\nprint 41 + 1\nquit\n");
-  EXPECT_EQ(ran.status, 0);
-  EXPECT_TRUE(ran.out.ends_with("\n42\n")) << ran.out << ran.err;
+  const ProcessResult result = orrery("serve --members 1 --listen-client-port 0 --paused --console",
+                                      "bogus\nprint 41 + 1\nquit\n");
+  EXPECT_EQ(result.status, 0);
+  EXPECT_TRUE(result.out.ends_with("\n42\n")) << result.out << result.err;
 }
 
 // Sanitizers reserve more address space than the limit allows.

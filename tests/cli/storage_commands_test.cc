@@ -17,11 +17,11 @@ class Ejected {
  public:
   explicit Ejected(const std::string& name) : folder_(scratch(name)) {
     std::filesystem::remove_all(folder_);
-    const Ran ran =
+    const ProcessResult result =
         orrery("console", text("cluster 1 --as=v3.4.23\nsettle\nput a 1\nput b 2\ndel a\n"
                                "run 200ms\neject n1 {}/n1\n",
                                folder_));
-    EXPECT_EQ(ran.status, 0) << ran.err;
+    EXPECT_EQ(result.status, 0) << result.err;
   }
   Ejected(const Ejected&) = delete;
   Ejected& operator=(const Ejected&) = delete;
@@ -36,18 +36,18 @@ class Ejected {
 TEST(Storage, AnExportedDataDirectoryCanBeDumpedCheckedAndLoadedAgain) {
   const Ejected ejected("ejected");
 
-  const Ran logs = orrery("dump-logs " + (ejected / "n1"));
+  const ProcessResult logs = orrery("dump-logs " + (ejected / "n1"));
   EXPECT_EQ(logs.status, 0) << logs.err;
   EXPECT_THAT(logs.out, HasSubstr("put={key=\"a\" value=\"1\"}"));
   EXPECT_THAT(logs.out, HasSubstr("conf_change={ID=0 type=AddNode"));
-  const Ran rows = orrery("dump-db " + (ejected / "n1") + " --json");
+  const ProcessResult rows = orrery("dump-db " + (ejected / "n1") + " --json");
   EXPECT_EQ(rows.status, 0) << rows.err;
   EXPECT_THAT(rows.out, HasSubstr("\"revision\":\"4.0\",\"tombstone\":true,\"key\":\"YQ==\""));
-  const Ran checked = orrery("check-db " + (ejected / "n1/member/snap/db") + " --hashkv");
+  const ProcessResult checked = orrery("check-db " + (ejected / "n1/member/snap/db") + " --hashkv");
   EXPECT_EQ(checked.status, 0) << checked.err;
   EXPECT_THAT(checked.out, HasSubstr("revision=4 compact_revision=-1"));
 
-  const Ran loaded = orrery(
+  const ProcessResult loaded = orrery(
       "console",
       text("cluster 1 --as=v3.4.23\nload n1 {}\nuntil leader != none\nget b\nprint rev(n1)\n",
            ejected / "n1"));
@@ -58,13 +58,13 @@ TEST(Storage, AnExportedDataDirectoryCanBeDumpedCheckedAndLoadedAgain) {
 TEST(Storage, ALoadedDiskIsStoredInTheSavedRun) {
   const Ejected ejected("saved");
   const std::string run = ejected / "loaded.orrery";
-  const Ran loaded =
+  const ProcessResult loaded =
       orrery("console",
              text("cluster 1 --as=v3.4.23\nload n1 {}\nput c 3\nsave {}\n", ejected / "n1", run));
   ASSERT_EQ(loaded.status, 0) << loaded.err;
   std::filesystem::remove_all(ejected / "n1");
 
-  const Ran replayed = orrery("replay " + run);
+  const ProcessResult replayed = orrery("replay " + run);
 
   EXPECT_EQ(replayed.status, 0) << replayed.err;
 }
@@ -74,18 +74,18 @@ TEST(Storage, SnapshotsAreSavedAndRestoredWithoutARunningMember) {
   const std::string file = ejected / "backup.db";
 
   ASSERT_EQ(orrery(text("snapshot save {} {}", ejected / "n1", file)).status, 0);
-  const Ran status = orrery("snapshot status --json " + file);
+  const ProcessResult status = orrery("snapshot status --json " + file);
   EXPECT_THAT(status.out, HasSubstr("\"revision\":4"));
-  const Ran restored =
+  const ProcessResult restored =
       orrery(text("snapshot restore {} --data-dir {} --name n1 --as v3.4.23 "
                   "--initial-advertise-peer-urls http://127.0.0.1:2380",
                   file, ejected / "new"));
   ASSERT_EQ(restored.status, 0) << restored.err;
-  const Ran differs = orrery(text("diff-db {} {}", ejected / "n1", ejected / "new"));
+  const ProcessResult differs = orrery(text("diff-db {} {}", ejected / "n1", ejected / "new"));
   EXPECT_EQ(differs.status, 1);
   EXPECT_THAT(differs.out, HasSubstr("differs_a bucket=meta name=consistent_index"));
   EXPECT_THAT(differs.out, testing::Not(HasSubstr("bucket=key")));
-  const Ran loaded = orrery(
+  const ProcessResult loaded = orrery(
       "console",
       text("cluster 1 --as=v3.4.23\nload n1 {}\nuntil leader != none\nget b\n", ejected / "new"));
   EXPECT_THAT(loaded.out, testing::EndsWith("\nb\n2\n")) << loaded.err;
@@ -124,7 +124,7 @@ TEST(Storage, ATruncatedDbAMissingPathAndANonEmptyDestinationAreErrors) {
   EXPECT_EQ(orrery("dump-db " + db).status, 1);
   EXPECT_EQ(orrery("dump-logs " + (ejected / "nothing")).status, 2);
   EXPECT_EQ(orrery("dump-db " + (ejected / "nothing")).status, 2);
-  const Ran full = orrery("console", text("cluster 1\neject n1 {}\n", ejected / "n1"));
+  const ProcessResult full = orrery("console", text("cluster 1\neject n1 {}\n", ejected / "n1"));
   EXPECT_THAT(full.err, HasSubstr("not empty"));
 }
 

@@ -27,24 +27,24 @@ class Teacher : public testing::Test {
 };
 
 TEST_F(Teacher, AStudentCopyIsAWorkingLabWithoutTheSolution) {
-  const Ran given = orrery("lab hand-out timed-out " + folder_ + "/given --student anna");
+  const ProcessResult given = orrery("lab hand-out timed-out " + folder_ + "/given --student anna");
   ASSERT_EQ(given.status, 0) << given.err;
   const std::string script = platform::read_file(folder_ + "/given/scenario.crank").value_or("");
   EXPECT_EQ(script.find("\ngoal "), std::string::npos);
-  const Ran ran = orrery("lab " + folder_ + "/given --part 2", "show me\nquit\n");
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_NE(ran.out.find("Task: "), std::string::npos) << ran.out;
-  EXPECT_NE(ran.out.find("contains no solution"), std::string::npos) << ran.out;
+  const ProcessResult result = orrery("lab " + folder_ + "/given --part 2", "show me\nquit\n");
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_NE(result.out.find("Task: "), std::string::npos) << result.out;
+  EXPECT_NE(result.out.find("contains no solution"), std::string::npos) << result.out;
   ASSERT_EQ(orrery("lab hand-out timed-out " + folder_ + "/given.zip").status, 0);
   EXPECT_EQ(platform::read_file(folder_ + "/given.zip").value_or("").substr(0, 2), "PK");
 }
 
 TEST_F(Teacher, TheLabCheckCommandPassesAValidLabAndRejectsAnUnknownOne) {
-  const Ran good = orrery("lab check 1");
+  const ProcessResult good = orrery("lab check 1");
   EXPECT_EQ(good.status, 0) << good.err;
   EXPECT_TRUE(good.out.starts_with("  1  first-watch        4 parts, 13 points, ")) << good.out;
   EXPECT_TRUE(good.out.ends_with(": all passed\n")) << good.out;
-  const Ran none = orrery("lab check nothing-here");
+  const ProcessResult none = orrery("lab check nothing-here");
   EXPECT_EQ(none.status, 2);
   EXPECT_NE(none.err.find("nothing-here: no such script and no such lab"), std::string::npos);
 }
@@ -61,11 +61,11 @@ TEST_F(Teacher, TerminalEscapesPrintedByStudentCodeAreShownAsPlainText) {
                            "  return {.here = once > 0 && !node.begins_later && !node.has_ended};\n"
                            "}\n"));
 
-  const Ran ran = orrery("grade interval-tree " + file + " --save " + folder_);
+  const ProcessResult result = orrery("grade interval-tree " + file + " --save " + folder_);
 
-  EXPECT_EQ(ran.status, 1) << ran.err;
-  EXPECT_NE(ran.out.find("5 of 9 points\n"), std::string::npos) << ran.out;
-  EXPECT_NE(ran.out.find("It printed:\na ?[2Jnode\n"), std::string::npos) << ran.out;
+  EXPECT_EQ(result.status, 1) << result.err;
+  EXPECT_NE(result.out.find("5 of 9 points\n"), std::string::npos) << result.out;
+  EXPECT_NE(result.out.find("It printed:\na ?[2Jnode\n"), std::string::npos) << result.out;
 }
 
 TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
@@ -77,9 +77,9 @@ TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
   }
   ASSERT_TRUE(platform::write_file(hand_ins + "/dora.json", "{\"timed-out 1 li"));
   const auto gradebook = [&](const std::string& labs) {
-    const Ran ran =
+    const ProcessResult result =
         orrery("grade " + labs + " --class " + hand_ins + " --csv " + folder_ + "/all.csv");
-    EXPECT_EQ(ran.status, 0) << ran.err;
+    EXPECT_EQ(result.status, 0) << result.err;
     return platform::read_file(folder_ + "/all.csv").value_or("");
   };
 
@@ -98,7 +98,7 @@ TEST_F(Teacher, AllLabsAreGradedIntoOneGradebookInTeachingOrder) {
 
 TEST_F(Teacher, CommandsThatTheConsoleAddsAreRecordedSoThatAnHonestRecordIsNotFlagged) {
   const std::string record = folder_ + "/hand-ins/cleo.json";
-  const Ran typed =
+  const ProcessResult typed =
       orrery("lab 1 --record " + record, "campaign n2\nsettle\nv=$(etcdctl put a 1)\nprint 1\n");
   ASSERT_EQ(typed.status, 0) << typed.err;
 
@@ -119,9 +119,9 @@ TEST_F(Teacher, OneBadSubmissionDoesNotStopTheClassFromBeingGraded) {
   ASSERT_TRUE(platform::write_file(hand_ins + "/carla/course.json",
                                    "{\"student\":\"carla\",\"timed-out 1 lines\":\"step 1\\n\"}"));
   const std::string line = "grade timed-out --class " + hand_ins + " --csv ";
-  const Ran ran = orrery(line + folder_ + "/1.csv --html " + folder_ + "/1.html");
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_NE(ran.out.find("this is not a lab record"), std::string::npos) << ran.out;
+  const ProcessResult result = orrery(line + folder_ + "/1.csv --html " + folder_ + "/1.html");
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_NE(result.out.find("this is not a lab record"), std::string::npos) << result.out;
   const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find("\"'=anna\""), std::string::npos) << csv;
   EXPECT_NE(csv.find("Stopped: "), std::string::npos) << csv;
@@ -138,32 +138,32 @@ TEST_F(Teacher, ClassGradingAlsoScoresEachStudentsSubmittedFunction) {
   fs::copy(lab + "key/search.cc", hand_ins + "/carla/search.cc");
   fs::copy(lab + "hand-out/search.cc", hand_ins + "/ben.cc");
   ASSERT_TRUE(platform::write_file(hand_ins + "/dora.crank", "# Part 1\nput fruit/x 1\n"));
-  const Ran ran =
+  const ProcessResult result =
       orrery("grade interval-tree --class " + hand_ins + " --csv " + folder_ + "/1.csv");
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_NE(ran.out.find("9/9"), std::string::npos) << ran.out;
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_NE(result.out.find("9/9"), std::string::npos) << result.out;
   const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find(",part 3 typed,search.cc,of,"), std::string::npos) << csv;
   EXPECT_NE(csv.find("No submission was received."), std::string::npos) << csv;
   EXPECT_NE(csv.find("The starter code is unchanged. The function has not been implemented yet."),
             std::string::npos)
       << csv;
-  EXPECT_NE(ran.out.find("ben"), std::string::npos);
-  EXPECT_NE(ran.out.find("0/9"), std::string::npos) << ran.out;
+  EXPECT_NE(result.out.find("ben"), std::string::npos);
+  EXPECT_NE(result.out.find("0/9"), std::string::npos) << result.out;
 }
 
 TEST_F(Teacher, AHandEditedLabRecordScoresZero) {
   const std::string record = folder_ + "/hand-ins/anna.json";
   ASSERT_EQ(orrery("lab 1 --part 4 --record " + record, "crash n3\nrun 5s\nmark here\n").status, 0);
   const std::string line = "grade 1 --class " + folder_ + "/hand-ins";
-  const Ran honest = orrery(line);
+  const ProcessResult honest = orrery(line);
   EXPECT_EQ(honest.out.find("edited"), std::string::npos) << honest.out;
   std::string kept = platform::read_file(record).value_or("");
   const std::size_t at = kept.find("run 5s");
   ASSERT_NE(at, std::string::npos) << kept;
   ASSERT_TRUE(platform::write_file(record, kept.replace(at, 6, "run 6s")));
 
-  const Ran changed = orrery(line);
+  const ProcessResult changed = orrery(line);
 
   EXPECT_NE(honest.out.find("4 of 13"), std::string::npos) << honest.out;
   EXPECT_NE(changed.out.find("0 of 13"), std::string::npos) << changed.out;
@@ -183,10 +183,10 @@ TEST_F(Teacher, EditingAnAnswerOrAShowMeCommandOutOfALabRecordScoresZero) {
     std::string kept = platform::read_file(record).value_or("");
     ASSERT_TRUE(platform::write_file(record, kept.replace(kept.find(from), from.size(), to)));
 
-    const Ran ran = orrery("grade 1 " + record);
+    const ProcessResult result = orrery("grade 1 " + record);
 
-    EXPECT_NE(ran.out.find("Part 1: 0 of 2"), std::string::npos) << ran.out;
-    EXPECT_NE(ran.err.find("part 1: the record was edited"), std::string::npos) << ran.err;
+    EXPECT_NE(result.out.find("Part 1: 0 of 2"), std::string::npos) << result.out;
+    EXPECT_NE(result.err.find("part 1: the record was edited"), std::string::npos) << result.err;
   }
 }
 
@@ -196,18 +196,20 @@ TEST_F(Teacher, EveryGradeExportHasTheCombinedScoreOfLabRecordAndProgram) {
   fs::copy(ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py", anna);
   ASSERT_TRUE(platform::write_file(anna + "/start", "python3 node.py\n"));
   const std::string line = "grade 21 --class " + folder_ + "/all";
-  const Ran alone = orrery(line);
+  const ProcessResult alone = orrery(line);
   EXPECT_NE(alone.out.find(" 5 of 5 "), std::string::npos) << alone.out;
   EXPECT_NE(alone.out.find("100% of the lines of the reference solution"), std::string::npos);
   ASSERT_TRUE(platform::write_file(anna + "/course.json", R"({"it-answers 1 lines": "step\n"})"));
 
-  const Ran ran = orrery(text("{0} --csv {1}/a --moodle {1}/b --canvas {1}/c", line, folder_));
+  const ProcessResult result =
+      orrery(text("{0} --csv {1}/a --moodle {1}/b --canvas {1}/c", line, folder_));
 
   std::smatch total;
-  ASSERT_TRUE(std::regex_search(ran.out, total, std::regex("Smith +(\\d+) of (\\d+)"))) << ran.out;
+  ASSERT_TRUE(std::regex_search(result.out, total, std::regex("Smith +(\\d+) of (\\d+)")))
+      << result.out;
   EXPECT_GT(std::stoi(total[2]), 5);
-  const auto has = [&](const char* file, const std::string& words) {
-    return platform::read_file(folder_ + file).value_or("").find(words) != std::string::npos;
+  const auto has = [&](const char* file, const std::string& expected) {
+    return platform::read_file(folder_ + file).value_or("").find(expected) != std::string::npos;
   };
   EXPECT_TRUE(has("/a", text(",{},{},", total.str(1), total.str(2))));
   EXPECT_TRUE(has("/b", text(",{},{},", total.str(1), total.str(2))));
@@ -224,10 +226,11 @@ TEST_F(Teacher, AStarterRepositoryIsGradedByTheCommandInItsGitHubWorkflow) {
   EXPECT_NE(workflow.find("grade \"$LAB\" submission/course.json --junit"), std::string::npos);
   orrery(text("lab {0} --record {0}/course.json", repository), "put hello world1\nsettle\n");
 
-  const Ran ran = orrery(text("grade first-watch {0}/course.json --junit {0}/x", repository));
+  const ProcessResult result =
+      orrery(text("grade first-watch {0}/course.json --junit {0}/x", repository));
 
-  EXPECT_EQ(ran.status, 1);
-  EXPECT_TRUE(ran.out.ends_with("\n1 of 13 points\n")) << ran.out;
+  EXPECT_EQ(result.status, 1);
+  EXPECT_TRUE(result.out.ends_with("\n1 of 13 points\n")) << result.out;
   EXPECT_EQ(orrery("lab starter 1 " + repository + " --github 'a/b; c'").status, 2);
 }
 
@@ -243,24 +246,24 @@ TEST_F(Teacher, FeedbackUsesTheFolderLayoutOfMoodlesDownload) {
                                    "ticket ann &\\nrun 6s\\n\"}"));
   ASSERT_TRUE(platform::write_file(ben + "photo.jpg", "\xff\xd8"));
 
-  const Ran ran =
+  const ProcessResult result =
       orrery("grade timed-out --class " + all + " --moodle " + folder_ + "/moodle.csv --canvas " +
              folder_ + "/canvas.csv --feedback " + folder_ + "/back");
 
-  EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_NE(ran.out.find("photo.jpg: it is not a lab record"), std::string::npos) << ran.out;
+  EXPECT_EQ(result.status, 0) << result.err;
+  EXPECT_NE(result.out.find("photo.jpg: it is not a lab record"), std::string::npos) << result.out;
   const std::string moodle = platform::read_file(folder_ + "/moodle.csv").value_or("");
   EXPECT_NE(moodle.find("\r\nParticipant 12,\"Anna Smith\","), std::string::npos) << moodle;
   EXPECT_NE(moodle.find("\r\nParticipant 13,\"Ben Li\",,"), std::string::npos) << moodle;
-  EXPECT_NE(ran.out.find("Not in " + folder_ + "/canvas.csv:\nBen Li: "), std::string::npos)
-      << ran.out;
+  EXPECT_NE(result.out.find("Not in " + folder_ + "/canvas.csv:\nBen Li: "), std::string::npos)
+      << result.out;
   const std::string file = folder_ + "/back/Anna Smith_12_assignsubmission_file/feedback.html";
   const std::string page = platform::read_file(file).value_or("");
   EXPECT_NE(page.find("<h1>Lab 7"), std::string::npos) << page;
   // A platform hands each file out alone, under a name of its own choice.
   EXPECT_EQ(page.find("href=\"part-"), std::string::npos) << page;
   EXPECT_NE(page.find("<summary>See it, step "), std::string::npos) << page;
-  const Ran opened = orrery("console '" + file + "'");
+  const ProcessResult opened = orrery("console '" + file + "'");
   EXPECT_EQ(opened.status, 0) << opened.err;
 }
 
@@ -270,10 +273,10 @@ TEST_F(Teacher, FeedbackForProgramsUsesMoodlesFolderLayoutToo) {
   fs::create_directories(all);
   fs::copy(ORRERY_SOURCE_DIR "/labs/21-it-answers/hand-out/python", anna);
 
-  const Ran ran = orrery("grade 21 --class " + all + " --moodle " + folder_ +
-                         "/moodle.csv --feedback " + folder_ + "/back");
+  const ProcessResult result = orrery("grade 21 --class " + all + " --moodle " + folder_ +
+                                      "/moodle.csv --feedback " + folder_ + "/back");
 
-  EXPECT_EQ(ran.status, 0) << ran.err;
+  EXPECT_EQ(result.status, 0) << result.err;
   const std::string moodle = platform::read_file(folder_ + "/moodle.csv").value_or("");
   EXPECT_NE(moodle.find("\r\nParticipant 12,\"Anna Smith\","), std::string::npos) << moodle;
   const std::string page =

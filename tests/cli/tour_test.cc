@@ -25,11 +25,11 @@ using Lines = std::vector<std::string>;
 const std::string kOrrery = "build/bin/orrery ";
 const std::string kMark = "\"the next line is typed\"";
 
-Lines lines_in(const std::string& words) {
+Lines lines_in(const std::string& text) {
   Lines out;
-  for (std::size_t at = 0; at < words.size();) {
-    const std::size_t end = std::min(words.find('\n', at), words.size());
-    out.push_back(words.substr(at, end - at));
+  for (std::size_t at = 0; at < text.size();) {
+    const std::size_t end = std::min(text.find('\n', at), text.size());
+    out.push_back(text.substr(at, end - at));
     at = end + 1;
   }
   return out;
@@ -95,10 +95,10 @@ std::vector<Lines> talk(const std::string& arguments, const std::vector<Typed>& 
   for (const Typed& one : conversation) {
     input += text("print {}\n{}\n", kMark, one.line.substr(2));
   }
-  const Ran ran = orrery(arguments, input);
-  EXPECT_EQ(ran.status, 0) << arguments << "\n" << input << ran.err;
+  const ProcessResult result = orrery(arguments, input);
+  EXPECT_EQ(result.status, 0) << arguments << "\n" << input << result.err;
   std::vector<Lines> out;
-  for (const std::string& line : lines_in(ran.out)) {
+  for (const std::string& line : lines_in(result.out)) {
     if (line == kMark) {
       out.emplace_back();
     } else if (!out.empty()) {
@@ -114,9 +114,9 @@ Lines played(const Lines& block, const std::string& where) {
   const std::vector<Typed> typed = typed_in(block);
   Lines out;
   const auto add = [&](const Typed& one, const Lines& printed) {
-    const Lines& told = tells(one.output, 0, printed, 0) ? one.output : printed;
+    const Lines& expected_lines = tells(one.output, 0, printed, 0) ? one.output : printed;
     out.push_back(one.line);
-    out.insert(out.end(), told.begin(), told.end());
+    out.insert(out.end(), expected_lines.begin(), expected_lines.end());
   };
   for (std::size_t i = 0; i < typed.size();) {
     const std::string command = typed[i].line.substr(2);
@@ -129,8 +129,8 @@ Lines played(const Lines& block, const std::string& where) {
     const std::vector<Typed> conversation(begin, std::find_if(begin, typed.end(), is_shell));
     const std::string arguments = command.substr(kOrrery.size());
     if (conversation.empty()) {
-      const Ran ran = orrery(arguments);
-      add(typed[i], lines_in(ran.out + ran.err));
+      const ProcessResult result = orrery(arguments);
+      add(typed[i], lines_in(result.out + result.err));
     } else {
       add(typed[i], {});
       const std::vector<Lines> printed = talk(arguments, conversation);
@@ -150,7 +150,7 @@ void look_at(const std::string& line, const std::string& where) {
   ASSERT_TRUE(std::regex_match(line, match, command_line))
       << where << ": labs/start builds no such program: " << line;
   if (!match[2].matched) return;
-  const Ran help = orrery(match[2].str() + " --help-all");
+  const ProcessResult help = orrery(match[2].str() + " --help-all");
   EXPECT_EQ(help.status, 0) << where << ": " << line;
   const std::string rest = match[3];
   for (std::sregex_iterator it(rest.begin(), rest.end(), flag), end; it != end; ++it) {
@@ -165,9 +165,9 @@ TEST_P(Page, ConsoleExamplesInTheDocsMatchTheRealOutput) {
   const auto bytes = platform::read_file(file);
   ASSERT_TRUE(bytes);
   const Lines page = lines_in(*bytes);
-  Lines wanted;
+  Lines expected;
   for (std::size_t i = 0; i < page.size(); ++i) {
-    wanted.push_back(page[i]);
+    expected.push_back(page[i]);
     if (!page[i].starts_with("```") || page[i] == "```") continue;
     const std::string kind = page[i].substr(3);
     const std::string where = text("{}:{}", GetParam(), i + 1);
@@ -177,17 +177,17 @@ TEST_P(Page, ConsoleExamplesInTheDocsMatchTheRealOutput) {
     for (const std::string& line : block) {
       if (kind == "sh") look_at(line.substr(0, line.find("  ")), where);
     }
-    wanted.insert(wanted.end(), block.begin(), block.end());
-    wanted.emplace_back("```");
+    expected.insert(expected.end(), block.begin(), block.end());
+    expected.emplace_back("```");
   }
-  if (wanted == page) return;
+  if (expected == page) return;
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    EXPECT_TRUE(platform::write_file(file, as_text(wanted)));
+    EXPECT_TRUE(platform::write_file(file, as_text(expected)));
     return;
   }
-  const auto [here, there] = std::ranges::mismatch(page, wanted);
+  const auto [here, there] = std::ranges::mismatch(page, expected);
   ADD_FAILURE() << GetParam() << ":" << here - page.begin() + 1
-                << ": printed: " << (there == wanted.end() ? "nothing more" : *there)
+                << ": printed: " << (there == expected.end() ? "nothing more" : *there)
                 << "\nORRERY_REWRITE=1 build/bin/cli_test --gtest_filter='*Page*' renews the pages";
 }
 

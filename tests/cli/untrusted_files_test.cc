@@ -59,8 +59,8 @@ class UntrustedFiles : public testing::Test {
   }
 
   // Runs Orrery in the working directory, with this user's data directory. `out` has both streams.
-  Ran as(const std::string& user, const std::string& arguments,
-         const std::string& input = "") const {
+  ProcessResult as(const std::string& user, const std::string& arguments,
+                   const std::string& input = "") const {
     EXPECT_TRUE(platform::write_file(root() + "in", input, {.is_synced = false}));
     const int status = std::system(  // NOLINT: the test's own command line
         text("cd '{0}work' && XDG_DATA_HOME='{0}{1}' '{2}' {3} <../in >../printed 2>&1", root(),
@@ -88,13 +88,13 @@ class UntrustedFiles : public testing::Test {
     return out;
   }
 
-  Ran harmless(const std::string& arguments, const std::string& input = "") const {
+  ProcessResult harmless(const std::string& arguments, const std::string& input = "") const {
     const auto before = files();
-    Ran ran = as("reader", arguments, input);
+    ProcessResult result = as("reader", arguments, input);
     EXPECT_FALSE(has_started()) << arguments << "\n" << input;
     EXPECT_TRUE(files() == before) << arguments << "\n" << input;
-    EXPECT_THAT(ran.out, Not(HasSubstr("private-words"))) << arguments;
-    return ran;
+    EXPECT_THAT(result.out, Not(HasSubstr("private-words"))) << arguments;
+    return result;
   }
 
   // Tries every hostile file in the place of {}.
@@ -118,9 +118,9 @@ class UntrustedFiles : public testing::Test {
 
 TEST_F(UntrustedFiles, ExportHasNoSideEffects) {
   expect_harmless("export {} keys");
-  const Ran ran = harmless("export sent/writes.crank keys");
-  EXPECT_EQ(ran.status, 0) << ran.out;
-  EXPECT_THAT(ran.out, HasSubstr("\"notes.txt\" was not written"));
+  const ProcessResult result = harmless("export sent/writes.crank keys");
+  EXPECT_EQ(result.status, 0) << result.out;
+  EXPECT_THAT(result.out, HasSubstr("\"notes.txt\" was not written"));
   EXPECT_THAT(harmless("export sent/starts.crank keys").out, HasSubstr("--trust"));
   EXPECT_THAT(harmless("export sent/reads.crank keys").out,
               HasSubstr("the script is untrusted and is not allowed to read it"));
@@ -148,9 +148,10 @@ TEST_F(UntrustedFiles, TheConsoleStartsNoProgramAndDoesNotListen) {
   EXPECT_THAT(harmless("console sent/listens.crank").out,
               HasSubstr("may not start the API server"));
   for (const char* file : {"run.orrery", "page.html", "starts.crank"}) {
-    const Ran ran = harmless("console", text("load sent/{}\ncrash n1\nrestart n1\n", file));
-    EXPECT_EQ(ran.status, 2) << file;
-    EXPECT_THAT(ran.out, HasSubstr("was not started")) << file;
+    const ProcessResult result =
+        harmless("console", text("load sent/{}\ncrash n1\nrestart n1\n", file));
+    EXPECT_EQ(result.status, 2) << file;
+    EXPECT_THAT(result.out, HasSubstr("was not started")) << file;
   }
 }
 
@@ -178,9 +179,9 @@ TEST_F(UntrustedFiles, AnUntrustedScriptCanLoadItsOwnOutputAndIncludeASiblingScr
   write("sent/own.crank",
         "include setup.crank\neject n1 old\nput lost 1\ncrash n1\nload n1 old\nrun 3s\n"
         "expect n1.exists(\"kept\") and not n1.exists(\"lost\")\n");
-  const Ran ran = harmless("export sent/own.crank keys");
-  EXPECT_EQ(ran.status, 0) << ran.out;
-  EXPECT_THAT(ran.out, HasSubstr("kept"));
+  const ProcessResult result = harmless("export sent/own.crank keys");
+  EXPECT_EQ(result.status, 0) << result.out;
+  EXPECT_THAT(result.out, HasSubstr("kept"));
 }
 
 TEST_F(UntrustedFiles, TypedCommandsAndThePlayCommandMayAccessFilesAndStartPrograms) {
@@ -234,7 +235,7 @@ TEST_F(UntrustedFiles, ASubmissionsLinksAndShimsReachNothingOutsideIt) {
 TEST_F(UntrustedFiles, AnAnonymizedHtmlPageIsNotWrittenIfItsTitleWouldLeakAValue) {
   write("hunter2-password.crank", "cluster 1\nput db hunter2-password\n");
   const std::string share = "share hunter2-password.crank --anonymize --text --page ../out/a.html";
-  const Ran titled = harmless(share + " --title 'lost: hunter2-password'");
+  const ProcessResult titled = harmless(share + " --title 'lost: hunter2-password'");
   EXPECT_EQ(titled.status, 2);
   EXPECT_THAT(titled.out, HasSubstr("would remain in the title"));
   EXPECT_FALSE(platform::file_exists(root() + "out/a.html"));

@@ -31,10 +31,11 @@ class CliSafeguards : public testing::Test {
 
   std::string snapshot(const std::string& release) const {
     const std::string path = in(release + ".db");
-    const Ran ran = orrery("console", text("cluster 1 --as {}\nput a 1\nput a 2\nput b 1\ndel b\n"
-                                           "snapshot save {}\n",
-                                           release, path));
-    EXPECT_EQ(ran.status, 0) << ran.err;
+    const ProcessResult result =
+        orrery("console", text("cluster 1 --as {}\nput a 1\nput a 2\nput b 1\ndel b\n"
+                               "snapshot save {}\n",
+                               release, path));
+    EXPECT_EQ(result.status, 0) << result.err;
     return path;
   }
 
@@ -79,9 +80,10 @@ TEST_F(CliSafeguards, ASnapshotWithACorruptFreelistFailsStatusOpenAndCheckDb) {
 
   for (const std::string command : {"snapshot status ", "open ", "check-db "}) {
     EXPECT_EQ(orrery(command + good).status, 0) << command;
-    const Ran ran = orrery(command + bad);
-    EXPECT_EQ(ran.status, 1) << command;
-    EXPECT_THAT(ran.out + ran.err, HasSubstr("the freelist lists this page as free")) << command;
+    const ProcessResult result = orrery(command + bad);
+    EXPECT_EQ(result.status, 1) << command;
+    EXPECT_THAT(result.out + result.err, HasSubstr("the freelist lists this page as free"))
+        << command;
   }
 }
 
@@ -102,11 +104,11 @@ TEST_F(CliSafeguards, ExportingAScriptThatStopsEarlyFailsAndWritesNoFileOrWarnsO
                        : text("share {} --text --page {}", script, in("out"));
     };
     std::filesystem::remove(in("out"));
-    const Ran stopped = orrery(command(broken));
+    const ProcessResult stopped = orrery(command(broken));
     EXPECT_EQ(stopped.status, 2) << command(broken);
     EXPECT_THAT(stopped.err, HasSubstr("missing.crank"));
     EXPECT_FALSE(platform::file_exists(in("out")));
-    const Ran failed = orrery(command(failing));
+    const ProcessResult failed = orrery(command(failing));
     EXPECT_EQ(failed.status, 1) << command(failing);
     EXPECT_THAT(failed.err, HasSubstr("the output ends at step"));
     EXPECT_TRUE(platform::file_exists(in("out")));
@@ -130,8 +132,8 @@ TEST_F(CliSafeguards, FuzzingDoesNotPassAClientThatFailsOrWritesNoKey) {
   const std::string history = file("history", "0 :invoke :write 1\n0 :ok :write 1\n");
   const std::string fuzz = text("fuzz --members 1 --save {} --client ", in("found"));
 
-  const Ran died = orrery(fuzz + text("'cat {}; exit 7'", history));
-  const Ran idle = orrery(fuzz + text("'cat {}'", history));
+  const ProcessResult died = orrery(fuzz + text("'cat {}; exit 7'", history));
+  const ProcessResult idle = orrery(fuzz + text("'cat {}'", history));
 
   EXPECT_EQ(died.status, 2);
   EXPECT_THAT(died.err, HasSubstr("exited with status 7"));
@@ -144,9 +146,9 @@ TEST_F(CliSafeguards, OutputThatCannotBeWrittenIsAnError) {
   for (const std::string& command : {std::string("--help"), std::string("bugs"), "play " + script,
                                      "export " + script + " keys"}) {
     for (const char* const nowhere : {" >/dev/full", " >&-"}) {
-      const Ran ran = orrery(command + nowhere);
-      EXPECT_EQ(ran.status, 2) << command << nowhere;
-      EXPECT_THAT(ran.err, HasSubstr("standard output: cannot write")) << command << nowhere;
+      const ProcessResult result = orrery(command + nowhere);
+      EXPECT_EQ(result.status, 2) << command << nowhere;
+      EXPECT_THAT(result.err, HasSubstr("standard output: cannot write")) << command << nowhere;
     }
   }
 }
@@ -159,10 +161,10 @@ TEST_F(CliSafeguards, AnUnwritableOutputPathIsRejectedBeforeAnyWork) {
         std::string("lab 1 --save"), std::string("lab 1 --record"), std::string("fuzz --save"),
         std::string("serve --listen-client-port 0 --paused --record"),
         "grade 1 --class " + in("") + " --csv"}) {
-    const Ran ran = orrery(text("{} {}/below/a/file", command, script));
-    EXPECT_EQ(ran.status, 2) << command;
-    EXPECT_THAT(ran.err, HasSubstr("cannot write")) << command;
-    EXPECT_EQ(ran.out, "") << command;
+    const ProcessResult result = orrery(text("{} {}/below/a/file", command, script));
+    EXPECT_EQ(result.status, 2) << command;
+    EXPECT_THAT(result.err, HasSubstr("cannot write")) << command;
+    EXPECT_EQ(result.out, "") << command;
   }
 }
 
@@ -173,9 +175,9 @@ TEST_F(CliSafeguards, AnOutputNeverReplacesItsInput) {
        {"play " + script + " --save", "export " + script + " keys --to",
         "lab " + script + " --record", "share " + script + " --text --page",
         "join " + script + " -o", "snapshot save " + script}) {
-    const Ran ran = orrery(command + " " + in("link"));
-    EXPECT_EQ(ran.status, 2) << command;
-    EXPECT_THAT(ran.err, HasSubstr("would replace the input")) << command;
+    const ProcessResult result = orrery(command + " " + in("link"));
+    EXPECT_EQ(result.status, 2) << command;
+    EXPECT_THAT(result.err, HasSubstr("would replace the input")) << command;
   }
   EXPECT_EQ(bytes_of("a.crank"), "cluster 1\nput a 1\n");
 }
@@ -184,10 +186,10 @@ TEST_F(CliSafeguards, AClassReportNeverReplacesASubmission) {
   const std::string record = "# Lab: first-watch\n# Part 1\nanswer 3\n";
   const std::string grade = "grade first-watch --class " + in("") + " --csv ";
 
-  const Ran ran = orrery(grade + file("anna.record", record));
+  const ProcessResult result = orrery(grade + file("anna.record", record));
 
-  EXPECT_EQ(ran.status, 2);
-  EXPECT_THAT(ran.err, HasSubstr("would replace the input"));
+  EXPECT_EQ(result.status, 2);
+  EXPECT_THAT(result.err, HasSubstr("would replace the input"));
   EXPECT_EQ(bytes_of("anna.record"), record);
   EXPECT_EQ(orrery(grade + file("grades.csv", "old")).status, 0);
 }
@@ -253,7 +255,7 @@ TEST_F(CliSafeguards, EmptyAndCommentOnlyFilesCrashNoCommand) {
       const int status = orrery(text("{} {}", command, script)).status;
       EXPECT_TRUE(status >= 0 && status <= 3) << command << ": " << status;
     }
-    const Ran checked = orrery("lab check " + in("lab"));
+    const ProcessResult checked = orrery("lab check " + in("lab"));
     EXPECT_EQ(checked.status, 1);
     EXPECT_THAT(checked.out, HasSubstr("the script has no commands"));
   }

@@ -56,10 +56,11 @@ TEST_P(EachLab, HasTasksThatStartUnsolvedAndCanBeSolved) {
 
 TEST(LabProgress, APartsTextComesFromTheLabPage) {
   const LabProgress course = open_course(kHere + "/labs/01-first-watch");
-  const std::vector<std::string>& told = course.parts()[0].told;
+  const std::vector<std::string>& narration_lines = course.parts()[0].paragraphs;
 
-  ASSERT_FALSE(told.empty());
-  EXPECT_EQ(told[0], "etcd stores keys with values, and keeps a copy on each of several servers.");
+  ASSERT_FALSE(narration_lines.empty());
+  EXPECT_EQ(narration_lines[0],
+            "etcd stores keys with values, and keeps a copy on each of several servers.");
 }
 
 std::vector<std::string> lab_folders() {
@@ -104,9 +105,9 @@ TEST(LabProgress, AFinishedTaskShowsOnlyItsConclusion) {
   ASSERT_TRUE(own.begin(0, unseen));
   type(own, "put b 1");
   type(own, "put a 1");
-  EXPECT_EQ(own.closing_words(), std::vector<std::string>{"The store is at revision 3."});
+  EXPECT_EQ(own.closing_text(), std::vector<std::string>{"The store is at revision 3."});
   ASSERT_TRUE(own.begin(1, unseen));
-  EXPECT_TRUE(own.closing_words().empty());
+  EXPECT_TRUE(own.closing_text().empty());
   ::unlink(file.c_str());
 }
 
@@ -138,10 +139,10 @@ TEST(LabProgress, AnAnswerIsKeptWhenThePartIsRestarted) {
 
   course.answer("2");
 
-  EXPECT_EQ(course.session().interpreter().asked()->answer, "2");
+  EXPECT_EQ(course.session().interpreter().last_question()->answer, "2");
   type(course, "cluster 3");
   EXPECT_FALSE(course.again().error);
-  EXPECT_EQ(course.session().interpreter().asked()->answer, "2");
+  EXPECT_EQ(course.session().interpreter().last_question()->answer, "2");
 }
 
 // Whatever the student has done: the script's own world goes on.

@@ -128,9 +128,10 @@ Script every_feature(server::Version version) {
 }
 
 // How many steps to leave out between two crashes; ORRERY_SWEEP_EVERY=1 looks at all of them.
-std::size_t every(std::size_t usual) {
-  const char* asked = std::getenv("ORRERY_SWEEP_EVERY");
-  return asked == nullptr ? usual : static_cast<std::size_t>(std::strtoul(asked, nullptr, 10));
+std::size_t every(std::size_t default_value) {
+  const char* configured = std::getenv("ORRERY_SWEEP_EVERY");
+  return configured == nullptr ? default_value
+                               : static_cast<std::size_t>(std::strtoul(configured, nullptr, 10));
 }
 
 class EveryFeature : public testing::TestWithParam<server::Version> {};

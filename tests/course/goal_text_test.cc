@@ -12,25 +12,27 @@
 namespace orrery::course {
 namespace {
 
-std::string wish(std::string_view condition) {
+std::string goal_text(std::string_view condition) {
   const auto read = script::parse_invariant(condition);
   EXPECT_TRUE(read) << condition;
-  return wish_of(*read);
+  return describe_goal(*read);
 }
 
 TEST(GoalText, GoalsAreDescribedInPlainSentences) {
-  EXPECT_EQ(wish("leader == n3"), "n3 is the leader");
-  EXPECT_EQ(wish("all m: m.value(\"hello\") == \"world1\""), "every member has hello = world1");
-  EXPECT_EQ(wish("not any m: m.exists(\"ticket\")"), "no member has the key ticket");
-  EXPECT_EQ(wish("all m: m.vote == m"), "every member has voted for itself");
-  EXPECT_EQ(wish("any w in watches: w.revisions == [2, 3] and w.pool == synced"),
+  EXPECT_EQ(goal_text("leader == n3"), "n3 is the leader");
+  EXPECT_EQ(goal_text("all m: m.value(\"hello\") == \"world1\""),
+            "every member has hello = world1");
+  EXPECT_EQ(goal_text("not any m: m.exists(\"ticket\")"), "no member has the key ticket");
+  EXPECT_EQ(goal_text("all m: m.vote == m"), "every member has voted for itself");
+  EXPECT_EQ(goal_text("any w in watches: w.revisions == [2, 3] and w.pool == synced"),
             "some watch has received revisions 2 and 3 and it is synced");
-  EXPECT_EQ(wish("count(m.status == down) == 2"), "2 members are down");
-  EXPECT_EQ(wish("any m in [n1, n2]: m.role == leader"), "one of n1 and n2 is in the leader role");
-  EXPECT_EQ(wish("all m in [n3]: m.role == leader and m.value(\"hello\") == \"world1\""),
+  EXPECT_EQ(goal_text("count(m.status == down) == 2"), "2 members are down");
+  EXPECT_EQ(goal_text("any m in [n1, n2]: m.role == leader"),
+            "one of n1 and n2 is in the leader role");
+  EXPECT_EQ(goal_text("all m in [n3]: m.role == leader and m.value(\"hello\") == \"world1\""),
             "n3 is in the leader role and it has hello = world1");
-  EXPECT_EQ(wish("c1.answers == 1"), "c1 has received 1 response");
-  EXPECT_EQ(wish("n1.last < n2.last"),
+  EXPECT_EQ(goal_text("c1.answers == 1"), "c1 has received 1 response");
+  EXPECT_EQ(goal_text("n1.last < n2.last"),
             "the last entry of n1's log is less than the last entry of n2's log");
 }
 
@@ -45,10 +47,11 @@ TEST(GoalText, EveryGoalOfTheLabsFirstEditionsHasASentence) {
     for (const Part& part : course->parts()) {
       for (const script::Expression& goal : part.goals) {
         for (const script::Expression& one : conditions_in(goal)) {
-          const std::string words = wish_of(one);
+          const std::string description = describe_goal(one);
           ++seen;
           for (const char* mark : {"==", "!=", "(m", "m.", "w.", "  ", "this"}) {
-            EXPECT_EQ(words.find(mark), std::string::npos) << script::to_text(one) << ": " << words;
+            EXPECT_EQ(description.find(mark), std::string::npos)
+                << script::to_text(one) << ": " << description;
           }
         }
       }

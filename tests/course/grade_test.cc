@@ -31,7 +31,8 @@ Grade graded(std::string_view record) {
 std::string points_of(const Grade& grade) {
   std::string out;
   for (const PartGrade& part : grade.parts) {
-    out += (out.empty() ? "" : " ") + std::to_string(part.points) + "/" + std::to_string(part.most);
+    out += (out.empty() ? "" : " ") + std::to_string(part.points) + "/" +
+           std::to_string(part.max_points);
   }
   return out;
 }
@@ -67,7 +68,7 @@ std::string with(std::string_view old, std::string_view now) {
 
 TEST(Grade, ACompleteAttemptGetsEveryPoint) {
   const Grade grade = graded(kAllRight);
-  EXPECT_EQ(grade.points(), grade.most()) << points_of(grade);
+  EXPECT_EQ(grade.points(), grade.max_points()) << points_of(grade);
 }
 
 TEST(Grade, AnUnsolvedTaskGetsNoPoints) {
@@ -95,12 +96,12 @@ TEST(Grade, OnlyWaitingEarnsNoPointsInAnyLab) {
 }
 
 TEST(Grade, ALostPointIsExplainedWithTheActualValuesAndTheRelevantStep) {
-  const Grade wrong = graded(with("answer 3", "answer 1"));
-  EXPECT_EQ(wrong.points() + 1, wrong.most()) << points_of(wrong);
-  EXPECT_NE(wrong.parts[0].lost[0].why.find(
+  const Grade incorrect = graded(with("answer 3", "answer 1"));
+  EXPECT_EQ(incorrect.points() + 1, incorrect.max_points()) << points_of(incorrect);
+  EXPECT_NE(incorrect.parts[0].lost[0].why.find(
                 R"(The answer is "2, because an empty store is at revision 1", not "1, because)"),
             std::string::npos)
-      << wrong.parts[0].lost[0].why;
+      << incorrect.parts[0].lost[0].why;
 
   const Grade late = graded(with("until leader.commit == 6", "settle"));
   ASSERT_FALSE(late.parts[1].lost.empty());
@@ -117,7 +118,7 @@ TEST(Grade, CommandsAfterACompletedTaskDoNotCostPoints) {
   for (const char* more : {"settle\nput hello world9\n", "crash n1\n", "again\n", "cluster 1\n"}) {
     const Grade grade = graded(
         with("until leader.commit == 6\n", std::string("until leader.commit == 6\n") + more));
-    EXPECT_EQ(grade.points(), grade.most()) << more << points_of(grade);
+    EXPECT_EQ(grade.points(), grade.max_points()) << more << points_of(grade);
   }
 }
 

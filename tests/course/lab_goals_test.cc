@@ -69,7 +69,7 @@ class LabGoals : public testing::Test {
 
   std::string score(const LabRecord& record) const {
     const auto graded = grade(LabProgress::open(lab_.folder).value(), record);
-    return graded ? text("{}/{}", graded->points(), graded->most()) : graded.error().detail;
+    return graded ? text("{}/{}", graded->points(), graded->max_points()) : graded.error().detail;
   }
 
   std::string score_of_lines(const std::vector<std::string>& lines) const {

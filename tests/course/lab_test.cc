@@ -33,23 +33,23 @@ ScriptPlayer play_text(std::string_view text) {
   return play;
 }
 
-struct Told {
+struct LabOutput {
   std::string output;
   std::string json;
   std::string narration;
   std::optional<Error> error;
 };
 
-Told tell(ScriptPlayer& play) {
-  Told told;
+LabOutput play_and_collect(ScriptPlayer& play) {
+  LabOutput output;
   while (!play.done()) {
     const LabScene scene = play.next();
-    told.output += script::output_of(scene.outcome);
-    told.narration += narrate(scene, {.colour = false, .width = 80});
-    told.json += json_line(scene, play.session().interpreter().world());
-    told.error = scene.outcome.error;
+    output.output += script::output_of(scene.outcome);
+    output.narration += narrate(scene, {.colour = false, .width = 80});
+    output.json += json_line(scene, play.session().interpreter().world());
+    output.error = scene.outcome.error;
   }
-  return told;
+  return output;
 }
 
 TEST(Narration, OnATerminalTheHelpAndWhyCommandsWrapAtWordBoundaries) {
@@ -59,11 +59,11 @@ TEST(Narration, OnATerminalTheHelpAndWhyCommandsWrapAtWordBoundaries) {
     const LabScene scene = play.next();
     const std::string whole = narrate(scene, {.width = 50});
     const std::string fit = narrate(scene, {.width = 50, .is_terminal = true});
-    std::istringstream words_before(whole);
-    std::istringstream words_after(fit);
+    std::istringstream tokens_before(whole);
+    std::istringstream tokens_after(fit);
     const std::istream_iterator<std::string> end;
-    EXPECT_TRUE(std::equal(std::istream_iterator<std::string>(words_before), end,
-                           std::istream_iterator<std::string>(words_after), end))
+    EXPECT_TRUE(std::equal(std::istream_iterator<std::string>(tokens_before), end,
+                           std::istream_iterator<std::string>(tokens_after), end))
         << fit;
     if (scene.line != "help" && scene.line != "why") continue;
     if (whole != fit) ++broken;
@@ -80,10 +80,10 @@ TEST(Narration, OnATerminalTheHelpAndWhyCommandsWrapAtWordBoundaries) {
 TEST(Labs, AreFoundByNumberNameAndFolder) {
   ASSERT_EQ(::chdir((kRoot + "/tests").c_str()), 0);
 
-  for (const std::string wanted : {"1", "01", "first-watch", "01-first-watch",
-                                   "../labs/01-first-watch", "../labs/01-first-watch/"}) {
-    const auto lab = find_lab(wanted);
-    ASSERT_TRUE(lab) << wanted << ": " << lab.error().detail;
+  for (const std::string query : {"1", "01", "first-watch", "01-first-watch",
+                                  "../labs/01-first-watch", "../labs/01-first-watch/"}) {
+    const auto lab = find_lab(query);
+    ASSERT_TRUE(lab) << query << ": " << lab.error().detail;
     EXPECT_EQ(lab->number, 1);
     EXPECT_EQ(lab->name, "first-watch");
     EXPECT_TRUE(platform::file_exists(lab->text()));
@@ -100,8 +100,8 @@ TEST(Labs, EachPlaysToItsEnd) {
   ASSERT_FALSE(all_labs().empty());
   for (const Lab& lab : all_labs()) {
     ScriptPlayer play = open(lab.scenario());
-    const Told told = tell(play);
-    EXPECT_FALSE(told.error) << told.error->detail;
+    const LabOutput output = play_and_collect(play);
+    EXPECT_FALSE(output.error) << output.error->detail;
     // A lab that asks for invariants checks them on separate runs.
     const bool has_trials = platform::folder_exists(lab.folder + "/key/mutants");
     EXPECT_TRUE(play.held() > 0 || has_trials) << lab.folder;
@@ -111,16 +111,16 @@ TEST(Labs, EachPlaysToItsEnd) {
 TEST(FirstWatch, TheLabPrintsAHistoricalWatchEventAsText) {
   ScriptPlayer play = open(kRoot + "/labs/01-first-watch/scenario.crank");
 
-  const Told told = tell(play);
+  const LabOutput output = play_and_collect(play);
 
-  EXPECT_NE(told.output.find("PUT\nhello\ngray\n"), std::string::npos) << told.output;
-  EXPECT_EQ(told.output.find("aGVsbG8="), std::string::npos) << "no JSON on the first day";
+  EXPECT_NE(output.output.find("PUT\nhello\ngray\n"), std::string::npos) << output.output;
+  EXPECT_EQ(output.output.find("aGVsbG8="), std::string::npos) << "no JSON on the first day";
 }
 
 TEST(FirstWatch, TwoRunsOfTheLabSaveIdenticalFilesThatReplay) {
   const auto saved = [] {
     ScriptPlayer play = open(kRoot + "/labs/01-first-watch/scenario.crank");
-    tell(play);
+    play_and_collect(play);
     return script::to_text(script::record(play.session().interpreter().timeline()));
   };
   const std::string text = saved();
@@ -135,26 +135,26 @@ TEST(FirstWatch, TwoRunsOfTheLabSaveIdenticalFilesThatReplay) {
 TEST(ScriptPlayer, EndsAtTheFirstErrorWithItsPosition) {
   ScriptPlayer play = play_text("cluster 3\nuntil leader != none\nexpect rev(n1) == 9\nput a b\n");
 
-  const Told told = tell(play);
+  const LabOutput output = play_and_collect(play);
 
-  ASSERT_TRUE(told.error);
-  EXPECT_EQ(told.error->detail, "t.crank:3:1: expectation failed: n1.rev == 9: 1 against 9");
-  EXPECT_EQ(told.output, "");
+  ASSERT_TRUE(output.error);
+  EXPECT_EQ(output.error->detail, "t.crank:3:1: expectation failed: n1.rev == 9: 1 against 9");
+  EXPECT_EQ(output.output, "");
 }
 
 TEST(ScriptPlayer, OutputThatDiffersFromABlocksExpectedOutputIsAnError) {
   ScriptPlayer good = play_text("cluster 3\nput a b\nget a\n----\nOK\na\nb\n");
-  EXPECT_FALSE(tell(good).error);
+  EXPECT_FALSE(play_and_collect(good).error);
 
   ScriptPlayer bad = play_text("cluster 3\nput a b\nget a\n----\nOK\na\nc\n");
-  const Told told = tell(bad);
-  ASSERT_TRUE(told.error);
-  EXPECT_EQ(told.error->detail, "t.crank:7:1: expected \"c\", found \"b\"");
+  const LabOutput output = play_and_collect(bad);
+  ASSERT_TRUE(output.error);
+  EXPECT_EQ(output.error->detail, "t.crank:7:1: expected \"c\", found \"b\"");
 }
 
 TEST(ScriptPlayer, EachBlockExpectsItsOwnOutput) {
   ScriptPlayer play = play_text("cluster 3\nput a b\n----\nOK\n\nget a\n----\na\nb\n");
-  EXPECT_FALSE(tell(play).error);
+  EXPECT_FALSE(play_and_collect(play).error);
   EXPECT_EQ(play.held(), 2U);
 }
 
@@ -178,12 +178,12 @@ TEST(ScriptPlayer, TheSaveAndLoadCommandsRoundTripARunAndAMissingFileIsAnError) 
                      "expect count(members) == 3 and all m: m.value(\"a\") == \"b\"\n",
                      file));
 
-  const Told told = tell(play);
+  const LabOutput output = play_and_collect(play);
 
-  EXPECT_FALSE(told.error) << told.error->detail;
+  EXPECT_FALSE(output.error) << output.error->detail;
   ASSERT_EQ(::unlink(file.c_str()), 0);
   ScriptPlayer missing = play_text("load " + file);
-  const Told none = tell(missing);
+  const LabOutput none = play_and_collect(missing);
   ASSERT_TRUE(none.error);
   EXPECT_EQ(none.error->detail.find("t.crank:1:1: " + file + ": cannot read"), 0U);
 }
@@ -192,11 +192,11 @@ TEST(Narration, WrapsNarrationButNotCommandOutput) {
   ScriptPlayer play = play_text("cluster 3\nsay " + std::string(30, 'a') + " " +
                                 std::string(30, 'b') + " " + std::string(30, 'c') + "\nput a b\n");
 
-  const Told told = tell(play);
+  const LabOutput result = play_and_collect(play);
 
-  EXPECT_NE(told.narration.find(std::string(30, 'b') + "\n" + std::string(30, 'c')),
+  EXPECT_NE(result.narration.find(std::string(30, 'b') + "\n" + std::string(30, 'c')),
             std::string::npos);
-  EXPECT_NE(told.narration.find("> put a b\nOK\n"), std::string::npos);
+  EXPECT_NE(result.narration.find("> put a b\nOK\n"), std::string::npos);
 }
 
 TEST(Narration, ErrorsAreRedAndNotesAreIndented) {
@@ -209,16 +209,16 @@ TEST(Narration, ErrorsAreRedAndNotesAreIndented) {
 }
 
 TEST(Narration, AKeyEventIsExplainedOnlyTheFirstTwoTimes) {
-  narration::Told told;
-  told.telling.said = {.kind = "leads",
-                       .rank = narration::Rank::Landmark,
-                       .text = "n1 leads.",
-                       .why = "Two of three voted for it.",
-                       .label = {},
-                       .about = {}};
+  narration::NarratedStep narrated_step;
+  narrated_step.telling.sentence = {.kind = "leads",
+                                    .rank = narration::Rank::Landmark,
+                                    .text = "n1 leads.",
+                                    .why = "Two of three voted for it.",
+                                    .label = {},
+                                    .about = {}};
   narration::ShownGlosses reasons;
 
-  EXPECT_EQ(narrate({told, told, told}, reasons, OutputFormat()),
+  EXPECT_EQ(narrate({narrated_step, narrated_step, narrated_step}, reasons, OutputFormat()),
             "    n1 leads.\n      Two of three voted for it.\n"
             "    n1 leads.\n      Two of three voted for it.\n"
             "    n1 leads.\n");

@@ -91,9 +91,9 @@ TEST(LabFocus, TheFocusCommandRejectsUnknownViewsAndInvalidSelections) {
 
 TEST(RewordedQuestion, NeedsOneOriginalChoiceForEachChoice) {
   EXPECT_TRUE(script::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x | y\n"));
-  const auto wrong = script::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x\n");
-  ASSERT_FALSE(wrong);
-  EXPECT_NE(wrong.error().detail.find("expected the question and 2 choices"), std::string::npos);
+  const auto invalid = script::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x\n");
+  ASSERT_FALSE(invalid);
+  EXPECT_NE(invalid.error().detail.find("expected the question and 2 choices"), std::string::npos);
 }
 
 }  // namespace

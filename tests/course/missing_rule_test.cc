@@ -93,11 +93,11 @@ TEST_P(MissingRule, FullPointsRequireNamingTheSafetyRuleThatIsOff) {
   EXPECT_THAT(question.choices.at(question.right - 1), HasSubstr(GetParam().choice));
 
   const Grade right = grade(course_, solved_with(course_, question.right)).value();
-  EXPECT_EQ(right.points(), right.most());
+  EXPECT_EQ(right.points(), right.max_points());
   const std::size_t other = question.right % kRulePool.size() + 1;
-  const Grade wrong = grade(course_, solved_with(course_, other)).value();
-  EXPECT_EQ(wrong.parts[kNamingPart].points, 0U);
-  EXPECT_EQ(wrong.points() + right.parts[kNamingPart].most, right.most());
+  const Grade incorrect = grade(course_, solved_with(course_, other)).value();
+  EXPECT_EQ(incorrect.parts[kNamingPart].points, 0U);
+  EXPECT_EQ(incorrect.points() + right.parts[kNamingPart].max_points, right.max_points());
 }
 
 TEST_P(MissingRule, NoOutputRevealsWhichSafetyRuleIsOff) {

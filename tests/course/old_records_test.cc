@@ -33,7 +33,7 @@ std::string points_today(const Lab& lab, const std::string& name, const std::str
   const auto graded = course ? grade(std::move(*course), *record) : fail(course.error());
   if (!graded) return graded.error().detail;
   std::string out = name + " " + lab.name;
-  for (const PartGrade& part : graded->parts) out += text(" {}/{}", part.points, part.most);
+  for (const PartGrade& part : graded->parts) out += text(" {}/{}", part.points, part.max_points);
   return out;
 }
 

@@ -30,10 +30,10 @@ TEST(Questions, AreNumberedWithoutAGapAndEndWithAQuestionMark) {
 
 TEST(Questions, CanBeLookedUpByNumberNameOrPartOfTheirText) {
   const auto all = questions();
-  for (const char* wanted : {"1", "two-leaders", "Can there be two leaders?", "TWO leaders"}) {
-    const auto found = find_question(wanted, all);
-    ASSERT_TRUE(found) << wanted << ": " << found.error().detail;
-    EXPECT_EQ(found->number, 1) << wanted;
+  for (const char* query : {"1", "two-leaders", "Can there be two leaders?", "TWO leaders"}) {
+    const auto found = find_question(query, all);
+    ASSERT_TRUE(found) << query << ": " << found.error().detail;
+    EXPECT_EQ(found->number, 1) << query;
   }
   EXPECT_NE(find_question("why", all).error().detail.find("more than one"), std::string::npos);
   EXPECT_NE(find_question("21", all).error().detail.find("`orrery ask` lists the questions"),

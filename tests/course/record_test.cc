@@ -78,9 +78,9 @@ std::vector<std::string> answers_to(const Lab& hand_out, const std::string& worl
   for (std::size_t part = 0; part < whole->parts().size(); ++part) {
     const script::Ask seen = questions_of(*shown, part).front();
     const script::Ask known = questions_of(*whole, part).front();
-    const std::string& words = known.choices[known.right - 1];
+    const std::string& choice = known.choices[known.right - 1];
     for (std::size_t i = 0; i < seen.choices.size(); ++i) {
-      if ((seen.choices[i] == words) != is_right) continue;
+      if ((seen.choices[i] == choice) != is_right) continue;
       out.push_back(std::to_string(i + 1));
       break;
     }
@@ -88,7 +88,7 @@ std::vector<std::string> answers_to(const Lab& hand_out, const std::string& worl
   return out;
 }
 
-std::size_t wrong_answers(const Grade& grade) {
+std::size_t count_incorrect_answers(const Grade& grade) {
   std::size_t out = 0;
   for (const PartGrade& part : grade.parts) {
     for (const LostPoint& lost : part.lost)
@@ -111,7 +111,7 @@ TEST_F(Records, AnAnswerFromAStudentCopyIsGradedByItsText) {
         mine.begin(part, course->worlds());
         mine.add(answer_line(questions_of(*course, part).front(), answers[part]));
       }
-      EXPECT_EQ(wrong_answers(graded(mine)), is_right ? 0U : 4U) << worlds;
+      EXPECT_EQ(count_incorrect_answers(graded(mine)), is_right ? 0U : 4U) << worlds;
     }
   }
 }
@@ -125,7 +125,7 @@ TEST_F(Records, RightAnswersInAnOldRecordFromAStudentCopyAreNotMarkedWrong) {
   }
   ASSERT_TRUE(platform::write_file(home_ + "course.json", json + "}"));
 
-  EXPECT_EQ(wrong_answers(graded(record())), 0U);
+  EXPECT_EQ(count_incorrect_answers(graded(record())), 0U);
   EXPECT_GT(graded(record()).parts[0].points, graded(LabRecord()).parts[0].points);
 }
 
@@ -133,7 +133,7 @@ TEST_F(Records, ARejectedInputDoesNotCountAsAnAnswer) {
   LabRecord mine;
   mine.begin(0, "");
   for (const char* line : {"answer 9", "answer what", "answer 3"}) mine.add(line);
-  EXPECT_EQ(wrong_answers(graded(mine)), 0U);
+  EXPECT_EQ(count_incorrect_answers(graded(mine)), 0U);
   EXPECT_GT(graded(mine).parts[0].points, graded(LabRecord()).parts[0].points);
 }
 
@@ -197,7 +197,7 @@ TEST_F(Records, PointsEarnedInDifferentAttemptsAtAPartAddUp) {
   mine.add("answer 2");
   const PartGrade grade = graded(mine).parts[3];
   EXPECT_EQ(grade.points, before + 1);
-  EXPECT_EQ(grade.points, grade.most);
+  EXPECT_EQ(grade.points, grade.max_points);
   EXPECT_TRUE(grade.lost.empty());
   mine.begin(3);
   for (const char* line : {"answer 3", "show me"}) mine.add(line);
@@ -225,8 +225,8 @@ TEST_F(Records, Format1EarnsFullPointsForItsSolvedParts) {
     const auto old = LabRecord::open(kRecords + name, "first-watch");
     ASSERT_TRUE(old) << old.error().detail;
     const Grade grade = graded(*old);
-    EXPECT_EQ(grade.parts[0].points, grade.parts[0].most) << name;
-    EXPECT_EQ(grade.parts[3].points, grade.parts[3].most) << name;
+    EXPECT_EQ(grade.parts[0].points, grade.parts[0].max_points) << name;
+    EXPECT_EQ(grade.parts[3].points, grade.parts[3].max_points) << name;
     EXPECT_EQ(grade.parts[1].points, 0U) << name;
   }
 }
@@ -283,10 +283,10 @@ TEST_F(Records, AreStillReadWithNonBreakingSpacesAndSurroundingWhitespace) {
   const RecordText record{.student = "anna", .labs = {{"first-watch", parts}}};
   const std::string script = to_script("first-watch", "anna", parts);
   const std::string json = to_json(record);
-  const auto replaced = [](std::string text, std::string_view words, std::string_view by) {
-    const std::size_t at = text.find(words);
-    EXPECT_NE(at, std::string::npos) << words;
-    return text.replace(std::min(at, text.size()), words.size(), by);
+  const auto replaced = [](std::string text, std::string_view needle, std::string_view by) {
+    const std::size_t at = text.find(needle);
+    EXPECT_NE(at, std::string::npos) << needle;
+    return text.replace(std::min(at, text.size()), needle.size(), by);
   };
   for (const std::string& text : {
            replaced(script, "# Worlds: anna", "# Worlds:\u00a0anna  "),
@@ -312,11 +312,11 @@ TEST_F(Records, AreStillReadWithNonBreakingSpacesAndSurroundingWhitespace) {
 TEST_F(Records, ARecordOfANewerReleaseIsNotOverwritten) {
   const std::string newer = "{\"format\": 4, \"first-watch 1 lines\": \"put a 1\\n\"}";
   ASSERT_TRUE(platform::write_file(home_ + "course.json", newer));
-  std::string told;
-  auto mine = LabRecord::open_own(home_ + "course.json", "first-watch", told);
+  std::string output;
+  auto mine = LabRecord::open_own(home_ + "course.json", "first-watch", output);
   ASSERT_TRUE(mine);
-  EXPECT_NE(told.find("this saved lab session was written by a newer Orrery"), std::string::npos)
-      << told;
+  EXPECT_NE(output.find("this saved lab session was written by a newer Orrery"), std::string::npos)
+      << output;
   EXPECT_EQ(*platform::read_file(home_ + "course.json.damaged"), newer);
 }
 

@@ -33,7 +33,7 @@ class RevealedQuestions : public testing::Test {
   }
 
   // What the first part asks, in order.
-  std::vector<script::Ask> asked(const std::string& script) {
+  std::vector<script::Ask> questions_of(const std::string& script) {
     std::vector<script::Ask> out;
     LabProgress lab = course(script);
     const auto begun = lab.begin(0, [&](const LabScene& scene) {
@@ -67,9 +67,9 @@ const std::string kDisks =
 TEST_F(RevealedQuestions, TheRightChoiceComesFromTheRunAndItsPositionVaries) {
   std::array<int, 3> places{};
   for (int seed = 1; seed <= 60; ++seed) {
-    const auto questions = asked(world(seed) +
-                                 "task Look.\nask n{leader.last}?\n* a | true\n"
-                                 "* b | false\n* c | leader == none\n\nreveal\n");
+    const auto questions = questions_of(world(seed) +
+                                        "task Look.\nask n{leader.last}?\n* a | true\n"
+                                        "* b | false\n* c | leader == none\n\nreveal\n");
     ASSERT_EQ(questions.size(), 1U);
     EXPECT_EQ(questions.front().choices.at(questions.front().right - 1), "a");
     ++places.at(questions.front().right - 1);
@@ -78,7 +78,7 @@ TEST_F(RevealedQuestions, TheRightChoiceComesFromTheRunAndItsPositionVaries) {
 }
 
 TEST_F(RevealedQuestions, TextsUseTheRunsNumbers) {
-  const auto questions = asked(world() + kDisks + "task Look around.\nstep 1\n");
+  const auto questions = questions_of(world() + kDisks + "task Look around.\nstep 1\n");
   ASSERT_EQ(questions.size(), 1U);
   EXPECT_EQ(questions.front().question,
             "n1 has an entry more than the others. On how many disks must it be?");
@@ -91,12 +91,12 @@ TEST_F(RevealedQuestions, ATypedAnswerIsComparedWithTheExpressionsValue) {
       world() +
       "ask Who leads?\n? leader\n\nreveal\ntask Write a = 1.\nput a 1\nsettle\n"
       "goal all m: m.value(\"a\") == \"1\"\n";
-  EXPECT_EQ(asked(script).front().found, "n1");
+  EXPECT_EQ(questions_of(script).front().found, "n1");
   const std::vector<std::string> right{"answer N1", "put a 1", "settle"};
   EXPECT_EQ(graded(script, right).points, 2U);
-  const PartGrade wrong = graded(script, {"answer n2", "put a 1", "settle"});
-  EXPECT_EQ(wrong.points, 1U);
-  EXPECT_EQ(wrong.lost.front().why, "\"Who leads?\" The answer is \"n1\", not \"n2\". ");
+  const PartGrade incorrect = graded(script, {"answer n2", "put a 1", "settle"});
+  EXPECT_EQ(incorrect.points, 1U);
+  EXPECT_EQ(incorrect.lost.front().why, "\"Who leads?\" The answer is \"n1\", not \"n2\". ");
 }
 
 TEST_F(RevealedQuestions, AQuestionWithTwoCorrectChoicesIsALabError) {
@@ -121,7 +121,7 @@ TEST_F(RevealedQuestions, AGoalThatHeldBeforeTheTaskEarnsNoPoint) {
   EXPECT_EQ(graded(script, {"step 1"}).points, 0U);
   const PartGrade done = graded(script, {"put a 1", "settle"});
   EXPECT_EQ(done.points, 1U);
-  EXPECT_EQ(done.most, 1U);
+  EXPECT_EQ(done.max_points, 1U);
 }
 
 TEST_F(RevealedQuestions, StayingWithinALimitEarnsAPoint) {
@@ -144,7 +144,7 @@ TEST_F(RevealedQuestions, TheBlameCommandAsksForTheStepThatMadeALostWriteInevita
                           "crash n1\nuntil leader != none and leader != n1 within 9s\n"
                           "restart n1\nrelease\nsettle\n";
   const std::string script = run + "task Why is a not there?\nblame not leader.exists(\"a\")\n";
-  const auto questions = asked(script);
+  const auto questions = questions_of(script);
   ASSERT_EQ(questions.size(), 1U);
   EXPECT_NE(questions.front().explanation.find("would have ended well"), std::string::npos);
   EXPECT_EQ(graded(script, {"answer " + questions.front().found}).points, 1U);
@@ -155,7 +155,7 @@ TEST_F(RevealedQuestions, EachCrashKindOfASweepIsGradedSeparately) {
   const std::string script =
       "cluster 1 --seed 1 --as v3.6.0\nsettle\nput a 1\n"
       "task When is a lost?\nsweep n1.exists(\"a\")\n";
-  const auto questions = asked(script);
+  const auto questions = questions_of(script);
   ASSERT_EQ(questions.size(), 1U);
   const script::Ask& ask = questions.front();
   EXPECT_NE(ask.found, "none");

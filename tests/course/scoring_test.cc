@@ -160,8 +160,8 @@ TEST(Judge, OpensAFailedRunAtItsLastStepAndReadsCommands) {
   }
 
   EXPECT_EQ(status, 0);
-  const std::string said = platform::read_file(folder + "said").value_or("");
-  EXPECT_TRUE(said.ends_with(" exits.\n\"leader\"\n")) << said;
+  const std::string output = platform::read_file(folder + "said").value_or("");
+  EXPECT_TRUE(output.ends_with(" exits.\n\"leader\"\n")) << output;
 }
 
 }  // namespace

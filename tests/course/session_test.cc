@@ -27,8 +27,8 @@ class ScriptRelativePaths : public testing::Test {
     fs::remove_all(folder_);
   }
 
-  void write(const std::string& name, std::string_view words) {
-    ASSERT_TRUE(platform::write_file((folder_ / name).string(), words));
+  void write(const std::string& name, std::string_view contents) {
+    ASSERT_TRUE(platform::write_file((folder_ / name).string(), contents));
   }
 
   // The error that ended the play; empty = none.

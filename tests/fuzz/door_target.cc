@@ -11,11 +11,11 @@
 namespace orrery::parser_fuzz {
 namespace {
 
+using net::CallId;
 using net::LiveWorld;
 using net::RpcEvent;
-using net::Ticket;
 
-constexpr std::size_t kMostRequests = 24;
+constexpr std::size_t kMaxRequests = 24;
 constexpr Nanos kBetween = millis(20);
 
 // One member, with users or without; made once, copied for each input.
@@ -33,12 +33,12 @@ LiveWorld newborn(bool with_users) {
       rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{.user = "root", .role = "root"}),
       rpc::AuthRequest(rpc::AuthEnableRequest{})};
   for (const rpc::Request& request : requests) {
-    const net::RpcRequest asked{
-        .ticket = net::new_ticket(), .caller = {.peer = "setup"}, .request = request};
-    out.submit({asked}, out.world().now());
+    const net::RpcRequest requested{
+        .call_id = net::new_call_id(), .caller = {.peer = "setup"}, .request = request};
+    out.submit({requested}, out.world().now());
     (void)out.run_until(out.world().now() + 1'000);
   }
-  (void)out.take_told();
+  (void)out.take_responses();
   return out;
 }
 
@@ -57,8 +57,8 @@ class Reader {
 
   // A length in one byte, and so many bytes.
   BytesView bytes() {
-    const std::size_t wanted = byte();  // before the rest is measured: it shortens it
-    const std::size_t size = std::min(wanted, input_.size());
+    const std::size_t requested_size = byte();  // before the rest is measured: it shortens it
+    const std::size_t size = std::min(requested_size, input_.size());
     const BytesView out = input_.substr(0, size);
     input_.remove_prefix(size);
     return out;
@@ -82,11 +82,11 @@ class Callers {
                              .needs_leader = what % 5 == 0};
     const BytesView bytes = reader.bytes();
     if (what % 7 == 0) {
-      bring(net::RpcCancelled{.ticket = some(reader.byte())});
+      bring(net::RpcCancelled{.call_id = some(reader.byte())});
     } else if (method.shape == rpc::Streaming::Watch) {
       watch(caller, bytes, reader.byte());
     } else if (what % 11 == 0) {
-      bring(net::RpcBytesRead{.ticket = some(reader.byte()), .bytes = bytes.size()});
+      bring(net::RpcBytesRead{.call_id = some(reader.byte()), .bytes = bytes.size()});
     } else {
       ask(method, caller, bytes);
     }
@@ -98,8 +98,8 @@ class Callers {
     while (!live_.run_until(now_)) {
     }
     check(live_.world().member(1).status() == server::Status::Running, "the member lives");
-    for (const client::ExternalClientResponse& told : live_.take_told()) {
-      check(told.ticket < net::new_ticket(), "only who asked is told something");
+    for (const client::ExternalClientResponse& response : live_.take_responses()) {
+      check(response.ticket < net::new_call_id(), "only who asked is told something");
     }
   }
 
@@ -112,28 +112,28 @@ class Callers {
     }
     const auto again = method.decode(method.encode(*request));
     check(again.has_value() && *again == *request, "a request that was read is written the same");
-    tickets_.push_back(net::new_ticket());
+    tickets_.push_back(net::new_call_id());
     const client::ExternalClientCommand line = client::ExternalClientRequest{
         .ticket = tickets_.back(), .via = 1, .request = *request, .token = {}};
     const auto read = client::parse_external_client(client::to_text(line));
     check(read.has_value() && *read == line, "what is let in can be recorded");
     bring(net::RpcRequest{
-        .ticket = tickets_.back(), .caller = caller, .request = std::move(*request)});
+        .call_id = tickets_.back(), .caller = caller, .request = std::move(*request)});
   }
 
   void watch(const net::Caller& caller, BytesView bytes, std::uint8_t on) {
     auto request = rpc::decode<rpc::WatchRequest>(bytes);
     if (!request) return;
     const bool opens = on % 2 == 0 || streams_.empty();
-    if (opens) streams_.push_back(net::new_ticket());
-    bring(net::RpcWatchRequest{.ticket = streams_[on % streams_.size()],
+    if (opens) streams_.push_back(net::new_call_id());
+    bring(net::RpcWatchRequest{.call_id = streams_[on % streams_.size()],
                                .caller = caller,
                                .request = std::move(*request)});
   }
 
-  Ticket some(std::uint8_t which) const {
+  CallId some(std::uint8_t which) const {
     const auto& from = which % 2 == 0 ? tickets_ : streams_;
-    return from.empty() ? Ticket(1) : from[which % from.size()];
+    return from.empty() ? CallId(1) : from[which % from.size()];
   }
 
   void bring(RpcEvent event) {
@@ -145,8 +145,8 @@ class Callers {
 
   LiveWorld live_;
   Nanos now_;
-  std::vector<Ticket> tickets_;
-  std::vector<Ticket> streams_;
+  std::vector<CallId> tickets_;
+  std::vector<CallId> streams_;
 };
 
 Bytes request_of(std::string_view path, const Bytes& request) {
@@ -184,7 +184,7 @@ void run_api_server(BytesView input) {
   static const LiveWorld guarded = newborn(true);
   Reader reader(input);
   Callers callers(reader.byte() % 2 == 0 ? plain : guarded);
-  for (std::size_t i = 0; i < kMostRequests && !reader.empty(); ++i) callers.request(reader);
+  for (std::size_t i = 0; i < kMaxRequests && !reader.empty(); ++i) callers.request(reader);
   callers.end();
   // Recipes read their own messages.
   for (const auto method : {net::ExtraMethod::Lock, net::ExtraMethod::Proclaim}) {

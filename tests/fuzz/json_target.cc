@@ -15,11 +15,11 @@
 namespace orrery::parser_fuzz {
 namespace {
 
+using net::CallId;
 using net::Incoming;
-using net::Ticket;
 
-constexpr std::size_t kMostJsonPieces = 64;
-constexpr std::size_t kMostJsonAnswers = 1'000;  // to one piece, or it never has said all
+constexpr std::size_t kMaxJsonPieces = 64;
+constexpr std::size_t kMaxJsonAnswers = 1'000;  // to one piece, or it never has said all
 constexpr auto kPaths = std::to_array<std::string_view>(
     {"/v3/kv/put", "/v3/kv/txn", "/v3/watch", "/v3/lease/keepalive", "/v3/auth/role/list",
      "/v3/election/observe", "/v3/maintenance/snapshot", "/v3/kv/nothing"});
@@ -44,11 +44,11 @@ class JsonLine {
       receive(text("POST {} HTTP/1.1\r\n{}\r\n\r\n", path_, coding));
     }
     input.remove_prefix(2);
-    for (std::size_t i = 0; i < kMostJsonPieces && input.size() > 2 && !connection_->is_over();
+    for (std::size_t i = 0; i < kMaxJsonPieces && input.size() > 2 && !connection_->is_over();
          ++i) {
       const auto kind = static_cast<std::uint8_t>(input[0]);
-      const std::size_t wanted = static_cast<std::uint8_t>(input[1]);
-      const BytesView bytes = input.substr(2, wanted);
+      const std::size_t requested_size = static_cast<std::uint8_t>(input[1]);
+      const BytesView bytes = input.substr(2, requested_size);
       input.remove_prefix(2 + bytes.size());
       take(kind, bytes);
       drain();
@@ -75,9 +75,9 @@ class JsonLine {
   void answer(std::uint8_t kind, BytesView bytes) {
     now_ += std::chrono::seconds(1);
     if (server_.waiting.empty()) return;
-    const auto [ticket, call] = *server_.waiting.begin();
+    const auto [call_id, call] = *server_.waiting.begin();
     call->respond(
-        {.ticket = ticket, .message = response_in(bytes), .error = {}, .is_last = kind % 8 == 3});
+        {.call_id = call_id, .message = response_in(bytes), .error = {}, .is_last = kind % 8 == 3});
   }
 
   // The known fields of the method's response, if the bytes are one. A member sends no others.
@@ -94,7 +94,7 @@ class JsonLine {
   void drain() {
     std::size_t answers = 0;
     while (!connection_->next_bytes().empty()) {
-      check(++answers <= kMostJsonAnswers, "what is to be sent comes to an end");
+      check(++answers <= kMaxJsonAnswers, "what is to be sent comes to an end");
     }
     (void)mailbox_.take(Nanos(0));
     check(server_.waiting.size() <= 1, "one connection, one call");

@@ -12,13 +12,13 @@
 namespace orrery::parser_fuzz {
 namespace {
 
+using net::CallId;
 using net::Incoming;
-using net::Ticket;
 
 constexpr std::string_view kPreface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
-constexpr std::size_t kMostPieces = 64;
-constexpr std::size_t kMostAnswers = 64;     // to one piece; more is a wire that never has said all
-constexpr std::size_t kMostWaiting = 1'000;  // tickets
+constexpr std::size_t kMaxPieces = 64;
+constexpr std::size_t kMaxAnswers = 64;  // to one piece; more is a wire that never has said all
+constexpr std::size_t kMaxPendingCalls = 1'000;  // tickets
 
 // RFC 9113 6: a length, a type, flags, a stream, a payload.
 Bytes frame(std::uint8_t type, std::uint8_t flags, std::uint8_t stream, std::string_view payload) {
@@ -58,12 +58,13 @@ class Line {
 
   void feed(BytesView input) {
     bool open = connection_.receive(kPreface, now_);
-    for (std::size_t i = 0; open && i < kMostPieces && !input.empty(); ++i) {
+    for (std::size_t i = 0; open && i < kMaxPieces && !input.empty(); ++i) {
       const auto kind = static_cast<std::uint8_t>(input.front());
       input.remove_prefix(1);
-      const std::size_t wanted = input.empty() ? 0 : static_cast<std::uint8_t>(input.front());
+      const std::size_t requested_size =
+          input.empty() ? 0 : static_cast<std::uint8_t>(input.front());
       input.remove_prefix(input.empty() ? 0 : 1);
-      const BytesView bytes = input.substr(0, std::min(input.size(), wanted));
+      const BytesView bytes = input.substr(0, std::min(input.size(), requested_size));
       input.remove_prefix(bytes.size());
       open = take(kind, bytes);
       drain();
@@ -89,12 +90,12 @@ class Line {
     now_ += std::chrono::seconds(kind);
     if (kind % 8 == 7) connection_.end_leaderless();
     if (!waiting_.empty()) {
-      const Ticket ticket = waiting_[kind % waiting_.size()];
-      const auto call = server_.waiting.find(ticket);
+      const CallId call_id = waiting_[kind % waiting_.size()];
+      const auto call = server_.waiting.find(call_id);
       if (call != server_.waiting.end()) {
         const std::int32_t stream = call->second->place().stream;
         call->second->respond(
-            {.ticket = ticket, .message = Bytes(bytes), .error = {}, .is_last = kind % 16 < 8});
+            {.call_id = call_id, .message = Bytes(bytes), .error = {}, .is_last = kind % 16 < 8});
         connection_.on_output(stream);
       }
     }
@@ -104,17 +105,18 @@ class Line {
   void drain() {
     std::size_t answers = 0;
     while (!connection_.next_bytes().empty()) {
-      check(++answers <= kMostAnswers, "what is to be sent comes to an end");
+      check(++answers <= kMaxAnswers, "what is to be sent comes to an end");
     }
     for (const Incoming& item : mailbox_.take(Nanos(0))) {
       const auto* event = get_if<net::RpcEvent>(&item);
       if (event == nullptr) continue;
-      if (const auto* asked = get_if<net::RpcRequest>(event)) waiting_.push_back(asked->ticket);
+      if (const auto* request = get_if<net::RpcRequest>(event))
+        waiting_.push_back(request->call_id);
       if (const auto* watch = get_if<net::RpcWatchRequest>(event)) {
-        waiting_.push_back(watch->ticket);
+        waiting_.push_back(watch->call_id);
       }
     }
-    check(waiting_.size() <= kMostWaiting, "a connection asks no more than its streams let it");
+    check(waiting_.size() <= kMaxPendingCalls, "a connection asks no more than its streams let it");
     check(server_.waiting.size() <= 8, "no more calls wait than streams are allowed");
   }
 
@@ -122,7 +124,7 @@ class Line {
   net::GrpcServerState server_;
   net::GrpcConnection connection_{server_, 1, 1, {}};
   net::HostTime now_{};
-  std::vector<Ticket> waiting_;
+  std::vector<CallId> waiting_;
 };
 
 }  // namespace

@@ -16,12 +16,12 @@
 namespace orrery::gui::testing {
 
 // What the offscreen platform can't do, and says each time: it has no window manager and no other programs.
-inline bool is_of_platform(const QString& words) {
+inline bool is_of_platform(const QString& text) {
   constexpr std::array kWithoutScreen{"propagateSizeHints()", "raise()", "grabbing the keyboard",
                                       "grabbing the mouse"};
-  return words.startsWith(QLatin1String("This plugin does not support")) &&
+  return text.startsWith(QLatin1String("This plugin does not support")) &&
          std::ranges::any_of(kWithoutScreen,
-                             [&](const char* what) { return words.endsWith(QLatin1String(what)); });
+                             [&](const char* what) { return text.endsWith(QLatin1String(what)); });
 }
 
 inline QApplication& application() {
@@ -31,8 +31,8 @@ inline QApplication& application() {
   static QApplication* app = [] {
     // tests/gui/under_xvfb sets ORRERY_X11 for its own display.
     qputenv("QT_QPA_PLATFORM", qEnvironmentVariableIsSet("ORRERY_X11") ? "xcb" : "offscreen");
-    qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString& words) {
-      if (!is_of_platform(words)) QTextStream(stderr) << words << "\n";
+    qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString& text) {
+      if (!is_of_platform(text)) QTextStream(stderr) << text << "\n";
     });
     auto* made = new QApplication(count, arguments.data());
     apply_theme(Theme());

@@ -217,13 +217,13 @@ const QStringList kPanelsThereWere{u"cluster"_s,    u"raft-logs"_s,     u"revisi
                                    u"source"_s,     u"checks"_s};
 
 TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
-  WindowDriver hands;
-  hands.session().execute(u"until leader != none"_s);
-  WindowShell& shell = hands.window().shell();
+  WindowDriver driver;
+  driver.session().execute(u"until leader != none"_s);
+  WindowShell& shell = driver.window().shell();
   for (const QString& name : kPanelsThereWere)
     EXPECT_NE(shell.panel(name), nullptr) << name.toStdString();
   for (const LayoutSpec& layout : layouts()) {
-    hands.window().show_view(view_of(layout));
+    driver.window().show_view(view_of(layout));
     for (const QString& name : shell.panel_names()) {
       SCOPED_TRACE(name.toStdString() + " in " + std::string(layout.name));
       shell.reset_layout();
@@ -241,19 +241,19 @@ TEST(WindowShell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
 // -- whose
 
 TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
-  WindowDriver hands(QSize(1920, 1080));
-  hands.session().begin_again();
+  WindowDriver driver(QSize(1920, 1080));
+  driver.session().begin_again();
   for (const QString& line :
        {u"until leader != none"_s, u"put hello world1"_s,
         u"watch a --prefix --via n1 --client c2 &"_s, u"watch b --prefix --via n2 --client c3 &"_s,
         u"watch c --prefix --via n3 --client c4 &"_s, u"settle"_s}) {
-    ASSERT_TRUE(hands.session().execute(line)) << line.toStdString();
+    ASSERT_TRUE(driver.session().execute(line)) << line.toStdString();
   }
-  hands.window().show_view(WindowView::Debugger);
-  WindowShell& shell = hands.window().shell();
-  std::map<QString, std::set<QString>> told;
+  driver.window().show_view(WindowView::Debugger);
+  WindowShell& shell = driver.window().shell();
+  std::map<QString, std::set<QString>> labels;
   for (std::uint32_t no = 1; no <= 3; ++no) {
-    hands.session().select({.kind = Ref::Kind::Member, .member = no});
+    driver.session().select({.kind = Ref::Kind::Member, .member = no});
     for (const PictureRow& row : picture_rows()) {
       if (!row.of_one) continue;
       const QString name = QString::fromLatin1(row.name);
@@ -261,18 +261,18 @@ TEST(Debugger, PerMemberPanelsShowAndNameTheSelectedMember) {
       WindowDriver::settle();
       EXPECT_EQ(shell.dock_area()->faces().at(name).link.text, u"n%1, pinned"_s.arg(no));
       auto* panel = qobject_cast<PicturePanel*>(shell.panel(name));
-      const QSizeF room = panel->viewport()->size();
-      Scene scene =
-          scene_of(hands.session(), hands.window().theme(), room, QRectF(QPointF(), room));
+      const QSizeF viewport_size = panel->viewport()->size();
+      Scene scene = scene_of(driver.session(), driver.window().theme(), viewport_size,
+                             QRectF(QPointF(), viewport_size));
       scene.member = no;
-      told[name].insert(q(panel->picture().text_twin()));
-      EXPECT_EQ(panel->picture().text_twin(), row.draw(hands.session(), scene).text_twin())
+      labels[name].insert(q(panel->picture().text_twin()));
+      EXPECT_EQ(panel->picture().text_twin(), row.draw(driver.session(), scene).text_twin())
           << row.name << " of n" << no;
     }
   }
   // The watchers differ from member to member, and so must what is shown of them.
-  EXPECT_EQ(told.at(u"interval-tree"_s).size(), 3U);
-  EXPECT_EQ(told.at(u"frames"_s).size(), 3U);
+  EXPECT_EQ(labels.at(u"interval-tree"_s).size(), 3U);
+  EXPECT_EQ(labels.at(u"frames"_s).size(), 3U);
 }
 
 TEST(Debugger, AHiddenPanelIsNotDrawn) {
@@ -302,13 +302,13 @@ TEST(Debugger, AHiddenPanelIsNotDrawn) {
 }
 
 TEST(Debugger, TheActiveTabKeepsAtLeastHalfItsPreferredWidthAtDoubleTextSize) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.window().show_view(WindowView::Debugger);
-  hands.window().set_theme(Theme(Theme::Mode::Light, 200));
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  driver.window().show_view(WindowView::Debugger);
+  driver.window().set_theme(Theme(Theme::Mode::Light, 200));
   WindowDriver::settle();
-  for (const QString& name : hands.window().shell().panel_names()) {
-    const PanelStack* card = hands.window().shell().dock_area()->card_of(name);
+  for (const QString& name : driver.window().shell().panel_names()) {
+    const PanelStack* card = driver.window().shell().dock_area()->card_of(name);
     if (card == nullptr || card->front() != name || card->tab(name) == nullptr) continue;
     const CardSign* tab = card->tab(name);
     if (!tab->isVisible()) continue;  // the timeline has no names
@@ -317,13 +317,13 @@ TEST(Debugger, TheActiveTabKeepsAtLeastHalfItsPreferredWidthAtDoubleTextSize) {
 }
 
 TEST(Debugger, ALabQuestionReopensAClosedLabPanel) {
-  WindowDriver hands;
-  hands.window().show_view(WindowView::Debugger);
-  hands.window().shell().dock_area()->close_panel(u"lab"_s);
-  ASSERT_TRUE(hands.session().open_lab(testing::lab_path("01-first-watch")));
-  while (!hands.session().lab().waits_for_answer()) ASSERT_TRUE(hands.session().continue_lab());
+  WindowDriver driver;
+  driver.window().show_view(WindowView::Debugger);
+  driver.window().shell().dock_area()->close_panel(u"lab"_s);
+  ASSERT_TRUE(driver.session().open_lab(testing::lab_path("01-first-watch")));
+  while (!driver.session().lab().waits_for_answer()) ASSERT_TRUE(driver.session().continue_lab());
   WindowDriver::settle();
-  EXPECT_TRUE(hands.window().shell().panel(u"lab"_s)->isVisible());
+  EXPECT_TRUE(driver.window().shell().panel(u"lab"_s)->isVisible());
 }
 
 }  // namespace

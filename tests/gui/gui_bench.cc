@@ -363,12 +363,12 @@ class Ear : public QObject {
  protected:
   void timerEvent(QTimerEvent*) override {
     const double now = work_done();
-    longest_ = std::max(longest_, now - heard_);
-    heard_ = now;
+    longest_ = std::max(longest_, now - last_work_done_);
+    last_work_done_ = now;
   }
 
  private:
-  double heard_ = work_done();
+  double last_work_done_ = work_done();
   double longest_ = 0;
 };
 
@@ -427,7 +427,7 @@ void open_a_run(Person& person) {
 // As the menu does it: the dialog asks for the file.
 void write_a_file(Person& person, const char* entry, const char* file) {
   for (const WindowCommand& one : person.window().commands()) {
-    if (one.words != QString::fromUtf8(entry)) continue;
+    if (one.label != QString::fromUtf8(entry)) continue;
     one.act();
     person.wait(50);
     person.type(QString::fromUtf8(file));
@@ -437,7 +437,7 @@ void write_a_file(Person& person, const char* entry, const char* file) {
 
 void export_all(Person& person) {
   for (const exporter::Format& one : exporter::formats()) {
-    write_a_file(person, std::string(one.words).c_str(), std::string(one.name).c_str());
+    write_a_file(person, std::string(one.description).c_str(), std::string(one.name).c_str());
   }
 }
 

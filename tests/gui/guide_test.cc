@@ -80,8 +80,8 @@ class Student : public WindowDriver {
   }
 
   // "b 2": what a client is to put.
-  void put(const QString& words) {
-    enter(u"put "_s + words);
+  void put(const QString& arguments) {
+    enter(u"put "_s + arguments);
     enter(u"settle"_s);
   }
 
@@ -92,101 +92,101 @@ class Student : public WindowDriver {
 // -- the guide
 
 TEST(GuideOfALab, OpensWithTheLabsTitleFirstTextAndContinueButton) {
-  Student hands;
-  EXPECT_EQ(hands.lab().part(), 0U);
-  EXPECT_EQ(hands.guide().text(), u"A leader is elected."_s);
-  EXPECT_EQ(hands.guide().title(), u"One put"_s);
-  EXPECT_TRUE(is_seen(hands.guide().continue_button()));
+  Student student;
+  EXPECT_EQ(student.lab().part(), 0U);
+  EXPECT_EQ(student.guide().text(), u"A leader is elected."_s);
+  EXPECT_EQ(student.guide().title(), u"One put"_s);
+  EXPECT_TRUE(is_seen(student.guide().continue_button()));
 }
 
 TEST(GuideOfALab, AfterAnAnswerPlaysTheOutcomeStepByStepAndThenShowsTheVerdict) {
-  Student hands;
-  hands.go_on_to_question();
-  Guide& guide = hands.guide();
-  const script::Ask ask = *hands.lab().question;
-  const std::size_t asked_at = hands.session().position();
-  hands.answer(1);
+  Student student;
+  student.go_on_to_question();
+  Guide& guide = student.guide();
+  const script::Ask ask = *student.lab().question;
+  const std::size_t question_position = student.session().position();
+  student.answer(1);
   ASSERT_TRUE(guide.proof().is_playing());
   EXPECT_TRUE(is_seen(guide.question())) << "what was asked stands there while it is shown";
   EXPECT_FALSE(is_seen(&guide.verdict())) << "first the world, then the words";
-  const std::size_t first = hands.session().position();
-  EXPECT_GT(first, asked_at);
+  const std::size_t first = student.session().position();
+  EXPECT_GT(first, question_position);
 
-  hands.press(Qt::Key_Space);
+  student.press(Qt::Key_Space);
   EXPECT_FALSE(guide.proof().is_playing());
-  EXPECT_GT(hands.session().position(), first);
-  EXPECT_FALSE(hands.window().player().is_playing())
+  EXPECT_GT(student.session().position(), first);
+  EXPECT_FALSE(student.window().player().is_playing())
       << "the press ended the show, and nothing else";
   EXPECT_TRUE(is_seen(&guide.verdict()));
-  EXPECT_TRUE(guide.verdict().words().contains(u"two or three"_s));
+  EXPECT_TRUE(guide.verdict().text().contains(u"two or three"_s));
   EXPECT_EQ(guide.verdict().explanation(), q(ask.explanation));
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
+  student.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_FALSE(is_seen(&guide.verdict()));
 }
 
 TEST(GuideOfALab, LetsTheStudentActAndSaysWhenTheTaskIsDone) {
-  Student hands;
-  hands.go_on_to_task();
-  Guide& guide = hands.guide();
+  Student student;
+  student.go_on_to_task();
+  Guide& guide = student.guide();
   EXPECT_TRUE(is_seen(guide.goal()));
-  EXPECT_EQ(guide.goal()->words(), u"Write b = 2, until every member has it."_s);
+  EXPECT_EQ(guide.goal()->displayed_text(), u"Write b = 2, until every member has it."_s);
   EXPECT_EQ(guide.continue_button()->text(), u"Not done yet"_s);
   EXPECT_EQ(guide.task()->closing(), QString());
-  hands.put(u"b 2"_s);
+  student.put(u"b 2"_s);
   EXPECT_EQ(guide.goal()->state(), u"Done: this is what the task asks for."_s);
   EXPECT_EQ(guide.task()->closing(), u"Every member has it."_s) << "as to who was shown it";
   EXPECT_EQ(guide.continue_button()->text(), u"Continue"_s);
 
-  const std::size_t done_at = hands.session().position();
-  hands.press(Qt::Key_F10, Qt::ControlModifier);
-  for (int i = 0; i < 9 && hands.lab().task->state == TaskState::State::Done; ++i) {
-    hands.press(Qt::Key_F10, Qt::ControlModifier);
+  const std::size_t done_at = student.session().position();
+  student.press(Qt::Key_F10, Qt::ControlModifier);
+  for (int i = 0; i < 9 && student.lab().task->state == TaskState::State::Done; ++i) {
+    student.press(Qt::Key_F10, Qt::ControlModifier);
   }
   EXPECT_TRUE(guide.goal()->state().startsWith(u"The task's goal was met at step"_s))
       << "what it says holds where the reader is: " << guide.goal()->state().toStdString();
-  hands.click(guide.task()->to_done());
-  EXPECT_LE(hands.session().position(), done_at);
-  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
+  student.click(guide.task()->to_done());
+  EXPECT_LE(student.session().position(), done_at);
+  EXPECT_EQ(student.lab().task->state, TaskState::State::Done);
 
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
-  EXPECT_EQ(hands.lab().part(), 1U);
-  EXPECT_TRUE(hands.lab().done[0]);
+  student.press(Qt::Key_Return, Qt::ControlModifier);
+  EXPECT_EQ(student.lab().part(), 1U);
+  EXPECT_TRUE(student.lab().done[0]);
 }
 
 TEST(GuideOfALab, AnUnfinishedTaskShowsTheCostOfSkippingAndCanBeResumedLater) {
-  Student hands;
-  hands.go_on_to_task();
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
-  EXPECT_EQ(hands.lab().part(), 0U);
-  EXPECT_TRUE(hands.guide().goal()->state().startsWith(u"Not done yet"_s));
-  EXPECT_EQ(hands.guide().continue_button()->text(), u"Skip it: costs 1 point"_s);
-  hands.click(hands.guide().continue_button());
-  EXPECT_EQ(hands.lab().part(), 1U);
-  EXPECT_FALSE(hands.lab().done[0]);
-  hands.click(hands.guide().parts()->parts()[0]);
-  EXPECT_EQ(hands.lab().part(), 0U) << "and be taken up again";
+  Student student;
+  student.go_on_to_task();
+  student.press(Qt::Key_Return, Qt::ControlModifier);
+  EXPECT_EQ(student.lab().part(), 0U);
+  EXPECT_TRUE(student.guide().goal()->state().startsWith(u"Not done yet"_s));
+  EXPECT_EQ(student.guide().continue_button()->text(), u"Skip it: costs 1 point"_s);
+  student.click(student.guide().continue_button());
+  EXPECT_EQ(student.lab().part(), 1U);
+  EXPECT_FALSE(student.lab().done[0]);
+  student.click(student.guide().parts()->parts()[0]);
+  EXPECT_EQ(student.lab().part(), 0U) << "and be taken up again";
 }
 
 // Nothing happens between the question and the task: the reader himself makes the proof.
 TEST(GuideOfALab, AnOperationRevealsTheAnswerToTheQuestionBeforeIt) {
-  Student hands;
-  hands.session().begin_part(1);
+  Student student;
+  student.session().begin_part(1);
   WindowDriver::settle();
-  ASSERT_TRUE(hands.lab().waits_for_answer());
-  hands.answer(2);
-  Guide& guide = hands.guide();
+  ASSERT_TRUE(student.lab().waits_for_answer());
+  student.answer(2);
+  Guide& guide = student.guide();
   EXPECT_TRUE(is_seen(guide.goal()));
   EXPECT_FALSE(is_seen(&guide.verdict())) << "first the world, then the words";
-  hands.put(u"c 3"_s);
-  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
+  student.put(u"c 3"_s);
+  EXPECT_EQ(student.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
-  EXPECT_TRUE(guide.verdict().words().startsWith(u"Incorrect. You chose B, but the answer is A"_s))
-      << guide.verdict().words().toStdString();
+  EXPECT_TRUE(guide.verdict().text().startsWith(u"Incorrect. You chose B, but the answer is A"_s))
+      << guide.verdict().text().toStdString();
 }
 
 // As in the terminal and the page.
 TEST(GuideOfALab, ATaskWithAnEmbeddedQuestionIsDoneWhenItsGoalIsMet) {
-  Student hands(R"(cluster 3 --seed 1 --as v3.6.0
+  Student student(R"(cluster 3 --seed 1 --as v3.6.0
 settle
 task Write b = 2.
 ask Which revision will it get?
@@ -196,63 +196,64 @@ ask Which revision will it get?
 put b 2
 goal any m: m.value("b") == "2"
 )");
-  hands.go_on_to_task();
-  EXPECT_EQ(hands.lab().task->state, TaskState::State::Open);
-  hands.put(u"b 2"_s);
-  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
+  student.go_on_to_task();
+  EXPECT_EQ(student.lab().task->state, TaskState::State::Open);
+  student.put(u"b 2"_s);
+  EXPECT_EQ(student.lab().task->state, TaskState::State::Done);
 }
 
 TEST(GuideOfALab, ATaskWithOnlyAQuestionIsDoneOnceItIsAnswered) {
-  Student hands;
-  hands.open_lab("06-power-cut");
-  hands.session().begin_part(1);
+  Student student;
+  student.open_lab("06-power-cut");
+  student.session().begin_part(1);
   WindowDriver::settle();
-  hands.go_on_to_question();
-  hands.guide().proof().finish();
+  student.go_on_to_question();
+  student.guide().proof().finish();
   WindowDriver::settle();
-  auto* const field = hands.guide().question()->findChild<QLineEdit*>();
+  auto* const field = student.guide().question()->findChild<QLineEdit*>();
   ASSERT_TRUE(field != nullptr && field->isVisible());
   field->setFocus();
   QTest::keyClicks(field, u"1 2"_s);
-  hands.press(Qt::Key_Return);
-  ASSERT_TRUE(hands.lab().task);
-  EXPECT_TRUE(is_seen(&hands.guide().verdict())) << "done is not the same as right";
-  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
+  student.press(Qt::Key_Return);
+  ASSERT_TRUE(student.lab().task);
+  EXPECT_TRUE(is_seen(&student.guide().verdict())) << "done is not the same as right";
+  EXPECT_EQ(student.lab().task->state, TaskState::State::Done);
 }
 
 TEST(GuideOfALab, ATaskCanBeRestartedAndShowingItsSolutionDoesNotCountAsDone) {
-  Student hands;
-  hands.go_on_to_task();
-  const std::size_t begun_at = hands.session().position();
-  hands.put(u"b 1"_s);
-  hands.click(hands.guide().task()->again());
-  EXPECT_EQ(hands.session().position(), begun_at);
-  EXPECT_TRUE(hands.lab().task);
+  Student student;
+  student.go_on_to_task();
+  const std::size_t begun_at = student.session().position();
+  student.put(u"b 1"_s);
+  student.click(student.guide().task()->again());
+  EXPECT_EQ(student.session().position(), begun_at);
+  EXPECT_TRUE(student.lab().task);
 
-  hands.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
-  EXPECT_FALSE(hands.lab().task);
-  EXPECT_EQ(hands.guide().text(), u"Every member has it."_s);
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
-  EXPECT_TRUE(hands.guide().text().startsWith(u"That was one possible solution."_s));
-  EXPECT_FALSE(hands.lab().done[0]) << "the lab has done it";
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
-  EXPECT_EQ(hands.lab().part(), 1U);
+  student.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+  EXPECT_FALSE(student.lab().task);
+  EXPECT_EQ(student.guide().text(), u"Every member has it."_s);
+  student.press(Qt::Key_Return, Qt::ControlModifier);
+  EXPECT_TRUE(student.guide().text().startsWith(u"That was one possible solution."_s));
+  EXPECT_FALSE(student.lab().done[0]) << "the lab has done it";
+  student.press(Qt::Key_Return, Qt::ControlModifier);
+  EXPECT_EQ(student.lab().part(), 1U);
 }
 
 TEST(GuideOfALab, ThePartsTextStaysVisibleAfterACommandOrATaskRestart) {
-  Student hands;
-  hands.go_on_to_task();
-  const QString told = u"A leader is elected.\nIt is written."_s;
-  EXPECT_EQ(hands.guide().text(), told);
-  hands.session().execute(u"crash n1"_s);
+  Student student;
+  student.go_on_to_task();
+  const QString narration_text = u"A leader is elected.\nIt is written."_s;
+  EXPECT_EQ(student.guide().text(), narration_text);
+  student.session().execute(u"crash n1"_s);
   WindowDriver::settle();
-  EXPECT_EQ(hands.guide().text(), told);
-  hands.click(hands.guide().task()->again());
-  EXPECT_EQ(hands.guide().text(), told);
-  hands.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
-  ASSERT_TRUE(hands.lab().shows_way);
-  hands.click(hands.guide().task()->again());
-  EXPECT_EQ(hands.guide().text(), told) << "who was shown a way and tries himself reads them again";
+  EXPECT_EQ(student.guide().text(), narration_text);
+  student.click(student.guide().task()->again());
+  EXPECT_EQ(student.guide().text(), narration_text);
+  student.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+  ASSERT_TRUE(student.lab().shows_way);
+  student.click(student.guide().task()->again());
+  EXPECT_EQ(student.guide().text(), narration_text)
+      << "who was shown a way and tries himself reads them again";
 }
 
 constexpr const char* kLongPart = R"(# For tests.
@@ -265,11 +266,11 @@ goal n1.status == down
 
 TEST(GuideOfALab, TheTaskStaysVisibleWhenTheTextDoesNotFit) {
   const QString many = u"One member leads, and the others copy what it writes. "_s.repeated(12);
-  Student hands(QString::fromLatin1(kLongPart).arg(many).toUtf8().constData());
-  hands.go_on_to_task();
-  const Guide& guide = hands.guide();
+  Student student(QString::fromLatin1(kLongPart).arg(many).toUtf8().constData());
+  student.go_on_to_task();
+  const Guide& guide = student.guide();
   EXPECT_TRUE(guide.text().startsWith(u"The first of many words."_s)) << "none of it is left out";
-  const GoalCard* goal = hands.guide().goal();
+  const GoalCard* goal = student.guide().goal();
   for (QScrollArea* area : guide.findChildren<QScrollArea*>(Qt::FindDirectChildrenOnly)) {
     for (const int place : {0, 10'000}) {
       area->verticalScrollBar()->setValue(place);
@@ -280,26 +281,26 @@ TEST(GuideOfALab, TheTaskStaysVisibleWhenTheTextDoesNotFit) {
 }
 
 TEST(GuideOfALab, ANewPartClearsTheSelection) {
-  Student hands;
-  hands.go_on_to_task();
-  hands.session().select({.kind = Ref::Kind::Link, .text = "c1->n1"});
+  Student student;
+  student.go_on_to_task();
+  student.session().select({.kind = Ref::Kind::Link, .text = "c1->n1"});
   WindowDriver::settle();
-  ASSERT_EQ(hands.session().selected().kind, Ref::Kind::Link);
-  hands.session().begin_part(1);
+  ASSERT_EQ(student.session().selected().kind, Ref::Kind::Link);
+  student.session().begin_part(1);
   WindowDriver::settle();
-  EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Nothing);
+  EXPECT_EQ(student.session().selected().kind, Ref::Kind::Nothing);
 }
 
 TEST(GuideOfALab, TheQuestionAfterASkippedTaskCanBeAnsweredByKeyboard) {
-  Student hands;
-  hands.go_on_to_task();
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
-  ASSERT_EQ(hands.lab().part(), 1U);
-  ASSERT_TRUE(hands.lab().waits_for_answer());
-  EXPECT_TRUE(hands.guide().question()->has_keyboard());
-  hands.answer(2);
-  EXPECT_FALSE(hands.lab().waits_for_answer());
+  Student student;
+  student.go_on_to_task();
+  student.press(Qt::Key_Return, Qt::ControlModifier);
+  student.press(Qt::Key_Return, Qt::ControlModifier);
+  ASSERT_EQ(student.lab().part(), 1U);
+  ASSERT_TRUE(student.lab().waits_for_answer());
+  EXPECT_TRUE(student.guide().question()->has_keyboard());
+  student.answer(2);
+  EXPECT_FALSE(student.lab().waits_for_answer());
 }
 
 constexpr const char* kMarked = R"(# For tests.
@@ -329,102 +330,102 @@ int raw_marks(const QWidget& part) {
 }
 
 TEST(GuideOfALab, BacktickedCodeIsRenderedWithoutRawMarkupInAllLabText) {
-  Student hands(kMarked);
-  Guide& guide = hands.guide();
-  const LabPanel& panel = *hands.window().shell().lab();
+  Student student(kMarked);
+  Guide& guide = student.guide();
+  const LabPanel& panel = *student.window().shell().lab();
   const auto expect_no_marks = [&](const char* when) {
     WindowDriver::settle();
     EXPECT_EQ(raw_marks(guide), 0) << when;
     EXPECT_EQ(raw_marks(panel), 0) << when;
   };
-  ASSERT_TRUE(hands.lab().waits_for_answer());
-  EXPECT_EQ(guide.question()->words(), u"What comes of `campaign n2`?"_s);
+  ASSERT_TRUE(student.lab().waits_for_answer());
+  EXPECT_EQ(guide.question()->text(), u"What comes of `campaign n2`?"_s);
   expect_no_marks("asked");
-  hands.answer(2);
+  student.answer(2);
   expect_no_marks("answered");
-  hands.session().execute(u"campaign n2"_s);
-  hands.session().execute(u"until leader == n2 within 1s"_s);
+  student.session().execute(u"campaign n2"_s);
+  student.session().execute(u"until leader == n2 within 1s"_s);
   WindowDriver::settle();
-  ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
+  ASSERT_EQ(student.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(&guide.verdict()));
   expect_no_marks("done");
 }
 
 TEST(GuideOfALab, DescribesTheClusterAfterSteppingBackAndContinueReturnsToTheLabsStep) {
-  Student hands;
-  Guide& guide = hands.guide();
-  const QString told = hands.lab().said;
-  ASSERT_EQ(guide.text(), told);
-  const std::size_t stood = hands.session().position();
-  hands.click(hands.window().tools().back());
-  ASSERT_LT(hands.session().position(), stood);
-  EXPECT_EQ(guide.text(), q(now_words(hands.world())));
-  hands.session().execute(u"crash n1"_s);
-  hands.click(guide.continue_button());
-  EXPECT_EQ(hands.session().position(), stood);
-  EXPECT_TRUE(hands.world().member(1).up()) << "the lab's world is as it was";
-  hands.press(Qt::Key_Z, Qt::ControlModifier);
-  EXPECT_FALSE(hands.world().member(1).up()) << "and so is the reader's";
+  Student student;
+  Guide& guide = student.guide();
+  const QString narration_text = student.lab().narration_text;
+  ASSERT_EQ(guide.text(), narration_text);
+  const std::size_t stood = student.session().position();
+  student.click(student.window().tools().back());
+  ASSERT_LT(student.session().position(), stood);
+  EXPECT_EQ(guide.text(), q(describe_current_state(student.world())));
+  student.session().execute(u"crash n1"_s);
+  student.click(guide.continue_button());
+  EXPECT_EQ(student.session().position(), stood);
+  EXPECT_TRUE(student.world().member(1).up()) << "the lab's world is as it was";
+  student.press(Qt::Key_Z, Qt::ControlModifier);
+  EXPECT_FALSE(student.world().member(1).up()) << "and so is the reader's";
 }
 
 TEST(GuideOfALab, TheContinueButtonNeverMoves) {
-  Student hands;
-  const Button* button = hands.guide().continue_button();
-  const QPoint place = button->mapTo(&hands.window(), QPoint());
-  for (int i = 0; i < 20 && !hands.lab().is_over(); ++i) {
-    if (hands.lab().waits_for_answer()) {
-      hands.answer(1);
-      hands.guide().proof().finish();
+  Student student;
+  const Button* button = student.guide().continue_button();
+  const QPoint place = button->mapTo(&student.window(), QPoint());
+  for (int i = 0; i < 20 && !student.lab().is_over(); ++i) {
+    if (student.lab().waits_for_answer()) {
+      student.answer(1);
+      student.guide().proof().finish();
     } else {
-      hands.press(Qt::Key_Return, Qt::ControlModifier);
+      student.press(Qt::Key_Return, Qt::ControlModifier);
     }
-    if (hands.lab().is_over()) break;
-    EXPECT_EQ(button->mapTo(&hands.window(), QPoint()), place);
+    if (student.lab().is_over()) break;
+    EXPECT_EQ(button->mapTo(&student.window(), QPoint()), place);
     EXPECT_TRUE(is_seen(button));
   }
-  EXPECT_TRUE(hands.lab().is_over());
+  EXPECT_TRUE(student.lab().is_over());
 }
 
 TEST(GuideOfALab, TheGoalStaysVisibleInEveryLayoutWithTheWhyPanelOpenOrMaximized) {
-  Student hands;
-  hands.go_on_to_task();
+  Student student;
+  student.go_on_to_task();
   const auto expect_goal = [&](std::string_view where) {
     WindowDriver::settle();
-    const LabText* text = hands.guide().goal()->text();
+    const LabText* text = student.guide().goal()->text();
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << where;
-    EXPECT_TRUE(is_seen(hands.window().shell().console()->line())) << where;
+    EXPECT_TRUE(is_seen(student.window().shell().console()->line())) << where;
   };
   for (const LayoutSpec& layout : layouts()) {
-    hands.window().show_view(view_of(layout));
+    student.window().show_view(view_of(layout));
     expect_goal(layout.name);
-    hands.press(Qt::Key_F4);
-    ASSERT_TRUE(is_seen(hands.window().shell().why()));
+    student.press(Qt::Key_F4);
+    ASSERT_TRUE(is_seen(student.window().shell().why()));
     expect_goal(layout.name);
-    hands.window().shell().dock_area()->toggle_maximized(u"why"_s);
+    student.window().shell().dock_area()->toggle_maximized(u"why"_s);
     expect_goal(layout.name);
-    hands.press(Qt::Key_F4);
+    student.press(Qt::Key_F4);
   }
   apply_theme(Theme());
 }
 
 // Answers the open question, whose choices must all be on screen.
-void answer_visible_question(WindowDriver& hands) {
-  const script::Ask ask = *hands.session().lab().question;
-  for (const Choosable* choice : hands.window().guide().question()->findChildren<Choosable*>()) {
+void answer_visible_question(WindowDriver& driver) {
+  const script::Ask ask = *driver.session().lab().question;
+  for (const Choosable* choice : driver.window().guide().question()->findChildren<Choosable*>()) {
     if (choice->isHidden()) continue;
     EXPECT_EQ(choice->visibleRegion().boundingRect().height(), choice->height()) << ask.question;
   }
-  hands.session().answer_lab(ask.choices.empty() ? 0 : 1);
+  driver.session().answer_lab(ask.choices.empty() ? 0 : 1);
 }
 
 class EveryLab : public ::testing::TestWithParam<int> {};
 
 TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
-  WindowDriver hands;
-  Session& session = hands.session();
-  ASSERT_TRUE(hands.window().open(QString::number(GetParam())));
+  WindowDriver driver;
+  Session& session = driver.session();
+  ASSERT_TRUE(driver.window().open(QString::number(GetParam())));
   WindowDriver::settle();
-  Guide& guide = hands.window().guide();
+  Guide& guide = driver.window().guide();
   const QString pictures = qEnvironmentVariable("ORRERY_PICTURES");
   for (qsizetype part = 0; part < session.lab().parts.size(); ++part) {
     const auto is_in_part = [&] {
@@ -436,7 +437,7 @@ TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
         session.continue_lab();
       } else {
         WindowDriver::settle();
-        answer_visible_question(hands);
+        answer_visible_question(driver);
       }
       guide.proof().finish();
       WindowDriver::settle();
@@ -446,7 +447,7 @@ TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
     guide.proof().finish();
     WindowDriver::settle();
     if (!pictures.isEmpty())
-      hands.window().grab().save(
+      driver.window().grab().save(
           u"%1/goal-%2-%3.png"_s.arg(pictures).arg(GetParam()).arg(part + 1));
     GoalCard* goal = guide.goal();
     EXPECT_FALSE(goal->scrolls()) << "part " << part + 1;
@@ -473,88 +474,89 @@ goal any m: m.value("hello") == "world1"
 )";
 
 TEST(FirstMinutes, TheFirstElectionIsAnimatedWhileTheGuideTextStays) {
-  Student hands(kNarratedLab);
-  Guide& guide = hands.guide();
-  const QString said = guide.text();
-  hands.click(guide.continue_button());
+  Student student(kNarratedLab);
+  Guide& guide = student.guide();
+  const QString guide_text = guide.text();
+  student.click(guide.continue_button());
   ASSERT_TRUE(guide.proof().is_playing());
-  EXPECT_EQ(guide.text(), said) << "what was read stays while it is shown";
-  const std::size_t first = hands.session().position();
-  hands.press(Qt::Key_Space);
-  EXPECT_GT(hands.session().position(), first);
-  EXPECT_NE(guide.text(), said);
+  EXPECT_EQ(guide.text(), guide_text) << "what was read stays while it is shown";
+  const std::size_t first = student.session().position();
+  student.press(Qt::Key_Space);
+  EXPECT_GT(student.session().position(), first);
+  EXPECT_NE(guide.text(), guide_text);
 }
 
 TEST(FirstMinutes, ADoubleClickOnContinueDoesNotSkipTheElection) {
-  Student hands(kNarratedLab);
-  hands.double_click(hands.guide().continue_button());
-  EXPECT_TRUE(hands.guide().proof().is_playing());
-  EXPECT_EQ(hands.lab().told, 2U);
+  Student student(kNarratedLab);
+  student.double_click(student.guide().continue_button());
+  EXPECT_TRUE(student.guide().proof().is_playing());
+  EXPECT_EQ(student.lab().text_counter, 2U);
 }
 
 TEST(GuideOfALab, ADoubleClickOnAChoiceDoesNotSkipTheAnimationOfTheOutcome) {
-  Student hands;
-  hands.go_on_to_question();
-  hands.double_click(hands.guide().question()->findChildren<QAbstractButton*>().back());
-  EXPECT_TRUE(hands.guide().proof().is_playing());
+  Student student;
+  student.go_on_to_question();
+  student.double_click(student.guide().question()->findChildren<QAbstractButton*>().back());
+  EXPECT_TRUE(student.guide().proof().is_playing());
 }
 
 TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
-  Student hands;
-  hands.open_lab("05-commit-rule");
-  hands.session().begin_part(1);
+  Student student;
+  student.open_lab("05-commit-rule");
+  student.session().begin_part(1);
   WindowDriver::settle();
-  const QWidget* inside = hands.window().shell().panel(u"raft-logs"_s);
+  const QWidget* inside = student.window().shell().panel(u"raft-logs"_s);
   EXPECT_TRUE(is_seen(inside));
-  EXPECT_EQ(hands.session().selected(), (Ref{.kind = Ref::Kind::Entry, .member = 1, .number = 7}));
-  hands.go_on_to_question();
-  EXPECT_TRUE(is_seen(hands.guide().question()));
+  EXPECT_EQ(student.session().selected(),
+            (Ref{.kind = Ref::Kind::Entry, .member = 1, .number = 7}));
+  student.go_on_to_question();
+  EXPECT_TRUE(is_seen(student.guide().question()));
 
-  hands.open_lab("03-voting");
+  student.open_lab("03-voting");
   EXPECT_FALSE(is_seen(inside)) << "this lab is about the cluster";
 }
 
 TEST(GuideOfALab, EndsWithTheKeyTerms) {
-  Student hands;
-  hands.open_lab("23-a-vote-kept");
-  hands.go_on_to_question();
-  hands.answer(2);
-  ASSERT_TRUE(hands.lab().task);
-  EXPECT_TRUE(hands.guide().review().isEmpty());
+  Student student;
+  student.open_lab("23-a-vote-kept");
+  student.go_on_to_question();
+  student.answer(2);
+  ASSERT_TRUE(student.lab().task);
+  EXPECT_TRUE(student.guide().review().isEmpty());
   for (const char* line : {"restart n2", "campaign n3", "run 20ms"}) {
-    hands.session().execute(QString::fromLatin1(line));
+    student.session().execute(QString::fromLatin1(line));
   }
   WindowDriver::settle();
-  EXPECT_TRUE(hands.guide().review().startsWith(u"Key terms:"_s));
+  EXPECT_TRUE(student.guide().review().startsWith(u"Key terms:"_s));
 }
 
 TEST(FirstMinutes, TheFirstTaskCanBeDoneWithButtonsThatShowTheirCommands) {
-  Student hands(kNarratedLab, "# Lab 1: only the first labs have buttons\n\n## Part 1: a put\n");
-  hands.go_on_to_task();
-  hands.guide().proof().finish();  // the task is hidden while the scene before it plays
+  Student student(kNarratedLab, "# Lab 1: only the first labs have buttons\n\n## Part 1: a put\n");
+  student.go_on_to_task();
+  student.guide().proof().finish();  // the task is hidden while the scene before it plays
   WindowDriver::settle();
-  const std::vector<OfferedAction> operations = actions_in(hands.lab().given);
+  const std::vector<OfferedAction> operations = actions_in(student.lab().given);
   ASSERT_EQ(operations.size(), 1U);
-  EXPECT_EQ(operations[0].words, u"Write hello = world1"_s);
+  EXPECT_EQ(operations[0].label, u"Write hello = world1"_s);
   EXPECT_EQ(operations[0].line, u"put hello world1"_s);
-  const ActionButtons& offered = *hands.guide().task()->action_buttons();
+  const ActionButtons& offered = *student.guide().task()->action_buttons();
   // What is done needs no more buttons.
-  for (std::size_t i = 0; i < offered.buttons().size(); ++i) hands.click(offered.buttons()[i]);
-  EXPECT_EQ(hands.lab().task->state, TaskState::State::Done) << "no line had to be typed";
+  for (std::size_t i = 0; i < offered.buttons().size(); ++i) student.click(offered.buttons()[i]);
+  EXPECT_EQ(student.lab().task->state, TaskState::State::Done) << "no line had to be typed";
 }
 
 TEST(FirstMinutes, GlossaryTermsInLabTextLinkToTheirDefinitionsExceptInCode) {
   const QString html =
-      with_known_words(as_html(u"The leader has a log. `log` it, leader!"_s), QColor(Qt::black));
+      with_glossary_terms(as_html(u"The leader has a log. `log` it, leader!"_s), QColor(Qt::black));
   EXPECT_EQ(html.count(u"<a href"_s), 2) << html.toStdString();
   EXPECT_TRUE(html.contains(u"<code>log</code>"_s)) << "a line of code is no word";
-  EXPECT_FALSE(with_known_words(u"Key terms:"_s, QColor(Qt::black)).contains(u">terms<"_s));
+  EXPECT_FALSE(with_glossary_terms(u"Key terms:"_s, QColor(Qt::black)).contains(u">terms<"_s));
   EXPECT_TRUE(meaning_of(u"entries"_s).startsWith(u"An entry"_s));
   EXPECT_TRUE(meaning_of(u"hello"_s).isEmpty());
 }
 
 TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) {
-  WindowDriver hands;
+  WindowDriver driver;
   const QTemporaryDir folder;
   const auto title_of = [&](const char* text) {
     const QString script = folder.filePath(u"mine.crank"_s);
@@ -562,8 +564,8 @@ TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) 
     EXPECT_TRUE(file.open(QIODevice::WriteOnly));
     file.write(text);
     file.close();
-    EXPECT_TRUE(hands.window().open(script));
-    return hands.session().lab().title;
+    EXPECT_TRUE(driver.window().open(script));
+    return driver.session().lab().title;
   };
   EXPECT_EQ(title_of("# A leader is lost. Then another.\ncluster 3\n"), u"A leader is lost"_s);
   EXPECT_EQ(title_of("cluster 3\n"), u"mine.crank"_s);
@@ -571,17 +573,18 @@ TEST(GuideOfAScript, TheTitleIsTheScriptsFirstCommentSentenceOrElseItsFileName) 
 
 TEST(ClusterStatusText, TheStatusTextNamesTheLeaderReplicationProgressAndCrashedMembers) {
   Session session;
-  EXPECT_EQ(now_words(session.world()), "There is no leader.");
+  EXPECT_EQ(describe_current_state(session.world()), "There is no leader.");
   session.execute(u"until leader != none within 5s"_s);
   session.execute(u"settle"_s);
-  EXPECT_TRUE(q(now_words(session.world())).contains(u"is the leader of term 2. Entries up to"_s))
-      << now_words(session.world());
+  EXPECT_TRUE(q(describe_current_state(session.world()))
+                  .contains(u"is the leader of term 2. Entries up to"_s))
+      << describe_current_state(session.world());
   session.execute(u"put hello world1 &"_s);
   session.execute(u"until leader.last > leader.commit within 1s"_s);
-  const QString waits = q(now_words(session.world()));
+  const QString waits = q(describe_current_state(session.world()));
   EXPECT_TRUE(waits.contains(u"is on 0 of 3 disks. c1 waits"_s)) << waits.toStdString();
   session.execute(u"crash n1"_s);
-  EXPECT_TRUE(q(now_words(session.world())).contains(u"n1 is down."_s));
+  EXPECT_TRUE(q(describe_current_state(session.world())).contains(u"n1 is down."_s));
 }
 
 // -- time
@@ -597,33 +600,33 @@ TEST(Landmarks, TheTimelineLabelsAClientRequestANewLeaderAndTheCurrentStep) {
   const Picture picture =
       draw_landmarks(session.timeline(), session.branch_summary(), session.steps(), scene);
   QStringList written;
-  for (const Shape& one : picture.shapes) written << q(one.words);
+  for (const Shape& one : picture.shapes) written << q(one.text);
   EXPECT_TRUE(written.filter(u"leads term 2"_s).size() == 1) << written.join(u'|').toStdString();
   EXPECT_TRUE(written.contains(u"put hello world1"_s));
   EXPECT_TRUE(written.contains(u"now"_s));
 }
 
 TEST(Branches, TheTimelineMenuListsSwitchesAndComparesBranches) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
   for (const char* line :
        {"until leader != none within 5s", "settle", "mark calm", "crash n1", "back", "crash n2"}) {
-    hands.enter(q(line));
+    driver.enter(q(line));
   }
-  WindowShell& shell = hands.window().shell();
+  WindowShell& shell = driver.window().shell();
   EXPECT_TRUE(shell.timeline()->branches()->text().endsWith(u"(1 more)"_s));
-  hands.click(shell.timeline()->branches());
-  hands.choose(u"main: "_s);
-  EXPECT_FALSE(hands.world().member(1).up());
-  EXPECT_TRUE(hands.world().member(2).up());
-  hands.run_menu_item(u"Compare two branches"_s);
+  driver.click(shell.timeline()->branches());
+  driver.choose(u"main: "_s);
+  EXPECT_FALSE(driver.world().member(1).up());
+  EXPECT_TRUE(driver.world().member(2).up());
+  driver.run_menu_item(u"Compare two branches"_s);
   auto* comparison = qobject_cast<PicturePanel*>(shell.panel(u"compare"_s));
   ASSERT_TRUE(is_seen(comparison));
   const QString text = q(comparison->picture().text_twin());
   EXPECT_TRUE(text.contains(u"n1"_s) && text.contains(u"n2"_s)) << text.toStdString();
-  hands.click(shell.timeline()->branches());
-  hands.choose(u"Mark calm"_s);
-  EXPECT_TRUE(hands.world().member(1).up());
+  driver.click(shell.timeline()->branches());
+  driver.choose(u"Mark calm"_s);
+  EXPECT_TRUE(driver.world().member(1).up());
 }
 
 // -- an invariant violation
@@ -646,72 +649,72 @@ settle
 )";
 
 TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep) {
-  WindowDriver hands;
+  WindowDriver driver;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"forgetful.crank"_s);
   QFile file(script);
   ASSERT_TRUE(file.open(QIODevice::WriteOnly));
   file.write(kForgetful);
   file.close();
-  ASSERT_TRUE(hands.window().open(script));
-  ViolationBanner* banner = hands.window().shell().banner();
+  ASSERT_TRUE(driver.window().open(script));
+  ViolationBanner* banner = driver.window().shell().banner();
   WindowDriver::settle();
   EXPECT_FALSE(is_seen(banner)) << "all promises hold at the beginning";
-  while (hands.session().continue_lab()) WindowDriver::settle();
+  while (driver.session().continue_lab()) WindowDriver::settle();
   ASSERT_TRUE(is_seen(banner));
   EXPECT_TRUE(banner->promise().startsWith(u"Invariant violated: Watch"_s))
       << banner->promise().toStdString();
   EXPECT_TRUE(banner->witness().startsWith(u"n1: the compaction at 3 removed"_s))
       << banner->witness().toStdString();
   const QString shorter = folder.filePath(u"shorter.crank"_s);
-  const RunId original = hands.session().current_run().id;
-  hands.click(banner->shorter());
-  ASSERT_NE(hands.session().current_run().id, original) << banner->witness().toStdString();
+  const RunId original = driver.session().current_run().id;
+  driver.click(banner->shorter());
+  ASSERT_NE(driver.session().current_run().id, original) << banner->witness().toStdString();
   ASSERT_TRUE(is_seen(banner)) << "the shrunk run violates it too";
   ASSERT_TRUE(banner->save(shorter)) << banner->witness().toStdString();
-  ASSERT_TRUE(hands.session().switch_run(original));
+  ASSERT_TRUE(driver.session().switch_run(original));
   WindowDriver::settle();
   Session again;
   ASSERT_TRUE(again.open(shorter));
   while (again.continue_lab()) {
   }
-  EXPECT_TRUE(again.lab().is_over() && again.complaint().isEmpty())
-      << "it breaks the promise again: " << again.complaint().toStdString();
-  EXPECT_LT(again.position(), hands.session().position());
+  EXPECT_TRUE(again.lab().is_over() && again.error_message().isEmpty())
+      << "it breaks the promise again: " << again.error_message().toStdString();
+  EXPECT_LT(again.position(), driver.session().position());
 
-  const std::size_t end = hands.session().position();
-  hands.click(banner->to_moment());
-  EXPECT_LT(hands.session().position(), end);
+  const std::size_t end = driver.session().position();
+  driver.click(banner->to_moment());
+  EXPECT_LT(driver.session().position(), end);
   EXPECT_TRUE(is_seen(banner));
-  hands.press(Qt::Key_F10, Qt::ControlModifier);
+  driver.press(Qt::Key_F10, Qt::ControlModifier);
   EXPECT_FALSE(is_seen(banner)) << "it wasn't broken yet";
 }
 
 TEST(ViolationInGuide, TheBannerIsHiddenInALabUntilTheTaskIsDone) {
-  Student hands;
-  hands.open_lab("17-lost-delete");
-  const ViolationBanner* banner = hands.window().shell().banner();
+  Student student;
+  student.open_lab("17-lost-delete");
+  const ViolationBanner* banner = student.window().shell().banner();
   EXPECT_FALSE(is_seen(banner)) << "it opens with an invariant violation, and asks which";
-  hands.go_on_to_task();
+  student.go_on_to_task();
   EXPECT_FALSE(is_seen(banner));
-  hands.session().execute(u"put k2 new"_s);
-  hands.session().execute(u"run 1s"_s);
+  student.session().execute(u"put k2 new"_s);
+  student.session().execute(u"run 1s"_s);
   WindowDriver::settle();
-  ASSERT_EQ(hands.lab().task->state, TaskState::State::Done);
+  ASSERT_EQ(student.lab().task->state, TaskState::State::Done);
   EXPECT_TRUE(is_seen(banner));
 }
 
 // -- a lecture
 
 TEST(ALecture, TheLectureViewEnlargesTextAndLeavingItRestoresTheSize) {
-  WindowDriver hands(QSize(1920, 1080));
-  hands.press(Qt::Key_6, Qt::ControlModifier);
-  ASSERT_EQ(hands.window().view(), WindowView::Lecture);
-  EXPECT_EQ(hands.window().theme().scale(), 150);
-  EXPECT_GT(hands.window().shell().cluster()->width(), 1800);
-  hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), WindowView::Overview);
-  EXPECT_EQ(hands.window().theme().scale(), 100);
+  WindowDriver driver(QSize(1920, 1080));
+  driver.press(Qt::Key_6, Qt::ControlModifier);
+  ASSERT_EQ(driver.window().view(), WindowView::Lecture);
+  EXPECT_EQ(driver.window().theme().scale(), 150);
+  EXPECT_GT(driver.window().shell().cluster()->width(), 1800);
+  driver.press(Qt::Key_Escape);
+  EXPECT_EQ(driver.window().view(), WindowView::Overview);
+  EXPECT_EQ(driver.window().theme().scale(), 100);
 }
 
 }  // namespace

@@ -64,8 +64,8 @@ class WindowDriver {
   }
 
   // Into whatever has the keyboard, and Enter.
-  void type(const QString& words) {
-    QTest::keyClicks(QApplication::focusWidget(), words);
+  void type(const QString& text) {
+    QTest::keyClicks(QApplication::focusWidget(), text);
     press(Qt::Key_Return);
   }
 
@@ -86,11 +86,11 @@ class WindowDriver {
   }
 
   // Runs the menu item that begins with these words.
-  void run_menu_item(const QString& words) {
+  void run_menu_item(const QString& text) {
     const auto& all = window_->commands();
     const auto found = std::ranges::find_if(
-        all, [&](const WindowCommand& one) { return one.words.startsWith(words); });
-    ASSERT_NE(found, all.end()) << words.toStdString();
+        all, [&](const WindowCommand& one) { return one.label.startsWith(text); });
+    ASSERT_NE(found, all.end()) << text.toStdString();
     found->act();
     end_act();
   }
@@ -124,16 +124,16 @@ class WindowDriver {
   }
 
   // An entry of the menu that is open.
-  void choose(const QString& words) {
+  void choose(const QString& text) {
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
-    ASSERT_NE(menu, nullptr) << "no menu is open for " << words.toStdString();
+    ASSERT_NE(menu, nullptr) << "no menu is open for " << text.toStdString();
     for (QAction* action : menu->actions()) {
-      if (!action->text().contains(words)) continue;
+      if (!action->text().contains(text)) continue;
       QTest::mouseClick(menu, Qt::LeftButton, Qt::NoModifier,
                         menu->actionGeometry(action).center());
       return end_act();
     }
-    FAIL() << words.toStdString() << " is not in the menu";
+    FAIL() << text.toStdString() << " is not in the menu";
   }
 
   // An item of the cluster view, by what it stands for.

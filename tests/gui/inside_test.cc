@@ -40,13 +40,13 @@ const QStringList kLines{
 void play(Session& session) {
   for (const QString& line : kLines) {
     EXPECT_TRUE(session.execute(line))
-        << line.toStdString() << ": " << session.complaint().toStdString();
+        << line.toStdString() << ": " << session.error_message().toStdString();
   }
 }
 
-Picture drawn(const Session& session, const PictureRow& row, int percent, QSizeF room) {
+Picture drawn(const Session& session, const PictureRow& row, int percent, QSizeF viewport_size) {
   const Theme theme(Theme::Mode::Light, percent);
-  const Scene scene = scene_of(session, theme, room, QRectF(QPointF(), room));
+  const Scene scene = scene_of(session, theme, viewport_size, QRectF(QPointF(), viewport_size));
   return row.draw(session, scene);
 }
 
@@ -56,11 +56,11 @@ TEST(MemberDetailViews, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize
   play(session);
   for (const PictureRow& row : picture_rows()) {
     for (const int percent : {80, 100, 150, 200}) {
-      for (const QSizeF room : {QSizeF(1216, 378), QSizeF(888, 378)}) {
+      for (const QSizeF viewport_size : {QSizeF(1216, 378), QSizeF(888, 378)}) {
         SCOPED_TRACE(::testing::Message()
-                     << row.name << ", " << percent << " %, " << room.width() << " wide");
-        const Picture picture = drawn(session, row, percent, room);
-        EXPECT_EQ(q(picture.size), room);
+                     << row.name << ", " << percent << " %, " << viewport_size.width() << " wide");
+        const Picture picture = drawn(session, row, percent, viewport_size);
+        EXPECT_EQ(q(picture.size), viewport_size);
         testing::expect_apart(picture, percent);
       }
     }
@@ -68,14 +68,14 @@ TEST(MemberDetailViews, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize
 }
 
 TEST(MemberDetailViews, SteppingInTheStorageViewStopsAtWalWritesAppliesAndPageWritesAndSyncs) {
-  WindowDriver hands;
-  hands.session().begin_again();
-  play(hands.session());
-  hands.press(Qt::Key_4, Qt::ControlModifier);
+  WindowDriver driver;
+  driver.session().begin_again();
+  play(driver.session());
+  driver.press(Qt::Key_4, Qt::ControlModifier);
   QStringList kinds;
   for (int i = 0; i < 120; ++i) {
-    hands.press(Qt::Key_F10);
-    kinds << q(hands.session().told().telling.said.kind);
+    driver.press(Qt::Key_F10);
+    kinds << q(driver.session().cursor_narration().telling.sentence.kind);
   }
   for (const QString& kind : {u"raft wal-write"_s, u"entries-on-disk"_s, u"holds-value"_s,
                               u"commit: write-pages"_s, u"commit: sync-pages"_s}) {

@@ -22,9 +22,9 @@ QSize least(const Area&) {
 }
 
 // Each panel with the place of its stack.
-std::map<QString, QRect> places(const Area& root, const QRect& room = kFreePlace) {
+std::map<QString, QRect> places(const Area& root, const QRect& bounds = kFreePlace) {
   std::map<QString, QRect> out;
-  for (const PlacedStack& one : lay_out_plan(root, room, 12, least).stacks) {
+  for (const PlacedStack& one : lay_out_plan(root, bounds, 12, least).stacks) {
     for (const QString& panel : one.stack->panels) out[panel] = one.at;
   }
   return out;
@@ -147,12 +147,12 @@ TEST(DockLayout, AnInvalidLayoutIsRefusedAsAWhole) {
   }
   const QByteArray old_state("\0\0\0\xff\0\0\0\0\xfd\0\0\0\x02\0\0\0\0\0\0\x01", 20);
   EXPECT_FALSE(read_plan(old_state, known));
-  for (const char* wrong :
+  for (const char* invalid :
        {"{}", "[]", "3", R"({"panels":{"share":1,"tabs":[]}})",
         R"({"panels":{"share":1,"row":[]}})", R"({"panels":{"share":-1,"tabs":["pinned"]}})",
         R"({"panels":{"share":1,"tabs":["nobody"]}})",
         R"({"panels":{"share":1,"tabs":["pinned"]},"windows":{"watchers":[1,2,0,0]}})"}) {
-    EXPECT_FALSE(read_plan(wrong, known)) << wrong;
+    EXPECT_FALSE(read_plan(invalid, known)) << invalid;
   }
   // Any byte may be another one: then it is refused, or it is a plan.
   std::mt19937 random(11);
@@ -171,10 +171,10 @@ TEST(DockLayout, AnInvalidLayoutIsRefusedAsAWhole) {
 TEST(DockLayout, StacksStayInsideTheAreaWithoutOverlapping) {
   for (const LayoutSpec& layout : layouts()) {
     const Area root = root_of(layout, true);
-    for (const QRect& room : {kFreePlace, QRect(8, 8, 1264, 600), QRect(0, 0, 500, 300)}) {
-      const DockGeometry geometry = lay_out_plan(root, room, 12, least);
+    for (const QRect& bounds : {kFreePlace, QRect(8, 8, 1264, 600), QRect(0, 0, 500, 300)}) {
+      const DockGeometry geometry = lay_out_plan(root, bounds, 12, least);
       for (std::size_t i = 0; i < geometry.stacks.size(); ++i) {
-        EXPECT_TRUE(room.contains(geometry.stacks[i].at));
+        EXPECT_TRUE(bounds.contains(geometry.stacks[i].at));
         for (std::size_t j = 0; j < i; ++j) {
           EXPECT_FALSE(geometry.stacks[i].at.intersects(geometry.stacks[j].at));
         }
@@ -185,19 +185,19 @@ TEST(DockLayout, StacksStayInsideTheAreaWithoutOverlapping) {
 
 TEST(DockLayout, ASplitterStopsAtItsNeighborsMinimumSize) {
   Area root = row_of({stack_of({u"a"_s}, 1), stack_of({u"b"_s}, 1), stack_of({u"c"_s}, 2)});
-  const QRect room(0, 0, 824, 300);
+  const QRect bounds(0, 0, 824, 300);
   const auto widths = [&] {
     std::vector<int> out;
-    for (const PlacedStack& one : lay_out_plan(root, room, 12, least).stacks) {
+    for (const PlacedStack& one : lay_out_plan(root, bounds, 12, least).stacks) {
       out.push_back(one.at.width());
     }
     return out;
   };
   EXPECT_EQ(widths(), (std::vector{200, 200, 400}));
-  const Splitter second = lay_out_plan(root, room, 12, least).seams[1];
-  move_seam(root, second, 60, room, 12, least);
+  const Splitter second = lay_out_plan(root, bounds, 12, least).seams[1];
+  move_seam(root, second, 60, bounds, 12, least);
   EXPECT_EQ(widths(), (std::vector{200, 260, 340}));
-  move_seam(root, second, 1000, room, 12, least);
+  move_seam(root, second, 1000, bounds, 12, least);
   EXPECT_EQ(widths(), (std::vector{200, 450, 150}));
 }
 

@@ -16,7 +16,7 @@ namespace orrery::gui::testing {
 struct Written {
   std::size_t shape = 0;  // of the picture's
   Rect box;
-  std::string words;
+  std::string text;
   std::string part;
   bool is_cut = false;
 };
@@ -27,8 +27,8 @@ inline std::vector<Written> written_in(const Picture& picture, int percent) {
   std::vector<Written> out;
   for (std::size_t i = 0; i < picture.shapes.size(); ++i) {
     const Shape& shape = picture.shapes[i];
-    if (shape.kind != Shape::Kind::Words) continue;
-    const double whole = measurer.width(shape.words, shape.face);
+    if (shape.kind != Shape::Kind::Text) continue;
+    const double whole = measurer.width(shape.text, shape.face);
     const double wide = std::min(whole, shape.at.width());
     const double high =
         measurer.height(shape.face) * 0.7;  // letters, without the space between lines
@@ -37,7 +37,7 @@ inline std::vector<Written> written_in(const Picture& picture, int percent) {
     if (shape.align == Align::Right) box = box.translated(shape.at.right() - box.right(), 0);
     const std::string part =
         shape.part < 0 ? std::string() : picture.parts[static_cast<std::size_t>(shape.part)].name;
-    out.push_back({i, box, shape.words, part, whole > shape.at.width() + 0.5});
+    out.push_back({i, box, shape.text, part, whole > shape.at.width() + 0.5});
   }
   return out;
 }
@@ -64,7 +64,7 @@ inline void expect_apart(const Picture& picture, int percent) {
       if (both.width() <= 1 || both.height() <= 1) continue;
       if (is_covered(picture, written[a], written[b], both)) continue;
       ++faults;
-      ADD_FAILURE() << written[a].words << " lies on " << written[b].words;
+      ADD_FAILURE() << written[a].text << " lies on " << written[b].text;
     }
   }
 }
@@ -73,7 +73,7 @@ inline void expect_readable(const Picture& picture, int percent) {
   expect_apart(picture, percent);
   const Rect whole = Rect(Point(), picture.size).adjusted(-1, -1, 1, 1);
   for (const Written& one : written_in(picture, percent)) {
-    EXPECT_TRUE(whole.contains(one.box)) << one.words << " sticks out";
+    EXPECT_TRUE(whole.contains(one.box)) << one.text << " sticks out";
   }
 }
 
@@ -81,7 +81,7 @@ inline void expect_readable(const Picture& picture, int percent) {
 inline void expect_whole(const Picture& picture, int percent) {
   expect_readable(picture, percent);
   for (const Written& one : written_in(picture, percent)) {
-    EXPECT_TRUE(!one.is_cut || one.part.ends_with(" card")) << one.words << " is cut";
+    EXPECT_TRUE(!one.is_cut || one.part.ends_with(" card")) << one.text << " is cut";
   }
 }
 

@@ -21,59 +21,59 @@ class LabPoints : public ::testing::Test {
  protected:
   void SetUp() override {
     qputenv("XDG_DATA_HOME", home_.path().toUtf8());
-    hands_ = std::make_unique<WindowDriver>();
-    hands_->session().keep_records();
-    ASSERT_TRUE(hands_->window().open(lab_.folder()));
+    driver_ = std::make_unique<WindowDriver>();
+    driver_->session().keep_records();
+    ASSERT_TRUE(driver_->window().open(lab_.folder()));
     WindowDriver::settle();
   }
 
   // The program ends, and begins again.
   void begin_again() {
-    hands_.reset();
+    driver_.reset();
     SetUp();
   }
 
   void TearDown() override {
-    hands_.reset();
+    driver_.reset();
     qunsetenv("XDG_DATA_HOME");
   }
 
-  WindowDriver& hands() { return *hands_; }
-  const OpenLab& lab() { return hands_->session().lab(); }
+  WindowDriver& driver() { return *driver_; }
+  const OpenLab& lab() { return driver_->session().lab(); }
 
   void go_to_task(std::uint32_t answer) {
     for (int i = 0; i < 9 && !lab().task; ++i) {
-      lab().waits_for_answer() ? hands_->answer(answer)
-                               : hands_->press(Qt::Key_Return, Qt::ControlModifier);
-      if (hands_->window().guide().proof().is_playing()) hands_->press(Qt::Key_Space);
+      lab().waits_for_answer() ? driver_->answer(answer)
+                               : driver_->press(Qt::Key_Return, Qt::ControlModifier);
+      if (driver_->window().guide().proof().is_playing()) driver_->press(Qt::Key_Space);
     }
     ASSERT_TRUE(lab().task);
   }
 
-  void put(const QString& words) {
-    hands_->enter(u"put "_s + words);
-    hands_->enter(u"settle"_s);
+  void put(const QString& arguments) {
+    driver_->enter(u"put "_s + arguments);
+    driver_->enter(u"settle"_s);
   }
 
   // Plays part 1 with a wrong answer and the right action, leaves part 2 open, and crashes the wrong member in part 3.
   void play_badly() {
     go_to_task(1);
     put(u"b 2"_s);
-    hands_->press(Qt::Key_Return, Qt::ControlModifier);
+    driver_->press(Qt::Key_Return, Qt::ControlModifier);
     go_to_task(1);
-    hands_->press(Qt::Key_Return, Qt::ControlModifier);
-    hands_->press(Qt::Key_Return, Qt::ControlModifier);
+    driver_->press(Qt::Key_Return, Qt::ControlModifier);
+    driver_->press(Qt::Key_Return, Qt::ControlModifier);
     go_to_task(1);
-    hands_->session().execute(u"crash n1"_s);
-    hands_->session().execute(u"until leader != none within 5s"_s);
-    hands_->session().execute(u"restart n1"_s);
+    driver_->session().execute(u"crash n1"_s);
+    driver_->session().execute(u"until leader != none within 5s"_s);
+    driver_->session().execute(u"restart n1"_s);
     WindowDriver::settle();
   }
 
   course::Grade grade_by_terminal() {
     auto course = course::LabProgress::open(lab_.folder().toStdString());
-    std::string told;
-    auto record = course::LabRecord::open_usual("small", told);
+    std::string notice;
+    auto record = course::LabRecord::open_default("small", notice);
     EXPECT_TRUE(course && record);
     auto grade = course::grade(std::move(*course), *record);
     EXPECT_TRUE(grade);
@@ -83,19 +83,19 @@ class LabPoints : public ::testing::Test {
  private:
   QTemporaryDir home_;
   SmallLab lab_;
-  std::unique_ptr<WindowDriver> hands_;
+  std::unique_ptr<WindowDriver> driver_;
 };
 
 TEST_F(LabPoints, TheResultPageShowsTheSameGradeAsTheCommandLine) {
   play_badly();
-  hands().press(Qt::Key_R, Qt::ControlModifier);
-  ASSERT_EQ(hands().window().view(), WindowView::Result);
-  ResultPage& page = hands().window().result();
+  driver().press(Qt::Key_R, Qt::ControlModifier);
+  ASSERT_EQ(driver().window().view(), WindowView::Result);
+  ResultPage& page = driver().window().result();
   const course::Grade grade = grade_by_terminal();
   ASSERT_EQ(page.parts().size(), 3U);
-  EXPECT_EQ(page.headline(), u"%1 of %2 points"_s.arg(grade.points()).arg(grade.most()));
+  EXPECT_EQ(page.headline(), u"%1 of %2 points"_s.arg(grade.points()).arg(grade.max_points()));
   EXPECT_GT(grade.points(), 0U);
-  EXPECT_LT(grade.points(), grade.most());
+  EXPECT_LT(grade.points(), grade.max_points());
   for (std::size_t i = 0; i < 3; ++i) {
     QStringList lost;
     for (const course::LostPoint& one : grade.parts[i].lost) lost << q(one.why);
@@ -105,35 +105,35 @@ TEST_F(LabPoints, TheResultPageShowsTheSameGradeAsTheCommandLine) {
 
 TEST_F(LabPoints, ClickingALostPointJumpsToTheStepWhereItWasLost) {
   play_badly();
-  hands().press(Qt::Key_R, Qt::ControlModifier);
+  driver().press(Qt::Key_R, Qt::ControlModifier);
   const course::Grade grade = grade_by_terminal();
   const course::LostPoint& lost = grade.parts[2].lost.front();
   ASSERT_GT(lost.step, 0U) << lost.why;
-  hands().click(hands().window().result().parts()[2]->ways().front());
-  EXPECT_EQ(hands().window().view(), WindowView::Overview);
-  EXPECT_EQ(hands().session().position(), lost.step);
-  EXPECT_TRUE(hands().world().member(2).up()) << "there it can be seen";
+  driver().click(driver().window().result().parts()[2]->ways().front());
+  EXPECT_EQ(driver().window().view(), WindowView::Overview);
+  EXPECT_EQ(driver().session().position(), lost.step);
+  EXPECT_TRUE(driver().world().member(2).up()) << "there it can be seen";
   EXPECT_EQ(grade_by_terminal().points(), grade.points()) << "who looks back changes nothing";
 
-  hands().session().execute(u"crash n2"_s);
-  hands().press(Qt::Key_R, Qt::ControlModifier);
+  driver().session().execute(u"crash n2"_s);
+  driver().press(Qt::Key_R, Qt::ControlModifier);
   EXPECT_GT(grade_by_terminal().points(), grade.points()) << "who goes on from there does";
 }
 
 TEST_F(LabPoints, TheResultPageOpensWhenTheLabEndsAndCanBeSavedAsHtml) {
   play_badly();
-  hands().press(Qt::Key_Return, Qt::ControlModifier);
-  hands().press(Qt::Key_Return, Qt::ControlModifier);
+  driver().press(Qt::Key_Return, Qt::ControlModifier);
+  driver().press(Qt::Key_Return, Qt::ControlModifier);
   ASSERT_TRUE(lab().is_over());
-  EXPECT_EQ(hands().window().view(), WindowView::Result);
+  EXPECT_EQ(driver().window().view(), WindowView::Result);
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"mine.html"_s);
-  ASSERT_TRUE(hands().window().result().save_to(file));
+  ASSERT_TRUE(driver().window().result().save_to(file));
   QFile page(file);
   ASSERT_TRUE(page.open(QIODevice::ReadOnly));
   EXPECT_TRUE(QString::fromUtf8(page.readAll()).contains(u"Lab 77"_s));
-  hands().press(Qt::Key_Escape);
-  EXPECT_EQ(hands().window().view(), WindowView::Overview);
+  driver().press(Qt::Key_Escape);
+  EXPECT_EQ(driver().window().view(), WindowView::Overview);
 }
 
 // -- points are never taken back
@@ -141,54 +141,54 @@ TEST_F(LabPoints, TheResultPageOpensWhenTheLabEndsAndCanBeSavedAsHtml) {
 TEST_F(LabPoints, ARetryVisitsOnlyPartsWithMissingPointsAndKeepsEarnedPoints) {
   go_to_task(2);
   put(u"b 2"_s);
-  hands().press(Qt::Key_Return, Qt::ControlModifier);
+  driver().press(Qt::Key_Return, Qt::ControlModifier);
   go_to_task(1);
-  hands().press(Qt::Key_Return, Qt::ControlModifier);
-  EXPECT_EQ(hands().window().guide().continue_button()->text(), u"Skip it: costs 1 point"_s);
-  hands().press(Qt::Key_Return, Qt::ControlModifier);
+  driver().press(Qt::Key_Return, Qt::ControlModifier);
+  EXPECT_EQ(driver().window().guide().continue_button()->text(), u"Skip it: costs 1 point"_s);
+  driver().press(Qt::Key_Return, Qt::ControlModifier);
   go_to_task(1);
-  hands().session().execute(u"crash n2"_s);
-  hands().session().execute(u"until leader != none within 5s"_s);
+  driver().session().execute(u"crash n2"_s);
+  driver().session().execute(u"until leader != none within 5s"_s);
   WindowDriver::settle();
-  hands().press(Qt::Key_R, Qt::ControlModifier);
+  driver().press(Qt::Key_R, Qt::ControlModifier);
   const course::Grade before = grade_by_terminal();
-  EXPECT_EQ(before.points() + 1, before.most());
+  EXPECT_EQ(before.points() + 1, before.max_points());
 
-  hands().click(hands().window().result().again());
+  driver().click(driver().window().result().again());
   EXPECT_EQ(lab().part(), 1U);
   go_to_task(2);  // wrong this time, and it was right before
   put(u"c 3"_s);
-  hands().press(Qt::Key_Return, Qt::ControlModifier);
+  driver().press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_TRUE(lab().is_over()) << "part 3 has all its points";
-  EXPECT_EQ(hands().window().view(), WindowView::Result);
-  EXPECT_EQ(grade_by_terminal().points(), before.most());
+  EXPECT_EQ(driver().window().view(), WindowView::Result);
+  EXPECT_EQ(grade_by_terminal().points(), before.max_points());
 }
 
 TEST_F(LabPoints, ACompletedTaskKeepsItsMarkAndPointsAfterARestart) {
   go_to_task(2);
   put(u"b 2"_s);
   EXPECT_TRUE(lab().done[0]);
-  hands().session().keep_record();
+  driver().session().keep_record();
   const std::size_t points = grade_by_terminal().points();
   EXPECT_GT(points, 0U);
-  hands().session().begin_part(0);
+  driver().session().begin_part(0);
   WindowDriver::settle();
   EXPECT_TRUE(lab().done[0]) << "who looks again loses nothing";
   begin_again();
   EXPECT_TRUE(lab().done[0]);
   go_to_task(1);
-  EXPECT_EQ(hands().window().guide().continue_button()->text(), u"Go on to part 2"_s);
+  EXPECT_EQ(driver().window().guide().continue_button()->text(), u"Go on to part 2"_s);
   EXPECT_EQ(grade_by_terminal().points(), points);
 }
 
 TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
-  const QWidget* button = hands().window().guide().continue_button();
-  const QPoint place = button->mapTo(&hands().window(), button->rect().center());
+  const QWidget* button = driver().window().guide().continue_button();
+  const QPoint place = button->mapTo(&driver().window(), button->rect().center());
   const auto twice = [&] {
-    QTest::mouseClick(hands().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
-    QTest::mouseDClick(hands().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
+    QTest::mouseClick(driver().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
+    QTest::mouseDClick(driver().window().windowHandle(), Qt::LeftButton, Qt::NoModifier, place);
     WindowDriver::settle();
-    hands().window().guide().proof().finish();
+    driver().window().guide().proof().finish();
     WindowDriver::settle();
   };
   for (int i = 0; i < 4; ++i) twice();
@@ -197,19 +197,19 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
 }
 
 TEST_F(LabPoints, TheButtonThatRevealsAnAnswerShowsItsCostAndSkipsTheQuestion) {
-  while (!lab().waits_for_answer()) hands().press(Qt::Key_Return, Qt::ControlModifier);
-  QuestionCard* question = hands().window().guide().question();
+  while (!lab().waits_for_answer()) driver().press(Qt::Key_Return, Qt::ControlModifier);
+  QuestionCard* question = driver().window().guide().question();
   EXPECT_EQ(question->skip()->text(), u"Show me (costs 1 point)"_s);
-  hands().window().guide().proof().finish();
-  hands().click(question->skip());
+  driver().window().guide().proof().finish();
+  driver().click(question->skip());
   EXPECT_FALSE(lab().waits_for_answer());
 }
 
 TEST_F(LabPoints, ReasonsForLostPointsRenderBackticksAsCode) {
   go_to_task(1);
-  hands().press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
-  hands().press(Qt::Key_R, Qt::ControlModifier);
-  ResultPage& page = hands().window().result();
+  driver().press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
+  driver().press(Qt::Key_R, Qt::ControlModifier);
+  ResultPage& page = driver().window().result();
   EXPECT_TRUE(page.parts().front()->reasons().join(u' ').contains(u"`show me`"_s));
   for (const QLabel* one : page.findChildren<QLabel*>()) {
     EXPECT_FALSE(one->text().contains(u'`')) << one->text().toStdString();
@@ -223,7 +223,7 @@ TEST_F(LabPoints, ReasonsForLostPointsRenderBackticksAsCode) {
 
 // -- a function to write
 
-constexpr const char* kJudge = R"(#!/bin/sh
+constexpr const char* kGraderScript = R"(#!/bin/sh
 case "$1 $4" in "grade --json") ;; *) echo "not so" >&2; exit 2 ;; esac
 grep -q "return true" "$3" || { echo "vote.cc:3: error: no answer" >&2; exit 2; }
 printf '%s' '{"points":2,"of":3,"lost":[{"rule":"One vote a term","why":"n2 voted twice",'
@@ -238,7 +238,7 @@ TEST(CodingTaskPanel, TheCheckButtonRunsAGraderProcessAndShowsItsErrorsAndFailur
   const SmallLab lab;
   QDir(lab.folder()).mkdir(u"hand-out"_s);
   lab.write(u"hand-out/vote.cc"_s, "// Your code.\n");
-  lab.write(u"judge"_s, kJudge);
+  lab.write(u"judge"_s, kGraderScript);
   QFile::setPermissions(lab.folder() + u"/judge"_s, QFile::ReadOwner | QFile::ExeOwner);
   ASSERT_EQ(files_to_write(lab.folder()), QStringList{u"vote.cc"_s});
   const Theme theme;

@@ -31,15 +31,15 @@ class ServiceViews : public ::testing::Test {
   void elect() { type({u"cluster 3"_s, u"until leader != none"_s, u"settle"_s}); }
 
   Picture drawn(Picture (*draw)(const Scene&), std::uint32_t member = 1) {
-    const QSizeF room(1200, 800);
-    Scene scene = scene_of(session_, theme_, room, QRectF(QPointF(), room));
+    const QSizeF viewport_size(1200, 800);
+    Scene scene = scene_of(session_, theme_, viewport_size, QRectF(QPointF(), viewport_size));
     scene.member = member;
     return draw(scene);
   }
 
   Picture members() {
-    const QSizeF room(1200, 800);
-    return draw_metrics(scene_of(session_, theme_, room, QRectF(QPointF(), room)),
+    const QSizeF viewport_size(1200, 800);
+    return draw_metrics(scene_of(session_, theme_, viewport_size, QRectF(QPointF(), viewport_size)),
                         session_.series());
   }
 
@@ -75,7 +75,7 @@ TEST_F(ServiceViews, MetricSamplesRecordAPastDivergenceBetweenMembersAndAreRepro
   EXPECT_NE(std::ranges::find(alarmed, true), alarmed.end());
   EXPECT_FALSE(alarmed.back());
   EXPECT_EQ(spread(series.samples.back(), &Figures::keys), 0U);
-  EXPECT_LE(series.samples.size(), kMostSamples);
+  EXPECT_LE(series.samples.size(), kMaxSamples);
   EXPECT_TRUE(names(members(), u"alert"_s));
 
   Sampler fresh_sampler;
@@ -99,10 +99,10 @@ TEST_F(ServiceViews, TheClientsViewShowsEachCallsLinearizationPoint) {
   elect();
   type({u"put hello world1"_s, u"get hello"_s});
 
-  const QString said = q(drawn(draw_clients).text_twin());
+  const QString panel_text = q(drawn(draw_clients).text_twin());
 
-  EXPECT_EQ(said.count(u"took effect at"_s), 2) << said.toStdString();
-  EXPECT_FALSE(said.contains(u"not linearizable"_s));
+  EXPECT_EQ(panel_text.count(u"took effect at"_s), 2) << panel_text.toStdString();
+  EXPECT_FALSE(panel_text.contains(u"not linearizable"_s));
 }
 
 TEST_F(ServiceViews, MembersAreComparedAndWhatDiffersIsMarked) {
@@ -151,8 +151,8 @@ TEST_F(ServiceViews, ARemovedMemberIsLabeledRemovedAndViolatesNoInvariant) {
 
   EXPECT_TRUE(row_of(members(), u"n%1, "_s.arg(out)).contains(u"removed"_s));
   HashCache hashes;
-  for (const CheckLight& light : check_lights(session_.world(), hashes)) {
-    EXPECT_EQ(light.state, CheckLight::State::Holds) << light.name;
+  for (const CheckStatus& status : check_lights(session_.world(), hashes)) {
+    EXPECT_EQ(status.state, CheckStatus::State::Holds) << status.name;
   }
 }
 

@@ -25,10 +25,12 @@ using namespace sim::testing;
 using sim::testing::put;
 
 Scene scene_at(const World& now, const World& before, int percent = 100,
-               QSizeF room = QSizeF(952, 456)) {
+               QSizeF viewport_size = QSizeF(952, 456)) {
   testing::application();
-  Scene out{
-      .now = now, .before = before, .room = plain(room), .visible = plain(QRectF(QPointF(), room))};
+  Scene out{.now = now,
+            .before = before,
+            .viewport_size = plain(viewport_size),
+            .visible = plain(QRectF(QPointF(), viewport_size))};
   out.metrics = Theme(Theme::Mode::Light, percent).metrics();
   return out;
 }
@@ -41,8 +43,8 @@ World with_members(std::uint32_t count) {
 
 bool has_message(const World& world, raftpb::MessageType type) {
   for (const auto& [channel, state] : world.network().channels()) {
-    for (const sim::InFlight& flying : state.queue) {
-      const auto* message = get_if<raftpb::Message>(&flying.payload);
+    for (const sim::InFlight& in_flight : state.queue) {
+      const auto* message = get_if<raftpb::Message>(&in_flight.payload);
       if (message != nullptr && message->type == type) return true;
     }
   }
@@ -85,11 +87,11 @@ TEST(ClusterPanel, NoLabelsOverlapAtAnySize) {
   }
   for (std::size_t i = 0; i < worlds.size(); ++i) {
     for (const int percent : {80, 100, 150, 200}) {
-      for (const QSizeF room : {QSizeF(952, 456), QSizeF(1280, 456), QSizeF(696, 356)}) {
-        SCOPED_TRACE(::testing::Message()
-                     << "world " << i << ", " << percent << " %, " << room.width() << " wide");
-        testing::expect_readable(draw_cluster(scene_at(worlds[i], worlds[i], percent, room)),
-                                 percent);
+      for (const QSizeF viewport_size : {QSizeF(952, 456), QSizeF(1280, 456), QSizeF(696, 356)}) {
+        SCOPED_TRACE(::testing::Message() << "world " << i << ", " << percent << " %, "
+                                          << viewport_size.width() << " wide");
+        testing::expect_readable(
+            draw_cluster(scene_at(worlds[i], worlds[i], percent, viewport_size)), percent);
       }
     }
   }
@@ -108,15 +110,15 @@ TEST(ClusterPanel, AScreenReaderGetsMembersThenClientsThenMessagesThenLinks) {
       &session, &theme, [](const Session&, const Scene& scene) { return draw_cluster(scene); },
       nullptr);
   panel.resize(952, 456);
-  QAccessibleInterface* heard = QAccessible::queryAccessibleInterface(&panel);
-  ASSERT_NE(heard, nullptr);
-  ASSERT_GT(heard->childCount(), 10);
+  QAccessibleInterface* accessible = QAccessible::queryAccessibleInterface(&panel);
+  ASSERT_NE(accessible, nullptr);
+  ASSERT_GT(accessible->childCount(), 10);
   const std::vector<QString> beginnings{
       u"n1, "_s,  u"entry 1 of n1"_s,   u"n2, "_s, u"n3, "_s, u"c1, client of"_s,
       u" to n"_s, u"reach each other"_s};
   std::size_t next = 0;
-  for (int i = 0; i < heard->childCount() && next < beginnings.size(); ++i) {
-    const QString name = heard->child(i)->text(QAccessible::Name);
+  for (int i = 0; i < accessible->childCount() && next < beginnings.size(); ++i) {
+    const QString name = accessible->child(i)->text(QAccessible::Name);
     EXPECT_FALSE(name.isEmpty());
     if (name.contains(beginnings[next])) ++next;
   }

@@ -12,7 +12,7 @@ using namespace Qt::Literals::StringLiterals;
 
 using testing::WindowDriver;
 
-constexpr int kMostActs = 15;
+constexpr int kMaxActs = 15;
 
 std::uint32_t leader_of(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -22,8 +22,8 @@ std::uint32_t leader_of(const sim::World& world) {
 }
 
 bool has_key(const sim::World& world, std::uint32_t member, const char* key) {
-  const auto& run = world.member(member).running();
-  return run.store.index().find_key(key) != nullptr;
+  const auto& memory = world.member(member).running();
+  return memory.store.index().find_key(key) != nullptr;
 }
 
 Ref member_ref(std::uint32_t member) {
@@ -31,17 +31,17 @@ Ref member_ref(std::uint32_t member) {
 }
 
 // A cluster with a leader: three acts.
-void begin_with_leader(WindowDriver& hands) {
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  ASSERT_EQ(hands.window().view(), WindowView::Overview);
-  hands.click(hands.window().tools().run_to());
-  hands.choose(u"a new leader"_s);
-  ASSERT_NE(leader_of(hands.world()), 0U);
+void begin_with_leader(WindowDriver& driver) {
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  ASSERT_EQ(driver.window().view(), WindowView::Overview);
+  driver.click(driver.window().tools().run_to());
+  driver.choose(u"a new leader"_s);
+  ASSERT_NE(leader_of(driver.world()), 0U);
 }
 
-void run_to(WindowDriver& hands, const QString& goal) {
-  hands.click(hands.window().tools().run_to());
-  hands.choose(goal);
+void run_to(WindowDriver& driver, const QString& goal) {
+  driver.click(driver.window().tools().run_to());
+  driver.choose(goal);
 }
 
 bool has_answer(const sim::World& world, std::size_t call) {
@@ -51,85 +51,85 @@ bool has_answer(const sim::World& world, std::size_t call) {
 
 // The leader gets the first put and crashes before anybody else hears of it; the second is answered.
 TEST(FailoverScenarios, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
-  WindowDriver hands;
-  begin_with_leader(hands);
-  const std::uint32_t leader = leader_of(hands.world());
-  hands.act_in_cluster(member_ref(leader), u"Send a request"_s);
-  hands.press(Qt::Key_Return);
-  while (!hands.sentence().endsWith(u"receives c1's request."_s) && hands.acts() < kMostActs) {
-    hands.press(Qt::Key_F10);
+  WindowDriver driver;
+  begin_with_leader(driver);
+  const std::uint32_t leader = leader_of(driver.world());
+  driver.act_in_cluster(member_ref(leader), u"Send a request"_s);
+  driver.press(Qt::Key_Return);
+  while (!driver.sentence().endsWith(u"receives c1's request."_s) && driver.acts() < kMaxActs) {
+    driver.press(Qt::Key_F10);
   }
-  hands.act_in_cluster(member_ref(leader), u"Crash"_s);
-  ASSERT_FALSE(hands.world().member(leader).up());
-  run_to(hands, u"a new leader"_s);
-  const std::uint32_t next = leader_of(hands.world());
+  driver.act_in_cluster(member_ref(leader), u"Crash"_s);
+  ASSERT_FALSE(driver.world().member(leader).up());
+  run_to(driver, u"a new leader"_s);
+  const std::uint32_t next = leader_of(driver.world());
   ASSERT_TRUE(next != 0 && next != leader);
-  ASSERT_TRUE(has_answer(hands.world(), 1));
-  const client::Client& first = **hands.world().clients().find(1);
+  ASSERT_TRUE(has_answer(driver.world(), 1));
+  const client::Client& first = **driver.world().clients().find(1);
   EXPECT_TRUE(first.calls().last()->second.answer->error) << "nobody was promised it";
-  EXPECT_FALSE(has_key(hands.world(), next, "hello"));
+  EXPECT_FALSE(has_key(driver.world(), next, "hello"));
 
-  hands.enter(u"put hello world1 &"_s);
-  run_to(hands, u"a response to a client"_s);
-  EXPECT_LE(hands.acts(), kMostActs);
-  ASSERT_TRUE(has_answer(hands.world(), 2));
-  const client::Client& second = **hands.world().clients().find(1);
+  driver.enter(u"put hello world1 &"_s);
+  run_to(driver, u"a response to a client"_s);
+  EXPECT_LE(driver.acts(), kMaxActs);
+  ASSERT_TRUE(has_answer(driver.world(), 2));
+  const client::Client& second = **driver.world().clients().find(1);
   EXPECT_FALSE(second.calls().last()->second.answer->error);
-  EXPECT_TRUE(has_key(hands.world(), leader_of(hands.world()), "hello"));
+  EXPECT_TRUE(has_key(driver.world(), leader_of(driver.world()), "hello"));
 }
 
 TEST(FailoverScenarios, AnAcknowledgedPutSurvivesALeaderCrash) {
-  WindowDriver hands;
-  begin_with_leader(hands);
-  const std::uint32_t leader = leader_of(hands.world());
-  hands.enter(u"put hello world1 &"_s);
-  run_to(hands, u"a response to a client"_s);
-  hands.act_in_cluster(member_ref(leader), u"Crash"_s);
-  run_to(hands, u"a new leader"_s);
-  EXPECT_LE(hands.acts(), kMostActs);
-  const std::uint32_t next = leader_of(hands.world());
+  WindowDriver driver;
+  begin_with_leader(driver);
+  const std::uint32_t leader = leader_of(driver.world());
+  driver.enter(u"put hello world1 &"_s);
+  run_to(driver, u"a response to a client"_s);
+  driver.act_in_cluster(member_ref(leader), u"Crash"_s);
+  run_to(driver, u"a new leader"_s);
+  EXPECT_LE(driver.acts(), kMaxActs);
+  const std::uint32_t next = leader_of(driver.world());
   ASSERT_TRUE(next != 0 && next != leader);
-  hands.enter(u"settle"_s);
-  EXPECT_TRUE(has_key(hands.world(), next, "hello"));
+  driver.enter(u"settle"_s);
+  EXPECT_TRUE(has_key(driver.world(), next, "hello"));
 }
 
 // All three stand at the same time, each votes for itself; then one of them is alone in time.
 TEST(FailoverScenarios, ASplitVoteElectsNobodyAndALaterElectionSucceeds) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
-    hands.act_in_cluster(member_ref(no), u"election timeout"_s);
+    driver.act_in_cluster(member_ref(no), u"election timeout"_s);
     EXPECT_EQ(
-        hands.sentence(),
+        driver.sentence(),
         u"n%1's election timeout fires. It becomes a pre-candidate and sends PreVote."_s.arg(no));
   }
-  run_to(hands, u"the next event marked on the timeline"_s);
-  EXPECT_EQ(hands.sentence(), u"Split vote: no candidate gets 2 of 3 votes in term 2."_s);
-  EXPECT_EQ(leader_of(hands.world()), 0U);
-  run_to(hands, u"a new leader"_s);
-  EXPECT_NE(leader_of(hands.world()), 0U);
-  EXPECT_LE(hands.acts(), kMostActs);
+  run_to(driver, u"the next event marked on the timeline"_s);
+  EXPECT_EQ(driver.sentence(), u"Split vote: no candidate gets 2 of 3 votes in term 2."_s);
+  EXPECT_EQ(leader_of(driver.world()), 0U);
+  run_to(driver, u"a new leader"_s);
+  EXPECT_NE(leader_of(driver.world()), 0U);
+  EXPECT_LE(driver.acts(), kMaxActs);
 }
 
 TEST(FailoverScenarios, AWatchFromAPastRevisionStartsUnsyncedAndCatchesUp) {
-  WindowDriver hands;
-  begin_with_leader(hands);
-  hands.enter(u"put hello world1 &"_s);
-  run_to(hands, u"a response to a client"_s);
-  hands.enter(u"watch hello --rev=1 &"_s);
+  WindowDriver driver;
+  begin_with_leader(driver);
+  driver.enter(u"put hello world1 &"_s);
+  run_to(driver, u"a response to a client"_s);
+  driver.enter(u"watch hello --rev=1 &"_s);
   const auto pool = [&](auto&& of) {
     std::size_t count = 0;
     for (std::uint32_t no = 1; no <= 3; ++no)
-      count += of(hands.world().member(no).running().watches);
+      count += of(driver.world().member(no).running().watches);
     return count;
   };
   const auto behind = [&] { return pool([](const auto& w) { return w.unsynced().size(); }); };
-  while (behind() == 0 && hands.acts() < kMostActs) hands.press(Qt::Key_F10);
-  EXPECT_EQ(behind(), 1U) << hands.sentence().toStdString();
-  run_to(hands, u"the next watch event"_s);
+  while (behind() == 0 && driver.acts() < kMaxActs) driver.press(Qt::Key_F10);
+  EXPECT_EQ(behind(), 1U) << driver.sentence().toStdString();
+  run_to(driver, u"the next watch event"_s);
   EXPECT_EQ(behind(), 0U);
-  EXPECT_LE(hands.acts(), kMostActs);
-  const client::Client& client = **hands.world().clients().find(1);
+  EXPECT_LE(driver.acts(), kMaxActs);
+  const client::Client& client = **driver.world().clients().find(1);
   ASSERT_FALSE(client.watches().empty());
   EXPECT_EQ(client.watches().begin()->second.events, 1U);
 }
@@ -137,50 +137,50 @@ TEST(FailoverScenarios, AWatchFromAPastRevisionStartsUnsyncedAndCatchesUp) {
 // -- what went wrong before
 
 TEST(Regression, EnterDeliversTheSelectedMessageAndASecondEnterDoesNothing) {
-  WindowDriver hands;
-  begin_with_leader(hands);
-  hands.enter(u"put hello world1 &"_s);
-  hands.press(Qt::Key_Escape);
-  hands.press(Qt::Key_1);
-  ASSERT_EQ(hands.session().selected().kind, Ref::Kind::Message);
-  const std::size_t before = hands.session().position();
-  hands.press(Qt::Key_Return);
-  EXPECT_EQ(hands.session().position(), before + 1);
-  EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Nothing) << "it has arrived";
-  hands.press(Qt::Key_Return);
-  EXPECT_EQ(hands.session().position(), before + 1) << "Enter took another one";
+  WindowDriver driver;
+  begin_with_leader(driver);
+  driver.enter(u"put hello world1 &"_s);
+  driver.press(Qt::Key_Escape);
+  driver.press(Qt::Key_1);
+  ASSERT_EQ(driver.session().selected().kind, Ref::Kind::Message);
+  const std::size_t before = driver.session().position();
+  driver.press(Qt::Key_Return);
+  EXPECT_EQ(driver.session().position(), before + 1);
+  EXPECT_EQ(driver.session().selected().kind, Ref::Kind::Nothing) << "it has arrived";
+  driver.press(Qt::Key_Return);
+  EXPECT_EQ(driver.session().position(), before + 1) << "Enter took another one";
 }
 
 TEST(Regression, TheWindowStaysResponsiveDuringALongRunAndEscapeStopsTheRun) {
-  WindowDriver hands;
-  begin_with_leader(hands);
+  WindowDriver driver;
+  begin_with_leader(driver);
   int seen = 0;
   QTimer beat;
   QObject::connect(&beat, &QTimer::timeout, [&] {
-    if (hands.session().is_busy() && ++seen == 4) {
-      QTest::keyClick(&hands.window(), Qt::Key_Escape);
+    if (driver.session().is_busy() && ++seen == 4) {
+      QTest::keyClick(&driver.window(), Qt::Key_Escape);
     }
   });
   beat.start(20);
-  EXPECT_FALSE(hands.session().execute(u"run 2000000s"_s));
+  EXPECT_FALSE(driver.session().execute(u"run 2000000s"_s));
   EXPECT_GE(seen, 4);
-  EXPECT_FALSE(hands.session().is_busy());
-  EXPECT_TRUE(hands.session().complaint().contains(u"stopped at step"_s));
-  EXPECT_TRUE(hands.session().execute(u"step 3"_s)) << "the cluster goes on";
+  EXPECT_FALSE(driver.session().is_busy());
+  EXPECT_TRUE(driver.session().error_message().contains(u"stopped at step"_s));
+  EXPECT_TRUE(driver.session().execute(u"step 3"_s)) << "the cluster goes on";
 }
 
 TEST(Regression, TypingACommandWhileAQuizQuestionHasFocusDoesNotAnswerIt) {
-  WindowDriver hands;
-  hands.click(hands.window().start().invitations()[0]);
-  while (!hands.session().lab().waits_for_answer())
-    hands.press(Qt::Key_Return, Qt::ControlModifier);
-  ASSERT_TRUE(hands.window().guide().question()->has_keyboard());
-  hands.enter(u"break leader == n1"_s);
-  EXPECT_TRUE(hands.session().lab().waits_for_answer());
-  EXPECT_EQ(hands.session().breakpoints().size(), 1U);
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
-  hands.answer(2);
-  EXPECT_FALSE(hands.session().lab().waits_for_answer());
+  WindowDriver driver;
+  driver.click(driver.window().start().invitations()[0]);
+  while (!driver.session().lab().waits_for_answer())
+    driver.press(Qt::Key_Return, Qt::ControlModifier);
+  ASSERT_TRUE(driver.window().guide().question()->has_keyboard());
+  driver.enter(u"break leader == n1"_s);
+  EXPECT_TRUE(driver.session().lab().waits_for_answer());
+  EXPECT_EQ(driver.session().breakpoints().size(), 1U);
+  driver.press(Qt::Key_Return, Qt::ControlModifier);
+  driver.answer(2);
+  EXPECT_FALSE(driver.session().lab().waits_for_answer());
 }
 
 TEST(Regression, TheSelectionIsClearedWhenTheSelectedItemNoLongerExists) {
@@ -206,76 +206,76 @@ TEST(Regression, PerMemberPanelsShowTheMemberSelectedLast) {
 }
 
 TEST(Regression, ActivatingACutLinkHealsOnlyThatLink) {
-  WindowDriver hands;
-  hands.window().show_view(WindowView::Debugger);
-  hands.session().execute(u"cut n1<->n2"_s);
-  hands.session().execute(u"cut n1<->n3"_s);
-  auto* canvas = qobject_cast<PicturePanel*>(hands.window().shell().panel(u"cluster"_s));
+  WindowDriver driver;
+  driver.window().show_view(WindowView::Debugger);
+  driver.session().execute(u"cut n1<->n2"_s);
+  driver.session().execute(u"cut n1<->n3"_s);
+  auto* canvas = qobject_cast<PicturePanel*>(driver.window().shell().panel(u"cluster"_s));
   for (std::size_t i = 0; i < canvas->picture().items.size(); ++i) {
     if (canvas->picture().items[i].command.starts_with("heal")) {
       canvas->act_on(static_cast<int>(i));
       break;
     }
   }
-  EXPECT_EQ(hands.world().network().cuts().size(), 2U) << "the other cut stays, both ways";
+  EXPECT_EQ(driver.world().network().cuts().size(), 2U) << "the other cut stays, both ways";
 }
 
 // -- what can't be opened
 
 TEST(Opening, ABadFileShowsANoticeWithItsPathAndTheStartPageStaysUsable) {
-  WindowDriver hands;
+  WindowDriver driver;
   QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
   ASSERT_TRUE(QImage(4, 4, QImage::Format_RGB32).save(picture));
   const QString run = folder.filePath(u"torn.orrery"_s);
   EXPECT_TRUE(QFile(run).open(QIODevice::WriteOnly));
   for (const QString& path : {picture, run, folder.path(), u"/nowhere/at-all.orrery"_s}) {
-    EXPECT_FALSE(hands.window().open(path));
-    const QString words = hands.window().notices().words();
-    EXPECT_TRUE(words.contains(path)) << words.toStdString();
-    EXPECT_TRUE(hands.window().notices().isVisible());
-    EXPECT_EQ(hands.window().view(), WindowView::Start);
+    EXPECT_FALSE(driver.window().open(path));
+    const QString text = driver.window().notices().text();
+    EXPECT_TRUE(text.contains(path)) << text.toStdString();
+    EXPECT_TRUE(driver.window().notices().isVisible());
+    EXPECT_EQ(driver.window().view(), WindowView::Start);
   }
-  hands.click(hands.window().start().invitations()[1]);
-  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
+  driver.click(driver.window().start().invitations()[1]);
+  EXPECT_EQ(driver.window().view(), WindowView::Debugger);
 }
 
 TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
-  WindowDriver hands;
+  WindowDriver driver;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
   const QString data = folder.filePath(u"n1.etcd"_s);
-  hands.session().execute(u"until leader != none within 5s"_s);
-  hands.session().execute(u"put hello world1"_s);
-  hands.session().execute(u"settle"_s);
-  const auto before = hands.world();
-  ASSERT_TRUE(hands.session().execute(u"save "_s + run));
+  driver.session().execute(u"until leader != none within 5s"_s);
+  driver.session().execute(u"put hello world1"_s);
+  driver.session().execute(u"settle"_s);
+  const auto before = driver.world();
+  ASSERT_TRUE(driver.session().execute(u"save "_s + run));
   // One of three could not elect itself, and a store alone may lack what is only in the log.
   for (const char* line :
        {"cluster 1", "until leader != none within 5s", "put hello world1", "settle"}) {
-    ASSERT_TRUE(hands.session().execute(q(line)));
+    ASSERT_TRUE(driver.session().execute(q(line)));
   }
-  ASSERT_TRUE(hands.session().execute(u"eject n1 "_s + data));
-  hands.session().begin_again();
-  ASSERT_TRUE(hands.window().open(run)) << hands.window().notices().words().toStdString();
-  EXPECT_EQ(hands.world(), before);
-  ASSERT_TRUE(hands.window().open(data)) << hands.window().notices().words().toStdString();
-  ASSERT_TRUE(hands.session().execute(u"settle"_s));
-  EXPECT_TRUE(has_key(hands.world(), 1, "hello"));
+  ASSERT_TRUE(driver.session().execute(u"eject n1 "_s + data));
+  driver.session().begin_again();
+  ASSERT_TRUE(driver.window().open(run)) << driver.window().notices().text().toStdString();
+  EXPECT_EQ(driver.world(), before);
+  ASSERT_TRUE(driver.window().open(data)) << driver.window().notices().text().toStdString();
+  ASSERT_TRUE(driver.session().execute(u"settle"_s));
+  EXPECT_TRUE(has_key(driver.world(), 1, "hello"));
 }
 
 // -- by keyboard alone
 
 TEST(KeyboardOnly, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleName) {
-  WindowDriver hands;
-  begin_with_leader(hands);
-  PicturePanel* stage = hands.window().shell().cluster();
+  WindowDriver driver;
+  begin_with_leader(driver);
+  PicturePanel* stage = driver.window().shell().cluster();
   ASSERT_TRUE(stage->hasFocus());
   const auto count = stage->picture().items.size();
   ASSERT_GE(count, 3U);
   QStringList names;
   for (std::size_t i = 0; i < count; ++i) {
-    hands.press(Qt::Key_Down);
+    driver.press(Qt::Key_Down);
     names << stage->accessibleDescription();
     EXPECT_FALSE(names.back().isEmpty());
   }
@@ -286,62 +286,62 @@ TEST(KeyboardOnly, TheDownKeyVisitsEveryClusterItemAndEachHasAUniqueAccessibleNa
 
 // The tale of the lost put without a mouse.
 TEST(KeyboardOnly, AnUnreplicatedPutIsLostWhenTheLeaderCrashesAndTheNextPutSucceeds) {
-  WindowDriver hands;
+  WindowDriver driver;
   const auto step_until = [&](const auto& is_so) {
-    for (int i = 0; i < 60 && !is_so(); ++i) hands.press(Qt::Key_F10);
+    for (int i = 0; i < 60 && !is_so(); ++i) driver.press(Qt::Key_F10);
     ASSERT_TRUE(is_so());
   };
-  const auto is_led = [&] { return leader_of(hands.world()) != 0; };
-  hands.press(Qt::Key_N, Qt::ControlModifier);
+  const auto is_led = [&] { return leader_of(driver.world()) != 0; };
+  driver.press(Qt::Key_N, Qt::ControlModifier);
   step_until(is_led);
-  const std::uint32_t leader = leader_of(hands.world());
-  for (int i = 0; i < 40 && hands.session().selected() != member_ref(leader); ++i) {
-    hands.press(Qt::Key_Down);
+  const std::uint32_t leader = leader_of(driver.world());
+  for (int i = 0; i < 40 && driver.session().selected() != member_ref(leader); ++i) {
+    driver.press(Qt::Key_Down);
   }
-  ASSERT_EQ(hands.session().selected(), member_ref(leader));
-  hands.enter(u"put hello world1 --via n%1 &"_s.arg(leader));
-  step_until([&] { return hands.sentence().contains(u"hello = world1"_s); });
-  hands.enter(u"crash n"_s + q(leader));
-  ASSERT_FALSE(hands.world().member(leader).up());
+  ASSERT_EQ(driver.session().selected(), member_ref(leader));
+  driver.enter(u"put hello world1 --via n%1 &"_s.arg(leader));
+  step_until([&] { return driver.sentence().contains(u"hello = world1"_s); });
+  driver.enter(u"crash n"_s + q(leader));
+  ASSERT_FALSE(driver.world().member(leader).up());
   step_until(is_led);
-  ASSERT_TRUE(has_answer(hands.world(), 1));
-  EXPECT_FALSE(has_key(hands.world(), leader_of(hands.world()), "hello"));
-  hands.enter(u"put hello world1 &"_s);
-  step_until([&] { return has_answer(hands.world(), 2); });
-  EXPECT_TRUE(has_key(hands.world(), leader_of(hands.world()), "hello"));
+  ASSERT_TRUE(has_answer(driver.world(), 1));
+  EXPECT_FALSE(has_key(driver.world(), leader_of(driver.world()), "hello"));
+  driver.enter(u"put hello world1 &"_s);
+  step_until([&] { return has_answer(driver.world(), 2); });
+  EXPECT_TRUE(has_key(driver.world(), leader_of(driver.world()), "hello"));
 }
 
 TEST(KeyboardOnly, EachLayoutHasAShortcutAndPresenterRemoteKeysControlTheLectureView) {
-  WindowDriver hands;
+  WindowDriver driver;
   int key = Qt::Key_1;
   for (const LayoutSpec& layout : layouts()) {
-    hands.press(static_cast<Qt::Key>(key++), Qt::ControlModifier);
-    EXPECT_EQ(hands.window().shell().current_layout().name, layout.name);
+    driver.press(static_cast<Qt::Key>(key++), Qt::ControlModifier);
+    EXPECT_EQ(driver.window().shell().current_layout().name, layout.name);
   }
-  ASSERT_EQ(hands.window().view(), WindowView::Lecture);
-  hands.press(Qt::Key_PageDown);
-  EXPECT_GT(hands.session().position(), 0U);
-  hands.press(Qt::Key_PageUp);
-  EXPECT_EQ(hands.session().position(), 0U);
-  const QWidget* blank = hands.window().findChild<QWidget*>(u"blank"_s);
-  hands.press(Qt::Key_Period);
-  EXPECT_EQ(hands.window().childAt(600, 400), blank);
-  hands.press(Qt::Key_Period);
+  ASSERT_EQ(driver.window().view(), WindowView::Lecture);
+  driver.press(Qt::Key_PageDown);
+  EXPECT_GT(driver.session().position(), 0U);
+  driver.press(Qt::Key_PageUp);
+  EXPECT_EQ(driver.session().position(), 0U);
+  const QWidget* blank = driver.window().findChild<QWidget*>(u"blank"_s);
+  driver.press(Qt::Key_Period);
+  EXPECT_EQ(driver.window().childAt(600, 400), blank);
+  driver.press(Qt::Key_Period);
   EXPECT_FALSE(blank->isVisible());
-  hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), WindowView::Source);
+  driver.press(Qt::Key_Escape);
+  EXPECT_EQ(driver.window().view(), WindowView::Source);
 }
 
 TEST(KeyboardOnly, SearchingForAKeySelectsItsRevision) {
-  WindowDriver hands;
-  begin_with_leader(hands);
-  hands.session().execute(u"put color blue"_s);
-  hands.session().execute(u"settle"_s);
-  hands.press(Qt::Key_F, Qt::ControlModifier);
+  WindowDriver driver;
+  begin_with_leader(driver);
+  driver.session().execute(u"put color blue"_s);
+  driver.session().execute(u"settle"_s);
+  driver.press(Qt::Key_F, Qt::ControlModifier);
   QTest::keyClicks(QApplication::focusWidget(), u"key color"_s);
-  hands.press(Qt::Key_Return);
-  EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Revision);
-  EXPECT_EQ(hands.session().selected().text, "color");
+  driver.press(Qt::Key_Return);
+  EXPECT_EQ(driver.session().selected().kind, Ref::Kind::Revision);
+  EXPECT_EQ(driver.session().selected().text, "color");
 }
 
 }  // namespace

@@ -17,7 +17,7 @@ inline QString name_of(const QWidget& widget) {
   return label != nullptr ? label->text() : button != nullptr ? button->text() : QString();
 }
 
-inline bool has_room(const QWidget& widget) {
+inline bool text_fits(const QWidget& widget) {
   const auto* label = qobject_cast<const QLabel*>(&widget);
   if (label == nullptr || !label->wordWrap()) {
     const QSize least = widget.minimumSizeHint();
@@ -39,7 +39,7 @@ inline bool is_scrolled_away(const QWidget& widget, const QWidget& root) {
 }
 
 // What is cut, lies on something else or stands outside: a line each.
-inline QStringList what_is_wrong(const QWidget& root) {
+inline QStringList find_text_problems(const QWidget& root) {
   QStringList out;
   std::vector<const QWidget*> texts;
   for (const QWidget* one : root.findChildren<QWidget*>()) {
@@ -51,7 +51,7 @@ inline QStringList what_is_wrong(const QWidget& root) {
   };
   for (std::size_t i = 0; i < texts.size(); ++i) {
     const QString name = name_of(*texts[i]);
-    if (!has_room(*texts[i])) out << name + QStringLiteral(" is cut");
+    if (!text_fits(*texts[i])) out << name + QStringLiteral(" is cut");
     if (!root.rect().contains(place(texts[i]))) out << name + QStringLiteral(" stands outside");
     for (std::size_t j = 0; j < i; ++j) {
       if (texts[j]->isAncestorOf(texts[i]) || texts[i]->isAncestorOf(texts[j])) continue;

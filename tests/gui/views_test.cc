@@ -25,10 +25,12 @@ World with_history() {
   return world;
 }
 
-Scene scene_of(const World& now, const World& before, QSizeF room = QSizeF(900, 600)) {
+Scene scene_of(const World& now, const World& before, QSizeF viewport_size = QSizeF(900, 600)) {
   testing::application();  // words are measured
-  return {
-      .now = now, .before = before, .room = plain(room), .visible = plain(QRectF(QPointF(), room))};
+  return {.now = now,
+          .before = before,
+          .viewport_size = plain(viewport_size),
+          .visible = plain(QRectF(QPointF(), viewport_size))};
 }
 
 TEST(Views, TheClusterViewLabelsTheLeaderAndFollowers) {
@@ -92,7 +94,7 @@ TEST(Views, TheLogAndRevisionsViewsDrawOnlyVisibleRows) {
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
   const Picture logs = draw_raft_logs(scene_of(world, world));
   EXPECT_LT(logs.items.size(), 150U);
-  EXPECT_EQ(logs.size, scene_of(world, world).room);
+  EXPECT_EQ(logs.size, scene_of(world, world).viewport_size);
   const Picture revisions = draw_revisions(scene_of(world, world));
   EXPECT_LT(revisions.items.size(), 150U);
 }
@@ -149,8 +151,8 @@ TEST(Views, TheIntervalTreeShowsRangesAndMarksThoseContainingALookedUpKey) {
 TEST(Checks, AllInvariantsHoldAndHashesMatchInAHealthyIdleCluster) {
   World world = with_history();
   HashCache hashes;
-  for (const CheckLight& light : check_lights(world, hashes)) {
-    EXPECT_EQ(light.state, CheckLight::State::Holds) << light.name << ": " << light.sentence;
+  for (const CheckStatus& status : check_lights(world, hashes)) {
+    EXPECT_EQ(status.state, CheckStatus::State::Holds) << status.name << ": " << status.sentence;
   }
   EXPECT_EQ(hashes.hash(world, 1), hashes.hash(world, 2));
 }

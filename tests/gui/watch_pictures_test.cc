@@ -23,8 +23,8 @@ using namespace sim::testing;
 using sim::World;
 using sim::testing::put;
 
-constexpr QSizeF kRoom(1200, 300);
-constexpr QSizeF kHighRoom(1200, 860);
+constexpr QSizeF kCanvasSize(1200, 300);
+constexpr QSizeF kTallSize(1200, 860);
 
 World alone(server::Settings settings = {}) {
   sim::WorldConfig config;
@@ -51,14 +51,16 @@ client::BeginWatch watch_of(const std::string& begin, const std::string& end,
 }
 
 Picture show(const std::function<Picture(const Scene&)>& draw, const World& now,
-             const World& before, const std::string& file, QSizeF room = kRoom) {
+             const World& before, const std::string& file, QSizeF viewport_size = kCanvasSize) {
   testing::application();
-  const Scene scene{
-      .now = now, .before = before, .room = plain(room), .visible = plain(QRectF(QPointF(), room))};
+  const Scene scene{.now = now,
+                    .before = before,
+                    .viewport_size = plain(viewport_size),
+                    .visible = plain(QRectF(QPointF(), viewport_size))};
   Picture picture = draw(scene);
   for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
     const Theme theme(mode);
-    QImage image(room.toSize(), QImage::Format_RGB32);
+    QImage image(viewport_size.toSize(), QImage::Format_RGB32);
     image.fill(theme.color(Color::Page));
     QPainter painter(&image);
     paint(painter, picture, theme, q(scene.visible));
@@ -74,14 +76,14 @@ Picture show(const std::function<Picture(const Scene&)>& draw, const World& now,
   return picture;
 }
 
-int count(const Picture& picture, const QString& words) {
+int count(const Picture& picture, const QString& text) {
   return static_cast<int>(std::ranges::count_if(
-      picture.items, [&](const Item& item) { return q(item.name).contains(words); }));
+      picture.items, [&](const Item& item) { return q(item.name).contains(text); }));
 }
 
 // Where the only watcher of key a is.
 watch::Place place_of_a(const World& world) {
-  for (const auto& [who, watcher] : world.member(1).running().watches.watchers()) {
+  for (const auto& [watcher_key, watcher] : world.member(1).running().watches.watchers()) {
     if (watcher.key == Blob("a")) return watcher.place;
   }
   return watch::Place::Compacted;
@@ -96,13 +98,14 @@ TEST(WatchPictures, AWatcherGoesSyncedVictimUnsyncedSynced) {
   ASSERT_TRUE(world.perform(sim::Submit{1, watch_of("b", "c", "w2")}));
   wait(world, quiet);
   World before = world;
-  const auto step_to = [&](watch::Place place, const std::string& file, const QString& said) {
+  const auto step_to = [&](watch::Place place, const std::string& file,
+                           const QString& expected_text) {
     while (place_of_a(world) != place) {
       before = world;
       ASSERT_TRUE(world.perform(*world.next()));
     }
     const Picture picture = show(draw_watchers, world, before, file);
-    EXPECT_EQ(count(picture, said), 1) << picture.text_twin();
+    EXPECT_EQ(count(picture, expected_text), 1) << picture.text_twin();
   };
   step_to(watch::Place::Synced, "watcher-1-synced", u"watches \"a\", min revision 2, synced"_s);
 
@@ -132,7 +135,7 @@ TEST(WatchPictures, TenThousandRangesAreCollapsedExceptAlongTheStabbingQueryPath
   wait(world,
        [](const World& now) { return now.member(1).running().store.current_revision() == 2; });
 
-  const Picture picture = show(draw_interval_tree, world, before, "interval-tree", kHighRoom);
+  const Picture picture = show(draw_interval_tree, world, before, "interval-tree", kTallSize);
 
   EXPECT_TRUE(picture.subtitle.ends_with(", 2 match")) << picture.subtitle;
   EXPECT_GT(count(picture, u"Collapsed: "_s), 3);

@@ -9,8 +9,8 @@
 
 namespace orrery::gui {
 
-inline bool names(const Picture& picture, const QString& words) {
-  return q(picture.text_twin()).contains(words);
+inline bool names(const Picture& picture, const QString& text) {
+  return q(picture.text_twin()).contains(text);
 }
 
 }  // namespace orrery::gui

@@ -37,7 +37,7 @@ class Callers {
     now_ = now_ + time.value();
     while (!live_.run_until(now_)) {
     }
-    hear();
+    receive();
   }
 
   void bring(RpcEvent event) {
@@ -45,63 +45,63 @@ class Callers {
     pass(Nanos(1'000));  // time for a few fsyncs
   }
 
-  Ticket ask(rpc::Request request, const std::string& token = {}, std::uint32_t member = 1) {
-    const Ticket ticket = new_ticket();
+  CallId ask(rpc::Request request, const std::string& token = {}, std::uint32_t member = 1) {
+    const CallId call_id = new_call_id();
     bring(
-        RpcRequest{.ticket = ticket,
+        RpcRequest{.call_id = call_id,
                    .caller = {.member = member, .peer = peer, .presence = presence, .token = token},
                    .request = std::move(request)});
-    return ticket;
+    return call_id;
   }
 
-  Ticket put(std::string_view key, std::string_view value, std::uint32_t member = 1) {
+  CallId put(std::string_view key, std::string_view value, std::uint32_t member = 1) {
     rpc::PutRequest request;
     request.key = Blob(key);
     request.value = Blob(value);
     return ask(request, {}, member);
   }
 
-  void watch(Ticket ticket, rpc::WatchRequest request) {
-    bring(RpcWatchRequest{.ticket = ticket,
+  void watch(CallId call_id, rpc::WatchRequest request) {
+    bring(RpcWatchRequest{.call_id = call_id,
                           .caller = {.member = 1, .peer = peer, .presence = presence},
                           .request = std::move(request)});
   }
 
-  Ticket watch(std::string_view key) {
-    const Ticket ticket = new_ticket();
+  CallId watch(std::string_view key) {
+    const CallId call_id = new_call_id();
     rpc::WatchCreateRequest request;
     request.key = Blob(key);
-    watch(ticket, request);
-    return ticket;
+    watch(call_id, request);
+    return call_id;
   }
 
-  std::vector<client::ExternalClientResponse> told_to(Ticket ticket) const {
+  std::vector<client::ExternalClientResponse> responses_to(CallId call_id) const {
     std::vector<client::ExternalClientResponse> out;
-    for (const client::ExternalClientResponse& one : told_) {
-      if (one.ticket == ticket) out.push_back(one);
+    for (const client::ExternalClientResponse& one : responses_) {
+      if (one.ticket == call_id) out.push_back(one);
     }
     return out;
   }
 
   // What was said since the last time this was asked.
-  std::vector<client::ExternalClientResponse> news() {
+  std::vector<client::ExternalClientResponse> take_responses() {
     std::vector<client::ExternalClientResponse> out(
-        told_.begin() + static_cast<std::ptrdiff_t>(seen_), told_.end());
-    seen_ = told_.size();
+        responses_.begin() + static_cast<std::ptrdiff_t>(seen_), responses_.end());
+    seen_ = responses_.size();
     return out;
   }
 
   // Null = not yet.
-  const client::ExternalClientResponse* answer_to(Ticket ticket) const {
-    for (const client::ExternalClientResponse& one : told_) {
-      if (one.ticket == ticket && one.is_last) return &one;
+  const client::ExternalClientResponse* answer_to(CallId call_id) const {
+    for (const client::ExternalClientResponse& one : responses_) {
+      if (one.ticket == call_id && one.is_last) return &one;
     }
     return nullptr;
   }
 
-  std::uint64_t events_for(Ticket ticket) const {
+  std::uint64_t events_for(CallId call_id) const {
     std::uint64_t count = 0;
-    for (const client::ExternalClientResponse& one : told_to(ticket)) {
+    for (const client::ExternalClientResponse& one : responses_to(call_id)) {
       count += get<rpc::WatchResponse>(one.what).events.size();
     }
     return count;
@@ -117,15 +117,16 @@ class Callers {
   Presence presence = new_presence();
 
  private:
-  void hear() {
-    for (client::ExternalClientResponse& one : live_.take_told()) told_.push_back(std::move(one));
+  void receive() {
+    for (client::ExternalClientResponse& one : live_.take_responses())
+      responses_.push_back(std::move(one));
   }
 
   LiveWorld live_;
   Nanos now_;
   bool settled_ = false;
   std::size_t seen_ = 0;
-  std::vector<client::ExternalClientResponse> told_;
+  std::vector<client::ExternalClientResponse> responses_;
 };
 
 }  // namespace orrery::net::testing

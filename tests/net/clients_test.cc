@@ -21,7 +21,7 @@ class NodeEtcd3Client : public ::testing::Test {
  protected:
   void SetUp() override {
     const Output fetched = shell("'" + kHere + "npm/fetch' '" + ORRERY_NPM_FOLDER + "'");
-    if (fetched.status != 0) GTEST_SKIP() << fetched.words;
+    if (fetched.status != 0) GTEST_SKIP() << fetched.output;
     std::filesystem::create_directories(folder_.path());
   }
 
@@ -35,33 +35,33 @@ class NodeEtcd3Client : public ::testing::Test {
 };
 
 TEST_F(NodeEtcd3Client, PutsGetsAndMakesTransactions) {
-  const Output ran = play("kv");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  const Output result = play("kv");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(NodeEtcd3Client, AWatcherReceivesEveryEventOnceAcrossThreeServerKills) {
-  const Output ran = play("watch");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  const Output result = play("watch");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(NodeEtcd3Client, LeasesAreKeptAliveExpireAndAreRevoked) {
-  const Output ran = play("lease");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  const Output result = play("lease");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(NodeEtcd3Client, LocksAreMutuallyExclusive) {
-  const Output ran = play("lock");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  const Output result = play("lock");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(NodeEtcd3Client, ElectionsAreWonObservedAndResigned) {
-  const Output ran = play("election");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  const Output result = play("election");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(NodeEtcd3Client, UsersLogIn) {
-  const Output ran = play("auth");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  const Output result = play("auth");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 // A package of Debian's, and a script of its users' doings, which says nothing when all holds.
@@ -79,10 +79,10 @@ TEST_P(PythonEtcd3Client, KvTxnWatchLeaseAndLockCallsReturnTheExpectedResults) {
   }
   const Serving serving("--as v3.4.23 --listen-client-port 0");
 
-  const Output ran = shell("timeout 60 /usr/bin/python3 '" + kHere + GetParam().script + "' " +
-                           serving.endpoints());
+  const Output result = shell("timeout 60 /usr/bin/python3 '" + kHere + GetParam().script + "' " +
+                              serving.endpoints());
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 INSTANTIATE_TEST_SUITE_P(Clients, PythonEtcd3Client,
@@ -114,24 +114,24 @@ TEST_F(ClientsOverTls, PythonsEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   if (shell("/usr/bin/python3 -c 'import etcd3'").status != 0) {
     GTEST_SKIP() << "python3-etcd3 is not installed";
   }
-  const Output ran = play("/usr/bin/python3 '" + kHere + "secure/with_etcd3.py'");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  const Output result = play("/usr/bin/python3 '" + kHere + "secure/with_etcd3.py'");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(ClientsOverTls, NodesEtcd3LogsInOverTlsAndIsLimitedToItsRolesKeys) {
   const Output fetched = shell("'" + kHere + "npm/fetch' '" + ORRERY_NPM_FOLDER + "'");
-  if (fetched.status != 0) GTEST_SKIP() << fetched.words;
-  const Output ran = play(std::string("env NODE_PATH='") + ORRERY_NPM_FOLDER +
-                          "/node_modules' node '" + kHere + "secure/with_etcd3.js'");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  if (fetched.status != 0) GTEST_SKIP() << fetched.output;
+  const Output result = play(std::string("env NODE_PATH='") + ORRERY_NPM_FOLDER +
+                             "/node_modules' node '" + kHere + "secure/with_etcd3.js'");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(ClientsOverTls, JavasJetcdLogsInOverTlsAndIsLimitedToItsRolesKeys) {
   const Output fetched = shell("'" + kHere + "secure/fetch-jetcd' '" + ORRERY_JAVA_FOLDER + "'");
-  if (fetched.status != 0) GTEST_SKIP() << fetched.words;
-  const Output ran = play(std::string("java -cp '") + ORRERY_JAVA_FOLDER + "/*' '" + kHere +
-                          "secure/WithJetcd.java'");
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  if (fetched.status != 0) GTEST_SKIP() << fetched.output;
+  const Output result = play(std::string("java -cp '") + ORRERY_JAVA_FOLDER + "/*' '" + kHere +
+                             "secure/WithJetcd.java'");
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 // Not among the packages that tests/run installs: on most machines PostgreSQL's starts a service.
@@ -140,10 +140,10 @@ TEST(Patroni, PostgresKeepsItsRowsThroughASwitchoverAndAFailover) {
   if (shell(both).status != 0) GTEST_SKIP() << "patroni and postgresql are not both installed";
   const Serving serving("--as v3.4.23 --members 3 --listen-client-port 0,0,0");
 
-  const Output ran =
+  const Output result =
       shell("timeout 300 /usr/bin/python3 '" + kHere + "with_patroni.py' " + serving.endpoints());
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 }  // namespace

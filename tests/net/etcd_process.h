@@ -41,7 +41,7 @@ class Etcd {
   Etcd& operator=(const Etcd&) = delete;
   ~Etcd() { (void)end(SIGKILL); }
 
-  std::string words() const {
+  std::string output() const {
     std::stringstream out;
     out << std::ifstream(log_).rdbuf();
     return out.str();
@@ -49,7 +49,7 @@ class Etcd {
 
   bool says(std::string_view what) const {
     for (int i = 0; i < 400; ++i) {
-      if (words().find(what) != std::string::npos) return true;
+      if (output().find(what) != std::string::npos) return true;
       std::this_thread::sleep_for(std::chrono::milliseconds(50));
     }
     return false;
@@ -58,7 +58,7 @@ class Etcd {
   // "127.0.0.1:4001", once it serves.
   std::string endpoint() const {
     if (!says(kServing)) return "";
-    const std::string all = words();
+    const std::string all = output();
     const std::size_t at = all.find("\"address\":\"", all.find(kServing)) + 11;
     return all.substr(at, all.find('"', at) - at);
   }
@@ -100,18 +100,18 @@ class Line {
   ~Line() { ::close(socket_); }
 
   bool is_open() const { return is_open_; }
-  void say(std::string_view words) const {
-    (void)!::send(socket_, words.data(), words.size(), MSG_NOSIGNAL);
+  void say(std::string_view data) const {
+    (void)!::send(socket_, data.data(), data.size(), MSG_NOSIGNAL);
   }
   // What comes next; empty = the other side has closed, or is silent for ten seconds.
-  std::string hear() const {
+  std::string receive() const {
     std::array<char, 65'536> buffer{};
     const ssize_t got = ::recv(socket_, buffer.data(), buffer.size(), 0);
     return got <= 0 ? std::string() : std::string(buffer.data(), static_cast<std::size_t>(got));
   }
-  std::string hear_all() const {
+  std::string receive_all() const {
     std::string out;
-    for (std::string more = hear(); !more.empty(); more = hear()) out += more;
+    for (std::string more = receive(); !more.empty(); more = receive()) out += more;
     return out;
   }
 
@@ -127,7 +127,7 @@ inline std::string ask(const std::string& endpoint, const std::string& request,
   const std::string host = more.find("Host: ") == std::string::npos ? "Host: localhost\r\n" : "";
   const std::string length = "Content-Length: " + std::to_string(body.size()) + "\r\n";
   line.say(request + " HTTP/1.1\r\n" + host + more + length + "\r\n" + body);
-  return line.hear_all();
+  return line.receive_all();
 }
 
 // "200 {...}": the status and the body.

@@ -40,10 +40,10 @@ TEST_F(Etcdctl, GetsEtcdsRecordedResponsesFromOneMember) {
   if (const std::string why = upstream::unavailable(); !why.empty()) GTEST_SKIP() << why;
   Serving serving("--as v3.4.23 --listen-client-port 0");
 
-  const Output ran = cases(serving);
+  const Output result = cases(serving);
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("30 passed, 0 failed"), std::string::npos) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_NE(result.output.find("30 passed, 0 failed"), std::string::npos) << result.output;
   EXPECT_EQ(serving.end(), 0);
 }
 
@@ -54,13 +54,13 @@ TEST_F(Etcdctl, GetsEtcdsRecordedResponsesFromThreeMembersAndTheRunReplays) {
       ".orrery";
   Serving serving("--as v3.4.23 --members 3 --listen-client-port 0,0,0", file);
 
-  const Output ran = cases(serving);
+  const Output result = cases(serving);
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("30 passed, 0 failed"), std::string::npos) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_NE(result.output.find("30 passed, 0 failed"), std::string::npos) << result.output;
   EXPECT_EQ(serving.end(), 0);
   const Output replayed = shell(std::string("'") + ORRERY_PROGRAM + "' replay '" + file + "'");
-  EXPECT_EQ(replayed.status, 0) << replayed.words;
+  EXPECT_EQ(replayed.status, 0) << replayed.output;
   std::filesystem::remove(file);
 }
 
@@ -70,25 +70,25 @@ TEST_F(Etcdctl, WhatWasAcknowledgedIsThereAfterAKillAndARestart) {
       "--as v3.4.23 --listen-client-port 0 --data-dir '" + folder.path() + "'";
   {
     Serving serving(arguments);
-    EXPECT_EQ(ctl(serving, "put a 1").words, "OK\n");
-    EXPECT_EQ(ctl(serving, "put b 2").words, "OK\n");
-    EXPECT_NE(ctl(serving, "lease grant 600").words.find("granted"), std::string::npos);
+    EXPECT_EQ(ctl(serving, "put a 1").output, "OK\n");
+    EXPECT_EQ(ctl(serving, "put b 2").output, "OK\n");
+    EXPECT_NE(ctl(serving, "lease grant 600").output.find("granted"), std::string::npos);
     (void)serving.end(SIGKILL);
   }
 
   Serving again(arguments);
 
-  EXPECT_EQ(ctl(again, "get --prefix ''").words, "a\n1\nb\n2\n");
-  EXPECT_NE(ctl(again, "lease list").words.find("found 1 leases"), std::string::npos);
-  EXPECT_NE(ctl(again, "lease grant 600").words.find("granted"), std::string::npos);
-  EXPECT_NE(ctl(again, "member list").words.find(again.endpoints()), std::string::npos);
-  EXPECT_EQ(ctl(again, "put a 3").words, "OK\n");
+  EXPECT_EQ(ctl(again, "get --prefix ''").output, "a\n1\nb\n2\n");
+  EXPECT_NE(ctl(again, "lease list").output.find("found 1 leases"), std::string::npos);
+  EXPECT_NE(ctl(again, "lease grant 600").output.find("granted"), std::string::npos);
+  EXPECT_NE(ctl(again, "member list").output.find(again.endpoints()), std::string::npos);
+  EXPECT_EQ(ctl(again, "put a 3").output, "OK\n");
 }
 
 TEST_F(Etcdctl, UpstreamEtcdContinuesFromTheDataDirectory) {
   const TempDirectory folder;
   Serving serving("--as v3.4.23 --listen-client-port 0 --data-dir '" + folder.path() + "'");
-  EXPECT_EQ(ctl(serving, "put a 1").words, "OK\n");
+  EXPECT_EQ(ctl(serving, "put a 1").output, "OK\n");
   EXPECT_EQ(serving.end(), 0);
   const std::string endpoint = testing::reserve_address();
 
@@ -100,7 +100,7 @@ TEST_F(Etcdctl, UpstreamEtcdContinuesFromTheDataDirectory) {
       "for i in $(seq 40); do sleep 0.5; ETCDCTL_API=3 '" +
       etcdctl() + "' --endpoints " + endpoint + " get a 2>/dev/null && break; done; kill $pid");
 
-  EXPECT_NE(upstream.words.find("a\n1\n"), std::string::npos) << upstream.words;
+  EXPECT_NE(upstream.output.find("a\n1\n"), std::string::npos) << upstream.output;
 }
 
 Output monitor_once(const std::string& endpoints) {
@@ -110,42 +110,42 @@ Output monitor_once(const std::string& endpoints) {
 TEST_F(Etcdctl, TheMonitorCommandsExitCodeDistinguishesEqualDivergedAndUnreachableMembers) {
   Serving three("--members 3 --listen-client-port 0,0,0");
   Serving other("--listen-client-port 0");
-  EXPECT_EQ(ctl(three, "put a 1").words, "OK\n");
-  EXPECT_EQ(ctl(other, "put a 2").words, "OK\n");
+  EXPECT_EQ(ctl(three, "put a 1").output, "OK\n");
+  EXPECT_EQ(ctl(other, "put a 2").output, "OK\n");
 
   const Output agree = monitor_once(three.endpoints());
-  EXPECT_EQ(agree.status, 0) << agree.words;
+  EXPECT_EQ(agree.status, 0) << agree.output;
   const Output differ = monitor_once(three.endpoints() + "," + other.endpoints());
-  EXPECT_EQ(differ.status, 1) << differ.words;
-  EXPECT_NE(differ.words.find("DIFFER at revision 2"), std::string::npos) << differ.words;
+  EXPECT_EQ(differ.status, 1) << differ.output;
+  EXPECT_NE(differ.output.find("DIFFER at revision 2"), std::string::npos) << differ.output;
   EXPECT_EQ(monitor_once(testing::reserve_address()).status, 2);
 }
 
 TEST_F(Etcdctl, TheMonitorCommandReportsDifferingAuthRevisions) {
   Serving one("--listen-client-port 0");
   Serving other("--listen-client-port 0");
-  EXPECT_EQ(ctl(one, "role add r").words, "Role r created\n");
+  EXPECT_EQ(ctl(one, "role add r").output, "Role r created\n");
 
   for (const std::string& both :
        {one.endpoints() + "," + other.endpoints(), other.endpoints() + "," + one.endpoints()}) {
     const Output differ = monitor_once(both);
-    EXPECT_EQ(differ.status, 1) << differ.words;
-    EXPECT_NE(differ.words.find("DIFFER in their auth revisions: 2 and 1"), std::string::npos)
-        << differ.words;
+    EXPECT_EQ(differ.status, 1) << differ.output;
+    EXPECT_NE(differ.output.find("DIFFER in their auth revisions: 2 and 1"), std::string::npos)
+        << differ.output;
   }
 }
 
 TEST(ProgramEtcd, AMemberMissingFromTheInitialClusterIsRefused) {
-  const Output ran = shell(std::string("'") + ORRERY_PROGRAM +
-                           "' etcd --initial-cluster a=http://127.0.0.1:1,b=http://127.0.0.1:2");
-  EXPECT_EQ(ran.status, 1);
-  EXPECT_NE(ran.words.find("couldn't find local name"), std::string::npos) << ran.words;
+  const Output result = shell(std::string("'") + ORRERY_PROGRAM +
+                              "' etcd --initial-cluster a=http://127.0.0.1:1,b=http://127.0.0.1:2");
+  EXPECT_EQ(result.status, 1);
+  EXPECT_NE(result.output.find("couldn't find local name"), std::string::npos) << result.output;
 }
 
 TEST(ProgramEtcd, ANonLoopbackAddressNeedsListenAny) {
-  const Output ran = shell(std::string("'") + ORRERY_PROGRAM + "' serve --listen-host 0.0.0.0");
-  EXPECT_EQ(ran.status, 2);
-  EXPECT_NE(ran.words.find("--listen-any"), std::string::npos) << ran.words;
+  const Output result = shell(std::string("'") + ORRERY_PROGRAM + "' serve --listen-host 0.0.0.0");
+  EXPECT_EQ(result.status, 2);
+  EXPECT_NE(result.output.find("--listen-any"), std::string::npos) << result.output;
 }
 
 TEST(ProgramEtcd, WhenNamedEtcdItLogsTheReadyLineThatTestSuitesWaitFor) {
@@ -153,7 +153,7 @@ TEST(ProgramEtcd, WhenNamedEtcdItLogsTheReadyLineThatTestSuitesWaitFor) {
   std::filesystem::create_directories(folder.path());
   std::filesystem::create_symlink(ORRERY_PROGRAM, folder.path() + "/etcd");
 
-  const Output ran =
+  const Output result =
       shell("cd '" + folder.path() +
             "' && ETCD_NAME=one ETCD_DATA_DIR=data ORRERY_AS=v3.4.23 timeout -s TERM 3 "
             "./etcd -listen-client-urls http://127.0.0.1:0 "
@@ -163,7 +163,7 @@ TEST(ProgramEtcd, WhenNamedEtcdItLogsTheReadyLineThatTestSuitesWaitFor) {
                            "http://localhost:1234]} to cluster",
                            "embed: ready to serve client requests",
                            "enabled capabilities for version 3.4", "received terminated signal"}) {
-    EXPECT_NE(ran.words.find(line), std::string::npos) << line << " in\n" << ran.words;
+    EXPECT_NE(result.output.find(line), std::string::npos) << line << " in\n" << result.output;
   }
   EXPECT_TRUE(std::filesystem::exists(folder.path() + "/data/member/snap/db"));
 }

@@ -13,9 +13,9 @@ namespace orrery::net {
 namespace {
 
 using std::chrono::milliseconds;
-using testing::Heard;
 using testing::Http2Client;
 using testing::message;
+using testing::ReceivedResponse;
 using testing::ServerFixture;
 
 constexpr std::string_view kPut = "/etcdserverpb.KV/Put";
@@ -34,9 +34,9 @@ std::string watch_bytes() {
   return message(rpc::encode(rpc::WatchRequest(watch)));
 }
 
-std::string status_of_call(const Heard& heard) {
-  const auto found = heard.headers.find("grpc-status");
-  return found == heard.headers.end() ? "none" : found->second;
+std::string status_of_call(const ReceivedResponse& response) {
+  const auto found = response.headers.find("grpc-status");
+  return found == response.headers.end() ? "none" : found->second;
 }
 
 TEST(ServerConnection, AUnaryCallIsDecodedAndAnsweredWithOneMessageAndAnOkStatus) {
@@ -44,15 +44,15 @@ TEST(ServerConnection, AUnaryCallIsDecodedAndAnsweredWithOneMessageAndAnOkStatus
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kPut), put_bytes("k"), false, {{"token", "t.1"}});
   fixture.exchange(client);
-  const auto asked = fixture.events<RpcRequest>();
-  ASSERT_EQ(asked.size(), 1U);
-  EXPECT_EQ(asked[0].caller.token, "t.1");
-  EXPECT_EQ(get<rpc::PutRequest>(asked[0].request).key, Blob("k"));
-  fixture.answer(asked[0].ticket, "xyz");
+  const auto requests = fixture.events<RpcRequest>();
+  ASSERT_EQ(requests.size(), 1U);
+  EXPECT_EQ(requests[0].caller.token, "t.1");
+  EXPECT_EQ(get<rpc::PutRequest>(requests[0].request).key, Blob("k"));
+  fixture.answer(requests[0].call_id, "xyz");
   fixture.exchange(client);
-  EXPECT_EQ(client.heard(call).bytes, message("xyz"));
-  EXPECT_EQ(status_of_call(client.heard(call)), "0");
-  EXPECT_TRUE(client.heard(call).is_over);
+  EXPECT_EQ(client.received(call).bytes, message("xyz"));
+  EXPECT_EQ(status_of_call(client.received(call)), "0");
+  EXPECT_TRUE(client.received(call).is_over);
   EXPECT_TRUE(fixture.events<RpcCancelled>().empty());
 }
 
@@ -64,7 +64,7 @@ TEST(ServerConnection, TheAuthorityHeaderMayIncludeAUrlScheme) {
       client.ask(std::string(kPut), put_bytes(), false, {{":authority", "http://127.0.0.1:2379"}});
   fixture.exchange(client);
   EXPECT_EQ(fixture.events<RpcRequest>().size(), 1U);
-  EXPECT_EQ(client.heard(call).reset, 0U);
+  EXPECT_EQ(client.received(call).reset, 0U);
 }
 
 TEST(ServerConnection, ARequestSplitIntoManyFramesIsReassembled) {
@@ -72,10 +72,10 @@ TEST(ServerConnection, ARequestSplitIntoManyFramesIsReassembled) {
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kPut), put_bytes(std::string(300'000, 'k')));
   fixture.exchange(client);
-  const auto asked = fixture.events<RpcRequest>();
-  ASSERT_EQ(asked.size(), 1U);
-  EXPECT_EQ(get<rpc::PutRequest>(asked[0].request).key.size(), 300'000U);
-  EXPECT_FALSE(client.heard(call).is_over);
+  const auto requests = fixture.events<RpcRequest>();
+  ASSERT_EQ(requests.size(), 1U);
+  EXPECT_EQ(get<rpc::PutRequest>(requests[0].request).key.size(), 300'000U);
+  EXPECT_FALSE(client.received(call).is_over);
 }
 
 TEST(ServerConnection, AMalformedOrUnsupportedRequestGetsItsHttpOrGrpcErrorStatus) {
@@ -89,14 +89,14 @@ TEST(ServerConnection, AMalformedOrUnsupportedRequestGetsItsHttpOrGrpcErrorStatu
       client.ask(std::string(kPut), message("zz", '\1'), false, {{"grpc-encoding", "gzip"}});
   const auto broken = client.ask(std::string(kPut), message("\xff\xff\xff"));
   fixture.exchange(client);
-  EXPECT_EQ(status_of_call(client.heard(unknown_method)), "12");
-  EXPECT_EQ(client.heard(unknown_method).headers.at("grpc-message"),
+  EXPECT_EQ(status_of_call(client.received(unknown_method)), "12");
+  EXPECT_EQ(client.received(unknown_method).headers.at("grpc-message"),
             "unknown method Nothing for service etcdserverpb.KV");
-  EXPECT_EQ(client.heard(get).headers.at(":status"), "405");
-  EXPECT_EQ(client.heard(json).headers.at(":status"), "415");
-  EXPECT_EQ(status_of_call(client.heard(empty)), "13");
-  EXPECT_EQ(status_of_call(client.heard(packed)), "12");
-  EXPECT_EQ(status_of_call(client.heard(broken)), "13");
+  EXPECT_EQ(client.received(get).headers.at(":status"), "405");
+  EXPECT_EQ(client.received(json).headers.at(":status"), "415");
+  EXPECT_EQ(status_of_call(client.received(empty)), "13");
+  EXPECT_EQ(status_of_call(client.received(packed)), "12");
+  EXPECT_EQ(status_of_call(client.received(broken)), "13");
   EXPECT_TRUE(fixture.incoming.empty());
 }
 
@@ -107,8 +107,8 @@ TEST(ServerConnection, AnOversizedMessageIsRefusedFromItsLengthPrefix) {
   const std::string head{'\0', '\x40', '\0', '\0', '\0'};
   const auto call = client.ask(std::string(kPut), head, true);
   fixture.exchange(client);
-  EXPECT_EQ(status_of_call(client.heard(call)), "8");
-  EXPECT_EQ(client.heard(call).headers.at("grpc-message"),
+  EXPECT_EQ(status_of_call(client.received(call)), "8");
+  EXPECT_EQ(client.received(call).headers.at("grpc-message"),
             "grpc: received message larger than max (1073741824 vs. 2097152)");
 }
 
@@ -133,10 +133,10 @@ TEST(ServerConnection, AnExpiredDeadlineEndsTheCallAndEmitsACancellationEvent) {
   ASSERT_EQ(fixture.events<RpcRequest>().size(), 1U);
   std::this_thread::sleep_for(milliseconds(2'020));
   fixture.exchange(client);
-  EXPECT_EQ(status_of_call(client.heard(call)), "14");
+  EXPECT_EQ(status_of_call(client.received(call)), "14");
   const auto gone = fixture.events<RpcCancelled>();
   ASSERT_EQ(gone.size(), 1U);
-  EXPECT_EQ(gone[0].ticket, fixture.events<RpcRequest>()[0].ticket);
+  EXPECT_EQ(gone[0].call_id, fixture.events<RpcRequest>()[0].call_id);
 }
 
 // Told "deadline exceeded" before its own clock has come so far, clientv3 3.4 tries once more: a put would happen
@@ -150,8 +150,8 @@ TEST(ServerConnection, AWriteThatMissesItsDeadlineGetsAnErrorThatClientsDoNotRet
   fixture.exchange(client);
   std::this_thread::sleep_for(milliseconds(2'020));
   fixture.exchange(client);
-  EXPECT_EQ(client.heard(put).headers.at("grpc-message"), "etcdserver: request timed out");
-  EXPECT_EQ(client.heard(get).headers.at("grpc-message"), "context deadline exceeded");
+  EXPECT_EQ(client.received(put).headers.at("grpc-message"), "etcdserver: request timed out");
+  EXPECT_EQ(client.received(get).headers.at("grpc-message"), "context deadline exceeded");
 }
 
 TEST(ServerConnection, ARequestPastItsDeadlineIsNotAdmitted) {
@@ -160,8 +160,8 @@ TEST(ServerConnection, ARequestPastItsDeadlineIsNotAdmitted) {
   const auto call = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "0n"}});
   fixture.exchange(client);
   EXPECT_TRUE(fixture.incoming.empty());
-  EXPECT_EQ(status_of_call(client.heard(call)), "14");
-  EXPECT_TRUE(client.heard(call).is_over);
+  EXPECT_EQ(status_of_call(client.received(call)), "14");
+  EXPECT_TRUE(client.received(call).is_over);
 }
 
 TEST(ServerConnection, ADisconnectCancelsEachOpenCall) {
@@ -201,7 +201,7 @@ TEST(ServerConnection, StreamsBeyondTheLimitAreRefused) {
   for (int i = 0; i < 5; ++i) calls.push_back(client.ask(std::string(kPut), put_bytes()));
   fixture.exchange(client);
   EXPECT_EQ(fixture.events<RpcRequest>().size(), 2U);
-  EXPECT_EQ(client.heard(calls[4]).reset, static_cast<std::uint32_t>(NGHTTP2_REFUSED_STREAM));
+  EXPECT_EQ(client.received(calls[4]).reset, static_cast<std::uint32_t>(NGHTTP2_REFUSED_STREAM));
 }
 
 // A restarting informer or a busy proxy leaves many canceled streams behind.
@@ -218,7 +218,7 @@ TEST(ServerConnection, AClientThatCancelsThousandsOfStreamsIsStillServed) {
   fixture.exchange(client);
 
   EXPECT_FALSE(client.is_closed);
-  EXPECT_EQ(client.heard(last).headers.at("grpc-status"), "0");
+  EXPECT_EQ(client.received(last).headers.at("grpc-status"), "0");
 }
 
 TEST(ServerConnection, AClientThatPingsTooOftenIsDisconnected) {
@@ -249,19 +249,19 @@ TEST(ServerConnection, AClientThatDoesNotAnswerAPingIsDisconnected) {
   ServerFixture fixture(
       {.keepalive_interval = milliseconds(1), .keepalive_timeout = milliseconds(1)});
   const int silent = fixture.connect();
-  std::string said;
+  std::string received;
   const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(5);
   bool is_closed = false;
   while (!is_closed && std::chrono::steady_clock::now() < end) {
     fixture.server().poll(seconds(1));
     std::array<char, 4096> buffer{};
     const ssize_t size = ::recv(silent, buffer.data(), buffer.size(), MSG_DONTWAIT);
-    if (size > 0) said.append(buffer.data(), static_cast<std::size_t>(size));
+    if (size > 0) received.append(buffer.data(), static_cast<std::size_t>(size));
     is_closed = size == 0;
   }
   EXPECT_TRUE(is_closed);
   const std::string ping_frame{'\0', '\0', '\x08', '\x06', '\0'};
-  EXPECT_NE(said.find(ping_frame), std::string::npos);
+  EXPECT_NE(received.find(ping_frame), std::string::npos);
   ::close(silent);
 }
 
@@ -271,9 +271,9 @@ TEST(ServerConnection, ASlowReaderCausesBackpressure) {
   Http2Client client(fixture.connect());
   const auto call = client.ask(std::string(kWatch), watch_bytes(), true);
   fixture.exchange(client);
-  const Ticket ticket = fixture.events<RpcWatchRequest>().at(0).ticket;
+  const CallId call_id = fixture.events<RpcWatchRequest>().at(0).call_id;
   constexpr int kMessages = 200;
-  for (int i = 0; i < kMessages; ++i) fixture.answer(ticket, std::string(10'000, 'e'), false);
+  for (int i = 0; i < kMessages; ++i) fixture.answer(call_id, std::string(10'000, 'e'), false);
   for (Incoming& item : fixture.mailbox().take(Nanos(0))) fixture.incoming.push_back(item);
   const auto taken = [&] {
     std::uint64_t sum = 0;
@@ -283,7 +283,7 @@ TEST(ServerConnection, ASlowReaderCausesBackpressure) {
   // The window that every connection begins with.
   EXPECT_LE(taken(), 65'535U);
   for (int i = 0; i < 50; ++i) fixture.exchange(client);
-  EXPECT_EQ(client.heard(call).bytes.size(), kMessages * 10'005U);
+  EXPECT_EQ(client.received(call).bytes.size(), kMessages * 10'005U);
   EXPECT_GE(taken(), kMessages * 10'005U - 16'384);
 }
 
@@ -299,13 +299,13 @@ TEST(ServerConnection, AKeepAliveStreamHasOneRequestInFlight) {
   fixture.exchange(client);
   std::size_t answered = 0;
   for (; answered < 100; ++answered) {
-    const auto asked = fixture.events<RpcRequest>();
-    ASSERT_EQ(asked.size(), answered + 1);
-    fixture.answer(asked.back().ticket, "ok");
+    const auto requests = fixture.events<RpcRequest>();
+    ASSERT_EQ(requests.size(), answered + 1);
+    fixture.answer(requests.back().call_id, "ok");
     fixture.exchange(client);
   }
-  EXPECT_EQ(status_of_call(client.heard(call)), "0");
-  EXPECT_EQ(client.heard(call).bytes.size(), 100U * message("ok").size());
+  EXPECT_EQ(status_of_call(client.received(call)), "0");
+  EXPECT_EQ(client.received(call).bytes.size(), 100U * message("ok").size());
 }
 
 TEST(ServerConnection, ACertificatesNameIsTheUserAndCannotBeForgedWithAToken) {
@@ -336,35 +336,37 @@ TEST(ServerConnection, WatchEventsAreSentInBatchesAndDoNotDelayResponses) {
   fixture.exchange(putter);
   const auto opened = fixture.events<RpcWatchRequest>();
   ASSERT_EQ(opened.size(), kWatchers);
-  const auto tell_all = [&](const Bytes& event) {
+  const auto broadcast = [&](const Bytes& event) {
     for (const RpcWatchRequest& watch : opened) {
-      RpcResponse response{.ticket = watch.ticket, .message = event, .error = {}, .is_last = false};
+      RpcResponse response{
+          .call_id = watch.call_id, .message = event, .error = {}, .is_last = false};
       response.may_wait = true;
       fixture.server().deliver(response);
     }
   };
-  const auto who_heard = [&](const Bytes& all) {
+  const auto receivers_of = [&](const Bytes& all) {
     std::size_t count = 0;
     for (std::size_t i = 0; i < kWatchers; ++i) {
       (void)watchers[i]->read(milliseconds(0));
-      if (watchers[i]->heard(streams[i]).bytes == all) ++count;
+      if (watchers[i]->received(streams[i]).bytes == all) ++count;
     }
     return count;
   };
 
-  tell_all("1");
-  fixture.server().deliver(
-      {.ticket = fixture.events<RpcRequest>().at(0).ticket, .message = Bytes("done"), .error = {}});
+  broadcast("1");
+  fixture.server().deliver({.call_id = fixture.events<RpcRequest>().at(0).call_id,
+                            .message = Bytes("done"),
+                            .error = {}});
   fixture.server().flush_answers();
 
   (void)putter.read(milliseconds(100));
-  EXPECT_TRUE(putter.heard(put).is_over);
-  EXPECT_EQ(who_heard(message("1")), 0U);
+  EXPECT_TRUE(putter.received(put).is_over);
+  EXPECT_EQ(receivers_of(message("1")), 0U);
   fixture.server().poll(seconds(60));
-  EXPECT_EQ(who_heard(message("1")), kWatchers / 8);
-  tell_all("2");
+  EXPECT_EQ(receivers_of(message("1")), kWatchers / 8);
+  broadcast("2");
   fixture.server().flush();
-  EXPECT_EQ(who_heard(message("1") + message("2")), kWatchers);
+  EXPECT_EQ(receivers_of(message("1") + message("2")), kWatchers);
 }
 
 // For the thread sanitizer: one thread reads, one answers, one opens and closes connections, and callers vanish.
@@ -378,9 +380,10 @@ TEST(ServerConnection, ConcurrentCallsAreAnsweredWhileOtherClientsDisconnect) {
     while (!over) {
       for (const Incoming& item : fixture.mailbox().take(millis(5))) {
         const auto* event = get_if<RpcEvent>(&item);
-        const auto* asked = event == nullptr ? nullptr : get_if<RpcRequest>(event);
-        if (asked == nullptr) continue;
-        fixture.server().deliver({.ticket = asked->ticket, .message = Bytes("ok"), .error = {}});
+        const auto* request = event == nullptr ? nullptr : get_if<RpcRequest>(event);
+        if (request == nullptr) continue;
+        fixture.server().deliver(
+            {.call_id = request->call_id, .message = Bytes("ok"), .error = {}});
         fixture.server().flush();
       }
       (void)fixture.server().metrics(1);
@@ -396,9 +399,9 @@ TEST(ServerConnection, ConcurrentCallsAreAnsweredWhileOtherClientsDisconnect) {
         Http2Client client(fixture.connect());
         const auto call = client.ask(std::string(kPut), put_bytes());
         if (i % 4 == 3) continue;  // vanishes
-        while (!client.heard(call).is_over && client.read(std::chrono::seconds(10))) {
+        while (!client.received(call).is_over && client.read(std::chrono::seconds(10))) {
         }
-        if (status_of_call(client.heard(call)) == "0") ++answered;
+        if (status_of_call(client.received(call)) == "0") ++answered;
       }
     });
   }

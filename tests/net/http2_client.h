@@ -19,7 +19,7 @@
 namespace orrery::net::testing {
 
 // What a call has been told so far.
-struct Heard {
+struct ReceivedResponse {
   std::map<std::string, std::string> headers;  // and trailers
   std::string bytes;                           // messages with their heads
   bool is_over = false;
@@ -36,7 +36,7 @@ inline std::string message(std::string_view bytes, char flag = '\0') {
 
 class Http2Client {
  public:
-  using Words = std::vector<std::pair<std::string, std::string>>;
+  using Headers = std::vector<std::pair<std::string, std::string>>;
 
   explicit Http2Client(int descriptor) : descriptor_(descriptor) {
     nghttp2_session_callbacks* all = nullptr;
@@ -65,21 +65,21 @@ class Http2Client {
 
   // The number of the stream. Nothing follows `bytes` unless it stays open.
   std::int32_t ask(const std::string& path, std::string bytes, bool stays_open = false,
-                   const Words& more = {}, const std::string& verb = "POST",
+                   const Headers& more = {}, const std::string& verb = "POST",
                    const std::string& type = "application/grpc") {
-    Words words{{":method", verb},      {":scheme", "http"}, {":path", path},
-                {":authority", "test"}, {"te", "trailers"},  {"content-type", type}};
+    Headers headers{{":method", verb},      {":scheme", "http"}, {":path", path},
+                    {":authority", "test"}, {"te", "trailers"},  {"content-type", type}};
     for (const auto& [name, value] : more) {
-      const auto usual =
-          std::ranges::find(words, name, [](const auto& word) { return word.first; });
-      if (usual == words.end()) {
-        words.emplace_back(name, value);
+      const auto existing =
+          std::ranges::find(headers, name, [](const auto& word) { return word.first; });
+      if (existing == headers.end()) {
+        headers.emplace_back(name, value);
       } else {
-        usual->second = value;
+        existing->second = value;
       }
     }
     std::vector<nghttp2_nv> head;
-    for (auto& [name, value] : words) {
+    for (auto& [name, value] : headers) {
       head.push_back({reinterpret_cast<std::uint8_t*>(name.data()),
                       reinterpret_cast<std::uint8_t*>(value.data()), name.size(), value.size(),
                       NGHTTP2_NV_FLAG_NONE});
@@ -125,7 +125,7 @@ class Http2Client {
     return true;
   }
 
-  const Heard& heard(std::int32_t stream) { return heard_[stream]; }
+  const ReceivedResponse& received(std::int32_t stream) { return received_[stream]; }
 
   // Of nghttp2's numbers for settings.
   std::uint32_t setting(nghttp2_settings_id which) const {
@@ -137,10 +137,10 @@ class Http2Client {
 
  private:
   static ssize_t on_fill(nghttp2_session* /*session*/, std::int32_t stream, std::uint8_t* to,
-                         std::size_t most, std::uint32_t* flags, nghttp2_data_source* /*source*/,
-                         void* self) {
+                         std::size_t max_bytes, std::uint32_t* flags,
+                         nghttp2_data_source* /*source*/, void* self) {
     auto& [bytes, stays_open] = static_cast<Http2Client*>(self)->out_[stream];
-    const std::size_t size = bytes.copy(reinterpret_cast<char*>(to), most);
+    const std::size_t size = bytes.copy(reinterpret_cast<char*>(to), max_bytes);
     bytes.erase(0, size);
     if (bytes.empty() && !stays_open) *flags |= NGHTTP2_DATA_FLAG_EOF;
     if (size == 0 && stays_open) return NGHTTP2_ERR_DEFERRED;
@@ -150,7 +150,7 @@ class Http2Client {
   static int on_header(nghttp2_session* /*session*/, const nghttp2_frame* frame,
                        const std::uint8_t* name, std::size_t name_size, const std::uint8_t* value,
                        std::size_t value_size, std::uint8_t /*flags*/, void* self) {
-    Heard& at = static_cast<Http2Client*>(self)->heard_[frame->hd.stream_id];
+    ReceivedResponse& at = static_cast<Http2Client*>(self)->received_[frame->hd.stream_id];
     at.headers[{reinterpret_cast<const char*>(name), name_size}] = {
         reinterpret_cast<const char*>(value), value_size};
     return 0;
@@ -158,14 +158,14 @@ class Http2Client {
 
   static int on_data(nghttp2_session* /*session*/, std::uint8_t /*flags*/, std::int32_t stream,
                      const std::uint8_t* bytes, std::size_t size, void* self) {
-    static_cast<Http2Client*>(self)->heard_[stream].bytes.append(
+    static_cast<Http2Client*>(self)->received_[stream].bytes.append(
         reinterpret_cast<const char*>(bytes), size);
     return 0;
   }
 
   static int on_close(nghttp2_session* /*session*/, std::int32_t stream, std::uint32_t code,
                       void* self) {
-    Heard& at = static_cast<Http2Client*>(self)->heard_[stream];
+    ReceivedResponse& at = static_cast<Http2Client*>(self)->received_[stream];
     at.is_over = true;
     at.reset = code;
     return 0;
@@ -195,7 +195,7 @@ class Http2Client {
   nghttp2_session* session_ = nullptr;
   std::string unsent_;
   std::map<std::int32_t, std::pair<std::string, bool>> out_;
-  std::map<std::int32_t, Heard> heard_;
+  std::map<std::int32_t, ReceivedResponse> received_;
 };
 
 }  // namespace orrery::net::testing

@@ -31,9 +31,9 @@ class JsonClient {
   JsonClient& operator=(const JsonClient&) = delete;
   ~JsonClient() { ::close(socket_); }
 
-  void say(const std::string& words) {
-    EXPECT_EQ(::send(socket_, words.data(), words.size(), MSG_NOSIGNAL),
-              static_cast<ssize_t>(words.size()));
+  void say(const std::string& data) {
+    EXPECT_EQ(::send(socket_, data.data(), data.size(), MSG_NOSIGNAL),
+              static_cast<ssize_t>(data.size()));
     wait();
   }
 
@@ -50,19 +50,19 @@ class JsonClient {
   }
 
   // All that has been answered so far.
-  const std::string& heard() {
+  const std::string& received() {
     fixture_.server().poll(Nanos(0));
     std::array<char, 65'536> bytes{};
     for (;;) {
       const ssize_t size = ::recv(socket_, bytes.data(), bytes.size(), MSG_DONTWAIT);
       is_over = size == 0;
-      if (size <= 0) return heard_;
-      heard_.append(bytes.data(), static_cast<std::size_t>(size));
+      if (size <= 0) return received_;
+      received_.append(bytes.data(), static_cast<std::size_t>(size));
     }
   }
 
   std::string body() {
-    const std::string& all = heard();
+    const std::string& all = received();
     const std::size_t end = all.find("\r\n\r\n");
     return end == std::string::npos ? "" : all.substr(end + 4);
   }
@@ -72,7 +72,7 @@ class JsonClient {
  private:
   ServerFixture& fixture_;
   int socket_ = -1;
-  std::string heard_;
+  std::string received_;
 };
 
 TEST(Protocol, IsDetectedFromTheFirstBytes) {
@@ -85,12 +85,12 @@ TEST(Protocol, IsDetectedFromTheFirstBytes) {
 }
 
 TEST(JsonValues, AStreamIsSplitAtMatchingBracesIgnoringBracesInStrings) {
-  const std::string words = R"( {"a":"}","b":[{"c":"\""}]} {"next")";
-  for (const std::size_t size : {words.size(), std::size_t{1}}) {
+  const std::string data = R"( {"a":"}","b":[{"c":"\""}]} {"next")";
+  for (const std::size_t size : {data.size(), std::size_t{1}}) {
     JsonValues values;
     std::vector<std::string> found;
-    for (std::size_t at = 0; at < words.size(); at += size) {
-      values.add(std::string_view(words).substr(at, size));
+    for (std::size_t at = 0; at < data.size(); at += size) {
+      values.add(std::string_view(data).substr(at, size));
       const auto value = values.next();
       ASSERT_TRUE(value);
       if (*value) found.emplace_back(**value);
@@ -130,18 +130,18 @@ TEST(Json, AJsonPutIsDecodedIntoAnRpcAndItsResponseIsEncodedAsJson) {
   client.post("/v3/kv/put", R"({"key":"Zm9v","value":"YmFy","lease":"7","nobody knows":1})",
               "Authorization: a.token\r\n");
 
-  const auto asked = fixture.events<RpcRequest>();
-  ASSERT_EQ(asked.size(), 1U);
-  const auto& put = get<rpc::PutRequest>(asked[0].request);
+  const auto requests = fixture.events<RpcRequest>();
+  ASSERT_EQ(requests.size(), 1U);
+  const auto& put = get<rpc::PutRequest>(requests[0].request);
   EXPECT_EQ(put.key.view(), "foo");
   EXPECT_EQ(put.value.view(), "bar");
   EXPECT_EQ(put.lease, LeaseId(7));
-  EXPECT_EQ(asked[0].caller.token, "a.token");
+  EXPECT_EQ(requests[0].caller.token, "a.token");
 
   rpc::PutResponse response;
   response.header.revision = 5;
-  fixture.answer(asked[0].ticket, rpc::encode_response(rpc::Response(response)));
-  EXPECT_TRUE(client.heard().starts_with("HTTP/1.1 200 OK\r\n")) << client.heard();
+  fixture.answer(requests[0].call_id, rpc::encode_response(rpc::Response(response)));
+  EXPECT_TRUE(client.received().starts_with("HTTP/1.1 200 OK\r\n")) << client.received();
   EXPECT_EQ(client.body(), R"({"header":{"revision":"5"}})");
   EXPECT_TRUE(client.is_over);
 }
@@ -150,16 +150,16 @@ TEST(Json, AnErrorHasItsHttpStatusAndMessage) {
   ServerFixture fixture({.version = server::Version::V3_4});
   JsonClient client(fixture);
   client.post("/v3/kv/range", "");
-  const auto asked = fixture.events<RpcRequest>();
-  ASSERT_EQ(asked.size(), 1U) << "an empty body is an empty message";
+  const auto requests = fixture.events<RpcRequest>();
+  ASSERT_EQ(requests.size(), 1U) << "an empty body is an empty message";
 
-  fixture.server().deliver({.ticket = asked[0].ticket,
+  fixture.server().deliver({.call_id = requests[0].call_id,
                             .message = {},
                             .error = fail(Errc::EmptyKey).value(),
                             .is_last = true});
   fixture.server().flush();
 
-  EXPECT_TRUE(client.heard().starts_with("HTTP/1.1 400 Bad Request\r\n")) << client.heard();
+  EXPECT_TRUE(client.received().starts_with("HTTP/1.1 400 Bad Request\r\n")) << client.received();
   EXPECT_EQ(client.body(), R"({"error":"etcdserver: key is not provided",)"
                            R"("message":"etcdserver: key is not provided","code":3})");
 }
@@ -172,12 +172,12 @@ TEST(Json, AWatchIsAStreamOfResults) {
       "12\r\n{\"create_request\":\r\n");
   EXPECT_TRUE(fixture.incoming.empty());
   client.say("10\r\n{\"key\":\"Zm9v\"}}{\r\n");
-  const auto asked = fixture.events<RpcWatchRequest>();
-  ASSERT_EQ(asked.size(), 1U);
+  const auto requests = fixture.events<RpcWatchRequest>();
+  ASSERT_EQ(requests.size(), 1U);
 
   rpc::WatchResponse response;
   response.created = true;
-  fixture.answer(asked[0].ticket, rpc::encode(response), false);
+  fixture.answer(requests[0].call_id, rpc::encode(response), false);
 
   EXPECT_TRUE(client.body().ends_with("{\"result\":{\"header\":{},\"created\":true}}\n\r\n"))
       << client.body();
@@ -189,10 +189,10 @@ TEST(Json, AStreamIsReadNoFasterThanItIsAnswered) {
   JsonClient client(fixture);
   client.say("POST /v3/lease/keepalive HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
   client.say("10\r\n{\"ID\":1}{\"ID\":2}\r\n0\r\n\r\n");
-  for (const std::size_t asked : {1U, 2U}) {
+  for (const std::size_t expected_count : {1U, 2U}) {
     const auto requests = fixture.events<RpcRequest>();
-    ASSERT_EQ(requests.size(), asked);
-    fixture.answer(requests.back().ticket, rpc::encode_response({rpc::LeaseKeepAliveResponse()}));
+    ASSERT_EQ(requests.size(), expected_count);
+    fixture.answer(requests.back().call_id, rpc::encode_response({rpc::LeaseKeepAliveResponse()}));
     client.wait();
   }
   EXPECT_TRUE(client.body().ends_with("\r\n0\r\n\r\n")) << client.body();
@@ -208,8 +208,8 @@ TEST(Json, InvalidInputEndsAStreamAfterItsPendingResponses) {
     client.say("8\r\n{\"ID\":1}\r\n" + rest);
     const auto requests = fixture.events<RpcRequest>();
     ASSERT_EQ(requests.size(), 1U);
-    EXPECT_EQ(client.heard(), "");
-    fixture.answer(requests[0].ticket, rpc::encode_response({rpc::LeaseKeepAliveResponse()}));
+    EXPECT_EQ(client.received(), "");
+    fixture.answer(requests[0].call_id, rpc::encode_response({rpc::LeaseKeepAliveResponse()}));
     client.wait();
     EXPECT_TRUE(client.body().ends_with("}}\n\r\n0\r\n\r\n")) << client.body();
     EXPECT_TRUE(client.is_over);
@@ -221,10 +221,10 @@ TEST(Json, InvalidUtf8InANameIsDropped) {
   ServerFixture fixture;
   JsonClient client(fixture);
   client.post("/v3/auth/role/list", "{}");
-  const auto asked = fixture.events<RpcRequest>();
-  ASSERT_EQ(asked.size(), 1U);
+  const auto requests = fixture.events<RpcRequest>();
+  ASSERT_EQ(requests.size(), 1U);
   fixture.answer(
-      asked[0].ticket,
+      requests[0].call_id,
       rpc::encode_response({rpc::AuthRoleListResponse{.header = {}, .roles = {"a\xff"}}}));
   EXPECT_EQ(client.body(), "{\"header\":{},\"roles\":[\"a\"]}");
 }
@@ -265,8 +265,8 @@ TEST(Json, AMalformedRequestIsRefused) {
     ServerFixture fixture;
     JsonClient client(fixture);
     client.post(one.path, one.body);
-    EXPECT_TRUE(client.heard().starts_with(std::string("HTTP/1.1 ") + one.status))
-        << one.path << " " << one.body << ": " << client.heard();
+    EXPECT_TRUE(client.received().starts_with(std::string("HTTP/1.1 ") + one.status))
+        << one.path << " " << one.body << ": " << client.received();
     EXPECT_TRUE(client.is_over) << one.path;
     EXPECT_TRUE(fixture.incoming.empty()) << one.path << " " << one.body;
   }
@@ -280,7 +280,7 @@ TEST(Json, Release34AnswersAMalformedWatchRequestWithStatus500) {
 
   client.post("/v3/watch", R"({"create_re)");
 
-  EXPECT_TRUE(client.heard().starts_with("HTTP/1.1 500")) << client.heard();
+  EXPECT_TRUE(client.received().starts_with("HTTP/1.1 500")) << client.received();
 }
 
 TEST(Json, ABodyWithoutAProperLengthIsRefused) {
@@ -292,7 +292,7 @@ TEST(Json, ABodyWithoutAProperLengthIsRefused) {
     ServerFixture fixture;
     JsonClient client(fixture);
     client.say(std::string(kHead) + rest);
-    EXPECT_TRUE(client.heard().starts_with("HTTP/1.1 400")) << rest << ": " << client.heard();
+    EXPECT_TRUE(client.received().starts_with("HTTP/1.1 400")) << rest << ": " << client.received();
     EXPECT_TRUE(fixture.incoming.empty()) << rest;
   }
 }
@@ -301,10 +301,10 @@ TEST(Json, OversizedBodiesAndHeadersAreRefused) {
   ServerFixture fixture({.max_request_bytes = 1'000});
   JsonClient loud(fixture);
   loud.say("POST /v3/kv/put HTTP/1.1\r\nContent-Length: 1000000\r\n\r\n");
-  EXPECT_TRUE(loud.heard().starts_with("HTTP/1.1 413")) << loud.heard();
+  EXPECT_TRUE(loud.received().starts_with("HTTP/1.1 413")) << loud.received();
   JsonClient endless(fixture);
   endless.say("POST /v3/kv/put HTTP/1.1\r\nX: " + std::string(70'000, 'x'));
-  EXPECT_TRUE(endless.heard().starts_with("HTTP/1.1 431")) << endless.heard();
+  EXPECT_TRUE(endless.received().starts_with("HTTP/1.1 431")) << endless.received();
 }
 
 }  // namespace

@@ -46,7 +46,7 @@ void make_keys(const std::string& folder) {
             "openssl ecparam -genkey -name secp384r1 -out ec384-1.pem && "
             "openssl ecparam -genkey -name secp521r1 -noout -out ec512-1.pem && "
             "openssl rsa -aes128 -passout pass:x -in rsa1.pem -out locked.pem");
-  EXPECT_EQ(made.status, 0) << made.words;
+  EXPECT_EQ(made.status, 0) << made.output;
 }
 
 class SignedTokens : public testing::WithEtcdctl {
@@ -69,8 +69,8 @@ class SignedTokens : public testing::WithEtcdctl {
 
   static void enable(const std::string& endpoints) {
     for (const char* line : {"user add root:pw", "user grant-role root root", "auth enable"}) {
-      const Output ran = ctl(endpoints, line);
-      EXPECT_EQ(ran.status, 0) << line << ": " << ran.words;
+      const Output result = ctl(endpoints, line);
+      EXPECT_EQ(result.status, 0) << line << ": " << result.output;
     }
   }
 
@@ -83,7 +83,7 @@ class SignedTokens : public testing::WithEtcdctl {
 
   static std::string token_of(const std::string& endpoints) {
     const auto reply = login(endpoints);
-    EXPECT_EQ(reply.code, 0) << reply.words;
+    EXPECT_EQ(reply.code, 0) << reply.message;
     const auto response = rpc::decode<rpc::AuthenticateResponse>(reply.bytes);
     return response ? response->token : "";
   }
@@ -103,8 +103,8 @@ class SignedTokens : public testing::WithEtcdctl {
   }
 
   static void expect_refused(const GrpcClient::Reply& reply) {
-    EXPECT_EQ(reply.code, kUnauthenticated) << reply.words;
-    EXPECT_EQ(reply.words, kRefusal);
+    EXPECT_EQ(reply.code, kUnauthenticated) << reply.message;
+    EXPECT_EQ(reply.message, kRefusal);
   }
 
   TempDirectory folder_;
@@ -125,8 +125,8 @@ TEST_F(SignedTokens, EtcdctlLogsInWithEveryJwtSigningMethod) {
     const Serving serving("--as v3.4.23 --listen-client-port 0 " + flag(row.method, row.key));
     enable(serving.endpoints());
 
-    EXPECT_EQ(ctl(serving, "--user root:pw put a 1").words, "OK\n");
-    EXPECT_EQ(ctl(serving, "--user root:pw get a").words, "a\n1\n");
+    EXPECT_EQ(ctl(serving, "--user root:pw put a 1").output, "OK\n");
+    EXPECT_EQ(ctl(serving, "--user root:pw get a").output, "a\n1\n");
     EXPECT_NE(ctl(serving, "--user root:no get a").status, 0);
     const auto jwt = auth::parse_jwt(token_of(serving.endpoints()));
     ASSERT_TRUE(jwt);
@@ -208,8 +208,8 @@ TEST_F(SignedTokens, ATokenIsInvalidatedByANewAuthRevision) {
 
   const auto late = get(serving.endpoints(), token);
 
-  EXPECT_EQ(late.code, grpc_code(Errc::AuthOldRevision)) << late.words;
-  EXPECT_EQ(late.words, wire_text(Errc::AuthOldRevision));
+  EXPECT_EQ(late.code, grpc_code(Errc::AuthOldRevision)) << late.message;
+  EXPECT_EQ(late.message, wire_text(Errc::AuthOldRevision));
 }
 
 TEST_F(SignedTokens, ATokenSurvivesARestartButNotAKeyChangeAndAPublicKeyOnlyVerifies) {
@@ -219,7 +219,7 @@ TEST_F(SignedTokens, ATokenSurvivesARestartButNotAKeyChangeAndAPublicKeyOnlyVeri
   {
     Serving serving(arguments + flag("RS256", "rsa1.pem"));
     enable(serving.endpoints());
-    EXPECT_EQ(ctl(serving, "--user root:pw put a 1").words, "OK\n");
+    EXPECT_EQ(ctl(serving, "--user root:pw put a 1").output, "OK\n");
     token = token_of(serving.endpoints());
     (void)serving.end(SIGKILL);
   }
@@ -239,7 +239,7 @@ TEST_F(SignedTokens, ATokenSurvivesARestartButNotAKeyChangeAndAPublicKeyOnlyVeri
   EXPECT_EQ(get(verifier.endpoints(), token).code, 0);
   const auto refused = login(verifier.endpoints());
   EXPECT_EQ(refused.code, 2);
-  EXPECT_EQ(refused.words, "auth: token signing attempted with verify-only key");
+  EXPECT_EQ(refused.message, "auth: token signing attempted with verify-only key");
 }
 
 TEST_F(SignedTokens, ASavedRunContainsNoKeyOrTokenAndReplaysWithoutThem) {
@@ -250,7 +250,7 @@ TEST_F(SignedTokens, ASavedRunContainsNoKeyOrTokenAndReplaysWithoutThem) {
                         flag("PS256", "rsa1.pem", ",pub-key=" + file("rsa1.pub")),
                     record);
     enable(serving.endpoints());
-    EXPECT_EQ(ctl(serving, "--user root:pw put a 1").words, "OK\n");
+    EXPECT_EQ(ctl(serving, "--user root:pw put a 1").output, "OK\n");
     const std::string first = serving.endpoints().substr(0, serving.endpoints().find(','));
     token = token_of(first);
     EXPECT_EQ(get(first, token).code, 0);
@@ -269,7 +269,7 @@ TEST_F(SignedTokens, ASavedRunContainsNoKeyOrTokenAndReplaysWithoutThem) {
     EXPECT_EQ(saved->find(word), std::string::npos) << word;
   }
   const Output replayed = shell(std::string("'") + ORRERY_PROGRAM + "' replay '" + record + "'");
-  EXPECT_EQ(replayed.status, 0) << replayed.words;
+  EXPECT_EQ(replayed.status, 0) << replayed.output;
 }
 
 TEST_F(SignedTokens, OrreryAndUpstreamEtcdAcceptEachOthersTokens) {
@@ -298,7 +298,7 @@ TEST_F(SignedTokens, OrreryAndUpstreamEtcdAcceptEachOthersTokens) {
 TEST_F(SignedTokens, AnInvalidFlagIsRefusedWithItsNameAndFile) {
   struct Row {
     std::string flag;
-    std::string said;
+    std::string expected_error;
   };
   const std::string rsa = "priv-key=" + file("rsa1.pem");
   const std::array rows{
@@ -324,11 +324,11 @@ TEST_F(SignedTokens, AnInvalidFlagIsRefusedWithItsNameAndFile) {
     SCOPED_TRACE(row.flag);
     for (const auto& [command, status] :
          {std::pair("serve --listen-client-port 0", 2), std::pair("etcd", 1)}) {
-      const Output ran = shell("cd '" + folder_.path() + "' && '" + ORRERY_PROGRAM + "' " +
-                               command + " --auth-token '" + row.flag + "'");
-      EXPECT_EQ(ran.status, status) << ran.words;
-      EXPECT_NE(ran.words.find("--auth-token " + row.flag), std::string::npos) << ran.words;
-      EXPECT_NE(ran.words.find(row.said), std::string::npos) << ran.words;
+      const Output result = shell("cd '" + folder_.path() + "' && '" + ORRERY_PROGRAM + "' " +
+                                  command + " --auth-token '" + row.flag + "'");
+      EXPECT_EQ(result.status, status) << result.output;
+      EXPECT_NE(result.output.find("--auth-token " + row.flag), std::string::npos) << result.output;
+      EXPECT_NE(result.output.find(row.expected_error), std::string::npos) << result.output;
     }
   }
 }
@@ -371,8 +371,8 @@ TEST_F(SignedTokens, ATokenSignedByAnotherProgramWithTheSharedKeyIsAccepted) {
       "\", \"rb\").read()\n"
       "print((body + b\".\" + b(hmac.digest(key, body, \"sha256\"))).decode(), end=\"\")'");
 
-  EXPECT_EQ(signing.status, 0) << signing.words;
-  EXPECT_EQ(get(serving.endpoints(), signing.words).code, 0);
+  EXPECT_EQ(signing.status, 0) << signing.output;
+  EXPECT_EQ(get(serving.endpoints(), signing.output).code, 0);
 }
 
 }  // namespace

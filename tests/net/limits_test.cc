@@ -50,12 +50,12 @@ TEST(GrpcFlags, ZeroSelectsGrpcsDefault) {
 
 TEST(GrpcFlags, AnInvalidDurationIsRefusedByBothCommands) {
   for (const char* command : {"serve", "etcd"}) {
-    const Output ran = testing::shell(std::string("'") + ORRERY_PROGRAM + "' " + command +
-                                      " --grpc-keepalive-min-time soon");
-    EXPECT_EQ(ran.status, 2) << command;
-    EXPECT_NE(ran.words.find("invalid value \"soon\" for flag -grpc-keepalive-min-time"),
+    const Output result = testing::shell(std::string("'") + ORRERY_PROGRAM + "' " + command +
+                                         " --grpc-keepalive-min-time soon");
+    EXPECT_EQ(result.status, 2) << command;
+    EXPECT_NE(result.output.find("invalid value \"soon\" for flag -grpc-keepalive-min-time"),
               std::string::npos)
-        << ran.words;
+        << result.output;
   }
 }
 

@@ -12,8 +12,8 @@ namespace {
 
 using testing::Callers;
 
-rpc::Response response_of(const client::ExternalClientResponse& told) {
-  return get<rpc::Response>(told.what);
+rpc::Response response_of(const client::ExternalClientResponse& response) {
+  return get<rpc::Response>(response.what);
 }
 
 rpc::PutRequest empty_put(std::string_view key) {
@@ -27,7 +27,7 @@ TEST(LiveWorld, APutIsAnsweredWithinAMicrosecondOfSimulatedTime) {
   ASSERT_TRUE(callers.settled());
   const Nanos before = callers.world().now();
 
-  const Ticket put = callers.put("hello", "world", 2);
+  const CallId put = callers.put("hello", "world", 2);
 
   const client::ExternalClientResponse* answer = callers.answer_to(put);
   ASSERT_NE(answer, nullptr);
@@ -41,7 +41,7 @@ TEST(LiveWorld, APutIsAnsweredWithinAMicrosecondOfSimulatedTime) {
 TEST(LiveWorld, ErrorsCarryTheirCode) {
   Callers callers;
 
-  const Ticket put = callers.put("", "world");
+  const CallId put = callers.put("", "world");
 
   ASSERT_NE(callers.answer_to(put), nullptr);
   EXPECT_EQ(callers.answer_to(put)->error, Error(fail(Errc::EmptyKey).value()));
@@ -49,17 +49,17 @@ TEST(LiveWorld, ErrorsCarryTheirCode) {
 
 TEST(LiveWorld, AWatchReceivesEveryWriteToItsKeyThroughAnyMember) {
   Callers callers(3);
-  const Ticket watch = callers.watch("a");
+  const CallId watch = callers.watch("a");
 
   callers.put("a", "1", 2);
   callers.put("b", "2");
   callers.put("a", "3", 3);
 
-  const auto told = callers.told_to(watch);
-  ASSERT_EQ(told.size(), 3U);
-  EXPECT_TRUE(get<rpc::WatchResponse>(told[0].what).created);
+  const auto responses = callers.responses_to(watch);
+  ASSERT_EQ(responses.size(), 3U);
+  EXPECT_TRUE(get<rpc::WatchResponse>(responses[0].what).created);
   EXPECT_EQ(callers.events_for(watch), 2U);
-  EXPECT_FALSE(told[2].is_last);
+  EXPECT_FALSE(responses[2].is_last);
 }
 
 // units: bytes. More than a stream's window and the write quota behind it, beside 128 slots of the event channel.
@@ -67,7 +67,7 @@ constexpr std::size_t kLarge = 8'192;
 
 TEST(LiveWorld, AClientThatStopsReadingBecomesAVictimAndLaterGetsAllEvents) {
   Callers callers;
-  const Ticket watch = callers.watch("a");
+  const CallId watch = callers.watch("a");
 
   for (int i = 0; i < 200; ++i) callers.put("a", std::string(kLarge, 'x'));
   EXPECT_TRUE(callers.world().member(1).running().watches.has_victims());
@@ -76,10 +76,10 @@ TEST(LiveWorld, AClientThatStopsReadingBecomesAVictimAndLaterGetsAllEvents) {
   // It reads again: credit for what has come, as it comes.
   std::size_t read = 0;
   for (int i = 0; i < 100 && callers.events_for(watch) < 200; ++i) {
-    const auto told = callers.told_to(watch);
+    const auto responses = callers.responses_to(watch);
     std::uint64_t bytes = 0;
-    for (; read < told.size(); ++read) bytes += told[read].bytes;
-    callers.bring(RpcBytesRead{.ticket = watch, .bytes = bytes});
+    for (; read < responses.size(); ++read) bytes += responses[read].bytes;
+    callers.bring(RpcBytesRead{.call_id = watch, .bytes = bytes});
     callers.pass(millis(20));
   }
   EXPECT_EQ(callers.events_for(watch), 200U);
@@ -87,26 +87,26 @@ TEST(LiveWorld, AClientThatStopsReadingBecomesAVictimAndLaterGetsAllEvents) {
 
 TEST(LiveWorld, AClosedStreamLeavesNoWatcherBehind) {
   Callers callers;
-  const Ticket watch = callers.watch("a");
+  const CallId watch = callers.watch("a");
   ASSERT_EQ(callers.world().member(1).running().watches.watchers().size(), 1U);
 
-  callers.bring(RpcCancelled{.ticket = watch});
+  callers.bring(RpcCancelled{.call_id = watch});
 
-  const server::VolatileState& run = callers.world().member(1).running();
-  EXPECT_EQ(run.watches.watchers().size(), 0U);
-  EXPECT_TRUE(run.streams.empty());
-  EXPECT_TRUE(run.connections.empty());
+  const server::VolatileState& memory = callers.world().member(1).running();
+  EXPECT_EQ(memory.watches.watchers().size(), 0U);
+  EXPECT_TRUE(memory.streams.empty());
+  EXPECT_TRUE(memory.connections.empty());
   EXPECT_EQ(callers.live().open_calls(), 0U);
   EXPECT_TRUE(sim::event_queue_violations(callers.world()).empty());
 }
 
 TEST(LiveWorld, AClosedStreamWithVictimsLeavesNothingBehind) {
   Callers callers;
-  const Ticket watch = callers.watch("a");
+  const CallId watch = callers.watch("a");
   for (int i = 0; i < 200; ++i) callers.put("a", std::string(kLarge, 'x'));
   ASSERT_TRUE(callers.world().member(1).running().watches.has_victims());
 
-  callers.bring(RpcCancelled{.ticket = watch});
+  callers.bring(RpcCancelled{.call_id = watch});
   callers.pass(millis(50));
 
   EXPECT_TRUE(callers.world().member(1).running().streams.empty());
@@ -118,11 +118,11 @@ TEST(LiveWorld, TheServerDoesNotWaitForADisconnectedClient) {
   Callers callers(3);
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 1, .survivors = {}}));
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 2, .survivors = {}}));
-  const Ticket put = callers.put("a", "1", 3);
+  const CallId put = callers.put("a", "1", 3);
   ASSERT_EQ(callers.answer_to(put), nullptr);
   ASSERT_EQ(callers.world().member(3).running().handlers.size(), 1U);
 
-  callers.bring(RpcCancelled{.ticket = put});
+  callers.bring(RpcCancelled{.call_id = put});
 
   EXPECT_TRUE(callers.world().member(3).running().handlers.empty());
   EXPECT_EQ(callers.live().open_calls(), 0U);
@@ -130,11 +130,11 @@ TEST(LiveWorld, TheServerDoesNotWaitForADisconnectedClient) {
 
 TEST(LiveWorld, CallsAndWatchesOnACrashedMemberFailWithAStoppedError) {
   Callers callers;
-  const Ticket watch = callers.watch("a");
+  const CallId watch = callers.watch("a");
 
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 1, .survivors = {}}));
   callers.pass(millis(1));
-  const Ticket put = callers.put("a", "1");
+  const CallId put = callers.put("a", "1");
 
   ASSERT_NE(callers.answer_to(watch), nullptr);
   EXPECT_EQ(callers.answer_to(watch)->error, Error(fail(Errc::Stopped).value()));
@@ -148,7 +148,7 @@ TEST(LiveWorld, ARequestThatRequiresALeaderIsRefusedWithoutOne) {
   ASSERT_TRUE(callers.live().act(sim::Crash{.member = 2, .survivors = {}}));
   callers.pass(seconds(5));
 
-  callers.bring(RpcRequest{.ticket = 9'000'000,
+  callers.bring(RpcRequest{.call_id = 9'000'000,
                            .caller = {.member = 3, .peer = "x", .needs_leader = true},
                            .request = empty_put("a")});
 
@@ -165,7 +165,7 @@ TEST(LiveWorld, DisconnectedClientsAreRemoved) {
 
   EXPECT_EQ(callers.world().clients().size(), 1U);
   EXPECT_TRUE(
-      (*callers.world().clients().find(kFirstExternalClientNo + 299))->external_clients().empty());
+      (*callers.world().clients().find(kFirstExternalClientId + 299))->external_clients().empty());
   EXPECT_EQ(callers.world().network().channels().size(), 2U);
 }
 
@@ -195,11 +195,11 @@ TEST(LiveWorld, AConnectionKeepsItsClientIdAndIdsAreNotReused) {
 
 TEST(LiveWorld, AClientIsRemovedOnlyAfterItsLastMessageArrives) {
   Callers callers;
-  const Ticket watch = callers.watch("a");
+  const CallId watch = callers.watch("a");
   const sim::ChannelId link{server::client_address(101), server::member_address(1),
                             server::Channel::Calls};
   ASSERT_TRUE(callers.live().act(sim::Hold{link}));
-  callers.bring(RpcCancelled{.ticket = watch});
+  callers.bring(RpcCancelled{.call_id = watch});
   callers.connect("second");
   callers.put("a", "1");
   EXPECT_EQ(clients_in(callers.world()), (std::vector<std::uint32_t>{101, 102}));
@@ -217,7 +217,7 @@ TEST(LiveWorld, AClientIsRemovedOnlyAfterItsLastMessageArrives) {
 
 TEST(LiveWorld, LeasesExpireByTheHostClock) {
   Callers callers;
-  const Ticket grant =
+  const CallId grant =
       callers.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = 5, .id = LeaseId(7)}));
   ASSERT_NE(callers.answer_to(grant), nullptr);
   rpc::PutRequest put;
@@ -234,12 +234,12 @@ TEST(LiveWorld, LeasesExpireByTheHostClock) {
 
 TEST(LiveWorld, ASavedSessionReplaysToTheSameState) {
   Callers callers(3);
-  const Ticket watch = callers.watch("a");
+  const CallId watch = callers.watch("a");
   for (int i = 0; i < 50; ++i) {
     callers.put("a", std::to_string(i), static_cast<std::uint32_t>(i % 3 + 1));
     callers.pass(millis(37));
   }
-  callers.bring(RpcCancelled{.ticket = watch});
+  callers.bring(RpcCancelled{.call_id = watch});
   callers.ask(rpc::MaintenanceRequest(rpc::SnapshotRequest{}));
   callers.pass(seconds(3));
 
@@ -264,17 +264,18 @@ TEST(LiveWorld, InV35OnlyTheRightPasswordLogsInAndItIsNotRecordedInPlaintext) {
   callers.ask(rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{"root", "root"}));
   callers.ask(rpc::AuthRequest(rpc::AuthEnableRequest{}));
 
-  const Ticket right =
+  const CallId right =
       callers.ask(rpc::AuthRequest(rpc::AuthenticateRequest{"root", "a-secret-word"}));
-  const Ticket wrong = callers.ask(rpc::AuthRequest(rpc::AuthenticateRequest{"root", "another"}));
+  const CallId bad_login =
+      callers.ask(rpc::AuthRequest(rpc::AuthenticateRequest{"root", "another"}));
   const auto& row = *callers.world().member(1).running().auth.users().find("root");
-  const Ticket stolen = callers.ask(
+  const CallId stolen = callers.ask(
       rpc::AuthRequest(rpc::AuthenticateRequest{"root", std::string(row.password.view())}));
 
   ASSERT_NE(callers.answer_to(right), nullptr);
   EXPECT_FALSE(callers.answer_to(right)->error);
-  ASSERT_NE(callers.answer_to(wrong), nullptr);
-  EXPECT_EQ(callers.answer_to(wrong)->error, Error(fail(Errc::AuthFailed).value()));
+  ASSERT_NE(callers.answer_to(bad_login), nullptr);
+  EXPECT_EQ(callers.answer_to(bad_login)->error, Error(fail(Errc::AuthFailed).value()));
   ASSERT_NE(callers.answer_to(stolen), nullptr);
   EXPECT_EQ(callers.answer_to(stolen)->error, Error(fail(Errc::AuthFailed).value()));
   const auto run = callers.live().saved();
@@ -294,42 +295,42 @@ TEST(LiveWorld, WithAuthEnabledAPutNeedsAValidToken) {
   callers.ask(rpc::AuthRequest(rpc::AuthRoleAddRequest{"root"}));
   callers.ask(rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{"root", "root"}));
   callers.ask(rpc::AuthRequest(rpc::AuthEnableRequest{}));
-  const Ticket login = callers.ask(rpc::AuthRequest(rpc::AuthenticateRequest{"root", "pw"}));
+  const CallId login = callers.ask(rpc::AuthRequest(rpc::AuthenticateRequest{"root", "pw"}));
   const rpc::Response answer = response_of(*callers.answer_to(login));
   const std::string token = get<rpc::AuthenticateResponse>(get<rpc::AuthResponse>(answer)).token;
 
-  const Ticket none = callers.put("a", "1");
-  const Ticket wrong = callers.ask(empty_put("a"), "abc.1");
-  const Ticket right = callers.ask(empty_put("a"), token);
+  const CallId none = callers.put("a", "1");
+  const CallId bad_login = callers.ask(empty_put("a"), "abc.1");
+  const CallId right = callers.ask(empty_put("a"), token);
 
   EXPECT_EQ(callers.answer_to(none)->error, Error(fail(Errc::UserEmpty).value()));
-  EXPECT_EQ(callers.answer_to(wrong)->error, Error(fail(Errc::InvalidAuthToken).value()));
+  EXPECT_EQ(callers.answer_to(bad_login)->error, Error(fail(Errc::InvalidAuthToken).value()));
   EXPECT_FALSE(callers.answer_to(right)->error);
 }
 
 // As Kubernetes' API server asks for it, so that it knows how new its copy is.
 TEST(LiveWorld, AnIdleWatchGetsProgressNotifications) {
   Callers callers(1, server::Version::V3_6);
-  const Ticket watch = new_ticket();
+  const CallId watch = new_call_id();
   rpc::WatchCreateRequest request;
   request.key = Blob("quiet");
   request.progress_notify = true;
   callers.watch(watch, request);
-  const Ticket other = callers.watch("quiet");
+  const CallId other = callers.watch("quiet");
   callers.put("loud", "1");
 
   callers.pass(seconds(std::int64_t{11} * 60));
 
-  const auto told = callers.told_to(watch);
-  ASSERT_EQ(told.size(), 2U);
-  const auto& progress = get<rpc::WatchResponse>(told.back().what);
+  const auto responses = callers.responses_to(watch);
+  ASSERT_EQ(responses.size(), 2U);
+  const auto& progress = get<rpc::WatchResponse>(responses.back().what);
   EXPECT_TRUE(progress.events.empty());
   EXPECT_EQ(progress.watch_id, 0);
   EXPECT_EQ(progress.header.revision, 2);
-  EXPECT_EQ(callers.told_to(other).size(), 1U) << "who did not ask for it hears nothing";
+  EXPECT_EQ(callers.responses_to(other).size(), 1U) << "who did not ask for it hears nothing";
 
   callers.pass(seconds(std::int64_t{11} * 60));
-  EXPECT_EQ(callers.told_to(watch).size(), 3U);
+  EXPECT_EQ(callers.responses_to(watch).size(), 3U);
 }
 
 TEST(LiveWorld, ARunWithProgressNotificationsReplays) {
@@ -340,12 +341,12 @@ TEST(LiveWorld, ARunWithProgressNotificationsReplays) {
   rpc::WatchCreateRequest request;
   request.key = Blob("a");
   request.progress_notify = true;
-  live.submit({RpcWatchRequest{.ticket = new_ticket(), .caller = {}, .request = request}},
+  live.submit({RpcWatchRequest{.call_id = new_call_id(), .caller = {}, .request = request}},
               live.world().now());
   const Nanos until = live.world().now() + seconds(5).value();
   while (!live.run_until(until)) {
   }
-  EXPECT_GE(live.take_told().size(), 4U);
+  EXPECT_GE(live.take_responses().size(), 4U);
 
   // Saving replays every action and compares the result.
   const auto saved = live.saved();
@@ -362,15 +363,16 @@ TEST(LiveWorld, ALearnerRejectsWatchesAndServesSnapshots) {
   callers.pass(seconds(10));
   ASSERT_EQ(callers.world().member_count(), 2U);
 
-  const Ticket watch = new_ticket();
-  callers.bring(RpcWatchRequest{
-      .ticket = watch, .caller = {.member = 2, .peer = "b"}, .request = rpc::WatchCreateRequest()});
-  const Ticket snapshot = callers.ask(rpc::MaintenanceRequest(rpc::SnapshotRequest()), {}, 2);
+  const CallId watch = new_call_id();
+  callers.bring(RpcWatchRequest{.call_id = watch,
+                                .caller = {.member = 2, .peer = "b"},
+                                .request = rpc::WatchCreateRequest()});
+  const CallId snapshot = callers.ask(rpc::MaintenanceRequest(rpc::SnapshotRequest()), {}, 2);
 
   ASSERT_NE(callers.answer_to(watch), nullptr);
   EXPECT_EQ(callers.answer_to(watch)->error->code, Errc::NotForLearner);
-  ASSERT_FALSE(callers.told_to(snapshot).empty());
-  EXPECT_FALSE(callers.told_to(snapshot).front().error);
+  ASSERT_FALSE(callers.responses_to(snapshot).empty());
+  EXPECT_FALSE(callers.responses_to(snapshot).front().error);
 }
 
 }  // namespace

@@ -31,12 +31,12 @@ std::map<std::string, std::string> types_of(const std::string& page) {
   std::map<std::string, std::string> out;
   std::istringstream lines(page);
   for (std::string line; std::getline(lines, line);) {
-    std::istringstream words(line);
+    std::istringstream tokens(line);
     std::string hash;
     std::string kind;
     std::string name;
     std::string type;
-    words >> hash >> kind >> name >> type;
+    tokens >> hash >> kind >> name >> type;
     if (hash == "#" && kind == "TYPE") out[name] = type;
   }
   return out;
@@ -63,8 +63,8 @@ TEST_F(Metrics, EachMetricHasEtcdsNameAndType) {
   call_some(serving.endpoints());
 
   const auto theirs =
-      types_of(page_of(text("127.0.0.1:{}", upstream.client_port()), "/metrics").words);
-  const auto ours = types_of(page_of(serving.endpoints(), "/metrics").words);
+      types_of(page_of(text("127.0.0.1:{}", upstream.client_port()), "/metrics").output);
+  const auto ours = types_of(page_of(serving.endpoints(), "/metrics").output);
 
   ASSERT_GT(theirs.size(), 50U);
   ASSERT_GT(ours.size(), 20U);
@@ -79,7 +79,7 @@ TEST_F(Metrics, CallsAreCountedByTheirCode) {
   const Serving serving("--as v3.4.23 --listen-client-port 0");
   call_some(serving.endpoints());
 
-  const std::string page = page_of(serving.endpoints(), "/metrics").words;
+  const std::string page = page_of(serving.endpoints(), "/metrics").output;
   EXPECT_NE(page.find("\nprocess_resident_memory_bytes "), std::string::npos) << page;
 
   const std::string kv = R"(grpc_service="etcdserverpb.KV",grpc_type="unary"})";
@@ -100,9 +100,9 @@ TEST_F(Metrics, PutsAndDeletesAreCountedByTheMembersThatApplyThem) {
   for (const char* command : {"put a 1", "put b 1", "put c 1", "del a", "del x y", "del nothing"}) {
     EXPECT_EQ(ctl(first, command).status, 0) << command;
   }
-  EXPECT_EQ(ctl(last, "get b --print-value-only").words, "1\n");
+  EXPECT_EQ(ctl(last, "get b --print-value-only").output, "1\n");
 
-  const std::string page = page_of(last, "/metrics").words;
+  const std::string page = page_of(last, "/metrics").output;
 
   for (const char* line : {"\netcd_mvcc_put_total 3\n", "\netcd_mvcc_delete_total 3\n",
                            "\netcd_debugging_mvcc_keys_total 2\n"}) {
@@ -120,7 +120,7 @@ TEST_F(Metrics, MeasuredMetricsHaveValuesAndTheOthersAreNaN) {
                 .status,
             0);
 
-  const std::string page = page_of(at, "/metrics").words;
+  const std::string page = page_of(at, "/metrics").output;
 
   for (const char* line :
        {"\netcd_debugging_lease_granted_total 1\n", "\netcd_debugging_lease_revoked_total 0\n",
@@ -138,7 +138,7 @@ class Prometheus : public Metrics {
     if (IsSkipped()) return;
     const Output fetched = shell(std::string("'") + ORRERY_SOURCE_DIR +
                                  "/tests/stock/fetch-prometheus' '" + kPrometheus + "'");
-    if (fetched.status != 0) GTEST_SKIP() << "no prometheus: " << fetched.words;
+    if (fetched.status != 0) GTEST_SKIP() << "no prometheus: " << fetched.output;
   }
 };
 
@@ -158,9 +158,9 @@ TEST_F(Prometheus, PromtoolAcceptsThePageAndOrrerysOwnNames) {
   const Output checked =
       shell("'" + kPrometheus + "/usr/bin/promtool' check metrics < '" + file + "'");
 
-  EXPECT_TRUE(checked.status == 0 || checked.status == 3) << checked.words;
-  EXPECT_EQ(checked.words.find("error while linting"), std::string::npos) << checked.words;
-  EXPECT_EQ(checked.words.find("orrery_"), std::string::npos) << checked.words;
+  EXPECT_TRUE(checked.status == 0 || checked.status == 3) << checked.output;
+  EXPECT_EQ(checked.output.find("error while linting"), std::string::npos) << checked.output;
+  EXPECT_EQ(checked.output.find("orrery_"), std::string::npos) << checked.output;
 }
 
 TEST_F(Prometheus, ARealPrometheusScrapesEveryMember) {
@@ -179,7 +179,7 @@ TEST_F(Prometheus, ARealPrometheusScrapesEveryMember) {
             0);
 
   // Asked until it has scraped all three, for at most half a minute; then it is ended.
-  const Output ran = shell(
+  const Output result = shell(
       "cd '" + folder.path() + "'; '" + kPrometheus +
       "/usr/bin/prometheus' --config.file=prometheus.yml --storage.tsdb.path=data "
       "--web.listen-address=127.0.0.1:" +
@@ -193,7 +193,7 @@ TEST_F(Prometheus, ARealPrometheusScrapesEveryMember) {
       "print('up:', ' '.join(sorted(x['value'][1] for x in r)))\" 2>/dev/null && break; done; "
       "kill $pid; wait $pid; grep -i 'parse' log; true");
 
-  EXPECT_NE(ran.words.find("up: 1 1 1"), std::string::npos) << ran.words;
+  EXPECT_NE(result.output.find("up: 1 1 1"), std::string::npos) << result.output;
 }
 
 }  // namespace

@@ -38,9 +38,9 @@ class OperatorInterfaces : public testing::ProcessCluster {
   }
   // Until the answer has these words, for at most 20 seconds.
   static std::string awaited(const std::string& endpoint, const std::string& request,
-                             const std::string& words) {
+                             const std::string& expected) {
     std::string out;
-    for (int i = 0; i < 100 && out.find(words) == std::string::npos; ++i) {
+    for (int i = 0; i < 100 && out.find(expected) == std::string::npos; ++i) {
       out = answer(endpoint, request);
       std::this_thread::sleep_for(std::chrono::milliseconds(200));
     }
@@ -50,18 +50,18 @@ class OperatorInterfaces : public testing::ProcessCluster {
   static std::string called(const std::string& endpoint, std::string_view method,
                             BytesView request = {}) {
     GrpcClient client(endpoint);
-    return method.ends_with("Stream") ? client.ask_stream(method, request, seconds(5)).words
-                                      : client.ask(method, request, seconds(5)).words;
+    return method.ends_with("Stream") ? client.ask_stream(method, request, seconds(5)).message
+                                      : client.ask(method, request, seconds(5)).message;
   }
 };
 
 TEST_F(OperatorInterfaces, ALearnerIsHealthyButNotReadyRefusesRpcsAndAppearsInPeerMetrics) {
   start_with_flags(0, 1, "--as v3.7.0");
-  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
+  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->output();
   const std::string learner = R"({"peerURLs":["http://)" + peers_[1] + R"("],"isLearner":true})";
   ASSERT_THAT(as_client("cluster/member/add", learner), HasSubstr(R"("isLearner":true)"));
   running_[1] = std::make_unique<Etcd>(folder_.path(), flags(1, 2, "existing") + " --as v3.7.0");
-  ASSERT_TRUE(running_[1]->says(kReady)) << running_[1]->words();
+  ASSERT_TRUE(running_[1]->says(kReady)) << running_[1]->output();
 
   EXPECT_EQ(answer(clients_[1], "GET /health"), R"(200 {"health":"true","reason":""})");
   EXPECT_EQ(answer(clients_[1], "GET /readyz/linearizable_read"), "200 ok\n");
@@ -103,7 +103,7 @@ TEST_F(OperatorInterfaces, PeerUrlsServeGrpcUntil35) {
   start_with_flags(0, 1, "--as v3.5.21");
   start_with_flags(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
-    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
+    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->output();
   }
 
   EXPECT_EQ(called(peers_[0], "/etcdserverpb.Maintenance/Status"), "");
@@ -112,7 +112,7 @@ TEST_F(OperatorInterfaces, PeerUrlsServeGrpcUntil35) {
 
 TEST_F(OperatorInterfaces, ThePeerHashKvEndpointReturnsAHashOrASpecificError) {
   start_with_flags(0, 1, "");
-  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
+  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->output();
   const auto hash = [&](const std::string& request, const std::string& body) {
     return answer(peers_[0], request + " /members/hashkv", "Connection: close\r\n", body);
   };
@@ -126,7 +126,7 @@ TEST_F(OperatorInterfaces, ThePeerHashKvEndpointReturnsAHashOrASpecificError) {
 
 TEST_F(OperatorInterfaces, V36RefusesToStartWithCustomKeysInTheV2Store) {
   start_with_flags(0, 1, "--as v3.5.21 --snapshot-count=2");
-  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
+  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->output();
   for (int i = 0; i < 8; ++i) (void)as_client("kv/put", R"({"key":"YQ==","value":"YQ=="})");
   (void)running_[0]->end(SIGTERM);
   std::string changed;
@@ -148,16 +148,16 @@ TEST_F(OperatorInterfaces, V36RefusesToStartWithCustomKeysInTheV2Store) {
   EXPECT_TRUE(
       running_[0]->says("detected disallowed custom content in v2store for stage "
                         "--v2-deprecation=write-only"))
-      << running_[0]->words();
+      << running_[0]->output();
   start_with_flags(0, 1, "--as v3.5.21");
-  EXPECT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
+  EXPECT_TRUE(running_[0]->says(kReady)) << running_[0]->output();
 }
 
 TEST_F(OperatorInterfaces, LivezAndReadyzExistSinceTheirPatch) {
   start_with_flags(0, 1, "--as v3.4.28");
   start_with_flags(1, 2, "--as v3.4.29 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
-    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
+    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->output();
   }
 
   EXPECT_EQ(answer(clients_[0], "GET /readyz"), "404 404 page not found\n");
@@ -167,7 +167,7 @@ TEST_F(OperatorInterfaces, LivezAndReadyzExistSinceTheirPatch) {
 
 TEST_F(OperatorInterfaces, ADowngradeIsAnsweredWithTheClustersVersion) {
   start_with_flags(0, 1, "--as v3.6.4");
-  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
+  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->output();
 
   EXPECT_THAT(as_client("maintenance/downgrade", R"({"action":"VALIDATE","version":"3.5"})"),
               HasSubstr(R"("version":"3.6")"));
@@ -177,7 +177,7 @@ TEST_F(OperatorInterfaces, Base64MayHaveLineBreaks) {
   start_with_flags(0, 1, "--as v3.4.23");
   start_with_flags(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
-    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
+    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->output();
     const auto put = [&](const std::string& key) {
       return answer(clients_[at], "POST /v3/kv/put", "Connection: close\r\n",
                     R"({"key":")" + key + R"(","value":"YQ=="})");
@@ -199,15 +199,15 @@ TEST(OperatorFlags, FlagsOfOtherReleasesAreAcceptedIfNoReleaseIsNamed) {
   };
   const std::string old = "--enable-v2 --proxy off --debug --experimental-max-learners=2";
 
-  EXPECT_EQ(run(old).status, 0) << run(old).words;
+  EXPECT_EQ(run(old).status, 0) << run(old).output;
   const Output strict = run("--as v3.6.4 " + old);
   EXPECT_EQ(strict.status, 2);
-  EXPECT_THAT(strict.words, HasSubstr("flag provided but not defined: -enable-v2"));
+  EXPECT_THAT(strict.output, HasSubstr("flag provided but not defined: -enable-v2"));
 
   const testing::TempDirectory folder;
   const Etcd etcd(folder.path(), testing::kAnyPort + old);
-  EXPECT_TRUE(etcd.says(kReady)) << etcd.words();
-  EXPECT_THAT(etcd.words(), HasSubstr(R"("flag":"--enable-v2","etcd-version":"3.6.)"));
+  EXPECT_TRUE(etcd.says(kReady)) << etcd.output();
+  EXPECT_THAT(etcd.output(), HasSubstr(R"("flag":"--enable-v2","etcd-version":"3.6.)"));
 }
 
 // The log is not there yet, so the terminal has the reason.
@@ -222,15 +222,15 @@ TEST(OperatorFlags, AnInvalidLogConfigurationIsReportedOnTheTerminal) {
 
   const Output plain = run("--as v3.4.23 --log-outputs " + file);
   EXPECT_EQ(plain.status, 1);
-  EXPECT_THAT(plain.words, HasSubstr("unknown log-output \"" + file + "\""));
+  EXPECT_THAT(plain.output, HasSubstr("unknown log-output \"" + file + "\""));
   const Output away = run("--log-outputs " + file + "/there");
   EXPECT_EQ(away.status, 1);
-  EXPECT_THAT(away.words, HasSubstr("no such file or directory"));
+  EXPECT_THAT(away.output, HasSubstr("no such file or directory"));
   const Output rotated =
       run("--enable-log-rotation --log-rotation-config-json rotation.json --log-outputs " + file);
   EXPECT_EQ(rotated.status, 1);
-  EXPECT_THAT(rotated.words, HasSubstr("improperly formatted log rotation config: invalid "
-                                       "character 'r' looking for beginning of value"));
+  EXPECT_THAT(rotated.output, HasSubstr("improperly formatted log rotation config: invalid "
+                                        "character 'r' looking for beginning of value"));
 }
 
 }  // namespace

@@ -24,10 +24,10 @@ TEST(Pages, HealthAndVersionResponsesMatchTheRelease) {
   const TempDirectory folder;
   const Etcd old(folder.path(), kAnyPort + "--data-dir a --as v3.4.23");
   const Etcd now(folder.path(), kAnyPort + "--data-dir b");
-  ASSERT_TRUE(old.says("serving insecure client requests on ")) << old.words();
-  const std::string words = old.words();
-  const std::size_t at = words.find("requests on ") + 12;
-  const std::string before = words.substr(at, words.find(',', at) - at);
+  ASSERT_TRUE(old.says("serving insecure client requests on ")) << old.output();
+  const std::string output = old.output();
+  const std::size_t at = output.find("requests on ") + 12;
+  const std::string before = output.substr(at, output.find(',', at) - at);
   const std::string after = now.endpoint();
 
   EXPECT_EQ(answer(before, "GET /health"), R"(200 {"health":"true"})");
@@ -54,12 +54,12 @@ TEST(Pages, AFullStoreIsUnhealthyUnlessTheAlarmIsExcluded) {
   const std::string at = etcd.endpoint();
   const std::string put = R"({"key":"YQ==","value":")" + std::string(16'000, 'A') + R"("})";
   // What was written counts when it is committed, a tenth of a second later: a fast machine puts many times until then.
-  std::string said;
-  for (int i = 0; i < 500 && said.find("space exceeded") == std::string::npos; ++i) {
-    said = answer(at, "POST /v3/kv/put", "", put);
+  std::string response;
+  for (int i = 0; i < 500 && response.find("space exceeded") == std::string::npos; ++i) {
+    response = answer(at, "POST /v3/kv/put", "", put);
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   }
-  ASSERT_NE(said.find("space exceeded"), std::string::npos) << said;
+  ASSERT_NE(response.find("space exceeded"), std::string::npos) << response;
 
   // The alarm is raised behind the answer, by an entry of its own.
   const std::string_view ill = "503 {\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}\n";
@@ -93,20 +93,20 @@ TEST(Pages, DebugVarsShowTheCommandLine) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--name 'a \"b\"'");
 
-  const std::string said = answer(etcd.endpoint(), "GET /debug/vars");
+  const std::string response = answer(etcd.endpoint(), "GET /debug/vars");
 
-  EXPECT_NE(said.find(R"("--name","a \"b\""])"), std::string::npos) << said;
+  EXPECT_NE(response.find(R"("--name","a \"b\""])"), std::string::npos) << response;
 }
 
 TEST(Pages, DebugVarsShowTheRaftStatus) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort);
 
-  const std::string said = answer(etcd.endpoint(), "GET /debug/vars");
+  const std::string response = answer(etcd.endpoint(), "GET /debug/vars");
 
-  EXPECT_NE(said.find(R"("raftState":"StateLeader")"), std::string::npos) << said;
-  EXPECT_NE(said.find(R"("state":"StateReplicate"}},"leadtransferee":"0"})"), std::string::npos)
-      << said;
+  EXPECT_NE(response.find(R"("raftState":"StateLeader")"), std::string::npos) << response;
+  EXPECT_NE(response.find(R"("state":"StateReplicate"}},"leadtransferee":"0"})"), std::string::npos)
+      << response;
 }
 
 TEST(Pages, TheGatewayAlsoServesV3betaAndReturns404WhenDisabled) {
@@ -123,12 +123,12 @@ TEST(Pages, TheGatewayAlsoServesV3betaAndReturns404WhenDisabled) {
 TEST(Pages, HttpCanHaveItsOwnListenUrls) {
   const TempDirectory folder;
   const Etcd etcd(folder.path(), kAnyPort + "--listen-client-http-urls http://127.0.0.1:0");
-  ASSERT_TRUE(etcd.says(R"("traffic":"grpc",)")) << etcd.words();
-  const std::string words = etcd.words();
+  ASSERT_TRUE(etcd.says(R"("traffic":"grpc",)")) << etcd.output();
+  const std::string output = etcd.output();
   const auto address_of = [&](const std::string& traffic) {
     const std::string before = R"("traffic":")" + traffic + R"(","address":")";
-    const std::size_t at = words.find(before) + before.size();
-    return words.substr(at, words.find('"', at) - at);
+    const std::size_t at = output.find(before) + before.size();
+    return output.substr(at, output.find('"', at) - at);
   };
 
   EXPECT_TRUE(answer(address_of("http"), "GET /version").starts_with("200 "));
@@ -151,18 +151,18 @@ TEST(Pages, AWatchWorksOverAWebSocket) {
   line.say(
       "GET /v3/watch HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
       "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n");
-  const std::string head = line.hear();
+  const std::string head = line.receive();
   ASSERT_TRUE(head.starts_with("HTTP/1.1 101 ")) << head;
   // RFC 6455 1.3 has this pair as its example.
   EXPECT_NE(head.find("Sec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo="), std::string::npos);
 
   line.say(frame(R"({"create_request":{"key":"YQ=="}})"));
-  std::string said = line.hear();
-  EXPECT_EQ(said.substr(0, 1), "\x81");
-  EXPECT_NE(said.find(R"("created":true)"), std::string::npos) << said;
+  std::string response = line.receive();
+  EXPECT_EQ(response.substr(0, 1), "\x81");
+  EXPECT_NE(response.find(R"("created":true)"), std::string::npos) << response;
   (void)answer(at, "POST /v3/kv/put", "", R"({"key":"YQ==","value":"Yg=="})");
-  said = line.hear();
-  EXPECT_NE(said.find(R"("value":"Yg==")"), std::string::npos) << said;
+  response = line.receive();
+  EXPECT_NE(response.find(R"("value":"Yg==")"), std::string::npos) << response;
 
   EXPECT_TRUE(answer(at, "GET /v3/watch").starts_with("501 "));
 }

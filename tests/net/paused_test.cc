@@ -34,7 +34,7 @@ class Paused : public testing::WithEtcdctl {
   }
 };
 
-constexpr int kMostSteps = 500;
+constexpr int kMaxSteps = 500;
 constexpr int kEndMillis = 20'000;  // units: milliseconds
 
 TEST_F(Paused, ACallWaitsUntilTheUserStepsItsMessages) {
@@ -51,7 +51,7 @@ TEST_F(Paused, ACallWaitsUntilTheUserStepsItsMessages) {
   const auto is_answered = [&] {
     return console.shown().find("receives its response, revision 2") != std::string::npos;
   };
-  while (steps < kMostSteps && !is_answered()) {
+  while (steps < kMaxSteps && !is_answered()) {
     EXPECT_FALSE(put.has_ended());
     console.type("step");
     ASSERT_TRUE(console.shows("step\r\n")) << console.shown();
@@ -61,15 +61,15 @@ TEST_F(Paused, ACallWaitsUntilTheUserStepsItsMessages) {
 
   // A put takes a proposal, a write to the log on two members, two messages between them, and an apply.
   EXPECT_GT(steps, 10);
-  EXPECT_LT(steps, kMostSteps);
+  EXPECT_LT(steps, kMaxSteps);
   EXPECT_TRUE(put.has_ended(kEndMillis));
-  EXPECT_EQ(put.end().words, "OK\n");
+  EXPECT_EQ(put.end().output, "OK\n");
   console.type("get hello");
   EXPECT_TRUE(console.shows("world1")) << console.shown();
   console.type("quit");
   EXPECT_EQ(console.end(), 0) << console.shown();
   const Output replayed = shell(std::string("'") + ORRERY_PROGRAM + "' replay '" + file + "'");
-  EXPECT_EQ(replayed.status, 0) << replayed.words;
+  EXPECT_EQ(replayed.status, 0) << replayed.output;
 }
 
 TEST_F(Paused, ACanceledRequestIsAStepAndMayStillTakeEffect) {
@@ -79,8 +79,8 @@ TEST_F(Paused, ACanceledRequestIsAStepAndMayStillTakeEffect) {
   const Output late = shell(ctl(endpoints, "--command-timeout=1s put a 1"));
 
   // The client's clock and the server's end at the same moment; whichever is heard first has its word.
-  EXPECT_THAT(late.words, AnyOf(HasSubstr("context deadline exceeded"),
-                                HasSubstr("etcdserver: request timed out")));
+  EXPECT_THAT(late.output, AnyOf(HasSubstr("context deadline exceeded"),
+                                 HasSubstr("etcdserver: request timed out")));
   EXPECT_TRUE(console.shows("put a 1")) << console.shown();
   EXPECT_TRUE(console.shows("cancels its request")) << console.shown();
   // The client has given up, but its request still takes effect.
@@ -96,7 +96,7 @@ TEST_F(Paused, ViewingThePastDoesNotAffectClients) {
   ASSERT_TRUE(console.shows("put a 1")) << console.shown();
   console.type("settle");
   ASSERT_TRUE(console.shows("receives its response")) << console.shown();
-  EXPECT_EQ(first.end().words, "OK\n");
+  EXPECT_EQ(first.end().output, "OK\n");
 
   console.type("back 3");
   Background second(ctl(endpoints, "--command-timeout=10m put b 2"));
@@ -109,7 +109,7 @@ TEST_F(Paused, ViewingThePastDoesNotAffectClients) {
   console.type("switch main");
   console.type("settle");
   EXPECT_TRUE(console.shows("receives its response, revision 3")) << console.shown();
-  EXPECT_EQ(second.end().words, "OK\n");
+  EXPECT_EQ(second.end().output, "OK\n");
 }
 
 TEST_F(Paused, MovingTheApiServerFailsTheWaitingCalls) {
@@ -125,11 +125,11 @@ TEST_F(Paused, MovingTheApiServerFailsTheWaitingCalls) {
   ASSERT_TRUE(console.shows("requests that were in progress have failed")) << console.shown();
   const Output sent = put.end();
   EXPECT_NE(sent.status, 0);
-  EXPECT_NE(sent.words.find("the API server was moved"), std::string::npos) << sent.words;
+  EXPECT_NE(sent.output.find("the API server was moved"), std::string::npos) << sent.output;
   Background again(ctl(endpoints, "--command-timeout=10m put a 2"));
   ASSERT_TRUE(console.shows("put a 2")) << console.shown();
   console.type("settle");
-  EXPECT_EQ(again.end().words, "OK\n");
+  EXPECT_EQ(again.end().output, "OK\n");
 }
 
 TEST_F(Paused, AMemberThatIsDownDoesNotListen) {
@@ -141,13 +141,13 @@ TEST_F(Paused, AMemberThatIsDownDoesNotListen) {
 
   console.type("crash n1");
   const Output lost = put.end();
-  EXPECT_NE(lost.status, 0) << lost.words;
+  EXPECT_NE(lost.status, 0) << lost.output;
   const std::string port = first.substr(first.find(':') + 1);
   const Output refused = shell(
       "python3 -c 'import socket; s = socket.socket(); "
       "print(s.connect_ex((\"127.0.0.1\", " +
       port + ")))'");
-  EXPECT_EQ(refused.words, std::to_string(ECONNREFUSED) + "\n");
+  EXPECT_EQ(refused.output, std::to_string(ECONNREFUSED) + "\n");
 
   console.type("restart n1");
   console.type("settle");
@@ -155,7 +155,7 @@ TEST_F(Paused, AMemberThatIsDownDoesNotListen) {
   Background again(ctl(first, "--command-timeout=10m put a 2"));
   ASSERT_TRUE(console.shows("put a 2")) << console.shown();
   console.type("settle");
-  EXPECT_EQ(again.end().words, "OK\n");
+  EXPECT_EQ(again.end().output, "OK\n");
 }
 
 TEST_F(Paused, ARequireLeaderWatchEndsWithNoLeaderWhenQuorumIsLost) {
@@ -175,7 +175,7 @@ TEST_F(Paused, ARequireLeaderWatchEndsWithNoLeaderWhenQuorumIsLost) {
   }
 
   const Output ended = watch.end();
-  EXPECT_NE(ended.words.find("etcdserver: no leader"), std::string::npos) << ended.words;
+  EXPECT_NE(ended.output.find("etcdserver: no leader"), std::string::npos) << ended.output;
 }
 
 TEST_F(Paused, ListenStartsTheApiServerAndANewClusterStopsIt) {
@@ -188,15 +188,15 @@ TEST_F(Paused, ListenStartsTheApiServerAndANewClusterStopsIt) {
   Background put(ctl(endpoints, "--command-timeout=10m put a 1"));
   ASSERT_TRUE(console.shows("put a 1")) << console.shown();
   console.type("settle");
-  EXPECT_EQ(put.end().words, "OK\n");
+  EXPECT_EQ(put.end().output, "OK\n");
   console.type("cluster 1");
   EXPECT_TRUE(console.shows("the API server has stopped")) << console.shown();
 }
 
 TEST(PausedServe, RefusesADataDirectory) {
-  const Output ran = shell(serve("--data-dir /nonexistent --listen-client-port 0"));
-  EXPECT_EQ(ran.status, 2);
-  EXPECT_NE(ran.words.find("--data-dir"), std::string::npos) << ran.words;
+  const Output result = shell(serve("--data-dir /nonexistent --listen-client-port 0"));
+  EXPECT_EQ(result.status, 2);
+  EXPECT_NE(result.output.find("--data-dir"), std::string::npos) << result.output;
 }
 
 }  // namespace

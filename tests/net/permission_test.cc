@@ -200,7 +200,7 @@ template <class Group, class M>
 void must(const Ask& ask, const M& message) {
   const Call one = row<Group>("", message);
   const Reply reply = ask(one.path, one.request, {});
-  EXPECT_EQ(reply.code, 0) << one.path << ": " << reply.words;
+  EXPECT_EQ(reply.code, 0) << one.path << ": " << reply.message;
 }
 
 // root; amy, who may read and write [a, b); bob, who may nothing; a lease with a key of amy's.
@@ -229,12 +229,12 @@ std::string token_of(const Ask& ask, const std::string& user) {
   const Call one =
       row<rpc::AuthRequest>("", rpc::AuthenticateRequest{.name = user, .password = user});
   const Reply reply = ask(one.path, one.request, {});
-  EXPECT_EQ(reply.code, 0) << reply.words;
+  EXPECT_EQ(reply.code, 0) << reply.message;
   const auto read = rpc::decode<rpc::AuthenticateResponse>(reply.bytes);
   return read ? read->token : "";
 }
 
-constexpr std::array<std::string_view, 5> kWho{"nobody", "wrong token", "bob", "amy", "root"};
+constexpr std::array<std::string_view, 5> kUsers{"nobody", "wrong token", "bob", "amy", "root"};
 using Replies = std::array<Reply, 5>;
 
 std::map<std::string, Replies> ask_all(const Ask& ask, Rows which) {
@@ -260,7 +260,7 @@ Reply of_watch(Reply reply) {
   const auto response = rpc::decode<rpc::WatchResponse>(reply.bytes);
   if (reply.code == 0 && response && response->canceled) {
     reply.code = kCanceled;
-    reply.words = response->cancel_reason;
+    reply.message = response->cancel_reason;
   }
   return reply;
 }
@@ -276,29 +276,29 @@ Ask over_grpc(GrpcClient& caller) {
 // Without a transport: no recipes, which the endpoint makes.
 Ask in_process(Callers& callers) {
   return [&callers](std::string_view path, const Bytes& bytes, const std::string& token) -> Reply {
-    const Ticket ticket = new_ticket();
+    const CallId call_id = new_call_id();
     const Caller caller{.member = 1, .peer = "a connection", .token = token};
     if (path.ends_with("Watch/Watch")) {
       callers.bring(RpcWatchRequest{
-          .ticket = ticket, .caller = caller, .request = *rpc::decode<rpc::WatchRequest>(bytes)});
+          .call_id = call_id, .caller = caller, .request = *rpc::decode<rpc::WatchRequest>(bytes)});
     } else {
       const rpc::Method* method = rpc::find_method(path);
       callers.bring(
-          RpcRequest{.ticket = ticket, .caller = caller, .request = *method->decode(bytes)});
+          RpcRequest{.call_id = call_id, .caller = caller, .request = *method->decode(bytes)});
     }
     callers.pass(seconds(1));
-    const auto told = callers.told_to(ticket);
-    callers.bring(RpcCancelled{.ticket = ticket});
-    if (told.empty()) return {.code = -2, .words = "no answer", .bytes = {}};
-    const client::ExternalClientResponse& first = told.front();
+    const auto responses = callers.responses_to(call_id);
+    callers.bring(RpcCancelled{.call_id = call_id});
+    if (responses.empty()) return {.code = -2, .message = "no answer", .bytes = {}};
+    const client::ExternalClientResponse& first = responses.front();
     if (first.error) {
-      return {.code = grpc_code(first.error->code), .words = first.error->detail, .bytes = {}};
+      return {.code = grpc_code(first.error->code), .message = first.error->detail, .bytes = {}};
     }
     if (const auto* watch = get_if<rpc::WatchResponse>(&first.what)) {
-      return of_watch({.code = 0, .words = {}, .bytes = rpc::encode(*watch)});
+      return of_watch({.code = 0, .message = {}, .bytes = rpc::encode(*watch)});
     }
     const Bytes answer = rpc::encode_response(get<rpc::Response>(first.what));
-    return {.code = 0, .words = {}, .bytes = answer};
+    return {.code = 0, .message = {}, .bytes = answer};
   };
 }
 
@@ -321,12 +321,12 @@ std::string differences(const std::map<std::string, Replies>& got, bool newer,
   for (const Expected& row : kTable) {
     const auto found = got.find(std::string(row.name));
     if (found == got.end()) continue;
-    for (std::size_t i = 0; i < kWho.size(); ++i) {
-      const int wanted = newer ? row.codes_36.at(i) : row.codes_34.at(i);
-      const bool behind = which == Rows::OfTheWorld && wanted == kUnimplemented;
-      if (behind || found->second.at(i).code == wanted) continue;
-      out += text("{}, {}: {} ({}) for {}\n", row.name, kWho.at(i), found->second.at(i).code,
-                  found->second.at(i).words, wanted);
+    for (std::size_t i = 0; i < kUsers.size(); ++i) {
+      const int expected = newer ? row.codes_36.at(i) : row.codes_34.at(i);
+      const bool behind = which == Rows::OfTheWorld && expected == kUnimplemented;
+      if (behind || found->second.at(i).code == expected) continue;
+      out += text("{}, {}: {} ({}) for {}\n", row.name, kUsers.at(i), found->second.at(i).code,
+                  found->second.at(i).message, expected);
     }
   }
   return out;
@@ -399,13 +399,13 @@ TEST_P(AgainstUpstreamRelease, EveryMethodAnswersEveryKindOfCallerAsUpstreamEtcd
 
   std::string differ;
   for (const Call& one : rows_of(Rows::All)) {
-    for (std::size_t i = 0; i < kWho.size(); ++i) {
+    for (std::size_t i = 0; i < kUsers.size(); ++i) {
       const Reply& their = theirs[one.name].at(i);
       const Reply& our = ours[one.name].at(i);
       const bool same_end = their.bytes.empty() == our.bytes.empty();
-      if (their.code == our.code && their.words == our.words && same_end) continue;
-      differ += text("{}, {}: {} {}, a stock etcd {} {}\n", one.name, kWho.at(i), our.code,
-                     our.words, their.code, their.words);
+      if (their.code == our.code && their.message == our.message && same_end) continue;
+      differ += text("{}, {}: {} {}, a stock etcd {} {}\n", one.name, kUsers.at(i), our.code,
+                     our.message, their.code, their.message);
     }
   }
   EXPECT_EQ(differ, "");

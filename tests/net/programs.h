@@ -23,7 +23,7 @@ namespace orrery::net::testing {
 
 struct Output {
   int status = -1;
-  std::string words;
+  std::string output;
 };
 
 inline Output shell(const std::string& command) {
@@ -31,7 +31,7 @@ inline Output shell(const std::string& command) {
   std::FILE* pipe = ::popen(("( " + command + " ) 2>&1").c_str(), "r");
   std::array<char, 4096> buffer{};
   while (const std::size_t got = std::fread(buffer.data(), 1, buffer.size(), pipe)) {
-    out.words.append(buffer.data(), got);
+    out.output.append(buffer.data(), got);
   }
   const int status = ::pclose(pipe);
   out.status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
@@ -150,22 +150,22 @@ class Terminal {
   void press(char key) { (void)!::write(end_, &key, 1); }
 
   // Until the words have been shown since the last time; what was shown up to their end is behind then.
-  bool shows(const std::string& words, std::chrono::milliseconds timeout = kTimeLimit) {
+  bool shows(const std::string& expected, std::chrono::milliseconds timeout = kTimeLimit) {
     const auto until = Clock::now() + timeout;
-    std::size_t at = shown_.find(words, seen_);
+    std::size_t at = shown_.find(expected, seen_);
     while (at == std::string::npos && Clock::now() < until && read()) {
-      at = shown_.find(words, seen_);
+      at = shown_.find(expected, seen_);
     }
     if (at == std::string::npos) return false;
-    seen_ = at + words.size();
+    seen_ = at + expected.size();
     return true;
   }
 
   // Waits until the program has used this much more CPU time. Unlike a sleep, that proves that it is at work.
   bool computes(std::chrono::milliseconds duration) {
     const auto until = Clock::now() + kTimeLimit;
-    const auto wanted = cpu_time() + duration;
-    while (cpu_time() < wanted) {
+    const auto deadline = cpu_time() + duration;
+    while (cpu_time() < deadline) {
       if (Clock::now() >= until || !read()) return false;
     }
     return true;
@@ -234,7 +234,7 @@ class Background {
       std::array<char, 4096> buffer{};
       const ssize_t got = ::read(wait.fd, buffer.data(), buffer.size());
       if (got <= 0) over_ = true;
-      if (got > 0) out_.words.append(buffer.data(), static_cast<std::size_t>(got));
+      if (got > 0) out_.output.append(buffer.data(), static_cast<std::size_t>(got));
     }
     return over_;
   }

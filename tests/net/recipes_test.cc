@@ -13,11 +13,11 @@ namespace {
 
 class RecipeCallers {
  public:
-  Ticket call(ExtraMethod method, ExtraRequest request) {
-    const Ticket ticket = next_++;
+  CallId call(ExtraMethod method, ExtraRequest request) {
+    const CallId call_id = next_++;
     std::vector<RpcEvent> events;
     recipes.begin({.events = events, .responses = responses},
-                  {.ticket = ticket,
+                  {.call_id = call_id,
                    .caller = {.member = 1, .peer = "a caller"},
                    .method = method,
                    .request = std::move(request)});
@@ -27,12 +27,12 @@ class RecipeCallers {
       callers.pass(millis(150));
       run({});
     }
-    return ticket;
+    return call_id;
   }
 
-  void cancel(Ticket ticket) {
+  void cancel(CallId call_id) {
     std::vector<RpcEvent> events;
-    EXPECT_TRUE(recipes.cancel({.events = events, .responses = responses}, ticket));
+    EXPECT_TRUE(recipes.cancel({.events = events, .responses = responses}, call_id));
     run(std::move(events));
   }
 
@@ -45,8 +45,8 @@ class RecipeCallers {
         waiting.pop_front();
       }
       std::vector<RpcEvent> more;
-      for (const client::ExternalClientResponse& told : callers.news()) {
-        (void)recipes.on_response({.events = more, .responses = responses}, told);
+      for (const client::ExternalClientResponse& response : callers.take_responses()) {
+        (void)recipes.on_response({.events = more, .responses = responses}, response);
       }
       waiting.insert(waiting.end(), more.begin(), more.end());
     } while (!waiting.empty());
@@ -57,10 +57,10 @@ class RecipeCallers {
     return LeaseId(id);
   }
 
-  std::vector<RpcResponse> said_to(Ticket ticket) const {
+  std::vector<RpcResponse> responses_to(CallId call_id) const {
     std::vector<RpcResponse> out;
     for (const RpcResponse& one : responses) {
-      if (one.ticket == ticket) out.push_back(one);
+      if (one.call_id == call_id) out.push_back(one);
     }
     return out;
   }
@@ -74,7 +74,7 @@ class RecipeCallers {
   std::vector<RpcResponse> responses;
 
  private:
-  Ticket next_ = 1'000'000;
+  CallId next_ = 1'000'000;
 };
 
 ExtraRequest named(std::string_view name, LeaseId lease = LeaseId(0), std::string_view value = "") {
@@ -87,86 +87,86 @@ ExtraRequest named(std::string_view name, LeaseId lease = LeaseId(0), std::strin
 
 TEST(LockElectionServices, ASecondLockCallWaitsUntilTheFirstHolderUnlocks) {
   RecipeCallers service;
-  const Ticket first = service.call(ExtraMethod::Lock, named("m", service.lease(0xa1)));
-  const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(0xb2)));
-  ASSERT_EQ(service.said_to(first).size(), 1U);
-  EXPECT_NE(service.said_to(first)[0].message->find("m/a1"), std::string::npos);
-  EXPECT_TRUE(service.said_to(second).empty());
+  const CallId first = service.call(ExtraMethod::Lock, named("m", service.lease(0xa1)));
+  const CallId second = service.call(ExtraMethod::Lock, named("m", service.lease(0xb2)));
+  ASSERT_EQ(service.responses_to(first).size(), 1U);
+  EXPECT_NE(service.responses_to(first)[0].message->find("m/a1"), std::string::npos);
+  EXPECT_TRUE(service.responses_to(second).empty());
 
   service.call(ExtraMethod::Unlock, named("m/a1"));
 
-  ASSERT_EQ(service.said_to(second).size(), 1U);
-  EXPECT_NE(service.said_to(second)[0].message->find("m/b2"), std::string::npos);
+  ASSERT_EQ(service.responses_to(second).size(), 1U);
+  EXPECT_NE(service.responses_to(second)[0].message->find("m/b2"), std::string::npos);
   EXPECT_EQ(service.recipes.size(), 0U);
 }
 
 TEST(LockElectionServices, AnUnknownLeaseIsRefused) {
   RecipeCallers service;
-  const Ticket lock = service.call(ExtraMethod::Lock, named("m", LeaseId(99)));
+  const CallId lock = service.call(ExtraMethod::Lock, named("m", LeaseId(99)));
 
-  ASSERT_EQ(service.said_to(lock).size(), 1U);
-  EXPECT_EQ(service.said_to(lock)[0].error,
+  ASSERT_EQ(service.responses_to(lock).size(), 1U);
+  EXPECT_EQ(service.responses_to(lock)[0].error,
             (Error{Errc::Unmapped, "etcdserver: requested lease not found"}));
 }
 
 TEST(LockElectionServices, ALockCallWithoutALeaseIsGrantedANewLease) {
   RecipeCallers service;
-  const Ticket lock = service.call(ExtraMethod::Lock, named("m"));
+  const CallId lock = service.call(ExtraMethod::Lock, named("m"));
 
-  ASSERT_EQ(service.said_to(lock).size(), 1U);
-  EXPECT_TRUE(service.said_to(lock)[0].message);
+  ASSERT_EQ(service.responses_to(lock).size(), 1U);
+  EXPECT_TRUE(service.responses_to(lock)[0].message);
   EXPECT_EQ(service.callers.world().member(1).running().lessor.leases().size(), 1U);
 }
 
 TEST(LockElectionServices, ACanceledWaiterLeavesNoKeyBehind) {
   RecipeCallers service;
   service.call(ExtraMethod::Lock, named("m", service.lease(1)));
-  const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(2)));
-  const server::VolatileState& run = service.callers.world().member(1).running();
-  ASSERT_EQ(run.lessor.keys_of(LeaseId(2)).size(), 1U);
+  const CallId second = service.call(ExtraMethod::Lock, named("m", service.lease(2)));
+  const server::VolatileState& memory = service.callers.world().member(1).running();
+  ASSERT_EQ(memory.lessor.keys_of(LeaseId(2)).size(), 1U);
 
   service.cancel(second);
 
-  EXPECT_TRUE(run.lessor.keys_of(LeaseId(2)).empty());
-  EXPECT_TRUE(run.streams.empty());
+  EXPECT_TRUE(memory.lessor.keys_of(LeaseId(2)).empty());
+  EXPECT_TRUE(memory.streams.empty());
 }
 
 TEST(LockElectionServices, AnElectionIsWonProclaimedObservedAndResigned) {
   RecipeCallers service;
-  const Ticket observer = service.call(ExtraMethod::Observe, named("e"));
-  EXPECT_TRUE(service.said_to(observer).empty());
+  const CallId observer = service.call(ExtraMethod::Observe, named("e"));
+  EXPECT_TRUE(service.responses_to(observer).empty());
 
-  const Ticket won = service.call(ExtraMethod::Campaign, named("e", service.lease(7), "one"));
-  const Ticket waits = service.call(ExtraMethod::Campaign, named("e", service.lease(8), "two"));
-  ASSERT_EQ(service.said_to(won).size(), 1U);
-  EXPECT_TRUE(service.said_to(waits).empty());
-  ASSERT_EQ(service.said_to(observer).size(), 1U);
-  EXPECT_NE(service.said_to(observer)[0].message->find("one"), std::string::npos);
+  const CallId won = service.call(ExtraMethod::Campaign, named("e", service.lease(7), "one"));
+  const CallId waits = service.call(ExtraMethod::Campaign, named("e", service.lease(8), "two"));
+  ASSERT_EQ(service.responses_to(won).size(), 1U);
+  EXPECT_TRUE(service.responses_to(waits).empty());
+  ASSERT_EQ(service.responses_to(observer).size(), 1U);
+  EXPECT_NE(service.responses_to(observer)[0].message->find("one"), std::string::npos);
 
   ExtraRequest act = named("");
   act.value = Blob("three");
   act.leader = ExtraRequest::LeaderKey{
       .name = Blob("e"), .key = Blob("e/7"), .revision = 2, .lease = LeaseId(7)};
-  const Ticket proclaimed = service.call(ExtraMethod::Proclaim, act);
-  ASSERT_EQ(service.said_to(proclaimed).size(), 1U);
-  EXPECT_FALSE(service.said_to(proclaimed)[0].error);
-  EXPECT_EQ(service.said_to(observer).size(), 2U);
+  const CallId proclaimed = service.call(ExtraMethod::Proclaim, act);
+  ASSERT_EQ(service.responses_to(proclaimed).size(), 1U);
+  EXPECT_FALSE(service.responses_to(proclaimed)[0].error);
+  EXPECT_EQ(service.responses_to(observer).size(), 2U);
 
   service.call(ExtraMethod::Resign, act);
-  EXPECT_EQ(service.said_to(waits).size(), 1U);
-  ASSERT_EQ(service.said_to(observer).size(), 3U);
-  EXPECT_NE(service.said_to(observer)[2].message->find("two"), std::string::npos);
-  const Ticket late = service.call(ExtraMethod::Proclaim, act);
-  EXPECT_EQ(service.said_to(late)[0].error->detail, "election: not leader");
+  EXPECT_EQ(service.responses_to(waits).size(), 1U);
+  ASSERT_EQ(service.responses_to(observer).size(), 3U);
+  EXPECT_NE(service.responses_to(observer)[2].message->find("two"), std::string::npos);
+  const CallId late = service.call(ExtraMethod::Proclaim, act);
+  EXPECT_EQ(service.responses_to(late)[0].error->detail, "election: not leader");
 }
 
 TEST(LockElectionServices, AnElectionWithoutCandidatesHasNoLeader) {
   RecipeCallers service;
-  const Ticket leader = service.call(ExtraMethod::Leader, named("e"));
-  const Ticket resign = service.call(ExtraMethod::Resign, named("e"));
+  const CallId leader = service.call(ExtraMethod::Leader, named("e"));
+  const CallId resign = service.call(ExtraMethod::Resign, named("e"));
 
-  EXPECT_EQ(service.said_to(leader)[0].error->detail, "election: no leader");
-  EXPECT_EQ(service.said_to(resign)[0].error->detail, "\"leader\" field must be provided");
+  EXPECT_EQ(service.responses_to(leader)[0].error->detail, "election: no leader");
+  EXPECT_EQ(service.responses_to(resign)[0].error->detail, "\"leader\" field must be provided");
 }
 
 TEST(SmallMessages, TruncatedLockAndCampaignRequestsFailToDecode) {

@@ -28,9 +28,9 @@ namespace orrery::net {
 namespace {
 
 namespace pb = google::protobuf;
-using testing::Heard;
 using testing::Http2Client;
 using testing::message;
+using testing::ReceivedResponse;
 using testing::ServerFixture;
 
 constexpr std::array kPaths{"/grpc.reflection.v1.ServerReflection/ServerReflectionInfo",
@@ -222,9 +222,9 @@ std::vector<std::string> messages_in(const std::string& bytes) {
   return out;
 }
 
-std::string status_of(const Heard& heard) {
-  const auto found = heard.headers.find("grpc-status");
-  return found == heard.headers.end() ? "none" : found->second;
+std::string status_of(const ReceivedResponse& response) {
+  const auto found = response.headers.find("grpc-status");
+  return found == response.headers.end() ? "none" : found->second;
 }
 
 TEST(ReflectionCall, SeveralRequestsOfOneStreamAreAnsweredInTheirOrder) {
@@ -236,10 +236,10 @@ TEST(ReflectionCall, SeveralRequestsOfOneStreamAreAnsweredInTheirOrder) {
     const auto stream = client.ask(path, all);
     fixture.exchange(client);
 
-    const Heard& heard = client.heard(stream);
-    EXPECT_TRUE(heard.is_over);
-    EXPECT_EQ(status_of(heard), "0");
-    const auto answers = messages_in(heard.bytes);
+    const ReceivedResponse& response = client.received(stream);
+    EXPECT_TRUE(response.is_over);
+    EXPECT_EQ(status_of(response), "0");
+    const auto answers = messages_in(response.bytes);
     ASSERT_EQ(answers.size(), 4U);
     EXPECT_EQ(fields_of(answers[0]).count(6), 1U);
     EXPECT_EQ(fields_of(answers[1]).count(4), 1U);
@@ -255,7 +255,7 @@ TEST(ReflectionCall, AnEmptyRequestEndsTheStreamWithInvalidArgumentAsInGrpcGo) {
   const auto stream = client.ask(kPaths[0], message(asking(7, "")) + message(""), true);
   fixture.exchange(client);
 
-  EXPECT_EQ(status_of(client.heard(stream)), "3");
+  EXPECT_EQ(status_of(client.received(stream)), "3");
 }
 
 std::size_t allocated_bytes() {
@@ -286,11 +286,13 @@ TEST(ReflectionClients, PythonsGrpcReadsTheServices) {
   }
   const testing::Serving serving("--listen-client-port 0");
 
-  const testing::Output ran = testing::shell(std::string("/usr/bin/python3 '") + ORRERY_SOURCE_DIR +
-                                             "/tests/net/reflect.py' " + serving.endpoints());
+  const testing::Output result =
+      testing::shell(std::string("/usr/bin/python3 '") + ORRERY_SOURCE_DIR +
+                     "/tests/net/reflect.py' " + serving.endpoints());
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("etcdserverpb.KV/Put: OK, revision 2"), std::string::npos) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_NE(result.output.find("etcdserverpb.KV/Put: OK, revision 2"), std::string::npos)
+      << result.output;
 }
 
 TEST(ReflectionClients, UpstreamEtcdDoesNotImplementReflection) {
@@ -304,7 +306,7 @@ TEST(ReflectionClients, UpstreamEtcdDoesNotImplementReflection) {
   const auto reply = GrpcClient(upstream.endpoint().substr(upstream.endpoint().find("//") + 2))
                          .ask_stream(kPaths[1], asking(7, ""), seconds(5));
 
-  EXPECT_EQ(reply.code, 12) << reply.words;
+  EXPECT_EQ(reply.code, 12) << reply.message;
 }
 
 }  // namespace

@@ -54,9 +54,9 @@ class ServerFixture {
     return out;
   }
 
-  void answer(Ticket ticket, Bytes bytes, bool is_last = true) {
+  void answer(CallId call_id, Bytes bytes, bool is_last = true) {
     server_->deliver(
-        {.ticket = ticket, .message = std::move(bytes), .error = {}, .is_last = is_last});
+        {.call_id = call_id, .message = std::move(bytes), .error = {}, .is_last = is_last});
     server_->flush();
   }
 

@@ -21,8 +21,8 @@ void note_end(const std::string& status, std::int64_t revision, std::vector<Atte
   if (status == "0" && !attempts.empty()) attempts.back().revision = revision;
 }
 
-std::string complaint_about(const std::vector<Attempt>& loop,
-                            const std::map<std::int64_t, Change>& history) {
+std::string error_in_loop(const std::vector<Attempt>& loop,
+                          const std::map<std::int64_t, Change>& history) {
   std::int64_t last = 0;
   for (const Attempt& one : loop) {
     if (one.revision == 0) continue;
@@ -47,14 +47,14 @@ std::vector<Attempt> read_attempts(std::string_view log) {
   std::int64_t revision = 0;
   std::istringstream lines{std::string(log)};
   for (std::string line; std::getline(lines, line);) {
-    std::istringstream words(line);
+    std::istringstream tokens(line);
     std::string word;
-    words >> word;
+    tokens >> word;
     if (word == "try") {
       revision = 0;
-      words >> out.emplace_back().key >> out.back().value;
+      tokens >> out.emplace_back().key >> out.back().value;
     } else if (word == "rc") {
-      words >> word;
+      tokens >> word;
       note_end(word, revision, out);
     } else if (const nlohmann::json answer = object_of(line); answer.contains("header")) {
       revision = answer["header"].value("revision", std::int64_t{0});
@@ -79,8 +79,8 @@ std::vector<Change> read_changes(std::string_view log) {
   return out;
 }
 
-std::string complaint(const std::vector<std::vector<Attempt>>& loops,
-                      const std::vector<Change>& history) {
+std::string history_error(const std::vector<std::vector<Attempt>>& loops,
+                          const std::vector<Change>& history) {
   std::set<std::string> tried;
   for (const auto& loop : loops) {
     for (const Attempt& one : loop) tried.insert(one.value);
@@ -94,7 +94,7 @@ std::string complaint(const std::vector<std::vector<Attempt>>& loops,
     by_revision[change.revision] = change;
   }
   for (const auto& loop : loops) {
-    if (const std::string wrong = complaint_about(loop, by_revision); !wrong.empty()) return wrong;
+    if (const std::string error = error_in_loop(loop, by_revision); !error.empty()) return error;
   }
   return {};
 }

@@ -31,7 +31,7 @@ std::vector<Change> read_changes(std::string_view log);
 
 // Describes what is wrong, if anything: an acknowledged write that is missing at its revision, a change that was not
 // requested or happened twice, or a writer's revisions going backward.
-std::string complaint(const std::vector<std::vector<Attempt>>& loops,
-                      const std::vector<Change>& history);
+std::string history_error(const std::vector<std::vector<Attempt>>& loops,
+                          const std::vector<Change>& history);
 
 }  // namespace orrery::net::testing

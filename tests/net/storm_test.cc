@@ -122,9 +122,13 @@ class Weather {
   std::size_t cuts() const { return cuts_; }
 
  private:
-  int draw(int least, int most) { return std::uniform_int_distribution<int>(least, most)(random_); }
+  int draw(int least, int max_value) {
+    return std::uniform_int_distribution<int>(least, max_value)(random_);
+  }
 
-  void pass(int least, int most) { std::this_thread::sleep_for(milliseconds(draw(least, most))); }
+  void pass(int least, int max_value) {
+    std::this_thread::sleep_for(milliseconds(draw(least, max_value)));
+  }
 
   void crash_and_restart(const std::vector<int>& members) {
     for (const int no : members) {
@@ -164,7 +168,7 @@ class StormOfFaults : public ::testing::Test {
  protected:
   void SetUp() override {
     const Output fetched = fetch_stock();
-    if (fetched.status != 0) GTEST_SKIP() << "no stock etcdctl: " << fetched.words;
+    if (fetched.status != 0) GTEST_SKIP() << "no stock etcdctl: " << fetched.output;
     std::filesystem::create_directories(folder_.path());
   }
 
@@ -219,11 +223,11 @@ class StormOfFaults : public ::testing::Test {
     EXPECT_TRUE(becomes_true(serves_reads, milliseconds(30'000))) << endpoint;
     // The background job may open the file after the first grep, which must not see the previous member's history.
     std::ofstream(file("history"), std::ios::trunc).close();
-    const Output told = shell(
+    const Output output = shell(
         text("{0} >'{1}' & pid=$!; i=0; until [ $i = 200 ] || grep -q 'mod_revision\":{2},' '{1}'; "
              "do i=$((i+1)); sleep 0.1; done; kill $pid; cat '{1}'",
              ctl(endpoint, "watch --prefix storm/ --rev=1 -w json"), file("history"), last));
-    return testing::read_changes(told.words);
+    return testing::read_changes(output.output);
   }
 
   TempDirectory folder_;
@@ -245,7 +249,7 @@ std::size_t count_acknowledged(const std::vector<std::vector<Attempt>>& loops) {
   return out;
 }
 
-std::size_t count_words(const std::string& text, const std::string& word) {
+std::size_t count_occurrences(const std::string& text, const std::string& word) {
   std::size_t out = 0;
   for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1)) {
     ++out;
@@ -254,8 +258,8 @@ std::size_t count_words(const std::string& text, const std::string& word) {
 }
 
 TEST_F(StormOfFaults, LosesNoAcknowledgedWriteAndTheWatcherSeesAll) {
-  const std::uint64_t usual = std::getenv("ORRERY_LONG") == nullptr ? 20 : 300;
-  const std::uint64_t seconds = storm_number("ORRERY_STORM_SECONDS", usual);
+  const std::uint64_t default_seconds = std::getenv("ORRERY_LONG") == nullptr ? 20 : 300;
+  const std::uint64_t seconds = storm_number("ORRERY_STORM_SECONDS", default_seconds);
   const std::string record = file("storm.orrery");
   StormyCluster cluster(record);
   ASSERT_FALSE(cluster.endpoints().empty()) << cluster.shown();
@@ -279,17 +283,17 @@ TEST_F(StormOfFaults, LosesNoAcknowledgedWriteAndTheWatcherSeesAll) {
 
   // Everybody is there again and says the same.
   const std::string hashes = ctl(cluster.endpoints(), "endpoint hashkv 2>/dev/null");
-  EXPECT_TRUE(becomes_true([&] { return different_hashes(shell(hashes).words).size() == 1; },
+  EXPECT_TRUE(becomes_true([&] { return different_hashes(shell(hashes).output).size() == 1; },
                            milliseconds(30'000)))
-      << shell(hashes).words;
+      << shell(hashes).output;
   const Output last = shell("i=0; until [ $i = 9 ]; do i=$((i+1)); " +
                             ctl(cluster.endpoints(), "put storm/last last -w json") +
                             " 2>/dev/null && break; done");
-  loops.push_back(testing::read_attempts("try storm/last last\n" + last.words + "rc 0\n"));
+  loops.push_back(testing::read_attempts("try storm/last last\n" + last.output + "rc 0\n"));
   const std::int64_t end = loops.back().back().revision;
-  ASSERT_GT(end, 0) << last.words;
+  ASSERT_GT(end, 0) << last.output;
   const std::vector<Change> history = history_at(cluster.endpoint(1), end);
-  EXPECT_EQ(testing::complaint(loops, history), "");
+  EXPECT_EQ(testing::history_error(loops, history), "");
   EXPECT_EQ(in_lines(history_at(cluster.endpoint(2), end)), in_lines(history));
   EXPECT_EQ(in_lines(history_at(cluster.endpoint(3), end)), in_lines(history));
 
@@ -301,7 +305,7 @@ TEST_F(StormOfFaults, LosesNoAcknowledgedWriteAndTheWatcherSeesAll) {
   EXPECT_EQ(cluster.quit(), 0) << cluster.shown();
   const Output replayed =
       shell(std::string("'") + ORRERY_PROGRAM + "' replay --checks '" + record + "'");
-  EXPECT_EQ(replayed.status, 0) << replayed.words;
+  EXPECT_EQ(replayed.status, 0) << replayed.output;
 
   const std::size_t acknowledged = count_acknowledged(loops);
   EXPECT_GT(acknowledged, seconds);
@@ -310,7 +314,7 @@ TEST_F(StormOfFaults, LosesNoAcknowledgedWriteAndTheWatcherSeesAll) {
       "{} s: {} writes acknowledged, {} changes in the history; {} crashes, {} cuts; the watch was "
       "begun {} times\n{}",
       seconds, acknowledged, history.size(), weather.crashes(), weather.cuts(),
-      count_words(watched, "ended\n"), replayed.words);
+      count_occurrences(watched, "ended\n"), replayed.output);
 }
 
 }  // namespace

@@ -37,9 +37,11 @@ class Tls : public testing::WithEtcdctl {
     return "--cert-file " + file("server.crt") + " --key-file " + file("server.key");
   }
 
-  Output ctl(const Serving& serving, const std::string& who, const std::string& command) const {
-    const std::string shown =
-        who.empty() ? "" : " --cert " + file(who + ".crt") + " --key " + file(who + ".key");
+  Output ctl(const Serving& serving, const std::string& cert_name,
+             const std::string& command) const {
+    const std::string shown = cert_name.empty() ? ""
+                                                : " --cert " + file(cert_name + ".crt") +
+                                                      " --key " + file(cert_name + ".key");
     return WithEtcdctl::ctl("https://" + serving.endpoints(),
                             "--cacert " + file("ca.crt") + shown + " --dial-timeout 2s " + command);
   }
@@ -52,24 +54,24 @@ TEST_F(Tls, AlpnPrefersHttp1WhenBothAreOffered) {
   const Serving serving("--listen-client-port 0 " + server_flags());
   const std::string ask = "openssl s_client -connect " + serving.endpoints() + " </dev/null -alpn ";
 
-  EXPECT_NE(shell(ask + "h2,http/1.1").words.find("ALPN protocol: http/1.1"), std::string::npos);
-  EXPECT_NE(shell(ask + "h2").words.find("ALPN protocol: h2"), std::string::npos);
+  EXPECT_NE(shell(ask + "h2,http/1.1").output.find("ALPN protocol: http/1.1"), std::string::npos);
+  EXPECT_NE(shell(ask + "h2").output.find("ALPN protocol: h2"), std::string::npos);
 }
 
 TEST_F(Tls, OnePortServesGrpcAndHttpButNoPlaintext) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " + server_flags());
 
-  EXPECT_EQ(ctl(serving, "", "put a 1").words, "OK\n");
-  EXPECT_EQ(ctl(serving, "", "get a").words, "a\n1\n");
+  EXPECT_EQ(ctl(serving, "", "put a 1").output, "OK\n");
+  EXPECT_EQ(ctl(serving, "", "get a").output, "a\n1\n");
   // More than a window of bytes, both ways.
   EXPECT_EQ(shell("head -c 900000 /dev/zero | tr '\\0' x > " + file("large")).status, 0);
-  EXPECT_EQ(ctl(serving, "", "put large < " + file("large")).words, "OK\n");
-  EXPECT_EQ(ctl(serving, "", "get large --print-value-only").words.size(), 900'001U);
+  EXPECT_EQ(ctl(serving, "", "put large < " + file("large")).output, "OK\n");
+  EXPECT_EQ(ctl(serving, "", "get large --print-value-only").output.size(), 900'001U);
   EXPECT_EQ(shell("python3 -c 'import ssl, urllib.request as u; "
                   "c = ssl.create_default_context(cafile=\"" +
                   folder_.path() + "/ca.crt\"); print(u.urlopen(\"https://" + serving.endpoints() +
                   "/health\", context=c).read().decode())'")
-                .words,
+                .output,
             "{\"health\":\"true\"}\n");
   const Output plain = shell("ETCDCTL_API=3 '" + etcdctl() + "' --dial-timeout 1s --endpoints " +
                              serving.endpoints() + " --command-timeout 2s get a");
@@ -80,9 +82,9 @@ TEST_F(Tls, WithATrustedCaAClientWithoutACertificateIsRejected) {
   const Serving serving("--listen-client-port 0 --trusted-ca-file " + file("ca.crt") + " " +
                         server_flags());
 
-  EXPECT_EQ(ctl(serving, "bob", "put a 1").words, "OK\n");
+  EXPECT_EQ(ctl(serving, "bob", "put a 1").output, "OK\n");
   EXPECT_NE(ctl(serving, "", "--command-timeout 2s put a 2").status, 0);
-  EXPECT_EQ(ctl(serving, "bob", "get a --print-value-only").words, "1\n");
+  EXPECT_EQ(ctl(serving, "bob", "get a --print-value-only").output, "1\n");
 }
 
 TEST_F(Tls, TheCertificatesNameIsTheUserUnlessThereIsAToken) {
@@ -92,18 +94,18 @@ TEST_F(Tls, TheCertificatesNameIsTheUserUnlessThereIsAToken) {
   for (const char* command : {"user add root:pw", "user grant-role root root", "role add r",
                               "role grant-permission r readwrite b", "user add bob:pw",
                               "user grant-role bob r", "auth enable"}) {
-    const Output ran = ctl(serving, "bob", command);
-    EXPECT_EQ(ran.status, 0) << command << ": " << ran.words;
+    const Output result = ctl(serving, "bob", command);
+    EXPECT_EQ(result.status, 0) << command << ": " << result.output;
   }
 
-  EXPECT_EQ(ctl(serving, "root", "put a 1").words, "OK\n");
-  EXPECT_EQ(ctl(serving, "bob", "put b 1").words, "OK\n");
-  EXPECT_NE(ctl(serving, "bob", "put a 2").words.find("etcdserver: permission denied"),
+  EXPECT_EQ(ctl(serving, "root", "put a 1").output, "OK\n");
+  EXPECT_EQ(ctl(serving, "bob", "put b 1").output, "OK\n");
+  EXPECT_NE(ctl(serving, "bob", "put a 2").output.find("etcdserver: permission denied"),
             std::string::npos);
   // The server's own certificate does not name a user.
-  EXPECT_NE(ctl(serving, "server", "get b").words.find("etcdserver: permission denied"),
+  EXPECT_NE(ctl(serving, "server", "get b").output.find("etcdserver: permission denied"),
             std::string::npos);
-  EXPECT_EQ(ctl(serving, "bob", "--user root:pw put a 3").words, "OK\n");
+  EXPECT_EQ(ctl(serving, "bob", "--user root:pw put a 3").output, "OK\n");
 }
 
 TEST_F(Tls, In34AlpnAlsoPrefersHttp1) {
@@ -111,7 +113,7 @@ TEST_F(Tls, In34AlpnAlsoPrefersHttp1) {
   const auto agreed_on = [&](const std::string& offer) {
     return shell("openssl s_client -alpn " + offer + " -connect " + serving.endpoints() +
                  " </dev/null 2>&1 | grep ALPN")
-        .words;
+        .output;
   };
 
   EXPECT_EQ(agreed_on("h2,http/1.1"), "ALPN protocol: http/1.1\n");
@@ -124,17 +126,17 @@ TEST_F(Tls, ARevokedCertificateIsRejectedFromThenOn) {
         shell("cd " + file("") + " && touch index.txt && printf '[ca]\ndefault_ca=c\n[c]\n" +
               "database=index.txt\ndefault_md=sha256\ndefault_crl_days=2\n' > ca.cnf && " + first +
               "openssl ca -config ca.cnf -keyfile ca.key -cert ca.crt -gencrl -out revoked.crl");
-    EXPECT_EQ(made.status, 0) << made.words;
+    EXPECT_EQ(made.status, 0) << made.output;
   };
   list("");
   const Serving serving("--listen-client-port 0 --trusted-ca-file " + file("ca.crt") +
                         " --client-crl-file " + file("revoked.crl") + " " + server_flags());
-  EXPECT_EQ(ctl(serving, "bob", "put a 1").words, "OK\n");
+  EXPECT_EQ(ctl(serving, "bob", "put a 1").output, "OK\n");
 
   list("openssl ca -config ca.cnf -keyfile ca.key -cert ca.crt -revoke bob.crt && ");
 
   EXPECT_NE(ctl(serving, "bob", "--command-timeout 2s put a 2").status, 0);
-  EXPECT_EQ(ctl(serving, "root", "get a --print-value-only").words, "1\n");
+  EXPECT_EQ(ctl(serving, "root", "get a --print-value-only").output, "1\n");
 }
 
 TEST_F(Tls, CipherSuitesAreNamedAsInGo) {
@@ -154,29 +156,29 @@ TEST_F(Tls, CipherSuitesAreNamedAsInGo) {
       shell(std::string("'") + ORRERY_PROGRAM + "' serve --listen-client-port 0 " + server_flags() +
             " --cipher-suites TLS_X");
   EXPECT_EQ(unknown.status, 2);
-  EXPECT_NE(unknown.words.find("unexpected TLS cipher suite \"TLS_X\""), std::string::npos)
-      << unknown.words;
+  EXPECT_NE(unknown.output.find("unexpected TLS cipher suite \"TLS_X\""), std::string::npos)
+      << unknown.output;
 }
 
 TEST_F(Tls, ASelfSignedCertificateIsGeneratedOnce) {
   const auto made = self_signed(folder_.path() + "/own", {"localhost", "127.0.0.1", "::1"});
   ASSERT_TRUE(made) << made.error().detail;
   const std::string names =
-      shell("openssl x509 -noout -ext subjectAltName -in " + file("own/cert.pem")).words;
+      shell("openssl x509 -noout -ext subjectAltName -in " + file("own/cert.pem")).output;
   EXPECT_NE(names.find("DNS:localhost, IP Address:127.0.0.1, IP Address:0:0:0:0:0:0:0:1"),
             std::string::npos)
       << names;
-  EXPECT_EQ(shell("stat -c %a " + file("own/key.pem")).words, "600\n");
+  EXPECT_EQ(shell("stat -c %a " + file("own/key.pem")).output, "600\n");
 
-  const std::string before = shell("cat " + file("own/cert.pem")).words;
+  const std::string before = shell("cat " + file("own/cert.pem")).output;
   EXPECT_TRUE(self_signed(folder_.path() + "/own", {"elsewhere"}));
-  EXPECT_EQ(shell("cat " + file("own/cert.pem")).words, before);
+  EXPECT_EQ(shell("cat " + file("own/cert.pem")).output, before);
 
   const Serving serving("--listen-client-port 0 --cert-file " + made->cert_file + " --key-file " +
                         made->key_file);
   EXPECT_EQ(WithEtcdctl::ctl("https://" + serving.endpoints(),
                              "--insecure-transport=false --insecure-skip-tls-verify put a 1")
-                .words,
+                .output,
             "OK\n");
 }
 
@@ -185,21 +187,21 @@ TEST_F(Tls, InvalidCertificateFilesAreRefusedByName) {
 
   const Output missing = shell(orrery + "--cert-file /nonexistent --key-file /nonexistent");
   EXPECT_EQ(missing.status, 2);
-  EXPECT_NE(missing.words.find("--cert-file /nonexistent"), std::string::npos) << missing.words;
-  const Output wrong_key =
+  EXPECT_NE(missing.output.find("--cert-file /nonexistent"), std::string::npos) << missing.output;
+  const Output mismatched_key =
       shell(orrery + "--cert-file " + file("server.crt") + " --key-file " + file("bob.key"));
-  EXPECT_EQ(wrong_key.status, 2);
-  EXPECT_NE(wrong_key.words.find("--key-file"), std::string::npos) << wrong_key.words;
+  EXPECT_EQ(mismatched_key.status, 2);
+  EXPECT_NE(mismatched_key.output.find("--key-file"), std::string::npos) << mismatched_key.output;
 }
 
 // -- `orrery etcd`, whose URLs say what is secure
 
 // "127.0.0.1:4001" of the line that says so.
-std::string address_behind(const testing::Etcd& etcd, const std::string& words) {
-  if (!etcd.says(words)) return etcd.words();
-  const std::string all = etcd.words();
+std::string address_behind(const testing::Etcd& etcd, const std::string& needle) {
+  if (!etcd.says(needle)) return etcd.output();
+  const std::string all = etcd.output();
   const std::string before = R"("address":")";
-  const std::size_t at = all.find(before, all.find(words)) + before.size();
+  const std::size_t at = all.find(before, all.find(needle)) + before.size();
   return all.substr(at, all.find('"', at) - at);
 }
 
@@ -214,14 +216,14 @@ TEST_F(Tls, EachListenUrlsSchemeDeterminesWhetherItUsesTls) {
   const std::string secure = address_behind(etcd, "serving client traffic securely");
   const std::string metrics = address_behind(etcd, "serving metrics");
 
-  EXPECT_EQ(WithEtcdctl::ctl(plain, "put a 1").words, "OK\n");
+  EXPECT_EQ(WithEtcdctl::ctl(plain, "put a 1").output, "OK\n");
   const std::string trust = "--cacert " + file("ca.crt") + " ";
-  EXPECT_EQ(WithEtcdctl::ctl("https://" + secure, trust + "get a").words, "a\n1\n");
+  EXPECT_EQ(WithEtcdctl::ctl("https://" + secure, trust + "get a").output, "a\n1\n");
   const std::string fetch =
       "python3 -c 'import ssl, sys, urllib.request as u; "
       "c = ssl.create_default_context(cafile=sys.argv[1]); "
       "print(u.urlopen(sys.argv[2] + \"/health\", context=c).read().decode())' ";
-  EXPECT_EQ(shell(fetch + file("ca.crt") + " " + metrics).words,
+  EXPECT_EQ(shell(fetch + file("ca.crt") + " " + metrics).output,
             "{\"health\":\"true\",\"reason\":\"\"}\n");
   EXPECT_TRUE(etcd.says("ignoring key and cert files")) << "of the plain URL";
 }
@@ -230,14 +232,14 @@ TEST_F(Tls, ARenewedCertificateIsServedWithoutARestart) {
   const Serving serving("--listen-client-port 0 " + server_flags());
   const std::string subject = "openssl s_client -connect " + serving.endpoints() +
                               " </dev/null 2>/dev/null | openssl x509 -noout -subject";
-  EXPECT_NE(shell(subject).words.find("server"), std::string::npos);
+  EXPECT_NE(shell(subject).output.find("server"), std::string::npos);
 
   // Half of it is no pair yet.
   EXPECT_EQ(shell("cp " + file("bob.crt") + " " + file("server.crt")).status, 0);
-  EXPECT_NE(shell(subject).words.find("server"), std::string::npos);
+  EXPECT_NE(shell(subject).output.find("server"), std::string::npos);
   EXPECT_EQ(shell("cp " + file("bob.key") + " " + file("server.key")).status, 0);
 
-  EXPECT_NE(shell(subject).words.find("bob"), std::string::npos);
+  EXPECT_NE(shell(subject).output.find("bob"), std::string::npos);
 }
 
 TEST_F(Tls, TheMinimumVersionAndAllowedHostnameFlagsAreEnforced) {
@@ -256,12 +258,12 @@ TEST_F(Tls, TheMinimumVersionAndAllowedHostnameFlagsAreEnforced) {
                             shown + " --dial-timeout 2s put a 1");
   };
 
-  EXPECT_EQ(put(strict).words, "OK\n");
+  EXPECT_EQ(put(strict).output, "OK\n");
   EXPECT_NE(put(other).status, 0);
   const std::string old =
       shell("openssl s_client -tls1_2 -connect " +
             address_behind(strict, "serving client traffic securely") + " </dev/null 2>&1")
-          .words;
+          .output;
   EXPECT_NE(old.find("alert protocol version"), std::string::npos) << old;
 }
 
@@ -273,8 +275,8 @@ TEST_F(Tls, AnAddressListedWithBothSchemesServesHttpAndHttps) {
   const std::string at = etcd.endpoint();
   EXPECT_EQ(address_behind(etcd, "serving client traffic securely"), at);
 
-  EXPECT_EQ(WithEtcdctl::ctl("http://" + at, "put a plain").words, "OK\n");
-  EXPECT_EQ(WithEtcdctl::ctl("https://" + at, "--cacert " + file("ca.crt") + " get a").words,
+  EXPECT_EQ(WithEtcdctl::ctl("http://" + at, "put a plain").output, "OK\n");
+  EXPECT_EQ(WithEtcdctl::ctl("https://" + at, "--cacert " + file("ca.crt") + " get a").output,
             "a\nplain\n");
 }
 
@@ -287,8 +289,8 @@ TEST_F(Tls, ARejectedClientIsLogged) {
 
   (void)shell("openssl s_client -connect " + at + " </dev/null");
 
-  EXPECT_TRUE(etcd.says("rejected connection on client endpoint")) << etcd.words();
-  EXPECT_NE(etcd.words().find("\"error\":\"tls: "), std::string::npos) << etcd.words();
+  EXPECT_TRUE(etcd.says("rejected connection on client endpoint")) << etcd.output();
+  EXPECT_NE(etcd.output().find("\"error\":\"tls: "), std::string::npos) << etcd.output();
 }
 
 }  // namespace

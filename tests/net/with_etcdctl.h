@@ -15,7 +15,7 @@ class WithEtcdctl : public ::testing::Test {
  protected:
   void SetUp() override {
     const Output fetched = fetch_stock();
-    if (fetched.status != 0) GTEST_SKIP() << "no stock etcdctl: " << fetched.words;
+    if (fetched.status != 0) GTEST_SKIP() << "no stock etcdctl: " << fetched.output;
   }
 
   // "'.../etcdctl' --endpoints A,B ": the arguments follow.

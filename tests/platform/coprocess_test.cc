@@ -57,12 +57,13 @@ TEST_F(Coprocesses, ReportTheirExitStatusAndLastStderr) {
 TEST_F(Coprocesses, AreKilledWhenTheyExceedCpuIdleOrOutputLimits) {
   const Coprocess::Limits little_time{.cpu_ms = 40, .idle_ms = 20'000};
   const Coprocess::Limits short_timeout{.cpu_ms = 20'000, .idle_ms = 40};
-  const Coprocess::Limits few_words{.line = 1000};
+  const Coprocess::Limits small_limits{.line = 1000};
 
   EXPECT_EQ(shell("while :; do :; done", little_time).ask("a\n", 1).how, ProcessEnd::OutOfTime);
   EXPECT_EQ(shell("read -r a; read -r b", short_timeout).ask("a\n", 1).how, ProcessEnd::Waited);
-  EXPECT_EQ(shell("while :; do printf aaaaaaaaaaaaaaaaaaaaaa; done", few_words).ask("a\n", 1).how,
-            ProcessEnd::Talked);
+  EXPECT_EQ(
+      shell("while :; do printf aaaaaaaaaaaaaaaaaaaaaa; done", small_limits).ask("a\n", 1).how,
+      ProcessEnd::Talked);
 }
 
 TEST_F(Coprocesses, TheCpuLimitHoldsWhateverTheyDoWithTheirStreams) {

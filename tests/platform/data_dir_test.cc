@@ -45,9 +45,9 @@ TEST(DataDir, AWriteThatRunsOutOfSpaceLeavesNothingThatBlocksTheRetry) {
   const TempDirectory scratch;
   const disk::Disk disk = disk_with(Bytes(10'000, 's'));
   for (const char* inner : {"/new/n1/", ""}) {
-    limit_room(scratch.folder(), 500'000);  // enough for the store, but not for the log
+    set_disk_quota(scratch.folder(), 500'000);  // enough for the store, but not for the log
     const auto written = write_data_dir(disk, scratch.folder() + inner);
-    limit_room("", 0);
+    set_disk_quota("", 0);
 
     EXPECT_FALSE(written);
     EXPECT_TRUE(folder_exists(scratch.folder()));

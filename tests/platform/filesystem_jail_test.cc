@@ -93,12 +93,12 @@ TEST(ProcessIsolation, TheProcessCanOpenNoSocketAndStartNoProgram) {
 
 TEST_F(FilesystemJail, AWriteOverTheQuotaFailsAndKeepsExistingFiles) {
   const std::string own = folder_ + "/own";
-  limit_room(own, 1'000'000);
+  set_disk_quota(own, 1'000'000);
 
   EXPECT_TRUE(write_file(own + "/small", std::string(500'000, 'x')));
   const auto refused = write_file(own + "/large", std::string(600'000, 'x'));
   const auto overwritten = write_file(own + "/small", std::string(700'000, 'x'));
-  limit_room("", 0);
+  set_disk_quota("", 0);
 
   ASSERT_FALSE(refused);
   EXPECT_NE(refused.error().detail.find("/large: disk quota exceeded"), std::string::npos)

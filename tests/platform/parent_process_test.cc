@@ -34,14 +34,14 @@ TEST(ProcessEnvironment, SystemdIsNotifiedOnItsSocket) {
   listen_at(path, manager);
 
   ::unsetenv("NOTIFY_SOCKET");
-  EXPECT_FALSE(tell_service_manager("READY=1"));
+  EXPECT_FALSE(notify_service_manager("READY=1"));
   ::setenv("NOTIFY_SOCKET", path.c_str(), 1);
-  EXPECT_TRUE(tell_service_manager("READY=1"));
+  EXPECT_TRUE(notify_service_manager("READY=1"));
   ::unsetenv("NOTIFY_SOCKET");
 
-  std::array<char, 64> heard{};
-  EXPECT_EQ(::recv(manager.number(), heard.data(), heard.size(), 0), 7);
-  EXPECT_STREQ(heard.data(), "READY=1");
+  std::array<char, 64> received{};
+  EXPECT_EQ(::recv(manager.number(), received.data(), received.size(), 0), 7);
+  EXPECT_STREQ(received.data(), "READY=1");
 }
 
 TEST(ProcessEnvironment, TheOpenFileLimitIsRaisedToTheHardLimit) {
@@ -50,7 +50,7 @@ TEST(ProcessEnvironment, TheOpenFileLimitIsRaisedToTheHardLimit) {
   const rlimit fewer{.rlim_cur = 100, .rlim_max = before.rlim_max};
   ASSERT_EQ(::setrlimit(RLIMIT_NOFILE, &fewer), 0);
 
-  allow_most_open_files();
+  raise_open_file_limit();
 
   rlimit after{};
   ::getrlimit(RLIMIT_NOFILE, &after);

@@ -168,14 +168,14 @@ TEST_F(Unpack, AnUnreadableArchiveIsReported) {
 TEST_F(Unpack, IntactFilesAreExtractedBesideDamagedOnes) {
   std::string secret = zip_of({{"a", "abc"}, {"b", "abc"}});
   secret[6] = secret[secret.find("PK\x01\x02") + 8] = 1;
-  std::uint64_t room = 1000;
-  const auto unpacked = unpack_what_can_be(file("a.zip", secret), room);
+  std::uint64_t remaining_bytes = 1000;
+  const auto unpacked = unpack_what_can_be(file("a.zip", secret), remaining_bytes);
   ASSERT_TRUE(unpacked && unpacked->unread.size() == 1);
   EXPECT_EQ(unpacked->unread[0].name, "a");
   EXPECT_THAT(names_in(unpacked->files->folder()), ElementsAre("b"));
-  EXPECT_EQ(room, 997U);
+  EXPECT_EQ(remaining_bytes, 997U);
 
-  const auto large = unpack_what_can_be(file("b.zip", zip_of(kFiles)), room);
+  const auto large = unpack_what_can_be(file("b.zip", zip_of(kFiles)), remaining_bytes);
   ASSERT_TRUE(large);
   EXPECT_EQ(large->unread.size(), 2U);
   EXPECT_EQ(large->unread[0].error.detail, "the unpacked data exceeds the size limit");
@@ -277,8 +277,8 @@ TEST_F(Unpack, AFileWithAnUnusablePathIsReportedAndTheOthersAreExtracted) {
   more.insert(more.begin(), {{deep + "x", "5"}, {wide + "x", "6"}});
 
   for (const auto& [archive, unread] : {std::pair(tar_of(files), 2U), {zip_of(more), 4U}}) {
-    std::uint64_t room = 1000;
-    const auto unpacked = unpack_what_can_be(file("archive", archive), room);
+    std::uint64_t remaining_bytes = 1000;
+    const auto unpacked = unpack_what_can_be(file("archive", archive), remaining_bytes);
     ASSERT_TRUE(unpacked) << unpacked.error().detail;
     EXPECT_EQ(unpacked->unread.size(), unread);
     for (const Unread& one : unpacked->unread) EXPECT_NE(one.name, "") << one.error.detail;
@@ -289,8 +289,8 @@ TEST_F(Unpack, AFileWithAnUnusablePathIsReportedAndTheOthersAreExtracted) {
 TEST_F(Unpack, ZipExtractionContinuesPastAFileThatCannotBeInflated) {
   std::string zip = zip_of({{"a", "abc"}, {"b", "abc"}});
   zip[31] = '\x07';  // a reserved type of block
-  std::uint64_t room = 1000;
-  const auto unpacked = unpack_what_can_be(file("a.zip", zip), room);
+  std::uint64_t remaining_bytes = 1000;
+  const auto unpacked = unpack_what_can_be(file("a.zip", zip), remaining_bytes);
   ASSERT_TRUE(unpacked && unpacked->unread.size() == 1);
   EXPECT_THAT(names_in(unpacked->files->folder()), ElementsAre("b"));
 }
@@ -306,9 +306,9 @@ TEST_F(Unpack, ACorruptOrTruncatedArchiveCausesNoCrash) {
     for (std::size_t at = 0; at < whole.size(); ++at) {
       std::string damaged = whole;
       damaged[at] = static_cast<char>(damaged[at] ^ 0x55);
-      std::uint64_t room = 100'000;
-      (void)unpack_what_can_be(file("a", damaged), room);
-      (void)unpack_what_can_be(file("a", whole.substr(0, at)), room);
+      std::uint64_t remaining_bytes = 100'000;
+      (void)unpack_what_can_be(file("a", damaged), remaining_bytes);
+      (void)unpack_what_can_be(file("a", whole.substr(0, at)), remaining_bytes);
     }
   }
 }

@@ -23,9 +23,9 @@ TEST(WorkerPool, EachJobReturnsItsResultOrHowItsProcessEnded) {
     if (auto one = worker_pool.wait(1'000)) done[one->job] = *one;
   }
   EXPECT_EQ(done[1].bytes.size(), 300'000U);
-  EXPECT_EQ(done[1].trouble, "");
-  EXPECT_EQ(done[2].trouble, "ended by signal 6");
-  EXPECT_EQ(done[3].trouble, "ended with status 7");
+  EXPECT_EQ(done[1].error, "");
+  EXPECT_EQ(done[2].error, "ended by signal 6");
+  EXPECT_EQ(done[3].error, "ended with status 7");
 }
 
 TEST(WorkerPool, AnInterruptedWorkerStillReports) {

@@ -174,7 +174,7 @@ TEST(Clocks, ALeaseOutlivesItsTtlWhenTheLeadersClockIsSlow) {
 TEST(Clocks, TimeGainedByAFastClockCountsTowardALeasesTtl) {
   const invariants::LeasePromise promise{.call = "`lease grant 60` of c1",
                                          .lease = LeaseId(7),
-                                         .asked = seconds(1),
+                                         .requested_at = seconds(1),
                                          .ttl = 60,
                                          .gained = seconds(20)};
 

@@ -93,15 +93,16 @@ TEST(Install, AMemberWithRemotePeersTakesItsPeersAndClusterIdFromTheDirectory) {
   config.settings.members.others_outside = true;
   World world(config);
   config.places = {{.name = {}, .peer_url = {}, .client_url = "http://10.0.0.9:2379"}};
-  World told(config);
+  World configured(config);
 
   ASSERT_TRUE(world.perform(disk_of(old, 1)));
-  ASSERT_TRUE(told.perform(disk_of(old, 1)));
+  ASSERT_TRUE(configured.perform(disk_of(old, 1)));
 
   EXPECT_EQ(self(world), plan.peers.front());
   EXPECT_EQ(world.member(1).plan().peers.size(), 3U);
   EXPECT_EQ(world.member(1).plan().cluster_id, plan.cluster_id);
-  EXPECT_EQ(self(told), (Peer{plan.peers[0].id, "a", kPlaces[0].peer_url, "http://10.0.0.9:2379"}));
+  EXPECT_EQ(self(configured),
+            (Peer{plan.peers[0].id, "a", kPlaces[0].peer_url, "http://10.0.0.9:2379"}));
 }
 
 TEST(Install, ReplacingAMembersDiskBreaksItsClientsWatchConnections) {

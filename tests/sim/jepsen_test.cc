@@ -34,7 +34,7 @@ TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoInvariant) {
   std::uint64_t failed = 0;
   for (std::uint64_t seed = first; seed < first + count; ++seed) {
     RandomRun run(seed);
-    if (std::getenv("ORRERY_STORY") != nullptr) run.tell_all();
+    if (std::getenv("ORRERY_STORY") != nullptr) run.enable_tracing();
 
     run.play(steps);
 

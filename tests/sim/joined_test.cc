@@ -31,8 +31,8 @@ TEST(MergedCluster, NotesUseTheMembersNumberInTheJoinedRun) {
 
   const std::uint32_t leader = testing::leader_of(world);
   ASSERT_NE(leader, 0U);
-  const std::string said = "n" + std::to_string(leader) + "@2 is leader";
-  EXPECT_EQ(std::ranges::count(notes, said), 1);
+  const std::string expected_note = "n" + std::to_string(leader) + "@2 is leader";
+  EXPECT_EQ(std::ranges::count(notes, expected_note), 1);
 }
 
 }  // namespace

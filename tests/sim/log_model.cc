@@ -151,21 +151,21 @@ void LogModel::take(const rpc::InternalRequest& entry) {
   if (outcome.answer) state_ = std::move(outcome.state);
 }
 
-std::string LogModel::difference_in_auth(const server::VolatileState& run) const {
-  if (run.auth.enabled() != enabled_) return "auth is on for one of them only";
-  if (run.auth.revision() != auth_revision_) {
-    return text("auth revision {}, the model says {}", run.auth.revision(), auth_revision_);
+std::string LogModel::difference_in_auth(const server::VolatileState& memory) const {
+  if (memory.auth.enabled() != enabled_) return "auth is on for one of them only";
+  if (memory.auth.revision() != auth_revision_) {
+    return text("auth revision {}, the model says {}", memory.auth.revision(), auth_revision_);
   }
-  if (run.auth.users().size() != users_.size() || run.auth.roles().size() != roles_.size()) {
+  if (memory.auth.users().size() != users_.size() || memory.auth.roles().size() != roles_.size()) {
     return "other users or roles than the model's";
   }
   for (const auto& [name, user] : users_) {
-    const rpc::UserRow* row = run.auth.users().find(name);
+    const rpc::UserRow* row = memory.auth.users().find(name);
     const std::vector<std::string> roles(user.roles.begin(), user.roles.end());
     if (row == nullptr || row->roles != roles) return text("user {} is not the model's", name);
   }
   for (const auto& [name, role] : roles_) {
-    const rpc::RoleRow* row = run.auth.roles().find(name);
+    const rpc::RoleRow* row = memory.auth.roles().find(name);
     Role found;
     if (row == nullptr) return text("role {} is not there", name);
     for (const rpc::Permission& one : row->permissions) {
@@ -177,28 +177,29 @@ std::string LogModel::difference_in_auth(const server::VolatileState& run) const
 }
 
 std::string LogModel::difference_from(const server::Member& member) const {
-  const server::VolatileState& run = member.running();
-  const std::int64_t now = run.store.current_revision();
+  const server::VolatileState& memory = member.running();
+  const std::int64_t now = memory.store.current_revision();
   if (state_.revision != now) return text("revision {}, the model says {}", now, state_.revision);
   for (const auto& [key, pair] : state_.keys) {
-    const auto found = run.store.find(run.backend, backend::View::Read, key.view(), now);
+    const auto found = memory.store.find(memory.backend, backend::View::Read, key.view(), now);
     if (!found || !*found || **found != pair) {
       return text("not what the model has under {}", key.view());
     }
   }
-  const auto all = run.store.events_in(run.backend, run.store.compact_revision() + 1, now + 1);
+  const auto all =
+      memory.store.events_in(memory.backend, memory.store.compact_revision() + 1, now + 1);
   if (!all) return "its history cannot be read";
   for (const mvccpb::Event& event : *all) {
     if (event.kv.mod_revision != now || event.type == mvccpb::EventType::Delete) continue;
     if (!state_.keys.contains(event.kv.key)) return text("{} too many", event.kv.key.view());
   }
-  if (run.lessor.leases().size() != state_.leases.size()) {
-    return text("{} leases, the model has {}", run.lessor.leases().size(), state_.leases.size());
+  if (memory.lessor.leases().size() != state_.leases.size()) {
+    return text("{} leases, the model has {}", memory.lessor.leases().size(), state_.leases.size());
   }
   for (const auto& [id, ttl] : state_.leases) {
-    if (run.lessor.find(id) == nullptr) return text("lease {:x} is missing", id.value());
+    if (memory.lessor.find(id) == nullptr) return text("lease {:x} is missing", id.value());
   }
-  return difference_in_auth(run);
+  return difference_in_auth(memory);
 }
 
 }  // namespace orrery::sim::testing

@@ -42,7 +42,7 @@ class LogModel {
   bool change(const rpc::AuthRequest& request);
   bool grant(const std::string& user, const std::string& role);
   bool permit(const rpc::AuthRoleGrantPermissionRequest& request);
-  std::string difference_in_auth(const server::VolatileState& run) const;
+  std::string difference_in_auth(const server::VolatileState& memory) const;
 
   model::ModelState state_ = model::initial();
   bool enabled_ = false;

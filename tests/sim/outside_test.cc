@@ -117,19 +117,19 @@ TEST(RemoteMembers, AFollowerRejectsAMemberRemovalAsUnhealthyUntilPeersAreConnec
   std::vector<Process> all = three();
   run_all_until(all, seconds(10));
   const NodeId leader = all[0].running().seen_leader;
-  const std::size_t asked = all[0].id() == leader ? 1 : 0;
+  const std::size_t via = all[0].id() == leader ? 1 : 0;
   const std::size_t other = all[2].id() == leader ? 1 : 2;
   const Action made = Arrive{.sender = all[other].id(),
                              .member = 1,
                              .channel = server::Channel::General,
                              .payload = CopyOnWrite<server::Payload>(server::ConnectionMade{})};
-  all[asked].perform(made);
+  all[via].perform(made);
   run_all_until(all, seconds(12));
 
-  EXPECT_EQ(removal(all, asked, all[other].id()), "etcdserver: unhealthy cluster");
+  EXPECT_EQ(removal(all, via, all[other].id()), "etcdserver: unhealthy cluster");
 
   run_all_until(all, seconds(16));
-  EXPECT_EQ(removal(all, asked, all[other].id()), "ok");
+  EXPECT_EQ(removal(all, via, all[other].id()), "ok");
 }
 
 TEST(RemoteMembers, EveryArrivalRoundTripsThroughText) {

@@ -9,7 +9,7 @@ namespace orrery::sim::testing {
 namespace {
 
 constexpr std::uint32_t kClients = 4;
-constexpr std::uint32_t kMostMembers = 7;
+constexpr std::uint32_t kMaxMembers = 7;
 
 // Appends to a list by writing the new value only if the key is unchanged since it was read.
 rpc::TxnRequest append(const Blob& key, std::int64_t read_at, const std::string& value) {
@@ -31,9 +31,9 @@ rpc::TxnRequest append(const Blob& key, std::int64_t read_at, const std::string&
 // With auth, most clients are root, some are a user with one permission, and some are anonymous.
 client::Login RandomRun::some_login() {
   if (auth_steps_ < 3) return {};
-  const std::uint64_t dice = pick(10);
-  if (dice < 8) return {.name = "root", .password = "secret"};
-  return dice == 8 ? client::Login{.name = "u0", .password = "secret"} : client::Login{};
+  const std::uint64_t roll = pick(10);
+  if (roll < 8) return {.name = "root", .password = "secret"};
+  return roll == 8 ? client::Login{.name = "u0", .password = "secret"} : client::Login{};
 }
 
 void RandomRun::ask(const char* line, rpc::Request request) {
@@ -47,15 +47,15 @@ void RandomRun::ask(const char* line, rpc::Request request) {
 
 void RandomRun::clients_act() {
   if (has_auth_ && auth_steps_ < 4 && pick(2) == 0) return set_up_auth();
-  const std::uint64_t dice = pick(100);
-  if (dice < 30) return use_registers();
-  if (dice < 40) return add_to_set();
-  if (dice < 52) return grow_list();
-  if (dice < 62) return use_leases();
-  if (dice < 73) return use_locks();
-  if (dice < 83) return change_auth();
-  if (dice < 92) return change_members();
-  if (dice < 97) {
+  const std::uint64_t roll = pick(100);
+  if (roll < 30) return use_registers();
+  if (roll < 40) return add_to_set();
+  if (roll < 52) return grow_list();
+  if (roll < 62) return use_leases();
+  if (roll < 73) return use_locks();
+  if (roll < 83) return change_auth();
+  if (roll < 92) return change_members();
+  if (roll < 97) {
     client::BeginWatch begin{
         .line = "watch r", .via = some_member(), .name = text("w{}", ++watches_), .request = {}};
     begin.request.key = Blob(text("r{}", pick(3)));
@@ -95,9 +95,9 @@ void RandomRun::grow_list() {
   std::int64_t read_at = 0;
   std::string value;
   if (member.up()) {
-    const auto& run = member.running();
-    const auto found =
-        run.store.find(run.backend, backend::View::Read, "list", run.store.current_revision());
+    const auto& memory = member.running();
+    const auto found = memory.store.find(memory.backend, backend::View::Read, "list",
+                                         memory.store.current_revision());
     if (found && *found) {
       read_at = (*found)->mod_revision;
       value = (*found)->value.view();
@@ -117,9 +117,9 @@ void RandomRun::use_leases() {
     return ask("grant", rpc::LeaseRequest(grant));
   }
   const LeaseId id = leases_[pick(leases_.size())];
-  const std::uint64_t dice = pick(10);
-  if (dice == 0) return ask("revoke", rpc::LeaseRequest(rpc::LeaseRevokeRequest{id}));
-  if (dice < 5) return ask("renew", rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{id}));
+  const std::uint64_t roll = pick(10);
+  if (roll == 0) return ask("revoke", rpc::LeaseRequest(rpc::LeaseRevokeRequest{id}));
+  if (roll < 5) return ask("renew", rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{id}));
   rpc::PutRequest under;
   under.key = Blob(text("leased{}", pick(4)));
   under.value = Blob(std::to_string(++values_));
@@ -132,11 +132,11 @@ void RandomRun::use_locks() {
   const auto client = static_cast<std::uint32_t>(pick(kClients) + 1);
   if (locks_ > 0 && pick(2) == 0) {
     const std::string name = text("lock{}", pick(locks_) + 1);
-    const std::uint64_t dice = pick(4);
-    if (dice < 2) {
+    const std::uint64_t roll = pick(4);
+    if (roll < 2) {
       return attempt(Submit{client, client::CancelWatch{.line = "cancel", .name = name}});
     }
-    const bool paused = dice == 2;
+    const bool paused = roll == 2;
     if (perform(Submit{client, client::PauseWatch{"pause", name, paused}}) && paused) {
       ++counts_["holder told to pause"];
     }
@@ -226,19 +226,19 @@ void RandomRun::change_members() {
     if (perform(Join{next})) ++counts_["member joined"];
     return;
   }
-  const std::uint64_t dice = pick(9);
-  if (dice < 4 && next <= kMostMembers) {
+  const std::uint64_t roll = pick(9);
+  if (roll < 4 && next <= kMaxMembers) {
     return ask("member-add", rpc::ClusterRequest(
                                  rpc::MemberAddRequest{{server::peer_url_of(next)}, pick(3) != 0}));
   }
-  if (dice < 6) {
+  if (roll < 6) {
     for (const rpc::Member& learner : members) {
       if (!learner.is_learner) continue;
       return ask("member-promote", rpc::ClusterRequest(rpc::MemberPromoteRequest{learner.id}));
     }
     return;
   }
-  if (dice < 7) {
+  if (roll < 7) {
     return ask("move-leader", rpc::MaintenanceRequest(rpc::MoveLeaderRequest{one.id}));
   }
   if (members.size() > 3) {

@@ -86,13 +86,13 @@ std::string RandomRun::standing() const {
       out += " down: " + member.panic_text();
       continue;
     }
-    const server::VolatileState& run = member.running();
-    const raft::Log& log = run.raft.log();
+    const server::VolatileState& memory = member.running();
+    const raft::Log& log = memory.raft.log();
     out += text(" ({}) term {}, applied {}, committed {}, last {}, follows n{}",
-                raft::to_text(run.raft.role()), run.raft.term().value(), run.applied.value(),
-                log.committed().value(), log.last_index().value(),
-                world_.number_of(run.raft.leader()));
-    if (const raft::ProgressMap* progress = run.raft.progress()) {
+                raft::to_text(memory.raft.role()), memory.raft.term().value(),
+                memory.applied.value(), log.committed().value(), log.last_index().value(),
+                world_.number_of(memory.raft.leader()));
+    if (const raft::ProgressMap* progress = memory.raft.progress()) {
       out += "\n" + raft::to_text(*progress);
     }
   }
@@ -150,34 +150,34 @@ void RandomRun::compare_with_model() {
 }
 
 // Every element that was acknowledged is in the set.
-void RandomRun::judge_workloads() {
-  const server::VolatileState& run = *leading(world_);
+void RandomRun::check_workloads() {
+  const server::VolatileState& memory = *leading(world_);
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, call] : client->calls()) {
       const auto* put = get_if<rpc::PutRequest>(&call.request);
       if (put == nullptr || !call.answer || call.answer->error) continue;
       if (!put->key.view().starts_with("set/")) continue;
       ++counts_["element looked for in the set"];
-      const auto found = run.store.find(run.backend, backend::View::Read, put->key.view(),
-                                        run.store.current_revision());
+      const auto found = memory.store.find(memory.backend, backend::View::Read, put->key.view(),
+                                           memory.store.current_revision());
       if (key_in(found) == nullptr) {
         fail_with(text("{} was added, and is not in the set", put->key.view()));
       }
     }
   }
-  judge_list();
-  judge_account();
+  check_list();
+  check_account();
 }
 
 // Checks that the list has no duplicates, and has every element whose transaction succeeded.
-void RandomRun::judge_list() {
-  const server::VolatileState& run = *leading(world_);
-  const auto list =
-      run.store.find(run.backend, backend::View::Read, "list", run.store.current_revision());
+void RandomRun::check_list() {
+  const server::VolatileState& memory = *leading(world_);
+  const auto list = memory.store.find(memory.backend, backend::View::Read, "list",
+                                      memory.store.current_revision());
   std::set<std::string> seen;
   if (const auto* pair = key_in(list)) {
-    std::istringstream words{std::string(pair->value.view())};
-    for (std::string word; words >> word;) {
+    std::istringstream tokens{std::string(pair->value.view())};
+    for (std::string word; tokens >> word;) {
       if (!seen.insert(word).second) fail_with(text("{} stands in the list twice", word));
     }
   }
@@ -192,7 +192,7 @@ void RandomRun::judge_list() {
 }
 
 // Of fenced writes none comes behind one with a later token.
-void RandomRun::judge_account() {
+void RandomRun::check_account() {
   std::int64_t last = 0;
   for (const mvccpb::Event& event : checks_.history()) {
     if (event.kv.key.view() != "account") continue;

@@ -51,19 +51,19 @@ void RandomRun::play(int steps) {
     for (int i = 0; i < steps && failure_.empty(); ++i) step();
     if (failure_.empty()) settle();
     if (failure_.empty()) let_strangers_go();
-    if (failure_.empty()) judge(invariants::state_violations(world_));
-    if (failure_.empty()) judge(checks_.run_violations(world_));
+    if (failure_.empty()) check_violations(invariants::state_violations(world_));
+    if (failure_.empty()) check_violations(checks_.run_violations(world_));
     if (failure_.empty()) compare_with_model();
-    if (failure_.empty()) judge_workloads();
+    if (failure_.empty()) check_workloads();
   } catch (const ContractViolation& broken) {
     fail_with(text("a contract of our own is broken: {}", broken.what()));
   }
 }
 
 void RandomRun::step() {
-  const std::uint64_t dice = pick(1000);
-  if (dice < 935) return follow_schedule();
-  if (dice < 994) return clients_act();
+  const std::uint64_t roll = pick(1000);
+  if (roll < 935) return follow_schedule();
+  if (roll < 994) return clients_act();
   nemesis();
 }
 
@@ -84,9 +84,9 @@ bool RandomRun::perform(const Action& action) {
   std::vector<std::string> notes;
   if (!world_.perform(action, tells_ ? &notes : nullptr)) return false;
   ++actions_;
-  if (tells_) tell(action, notes);
-  judge(checks_.observe(before, world_));
-  if (actions_ % 256 == 0) judge(invariants::state_violations(world_));
+  if (tells_) print_step(action, notes);
+  check_violations(checks_.observe(before, world_));
+  if (actions_ % 256 == 0) check_violations(invariants::state_violations(world_));
   for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
     const server::Member& member = world_.member(no);
     if (member.status() != server::Status::Panicked || is_gone_for_good(member)) continue;
@@ -95,7 +95,7 @@ bool RandomRun::perform(const Action& action) {
   return true;
 }
 
-void RandomRun::tell(const Action& action, const std::vector<std::string>& notes) const {
+void RandomRun::print_step(const Action& action, const std::vector<std::string>& notes) const {
   std::printf("%6llu %8lld us  %s\n", static_cast<unsigned long long>(actions_),
               static_cast<long long>(world_.now().value() / 1000), to_text(action).c_str());
   for (const std::string& note : notes) std::printf("%20s - %s\n", "", note.c_str());
@@ -106,21 +106,21 @@ void RandomRun::attempt(const Action& action) {
 }
 
 void RandomRun::nemesis() {
-  const std::uint64_t dice = pick(30);
-  if (dice < 4) return crash();
-  if (dice < 11) return restart_one();
-  if (dice < 13) return partition();
-  if (dice < 19) return heal_all();
-  if (dice < 24) return pause_or_go_on();
-  if (dice < 28) return set_some_clock();
+  const std::uint64_t roll = pick(30);
+  if (roll < 4) return crash();
+  if (roll < 11) return restart_one();
+  if (roll < 13) return partition();
+  if (roll < 19) return heal_all();
+  if (roll < 24) return pause_or_go_on();
+  if (roll < 28) return set_some_clock();
   lose_a_message();
 }
 
 void RandomRun::crash() {
   disk::CrashOutcome survivors;
-  const std::uint64_t dice = pick(3);
-  if (dice == 1) survivors.writes = disk::KeepAll{};
-  if (dice == 2) {
+  const std::uint64_t roll = pick(3);
+  if (roll == 1) survivors.writes = disk::KeepAll{};
+  if (roll == 2) {
     survivors.writes = disk::KeepTorn{.pieces = static_cast<std::uint32_t>(pick(12))};
   }
   if (perform(Crash{.member = some_member(), .survivors = survivors})) ++counts_["crash"];
@@ -186,14 +186,14 @@ void RandomRun::lose_a_message() {
   }
 }
 
-void RandomRun::judge(const Violations& violations) {
+void RandomRun::check_violations(const Violations& violations) {
   if (violations.empty()) return;
   fail_with(violations.front().invariant + ": " + violations.front().sentence);
 }
 
-void RandomRun::fail_with(const std::string& words, const Action* action) {
+void RandomRun::fail_with(const std::string& message, const Action* action) {
   if (!failure_.empty()) return;
-  failure_ = text("{}\n  seed {}, after action {}{}", words, seed_, actions_,
+  failure_ = text("{}\n  seed {}, after action {}{}", message, seed_, actions_,
                   action == nullptr ? "" : " (" + to_text(*action) + ")");
 }
 
@@ -203,10 +203,10 @@ Counts RandomRun::counts() const {
   out["virtual second"] = static_cast<std::uint64_t>(world_.now().value()) / 1'000'000'000;
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, call] : client->calls()) {
-      const std::string who =
+      const std::string actor =
           call.program == 0 ? call.line.substr(0, call.line.find(' ')) : "program";
       const bool well = call.answer && !call.answer->error;
-      ++out[text("op {} {}", who, well ? "answered" : "refused or unknown")];
+      ++out[text("op {} {}", actor, well ? "answered" : "refused or unknown")];
       ++out["op"];
     }
     for (const auto& [number, watch] : client->watches()) {

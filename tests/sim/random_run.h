@@ -26,7 +26,7 @@ class RandomRun {
 
   void play(int steps);
   // Prints each action from here on, with what it says of itself.
-  void tell_all() { tells_ = true; }
+  void enable_tracing() { tells_ = true; }
 
   const std::string& failure() const { return failure_; }
   const World& world() const { return world_; }
@@ -42,9 +42,9 @@ class RandomRun {
   void follow_schedule();
   void attempt(const Action& action);
   bool perform(const Action& action);
-  void tell(const Action& action, const std::vector<std::string>& notes) const;
-  void judge(const Violations& violations);
-  void fail_with(const std::string& words, const Action* action = nullptr);
+  void print_step(const Action& action, const std::vector<std::string>& notes) const;
+  void check_violations(const Violations& violations);
+  void fail_with(const std::string& message, const Action* action = nullptr);
 
   // -- the nemesis: random_run.cc
   void nemesis();
@@ -81,9 +81,9 @@ class RandomRun {
   bool belongs(std::uint32_t no) const;
   void let_strangers_go();
   void compare_with_model();
-  void judge_workloads();
-  void judge_list();
-  void judge_account();
+  void check_workloads();
+  void check_list();
+  void check_account();
 
   std::uint64_t seed_;
   World world_;

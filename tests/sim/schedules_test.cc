@@ -33,8 +33,8 @@ class Schedule {
   void run(int steps) {
     for (int i = 0; i < steps && failure_.empty(); ++i) step();
     if (failure_.empty()) settle();
-    if (failure_.empty()) judge_state();
-    if (failure_.empty()) judge(checks_.run_violations(world_));
+    if (failure_.empty()) check_state();
+    if (failure_.empty()) check_violations(checks_.run_violations(world_));
   }
 
   const std::string& failure() const { return failure_; }
@@ -77,14 +77,14 @@ class Schedule {
   }
 
   void step() {
-    const std::uint64_t dice = pick(1000);
-    if (dice < 780) return follow_schedule();
-    if (dice < 900) return any_enabled();
-    if (dice < 960) return client_acts();
-    if (dice < 964) return attempt(Crash{.member = some_member(), .survivors = survivors()});
-    if (dice < 974) return attempt(Restart{.member = some_member()});
-    if (dice < 982) return attempt(Cut{address(), address()});
-    if (dice < 992) return heal_one();
+    const std::uint64_t roll = pick(1000);
+    if (roll < 780) return follow_schedule();
+    if (roll < 900) return any_enabled();
+    if (roll < 960) return client_acts();
+    if (roll < 964) return attempt(Crash{.member = some_member(), .survivors = survivors()});
+    if (roll < 974) return attempt(Restart{.member = some_member()});
+    if (roll < 982) return attempt(Cut{address(), address()});
+    if (roll < 992) return heal_one();
     lose_one();
   }
 
@@ -103,10 +103,10 @@ class Schedule {
   void client_acts() {
     const auto client = static_cast<std::uint32_t>(pick(3) + 1);
     const std::string key = text("k{}", pick(4));
-    const std::uint64_t dice = pick(100);
-    if (dice < 60) return attempt(put(key, text("v{}", ++values_), client, some_member()));
-    if (dice < 85) return attempt(get(key, client, some_member(), pick(3) == 0));
-    if (dice < 95) {
+    const std::uint64_t roll = pick(100);
+    if (roll < 60) return attempt(put(key, text("v{}", ++values_), client, some_member()));
+    if (roll < 85) return attempt(get(key, client, some_member(), pick(3) == 0));
+    if (roll < 95) {
       return attempt(watch(key, static_cast<std::int64_t>(pick(8)), text("w{}", ++watches_), client,
                            some_member()));
     }
@@ -115,9 +115,9 @@ class Schedule {
 
   disk::CrashOutcome survivors() {
     disk::CrashOutcome out;
-    const std::uint64_t dice = pick(3);
-    if (dice == 1) out.writes = disk::KeepAll{};
-    if (dice == 2) out.writes = disk::KeepTorn{.pieces = static_cast<std::uint32_t>(pick(12))};
+    const std::uint64_t roll = pick(3);
+    if (roll == 1) out.writes = disk::KeepAll{};
+    if (roll == 2) out.writes = disk::KeepTorn{.pieces = static_cast<std::uint32_t>(pick(12))};
     return out;
   }
 
@@ -143,8 +143,8 @@ class Schedule {
     const World before = world_;
     if (!world_.perform(action)) return;
     actions_.push_back(action);
-    judge(checks_.observe(before, world_));
-    if (world_.steps() % 64 == 0) judge_state();
+    check_violations(checks_.observe(before, world_));
+    if (world_.steps() % 64 == 0) check_state();
     for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
       if (world_.member(no).status() == server::Status::Panicked) {
         failure_ = text("n{} panicked: {}", no, world_.member(no).panic_text());
@@ -153,9 +153,9 @@ class Schedule {
     }
   }
 
-  void judge_state() { judge(invariants::state_violations(world_)); }
+  void check_state() { check_violations(invariants::state_violations(world_)); }
 
-  void judge(const Violations& violations) {
+  void check_violations(const Violations& violations) {
     if (violations.empty() || !failure_.empty()) return;
     failure_ = violations.front().invariant + ": " + violations.front().sentence;
     if (!actions_.empty()) report(actions_.back());

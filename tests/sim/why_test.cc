@@ -44,7 +44,7 @@ void expect_decided(const Records& records, std::string_view description, bool h
 
 // Default steps until the next one is a message of this kind to this member; its explanation.
 Records explain_next(World& world, raftpb::MessageType type, std::uint32_t to) {
-  const auto is_wanted = [&](const World& w) {
+  const auto matches = [&](const World& w) {
     const auto action = w.next();
     const auto* deliver = action ? get_if<Deliver>(&*action) : nullptr;
     if (deliver == nullptr || deliver->message.to != server::member_address(to)) return false;
@@ -52,7 +52,7 @@ Records explain_next(World& world, raftpb::MessageType type, std::uint32_t to) {
     const auto* message = get_if<raftpb::Message>(&in_flight->payload);
     return message != nullptr && message->type == type;
   };
-  if (!run_until(world, is_wanted)) return {};
+  if (!run_until(world, matches)) return {};
   return world.explain(*world.next()).guards;
 }
 

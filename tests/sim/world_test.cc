@@ -81,9 +81,9 @@ TEST(World, MessagesOnABrokenConnectionAreLostEvenBeforeTheClientNotices) {
   ASSERT_TRUE(world.perform(Crash{.member = 1, .survivors = {}}));
   ASSERT_TRUE(world.perform(Restart{.member = 1}));
 
-  const ChannelId news{server::member_address(1), server::client_address(1),
-                       server::Channel::Calls};
-  ASSERT_TRUE(world.perform(Hold{news}));
+  const ChannelId watch_channel{server::member_address(1), server::client_address(1),
+                                server::Channel::Calls};
+  ASSERT_TRUE(world.perform(Hold{watch_channel}));
   ASSERT_TRUE(world.perform(put("a", "2", 1, 1)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
 

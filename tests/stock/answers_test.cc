@@ -29,7 +29,7 @@ struct Tally {
   std::uint64_t requests() const {
     std::uint64_t out = 0;
     for (const auto& [kind, count] : answers) out += count;
-    for (const auto& [words, count] : errors) out += count;
+    for (const auto& [message, count] : errors) out += count;
     return out;
   }
 };
@@ -50,7 +50,7 @@ class Three {
     for (std::int64_t lease = 1; lease <= 3; ++lease) {
       const Result<void> granted = stock_.grant(LeaseId(lease), 100'000);
       ASSERT_TRUE(granted) << granted.error().detail;
-      kit_.leases.insert(LeaseId(lease));
+      fixture_.leases.insert(LeaseId(lease));
       model_.leases.put(LeaseId(lease), 100'000);
     }
   }
@@ -73,16 +73,16 @@ class Three {
   void ask(const rpc::Request& request) {
     SCOPED_TRACE(text("request {}, a {}", tally_.requests(), kind_of(request)));
     const model::ModelOutcome outcome = model::apply(model_, request);
-    const mvcc::Kit before = kit_;
+    const mvcc::Fixture before = fixture_;
     const Answer ours = ours_to(request);
     if (panics(before, request, outcome)) {
-      kit_ = before;
+      fixture_ = before;
       ++tally_.panics;
       return;
     }
     const Answer theirs = stock_.call(request);
 
-    ASSERT_EQ(theirs.has_value(), outcome.answer.has_value()) << words(theirs) << words(ours);
+    ASSERT_EQ(theirs.has_value(), outcome.answer.has_value()) << describe(theirs) << describe(ours);
     ASSERT_EQ(ours.has_value(), outcome.answer.has_value());
     if (theirs) {
       ASSERT_EQ(rpc::Response(*theirs), *outcome.answer);
@@ -99,28 +99,28 @@ class Three {
   Answer ours_to(const rpc::Request& request) {
     const Result<void> valid = mvcc::validate(request);
     if (!valid) return fail(valid.error());
-    Result<mvcc::Store::Applied> applied = kit_.try_apply(request);
+    Result<mvcc::Store::Applied> applied = fixture_.try_apply(request);
     if (!applied) return fail(applied.error());
     return std::move(applied->response);
   }
 
   // Passes every check and then fails in the middle of its changes.
-  static bool panics(const mvcc::Kit& kit, const rpc::Request& request,
+  static bool panics(const mvcc::Fixture& fixture, const rpc::Request& request,
                      const model::ModelOutcome& outcome) {
     if (outcome.answer || !mvcc::validate(request) ||
         holds_alternative<rpc::CompactionRequest>(request)) {
       return false;
     }
-    const auto known = [&](LeaseId id) { return kit.leases.contains(id); };
-    return kit.store.plan(kit.backend, request, known).has_value();
+    const auto known = [&](LeaseId id) { return fixture.leases.contains(id); };
+    return fixture.store.plan(fixture.backend, request, known).has_value();
   }
 
-  static std::string words(const Answer& answer) {
+  static std::string describe(const Answer& answer) {
     return answer ? "an answer; " : answer.error().detail + "; ";
   }
 
   model::RandomRequests requests_;
-  mvcc::Kit kit_;
+  mvcc::Fixture fixture_;
   model::ModelState model_;
   Gateway stock_;
   Tally tally_;
@@ -136,9 +136,9 @@ TEST_F(Answers, UpstreamEtcdOurStoreAndTheModelGiveTheSameResponses) {
   ASSERT_TRUE(upstream.healthy()) << upstream.log();
   Three three(1, upstream.client_port());
   three.grant_leases();
-  const std::uint64_t wanted = std::getenv("ORRERY_LONG") == nullptr ? 2'000 : 20'000;
+  const std::uint64_t request_count = std::getenv("ORRERY_LONG") == nullptr ? 2'000 : 20'000;
 
-  for (std::uint64_t i = 0; three.tally().requests() < wanted; ++i) {
+  for (std::uint64_t i = 0; three.tally().requests() < request_count; ++i) {
     three.step();
     if (i % 250 == 249) three.ask_live_revisions();
     if (HasFatalFailure()) FAIL() << upstream.log();
@@ -149,7 +149,7 @@ TEST_F(Answers, UpstreamEtcdOurStoreAndTheModelGiveTheSameResponses) {
   for (const auto& [error, count] : tally.errors) std::printf("%8lu %s\n", count, error.c_str());
   std::printf("%8lu not asked: etcd panics\n", tally.panics);
   for (const char* kind : {"range", "put", "delete", "txn", "compact"}) {
-    EXPECT_GT(tally.answers.at(kind), wanted / 100) << kind;
+    EXPECT_GT(tally.answers.at(kind), request_count / 100) << kind;
   }
   for (const Errc code : {Errc::EmptyKey, Errc::KeyNotFound, Errc::DuplicateKey, Errc::Compacted,
                           Errc::FutureRev, Errc::LeaseNotFound}) {

@@ -29,14 +29,14 @@ class AgainstUpstreamRelease : public testing::TestWithParam<const char*> {
 
 // What each flag says to each of these words, with its status: the first line, as the usage below it is the program's
 // own. What 3.4 says besides of flags that it ignores is left out.
-std::string answers_to_words(const std::string& program, const std::string& file) {
-  const Ran ran =
+std::string answers_to_arguments(const std::string& program, const std::string& file) {
+  const ProcessResult result =
       shell(text("while read -r word; do printf '%s: ' \"$word\"; {} --version $word "
                  ">out 2>&1; status=$?; grep -v 'no longer supported' out | head -n 1 | sed "
                  "'s/^etcd Version.*/taken/'; "
                  "echo \"status $status\"; done <'{}'",
                  program, file));
-  return ran.out;
+  return result.out;
 }
 
 TEST_P(AgainstUpstreamRelease, EveryFlagAcceptsAndRejectsTheSameValuesAsUpstreamEtcd) {
@@ -44,25 +44,25 @@ TEST_P(AgainstUpstreamRelease, EveryFlagAcceptsAndRejectsTheSameValuesAsUpstream
   std::filesystem::create_directories(scratch / "here");
   std::filesystem::current_path(scratch / "here");
   {
-    std::ofstream words(scratch / "words");
+    std::ofstream flags_file(scratch / "words");
     for (const etcd::EtcdFlag& row : etcd::flag_rows()) {
       if (row.name == "version" || row.name.starts_with("test.")) continue;
       for (const char* value : {"", "=", "=nonsense", "=-1", "=12", "=5s", "=true"}) {
-        words << "--" << row.name << value << "\n";
+        flags_file << "--" << row.name << value << "\n";
       }
     }
   }
 
-  std::istringstream theirs(answers_to_words("'" + upstream() + "'", scratch / "words"));
-  std::istringstream ours_too(answers_to_words(ours(), scratch / "words"));
+  std::istringstream theirs(answers_to_arguments("'" + upstream() + "'", scratch / "words"));
+  std::istringstream ours_too(answers_to_arguments(ours(), scratch / "words"));
   std::filesystem::current_path(std::filesystem::temp_directory_path());
 
   std::size_t lines = 0;
   std::string before;
-  for (std::string wanted, found; std::getline(theirs, wanted); ++lines) {
-    ASSERT_TRUE(std::getline(ours_too, found)) << wanted;
-    EXPECT_EQ(found, wanted) << before;
-    before = wanted;
+  for (std::string expected, found; std::getline(theirs, expected); ++lines) {
+    ASSERT_TRUE(std::getline(ours_too, found)) << expected;
+    EXPECT_EQ(found, expected) << before;
+    before = expected;
   }
   EXPECT_GT(lines, 1'000U);
 }
@@ -107,9 +107,10 @@ TEST_P(AgainstUpstreamRelease, InvalidStartupFlagsFailWithTheSameMessageAndStatu
   for (const char* flags : kRefused) {
     const auto run = [&](const std::string& program) {
       const std::string here = scratch / "here";
-      const Ran ran = shell(text("rm -rf '{0}' && mkdir -p '{0}' && cd '{0}' && timeout 20 {1} {2}",
-                                 here, program, flags));
-      return text("{}, status {}", reason_in(ran.out), ran.status);
+      const ProcessResult result =
+          shell(text("rm -rf '{0}' && mkdir -p '{0}' && cd '{0}' && timeout 20 {1} {2}", here,
+                     program, flags));
+      return text("{}, status {}", reason_in(result.out), result.status);
     };
     EXPECT_EQ(run(ours()), run("'" + upstream() + "'")) << flags;
   }

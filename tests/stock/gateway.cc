@@ -112,11 +112,11 @@ std::string Gateway::body() {
 
 std::string Gateway::post(const std::string& path, const std::string& body_text) {
   if (!connected()) return "";
-  const std::string words =
+  const std::string request =
       text("POST {} HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: {}\r\n\r\n{}", path,
            body_text.size(), body_text);
-  if (::send(socket_, words.data(), words.size(), MSG_NOSIGNAL) !=
-      static_cast<ssize_t>(words.size())) {
+  if (::send(socket_, request.data(), request.size(), MSG_NOSIGNAL) !=
+      static_cast<ssize_t>(request.size())) {
     return "";
   }
   return body();
@@ -129,8 +129,8 @@ Result<rpc::Response> Gateway::call(const rpc::Request& request) {
 }
 
 Result<void> Gateway::grant(LeaseId lease, std::int64_t ttl) {
-  const Json asked = {{"ID", text("{}", lease.value())}, {"TTL", text("{}", ttl)}};
-  const Result<Json> answer = parsed(post("/v3/lease/grant", asked.dump()));
+  const Json request = {{"ID", text("{}", lease.value())}, {"TTL", text("{}", ttl)}};
+  const Result<Json> answer = parsed(post("/v3/lease/grant", request.dump()));
   if (!answer) return fail(answer.error());
   return {};
 }

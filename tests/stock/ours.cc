@@ -103,17 +103,17 @@ std::int64_t revision(const sim::World& world, std::uint32_t member) {
 }
 
 std::uint32_t hash_kv(const sim::World& world, std::uint32_t member) {
-  const server::VolatileState& run = world.member(member).running();
-  const auto hash = run.store.hash_kv(run.backend, 0);
+  const server::VolatileState& memory = world.member(member).running();
+  const auto hash = memory.store.hash_kv(memory.backend, 0);
   return hash ? hash->hash : 0;
 }
 
 std::string all_keys(const sim::World& world, std::uint32_t member) {
-  const server::VolatileState& run = world.member(member).running();
+  const server::VolatileState& memory = world.member(member).running();
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
   all.range_end = Blob(BytesView("\0", 1));
-  const auto answer = run.store.range(run.backend, all);
+  const auto answer = memory.store.range(memory.backend, all);
   std::string out;
   if (!answer) return answer.error().detail;
   for (const auto& kv : answer->kvs) {

@@ -40,7 +40,7 @@ std::string on_ours(const std::string& cluster, const Lines& lines) {
 }
 
 // What one etcdctl hears that watches, line by line, half a second after each.
-std::string heard(const Upstream& etcd, const Lines& lines) {
+std::string watch_output(const Upstream& etcd, const Lines& lines) {
   std::string typed;
   for (const std::string& line : lines) typed += text("printf '{}\\n'; sleep 0.5; ", line);
   return shell(text("( {} sleep 1 ) | ETCDCTL_API=3 timeout 60 '{}' --endpoints={} watch -i "
@@ -57,7 +57,7 @@ TEST_F(KnownBugs, BothMissTheDeletionInAWatchFromTheCompactedRevision) {
   Lines story{"put k 1", "put k 2", "put k 3", "del k", "put k 4", "compact 5"};
   for (const std::string& line : story) (void)etcd.etcdctl(line);
   (void)shell("sleep 1");
-  const std::string upstream = heard(etcd, {"watch k --rev=5"});
+  const std::string upstream = watch_output(etcd, {"watch k --rev=5"});
 
   story.insert(story.end(), {"settle", "watch k --rev=5 --name w"});
   EXPECT_EQ(upstream, "PUT\nk\n4\n");
@@ -86,7 +86,7 @@ TEST_F(KnownBugs, BothGiveOneTransactionTwoOutcomes) {
   for (const auto& one : members) ASSERT_TRUE(one->healthy()) << one->log();
   (void)members[0]->etcdctl("put k1 1");
   // The second member is asked: a read of what is still to come, and a write.
-  const Ran refused = members[1]->etcdctl("txn", "\nget k1 --rev=100\nput k2 x\n\n\n");
+  const ProcessResult refused = members[1]->etcdctl("txn", "\nget k1 --rev=100\nput k2 x\n\n\n");
   EXPECT_NE(refused.out.find("future revision"), std::string::npos) << refused.out;
   (void)shell("sleep 1");
   std::string upstream;
@@ -114,7 +114,7 @@ TEST_F(KnownBugs, BothSendAFutureWatchProgressBelowItsStart) {
   const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();
   (void)etcd.etcdctl("put a 1");
-  const std::string upstream = heard(etcd, {"watch a --rev=10", "progress"});
+  const std::string upstream = watch_output(etcd, {"watch a --rev=10", "progress"});
 
   const Lines story{"put a 1", "watch a --rev=10 --name w", "settle", "progress w"};
   EXPECT_EQ(upstream, "progress notify: 2\n");
@@ -128,7 +128,7 @@ TEST_F(KnownBugs, BothSendNothingToAWatchFromRevisionMinusOne) {
   const Upstream etcd({.data_dir = scratch / "n1", .peer_url = "", .more = {}});
   ASSERT_TRUE(etcd.healthy()) << etcd.log();
   for (const char* line : {"put a 1", "put a 2"}) (void)etcd.etcdctl(line);
-  const std::string upstream = heard(etcd, {"watch a --rev=-1"});
+  const std::string upstream = watch_output(etcd, {"watch a --rev=-1"});
 
   const Lines story{"put a 1", "put a 2", "watch a --rev=-1 --name w"};
   EXPECT_EQ(upstream, "");

@@ -111,11 +111,11 @@ void fill(const Say& say) {
 
 // Without what differs by nature: the time that is left, the order of a lease's keys (a map of Go's), a started
 // member's client address.
-std::string plain(std::string words) {
-  words = std::regex_replace(words, std::regex("leased/b leased/a"), "leased/a leased/b");
-  words = std::regex_replace(words, std::regex("remaining\\([0-9]+s\\)"), "remaining(..)");
-  words = std::regex_replace(words, std::regex(", http://[^, ]*, (true|false)\n"), ", $1\n");
-  return std::regex_replace(words, std::regex(", , (true|false)\n"), ", $1\n");
+std::string plain(std::string text) {
+  text = std::regex_replace(text, std::regex("leased/b leased/a"), "leased/a leased/b");
+  text = std::regex_replace(text, std::regex("remaining\\([0-9]+s\\)"), "remaining(..)");
+  text = std::regex_replace(text, std::regex(", http://[^, ]*, (true|false)\n"), ", $1\n");
+  return std::regex_replace(text, std::regex(", , (true|false)\n"), ", $1\n");
 }
 
 // One answer a command, in one text. `ask` gives etcdctl's output.

@@ -79,17 +79,17 @@ std::vector<std::string> split_endpoints(const std::string& endpoints) {
   return out;
 }
 
-std::string replaced(std::string words, const std::string& what, const std::string& by) {
-  for (std::size_t at = words.find(what); at != std::string::npos; at = words.find(what, at)) {
-    words.replace(at, what.size(), by);
+std::string replaced(std::string text, const std::string& what, const std::string& by) {
+  for (std::size_t at = text.find(what); at != std::string::npos; at = text.find(what, at)) {
+    text.replace(at, what.size(), by);
     at += by.size();
   }
-  return words;
+  return text;
 }
 
 // What no two clusters have alike: ids, terms, indexes, sizes, times, addresses. Lines of the client's log are dropped.
 // Go's protojson, which 3.7 has, writes a space between fields or not, program by program.
-std::string masked(std::string words) {
+std::string masked(std::string text) {
   struct Mask {
     const char* pattern;
     const char* by;
@@ -116,14 +116,14 @@ std::string masked(std::string words) {
       Mask{R"re(("(ttl|TTL)"\s*:\s*"?)\d+)re", "$1<n>"},
       Mask{R"re(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d\S*)re", "<time>"}};
   for (const Mask& mask : kMasks) {
-    words = std::regex_replace(words, std::regex(mask.pattern), mask.by);
+    text = std::regex_replace(text, std::regex(mask.pattern), mask.by);
   }
-  return words;
+  return text;
 }
 
-std::string sorted_lines(const std::string& words) {
+std::string sorted_lines(const std::string& text) {
   std::vector<std::string> lines;
-  std::istringstream all(words);
+  std::istringstream all(text);
   for (std::string line; std::getline(all, line);) lines.push_back(line);
   std::ranges::sort(lines);
   std::string out;
@@ -164,17 +164,17 @@ class Speaker {
     running_ = std::make_unique<Background>("timeout 900 bash '" + folder_ + "/script' </dev/null");
   }
 
-  std::string finish() { return running_->end().words; }
+  std::string finish() { return running_->end().output; }
 
   // What came of a line, masked.
-  std::string heard(std::size_t line, bool unordered) const {
+  std::string output_of(std::size_t line, bool unordered) const {
     const auto file = [&](const char* kind) {
-      std::string words = slurped(text("{}/{}.{}", folder_, line, kind));
+      std::string message = slurped(text("{}/{}.{}", folder_, line, kind));
       for (std::size_t i = 0; i < endpoints_.size(); ++i) {
-        words = replaced(words, endpoints_[i], text("<ep{}>", i + 1));
+        message = replaced(message, endpoints_[i], text("<ep{}>", i + 1));
       }
-      words = masked(replaced(words, folder_, "<folder>"));
-      return unordered ? sorted_lines(words) : words;
+      message = masked(replaced(message, folder_, "<folder>"));
+      return unordered ? sorted_lines(message) : message;
     };
     return text("{}errors:\n{}status {}", file("out"), file("err"), file("rc"));
   }
@@ -229,9 +229,9 @@ class StockCluster {
   bool is_healthy() const {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
     while (std::chrono::steady_clock::now() < deadline) {
-      const Ran ran = shell(text("ETCDCTL_API=3 '{}' --endpoints {} endpoint health",
-                                 program_of(release_, "etcdctl"), endpoints()));
-      if (ran.status == 0) return true;
+      const ProcessResult result = shell(text("ETCDCTL_API=3 '{}' --endpoints {} endpoint health",
+                                              program_of(release_, "etcdctl"), endpoints()));
+      if (result.status == 0) return true;
       std::this_thread::sleep_for(std::chrono::milliseconds(200));
     }
     return false;
@@ -259,7 +259,7 @@ std::vector<std::string> case_names() {
   return out;
 }
 
-std::string release_wanted() {
+std::string expected_release() {
   const char* other = std::getenv("ORRERY_RELEASE");
   return other != nullptr ? other : kDebians;
 }
@@ -267,7 +267,7 @@ std::string release_wanted() {
 class SideBySide : public testing::TestWithParam<std::string> {};
 
 TEST_P(SideBySide, EtcdctlGetsTheSameResponsesFromOrreryAndEtcd) {
-  const std::string release = release_wanted();
+  const std::string release = expected_release();
   if (const std::string why = unavailable(release); !why.empty()) GTEST_SKIP() << why;
   const Conversation what = read_conversation(case_folder() + "/" + GetParam() + ".txt", release);
   ASSERT_FALSE(what.lines.empty());
@@ -288,7 +288,8 @@ TEST_P(SideBySide, EtcdctlGetsTheSameResponsesFromOrreryAndEtcd) {
   EXPECT_EQ(ours.finish(), "");
 
   for (std::size_t line = 0; line < what.lines.size(); ++line) {
-    EXPECT_EQ(ours.heard(line, what.unordered[line]), theirs.heard(line, what.unordered[line]))
+    EXPECT_EQ(ours.output_of(line, what.unordered[line]),
+              theirs.output_of(line, what.unordered[line]))
         << what.lines[line];
   }
 }

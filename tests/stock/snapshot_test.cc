@@ -17,10 +17,10 @@ namespace {
 class Snapshot : public BesideStock {};
 
 std::string etcdctl(const std::string& arguments) {
-  const Ran ran =
+  const ProcessResult result =
       shell(text("ETCDCTL_API=3 '{}/usr/bin/etcdctl' {}", ORRERY_STOCK_FOLDER, arguments));
-  EXPECT_EQ(ran.status, 0) << ran.out;
-  return ran.out;
+  EXPECT_EQ(result.status, 0) << result.out;
+  return result.out;
 }
 
 datadir::SnapshotStatus their_status(const std::string& file) {

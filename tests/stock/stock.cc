@@ -34,22 +34,22 @@ std::string slurp(const std::string& path) {
   return out.str();
 }
 
-nlohmann::json answer_in(const std::string& words) {
-  return nlohmann::json::parse(words, nullptr, false);
+nlohmann::json answer_in(const std::string& output) {
+  return nlohmann::json::parse(output, nullptr, false);
 }
 
 // The process itself: output to a file, arguments as they are.
 pid_t spawn(const std::vector<std::string>& arguments, const std::string& log) {
-  std::vector<char*> words;
-  words.reserve(arguments.size() + 1);
-  for (const std::string& one : arguments) words.push_back(const_cast<char*>(one.c_str()));
-  words.push_back(nullptr);
+  std::vector<char*> argv;
+  argv.reserve(arguments.size() + 1);
+  for (const std::string& one : arguments) argv.push_back(const_cast<char*>(one.c_str()));
+  argv.push_back(nullptr);
   const pid_t pid = ::fork();
   if (pid != 0) return pid;
   const int file = ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0600);
   ::dup2(file, 1);
   ::dup2(file, 2);
-  ::execv(words[0], words.data());
+  ::execv(argv[0], argv.data());
   ::_exit(127);
 }
 
@@ -65,12 +65,15 @@ std::string unavailable(const std::string& release) {
     if (std::filesystem::exists(program_of(release, "etcd"))) return "";
     return text("no stock etcd {0}: tests/stock/fetch-release {0} {1}-{0}", release, kFolder);
   }
-  static const Ran fetched = shell(text("'{}/tests/stock/fetch' '{}'", ORRERY_SOURCE_DIR, kFolder));
+  static const ProcessResult fetched =
+      shell(text("'{}/tests/stock/fetch' '{}'", ORRERY_SOURCE_DIR, kFolder));
   if (fetched.status != 0) return "no stock etcd: " + fetched.out;
   // Later releases of Debian have another.
-  static const Ran said = shell(text("'{}' --version", program_of(release, "etcd")));
-  if (said.out.find(release) != std::string::npos) return "";
-  return text("the system's etcd is not {}: {}", release, said.out.substr(0, said.out.find('\n')));
+  static const ProcessResult version_result =
+      shell(text("'{}' --version", program_of(release, "etcd")));
+  if (version_result.out.find(release) != std::string::npos) return "";
+  return text("the system's etcd is not {}: {}", release,
+              version_result.out.substr(0, version_result.out.find('\n')));
 }
 
 TempDirectory::TempDirectory(const std::string& name)
@@ -85,16 +88,16 @@ TempDirectory::~TempDirectory() {
   std::filesystem::remove_all(path_, ignored);
 }
 
-Ran shell(const std::string& command) {
-  Ran ran;
+ProcessResult shell(const std::string& command) {
+  ProcessResult result;
   std::FILE* pipe = ::popen(("( " + command + " ) 2>&1").c_str(), "r");
   std::array<char, 65536> buffer{};
   while (const std::size_t got = std::fread(buffer.data(), 1, buffer.size(), pipe)) {
-    ran.out.append(buffer.data(), got);
+    result.out.append(buffer.data(), got);
   }
   const int status = ::pclose(pipe);
-  ran.status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  return ran;
+  result.status = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  return result;
 }
 
 bool reserve_default_ports() {
@@ -138,7 +141,7 @@ std::string Upstream::endpoint() const {
   return text("http://127.0.0.1:{}", client_port_);
 }
 
-Ran Upstream::etcdctl(const std::string& arguments, const std::string& input) const {
+ProcessResult Upstream::etcdctl(const std::string& arguments, const std::string& input) const {
   const std::string line = text("ETCDCTL_API=3 timeout 60 '{}' --endpoints={} {}",
                                 program_of(options_.release, "etcdctl"), endpoint(), arguments);
   if (input.empty()) return shell(line);

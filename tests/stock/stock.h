@@ -44,13 +44,13 @@ class TempDirectory {
   std::string path_;
 };
 
-struct Ran {
+struct ProcessResult {
   int status = -1;
   std::string out;
 };
 
 // A command of the shell, its stderr with its stdout.
-Ran shell(const std::string& command);
+ProcessResult shell(const std::string& command);
 
 // Waits until etcd's default ports and the peer ports of n1 to n4 are free, and keeps other tests off them until this
 // process ends. Returns false if one stays in use.
@@ -77,7 +77,7 @@ class Upstream {
   // As a machine that loses power, as far as a process can: SIGKILL.
   void kill_hard();
   void stop();
-  Ran etcdctl(const std::string& arguments, const std::string& input = "") const;
+  ProcessResult etcdctl(const std::string& arguments, const std::string& input = "") const;
   std::string endpoint() const;
   std::uint16_t client_port() const { return client_port_; }
   // What it printed, for a failure's text.

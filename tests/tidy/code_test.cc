@@ -70,9 +70,9 @@ bool is_a_parameter(const File& file, std::size_t i) {
 
 // An address cannot affect a run if it is never compared. That line or the one above must say so.
 bool is_never_compared(const File& file, std::size_t i, const Ban& ban) {
-  constexpr std::string_view kWords = "never compared";
+  constexpr std::string_view kMarker = "never compared";
   const auto says = [&](std::size_t line) {
-    return file.lines[line].find(kWords) != std::string::npos;
+    return file.lines[line].find(kMarker) != std::string::npos;
   };
   return ban.word == std::string_view("std::shared_ptr") && (says(i) || (i > 0 && says(i - 1)));
 }

@@ -50,7 +50,7 @@ TEST(Comments, AHeaderWithoutAMatchingSourceFileNamesTheFileThatDefinesItsFuncti
 
 // Generators and tests search for these tags, so a misspelled one would be ignored silently.
 TEST(Comments, NoCommentTagIsMisspelled) {
-  static const std::regex wrong(
+  static const std::regex forbidden(
       R"(//\s*(From|FROM|source|sources|Differs|differ|difference|differences|Invariant|invariants|)"
       R"(Units|unit|Note|NOTE|notes|Requires|require|precondition):( |$))");
   for (const File& file : files()) {
@@ -58,7 +58,8 @@ TEST(Comments, NoCommentTagIsMisspelled) {
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
       std::smatch match;
       const std::string& line = file.lines[i];
-      if (line.find("//") == std::string::npos || !std::regex_search(line, match, wrong)) continue;
+      if (line.find("//") == std::string::npos || !std::regex_search(line, match, forbidden))
+        continue;
       ADD_FAILURE() << place(file, i) << ": \"" << match[1]
                     << ":\" is no tag; these are: from: differs: invariant: units: note: requires:";
     }
@@ -140,17 +141,17 @@ std::vector<std::string> comments_of(const File& file) {
 }
 
 // A comment starts in lower case after its tag. etcd's name does so everywhere.
-std::string as_sentence(std::string words) {
-  if (!words.starts_with("etcd") && words.find_first_of("abcdefghijklmnopqrstuvwxyz") == 0) {
-    words[0] = static_cast<char>(words[0] - 'a' + 'A');
+std::string as_sentence(std::string text) {
+  if (!text.starts_with("etcd") && text.find_first_of("abcdefghijklmnopqrstuvwxyz") == 0) {
+    text[0] = static_cast<char>(text[0] - 'a' + 'A');
   }
-  return words;
+  return text;
 }
 
 // A section of the page. A difference belongs to the first section that has a word of its source file's path.
 struct Topic {
   std::string_view title;
-  std::string_view path_words;  // a regular expression
+  std::string_view path_pattern;  // a regular expression
 };
 
 constexpr auto kTopics = std::to_array<Topic>({
@@ -178,7 +179,7 @@ std::string differences_page() {
       const std::size_t at = comments[i].find(tag);
       if (at == std::string::npos) continue;
       const auto topic = std::ranges::find_if(kTopics, [&](const Topic& one) {
-        return std::regex_search(file.path, std::regex(std::string(one.path_words)));
+        return std::regex_search(file.path, std::regex(std::string(one.path_pattern)));
       });
       items.at(static_cast<std::size_t>(topic - kTopics.begin())) +=
           "- " + as_sentence(tagged_text(comments, i, at + tag.size())) + " ([source](../" +
@@ -208,12 +209,12 @@ TEST(Comments, DifferencesPageMatchesTheCommentsInTheCode) {
   // Other tests generate the rest: tests/cluster/server/rules_test.cc, tests/net/etcd/flags_page_test.cc.
   const std::size_t rules = found.find("\n## Behavior by patch release\n");
   const std::size_t tables = std::min({rules, found.find("\n## Flags of `etcd`\n"), found.size()});
-  const std::string wanted = differences_page();
+  const std::string expected = differences_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(path) << wanted << found.substr(tables);
+    std::ofstream(path) << expected << found.substr(tables);
     return;
   }
-  EXPECT_EQ(found.substr(0, tables), wanted) << "rewrite with ORRERY_REWRITE=1";
+  EXPECT_EQ(found.substr(0, tables), expected) << "rewrite with ORRERY_REWRITE=1";
 }
 
 }  // namespace

@@ -20,9 +20,9 @@ std::string joined(const File& file) {
   return out;
 }
 
-std::string without_blanks(std::string words) {
-  std::erase_if(words, [](char c) { return c == ' ' || c == '\n'; });
-  return words;
+std::string without_blanks(std::string text) {
+  std::erase_if(text, [](char c) { return c == ' ' || c == '\n'; });
+  return text;
 }
 
 // Formats a path in this repository as code, and leaves references to etcd or a paper as text.
@@ -55,13 +55,13 @@ std::string invariants_page() {
 }
 
 TEST(Invariants, PageInTheDocsMatchesTheCatalog) {
-  const std::string wanted = invariants_page();
+  const std::string expected = invariants_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(root() + "/docs/invariants.md") << wanted;
+    std::ofstream(root() + "/docs/invariants.md") << expected;
     return;
   }
   const File* page = find_file("docs/invariants.md");
-  EXPECT_EQ(page == nullptr ? "" : joined(*page), wanted) << "rewrite with ORRERY_REWRITE=1";
+  EXPECT_EQ(page == nullptr ? "" : joined(*page), expected) << "rewrite with ORRERY_REWRITE=1";
 }
 
 TEST(Invariants, NamesAreUnique) {
@@ -80,20 +80,20 @@ TEST(Invariants, EachIsNamedInTheTestThatTheCatalogListsAsViolatingIt) {
       const File* file = find_file(invariant.broken_in);
       ASSERT_NE(file, nullptr) << invariant.name << ": no " << invariant.broken_in;
       const std::string name = "\"" + std::string(invariant.name) + "\"";
-      const std::string words = joined(*file);
+      const std::string text = joined(*file);
       const bool named = file->is_script()
-                             ? words.find("violations(" + name + ") > 0") != std::string::npos ||
-                                   words.find("violations(" + name + ") == 1") != std::string::npos
-                             : words.find(name) != std::string::npos;
+                             ? text.find("violations(" + name + ") > 0") != std::string::npos ||
+                                   text.find("violations(" + name + ") == 1") != std::string::npos
+                             : text.find(name) != std::string::npos;
       EXPECT_TRUE(named) << invariant.name << " is not violated in " << invariant.broken_in;
     }
   }
 }
 
 // Returns the first string literal after `at`.
-std::string literal_after(const std::string& words, std::size_t at) {
-  const std::size_t begin = words.find('"', at) + 1;
-  return words.substr(begin, words.find('"', begin) - begin);
+std::string literal_after(const std::string& text, std::size_t at) {
+  const std::size_t begin = text.find('"', at) + 1;
+  return text.substr(begin, text.find('"', begin) - begin);
 }
 
 // Finds the places where a check reports a violation. Whitespace is ignored because clang-format may break any line.
@@ -110,13 +110,13 @@ TEST(Invariants, EveryReportedNameIsInTheCatalog) {
   std::set<std::string> matched;
   for (const File& file : files()) {
     if (!file.path.ends_with(".cc") || !(file.in("core") || file.in("gui"))) continue;
-    const std::string words = without_blanks(joined(file));
-    if (words.find("Violations") == std::string::npos) continue;
+    const std::string text = without_blanks(joined(file));
+    if (text.find("Violations") == std::string::npos) continue;
     for (const std::string& beginning : beginnings) {
-      for (std::size_t at = words.find(beginning); at != std::string::npos;
-           at = words.find(beginning, at + 1)) {
+      for (std::size_t at = text.find(beginning); at != std::string::npos;
+           at = text.find(beginning, at + 1)) {
         matched.insert(beginning);
-        const std::string name = literal_after(words, at);
+        const std::string name = literal_after(text, at);
         EXPECT_TRUE(known.contains(name)) << file.path << ": no invariant is called " << name;
         found.insert(name);
       }

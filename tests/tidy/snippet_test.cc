@@ -147,17 +147,17 @@ Lines renewed(const File& page) {
 TEST(Snippets, MatchTheSourceFiles) {
   for (const File& page : files()) {
     if (!page.is_markdown()) continue;
-    const Lines wanted = renewed(page);
-    if (wanted == page.lines) continue;
+    const Lines expected = renewed(page);
+    if (expected == page.lines) continue;
     if (std::getenv("ORRERY_REWRITE") == nullptr) {
-      const auto [here, there] = std::ranges::mismatch(page.lines, wanted);
+      const auto [here, there] = std::ranges::mismatch(page.lines, expected);
       ADD_FAILURE() << place(page, static_cast<std::size_t>(here - page.lines.begin()))
-                    << ": the file has: " << (there == wanted.end() ? "no such line" : *there)
+                    << ": the file has: " << (there == expected.end() ? "no such line" : *there)
                     << "\nORRERY_REWRITE=1 build/bin/tidy_test brings the pages up to date";
       continue;
     }
     std::ofstream rewritten(root() + "/" + page.path);
-    for (const std::string& line : wanted) rewritten << line << "\n";
+    for (const std::string& line : expected) rewritten << line << "\n";
   }
 }
 

@@ -57,13 +57,13 @@ std::string misspelling_of(const std::string& code) {
 TEST(Switches, TheLintCheckAcceptsABugOrReleaseSwitchOnlyAtTheStartOfAnIfCondition) {
   EXPECT_EQ(misspelling_of("  if (context.has_bug(Bug::A)) return;"), "");
   EXPECT_EQ(misspelling_of("  if (!release_does(Change::A) && (x || y)) return;"), "");
-  for (const char* wrong :
+  for (const char* misspelled :
        {"  const bool forgets = context.has_bug(Bug::A);", "  return has_bug(Bug::A) ? 1 : 2;",
         "  if (x && context.has_bug(Bug::A)) return;", "  if (bugs.has(Bug::A)) return;",
         "  if (member.behavior().has_bug(Bug::A)) return;", "  if (has_bug(Change::A)) return;",
         "  if (has_bug(Bug::A) && has_bug(Bug::B)) return;",
         "  if (has_bug(Bug::A) && x || y) return;"}) {
-    EXPECT_NE(misspelling_of(wrong), "") << wrong;
+    EXPECT_NE(misspelling_of(misspelled), "") << misspelled;
   }
 }
 

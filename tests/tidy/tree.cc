@@ -141,8 +141,8 @@ std::vector<std::string> folder_order() {
     }
     if (!inside) continue;
     const bool is_last = line.ends_with(")");
-    std::istringstream words(is_last ? line.substr(0, line.size() - 1) : line);
-    for (std::string word; words >> word;) out.push_back(word);
+    std::istringstream tokens(is_last ? line.substr(0, line.size() - 1) : line);
+    for (std::string word; tokens >> word;) out.push_back(word);
     if (is_last) break;
   }
   return out;

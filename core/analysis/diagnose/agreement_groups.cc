@@ -40,15 +40,16 @@ bool is_there(const KeyState* state) {
 }
 
 // A member that is consistent with several groups has not reached the point where they diverge.
-void seat(std::span<const DirectoryScan> members, std::size_t who,
+void seat(std::span<const DirectoryScan> members, std::size_t member,
           AgreementGroups& agreement_groups) {
   Which fitting;
   for (std::size_t i = 0; i < agreement_groups.sides.size(); ++i) {
-    if (!parting_of(members[agreement_groups.sides[i].front()], members[who])) fitting.push_back(i);
+    if (!parting_of(members[agreement_groups.sides[i].front()], members[member]))
+      fitting.push_back(i);
   }
-  if (fitting.size() == 1) agreement_groups.sides[fitting.front()].push_back(who);
-  if (fitting.size() > 1) agreement_groups.behind.push_back(who);
-  if (fitting.empty()) agreement_groups.sides.push_back({who});
+  if (fitting.size() == 1) agreement_groups.sides[fitting.front()].push_back(member);
+  if (fitting.size() > 1) agreement_groups.behind.push_back(member);
+  if (fitting.empty()) agreement_groups.sides.push_back({member});
 }
 
 }  // namespace
@@ -92,16 +93,16 @@ AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members) {
   // Place the members that define a group first, because a lagging member may seem to match only the first group
   // until the others exist.
   Which representatives;
-  for (const std::size_t who : order) {
+  for (const std::size_t member : order) {
     const bool is_new = std::ranges::all_of(representatives, [&](std::size_t founder) {
-      return parting_of(members[founder], members[who]).has_value();
+      return parting_of(members[founder], members[member]).has_value();
     });
-    if (is_new) representatives.push_back(who);
+    if (is_new) representatives.push_back(member);
   }
   AgreementGroups out;
-  for (const std::size_t who : representatives) out.sides.push_back({who});
-  for (const std::size_t who : order) {
-    if (!is_among(representatives, who)) seat(members, who, out);
+  for (const std::size_t member : representatives) out.sides.push_back({member});
+  for (const std::size_t member : order) {
+    if (!is_among(representatives, member)) seat(members, member, out);
   }
   if (out.sides.size() > 1) {
     std::ranges::stable_sort(out.sides, std::less(), [](const auto& side) { return side.front(); });

@@ -53,51 +53,52 @@ class Finder {
     ScanFinding finding;
   };
 
-  void say(Weight weight, std::string words, std::string why) {
+  void say(Weight weight, std::string summary, std::string why) {
     const bool is_harmless = weight >= Weight::Behind;
     found_.push_back(
-        {weight, {.words = std::move(words), .why = std::move(why), .is_harmless = is_harmless}});
+        {weight,
+         {.summary = std::move(summary), .why = std::move(why), .is_harmless = is_harmless}});
   }
 
-  void suspect(std::size_t who, std::string why, std::string wrong_if = {}) {
-    suspects_.push_back({.who = who, .why = std::move(why), .wrong_if = std::move(wrong_if)});
+  void suspect(std::size_t member, std::string why, std::string caveat = {}) {
+    suspects_.push_back({.member = member, .why = std::move(why), .caveat = std::move(caveat)});
   }
 
-  bool is_suspect(std::size_t who) const {
-    return std::ranges::find(suspects_, who, &Suspect::who) != suspects_.end();
+  bool is_suspect(std::size_t member) const {
+    return std::ranges::find(suspects_, member, &Suspect::member) != suspects_.end();
   }
 
   // Reports a finding because of which the simulator must not run the members together.
-  void refuse(const std::string& words, const std::string& why) {
-    say(Weight::Unusable, words, why);
+  void refuse(const std::string& summary, const std::string& why) {
+    say(Weight::Unusable, summary, why);
     if (!out_.refusal) out_.refusal = found_.back().finding;
   }
 
   void find_misplaced() {
     for (const Misplacement& one : set_aside_misplaced(members_)) {
-      refuse(one.words, one.why);
-      suspect(one.who, one.evidence, one.wrong_if);
-      if (one.evidence.empty()) out_.advice = mixed_files_advice(members_, one.who);
+      refuse(one.summary, one.why);
+      suspect(one.member, one.evidence, one.caveat);
+      if (one.evidence.empty()) out_.advice = mixed_files_advice(members_, one.member);
     }
   }
 
-  void find_damage(std::size_t who) {
-    starts_.push_back(check_start(as_found_[who]));
-    if (is_suspect(who)) return;  // misplaced files contradict each other in many ways
-    for (DirectoryDamage& one : damage_of(as_found_[who], starts_.back())) {
+  void find_damage(std::size_t member) {
+    starts_.push_back(check_start(as_found_[member]));
+    if (is_suspect(member)) return;  // misplaced files contradict each other in many ways
+    for (DirectoryDamage& one : damage_of(as_found_[member], starts_.back())) {
       const Weight weight = one.kind == DamageKind::NeedsRepair   ? Weight::Unusable
                             : one.kind == DamageKind::SelfHealing ? Weight::Full
                                                                   : Weight::Harmless;
-      say(weight, std::move(one.words), std::move(one.why));
+      say(weight, std::move(one.summary), std::move(one.why));
       if (weight == Weight::Unusable)
-        suspect(who, std::move(one.evidence), std::move(one.wrong_if));
+        suspect(member, std::move(one.evidence), std::move(one.caveat));
     }
   }
 
   // The others hold the entries that produced its restored snapshot, and would send them to it again.
   void find_restored() {
-    for (std::size_t who = 0; who < members_.size(); ++who) {
-      const DirectoryScan& one = members_[who];
+    for (std::size_t member = 0; member < members_.size(); ++member) {
+      const DirectoryScan& one = members_[member];
       const auto other = std::ranges::find_if(
           members_, [&](const DirectoryScan& all) { return was_restored_beside(one, all); });
       if (other == members_.end()) continue;
@@ -107,10 +108,11 @@ class Finder {
                "this member together with {}: it would receive entries that its store already "
                "includes, and apply them twice.",
                one.name, one.store.revision, other->name));
-      suspect(who, "its store was restored from a snapshot, and the other members' stores were not",
+      suspect(member,
+              "its store was restored from a snapshot, and the other members' stores were not",
               "you meant to restore the whole cluster from the snapshot: then restore the other "
               "members too.");
-      suspects_.back().has_wrong_store = true;
+      suspects_.back().has_divergent_store = true;
     }
   }
 
@@ -118,7 +120,7 @@ class Finder {
     const auto found = strangers_in(members_);
     if (!found) return find_restored();
     is_one_cluster_ = false;
-    refuse(found->words, found->why);
+    refuse(found->summary, found->why);
     out_.advice = found->advice;
     out_.keys = key_table(members_, found->agreement_groups);
   }
@@ -161,7 +163,7 @@ class Finder {
                            "rejoin with its old directory.",
                            by->name, one.identity.node.value()));
       suspects_.push_back(
-          {.who = i, .why = text("{} has recorded its removal", by->name), .was_removed = true});
+          {.member = i, .why = text("{} has recorded its removal", by->name), .was_removed = true});
       if (is_forced) forced_out_.push_back(i);
     }
   }
@@ -169,17 +171,17 @@ class Finder {
   // A committed entry is in the logs of a majority. If a majority lacks it, they can elect a leader that overwrites it.
   void find_rolled_back() {
     Which current = everyone(members_);
-    std::erase_if(current, [&](std::size_t who) {
+    std::erase_if(current, [&](std::size_t member) {
       return std::ranges::any_of(suspects_, [&](const Suspect& one) {
-        return one.who == who && (one.was_removed || one.has_wrong_store);
+        return one.member == member && (one.was_removed || one.has_divergent_store);
       });
     });
     if (current.empty()) return;
     const DirectoryScan& newest = members_[*std::ranges::max_element(
-        current, {}, [&](std::size_t who) { return committed(members_[who]); })];
+        current, {}, [&](std::size_t member) { return committed(members_[member]); })];
     Which lacking = current;
-    std::erase_if(lacking, [&](std::size_t who) {
-      return is_suspect(who) || last_held(members_[who]) >= committed(newest);
+    std::erase_if(lacking, [&](std::size_t member) {
+      return is_suspect(member) || last_held(members_[member]) >= committed(newest);
     });
     const MemberList list = member_list(members_, current);
     const std::size_t voters =
@@ -191,8 +193,8 @@ class Finder {
              "come from an earlier time, and together they can elect a leader that discards those "
              "entries.",
              newest.name, committed(newest).value()));
-    for (const std::size_t who : lacking) {
-      suspect(who, "it lacks committed entries",
+    for (const std::size_t member : lacking) {
+      suspect(member, "it lacks committed entries",
               "the directories were copied at different times, and the members' own are newer: "
               "stop all members, and copy them again.");
     }
@@ -208,7 +210,7 @@ class Finder {
     }
     if (readable.size() < 2) return find_rolled_back();
     const AgreementGroups agreement_groups = agreement_groups_of(readable);
-    if (agreement_groups.sides.size() > 1) tell_parting(readable, agreement_groups, places);
+    if (agreement_groups.sides.size() > 1) report_divergence(readable, agreement_groups, places);
     if (agreement_groups.sides.size() == 1) find_rolled_back();
     for (std::size_t i = 0; i < readable.size(); ++i) {
       if (!is_among(agreement_groups.behind, i) && !is_suspect(places[i]))
@@ -221,25 +223,26 @@ class Finder {
       agreement_groups_ = {.sides = std::move(groups), .differ_in_keys = false};
     }
     for (auto& side : agreement_groups_.sides) {
-      for (std::size_t& who : side) who = places[who];
+      for (std::size_t& member : side) member = places[member];
     }
-    for (std::size_t& who : agreement_groups_.behind) who = places[who];
+    for (std::size_t& member : agreement_groups_.behind) member = places[member];
   }
 
-  void tell_parting(std::span<const DirectoryScan> readable,
-                    const AgreementGroups& agreement_groups, const Which& places) {
+  void report_divergence(std::span<const DirectoryScan> readable,
+                         const AgreementGroups& agreement_groups, const Which& places) {
     const std::optional<InconsistentGroup> witness = witness_of(readable, agreement_groups);
     DivergenceReport story = story_of(readable, agreement_groups, witness);
-    say(Weight::Diverged, std::move(story.words), std::move(story.why));
+    say(Weight::Diverged, std::move(story.summary), std::move(story.why));
     out_.keys = key_table(readable, agreement_groups);
     out_.logs = strips_of(readable, agreement_groups);
     if (!witness) return;
-    for (const std::size_t who : agreement_groups.sides[witness->wrong]) {
-      suspects_.push_back({.who = places[who], .why = witness->words, .has_wrong_store = true});
+    for (const std::size_t member : agreement_groups.sides[witness->inconsistent_group]) {
+      suspects_.push_back(
+          {.member = places[member], .why = witness->summary, .has_divergent_store = true});
     }
   }
 
-  static std::string missing_words(const DirectoryScan& one, const DirectoryScan& foremost) {
+  static std::string describe_missing(const DirectoryScan& one, const DirectoryScan& foremost) {
     const std::int64_t from = one.store.revision + 1;
     const std::int64_t to = foremost.store.revision;
     if (from > to) return text("{} is behind", one.name);
@@ -248,16 +251,16 @@ class Finder {
   }
 
   void find_behind(std::span<const DirectoryScan> readable, const AgreementGroups& agreement_groups,
-                   std::size_t who) {
+                   std::size_t member) {
     std::size_t first = agreement_groups.sides.front().front();
     for (const auto& side : agreement_groups.sides) {
-      if (is_among(side, who)) first = side.front();
+      if (is_among(side, member)) first = side.front();
     }
-    const DirectoryScan& one = readable[who];
+    const DirectoryScan& one = readable[member];
     const DirectoryScan& foremost = readable[first];
     if (committed(one) >= committed(foremost)) return;
     const bool has_rest = one.log.last >= committed(foremost);
-    say(Weight::Behind, missing_words(one, foremost),
+    say(Weight::Behind, describe_missing(one, foremost),
         text("It is only behind: it has entries up to {}, {} has entries up to {}, and the entries "
              "that both have are identical. It will catch up {}.",
              committed(one).value(), foremost.name, committed(foremost).value(),
@@ -266,10 +269,10 @@ class Finder {
   }
 
   void find_alarms() {
-    std::set<std::pair<std::uint64_t, std::string>> said;
+    std::set<std::pair<std::uint64_t, std::string>> reported;
     for (const DirectoryScan& one : members_) {
       for (const AlarmRow& alarm : one.store.alarms) {
-        if (!said.emplace(alarm.member.value(), alarm.kind).second) continue;
+        if (!reported.emplace(alarm.member.value(), alarm.kind).second) continue;
         const bool is_full = alarm.kind == "NOSPACE";
         say(Weight::Full,
             text("{} {} (alarm {})", name_of(alarm.member),
@@ -295,17 +298,17 @@ class Finder {
   static std::vector<Which> record_groups(std::span<const DirectoryScan> all, const Which& side,
                                           const DirectoryScan& like) {
     std::vector<Which> out;
-    for (const std::size_t who : side) {
-      if (all[who].store.applied != like.store.applied) continue;
+    for (const std::size_t member : side) {
+      if (all[member].store.applied != like.store.applied) continue;
       const auto group = std::ranges::find_if(out, [&](const Which& other) {
         const DirectoryScan& first = all[other.front()];
-        return all[who].store.auth_revision == first.store.auth_revision &&
-               record_differences(all[who], first).empty();
+        return all[member].store.auth_revision == first.store.auth_revision &&
+               record_differences(all[member], first).empty();
       });
       if (group == out.end()) {
-        out.push_back({who});
+        out.push_back({member});
       } else {
-        group->push_back(who);
+        group->push_back(member);
       }
     }
     std::ranges::stable_sort(out, std::greater(), &Which::size);
@@ -316,18 +319,18 @@ class Finder {
   std::vector<Which> compare_records(std::span<const DirectoryScan> all, const Which& side) {
     std::vector<Which> out;
     std::set<Index> compared;
-    for (const std::size_t who : side) {
-      if (!compared.insert(all[who].store.applied).second) continue;
-      const std::vector<Which> groups = record_groups(all, side, all[who]);
+    for (const std::size_t member : side) {
+      if (!compared.insert(all[member].store.applied).second) continue;
+      const std::vector<Which> groups = record_groups(all, side, all[member]);
       for (std::size_t i = 1; i < groups.size(); ++i) {
-        for (const std::size_t odd : groups[i]) tell_records(all[odd], all[groups[0].front()]);
+        for (const std::size_t odd : groups[i]) report_records(all[odd], all[groups[0].front()]);
       }
       if (out.empty() && groups.size() > 1) out = groups;
     }
     return out;
   }
 
-  void tell_records(const DirectoryScan& one, const DirectoryScan& first) {
+  void report_records(const DirectoryScan& one, const DirectoryScan& first) {
     if (one.store.auth_revision != first.store.auth_revision) {
       say(Weight::Diverged,
           text("{} has auth revision {}, and {} has {}", one.name, one.store.auth_revision,
@@ -343,9 +346,9 @@ class Finder {
   }
 
   void find_zombies() {
-    for (std::size_t who = 0; who < members_.size(); ++who) {
-      if (is_suspect(who)) continue;
-      const DirectoryScan& one = members_[who];
+    for (std::size_t member = 0; member < members_.size(); ++member) {
+      if (is_suspect(member)) continue;
+      const DirectoryScan& one = members_[member];
       std::vector<std::string> names;
       for (const NodeId zombie : zombies_of(one)) {
         names.push_back(zombie_text(one, zombie));
@@ -376,13 +379,13 @@ class Finder {
 };
 
 std::string headline(std::span<const DirectoryScan> members, std::span<const ScanFinding> found) {
-  constexpr std::size_t kSaid = 3;
+  constexpr std::size_t kMaxListed = 3;
   if (members.empty()) return "No data directory was found.";
   std::string out;
-  for (std::size_t i = 0; i < std::min(found.size(), kSaid); ++i) {
-    out += (i == 0 ? "" : "; ") + found[i].words;
+  for (std::size_t i = 0; i < std::min(found.size(), kMaxListed); ++i) {
+    out += (i == 0 ? "" : "; ") + found[i].summary;
   }
-  if (found.size() > kSaid) out += text("; and {} more", found.size() - kSaid);
+  if (found.size() > kMaxListed) out += text("; and {} more", found.size() - kMaxListed);
   if (!out.empty()) return out + ".";
   const StoreScan& store = members.front().store;
   const bool is_one = members.size() == 1;

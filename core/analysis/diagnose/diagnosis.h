@@ -16,8 +16,8 @@
 namespace orrery::diagnose {
 
 struct ScanFinding {
-  std::string words;  // a summary, naming the members and the entry
-  std::string why;    // an explanation, in full sentences
+  std::string summary;  // a summary, naming the members and the entry
+  std::string why;      // an explanation, in full sentences
   // A healthy cluster leaves such traces when it is stopped or copied, for example a member that is behind.
   bool is_harmless = false;
 

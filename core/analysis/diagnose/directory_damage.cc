@@ -23,45 +23,45 @@ class DamageFinder {
  private:
   // `what` continues "n1's" and "its".
   void needs_repair(const std::string& what, std::string why) {
-    out_.push_back({.words = text("{}'s {}", one_.name, what),
+    out_.push_back({.summary = text("{}'s {}", one_.name, what),
                     .why = std::move(why),
                     .evidence = "its " + what});
   }
 
-  void leftover(std::string words, std::string why) {
+  void leftover(std::string summary, std::string why) {
     out_.push_back(
-        {.kind = DamageKind::Leftover, .words = std::move(words), .why = std::move(why)});
+        {.kind = DamageKind::Leftover, .summary = std::move(summary), .why = std::move(why)});
   }
 
   void find_in_log() {
     const LogScan& log = one_.log;
-    if (!one_.stranger.empty() && log.segments.empty()) return tell_no_log();
+    if (!one_.stranger.empty() && log.segments.empty()) return report_missing_log();
     if (log.is_damaged) {
       return needs_repair("log has " + log.end,
                           text("{} cannot read the entries after that point.", one_.name));
     }
     if (!one_.stranger.empty()) return needs_repair("log can't be read", one_.stranger + ".");
-    if (has_short_log(one_) || log.is_cut) return tell_lost_end();
+    if (has_short_log(one_) || log.is_cut) return report_lost_end();
     if (start_.obstacle == StartObstacle::DamagedLog) {
       return needs_repair("log has " + log.end, "etcd repairs only the last WAL segment.");
     }
     if (start_.obstacle == StartObstacle::NoMetadata) {
       return needs_repair("log can't be read", "The WAL segments that etcd needs are empty.");
     }
-    if (start_.obstacle == StartObstacle::LogGap) tell_gap();
+    if (start_.obstacle == StartObstacle::LogGap) report_gap();
   }
 
-  void tell_no_log() {
+  void report_missing_log() {
     out_.push_back(
-        {.words = one_.path_or_name() + " has no log",
+        {.summary = one_.path_or_name() + " has no log",
          .why = "There is no WAL segment in member/wal. If etcd ran with --wal-dir, open that "
                 "folder too. Without a log, etcd would bootstrap the member again: it would forget "
                 "its votes, and skip new entries up to its store's applied index.",
          .evidence = "it has no log",
-         .wrong_if = "its log still exists (--wal-dir): with that log it can start normally."});
+         .caveat = "its log still exists (--wal-dir): with that log it can start normally."});
   }
 
-  void tell_lost_end() {
+  void report_lost_end() {
     const std::string what = has_short_log(one_)
                                  ? text("log ends at entry {}, and its store has applied entry {}",
                                         one_.log.last.value(), one_.store.applied.value())
@@ -79,7 +79,7 @@ class DamageFinder {
     out_.back().evidence = "its " + what;
   }
 
-  void tell_gap() {
+  void report_gap() {
     const std::string from = snapshot_ == nullptr
                                  ? "has no usable snapshot, so it needs all entries from 1 on"
                                  : text(
@@ -93,7 +93,7 @@ class DamageFinder {
 
   void find_in_store() {
     const StoreScan& store = one_.store;
-    if (store.is_absent) return tell_no_store();
+    if (store.is_absent) return report_missing_store();
     if (!store.is_readable) {
       needs_repair(text("store is damaged ({})", store.fault),
                    store.may_open ? "etcd may not notice that the file is truncated."
@@ -114,7 +114,7 @@ class DamageFinder {
                       store.applied.value(), snapshot_->index.value()));
   }
 
-  void tell_no_store() {
+  void report_missing_store() {
     const std::string what = text("store is lost ({})", one_.store.fault);
     if (snapshot_ != nullptr) {
       return needs_repair(what, text("etcd replays the log only from the snapshot at entry {} on, "
@@ -128,7 +128,7 @@ class DamageFinder {
     }
     if (!out_.empty()) return needs_repair(what, "etcd cannot rebuild it from this log.");
     out_.push_back({.kind = DamageKind::SelfHealing,
-                    .words = text("{}'s {}", one_.name, what),
+                    .summary = text("{}'s {}", one_.name, what),
                     .why = "The log has every entry from the first on, so etcd rebuilds the store "
                            "when it starts."});
   }

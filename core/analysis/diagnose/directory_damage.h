@@ -19,10 +19,10 @@ enum class DamageKind : std::uint8_t {
 
 struct DirectoryDamage {
   DamageKind kind = DamageKind::NeedsRepair;
-  std::string words = {};     // "n1's log has a gap"
+  std::string summary = {};   // "n1's log has a gap"
   std::string why = {};       // in full sentences
   std::string evidence = {};  // for the advice: "its log has a gap"
-  std::string wrong_if = {};  // as in Suspect
+  std::string caveat = {};    // as in Suspect
 };
 
 std::vector<DirectoryDamage> damage_of(const DirectoryScan& one, const StartCheck& start);

@@ -9,8 +9,8 @@
 namespace orrery::diagnose {
 namespace {
 
-std::string sides_words(std::span<const DirectoryScan> members,
-                        const AgreementGroups& agreement_groups) {
+std::string describe_sides(std::span<const DirectoryScan> members,
+                           const AgreementGroups& agreement_groups) {
   if (agreement_groups.sides.size() == 2) {
     const Which& a = agreement_groups.sides[0];
     const Which& b = agreement_groups.sides[1];
@@ -29,8 +29,8 @@ std::string sides_words(std::span<const DirectoryScan> members,
 Which forced(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups) {
   Which out;
   for (const Which& side : agreement_groups.sides) {
-    for (const std::size_t who : side) {
-      if (members[who].log.forced != Index(0)) out.push_back(who);
+    for (const std::size_t member : side) {
+      if (members[member].log.forced != Index(0)) out.push_back(member);
     }
   }
   return out;
@@ -76,7 +76,7 @@ std::string why_of_logs(std::span<const DirectoryScan> members,
       is_first ? text("The entries before {} are no longer in both logs. ", at.value())
                : text("The logs are identical up to entry {}. ", at.value() - 1);
   return text("{}Entry {} of {} {}, but the same entry of {} {}. {}", before, at.value(), a.name,
-              entry_words(a, at), b.name, entry_words(b, at),
+              describe_entry(a, at), b.name, describe_entry(b, at),
               cause_in_logs(members, agreement_groups));
 }
 
@@ -95,7 +95,8 @@ std::string why_of_stores(std::span<const DirectoryScan> members,
     return out + text(
                      "{}'s store is the wrong one: {}. Something other than the log has changed "
                      "it: a flipped bit, a file from an older or newer copy, or an etcd bug.",
-                     members[agreement_groups.sides[witness->wrong].front()].name, witness->words);
+                     members[agreement_groups.sides[witness->inconsistent_group].front()].name,
+                     witness->summary);
   }
   return out +
          "A store was changed by something other than the log, or has skipped entries: a flipped "
@@ -111,15 +112,15 @@ DivergenceReport story_of(std::span<const DirectoryScan> members,
                           const std::optional<InconsistentGroup>& witness) {
   const DivergencePoint& parting = agreement_groups.parting;
   const bool is_in_logs = parting.entry != Index(0);
-  DivergenceReport out{.words = sides_words(members, agreement_groups) +
-                                (is_in_logs ? text(" at entry {}", parting.entry.value())
-                                            : text(" at revision {}", parting.revision)),
+  DivergenceReport out{.summary = describe_sides(members, agreement_groups) +
+                                  (is_in_logs ? text(" at entry {}", parting.entry.value())
+                                              : text(" at revision {}", parting.revision)),
                        .why = is_in_logs ? why_of_logs(members, agreement_groups)
                                          : why_of_stores(members, agreement_groups, witness)};
   if (agreement_groups.behind.empty()) return out;
   const bool is_one = agreement_groups.behind.size() == 1;
-  out.words += text("; {} {} only behind", names_of(members, agreement_groups.behind),
-                    is_one ? "is" : "are");
+  out.summary += text("; {} {} only behind", names_of(members, agreement_groups.behind),
+                      is_one ? "is" : "are");
   return out;
 }
 

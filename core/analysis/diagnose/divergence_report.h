@@ -12,7 +12,7 @@
 namespace orrery::diagnose {
 
 struct DivergenceReport {
-  std::string words = {};  // a summary of who has diverged and who is behind
+  std::string summary = {};  // a summary of who has diverged and who is behind
   std::string why = {};
 };
 

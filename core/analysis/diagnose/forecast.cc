@@ -15,41 +15,43 @@ class Forecaster {
       : members_(members), outcomes_(members.size()) {}
 
   void decide_failures(std::span<const StartCheck> starts) {
-    for (const std::size_t who : undecided()) {
-      if (!starts[who].fails()) continue;
+    for (const std::size_t member : undecided()) {
+      if (!starts[member].fails()) continue;
       // The messages are those of 3.5 and later.
-      const bool is_known = !starts[who].error.empty() && !runs_before_3_5();
-      outcomes_[who] =
-          is_known ? text("won't start: etcd exits with \"{}\"", starts[who].error) : "won't start";
+      const bool is_known = !starts[member].error.empty() && !runs_before_3_5();
+      outcomes_[member] = is_known
+                              ? text("won't start: etcd exits with \"{}\"", starts[member].error)
+                              : "won't start";
     }
   }
 
   void decide_unsafe(const std::vector<Suspect>& suspects) {
     for (const Suspect& one : suspects) {
-      if (!one.was_removed && outcomes_[one.who].empty()) outcomes_[one.who] = kUnsafe;
+      if (!one.was_removed && outcomes_[one.member].empty()) outcomes_[one.member] = kUnsafe;
     }
-    for (const std::size_t who : undecided()) {
+    for (const std::size_t member : undecided()) {
       const auto is_same = [&](const DirectoryScan& other) {
-        return other.identity.node == members_[who].identity.node &&
-               other.identity.cluster == members_[who].identity.cluster;
+        return other.identity.node == members_[member].identity.node &&
+               other.identity.cluster == members_[member].identity.cluster;
       };
-      if (std::ranges::count_if(members_, is_same) > 1) outcomes_[who] = kUnsafe;
+      if (std::ranges::count_if(members_, is_same) > 1) outcomes_[member] = kUnsafe;
     }
   }
 
   // A removed member exits when it applies its removal, or when it dials a member that has.
   void decide_removed(const std::vector<Suspect>& suspects) {
     const Which running = undecided();
-    for (const std::size_t who : running) {
-      const DirectoryScan& one = members_[who];
+    for (const std::size_t member : running) {
+      const DirectoryScan& one = members_[member];
       const auto rejects = [&](std::size_t i) {
         return has_removed(members_[i], one.identity.node) &&
-               (i == who || !has_removed(one, members_[i].identity.node));
+               (i == member || !has_removed(one, members_[i].identity.node));
       };
-      if (std::ranges::any_of(running, rejects)) outcomes_[who] = "will exit as a removed member";
+      if (std::ranges::any_of(running, rejects))
+        outcomes_[member] = "will exit as a removed member";
     }
     for (const Suspect& one : suspects) {
-      if (outcomes_[one.who].empty()) outcomes_[one.who] = kUnsafe;
+      if (outcomes_[one.member].empty()) outcomes_[one.member] = kUnsafe;
     }
   }
 
@@ -63,7 +65,7 @@ class Forecaster {
     if (sides.size() < 2) return;
     for (const Which& side : sides) {
       if (side.size() > std::max(voter_count(members_, side), running.size()) / 2) continue;
-      for (const std::size_t who : side) outcomes_[who] = kUnsafe;
+      for (const std::size_t member : side) outcomes_[member] = kUnsafe;
     }
   }
 
@@ -81,7 +83,7 @@ class Forecaster {
     for (Which left = everyone(members_); !left.empty();) {
       const std::string& outcome = outcomes_[left.front()];
       Which alike = left;
-      std::erase_if(alike, [&](std::size_t who) { return outcomes_[who] != outcome; });
+      std::erase_if(alike, [&](std::size_t member) { return outcomes_[member] != outcome; });
       out.push_back(text("{} {}.", names_of(members_, alike), outcome));
       left = without(left, alike);
     }
@@ -93,7 +95,7 @@ class Forecaster {
 
   Which undecided() const {
     Which out = everyone(members_);
-    std::erase_if(out, [&](std::size_t who) { return !outcomes_[who].empty(); });
+    std::erase_if(out, [&](std::size_t member) { return !outcomes_[member].empty(); });
     return out;
   }
 
@@ -116,15 +118,15 @@ class Forecaster {
           return !one.is_learner && !is_opened(one.id);
         }));
     Index newest;
-    for (const std::size_t who : running) newest = std::max(newest, committed(members_[who]));
-    for (const std::size_t who : running) {
-      const bool is_behind = members_[who].store.applied < newest;
+    for (const std::size_t member : running) newest = std::max(newest, committed(members_[member]));
+    for (const std::size_t member : running) {
+      const bool is_behind = members_[member].store.applied < newest;
       if (up > half) {
-        outcomes_[who] = is_behind ? "will start and catch up" : "will start and serve requests";
+        outcomes_[member] = is_behind ? "will start and catch up" : "will start and serve requests";
       } else {
-        outcomes_[who] = up + unopened > half
-                             ? "will start; a quorum needs members that you have not opened"
-                             : "will start, but without a quorum";
+        outcomes_[member] = up + unopened > half
+                                ? "will start; a quorum needs members that you have not opened"
+                                : "will start, but without a quorum";
       }
     }
   }

@@ -18,7 +18,7 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
   const DirectoryScan& one = members[a];
   const DirectoryScan& other = members[b];
   IdentityMismatch out{
-      .words = text("{} and {} are the same member", one.name, other.name),
+      .summary = text("{} and {} are the same member", one.name, other.name),
       .why = text("Both directories belong to member {:x}. ", one.identity.node.value()),
       .advice = keep_copies_of(members)};
   const auto divergence = parting_of(one, other);
@@ -45,13 +45,13 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
       "that member has no "
       "data of its own: remove it from the cluster and add it again, with an empty directory.";
   out.advice.rests_on = text("both logs name member {:x}.", one.identity.node.value());
-  out.advice.wrong_if = "one directory is only a copy for inspection: then leave it where it is.";
+  out.advice.caveat = "one directory is only a copy for inspection: then leave it where it is.";
   return out;
 }
 
 // Stores with the same initial history were restored from the same snapshot.
 IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
-  IdentityMismatch out{.words = "the directories belong to different clusters"};
+  IdentityMismatch out{.summary = "the directories belong to different clusters"};
   for (const DirectoryScan& one : members) {
     if (one.identity.cluster == 0) continue;
     out.why +=
@@ -78,8 +78,7 @@ IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a,
   out.advice.rests_on =
       "both stores start with the same history, and neither log shows which cluster should be in "
       "use.";
-  out.advice.wrong_if =
-      "one cluster is only a test cluster: then none of its data needs to be kept.";
+  out.advice.caveat = "one cluster is only a test cluster: then none of its data needs to be kept.";
   return out;
 }
 
@@ -87,13 +86,13 @@ IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a,
 bool has_more_than_its_log(const DirectoryScan& one) {
   const bool has_all = one.log.first == Index(1) && one.log.last >= one.store.applied;
   if (!has_all || !one.store.is_readable || one.store.applied == Index(0)) return false;
-  std::int64_t most = 1;
+  std::int64_t max_revision = 1;
   for (Index at(1); at <= one.store.applied; ++at) {
     const EntryMark& mark = one.log.mark(at);
     const bool asks = mark.type == raftpb::EntryType::Normal && mark.digest >> 32U != 0;
-    if (asks) ++most;
+    if (asks) ++max_revision;
   }
-  return one.store.revision > most;
+  return one.store.revision > max_revision;
 }
 
 // Puts that nothing can have refused: each has brought the store to a new revision.

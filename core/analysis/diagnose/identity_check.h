@@ -19,7 +19,7 @@ bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other);
 
 // Describes directories that are copies of one member, or that belong to different clusters.
 struct IdentityMismatch {
-  std::string words = {};
+  std::string summary = {};
   std::string why = {};
   AgreementGroups agreement_groups = {};  // grouped by store content; one group = no difference
   Advice advice = {};

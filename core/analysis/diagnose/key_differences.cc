@@ -77,7 +77,7 @@ std::string shown(BytesView value) {
   return quoted(value.substr(0, kShownBytes)) + "...";
 }
 
-std::string words_of_cell(const Cell& cell) {
+std::string describe_cell(const Cell& cell) {
   if (!cell.is_clear) return text("a transaction at entry {}", cell.entry.value());
   const char* const perhaps = cell.is_agreed ? "" : ", perhaps";
   const std::string when = cell.entry != Index(0)
@@ -146,7 +146,7 @@ KeyTable key_table(std::span<const DirectoryScan> members,
     }
     if (++out.differing > kShownRows) continue;
     KeyRow row{.key = key, .cells = {}};
-    for (Cells& one : cells) row.cells.push_back(words_of_cell(one[key]));
+    for (Cells& one : cells) row.cells.push_back(describe_cell(one[key]));
     out.rows.push_back(std::move(row));
   }
   return out;
@@ -157,29 +157,29 @@ std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> membe
   if (agreement_groups.sides.size() != 2 || agreement_groups.parting.entry != Index(0))
     return std::nullopt;
   const std::vector<const DirectoryScan*> both = representatives_of(members, agreement_groups);
-  const std::array<Puts, 2> asked{last_puts(*both[0]), last_puts(*both[1])};
+  const std::array<Puts, 2> puts{last_puts(*both[0]), last_puts(*both[1])};
   std::set<Bytes, std::less<>> keys;
-  for (const auto& [key, change] : asked[0]) {
-    if (asked[1].contains(key)) keys.insert(key);
+  for (const auto& [key, change] : puts[0]) {
+    if (puts[1].contains(key)) keys.insert(key);
   }
   const std::array<Cells, 2> held{cells_of(*both[0], keys, {}), cells_of(*both[1], keys, {})};
   std::optional<InconsistentGroup> out;
   for (const Bytes& key : keys) {
     const auto fits = [&](std::size_t i) {
       const Cell& cell = held[i].at(key);
-      return cell.is_there && cell.value == asked[i].at(key).value;
+      return cell.is_there && cell.value == puts[i].at(key).value;
     };
     if (fits(0) == fits(1)) continue;
-    const std::size_t wrong = fits(0) ? 1 : 0;
+    const std::size_t inconsistent_group = fits(0) ? 1 : 0;
     // Each has something that its own log doesn't say.
-    if (out && out->wrong != wrong) return std::nullopt;
+    if (out && out->inconsistent_group != inconsistent_group) return std::nullopt;
     if (out) continue;
-    const LogChange& change = asked[wrong].at(key);
+    const LogChange& change = puts[inconsistent_group].at(key);
     out = InconsistentGroup{
-        .words =
+        .summary =
             text("entry {} of its own log puts {} = {}, but its store has {}", change.entry.value(),
-                 shown(key), shown(change.value), words_of_cell(held[wrong].at(key))),
-        .wrong = wrong};
+                 shown(key), shown(change.value), describe_cell(held[inconsistent_group].at(key))),
+        .inconsistent_group = inconsistent_group};
   }
   return out;
 }

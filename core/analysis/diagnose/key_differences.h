@@ -29,9 +29,9 @@ KeyTable key_table(std::span<const DirectoryScan> members, const AgreementGroups
 
 // The one group whose store contradicts its own log, which identifies the faulty side even when there are only two.
 struct InconsistentGroup {
-  std::string words =
+  std::string summary =
       {};  // "entry 10 of its own log puts \"a\" = \"1\", and its store has \"2\" at 3"
-  std::size_t wrong = 0;  // an index into the agreement groups
+  std::size_t inconsistent_group = 0;  // an index into the agreement groups
 };
 
 std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> members,

@@ -20,7 +20,7 @@ std::vector<ComparedEntry> cells_of(const DirectoryScan& one, Index parting) {
        ++at) {
     out.push_back({.entry = at,
                    .term = one.log.mark(at).term,
-                   .words = at == parting ? entry_words(one, at) : ""});
+                   .summary = at == parting ? describe_entry(one, at) : ""});
   }
   return out;
 }

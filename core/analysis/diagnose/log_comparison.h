@@ -13,7 +13,7 @@ namespace orrery::diagnose {
 struct ComparedEntry {
   Index entry = {};
   Term term = {};
-  std::string words = {};  // describes the first differing entry: "puts \"a\""
+  std::string summary = {};  // describes the first differing entry: "puts \"a\""
 };
 
 struct ComparedLog {

@@ -35,7 +35,7 @@ void collect(const Request& request, Index entry, bool is_sure, std::vector<LogC
   }
 }
 
-std::string change_words(const raftpb::Entry& entry) {
+std::string describe_change(const raftpb::Entry& entry) {
   const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
   if (!change) return "changes the membership";
   const bool is_removal = change->type == raftpb::ConfChangeType::RemoveNode;
@@ -45,8 +45,8 @@ std::string change_words(const raftpb::Entry& entry) {
 
 }  // namespace
 
-bool LogChange::is_of(BytesView asked) const {
-  return mvcc::KeyInterval::of(key, range_end).contains(asked);
+bool LogChange::is_of(BytesView target_key) const {
+  return mvcc::KeyInterval::of(key, range_end).contains(target_key);
 }
 
 std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries) {
@@ -59,8 +59,8 @@ std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries) {
   return out;
 }
 
-std::string words_of(const raftpb::Entry& entry) {
-  if (entry.type != raftpb::EntryType::Normal) return change_words(entry);
+std::string entry_description(const raftpb::Entry& entry) {
+  if (entry.type != raftpb::EntryType::Normal) return describe_change(entry);
   if (entry.data.view().empty()) return "is a new leader's no-op";
   const auto payload = datadir::decode_payload(entry.data.view());
   if (!payload) return "can't be read";
@@ -72,15 +72,16 @@ std::string words_of(const raftpb::Entry& entry) {
   if (get_if<rpc::CompactionRequest>(&payload->request) != nullptr) return "is a compaction";
   if (get_if<rpc::LeaseRequest>(&payload->request) != nullptr) return "is a lease request";
   if (get_if<rpc::AuthRequest>(&payload->request) != nullptr) return "is an auth request";
-  const auto* told =
+  const auto* attributes_request =
       get_if<rpc::ClusterMemberAttrSetRequest>(get_if<rpc::ClusterRequest>(&payload->request));
-  return told == nullptr ? "sets the cluster version"
-                         : text("publishes the client URLs of {}", told->attributes.name);
+  return attributes_request == nullptr
+             ? "sets the cluster version"
+             : text("publishes the client URLs of {}", attributes_request->attributes.name);
 }
 
-std::string entry_words(const DirectoryScan& one, Index at) {
+std::string describe_entry(const DirectoryScan& one, Index at) {
   const auto found = entries_between(one.disk, at, at);
-  return found.empty() ? "" : words_of(found.front());
+  return found.empty() ? "" : entry_description(found.front());
 }
 
 }  // namespace orrery::diagnose

@@ -19,15 +19,15 @@ struct LogChange {
   Bytes range_end = {};  // as in etcd's API; empty = only the key
   Bytes value = {};
 
-  bool is_of(BytesView asked) const;
+  bool is_of(BytesView target_key) const;
 };
 
 // requires: `entries` as entries_between() gives them
 std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries);
 
 // Describes an entry as a phrase that can follow "entry 14 of n1", such as "puts \"a\"".
-std::string words_of(const raftpb::Entry& entry);
+std::string entry_description(const raftpb::Entry& entry);
 // The same for the entry at this index of a member's log. Empty if the log has no such entry.
-std::string entry_words(const DirectoryScan& one, Index at);
+std::string describe_entry(const DirectoryScan& one, Index at);
 
 }  // namespace orrery::diagnose

@@ -22,7 +22,7 @@ void fill_in(datadir::MemberInfo& info, const MemberList& from) {
   if (info.client_urls.empty()) info.client_urls = known->client_urls;
 }
 
-Which most_advanced_first(std::span<const DirectoryScan> all, Which which) {
+Which sort_by_progress(std::span<const DirectoryScan> all, Which which) {
   std::ranges::stable_sort(which, std::greater(), [&](std::size_t i) { return last_held(all[i]); });
   return which;
 }
@@ -46,8 +46,8 @@ MemberList members_without_log(const DirectoryScan& one) {
 }
 
 MemberList member_list(std::span<const DirectoryScan> all, const Which& which) {
-  for (const std::size_t who : most_advanced_first(all, which)) {
-    MemberList out = all[who].identity.members;
+  for (const std::size_t member : sort_by_progress(all, which)) {
+    MemberList out = all[member].identity.members;
     for (datadir::MemberInfo& info : out) fill_in(info, {member_info(all, info.id)});
     if (!out.empty()) return out;
   }
@@ -57,10 +57,10 @@ MemberList member_list(std::span<const DirectoryScan> all, const Which& which) {
 datadir::MemberInfo member_info(std::span<const DirectoryScan> all, NodeId id) {
   datadir::MemberInfo out;
   out.id = id;
-  for (const std::size_t who : most_advanced_first(all, everyone(all))) {
-    fill_in(out, all[who].identity.members);
-    fill_in(out, all[who].former);
-    if (out.client_urls.empty()) fill_in(out, members_without_log(all[who]));
+  for (const std::size_t member : sort_by_progress(all, everyone(all))) {
+    fill_in(out, all[member].identity.members);
+    fill_in(out, all[member].former);
+    if (out.client_urls.empty()) fill_in(out, members_without_log(all[member]));
   }
   return out;
 }
@@ -73,8 +73,8 @@ std::size_t voter_count(std::span<const DirectoryScan> all, const Which& which) 
 
 std::size_t voters_among(std::span<const DirectoryScan> all, const Which& which,
                          const MemberList& list) {
-  return static_cast<std::size_t>(std::ranges::count_if(which, [&](std::size_t who) {
-    const auto info = std::ranges::find(list, all[who].identity.node, &datadir::MemberInfo::id);
+  return static_cast<std::size_t>(std::ranges::count_if(which, [&](std::size_t member) {
+    const auto info = std::ranges::find(list, all[member].identity.node, &datadir::MemberInfo::id);
     return info == list.end() || !info->is_learner;
   }));
 }
@@ -99,7 +99,7 @@ Which everyone(std::span<const DirectoryScan> all) {
 }
 
 Which without(Which which, const Which& left_out) {
-  std::erase_if(which, [&](std::size_t who) { return is_among(left_out, who); });
+  std::erase_if(which, [&](std::size_t member) { return is_among(left_out, member); });
   return which;
 }
 

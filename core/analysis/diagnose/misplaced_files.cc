@@ -35,13 +35,14 @@ bool is_named_after(std::string_view path, const std::string& name) {
 class MisplacementFinder {
  public:
   explicit MisplacementFinder(std::span<DirectoryScan> members) : members_(members) {
-    for (const std::size_t who : everyone(members)) {
-      if (members[who].stranger.empty() && !mixes_clusters(members[who])) whole_.push_back(who);
+    for (const std::size_t member : everyone(members)) {
+      if (members[member].stranger.empty() && !mixes_clusters(members[member]))
+        whole_.push_back(member);
     }
   }
 
   std::vector<Misplacement> find() {
-    for (const std::size_t who : without(everyone(members_), whole_)) take_apart(who);
+    for (const std::size_t member : without(everyone(members_), whole_)) take_apart(member);
     for (DirectoryScan& one : members_) {
       if (!has_short_log(one)) continue;
       // The store knows of later membership changes.
@@ -51,68 +52,68 @@ class MisplacementFinder {
     const Which with_log = without(everyone(members_), logless_);
     list_ = member_list(members_, with_log.empty() ? logless_ : with_log);
     if (!with_log.empty()) cluster_ = members_[with_log.front()].identity.cluster;
-    for (const std::size_t who : logless_) identify_by_path(who);
-    for (const std::size_t who : with_log) check_copy(who);
+    for (const std::size_t member : logless_) identify_by_path(member);
+    for (const std::size_t member : with_log) check_copy(member);
     identify_the_rest();
     return std::move(out_);
   }
 
  private:
-  void take_apart(std::size_t who) {
-    DirectoryScan& one = members_[who];
-    if (!one.stranger.empty()) return drop_log(who);
+  void take_apart(std::size_t member) {
+    DirectoryScan& one = members_[member];
+    if (!one.stranger.empty()) return drop_log(member);
     const auto shares_log = [&](std::size_t i) {
       return members_[i].identity.cluster == one.identity.cluster;
     };
     const auto shares_store = [&](std::size_t i) {
       return store_knows_any(one.store, members_[i].identity.members);
     };
-    if (std::ranges::any_of(whole_, shares_log)) return tell_foreign_store(who);
-    if (std::ranges::any_of(whole_, shares_store)) return tell_foreign_log(who);
-    out_.push_back({.who = who,
-                    .words = text("{}'s log and store belong to different clusters", one.name),
+    if (std::ranges::any_of(whole_, shares_log)) return report_foreign_store(member);
+    if (std::ranges::any_of(whole_, shares_store)) return report_foreign_log(member);
+    out_.push_back({.member = member,
+                    .summary = text("{}'s log and store belong to different clusters", one.name),
                     .why = text("{} etcd would act as that member, with the other cluster's keys.",
-                                mismatch_words(one))});
+                                describe_mismatch(one))});
     one.store = {};
   }
 
-  static std::string mismatch_words(const DirectoryScan& one) {
+  static std::string describe_mismatch(const DirectoryScan& one) {
     return text(
         "The log belongs to member {:x} of cluster {:x}, but {}'s store has no record of that "
         "member or cluster.",
         one.identity.node.value(), one.identity.cluster, one.name);
   }
 
-  void tell_foreign_store(std::size_t who) {
-    DirectoryScan& one = members_[who];
+  void report_foreign_store(std::size_t member) {
+    DirectoryScan& one = members_[member];
     out_.push_back(
-        {.who = who,
-         .words = text("{}'s store belongs to another cluster", one.name),
-         .why = text("{} The member would serve the other cluster's keys.", mismatch_words(one)),
+        {.member = member,
+         .summary = text("{}'s store belongs to another cluster", one.name),
+         .why = text("{} The member would serve the other cluster's keys.", describe_mismatch(one)),
          .evidence = "its store belongs to another cluster",
-         .wrong_if = "its own store still exists: put that back, and open it again."});
+         .caveat = "its own store still exists: put that back, and open it again."});
     one.store = {};
   }
 
-  void tell_foreign_log(std::size_t who) {
-    const DirectoryScan& one = members_[who];
-    out_.push_back({.who = who,
-                    .words = text("{}'s log belongs to another cluster", one.name),
+  void report_foreign_log(std::size_t member) {
+    const DirectoryScan& one = members_[member];
+    out_.push_back({.member = member,
+                    .summary = text("{}'s log belongs to another cluster", one.name),
                     .why = text("{} Do not start this member: it would act as a member of that "
                                 "cluster, with this cluster's keys. If its own log still exists "
                                 "(--wal-dir), put that back.",
-                                mismatch_words(one)),
+                                describe_mismatch(one)),
                     .evidence = "its log belongs to another cluster",
-                    .wrong_if = "its own log still exists: with that log it can start normally."});
-    drop_log(who);
+                    .caveat = "its own log still exists: with that log it can start normally."});
+    drop_log(member);
   }
 
-  void drop_log(std::size_t who) {
-    DirectoryScan& one = members_[who];
+  void drop_log(std::size_t member) {
+    DirectoryScan& one = members_[member];
     one.log = {};
     one.former.clear();
     one.identity = {.node = NodeId(0), .cluster = 0, .members = members_without_log(one)};
-    logless_.push_back(who);
+    logless_.push_back(member);
   }
 
   // Returns the only current member, or else former member, that the directory is named after, or 0.
@@ -133,12 +134,12 @@ class MisplacementFinder {
 
   Which directories_of(NodeId id) const {
     Which out = everyone(members_);
-    std::erase_if(out, [&](std::size_t who) { return members_[who].identity.node != id; });
+    std::erase_if(out, [&](std::size_t member) { return members_[member].identity.node != id; });
     return out;
   }
 
-  void identify_by_path(std::size_t who) {
-    DirectoryScan& one = members_[who];
+  void identify_by_path(std::size_t member) {
+    DirectoryScan& one = members_[member];
     if (!one.store.members.empty() && !store_knows_any(one.store, list_)) {
       one.store = {};  // of another cluster
       one.identity.members.clear();
@@ -148,30 +149,30 @@ class MisplacementFinder {
   }
 
   // Of two directories of one member, the copy is the one that is named after a member that has no directory.
-  void check_copy(std::size_t who) {
-    DirectoryScan& one = members_[who];
+  void check_copy(std::size_t member) {
+    DirectoryScan& one = members_[member];
     const Which twins = directories_of(one.identity.node);
     const NodeId owner = named_by_path(one);
     if (twins.size() < 2 || owner == NodeId(0) || !directories_of(owner).empty()) return;
     const std::string name = member_info(members_, owner).name;
     out_.push_back(
-        {.who = who,
-         .words = names_of(members_, twins) + " are the same member",
+        {.member = member,
+         .summary = names_of(members_, twins) + " are the same member",
          .why = text("{} is named after {}, but its log belongs to member {:x}. etcd would run a "
                      "second copy of that member, which can lose acknowledged entries.",
                      one.path, name, one.identity.node.value()),
          .evidence = "its log belongs to another member",
-         .wrong_if = text("{} is only a copy, and {} still has its own directory: open that "
-                          "instead.",
-                          one.path, name)});
-    drop_log(who);
+         .caveat = text("{} is only a copy, and {} still has its own directory: open that "
+                        "instead.",
+                        one.path, name)});
+    drop_log(member);
     one.identity.cluster = cluster_;
     one.identity.node = owner;
   }
 
   void identify_the_rest() {
-    for (const std::size_t who : logless_) {
-      NodeId& id = members_[who].identity.node;
+    for (const std::size_t member : logless_) {
+      NodeId& id = members_[member].identity.node;
       if (directories_of(id).size() > 1) id = NodeId(0);
     }
     MemberList missing = list_;
@@ -206,14 +207,14 @@ std::vector<Misplacement> set_aside_misplaced(std::span<DirectoryScan> members) 
   return MisplacementFinder(members).find();
 }
 
-Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t who) {
+Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t member) {
   Advice out = keep_copies_of(members);
   out.what = text(
       "Find out whether member/wal or member/snap of {} is the wrong one, and put the right one "
       "back. If that is lost, move the wrong one aside and open the directory again.",
-      members[who].path_or_name());
+      members[member].path_or_name());
   out.rests_on = "no other directory here shares a member with the log or the store.";
-  out.wrong_if = "etcd ran with --wal-dir, and you have opened another cluster's WAL folder.";
+  out.caveat = "etcd ran with --wal-dir, and you have opened another cluster's WAL folder.";
   return out;
 }
 

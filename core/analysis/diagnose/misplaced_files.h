@@ -16,11 +16,11 @@ namespace orrery::diagnose {
 bool mixes_clusters(const DirectoryScan& one);
 
 struct Misplacement {
-  std::size_t who = 0;
-  std::string words = {};
+  std::size_t member = 0;
+  std::string summary = {};
   std::string why = {};
   std::string evidence = {};  // for the advice; empty if nothing shows which file is the wrong one
-  std::string wrong_if = {};  // as in Suspect
+  std::string caveat = {};    // as in Suspect
 };
 
 // Removes the misplaced logs and stores from the scans, and gives each directory without a log the identity of its
@@ -28,6 +28,6 @@ struct Misplacement {
 std::vector<Misplacement> set_aside_misplaced(std::span<DirectoryScan> members);
 
 // The advice for a directory whose Misplacement has no evidence.
-Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t who);
+Advice mixed_files_advice(std::span<const DirectoryScan> members, std::size_t member);
 
 }  // namespace orrery::diagnose

@@ -63,17 +63,20 @@ std::optional<RebuildSource> rebuild_source(std::span<const DirectoryScan> membe
   std::optional<RebuildSource> out;
   // Of equal sources, an intact member is the safest, and restoring a store takes the fewest steps.
   const auto rank = [&](const RebuildSource& one) {
-    const bool is_intact = std::ranges::find(suspects, one.who, &Suspect::who) == suspects.end();
+    const bool is_intact =
+        std::ranges::find(suspects, one.member, &Suspect::member) == suspects.end();
     return std::tuple(one.reach, is_intact, !one.replays_log);
   };
-  for (const std::size_t who : which) {
-    const bool trusts_store = std::ranges::none_of(
-        suspects, [&](const Suspect& one) { return one.who == who && one.has_wrong_store; });
-    auto next = source_in(members[who], trusts_store, is_alone);
+  for (const std::size_t member : which) {
+    const bool trusts_store = std::ranges::none_of(suspects, [&](const Suspect& one) {
+      return one.member == member && one.has_divergent_store;
+    });
+    auto next = source_in(members[member], trusts_store, is_alone);
     // --force-new-cluster would leave a learner without any voter.
-    if (!next || (next->replays_log && member_info(members, members[who].identity.node).is_learner))
+    if (!next ||
+        (next->replays_log && member_info(members, members[member].identity.node).is_learner))
       continue;
-    next->who = who;
+    next->member = member;
     if (!out || rank(*next) > rank(*out)) out = std::move(next);
   }
   return out;

@@ -13,7 +13,7 @@
 namespace orrery::diagnose {
 
 struct RebuildSource {
-  std::size_t who = 0;
+  std::size_t member = 0;
   Index reach = {};          // the last entry that the rebuilt cluster has
   bool replays_log = false;  // otherwise the store is restored as a snapshot
   std::vector<std::string> in_the_way =

@@ -109,7 +109,7 @@ std::set<Bytes> differing_names(const BucketRecords& a, const BucketRecords& b) 
 
 std::vector<RecordDifference> record_differences(const DirectoryScan& one,
                                                  const DirectoryScan& other) {
-  constexpr std::size_t kMostNamed = 5;
+  constexpr std::size_t kMaxNamed = 5;
   std::vector<RecordDifference> out;
   for (const ComparedBucket& row : kComparedBuckets) {
     const BucketRecords own = records_in(one, row.bucket);
@@ -119,7 +119,7 @@ std::vector<RecordDifference> record_differences(const DirectoryScan& one,
     std::vector<std::string> names;
     std::vector<std::string> details;
     for (const Bytes& key : keys) {
-      if (names.size() == kMostNamed) break;
+      if (names.size() == kMaxNamed) break;
       const auto held_by = [&](const BucketRecords& records) {
         const auto found = records.find(key);
         return found == records.end() ? "no record" : row.describe(found->second);
@@ -128,7 +128,7 @@ std::vector<RecordDifference> record_differences(const DirectoryScan& one,
       details.push_back(text("For {} {}, {} has {}, and {} has {}.", row.kind, names.back(),
                              one.name, held_by(own), other.name, held_by(others)));
     }
-    if (keys.size() > kMostNamed) names.push_back(text("and {} more", keys.size() - kMostNamed));
+    if (keys.size() > kMaxNamed) names.push_back(text("and {} more", keys.size() - kMaxNamed));
     out.push_back({.kind = text("{}s", row.kind),
                    .names = joined(names, ", "),
                    .details = joined(details, " ")});

@@ -16,18 +16,19 @@ class Adviser {
   Adviser(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
           const std::vector<Suspect>& suspects)
       : members_(members), agreement_groups_(agreement_groups), suspects_(suspects) {
-    Which wrong;
+    Which faulty;
     for (const Suspect& one : suspects) {
-      if (one.was_removed) removed_.push_back(one.who);
-      if (one.has_wrong_store) wrong.push_back(one.who);
+      if (one.was_removed) removed_.push_back(one.member);
+      if (one.has_divergent_store) faulty.push_back(one.member);
     }
     current_ = without(everyone(members), removed_);
-    for (const std::size_t who : current_) {
-      const bool is_suspect = std::ranges::find(suspects, who, &Suspect::who) != suspects.end();
-      (is_suspect ? faulty_ : intact_).push_back(who);
+    for (const std::size_t member : current_) {
+      const bool is_suspect =
+          std::ranges::find(suspects, member, &Suspect::member) != suspects.end();
+      (is_suspect ? faulty_ : intact_).push_back(member);
     }
     for (const Which& side : agreement_groups.sides) {
-      Which left = without(without(side, removed_), wrong);
+      Which left = without(without(side, removed_), faulty);
       if (!left.empty()) sides_.push_back(std::move(left));
     }
   }
@@ -45,15 +46,16 @@ class Adviser {
  private:
   Which unidentified() const {
     Which out = faulty_;
-    std::erase_if(out, [&](std::size_t who) { return members_[who].identity.node != NodeId(0); });
+    std::erase_if(out,
+                  [&](std::size_t member) { return members_[member].identity.node != NodeId(0); });
     return out;
   }
 
   // How many have a vote, as these know it. A member that was forced into a new cluster counts only itself.
   std::size_t voters(const Which& side) const {
-    const Which& asked = side.empty() ? current_ : side;
-    return std::max(voter_count(members_, asked),
-                    voters_among(members_, current_, member_list(members_, asked)));
+    const Which& queried = side.empty() ? current_ : side;
+    return std::max(voter_count(members_, queried),
+                    voters_among(members_, current_, member_list(members_, queried)));
   }
 
   bool has_majority(const Which& side) const {
@@ -74,7 +76,7 @@ class Adviser {
   // Ends the repair with the optional return of the removed members.
   void finish(RepairSteps& steps, Advice& out) const {
     Which returning = removed_;
-    std::erase_if(returning, [&](std::size_t who) { return steps.has_successor(who); });
+    std::erase_if(returning, [&](std::size_t member) { return steps.has_successor(member); });
     if (!returning.empty()) {
       steps.comment(text("only to bring {} back:", names_of(members_, returning)));
       steps.add(returning);
@@ -95,14 +97,14 @@ class Adviser {
     std::vector<std::string> out;
     out.reserve(suspects_.size());
     for (const Suspect& one : suspects_) {
-      out.push_back(text("{}: {}", members_[one.who].name, one.why));
+      out.push_back(text("{}: {}", members_[one.member].name, one.why));
     }
     return joined(out, "; ") + ".";
   }
 
   std::string disproof() const {
     for (const Suspect& one : suspects_) {
-      if (!one.was_removed && !one.wrong_if.empty()) return one.wrong_if;
+      if (!one.was_removed && !one.caveat.empty()) return one.caveat;
     }
     return "these are copies that were damaged in transit, and the member's own directory is "
            "intact: compare their checksums.";
@@ -115,7 +117,7 @@ class Adviser {
     out.rests_on =
         text("{} {} {}.", evidence(), names_of(members_, intact_),
              intact_.size() == 1 ? "is a majority" : "have the same data and are a majority");
-    out.wrong_if = disproof();
+    out.caveat = disproof();
     return out;
   }
 
@@ -126,7 +128,7 @@ class Adviser {
              "members' directories, each named after its member, as in infra0.etcd.",
              names));
     out.rests_on = evidence();
-    out.wrong_if = text("{} is only a copy: then open the other directories without it.", names);
+    out.caveat = text("{} is only a copy: then open the other directories without it.", names);
     return out;
   }
 
@@ -136,21 +138,22 @@ class Adviser {
                         "{} of {} are known to be intact, which is not a majority.",
                         intact_.size(), voters(current_)));
     out.rests_on = "if the cluster loses another member now, it can no longer accept writes.";
-    out.wrong_if =
+    out.caveat =
         "the members that you have not opened are running and agree: `orrery monitor --once` "
         "checks that.";
     return out;
   }
 
-  std::string rebuild_words(const std::optional<RebuildSource>& source) const {
+  std::string describe_rebuild(const std::optional<RebuildSource>& source) const {
     if (!source) {
       return "Restore your newest snapshot (SNAPSHOT below). No store or log here is usable, so "
              "the writes since that snapshot are lost.";
     }
     Index newest;
-    for (const std::size_t who : current_) newest = std::max(newest, committed(members_[who]));
+    for (const std::size_t member : current_)
+      newest = std::max(newest, committed(members_[member]));
     return text("Rebuild the cluster from {}'s {}, which has the entries up to {}. {}",
-                members_[source->who].name, source->replays_log ? "log" : "store",
+                members_[source->member].name, source->replays_log ? "log" : "store",
                 source->reach.value(),
                 newest > source->reach
                     ? text("The committed entries after that, up to {}, are lost unless you have "
@@ -162,7 +165,7 @@ class Adviser {
   Advice rebuild() const {
     const auto source = rebuild_source(members_, current_, suspects_);
     const MemberList list = member_list(members_, current_);
-    Advice out = begin_with(rebuild_words(source));
+    Advice out = begin_with(describe_rebuild(source));
     RepairSteps steps(members_, list);
     steps.rebuild(current_, source);
     finish(steps, out);
@@ -170,13 +173,13 @@ class Adviser {
       out.what =
           "If the cluster has other members, open their directories too. Otherwise: " + out.what;
       out.rests_on = evidence() + " Nothing here lists the cluster's members.";
-      out.wrong_if = "the cluster has other members.";
+      out.caveat = "the cluster has other members.";
       return out;
     }
     out.rests_on = text("{} {}", evidence(),
                         list.size() == 1 ? "The cluster has only this member."
                                          : "The intact members are not a majority.");
-    out.wrong_if = disproof();
+    out.caveat = disproof();
     return out;
   }
 
@@ -189,7 +192,7 @@ class Adviser {
              is_one ? "a new member" : "new members"));
     keep_only(intact_, "", out);
     out.rests_on = evidence();
-    out.wrong_if = text(
+    out.caveat = text(
         "the directories of {} were copied before the member was added back; `etcdctl member list` "
         "shows the current members.",
         names_of(members_, intact_));
@@ -202,7 +205,7 @@ class Adviser {
              "bring a member back, open the current members' directories too.",
              names_of(members_, removed_)));
     out.rests_on = evidence();
-    out.wrong_if = "no other member is left: then restore a snapshot, or this member's store.";
+    out.caveat = "no other member is left: then restore a snapshot, or this member's store.";
     return out;
   }
 
@@ -236,7 +239,7 @@ class Adviser {
              names_of(members_, side), names_of(members_, others), names_of(members_, others)));
     keep_only(without(intact_, others), "after the keys that differ have been reviewed:", out);
     const bool is_forced = std::ranges::any_of(
-        others, [&](std::size_t who) { return members_[who].log.forced != Index(0); });
+        others, [&](std::size_t member) { return members_[member].log.forced != Index(0); });
     out.rests_on =
         text("this advice relies only on which group of members is larger{}.",
              is_forced ? ""
@@ -246,7 +249,7 @@ class Adviser {
                         "in {}. Check the members' disks, and where their directories came from",
                         names_of(members_, side), names_of(members_, others))
                  : "; no log shows which store is right");
-    out.wrong_if = text(
+    out.caveat = text(
         "{} got their data from one faulty copy, or {} has data that must not be lost: in that "
         "case, rebuild the cluster from the minority's data directory.",
         names_of(members_, side), names_of(members_, others));
@@ -262,7 +265,7 @@ class Adviser {
           "members' directories too, if there are any. Then replace the members that have another "
           "version, one at a time.");
       out.rests_on = "the keys agree, and no majority is known to have the same records.";
-      out.wrong_if = "a directory was copied while its member was running: copy it again.";
+      out.caveat = "a directory was copied while its member was running: copy it again.";
       return out;
     }
     if (others.empty()) return replace_faulty();
@@ -274,7 +277,7 @@ class Adviser {
     out.rests_on = text(
         "this advice relies only on the fact that {} have the same records and are a majority.",
         names_of(members_, side));
-    out.wrong_if = text(
+    out.caveat = text(
         "the records of {} are the intended ones: in that case, recreate those records with "
         "etcdctl after the replacement.",
         names_of(members_, others));
@@ -295,8 +298,8 @@ class Adviser {
         names, is_complete ? "" : ", and open the other members' directories, too"));
     out.rests_on =
         "each group of members has data that the others lack, and no group is a majority.";
-    out.wrong_if = is_complete ? "one of the copies was only a test, and no client has used it."
-                               : "another member's directory agrees with one of the copies.";
+    out.caveat = is_complete ? "one of the copies was only a test, and no client has used it."
+                             : "another member's directory agrees with one of the copies.";
     return out;
   }
 
@@ -350,7 +353,7 @@ std::string to_text(const Advice& advice) {
   std::string out = text("What to do: {}\n", advice.what);
   for (const std::string& command : advice.commands) out += text("    {}\n", command);
   out += text("  Evidence: {}\n", advice.rests_on);
-  out += text("  This advice is wrong if {}\n", advice.wrong_if);
+  out += text("  This advice is wrong if {}\n", advice.caveat);
   return out + text("  To undo it: {}\n", advice.undo);
 }
 

@@ -17,19 +17,19 @@ struct Advice {
   std::string what = {};  // the recommendation; empty if nothing has to be done
   std::vector<std::string> commands = {};
   std::string rests_on = {};
-  std::string wrong_if = {};
+  std::string caveat = {};
   std::string undo = {};  // a shell command that reverts the repair
 };
 
 // A member with evidence against it.
 struct Suspect {
-  std::size_t who = 0;
+  std::size_t member = 0;
   std::string why = {};      // "its log has a damaged record"
   bool was_removed = false;  // the other members have removed it from the cluster
-  bool has_wrong_store =
+  bool has_divergent_store =
       false;  // its keys contradict the log, so nothing may be restored from them
   // What would disprove the evidence; empty = that the directory was damaged while it was copied.
-  std::string wrong_if = {};
+  std::string caveat = {};
 };
 
 Advice advice_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,

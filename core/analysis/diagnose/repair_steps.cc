@@ -32,8 +32,8 @@ std::vector<std::string> folders_of(const DirectoryScan& one) {
 RepairSteps::RepairSteps(std::span<const DirectoryScan> members, MemberList list)
     : members_(members), list_(std::move(list)) {}
 
-datadir::MemberInfo RepairSteps::info_of(std::size_t who) const {
-  datadir::MemberInfo out = member_info(members_, members_[who].identity.node);
+datadir::MemberInfo RepairSteps::info_of(std::size_t member) const {
+  datadir::MemberInfo out = member_info(members_, members_[member].identity.node);
   if (out.name.empty()) out.name = "NAME";
   if (out.peer_urls.empty()) out.peer_urls = {"PEER_URL"};
   return out;
@@ -54,12 +54,12 @@ std::string RepairSteps::initial_cluster() const {
   return "--initial-cluster=" + shell_word(joined(pairs, ","));
 }
 
-void RepairSteps::comment(const std::string& words) {
-  lines_.push_back("# " + words);
+void RepairSteps::comment(const std::string& text) {
+  lines_.push_back("# " + text);
 }
 
-void RepairSteps::start_one(std::size_t who, const std::string& flags) {
-  const datadir::MemberInfo info = info_of(who);
+void RepairSteps::start_one(std::size_t member, const std::string& flags) {
+  const datadir::MemberInfo info = info_of(member);
   if (endpoint_.empty() && !info.client_urls.empty() && !info.is_learner) {
     endpoint_ = info.client_urls.front();
   }
@@ -68,7 +68,7 @@ void RepairSteps::start_one(std::size_t who, const std::string& flags) {
 }
 
 void RepairSteps::start(const Which& which) {
-  for (const std::size_t who : which) start_one(who, "");
+  for (const std::size_t member : which) start_one(member, "");
   const bool are_all_here = std::ranges::all_of(list_, [&](const datadir::MemberInfo& info) {
     return std::ranges::any_of(
         members_, [&](const DirectoryScan& one) { return one.identity.node == info.id; });
@@ -76,15 +76,15 @@ void RepairSteps::start(const Which& which) {
   if (!are_all_here) comment("also start the members whose directories you have not opened");
 }
 
-void RepairSteps::move_aside(std::size_t who) {
-  for (const std::string& folder : folders_of(members_[who])) {
+void RepairSteps::move_aside(std::size_t member) {
+  for (const std::string& folder : folders_of(members_[member])) {
     lines_.push_back(text("mv -T {0} {0}.old", folder));
   }
 }
 
 void RepairSteps::replace(const Which& which) {
-  for (const std::size_t who : which) {
-    const NodeId id = members_[who].identity.node;
+  for (const std::size_t member : which) {
+    const NodeId id = members_[member].identity.node;
     lines_.push_back(text("{} member remove {:x}", etcdctl(), id.value()));
     std::erase_if(list_, [&](const datadir::MemberInfo& info) { return info.id == id; });
   }
@@ -92,9 +92,9 @@ void RepairSteps::replace(const Which& which) {
 }
 
 void RepairSteps::add(const Which& which) {
-  for (const std::size_t who : which) {
-    const datadir::MemberInfo info = info_of(who);
-    move_aside(who);
+  for (const std::size_t member : which) {
+    const datadir::MemberInfo info = info_of(member);
+    move_aside(member);
     if (!std::exchange(has_warned_, true)) {
       comment("etcd refuses `member add` as \"unhealthy cluster\" for 5 seconds after a start");
     }
@@ -102,12 +102,12 @@ void RepairSteps::add(const Which& which) {
                           peer_urls_word(info), info.is_learner ? " --learner" : ""));
     list_.push_back(info);
     // The list that the member was first started with may be outdated, and etcd rejects any difference.
-    start_one(who, "--initial-cluster-state=existing " + initial_cluster());
+    start_one(member, "--initial-cluster-state=existing " + initial_cluster());
   }
 }
 
-bool RepairSteps::has_successor(std::size_t who) const {
-  const datadir::MemberInfo former = info_of(who);
+bool RepairSteps::has_successor(std::size_t member) const {
+  const datadir::MemberInfo former = info_of(member);
   return std::ranges::any_of(list_, [&](const datadir::MemberInfo& info) {
     return info.id != former.id && (info.name == former.name || info.peer_urls == former.peer_urls);
   });
@@ -117,13 +117,13 @@ void RepairSteps::restore(const Which& which, const std::string& file, Index rea
   const bool has_etcdutl = std::ranges::none_of(
       members_, [](const DirectoryScan& one) { return one.store.version.starts_with("3.4"); });
   list_.clear();
-  for (const std::size_t who : which) {
-    list_.push_back(info_of(who));
-    move_aside(who);
+  for (const std::size_t member : which) {
+    list_.push_back(info_of(member));
+    move_aside(member);
   }
-  for (const std::size_t who : which) {
-    const datadir::MemberInfo info = info_of(who);
-    const std::vector<std::string> folders = folders_of(members_[who]);
+  for (const std::size_t member : which) {
+    const datadir::MemberInfo info = info_of(member);
+    const std::vector<std::string> folders = folders_of(members_[member]);
     // A new token gives new IDs, so that a directory of the old cluster cannot join by mistake.
     lines_.push_back(
         text("{} snapshot restore {} --name={} --data-dir={}{} --initial-advertise-peer-urls={} {} "
@@ -132,32 +132,32 @@ void RepairSteps::restore(const Which& which, const std::string& file, Index rea
              folders.size() > 1 ? " --wal-dir=" + folders.back() : "", peer_urls_word(info),
              initial_cluster(), members_[which.front()].identity.node.value(), reach.value()));
   }
-  for (const std::size_t who : which) start_one(who, "");
+  for (const std::size_t member : which) start_one(member, "");
 }
 
 void RepairSteps::replay(const RebuildSource& source) {
-  const std::string folder = folders_of(members_[source.who]).front();
+  const std::string folder = folders_of(members_[source.member]).front();
   for (const std::string& path : source.in_the_way) {
     lines_.push_back(text("mv -T {0}/{1} {0}/{1}.old", folder, shell_word(path)));
   }
-  start_one(source.who, list_.size() > 1 ? "--force-new-cluster   # this one time only" : "");
-  list_ = {info_of(source.who)};
+  start_one(source.member, list_.size() > 1 ? "--force-new-cluster   # this one time only" : "");
+  list_ = {info_of(source.member)};
 }
 
 void RepairSteps::rebuild(const Which& which, const std::optional<RebuildSource>& source) {
   if (source && source->replays_log) {
     replay(*source);
-    return add(without(which, {source->who}));
+    return add(without(which, {source->member}));
   }
   Which learners = which;
-  std::erase_if(learners, [&](std::size_t who) { return !info_of(who).is_learner; });
+  std::erase_if(learners, [&](std::size_t member) { return !info_of(member).is_learner; });
   if (learners.size() == which.size()) learners.clear();
   const Which voters = without(which, learners);
   if (!source) {
     restore(voters, "SNAPSHOT", Index(0));
   } else {
-    const DirectoryScan& from = members_[source->who];
-    const char* const moved = is_among(voters, source->who) ? ".old" : "";
+    const DirectoryScan& from = members_[source->member];
+    const char* const moved = is_among(voters, source->member) ? ".old" : "";
     restore(voters,
             text("{}{}/{} --skip-hash-check", folders_of(from).front(), moved, from.store.path),
             source->reach);

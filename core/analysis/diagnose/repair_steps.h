@@ -21,7 +21,7 @@ class RepairSteps {
   // `list` has the cluster's members before the repair.
   RepairSteps(std::span<const DirectoryScan> members, MemberList list);
 
-  void comment(const std::string& words);
+  void comment(const std::string& text);
   // Starts intact members. The later etcdctl commands go to the first of them.
   void start(const Which& which);
   // Removes all of them before it adds any, because etcd adds a member only while all others are connected.
@@ -29,18 +29,18 @@ class RepairSteps {
   // Adds members that are not in the cluster, with empty directories.
   void add(const Which& which);
   // Whether a current member has the name or the peer URLs of this former one.
-  bool has_successor(std::size_t who) const;
+  bool has_successor(std::size_t member) const;
   // Makes a new cluster of these members. Without a source, the operator supplies a snapshot.
   void rebuild(const Which& which, const std::optional<RebuildSource>& source);
 
   const std::vector<std::string>& lines() const { return lines_; }
 
  private:
-  datadir::MemberInfo info_of(std::size_t who) const;
+  datadir::MemberInfo info_of(std::size_t member) const;
   std::string etcdctl() const;
   std::string initial_cluster() const;
-  void start_one(std::size_t who, const std::string& flags);
-  void move_aside(std::size_t who);
+  void start_one(std::size_t member, const std::string& flags);
+  void move_aside(std::size_t member);
   void restore(const Which& which, const std::string& file, Index reach);
   void replay(const RebuildSource& source);
 

@@ -85,7 +85,7 @@ Advice zombie_advice(std::span<const DirectoryScan> members, const std::vector<N
   out.rests_on =
       "these IDs are in the store's `members` bucket, but not in the Raft configuration rebuilt "
       "from the snapshot and the log.";
-  out.wrong_if =
+  out.caveat =
       "a member with one of these IDs is running: then the store and the log were "
       "copied at different times.";
   return out;

@@ -20,15 +20,15 @@ bool is_binary(std::string_view bytes) {
 
 }  // namespace
 
-std::string csv_cell(std::string_view words) {
-  if (is_binary(words)) {
-    const std::string literal = quoted(words);
+std::string csv_cell(std::string_view text) {
+  if (is_binary(text)) {
+    const std::string literal = quoted(text);
     return csv_cell(std::string_view(literal).substr(1, literal.size() - 2));
   }
   constexpr std::string_view kFormula = "=+-@\t\r";
-  const bool is_formula = !words.empty() && kFormula.find(words.front()) != std::string_view::npos;
+  const bool is_formula = !text.empty() && kFormula.find(text.front()) != std::string_view::npos;
   std::string out = is_formula ? "\"'" : "\"";
-  for (const char c : words) out += c == '"' ? "\"\"" : std::string(1, c);
+  for (const char c : text) out += c == '"' ? "\"\"" : std::string(1, c);
   return out + "\"";
 }
 

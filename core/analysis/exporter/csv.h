@@ -11,7 +11,7 @@
 namespace orrery::exporter {
 
 // Returns a quoted cell, for text that users typed or stored.
-std::string csv_cell(std::string_view words);
+std::string csv_cell(std::string_view text);
 // Returns one CSV line, including its line ending.
 std::string csv_line(const std::vector<std::string>& cells);
 

@@ -15,9 +15,9 @@
 namespace orrery::exporter {
 
 struct Format {
-  std::string_view name;    // "shiviz"
-  std::string_view ending;  // the file extension, such as "log"
-  std::string_view words;   // a one-line description for help texts
+  std::string_view name;         // "shiviz"
+  std::string_view ending;       // the file extension, such as "log"
+  std::string_view description;  // a one-line description for help texts
   // Returns nothing if canceled.
   std::optional<std::string> (*write)(const sim::Timeline& timeline,
                                       const ProgressCallback& progress_callback) = nullptr;

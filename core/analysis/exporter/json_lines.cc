@@ -8,7 +8,7 @@ namespace {
 std::string message_json(const TracedMessage& message) {
   return text(R"({{"from":"{}","to":"{}","sent":{},"carries":{}}})",
               server::to_text(message.id.from), server::to_text(message.id.to), message.sent,
-              json_string(valid_utf8(message.words)));
+              json_string(valid_utf8(message.label)));
 }
 
 }  // namespace

@@ -12,9 +12,9 @@ namespace {
 constexpr std::size_t kMermaidCharacters = 48'000;
 
 // Escapes Mermaid's special characters as numeric entities.
-std::string mermaid_text(std::string_view words) {
+std::string mermaid_text(std::string_view input) {
   std::string out;
-  for (const char c : valid_utf8(words)) {
+  for (const char c : valid_utf8(input)) {
     const bool is_sign = std::string_view("#;:<>\"%{}[]()|\\`").find(c) != std::string_view::npos;
     if (is_sign) {
       out += text("#{};", static_cast<int>(c));
@@ -31,7 +31,7 @@ std::string line_of(const RunTrace& trace, const TracedStep& step) {
     const TracedMessage& message = trace.messages[static_cast<std::size_t>(step.delivered)];
     if (message.is_quiet) return {};
     return text("  {}->>{}: {}\n", server::to_text(message.id.from), server::to_text(message.id.to),
-                mermaid_text(message.words));
+                mermaid_text(message.label));
   }
   if (step.rank > narration::Rank::Story || step.at.no == 0 || step.text.empty()) return {};
   return text("  Note over {}: {}\n", server::to_text(step.at), mermaid_text(step.text));

@@ -71,7 +71,7 @@ class Writer {
     const Nanos arrived =
         message.arrived == 0 ? trace_.end : trace_.steps[message.arrived - 1].when;
     const std::string name = text("{} to {}: {}", server::to_text(message.id.from),
-                                  server::to_text(message.id.to), message.words);
+                                  server::to_text(message.id.to), message.label);
     for (const auto& [phase, when] : {std::pair("b", sent), std::pair("e", arrived)}) {
       add(text(R"("ph":"{}","cat":"message","id":{},"name":{},"ts":{},"pid":{},"tid":0)", phase, id,
                json_string(valid_utf8(name)), time_text(when), process_of(message.id.from)));

@@ -24,7 +24,7 @@ std::string whole_keys(const Blob& key, const Blob& end) {
   return text("{} to {}", from, to == std::string(1, '\0') ? "the end" : to);
 }
 
-std::string asked_get(const rpc::RangeRequest& get) {
+std::string describe_get(const rpc::RangeRequest& get) {
   std::string out = get.count_only ? "count " : "get ";
   out += whole_keys(get.key, get.range_end);
   if (get.limit > 0) out += text(", {} at most", get.limit);
@@ -34,13 +34,13 @@ std::string asked_get(const rpc::RangeRequest& get) {
   return out;
 }
 
-std::string asked_put(const rpc::PutRequest& put) {
+std::string describe_put(const rpc::PutRequest& put) {
   const std::string lease =
-      put.lease == LeaseId(0) ? "" : text(", lease {}", narration::lease_words(put.lease));
+      put.lease == LeaseId(0) ? "" : text(", lease {}", narration::describe_lease(put.lease));
   return text("put {} ({} bytes){}", put.key.view(), put.value.size(), lease);
 }
 
-std::string asked_compare(const rpc::Compare& one) {
+std::string describe_compare(const rpc::Compare& one) {
   constexpr std::array kTargets{"version", "created", "mod", "value", "lease"};
   constexpr std::array kSigns{"=", ">", "<", "!="};
   const bool is_value = one.target == rpc::CompareTarget::Value;
@@ -49,29 +49,29 @@ std::string asked_compare(const rpc::Compare& one) {
               is_value ? std::string(one.value.view()) : text("{}", one.number));
 }
 
-std::string asked_txn(const rpc::TxnRequest& txn);
+std::string describe_txn(const rpc::TxnRequest& txn);
 
-std::string asked_operation(const rpc::RequestOp& operation) {
-  if (const auto* get = get_if<rpc::RangeRequest>(&operation.request)) return asked_get(*get);
-  if (const auto* put = get_if<rpc::PutRequest>(&operation.request)) return asked_put(*put);
+std::string describe_operation(const rpc::RequestOp& operation) {
+  if (const auto* get = get_if<rpc::RangeRequest>(&operation.request)) return describe_get(*get);
+  if (const auto* put = get_if<rpc::PutRequest>(&operation.request)) return describe_put(*put);
   if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&operation.request)) {
     return "delete " + whole_keys(gone->key, gone->range_end);
   }
   const auto* inner = get_if<rpc::TxnRequest>(&operation.request);
-  return inner == nullptr ? "nothing" : text("({})", asked_txn(*inner));
+  return inner == nullptr ? "nothing" : text("({})", describe_txn(*inner));
 }
 
-std::string asked_txn(const rpc::TxnRequest& txn) {
+std::string describe_txn(const rpc::TxnRequest& txn) {
   std::string out;
   for (const rpc::Compare& one : txn.compare) {
-    out += (out.empty() ? "if " : " and ") + asked_compare(one);
+    out += (out.empty() ? "if " : " and ") + describe_compare(one);
   }
   if (!out.empty()) out += ": ";
   for (std::size_t i = 0; i < txn.success.size(); ++i) {
-    out += (i == 0 ? "" : ", ") + asked_operation(txn.success[i]);
+    out += (i == 0 ? "" : ", ") + describe_operation(txn.success[i]);
   }
   for (std::size_t i = 0; i < txn.failure.size(); ++i) {
-    out += (i == 0 ? "; else " : ", ") + asked_operation(txn.failure[i]);
+    out += (i == 0 ? "; else " : ", ") + describe_operation(txn.failure[i]);
   }
   return out;
 }
@@ -79,8 +79,8 @@ std::string asked_txn(const rpc::TxnRequest& txn) {
 struct Conversation {
   std::uint32_t client = 0;
   std::uint32_t member = 0;
-  std::size_t asked_at = 0;  // step
-  Nanos asked = {};
+  std::size_t request_step = 0;  // step
+  Nanos requested_at = {};
   rpc::Request request = {};
   std::size_t answered_at = 0;  // 0 = it still waits
   Nanos answered = {};
@@ -93,32 +93,33 @@ std::string clock_text(Nanos time) {
   return text("{}.{:06}", micros / kMicros, micros % kMicros);
 }
 
-std::string answer_of(const rpc::Request& request, const client::ExternalClientResponse& told) {
-  if (told.error) return told.error->detail;
-  const auto* response = get_if<rpc::Response>(&told.what);
+std::string answer_of(const rpc::Request& request,
+                      const client::ExternalClientResponse& client_response) {
+  if (client_response.error) return client_response.error->detail;
+  const auto* response = get_if<rpc::Response>(&client_response.what);
   if (response == nullptr) return "answered";
-  return narration::is_write(request) ? narration::written_words(request, *response)
-                                      : narration::read_words(request, *response);
+  return narration::is_write(request) ? narration::describe_write(request, *response)
+                                      : narration::describe_read(request, *response);
 }
 
 std::string conversation_line(const Conversation& one) {
   const bool is_answered = one.answered_at != 0;
-  return csv_line({text("c{}", one.client), text("n{}", one.member), text("{}", one.asked_at),
-                   clock_text(one.asked), csv_cell(asked_words(one.request)),
+  return csv_line({text("c{}", one.client), text("n{}", one.member), text("{}", one.request_step),
+                   clock_text(one.requested_at), csv_cell(describe_request(one.request)),
                    is_answered ? text("{}", one.answered_at) : std::string(),
                    is_answered ? clock_text(one.answered) : std::string(), csv_cell(one.answer)});
 }
 
 }  // namespace
 
-std::string asked_words(const rpc::Request& request) {
-  if (const auto* get = get_if<rpc::RangeRequest>(&request)) return asked_get(*get);
-  if (const auto* put = get_if<rpc::PutRequest>(&request)) return asked_put(*put);
-  if (const auto* txn = get_if<rpc::TxnRequest>(&request)) return asked_txn(*txn);
-  return narration::request_words(request);
+std::string describe_request(const rpc::Request& request) {
+  if (const auto* get = get_if<rpc::RangeRequest>(&request)) return describe_get(*get);
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) return describe_put(*put);
+  if (const auto* txn = get_if<rpc::TxnRequest>(&request)) return describe_txn(*txn);
+  return narration::describe_request(request);
 }
 
-std::string asked_words(const rpc::WatchRequest& request) {
+std::string describe_request(const rpc::WatchRequest& request) {
   const auto* watch = get_if<rpc::WatchCreateRequest>(&request);
   if (watch == nullptr) return "a word on its watches";
   std::string out = "watch " + whole_keys(watch->key, watch->range_end);
@@ -134,10 +135,10 @@ std::string requests_table(const sim::Timeline& timeline,
   for (std::size_t step = 1; step <= timeline.position(); ++step) {
     if (!progress_callback.lasts(step, timeline.position())) break;
     const sim::Action& action = timeline.action_before(step);
-    const auto add = [&](const auto* asked) {
-      if (asked == nullptr) return;
+    const auto add = [&](const auto* request) {
+      if (request == nullptr) return;
       out += csv_line({text("{}", step), text("c{}", get<sim::Submit>(action).client),
-                       text("n{}", asked->via), csv_cell(asked_words(asked->request))});
+                       text("n{}", request->via), csv_cell(describe_request(request->request))});
     };
     add(sim::external_client_submitted<client::ExternalClientRequest>(action));
     add(sim::external_client_submitted<client::ExternalClientWatch>(action));
@@ -148,7 +149,7 @@ std::string requests_table(const sim::Timeline& timeline,
 std::string answers_table(const sim::Timeline& timeline,
                           const ProgressCallback& progress_callback) {
   std::vector<Conversation> all;
-  std::map<client::Ticket, std::size_t> open;
+  std::map<client::CallId, std::size_t> open;
   sim::World world(timeline.config());
   for (std::size_t step = 1; step <= timeline.position(); ++step) {
     if (!progress_callback.lasts(step, timeline.position())) break;
@@ -159,17 +160,17 @@ std::string answers_table(const sim::Timeline& timeline,
       open[ask->ticket] = all.size();
       all.push_back({.client = get<sim::Submit>(action).client,
                      .member = ask->via,
-                     .asked_at = step,
-                     .asked = world.now(),
+                     .request_step = step,
+                     .requested_at = world.now(),
                      .request = ask->request});
     }
-    for (const client::ExternalClientResponse& told : world.told()) {
-      const auto found = open.find(told.ticket);
+    for (const client::ExternalClientResponse& response : world.external_responses()) {
+      const auto found = open.find(response.ticket);
       if (found == open.end()) continue;
       Conversation& one = all[found->second];
       one.answered_at = step;
       one.answered = world.now();
-      one.answer = answer_of(one.request, told);
+      one.answer = answer_of(one.request, response);
       open.erase(found);
     }
   }

@@ -9,8 +9,8 @@
 namespace orrery::exporter {
 
 // Describes a request with full keys and the sizes of values: `if mod /a = 5: put /a (412 bytes), else: get /a`.
-std::string asked_words(const rpc::Request& request);
-std::string asked_words(const rpc::WatchRequest& request);
+std::string describe_request(const rpc::Request& request);
+std::string describe_request(const rpc::WatchRequest& request);
 // Reads only the recorded actions, without a replay, so it is fast even for a run of hours.
 std::string requests_table(const sim::Timeline& timeline,
                            const ProgressCallback& progress_callback);

@@ -47,7 +47,7 @@ class Tracer {
       sim::walk_on(timeline, at - 1, world);
       look(before, action, world, at);
     }
-    add_flying(world);
+    add_in_flight(world);
     out_.end = world.now();
     out_.parties.assign(parties_.begin(), parties_.end());
     // Callers come before the members that answer them.
@@ -60,14 +60,14 @@ class Tracer {
   void look(const sim::World& before, const sim::Action& action, const sim::World& after,
             std::size_t at) {
     const narration::StepScene scene(before, action, after);
-    const narration::StepNarration telling = narration::tell(before, action, after);
+    const narration::StepNarration telling = narration::narrate(before, action, after);
     TracedStep step{.position = at,
                     .when = after.now(),
                     .at = party_of(scene),
                     .part = part_of(scene),
                     .action = action_text(action),
-                    .text = telling.said.text,
-                    .rank = telling.said.rank};
+                    .text = telling.sentence.text,
+                    .rank = telling.sentence.rank};
     if (scene.is_arrival()) step.delivered = add_message(before, *scene.message, at, step.rank);
     if (scene.act<sim::Drop>() != nullptr &&
         add_message(before, *scene.message, at, step.rank) >= 0) {
@@ -84,7 +84,7 @@ class Tracer {
     if (message == nullptr) return -1;
     const auto sent = sent_.find(id);
     out_.messages.push_back({.id = id,
-                             .words = narration::carries(before, message->payload),
+                             .label = narration::carries(before, message->payload),
                              .sent = sent == sent_.end() ? 0 : sent->second,
                              .arrived = arrived,
                              .is_quiet = rank == narration::Rank::Quiet});
@@ -92,7 +92,7 @@ class Tracer {
     return static_cast<int>(out_.messages.size()) - 1;
   }
 
-  void add_flying(const sim::World& world) {
+  void add_in_flight(const sim::World& world) {
     for (const auto& [channel, state] : world.network().channels()) {
       for (const sim::InFlight& one : state.queue) {
         add_message(world, {channel.from, channel.to, channel.channel, one.number}, 0,

@@ -27,7 +27,7 @@ struct TracedStep {
 // A message that was delivered, dropped or is still in flight. Messages lost to a crash or a cut link are omitted.
 struct TracedMessage {
   sim::MessageId id = {};
-  std::string words = {};   // a short label: "hello = world2"
+  std::string label = {};   // a short label: "hello = world2"
   std::size_t sent = 0;     // the step that sent it; 0 = it was there from the beginning
   std::size_t arrived = 0;  // the step that delivered it; 0 = still in flight
   bool is_dropped = false;  // the step `arrived` dropped it instead

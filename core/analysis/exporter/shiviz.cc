@@ -20,9 +20,9 @@ std::string clock_json(const VectorClock& clock) {
 }
 
 // One line of text, whatever keys and values hold.
-std::string one_line(std::string words) {
-  std::ranges::replace_if(words, [](char c) { return c == '\n' || c == '\r'; }, ' ');
-  return words;
+std::string one_line(std::string text) {
+  std::ranges::replace_if(text, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+  return text;
 }
 
 void merge_clock(VectorClock& clock, const VectorClock& received) {

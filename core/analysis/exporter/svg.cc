@@ -15,11 +15,11 @@ constexpr std::size_t kColumn = 26;
 constexpr std::size_t kLane = 70;
 constexpr std::size_t kTop = 40;
 // A browser shows no more at once that anybody could read.
-constexpr std::size_t kMostColumns = 2000;
+constexpr std::size_t kMaxColumns = 2000;
 
-std::string xml(std::string_view words) {
+std::string xml(std::string_view text) {
   std::string out;
-  for (const char c : valid_utf8(words)) {
+  for (const char c : valid_utf8(text)) {
     switch (c) {
       case '&': out += "&amp;"; break;
       case '<': out += "&lt;"; break;
@@ -43,9 +43,9 @@ class Drawing {
     }
     for (const TracedStep& one : trace.steps) {
       if (!progress_callback.lasts(one.position, trace.steps.size())) return;
-      if (is_told(one)) columns_[one.position];
+      if (is_narrated(one)) columns_[one.position];
     }
-    while (columns_.size() > kMostColumns) columns_.erase(columns_.begin());
+    while (columns_.size() > kMaxColumns) columns_.erase(columns_.begin());
     std::size_t column = 0;
     for (auto& [step, place] : columns_) place = kLeft + kColumn * ++column;
     width_ = kLeft + kColumn * (columns_.size() + 2);
@@ -84,7 +84,7 @@ class Drawing {
     return !one.is_quiet && one.sent != 0 && one.arrived != 0;
   }
 
-  static bool is_told(const TracedStep& one) {
+  static bool is_narrated(const TracedStep& one) {
     return one.at.no != 0 && one.delivered < 0 && one.rank <= narration::Rank::Story &&
            !one.text.empty();
   }
@@ -102,12 +102,12 @@ class Drawing {
         "<title>{} to {}: {} (steps {} to {})</title></line>\n",
         columns_.at(one.sent), y_of(one.id.from), columns_.at(one.arrived), y_of(one.id.to),
         one.is_dropped ? " stroke-dasharray=\"3 3\"" : " marker-end=\"url(#tip)\"",
-        server::to_text(one.id.from), server::to_text(one.id.to), xml(one.words), one.sent,
+        server::to_text(one.id.from), server::to_text(one.id.to), xml(one.label), one.sent,
         one.arrived);
   }
 
   std::string operation(const TracedStep& one) const {
-    if (!is_told(one) || !columns_.contains(one.position)) return {};
+    if (!is_narrated(one) || !columns_.contains(one.position)) return {};
     return text(
         "<circle cx=\"{}\" cy=\"{}\" r=\"5\" fill=\"#2f6db5\"><title>step {}: {}</title>"
         "</circle>\n",

@@ -38,9 +38,9 @@ Cells row_of(const mvccpb::KeyValue& one) {
 }
 
 std::string_view role_text(raft::RoleName role) {
-  constexpr std::array<std::string_view, 4> kWords{"follower", "pre-candidate", "candidate",
-                                                   "leader"};
-  return kWords.at(static_cast<std::size_t>(role));
+  constexpr std::array<std::string_view, 4> kRoleNames{"follower", "pre-candidate", "candidate",
+                                                       "leader"};
+  return kRoleNames.at(static_cast<std::size_t>(role));
 }
 
 }  // namespace
@@ -64,15 +64,16 @@ std::string members_table(const sim::Timeline& timeline, const ProgressCallback&
     const server::Member& member = world.member(no);
     Cells row{text("n{}", no), std::string(server::to_text(invariants::visible_status(member)))};
     if (member.up()) {
-      const server::VolatileState& run = member.running();
-      row.emplace_back(role_text(run.raft.role()));
+      const server::VolatileState& memory = member.running();
+      row.emplace_back(role_text(memory.raft.role()));
       for (const std::uint64_t one :
-           {run.raft.term().value(), run.raft.log().committed().value(), run.applied.value()}) {
+           {memory.raft.term().value(), memory.raft.log().committed().value(),
+            memory.applied.value()}) {
         row.push_back(number(one));
       }
-      row.push_back(number(run.store.current_revision()));
-      row.push_back(number(std::max<std::int64_t>(0, run.store.compact_revision())));
-      row.push_back(number(run.raft.log().last_index().value()));
+      row.push_back(number(memory.store.current_revision()));
+      row.push_back(number(std::max<std::int64_t>(0, memory.store.compact_revision())));
+      row.push_back(number(memory.raft.log().last_index().value()));
     }
     out += csv_line(row);
   }
@@ -81,14 +82,14 @@ std::string members_table(const sim::Timeline& timeline, const ProgressCallback&
 
 std::string keys_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
   std::string out = csv_line({"key", "created", "changed", "version", "lease", "value"});
-  const server::VolatileState* const run = sim::find_furthest(timeline.world());
-  if (run == nullptr) return out;
+  const server::VolatileState* const memory = sim::find_furthest(timeline.world());
+  if (memory == nullptr) return out;
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
   all.range_end = all.key;
   all.limit = kKeysAtOnce;
   for (std::int64_t done = 0; true; done += kKeysAtOnce) {
-    const auto found = run->store.range(run->backend, all);
+    const auto found = memory->store.range(memory->backend, all);
     if (!found) return out;
     for (const mvccpb::KeyValue& one : found->kvs) out += csv_line(row_of(one));
     const auto left = static_cast<std::uint64_t>(done + found->count);
@@ -103,19 +104,19 @@ std::string changes_table(const sim::Timeline& timeline,
                           const ProgressCallback& progress_callback) {
   std::string out =
       csv_line({"revision", "change", "key", "created", "changed", "version", "lease", "value"});
-  const server::VolatileState* const run = sim::find_furthest(timeline.world());
-  if (run == nullptr) return out;
+  const server::VolatileState* const memory = sim::find_furthest(timeline.world());
+  if (memory == nullptr) return out;
   std::uint64_t done = 0;
-  run->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,
-                     [&](BytesView key, BytesView value) {
-                       if (!progress_callback.lasts(done++, 0)) return;
-                       const auto row = mvcc::decode_bucket_key(key);
-                       const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
-                       if (!row || !pair) return;
-                       Cells cells{mvcc::to_text(row->revision), row->tombstone ? "delete" : "put"};
-                       for (std::string& one : row_of(*pair)) cells.push_back(std::move(one));
-                       out += csv_line(cells);
-                     });
+  memory->backend.range(
+      backend::View::Batch, backend::Bucket::Key, "", "", 0, [&](BytesView key, BytesView value) {
+        if (!progress_callback.lasts(done++, 0)) return;
+        const auto row = mvcc::decode_bucket_key(key);
+        const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
+        if (!row || !pair) return;
+        Cells cells{mvcc::to_text(row->revision), row->tombstone ? "delete" : "put"};
+        for (std::string& one : row_of(*pair)) cells.push_back(std::move(one));
+        out += csv_line(cells);
+      });
   return out;
 }
 

@@ -17,18 +17,18 @@ namespace orrery::fuzz {
 namespace {
 
 // Returns false if a line fails.
-bool plays_lines(script::Interpreter& console, const std::string& lines, std::uint64_t most_steps) {
+bool plays_lines(script::Interpreter& console, const std::string& lines, std::uint64_t max_steps) {
   const auto script = script::read_script("", lines);
   if (!script) return false;
   // After a violation, members may answer each other forever.
   struct StepBudget {
     const script::Interpreter& console;
-    std::uint64_t most_steps;
-  } budget{console, most_steps};
+    std::uint64_t max_steps;
+  } budget{console, max_steps};
   console.set_look_up(
       [](void* whose) {
         const auto* own = static_cast<const StepBudget*>(whose);
-        return own->console.world().steps() < own->most_steps;
+        return own->console.world().steps() < own->max_steps;
       },
       &budget);
   const auto plays = [&](const script::Command& one) { return !console.execute(one).error; };
@@ -174,10 +174,10 @@ std::vector<std::string> endings_for(const sim::World& world, const std::string&
 }  // namespace
 
 std::string client_harm_lines(const FuzzFind& find, const std::string& commands) {
-  const std::uint64_t most_steps = 2 * find.steps + 40'000;
+  const std::uint64_t max_steps = 2 * find.steps + 40'000;
   const auto played = [&](script::Interpreter console, const std::string& lines) {
-    return plays_lines(console, lines, most_steps) ? std::optional(std::move(console))
-                                                   : std::nullopt;
+    return plays_lines(console, lines, max_steps) ? std::optional(std::move(console))
+                                                  : std::nullopt;
   };
   sim::WorldConfig config = find.scenario.config;
   const auto broken = played({}, text("{}\n{}", script::cluster_line(config), commands));

@@ -63,19 +63,19 @@ std::uint32_t ScenarioGenerator::await_election() {
     return 0;
   }
   const std::uint32_t elected = leader();
-  const std::uint64_t dice = pick(20);
-  if (has(FuzzArea::Reads) && dice < 12) {
+  const std::uint64_t roll = pick(20);
+  if (has(FuzzArea::Reads) && roll < 12) {
     // The new leader serves before its first entry is committed.
     if (has(SwarmFeature::Delays) && chance(60)) {
       for (const std::uint32_t no : running(elected))
         command(text("hold n{}->n{} MsgApp", elected, no));
     }
     chance(60) ? static_cast<void>(call("get a" + at(elected) + admin())) : write_then_read();
-  } else if (dice < 5) {
+  } else if (roll < 5) {
     wait({Commit, elected}, millis(250));
-  } else if (dice < 8) {
+  } else if (roll < 8) {
     wait({Last, any_member(elected)}, millis(250));
-  } else if (dice < 11) {
+  } else if (roll < 11) {
     idle(millis(10));
   }
   return elected;
@@ -179,8 +179,8 @@ void ScenarioGenerator::catch_up_by_snapshot() {
   const bool may_defragment = has(FuzzArea::Storage) && has(SwarmFeature::Defrags);
   if (may_defragment && has(SwarmFeature::Favours) && chance(50))
     return catch_up_while_defragmenting();
-  const std::uint64_t dice = pick(has(SwarmFeature::Stalls) ? 20 : 10);
-  if (dice < 10) {
+  const std::uint64_t roll = pick(has(SwarmFeature::Stalls) ? 20 : 10);
+  if (roll < 10) {
     if (chance(2 * interrupt_percent_)) return interrupt(millis(250));
     idle(millis(250));
     // A restart would repair what the snapshot has left wrong in memory.
@@ -188,7 +188,7 @@ void ScenarioGenerator::catch_up_by_snapshot() {
     return;
   }
   const WaitCondition arrival{WaitKind::Point, victim_, 0, "snap-receive.write"};
-  if (dice < 19) return stall(victim_, one_of({"raft", "raft", "apply"}), arrival);
+  if (roll < 19) return stall(victim_, one_of({"raft", "raft", "apply"}), arrival);
   // A leader keeps its log for half a minute after it has sent a snapshot. Then the next one can overtake it.
   if (!play({.command = text("hold n{} apply", victim_), .wait = arrival, .limit = millis(500)}))
     return;

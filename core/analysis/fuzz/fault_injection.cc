@@ -119,12 +119,12 @@ void ScenarioGenerator::cut_at(const UpcomingMoment& moment) {
 void ScenarioGenerator::disturb_message(const WaitCondition& message) {
   wait(message, kMomentLimit);
   const std::string which = link_text(message.member, message.peer) + " " + message.name;
-  const std::uint64_t dice = pick(10);
-  if (dice < 5) {
+  const std::uint64_t roll = pick(10);
+  if (roll < 5) {
     command("hold " + which);
-  } else if (dice < 6) {
+  } else if (roll < 6) {
     command("drop " + which);
-  } else if (dice < 8 && may_be_duplicated(message.name)) {
+  } else if (roll < 8 && may_be_duplicated(message.name)) {
     command("duplicate " + which);
   } else {
     command(text("delay {} {}", which, one_of({"20ms", "600ms", "2s"})));
@@ -134,9 +134,9 @@ void ScenarioGenerator::disturb_message(const WaitCondition& message) {
 // -- crashes
 
 std::string ScenarioGenerator::crash_command(std::uint32_t member) {
-  const std::uint64_t dice = pick(10);
-  if (dice < 3) return text("crash n{}", member);
-  return dice < 8 ? text("crash n{} keep all", member)
+  const std::uint64_t roll = pick(10);
+  if (roll < 3) return text("crash n{}", member);
+  return roll < 8 ? text("crash n{} keep all", member)
                   : text("crash n{} keep torn {}", member, 1 + pick(2));
 }
 
@@ -180,10 +180,10 @@ void ScenarioGenerator::isolate(std::uint32_t member) {
 void ScenarioGenerator::partition() {
   const std::uint32_t one = target();
   const std::uint32_t other = any_member(one);
-  const std::uint64_t dice = pick(10);
+  const std::uint64_t roll = pick(10);
   if (one == other) return;
-  if (dice < 5) return isolate(one);
-  if (dice < 7) {
+  if (roll < 5) return isolate(one);
+  if (roll < 7) {
     command(text("cut n{}<->n{}", one, other));
   } else {
     command("cut " + (chance(50) ? link_text(one, other) : link_text(other, one)));

@@ -31,12 +31,12 @@ void ProgramScenario::churn() {
     const std::uint32_t leader = await_any_leader();
     for (std::uint64_t writes = pick(4); writes > 0; --writes) write(leader, Sending::AndGoOn);
     wait_for(kMoments[static_cast<std::size_t>(pick(kMoments.size()))], other_than(0), beat());
-    const std::uint64_t dice = pick(10);
-    if (dice < 3) reboot({chance(50) && leader != 0 ? leader : other_than(0)});
-    if (dice < 3 || leader == 0) continue;
-    isolate(dice < 9 ? leader : other_than(leader));
+    const std::uint64_t roll = pick(10);
+    if (roll < 3) reboot({chance(50) && leader != 0 ? leader : other_than(0)});
+    if (roll < 3 || leader == 0) continue;
+    isolate(roll < 9 ? leader : other_than(leader));
     fault(SwarmFeature::Delays, link);
-    if (dice < 8) await_new_leader();
+    if (roll < 8) await_new_leader();
   }
 }
 

@@ -49,9 +49,9 @@ bool has_paused_watch(const sim::World& world) {
 }
 
 // It may take the majority away as soon as it is applied.
-bool has_pending_membership_change(const server::VolatileState* run) {
-  const raft::Log& log = run->raft.log();
-  for (Index index = log.last_index(); index > run->applied && index >= log.first_index();
+bool has_pending_membership_change(const server::VolatileState* memory) {
+  const raft::Log& log = memory->raft.log();
+  for (Index index = log.last_index(); index > memory->applied && index >= log.first_index();
        --index) {
     // The first term's entries name the initial members.
     const raftpb::Entry& entry = log.at(index);
@@ -80,12 +80,12 @@ bool is_next(const sim::World& world, const sim::Action& action) {
 bool has_quorum(const sim::World& world) {
   bool has_voter = false;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* run = sim::find_running(world, no);
-    if (run == nullptr || !run->raft.cluster().is_voter(world.member(no).id())) continue;
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory == nullptr || !memory->raft.cluster().is_voter(world.member(no).id())) continue;
     std::size_t voters = 0;
     std::size_t up = 0;
-    for (const NodeId id : run->raft.cluster().members()) {
-      if (!run->raft.cluster().is_voter(id)) continue;
+    for (const NodeId id : memory->raft.cluster().members()) {
+      if (!memory->raft.cluster().is_voter(id)) continue;
       ++voters;
       up += sim::find_running(world, world.number_of(id)) != nullptr ? 1U : 0U;
     }
@@ -98,14 +98,15 @@ bool has_quorum(const sim::World& world) {
 
 bool CheckedRun::perform(const sim::Action& action) {
   if (!perform_one(action)) return false;
-  hear_programs();
+  process_program_replies();
   return true;
 }
 
-void CheckedRun::hear_programs() {
+void CheckedRun::process_program_replies() {
   while (const std::uint32_t no = found_ ? 0 : world_.awaited_program()) {
     const auto reply = invariants_.programs.ask(world_, no);
-    if (!reply) return judge({{"NobodyPanics", text("n{}: {}", no, reply.error().detail)}});
+    if (!reply)
+      return check_violations({{"NobodyPanics", text("n{}: {}", no, reply.error().detail)}});
     perform_one(*reply);
   }
 }
@@ -115,26 +116,27 @@ bool CheckedRun::perform_one(const sim::Action& action) {
   if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
   if (recorder_ != nullptr) check(recorder_->perform(action).has_value(), "a run can be recorded");
   if (invariants_.judges_only_behavior) {
-    judge_behavior(checks_.observe(before, world_));
+    check_behavior(checks_.observe(before, world_));
   } else {
-    judge(checks_.observe(before, world_));
+    check_violations(checks_.observe(before, world_));
   }
   if (!warning_ && external_node::is_go_raft(world_.config().program)) look_for_warning(before);
   if (!world_.config().program.empty()) program_progress_.observe(world_, action);
   const std::uint32_t panicked = newly_panicked(before, world_);
   if (panicked != 0) {
-    judge({{"NobodyPanics", text("n{}: {}", panicked, world_.member(panicked).panic_text())}});
+    check_violations(
+        {{"NobodyPanics", text("n{}: {}", panicked, world_.member(panicked).panic_text())}});
   }
-  if (!invariants_.own.empty()) judge_own_invariants();
+  if (!invariants_.own.empty()) check_own_invariants();
   return true;
 }
 
 // State Machine Safety is also reported for committed entries, so the applied ones are compared separately.
-void CheckedRun::judge_behavior(Violations reported) {
+void CheckedRun::check_behavior(Violations reported) {
   std::erase_if(reported, [](const Violation& one) { return one.invariant != "Election Safety"; });
-  judge(std::move(reported));
+  check_violations(std::move(reported));
   for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
-    if (world_.member(no).up()) judge(applied_entries_.observe(world_.member(no)));
+    if (world_.member(no).up()) check_violations(applied_entries_.observe(world_.member(no)));
   }
 }
 
@@ -146,21 +148,21 @@ void CheckedRun::look_for_warning(const invariants::PreviousState& before) {
   }
 }
 
-void CheckedRun::judge_own_invariants() {
+void CheckedRun::check_own_invariants() {
   const script::WorldTerms terms(world_);
   for (std::size_t i = 0; i < invariants_.own.size(); ++i) {
     const script::Expression& invariant = invariants_.own[i];
     const auto truth = script::holds(invariant, terms);
     if (truth && invariants_.tally != nullptr) invariants_.tally->evaluated_own.insert(i);
     if (truth && !*truth)
-      judge({{kOwnInvariant, text("{} does not hold", script::to_text(invariant))}});
+      check_violations({{kOwnInvariant, text("{} does not hold", script::to_text(invariant))}});
   }
 }
 
 void CheckedRun::check_at_rest() {
   if (found_) return;
   // An external node's pending work is not visible to the simulator.
-  if (!world_.config().program.empty()) return judge(checks_.run_violations(world_));
+  if (!world_.config().program.empty()) return check_violations(checks_.run_violations(world_));
   if (!script::are_all_up(world_) || script::why_unsettled(world_)) return;
   if (InvariantTally* tally = invariants_.tally) {
     tally->was_idle = true;
@@ -168,26 +170,26 @@ void CheckedRun::check_at_rest() {
       if (!client->watches().empty()) tally->had_watch = true;
     }
   }
-  judge(invariants::state_violations(world_));
-  if (!found_) judge(checks_.run_violations(world_, script::judged_from(world_)));
+  check_violations(invariants::state_violations(world_));
+  if (!found_) check_violations(checks_.run_violations(world_, script::judged_from(world_)));
 }
 
 void CheckedRun::check_progress() {
   if (!world_.config().program.empty()) {
-    return judge(program_progress_.violations(world_, invariants_.progress));
+    return check_violations(program_progress_.violations(world_, invariants_.progress));
   }
-  if (!found_ && is_fault_free(world_)) judge(invariants::progress_violations(world_));
+  if (!found_ && is_fault_free(world_)) check_violations(invariants::progress_violations(world_));
 }
 
 void CheckedRun::report_unsettled(Nanos waited) {
   check_progress();
   const auto why = found_ || !is_fault_free(world_) ? std::nullopt : script::why_unsettled(world_);
   if (!why) return;
-  judge({{"Progress",
-          text("the cluster has not settled within {}: {}", script::duration_text(waited), *why)}});
+  check_violations({{"Progress", text("the cluster has not settled within {}: {}",
+                                      script::duration_text(waited), *why)}});
 }
 
-void CheckedRun::judge(Violations violations) {
+void CheckedRun::check_violations(Violations violations) {
   if (found_) return;
   const auto first = std::ranges::find_if(violations, [&](const Violation& one) {
     return invariants_.alone.empty() || one.invariant == invariants_.alone;

@@ -62,7 +62,7 @@ class CheckedRun {
   explicit CheckedRun(const sim::WorldConfig& config, InvariantFilter invariants = {},
                       sim::Timeline* recorder = nullptr)
       : invariants_(std::move(invariants)), recorder_(recorder), world_(config) {
-    hear_programs();
+    process_program_replies();
   }
 
   // Returns false, and does nothing, if the action is not enabled.
@@ -83,10 +83,10 @@ class CheckedRun {
 
  private:
   bool perform_one(const sim::Action& action);
-  void hear_programs();
-  void judge(Violations violations);
-  void judge_own_invariants();
-  void judge_behavior(Violations reported);
+  void process_program_replies();
+  void check_violations(Violations violations);
+  void check_own_invariants();
+  void check_behavior(Violations reported);
   void look_for_warning(const invariants::PreviousState& before);
 
   InvariantFilter invariants_;

@@ -22,13 +22,13 @@ std::string ScenarioGenerator::client_flags() {
 std::string ScenarioGenerator::some_write() {
   const std::string key = some_key();
   const std::string flags = client_flags();
-  const std::uint64_t dice = pick(100);
+  const std::uint64_t roll = pick(100);
   if (has(FuzzArea::Leases) && chance(50))
     return text("put {} $value --lease=$lease0{}", key, flags);
-  if (dice < 55) return text("put {} $value{}", key, flags);
-  if (dice < 78) return text("del {}{}", key, flags);
+  if (roll < 55) return text("put {} $value{}", key, flags);
+  if (roll < 78) return text("del {}{}", key, flags);
   // A value of several sectors can be torn.
-  if (dice < 82) return text("put {} {}{}", key, std::string(600, 'x'), flags);
+  if (roll < 82) return text("put {} {}{}", key, std::string(600, 'x'), flags);
   // A read of a future or compacted revision fails the whole transaction, and one of a forbidden key too.
   const std::string first = one_of({"del a --from-key", "del a --from-key", "get c",
                                     "get a --rev=$rev+9", "put c $value; get a"});

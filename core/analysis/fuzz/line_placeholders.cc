@@ -11,8 +11,8 @@
 namespace orrery::fuzz {
 namespace {
 
-std::optional<std::string> member_id_at(const server::VolatileState& run, std::uint32_t no) {
-  for (const auto& [id, member] : run.membership.members()) {
+std::optional<std::string> member_id_at(const server::VolatileState& memory, std::uint32_t no) {
+  for (const auto& [id, member] : memory.membership.members()) {
     if (member.peer_urls == std::vector{server::peer_url_of(no)}) return text("{:x}", id.value());
   }
   return std::nullopt;
@@ -33,11 +33,11 @@ std::optional<std::string> placeholder_value(std::string_view name, const sim::W
     const std::size_t back = std::min<std::size_t>(number_after("$lease"), leases.size() - 1);
     return text("{:x}", leases[leases.size() - 1 - back].value());
   }
-  const server::VolatileState* run = sim::find_furthest(world);
-  if (run == nullptr) return std::nullopt;
-  if (name.starts_with("$id(n")) return member_id_at(*run, number_after("$id(n"));
-  std::int64_t revision = run->store.current_revision();
-  if (name == "$compacted") revision = run->store.compact_revision();
+  const server::VolatileState* memory = sim::find_furthest(world);
+  if (memory == nullptr) return std::nullopt;
+  if (name.starts_with("$id(n")) return member_id_at(*memory, number_after("$id(n"));
+  std::int64_t revision = memory->store.current_revision();
+  if (name == "$compacted") revision = memory->store.compact_revision();
   if (name.starts_with("$rev+")) revision += number_after("$rev+");
   if (name.starts_with("$rev-")) revision -= number_after("$rev-");
   return std::to_string(std::max<std::int64_t>(revision, 1));

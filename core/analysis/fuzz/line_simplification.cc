@@ -114,11 +114,11 @@ bool are_alike(const std::vector<T>& of_members) {
 
 std::vector<sim::WorldConfig> with_one_default_setting(const sim::WorldConfig& config) {
   std::vector<sim::WorldConfig> out;
-  const server::Settings usual;
+  const server::Settings defaults;
   const auto reset = [&](auto group) {
-    if (config.settings.*group == usual.*group) return;
+    if (config.settings.*group == defaults.*group) return;
     out.push_back(config);
-    out.back().settings.*group = usual.*group;
+    out.back().settings.*group = defaults.*group;
   };
   using server::Settings;
   reset(&Settings::snapshots), reset(&Settings::compaction), reset(&Settings::checks);

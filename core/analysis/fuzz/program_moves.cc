@@ -63,10 +63,10 @@ void ProgramScenario::change_leaders() {
 
 void ProgramScenario::let_new_leader_work(std::uint32_t leader, bool is_brief) {
   if (is_brief) return;
-  const std::uint64_t dice = pick(10);
-  if (dice < 2) write(leader, Sending::AndGoOn);
+  const std::uint64_t roll = pick(10);
+  if (roll < 2) write(leader, Sending::AndGoOn);
   command("release");  // replies to an earlier leader, perhaps this one
-  if (dice == 9) {
+  if (roll == 9) {
     wait_for(WaitKind::Last, other_than(leader), timeouts(1));
   } else {
     wait_for(WaitKind::Commit, leader, timeouts(1));
@@ -95,11 +95,11 @@ void ProgramScenario::restart_between_rivals() {
   if (winner == 0) return;
   MemberList voters = others(rival);
   std::erase(voters, winner);
-  const std::uint64_t dice = pick(10);
-  if (dice < 2) {
+  const std::uint64_t roll = pick(10);
+  if (roll < 2) {
     fault(SwarmFeature::Cuts, text("cut n{}->n{}", winner, rival));
     run_for(kRoundTrip);
-  } else if (dice < 5) {
+  } else if (roll < 5) {
     fault(SwarmFeature::Cuts, text("partition n{} --one-way", winner));
     reboot({winner});
     fault(SwarmFeature::Cuts, text("heal n{}->n{}", winner, rival));
@@ -143,9 +143,9 @@ void ProgramScenario::fail_power() {
   write(leader, moment == 0 ? Sending::AndWait : Sending::AndGoOn);
   if (moment == 1) wait_for(WaitKind::Last, follower, beat());
   if (moment > 1) wait_for(WaitKind::Commit, leader, beat());
-  const std::uint64_t dice = pick(4);
-  reboot(dice == 0 ? others(0) : dice == 1 ? MemberList{leader} : others(leader));
-  isolate(dice < 2 ? follower : leader);
+  const std::uint64_t roll = pick(4);
+  reboot(roll == 0 ? others(0) : roll == 1 ? MemberList{leader} : others(leader));
+  isolate(roll < 2 ? follower : leader);
   write(await_new_leader(), Sending::AndWait);
 }
 
@@ -235,13 +235,13 @@ void ProgramScenario::inject_random_faults() {
   await_any_leader();
   for (std::uint64_t faults = 3 + pick(4); faults > 0; --faults) {
     const std::uint32_t one = other_than(0);
-    const std::uint64_t dice = pick(7);
-    if (dice == 0) isolate(one);
-    if (dice == 1) fault(SwarmFeature::Cuts, text("cut n{}->n{}", one, other_than(one)));
-    if (dice == 2) hold(one, other_than(one));
-    if (dice == 3) fault(SwarmFeature::Crashes, text("crash n{} keep all", one));
-    if (dice == 4) reboot({one});
-    if (dice > 4) repair();
+    const std::uint64_t roll = pick(7);
+    if (roll == 0) isolate(one);
+    if (roll == 1) fault(SwarmFeature::Cuts, text("cut n{}->n{}", one, other_than(one)));
+    if (roll == 2) hold(one, other_than(one));
+    if (roll == 3) fault(SwarmFeature::Crashes, text("crash n{} keep all", one));
+    if (roll == 4) reboot({one});
+    if (roll > 4) repair();
     if (chance(70)) write(current_leader(), Sending::AndGoOn);
     if (chance(20)) request("get a", other_than(0), Sending::AndGoOn);
     wait_for(kMoments[static_cast<std::size_t>(pick(kMoments.size()))], other_than(0), timeouts(1));

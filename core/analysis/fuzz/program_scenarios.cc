@@ -137,8 +137,8 @@ bool ProgramScenario::play(ScenarioLine line) {
   return true;
 }
 
-void ProgramScenario::fault(SwarmFeature feature, std::string words) {
-  if (may_inject(feature)) command(std::move(words));
+void ProgramScenario::fault(SwarmFeature feature, std::string line) {
+  if (may_inject(feature)) command(std::move(line));
 }
 
 bool ProgramScenario::may_inject(SwarmFeature feature) const {
@@ -202,7 +202,7 @@ void ProgramScenario::reboot(const MemberList& members) {
 // -- clients
 
 // Each client has one request at a time, which a program's duplicate detection may rely on.
-bool ProgramScenario::request(const std::string& words, std::uint32_t via, Sending sending,
+bool ProgramScenario::request(const std::string& command_line, std::uint32_t via, Sending sending,
                               std::uint32_t times) {
   if (go_raft_ && go_raft_->part == external_node::LabPart::Elections) return false;
   const auto is_busy = [&](std::uint32_t no) {
@@ -211,9 +211,10 @@ bool ProgramScenario::request(const std::string& words, std::uint32_t via, Sendi
   };
   std::uint32_t no = 1;
   while (is_busy(no)) ++no;
-  const std::size_t verb = words.find(' ');
-  std::string line = words.starts_with("txn ") ? text("txn --via=n{}{}", via, words.substr(verb))
-                                               : text("{} --via=n{}", words, via);
+  const std::size_t verb = command_line.find(' ');
+  std::string line = command_line.starts_with("txn ")
+                         ? text("txn --via=n{}{}", via, command_line.substr(verb))
+                         : text("{} --via=n{}", command_line, via);
   if (no != 1) line = text("as c{}: {}", no, line);
   const Nanos limit = sending == Sending::AndWait ? timeouts(2) : Nanos(0);
   if (via == 0 || !play({.command = std::move(line), .limit = limit, .times = times})) return false;
@@ -225,9 +226,9 @@ bool ProgramScenario::request(const std::string& words, std::uint32_t via, Sendi
 // No two commands write the same value, so that a read shows which one it saw.
 bool ProgramScenario::write(std::uint32_t via, Sending sending, std::uint32_t times) {
   const std::uint64_t before = values_++;
-  const std::uint64_t dice = before == 0 || times > 1 || go_raft_ ? 100 : pick(100);
-  if (dice < 4) return request("del a", via, sending);
-  if (dice < 12) {
+  const std::uint64_t roll = before == 0 || times > 1 || go_raft_ ? 100 : pick(100);
+  if (roll < 4) return request("del a", via, sending);
+  if (roll < 12) {
     return request(text(R"(txn if value("a") = "{}" then put a {})", before, values_), via,
                    sending);
   }

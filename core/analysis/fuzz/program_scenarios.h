@@ -76,8 +76,8 @@ class ProgramScenario {
   Nanos beat() const;
 
   bool play(ScenarioLine line);
-  void command(std::string words) { play({.command = std::move(words)}); }
-  void fault(SwarmFeature feature, std::string words);
+  void command(std::string line) { play({.command = std::move(line)}); }
+  void fault(SwarmFeature feature, std::string line);
   bool may_inject(SwarmFeature feature) const;
   // Of a Go Raft, it holds only the replies.
   void hold(std::uint32_t from, std::uint32_t to);
@@ -94,7 +94,7 @@ class ProgramScenario {
   void reboot(const MemberList& members);
 
   // Returns whether the request has succeeded.
-  bool request(const std::string& words, std::uint32_t via, Sending sending,
+  bool request(const std::string& command_line, std::uint32_t via, Sending sending,
                std::uint32_t times = 1);
   bool write(std::uint32_t via, Sending sending, std::uint32_t times = 1);
 

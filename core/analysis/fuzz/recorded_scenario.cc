@@ -57,18 +57,18 @@ bool performs_exactly(const std::string& line, const sim::World& world, const si
 }
 
 ScenarioLine line_of_action(const sim::World& world, const sim::Action& action) {
-  const std::string words = sim::to_text(action);
+  const std::string action_text = sim::to_text(action);
   const auto* submit = get_if<sim::Submit>(&action);
   if (submit == nullptr || holds_alternative<client::ExternalClientCommand>(submit->command)) {
     std::string command = likely_command(world, action);
-    if (!performs_exactly(command, world, action)) command = "perform " + words;
+    if (!performs_exactly(command, world, action)) command = "perform " + action_text;
     return {.command = command, .text = command};
   }
-  std::string command = words.substr(words.find(' ') + 1);
+  std::string command = action_text.substr(action_text.find(' ') + 1);
   const bool waits = holds_alternative<client::BeginCall>(submit->command) ||
                      client::new_watch_name(submit->command) != nullptr;
   if (waits && submit->client != 1) command = text("as c{}: {}", submit->client, command);
-  if (holds_alternative<client::CancelWatch>(submit->command)) command = "perform " + words;
+  if (holds_alternative<client::CancelWatch>(submit->command)) command = "perform " + action_text;
   return {.command = command, .text = waits ? command + " &" : command};
 }
 

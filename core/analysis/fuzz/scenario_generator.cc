@@ -13,7 +13,7 @@
 namespace orrery::fuzz {
 namespace {
 
-constexpr std::size_t kMostLines = 40;  // before the ending
+constexpr std::size_t kMaxLines = 40;  // before the ending
 
 struct AreaRow {
   FuzzArea area;
@@ -130,9 +130,9 @@ std::uint64_t ScenarioGenerator::pick(std::uint64_t bound) {
 
 // Returns weights.size() if all are 0.
 std::size_t ScenarioGenerator::pick_weighted(std::span<const std::uint64_t> weights) {
-  std::uint64_t dice = pick(std::accumulate(weights.begin(), weights.end(), std::uint64_t{0}));
+  std::uint64_t roll = pick(std::accumulate(weights.begin(), weights.end(), std::uint64_t{0}));
   std::size_t at = 0;
-  for (; at < weights.size() && dice >= weights[at]; ++at) dice -= weights[at];
+  for (; at < weights.size() && roll >= weights[at]; ++at) roll -= weights[at];
   return at;
 }
 
@@ -325,7 +325,7 @@ void ScenarioGenerator::choose_moves() {
 }
 
 void ScenarioGenerator::play_move() {
-  if (is_over() || move_weights_.empty() || scenario_.lines.size() >= kMostLines) return;
+  if (is_over() || move_weights_.empty() || scenario_.lines.size() >= kMaxLines) return;
   // Most moves are wasted on a cluster that cannot serve.
   if (!has_quorum(world()) && chance(80)) restart_all();
   if (leader() == 0 && !has(FuzzArea::Elections) && chance(60))

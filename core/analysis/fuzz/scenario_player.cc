@@ -21,7 +21,7 @@ constexpr std::int64_t kOneMillisecond = millis(1).value();
 
 // Without some safety rules, members answer each other forever. An idle cluster of five needs 400 steps a second.
 // A program may also poll every millisecond.
-std::uint64_t most_steps_within(Nanos time, const sim::World& world) {
+std::uint64_t max_steps_within(Nanos time, const sim::World& world) {
   const std::uint64_t pollers = world.config().program.empty() ? 0 : world.member_count();
   return 5'000 + (1 + pollers) * static_cast<std::uint64_t>(time.value() / kOneMillisecond);
 }
@@ -67,7 +67,7 @@ bool ScenarioPlayer::advance(CheckedRun& run, Nanos limit, const Goal& is_reache
   for (std::uint64_t steps = 0; !is_reached(world); ++steps) {
     const auto next = world.next();
     if (run.found() || !next || *world.next_due() > start + limit.value()) return false;
-    if (steps > most_steps_within(Nanos(world.now() - start), world)) {
+    if (steps > max_steps_within(Nanos(world.now() - start), world)) {
       ++storms_;
       return false;
     }

@@ -68,19 +68,19 @@ std::string roles_text(const sim::World& world) {
 }
 
 // Returns the world at the end, or nothing if a command fails.
-std::optional<sim::World> world_after(const std::string& words, const FuzzFind& find) {
-  const auto script = script::read_script("", words);
+std::optional<sim::World> world_after(const std::string& script_text, const FuzzFind& find) {
+  const auto script = script::read_script("", script_text);
   if (!script) return std::nullopt;
   struct Guarded {
     script::Interpreter console;
-    std::uint64_t most_steps;
+    std::uint64_t max_steps;
   } guarded{{}, 2 * find.steps + 20'000};
   guarded.console.set_programs(find.invariants.programs);
   // The last line runs on after the violation, when members may answer each other forever.
   guarded.console.set_look_up(
       [](void* whose) {
-        const auto& [console, most_steps] = *static_cast<const Guarded*>(whose);
-        return console.world().steps() < most_steps;
+        const auto& [console, max_steps] = *static_cast<const Guarded*>(whose);
+        return console.world().steps() < max_steps;
       },
       &guarded);
   for (const script::ScriptBlock& block : script->blocks) {

@@ -9,20 +9,20 @@
 namespace orrery::fuzz {
 namespace {
 
-constexpr std::size_t kMostMembers = 5;
+constexpr std::size_t kMaxMembers = 5;
 constexpr std::uint32_t kLastAddress = 6;  // the port of n7 would be too large
 constexpr std::string_view kAsRoot = " --user=root:pw";
 constexpr std::string_view kAsAlice = " --user=alice:pw";
 
 // The members as the furthest one lists them.
 std::vector<rpc::Member> listed_members(const sim::World& world) {
-  const server::VolatileState* run = sim::find_furthest(world);
-  return run == nullptr ? std::vector<rpc::Member>() : run->membership.list();
+  const server::VolatileState* memory = sim::find_furthest(world);
+  return memory == nullptr ? std::vector<rpc::Member>() : memory->membership.list();
 }
 
 bool has_lease(const sim::World& world) {
-  const server::VolatileState* run = sim::find_furthest(world);
-  return run != nullptr && !run->lessor.leases().empty();
+  const server::VolatileState* memory = sim::find_furthest(world);
+  return memory != nullptr && !memory->lessor.leases().empty();
 }
 
 std::uint32_t number_of_listed(const rpc::Member& member) {
@@ -50,11 +50,11 @@ void ScenarioGenerator::use_lease() {
   if (!has_lease(world()) && chance(85)) grant_lease();
   const std::string_view lease = one_of({"$lease0", "$lease0", "$lease1"});
   const std::string flags = client_flags();
-  const std::uint64_t dice = pick(20);
-  if (dice < 10) return request(text("lease keep-alive {} --once{}", lease, flags));
-  if (dice < 12) return request(text("lease keep-alive {}{}", lease, flags));
-  if (dice < 14) return request(text("lease revoke {}{}", lease, flags));
-  if (dice < 15) return request(text("lease timetolive {} --keys{}", lease, flags));
+  const std::uint64_t roll = pick(20);
+  if (roll < 10) return request(text("lease keep-alive {} --once{}", lease, flags));
+  if (roll < 12) return request(text("lease keep-alive {}{}", lease, flags));
+  if (roll < 14) return request(text("lease revoke {}{}", lease, flags));
+  if (roll < 15) return request(text("lease timetolive {} --keys{}", lease, flags));
   for (const char* key : {"a", "b", "c"}) {
     if (chance(70)) call(text("put {} $value --lease={}{}", key, lease, flags));
   }
@@ -78,9 +78,10 @@ void ScenarioGenerator::renew_for_a_while() {
 // under way, because etcd then extends a lease that is about to go (the museum's renewed-while-revoked).
 void ScenarioGenerator::prolong_renewal(std::uint32_t member) {
   const auto is_being_revoked = [&] {
-    const server::VolatileState* run = sim::find_running(world(), member);
-    return run != nullptr && std::ranges::any_of(run->lessor.leases(), [&](const auto& lease) {
-             return run->lessor.is_expired(lease.first, world().clock_of(member));
+    const server::VolatileState* memory = sim::find_running(world(), member);
+    return memory != nullptr &&
+           std::ranges::any_of(memory->lessor.leases(), [&](const auto& lease) {
+             return memory->lessor.is_expired(lease.first, world().clock_of(member));
            });
   };
   idle(one_of({millis(10), millis(1200), millis(1800), millis(1800)}));
@@ -92,8 +93,8 @@ void ScenarioGenerator::prolong_renewal(std::uint32_t member) {
 // -- auth
 
 bool ScenarioGenerator::is_auth_enabled() const {
-  const server::VolatileState* run = has(FuzzArea::Auth) ? sim::find_furthest(world()) : nullptr;
-  return run != nullptr && run->auth.enabled();
+  const server::VolatileState* memory = has(FuzzArea::Auth) ? sim::find_furthest(world()) : nullptr;
+  return memory != nullptr && memory->auth.enabled();
 }
 
 std::string ScenarioGenerator::login() {
@@ -153,11 +154,11 @@ std::uint32_t ScenarioGenerator::free_address() const {
 // Often the leader applies the change late, or another member does not hear of it.
 void ScenarioGenerator::change_members() {
   const std::uint32_t old = leader();
-  const std::uint64_t dice = pick(10);
-  if (dice < 2 && has(SwarmFeature::Stalls) && command(text("hold n{} apply", old))) {
+  const std::uint64_t roll = pick(10);
+  if (roll < 2 && has(SwarmFeature::Stalls) && command(text("hold n{} apply", old))) {
     chance(50) ? replace_member() : change_members_once();
     command(text("release n{} apply", old));
-  } else if (dice < 4 && has(SwarmFeature::Cuts) && victim_ != old) {
+  } else if (roll < 4 && has(SwarmFeature::Cuts) && victim_ != old) {
     command(text("partition n{}", victim_));
     change_members_once();
     if (chance(70)) depose_leader();
@@ -211,10 +212,10 @@ void ScenarioGenerator::change_members_once() {
   if (learner != listed.end() && chance(60)) {
     return request(text("member promote $id(n{}){}", number_of_listed(*learner), operator_flags()));
   }
-  const std::uint64_t dice = pick(20);
-  if (dice < 9) return add_member();
-  if (dice < 15) return remove_member();
-  if (dice < 17) return replace_member();
+  const std::uint64_t roll = pick(20);
+  if (roll < 9) return add_member();
+  if (roll < 15) return remove_member();
+  if (roll < 17) return replace_member();
   const rpc::Member& one = learner != listed.end() ? *learner : listed[pick(listed.size())];
   // 3.4 always forgets that an updated member is a learner (etcd #21694).
   if (one.is_learner && world().config().version == server::Version::V3_4) return;
@@ -223,7 +224,7 @@ void ScenarioGenerator::change_members_once() {
 }
 
 void ScenarioGenerator::add_member() {
-  if (listed_members(world()).size() >= kMostMembers) return;
+  if (listed_members(world()).size() >= kMaxMembers) return;
   const std::uint32_t no = free_address();
   if (no > kLastAddress) return;
   const std::string_view kind = chance(60) ? " --learner" : "";

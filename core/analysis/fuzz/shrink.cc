@@ -20,18 +20,18 @@ using ScenarioLines = std::vector<ScenarioLine>;
 // Parsing a line and copying the world take about as long as this many steps.
 constexpr std::uint64_t kStepsPerLine = 10;
 // The pass that removes two lines at once is quadratic.
-constexpr std::size_t kMostLinesForPairs = 40;
-constexpr std::size_t kMostNamedMembers = 9;
+constexpr std::size_t kMaxLinesForPairs = 40;
+constexpr std::size_t kMaxNamedMembers = 9;
 
 // Renames the members of a scenario's lines, so that the member that led when a line was last played is the one that
 // leads now.
 class MemberRenaming {
  public:
-  MemberRenaming() : names_(kMostNamedMembers + 1) { std::iota(names_.begin(), names_.end(), 0U); }
+  MemberRenaming() : names_(kMaxNamedMembers + 1) { std::iota(names_.begin(), names_.end(), 0U); }
 
   // Returns whether the leader differs.
   bool follow(const ScenarioLine& line, std::uint32_t leader) {
-    if (line.leader == 0 || leader == 0 || std::max(line.leader, leader) > kMostNamedMembers)
+    if (line.leader == 0 || leader == 0 || std::max(line.leader, leader) > kMaxNamedMembers)
       return false;
     if (names_[line.leader] == leader) return false;
     std::swap(names_[line.leader], *std::ranges::find(names_, leader));
@@ -189,7 +189,7 @@ class Shrinker {
 
   // A fault and its repair may be needless only together.
   void remove_pairs() {
-    for (std::size_t first = 0; first < lines().size() && lines().size() <= kMostLinesForPairs;
+    for (std::size_t first = 0; first < lines().size() && lines().size() <= kMaxLinesForPairs;
          ++first) {
       for (std::size_t second = first + 2; second < lines().size(); ++second) {
         ScenarioLines candidate = lines();

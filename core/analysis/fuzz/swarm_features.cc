@@ -23,11 +23,11 @@ std::string_view documented_feature_name(std::string_view name) {
 
 }  // namespace
 
-Result<SwarmFeatures> parse_features(std::string_view words) {
-  if (words == "all") return SwarmFeatures::all();
+Result<SwarmFeatures> parse_features(std::string_view list) {
+  if (list == "all") return SwarmFeatures::all();
   SwarmFeatures out;
-  if (words == "none") return out;
-  for (const std::string& word : split_list(words)) {
+  if (list == "none") return out;
+  for (const std::string& word : split_list(list)) {
     const auto name = std::ranges::find(kNames, documented_feature_name(word));
     if (name == kNames.end()) {
       return fail(Errc::InvalidArgument,

@@ -68,6 +68,6 @@ class SwarmFeatures {
 };
 
 // Parses a list such as "crashes,leases", or "all" or "none". Errors: InvalidArgument, listing the features.
-Result<SwarmFeatures> parse_features(std::string_view words);
+Result<SwarmFeatures> parse_features(std::string_view list);
 
 }  // namespace orrery::fuzz

@@ -15,16 +15,16 @@ namespace {
 
 using server::LaneKind;
 
-constexpr std::uint64_t kMostStepsAhead = 400;
+constexpr std::uint64_t kMaxStepsAhead = 400;
 
 // Returns 0 for a member that is down.
 std::uint64_t gauge_of(const sim::World& world, std::uint32_t member, WaitKind kind) {
-  const server::VolatileState* run = sim::find_running(world, member);
-  if (run == nullptr) return 0;
-  if (kind == WaitKind::Candidate) return run->raft.role() == raft::RoleName::Candidate ? 1 : 0;
-  if (kind == WaitKind::Last) return run->raft.log().last_index().value();
-  if (kind == WaitKind::Commit) return run->raft.log().committed().value();
-  return kind == WaitKind::Applied ? run->applied.value() : run->raft.term().value();
+  const server::VolatileState* memory = sim::find_running(world, member);
+  if (memory == nullptr) return 0;
+  if (kind == WaitKind::Candidate) return memory->raft.role() == raft::RoleName::Candidate ? 1 : 0;
+  if (kind == WaitKind::Last) return memory->raft.log().last_index().value();
+  if (kind == WaitKind::Commit) return memory->raft.log().committed().value();
+  return kind == WaitKind::Applied ? memory->applied.value() : memory->raft.term().value();
 }
 
 std::string_view gauge_name(WaitKind kind) {
@@ -205,7 +205,7 @@ std::string WaitTest::text_at(const sim::World& world, Nanos limit) const {
 std::vector<UpcomingMoment> upcoming_moments(sim::World world, Nanos horizon, std::uint64_t& work) {
   MomentCollector collector(world);
   const Nanos end = world.now() + horizon.value();
-  for (std::uint64_t steps = 0; steps < kMostStepsAhead; ++steps, ++work) {
+  for (std::uint64_t steps = 0; steps < kMaxStepsAhead; ++steps, ++work) {
     const auto next = world.next();
     if (!next || *world.next_due() > end) break;
     collector.before(world, *next);

@@ -8,26 +8,26 @@
 
 namespace orrery::raft_script {
 
-tl::unexpected<Error> wrong(std::string why) {
+tl::unexpected<Error> argument_error(std::string why) {
   return fail(Errc::InvalidArgument, std::move(why));
 }
 
 Result<NodeId> node_of(Environment& environment, std::string_view word) {
   const auto id = parse_number(word);
   if (!id) return fail(id.error());
-  if (!environment.has(NodeId(*id))) return wrong(text("no node {}", word));
+  if (!environment.has(NodeId(*id))) return argument_error(text("no node {}", word));
   return NodeId(*id);
 }
 
 Result<NodeId> node_at(Environment& environment, const Directive& d, std::size_t position) {
   const auto words = d.words();
-  if (words.size() <= position) return wrong(text("{} needs a node", d.command));
+  if (words.size() <= position) return argument_error(text("{} needs a node", d.command));
   return node_of(environment, words[position]);
 }
 
 Result<NodeId> node_named(Environment& environment, const Directive& d, std::string_view key) {
   const std::string* word = d.value(key);
-  if (word == nullptr) return wrong(text("{} needs {}=", d.command, key));
+  if (word == nullptr) return argument_error(text("{} needs {}=", d.command, key));
   return node_of(environment, *word);
 }
 

@@ -11,7 +11,7 @@ std::string address(NodeId id) {
   if (id == raft::kNobody) return "None";
   if (id == raft::kAppendThread) return "AppendThread";
   if (id == raft::kApplyThread) return "ApplyThread";
-  return raft::words(id);
+  return raft::node_text(id);
 }
 
 std::string ids_text(const std::vector<NodeId>& ids) {

@@ -156,8 +156,8 @@ std::vector<raft::Message> Environment::take_messages(const Recipient& to,
   std::vector<raft::Message> taken;
   std::vector<raft::Message> kept;
   for (raft::Message& m : messages_) {
-    const bool wanted = m.to == to.id && !(to.drop && never_lost(m)) && (!type || m.type == *type);
-    (wanted ? taken : kept).push_back(std::move(m));
+    const bool matches = m.to == to.id && !(to.drop && never_lost(m)) && (!type || m.type == *type);
+    (matches ? taken : kept).push_back(std::move(m));
   }
   messages_ = std::move(kept);
   return taken;

@@ -22,11 +22,11 @@ struct Output {
 
   bool quiet() const { return level == kQuiet; }
 
-  void write(std::string_view words) {
-    if (!quiet()) text += words;
+  void write(std::string_view message) {
+    if (!quiet()) text += message;
   }
 
-  void write_line(std::string_view words) { write(std::string(words) + "\n"); }
+  void write_line(std::string_view message) { write(std::string(message) + "\n"); }
 };
 
 struct ScriptedMember {

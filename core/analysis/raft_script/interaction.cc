@@ -24,7 +24,7 @@ Done set_level(Environment& environment, std::string_view name) {
   });
   const auto found = std::ranges::find(kNames, upper);
   if (found == kNames.end()) {
-    return wrong("log levels must be either of [DEBUG INFO WARN ERROR FATAL NONE]");
+    return argument_error("log levels must be either of [DEBUG INFO WARN ERROR FATAL NONE]");
   }
   environment.output.level = static_cast<int>(found - kNames.begin());
   return {};
@@ -53,7 +53,7 @@ Result<raft::Config> member_config(const Directive& d) {
   config.step_down_on_removal = flag(d, "step-down-on-removal");
   const std::string* reads = d.value("read-only");
   if (reads != nullptr && *reads != "safe" && *reads != "lease-based") {
-    return wrong(text("invalid read-only option {}", quoted(*reads)));
+    return argument_error(text("invalid read-only option {}", quoted(*reads)));
   }
   if (reads != nullptr && *reads == "lease-based")
     config.read_only = raft::ReadOnlyOption::LeaseBased;
@@ -62,7 +62,7 @@ Result<raft::Config> member_config(const Directive& d) {
 
 Done add_nodes(Environment& environment, const Directive& d) {
   const auto words = d.words();
-  if (words.empty()) return wrong("add-nodes needs a count");
+  if (words.empty()) return argument_error("add-nodes needs a count");
   const auto count = parse_number(words[0]);
   if (!count) return fail(count.error());
   const auto config = member_config(d);
@@ -102,7 +102,7 @@ Done campaign(Environment& environment, const Directive& d) {
 }
 
 Done propose(Environment& environment, const Directive& d) {
-  if (d.arguments.size() != 2) return wrong("propose needs a node and one word");
+  if (d.arguments.size() != 2) return argument_error("propose needs a node and one word");
   const Argument& word = d.arguments[1];
   const std::string data = word.values.empty() ? word.key : word.key + "=" + word.values[0];
   return on_first(environment, d, [&](raft::Raft& raft, const raft::Io& io) {
@@ -114,13 +114,14 @@ Result<raftpb::ConfChangeTransition> transition_of(const Directive& d) {
   using enum raftpb::ConfChangeTransition;
   for (const Argument& argument : d.arguments) {
     const bool known = argument.key == "v1" || argument.key == "transition";
-    if (!known && !argument.values.empty()) return wrong("unknown command " + argument.key);
+    if (!known && !argument.values.empty())
+      return argument_error("unknown command " + argument.key);
   }
   const std::string* name = d.value("transition");
   if (name == nullptr || *name == "auto") return Auto;
   if (*name == "implicit") return JointImplicit;
   if (*name == "explicit") return JointExplicit;
-  return wrong("unknown transition " + *name);
+  return argument_error("unknown transition " + *name);
 }
 
 Done propose_conf_change(Environment& environment, const Directive& d) {
@@ -135,7 +136,7 @@ Done propose_conf_change(Environment& environment, const Directive& d) {
     });
   }
   if (changes->size() != 1 || *transition != raftpb::ConfChangeTransition::Auto) {
-    return wrong("v1 conf change can only have one operation and no transition");
+    return argument_error("v1 conf change can only have one operation and no transition");
   }
   const raftpb::ConfChange change{0, changes->front().type, changes->front().node_id, {}};
   return on_first(environment, d, [&](raft::Raft& raft, const raft::Io& io) {
@@ -238,7 +239,7 @@ Result<raft::MessageType> type_named(std::string_view name) {
     const auto type = static_cast<raft::MessageType>(number);
     if (to_text(type) == name) return type;
   }
-  return wrong(text("unknown message type {}", name));
+  return argument_error(text("unknown message type {}", name));
 }
 
 Done deliver_msgs(Environment& environment, const Directive& d) {
@@ -301,7 +302,7 @@ Done compact(Environment& environment, const Directive& d) {
   const auto id = node_at(environment, d, 0);
   if (!id) return fail(id.error());
   const auto words = d.words();
-  if (words.size() < 2) return wrong("compact needs an index");
+  if (words.size() < 2) return argument_error("compact needs an index");
   const auto index = parse_number(words[1]);
   if (!index) return fail(index.error());
   const auto compacted = environment.member(*id).raft.storage().compact(Index(*index));
@@ -311,7 +312,7 @@ Done compact(Environment& environment, const Directive& d) {
 Done raft_state(Environment& environment, const Directive&) {
   for (const NodeId id : environment.ids()) {
     const raft::Raft& raft = environment.member(id).raft;
-    environment.output.write_line(text("{}: {} {} Term:{} Lead:{}", raft::words(id),
+    environment.output.write_line(text("{}: {} {} Term:{} Lead:{}", raft::node_text(id),
                                        to_text(raft.role()),
                                        raft.cluster().is_voter(id) ? "(Voter)" : "(Non-Voter)",
                                        raft.term().value(), raft.leader().value()));
@@ -371,9 +372,9 @@ Done perform_guarded(const Command& command, Environment& environment, const Dir
   try {
     return command.perform(environment, d);
   } catch (const raft::Panic& panic) {
-    return wrong("panic: " + panic.text);
+    return argument_error("panic: " + panic.text);
   } catch (const ContractViolation& violation) {
-    return wrong(std::string("contract violated: ") + violation.what());
+    return argument_error(std::string("contract violated: ") + violation.what());
   }
 }
 
@@ -382,7 +383,7 @@ Done perform_guarded(const Command& command, Environment& environment, const Dir
 std::string perform(Environment& environment, const Directive& directive) {
   environment.output.text.clear();
   const Command* command = find_command(directive.command);
-  const Done done = command == nullptr ? wrong("unknown command")
+  const Done done = command == nullptr ? argument_error("unknown command")
                                        : perform_guarded(*command, environment, directive);
   std::string& out = environment.output.text;
   if (!done && environment.output.quiet()) return done.error().detail;

@@ -93,12 +93,12 @@ class RecordReader {
 
   RecordedWatch watch(const Json& record) {
     require(record, "Request");
-    const Json& asked = object(record, "Request");
-    allow_only(asked, {"Key", "Revision", "WithPrefix", "WithProgressNotify", "WithPrevKV"});
-    RecordedWatch out{.key = string(asked, "Key"),
-                      .is_prefix = flag(asked, "WithPrefix"),
-                      .wants_previous = flag(asked, "WithPrevKV"),
-                      .start_revision = std::max<std::int64_t>(integer(asked, "Revision"), 0)};
+    const Json& request = object(record, "Request");
+    allow_only(request, {"Key", "Revision", "WithPrefix", "WithProgressNotify", "WithPrevKV"});
+    RecordedWatch out{.key = string(request, "Key"),
+                      .is_prefix = flag(request, "WithPrefix"),
+                      .wants_previous = flag(request, "WithPrevKV"),
+                      .start_revision = std::max<std::int64_t>(integer(request, "Revision"), 0)};
     for (const Json& one : list(record, "Responses")) {
       RecordedWatchResponse next{.time = std::max<std::int64_t>(integer(one, "Time"), 0),
                                  .revision = integer(one, "Revision"),
@@ -332,9 +332,9 @@ void read_records(const std::vector<std::string>& files, std::string_view utf8,
 }  // namespace
 
 bool is_operations_file(std::string_view utf8) {
-  constexpr int kMostTried = 3;  // the first record may be damaged
+  constexpr int kMaxTried = 3;  // the first record may be damaged
   ObjectSplitter splitter(utf8);
-  for (int i = 0; i < kMostTried; ++i) {
+  for (int i = 0; i < kMaxTried; ++i) {
     const Json record = parse_json(splitter.next().value_or(""));
     if (const Json* const input = json_member(record, "Input")) {
       return json_member(*input, "Type") != nullptr && json_member(*input, "Op") == nullptr;

@@ -46,12 +46,12 @@ std::string mismatch_text(const RecordedOperation& operation, const ModelStep& s
                           std::int64_t revision) {
   const RecordedResponse& recorded = operation.response;
   const RecordedResponse& expected = step.response;
-  const auto [got, wanted] =
+  const auto [got, target] =
       std::ranges::mismatch(recorded.results, expected.results, is_same_result);
   if (recorded.took_failure_branch == expected.took_failure_branch &&
-      got != recorded.results.end() && wanted != expected.results.end()) {
+      got != recorded.results.end() && target != expected.results.end()) {
     return text("compared with the store at revision {}, {}", revision,
-                difference_text(*got, *wanted));
+                difference_text(*got, *target));
   }
   return text("the store at revision {} would have responded differently: {}", revision,
               to_text(operation.request, expected));

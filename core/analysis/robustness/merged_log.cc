@@ -142,9 +142,9 @@ void name_leaders(std::span<const DirectoryScan> members, std::size_t voters, Me
   for (const auto& [vote, count] : votes) {
     const auto milestone = std::ranges::find(log.milestones, vote.first, &LogMilestone::term);
     if (count <= voters / 2 || milestone == log.milestones.end()) continue;
-    milestone->words = text("member {:x}", vote.second.value());
+    milestone->description = text("member {:x}", vote.second.value());
     for (const DirectoryScan& one : members) {
-      if (one.identity.node == vote.second) milestone->words = one.name;
+      if (one.identity.node == vote.second) milestone->description = one.name;
     }
   }
 }
@@ -170,8 +170,9 @@ void replay(const std::map<Index, raftpb::Entry>& entries, Index last, MergedLog
       out.milestones.push_back({.entry = at, .revision = out.revision, .term = term});
     }
     if (entry.type != raftpb::EntryType::Normal && term > Term(1)) {
-      out.milestones.push_back(
-          {.entry = at, .revision = out.revision, .words = diagnose::words_of(entry)});
+      out.milestones.push_back({.entry = at,
+                                .revision = out.revision,
+                                .description = diagnose::entry_description(entry)});
     }
     for (std::string& put : puts_of(*request)) out.puts.insert(std::move(put));
     if (request->kind != RecordedRequest::Kind::Txn) out.others.insert(other_identity(*request));

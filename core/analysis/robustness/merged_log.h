@@ -20,7 +20,7 @@ struct LogMilestone {
   std::int64_t revision = 0;  // the store's revision before the entry
   Term term = {};             // 0 for a membership change
   // The leader's name, if a majority of votes shows it, or the description of the membership change.
-  std::string words = {};
+  std::string description = {};
 };
 
 struct MergedLog {

@@ -131,14 +131,14 @@ std::string to_text(const RecordedRequest& request, const RecordedResponse& resp
 }
 
 std::string difference_text(const RecordedResult& recorded, const RecordedResult& expected) {
-  const auto [got, wanted] = std::ranges::mismatch(recorded.kvs, expected.kvs, is_same_record);
+  const auto [got, target] = std::ranges::mismatch(recorded.kvs, expected.kvs, is_same_record);
   const bool has_got = got != recorded.kvs.end();
-  const bool has_wanted = wanted != expected.kvs.end();
-  if (has_got && has_wanted && got->key == wanted->key) {
-    return text("the response has {} instead of {}", to_text(*got), to_text(*wanted));
+  const bool has_expected = target != expected.kvs.end();
+  if (has_got && has_expected && got->key == target->key) {
+    return text("the response has {} instead of {}", to_text(*got), to_text(*target));
   }
-  if (has_wanted && (!has_got || wanted->key < got->key))
-    return "the response lacks " + to_text(*wanted);
+  if (has_expected && (!has_got || target->key < got->key))
+    return "the response lacks " + to_text(*target);
   if (has_got)
     return text("the response has {}, which does not exist at that revision", to_text(*got));
   if (recorded.count != expected.count) {

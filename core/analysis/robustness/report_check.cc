@@ -123,7 +123,7 @@ ReportCheck check_directories(std::span<const diagnose::DirectoryScan> members,
       std::ranges::find(diagnosis.findings, false, &diagnose::ScanFinding::is_harmless);
   if (serious != diagnosis.findings.end()) {
     out.outcome = CheckOutcome::Violated;
-    out.failure = out.detail = serious->words;
+    out.failure = out.detail = serious->summary;
   } else if (members.empty()) {
     out.detail = "the report has none";
   } else if (const std::size_t all = members.front().identity.members.size();

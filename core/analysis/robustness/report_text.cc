@@ -67,9 +67,9 @@ std::string timeline_text(const CheckedReport& report) {
   };
   for (const ReportEvent& one : report.timeline.events) {
     if (one.kind == ReportEvent::Kind::DataDirectory) {
-      add(one.to, "up to " + time_text(one.to), one.words);
+      add(one.to, "up to " + time_text(one.to), one.description);
     } else {
-      add(one.from, text("{} to {}", time_text(one.from), time_text(one.to)), one.words);
+      add(one.from, text("{} to {}", time_text(one.from), time_text(one.to)), one.description);
     }
   }
   for (const ReportCheck& check : report.checks) {

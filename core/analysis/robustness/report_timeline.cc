@@ -54,13 +54,13 @@ ReportEvent milestone_event(const RecordedHistory& history, const LogMilestone& 
       text("entry {}, after revision {}", milestone.entry.value(), milestone.revision);
   if (milestone.term == Term(0)) {
     out.kind = ReportEvent::Kind::Membership;
-    out.words = text("the cluster {} ({})", milestone.words, place);
+    out.description = text("the cluster {} ({})", milestone.description, place);
     return out;
   }
-  out.member = milestone.words;
+  out.member = milestone.description;
   out.term = milestone.term.value();
-  out.words = text("{} becomes the leader of term {} ({})",
-                   out.member.empty() ? "a member" : out.member, out.term, place);
+  out.description = text("{} becomes the leader of term {} ({})",
+                         out.member.empty() ? "a member" : out.member, out.term, place);
   return out;
 }
 
@@ -83,9 +83,9 @@ void add_outages(const RecordedHistory& history, ReportTimeline& out) {
     if (count == 0) continue;
     const auto commonest =
         std::ranges::max_element(errors, {}, [](const auto& one) { return one.second; });
-    outage.words = text("{}{} with {}", counted(count, "request fails", "requests fail"),
-                        errors.size() == 1 ? "" : text(", {} of them", commonest->second),
-                        excerpt(commonest->first));
+    outage.description = text("{}{} with {}", counted(count, "request fails", "requests fail"),
+                              errors.size() == 1 ? "" : text(", {} of them", commonest->second),
+                              excerpt(commonest->first));
     out.events.push_back(outage);
   }
 }
@@ -104,8 +104,8 @@ ReportTimeline timeline_of(const RecordedHistory& history, const MergedLog& log,
     out.events.push_back({.kind = ReportEvent::Kind::Defragmentation,
                           .from = one.called,
                           .to = std::min(one.returned, out.end),
-                          .words = text("client {} requests a defragmentation{}", one.client,
-                                        one.error.empty() ? "" : ", which fails")});
+                          .description = text("client {} requests a defragmentation{}", one.client,
+                                              one.error.empty() ? "" : ", which fails")});
   }
   std::ranges::stable_sort(out.events, {}, &ReportEvent::from);
   for (const diagnose::DirectoryScan& one : members) {
@@ -113,7 +113,7 @@ ReportTimeline timeline_of(const RecordedHistory& history, const MergedLog& log,
     out.events.push_back(
         {.kind = ReportEvent::Kind::DataDirectory,
          .to = is_readable ? time_passed(history, one.store.revision, out.end) : 0,
-         .words =
+         .description =
              text("{}'s data directory: {}, log up to entry {}", one.name,
                   is_readable ? text("store at revision {}", one.store.revision) : "damaged store",
                   one.log.last.value()),

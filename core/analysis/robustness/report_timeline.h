@@ -20,7 +20,7 @@ struct ReportEvent {
   // The event happened between these times, or lasted that long. A data directory holds what was written until `to`.
   std::int64_t from = 0;
   std::int64_t to = 0;
-  std::string words = {};
+  std::string description = {};
   std::string member = {};  // of a leader, if it is known, or of a data directory
   std::uint64_t term = 0;   // of a leader
 };

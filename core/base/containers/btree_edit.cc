@@ -10,12 +10,13 @@ namespace {
 using Ptr = BTreeNode::Ptr;
 
 // Unshares every node on the path and marks the content below it as about to change. `gain` is the change in each
-// subtree's entry count: +1, 0 or -1 (wrapping). `room` is the capacity needed in the last node.
-[[gnu::noinline]] void own_path(Ptr& root, BTreePath& path, std::size_t gain, std::size_t room) {
+// subtree's entry count: +1, 0 or -1 (wrapping). `capacity` is the capacity needed in the last node.
+[[gnu::noinline]] void own_path(Ptr& root, BTreePath& path, std::size_t gain,
+                                std::size_t capacity) {
   const BTreePath::Level* const last = &path.last();
   Ptr* slot = &root;
   for (BTreePath::Level* level = &path.level(0);; ++level) {
-    BTreeNode::own(*slot, level == last ? room : 0);
+    BTreeNode::own(*slot, level == last ? capacity : 0);
     BTreeNode* const node = level->node = slot->get();
     node->total += gain;
     if (level == last) return;
@@ -44,22 +45,23 @@ void shift_left(Ptr& root, BTreePath& path) {
 
 // Returns the path's position on this level, in a node that has room for another entry. A full node is split first, and
 // so is its parent if that is full too.
-BTreePath::Level with_room(Ptr& root, const BTreePath& path, std::size_t level) {
+BTreePath::Level ensure_capacity(Ptr& root, const BTreePath& path, std::size_t level) {
   const auto [node, at] = path.level(level);
   if (!node->full()) return {node, at};
   if (level == 0) root = BTreeNode::make_inner(std::move(root));
   const auto [parent, i] =
-      level == 0 ? BTreePath::Level{root.get(), 0} : with_room(root, path, level - 1);
+      level == 0 ? BTreePath::Level{root.get(), 0} : ensure_capacity(root, path, level - 1);
   parent->split_child(i);
   if (at <= node->count) return {node, at};
   return {parent->child(i + 1).get(), at - node->count - 1};
 }
 
 // Not inlined, so that the callers' fast path does not pay for saving registers.
-[[gnu::noinline]] BTreePath::Level make_room(Ptr& root, BTreePath& path) {
+[[gnu::noinline]] BTreePath::Level ensure_leaf_capacity(Ptr& root, BTreePath& path) {
   if (path.last().node->full() && path.is_behind_all()) shift_left(root, path);
-  own_path(root, path, 1, std::min<std::size_t>(path.last().node->count + 1U, root->type.most));
-  return path.last().node->full() ? with_room(root, path, path.depth() - 1) : path.last();
+  own_path(root, path, 1,
+           std::min<std::size_t>(path.last().node->count + 1U, root->type.max_entries));
+  return path.last().node->full() ? ensure_capacity(root, path, path.depth() - 1) : path.last();
 }
 
 [[gnu::noinline]] void erase_and_refill(Ptr& root, BTreePath& path) {
@@ -92,8 +94,9 @@ void* open_place(Ptr& root, BTreePath& path, const BTreeEntries& type) {
     root = BTreeNode::make_leaf(type, 1);
     path.push(root.get(), 0);
   }
-  const auto [leaf, at] =
-      is_own_leaf(root) && root->count < root->capacity ? path.last() : make_room(root, path);
+  const auto [leaf, at] = is_own_leaf(root) && root->count < root->capacity
+                              ? path.last()
+                              : ensure_leaf_capacity(root, path);
   leaf->total = leaf->count + 1U;
   return leaf->open_place(at);
 }

@@ -15,8 +15,8 @@
 namespace orrery {
 
 struct BTreeEntries {
-  std::size_t size;  // units: bytes
-  std::size_t most;  // the most entries that one node holds
+  std::size_t size;         // units: bytes
+  std::size_t max_entries;  // the most entries that one node holds
   // Copies n entries into uninitialized slots.
   void (*copy)(const void* from, std::size_t n, void* to);
   // The same, leaving the source slots uninitialized. The ranges may overlap.
@@ -61,18 +61,19 @@ Digest digest(const void* entry) {
 
 // Returns the node capacity: 63 as in etcd's tree of degree 32, or fewer for large entries. It is odd so that a split
 // gives equal halves.
-constexpr std::size_t most_of(std::size_t size) {
+constexpr std::size_t node_capacity(std::size_t size) {
   return std::clamp<std::size_t>(1024 / size, 7, 63) | 1U;
 }
 
 }  // namespace btree_entries
 
 template <class Item>
-inline constexpr BTreeEntries kBTreeEntries{.size = sizeof(Item),
-                                            .most = btree_entries::most_of(sizeof(Item)),
-                                            .copy = btree_entries::copy<Item>,
-                                            .relocate = btree_entries::relocate<Item>,
-                                            .destroy = btree_entries::destroy<Item>,
-                                            .digest = btree_entries::digest<Item>};
+inline constexpr BTreeEntries kBTreeEntries{
+    .size = sizeof(Item),
+    .max_entries = btree_entries::node_capacity(sizeof(Item)),
+    .copy = btree_entries::copy<Item>,
+    .relocate = btree_entries::relocate<Item>,
+    .destroy = btree_entries::destroy<Item>,
+    .digest = btree_entries::digest<Item>};
 
 }  // namespace orrery

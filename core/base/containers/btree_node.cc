@@ -30,9 +30,9 @@ void relocate_children(BTreeNode::Ptr* from, std::size_t n, BTreeNode::Ptr* to) 
 }
 
 // Returns the most entries that a tree of this height can hold.
-std::size_t most_below(const BTreeEntries& type, std::size_t height) {
-  std::size_t out = type.most;
-  for (; height > 0; --height) out = out * (type.most + 1) + type.most;
+std::size_t max_entries_below(const BTreeEntries& type, std::size_t height) {
+  std::size_t out = type.max_entries;
+  for (; height > 0; --height) out = out * (type.max_entries + 1) + type.max_entries;
   return out;
 }
 
@@ -40,19 +40,20 @@ std::size_t most_below(const BTreeEntries& type, std::size_t height) {
 
 // -- making nodes
 
-BTreeNode::Ptr BTreeNode::make(const BTreeEntries& type, bool is_leaf, std::size_t room) {
-  const std::size_t behind =
-      is_leaf ? room * type.size : children_offset(type) + (type.most + 1) * sizeof(Ptr);
-  return Ptr(new (::operator new(sizeof(BTreeNode) + behind)) BTreeNode(type, is_leaf, room));
+BTreeNode::Ptr BTreeNode::make(const BTreeEntries& type, bool is_leaf, std::size_t min_capacity) {
+  const std::size_t behind = is_leaf ? min_capacity * type.size
+                                     : children_offset(type) + (type.max_entries + 1) * sizeof(Ptr);
+  return Ptr(new (::operator new(sizeof(BTreeNode) + behind))
+                 BTreeNode(type, is_leaf, min_capacity));
 }
 
-BTreeNode::Ptr BTreeNode::make_leaf(const BTreeEntries& type, std::size_t room) {
-  const std::size_t fit = std::bit_ceil(std::max<std::size_t>(room, 4));
-  return make(type, true, std::min(fit, type.most));
+BTreeNode::Ptr BTreeNode::make_leaf(const BTreeEntries& type, std::size_t min_capacity) {
+  const std::size_t fit = std::bit_ceil(std::max<std::size_t>(min_capacity, 4));
+  return make(type, true, std::min(fit, type.max_entries));
 }
 
 BTreeNode::Ptr BTreeNode::make_inner(Ptr first) {
-  Ptr out = make(first->type, false, first->type.most);
+  Ptr out = make(first->type, false, first->type.max_entries);
   out->total = first->total;
   out->missing_children_ = 1;
   new (out->children()) Ptr(std::move(first));
@@ -61,14 +62,14 @@ BTreeNode::Ptr BTreeNode::make_inner(Ptr first) {
 
 BTreeNode::Ptr BTreeNode::make_tree(const BTreeEntries& type, std::size_t n) {
   std::size_t height = 0;
-  while (most_below(type, height) < n) ++height;
+  while (max_entries_below(type, height) < n) ++height;
   return make_tree(type, n, height);
 }
 
 // Each child gets an even share of the entries that this node does not hold itself.
 BTreeNode::Ptr BTreeNode::make_tree(const BTreeEntries& type, std::size_t n, std::size_t height) {
-  Ptr out = make(type, height == 0, height == 0 ? n : type.most);
-  const std::size_t kept = height == 0 ? n : n / (most_below(type, height - 1) + 1);
+  Ptr out = make(type, height == 0, height == 0 ? n : type.max_entries);
+  const std::size_t kept = height == 0 ? n : n / (max_entries_below(type, height - 1) + 1);
   for (std::size_t i = 0; height > 0 && i <= kept; ++i) {
     const std::size_t part = (n - kept) / (kept + 1) + (i < (n - kept) % (kept + 1) ? 1 : 0);
     new (out->children() + i) Ptr(make_tree(type, part, height - 1));
@@ -87,10 +88,10 @@ void BTreeNode::destroy(BTreeNode* node) {
 }
 
 // Copies a shared node, or moves the entries of an unshared leaf into a larger one.
-void BTreeNode::renew(Ptr& slot, std::size_t room) {
+void BTreeNode::renew(Ptr& slot, std::size_t min_capacity) {
   BTreeNode& from = *slot;
-  Ptr out = from.leaf ? make_leaf(from.type, std::max<std::size_t>(room, from.count))
-                      : make(from.type, false, from.type.most);
+  Ptr out = from.leaf ? make_leaf(from.type, std::max<std::size_t>(min_capacity, from.count))
+                      : make(from.type, false, from.type.max_entries);
   out->total = from.total;
   out->sum_ = from.sum_;
   out->missing_items_ = from.missing_items_;
@@ -152,7 +153,7 @@ void BTreeNode::recount() {
 void BTreeNode::split_child(std::size_t i) {
   BTreeNode& left = *child(i);
   const std::size_t half = least();
-  Ptr right = make(type, left.leaf, type.most);
+  Ptr right = make(type, left.leaf, type.max_entries);
   type.relocate(left.place(half + 1), half, right->places());
   if (!left.leaf) relocate_children(left.children() + half + 1, half + 1, right->children());
   type.relocate(left.place(half), 1, open_place(i));
@@ -172,7 +173,7 @@ void BTreeNode::refill_child(std::size_t i) {
 
 void BTreeNode::give_left(std::size_t i) {
   const auto [left, right] = own_children(i);
-  const std::size_t n = type.most - left->count;
+  const std::size_t n = type.max_entries - left->count;
   for (std::size_t k = 0; k < n; ++k) right->forget_item(k);
   type.relocate(place(i), 1, left->place(left->count));
   type.relocate(right->places(), n - 1, left->place(left->count + 1U));
@@ -180,7 +181,7 @@ void BTreeNode::give_left(std::size_t i) {
   type.relocate(right->place(n), right->count - n, right->places());
   left->missing_items_ |= bits_below(n) << left->count;
   right->missing_items_ >>= n;
-  left->count = static_cast<std::uint16_t>(type.most);
+  left->count = static_cast<std::uint16_t>(type.max_entries);
   right->count = static_cast<std::uint16_t>(right->count - n);
   left->recount();
   right->recount();
@@ -191,7 +192,7 @@ std::pair<BTreeNode*, BTreeNode*> BTreeNode::own_children(std::size_t i) {
   forget_item(i);
   for (const std::size_t c : {i, i + 1}) {
     forget_child(c);
-    own(child(c), type.most);
+    own(child(c), type.max_entries);
   }
   return {child(i).get(), child(i + 1).get()};
 }

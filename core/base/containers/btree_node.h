@@ -33,8 +33,8 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   const BTreeEntries& type;
   std::size_t total = 0;
 
-  // Returns an empty leaf with capacity for at least `room` entries.
-  static Ptr make_leaf(const BTreeEntries& type, std::size_t room);
+  // Returns an empty leaf with capacity for at least `min_capacity` entries.
+  static Ptr make_leaf(const BTreeEntries& type, std::size_t min_capacity);
   // Returns an inner node with one child and no entries.
   static Ptr make_inner(Ptr first);
   // Builds a tree of n > 0 uninitialized slots for the caller to fill, with as few nodes as possible on each level,
@@ -42,23 +42,24 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   static Ptr make_tree(const BTreeEntries& type, std::size_t n);
   static void destroy(BTreeNode* node);
 
-  // Unshares the slot's node and reserves capacity for `room` entries.
-  static void own(Ptr& slot, std::size_t room) {
-    if (slot.shared() || slot->capacity < room) renew(slot, room);
+  // Unshares the slot's node and reserves capacity for `min_capacity` entries.
+  static void own(Ptr& slot, std::size_t min_capacity) {
+    if (slot.shared() || slot->capacity < min_capacity) renew(slot, min_capacity);
   }
 
   // Prefetches all entries, so that a search does not miss the cache on each in turn.
   void prefetch(std::size_t entry_size) {
     constexpr std::size_t kLine = 64;
-    const std::size_t end = sizeof(BTreeNode) + btree_entries::most_of(entry_size) * entry_size;
+    const std::size_t end =
+        sizeof(BTreeNode) + btree_entries::node_capacity(entry_size) * entry_size;
     const auto* node = reinterpret_cast<const std::byte*>(this);
     for (std::size_t at = 0; at < end; at += kLine) __builtin_prefetch(node + at);
   }
 
-  bool full() const { return count == type.most; }
+  bool full() const { return count == type.max_entries; }
 
   // The minimum number of entries in a node other than the root.
-  std::size_t least() const { return type.most / 2; }
+  std::size_t least() const { return type.max_entries / 2; }
 
   // Returns the address of entry i.
   void* place(std::size_t i) { return places() + i * type.size; }
@@ -114,12 +115,12 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   std::vector<std::string> violations();
 
  private:
-  BTreeNode(const BTreeEntries& its_type, bool is_leaf, std::size_t room)
-      : capacity(static_cast<std::uint8_t>(room)), leaf(is_leaf), type(its_type) {}
+  BTreeNode(const BTreeEntries& its_type, bool is_leaf, std::size_t min_capacity)
+      : capacity(static_cast<std::uint8_t>(min_capacity)), leaf(is_leaf), type(its_type) {}
 
-  static Ptr make(const BTreeEntries& type, bool is_leaf, std::size_t room);
+  static Ptr make(const BTreeEntries& type, bool is_leaf, std::size_t min_capacity);
   static Ptr make_tree(const BTreeEntries& type, std::size_t n, std::size_t height);
-  static void renew(Ptr& slot, std::size_t room);
+  static void renew(Ptr& slot, std::size_t min_capacity);
 
   void insert_child(std::size_t i, Ptr fresh);
   Ptr remove_child(std::size_t i);
@@ -137,7 +138,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
 
   // The entry slots follow the node in memory, and the children follow them.
   static std::size_t children_offset(const BTreeEntries& type) {
-    return (type.most * type.size + alignof(Ptr) - 1) / alignof(Ptr) * alignof(Ptr);
+    return (type.max_entries * type.size + alignof(Ptr) - 1) / alignof(Ptr) * alignof(Ptr);
   }
 
   std::byte* places() { return reinterpret_cast<std::byte*>(this + 1); }

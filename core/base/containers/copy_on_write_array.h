@@ -39,7 +39,7 @@ class CopyOnWriteArray {
   // For editing in place; null when absent. Valid until the next change, copy or digest.
   T* edit(std::size_t at) {
     if (!has(at)) return nullptr;
-    own(node_->room);
+    own(node_->capacity);
     return node_->items() + at;
   }
 
@@ -59,7 +59,7 @@ class CopyOnWriteArray {
 
   bool erase(std::size_t at) {
     if (!has(at)) return false;
-    own(node_->room);
+    own(node_->capacity);
     std::destroy_at(node_->items() + at);
     node_->taken &= ~bit(at);
     if (node_->taken == 0) node_ = {};
@@ -90,18 +90,18 @@ class CopyOnWriteArray {
  private:
   struct Node {
     std::uint32_t refs = 1;
-    const std::uint32_t room;  // slots in this allocation
-    std::uint64_t taken = 0;   // bit i is set if position i has a value
-    Digest digest = 0;         // 0 = not computed since the last edit
+    const std::uint32_t capacity;  // slots in this allocation
+    std::uint64_t taken = 0;       // bit i is set if position i has a value
+    Digest digest = 0;             // 0 = not computed since the last edit
 
-    static NodePtr<Node> make(std::size_t room) {
+    static NodePtr<Node> make(std::size_t capacity) {
       static_assert(alignof(T) <= alignof(Digest));
-      void* memory = ::operator new(sizeof(Node) + room * sizeof(T));
-      return NodePtr<Node>(new (memory) Node{.room = static_cast<std::uint32_t>(room)});
+      void* memory = ::operator new(sizeof(Node) + capacity * sizeof(T));
+      return NodePtr<Node>(new (memory) Node{.capacity = static_cast<std::uint32_t>(capacity)});
     }
 
     static void destroy(Node* node) {
-      for (std::size_t at = 0; at < node->room; ++at) {
+      for (std::size_t at = 0; at < node->capacity; ++at) {
         if ((node->taken & bit(at)) != 0) std::destroy_at(node->items() + at);
       }
       node->~Node();
@@ -117,11 +117,11 @@ class CopyOnWriteArray {
 
   bool has(std::size_t at) const { return (taken() & bit(at)) != 0; }
 
-  // Unshares the allocation and gives it `room` slots.
-  void own(std::size_t room) {
-    if (!node_ || node_.shared() || node_->room < room) {
-      const std::size_t before = node_ ? node_->room : 0;
-      NodePtr<Node> fresh = Node::make(std::max(before, std::bit_ceil(room)));
+  // Unshares the allocation and gives it `capacity` slots.
+  void own(std::size_t capacity) {
+    if (!node_ || node_.shared() || node_->capacity < capacity) {
+      const std::size_t before = node_ ? node_->capacity : 0;
+      NodePtr<Node> fresh = Node::make(std::max(before, std::bit_ceil(capacity)));
       for (std::size_t at = next(0); at < kCount; at = next(at + 1)) {
         T& from = node_->items()[at];
         new (fresh->items() + at) T(node_.shared() ? T(from) : std::move(from));

@@ -39,9 +39,9 @@ class HashBucket {
   // Prefetches the whole bucket.
   void prefetch() const {
     constexpr std::size_t kLine = 64;
-    constexpr std::size_t kUsual = sizeof(Node) + 16 * (sizeof(Digest) + sizeof(Item));
+    constexpr std::size_t kTypicalBytes = sizeof(Node) + 16 * (sizeof(Digest) + sizeof(Item));
     const auto* memory = reinterpret_cast<const std::byte*>(node_.get());
-    for (std::size_t at = 0; at < kUsual; at += kLine) __builtin_prefetch(memory + at);
+    for (std::size_t at = 0; at < kTypicalBytes; at += kLine) __builtin_prefetch(memory + at);
   }
 
   Place place_of(Digest hash, const K& key) const {
@@ -128,13 +128,13 @@ class HashBucket {
   struct Node {
     std::uint32_t refs = 1;
     std::uint32_t count = 0;
-    const std::size_t room;  // entries that fit in this allocation
-    Digest digest = 0;       // 0 = not computed since the last edit
+    const std::size_t capacity;  // entries that fit in this allocation
+    Digest digest = 0;           // 0 = not computed since the last edit
 
-    static NodePtr<Node> make(std::size_t room) {
+    static NodePtr<Node> make(std::size_t capacity) {
       static_assert(alignof(Item) <= alignof(Digest));
-      void* memory = ::operator new(sizeof(Node) + room * (sizeof(Digest) + sizeof(Item)));
-      return NodePtr<Node>(new (memory) Node{.room = room});
+      void* memory = ::operator new(sizeof(Node) + capacity * (sizeof(Digest) + sizeof(Item)));
+      return NodePtr<Node>(new (memory) Node{.capacity = capacity});
     }
 
     static void destroy(Node* node) {
@@ -145,7 +145,7 @@ class HashBucket {
 
     Digest* hashes() { return std::launder(reinterpret_cast<Digest*>(this + 1)); }
 
-    Item* items() { return std::launder(reinterpret_cast<Item*>(hashes() + room)); }
+    Item* items() { return std::launder(reinterpret_cast<Item*>(hashes() + capacity)); }
 
     // requires of both: count < room
     void push_back(Digest hash, Item&& item) {
@@ -170,8 +170,8 @@ class HashBucket {
     }
   };
 
-  explicit HashBucket(std::size_t room) {
-    if (room > 0) node_ = Node::make(room);
+  explicit HashBucket(std::size_t capacity) {
+    if (capacity > 0) node_ = Node::make(capacity);
   }
 
   // Moves an entry out, or copies it if the bucket is shared.
@@ -179,10 +179,10 @@ class HashBucket {
     return node_.shared() ? node_->items()[i] : std::move(node_->items()[i]);
   }
 
-  // Unshares the allocation and reserves capacity for `room` entries.
-  void own(std::size_t room) {
-    if (!node_ || node_.shared() || node_->room < room) {
-      HashBucket fresh(room <= 2 ? room : (room + 3) / 4 * 4);
+  // Unshares the allocation and reserves capacity for `capacity` entries.
+  void own(std::size_t capacity) {
+    if (!node_ || node_.shared() || node_->capacity < capacity) {
+      HashBucket fresh(capacity <= 2 ? capacity : (capacity + 3) / 4 * 4);
       for (std::size_t i = 0; i < size(); ++i) fresh.node_->push_back(hash(i), take(i));
       node_ = std::move(fresh.node_);
     }

@@ -61,19 +61,19 @@ class IntervalTree {
   bool empty() const { return tree_.empty(); }
 
   const Value* find(const Interval& range) const {
-    const Entry* entry = tree_.find(Sought(range));
+    const Entry* entry = tree_.find(Query(range));
     return entry == nullptr ? nullptr : &entry->value;
   }
 
   // For editing in place; null when absent. Valid until the next change, copy or digest.
   Value* edit(const Interval& range) {
-    Entry* entry = tree_.edit(Sought(range));
+    Entry* entry = tree_.edit(Query(range));
     return entry == nullptr ? nullptr : &entry->value;
   }
 
   // Inserts or replaces. Returns true if the range is new.
   bool put(Interval range, Value value) {
-    const auto way = tree_.way_to(Sought(range));
+    const auto way = tree_.way_to(Query(range));
     if (way.found) {
       tree_.edit_at(way).value = std::move(value);
     } else {
@@ -84,13 +84,13 @@ class IntervalTree {
 
   // Inserts if the range is new. Returns the stored value for editing, and whether it was inserted.
   std::pair<Value&, bool> try_put(const Interval& range, Value value) {
-    const auto way = tree_.way_to(Sought(range));
+    const auto way = tree_.way_to(Query(range));
     Entry& there =
         way.found ? tree_.edit_at(way) : tree_.insert_at(way, Entry{range, std::move(value)});
     return {there.value, !way.found};
   }
 
-  bool erase(const Interval& range) { return tree_.erase(Sought(range)); }
+  bool erase(const Interval& range) { return tree_.erase(Query(range)); }
 
   void clear() { tree_.clear(); }
 
@@ -98,13 +98,13 @@ class IntervalTree {
   // the number of nodes visited.
   template <class Visit>
   std::uint64_t stab(BytesView key, Visit&& visit) const {
-    return search(Wanted(key), visit);
+    return search(RangeQuery(key), visit);
   }
 
   // The same for every range with a key in [begin, end); an empty end = no upper end.
   template <class Visit>
   std::uint64_t visit(BytesView begin, BytesView end, Visit&& visit) const {
-    return search(Wanted(begin, end), visit);
+    return search(RangeQuery(begin, end), visit);
   }
 
   bool intersects(BytesView begin, BytesView end) const {
@@ -127,10 +127,10 @@ class IntervalTree {
         return !gap;
       }
       gap = !covered.empty() && covered < range.begin;
-      if (!gap && end_at_most(covered, range.end)) covered = range.end;
+      if (!gap && end_less_or_equal(covered, range.end)) covered = range.end;
       return !gap;
     });
-    return !gap && end_at_most(end, covered);
+    return !gap && end_less_or_equal(end, covered);
   }
 
   // Entries {range, value} in ascending order; invalidated by any change.
@@ -148,7 +148,7 @@ class IntervalTree {
   std::vector<Look> looks_of_stab(BytesView key) const {
     std::vector<Look> out;
     const auto all = [](const Interval&, const Value&) { return true; };
-    Search<true, decltype(all)> search{Wanted(key), all, &out};
+    Search<true, decltype(all)> search{RangeQuery(key), all, &out};
     search.below(tree_.root(), 0);
     return out;
   }
@@ -178,11 +178,11 @@ class IntervalTree {
 
  private:
   // A range to look up, with the packed prefix of its start.
-  struct Sought {
+  struct Query {
     const Interval& range;
     PackedKeyPrefix begin;
 
-    explicit Sought(const Interval& its_range) : range(its_range), begin(its_range.begin) {}
+    explicit Query(const Interval& its_range) : range(its_range), begin(its_range.begin) {}
   };
 
   struct Rule {
@@ -197,7 +197,7 @@ class IntervalTree {
       return {heads.end, entry.range.end};
     }
 
-    static std::strong_ordering compare(const Sought& a, const Heads& heads, const Entry& b) {
+    static std::strong_ordering compare(const Query& a, const Heads& heads, const Entry& b) {
       return a.begin == heads.begin ? a.range <=> b.range : a.begin <=> heads.begin;
     }
 
@@ -212,7 +212,7 @@ class IntervalTree {
   // One search for all ranges that overlap the query. With `kNotes`, it records the nodes that it visits.
   template <bool kNotes, class Visit>
   struct Search {
-    const Wanted wanted;
+    const RangeQuery query;
     Visit& visit;
     std::vector<Look>* notes = nullptr;
     std::uint64_t looks = 0;
@@ -226,9 +226,9 @@ class IntervalTree {
       if constexpr (kNotes) order = before + Node::size_of(node->left);
       const Interval& range = node->item.range;
       const Turn turn =
-          turn_at({.begins_later = wanted.is_before(node->heads.begin, range.begin),
-                   .has_ended = wanted.is_behind(node->heads.end, range.end),
-                   .all_have_ended = wanted.is_behind(node->summary.head, node->summary.bytes)});
+          turn_at({.begins_later = query.is_before(node->heads.begin, range.begin),
+                   .has_ended = query.is_behind(node->heads.end, range.end),
+                   .all_have_ended = query.is_behind(node->summary.head, node->summary.bytes)});
       note({.order = order, .hit = turn.here, .left_alone = !turn.left && !turn.right});
       if (turn.right) __builtin_prefetch(node->right.get());
       if (turn.left && !below(node->left.get(), before)) return false;
@@ -251,8 +251,8 @@ class IntervalTree {
     }
   };
   template <class Visit>
-  std::uint64_t search(const Wanted& wanted, Visit& visit) const {
-    Search<false, Visit> search{wanted, visit};
+  std::uint64_t search(const RangeQuery& query, Visit& visit) const {
+    Search<false, Visit> search{query, visit};
     search.below(tree_.root(), 0);
     return search.looks;
   }

@@ -14,7 +14,7 @@
 namespace orrery {
 
 // Reports whether end a is at or before end b. An empty end is after all others.
-inline bool end_at_most(BytesView a, BytesView b) {
+inline bool end_less_or_equal(BytesView a, BytesView b) {
   return b.empty() || (!a.empty() && a <= b);
 }
 
@@ -35,7 +35,7 @@ struct Interval {
 
   // Does this range lie before the other one, without a common key?
   bool before(const Interval& other) const {
-    return begin < other.begin && end_at_most(end, other.begin);
+    return begin < other.begin && end_less_or_equal(end, other.begin);
   }
 
   ORRERY_FIELDS(begin, end);
@@ -45,7 +45,8 @@ struct Interval {
   friend std::strong_ordering operator<=>(const Interval& a, const Interval& b) {
     if (const auto order = a.begin <=> b.begin; order != 0) return order;
     if (a.end == b.end) return std::strong_ordering::equal;
-    return end_at_most(a.end, b.end) ? std::strong_ordering::less : std::strong_ordering::greater;
+    return end_less_or_equal(a.end, b.end) ? std::strong_ordering::less
+                                           : std::strong_ordering::greater;
   }
 };
 
@@ -77,21 +78,21 @@ struct RangeEnd {
 
   friend bool operator<(const RangeEnd& a, const RangeEnd& b) {
     if (a.head != b.head) return a.head < b.head;
-    return !a.head.is_whole() && !end_at_most(b.bytes, a.bytes);
+    return !a.head.is_whole() && !end_less_or_equal(b.bytes, a.bytes);
   }
 };
 
 // The query: a single key, or the range [begin, end).
-struct Wanted {
+struct RangeQuery {
   BytesView begin;
   BytesView end;
   bool is_key;  // begin alone; end is not looked at
   PackedKeyPrefix begin_head;
   PackedKeyPrefix end_head;
 
-  explicit Wanted(BytesView key) : begin(key), is_key(true), begin_head(key) {}
+  explicit RangeQuery(BytesView key) : begin(key), is_key(true), begin_head(key) {}
 
-  Wanted(BytesView its_begin, BytesView its_end)
+  RangeQuery(BytesView its_begin, BytesView its_end)
       : begin(its_begin),
         end(its_end),
         is_key(false),
@@ -112,7 +113,7 @@ struct Wanted {
       return false;
     }
     if (is_key) return true;
-    return begin_head_of_range == end_head ? end_at_most(end, begin_of_range)
+    return begin_head_of_range == end_head ? end_less_or_equal(end, begin_of_range)
                                            : end_head < begin_head_of_range;
   }
 };

@@ -68,7 +68,7 @@ class Sequence {
   }
 
   void push_back(T value) {
-    if (!tail_ || tail_.shared() || tail_->last == tail_->slots) make_room();
+    if (!tail_ || tail_.shared() || tail_->last == tail_->slots) ensure_capacity();
     tail_->push_item(std::move(value));
   }
 
@@ -167,7 +167,7 @@ class Sequence {
   // -- growing
 
   // Unshares the tail and ensures that it has a free slot.
-  void make_room() {
+  void ensure_capacity() {
     if (!tail_) {
       tail_ = Node::make_leaf(1);
     } else if (tail_->last < tail_->slots) {

@@ -43,8 +43,8 @@ class SequenceNode {
   std::size_t size = 0;
   std::size_t vacant = 0;
 
-  static Ptr make_leaf(std::size_t room) {
-    const std::size_t fit = std::bit_ceil(std::max<std::size_t>(room, kLeastSlots));
+  static Ptr make_leaf(std::size_t capacity) {
+    const std::size_t fit = std::bit_ceil(std::max<std::size_t>(capacity, kLeastSlots));
     return make(0, std::min(fit, kLeafSlots));
   }
 
@@ -63,10 +63,10 @@ class SequenceNode {
   // Prefetches as much of a leaf as a typical one uses. `node` may be null.
   static void prefetch(const SequenceNode* node) {
     constexpr std::size_t kLine = 64;
-    constexpr std::size_t kUsual =
+    constexpr std::size_t kTypicalBytes =
         slots_offset() + std::min<std::size_t>(kLeafSlots, 12) * sizeof(T);
     const auto* memory = reinterpret_cast<const std::byte*>(node);
-    for (std::size_t at = 0; at < std::min<std::size_t>(kUsual, 256); at += kLine) {
+    for (std::size_t at = 0; at < std::min<std::size_t>(kTypicalBytes, 256); at += kLine) {
       __builtin_prefetch(memory + at);
     }
   }
@@ -101,9 +101,9 @@ class SequenceNode {
 
   // -- edits, each of which invalidates the part of the cached hash that it affects
 
-  // Unshares the slot's node. A copied leaf gets at least `room` slots.
-  static void own(Ptr& slot, std::size_t room = 0) {
-    if (slot.shared()) slot = copy_of(*slot, slot->first, slot->last, room);
+  // Unshares the slot's node. A copied leaf gets at least `capacity` slots.
+  static void own(Ptr& slot, std::size_t capacity = 0) {
+    if (slot.shared()) slot = copy_of(*slot, slot->first, slot->last, capacity);
   }
 
   // Unshares the slot's node and keeps only its slots [from, to).
@@ -123,11 +123,11 @@ class SequenceNode {
     node.occupy(from, to);
   }
 
-  // Returns a leaf of at least `room` slots with this leaf's elements starting at slot 0. The elements are moved if
+  // Returns a leaf of at least `capacity` slots with this leaf's elements starting at slot 0. The elements are moved if
   // the leaf is unshared.
-  static Ptr packed(Ptr& slot, std::size_t room) {
+  static Ptr packed(Ptr& slot, std::size_t capacity) {
     SequenceNode& from = *slot;
-    Ptr out = make_leaf(room);
+    Ptr out = make_leaf(capacity);
     T* source = from.items() + from.first;
     if (slot.shared()) {
       std::uninitialized_copy_n(source, from.occupied(), out->items());
@@ -228,8 +228,8 @@ class SequenceNode {
     return Ptr(new (::operator new(size)) SequenceNode(height, slots));
   }
 
-  static Ptr copy_of(SequenceNode& from, std::size_t begin, std::size_t end, std::size_t room) {
-    Ptr out = from.height == 0 ? make_leaf(std::max(end, room)) : make_inner(from.height);
+  static Ptr copy_of(SequenceNode& from, std::size_t begin, std::size_t end, std::size_t capacity) {
+    Ptr out = from.height == 0 ? make_leaf(std::max(end, capacity)) : make_inner(from.height);
     if (from.height == 0) {
       std::uninitialized_copy(from.items() + begin, from.items() + end, out->items() + begin);
     } else {

@@ -47,39 +47,41 @@ using Sha1State = std::array<std::uint32_t, 5>;
 using Sha256State = std::array<std::uint32_t, 8>;
 
 void eat(Sha1State& state, BytesView block) {
-  std::array<std::uint32_t, 80> words{};
-  for (std::size_t i = 0; i < 16; ++i) words[i] = word_at(block, 4 * i);
-  for (std::size_t i = 16; i < words.size(); ++i) {
-    words[i] = std::rotl(words[i - 3] ^ words[i - 8] ^ words[i - 14] ^ words[i - 16], 1);
+  std::array<std::uint32_t, 80> schedule{};
+  for (std::size_t i = 0; i < 16; ++i) schedule[i] = word_at(block, 4 * i);
+  for (std::size_t i = 16; i < schedule.size(); ++i) {
+    schedule[i] =
+        std::rotl(schedule[i - 3] ^ schedule[i - 8] ^ schedule[i - 14] ^ schedule[i - 16], 1);
   }
   auto [a, b, c, d, e] = state;
   const auto round = [&](std::uint32_t mixed, std::uint32_t constant, std::uint32_t word) {
     const std::uint32_t next = std::rotl(a, 5) + mixed + e + constant + word;
     e = d, d = c, c = std::rotl(b, 30), b = a, a = next;
   };
-  for (std::size_t i = 0; i < 20; ++i) round((b & c) | (~b & d), 0x5a827999, words[i]);
-  for (std::size_t i = 20; i < 40; ++i) round(b ^ c ^ d, 0x6ed9eba1, words[i]);
+  for (std::size_t i = 0; i < 20; ++i) round((b & c) | (~b & d), 0x5a827999, schedule[i]);
+  for (std::size_t i = 20; i < 40; ++i) round(b ^ c ^ d, 0x6ed9eba1, schedule[i]);
   for (std::size_t i = 40; i < 60; ++i) {
-    round((b & c) | (b & d) | (c & d), 0x8f1bbcdc, words[i]);
+    round((b & c) | (b & d) | (c & d), 0x8f1bbcdc, schedule[i]);
   }
-  for (std::size_t i = 60; i < 80; ++i) round(b ^ c ^ d, 0xca62c1d6, words[i]);
+  for (std::size_t i = 60; i < 80; ++i) round(b ^ c ^ d, 0xca62c1d6, schedule[i]);
   const Sha1State change{a, b, c, d, e};
   for (std::size_t i = 0; i < state.size(); ++i) state[i] += change[i];
 }
 
 void eat(Sha256State& state, BytesView block) {
-  std::array<std::uint32_t, 64> words{};
-  for (std::size_t i = 0; i < 16; ++i) words[i] = word_at(block, 4 * i);
-  for (std::size_t i = 16; i < words.size(); ++i) {
-    const std::uint32_t a = words[i - 15];
-    const std::uint32_t b = words[i - 2];
-    words[i] = words[i - 16] + words[i - 7] + (std::rotr(a, 7) ^ std::rotr(a, 18) ^ a >> 3U) +
-               (std::rotr(b, 17) ^ std::rotr(b, 19) ^ b >> 10U);
+  std::array<std::uint32_t, 64> schedule{};
+  for (std::size_t i = 0; i < 16; ++i) schedule[i] = word_at(block, 4 * i);
+  for (std::size_t i = 16; i < schedule.size(); ++i) {
+    const std::uint32_t a = schedule[i - 15];
+    const std::uint32_t b = schedule[i - 2];
+    schedule[i] = schedule[i - 16] + schedule[i - 7] +
+                  (std::rotr(a, 7) ^ std::rotr(a, 18) ^ a >> 3U) +
+                  (std::rotr(b, 17) ^ std::rotr(b, 19) ^ b >> 10U);
   }
   auto [a, b, c, d, e, f, g, h] = state;
-  for (std::size_t i = 0; i < words.size(); ++i) {
+  for (std::size_t i = 0; i < schedule.size(); ++i) {
     const std::uint32_t first = h + (std::rotr(e, 6) ^ std::rotr(e, 11) ^ std::rotr(e, 25)) +
-                                ((e & f) ^ (~e & g)) + kCubeRoots[i] + words[i];
+                                ((e & f) ^ (~e & g)) + kCubeRoots[i] + schedule[i];
     const std::uint32_t second =
         (std::rotr(a, 2) ^ std::rotr(a, 13) ^ std::rotr(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
     h = g, g = f, f = e, e = d + first, d = c, c = b, b = a, a = first + second;

@@ -22,21 +22,21 @@ constexpr std::array kGoUnits{
     GoUnit{"ms", 1'000'000},        GoUnit{"us", 1'000},         GoUnit{"ns", 1},
     GoUnit{"\u00b5s", 1'000},       GoUnit{"\u03bcs", 1'000}};
 
-std::string_view take_front(std::string_view& words, std::size_t size) {
-  const std::string_view front = words.substr(0, size);
-  words.remove_prefix(front.size());
+std::string_view take_front(std::string_view& text, std::size_t size) {
+  const std::string_view front = text.substr(0, size);
+  text.remove_prefix(front.size());
   return front;
 }
 
 // Takes a number such as "1.5" and its unit from the front.
-std::optional<std::int64_t> take_duration_part(std::string_view& words) {
+std::optional<std::int64_t> take_duration_part(std::string_view& text) {
   constexpr std::string_view kDecimalDigits = "0123456789";
-  const std::string_view whole = take_front(words, words.find_first_not_of(kDecimalDigits));
+  const std::string_view whole = take_front(text, text.find_first_not_of(kDecimalDigits));
   std::string_view fraction;
-  if (words.starts_with('.')) {
-    fraction = take_front(words, words.find_first_not_of(kDecimalDigits, 1)).substr(1);
+  if (text.starts_with('.')) {
+    fraction = take_front(text, text.find_first_not_of(kDecimalDigits, 1)).substr(1);
   }
-  const std::string_view name = take_front(words, words.find_first_of("0123456789."));
+  const std::string_view name = take_front(text, text.find_first_of("0123456789."));
   const auto unit = std::ranges::find(kGoUnits, name, &GoUnit::name);
   if (unit == kGoUnits.end() || (whole.empty() && fraction.empty())) return std::nullopt;
   const auto count = whole_number<std::int64_t>(whole.empty() ? "0" : whole);
@@ -50,14 +50,14 @@ std::optional<std::int64_t> take_duration_part(std::string_view& words) {
 
 }  // namespace
 
-std::optional<Nanos> parse_go_duration(std::string_view words) {
-  const bool is_negative = words.starts_with('-');
-  if (is_negative || words.starts_with('+')) words.remove_prefix(1);
-  if (words == "0") return Nanos(0);
-  if (words.empty()) return std::nullopt;
+std::optional<Nanos> parse_go_duration(std::string_view text) {
+  const bool is_negative = text.starts_with('-');
+  if (is_negative || text.starts_with('+')) text.remove_prefix(1);
+  if (text == "0") return Nanos(0);
+  if (text.empty()) return std::nullopt;
   std::int64_t total = 0;
-  while (!words.empty()) {
-    const auto part = take_duration_part(words);
+  while (!text.empty()) {
+    const auto part = take_duration_part(text);
     if (!part || *part > INT64_MAX - total) return std::nullopt;
     total += *part;
   }

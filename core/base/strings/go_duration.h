@@ -10,7 +10,7 @@
 namespace orrery {
 
 // Accepts "2h", "1m30s", "1.5s", "-300ms" and "0". Returns nothing for other text, and on overflow.
-std::optional<Nanos> parse_go_duration(std::string_view words);
+std::optional<Nanos> parse_go_duration(std::string_view text);
 // Uses the largest unit that gives a whole number: "90s", "5m".
 std::string go_duration_text(Nanos duration);
 

@@ -12,7 +12,7 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(begin, text.find_last_not_of(kBlanks) - begin + 1);
 }
 
-std::vector<std::string_view> words_in(std::string_view text, std::string_view between) {
+std::vector<std::string_view> split_fields(std::string_view text, std::string_view between) {
   std::vector<std::string_view> out;
   for (std::size_t at = 0; (at = text.find_first_not_of(between, at)) != std::string_view::npos;) {
     const std::size_t end = std::min(text.find_first_of(between, at), text.size());

@@ -14,7 +14,8 @@ namespace orrery {
 // Removes whitespace, including newlines, from both ends.
 std::string_view trimmed(std::string_view text);
 // Splits at the given separators, omitting empty parts.
-std::vector<std::string_view> words_in(std::string_view text, std::string_view between = " \t\r\n");
+std::vector<std::string_view> split_fields(std::string_view text,
+                                           std::string_view between = " \t\r\n");
 // Splits into lines without their newlines. A final newline does not start another line.
 std::vector<std::string_view> lines_in(std::string_view text);
 // Returns the edit (Levenshtein) distance between two words.

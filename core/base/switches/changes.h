@@ -95,6 +95,6 @@ enum class Change : std::uint16_t {
 };
 
 inline constexpr std::size_t kChanges = 71;
-static_assert(kChanges <= kMostSwitches, "raise kMostSwitches");
+static_assert(kChanges <= kMaxSwitches, "raise kMostSwitches");
 
 }  // namespace orrery::switches

@@ -12,7 +12,7 @@
 namespace orrery::switches {
 
 // The room in a set. It can be raised in steps of 64 without changing any digest.
-inline constexpr std::size_t kMostSwitches = 256;
+inline constexpr std::size_t kMaxSwitches = 256;
 
 // A set of the enumerators of one enum.
 template <class Enum>
@@ -46,7 +46,7 @@ class EnumSet {
     return out;
   }
 
-  // Empty words at the end are left out, so that a digest does not depend on kMostSwitches.
+  // Empty words at the end are left out, so that a digest does not depend on kMaxSwitches.
   template <class F>
   void fields(F&& f) const {
     std::size_t used = kWords;
@@ -56,7 +56,7 @@ class EnumSet {
   friend constexpr bool operator==(const EnumSet&, const EnumSet&) = default;
 
  private:
-  static constexpr std::size_t kWords = kMostSwitches / 64;
+  static constexpr std::size_t kWords = kMaxSwitches / 64;
 
   static constexpr std::size_t word(Enum one) { return static_cast<std::size_t>(one) / 64; }
   static constexpr std::uint64_t bit(Enum one) {

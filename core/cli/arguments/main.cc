@@ -259,7 +259,7 @@ void add_symptoms(ProgramCommands& all) {
   command->add_option("--upgraded", options.upgraded,
                       "Whether the cluster or its backup ran an earlier release (yes or no). With "
                       "no, the bugs of earlier releases are left out");
-  command->add_option("TEXT", options.log_words, "Text from etcd's log, such as a panic");
+  command->add_option("TEXT", options.log_text, "Text from etcd's log, such as a panic");
   command->add_option("--log", options.log_file, "A file with etcd's log, or - for standard input");
   command->add_flag("--json", options.json,
                     "Print each matching bug as a JSON object, and skip the interactive questions");
@@ -376,7 +376,7 @@ void add_fuzz(ProgramCommands& all) {
 }
 
 // When invoked as `etcd`, the program runs that subcommand.
-std::vector<std::string> words_of(int argc, char** argv) {
+std::vector<std::string> arguments_of(int argc, char** argv) {
   std::vector<std::string> out(argv, argv + argc);
   const std::string program = out.empty() ? "" : out.front().substr(out.front().rfind('/') + 1);
   if (!out.empty()) out.erase(out.begin());
@@ -385,37 +385,37 @@ std::vector<std::string> words_of(int argc, char** argv) {
 }
 
 // Whether these arguments of `grade` include the lab. Every option except the boolean flags takes a value.
-bool names_lab(std::span<const std::string> words) {
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    if (!words[i].starts_with("-")) return true;
+bool names_lab(std::span<const std::string> args) {
+  for (std::size_t i = 1; i < args.size(); ++i) {
+    if (!args[i].starts_with("-")) return true;
     const bool is_flag =
-        words[i] == "--json" || words[i] == "--whole" || words[i] == "--allow-unconfined";
-    if (!is_flag && words[i].find('=') == std::string::npos) ++i;
+        args[i] == "--json" || args[i] == "--whole" || args[i] == "--allow-unconfined";
+    if (!is_flag && args[i].find('=') == std::string::npos) ++i;
   }
   return false;
 }
 
 // The words after `--` start a program, as in `grade 22 -- python3 node.py`. With no lab before it, they name the
 // lab.
-std::string take_program(std::vector<std::string>& words) {
-  const auto dashes = std::ranges::find(words, "--");
-  if (words.empty() || words.front() != "grade" || dashes == words.end()) return {};
-  if (!names_lab({words.begin(), dashes})) return {};
+std::string take_program(std::vector<std::string>& args) {
+  const auto dashes = std::ranges::find(args, "--");
+  if (args.empty() || args.front() != "grade" || dashes == args.end()) return {};
+  if (!names_lab({args.begin(), dashes})) return {};
   std::string out;
-  for (auto word = dashes + 1; word != words.end(); ++word) {
+  for (auto word = dashes + 1; word != args.end(); ++word) {
     out += (out.empty() ? "" : " ") + script::word_text(*word);
   }
-  words.erase(dashes, words.end());
+  args.erase(dashes, args.end());
   return out;
 }
 
 int run(int argc, char** argv) {
-  std::vector<std::string> words = words_of(argc, argv);
+  std::vector<std::string> args = arguments_of(argc, argv);
   // `etcd` takes Go-style flags, which CLI11 cannot parse.
-  if (!words.empty() && words.front() == "etcd") return etcd::run({words.begin() + 1, words.end()});
+  if (!args.empty() && args.front() == "etcd") return etcd::run({args.begin() + 1, args.end()});
   // `classroom` passes its arguments on to the program that it executes.
-  if (!words.empty() && words.front() == "classroom")
-    return classroom({words.begin() + 1, words.end()});
+  if (!args.empty() && args.front() == "classroom")
+    return classroom({args.begin() + 1, args.end()});
   CLI::App app{
       "Orrery: an educational etcd v3 in a deterministic simulator with a time-travel debugger.",
       "orrery"};
@@ -426,7 +426,7 @@ int run(int argc, char** argv) {
   ProgramCommands all(app);
   add_play(all);
   add_lab_commands(all);
-  add_grade(all, take_program(words));
+  add_grade(all, take_program(args));
   add_ask(all);
   add_console(all);
   add_replay(all);
@@ -445,10 +445,10 @@ int run(int argc, char** argv) {
       "etcd", "Run one member as a replacement for the etcd binary, with etcd's flags and logs");
   group_subcommands(app);
   try {
-    std::ranges::reverse(words);
-    app.parse(words);
+    std::ranges::reverse(args);
+    app.parse(args);
   } catch (const CLI::ParseError& error) {
-    return app.exit(error) == 0 ? kHolds : kWrongUse;
+    return app.exit(error) == 0 ? kHolds : kUsageError;
   }
   return all.run();
 }

@@ -41,7 +41,7 @@ std::string json_of(const BugRow& row) {
          "\n";
 }
 
-std::string words_of_row(const BugRow& row) {
+std::string describe_bug(const BugRow& row) {
   std::string out =
       text("{:<4} {}\n     issue {}, fix {}, {}; {}\n     {}\n", row.card, row.name, row.issue,
            row.fix, server::to_text(row.severity), row.affected, row.sentence);
@@ -53,9 +53,9 @@ std::string words_of_row(const BugRow& row) {
   return out;
 }
 
-std::string all_words() {
+std::string describe_all_bugs() {
   std::string out;
-  for (const BugRow* row : server::bugs_by_card()) out += words_of_row(*row) + "\n";
+  for (const BugRow* row : server::bugs_by_card()) out += describe_bug(*row) + "\n";
   out += "presets (a simulated etcd release with its known bugs):";
   for (const std::string_view name : server::preset_names()) out += text(" {}", name);
   return out + ", and any other release from 3.4 to 3.7\n";
@@ -85,7 +85,7 @@ int one_script(const std::string& name, const std::string& script, bool json) {
   bool has_switch = false;
   for (const BugRow* row : server::bugs_by_card()) {
     if (bytes.find(row->name) == std::string::npos) continue;
-    out(json ? json_of(*row) : words_of_row(*row));
+    out(json ? json_of(*row) : describe_bug(*row));
     has_switch = true;
   }
   if (json) {
@@ -107,7 +107,7 @@ int one(const std::string& name, bool json) {
     return one_script(name, *script, json);
   }
   for (const server::Bug bug : bugs->list()) {
-    out(json ? json_of(server::row_of(bug)) : words_of_row(server::row_of(bug)));
+    out(json ? json_of(server::row_of(bug)) : describe_bug(server::row_of(bug)));
     const std::string script = bug_catalog::script_for(server::row_of(bug));
     if (!json && !script.empty()) out(text("     orrery play {}\n", shell_word(script)));
   }
@@ -125,7 +125,7 @@ int bugs(const BugsOptions& options) {
   }
   if (!options.name.empty()) return one(options.name, options.json);
   if (!options.json) {
-    out(all_words());
+    out(describe_all_bugs());
     return kHolds;
   }
   for (const BugRow& row : server::bug_table()) out(json_of(row));

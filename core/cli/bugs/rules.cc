@@ -28,21 +28,21 @@ std::string rule_as_json(const SafetyRuleRow& row) {
 }
 
 std::string rule_as_text(const SafetyRuleRow& row) {
-  std::string words = text("{}: {}\n    without it: {}\n    violates:   {}\n    reference:  {}\n",
-                           row.name, row.title, row.consequence, row.invariant, row.reference);
+  std::string output = text("{}: {}\n    without it: {}\n    violates:   {}\n    reference:  {}\n",
+                            row.name, row.title, row.consequence, row.invariant, row.reference);
   for (const rule_catalog::RuleLocation& one : rule_catalog::source_lines_of(row.rule)) {
-    words += text("    source:     {}:{}\n", one.file, one.line);
+    output += text("    source:     {}:{}\n", one.file, one.line);
   }
-  return words;
+  return output;
 }
 
 std::string story_as_text(const SafetyRuleRow& row) {
-  std::string words = "\nCounterexample (--script prints its commands):\n";
+  std::string output = "\nCounterexample (--script prints its commands):\n";
   std::size_t number = 0;
   for (const rule_catalog::StoryStep& step : rule_catalog::story_of(row.rule)) {
-    words += text("    {}. {}\n", ++number, step.sentence);
+    output += text("    {}. {}\n", ++number, step.sentence);
   }
-  return words;
+  return output;
 }
 
 int print_rule(const RulesOptions& options) {

@@ -57,37 +57,37 @@ Result<void> take_release(SymptomAnswers& out, const std::string& word) {
 
 // The six questions, the most informative first.
 struct Question {
-  std::string words;
+  std::string text;
   std::string SymptomsOptions::* option;
   Result<void> (*take)(SymptomAnswers& out, const std::string& word);  // requires: a word
 };
 
 std::string what_is_seen() {
-  std::string out = text("{}\n", bug_catalog::kComplaintQuestions[0]);
+  std::string out = text("{}\n", bug_catalog::kSymptomQuestions[0]);
   int number = 0;
   for (const bug_catalog::SymptomRow& row : bug_catalog::symptom_table()) {
-    out += text("{:>4}  {}\n", ++number, row.words);
+    out += text("{:>4}  {}\n", ++number, row.description);
   }
   return out + "Or paste text from etcd's log.\n";
 }
 
 // Formats a question with its possible answers.
-std::string asked(std::size_t number, const char* answers) {
-  return text("{}{}\n", bug_catalog::kComplaintQuestions.at(number), answers);
+std::string format_question(std::size_t number, const char* answers) {
+  return text("{}{}\n", bug_catalog::kSymptomQuestions.at(number), answers);
 }
 
 const std::vector<Question>& questions() {
   static const std::vector<Question> all{
       {what_is_seen(), &SymptomsOptions::seen, take_seen},
-      {asked(1, " (v3.5.9)"), &SymptomsOptions::release, take_release},
-      {asked(2, ""), &SymptomsOptions::members, take_members},
-      {asked(3, " (yes, no)"), &SymptomsOptions::restarted,
+      {format_question(1, " (v3.5.9)"), &SymptomsOptions::release, take_release},
+      {format_question(2, ""), &SymptomsOptions::members, take_members},
+      {format_question(3, " (yes, no)"), &SymptomsOptions::restarted,
        [](SymptomAnswers& out, const std::string& word) {
          return take_yes_or_no(out.restarted, word);
        }},
-      {asked(4, " (yes, no)"), &SymptomsOptions::auth,
+      {format_question(4, " (yes, no)"), &SymptomsOptions::auth,
        [](SymptomAnswers& out, const std::string& word) { return take_yes_or_no(out.auth, word); }},
-      {asked(5, " (yes, no)"), &SymptomsOptions::compacted,
+      {format_question(5, " (yes, no)"), &SymptomsOptions::compacted,
        [](SymptomAnswers& out, const std::string& word) {
          return take_yes_or_no(out.compacted, word);
        }},
@@ -98,7 +98,7 @@ const std::vector<Question>& questions() {
 // No answer has several words or is this long.
 bool is_log_line(std::string_view line) {
   constexpr std::size_t kLongestAnswer = 24;
-  return trimmed(line).size() > kLongestAnswer || words_in(line).size() > 1;
+  return trimmed(line).size() > kLongestAnswer || split_fields(line).size() > 1;
 }
 
 // A pasted log arrives line by line. It ends at an empty line in a terminal, and with the input in a pipe.
@@ -110,14 +110,14 @@ void take_pasted_log(platform::LineEditor& console, std::string& log) {
 }
 
 // Repeats the question until the answer is valid or is log text. Returns false at the end of input.
-bool ask(platform::LineEditor& console, const Question& question, SymptomAnswers& complaint,
+bool ask(platform::LineEditor& console, const Question& question, SymptomAnswers& answers,
          std::string& log) {
-  out(question.words);
+  out(question.text);
   while (true) {
     const auto line = console.read_line("press Enter if you don't know > ");
     if (!line) return false;
     if (line->empty()) return true;
-    const auto taken = question.take(complaint, *line);
+    const auto taken = question.take(answers, *line);
     if (taken) return true;
     if (!is_log_line(*line)) {
       err(taken.error().detail + "\n");
@@ -126,10 +126,10 @@ bool ask(platform::LineEditor& console, const Question& question, SymptomAnswers
     log += *line + "\n";
     if (console.is_interactive()) out("Reading log text; an empty line ends it.\n");
     take_pasted_log(console, log);
-    complaint.log = bug_catalog::clues_in(log);
+    answers.log = bug_catalog::clues_in(log);
     if (!console.is_interactive() || question.option == &SymptomsOptions::seen)
       return console.is_interactive();
-    out(question.words);
+    out(question.text);
   }
 }
 
@@ -177,39 +177,39 @@ void play_some(platform::LineEditor& console, const std::vector<SuspectedBug>& s
 
 // Asks the questions that no flag has answered, until at most one suspect is left.
 void ask_remaining_questions(platform::LineEditor& console, const SymptomsOptions& options,
-                             SymptomAnswers& complaint, std::string& log) {
+                             SymptomAnswers& answers, std::string& log) {
   for (const Question& question : questions()) {
     const bool is_in_log =
         question.option == &SymptomsOptions::seen
-            ? !complaint.log.symptoms.empty()
-            : question.option == &SymptomsOptions::release && !complaint.log.release.empty();
+            ? !answers.log.symptoms.empty()
+            : question.option == &SymptomsOptions::release && !answers.log.release.empty();
     if (is_in_log || !(options.*question.option).empty()) continue;
-    if (!ask(console, question, complaint, log)) break;
-    const auto left = bug_catalog::suspects_of(complaint);
+    if (!ask(console, question, answers, log)) break;
+    const auto left = bug_catalog::suspects_of(answers);
     if (left && left->size() <= 1) break;
   }
 }
 
 Result<std::string> log_of(const SymptomsOptions& options) {
-  const std::string words = joined(options.log_words, " ");
-  if (options.log_file.empty()) return words;
+  const std::string log_text = joined(options.log_text, " ");
+  if (options.log_file.empty()) return log_text;
   const auto bytes = platform::read_file(options.log_file == "-" ? "/dev/stdin" : options.log_file);
   if (!bytes) return bytes;
-  return words + "\n" + *bytes;
+  return log_text + "\n" + *bytes;
 }
 
 // Returns whether any flag answers a question.
-Result<bool> take_flags(const SymptomsOptions& options, SymptomAnswers& complaint) {
+Result<bool> take_flags(const SymptomsOptions& options, SymptomAnswers& answers) {
   bool has_any = !options.upgraded.empty();
   if (has_any) {
-    const auto taken = take_yes_or_no(complaint.upgraded, options.upgraded);
+    const auto taken = take_yes_or_no(answers.upgraded, options.upgraded);
     if (!taken) return fail(taken.error());
   }
   for (const Question& question : questions()) {
     const std::string& word = options.*question.option;
     if (word.empty()) continue;
     has_any = true;
-    const auto taken = question.take(complaint, word);
+    const auto taken = question.take(answers, word);
     if (!taken) return fail(taken.error());
   }
   return has_any;
@@ -220,8 +220,8 @@ Result<bool> take_flags(const SymptomsOptions& options, SymptomAnswers& complain
 int symptoms(const SymptomsOptions& options) {
   auto log = log_of(options);
   if (!log) return stopped(log.error());
-  SymptomAnswers complaint{.log = bug_catalog::clues_in(*log)};
-  const auto has_flags = take_flags(options, complaint);
+  SymptomAnswers answers{.log = bug_catalog::clues_in(*log)};
+  const auto has_flags = take_flags(options, answers);
   if (!has_flags) return stopped(has_flags.error());
   const bool says_something = *has_flags || !log->empty();
   // A script that passes flags is not prompted for the rest.
@@ -229,15 +229,15 @@ int symptoms(const SymptomsOptions& options) {
       !options.json && (platform::is_terminal(platform::StandardStream::In) || !says_something);
   std::optional<platform::LineEditor> console;
   if (asks) console.emplace("", [](const std::string&) { return platform::Candidates{}; });
-  if (asks) ask_remaining_questions(*console, options, complaint, *log);
-  if (!log->empty() && complaint.log.symptoms.empty()) {
+  if (asks) ask_remaining_questions(*console, options, answers, *log);
+  if (!log->empty() && answers.log.symptoms.empty()) {
     err("The log text has no message that shows a known symptom.\n");
-    if (!complaint.seen) {
+    if (!answers.seen) {
       err("Name the symptom with --seen; `orrery symptoms` lists them.\n");
       return kInconclusive;
     }
   }
-  const auto suspects = bug_catalog::suspects_of(complaint);
+  const auto suspects = bug_catalog::suspects_of(answers);
   if (!suspects) return stopped(suspects.error());
   if (options.json) {
     show_json(*suspects);

@@ -74,13 +74,14 @@ Result<std::vector<ConfirmPlan>> plans_for_workers(const script::Script& script,
   return plans;
 }
 
-Result<std::string> report_folder(const std::string& wanted) {
-  if (!platform::names_in(wanted).empty()) {
-    return fail(Errc::InvalidArgument, text("--report {}: expected a new or empty folder", wanted));
+Result<std::string> report_folder(const std::string& requested_path) {
+  if (!platform::names_in(requested_path).empty()) {
+    return fail(Errc::InvalidArgument,
+                text("--report {}: expected a new or empty folder", requested_path));
   }
-  const auto made = platform::make_folder(wanted);
+  const auto made = platform::make_folder(requested_path);
   if (!made) return fail(made.error());
-  return std::filesystem::absolute(wanted).string();
+  return std::filesystem::absolute(requested_path).string();
 }
 
 // A build takes minutes, so the user learns of all of them before the first, and of a wrong path at once.
@@ -147,7 +148,7 @@ Result<ConfirmOptions> with_museum_defaults(ConfirmOptions options) {
       platform::read_file(platform::folder_of(options.file) + "/confirmations.tsv").value_or("");
   const std::string stem = std::filesystem::path(options.file).stem();
   for (const std::string_view line : lines_in(table)) {
-    const std::vector<std::string_view> cells = words_in(line, "\t");
+    const std::vector<std::string_view> cells = split_fields(line, "\t");
     if (cells.size() < 4 || cells[1] != stem) continue;
     options.etcd = text("v{}", cells[2]);
     if (options.fixed.empty()) options.fixed = text("v{}", cells[3]);

@@ -130,7 +130,7 @@ std::string ControlServer::announcement() const {
 
 void ControlServer::route(const net::HttpRequest& request) {
   const auto refuse = [&](int status, std::string_view why) {
-    http_.deliver(request.ticket, control_reply(status, json_member_text("error", why)));
+    http_.deliver(request.call_id, control_reply(status, json_member_text("error", why)));
   };
   if (!is_same_secret(request.authorization, "Bearer " + token_)) {
     return refuse(401,
@@ -143,7 +143,7 @@ void ControlServer::route(const net::HttpRequest& request) {
     return refuse(405, "wrong HTTP method; expected POST /run with script lines in the body");
   server_->post([this, request](net::LiveWorld& live) {
     const script::Outcome outcome = run_control_script(*server_, live, request.body);
-    http_.deliver(request.ticket, control_reply(outcome, live.world()));
+    http_.deliver(request.call_id, control_reply(outcome, live.world()));
   });
 }
 

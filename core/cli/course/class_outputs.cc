@@ -25,10 +25,10 @@ std::string caveats_of(const std::string& file, const course::Gradebook& book) {
 
 }  // namespace
 
-std::string without_controls(std::string words) {
+std::string without_controls(std::string text) {
   const auto is_control = [](char c) { return (c >= 0 && c < ' ' && c != '\n') || c == '\x7f'; };
-  std::ranges::replace_if(words, is_control, ' ');
-  return words;
+  std::ranges::replace_if(text, is_control, ' ');
+  return text;
 }
 
 Result<void> write_requested(const course::NamedFiles& files) {

@@ -34,6 +34,6 @@ int write_class_outputs(const GradeOptions& options, const course::Download& dow
 // Skips the files that have no name, which were not asked for.
 Result<void> write_requested(const course::NamedFiles& files);
 // File names and compiler messages come from students, and a terminal would obey escape sequences in them.
-std::string without_controls(std::string words);
+std::string without_controls(std::string text);
 
 }  // namespace orrery::cli

@@ -40,21 +40,21 @@ std::string python_for_server() {
 }
 
 // Students run clusters in their own browsers if labs/page has built the web app.
-bool wants_window(const std::vector<std::string>& words) {
+bool wants_window(const std::vector<std::string>& args) {
   const bool has_page = std::ranges::any_of(
       std::array{"/site/index.html", "/build/site/index.html"},
       [](auto place) { return platform::file_exists(platform::share_folder() + place); });
-  return !has_page || std::ranges::any_of(words, [](const std::string& one) {
+  return !has_page || std::ranges::any_of(args, [](const std::string& one) {
     return one == "--desktop" || one == "--alone";
   });
 }
 
 }  // namespace
 
-int classroom(const std::vector<std::string>& words) {
+int classroom(const std::vector<std::string>& args) {
   const std::filesystem::path own = platform::own_executable();
   const std::string window = own.parent_path() / "orrery-gui";
-  if (wants_window(words) && !platform::file_exists(window)) {
+  if (wants_window(args) && !platform::file_exists(window)) {
     return stopped(
         {Errc::NotFound,
          text("{}: the debugger program is missing. Build it with `./labs/start` or install the "
@@ -66,7 +66,7 @@ int classroom(const std::vector<std::string>& words) {
   std::vector<std::string> all{python,      "-B",   platform::share_folder() + "/gui/classroom",
                                "--window",  window, "--orrery",
                                own.string()};
-  all.insert(all.end(), words.begin(), words.end());
+  all.insert(all.end(), args.begin(), args.end());
   std::vector<char*> command;
   command.reserve(all.size());
   for (std::string& one : all) command.push_back(one.data());

@@ -58,10 +58,10 @@ int list(const std::vector<course::Question>& questions) {
 
 }  // namespace
 
-int ask(const std::vector<std::string>& words) {
+int ask(const std::vector<std::string>& args) {
   const std::vector<course::Question> questions = course::all_questions();
-  if (words.empty()) return list(questions);
-  const auto question = course::find_question(joined(words, " "), questions);
+  if (args.empty()) return list(questions);
+  const auto question = course::find_question(joined(args, " "), questions);
   if (!question) return stopped(question.error());
   auto play = course::ScriptPlayer::open(fs::absolute(question->file));
   if (!play) return stopped(play.error());
@@ -78,7 +78,7 @@ int ask(const std::vector<std::string>& words) {
     narration::ShownGlosses reasons;
     while (!play->done()) {
       const course::LabScene scene = play->next();
-      if (!tell_scene(scene, *play, style, reasons)) return kHolds;
+      if (!print_scene(scene, *play, style, reasons)) return kHolds;
       if (scene.outcome.error) return stopped(*scene.outcome.error);
     }
   }

@@ -35,18 +35,18 @@ std::string how_to_see(const course::LostPoint& lost, const std::string& lab, st
   return out + text(" --step {}", lost.step);
 }
 
-std::string words_of(const course::Grade& grade, const std::string& lab,
-                     const std::string& record) {
+std::string describe_grade(const course::Grade& grade, const std::string& lab,
+                           const std::string& record) {
   std::string out;
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     const course::PartGrade& part = grade.parts[i];
-    out += text("Part {}: {} of {}  {}\n", i + 1, part.points, part.most, part.name);
+    out += text("Part {}: {} of {}  {}\n", i + 1, part.points, part.max_points, part.name);
     for (const course::LostPoint& lost : part.lost) {
       out += text("  - {}\n    To see it: {}\n", lost.why,
                   how_to_see(lost, lab, i, part.attempt, record));
     }
   }
-  return out + text("{} of {} points\n", grade.points(), grade.most());
+  return out + text("{} of {} points\n", grade.points(), grade.max_points());
 }
 
 std::string json_of(const course::Grade& grade, const std::string& lab, const std::string& record) {
@@ -58,20 +58,20 @@ std::string json_of(const course::Grade& grade, const std::string& lab, const st
       lost += text(R"({}{{"why":{},"see":{}}})", lost.empty() ? "" : ",", json_string(one.why),
                    json_string(how_to_see(one, lab, i, part.attempt, record)));
     }
-    parts +=
-        text(R"({}{{"part":{},"name":{},"points":{},"of":{},"lost":[{}]}})",
-             parts.empty() ? "" : ",", i + 1, json_string(part.name), part.points, part.most, lost);
+    parts += text(R"({}{{"part":{},"name":{},"points":{},"of":{},"lost":[{}]}})",
+                  parts.empty() ? "" : ",", i + 1, json_string(part.name), part.points,
+                  part.max_points, lost);
   }
   return text("{{\"lab\":{},\"record\":{},\"points\":{},\"of\":{},\"parts\":[{}]}}\n",
-              json_string(lab), json_string(record), grade.points(), grade.most(), parts);
+              json_string(lab), json_string(record), grade.points(), grade.max_points(), parts);
 }
 
 // `file`: empty = the usual one
 int grade_one(const GradeOptions& options, const course::Lab& lab, const std::string& file) {
-  std::string told;
-  const auto record = file.empty() ? course::LabRecord::open_usual(lab.record_name(), told)
+  std::string warning;
+  const auto record = file.empty() ? course::LabRecord::open_default(lab.record_name(), warning)
                                    : course::record_of(lab, file);
-  if (!told.empty()) err(told);
+  if (!warning.empty()) err(warning);
   if (!record) return stopped(record.error());
   auto course = course::LabProgress::open(
       options.what, options.student.empty() ? record->worlds() : options.student);
@@ -91,9 +91,9 @@ int grade_one(const GradeOptions& options, const course::Lab& lab, const std::st
     out(json_of(*grade, lab.name, file));
   } else {
     out(text("{}{}\n", title, file.empty() ? "" : ", " + file));
-    out(course::fitted(words_of(*grade, lab.name, file), terminal_style()));
+    out(course::fitted(describe_grade(*grade, lab.name, file), terminal_style()));
   }
-  return grade->points() == grade->most() ? kHolds : kDoesNotHold;
+  return grade->points() == grade->max_points() ? kHolds : kDoesNotHold;
 }
 
 // Whether the path leads to a student's record in the class's directory, where reports may be kept too.

@@ -84,11 +84,11 @@ std::string report_of(const course::CohortRow& row) {
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
     const course::CohortPart& part = row.parts[i];
     out += text("{}: {} of {}\n", part.function.empty() ? text("Part {}", i + 1) : part.function,
-                part.points, part.most);
+                part.points, part.max_points);
     for (const std::string_view line : course::reasons_in(part.lost)) out += text("  - {}\n", line);
   }
-  const std::string total = text("{} of {} points", row.points(), row.most());
-  return text("{}{}{}\n", out, row.notes, row.trouble.empty() ? total : row.trouble);
+  const std::string total = text("{} of {} points", row.points(), row.max_points());
+  return text("{}{}{}\n", out, row.notes, row.error.empty() ? total : row.error);
 }
 
 }  // namespace
@@ -114,13 +114,13 @@ int grade_class(const GradeOptions& options, const course::Lab& lab) {
       {.title = course->title(),
        .csv = course::csv_of(rows),
        .more_html = course::class_report(rows) + course::html_of(alike, rows),
-       .summary = grader->total_in_words() + course::words_of(alike, rows)});
+       .summary = grader->total_text() + course::describe_similarities(alike, rows)});
 }
 
 int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) {
   const bool is_own = options.files.empty() && options.program.empty();
   const auto download = course::read_submission(
-      is_own ? std::vector{course::usual_record()} : options.files, expected_work(lab));
+      is_own ? std::vector{course::default_record_path()} : options.files, expected_work(lab));
   if (!download) return stopped(download.error());
   const auto course = course::LabProgress::open(options.what);
   if (!course) return stopped(course.error());
@@ -128,7 +128,7 @@ int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) 
   if (!grader) return stopped(grader.error());
   course::CohortRow row{
       .name = "submission",
-      .trouble =
+      .error =
           "The submission contains the lab records of several students. Submit only "
           "your own record."};
   if (download->students.size() == 1) row = grader->grade(download->students.front()).row;
@@ -137,7 +137,7 @@ int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) 
                        {options.junit, course::junit_report(course->title(), {row})}});
   if (!written) return stopped(written.error());
   out(without_controls(text("{}\n{}", course->title(), report_of(row))));
-  return row.trouble.empty() && row.points() == row.most() ? kHolds : kDoesNotHold;
+  return row.error.empty() && row.points() == row.max_points() ? kHolds : kDoesNotHold;
 }
 
 }  // namespace orrery::cli

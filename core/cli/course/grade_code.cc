@@ -39,9 +39,9 @@ class LostRuns {
  public:
   // `name` is the prefix of the file names.
   LostRuns(const GradeOptions& options, const course::Lab& lab, std::string_view name)
-      : name_(name), folder_(options.save), is_wanted_(!options.save.empty()) {
+      : name_(name), folder_(options.save), is_requested_(!options.save.empty()) {
     const std::string home = platform::data_home();
-    if (!is_wanted_ && !home.empty()) folder_ = text("{}/orrery/graded/{}", home, lab.name);
+    if (!is_requested_ && !home.empty()) folder_ = text("{}/orrery/graded/{}", home, lab.name);
   }
 
   // There is no default location without a home directory.
@@ -57,13 +57,13 @@ class LostRuns {
     for (std::size_t i = 0; saved && i < grade.lost.size(); ++i) {
       if (!grade.lost[i].run.empty()) saved = platform::write_file(file(i + 1), grade.lost[i].run);
     }
-    return is_wanted_ ? saved : Result<void>();
+    return is_requested_ ? saved : Result<void>();
   }
 
  private:
   std::string name_;
   std::string folder_;
-  bool is_wanted_;
+  bool is_requested_;
 };
 
 // `graded`: as the command line has it
@@ -75,7 +75,7 @@ int no_such_run(const GradeOptions& options, const std::string& graded) {
 
 // A program's command is stored with the console's quoting, which leaves a shell's special characters bare.
 std::string shell_command(const std::string& program) {
-  const auto words = script::all_words({.file = "program", .number = 1, .text = program});
+  const auto words = script::all_tokens({.file = "program", .number = 1, .text = program});
   if (!words) return program;
   std::vector<std::string> out;
   for (const script::Word& word : *words) out.push_back(shell_word(word.text));
@@ -102,9 +102,9 @@ std::string how_to_see(const GradeOptions& options, const LostRule& lost, std::s
 
 // Student output may contain anything, including terminal escape sequences.
 std::string harmless(std::string_view printed) {
-  constexpr std::size_t kMost = 2'000;
+  constexpr std::size_t kMaxLength = 2'000;
   std::string out;
-  for (const char one : printed.substr(0, kMost)) {
+  for (const char one : printed.substr(0, kMaxLength)) {
     const bool is_plain = one == '\n' || one == '\t' || (one >= ' ' && one != '\x7f');
     out += is_plain ? one : '?';
   }
@@ -118,19 +118,20 @@ std::string how_to_open(const LostRuns& runs, const LostRule& lost, std::size_t 
 }
 
 // A protocol error stands for all the rules that it kept from being checked.
-std::string words_of(const GradeOptions& options, const LostRuns& runs, const CodeGrade& grade) {
+std::string describe_grade(const GradeOptions& options, const LostRuns& runs,
+                           const CodeGrade& grade) {
   const auto is_blocked = [](const LostRule& one) {
     return one.why == course::raft_grader::kBlockedByProtocolError;
   };
   std::size_t blocked = 0;
   for (const LostRule& lost : grade.lost) blocked += is_blocked(lost) ? lost.points : 0;
-  std::string out = text("{} of {} points\n", grade.points, grade.most);
+  std::string out = text("{} of {} points\n", grade.points, grade.max_points);
   for (std::size_t i = 0; i < grade.lost.size() && !is_blocked(grade.lost[i]); ++i) {
     const LostRule& lost = grade.lost[i];
     std::string worth =
-        lost.name.empty() ? "" : text(" ({})", narration::count_words(lost.points, "point"));
+        lost.name.empty() ? "" : text(" ({})", narration::count_text(lost.points, "point"));
     if (lost.name == course::raft_grader::kProtocolError) {
-      worth = text(" ({} could not be checked)", narration::count_words(blocked, "point"));
+      worth = text(" ({} could not be checked)", narration::count_text(blocked, "point"));
     }
     out += text("{}. {}{}.\n   {}\n", i + 1, lost.title(), worth, lost.why);
     if (lost.run.empty()) continue;
@@ -144,7 +145,7 @@ std::string words_of(const GradeOptions& options, const LostRuns& runs, const Co
   return course::fitted(out, terminal_style());
 }
 
-void tell_origin(const course::CodeOrigin& origin) {
+void print_origin(const course::CodeOrigin& origin) {
   if (!origin.remark.empty()) err(text("orrery: {}\n", origin.remark));
 }
 
@@ -182,8 +183,8 @@ std::string json_of_function(const GradeOptions& options, const course::Lab& lab
                  json_string(has_run ? runs.file(i + 1) : ""), json_string(one.title()));
   }
   return text("{{\"lab\":{},\"file\":{},\"points\":{},\"of\":{},\"lost\":[{}],\"printed\":{}}}\n",
-              json_string(lab.name), json_string(options.files.front()), grade.points, grade.most,
-              lost, json_string(harmless(grade.printed)));
+              json_string(lab.name), json_string(options.files.front()), grade.points,
+              grade.max_points, lost, json_string(harmless(grade.printed)));
 }
 
 // Saves the WebAssembly module with which a browser replays the lost points.
@@ -216,7 +217,7 @@ std::string json_of_program(const GradeOptions& options, const course::Lab& lab,
   return text("{{\"lab\":{},\"program\":{},\"points\":{},\"of\":{},\"lost\":[{}]}}\n",
               json_string(lab.name),
               json_string(options.program.empty() ? options.files.front() : options.program),
-              grade.points, grade.most, lost);
+              grade.points, grade.max_points, lost);
 }
 
 // Opens the console after the deciding step, with the student's program as the members from there on.
@@ -271,8 +272,8 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
     return status ? *status : stopped(status.error());
   }
   const CodeGrade grade = program->grade();
-  tell_origin(course::origin_of_function(lab, (*task)->file(),
-                                         {file, platform::read_file(file).value_or("")}));
+  print_origin(course::origin_of_function(lab, (*task)->file(),
+                                          {file, platform::read_file(file).value_or("")}));
   if (const auto saved = runs.save(grade); !saved) return stopped(saved.error());
   const bool has_runs =
       std::ranges::any_of(grade.lost, [](const LostRule& one) { return !one.run.empty(); });
@@ -280,8 +281,9 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
     const auto made = save_page_core(options, **task, scratch.folder());
     if (!made) err(made.error().detail + "\n");
   }
-  out(options.json ? json_of_function(options, lab, runs, grade) : words_of(options, runs, grade));
-  return grade.points == grade.most ? kHolds : kDoesNotHold;
+  out(options.json ? json_of_function(options, lab, runs, grade)
+                   : describe_grade(options, runs, grade));
+  return grade.points == grade.max_points ? kHolds : kDoesNotHold;
 }
 
 int grade_program(const GradeOptions& options, const course::Lab& lab, const std::string& folder) {
@@ -301,10 +303,11 @@ int grade_program(const GradeOptions& options, const course::Lab& lab, const std
                          ? grade_hand_in(*stage, folder)
                          : course::raft_grader::grade_program(*stage, options.program);
   if (!grade) return stopped(grade.error());
-  if (options.program.empty()) tell_origin(course::origin_of_program({"start", folder}));
+  if (options.program.empty()) print_origin(course::origin_of_program({"start", folder}));
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
-  out(options.json ? json_of_program(options, lab, runs, *grade) : words_of(options, runs, *grade));
-  return grade->points == grade->most ? kHolds : kDoesNotHold;
+  out(options.json ? json_of_program(options, lab, runs, *grade)
+                   : describe_grade(options, runs, *grade));
+  return grade->points == grade->max_points ? kHolds : kDoesNotHold;
 }
 
 }  // namespace orrery::cli

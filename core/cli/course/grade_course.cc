@@ -62,7 +62,7 @@ class CourseGrader {
     if (!grader) return fail(grader.error());
     const auto graded =
         rows_apart(owners_of(begun), [&](std::size_t at) { return grader->grade(begun[at]).row; });
-    const course::CohortRow not_begun{.name = {}, .parts = {{.most = grader->most_points()}}};
+    const course::CohortRow not_begun{.name = {}, .parts = {{.max_points = grader->max_points()}}};
     for (std::size_t i = 0, next = 0; i < rows_.size(); ++i) {
       const bool has_begun = next < places.size() && places[next] == i;
       course::add_lab(lab, has_begun ? graded[next++] : not_begun, rows_[i]);
@@ -80,7 +80,7 @@ class CourseGrader {
               const std::vector<course::CohortRow>& graded) {
     const auto alike = similar_work(lab, graded);
     summary_ += text("{} ({} of {} students)\n{}", title, graded.size(), rows_.size(),
-                     course::words_of(alike, graded));
+                     course::describe_similarities(alike, graded));
     html_ += text("<h1>{}</h1>\n{}{}", script::html_text(title), course::class_report(graded),
                   course::html_of(alike, graded));
   }
@@ -117,7 +117,7 @@ Result<std::vector<course::Lab>> labs_named_by(std::string_view what) {
   const auto take = [&](const course::Lab& lab) {
     if (std::ranges::find(out, lab) == out.end()) out.push_back(lab);
   };
-  for (const std::string_view word : words_in(what, ",")) {
+  for (const std::string_view word : split_fields(what, ",")) {
     const auto lab = course::find_lab(word, all);
     const auto track = std::ranges::find(tracks, word, &course::Track::name);
     if (!lab && track == tracks.end()) return fail(lab.error());

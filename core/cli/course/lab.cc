@@ -38,7 +38,7 @@ class Lesson {
         conversation_(course.session(), terminal_style()),
         grade_(std::move(grade)) {
     course_.set_look_up(goes_on);
-    conversation_.set_guide([this](script::Guidance wish) { return guide(wish); },
+    conversation_.set_guide([this](script::Guidance guidance) { return guide(guidance); },
                             [this](const script::Command& command) { follow(command); });
     conversation_.set_gate([this](const script::Command& command) { return admit(command); });
   }
@@ -57,11 +57,11 @@ class Lesson {
     const std::string& name = course_.parts()[part].name;
     out(text("{}\nPart {} of {}{}\n", course_.title(), part + 1, course_.parts().size(),
              name.empty() ? "" : ": " + name));
-    say(course_.parts()[part].told);
+    say(course_.parts()[part].paragraphs);
     keep();
     record_.begin(part, course_.worlds(), course_.edition());
     earlier_ = record_.of_edition(course_.edition()).part(part);
-    asked_.clear();
+    questions_.clear();
     hints_shown_ = 0;
     open_question_.reset();
     skipped_ = 0;
@@ -76,7 +76,7 @@ class Lesson {
     course_.set_look_up(goes_on);
     is_done_ = course_.is_reached();
     checklist_ = course_.checklist();
-    if (course_.has_hints()) tell_checklist();
+    if (course_.has_hints()) print_checklist();
     if (!course_.parts()[part].reading.empty()) say({"Read: " + course_.parts()[part].reading});
     if (!course_.parts()[part].hints.empty()) {
       out("\nYour turn: `hint` gives a hint, `task` repeats the goal, `again` restarts this part,\n"
@@ -102,24 +102,24 @@ class Lesson {
           "  Type `answer` followed by your prediction when you are ready.\n");
       return;
     }
-    const TerminalAnswer heard = show_scene(scene, terminal_style(), &conversation_.reader());
-    if (heard.quits) conversation_.leave();
-    if (question == nullptr || heard.quits) return;
+    const TerminalAnswer input = show_scene(scene, terminal_style(), &conversation_.reader());
+    if (input.quits) conversation_.leave();
+    if (question == nullptr || input.quits) return;
     // A skipped question shows its answer, so it must be on record if only the first answer counts.
-    if (!heard.answer && course_.keeps_first_answers())
+    if (!input.answer && course_.keeps_first_answers())
       return keep_line(text("answer {}", course::kNoAnswer));
-    if (!heard.answer) ++skipped_;
-    if (!heard.answer) return;
-    keep_line(course::answer_line(*question, *heard.answer));
+    if (!input.answer) ++skipped_;
+    if (!input.answer) return;
+    keep_line(course::answer_line(*question, *input.answer));
     keep_typed();
-    course_.answer(*heard.answer);
+    course_.answer(*input.answer);
   }
 
   // Returns true if an earlier attempt has answered the question for good.
   bool repeat_answer(const script::Ask& question) {
-    asked_.push_back(question);
+    questions_.push_back(question);
     const auto first =
-        course_.keeps_first_answers() ? course::first_answer(asked_, earlier_) : std::nullopt;
+        course_.keeps_first_answers() ? course::first_answer(questions_, earlier_) : std::nullopt;
     if (!first) return false;
     const bool is_skipped = *first == course::kNoAnswer;
     out(course::question_text(question, terminal_style()));
@@ -137,13 +137,13 @@ class Lesson {
     return course::check_answer_form(*open_question_, answer->text("TEXT"));
   }
 
-  void tell_checklist() const {
+  void print_checklist() const {
     for (const course::GoalCondition& one : checklist_)
       out(text("  [{}] {}\n", one.holds ? 'x' : ' ', one.name));
   }
 
   // Shows the conditions when they change, and what `task` and `hint` ask for.
-  void tell_progress(const script::Command& command) {
+  void print_progress(const script::Command& command) {
     if (course::is_command(command.body, {"hint"})) {
       const std::vector<std::string> hints = course_.hints();
       if (hints.empty()) {
@@ -156,10 +156,10 @@ class Lesson {
     if (!course_.has_hints()) return;
     const std::vector<course::GoalCondition> before =
         std::exchange(checklist_, course_.checklist());
-    if (before != checklist_ || course::is_command(command.body, {"task"})) tell_checklist();
+    if (before != checklist_ || course::is_command(command.body, {"task"})) print_checklist();
   }
 
-  void tell_faulty_line() const {
+  void print_faulty_line() const {
     const std::string& written = course_.parts()[course_.part()].faulty_line;
     if (written.empty()) return;
     if (const auto line = course::find_faulty_line(written))
@@ -180,10 +180,10 @@ class Lesson {
   }
 
   // The simulation may already have revealed the answer.
-  void tell_answer() {
-    const auto& asked = course_.session().interpreter().asked();
-    if (!open_question_ || !asked || asked->ask.is_revealed()) return;
-    out("\n" + course::answer_text(*open_question_, asked->answer, terminal_style()));
+  void print_answer() {
+    const auto& posed = course_.session().interpreter().last_question();
+    if (!open_question_ || !posed || posed->ask.is_revealed()) return;
+    out("\n" + course::answer_text(*open_question_, posed->answer, terminal_style()));
     open_question_.reset();
   }
 
@@ -202,32 +202,32 @@ class Lesson {
     return conversation_.take(text("jump {}", step)) ? kHolds : conversation_.status();
   }
 
-  int guide(script::Guidance wish) {
-    if (wish == script::Guidance::Again) {
+  int guide(script::Guidance guidance) {
+    if (guidance == script::Guidance::Again) {
       out(course::narrate(course_.again(), terminal_style()));
       is_done_ = course_.is_reached();
       return kHolds;
     }
-    if (wish == script::Guidance::ShowMe && !course_.parts()[course_.part()].has_way) {
+    if (guidance == script::Guidance::ShowMe && !course_.parts()[course_.part()].has_way) {
       out("This student copy of the lab contains no solution.\n");
       return kHolds;
     }
-    if (wish == script::Guidance::ShowMe) {
+    if (guidance == script::Guidance::ShowMe) {
       const auto done = course_.show_way([this](const course::LabScene& scene) {
         if (conversation_.is_left()) return;
-        const TerminalAnswer heard = show_scene(scene, terminal_style(), &conversation_.reader());
-        if (heard.quits) conversation_.leave();
+        const TerminalAnswer input = show_scene(scene, terminal_style(), &conversation_.reader());
+        if (input.quits) conversation_.leave();
       });
       if (!done) return stopped(done.error());
       if (conversation_.is_left()) return kHolds;
-      say(course_.closing_words());
+      say(course_.closing_text());
       out("\nThat was one solution. `again` lets you try it yourself, `continue` goes to the next "
           "part.\n");
       is_done_ = true;
       was_done_ = true;
       return kHolds;
     }
-    if (!looks_back_) tell_undone();
+    if (!looks_back_) print_unmet_goals();
     looks_back_ = false;
     if (!course_.is_last()) return begin(course_.part() + 1);
     out("This was the last part. Type `again` to restart it, or `quit` to exit.\n");
@@ -245,21 +245,21 @@ class Lesson {
     if (!moves_on && body) keep_line(line_of(*body));
     if (!moves_on) note_end(command.body, body ? script::to_text(*body) : "");
     keep_typed();
-    if (!moves_on) tell_progress(command);
+    if (!moves_on) print_progress(command);
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
       out(over[i] + " `again` restarts this part, `back` undoes a step.\n");
     }
     over_ = over.size();
     if (is_done_) return;
-    if (!course_.is_reached()) return tell_score(command);
+    if (!course_.is_reached()) return print_score(command);
     is_done_ = true;
     was_done_ = true;
     if (!looks_back_) record_.reach();
     keep();
-    tell_answer();
-    say(course_.closing_words());
-    tell_faulty_line();
+    print_answer();
+    say(course_.closing_text());
+    print_faulty_line();
     out("Done: this is what the task asks for");
     if (!course_.is_last()) return out(". `continue` goes to the next part.\n");
     out(". This was the last part.\n");
@@ -283,25 +283,26 @@ class Lesson {
   // Answers are recorded as text, not as numbers.
   std::string line_of(const script::CommandBody& body) const {
     const script::Arguments* answer = script::arguments_of(body, "answer");
-    const auto& asked = course_.session().interpreter().asked();
-    if (answer == nullptr || !asked) return script::to_text(body);
-    return course::answer_line(asked->ask, answer->text("TEXT"));
+    const auto& posed = course_.session().interpreter().last_question();
+    if (answer == nullptr || !posed) return script::to_text(body);
+    return course::answer_line(posed->ask, answer->text("TEXT"));
   }
 
-  void tell_undone() {
+  void print_unmet_goals() {
     const std::string undone = was_done_ ? "" : course_.left_undone();
     if (!undone.empty()) out(course::fitted(undone + "\n", terminal_style()));
-    tell_answer();
+    print_answer();
   }
 
   static void say(const std::vector<std::string>& paragraphs) {
-    script::Outcome told;
-    for (const std::string& words : paragraphs) told.add(script::Piece::Kind::Say, words + "\n");
-    out(course::narrate(told, terminal_style()));
+    script::Outcome outcome;
+    for (const std::string& paragraph : paragraphs)
+      outcome.add(script::Piece::Kind::Say, paragraph + "\n");
+    out(course::narrate(outcome, terminal_style()));
   }
 
   // If the task asks for invariants, prints the score after each new one.
-  void tell_score(const script::Command& command) {
+  void print_score(const script::Command& command) {
     const bool is_invariant = script::arguments_of(command.body, "always") != nullptr;
     if (!is_invariant || course_.has_hints() || course_.parts()[course_.part()].trials.empty())
       return;
@@ -316,7 +317,7 @@ class Lesson {
   std::optional<script::Ask> open_question_;  // its answer has not been revealed yet
   std::size_t skipped_ = 0;                   // skipped questions that are not recorded yet
   course::PartRecord earlier_;                // the attempts at this part before the current one
-  std::vector<script::Ask> asked_;            // the part's questions so far
+  std::vector<script::Ask> questions_;        // the part's questions so far
   std::vector<course::GoalCondition> checklist_;  // as it was last shown
   std::size_t hints_shown_ = 0;
   bool looks_back_ = false;
@@ -333,13 +334,13 @@ class Lesson {
 Result<course::LabRecord> record_of(const LabOptions& options) {
   const auto lab = course::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";
-  std::string told;
+  std::string warning;
   const bool is_typed = platform::is_terminal(platform::StandardStream::In) || options.step > 0;
-  const bool is_usual =
-      options.record.empty() && lab && is_typed && !course::usual_record().empty();
-  auto record = is_usual ? course::LabRecord::open_usual(name, told)
-                         : course::LabRecord::open_own(options.record, name, told);
-  if (!told.empty()) err(told);
+  const bool is_default =
+      options.record.empty() && lab && is_typed && !course::default_record_path().empty();
+  auto record = is_default ? course::LabRecord::open_default(name, warning)
+                           : course::LabRecord::open_own(options.record, name, warning);
+  if (!warning.empty()) err(warning);
   const auto handed_to = lab ? course::student_in(lab->scenario()) : std::nullopt;
   const std::string student = options.student.empty() ? handed_to.value_or("") : options.student;
   if (record && !student.empty()) record->set_student(student);

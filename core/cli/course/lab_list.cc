@@ -18,7 +18,7 @@ namespace {
 
 // A listing must not touch the record, so a damaged one only shows no progress.
 std::size_t parts_done_in(const course::Lab& lab, const course::LabProgress& progress) {
-  const auto record = course::LabRecord::open(course::usual_record(), lab.record_name());
+  const auto record = course::LabRecord::open(course::default_record_path(), lab.record_name());
   if (!record) return 0;
   return static_cast<std::size_t>(
       std::ranges::count(course::parts_done_on_map(progress, *record), true));
@@ -29,7 +29,7 @@ Result<std::string> listed_lab(const course::TrackLab& one) {
   if (!course) return fail(course.error());
   const std::size_t parts = course->parts().size();
   const std::size_t done = parts_done_in(one.lab, *course);
-  const std::string all = narration::count_words(parts, "part");
+  const std::string all = narration::count_text(parts, "part");
   std::vector<std::string> needs;
   needs.reserve(one.needs.size());
   for (const int number : one.needs) needs.push_back(std::to_string(number));

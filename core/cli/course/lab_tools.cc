@@ -66,13 +66,14 @@ int check_labs(const CheckLabOptions& options) {
     const auto start = std::chrono::steady_clock::now();
     const course::LabReport report = course::check_lab(one, options.variants);
     out(text("{:>3}  {:<18} {} parts, {} points, {} wrong answers tried, {}\n", one.number,
-             one.name, report.parts, report.points, report.wrong, seconds_since(start)));
+             one.name, report.parts, report.points, report.incorrect_answers,
+             seconds_since(start)));
     for (const std::string& mistake : report.mistakes) out("     " + mistake + "\n");
     for (const std::string& note : report.notes) out("     note: " + note + "\n");
     points += report.points;
     bad += report.mistakes.empty() ? 0U : 1U;
   }
-  out(text("{}, {} points, {}: {}\n", narration::count_words(labs.size(), "lab"), points,
+  out(text("{}, {} points, {}: {}\n", narration::count_text(labs.size(), "lab"), points,
            seconds_since(begin), bad == 0 ? "all passed" : text("{} to fix", bad)));
   return bad == 0 ? kHolds : kDoesNotHold;
 }

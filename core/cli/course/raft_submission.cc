@@ -45,10 +45,10 @@ std::string home_of(const std::string& language) {
 class Languages {
  public:
   void need(const std::string& line) {
-    const std::vector<std::string> words = node_runner::words_of(line);
+    const std::vector<std::string> argv = node_runner::split_command(line);
     // A program given with a path is the student's own, or is outside the student's control.
-    if (words.empty() || words.front().find('/') != std::string::npos) return;
-    const std::string found = platform::behind_shim(words.front(), "/");
+    if (argv.empty() || argv.front().find('/') != std::string::npos) return;
+    const std::string found = platform::behind_shim(argv.front(), "/");
     if (!found.starts_with('/')) return;
     runnable_.push_back(home_of(found));
     const std::string first = fs::path(found).parent_path();
@@ -80,7 +80,7 @@ std::string make_program(const std::string& line, const std::string& folder,
       .cpu_ms = 60'000, .idle_ms = 30'000, .memory = std::uint64_t{8} << 30U};
   const platform::SandboxPaths rooms{
       .own = folder, .readable = system_files(), .runnable = languages.runnable()};
-  const auto ended = platform::run_limited(node_runner::words_of(line), kLimits, rooms);
+  const auto ended = platform::run_limited(node_runner::split_command(line), kLimits, rooms);
   if (!ended) return text("{}: {}\n", line, ended.error().detail);
   if (ended->how == platform::ProcessEnd::Exited && ended->status == 0) return "";
   if (ended->how == platform::ProcessEnd::OutOfTime) {
@@ -116,8 +116,8 @@ Result<course::function_grader::CodeGrade> grade_here(const course::raft_grader:
   const std::string program = lines.back();
   lines.pop_back();
   for (const std::string& line : lines) {
-    const std::string trouble = make_program(line, folder, languages);
-    if (!trouble.empty()) return fail(Errc::InvalidArgument, trouble);
+    const std::string error = make_program(line, folder, languages);
+    if (!error.empty()) return fail(Errc::InvalidArgument, error);
   }
   // These are lifetime limits of every process started from here on.
   platform::set_limit(RLIMIT_CPU, 120);

@@ -25,7 +25,7 @@ const course::function_grader::Task* function_of(const course::Lab& lab) {
 // All of one student's submitted records, merged.
 struct Recorded {
   course::LabRecord record = {};
-  std::string trouble = {};  // empty = at least one was readable
+  std::string error = {};  // empty = at least one was readable
   std::string notes = {};
 };
 
@@ -39,8 +39,8 @@ Recorded recorded_in(const course::StudentSubmission& one, const course::Lab& la
       out.notes += record.error().detail + "\n";
       continue;
     }
-    if (const std::string words = record->what_instead(); !words.empty()) {
-      instead += text("{}: {}\n", file.path, words);
+    if (const std::string description = record->what_instead(); !description.empty()) {
+      instead += text("{}: {}\n", file.path, description);
     }
     if (is_read) {
       out.record.join(*record);
@@ -49,9 +49,9 @@ Recorded recorded_in(const course::StudentSubmission& one, const course::Lab& la
     }
     is_read = true;
   }
-  if (!is_read) out.trouble = std::exchange(out.notes, {});
-  if (is_read && out.record.is_empty()) out.trouble = instead;
-  if (out.trouble.ends_with('\n')) out.trouble.pop_back();
+  if (!is_read) out.error = std::exchange(out.notes, {});
+  if (is_read && out.record.is_empty()) out.error = instead;
+  if (out.error.ends_with('\n')) out.error.pop_back();
   return out;
 }
 
@@ -60,7 +60,7 @@ template <class Key>
 void take_code_grade(const course::function_grader::CodeGrade& grade,
                      std::vector<course::CohortCheck> rules, Key key, course::CohortPart& out) {
   out.points = grade.points;
-  std::size_t kept = out.most;
+  std::size_t kept = out.max_points;
   for (const course::function_grader::LostRule& lost : grade.lost) {
     const std::string worth = lost.name.empty() ? "" : text(" ({})", lost.points);
     out.lost += course::as_reason(text("{}{}. {}", lost.title(), worth, lost.why));
@@ -77,7 +77,7 @@ void take_code_grade(const course::function_grader::CodeGrade& grade,
 Result<course::CohortPart> graded_version(const course::Lab& lab,
                                           const course::function_grader::Task& task,
                                           const course::SubmittedFile& version) {
-  course::CohortPart out{.function = task.file(), .most = task.points.size()};
+  course::CohortPart out{.function = task.file(), .max_points = task.points.size()};
   const platform::TempDirectory scratch;
   const std::string file = text("{}/{}", scratch.folder(), task.file());
   const auto kept = platform::write_file(file, version.bytes);
@@ -180,13 +180,13 @@ Result<void> SubmissionGrader::read_code_scores() {
   for (const auto& [name, score] : scores.items()) {
     code_scores_[name] = {.function = code_name(),
                           .points = static_cast<std::uint32_t>(json_count(score, "points")),
-                          .most = static_cast<std::uint32_t>(json_count(score, "of")),
-                          .lost = json_words(score, "lost")};
+                          .max_points = static_cast<std::uint32_t>(json_count(score, "of")),
+                          .lost = json_string_field(score, "lost")};
   }
   return {};
 }
 
-std::string SubmissionGrader::total_in_words() const {
+std::string SubmissionGrader::total_text() const {
   if (code_name().empty()) return {};
   const std::string code = stage_ == nullptr ? code_name() : "the program";
   if (counts_record_ && counts_code_)
@@ -201,11 +201,11 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
                        .record = std::move(done.record)};
   if (!counts_record_) return out;
   // A record that cannot be graded does not cost the points for the code.
-  if (!done.trouble.empty() && counts_code_ && one.has_code()) {
-    done.notes += std::exchange(done.trouble, {}) + "\n";
+  if (!done.error.empty() && counts_code_ && one.has_code()) {
+    done.notes += std::exchange(done.error, {}) + "\n";
   }
   // A student whose record is unreadable has no parts to show.
-  if (done.trouble.empty() || !out.record.file().empty()) {
+  if (done.error.empty() || !out.record.file().empty()) {
     const std::string worlds = options_->student.empty() ? out.record.worlds() : options_->student;
     const auto course = course::LabProgress::open(options_->what, worlds);
     auto graded = course ? course::grade(*course, out.record) : fail(course.error());
@@ -214,10 +214,10 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
       out.record = out.record.of_edition(out.grade.edition);
       out.row = course::row_of(one.owner.name, out.grade, out.record);
     } else {
-      done.trouble = graded.error().detail;
+      done.error = graded.error().detail;
     }
   }
-  out.row.trouble = done.trouble;
+  out.row.error = done.error;
   out.row.notes += done.notes;
   return out;
 }
@@ -226,7 +226,7 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
 Result<course::CohortPart> SubmissionGrader::grade_function(
     const course::StudentSubmission& one) const {
   course::CohortPart best{.function = code_name(),
-                          .most = task_->points.size(),
+                          .max_points = task_->points.size(),
                           .lost = "No submission was received.\n"};
   for (const course::SubmittedFile& version : one.functions) {
     auto next = graded_version(*lab_, *task_, version);
@@ -240,7 +240,7 @@ course::CohortPart SubmissionGrader::grade_program(const course::StudentSubmissi
   course::CohortPart out{.function = code_name()};
   std::vector<course::CohortCheck> rules;
   for (const course::raft_grader::StageRule& rule : stage_->rules) {
-    out.most += rule.points;
+    out.max_points += rule.points;
     rules.push_back({std::string(rule.says), rule.points, rule.points});
   }
   if (one.programs.empty() && options_->program.empty()) {
@@ -283,21 +283,21 @@ void SubmissionGrader::add_code(const course::StudentSubmission& one,
   } else if (auto part = grade_function(one)) {
     row.parts.push_back(std::move(*part));
   } else {
-    row.trouble = text("{} was not graded: {}", code_name(), part.error().detail);
+    row.error = text("{} was not graded: {}", code_name(), part.error().detail);
   }
 }
 
-std::size_t SubmissionGrader::most_points() const {
+std::size_t SubmissionGrader::max_points() const {
   const course::StudentSubmission nobody{.owner = {}};
   course::CohortRow row = grade_record(nobody).row;
   if (counts_code_) add_code(nobody, row);
-  return row.most();
+  return row.max_points();
 }
 
 GradedSubmission SubmissionGrader::grade(const course::StudentSubmission& one) const {
   GradedSubmission out{.row = {.name = one.owner.name}};
   if (one.is_empty() && options_->program.empty()) {
-    out.row.trouble = "the submission contains nothing that can be graded";
+    out.row.error = "the submission contains nothing that can be graded";
     if (stage_ != nullptr) {
       out.row.notes =
           "A submitted program needs a file named `start` with the command that starts a member.\n";

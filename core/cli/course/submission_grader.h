@@ -32,10 +32,10 @@ class SubmissionGrader {
 
   GradedSubmission grade(const course::StudentSubmission& one) const;
   // The points available to a student who has submitted nothing.
-  std::size_t most_points() const;
+  std::size_t max_points() const;
 
   // A line that says what the total includes. Empty for a lab without code.
-  std::string total_in_words() const;
+  std::string total_text() const;
 
  private:
   SubmissionGrader(const GradeOptions& options, const course::Lab& lab);

@@ -30,7 +30,7 @@ bool is_before(void* deadline) {
   return Clock::now() < *static_cast<const Clock::time_point*>(deadline);
 }
 
-std::string key_words(const KeyVerdict& one) {
+std::string describe_key_verdict(const KeyVerdict& one) {
   return one.key.empty() ? std::string() : text("key {}: ", quoted(one.key));
 }
 
@@ -45,7 +45,7 @@ std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
 }
 
 // Summarizes the verdict in one sentence, followed by a line for each response that is not linearizable.
-std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
+std::string describe_verdict(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
   std::string out = linearizability::to_text(verdict);
   if (verdict.order == Order::NotKnown && verdict.doubt.empty()) {
     out += text("; it could not be checked within {}", limit_of(verdict, options));
@@ -57,8 +57,8 @@ std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
       out += "  " + linearizability::to_text(order_violation) + "\n";
     }
     if (one.order != Order::NotKnown) continue;
-    out += text("  {}{} of {} were linearized\n", key_words(one), one.ordered,
-                narration::count_words(one.operations, "operation"));
+    out += text("  {}{} of {} were linearized\n", describe_key_verdict(one), one.ordered,
+                narration::count_text(one.operations, "operation"));
   }
   return out;
 }
@@ -114,7 +114,7 @@ std::uint64_t memory_of(const CheckHistoryOptions& options) {
   return std::min<std::uint64_t>(options.megabytes, 1'000'000) * 1'000'000;
 }
 
-Order judge_and_print(const std::string& file, const linearizability::History& history,
+Order check_and_print(const std::string& file, const linearizability::History& history,
                       const CheckHistoryOptions& options) {
   if (!linearizability::has_response(history)) {
     out(options.json ? json_of(file, {.order = Order::NotKnown})
@@ -122,10 +122,11 @@ Order judge_and_print(const std::string& file, const linearizability::History& h
     return Order::NotKnown;
   }
   Clock::time_point deadline = deadline_of(options);
-  const HistoryVerdict verdict = linearizability::judge(
+  const HistoryVerdict verdict = linearizability::check_history(
       history, {.bytes = memory_of(options), .go_on = is_before, .whose = &deadline});
   if (!history.doubt.empty() && verdict.doubt.empty()) err(text("{}: {}\n", file, history.doubt));
-  out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
+  out(options.json ? json_of(file, verdict)
+                   : text("{}: {}", file, describe_verdict(verdict, options)));
   return verdict.order;
 }
 
@@ -160,9 +161,9 @@ Order print_report(const robustness::CheckedReport& report, const CheckHistoryOp
   Order order = Order::NotKnown;
   if (check.outcome == robustness::CheckOutcome::Passed) order = Order::Exists;
   if (check.outcome == robustness::CheckOutcome::Violated) order = Order::None;
-  std::string words = text("{}: {}: {}\n", report.name, order_text(order), check.detail);
-  for (const auto& one : check.violations) words += text("  {}: {}\n", one.subject, one.reason);
-  out(options.json ? report_json(report, order) : words);
+  std::string output = text("{}: {}: {}\n", report.name, order_text(order), check.detail);
+  for (const auto& one : check.violations) output += text("  {}: {}\n", one.subject, one.reason);
+  out(options.json ? report_json(report, order) : output);
   for (const std::string& problem : report.history.unread_operations) {
     err(text("{}: could not read {}\n", report.name, problem));
   }
@@ -200,7 +201,7 @@ Order check_operations(const std::string& file, std::string_view utf8,
 
 // Returns one verdict for each history, because a folder or an archive can hold several reports.
 Result<std::vector<Order>> check_path(const std::string& file, const CheckHistoryOptions& options) {
-  const auto bytes = platform::read_unpacked(file, platform::kMostRead);
+  const auto bytes = platform::read_unpacked(file, platform::kMaxReadBytes);
   if (!bytes) {
     const auto places = importer::places_of({file}, {});
     if (!places || places->reports.empty()) return fail(bytes.error());
@@ -216,7 +217,7 @@ Result<std::vector<Order>> check_path(const std::string& file, const CheckHistor
              quoted(joined(history->ignored_fields, ", "))));
   }
   for (const std::string& note : history->notes) err(text("{}: {}\n", file, note));
-  return std::vector{judge_and_print(file, *history, options)};
+  return std::vector{check_and_print(file, *history, options)};
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
 std::string format_list() {
   std::string out;
   for (const exporter::Format& one : exporter::formats()) {
-    out += text("{}{}: {}", out.empty() ? "" : "\n", one.name, one.words);
+    out += text("{}{}: {}", out.empty() ? "" : "\n", one.name, one.description);
   }
   return out;
 }

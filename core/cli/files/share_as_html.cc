@@ -57,20 +57,21 @@ int share(const ShareOptions& options) {
                     text("--at {}: the run has only {} steps", *options.at, timeline->position())});
   }
   const std::string data = course::data_within(*timeline);
-  anonymize::Pseudonyms words;
+  anonymize::Pseudonyms pseudonyms;
   if (options.without_values) {
-    timeline = anonymize::anonymized(*timeline, &words);
+    timeline = anonymize::anonymized(*timeline, &pseudonyms);
     if (!timeline) return stopped(not_without_values(timeline.error()));
   } else if (!data.empty()) {
     err(data + " --anonymize replaces them with pseudonyms.\n");
   }
-  const std::string title = options.title.empty() ? words.in_words(name) : options.title;
+  const std::string title =
+      options.title.empty() ? pseudonyms.replace_in_text(name) : options.title;
   const std::string shell = options.text ? "" : empty_page();
   const auto page = page_of(title, shell, *timeline, options);
   if (!page) return stopped(page.error());
   if (options.without_values) {
     const auto clean =
-        anonymize::check_no_leak({.html = *page, .title = title, .web_app = shell}, words);
+        anonymize::check_no_leak({.html = *page, .title = title, .web_app = shell}, pseudonyms);
     if (!clean) return stopped(not_without_values(clean.error()));
   }
   const bool is_private = !options.without_values && course::holds_disks(*timeline);

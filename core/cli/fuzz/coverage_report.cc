@@ -25,7 +25,7 @@ std::vector<std::string> missing_outcomes(const ConditionCoverage& one) {
 }
 
 struct CoverageTotals {
-  std::size_t never_ran = 0;  // conditions
+  std::size_t never_executed = 0;  // conditions
   std::size_t outcomes = 0;
   std::size_t reached = 0;  // outcomes
 };
@@ -33,7 +33,7 @@ struct CoverageTotals {
 CoverageTotals coverage_totals(const CoverageReport& report) {
   CoverageTotals totals;
   for (const ConditionCoverage& one : report) {
-    if (has_never_run(one)) ++totals.never_ran;
+    if (has_never_run(one)) ++totals.never_executed;
     for (const OutcomeCount& times : {one.times_true, one.times_false}) {
       if (times) ++totals.outcomes;
       if (times > 0U) ++totals.reached;
@@ -61,11 +61,11 @@ CoverageReport coverage_of(const script::LineCounts& counts) {
     const script::SourceFile& file = *script::source_file(source.path);
     for (const script::SourceSite& site : file.sites()) {
       if (!site.is_condition) continue;
-      const script::Executions ran = counts.of(site);
+      const script::Executions executions = counts.of(site);
       script::SourceCondition condition = file.condition_at(site);
       ConditionCoverage one{site.file, site.first_line, std::move(condition.sentence)};
-      if (condition.code != "false") one.times_true = ran.count - ran.false_count;
-      if (condition.code != "true") one.times_false = ran.false_count;
+      if (condition.code != "false") one.times_true = executions.count - executions.false_count;
+      if (condition.code != "true") one.times_false = executions.false_count;
       report.push_back(std::move(one));
     }
   }
@@ -94,7 +94,7 @@ std::string coverage_text(const CoverageReport& report) {
   }
   const CoverageTotals totals = coverage_totals(report);
   return lines + text("coverage: {} of {} branch outcomes reached; {} of {} conditions never ran\n",
-                      totals.reached, totals.outcomes, totals.never_ran, report.size());
+                      totals.reached, totals.outcomes, totals.never_executed, report.size());
 }
 
 std::string coverage_json(const CoverageReport& report) {
@@ -111,7 +111,7 @@ std::string coverage_json(const CoverageReport& report) {
   }
   const CoverageTotals totals = coverage_totals(report);
   return text(R"({{"outcomes":{},"reached":{},"never_ran":{},"conditions":[{}]}})", totals.outcomes,
-              totals.reached, totals.never_ran, joined(sites, ","));
+              totals.reached, totals.never_executed, joined(sites, ","));
 }
 
 std::optional<CoverageReport> coverage_from(const Json& object) {
@@ -119,8 +119,8 @@ std::optional<CoverageReport> coverage_from(const Json& object) {
   if (sites == nullptr || !sites->is_array()) return std::nullopt;
   CoverageReport report;
   for (const Json& site : *sites) {
-    ConditionCoverage one{json_words(site, "file"), json_count(site, "line"),
-                          json_words(site, "sentence")};
+    ConditionCoverage one{json_string_field(site, "file"), json_count(site, "line"),
+                          json_string_field(site, "sentence")};
     if (!read_outcome_count(site, "true", one.times_true) ||
         !read_outcome_count(site, "false", one.times_false)) {
       return std::nullopt;

@@ -32,7 +32,7 @@ using Clock = std::chrono::steady_clock;
 
 // Returns false on timeout or Ctrl+C.
 bool read_to_end(const platform::Descriptor& from, std::string& out) {
-  const auto until = Clock::now() + std::chrono::seconds(kMostSeconds);
+  const auto until = Clock::now() + std::chrono::seconds(kMaxSeconds);
   constexpr int kBetweenLooks = 200;
   while (Clock::now() < until && !platform::Interrupt::came()) {
     pollfd input{.fd = from.number(), .events = POLLIN, .revents = 0};
@@ -55,9 +55,9 @@ Result<void> run_shell(const std::string& command, const std::string& endpoints,
   std::string shell = "sh";
   std::string flag = "-c";
   std::string line = text("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS={}; {}", endpoints, command);
-  std::array<char*, 4> words{shell.data(), flag.data(), line.data(), nullptr};
+  std::array<char*, 4> argv{shell.data(), flag.data(), line.data(), nullptr};
   pid_t process = 0;
-  const int failed = ::posix_spawn(&process, "/bin/sh", &files, &how, words.data(), environ);
+  const int failed = ::posix_spawn(&process, "/bin/sh", &files, &how, argv.data(), environ);
   ::posix_spawn_file_actions_destroy(&files);
   ::posix_spawnattr_destroy(&how);
   output.to.close();
@@ -84,15 +84,15 @@ Result<script::Condition> condition_in(const std::string& line) {
 
 std::vector<std::pair<std::string, std::string>> puts_in(const sim::World& world) {
   std::vector<std::pair<std::string, std::string>> out;
-  const server::VolatileState* const run = sim::find_furthest(world);
-  if (run == nullptr) return out;
-  run->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,
-                     [&](BytesView key, BytesView value) {
-                       const auto row = mvcc::decode_bucket_key(key);
-                       const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
-                       if (!row || !pair || row->tombstone) return;
-                       out.emplace_back(pair->key.view(), pair->value.view());
-                     });
+  const server::VolatileState* const memory = sim::find_furthest(world);
+  if (memory == nullptr) return out;
+  memory->backend.range(backend::View::Batch, backend::Bucket::Key, "", "", 0,
+                        [&](BytesView key, BytesView value) {
+                          const auto row = mvcc::decode_bucket_key(key);
+                          const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
+                          if (!row || !pair || row->tombstone) return;
+                          out.emplace_back(pair->key.view(), pair->value.view());
+                        });
   return out;
 }
 
@@ -123,7 +123,8 @@ Result<TriedClient> try_client(const std::string& program, const sim::WorldConfi
   if (!api_server) return fail(api_server.error());
   TriedClient out;
   (*api_server)->post([&](net::LiveWorld& live) {
-    live.tell_faults([&](const std::string& said) { out.faults.push_back(said); });
+    live.set_fault_callback(
+        [&](const std::string& description) { out.faults.push_back(description); });
     for (script::Condition& one : conditions) live.await(std::move(one));
   });
   Result<void> served;

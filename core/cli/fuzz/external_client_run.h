@@ -19,11 +19,11 @@ struct TriedClient {
   std::vector<std::pair<std::string, std::string>> puts =
       {};                     // keys and values, in the store's order
   script::SavedRun run = {};  // the cluster's run
-  bool has_ended = true;      // false = killed after kMostSeconds
+  bool has_ended = true;      // false = killed after kMaxSeconds
   int exit_status = 0;        // as a shell reports it: 128 + N for signal N
 };
 
-inline constexpr int kMostSeconds = 60;  // for one run of the program
+inline constexpr int kMaxSeconds = 60;  // for one run of the program
 
 // `lines` are `when` commands. Errors: an invalid line, an unusable address, or a program that fails to start.
 Result<TriedClient> try_client(const std::string& program, const sim::WorldConfig& config,

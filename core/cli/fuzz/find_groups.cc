@@ -19,7 +19,7 @@ std::vector<std::string> operations_and_faults_in(std::string_view script) {
                                                      "until",   "settle", "show"};
   std::set<std::string> names;
   for (const std::string_view line : lines_in(script)) {
-    const std::vector<std::string_view> words = words_in(line);
+    const std::vector<std::string_view> words = split_fields(line);
     if (words.empty() || words[0].starts_with('#')) continue;
     if (words[0] == "expect") break;  // what follows only shows the harm
     const std::string_view name = words[0] == "repeat" && words.size() > 2 ? words[2] : words[0];
@@ -28,10 +28,10 @@ std::vector<std::string> operations_and_faults_in(std::string_view script) {
   return {names.begin(), names.end()};
 }
 
-std::vector<std::string> first_seeds_of(const FindGroup& group, std::size_t most) {
+std::vector<std::string> first_seeds_of(const FindGroup& group, std::size_t max_seeds) {
   std::vector<std::string> seeds;
   for (const std::uint64_t seed : group.seeds) {
-    if (seeds.size() < most) seeds.push_back(std::to_string(seed));
+    if (seeds.size() < max_seeds) seeds.push_back(std::to_string(seed));
   }
   return seeds;
 }
@@ -63,7 +63,7 @@ std::string groups_text(const std::vector<FindGroup>& groups) {
   for (const FindGroup& group : groups) {
     lines += text("{}{}: {} ({}{})\n", group.example.invariant,
                   group.commands.empty() ? "" : " with " + joined(group.commands, ", "),
-                  narration::count_words(group.seeds.size(), "seed"),
+                  narration::count_text(group.seeds.size(), "seed"),
                   joined(first_seeds_of(group, kSeedsShown), ", "),
                   group.seeds.size() > kSeedsShown ? ", ..." : "");
     if (group.example.script.empty()) continue;

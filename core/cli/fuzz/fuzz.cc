@@ -32,11 +32,11 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::uint32_t kMostWorkers = 256;
+constexpr std::uint32_t kMaxWorkers = 256;
 constexpr int kSignOfLife = 500;  // milliseconds between progress updates
 constexpr std::uint64_t kStepsPerBatch = 20'000;
 // Limits the reports that wait in memory while an earlier seed is still running.
-constexpr std::size_t kMostBatchesAhead = 1'024;
+constexpr std::size_t kMaxBatchesAhead = 1'024;
 
 // Every `stride`th from the first on.
 struct Seeds {
@@ -48,13 +48,13 @@ struct Seeds {
   std::uint64_t operator[](std::uint64_t place) const { return first + place * stride; }
 };
 
-Result<Seeds> seeds_of(std::string_view words) {
-  const std::size_t dots = words.find("..");
-  const auto first = whole_number(words.substr(0, dots));
-  const auto last = dots == words.npos ? first : whole_number(words.substr(dots + 2));
+Result<Seeds> seeds_of(std::string_view input) {
+  const std::size_t dots = input.find("..");
+  const auto first = whole_number(input.substr(0, dots));
+  const auto last = dots == input.npos ? first : whole_number(input.substr(dots + 2));
   // The size of the whole 64-bit range does not fit in 64 bits.
   if (first && last && *first <= *last && *last - *first < UINT64_MAX) return Seeds{*first, *last};
-  return fail(Errc::InvalidArgument, text("--seeds {}: expected A..B, such as 1..200", words));
+  return fail(Errc::InvalidArgument, text("--seeds {}: expected A..B, such as 1..200", input));
 }
 
 double at_share(std::vector<double> times, double share) {
@@ -95,7 +95,7 @@ class Fuzz {
 
   void run() {
     const std::uint64_t workers = std::min<std::uint64_t>(
-        command_.workers.value_or(std::min(platform::usable_cores(), kMostWorkers)), seeds_.size());
+        command_.workers.value_or(std::min(platform::usable_cores(), kMaxWorkers)), seeds_.size());
     workers <= 1 ? alone() : with_workers(workers);
     if (!first_find_) return;
     if (shows_) err("\r");
@@ -107,7 +107,7 @@ class Fuzz {
   // The exit status.
   int end() const {
     if (shows_) err("\r");
-    if (!trouble_.empty()) return stopped({Errc::Io, trouble_});
+    if (!error_.empty()) return stopped({Errc::Io, error_});
     sum_up();
     if (!times_.empty() || lost_ > 0) return kDoesNotHold;
     if (!tally_.ignored.empty()) {
@@ -132,10 +132,10 @@ class Fuzz {
   struct Batch {
     std::vector<std::uint64_t> seeds;
     std::vector<SeedOutcome> outcomes;
-    std::string trouble;  // how its process failed
+    std::string error;  // how its process failed
   };
 
-  bool wants_more() const { return trouble_.empty() && (times_.empty() || command_.all); }
+  bool wants_more() const { return error_.empty() && (times_.empty() || command_.all); }
   bool goes_on() const { return wants_more() && !platform::Interrupt::came(); }
 
   std::vector<std::string> unevaluated() const { return unevaluated_invariants(command_, tally_); }
@@ -147,11 +147,13 @@ class Fuzz {
            (platform::Interrupt::came() ? R"(,"interrupted":true)" : "");
   }
 
-  static void hear(void* fuzz, std::uint64_t steps) { static_cast<Fuzz*>(fuzz)->show(steps); }
+  static void on_progress(void* fuzz, std::uint64_t steps) {
+    static_cast<Fuzz*>(fuzz)->show(steps);
+  }
 
   void alone() {
     for (; at_ < seeds_.size() && goes_on(); ++at_) {
-      take(seeds_[at_], search_one_seed(command_, seeds_[at_], &Fuzz::hear, this));
+      take(seeds_[at_], search_one_seed(command_, seeds_[at_], &Fuzz::on_progress, this));
     }
   }
 
@@ -175,16 +177,16 @@ class Fuzz {
 
   // A Go Raft's seeds are slow, so its first batches are small and report soon. Each batch restarts the members.
   std::uint64_t batch_size(std::uint64_t workers) const {
-    constexpr std::uint64_t kMostOfGoRaft = 24;
-    const std::uint64_t wanted = command_.go_raft.empty()
-                                     ? kStepsPerBatch / command_.options.budget
-                                     : std::min(4 + at_ / workers, kMostOfGoRaft);
-    return std::clamp<std::uint64_t>(wanted, 1, seeds_.size() / workers);
+    constexpr std::uint64_t kMaxGoRaftBatch = 24;
+    const std::uint64_t preferred_size = command_.go_raft.empty()
+                                             ? kStepsPerBatch / command_.options.budget
+                                             : std::min(4 + at_ / workers, kMaxGoRaftBatch);
+    return std::clamp<std::uint64_t>(preferred_size, 1, seeds_.size() / workers);
   }
 
   bool wants_batch() const {
     return at_ < seeds_.size() && goes_on() && !has_find_ahead_ &&
-           batches_.size() < kMostBatchesAhead;
+           batches_.size() < kMaxBatchesAhead;
   }
 
   void begin_batch(platform::WorkerPool& worker_pool, std::uint64_t size) {
@@ -192,15 +194,15 @@ class Fuzz {
     Batch& batch = batches_[job];
     while (batch.seeds.size() < size && at_ < seeds_.size()) batch.seeds.push_back(seeds_[at_++]);
     if (!worker_pool.begin(job, [&] { return search_batch(command_, batch.seeds); })) {
-      batch.trouble = "could not be started";
+      batch.error = "could not be started";
     }
   }
 
   void receive(const platform::WorkerPool::Done& done) {
     Batch& batch = batches_.at(done.job);
-    auto outcomes = done.trouble.empty() ? outcomes_from(done.bytes) : std::nullopt;
+    auto outcomes = done.error.empty() ? outcomes_from(done.bytes) : std::nullopt;
     if (!outcomes) {
-      batch.trouble = done.trouble.empty() ? "wrote an incomplete report" : done.trouble;
+      batch.error = done.error.empty() ? "wrote an incomplete report" : done.error;
       return;
     }
     batch.outcomes = *std::move(outcomes);
@@ -210,8 +212,8 @@ class Fuzz {
   void take_finished_batches() {
     for (; !batches_.empty(); batches_.erase(batches_.begin())) {
       const Batch& batch = batches_.begin()->second;
-      if (batch.outcomes.empty() && batch.trouble.empty()) return;
-      if (!batch.trouble.empty() && wants_more()) lose(batch);
+      if (batch.outcomes.empty() && batch.error.empty()) return;
+      if (!batch.error.empty() && wants_more()) lose(batch);
       for (std::size_t i = 0; i < batch.outcomes.size() && wants_more(); ++i) {
         take(batch.seeds[i], batch.outcomes[i]);
       }
@@ -244,8 +246,8 @@ class Fuzz {
 
   void print(const SeedReport& report) {
     if (shows_) err("\r");
-    out(report.words);
-    trouble_ = report.trouble;
+    out(report.text);
+    error_ = report.error;
   }
 
   // The other workers' findings still count.
@@ -255,7 +257,7 @@ class Fuzz {
       err(
           text("{}seed {} gave no result: its worker process {}. To run only this seed: orrery "
                "fuzz --seeds {}\n",
-               shows_ ? "\r" : "", seed, batch.trouble, seed));
+               shows_ ? "\r" : "", seed, batch.error, seed));
     }
   }
 
@@ -312,7 +314,7 @@ class Fuzz {
   std::uint64_t lost_ = 0;
   std::uint64_t steps_ = 0;
   std::vector<double> times_;  // to each violation. units: seconds
-  std::string trouble_;
+  std::string error_;
   bool has_warned_ = false;
   CoverageReport coverage_;
   fuzz::InvariantTally tally_;
@@ -348,27 +350,27 @@ int merge(const FuzzCommand& command) {
 }
 
 // Validates and interprets the command's options.
-Result<void> read_words(FuzzCommand& command) {
+Result<void> validate_options(FuzzCommand& command) {
   // Long runs find little in student programs, whose bugs show up around elections.
   constexpr std::uint64_t kOfPrograms = 600;
-  const bool is_usual = command.options.budget == fuzz::FuzzOptions().budget;
-  if (!command.options.program.empty() && is_usual) {
+  const bool is_default_budget = command.options.budget == fuzz::FuzzOptions().budget;
+  if (!command.options.program.empty() && is_default_budget) {
     command.options.budget = command.go_raft.empty() ? kOfPrograms : 1;  // 1 is one scenario
   }
   if (command.options.budget == 0) {
     return fail(Errc::InvalidArgument, "--budget 0: expected at least 1 step per seed");
   }
-  if (command.workers && (*command.workers == 0 || *command.workers > kMostWorkers)) {
+  if (command.workers && (*command.workers == 0 || *command.workers > kMaxWorkers)) {
     return fail(Errc::InvalidArgument, text("--workers {}: expected a number from 1 to {}",
-                                            *command.workers, kMostWorkers));
+                                            *command.workers, kMaxWorkers));
   }
   if (!command.only.empty()) {
     const auto only = fuzz::parse_features(command.only);
     if (!only) return fail(only.error());
     command.options.only = *only;
   }
-  for (const std::string& words : command.invariants) {
-    auto invariant = script::parse_invariant(words);
+  for (const std::string& invariant_text : command.invariants) {
+    auto invariant = script::parse_invariant(invariant_text);
     if (!invariant)
       return fail(Errc::InvalidArgument, text("--invariant: {}", invariant.error().detail));
     command.options.invariants.own.push_back(*std::move(invariant));
@@ -385,8 +387,8 @@ Result<void> read_words(FuzzCommand& command) {
 
 }  // namespace
 
-int fuzz_seeds(const FuzzCommand& asked) {
-  FuzzCommand command = asked;
+int fuzz_seeds(const FuzzCommand& requested) {
+  FuzzCommand command = requested;
   if (!command.merge.empty()) return merge(command);
   if (const auto chosen = choose_go_raft(command); !chosen) return stopped(chosen.error());
   if (const auto writable = platform::check_output_folder(command.save); !writable)
@@ -403,7 +405,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
   if (!seeds) return stopped(seeds.error());
   const auto shard = parse_shard(command.shard.empty() ? "1/1" : command.shard);
   if (!shard) return stopped(shard.error());
-  const auto read = read_words(command);
+  const auto read = validate_options(command);
   if (!read) return stopped(read.error());
   if (shard->no > seeds->size()) {
     *seeds = {.first = 1, .last = 0};

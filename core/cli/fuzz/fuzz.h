@@ -32,6 +32,6 @@ struct FuzzCommand {
 };
 
 // Exit status: 0 if no invariant was violated, 1 if one was, 2 for wrong usage.
-int fuzz_seeds(const FuzzCommand& asked);
+int fuzz_seeds(const FuzzCommand& requested);
 
 }  // namespace orrery::cli

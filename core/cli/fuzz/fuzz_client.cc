@@ -18,9 +18,9 @@
 namespace orrery::cli {
 namespace {
 
-constexpr std::size_t kMostMoments = 12;
-constexpr std::size_t kMostValue = 40;  // longer values make unreadable conditions
-constexpr std::uint64_t kMostTries = 20'000'000;
+constexpr std::size_t kMaxMoments = 12;
+constexpr std::size_t kMaxValueLength = 40;  // longer values make unreadable conditions
+constexpr std::uint64_t kMaxTries = 20'000'000;
 
 struct ClientFault {
   std::uint32_t member = 0;
@@ -37,8 +37,8 @@ constexpr std::array kFaults{
     ClientFault{3, "partition n3 for 6s"},   ClientFault{2, "crash n2 for 4s", true},
     ClientFault{3, "crash n3 for 4s", true}, ClientFault{1, "partition n1 for 15s"}};
 
-bool is_easily_read(const std::string& words) {
-  return !words.empty() && words.size() <= kMostValue && std::ranges::all_of(words, [](char c) {
+bool is_easily_read(const std::string& text) {
+  return !text.empty() && text.size() <= kMaxValueLength && std::ranges::all_of(text, [](char c) {
     return c >= ' ' && c < 127 && c != '"' && c != '\\';
   });
 }
@@ -48,13 +48,13 @@ std::vector<std::string> moments_of(const TriedClient& first, std::uint32_t memb
   const std::string whose = member == 0 ? "" : text("n{}.", member);
   std::vector<std::string> out;
   for (const auto& [key, value] : first.puts) {
-    if (!is_easily_read(key) || !is_easily_read(value) || out.size() == kMostMoments) continue;
+    if (!is_easily_read(key) || !is_easily_read(value) || out.size() == kMaxMoments) continue;
     std::string moment = text(R"({}value("{}") == "{}")", whose, key, value);
     if (std::ranges::find(out, moment) == out.end()) out.push_back(std::move(moment));
   }
   if (!out.empty()) return out;
   // Long or binary values cannot be triggers, but the number of writes can.
-  for (std::size_t i = 1; i <= std::min(first.puts.size(), kMostMoments); ++i) {
+  for (std::size_t i = 1; i <= std::min(first.puts.size(), kMaxMoments); ++i) {
     out.push_back(text("rev(n{}) >= {}", std::max(member, 1U), i + 1));
   }
   return out;
@@ -76,12 +76,12 @@ std::vector<std::string> lines_to_try(const TriedClient& first, std::uint32_t me
 struct Judged {
   linearizability::Order order = linearizability::Order::NotKnown;
   std::size_t operations = 0;
-  std::string words = {};
+  std::string text = {};
   std::string order_violation = {};  // the first response that is not linearizable
   std::string doubt = {};            // why the history itself allows no verdict
 };
 
-Result<Judged> judge_printed(const std::string& printed) {
+Result<Judged> check_printed_history(const std::string& printed) {
   const auto history = linearizability::read_history("the program's output", printed);
   if (!history) return fail(history.error());
   if (!linearizability::has_response(*history)) {
@@ -90,14 +90,14 @@ Result<Judged> judge_printed(const std::string& printed) {
                 "response, such as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
   }
   const linearizability::HistoryVerdict verdict =
-      linearizability::judge(*history, {.tries = kMostTries});
+      linearizability::check_history(*history, {.tries = kMaxTries});
   Judged out{.order = verdict.order,
              .operations = history->operations.size(),
-             .words = linearizability::to_text(verdict) + "\n"};
+             .text = linearizability::to_text(verdict) + "\n"};
   out.doubt = verdict.doubt;
   for (const linearizability::KeyVerdict& one : verdict.keys) {
     for (const linearizability::OrderViolation& order_violation : one.order_violations) {
-      out.words += text("  {}\n", linearizability::to_text(order_violation));
+      out.text += text("  {}\n", linearizability::to_text(order_violation));
       if (out.order_violation.empty())
         out.order_violation = linearizability::to_text(order_violation);
     }
@@ -161,7 +161,7 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
 // Why a run whose history shows no violation is still no evidence that the program is correct. Empty if it is.
 std::string why_unchecked(const TriedClient& tried, const Result<Judged>& judged) {
   if (platform::Interrupt::came()) return "it was interrupted";
-  if (!tried.has_ended) return text("the program did not end within {} s", kMostSeconds);
+  if (!tried.has_ended) return text("the program did not end within {} s", kMaxSeconds);
   if (tried.exit_status != 0) return text("the program exited with status {}", tried.exit_status);
   if (!judged) return judged.error().detail;
   if (!judged->doubt.empty()) return judged->doubt;
@@ -187,9 +187,9 @@ int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
     if (!tried) return stopped(tried.error());
     // A program that was killed in the middle of a line still produced a usable history.
     const auto judged =
-        judge_printed(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
+        check_printed_history(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
     if (judged && judged->order == linearizability::Order::None) {
-      out(text("{}\n{}", tried->faults.empty() ? "without a fault:" : lines[i], judged->words));
+      out(text("{}\n{}", tried->faults.empty() ? "without a fault:" : lines[i], judged->text));
       return report_finding(command, lines[i], *tried, *judged);
     }
     if (const std::string why = why_unchecked(*tried, judged); !why.empty()) {
@@ -209,27 +209,28 @@ int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
 }
 
 // Adds the bugs of --bug and --preset to those of the release, and chooses a minor version that can have them.
-Result<void> add_asked_bugs(const fuzz::FuzzOptions& options, sim::WorldConfig& config) {
+Result<void> add_requested_bugs(const fuzz::FuzzOptions& options, sim::WorldConfig& config) {
   if (options.bugs.empty() && options.preset.empty()) return {};
-  const auto asked = fuzz::config_of(options, 1);
-  if (!asked) return fail(asked.error());
-  if (asked->version != config.version) config.patch = server::served_patch(asked->version);
-  config.version = asked->version;
+  const auto requested = fuzz::config_of(options, 1);
+  if (!requested) return fail(requested.error());
+  if (requested->version != config.version) config.patch = server::served_patch(requested->version);
+  config.version = requested->version;
   config.bugs.resize(config.members);
-  for (std::size_t i = 0; i < asked->bugs.size(); ++i) config.bugs.at(i).add(asked->bugs[i]);
+  for (std::size_t i = 0; i < requested->bugs.size(); ++i)
+    config.bugs.at(i).add(requested->bugs[i]);
   return {};
 }
 
 }  // namespace
 
-int fuzz_with_client(const FuzzCommand& asked) {
-  FuzzCommand command = asked;
+int fuzz_with_client(const FuzzCommand& requested) {
+  FuzzCommand command = requested;
   if (command.options.members == 0) command.options.members = 3;
   sim::WorldConfig config;
   config.members = command.options.members;
   if (const auto set = etcd::set_release(command.options.release, config); !set)
     return stopped(set.error());
-  if (const auto added = add_asked_bugs(command.options, config); !added)
+  if (const auto added = add_requested_bugs(command.options, config); !added)
     return stopped(added.error());
   // Without --save, a finding goes to the working directory.
   if (const auto writable = platform::check_output_folder(command.save.empty() ? "." : "");
@@ -241,20 +242,20 @@ int fuzz_with_client(const FuzzCommand& asked) {
   if (!first->has_ended) {
     return stopped({Errc::LimitExceeded,
                     text("the program did not exit within {} s, although no fault was injected",
-                         kMostSeconds)});
+                         kMaxSeconds)});
   }
-  const auto usual = judge_printed(first->printed);
-  if (usual) out(text("without a fault: {}", usual->words));
-  if (usual && usual->order == linearizability::Order::None)
-    return report_finding(command, "", *first, *usual);
+  const auto verdict = check_printed_history(first->printed);
+  if (verdict) out(text("without a fault: {}", verdict->text));
+  if (verdict && verdict->order == linearizability::Order::None)
+    return report_finding(command, "", *first, *verdict);
   if (first->exit_status != 0) {
     return stopped(
         {Errc::InvalidArgument, text("the program exited with status {}, although no fault was "
                                      "injected",
                                      first->exit_status)});
   }
-  if (!usual) return stopped(usual.error());
-  if (usual->order == linearizability::Order::NotKnown) return kInconclusive;
+  if (!verdict) return stopped(verdict.error());
+  if (verdict->order == linearizability::Order::NotKnown) return kInconclusive;
   return try_faults(command, config, lines_to_try(*first, config.members));
 }
 

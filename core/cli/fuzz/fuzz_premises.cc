@@ -17,7 +17,7 @@ using fuzz::SwarmFeature;
 struct NeededOperations {
   std::string_view prefix;  // of the invariant's name
   fuzz::SwarmFeatures features;
-  std::string_view words;
+  std::string_view description;
 };
 
 constexpr std::array kNeededOperations{
@@ -63,7 +63,7 @@ std::string why_unevaluated(std::string_view name, const fuzz::FuzzOptions& opti
   if (name == "OneHolder") return "the fuzzer generates no locks or elections";
   for (const NeededOperations& one : kNeededOperations) {
     if (name.starts_with(one.prefix) && options.only && !options.only->has_any(one.features)) {
-      return text("--only leaves out {}", one.words);
+      return text("--only leaves out {}", one.description);
     }
   }
   if (is_checked_only_when_idle(name) && !tally.was_idle) {

@@ -43,7 +43,7 @@ class Shortening {
   Shortening(const Shortening&) = delete;
   Shortening& operator=(const Shortening&) = delete;
   ~Shortening() {
-    if (is_said_) err("\n");
+    if (has_printed_) err("\n");
   }
 
   ProgressCallback progress_callback() {
@@ -56,18 +56,18 @@ class Shortening {
  private:
   bool lasts(std::uint64_t done, std::uint64_t all) {
     const Clock::time_point now = Clock::now();
-    if (shows_ && now - said_ >= kBetweenSigns && all > 0) {
+    if (shows_ && now - last_report_ >= kBetweenSigns && all > 0) {
       err(text("\rshrinking: {}% of --time-limit used; Ctrl+C keeps the shortest run so far   ",
                100 * done / all));
-      said_ = now;
-      is_said_ = true;
+      last_report_ = now;
+      has_printed_ = true;
     }
     return !platform::Interrupt::came();
   }
 
-  Clock::time_point said_ = Clock::now();
+  Clock::time_point last_report_ = Clock::now();
   bool shows_ = platform::is_terminal(platform::StandardStream::Err);
-  bool is_said_ = false;
+  bool has_printed_ = false;
 };
 
 // The file's name without its ending. A student pastes a Go Raft's into a shell, so that has no blank.
@@ -141,9 +141,9 @@ Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::FuzzFind& find
   return out;
 }
 
-std::string tell_violation(const FuzzCommand& command, const fuzz::FuzzFind& find,
-                           std::uint64_t seed, double took, const std::string& file,
-                           const std::optional<Shrunk>& shrunk) {
+std::string report_violation(const FuzzCommand& command, const fuzz::FuzzFind& find,
+                             std::uint64_t seed, double took, const std::string& file,
+                             const std::optional<Shrunk>& shrunk) {
   const Violation& broken = find.violation;
   if (command.json) {
     const std::string shorter = shrunk ? text(R"(,"shrunk":{},"lines":{},"script":{})", shrunk->to,
@@ -198,7 +198,7 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
   const auto result = fuzz::search_seed(options, seed, {&SeedWatcher::goes_on, &watcher});
   out.tally = tally;
   if (!result) {
-    out.trouble = result.error().detail;
+    out.error = result.error().detail;
     return out;
   }
   out.steps = result->steps;
@@ -207,21 +207,21 @@ SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed, SeedProgres
   const fuzz::FuzzFind& find = *result->find;
   out.seconds = std::chrono::duration<double>(Clock::now() - began).count();
   const auto file = keep_run(command, find, seed);
-  if (!file) out.trouble = file.error().detail;
+  if (!file) out.error = file.error().detail;
   std::optional<Shrunk> shrunk;
   if (command.shrink) {
     auto shorter = shrink_run(command, find, seed);
-    if (!shorter) out.trouble = shorter.error().detail;
+    if (!shorter) out.error = shorter.error().detail;
     if (shorter) shrunk = *std::move(shorter);
   }
-  out.words = tell_violation(command, find, seed, *out.seconds, file.value_or(""), shrunk);
+  out.text = report_violation(command, find, seed, *out.seconds, file.value_or(""), shrunk);
   return out;
 }
 
 std::string to_bytes(const SeedReport& report) {
   Json out{{"steps", report.steps},
-           {"words", report.words},
-           {"trouble", report.trouble},
+           {"words", report.text},
+           {"trouble", report.error},
            {"warning", report.warning}};
   out["evaluated"] = report.tally.evaluated_own;
   out["ignored"] = report.tally.ignored;
@@ -236,8 +236,8 @@ std::optional<SeedReport> report_from(std::string_view bytes) {
   if (!read.is_object() || !read.contains("steps")) return std::nullopt;
   SeedReport out{.steps = read.value("steps", std::uint64_t{0}),
                  .seconds = {},
-                 .words = read.value("words", ""),
-                 .trouble = read.value("trouble", ""),
+                 .text = read.value("words", ""),
+                 .error = read.value("trouble", ""),
                  .warning = read.value("warning", "")};
   out.tally = {.evaluated_own = read.value("evaluated", std::set<std::size_t>()),
                .ignored = read.value("ignored", std::set<std::string>()),

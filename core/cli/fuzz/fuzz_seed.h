@@ -14,8 +14,8 @@ namespace orrery::cli {
 struct SeedReport {
   std::uint64_t steps = 0;
   std::optional<double> seconds;  // time until a violation; none = no violation
-  std::string words;              // the report for stdout, in the requested format
-  std::string trouble;            // what could not be done, such as saving the run
+  std::string text;               // the report for stdout, in the requested format
+  std::string error;              // what could not be done, such as saving the run
   std::string warning = {};       // a line about a Go Raft's guessed state
   fuzz::InvariantTally tally = {};
 };

@@ -30,7 +30,7 @@ SeedReport finish_find(const FuzzCommand& command, std::uint64_t seed, const See
   if (again.seconds) return again;
   again = searched;
   // Only an external node can behave differently the second time.
-  again.trouble =
+  again.error =
       text("seed {} was not saved or shrunk, because {}", seed,
            platform::Interrupt::came() ? "of the interrupt"
                                        : "the violation did not recur when the seed was run again");

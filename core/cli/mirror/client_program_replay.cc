@@ -4,18 +4,18 @@
 
 namespace orrery::cli {
 
-std::vector<ProgramCalls::Asked> ProgramCalls::take(const sim::World& world, Nanos until) {
-  std::vector<Asked> out;
+std::vector<ProgramCalls::RecordedCall> ProgramCalls::take(const sim::World& world, Nanos until) {
+  std::vector<RecordedCall> out;
   for (const auto& [no, client] : world.clients()) {
     if (client->programs().empty()) continue;
     for (const auto& [number, call] : client->calls()) {
-      const bool is_told = call.program != 0 && call.answer && *call.returned <= until;
-      if (!is_told || !taken_.emplace(no, number).second) continue;
+      const bool has_returned = call.program != 0 && call.answer && *call.returned <= until;
+      if (!has_returned || !taken_.emplace(no, number).second) continue;
       const client::Program* program = client->programs().find(call.program);
       out.push_back({.program = program == nullptr ? "a program" : program->line, .call = call});
     }
   }
-  std::ranges::stable_sort(out, {}, [](const Asked& one) { return *one.call.returned; });
+  std::ranges::stable_sort(out, {}, [](const RecordedCall& one) { return *one.call.returned; });
   return out;
 }
 

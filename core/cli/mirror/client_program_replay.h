@@ -17,13 +17,13 @@ namespace orrery::cli {
 
 class ProgramCalls {
  public:
-  struct Asked {
+  struct RecordedCall {
     std::string program;  // "lock mutex"
     client::Call call;
   };
 
   // Returns the calls answered up to `until` that were not returned before.
-  std::vector<Asked> take(const sim::World& world, Nanos until);
+  std::vector<RecordedCall> take(const sim::World& world, Nanos until);
 
  private:
   std::set<std::pair<std::uint32_t, std::uint64_t>> taken_;  // client and call

@@ -50,13 +50,13 @@ script::Command in_foreground(script::Command command) {
 // A watch that exists both in the simulator and on the real cluster.
 struct Pair {
   std::uint32_t line = 0;
-  std::string words;
+  std::string description;
   std::unique_ptr<net::GrpcClientStream> stream;  // null = refused
-  Lines heard;                                    // of the cluster
+  Lines received;                                 // of the cluster
 };
 
 // "created" alone says nothing.
-void add_heard(Lines& to, const Lines& lines) {
+void add_received(Lines& to, const Lines& lines) {
   constexpr std::string_view kCreated = "created: true";
   for (std::string line : lines) {
     if (line == kCreated) continue;
@@ -97,7 +97,7 @@ class Mirror {
     }
   }
 
-  void tell_model(const std::string& line) {
+  void execute_on_model(const std::string& line) {
     const auto command = script::parse_command_text("", line);
     if (command) (void)model_.execute(*command);
   }
@@ -118,18 +118,18 @@ class Mirror {
 
   // Whether it is the real cluster's minor version. A preset names its own release and is not reported.
   bool is_as_new(const std::string& version) const {
-    const auto wanted = etcd::version_of(version);
+    const auto requested_version = etcd::version_of(version);
     const auto here = etcd::version_of(cluster_.version());
-    return version.empty() || (wanted && here && *wanted == *here);
+    return version.empty() || (requested_version && here && *requested_version == *here);
   }
 
   void advance_steps(script::Command command) {
-    if (auto* wanted = get_if<script::Cluster>(&command.body)) {
-      if (wanted->version.empty() && wanted->preset.empty()) {
-        wanted->version = "v" + cluster_.version();
-      } else if (!is_as_new(wanted->version)) {
-        err(text("orrery: the script is for release {}, but the cluster runs {}\n", wanted->version,
-                 cluster_.version()));
+    if (auto* cluster = get_if<script::Cluster>(&command.body)) {
+      if (cluster->version.empty() && cluster->preset.empty()) {
+        cluster->version = "v" + cluster_.version();
+      } else if (!is_as_new(cluster->version)) {
+        err(text("orrery: the script is for release {}, but the cluster runs {}\n",
+                 cluster->version, cluster_.version()));
       }
       is_made_ = true;
     }
@@ -146,14 +146,14 @@ class Mirror {
   void begin() {
     if (began_) return;
     if (!is_made_) {
-      script::Cluster usual;
-      usual.version = "v" + cluster_.version();
+      script::Cluster default_cluster;
+      default_cluster.version = "v" + cluster_.version();
       script::Command command;
-      command.body = usual;
+      command.body = default_cluster;
       (void)model_.execute(command);
     }
-    if (script::leader_number(world()) == 0) tell_model("until leader != none within 10s");
-    tell_model("settle");
+    if (script::leader_number(world()) == 0) execute_on_model("until leader != none within 10s");
+    execute_on_model("settle");
     std::vector<std::uint64_t> ids;
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
       ids.push_back(world().member(no).id().value());
@@ -193,8 +193,8 @@ class Mirror {
   }
 
   void follow_programs(Nanos until) {
-    for (const ProgramCalls::Asked& asked : programs_.take(world(), until)) {
-      const client::Call& call = asked.call;
+    for (const ProgramCalls::RecordedCall& recorded : programs_.take(world(), until)) {
+      const client::Call& call = recorded.call;
       const rpc::Method* method = rpc::method_of(call.request);
       if (method == nullptr) continue;
       wait_until(call.invoked);
@@ -202,7 +202,7 @@ class Mirror {
       const bool is_good = !call.answer->error;
       const Lines there = cluster_.ask(call.via == 0 ? 1 : call.via, call.login, call.request,
                                        is_good ? &call.answer->response : nullptr);
-      compare(line_, text("{}: {}", asked.program, method->path),
+      compare(line_, text("{}: {}", recorded.program, method->path),
               model_lines(call.request, call.answer), there);
     }
   }
@@ -219,8 +219,8 @@ class Mirror {
   }
 
   void call(const script::Command& command, const sim::Submit& submit) {
-    const auto* asked = get_if<client::BeginCall>(&submit.command);
-    if (asked == nullptr || rpc::method_of(asked->request) == nullptr) {
+    const auto* begin = get_if<client::BeginCall>(&submit.command);
+    if (begin == nullptr || rpc::method_of(begin->request) == nullptr) {
       return stop("this request cannot be sent to a real cluster");
     }
     const client::Client* known = sim::find_client(world(), submit.client);
@@ -234,67 +234,67 @@ class Mirror {
                                   "response to compare");
     }
     follow_programs(*done->returned);
-    compare_call(command, *asked, *done);
+    compare_call(command, *begin, *done);
   }
 
-  void compare_call(const script::Command& command, const client::BeginCall& asked,
+  void compare_call(const script::Command& command, const client::BeginCall& begin,
                     const client::Call& done) {
     const auto compare_one = [&](std::uint32_t via,
                                  const std::optional<server::CallAnswer>& answer) {
       const bool is_good = answer && !answer->error;
       const Lines there =
-          cluster_.ask(via, asked.login, asked.request, is_good ? &answer->response : nullptr);
+          cluster_.ask(via, begin.login, begin.request, is_good ? &answer->response : nullptr);
       compare(command.place.line, script::to_text(command.body), model_lines(done.request, answer),
               there);
     };
-    if (!asked.each) return compare_one(asked.via != 0 ? asked.via : 1, done.answer);
+    if (!begin.each) return compare_one(begin.via != 0 ? begin.via : 1, done.answer);
     for (const client::CallPart& part : done.parts) compare_one(part.via, part.answer);
   }
 
-  void compare(std::uint32_t line, const std::string& words, const Lines& model,
+  void compare(std::uint32_t line, const std::string& description, const Lines& model,
                const Lines& there) {
     ++compared_;
     const bool is_same = net::are_same(model, there);
     if (!is_same) ++differing_;
     if (is_same && options_.quiet) return;
-    out(text("{:>4} {}\n     {}\n", line, words, is_same ? "same" : "DIFFERS"));
+    out(text("{:>4} {}\n     {}\n", line, description, is_same ? "same" : "DIFFERS"));
     if (!is_same) out(net::side_by_side(model, there));
   }
 
   // -- watches
 
   void watch(const script::Command& command, const sim::Submit& submit) {
-    const auto& asked = get<client::BeginWatch>(submit.command);
+    const auto& begin = get<client::BeginWatch>(submit.command);
     const script::Outcome outcome = model_.execute(in_foreground(command));
     if (outcome.error) return stop(outcome.error->detail);
-    auto opened = cluster_.watch(asked.via == 0 ? 1 : asked.via, asked.login, asked.request);
+    auto opened = cluster_.watch(begin.via == 0 ? 1 : begin.via, begin.login, begin.request);
     Pair pair{.line = command.place.line,
-              .words = script::to_text(command.body),
+              .description = script::to_text(command.body),
               .stream = std::move(opened.stream),
-              .heard = {}};
-    add_heard(pair.heard, opened.refusal);
-    pairs_.insert_or_assign(asked.name, std::move(pair));
+              .received = {}};
+    add_received(pair.received, opened.refusal);
+    pairs_.insert_or_assign(begin.name, std::move(pair));
   }
 
-  Lines model_heard(const std::string& name) const {
+  Lines model_received(const std::string& name) const {
     Lines out;
     const client::Watch* found = script::find_watch(world(), name).watch;
     if (found == nullptr) return out;
     for (const auto* responses : {&found->responses, &found->buffered, &found->unread}) {
       for (const rpc::WatchResponse& response : *responses) {
-        add_heard(out, net::watch_lines(rpc::encode(response)));
+        add_received(out, net::watch_lines(rpc::encode(response)));
       }
     }
     return out;
   }
 
-  // Reads until `wanted` events have arrived or the time limit passes.
-  static void listen(Pair& pair, std::size_t wanted, Nanos time_limit) {
+  // Reads until `expected_count` events have arrived or the time limit passes.
+  static void listen(Pair& pair, std::size_t expected_count, Nanos time_limit) {
     if (pair.stream == nullptr) return;
-    while (pair.heard.size() < wanted) {
+    while (pair.received.size() < expected_count) {
       const auto response = pair.stream->read(time_limit);
       if (!response) return;
-      add_heard(pair.heard, net::watch_lines(*response));
+      add_received(pair.received, net::watch_lines(*response));
     }
   }
 
@@ -302,15 +302,15 @@ class Mirror {
   void end_watches(const std::vector<std::string>& names) {
     if (has_stopped_) return;
     for (const std::string& name : names) {
-      listen(pairs_.at(name), model_heard(name).size(), kEventTimeout);
+      listen(pairs_.at(name), model_received(name).size(), kEventTimeout);
     }
     std::this_thread::sleep_for(std::chrono::nanoseconds(kSurplusTimeout.value()));
     for (const std::string& name : names) {
       Pair& pair = pairs_.at(name);
-      const Lines model = model_heard(name);
+      const Lines model = model_received(name);
       listen(pair, std::numeric_limits<std::size_t>::max(), Nanos(0));
-      compare(pair.line, text("{} ({} line(s) received)", pair.words, model.size()), model,
-              pair.heard);
+      compare(pair.line, text("{} ({} line(s) received)", pair.description, model.size()), model,
+              pair.received);
       pairs_.erase(name);
     }
   }
@@ -320,7 +320,7 @@ class Mirror {
     if (script::find_program(world(), name).program != nullptr) return run_program(command);
     if (!pairs_.contains(name))
       return stop("the script has no open watch with this name on the live cluster");
-    tell_model("settle");
+    execute_on_model("settle");
     wait_for_model();
     end_watches({name});
     (void)model_.execute(command);
@@ -329,7 +329,7 @@ class Mirror {
   void finish() {
     if (began_) follow_programs(world().now());
     if (pairs_.empty()) return;
-    tell_model("settle");
+    execute_on_model("settle");
     wait_for_model();
     std::vector<std::string> names;
     names.reserve(pairs_.size());

@@ -83,8 +83,8 @@ Result<ProbedLine> find_handler(RealDebugger debugger, const std::vector<std::st
 Result<std::vector<std::string>> command_to_debug(const DebugOptions& options,
                                                   const std::string& program) {
   if (!options.command.empty()) return options.command;
-  std::vector<std::string> words = node_runner::words_of(program);
-  if (!words.empty() && (options.trust || course::is_own_program(program))) return words;
+  std::vector<std::string> argv = node_runner::split_command(program);
+  if (!argv.empty() && (options.trust || course::is_own_program(program))) return argv;
   return fail(
       Errc::InvalidState,
       text("the run names the program {}, which you have not started in this folder before, "

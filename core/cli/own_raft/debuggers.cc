@@ -14,10 +14,10 @@ namespace orrery::cli {
 
 namespace {
 
-using CommandWords = std::vector<std::string>;
+using CommandArguments = std::vector<std::string>;
 
 struct DebuggerCall {
-  CommandWords words;
+  CommandArguments argv;
   std::string script_name;
   std::string_view script;
   std::string_view to_install;
@@ -27,26 +27,27 @@ std::string_view program_name(std::string_view path) {
   return path.substr(path.rfind('/') + 1);
 }
 
-CommandWords followed_by(CommandWords first, const CommandWords& rest, std::size_t from) {
+CommandArguments followed_by(CommandArguments first, const CommandArguments& rest,
+                             std::size_t from) {
   first.insert(first.end(), rest.begin() + static_cast<std::ptrdiff_t>(from), rest.end());
   return first;
 }
 
 DebuggerCall delve_call(const DebuggerPlan& plan, const std::string& folder) {
-  const CommandWords& command = plan.command;
+  const CommandArguments& command = plan.command;
   const bool is_source = program_name(command[0]) == "go" && command.size() > 2;
-  const CommandWords how =
-      is_source ? CommandWords{"dlv", "debug", command[2], "--output", folder + "program"}
-                : CommandWords{"dlv", "exec", command[0]};
-  const CommandWords options{"--allow-non-terminal-interactive",
-                             "--init",
-                             folder + "init",
-                             "-r",
-                             "stdin:" + folder + "events",
-                             "-r",
-                             "stdout:" + folder + "replies",
-                             "--"};
-  return {.words = followed_by(followed_by(how, options, 0), command, is_source ? 3 : 1),
+  const CommandArguments how =
+      is_source ? CommandArguments{"dlv", "debug", command[2], "--output", folder + "program"}
+                : CommandArguments{"dlv", "exec", command[0]};
+  const CommandArguments options{"--allow-non-terminal-interactive",
+                                 "--init",
+                                 folder + "init",
+                                 "-r",
+                                 "stdin:" + folder + "events",
+                                 "-r",
+                                 "stdout:" + folder + "replies",
+                                 "--"};
+  return {.argv = followed_by(followed_by(how, options, 0), command, is_source ? 3 : 1),
           .script_name = "driver.star",
           .script = kDelveScript,
           .to_install = "go install github.com/go-delve/delve/cmd/dlv@latest"};
@@ -68,9 +69,9 @@ DebuggerCall debugger_call(RealDebugger debugger, const DebuggerPlan& plan,
     case RealDebugger::NodeInspect: break;
   }
   const std::string script = folder + "driver.cjs";
-  return {is_probe ? CommandWords{program, script}
-                   : CommandWords{"env", "NODE_INSPECT_RESUME_ON_START=1", program, "inspect",
-                                  "--port=0", script},
+  return {is_probe ? CommandArguments{program, script}
+                   : CommandArguments{"env", "NODE_INSPECT_RESUME_ON_START=1", program, "inspect",
+                                      "--port=0", script},
           "driver.cjs", kNodeScript, "Node.js"};
 }
 
@@ -101,7 +102,7 @@ Result<void> run_debugger(RealDebugger debugger, const DebuggerPlan& plan,
   }
   const auto streams =
       plan.file.empty() ? platform::ProgramStreams::Silenced : platform::ProgramStreams::Inherited;
-  const auto ended = platform::run_in_foreground(call.words, streams);
+  const auto ended = platform::run_in_foreground(call.argv, streams);
   if (ended) return {};
   return fail(Errc::NotFound,
               text("{}; install it ({}), or write the events to a file with --events FILE",

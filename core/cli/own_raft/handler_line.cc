@@ -56,7 +56,7 @@ class LineUsers {
 std::vector<ProbedLine> parse_probed_lines(std::string_view rows) {
   std::vector<ProbedLine> lines;
   for (const std::string_view row : lines_in(rows)) {
-    const std::vector<std::string_view> cells = words_in(row, "\t");
+    const std::vector<std::string_view> cells = split_fields(row, "\t");
     if (cells.size() != 4) continue;
     const auto event = whole_number<std::size_t>(cells[0]);
     const auto line = whole_number<std::size_t>(cells[2]);
@@ -72,19 +72,19 @@ std::vector<ProbedLine> parse_probed_lines(std::string_view rows) {
 std::optional<ProbedLine> handler_line(const std::vector<ProbedLine>& lines,
                                        const std::vector<std::string>& kinds, std::size_t target) {
   const LineUsers users(lines, kinds, target);
-  std::vector<ProbedLine> ran;
+  std::vector<ProbedLine> executed;
   for (const ProbedLine& one : lines) {
-    if (one.event == target) ran.push_back(one);
+    if (one.event == target) executed.push_back(one);
   }
-  if (ran.empty()) return std::nullopt;
+  if (executed.empty()) return std::nullopt;
 
   std::vector<ProbedLine> own;
   for (const auto is_own : {&LineUsers::is_run_by_whole_kind, &LineUsers::is_only_this_kinds}) {
     if (!own.empty()) break;
-    std::ranges::copy_if(ran, std::back_inserter(own),
+    std::ranges::copy_if(executed, std::back_inserter(own),
                          [&](const ProbedLine& one) { return (users.*is_own)(one); });
   }
-  if (own.empty()) return ran.front();
+  if (own.empty()) return executed.front();
   for (std::size_t i = 0; i < own.size() && i <= kDispatchLines; ++i) {
     if (users.is_in_own_function(own[i])) return own[i];
   }

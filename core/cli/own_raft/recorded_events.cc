@@ -87,9 +87,10 @@ Result<RecordedEvents> events_until(sim::Timeline timeline, std::size_t step) {
 std::string kind_of_event(const std::string& line) {
   const Json event = parse_json(line);
   const Json* body = json_member(event, "body");
-  const std::string detail = body != nullptr ? json_words(*body, "type")
-                                             : json_words(event, "name") + json_words(event, "op");
-  return json_words(event, "on") + (detail.empty() ? "" : " " + detail);
+  const std::string detail =
+      body != nullptr ? json_string_field(*body, "type")
+                      : json_string_field(event, "name") + json_string_field(event, "op");
+  return json_string_field(event, "on") + (detail.empty() ? "" : " " + detail);
 }
 
 }  // namespace orrery::cli

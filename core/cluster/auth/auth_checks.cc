@@ -14,25 +14,25 @@ bool AuthStore::has_role(const std::string& user, const std::string& role) const
   return row != nullptr && std::ranges::find(row->roles, role) != row->roles.end();
 }
 
-Result<void> AuthStore::may(const AuthInfo& who, PermissionType type, BytesView key,
+Result<void> AuthStore::may(const AuthInfo& user, PermissionType type, BytesView key,
                             BytesView range_end, const Guards& guards) const {
   if (!enabled_) return {};
-  if (!guards(who.revision != 0, "the request names a user")) return fail(Errc::UserEmpty);
+  if (!guards(user.revision != 0, "the request names a user")) return fail(Errc::UserEmpty);
   // The request was authenticated before it entered the log. If users or roles have changed since, its password may no
   // longer be valid, so the client must authenticate again (etcd's ErrAuthOldRevision).
-  if (!guards.rule(SafetyRule::AuthRevisionCheck, who.revision >= revision_,
+  if (!guards.rule(SafetyRule::AuthRevisionCheck, user.revision >= revision_,
                    "the request's auth revision is not older than the auth store's",
-                   {{"request", who.revision}, {"store", revision_}})) {
+                   {{"request", user.revision}, {"store", revision_}})) {
     return fail(Errc::AuthOldRevision);
   }
   // A token can outlive its user.
-  if (!guards(users_.contains(who.username), "the user exists")) {
+  if (!guards(users_.contains(user.username), "the user exists")) {
     return fail(Errc::PermissionDenied);
   }
-  if (has_role(who.username, std::string(kRoot))) return {};
+  if (has_role(user.username, std::string(kRoot))) return {};
   // The cache must be rebuilt after every restart and snapshot. A member with an empty one rejects writes that the
   // others apply (etcd #14355, #14571).
-  const Permissions* permissions = cache_.find(who.username);
+  const Permissions* permissions = cache_.find(user.username);
   const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
   // Without this, any authenticated user could read and write every key (etcd's isOpPermitted).
   if (!guards.rule(SafetyRule::CheckPermission, allowed,
@@ -42,31 +42,31 @@ Result<void> AuthStore::may(const AuthInfo& who, PermissionType type, BytesView 
   return {};
 }
 
-Result<void> AuthStore::may_read(const AuthInfo& who, BytesView key, BytesView range_end,
+Result<void> AuthStore::may_read(const AuthInfo& user, BytesView key, BytesView range_end,
                                  const Guards& guards) const {
-  return may(who, PermissionType::Read, key, range_end, guards);
+  return may(user, PermissionType::Read, key, range_end, guards);
 }
 
-Result<void> AuthStore::may_write(const AuthInfo& who, BytesView key, BytesView range_end,
+Result<void> AuthStore::may_write(const AuthInfo& user, BytesView key, BytesView range_end,
                                   const Guards& guards) const {
-  return may(who, PermissionType::Write, key, range_end, guards);
+  return may(user, PermissionType::Write, key, range_end, guards);
 }
 
-Result<void> AuthStore::is_authenticated(const AuthInfo& who, const Guards& guards) const {
+Result<void> AuthStore::is_authenticated(const AuthInfo& user, const Guards& guards) const {
   if (!enabled_) return {};
-  if (!guards(!who.username.empty(), "the request names a user")) return fail(Errc::UserEmpty);
-  if (!guards(users_.contains(who.username), "the user exists")) {
+  if (!guards(!user.username.empty(), "the request names a user")) return fail(Errc::UserEmpty);
+  if (!guards(users_.contains(user.username), "the user exists")) {
     return fail(Errc::PermissionDenied);
   }
   return {};
 }
 
 // The auth revision is not checked, so an administrative request is never rejected as stale.
-Result<void> AuthStore::may_administer(const AuthInfo& who, const Guards& guards) const {
-  const auto known = is_authenticated(who, guards);
+Result<void> AuthStore::may_administer(const AuthInfo& user, const Guards& guards) const {
+  const auto known = is_authenticated(user, guards);
   if (!known || !enabled_) return known;
   // A user who could manage users and roles could grant itself any permission (etcd's IsAdminPermitted).
-  if (!guards.rule(SafetyRule::AdminNeedsRoot, has_role(who.username, std::string(kRoot)),
+  if (!guards.rule(SafetyRule::AdminNeedsRoot, has_role(user.username, std::string(kRoot)),
                    "the user has the role root")) {
     return fail(Errc::PermissionDenied);
   }

@@ -108,13 +108,13 @@ class AuthStore {
   void expire_tokens(Nanos now) { tokens_.expire(now); }
 
   // -- authorization (auth_checks.cc). Errors: UserEmpty, AuthOldRevision, PermissionDenied
-  Result<void> may_read(const AuthInfo& who, BytesView key, BytesView range_end,
+  Result<void> may_read(const AuthInfo& user, BytesView key, BytesView range_end,
                         const Guards& guards = {}) const;
-  Result<void> may_write(const AuthInfo& who, BytesView key, BytesView range_end,
+  Result<void> may_write(const AuthInfo& user, BytesView key, BytesView range_end,
                          const Guards& guards = {}) const;
-  Result<void> may_administer(const AuthInfo& who, const Guards& guards = {}) const;
+  Result<void> may_administer(const AuthInfo& user, const Guards& guards = {}) const;
   // Succeeds for any existing user.
-  Result<void> is_authenticated(const AuthInfo& who, const Guards& guards = {}) const;
+  Result<void> is_authenticated(const AuthInfo& user, const Guards& guards = {}) const;
   bool has_role(const std::string& user, const std::string& role) const;
 
   // -- restart (auth_records.cc). Fails with Corrupt, naming the record.
@@ -136,7 +136,7 @@ class AuthStore {
   friend bool operator==(const AuthStore&, const AuthStore&) = default;
 
  private:
-  Result<void> may(const AuthInfo& who, rpc::PermissionType type, BytesView key,
+  Result<void> may(const AuthInfo& user, rpc::PermissionType type, BytesView key,
                    BytesView range_end, const Guards& guards) const;
   void put_user(Backend& backend, const std::string& name, rpc::UserRow row);
   void put_role(Backend& backend, const std::string& name, rpc::RoleRow row);

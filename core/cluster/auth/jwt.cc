@@ -36,23 +36,23 @@ Json object_in(std::string_view part) {
 // Returns the integer part of any JSON number, as needed for JWT time claims: "17.5e1" is 175. Out-of-range values
 // saturate.
 std::optional<std::int64_t> number_in(const Json& object, const char* name) {
-  constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
+  constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
   constexpr Json::number_float_t kBeyond = 0x1p63;
   const Json* number = json_member(object, name);
   if (number == nullptr || !number->is_number()) return std::nullopt;
   const auto value = number->get<Json::number_float_t>();
-  if (value >= kBeyond) return kMost;
-  return value <= -kBeyond ? -kMost : number->get<std::int64_t>();
+  if (value >= kBeyond) return kMax;
+  return value <= -kBeyond ? -kMax : number->get<std::int64_t>();
 }
 
 }  // namespace
 
 std::string jwt_body(std::string_view algorithm, const TokenClaims& claims) {
   const std::string header = text(R"({{"alg":"{}","typ":"JWT"}})", algorithm);
-  const std::string said =
+  const std::string payload =
       text(R"({{"exp":{},"revision":{},"username":{}}})", claims.expires.value_or(0),
            claims.revision, json_string(valid_utf8(claims.username), JsonEscapes::Go));
-  return base64_url(header) + "." + base64_url(said);
+  return base64_url(header) + "." + base64_url(payload);
 }
 
 std::string join_jwt(std::string_view body, std::string_view signature) {

@@ -66,9 +66,9 @@ std::optional<Nanos> SimpleTokens::next_expiry() const {
   return out;
 }
 
-std::string make_jwt(const AuthInfo& who, std::int64_t expires, std::string_view key) {
+std::string make_jwt(const AuthInfo& user, std::int64_t expires, std::string_view key) {
   const std::string body = jwt_body(
-      kAlgorithm, {.username = who.username, .revision = who.revision, .expires = expires});
+      kAlgorithm, {.username = user.username, .revision = user.revision, .expires = expires});
   return join_jwt(body, hmac_sha256(key, body));
 }
 

@@ -63,7 +63,7 @@ class SimpleTokens {
 };
 
 // units: `expires` is seconds of virtual time
-std::string make_jwt(const AuthInfo& who, std::int64_t expires, std::string_view key);
+std::string make_jwt(const AuthInfo& user, std::int64_t expires, std::string_view key);
 // Returns nothing if the token is malformed, has a bad signature or has expired.
 std::optional<AuthInfo> read_jwt(std::string_view token, std::int64_t now, std::string_view key);
 

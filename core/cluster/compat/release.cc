@@ -84,7 +84,7 @@ Result<Version> parse_release(std::string_view word) {
 Result<NamedRelease> find_release(std::string_view word) {
   const auto line = parse_release(word);
   if (!line) return fail(line.error());
-  NamedRelease out{.release = {.line = *line}, .told = {}};
+  NamedRelease out{.release = {.line = *line}, .notice = {}};
   const std::size_t dot = word.find('.', word.find('.') + 1);
   if (dot == std::string_view::npos) return out;
   const std::string_view number = word.substr(dot + 1);
@@ -98,7 +98,7 @@ Result<NamedRelease> find_release(std::string_view word) {
   const auto patch = whole_number<int>(number.substr(0, digits));
   out.release.patch = std::min(patch.value_or(newest), newest);
   if (patch == out.release.patch && is_whole) return out;
-  out.told =
+  out.notice =
       text("there is no {} in Orrery; the nearest known release is {}", word, word_of(out.release));
   return out;
 }

@@ -28,7 +28,7 @@ int served_patch(Version line);
 struct NamedRelease {
   Release release;
   // A notice that the requested release is unknown and `release` is the nearest one; empty if it is known.
-  std::string told;
+  std::string notice;
 };
 
 // "v3.5.26", "3.5.26", "v3.5", "3.5". Errors: no release of 3.4 to 3.7.

@@ -250,7 +250,7 @@ Result<SafetyRule> parse_safety_rule(std::string_view name) {
 Result<std::vector<SafetyRuleSet>> parse_omitted_rules(std::string_view list,
                                                        std::uint32_t members) {
   std::vector<SafetyRuleSet> out;
-  for (const std::string_view item : words_in(list, ",")) {
+  for (const std::string_view item : split_fields(list, ",")) {
     const std::size_t at = std::min(item.find('@'), item.size());
     const auto rule = parse_safety_rule(item.substr(0, at));
     if (!rule) return fail(rule.error());

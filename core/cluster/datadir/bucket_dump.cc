@@ -15,7 +15,7 @@ namespace {
 Tree members_of(BytesView message, WireSchema schema) {
   auto out = decode_wire("value", message, schema);
   if (out) return std::move(*out);
-  return object("value", {bytes("value", message), words("error", out.error().detail)});
+  return object("value", {bytes("value", message), text_node("error", out.error().detail)});
 }
 
 Tree meta_bucket_value(BytesView key, BytesView value) {
@@ -26,7 +26,7 @@ Tree meta_bucket_value(BytesView key, BytesView value) {
       return integer("value", row->revision.main);
   }
   if (key == "confState") return json("value", value);
-  return key == "storageVersion" ? words("value", value) : bytes("value", value);
+  return key == "storageVersion" ? text_node("value", value) : bytes("value", value);
 }
 
 // Decodes a value of a bucket whose keys are names.
@@ -38,7 +38,7 @@ Tree named_value(std::string_view bucket, BytesView key, BytesView value) {
     return key == "authRevision" && eight ? number("value", *eight) : bytes("value", value);
   }
   const bool is_json = bucket == "members" || (bucket == "cluster" && key == "downgrade");
-  return is_json ? json("value", value) : words("value", value);
+  return is_json ? json("value", value) : text_node("value", value);
 }
 
 }  // namespace
@@ -48,7 +48,7 @@ Tree describe_row(std::string_view bucket, BytesView key, BytesView value) {
   const auto row = bucket == "key" ? mvcc::decode_bucket_key(key) : fail(Errc::Corrupt, "");
   const auto lease = bucket == "lease" ? from_big_endian(key) : std::nullopt;
   if (row) {
-    out.add(words("revision", mvcc::to_text(row->revision)));
+    out.add(text_node("revision", mvcc::to_text(row->revision)));
     if (row->tombstone) out.add(boolean("tombstone", true));
     out.add_all(members_of(value, WireSchema::KeyValue));
   } else if (lease) {
@@ -61,7 +61,7 @@ Tree describe_row(std::string_view bucket, BytesView key, BytesView value) {
     out.add_all(members_of(key, WireSchema::AlarmMember));
   } else if (bucket == "meta" || bucket == "auth" || bucket == "members" ||
              bucket == "members_removed" || bucket == "cluster") {
-    out.add(words("name", key)).add(named_value(bucket, key, value));
+    out.add(text_node("name", key)).add(named_value(bucket, key, value));
   } else {
     out.add(bytes("key", key)).add(bytes("value", value));
   }

@@ -103,14 +103,14 @@ disk::Disk settled(const disk::Disk& disk) {
 }
 
 // A file's block table grows with its size, so a size that etcd never writes is rejected before it exhausts memory.
-constexpr std::uint64_t kMostBytes = std::uint64_t{16} << 30U;
+constexpr std::uint64_t kMaxBytes = std::uint64_t{16} << 30U;
 
 bool unpack_file(Reader& reader, disk::Disk& disk) {
   const auto length = reader.number<std::uint32_t>();
   const auto path = length ? reader.take(*length) : std::nullopt;
   const auto size = path ? reader.number<std::uint64_t>() : std::nullopt;
   const auto count = size ? reader.number<std::uint32_t>() : std::nullopt;
-  if (!count || *size > kMostBytes || !disk.create(*path)) return false;
+  if (!count || *size > kMaxBytes || !disk.create(*path)) return false;
   for (std::uint32_t i = 0; i < *count; ++i) {
     const auto number = reader.number<std::uint32_t>();
     const auto bytes_count = number ? reader.number<std::uint16_t>() : std::nullopt;
@@ -163,9 +163,9 @@ std::uint64_t Archive::size() const {
   return packed_size(*disk_);
 }
 
-Result<Bytes> unbase64(std::string_view words) {
-  if (auto bytes = from_loose_base64(words)) return std::move(*bytes);
-  const std::string_view letter = words.substr(words.find_first_not_of(kBase64Letters), 1);
+Result<Bytes> unbase64(std::string_view input) {
+  if (auto bytes = from_loose_base64(input)) return std::move(*bytes);
+  const std::string_view letter = input.substr(input.find_first_not_of(kBase64Letters), 1);
   return fail(Errc::Syntax, text("{} is not a base64 character", quoted(letter)));
 }
 

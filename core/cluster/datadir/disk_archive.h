@@ -39,6 +39,6 @@ class Archive {
 };
 
 // Decodes base64 text. Fails on any other character.
-Result<Bytes> unbase64(std::string_view words);
+Result<Bytes> unbase64(std::string_view input);
 
 }  // namespace orrery::datadir

@@ -22,13 +22,13 @@ namespace {
 
 // Dumps a .snap file. Returns false if it is damaged.
 bool dump_snap(const disk::Disk& disk, const std::string& name, const Sink& sink) {
-  Tree out = object("snap", {words("file", text("{}/{}", kSnapDir, name))});
+  Tree out = object("snap", {text_node("file", text("{}/{}", kSnapDir, name))});
   const auto snapshot = wal::read_snap(disk, kSnapDir, name);
   if (snapshot) {
     out.add_all(describe(*snapshot));
     if (!snapshot->data.empty()) out.add(json("v2store", snapshot->data));
   } else {
-    out.add(words("error", snapshot.error().detail));
+    out.add(text_node("error", snapshot.error().detail));
   }
   sink(out);
   return snapshot.has_value();
@@ -36,7 +36,7 @@ bool dump_snap(const disk::Disk& disk, const std::string& name, const Sink& sink
 
 void dump_record(const std::string& name, const wal::Located& at, const Sink& sink) {
   Tree what = describe(at.record);
-  Tree out = object(what.name, {words("file", name), number("offset", at.offset)});
+  Tree out = object(what.name, {text_node("file", name), number("offset", at.offset)});
   sink(out.add_all(std::move(what)));
 }
 
@@ -46,11 +46,11 @@ bool dump_segment(wal::LogReader& log, const Sink& sink) {
   while (const wal::Located* const at = log.next()) dump_record(path, *at, sink);
   const wal::Segment& segment = log.segment();
   Tree end = object("end");
-  end.add(words("file", path))
+  end.add(text_node("file", path))
       .add(number("offset", segment.end))
       .add(number("bytes", log.file_size()));
-  end.add(words("ending", wal::to_text(segment.ending))).add(id("chain", segment.chain));
-  if (!segment.reason.empty()) end.add(words("error", segment.reason));
+  end.add(text_node("ending", wal::to_text(segment.ending))).add(id("chain", segment.chain));
+  if (!segment.reason.empty()) end.add(text_node("error", segment.reason));
   sink(end);
   return segment.ends_well();
 }
@@ -65,7 +65,7 @@ void dump_rows(const backend::PageFile& file, const backend::BucketRoot& root,
     const backend::BucketRoot inner = backend::decode_bucket_root(at.value());
     const std::string name = path.empty() ? Bytes(at.key()) : path + '/' + Bytes(at.key());
     sink(object("bucket",
-                {words("name", name), number("root", inner.root.value()),
+                {text_node("name", name), number("root", inner.root.value()),
                  boolean("inline", inner.root.value() == 0), number("sequence", inner.sequence)}));
     dump_rows(file, inner, name, sink);
   }
@@ -80,7 +80,7 @@ backend::TreeCursor first_in(const backend::PageFile& file,
 }
 
 void show(std::string_view verdict, const Tree& row, const Sink& sink) {
-  Tree out = object(std::string(verdict), {words("bucket", row.name)});
+  Tree out = object(std::string(verdict), {text_node("bucket", row.name)});
   sink(out.add_all(row));
 }
 
@@ -198,7 +198,7 @@ Result<bool> check_db(const Sequence<Blob>& blocks, const CheckOptions& options,
   const backend::Inspection found = backend::inspect(blocks);
   for (const backend::Fault& fault : found.faults) {
     sink(object("fault", {number("page", fault.page.value()), boolean("fatal", fault.fatal),
-                          words("what", fault.text)}));
+                          text_node("what", fault.text)}));
   }
   sink(summary(found));
   if (!found.faults.empty() || !options.hash_kv) return found.faults.empty();

@@ -37,7 +37,7 @@ std::string value_text(const Tree& tree) {
     case Tree::Kind::Int: return text("{}", static_cast<std::int64_t>(tree.number));
     case Tree::Kind::Uint: return text("{}", tree.number);
     case Tree::Kind::Id: return text("{:x}", tree.number);
-    case Tree::Kind::Words: return tree.bytes.empty() ? "\"\"" : tree.bytes;
+    case Tree::Kind::Text: return tree.bytes.empty() ? "\"\"" : tree.bytes;
     case Tree::Kind::Bytes: return orrery::quoted(tree.bytes);
     case Tree::Kind::Json: return tree.bytes;
     case Tree::Kind::Object: return '{' + members_text(tree) + '}';
@@ -58,7 +58,7 @@ std::string members_json(const Tree& tree, bool with_names) {
 
 std::string value_json(const Tree& tree) {
   switch (tree.kind) {
-    case Tree::Kind::Words: return json_string(valid_utf8(tree.bytes));
+    case Tree::Kind::Text: return json_string(valid_utf8(tree.bytes));
     case Tree::Kind::Bytes: return '"' + base64(tree.bytes) + '"';
     case Tree::Kind::Id: return text("\"{:x}\"", tree.number);
     case Tree::Kind::Object: return '{' + members_json(tree, true) + '}';
@@ -109,8 +109,8 @@ Tree id(std::string name, std::uint64_t value) {
   return leaf(std::move(name), Tree::Kind::Id, value);
 }
 
-Tree words(std::string name, std::string_view value) {
-  return leaf(std::move(name), Tree::Kind::Words, value);
+Tree text_node(std::string name, std::string_view value) {
+  return leaf(std::move(name), Tree::Kind::Text, value);
 }
 
 Tree bytes(std::string name, BytesView value) {

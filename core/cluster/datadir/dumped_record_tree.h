@@ -19,8 +19,8 @@ struct Tree {
     Bool,
     Int,
     Uint,
-    Id,     // Uint, shown in hex
-    Words,  // text for display, printed without quotes
+    Id,    // Uint, shown in hex
+    Text,  // text for display, printed without quotes
     Bytes,
     Json,  // bytes that are already JSON
     Object,
@@ -53,7 +53,7 @@ Tree boolean(std::string name, bool value);
 Tree integer(std::string name, std::int64_t value);
 Tree number(std::string name, std::uint64_t value);
 Tree id(std::string name, std::uint64_t value);
-Tree words(std::string name, std::string_view value);
+Tree text_node(std::string name, std::string_view value);
 Tree bytes(std::string name, BytesView value);
 // Returns a node that shows the bytes as they are if they are valid JSON, and quoted otherwise.
 Tree json(std::string name, BytesView value);

@@ -90,7 +90,7 @@ bool is_v2_request(BytesView payload) {
   if (v3 && v3->find("header") != nullptr) return false;
   const auto v2 = decode_wire("", payload, WireSchema::V2Request);
   const Tree* const method = v2 ? v2->find("method") : nullptr;
-  return method != nullptr && method->kind == Tree::Kind::Words;
+  return method != nullptr && method->kind == Tree::Kind::Text;
 }
 
 }  // namespace orrery::datadir

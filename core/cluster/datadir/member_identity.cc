@@ -32,16 +32,16 @@ Result<void> apply_change(Members& members, Members& former, const raftpb::ConfC
     former.insert(members.extract(change.node_id));
     return {};
   }
-  auto said = parse_member(change.context);
-  if (!said) return fail(said.error());
-  const auto [at, is_new] = members.try_emplace(change.node_id, *said);
+  auto parsed = parse_member(change.context);
+  if (!parsed) return fail(parsed.error());
+  const auto [at, is_new] = members.try_emplace(change.node_id, *parsed);
   MemberInfo& member = at->second;
   member.id = change.node_id;
   if (is_new) return {};
-  if (!said->name.empty()) member.name = std::move(said->name);
-  if (!said->peer_urls.empty()) member.peer_urls = std::move(said->peer_urls);
-  if (!said->client_urls.empty()) member.client_urls = std::move(said->client_urls);
-  if (change.type != raftpb::ConfChangeType::UpdateNode) member.is_learner = said->is_learner;
+  if (!parsed->name.empty()) member.name = std::move(parsed->name);
+  if (!parsed->peer_urls.empty()) member.peer_urls = std::move(parsed->peer_urls);
+  if (!parsed->client_urls.empty()) member.client_urls = std::move(parsed->client_urls);
+  if (change.type != raftpb::ConfChangeType::UpdateNode) member.is_learner = parsed->is_learner;
   return {};
 }
 
@@ -49,12 +49,13 @@ Result<void> apply_change(Members& members, Members& former, const raftpb::ConfC
 void follow_request(Members& members, BytesView payload) {
   const auto request = decode_payload(payload);
   if (!request) return;
-  const auto* said =
+  const auto* attr_request =
       get_if<rpc::ClusterMemberAttrSetRequest>(get_if<rpc::ClusterRequest>(&request->request));
-  const auto member = said != nullptr ? members.find(said->member_id) : members.end();
+  const auto member =
+      attr_request != nullptr ? members.find(attr_request->member_id) : members.end();
   if (member == members.end()) return;
-  member->second.name = said->attributes.name;
-  member->second.client_urls = said->attributes.client_urls;
+  member->second.name = attr_request->attributes.name;
+  member->second.client_urls = attr_request->attributes.client_urls;
 }
 
 Result<void> read_record(const walpb::Record& record, Identity& out, Members& members,

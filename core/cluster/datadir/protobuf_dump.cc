@@ -32,7 +32,7 @@ struct FieldRow {
 
 // Returns etcd's names for the values of an enum.
 template <class E>
-constexpr std::string_view enum_words() {
+constexpr std::string_view enum_names() {
   if (std::is_same_v<E, rpc::SortOrder>) return "NONE ASCEND DESCEND";
   if (std::is_same_v<E, rpc::SortTarget>) return "KEY VERSION CREATE MOD VALUE";
   if (std::is_same_v<E, rpc::CompareResult>) return "EQUAL GREATER LESS NOT_EQUAL";
@@ -67,7 +67,7 @@ constexpr FieldForm as() {
   } else if constexpr (std::is_convertible_v<T, BytesView>) {
     return {Tree::Kind::Bytes};
   } else if constexpr (std::is_enum_v<T>) {
-    return {.names = enum_words<T>()};
+    return {.names = enum_names<T>()};
   } else if constexpr (requires { typename T::value_type; }) {
     return as<typename T::value_type>();
   } else {
@@ -145,8 +145,8 @@ Tree number_tree(std::string name, const FieldForm& how, std::uint64_t value) {
     return integer(std::move(name), static_cast<std::int64_t>(value));
   if (how.kind == Tree::Kind::Id) return id(std::move(name), value);
   if (how.kind == Tree::Kind::Bool) return boolean(std::move(name), value != 0);
-  const std::vector<std::string_view> names = words_in(how.names);
-  return value < names.size() ? words(std::move(name), names[value])
+  const std::vector<std::string_view> names = split_fields(how.names);
+  return value < names.size() ? text_node(std::move(name), names[value])
                               : number(std::move(name), value);
 }
 
@@ -159,7 +159,8 @@ Result<Tree> field_tree(const wire::Field& field, const FieldRows& rows, int dep
   const FieldForm how = is_known ? row->as : FieldForm();
   if (field.type == wire::WireType::Number) return number_tree(std::move(name), how, field.value);
   if (how.inside != nullptr) return decode_at(std::move(name), field.bytes, how.inside(), depth);
-  return is_bare(name) ? words(std::move(name), field.bytes) : bytes(std::move(name), field.bytes);
+  return is_bare(name) ? text_node(std::move(name), field.bytes)
+                       : bytes(std::move(name), field.bytes);
 }
 
 Result<Tree> decode_at(std::string name, BytesView whole, const FieldRows& rows, int depth) {

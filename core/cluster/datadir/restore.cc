@@ -126,18 +126,18 @@ Result<void> write_log(disk::Disk& disk, const Plan& plan, StorageVersion releas
 
 }  // namespace
 
-Result<std::vector<RestoreOptions::Peer>> parse_cluster(std::string_view words) {
+Result<std::vector<RestoreOptions::Peer>> parse_cluster(std::string_view input) {
   std::vector<RestoreOptions::Peer> out;
-  while (!words.empty()) {
-    const std::size_t comma = words.find(',');
-    const std::string_view word = words.substr(0, comma);
+  while (!input.empty()) {
+    const std::size_t comma = input.find(',');
+    const std::string_view word = input.substr(0, comma);
     const std::size_t equals = word.find('=');
     if (equals == 0 || equals == std::string_view::npos || equals + 1 == word.size()) {
       return fail(Errc::InvalidArgument, text("expected NAME=URL,..., found {}", quoted(word)));
     }
     out.push_back(
         {.name = std::string(word.substr(0, equals)), .url = std::string(word.substr(equals + 1))});
-    words.remove_prefix(comma == std::string_view::npos ? words.size() : comma + 1);
+    input.remove_prefix(comma == std::string_view::npos ? input.size() : comma + 1);
   }
   return out;
 }

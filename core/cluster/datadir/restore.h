@@ -32,7 +32,7 @@ struct RestoreOptions {
 };
 
 // "n1=http://127.0.0.1:2380,n2=http://127.0.0.1:22380"
-Result<std::vector<RestoreOptions::Peer>> parse_cluster(std::string_view words);
+Result<std::vector<RestoreOptions::Peer>> parse_cluster(std::string_view input);
 
 // Returns the restored member's disk. Fails if the snapshot is damaged or the member is not in the new cluster.
 Result<disk::Disk> restore_snapshot(BytesView file, const RestoreOptions& options);

@@ -43,7 +43,7 @@ std::string_view entry_name(raftpb::EntryType type) {
 
 Tree describe_change(const raftpb::ConfChange& change) {
   Tree out =
-      object("conf_change", {number("ID", change.id), words("type", change_name(change.type)),
+      object("conf_change", {number("ID", change.id), text_node("type", change_name(change.type)),
                              id("node", change.node_id.value())});
   if (!change.context.empty()) out.add(json("context", change.context));
   return out;
@@ -53,7 +53,7 @@ Tree describe_changes(const raftpb::ConfChangeV2& change) {
   Tree changes = list("changes");
   for (const raftpb::ConfChangeSingle& one : change.changes) {
     changes.add(
-        object("", {words("type", change_name(one.type)), id("node", one.node_id.value())}));
+        object("", {text_node("type", change_name(one.type)), id("node", one.node_id.value())}));
   }
   Tree out = object("conf_change_v2", {changes});
   if (!change.context.empty()) out.add(json("context", change.context));
@@ -63,7 +63,7 @@ Tree describe_changes(const raftpb::ConfChangeV2& change) {
 Tree describe_entry(const raftpb::Entry& entry) {
   Tree out =
       object("entry", {number("term", entry.term.value()), number("index", entry.index.value()),
-                       words("type", entry_name(entry.type))});
+                       text_node("type", entry_name(entry.type))});
   out.add_all(describe_payload(entry));
   return out;
 }
@@ -90,7 +90,7 @@ template <class M>
 Tree tree_or_error(std::string name, BytesView data, Tree (*describe_it)(const M&)) {
   const Result<M> message = wire::decode<M>(data);
   if (message) return describe_it(*message);
-  return object(std::move(name), {words("error", message.error().detail)});
+  return object(std::move(name), {text_node("error", message.error().detail)});
 }
 
 template <class T>
@@ -159,7 +159,7 @@ Tree describe_payload(const raftpb::Entry& entry) {
   } else if (auto request = decode_wire("request", entry.data, WireSchema::Internal)) {
     out.add(std::move(*request));
   } else {
-    out.add(words("error", request.error().detail)).add(bytes("data", entry.data));
+    out.add(text_node("error", request.error().detail)).add(bytes("data", entry.data));
   }
   return out;
 }

@@ -100,10 +100,10 @@ std::string to_text(const CrashOutcome& survivors) {
   return out;
 }
 
-Result<CrashOutcome> parse_survivors(std::string_view words) {
+Result<CrashOutcome> parse_survivors(std::string_view input) {
   CrashOutcome out;
   bool first = true;
-  for (const std::string_view word : words_in(words, " ")) {
+  for (const std::string_view word : split_fields(input, " ")) {
     if (!read_word(word, first, out)) {
       return fail(Errc::Syntax,
                   text("{} does not describe which writes survive a crash: expected none, all, "

@@ -69,6 +69,6 @@ struct CrashOutcome {
 std::string to_text(const Keep& keep);
 std::string to_text(const CrashOutcome& survivors);
 // Reads what to_text wrote; the empty text is "none".
-Result<CrashOutcome> parse_survivors(std::string_view words);
+Result<CrashOutcome> parse_survivors(std::string_view input);
 
 }  // namespace orrery::disk

@@ -37,8 +37,8 @@ File* Disk::edit_file(std::string_view path) {
   return &file->edit();
 }
 
-Result<void> Disk::make_room(std::string_view path, std::uint64_t old_size,
-                             std::uint64_t size) const {
+Result<void> Disk::reserve_space(std::string_view path, std::uint64_t old_size,
+                                 std::uint64_t size) const {
   if (!faults_.capacity_bytes || size <= old_size) return {};
   const std::uint64_t more = (on_disk(size) - on_disk(old_size)) * kBlockBytes;
   if (more == 0 || used_bytes() + more <= *faults_.capacity_bytes) return {};
@@ -58,8 +58,8 @@ Result<void> Disk::write_blob(std::string_view path, std::uint64_t offset, Blob 
   File* file = edit_file(path);
   if (file == nullptr) return io_error("write", path, kNoFile);
   if (is_failing(path)) return io_error("write", path, kIoError);
-  const auto room = make_room(path, file->size(), offset + bytes.size());
-  if (!room) return room;
+  const auto reserved = reserve_space(path, file->size(), offset + bytes.size());
+  if (!reserved) return reserved;
   std::int64_t astray = 0;
   if (!faults_.misdirections.empty()) [[unlikely]] {
     const std::int64_t* blocks = faults_.misdirections.find(path);
@@ -88,8 +88,8 @@ Result<void> Disk::truncate(std::string_view path, std::uint64_t size) {
   const File* file = find_file(path);
   if (file == nullptr) return io_error("truncate", path, kNoFile);
   if (file->size() == size) return {};
-  const auto room = make_room(path, file->size(), size);
-  if (!room) return room;
+  const auto reserved = reserve_space(path, file->size(), size);
+  if (!reserved) return reserved;
   edit_file(path)->resize(size);
   return {};
 }

@@ -134,7 +134,8 @@ class Disk {
  private:
   File* edit_file(std::string_view path);
   Result<void> write_blob(std::string_view path, std::uint64_t offset, Blob bytes);
-  Result<void> make_room(std::string_view path, std::uint64_t old_size, std::uint64_t size) const;
+  Result<void> reserve_space(std::string_view path, std::uint64_t old_size,
+                             std::uint64_t size) const;
   bool is_failing(std::string_view path) const {
     return !faults_.failing_prefix.empty() && path.starts_with(faults_.failing_prefix);
   }

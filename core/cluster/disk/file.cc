@@ -42,8 +42,9 @@ void apply_kept(Content& content, const Write& write, const Keep& keep, std::uin
   const std::uint64_t base = landing(write);
   std::uint64_t done = 0;
   for (std::uint32_t piece = first; done < write.bytes.size(); ++piece) {
-    const std::uint64_t room = kSectorBytes - (write.offset + done) % kSectorBytes;
-    const std::uint64_t count = std::min<std::uint64_t>(room, write.bytes.size() - done);
+    const std::uint64_t sector_remaining = kSectorBytes - (write.offset + done) % kSectorBytes;
+    const std::uint64_t count =
+        std::min<std::uint64_t>(sector_remaining, write.bytes.size() - done);
     if (keeps(keep, piece)) content.write(base + done, write.bytes.view().substr(done, count));
     done += count;
   }

@@ -24,10 +24,10 @@ std::vector<Event> events_of(const WriteTxn& txn) {
 
 Result<std::vector<Event>> Store::events_in(const Backend& backend, std::int64_t from,
                                             std::int64_t to) const {
-  constexpr std::int64_t kMostAtOnce = 10'000;
+  constexpr std::int64_t kMaxReserved = 10'000;
   std::vector<Event> events;
   if (0 < from && from < to) {  // most revisions have one event
-    events.reserve(static_cast<std::size_t>(std::min(to - from, kMostAtOnce)));
+    events.reserve(static_cast<std::size_t>(std::min(to - from, kMaxReserved)));
   }
   std::optional<Error> unreadable;
   const auto visit = [&](BytesView key, BytesView value) {

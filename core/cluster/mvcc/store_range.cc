@@ -31,15 +31,15 @@ std::int64_t fetch_limit(const rpc::RangeRequest& request) {
 }
 
 bool passes_filters(const rpc::RangeRequest& request, const KeyValue& kv) {
-  const auto at_most = [](std::int64_t bound, std::int64_t rev) {
+  const auto within_max = [](std::int64_t bound, std::int64_t rev) {
     return bound == 0 || rev <= bound;
   };
   const auto at_least = [](std::int64_t bound, std::int64_t rev) {
     return bound == 0 || rev >= bound;
   };
-  return at_most(request.max_mod_revision, kv.mod_revision) &&
+  return within_max(request.max_mod_revision, kv.mod_revision) &&
          at_least(request.min_mod_revision, kv.mod_revision) &&
-         at_most(request.max_create_revision, kv.create_revision) &&
+         within_max(request.max_create_revision, kv.create_revision) &&
          at_least(request.min_create_revision, kv.create_revision);
 }
 

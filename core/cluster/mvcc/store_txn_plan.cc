@@ -13,8 +13,8 @@ namespace {
 
 using mvccpb::KeyValue;
 
-bool satisfies(std::strong_ordering order, rpc::CompareResult wanted) {
-  switch (wanted) {
+bool satisfies(std::strong_ordering order, rpc::CompareResult expected) {
+  switch (expected) {
     case rpc::CompareResult::Equal: return order == 0;
     case rpc::CompareResult::Greater: return order > 0;
     case rpc::CompareResult::Less: return order < 0;

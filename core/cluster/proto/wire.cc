@@ -25,9 +25,9 @@ bool take_group(BytesView& rest, Field& out, int depth) {
 }
 
 bool take_any(BytesView& rest, Field& out, int depth) {
-  constexpr unsigned kMostOfTag = 5;
+  constexpr unsigned kMaxTagBytes = 5;
   std::uint64_t tag = 0;
-  if (!take_varint(rest, tag, kMostOfTag)) return false;
+  if (!take_varint(rest, tag, kMaxTagBytes)) return false;
   out.number = static_cast<std::uint32_t>(tag) >> 3U;
   out.type = static_cast<WireType>(tag & 7U);
   if (out.number == 0) return false;
@@ -36,7 +36,7 @@ bool take_any(BytesView& rest, Field& out, int depth) {
     case WireType::Number: return take_varint(rest, out.value);
     case WireType::Fixed64: return take_bytes(rest, 8, out.bytes);
     case WireType::Bytes:
-      return take_varint(rest, size, kMostOfTag) && take_bytes(rest, size, out.bytes);
+      return take_varint(rest, size, kMaxTagBytes) && take_bytes(rest, size, out.bytes);
     case WireType::Group: return take_group(rest, out, depth);
     case WireType::EndGroup: return true;
     case WireType::Fixed32: return take_bytes(rest, 4, out.bytes);

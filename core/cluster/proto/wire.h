@@ -51,10 +51,10 @@ struct Field {
   BytesView bytes;          // the value of any other field
 };
 
-// Consumes a varint from `rest`. Returns false if it is truncated or longer than `most` bytes.
-inline bool take_varint(BytesView& rest, std::uint64_t& out, unsigned most = 10) {
+// Consumes a varint from `rest`. Returns false if it is truncated or longer than `max_bytes` bytes.
+inline bool take_varint(BytesView& rest, std::uint64_t& out, unsigned max_bytes = 10) {
   out = 0;
-  for (unsigned i = 0; i < most && i < rest.size(); ++i) {
+  for (unsigned i = 0; i < max_bytes && i < rest.size(); ++i) {
     const auto byte = static_cast<unsigned char>(rest[i]);
     out |= static_cast<std::uint64_t>(byte & 0x7FU) << 7 * i;
     if (byte >= 0x80) continue;

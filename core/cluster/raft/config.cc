@@ -15,19 +15,19 @@ std::array<switches::NamedSwitch, 5> Bugs::named() const {
 }
 
 Result<void> validate(const Config& config) {
-  const auto wrong = [](const char* why) { return fail(Errc::InvalidArgument, why); };
-  if (config.id == kNobody) return wrong("cannot use none as id");
-  if (is_storage_thread(config.id)) return wrong("cannot use local target as id");
-  if (config.heartbeat_ticks <= 0) return wrong("heartbeat tick must be greater than 0");
+  const auto invalid = [](const char* why) { return fail(Errc::InvalidArgument, why); };
+  if (config.id == kNobody) return invalid("cannot use none as id");
+  if (is_storage_thread(config.id)) return invalid("cannot use local target as id");
+  if (config.heartbeat_ticks <= 0) return invalid("heartbeat tick must be greater than 0");
   if (config.election_ticks <= config.heartbeat_ticks) {
-    return wrong("election tick must be greater than heartbeat tick");
+    return invalid("election tick must be greater than heartbeat tick");
   }
-  if (config.max_inflight_msgs == 0) return wrong("max inflight messages must be greater than 0");
+  if (config.max_inflight_msgs == 0) return invalid("max inflight messages must be greater than 0");
   if (config.max_inflight_bytes < config.max_size_per_msg) {
-    return wrong("max inflight bytes must be >= max message size");
+    return invalid("max inflight bytes must be >= max message size");
   }
   if (config.read_only == ReadOnlyOption::LeaseBased && !config.check_quorum) {
-    return wrong("CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased");
+    return invalid("CheckQuorum must be enabled when ReadOnlyOption is ReadOnlyLeaseBased");
   }
   return {};
 }

@@ -12,7 +12,7 @@ namespace orrery::raft {
 namespace {
 
 // Only a leader sends this message, so record the sender as the leader.
-void heard_from_leader(State& raft, const Io& io, const Message& m) {
+void on_leader_contact(State& raft, const Io& io, const Message& m) {
   // A timer that kept running would start elections against a healthy leader (section 5.2).
   if (io.guards.rule(SafetyRule::ResetElectionTimer)) raft.election_elapsed = 0;
   get<Follower>(raft.role).leader = m.from;
@@ -39,7 +39,7 @@ void reject_append(State& raft, const Io& io, const Message& m) {
 
 void on_append(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  heard_from_leader(raft, io, m);
+  on_leader_contact(raft, io, m);
   // The previous entry may already be compacted here, so the check could fail although the logs match. Committed
   // entries always match the leader's (section 5.4), so the follower tells the leader to continue after them.
   if (!io.guards(m.index >= raft.log.committed(),
@@ -59,7 +59,7 @@ void on_append(State& raft, const Io& io, const Message& m) {
 
 void on_heartbeat(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  heard_from_leader(raft, io, m);
+  on_leader_contact(raft, io, m);
   // No consistency check is needed, because the leader has capped this index at the follower's matchIndex.
   raft.log.commit_to(m.commit);
   send(raft, MessageType::HeartbeatResp, m.from).context = m.context;
@@ -67,7 +67,7 @@ void on_heartbeat(State& raft, const Io& io, const Message& m) {
 
 void on_snapshot(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  heard_from_leader(raft, io, m);
+  on_leader_contact(raft, io, m);
   const Index index = m.snapshot.index;
   const Term term = m.snapshot.term;
   if (restore(raft, io, m.snapshot)) {

@@ -54,29 +54,29 @@ struct Panic {
 }
 
 // How a log line shows a value: ids in hex, numbers in decimal, the rest by its to_text().
-inline std::string words(NodeId id) {
+inline std::string node_text(NodeId id) {
   return text("{:x}", id.value());
 }
 
-inline std::uint64_t words(Term term) {
+inline std::uint64_t node_text(Term term) {
   return term.value();
 }
 
-inline std::uint64_t words(Index index) {
+inline std::uint64_t node_text(Index index) {
   return index.value();
 }
 
-inline std::string_view words(raftpb::MessageType type) {
+inline std::string_view node_text(raftpb::MessageType type) {
   return to_text(type);
 }
 
-inline std::string_view words(std::string_view chars) {
+inline std::string_view node_text(std::string_view chars) {
   return chars;
 }
 
 template <class T>
   requires std::is_integral_v<T>
-constexpr T words(T number) {
+constexpr T node_text(T number) {
   return number;
 }
 
@@ -84,18 +84,19 @@ template <class T>
   requires requires(const T& value) {
     { to_text(value) } -> std::same_as<std::string>;
   }
-std::string words(const T& value) {
+std::string node_text(const T& value) {
   return to_text(value);
 }
 
 template <class T>
-using Words = decltype(words(std::declval<const T&>()));
+using Formatted = decltype(node_text(std::declval<const T&>()));
 
 template <class... Args>
-void say(const Io& io, LogLevel level, FormatString<Words<Args>...> format, const Args&... args) {
+void say(const Io& io, LogLevel level, FormatString<Formatted<Args>...> format,
+         const Args&... args) {
   if (io.log == nullptr) [[likely]]
     return;
-  io.log->lines.push_back({level, text(format, words(args)...)});
+  io.log->lines.push_back({level, text(format, node_text(args)...)});
 }
 
 }  // namespace orrery::raft

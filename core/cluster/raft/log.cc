@@ -43,11 +43,11 @@ std::optional<std::vector<raftpb::Entry>> Log::slice(Index low, Index high,
   return out;
 }
 
-EntryId Log::find_conflict_by_term(Index from, Term at_most) const {
+EntryId Log::find_conflict_by_term(Index from, Term max_term) const {
   for (Index index = from; index > Index(0); --index) {
     const auto here = term(index);
     if (!here) return {Term(0), index};
-    if (*here <= at_most) return {*here, index};
+    if (*here <= max_term) return {*here, index};
   }
   return {};
 }
@@ -87,9 +87,9 @@ bool Log::has_next_committed_entries(bool allow_unstable) const {
 
 std::vector<raftpb::Entry> Log::next_committed_entries(bool allow_unstable) const {
   if (!has_next_committed_entries(allow_unstable)) return {};
-  const std::uint64_t room = max_applying_bytes_ - applying_bytes_;
-  check(room > 0, "a full page pauses");
-  auto entries = slice(applying_ + 1, max_appliable(allow_unstable) + 1, room);
+  const std::uint64_t remaining_bytes = max_applying_bytes_ - applying_bytes_;
+  check(remaining_bytes > 0, "a full page pauses");
+  auto entries = slice(applying_ + 1, max_appliable(allow_unstable) + 1, remaining_bytes);
   check(entries.has_value(), "what is not applied is not compacted");
   return *std::move(entries);
 }

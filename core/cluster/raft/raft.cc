@@ -56,7 +56,7 @@ std::string voters_text(const IdSet& voters) {
   std::string out;
   for (const NodeId id : voters) {
     if (!out.empty()) out += ',';
-    out += words(id);
+    out += node_text(id);
   }
   return out;
 }
@@ -78,7 +78,7 @@ Raft::Raft(Config config, Storage storage, const Io& io) {
     const bool known =
         hard_state.commit >= state_.log.committed() && hard_state.commit <= state_.log.last_index();
     if (!known) {
-      panic(text("{} state.commit {} is out of range [{}, {}]", words(config.id),
+      panic(text("{} state.commit {} is out of range [{}, {}]", node_text(config.id),
                  hard_state.commit.value(), state_.log.committed().value(),
                  state_.log.last_index().value()));
     }

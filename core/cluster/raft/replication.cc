@@ -71,8 +71,8 @@ std::optional<std::vector<raftpb::Entry>> entries_for(const State& raft, const P
   }
   Index end = raft.log.last_index() + 1;
   if (progress.next >= end) return std::vector<raftpb::Entry>{};
-  const std::uint64_t most = raft.config.max_entries_per_msg;
-  if (most != 0 && end - progress.next > most) end = progress.next + most;
+  const std::uint64_t max_entries = raft.config.max_entries_per_msg;
+  if (max_entries != 0 && end - progress.next > max_entries) end = progress.next + max_entries;
   return raft.log.slice(progress.next, end, raft.config.max_size_per_msg);
 }
 

@@ -27,15 +27,15 @@ std::vector<raftpb::Entry> bootstrap_entries(const ClusterPlan& plan) {
   return datadir::founding_entries(members);
 }
 
-void make_wal(Effects& step, Member& member, bool is_initial) {
+void make_wal(Effects& effects, Member& member, bool is_initial) {
   const Bytes metadata = walpb::encode(
       walpb::Metadata{.node_id = member.id(), .cluster_id = member.plan().cluster_id});
-  auto wal = must(step, wal::Wal::create(member.edit_disk(), kWalDir, metadata), "create WAL");
+  auto wal = must(effects, wal::Wal::create(member.edit_disk(), kWalDir, metadata), "create WAL");
   if (!is_initial) return;
   const std::vector<raftpb::Entry> entries = bootstrap_entries(member.plan());
   const raftpb::HardState state{.term = Term(1), .vote = NodeId(0), .commit = entries.back().index};
-  (void)must(step, wal.write(member.edit_disk(), entries, state), "write WAL");
-  must(step, wal.sync(member.edit_disk()), "sync WAL");
+  (void)must(effects, wal.write(member.edit_disk(), entries, state), "write WAL");
+  must(effects, wal.sync(member.edit_disk()), "sync WAL");
 }
 
 // If all members are simulated, their client URLs and the cluster version are recorded at once. Otherwise both arrive
@@ -46,78 +46,78 @@ void make_wal(Effects& step, Member& member, bool is_initial) {
 //          takes it from a running peer, or assumes its own. This can decide whether a damaged member starts.
 void write_members(const Context& context, bool all_simulated, const std::string& version) {
   const Member& member = context.member;
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   for (rpc::Member& row : initial_members(member.plan())) {
     if (!all_simulated) row.client_urls.clear();
-    run.backend.put(backend::Bucket::Members, text("{:x}", row.id.value()),
-                    Blob(datadir::to_json(row)));
+    memory.backend.put(backend::Bucket::Members, text("{:x}", row.id.value()),
+                       Blob(datadir::to_json(row)));
   }
   if (all_simulated) {
-    run.backend.put(backend::Bucket::Cluster, kClusterVersionKey, Blob(version));
+    memory.backend.put(backend::Bucket::Cluster, kClusterVersionKey, Blob(version));
   }
   // Later releases get this record with their first user or role (AuthStore::bump).
   if (context.release_does(Change::AuthRevisionAtBootstrap)) {
-    run.backend.put(backend::Bucket::Auth, "authRevision", Blob(big_endian(std::uint64_t{1})));
+    memory.backend.put(backend::Bucket::Auth, "authRevision", Blob(big_endian(std::uint64_t{1})));
   }
-  run.backend.end_tx();
+  memory.backend.end_tx();
 }
 
 // Creates the backend's file and commits its buckets.
-void make_db(Effects& step, Member& member, const std::string& cluster_version) {
+void make_db(Effects& effects, Member& member, const std::string& cluster_version) {
   disk::Disk& disk = member.edit_disk();
-  must(step, disk.create(kDbPath), "create db");
+  must(effects, disk.create(kDbPath), "create db");
   std::uint64_t number = 0;
   for (const Blob& page : backend::Backend::initial_pages()) {
-    must(step, disk.write_block(kDbPath, number++, page), "write db");
+    must(effects, disk.write_block(kDbPath, number++, page), "write db");
   }
-  must(step, disk.fsync(kDbPath), "sync db");
+  must(effects, disk.fsync(kDbPath), "sync db");
   disk.sync_dir(kSnapDir);
-  Context context(step, member);
-  const bool all_simulated = !step.settings().members.others_outside;
+  Context context(effects, member);
+  const bool all_simulated = !effects.settings().members.others_outside;
   write_members(context, all_simulated, cluster_version);
   if (context.release_does(Change::WritesStorageVersion) && all_simulated &&
       !is_older(cluster_version, "3.6.0")) {
-    context.run.backend.put(backend::Bucket::Meta, "storageVersion", Blob(cluster_version));
+    context.memory.backend.put(backend::Bucket::Meta, "storageVersion", Blob(cluster_version));
   }
   commit_at_once(context);
 }
 
 }  // namespace
 
-void boot(Effects& step, Member& member) {
-  choose_behavior(step, member);
-  make_wal(step, member, true);
-  make_db(step, member, cluster_version_of(member.plan().version));
-  restart(step, member);
+void boot(Effects& effects, Member& member) {
+  choose_behavior(effects, member);
+  make_wal(effects, member, true);
+  make_db(effects, member, cluster_version_of(member.plan().version));
+  restart(effects, member);
 }
 
-void join(Effects& step, Member& member, const std::optional<Membership>& cluster) {
-  step.guards().trace_call();
-  choose_behavior(step, member);
-  const Context context(step, member);
+void join(Effects& effects, Member& member, const std::optional<Membership>& cluster) {
+  effects.guards().trace_call();
+  choose_behavior(effects, member);
+  const Context context(effects, member);
   check_may_join(context, cluster);
   // A simulated log does not begin with the cluster version, which may be below this member's own.
   std::string version = cluster_version_of(member.plan().version);
   if (context.release_does(Change::JoinChecksCluster) && !cluster->version().empty()) {
     version = cluster->version();
   }
-  make_wal(step, member, false);
-  make_db(step, member, version);
-  restart(step, member);
+  make_wal(effects, member, false);
+  make_db(effects, member, version);
+  restart(effects, member);
 }
 
-void recreate_empty_backend(Effects& step, Member& member, const std::string& cluster_version) {
+void recreate_empty_backend(Effects& effects, Member& member, const std::string& cluster_version) {
   if (member.disk().size(kDbPath).value_or(1) != 0) return;
-  choose_behavior(step, member);
+  choose_behavior(effects, member);
   const Behavior& behavior = member.behavior();
   if (behavior.release_does(Change::EmptyBackendRecoversFromLog))
-    make_db(step, member, cluster_version);
+    make_db(effects, member, cluster_version);
 }
 
 void recreate_empty_backend(const Context& context) {
   Member& member = context.member;
   if (member.disk().size(kDbPath).value_or(1) != 0) return;
-  make_db(context.step, member, cluster_version_of(member.plan().version));
+  make_db(context.effects, member, cluster_version_of(member.plan().version));
 }
 
 }  // namespace orrery::server

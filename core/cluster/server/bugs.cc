@@ -9,7 +9,7 @@ namespace orrery::server {
 namespace {
 
 bool was_carried_out(const Context& context, const raftpb::Entry& entry) {
-  return !entry.data.empty() && !context.run.apply.error;
+  return !entry.data.empty() && !context.memory.apply.error;
 }
 
 // Removes a transaction's reads, including those of nested transactions.
@@ -40,7 +40,7 @@ bool bug_takes_no_lock(const rpc::Request& request) {
 }
 
 void bug_commit_half_of_txn(Context& context) {
-  context.run.store.end_write(context.run.apply.txn.txn);
+  context.memory.store.end_write(context.memory.apply.txn.txn);
   commit_at_once(context);
 }
 
@@ -71,7 +71,7 @@ void bug_overwrite_learner_flag(Membership& members, const raftpb::ConfChange& c
 }
 
 bool bug_skips_promotion(const Context& context, const raftpb::ConfChange& change) {
-  if (context.run.membership.find(change.node_id) != nullptr) return false;
+  if (context.memory.membership.find(change.node_id) != nullptr) return false;
   const auto details = parse_change_context(change.context.view());
   return details && details->is_promote;
 }
@@ -81,27 +81,27 @@ void bug_replay_attributes(Context& context, const raftpb::Entry& entry) {
   const auto* cluster = request ? get_if<rpc::ClusterRequest>(&request->request) : nullptr;
   const auto* set =
       cluster == nullptr ? nullptr : get_if<rpc::ClusterMemberAttrSetRequest>(cluster);
-  VolatileState& run = context.run;
-  if (set == nullptr || run.membership.find(set->member_id) == nullptr) return;
-  if (run.v2_members.find(set->member_id) != nullptr) return;
+  VolatileState& memory = context.memory;
+  if (set == nullptr || memory.membership.find(set->member_id) == nullptr) return;
+  if (memory.v2_members.find(set->member_id) != nullptr) return;
   rpc::Member half;
   half.id = set->member_id;
-  run.v2_members.restore_member(half);
+  memory.v2_members.restore_member(half);
   context.note("has only the attributes of {:x} in its v2 store", half.id.value());
 }
 
 const Membership& bug_members_to_validate(const Context& context, bool is_new) {
-  const VolatileState& run = context.run;
-  if (is_new) return run.membership;
-  for (const auto& [id, member] : run.v2_members.members()) {
+  const VolatileState& memory = context.memory;
+  if (is_new) return memory.membership;
+  for (const auto& [id, member] : memory.v2_members.members()) {
     if (!member.peer_urls.empty()) continue;
     context.panic("failed to nodeToMember: raftAttributes key doesn't exist");
   }
-  return run.v2_members;
+  return memory.v2_members;
 }
 
 bool bug_ignores_defrag_lock(const ConstContext& context) {
-  return context.run.batch_tx.owner == LaneKind::Handler;
+  return context.memory.batch_tx.owner == LaneKind::Handler;
 }
 
 void bug_use_nil_backend_tx(const Context& context) {

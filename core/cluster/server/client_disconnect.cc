@@ -38,12 +38,12 @@ bool is_cancelable(HandlerPhase phase) {
 
 // An entry that the call has already proposed is still applied.
 void cancel_call(Context& context, const Address& client, std::uint64_t call) {
-  VolatileState& run = context.run;
-  for (const auto& [no, known] : run.handlers) {
+  VolatileState& memory = context.memory;
+  for (const auto& [no, known] : memory.handlers) {
     if (known.client != client || known.call != call) continue;
     if (!is_cancelable(known.phase)) return;
-    HandlerLane& handler = *run.handlers.edit(no);
-    if (handler.phase == HandlerPhase::WaitApply) run.waiters.erase(handler.request_id);
+    HandlerLane& handler = *memory.handlers.edit(no);
+    if (handler.phase == HandlerPhase::WaitApply) memory.waiters.erase(handler.request_id);
     refuse(handler, Errc::Canceled);
     context.touch_handler(no);
     return;
@@ -55,28 +55,28 @@ void cancel_call(Context& context, const Address& client, std::uint64_t call) {
 void receive_reset(Context& context, const Address& client, const CallReset& reset) {
   context.trace_call();
   if (!reset.is_watch) return cancel_call(context, client, reset.number);
-  VolatileState& run = context.run;
-  const std::uint64_t* known = run.stream_numbers.find(std::pair(client, reset.number));
+  VolatileState& memory = context.memory;
+  const std::uint64_t* known = memory.stream_numbers.find(std::pair(client, reset.number));
   if (known == nullptr) return;
   const std::uint64_t no = *known;
-  run.streams.edit(no)->closing = true;
-  run.waiting_streams.put(no, true);
+  memory.streams.edit(no)->closing = true;
+  memory.waiting_streams.put(no, true);
   context.member.touch_stream(no);
 }
 
 void close_stream(Context& context, std::uint64_t no) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   // If one of its watchers is a victim that is being retried, the next step tries again.
-  if (!run.watches.close_stream(watch::StreamId(no), context.guards)) return;
-  const StreamLane& lane = *run.streams.find(no);
+  if (!memory.watches.close_stream(watch::StreamId(no), context.guards)) return;
+  const StreamLane& lane = *memory.streams.find(no);
   const Address client = lane.client;
   const std::uint64_t stream = lane.client_stream;
-  run.waiting_streams.erase(no);
-  run.stream_numbers.erase(std::pair(client, stream));
-  run.streams.erase(no);
-  Http2Connection* connection = run.connections.edit(client.no);
+  memory.waiting_streams.erase(no);
+  memory.stream_numbers.erase(std::pair(client, stream));
+  memory.streams.erase(no);
+  Http2Connection* connection = memory.connections.edit(client.no);
   connection->close(stream);
-  if (connection->streams().empty()) run.connections.erase(client.no);
+  if (connection->streams().empty()) memory.connections.erase(client.no);
   touch_transport(context, client.no);
 }
 

@@ -23,21 +23,22 @@ using datadir::kSnapDir;
 using datadir::kWalDir;
 
 struct Context {
-  Effects& step;  // the simulator: time, seeded random values and outgoing packets
+  Effects& effects;  // the simulator: time, seeded random values and outgoing packets
   Member& member;
-  VolatileState& run;    // the member's memory
-  const Guards& guards;  // returns a condition, and records it for the debugger
+  VolatileState& memory;  // the member's memory
+  const Guards& guards;   // returns a condition, and records it for the debugger
 
-  Context(Effects& s, Member& m) : step(s), member(m), run(m.edit_running()), guards(s.guards()) {
-    step.omit_rules(member.behavior().omitted_rules);
+  Context(Effects& s, Member& m)
+      : effects(s), member(m), memory(m.edit_running()), guards(s.guards()) {
+    effects.omit_rules(member.behavior().omitted_rules);
   }
 
-  Nanos now() const { return step.now(); }
-  const Settings& settings() const { return step.settings(); }
+  Nanos now() const { return effects.now(); }
+  const Settings& settings() const { return effects.settings(); }
   const Behavior& behavior() const { return member.behavior(); }
 
   // Stops this member, as a panic stops etcd.
-  [[noreturn]] void panic(std::string why) const { step.panic(std::move(why)); }
+  [[noreturn]] void panic(std::string why) const { effects.panic(std::move(why)); }
 
   // -- the three kinds of switch (compat/release_behavior.h)
   bool has_bug(Bug bug) const { return behavior().has_bug(bug); }
@@ -57,7 +58,7 @@ struct Context {
   }
 
   void send(const Address& to, Channel channel, Payload payload) {
-    step.send({member_address(member.no()), to, channel, std::move(payload)});
+    effects.send({member_address(member.no()), to, channel, std::move(payload)});
   }
 
   // Makes the simulator recheck whether the handler is ready (see Member::touch).
@@ -66,29 +67,29 @@ struct Context {
   // Returns the time at which an fsync that starts now completes.
   Nanos when_synced() const {
     const Nanos slow = member.faults().fsync_latency;
-    return step.now() + (slow == Nanos(0) ? settings().disk.fsync_latency : slow).value();
+    return effects.now() + (slow == Nanos(0) ? settings().disk.fsync_latency : slow).value();
   }
 
-  // Unlike step.now(), which is Go's monotonic clock, the wall clock can jump.
-  Nanos wall_clock() const { return step.now() + member.faults().wall_offset.value(); }
+  // Unlike effects.now(), which is Go's monotonic clock, the wall clock can jump.
+  Nanos wall_clock() const { return effects.now() + member.faults().wall_offset.value(); }
   // A JWT carries a wall-clock expiry, while a simple token expires by the monotonic clock.
-  Nanos token_clock() const { return run.auth.rules().jwt ? wall_clock() : step.now(); }
+  Nanos token_clock() const { return memory.auth.rules().jwt ? wall_clock() : effects.now(); }
 
   // Records a note about this member, prefixed with its name, if notes are being collected.
   template <class... Args>
-  void note(FormatString<Args...> words, const Args&... args) const {
-    if (!step.noting()) return;
-    step.note(text("n{} {}", member.no(), text(words, args...)));
+  void note(FormatString<Args...> format, const Args&... args) const {
+    if (!effects.noting()) return;
+    effects.note(text("n{} {}", member.no(), text(format, args...)));
   }
 };
 
 // The read-only counterpart of Context, for deciding whether a lane is ready.
 struct ConstContext {
   const Member& member;
-  const VolatileState& run;
+  const VolatileState& memory;
   const Guards& guards;
 
-  ConstContext(const Member& m, const Guards& g) : member(m), run(m.running()), guards(g) {}
+  ConstContext(const Member& m, const Guards& g) : member(m), memory(m.running()), guards(g) {}
 
   bool has_bug(Bug bug) const { return member.behavior().has_bug(bug); }
   bool release_does(Change change) const { return member.behavior().release_does(change); }
@@ -106,8 +107,8 @@ struct ConstContext {
 
 // Returns the result's value, or panics the member with its error.
 template <class T>
-T must(const Effects& step, Result<T> result, std::string_view what) {
-  if (!result) step.panic(text("{}: {}", what, result.error().detail));
+T must(const Effects& effects, Result<T> result, std::string_view what) {
+  if (!result) effects.panic(text("{}: {}", what, result.error().detail));
   if constexpr (!std::is_void_v<T>) return std::move(*result);
 }
 
@@ -138,8 +139,8 @@ inline bool is_kv(const rpc::Request& request) {
 }
 
 // Reports the role that the server last saw, which may lag behind Raft's.
-inline bool is_leader(const VolatileState& run) {
-  return run.seen_role == raft::RoleName::Leader;
+inline bool is_leader(const VolatileState& memory) {
+  return memory.seen_role == raft::RoleName::Leader;
 }
 
 // -- locks.cc
@@ -164,15 +165,16 @@ void recreate_empty_backend(const Context& context);
 
 // -- restart.cc
 // Resolves the member's plan into its Behavior. It must precede any Context for a member that is starting.
-void choose_behavior(const Effects& step, Member& member);
+void choose_behavior(const Effects& effects, Member& member);
 
 // -- recover.cc: rebuilds memory from a backend's records. Each function panics if they are damaged.
-backend::Backend open_backend(const Effects& step, const disk::Disk& disk, std::string_view path);
+backend::Backend open_backend(const Effects& effects, const disk::Disk& disk,
+                              std::string_view path);
 // Returns 0 if the backend has no consistent index yet.
 Index consistent_index_of(const backend::Backend& backend);
-void recover_index(VolatileState& run, const backend::Backend& backend);
+void recover_index(VolatileState& memory, const backend::Backend& backend);
 // Marks all entries that the snapshot covers as applied.
-void recover_position(VolatileState& run, const raftpb::Snapshot& snapshot);
+void recover_position(VolatileState& memory, const raftpb::Snapshot& snapshot);
 void recover_lessor(const Context& context, const backend::Backend& backend);
 // requires: the lessor was recovered
 void recover_store(const Context& context);

@@ -36,7 +36,7 @@ constexpr std::array kPoints{
     Row{"beforeApplyOneEntryNormal", "apply", "begin", Also::Normal},
     Row{"beforeApplyOneConfChange", "apply", "begin", Also::ConfChange},
     Row{"beforeWritebackBuf", "apply", "end"},
-    Row{"beforeWritebackBuf", "apply", "notify", Also::NobodyToTell},
+    Row{"beforeWritebackBuf", "apply", "notify", Also::NoWatcherToNotify},
     Row{"afterWritebackBuf", "apply", "applied"},
     Row{"commitBeforePreCommitHook", "commit", "hook"},
     Row{"commitBeforePreCommitHook", "commit", "idle"},
@@ -186,19 +186,19 @@ constexpr auto kPhases = std::to_array<std::pair<std::string_view, std::string_v
     {"stream-send", "response"},
 });
 
-bool finishes(const VolatileState& run, const Settings& settings) {
-  if (run.compact.jobs.empty()) return false;
-  mvcc::Store store = run.store;
-  backend::Backend backend = run.backend;
+bool finishes(const VolatileState& memory, const Settings& settings) {
+  if (memory.compact.jobs.empty()) return false;
+  mvcc::Store store = memory.store;
+  backend::Backend backend = memory.backend;
   if (backend.is_committing()) backend.finish_commit();  // the real compaction waits for it
-  mvcc::CompactionJob job = run.compact.jobs.front().job;
+  mvcc::CompactionJob job = memory.compact.jobs.front().job;
   const auto limit = static_cast<std::size_t>(settings.compaction.batch);
   return store.compact_batch(backend, job, limit).done;
 }
 
-bool nobody_to_tell(const VolatileState& run) {
-  watch::WatchStore watches = run.watches;
-  const mvcc::WriteTxn& txn = run.apply.txn.txn;
+bool no_watchers_to_notify(const VolatileState& memory) {
+  watch::WatchStore watches = memory.watches;
+  const mvcc::WriteTxn& txn = memory.apply.txn.txn;
   return watches.begin_notify(txn.revision(), mvcc::events_of(txn), Guards()).done();
 }
 
@@ -209,35 +209,35 @@ bool next_is_conf_change(const ApplyLane& lane) {
          entries[lane.next_entry].type != raftpb::EntryType::Normal;
 }
 
-bool is_forwarded_call(const VolatileState& run, const LaneId& lane) {
-  const Address& caller = run.handlers.find(lane.no)->client;
+bool is_forwarded_call(const VolatileState& memory, const LaneId& lane) {
+  const Address& caller = memory.handlers.find(lane.no)->client;
   return caller.kind == Address::Kind::Member && caller.no != 0;
 }
 
-bool asks_time_to_live(const VolatileState& run, const LaneId& lane) {
-  const auto* lease = get_if<rpc::LeaseRequest>(&run.handlers.find(lane.no)->request);
+bool asks_time_to_live(const VolatileState& memory, const LaneId& lane) {
+  const auto* lease = get_if<rpc::LeaseRequest>(&memory.handlers.find(lane.no)->request);
   return lease != nullptr && holds_alternative<rpc::LeaseTimeToLiveRequest>(*lease);
 }
 
 bool holds(const Member& member, const LaneId& lane, Also also, const Settings& settings) {
-  const VolatileState& run = member.running();
+  const VolatileState& memory = member.running();
   switch (also) {
     case Also::Nothing: return true;
-    case Also::Follower: return !run.raft_lane.leader;
-    case Also::NobodyToTell: return nobody_to_tell(run);
-    case Also::LastBatch: return finishes(run, settings);
-    case Also::AfterLastBatch: return run.compact.last_batch_done;
-    case Also::AfterBatch: return !run.compact.last_batch_done;
-    case Also::ForCompaction: return run.apply.schedules_compaction;
-    case Also::ConfChange: return next_is_conf_change(run.apply);
-    case Also::Normal: return !run.apply.jobs.empty() && !next_is_conf_change(run.apply);
-    case Also::WithSnapshot: return !run.raft_lane.ready->snapshot.empty();
-    case Also::TimeToLive: return asks_time_to_live(run, lane);
-    case Also::Forwarded: return is_forwarded_call(run, lane);
+    case Also::Follower: return !memory.raft_lane.leader;
+    case Also::NoWatcherToNotify: return no_watchers_to_notify(memory);
+    case Also::LastBatch: return finishes(memory, settings);
+    case Also::AfterLastBatch: return memory.compact.last_batch_done;
+    case Also::AfterBatch: return !memory.compact.last_batch_done;
+    case Also::ForCompaction: return memory.apply.schedules_compaction;
+    case Also::ConfChange: return next_is_conf_change(memory.apply);
+    case Also::Normal: return !memory.apply.jobs.empty() && !next_is_conf_change(memory.apply);
+    case Also::WithSnapshot: return !memory.raft_lane.ready->snapshot.empty();
+    case Also::TimeToLive: return asks_time_to_live(memory, lane);
+    case Also::Forwarded: return is_forwarded_call(memory, lane);
     case Also::ForwardedTimeToLive:
-      return is_forwarded_call(run, lane) && asks_time_to_live(run, lane);
+      return is_forwarded_call(memory, lane) && asks_time_to_live(memory, lane);
     case Also::Publishes: {
-      const rpc::Member* self = run.membership.find(member.id());
+      const rpc::Member* self = memory.membership.find(member.id());
       return self != nullptr && self->name.empty();
     }
   }

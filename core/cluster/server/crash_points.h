@@ -17,18 +17,18 @@ namespace orrery::server {
 struct CrashPlace {
   enum class Also : std::uint8_t {
     Nothing,
-    Follower,        // the Ready was taken by a follower
-    NobodyToTell,    // no watcher gets an event, so End runs in the same phase
-    LastBatch,       // this batch of the compaction finishes it
-    AfterLastBatch,  // the batch before this commit finished it
-    AfterBatch,      // the batch before this commit did not finish it
-    ForCompaction,   // the commit writes a scheduled compaction
-    ConfChange,      // the entry is a configuration change
-    Normal,          // the entry is not a configuration change
-    WithSnapshot,    // the Ready contains a snapshot
-    TimeToLive,      // the call is LeaseTimeToLive
-    Publishes,       // the member has not published its name yet
-    Forwarded,       // another member forwarded the call
+    Follower,           // the Ready was taken by a follower
+    NoWatcherToNotify,  // no watcher gets an event, so End runs in the same phase
+    LastBatch,          // this batch of the compaction finishes it
+    AfterLastBatch,     // the batch before this commit finished it
+    AfterBatch,         // the batch before this commit did not finish it
+    ForCompaction,      // the commit writes a scheduled compaction
+    ConfChange,         // the entry is a configuration change
+    Normal,             // the entry is not a configuration change
+    WithSnapshot,       // the Ready contains a snapshot
+    TimeToLive,         // the call is LeaseTimeToLive
+    Publishes,          // the member has not published its name yet
+    Forwarded,          // another member forwarded the call
     ForwardedTimeToLive,
   };
   std::string lane;   // "raft"; "commit" also stands for a commit inside another lane

@@ -13,13 +13,13 @@ namespace orrery::server {
 namespace {
 
 // Returns the number of cases of a stream's send loop. The ticker's case is the last.
-std::uint8_t stream_cases(const VolatileState& run, std::uint64_t stream) {
-  const StreamLane* lane = run.streams.find(stream);
+std::uint8_t stream_cases(const VolatileState& memory, std::uint64_t stream) {
+  const StreamLane* lane = memory.streams.find(stream);
   return lane == nullptr || lane->progress_every != Nanos(0) ? 4 : 3;
 }
 
 Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
-  const StreamLane* stream = context.run.streams.find(lane.no);
+  const StreamLane* stream = context.memory.streams.find(lane.no);
   if (!context.guards(stream != nullptr, "the stream is open", {{"stream", lane.no}})) {
     return kBlocked;
   }
@@ -29,7 +29,7 @@ Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
 
 Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
   const Guards& guards = context.guards;
-  const bool waits = awaits_initial_check(context.run) && lane.kind != LaneKind::Corruption;
+  const bool waits = awaits_initial_check(context.memory) && lane.kind != LaneKind::Corruption;
   if (waits && !guards(false, "the corruption check of the start is over")) return kBlocked;
   switch (lane.kind) {
     case LaneKind::Node: return node_readiness(context);
@@ -50,7 +50,7 @@ Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
     case LaneKind::Versions: return versions_readiness(context);
     case LaneKind::Corruption: return corruption_readiness(context);
     case LaneKind::Handler: {
-      const HandlerLane* handler = context.run.handlers.find(lane.no);
+      const HandlerLane* handler = context.memory.handlers.find(lane.no);
       if (!guards(handler != nullptr, "the call is in flight", {{"handler", lane.no}})) {
         return kBlocked;
       }
@@ -131,51 +131,51 @@ Readiness readiness(const Member& member, const LaneId& lane, const Guards& guar
   return faults.sleeping.empty() ? ready : after_failpoint_sleep(context, lane, ready);
 }
 
-void run(Effects& step, Member& member, const LaneId& lane) {
-  Context context(step, member);
+void run(Effects& effects, Member& member, const LaneId& lane) {
+  Context context(effects, member);
   const InjectedFaults& faults = member.faults();
   const bool has_failpoints = !faults.failpoints.empty() || !faults.sleeping.empty();
   if (has_failpoints && stops_at_failpoint(context, lane)) return;
-  const bool was_free = context.run.batch_tx.free();
+  const bool was_free = context.memory.batch_tx.free();
   try {
     run_lane(context, lane);
   } catch (const raft::Panic& panic) {
-    step.panic(panic.text);
+    effects.panic(panic.text);
   }
-  if (!was_free || context.run.batch_tx.free()) return;
+  if (!was_free || context.memory.batch_tx.free()) return;
   // This phase has taken the batch tx lock.
   if (context.has_bug(Bug::DefragFailureLeavesNilTx)) bug_use_nil_backend_tx(context);
   // Lanes that are waiting for the lock, to copy or send the file, are no longer ready.
-  for (const std::uint64_t no : context.run.waiting_for_batch_tx) context.touch_handler(no);
+  for (const std::uint64_t no : context.memory.waiting_for_batch_tx) context.touch_handler(no);
 }
 
 std::string position_of(const Member& member, const LaneId& lane) {
-  const VolatileState& run = member.running();
+  const VolatileState& memory = member.running();
   const auto inside = [](std::string_view phase, const std::optional<CommitFrame>& frame) {
     return frame ? text("commit: {}", to_text(frame->phase)) : std::string(phase);
   };
   switch (lane.kind) {
     case LaneKind::Node: return "tick";
-    case LaneKind::Raft: return std::string(to_text(run.raft_lane.phase));
+    case LaneKind::Raft: return std::string(to_text(memory.raft_lane.phase));
     case LaneKind::Apply:
-      if (run.apply.install) return text("install: {}", to_text(run.apply.install->phase));
-      return inside(to_text(run.apply.phase), run.apply.commit);
-    case LaneKind::Commit: return inside("idle", run.commit.commit);
-    case LaneKind::Compact: return inside(to_text(run.compact.phase), run.compact.commit);
-    case LaneKind::SyncWatchers: return std::string(to_text(run.sync.phase));
-    case LaneKind::SyncVictims: return std::string(to_text(run.victims.phase));
-    case LaneKind::Read: return std::string(to_text(run.read.phase));
-    case LaneKind::Lease: return run.lease_lane.expired.empty() ? "find" : "revoke";
+      if (memory.apply.install) return text("install: {}", to_text(memory.apply.install->phase));
+      return inside(to_text(memory.apply.phase), memory.apply.commit);
+    case LaneKind::Commit: return inside("idle", memory.commit.commit);
+    case LaneKind::Compact: return inside(to_text(memory.compact.phase), memory.compact.commit);
+    case LaneKind::SyncWatchers: return std::string(to_text(memory.sync.phase));
+    case LaneKind::SyncVictims: return std::string(to_text(memory.victims.phase));
+    case LaneKind::Read: return std::string(to_text(memory.read.phase));
+    case LaneKind::Lease: return memory.lease_lane.expired.empty() ? "find" : "revoke";
     case LaneKind::Tokens: return "expire";
     case LaneKind::Compactor: return "sample";
-    case LaneKind::Snapshot: return std::string(to_text(run.snapshot.phase));
+    case LaneKind::Snapshot: return std::string(to_text(memory.snapshot.phase));
     case LaneKind::SnapSend: return "settle";
-    case LaneKind::SnapReceive: return std::string(to_text(run.snap_receive.phase));
+    case LaneKind::SnapReceive: return std::string(to_text(memory.snap_receive.phase));
     case LaneKind::Purge: return "purge";
-    case LaneKind::Versions: return std::string(to_text(run.versions.phase));
-    case LaneKind::Corruption: return std::string(to_text(run.corruption.phase));
+    case LaneKind::Versions: return std::string(to_text(memory.versions.phase));
+    case LaneKind::Corruption: return std::string(to_text(memory.corruption.phase));
     case LaneKind::Handler: {
-      const HandlerLane* handler = run.handlers.find(lane.no);
+      const HandlerLane* handler = memory.handlers.find(lane.no);
       if (handler == nullptr) return "gone";
       if (handler->snapshot && handler->snapshot->commit) {
         return inside("snapshot-commit", handler->snapshot->commit);

@@ -74,7 +74,7 @@ struct ProgramApplied {
 struct ProgramState {
   // -- what survives a crash
   OrderedMap<std::string, std::string> disk;
-  std::uint64_t told = 0;  // the number of events since the member's first start
+  std::uint64_t event_count = 0;  // the number of events since the member's first start
 
   // -- since the program started last
   Sequence<std::string> events;
@@ -93,12 +93,12 @@ struct ProgramState {
   // requires: awaits_answer()
   const std::string& next_event() const { return events[answers.size()]; }
   // The next event's number as shown to users, counted from the member's first start.
-  std::uint64_t next_number() const { return told - (events.size() - answers.size()) + 1; }
+  std::uint64_t next_number() const { return event_count - (events.size() - answers.size()) + 1; }
 
   // Events and replies are covered by `so_far`.
   template <class F>
   void fields(F&& f) const {
-    f("disk", disk), f("told", told), f("waits", events.size() - answers.size());
+    f("disk", disk), f("told", event_count), f("waits", events.size() - answers.size());
     f("so_far", so_far), f("timers", timers), f("waiting", waiting), f("writing", writing);
     f("written", written), f("calls", calls), f("applied", applied), f("commit", commit);
     f("note", note);

@@ -16,7 +16,7 @@ void Http2Connection::close(std::uint64_t stream) {
   waiting_.erase(stream);
 }
 
-bool Http2Connection::has_room(std::uint64_t stream, const Guards& guards) const {
+bool Http2Connection::has_capacity(std::uint64_t stream, const Guards& guards) const {
   const OutStream* out = streams_.find(stream);
   if (out == nullptr) return true;
   const std::uint64_t quota = write_quota();

@@ -85,7 +85,7 @@ class Http2Connection {
   void close(std::uint64_t stream);
 
   // Reports whether the stream's write quota has room for another response.
-  bool has_room(std::uint64_t stream, const Guards& guards) const;
+  bool has_capacity(std::uint64_t stream, const Guards& guards) const;
   void write(std::uint64_t stream, rpc::WatchResponse response);
 
   // Reports whether some stream has unsent bytes and an open window.

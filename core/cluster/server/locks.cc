@@ -16,7 +16,7 @@ void release(Lock& lock) {
 }
 
 void touch_receivers(Context& context) {
-  for (const auto& [stream, waiting] : context.run.waiting_streams) {
+  for (const auto& [stream, waiting] : context.memory.waiting_streams) {
     context.member.touch({.kind = LaneKind::StreamRecv, .no = stream, .choice = 0});
   }
 }
@@ -24,11 +24,11 @@ void touch_receivers(Context& context) {
 }  // namespace
 
 bool batch_tx_is_free(const ConstContext& context) {
-  return is_free(context, context.run.batch_tx, "the batch tx lock is free");
+  return is_free(context, context.memory.batch_tx, "the batch tx lock is free");
 }
 
 bool watch_mutex_is_free(const ConstContext& context) {
-  return is_free(context, context.run.watch_mutex, "the watch store's mutex is free");
+  return is_free(context, context.memory.watch_mutex, "the watch store's mutex is free");
 }
 
 void acquire(Lock& lock, LaneKind owner) {
@@ -37,33 +37,33 @@ void acquire(Lock& lock, LaneKind owner) {
 }
 
 void acquire_watch_mutex(Context& context, LaneKind owner) {
-  acquire(context.run.watch_mutex, owner);
+  acquire(context.memory.watch_mutex, owner);
   touch_receivers(context);
 }
 
 void release_watch_mutex(Context& context) {
-  release(context.run.watch_mutex);
+  release(context.memory.watch_mutex);
   touch_receivers(context);
 }
 
 void release_batch_tx(Context& context) {
-  release(context.run.batch_tx);
-  for (const std::uint64_t no : context.run.waiting_for_batch_tx) context.touch_handler(no);
+  release(context.memory.batch_tx);
+  for (const std::uint64_t no : context.memory.waiting_for_batch_tx) context.touch_handler(no);
 }
 
 void take_batch_tx_inside_apply(Context& context) {
-  acquire(context.run.batch_tx, LaneKind::Apply);
+  acquire(context.memory.batch_tx, LaneKind::Apply);
   // The consistent index advances under the lock, so that no commit stores it without the entry's changes.
   // from: etcd server/etcdserver/server.go (getTxPostLockInsideApplyHook)
-  context.run.consistent = context.run.applying;
-  context.run.consistent_term = context.run.applying_term;
+  context.memory.consistent = context.memory.applying;
+  context.memory.consistent_term = context.memory.applying_term;
 }
 
 bool end_batch_tx(Context& context) {
-  backend::Backend& backend = context.run.backend;
+  backend::Backend& backend = context.memory.backend;
   backend.end_tx();
-  if (context.run.commit.next <= context.now()) {
-    context.run.commit.next =
+  if (context.memory.commit.next <= context.now()) {
+    context.memory.commit.next =
         next_tick_after(context.now(), context.settings().store.commit_interval);
   }
   // The read buffer cannot record a deletion, so a batch that has one is committed at once.

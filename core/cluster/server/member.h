@@ -178,21 +178,21 @@ class Member {
 // -- bootstrap.cc
 
 // Creates the data directory of one of a new cluster's initial members, and starts the member.
-void boot(Effects& step, Member& member);
+void boot(Effects& effects, Member& member);
 // The same for a member that is added to a running cluster. Its log is empty, and the leader fills it. `cluster` is
 // what a running peer reports, if one answers. Throws MemberPanic if etcd would refuse to join.
-void join(Effects& step, Member& member, const std::optional<Membership>& cluster);
+void join(Effects& effects, Member& member, const std::optional<Membership>& cluster);
 // Initializes the backend file of a member that is down, if its size is 0. etcd reads the cluster version from its log
 // again. A simulated log lacks that entry, so the caller supplies it.
-void recreate_empty_backend(Effects& step, Member& member, const std::string& cluster_version);
+void recreate_empty_backend(Effects& effects, Member& member, const std::string& cluster_version);
 
 // -- restart.cc
 
 // Starts the member from its disk, as etcd opens a data directory. Throws MemberPanic if it cannot.
-void restart(Effects& step, Member& member);
+void restart(Effects& effects, Member& member);
 // Does to the disk what --force-new-cluster does before the member starts. Returns the index of the last removal.
 // Throws MemberPanic like restart().
-Index force_new_cluster(Effects& step, Member& member);
+Index force_new_cluster(Effects& effects, Member& member);
 
 // -- start_checks.cc
 
@@ -206,10 +206,10 @@ void crash(Member& member, const disk::CrashOutcome& survivors);
 // Ends the process with this message. The machine stays up, so unsynced writes are not lost.
 void panic(Member& member, const std::string& text);
 // Handles SIGTERM. A leader first hands its leadership to another voter, so the member runs on until may_exit().
-void begin_shutdown(Effects& step, Member& member);
+void begin_shutdown(Effects& effects, Member& member);
 bool may_exit(const Member& member, Nanos now);
 // Syncs the WAL, commits the backend and ends the process. Throws MemberPanic if it cannot write.
-void exit_cleanly(Effects& step, Member& member);
+void exit_cleanly(Effects& effects, Member& member);
 // Returns the disk as a clean shutdown would leave it, with the WAL synced and the backend committed. Errors: Io.
 Result<disk::Disk> close(Member member, const Settings& settings);
 // Stops the member, and gives it another disk and the identity in `plan`.
@@ -218,7 +218,7 @@ void install(Member& member, disk::Disk disk, ClusterPlan plan);
 // -- receive.cc
 
 // Hands a packet to a running member, which handles it, answers it with an error, or drops it.
-void deliver(Effects& step, Member& member, const Packet& packet);
+void deliver(Effects& effects, Member& member, const Packet& packet);
 
 // -- dispatch.cc
 
@@ -228,16 +228,16 @@ std::vector<LaneId> lanes(const Member& member);
 Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards);
 // Runs one phase of the lane.
 // requires: readiness(...).enabled
-void run(Effects& step, Member& member, const LaneId& lane);
+void run(Effects& effects, Member& member, const LaneId& lane);
 // Names the lane's next phase: "wal-sync", "commit: write-meta", "idle".
 std::string position_of(const Member& member, const LaneId& lane);
 
 // -- lanes/snapshots/snapshot_send.cc
 
 // Tells Raft that a packet to a peer could not be sent.
-void peer_unreachable(Effects& step, Member& member, const Packet& packet);
+void peer_unreachable(Effects& effects, Member& member, const Packet& packet);
 // Fails the snapshot transfers to a peer whose process has ended.
-void peer_ended(Effects& step, Member& member, std::uint32_t no);
+void peer_ended(Effects& effects, Member& member, std::uint32_t no);
 
 // -- membership.cc
 

@@ -187,15 +187,15 @@ std::optional<NodeId> id_of_member_key(std::string_view key) {
 }
 
 void write_member_record(Context& context, NodeId id) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const std::string key = text("{:x}", id.value());
-  const rpc::Member* member = run.membership.find(id);
+  const rpc::Member* member = memory.membership.find(id);
   if (member != nullptr) {
-    run.backend.put(backend::Bucket::Members, key, Blob(datadir::to_json(*member)));
+    memory.backend.put(backend::Bucket::Members, key, Blob(datadir::to_json(*member)));
     return;
   }
-  run.backend.erase(backend::Bucket::Members, key);
-  run.backend.put(backend::Bucket::MembersRemoved, key, Blob("removed"));
+  memory.backend.erase(backend::Bucket::Members, key);
+  memory.backend.put(backend::Bucket::MembersRemoved, key, Blob("removed"));
 }
 
 namespace {
@@ -226,7 +226,8 @@ std::uint32_t meet(Member& member, NodeId id) {
 
 void meet_members(Context& context) {
   if (!context.settings().members.others_outside) return;
-  for (const auto& [id, member] : context.run.membership.members()) (void)meet(context.member, id);
+  for (const auto& [id, member] : context.memory.membership.members())
+    (void)meet(context.member, id);
 }
 
 std::uint32_t number_of(const Member& member, NodeId id) {
@@ -271,7 +272,7 @@ rpc::DowngradeInfo parse_downgrade(std::string_view json) {
   const Json object = parse_json(json);
   rpc::DowngradeInfo out;
   out.enabled = json_flag(object, "enabled");
-  out.target_version = json_words(object, "target-version");
+  out.target_version = json_string_field(object, "target-version");
   return out;
 }
 
@@ -290,7 +291,7 @@ Result<ChangeContext> parse_change_context(std::string_view json) {
   }
   ChangeContext out;
   out.member.id = NodeId(id->get<std::uint64_t>());
-  out.member.name = json_words(object, "name");
+  out.member.name = json_string_field(object, "name");
   out.member.peer_urls = urls_in(object, "peerURLs");
   out.member.client_urls = urls_in(object, "clientURLs");
   out.member.is_learner = json_flag(object, "isLearner");

@@ -155,7 +155,8 @@ std::string describe(const Payload& payload) {
     return describe_v2_watch(*answer);
   }
   if (holds_alternative<ConnectionMade>(payload)) return "connected";
-  if (const auto* said = get_if<ProgramMessage>(&payload)) return quoted(said->type);
+  if (const auto* program_message = get_if<ProgramMessage>(&payload))
+    return quoted(program_message->type);
   if (holds_alternative<RemovedNotice>(payload)) return "gone: removed from the cluster";
   return "connection reset";
 }

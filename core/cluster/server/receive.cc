@@ -11,42 +11,42 @@ namespace {
 
 void on_call(Context& context, const Packet& packet, const CallRequest& request) {
   context.trace_call();
-  const std::uint64_t no = context.run.next_handler++;
+  const std::uint64_t no = context.memory.next_handler++;
   HandlerLane handler;
   handler.client = packet.from;
   handler.call = request.call;
   handler.request = request.request;
   handler.token = request.token;
   const auto issued_at = auth::token_index(request.token);
-  if (issued_at && Index(*issued_at) > context.run.applied) {
-    context.run.waiting_for_apply.push_back(no);
+  if (issued_at && Index(*issued_at) > context.memory.applied) {
+    context.memory.waiting_for_apply.push_back(no);
   }
-  context.run.handlers.put(no, std::move(handler));
+  context.memory.handlers.put(no, std::move(handler));
   context.touch_handler(no);
 }
 
 // The first stream of a client opens its connection.
 void open_connection(Context& context, std::uint32_t client, const WatchCall& call) {
-  if (context.run.connections.contains(client)) return;
+  if (context.memory.connections.contains(client)) return;
   Http2Settings settings;
   if (call.window != 0) settings.window = call.window;
   if (call.frame != 0) settings.frame = call.frame;
-  context.run.connections.put(client, Http2Connection(settings));
+  context.memory.connections.put(client, Http2Connection(settings));
 }
 
 void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
   context.trace_call();
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const std::pair key{packet.from, call.stream};
-  const std::uint64_t* known = run.stream_numbers.find(key);
-  if (known == nullptr && call.needs_leader && has_lost_leader(run)) {
+  const std::uint64_t* known = memory.stream_numbers.find(key);
+  if (known == nullptr && call.needs_leader && has_lost_leader(memory)) {
     return send_no_leader(context, packet.from, call.stream);
   }
   open_connection(context, packet.from.no, call);
   std::uint64_t no = known == nullptr ? 0 : *known;
   if (known == nullptr) {
-    no = run.next_stream++;
-    run.stream_numbers.put(key, no);
+    no = memory.next_stream++;
+    memory.stream_numbers.put(key, no);
     StreamLane lane;
     lane.client = packet.from;
     lane.client_stream = call.stream;
@@ -54,13 +54,13 @@ void on_watch_call(Context& context, const Packet& packet, const WatchCall& call
     lane.needs_leader = call.needs_leader;
     lane.stream.id = watch::StreamId(no);
     open_progress_ticker(context, lane);
-    run.streams.put(no, std::move(lane));
-    run.watches.open_stream(watch::StreamId(no));
-    run.connections.edit(packet.from.no)->open(call.stream);
+    memory.streams.put(no, std::move(lane));
+    memory.watches.open_stream(watch::StreamId(no));
+    memory.connections.edit(packet.from.no)->open(call.stream);
   }
-  if (run.streams.find(no)->closing) return;
-  run.streams.edit(no)->inbox.push_back(call.request);
-  run.waiting_streams.put(no, true);
+  if (memory.streams.find(no)->closing) return;
+  memory.streams.edit(no)->inbox.push_back(call.request);
+  memory.waiting_streams.put(no, true);
   context.member.touch_stream(no);
 }
 
@@ -96,12 +96,12 @@ void receive(Context& context, const Packet& packet) {
 
 }  // namespace
 
-void deliver(Effects& step, Member& member, const Packet& packet) {
-  Context context(step, member);
+void deliver(Effects& effects, Member& member, const Packet& packet) {
+  Context context(effects, member);
   try {
     receive(context, packet);
   } catch (const raft::Panic& panic) {
-    step.panic(panic.text);
+    effects.panic(panic.text);
   }
 }
 

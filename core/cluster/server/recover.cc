@@ -55,87 +55,89 @@ auth::AuthRules auth_rules(const Context& context) {
 
 }  // namespace
 
-backend::Backend open_backend(const Effects& step, const disk::Disk& disk, std::string_view path) {
-  const std::uint64_t size = must(step, disk.size(path), "open db");
-  return must(step, backend::Backend::open(blocks_of(disk, path, size)), "open db");
+backend::Backend open_backend(const Effects& effects, const disk::Disk& disk,
+                              std::string_view path) {
+  const std::uint64_t size = must(effects, disk.size(path), "open db");
+  return must(effects, backend::Backend::open(blocks_of(disk, path, size)), "open db");
 }
 
 Index consistent_index_of(const backend::Backend& backend) {
   return Index(meta_number(backend, "consistent_index"));
 }
 
-void recover_index(VolatileState& run, const backend::Backend& backend) {
-  run.consistent = consistent_index_of(backend);
-  run.consistent_term = Term(meta_number(backend, "term"));
-  run.consistent_in_tx = run.consistent;
-  run.consistent_on_disk = run.consistent;
+void recover_index(VolatileState& memory, const backend::Backend& backend) {
+  memory.consistent = consistent_index_of(backend);
+  memory.consistent_term = Term(meta_number(backend, "term"));
+  memory.consistent_in_tx = memory.consistent;
+  memory.consistent_on_disk = memory.consistent;
 }
 
-void recover_position(VolatileState& run, const raftpb::Snapshot& snapshot) {
-  run.applied = snapshot.index;
-  run.applied_term = snapshot.term;
-  run.conf_state = snapshot.conf_state;
-  run.snapshot_index = snapshot.index;
-  run.memory_snapshot = snapshot.index;
+void recover_position(VolatileState& memory, const raftpb::Snapshot& snapshot) {
+  memory.applied = snapshot.index;
+  memory.applied_term = snapshot.term;
+  memory.conf_state = snapshot.conf_state;
+  memory.snapshot_index = snapshot.index;
+  memory.memory_snapshot = snapshot.index;
 }
 
 void recover_lessor(const Context& context, const backend::Backend& backend) {
-  context.run.lessor = lease::Lessor(lease_rules(context));
-  must(context.step, context.run.lessor.restore(backend, {}), "restore leases");
+  context.memory.lessor = lease::Lessor(lease_rules(context));
+  must(context.effects, context.memory.lessor.restore(backend, {}), "restore leases");
 }
 
 void recover_store(const Context& context) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   auto restored =
-      must(context.step, run.store.restore(run.backend, context.guards), "restore store");
+      must(context.effects, memory.store.restore(memory.backend, context.guards), "restore store");
   for (const auto& [key, lease] : restored.leases) {
     // A lease's record does not list its keys. Without them, this member alone would keep the keys when the lease is
     // revoked (etcd's store.restore).
     if (!context.rule(SafetyRule::ReattachLeaseKeys)) break;
-    if (run.lessor.find(lease) != nullptr) run.lessor.attach(key, lease);
+    if (memory.lessor.find(lease) != nullptr) memory.lessor.attach(key, lease);
   }
   if (!restored.resume) return;
   // etcd schedules the compaction again, which rewrites and commits its scheduled revision.
-  run.compact.jobs.push_back(
+  memory.compact.jobs.push_back(
       {.revision = restored.resume->revision, .waiter = 0, .job = *restored.resume});
-  run.backend.end_tx();
+  memory.backend.end_tx();
 }
 
 void recover_alarms(const Context& context) {
-  must(context.step, context.run.alarms.restore(context.run.backend), "restore alarms");
+  must(context.effects, context.memory.alarms.restore(context.memory.backend), "restore alarms");
 }
 
 void recover_auth(const Context& context) {
-  context.run.auth = auth::AuthStore(auth_rules(context));
-  must(context.step, context.run.auth.restore(context.run.backend), "restore users and roles");
+  context.memory.auth = auth::AuthStore(auth_rules(context));
+  must(context.effects, context.memory.auth.restore(context.memory.backend),
+       "restore users and roles");
 }
 
 void recover_membership(const Context& context) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   Membership members;
-  run.backend.range(backend::View::Batch, backend::Bucket::Members, "", "", 0,
-                    [&](BytesView key, BytesView value) {
-                      const auto row = parse_change_context(value);
-                      if (!row) {
-                        context.panic(text("member {}: {}", key, row.error().detail));
-                      }
-                      members.restore_member(row->member);
-                    });
-  run.backend.range(backend::View::Batch, backend::Bucket::MembersRemoved, "", "", 0,
-                    [&](BytesView key, BytesView /*value*/) {
-                      const auto id = id_of_member_key(key);
-                      if (!id) {
-                        context.panic(text("removed member {}: no id", quoted(key)));
-                      }
-                      members.restore_removed(*id);
-                    });
+  memory.backend.range(backend::View::Batch, backend::Bucket::Members, "", "", 0,
+                       [&](BytesView key, BytesView value) {
+                         const auto row = parse_change_context(value);
+                         if (!row) {
+                           context.panic(text("member {}: {}", key, row.error().detail));
+                         }
+                         members.restore_member(row->member);
+                       });
+  memory.backend.range(backend::View::Batch, backend::Bucket::MembersRemoved, "", "", 0,
+                       [&](BytesView key, BytesView /*value*/) {
+                         const auto id = id_of_member_key(key);
+                         if (!id) {
+                           context.panic(text("removed member {}: no id", quoted(key)));
+                         }
+                         members.restore_removed(*id);
+                       });
   const auto version =
-      run.backend.get(backend::View::Batch, backend::Bucket::Cluster, kClusterVersionKey);
+      memory.backend.get(backend::View::Batch, backend::Bucket::Cluster, kClusterVersionKey);
   if (version) members.set_version(std::string(version->view()));
   const auto downgrade =
-      run.backend.get(backend::View::Batch, backend::Bucket::Cluster, kDowngradeKey);
+      memory.backend.get(backend::View::Batch, backend::Bucket::Cluster, kDowngradeKey);
   if (downgrade) members.set_downgrade(parse_downgrade(downgrade->view()));
-  run.membership = std::move(members);
+  memory.membership = std::move(members);
 }
 
 std::vector<rpc::Member> initial_members(const ClusterPlan& plan) {

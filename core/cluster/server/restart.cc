@@ -24,8 +24,8 @@ namespace {
 // -- 1. The snapshot
 
 // A .snap file counts only if the WAL records it, because a crash may have left it incomplete.
-std::optional<raftpb::Snapshot> load_snapshot(Effects& step, Member& member) {
-  const auto known = must(step, wal::valid_snapshots(member.disk(), kWalDir), "open WAL");
+std::optional<raftpb::Snapshot> load_snapshot(Effects& effects, Member& member) {
+  const auto known = must(effects, wal::valid_snapshots(member.disk(), kWalDir), "open WAL");
   return wal::load_newest_snap(member.edit_disk(), kSnapDir, known).snapshot;
 }
 
@@ -45,64 +45,64 @@ void remove_leftovers(const Context& context) {
 // A member may have crashed after the WAL recorded a snapshot from the leader, but before the file that came with it
 // replaced the backend. The replacement is then completed here.
 // from: etcd server/storage/backend.go (RecoverSnapshotBackend)
-backend::Backend open_newest_backend(const Effects& step, Member& member,
+backend::Backend open_newest_backend(const Effects& effects, Member& member,
                                      const std::optional<raftpb::Snapshot>& snapshot) {
-  backend::Backend found = open_backend(step, member.disk(), kDbPath);
+  backend::Backend found = open_backend(effects, member.disk(), kDbPath);
   if (!snapshot || snapshot->index <= consistent_index_of(found)) return found;
   const std::string path = received_db_path(snapshot->index);
   disk::Disk& disk = member.edit_disk();
   if (!disk.exists(path)) {
-    step.panic("failed to recover v3 backend from snapshot: snap: snapshot file doesn't exist");
+    effects.panic("failed to recover v3 backend from snapshot: snap: snapshot file doesn't exist");
   }
-  must(step, disk.rename(path, kDbPath), "recover v3 backend from snapshot");
-  return open_backend(step, disk, kDbPath);
+  must(effects, disk.rename(path, kDbPath), "recover v3 backend from snapshot");
+  return open_backend(effects, disk, kDbPath);
 }
 
 // Configuration changes in the log are validated again, against the membership at the start of the log.
-void recover_v2_members(VolatileState& run, const ClusterPlan& plan,
+void recover_v2_members(VolatileState& memory, const ClusterPlan& plan,
                         const std::optional<raftpb::Snapshot>& snapshot) {
   if (!snapshot) {
-    for (const rpc::Member& one : initial_members(plan)) run.v2_members.restore_member(one);
+    for (const rpc::Member& one : initial_members(plan)) memory.v2_members.restore_member(one);
     return;
   }
   const auto members = datadir::read_v2_members(snapshot->data.view());
   if (!members) {
-    run.v2_members = run.membership;  // a snapshot without a v2 store
+    memory.v2_members = memory.membership;  // a snapshot without a v2 store
     return;
   }
-  for (const rpc::Member& one : *members) run.v2_members.restore_member(one);
+  for (const rpc::Member& one : *members) memory.v2_members.restore_member(one);
 }
 
 // Takes learner status from the log, because the stored records may be wrong (etcd #19557).
-void take_learners_from_v2_store(VolatileState& run) {
-  std::vector<rpc::Member> members = run.membership.list();
+void take_learners_from_v2_store(VolatileState& memory) {
+  std::vector<rpc::Member> members = memory.membership.list();
   for (rpc::Member& one : members) {
-    if (run.v2_members.find(one.id) == nullptr) continue;
-    one.is_learner = run.v2_members.is_learner(one.id);
-    run.membership.restore_member(one);
+    if (memory.v2_members.find(one.id) == nullptr) continue;
+    one.is_learner = memory.v2_members.is_learner(one.id);
+    memory.membership.restore_member(one);
   }
 }
 
 void open_db(Context& context, const std::optional<raftpb::Snapshot>& snapshot) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const Behavior& behavior = context.behavior();
-  run.store = mvcc::Store({.bugs = behavior.bugs, .changes = behavior.changes});
-  run.watches = watch::WatchStore({}, {behavior.bugs});
+  memory.store = mvcc::Store({.bugs = behavior.bugs, .changes = behavior.changes});
+  memory.watches = watch::WatchStore({}, {behavior.bugs});
   remove_leftovers(context);
   if (context.release_does(Change::EmptyBackendIsRecreated)) recreate_empty_backend(context);
-  run.backend = open_newest_backend(context.step, context.member, snapshot);
-  recover_index(run, run.backend);
-  recover_lessor(context, run.backend);
+  memory.backend = open_newest_backend(context.effects, context.member, snapshot);
+  recover_index(memory, memory.backend);
+  recover_lessor(context, memory.backend);
   recover_store(context);
   recover_auth(context);
   // etcd #14355: the permission cache stays empty, so only root has access until a user or role changes.
-  if (context.has_bug(Bug::AuthCacheNotRebuiltOnRestart)) run.auth.bug_forget_permissions();
+  if (context.has_bug(Bug::AuthCacheNotRebuiltOnRestart)) memory.auth.bug_forget_permissions();
   recover_alarms(context);
   recover_membership(context);
-  recover_v2_members(run, context.member.plan(), snapshot);
+  recover_v2_members(memory, context.member.plan(), snapshot);
   if (snapshot && repairs_learners_at_start(context)) repair_learner_records(context);
   check_may_restart(context);
-  if (context.release_does(Change::LearnersComeFromV2Store)) take_learners_from_v2_store(run);
+  if (context.release_does(Change::LearnersComeFromV2Store)) take_learners_from_v2_store(memory);
   if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
 }
 
@@ -122,24 +122,24 @@ raft::Config raft_config(const Context& context) {
 }
 
 void open_wal(Context& context, std::optional<raftpb::Snapshot> snapshot) {
-  const Effects& step = context.step;
-  VolatileState& run = context.run;
+  const Effects& effects = context.effects;
+  VolatileState& memory = context.memory;
   walpb::Snapshot at;
   if (snapshot) at = {snapshot->index, snapshot->term, {}};
   // A crash can tear the last record. It was never synced or acknowledged, so cutting it off is safe, and the member
   // could not start otherwise (etcd's wal.Repair).
   const auto read = context.rule(SafetyRule::RepairTornWal) ? wal::open_repairing : wal::Wal::open;
-  auto opened = must(step, read(context.member.edit_disk(), kWalDir, at, {}), "open WAL");
-  run.wal = std::move(opened.wal);
-  run.saved_hard_state = opened.hard_state;
+  auto opened = must(effects, read(context.member.edit_disk(), kWalDir, at, {}), "open WAL");
+  memory.wal = std::move(opened.wal);
+  memory.saved_hard_state = opened.hard_state;
   raft::Storage storage;
   if (snapshot) {
-    recover_position(run, *snapshot);
-    must(step, storage.apply_snapshot(std::move(*snapshot)), "load snapshot");
+    recover_position(memory, *snapshot);
+    must(effects, storage.apply_snapshot(std::move(*snapshot)), "load snapshot");
   }
   storage.set_hard_state(opened.hard_state);
   storage.append(opened.entries);
-  run.raft = raft::Raft(raft_config(context), std::move(storage), raft_io(context));
+  memory.raft = raft::Raft(raft_config(context), std::move(storage), raft_io(context));
 }
 
 // -- 4. Timers and counters
@@ -156,70 +156,71 @@ std::uint64_t first_request_id(const Context& context) {
 }
 
 void start_timers(const Context& context) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const Settings& settings = context.settings();
   const Nanos now = context.now();
   // Real members start at different moments, so their ticks are not aligned.
   const auto tick = static_cast<std::uint64_t>(settings.raft.tick.value());
-  const std::uint64_t offset = below(
-      context.step.draw(Purpose::Schedule, context.member.no(), context.member.restarts()), tick);
-  run.node.next_tick = now + static_cast<std::int64_t>(offset + 1);
-  run.commit.next = next_tick_after(now, settings.store.commit_interval);
-  run.sync.next = next_tick_after(now, settings.watches.sync_interval);
-  run.victims.next = next_tick_after(now, settings.watches.victim_interval);
-  run.compactor.last = now;
+  const std::uint64_t offset =
+      below(context.effects.draw(Purpose::Schedule, context.member.no(), context.member.restarts()),
+            tick);
+  memory.node.next_tick = now + static_cast<std::int64_t>(offset + 1);
+  memory.commit.next = next_tick_after(now, settings.store.commit_interval);
+  memory.sync.next = next_tick_after(now, settings.watches.sync_interval);
+  memory.victims.next = next_tick_after(now, settings.watches.victim_interval);
+  memory.compactor.last = now;
   if (settings.compaction.every != Nanos(0) || settings.compaction.keep_revisions != 0) {
-    run.compactor.next = now + seconds(1).value();
+    memory.compactor.next = now + seconds(1).value();
   }
 }
 
 }  // namespace
 
-void choose_behavior(const Effects& step, Member& member) {
+void choose_behavior(const Effects& effects, Member& member) {
   const ClusterPlan& plan = member.plan();
-  const Settings& settings = step.settings();
+  const Settings& settings = effects.settings();
   const Behavior behavior = resolve_behavior(plan.release(), plan.bugs, plan.omitted_rules);
   member.set_behavior(as_recorded(behavior, plan.release(), settings.legacy,
                                   settings.raft.flips_pre_vote, settings.model()));
 }
 
-void restart(Effects& step, Member& member) {
-  step.guards().trace_call();
-  choose_behavior(step, member);
+void restart(Effects& effects, Member& member) {
+  effects.guards().trace_call();
+  choose_behavior(effects, member);
   member.count_restart();
   member.edit_faults().stopped_by_fault = false;
   member.edit_running() = VolatileState{};
   member.set_status(Status::Running);
-  Context context(step, member);
+  Context context(effects, member);
   try {
-    std::optional<raftpb::Snapshot> snapshot = load_snapshot(step, member);
+    std::optional<raftpb::Snapshot> snapshot = load_snapshot(effects, member);
     open_db(context, snapshot);
     open_wal(context, std::move(snapshot));
   } catch (const raft::Panic& panic) {
-    step.panic(panic.text);
+    effects.panic(panic.text);
   }
   meet_members(context);
   start_monitors(context);
   start_timers(context);
-  context.run.next_request_id = first_request_id(context);
-  context.run.node.republishes =
+  context.memory.next_request_id = first_request_id(context);
+  context.memory.node.republishes =
       member.restarts() <= 1 && context.behavior().publishes_at_first_start;
   if (context.release_does(Change::RepublishesAtRestart) && member.restarts() > 1) {
-    context.run.node.republishes = true;
+    context.memory.node.republishes = true;
   }
 }
 
 // differs: the simulator performs --force-new-cluster as one step on the disk, which also commits the removals. etcd
 //          saves that commit index at its next election, so it forgets the index if it crashes before then.
-Index force_new_cluster(Effects& step, Member& member) {
-  choose_behavior(step, member);
+Index force_new_cluster(Effects& effects, Member& member) {
+  choose_behavior(effects, member);
   ClusterPlan plan = member.plan();
   plan.is_recovered = true;
   member.set_plan(std::move(plan));
   const datadir::ForceNewClusterBugs bugs{member.behavior().bugs};
-  recreate_empty_backend(step, member, cluster_version_of(member.plan().version));
-  const Index applied = consistent_index_of(open_backend(step, member.disk(), kDbPath));
-  return must(step, datadir::force_new_cluster(member.edit_disk(), applied, bugs),
+  recreate_empty_backend(effects, member, cluster_version_of(member.plan().version));
+  const Index applied = consistent_index_of(open_backend(effects, member.disk(), kDbPath));
+  return must(effects, datadir::force_new_cluster(member.edit_disk(), applied, bugs),
               "force a new cluster");
 }
 

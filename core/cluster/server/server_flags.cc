@@ -13,8 +13,8 @@ namespace {
 
 constexpr std::int64_t kMillisecond = 1'000'000;
 // Times are added to the clock, so they have to stay far from overflowing.
-constexpr std::int64_t kMostHours = 100'000;
-constexpr Nanos kLongestFlagTime = seconds(kMostHours * 3'600);
+constexpr std::int64_t kMaxHours = 100'000;
+constexpr Nanos kLongestFlagTime = seconds(kMaxHours * 3'600);
 
 bool counts_milliseconds(std::string_view flag) {
   return flag == "heartbeat-interval" || flag == "election-timeout";
@@ -171,7 +171,7 @@ Result<void> set_auto_compaction(CompactionSettings& to, const ServerOptions& op
     return fail(Errc::Unmapped, text("error parsing CompactionRetention: time: invalid duration {}",
                                      quoted(retention)));
   }
-  const Nanos period = number ? seconds(std::min(*number, kMostHours) * 3'600) : *time;
+  const Nanos period = number ? seconds(std::min(*number, kMaxHours) * 3'600) : *time;
   const bool is_periodic = options.auto_compaction_mode == "periodic";
   to.every = is_periodic ? std::min(period, kLongestFlagTime) : Nanos(0);
   to.keep_revisions = is_periodic ? 0 : time->value();
@@ -186,17 +186,18 @@ Value unless_zero(Value value, Value otherwise) {
 }  // namespace
 
 Result<Settings> with_options(Settings settings, const ServerOptions& options) {
-  const Settings usual;
+  const Settings defaults;
   settings.store.quota_bytes =
-      options.quota_backend_bytes == 0 ? usual.store.quota_bytes : options.quota_backend_bytes;
+      options.quota_backend_bytes == 0 ? defaults.store.quota_bytes : options.quota_backend_bytes;
   settings.snapshots.count = options.snapshot_count;
   settings.snapshots.catch_up_entries =
-      unless_zero(options.catch_up_entries, usual.snapshots.catch_up_entries);
+      unless_zero(options.catch_up_entries, defaults.snapshots.catch_up_entries);
   settings.disk.max_wals = options.max_wals;
   settings.disk.max_snapshots = options.max_snapshots;
   settings.store.commit_interval =
-      unless_zero(options.backend_batch_interval, usual.store.commit_interval);
-  settings.compaction.batch = unless_zero(options.compaction_batch_limit, usual.compaction.batch);
+      unless_zero(options.backend_batch_interval, defaults.store.commit_interval);
+  settings.compaction.batch =
+      unless_zero(options.compaction_batch_limit, defaults.compaction.batch);
   settings.compaction.sleep = options.compaction_sleep_interval;
   settings.raft.tick = millis(options.heartbeat_interval);
   settings.raft.election_ticks =
@@ -243,12 +244,12 @@ Result<Settings> with_flags(const Settings& settings, const ServerFlags& flags) 
 
 ServerFlags flags_of(const Settings& settings) {
   const ServerOptions own = options_of(settings);
-  const ServerOptions usual = options_of(Settings());
+  const ServerOptions defaults = options_of(Settings());
   ServerFlags out;
   each_server_flag([&](const ServerFlagRow& row, auto field) {
     const bool is_implied = row.gate == "CompactHashCheck" &&
-                            own.compact_hash_check_time != usual.compact_hash_check_time;
-    if (own.*field == usual.*field || is_implied) return;
+                            own.compact_hash_check_time != defaults.compact_hash_check_time;
+    if (own.*field == defaults.*field || is_implied) return;
     out.push_back({std::string(row.name), flag_value_text(own.*field)});
   });
   return out;

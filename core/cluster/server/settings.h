@@ -176,8 +176,8 @@ void Settings::fields(F&& f) const {
   f("compact_hash_check_time", checks.compactions_every), f("apply_warning", calls.apply_warning);
 
   // These are visited only if they differ from the default, so that older saved runs keep their digests.
-  const auto set = [&f]<class T>(const char* name, const T& value, const T& usual) {
-    if (value != usual) f(name, value);
+  const auto set = [&f]<class T>(const char* name, const T& value, const T& default_value) {
+    if (value != default_value) f(name, value);
   };
   set("max_txn_ops", calls.max_txn_ops, CallSettings().max_txn_ops);
   set("max_request_bytes", calls.max_request_bytes, CallSettings().max_request_bytes);

@@ -21,24 +21,24 @@ bool is_reaction_to_fault(const Member& member, std::string_view text) {
 
 // from: etcd server/etcdserver/server.go (Cleanup), server/storage/backend/backend.go (Close)
 void close_files(Context& context) {
-  must(context, context.run.wal.sync(context.member.edit_disk()), "cannot sync the log");
-  const Lock& batch = context.run.batch_tx;
+  must(context, context.memory.wal.sync(context.member.edit_disk()), "cannot sync the log");
+  const Lock& batch = context.memory.batch_tx;
   // Any other holder of the batch lock is in the middle of a transaction.
   if (!batch.free() && batch.owner != LaneKind::Commit) return;
   do {
     run_commit(context);
-  } while (context.run.commit.commit);
+  } while (context.memory.commit.commit);
 }
 
 // Returns the other voter that has been connected for the longest time, if any is.
 // from: etcd server/etcdserver/util.go (longestConnected)
 std::optional<NodeId> longest_connected_voter(const Context& context) {
   std::optional<std::pair<Nanos, NodeId>> best;
-  for (const auto& [id, other] : context.run.membership.members()) {
+  for (const auto& [id, other] : context.memory.membership.members()) {
     if (id == context.member.id() || other.is_learner) continue;
-    if (!context.run.active_since.contains(id)) continue;
+    if (!context.memory.active_since.contains(id)) continue;
     const std::uint32_t no = number_of(context.member, id);
-    const auto since = context.step.stream_between(context.member.no(), no).open_since;
+    const auto since = context.effects.stream_between(context.member.no(), no).open_since;
     if (since && (!best || *since < best->first)) best = std::pair(*since, id);
   }
   return best ? std::optional(best->second) : std::nullopt;
@@ -68,29 +68,29 @@ void panic(Member& member, const std::string& text) {
 // differs: etcd can take seconds to stop and start again, and a simulated member takes milliseconds. So a peer may
 //          still lead when the simulated member returns, and have stepped down when etcd does.
 // from: etcd server/etcdserver/server.go (Stop, TryTransferLeadershipOnShutdown)
-void begin_shutdown(Effects& step, Member& member) {
-  Context context(step, member);
+void begin_shutdown(Effects& effects, Member& member) {
+  Context context(effects, member);
   context.trace_call();
-  const auto heir = is_leader(context.run) ? longest_connected_voter(context) : std::nullopt;
+  const auto heir = is_leader(context.memory) ? longest_connected_voter(context) : std::nullopt;
   member.edit_faults().stops_by = context.now();
   if (!context.guards(heir.has_value(), "this member leads, and another voter is connected"))
     return;
   member.edit_faults().stops_by = context.now() + context.settings().calls.request_timeout.value();
-  context.run.raft.transfer_leader(raft_io(context), *heir);
+  context.memory.raft.transfer_leader(raft_io(context), *heir);
   after_raft(context);
 }
 
 // The apply loop finishes its jobs first, so that the backend is committed between two entries.
 bool may_exit(const Member& member, Nanos now) {
-  const VolatileState& run = member.running();
+  const VolatileState& memory = member.running();
   const std::optional<Nanos>& deadline = member.faults().stops_by;
-  if (!deadline || !run.apply.jobs.empty() || !run.batch_tx.free()) return false;
-  const bool has_successor = !is_leader(run) && run.seen_leader != NodeId(0);
+  if (!deadline || !memory.apply.jobs.empty() || !memory.batch_tx.free()) return false;
+  const bool has_successor = !is_leader(memory) && memory.seen_leader != NodeId(0);
   return has_successor || now >= *deadline;
 }
 
-void exit_cleanly(Effects& step, Member& member) {
-  Context context(step, member);
+void exit_cleanly(Effects& effects, Member& member) {
+  Context context(effects, member);
   context.trace_call();
   close_files(context);
   context.note("has shut down");
@@ -99,8 +99,8 @@ void exit_cleanly(Effects& step, Member& member) {
 
 Result<disk::Disk> close(Member member, const Settings& settings) {
   const Guards quiet;
-  Effects step(Nanos(0), 0, settings, quiet, nullptr);
-  Context context(step, member);
+  Effects effects(Nanos(0), 0, settings, quiet, nullptr);
+  Context context(effects, member);
   try {
     close_files(context);
   } catch (const MemberPanic& panic) {

@@ -39,7 +39,7 @@ void check_learners(const Context& context, const Membership& cluster) {
 
 // from: etcd server/etcdserver/version/downgrade.go (MustDetectDowngrade)
 void refuse_older_binary(const Context& context) {
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   const std::string own = cluster_version_of(context.member.plan().version);
   if (members.version().empty() || !is_older(own, members.version())) return;
   if (members.downgrade().enabled && members.downgrade().target_version == own) return;
@@ -60,7 +60,7 @@ void check_may_join(const Context& context, const std::optional<Membership>& clu
 
 void check_may_restart(const Context& context) {
   refuse_older_binary(context);
-  check_learners(context, context.run.membership);
+  check_learners(context, context.memory.membership);
 }
 
 bool is_refusal_to_start(std::string_view message) {

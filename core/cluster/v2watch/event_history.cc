@@ -4,11 +4,11 @@
 
 namespace orrery::v2watch {
 
-bool concerns(BytesView wanted, bool recursive, BytesView key) {
-  if (wanted == key) return true;
-  if (!recursive || !key.starts_with(wanted)) return false;
+bool concerns(BytesView watched_key, bool recursive, BytesView key) {
+  if (watched_key == key) return true;
+  if (!recursive || !key.starts_with(watched_key)) return false;
   // "a/b" is below "a", but "ab" is not. Every key with the prefix is below "a/" or "".
-  return wanted.empty() || wanted.back() == '/' || key[wanted.size()] == '/';
+  return watched_key.empty() || watched_key.back() == '/' || key[watched_key.size()] == '/';
 }
 
 const OldEvent& EventHistory::add(const mvccpb::Event& event) {

@@ -31,8 +31,8 @@ struct OldEvent {
   friend bool operator==(const OldEvent&, const OldEvent&) = default;
 };
 
-// Reports whether a watch on `wanted`, including its descendants if recursive, matches the event's key.
-bool concerns(BytesView wanted, bool recursive, BytesView key);
+// Reports whether a watch on `watched_key`, including its descendants if recursive, matches the event's key.
+bool concerns(BytesView watched_key, bool recursive, BytesView key);
 
 // Error 401: the events from `asked` up to `start` are gone.
 struct Cleared {

@@ -6,34 +6,34 @@
 
 namespace orrery::v2watch {
 
-std::optional<V2WatchResponse> Hub::poll(PollKey who, const V2WatchRequest& request,
+std::optional<V2WatchResponse> Hub::poll(PollKey poll_key, const V2WatchRequest& request,
                                          std::int64_t revision) {
   check(request.verb == V2Verb::Wait, "a poll waits");
   if (!open()) history_ = EventHistory(revision + 1);
   ++counters_.requests;
-  forget(who);
+  forget(poll_key);
   // A waitIndex of 0 asks for the next event.
   const std::int64_t from = request.index == 0 ? history_->last_index() + 1 : request.index;
   const Scan scan = history_->scan(request.key, request.recursive, from);
   if (scan.cleared || scan.event) {
     ++counters_.answers;
     counters_.cleared += scan.cleared ? 1U : 0U;
-    return V2WatchResponse{.poll = who.poll,
+    return V2WatchResponse{.poll = poll_key.poll,
                            .etcd_index = history_->last_index(),
                            .event = scan.event,
                            .cleared = scan.cleared,
                            .nodes = {}};
   }
-  polls_.put(who, request);
-  by_key_.put({request.key, who}, request.recursive);
+  polls_.put(poll_key, request);
+  by_key_.put({request.key, poll_key}, request.recursive);
   return std::nullopt;
 }
 
-void Hub::forget(PollKey who) {
-  const V2WatchRequest* known = polls_.find(who);
+void Hub::forget(PollKey poll_key) {
+  const V2WatchRequest* known = polls_.find(poll_key);
   if (known == nullptr) return;
-  by_key_.erase(std::pair{known->key, who});
-  polls_.erase(who);
+  by_key_.erase(std::pair{known->key, poll_key});
+  polls_.erase(poll_key);
 }
 
 // Finds the polls on the key and its prefixes. For "a/b/c", those are "", "a/", "a", "a/b/" and "a/b".
@@ -48,8 +48,8 @@ std::vector<PollKey> Hub::waiting_for(const OldEvent& event) {
     for (auto it = by_key_.lower_bound(std::pair{above, PollKey{}});
          it != by_key_.end() && it->first.first == above; ++it) {
       ++counters_.asked;
-      const V2WatchRequest& wish = *polls_.find(it->first.second);
-      if (concerns(above, it->second, key) && wish.index <= event.index) {
+      const V2WatchRequest& request = *polls_.find(it->first.second);
+      if (concerns(above, it->second, key) && request.index <= event.index) {
         out.push_back(it->first.second);
       }
     }
@@ -63,13 +63,14 @@ std::vector<PollAnswer> Hub::notify(const std::vector<mvccpb::Event>& events) {
   if (!open()) return out;
   for (const mvccpb::Event& event : events) {
     const OldEvent old = history_->add(event);
-    for (const PollKey who : waiting_for(old)) {
+    for (const PollKey poll_key : waiting_for(old)) {
       ++counters_.answers;
-      forget(who);
-      out.emplace_back(
-          who,
-          V2WatchResponse{
-              .poll = who.poll, .etcd_index = old.index, .event = old, .cleared = {}, .nodes = {}});
+      forget(poll_key);
+      out.emplace_back(poll_key, V2WatchResponse{.poll = poll_key.poll,
+                                                 .etcd_index = old.index,
+                                                 .event = old,
+                                                 .cleared = {},
+                                                 .nodes = {}});
     }
   }
   return out;

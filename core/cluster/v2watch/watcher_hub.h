@@ -49,14 +49,14 @@ class Hub {
 
   // Answers a long poll from the history, or returns nothing and keeps it waiting. `revision` is the v3 store's.
   // requires: its verb is Wait
-  std::optional<V2WatchResponse> poll(PollKey who, const V2WatchRequest& request,
+  std::optional<V2WatchResponse> poll(PollKey poll_key, const V2WatchRequest& request,
                                       std::int64_t revision);
 
   // Records a finished transaction's events, and returns the answers to the polls that were waiting for them.
   std::vector<PollAnswer> notify(const std::vector<mvccpb::Event>& events);
 
   // Removes a poll whose connection has closed.
-  void forget(PollKey who);
+  void forget(PollKey poll_key);
 
   void count_read() { ++counters_.requests, ++counters_.answers; }
 

@@ -11,8 +11,8 @@
 namespace orrery::wal {
 namespace {
 
-constexpr unsigned kRecordData = 3;    // the field of a walpb.Record
-constexpr std::size_t kMostHead = 32;  // the most bytes that precede a record's data
+constexpr unsigned kRecordData = 3;          // the field of a walpb.Record
+constexpr std::size_t kMaxHeaderBytes = 32;  // the most bytes that precede a record's data
 
 }  // namespace
 
@@ -36,7 +36,7 @@ void frame_record(Bytes& out, std::size_t at, std::uint32_t& chain, walpb::Recor
   const BytesView data = BytesView(out).substr(at);
   if (!data.empty()) chain = crc32c(chain, data);
   Bytes head;
-  head.reserve(kMostHead);
+  head.reserve(kMaxHeaderBytes);
   head.resize(kWordBytes);
   walpb::append_encoded(head, walpb::Record{.type = type, .crc = chain, .data = {}});
   if (!data.empty()) wire::append_bytes_field_head(head, kRecordData, data.size());

@@ -64,8 +64,8 @@ bool SegmentReader::stop_damaged(BytesView data, const std::string& reason) {
 bool SegmentReader::has_zero_sector(BytesView data) const {
   std::uint64_t at = out_.end + kWordBytes;
   while (!data.empty()) {
-    const std::uint64_t room = disk::kSectorBytes - at % disk::kSectorBytes;
-    const BytesView part = data.substr(0, room);
+    const std::uint64_t sector_remaining = disk::kSectorBytes - at % disk::kSectorBytes;
+    const BytesView part = data.substr(0, sector_remaining);
     if (part.find_first_not_of('\0') == part.npos) return true;
     at += part.size();
     data.remove_prefix(part.size());

@@ -40,9 +40,9 @@ template <class Take>
 Result<void> read_all(LogReader& log, Take take) {
   while (log.next_segment()) {
     while (const Located* const located = log.next()) {
-      const std::string wrong = take(located->record);
-      if (wrong.empty()) continue;
-      return fail(Errc::Corrupt, text("{}: offset {}: {}", log.path(), located->offset, wrong));
+      const std::string error = take(located->record);
+      if (error.empty()) continue;
+      return fail(Errc::Corrupt, text("{}: offset {}: {}", log.path(), located->offset, error));
     }
     if (log.segment().ends_well()) continue;
     return fail(log.segment().ending == Ending::Torn ? Errc::Torn : Errc::Corrupt,

@@ -38,7 +38,7 @@ enum class SendKind : std::uint8_t {
 std::string_view to_text(SendKind kind);
 
 struct Sent {
-  WatcherKey who{};
+  WatcherKey watcher_key{};
   SendKind kind = SendKind::Gone;
 
   friend bool operator==(const Sent&, const Sent&) = default;

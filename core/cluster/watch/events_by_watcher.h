@@ -14,7 +14,7 @@
 namespace orrery::watch {
 
 struct WatcherMatch {
-  WatcherKey who{};
+  WatcherKey watcher_key{};
   std::uint32_t event = 0;  // its number in the list of all events
 
   friend auto operator<=>(const WatcherMatch&, const WatcherMatch&) = default;
@@ -29,8 +29,8 @@ void for_each_watcher(MatchList& matches, Found&& found) {
   const std::span<const WatcherMatch> all(matches);
   for (std::size_t from = 0; from < all.size();) {
     std::size_t to = from + 1;
-    while (to < all.size() && all[to].who == all[from].who) ++to;
-    found(all[from].who, all.subspan(from, to - from));
+    while (to < all.size() && all[to].watcher_key == all[from].watcher_key) ++to;
+    found(all[from].watcher_key, all.subspan(from, to - from));
     from = to;
   }
 }

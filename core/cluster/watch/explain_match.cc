@@ -8,7 +8,7 @@ namespace orrery::watch {
 namespace {
 
 // At most this many matching or non-matching watchers are listed.
-constexpr std::size_t kToldShown = 24;
+constexpr std::size_t kMaxNotifiedShown = 24;
 constexpr std::size_t kLeftAloneShown = 8;
 
 void count_rest(std::vector<std::string>& out, std::size_t all, std::size_t shown,
@@ -20,36 +20,36 @@ void count_rest(std::vector<std::string>& out, std::size_t all, std::size_t show
 
 EventVerdicts verdicts_of(const WatchStore& store, const Event& event) {
   EventVerdicts out;
-  std::vector<WatcherKey> asked;
-  const MatchCost cost =
-      store.synced().watchers_for(event.kv.key, [&](WatcherKey who) { asked.push_back(who); });
-  std::ranges::sort(asked);
+  std::vector<WatcherKey> candidates;
+  const MatchCost cost = store.synced().watchers_for(
+      event.kv.key, [&](WatcherKey watcher_key) { candidates.push_back(watcher_key); });
+  std::ranges::sort(candidates);
   out.tree_nodes = store.synced().ranges().stab(event.kv.key, [](const NameSet&) { return true; });
   out.map_entries = cost.looked_at - out.tree_nodes;
   out.naive = cost.naive_scanned;
-  for (const auto& [who, watcher] : store.watchers()) {
-    out.verdicts.push_back({.who = who,
+  for (const auto& [watcher_key, watcher] : store.watchers()) {
+    out.verdicts.push_back({.watcher_key = watcher_key,
                             .place = watcher.place,
                             .match = explain_match(watcher, event),
-                            .asked = std::ranges::binary_search(asked, who)});
+                            .is_candidate = std::ranges::binary_search(candidates, watcher_key)});
   }
   return out;
 }
 
 std::vector<std::string> lines_of(const EventVerdicts& verdicts, const WatchStore& store) {
   std::vector<std::string> out;
-  std::size_t told = 0;
+  std::size_t notified = 0;
   std::size_t left_alone = 0;
   for (const WatcherVerdict& one : verdicts.verdicts) {
-    const bool concerned = one.asked || one.match.accepted();
-    if (concerned ? ++told > kToldShown : ++left_alone > kLeftAloneShown) continue;
-    const Watcher* watcher = store.find(one.who);
-    out.push_back(text("{} {} {}: {}, {}{}", to_text(one.who),
+    const bool concerned = one.is_candidate || one.match.accepted();
+    if (concerned ? ++notified > kMaxNotifiedShown : ++left_alone > kLeftAloneShown) continue;
+    const Watcher* watcher = store.find(one.watcher_key);
+    out.push_back(text("{} {} {}: {}, {}{}", to_text(one.watcher_key),
                        watcher == nullptr ? "" : range_text(*watcher), to_text(one.place),
                        one.match.accepted() ? "accepted" : "rejected", one.match.reason,
-                       one.asked ? "" : " (not asked)"));
+                       one.is_candidate ? "" : " (not asked)"));
   }
-  count_rest(out, told, kToldShown, "asked");
+  count_rest(out, notified, kMaxNotifiedShown, "asked");
   count_rest(out, left_alone, kLeftAloneShown, "not asked");
   out.push_back(text("looked at {} node(s) of the tree and {} entr{} of the map; a scan asks {}",
                      verdicts.tree_nodes, verdicts.map_entries,

@@ -12,10 +12,10 @@
 namespace orrery::watch {
 
 struct WatcherVerdict {
-  WatcherKey who{};
+  WatcherKey watcher_key{};
   Place place = Place::Synced;
   Match match;
-  bool asked = false;  // the synced group's index found it for the key
+  bool is_candidate = false;  // the synced group's index found it for the key
 
   friend bool operator==(const WatcherVerdict&, const WatcherVerdict&) = default;
 };

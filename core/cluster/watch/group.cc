@@ -11,38 +11,40 @@ MatchCost& MatchCost::operator+=(const MatchCost& other) {
   return *this;
 }
 
-void WatcherGroup::add(WatcherKey who, const Watcher& watcher) {
+void WatcherGroup::add(WatcherKey watcher_key, const Watcher& watcher) {
   bool added = false;
   if (watcher.is_single()) {
-    const auto [names, fresh] = singles_.try_put(watcher.key, watcher.key_hash(), NameSet(who));
-    added = fresh || names.add(who);
+    const auto [names, fresh] =
+        singles_.try_put(watcher.key, watcher.key_hash(), NameSet(watcher_key));
+    added = fresh || names.add(watcher_key);
   } else {
-    added = ranges_.add(watcher, who);
+    added = ranges_.add(watcher, watcher_key);
   }
   check(added, "a watcher is added to a group once");
   ++size_;
 }
 
-bool WatcherGroup::remove(WatcherKey who, const Watcher& watcher) {
-  if (!(watcher.is_single() ? remove_single(who, watcher) : ranges_.remove(watcher, who))) {
+bool WatcherGroup::remove(WatcherKey watcher_key, const Watcher& watcher) {
+  if (!(watcher.is_single() ? remove_single(watcher_key, watcher)
+                            : ranges_.remove(watcher, watcher_key))) {
     return false;
   }
   --size_;
   return true;
 }
 
-bool WatcherGroup::remove_single(WatcherKey who, const Watcher& watcher) {
+bool WatcherGroup::remove_single(WatcherKey watcher_key, const Watcher& watcher) {
   const Digest hash = watcher.key_hash();
   const NameSet* names = singles_.find(watcher.key, hash);
-  if (names == nullptr || !names->has(who)) return false;
+  if (names == nullptr || !names->has(watcher_key)) return false;
   if (names->size() == 1) return singles_.erase(watcher.key, hash);
-  return singles_.edit(watcher.key, hash)->remove(who);
+  return singles_.edit(watcher.key, hash)->remove(watcher_key);
 }
 
-bool WatcherGroup::has(WatcherKey who, const Watcher& watcher) const {
-  if (!watcher.is_single()) return ranges_.has(watcher, who);
+bool WatcherGroup::has(WatcherKey watcher_key, const Watcher& watcher) const {
+  if (!watcher.is_single()) return ranges_.has(watcher, watcher_key);
   const NameSet* names = singles_.find(watcher.key, watcher.key_hash());
-  return names != nullptr && names->has(who);
+  return names != nullptr && names->has(watcher_key);
 }
 
 bool WatcherGroup::contains(const Blob& key) const {

@@ -29,16 +29,16 @@ struct MatchCost {
 class WatcherGroup {
  public:
   // requires: the watcher is not in the group
-  void add(WatcherKey who, const Watcher& watcher);
+  void add(WatcherKey watcher_key, const Watcher& watcher);
   // Returns false if the watcher was not in the group.
-  bool remove(WatcherKey who, const Watcher& watcher);
+  bool remove(WatcherKey watcher_key, const Watcher& watcher);
 
   std::uint64_t size() const { return size_; }
 
   bool empty() const { return size_ == 0; }
 
   // Reports whether the watcher is indexed under its key or range.
-  bool has(WatcherKey who, const Watcher& watcher) const;
+  bool has(WatcherKey watcher_key, const Watcher& watcher) const;
 
   // Reports whether any watcher of the group watches the key.
   bool contains(const Blob& key) const;
@@ -47,7 +47,7 @@ class WatcherGroup {
   template <class Found>
   MatchCost watchers_for(const Blob& key, Found&& found) const {
     MatchCost cost{.naive_scanned = size()};
-    const auto look = [&](WatcherKey who) { found(who); };
+    const auto look = [&](WatcherKey watcher_key) { found(watcher_key); };
     if (const NameSet* names = singles_.find(key)) {
       cost.looked_at += names->size();
       names->visit(look);
@@ -69,7 +69,7 @@ class WatcherGroup {
   friend bool operator==(const WatcherGroup&, const WatcherGroup&) = default;
 
  private:
-  bool remove_single(WatcherKey who, const Watcher& watcher);
+  bool remove_single(WatcherKey watcher_key, const Watcher& watcher);
 
   HashMap<Blob, NameSet> singles_;
   RangeIndex ranges_;

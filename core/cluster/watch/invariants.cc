@@ -7,16 +7,17 @@ namespace orrery::watch {
 
 namespace {
 
-std::uint64_t batches_with(const WatchStore& store, WatcherKey who) {
+std::uint64_t batches_with(const WatchStore& store, WatcherKey watcher_key) {
   std::uint64_t count = 0;
-  for (const VictimBatch& batch : store.victims()) count += batch.contains(who) ? 1U : 0U;
+  for (const VictimBatch& batch : store.victims()) count += batch.contains(watcher_key) ? 1U : 0U;
   return count;
 }
 
-void check_place(const WatchStore& store, WatcherKey who, const Watcher& watcher, Violations& out) {
-  const bool synced = store.synced().has(who, watcher);
-  const bool unsynced = store.unsynced().has(who, watcher);
-  const std::uint64_t batches = batches_with(store, who);
+void check_place(const WatchStore& store, WatcherKey watcher_key, const Watcher& watcher,
+                 Violations& out) {
+  const bool synced = store.synced().has(watcher_key, watcher);
+  const bool unsynced = store.unsynced().has(watcher_key, watcher);
+  const std::uint64_t batches = batches_with(store, watcher_key);
   const bool holds = synced == (watcher.place == Place::Synced) &&
                      unsynced == (watcher.place == Place::Unsynced) &&
                      batches == (watcher.place == Place::Victim ? 1U : 0U);
@@ -24,36 +25,37 @@ void check_place(const WatchStore& store, WatcherKey who, const Watcher& watcher
   out.push_back({"a watcher is in exactly one place",
                  text("{} is marked as {}, which does not match where it is listed (in the synced "
                       "group: {}, in the unsynced group: {}, victim batches: {})",
-                      to_text(who), to_text(watcher.place), synced, unsynced, batches)});
+                      to_text(watcher_key), to_text(watcher.place), synced, unsynced, batches)});
 }
 
-void check_watcher(const WatchStore& store, WatcherKey who, const Watcher& watcher,
+void check_watcher(const WatchStore& store, WatcherKey watcher_key, const Watcher& watcher,
                    std::int64_t current, Violations& out) {
-  check_place(store, who, watcher, out);
+  check_place(store, watcher_key, watcher, out);
   if (watcher.place == Place::Unsynced && watcher.min_revision > current && !watcher.restore) {
     out.push_back({"an unsynced watcher has a past to read",
-                   text("{} is unsynced with minRev {} at revision {}", to_text(who),
+                   text("{} is unsynced with minRev {} at revision {}", to_text(watcher_key),
                         watcher.min_revision, current)});
   }
   if (watcher.min_revision < watcher.start_revision) {
     out.push_back({"minRev is never below the start revision",
-                   text("{} has start revision {} and minRev {}", to_text(who),
+                   text("{} has start revision {} and minRev {}", to_text(watcher_key),
                         watcher.start_revision, watcher.min_revision)});
   }
   if (watcher.restore && watcher.place != Place::Unsynced) {
-    out.push_back({"only an unsynced watcher is marked as restored", to_text(who)});
+    out.push_back({"only an unsynced watcher is marked as restored", to_text(watcher_key)});
   }
-  if (!store.streams().contains(who.stream)) {
-    out.push_back({"a watcher's stream is open", to_text(who)});
+  if (!store.streams().contains(watcher_key.stream)) {
+    out.push_back({"a watcher's stream is open", to_text(watcher_key)});
   }
-  if (store.turns().contains(who) != (watcher.place == Place::Unsynced)) {
-    out.push_back({"an unsynced watcher, and nobody else, has a turn", to_text(who)});
+  if (store.turns().contains(watcher_key) != (watcher.place == Place::Unsynced)) {
+    out.push_back({"an unsynced watcher, and nobody else, has a turn", to_text(watcher_key)});
   }
 }
 
 std::uint64_t watchers_in(const WatchStore& store, Place place) {
   std::uint64_t count = 0;
-  for (const auto& [who, watcher] : store.watchers()) count += watcher.place == place ? 1U : 0U;
+  for (const auto& [watcher_key, watcher] : store.watchers())
+    count += watcher.place == place ? 1U : 0U;
   return count;
 }
 
@@ -75,8 +77,8 @@ void check_group(const WatcherGroup& group, std::uint64_t expected, const char* 
 
 Violations violations(const WatchStore& store, std::int64_t current_revision) {
   Violations out;
-  for (const auto& [who, watcher] : store.watchers()) {
-    check_watcher(store, who, watcher, current_revision, out);
+  for (const auto& [watcher_key, watcher] : store.watchers()) {
+    check_watcher(store, watcher_key, watcher, current_revision, out);
   }
   check_group(store.synced(), watchers_in(store, Place::Synced), "synced", out);
   check_group(store.unsynced(), watchers_in(store, Place::Unsynced), "unsynced", out);
@@ -86,9 +88,9 @@ Violations violations(const WatchStore& store, std::int64_t current_revision) {
                         store.turns().size(), store.unsynced().size())});
   }
   for (const VictimBatch& batch : store.victims()) {
-    for (const auto& [who, entry] : batch) {
-      if (store.find(who) == nullptr) {
-        out.push_back({"a victim batch holds known watchers", to_text(who)});
+    for (const auto& [watcher_key, entry] : batch) {
+      if (store.find(watcher_key) == nullptr) {
+        out.push_back({"a victim batch holds known watchers", to_text(watcher_key)});
       }
     }
   }

@@ -11,21 +11,21 @@ Interval range_of(const Watcher& watcher) {
 
 }  // namespace
 
-bool RangeIndex::add(const Watcher& watcher, WatcherKey who) {
-  const auto [names, fresh] = tree_.try_put(range_of(watcher), NameSet(who));
-  return fresh || names.add(who);
+bool RangeIndex::add(const Watcher& watcher, WatcherKey watcher_key) {
+  const auto [names, fresh] = tree_.try_put(range_of(watcher), NameSet(watcher_key));
+  return fresh || names.add(watcher_key);
 }
 
-bool RangeIndex::remove(const Watcher& watcher, WatcherKey who) {
+bool RangeIndex::remove(const Watcher& watcher, WatcherKey watcher_key) {
   const Interval range = range_of(watcher);
   NameSet* names = tree_.edit(range);
-  if (names == nullptr || !names->has(who)) return false;
-  return names->size() == 1 ? tree_.erase(range) : names->remove(who);
+  if (names == nullptr || !names->has(watcher_key)) return false;
+  return names->size() == 1 ? tree_.erase(range) : names->remove(watcher_key);
 }
 
-bool RangeIndex::has(const Watcher& watcher, WatcherKey who) const {
+bool RangeIndex::has(const Watcher& watcher, WatcherKey watcher_key) const {
   const NameSet* names = tree_.find(range_of(watcher));
-  return names != nullptr && names->has(who);
+  return names != nullptr && names->has(watcher_key);
 }
 
 }  // namespace orrery::watch

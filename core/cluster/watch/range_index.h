@@ -15,10 +15,10 @@ namespace orrery::watch {
 class RangeIndex {
  public:
   // Returns false if the watcher was already in the index.
-  bool add(const Watcher& watcher, WatcherKey who);
+  bool add(const Watcher& watcher, WatcherKey watcher_key);
   // Returns false if the watcher was not in the index.
-  bool remove(const Watcher& watcher, WatcherKey who);
-  bool has(const Watcher& watcher, WatcherKey who) const;
+  bool remove(const Watcher& watcher, WatcherKey watcher_key);
+  bool has(const Watcher& watcher, WatcherKey watcher_key) const;
 
   // Calls `found` with the watchers of each range that holds the key, until it returns false. Returns the number of
   // nodes visited.

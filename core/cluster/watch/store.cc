@@ -63,12 +63,12 @@ bool WatchStore::close_stream(StreamId stream, const Guards& guards) {
   if (half == nullptr) return true;
   half->closed = true;
   std::vector<WatcherKey> names;
-  watchers_.visit_stream(stream, [&](WatcherKey who, const Watcher&) {
-    names.push_back(who);
+  watchers_.visit_stream(stream, [&](WatcherKey watcher_key, const Watcher&) {
+    names.push_back(watcher_key);
     return true;
   });
   bool all = true;
-  for (const WatcherKey who : names) all &= cancel(who, guards) == Canceled::Done;
+  for (const WatcherKey watcher_key : names) all &= cancel(watcher_key, guards) == Canceled::Done;
   if (all) streams_.erase(stream);
   return all;
 }
@@ -93,12 +93,12 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
   if (!guards(has_keys, "the watched key range is not empty") || half == nullptr || half->closed) {
     return fail(Errc::InvalidArgument, "mvcc: watcher range is empty");
   }
-  WatcherKey who{stream, request.watch_id};
-  if (who.id == kAutoWatchId) {
-    who.id = next_free_id(watchers_, stream, half->next_id);
-    half->next_id = who.id + 1;
-  } else if (!guards(!watchers_.contains(who), "the watch ID is not in use on this stream",
-                     {{"watch id", who.id}})) {
+  WatcherKey watcher_key{stream, request.watch_id};
+  if (watcher_key.id == kAutoWatchId) {
+    watcher_key.id = next_free_id(watchers_, stream, half->next_id);
+    half->next_id = watcher_key.id + 1;
+  } else if (!guards(!watchers_.contains(watcher_key), "the watch ID is not in use on this stream",
+                     {{"watch id", watcher_key.id}})) {
     return fail(Errc::InvalidArgument, "mvcc: duplicate watch ID provided on the WatchStream");
   }
   // A synced watcher gets only new events, so one that starts in the past would miss the rest (etcd's watch).
@@ -110,26 +110,27 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
   watcher.place = synced ? Place::Synced : Place::Unsynced;
   watcher.min_revision =
       synced ? std::max(current_revision + 1, watcher.start_revision) : watcher.start_revision;
-  join_group(who, watcher);
-  watchers_.put(who, std::move(watcher));
-  return who.id;
+  join_group(watcher_key, watcher);
+  watchers_.put(watcher_key, std::move(watcher));
+  return watcher_key.id;
 }
 
-Canceled WatchStore::cancel(WatcherKey who, const Guards& guards) {
+Canceled WatchStore::cancel(WatcherKey watcher_key, const Guards& guards) {
   guards.trace_call();
-  const Watcher* watcher = watchers_.find(who);
-  if (!guards(watcher != nullptr, "the stream has a watch with this id", {{"watch id", who.id}})) {
+  const Watcher* watcher = watchers_.find(watcher_key);
+  if (!guards(watcher != nullptr, "the stream has a watch with this id",
+              {{"watch id", watcher_key.id}})) {
     return Canceled::Unknown;
   }
   if (!guards(watcher->place != Place::Moving,
               "the victim loop is not resending this watcher's events right now")) {
     return Canceled::Busy;
   }
-  leave_group(who, *watcher);
+  leave_group(watcher_key, *watcher);
   for (std::size_t i = 0; watcher->place == Place::Victim && i < victims_.size(); ++i) {
-    if (victims_[i].contains(who)) victims_.edit(i).erase(who);
+    if (victims_[i].contains(watcher_key)) victims_.edit(i).erase(watcher_key);
   }
-  watchers_.erase(who);
+  watchers_.erase(watcher_key);
   return Canceled::Done;
 }
 
@@ -150,11 +151,12 @@ bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revisio
       {{"start revision", watcher.start_revision}, {"current revision", current_revision}});
 }
 
-bool WatchStore::progress(WatcherKey who, std::int64_t current_revision, const Guards& guards) {
-  const Watcher* watcher = watchers_.find(who);
+bool WatchStore::progress(WatcherKey watcher_key, std::int64_t current_revision,
+                          const Guards& guards) {
+  const Watcher* watcher = watchers_.find(watcher_key);
   if (watcher == nullptr || !is_in_sync(*watcher, current_revision, guards)) return false;
-  streams_.edit(who.stream)
-      ->events.push(WatchBatch{.watch_id = who.id, .revision = current_revision});
+  streams_.edit(watcher_key.stream)
+      ->events.push(WatchBatch{.watch_id = watcher_key.id, .revision = current_revision});
   return true;
 }
 
@@ -174,21 +176,21 @@ bool WatchStore::progress_all(StreamId stream, std::int64_t current_revision,
 
 void WatchStore::restore() {
   std::vector<WatcherKey> names;
-  for (const auto& [who, watcher] : watchers_) {
-    if (watcher.place == Place::Synced) names.push_back(who);
+  for (const auto& [watcher_key, watcher] : watchers_) {
+    if (watcher.place == Place::Synced) names.push_back(watcher_key);
   }
   synced_ = WatcherGroup();
-  for (const WatcherKey who : names) {
-    Watcher* watcher = watchers_.edit(who);
+  for (const WatcherKey watcher_key : names) {
+    Watcher* watcher = watchers_.edit(watcher_key);
     watcher->place = Place::Unsynced;
     watcher->restore = true;
-    join_group(who, *watcher);
+    join_group(watcher_key, *watcher);
   }
 }
 
-SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Events& events,
+SendKind WatchStore::deliver(WatcherKey watcher_key, const Watcher& watcher, const Events& events,
                              std::int64_t revision, const Guards& guards) {
-  WatchBatch batch{.watch_id = who.id, .events = events, .revision = revision};
+  WatchBatch batch{.watch_id = watcher_key.id, .events = events, .revision = revision};
   if (watcher.no_put || watcher.no_delete) {
     batch.events = without_filtered(watcher, events);
     if (!guards(!batch.events->empty(), "the watcher's filters leave an event to send",
@@ -196,7 +198,7 @@ SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Event
       return SendKind::AllFiltered;
     }
   }
-  EventChannel& channel = streams_.edit(who.stream)->events;
+  EventChannel& channel = streams_.edit(watcher_key.stream)->events;
   const std::uint64_t used = channel.used();
   if (!guards(channel.push(std::move(batch)), "the stream's event channel has a free slot",
               {{"slots", channel.slots()}, {"used", used}})) {
@@ -206,33 +208,33 @@ SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Event
 }
 
 // Moves a watcher between groups. The caller updates the victim batches.
-void WatchStore::move(WatcherKey who, Watcher& watcher, Place to) {
-  leave_group(who, watcher);
+void WatchStore::move(WatcherKey watcher_key, Watcher& watcher, Place to) {
+  leave_group(watcher_key, watcher);
   watcher.place = to;
   watcher.restore = false;
-  join_group(who, watcher);
+  join_group(watcher_key, watcher);
 }
 
-void WatchStore::join_group(WatcherKey who, const Watcher& watcher) {
-  if (watcher.place == Place::Synced) synced_.add(who, watcher);
+void WatchStore::join_group(WatcherKey watcher_key, const Watcher& watcher) {
+  if (watcher.place == Place::Synced) synced_.add(watcher_key, watcher);
   if (watcher.place != Place::Unsynced) return;
-  unsynced_.add(who, watcher);
-  turns_.put(who, Present{});
+  unsynced_.add(watcher_key, watcher);
+  turns_.put(watcher_key, Present{});
 }
 
-void WatchStore::leave_group(WatcherKey who, const Watcher& watcher) {
-  if (watcher.place == Place::Synced) synced_.remove(who, watcher);
+void WatchStore::leave_group(WatcherKey watcher_key, const Watcher& watcher) {
+  if (watcher.place == Place::Synced) synced_.remove(watcher_key, watcher);
   if (watcher.place != Place::Unsynced) return;
-  unsynced_.remove(who, watcher);
-  turns_.erase(who);
+  unsynced_.remove(watcher_key, watcher);
+  turns_.erase(watcher_key);
 }
 
-void WatchStore::make_victim(WatcherKey who, Watcher& watcher, VictimEntry entry,
+void WatchStore::make_victim(WatcherKey watcher_key, Watcher& watcher, VictimEntry entry,
                              bool& has_victims) {
-  move(who, watcher, Place::Victim);
+  move(watcher_key, watcher, Place::Victim);
   if (!has_victims) victims_.push_back(VictimBatch());
   has_victims = true;
-  victims_.edit(victims_.size() - 1).put(who, std::move(entry));
+  victims_.edit(victims_.size() - 1).put(watcher_key, std::move(entry));
 }
 
 }  // namespace orrery::watch

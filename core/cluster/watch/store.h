@@ -95,10 +95,10 @@ class WatchStore {
   // for an empty range or a duplicate ID.
   Result<WatchId> watch(StreamId stream, const rpc::WatchCreateRequest& request,
                         std::int64_t current_revision, const Guards& guards);
-  Canceled cancel(WatcherKey who, const Guards& guards);
+  Canceled cancel(WatcherKey watcher_key, const Guards& guards);
   // Sends a progress notification to one watcher. Returns false if the watcher is not in sync. If the channel is full,
   // the notification is dropped, which loses no event, and the result is still true.
-  bool progress(WatcherKey who, std::int64_t current_revision, const Guards& guards);
+  bool progress(WatcherKey watcher_key, std::int64_t current_revision, const Guards& guards);
   // Sends one progress notification with ID -1, if the stream has watchers and all of them are in sync.
   bool progress_all(StreamId stream, std::int64_t current_revision, const Guards& guards);
 
@@ -146,7 +146,7 @@ class WatchStore {
 
   const WatcherMap& watchers() const { return watchers_; }
 
-  const Watcher* find(WatcherKey who) const { return watchers_.find(who); }
+  const Watcher* find(WatcherKey watcher_key) const { return watchers_.find(watcher_key); }
 
   const OrderedMap<StreamId, WatchStream>& streams() const { return streams_; }
 
@@ -173,16 +173,16 @@ class WatchStore {
 
  private:
   // Applies the watcher's filters and tries once to put the batch in its channel.
-  SendKind deliver(WatcherKey who, const Watcher& watcher, const Events& events,
+  SendKind deliver(WatcherKey watcher_key, const Watcher& watcher, const Events& events,
                    std::int64_t revision, const Guards& guards);
   bool is_in_sync(const Watcher& watcher, std::int64_t current_revision,
                   const Guards& guards) const;
   // Moves a watcher out of a group into the store's last victim batch, opening one if needed.
-  void make_victim(WatcherKey who, Watcher& watcher, VictimEntry entry, bool& has_victims);
-  void move(WatcherKey who, Watcher& watcher, Place to);
+  void make_victim(WatcherKey watcher_key, Watcher& watcher, VictimEntry entry, bool& has_victims);
+  void move(WatcherKey watcher_key, Watcher& watcher, Place to);
   // Adds the watcher to, or removes it from, the group for its place. Only synced and unsynced watchers have a group.
-  void join_group(WatcherKey who, const Watcher& watcher);
-  void leave_group(WatcherKey who, const Watcher& watcher);
+  void join_group(WatcherKey watcher_key, const Watcher& watcher);
+  void leave_group(WatcherKey watcher_key, const Watcher& watcher);
   Sequence<WatcherKey> pick_unsynced();
   Sent send_notice(SyncRound& round, const Guards& guards);
   void raise_min_revision(Watcher& watcher, std::int64_t current_revision,

@@ -14,21 +14,22 @@ NotifyPlan WatchStore::begin_notify(std::int64_t revision, const std::vector<Eve
   MatchList matches;
   for (std::uint32_t i = 0; i < events.size(); ++i) {
     WatcherMap::Search watchers(watchers_);
-    match_cost_ += synced_.watchers_for(events[i].kv.key, [&](WatcherKey who) {
-      const std::int64_t wanted = watchers.find(who)->min_revision;
+    match_cost_ += synced_.watchers_for(events[i].kv.key, [&](WatcherKey watcher_key) {
+      const std::int64_t min_revision = watchers.find(watcher_key)->min_revision;
       // A watcher that starts at a future revision is synced, but must not get earlier events.
-      if (guards(wanted <= events[i].kv.mod_revision, "the watcher has not seen the revision yet",
-                 {{"stream", who.stream},
-                  {"watch id", who.id},
-                  {"minRev", wanted},
+      if (guards(min_revision <= events[i].kv.mod_revision,
+                 "the watcher has not seen the revision yet",
+                 {{"stream", watcher_key.stream},
+                  {"watch id", watcher_key.id},
+                  {"minRev", min_revision},
                   {"event revision", events[i].kv.mod_revision}})) {
-        matches.push_back({who, i});
+        matches.push_back({watcher_key, i});
       }
     });
   }
   EventSharer sharer(events);
-  for_each_watcher(matches, [&](WatcherKey who, std::span<const WatcherMatch> its) {
-    plan.sends.push_back(PendingSend{.who = who, .events = sharer.events_of(its)});
+  for_each_watcher(matches, [&](WatcherKey watcher_key, std::span<const WatcherMatch> its) {
+    plan.sends.push_back(PendingSend{.who = watcher_key, .events = sharer.events_of(its)});
   });
   return plan;
 }

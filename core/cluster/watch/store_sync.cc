@@ -54,9 +54,9 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
   const Sequence<WatcherKey> picked = pick_unsynced();
   const bool all = picked.size() == unsynced_.size();
   if (all) round.group = unsynced_;
-  for (const WatcherKey who : picked) {
-    Watcher* watcher = watchers_.edit(who);
-    if (!all) round.group.add(who, *watcher);
+  for (const WatcherKey watcher_key : picked) {
+    Watcher* watcher = watchers_.edit(watcher_key);
+    if (!all) round.group.add(watcher_key, *watcher);
     check(watcher->min_revision <= current_revision || watcher->restore,
           "only a snapshot makes a watcher of the future unsynced");
     // The scan would silently skip the compacted events. The client must be told, so that it can list the keys again
@@ -64,11 +64,11 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
     if (!guards.rule(SafetyRule::CancelCompactedWatch, watcher->min_revision >= compact_revision,
                      "the next revision that the watcher needs is not compacted",
                      {{"minRev", watcher->min_revision}, {"compact revision", compact_revision}})) {
-      round.notices.push_back(who);
+      round.notices.push_back(watcher_key);
       continue;
     }
     round.min_revision = std::min(round.min_revision, watcher->min_revision);
-    round.chosen.push_back(who);
+    round.chosen.push_back(watcher_key);
   }
   // etcd #20693: a negative revision is encoded as bytes that sort after every record, so the scan finds nothing for
   // any watcher of the round.
@@ -82,55 +82,55 @@ void WatchStore::give_events(SyncRound& round, const std::vector<Event>& events,
   MatchList matches;
   for (std::uint32_t i = 0; i < events.size(); ++i) {
     const std::int64_t revision = events[i].kv.mod_revision;
-    match_cost_ += round.group.watchers_for(events[i].kv.key, [&](WatcherKey who) {
-      const Watcher* watcher = watchers_.find(who);
+    match_cost_ += round.group.watchers_for(events[i].kv.key, [&](WatcherKey watcher_key) {
+      const Watcher* watcher = watchers_.find(watcher_key);
       // One scan serves all watchers and starts where the oldest needs it, which is too early for the others (etcd's
       // newWatcherBatch).
       if (watcher != nullptr &&
           guards.rule(SafetyRule::SkipSeenEvents, watcher->min_revision <= revision,
                       "the watcher has not seen the revision yet",
-                      {{"stream", who.stream},
-                       {"watch id", who.id},
+                      {{"stream", watcher_key.stream},
+                       {"watch id", watcher_key.id},
                        {"minRev", watcher->min_revision},
                        {"event revision", revision}})) {
-        matches.push_back({who, i});
+        matches.push_back({watcher_key, i});
       }
     });
   }
   std::vector<PendingSend> found;  // sorted by WatcherKey
   EventSharer sharer(events);
-  for_each_watcher(matches, [&](WatcherKey who, std::span<const WatcherMatch> its) {
+  for_each_watcher(matches, [&](WatcherKey watcher_key, std::span<const WatcherMatch> its) {
     const Cut cut = cut_to_revisions(its, events, limits_.revisions_per_batch);
-    found.push_back({who, sharer.events_of(cut.kept), cut.more_revision});
+    found.push_back({watcher_key, sharer.events_of(cut.kept), cut.more_revision});
   });
-  for (const WatcherKey who : round.chosen) {
-    const auto send = std::ranges::lower_bound(found, who, {}, &PendingSend::who);
-    const bool is_found = send != found.end() && send->who == who;
-    round.sends.push_back(is_found ? *send : PendingSend{.who = who});
+  for (const WatcherKey watcher_key : round.chosen) {
+    const auto send = std::ranges::lower_bound(found, watcher_key, {}, &PendingSend::who);
+    const bool is_found = send != found.end() && send->who == watcher_key;
+    round.sends.push_back(is_found ? *send : PendingSend{.who = watcher_key});
   }
   round.chosen.clear();
 }
 
 Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
-  const WatcherKey who = round.notices.front();
+  const WatcherKey watcher_key = round.notices.front();
   round.notices.drop_front(1);
-  Watcher* watcher = watchers_.edit(who);
-  if (watcher == nullptr || watcher->place != Place::Unsynced) return {who, SendKind::Gone};
-  EventChannel& channel = streams_.edit(who.stream)->events;
-  const bool sent =
-      channel.push(WatchBatch{.watch_id = who.id, .compact_revision = round.compact_revision});
+  Watcher* watcher = watchers_.edit(watcher_key);
+  if (watcher == nullptr || watcher->place != Place::Unsynced) return {watcher_key, SendKind::Gone};
+  EventChannel& channel = streams_.edit(watcher_key.stream)->events;
+  const bool sent = channel.push(
+      WatchBatch{.watch_id = watcher_key.id, .compact_revision = round.compact_revision});
   if (guards(sent, "the stream's event channel has a free slot for the compaction response",
-             {{"slots", channel.slots()}, {"watch id", who.id}})) {
-    move(who, *watcher, Place::Compacted);
-    return {who, SendKind::NoticeSent};
+             {{"slots", channel.slots()}, {"watch id", watcher_key.id}})) {
+    move(watcher_key, *watcher, Place::Compacted);
+    return {watcher_key, SendKind::NoticeSent};
   }
   // etcd #17529: the watcher is marked synced, so it skips the compacted events without its client ever knowing.
   if (has_bug(Bug::WatchSyncMarksUncancelledCompacted)) {
     raise_min_revision(*watcher, round.current_revision, guards);
-    move(who, *watcher, Place::Synced);
+    move(watcher_key, *watcher, Place::Synced);
   }
   // The error did not fit, so the watcher stays unsynced and the next round tries again.
-  return {who, SendKind::NoticeDeferred};
+  return {watcher_key, SendKind::NoticeDeferred};
 }
 
 // Advances min_revision past the current revision, but never lowers it: a watcher that starts in the future would get

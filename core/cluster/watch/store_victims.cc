@@ -28,7 +28,8 @@ bool WatchStore::has_victims() const {
 VictimRound WatchStore::take_victims() {
   VictimRound round{.later = std::exchange(victims_, {})};
   for (const VictimBatch& batch : round.later) {
-    for (const auto& [who, entry] : batch) watchers_.edit(who)->place = Place::Moving;
+    for (const auto& [watcher_key, entry] : batch)
+      watchers_.edit(watcher_key)->place = Place::Moving;
   }
   begin_next_batch(round);
   return round;
@@ -37,32 +38,33 @@ VictimRound WatchStore::take_victims() {
 Sent WatchStore::retry_one(VictimRound& round, const Guards& guards) {
   guards.trace_call();
   check(round.has_retry(), "a victim is left to be retried");
-  const auto [who, entry] = *round.to_try.begin();
-  round.to_try.erase(who);
-  const Watcher& watcher = *watchers_.find(who);
+  const auto [watcher_key, entry] = *round.to_try.begin();
+  round.to_try.erase(watcher_key);
+  const Watcher& watcher = *watchers_.find(watcher_key);
   // The watcher has seen everything below min_revision once this batch is out.
-  const SendKind kind = deliver(who, watcher, entry.events, watcher.min_revision - 1, guards);
+  const SendKind kind =
+      deliver(watcher_key, watcher, entry.events, watcher.min_revision - 1, guards);
   if (kind == SendKind::ChannelFull) {
-    round.failed.put(who, entry);
+    round.failed.put(watcher_key, entry);
   } else {
-    round.delivered.put(who, entry);
+    round.delivered.put(watcher_key, entry);
     ++round.moved;
   }
   if (round.delivered.empty()) begin_next_batch(round);
-  return {who, kind};
+  return {watcher_key, kind};
 }
 
 void WatchStore::settle(VictimRound& round, std::int64_t current_revision, const Guards& guards) {
   check(round.has_settle(), "a batch of victims is retried before it is settled");
-  for (const auto& [who, entry] : round.delivered) {
-    Watcher* watcher = watchers_.edit(who);
+  for (const auto& [watcher_key, entry] : round.delivered) {
+    Watcher* watcher = watchers_.edit(watcher_key);
     if (entry.more_revision != 0) watcher->min_revision = entry.more_revision;
     const bool behind = guards(
         watcher->min_revision <= current_revision, "the watcher missed writes while a victim",
         {{"minRev", watcher->min_revision}, {"current revision", current_revision}});
     // A victim is not notified of writes, and would lose them by going straight back to synced (etcd's moveVictims).
     const bool catches_up = behind && guards.rule(SafetyRule::VictimCatchesUp);
-    move(who, *watcher, catches_up ? Place::Unsynced : Place::Synced);
+    move(watcher_key, *watcher, catches_up ? Place::Unsynced : Place::Synced);
   }
   round.delivered.clear();
   begin_next_batch(round);
@@ -70,7 +72,8 @@ void WatchStore::settle(VictimRound& round, std::int64_t current_revision, const
 
 void WatchStore::put_back(VictimRound& round) {
   check(round.has_put_back(), "the round has only failures left");
-  for (const auto& [who, entry] : round.failed) watchers_.edit(who)->place = Place::Victim;
+  for (const auto& [watcher_key, entry] : round.failed)
+    watchers_.edit(watcher_key)->place = Place::Victim;
   victims_.push_back(std::exchange(round.failed, {}));
 }
 

@@ -35,9 +35,9 @@ std::string refusal(const WatchStore& store, const rpc::WatchCreateRequest& requ
   return context.permission_error;
 }
 
-void on_create(Stream& stream, WatchStore& store, const rpc::WatchCreateRequest& asked,
+void on_create(Stream& stream, WatchStore& store, const rpc::WatchCreateRequest& raw_request,
                const StreamContext& context, const Guards& guards) {
-  const rpc::WatchCreateRequest request = normalized(asked);
+  const rpc::WatchCreateRequest request = normalized(raw_request);
   rpc::WatchResponse answer = response_for(kInvalidWatchId, context.header);
   answer.created = true;
   answer.cancel_reason = refusal(store, request, context, guards);

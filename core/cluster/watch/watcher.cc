@@ -20,9 +20,9 @@ std::string_view to_text(Place place) {
   return "";
 }
 
-bool Watcher::covers(BytesView wanted) const {
-  if (is_single()) return wanted == key.view();
-  return wanted >= key.view() && (is_open_ended() || wanted < range_end.view());
+bool Watcher::covers(BytesView candidate) const {
+  if (is_single()) return candidate == key.view();
+  return candidate >= key.view() && (is_open_ended() || candidate < range_end.view());
 }
 
 std::string range_text(const Watcher& watcher) {

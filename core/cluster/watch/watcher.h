@@ -68,7 +68,7 @@ struct Watcher {
 
   bool is_open_ended() const { return range_end.view() == BytesView("\0", 1); }
 
-  bool covers(BytesView wanted) const;
+  bool covers(BytesView candidate) const;
 
   // Returns the key's digest. The cached value saves a cache miss on the key's bytes.
   Digest key_hash() const { return key_digest != 0 ? key_digest : key.digest(); }

@@ -25,23 +25,25 @@ class NameSet {
  public:
   NameSet() = default;
 
-  explicit NameSet(WatcherKey who) : first_(who) {}
+  explicit NameSet(WatcherKey watcher_key) : first_(watcher_key) {}
 
   std::uint64_t size() const { return 1 + others_.size(); }
 
-  bool has(WatcherKey who) const { return who == first_ || others_.contains(who); }
+  bool has(WatcherKey watcher_key) const {
+    return watcher_key == first_ || others_.contains(watcher_key);
+  }
 
   // Returns false if the watcher was already in the set.
-  bool add(WatcherKey who) {
-    if (who == first_) return false;
-    if (who < first_) std::swap(who, first_);
-    return others_.put(who, Present{});
+  bool add(WatcherKey watcher_key) {
+    if (watcher_key == first_) return false;
+    if (watcher_key < first_) std::swap(watcher_key, first_);
+    return others_.put(watcher_key, Present{});
   }
 
   // Returns false if the watcher was not in the set.
   // requires: it is not the only one
-  bool remove(WatcherKey who) {
-    if (who != first_) return others_.erase(who);
+  bool remove(WatcherKey watcher_key) {
+    if (watcher_key != first_) return others_.erase(watcher_key);
     check(!others_.empty(), "the last name leaves with its set");
     first_ = others_.first()->first;
     return others_.erase(first_);
@@ -51,7 +53,7 @@ class NameSet {
   template <class Visit>
   void visit(Visit&& visit) const {
     visit(first_);
-    for (const auto& [who, present] : others_) visit(who);
+    for (const auto& [watcher_key, present] : others_) visit(watcher_key);
   }
 
   ORRERY_FIELDS(first_, others_);

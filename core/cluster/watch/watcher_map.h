@@ -75,13 +75,13 @@ class WatcherMap {
     // `map` must outlive this object and not change meanwhile.
     explicit Search(const WatcherMap& map) : map_(map) {}
 
-    const Watcher* find(WatcherKey who) {
-      const WatcherKey name = block_of(who);
+    const Watcher* find(WatcherKey watcher_key) {
+      const WatcherKey name = block_of(watcher_key);
       if (block_ == nullptr || name != name_) {
         block_ = map_.blocks_.find(name);
         name_ = name;
       }
-      return block_ == nullptr ? nullptr : block_->find(place_of(who));
+      return block_ == nullptr ? nullptr : block_->find(place_of(watcher_key));
     }
 
    private:
@@ -94,27 +94,28 @@ class WatcherMap {
 
   bool empty() const { return size_ == 0; }
 
-  const Watcher* find(WatcherKey who) const { return Search(*this).find(who); }
+  const Watcher* find(WatcherKey watcher_key) const { return Search(*this).find(watcher_key); }
 
-  bool contains(WatcherKey who) const { return find(who) != nullptr; }
+  bool contains(WatcherKey watcher_key) const { return find(watcher_key) != nullptr; }
 
   // For editing in place; null when absent. Valid until the next change, copy or digest.
-  Watcher* edit(WatcherKey who) {
-    Block* block = blocks_.edit(block_of(who));
-    return block == nullptr ? nullptr : block->edit(place_of(who));
+  Watcher* edit(WatcherKey watcher_key) {
+    Block* block = blocks_.edit(block_of(watcher_key));
+    return block == nullptr ? nullptr : block->edit(place_of(watcher_key));
   }
 
   // Inserts or replaces. Returns true if the key is new.
-  bool put(WatcherKey who, Watcher watcher) {
-    const bool fresh = blocks_.at_or_new(block_of(who)).put(place_of(who), std::move(watcher));
+  bool put(WatcherKey watcher_key, Watcher watcher) {
+    const bool fresh =
+        blocks_.at_or_new(block_of(watcher_key)).put(place_of(watcher_key), std::move(watcher));
     size_ += fresh ? 1U : 0U;
     return fresh;
   }
 
-  bool erase(WatcherKey who) {
-    Block* block = blocks_.edit(block_of(who));
-    if (block == nullptr || !block->erase(place_of(who))) return false;
-    if (block->empty()) blocks_.erase(block_of(who));
+  bool erase(WatcherKey watcher_key) {
+    Block* block = blocks_.edit(block_of(watcher_key));
+    if (block == nullptr || !block->erase(place_of(watcher_key))) return false;
+    if (block->empty()) blocks_.erase(block_of(watcher_key));
     --size_;
     return true;
   }
@@ -158,11 +159,13 @@ class WatcherMap {
  private:
   static constexpr WatchId kPlaces = Block::kCount;
 
-  static std::size_t place_of(WatcherKey who) {
-    return static_cast<std::size_t>(who.id & (kPlaces - 1));
+  static std::size_t place_of(WatcherKey watcher_key) {
+    return static_cast<std::size_t>(watcher_key.id & (kPlaces - 1));
   }
 
-  static WatcherKey block_of(WatcherKey who) { return {who.stream, who.id & -kPlaces}; }
+  static WatcherKey block_of(WatcherKey watcher_key) {
+    return {watcher_key.stream, watcher_key.id & -kPlaces};
+  }
 
   static WatcherKey name_at(WatcherKey block, std::size_t place) {
     return {block.stream, block.id + static_cast<WatchId>(place)};

@@ -21,7 +21,7 @@ namespace orrery::course {
 namespace {
 
 // Whether the command narrates, asks or checks, which a student would not type.
-bool is_told(const script::CommandBody& body) {
+bool is_lab_directive(const script::CommandBody& body) {
   return is_declaration(body) ||
          is_one_of(first_word(script::to_text(body)),
                    {"say", "ask", "reveal", "task", "goal", "aim", "expect", "blame", "sweep"});
@@ -29,12 +29,12 @@ bool is_told(const script::CommandBody& body) {
 
 // The answer as a student would type it, or a wrong answer if `is_right` is false.
 std::string answer_to(const script::Ask& ask, bool is_right) {
-  if (!ask.sought.empty()) return is_right ? ask.found : "nobody-knows";
+  if (!ask.query.empty()) return is_right ? ask.found : "nobody-knows";
   const std::size_t other = ask.right % ask.choices.size() + 1;
   return std::to_string(is_right ? ask.right : other);
 }
 
-std::vector<std::string> commands_in_wrong(std::string_view line) {
+std::vector<std::string> commands_in_mistake(std::string_view line) {
   constexpr std::string_view kSeparator = " ; ";
   std::vector<std::string> out;
   for (auto at = line.find(kSeparator); at != std::string_view::npos; at = line.find(kSeparator)) {
@@ -79,8 +79,8 @@ class Checker {
     }
     if (const auto graded = grade_attempts(starts_, attempts); !graded) return graded;
     for (std::size_t part = 0; part < report_.parts; ++part) {
-      report_.points += attempts[part].front().grade.most;
-      for (const TestAttempt& one : attempts[part]) judge(part, one);
+      report_.points += attempts[part].front().grade.max_points;
+      for (const TestAttempt& one : attempts[part]) check_attempt(part, one);
     }
     if (!is_as_written()) return {};
     look_at_text();
@@ -120,8 +120,8 @@ class Checker {
                      "expected `reveal` below this question, before the next one");
     }
     way.right.push_back("answer " + answer_to(*ask, true));
-    way.wrong.push_back("answer " + answer_to(*ask, false));
-    if (ask->sought.empty()) report_.wrong += ask->choices.size() - 1;
+    way.incorrect_answers.push_back("answer " + answer_to(*ask, false));
+    if (ask->query.empty()) report_.incorrect_answers += ask->choices.size() - 1;
   }
 
   // Plays the part up to the student's turn, and returns what a student types to solve it.
@@ -138,7 +138,7 @@ class Checker {
               "expected this part to contain a `goal` below its task, or a question");
     }
     for (std::size_t i = part.turn; i < part.end; ++i) {
-      if (!is_told(commands_[i]->body)) way.operations.push_back(commands_[i]);
+      if (!is_lab_directive(commands_[i]->body)) way.operations.push_back(commands_[i]);
     }
     for (const auto* texts : {&part.hints, &part.goal_names}) {
       for (const std::string& one : *texts) {
@@ -152,7 +152,7 @@ class Checker {
 
   // requires: the course is at the student's turn in this part
   std::vector<TestAttempt> attempts_at(const Part& part, const Way& way) {
-    std::vector<TestAttempt> out = usual_attempts(course_, way, place_of(part));
+    std::vector<TestAttempt> out = default_attempts(course_, way, place_of(part));
     if (!part.hints.empty() && !(part.goals.empty() && part.trials.empty())) {
       out.push_back({TestAttempt::Kind::Hint, place_of(part), way.right});
       for (const std::string& line : code_spans(course_.hints().back())) {
@@ -160,20 +160,21 @@ class Checker {
       }
     }
     for (std::size_t i = part.first; i < part.behind; ++i) {
-      const script::Arguments* wrong = script::arguments_of(commands_[i]->body, "wrong");
-      if (wrong != nullptr) out.push_back(wrong_attempt(*wrong, way));
+      const script::Arguments* incorrect = script::arguments_of(commands_[i]->body, "wrong");
+      if (incorrect != nullptr) out.push_back(incorrect_attempt(*incorrect, way));
     }
     if (is_as_written()) std::ranges::move(omissions(way), std::back_inserter(out));
     return out;
   }
 
-  TestAttempt wrong_attempt(const script::Arguments& wrong, const Way& way) {
-    TestAttempt out{TestAttempt::Kind::Wrong, wrong.place(), {}};
-    for (const std::string& line : commands_in_wrong(course_.as_at_start(wrong.text("TEXT")))) {
+  TestAttempt incorrect_attempt(const script::Arguments& incorrect, const Way& way) {
+    TestAttempt out{TestAttempt::Kind::Incorrect, incorrect.place(), {}};
+    for (const std::string& line :
+         commands_in_mistake(course_.as_at_start(incorrect.text("TEXT")))) {
       const auto command = script::parse_command_text("", line);
       if (command) out.lines.push_back(line);
       if (!command)
-        mistake(wrong.place(), text("`{}` is not a command: {}", line, command.error().detail));
+        mistake(incorrect.place(), text("`{}` is not a command: {}", line, command.error().detail));
     }
     // An attempt that gives its own answers is wrong because of them.
     const auto is_answer = [](const std::string& line) { return first_word(line) == "answer"; };
@@ -183,7 +184,7 @@ class Checker {
   }
 
   // An optional line is left to the author's judgment, since a task can have several solutions.
-  void judge(std::size_t part, const TestAttempt& attempt) {
+  void check_attempt(std::size_t part, const TestAttempt& attempt) {
     ++report_.attempts;
     const std::string finding = finding_of(attempt);
     if (finding.empty()) return;
@@ -205,12 +206,12 @@ class Checker {
         report_.mistakes.push_back(
             text("{}: expected a heading \"## Part {}: NAME\"", lab_.text(), i + 1));
       }
-      for (const std::string& paragraph : part.told) {
-        const std::size_t words = words_in(paragraph).size();
-        if (words <= kMostPassageWords || paragraph.starts_with('|')) continue;
+      for (const std::string& paragraph : part.paragraphs) {
+        const std::size_t word_count = split_fields(paragraph).size();
+        if (word_count <= kMaxPassageWords || paragraph.starts_with('|')) continue;
         findings_of_style().push_back(
             text("{}: a paragraph of part {} has {} words; the maximum is {}", lab_.text(), i + 1,
-                 words, kMostPassageWords));
+                 word_count, kMaxPassageWords));
       }
       std::ranges::move(text_findings(part, commands_), std::back_inserter(findings_of_style()));
       if (part.faulty_line.empty()) continue;

@@ -16,7 +16,7 @@ namespace orrery::course {
 struct LabReport {
   std::size_t parts = 0;
   std::size_t points = 0;             // total, all earned by the reference solutions
-  std::size_t wrong = 0;              // wrong answers that were tried and lost points
+  std::size_t incorrect_answers = 0;  // wrong answers that were tried and lost points
   std::size_t attempts = 0;           // made up and graded, in all variants
   std::vector<std::string> mistakes;  // "labs/01-first-watch/scenario.crank:12:1: ..."
   std::vector<std::string> notes;     // suggestions for the author

@@ -106,8 +106,8 @@ bool is_plain_name(std::string_view name) {
   });
 }
 
-void fill_in(std::string& page, std::string_view mark, std::string_view words) {
-  page.replace(page.find(mark), mark.size(), words);
+void fill_in(std::string& page, std::string_view mark, std::string_view replacement) {
+  page.replace(page.find(mark), mark.size(), replacement);
 }
 
 }  // namespace
@@ -116,7 +116,7 @@ Result<NamedFiles> github_files(const Lab& lab, const std::string& source, bool 
   const std::size_t at = source.find('@');
   const std::string repository = source.substr(0, at);
   const std::string ref = at == std::string::npos ? "" : source.substr(at + 1);
-  if (!is_plain_name(repository) || words_in(repository, "/").size() != 2 ||
+  if (!is_plain_name(repository) || split_fields(repository, "/").size() != 2 ||
       std::ranges::count(repository, '/') != 1 ||
       (at != std::string::npos && !is_plain_name(ref))) {
     return fail(Errc::InvalidArgument,

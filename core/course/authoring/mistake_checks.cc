@@ -40,7 +40,7 @@ struct LongClicks {
   static constexpr std::size_t kClicks = 20;
 
   const script::Interpreter& run;
-  std::uint64_t most_steps = 0;  // of one click
+  std::uint64_t max_steps = 0;  // of one click
   std::uint64_t began = run.world().steps();
   narration::StepPress press = narration::StepPress();
   std::size_t done = 0;
@@ -48,7 +48,7 @@ struct LongClicks {
   static bool go_on(void* whose) {
     LongClicks& clicks = *static_cast<LongClicks*>(whose);
     const sim::World& world = clicks.run.world();
-    if (!clicks.press.next(world) || world.steps() - clicks.began >= clicks.most_steps) {
+    if (!clicks.press.next(world) || world.steps() - clicks.began >= clicks.max_steps) {
       clicks.press = narration::StepPress();
       clicks.began = world.steps();
       ++clicks.done;
@@ -75,29 +75,29 @@ std::vector<std::string> followed_by_clicks(std::vector<std::string> lines, LabP
   play_again(course, {command_of_line(text("step {}", kSmallClicks))});
   // While a timer is pending, a click is StepPress's 20,000 steps, which is minutes of heartbeats. Variants have the
   // lab's own timers, so a tenth of that is enough for them.
-  const std::uint64_t most_steps = course.variation() == Variation() ? 20'000 : 2'000;
-  LongClicks clicks{.run = course.session().interpreter(), .most_steps = most_steps};
+  const std::uint64_t max_steps = course.variation() == Variation() ? 20'000 : 2'000;
+  LongClicks clicks{.run = course.session().interpreter(), .max_steps = max_steps};
   play_again(course, {command_of_line(until_solved)}, LongClicks::go_on, &clicks);
   const auto holds = [&](const TaskCondition& one) { return course.holds(one.expression); };
   if (std::ranges::all_of(course.conditions(), holds)) lines.push_back(until_solved);
   return lines;
 }
 
-std::size_t most_attempts(const std::vector<std::vector<TestAttempt>>& attempts) {
-  std::size_t most = 0;
-  for (const auto& of_part : attempts) most = std::max(most, of_part.size());
-  return most;
+std::size_t max_attempts(const std::vector<std::vector<TestAttempt>>& attempts) {
+  std::size_t max_count = 0;
+  for (const auto& of_part : attempts) max_count = std::max(max_count, of_part.size());
+  return max_count;
 }
 
 }  // namespace
 
-std::vector<TestAttempt> usual_attempts(const LabProgress& course, const Way& way,
-                                        const script::TextPlace& place) {
+std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& way,
+                                          const script::TextPlace& place) {
   using enum TestAttempt::Kind;
   const Part& part = course.parts()[course.part()];
   std::vector<TestAttempt> out{{Solution, place, solution_without(way, nullptr)},
-                               {Idle, place, followed_by(way.wrong, "step 1")},
-                               {Waiting, place, followed_by(way.wrong, "settle")}};
+                               {Idle, place, followed_by(way.incorrect_answers, "step 1")},
+                               {Waiting, place, followed_by(way.incorrect_answers, "settle")}};
   if (part.goals.empty()) return out;
   out.push_back({Stepping, place, followed_by_clicks(way.right, course)});
   return out;
@@ -115,7 +115,7 @@ std::vector<TestAttempt> omissions(const Way& way) {
 // Each round is one record with one attempt for every part.
 Result<void> grade_attempts(const TaskStarts& starts,
                             std::vector<std::vector<TestAttempt>>& attempts) {
-  const std::size_t rounds = most_attempts(attempts);
+  const std::size_t rounds = max_attempts(attempts);
   for (std::size_t round = 0; round < rounds; ++round) {
     // The last hint often repeats the solution.
     const auto first_alike = [&](std::size_t part) {
@@ -144,9 +144,9 @@ std::string finding_of(const TestAttempt& attempt) {
   using enum TestAttempt::Kind;
   const PartGrade& got = attempt.grade;
   if (got.is_changed) return "an honest attempt is flagged as edited";
-  const bool is_full = got.most > 0 && got.points == got.most;
+  const bool is_full = got.max_points > 0 && got.points == got.max_points;
   const std::string why = got.lost.empty() ? "" : got.lost.front().why;
-  const std::string score = text("gets {} of {} points", got.points, got.most);
+  const std::string score = text("gets {} of {} points", got.points, got.max_points);
   switch (attempt.kind) {
     case Solution: return why.empty() ? "" : "the reference solution loses a point: " + why;
     case Hint: return why.empty() ? "" : "the commands in the last hint lose a point: " + why;
@@ -156,7 +156,7 @@ std::string finding_of(const TestAttempt& attempt) {
       return got.points == 0 ? ""
                              : "a student who answers wrongly and only lets time pass " + score;
     case Stepping: return is_full ? "a student who only clicks Step solves the task" : "";
-    case Wrong: return is_full ? "this wrong attempt gets all points" : "";
+    case Incorrect: return is_full ? "this wrong attempt gets all points" : "";
     case Omission: return is_full ? "a student who omits this line still gets all points" : "";
   }
   return {};

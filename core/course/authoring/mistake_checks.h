@@ -17,19 +17,19 @@ namespace orrery::course {
 // A part's reference solution, as a student would type it.
 struct Way {
   std::vector<std::string> right = {};  // the correct answers to its questions
-  std::vector<std::string> wrong = {};
+  std::vector<std::string> incorrect_answers = {};
   std::vector<const script::Command*> operations = {};
 };
 
 struct TestAttempt {
   enum class Kind : std::uint8_t {
-    Solution,  // must get all points
-    Hint,      // the commands of the last hint; must get all points
-    Idle,      // wrong answers and one step; must get none
-    Waiting,   // wrong answers and `settle`; must get none
-    Stepping,  // right answers and many steps; must lose points
-    Wrong,     // right answers and a `wrong` line; must lose points
-    Omission,  // the solution without one line; should lose points
+    Solution,   // must get all points
+    Hint,       // the commands of the last hint; must get all points
+    Idle,       // wrong answers and one step; must get none
+    Waiting,    // wrong answers and `settle`; must get none
+    Stepping,   // right answers and many steps; must lose points
+    Incorrect,  // right answers and a `wrong` line; must lose points
+    Omission,   // the solution without one line; should lose points
   };
 
   Kind kind = Kind::Solution;
@@ -39,8 +39,8 @@ struct TestAttempt {
 };
 
 // The attempts that follow from the solution. `course` is at the student's turn, and `place` is the task's.
-std::vector<TestAttempt> usual_attempts(const LabProgress& course, const Way& way,
-                                        const script::TextPlace& place);
+std::vector<TestAttempt> default_attempts(const LabProgress& course, const Way& way,
+                                          const script::TextPlace& place);
 // One attempt for each line of the solution that does more than inspect or let time pass.
 std::vector<TestAttempt> omissions(const Way& way);
 

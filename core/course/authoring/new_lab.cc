@@ -106,8 +106,8 @@ Result<std::string> make_lab(const std::string& name) {
   const auto made = platform::make_folder(folder);
   if (!made) return fail(made.error());
   const std::string page = text(kText, number, title);
-  const auto told = platform::write_file(folder + "/lab.md", page);
-  if (!told) return fail(told.error());
+  const auto page_written = platform::write_file(folder + "/lab.md", page);
+  if (!page_written) return fail(page_written.error());
   const auto written = platform::write_file(folder + "/scenario.crank", kScript);
   if (!written) return fail(written.error());
   return folder;

@@ -46,7 +46,7 @@ void shuffle_for(const std::string& student, script::Ask& ask) {
 
 std::string question_in(script::Ask ask, bool is_shown, const std::string& student) {
   ask.explanation.clear();
-  if (!is_shown && ask.sought.empty()) {
+  if (!is_shown && ask.query.empty()) {
     ask.right = 0;
     ask.conditions.clear();
     if (!student.empty()) shuffle_for(student, ask);

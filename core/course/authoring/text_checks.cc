@@ -24,19 +24,19 @@ bool is_member_word(std::string_view word) {
 }
 
 // Replaces what lies between `open` and `close` with one neutral word.
-std::string without_spans(std::string words, char open, char close) {
-  for (auto at = words.find(open); at != std::string::npos; at = words.find(open, at + 1)) {
-    const std::size_t end = words.find(close, at + 1);
+std::string without_spans(std::string text, char open, char close) {
+  for (auto at = text.find(open); at != std::string::npos; at = text.find(open, at + 1)) {
+    const std::size_t end = text.find(close, at + 1);
     if (end == std::string::npos) break;
-    words.replace(at, end + 1 - at, "x");
+    text.replace(at, end + 1 - at, "x");
   }
-  return words;
+  return text;
 }
 
-std::vector<std::string> prose_words(const std::string& written) {
+std::vector<std::string> prose_tokens(const std::string& written) {
   const std::string plain = without_spans(without_spans(written, '`', '`'), '{', '}');
   std::vector<std::string> out;
-  for (std::string_view word : words_in(plain, kPunctuation)) {
+  for (std::string_view word : split_fields(plain, kPunctuation)) {
     if (word.ends_with('.')) word.remove_suffix(1);
     std::string& lower = out.emplace_back();
     for (const char c : word) lower += script::lower_case(c);
@@ -88,7 +88,7 @@ class TextChecker {
   void take_facts(const script::CommandBody& body) {
     if (const auto* ask = get_if<script::Ask>(&body)) {
       for (const script::Expression& one : ask->conditions) take_names(script::to_text(one));
-      if (!ask->sought.empty()) take_names(script::to_text(ask->sought));
+      if (!ask->query.empty()) take_names(script::to_text(ask->query));
     } else if (const script::Arguments* goal = script::arguments_of(body, "goal")) {
       take_names(script::to_text(goal->expression("CONDITION")));
     } else if (!holds_alternative<script::Say>(body) &&
@@ -112,36 +112,36 @@ class TextChecker {
   }
 
   void look_at(const script::CommandBody& body) {
-    if (const auto* say = get_if<script::Say>(&body)) look_at_text(say->words, kMostPassageWords);
+    if (const auto* say = get_if<script::Say>(&body)) look_at_text(say->text, kMaxPassageWords);
     if (const auto* ask = get_if<script::Ask>(&body)) {
-      look_at_text(ask->question, kMostPassageWords);
-      look_at_text(ask->explanation, kMostPassageWords);
+      look_at_text(ask->question, kMaxPassageWords);
+      look_at_text(ask->explanation, kMaxPassageWords);
       if (ask->choices.size() == 2) add("a question with two choices is a coin toss; add a third");
     }
     if (const script::Arguments* hint = script::arguments_of(body, "hint")) {
-      look_at_text(hint->text("TEXT"), kMostPassageWords);
+      look_at_text(hint->text("TEXT"), kMaxPassageWords);
     }
     if (const script::Arguments* goal = script::arguments_of(body, "goal")) {
-      look_at_text(goal->text("TEXT"), kMostGoalWords);
+      look_at_text(goal->text("TEXT"), kMaxGoalWords);
       if (goal->text("TEXT").empty())
         add("expected `as TEXT`, which the student sees, after the condition");
     }
     const script::Arguments* task = script::arguments_of(body, "task");
     if (task == nullptr) return;
-    look_at_text(task->text("TEXT"), kMostTaskWords);
+    look_at_text(task->text("TEXT"), kMaxTaskWords);
     if (part_.hints.size() != kHintsPerTask)
       add(text("expected {} hints for this task, found {}", kHintsPerTask, part_.hints.size()));
-    if (part_.goals.size() > kMostGoals) {
-      add(text("expected at most {} goals for this task, found {}", kMostGoals,
-               part_.goals.size()));
+    if (part_.goals.size() > kMaxGoals) {
+      add(text("expected at most {} goals for this task, found {}", kMaxGoals, part_.goals.size()));
     }
   }
 
-  void look_at_text(const std::string& written, std::size_t most) {
+  void look_at_text(const std::string& written, std::size_t max_word_count) {
     const std::size_t count =
-        words_in(without_spans(without_spans(written, '`', '`'), '{', '}'), " \n").size();
-    if (count > most) add(text("this text has {} words; the maximum is {}", count, most));
-    const std::vector<std::string> words = prose_words(written);
+        split_fields(without_spans(without_spans(written, '`', '`'), '{', '}'), " \n").size();
+    if (count > max_word_count)
+      add(text("this text has {} words; the maximum is {}", count, max_word_count));
+    const std::vector<std::string> words = prose_tokens(written);
     std::set<std::string> unbacked;
     for (std::size_t at = 0; at < words.size(); ++at) {
       const bool is_fact = is_member_word(words[at])
@@ -186,7 +186,7 @@ std::string untrue_in(const std::string& shown, script::Interpreter& run) {
   if (without_spans(shown, '`', '`').find('{') != std::string::npos) {
     return text("a value in braces could not be filled in: {}", trimmed(shown));
   }
-  const std::vector<std::string> words = prose_words(shown);
+  const std::vector<std::string> words = prose_tokens(shown);
   for (std::size_t at = 0; at < words.size(); ++at) {
     if (!says_leads(words, at) || run.filled(text("{{{}.role}}", words[at])) == "leader") continue;
     return text("{} is not a leader here, but the text says: {}", words[at], trimmed(shown));
@@ -194,12 +194,12 @@ std::string untrue_in(const std::string& shown, script::Interpreter& run) {
   return {};
 }
 
-std::vector<std::string> code_spans(const std::string& words) {
+std::vector<std::string> code_spans(const std::string& text) {
   std::vector<std::string> out;
-  for (auto at = words.find('`'); at != std::string::npos; at = words.find('`', at + 1)) {
-    const std::size_t end = words.find('`', at + 1);
+  for (auto at = text.find('`'); at != std::string::npos; at = text.find('`', at + 1)) {
+    const std::size_t end = text.find('`', at + 1);
     if (end == std::string::npos) break;
-    out.push_back(words.substr(at + 1, end - at - 1));
+    out.push_back(text.substr(at + 1, end - at - 1));
     at = end;
   }
   return out;

@@ -11,10 +11,10 @@
 namespace orrery::course {
 
 // With these limits, a goal and its conditions fit into the lab panel without scrolling.
-inline constexpr std::size_t kMostPassageWords = 60;
-inline constexpr std::size_t kMostTaskWords = 30;
-inline constexpr std::size_t kMostGoalWords = 10;
-inline constexpr std::size_t kMostGoals = 4;
+inline constexpr std::size_t kMaxPassageWords = 60;
+inline constexpr std::size_t kMaxTaskWords = 30;
+inline constexpr std::size_t kMaxGoalWords = 10;
+inline constexpr std::size_t kMaxGoals = 4;
 
 // What is wrong with the part's texts as they are written. Each finding begins with its place.
 std::vector<std::string> text_findings(const Part& part,
@@ -24,6 +24,6 @@ std::vector<std::string> text_findings(const Part& part,
 std::string untrue_in(const std::string& shown, script::Interpreter& run);
 
 // The texts between backticks.
-std::vector<std::string> code_spans(const std::string& words);
+std::vector<std::string> code_spans(const std::string& text);
 
 }  // namespace orrery::course

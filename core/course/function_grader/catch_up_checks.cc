@@ -57,7 +57,7 @@ class Tower {
   }
 
   // The revisions of all events that wait to be sent to the client.
-  std::string told() {
+  std::string pending_revisions() {
     std::string out;
     while (const auto batch = store.receive(kStream)) {
       for (const watch::Event& event : *batch->events) {
@@ -74,19 +74,19 @@ std::string missed_events() {
   Tower tower;
   tower.add(3);
   tower.catch_up();
-  const std::string told = tower.told();
-  if (told == "3, 4, 5, 6") return "";
+  const std::string delivered = tower.pending_revisions();
+  if (delivered == "3, 4, 5, 6") return "";
   return text(
       "A watcher watches key a from revision 3, and the key was written at revisions 2 to 6. "
       "Expected the watcher to receive revisions 3, 4, 5, 6, but it received {}.",
-      told);
+      delivered);
 }
 
 std::string in_sync() {
   Tower tower;
-  const WatcherKey who = tower.add(3);
+  const WatcherKey watcher_key = tower.add(3);
   tower.catch_up();
-  const Watcher& watcher = *tower.store.find(who);
+  const Watcher& watcher = *tower.store.find(watcher_key);
   if (watcher.place == Place::Synced && watcher.min_revision == kNow + 1) return "";
   return text(
       "A watcher has caught up at revision 6. Expected it to be synced and wait for revision 7, "
@@ -98,12 +98,12 @@ std::string cut_batch() {
   Tower tower({.revisions_per_batch = 2});
   tower.add(2);
   tower.catch_up();
-  const std::string told = tower.told();
-  if (told == "2, 3, 4, 5, 6") return "";
+  const std::string delivered = tower.pending_revisions();
+  if (delivered == "2, 3, 4, 5, 6") return "";
   return text(
       "A batch of events is limited to two revisions. Expected the watcher to receive revisions 2 "
       "to 6, but it received {}.",
-      told);
+      delivered);
 }
 
 std::string full_channel() {
@@ -125,10 +125,10 @@ std::string full_channel() {
 // Restoring a snapshot resynchronizes every watcher, including those that start at a future revision.
 std::string future_watcher() {
   Tower tower;
-  const WatcherKey who = tower.add(10);
+  const WatcherKey watcher_key = tower.add(10);
   tower.store.restore();
   tower.catch_up();
-  const Watcher& watcher = *tower.store.find(who);
+  const Watcher& watcher = *tower.store.find(watcher_key);
   if (watcher.min_revision == 10) return "";
   return text(
       "A watcher starts at revision 10 and the store is at 6. Expected it to keep waiting for "
@@ -143,12 +143,12 @@ std::string gone_watcher() {
   watch::SyncRound round = tower.round();
   (void)tower.store.cancel(first, Guards());
   for (int i = 0; i < 10 && !round.done(); ++i) tower.store.send_one(round, Guards());
-  const std::string told = tower.told();
-  if (round.done() && told == "4, 5, 6") return "";
+  const std::string delivered = tower.pending_revisions();
+  if (round.done() && delivered == "4, 5, 6") return "";
   return text(
       "The first of two watchers was canceled. Expected the second watcher to receive revisions 4, "
       "5, 6, but it received {}.",
-      told);
+      delivered);
 }
 
 constexpr std::string_view kPast = R"(cluster 1

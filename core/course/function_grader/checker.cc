@@ -33,14 +33,14 @@ Verdict lost(std::string why, const sim::Timeline& run) {
 }
 
 // The invariant's description, without the final period.
-std::string words_of_invariant(const std::string& name) {
+std::string describe_invariant(const std::string& name) {
   const Invariant* invariant = find_invariant(name);
   return invariant == nullptr ? name
                               : std::string(invariant->says.substr(0, invariant->says.size() - 1));
 }
 
 std::string broken_at(const Violation& found, std::size_t step, const sim::World& world) {
-  return text("\"{}\" was violated at step {}: {}.", words_of_invariant(found.invariant), step,
+  return text("\"{}\" was violated at step {}: {}.", describe_invariant(found.invariant), step,
               invariants::with_member_names(found.sentence, world));
 }
 
@@ -56,8 +56,8 @@ Verdict shortest(const GradedPoint& point, const fuzz::FuzzFind& find) {
 
 // Members that keep rejecting each other would never let time advance, so limit the steps.
 bool goes_on(void* player) {
-  constexpr std::size_t kMost = 20'000;  // steps; the longest scenario uses two thirds
-  return static_cast<script::Interpreter*>(player)->timeline().position() < kMost;
+  constexpr std::size_t kMaxSteps = 20'000;  // steps; the longest scenario uses two thirds
+  return static_cast<script::Interpreter*>(player)->timeline().position() < kMaxSteps;
 }
 
 // Plays a scenario that depends on the rule. The point is earned if nothing fails.
@@ -72,7 +72,8 @@ Verdict play(const GradedPoint& point) {
     const std::string line = script::to_text(command->body);
     if (line == kBegin) begin = player.timeline().position();
     const script::Outcome outcome = player.execute(*command, line);
-    if (outcome.error) stopped_by = missed_words(*command, outcome.error->detail, player.world());
+    if (outcome.error)
+      stopped_by = describe_unmet_goal(*command, outcome.error->detail, player.world());
     if (!stopped_by.empty()) break;
   }
   const sim::Timeline& run = player.timeline();
@@ -96,8 +97,8 @@ Verdict play(const GradedPoint& point) {
 
 // Whether any entry has been committed since bootstrap.
 bool has_committed(const sim::World& world) {
-  return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* run) {
-    return run->raft.log().committed() > Index(world.member_count());
+  return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
+    return memory->raft.log().committed() > Index(world.member_count());
   });
 }
 
@@ -125,12 +126,12 @@ Verdict roam(const GradedPoint& point) {
 
 // If there are unit cases, they decide the point and the scenario shows the consequence.
 Verdict try_all(const GradedPoint& point) {
-  std::string wrong_case = point.cases != nullptr ? point.cases() : "";
-  if (point.cases != nullptr && wrong_case.empty()) return {};
+  std::string failed_case = point.cases != nullptr ? point.cases() : "";
+  if (point.cases != nullptr && failed_case.empty()) return {};
   Verdict played;
   if (!point.story.empty()) played = play(point);
   const bool has_seen_more = point.look != nullptr && !played.is_won();
-  if (!wrong_case.empty() && !has_seen_more) played.why = std::move(wrong_case);
+  if (!failed_case.empty() && !has_seen_more) played.why = std::move(failed_case);
   if (!played.is_won()) return played;
   return point.steps > 0 ? roam(point) : Verdict{};
 }

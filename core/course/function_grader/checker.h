@@ -14,4 +14,4 @@ Verdict try_point(const GradedPoint& point);
 
 // `judge try TASK POINT` checks one point inside the sandbox. `judge open FILE` opens a saved run at its last step in
 // the console.
-extern "C" int orrery_judge(int count, char** words);
+extern "C" int orrery_judge(int count, char** argv);

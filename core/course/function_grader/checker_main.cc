@@ -24,7 +24,7 @@ namespace {
 
 using platform::write_all;
 
-int tell_point(std::string_view task_name, std::size_t number) {
+int run_point(std::string_view task_name, std::size_t number) {
   const Task* task = find_task(task_name);
   if (task == nullptr || number >= task->points.size()) return 1;
   // Line buffering preserves the function's output however the process ends.
@@ -87,11 +87,11 @@ int open_run(const std::string& file) {
 
 }  // namespace orrery::course::function_grader
 
-extern "C" int orrery_judge(int count, char** words) {
+extern "C" int orrery_judge(int count, char** argv) {
   using namespace orrery::course::function_grader;
-  const std::span<char*> all(words, static_cast<std::size_t>(count));
+  const std::span<char*> all(argv, static_cast<std::size_t>(count));
   if (all.size() == 4 && std::string_view(all[1]) == "try") {
-    return tell_point(all[2], static_cast<std::size_t>(std::stoul(all[3])));
+    return run_point(all[2], static_cast<std::size_t>(std::stoul(all[3])));
   }
   return all.size() == 3 ? open_run(all[2]) : 2;
 }

@@ -32,7 +32,7 @@ raft::State leader_with(const Count& count) {
   return out;
 }
 
-std::string words_of(const Count& count) {
+std::string describe_count(const Count& count) {
   std::string matches;
   for (const std::uint64_t match : count.matches) {
     matches += text("{}{}", matches.empty() ? "" : ", ", match);
@@ -43,18 +43,18 @@ std::string words_of(const Count& count) {
       count.term, text_of(count.log), matches, count.committed);
 }
 
-std::string first_wrong(std::initializer_list<Count> counts) {
+std::string first_mismatch(std::initializer_list<Count> counts) {
   for (const Count& count : counts) {
     raft::State leader = leader_with(count);
     const bool says = raft::maybe_commit(leader, raft::Io{});
     const std::uint64_t committed = leader.log.committed().value();
     if (committed != count.right) {
       return text("{}. Expected commitIndex to be {} after the call, but it is {}.",
-                  words_of(count), count.right, committed);
+                  describe_count(count), count.right, committed);
     }
     if (says == (committed != count.committed)) continue;
     return text(
-        "{}. Expected the function to return {}, but it returned {}.", words_of(count),
+        "{}. Expected the function to return {}, but it returned {}.", describe_count(count),
         says ? "false because commitIndex did not advance" : "true because commitIndex advanced",
         says ? "true" : "false");
   }
@@ -62,30 +62,30 @@ std::string first_wrong(std::initializer_list<Count> counts) {
 }
 
 std::string majority() {
-  return first_wrong({{{1, 2, 2}, 2, {3, 3, 0}, 1, 3},
-                      {{1, 2, 2, 2, 2}, 2, {5, 4, 4, 2, 0}, 1, 4},
-                      {{2}, 2, {1}, 0, 1}});
+  return first_mismatch({{{1, 2, 2}, 2, {3, 3, 0}, 1, 3},
+                         {{1, 2, 2, 2, 2}, 2, {5, 4, 4, 2, 0}, 1, 4},
+                         {{2}, 2, {1}, 0, 1}});
 }
 
 std::string minority() {
-  return first_wrong({{{2, 2, 2}, 2, {3, 1, 1}, 1, 1},
-                      {{2, 2, 2, 2, 2}, 2, {5, 5, 2, 2, 0}, 2, 2},
-                      {{2, 2, 2}, 2, {3, 3, 1, 1}, 1, 1}});
+  return first_mismatch({{{2, 2, 2}, 2, {3, 1, 1}, 1, 1},
+                         {{2, 2, 2, 2, 2}, 2, {5, 5, 2, 2, 0}, 2, 2},
+                         {{2, 2, 2}, 2, {3, 3, 1, 1}, 1, 1}});
 }
 
 // Figure 8 (c): entry 2 is on a majority, and can still be overwritten.
 std::string earlier_term() {
-  return first_wrong({{{1, 2, 4}, 4, {3, 2, 2, 1, 1}, 1, 1}, {{1, 2, 4}, 4, {2, 3, 0}, 1, 1}});
+  return first_mismatch({{{1, 2, 4}, 4, {3, 2, 2, 1, 1}, 1, 1}, {{1, 2, 4}, 4, {2, 3, 0}, 1, 1}});
 }
 
 // Figure 8 (e).
 std::string with_own_entry() {
-  return first_wrong(
+  return first_mismatch(
       {{{1, 2, 4}, 4, {3, 3, 3, 1, 1}, 1, 3}, {{1, 2, 3, 4, 4}, 4, {5, 4, 1}, 1, 4}});
 }
 
 std::string nothing_new() {
-  return first_wrong({{{2, 2, 2}, 2, {3, 3, 3}, 3, 3}, {{2, 2, 2}, 2, {3, 2, 1}, 3, 3}});
+  return first_mismatch({{{2, 2, 2}, 2, {3, 3, 3}, 3, 3}, {{2, 2, 2}, 2, {3, 2, 1}, 3, 3}});
 }
 
 // n1 has an entry of term 2 that fills a message, so it reaches n2 without the first entry of n1's new term. n3 has a

@@ -47,8 +47,8 @@ enum class Flaw : std::uint8_t {
   Superfluous,  // keeps a revision that can no longer be read
 };
 
-bool has_all(const std::vector<Revision>& some, const std::vector<Revision>& wanted) {
-  return std::ranges::all_of(wanted,
+bool has_all(const std::vector<Revision>& some, const std::vector<Revision>& required) {
+  return std::ranges::all_of(required,
                              [&](Revision one) { return std::ranges::count(some, one) > 0; });
 }
 
@@ -96,8 +96,8 @@ std::string born_again() {
 std::string not_yet() {
   KeyIndex key;
   key.put({5, 0});
-  std::string wrong = first_with(Flaw::Superfluous, key, {{3, {}}, {4, {}}});
-  return wrong.empty() ? first_with(Flaw::Superfluous, KeyIndex(), {{3, {}}}) : wrong;
+  std::string failure = first_with(Flaw::Superfluous, key, {{3, {}}, {4, {}}});
+  return failure.empty() ? first_with(Flaw::Superfluous, KeyIndex(), {{3, {}}}) : failure;
 }
 
 constexpr std::string_view kValues = R"(cluster 1

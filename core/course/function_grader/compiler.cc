@@ -21,15 +21,15 @@ constexpr std::string_view kMain =
     "extern \"C\" int orrery_judge(int, char**);\n"
     "int main(int count, char** words) { return orrery_judge(count, words); }\n";
 
-constexpr unsigned kMostMemory = 3;      // GB per compiler process
-constexpr unsigned kMostWritten = 1024;  // a file. units: MB
+constexpr unsigned kMaxMemory = 3;           // GB per compiler process
+constexpr unsigned kMaxOutputFileMb = 1024;  // a file. units: MB
 
 // The limits on memory and files apply to each of the c++ driver's subprocesses.
 constexpr platform::Limits kCompiling{.cpu_ms = 40'000,
                                       .process_cpu_ms = 8'000,
                                       .idle_ms = 300'000,
-                                      .memory = std::uint64_t{kMostMemory} << 30U,
-                                      .written = std::uint64_t{kMostWritten} << 20U,
+                                      .memory = std::uint64_t{kMaxMemory} << 30U,
+                                      .written = std::uint64_t{kMaxOutputFileMb} << 20U,
                                       .printed = 1 << 20};
 
 constexpr std::array<std::string_view, 2> kIncludeRoots{"core", "core/cluster"};
@@ -228,8 +228,8 @@ bool lacks_function(std::string_view report, std::string_view own_object) {
 std::string link_error_in(std::string_view report, const std::string& name) {
   for (const std::string_view line : lines_in(report)) {
     if (line.find(name + ":") == std::string_view::npos) continue;
-    for (const char* complaint : {"undefined reference", "multiple definition", "relocation"}) {
-      const std::size_t at = line.find(complaint);
+    for (const char* pattern : {"undefined reference", "multiple definition", "relocation"}) {
+      const std::size_t at = line.find(pattern);
       if (at != std::string_view::npos) return std::string(line.substr(at, 200));
     }
   }
@@ -267,7 +267,7 @@ tl::unexpected<Error> compile_failure(const Sources& sources, const Toolchain& t
     return refusal(
         sources,
         text("compiling the file takes more than the limit of {} GB of memory or {} MB of disk",
-             kMostMemory, kMostWritten));
+             kMaxMemory, kMaxOutputFileMb));
   }
   if (const std::string why = toolchain_error_in(report, sources.name); !why.empty()) {
     return fail(Errc::Io,

@@ -26,7 +26,7 @@ struct Append {
   std::uint64_t commit = 0;  // the leader's
 };
 
-std::string words_of(const Append& append) {
+std::string describe_count(const Append& append) {
   const std::string what = append.last == append.before ? "no entries"
                            : append.last == append.before + 1
                                ? text("entry {}", append.last)
@@ -65,12 +65,12 @@ struct LogCase {
   Terms right;
 };
 
-std::string first_wrong_log(std::initializer_list<LogCase> cases) {
+std::string first_log_mismatch(std::initializer_list<LogCase> cases) {
   for (const auto& [own, append, right] : cases) {
     const Terms log = do_append(own, 0, append).log;
     if (log == right) continue;
     return text("{}. The follower's log was {} and is now {}, but {} was expected.",
-                words_of(append), text_of(own), text_of(log), text_of(right));
+                describe_count(append), text_of(own), text_of(log), text_of(right));
   }
   return "";
 }
@@ -85,38 +85,38 @@ std::string refusals() {
       return text(
           "{}. Expected the follower to reject the request, because its log {} has no entry with "
           "that index and term, but it accepted the request.",
-          words_of(append), text_of(own));
+          describe_count(append), text_of(own));
     }
     if (result.log != own) {
       return text(
           "{}. Expected a rejection to leave the follower's log unchanged, but it went from {} to "
           "{}.",
-          words_of(append), text_of(own), text_of(result.log));
+          describe_count(append), text_of(own), text_of(result.log));
     }
   }
   return "";
 }
 
 std::string missing_entries() {
-  return first_wrong_log({LogCase{short_log, {leader_log, 9, 10}, leader_log},
-                          LogCase{very_short_log, {leader_log, 4, 10}, leader_log},
-                          LogCase{{}, {leader_log, 0, 10}, leader_log}});
+  return first_log_mismatch({LogCase{short_log, {leader_log, 9, 10}, leader_log},
+                             LogCase{very_short_log, {leader_log, 4, 10}, leader_log},
+                             LogCase{{}, {leader_log, 0, 10}, leader_log}});
 }
 
 std::string conflicts() {
   Terms next = leader_log;
   next.push_back(8);
-  return first_wrong_log({LogCase{diverged_log, {leader_log, 5, 10}, leader_log},
-                          LogCase{far_diverged_log, {leader_log, 3, 10}, leader_log},
-                          LogCase{far_diverged_log, {leader_log, 3, 5}, {1, 1, 1, 4, 4}},
-                          LogCase{later_term_log, {next, 10, 11}, next}});
+  return first_log_mismatch({LogCase{diverged_log, {leader_log, 5, 10}, leader_log},
+                             LogCase{far_diverged_log, {leader_log, 3, 10}, leader_log},
+                             LogCase{far_diverged_log, {leader_log, 3, 5}, {1, 1, 1, 4, 4}},
+                             LogCase{later_term_log, {next, 10, 11}, next}});
 }
 
 // Messages come late, and twice.
 std::string agreement() {
-  return first_wrong_log({LogCase{leader_log, {leader_log, 3, 5}, leader_log},
-                          LogCase{extra_entry_log, {leader_log, 8, 10}, extra_entry_log},
-                          LogCase{leader_log, {leader_log, 3, 3}, leader_log}});
+  return first_log_mismatch({LogCase{leader_log, {leader_log, 3, 5}, leader_log},
+                             LogCase{extra_entry_log, {leader_log, 8, 10}, extra_entry_log},
+                             LogCase{leader_log, {leader_log, 3, 3}, leader_log}});
 }
 
 std::string commits() {
@@ -133,7 +133,8 @@ std::string commits() {
     return text(
         "{}, leaderCommit {}. Expected the follower, whose log was {}, to have commitIndex {}, but "
         "it has {}.",
-        words_of(one.append), one.append.commit, text_of(one.own), one.right, result.committed);
+        describe_count(one.append), one.append.commit, text_of(one.own), one.right,
+        result.committed);
   }
   return "";
 }
@@ -147,13 +148,13 @@ std::string answers() {
     if (!result.answer) {
       return text(
           "{}. Expected the follower, whose log is {}, to accept the request, but it rejected it.",
-          words_of(append), text_of(own));
+          describe_count(append), text_of(own));
     }
     if (result.answer->value() == append.last) continue;
     return text(
         "{}. Expected the follower, whose log is {}, to report a match up to index {}, but it "
         "reported index {}.",
-        words_of(append), text_of(own), append.last, result.answer->value());
+        describe_count(append), text_of(own), append.last, result.answer->value());
   }
   return "";
 }

@@ -18,10 +18,10 @@ namespace {
 
 using Ranges = std::vector<std::string>;  // "bm" = from b up to m
 
-std::string words_of(const Ranges& ranges) {
+std::string describe_count(const Ranges& ranges) {
   std::vector<std::string> all;
   for (const std::string& one : ranges) all.push_back(text("{} to {}", one[0], one[1]));
-  return all.empty() ? "none" : narration::list_words(all);
+  return all.empty() ? "none" : narration::format_list(all);
 }
 
 // The ranges that a search for m finds. The middle range is the root of the tree.
@@ -38,11 +38,11 @@ Ranges found_in(const Ranges& ranges) {
   return out;
 }
 
-std::string search_must_find(const Ranges& wanted, const Ranges& ranges) {
+std::string search_must_find(const Ranges& expected, const Ranges& ranges) {
   const Ranges found = found_in(ranges);
-  if (std::ranges::includes(found, wanted)) return "";
+  if (std::ranges::includes(found, expected)) return "";
   return text("The tree holds the ranges {}. For key m the search found {}, but it must find {}.",
-              words_of(ranges), words_of(found), words_of(wanted));
+              describe_count(ranges), describe_count(found), describe_count(expected));
 }
 
 std::string search_must_not_find(const std::string& unwanted, const Ranges& ranges) {
@@ -51,7 +51,7 @@ std::string search_must_not_find(const std::string& unwanted, const Ranges& rang
   return text(
       "The tree holds the ranges {}. For key m the search found {}, which does not contain the "
       "key.",
-      words_of(ranges), words_of({unwanted}));
+      describe_count(ranges), describe_count({unwanted}));
 }
 
 std::string begins_before() {
@@ -118,7 +118,7 @@ const std::string late_key_scenario = many_ranges_scenario + "put c9 1\n";
 const std::string early_key_scenario = many_ranges_scenario + "put a1 1\n";
 
 // Of these 27 ranges one holds the key that was written last.
-std::optional<Seen> looks_at_most(const sim::Timeline& run) {
+std::optional<Seen> check_nodes_visited(const sim::Timeline& run) {
   constexpr std::uint64_t kEnough = 18;  // the core's own search looks at 13 at most
   if (!run.world().member(1).up()) return std::nullopt;
   const server::VolatileState& member = run.world().member(1).running();
@@ -160,7 +160,7 @@ expect early.events == 0 and long.events == 1 and late.events == 1
 template <std::size_t kCount>
 std::array<GradedPoint, kCount> with_search_required(std::array<GradedPoint, kCount> points) {
   for (GradedPoint& one : points) {
-    const bool is_for_skipping = one.look == looks_at_most;
+    const bool is_for_skipping = one.look == check_nodes_visited;
     if (!is_for_skipping) one.precondition = stays_logarithmic;
   }
   return points;
@@ -193,12 +193,12 @@ std::span<const GradedPoint> search_points() {
                   .says = "A subtree that ends before the key is skipped",
                   .cases = near_the_end,
                   .story = late_key_scenario,
-                  .look = looks_at_most},
+                  .look = check_nodes_visited},
       GradedPoint{.rule = "What begins behind the key is left alone",
                   .says = "A subtree that begins after the key is skipped",
                   .cases = near_the_beginning,
                   .story = early_key_scenario,
-                  .look = looks_at_most},
+                  .look = check_nodes_visited},
       GradedPoint{.rule = "Who watches a range hears of its keys, and of no others",
                   .says = "A range watcher receives events for its keys and no others",
                   .story = kWatched},

@@ -16,8 +16,8 @@ namespace {
 
 // The core's own function needs a tenth of these limits.
 platform::Limits limits_of(const GradedPoint& point) {
-  const std::uint64_t usual = point.steps > 0 ? 6'000 : 2'000;
-  return {.cpu_ms = point.has_long_story ? 12'000 : usual, .idle_ms = 4'000};
+  const std::uint64_t default_cpu_ms = point.steps > 0 ? 6'000 : 2'000;
+  return {.cpu_ms = point.has_long_story ? 12'000 : default_cpu_ms, .idle_ms = 4'000};
 }
 
 // A function that timed out this many times is not run again.
@@ -39,7 +39,7 @@ std::string stopped_because(const platform::Ended& ended, const platform::Limits
       return text("The function was stopped because it printed more than {} KB.",
                   limits.printed / 1024);
     case platform::ProcessEnd::Overstepped:
-      return text("The function was stopped because it tried to {}.", ended.told);
+      return text("The function was stopped because it tried to {}.", ended.report);
     case platform::ProcessEnd::Crashed:
       return text(
           "The function crashed (signal {}). Look for a bad index or pointer, or infinite "
@@ -52,7 +52,7 @@ std::string stopped_because(const platform::Ended& ended, const platform::Limits
 
 Verdict verdict_of(const platform::Ended& ended, const platform::Limits& limits) {
   if (ended.how == platform::ProcessEnd::Exited) {
-    if (auto verdict = read_verdict(ended.told)) return *std::move(verdict);
+    if (auto verdict = read_verdict(ended.report)) return *std::move(verdict);
   }
   return {.why = stopped_because(ended, limits)};
 }
@@ -95,7 +95,7 @@ Result<Executable> Executable::make(const Task& task, const std::string& file,
 CodeGrade Executable::grade() const {
   CodeGrade out;
   if (is_untouched_) {
-    out.most = task_->points.size();
+    out.max_points = task_->points.size();
     out.lost.push_back({.rule = "It is as it was handed out",
                         .why = "The function has not been implemented yet.",
                         .says = "The starter code is unchanged"});
@@ -107,7 +107,7 @@ CodeGrade Executable::grade() const {
   for (std::size_t i = 0; i < task_->points.size(); ++i) {
     const std::string rule(task_->points[i].rule);
     const std::string says(task_->points[i].says);
-    ++out.most;
+    ++out.max_points;
     if (endless == kMaxEndlessChecks) {
       out.lost.push_back(
           {.rule = rule,

@@ -30,7 +30,7 @@ struct LostRule {
 
 struct CodeGrade {
   std::size_t points = 0;
-  std::size_t most = 0;
+  std::size_t max_points = 0;
   std::vector<LostRule> lost;
   std::string printed;  // the function's first output
 

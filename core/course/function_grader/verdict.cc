@@ -21,16 +21,16 @@ std::string to_text(const Verdict& verdict) {
   return text("{}{} {}\n{}", kLost, verdict.presses, why, verdict.run);
 }
 
-Result<Verdict> read_verdict(std::string_view said) {
-  if (said == kWon) return Verdict{};
-  const std::size_t end = said.find('\n');
+Result<Verdict> read_verdict(std::string_view output) {
+  if (output == kWon) return Verdict{};
+  const std::size_t end = output.find('\n');
   Verdict out;
-  if (said.starts_with(kLost) && end != std::string_view::npos) {
-    const char* last = said.data() + end;
-    const auto number = std::from_chars(said.data() + kLost.size(), last, out.presses);
+  if (output.starts_with(kLost) && end != std::string_view::npos) {
+    const char* last = output.data() + end;
+    const auto number = std::from_chars(output.data() + kLost.size(), last, out.presses);
     if (number.ec == std::errc() && number.ptr != last && *number.ptr == ' ') {
       out.why = std::string(number.ptr + 1, last);
-      out.run = std::string(said.substr(end + 1));
+      out.run = std::string(output.substr(end + 1));
       return out;
     }
   }

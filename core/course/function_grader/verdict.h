@@ -21,6 +21,6 @@ struct Verdict {
 
 std::string to_text(const Verdict& verdict);
 // Errors: the text is not a verdict, because the function terminated the process.
-Result<Verdict> read_verdict(std::string_view said);
+Result<Verdict> read_verdict(std::string_view output);
 
 }  // namespace orrery::course::function_grader

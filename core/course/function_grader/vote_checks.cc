@@ -45,19 +45,19 @@ std::string ask(State& voter, const Message& m, bool is_right) {
 // Sends one vote request to a member that has not voted in this term.
 std::string compare_logs(const Terms& own, const Terms& theirs, bool is_right) {
   State voter = member_with(own, 9);
-  const std::string wrong = ask(voter, request(2, voter, theirs), is_right);
-  if (wrong.empty()) return "";
+  const std::string failure = ask(voter, request(2, voter, theirs), is_right);
+  if (failure.empty()) return "";
   return text(
       "Listed by entry term, n1's log is {} and n2's log is {}. n1 has not voted yet. When n2 "
       "requested its vote, {}.",
-      text_of(own), text_of(theirs), wrong);
+      text_of(own), text_of(theirs), failure);
 }
 
 std::string free_vote() {
   for (const auto& [own, theirs] : std::initializer_list<std::pair<Terms, Terms>>{
            {{}, {}}, {{1, 1}, {1, 1}}, {{1, 1}, {1, 1, 1}}, {{1, 1}, {1, 2}}}) {
-    std::string wrong = compare_logs(own, theirs, true);
-    if (!wrong.empty()) return wrong;
+    std::string failure = compare_logs(own, theirs, true);
+    if (!failure.empty()) return failure;
   }
   return "";
 }
@@ -65,28 +65,28 @@ std::string free_vote() {
 std::string one_vote() {
   State voter = member_with({1, 1}, 4);
   (void)ask(voter, request(2, voter, {1, 1}), true);
-  std::string wrong = ask(voter, request(3, voter, {1, 1}), false);
-  if (!wrong.empty()) return text("In term 4, n2 and then n3 requested n1's vote: {}.", wrong);
+  std::string failure = ask(voter, request(3, voter, {1, 1}), false);
+  if (!failure.empty()) return text("In term 4, n2 and then n3 requested n1's vote: {}.", failure);
   State restarted = member_with({1, 1}, 4, 2);
-  wrong = ask(restarted, request(3, restarted, {1, 1}), false);
-  return wrong.empty()
+  failure = ask(restarted, request(3, restarted, {1, 1}), false);
+  return failure.empty()
              ? ""
-             : text("n1 has voted for n2 in term 4. When n3 requested its vote, {}.", wrong);
+             : text("n1 has voted for n2 in term 4. When n3 requested its vote, {}.", failure);
 }
 
 std::string same_candidate() {
   State voter = member_with({1, 1}, 4, 2);
-  const std::string wrong = ask(voter, request(2, voter, {1, 1}), true);
-  if (wrong.empty()) return "";
+  const std::string failure = ask(voter, request(2, voter, {1, 1}), true);
+  if (failure.empty()) return "";
   return text(
       "n1 has voted for n2 in term 4, and its reply was lost. When n2 requested its vote again, "
       "{}.",
-      wrong);
+      failure);
 }
 
 std::string later_term_first() {
-  std::string wrong = compare_logs({1, 1, 3}, {1, 1, 2, 2, 2}, false);
-  return wrong.empty() ? compare_logs({1, 1, 2, 2, 2}, {1, 3}, true) : wrong;
+  std::string failure = compare_logs({1, 1, 3}, {1, 1, 2, 2, 2}, false);
+  return failure.empty() ? compare_logs({1, 1, 2, 2, 2}, {1, 3}, true) : failure;
 }
 
 std::string longer_log() {
@@ -95,10 +95,10 @@ std::string longer_log() {
 
 std::string pre_vote() {
   State voter = member_with({1, 1}, 4, 2);
-  const std::string wrong = ask(voter, request(3, voter, {1, 1}, MessageType::PreVote), true);
-  if (!wrong.empty()) {
+  const std::string failure = ask(voter, request(3, voter, {1, 1}, MessageType::PreVote), true);
+  if (!failure.empty()) {
     return text("n1 has voted for n2 in term 4. When n3 requested a pre-vote for term 5, {}.",
-                wrong);
+                failure);
   }
   if (voter.vote == NodeId(2)) return "";
   return text(
@@ -211,7 +211,7 @@ expect n1.role == leader
 )";
 
 // Since 3.5, members use PreVote.
-constexpr std::string_view kAskedFirst = R"(cluster 3 --election-timeout 500ms
+constexpr std::string_view kPreVoteScript = R"(cluster 3 --election-timeout 500ms
 run 50ms
 campaign n1
 until leader == n1 within 1s
@@ -249,7 +249,7 @@ std::span<const GradedPoint> vote_points() {
       GradedPoint{.rule = "Who says that it would vote has not voted",
                   .says = "Granting a pre-vote does not cast a vote",
                   .cases = pre_vote,
-                  .story = kAskedFirst},
+                  .story = kPreVoteScript},
       GradedPoint{.rule = "A new leader has every write that a client was told of",
                   .says = "A new leader has every acknowledged write",
                   .story = long_old_log_scenario},

@@ -19,17 +19,17 @@ using script::html_text;
 class WordingTally {
  public:
   struct Entry {
-    std::string words;
+    std::string text;
     std::size_t count = 0;
   };
 
-  void add(const std::string& key, std::string_view words) {
+  void add(const std::string& key, std::string_view text) {
     const auto [at, is_new] = places_.try_emplace(key, entries_.size());
-    if (is_new) entries_.push_back({.words = std::string(words)});
+    if (is_new) entries_.push_back({.text = std::string(text)});
     ++entries_[at->second].count;
   }
 
-  std::vector<Entry> most_frequent_first() const {
+  std::vector<Entry> sorted_by_frequency() const {
     std::vector<Entry> out = entries_;
     std::ranges::stable_sort(out, std::ranges::greater(), &Entry::count);
     return out;
@@ -49,8 +49,8 @@ std::string_view gist_of(std::string_view lost) {
 }
 
 // Variants permute the members, so "n1 leads" and "n3 leads" are the same goal.
-std::string without_member_numbers(std::string_view words) {
-  std::string out(words);
+std::string without_member_numbers(std::string_view text) {
+  std::string out(text);
   for (std::size_t i = 1; i < out.size(); ++i) {
     const bool starts_word = i == 1 || out[i - 2] < 'a' || out[i - 2] > 'z';
     if (starts_word && out[i - 1] == 'n' && out[i] >= '1' && out[i] <= '9') out[i] = '#';
@@ -60,7 +60,7 @@ std::string without_member_numbers(std::string_view words) {
 
 std::string losses_table(const std::vector<CohortRow>& rows) {
   std::string out = "<table><tr><th>Part</th><th>Submissions</th><th>What was missing</th></tr>\n";
-  for (std::size_t part = 0; part < most_parts(rows); ++part) {
+  for (std::size_t part = 0; part < max_parts(rows); ++part) {
     WordingTally tally;
     for (const CohortRow& row : rows) {
       if (part >= row.parts.size()) continue;
@@ -70,7 +70,7 @@ std::string losses_table(const std::vector<CohortRow>& rows) {
         if (counted.insert(key).second) tally.add(key, gist_of(reason));
       }
     }
-    for (const auto& [what, count] : tally.most_frequent_first()) {
+    for (const auto& [what, count] : tally.sorted_by_frequency()) {
       out += text("<tr><td>{}</td><td>{}</td><td>{}</td></tr>\n",
                   html_text(name_of_part(rows, part)), count, html_text(what));
     }
@@ -84,17 +84,17 @@ struct PolledQuestion {
   const Prediction* wording = nullptr;
   std::size_t answered = 0;
   std::size_t right = 0;
-  WordingTally wrong = {};
+  WordingTally incorrect_answers = {};
 
   void add(const Prediction& one) {
     ++answered;
     right += one.is_right ? 1U : 0U;
     if (one.is_right) return;
     const auto choice =
-        static_cast<std::size_t>(std::ranges::find(one.choices, one.said) - one.choices.begin());
-    const std::string& said =
-        choice < wording->choices.size() ? wording->choices[choice] : one.said;
-    wrong.add(said, said);
+        static_cast<std::size_t>(std::ranges::find(one.choices, one.answer) - one.choices.begin());
+    const std::string& answer_text =
+        choice < wording->choices.size() ? wording->choices[choice] : one.answer;
+    incorrect_answers.add(answer_text, answer_text);
   }
 };
 
@@ -107,7 +107,7 @@ std::vector<PolledQuestion> polled_questions(const std::vector<CohortRow>& rows)
       const std::vector<Prediction>& predictions = row.parts[part].predictions;
       for (std::size_t i = 0; i < predictions.size(); ++i) {
         const Prediction& one = predictions[i];
-        if (one.said.empty()) continue;
+        if (one.answer.empty()) continue;
         const PolledQuestion first{.part = part, .wording = &one};
         all.try_emplace({row.edition, part, i}, first).first->second.add(one);
       }
@@ -122,7 +122,7 @@ std::vector<PolledQuestion> polled_questions(const std::vector<CohortRow>& rows)
 }
 
 std::string predictions_table(const std::vector<PolledQuestion>& questions) {
-  constexpr std::size_t kMostWrongAnswers = 5;
+  constexpr std::size_t kMaxIncorrectAnswers = 5;
   std::string out =
       "<p>Each student's first answer counts here, even if a later attempt earned the points. "
       "Members "
@@ -130,11 +130,12 @@ std::string predictions_table(const std::vector<PolledQuestion>& questions) {
       "<table><tr><th>Part</th><th>Question</th><th>Right at first</th><th>Wrong "
       "answers</th></tr>\n";
   for (const PolledQuestion& one : questions) {
-    std::vector<WordingTally::Entry> wrong = one.wrong.most_frequent_first();
-    wrong.resize(std::min(wrong.size(), kMostWrongAnswers));
+    std::vector<WordingTally::Entry> incorrect_answers =
+        one.incorrect_answers.sorted_by_frequency();
+    incorrect_answers.resize(std::min(incorrect_answers.size(), kMaxIncorrectAnswers));
     std::string answers;
-    for (const auto& [words, count] : wrong)
-      answers += text("<b>{}</b>: {}<br>", count, html_text(words));
+    for (const auto& [answer, count] : incorrect_answers)
+      answers += text("<b>{}</b>: {}<br>", count, html_text(answer));
     out += text(
         "<tr><td>Part {}</td><td>{}<br><i>{}</i></td><td><meter value=\"{}\" "
         "max=\"{}\"></meter><br>"

@@ -31,21 +31,21 @@ constexpr std::string_view kStyle =
     "pre{margin:.3em 0;white-space:pre-wrap}td.lines{white-space:pre-line;overflow-wrap:anywhere}";
 
 // The display width of the text, in characters.
-std::size_t letters_in(std::string_view words) {
+std::size_t letters_in(std::string_view text) {
   return static_cast<std::size_t>(std::ranges::count_if(
-      words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
+      text, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
 }
 
 std::string begun(const CohortPart& part) {
-  return text("Begun {}, {}", narration::count_words(part.tried, "time"),
-              narration::count_words(part.hints, "hint"));
+  return text("Begun {}, {}", narration::count_text(part.tried, "time"),
+              narration::count_text(part.hints, "hint"));
 }
 
 std::string part_cell(const CohortPart& part) {
-  const std::string_view kind = part.points == part.most ? "all"
-                                : part.points == 0       ? "none"
-                                                         : "some";
-  std::string out = text("<td class=\"{}\">{} of {}", kind, part.points, part.most);
+  const std::string_view kind = part.points == part.max_points ? "all"
+                                : part.points == 0             ? "none"
+                                                               : "some";
+  std::string out = text("<td class=\"{}\">{} of {}", kind, part.points, part.max_points);
   const std::string more =
       (part.lost.empty() ? "" : "<pre>" + html_text(part.lost) + "</pre>") +
       (part.typed.empty() ? "" : "Typed:<pre>" + html_text(part.typed) + "</pre>") +
@@ -53,10 +53,10 @@ std::string part_cell(const CohortPart& part) {
   return out + "<details><summary>more</summary>" + more + "</details></td>";
 }
 
-std::string all_trouble(const CohortRow& row) {
+std::string all_errors(const CohortRow& row) {
   std::string notes = row.notes;
   if (notes.ends_with('\n')) notes.pop_back();
-  return row.trouble + (row.trouble.empty() || notes.empty() ? "" : "\n") + notes;
+  return row.error + (row.error.empty() || notes.empty() ? "" : "\n") + notes;
 }
 
 // A matching checksum shows that nobody edited the lines. The replay can still end elsewhere, for example after a real
@@ -69,7 +69,7 @@ std::string differing_replay_note(std::size_t part, const Attempt& attempt,
         "made with another release, or edited.\n",
         part + 1);
   }
-  if (graded.points == graded.most || !attempt.is_reached) return {};
+  if (graded.points == graded.max_points || !attempt.is_reached) return {};
   return text(
       "Part {}: the record is intact and says that the task was done, but its replay ends in "
       "another state. Check the lost points with the student.\n",
@@ -105,11 +105,11 @@ std::string record_notes(const Grade& grade, const LabRecord& record) {
 }
 
 // Excel spills a cell of more than 32,767 characters into the following rows.
-std::string spreadsheet_cell(std::string_view words) {
+std::string spreadsheet_cell(std::string_view text) {
   constexpr std::size_t kLongestCell = 30'000;
-  if (words.size() <= kLongestCell) return exporter::csv_cell(words);
-  const std::size_t line = words.rfind('\n', kLongestCell);
-  const std::string_view kept = words.substr(0, std::min(line, kLongestCell));
+  if (text.size() <= kLongestCell) return exporter::csv_cell(text);
+  const std::size_t line = text.rfind('\n', kLongestCell);
+  const std::string_view kept = text.substr(0, std::min(line, kLongestCell));
   return exporter::csv_cell(valid_utf8(kept) + "\n(shortened)");
 }
 
@@ -117,10 +117,10 @@ std::vector<CohortCheck> checks_in(const Json& object, std::size_t part) {
   std::vector<CohortCheck> out;
   for (std::uint64_t i = 0; i < json_count(object, text("{} checks", part)); ++i) {
     const auto key = [&](std::string_view field) { return text("{}.{} {}", part, i, field); };
-    out.push_back({.name = json_words(object, key("name")),
+    out.push_back({.name = json_string_field(object, key("name")),
                    .points = static_cast<std::uint32_t>(json_count(object, key("points"))),
-                   .most = static_cast<std::uint32_t>(json_count(object, key("most"))),
-                   .why = json_words(object, key("why"))});
+                   .max_points = static_cast<std::uint32_t>(json_count(object, key("most"))),
+                   .why = json_string_field(object, key("why"))});
   }
   return out;
 }
@@ -131,7 +131,7 @@ Json json_of_predictions(const std::vector<Prediction>& predictions) {
     out.push_back({{"question", one.question},
                    {"choices", one.choices},
                    {"right", one.right},
-                   {"said", one.said},
+                   {"said", one.answer},
                    {"is_right", one.is_right}});
   }
   return out;
@@ -140,10 +140,10 @@ Json json_of_predictions(const std::vector<Prediction>& predictions) {
 std::vector<Prediction> predictions_in(const Json& object, std::size_t part) {
   std::vector<Prediction> out;
   for (const Json& one : object.value(text("{} predictions", part), Json::array())) {
-    out.push_back({.question = json_words(one, "question"),
+    out.push_back({.question = json_string_field(one, "question"),
                    .choices = one.value("choices", std::vector<std::string>()),
-                   .right = json_words(one, "right"),
-                   .said = json_words(one, "said"),
+                   .right = json_string_field(one, "right"),
+                   .answer = json_string_field(one, "said"),
                    .is_right = json_flag(one, "is_right")});
   }
   return out;
@@ -151,7 +151,7 @@ std::vector<Prediction> predictions_in(const Json& object, std::size_t part) {
 
 }  // namespace
 
-std::size_t most_parts(const std::vector<CohortRow>& rows) {
+std::size_t max_parts(const std::vector<CohortRow>& rows) {
   std::size_t out = 0;
   for (const CohortRow& row : rows) out = std::max(out, row.parts.size());
   return out;
@@ -165,7 +165,7 @@ std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at) {
 }
 
 std::string remarks_cell(const CohortRow& row) {
-  return spreadsheet_cell(all_trouble(row));
+  return spreadsheet_cell(all_errors(row));
 }
 
 std::string as_reason(std::string_view why) {
@@ -193,9 +193,9 @@ std::size_t CohortRow::points() const {
   return out;
 }
 
-std::size_t CohortRow::most() const {
+std::size_t CohortRow::max_points() const {
   std::size_t out = 0;
-  for (const CohortPart& part : parts) out += part.most;
+  for (const CohortPart& part : parts) out += part.max_points;
   return out;
 }
 
@@ -204,7 +204,7 @@ CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) 
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     const PartRecord done = record.part(i);
     CohortPart part{.points = grade.parts[i].points,
-                    .most = grade.parts[i].most,
+                    .max_points = grade.parts[i].max_points,
                     .tried = done.tried,
                     .hints = done.hints,
                     .typed = typed_in(record.commands_of(i, grade.parts[i].attempt)),
@@ -221,48 +221,51 @@ CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) 
 }
 
 std::string to_line(const CohortRow& row) {
-  const auto words = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
-  std::string out =
-      text(R"({{"name":{},"student":{},"trouble":{},"notes":{},"parts":{})", words(row.name),
-           words(row.student), words(row.trouble), words(row.notes), row.parts.size());
+  const auto json_quoted = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
+  std::string out = text(R"({{"name":{},"student":{},"trouble":{},"notes":{},"parts":{})",
+                         json_quoted(row.name), json_quoted(row.student), json_quoted(row.error),
+                         json_quoted(row.notes), row.parts.size());
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
     const CohortPart& part = row.parts[i];
     out += text(R"(,"{0} points":{1},"{0} most":{2},"{0} tried":{3},"{0} hints":{4})", i,
-                part.points, part.most, part.tried, part.hints);
-    out += text(R"(,"{0} lost":{1},"{0} typed":{2},"{0} function":{3})", i, words(part.lost),
-                words(part.typed), words(part.function));
+                part.points, part.max_points, part.tried, part.hints);
+    out += text(R"(,"{0} lost":{1},"{0} typed":{2},"{0} function":{3})", i, json_quoted(part.lost),
+                json_quoted(part.typed), json_quoted(part.function));
     out += text(R"(,"{} predictions":{})", i, json_text(json_of_predictions(part.predictions)));
     out += text(R"(,"{} checks":{})", i, part.checks.size());
     for (std::size_t at = 0; at < part.checks.size(); ++at) {
       const CohortCheck& one = part.checks[at];
       out += text(R"(,"{0} name":{1},"{0} points":{2},"{0} most":{3},"{0} why":{4})",
-                  text("{}.{}", i, at), words(one.name), one.points, one.most, words(one.why));
+                  text("{}.{}", i, at), json_quoted(one.name), one.points, one.max_points,
+                  json_quoted(one.why));
     }
   }
-  return out + text(R"(,"code":{},"edition":{}}})", words(row.code), row.edition) + "\n";
+  return out + text(R"(,"code":{},"edition":{}}})", json_quoted(row.code), row.edition) + "\n";
 }
 
 std::optional<CohortRow> row_in(std::string_view line) {
   const Json object = parse_json(line);
   if (!object.is_object()) return std::nullopt;
-  const auto words = [&](const std::string& name) { return json_words(object, name); };
+  const auto string_field = [&](const std::string& name) {
+    return json_string_field(object, name);
+  };
   const auto number = [&](const std::string& name) {
     return static_cast<std::uint32_t>(json_count(object, name));
   };
-  CohortRow out{.name = words("name"),
-                .student = words("student"),
-                .trouble = words("trouble"),
-                .notes = words("notes"),
-                .code = words("code"),
+  CohortRow out{.name = string_field("name"),
+                .student = string_field("student"),
+                .error = string_field("trouble"),
+                .notes = string_field("notes"),
+                .code = string_field("code"),
                 .edition = number("edition")};
   for (std::uint32_t i = 0; i < number("parts"); ++i) {
-    out.parts.push_back({.function = words(text("{} function", i)),
+    out.parts.push_back({.function = string_field(text("{} function", i)),
                          .points = number(text("{} points", i)),
-                         .most = number(text("{} most", i)),
+                         .max_points = number(text("{} most", i)),
                          .tried = number(text("{} tried", i)),
                          .hints = number(text("{} hints", i)),
-                         .lost = words(text("{} lost", i)),
-                         .typed = words(text("{} typed", i)),
+                         .lost = string_field(text("{} lost", i)),
+                         .typed = string_field(text("{} typed", i)),
                          .checks = checks_in(object, i),
                          .predictions = predictions_in(object, i)});
   }
@@ -271,7 +274,7 @@ std::optional<CohortRow> row_in(std::string_view line) {
 
 std::string csv_of(const std::vector<CohortRow>& rows) {
   std::string out = "\ufeffsubmission,student,points,of,trouble";
-  const std::size_t parts = most_parts(rows);
+  const std::size_t parts = max_parts(rows);
   for (std::size_t i = 0; i < parts; ++i) {
     std::string name = name_of_part(rows, i);
     if (name.starts_with("Part")) name.front() = 'p';
@@ -280,9 +283,9 @@ std::string csv_of(const std::vector<CohortRow>& rows) {
   out += "\r\n";
   for (const CohortRow& row : rows) {
     out += text("{},{},{},{},{}", exporter::csv_cell(row.name), exporter::csv_cell(row.student),
-                row.points(), row.most(), remarks_cell(row));
+                row.points(), row.max_points(), remarks_cell(row));
     for (const CohortPart& part : row.parts) {
-      out += text(",{},{},{},{},{},{}", part.points, part.most, part.tried, part.hints,
+      out += text(",{},{},{},{},{},{}", part.points, part.max_points, part.tried, part.hints,
                   spreadsheet_cell(part.lost), spreadsheet_cell(part.typed));
     }
     for (std::size_t i = row.parts.size(); i < parts; ++i) out += ",,,,,,";
@@ -293,7 +296,7 @@ std::string csv_of(const std::vector<CohortRow>& rows) {
 
 std::string html_of(const std::string& title, const std::vector<CohortRow>& rows,
                     const std::string& more) {
-  const std::size_t parts = most_parts(rows);
+  const std::size_t parts = max_parts(rows);
   std::string out = text(
       "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
       "<title>{0}</title><style>{1}</style></head><body>\n<h1>{0}</h1>\n"
@@ -305,10 +308,10 @@ std::string html_of(const std::string& title, const std::vector<CohortRow>& rows
   for (const CohortRow& row : rows) {
     out +=
         text("<tr><td>{}</td><td>{}</td><td>{}</td>", html_text(row.name), html_text(row.student),
-             row.parts.empty() ? "" : text("{} of {}", row.points(), row.most()));
+             row.parts.empty() ? "" : text("{} of {}", row.points(), row.max_points()));
     for (const CohortPart& part : row.parts) out += part_cell(part);
     for (std::size_t i = row.parts.size(); i < parts; ++i) out += "<td></td>";
-    out += "<td class=\"lines\">" + html_text(all_trouble(row)) + "</td></tr>\n";
+    out += "<td class=\"lines\">" + html_text(all_errors(row)) + "</td></tr>\n";
   }
   return out + "</table>\n" + more + "</body></html>\n";
 }
@@ -319,8 +322,8 @@ std::string table_of(const std::vector<CohortRow>& rows) {
   std::string out;
   for (const CohortRow& row : rows) {
     out += row.name + std::string(width + 2 - letters_in(row.name), ' ');
-    out += row.trouble.empty() ? text("{:>2} of {}", row.points(), row.most()) : row.trouble;
-    for (const CohortPart& part : row.parts) out += text("   {}/{}", part.points, part.most);
+    out += row.error.empty() ? text("{:>2} of {}", row.points(), row.max_points()) : row.error;
+    for (const CohortPart& part : row.parts) out += text("   {}/{}", part.points, part.max_points);
     out += "\n";
     for (const std::string_view note : lines_in(row.notes)) {
       out += text("{}  {}\n", std::string(width, ' '), note);

@@ -18,7 +18,7 @@ namespace orrery::course {
 struct CohortCheck {
   std::string name;
   std::size_t points = 0;
-  std::size_t most = 0;
+  std::size_t max_points = 0;
   std::string why = {};  // why it failed; empty if it passed
 };
 
@@ -26,7 +26,7 @@ struct CohortPart {
   std::string function =
       {};  // such as "vote.cc", or a whole lab's name; empty for a part of the lab
   std::size_t points = 0;
-  std::size_t most = 0;
+  std::size_t max_points = 0;
   std::uint32_t tried = 0;
   std::uint32_t hints = 0;
   std::string lost = {};   // why points were lost, one reason per line; see as_reason()
@@ -38,14 +38,14 @@ struct CohortPart {
 struct CohortRow {
   std::string name;          // of the submission's file
   std::string student = {};  // the ID that selected the variant; empty = none
-  std::string trouble = {};  // why it earned no points; empty = it was graded
+  std::string error = {};    // why it earned no points; empty = it was graded
   std::string notes = {};    // remarks for the teacher, such as ignored files, one per line
   std::vector<CohortPart> parts = {};
   std::string code = {};    // a fingerprint of the student's own code; empty = none
   std::size_t edition = 0;  // of the lab, as graded
 
   std::size_t points() const;
-  std::size_t most() const;
+  std::size_t max_points() const;
 };
 
 CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record);
@@ -55,7 +55,7 @@ std::string as_reason(std::string_view why);
 // Splits CohortPart::lost into reasons, each with its further lines.
 std::vector<std::string_view> reasons_in(std::string_view lost);
 
-std::size_t most_parts(const std::vector<CohortRow>& rows);
+std::size_t max_parts(const std::vector<CohortRow>& rows);
 std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at);
 // The row's trouble and notes as one CSV cell.
 std::string remarks_cell(const CohortRow& row);

@@ -53,10 +53,10 @@ CourseSubmission::CourseSubmission(const StudentSubmission& all, const std::vect
   }
   row_.notes += stray_function_notes(all.functions) + unreadable;
   for (const std::string& one : all.unread) row_.notes += one + "\n";
-  if (all.is_empty()) row_.trouble = "the submission contains nothing that can be graded";
+  if (all.is_empty()) row_.error = "the submission contains nothing that can be graded";
   if (!unreadable.empty() &&
       std::ranges::all_of(recorded_, [](const auto& one) { return one.empty(); })) {
-    row_.trouble = "the lab record cannot be read";
+    row_.error = "the lab record cannot be read";
   }
 }
 
@@ -76,33 +76,34 @@ StudentSubmission CourseSubmission::for_lab(const Lab& lab) const {
 }
 
 void add_lab(const Lab& lab, const CohortRow& graded, CohortRow& row) {
-  CohortPart sum{
-      .function = text("Lab {}", lab.number), .points = graded.points(), .most = graded.most()};
+  CohortPart sum{.function = text("Lab {}", lab.number),
+                 .points = graded.points(),
+                 .max_points = graded.max_points()};
   for (std::size_t i = 0; i < graded.parts.size(); ++i) {
     const CohortPart& part = graded.parts[i];
-    if (part.points == part.most) continue;
+    if (part.points == part.max_points) continue;
     sum.lost +=
         text("{}: {} of {}\n", part.function.empty() ? text("Part {}", i + 1) : part.function,
-             part.points, part.most);
+             part.points, part.max_points);
   }
   for (const std::string_view note : lines_in(graded.notes)) {
     row.notes += text("{}: {}\n", sum.function, note);
   }
-  if (!graded.trouble.empty()) {
-    row.trouble += text("{}{}: {}", row.trouble.empty() ? "" : "; ", sum.function, graded.trouble);
+  if (!graded.error.empty()) {
+    row.error += text("{}{}: {}", row.error.empty() ? "" : "; ", sum.function, graded.error);
   }
   row.parts.push_back(std::move(sum));
 }
 
 std::string course_csv(const std::vector<CohortRow>& rows) {
   std::string out = "\ufeffsubmission,student,points,of,trouble";
-  for (std::size_t i = 0; i < most_parts(rows); ++i) out += text(",{},of", name_of_part(rows, i));
+  for (std::size_t i = 0; i < max_parts(rows); ++i) out += text(",{},of", name_of_part(rows, i));
   out += "\r\n";
   for (const CohortRow& row : rows) {
     out += text("{},{},{},{},{}", exporter::csv_cell(row.name), exporter::csv_cell(row.student),
-                row.trouble.empty() ? std::to_string(row.points()) : "", row.most(),
+                row.error.empty() ? std::to_string(row.points()) : "", row.max_points(),
                 remarks_cell(row));
-    for (const CohortPart& part : row.parts) out += text(",{},{}", part.points, part.most);
+    for (const CohortPart& part : row.parts) out += text(",{},{}", part.points, part.max_points);
     out += "\r\n";
   }
   return out;

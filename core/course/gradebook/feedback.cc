@@ -62,19 +62,19 @@ class Moments {
   std::string shown(std::size_t part, std::size_t attempt, std::size_t step) {
     if (step == 0) return {};
     const std::string name = text("part-{}-step-{}", part + 1, step);
-    if (told_.contains(name)) return text(" <a href=\"#{}\">See it above</a>", name);
+    if (shown_.contains(name)) return text(" <a href=\"#{}\">See it above</a>", name);
     const auto run = run_to(part, record_.attempt(part, attempt), step);
     if (!run) return {};
     // Orrery looks for the first.
-    const std::string id = told_.empty() ? "orrery-run" : text("orrery-run-{}", told_.size() + 1);
-    told_.insert(name);
+    const std::string id = shown_.empty() ? "orrery-run" : text("orrery-run-{}", shown_.size() + 1);
+    shown_.insert(name);
     return text(
         "<details id=\"{}\" data-at=\"{}\"><summary>See it, step {}</summary>\n{}{}</details>",
-        name, step, step, told_run(*run, 4),
+        name, step, step, run_html(*run, 4),
         script::embed_run(script::to_text(script::record(*run)), id));
   }
 
-  bool has_some() const { return !told_.empty(); }
+  bool has_some() const { return !shown_.empty(); }
 
  private:
   // None = it can't be played again.
@@ -90,7 +90,7 @@ class Moments {
 
   const LabProgress& course_;
   const LabRecord& record_;
-  std::set<std::string> told_;
+  std::set<std::string> shown_;
 };
 
 // Of a function, whose runs need it: the sentences alone.
@@ -125,20 +125,20 @@ std::string feedback_page(const LabProgress& course, const CohortRow& row, const
                    moments.shown(i, grade.parts[i].attempt, one.step));
     }
     const std::string name = part.function.empty() ? text("Part {}", i + 1) : part.function;
-    const std::string words =
+    const std::string feedback =
         is_part && !grade.parts[i].name.empty() ? ": " + grade.parts[i].name : "";
-    parts += text("<h2>{}{}</h2>\n<p>{} of {} points</p>\n{}", html_text(name), html_text(words),
-                  part.points, part.most, lost.empty() ? "" : "<ul>\n" + lost + "</ul>\n");
+    parts += text("<h2>{}{}</h2>\n<p>{} of {} points</p>\n{}", html_text(name), html_text(feedback),
+                  part.points, part.max_points, lost.empty() ? "" : "<ul>\n" + lost + "</ul>\n");
   }
-  const std::string trouble = row.trouble.empty() ? "" : "<p>" + html_text(row.trouble) + "</p>\n";
+  const std::string error_html = row.error.empty() ? "" : "<p>" + html_text(row.error) + "</p>\n";
   const std::string end =
       moments.has_some()
           ? "<p>To debug the first run on this page, open the page in Orrery: <code>orrery console "
             "feedback.html</code></p>\n" +
                 living_in(living)
           : "";
-  const std::string points = text("<p>{} of {} points</p>\n", row.points(), row.most());
-  return whole_page(course.title(), points + trouble + parts + end, kFeedbackStyle);
+  const std::string points = text("<p>{} of {} points</p>\n", row.points(), row.max_points());
+  return whole_page(course.title(), points + error_html + parts + end, kFeedbackStyle);
 }
 
 }  // namespace orrery::course

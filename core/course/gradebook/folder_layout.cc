@@ -16,14 +16,14 @@ namespace orrery::course {
 namespace {
 
 // What students and their tools call versions, copies and project folders.
-constexpr std::string_view kNeutralWords =
+constexpr std::string_view kGenericTokens =
     "course record records orrery local share home lab labs part attempt try v version copy kopie "
     "of my new old final backup best fixed first second third download downloads src source code "
     "main test tests program start node raft solution hand out starter python go rust java "
     "javascript cpp json txt vscode settings launch tasks";
 
-std::string in_lowercase(std::string_view words) {
-  std::string out(words);
+std::string in_lowercase(std::string_view text) {
+  std::string out(text);
   for (char& c : out) c = script::lower_case(c);
   return out;
 }
@@ -77,7 +77,7 @@ struct FolderLayout::Entry {
 FolderLayout::FolderLayout(std::vector<std::string> neutral) : neutral_(std::move(neutral)) {}
 
 // A short number beside a neutral word is a version, as in "course (2)". Alone it can number a student.
-std::vector<std::string> FolderLayout::personal_words(std::string_view name) const {
+std::vector<std::string> FolderLayout::personal_tokens(std::string_view name) const {
   std::string plain = in_lowercase(name);
   bool has_neutral = false;
   for (const std::string& one : neutral_) {
@@ -86,7 +86,7 @@ std::vector<std::string> FolderLayout::personal_words(std::string_view name) con
     plain.replace(at, one.size(), " ");
     has_neutral = true;
   }
-  const std::vector<std::string_view> common = words_in(kNeutralWords);
+  const std::vector<std::string_view> common = split_fields(kGenericTokens);
   std::vector<std::string> out = tokens_of(plain);
   const auto is_common = [&](const std::string& one) {
     return std::ranges::count(common, one) > 0;
@@ -105,9 +105,9 @@ std::vector<std::string> FolderLayout::author_of(std::string_view folder,
   std::vector<std::string> out = tokens_of(file.student.substr(0, file.student.find('@')));
   if (repeats_name(folder, out)) return out;
   out.clear();
-  const std::vector<std::string_view> segments = words_in(file.path, "/");
+  const std::vector<std::string_view> segments = split_fields(file.path, "/");
   for (std::size_t i = 0; i < segments.size(); ++i) {
-    for (std::string& word : personal_words(stem_of(segments[i], i + 1 < segments.size()))) {
+    for (std::string& word : personal_tokens(stem_of(segments[i], i + 1 < segments.size()))) {
       if (std::ranges::count(out, word) == 0) out.push_back(std::move(word));
     }
   }
@@ -165,7 +165,7 @@ void FolderLayout::assign(const std::string& above, const Entry& folder,
     LayoutFile file = folder.files[i];
     std::string name = first_segment(file.path);
     // In a group's folder, "course.json" and "vote.cc" name nobody.
-    if (!above.empty() && file.path.find('/') == std::string::npos && personal_words(name).empty())
+    if (!above.empty() && file.path.find('/') == std::string::npos && personal_tokens(name).empty())
       name.clear();
     file.path.erase(0, std::min(file.path.find('/'), file.path.size() - 1) + 1);
     entries[name].files.push_back(std::move(file));

@@ -35,7 +35,7 @@ class FolderLayout {
  private:
   struct Entry;
 
-  std::vector<std::string> personal_words(std::string_view name) const;
+  std::vector<std::string> personal_tokens(std::string_view name) const;
   std::vector<std::string> author_of(std::string_view folder, const LayoutFile& file) const;
   std::string common_folder(const std::vector<LayoutFile>& files) const;
   bool names_one_author(const Entry& entry) const;

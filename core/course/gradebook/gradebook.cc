@@ -20,26 +20,26 @@ bool is_number(const std::string& student) {
   return !student.empty() && !is_mail(student) && student.find(' ') == std::string::npos;
 }
 
-std::size_t most_points(const std::vector<CohortRow>& rows) {
+std::size_t max_points(const std::vector<CohortRow>& rows) {
   std::size_t out = 0;
-  for (const CohortRow& row : rows) out = std::max(out, row.most());
+  for (const CohortRow& row : rows) out = std::max(out, row.max_points());
   return out;
 }
 
 // Moodle treats a quote after a backslash as escaped, and then rejects the whole file.
-std::string without_backslashes(std::string_view words, std::string_view instead) {
+std::string without_backslashes(std::string_view text, std::string_view instead) {
   std::string out;
-  for (const char c : words) out += c == '\\' ? instead : std::string_view(&c, 1);
+  for (const char c : text) out += c == '\\' ? instead : std::string_view(&c, 1);
   return out;
 }
 
 // Why points were lost. Moodle shows a comment as HTML.
 std::string comment_of(const CohortRow& row) {
-  std::string lines = row.trouble.empty() ? "" : row.trouble + "\n";
+  std::string lines = row.error.empty() ? "" : row.error + "\n";
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
     const CohortPart& part = row.parts[i];
     const std::string name = part.function.empty() ? text("Part {}", i + 1) : part.function;
-    lines += text("{}: {} of {}\n{}", name, part.points, part.most, part.lost);
+    lines += text("{}: {} of {}\n{}", name, part.points, part.max_points, part.lost);
   }
   if (lines.ends_with('\n')) lines.pop_back();
   std::string out;
@@ -71,9 +71,9 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
       continue;
     }
     // An empty grade still imports the comment, and keeps any earlier points.
-    const std::string points = row.trouble.empty() ? std::to_string(row.points()) : "";
+    const std::string points = row.error.empty() ? std::to_string(row.points()) : "";
     out.csv += exporter::csv_line({"Participant " + owners[i].id, name_cell(row), points,
-                                   std::to_string(most_points(rows)), "-",
+                                   std::to_string(max_points(rows)), "-",
                                    exporter::csv_cell(comment_of(row))});
   }
   return out;
@@ -90,17 +90,17 @@ Gradebook moodle_by_student(const std::vector<CohortRow>& rows) {
                                            "Maximum Grade", "Feedback comments"})};
   for (const CohortRow& row : rows) {
     const bool is_known = by_mail ? is_mail(row.student) : is_number(row.student);
-    if (!row.trouble.empty()) {
-      out.left_out.push_back(text("{}: {}", row.name, row.trouble));
+    if (!row.error.empty()) {
+      out.left_out.push_back(text("{}: {}", row.name, row.error));
     } else if (!is_known) {
       out.left_out.push_back(text("{}: the record has no {}", row.name,
                                   by_mail ? "e-mail address" : "student number"));
     } else if (is_shared_id(rows, row.student)) {
       out.left_out.push_back(shared_id_reason(row));
     } else {
-      out.csv += exporter::csv_line(
-          {exporter::csv_cell(row.student), name_cell(row), std::to_string(row.points()),
-           std::to_string(most_points(rows)), exporter::csv_cell(comment_of(row))});
+      out.csv += exporter::csv_line({exporter::csv_cell(row.student), name_cell(row),
+                                     std::to_string(row.points()), std::to_string(max_points(rows)),
+                                     exporter::csv_cell(comment_of(row))});
     }
   }
   return out;
@@ -118,12 +118,12 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
                            const std::vector<Owner>& owners) {
   Gradebook out{.csv = exporter::csv_line({"Student", "ID", "SIS User ID", "SIS Login ID",
                                            "Section", exporter::csv_cell(title)})};
-  out.csv += exporter::csv_line(
-      {"    Points Possible", "", "", "", "", std::to_string(most_points(rows))});
+  out.csv +=
+      exporter::csv_line({"    Points Possible", "", "", "", "", std::to_string(max_points(rows))});
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
-    if (!row.trouble.empty()) {
-      out.left_out.push_back(text("{}: {}", row.name, row.trouble));
+    if (!row.error.empty()) {
+      out.left_out.push_back(text("{}: {}", row.name, row.error));
       continue;
     }
     const std::string id = owners[i].platform == Platform::Canvas ? owners[i].id : "";

@@ -21,13 +21,13 @@ namespace {
 using Pieces = std::vector<std::string_view>;
 
 // Unlike words_in(), keeps empty pieces.
-Pieces pieces_of(std::string_view words, char between) {
+Pieces pieces_of(std::string_view text, char between) {
   Pieces out;
   while (true) {
-    const std::size_t end = words.find(between);
-    out.push_back(words.substr(0, end));
+    const std::size_t end = text.find(between);
+    out.push_back(text.substr(0, end));
     if (end == std::string_view::npos) return out;
-    words.remove_prefix(end + 1);
+    text.remove_prefix(end + 1);
   }
 }
 
@@ -36,11 +36,11 @@ bool is_database_id(std::string_view word) {
   return !word.empty() && word.front() != '0' && std::ranges::all_of(word, script::is_digit);
 }
 
-std::string in_a_row(const Pieces& words, std::size_t begin, std::size_t end, char between) {
+std::string in_a_row(const Pieces& name_parts, std::size_t begin, std::size_t end, char between) {
   std::string out;
   for (std::size_t i = begin; i < end; ++i) {
     if (i != begin) out += between;
-    out += words[i];
+    out += name_parts[i];
   }
   return out;
 }
@@ -66,16 +66,16 @@ struct Candidate {
 // Parses "Anna Smith_12_assignsubmission_file", as a folder or as a file name prefix. Some sites put the account name
 // first, and the default group has no number.
 std::optional<Attribution> of_moodle(const Pieces& path, std::size_t at) {
-  const Pieces words = pieces_of(path[at], '_');
-  for (std::size_t i = 1; i + 1 < words.size(); ++i) {
-    if (!is_one_of(words[i], {"assignsubmission", "assignfeedback"})) continue;
-    const bool has_id = i > 1 && is_database_id(words[i - 1]);
+  const Pieces name_parts = pieces_of(path[at], '_');
+  for (std::size_t i = 1; i + 1 < name_parts.size(); ++i) {
+    if (!is_one_of(name_parts[i], {"assignsubmission", "assignfeedback"})) continue;
+    const bool has_id = i > 1 && is_database_id(name_parts[i - 1]);
     return Attribution{
         .owner = {.platform = Platform::Moodle,
-                  .name = in_a_row(words, 0, has_id ? i - 1 : i, ' '),
-                  .id = has_id ? std::string(words[i - 1]) : "",
-                  .place = in_a_row(words, 0, i + 2, '_') + "/"},
-        .own_path = own_path_of(in_a_row(words, i + 2, words.size(), '_'), path, at)};
+                  .name = in_a_row(name_parts, 0, has_id ? i - 1 : i, ' '),
+                  .id = has_id ? std::string(name_parts[i - 1]) : "",
+                  .place = in_a_row(name_parts, 0, i + 2, '_') + "/"},
+        .own_path = own_path_of(in_a_row(name_parts, i + 2, name_parts.size(), '_'), path, at)};
   }
   return std::nullopt;
 }
@@ -102,35 +102,36 @@ struct CanvasName {
 };
 
 // Reads the name with the user's ID at `at`.
-std::optional<CanvasName> canvas_name_at(const Pieces& words, std::size_t at) {
-  const bool is_hidden = words[at - 1] == "anon" && (at == 1 || (at == 2 && words[0] == "LATE"));
-  if (!is_hidden && !is_database_id(words[at])) return std::nullopt;
+std::optional<CanvasName> canvas_name_at(const Pieces& name_parts, std::size_t at) {
+  const bool is_hidden =
+      name_parts[at - 1] == "anon" && (at == 1 || (at == 2 && name_parts[0] == "LATE"));
+  if (!is_hidden && !is_database_id(name_parts[at])) return std::nullopt;
   const bool is_entry =
-      at + 2 == words.size() && is_one_of(words.back(), {"text.html", "link.html"});
-  const bool is_upload = at + 2 < words.size() && is_database_id(words[at + 1]);
+      at + 2 == name_parts.size() && is_one_of(name_parts.back(), {"text.html", "link.html"});
+  const bool is_upload = at + 2 < name_parts.size() && is_database_id(name_parts[at + 1]);
   if (!is_entry && !is_upload) return std::nullopt;
-  const bool is_late = at > 1 && is_one_of(words[at - 1], {"LATE", "late"});
+  const bool is_late = at > 1 && is_one_of(name_parts[at - 1], {"LATE", "late"});
   std::string name =
-      is_hidden ? std::string(words[at]) : in_a_row(words, 0, is_late ? at - 1 : at, '_');
+      is_hidden ? std::string(name_parts[at]) : in_a_row(name_parts, 0, is_late ? at - 1 : at, '_');
   // Canvas writes names in lowercase and without spaces.
   const auto is_foreign = [](char c) { return c == ' ' || c != script::lower_case(c); };
   if (!is_hidden && std::ranges::any_of(name, is_foreign)) return std::nullopt;
   const std::size_t file = is_entry ? at + 1 : at + 2;
   return CanvasName{.owner = {.platform = Platform::Canvas,
-                              .name = name.empty() ? std::string(words[at]) : std::move(name),
-                              .id = is_hidden ? "" : std::string(words[at]),
-                              .place = in_a_row(words, 0, file, '_') + "_"},
-                    .attachment = is_entry ? "" : std::string(words[at + 1]),
-                    .file = in_a_row(words, file, words.size(), '_')};
+                              .name = name.empty() ? std::string(name_parts[at]) : std::move(name),
+                              .id = is_hidden ? "" : std::string(name_parts[at]),
+                              .place = in_a_row(name_parts, 0, file, '_') + "_"},
+                    .attachment = is_entry ? "" : std::string(name_parts[at + 1]),
+                    .file = in_a_row(name_parts, file, name_parts.size(), '_')};
 }
 
 // Canvas removes "_12_" from within a name, but a name may end with a number (group_1) and a file's own name may
 // start with one. Three numbers in a row therefore have two readings.
 std::vector<CanvasName> canvas_names_of(std::string_view segment) {
-  const Pieces words = pieces_of(segment, '_');
+  const Pieces name_parts = pieces_of(segment, '_');
   std::vector<CanvasName> out;
-  for (std::size_t at = 1; at + 1 < words.size(); ++at) {
-    auto name = canvas_name_at(words, at);
+  for (std::size_t at = 1; at + 1 < name_parts.size(); ++at) {
+    auto name = canvas_name_at(name_parts, at);
     if (!name && !out.empty()) break;
     if (name) out.push_back(std::move(*name));
     if (out.size() == 2 || (!out.empty() && out.front().owner.id.empty())) break;
@@ -268,15 +269,16 @@ std::string ilias_display_name(std::string_view name) {
 
 // The folder "Smith_Anna_asmith_345". A single digit numbers an assignment or a tutorial, not a user.
 std::optional<Owner> of_ilias(std::string_view folder) {
-  const Pieces words = pieces_of(folder, '_');
-  if (words.size() < 4 || words.back().size() < 2 || !is_database_id(words.back())) {
+  const Pieces name_parts = pieces_of(folder, '_');
+  if (name_parts.size() < 4 || name_parts.back().size() < 2 || !is_database_id(name_parts.back())) {
     return std::nullopt;
   }
-  const std::string name = in_a_row(words, 0, words.size() - 2, '_');
+  const std::string name = in_a_row(name_parts, 0, name_parts.size() - 2, '_');
   const bool is_legible = name.find_first_not_of('_') != std::string::npos;
   return Owner{.platform = Platform::Ilias,
-               .name = is_legible ? ilias_display_name(name) : std::string(words[words.size() - 2]),
-               .id = std::string(words.back()),
+               .name = is_legible ? ilias_display_name(name)
+                                  : std::string(name_parts[name_parts.size() - 2]),
+               .id = std::string(name_parts.back()),
                .place = text("multi_feedback/{}/", folder)};
 }
 

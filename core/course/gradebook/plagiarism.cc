@@ -33,7 +33,7 @@ std::string plain(std::string_view line) {
 
 std::vector<std::string> plain_lines(std::string_view typed) {
   std::vector<std::string> out;
-  for (const std::string_view line : words_in(typed, "\n")) out.push_back(plain(line));
+  for (const std::string_view line : split_fields(typed, "\n")) out.push_back(plain(line));
   return out;
 }
 
@@ -54,8 +54,8 @@ std::set<std::string> own_lines(const CohortRow& row, const std::string& lab) {
 }
 
 // The rarity in bits: 3 means one time in eight.
-std::size_t rarity_of(std::size_t who, std::size_t all) {
-  return static_cast<std::size_t>(std::bit_width(all / who)) - 1;
+std::size_t rarity_of(std::size_t count, std::size_t all) {
+  return static_cast<std::size_t>(std::bit_width(all / count)) - 1;
 }
 
 using Counts = std::map<std::string, std::size_t>;
@@ -123,8 +123,8 @@ std::map<std::string, std::vector<std::size_t>> sharing(const std::vector<Cohort
 std::string sentence_of(const SimilarSubmissions& group, const std::vector<CohortRow>& rows) {
   std::vector<std::string> names;
   names.reserve(group.members.size());
-  for (const std::size_t who : group.members) names.push_back(rows[who].name);
-  return text("{} have {}.", narration::list_words(names), group.what);
+  for (const std::size_t count : group.members) names.push_back(rows[count].name);
+  return text("{} have {}.", narration::format_list(names), group.what);
 }
 
 std::string marked(const CohortRow& row, const std::set<std::string>& shared) {
@@ -161,8 +161,8 @@ std::vector<SimilarSubmissions> alike_in(const std::vector<CohortRow>& rows,
   return out;
 }
 
-std::string words_of(const std::vector<SimilarSubmissions>& groups,
-                     const std::vector<CohortRow>& rows) {
+std::string describe_similarities(const std::vector<SimilarSubmissions>& groups,
+                                  const std::vector<CohortRow>& rows) {
   std::string out;
   for (const SimilarSubmissions& group : groups) out += sentence_of(group, rows) + "\n";
   return out.empty()
@@ -173,14 +173,14 @@ std::string words_of(const std::vector<SimilarSubmissions>& groups,
 
 std::string html_of(const std::vector<SimilarSubmissions>& groups,
                     const std::vector<CohortRow>& rows) {
-  constexpr std::size_t kMostSideBySide = 4;
+  constexpr std::size_t kMaxSideBySide = 4;
   std::string out;
   for (const SimilarSubmissions& group : groups) {
     out += text("<p>{}</p>\n", html_text(sentence_of(group, rows)));
     if (group.shared.empty()) continue;
     std::string names;
     std::string typed;
-    for (std::size_t i = 0; i < std::min(group.members.size(), kMostSideBySide); ++i) {
+    for (std::size_t i = 0; i < std::min(group.members.size(), kMaxSideBySide); ++i) {
       const CohortRow& row = rows[group.members[i]];
       names += text("<th>{}</th>", html_text(row.name));
       typed += text("<td><pre>{}</pre></td>", marked(row, group.shared));

@@ -27,8 +27,8 @@ std::vector<SimilarSubmissions> alike_in(const std::vector<CohortRow>& rows,
                                          const std::string& lab);
 
 // Formats the groups for a terminal, and as an HTML fragment.
-std::string words_of(const std::vector<SimilarSubmissions>& groups,
-                     const std::vector<CohortRow>& rows);
+std::string describe_similarities(const std::vector<SimilarSubmissions>& groups,
+                                  const std::vector<CohortRow>& rows);
 std::string html_of(const std::vector<SimilarSubmissions>& groups,
                     const std::vector<CohortRow>& rows);
 

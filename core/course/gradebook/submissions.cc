@@ -24,9 +24,10 @@ namespace orrery::course {
 
 namespace {
 
-constexpr std::uint64_t kMostOfOne = 1'000'000'000;  // per student's archive, including nested ones
-constexpr std::uint64_t kLargest = 16'000'000;       // that is looked into
-constexpr int kMostNested = 6;                       // archives in each other
+constexpr std::uint64_t kMaxBytesPerArchive =
+    1'000'000'000;                              // per student's archive, including nested ones
+constexpr std::uint64_t kLargest = 16'000'000;  // that is looked into
+constexpr int kMaxNesting = 6;                  // archives in each other
 
 // Metadata files that operating systems leave in folders and archives.
 bool is_litter(std::string_view path) {
@@ -51,7 +52,7 @@ void restore_executable(const std::string& file) {
 
 struct Found {
   SubmittedFile file;
-  std::string trouble = {};  // why it cannot be graded
+  std::string error = {};  // why it cannot be graded
   WorkKind kind = WorkKind::None;
   std::string source = {};    // the file on disk, or a program's folder
   std::string own_path = {};  // without what the platform added
@@ -88,7 +89,7 @@ class Finder {
     // A student who has submitted an empty folder still gets a row.
     if (found_.size() == before && std::ranges::count(shown, '/') == 1 && !is_litter(shown) &&
         !shown.starts_with('.') && !has_unread(shown)) {
-      found_.push_back({.file = {.path = shown, .bytes = {}}, .trouble = "it is empty"});
+      found_.push_back({.file = {.path = shown, .bytes = {}}, .error = "it is empty"});
     }
     around_.erase(real);
   }
@@ -102,22 +103,22 @@ class Finder {
 
   // Errors: nothing could be extracted.
   Result<void> add_archive(const std::string& path, const std::string& shown) {
-    if (depth_ == kMostNested) {
+    if (depth_ == kMaxNesting) {
       return fail(
           Errc::LimitExceeded,
           "the submission has too many levels of archives inside archives; unpack it first");
     }
     // The outermost archive may hold a whole class.
-    std::uint64_t all = platform::kMostStored;
-    std::uint64_t own = kMostOfOne;
-    std::uint64_t* const before = room_;
-    if (depth_ == 0) room_ = &all;
-    if (depth_ == 1) room_ = &own;
+    std::uint64_t all = platform::kMaxStoredBytes;
+    std::uint64_t own = kMaxBytesPerArchive;
+    std::uint64_t* const before = remaining_bytes_;
+    if (depth_ == 0) remaining_bytes_ = &all;
+    if (depth_ == 1) remaining_bytes_ = &own;
     ++depth_;
-    const auto unpacked = platform::unpack_what_can_be(path, *room_);
+    const auto unpacked = platform::unpack_what_can_be(path, *remaining_bytes_);
     const auto added = unpacked ? add_unpacked(*unpacked, shown) : fail(unpacked.error());
     --depth_;
-    room_ = before;
+    remaining_bytes_ = before;
     return added;
   }
 
@@ -130,7 +131,7 @@ class Finder {
   void add_entry(const std::string& path, const std::string& shown) {
     if (leads_out(path)) {
       found_.push_back({.file = {.path = shown, .bytes = {}},
-                        .trouble = "it is a link to a file outside the submission"});
+                        .error = "it is a link to a file outside the submission"});
     } else if (platform::folder_exists(path)) {
       if (!shown.ends_with("/.git") && shown != ".git") add_folder(path, shown + "/");
     } else if (!is_litter(shown)) {
@@ -172,14 +173,14 @@ class Finder {
   void add_packed(const std::string& path, const std::string& shown) {
     const auto added = add_archive(path, shown + "/");
     if (added) return;
-    found_.push_back({.file = {.path = shown, .bytes = {}}, .trouble = added.error().detail});
+    found_.push_back({.file = {.path = shown, .bytes = {}}, .error = added.error().detail});
   }
 
   void add_file(const std::string& path, const std::string& shown) {
     const auto bytes = platform::read_file(path, kLargest);
     Found one{.file = {.path = shown, .bytes = bytes.value_or("")}, .source = path};
     if (!bytes) {
-      one.trouble = bytes.error().code == Errc::Io ? "it can't be read" : "it is too large";
+      one.error = bytes.error().code == Errc::Io ? "it can't be read" : "it is too large";
     }
     found_.push_back(std::move(one));
   }
@@ -188,7 +189,7 @@ class Finder {
     std::string name = shown + one.name;
     if (is_litter(name)) return;
     if (name.ends_with('/')) name.pop_back();
-    found_.push_back({.file = {.path = name, .bytes = {}}, .trouble = one.error.detail});
+    found_.push_back({.file = {.path = name, .bytes = {}}, .error = one.error.detail});
   }
 
   bool finds_programs_;
@@ -198,15 +199,15 @@ class Finder {
   std::string entry_;             // the real path of the class directory's entry that is being read
   std::string encoding_;          // assumed for names that are not UTF-8
   std::set<std::string> around_;  // the enclosing folders, to detect cycles
-  std::uint64_t* room_ = nullptr;  // remaining size budget of the current archive
-  int depth_ = 0;                  // archives around it
+  std::uint64_t* remaining_bytes_ = nullptr;  // remaining size budget of the current archive
+  int depth_ = 0;                             // archives around it
 };
 
 // Whether the text defines the function, or the file is at least named as C++.
-bool is_function(const std::string& words, const std::string& name, const std::string& function) {
+bool is_function(const std::string& source, const std::string& name, const std::string& function) {
   if (function.empty()) return false;
   if (is_one_of(ending_of(name), {"cc", "cpp", "cxx", "h"})) return true;
-  return words.find("#include ") != std::string::npos;
+  return source.find("#include ") != std::string::npos;
 }
 
 bool has_parts(const RecordText& record) {
@@ -214,13 +215,13 @@ bool has_parts(const RecordText& record) {
 }
 
 // Any script would parse as a record, so rely on the file's name or its headings.
-bool is_record(const SubmittedFile& file, const std::string& words) {
+bool is_record(const SubmittedFile& file, const std::string& source) {
   if (is_one_of(ending_of(file.path), {"json", "crank", "record"})) return true;
-  if (words.find("\n# Part ") == std::string::npos && !words.starts_with("# Part ") &&
-      !words.starts_with('{')) {
+  if (source.find("\n# Part ") == std::string::npos && !source.starts_with("# Part ") &&
+      !source.starts_with('{')) {
     return false;
   }
-  const auto record = read_record(file.path, words);
+  const auto record = read_record(file.path, source);
   return record && has_parts(*record);
 }
 
@@ -267,27 +268,27 @@ std::string text_of_html(std::string_view page) {
 
 // Sets the kind, the student's ID, and the reason why the file cannot be graded.
 void classify(Found& one, const std::string& function) {
-  if (!one.trouble.empty() || one.kind == WorkKind::Program) return;
+  if (!one.error.empty() || one.kind == WorkKind::Program) return;
   SubmittedFile& file = one.file;
-  std::string words = script::utf8_text(file.bytes);
+  std::string source = script::utf8_text(file.bytes);
   const bool is_html = is_one_of(ending_of(file.path), {"html", "htm"});
-  if (is_html) words = text_of_html(words);
-  if (trimmed(words).empty()) {
-    one.trouble = "it is empty";
-  } else if (is_function(words, file.path, function)) {
+  if (is_html) source = text_of_html(source);
+  if (trimmed(source).empty()) {
+    one.error = "it is empty";
+  } else if (is_function(source, file.path, function)) {
     one.kind = WorkKind::Function;
-    if (is_html) file.bytes = std::move(words);
-  } else if (is_record(file, words)) {
+    if (is_html) file.bytes = std::move(source);
+  } else if (is_record(file, source)) {
     one.kind = WorkKind::Record;
-    file.bytes = std::move(words);
+    file.bytes = std::move(source);
     const auto record = read_record(file.path, file.bytes);
     one.has_work = !record || has_parts(*record);
     if (record && one.has_work) one.student = record->student;
   } else if (file.bytes.starts_with("orrery ")) {
-    one.trouble = "it is a saved run; expected the lab record, ~/.local/share/orrery/course.json";
+    one.error = "it is a saved run; expected the lab record, ~/.local/share/orrery/course.json";
   } else {
-    one.trouble = function.empty() ? "it is not a lab record"
-                                   : text("it is neither a lab record nor {}", function);
+    one.error = function.empty() ? "it is not a lab record"
+                                 : text("it is neither a lab record nor {}", function);
   }
 }
 
@@ -397,8 +398,7 @@ StudentSubmission submission_of(const Owned& owned) {
     if (one.kind == WorkKind::Record) out.records.push_back(one.file);
     if (one.kind == WorkKind::Function) out.functions.push_back(one.file);
     if (one.kind == WorkKind::Program) out.programs.push_back({one.file.path, one.source});
-    if (one.kind == WorkKind::None)
-      out.unread.push_back(text("{}: {}", one.file.path, one.trouble));
+    if (one.kind == WorkKind::None) out.unread.push_back(text("{}: {}", one.file.path, one.error));
   }
   return out;
 }

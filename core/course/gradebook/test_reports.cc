@@ -21,7 +21,7 @@ std::vector<CohortCheck> tests_of(const CohortRow& row) {
     if (!part.checks.empty()) continue;
     out.push_back({.name = part.function.empty() ? text("Part {}", i + 1) : part.function,
                    .points = part.points,
-                   .most = part.most,
+                   .max_points = part.max_points,
                    .why = part.lost});
   }
   return out;
@@ -29,7 +29,7 @@ std::vector<CohortCheck> tests_of(const CohortRow& row) {
 
 std::string summary_of(const CohortRow& row) {
   const std::string first =
-      row.trouble.empty() ? text("{} of {} points", row.points(), row.most()) : row.trouble;
+      row.error.empty() ? text("{} of {} points", row.points(), row.max_points()) : row.error;
   return text("{}\n{}", first, row.notes);
 }
 
@@ -60,20 +60,20 @@ std::string junit_suite(const std::string& title, const CohortRow& row) {
   std::size_t failures = 0;
   for (const CohortCheck& test : tests) {
     cases += text(R"(    <testcase classname="{}" name="{}")", suite, xml_text(test.name));
-    if (test.points == test.most) {
+    if (test.points == test.max_points) {
       cases += "/>\n";
       continue;
     }
     ++failures;
     cases += text(">\n      <failure message=\"{} of {} points\">{}</failure>\n    </testcase>\n",
-                  test.points, test.most, xml_text(test.why));
+                  test.points, test.max_points, xml_text(test.why));
   }
-  const std::size_t errors = row.trouble.empty() ? 0 : 1;
+  const std::size_t errors = row.error.empty() ? 0 : 1;
   if (errors > 0) {
     cases += text(
         "    <testcase classname=\"{}\" name=\"Submission\">\n"
         "      <error message=\"It could not be graded\">{}</error>\n    </testcase>\n",
-        suite, xml_text(row.trouble));
+        suite, xml_text(row.error));
   }
   return text(
       "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n"
@@ -83,27 +83,27 @@ std::string junit_suite(const std::string& title, const CohortRow& row) {
       "    </properties>\n{}"
       "    <system-out>{}</system-out>\n"
       "  </testsuite>\n",
-      suite, tests.size() + errors, failures, errors, row.points(), row.most(), cases,
+      suite, tests.size() + errors, failures, errors, row.points(), row.max_points(), cases,
       xml_text(summary_of(row)));
 }
 
 }  // namespace
 
 std::string gradescope_results(const CohortRow& row) {
-  const auto words = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
+  const auto json_quoted = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
   std::string tests;
   for (const CohortCheck& test : tests_of(row)) {
     tests +=
         text(R"({}    {{"name": {}, "score": {}, "max_score": {}, "status": "{}", "output": {}}})",
-             tests.empty() ? "\n" : ",\n", words(test.name), test.points, test.most,
-             test.points == test.most ? "passed" : "failed", words(test.why));
+             tests.empty() ? "\n" : ",\n", json_quoted(test.name), test.points, test.max_points,
+             test.points == test.max_points ? "passed" : "failed", json_quoted(test.why));
   }
   // The formats keep Gradescope from rendering a student's text as HTML.
   return text(
       "{{\n  \"score\": {},\n  \"output\": {},\n  \"output_format\": \"text\",\n"
       "  \"test_output_format\": \"text\",\n  \"test_name_format\": \"text\",\n"
       "  \"tests\": [{}\n  ]\n}}\n",
-      row.points(), words(summary_of(row)), tests);
+      row.points(), json_quoted(summary_of(row)), tests);
 }
 
 std::string junit_report(const std::string& title, const std::vector<CohortRow>& rows) {

@@ -49,17 +49,17 @@ void DelayedMessages::arrange(TestCluster& cluster) {
   });
   std::set<sim::ChannelId> affected;
   for (const auto& [message, until] : until_) affected.insert(channel_of(message));
-  std::set<sim::ChannelId> wanted = blocked_;
+  std::set<sim::ChannelId> to_hold = blocked_;
   for (const sim::ChannelId& channel : affected) {
-    if (!blocked_.contains(channel) && !let_overtake(cluster, channel)) wanted.insert(channel);
+    if (!blocked_.contains(channel) && !let_overtake(cluster, channel)) to_hold.insert(channel);
   }
-  for (const sim::ChannelId& channel : wanted) {
+  for (const sim::ChannelId& channel : to_hold) {
     if (!held_.contains(channel)) cluster.perform(sim::Hold{.what = channel});
   }
   for (const sim::ChannelId& channel : held_) {
-    if (!wanted.contains(channel)) cluster.perform(sim::ReleaseHold{.what = channel});
+    if (!to_hold.contains(channel)) cluster.perform(sim::ReleaseHold{.what = channel});
   }
-  held_ = std::move(wanted);
+  held_ = std::move(to_hold);
 }
 
 }  // namespace orrery::course::raft_grader

@@ -19,8 +19,8 @@ std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, 
 
 // Describes what is wrong with the program's reply to this step's event. A host that has not seen this world
 // first sends the program all earlier events.
-std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
-                       const ProgramHost& host) {
+std::string error_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
+                     const ProgramHost& host) {
   const auto reply = host.programs.ask(run.world_at(step - 1), no);
   return reply ? reply->trouble : reply.error().detail;
 }
@@ -36,10 +36,10 @@ DeterminismCheck say_again(sim::Timeline run, std::size_t end, const ProgramHost
     for (int i = 0; i < kProcesses && out.in_new_process.empty(); ++i) {
       host.restart_programs();
       out.step = answers.back();
-      out.in_new_process = trouble_at(run, answers.back(), no, host);
+      out.in_new_process = error_at(run, answers.back(), no, host);
       if (!out.in_new_process.empty()) return out;
       // This process has run to the end, and `start` must reset it.
-      out.behind_a_start = trouble_at(run, answers[answers.size() / 2], no, host);
+      out.behind_a_start = error_at(run, answers[answers.size() / 2], no, host);
       if (!out.behind_a_start.empty()) return out;
     }
   }

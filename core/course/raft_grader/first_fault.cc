@@ -14,7 +14,7 @@ bool is_saving(const server::ProgramState& program) {
   return std::ranges::any_of(program.waiting, is_save);
 }
 
-std::string FirstRaftFault::words(std::size_t step, const std::string& what) {
+std::string FirstRaftFault::description(std::size_t step, const std::string& what) {
   return text(" The first thing that went wrong: at step {}, {}.", step, what);
 }
 

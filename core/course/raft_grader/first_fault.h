@@ -23,8 +23,8 @@ class FirstRaftFault {
   // 0 if there was no fault.
   std::size_t step() const { return step_; }
   // A sentence with a space before it, or nothing.
-  std::string words() const { return step_ == 0 ? "" : words(step_, what_); }
-  static std::string words(std::size_t step, const std::string& what);
+  std::string description() const { return step_ == 0 ? "" : description(step_, what_); }
+  static std::string description(std::size_t step, const std::string& what);
 
  private:
   struct SavedLog {

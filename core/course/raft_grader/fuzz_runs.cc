@@ -14,7 +14,7 @@ namespace orrery::course::raft_grader {
 namespace {
 
 // Ends a run of a program that mostly ticks.
-constexpr std::uint64_t kMostEventsPerMessage = 4;
+constexpr std::uint64_t kMaxEventsPerMessage = 4;
 
 class Schedule {
  public:
@@ -29,8 +29,8 @@ class Schedule {
   }
 
   void play() {
-    if (plan_.room > 0) fill_log();
-    const std::size_t end = s_.cluster().answers() + kMostEventsPerMessage * plan_.messages;
+    if (plan_.quota_bytes > 0) fill_log();
+    const std::size_t end = s_.cluster().answers() + kMaxEventsPerMessage * plan_.messages;
     for (std::uint64_t idle = 0;
          s_.is_running() && messages_ + idle < plan_.messages && s_.cluster().answers() < end;) {
       restart_due_members();
@@ -57,8 +57,8 @@ class Schedule {
     return below(draw(seed_, Purpose::Schedule, 0, draws_++), bound);
   }
   bool chance(std::uint64_t of, std::uint64_t all = 100) { return of > 0 && pick(all) < of; }
-  Duration up_to(Duration most) {
-    return static_cast<Duration>(pick(static_cast<std::uint64_t>(most) + 1));
+  Duration up_to(Duration max_duration) {
+    return static_cast<Duration>(pick(static_cast<std::uint64_t>(max_duration) + 1));
   }
   Node some_member() { return static_cast<Node>(pick(plan_.members) + 1); }
 
@@ -179,11 +179,11 @@ class Schedule {
   }
 
   void change_partition() {
-    const std::uint64_t dice = pick(10);
+    const std::uint64_t roll = pick(10);
     const Node leader = s_.leader(s_.all());
-    if (dice < 3) return set_links([](Node, Node) { return false; });
-    if (dice < 5) return set_links([&](Node, Node) { return chance(25); });
-    isolate(dice < 8 && leader != 0 ? leader : some_member());
+    if (roll < 3) return set_links([](Node, Node) { return false; });
+    if (roll < 5) return set_links([&](Node, Node) { return chance(25); });
+    isolate(roll < 8 && leader != 0 ? leader : some_member());
   }
 
   void ask(std::uint32_t client) {
@@ -200,11 +200,11 @@ class Schedule {
   // The values differ from those of Scenario::put, and a swap expects the key's latest value so that it can succeed.
   std::string request() {
     const std::string key = chance(70) ? "a" : "b";
-    const std::uint64_t dice = plan_.reads ? pick(10) : 4;
-    if (dice < 4) return text("get {}", key);
-    if (dice == 9) return text("del {}", key);
+    const std::uint64_t roll = plan_.reads ? pick(10) : 4;
+    if (roll < 4) return text("get {}", key);
+    if (roll == 9) return text("del {}", key);
     const std::uint64_t before = std::exchange(latest_[key], ++values_);
-    if (dice < 7) return text("put {} v{}", key, values_);
+    if (roll < 7) return text("put {} v{}", key, values_);
     return text(R"(txn if value("{0}") = "v{1}" then put {0} v{2})", key, before, values_);
   }
 
@@ -229,13 +229,14 @@ FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
   FuzzResult out;
   std::uint64_t storms = 0;
   for (std::uint64_t seed = 1; seed <= plan.runs && !out.failed; ++seed) {
-    sim::WorldConfig config = config_for(program, plan.members, seed, plan.room);
+    sim::WorldConfig config = config_for(program, plan.members, seed, plan.quota_bytes);
     // A client whose request was lost must get to send another within the run.
     config.settings.calls.client_timeout = Nanos(2 * timing.election + 4 * timing.heartbeat);
     Scenario run(config, programs, timing);
     Schedule(plan, run, seed).play();
     const auto has_installed = [&](Node node) { return run.history(node).snapshots_installed > 0; };
-    if (run.is_running() && (plan.room == 0 || std::ranges::any_of(run.all(), has_installed))) {
+    if (run.is_running() &&
+        (plan.quota_bytes == 0 || std::ranges::any_of(run.all(), has_installed))) {
       out.is_conclusive = true;
     }
     // A rare storm shows no violation: duplicates can multiply, and a repair can repeat until the next compaction.

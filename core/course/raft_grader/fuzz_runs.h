@@ -31,10 +31,10 @@ struct FuzzPlan {
   std::uint64_t power_cuts = 0;  // per 1000 events of a node
   // If false, the program need not persist its log yet, so the power fails only before the first leader is elected.
   bool has_durable_log = false;
-  std::uint32_t clients = 0;  // a count; each has one request at a time
-  bool reads = false;         // reads are not checked before lab 27
-  bool asks_twice = false;    // some requests are duplicated
-  std::int64_t room = 0;      // each disk's size in bytes; 0 = no limit
+  std::uint32_t clients = 0;     // a count; each has one request at a time
+  bool reads = false;            // reads are not checked before lab 27
+  bool asks_twice = false;       // some requests are duplicated
+  std::int64_t quota_bytes = 0;  // each disk's size in bytes; 0 = no limit
 };
 
 struct FuzzResult {

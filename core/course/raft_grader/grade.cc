@@ -33,7 +33,7 @@ Counterexample counterexample_of(const SafetyEvent& found, const sim::Timeline& 
   if (found.step == 0) return out;
   const std::size_t end = std::min(found.step, run.position());
   sim::Timeline shown = function_grader::shown_up_to(run, end, begin);
-  if (function_grader::presses_of(shown) > function_grader::kMostPresses)
+  if (function_grader::presses_of(shown) > function_grader::kMaxPresses)
     shown = function_grader::shown_up_to(run, end);
   out.shown.presses = function_grader::presses_of(shown);
   // The debugger shows this comment if no invariant explains the failure.
@@ -108,12 +108,12 @@ class Grader {
     // State that survives a start event must cost only its own rule, so that scenario needs new processes.
     if (stage_.lab == kProtocolLab || is_malformed(first)) host_.restart_programs();
     for (const ScenarioCheck& check : stage_.scenarios) {
-      if (is_wanted(check.rule, check.unless)) play(check);
+      if (is_selected(check.rule, check.unless)) play(check);
     }
     explain_misses();
     for (const Search& one : stage_.searches) {
       // A storm that a scenario has found would recur in run after run, and each one is costly.
-      if (!has_stormed_ && is_wanted(one.rule, one.unless)) search(one);
+      if (!has_stormed_ && is_selected(one.rule, one.unless)) search(one);
     }
     return sheet_.total();
   }
@@ -123,7 +123,7 @@ class Grader {
     return run.failure() && run.failure()->what == Failure::Malformed;
   }
 
-  bool is_wanted(std::string_view rule, const Prerequisites& unless) const {
+  bool is_selected(std::string_view rule, const Prerequisites& unless) const {
     const auto is_violated = [&](std::string_view other) { return sheet_.is_violated(other); };
     return !sheet_.is_lost(rule) && std::ranges::none_of(unless, is_violated);
   }
@@ -136,8 +136,8 @@ class Grader {
   // Returns the first attempt that does not miss, or else the last.
   Scenario attempted(const Stage& stage, const ScenarioCheck& check) {
     for (int attempt = 0;; ++attempt) {
-      sim::WorldConfig config =
-          config_for(program_, check.members, static_cast<std::uint64_t>(attempt) + 1, stage.room);
+      sim::WorldConfig config = config_for(
+          program_, check.members, static_cast<std::uint64_t>(attempt) + 1, stage.disk_quota);
       // A request must be able to stay pending during an election, however slow.
       config.settings.calls.client_timeout = Nanos(timing_.time_limit());
       Scenario run(config, budget_.programs(), timing_, attempt);
@@ -240,16 +240,16 @@ class Grader {
   void check_determinism(const Scenario& scenario) {
     if (scenario.deliveries() == 0 || is_malformed(scenario)) return;
     const sim::Timeline run = scenario.cluster().timeline();
-    const DeterminismCheck said =
+    const DeterminismCheck determinism =
         say_again(run, run.position() - (scenario.failure() ? 1 : 0), host_);
-    if (said.step == 0) return;  // it has hardly said anything
+    if (determinism.step == 0) return;  // it has hardly said anything
     sheet_.reach("repeats", true);
     sheet_.reach("forgets", true);
-    const bool is_new = !said.in_new_process.empty();
-    if (!is_new && said.behind_a_start.empty()) return;
+    const bool is_new = !determinism.in_new_process.empty();
+    if (!is_new && determinism.behind_a_start.empty()) return;
     const SafetyEvent found{.what = Failure::Stopped,
-                            .why = is_new ? said.in_new_process : said.behind_a_start,
-                            .step = said.step};
+                            .why = is_new ? determinism.in_new_process : determinism.behind_a_start,
+                            .step = determinism.step};
     sheet_.violate(is_new ? "repeats" : "forgets", counterexample_of(found, run, 0));
   }
 

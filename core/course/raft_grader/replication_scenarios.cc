@@ -11,8 +11,8 @@ namespace orrery::course::raft_grader::scenarios {
 namespace {
 
 // The labs state these limits.
-constexpr std::uint64_t kMostMessages = 500;
-constexpr int kMostRoundTrips = 25;
+constexpr std::uint64_t kMaxMessages = 500;
+constexpr int kMaxRoundTrips = 25;
 
 // Gives the leader entries that only the members that it can still reach will have.
 void append_uncommitted(Scenario& s, Node leader, int count) {
@@ -56,15 +56,15 @@ void tempt(Scenario& s, Node candidate, Node voter) {
 int round_trips_to_repair(Scenario& s, Node node) {
   const std::uint64_t before = s.applied(node);
   int trips = 0;
-  bool has_heard = false;
+  bool has_received = false;
   const auto is_repaired = [&] {
     const auto action = s.next();
     const auto* deliver = action ? get_if<sim::Deliver>(&*action) : nullptr;
     if (deliver != nullptr && deliver->message.channel == server::Channel::General) {
-      if (deliver->message.from.no == node && std::exchange(has_heard, false)) ++trips;
-      if (deliver->message.to.no == node) has_heard = true;
+      if (deliver->message.from.no == node && std::exchange(has_received, false)) ++trips;
+      if (deliver->message.to.no == node) has_received = true;
     }
-    return s.applied(node) > before || trips > kMostRoundTrips;
+    return s.applied(node) > before || trips > kMaxRoundTrips;
   };
   // Without a new write a leader need not notice the conflict.
   if (!s.wait(is_repaired, 2 * s.timing().election)) s.put(s.expect_leader(s.all()));
@@ -76,10 +76,10 @@ void expect_quick_repair(Scenario& s, Node node) {
   s.connect(s.all());
   s.begin_test();
   s.resume({node});
-  s.expect(round_trips_to_repair(s, node) <= kMostRoundTrips,
+  s.expect(round_trips_to_repair(s, node) <= kMaxRoundTrips,
            text("Expected the leader to find where n{}'s log diverges in at most {} round trips, "
                 "but it needed more.",
-                node, kMostRoundTrips));
+                node, kMaxRoundTrips));
 }
 
 }  // namespace
@@ -166,10 +166,10 @@ void message_count(Scenario& s) {
   const std::uint64_t before = s.deliveries();
   const Duration idle = std::min(2'000 * kMillisecond, 3 * s.timing().election);
   for (int i = 0; i < 10; ++i) s.write(s.all());
-  const bool is_over = s.wait([&] { return s.deliveries() - before > kMostMessages; }, idle);
+  const bool is_over = s.wait([&] { return s.deliveries() - before > kMaxMessages; }, idle);
   s.expect(!is_over, text("Expected at most {} messages for ten writes and {} without requests, "
                           "but the members sent more.",
-                          kMostMessages, duration_words(idle)));
+                          kMaxMessages, duration_text(idle)));
 }
 
 // The follower returns under a leader that does not know where its log ends.

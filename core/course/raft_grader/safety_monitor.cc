@@ -84,8 +84,8 @@ std::optional<SafetyEvent> SafetyMonitor::look_at(const sim::World& world, std::
   const server::Member& member = world.member(no);
   Seen& seen = members_[no];
   if (member.status() == server::Status::Panicked) {
-    const std::int64_t room = world.config().settings.store.quota_bytes;
-    const bool is_full = room > 0 && std::cmp_greater(history(no).disk_bytes, room);
+    const std::int64_t quota_bytes = world.config().settings.store.quota_bytes;
+    const bool is_full = quota_bytes > 0 && std::cmp_greater(history(no).disk_bytes, quota_bytes);
     return SafetyEvent{.what = is_full ? SafetyEventKind::DiskFull : SafetyEventKind::Stopped,
                        .why = member.panic_text() + ".",
                        .step = step_};
@@ -193,13 +193,13 @@ SafetyEvent SafetyMonitor::two_entries(const sim::World& world, std::uint32_t no
   const bool was_sound_before = first_fault_.step() == 0 || first_fault_.step() > first.step;
   if (first.is_old && was_sound_before) {
     out.what = SafetyEventKind::OldTermEntry;
-    out.why += FirstRaftFault::words(
+    out.why += FirstRaftFault::description(
         first.step, text("n{} committed entry {} from an earlier term as the leader of term {}, "
                          "before it had committed an entry of its own term",
                          first.member, entry.index, first.applied_in.value()));
     return out;
   }
-  out.why += first_fault_.words();
+  out.why += first_fault_.description();
   const raft::Raft& raft = world.member(no).running().raft;
   const Term term = raft.log().term_or_zero(Index(entry.index));
   const bool is_outdated =

@@ -11,8 +11,8 @@ namespace orrery::course::raft_grader {
 namespace {
 
 // For one wait. The labs state these limits, which end a message storm or a timer that fires forever.
-constexpr std::uint64_t kMostMessagesPerWait = 5'000;
-constexpr std::size_t kMostEventsPerWait = 30'000;
+constexpr std::uint64_t kMaxMessagesPerWait = 5'000;
+constexpr std::size_t kMaxEventsPerWait = 30'000;
 
 sim::ChannelId link_between(Node from, Node to) {
   return {server::member_address(from), server::member_address(to), server::Channel::General};
@@ -27,10 +27,10 @@ bool is_among(const Group& group, Node node) {
 std::string names_of(const Group& group) {
   std::vector<std::string> names(group.size());
   std::ranges::transform(group, names.begin(), [](Node node) { return text("n{}", node); });
-  return narration::list_words(names);
+  return narration::format_list(names);
 }
 
-std::string duration_words(Duration time) {
+std::string duration_text(Duration time) {
   const Duration milliseconds = time / kMillisecond;
   return milliseconds < 10'000 ? text("{} ms", milliseconds) : text("{} s", milliseconds / 1'000);
 }
@@ -167,14 +167,14 @@ bool Scenario::wait(const Condition& condition, Duration limit) {
       return false;
     }
     perform(*action);
-    if (deliveries_ - messages > kMostMessagesPerWait ||
-        cluster_.answers() - events > kMostEventsPerWait) {
+    if (deliveries_ - messages > kMaxMessagesPerWait ||
+        cluster_.answers() - events > kMaxEventsPerWait) {
       is_storm_ = is_running();
       fail_with(
           SafetyEventKind::Silence,
           text("Expected the members to become idle, but within {} they handled {} events, "
                "including {} messages. Does a reply always trigger another request?",
-               duration_words(now() - begin), cluster_.answers() - events, deliveries_ - messages));
+               duration_text(now() - begin), cluster_.answers() - events, deliveries_ - messages));
     }
   }
   return false;
@@ -186,7 +186,8 @@ void Scenario::run(Duration time) {
 
 // A sentence with a space before it, or nothing.
 std::string Scenario::why_stuck(const Group& group) const {
-  if (cluster_.monitor().first_fault().step() != 0) return cluster_.monitor().first_fault().words();
+  if (cluster_.monitor().first_fault().step() != 0)
+    return cluster_.monitor().first_fault().description();
   const auto is_set = [](const auto& timer) { return timer.second.due.has_value(); };
   for (const Node node : group) {
     if (!is_up(node) || std::ranges::any_of(world().member(node).program()->timers, is_set))
@@ -201,7 +202,7 @@ void Scenario::expect_soon(const Condition& condition, const std::string& what) 
   if (wait(condition, timing_.time_limit())) return;
   fail_with(SafetyEventKind::Silence,
             text("Expected {}, but that did not happen within {}.{}", what,
-                 duration_words(timing_.time_limit()), why_stuck(all())));
+                 duration_text(timing_.time_limit()), why_stuck(all())));
 }
 
 // -- faults

@@ -190,6 +190,6 @@ class Scenario {
 // "n1, n2 and n3"
 std::string names_of(const Group& group);
 // "300 ms" or "10 s"
-std::string duration_words(Duration time);
+std::string duration_text(Duration time);
 
 }  // namespace orrery::course::raft_grader

@@ -36,7 +36,7 @@ Node Scenario::expect_leader(const Group& group) {
   };
   if (wait(is_agreed, timing_.time_limit())) return leader(group);
   expect_progress(group, text("Expected {} to agree on a leader, but they did not within {}.",
-                              names_of(group), duration_words(timing_.time_limit())));
+                              names_of(group), duration_text(timing_.time_limit())));
   return group.front();
 }
 
@@ -159,7 +159,7 @@ Node Scenario::write(const Group& group, std::string_view key) {
   if (request_until(group, request, now() + timing_.time_limit())) return last;
   expect_progress(group, text("Expected {} to acknowledge a write, but no write succeeded within "
                               "{}, although they are a majority and connected.",
-                              names_of(group), duration_words(timing_.time_limit())));
+                              names_of(group), duration_text(timing_.time_limit())));
   return last;
 }
 
@@ -169,7 +169,7 @@ void Scenario::read(const Group& group) {
   if (request_until(group, request, now() + timing_.time_limit())) return;
   expect_progress(group, text("Expected {} to answer a read, but no read succeeded within {}, "
                               "although they are a majority and connected.",
-                              names_of(group), duration_words(timing_.time_limit())));
+                              names_of(group), duration_text(timing_.time_limit())));
 }
 
 Node Scenario::converge(const Group& group) {
@@ -190,7 +190,7 @@ Node Scenario::converge(const Group& group) {
                     current, behind,
                     applied(behind) == 0 ? std::string("nothing")
                                          : text("entries only up to index {}", applied(behind)),
-                    duration_words(timing_.time_limit())));
+                    duration_text(timing_.time_limit())));
   }
   return current;
 }

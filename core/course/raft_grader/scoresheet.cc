@@ -83,7 +83,7 @@ function_grader::CodeGrade Scoresheet::total() const {
     lost.points = 0;
   }
   for (const StageRule& rule : stage_->rules) {
-    out.most += rule.points;
+    out.max_points += rule.points;
     if (is_earned(rule.name)) {
       out.points += rule.points;
       continue;

@@ -12,7 +12,7 @@ namespace orrery::course::raft_grader {
 
 namespace {
 
-constexpr std::size_t kMostAnswers =
+constexpr std::size_t kMaxAnswers =
     20'000;  // the replies that shrinking may request of the program
 
 // An empty element is the default schedule's next step.
@@ -46,12 +46,12 @@ Moves replay_moves(TestCluster& cluster, const Moves& moves) {
 }  // namespace
 
 sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
-                            std::int64_t room) {
+                            std::int64_t quota_bytes) {
   sim::WorldConfig out = script::Interpreter().timeline().config();
   out.members = members;
   out.seed = seed;
   out.program = program;
-  if (room > 0) out.settings.store.quota_bytes = room;
+  if (quota_bytes > 0) out.settings.store.quota_bytes = quota_bytes;
   return out;
 }
 
@@ -75,7 +75,7 @@ TestCluster shorter(const TestCluster& found, sim::ExternalNodeInterface program
     before = moves.size();
     fuzz::remove_groups(
         fuzz::RemovalGroups::Disjoint, [&] { return moves.size(); },
-        [&] { return spent <= kMostAnswers; }, remove);
+        [&] { return spent <= kMaxAnswers; }, remove);
   }
   return best;
 }

@@ -48,13 +48,13 @@ constexpr FuzzPlan with_unreliable_network(FuzzPlan plan) {
   return plan;
 }
 
-constexpr FuzzPlan with_reads(std::uint64_t runs, bool asks_twice, std::int64_t room = 0) {
+constexpr FuzzPlan with_reads(std::uint64_t runs, bool asks_twice, std::int64_t quota_bytes = 0) {
   FuzzPlan plan = with_unreliable_network(with_writes(3, runs));
   plan.meeting_timers = 0;  // that makes other timers late, which a lease need not survive
   plan.power_cuts = 8;
   plan.reads = true;
   plan.asks_twice = asks_twice;
-  plan.room = room;
+  plan.quota_bytes = quota_bytes;
   return plan;
 }
 
@@ -259,7 +259,7 @@ constexpr std::array kStoreSearches{
 // -- Lab 28
 
 // In bytes: thirty entries in the node protocol's encoding, plus the store.
-constexpr std::int64_t kRoom = 6'000;
+constexpr std::int64_t kDiskQuotaBytes = 6'000;
 constexpr std::array kSnapshotRules{
     StageRule{"room", 4,
               "Each member compacts its log so that its saved state never exceeds 6,000 bytes "
@@ -288,7 +288,8 @@ constexpr std::array kSnapshotChecks{
     Check{"same", scenarios::snapshot_behind_log},
     Check{"same", scenarios::snapshot_behind_long_log},
 };
-constexpr std::array kSnapshotSearches{Search{"same", with_reads(40, true, kRoom), {"power"}}};
+constexpr std::array kSnapshotSearches{
+    Search{"same", with_reads(40, true, kDiskQuotaBytes), {"power"}}};
 
 constexpr std::array kStages{
     Stage{21, kProtocolRules, {}, kProtocolChecks},
@@ -298,7 +299,8 @@ constexpr std::array kStages{
     Stage{25, kRepairRules, kRepairMeanings, kRepairChecks, kRepairSearches},
     Stage{26, kRecoveryRules, {}, kRecoveryChecks, kRecoverySearches},
     Stage{27, kStoreRules, kStoreMeanings, kStoreChecks, kStoreSearches},
-    Stage{28, kSnapshotRules, kSnapshotMeanings, kSnapshotChecks, kSnapshotSearches, kRoom},
+    Stage{28, kSnapshotRules, kSnapshotMeanings, kSnapshotChecks, kSnapshotSearches,
+          kDiskQuotaBytes},
 };
 
 }  // namespace

@@ -56,7 +56,7 @@ struct Stage {
   std::span<const Meaning> meanings = {};
   std::span<const ScenarioCheck> scenarios = {};
   std::span<const Search> searches = {};
-  std::int64_t room = 0;  // each disk's size in the scenarios, in bytes; 0 = no limit
+  std::int64_t disk_quota = 0;  // each disk's size in the scenarios, in bytes; 0 = no limit
 };
 
 // Null if the lab is not a Raft programming lab.

@@ -30,7 +30,7 @@ bool can_break_linearizability(const sim::World& world, const sim::Action& actio
 
 TestCluster::TestCluster(const sim::WorldConfig& config, sim::ExternalNodeInterface programs)
     : world_(config), programs_(programs) {
-  hear();
+  process_program_replies();
 }
 
 // A member that refuses one copy of a request cannot know whether another copy takes effect. A client would take the
@@ -39,9 +39,9 @@ bool TestCluster::is_ambiguous_refusal(const sim::MessageId& message) const {
   const auto* answer = payload_of<server::CallAnswer>(world_, message);
   if (answer == nullptr || !answer->error) return false;
   if (!duplicated_calls_.contains({message.to.no, answer->call})) return false;
-  constexpr std::uint32_t kMostRedirects = 50;  // a client gives up after some more
+  constexpr std::uint32_t kMaxRedirects = 50;  // a client gives up after some more
   const client::Call* call = sim::find_client(world_, message.to.no)->calls().find(answer->call);
-  return answer->elsewhere == 0 || call->fixed_via || call->attempts > kMostRedirects;
+  return answer->elsewhere == 0 || call->fixed_via || call->attempts > kMaxRedirects;
 }
 
 bool TestCluster::perform(const sim::Action& action) {
@@ -54,7 +54,7 @@ bool TestCluster::perform(const sim::Action& action) {
     return take(sim::Drop{.message = deliver->message});
   }
   if (!take(action)) return false;
-  hear();
+  process_program_replies();
   return !found_;
 }
 
@@ -69,12 +69,12 @@ bool TestCluster::take(const sim::Action& action) {
   if (violations.empty()) return true;
   find({.what = SafetyEventKind::NoOrder,
         .why = text("Expected a linearizable history, but found a violation on key {}.{}",
-                    violations.front().sentence, monitor_.first_fault().words()),
+                    violations.front().sentence, monitor_.first_fault().description()),
         .step = actions_.size()});
   return false;
 }
 
-void TestCluster::hear() {
+void TestCluster::process_program_replies() {
   while (!found_) {
     const std::uint32_t no = world_.awaited_program();
     if (no == 0) return;

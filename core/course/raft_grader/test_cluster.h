@@ -42,7 +42,7 @@ class TestCluster {
  private:
   // Performs one action without calling the programs.
   bool take(const sim::Action& action);
-  void hear();
+  void process_program_replies();
   bool is_ambiguous_refusal(const sim::MessageId& message) const;
 
   sim::World world_;

@@ -30,7 +30,7 @@ constexpr std::array kAnswerKinds{AnswerShape{is_number_item, "a number, such as
                                   AnswerShape{is_member_item, "a member, such as n2"}};
 
 std::vector<std::string_view> answer_items(std::string_view answer) {
-  std::vector<std::string_view> out = words_in(answer, " ,\"'");
+  std::vector<std::string_view> out = split_fields(answer, " ,\"'");
   std::erase(out, "or");
   return out;
 }
@@ -38,7 +38,7 @@ std::vector<std::string_view> answer_items(std::string_view answer) {
 }  // namespace
 
 Result<void> check_answer_form(const script::Ask& ask, std::string_view answer) {
-  if (ask.sought.empty()) {
+  if (ask.query.empty()) {
     if (script::choice_of(ask, answer) != 0) return {};
     return fail(Errc::InvalidArgument,
                 text("expected the number of one of the question's choices, from 1 to {}",

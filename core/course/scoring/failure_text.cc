@@ -33,16 +33,16 @@ script::Expression condition_of(const script::Command& command) {
 
 }  // namespace
 
-std::string missed_words(const script::Command& command, const std::string& error,
-                         const sim::World& world) {
-  const script::Expression wanted = condition_of(command);
-  if (wanted.empty()) return without_place(error, command.place.file) + ".";
+std::string describe_unmet_goal(const script::Command& command, const std::string& error,
+                                const sim::World& world) {
+  const script::Expression condition = condition_of(command);
+  if (condition.empty()) return without_place(error, command.place.file) + ".";
   std::vector<std::string> goal_texts;
   std::vector<std::string> facts;
-  for (const script::Expression& one : conditions_in(wanted)) {
+  for (const script::Expression& one : conditions_in(condition)) {
     const auto is_so = script::holds(one, script::WorldTerms(world));
     if (is_so && *is_so) continue;
-    goal_texts.push_back(wish_of(one));
+    goal_texts.push_back(describe_goal(one));
     facts.push_back(facts_behind(one, world));
   }
   return text("expected that {}, but that is not the case. {}", joined(goal_texts, " and "),

@@ -10,7 +10,7 @@ namespace orrery::course {
 
 // Says which condition the line waited for or expected, and what was true instead. For any other line, returns the
 // error itself. `world` is the state in which the line stopped.
-std::string missed_words(const script::Command& command, const std::string& error,
-                         const sim::World& world);
+std::string describe_unmet_goal(const script::Command& command, const std::string& error,
+                                const sim::World& world);
 
 }  // namespace orrery::course

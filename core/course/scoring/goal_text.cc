@@ -22,80 +22,79 @@ using script::Quantity;
 
 // The wording of a term. {s} is its subject, {p} the subject's possessive ("n1's"), {k} the second argument, {v} the
 // value, and (s) a plural ending.
-struct FactWords {
+struct FactText {
   std::string_view term;
   std::string_view name;         // "n1's revision"
   std::string_view equals = {};  // "n1 is at revision 3"; empty = "its name is 3"
   std::string_view differs = {};
 };
 
-constexpr std::array kFactWords{
-    FactWords{"leader", "the leader", "{v} is the leader", "a member other than {v} is the leader"},
-    FactWords{"members", "the members"},
-    FactWords{"clients", "the clients"},
-    FactWords{"watches", "the watches"},
-    FactWords{"now", "the time since the start of the run"},
-    FactWords{"steps", "the number of steps"},
-    FactWords{"settled", "the cluster has settled", "the cluster has settled"},
-    FactWords{"violations", "the number of invariant violations"},
-    FactWords{"messages", "the number of messages in flight on {s}"},
-    FactWords{"role", "{p} role"},
-    FactWords{"status", "{p} state", "{s} is {v}", "{s} isn't {v}"},
-    FactWords{"bugs", "the bugs of {s}"},
-    FactWords{"quirks", "the bugs of {s}"},
-    FactWords{"term", "{p} term", "{s} is in term {v}"},
-    FactWords{"vote", "{p} vote", "{s} has voted for {v}", "{s} hasn't voted for {v}"},
-    FactWords{"lead", "the leader that {s} follows", "{s} follows {v}", "{s} doesn't follow {v}"},
-    FactWords{"first", "the first entry of {p} log", "{p} log begins at entry {v}"},
-    FactWords{"last", "the last entry of {p} log", "{p} log ends at entry {v}"},
-    FactWords{"durable", "the last entry on {p} disk", "{s} has all entries up to {v} on disk"},
-    FactWords{"commit", "the commit index of {s}", "{s} has committed up to entry {v}"},
-    FactWords{"applied", "the last entry applied to {p} store",
-              "{p} store has applied all entries up to {v}"},
-    FactWords{"consistent", "{p} consistent index"},
-    FactWords{"consistent_on_disk", "{p} consistent index on disk"},
-    FactWords{"log_term", "the term of entry {k} at {s}", "entry {k} at {s} is of term {v}"},
-    FactWords{"match", "the matchIndex that {s} has for {k}"},
-    FactWords{"next", "the nextIndex that {s} has for {k}"},
-    FactWords{"voters", "the voters"},
-    FactWords{"rev", "{p} revision", "{p} store is at revision {v}"},
-    FactWords{"compacted", "the revision up to which {s} is compacted",
-              "{s} is compacted at revision {v}"},
-    FactWords{"auth_revision", "{p} auth revision"},
-    FactWords{"keys", "the number of keys at {s}", "{s} has {v} key(s)"},
-    FactWords{"hashkv", "what {s} stores", "{s} stores the same as {v}"},
-    FactWords{"exists", "that {s} has the key {k}", "{s} has the key {k}",
-              "{s} doesn't have the key {k}"},
-    FactWords{"value", "the value of {k} at {s}", "{s} has {k} = {v}",
-              "{s} doesn't have {k} = {v}"},
-    FactWords{"version", "the version of {k} at {s}", "{s} has version {v} of {k}"},
-    FactWords{"create_revision", "the create revision of {k} at {s}"},
-    FactWords{"mod_revision", "the mod revision of {k} at {s}"},
-    FactWords{"watchers", "the number of {k} watchers at {s}", "{s} has {v} {k} watcher(s)"},
-    FactWords{"calls", "the number of pending requests of {s}"},
-    FactWords{"answers", "the number of responses that {s} has received",
-              "{s} has received {v} response(s)"},
-    FactWords{"error", "the last error that {s} has received", "{p} last response is {v}",
-              "{p} last response isn't {v}"},
-    FactWords{"events", "the number of events that {s} has received",
-              "{s} has received {v} event(s)"},
-    FactWords{"revision", "the highest revision that {s} has received"},
-    FactWords{"revisions", "the revisions that {s} has received",
-              "{s} has received revision(s) {v}"},
-    FactWords{"values", "the values that {s} has received", "{s} has received the value(s) {v}"},
-    FactWords{"holds", "that {s} holds the lock or leadership", "{s} holds the lock or leadership",
-              "{s} doesn't hold the lock or leadership"},
-    FactWords{"token", "the fencing token of {s}"},
-    FactWords{"canceled", "that {s} is canceled", "{s} is canceled", "{s} isn't canceled"},
-    FactWords{"pool", "{p} group", "{s} is {v}", "{s} isn't {v}"},
-    FactWords{"min", "the least of {s}"},
-    FactWords{"max", "the greatest of {s}"},
+constexpr std::array kFactLabels{
+    FactText{"leader", "the leader", "{v} is the leader", "a member other than {v} is the leader"},
+    FactText{"members", "the members"},
+    FactText{"clients", "the clients"},
+    FactText{"watches", "the watches"},
+    FactText{"now", "the time since the start of the run"},
+    FactText{"steps", "the number of steps"},
+    FactText{"settled", "the cluster has settled", "the cluster has settled"},
+    FactText{"violations", "the number of invariant violations"},
+    FactText{"messages", "the number of messages in flight on {s}"},
+    FactText{"role", "{p} role"},
+    FactText{"status", "{p} state", "{s} is {v}", "{s} isn't {v}"},
+    FactText{"bugs", "the bugs of {s}"},
+    FactText{"quirks", "the bugs of {s}"},
+    FactText{"term", "{p} term", "{s} is in term {v}"},
+    FactText{"vote", "{p} vote", "{s} has voted for {v}", "{s} hasn't voted for {v}"},
+    FactText{"lead", "the leader that {s} follows", "{s} follows {v}", "{s} doesn't follow {v}"},
+    FactText{"first", "the first entry of {p} log", "{p} log begins at entry {v}"},
+    FactText{"last", "the last entry of {p} log", "{p} log ends at entry {v}"},
+    FactText{"durable", "the last entry on {p} disk", "{s} has all entries up to {v} on disk"},
+    FactText{"commit", "the commit index of {s}", "{s} has committed up to entry {v}"},
+    FactText{"applied", "the last entry applied to {p} store",
+             "{p} store has applied all entries up to {v}"},
+    FactText{"consistent", "{p} consistent index"},
+    FactText{"consistent_on_disk", "{p} consistent index on disk"},
+    FactText{"log_term", "the term of entry {k} at {s}", "entry {k} at {s} is of term {v}"},
+    FactText{"match", "the matchIndex that {s} has for {k}"},
+    FactText{"next", "the nextIndex that {s} has for {k}"},
+    FactText{"voters", "the voters"},
+    FactText{"rev", "{p} revision", "{p} store is at revision {v}"},
+    FactText{"compacted", "the revision up to which {s} is compacted",
+             "{s} is compacted at revision {v}"},
+    FactText{"auth_revision", "{p} auth revision"},
+    FactText{"keys", "the number of keys at {s}", "{s} has {v} key(s)"},
+    FactText{"hashkv", "what {s} stores", "{s} stores the same as {v}"},
+    FactText{"exists", "that {s} has the key {k}", "{s} has the key {k}",
+             "{s} doesn't have the key {k}"},
+    FactText{"value", "the value of {k} at {s}", "{s} has {k} = {v}", "{s} doesn't have {k} = {v}"},
+    FactText{"version", "the version of {k} at {s}", "{s} has version {v} of {k}"},
+    FactText{"create_revision", "the create revision of {k} at {s}"},
+    FactText{"mod_revision", "the mod revision of {k} at {s}"},
+    FactText{"watchers", "the number of {k} watchers at {s}", "{s} has {v} {k} watcher(s)"},
+    FactText{"calls", "the number of pending requests of {s}"},
+    FactText{"answers", "the number of responses that {s} has received",
+             "{s} has received {v} response(s)"},
+    FactText{"error", "the last error that {s} has received", "{p} last response is {v}",
+             "{p} last response isn't {v}"},
+    FactText{"events", "the number of events that {s} has received",
+             "{s} has received {v} event(s)"},
+    FactText{"revision", "the highest revision that {s} has received"},
+    FactText{"revisions", "the revisions that {s} has received",
+             "{s} has received revision(s) {v}"},
+    FactText{"values", "the values that {s} has received", "{s} has received the value(s) {v}"},
+    FactText{"holds", "that {s} holds the lock or leadership", "{s} holds the lock or leadership",
+             "{s} doesn't hold the lock or leadership"},
+    FactText{"token", "the fencing token of {s}"},
+    FactText{"canceled", "that {s} is canceled", "{s} is canceled", "{s} isn't canceled"},
+    FactText{"pool", "{p} group", "{s} is {v}", "{s} isn't {v}"},
+    FactText{"min", "the least of {s}"},
+    FactText{"max", "the greatest of {s}"},
 };
 
-std::string replaced(std::string_view words, std::string_view mark, const std::string& by) {
-  const std::size_t at = words.find(mark);
-  if (at == std::string_view::npos) return std::string(words);
-  return std::string(words.substr(0, at)) + by + std::string(words.substr(at + mark.size()));
+std::string replaced(std::string_view text, std::string_view mark, const std::string& by) {
+  const std::size_t at = text.find(mark);
+  if (at == std::string_view::npos) return std::string(text);
+  return std::string(text.substr(0, at)) + by + std::string(text.substr(at + mark.size()));
 }
 
 // A one-word string is written without quotes.
@@ -106,7 +105,7 @@ std::string unquoted(const script::Value& value) {
   if (items == nullptr) return script::to_text(value);
   std::vector<std::string> all;
   for (const script::Value& one : *items) all.push_back(unquoted(one));
-  return narration::list_words(all);
+  return narration::format_list(all);
 }
 
 std::string_view relation(BinaryOp op) {
@@ -119,36 +118,36 @@ std::string_view relation(BinaryOp op) {
 
 class Teller {
  public:
-  explicit Teller(const script::Expression& wish) : wish_(wish) {}
+  explicit Teller(const script::Expression& condition) : condition_(condition) {}
 
   // "n3 is the leader"
   std::string clause(NodeIndex at, bool is_so = true) {
-    const auto& what = wish_.nodes[at].what;
+    const auto& what = condition_.nodes[at].what;
     if (const auto* one = get_if<script::Unary>(&what)) return clause(one->operand, !is_so);
     if (const auto* both = get_if<script::Binary>(&what)) return compared(*both, is_so);
     if (const auto* many = get_if<script::Quantified>(&what)) return of_many(*many, is_so);
     const auto* fact = get_if<script::StateTerm>(&what);
-    const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
-    if (words == nullptr || words->equals.empty()) return denied(is_so) + name(at);
-    const bool has_both = is_so || !words->differs.empty();
+    const FactText* phrases = fact == nullptr ? nullptr : phrases_of(*fact);
+    if (phrases == nullptr || phrases->equals.empty()) return denied(is_so) + name(at);
+    const bool has_both = is_so || !phrases->differs.empty();
     return (has_both ? "" : denied(is_so)) +
-           filled(is_so || !has_both ? words->equals : words->differs, *fact, "");
+           filled(is_so || !has_both ? phrases->equals : phrases->differs, *fact, "");
   }
 
  private:
   static std::string denied(bool is_so) { return is_so ? "" : "it is not true that "; }
 
-  static const FactWords* words_of(const script::StateTerm& fact) {
-    const auto row = std::ranges::find(kFactWords, fact.name, &FactWords::term);
-    return row == kFactWords.end() ? nullptr : &*row;
+  static const FactText* phrases_of(const script::StateTerm& fact) {
+    const auto row = std::ranges::find(kFactLabels, fact.name, &FactText::term);
+    return row == kFactLabels.end() ? nullptr : &*row;
   }
 
-  std::string filled(std::string_view words, const script::StateTerm& fact,
+  std::string filled(std::string_view text, const script::StateTerm& fact,
                      const std::string& value) {
     const auto argument = [&](std::size_t i) {
       return i < fact.arguments.size() ? name(fact.arguments[i]) : std::string();
     };
-    std::string out(words);
+    std::string out(text);
     // Substitutes in reading order, so that a subject is "it" after its first mention.
     const bool is_owner = out.find("{p}") != std::string::npos;
     if (is_owner || out.find("{s}") != std::string::npos) {
@@ -164,7 +163,7 @@ class Teller {
 
   // "n1's revision", "hello", "3"
   std::string name(NodeIndex at) {
-    const auto& what = wish_.nodes[at].what;
+    const auto& what = condition_.nodes[at].what;
     if (const auto* word = get_if<script::Literal>(&what)) return literal(*word);
     if (const auto* variable = get_if<script::Variable>(&what)) return bound(variable->name);
     if (const auto* start = get_if<script::AtStart>(&what)) return name(start->of) + " at first";
@@ -172,7 +171,7 @@ class Teller {
       std::vector<std::string> all;
       all.reserve(list->items.size());
       for (const NodeIndex one : list->items) all.push_back(name(one));
-      return all.empty() ? "nothing" : narration::list_words(all);
+      return all.empty() ? "nothing" : narration::format_list(all);
     }
     if (const auto* both = get_if<script::Binary>(&what)) {
       const bool is_less = both->op == BinaryOp::Subtract;
@@ -192,21 +191,22 @@ class Teller {
 
   std::string term_name(const script::StateTerm& fact) {
     if (fact.name == "count") return "the number of " + name(fact.arguments[0]);
-    const FactWords* words = words_of(fact);
-    return words == nullptr ? "this" : filled(words->name, fact, "");
+    const FactText* phrases = phrases_of(fact);
+    return phrases == nullptr ? "this" : filled(phrases->name, fact, "");
   }
 
   static std::string literal(const script::Literal& word) {
     if (const auto* number = get_if<std::int64_t>(&word.value.held); word.is_duration) {
       return script::duration_text(Nanos(*number));
     }
-    const auto* words = get_if<std::string>(&word.value.held);
-    return words != nullptr && words->empty() && word.is_word ? "nobody" : unquoted(word.value);
+    const auto* string_value = get_if<std::string>(&word.value.held);
+    return string_value != nullptr && string_value->empty() && word.is_word ? "nobody"
+                                                                            : unquoted(word.value);
   }
 
   std::string bound(const std::string& variable) {
-    for (auto& [name, words] : variables_) {
-      if (name == variable) return std::exchange(words, "it");
+    for (auto& [name, phrase] : variables_) {
+      if (name == variable) return std::exchange(phrase, "it");
     }
     return variable;
   }
@@ -224,7 +224,8 @@ class Teller {
 
   // "all m in [n3]" speaks of n3.
   std::optional<NodeIndex> only_one(const script::Quantified& many) const {
-    const auto* list = many.over ? get_if<script::ListOf>(&wish_.nodes[*many.over].what) : nullptr;
+    const auto* list =
+        many.over ? get_if<script::ListOf>(&condition_.nodes[*many.over].what) : nullptr;
     return list != nullptr && list->items.size() == 1 ? std::optional(list->items[0])
                                                       : std::nullopt;
   }
@@ -248,7 +249,7 @@ class Teller {
 
   std::string kind_of(const script::Quantified& many) {
     if (!many.over) return "member";
-    const auto& what = wish_.nodes[*many.over].what;
+    const auto& what = condition_.nodes[*many.over].what;
     if (holds_alternative<script::ListOf>(what)) return "one of " + name(*many.over);
     const auto* list = get_if<script::StateTerm>(&what);
     const std::string plural = list == nullptr ? "members" : list->name;
@@ -272,19 +273,19 @@ class Teller {
   }
 
   std::string equal(const script::Binary& both, bool is_so) {
-    const auto* fact = get_if<script::StateTerm>(&wish_.nodes[both.left].what);
-    const auto* value = get_if<script::Literal>(&wish_.nodes[both.right].what);
-    const auto* many = get_if<script::Quantified>(&wish_.nodes[both.left].what);
+    const auto* fact = get_if<script::StateTerm>(&condition_.nodes[both.left].what);
+    const auto* value = get_if<script::Literal>(&condition_.nodes[both.right].what);
+    const auto* many = get_if<script::Quantified>(&condition_.nodes[both.left].what);
     const bool is_count = many != nullptr && many->quantity == Quantity::Count;
     if (is_count && value != nullptr && is_so) return of_so_many(*many, unquoted(value->value));
     if (fact != nullptr && value != nullptr) {
       if (std::string own = special_wording(*fact, unquoted(value->value), is_so); !own.empty())
         return own;
     }
-    const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
-    const std::string_view form = words == nullptr ? std::string_view()
-                                  : is_so          ? words->equals
-                                                   : words->differs;
+    const FactText* phrases = fact == nullptr ? nullptr : phrases_of(*fact);
+    const std::string_view form = phrases == nullptr ? std::string_view()
+                                  : is_so            ? phrases->equals
+                                                     : phrases->differs;
     const bool has_form = !form.empty() && fact->name != "hashkv";
     if (!has_form || is_worked_out(both.right, fact->name)) {
       const std::string left = name(both.left);
@@ -293,7 +294,7 @@ class Teller {
     }
     const std::string out = filled(form, *fact, "{v}");
     const std::string other = name(both.right);
-    const auto* items = get_if<script::ListOf>(&wish_.nodes[both.right].what);
+    const auto* items = get_if<script::ListOf>(&condition_.nodes[both.right].what);
     const bool is_one = items == nullptr ? other == "1" : items->items.size() == 1;
     const std::string all = replaced(out, "(s)", is_one ? "" : "s");
     return replaced(all, "{v}", other == "it" ? "itself" : other);
@@ -301,7 +302,7 @@ class Teller {
 
   // A computed value does not fit into a sentence ("entry the last entry of n1's log"), whereas a name does.
   bool is_worked_out(NodeIndex at, std::string_view fact) const {
-    const auto& what = wish_.nodes[at].what;
+    const auto& what = condition_.nodes[at].what;
     const bool is_plain = holds_alternative<script::Literal>(what) ||
                           holds_alternative<script::ListOf>(what) ||
                           holds_alternative<script::Variable>(what);
@@ -312,9 +313,10 @@ class Teller {
   std::string special_wording(const script::StateTerm& fact, const std::string& value, bool is_so) {
     const std::string is = is_so ? " is " : " isn't ";
     if (fact.name == "role") {
-      const std::string who = name(fact.arguments[0]);
-      if (value == "leader") return who + (is_so ? " is in the leader role" : " is not the leader");
-      return who + is + "a " + value;
+      const std::string subject = name(fact.arguments[0]);
+      if (value == "leader")
+        return subject + (is_so ? " is in the leader role" : " is not the leader");
+      return subject + is + "a " + value;
     }
     if (fact.name == "violations" && value == "0") {
       return is_so ? "no invariant is violated" : "an invariant is violated";
@@ -329,23 +331,24 @@ class Teller {
   std::string empty_value_wording(const script::StateTerm& fact, bool is_so) {
     if (fact.name == "leader") return is_so ? "there is no leader" : "there is a leader";
     if (fact.name == "error") {
-      const std::string who = name(fact.arguments[0]);
-      return who + (is_so ? " has received OK" : " has received an error");
+      const std::string subject = name(fact.arguments[0]);
+      return subject + (is_so ? " has received OK" : " has received an error");
     }
     if (fact.name == "value") {
-      const std::string who = name(fact.arguments[0]);
-      return text("{} {} {}", who, is_so ? "has no key" : "has the key", name(fact.arguments[1]));
+      const std::string subject = name(fact.arguments[0]);
+      return text("{} {} {}", subject, is_so ? "has no key" : "has the key",
+                  name(fact.arguments[1]));
     }
     return {};
   }
 
-  const script::Expression& wish_;
+  const script::Expression& condition_;
   std::vector<std::pair<std::string, std::string>> variables_;  // and how each is called next
 };
 
 }  // namespace
 
-std::string wish_of(const script::Expression& condition) {
+std::string describe_goal(const script::Expression& condition) {
   std::string out = Teller(condition).clause(condition.root());
   // Removes the doubled noun that a computed value produces: "entry the last entry".
   for (const auto& [twice, once] : {std::pair("entry the last entry", "the last entry"),

@@ -10,6 +10,6 @@
 namespace orrery::course {
 
 // Returns a sentence such as "every member has hello = world1".
-std::string wish_of(const script::Expression& condition);
+std::string describe_goal(const script::Expression& condition);
 
 }  // namespace orrery::course

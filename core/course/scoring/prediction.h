@@ -11,7 +11,7 @@ struct Prediction {
   std::string question;
   std::vector<std::string> choices;  // in the script's order; empty if a value is asked for
   std::string right;
-  std::string said;  // the text of the choice, or the value; empty = never answered
+  std::string answer;  // the text of the choice, or the value; empty = never answered
   bool is_right = false;
 };
 

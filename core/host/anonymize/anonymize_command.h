@@ -11,8 +11,8 @@ namespace orrery::anonymize {
 
 // Anonymizes a call such as "put KEY VALUE", without its client. Fails if the call does arithmetic on values, which
 // would no longer be numbers.
-Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line);
+Result<std::string> anonymized_call(Pseudonyms& pseudonyms, const std::string& line);
 // Anonymizes any line of a script or console session.
-Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line);
+Result<std::string> anonymized_line(Pseudonyms& pseudonyms, const std::string& line);
 
 }  // namespace orrery::anonymize

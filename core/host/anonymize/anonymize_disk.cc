@@ -16,13 +16,13 @@
 namespace orrery::anonymize {
 namespace {
 
-Result<void> change_entry(Pseudonyms& words, raftpb::Entry& entry) {
+Result<void> change_entry(Pseudonyms& pseudonyms, raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return {};
   const auto known = datadir::decode_payload(entry.data.view());
   if (!known) return fail(known.error());
   // These requests hold only the members' own attributes.
   if (holds_alternative<rpc::ClusterRequest>(known->request)) return {};
-  auto data = anonymized_bytes<rpc::InternalRequest>(words, entry.data.view());
+  auto data = anonymized_bytes<rpc::InternalRequest>(pseudonyms, entry.data.view());
   if (!data) return fail(data.error());
   entry.data = Blob(*data);
   return {};
@@ -32,7 +32,7 @@ Result<void> change_entry(Pseudonyms& words, raftpb::Entry& entry) {
 
 class LogWriter {
  public:
-  explicit LogWriter(Pseudonyms& words) : words_(words) {}
+  explicit LogWriter(Pseudonyms& pseudonyms) : pseudonyms_(pseudonyms) {}
 
   // The next file of the log. `is_last`: only there a record may be half written.
   Result<Bytes> file(BytesView stored, std::uint64_t size, bool is_last) {
@@ -61,12 +61,12 @@ class LogWriter {
     if (record.type != walpb::RecordType::Entry) return Bytes(record.data.view());
     auto entry = raftpb::decode<raftpb::Entry>(record.data.view());
     if (!entry) return fail(entry.error());
-    const auto changed = change_entry(words_, *entry);
+    const auto changed = change_entry(pseudonyms_, *entry);
     if (!changed) return fail(changed.error());
     return raftpb::encode(*entry);
   }
 
-  Pseudonyms& words_;
+  Pseudonyms& pseudonyms_;
   std::uint32_t old_chain_ = 0;
   std::uint32_t chain_ = 0;
 };
@@ -77,7 +77,7 @@ using backend::PageView;
 
 class StoreWriter {
  public:
-  explicit StoreWriter(Pseudonyms& words) : words_(words) {}
+  explicit StoreWriter(Pseudonyms& pseudonyms) : pseudonyms_(pseudonyms) {}
 
   Result<Bytes> file(BytesView stored) {
     const backend::Inspection found = backend::inspect(datadir::blocks_of(stored));
@@ -145,17 +145,17 @@ class StoreWriter {
 
   Bytes key_of(const std::string& bucket, BytesView key) {
     const bool is_name = bucket == "authUsers" || bucket == "authRoles";
-    return is_name ? words_(Datum::Name, key) : Bytes(key);
+    return is_name ? pseudonyms_(Datum::Name, key) : Bytes(key);
   }
 
   Result<Bytes> value_of(const std::string& bucket, BytesView value) {
-    if (bucket == "key") return anonymized_bytes<mvccpb::KeyValue>(words_, value);
-    if (bucket == "authUsers") return anonymized_bytes<rpc::UserRow>(words_, value);
-    if (bucket == "authRoles") return anonymized_bytes<rpc::RoleRow>(words_, value);
+    if (bucket == "key") return anonymized_bytes<mvccpb::KeyValue>(pseudonyms_, value);
+    if (bucket == "authUsers") return anonymized_bytes<rpc::UserRow>(pseudonyms_, value);
+    if (bucket == "authRoles") return anonymized_bytes<rpc::RoleRow>(pseudonyms_, value);
     return Bytes(value);
   }
 
-  Pseudonyms& words_;
+  Pseudonyms& pseudonyms_;
 };
 
 // -- the whole disk
@@ -170,7 +170,7 @@ void write_file(disk::Disk& out, const std::string& path, BytesView bytes, std::
 
 }  // namespace
 
-Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
+Result<disk::Disk> anonymized(Pseudonyms& pseudonyms, const disk::Disk& disk) {
   if (datadir::holds_v2_content(disk)) {
     return fail(Errc::Unsupported,
                 "the data directory contains etcd v2 keys, which cannot be anonymized");
@@ -179,7 +179,7 @@ Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
   const auto is_log = [](const std::string& path) { return path.ends_with(".wal"); };
   const auto last_log = std::ranges::find_if(paths | std::views::reverse, is_log);
   disk::Disk out;
-  LogWriter log(words);
+  LogWriter log(pseudonyms);
   for (const std::string& path : paths) {
     const std::uint64_t size = disk.size(path).value_or(0);
     const Bytes old = disk.read(path, 0, disk.stored_size(path).value_or(0)).value_or(Bytes());
@@ -189,7 +189,7 @@ Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
     } else if (path.ends_with("db")) {
       Bytes whole = old;
       whole.resize(size);
-      bytes = StoreWriter(words).file(whole);
+      bytes = StoreWriter(pseudonyms).file(whole);
     } else if (path.ends_with(".snap")) {
       bytes = old;
     }
@@ -199,11 +199,11 @@ Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
   return out;
 }
 
-Result<server::Payload> anonymized(Pseudonyms& words, const server::Payload& payload) {
+Result<server::Payload> anonymized(Pseudonyms& pseudonyms, const server::Payload& payload) {
   server::Payload out = payload;
   if (auto* message = get_if<raftpb::Message>(&out)) {
     for (raftpb::Entry& entry : message->entries) {
-      const auto changed = change_entry(words, entry);
+      const auto changed = change_entry(pseudonyms, entry);
       if (!changed) return fail(changed.error());
     }
   } else if (auto* post = get_if<CopyOnWrite<server::SnapshotPost>>(&out)) {
@@ -212,11 +212,11 @@ Result<server::Payload> anonymized(Pseudonyms& words, const server::Payload& pay
       file.append(block.view());
       file.resize((file.size() + disk::kBlockBytes - 1) / disk::kBlockBytes * disk::kBlockBytes);
     }
-    auto db = StoreWriter(words).file(file);
+    auto db = StoreWriter(pseudonyms).file(file);
     if (!db) return fail(db.error());
     post->edit().db = datadir::blocks_of(*db);
   } else if (auto* call = get_if<server::CallRequest>(&out)) {
-    MessageTexts(words).replace(call->request);
+    MessageTexts(pseudonyms).replace(call->request);
   }
   return out;
 }

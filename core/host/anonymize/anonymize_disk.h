@@ -12,7 +12,7 @@
 
 namespace orrery::anonymize {
 
-Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk);
-Result<server::Payload> anonymized(Pseudonyms& words, const server::Payload& payload);
+Result<disk::Disk> anonymized(Pseudonyms& pseudonyms, const disk::Disk& disk);
+Result<server::Payload> anonymized(Pseudonyms& pseudonyms, const server::Payload& payload);
 
 }  // namespace orrery::anonymize

@@ -15,9 +15,9 @@ namespace orrery::anonymize {
 namespace {
 
 // Anonymizes a user's token, or the certificate name used in place of one.
-Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
+Result<std::string> token_of(Pseudonyms& pseudonyms, const std::string& token) {
   if (const auto name = auth::name_in_certificate_word(token)) {
-    return auth::certificate_word(words(Datum::Name, *name));
+    return auth::certificate_word(pseudonyms(Datum::Name, *name));
   }
   // A JWT has three parts and says who the user is.
   const std::size_t dot = token.find('.');
@@ -25,19 +25,19 @@ Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
     return fail(Errc::Unsupported,
                 "the run's auth tokens are JWTs, whose user names cannot be anonymized");
   }
-  const auto& known = words.all(Datum::Secret);
+  const auto& known = pseudonyms.all(Datum::Secret);
   const bool is_known = known.contains(token.substr(0, dot));
   if (!is_known || dot == std::string::npos) return token;
-  return words(Datum::Secret, token.substr(0, dot)) + token.substr(dot);
+  return pseudonyms(Datum::Secret, token.substr(0, dot)) + token.substr(dot);
 }
 
-Result<client::ExternalClientCommand> changed(Pseudonyms& words,
+Result<client::ExternalClientCommand> changed(Pseudonyms& pseudonyms,
                                               client::ExternalClientCommand command) {
-  const auto change = [&](auto& asked) -> Result<void> {
-    MessageTexts(words).replace(asked.request);
-    auto token = token_of(words, asked.token);
+  const auto change = [&](auto& request) -> Result<void> {
+    MessageTexts(pseudonyms).replace(request.request);
+    auto token = token_of(pseudonyms, request.token);
     if (!token) return fail(token.error());
-    asked.token = std::move(*token);
+    request.token = std::move(*token);
     return {};
   };
   Result<void> done;
@@ -48,16 +48,17 @@ Result<client::ExternalClientCommand> changed(Pseudonyms& words,
 }
 
 // `world`: in which it is to happen; null = the texts are collected only.
-Result<sim::Action> changed(Pseudonyms& words, const sim::Action& action, const sim::World* world) {
+Result<sim::Action> changed(Pseudonyms& pseudonyms, const sim::Action& action,
+                            const sim::World* world) {
   if (const auto* install = get_if<sim::Install>(&action)) {
-    auto disk = anonymized(words, install->archive.disk());
+    auto disk = anonymized(pseudonyms, install->archive.disk());
     if (!disk) return fail(disk.error());
     return sim::Action(sim::Install{.member = install->member,
                                     .archive = datadir::Archive(*disk),
                                     .is_restored = install->is_restored});
   }
   if (const auto* arrive = get_if<sim::Arrive>(&action)) {
-    auto payload = anonymized(words, *arrive->payload);
+    auto payload = anonymized(pseudonyms, *arrive->payload);
     if (!payload) return fail(payload.error());
     sim::Arrive out = *arrive;
     out.payload = CopyOnWrite<server::Payload>(std::move(*payload));
@@ -66,11 +67,11 @@ Result<sim::Action> changed(Pseudonyms& words, const sim::Action& action, const 
   const auto* submit = get_if<sim::Submit>(&action);
   if (submit == nullptr) return action;
   if (const auto* external_client = get_if<client::ExternalClientCommand>(&submit->command)) {
-    auto command = changed(words, *external_client);
+    auto command = changed(pseudonyms, *external_client);
     if (!command) return fail(command.error());
     return sim::Action(sim::Submit{.client = submit->client, .command = std::move(*command)});
   }
-  const auto line = anonymized_call(words, client::line_of(submit->command));
+  const auto line = anonymized_call(pseudonyms, client::line_of(submit->command));
   if (!line) return fail(line.error());
   if (world == nullptr) return action;
   auto out = script::parse_submission(text("c{} {}", submit->client, *line), *world);
@@ -85,19 +86,20 @@ tl::unexpected<Error> stopped_at(std::size_t step, const Error& error) {
 }  // namespace
 
 Result<Pseudonyms> data_of(const sim::Timeline& timeline) {
-  Pseudonyms words;
+  Pseudonyms pseudonyms;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   for (std::size_t at = 1; at <= length; ++at) {
-    const auto done = changed(words, timeline.action_before(at), nullptr);
+    const auto done = changed(pseudonyms, timeline.action_before(at), nullptr);
     if (!done) return stopped_at(at, done.error());
   }
-  return words;
+  return pseudonyms;
 }
 
 Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used) {
-  auto words = data_of(timeline);
-  if (!words) return fail(words.error());
-  const bool has_data = !words->all(Datum::Key).empty() || !words->all(Datum::Value).empty();
+  auto pseudonyms = data_of(timeline);
+  if (!pseudonyms) return fail(pseudonyms.error());
+  const bool has_data =
+      !pseudonyms->all(Datum::Key).empty() || !pseudonyms->all(Datum::Value).empty();
   if (has_data && !timeline.config().program.empty()) {
     return fail(Errc::Unsupported,
                 "the run cannot be anonymized, because its members are an external program "
@@ -106,19 +108,19 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used
   const script::SavedRun run = script::record(timeline);
   // Lines that became no action may name more.
   for (const script::RecordedCommand& command : run.commands) {
-    (void)anonymized_line(*words, command.text);
+    (void)anonymized_line(*pseudonyms, command.text);
   }
-  words->settle();
+  pseudonyms->settle();
   sim::Timeline out(timeline.config());
   for (const script::RecordedCommand& command : run.commands) {
-    const auto line = anonymized_line(*words, command.text);
+    const auto line = anonymized_line(*pseudonyms, command.text);
     if (!line) return fail(line.error());
     out.begin_command(*line);
     std::uint64_t steps = 0;
     for (const script::RecordedAction& action : command.actions) steps += action.times;
     for (; steps > 0; --steps) {
       const std::size_t at = out.position() + 1;
-      const auto action = changed(*words, timeline.action_before(at), &out.world());
+      const auto action = changed(*pseudonyms, timeline.action_before(at), &out.world());
       if (!action) return stopped_at(at, action.error());
       const auto done = out.perform(*action);
       if (!done) return stopped_at(at, done.error());
@@ -126,7 +128,7 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used
   }
   const auto back = out.jump(timeline.position());
   if (!back) return fail(back.error());
-  if (used != nullptr) *used = std::move(*words);
+  if (used != nullptr) *used = std::move(*pseudonyms);
   return out;
 }
 

@@ -28,16 +28,16 @@ bool is_alphanumeric(char c) {
 }
 
 // Undoes one level of backslash escapes, as scripts, Go and JSON write them. \u is decoded only for ASCII.
-std::string without_escapes(std::string_view words) {
+std::string without_escapes(std::string_view text) {
   std::string out;
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    if (words[i] != '\\' || i + 1 == words.size()) {
-      out += words[i];
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] != '\\' || i + 1 == text.size()) {
+      out += text[i];
       continue;
     }
-    const char kind = words[++i];
+    const char kind = text[++i];
     const std::size_t digits = kind == 'x' ? 2 : 4;
-    const auto code = whole_number<unsigned>(words.substr(i + 1, digits), 16);
+    const auto code = whole_number<unsigned>(text.substr(i + 1, digits), 16);
     if (code && (kind == 'x' || (kind == 'u' && *code < 0x80))) {
       out += static_cast<char>(*code);
       i += digits;
@@ -60,9 +60,9 @@ std::string from_hex_digits(std::string_view digits) {
 }
 
 // The bytes of every word that can be read as base64 or hexadecimal.
-std::string decoded_words(std::string_view words) {
+std::string decoded_tokens(std::string_view text) {
   std::string out;
-  for (const std::string_view word : words_in(words, " \t\n\"',:=[]{}()")) {
+  for (const std::string_view word : split_fields(text, " \t\n\"',:=[]{}()")) {
     if (word.size() < kLeastInData) continue;
     const std::string padded = std::string(word) + std::string((4 - word.size() % 4) % 4, '=');
     out += from_base64(padded).value_or("") + "\n" + from_hex_digits(word) + "\n";
@@ -78,9 +78,9 @@ std::string console_vocabulary() {
 
 class LeakSearch {
  public:
-  explicit LeakSearch(const Pseudonyms& words) {
+  explicit LeakSearch(const Pseudonyms& pseudonyms) {
     for (std::size_t kind = 0; kind < kDatumKinds; ++kind) {
-      for (const auto& [original, pseudonym] : words.all(static_cast<Datum>(kind))) {
+      for (const auto& [original, pseudonym] : pseudonyms.all(static_cast<Datum>(kind))) {
         if (original.size() < kLeastInCommands) continue;
         if (is_distinctive(original)) is_original_.try_emplace(original, true);
         is_original_[pseudonym] = false;
@@ -90,16 +90,16 @@ class LeakSearch {
     }
   }
 
-  // `excuse` is fixed text whose words may be in `words` too.
-  Result<void> check(std::string_view words, std::size_t least, std::string_view place,
+  // `excuse` is fixed text whose words may be in `input` too.
+  Result<void> check(std::string_view input, std::size_t least, std::string_view place,
                      std::string_view excuse = {}) const {
-    auto found = find(words, least, excuse);
-    if (!found && words.find('\\') != std::string_view::npos) {
-      const std::string plain = without_escapes(words);
+    auto found = find(input, least, excuse);
+    if (!found && input.find('\\') != std::string_view::npos) {
+      const std::string plain = without_escapes(input);
       found = find(plain, least, excuse);
       if (!found) found = find(without_escapes(plain), least, excuse);
     }
-    if (!found && least < kLeastInProse) found = find(decoded_words(words), kLeastInData, excuse);
+    if (!found && least < kLeastInProse) found = find(decoded_tokens(input), kLeastInData, excuse);
     if (!found) return {};
     return fail(Errc::Internal,
                 text("anonymization is incomplete: the original text {} would remain in {}",
@@ -110,42 +110,42 @@ class LeakSearch {
   using Known = std::map<std::string_view, bool>;
   static constexpr std::size_t kSlots = std::size_t{1} << 22U;
 
-  static std::size_t slot_of(std::string_view words) {
-    return digest_bytes(words.substr(0, kLeastInCommands)) % kSlots;
+  static std::size_t slot_of(std::string_view text) {
+    return digest_bytes(text.substr(0, kLeastInCommands)) % kSlots;
   }
 
   // Small numbers and binary counters are also in the run's own structure.
-  static bool is_distinctive(std::string_view words) {
-    const auto zeros = static_cast<std::size_t>(std::ranges::count(words, '\0'));
-    const bool is_number = words.find_first_not_of("0123456789") == std::string_view::npos;
-    return words.size() - zeros >= (is_number || zeros > 0 ? kLeastInData : kLeastInCommands);
+  static bool is_distinctive(std::string_view text) {
+    const auto zeros = static_cast<std::size_t>(std::ranges::count(text, '\0'));
+    const bool is_number = text.find_first_not_of("0123456789") == std::string_view::npos;
+    return text.size() - zeros >= (is_number || zeros > 0 ? kLeastInData : kLeastInCommands);
   }
 
-  // The longest original or pseudonym with which `words` begins, or null.
-  const Known::value_type* longest_known(std::string_view words) const {
-    for (auto next = is_original_.upper_bound(words); next != is_original_.begin();) {
+  // The longest original or pseudonym with which `text` begins, or null.
+  const Known::value_type* longest_known(std::string_view text) const {
+    for (auto next = is_original_.upper_bound(text); next != is_original_.begin();) {
       const Known::value_type& one = *std::prev(next);
-      const auto [here, there] = std::ranges::mismatch(one.first, words);
+      const auto [here, there] = std::ranges::mismatch(one.first, text);
       if (here == one.first.end()) return &one;
-      next = is_original_.upper_bound(
-          words.substr(0, static_cast<std::size_t>(there - words.begin())));
+      next =
+          is_original_.upper_bound(text.substr(0, static_cast<std::size_t>(there - text.begin())));
     }
     return nullptr;
   }
 
-  std::optional<std::string_view> find(std::string_view words, std::size_t least,
+  std::optional<std::string_view> find(std::string_view text, std::size_t least,
                                        std::string_view excuse) const {
-    for (std::size_t at = 0; at + least <= words.size(); ++at) {
+    for (std::size_t at = 0; at + least <= text.size(); ++at) {
       const auto* known =
-          begins_[slot_of(words.substr(at))] ? longest_known(words.substr(at)) : nullptr;
+          begins_[slot_of(text.substr(at))] ? longest_known(text.substr(at)) : nullptr;
       if (known == nullptr) continue;
       const auto& [found, is_original] = *known;
       const std::size_t end = at + found.size();
       // A long pseudonym contains short words by chance.
       if (!is_original) at = end - 1;
       if (!is_original || found.size() < least) continue;
-      const bool is_within_word = (at > 0 && is_alphanumeric(words[at - 1])) ||
-                                  (end < words.size() && is_alphanumeric(words[end]));
+      const bool is_within_word = (at > 0 && is_alphanumeric(text[at - 1])) ||
+                                  (end < text.size() && is_alphanumeric(text[end]));
       if (found.size() < kLeastInData && is_within_word) continue;
       if (vocabulary_.find(found) == std::string::npos && excuse.find(found) == excuse.npos)
         return found;
@@ -185,10 +185,10 @@ Result<void> check_run(const LeakSearch& search, const script::SavedRun& run) {
 
 }  // namespace
 
-Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& words) {
+Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& pseudonyms) {
   const auto run = script::read_run("the page", page.html);
   if (!run) return fail(run.error());
-  const LeakSearch search(words);
+  const LeakSearch search(pseudonyms);
   Result<void> clean = search.check(page.title, kLeastInData, "the title");
   if (clean) clean = check_run(search, *run);
   if (clean) clean = search.check(page.html, kLeastInProse, "the page's text", page.web_app);

@@ -20,6 +20,6 @@ struct SharedPage {
 
 // Fails with the first key, value, name or password that remains, as itself or escaped, in base64 or in hexadecimal.
 // requires: the pseudonyms are settled
-Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& words);
+Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& pseudonyms);
 
 }  // namespace orrery::anonymize

@@ -30,7 +30,7 @@ inline std::optional<Datum> datum_in(std::string_view field) {
 
 class MessageTexts {
  public:
-  explicit MessageTexts(Pseudonyms& words) : words_(words) {}
+  explicit MessageTexts(Pseudonyms& pseudonyms) : pseudonyms_(pseudonyms) {}
 
   template <class Message>
   void replace(Message& message) {
@@ -53,15 +53,15 @@ class MessageTexts {
  private:
   void change(std::string_view name, Blob& text) {
     const auto kind = datum_in(name);
-    if (kind && !text.empty()) text = Blob(words_(*kind, text.view()));
+    if (kind && !text.empty()) text = Blob(pseudonyms_(*kind, text.view()));
   }
 
   void change(std::string_view name, std::string& text) {
     if (text.empty()) return;
     if (name == "hashedPassword") {
-      text = base64(words_(Datum::Secret, from_base64(text).value_or("")));
+      text = base64(pseudonyms_(Datum::Secret, from_base64(text).value_or("")));
     } else if (const auto kind = datum_in(name)) {
-      text = words_(*kind, text);
+      text = pseudonyms_(*kind, text);
     }
   }
 
@@ -80,12 +80,12 @@ class MessageTexts {
     replace(part);
   }
 
-  Pseudonyms& words_;
+  Pseudonyms& pseudonyms_;
 };
 
 // The same for an encoded message. Errors: the bytes do not decode, or have fields that re-encoding would lose.
 template <class Message>
-Result<Bytes> anonymized_bytes(Pseudonyms& words, BytesView bytes) {
+Result<Bytes> anonymized_bytes(Pseudonyms& pseudonyms, BytesView bytes) {
   auto message = wire::decode<Message>(bytes);
   if (!message) return fail(message.error());
   if (wire::encode(*message) != bytes) {
@@ -93,7 +93,7 @@ Result<Bytes> anonymized_bytes(Pseudonyms& words, BytesView bytes) {
         Errc::Unsupported,
         "a protobuf message has fields that Orrery does not know, so it cannot be anonymized");
   }
-  MessageTexts(words).replace(*message);
+  MessageTexts(pseudonyms).replace(*message);
   return wire::encode(*message);
 }
 

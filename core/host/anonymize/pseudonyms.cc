@@ -61,8 +61,8 @@ int lone_letter(std::uint64_t random, const Entry& entry, std::size_t at) {
 // Where so many letters in a row begin, above `low` and below `high`.
 int first_letter(int low, int high, int count, std::uint64_t random) {
   const int begin = std::max<int>(low + 1, 'a');
-  const int room = std::min<int>(high, 'z' + 1) - begin - count;
-  if (room >= 0) return begin + static_cast<int>(random % static_cast<std::uint64_t>(room + 1));
+  const int slack = std::min<int>(high, 'z' + 1) - begin - count;
+  if (slack >= 0) return begin + static_cast<int>(random % static_cast<std::uint64_t>(slack + 1));
   return std::max(low + 1, std::min<int>(high - count, '!'));
 }
 
@@ -156,20 +156,20 @@ void name_all(Datum kind, Pseudonyms::Texts& texts) {
 }
 
 // The longest of the texts with which the words begin; null = none.
-const Entry* longest(const Pseudonyms::Texts& texts, std::string_view words) {
-  for (auto next = texts.upper_bound(words); next != texts.begin();) {
+const Entry* longest(const Pseudonyms::Texts& texts, std::string_view text) {
+  for (auto next = texts.upper_bound(text); next != texts.begin();) {
     const Entry& entry = *std::prev(next);
-    const auto [here, there] = std::ranges::mismatch(entry.first, words);
+    const auto [here, there] = std::ranges::mismatch(entry.first, text);
     if (here == entry.first.end()) return entry.first.empty() ? nullptr : &entry;
-    next = texts.upper_bound(words.substr(0, static_cast<std::size_t>(there - words.begin())));
+    next = texts.upper_bound(text.substr(0, static_cast<std::size_t>(there - text.begin())));
   }
   return nullptr;
 }
 
-bool is_quoted(std::string_view words, std::size_t at, std::size_t size) {
-  if (at == 0 || at + size >= words.size()) return false;
-  const char quote = words[at - 1];
-  return (quote == '"' || quote == '\'') && words[at + size] == quote;
+bool is_quoted(std::string_view text, std::size_t at, std::size_t size) {
+  if (at == 0 || at + size >= text.size()) return false;
+  const char quote = text[at - 1];
+  return (quote == '"' || quote == '\'') && text[at + size] == quote;
 }
 
 }  // namespace
@@ -192,18 +192,17 @@ void Pseudonyms::settle() {
   is_settled_ = true;
 }
 
-std::string Pseudonyms::in_words(std::string_view words) const {
+std::string Pseudonyms::replace_in_text(std::string_view text) const {
   std::string out;
-  for (std::size_t at = 0; at < words.size();) {
+  for (std::size_t at = 0; at < text.size();) {
     const Entry* best = nullptr;
     for (const Texts& texts : texts_) {
-      const Entry* found = longest(texts, words.substr(at));
+      const Entry* found = longest(texts, text.substr(at));
       if (found == nullptr || (best != nullptr && best->first.size() >= found->first.size()))
         continue;
-      if (found->first.size() >= kTelling || is_quoted(words, at, found->first.size()))
-        best = found;
+      if (found->first.size() >= kTelling || is_quoted(text, at, found->first.size())) best = found;
     }
-    out += best == nullptr ? std::string(1, words[at]) : best->second;
+    out += best == nullptr ? std::string(1, text[at]) : best->second;
     at += best == nullptr ? 1 : best->first.size();
   }
   return out;

@@ -27,7 +27,7 @@ class Pseudonyms {
   Bytes operator()(Datum kind, BytesView text);
   void settle();
   // Replaces every known string in free text. Short strings are replaced only where they are quoted.
-  std::string in_words(std::string_view words) const;
+  std::string replace_in_text(std::string_view text) const;
 
   const Texts& all(Datum kind) const { return texts_[static_cast<std::size_t>(kind)]; }
 

@@ -33,9 +33,9 @@ constexpr std::array kLoggedSymptoms{
 };
 
 // A terminal or a mail program may have wrapped the lines.
-std::string comparable(std::string_view words) {
+std::string comparable(std::string_view text) {
   std::string out;
-  for (const std::string_view word : words_in(words)) {
+  for (const std::string_view word : split_fields(text)) {
     for (const char c : word) out += script::lower_case(c);
     out += ' ';
   }
@@ -44,7 +44,7 @@ std::string comparable(std::string_view words) {
 }
 
 bool has_any(std::string_view log, std::string_view phrases) {
-  return std::ranges::any_of(words_in(phrases, "|"), [&](std::string_view one) {
+  return std::ranges::any_of(split_fields(phrases, "|"), [&](std::string_view one) {
     return log.find(comparable(one)) != std::string_view::npos;
   });
 }
@@ -69,13 +69,13 @@ std::string release_in(std::string_view log) {
 }  // namespace
 
 LogClues clues_in(std::string_view log) {
-  const std::string words = comparable(log);
-  LogClues out{.release = release_in(words)};
+  const std::string normalized_log = comparable(log);
+  LogClues out{.release = release_in(normalized_log)};
   for (const LoggedSymptom& one : kLoggedSymptoms) {
-    if (has_any(words, one.phrases)) out.symptoms.add(one.symptom);
+    if (has_any(normalized_log, one.phrases)) out.symptoms.add(one.symptom);
   }
   for (const server::BugRow& row : server::bug_table()) {
-    if (!has_any(words, row.log_text)) continue;
+    if (!has_any(normalized_log, row.log_text)) continue;
     out.bugs.add(row.bug);
     out.symptoms.add(row.symptoms.has(server::Symptom::Stops)
                          ? decltype(row.symptoms){server::Symptom::Stops}

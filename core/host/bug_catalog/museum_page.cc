@@ -29,8 +29,8 @@ Result<Exhibit> read_exhibit(const std::string& folder, const std::string& file)
     if (!line.starts_with("# ")) break;
     line.remove_prefix(2);
     std::string& part = out.look.empty() && !line.starts_with(kLook) ? out.title : out.look;
-    const std::string words(line.starts_with(kLook) ? line.substr(kLook.size()) : line);
-    part += (part.empty() ? "" : " ") + words;
+    const std::string content(line.starts_with(kLook) ? line.substr(kLook.size()) : line);
+    part += (part.empty() ? "" : " ") + content;
   }
   if (!out.title.empty() && !out.look.empty()) return out;
   return fail(Errc::Syntax, text("{}/{}: a bug scenario must start with comment lines that give "
@@ -50,10 +50,10 @@ Result<std::vector<Exhibit>> exhibits(const std::string& folder) {
 }
 
 // "#19188", "PR #22377": issues and pull requests share one number space, so one URL form serves both.
-std::string linked(std::string_view words) {
-  const std::size_t mark = words.find('#');
-  if (mark == std::string_view::npos) return std::string(words);
-  return text("[{}](https://github.com/etcd-io/etcd/issues/{})", words, words.substr(mark + 1));
+std::string linked(std::string_view issue) {
+  const std::size_t mark = issue.find('#');
+  if (mark == std::string_view::npos) return std::string(issue);
+  return text("[{}](https://github.com/etcd-io/etcd/issues/{})", issue, issue.substr(mark + 1));
 }
 
 // The text of the column "On real etcd", by bug name.
@@ -68,7 +68,7 @@ Result<Confirmations> confirmations_in(const std::string& file) {
   for (const std::string_view line : lines_in(*bytes)) {
     ++number;
     if (line.empty() || line.starts_with('#')) continue;
-    const auto cells = words_in(line, "\t");
+    const auto cells = split_fields(line, "\t");
     if ((cells.size() != 2 && cells.size() != 7) || !server::parse_bugs(cells[0])) {
       return fail(
           Errc::Syntax,

@@ -35,12 +35,11 @@ bool can_show(const BugRow& row, Symptom symptom) {
 }
 
 // A log often has several symptoms, and only one of them need be the cause.
-bool looks_like(const BugRow& row, const SymptomAnswers& complaint) {
-  if (complaint.log.bugs.has(row.bug)) return true;
-  if (complaint.seen) return can_show(row, *complaint.seen);
-  return complaint.log.symptoms.empty() ||
-         std::ranges::any_of(kSymptoms, [&](const SymptomRow& one) {
-           return complaint.log.symptoms.has(one.symptom) && can_show(row, one.symptom);
+bool looks_like(const BugRow& row, const SymptomAnswers& answers) {
+  if (answers.log.bugs.has(row.bug)) return true;
+  if (answers.seen) return can_show(row, *answers.seen);
+  return answers.log.symptoms.empty() || std::ranges::any_of(kSymptoms, [&](const SymptomRow& one) {
+           return answers.log.symptoms.has(one.symptom) && can_show(row, one.symptom);
          });
 }
 
@@ -56,11 +55,11 @@ bool is_open_in(const BugRow& row, const server::Release& release) {
 
 // Whether the cluster may have got lasting damage from the bug before it was upgraded to the release.
 bool is_inherited(const BugRow& row, const server::Release& release,
-                  const SymptomAnswers& complaint) {
+                  const SymptomAnswers& answers) {
   const auto is_passing = [](Symptom one) {
     return one == Symptom::Watch || one == Symptom::Stale || one == Symptom::Stuck;
   };
-  if (complaint.upgraded == false || (complaint.seen && is_passing(*complaint.seen))) return false;
+  if (answers.upgraded == false || (answers.seen && is_passing(*answers.seen))) return false;
   const bool lasts = row.damages_data || row.symptoms.has(Symptom::Differ) ||
                      row.symptoms.has(Symptom::Back) || row.symptoms.has(Symptom::Members);
   return lasts && std::ranges::any_of(row.lines, [&](const server::Releases& one) {
@@ -69,19 +68,19 @@ bool is_inherited(const BugRow& row, const server::Release& release,
          });
 }
 
-bool fits(const BugRow& row, const SymptomAnswers& complaint) {
+bool fits(const BugRow& row, const SymptomAnswers& answers) {
   using server::Precondition;
   // A bug is ruled out if one of its preconditions is known to be absent.
   const auto lacks = [&](Precondition what, const std::optional<bool>& is_there) {
     return row.preconditions.has(what) && is_there == false;
   };
   const bool lacks_peers =
-      row.preconditions.has(Precondition::SeveralMembers) && complaint.alone == true;
-  return looks_like(row, complaint) && !lacks_peers &&
-         !lacks(Precondition::OneMember, complaint.alone) &&
-         !lacks(Precondition::Auth, complaint.auth) &&
-         !lacks(Precondition::Compaction, complaint.compacted) &&
-         !lacks(Precondition::Restart, complaint.restarted);
+      row.preconditions.has(Precondition::SeveralMembers) && answers.alone == true;
+  return looks_like(row, answers) && !lacks_peers &&
+         !lacks(Precondition::OneMember, answers.alone) &&
+         !lacks(Precondition::Auth, answers.auth) &&
+         !lacks(Precondition::Compaction, answers.compacted) &&
+         !lacks(Precondition::Restart, answers.restarted);
 }
 
 }  // namespace
@@ -103,8 +102,8 @@ Result<Symptom> parse_symptom(std::string_view word) {
                    quoted(word)));
 }
 
-Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
-  const std::string& named = complaint.release.empty() ? complaint.log.release : complaint.release;
+Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& answers) {
+  const std::string& named = answers.release.empty() ? answers.log.release : answers.release;
   std::optional<server::Preset> running;
   if (!named.empty()) {
     const bool is_number = named.find_first_not_of("v.0123456789") == std::string::npos;
@@ -120,12 +119,12 @@ Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
   for (const BugRow* row : server::bugs_by_card()) {
     const bool is_absent =
         running && !running->members.front().has(row->bug) && !is_open_in(*row, running->release);
-    if (!fits(*row, complaint)) continue;
-    if (is_absent && !is_inherited(*row, running->release, complaint)) continue;
+    if (!fits(*row, answers)) continue;
+    if (is_absent && !is_inherited(*row, running->release, answers)) continue;
     out.push_back({.row = row,
                    .script = script_for(*row),
                    .is_inherited = is_absent,
-                   .is_in_log = complaint.log.bugs.has(row->bug)});
+                   .is_in_log = answers.log.bugs.has(row->bug)});
   }
   std::ranges::stable_sort(
       out, {}, [](const SuspectedBug& one) { return std::pair(!one.is_in_log, one.is_inherited); });

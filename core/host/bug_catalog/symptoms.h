@@ -21,8 +21,8 @@ using server::Symptom;
 
 struct SymptomRow {
   Symptom symptom = {};
-  std::string_view name;   // as typed on the command line: "differ"
-  std::string_view words;  // a sentence that describes the symptom
+  std::string_view name;         // as typed on the command line: "differ"
+  std::string_view description;  // a sentence that describes the symptom
 };
 
 std::span<const SymptomRow> symptom_table();
@@ -30,7 +30,7 @@ std::span<const SymptomRow> symptom_table();
 Result<Symptom> parse_symptom(std::string_view word);
 
 // The questions to ask, the most informative first.
-inline constexpr std::array kComplaintQuestions{
+inline constexpr std::array kSymptomQuestions{
     "What symptom do you see?",
     "Which release of etcd?",
     "How many members does the cluster have?",
@@ -59,6 +59,6 @@ struct SuspectedBug {
 
 // Returns the bugs that fit the answers: those in the log first, and inherited ones last.
 // Errors: a release outside 3.4 to 3.7.
-Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint);
+Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& answers);
 
 }  // namespace orrery::bug_catalog

@@ -32,25 +32,25 @@ func main() { etcdmain.Main(os.Args) }
 )";
 
 // Returns what the program printed.
-Result<std::string> output_of(const std::vector<std::string>& words, const std::string& folder) {
+Result<std::string> output_of(const std::vector<std::string>& argv, const std::string& folder) {
   const platform::TempDirectory place(folder);
   const std::string log = place.folder() + "/output";
   const auto passed = run_to_end(
-      {.words = words, .log = log, .folder = folder, .variables = {"CGO_ENABLED=0", "GOWORK=off"}});
+      {.argv = argv, .log = log, .folder = folder, .variables = {"CGO_ENABLED=0", "GOWORK=off"}});
   if (!passed) return fail(passed.error());
   const std::string output(trimmed(platform::read_file(log).value_or("")));
   if (*passed) return output;
   constexpr std::size_t kTail = 1000;
   return fail(Errc::Unavailable,
-              text("`{}` failed: {}", joined(words, " "),
+              text("`{}` failed: {}", joined(argv, " "),
                    output.empty() ? "is the program installed and executable?"
                                   : output.substr(output.size() - std::min(output.size(), kTail))));
 }
 
 Result<void> run_each(const std::vector<std::vector<std::string>>& commands,
                       const std::string& folder) {
-  for (const auto& words : commands) {
-    const auto output = output_of(words, folder);
+  for (const auto& argv : commands) {
+    const auto output = output_of(argv, folder);
     if (!output) return fail(output.error());
   }
   return {};
@@ -74,9 +74,9 @@ std::vector<std::string> gofail_enable(const std::string& module_folder) {
       folders.insert(entry.path().parent_path());
     }
   }
-  std::vector<std::string> words{"./gofail", "enable"};
-  words.insert(words.end(), folders.begin(), folders.end());
-  return words;
+  std::vector<std::string> argv{"./gofail", "enable"};
+  argv.insert(argv.end(), folders.begin(), folders.end());
+  return argv;
 }
 
 // gofail rewrites comments into code, so it works on a copy of the module.
@@ -116,7 +116,7 @@ Result<void> build_etcdutl(const std::string& release, const std::string& work) 
 }
 
 bool is_go_module(const std::string& release) {
-  const auto parts = words_in(release, "v.");
+  const auto parts = split_fields(release, "v.");
   return parts[0] == "3" && leading_number(parts[1]) >= 5;
 }
 
@@ -157,7 +157,7 @@ Result<std::string> cached_release(const std::string& program, const std::string
 
 bool is_release_name(std::string_view name) {
   if (!name.starts_with('v')) return false;
-  const auto parts = words_in(name.substr(1), ".");
+  const auto parts = split_fields(name.substr(1), ".");
   return parts.size() == 3 && std::ranges::count(name, '.') == 2 &&
          std::ranges::all_of(parts, [](auto part) { return whole_number(part).has_value(); });
 }

@@ -203,9 +203,9 @@ class GoCallWriter {
     return text("{}.{}(c.ctx(){}{})", client_, method, arguments.empty() ? "" : ", ", arguments);
   }
 
-  template <class... Words>
-  std::string call_with(std::string_view method, const Words&... words) const {
-    return call(method, joined(std::vector<std::string>{quoted(words)...}, ", "));
+  template <class... Args>
+  std::string call_with(std::string_view method, const Args&... args) const {
+    return call(method, joined(std::vector<std::string>{quoted(args)...}, ", "));
   }
 
   // A real ID is looked up in the test's map, under the name that it got when it was introduced.

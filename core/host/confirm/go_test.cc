@@ -29,9 +29,9 @@ std::string go_member(std::uint32_t no) {
 }
 
 // Returns each word quoted, after a comma.
-std::string go_strings(const std::vector<std::string>& words) {
+std::string go_strings(const std::vector<std::string>& strings) {
   std::string out;
-  for (const std::string& word : words) out += ", " + quoted(word);
+  for (const std::string& word : strings) out += ", " + quoted(word);
   return out;
 }
 
@@ -49,10 +49,11 @@ std::string go_sleep(Nanos time) {
 }
 
 // A raw string is easier to read, because the words often have quotes.
-std::string go_message(const std::string& words) {
+std::string go_message(const std::string& message) {
   const bool is_plain =
-      std::ranges::all_of(words, [](char one) { return one >= ' ' && one <= '~' && one != '`'; });
-  return is_plain && words.find('"') != std::string::npos ? text("`{}`", words) : quoted(words);
+      std::ranges::all_of(message, [](char one) { return one >= ' ' && one <= '~' && one != '`'; });
+  return is_plain && message.find('"') != std::string::npos ? text("`{}`", message)
+                                                            : quoted(message);
 }
 
 bool is_error_observation(const net::Lines& lines) {
@@ -124,8 +125,8 @@ class GoTestWriter {
   }
 
   // Returns the statement that evaluates one piece of evidence.
-  std::string evidence(const std::string& condition, std::string words) {
-    evidence_.push_back(std::move(words));
+  std::string evidence(const std::string& condition, std::string message) {
+    evidence_.push_back(std::move(message));
     if (evidence_.size() == 1) return "hasBug := " + condition;
     const bool has_or = condition.find(" || ") != std::string::npos;
     return text("hasBug = hasBug && {}", has_or ? text("({})", condition) : condition);
@@ -185,7 +186,7 @@ class GoTestWriter {
   // Follows the model's member list and its authentication.
   void follow(const real::SendRequest& step) {
     if (!step.model_response) return;
-    const rpc::Request* request = &step.asked.request;
+    const rpc::Request* request = &step.command.request;
     if (nested_message<rpc::AuthRequest, rpc::AuthEnableRequest>(request) != nullptr) {
       line(text("c.root = []string{{\"root\", {}}}", quoted(plan_.root.password)));
     }
@@ -201,9 +202,9 @@ class GoTestWriter {
   Result<void> write(const real::SendRequest& step) {
     const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
     for (const std::uint32_t no : step.members) {
-      const std::string client = go_client(no, step.asked.login);
+      const std::string client = go_client(no, step.command.login);
       const auto call =
-          go_call(step.is_background ? "client" : client, step.asked.request, model, names_);
+          go_call(step.is_background ? "client" : client, step.command.request, model, names_);
       if (!call) return fail(call.error());
       if (step.is_background) {
         line(text("go func(client *clientv3.Client) {{ {} }}({})", *call, client));
@@ -257,12 +258,12 @@ class GoTestWriter {
   }
 
   Result<void> write(const real::WatchCommand& step) {
-    if (const auto* asked = get_if<client::BeginWatch>(&step.command)) {
-      const std::string client = asked->shares.empty()
-                                     ? go_client(std::max(asked->via, 1U), asked->login)
-                                     : text("c.watches[{}].client", quoted(asked->shares));
-      line(text("c.watch({}, {}, {})", quoted(asked->name), client,
-                go_watch_arguments(asked->request)));
+    if (const auto* begin = get_if<client::BeginWatch>(&step.command)) {
+      const std::string client = begin->shares.empty()
+                                     ? go_client(std::max(begin->via, 1U), begin->login)
+                                     : text("c.watches[{}].client", quoted(begin->shares));
+      line(text("c.watch({}, {}, {})", quoted(begin->name), client,
+                go_watch_arguments(begin->request)));
     } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
       line(text("c.watches[{}].cancel()", quoted(cancel->name)));
     } else if (const auto* progress = get_if<client::AskProgress>(&step.command)) {

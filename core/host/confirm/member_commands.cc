@@ -24,11 +24,11 @@ bool runs_tested_binary(const MemberStart& start, server::Version tested) {
 Result<MemberCommand> command_for(const MemberStart& start, const EtcdBinary& etcd,
                                   const std::string& scratch) {
   // The lowest cost keeps a login as fast as the script assumes.
-  MemberCommand out{.words = {etcd.path, "--bcrypt-cost=4"}};
+  MemberCommand out{.argv = {etcd.path, "--bcrypt-cost=4"}};
   for (const std::string& flag : start.flags) {
     const auto accepted = accepted_flag(etcd, flag, scratch);
     if (!accepted) return fail(accepted.error());
-    out.words.push_back(*accepted);
+    out.argv.push_back(*accepted);
   }
   if (!start.needs_etcdutl) return out;
   const auto etcdutl = find_etcdutl(etcd);

@@ -25,8 +25,8 @@ struct MemberStart {
 };
 
 struct MemberCommand {
-  std::vector<std::string> words;  // the binary and its flags
-  std::string etcdutl = {};        // of the same release, if it is needed
+  std::vector<std::string> argv;  // the binary and its flags
+  std::string etcdutl = {};       // of the same release, if it is needed
 };
 
 // The programs that member_commands() would build, such as "etcd v3.6.4". If `tested` has no path, it is a release.

@@ -36,7 +36,7 @@ struct StartCluster {
 struct SendRequest {
   std::string label;  // its key in Observations
   std::uint32_t client = 0;
-  client::BeginCall asked;
+  client::BeginCall command;
   std::vector<std::uint32_t> members = {};  // that receive the request
   bool is_background = false;
   std::optional<rpc::Response> model_response = {};

@@ -59,14 +59,14 @@ Result<void> Planner::play() {
   return fail(Errc::Expectation, outcome.error->detail);
 }
 
-std::string Planner::at_this_line(std::string_view words) const {
-  return text("line {}, `{}`: {}", command_->place.line, script::to_text(command_->body), words);
+std::string Planner::at_this_line(std::string_view message) const {
+  return text("line {}, `{}`: {}", command_->place.line, script::to_text(command_->body), message);
 }
 
 void Planner::approximate(std::string_view reason) {
-  std::string words = at_this_line(reason);
-  if (std::ranges::count(plan_.approximated, words) == 0)
-    plan_.approximated.push_back(std::move(words));
+  std::string message = at_this_line(reason);
+  if (std::ranges::count(plan_.approximated, message) == 0)
+    plan_.approximated.push_back(std::move(message));
 }
 
 Result<void> Planner::map_command() {
@@ -118,8 +118,9 @@ Result<void> Planner::expect(const script::Arguments& arguments) {
 
 void Planner::add_unmet(const Error& error) {
   const std::string place = script::to_text(command_->place) + ": ";
-  const std::size_t words = error.detail.starts_with(place) ? place.size() : 0;
-  plan_.unmet.push_back(text("line {}: {}", command_->place.line, error.detail.substr(words)));
+  const std::size_t prefix_length = error.detail.starts_with(place) ? place.size() : 0;
+  plan_.unmet.push_back(
+      text("line {}: {}", command_->place.line, error.detail.substr(prefix_length)));
 }
 
 real::Expect Planner::visible_part(const script::Expression& whole) {

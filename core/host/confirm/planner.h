@@ -49,7 +49,7 @@ class Planner {
   }
 
   Result<void> play();
-  std::string at_this_line(std::string_view words) const;
+  std::string at_this_line(std::string_view message) const;
   void approximate(std::string_view reason);
   Result<void> map_command();
   Result<void> expect(const script::Arguments& arguments);
@@ -63,7 +63,7 @@ class Planner {
   Result<void> start_session(const client::BeginProgram& program, bool is_background);
   const client::LockHold* lock_named(const std::string& name) const;
   static std::string watch_name_in(const client::ClientCommand& command);
-  Result<void> call(const client::BeginCall& asked, std::uint32_t client_no, bool is_background);
+  Result<void> call(const client::BeginCall& begin, std::uint32_t client_id, bool is_background);
   net::Lines lines_of(const client::Call& done) const;
   void collect_answers();
 

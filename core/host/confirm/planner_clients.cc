@@ -33,8 +33,8 @@ Result<void> Planner::submit(const script::Arguments& arguments) {
   if (!submission) return fail(Errc::Expectation, submission.error().detail);
   const bool is_background = arguments.has("--background");
   const client::ClientCommand& command = submission->command;
-  if (const auto* asked = get_if<client::BeginCall>(&command)) {
-    return call(*asked, submission->client, is_background);
+  if (const auto* begin = get_if<client::BeginCall>(&command)) {
+    return call(*begin, submission->client, is_background);
   }
   const auto* program = get_if<client::BeginProgram>(&command);
   if (program != nullptr && (holds_alternative<client::KeepAlive>(program->work) ||
@@ -88,32 +88,32 @@ std::string Planner::watch_name_in(const client::ClientCommand& command) {
   return pause == nullptr ? "" : pause->name;
 }
 
-Result<void> Planner::call(const client::BeginCall& asked, std::uint32_t client_no,
+Result<void> Planner::call(const client::BeginCall& begin, std::uint32_t client_id,
                            bool is_background) {
-  if (kind_of(command_->body) != MirrorKind::Call || rpc::method_of(asked.request) == nullptr) {
+  if (kind_of(command_->body) != MirrorKind::Call || rpc::method_of(begin.request) == nullptr) {
     return unmapped("this request is not supported");
   }
-  if (!has_only_member_urls(asked.request)) {
+  if (!has_only_member_urls(begin.request)) {
     return unmapped(text(
         "each peer URL must be the URL that the simulator assigns to a member, such as {} for n4",
         server::peer_url_of(4)));
   }
-  if (is_background && holds_alternative<rpc::ClusterRequest>(asked.request)) {
+  if (is_background && holds_alternative<rpc::ClusterRequest>(begin.request)) {
     return unmapped("a membership request cannot run in the background");
   }
-  const auto* user = nested_message<rpc::AuthRequest, rpc::AuthUserAddRequest>(&asked.request);
+  const auto* user = nested_message<rpc::AuthRequest, rpc::AuthUserAddRequest>(&begin.request);
   if (user != nullptr && user->name == "root") plan_.root = {user->name, user->password};
-  if (asked.login.name == "root" && plan_.root.password.empty()) plan_.root = asked.login;
-  std::string label = text("line {}, `{}`", command_->place.line, asked.line);
+  if (begin.login.name == "root" && plan_.root.password.empty()) plan_.root = begin.login;
+  std::string label = text("line {}, `{}`", command_->place.line, begin.line);
   if (const std::size_t times = ++labels_[label]; times > 1) label += text(" ({})", times);
   plan_.model[label] = {"no answer"};
   last_label_ = label;
-  const client::Client* known = sim::find_client(world(), client_no);
-  pending_.push_back({plan_.steps.size(), client_no, known == nullptr ? 1 : known->next_call()});
+  const client::Client* known = sim::find_client(world(), client_id);
+  pending_.push_back({plan_.steps.size(), client_id, known == nullptr ? 1 : known->next_call()});
   emit(real::SendRequest{.label = label,
-                         .client = client_no,
-                         .asked = asked,
-                         .members = asked.each ? asked.among : std::vector{std::max(asked.via, 1U)},
+                         .client = client_id,
+                         .command = begin,
+                         .members = begin.each ? begin.among : std::vector{std::max(begin.via, 1U)},
                          .is_background = is_background});
   return play();
 }

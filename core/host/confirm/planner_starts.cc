@@ -110,23 +110,24 @@ Result<void> Planner::save_snapshot(const script::Arguments& arguments) {
 Result<void> Planner::restore_snapshot() {
   script::Outcome outcome = model_.execute(*command_);
   if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
-  const script::RestoreSnapshot wish = get<script::RestoreSnapshot>(outcome.demand);
-  const auto saved = snapshots_.find(wish.file);
+  const script::RestoreSnapshot request = get<script::RestoreSnapshot>(outcome.demand);
+  const auto saved = snapshots_.find(request.file);
   if (saved == snapshots_.end()) {
     return unmapped(
         "the snapshot file must come from an earlier `snapshot save` in the same script");
   }
-  outcome = model_.restore(wish, saved->second.second.view());
+  outcome = model_.restore(request, saved->second.second.view());
   if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
   std::vector<std::string> flags;
-  if (!wish.token.empty()) flags.push_back("--initial-cluster-token=" + wish.token);
-  if (wish.bump_revision != 0) {
-    flags.insert(flags.end(), {text("--bump-revision={}", wish.bump_revision), "--mark-compacted"});
+  if (!request.token.empty()) flags.push_back("--initial-cluster-token=" + request.token);
+  if (request.bump_revision != 0) {
+    flags.insert(flags.end(),
+                 {text("--bump-revision={}", request.bump_revision), "--mark-compacted"});
   }
-  for (const std::uint32_t no : wish.members) {
+  for (const std::uint32_t no : request.members) {
     MemberStart start = start_of(no);
     start.needs_etcdutl = true;
-    emit(real::RestoreMember{no, saved->second.first, index_of(start), wish.members, flags});
+    emit(real::RestoreMember{no, saved->second.first, index_of(start), request.members, flags});
   }
   return {};
 }

@@ -45,7 +45,7 @@ Result<platform::Child> launch(const Launch& what) {
   const platform::Descriptor nothing(::open("/dev/null", O_RDONLY | O_CLOEXEC));
   std::vector<char*> environment = environment_with(what.variables);
   const pid_t parent = ::getpid();
-  return platform::Child::start(what.words, [&] {
+  return platform::Child::start(what.argv, [&] {
     environ = environment.data();
     return ::setpgid(0, 0) == 0 && platform::end_with_parent(parent) &&
            ::dup2(nothing.number(), STDIN_FILENO) >= 0 &&
@@ -62,7 +62,7 @@ Result<bool> run_to_end(const Launch& what) {
     status = child->status();
     return status.has_value();
   });
-  if (!ended) return fail(Errc::Budget, what.words.front() + " was stopped before it finished");
+  if (!ended) return fail(Errc::Budget, what.argv.front() + " was stopped before it finished");
   return status == 0;
 }
 

@@ -12,7 +12,7 @@
 namespace orrery::cli {
 
 struct Launch {
-  std::vector<std::string> words;
+  std::vector<std::string> argv;
   std::string log;                          // standard output and error are appended to this file
   std::string folder = {};                  // the working directory; empty = the caller's
   std::vector<std::string> variables = {};  // NAME=VALUE, added to the environment

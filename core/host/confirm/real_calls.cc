@@ -25,14 +25,14 @@ Nanos steady_time() {
 
 // etcdctl, which the model imitates, keeps dialing a member that is down, and gives up before the server does.
 CallReply as_etcdctl_sees(CallReply reply, Nanos took) {
-  const bool is_late = took > seconds(5) && reply.words.starts_with(wire_text(Errc::Timeout));
+  const bool is_late = took > seconds(5) && reply.message.starts_with(wire_text(Errc::Timeout));
   if (reply.code == kGrpcDeadlineExceeded || is_late ||
-      reply.words.starts_with("failed to connect")) {
-    return {.code = grpc_code(Errc::Timeout), .words = "context deadline exceeded", .bytes = {}};
+      reply.message.starts_with("failed to connect")) {
+    return {.code = grpc_code(Errc::Timeout), .message = "context deadline exceeded", .bytes = {}};
   }
   // gRPC's C++ library has other words than Go's for a connection that ends during a call.
-  if (reply.words == "Socket closed" || reply.words.ends_with("Connection reset by peer"))
-    reply.words = wire_text(Errc::Unavailable);
+  if (reply.message == "Socket closed" || reply.message.ends_with("Connection reset by peer"))
+    reply.message = wire_text(Errc::Unavailable);
   return reply;
 }
 
@@ -73,7 +73,7 @@ void RealCalls::start(const real::SendRequest& step, const rpc::Request& request
     out.invoked = steady_time();
     for (const std::uint32_t no : step.members) {
       const Nanos before = steady_time();
-      CallReply reply = cluster->exchange(no, step.asked.login, *own, model);
+      CallReply reply = cluster->exchange(no, step.command.login, *own, model);
       out.replies.push_back(as_etcdctl_sees(std::move(reply), Nanos(steady_time() - before)));
     }
     out.returned = steady_time();
@@ -92,8 +92,8 @@ void RealCalls::finish(Sent& sent) {
   const real::SendRequest& step = *sent.step;
   Returned& out = sent.returned;
   const rpc::Request& request = out.call.request;
-  out.call.line = step.asked.line;
-  out.call.style = step.asked.style;
+  out.call.line = step.command.line;
+  out.call.style = step.command.style;
   out.call.invoked = exchanged.invoked;
   out.call.returned = exchanged.returned;
   for (const CallReply& reply : exchanged.replies) {
@@ -103,7 +103,7 @@ void RealCalls::finish(Sent& sent) {
   server::CallAnswer answer;
   if (step.model_response) answer.response = *step.model_response;
   if (last.code != 0) {
-    answer.error = Error{Errc::Unmapped, last.words};
+    answer.error = Error{Errc::Unmapped, last.message};
   } else if (!decodes_kv_response(request, last.bytes, answer.response)) {
     // Other responses have IDs that differ. If all else is the same, the model's can stand for them.
     out.has_response =

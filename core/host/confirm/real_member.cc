@@ -51,17 +51,17 @@ Result<std::unique_ptr<RealMember>> RealMember::create(std::uint32_t no, const s
   return member;
 }
 
-Result<void> RealMember::start(std::vector<std::string> words) {
+Result<void> RealMember::start(std::vector<std::string> argv) {
   kill();
-  words.insert(words.end(), {"--name=" + name_, "--data-dir=" + data_dir(),
-                             "--listen-client-urls=http://" + endpoint(),
-                             "--advertise-client-urls=http://" + endpoint(),
-                             text("--listen-peer-urls=http://127.0.0.1:{}", peer_.number),
-                             "--initial-advertise-peer-urls=" + peer_url()});
-  if (writes_fail_) words.insert(words.begin(), {"prlimit", "--fsize=0:"});
+  argv.insert(argv.end(), {"--name=" + name_, "--data-dir=" + data_dir(),
+                           "--listen-client-urls=http://" + endpoint(),
+                           "--advertise-client-urls=http://" + endpoint(),
+                           text("--listen-peer-urls=http://127.0.0.1:{}", peer_.number),
+                           "--initial-advertise-peer-urls=" + peer_url()});
+  if (writes_fail_) argv.insert(argv.begin(), {"prlimit", "--fsize=0:"});
   if (is_log_piped_) {
-    words.insert(
-        words.begin(),
+    argv.insert(
+        argv.begin(),
         {"sh", "-c", R"(mkfifo "$0" || exit; { rm "$0"; cat; } <"$0" & exec "$@" >"$0" 2>&1)",
          name_ + ".pipe"});
   }
@@ -71,7 +71,7 @@ Result<void> RealMember::start(std::vector<std::string> words) {
   next_terms_.insert(lasting_terms_.begin(), lasting_terms_.end());
   for (const auto& [name, term] : next_terms_) terms.push_back(text("{}={}", name, term));
   next_terms_.clear();
-  auto child = launch({.words = std::move(words),
+  auto child = launch({.argv = std::move(argv),
                        .log = text("{}/{}.log", folder_, name_),
                        .folder = folder_,
                        .variables = {text("GOFAIL_HTTP=127.0.0.1:{}", gofail_.number),
@@ -103,8 +103,8 @@ Result<void> RealMember::set_writes_fail(bool writes_fail) {
   const bool is_running = is_up() && process_;
   // Without a process, this only finds out whether the next start will work.
   const auto passed =
-      run_to_end({.words = {"prlimit", writes_fail ? "--fsize=0:" : "--fsize=unlimited:",
-                            is_running ? text("--pid={}", process_->id()) : "true"},
+      run_to_end({.argv = {"prlimit", writes_fail ? "--fsize=0:" : "--fsize=unlimited:",
+                           is_running ? text("--pid={}", process_->id()) : "true"},
                   .log = "/dev/null"});
   if (passed.value_or(false) || (is_running && !is_up())) return {};
   return fail(Errc::Unavailable, "failing writes need Linux and its program prlimit");
@@ -151,7 +151,7 @@ Result<std::string> RealMember::ask_http(const Port& port, std::string_view meth
 Result<std::string> RealMember::cluster_version() const {
   const auto page = ask_http(client_, "GET", "version");
   if (!page) return fail(page.error());
-  const std::vector<std::string_view> words = words_in(*page, "{}\":,");
+  const std::vector<std::string_view> words = split_fields(*page, "{}\":,");
   const auto key = std::ranges::find(words, "etcdcluster");
   if (words.end() - key < 2 || key[1] == "not_decided") return std::string();
   return std::string(key[1]);

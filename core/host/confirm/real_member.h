@@ -23,8 +23,8 @@ class RealMember {
   static Result<std::unique_ptr<RealMember>> create(std::uint32_t no, const std::string& folder,
                                                     PeerLinks& links);
 
-  // `words` are the binary and the flags that are not addresses or paths.
-  Result<void> start(std::vector<std::string> words);
+  // `argv` are the binary and the flags that are not addresses or paths.
+  Result<void> start(std::vector<std::string> argv);
   void kill();
   // Sends SIGTERM and waits until the process has ended.
   Result<void> stop();

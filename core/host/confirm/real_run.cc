@@ -82,13 +82,13 @@ class RealRun {
     return result_;
   }
 
-  std::string at_this_step(std::string_view words) const {
-    if (step_->line == 0) return text("after the script, {}", words);
-    return text("line {}, `{}`: {}", step_->line, step_->text, words);
+  std::string at_this_step(std::string_view message) const {
+    if (step_->line == 0) return text("after the script, {}", message);
+    return text("line {}, `{}`: {}", step_->line, step_->text, message);
   }
 
-  void add_difference(std::string_view words) {
-    result_.differences.push_back(at_this_step(words));
+  void add_difference(std::string_view message) {
+    result_.differences.push_back(at_this_step(message));
   }
 
   bool wait_until(Nanos limit, const std::function<bool()>& condition) {
@@ -117,11 +117,11 @@ class RealRun {
 
   Result<void> start(std::uint32_t no, const std::vector<std::string>& peers, bool joins,
                      std::size_t command = 0) {
-    std::vector<std::string> words = commands_.at(command).words;
-    words.push_back("--initial-cluster=" + joined(peers, ","));
-    if (joins) words.emplace_back("--initial-cluster-state=existing");
+    std::vector<std::string> argv = commands_.at(command).argv;
+    argv.push_back("--initial-cluster=" + joined(peers, ","));
+    if (joins) argv.emplace_back("--initial-cluster-state=existing");
     client_.connect(no, members_.at(no)->endpoint());
-    return members_.at(no)->start(std::move(words));
+    return members_.at(no)->start(std::move(argv));
   }
 
   // gRPC would back off for a second after a refused connection, so the port is tried first.
@@ -171,10 +171,10 @@ class RealRun {
   // joining member even if no list does, and all members if none answers.
   std::vector<std::string> current_peers(std::uint32_t joining) {
     std::vector<std::string> peers;
-    for (const auto& [asked, unused] : members_) {
-      if (stale_.contains(asked)) continue;
-      const auto list =
-          terms_.ask<rpc::MemberListResponse>(asked, rpc::ClusterRequest(rpc::MemberListRequest{}));
+    for (const auto& [member_number, unused] : members_) {
+      if (stale_.contains(member_number)) continue;
+      const auto list = terms_.ask<rpc::MemberListResponse>(
+          member_number, rpc::ClusterRequest(rpc::MemberListRequest{}));
       if (!list) continue;
       for (const auto& [no, one] : members_) {
         const std::vector<std::string> urls{one->peer_url()};
@@ -224,11 +224,11 @@ class RealRun {
     for (const std::uint32_t no : step.cluster) {
       peers.push_back(text("n{}={}", no, members_.at(no)->peer_url()));
     }
-    std::vector<std::string> words{commands_.at(step.start).etcdutl, "snapshot", "restore",
-                                   snapshot_file(step.file),
-                                   "--initial-cluster=" + joined(peers, ",")};
-    words.insert(words.end(), step.flags.begin(), step.flags.end());
-    return restore_real_member(*members_.at(step.member), text("n{}", step.member), words, folder_);
+    std::vector<std::string> argv{commands_.at(step.start).etcdutl, "snapshot", "restore",
+                                  snapshot_file(step.file),
+                                  "--initial-cluster=" + joined(peers, ",")};
+    argv.insert(argv.end(), step.flags.begin(), step.flags.end());
+    return restore_real_member(*members_.at(step.member), text("n{}", step.member), argv, folder_);
   }
 
   // -- faults
@@ -342,17 +342,17 @@ class RealRun {
 
   // One by one, thousands of grants take longer than their TTL. Their order does not matter: the IDs are the model's.
   void overlap_grant(const std::string& label) {
-    constexpr std::size_t kMostInFlight = 128;
+    constexpr std::size_t kMaxInFlight = 128;
     const bool is_repeated = step_ != &plan_.steps.back() && std::next(step_)->line == step_->line;
     grants_.push_back(label);
-    for (; grants_.size() > (is_repeated ? kMostInFlight : 0); grants_.pop_front()) {
+    for (; grants_.size() > (is_repeated ? kMaxInFlight : 0); grants_.pop_front()) {
       (void)poll_until(kShortestWait, [&] { return calls_.has_returned(grants_.front()); });
     }
   }
 
   Result<void> perform(const real::SendRequest& step) {
     note_lease(step);
-    rpc::Request request = step.asked.request;
+    rpc::Request request = step.command.request;
     auto done = translate_urls(request);
     if (!done) return done;
     // Each call has a thread and a copy of the client, so that it can outlast its line and be interrupted.
@@ -379,10 +379,10 @@ class RealRun {
     return {};
   }
 
-  std::unique_ptr<net::GrpcClientStream> connect_watch(const client::BeginWatch& asked) {
+  std::unique_ptr<net::GrpcClientStream> connect_watch(const client::BeginWatch& begin) {
     for (const auto& [no, one] : members_) {
-      if ((asked.via != 0 && asked.via != no) || !one->is_up()) continue;
-      return client_.open_stream(no, asked.login).stream;
+      if ((begin.via != 0 && begin.via != no) || !one->is_up()) continue;
+      return client_.open_stream(no, begin.login).stream;
     }
     return nullptr;
   }
@@ -395,10 +395,10 @@ class RealRun {
   }
 
   Result<void> perform(const real::WatchCommand& step) {
-    if (const auto* asked = get_if<client::BeginWatch>(&step.command)) {
-      watches_.open(*asked);
+    if (const auto* begin = get_if<client::BeginWatch>(&step.command)) {
+      watches_.open(*begin);
       (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
-                       [&] { return watches_.all().at(asked->name).is_created; });
+                       [&] { return watches_.all().at(begin->name).is_created; });
     } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
       cancel_named(cancel->name);
     } else if (const auto* progress = get_if<client::AskProgress>(&step.command)) {
@@ -416,9 +416,9 @@ class RealRun {
   // -- time
 
   // A member that has ended is not waited for, since its end may be what the script is about.
-  bool have_caught_up(const std::vector<std::uint32_t>& wanted) const {
+  bool have_caught_up(const std::vector<std::uint32_t>& members) const {
     std::set<std::uint64_t> indexes;
-    for (const std::uint32_t no : wanted) {
+    for (const std::uint32_t no : members) {
       if (!members_.at(no)->is_up()) continue;
       const auto status = terms_.status_of(no);
       if (!status || status->leader.value() == 0) return false;
@@ -486,9 +486,9 @@ class RealRun {
   // -- evidence
 
   void add_miss(const real::Expect& step, const std::string& what) {
-    const std::string words = text("line {}, {}", step_->line, what);
-    if (!step.is_last) result_.differences.push_back(words);
-    if (step.is_last && result_.reason.empty()) result_.reason = words;
+    const std::string message = text("line {}, {}", step_->line, what);
+    if (!step.is_last) result_.differences.push_back(message);
+    if (step.is_last && result_.reason.empty()) result_.reason = message;
   }
 
   Result<void> compare_output(const real::Expect& step) {
@@ -562,9 +562,9 @@ class RealRun {
                                            "cannot be compared with the simulator");
       }
       if (seen == seen_.end() || net::are_same(model, seen->second)) continue;
-      const std::string words = difference_text(label, seen->second);
-      if (!is_evidence) result_.differences.push_back(words);
-      if (is_evidence && result_.reason.empty()) result_.reason = words;
+      const std::string message = difference_text(label, seen->second);
+      if (!is_evidence) result_.differences.push_back(message);
+      if (is_evidence && result_.reason.empty()) result_.reason = message;
     }
     return {};
   }
@@ -579,7 +579,7 @@ class RealRun {
   RealMembers members_;
   std::vector<std::string> first_peers_;
   MirroredCluster client_;
-  RealWatches watches_{[this](const client::BeginWatch& asked) { return connect_watch(asked); }};
+  RealWatches watches_{[this](const client::BeginWatch& begin) { return connect_watch(begin); }};
   RealCalls calls_;
   RealSessions sessions_;
   RealTerms terms_{members_, client_, watches_, calls_, sessions_, plan_.root};
@@ -599,11 +599,11 @@ RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<MemberComm
 }
 
 std::string observation_text(const net::Lines& lines) {
-  constexpr std::size_t kMostShown = 6;
+  constexpr std::size_t kMaxShown = 6;
   if (lines.empty()) return "nothing";
-  if (lines.size() <= kMostShown) return joined(lines, "; ");
-  const net::Lines first(lines.begin(), lines.begin() + kMostShown);
-  return text("{}; and {} more", joined(first, "; "), lines.size() - kMostShown);
+  if (lines.size() <= kMaxShown) return joined(lines, "; ");
+  const net::Lines first(lines.begin(), lines.begin() + kMaxShown);
+  return text("{}; and {} more", joined(first, "; "), lines.size() - kMaxShown);
 }
 
 }  // namespace orrery::cli

@@ -34,7 +34,7 @@ Result<Response> RealSession::ask(const rpc::Request& request) {
   const bool is_retried = std::is_same_v<Response, rpc::LeaseKeepAliveResponse> ||
                           reply.code == kGrpcUnavailable || reply.code == kGrpcDeadlineExceeded;
   if (!is_retried) phase_ = Phase::Over;
-  return fail(Errc::Unavailable, reply.words);
+  return fail(Errc::Unavailable, reply.message);
 }
 
 void RealSession::advance() {

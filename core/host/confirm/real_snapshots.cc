@@ -23,17 +23,17 @@ Result<void> save_real_snapshot(net::GrpcClientStream& stream, const std::string
   if (ending && ending->code == 0) return platform::write_file(file, all);
   return fail(Errc::Unavailable,
               "the real etcd member did not send its snapshot for `snapshot save`: " +
-                  (ending ? ending->words : "no response"));
+                  (ending ? ending->message : "no response"));
 }
 
 Result<void> restore_real_member(RealMember& member, const std::string& name,
-                                 std::vector<std::string> words, const std::string& folder) {
+                                 std::vector<std::string> argv, const std::string& folder) {
   member.kill();
   member.erase_data();
-  words.insert(words.end(), {"--name=" + name, "--data-dir=" + member.data_dir(),
-                             "--initial-advertise-peer-urls=" + member.peer_url()});
+  argv.insert(argv.end(), {"--name=" + name, "--data-dir=" + member.data_dir(),
+                           "--initial-advertise-peer-urls=" + member.peer_url()});
   const std::string log = text("{}/{}-restore.log", folder, name);
-  const auto passed = run_to_end({.words = std::move(words), .log = log, .folder = folder});
+  const auto passed = run_to_end({.argv = std::move(argv), .log = log, .folder = folder});
   if (!passed) return fail(passed.error());
   if (*passed) return {};
   const std::string output = platform::read_file(log).value_or("");

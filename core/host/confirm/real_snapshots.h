@@ -13,8 +13,8 @@ namespace orrery::cli {
 // `stream` is a new call of the Snapshot method.
 Result<void> save_real_snapshot(net::GrpcClientStream& stream, const std::string& file);
 
-// Replaces the member's data directory. `words` are etcdutl and the arguments that are the same for all members.
+// Replaces the member's data directory. `argv` are etcdutl and the arguments that are the same for all members.
 Result<void> restore_real_member(RealMember& member, const std::string& name,
-                                 std::vector<std::string> words, const std::string& folder);
+                                 std::vector<std::string> argv, const std::string& folder);
 
 }  // namespace orrery::cli

@@ -6,13 +6,13 @@
 
 namespace orrery::cli {
 
-void RealWatches::open(const client::BeginWatch& asked) {
-  const auto shared = watches_.find(asked.shares);
+void RealWatches::open(const client::BeginWatch& begin) {
+  const auto shared = watches_.find(begin.shares);
   const std::size_t stream = shared == watches_.end() ? streams_.size() : shared->second.stream;
   if (stream == streams_.size())
-    streams_.push_back({.first = asked, .connection = connect_(asked)});
-  watches_.insert_or_assign(asked.name, Watch{.asked = asked, .stream = stream});
-  create(asked.name);
+    streams_.push_back({.first = begin, .connection = connect_(begin)});
+  watches_.insert_or_assign(begin.name, Watch{.command = begin, .stream = stream});
+  create(begin.name);
 }
 
 void RealWatches::cancel(const std::string& name) {
@@ -38,7 +38,7 @@ void RealWatches::send(std::size_t stream, const rpc::WatchRequest& request) {
 void RealWatches::create(const std::string& name) {
   const Watch& watch = watches_.at(name);
   streams_[watch.stream].creating.push_back(name);
-  send(watch.stream, rpc::WatchRequest(watch.asked.request));
+  send(watch.stream, rpc::WatchRequest(watch.command.request));
 }
 
 void RealWatches::reconnect(std::size_t stream) {
@@ -67,7 +67,7 @@ void RealWatches::dispatch(std::size_t stream, const rpc::WatchResponse& respons
   const auto record = [&](Watch& watch) {
     watch.responses.push_back(response);
     watch.is_canceled = response.canceled;
-    std::int64_t& next = watch.asked.request.start_revision;
+    std::int64_t& next = watch.command.request.start_revision;
     if (!response.events.empty()) {
       next = response.events.back().kv.mod_revision + 1;
     } else if (!response.created || next == 0) {

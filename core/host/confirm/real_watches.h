@@ -20,7 +20,7 @@ namespace orrery::cli {
 class RealWatches {
  public:
   struct Watch {
-    client::BeginWatch asked;  // its start revision advances with the responses
+    client::BeginWatch command;  // its start revision advances with the responses
     std::size_t stream = 0;
     std::int64_t id = 0;
     bool is_created = false;
@@ -33,7 +33,7 @@ class RealWatches {
   explicit RealWatches(Connect connect) : connect_(std::move(connect)) {}
 
   // These send a request and do not wait for its response. All but open() require a watch of that name.
-  void open(const client::BeginWatch& asked);
+  void open(const client::BeginWatch& begin);
   void cancel(const std::string& name);
   void ask_progress(const std::string& name);
   void pause(const std::string& name, bool is_paused);

@@ -45,7 +45,7 @@ net::Lines named_lines(const rpc::Request& request, BytesView bytes, const Numbe
 
 net::Lines real_lines(const rpc::Request& request, const net::GrpcClient::Reply& reply,
                       const NumberOfUrl& number_of) {
-  if (reply.code != 0) return net::error_lines(reply.code, reply.words);
+  if (reply.code != 0) return net::error_lines(reply.code, reply.message);
   return named_lines(request, reply.bytes, number_of);
 }
 
@@ -54,7 +54,7 @@ net::Lines simulated_lines(const rpc::Request& request,
                            server::Version version) {
   if (answer && answer->error && answer->error->code == Errc::NotForLearner) {
     const net::GrpcStatus status = net::status_of(*answer->error, version);
-    return net::error_lines(status.code, status.words);
+    return net::error_lines(status.code, status.message);
   }
   if (!answer || answer->error) return model_lines(request, answer);
   return named_lines(request, rpc::encode_response(answer->response),

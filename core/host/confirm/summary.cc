@@ -45,21 +45,22 @@ std::string list_section(std::string_view title, const std::vector<std::string>&
 
 // In the script's order. A `repeat` may differ in hundreds of turns, so only the first few of a line are listed.
 std::vector<std::string> differences_of(const RunSeries& series) {
-  constexpr std::size_t kMostOfALine = 5;
+  constexpr std::size_t kMaxPerLine = 5;
   constexpr std::string_view kLine = "line ";
   std::map<std::uint64_t, std::map<std::string, std::size_t>> by_line;  // the times of each
   for (const RunResult& run : series.runs) {
-    for (const std::string& words : run.differences) {
-      const bool has_line = words.starts_with(kLine);
-      ++by_line[has_line ? leading_number(words.substr(kLine.size())) : UINT64_MAX][words];
+    for (const std::string& difference : run.differences) {
+      const bool has_line = difference.starts_with(kLine);
+      ++by_line[has_line ? leading_number(difference.substr(kLine.size())) : UINT64_MAX]
+               [difference];
     }
   }
   std::vector<std::string> out;
   for (const auto& [line, times] : by_line) {
     const std::size_t shown =
-        line == UINT64_MAX ? times.size() : std::min(times.size(), kMostOfALine);
-    for (const auto& [words, count] : times | std::views::take(shown)) {
-      out.push_back(text("in {} of the runs, {}", count, words));
+        line == UINT64_MAX ? times.size() : std::min(times.size(), kMaxPerLine);
+    for (const auto& [difference, count] : times | std::views::take(shown)) {
+      out.push_back(text("in {} of the runs, {}", count, difference));
     }
     if (shown < times.size())
       out.push_back(text("and {} more of line {}", times.size() - shown, line));
@@ -107,7 +108,7 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
              differences_of(all.front())) +
          list_section("Expectations that fail in the simulator", plan.unmet) +
          text("The simulator {} the bug.\n", plan.model_reproduces ? "shows" : "does not show") +
-         text("{}. {}\n", conclusion_of(plan, all).words, counts_text(all));
+         text("{}. {}\n", conclusion_of(plan, all).text, counts_text(all));
 }
 
 std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,
@@ -124,8 +125,8 @@ std::string summary_markdown(const script::Script& script, const ConfirmPlan& pl
     for (const RunResult& run : series.runs) {
       runs.push_back(text("`{}/run-{}`: {}", series.role, runs.size() + 1, result_text(run)));
     }
-    const std::vector<std::string>& words = series.commands.front().words;
-    const std::vector<std::string> flags(words.begin() + 1, words.end());
+    const std::vector<std::string>& argv = series.commands.front().argv;
+    const std::vector<std::string> flags(argv.begin() + 1, argv.end());
     page += list_section(text("etcd {} with `{}`", series.version, joined(flags, " ")), runs);
   }
   return page + text("### Script\n\n````\n{}````\n", script::to_text(script));

@@ -18,7 +18,7 @@ struct RunSeries {
 
 struct Conclusion {
   int status = 0;  // the exit status
-  std::string words;
+  std::string text;
 };
 
 // `all` holds the series of --etcd, and then that of --fixed if there is one.

@@ -21,7 +21,7 @@ namespace {
 // A backup may have a folder for the day, one for the host, and the host's own /var/lib/etcd.
 constexpr int kDeepestFolder = 6;
 // Bounds the search, in case the user opens a whole disk.
-constexpr int kMostFolders = 5'000;
+constexpr int kMaxFolders = 5'000;
 
 // bbolt's magic number is in the first meta page, after the page header.
 bool is_database(const std::string& path) {
@@ -102,7 +102,7 @@ class Seeker {
 
  private:
   void seek(const std::string& folder, int depth) {
-    if (depth == kDeepestFolder || ++folders_ > kMostFolders) return;
+    if (depth == kDeepestFolder || ++folders_ > kMaxFolders) return;
     if (auto report = report_at(folder)) return reports_.push_back(std::move(*report));
     for (const std::string& name : platform::names_in(folder)) {
       const std::string path = path_in(folder, name);

@@ -18,7 +18,7 @@
 namespace orrery::importer {
 namespace {
 
-constexpr std::size_t kMostMembers = 9;
+constexpr std::size_t kMaxMembers = 9;
 
 // The store alone: it becomes a cluster of one.
 // Restoring rewrites the freelist and the meta pages, so `original` receives the faults of the file as it was.
@@ -27,7 +27,7 @@ Result<disk::Disk> disk_of_store(const MemberPlace& place, diagnose::StoreScan& 
   for (const char* const inner : {"/member/snap/db", "/snap/db"}) {
     if (!place.is_database && platform::file_exists(place.path + inner)) path = place.path + inner;
   }
-  const auto bytes = platform::read_file(path, platform::kMostStored);
+  const auto bytes = platform::read_file(path, platform::kMaxStoredBytes);
   if (!bytes) return fail(bytes.error());
   original = diagnose::scan_pages(datadir::checked_db(*bytes, false).value_or(BytesView()));
   datadir::RestoreOptions options;
@@ -99,7 +99,7 @@ sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
   return out;
 }
 
-std::string said_size(std::uint64_t bytes) {
+std::string format_size(std::uint64_t bytes) {
   return script::size_text(static_cast<std::int64_t>(bytes));
 }
 
@@ -113,7 +113,7 @@ std::string table_of(const std::vector<FoundMember>& members, std::string_view f
                     store.is_readable ? std::to_string(store.revision) : "?",
                     store.is_readable ? std::to_string(store.applied.value()) : "?",
                     std::to_string(log.last.value()), std::to_string(log.last_term.value()),
-                    std::to_string(store.auth_revision), said_size(store.bytes)});
+                    std::to_string(store.auth_revision), format_size(store.bytes)});
   }
   return script::table_text({"member", "path", "name", "revision", "applied", "last entry", "term",
                              "auth revision", "db size"},
@@ -160,10 +160,10 @@ Result<FoundMember> read_member(const MemberPlace& place,
 }
 
 Result<void> are_few(const std::vector<MemberPlace>& members) {
-  if (members.size() <= kMostMembers) return {};
+  if (members.size() <= kMaxMembers) return {};
   return fail(Errc::LimitExceeded,
               text("{} directories were given, but a simulated cluster has at most {} members",
-                   members.size(), kMostMembers));
+                   members.size(), kMaxMembers));
 }
 
 // Checks that the members fit in memory. Directories are copied to temporary files where there is space, whereas a
@@ -181,16 +181,16 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
       copied += bytes + (one.log.empty() ? 0 : platform::bytes_on_disk(one.log));
     }
   }
-  const bool has_room = platform::has_room_for_copies(copied);
-  if (!has_room) needed += copied;
+  const bool fits = platform::has_space_for_copies(copied);
+  if (!fits) needed += copied;
   if (needed <= free_memory) return {};
   return fail(
       Errc::LimitExceeded,
       text("{}: opening {} needs {} of memory, but only {} are free{}", joined(names, ", "),
-           names.size() == 1 ? "it" : "them", said_size(needed), said_size(free_memory),
-           has_room ? ""
-                    : ". Data directories are copied into memory when the temporary directory has "
-                      "no room for them, so set TMPDIR to a disk with more free space"));
+           names.size() == 1 ? "it" : "them", format_size(needed), format_size(free_memory),
+           fits ? ""
+                : ". Data directories are copied into memory when the temporary directory has "
+                  "no room for them, so set TMPDIR to a disk with more free space"));
 }
 
 std::uint64_t revisions_in(const diagnose::StoreScan& store) {
@@ -209,7 +209,7 @@ Result<void> index_fits(const std::vector<FoundMember>& members, std::uint64_t f
   if (revisions * kBytesOfOne <= free_memory) return {};
   return fail(Errc::LimitExceeded,
               text("the key index for {} revisions needs about {} of memory, but only {} are free",
-                   revisions, said_size(revisions * kBytesOfOne), said_size(free_memory)));
+                   revisions, format_size(revisions * kBytesOfOne), format_size(free_memory)));
 }
 
 std::vector<diagnose::DirectoryScan> scans_of(const std::vector<FoundMember>& members) {
@@ -339,7 +339,7 @@ std::string to_text(const FoundCluster& found) {
   out += (found.report ? "Data directories: " : "") + account.headline + "\n";
   for (const diagnose::ScanFinding& one : account.findings) {
     const bool is_only = account.findings.size() == 1;
-    out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.words, one.why);
+    out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.summary, one.why);
   }
   out += keys_text(account.keys);
   // A test's members are never started again.

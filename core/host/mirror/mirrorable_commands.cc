@@ -34,16 +34,16 @@ MirrorKind kind_of_row(const script::CommandRow& row) {
 }
 
 Result<void> unroll(const script::Command& command, std::vector<script::Command>& to) {
-  constexpr std::size_t kMostCommands = 100'000;
+  constexpr std::size_t kMaxCommands = 100'000;
   const auto located = [&](const std::string& detail) {
     return fail(Errc::InvalidArgument,
                 text("{}:{}: {}", command.place.file, command.place.line, detail));
   };
-  if (to.size() >= kMostCommands) {
+  if (to.size() >= kMaxCommands) {
     return located(
         text("the script is too long: at most {} commands, counting repetitions, can be run on a "
              "real cluster",
-             kMostCommands));
+             kMaxCommands));
   }
   const script::Arguments* repeat = script::arguments_of(command.body, "repeat");
   const script::Arguments* outer = repeat ? repeat : script::arguments_of(command.body, "quietly");

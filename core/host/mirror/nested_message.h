@@ -6,10 +6,10 @@
 namespace orrery::cli {
 
 // `message` points to an rpc::Request or an rpc::Response. Returns null if it is null or holds another message.
-template <class Service, class Wanted, class Message>
+template <class Service, class Target, class Message>
 auto* nested_message(Message* message) {
   auto* service = message == nullptr ? nullptr : get_if<Service>(message);
-  return service == nullptr ? nullptr : get_if<Wanted>(service);
+  return service == nullptr ? nullptr : get_if<Target>(service);
 }
 
 }  // namespace orrery::cli

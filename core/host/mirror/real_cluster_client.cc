@@ -78,18 +78,18 @@ Result<Bytes> MirroredCluster::inspect(std::uint32_t via, const client::Login& r
                                   root_token_);
   };
   Reply reply = attempt();
-  const bool needs_login =
-      reply.words.find("auth") != std::string::npos || reply.words.ends_with("user name is empty");
+  const bool needs_login = reply.message.find("auth") != std::string::npos ||
+                           reply.message.ends_with("user name is empty");
   if (needs_login && !root.name.empty()) {
-    Ticket ticket = log_in(endpoint, root);
+    CallId login = log_in(endpoint, root);
     // A learner serves no login, but accepts the token of another member.
-    const bool is_learner = ticket.refusal.words == wire_text(Errc::NotForLearner);
-    for (std::size_t i = 0; is_learner && ticket.token.empty() && i < callers_.size(); ++i)
-      ticket = log_in(i, root);
-    root_token_ = ticket.token;
+    const bool is_learner = login.refusal.message == wire_text(Errc::NotForLearner);
+    for (std::size_t i = 0; is_learner && login.token.empty() && i < callers_.size(); ++i)
+      login = log_in(i, root);
+    root_token_ = login.token;
     reply = attempt();
   }
-  if (reply.code != 0) return fail(Errc::Unavailable, text("n{}: {}", via, reply.words));
+  if (reply.code != 0) return fail(Errc::Unavailable, text("n{}: {}", via, reply.message));
   return reply.bytes;
 }
 
@@ -98,13 +98,13 @@ std::uint64_t MirroredCluster::there(std::uint64_t model_id) const {
   return found == members_.end() ? model_id : found->second;
 }
 
-MirroredCluster::Ticket MirroredCluster::log_in(std::size_t endpoint, const client::Login& login) {
-  const client::Login& who = login.name.empty() ? login_ : login;
-  if (who.name.empty()) return {};
-  const rpc::Request request =
-      rpc::AuthRequest(rpc::AuthenticateRequest{.name = who.name, .password = who.password});
+MirroredCluster::CallId MirroredCluster::log_in(std::size_t endpoint, const client::Login& login) {
+  const client::Login& credentials = login.name.empty() ? login_ : login;
+  if (credentials.name.empty()) return {};
+  const rpc::Request request = rpc::AuthRequest(
+      rpc::AuthenticateRequest{.name = credentials.name, .password = credentials.password});
   const Reply reply = send(endpoint, request, {});
-  if (reply.words == kNoAuth) return {};
+  if (reply.message == kNoAuth) return {};
   if (reply.code != 0) return {.token = {}, .refusal = reply};
   const auto response = rpc::decode<rpc::AuthenticateResponse>(reply.bytes);
   return {.token = response ? response->token : "", .refusal = {}};
@@ -124,7 +124,7 @@ Reply MirroredCluster::send(std::size_t endpoint, const rpc::Request& request,
 Reply MirroredCluster::enable_auth(std::size_t endpoint, const rpc::Request& request,
                                    const std::string& token) {
   Reply reply = send(endpoint, request, token);
-  if (reply.words != wire_text(Errc::RootRoleNotExist)) return reply;
+  if (reply.message != wire_text(Errc::RootRoleNotExist)) return reply;
   (void)send(endpoint, rpc::AuthRequest(rpc::AuthRoleAddRequest{"root"}), token);
   (void)send(endpoint, rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{"root", "root"}), token);
   return send(endpoint, request, token);
@@ -156,8 +156,8 @@ void MirroredCluster::translate(rpc::Request& request, const rpc::Response* mode
   const auto* granted = nested_message<rpc::LeaseResponse, rpc::LeaseGrantResponse>(model);
   auto* grant = nested_message<rpc::LeaseRequest, rpc::LeaseGrantRequest>(&request);
   if (grant != nullptr && granted != nullptr) grant->id = granted->id;
-  const auto rename = [&](auto* asked) {
-    if (asked != nullptr) asked->id = decltype(asked->id)(there(asked->id.value()));
+  const auto rename = [&](auto* requested) {
+    if (requested != nullptr) requested->id = decltype(requested->id)(there(requested->id.value()));
   };
   rename(nested_message<rpc::ClusterRequest, rpc::MemberRemoveRequest>(&request));
   rename(nested_message<rpc::ClusterRequest, rpc::MemberUpdateRequest>(&request));
@@ -177,13 +177,13 @@ Reply MirroredCluster::exchange(std::uint32_t via, const client::Login& login, r
                                 const rpc::Response* model) {
   const std::size_t endpoint = is_move(request) ? leaders_endpoint(login) : endpoint_of(via);
   translate(request, model);
-  const Ticket ticket = log_in(endpoint, login);
-  if (ticket.refusal.code != 0) return ticket.refusal;
+  const CallId credentials = log_in(endpoint, login);
+  if (credentials.refusal.code != 0) return credentials.refusal;
   const bool enables =
       nested_message<rpc::AuthRequest, rpc::AuthEnableRequest>(&request) != nullptr;
-  Reply reply = enables                       ? enable_auth(endpoint, request, ticket.token)
-                : disarms_everything(request) ? disarm(endpoint, ticket.token)
-                                              : send(endpoint, request, ticket.token);
+  Reply reply = enables                       ? enable_auth(endpoint, request, credentials.token)
+                : disarms_everything(request) ? disarm(endpoint, credentials.token)
+                                              : send(endpoint, request, credentials.token);
   learn(model, reply);
   return reply;
 }
@@ -192,21 +192,21 @@ Lines MirroredCluster::ask(std::uint32_t via, const client::Login& login, rpc::R
                            const rpc::Response* model) {
   const std::string_view method = rpc::method_of(request)->path;
   const Reply reply = exchange(via, login, std::move(request), model);
-  if (reply.code != 0) return net::error_lines(reply.code, reply.words);
+  if (reply.code != 0) return net::error_lines(reply.code, reply.message);
   return net::answer_lines(method, reply.bytes);
 }
 
 MirroredCluster::Stream MirroredCluster::open_stream(std::uint32_t via, const client::Login& login,
                                                      std::string_view method) {
   const std::size_t endpoint = endpoint_of(via);
-  const Ticket ticket = log_in(endpoint, login);
-  if (ticket.refusal.code != 0) {
+  const CallId credentials = log_in(endpoint, login);
+  if (credentials.refusal.code != 0) {
     return {.stream = nullptr,
-            .refusal = net::error_lines(ticket.refusal.code, ticket.refusal.words)};
+            .refusal = net::error_lines(credentials.refusal.code, credentials.refusal.message)};
   }
-  return {
-      .stream = std::make_unique<net::GrpcClientStream>(endpoints_[endpoint], method, ticket.token),
-      .refusal = {}};
+  return {.stream = std::make_unique<net::GrpcClientStream>(endpoints_[endpoint], method,
+                                                            credentials.token),
+          .refusal = {}};
 }
 
 MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::Login& login,
@@ -219,7 +219,7 @@ MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::
     const auto& ending = out.stream->ending();
     return {
         .stream = nullptr,
-        .refusal = ending ? net::error_lines(ending->code, ending->words) : Lines{"no response"}};
+        .refusal = ending ? net::error_lines(ending->code, ending->message) : Lines{"no response"}};
   }
   out.refusal = net::watch_lines(*first);
   return out;

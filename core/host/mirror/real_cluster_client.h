@@ -65,11 +65,11 @@ class MirroredCluster {
 
  private:
   std::size_t endpoint_of(std::uint32_t via) const { return (via - 1) % endpoints_.size(); }
-  struct Ticket {
+  struct CallId {
     std::string token;
     net::GrpcClient::Reply refusal;  // code 0 = accepted
   };
-  Ticket log_in(std::size_t endpoint, const client::Login& login);
+  CallId log_in(std::size_t endpoint, const client::Login& login);
   net::GrpcClient::Reply send(std::size_t endpoint, const rpc::Request& request,
                               const std::string& token);
   net::GrpcClient::Reply enable_auth(std::size_t endpoint, const rpc::Request& request,

@@ -24,21 +24,21 @@ using platform::ProcessEnd;
 using server::ProgramState;
 
 // Reduces text to one line, so that it fits in a saved run.
-std::string one_line(std::string_view words) {
-  std::string out = valid_utf8(words);
+std::string one_line(std::string_view text) {
+  std::string out = valid_utf8(text);
   std::ranges::replace_if(out, [](char c) { return static_cast<unsigned char>(c) < 0x20; }, ' ');
   while (!out.empty() && out.back() == ' ') out.pop_back();
   return out;
 }
 
-std::string how_it_ended(const Coprocess::Answers& answers, const std::string& who) {
-  const std::string words = external_node::crash_cause(answers.beside);
+std::string how_it_ended(const Coprocess::Answers& answers, const std::string& node_name) {
+  const std::string cause = external_node::crash_cause(answers.beside);
   switch (answers.how) {
     case ProcessEnd::OutOfTime:
-      return text("{}'s program did not answer EVENT within 2 s of CPU time", who);
-    case ProcessEnd::Waited: return text("{}'s program did not answer EVENT within 5 s", who);
+      return text("{}'s program did not answer EVENT within 2 s of CPU time", node_name);
+    case ProcessEnd::Waited: return text("{}'s program did not answer EVENT within 5 s", node_name);
     case ProcessEnd::Talked:
-      return text("{}'s program answered EVENT with a line longer than 1 MB", who);
+      return text("{}'s program answered EVENT with a line longer than 1 MB", node_name);
     case ProcessEnd::Crashed:
     case ProcessEnd::Overstepped:
     case ProcessEnd::Exited: break;
@@ -46,8 +46,8 @@ std::string how_it_ended(const Coprocess::Answers& answers, const std::string& w
   const std::string how = answers.how == ProcessEnd::Crashed
                               ? text("signal {}", answers.status)
                               : text("exit status {}", answers.status);
-  return text("{}'s program exited while handling EVENT ({}){}{}", who, how,
-              words.empty() ? "" : ": ", words);
+  return text("{}'s program exited while handling EVENT ({}){}{}", node_name, how,
+              cause.empty() ? "" : ": ", cause);
 }
 
 std::string of_event(std::string sentence, std::uint64_t number) {
@@ -56,19 +56,19 @@ std::string of_event(std::string sentence, std::uint64_t number) {
 }
 
 // Puts the Python tracer between the interpreter and the script. Any other program traces itself, or not at all.
-std::vector<std::string> with_tracer(std::vector<std::string> words) {
-  if (!words.empty() && words.front().ends_with(".py")) words.insert(words.begin(), "python3");
+std::vector<std::string> with_tracer(std::vector<std::string> argv) {
+  if (!argv.empty() && argv.front().ends_with(".py")) argv.insert(argv.begin(), "python3");
   const auto script =
-      std::ranges::find_if(words, [](const std::string& word) { return word.ends_with(".py"); });
-  if (script == words.end()) return words;
-  const std::string name = words.front().substr(words.front().rfind('/') + 1);
+      std::ranges::find_if(argv, [](const std::string& word) { return word.ends_with(".py"); });
+  if (script == argv.end()) return argv;
+  const std::string name = argv.front().substr(argv.front().rfind('/') + 1);
   const bool is_python = name.starts_with("python") || name.starts_with("pypy");
   const bool runs_script = std::none_of(
-      words.begin(), script, [](const std::string& word) { return word == "-m" || word == "-c"; });
+      argv.begin(), script, [](const std::string& word) { return word == "-m" || word == "-c"; });
   if (is_python && runs_script) {
-    words.insert(script, {"-c", std::string(external_node::python_tracer())});
+    argv.insert(script, {"-c", std::string(external_node::python_tracer())});
   }
-  return words;
+  return argv;
 }
 
 std::string event_lines(const sim::World& world, std::uint32_t member, std::size_t from,
@@ -82,7 +82,7 @@ std::string event_lines(const sim::World& world, std::uint32_t member, std::size
 
 }  // namespace
 
-std::vector<std::string> words_of(const std::string& program) {
+std::vector<std::string> split_command(const std::string& program) {
   std::vector<std::string> out;
   std::string word;
   char quote = 0;
@@ -129,7 +129,7 @@ struct NodeProcessPool::Players {
                                          std::size_t from);
   Result<void> begin(Player& player, const std::string& program);
   Result<std::vector<std::string>> command_of(const std::string& program);
-  Result<Coprocess> start(std::vector<std::string> words, const Coprocess::Limits& limits);
+  Result<Coprocess> start(std::vector<std::string> argv, const Coprocess::Limits& limits);
 
   std::map<std::uint32_t, Player> all;
   std::map<std::uint32_t, Traced> traced;
@@ -164,24 +164,24 @@ NodeProcessPool NodeProcessPool::without_processes() const {
 
 Result<std::vector<std::string>> NodeProcessPool::Players::command_of(const std::string& program) {
   const auto raft = external_node::go_raft_of(program);
-  if (!raft) return words_of(program);
+  if (!raft) return split_command(program);
   if (const auto known = built.find(program); known != built.end()) return known->second;
   auto command = build_go_raft(*raft);
   if (command) built[program] = *command;
   return command;
 }
 
-Result<Coprocess> NodeProcessPool::Players::start(std::vector<std::string> words,
+Result<Coprocess> NodeProcessPool::Players::start(std::vector<std::string> argv,
                                                   const Coprocess::Limits& limits) {
-  if (words.empty()) {
+  if (argv.empty()) {
     return fail(Errc::InvalidArgument,
                 "the command that starts your Raft implementation is empty; expected a command "
                 "such as \"python3 node.py\"");
   }
-  std::string& found = found_behind[words.front()];
-  if (found.empty()) found = platform::behind_shim(words.front());
-  words.front() = found;
-  return Coprocess::start(words, limits);
+  std::string& found = found_behind[argv.front()];
+  if (found.empty()) found = platform::behind_shim(argv.front());
+  argv.front() = found;
+  return Coprocess::start(argv, limits);
 }
 
 Result<std::vector<std::string>> NodeProcessPool::Players::trace(const sim::World& world,
@@ -228,7 +228,7 @@ Result<void> NodeProcessPool::Players::begin(Player& player, const std::string& 
 
 Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std::uint32_t member) {
   const ProgramState& state = *world.member(member).program();
-  const std::string who = text("n{}", member);
+  const std::string node_name = text("n{}", member);
   Player& player = all[member];
   const bool was_there = player.process.has_value();
   const auto begun = begin(player, world.config().program);
@@ -254,10 +254,10 @@ Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std
     if (!was_there && answers.lines.empty() && answers.how == ProcessEnd::Exited &&
         answers.status == platform::Child::kNoProgram) {
       return fail(Errc::NotFound,
-                  text("{}: there is no such program", words_of(player.program).front()));
+                  text("{}: there is no such program", split_command(player.program).front()));
     }
     if (answers.lines.size() < count) {
-      reply.trouble = of_event(how_it_ended(answers, who), first + answers.lines.size());
+      reply.trouble = of_event(how_it_ended(answers, node_name), first + answers.lines.size());
       return reply;
     }
   }

@@ -14,7 +14,7 @@
 namespace orrery::node_runner {
 
 // Splits a command such as "python3 'my node.py'" into words, with a shell's quoting but no expansions.
-std::vector<std::string> words_of(const std::string& program);
+std::vector<std::string> split_command(const std::string& program);
 
 class NodeProcessPool {
  public:

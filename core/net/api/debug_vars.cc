@@ -17,14 +17,14 @@ std::string progress_text(const raft::ProgressMap* all) {
   return out;
 }
 
-std::string raft_status(const server::VolatileState& run) {
-  const raft::Raft& raft = run.raft;
+std::string raft_status(const server::VolatileState& memory) {
+  const raft::Raft& raft = memory.raft;
   const NodeId heir = raft.is_leader() ? raft.state().leader().transferee : NodeId(0);
   return text(R"({{"id":"{:x}","term":{},"vote":"{:x}","commit":{},"lead":"{:x}","raftState":"{}",)"
               R"("applied":{},"progress":{{{}}},"leadtransferee":"{:x}"}})",
               raft.id().value(), raft.term().value(), raft.vote().value(),
               raft.log().committed().value(), raft.leader().value(), to_text(raft.role()),
-              run.applied.value(), progress_text(raft.progress()), heir.value());
+              memory.applied.value(), progress_text(raft.progress()), heir.value());
 }
 
 }  // namespace
@@ -36,7 +36,7 @@ HttpResponse debug_vars_page(const sim::World& world, std::uint32_t member,
   return {.type = "application/json; charset=utf-8",
           .body = text("{{\n\"cmdline\": {},\n\"file_descriptor_limit\": {},\n"
                        "\"memstats\": {{\"Sys\":{}}},\n\"raft.status\": {}\n}}\n",
-                       quoted_list(process.command_line, ","), process.most_files,
+                       quoted_list(process.command_line, ","), process.max_fds,
                        process.resident_bytes, raft)};
 }
 

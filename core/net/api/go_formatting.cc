@@ -8,18 +8,18 @@
 
 namespace orrery::net {
 
-std::string uncapitalised(std::string words) {
-  if (!words.empty()) words.front() = static_cast<char>(std::tolower(words.front()));
-  return words;
+std::string uncapitalised(std::string text) {
+  if (!text.empty()) text.front() = static_cast<char>(std::tolower(text.front()));
+  return text;
 }
 
 std::string go_error(int error) {
   return uncapitalised(std::generic_category().message(error));
 }
 
-std::string quoted_list(const std::vector<std::string>& words, std::string_view between) {
+std::string quoted_list(const std::vector<std::string>& strings, std::string_view between) {
   std::string out;
-  for (const std::string& word : words)
+  for (const std::string& word : strings)
     out += text("{}{}", out.empty() ? "" : between, quoted(word));
   return "[" + out + "]";
 }
@@ -31,9 +31,9 @@ std::string utc_text(std::time_t time, const char* form) {
   return {out.data(), std::strftime(out.data(), out.size(), form, &parts)};
 }
 
-std::string percent_encoded(std::string_view words, bool (*stays)(char one)) {
+std::string percent_encoded(std::string_view input, bool (*stays)(char one)) {
   std::string out;
-  for (const char one : words) {
+  for (const char one : input) {
     out += stays(one) ? std::string(1, one) : text("%{:02X}", static_cast<unsigned char>(one));
   }
   return out;

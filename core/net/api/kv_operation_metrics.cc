@@ -43,11 +43,12 @@ void OperationCount::see(const sim::World& world) {
   if (members_.size() < world.member_count()) members_.resize(world.member_count());
   for (std::uint32_t no = 1; no <= members_.size(); ++no) {
     if (!world.member(no).up()) continue;
-    const server::VolatileState& run = world.member(no).running();
+    const server::VolatileState& memory = world.member(no).running();
     Counted& counted = members_[no - 1];
-    if (run.apply.phase != ApplyLane::Phase::TakeTx || run.applying == counted.entry) continue;
-    counted.entry = run.applying;
-    add(counted.operations, run.apply);
+    if (memory.apply.phase != ApplyLane::Phase::TakeTx || memory.applying == counted.entry)
+      continue;
+    counted.entry = memory.applying;
+    add(counted.operations, memory.apply);
   }
 }
 

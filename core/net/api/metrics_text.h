@@ -49,8 +49,8 @@ class MetricsText {
 
   // Writes a metric whose information is in a label, such as a version.
   void label(std::string_view name, std::string_view help, std::string_view which,
-             std::string_view words) {
-    line({name, kGauge, help}, text(R"({}="{}")", which, words), 1);
+             std::string_view value) {
+    line({name, kGauge, help}, text(R"({}="{}")", which, value), 1);
   }
 
   void times(std::string_view name, std::string_view help, const std::string& labels,
@@ -81,7 +81,7 @@ class MetricsText {
   }
 
   bool has(std::string_view name) const { return names_.contains(name); }
-  const std::string& words() const { return text_; }
+  const std::string& contents() const { return text_; }
 
  private:
   static std::string in_braces(const std::string& labels) {

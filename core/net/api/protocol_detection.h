@@ -28,13 +28,13 @@ enum class ListenerRole : std::uint8_t {
 // The bytes needed to tell the protocols apart. No HTTP request is shorter.
 constexpr std::size_t kSniffBytes = 8;
 
-constexpr Protocol protocol_of(std::string_view said) {
+constexpr Protocol protocol_of(std::string_view received) {
   constexpr std::string_view kGrpc = "PRI * HT";
   constexpr std::string_view kJson = "POST /v3";
   constexpr std::string_view kSocket = "GET /v3";
   constexpr char kHandshake = 0x16;
-  if (said.starts_with(kHandshake)) return Protocol::Tls;
-  const std::string_view first = said.substr(0, kSniffBytes);
+  if (received.starts_with(kHandshake)) return Protocol::Tls;
+  const std::string_view first = received.substr(0, kSniffBytes);
   const bool may_be_grpc = kGrpc.starts_with(first);
   const bool may_be_json = kJson.starts_with(first);
   const bool may_be_socket = first.starts_with(kSocket) || kSocket.starts_with(first);

@@ -17,6 +17,6 @@ namespace orrery::net {
 std::string_view refusal_of_parts(const rpc::RangeRequest& request);
 
 // Returns the encoded RangeStreamResponse messages. requires: `response` is an encoded RangeResponse
-std::vector<Bytes> range_parts(BytesView response, std::size_t wanted_bytes);
+std::vector<Bytes> range_parts(BytesView response, std::size_t target_bytes);
 
 }  // namespace orrery::net

@@ -4,8 +4,8 @@
 
 namespace orrery::net {
 
-Ticket new_ticket() {
-  static std::atomic<Ticket> next{1};
+CallId new_call_id() {
+  static std::atomic<CallId> next{1};
   return next.fetch_add(1);
 }
 

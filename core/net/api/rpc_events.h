@@ -21,7 +21,7 @@
 
 namespace orrery::net {
 
-using client::Ticket;
+using client::CallId;
 
 // Held by a connection and by every call made on it. Once the last copy is gone, nothing more can arrive from it.
 using Presence = std::shared_ptr<const bool>;
@@ -42,34 +42,34 @@ struct Caller {
 
 // A request of a unary call, or on a keepalive stream.
 struct RpcRequest {
-  Ticket ticket = 0;
+  CallId call_id = 0;
   Caller caller;
   rpc::Request request;
 };
 
 // A request on a watch stream; the first opens it.
 struct RpcWatchRequest {
-  Ticket ticket = 0;
+  CallId call_id = 0;
   Caller caller;
   rpc::WatchRequest request;
 };
 
 // The caller has read this many bytes from a watch stream, so flow control lets the server send as many more.
 struct RpcBytesRead {
-  Ticket ticket = 0;
+  CallId call_id = 0;
   std::uint64_t bytes = 0;
 };
 
 // The caller has canceled the call or disconnected.
 struct RpcCancelled {
-  Ticket ticket = 0;
+  CallId call_id = 0;
 };
 
 using RpcEvent = OneOf<RpcRequest, RpcWatchRequest, RpcBytesRead, RpcCancelled>;
 
 // A request for a page such as /version, /metrics or /health (version_metrics_pages.h).
 struct HttpRequest {
-  Ticket ticket = 0;
+  CallId call_id = 0;
   std::uint32_t member = 1;
   std::string method = "GET";
   std::string path = {};         // "/health"
@@ -82,7 +82,7 @@ struct HttpRequest {
 
 // A call of Lock or Election: a recipe over other calls (lock_election_services.h).
 struct RecipeRequest {
-  Ticket ticket = 0;
+  CallId call_id = 0;
   Caller caller;
   ExtraMethod method = ExtraMethod::Lock;
   ExtraRequest request;
@@ -92,7 +92,7 @@ using Incoming = OneOf<RpcEvent, HttpRequest, RecipeRequest>;
 
 // A message of a call's response, or its end.
 struct RpcResponse {
-  Ticket ticket = 0;
+  CallId call_id = 0;
   std::optional<Bytes> message;
   std::optional<Error> error;
   bool is_last = true;
@@ -100,7 +100,7 @@ struct RpcResponse {
 };
 
 // Returns an ID for a call, unique across all endpoints. Thread-safe.
-Ticket new_ticket();
+CallId new_call_id();
 
 // A thread-safe queue with many producers and one consumer.
 template <class T>

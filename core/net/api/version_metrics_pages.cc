@@ -22,20 +22,20 @@ std::string without_patch(const std::string& version) {
 }
 
 void add_server(MetricsText& out, const Member& member, std::int64_t quota) {
-  const VolatileState& run = member.running();
+  const VolatileState& memory = member.running();
   out.label("etcd_cluster_version", "The cluster version.", "cluster_version",
-            without_patch(run.membership.version()));
+            without_patch(memory.membership.version()));
   out.gauge("etcd_server_has_leader", "Whether a leader is known.",
-            run.seen_leader != NodeId(0) ? 1 : 0);
+            memory.seen_leader != NodeId(0) ? 1 : 0);
   out.gauge("etcd_server_is_leader", "Whether this member is the leader.",
-            run.seen_role == raft::RoleName::Leader ? 1 : 0);
+            memory.seen_role == raft::RoleName::Leader ? 1 : 0);
   out.gauge("etcd_server_is_learner", "Whether this member is a learner.",
-            run.membership.is_learner(member.id()) ? 1 : 0);
+            memory.membership.is_learner(member.id()) ? 1 : 0);
   out.gauge("etcd_server_proposals_committed_total", "The index of the last committed entry.",
-            run.raft.log().committed().value());
+            memory.raft.log().committed().value());
   out.gauge("etcd_server_proposals_applied_total", "The index of the last applied entry.",
-            run.applied.value());
-  out.gauge("etcd_server_proposals_pending", "Pending proposals.", run.waiters.size());
+            memory.applied.value());
+  out.gauge("etcd_server_proposals_pending", "Pending proposals.", memory.waiters.size());
   out.gauge("etcd_server_quota_backend_bytes", "The backend's size quota in bytes.", quota);
   out.label("etcd_server_version", "The etcd version of this member.", "server_version",
             server::release_of(member.plan().release()));
@@ -86,24 +86,24 @@ void add_features(MetricsText& out, const server::Settings& settings, server::Ve
   }
 }
 
-void add_store(MetricsText& out, const VolatileState& run, server::Version version) {
+void add_store(MetricsText& out, const VolatileState& memory, server::Version version) {
   if (version == server::Version::V3_4) {
     out.gauge("etcd_debugging_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
-              run.backend.size());
+              memory.backend.size());
   }
   out.gauge("etcd_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
-            run.backend.size());
+            memory.backend.size());
   out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes",
-            "Bytes of the backend's file that are in use.", run.backend.size_in_use());
+            "Bytes of the backend's file that are in use.", memory.backend.size_in_use());
   const auto all = mvcc::KeyInterval::of(BytesView(), BytesView("\0", 1));
   out.gauge("etcd_debugging_mvcc_keys_total", "Keys that exist.",
-            run.store.index().count(all, run.store.current_revision()));
+            memory.store.index().count(all, memory.store.current_revision()));
   out.gauge("etcd_debugging_mvcc_current_revision", "The newest revision.",
-            run.store.current_revision());
+            memory.store.current_revision());
   out.gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction.",
-            run.store.compact_revision());
+            memory.store.compact_revision());
   out.gauge("etcd_debugging_auth_revision", "The current revision of the auth store.",
-            run.auth.revision());
+            memory.auth.revision());
 }
 
 std::uint64_t calls_ended(const ServerMetrics& metrics, std::string_view path, int code) {
@@ -150,12 +150,12 @@ void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Vers
               operations.leases_revoked);
 }
 
-void add_watches(MetricsText& out, const VolatileState& run) {
-  out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", run.streams.size());
-  out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", run.watches.watchers().size());
+void add_watches(MetricsText& out, const VolatileState& memory) {
+  out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", memory.streams.size());
+  out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", memory.watches.watchers().size());
   out.gauge("etcd_debugging_mvcc_slow_watcher_total",
             "Unsynced watchers, which are behind the current revision.",
-            run.watches.unsynced().size());
+            memory.watches.unsynced().size());
 }
 
 // from: etcd server/etcdserver/api/etcdhttp/health.go (recordMetrics)
@@ -249,8 +249,9 @@ void add_traffic(MetricsText& out, const ServerMetrics& metrics) {
   }
   constexpr Metric kRequests{"etcd_server_client_requests_total", kCounter,
                              "Client requests, by the client's API version."};
-  for (const auto& [who, calls] : metrics.requests) {
-    out.line(kRequests, text(R"(client_api_version={},type="{}")", quoted(who.first), who.second),
+  for (const auto& [labels, calls] : metrics.requests) {
+    out.line(kRequests,
+             text(R"(client_api_version={},type="{}")", quoted(labels.first), labels.second),
              calls);
   }
   for (const auto& [path, traffic] : metrics.traffic) {
@@ -278,11 +279,11 @@ void add_process(MetricsText& out, const ProcessFacts& process) {
   out.gauge("process_virtual_memory_bytes", "Virtual memory of the whole process.",
             process.virtual_bytes);
   out.gauge("process_virtual_memory_max_bytes", "The limit on virtual memory.",
-            static_cast<double>(process.most_virtual_bytes));
+            static_cast<double>(process.max_virtual_bytes));
   out.gauge("process_open_fds", "Open files.", process.open_files);
-  out.gauge("process_max_fds", "The limit on open file descriptors.", process.most_files);
+  out.gauge("process_max_fds", "The limit on open file descriptors.", process.max_fds);
   out.gauge("os_fd_used", "Open files.", process.open_files);
-  out.gauge("os_fd_limit", "The limit on open file descriptors.", process.most_files);
+  out.gauge("os_fd_limit", "The limit on open file descriptors.", process.max_fds);
   out.counter("process_cpu_seconds_total", "CPU time of the whole process.", process.cpu_seconds);
   out.gauge("process_start_time_seconds", "The start time of the process, in Unix time.",
             process.began);
@@ -322,14 +323,14 @@ HttpResponse metrics_page(const sim::World& world, std::uint32_t no, const Serve
               world.steps());
   out.gauge("orrery_messages_in_flight", "Messages in flight on all simulated network links.",
             world.network().in_flight());
-  return {.type = "text/plain; version=0.0.4; charset=utf-8", .body = out.words()};
+  return {.type = "text/plain; version=0.0.4; charset=utf-8", .body = out.contents()};
 }
 
 HttpResponse not_found_page() {
   return {.status = 404, .body = "404 page not found\n"};
 }
 
-HttpResponse wrong_method_page(std::string_view method) {
+HttpResponse method_not_allowed_page(std::string_view method) {
   return {.status = 405, .body = "Method Not Allowed\n", .allowed = std::string(method)};
 }
 

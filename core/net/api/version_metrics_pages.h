@@ -33,9 +33,9 @@ struct HttpResponse {
 struct ProcessFacts {
   std::uint64_t resident_bytes = 0;
   std::uint64_t virtual_bytes = 0;
-  std::uint64_t most_virtual_bytes = 0;
+  std::uint64_t max_virtual_bytes = 0;
   std::uint64_t open_files = 0;
-  std::uint64_t most_files = 0;
+  std::uint64_t max_fds = 0;
   double cpu_seconds = 0;
   double began = 0;  // units: seconds of Unix time
   std::vector<std::string> command_line;
@@ -82,6 +82,6 @@ HttpResponse metrics_page(const sim::World& world, std::uint32_t member,
                           const ServerMetrics& metrics);
 HttpResponse not_found_page();
 // Returns a 405 response that names `method` as the allowed one.
-HttpResponse wrong_method_page(std::string_view method);
+HttpResponse method_not_allowed_page(std::string_view method);
 
 }  // namespace orrery::net

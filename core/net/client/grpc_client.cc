@@ -29,7 +29,7 @@ bool went_well(grpc::CompletionQueue& queue) {
 
 GrpcClient::Reply reply_of(const grpc::Status& status, const grpc::ByteBuffer& in) {
   return {.code = status.error_code(),
-          .words = status.error_message(),
+          .message = status.error_message(),
           .bytes = status.ok() ? bytes_of(in) : Bytes()};
 }
 
@@ -117,7 +117,7 @@ GrpcClient::Reply GrpcClient::ask_stream(std::string_view method, BytesView requ
 Result<Bytes> GrpcClient::call(std::string_view method, BytesView request, Nanos timeout,
                                const std::string& token) {
   Reply reply = ask(method, request, timeout, token);
-  if (reply.code != 0) return fail(Errc::Unavailable, reply.words);
+  if (reply.code != 0) return fail(Errc::Unavailable, reply.message);
   return std::move(reply.bytes);
 }
 

@@ -31,9 +31,9 @@ class GrpcClient {
   explicit GrpcClient(const std::string& endpoint, const std::optional<ClientTls>& tls = {});
 
   struct Reply {
-    int code = 0;       // the gRPC status code; 0 = OK
-    std::string words;  // the error message
-    Bytes bytes;        // the encoded response
+    int code = 0;         // the gRPC status code; 0 = OK
+    std::string message;  // the error message
+    Bytes bytes;          // the encoded response
 
     friend bool operator==(const Reply&, const Reply&) = default;
   };

@@ -40,7 +40,7 @@ struct GrpcClientStream::Impl {
     if (tag == tag_of_read()) on_read(ok);
     if (tag == tag_of_end()) {
       ending = GrpcClient::Reply{
-          .code = status.error_code(), .words = status.error_message(), .bytes = {}};
+          .code = status.error_code(), .message = status.error_message(), .bytes = {}};
     }
     return true;
   }

@@ -19,7 +19,7 @@ using Lines = std::vector<std::string>;
 // Normalizes the response of a method such as "/etcdserverpb.KV/Put".
 Lines answer_lines(std::string_view method, BytesView bytes);
 // Normalizes a failed call. `code` is the gRPC status.
-Lines error_lines(int code, const std::string& words);
+Lines error_lines(int code, const std::string& message);
 // Normalizes an error of the model.
 Lines error_lines(const Error& error);
 // Normalizes a WatchResponse into one line per creation, cancellation or event. A progress notification gives none.

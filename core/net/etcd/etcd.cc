@@ -41,10 +41,10 @@ constexpr const char* kUsage = "Usage: orrery etcd [FLAGS]; orrery etcd --help l
 GoFlags::Variables variables_of_process() {
   GoFlags::Variables out;
   for (char** one = environ; *one != nullptr; ++one) {
-    const std::string words = *one;
-    const std::size_t equals = words.find('=');
+    const std::string variable = *one;
+    const std::size_t equals = variable.find('=');
     if (equals != std::string::npos) {
-      out.emplace_back(words.substr(0, equals), words.substr(equals + 1));
+      out.emplace_back(variable.substr(0, equals), variable.substr(equals + 1));
     }
   }
   return out;
@@ -181,7 +181,7 @@ Result<int> serve_etcd(const EtcdLog& log, const net::LiveServerOptions& options
             log_field("path", record));
   }
   say_ready(log, **api_server);
-  if (platform::tell_service_manager("READY=1")) {
+  if (platform::notify_service_manager("READY=1")) {
     log.say(ZapLevel::Info, "etcdmain", "notified init daemon", "successfully notified init daemon",
             "");
   }
@@ -195,10 +195,10 @@ Result<int> serve_etcd(const EtcdLog& log, const net::LiveServerOptions& options
   return signal;
 }
 
-void say_trouble(const EtcdLog& log, const net::PeerWarning& trouble) {
-  const bool is_error = log.is_plain() ? trouble.is_plain_error : trouble.is_error;
-  log.say(is_error ? ZapLevel::Error : ZapLevel::Warn, trouble.package, trouble.plain,
-          trouble.words, trouble.fields);
+void log_peer_warning(const EtcdLog& log, const net::PeerWarning& warning) {
+  const bool is_error = log.is_plain() ? warning.is_plain_error : warning.is_error;
+  log.say(is_error ? ZapLevel::Error : ZapLevel::Warn, warning.package, warning.plain,
+          warning.message, warning.fields);
 }
 
 // A member that has its files already knows the others.
@@ -206,8 +206,8 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
                                        server::Version version) {
   const bool has_url = !options.discovery.empty();
   if (!has_url && options.discovery_service.endpoints.empty()) return options;
-  const auto say = [&](ZapLevel level, const std::string& words) {
-    log.say(level, has_url ? "discovery" : "v3discovery", words, words, "");
+  const auto say = [&](ZapLevel level, const std::string& variable) {
+    log.say(level, has_url ? "discovery" : "v3discovery", variable, variable, "");
   };
   if (has_wal(options)) {
     say(ZapLevel::Warn,
@@ -216,16 +216,17 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
   }
   if (!has_url) {
     say(ZapLevel::Info, "Bootstrapping cluster using v3 discovery.");
-    return discover_cluster(options, [&](const std::string& words) { say(ZapLevel::Warn, words); });
+    return discover_cluster(options,
+                            [&](const std::string& variable) { say(ZapLevel::Warn, variable); });
   }
   if (options.initial_cluster_state == "existing") {
     return fail(Errc::Unmapped,
                 "discovery URL should not be set when joining existing initial cluster");
   }
   if (version >= server::Version::V3_6) say(ZapLevel::Warn, "V2 discovery is deprecated!");
-  return discover_at_url(options, [&log](const DiscoveryLogLine& news) {
-    log.say(news.is_warning ? ZapLevel::Warn : ZapLevel::Info, "discovery", news.plain, news.words,
-            news.fields);
+  return discover_at_url(options, [&log](const DiscoveryLogLine& line) {
+    log.say(line.is_warning ? ZapLevel::Warn : ZapLevel::Info, "discovery", line.plain,
+            line.message, line.fields);
   });
 }
 
@@ -238,12 +239,12 @@ EtcdOptions meant_options(const EtcdFlags& flags) {
 }
 
 // 3.4 has no such line.
-void tell_slow_calls(const EtcdLog& log, const EtcdOptions& options, server::Version version,
-                     net::GrpcOptions& grpc) {
-  const Nanos asked = options.warning_unary_request_duration;
-  const Nanos most = asked > Nanos(0) ? asked : millis(300);
+void log_slow_calls(const EtcdLog& log, const EtcdOptions& options, server::Version version,
+                    net::GrpcOptions& grpc) {
+  const Nanos configured = options.warning_unary_request_duration;
+  const Nanos threshold = configured > Nanos(0) ? configured : millis(300);
   if (version == server::Version::V3_4) return;
-  grpc.slow_time = std::chrono::nanoseconds(most.value());
+  grpc.slow_time = std::chrono::nanoseconds(threshold.value());
   grpc.on_slow = [&log](const net::SlowCall& call) {
     const double spent = static_cast<double>(call.time.count()) / 1e6;
     log.say(ZapLevel::Warn, "etcdserver/api/v3rpc", "request stats", "request stats",
@@ -266,31 +267,35 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   say_start(log, flags, version);
   const auto found = with_members_found(log, options, version);
   if (!found) return end_undiscovered(log, options, found.error());
-  auto wanted = etcd_server_options(*found);
-  if (!wanted) return end_fatally(log, wanted.error());
+  auto server_options = etcd_server_options(*found);
+  if (!server_options) return end_fatally(log, server_options.error());
   // etcd's own status for this, where its other flags have 2.
-  if (const auto set = set_auth_token(options.auth_token, *wanted); !set) {
+  if (const auto set = set_auth_token(options.auth_token, *server_options); !set) {
     (void)platform::stopped(set.error());
     return platform::kDoesNotHold;
   }
-  tell_slow_calls(log, options, version, wanted->grpc);
-  wanted->grpc.on_full = [&log] { say_full(log); };
-  wanted->tls.on_refusal = [&log](const auto& refusal) {
-    say_trouble(log, net::kept_out("client", refusal.address, refusal.reason));
+  log_slow_calls(log, options, version, server_options->grpc);
+  server_options->grpc.on_full = [&log] { say_full(log); };
+  server_options->tls.on_refusal = [&log](const auto& refusal) {
+    log_peer_warning(log, net::kept_out("client", refusal.address, refusal.reason));
   };
-  wanted->on_snapshot = [&log, version](Index newest) { say_snapshot(log, version, newest); };
-  wanted->record = options.record;
-  wanted->on_record_lost = [&log](const Error& error) {
+  server_options->on_snapshot = [&log, version](Index newest) {
+    say_snapshot(log, version, newest);
+  };
+  server_options->record = options.record;
+  server_options->on_record_lost = [&log](const Error& error) {
     log.say(ZapLevel::Warn, "embed", "stopped recording the run (ORRERY_RECORD): " + error.detail,
             "stopped recording the run (ORRERY_RECORD)", log_field("error", error.detail));
   };
   hold_back_signals();
-  wanted->keep_waiting = wait_for_folder(log, data_dir_of(options));
-  if (wanted->others) {
-    wanted->others->keep_waiting = [] { return !pending_signal(); };
-    wanted->others->on_trouble = [&log](const auto& trouble) { say_trouble(log, trouble); };
+  server_options->keep_waiting = wait_for_folder(log, data_dir_of(options));
+  if (server_options->others) {
+    server_options->others->keep_waiting = [] { return !pending_signal(); };
+    server_options->others->on_error = [&log](const auto& warning) {
+      log_peer_warning(log, warning);
+    };
   }
-  const auto signal = serve_etcd(log, *wanted, options.console);
+  const auto signal = serve_etcd(log, *server_options, options.console);
   return signal ? end_by(*signal) : end_fatally(log, signal.error());
 }
 
@@ -334,28 +339,28 @@ void say_loaded(const EtcdLog& log, const std::string& file) {
 
 }  // namespace
 
-int run(const std::vector<std::string>& words) {
+int run(const std::vector<std::string>& args) {
   const GoFlags::Variables variables = variables_of_process();
   // Which release is meant decides which flags there are.
   EtcdFlags all;
-  (void)all.parse(words);
+  (void)all.parse(args);
   if (const auto own = all.read_own_variables(variables); !own)
     return platform::stopped(own.error());
-  const auto asked = release_asked(all.options().as);
-  if (!asked) return platform::stopped(asked.error());
+  const auto requested = requested_release(all.options().as);
+  if (!requested) return platform::stopped(requested.error());
   say_instead(all.options().as);
-  const server::Version version = asked->release.line;
+  const server::Version version = requested->release.line;
   // Who has named none may have the flags of another.
   const auto known =
       all.options().as.empty() ? EtcdFlags::Known::ToAny : EtcdFlags::Known::ToRelease;
-  EtcdFlags flags(version, known, asked->release.patch);
-  const auto parsed = flags.parse(words);
+  EtcdFlags flags(version, known, requested->release.patch);
+  const auto parsed = flags.parse(args);
   if (!parsed) {
     platform::err(text("{}\n{}", parsed.error().detail, kUsage));
-    return platform::kWrongUse;
+    return platform::kUsageError;
   }
   if (parsed->wants_help) {
-    platform::out(EtcdFlags(version, EtcdFlags::Known::ToRelease, asked->release.patch).help());
+    platform::out(EtcdFlags(version, EtcdFlags::Known::ToRelease, requested->release.patch).help());
     return platform::kHolds;
   }
   (void)flags.read_own_variables(variables);
@@ -365,7 +370,7 @@ int run(const std::vector<std::string>& words) {
     const std::string shown = version >= server::Version::V3_6 ? quoted(word) : "'" + word + "'";
     return refuse_flags(early, shown + " is not a valid flag");
   }
-  if (flags.wants_version()) return print_version(asked->release);
+  if (flags.wants_version()) return print_version(requested->release);
   const std::string file = config_file_of(flags, variables);
   if (file.empty()) {
     if (!read_surroundings(flags, variables, early)) return platform::kDoesNotHold;

@@ -14,7 +14,7 @@
 
 namespace orrery::etcd {
 
-// `words` are the arguments after the program's name.
-int run(const std::vector<std::string>& words);
+// `args` are the arguments after the program's name.
+int run(const std::vector<std::string>& args);
 
 }  // namespace orrery::etcd

@@ -46,7 +46,7 @@ Result<std::optional<net::ClientTls>> tls_towards(const DiscoveryOptions& servic
 
 struct Registered {
   std::string key;
-  std::string words;  // "a=http://127.0.0.1:2380"
+  std::string member_urls;  // "a=http://127.0.0.1:2380"
   std::int64_t since = 0;
 };
 
@@ -77,10 +77,11 @@ class Registry {
     if (!found) return fail(found.error());
     std::vector<Registered> out;
     for (const auto& kv : found->kvs) {
-      const std::string words(kv.value.view());
-      if (words.find('=') == std::string::npos) continue;
-      out.push_back(
-          {.key = std::string(kv.key.view()), .words = words, .since = kv.create_revision});
+      const std::string member_urls(kv.value.view());
+      if (member_urls.find('=') == std::string::npos) continue;
+      out.push_back({.key = std::string(kv.key.view()),
+                     .member_urls = member_urls,
+                     .since = kv.create_revision});
     }
     std::ranges::sort(out, {}, &Registered::since);
     return out;
@@ -90,10 +91,10 @@ class Registry {
     return text("{}/members/{:x}", folder_, member.value());
   }
 
-  Result<void> add(const std::string& key, const std::string& words) {
+  Result<void> add(const std::string& key, const std::string& member_urls) {
     rpc::PutRequest request;
     request.key = Blob(key);
-    request.value = Blob(words);
+    request.value = Blob(member_urls);
     const auto done = call("/etcdserverpb.KV/Put", rpc::encode(request));
     return done ? Result<void>() : fail(done.error());
   }
@@ -139,7 +140,7 @@ class Registry {
 
 // One look at the registry. None = the cluster is not whole yet.
 Result<std::optional<std::string>> look_into(Registry& registry, const std::string& self_key,
-                                             const std::string& self_words) {
+                                             const std::string& self_value) {
   const auto size = registry.size();
   if (!size) return fail(size.error());
   const auto members = registry.members();
@@ -148,30 +149,30 @@ Result<std::optional<std::string>> look_into(Registry& registry, const std::stri
   const auto place = static_cast<std::size_t>(self - members->begin());
   if (place >= *size) return no_place("discovery: cluster is full");
   if (self == members->end()) {
-    const auto added = registry.add(self_key, self_words);
+    const auto added = registry.add(self_key, self_value);
     if (!added) return fail(added.error());
     return std::nullopt;
   }
   if (members->size() < *size) return std::nullopt;
   std::string out;
-  for (std::size_t i = 0; i < *size; ++i) out += (i == 0 ? "" : ",") + (*members)[i].words;
+  for (std::size_t i = 0; i < *size; ++i) out += (i == 0 ? "" : ",") + (*members)[i].member_urls;
   if (!parse_initial_cluster(out)) return no_place("discovery: invalid peer URL");
   return out;
 }
 
 }  // namespace
 
-Result<EtcdOptions> discover_cluster(const EtcdOptions& options,
-                                     const std::function<void(const std::string& words)>& say) {
+Result<EtcdOptions> discover_cluster(
+    const EtcdOptions& options, const std::function<void(const std::string& member_urls)>& say) {
   const auto tls = tls_towards(options.discovery_service);
   if (!tls) return fail(tls.error());
   Registry registry(options.discovery_service, *tls);
   const std::vector<std::string> urls = split_list(options.initial_advertise_peer_urls);
   const NodeId self = datadir::member_id(urls, options.discovery_service.token);
-  const std::string words = cluster_of_one(options);
+  const std::string member_urls = cluster_of_one(options);
   Retries retries;
   for (;;) {
-    const auto found = look_into(registry, registry.key_of(self), words);
+    const auto found = look_into(registry, registry.key_of(self), member_urls);
     if (found && *found) {
       EtcdOptions out = options;
       out.initial_cluster = **found;
@@ -189,15 +190,15 @@ Result<EtcdOptions> discover_cluster(const EtcdOptions& options,
   }
 }
 
-Result<EtcdOptions> discover_at_url(const EtcdOptions& options,
-                                    const std::function<void(const DiscoveryLogLine& news)>& tell) {
+Result<EtcdOptions> discover_at_url(
+    const EtcdOptions& options, const std::function<void(const DiscoveryLogLine& line)>& on_log) {
   const std::vector<std::string> urls = split_list(options.initial_advertise_peer_urls);
   const auto members =
       meet_others({.url = options.discovery,
                    .proxy = options.discovery_proxy,
                    .id = text("{:x}", datadir::member_id(urls, options.discovery).value()),
-                   .words = cluster_of_one(options)},
-                  tell);
+                   .member_urls = cluster_of_one(options)},
+                  on_log);
   if (!members) return fail(members.error());
   EtcdOptions out = options;
   out.initial_cluster = joined(*members, ",");

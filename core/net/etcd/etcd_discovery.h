@@ -17,9 +17,9 @@ namespace orrery::etcd {
 // Returns the options with --initial-cluster taken from the registry. Errors: Unmapped, with etcd's message; Io for a
 // certificate.
 Result<EtcdOptions> discover_cluster(const EtcdOptions& options,
-                                     const std::function<void(const std::string& words)>& say);
+                                     const std::function<void(const std::string& message)>& say);
 // Does the same with a discovery service's URL.
-Result<EtcdOptions> discover_at_url(const EtcdOptions& options,
-                                    const std::function<void(const DiscoveryLogLine& news)>& tell);
+Result<EtcdOptions> discover_at_url(
+    const EtcdOptions& options, const std::function<void(const DiscoveryLogLine& line)>& on_log);
 
 }  // namespace orrery::etcd

@@ -23,7 +23,7 @@ Result<void> check_binding(const std::string& urls) {
   if (!parsed) return etcd_says(parsed.error().detail);
   for (const EtcdUrl& url : *parsed) {
     const bool may_bind = url.is_file() || url.host == "localhost" || net::is_ip_address(url.host);
-    if (!may_bind) return etcd_says(text("expected IP in URL for binding ({})", url.words));
+    if (!may_bind) return etcd_says(text("expected IP in URL for binding ({})", url.original));
   }
   return {};
 }
@@ -48,7 +48,7 @@ Result<void> check_hosts(std::string_view flag, const std::string& urls, Version
           : R"("host:port")";
   for (const EtcdUrl& url : *parsed) {
     std::string fault = url.is_file()      ? fault_of_file(url, version)
-                        : url.host.empty() ? text("unexpected empty host ({})", url.words)
+                        : url.host.empty() ? text("unexpected empty host ({})", url.original)
                                            : std::string();
     if (fault.empty()) continue;
     return etcd_says(text("--{} {} must be {} ({})", flag, quoted(urls), form, fault));
@@ -100,7 +100,7 @@ Result<void> check_features(const EtcdOptions& options, Version version) {
 
 Result<void> check_discovery(const EtcdOptions& options, Version version) {
   const DiscoveryOptions& service = options.discovery_service;
-  const int ways = (options.initial_cluster == kUsualInitialCluster ? 0 : 1) +
+  const int ways = (options.initial_cluster == kDefaultInitialCluster ? 0 : 1) +
                    (options.discovery.empty() ? 0 : 1) + (service.endpoints.empty() ? 0 : 1) +
                    (options.discovery_srv.empty() ? 0 : 1);
   if (ways > 1) {

@@ -180,7 +180,7 @@ std::vector<EtcdFlags::Idle> EtcdFlags::without_effect() const {
   std::vector<Idle> out;
   for (const EtcdFlag& row : flag_rows()) {
     const std::string given = given_to(row.name, options_);
-    const bool asks = !given.empty() && given != "0" && given != "0s" && given != row.usual;
+    const bool asks = !given.empty() && given != "0" && given != "0s" && given != row.default_value;
     if (row.effect != FlagEffect::Idle || !asks) continue;
     out.push_back({.name = "--" + row.name, .would = std::string(row.would)});
   }
@@ -203,8 +203,8 @@ std::vector<std::string> EtcdFlags::deprecations() const {
   std::vector<std::string> out;
   for (const auto& [name, flag] : flags_.flags()) {
     if (!version_ || !is_set(name)) continue;
-    std::string words = deprecation_of(name, *version_);
-    if (!words.empty()) out.push_back(std::move(words));
+    std::string warning = deprecation_of(name, *version_);
+    if (!warning.empty()) out.push_back(std::move(warning));
   }
   return out;
 }

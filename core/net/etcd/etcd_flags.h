@@ -31,8 +31,8 @@ class EtcdFlags {
   EtcdFlags& operator=(const EtcdFlags&) = delete;
 
   // Errors: InvalidArgument, in Go's words.
-  Result<GoFlags::Words> parse(const std::vector<std::string>& words) {
-    return flags_.parse(words);
+  Result<GoFlags::ParsedArguments> parse(const std::vector<std::string>& args) {
+    return flags_.parse(args);
   }
   // ORRERY_AS, ORRERY_MEMBERS and ORRERY_LISTEN_ANY, where no flag says the same, and ORRERY_RECORD. Errors: InvalidArgument.
   Result<void> read_own_variables(const GoFlags::Variables& variables);

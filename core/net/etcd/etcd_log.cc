@@ -87,7 +87,7 @@ std::string EtcdLog::stamp() const {
 }
 
 void EtcdLog::say(ZapLevel level, std::string_view package,  // NOLINT(readability-function-size)
-                  const std::string& plain, std::string_view words, const std::string& fields,
+                  const std::string& plain, std::string_view message, const std::string& fields,
                   const std::source_location& caller) const {
   if (level < least_) return;
   std::string line;
@@ -95,11 +95,11 @@ void EtcdLog::say(ZapLevel level, std::string_view package,  // NOLINT(readabili
     line = text("{} {} | {}: {}\n", stamp(), row_of(level).letter, package, plain);
   } else if (console_) {
     const std::string rest = fields.empty() ? "" : text("\t{{{}}}", fields.substr(1));
-    line = text("{}\t{}\t{}\t{}{}\n", stamp(), row_of(level).name, place_of(caller), words, rest);
+    line = text("{}\t{}\t{}\t{}{}\n", stamp(), row_of(level).name, place_of(caller), message, rest);
   } else {
     line = text(R"({{"level":"{}","ts":"{}","caller":"{}","msg":{}{}}})"
                 "\n",
-                row_of(level).name, stamp(), place_of(caller), quoted(words), fields);
+                row_of(level).name, stamp(), place_of(caller), quoted(message), fields);
   }
   for (const std::string& output : split_list(outputs_)) write_to(output, line);
 }

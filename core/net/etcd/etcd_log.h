@@ -24,9 +24,9 @@ class EtcdLog {
   // requires: is_log_level(options.log_level, version)
   EtcdLog(const EtcdOptions& options, server::Version version);
 
-  // Logs one message: `plain` in capnslog format, or else `words` with zap's `fields` (JSON, each after a comma).
+  // Logs one message: `plain` in capnslog format, or else `message` with zap's `fields` (JSON, each after a comma).
   void say(ZapLevel level, std::string_view package, const std::string& plain,
-           std::string_view words, const std::string& fields,
+           std::string_view message, const std::string& fields,
            const std::source_location& caller = std::source_location::current()) const;
   // Returns a log with the same format that writes to the terminal.
   EtcdLog at_terminal() const {

@@ -15,9 +15,9 @@ namespace {
 
 // A certificate and its key come together, and are there.
 Result<void> check_pair(const std::string& certificate, const std::string& key,
-                        std::string_view complaint) {
+                        std::string_view error_prefix) {
   if (certificate.empty() != key.empty()) {
-    return etcd_says(text("{}key: {}, cert: {}]", complaint, key, certificate));
+    return etcd_says(text("{}key: {}, cert: {}]", error_prefix, key, certificate));
   }
   for (const std::string& file : {certificate, key}) {
     if (file.empty() || platform::file_exists(file)) continue;
@@ -90,7 +90,8 @@ Result<net::LiveServerOptions::Others> others_of(const EtcdOptions& options,
     if (options.listen_any || url.is_local()) {
       out.listen.push_back(url.address());
     } else if (cluster.size() > 1) {
-      return fail(Errc::InvalidArgument, text("--listen-peer-urls {}: {}", url.words, kReachable));
+      return fail(Errc::InvalidArgument,
+                  text("--listen-peer-urls {}: {}", url.original, kReachable));
     }
   }
   return out;

@@ -17,10 +17,10 @@ namespace orrery::etcd {
 
 namespace {
 
-constexpr std::uint32_t kMostEtcdMembers = 9;
+constexpr std::uint32_t kMaxEtcdMembers = 9;
 
-tl::unexpected<Error> not_here(std::string words) {
-  return fail(Errc::InvalidArgument, std::move(words));
+tl::unexpected<Error> not_here(std::string message) {
+  return fail(Errc::InvalidArgument, std::move(message));
 }
 
 Result<std::vector<net::SocketAddress>> addresses_of(const EtcdOptions& options,
@@ -32,7 +32,7 @@ Result<std::vector<net::SocketAddress>> addresses_of(const EtcdOptions& options,
   if (!parsed) return fail(parsed.error());
   for (const EtcdUrl& url : *parsed) {
     if (!url.is_local() && !options.listen_any) {
-      return not_here(text("--{} {}: {}", flag, url.words, kReachable));
+      return not_here(text("--{} {}: {}", flag, url.original, kReachable));
     }
     out.push_back(url.address());
   }
@@ -120,7 +120,7 @@ Result<void> check_client_tls(const EtcdOptions& options) {
     return etcd_says(
         text("TLS key/cert (--cert-file, --key-file) must be provided for client url {} with HTTPS "
              "scheme",
-             secure->words));
+             secure->original));
   }
   const auto metrics = parse_urls(options.listen_metrics_urls);
   if (options.listen_metrics_urls.empty() || !metrics ||
@@ -142,19 +142,19 @@ Result<void> check_here(const EtcdOptions& options) {
   }
   if (const auto peers = check_peer_tls(options); !peers) return peers;
   if (const auto clients = check_client_tls(options); !clients) return clients;
-  if (options.members < 1 || options.members > kMostEtcdMembers) {
+  if (options.members < 1 || options.members > kMaxEtcdMembers) {
     return not_here(
-        text("--members {}: expected a number from 1 to {}", options.members, kMostEtcdMembers));
+        text("--members {}: expected a number from 1 to {}", options.members, kMaxEtcdMembers));
   }
   return {};
 }
 
 Result<EtcdCluster> cluster_of(const EtcdOptions& options) {
-  std::string words = options.initial_cluster;
-  if (words == kUsualInitialCluster && options.name != "default") {
-    words = cluster_of_one(options);
+  std::string message = options.initial_cluster;
+  if (message == kDefaultInitialCluster && options.name != "default") {
+    message = cluster_of_one(options);
   }
-  auto cluster = parse_initial_cluster(words);
+  auto cluster = parse_initial_cluster(message);
   if (!cluster) return etcd_says("error setting up initial cluster: " + cluster.error().detail);
   const std::size_t named = cluster->size();
   if (options.members > 1 && named > 1 && named != options.members) {
@@ -230,8 +230,8 @@ Result<EtcdCluster> newborn_cluster(const EtcdOptions& options) {
 
 net::HttpAccess http_access_of(const EtcdOptions& options) {
   const auto set_of = [](const std::string& list) {
-    const std::vector<std::string> words = split_list(list);
-    return std::set<std::string, std::less<>>(words.begin(), words.end());
+    const std::vector<std::string> items = split_list(list);
+    return std::set<std::string, std::less<>>(items.begin(), items.end());
   };
   return {.hosts = set_of(options.host_whitelist),
           .origins = set_of(options.cors),

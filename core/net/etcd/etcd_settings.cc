@@ -147,7 +147,7 @@ SettingKind kind_for(GoType type) {
   return SettingKind::Text;
 }
 
-tl::unexpected<Error> wrong_type(const FileSetting& setting, std::string_view go_type,
+tl::unexpected<Error> type_error(const FileSetting& setting, std::string_view go_type,
                                  bool wants_number = false) {
   const SettingGroup* group = group_of(setting.name);
   std::string_view outer = group == nullptr ? "configYAML" : group->go_type;
@@ -176,7 +176,7 @@ Result<std::string> value_of(const FileSetting& setting, const EtcdFlag& row) {
   const bool is_right = setting.kind == kind_for(type) &&
                         (setting.kind != SettingKind::Number || fits(type, setting.value));
   const bool wants_number = kind_for(type) == SettingKind::Number;
-  if (!is_right) return wrong_type(setting, to_text(type), wants_number);
+  if (!is_right) return type_error(setting, to_text(type), wants_number);
   return type == GoType::Time ? setting.value + "ns" : setting.value;
 }
 
@@ -191,7 +191,7 @@ Result<std::vector<FlagSetting>> read_etcd_settings(std::string_view bytes,
     const auto* group = std::ranges::find(kGroups, setting.name, &SettingGroup::name);
     if (group != kGroups.end()) {
       if (setting.kind == SettingKind::Map) continue;
-      return wrong_type(setting, text("{}.{}", group->package, group->go_type));
+      return type_error(setting, text("{}.{}", group->package, group->go_type));
     }
     const std::string flag = flag_of_setting(setting.name);
     const EtcdFlag* row = flag.empty() ? nullptr : find_flag_row(flag);

@@ -36,26 +36,26 @@ Result<void> check_plain_log(const EtcdOptions& options) {
 }
 
 // Why Go's reader does not take it, in its words as far as they are known; empty = it is JSON.
-std::string fault_of_json(const std::string& words) {
+std::string fault_of_json(const std::string& input) {
   constexpr std::string_view kBlank = " \t\r\n";
   constexpr std::string_view kBegins = "{[\"-0123456789tfn";
-  const std::size_t begin = words.find_first_not_of(kBlank);
+  const std::size_t begin = input.find_first_not_of(kBlank);
   if (begin == std::string::npos) return "unexpected end of JSON input";
-  if (kBegins.find(words[begin]) == std::string_view::npos) {
-    return text("invalid character '{}' looking for beginning of value", words[begin]);
+  if (kBegins.find(input[begin]) == std::string_view::npos) {
+    return text("invalid character '{}' looking for beginning of value", input[begin]);
   }
   try {
-    const auto read = nlohmann::json::parse(words);
+    const auto read = nlohmann::json::parse(input);
     return read.is_discarded() ? "unexpected end of JSON input" : "";
   } catch (const nlohmann::json::parse_error& error) {
     const std::size_t at = std::max<std::size_t>(error.byte, 1) - 1;
-    if (at >= words.size()) return "unexpected end of JSON input";
-    return text("invalid character '{}' at byte {}", words[at], at + 1);
+    if (at >= input.size()) return "unexpected end of JSON input";
+    return text("invalid character '{}' at byte {}", input[at], at + 1);
   }
 }
 
 // "maxsize" must be a number, "compress" true or false.
-std::string wrong_type_in(const nlohmann::json& config) {
+std::string type_error_in(const nlohmann::json& config) {
   if (!config.is_object()) {
     return text("json: cannot unmarshal {} into Go value of type embed.logRotationConfig",
                 config.type_name());
@@ -83,13 +83,13 @@ Result<void> check_rotation(const EtcdOptions& options, const std::vector<std::s
     return etcd_says(
         "--log-outputs requires a single file path when --log-rotate-config-json is defined");
   }
-  const std::string words = given_to("log-rotation-config-json", options);
-  if (words.empty()) return {};
-  if (const std::string fault = fault_of_json(words); !fault.empty()) {
+  const std::string text = given_to("log-rotation-config-json", options);
+  if (text.empty()) return {};
+  if (const std::string fault = fault_of_json(text); !fault.empty()) {
     return etcd_says("improperly formatted log rotation config: " + fault);
   }
-  const std::string wrong = wrong_type_in(nlohmann::json::parse(words));
-  return wrong.empty() ? Result<void>() : etcd_says("invalid log rotation config: " + wrong);
+  const std::string error = type_error_in(nlohmann::json::parse(text));
+  return error.empty() ? Result<void>() : etcd_says("invalid log rotation config: " + error);
 }
 
 // Checks that the log files are writable, since their lines would otherwise be lost silently.

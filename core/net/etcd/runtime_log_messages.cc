@@ -17,9 +17,9 @@ void say_full(const EtcdLog& log) {
   const net::ProcessFacts facts = net::facts_of_process();
   log.say(ZapLevel::Warn, "etcdserver",
           text("80% of the file descriptor limit is used [used = {}, limit = {}]", facts.open_files,
-               facts.most_files),
+               facts.max_fds),
           "80% of file descriptors are used",
-          text(R"(,"used":{},"limit":{})", facts.open_files, facts.most_files));
+          text(R"(,"used":{},"limit":{})", facts.open_files, facts.max_fds));
 }
 
 void say_panic(const EtcdLog& log, const std::string& text) {

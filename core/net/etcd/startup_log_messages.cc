@@ -38,13 +38,13 @@ std::string gates_of(const EtcdOptions& options) {
 }
 
 std::string number_of(const EtcdOptions& options) {
-  return server::release_of(release_asked(options.as)->release);
+  return server::release_of(requested_release(options.as)->release);
 }
 
 // from: etcd server/embed/etcd.go (print), as far as it means something here
 std::string settings_of(const EtcdOptions& options, Version version) {
   const std::string folder = data_dir_of(options);
-  const std::uint64_t usual_count = version >= Version::V3_6 ? 10'000 : 100'000;
+  const std::uint64_t default_count = version >= Version::V3_6 ? 10'000 : 100'000;
   const std::uint64_t count = options.snapshot_count;
   const std::int64_t quota = options.quota_backend_bytes;
   std::string out = log_field("etcd-version", number_of(options));
@@ -56,7 +56,7 @@ std::string settings_of(const EtcdOptions& options, Version version) {
   out += bare_field("force-new-cluster", options.force_new_cluster);
   out += log_field("heartbeat-interval", go_time(options.heartbeat_interval));
   out += log_field("election-timeout", go_time(options.election_timeout));
-  out += bare_field("snapshot-count", count == 0 ? usual_count : count);
+  out += bare_field("snapshot-count", count == 0 ? default_count : count);
   out += bare_field("max-wals", options.max_wals);
   out += bare_field("max-snapshots", options.max_snapshots);
   out += bare_field("snapshot-catchup-entries", options.catch_up_entries);
@@ -94,12 +94,12 @@ void say_ignored_certificates(const EtcdLog& log, const std::string& whose,
   const std::string_view scheme = is_peers ? "HTTP" : "http or unix";
   for (const EtcdUrl& url : *urls) {
     if (url.is_secure()) continue;
-    const std::string field = log_field(whose + "-url", url.words);
+    const std::string field = log_field(whose + "-url", url.original);
     if (!tls.empty()) {
       log.say(ZapLevel::Warn, "embed",
               text("The scheme of {} url {} is HTTP while peer key/cert files are presented. "
                    "Ignored {}key/cert files.",
-                   whose, url.words, is_peers ? "peer " : ""),
+                   whose, url.original, is_peers ? "peer " : ""),
               text("scheme is {} while key and cert files are present; ignoring key and cert files",
                    scheme),
               field);
@@ -109,7 +109,7 @@ void say_ignored_certificates(const EtcdLog& log, const std::string& whose,
           ZapLevel::Warn, "embed",
           text("The scheme of {} url {} is HTTP while client cert auth ({}client-cert-auth) is "
                "enabled. Ignored client cert auth for this url.",
-               whose, url.words, tls.flags),
+               whose, url.original, tls.flags),
           text("scheme is {} while {}client-cert-auth is enabled; ignoring client cert auth for "
                "this URL",
                scheme, tls.flags),
@@ -171,8 +171,8 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
             "was selected with --as",
             text(R"(,"flag":"{}","etcd-version":"{}")", flag, number));
   }
-  for (const std::string& words : flags.deprecations()) {
-    log.say(ZapLevel::Warn, "etcdmain", words, words, "");
+  for (const std::string& warning : flags.deprecations()) {
+    log.say(ZapLevel::Warn, "etcdmain", warning, warning, "");
   }
   for (const EtcdFlags::Idle& idle : flags.without_effect()) {
     log.say(ZapLevel::Warn, "orrery",
@@ -219,8 +219,8 @@ void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std:
     return log_field("discovery-token", token) + log_field("error", error);
   };
   const std::string cause = why.substr(inner, why.size() - 1 - inner);
-  const auto advise = [&log](const std::string& plain, std::string_view words) {
-    log.say(log.is_plain() ? ZapLevel::Info : ZapLevel::Warn, "etcdmain", plain, words, "");
+  const auto advise = [&log](const std::string& plain, std::string_view message) {
+    log.say(log.is_plain() ? ZapLevel::Info : ZapLevel::Warn, "etcdmain", plain, message, "");
   };
   const ZapLevel level = log.is_plain() ? ZapLevel::Error : ZapLevel::Warn;
   if (why.find("found duplicate id") != std::string::npos) {

@@ -18,34 +18,34 @@ nanoseconds wall_clock_now() {
   return std::chrono::system_clock::now().time_since_epoch();
 }
 
-// The digits of ".25" as nanoseconds; `words` begins behind them then.
-nanoseconds take_fraction(std::string_view& words) {
+// The digits of ".25" as nanoseconds; `text` begins behind them then.
+nanoseconds take_fraction(std::string_view& text) {
   std::int64_t out = 0;
-  if (!words.starts_with('.')) return {};
-  words.remove_prefix(1);
+  if (!text.starts_with('.')) return {};
+  text.remove_prefix(1);
   std::int64_t unit = 100'000'000;
-  while (!words.empty() && words.front() >= '0' && words.front() <= '9') {
-    out += (words.front() - '0') * unit;
+  while (!text.empty() && text.front() >= '0' && text.front() <= '9') {
+    out += (text.front() - '0') * unit;
     unit /= 10;
-    words.remove_prefix(1);
+    text.remove_prefix(1);
   }
   return nanoseconds(out);
 }
 
 // Parses a time zone such as "Z" or "+01:30".
-std::optional<std::chrono::seconds> zone_of(std::string_view words) {
-  if (words == "Z") return std::chrono::seconds(0);
-  if (words.size() != 6 || (words[0] != '+' && words[0] != '-') || words[3] != ':') return {};
-  const int hours = leading_number<int>(words.substr(1, 2));
-  const int minutes = leading_number<int>(words.substr(4, 2));
+std::optional<std::chrono::seconds> zone_of(std::string_view text) {
+  if (text == "Z") return std::chrono::seconds(0);
+  if (text.size() != 6 || (text[0] != '+' && text[0] != '-') || text[3] != ':') return {};
+  const int hours = leading_number<int>(text.substr(1, 2));
+  const int minutes = leading_number<int>(text.substr(4, 2));
   const std::chrono::seconds out(3'600 * hours + 60 * minutes);
-  return words[0] == '+' ? out : -out;
+  return text[0] == '+' ? out : -out;
 }
 
 // "2026-01-31T12:00:00.25Z", as Go writes a time. None = it is none.
-std::optional<nanoseconds> time_in(const std::string& words) {
+std::optional<nanoseconds> time_in(const std::string& text) {
   std::tm parts{};
-  const char* rest = ::strptime(words.c_str(), "%Y-%m-%dT%H:%M:%S", &parts);
+  const char* rest = ::strptime(text.c_str(), "%Y-%m-%dT%H:%M:%S", &parts);
   if (rest == nullptr) return std::nullopt;
   std::string_view tail(rest);
   const nanoseconds fraction = take_fraction(tail);
@@ -64,7 +64,7 @@ std::string clock_page() {
 }
 
 std::optional<nanoseconds> ahead_of(const std::string& page) {
-  const auto time = time_in(json_words(parse_json(page), "Now"));
+  const auto time = time_in(json_string_field(parse_json(page), "Now"));
   return time ? std::optional(wall_clock_now() - *time) : std::nullopt;
 }
 

@@ -33,9 +33,9 @@ bool is_of_another_cluster(const PeerIdentity& self, std::string_view head) {
 
 bool IncomingConnection::serve(short happened, PeerClock::time_point now) {
   if (!PeerConnection::serve(happened, now)) return false;
-  if (stream_ || ticket_ != 0) return true;
+  if (stream_ || call_id_ != 0) return true;
   const bool is_last = closes_ && waiting() == 0;
-  return !is_last && now - heard_at() < kIdleTime;
+  return !is_last && now - last_received_at() < kIdleTime;
 }
 
 void IncomingConnection::refuse(int status, std::string_view why) {
@@ -43,7 +43,7 @@ void IncomingConnection::refuse(int status, std::string_view why) {
 }
 
 void IncomingConnection::answer(const PeerAnswer& answer) {
-  ticket_ = 0;
+  call_id_ = 0;
   if (const NodeId from = std::exchange(snapshot_from_, NodeId(0)); from != NodeId(0)) {
     const auto time = std::chrono::nanoseconds(PeerClock::now() - since_).count();
     peer_context_->figures[from].received.end(answer.status == 204, time);
@@ -67,7 +67,7 @@ void IncomingConnection::answer(const PeerAnswer& answer) {
 bool IncomingConnection::refuse() {
   const std::string why = why_refused(peer_context_->self, reader_.head());
   if (why.empty()) return false;
-  peer_context_->tell(turned_away(peer_context_->self, reader_.head(), why));
+  peer_context_->warn(turned_away(peer_context_->self, reader_.head(), why));
   refuse(412, why);
   return true;
 }
@@ -92,7 +92,7 @@ void IncomingConnection::open_stream() {
   if (peer_context_->table.removed.contains(NodeId(*from))) return refuse(410, "removed member");
   if (!peer_context_->table.members.contains(NodeId(*from))) {
     meet_sender();
-    peer_context_->tell(unknown_caller(peer_context_->self, NodeId(*from)));
+    peer_context_->warn(unknown_caller(peer_context_->self, NodeId(*from)));
     return refuse(404, "error sender not found");
   }
   if (reader_.header("x-raft-to") != id_text(peer_context_->self.id)) {
@@ -104,7 +104,7 @@ void IncomingConnection::open_stream() {
            "Transfer-Encoding: chunked\r\n\r\n",
            id_text(peer_context_->self.cluster), peer_context_->self.release));
   stream_ = Stream{.to = NodeId(*from), .kind = carries, .writer = StreamWriter(carries)};
-  peer_context_->news.met.emplace_back(*from);
+  peer_context_->events.met.emplace_back(*from);
 }
 
 // Tell a removed member that it was removed. A message addressed to another member must not get the same reply, or
@@ -114,19 +114,20 @@ void IncomingConnection::take_message() {
   auto message = raftpb::decode<raftpb::Message>(bytes_);
   if (!message) {
     const NodeId whom(read_id(reader_.header("x-server-from")).value_or(0));
-    peer_context_->tell(not_understood(peer_context_->self, whom, message.error().detail));
+    peer_context_->warn(not_understood(peer_context_->self, whom, message.error().detail));
     return refuse(400, "error unmarshalling raft message");
   }
   if (peer_context_->table.removed.contains(message->from)) {
     return refuse(403, "cannot process message from removed member");
   }
   if (message->to != peer_context_->self.id) {
-    peer_context_->tell(meant_for_another(peer_context_->self, message->from, message->to));
+    peer_context_->warn(meant_for_another(peer_context_->self, message->from, message->to));
     return refuse(500, "error processing raft message");
   }
   const NodeId from = message->from;
   peer_context_->figures[from].received_bytes += bytes_.size();
-  if (!is_local(message->type)) peer_context_->news.messages.push_back({from, std::move(*message)});
+  if (!is_local(message->type))
+    peer_context_->events.messages.push_back({from, std::move(*message)});
   answer({.status = 204});
 }
 
@@ -145,18 +146,18 @@ void IncomingConnection::take_snapshot() {
     return refuse(403, "cannot process message from removed member");
   }
   if (message->to != peer_context_->self.id) {
-    peer_context_->tell(meant_for_another(peer_context_->self, message->from, message->to));
+    peer_context_->warn(meant_for_another(peer_context_->self, message->from, message->to));
     return refuse(500,
                   "failed to process raft message (cannot process message to mismatch member)");
   }
-  ticket_ = new_ticket();
+  call_id_ = new_call_id();
   snapshot_from_ = message->from;
   PeerCounters& figures = peer_context_->figures[message->from];
   figures.received_bytes += bytes_.size();
   ++figures.received.under_way;
   bytes_.erase(0, kLength + *size);
-  peer_context_->news.snapshots.push_back(
-      {.ticket = ticket_, .message = std::move(*message), .db = std::exchange(bytes_, {})});
+  peer_context_->events.snapshots.push_back(
+      {.call_id = call_id_, .message = std::move(*message), .db = std::exchange(bytes_, {})});
 }
 
 void IncomingConnection::end_request() {
@@ -172,8 +173,8 @@ void IncomingConnection::end_request() {
   }
   if (request_.path != kPosted && request_.path != kPostedSnapshot) {
     request_.body = std::exchange(bytes_, {});
-    ticket_ = new_ticket();
-    peer_context_->news.pages.push_back({.ticket = ticket_, .request = request_});
+    call_id_ = new_call_id();
+    peer_context_->events.pages.push_back({.call_id = call_id_, .request = request_});
     return;
   }
   if (request_.method != "POST") return refuse(405, "Method Not Allowed");
@@ -200,7 +201,7 @@ bool IncomingConnection::begin_request() {
 
 // The reader of a stream is not expected to send anything on it.
 bool IncomingConnection::receive() {
-  while (!stream_ && ticket_ == 0 && !is_over()) {
+  while (!stream_ && call_id_ == 0 && !is_over()) {
     if (!reader_.has_head() && !begin_request()) return !is_over() && come_.size() <= kLongestHead;
     if (!reader_.read_body(come_, bytes_)) return false;
     if (bytes_.size() > kLongestBody && request_.path != kPostedSnapshot) return false;

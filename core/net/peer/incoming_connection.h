@@ -32,7 +32,7 @@ class IncomingConnection : public PeerConnection {
   void write_sign();
 
   // The ticket that this connection waits for, or 0.
-  Ticket ticket() const { return ticket_; }
+  CallId call_id() const { return call_id_; }
   void answer(const PeerAnswer& answer);
 
  protected:
@@ -57,7 +57,7 @@ class IncomingConnection : public PeerConnection {
   HttpReader reader_;
   std::string bytes_;  // the body so far
   PeerRequest request_;
-  Ticket ticket_ = 0;
+  CallId call_id_ = 0;
   bool closes_ = false;  // close the connection after the response
   std::optional<Stream> stream_;
 };

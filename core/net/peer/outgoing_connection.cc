@@ -35,19 +35,19 @@ std::string http_request(std::string_view method, std::string_view target, std::
       .append(body);
 }
 
-std::string request_text(const PeerIdentity& self, const std::string& url, const PeerRequest& asked,
-                         const std::string& more) {
-  const std::string type = asked.type.empty() ? "" : text("Content-Type: {}\r\n", asked.type);
-  return http_request(asked.method, asked.path, url, identity_lines(self) + type + more,
-                      asked.body);
+std::string request_text(const PeerIdentity& self, const std::string& url,
+                         const PeerRequest& request, const std::string& more) {
+  const std::string type = request.type.empty() ? "" : text("Content-Type: {}\r\n", request.type);
+  return http_request(request.method, request.path, url, identity_lines(self) + type + more,
+                      request.body);
 }
 
 short OutgoingConnection::events() const {
   return dial_ == nullptr ? PeerConnection::events() : short{POLLOUT};
 }
 
-void OutgoingConnection::tell(bool is_whole) {
-  if (!std::exchange(is_told_, true)) hear_all(is_whole);
+void OutgoingConnection::report_result(bool is_whole) {
+  if (!std::exchange(is_completion_reported_, true)) on_complete(is_whole);
 }
 
 bool OutgoingConnection::secure() {
@@ -79,15 +79,15 @@ bool OutgoingConnection::serve_dial(PeerClock::time_point now) {
 bool OutgoingConnection::serve(short happened, PeerClock::time_point now) {
   if (dial_ != nullptr) {
     const bool goes_on = serve_dial(now);
-    if (!goes_on) tell(false);
+    if (!goes_on) report_result(false);
     return goes_on;
   }
   // While something goes out, the other side has nothing to say.
   if (std::exchange(waited_, waiting()) != waiting()) began_ = now;
   const bool is_there = PeerConnection::serve(happened, now);
-  is_silent_ = is_there && now - std::max(heard_at(), began_) >= time_limit_;
+  is_silent_ = is_there && now - std::max(last_received_at(), began_) >= time_limit_;
   const bool goes_on = is_there && !is_silent_;
-  if (!goes_on) tell(false);
+  if (!goes_on) report_result(false);
   return goes_on;
 }
 
@@ -95,33 +95,33 @@ bool OutgoingConnection::receive() {
   if (!response_.has_head()) {
     if (!response_.read_head(come_)) return come_.size() <= kLongestHead;
     const int status = status_of(response_.head());
-    if (status == 0 || !hear_head(status)) return false;
+    if (status == 0 || !on_head(status)) return false;
     if (status == 204) {
-      tell(true);
+      report_result(true);
       return false;
     }
   }
-  if (!response_.read_body(come_, bytes_) || !hear_body()) return false;
+  if (!response_.read_body(come_, bytes_) || !on_body()) return false;
   if (!response_.is_whole()) return true;
-  tell(true);
+  report_result(true);
   return false;
 }
 
-void OutgoingConnection::hear_end() {
-  tell(response_.ends_with_connection());
+void OutgoingConnection::on_end() {
+  report_result(response_.ends_with_connection());
 }
 
-bool QuestionLine::hear_head(int status) {
+bool QuestionLine::on_head(int status) {
   status_ = status;
   return true;
 }
 
-bool QuestionLine::hear_body() {
+bool QuestionLine::on_body() {
   constexpr std::size_t kLongestAnswer = 64UL * 1024 * 1024;
   return bytes_.size() <= kLongestAnswer;
 }
 
-void QuestionLine::hear_all(bool is_whole) {
+void QuestionLine::on_complete(bool is_whole) {
   done_({.status = is_whole ? status_ : 0,
          .type = std::string(response_.header("content-type")),
          .body = std::exchange(bytes_, {}),
@@ -158,22 +158,22 @@ std::string StreamLine::cluster() const {
   return std::string(response_.header("x-etcd-cluster-id"));
 }
 
-bool StreamLine::hear_head(int status) {
+bool StreamLine::on_head(int status) {
   constexpr int kTurnedAway = 412;
-  if (status == 410) peer_context_->news.is_removed = true;
+  if (status == 410) peer_context_->events.is_removed = true;
   is_open_ = status == 200;
-  if (is_open_) peer_context_->news.met.push_back(from_);
+  if (is_open_) peer_context_->events.met.push_back(from_);
   return is_open_ || status == kTurnedAway;
 }
 
-void StreamLine::hear_all(bool is_whole) {
+void StreamLine::on_complete(bool is_whole) {
   if (!is_open_) why_over_ = bytes_.substr(0, bytes_.find('\n'));
   if (!is_open_ || !why_over_.empty()) return;
   why_over_ = is_whole ? "EOF" : is_silent() ? "i/o timeout" : "unexpected EOF";
 }
 
 // Malformed data closes the connection, and the next one starts with fresh decoder state.
-bool StreamLine::hear_body() {
+bool StreamLine::on_body() {
   constexpr std::size_t kLongestRefusal = 4'096;
   if (!is_open_) return bytes_.size() <= kLongestRefusal;
   peer_context_->figures[from_].received_bytes += bytes_.size();
@@ -187,7 +187,7 @@ bool StreamLine::hear_body() {
     }
     if (!*message) return true;
     if (is_local((*message)->type)) continue;
-    peer_context_->news.messages.push_back({from_, std::move(**message)});
+    peer_context_->events.messages.push_back({from_, std::move(**message)});
   }
 }
 

@@ -42,11 +42,11 @@ class OutgoingConnection : public PeerConnection {
 
  protected:
   // Called when the response's head has arrived. Returns false to close the connection.
-  virtual bool hear_head(int status) = 0;
+  virtual bool on_head(int status) = 0;
   // Called when more of the body has been appended to bytes_. Returns false to close the connection.
-  virtual bool hear_body() = 0;
+  virtual bool on_body() = 0;
   // Called when the response is complete or has broken off.
-  virtual void hear_all(bool is_whole) = 0;
+  virtual void on_complete(bool is_whole) = 0;
 
   PeerClock::duration since_question() const { return PeerClock::now() - began_; }
   // Reports whether the peer stayed silent beyond the time limit.
@@ -57,8 +57,8 @@ class OutgoingConnection : public PeerConnection {
 
  private:
   bool receive() final;
-  void hear_end() final;
-  void tell(bool is_whole);
+  void on_end() final;
+  void report_result(bool is_whole);
   bool serve_dial(PeerClock::time_point now);
   // Starts TLS. Returns false if there is no certificate for it.
   bool secure();
@@ -70,7 +70,7 @@ class OutgoingConnection : public PeerConnection {
   PeerClock::duration time_limit_;
   PeerClock::time_point began_;
   std::size_t waited_ = 0;  // the unsent bytes at the last serve(), to detect progress
-  bool is_told_ = false;
+  bool is_completion_reported_ = false;
   bool is_silent_ = false;
 };
 
@@ -84,9 +84,9 @@ class QuestionLine : public OutgoingConnection {
         done_(std::move(done)) {}
 
  private:
-  bool hear_head(int status) override;
-  bool hear_body() override;
-  void hear_all(bool is_whole) override;
+  bool on_head(int status) override;
+  bool on_body() override;
+  void on_complete(bool is_whole) override;
 
   Done done_;
   int status_ = 0;
@@ -112,9 +112,9 @@ class StreamLine : public OutgoingConnection {
   StreamKind kind() const { return kind_; }
 
  private:
-  bool hear_head(int status) override;
-  bool hear_body() override;
-  void hear_all(bool is_whole) override;
+  bool on_head(int status) override;
+  bool on_body() override;
+  void on_complete(bool is_whole) override;
 
   PeerContext* peer_context_;
   NodeId from_;
@@ -128,7 +128,7 @@ class StreamLine : public OutgoingConnection {
 std::string http_request(std::string_view method, std::string_view target, std::string_view url,
                          std::string_view headers = "", std::string_view body = "");
 // Formats a request to a peer, with the headers that identify this member.
-std::string request_text(const PeerIdentity& self, const std::string& url, const PeerRequest& asked,
-                         const std::string& more = "");
+std::string request_text(const PeerIdentity& self, const std::string& url,
+                         const PeerRequest& request, const std::string& more = "");
 
 }  // namespace orrery::net

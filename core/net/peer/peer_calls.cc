@@ -27,8 +27,8 @@ constexpr std::string_view kNotPrimary = "not a primary lessor";
 constexpr std::string_view kNoMember = "membership: ID not found";
 constexpr std::string_view kNoLearner = "membership: can only promote a learner member";
 
-PeerAnswer refused(int status, std::string_view words) {
-  return {.status = status, .body = std::string(words) + "\n"};
+PeerAnswer refused(int status, std::string_view message) {
+  return {.status = status, .body = std::string(message) + "\n"};
 }
 
 // -- LeaseInternalRequest and LeaseInternalResponse: a message whose one field, the first, is the message that is meant
@@ -93,7 +93,7 @@ std::optional<rpc::Response> time_in(LeaseId id, const PeerAnswer& answer) {
 
 std::optional<rpc::Response> version_in(const PeerAnswer& answer) {
   rpc::StatusResponse out;
-  out.version = json_words(parse_json(answer.body), "etcdserver");
+  out.version = json_string_field(parse_json(answer.body), "etcdserver");
   if (answer.status != 200 || out.version.empty()) return std::nullopt;
   return rpc::Response(rpc::MaintenanceResponse(std::move(out)));
 }
@@ -209,31 +209,31 @@ server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answ
   return out;
 }
 
-std::optional<rpc::Request> request_in(const PeerRequest& asked) {
-  if (asked.path == kRenewal) {
-    const auto read = rpc::decode<rpc::LeaseKeepAliveRequest>(asked.body);
+std::optional<rpc::Request> request_in(const PeerRequest& request) {
+  if (request.path == kRenewal) {
+    const auto read = rpc::decode<rpc::LeaseKeepAliveRequest>(request.body);
     return read ? std::optional(rpc::Request(rpc::LeaseRequest(*read))) : std::nullopt;
   }
-  if (asked.path == kTimeToLive) {
-    const auto read = rpc::decode<rpc::LeaseTimeToLiveRequest>(unwrapped(asked.body));
+  if (request.path == kTimeToLive) {
+    const auto read = rpc::decode<rpc::LeaseTimeToLiveRequest>(unwrapped(request.body));
     return read ? std::optional(rpc::Request(rpc::LeaseRequest(*read))) : std::nullopt;
   }
-  if (asked.path == kHash) {
-    const Json page = parse_json(asked.body);
+  if (request.path == kHash) {
+    const Json page = parse_json(request.body);
     const Json* revision = json_member(page, "revision");
     const bool has_one = revision != nullptr && revision->is_number_integer();
     if (!page.is_object()) return std::nullopt;
     return rpc::Request(
         rpc::MaintenanceRequest(rpc::HashKVRequest{has_one ? revision->get<std::int64_t>() : 0}));
   }
-  if (!asked.path.starts_with(kPromotion)) return std::nullopt;
-  const auto id = whole_number(asked.path.substr(kPromotion.size()));
+  if (!request.path.starts_with(kPromotion)) return std::nullopt;
+  const auto id = whole_number(request.path.substr(kPromotion.size()));
   if (!id) return std::nullopt;
   return rpc::Request(rpc::ClusterRequest(rpc::MemberPromoteRequest{NodeId(*id)}));
 }
 
-PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer) {
-  if (answer.error && asked.path == kHash) return hash_refusal(*answer.error);
+PeerAnswer as_http(const PeerRequest& request, const server::CallAnswer& answer) {
+  if (answer.error && request.path == kHash) return hash_refusal(*answer.error);
   if (answer.error) return refusal_of(*answer.error);
   if (const auto* lease = get_if<rpc::LeaseResponse>(&answer.response)) {
     if (const auto* renewal = get_if<rpc::LeaseKeepAliveResponse>(lease)) {
@@ -247,12 +247,12 @@ PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer) {
   }
   if (const auto* cluster = get_if<rpc::ClusterResponse>(&answer.response)) {
     const auto* promotion = get_if<rpc::MemberPromoteResponse>(cluster);
-    if (promotion == nullptr) return refused(500, asked.path);
+    if (promotion == nullptr) return refused(500, request.path);
     return members_page(promotion->members);
   }
   const auto* maintenance = get_if<rpc::MaintenanceResponse>(&answer.response);
   const auto* hash = get_if<rpc::HashKVResponse>(maintenance);
-  if (hash == nullptr) return refused(500, asked.path);
+  if (hash == nullptr) return refused(500, request.path);
   const std::string revision =
       hash->hash_revision == 0 ? "" : text(R"(,"hash_revision":{})", hash->hash_revision);
   return {.status = 200,

@@ -41,7 +41,7 @@ std::optional<PeerRequest> as_http(const rpc::Request& request);
 server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answer);
 
 // Decodes a request that a peer has sent. Returns nothing for an unknown path or a malformed body.
-std::optional<rpc::Request> request_in(const PeerRequest& asked);
-PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer);
+std::optional<rpc::Request> request_in(const PeerRequest& request);
+PeerAnswer as_http(const PeerRequest& request, const server::CallAnswer& answer);
 
 }  // namespace orrery::net

@@ -18,9 +18,9 @@ short PeerConnection::events() const {
   return static_cast<short>(POLLIN | (waiting() == 0 ? 0 : POLLOUT));
 }
 
-ssize_t PeerConnection::send_now(std::string_view words) {
-  if (tls_ != nullptr) return tls_->send(words);
-  return ::send(descriptor(), words.data(), words.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
+ssize_t PeerConnection::send_now(std::string_view data) {
+  if (tls_ != nullptr) return tls_->send(data);
+  return ::send(descriptor(), data.data(), data.size(), MSG_NOSIGNAL | MSG_DONTWAIT);
 }
 
 void PeerConnection::flush() {
@@ -37,9 +37,9 @@ void PeerConnection::flush() {
   gone_ = 0;
 }
 
-void PeerConnection::say(std::string_view words) {
+void PeerConnection::say(std::string_view data) {
   const bool is_free = waiting() == 0;
-  to_go_ += words;
+  to_go_ += data;
   if (is_free && socket_.is_open()) flush();
 }
 
@@ -52,10 +52,10 @@ bool PeerConnection::read(PeerClock::time_point now) {
                             : ::recv(descriptor(), piece.data(), piece.size(), MSG_DONTWAIT);
     if (comes_later(got)) return true;
     if (got <= 0) {
-      hear_end();
+      on_end();
       return false;
     }
-    heard_at_ = now;
+    last_received_at_ = now;
     come_.append(piece.data(), static_cast<std::size_t>(got));
     if (!receive()) return false;
     if (tls_ == nullptr && static_cast<std::size_t>(got) < piece.size()) return true;

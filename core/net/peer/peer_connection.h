@@ -16,7 +16,7 @@ class PeerConnection {
  public:
   // Takes ownership of the descriptor, which is negative if the socket does not exist yet.
   explicit PeerConnection(int descriptor, std::unique_ptr<TlsStream> tls = nullptr)
-      : socket_(descriptor), tls_(std::move(tls)), heard_at_(PeerClock::now()) {}
+      : socket_(descriptor), tls_(std::move(tls)), last_received_at_(PeerClock::now()) {}
   virtual ~PeerConnection() = default;
 
   int descriptor() const { return socket_.number(); }
@@ -32,19 +32,19 @@ class PeerConnection {
 
  protected:
   // Sends as much as the socket accepts, and buffers the rest.
-  void say(std::string_view words);
+  void say(std::string_view data);
   // Handles newly received bytes. Returns false when the connection has ended.
   virtual bool receive() = 0;
   // Called when the peer has closed the connection.
-  virtual void hear_end() {}
+  virtual void on_end() {}
   void set_socket(platform::Descriptor socket) { socket_ = std::move(socket); }
   void set_tls(std::unique_ptr<TlsStream> tls) { tls_ = std::move(tls); }
-  PeerClock::time_point heard_at() const { return heard_at_; }
+  PeerClock::time_point last_received_at() const { return last_received_at_; }
 
   std::string come_;  // bytes received but not yet consumed
 
  private:
-  ssize_t send_now(std::string_view words);
+  ssize_t send_now(std::string_view data);
   bool read(PeerClock::time_point now);
   void flush();
 
@@ -52,7 +52,7 @@ class PeerConnection {
   std::unique_ptr<TlsStream> tls_;  // destroyed before the socket, which it needs to shut down
   std::string to_go_;
   std::size_t gone_ = 0;  // bytes of to_go_ already sent
-  PeerClock::time_point heard_at_;
+  PeerClock::time_point last_received_at_;
   bool is_over_ = false;
 };
 

@@ -27,16 +27,16 @@ struct PeerEvents {
     raftpb::Message message;
   };
   struct Snapshot {
-    Ticket ticket = 0;  // for PeerTransport::answer()
+    CallId call_id = 0;  // for PeerTransport::answer()
     raftpb::Message message;
     Bytes db;
   };
   struct Page {
-    Ticket ticket = 0;
+    CallId call_id = 0;
     PeerRequest request;
   };
   struct Answer {
-    Ticket ticket = 0;  // chosen by the caller
+    CallId call_id = 0;  // chosen by the caller
     PeerAnswer answer;
   };
   std::vector<Message> messages;
@@ -68,19 +68,19 @@ struct PeerContext {
   // member would never learn of them.
   std::map<NodeId, std::vector<std::string>> strangers;
   // warnings already logged; reset when the member responds
-  std::set<std::pair<NodeId, std::string>> told;
-  PeerEvents news;
+  std::set<std::pair<NodeId, std::string>> logged_warnings;
+  PeerEvents events;
   FiguresByPeer figures = {};
 
-  void tell(PeerWarning trouble) {
-    constexpr std::size_t kMostTold = 256;
-    if (told.size() >= kMostTold) told.clear();
-    if (told.emplace(trouble.with, trouble.words + trouble.about).second) {
-      news.troubles.push_back(std::move(trouble));
+  void warn(PeerWarning warning) {
+    constexpr std::size_t kMaxReported = 256;
+    if (logged_warnings.size() >= kMaxReported) logged_warnings.clear();
+    if (logged_warnings.emplace(warning.with, warning.message + warning.about).second) {
+      events.troubles.push_back(std::move(warning));
     }
   }
-  void tell(std::vector<PeerWarning> troubles) {
-    for (PeerWarning& one : troubles) tell(std::move(one));
+  void warn(std::vector<PeerWarning> troubles) {
+    for (PeerWarning& one : troubles) warn(std::move(one));
   }
 };
 

@@ -36,8 +36,8 @@ std::string id_text(NodeId id) {
   return text("{:x}", id.value());
 }
 
-std::optional<std::uint64_t> read_id(std::string_view words) {
-  return whole_number(words, 16);
+std::optional<std::uint64_t> read_id(std::string_view text) {
+  return whole_number(text, 16);
 }
 
 bool is_older(std::string_view version, std::string_view than) {

@@ -23,7 +23,7 @@ struct PeerIdentity {
 // These format and parse an ID in hexadecimal, as etcd does: "8211f1d0f64f3269".
 std::string id_text(std::uint64_t id);
 std::string id_text(NodeId id);
-std::optional<std::uint64_t> read_id(std::string_view words);
+std::optional<std::uint64_t> read_id(std::string_view text);
 
 // The oldest cluster version that a member may belong to.
 // from: etcd api/version/version.go (MinClusterVersion)

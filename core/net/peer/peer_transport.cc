@@ -19,21 +19,21 @@ constexpr auto kRedial = milliseconds(100);
 constexpr auto kProbeInterval =
     std::chrono::seconds(30);  // at the others' clocks; etcd: statusMonitoringInterval
 // the clock difference tolerated without a warning
-constexpr auto kMostAhead = std::chrono::seconds(1);
+constexpr auto kMaxClockDrift = std::chrono::seconds(1);
 constexpr auto kPostTime = std::chrono::seconds(5);
 // how long to wait for a reply after sending
 constexpr auto kSnapshotTime = std::chrono::seconds(60);
-constexpr std::size_t kMostPosts = 64;                          // etcd: pipelineBufSize
-constexpr int kPostsAtOnce = 4;                                 // etcd: connPerPipeline
-constexpr std::size_t kMostWaitingBytes = 256UL * 1024 * 1024;  // on one stream
-constexpr std::size_t kMostLines = 4'096;                       // the limit on incoming connections
+constexpr std::size_t kMaxPosts = 64;                         // etcd: pipelineBufSize
+constexpr int kPostsAtOnce = 4;                               // etcd: connPerPipeline
+constexpr std::size_t kMaxQueuedBytes = 256UL * 1024 * 1024;  // on one stream
+constexpr std::size_t kMaxIncomingConnections = 4'096;        // the limit on incoming connections
 constexpr std::array kStreamKinds{StreamKind::Appends, StreamKind::Others};
 
 }  // namespace
 
 PeerTransport::PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> tls,
-                             std::function<void()> on_news)
-    : tls_(std::move(tls)), on_news_(std::move(on_news)) {
+                             std::function<void()> on_event)
+    : tls_(std::move(tls)), on_event_(std::move(on_event)) {
   peer_context_.self = self;
   thread_ = std::thread([this] { run(); });
 }
@@ -50,7 +50,7 @@ PeerTransport::~PeerTransport() {
 
 PeerEvents PeerTransport::take() {
   const std::scoped_lock lock(mutex_);
-  return std::exchange(peer_context_.news, {});
+  return std::exchange(peer_context_.events, {});
 }
 
 FiguresByPeer PeerTransport::figures() {
@@ -64,7 +64,7 @@ void PeerTransport::adopt(int descriptor, bool is_secure) {
   {
     const std::scoped_lock lock(mutex_);
     auto tls = is_secure && tls_ != nullptr ? tls_->answer(descriptor) : nullptr;
-    if (incoming_.size() >= kMostLines || is_secure != (tls != nullptr)) {
+    if (incoming_.size() >= kMaxIncomingConnections || is_secure != (tls != nullptr)) {
       ::close(descriptor);
       return;
     }
@@ -106,7 +106,7 @@ void PeerTransport::send(NodeId to, const raftpb::Message& message) {
   if (found == streams_.end()) return post(to, raftpb::encode(message));
   IncomingConnection& line = *found->second;
   peer_context_.figures[to].sent_bytes += line.write(message);
-  if (line.waiting() > kMostWaitingBytes) {
+  if (line.waiting() > kMaxQueuedBytes) {
     ++peer_context_.figures[to].failed_sends;
     line.end();
   }
@@ -116,9 +116,9 @@ void PeerTransport::send(NodeId to, const raftpb::Message& message) {
 void PeerTransport::post(NodeId to, const Bytes& message) {
   Peer* peer = find(to);
   if (peer == nullptr) return;
-  if (peer->posts.size() >= kMostPosts) {
+  if (peer->posts.size() >= kMaxPosts) {
     ++peer_context_.figures[to].failed_sends;
-    peer_context_.news.lost.push_back(to);
+    peer_context_.events.lost.push_back(to);
     return wake_pipe_.wake();
   }
   peer->posts.push_back(message);
@@ -138,15 +138,15 @@ void PeerTransport::begin_posts(NodeId to) {
 }
 
 void PeerTransport::on_posted(NodeId to, const PeerAnswer& answer) {
-  if (answer.status == 403) peer_context_.news.is_removed = true;
+  if (answer.status == 403) peer_context_.events.is_removed = true;
   if (answer.status == 412) {
     const std::string why = answer.body.substr(0, answer.body.find('\n'));
-    peer_context_.tell(
+    peer_context_.warn(
         refused_post(peer_context_.self, {.whom = to, .why = why, .cluster = answer.cluster}));
   }
   if (answer.status != 204) {
     ++peer_context_.figures[to].failed_sends;
-    peer_context_.news.lost.push_back(to);
+    peer_context_.events.lost.push_back(to);
   }
   Peer* peer = find(to);
   if (peer == nullptr) return;
@@ -165,14 +165,14 @@ void PeerTransport::begin_request(NodeId to, const PeerRequest& request, Questio
       std::move(done)));
 }
 
-void PeerTransport::ask(NodeId to, Ticket ticket, const PeerRequest& request) {
+void PeerTransport::ask(NodeId to, CallId call_id, const PeerRequest& request) {
   const std::scoped_lock lock(mutex_);
-  begin_request(to, request, [this, ticket](const PeerAnswer& answer) {
-    peer_context_.news.answers.push_back({ticket, answer});
+  begin_request(to, request, [this, call_id](const PeerAnswer& answer) {
+    peer_context_.events.answers.push_back({call_id, answer});
   });
 }
 
-void PeerTransport::post_snapshot(NodeId to, Ticket ticket, const raftpb::Message& message,
+void PeerTransport::post_snapshot(NodeId to, CallId call_id, const raftpb::Message& message,
                                   const Bytes& db) {
   PeerRequest request{
       .method = "POST", .path = "/raft/snapshot", .type = "application/octet-stream"};
@@ -182,19 +182,19 @@ void PeerTransport::post_snapshot(NodeId to, Ticket ticket, const raftpb::Messag
   ++peer_context_.figures[to].sent.under_way;
   const auto since = PeerClock::now();
   const std::size_t size = request.body.size();
-  begin_request(to, request, [this, to, ticket, since, size](const PeerAnswer& answer) {
+  begin_request(to, request, [this, to, call_id, since, size](const PeerAnswer& answer) {
     const bool is_good = answer.status == 204;
     PeerCounters& figures = peer_context_.figures[to];
     figures.sent.end(is_good, std::chrono::nanoseconds(PeerClock::now() - since).count());
     is_good ? figures.sent_bytes += size : ++figures.failed_sends;
-    peer_context_.news.answers.push_back({ticket, answer});
+    peer_context_.events.answers.push_back({call_id, answer});
   });
 }
 
-void PeerTransport::answer(Ticket ticket, const PeerAnswer& answer) {
+void PeerTransport::answer(CallId call_id, const PeerAnswer& answer) {
   const std::scoped_lock lock(mutex_);
   const auto found =
-      std::ranges::find_if(incoming_, [&](const auto& line) { return line->call_id() == ticket; });
+      std::ranges::find_if(incoming_, [&](const auto& line) { return line->call_id() == call_id; });
   if (found == incoming_.end()) return;
   (*found)->answer(answer);
   wake_pipe_.wake();
@@ -233,8 +233,8 @@ void PeerTransport::attach(IncomingConnection& line) {
   const StreamKey key{line.stream()->to, line.stream()->kind};
   IncomingConnection*& known = streams_[key];
   if (known == &line) return;
-  std::erase_if(peer_context_.told,
-                [&](const auto& trouble) { return trouble.first == key.first; });
+  std::erase_if(peer_context_.logged_warnings,
+                [&](const auto& warning) { return warning.first == key.first; });
   if (known != nullptr) known->end();
   known = &line;
 }
@@ -245,7 +245,7 @@ void PeerTransport::detach(const IncomingConnection& line) {
   if (found != streams_.end() && found->second == &line) streams_.erase(found);
   const NodeId whom = line.stream()->to;
   if (!is_linked(whom)) ++peer_context_.figures[whom].breaks;
-  if (line.waiting() > 0 || !is_linked(whom)) peer_context_.news.lost.push_back(whom);
+  if (line.waiting() > 0 || !is_linked(whom)) peer_context_.events.lost.push_back(whom);
 }
 
 void PeerTransport::serve_incoming(const std::vector<pollfd>& polled, std::size_t count) {
@@ -260,7 +260,7 @@ void PeerTransport::serve_incoming(const std::vector<pollfd>& polled, std::size_
       detach(line);
       if (line.tls() != nullptr && !line.stream()) {
         const std::string why = line.tls()->why();
-        if (!why.empty()) peer_context_.tell(kept_out("peer", line.tls()->address(), why));
+        if (!why.empty()) peer_context_.warn(kept_out("peer", line.tls()->address(), why));
       }
       one = incoming_.erase(one);
     }
@@ -288,15 +288,15 @@ void PeerTransport::end_stream(const StreamLine& stream) {
   const std::string& why = stream.why_over();
   if (stream.is_open() && !is_linked(whom)) {
     ++peer_context_.figures[whom].breaks;
-    peer_context_.news.lost.push_back(whom);
+    peer_context_.events.lost.push_back(whom);
   }
   if (stream.is_open())
-    return peer_context_.tell(lost_stream(peer_context_.self, whom, stream.kind(), why));
+    return peer_context_.warn(lost_stream(peer_context_.self, whom, stream.kind(), why));
   ++peer->picked;
-  peer_context_.tell(
+  peer_context_.warn(
       refused_dial(peer_context_.self, {.whom = whom, .why = why, .cluster = stream.cluster()}));
   const std::string unreached_for = stream.why_unreached();
-  if (!unreached_for.empty()) peer_context_.tell(unreached(whom, unreached_for));
+  if (!unreached_for.empty()) peer_context_.warn(unreached(whom, unreached_for));
 }
 
 void PeerTransport::write_signs(PeerClock::time_point now) {
@@ -316,7 +316,7 @@ void PeerTransport::compare_clocks(PeerClock::time_point now) {
       const auto shown = answer.status == 200 ? ahead_of(answer.body) : std::nullopt;
       if (!shown) return;
       const auto ahead = *shown - (PeerClock::now() - now) / 2;
-      if (ahead > kMostAhead) peer_context_.tell(clock_behind(peer, ahead));
+      if (ahead > kMaxClockDrift) peer_context_.warn(clock_behind(peer, ahead));
     });
   }
 }
@@ -348,16 +348,16 @@ void PeerTransport::run() {
       timeout = poll_timeout();
     }
     (void)::poll(polled.data(), polled.size(), timeout);
-    bool has_news = false;
+    bool has_events = false;
     {
       const std::scoped_lock lock(mutex_);
       wake_pipe_.clear();
       serve_incoming(polled, count);
       serve_outgoing(polled, count + 1);
       write_signs(PeerClock::now());
-      has_news = !peer_context_.news.empty();
+      has_events = !peer_context_.events.empty();
     }
-    if (has_news) on_news_();
+    if (has_events) on_event_();
   }
 }
 

@@ -28,9 +28,9 @@ namespace orrery::net {
 
 class PeerTransport {
  public:
-  // `on_news` is called by the transport's thread when there is something to take().
+  // `on_event` is called by the transport's thread when there is something to take().
   PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> tls,
-                std::function<void()> on_news);
+                std::function<void()> on_event);
   ~PeerTransport();
   PeerTransport(const PeerTransport&) = delete;
   PeerTransport& operator=(const PeerTransport&) = delete;
@@ -41,10 +41,10 @@ class PeerTransport {
   void follow(const PeerTable& table);
   void send(NodeId to, const raftpb::Message& message);
   // The result arrives as an event with the same ticket.
-  void post_snapshot(NodeId to, Ticket ticket, const raftpb::Message& message, const Bytes& db);
-  void ask(NodeId to, Ticket ticket, const PeerRequest& request);
+  void post_snapshot(NodeId to, CallId call_id, const raftpb::Message& message, const Bytes& db);
+  void ask(NodeId to, CallId call_id, const PeerRequest& request);
   // Replies to a peer that posted a snapshot or requested a page.
-  void answer(Ticket ticket, const PeerAnswer& answer);
+  void answer(CallId call_id, const PeerAnswer& answer);
   PeerEvents take();
   // Returns the measurements of all past and present peers.
   FiguresByPeer figures();
@@ -96,7 +96,7 @@ class PeerTransport {
   // When to probe the peers' clocks.
   PeerClock::time_point next_look_ = PeerClock::now() + kFirstLook;
   bool stopping_ = false;
-  std::function<void()> on_news_;
+  std::function<void()> on_event_;
   platform::WakePipe wake_pipe_;
   std::thread thread_;
 };

@@ -32,8 +32,8 @@ std::string go_duration(std::chrono::nanoseconds time) {
 
 // The versions that a request's head names; none = as one from before there was such a line.
 std::string version_in(std::string_view head, std::string_view name) {
-  const std::string_view said = header_in(head, name);
-  return std::string(said.empty() ? "2.0.0" : said);
+  const std::string_view version = header_in(head, name);
+  return std::string(version.empty() ? "2.0.0" : version);
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ std::string version_in(std::string_view head, std::string_view name) {
 PeerWarning kept_out(std::string_view endpoint, const std::string& address,
                      const std::string& why) {
   return {.with = NodeId(0),
-          .words = text("rejected connection on {} endpoint", endpoint),
+          .message = text("rejected connection on {} endpoint", endpoint),
           .fields = log_field("remote-addr", address) + log_field("server-name", "") +
                     log_field("error", why),
           .plain = text(R"(rejected connection from {} (error {}, ServerName ""))", quoted(address),
@@ -68,7 +68,7 @@ PeerWarning turned_away(const PeerIdentity& self, std::string_view head, const s
   if (why == kOtherCluster) {
     const std::string theirs(header_in(head, "x-etcd-cluster-id"));
     return {.with = whom,
-            .words = "request cluster ID mismatch",
+            .message = "request cluster ID mismatch",
             .fields = both + log_field("remote-peer-cluster-id", theirs),
             .plain = text("request cluster ID mismatch (got {} want {})", theirs, cluster)};
   }
@@ -76,21 +76,21 @@ PeerWarning turned_away(const PeerIdentity& self, std::string_view head, const s
       text("{} version is too low: remote[{}]={}, local={}",
            is_older(version, kOldestCluster) ? "remote" : "local", name, version, self.release);
   return {.with = whom,
-          .words = "failed version compatibility check",
+          .message = "failed version compatibility check",
           .fields = both + log_field("error", error),
           .plain = text("request version incompatibility ({})", error)};
 }
 
 PeerWarning not_understood(const PeerIdentity& self, NodeId whom, const std::string& why) {
   return {.with = whom,
-          .words = "failed to unmarshal Raft message",
+          .message = "failed to unmarshal Raft message",
           .fields = local_member(self.id) + log_field("error", why),
           .plain = text("failed to unmarshal raft message ({})", why)};
 }
 
 PeerWarning meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other) {
   return {.with = whom,
-          .words = "rejected Raft message to mismatch member",
+          .message = "rejected Raft message to mismatch member",
           .fields = local_member(self.id) + log_field("mismatch-member-id", id_text(other)),
           .plain = text("reject message to mismatch member {}", id_text(other)),
           .is_plain_error = false};
@@ -99,7 +99,7 @@ PeerWarning meant_for_another(const PeerIdentity& self, NodeId whom, NodeId othe
 PeerWarning unknown_caller(const PeerIdentity& self, NodeId whom) {
   const std::string cluster = id_text(self.cluster);
   return {.with = whom,
-          .words = "failed to find remote peer in cluster",
+          .message = "failed to find remote peer in cluster",
           .fields =
               local_member(self.id) + log_field("remote-peer-id-stream-handler", id_text(self.id)) +
               log_field("remote-peer-id-from", id_text(whom)) + log_field("cluster-id", cluster),
@@ -108,7 +108,7 @@ PeerWarning unknown_caller(const PeerIdentity& self, NodeId whom) {
 
 PeerWarning unreached(NodeId whom, const std::string& why) {
   return {.with = whom,
-          .words = "prober detected unhealthy status",
+          .message = "prober detected unhealthy status",
           .fields = prober_of(whom) + log_field("error", why),
           .plain = text("health check for peer {} could not connect: {}", id_text(whom), why),
           .about = why,
@@ -118,7 +118,7 @@ PeerWarning unreached(NodeId whom, const std::string& why) {
 PeerWarning clock_behind(NodeId whom, std::chrono::nanoseconds ahead) {
   const std::string drift = go_duration(ahead);
   return {.with = whom,
-          .words = "prober found high clock drift",
+          .message = "prober found high clock drift",
           .fields = prober_of(whom) + log_field("clock-drift", drift),
           .plain = text("the clock difference against peer {} is too high [{} > 1s]", id_text(whom),
                         drift),
@@ -131,7 +131,7 @@ std::vector<PeerWarning> refused_dial(const PeerIdentity& self, const Refusal& r
   const std::string cluster = id_text(self.cluster);
   if (refusal.why == kOtherCluster) {
     return {{.with = refusal.whom,
-             .words = "request sent was ignored by remote peer due to cluster ID mismatch",
+             .message = "request sent was ignored by remote peer due to cluster ID mismatch",
              .fields = log_field("remote-peer-id", whom) +
                        log_field("remote-peer-cluster-id", refusal.cluster) + here +
                        log_field("local-member-cluster-id", cluster) +
@@ -142,7 +142,7 @@ std::vector<PeerWarning> refused_dial(const PeerIdentity& self, const Refusal& r
   if (refusal.why != kOtherVersion) return {};
   return {
       {.with = refusal.whom,
-       .words = "request sent was ignored by remote peer due to server version incompatibility",
+       .message = "request sent was ignored by remote peer due to server version incompatibility",
        .fields = here + log_field("remote-peer-id", whom) + log_field("error", refusal.why),
        .plain = text("request sent was ignored by peer {} (server version incompatible)", whom)}};
 }
@@ -153,7 +153,7 @@ std::vector<PeerWarning> refused_post(const PeerIdentity& self, const Refusal& r
   if (refusal.why == kOtherCluster) {
     return {
         {.with = refusal.whom,
-         .words = "request sent was ignored due to cluster ID mismatch",
+         .message = "request sent was ignored due to cluster ID mismatch",
          .fields = log_field("remote-peer-id", whom) +
                    log_field("remote-peer-cluster-id", refusal.cluster) +
                    log_field("local-member-cluster-id", cluster),
@@ -163,7 +163,7 @@ std::vector<PeerWarning> refused_post(const PeerIdentity& self, const Refusal& r
   }
   if (refusal.why != kOtherVersion) return {};
   return {{.with = refusal.whom,
-           .words = "request sent was ignored by peer",
+           .message = "request sent was ignored by peer",
            .fields = log_field("remote-peer-id", whom),
            .plain = text("request sent was ignored by peer {} (server version incompatible)", whom),
            .is_error = true}};
@@ -175,7 +175,7 @@ std::vector<PeerWarning> lost_stream(const PeerIdentity& self, NodeId whom, Stre
   const std::string id = id_text(whom);
   std::vector<PeerWarning> out{
       {.with = whom,
-       .words = "lost TCP streaming connection with remote peer",
+       .message = "lost TCP streaming connection with remote peer",
        .fields = log_field("stream-reader-type", name) + local_member(self.id) +
                  log_field("remote-peer-id", id) + log_field("error", why),
        .plain = text("lost the TCP streaming connection with peer {} ({} reader)", id, name),
@@ -185,7 +185,7 @@ std::vector<PeerWarning> lost_stream(const PeerIdentity& self, NodeId whom, Stre
   if (why == "EOF") return out;
   const std::string error = text("failed to read {} on {} ({})", id, name, why);
   out.push_back({.with = whom,
-                 .words = "peer became inactive (message send to peer failed)",
+                 .message = "peer became inactive (message send to peer failed)",
                  .fields = log_field("peer-id", id) + log_field("error", error),
                  .plain = error});
   return out;
@@ -194,7 +194,7 @@ std::vector<PeerWarning> lost_stream(const PeerIdentity& self, NodeId whom, Stre
 PeerWarning unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
                         std::chrono::seconds time_limit) {
   return {.with = self,
-          .words = "failed to publish local member to cluster through raft",
+          .message = "failed to publish local member to cluster through raft",
           .fields = local_member(self) +
                     log_field("local-member-attributes",
                               text("{{Name:{} ClientURLs:[{}]}}", name, joined(urls, " "))) +

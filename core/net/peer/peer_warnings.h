@@ -17,7 +17,7 @@ namespace orrery::net {
 
 struct PeerWarning {
   NodeId with;                 // 0 for an unknown caller
-  std::string words;           // the message from etcd 3.5 on
+  std::string message;         // the message from etcd 3.5 on
   std::string fields;          // JSON, with a comma before each
   std::string plain;           // the message in capnslog format (before 3.5)
   std::string about = {};      // the subject; a warning is logged once per subject and member

@@ -18,21 +18,21 @@ bool is_worth_a_line(const sim::Action& action) {
          !holds_alternative<client::ExternalClientRead>(*external_client);
 }
 
-std::string watch_words(const rpc::WatchRequest& request) {
+std::string describe_watch(const rpc::WatchRequest& request) {
   const auto* create = get_if<rpc::WatchCreateRequest>(&request);
   if (create == nullptr) return "sends a request on its watch stream";
-  return "watch " + narration::range_words(create->key, create->range_end);
+  return "watch " + narration::describe_range(create->key, create->range_end);
 }
 
 // Describes an external client's command in one line, with its ticket, member and request.
-std::string external_client_words(const client::ExternalClientCommand& command) {
+std::string describe_external_client(const client::ExternalClientCommand& command) {
   return visit(Overloaded{[](const client::ExternalClientRequest& ask) {
                             return text("guest {} (external client) at n{}: {}", ask.ticket,
-                                        ask.via, narration::request_words(ask.request));
+                                        ask.via, narration::describe_request(ask.request));
                           },
                           [](const client::ExternalClientWatch& watch) {
                             return text("guest {} (external client) at n{}: {}", watch.ticket,
-                                        watch.via, watch_words(watch.request));
+                                        watch.via, describe_watch(watch.request));
                           },
                           [](const client::ExternalClientRead& read) {
                             return text("guest {} has read {} bytes", read.ticket, read.bytes);
@@ -49,7 +49,7 @@ std::string external_client_words(const client::ExternalClientCommand& command) 
 std::string line_of(const sim::Action& action) {
   const auto& submit = get<sim::Submit>(action);
   return text("door c{}: {}", submit.client,
-              external_client_words(get<client::ExternalClientCommand>(submit.command)));
+              describe_external_client(get<client::ExternalClientCommand>(submit.command)));
 }
 
 void let_in(script::Interpreter& interpreter, const sim::Action& action,
@@ -60,19 +60,19 @@ void let_in(script::Interpreter& interpreter, const sim::Action& action,
   if (outcome.error) lines.push_back(outcome.error->detail);
 }
 
-std::string answer_in_words(const client::ExternalClientResponse& told) {
-  if (told.error) {
-    return text("guest {} (external client) receives an error: {}", told.ticket,
-                told.error->detail);
+std::string describe_response(const client::ExternalClientResponse& client_response) {
+  if (client_response.error) {
+    return text("guest {} (external client) receives an error: {}", client_response.ticket,
+                client_response.error->detail);
   }
-  if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
-    return text("guest {} (external client) receives {} events", told.ticket,
+  if (const auto* response = get_if<rpc::WatchResponse>(&client_response.what)) {
+    return text("guest {} (external client) receives {} events", client_response.ticket,
                 response->events.size());
   }
-  const rpc::ResponseHeader* header = rpc::header_of(get<rpc::Response>(told.what));
+  const rpc::ResponseHeader* header = rpc::header_of(get<rpc::Response>(client_response.what));
   const std::int64_t revision = header == nullptr ? 0 : header->revision;
-  return text("guest {} (external client) receives its response, revision {}", told.ticket,
-              revision);
+  return text("guest {} (external client) receives its response, revision {}",
+              client_response.ticket, revision);
 }
 
 }  // namespace
@@ -128,8 +128,8 @@ void SteppedServer::submit(script::Interpreter& interpreter, const RpcEvent& eve
                            std::vector<std::string>& lines) {
   const auto action = calls_.action_for(event, interpreter.live_world());
   if (!action) {
-    const Ticket ticket = visit([](const auto& held) { return held.ticket; }, event);
-    dispatcher_.on_response({.ticket = ticket, .error = action.error()}, interpreter.live_world());
+    const CallId call_id = visit([](const auto& held) { return held.ticket; }, event);
+    dispatcher_.on_response({.ticket = call_id, .error = action.error()}, interpreter.live_world());
     return;
   }
   if (*action) let_in(interpreter, **action, lines);
@@ -137,13 +137,13 @@ void SteppedServer::submit(script::Interpreter& interpreter, const RpcEvent& eve
 
 void SteppedServer::send_responses(script::Interpreter& interpreter,
                                    std::vector<std::string>& lines) {
-  const std::vector<client::ExternalClientResponse> told = interpreter.take_told();
-  if (told.empty()) return dispatcher_.send();
+  const std::vector<client::ExternalClientResponse> responses = interpreter.take_responses();
+  if (responses.empty()) return dispatcher_.send();
   const sim::World world = interpreter.live_world();
-  for (const client::ExternalClientResponse& one : told) {
+  for (const client::ExternalClientResponse& one : responses) {
     // A caller that has stopped waiting gets no response.
     const std::uint32_t asker = calls_.client_of(one.ticket);
-    if (asker != 0) lines.push_back(text("c{}'s {}", asker, answer_in_words(one)));
+    if (asker != 0) lines.push_back(text("c{}'s {}", asker, describe_response(one)));
     calls_.on_response(one);
     dispatcher_.on_response(one, world);
   }

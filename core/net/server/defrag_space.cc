@@ -18,8 +18,8 @@ constexpr std::uint64_t kOpenBatchBytes = std::uint64_t{64} * 1024 * 1024;
 // Returns the member that the event asks to defragment, or 0.
 std::uint32_t defragmented_member(const RpcEvent& event) {
   const auto* call = get_if<RpcRequest>(&event);
-  const auto* asked = call == nullptr ? nullptr : get_if<rpc::MaintenanceRequest>(&call->request);
-  const bool is_defrag = asked != nullptr && holds_alternative<rpc::DefragmentRequest>(*asked);
+  const auto* request = call == nullptr ? nullptr : get_if<rpc::MaintenanceRequest>(&call->request);
+  const bool is_defrag = request != nullptr && holds_alternative<rpc::DefragmentRequest>(*request);
   return is_defrag ? call->caller.member : 0;
 }
 

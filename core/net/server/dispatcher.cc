@@ -12,15 +12,17 @@ namespace orrery::net {
 
 namespace {
 
-RpcResponse response_to(const client::ExternalClientResponse& told) {
-  RpcResponse out{
-      .ticket = told.ticket, .message = {}, .error = told.error, .is_last = told.is_last};
-  if (told.error) return out;
-  if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
+RpcResponse response_to(const client::ExternalClientResponse& client_response) {
+  RpcResponse out{.call_id = client_response.ticket,
+                  .message = {},
+                  .error = client_response.error,
+                  .is_last = client_response.is_last};
+  if (client_response.error) return out;
+  if (const auto* response = get_if<rpc::WatchResponse>(&client_response.what)) {
     out.message = rpc::encode(*response);
     out.may_wait = !response->events.empty();
   } else {
-    out.message = rpc::encode_response(get<rpc::Response>(told.what));
+    out.message = rpc::encode_response(get<rpc::Response>(client_response.what));
   }
   return out;
 }
@@ -63,7 +65,7 @@ std::vector<RpcEvent> Dispatcher::dispatch(std::vector<Incoming> incoming, const
 void Dispatcher::forward(RpcEvent event, std::vector<RpcEvent>& events) {
   const auto* cancelled = get_if<RpcCancelled>(&event);
   const LockElectionServices::Output output{.events = events, .responses = responses_};
-  if (cancelled != nullptr && recipes_.cancel(output, cancelled->ticket)) return;
+  if (cancelled != nullptr && recipes_.cancel(output, cancelled->call_id)) return;
   events.push_back(std::move(event));
 }
 
@@ -73,7 +75,7 @@ void Dispatcher::serve_page(const HttpRequest& request, const sim::World& world,
       Probes::is_probe(request.path, world.member(request.member).plan().release());
   const bool is_version = request.path == "/version" && !request.is_about_health;
   if ((is_probe || is_version) && request.method != "GET") {
-    endpoints_->respond(request, wrong_method_page("GET"));
+    endpoints_->respond(request, method_not_allowed_page("GET"));
   } else if (is_probe) {
     const auto response = probes_.begin(request, world, now, events);
     if (response) endpoints_->respond(request, *response);
@@ -105,13 +107,14 @@ void Dispatcher::serve_page(const HttpRequest& request, const sim::World& world,
 }
 
 // A recipe's next calls go out with the next dispatch().
-void Dispatcher::on_response(const client::ExternalClientResponse& told, const sim::World& world) {
-  if (probes_.owns(told.ticket)) {
-    const auto ended = probes_.on_response(told, world);
+void Dispatcher::on_response(const client::ExternalClientResponse& response,
+                             const sim::World& world) {
+  if (probes_.owns(response.ticket)) {
+    const auto ended = probes_.on_response(response, world);
     if (ended) endpoints_->respond(ended->first, ended->second);
-  } else if (!recipes_.on_response({.events = follow_ups_, .responses = responses_}, told)) {
-    const auto changed = tokens_.to_client(told);
-    responses_.push_back(response_to(changed ? *changed : told));
+  } else if (!recipes_.on_response({.events = follow_ups_, .responses = responses_}, response)) {
+    const auto changed = tokens_.to_client(response);
+    responses_.push_back(response_to(changed ? *changed : response));
   }
 }
 

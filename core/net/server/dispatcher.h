@@ -41,7 +41,7 @@ class Dispatcher {
   // services. Read-only HTTP pages are answered at once. `now` is the host's time.
   std::vector<RpcEvent> dispatch(std::vector<Incoming> incoming, const sim::World& world,
                                  Nanos now);
-  void on_response(const client::ExternalClientResponse& told, const sim::World& world);
+  void on_response(const client::ExternalClientResponse& response, const sim::World& world);
   // Sends all queued responses.
   void send();
   // Sends call responses at once. Watch events follow with the next Endpoints::take().

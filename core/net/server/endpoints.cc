@@ -89,9 +89,9 @@ Result<void> Endpoints::listen(const sim::WorldConfig& config,
 void Endpoints::hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
                           bool is_secure) {
   const bool is_grpc = come.protocol == Protocol::Grpc;
-  const bool is_wanted =
+  const bool is_accepted =
       come.address == ListenerRole::All || is_grpc == (come.address == ListenerRole::Grpc);
-  if (!is_wanted) {
+  if (!is_accepted) {
     ::close(come.descriptor);
     return;
   }
@@ -201,7 +201,7 @@ void Endpoints::close() {
 
 void Endpoints::respond(const HttpRequest& request, const HttpResponse& response) {
   const auto& endpoint = endpoints_[request.member - 1];
-  if (endpoint != nullptr) endpoint->http->deliver(request.ticket, response);
+  if (endpoint != nullptr) endpoint->http->deliver(request.call_id, response);
 }
 
 ServerMetrics Endpoints::metrics(std::uint32_t member) const {

@@ -30,7 +30,7 @@ constexpr std::array kReadyChecks{kCorruption, kSerializable, kLinearizable, kNo
 // Returns all values of one name in a query such as "a=1&b=2&a=3".
 std::vector<std::string> values_in(std::string_view query, std::string_view name) {
   std::vector<std::string> out;
-  for (const std::string_view one : words_in(query, "&")) {
+  for (const std::string_view one : split_fields(query, "&")) {
     const std::size_t equals = std::min(one.find('='), one.size());
     if (one.substr(0, equals) != name) continue;
     out.emplace_back(one.substr(std::min(equals + 1, one.size())));
@@ -58,11 +58,11 @@ std::pair<std::string_view, std::string_view> cut_path(std::string_view path) {
 }
 
 // A permission error for the unauthenticated read still shows that the member is alive.
-std::string trouble_in(const client::ExternalClientResponse& told) {
-  if (!told.error) return {};
+std::string error_in(const client::ExternalClientResponse& response) {
+  if (!response.error) return {};
   const bool is_refusal =
-      told.error->code == Errc::UserEmpty || told.error->code == Errc::PermissionDenied;
-  return is_refusal ? "" : told.error->detail;
+      response.error->code == Errc::UserEmpty || response.error->code == Errc::PermissionDenied;
+  return is_refusal ? "" : response.error->detail;
 }
 
 }  // namespace
@@ -76,17 +76,17 @@ bool Probes::is_probe(std::string_view path, const server::Release& release) {
   return !checks.empty() && (is_root || std::ranges::find(checks, check) != checks.end());
 }
 
-std::string Probes::trouble_of(std::string_view check, const sim::World& world, std::uint32_t no) {
+std::string Probes::check_error(std::string_view check, const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   if (!member.up()) return "the member is down";
-  const server::VolatileState& run = member.running();
-  if (check == kCorruption && run.alarms.any(rpc::AlarmType::Corrupt)) {
+  const server::VolatileState& memory = member.running();
+  if (check == kCorruption && memory.alarms.any(rpc::AlarmType::Corrupt)) {
     return "alarm activated: CORRUPT";
   }
-  if (check == kNoLearner && run.membership.is_learner(member.id())) {
+  if (check == kNoLearner && memory.membership.is_learner(member.id())) {
     return "not supported for learner";
   }
-  if (check == kLeader && run.seen_leader == NodeId(0)) return "RAFT NO LEADER";
+  if (check == kLeader && memory.seen_leader == NodeId(0)) return "RAFT NO LEADER";
   return {};
 }
 
@@ -95,10 +95,10 @@ void Probes::read(const Probe& probe, Check& check, bool is_serializable,
   rpc::RangeRequest range;
   range.key = Blob("health");
   range.serializable = is_serializable;
-  check.read = new_ticket();
+  check.read = new_call_id();
   reads_[*check.read] = next_;
   events.emplace_back(
-      RpcRequest{.ticket = *check.read,
+      RpcRequest{.call_id = *check.read,
                  .caller = {.member = probe.request.member, .peer = "a probe", .is_member = true},
                  .request = range});
 }
@@ -119,14 +119,14 @@ void Probes::add_health_checks(Probe& probe, const sim::World& world,
                                    std::pair(rpc::AlarmType::Corrupt, "CORRUPT")}) {
     const bool is_excluded = std::ranges::find(excluded, name) != excluded.end();
     const bool is_raised = member.up() && member.running().alarms.any(type) && !is_excluded;
-    if (is_raised && alarms.trouble.empty()) alarms.trouble = text("ALARM {}", name);
+    if (is_raised && alarms.error.empty()) alarms.error = text("ALARM {}", name);
   }
   probe.checks.push_back(alarms);
-  if (!alarms.trouble.empty()) return;
+  if (!alarms.error.empty()) return;
   Check leader{.name = kLeader, .read = {}};
-  if (!is_serializable) leader.trouble = trouble_of(kLeader, world, request.member);
+  if (!is_serializable) leader.error = check_error(kLeader, world, request.member);
   probe.checks.push_back(leader);
-  if (!leader.trouble.empty()) return;
+  if (!leader.error.empty()) return;
   Check range{.name = kLinearizable, .read = {}};
   read(probe, range, is_serializable, events);
   probe.checks.push_back(range);
@@ -141,9 +141,9 @@ void Probes::add_named_checks(Probe& probe, const sim::World& world,
     const bool is_excluded = std::ranges::find(excluded, name) != excluded.end();
     if (only.empty() ? is_excluded : name != only) continue;
     Check check{.name = name, .read = {}};
-    check.trouble = trouble_of(name, world, request.member);
+    check.error = check_error(name, world, request.member);
     const bool is_read = name == kSerializable || name == kLinearizable;
-    if (is_read && check.trouble.empty()) read(probe, check, name == kSerializable, events);
+    if (is_read && check.error.empty()) read(probe, check, name == kSerializable, events);
     probe.checks.push_back(check);
   }
 }
@@ -166,15 +166,15 @@ std::optional<HttpResponse> Probes::begin(const HttpRequest& request, const sim:
   return std::nullopt;
 }
 
-std::optional<Probes::Answer> Probes::on_response(const client::ExternalClientResponse& told,
+std::optional<Probes::Answer> Probes::on_response(const client::ExternalClientResponse& response,
                                                   const sim::World& world) {
-  const std::uint64_t number = reads_.at(told.ticket);
-  reads_.erase(told.ticket);
+  const std::uint64_t number = reads_.at(response.ticket);
+  reads_.erase(response.ticket);
   Probe& probe = probes_.at(number);
   bool waits = false;
   for (Check& check : probe.checks) {
-    if (check.read == told.ticket) {
-      check.trouble = trouble_in(told);
+    if (check.read == response.ticket) {
+      check.error = error_in(response);
       check.read.reset();
     }
     waits = waits || check.read.has_value();
@@ -196,9 +196,9 @@ std::vector<Probes::Answer> Probes::end_late(const sim::World& world, Nanos now,
     }
     for (Check& check : probe.checks) {
       if (!check.read) continue;
-      events.emplace_back(RpcCancelled{.ticket = *check.read});
+      events.emplace_back(RpcCancelled{.call_id = *check.read});
       reads_.erase(*check.read);
-      check.trouble = "context deadline exceeded";
+      check.error = "context deadline exceeded";
     }
     out.emplace_back(probe.request, answer(probe, world.config().version));
     entry = probes_.erase(entry);
@@ -214,8 +214,8 @@ Probes::Counts Probes::counts_of(std::uint32_t member) const {
 HttpResponse Probes::health_answer(const Probe& probe, Version version) {
   std::string reason;
   for (const Check& check : probe.checks) {
-    if (check.trouble.empty() || !reason.empty()) continue;
-    reason = check.name == kLinearizable ? "RANGE ERROR:" + check.trouble : check.trouble;
+    if (check.error.empty() || !reason.empty()) continue;
+    reason = check.name == kLinearizable ? "RANGE ERROR:" + check.error : check.error;
   }
   Counts& counts = counts_[probe.request.member];
   ++(reason.empty() ? counts.successes : counts.failures);
@@ -230,20 +230,20 @@ HttpResponse Probes::health_answer(const Probe& probe, Version version) {
 
 HttpResponse Probes::answer(const Probe& probe, Version version) {
   if (probe.request.path == "/health") return health_answer(probe, version);
-  std::string words;
+  std::string output;
   bool is_well = true;
   const std::string_view type = probe.request.path.starts_with("/livez") ? "livez" : "readyz";
   for (const Check& check : probe.checks) {
     ServerMetrics::Checked& counted = counts_[probe.request.member].checks[{type, check.name}];
-    counted.is_good = check.trouble.empty();
+    counted.is_good = check.error.empty();
     ++(counted.is_good ? counted.successes : counted.failures);
-    is_well = is_well && check.trouble.empty();
-    words += check.trouble.empty() ? text("[+]{} ok\n", check.name)
-                                   : text("[-]{} failed: {}\n", check.name, check.trouble);
+    is_well = is_well && check.error.empty();
+    output += check.error.empty() ? text("[+]{} ok\n", check.name)
+                                  : text("[-]{} failed: {}\n", check.name, check.error);
   }
-  if (!is_well) return {.status = 503, .body = words + "\n"};
+  if (!is_well) return {.status = 503, .body = output + "\n"};
   const bool is_verbose = !values_in(probe.request.query, "verbose").empty();
-  return {.status = 200, .body = is_verbose ? words + "ok\n" : "ok\n"};
+  return {.status = 200, .body = is_verbose ? output + "ok\n" : "ok\n"};
 }
 
 }  // namespace orrery::net

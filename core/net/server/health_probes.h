@@ -29,9 +29,9 @@ class Probes {
   // Starts a probe, and appends the reads that it needs to `events`. Returns nothing if the response waits for them.
   std::optional<HttpResponse> begin(const HttpRequest& request, const sim::World& world, Nanos now,
                                     std::vector<RpcEvent>& events);
-  bool owns(Ticket read) const { return reads_.contains(read); }
+  bool owns(CallId read) const { return reads_.contains(read); }
   // requires: owns(told.ticket)
-  std::optional<Answer> on_response(const client::ExternalClientResponse& told,
+  std::optional<Answer> on_response(const client::ExternalClientResponse& response,
                                     const sim::World& world);
   // Fails the probes whose reads have timed out, and cancels those reads.
   std::vector<Answer> end_late(const sim::World& world, Nanos now, std::vector<RpcEvent>& events);
@@ -47,8 +47,8 @@ class Probes {
  private:
   struct Check {
     std::string_view name;
-    std::optional<Ticket> read;  // the read that the probe waits for
-    std::string trouble = {};    // why the check failed; empty if it passed
+    std::optional<CallId> read;  // the read that the probe waits for
+    std::string error = {};      // why the check failed; empty if it passed
   };
   struct Probe {
     HttpRequest request;
@@ -56,8 +56,8 @@ class Probes {
     Nanos deadline;
   };
 
-  static std::string trouble_of(std::string_view check, const sim::World& world,
-                                std::uint32_t member);
+  static std::string check_error(std::string_view check, const sim::World& world,
+                                 std::uint32_t member);
   void add_health_checks(Probe& probe, const sim::World& world, std::vector<RpcEvent>& events);
   void add_named_checks(Probe& probe, const sim::World& world, std::vector<RpcEvent>& events);
   void read(const Probe& probe, Check& check, bool is_serializable, std::vector<RpcEvent>& events);
@@ -65,7 +65,7 @@ class Probes {
   HttpResponse health_answer(const Probe& probe, server::Version version);
 
   std::map<std::uint64_t, Probe> probes_;  // by number
-  std::map<Ticket, std::uint64_t> reads_;  // maps each read to its probe
+  std::map<CallId, std::uint64_t> reads_;  // maps each read to its probe
   std::map<std::uint32_t, Counts> counts_;
   std::uint64_t next_ = 1;
 };

@@ -12,7 +12,7 @@ namespace {
 
 using std::chrono::nanoseconds;
 
-constexpr std::size_t kMostVerified = 256;
+constexpr std::size_t kMaxVerified = 256;
 constexpr std::int64_t kSecond = 1'000'000'000;
 // units: seconds. A longer life is this one
 constexpr std::int64_t kLongestLife = 100L * 365 * 24 * 3'600;
@@ -43,14 +43,14 @@ std::int64_t world_end(const auth::TokenClaims& claims, nanoseconds now, Nanos w
   return (world_now.value() + left * kSecond - now.count() % kSecond) / kSecond + 1;
 }
 
-const rpc::AuthenticateResponse* authenticated(const client::ExternalClientResponse& told) {
-  const auto* auth = get_if<rpc::AuthResponse>(get_if<rpc::Response>(&told.what));
+const rpc::AuthenticateResponse* authenticated(const client::ExternalClientResponse& response) {
+  const auto* auth = get_if<rpc::AuthResponse>(get_if<rpc::Response>(&response.what));
   return get_if<rpc::AuthenticateResponse>(auth);
 }
 
-client::ExternalClientResponse instead_of(const client::ExternalClientResponse& told,
+client::ExternalClientResponse instead_of(const client::ExternalClientResponse& response,
                                           const Error& error) {
-  return {.ticket = told.ticket, .error = error, .is_last = told.is_last};
+  return {.ticket = response.ticket, .error = error, .is_last = response.is_last};
 }
 
 }  // namespace
@@ -60,7 +60,7 @@ std::optional<auth::TokenClaims> JwtTranslation::claims_of(const std::string& to
   if (found != verified_.end()) return found->second;
   const auto claims = key_->verify(token);
   if (!claims) return std::nullopt;
-  if (verified_.size() >= kMostVerified) verified_.clear();
+  if (verified_.size() >= kMaxVerified) verified_.clear();
   verified_.emplace(token, *claims);
   return claims;
 }
@@ -78,20 +78,20 @@ void JwtTranslation::to_world(std::string& token, const sim::World& world) {
 }
 
 std::optional<client::ExternalClientResponse> JwtTranslation::to_client(
-    const client::ExternalClientResponse& told) const {
-  const auto* answer = key_ == nullptr || told.error ? nullptr : authenticated(told);
+    const client::ExternalClientResponse& response) const {
+  const auto* answer = key_ == nullptr || response.error ? nullptr : authenticated(response);
   if (answer == nullptr) return std::nullopt;
   if (!key_->can_sign()) {
-    return instead_of(told, {.code = Errc::Unmapped,
-                             .detail = "auth: token signing attempted with verify-only key"});
+    return instead_of(response, {.code = Errc::Unmapped,
+                                 .detail = "auth: token signing attempted with verify-only key"});
   }
   const auto own = auth::parse_jwt(answer->token);
   if (!own) return std::nullopt;
   const std::int64_t end = (unix_time() + key_->ttl()).count() / kSecond;
   const auto token = key_->sign(
       {.username = own->claims.username, .revision = own->claims.revision, .expires = end});
-  if (!token) return instead_of(told, token.error());
-  client::ExternalClientResponse out = told;
+  if (!token) return instead_of(response, token.error());
+  client::ExternalClientResponse out = response;
   rpc::AuthenticateResponse changed = *answer;
   changed.token = *token;
   out.what = rpc::Response(rpc::AuthResponse(std::move(changed)));

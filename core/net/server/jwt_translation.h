@@ -29,7 +29,7 @@ class JwtTranslation {
   // Replaces the token in an Authenticate response, or turns the response into an error. Returns nothing if no change
   // is needed.
   std::optional<client::ExternalClientResponse> to_client(
-      const client::ExternalClientResponse& told) const;
+      const client::ExternalClientResponse& response) const;
 
  private:
   std::optional<auth::TokenClaims> claims_of(const std::string& token);

@@ -20,7 +20,7 @@ namespace {
 
 constexpr Nanos kLongest = seconds(1);  // between two looks at the clock
 
-constexpr std::size_t kToldAtOnce = 32;  // answers and events that go out together
+constexpr std::size_t kResponseBatchSize = 32;  // answers and events that go out together
 constexpr auto kHandOverTime = std::chrono::seconds(1);
 
 // Returns the other voter whose log is closest to the leader's, or 0 if the first member is not the leader or is
@@ -70,7 +70,7 @@ Result<void> check_same_cluster(const server::Member& member) {
 }  // namespace
 
 Result<std::unique_ptr<LiveServer>> LiveServer::open(const LiveServerOptions& options) {
-  platform::allow_most_open_files();
+  platform::raise_open_file_limit();
   std::unique_ptr<LiveServer> api_server(new LiveServer());
   const auto started = api_server->start(options);
   if (!started) return fail(started.error());
@@ -100,7 +100,7 @@ Result<void> LiveServer::open_record(const LiveServerOptions& options) {
   return {};
 }
 
-void LiveServer::tell_addresses(sim::WorldConfig& config) const {
+void LiveServer::fill_client_urls(sim::WorldConfig& config) const {
   if (config.places.size() < config.members) config.places.resize(config.members);
   for (std::uint32_t no = 1; no <= config.members; ++no) {
     std::string& url = config.places[no - 1].client_url;
@@ -128,15 +128,15 @@ Result<void> LiveServer::start(const LiveServerOptions& options) {
   if (ready) ready = open_mirrors(options);
   if (ready) ready = open_record(options);
   if (!ready) return ready;
-  tell_addresses(config);
+  fill_client_urls(config);
   live_ = std::make_unique<LiveWorld>(config, options.recording);
   if (record_ != nullptr) live_->say_as_it_goes();
   if (const auto loaded = load_disks(options); !loaded) return loaded;
   live_->watch_steps([this](const sim::World& world) {
     dispatcher_.count_operations(world);
     mirror_disks(world);
-    tell_snapshots(world);
-    tell_others(world);
+    report_snapshots(world);
+    send_to_remote_members(world);
   });
   // After --force-new-cluster the log still lists the other members, but they are not contacted.
   const bool waits = options.others && !options.force_new_cluster && !is_alone();
@@ -157,11 +157,11 @@ Result<void> LiveServer::start(const LiveServerOptions& options) {
 // Before anybody is let in.
 void LiveServer::defragment(std::uint32_t member) {
   has_defragmented_ = true;
-  const RpcRequest request{.ticket = new_ticket(),
+  const RpcRequest request{.call_id = new_call_id(),
                            .caller = {.member = member, .peer = "the start"},
                            .request = rpc::MaintenanceRequest(rpc::DefragmentRequest())};
   submit_within_free_space(*live_, {request}, live_->world().now(), mirrors_);
-  while (live_->take_told().empty()) {
+  while (live_->take_responses().empty()) {
     const auto due = live_->world().next_due();
     check(due.has_value(), "the defragmentation finishes");
     (void)live_->run_until(*due);
@@ -207,7 +207,7 @@ Result<bool> LiveServer::has_files(std::uint32_t no, const LiveServerOptions& op
   const auto log = replace_lost_log(*mirror, live_->world().member(no),
                                     mirrors_.size() == 1 && !is_among_others);
   if (!log) return fail(log.error());
-  if (!log->told.empty()) lost_log_ = log->told;
+  if (!log->recovery_message.empty()) lost_log_ = log->recovery_message;
   return mirror->has_member() && !log->is_new;
 }
 
@@ -262,7 +262,7 @@ void LiveServer::mirror_disks(const sim::World& world) {
 }
 
 // Reports new snapshots, but not those that a member started with.
-void LiveServer::tell_snapshots(const sim::World& world) {
+void LiveServer::report_snapshots(const sim::World& world) {
   if (!on_snapshot_) return;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
@@ -303,7 +303,7 @@ Result<void> LiveServer::run() {
   // from: etcd server/etcdserver/server.go (TryTransferLeadershipOnShutdown)
   if (outside_ != nullptr && stopping_ && heir_in(live_->world()) != NodeId(0)) {
     const rpc::MoveLeaderRequest move{.target_id = heir_in(live_->world())};
-    live_->submit({RpcRequest{.ticket = new_ticket(),
+    live_->submit({RpcRequest{.call_id = new_call_id(),
                               .caller = {.member = 1, .peer = "the end"},
                               .request = rpc::MaintenanceRequest(move)}},
                   now());
@@ -335,7 +335,7 @@ void LiveServer::close_members() {
 
 void LiveServer::write_record() {
   if (record_ == nullptr) return;
-  const auto done = record_->write(live_->take_said());
+  const auto done = record_->write(live_->take_recording());
   if (done) return;
   record_.reset();
   if (on_record_lost_) on_record_lost_(done.error());
@@ -343,7 +343,7 @@ void LiveServer::write_record() {
 
 void LiveServer::end_record() {
   write_record();
-  if (record_ != nullptr) (void)record_->write(live_->end_of_said());
+  if (record_ != nullptr) (void)record_->write(live_->output_tail());
 }
 
 void LiveServer::post(Task task) {
@@ -361,9 +361,9 @@ std::size_t LiveServer::publish() {
   sync_disks();
   if (broken_) return 0;
   write_record();
-  const std::vector<client::ExternalClientResponse> all = live_->take_told();
-  for (const client::ExternalClientResponse& told : all)
-    dispatcher_.on_response(told, live_->world());
+  const std::vector<client::ExternalClientResponse> all = live_->take_responses();
+  for (const client::ExternalClientResponse& response : all)
+    dispatcher_.on_response(response, live_->world());
   dispatcher_.send_answers();
   return all.size();
 }
@@ -372,7 +372,7 @@ std::size_t LiveServer::publish() {
 void LiveServer::fast_forward(const sim::Timeline& ahead, Nanos idle) {
   for (std::size_t at = 1; at <= ahead.position() && !broken_ && !stopping_; ++at) {
     live_->retrace(ahead.action_before(at));
-    if (live_->has_told() || at == ahead.position()) (void)publish();
+    if (live_->has_responses() || at == ahead.position()) (void)publish();
     dispatcher_.end_leaderless_streams(live_->world());
     endpoints_.follow(live_->world());
   }
@@ -382,7 +382,7 @@ void LiveServer::fast_forward(const sim::Timeline& ahead, Nanos idle) {
 
 void LiveServer::handle(std::vector<Incoming> incoming) {
   run_tasks();
-  hear_others();
+  receive_from_peers();
   const std::vector<RpcEvent> events =
       dispatcher_.dispatch(std::move(incoming), live_->world(), now());
   submit_within_free_space(*live_, events, now(), mirrors_);
@@ -390,10 +390,10 @@ void LiveServer::handle(std::vector<Incoming> incoming) {
   const Nanos until = now();
   bool has_more = true;
   while (has_more) {
-    const bool is_done = live_->run_until(until, kToldAtOnce);
-    const std::size_t told = publish();
+    const bool is_done = live_->run_until(until, kResponseBatchSize);
+    const std::size_t published = publish();
     if (broken_) return;
-    has_more = !is_done && told >= kToldAtOnce;
+    has_more = !is_done && published >= kResponseBatchSize;
   }
   dispatcher_.end_leaderless_streams(live_->world());
   endpoints_.follow(live_->world());

@@ -69,7 +69,7 @@ struct LiveServerOptions {
     std::function<bool()> keep_waiting = {};
     PeerTlsOptions tls = {};  // for https
     // Optional. Called on the server's thread.
-    RemoteMembers::OnTrouble on_trouble = {};
+    RemoteMembers::OnWarning on_error = {};
   };
   std::optional<Others> others;
 };
@@ -124,7 +124,7 @@ class LiveServer {
   // Errors: InvalidArgument.
   Result<void> open_record(const LiveServerOptions& options);
   // Fills in the advertised client URLs that were not configured.
-  void tell_addresses(sim::WorldConfig& config) const;
+  void fill_client_urls(sim::WorldConfig& config) const;
   // Defragments each member whose backend has at least this many unused bytes.
   void defragment_from(std::uint64_t unused_bytes);
   Nanos now() const;
@@ -142,10 +142,10 @@ class LiveServer {
   Result<void> join_cluster(const LiveServerOptions::Others& others);
   Result<void> wait_for_leader(const LiveServerOptions::Others& others);
   bool is_alone() const;
-  void hear_others();
-  void tell_others(const sim::World& world);
+  void receive_from_peers();
+  void send_to_remote_members(const sim::World& world);
   void mirror_disks(const sim::World& world);
-  void tell_snapshots(const sim::World& world);
+  void report_snapshots(const sim::World& world);
   void sync_disks();
   void close_members();
   // Events are recorded before any client or peer learns of them.

@@ -32,7 +32,7 @@ Result<void> LiveServer::listen_to_others(const LiveServerOptions::Others& other
                                           server::Version version) {
   auto tls = PeerTls::open(others.tls);
   if (!tls) return fail(tls.error());
-  auto outside = RemoteMembers::listen(others.listen, std::move(*tls), others.on_trouble);
+  auto outside = RemoteMembers::listen(others.listen, std::move(*tls), others.on_error);
   if (!outside) {
     if (others.cluster.size() > 1) return fail(outside.error());
     why_alone_ = outside.error().detail;
@@ -96,14 +96,14 @@ Result<void> LiveServer::wait_for_leader(const LiveServerOptions::Others& others
   endpoints_.open_for_health();
   const auto time_limit = std::chrono::duration_cast<std::chrono::seconds>(
       std::chrono::nanoseconds(live_->world().config().settings.calls.request_timeout.value()));
-  bool is_told = false;
+  bool has_warned = false;
   while (!live_->is_settled()) {
     if (others.keep_waiting && !others.keep_waiting()) return fail(Errc::Budget, "no leader yet");
-    if (!is_told && std::chrono::steady_clock::now() - began_ >= time_limit) {
-      is_told = true;
+    if (!has_warned && std::chrono::steady_clock::now() - began_ >= time_limit) {
+      has_warned = true;
       const auto& self = live_->world().member(1).plan().peers.front();
-      if (others.on_trouble) {
-        others.on_trouble(unpublished(self.id, self.name, self.client_urls(), time_limit));
+      if (others.on_error) {
+        others.on_error(unpublished(self.id, self.name, self.client_urls(), time_limit));
       }
     }
     handle(endpoints_.take(std::min(timeout(), millis(100))));
@@ -114,7 +114,7 @@ Result<void> LiveServer::wait_for_leader(const LiveServerOptions::Others& others
   return {};
 }
 
-void LiveServer::hear_others() {
+void LiveServer::receive_from_peers() {
   if (outside_ == nullptr) return;
   outside_->follow(live_->world());
   for (sim::Arrive& one : outside_->take(live_->world())) {
@@ -125,7 +125,7 @@ void LiveServer::hear_others() {
 
 // Peers must not learn anything that a crash could undo, so whatever the world synced before sending is synced to the
 // host first.
-void LiveServer::tell_others(const sim::World& world) {
+void LiveServer::send_to_remote_members(const sim::World& world) {
   if (outside_ == nullptr || world.elsewhere().outgoing.empty()) return;
   sync_disks();
   if (broken_) return;

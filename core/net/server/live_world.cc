@@ -21,9 +21,10 @@ constexpr const char* kCommand = "front door";
 constexpr Nanos kSettleTime = seconds(60);
 
 bool all_know_a_leader(const sim::World& world) {
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    if (run->seen_leader == NodeId(0) || run->applied < run->raft.log().committed()) return false;
-    if (run->raft.is_leader() && !run->lessor.is_primary()) return false;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    if (memory->seen_leader == NodeId(0) || memory->applied < memory->raft.log().committed())
+      return false;
+    if (memory->raft.is_leader() && !memory->lessor.is_primary()) return false;
   }
   return true;
 }
@@ -41,9 +42,9 @@ bool all_are_published(const sim::World& world) {
     const bool has_others = world.config().settings.members.others_outside;
     const bool is_undecided = member.plan().initial_members > 0 && members.version().empty();
     if (has_others && (self == nullptr || is_undecided)) return false;
-    const bool is_told =
+    const bool is_published =
         self == nullptr || (self->name == peer.name && self->client_urls == peer.client_urls());
-    if (!is_told) return false;
+    if (!is_published) return false;
   }
   return true;
 }
@@ -85,20 +86,20 @@ Result<void> LiveWorld::settle() {
 
 void LiveWorld::collect_responses() {
   if (watcher_) watcher_(world_);
-  for (const client::ExternalClientResponse& one : world_.told()) {
+  for (const client::ExternalClientResponse& one : world_.external_responses()) {
     calls_.on_response(one);
-    told_.push_back(one);
+    external_responses_.push_back(one);
   }
   for (const server::Packet& packet : world_.elsewhere().outgoing) {
-    if (auto answer = calls_.own_answer(packet)) told_.push_back(std::move(*answer));
+    if (auto answer = calls_.own_answer(packet)) external_responses_.push_back(std::move(*answer));
   }
 }
 
 Result<void> LiveWorld::let_in(const sim::Action& action) {
-  if (said_) said_->say_steps(world_);
+  if (run_writer_) run_writer_->say_steps(world_);
   const auto done = world_.perform(action);
   if (!done) return done;
-  if (said_) said_->action(action, world_);
+  if (run_writer_) run_writer_->action(action, world_);
   if (recording_) entries_.push_back({.defaults = std::exchange(defaults_, 0), .action = action});
   collect_responses();
   return {};
@@ -114,7 +115,7 @@ Result<void> LiveWorld::act(const sim::Action& action) {
 
 void LiveWorld::say_as_it_goes() {
   check(world_.steps() == 0, "recording starts before the first step");
-  said_.emplace(world_.config(), kCommand);
+  run_writer_.emplace(world_.config(), kCommand);
 }
 
 // Where something is due still, it is not later in there than that.
@@ -130,8 +131,8 @@ void LiveWorld::submit(const std::vector<RpcEvent>& events, Nanos now) {
   for (const RpcEvent& event : events) {
     const auto action = calls_.action_for(event, world_);
     if (!action) {
-      const Ticket ticket = visit([](const auto& held) { return held.ticket; }, event);
-      told_.push_back({.ticket = ticket, .error = action.error()});
+      const CallId call_id = visit([](const auto& held) { return held.ticket; }, event);
+      external_responses_.push_back({.ticket = call_id, .error = action.error()});
     } else if (*action) {
       perform(**action);
     }
@@ -143,8 +144,8 @@ void LiveWorld::take_default_step(const sim::Action& next) {
   const auto done = world_.perform(next);
   check(done.has_value(), "the next scheduled action can be performed");
   ++defaults_;
-  if (said_) said_->step(world_);
-  if (watcher_ || !world_.told().empty() || !world_.elsewhere().outgoing.empty())
+  if (run_writer_) run_writer_->step(world_);
+  if (watcher_ || !world_.external_responses().empty() || !world_.elsewhere().outgoing.empty())
     collect_responses();
 }
 
@@ -153,12 +154,12 @@ void LiveWorld::retrace(const sim::Action& action) {
   world_.next() == action ? take_default_step(action) : perform(action);
 }
 
-bool LiveWorld::run_until(Nanos now, std::size_t most_told) {
-  const std::size_t told_before = told_.size();
+bool LiveWorld::run_until(Nanos now, std::size_t max_responses) {
+  const std::size_t responses_before = external_responses_.size();
   for (std::uint64_t steps = 0; steps < kSteps; ++steps) {
     const auto due = world_.next_due();
     if (!due || *due > now) return true;
-    if (told_.size() - told_before >= most_told) return false;
+    if (external_responses_.size() - responses_before >= max_responses) return false;
     take_default_step(*world_.next());
     if (!conditions_.empty()) carry_out_conditions();
   }
@@ -167,18 +168,18 @@ bool LiveWorld::run_until(Nanos now, std::size_t most_told) {
 
 void LiveWorld::carry_out_conditions() {
   for (const script::DueFault& one : conditions_.due(world_)) {
-    std::string said = one.actions ? text("now: {}", one.line) : one.actions.error().detail;
+    std::string description = one.actions ? text("now: {}", one.line) : one.actions.error().detail;
     if (one.actions) {
       for (const sim::Action& action : one.actions->all) {
-        if (const auto done = let_in(action); !done) said = done.error().detail;
+        if (const auto done = let_in(action); !done) description = done.error().detail;
       }
     }
-    if (tell_fault_) tell_fault_(said);
+    if (on_fault_) on_fault_(description);
   }
 }
 
-std::vector<client::ExternalClientResponse> LiveWorld::take_told() {
-  return std::exchange(told_, {});
+std::vector<client::ExternalClientResponse> LiveWorld::take_responses() {
+  return std::exchange(external_responses_, {});
 }
 
 Result<script::SavedRun> LiveWorld::saved() const {

@@ -47,23 +47,25 @@ class LiveWorld {
   void submit(const std::vector<RpcEvent>& events, Nanos now);
   // Runs everything that is due by `now`. Returns false if work remains, because each call is bounded in steps and in
   // responses.
-  bool run_until(Nanos now, std::size_t most_told = std::numeric_limits<std::size_t>::max());
+  bool run_until(Nanos now, std::size_t max_responses = std::numeric_limits<std::size_t>::max());
   // Performs an operator's action, such as a crash or a partition. Errors: a usage error.
   Result<void> act(const sim::Action& action);
 
   // Arms a conditional fault. It is injected in the same step that satisfies the condition, before any response
-  // leaves. `tell` receives the outcome.
+  // leaves. `callback` receives the outcome.
   void await(script::Condition condition) { conditions_.add(std::move(condition)); }
-  void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
+  void set_fault_callback(std::function<void(const std::string&)> callback) {
+    on_fault_ = std::move(callback);
+  }
 
   // The armed faults, for a script that runs ahead on a copy of the world and evaluates them there.
   script::Conditions& conditions() { return conditions_; }
   // Performs an action that such a script has performed on its copy.
   void retrace(const sim::Action& action);
 
-  bool has_told() const { return !told_.empty(); }
+  bool has_responses() const { return !external_responses_.empty(); }
   // Takes the responses for external clients that have accumulated since the last call.
-  std::vector<client::ExternalClientResponse> take_told();
+  std::vector<client::ExternalClientResponse> take_responses();
   // The time of the next scheduled event, if there is one.
   std::optional<Nanos> next_due() const { return world_.next_due(); }
   const sim::World& world() const { return world_; }
@@ -74,8 +76,8 @@ class LiveWorld {
   void say_as_it_goes();
   // Returns the part of the recording produced since the last call.
   // requires: say_as_it_goes() was called
-  std::string take_said() { return said_->take(world_); }
-  std::string end_of_said() const { return said_->end(); }
+  std::string take_recording() { return run_writer_->take(world_); }
+  std::string output_tail() const { return run_writer_->end(); }
 
   // Returns the run so far, replayed to compute its digests. Fails with Expectation if the replay ends in a different
   // world.
@@ -95,14 +97,14 @@ class LiveWorld {
 
   sim::World world_;
   CallTable calls_;
-  std::vector<client::ExternalClientResponse> told_;
+  std::vector<client::ExternalClientResponse> external_responses_;
   std::function<void(const sim::World&)> watcher_;
   script::Conditions conditions_;
-  std::function<void(const std::string&)> tell_fault_;
+  std::function<void(const std::string&)> on_fault_;
   bool recording_;
   std::vector<Entry> entries_;
   std::uint64_t defaults_ = 0;  // steps of the default schedule since the last entry
-  std::optional<script::RunWriter> said_;
+  std::optional<script::RunWriter> run_writer_;
 };
 
 }  // namespace orrery::net

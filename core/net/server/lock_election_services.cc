@@ -45,20 +45,21 @@ const rpc::RangeResponse& range_in(const rpc::ResponseOp& op) {
   return get<rpc::RangeResponse>(op.response);
 }
 
-tl::unexpected<Error> plain_error(std::string words) {
-  return fail(Errc::Unmapped, std::move(words));
+tl::unexpected<Error> plain_error(std::string message) {
+  return fail(Errc::Unmapped, std::move(message));
 }
 
 // etcd's recipes get errors from its own client: words without a code. Observe ends without any.
-Result<std::optional<Bytes>> ending_of(ExtraMethod method, const Error& told) {
-  if (told.code == Errc::NoLeader) return fail(told);
+Result<std::optional<Bytes>> ending_of(ExtraMethod method, const Error& error) {
+  if (error.code == Errc::NoLeader) return fail(error);
   if (method == ExtraMethod::Observe) return std::nullopt;
-  return plain_error(told.detail);
+  return plain_error(error.detail);
 }
 
 // One of Observe's.
-RpcResponse leader_news(Ticket ticket, const rpc::ResponseHeader& header, const rpc::KeyValue& kv) {
-  return {.ticket = ticket,
+RpcResponse leader_response(CallId call_id, const rpc::ResponseHeader& header,
+                            const rpc::KeyValue& kv) {
+  return {.call_id = call_id,
           .message = encode_leader_response(header, kv),
           .error = {},
           .is_last = false};
@@ -67,7 +68,7 @@ RpcResponse leader_news(Ticket ticket, const rpc::ResponseHeader& header, const 
 // Sends a request whose response is ignored.
 void ask_beside(LockElectionServices::Output output, const Caller& caller, rpc::Request request) {
   output.events.emplace_back(
-      RpcRequest{.ticket = new_ticket(), .caller = caller, .request = std::move(request)});
+      RpcRequest{.call_id = new_call_id(), .caller = caller, .request = std::move(request)});
 }
 
 bool deletes(const rpc::Event& event) {
@@ -77,37 +78,37 @@ bool deletes(const rpc::Event& event) {
 }  // namespace
 
 void LockElectionServices::call(Output output, Recipe& recipe, rpc::Request request) {
-  recipe.awaited = new_ticket();
-  recipe_by_call_[recipe.awaited] = recipe.ticket;
-  output.events.emplace_back(
-      RpcRequest{.ticket = recipe.awaited, .caller = recipe.caller, .request = std::move(request)});
+  recipe.awaited = new_call_id();
+  recipe_by_call_[recipe.awaited] = recipe.call_id;
+  output.events.emplace_back(RpcRequest{
+      .call_id = recipe.awaited, .caller = recipe.caller, .request = std::move(request)});
 }
 
 void LockElectionServices::watch(Output output, Recipe& recipe, rpc::WatchCreateRequest request) {
-  recipe.awaited = new_ticket();
-  recipe_by_call_[recipe.awaited] = recipe.ticket;
+  recipe.awaited = new_call_id();
+  recipe_by_call_[recipe.awaited] = recipe.call_id;
   output.events.emplace_back(RpcWatchRequest{
-      .ticket = recipe.awaited, .caller = recipe.caller, .request = std::move(request)});
+      .call_id = recipe.awaited, .caller = recipe.caller, .request = std::move(request)});
 }
 
 void LockElectionServices::unwatch(Output output, Recipe& recipe) {
   if (recipe.awaited == 0) return;
   recipe_by_call_.erase(recipe.awaited);
-  output.events.emplace_back(RpcCancelled{.ticket = std::exchange(recipe.awaited, 0)});
+  output.events.emplace_back(RpcCancelled{.call_id = std::exchange(recipe.awaited, 0)});
 }
 
 void LockElectionServices::end(Output output, Recipe& recipe, Result<std::optional<Bytes>> answer) {
   unwatch(output, recipe);
-  output.responses.push_back({.ticket = recipe.ticket,
+  output.responses.push_back({.call_id = recipe.call_id,
                               .message = answer.value_or(std::nullopt),
                               .error = answer ? std::nullopt : std::optional(answer.error()),
                               .is_last = true});
-  recipes_.erase(recipe.ticket);
+  recipes_.erase(recipe.call_id);
 }
 
 void LockElectionServices::begin(Output output, const RecipeRequest& request) {
-  Recipe& recipe = recipes_[request.ticket];
-  recipe.ticket = request.ticket;
+  Recipe& recipe = recipes_[request.call_id];
+  recipe.call_id = request.call_id;
   recipe.caller = request.caller;
   recipe.method = request.method;
   recipe.request = request.request;
@@ -156,25 +157,27 @@ void LockElectionServices::find_owner(Output output, Recipe& recipe) {
   call(output, recipe, client::newest_below_before(recipe.request.name, recipe.revision));
 }
 
-bool LockElectionServices::on_response(Output output, const client::ExternalClientResponse& told) {
-  const auto waiting = recipe_by_call_.find(told.ticket);
+bool LockElectionServices::on_response(Output output,
+                                       const client::ExternalClientResponse& client_response) {
+  const auto waiting = recipe_by_call_.find(client_response.ticket);
   if (waiting == recipe_by_call_.end()) return false;
   const auto found = recipes_.find(waiting->second);
   if (found == recipes_.end()) return false;
   Recipe& recipe = found->second;
-  if (told.is_last) {
+  if (client_response.is_last) {
     recipe_by_call_.erase(waiting);
     recipe.awaited = 0;
   }
-  if (told.error) {
-    end(output, recipe, ending_of(recipe.method, *told.error));
-  } else if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
-    if (told.bytes > 0) {
-      output.events.emplace_back(RpcBytesRead{.ticket = told.ticket, .bytes = told.bytes});
+  if (client_response.error) {
+    end(output, recipe, ending_of(recipe.method, *client_response.error));
+  } else if (const auto* response = get_if<rpc::WatchResponse>(&client_response.what)) {
+    if (client_response.bytes > 0) {
+      output.events.emplace_back(
+          RpcBytesRead{.call_id = client_response.ticket, .bytes = client_response.bytes});
     }
     on_watch(output, recipe, *response);
   } else {
-    on_answer(output, recipe, get<rpc::Response>(told.what));
+    on_answer(output, recipe, get<rpc::Response>(client_response.what));
   }
   return true;
 }
@@ -245,7 +248,7 @@ void LockElectionServices::on_range(Output output, Recipe& recipe,
     const rpc::KeyValue& leader = range.kvs.front();
     recipe.phase = Phase::FollowLeader;
     recipe.key = leader.key;
-    output.responses.push_back(leader_news(recipe.ticket, range.header, leader));
+    output.responses.push_back(leader_response(recipe.call_id, range.header, leader));
     request.key = leader.key;
     request.start_revision = range.header.revision + 1;
   }
@@ -298,12 +301,12 @@ void LockElectionServices::on_watch(Output output, Recipe& recipe,
       return observe(output, recipe);
     }
     if (recipe.phase != Phase::FollowLeader) continue;
-    output.responses.push_back(leader_news(recipe.ticket, response.header, event.kv));
+    output.responses.push_back(leader_response(recipe.call_id, response.header, event.kv));
   }
 }
 
-bool LockElectionServices::cancel(Output output, Ticket ticket) {
-  const auto found = recipes_.find(ticket);
+bool LockElectionServices::cancel(Output output, CallId call_id) {
+  const auto found = recipes_.find(call_id);
   if (found == recipes_.end()) return false;
   Recipe& recipe = found->second;
   unwatch(output, recipe);

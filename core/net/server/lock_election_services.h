@@ -26,9 +26,9 @@ class LockElectionServices {
 
   void begin(Output output, const RecipeRequest& request);
   // Continues the recipe that made this call. Returns false if no recipe did.
-  bool on_response(Output output, const client::ExternalClientResponse& told);
+  bool on_response(Output output, const client::ExternalClientResponse& client_response);
   // Cancels the recipe of a caller that has left. Returns false if the ticket has no recipe.
-  bool cancel(Output output, Ticket ticket);
+  bool cancel(Output output, CallId call_id);
 
   std::size_t size() const { return recipes_.size(); }
 
@@ -45,12 +45,12 @@ class LockElectionServices {
     FollowLeader
   };
   struct Recipe {
-    Ticket ticket = 0;  // the caller's
+    CallId call_id = 0;  // the caller's
     Caller caller;
     ExtraMethod method = ExtraMethod::Lock;
     ExtraRequest request;
     Phase phase = Phase::Simple;
-    Ticket awaited = 0;  // the pending internal call; 0 = none
+    CallId awaited = 0;  // the pending internal call; 0 = none
     Blob key;
     std::int64_t revision = 0;  // the revision that created the caller's key
     rpc::ResponseHeader header;
@@ -72,8 +72,8 @@ class LockElectionServices {
   void on_watch(Output output, Recipe& recipe, const rpc::WatchResponse& response);
   void observe(Output output, Recipe& recipe);
 
-  std::map<Ticket, Recipe> recipes_;         // by the caller's ticket
-  std::map<Ticket, Ticket> recipe_by_call_;  // maps an internal call to its caller's ticket
+  std::map<CallId, Recipe> recipes_;         // by the caller's ticket
+  std::map<CallId, CallId> recipe_by_call_;  // maps an internal call to its caller's ticket
 };
 
 }  // namespace orrery::net

@@ -12,14 +12,14 @@ namespace {
 
 bool lacks_leader(const Caller& caller, const sim::World& world) {
   if (!caller.needs_leader || caller.member > world.member_count()) return false;
-  const server::VolatileState* run = sim::find_running(world, caller.member);
-  return run == nullptr || run->raft.leader() == NodeId(0);
+  const server::VolatileState* memory = sim::find_running(world, caller.member);
+  return memory == nullptr || memory->raft.leader() == NodeId(0);
 }
 
 // A learner has no streams but for snapshots.
 bool is_learner(const Caller& caller, const sim::World& world) {
-  const server::VolatileState* run = sim::find_running(world, caller.member);
-  return run != nullptr && run->membership.is_learner(world.member(caller.member).id());
+  const server::VolatileState* memory = sim::find_running(world, caller.member);
+  return memory != nullptr && memory->membership.is_learner(world.member(caller.member).id());
 }
 
 }  // namespace
@@ -31,8 +31,8 @@ CallTable::MaybeAction CallTable::action_for(const RpcEvent& event, const sim::W
 CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& world) {
   if (lacks_leader(call.caller, world)) return fail(Errc::NoLeader);
   if (call.caller.is_member && world.config().settings.members.others_outside) {
-    own_.insert(call.ticket);
-    server::CallRequest request{.call = call.ticket, .request = call.request, .token = {}};
+    own_.insert(call.call_id);
+    server::CallRequest request{.call = call.call_id, .request = call.request, .token = {}};
     return sim::Arrive{.sender = NodeId(0),
                        .member = call.caller.member,
                        .channel = server::Channel::Calls,
@@ -40,8 +40,8 @@ CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& w
   }
   auto request = script::without_passwords(call.request, world);
   if (!request) return fail(request.error());
-  const std::uint32_t client = client_for(call.ticket, call.caller, world);
-  client::ExternalClientRequest ask{.ticket = call.ticket,
+  const std::uint32_t client = client_for(call.call_id, call.caller, world);
+  client::ExternalClientRequest ask{.ticket = call.call_id,
                                     .via = call.caller.member,
                                     .request = std::move(*request),
                                     .token = call.caller.token};
@@ -49,11 +49,11 @@ CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& w
 }
 
 CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::World& world) {
-  const bool is_new = !tickets_.contains(call.ticket);
+  const bool is_new = !tickets_.contains(call.call_id);
   if (is_new && is_learner(call.caller, world)) return fail(Errc::NotForLearner);
   if (is_new && lacks_leader(call.caller, world)) return fail(Errc::NoLeader);
-  const std::uint32_t client = client_for(call.ticket, call.caller, world);
-  client::ExternalClientWatch watch{.ticket = call.ticket,
+  const std::uint32_t client = client_for(call.call_id, call.caller, world);
+  client::ExternalClientWatch watch{.ticket = call.call_id,
                                     .via = call.caller.member,
                                     .request = call.request,
                                     .token = call.caller.token};
@@ -61,20 +61,20 @@ CallTable::MaybeAction CallTable::on(const RpcWatchRequest& call, const sim::Wor
 }
 
 CallTable::MaybeAction CallTable::on(const RpcBytesRead& read_bytes, const sim::World& /*world*/) {
-  const std::uint32_t client = client_of(read_bytes.ticket);
+  const std::uint32_t client = client_of(read_bytes.call_id);
   if (client == 0) return std::nullopt;
-  const client::ExternalClientRead read{.ticket = read_bytes.ticket, .bytes = read_bytes.bytes};
+  const client::ExternalClientRead read{.ticket = read_bytes.call_id, .bytes = read_bytes.bytes};
   return sim::Submit{.client = client, .command = client::ExternalClientCommand(read)};
 }
 
 CallTable::MaybeAction CallTable::on(const RpcCancelled& cancelled, const sim::World& /*world*/) {
-  own_.erase(cancelled.ticket);
-  const std::uint32_t client = client_of(cancelled.ticket);
+  own_.erase(cancelled.call_id);
+  const std::uint32_t client = client_of(cancelled.call_id);
   if (client == 0) return std::nullopt;
-  tickets_.erase(cancelled.ticket);
+  tickets_.erase(cancelled.call_id);
   return sim::Submit{.client = client,
                      .command = client::ExternalClientCommand(
-                         client::ExternalClientEnd{.ticket = cancelled.ticket})};
+                         client::ExternalClientEnd{.ticket = cancelled.call_id})};
 }
 
 std::optional<client::ExternalClientResponse> CallTable::own_answer(const server::Packet& packet) {
@@ -84,26 +84,26 @@ std::optional<client::ExternalClientResponse> CallTable::own_answer(const server
       .ticket = answer->call, .what = answer->response, .error = answer->error};
 }
 
-void CallTable::on_response(const client::ExternalClientResponse& told) {
-  if (told.is_last) tickets_.erase(told.ticket);
+void CallTable::on_response(const client::ExternalClientResponse& response) {
+  if (response.is_last) tickets_.erase(response.ticket);
 }
 
-std::uint32_t CallTable::client_of(Ticket ticket) const {
-  const auto found = tickets_.find(ticket);
+std::uint32_t CallTable::client_of(CallId call_id) const {
+  const auto found = tickets_.find(call_id);
   return found == tickets_.end() ? 0 : found->second;
 }
 
-std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const sim::World& world) {
+std::uint32_t CallTable::client_for(CallId call_id, const Caller& caller, const sim::World& world) {
   Connection& connection = connections_[caller.peer];
   if (connection.client == 0) {
     // The run may already have external clients from before this server started.
     if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);
-    next_ = std::max(next_, kFirstExternalClientNo);
+    next_ = std::max(next_, kFirstExternalClientId);
     connection.client = next_++;
     if (caller.presence) connection.presence = caller.presence;
     has_newcomer_ = true;
   }
-  tickets_.emplace(ticket, connection.client);
+  tickets_.emplace(call_id, connection.client);
   return connection.client;
 }
 

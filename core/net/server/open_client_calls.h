@@ -21,7 +21,7 @@
 
 namespace orrery::net {
 
-inline constexpr std::uint32_t kFirstExternalClientNo = 101;
+inline constexpr std::uint32_t kFirstExternalClientId = 101;
 
 class CallTable {
  public:
@@ -30,7 +30,7 @@ class CallTable {
   // Returns the actions that remove the simulated clients of closed connections. Call it after action_for().
   std::vector<sim::Action> departures(const sim::World& world);
   // Must be called with every response that the world produces for an external client.
-  void on_response(const client::ExternalClientResponse& told);
+  void on_response(const client::ExternalClientResponse& response);
 
   // Extracts the response to a member's own internal call, which leaves the world like a reply to a peer. Returns
   // nothing for other packets.
@@ -38,7 +38,7 @@ class CallTable {
 
   std::size_t open() const { return tickets_.size(); }
   // Returns the client of an open call, or 0 if there is no such call.
-  std::uint32_t client_of(Ticket ticket) const;
+  std::uint32_t client_of(CallId call_id) const;
   // Drops all open calls. Connections keep their client names.
   void forget_calls() { tickets_.clear(), own_.clear(); }
 
@@ -54,12 +54,12 @@ class CallTable {
   MaybeAction on(const RpcWatchRequest& call, const sim::World& world);
   MaybeAction on(const RpcBytesRead& read, const sim::World& world);
   MaybeAction on(const RpcCancelled& cancelled, const sim::World& world);
-  std::uint32_t client_for(Ticket ticket, const Caller& caller, const sim::World& world);
+  std::uint32_t client_for(CallId call_id, const Caller& caller, const sim::World& world);
 
   std::map<std::string, Connection> connections_;  // by the transport's name
-  std::map<Ticket, std::uint32_t> tickets_;        // maps each ticket to its client
-  std::set<Ticket> own_;                           // calls that members make themselves
-  std::uint32_t next_ = kFirstExternalClientNo;
+  std::map<CallId, std::uint32_t> tickets_;        // maps each ticket to its client
+  std::set<CallId> own_;                           // calls that members make themselves
+  std::uint32_t next_ = kFirstExternalClientId;
   bool has_newcomer_ = false;  // a connection was added since the last departures()
 };
 

@@ -27,8 +27,8 @@ ProcessFacts facts_of_process() {
   const std::filesystem::directory_iterator open("/dev/fd", error);
   out.open_files = static_cast<std::uint64_t>(std::distance(begin(open), end(open)));
   rlimit limit{};
-  if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) out.most_files = limit.rlim_cur;
-  if (::getrlimit(RLIMIT_AS, &limit) == 0) out.most_virtual_bytes = limit.rlim_cur;
+  if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) out.max_fds = limit.rlim_cur;
+  if (::getrlimit(RLIMIT_AS, &limit) == 0) out.max_virtual_bytes = limit.rlim_cur;
   rusage used{};
   if (::getrusage(RUSAGE_SELF, &used) == 0) {
     out.cpu_seconds = seconds_of(used.ru_utime) + seconds_of(used.ru_stime);

@@ -38,33 +38,33 @@ NodeId id_of(const sim::World& world, const server::Address& address) {
 // Inspects the ALPN offer in the TLS ClientHello. Peers use HTTP/1 and offer nothing, whereas gRPC clients offer
 // "h2".
 bool wants_http2_alone(int descriptor) {
-  std::array<char, 4'096> said{};
-  const ssize_t size = ::recv(descriptor, said.data(), said.size(), MSG_PEEK | MSG_DONTWAIT);
-  const std::string_view hello(said.data(), size < 0 ? 0 : static_cast<std::size_t>(size));
+  std::array<char, 4'096> buffer{};
+  const ssize_t size = ::recv(descriptor, buffer.data(), buffer.size(), MSG_PEEK | MSG_DONTWAIT);
+  const std::string_view hello(buffer.data(), size < 0 ? 0 : static_cast<std::size_t>(size));
   return hello.find("\x02h2") != std::string_view::npos &&
          hello.find("\x08http/1.1") == std::string_view::npos;
 }
 
 // Returns the response if it can be given at once, or nothing if the member must handle the request.
-std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& world) {
+std::optional<PeerAnswer> page_of(const PeerRequest& request, const sim::World& world) {
   const server::Member& member = world.member(1);
   if (!member.up()) return PeerAnswer{.status = 503, .body = "the member has stopped\n"};
-  const server::VolatileState& run = member.running();
-  if (asked.path == "/version") {
+  const server::VolatileState& memory = member.running();
+  if (request.path == "/version") {
     const HttpResponse page = version_page(world, 1);
     return PeerAnswer{.status = page.status, .type = page.type, .body = page.body};
   }
-  if (asked.path == "/members") {
+  if (request.path == "/members") {
     std::vector<rpc::Member> members;
-    for (const auto& [id, one] : run.membership.members()) members.push_back(one);
+    for (const auto& [id, one] : memory.membership.members()) members.push_back(one);
     return members_page(members);
   }
-  if (asked.path == "/downgrade/enabled") {
-    const bool is_on = run.membership.downgrade().enabled;
+  if (request.path == "/downgrade/enabled") {
+    const bool is_on = memory.membership.downgrade().enabled;
     return PeerAnswer{.status = 200, .body = is_on ? "true" : "false"};
   }
-  const bool is_for_leader = asked.path.starts_with("/leases");
-  if (is_for_leader && run.seen_role != raft::RoleName::Leader) {
+  const bool is_for_leader = request.path.starts_with("/leases");
+  if (is_for_leader && memory.seen_role != raft::RoleName::Leader) {
     return PeerAnswer{.status = 400, .body = "not a primary lessor\n"};
   }
   return std::nullopt;
@@ -73,10 +73,10 @@ std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& wo
 }  // namespace
 
 Result<std::unique_ptr<RemoteMembers>> RemoteMembers::listen(
-    const std::vector<SocketAddress>& places, std::shared_ptr<PeerTls> tls, OnTrouble on_trouble) {
+    const std::vector<SocketAddress>& places, std::shared_ptr<PeerTls> tls, OnWarning on_error) {
   std::unique_ptr<RemoteMembers> out(new RemoteMembers());
   out->tls_ = std::move(tls);
-  out->on_trouble_ = std::move(on_trouble);
+  out->on_error_ = std::move(on_error);
   for (const SocketAddress& place : places) {
     auto acceptor = Acceptor::listen(place.host, place.port);
     if (!acceptor) return fail(acceptor.error());
@@ -86,14 +86,14 @@ Result<std::unique_ptr<RemoteMembers>> RemoteMembers::listen(
 }
 
 void RemoteMembers::open(const sim::World& world, const std::vector<std::string>& urls,
-                         std::function<void()> on_news) {
+                         std::function<void()> on_event) {
   const server::Member& member = world.member(1);
   transport_ = std::make_unique<PeerTransport>(
       PeerIdentity{.id = member.id(),
                    .cluster = member.plan().cluster_id,
                    .release = server::release_of(member.plan().release()),
                    .urls = urls},
-      tls_, std::move(on_news));
+      tls_, std::move(on_event));
   follow(world);
   for (const PeerEntrance& entrance : entrances_) {
     entrance.acceptor->start(handlers(entrance.is_secure));
@@ -145,9 +145,9 @@ void RemoteMembers::follow(const sim::World& world) {
 void RemoteMembers::ask(NodeId whom, const server::CallRequest& call) {
   const auto request = as_http(call.request);
   if (!request) return;
-  const Ticket ticket = new_ticket();
-  asked_[ticket] = {.whom = whom, .number = call.call, .request = call.request};
-  transport_->ask(whom, ticket, *request);
+  const CallId call_id = new_call_id();
+  pending_[call_id] = {.whom = whom, .number = call.call, .request = call.request};
+  transport_->ask(whom, call_id, *request);
 }
 
 void RemoteMembers::post(NodeId whom, const server::SnapshotPost& post) {
@@ -157,9 +157,9 @@ void RemoteMembers::post(NodeId whom, const server::SnapshotPost& post) {
     db.append(block.view());
     db.append(disk::kBlockBytes - block.size(), '\0');
   }
-  const Ticket ticket = new_ticket();
-  asked_[ticket] = {.whom = whom, .number = post.transfer, .request = {}, .is_snapshot = true};
-  transport_->post_snapshot(whom, ticket, post.message, db);
+  const CallId call_id = new_call_id();
+  pending_[call_id] = {.whom = whom, .number = post.transfer, .request = {}, .is_snapshot = true};
+  transport_->post_snapshot(whom, call_id, post.message, db);
 }
 
 void RemoteMembers::send(const sim::World& world, const server::Packet& packet) {
@@ -174,8 +174,8 @@ void RemoteMembers::send(const sim::World& world, const server::Packet& packet) 
     const std::string why = reply->ok ? "" : "failed to save KV snapshot\n";
     transport_->answer(reply->transfer, {.status = reply->ok ? 204 : 500, .body = why});
   } else if (const auto* answer = get_if<server::CallAnswer>(&packet.payload)) {
-    const auto asked = to_answer_.extract(answer->call);
-    if (asked) transport_->answer(answer->call, as_http(asked.mapped(), *answer));
+    const auto pending = to_answer_.extract(answer->call);
+    if (pending) transport_->answer(answer->call, as_http(pending.mapped(), *answer));
   }
 }
 
@@ -189,68 +189,68 @@ void RemoteMembers::send(const sim::World& world) {
 std::optional<sim::Arrive> RemoteMembers::arrival_of(const PeerEvents::Page& page,
                                                      const sim::World& world) {
   if (const auto known = page_of(page.request, world)) {
-    transport_->answer(page.ticket, *known);
+    transport_->answer(page.call_id, *known);
     return std::nullopt;
   }
   auto request = request_in(page.request);
   if (!request) {
     const bool is_page = page.request.path == "/members/hashkv";
     transport_->answer(
-        page.ticket, {.status = is_page ? 400 : 404,
-                      .body = is_page ? "error unmarshalling request\n" : "404 page not found\n"});
+        page.call_id, {.status = is_page ? 400 : 404,
+                       .body = is_page ? "error unmarshalling request\n" : "404 page not found\n"});
     return std::nullopt;
   }
-  to_answer_[page.ticket] = page.request;
+  to_answer_[page.call_id] = page.request;
   return arrival(
       NodeId(0), Channel::Calls,
-      server::CallRequest{.call = page.ticket, .request = std::move(*request), .token = {}});
+      server::CallRequest{.call = page.call_id, .request = std::move(*request), .token = {}});
 }
 
 std::optional<sim::Arrive> RemoteMembers::arrival_of(const PeerEvents::Answer& answer) {
-  const auto node = asked_.extract(answer.ticket);
+  const auto node = pending_.extract(answer.call_id);
   if (!node) return std::nullopt;
-  const Asked& asked = node.mapped();
-  if (asked.is_snapshot) {
+  const PendingRequest& pending = node.mapped();
+  if (pending.is_snapshot) {
     return arrival(
-        asked.whom, Channel::Calls,
-        server::SnapshotReply{.transfer = asked.number, .ok = answer.answer.status == 204});
+        pending.whom, Channel::Calls,
+        server::SnapshotReply{.transfer = pending.number, .ok = answer.answer.status == 204});
   }
-  server::CallAnswer out = answer_in(asked.request, answer.answer);
-  out.call = asked.number;
-  return arrival(asked.whom, Channel::Calls, std::move(out));
+  server::CallAnswer out = answer_in(pending.request, answer.answer);
+  out.call = pending.number;
+  return arrival(pending.whom, Channel::Calls, std::move(out));
 }
 
 std::vector<sim::Arrive> RemoteMembers::take(const sim::World& world) {
   if (transport_ == nullptr) return {};
-  PeerEvents news = transport_->take();
-  for (const PeerWarning& trouble : news.troubles) {
-    if (on_trouble_) on_trouble_(trouble);
+  PeerEvents events = transport_->take();
+  for (const PeerWarning& warning : events.troubles) {
+    if (on_error_) on_error_(warning);
   }
   std::vector<sim::Arrive> out;
-  for (PeerEvents::Message& one : news.messages) {
+  for (PeerEvents::Message& one : events.messages) {
     const Channel channel = channel_of(one.message.type);
     out.push_back(arrival(one.from, channel, std::move(one.message)));
   }
-  for (PeerEvents::Snapshot& one : news.snapshots) {
+  for (PeerEvents::Snapshot& one : events.snapshots) {
     const NodeId from = one.message.from;
     out.push_back(arrival(from, Channel::Snapshot,
-                          CopyOnWrite<server::SnapshotPost>({.transfer = one.ticket,
+                          CopyOnWrite<server::SnapshotPost>({.transfer = one.call_id,
                                                              .message = std::move(one.message),
                                                              .db = datadir::blocks_of(one.db)})));
   }
-  for (const PeerEvents::Page& page : news.pages) {
+  for (const PeerEvents::Page& page : events.pages) {
     if (auto one = arrival_of(page, world)) out.push_back(std::move(*one));
   }
-  for (const PeerEvents::Answer& answer : news.answers) {
+  for (const PeerEvents::Answer& answer : events.answers) {
     if (auto one = arrival_of(answer)) out.push_back(std::move(*one));
   }
-  for (const NodeId lost : std::set<NodeId>(news.lost.begin(), news.lost.end())) {
+  for (const NodeId lost : std::set<NodeId>(events.lost.begin(), events.lost.end())) {
     out.push_back(arrival(lost, Channel::General, server::ConnectionReset{}));
   }
-  for (const NodeId met : std::set<NodeId>(news.met.begin(), news.met.end())) {
+  for (const NodeId met : std::set<NodeId>(events.met.begin(), events.met.end())) {
     out.push_back(arrival(met, Channel::General, server::ConnectionMade{}));
   }
-  if (news.is_removed) {
+  if (events.is_removed) {
     out.push_back(
         arrival(NodeId(0), Channel::General, server::RemovedNotice{world.member(1).id()}));
   }

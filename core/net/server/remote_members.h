@@ -21,21 +21,21 @@ namespace orrery::net {
 
 class RemoteMembers {
  public:
-  using OnTrouble = std::function<void(const PeerWarning& trouble)>;
+  using OnWarning = std::function<void(const PeerWarning& warning)>;
 
   // Binds the addresses but accepts nothing until open(). Fails with Unavailable for an address.
   static Result<std::unique_ptr<RemoteMembers>> listen(const std::vector<SocketAddress>& places,
                                                        std::shared_ptr<PeerTls> tls,
-                                                       OnTrouble on_trouble);
+                                                       OnWarning on_error);
 
   // Up to 3.5 the peer port also serves gRPC; such connections are passed to this callback, on any thread. Set it
   // before open(). Fails with InvalidArgument for a bad certificate.
   using OnCaller = std::function<void(int descriptor)>;
   Result<void> let_in_callers(OnCaller on_caller, const TlsOptions& tls);
-  // Starts exchanging messages between the world's first member and its peers. `on_news` is called on another thread
+  // Starts exchanging messages between the world's first member and its peers. `on_event` is called on another thread
   // when there is something to take().
   void open(const sim::World& world, const std::vector<std::string>& urls,
-            std::function<void()> on_news);
+            std::function<void()> on_event);
   PeerTls* tls() const { return tls_.get(); }
   // Takes the messages that have arrived.
   std::vector<sim::Arrive> take(const sim::World& world);
@@ -49,7 +49,7 @@ class RemoteMembers {
 
  private:
   // A request or a snapshot that this member has sent to a peer.
-  struct Asked {
+  struct PendingRequest {
     NodeId whom;
     std::uint64_t number = 0;  // the member's number for the call or the transfer
     rpc::Request request;
@@ -74,14 +74,14 @@ class RemoteMembers {
   };
 
   std::shared_ptr<PeerTls> tls_;
-  OnTrouble on_trouble_;
+  OnWarning on_error_;
   std::unique_ptr<PeerTransport> transport_;    // null before open()
   OnCaller on_caller_;                          // if empty, only members are accepted
   std::unique_ptr<TlsTerminator> callers_tls_;  // null if peers connect without TLS
   std::vector<PeerEntrance> entrances_;
-  server::Membership known_;                 // as of the last follow()
-  std::map<Ticket, Asked> asked_;            // requests that await an answer
-  std::map<Ticket, PeerRequest> to_answer_;  // peers' requests that await this member's response
+  server::Membership known_;                  // as of the last follow()
+  std::map<CallId, PendingRequest> pending_;  // requests that await an answer
+  std::map<CallId, PeerRequest> to_answer_;   // peers' requests that await this member's response
 };
 
 }  // namespace orrery::net

@@ -10,7 +10,7 @@ namespace orrery::net {
 
 namespace {
 
-constexpr int kMostRecords = 10'000;  // beside each other
+constexpr int kMaxRecords = 10'000;  // beside each other
 
 // The file contains keys, values and tokens.
 constexpr mode_t kOwnerOnly = 0600;
@@ -27,7 +27,7 @@ std::string numbered(const std::string& path, int number) {
 }  // namespace
 
 Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
-  for (int number = 1; number <= kMostRecords; ++number) {
+  for (int number = 1; number <= kMaxRecords; ++number) {
     std::string name = numbered(path, number);
     const int descriptor =
         ::open(name.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, kOwnerOnly);
@@ -38,7 +38,7 @@ Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
   }
   return fail(Errc::Io, text("cannot create the recording {}: that name and its numbered variants "
                              "up to {} are all in use",
-                             path, kMostRecords));
+                             path, kMaxRecords));
 }
 
 Result<void> RecordFile::write(std::string_view bytes) {

@@ -52,13 +52,13 @@ Result<StartWithoutWal> replace_lost_log(const platform::DiskMirror& mirror,
   const auto bytes = platform::read_file(store);
   if (!bytes) return fail(bytes.error());
   // bbolt creates the file before it writes the first pages.
-  if (bytes->empty()) return StartWithoutWal{.is_new = true, .told = {}};
+  if (bytes->empty()) return StartWithoutWal{.is_new = true, .recovery_message = {}};
   disk::Disk left;
   left.install(datadir::kDbPath, *bytes);
   const diagnose::StoreScan found = diagnose::directory_scan("", left).store;
   if (!found.is_readable) return refused(store, "the file cannot be read: " + found.fault);
   // The member has applied nothing, not even the bootstrap entries.
-  if (found.applied == Index(0)) return StartWithoutWal{.is_new = true, .told = {}};
+  if (found.applied == Index(0)) return StartWithoutWal{.is_new = true, .recovery_message = {}};
   if (!is_alone)
     return refused(store, "restarting without the WAL is unsafe in a cluster with other members");
   const server::ClusterPlan::Peer& self = member.plan().peers.front();
@@ -72,8 +72,9 @@ Result<StartWithoutWal> replace_lost_log(const platform::DiskMirror& mirror,
   if (const auto done = write_files(*disk, mirror.folder()); !done) return fail(done.error());
   return StartWithoutWal{
       .is_new = false,
-      .told = text("the WAL is missing; the member continues with the data in {}, revision {}",
-                   store, found.revision)};
+      .recovery_message =
+          text("the WAL is missing; the member continues with the data in {}, revision {}", store,
+               found.revision)};
 }
 
 }  // namespace orrery::net

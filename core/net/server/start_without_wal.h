@@ -15,7 +15,8 @@ namespace orrery::net {
 
 struct StartWithoutWal {
   bool is_new = false;  // the backend was never written, so the member bootstraps
-  std::string told;     // describes the recovery; empty if the WAL exists or there is no backend
+  std::string
+      recovery_message;  // describes the recovery; empty if the WAL exists or there is no backend
 };
 
 // Errors: the cluster has several members, or the backend is unreadable. The directory is then unchanged.

@@ -20,7 +20,7 @@ bool is_allowed(X509* certificate, const TlsOptions& options) {
 
 // OpenSSL calls this for each certificate in the chain, the peer's own last. A peer that is rejected here is
 // notified.
-int judge_certificate(int is_good, X509_STORE_CTX* chain) {
+int verify_certificate(int is_good, X509_STORE_CTX* chain) {
   if (is_good != 1 || ::X509_STORE_CTX_get_error_depth(chain) != 0) return is_good;
   const auto* ssl = static_cast<const SSL*>(
       ::X509_STORE_CTX_get_ex_data(chain, ::SSL_get_ex_data_X509_STORE_CTX_idx()));
@@ -52,7 +52,7 @@ Result<void> PeerTls::renew(Kept& kept) {
   SSL_CTX* context = made->get();
   ::SSL_CTX_set_ex_data(context, 0, &kept.options);
   const int mode = options_.is_self_made ? SSL_VERIFY_NONE : ::SSL_CTX_get_verify_mode(context);
-  ::SSL_CTX_set_verify(context, mode, judge_certificate);
+  ::SSL_CTX_set_verify(context, mode, verify_certificate);
   kept.context = std::move(*made);
   kept.files = std::move(now);
   return {};

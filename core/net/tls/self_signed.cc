@@ -103,8 +103,8 @@ Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std:
   }
   const auto kept = write_secret(out.key_file, written(secret));
   if (!kept) return fail(kept.error());
-  const auto told = platform::write_file(out.cert_file, written(shown));
-  if (!told) return fail(told.error());
+  const auto write_result = platform::write_file(out.cert_file, written(shown));
+  if (!write_result) return fail(write_result.error());
   return out;
 }
 

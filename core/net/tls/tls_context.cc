@@ -21,10 +21,10 @@ namespace {
 using RevocationList = std::unique_ptr<X509_CRL, OpenSslDeleter<::X509_CRL_free>>;
 
 std::string tls_reason() {
-  std::array<char, 256> words{};
-  ::ERR_error_string_n(::ERR_get_error(), words.data(), words.size());
+  std::array<char, 256> buffer{};
+  ::ERR_error_string_n(::ERR_get_error(), buffer.data(), buffer.size());
   ::ERR_clear_error();
-  return words.data();
+  return buffer.data();
 }
 
 // gRPC clients offer only h2. Clients that also offer http/1.1, such as curl and Prometheus, want pages or JSON,
@@ -150,8 +150,8 @@ Result<TlsContext> tls_context_of(const TlsOptions& options) {
   if (const auto shown = show_certificate(context->get(), options); !shown) {
     return fail(shown.error());
   }
-  const auto asked = ask_for_certificates(context->get(), options);
-  if (!asked) return fail(asked.error());
+  const auto configured = ask_for_certificates(context->get(), options);
+  if (!configured) return fail(configured.error());
   return context;
 }
 

@@ -87,8 +87,8 @@ std::string why_failed(const SSL* ssl) {
     return std::string("tls: failed to verify certificate: x509: ") +
            ::X509_verify_cert_error_string(verified);
   }
-  const char* words = ::ERR_reason_error_string(error);
-  if (words != nullptr) return std::string("tls: ") + words;
+  const char* reason = ::ERR_reason_error_string(error);
+  if (reason != nullptr) return std::string("tls: ") + reason;
   return errno == 0 ? "EOF" : go_error(errno);
 }
 
@@ -105,9 +105,9 @@ void TlsStream::find_other_side(int descriptor) {
                     NI_NUMERICHOST | NI_NUMERICSERV) != 0) {
     return;
   }
-  const std::string_view words = host.data();
+  const std::string_view address = host.data();
   constexpr std::string_view kMapped = "::ffff:";
-  host_ = words.starts_with(kMapped) ? words.substr(kMapped.size()) : words;
+  host_ = address.starts_with(kMapped) ? address.substr(kMapped.size()) : address;
   port_ = port.data();
 }
 
@@ -188,17 +188,17 @@ ssize_t TlsStream::receive(char* to, std::size_t size) {
   return got > 0 ? got : outcome(got);
 }
 
-ssize_t TlsStream::send(std::string_view words) {
+ssize_t TlsStream::send(std::string_view data) {
   if (!is_ready()) return -1;
   errno = 0;
-  const int size = static_cast<int>(std::min(words.size(), kRecord));
-  const int gone = ::SSL_write(ssl_, words.data(), size);
+  const int size = static_cast<int>(std::min(data.size(), kRecord));
+  const int gone = ::SSL_write(ssl_, data.data(), size);
   return gone > 0 ? gone : outcome(gone);
 }
 
-short TlsStream::events(bool has_words) const {
+short TlsStream::events(bool has_output) const {
   if (state_ == State::Checking) return 0;
-  const bool writes = wants_to_write_ || (has_words && state_ == State::Open);
+  const bool writes = wants_to_write_ || (has_output && state_ == State::Open);
   return static_cast<short>(POLLIN | (writes ? POLLOUT : 0));
 }
 

@@ -35,9 +35,9 @@ class TlsStream {
 
   // These return what recv() and send() do: 0 if the peer has closed, and a negative number on an error or EAGAIN.
   ssize_t receive(char* to, std::size_t size);
-  ssize_t send(std::string_view words);
+  ssize_t send(std::string_view data);
   // Returns the poll() events to wait for. 0 means that it does not wait for the socket and must be served again soon.
-  short events(bool has_words) const;
+  short events(bool has_output) const;
   // Reports whether the handshake and the certificate checks have succeeded.
   bool is_open() const { return state_ == State::Open; }
   // Returns the name in the peer's certificate, or nothing if it presented none.

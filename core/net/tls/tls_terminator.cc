@@ -14,16 +14,16 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::size_t kMostWaiting = 262'144;  // bytes, each way
+constexpr std::size_t kMaxPendingBytes = 262'144;  // bytes, each way
 constexpr std::size_t kPiece = 16'384;
-constexpr std::size_t kMostTlsConnections = 1'024;
+constexpr std::size_t kMaxTlsConnections = 1'024;
 constexpr auto kHandshakeTime = std::chrono::seconds(10);
 
 // Takes what `receive` gives until there is no more for now, or enough.
 template <class Receive>
 void read_all(std::string& to, bool& is_over, Receive receive) {
   std::array<char, kPiece> piece{};
-  while (!is_over && to.size() < kMostWaiting) {
+  while (!is_over && to.size() < kMaxPendingBytes) {
     const ssize_t got = receive(piece.data(), piece.size());
     if (comes_later(got)) return;
     is_over = got <= 0;
@@ -51,15 +51,15 @@ struct TlsTerminator::Connection {
   std::unique_ptr<TlsStream> stream;  // ends first, and says so
   bool outer_over = false;            // it sends no more
   bool inner_over = false;
-  bool told_inner = false;  // the inner side knows that the outer one has closed
+  bool inner_notified = false;  // the inner side knows that the outer one has closed
   std::string to_inner;
   std::string to_outer;
   Clock::time_point since = Clock::now();
 
   // Adds the events that this connection waits for on both sides.
   void add_polls(std::vector<pollfd>& polled) const {
-    const int reads_outer = !outer_over && to_inner.size() < kMostWaiting ? POLLIN : 0;
-    const int reads_inner = !inner_over && to_outer.size() < kMostWaiting ? POLLIN : 0;
+    const int reads_outer = !outer_over && to_inner.size() < kMaxPendingBytes ? POLLIN : 0;
+    const int reads_inner = !inner_over && to_outer.size() < kMaxPendingBytes ? POLLIN : 0;
     polled.push_back(waiting_for(outer.number(), reads_outer | (to_outer.empty() ? 0 : POLLOUT)));
     polled.push_back(waiting_for(inner.number(), reads_inner | (to_inner.empty() ? 0 : POLLOUT)));
   }
@@ -101,17 +101,16 @@ bool TlsTerminator::process(Connection& one) {
     if (!connect_inner(one)) return false;
     if (!one.inner.is_open()) return true;
   }
-  write_all(one.to_inner, one.inner_over, [&](std::string_view words) {
-    return ::send(one.inner.number(), words.data(), words.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+  write_all(one.to_inner, one.inner_over, [&](std::string_view data) {
+    return ::send(one.inner.number(), data.data(), data.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
   });
-  if (one.outer_over && one.to_inner.empty() && !std::exchange(one.told_inner, true)) {
+  if (one.outer_over && one.to_inner.empty() && !std::exchange(one.inner_notified, true)) {
     ::shutdown(one.inner.number(), SHUT_WR);
   }
   read_all(one.to_outer, one.inner_over, [&](char* to, std::size_t size) {
     return ::recv(one.inner.number(), to, size, MSG_DONTWAIT);
   });
-  write_all(one.to_outer, one.outer_over,
-            [&](std::string_view words) { return stream.send(words); });
+  write_all(one.to_outer, one.outer_over, [&](std::string_view data) { return stream.send(data); });
   return !one.inner_over || !one.to_outer.empty();
 }
 
@@ -156,7 +155,7 @@ void TlsTerminator::start(Handler handler) {
 void TlsTerminator::adopt(int descriptor, ListenerRole address) {
   platform::Descriptor socket(descriptor);
   const std::scoped_lock lock(mutex_);
-  if (stopping_ || adopted_.size() == kMostTlsConnections) return;
+  if (stopping_ || adopted_.size() == kMaxTlsConnections) return;
   Connection& one = adopted_.emplace_back();
   one.address = address;
   one.outer = std::move(socket);

@@ -54,9 +54,9 @@ const SigningMethod* find_signing_method(std::string_view name) {
 
 std::string openssl_reason() {
   const std::uint64_t code = ::ERR_get_error();
-  const char* words = code == 0 ? nullptr : ::ERR_reason_error_string(code);
+  const char* reason = code == 0 ? nullptr : ::ERR_reason_error_string(code);
   ::ERR_clear_error();
-  return words == nullptr ? "unknown error" : words;
+  return reason == nullptr ? "unknown error" : reason;
 }
 
 const unsigned char* raw(std::string_view bytes) {

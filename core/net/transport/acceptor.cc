@@ -25,7 +25,7 @@ using Clock = std::chrono::steady_clock;
 
 constexpr std::string_view kFilePrefix = "unix:";
 constexpr auto kSniffTime = std::chrono::seconds(10);
-constexpr std::size_t kMostUndecided = 1'024;
+constexpr std::size_t kMaxUndecided = 1'024;
 
 // Has not said enough yet.
 struct Undecided {
@@ -90,19 +90,19 @@ void set_low_water(int descriptor, int bytes) {
 }
 
 // The system gives away the lowest number that is free.
-bool has_room_for_clients(int listener) {
+bool has_capacity_for_clients(int listener) {
   constexpr rlim_t kReserved = 150;
   rlimit limit{};
   if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) return true;
   const platform::Descriptor next(::fcntl(listener, F_DUPFD_CLOEXEC, 0));
-  const rlim_t most = limit.rlim_cur - std::min(kReserved, limit.rlim_cur / 5);
-  return next.is_open() && static_cast<rlim_t>(next.number()) < most;
+  const rlim_t max_descriptors = limit.rlim_cur - std::min(kReserved, limit.rlim_cur / 5);
+  return next.is_open() && static_cast<rlim_t>(next.number()) < max_descriptors;
 }
 
 // Returns false if the process has no descriptor to spare. The client then waits until another connection closes.
 bool accept_one(int listener, const Acceptor::Handlers& handlers,
                 std::vector<Undecided>& undecided) {
-  if (handlers.full && !has_room_for_clients(listener)) return false;
+  if (handlers.full && !has_capacity_for_clients(listener)) return false;
   const int descriptor = platform::accept_connection(listener).release();
   if (descriptor < 0) return errno != EMFILE && errno != ENFILE;
   const int on = 1;
@@ -113,7 +113,7 @@ bool accept_one(int listener, const Acceptor::Handlers& handlers,
   }
   // Do not wake up until enough bytes have arrived to detect the protocol.
   set_low_water(descriptor, static_cast<int>(kSniffBytes));
-  if (undecided.size() == kMostUndecided) undecided.erase(undecided.begin());
+  if (undecided.size() == kMaxUndecided) undecided.erase(undecided.begin());
   undecided.push_back({.socket = platform::Descriptor(descriptor), .since = Clock::now()});
   return true;
 }
@@ -163,23 +163,24 @@ void Acceptor::stop() {
 
 void Acceptor::run() {
   constexpr int kFullTime = 100;  // units: milliseconds; before the next look for a descriptor
-  constexpr auto kToldAgain = std::chrono::minutes(10);
-  std::optional<Clock::time_point> told;
+  constexpr auto kWarningInterval = std::chrono::minutes(10);
+  std::optional<Clock::time_point> last_warning;
   std::vector<Undecided> undecided;
-  bool has_room = true;
+  bool has_capacity = true;
   for (;;) {
     // Do not poll the listener while no descriptor is free, or a waiting client would cause a busy loop.
     std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN),
-                               waiting_for(listener_.number(), has_room ? POLLIN : 0)};
+                               waiting_for(listener_.number(), has_capacity ? POLLIN : 0)};
     for (const Undecided& one : undecided)
       polled.push_back(waiting_for(one.socket.number(), POLLIN));
-    const int usual = undecided.empty() ? -1 : 1'000;  // units: milliseconds
-    const int timeout = has_room ? usual : kFullTime;
+    const int default_timeout = undecided.empty() ? -1 : 1'000;  // units: milliseconds
+    const int timeout = has_capacity ? default_timeout : kFullTime;
     if (::poll(polled.data(), polled.size(), timeout) < 0 && errno != EINTR) break;
     if (polled[0].revents != 0) break;
-    has_room = polled[1].revents == 0 || accept_one(listener_.number(), handlers_, undecided);
-    if (!has_room && handlers_.full && (!told || Clock::now() - *told > kToldAgain)) {
-      told = Clock::now();
+    has_capacity = polled[1].revents == 0 || accept_one(listener_.number(), handlers_, undecided);
+    if (!has_capacity && handlers_.full &&
+        (!last_warning || Clock::now() - *last_warning > kWarningInterval)) {
+      last_warning = Clock::now();
       handlers_.full();
     }
     decide(undecided, handlers_);

@@ -20,8 +20,8 @@ using rpc::Streaming;
 
 // Above a request's own limit; etcd: grpcOverheadBytes.
 constexpr std::size_t kOverhead = 524'288;
-constexpr std::size_t kMostHeaderBytes = 65'536;  // names and values of one call
-constexpr std::uint64_t kCreditUnit = 16'384;     // bytes taken that are reported together
+constexpr std::size_t kMaxHeaderBytes = 65'536;  // names and values of one call
+constexpr std::uint64_t kCreditUnit = 16'384;    // bytes taken that are reported together
 
 // The version becomes a metric label, so it must be validated.
 bool is_version_word(std::string_view word) {
@@ -56,8 +56,8 @@ bool only_looks(const Method& method) {
 
 // "20S", "1500m". None = it is no such word.
 std::optional<std::chrono::nanoseconds> parse_timeout(std::string_view word) {
-  constexpr std::size_t kMostDigits = 8;
-  if (word.size() < 2 || word.size() > kMostDigits + 1) return std::nullopt;
+  constexpr std::size_t kMaxDigits = 8;
+  if (word.size() < 2 || word.size() > kMaxDigits + 1) return std::nullopt;
   const std::int64_t number =
       whole_number<std::int64_t>(word.substr(0, word.size() - 1)).value_or(-1);
   if (number < 0) return std::nullopt;
@@ -81,7 +81,7 @@ GrpcCall::~GrpcCall() {
 
 void GrpcCall::header(std::string_view name, std::string_view value) {
   header_bytes_ += name.size() + value.size();
-  if (header_bytes_ > kMostHeaderBytes) return;
+  if (header_bytes_ > kMaxHeaderBytes) return;
   if (name == ":method") verb_ = value;
   if (name == ":path") path_ = value;
   if (name == "content-type") content_type_ = value;
@@ -95,7 +95,7 @@ void GrpcCall::header(std::string_view name, std::string_view value) {
 
 // True = it ends here.
 bool GrpcCall::reject_headers() {
-  if (header_bytes_ > kMostHeaderBytes) http_status_ = "431";
+  if (header_bytes_ > kMaxHeaderBytes) http_status_ = "431";
   if (!content_type_.starts_with("application/grpc")) http_status_ = "415";
   if (verb_ != "POST") http_status_ = "405";
   if (!http_status_.empty()) {
@@ -193,10 +193,10 @@ void GrpcCall::read_more() {
 }
 
 bool GrpcCall::is_too_large(std::size_t size) {
-  const std::size_t most = server_->options.max_request_bytes + kOverhead;
-  if (size <= most) return false;
+  const std::size_t max_bytes = server_->options.max_request_bytes + kOverhead;
+  if (size <= max_bytes) return false;
   finish({GrpcCode::ResourceExhausted,
-          text("grpc: received message larger than max ({} vs. {})", size, most)});
+          text("grpc: received message larger than max ({} vs. {})", size, max_bytes)});
   return true;
 }
 
@@ -225,8 +225,8 @@ void GrpcCall::end_of_requests() {
 }
 
 void GrpcCall::wait_for_answer() {
-  ticket_ = new_ticket();
-  server_->waiting.emplace(ticket_, this);
+  call_id_ = new_call_id();
+  server_->waiting.emplace(call_id_, this);
 }
 
 void GrpcCall::on_request(BytesView bytes) {
@@ -239,7 +239,7 @@ void GrpcCall::on_request(BytesView bytes) {
   }
   wait_for_answer();
   server_->to->put(
-      RpcEvent(RpcRequest{.ticket = ticket_, .caller = caller_, .request = std::move(*request)}));
+      RpcEvent(RpcRequest{.call_id = call_id_, .caller = caller_, .request = std::move(*request)}));
 }
 
 void GrpcCall::on_extra_request(BytesView bytes) {
@@ -249,7 +249,7 @@ void GrpcCall::on_extra_request(BytesView bytes) {
     return answer_health_check(*request);
   }
   wait_for_answer();
-  server_->to->put(RecipeRequest{.ticket = ticket_,
+  server_->to->put(RecipeRequest{.call_id = call_id_,
                                  .caller = caller_,
                                  .method = *extra_method_,
                                  .request = std::move(*request)});
@@ -285,9 +285,9 @@ void GrpcCall::on_watch_request(BytesView bytes) {
   if (bytes.empty()) return;
   auto request = rpc::decode<rpc::WatchRequest>(bytes);
   if (!request) return finish(status_of(request.error()));
-  if (ticket_ == 0) wait_for_answer();
+  if (call_id_ == 0) wait_for_answer();
   server_->to->put(
-      RpcWatchRequest{.ticket = ticket_, .caller = caller_, .request = std::move(*request)});
+      RpcWatchRequest{.call_id = call_id_, .caller = caller_, .request = std::move(*request)});
 }
 
 void GrpcCall::push(const Bytes& message) {
@@ -307,7 +307,7 @@ void GrpcCall::respond(const RpcResponse& response) {
     push(*response.message);
   }
   if (!response.is_last) return;
-  server_->waiting.erase(std::exchange(ticket_, 0));
+  server_->waiting.erase(std::exchange(call_id_, 0));
   if (response.error) return end_with(status_of(*response.error, server_->options.version));
   if (!is(Streaming::KeepAlive)) return end_with({});
   read_more();
@@ -355,9 +355,9 @@ void GrpcCall::finish(GrpcStatus status) {
 }
 
 void GrpcCall::cancel() {
-  if (ticket_ == 0) return;
-  server_->waiting.erase(ticket_);
-  server_->to->put(RpcEvent(RpcCancelled{.ticket = std::exchange(ticket_, 0)}));
+  if (call_id_ == 0) return;
+  server_->waiting.erase(call_id_);
+  server_->to->put(RpcEvent(RpcCancelled{.call_id = std::exchange(call_id_, 0)}));
 }
 
 void GrpcCall::end_leaderless() {
@@ -365,11 +365,11 @@ void GrpcCall::end_leaderless() {
   finish(status_of(fail(Errc::NoLeader).value()));
 }
 
-std::size_t GrpcCall::take(std::uint8_t* to, std::size_t most) {
+std::size_t GrpcCall::take(std::uint8_t* to, std::size_t max_bytes) {
   std::size_t copied = 0;
-  while (copied < most && !queue_.empty()) {
+  while (copied < max_bytes && !queue_.empty()) {
     const Bytes& front = queue_.front();
-    const std::size_t size = std::min(most - copied, front.size() - front_at_);
+    const std::size_t size = std::min(max_bytes - copied, front.size() - front_at_);
     front.copy(reinterpret_cast<char*>(to) + copied, size, front_at_);
     copied += size;
     front_at_ += size;
@@ -384,9 +384,9 @@ std::size_t GrpcCall::take(std::uint8_t* to, std::size_t most) {
 
 void GrpcCall::count_read(std::size_t bytes) {
   unreported_ += bytes;
-  if (!is_watch() || ticket_ == 0 || unreported_ < kCreditUnit) return;
+  if (!is_watch() || call_id_ == 0 || unreported_ < kCreditUnit) return;
   server_->to->put(
-      RpcEvent(RpcBytesRead{.ticket = ticket_, .bytes = std::exchange(unreported_, 0)}));
+      RpcEvent(RpcBytesRead{.call_id = call_id_, .bytes = std::exchange(unreported_, 0)}));
 }
 
 }  // namespace orrery::net

@@ -59,7 +59,7 @@ class GrpcCall;
 struct GrpcServerState {
   GrpcOptions options;
   Mailbox<Incoming>* to = nullptr;
-  std::map<Ticket, GrpcCall*> waiting;
+  std::map<CallId, GrpcCall*> waiting;
   std::set<std::pair<HostTime, GrpcCall*>> deadlines;
   std::map<std::uint32_t, ServerMetrics> metrics;     // by member, without leader changes
   std::map<std::uint32_t, std::uint32_t> json_calls;  // JSON calls in progress, by member
@@ -105,15 +105,15 @@ class GrpcCall {
   void on_deadline();
   bool wants_leader() const { return caller_.needs_leader && is_stream(); }
   // Reports whether the call accepts more input. It does not until the last request's response has been taken.
-  bool can_read() const { return finished_ || is_watch() || (ticket_ == 0 && queue_.empty()); }
+  bool can_read() const { return finished_ || is_watch() || (call_id_ == 0 && queue_.empty()); }
 
   // -- output
 
   // The HTTP status, such as "405" or "415", of a request that is not a valid gRPC call. Otherwise empty.
   const std::string& http_status() const { return http_status_; }
   bool has_bytes() const { return !queue_.empty(); }
-  // Copies up to `most` bytes of framed responses, and returns how many it copied.
-  std::size_t take(std::uint8_t* to, std::size_t most);
+  // Copies up to `max_bytes` bytes of framed responses, and returns how many it copied.
+  std::size_t take(std::uint8_t* to, std::size_t max_bytes);
   // The final status, or null while more output may follow.
   const GrpcStatus* ending() const { return queue_.empty() && last_ ? &*last_ : nullptr; }
 
@@ -160,7 +160,7 @@ class GrpcCall {
   const rpc::Method* method_ = nullptr;
   std::optional<ExtraMethod> extra_method_;  // instead of a method of etcdserverpb
   Caller caller_;
-  Ticket ticket_ = 0;  // 0 = no request is pending
+  CallId call_id_ = 0;  // 0 = no request is pending
   std::string incoming_;
   bool half_closed_ = false;
   std::optional<HostTime> deadline_;

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::int32_t kStreamWindow = 262'144;        // bytes that a caller may send ahead
 constexpr std::int32_t kConnectionWindow = 1'048'576;  // the window for all streams together
-constexpr int kMostPingStrikes = 2;
+constexpr int kMaxPingStrikes = 2;
 constexpr auto kPingsWithoutStreams = std::chrono::hours(2);  // grpc-go: defaultPingTimeout
 
 // nghttp2 copies a header unless it is a literal.
@@ -32,8 +32,8 @@ nghttp2_nv field(std::string_view name, std::string_view value) {
 }
 
 // gRPC's percent-encoding of words in a header.
-std::string header_words(std::string_view words) {
-  return percent_encoded(words, [](char one) { return one >= ' ' && one <= '~' && one != '%'; });
+std::string encode_header_value(std::string_view text) {
+  return percent_encoded(text, [](char one) { return one >= ' ' && one <= '~' && one != '%'; });
 }
 
 std::string_view view_of(const std::uint8_t* bytes, std::size_t size) {
@@ -114,13 +114,13 @@ struct Http2Callbacks {
 
   // The next bytes of a response; then how the call ended.
   static ssize_t fill(  // NOLINT(readability-function-size)
-      nghttp2_session* session, std::int32_t number, std::uint8_t* to, std::size_t most,
+      nghttp2_session* session, std::int32_t number, std::uint8_t* to, std::size_t max_bytes,
       std::uint32_t* flags, nghttp2_data_source* /*source*/, void* self) {
     GrpcConnection& at = connection(self);
     const auto found = at.streams_.find(number);
     if (found == at.streams_.end()) return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
     GrpcCall& call = *found->second.call;
-    const std::size_t size = call.take(to, most);
+    const std::size_t size = call.take(to, max_bytes);
     if (size > 0) at.touch(number);
     if (call.has_bytes()) return static_cast<ssize_t>(size);
     const GrpcStatus* ending = call.ending();
@@ -131,10 +131,10 @@ struct Http2Callbacks {
     }
     *flags |= NGHTTP2_DATA_FLAG_EOF | NGHTTP2_DATA_FLAG_NO_END_STREAM;
     const std::string code = std::to_string(ending->code);
-    const std::string words = header_words(ending->words);
+    const std::string message = encode_header_value(ending->message);
     const std::array<nghttp2_nv, 2> trailers{field("grpc-status", code),
-                                             field("grpc-message", words)};
-    const std::size_t count = words.empty() ? 1 : 2;
+                                             field("grpc-message", message)};
+    const std::size_t count = message.empty() ? 1 : 2;
     if (nghttp2_submit_trailer(session, number, trailers.data(), count) != 0) {
       return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
     }
@@ -224,8 +224,8 @@ void GrpcConnection::on_output(std::int32_t number) {
   }
   const GrpcCall& call = *stream.call;
   if (!stream.has_responded) return answer(number, stream);
-  const bool has_news = call.has_bytes() || call.ending() != nullptr;
-  if (!stream.is_deferred || !has_news) return;
+  const bool has_output = call.has_bytes() || call.ending() != nullptr;
+  if (!stream.is_deferred || !has_output) return;
   stream.is_deferred = false;
   nghttp2_session_resume_data(session_, number);
 }
@@ -256,10 +256,10 @@ void GrpcConnection::refuse(std::int32_t number, const std::string& http_status)
 
 void GrpcConnection::end_at_once(std::int32_t number, const GrpcStatus& status) {
   const std::string code = std::to_string(status.code);
-  const std::string words = header_words(status.words);
+  const std::string message = encode_header_value(status.message);
   const std::array<nghttp2_nv, 4> head{field(":status", "200"), field("content-type", kContentType),
-                                       field("grpc-status", code), field("grpc-message", words)};
-  const std::size_t count = words.empty() ? 3 : 4;
+                                       field("grpc-status", code), field("grpc-message", message)};
+  const std::size_t count = message.empty() ? 3 : 4;
   nghttp2_submit_response(session_, number, head.data(), count, nullptr);
 }
 
@@ -290,12 +290,12 @@ void GrpcConnection::on_ping(HostTime now) {
     return;
   }
   if (before != HostTime() && before + least > now) ++ping_strikes_;
-  if (ping_strikes_ <= kMostPingStrikes) return;
-  constexpr std::string_view kWords = "too_many_pings";
+  if (ping_strikes_ <= kMaxPingStrikes) return;
+  constexpr std::string_view kMessage = "too_many_pings";
   nghttp2_submit_goaway(session_, NGHTTP2_FLAG_NONE,
                         nghttp2_session_get_last_proc_stream_id(session_),
                         NGHTTP2_ENHANCE_YOUR_CALM,
-                        reinterpret_cast<const std::uint8_t*>(kWords.data()), kWords.size());
+                        reinterpret_cast<const std::uint8_t*>(kMessage.data()), kMessage.size());
   is_leaving_ = true;
 }
 

@@ -72,7 +72,7 @@ struct GrpcServer::Impl {
   void end_silent(HostTime now);
   void write_one(std::uint64_t id);
   void write_answers();
-  void write_events(std::size_t most);
+  void write_events(std::size_t max_events);
 
   platform::Poller poller;
   std::atomic<std::thread::id> polling;
@@ -151,8 +151,8 @@ void GrpcServer::Impl::write_answers() {
 }
 
 // Events that went out with an answer do not count.
-void GrpcServer::Impl::write_events(std::size_t most) {
-  for (std::size_t written = 0; written < most && !telling.empty(); telling.pop_front()) {
+void GrpcServer::Impl::write_events(std::size_t max_events) {
+  for (std::size_t written = 0; written < max_events && !telling.empty(); telling.pop_front()) {
     const auto found = sockets.find(telling.front());
     if (found == sockets.end() || !found->second->has_events) continue;
     write_one(telling.front());
@@ -257,7 +257,7 @@ void GrpcServer::wake() {
 
 bool GrpcServer::deliver(const RpcResponse& response) {
   const std::scoped_lock lock(impl_->mutex);
-  const auto found = impl_->state.waiting.find(response.ticket);
+  const auto found = impl_->state.waiting.find(response.call_id);
   if (found == impl_->state.waiting.end()) return false;
   GrpcCall& call = *found->second;
   call.respond(response);
@@ -302,9 +302,9 @@ ServerMetrics GrpcServer::metrics(std::uint32_t member) {
 
 void GrpcServer::fail_calls(const Error& error) {
   const std::scoped_lock lock(impl_->mutex);
-  const std::map<Ticket, GrpcCall*> waiting = impl_->state.waiting;
-  for (const auto& [ticket, call] : waiting) {
-    call->respond({.ticket = ticket, .message = {}, .error = error, .is_last = true});
+  const std::map<CallId, GrpcCall*> waiting = impl_->state.waiting;
+  for (const auto& [call_id, call] : waiting) {
+    call->respond({.call_id = call_id, .message = {}, .error = error, .is_last = true});
     impl_->schedule_output(call->place());
   }
   impl_->write_answers();

@@ -30,12 +30,13 @@ enum class GrpcCode : std::uint8_t {
 
 struct GrpcStatus {
   int code = 0;
-  std::string words = {};
+  std::string message = {};
 
   GrpcStatus() = default;
-  GrpcStatus(int number, std::string said) : code(number), words(std::move(said)) {}
-  GrpcStatus(GrpcCode known, std::string said)
-      : code(static_cast<int>(known)), words(std::move(said)) {}
+  GrpcStatus(int number, std::string status_message)
+      : code(number), message(std::move(status_message)) {}
+  GrpcStatus(GrpcCode known, std::string status_message)
+      : code(static_cast<int>(known)), message(std::move(status_message)) {}
 };
 
 // Maps an error to its gRPC status. An undecodable message is Internal, as in grpc-go.

@@ -13,9 +13,9 @@ namespace orrery::net {
 
 namespace {
 
-constexpr std::size_t kMostBytes = 8'192;
+constexpr std::size_t kMaxBytes = 8'192;
 constexpr std::size_t kLongestControlBody = 2U << 20U;
-constexpr std::size_t kMostConnections = 256;
+constexpr std::size_t kMaxConnections = 256;
 constexpr auto kTime = std::chrono::seconds(10);
 
 }  // namespace
@@ -35,9 +35,9 @@ void HttpServer::adopt(int descriptor, Scope scope) {
   wake_pipe_.wake();
 }
 
-void HttpServer::deliver(Ticket ticket, const HttpResponse& response) {
+void HttpServer::deliver(CallId call_id, const HttpResponse& response) {
   const std::scoped_lock lock(mutex_);
-  answers_.push_back({.ticket = ticket, .response = response});
+  answers_.push_back({.call_id = call_id, .response = response});
   wake_pipe_.wake();
 }
 
@@ -62,19 +62,19 @@ Acceptor::Handlers HttpServer::handlers() {
 }
 
 void HttpServer::cancel(const Connection& connection) {
-  if (connection.ticket != 0) to_.put(RpcEvent(RpcCancelled{.ticket = connection.ticket}));
+  if (connection.call_id != 0) to_.put(RpcEvent(RpcCancelled{.call_id = connection.call_id}));
 }
 
 void HttpServer::take_updates() {
   wake_pipe_.clear();
   const std::scoped_lock lock(mutex_);
   connections_.splice(connections_.end(), adopted_);
-  for (; connections_.size() > kMostConnections; connections_.pop_front())
+  for (; connections_.size() > kMaxConnections; connections_.pop_front())
     cancel(connections_.front());
   for (const Answer& answer : std::exchange(answers_, {})) {
-    const auto found = std::ranges::find(connections_, answer.ticket, &Connection::ticket);
-    if (found == connections_.end() || answer.ticket == 0) continue;
-    found->ticket = 0;
+    const auto found = std::ranges::find(connections_, answer.call_id, &Connection::call_id);
+    if (found == connections_.end() || answer.call_id == 0) continue;
+    found->call_id = 0;
     HttpResponse response = answer.response;
     response.origin = found->origin;
     found->response = http_response(response, found->method);
@@ -105,8 +105,8 @@ void HttpServer::handle_request(Connection& connection) {
   }
   const std::string_view authorization =
       connection.scope == Scope::Control ? connection.reader.header("authorization") : "";
-  connection.ticket = new_ticket();
-  to_.put(HttpRequest{.ticket = connection.ticket,
+  connection.call_id = new_call_id();
+  to_.put(HttpRequest{.call_id = connection.call_id,
                       .member = member_,
                       .method = connection.method,
                       .path = std::string(line->path),
@@ -120,7 +120,7 @@ bool HttpServer::read(Connection& connection) {
   std::array<char, 2'048> bytes{};
   const ssize_t size = ::recv(connection.socket.number(), bytes.data(), bytes.size(), 0);
   if (size <= 0) return comes_later(size);
-  if (connection.ticket != 0 || !connection.response.empty()) return true;
+  if (connection.call_id != 0 || !connection.response.empty()) return true;
   connection.unread.append(bytes.data(), static_cast<std::size_t>(size));
   HttpReader& reader = connection.reader;
   const auto refuse = [&](int status) {
@@ -130,7 +130,7 @@ bool HttpServer::read(Connection& connection) {
   // Only the control address takes a body.
   const bool has_body = connection.scope == Scope::Control;
   if (!reader.read_head(connection.unread)) {
-    if (connection.unread.size() > kMostBytes) refuse(431);
+    if (connection.unread.size() > kMaxBytes) refuse(431);
   } else if (has_body && !reader.read_body(connection.unread, connection.body)) {
     refuse(400);
   } else if (connection.body.size() > kLongestControlBody) {
@@ -152,7 +152,7 @@ bool HttpServer::write(Connection& connection) {
 bool HttpServer::serve(Connection& connection, bool is_readable) {
   if (is_readable && !read(connection)) return false;
   if (!connection.response.empty()) return write(connection);
-  if (connection.scope == Scope::Control && connection.ticket != 0) return true;
+  if (connection.scope == Scope::Control && connection.call_id != 0) return true;
   return std::chrono::steady_clock::now() - connection.since < kTime;
 }
 

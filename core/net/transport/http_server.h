@@ -32,7 +32,7 @@ class HttpServer {
   enum class Scope : std::uint8_t { Everything, EverythingSecurely, Health, Control };
   // Takes ownership of an accepted connection. This and deliver() are thread-safe.
   void adopt(int descriptor, Scope scope = Scope::Everything);
-  void deliver(Ticket ticket, const HttpResponse& response);
+  void deliver(CallId call_id, const HttpResponse& response);
   void stop();
   // Returns the handlers for an address that serves only metrics and health.
   Acceptor::Handlers handlers();
@@ -47,11 +47,11 @@ class HttpServer {
     std::string body = {};
     std::string method = {};    // set once the request has been parsed
     std::string origin = {};    // the CORS origin
-    Ticket ticket = 0;          // 0 = no response is awaited
+    CallId call_id = 0;         // 0 = no response is awaited
     std::string response = {};  // what is left to be sent
   };
   struct Answer {
-    Ticket ticket = 0;
+    CallId call_id = 0;
     HttpResponse response;
   };
 

@@ -37,15 +37,15 @@ HttpResponse too_large() {
 }  // namespace
 
 JsonConnection::~JsonConnection() {
-  if (has_room_) --server_->json_calls[place_.member];
+  if (has_capacity_) --server_->json_calls[place_.member];
 }
 
-bool JsonConnection::has_room() {
-  if (has_room_) return true;
+bool JsonConnection::has_capacity() {
+  if (has_capacity_) return true;
   std::uint32_t& calls = server_->json_calls[place_.member];
   if (calls >= server_->options.max_concurrent_streams) return false;
   ++calls;
-  has_room_ = true;
+  has_capacity_ = true;
   return true;
 }
 
@@ -55,9 +55,9 @@ bool JsonConnection::receive(std::string_view bytes, HostTime now) {
   incoming_ += bytes;
   if (phase_ == Phase::Head) read_head(now);
   if (phase_ != Phase::Body) return true;
-  if (has_room()) {
+  if (has_capacity()) {
     read_body();
-  } else if (incoming_.size() > most_body()) {
+  } else if (incoming_.size() > max_body_bytes()) {
     refuse(too_large());
   }
   return true;
@@ -65,7 +65,7 @@ bool JsonConnection::receive(std::string_view bytes, HostTime now) {
 
 bool JsonConnection::has_timed_out(HostTime now) {
   if (!last_received_) last_received_ = now;
-  const bool is_waiting = phase_ == Phase::Body && (has_asked_ || !has_room_);
+  const bool is_waiting = phase_ == Phase::Body && (has_request_ || !has_capacity_);
   return phase_ != Phase::Answer && !is_waiting && now - *last_received_ > kSilence;
 }
 
@@ -90,7 +90,7 @@ void JsonConnection::begin_call(std::string_view head, std::string_view path, Ho
   if (!access.has_gateway || !method)
     return refuse(no_call_page(access, path, server_->options.version));
   if (!reader_.error().empty()) return refuse({.status = 400, .body = "400 Bad Request"});
-  if (reader_.bytes_left() > most_body()) return refuse(too_large());
+  if (reader_.bytes_left() > max_body_bytes()) return refuse(too_large());
   method_ = *method;
   call_.emplace(*server_, place_);
   call_->header(":method", "POST");
@@ -118,12 +118,12 @@ void JsonConnection::read_body() {
   take_values();
   if (phase_ != Phase::Body) return;
   if (!is_well_formed) return reject(std::string(reader_.error()));
-  if (incoming_.size() + body_.size() + values_.size() > most_body()) refuse(too_large());
+  if (incoming_.size() + body_.size() + values_.size() > max_body_bytes()) refuse(too_large());
 }
 
 // A method with a single request takes the first value and ignores the rest.
 void JsonConnection::take_values() {
-  while (method_.takes_stream ? call_->can_read() : !has_asked_) {
+  while (method_.takes_stream ? call_->can_read() : !has_request_) {
     const auto value = values_.next();
     if (!value) return reject(value.error().detail);
     if (!*value) break;
@@ -136,21 +136,21 @@ void JsonConnection::take_values() {
 }
 
 void JsonConnection::send_request(const Bytes& request) {
-  has_asked_ = true;
+  has_request_ = true;
   call_->receive(framed(request));
 }
 
 // An empty body is an empty message.
 void JsonConnection::end_of_body() {
-  if (values_.has_begun_one() && (method_.takes_stream || !has_asked_)) {
+  if (values_.has_begun_one() && (method_.takes_stream || !has_request_)) {
     return reject("unexpected EOF");
   }
-  if (!has_asked_ && !method_.takes_stream) send_request({});
+  if (!has_request_ && !method_.takes_stream) send_request({});
   phase_ = Phase::Answer;
   call_->end_of_requests();
 }
 
-std::size_t JsonConnection::most_body() const {
+std::size_t JsonConnection::max_body_bytes() const {
   return kBodyFactor * server_->options.max_request_bytes;
 }
 
@@ -174,7 +174,7 @@ void JsonConnection::reject(const std::string& what) {
 }
 
 std::string_view JsonConnection::next_bytes() {
-  if (phase_ == Phase::Body && !has_room_ && has_room()) read_body();
+  if (phase_ == Phase::Body && !has_capacity_ && has_capacity()) read_body();
   if (ready_.empty() && call_) answer();
   going_ = std::exchange(ready_, {});
   return going_;
@@ -232,25 +232,25 @@ std::string JsonConnection::error_json(const GrpcStatus& status) const {
   nlohmann::ordered_json out;
   if (server_->options.version >= server::Version::V3_6) {
     out["code"] = status.code;
-    out["message"] = status.words;
-  } else if (method_.gives_stream && has_asked_) {
+    out["message"] = status.message;
+  } else if (method_.gives_stream && has_request_) {
     const int http_status = http_status_of(status.code, server_->options.version);
     out["grpc_code"] = status.code;
     out["http_code"] = http_status;
-    out["message"] = status.words;
+    out["message"] = status.message;
     out["http_status"] = reason_of(http_status);
   } else {
-    out["error"] = status.words;
-    if (server_->options.version == server::Version::V3_4) out["message"] = status.words;
+    out["error"] = status.message;
+    if (server_->options.version == server::Version::V3_4) out["message"] = status.message;
     out["code"] = status.code;
-    out["message"] = status.words;
+    out["message"] = status.message;
   }
   return out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
 void JsonConnection::end(const GrpcStatus& status) {
   phase_ = Phase::Over;
-  if (!method_.gives_stream || (!has_begun_ && !has_asked_)) {
+  if (!method_.gives_stream || (!has_begun_ && !has_request_)) {
     HttpResponse response{.status = http_status_of(status.code, server_->options.version),
                           .type = std::string(kJson),
                           .body = result_,

@@ -41,10 +41,10 @@ class JsonConnection : public ServerConnection {
 
   // etcd's gateway uses one connection to its own server, so all JSON clients share that connection's stream limit. A
   // call that finds no free stream waits, and retries at least once per second.
-  bool has_room();
-  std::size_t most_body() const;
+  bool has_capacity();
+  std::size_t max_body_bytes() const;
   // Reports whether the method takes a request stream and at least one request has arrived.
-  bool is_stream_of_requests() const { return method_.takes_stream && has_asked_; }
+  bool is_stream_of_requests() const { return method_.takes_stream && has_request_; }
   void read_head(HostTime now);
   void begin_call(std::string_view head, std::string_view path, HostTime now);
   void read_body();
@@ -68,7 +68,7 @@ class JsonConnection : public ServerConnection {
   bool is_secure_;
   std::string origin_ = "*";  // the CORS origin
   Phase phase_ = Phase::Head;
-  bool has_room_ = false;
+  bool has_capacity_ = false;
   std::optional<HostTime> last_received_;
   JsonMethod method_;
   std::optional<GrpcCall> call_;
@@ -77,7 +77,7 @@ class JsonConnection : public ServerConnection {
   JsonValues values_;  // of the body, without its transfer coding
   HttpReader reader_;
   std::string body_;  // the decoded bytes of an incomplete chunk
-  bool has_asked_ = false;
+  bool has_request_ = false;
   // -- output
   std::string frames_;  // the call's response frames
   std::string result_;  // the response of a unary call

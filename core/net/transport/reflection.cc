@@ -14,7 +14,7 @@ namespace orrery::net {
 
 namespace {
 
-constexpr std::size_t kMostRequest = 4'096;
+constexpr std::size_t kMaxRequestBytes = 4'096;
 
 // The numbers of fields, as descriptor.proto and reflection.proto have them.
 namespace file_field {
@@ -55,10 +55,10 @@ Bytes with_bytes(unsigned number, BytesView bytes) {
   return out;
 }
 
-Bytes error_response(GrpcCode code, const std::string& words) {
+Bytes error_response(GrpcCode code, const std::string& message) {
   Bytes inner;
   wire::append_varint_field(inner, 1, static_cast<std::uint64_t>(code));
-  wire::append_bytes_field(inner, 2, words);
+  wire::append_bytes_field(inner, 2, message);
   return with_bytes(response_field::kError, inner);
 }
 
@@ -122,36 +122,36 @@ std::string Reflection::file_of(std::string_view symbol) const {
 // The file itself first, then whatever it needs, each once.
 Bytes Reflection::files_response(const std::string& name) const {
   Bytes inner;
-  std::vector<std::string> wanted{name};
+  std::vector<std::string> pending{name};
   std::set<std::string> seen{name};
-  for (std::size_t at = 0; at < wanted.size(); ++at) {
-    const File& file = files_.at(wanted[at]);
+  for (std::size_t at = 0; at < pending.size(); ++at) {
+    const File& file = files_.at(pending[at]);
     wire::append_bytes_field(inner, 1, file.descriptor);
     for (const std::string& needed : file.needs) {
-      if (seen.insert(needed).second) wanted.push_back(needed);
+      if (seen.insert(needed).second) pending.push_back(needed);
     }
   }
   return with_bytes(response_field::kFiles, inner);
 }
 
-Bytes Reflection::response_to(std::uint64_t asked, BytesView about) const {
-  if (asked == request_field::kServices) {
+Bytes Reflection::response_to(std::uint64_t request_kind, BytesView about) const {
+  if (request_kind == request_field::kServices) {
     Bytes inner;
     for (const std::string& service : services_) {
       wire::append_bytes_field(inner, 1, with_bytes(1, service));
     }
     return with_bytes(response_field::kServices, inner);
   }
-  if (asked == request_field::kExtension) {
+  if (request_kind == request_field::kExtension) {
     return error_response(GrpcCode::NotFound,
                           text("no extension of {} is known", quoted(name_in(about))));
   }
-  if (asked == request_field::kExtensionsOf) {
+  if (request_kind == request_field::kExtensionsOf) {
     if (messages_.contains(about))
       return with_bytes(response_field::kExtensions, with_bytes(1, about));
     return error_response(GrpcCode::NotFound, text("unknown type {}", quoted(about)));
   }
-  const bool is_symbol = asked == request_field::kSymbol;
+  const bool is_symbol = request_kind == request_field::kSymbol;
   const std::string file = is_symbol ? file_of(about) : std::string(about);
   if (files_.contains(file)) return files_response(file);
   return error_response(GrpcCode::NotFound,
@@ -159,12 +159,12 @@ Bytes Reflection::response_to(std::uint64_t asked, BytesView about) const {
 }
 
 Result<Bytes> Reflection::answer(BytesView request) const {
-  if (request.size() > kMostRequest) {
+  if (request.size() > kMaxRequestBytes) {
     return fail(Errc::RequestTooLarge,
                 text("a reflection request of {} bytes exceeds the limit of {}", request.size(),
-                     kMostRequest));
+                     kMaxRequestBytes));
   }
-  std::uint64_t asked = 0;
+  std::uint64_t request_kind = 0;
   Field about;
   BytesView host;
   FieldReader reader(request);
@@ -172,16 +172,16 @@ Result<Bytes> Reflection::answer(BytesView request) const {
     const Field field = reader.next();
     if (field.number == 1) host = field.bytes;
     if (field.number < request_field::kFile || field.number > request_field::kServices) continue;
-    asked = field.number;
+    request_kind = field.number;
     about = field;
   }
   if (reader.broken()) return fail(Errc::Corrupt, "proto: cannot parse the message");
-  if (asked == 0)
+  if (request_kind == 0)
     return fail(Errc::InvalidArgument, "invalid MessageRequest: the request is empty");
   Bytes out;
   if (!host.empty()) wire::append_bytes_field(out, response_field::kHost, host);
   wire::append_bytes_field(out, response_field::kRequest, request);
-  return out + response_to(asked, about.bytes);
+  return out + response_to(request_kind, about.bytes);
 }
 
 }  // namespace orrery::net

@@ -46,7 +46,7 @@ class Reflection {
   void read_message(const std::string& scope, BytesView message, const std::string& file);
   void read_enum(const std::string& scope, BytesView descriptor, const std::string& file);
   Bytes files_response(const std::string& name) const;
-  Bytes response_to(std::uint64_t asked, BytesView about) const;
+  Bytes response_to(std::uint64_t request_kind, BytesView about) const;
 
   std::map<std::string, File> files_;
   std::map<std::string, std::string, std::less<>> symbols_;  // symbol -> its file

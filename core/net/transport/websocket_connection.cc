@@ -30,9 +30,9 @@ bool has_word(std::string_view header, std::string_view word) {
 
 // Computes the Sec-WebSocket-Accept value for a key.
 std::string accept_word(std::string_view key) {
-  const std::string asked = std::string(key) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+  const std::string input = std::string(key) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
   std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
-  ::SHA1(reinterpret_cast<const unsigned char*>(asked.data()), asked.size(), digest.data());
+  ::SHA1(reinterpret_cast<const unsigned char*>(input.data()), input.size(), digest.data());
   return base64({reinterpret_cast<const char*>(digest.data()), digest.size()});
 }
 
@@ -139,9 +139,9 @@ void WebSocketConnection::accept(std::string_view head, std::string_view path, H
 }
 
 bool WebSocketConnection::read_frames(HostTime now) {
-  const std::size_t most = kMessageFactor * server_->options.max_request_bytes;
+  const std::size_t max_bytes = kMessageFactor * server_->options.max_request_bytes;
   while (const auto frame = frame_head_of(incoming_)) {
-    if (!frame->is_masked || frame->size > most || message_.size() + frame->size > most) {
+    if (!frame->is_masked || frame->size > max_bytes || message_.size() + frame->size > max_bytes) {
       return false;
     }
     if (incoming_.size() - frame->head_size < frame->size) return true;
@@ -176,8 +176,8 @@ void WebSocketConnection::on_message(HostTime now) {
 
 std::string_view WebSocketConnection::next_bytes() {
   if (ready_.empty() && is_open_ && !is_over_) {
-    for (std::string_view said = call_.next_bytes(); !said.empty(); said = call_.next_bytes()) {
-      answer_ += said;
+    for (std::string_view chunk = call_.next_bytes(); !chunk.empty(); chunk = call_.next_bytes()) {
+      answer_ += chunk;
       take_answer();
       if (!ready_.empty()) break;
     }

@@ -91,7 +91,7 @@ class ArchiveReader {
     if (status == ARCHIVE_EOF) return has_proper_end() ? Result<bool>(false) : damaged_archive();
     if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return damaged_archive();
     // Other warnings are about metadata, such as an owner's name in an unknown encoding.
-    is_inconsistent_ = status == ARCHIVE_WARN && complaint().starts_with("Inconsistent");
+    is_inconsistent_ = status == ARCHIVE_WARN && error_message().starts_with("Inconsistent");
     const char* const name = ::archive_entry_pathname(entry_);
     name_ = name == nullptr ? "" : name;
     // libarchive drops a name that is marked as UTF-8 but is not.
@@ -159,14 +159,14 @@ class ArchiveReader {
     return count <= 0 && error != Z_OK ? -1 : count;
   }
 
-  std::string_view complaint() const {
-    const char* const words = ::archive_error_string(archive_.get());
-    return words == nullptr ? "" : words;
+  std::string_view error_message() const {
+    const char* const reason = ::archive_error_string(archive_.get());
+    return reason == nullptr ? "" : reason;
   }
 
   tl::unexpected<Error> read_error(int status) {
     has_failed_ = status == ARCHIVE_FATAL;
-    if (!complaint().starts_with("Unsupported")) return damaged_archive();
+    if (!error_message().starts_with("Unsupported")) return damaged_archive();
     return fail(Errc::Unsupported,
                 "the archive uses an unsupported compression method; unpack it first");
   }
@@ -208,7 +208,7 @@ Result<std::vector<std::string>> zip_names(const std::string& path) {
 Result<void> extract_zip(const std::string& path, NewFolder& folder,
                          const ProgressCallback& progress_callback) {
   // Each restart reads the headers again, so their number is limited.
-  constexpr int kMostRestarts = 100;
+  constexpr int kMaxRestarts = 100;
   const auto names = zip_names(path);
   if (!names) return fail(names.error());
   const NameEncoding encoding(*names);
@@ -216,7 +216,7 @@ Result<void> extract_zip(const std::string& path, NewFolder& folder,
   std::optional<ArchiveReader> reader(std::in_place, path, ArchiveFormat::Zip);
   int restarts = 0;
   for (std::size_t done = 0;; ++done) {
-    if (reader->has_failed() && ++restarts <= kMostRestarts) {
+    if (reader->has_failed() && ++restarts <= kMaxRestarts) {
       reader.emplace(path, ArchiveFormat::Zip);
       for (std::size_t i = 0; i < done; ++i) (void)reader->next();
     }
@@ -243,7 +243,7 @@ std::string uncompressed_name(const std::string& path) {
 std::string extracted_name(const std::string& entry) {
   const std::string name = NameEncoding({entry}).to_utf8(entry);
   std::string out;
-  for (const std::string_view part : words_in(name, "/\\")) {
+  for (const std::string_view part : split_fields(name, "/\\")) {
     if (part != "." && part != "..") out.append("/").append(part);
   }
   return out;

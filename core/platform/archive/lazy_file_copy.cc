@@ -19,15 +19,15 @@ std::string place_for_copies() {
   return named.empty() ? "/var/tmp" : named;
 }
 
-bool has_room_for_copies(std::uint64_t bytes) {
+bool has_space_for_copies(std::uint64_t bytes) {
   const std::string folder = place_for_copies();
   struct statvfs facts = {};
   if (::statvfs(folder.c_str(), &facts) != 0) return false;
-  return facts.f_bavail * facts.f_frsize / 2 >= bytes && room_for(folder + "/copy", bytes);
+  return facts.f_bavail * facts.f_frsize / 2 >= bytes && check_quota(folder + "/copy", bytes);
 }
 
 std::optional<FileCopy> FileCopy::begin(std::uint64_t size, std::uint64_t written) {
-  if (!has_room_for_copies(written)) return std::nullopt;
+  if (!has_space_for_copies(written)) return std::nullopt;
   std::string name = place_for_copies() + "/orrery-XXXXXX";
   const auto file = std::make_shared<const Descriptor>(::mkostemp(name.data(), O_CLOEXEC));
   if (!file->is_open() || ::unlink(name.c_str()) != 0) return std::nullopt;
@@ -39,8 +39,8 @@ std::optional<FileCopy> FileCopy::begin(std::uint64_t size, std::uint64_t writte
   return FileCopy(file, bytes);
 }
 
-std::size_t FileCopy::take(const Descriptor& from, off_t at, std::size_t most) const {
-  return copy_file_bytes(from.number(), file_->number(), at, most);
+std::size_t FileCopy::take(const Descriptor& from, off_t at, std::size_t max_bytes) const {
+  return copy_file_bytes(from.number(), file_->number(), at, max_bytes);
 }
 
 Blob FileCopy::block(std::uint64_t number) const {

@@ -20,7 +20,7 @@ namespace orrery::platform {
 // The folder that holds the copies.
 std::string place_for_copies();
 // Reports whether that folder has room for this many bytes.
-bool has_room_for_copies(std::uint64_t bytes);
+bool has_space_for_copies(std::uint64_t bytes);
 
 class FileCopy {
  public:
@@ -28,8 +28,8 @@ class FileCopy {
   // not enough space.
   static std::optional<FileCopy> begin(std::uint64_t size, std::uint64_t written);
 
-  // Copies up to `most` bytes at offset `at` to the same offset in the copy. Returns how many, or 0 if it cannot.
-  std::size_t take(const Descriptor& from, off_t at, std::size_t most) const;
+  // Copies up to `max_bytes` bytes at offset `at` to the same offset in the copy. Returns how many, or 0 if it cannot.
+  std::size_t take(const Descriptor& from, off_t at, std::size_t max_bytes) const;
   // Returns one block of the copy. The blob keeps the mapping alive.
   Blob block(std::uint64_t number) const;
 

@@ -40,10 +40,10 @@ std::optional<std::string> converted_name(std::string name, const std::string& e
   char* from = name.data();
   char* to = out.data();
   std::size_t unread = name.size();
-  std::size_t room = out.size();
-  ::iconv(converter, &from, &unread, &to, &room);
+  std::size_t bytes_left = out.size();
+  ::iconv(converter, &from, &unread, &to, &bytes_left);
   ::iconv_close(converter);
-  out.resize(out.size() - room);
+  out.resize(out.size() - bytes_left);
   return unread == 0 ? std::optional(out) : std::nullopt;
 }
 

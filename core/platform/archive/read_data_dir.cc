@@ -66,13 +66,14 @@ class FileReader {
   }
 
  private:
-  Result<std::size_t> read_some(off_t at, std::size_t most) {
+  Result<std::size_t> read_some(off_t at, std::size_t max_bytes) {
     if (copy_) {
-      const std::size_t taken = copy_->take(file_, at, std::min(most, kCopiedAtOnce));
-      if (taken > 0) return share_blocks(at, taken, taken == most);
+      const std::size_t taken = copy_->take(file_, at, std::min(max_bytes, kCopiedAtOnce));
+      if (taken > 0) return share_blocks(at, taken, taken == max_bytes);
       copy_.reset();  // the rest goes into memory
     }
-    const ssize_t got = ::pread(file_.number(), buffer_.data(), std::min(most, buffer_.size()), at);
+    const ssize_t got =
+        ::pread(file_.number(), buffer_.data(), std::min(max_bytes, buffer_.size()), at);
     if (got < 0) return failed("read", path_);
     return put_blocks(at, BytesView(buffer_.data(), static_cast<std::size_t>(got)));
   }

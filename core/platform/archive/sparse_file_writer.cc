@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t kHole = 4096;
 // Room is looked for once for so many bytes.
-constexpr std::uint64_t kRoomAtOnce = 64'000'000;
+constexpr std::uint64_t kSpaceCheckBytes = 64'000'000;
 // Callers walk the extracted folders recursively.
 constexpr std::size_t kDeepestEntry = 100;
 
@@ -40,7 +40,7 @@ std::string short_part(std::string_view part) {
 // Resolves the name inside the folder, dropping components that lead upward.
 std::string path_in(const std::string& folder, std::string_view name) {
   std::string out = folder;
-  for (const std::string_view part : words_in(name, "/\\")) {
+  for (const std::string_view part : split_fields(name, "/\\")) {
     if (part != "." && part != "..") out += "/" + short_part(part);
   }
   return out;
@@ -67,7 +67,7 @@ Result<void> why_not_created(const std::string& path) {
 
 NewFile::NewFile(NewFolder& folder, std::string_view name)
     : folder_(folder), path_(path_in(folder.path, name)) {
-  if (words_in(name, "/\\").size() > kDeepestEntry) {
+  if (split_fields(name, "/\\").size() > kDeepestEntry) {
     created_ = fail(Errc::LimitExceeded, text("it is more than {} folders deep", kDeepestEntry));
     return;
   }
@@ -81,24 +81,24 @@ NewFile::~NewFile() {
 
 Result<void> NewFile::write_block(std::string_view block) {
   if (block.find_first_not_of('\0') == std::string_view::npos) return {};
-  if (room_ < block.size()) {
-    if (!has_room_for_copies(kRoomAtOnce)) {
+  if (free_bytes_ < block.size()) {
+    if (!has_space_for_copies(kSpaceCheckBytes)) {
       return fail(Errc::Io,
                   "there is not enough disk space to unpack the archive; set TMPDIR to a directory "
                   "with more space");
     }
-    room_ = kRoomAtOnce;
+    free_bytes_ = kSpaceCheckBytes;
   }
-  room_ -= block.size();
+  free_bytes_ -= block.size();
   const ssize_t put =
       ::pwrite(file_.number(), block.data(), block.size(), static_cast<off_t>(size_));
   return put == static_cast<ssize_t>(block.size()) ? Result<void>() : failed("write", path_);
 }
 
 Result<void> NewFile::add(std::string_view bytes) {
-  if (bytes.size() > folder_.room)
+  if (bytes.size() > folder_.remaining_bytes)
     return fail(Errc::LimitExceeded, "the unpacked data exceeds the size limit");
-  folder_.room -= bytes.size();
+  folder_.remaining_bytes -= bytes.size();
   while (!bytes.empty()) {
     const std::string_view block = bytes.substr(0, kHole - size_ % kHole);
     if (const auto written = write_block(block); !written) return written;
@@ -110,9 +110,9 @@ Result<void> NewFile::add(std::string_view bytes) {
 
 Result<void> NewFile::skip_to(std::uint64_t offset) {
   const std::uint64_t hole = offset - std::min(offset, size_);
-  if (hole > folder_.room)
+  if (hole > folder_.remaining_bytes)
     return fail(Errc::LimitExceeded, "the unpacked data exceeds the size limit");
-  folder_.room -= hole;
+  folder_.remaining_bytes -= hole;
   size_ += hole;
   return {};
 }

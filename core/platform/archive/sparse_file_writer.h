@@ -21,7 +21,7 @@ struct Unread {
 // Where an archive's files go.
 struct NewFolder {
   std::string path = {};
-  std::uint64_t room = kMostStored;  // the number of bytes that may still be stored
+  std::uint64_t remaining_bytes = kMaxStoredBytes;  // the number of bytes that may still be stored
   std::vector<Unread> unread = {};
   std::string encoding = {};  // the encoding assumed for the names; empty if UTF-8
 };
@@ -51,7 +51,7 @@ class NewFile {
   Descriptor file_;
   Result<void> created_;
   std::uint64_t size_ = 0;
-  std::uint64_t room_ = 0;  // the free space found at the last check
+  std::uint64_t free_bytes_ = 0;  // the free space found at the last check
   bool is_whole_ = false;
 };
 

@@ -61,7 +61,7 @@ bool is_packed(const std::string& path) {
   return mark_of(path) != nullptr;
 }
 
-Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
+Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& remaining_bytes,
                                     const ProgressCallback& progress_callback) {
   const Mark* const mark = mark_of(path);
   if (mark == nullptr) return fail(Errc::InvalidArgument, "the file is not an archive");
@@ -72,9 +72,9 @@ Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room
   }
   const auto scratch = std::make_shared<const TempDirectory>(place_for_copies());
   if (scratch->folder().empty()) return failed("create a directory in", place_for_copies());
-  NewFolder folder{.path = scratch->folder(), .room = room};
+  NewFolder folder{.path = scratch->folder(), .remaining_bytes = remaining_bytes};
   const auto done = extract(path, mark->packing, folder, progress_callback);
-  room = folder.room;
+  remaining_bytes = folder.remaining_bytes;
   if (!done) return fail(done.error());
   return Unpacked{
       .files = scratch, .unread = std::move(folder.unread), .encoding = folder.encoding};
@@ -82,8 +82,8 @@ Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room
 
 Result<std::shared_ptr<const TempDirectory>> unpack(const std::string& path,
                                                     const ProgressCallback& progress_callback) {
-  std::uint64_t room = kMostStored;
-  auto out = unpack_what_can_be(path, room, progress_callback);
+  std::uint64_t remaining_bytes = kMaxStoredBytes;
+  auto out = unpack_what_can_be(path, remaining_bytes, progress_callback);
   if (!out) return fail(out.error().code, text("{}: {}", path, out.error().detail));
   if (out->unread.empty()) return std::move(out->files);
   const auto& [name, error] = out->unread.front();
@@ -95,13 +95,13 @@ Result<std::shared_ptr<const TempDirectory>> unpack(const std::string& path,
 namespace {
 
 Result<std::string> read_stored(const std::string& path, const std::string& shown,
-                                std::uint64_t most) {
+                                std::uint64_t max_bytes) {
   constexpr std::uint64_t kMega = 1'000'000;
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(path, error);
   const std::uint64_t free = free_memory();
   if (error || size <= free) {
-    auto bytes = read_file(path, most);
+    auto bytes = read_file(path, max_bytes);
     // The user has never seen the temporary path, so errors use the original name.
     if (bytes || path == shown) return bytes;
     return fail(bytes.error().code, shown + bytes.error().detail.substr(path.size()));
@@ -112,8 +112,8 @@ Result<std::string> read_stored(const std::string& path, const std::string& show
 
 }  // namespace
 
-Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
-  if (!is_packed(path)) return read_stored(path, path, most);
+Result<std::string> read_unpacked(const std::string& path, std::uint64_t max_bytes) {
+  if (!is_packed(path)) return read_stored(path, path, max_bytes);
   const auto unpacked = unpack(path);
   if (!unpacked) return fail(unpacked.error());
   std::vector<std::string> files;
@@ -127,7 +127,7 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
     const bool is_meant = one.is_regular_file() && !is_added(one.path().filename().string());
     if (is_meant) files.push_back(one.path().string());
   }
-  if (files.size() == 1) return read_stored(files.front(), path, most);
+  if (files.size() == 1) return read_stored(files.front(), path, max_bytes);
   return fail(
       Errc::InvalidArgument,
       text("{}: expected one file in the archive, found {}: unpack it first", path, files.size()));

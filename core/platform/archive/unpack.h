@@ -24,9 +24,9 @@ struct Unpacked {
   std::string encoding = {};  // the encoding assumed for the names; empty if UTF-8
 };
 
-// Extracts what it can and names the damaged files. `room` is the byte budget, reduced by what is extracted. Errors
+// Extracts what it can and names the damaged files. `remaining_bytes` is the byte budget, reduced by what is extracted. Errors
 // do not include the path.
-Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
+Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& remaining_bytes,
                                     const ProgressCallback& progress_callback = {});
 
 // Extracts everything. Fails for an unknown compression method, a damaged archive or lack of space, and with Budget
@@ -35,6 +35,7 @@ Result<std::shared_ptr<const TempDirectory>> unpack(const std::string& path,
                                                     const ProgressCallback& progress_callback = {});
 
 // Reads the file, or the single file inside it if it is an archive.
-Result<std::string> read_unpacked(const std::string& path, std::uint64_t most = kMostStored);
+Result<std::string> read_unpacked(const std::string& path,
+                                  std::uint64_t max_bytes = kMaxStoredBytes);
 
 }  // namespace orrery::platform

@@ -19,7 +19,7 @@ namespace {
 constexpr std::string_view kLockName = "orrery.lock";
 constexpr std::string_view kStoreName = "member/snap/db";
 constexpr std::string_view kLogName = "member/wal";
-constexpr std::size_t kMostOpenFiles = 16;
+constexpr std::size_t kMaxOpenFiles = 16;
 constexpr useconds_t kLockRetry = 50'000;  // units: microseconds; bbolt: flockRetryTimeout
 
 Result<void> make_folder_durable(const std::string& folder) {
@@ -245,7 +245,7 @@ Result<void> DiskMirror::remove_all(const std::vector<Move>& gone, const disk::D
 Result<std::shared_ptr<const Descriptor>> DiskMirror::opened(const std::string& path) {
   const auto known = files_.find(path);
   if (known != files_.end()) return known->second;
-  if (files_.size() >= kMostOpenFiles) files_.clear();
+  if (files_.size() >= kMaxOpenFiles) files_.clear();
   const std::string full = folder_ + "/" + path;
   auto file = std::make_shared<const Descriptor>(::open(full.c_str(), O_RDWR | O_CLOEXEC));
   if (!file->is_open()) return failed("open", full);

@@ -11,7 +11,7 @@ namespace orrery::platform {
 
 namespace {
 
-constexpr std::size_t kMostThreads = 7;
+constexpr std::size_t kMaxThreads = 7;
 
 }  // namespace
 
@@ -22,14 +22,14 @@ void SyncPool::add(const std::shared_ptr<const Descriptor>& file, const std::str
 }
 
 Result<void> SyncPool::finish() {
-  const std::size_t wanted = std::min(kMostThreads, jobs_.empty() ? 0 : jobs_.size() - 1);
-  while (threads_.size() < wanted) {
+  const std::size_t thread_count = std::min(kMaxThreads, jobs_.empty() ? 0 : jobs_.size() - 1);
+  while (threads_.size() < thread_count) {
     threads_.emplace_back([this](const std::stop_token& stop) { work(stop); });
   }
   std::unique_lock lock(mutex_);
   next_ = 0;
   open_ = jobs_.size();
-  if (wanted > 0) begin_.notify_all();
+  if (thread_count > 0) begin_.notify_all();
   while (next_ < jobs_.size()) sync_next(lock);
   end_.wait(lock, [&] { return open_ == 0; });
   const std::vector<Job> done = std::exchange(jobs_, {});

@@ -10,14 +10,14 @@
 
 namespace orrery::platform {
 
-Result<Child> Child::start(const std::vector<std::string>& words,
+Result<Child> Child::start(const std::vector<std::string>& argv,
                            const std::function<bool()>& prepare) {
   std::vector<char*> arguments;
-  arguments.reserve(words.size() + 1);
-  for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
+  arguments.reserve(argv.size() + 1);
+  for (const std::string& word : argv) arguments.push_back(const_cast<char*>(word.c_str()));
   arguments.push_back(nullptr);
   const pid_t process = ::fork();
-  if (process < 0) return failed("start", words.front());
+  if (process < 0) return failed("start", argv.front());
   if (process > 0) return Child(process);
   set_limit(RLIMIT_CORE, 0);
   // A descriptor that the user's shell left open would bypass every check on paths.

@@ -22,7 +22,7 @@ class Child {
 
   // words[0] is looked up in PATH. `prepare` runs in the new process, must not allocate, and returns false if the
   // sandbox could not be set up.
-  static Result<Child> start(const std::vector<std::string>& words,
+  static Result<Child> start(const std::vector<std::string>& argv,
                              const std::function<bool()>& prepare);
   Child(Child&& other) noexcept : process_(std::exchange(other.process_, -1)) {}
   Child& operator=(Child&& other) noexcept {

@@ -48,7 +48,7 @@ void read_standard_error(Descriptor& from, std::string& out) {
 class AnswerClock {
  public:
   AnswerClock(const Coprocess::Limits& limits, std::uint64_t factor)
-      : most_computed_(limits.cpu_ms * factor), most_idle_(limits.idle_ms * factor) {}
+      : max_cpu_ms_(limits.cpu_ms * factor), max_idle_ms_(limits.idle_ms * factor) {}
 
   bool is_due(std::uint64_t now, std::size_t answers) const {
     return answers != answers_ || now - looked_ >= kPollMs;
@@ -62,14 +62,14 @@ class AnswerClock {
     looked_ = now;
     spent_ = spent;
     answers_ = answers;
-    if (spent - spent_at_answer_ > most_computed_) return ProcessEnd::OutOfTime;
-    if (now - alive_ > most_idle_) return ProcessEnd::Waited;
+    if (spent - spent_at_answer_ > max_cpu_ms_) return ProcessEnd::OutOfTime;
+    if (now - alive_ > max_idle_ms_) return ProcessEnd::Waited;
     return std::nullopt;
   }
 
  private:
-  std::uint64_t most_computed_;
-  std::uint64_t most_idle_;
+  std::uint64_t max_cpu_ms_;
+  std::uint64_t max_idle_ms_;
   std::uint64_t alive_ = milliseconds_of(CLOCK_MONOTONIC);
   std::uint64_t looked_ = alive_;
   std::uint64_t spent_at_answer_ = 0;
@@ -85,26 +85,26 @@ bool poll_coprocess(std::array<pollfd, 3>& streams, std::string_view lines, bool
 
 }  // namespace
 
-Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const Limits& limits) {
+Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const Limits& limits) {
   auto filter = SyscallFilter::of(SyscallFilter::Policy::Threaded);
   if (!filter) return fail(filter.error());
   // Use descriptors from 3 on, so that none collides with a standard stream in the new process.
-  Pipe asked(O_CLOEXEC);
-  Pipe said(O_CLOEXEC);
+  Pipe input_pipe(O_CLOEXEC);
+  Pipe output_pipe(O_CLOEXEC);
   Pipe beside(O_CLOEXEC);
-  if (!asked.to.is_open() || !said.to.is_open() || !beside.to.is_open()) {
-    return failed("create a pipe for", words.front());
+  if (!input_pipe.to.is_open() || !output_pipe.to.is_open() || !beside.to.is_open()) {
+    return failed("create a pipe for", argv.front());
   }
   // A forgotten breakpoint() would read the requests as debugger commands. The first of two settings counts.
   std::string no_debugger = "PYTHONBREAKPOINT=0";
   std::vector<char*> environment{no_debugger.data()};
   for (char** one = environ; *one != nullptr; ++one) environment.push_back(*one);
   environment.push_back(nullptr);
-  auto process = Child::start(words, [&] {
+  auto process = Child::start(argv, [&] {
     environ = environment.data();
     ::setsid();
-    ::dup2(asked.from.number(), STDIN_FILENO);
-    ::dup2(said.to.number(), STDOUT_FILENO);
+    ::dup2(input_pipe.from.number(), STDIN_FILENO);
+    ::dup2(output_pipe.to.number(), STDOUT_FILENO);
     ::dup2(beside.to.number(), STDERR_FILENO);
     set_limit(RLIMIT_FSIZE, 0);
     // Virtual memory is not what is used: some runtimes reserve far more than they ever touch.
@@ -113,9 +113,9 @@ Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const 
   });
   if (!process) return fail(process.error());
   Coprocess out(std::move(*process), limits);
-  out.to_ = std::move(asked.to);
-  out.its_input_ = std::move(asked.from);
-  out.from_ = std::move(said.from);
+  out.to_ = std::move(input_pipe.to);
+  out.its_input_ = std::move(input_pipe.from);
+  out.from_ = std::move(output_pipe.from);
   out.beside_ = std::move(beside.from);
   for (const Descriptor* end : {&out.to_, &out.from_, &out.beside_})
     ::fcntl(end->number(), F_SETFL, O_NONBLOCK);

@@ -34,7 +34,7 @@ class Coprocess {
   };
 
   // words[0] is looked up in PATH.
-  static Result<Coprocess> start(const std::vector<std::string>& words, const Limits& limits);
+  static Result<Coprocess> start(const std::vector<std::string>& argv, const Limits& limits);
 
   // Sends `count` complete lines, and waits for one reply to each. requires: the program has not ended
   Answers ask(std::string_view lines, std::size_t count);

@@ -28,9 +28,9 @@ std::uint64_t free_memory() {
     std::getline(facts, unit);
     if (name == "MemAvailable:") out = kilobytes * 1024;
   }
-  const auto most = number_in_file("/sys/fs/cgroup/memory.max");
+  const auto max_bytes = number_in_file("/sys/fs/cgroup/memory.max");
   const auto used = number_in_file("/sys/fs/cgroup/memory.current");
-  if (most && used) out = std::min(out, *most - std::min(*most, *used));
+  if (max_bytes && used) out = std::min(out, *max_bytes - std::min(*max_bytes, *used));
   return out;
 }
 

@@ -18,7 +18,7 @@ namespace {
 struct Question {
   std::string_view name;
   std::string_view flag;
-  std::string_view words;
+  std::string_view argument;
   std::string_view below;  // the program's path below the reported location
 };
 
@@ -33,7 +33,7 @@ constexpr std::array<Question, 4> kQuestions{
 bool is_shim(std::string_view file) {
   const std::string_view folder = file.substr(0, file.rfind('/'));
   const std::string path = variable("PATH");
-  const auto folders = words_in(path, ":");
+  const auto folders = split_fields(path, ":");
   const bool is_installed =
       file.starts_with('/') && std::ranges::find(folders, folder) != folders.end();
   return is_installed && (file.find("/shims/") != std::string_view::npos ||
@@ -50,10 +50,10 @@ Result<Ended> ask_shim(const std::string& file, const Question& question,
   const SandboxPaths paths = landlock_abi() == 0
                                  ? SandboxPaths()
                                  : SandboxPaths{.own = scratch.folder(), .runnable = {"/"}};
-  return run_limited(
-      {"/bin/sh", "-c", R"(cd -- "$0" && exec /usr/bin/env "$@")", directory,
-       "TMPDIR=" + scratch.folder(), file, std::string(question.flag), std::string(question.words)},
-      kPatient, paths);
+  return run_limited({"/bin/sh", "-c", R"(cd -- "$0" && exec /usr/bin/env "$@")", directory,
+                      "TMPDIR=" + scratch.folder(), file, std::string(question.flag),
+                      std::string(question.argument)},
+                     kPatient, paths);
 }
 
 }  // namespace
@@ -61,7 +61,7 @@ Result<Ended> ask_shim(const std::string& file, const Question& question,
 std::string in_path(const std::string& word) {
   if (word.find('/') != std::string::npos) return word;
   const std::string path = variable("PATH");
-  for (const std::string_view folder : words_in(path, ":")) {
+  for (const std::string_view folder : split_fields(path, ":")) {
     const std::string file = text("{}/{}", folder, word);
     if (::access(file.c_str(), X_OK) == 0) return file;
   }
@@ -74,10 +74,11 @@ std::string behind_shim(const std::string& word, const std::string& directory) {
   const std::string name = file.substr(file.rfind('/') + 1);
   for (const Question& one : kQuestions) {
     if (!name.starts_with(one.name)) continue;
-    const auto told = ask_shim(file, one, directory);
-    if (!told || told->how != ProcessEnd::Exited || told->status != 0) return word;
+    const auto shim_result = ask_shim(file, one, directory);
+    if (!shim_result || shim_result->how != ProcessEnd::Exited || shim_result->status != 0)
+      return word;
     const std::string found =
-        told->printed.substr(0, told->printed.find('\n')) + std::string(one.below);
+        shim_result->printed.substr(0, shim_result->printed.find('\n')) + std::string(one.below);
     return ::access(found.c_str(), X_OK) == 0 ? found : word;
   }
   return word;

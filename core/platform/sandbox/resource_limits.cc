@@ -4,10 +4,11 @@
 
 namespace orrery::platform {
 
-void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most) {
+void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t max_value) {
   rlimit known{};
-  if (::getrlimit(what, &known) == 0) most = std::min<std::uint64_t>(most, known.rlim_max);
-  const rlimit both{most, most};
+  if (::getrlimit(what, &known) == 0)
+    max_value = std::min<std::uint64_t>(max_value, known.rlim_max);
+  const rlimit both{max_value, max_value};
   ::setrlimit(what, &both);
 }
 

@@ -8,7 +8,7 @@
 namespace orrery::platform {
 
 // Sets a resource limit on the calling process, unless it has inherited a tighter one.
-void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t most);
+void set_limit(decltype(RLIMIT_CPU) what, std::uint64_t max_value);
 // The same for RLIMIT_AS or RLIMIT_DATA, in a process that goes on running Orrery's code. It does nothing in a build
 // with a sanitizer, whose shadow memory alone exceeds any limit.
 void limit_own_memory(decltype(RLIMIT_AS) what, std::uint64_t bytes);

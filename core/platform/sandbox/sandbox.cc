@@ -30,22 +30,22 @@ void take_limits(const Limits& limits, bool is_sandboxed) {
 // Watches over a process until it ends; the first limit that it passes ends it.
 class Watch {
  public:
-  Watch(Child process, const Limits& limits, bool has_children, int printed, int told)
+  Watch(Child process, const Limits& limits, bool has_children, int printed, int report_fd)
       : process_(std::move(process)),
         limits_(limits),
         has_children_(has_children),
-        streams_{pollfd{printed, POLLIN, 0}, pollfd{told, POLLIN, 0}} {}
+        streams_{pollfd{printed, POLLIN, 0}, pollfd{report_fd, POLLIN, 0}} {}
 
   Ended until_the_end() {
     constexpr int kPollInterval = 20;  // units: ms
     while (streams_[0].fd >= 0 || streams_[1].fd >= 0) {
       ::poll(streams_.data(), streams_.size(), kPollInterval);
       listen(streams_[0], out_.printed);
-      listen(streams_[1], out_.told);
+      listen(streams_[1], out_.report);
       if (const auto passed = passed_limit()) return end(*passed);
     }
     for (;; ::poll(nullptr, 0, 1)) {
-      if (const auto status = process_.status()) return judge(*status);
+      if (const auto status = process_.status()) return classify_exit(*status);
       if (const auto passed = passed_limit()) return end(*passed);
     }
   }
@@ -71,8 +71,8 @@ class Watch {
 
   // Count only CPU time, because on a busy machine the process may have waited to be scheduled.
   std::optional<ProcessEnd> passed_limit() {
-    constexpr std::size_t kTold = 1U << 24U;
-    if (out_.printed.size() > limits_.printed || out_.told.size() > kTold)
+    constexpr std::size_t kMaxReportBytes = 1U << 24U;
+    if (out_.printed.size() > limits_.printed || out_.report.size() > kMaxReportBytes)
       return ProcessEnd::Talked;
     const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
     const std::uint64_t computed = cpu_time(now);
@@ -90,7 +90,7 @@ class Watch {
     return std::move(out_);
   }
 
-  Ended judge(int status) {
+  Ended classify_exit(int status) {
     if (WIFSIGNALED(status)) {
       out_.status = WTERMSIG(status);
       out_.how = out_.status == SIGXCPU ? ProcessEnd::OutOfTime : ProcessEnd::Crashed;
@@ -113,42 +113,43 @@ class Watch {
   Ended out_;
 };
 
-Result<Ended> run(const std::vector<std::string>& words, const Limits& limits,
+Result<Ended> run(const std::vector<std::string>& argv, const Limits& limits,
                   const SandboxPaths& rooms, bool is_sandboxed) {
   Pipe printed(O_CLOEXEC);
-  Pipe told(O_CLOEXEC);
-  if (!printed.to.is_open() || !told.to.is_open()) return failed("be given a pipe", words.front());
+  Pipe report_pipe(O_CLOEXEC);
+  if (!printed.to.is_open() || !report_pipe.to.is_open())
+    return failed("be given a pipe", argv.front());
   using Policy = SyscallFilter::Policy;
   auto filter = SyscallFilter::of(is_sandboxed ? Policy::SingleThreaded : Policy::Build);
   if (!filter) return fail(filter.error());
   const auto rules = rules_or_none(rooms);
   if (!rules) return fail(rules.error());
-  auto process = Child::start(words, [&] {
+  auto process = Child::start(argv, [&] {
     // Without a terminal of its own, and with all that it starts in one group.
     ::setsid();
     ::dup2(::open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
     ::dup2(printed.to.number(), STDOUT_FILENO);
     ::dup2(printed.to.number(), STDERR_FILENO);
     // The number may be taken by one of the pipes' other ends, which the new process does not need.
-    ::dup2(told.to.number(), kTells);
-    if (told.to.number() == kTells) ::fcntl(kTells, F_SETFD, 0);
+    ::dup2(report_pipe.to.number(), kTells);
+    if (report_pipe.to.number() == kTells) ::fcntl(kTells, F_SETFD, 0);
     take_limits(limits, is_sandboxed);
     return (!rules->is_open() || enter(rules->number())) && filter->install();
   });
   if (!process) return fail(process.error());
   printed.to.close();
-  told.to.close();
-  Ended ended =
-      Watch(std::move(*process), limits, !is_sandboxed, printed.from.number(), told.from.number())
-          .until_the_end();
+  report_pipe.to.close();
+  Ended ended = Watch(std::move(*process), limits, !is_sandboxed, printed.from.number(),
+                      report_pipe.from.number())
+                    .until_the_end();
   if (ended.how != ProcessEnd::Exited) return ended;
   if (ended.status == Child::kNoWall) {
-    return fail(Errc::Io, words.front() +
+    return fail(Errc::Io, argv.front() +
                               ": the program was not started, because its sandbox (Landlock rules "
                               "and seccomp filter) could not be set up");
   }
   if (ended.status == Child::kNoProgram)
-    return fail(Errc::Io, words.front() + ": there is no such program");
+    return fail(Errc::Io, argv.front() + ": there is no such program");
   return ended;
 }
 
@@ -163,22 +164,22 @@ void make_files_executable(const std::string& folder) {
 
 }  // namespace
 
-Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
+Result<Ended> run_sandboxed(const std::vector<std::string>& argv, const Limits& limits,
                             const SandboxPaths& rooms) {
-  return run(words, limits, rooms, true);
+  return run(argv, limits, rooms, true);
 }
 
-Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
+Result<Ended> run_limited(const std::vector<std::string>& argv, const Limits& limits,
                           const SandboxPaths& rooms) {
-  auto ended = run(words, limits, rooms, false);
+  auto ended = run(argv, limits, rooms, false);
   if (!rooms.own.empty()) make_files_executable(rooms.own);
   return ended;
 }
 
-Result<int> run_at_terminal(const std::vector<std::string>& words) {
+Result<int> run_at_terminal(const std::vector<std::string>& argv) {
   auto filter = SyscallFilter::of(SyscallFilter::Policy::SingleThreaded);
   if (!filter) return fail(filter.error());
-  auto process = Child::start(words, [&] { return filter->install(); });
+  auto process = Child::start(argv, [&] { return filter->install(); });
   if (!process) return fail(process.error());
   // Ctrl-C is for the one at the prompt.
   const auto before = ::signal(SIGINT, SIG_IGN);

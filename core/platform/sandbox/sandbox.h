@@ -26,25 +26,25 @@ enum class ProcessEnd : std::uint8_t {
   OutOfTime,   // it exceeded its CPU time
   Waited,      // it was idle for too long
   Talked,      // it exceeded its output limit
-  Overstepped  // it attempted a forbidden operation, which `told` names
+  Overstepped  // it attempted a forbidden operation, which `report` names
 };
 
 struct Ended {
   ProcessEnd how = ProcessEnd::Exited;
   int status = 0;
   std::string printed;  // standard output and standard error
-  std::string told;     // its report on the descriptor kTells (seccomp_filter.h)
+  std::string report;   // its report on the descriptor kTells (seccomp_filter.h)
 };
 
 // Runs words[0], looked up in PATH, until it exits or exceeds a limit. If paths are given, the program can reach no
 // other files. Fails if it cannot be started, or cannot be confined (see check_confinement).
-Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
+Result<Ended> run_sandboxed(const std::vector<std::string>& argv, const Limits& limits,
                             const SandboxPaths& rooms = {});
 // The same for a compiler or another build step, which may write files and start processes. Its chmod has no effect, so
 // the files in its own directory are made executable afterward.
-Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
+Result<Ended> run_limited(const std::vector<std::string>& argv, const Limits& limits,
                           const SandboxPaths& rooms = {});
 // Runs the program attached to the terminal, under a read-only seccomp filter, and returns its exit status.
-Result<int> run_at_terminal(const std::vector<std::string>& words);
+Result<int> run_at_terminal(const std::vector<std::string>& argv);
 
 }  // namespace orrery::platform

@@ -112,7 +112,7 @@ class FilterRules {
   // `calls` are names between spaces. libseccomp skips those that this architecture lacks.
   void add(std::uint32_t action, std::string_view calls,
            std::initializer_list<scmp_arg_cmp> conditions = {}) {
-    for (const std::string_view call : words_in(calls)) {
+    for (const std::string_view call : split_fields(calls)) {
       const int number = ::seccomp_syscall_resolve_name(std::string(call).c_str());
       is_valid_ = is_valid_ && ::seccomp_rule_add_array(context_.get(), action, number,
                                                         static_cast<unsigned>(conditions.size()),

@@ -70,12 +70,12 @@ std::uint32_t announcing_member(const sim::World& world, std::string_view word) 
 // A recorded line may have a default address that another member has announced, so only typed lines are translated.
 void name_announced_endpoints(Arguments& arguments, const sim::World& world) {
   if (!arguments.has("--endpoints") || world.config().places.empty()) return;
-  std::vector<std::string> words = comma_parts(arguments.text("--endpoints"));
-  for (std::string& word : words) {
+  std::vector<std::string> items = comma_parts(arguments.text("--endpoints"));
+  for (std::string& word : items) {
     const std::uint32_t no = announcing_member(world, word);
     if (no != 0 && no != endpoint_number(world, word)) word = member_text(no);
   }
-  arguments.set("--endpoints", joined(words, ","));
+  arguments.set("--endpoints", joined(items, ","));
 }
 
 tl::unexpected<Error> no_endpoint(const sim::World& world, std::string_view word) {
@@ -141,8 +141,8 @@ std::uint32_t only(const Endpoints& endpoints) {
 }
 
 bool asks_for_leader(const rpc::Request& request) {
-  const auto* asked = get_if<rpc::MaintenanceRequest>(&request);
-  return asked != nullptr && holds_alternative<rpc::MoveLeaderRequest>(*asked);
+  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
+  return maintenance != nullptr && holds_alternative<rpc::MoveLeaderRequest>(*maintenance);
 }
 
 // etcdctl asks every endpoint for the leader, and then talks only to the leader.

@@ -41,13 +41,13 @@ enum class RecoveryEnd : std::uint8_t { Settled, Stopped, OutOfEvents, OutOfStep
 // `next(i)` chooses the i-th action, if there is one. `perform(action)` applies it to `world`, and returns false to
 // stop.
 template <class Next, class Perform>
-RecoveryEnd recover(sim::World& world, std::uint64_t most_steps, const Next& next,
+RecoveryEnd recover(sim::World& world, std::uint64_t max_steps, const Next& next,
                     const Perform& perform) {
   remove_faults(world);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (!world.member(no).up() && !perform(sim::Restart{.member = no})) return RecoveryEnd::Stopped;
   }
-  for (std::uint64_t i = 0; i < most_steps; ++i) {
+  for (std::uint64_t i = 0; i < max_steps; ++i) {
     if (leader_number(world) != 0 && !why_unsettled(world)) return RecoveryEnd::Settled;
     const auto action = next(i);
     if (!action) return RecoveryEnd::OutOfEvents;

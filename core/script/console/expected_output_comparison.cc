@@ -22,7 +22,7 @@ std::string_view label_of(std::string_view line) {
 
 // "   123 1.204567s  A sentence.", the "- ..." lines below it, or the sentence for an empty run.
 bool is_narration_line(std::string_view line) {
-  const std::vector<std::string_view> words = words_in(line);
+  const std::vector<std::string_view> words = split_fields(line);
   if (words.size() < 2) return false;
   if (words[0] == "-") return line.starts_with("  ");
   return words[0] == "nothing" || (whole_number(words[0]) && words[1].ends_with('s'));

@@ -13,7 +13,7 @@ namespace orrery::script {
 // The actions in execution order. Empty if the world is already in the requested state.
 struct Actions {
   std::vector<sim::Action> all;
-  std::string told = {};     // a notice of a substitution: "there is no v3.5.99 here; ..."
+  std::string notice = {};   // a notice of a substitution: "there is no v3.5.99 here; ..."
   std::string already = {};  // the message to print if there are no actions
 };
 

@@ -124,9 +124,9 @@ void Interpreter::adopt(sim::Timeline timeline, DebuggerSetup setup) {
 }
 
 // Only a line that became an action is marked, and that action has just been performed.
-void Interpreter::mark_line(sim::BranchNo before) {
+void Interpreter::mark_line(sim::BranchId before) {
   if (line_marked_) return;
-  const sim::BranchNo now = timeline_.branch();
+  const sim::BranchId now = timeline_.branch();
   if (now != before) note(text("a new branch: {}", timeline_.branches()[now].name));
   timeline_.mark_last(line_);
   line_marked_ = true;
@@ -136,8 +136,8 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   if (look_up_ != nullptr && world().steps() % kUnseen == 0 && !look_up_(whose_)) return stopped();
   // The client that this action may deliver to. A client's own command counts, since resuming reads buffered events.
   const server::Address party = place_of_action(action);
-  const std::uint32_t told = party.kind == server::Address::Kind::Client ? party.no : 0;
-  const auto* found = told == 0 ? nullptr : sim::find_client(world(), told);
+  const std::uint32_t client_id = party.kind == server::Address::Kind::Client ? party.no : 0;
+  const auto* found = client_id == 0 ? nullptr : sim::find_client(world(), client_id);
   const client::Client before = found == nullptr ? client::Client() : *found;
   std::vector<server::Status> statuses_before = statuses();
   // A start that fails is news even if the last one failed too.
@@ -146,7 +146,7 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   if (const auto* restart = get_if<sim::Restart>(&action)) started = restart->member;
   if (started != 0 && started <= statuses_before.size())
     statuses_before[started - 1] = server::Status::Down;
-  const sim::BranchNo branch = timeline_.branch();
+  const sim::BranchId branch = timeline_.branch();
   for (Breakpoint& one : breakpoints_) {
     one.at_cursor.is_matching_step = is_matching_step(one.trigger, world(), action, tracer());
   }
@@ -154,15 +154,16 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   if (!done) return done;
   mark_line(branch);
   if (live_line_ == timeline_.branch()) {
-    const auto& told_now = world().told();
-    told_.insert(told_.end(), told_now.begin(), told_now.end());
+    const auto& new_responses = world().external_responses();
+    external_responses_.insert(external_responses_.end(), new_responses.begin(),
+                               new_responses.end());
   }
-  const auto* now = told == 0 ? nullptr : sim::find_client(world(), told);
+  const auto* now = client_id == 0 ? nullptr : sim::find_client(world(), client_id);
   if (now != nullptr) print_arrivals(before, *now);
   print_panics(statuses_before);
   check_breakpoints();
   if (const auto watched = watch_invariants(); !watched) return watched;
-  return carry_out_conditions(hear_programs(notes));
+  return carry_out_conditions(process_program_replies(notes));
 }
 
 ProgramTracer& Interpreter::tracer() const {
@@ -171,7 +172,7 @@ ProgramTracer& Interpreter::tracer() const {
   return *tracer_;
 }
 
-Result<void> Interpreter::hear_programs(std::vector<std::string>* notes) {
+Result<void> Interpreter::process_program_replies(std::vector<std::string>* notes) {
   while (const std::uint32_t no = world().awaited_program()) {
     const auto reply = programs_.ask(world(), no);
     if (!reply) return fail(reply.error());
@@ -275,8 +276,8 @@ bool Interpreter::reached(const Goal& goal) {
     if (found.program == nullptr || found.program->over) return true;
     return !program->ended && rests(*sim::find_client(world(), found.client), *found.program);
   }
-  if (const auto* wanted = get_if<Holds>(&goal)) {
-    return holds(wanted->goal, terms(wanted->goal)).value_or(false);
+  if (const auto* holds_goal = get_if<Holds>(&goal)) {
+    return holds(holds_goal->goal, terms(holds_goal->goal)).value_or(false);
   }
   if (const auto* point = get_if<AtPoint>(&goal)) return reached_point(*point);
   return false;
@@ -297,8 +298,8 @@ void Interpreter::print_program(const client::Program& program, std::size_t know
 
 Result<Interpreter::Stop> Interpreter::advance(const Goal& goal, std::optional<Nanos> until) {
   for (std::uint64_t steps = 0; !reached(goal); ++steps) {
-    const auto heard = hear_programs();
-    if (!heard) return fail(heard.error());
+    const auto processed = process_program_replies();
+    if (!processed) return fail(processed.error());
     const auto next = world().next();
     if (!next) return Stop::NothingLeft;
     if (until && *world().next_due() > *until) return Stop::TimeUp;
@@ -341,7 +342,7 @@ Result<void> Interpreter::perform_aloud(const sim::Action& action) {
 
 Result<void> Interpreter::perform_aloud(const Result<Actions>& actions) {
   if (!actions) return fail(actions.error());
-  if (!actions->told.empty()) note(actions->told);
+  if (!actions->notice.empty()) note(actions->notice);
   if (actions->all.empty() && !actions->already.empty()) note(actions->already);
   for (const sim::Action& action : actions->all) {
     auto done = perform_aloud(action);
@@ -455,9 +456,9 @@ Result<void> Interpreter::start_from(const LoadMember& load, const disk::Disk& d
   const auto started = perform(sim::Restart{.member = no});
   if (!started) return started;
   if (!world().member(no).up()) return {};
-  const server::VolatileState& run = world().member(no).running();
+  const server::VolatileState& memory = world().member(no).running();
   note(text("{} starts from {}: revision {}, consistent index {}", load.member, load.folder,
-            run.store.current_revision(), run.consistent.value()));
+            memory.store.current_revision(), memory.consistent.value()));
   return {};
 }
 

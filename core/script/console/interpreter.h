@@ -40,7 +40,7 @@ struct WatchedInvariant {
   std::string name;
   Expression invariant;
   // Whether it held after the last step; empty if it could not be evaluated.
-  std::optional<bool> light = {};
+  std::optional<bool> holds = {};
   std::optional<std::uint64_t> broken_at = {};  // the first step after which it did not hold
   std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
   std::optional<std::uint64_t> added_at =
@@ -65,7 +65,7 @@ struct DebuggerSetup {
 };
 
 // A question as it was shown to the student, and the answer given.
-struct Asked {
+struct PosedQuestion {
   Ask ask;
   std::optional<std::string> answer;
 };
@@ -113,7 +113,7 @@ class Interpreter {
   void end_live_line();
 
   // Empty if external clients are not accepted, or if the timeline has been replaced.
-  std::optional<sim::BranchNo> live_line() const { return live_line_; }
+  std::optional<sim::BranchId> live_line() const { return live_line_; }
 
   // The world at the tip of the live branch.
   // requires: there is a live branch
@@ -121,12 +121,12 @@ class Interpreter {
   // Performs the action at the tip of the live branch. A cursor elsewhere does not move.
   Outcome let_in(const sim::Action& action, std::string line);
   // Returns the responses for external clients that the live branch has produced since the last call.
-  std::vector<client::ExternalClientResponse> take_told();
+  std::vector<client::ExternalClientResponse> take_responses();
 
   // Completes `load n1 FOLDER` by giving the member the disk and starting it.
   Outcome install(const LoadMember& load, const disk::Disk& disk);
   // Completes `snapshot restore` with the contents of the file. commands/snapshot_restore.cc
-  Outcome restore(const RestoreSnapshot& wish, BytesView file);
+  Outcome restore(const RestoreSnapshot& request, BytesView file);
 
   const std::vector<WatchedInvariant>& invariants() const { return invariants_; }
 
@@ -230,7 +230,7 @@ class Interpreter {
   Result<void> perform_aloud(const sim::Action& action);
   Result<void> perform_aloud(const Result<Actions>& actions);
   // Lets external nodes reply to their pending events. This happens before every further action.
-  Result<void> hear_programs(std::vector<std::string>* notes = nullptr);
+  Result<void> process_program_replies(std::vector<std::string>* notes = nullptr);
   // Runs the default schedule until the goal is reached or the time limit passes.
   Result<Stop> advance(const Goal& goal, std::optional<Nanos> until);
   // Only steps advance the clock, so time that passed without a step carries over to the next `run`.
@@ -311,22 +311,22 @@ class Interpreter {
 
   // -- lab_questions.cc
   // The last question that the lab's script asked.
-  const std::optional<Asked>& asked() const { return asked_; }
+  const std::optional<PosedQuestion>& last_question() const { return last_question_; }
   void put_question(Ask ask);
   // Errors: no question is open, or the answer is not one of its choices.
-  Result<void> answer(const std::string& words);
+  Result<void> answer(const std::string& answer_text);
   // Evaluates the correct answer and prints it next to the student's.
   Result<void> reveal();
   // Replaces each {EXPR} with its current value. Braces around anything else are kept.
-  Result<std::string> filled(std::string_view words);
+  Result<std::string> filled(std::string_view text);
   // Starts a task. From here on, the parts of an expression in braces refer to this moment.
-  void begin_task(std::string words) {
+  void begin_task(std::string answer_text) {
     task_ = world();
-    task_words_ = std::move(words);
+    task_text_ = std::move(answer_text);
   }
 
   // The text of the last task, or empty if there has been none.
-  const std::string& task_words() const { return task_words_; }
+  const std::string& task_text() const { return task_text_; }
 
   Result<Expression> as_begun(const Expression& expression) const;
   Result<Arguments> as_begun(const Arguments& arguments) const;
@@ -338,9 +338,9 @@ class Interpreter {
   // -- lab_questions.cc
   Result<void> act(const Say& written);
   Result<void> act(const Ask& written);
-  void tell_answer();
+  void report_answer();
   Result<void> reveal_choice(Ask& ask);
-  Result<void> reveal_sought(Ask& ask);
+  Result<void> reveal_search_target(Ask& ask);
 
   // -- interpreter.cc
   Result<void> act(const PlainCommand& command);
@@ -353,7 +353,7 @@ class Interpreter {
   Result<void> carry_out_conditions(Result<void> before);
   bool reached(const Goal& goal);
   bool reached_point(const AtPoint& goal);
-  void mark_line(sim::BranchNo before);
+  void mark_line(sim::BranchId before);
   void say_printed(const Printed& printed);
   void print_watch(const client::Watch* before, const client::Watch& after);
   void print_arrivals(const client::Client& before, const client::Client& after);
@@ -408,12 +408,12 @@ class Interpreter {
   bool break_met_ = false;              // the last step hit a breakpoint
   // Maps a name to its branch and position.
   OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;
-  std::optional<sim::BranchNo> live_line_;
-  // The live branch's responses, until take_told().
-  std::vector<client::ExternalClientResponse> told_;
-  std::optional<Asked> asked_;      // the last question
-  std::optional<sim::World> task_;  // the world in which the last task began
-  std::string task_words_;
+  std::optional<sim::BranchId> live_line_;
+  // The live branch's responses, until take_responses().
+  std::vector<client::ExternalClientResponse> external_responses_;
+  std::optional<PosedQuestion> last_question_;  // the last question
+  std::optional<sim::World> task_;              // the world in which the last task began
+  std::string task_text_;
   OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
   LookUp look_up_ = nullptr;
   void* whose_ = nullptr;

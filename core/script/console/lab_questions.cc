@@ -18,15 +18,15 @@ namespace orrery::script {
 namespace {
 
 // Formats a value for use inside a sentence, so names and strings get no quotes.
-std::string answer_words(const Value& value, bool is_duration) {
+std::string describe_answer(const Value& value, bool is_duration) {
   if (is_duration) return duration_text(Nanos(get<std::int64_t>(value.held)));
-  if (const auto* words = get_if<std::string>(&value.held)) {
-    return words->empty() ? "none" : *words;
+  if (const auto* string_value = get_if<std::string>(&value.held)) {
+    return string_value->empty() ? "none" : *string_value;
   }
   const auto* list = get_if<std::vector<Value>>(&value.held);
   if (list == nullptr) return to_text(value);
   std::string out;
-  for (const Value& item : *list) out += (out.empty() ? "" : ", ") + answer_words(item, false);
+  for (const Value& item : *list) out += (out.empty() ? "" : ", ") + describe_answer(item, false);
   return out;
 }
 
@@ -40,10 +40,10 @@ void shuffle(Ask& ask, std::uint64_t seed) {
 }
 
 // Normalizes a typed answer: case, quotes, separators and the order of list items do not matter.
-std::set<std::string> items_of(std::string_view words) {
+std::set<std::string> items_of(std::string_view text) {
   std::set<std::string> out;
   std::string item;
-  for (const char c : std::string(words) + " ") {
+  for (const char c : std::string(text) + " ") {
     const bool is_between = c == ' ' || c == ',' || c == '"' || c == '\'';
     if (!is_between) item += lower_case(c);
     if (is_between && !item.empty()) out.insert(std::exchange(item, {}));
@@ -55,7 +55,7 @@ constexpr std::string_view kKeptBack =
     "This student copy has no answers. The teacher's copy checks yours with `orrery grade`.";
 
 std::string right_answer(const Ask& ask) {
-  return ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
+  return ask.query.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
 }
 
 }  // namespace
@@ -81,14 +81,14 @@ bool is_right(const Ask& ask, std::string_view answer) {
 }
 
 std::uint32_t points_for(const Ask& ask, std::string_view answer) {
-  if (ask.sought.empty()) {
+  if (ask.query.empty()) {
     return ask.right != 0 && choice_of(ask, answer) == ask.right ? ask.points : 0;
   }
   const std::set<std::string> given = items_of(answer);
   // `blame` may accept either of two steps.
   const std::set<std::string> right = items_of(ask.found);
   const bool is_either =
-      right.contains("or") && holds_alternative<Literal>(ask.sought.nodes.front().what);
+      right.contains("or") && holds_alternative<Literal>(ask.query.nodes.front().what);
   if (is_either && given.size() == 1 && !given.contains("or") && right.contains(*given.begin()))
     return ask.points;
   std::vector<std::string> mistakes;
@@ -97,35 +97,34 @@ std::uint32_t points_for(const Ask& ask, std::string_view answer) {
   return ask.points - std::min(static_cast<std::uint32_t>(mistakes.size()), ask.points);
 }
 
-Result<std::string> Interpreter::filled(std::string_view words) {
+Result<std::string> Interpreter::filled(std::string_view text) {
   std::string out;
-  while (!words.empty()) {
-    const std::size_t open = std::min(words.find('{'), words.size());
-    const std::size_t close = std::min(words.find('}', open), words.size());
-    out += words.substr(0, open);
-    words.remove_prefix(open);
-    if (words.empty()) break;
+  while (!text.empty()) {
+    const std::size_t open = std::min(text.find('{'), text.size());
+    const std::size_t close = std::min(text.find('}', open), text.size());
+    out += text.substr(0, open);
+    text.remove_prefix(open);
+    if (text.empty()) break;
     const std::size_t size = close - open;
-    const auto filling = size < 2 || size == words.size()
-                             ? fail(Errc::Syntax, "no braces")
-                             : parse_filling(words.substr(1, size - 1));
+    const auto filling = size < 2 || size == text.size() ? fail(Errc::Syntax, "no braces")
+                                                         : parse_filling(text.substr(1, size - 1));
     if (!filling) {
-      out += words.front();
-      words.remove_prefix(1);
+      out += text.front();
+      text.remove_prefix(1);
       continue;
     }
     const auto value = evaluate(filling->expression, terms(filling->expression));
     if (!value) return fail(value.error());
-    out += answer_words(*value, filling->is_duration);
-    words.remove_prefix(size + 1);
+    out += describe_answer(*value, filling->is_duration);
+    text.remove_prefix(size + 1);
   }
   return out;
 }
 
 Result<void> Interpreter::act(const Say& written) {
-  const auto words = filled(written.words);
-  if (!words) return fail(words.error());
-  say(Piece::Kind::Say, *words + "\n");
+  const auto message = filled(written.text);
+  if (!message) return fail(message.error());
+  say(Piece::Kind::Say, *message + "\n");
   return {};
 }
 
@@ -137,12 +136,12 @@ Result<void> Interpreter::act(const Ask& written) {
   // Otherwise the explanation is filled in at `reveal`, with the values of that moment.
   if (ask.is_revealed()) texts.push_back(&ask.explanation);
   for (std::string* one : texts) {
-    auto words = filled(*one);
-    if (!words) return fail(words.error());
-    *one = std::move(*words);
+    auto message = filled(*one);
+    if (!message) return fail(message.error());
+    *one = std::move(*message);
   }
   // Braces inside a condition are evaluated now, when the question is asked.
-  std::vector<Expression*> judges{&ask.sought};
+  std::vector<Expression*> judges{&ask.query};
   for (Expression& condition : ask.conditions) judges.push_back(&condition);
   for (Expression* one : judges) {
     auto begun = script::as_begun(*one, WorldTerms(world()));
@@ -155,36 +154,37 @@ Result<void> Interpreter::act(const Ask& written) {
 }
 
 void Interpreter::put_question(Ask ask) {
-  asked_ = Asked{.ask = ask, .answer = {}};
+  last_question_ = PosedQuestion{.ask = ask, .answer = {}};
   outcome_.demand = std::move(ask);
 }
 
-Result<void> Interpreter::answer(const std::string& words) {
-  if (!asked_) return fail(Errc::InvalidState, "there is no lab question to answer at this point");
-  const Ask& ask = asked_->ask;
-  if (ask.sought.empty() && choice_of(ask, words) == 0) {
+Result<void> Interpreter::answer(const std::string& answer_text) {
+  if (!last_question_)
+    return fail(Errc::InvalidState, "there is no lab question to answer at this point");
+  const Ask& ask = last_question_->ask;
+  if (ask.query.empty() && choice_of(ask, answer_text) == 0) {
     return fail(Errc::InvalidArgument,
                 text("expected the number of one of the question's choices, from 1 to {}",
                      ask.choices.size()));
   }
-  asked_->answer = words;
+  last_question_->answer = answer_text;
   if (ask.is_revealed()) {
-    tell_answer();
+    report_answer();
   } else {
     say(Piece::Kind::Say, "Your prediction is recorded.\n");
   }
   return {};
 }
 
-void Interpreter::tell_answer() {
-  const Ask& ask = asked_->ask;
+void Interpreter::report_answer() {
+  const Ask& ask = last_question_->ask;
   if (!ask.is_revealed()) {
     say(Piece::Kind::Say, std::string(kKeptBack) + "\n");
     return;
   }
   const std::string answer = right_answer(ask);
-  const std::string verdict = !asked_->answer ? "The answer is " + answer
-                              : is_right(ask, *asked_->answer)
+  const std::string verdict = !last_question_->answer ? "The answer is " + answer
+                              : is_right(ask, *last_question_->answer)
                                   ? "Correct: " + answer
                                   : "Incorrect. The answer is " + answer;
   say(Piece::Kind::Say, verdict + "\n");
@@ -192,27 +192,28 @@ void Interpreter::tell_answer() {
 }
 
 Result<void> Interpreter::reveal() {
-  if (!asked_) return fail(Errc::InvalidState, "there is no lab question to answer at this point");
-  Ask& ask = asked_->ask;
+  if (!last_question_)
+    return fail(Errc::InvalidState, "there is no lab question to answer at this point");
+  Ask& ask = last_question_->ask;
   if (!ask.is_revealed()) {
     const auto why = filled(ask.explanation);
     if (!why) return fail(why.error());
     ask.explanation = *why;
-    const auto found = ask.sought.empty() ? reveal_choice(ask) : reveal_sought(ask);
+    const auto found = ask.query.empty() ? reveal_choice(ask) : reveal_search_target(ask);
     if (!found) return found;
   }
-  tell_answer();
+  report_answer();
   return {};
 }
 
-Result<void> Interpreter::reveal_sought(Ask& ask) {
-  const auto value = evaluate(ask.sought, terms(ask.sought));
+Result<void> Interpreter::reveal_search_target(Ask& ask) {
+  const auto value = evaluate(ask.query, terms(ask.query));
   if (!value) {
     return fail(Errc::Expectation,
-                text("cannot evaluate {}: {}", to_text(ask.sought), value.error().detail));
+                text("cannot evaluate {}: {}", to_text(ask.query), value.error().detail));
   }
-  const auto filling = parse_filling(to_text(ask.sought));
-  ask.found = answer_words(*value, filling && filling->is_duration);
+  const auto filling = parse_filling(to_text(ask.query));
+  ask.found = describe_answer(*value, filling && filling->is_duration);
   return {};
 }
 

@@ -12,13 +12,13 @@ Result<void> Interpreter::begin_live_line() {
     if (!forked) return forked;
   }
   live_line_ = timeline_.branch();
-  told_.clear();
+  external_responses_.clear();
   return {};
 }
 
 void Interpreter::end_live_line() {
   live_line_.reset();
-  told_.clear();
+  external_responses_.clear();
 }
 
 sim::World Interpreter::live_world() const {
@@ -52,8 +52,8 @@ Outcome Interpreter::let_in(const sim::Action& action, std::string line) {
   return take_outcome(done);
 }
 
-std::vector<client::ExternalClientResponse> Interpreter::take_told() {
-  return std::exchange(told_, {});
+std::vector<client::ExternalClientResponse> Interpreter::take_responses() {
+  return std::exchange(external_responses_, {});
 }
 
 }  // namespace orrery::script

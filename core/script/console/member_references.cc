@@ -76,9 +76,9 @@ Result<std::string> with_names(std::string_view list, std::string_view separator
 
 // A member that was added but has not started is known by its peer URL, or by the name in its `member add`.
 Result<NodeId> id_of_member(const std::string& name, const sim::World& world) {
-  const server::VolatileState* run = sim::find_furthest(world);
-  if (run != nullptr) {
-    for (const auto& [id, member] : run->membership.members()) {
+  const server::VolatileState* memory = sim::find_furthest(world);
+  if (memory != nullptr) {
+    for (const auto& [id, member] : memory->membership.members()) {
       if (member_text(narration::number_of(world, id)) == name) return id;
     }
   }

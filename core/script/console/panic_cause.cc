@@ -16,7 +16,7 @@ std::string panic_cause_text(const server::Member& member) {
   std::vector<std::string> names;
   for (const server::BugRow* row : server::bugs_by_card()) {
     if (!member.plan().bugs.has(row->bug)) continue;
-    if (std::ranges::none_of(words_in(row->log_text, "|"), is_in_panic)) continue;
+    if (std::ranges::none_of(split_fields(row->log_text, "|"), is_in_panic)) continue;
     names.push_back(row->issue.find('#') == std::string_view::npos
                         ? std::string(row->name)
                         : text("{} (etcd {})", row->name, row->issue));

@@ -16,8 +16,8 @@ namespace {
 // The hash that some member stores for this user, if the password matches it.
 std::string stored_hash(const sim::World& world, const std::string& user,
                         const std::string& password) {
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    const rpc::UserRow* row = run->auth.users().find(user);
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const rpc::UserRow* row = memory->auth.users().find(user);
     if (row == nullptr || !auth::password_matches(row->password.view(), password)) continue;
     return std::string(row->password.view());
   }
@@ -100,32 +100,32 @@ struct Chosen {
   std::string password;
 };
 
-std::optional<Chosen> chosen_in(const Arguments& said) {
-  const std::string user = said.text("USER");
-  if (said.has("passwd")) return Chosen{user, "VALUE", said.text("VALUE")};
-  if (!said.has("add") || said.is_on("--no-password")) return std::nullopt;
+std::optional<Chosen> chosen_in(const Arguments& arguments) {
+  const std::string user = arguments.text("USER");
+  if (arguments.has("passwd")) return Chosen{user, "VALUE", arguments.text("VALUE")};
+  if (!arguments.has("add") || arguments.is_on("--no-password")) return std::nullopt;
   constexpr std::string_view kFlag = "--new-user-password";
-  if (said.has(kFlag)) return Chosen{user, kFlag, said.text(kFlag)};
-  const auto login = login_in(said, "USER");
+  if (arguments.has(kFlag)) return Chosen{user, kFlag, arguments.text(kFlag)};
+  const auto login = login_in(arguments, "USER");
   return login ? std::optional(Chosen{login->name, kFlag, login->password}) : std::nullopt;
 }
 
-Result<void> hide_login(const sim::World& world, Arguments& said) {
-  const auto login = login_in(said, "--user");
+Result<void> hide_login(const sim::World& world, Arguments& arguments) {
+  const auto login = login_in(arguments, "--user");
   if (!login) return {};
   const auto hash = hidden(world, login->name, login->password.substr(0, auth::kLongestPassword));
   if (!hash) return fail(hash.error());
-  said.set("--user", login->name + ":" + *hash);
+  arguments.set("--user", login->name + ":" + *hash);
   return {};
 }
 
-Result<void> hide_chosen(const sim::World& world, Arguments& said) {
-  const auto chosen = chosen_in(said);
+Result<void> hide_chosen(const sim::World& world, Arguments& arguments) {
+  const auto chosen = chosen_in(arguments);
   if (!chosen || chosen->password.empty()) return {};
   const auto hash = hidden(world, chosen->name, chosen->password);
   if (!hash) return fail(hash.error());
-  said.set("USER", chosen->name);
-  said.set(chosen->place, *hash);
+  arguments.set("USER", chosen->name);
+  arguments.set(chosen->place, *hash);
   return {};
 }
 

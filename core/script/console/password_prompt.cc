@@ -38,7 +38,7 @@ std::optional<PasswordPrompt> of_login(const std::vector<Word>& all) {
 }
 
 // The words after `user add` or `user passwd`, without flags.
-std::vector<const Word*> plain_words(const std::vector<Word>& all) {
+std::vector<const Word*> positional_arguments(const std::vector<Word>& all) {
   std::vector<const Word*> out;
   bool is_value = false;
   for (const Word& word : all) {
@@ -51,7 +51,7 @@ std::vector<const Word*> plain_words(const std::vector<Word>& all) {
 }
 
 std::optional<PasswordPrompt> of_new_one(const std::vector<Word>& all) {
-  const std::vector<const Word*> words = plain_words(all);
+  const std::vector<const Word*> words = positional_arguments(all);
   if (words.size() != 3 || words[0]->text != "user") return std::nullopt;
   const bool adds = words[1]->text == "add";
   if (!adds && words[1]->text != "passwd") return std::nullopt;
@@ -71,7 +71,7 @@ std::optional<PasswordPrompt> of_new_one(const std::vector<Word>& all) {
 }  // namespace
 
 std::optional<PasswordPrompt> missing_password(const SourceLine& line) {
-  const auto all = all_words(line);
+  const auto all = all_tokens(line);
   if (!all) return std::nullopt;  // its error is the parser's to report
   if (auto login = of_login(*all)) return login;
   return of_new_one(*all);

@@ -71,9 +71,10 @@ void ProgramProgress::observe(const sim::World& world, const sim::Action& action
 
 Nanos ProgramProgress::time_limit() const {
   // Faults can put off the first election, so it says little beyond this.
-  constexpr std::int64_t kMostSeconds = 60;
-  const std::int64_t wanted = 20 * first_election_.value_or(Nanos(0)).value() / seconds(1).value();
-  return seconds(std::clamp<std::int64_t>(wanted, 10, kMostSeconds));
+  constexpr std::int64_t kMaxSeconds = 60;
+  const std::int64_t scaled_seconds =
+      20 * first_election_.value_or(Nanos(0)).value() / seconds(1).value();
+  return seconds(std::clamp<std::int64_t>(scaled_seconds, 10, kMaxSeconds));
 }
 
 // `run` stops at the last event within its time, which is a little early.
@@ -91,10 +92,10 @@ Violations ProgramProgress::violations(const sim::World& world, ExpectedProgress
 
 // A cluster that is merely between two leaders at this moment has not stalled, unless that keeps happening.
 Violations ProgramProgress::leader_violations(const sim::World& world) const {
-  constexpr std::uint32_t kMostElections = 3;
+  constexpr std::uint32_t kMaxElections = 3;
   const bool had_leader = first_election_ && world.now() - last_led_ < time_limit().value() / 2;
   if (had_leader && !has_idled_) {
-    if (elections_ <= kMostElections) return {};
+    if (elections_ <= kMaxElections) return {};
     return {
         {"Progress", text("no leader lasts: {} were elected since the last fault", elections_)}};
   }

@@ -18,7 +18,7 @@ using server::Preset;
 namespace {
 
 Result<NamedRelease> release_named(const std::string& release, const std::string& preset,
-                                   const Preset& named, const BugSet& wanted) {
+                                   const Preset& named, const BugSet& requested_bugs) {
   if (!release.empty()) {
     const auto found = server::find_release(release);
     if (!found || preset.empty() || found->release.line == named.release.line) return found;
@@ -27,10 +27,10 @@ Result<NamedRelease> release_named(const std::string& release, const std::string
         text("--preset {} selects etcd {}, but --as selects {}; use only one of the two options",
              preset, server::to_text(named.release.line), release));
   }
-  if (!preset.empty()) return NamedRelease{.release = named.release, .told = {}};
-  const auto version = server::fitting_version(wanted);
+  if (!preset.empty()) return NamedRelease{.release = named.release, .notice = {}};
+  const auto version = server::fitting_version(requested_bugs);
   if (!version) return fail(version.error());
-  return NamedRelease{.release = {.line = *version}, .told = {}};
+  return NamedRelease{.release = {.line = *version}, .notice = {}};
 }
 
 // Reduces a release to its minor version, when the exact one was not requested.
@@ -39,10 +39,10 @@ NamedRelease whole_line(NamedRelease named, bool is_preset) {
   const server::Release modeled{.line = line.line, .patch = server::modeled_patch(line.line)};
   // With --as, "v3.6.0" commonly means the minor version.
   const bool is_line = !named.release.patch || (named.release.patch == 0 && !is_preset);
-  if (!is_line && named.told.empty() && named.release.patch != modeled.patch) {
-    named.told = text("{} is simulated as {}{}; add --exact to simulate that patch release",
-                      server::word_of(named.release), server::release_of(modeled),
-                      is_preset ? " with the preset's bugs" : "");
+  if (!is_line && named.notice.empty() && named.release.patch != modeled.patch) {
+    named.notice = text("{} is simulated as {}{}; add --exact to simulate that patch release",
+                        server::word_of(named.release), server::release_of(modeled),
+                        is_preset ? " with the preset's bugs" : "");
   }
   named.release = line;
   return named;
@@ -82,15 +82,16 @@ Result<ReleaseOptions> binaries_of(const std::string& release, const std::string
                                    std::uint32_t model) {
   auto named = server::preset_of(preset.empty() ? "fixed" : preset, members);
   if (!named) return fail(named.error());
-  const auto wanted = server::parse_bugs(bugs.empty() ? "none" : bugs).and_then(server::with_needs);
-  if (!wanted) return fail(wanted.error());
-  auto found = release_named(release, preset, *named, *wanted);
+  const auto requested_bugs =
+      server::parse_bugs(bugs.empty() ? "none" : bugs).and_then(server::with_needs);
+  if (!requested_bugs) return fail(requested_bugs.error());
+  auto found = release_named(release, preset, *named, *requested_bugs);
   if (!found) return fail(found.error());
   if (!exact) found = whole_line(std::move(*found), preset.starts_with('v'));
-  ReleaseOptions out{.release = found->release, .bugs = {}, .told = std::move(found->told)};
+  ReleaseOptions out{.release = found->release, .bugs = {}, .notice = std::move(found->notice)};
   for (BugSet& one : named->members) {
     one = server::known_to_model(one, out.release.line, model);
-    one.add(*wanted);
+    one.add(*requested_bugs);
     const auto whole = server::with_needs(one);
     if (!whole) return fail(whole.error());
     const auto fits = server::check_fits(*whole, out.release.line);

@@ -17,7 +17,7 @@ namespace orrery::script {
 struct ReleaseOptions {
   server::Release release;
   std::vector<server::BugSet> bugs;  // n1 first; empty = no member has bugs
-  std::string told;                  // names the substitute release; empty = no substitution
+  std::string notice;                // names the substitute release; empty = no substitution
 };
 
 // Each argument may be empty. Errors: an unknown name, mutually exclusive bugs, or a release that never had the bug.

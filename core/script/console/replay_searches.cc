@@ -21,9 +21,9 @@ constexpr Nanos kTimeToEnd = seconds(10);
 // Follows the default schedule, except that another future may first run an event that is due slightly later.
 std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future, std::uint64_t i) {
   constexpr std::uint64_t kNear = 4;
-  const std::uint64_t dice = draw(future, Purpose::Schedule, 1, i);
-  if (future == 0 || below(dice, 3) != 0) return world.next();
-  std::uint64_t skip = below(mix(dice), kNear);
+  const std::uint64_t roll = draw(future, Purpose::Schedule, 1, i);
+  if (future == 0 || below(roll, 3) != 0) return world.next();
+  std::uint64_t skip = below(mix(roll), kNear);
   for (const auto& [key, on] : world.event_queue()) {
     if (!world.held().contains(key.subject) && skip-- == 0) return action_of(world, key.subject);
   }
@@ -31,7 +31,7 @@ std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future
 }
 
 // Whether the condition holds after all faults are healed and the world has settled.
-bool ends_so(sim::World world, const Expression& wanted, std::uint64_t future = 0) {
+bool ends_so(sim::World world, const Expression& condition, std::uint64_t future = 0) {
   const Nanos until = world.now() + kTimeToEnd.value();
   const auto next = [&](std::uint64_t i) {
     const auto due = world.next_due();
@@ -42,25 +42,25 @@ bool ends_so(sim::World world, const Expression& wanted, std::uint64_t future = 
     return world.perform(action) || holds_alternative<sim::Restart>(action);
   };
   recover(world, kMaxStepsPerEnding, next, perform);
-  return holds(wanted, WorldTerms(world)).value_or(false);
+  return holds(condition, WorldTerms(world)).value_or(false);
 }
 
 // The same if nothing is repaired.
-bool ends_so_unrepaired(sim::World world, const Expression& wanted) {
+bool ends_so_unrepaired(sim::World world, const Expression& condition) {
   const Nanos until = world.now() + kTimeToEnd.value();
   for (std::uint64_t i = 0; i < kMaxStepsPerEnding; ++i) {
     const auto due = world.next_due();
     const auto action = due && *due <= until ? world.next() : std::nullopt;
     if (!action || !world.perform(*action)) break;
   }
-  return holds(wanted, WorldTerms(world)).value_or(false);
+  return holds(condition, WorldTerms(world)).value_or(false);
 }
 
 // Where each line of the run began, the last one first.
 std::vector<std::size_t> line_positions(const sim::Timeline& timeline) {
   std::vector<std::size_t> out;
   std::size_t end = timeline.position();
-  for (sim::BranchNo at = timeline.branch();; at = timeline.branches()[at].parent) {
+  for (sim::BranchId at = timeline.branch();; at = timeline.branches()[at].parent) {
     const sim::Branch& branch = timeline.branches()[at];
     for (const sim::CommandMark& mark : std::views::reverse(branch.commands)) {
       if (mark.at < end) out.push_back(mark.at);
@@ -131,7 +131,7 @@ Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
 }
 
 Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,
-                                           const Expression& wanted,
+                                           const Expression& condition,
                                            const ProgressCallback& progress_callback) {
   std::vector<CrashKind> out;
   for (std::size_t step = from + 1; step <= timeline.position(); ++step) {
@@ -146,7 +146,7 @@ Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t f
     if (known->is_lost) continue;
     sim::World crashed = timeline.world_at(step);
     for (const sim::Action& crash : power_failure_of(crashed)) (void)crashed.perform(crash);
-    if (ends_so(std::move(crashed), wanted)) continue;
+    if (ends_so(std::move(crashed), condition)) continue;
     known->is_lost = true;
     known->step = step;
   }

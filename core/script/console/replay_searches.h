@@ -38,7 +38,7 @@ struct CrashKind {
 
 // Covers the steps from `from` to the cursor, ordered by first occurrence.
 Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,
-                                           const Expression& wanted,
+                                           const Expression& condition,
                                            const ProgressCallback& progress_callback = {});
 
 // The outcomes of the continuations from one step.

@@ -33,11 +33,12 @@ struct Frontier {
 
 class Explorer {
  public:
-  Explorer(const Expression& wanted, const Reach& reach, const ProgressCallback& progress_callback)
-      : wanted_(wanted),
+  Explorer(const Expression& condition, const Reach& reach,
+           const ProgressCallback& progress_callback)
+      : condition_(condition),
         reach_(reach),
         progress_callback_(progress_callback),
-        looks_at_invariants_(has_term(wanted, "violations")) {}
+        looks_at_invariants_(has_term(condition, "violations")) {}
 
   Result<Explored> from(const sim::World& world) {
     origins_.emplace_back();
@@ -48,7 +49,7 @@ class Explorer {
                    .broken = {},
                    .crashes = 0};
     seen_.insert(first.content.digest());
-    if (is_wanted(first)) return found(0);
+    if (is_target(first)) return found(0);
     frontier_.push_back(std::move(first));
     while (!frontier_.empty() && seen_.size() < reach_.states) {
       if (!progress_callback_.lasts(seen_.size(), reach_.states)) {
@@ -81,8 +82,8 @@ class Explorer {
     return out;
   }
 
-  bool is_wanted(const Frontier& here) const {
-    return holds(wanted_, WorldTerms(here.world, here.broken)).value_or(false);
+  bool is_target(const Frontier& here) const {
+    return holds(condition_, WorldTerms(here.world, here.broken)).value_or(false);
   }
 
   // Returns the new state's number if it satisfies the condition.
@@ -100,7 +101,7 @@ class Explorer {
     if (holds_alternative<sim::Crash>(action)) ++next.crashes;
     origins_.push_back({.from = here.no, .action = action});
     if (looks_at_invariants_) look_at_invariants(here, next);
-    if (is_wanted(next)) return next.no;
+    if (is_target(next)) return next.no;
     frontier_.push_back(std::move(next));
     return std::nullopt;
   }
@@ -122,7 +123,7 @@ class Explorer {
     return out;
   }
 
-  const Expression& wanted_;
+  const Expression& condition_;
   const Reach& reach_;
   const ProgressCallback& progress_callback_;
   bool looks_at_invariants_;
@@ -133,9 +134,9 @@ class Explorer {
 
 }  // namespace
 
-Result<Explored> explore(const sim::World& from, const Expression& wanted, const Reach& reach,
+Result<Explored> explore(const sim::World& from, const Expression& condition, const Reach& reach,
                          const ProgressCallback& progress_callback) {
-  return Explorer(wanted, reach, progress_callback).from(from);
+  return Explorer(condition, reach, progress_callback).from(from);
 }
 
 }  // namespace orrery::script

@@ -30,7 +30,7 @@ struct Explored {
 };
 
 // The term `violations` refers to the invariants violated on each path. Errors: Budget, if the caller cancels.
-Result<Explored> explore(const sim::World& from, const Expression& wanted, const Reach& reach,
+Result<Explored> explore(const sim::World& from, const Expression& condition, const Reach& reach,
                          const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::script

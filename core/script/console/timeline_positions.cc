@@ -60,7 +60,7 @@ Result<void> Interpreter::go_to_mark(const std::string& name) {
 
 namespace {
 
-Result<void> replay_branch(const sim::Timeline& recorded, sim::BranchNo no, sim::Timeline& out) {
+Result<void> replay_branch(const sim::Timeline& recorded, sim::BranchId no, sim::Timeline& out) {
   const sim::Branch& branch = recorded.branches()[no];
   if (no != 0) {
     auto forked = out.switch_to(recorded.branches()[branch.parent].name)
@@ -82,7 +82,7 @@ Result<void> replay_branch(const sim::Timeline& recorded, sim::BranchNo no, sim:
 
 Result<void> Interpreter::reconfigure(const sim::WorldConfig& config) {
   sim::Timeline replayed(config);
-  for (sim::BranchNo no = 0; no < timeline_.branches().size(); ++no) {
+  for (sim::BranchId no = 0; no < timeline_.branches().size(); ++no) {
     if (auto done = replay_branch(timeline_, no, replayed); !done) return done;
   }
   auto returned = replayed.switch_to(timeline_.branches()[timeline_.branch()].name).and_then([&] {

@@ -10,7 +10,7 @@ namespace orrery::script {
 namespace {
 
 // Returns nothing if the invariant cannot be evaluated now.
-std::optional<bool> light_of(const Expression& invariant, const WorldTerms& terms) {
+std::optional<bool> evaluate_invariant(const Expression& invariant, const WorldTerms& terms) {
   const auto truth = holds(invariant, terms);
   return truth ? std::optional(*truth) : std::nullopt;
 }
@@ -78,9 +78,9 @@ Result<void> Interpreter::watch_invariants() {
   Result<void> out;
   for (WatchedInvariant& one : invariants_) {
     const WorldTerms now = terms(one.invariant);
-    const std::optional<bool> before = one.light;
-    one.light = light_of(one.invariant, now);
-    if (one.light != false || before == false) continue;
+    const std::optional<bool> before = one.holds;
+    one.holds = evaluate_invariant(one.invariant, now);
+    if (one.holds != false || before == false) continue;
     ++violations_;
     if (!one.broken_at) one.broken_at = timeline_.position();
     const std::string after = timeline_.position() == 0
@@ -110,7 +110,7 @@ void Interpreter::relight() {
   stopped_by_.clear();
   for (Breakpoint& one : breakpoints_) one.at_cursor = sample_at_cursor(one.trigger);
   for (WatchedInvariant& one : invariants_) {
-    one.light = light_of(one.invariant, terms(one.invariant));
+    one.holds = evaluate_invariant(one.invariant, terms(one.invariant));
   }
 }
 

@@ -65,7 +65,7 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
   std::size_t at = from->first;
   if (at == position) return from->second;
   State state = from->second;
-  if (asked_ % kEvery != 0) states_.erase(asked_);
+  if (last_walk_position_ % kEvery != 0) states_.erase(last_walk_position_);
   const std::size_t length = timeline.branches()[branch_].length();
   bool should_thin = false;
   while (at < position) {
@@ -85,7 +85,7 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
     std::erase_if(states_,
                   [&](const auto& one) { return !is_needed(one.first, position, length); });
   }
-  asked_ = at;
+  last_walk_position_ = at;
   return states_.insert_or_assign(at, std::move(state)).first->second;
 }
 
@@ -106,8 +106,8 @@ Violations ViolationLog::violations(const sim::Timeline& timeline) {
   Violations out;
   for (const Finding& one : found.steps) out.push_back(one.what);
   out.insert(out.end(), found.at_rest.begin(), found.at_rest.end());
-  for (const auto judge : {invariants::panic_violations, invariants::progress_violations}) {
-    for (Violation& one : judge(timeline.world())) out.push_back(std::move(one));
+  for (const auto check : {invariants::panic_violations, invariants::progress_violations}) {
+    for (Violation& one : check(timeline.world())) out.push_back(std::move(one));
   }
   return out;
 }

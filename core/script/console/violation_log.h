@@ -58,9 +58,9 @@ class ViolationLog {
   // Replays and checks the steps up to `position`, and returns the state there.
   const State& walk(const sim::Timeline& timeline, std::size_t position);
 
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
   std::map<std::size_t, State> states_;  // by position on branch_
-  std::size_t asked_ = 0;                // the position of the last walk()
+  std::size_t last_walk_position_ = 0;   // the position of the last walk()
 };
 
 }  // namespace orrery::script

@@ -12,8 +12,8 @@ namespace {
 // The exit status for a call that was never sent, and for an expired lease.
 constexpr int kBadConnection = 2;
 
-Printed failure(std::string_view words, int exit_status) {
-  return {.err = text("Error: {}\n", words), .exit_status = exit_status};
+Printed failure(std::string_view message, int exit_status) {
+  return {.err = text("Error: {}\n", message), .exit_status = exit_status};
 }
 
 Printed no_format(std::string_view name) {
@@ -32,7 +32,7 @@ std::string refusal(const client::Call& call) {
 
 // Returns FILE from "snapshot save FILE".
 std::string file_in(const std::string& line) {
-  const auto words = all_words({.file = {}, .number = 1, .text = line});
+  const auto words = all_tokens({.file = {}, .number = 1, .text = line});
   return words && words->size() > 2 ? words->at(2).text : "";
 }
 
@@ -60,11 +60,11 @@ Printed formatted(const client::Call& call, const rpc::Response& response,
 
 // `user get --detail`: the call's first part has the user's roles, and each later part has one role.
 Printed print_user_details(const client::Call& call) {
-  const auto& asked = get<rpc::AuthUserGetRequest>(get<rpc::AuthRequest>(call.request));
+  const auto& request = get<rpc::AuthUserGetRequest>(get<rpc::AuthRequest>(call.request));
   const auto& user =
       get<rpc::AuthUserGetResponse>(get<rpc::AuthResponse>(call.parts.front().answer.response));
   Printed printed = call.answer->error ? failure(call.answer->error->detail, 1) : Printed();
-  printed.out = text("User: {}\n", asked.name);
+  printed.out = text("User: {}\n", request.name);
   client::Call of_role = call;
   for (std::size_t i = 1; i < call.parts.size(); ++i) {
     of_role.request = rpc::AuthRequest(rpc::AuthRoleGetRequest{user.roles.at(i - 1)});
@@ -87,7 +87,7 @@ std::string formatted(const rpc::WatchResponse& response, const PrintStyle& styl
   return {};
 }
 
-std::string cancel_words(const rpc::WatchResponse& response) {
+std::string describe_cancel(const rpc::WatchResponse& response) {
   if (response.compact_revision != 0) return std::string(wire_text(Errc::Compacted));
   if (!response.cancel_reason.empty()) return response.cancel_reason;
   return std::string(wire_text(Errc::FutureRev));
@@ -126,7 +126,7 @@ Printed print_response(const client::Watch& watch, const rpc::WatchResponse& res
   printed.out += formatted(response, watch.style);
   if (response.canceled) {
     printed.err = text("watch was canceled ({})\nError: watch is canceled by the server\n",
-                       cancel_words(response));
+                       describe_cancel(response));
     printed.exit_status = 5;
   }
   return printed;

@@ -73,9 +73,9 @@ Expression Arguments::expression(std::string_view name) const {
 }
 
 void Arguments::set(std::string_view name, std::string text) {
-  for (Capture& said : std::views::reverse(captures_)) {
-    if (said.name != name) continue;
-    said.text = std::move(text);
+  for (Capture& capture : std::views::reverse(captures_)) {
+    if (capture.name != name) continue;
+    capture.text = std::move(text);
     return;
   }
   captures_.push_back(

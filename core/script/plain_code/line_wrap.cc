@@ -39,7 +39,7 @@ void fill_paragraph(std::span<const PlainLine> paragraph, std::size_t columns,
       std::string(std::min(indent_in(paragraph.front().code), columns / 3), ' ') + "//";
   bool has_line = false;
   for (const PlainLine& line : paragraph) {
-    const std::vector<std::string_view> words = words_in(prose_of(line));
+    const std::vector<std::string_view> words = split_fields(prose_of(line));
     unsigned number = line.first_line;
     for (const std::string_view word : words) {
       if (!has_line || out.back().code.size() + 1 + word.size() > columns) {
@@ -58,9 +58,9 @@ void break_code(const PlainLine& line, std::size_t columns, std::vector<PlainLin
   std::string start(indent, ' ');
   unsigned number = line.first_line;
   do {
-    const std::size_t most = columns - start.size();
+    const std::size_t max_width = columns - start.size();
     const std::size_t end =
-        rest.size() <= most ? rest.size() : std::min(rest.rfind(' ', most), most);
+        rest.size() <= max_width ? rest.size() : std::min(rest.rfind(' ', max_width), max_width);
     out.push_back(
         {std::exchange(number, 0), line.first_line - 1, start + std::string(rest.substr(0, end))});
     rest.remove_prefix(std::min(rest.find_first_not_of(' ', end), rest.size()));

@@ -11,7 +11,7 @@ namespace {
 using TokenKind = SourceToken::Kind;
 
 bool is_cpp_keyword(std::string_view word) {
-  static const std::vector<std::string_view> keywords = words_in(
+  static const std::vector<std::string_view> keywords = split_fields(
       "auto bool break case catch char class const constexpr continue default do double else enum "
       "false for if inline int namespace nullptr return static static_cast struct switch template "
       "this throw true try unsigned using void while");

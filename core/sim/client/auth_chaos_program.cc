@@ -12,30 +12,30 @@ namespace {
 constexpr std::uint64_t kNames = 4;  // users u0 .. u3, roles r0 .. r3, keys k0 .. k3
 
 struct ChaosOperation {
-  std::string words;
+  std::string command;
   std::optional<rpc::Request> request;  // none = a restart
   std::uint32_t member = 0;
 };
 
-class Dice {
+class Rng {
  public:
-  Dice(ProgramApi& hands, std::uint64_t turn) : hands_(hands), counter_(turn * 8) {}
+  Rng(ProgramApi& api, std::uint64_t turn) : api_(api), counter_(turn * 8) {}
 
   std::uint64_t below(std::uint64_t bound) {
-    const std::uint64_t owner = hands_.client_no();
-    return orrery::below(hands_.step().draw(Purpose::ClientChoice, owner, counter_++), bound);
+    const std::uint64_t owner = api_.client_id();
+    return orrery::below(api_.step().draw(Purpose::ClientChoice, owner, counter_++), bound);
   }
 
   std::string name(char letter) { return text("{}{}", letter, below(kNames)); }
 
  private:
-  ProgramApi& hands_;
+  ProgramApi& api_;
   std::uint64_t counter_;
 };
 
-ChaosOperation auth_operation(Dice& dice, std::uint64_t kind) {
-  const std::string user = dice.name('u');
-  const std::string role = dice.name('r');
+ChaosOperation auth_operation(Rng& rng, std::uint64_t kind) {
+  const std::string user = rng.name('u');
+  const std::string role = rng.name('r');
   if (kind == 0) {
     const rpc::UserAddOptions options{.no_password = true};
     return {"user add " + user, rpc::AuthRequest(rpc::AuthUserAddRequest{user, "", options, ""}),
@@ -49,55 +49,55 @@ ChaosOperation auth_operation(Dice& dice, std::uint64_t kind) {
     return {text("user grant-role {} {}", user, role),
             rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{user, role}), 0};
   }
-  const std::string key = dice.name('k');
+  const std::string key = rng.name('k');
   const rpc::Permission permission{rpc::PermissionType::ReadWrite, Blob(key), Blob()};
   return {text("role grant-permission {} readwrite {}", role, key),
           rpc::AuthRequest(rpc::AuthRoleGrantPermissionRequest{role, permission}), 0};
 }
 
-ChaosOperation operation_of(ProgramApi& hands, const Monkey& work) {
-  Dice dice(hands, work.done);
+ChaosOperation operation_of(ProgramApi& api, const Monkey& work) {
+  Rng rng(api, work.done);
   const std::uint64_t kinds = work.restarts ? 11 : 10;
-  const std::uint64_t kind = dice.below(kinds);
-  if (kind < 5) return auth_operation(dice, kind);
+  const std::uint64_t kind = rng.below(kinds);
+  if (kind < 5) return auth_operation(rng, kind);
   if (kind < 10) {
     rpc::PutRequest put;
-    put.key = Blob(dice.name('k'));
+    put.key = Blob(rng.name('k'));
     put.value = Blob(std::to_string(work.done));
     return {text("put {} {}", put.key.view(), work.done), put, 0};
   }
-  const auto member = static_cast<std::uint32_t>(dice.below(hands.members())) + 1;
+  const auto member = static_cast<std::uint32_t>(rng.below(api.members())) + 1;
   return {text("restart n{}", member), std::nullopt, member};
 }
 
-void act(ProgramApi& hands, Monkey& work) {
+void act(ProgramApi& api, Monkey& work) {
   ++work.done;
-  const ChaosOperation operation = operation_of(hands, work);
-  hands.say(text("{:>6} ms  {}", hands.now().value() / 1'000'000, operation.words));
+  const ChaosOperation operation = operation_of(api, work);
+  api.say(text("{:>6} ms  {}", api.now().value() / 1'000'000, operation.command));
   if (operation.request) {
-    hands.ask(*operation.request);
+    api.ask(*operation.request);
     return;
   }
-  hands.restart_member(operation.member);
-  hands.sleep_until(hands.now() + work.every.value());
+  api.restart_member(operation.member);
+  api.sleep_until(api.now() + work.every.value());
 }
 
 }  // namespace
 
-void start(ProgramApi& hands, Monkey& work) {
-  act(hands, work);
+void start(ProgramApi& api, Monkey& work) {
+  act(api, work);
 }
 
-void answered(ProgramApi& hands, Monkey& work, const PendingInput& notice) {
+void answered(ProgramApi& api, Monkey& work, const PendingInput& notice) {
   const auto& error = notice.answer.error;
-  if (error) hands.say(text("{:>6} ms  - {}", hands.now().value() / 1'000'000, error->detail));
-  if (work.operations != 0 && work.done >= work.operations) return hands.end(0);
-  hands.sleep_until(hands.now() + work.every.value());
+  if (error) api.say(text("{:>6} ms  - {}", api.now().value() / 1'000'000, error->detail));
+  if (work.operations != 0 && work.done >= work.operations) return api.end(0);
+  api.sleep_until(api.now() + work.every.value());
 }
 
-void woken(ProgramApi& hands, Monkey& work) {
-  if (work.operations != 0 && work.done >= work.operations) return hands.end(0);
-  act(hands, work);
+void woken(ProgramApi& api, Monkey& work) {
+  if (work.operations != 0 && work.done >= work.operations) return api.end(0);
+  act(api, work);
 }
 
 }  // namespace orrery::client

@@ -80,8 +80,9 @@ struct Watch {
   Login login;
   rpc::WatchCreateRequest request;
   State state = State::Opening;
-  bool canceling = false;     // it is still Open, but its cancel request has been sent
-  std::uint64_t asked = 0;    // its position among the stream's pending creations; 0 = not pending
+  bool canceling = false;  // it is still Open, but its cancel request has been sent
+  std::uint64_t create_order =
+      0;                      // its position among the stream's pending creations; 0 = not pending
   std::int64_t watch_id = 0;  // from the created response
   Sequence<rpc::WatchResponse> responses;
   std::uint64_t events = 0;  // delivered so far
@@ -107,7 +108,7 @@ struct Watch {
     f("line", line), f("name", name), f("stream", stream), f("program", program), f("via", via);
     f("fixed_via", fixed_via), f("attempts", attempts), f("resumed", resumed);
     f("next_revision", next_revision), f("login", login), f("request", request), f("state", state);
-    f("canceling", canceling), f("asked", asked), f("watch_id", watch_id);
+    f("canceling", canceling), f("asked", create_order), f("watch_id", watch_id);
     f("responses", responses), f("events", events), f("paused", paused), f("unread", unread);
     f("held_bytes", held_bytes), f("read_bytes", read_bytes), f("window", window),
         f("frame", frame);

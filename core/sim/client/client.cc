@@ -54,8 +54,8 @@ bool goes_on_enabling(Call& call, const CallAnswer& answer) {
 
 bool goes_on_disarming(Call& call, const CallAnswer& answer) {
   if (answer.error) return false;
-  const auto& asked = get<rpc::AlarmRequest>(get<rpc::MaintenanceRequest>(call.asides.front()));
-  const bool listed = asked.action == rpc::AlarmAction::Get;
+  const auto& request = get<rpc::AlarmRequest>(get<rpc::MaintenanceRequest>(call.asides.front()));
+  const bool listed = request.action == rpc::AlarmAction::Get;
   call.asides.erase(call.asides.begin());
   for (const rpc::AlarmMember& alarm : alarms_in(answer.response)) {
     if (!listed) {
@@ -133,18 +133,18 @@ void Client::set_timer(TimerId id, std::optional<Nanos> due) {
   errands_.timers.push_back({.id = id, .was = was, .is = due});
 }
 
-void Client::submit(Effects& step, const ClientCommand& command) {
-  step.guards().trace_call();
-  visit([&](const auto& held) { begin(step, held); }, command);
+void Client::submit(Effects& effects, const ClientCommand& command) {
+  effects.guards().trace_call();
+  visit([&](const auto& held) { begin(effects, held); }, command);
 }
 
-void Client::begin(Effects& step, const ExternalClientCommand& command) {
-  step.guards().trace_call();
-  external_clients_.submit(step, no_, command);
+void Client::begin(Effects& effects, const ExternalClientCommand& command) {
+  effects.guards().trace_call();
+  external_clients_.submit(effects, no_, command);
 }
 
-void Client::begin(Effects& step, const BeginCall& command) {
-  step.guards().trace_call();
+void Client::begin(Effects& effects, const BeginCall& command) {
+  effects.guards().trace_call();
   Call call;
   call.line = command.line;
   call.request = command.request;
@@ -157,24 +157,25 @@ void Client::begin(Effects& step, const BeginCall& command) {
   if (disarms_all(call.request)) {
     call.asides = {rpc::MaintenanceRequest(rpc::AlarmRequest{})};
   }
-  open_call(step, std::move(call));
+  open_call(effects, std::move(call));
 }
 
-std::uint64_t Client::open_call(Effects& step, Call call, bool for_ever) {
+std::uint64_t Client::open_call(Effects& effects, Call call, bool for_ever) {
   const std::uint64_t number = next_call_++;
-  call.invoked = step.now();
-  call.deadline = for_ever ? kNever : step.now() + step.settings().calls.client_timeout.value();
+  call.invoked = effects.now();
+  call.deadline =
+      for_ever ? kNever : effects.now() + effects.settings().calls.client_timeout.value();
   call.logging_in = !call.login.name.empty() && call.token.empty();
   calls_.put(number, std::move(call));
   open_.put(number, true);
   errands_.opened.push_back(number);
-  send_call(step, number);
+  send_call(effects, number);
   return number;
 }
 
-void Client::send_call(Effects& step, std::uint64_t number) {
+void Client::send_call(Effects& effects, std::uint64_t number) {
   Call& call = *calls_.edit(number);
-  call.asked = step.now();
+  call.asked = effects.now();
   server::CallRequest request{.call = number,
                               .request = call.asides.empty() ? call.request : call.asides.front(),
                               .token = call.token};
@@ -183,32 +184,32 @@ void Client::send_call(Effects& step, std::uint64_t number) {
         rpc::AuthRequest(rpc::AuthenticateRequest{call.login.name, call.login.password});
     request.token.clear();
   }
-  step.send(Packet{server::client_address(no_), server::member_address(call.via), Channel::Calls,
-                   std::move(request)});
+  effects.send(Packet{server::client_address(no_), server::member_address(call.via), Channel::Calls,
+                      std::move(request)});
 }
 
 // Handles the response to Authenticate. If auth is not enabled, the call proceeds without a token.
-void Client::logged_in(Effects& step, std::uint64_t number, const CallAnswer& answer) {
+void Client::logged_in(Effects& effects, std::uint64_t number, const CallAnswer& answer) {
   Call* call = calls_.edit(number);
   call->logging_in = false;
   if (answer.error && answer.error->code != Errc::AuthNotEnabled) {
     call->login_failed = true;
-    return finish(step, number, answer);
+    return finish(effects, number, answer);
   }
   call->token.clear();
   if (!answer.error) {
     const auto& auth = get<rpc::AuthResponse>(answer.response);
     call->token = get<rpc::AuthenticateResponse>(auth).token;
   }
-  if (call->watches_on == 0) return send_call(step, number);
+  if (call->watches_on == 0) return send_call(effects, number);
   if (watches_.find(call->watches_on)->state == Watch::State::Leaving) {
     watches_.edit(call->watches_on)->state = Watch::State::Canceled;
   } else {
-    open_watch(step, call->watches_on, call->token);
+    open_watch(effects, call->watches_on, call->token);
   }
   CallAnswer done = answer;
   done.error.reset();
-  finish(step, number, std::move(done));
+  finish(effects, number, std::move(done));
 }
 
 // Returns true if the call needs another request before it completes: an auxiliary request, or the call itself again.
@@ -218,69 +219,70 @@ bool Client::goes_on(Call& call, const CallAnswer& answer) {
   return disarms_all(call.request) && goes_on_disarming(call, answer);
 }
 
-void Client::receive(Effects& step, const Packet& packet) {
-  step.guards().trace_call();
-  if (!external_clients_.empty() && external_clients_.receive(step, packet, errands_.told)) return;
+void Client::receive(Effects& effects, const Packet& packet) {
+  effects.guards().trace_call();
+  if (!external_clients_.empty() && external_clients_.receive(effects, packet, errands_.responses))
+    return;
   const std::uint32_t from = packet.from.no;
   if (const auto* answer = get_if<CallAnswer>(&packet.payload)) {
-    on(step, from, *answer);
+    on(effects, from, *answer);
   } else if (const auto* chunk = get_if<server::SnapshotChunk>(&packet.payload)) {
     Call* call = calls_.edit(chunk->call);
     if (call != nullptr) call->chunks.push_back(chunk->response.blob);
   } else if (const auto* event = get_if<server::WatchAnswer>(&packet.payload)) {
-    on(step, from, *event);
+    on(effects, from, *event);
   } else if (const auto* frame = get_if<server::DataFrame>(&packet.payload)) {
-    on(step, from, *frame);
+    on(effects, from, *frame);
   } else if (const auto* old = get_if<v2watch::V2WatchResponse>(&packet.payload)) {
-    on(step, from, *old);
+    on(effects, from, *old);
   } else if (const auto* reset = get_if<server::ConnectionReset>(&packet.payload)) {
-    on(step, from, *reset);
+    on(effects, from, *reset);
   }
 }
 
-void Client::on(Effects& step, std::uint32_t from, const CallAnswer& answer) {
-  step.guards().trace_call();
+void Client::on(Effects& effects, std::uint32_t from, const CallAnswer& answer) {
+  effects.guards().trace_call();
   const Call* call = calls_.find(answer.call);
   // Ignore a response that arrives after the deadline or from an abandoned endpoint.
   if (call == nullptr || call->returned || call->via != from) return;
   if (timers_.contains(TimerId{TimerId::Kind::Call, answer.call})) return;
-  if (tries_again(step, answer.call, answer)) return;
-  if (call->logging_in) return logged_in(step, answer.call, answer);
+  if (tries_again(effects, answer.call, answer)) return;
+  if (call->logging_in) return logged_in(effects, answer.call, answer);
   Call* open = calls_.edit(answer.call);
   if (answer.error && wants_new_token(*open, *answer.error)) {
     open->logging_in = true;
-    return send_call(step, answer.call);
+    return send_call(effects, answer.call);
   }
-  if (goes_on(*open, answer)) return send_call(step, answer.call);
+  if (goes_on(*open, answer)) return send_call(effects, answer.call);
   CallAnswer last = answer;
   join_chunks(*open, last);
   if (!last.error && asks_for_roles(*open)) last = open->parts.front().answer;
   if (!open->alarms.empty()) {
     last.response = rpc::MaintenanceResponse(rpc::AlarmResponse{{}, open->alarms});
   }
-  if (open->each) return take_part(step, answer.call, std::move(last));
-  finish(step, answer.call, std::move(last));
+  if (open->each) return take_part(effects, answer.call, std::move(last));
+  finish(effects, answer.call, std::move(last));
 }
 
 // Records one endpoint's response, and then calls the next endpoint or finishes the call.
-void Client::take_part(Effects& step, std::uint64_t number, CallAnswer answer) {
+void Client::take_part(Effects& effects, std::uint64_t number, CallAnswer answer) {
   Call& call = *calls_.edit(number);
   call.parts.push_back(
-      {.via = call.via, .took = step.now() - call.asked.value(), .answer = answer});
-  if (call.parts.size() >= call.among.size()) return finish(step, number, std::move(answer));
+      {.via = call.via, .took = effects.now() - call.asked.value(), .answer = answer});
+  if (call.parts.size() >= call.among.size()) return finish(effects, number, std::move(answer));
   call.via = call.among[call.parts.size()];
   call.logging_in = !call.login.name.empty();
   call.token.clear();
-  send_call(step, number);
+  send_call(effects, number);
 }
 
-void Client::finish(Effects& step, std::uint64_t number, CallAnswer answer) {
+void Client::finish(Effects& effects, std::uint64_t number, CallAnswer answer) {
   Call* call = calls_.edit(number);
   check(call != nullptr, "the call is known");
-  call->returned = step.now();
-  if (step.noting()) {
-    step.note(text("c{} has its answer to `{}`: {}", no_, call->line,
-                   answer.error ? answer.error->detail : "ok"));
+  call->returned = effects.now();
+  if (effects.noting()) {
+    effects.note(text("c{} has its answer to `{}`: {}", no_, call->line,
+                      answer.error ? answer.error->detail : "ok"));
   }
   call->answer = std::move(answer);
   open_.erase(number);
@@ -290,50 +292,50 @@ void Client::finish(Effects& step, std::uint64_t number, CallAnswer answer) {
   PendingInput notice;
   notice.call = number;
   notice.answer = *call->answer;
-  tell_program(step, call->program, notice);
+  notify_program(effects, call->program, notice);
 }
 
-void Client::on(Effects& step, std::uint32_t from, const server::ConnectionReset& reset) {
-  step.guards().trace_call();
+void Client::on(Effects& effects, std::uint32_t from, const server::ConnectionReset& reset) {
+  effects.guards().trace_call();
   std::vector<std::uint64_t> lost;
   for (const auto& [number, open] : open_) {
     const Call* call = calls_.find(number);
     if (call != nullptr && call->via == from) lost.push_back(number);
   }
-  for (const std::uint64_t number : lost) connection_lost(step, number, reset.refused);
+  for (const std::uint64_t number : lost) connection_lost(effects, number, reset.refused);
   if (WatchConnection* connection = connections_.edit(from);
       connection != nullptr && connection->open) {
     connection->open = false;
     connection->taken = 0;
     --new_traffic_.connections;
   }
-  watches_lost(step, from, reset.refused);
-  poll_connection_lost(step, from);
+  watches_lost(effects, from, reset.refused);
+  poll_connection_lost(effects, from);
 }
 
-void Client::time_out(Effects& step, std::uint64_t number) {
-  step.guards().trace_call();
+void Client::time_out(Effects& effects, std::uint64_t number) {
+  effects.guards().trace_call();
   CallAnswer answer{.call = number, .error = {}, .response = {}};
   answer.error = Error{Errc::Timeout, "context deadline exceeded"};
   const Call& call = *calls_.find(number);
-  if (call.watches_on != 0) move_watch(step, call.watches_on);
-  if (!call.each) return finish(step, number, std::move(answer));
+  if (call.watches_on != 0) move_watch(effects, call.watches_on);
+  if (!call.each) return finish(effects, number, std::move(answer));
   // All endpoints share one deadline, so those that have not been called yet time out too.
   Call& open = *calls_.edit(number);
   while (open.parts.size() < open.among.size()) {
-    const Nanos took = step.now() - open.asked.value();
+    const Nanos took = effects.now() - open.asked.value();
     open.parts.push_back({.via = open.among[open.parts.size()], .took = took, .answer = answer});
   }
-  finish(step, number, std::move(answer));
+  finish(effects, number, std::move(answer));
 }
 
-void Client::wake(Effects& step, TimerId timer) {
-  step.guards().trace_call();
+void Client::wake(Effects& effects, TimerId timer) {
+  effects.guards().trace_call();
   set_timer(timer, std::nullopt);
   switch (timer.kind) {
-    case TimerId::Kind::Call: return send_call(step, timer.no);
-    case TimerId::Kind::Watch: return begin_watch(step, timer.no);
-    case TimerId::Kind::Program: return tell_program(step, timer.no, PendingInput{});
+    case TimerId::Kind::Call: return send_call(effects, timer.no);
+    case TimerId::Kind::Watch: return begin_watch(effects, timer.no);
+    case TimerId::Kind::Program: return notify_program(effects, timer.no, PendingInput{});
   }
 }
 

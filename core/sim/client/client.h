@@ -53,13 +53,13 @@ struct PendingClientWork {
   std::vector<std::uint64_t> opened;
   std::vector<std::uint64_t> closed;
   std::vector<TimerMove> timers;
-  std::vector<std::uint32_t> restarts;       // members that the monkey restarts
-  std::vector<ExternalClientResponse> told;  // responses for external clients
+  std::vector<std::uint32_t> restarts;            // members that the monkey restarts
+  std::vector<ExternalClientResponse> responses;  // responses for external clients
 
   template <class F>
   void fields(F&& f) const {
     f("opened", opened), f("closed", closed), f("timers", timers), f("restarts", restarts);
-    if (!told.empty()) f("told", told);
+    if (!responses.empty()) f("told", responses);
   }
   friend bool operator==(const PendingClientWork&, const PendingClientWork&) = default;
 };
@@ -69,11 +69,11 @@ class Client {
   Client() = default;
   Client(std::uint32_t no, std::uint32_t endpoints) : no_(no), endpoints_(endpoints) {}
 
-  void submit(server::Effects& step, const ClientCommand& command);
-  void receive(server::Effects& step, const server::Packet& packet);
+  void submit(server::Effects& effects, const ClientCommand& command);
+  void receive(server::Effects& effects, const server::Packet& packet);
   // The call's deadline has passed without an answer.
-  void time_out(server::Effects& step, std::uint64_t call);
-  void wake(server::Effects& step, TimerId timer);
+  void time_out(server::Effects& effects, std::uint64_t call);
+  void wake(server::Effects& effects, TimerId timer);
 
   std::uint32_t no() const { return no_; }
   // All calls, including completed ones. Calls, watches, polls and programs are each numbered from 1.
@@ -108,7 +108,7 @@ class Client {
     f("watches", watches_), f("named", named_), f("on_streams", on_streams_), f("polls", polls_),
         f("programs", programs_), f("timers", timers_);
     f("connections", connections_), f("errands", errands_), f("next_call", next_call_);
-    f("next_stream", next_stream_), f("asked", asked_), f("turns", turns_),
+    f("next_stream", next_stream_), f("asked", create_count_), f("turns", turns_),
         f("old_traffic", old_traffic_);
     f("new_traffic", new_traffic_);
     // Visited only when there are external clients, so that the digests in older saved runs stay valid.
@@ -119,70 +119,71 @@ class Client {
  private:
   friend class ProgramApi;  // what a program can do with its client: programs.cc
 
-  void begin(server::Effects& step, const BeginCall& command);
-  void begin(server::Effects& step, const BeginWatch& command);
-  void begin(server::Effects& step, const CancelWatch& command);
-  void begin(server::Effects& step, const AskProgress& command);
-  void begin(server::Effects& step, const PauseWatch& command);
-  void begin(server::Effects& step, const BeginPoll& command);
-  void begin(server::Effects& step, const BeginProgram& command);
-  void begin(server::Effects& step, const ExternalClientCommand& command);
-  void on(server::Effects& step, std::uint32_t from, const server::CallAnswer& answer);
-  void on(server::Effects& step, std::uint32_t from, const server::WatchAnswer& answer);
-  void on(server::Effects& step, std::uint32_t from, const server::DataFrame& frame);
-  void on(server::Effects& step, std::uint32_t from, const v2watch::V2WatchResponse& answer);
-  void on(server::Effects& step, std::uint32_t from, const server::ConnectionReset& reset);
-  std::uint64_t open_call(server::Effects& step, Call call, bool for_ever = false);
-  void send_call(server::Effects& step, std::uint64_t number);
+  void begin(server::Effects& effects, const BeginCall& command);
+  void begin(server::Effects& effects, const BeginWatch& command);
+  void begin(server::Effects& effects, const CancelWatch& command);
+  void begin(server::Effects& effects, const AskProgress& command);
+  void begin(server::Effects& effects, const PauseWatch& command);
+  void begin(server::Effects& effects, const BeginPoll& command);
+  void begin(server::Effects& effects, const BeginProgram& command);
+  void begin(server::Effects& effects, const ExternalClientCommand& command);
+  void on(server::Effects& effects, std::uint32_t from, const server::CallAnswer& answer);
+  void on(server::Effects& effects, std::uint32_t from, const server::WatchAnswer& answer);
+  void on(server::Effects& effects, std::uint32_t from, const server::DataFrame& frame);
+  void on(server::Effects& effects, std::uint32_t from, const v2watch::V2WatchResponse& answer);
+  void on(server::Effects& effects, std::uint32_t from, const server::ConnectionReset& reset);
+  std::uint64_t open_call(server::Effects& effects, Call call, bool for_ever = false);
+  void send_call(server::Effects& effects, std::uint64_t number);
   static bool goes_on(Call& call, const server::CallAnswer& answer);
-  void logged_in(server::Effects& step, std::uint64_t number, const server::CallAnswer& answer);
-  void finish(server::Effects& step, std::uint64_t number, server::CallAnswer answer);
-  void take_part(server::Effects& step, std::uint64_t number, server::CallAnswer answer);
+  void logged_in(server::Effects& effects, std::uint64_t number, const server::CallAnswer& answer);
+  void finish(server::Effects& effects, std::uint64_t number, server::CallAnswer answer);
+  void take_part(server::Effects& effects, std::uint64_t number, server::CallAnswer answer);
   void set_timer(TimerId id, std::optional<Nanos> due);
 
   // -- retry.cc
   // The endpoint that follows `via` in round-robin order. An empty `among` means all endpoints.
   std::uint32_t endpoint_after(const std::vector<std::uint32_t>& among, std::uint32_t via) const;
   std::size_t endpoint_count(const std::vector<std::uint32_t>& among) const;
-  void connection_lost(server::Effects& step, std::uint64_t number, bool refused);
-  bool tries_again(server::Effects& step, std::uint64_t number, const server::CallAnswer& answer);
-  void try_next(server::Effects& step, std::uint64_t number);
+  void connection_lost(server::Effects& effects, std::uint64_t number, bool refused);
+  bool tries_again(server::Effects& effects, std::uint64_t number,
+                   const server::CallAnswer& answer);
+  void try_next(server::Effects& effects, std::uint64_t number);
 
   // -- streams.cc
-  void open_watch(server::Effects& step, std::uint64_t number, const std::string& token);
+  void open_watch(server::Effects& effects, std::uint64_t number, const std::string& token);
   void put_on_stream(std::uint64_t number, Watch& watch, std::uint64_t stream);
   std::vector<std::uint64_t> watches_on(std::uint64_t stream) const;
-  void log_in_for_watch(server::Effects& step, std::uint64_t number);
-  void begin_watch(server::Effects& step, std::uint64_t number);
-  void move_watch(server::Effects& step, std::uint64_t number);
-  std::uint64_t add_watch(server::Effects& step, Watch watch);
-  void send_watch_call(server::Effects& step, const Watch& watch, server::WatchCall call);
+  void log_in_for_watch(server::Effects& effects, std::uint64_t number);
+  void begin_watch(server::Effects& effects, std::uint64_t number);
+  void move_watch(server::Effects& effects, std::uint64_t number);
+  std::uint64_t add_watch(server::Effects& effects, Watch watch);
+  void send_watch_call(server::Effects& effects, const Watch& watch, server::WatchCall call);
   // Returns 0 if the response is for a canceled watch.
   std::uint64_t watch_for(std::uint32_t from, const server::WatchAnswer& answer) const;
-  void cancel_watch(server::Effects& step, std::uint64_t number);
-  void send_cancel(server::Effects& step, const Watch& watch);
-  void leave(server::Effects& step, Watch& watch, const rpc::WatchResponse& response);
-  void watches_lost(server::Effects& step, std::uint32_t from, bool refused);
-  bool watches_again(server::Effects& step, std::uint64_t number);
-  void try_elsewhere(server::Effects& step, std::uint64_t number, bool refused);
+  void cancel_watch(server::Effects& effects, std::uint64_t number);
+  void send_cancel(server::Effects& effects, const Watch& watch);
+  void leave(server::Effects& effects, Watch& watch, const rpc::WatchResponse& response);
+  void watches_lost(server::Effects& effects, std::uint32_t from, bool refused);
+  bool watches_again(server::Effects& effects, std::uint64_t number);
+  void try_elsewhere(server::Effects& effects, std::uint64_t number, bool refused);
   // Accounts for bytes received on a stream. They count toward the connection's flow-control credit at once, and toward
   // the stream's only when the program reads them.
-  void take_bytes(server::Effects& step, Watch& watch, std::uint64_t bytes);
-  void give_credit(server::Effects& step, const Watch& watch);
-  void read_response(server::Effects& step, std::uint64_t number,
+  void take_bytes(server::Effects& effects, Watch& watch, std::uint64_t bytes);
+  void give_credit(server::Effects& effects, const Watch& watch);
+  void read_response(server::Effects& effects, std::uint64_t number,
                      const rpc::WatchResponse& response);
-  void set_paused(server::Effects& step, std::uint64_t number, bool paused);
+  void set_paused(server::Effects& effects, std::uint64_t number, bool paused);
 
   // -- v2_watch.cc
-  void send_poll(server::Effects& step, std::uint64_t number, const Poll& poll,
+  void send_poll(server::Effects& effects, std::uint64_t number, const Poll& poll,
                  v2watch::V2Verb verb);
-  void close_poll(server::Effects& step, std::string_view name);
-  void poll_connection_lost(server::Effects& step, std::uint32_t from);
+  void close_poll(server::Effects& effects, std::string_view name);
+  void poll_connection_lost(server::Effects& effects, std::uint32_t from);
 
   // -- programs.cc
-  void tell_program(server::Effects& step, std::uint64_t number, const PendingInput& notice);
-  void stop_program(server::Effects& step, std::string_view name);
-  void pause_program(server::Effects& step, std::string_view name, bool paused);
+  void notify_program(server::Effects& effects, std::uint64_t number, const PendingInput& notice);
+  void stop_program(server::Effects& effects, std::string_view name);
+  void pause_program(server::Effects& effects, std::string_view name, bool paused);
   void after_program(std::uint64_t number);
 
   std::uint32_t no_ = 0;
@@ -200,8 +201,8 @@ class Client {
   PendingClientWork errands_;
   std::uint64_t next_call_ = 1;
   std::uint64_t next_stream_ = 1;
-  std::uint64_t asked_ = 0;  // counts watch create requests, to put them in order
-  std::uint64_t turns_ = 0;  // counts the programs' calls and watches, for the round robin
+  std::uint64_t create_count_ = 0;  // counts watch create requests, to put them in order
+  std::uint64_t turns_ = 0;         // counts the programs' calls and watches, for the round robin
   WatchCost old_traffic_;
   WatchCost new_traffic_;
   ExternalClients external_clients_;

@@ -41,33 +41,33 @@ Result<ExternalClientCommand> unreadable(std::string_view line) {
            excerpt(line)));
 }
 
-Result<ExternalClientCommand> read_ask(std::string_view line, Ticket ticket, std::uint32_t via,
-                                       const std::vector<std::string_view>& words) {
-  const rpc::Method* method = words.size() < 6 ? nullptr : rpc::find_method(words[4]);
-  const auto bytes = words.size() < 6 ? std::nullopt : bytes_of_word(words[5]);
-  if (method == nullptr || method->decode == nullptr || !bytes || words.size() > 7) {
+Result<ExternalClientCommand> read_ask(std::string_view line, CallId call_id, std::uint32_t via,
+                                       const std::vector<std::string_view>& tokens) {
+  const rpc::Method* method = tokens.size() < 6 ? nullptr : rpc::find_method(tokens[4]);
+  const auto bytes = tokens.size() < 6 ? std::nullopt : bytes_of_word(tokens[5]);
+  if (method == nullptr || method->decode == nullptr || !bytes || tokens.size() > 7) {
     return unreadable(line);
   }
   auto request = method->decode(*bytes);
   if (!request) return fail(request.error());
   return ExternalClientCommand(
-      ExternalClientRequest{.ticket = ticket,
+      ExternalClientRequest{.ticket = call_id,
                             .via = via,
                             .request = std::move(*request),
-                            .token = std::string(words.size() == 7 ? words[6] : "")});
+                            .token = std::string(tokens.size() == 7 ? tokens[6] : "")});
 }
 
-Result<ExternalClientCommand> read_watch(std::string_view line, Ticket ticket, std::uint32_t via,
-                                         const std::vector<std::string_view>& words) {
-  const auto bytes = words.size() < 5 ? std::nullopt : bytes_of_word(words[4]);
-  if (!bytes || words.size() > 6) return unreadable(line);
+Result<ExternalClientCommand> read_watch(std::string_view line, CallId call_id, std::uint32_t via,
+                                         const std::vector<std::string_view>& tokens) {
+  const auto bytes = tokens.size() < 5 ? std::nullopt : bytes_of_word(tokens[4]);
+  if (!bytes || tokens.size() > 6) return unreadable(line);
   auto request = rpc::decode<rpc::WatchRequest>(*bytes);
   if (!request) return fail(request.error());
   return ExternalClientCommand(
-      ExternalClientWatch{.ticket = ticket,
+      ExternalClientWatch{.ticket = call_id,
                           .via = via,
                           .request = std::move(*request),
-                          .token = std::string(words.size() == 6 ? words[5] : "")});
+                          .token = std::string(tokens.size() == 6 ? tokens[5] : "")});
 }
 
 }  // namespace
@@ -96,22 +96,22 @@ std::string to_text(const ExternalClientCommand& command) {
 }
 
 Result<ExternalClientCommand> parse_external_client(std::string_view line) {
-  const std::vector<std::string_view> words = words_in(line, " ");
+  const std::vector<std::string_view> tokens = split_fields(line, " ");
   if (line == "guest left") return ExternalClientCommand(ExternalClientLeft{});
-  const auto ticket =
-      words.size() < 3 || words[0] != "guest" ? std::nullopt : whole_number<Ticket>(words[1]);
-  if (!ticket) return unreadable(line);
-  if (words[2] == "end" && words.size() == 3)
-    return ExternalClientCommand(ExternalClientEnd{*ticket});
-  if (words[2] == "read" && words.size() == 4) {
-    const auto bytes = whole_number(words[3]);
+  const auto call_id =
+      tokens.size() < 3 || tokens[0] != "guest" ? std::nullopt : whole_number<CallId>(tokens[1]);
+  if (!call_id) return unreadable(line);
+  if (tokens[2] == "end" && tokens.size() == 3)
+    return ExternalClientCommand(ExternalClientEnd{*call_id});
+  if (tokens[2] == "read" && tokens.size() == 4) {
+    const auto bytes = whole_number(tokens[3]);
     if (!bytes) return unreadable(line);
-    return ExternalClientCommand(ExternalClientRead{*ticket, *bytes});
+    return ExternalClientCommand(ExternalClientRead{*call_id, *bytes});
   }
-  const auto via = member_of(words[2]);
-  if (!via || words.size() < 4) return unreadable(line);
-  if (words[3] == "ask") return read_ask(line, *ticket, *via, words);
-  if (words[3] == "watch") return read_watch(line, *ticket, *via, words);
+  const auto via = member_of(tokens[2]);
+  if (!via || tokens.size() < 4) return unreadable(line);
+  if (tokens[3] == "ask") return read_ask(line, *call_id, *via, tokens);
+  if (tokens[3] == "watch") return read_watch(line, *call_id, *via, tokens);
   return unreadable(line);
 }
 

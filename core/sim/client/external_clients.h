@@ -27,10 +27,10 @@
 namespace orrery::client {
 
 // The API server's ID for a call or stream. It is never reused.
-using Ticket = std::uint64_t;
+using CallId = std::uint64_t;
 
 struct ExternalClientRequest {
-  Ticket ticket = 0;
+  CallId ticket = 0;
   std::uint32_t via = 1;  // the member whose endpoint the client is connected to
   rpc::Request request;
   std::string token;
@@ -40,7 +40,7 @@ struct ExternalClientRequest {
 };
 
 struct ExternalClientWatch {
-  Ticket ticket = 0;
+  CallId ticket = 0;
   std::uint32_t via = 1;
   rpc::WatchRequest request;
   std::string token;  // used only by the request that opens the stream
@@ -50,7 +50,7 @@ struct ExternalClientWatch {
 };
 
 struct ExternalClientRead {
-  Ticket ticket = 0;
+  CallId ticket = 0;
   std::uint64_t bytes = 0;
 
   ORRERY_FIELDS(ticket, bytes);
@@ -58,7 +58,7 @@ struct ExternalClientRead {
 };
 
 struct ExternalClientEnd {
-  Ticket ticket = 0;
+  CallId ticket = 0;
 
   ORRERY_FIELDS(ticket);
   friend bool operator==(const ExternalClientEnd&, const ExternalClientEnd&) = default;
@@ -80,7 +80,7 @@ Result<ExternalClientCommand> parse_external_client(std::string_view line);
 
 // A response that a step produced for an external client.
 struct ExternalClientResponse {
-  Ticket ticket = 0;
+  CallId ticket = 0;
   OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
   std::optional<Error> error = {};
   bool is_last = true;  // it is the last response for this ticket
@@ -114,14 +114,14 @@ class ExternalClients {
 
   bool empty() const { return calls_.empty() && streams_.empty() && taken_.empty(); }
 
-  const OrderedMap<Ticket, Call>& calls() const { return calls_; }
+  const OrderedMap<CallId, Call>& calls() const { return calls_; }
 
-  const OrderedMap<Ticket, Stream>& streams() const { return streams_; }
+  const OrderedMap<CallId, Stream>& streams() const { return streams_; }
 
-  void submit(server::Effects& step, std::uint32_t client, const ExternalClientCommand& command);
-  // Returns false if the packet is not for an external client. Appends outgoing responses to `told`.
-  bool receive(server::Effects& step, const server::Packet& packet,
-               std::vector<ExternalClientResponse>& told);
+  void submit(server::Effects& effects, std::uint32_t client, const ExternalClientCommand& command);
+  // Returns false if the packet is not for an external client. Appends outgoing responses to `responses`.
+  bool receive(server::Effects& effects, const server::Packet& packet,
+               std::vector<ExternalClientResponse>& responses);
 
   // Redirects the clients of n1's endpoint to this member.
   void stand_at(std::uint32_t member);
@@ -130,17 +130,17 @@ class ExternalClients {
   friend bool operator==(const ExternalClients&, const ExternalClients&) = default;
 
  private:
-  void begin(server::Effects& step, std::uint32_t client, const ExternalClientRequest& ask);
-  void begin(server::Effects& step, std::uint32_t client, const ExternalClientWatch& watch);
-  void begin(server::Effects& step, std::uint32_t client, const ExternalClientRead& read);
-  void begin(server::Effects& step, std::uint32_t client, const ExternalClientEnd& end);
+  void begin(server::Effects& effects, std::uint32_t client, const ExternalClientRequest& ask);
+  void begin(server::Effects& effects, std::uint32_t client, const ExternalClientWatch& watch);
+  void begin(server::Effects& effects, std::uint32_t client, const ExternalClientRead& read);
+  void begin(server::Effects& effects, std::uint32_t client, const ExternalClientEnd& end);
   void begin(server::Effects& /*step*/, std::uint32_t /*client*/,
              const ExternalClientLeft& /*left*/) {}
-  void take_bytes(server::Effects& step, const server::Packet& packet, std::uint64_t bytes);
-  void lose(std::uint32_t via, std::vector<ExternalClientResponse>& told);
+  void take_bytes(server::Effects& effects, const server::Packet& packet, std::uint64_t bytes);
+  void lose(std::uint32_t via, std::vector<ExternalClientResponse>& responses);
 
-  OrderedMap<Ticket, Call> calls_;
-  OrderedMap<Ticket, Stream> streams_;
+  OrderedMap<CallId, Call> calls_;
+  OrderedMap<CallId, Stream> streams_;
   // For each member's connection, the bytes received whose flow-control credit has not been returned yet.
   OrderedMap<std::uint32_t, std::uint64_t> taken_;
 };

@@ -19,21 +19,22 @@ constexpr std::uint64_t kUpdateBytes = 13;
 
 }  // namespace
 
-void Client::take_bytes(Effects& step, Watch& watch, std::uint64_t bytes) {
+void Client::take_bytes(Effects& effects, Watch& watch, std::uint64_t bytes) {
   new_traffic_.bytes_received += server::kFrameHead + bytes;
   std::uint64_t& taken = connections_.at_or_new(watch.via).taken;
   taken += bytes;
   if (taken >= static_cast<std::uint64_t>(server::kConnectionWindow) / 4) {
     new_traffic_.bytes_sent += kUpdateBytes;
-    step.send(Packet{server::client_address(no_), server::member_address(watch.via), Channel::Calls,
-                     server::WindowUpdate{.stream = 0, .bytes = std::exchange(taken, 0)}});
+    effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
+                        Channel::Calls,
+                        server::WindowUpdate{.stream = 0, .bytes = std::exchange(taken, 0)}});
   }
   (watch.paused ? watch.held_bytes : watch.read_bytes) += bytes;
-  give_credit(step, watch);
+  give_credit(effects, watch);
 }
 
 // The flow-control window belongs to the stream, so the bytes read by all of its watches count together.
-void Client::give_credit(Effects& step, const Watch& watch) {
+void Client::give_credit(Effects& effects, const Watch& watch) {
   const WatchConnection* connection = connections_.find(watch.via);
   if (connection == nullptr) return;
   std::uint64_t read = 0;
@@ -46,15 +47,15 @@ void Client::give_credit(Effects& step, const Watch& watch) {
   }
   new_traffic_.bytes_sent += kUpdateBytes;
   const server::WindowUpdate update{.stream = watch.stream, .bytes = read};
-  step.send(Packet{server::client_address(no_), server::member_address(watch.via), Channel::Calls,
-                   update});
+  effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
+                      Channel::Calls, update});
 }
 
-void Client::on(Effects& step, std::uint32_t from, const server::DataFrame& frame) {
-  step.guards().trace_call();
+void Client::on(Effects& effects, std::uint32_t from, const server::DataFrame& frame) {
+  effects.guards().trace_call();
   for (const std::uint64_t number : watches_on(frame.stream)) {
     if (watches_.find(number)->via != from) continue;
-    return take_bytes(step, *watches_.edit(number), frame.bytes);
+    return take_bytes(effects, *watches_.edit(number), frame.bytes);
   }
 }
 

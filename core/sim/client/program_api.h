@@ -13,8 +13,8 @@ namespace orrery::client {
 
 class ProgramApi {
  public:
-  ProgramApi(Client& client, server::Effects& step, std::uint64_t program)
-      : client_(client), step_(step), no_(program) {}
+  ProgramApi(Client& client, server::Effects& effects, std::uint64_t program)
+      : client_(client), effects_(effects), no_(program) {}
 
   Program& program() { return *client_.programs_.edit(no_); }
 
@@ -23,9 +23,9 @@ class ProgramApi {
     return get<W>(program().work);
   }
 
-  server::Effects& step() { return step_; }
+  server::Effects& step() { return effects_; }
 
-  Nanos now() const { return step_.now(); }
+  Nanos now() const { return effects_.now(); }
 
   // Sends the program's main request and keeps it for a retry. Returns the call's number.
   std::uint64_t ask(rpc::Request request);
@@ -38,45 +38,45 @@ class ProgramApi {
   void say(std::string line);
   void complain(std::string line);
   // Ends the program with etcdctl's error output and exit status.
-  void fail_with(const std::string& words);
+  void fail_with(const std::string& message);
   void end(int status);
   void restart_member(std::uint32_t no) { client_.errands_.restarts.push_back(no); }
   std::uint32_t members() const { return client_.endpoints_; }
-  std::uint32_t client_no() const { return client_.no_; }
+  std::uint32_t client_id() const { return client_.no_; }
 
  private:
   Client& client_;
-  server::Effects& step_;
+  server::Effects& effects_;
   std::uint64_t no_;
 };
 
 // The event handlers of each kind of program. Each returns at once, after starting calls, watches or sleeps.
-void start(ProgramApi& hands, LockHold& work);
-void start(ProgramApi& hands, Observe& work);
-void start(ProgramApi& hands, KeepAlive& work);
-void start(ProgramApi& hands, Transfer& work);
-void start(ProgramApi& hands, ListWatch& work);
-void start(ProgramApi& hands, Monkey& work);
+void start(ProgramApi& api, LockHold& work);
+void start(ProgramApi& api, Observe& work);
+void start(ProgramApi& api, KeepAlive& work);
+void start(ProgramApi& api, Transfer& work);
+void start(ProgramApi& api, ListWatch& work);
+void start(ProgramApi& api, Monkey& work);
 // Handles the response to a request from ask() or ask_beside().
-void answered(ProgramApi& hands, LockHold& work, const PendingInput& notice);
-void answered(ProgramApi& hands, Observe& work, const PendingInput& notice);
-void answered(ProgramApi& hands, KeepAlive& work, const PendingInput& notice);
-void answered(ProgramApi& hands, Transfer& work, const PendingInput& notice);
-void answered(ProgramApi& hands, ListWatch& work, const PendingInput& notice);
-void answered(ProgramApi& hands, Monkey& work, const PendingInput& notice);
-void told(ProgramApi& hands, LockHold& work, const PendingInput& notice);
-void told(ProgramApi& hands, Observe& work, const PendingInput& notice);
-void told(ProgramApi& hands, ListWatch& work, const PendingInput& notice);
+void answered(ProgramApi& api, LockHold& work, const PendingInput& notice);
+void answered(ProgramApi& api, Observe& work, const PendingInput& notice);
+void answered(ProgramApi& api, KeepAlive& work, const PendingInput& notice);
+void answered(ProgramApi& api, Transfer& work, const PendingInput& notice);
+void answered(ProgramApi& api, ListWatch& work, const PendingInput& notice);
+void answered(ProgramApi& api, Monkey& work, const PendingInput& notice);
+void on_notification(ProgramApi& api, LockHold& work, const PendingInput& notice);
+void on_notification(ProgramApi& api, Observe& work, const PendingInput& notice);
+void on_notification(ProgramApi& api, ListWatch& work, const PendingInput& notice);
 // Reports whether the program forgets its revision when its connection breaks, and so starts a new watch.
 bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
-void watch_lost(ProgramApi& hands, ListWatch& work);
+void watch_lost(ProgramApi& api, ListWatch& work);
 // Called when the time given to sleep_until() is reached.
-void woken(ProgramApi& hands, LockHold& work);
-void woken(ProgramApi& hands, KeepAlive& work);
-void woken(ProgramApi& hands, Monkey& work);
+void woken(ProgramApi& api, LockHold& work);
+void woken(ProgramApi& api, KeepAlive& work);
+void woken(ProgramApi& api, Monkey& work);
 // Called when the program is canceled, so that it cleans up and exits.
-void stop(ProgramApi& hands, LockHold& work);
-void stop(ProgramApi& hands, Observe& work);
-void stop(ProgramApi& hands, ListWatch& work);
+void stop(ProgramApi& api, LockHold& work);
+void stop(ProgramApi& api, Observe& work);
+void stop(ProgramApi& api, ListWatch& work);
 
 }  // namespace orrery::client

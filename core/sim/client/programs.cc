@@ -52,7 +52,7 @@ std::uint64_t ProgramApi::ask_beside(rpc::Request request) {
                           : static_cast<std::uint32_t>(client_.turns_++ % client_.endpoints_) + 1;
   const auto* listed = get_if<ListWatch>(&own.work);
   const bool waits_for_ever = listed != nullptr && listed->faults.no_deadline;
-  return client_.open_call(step_, std::move(call), waits_for_ever);
+  return client_.open_call(effects_, std::move(call), waits_for_ever);
 }
 
 std::uint64_t ProgramApi::watch(rpc::WatchCreateRequest request) {
@@ -65,25 +65,25 @@ std::uint64_t ProgramApi::watch(rpc::WatchCreateRequest request) {
   watch.fixed_via = own.via != 0;
   watch.via = own.via != 0 ? own.via
                            : static_cast<std::uint32_t>(client_.turns_++ % client_.endpoints_) + 1;
-  return client_.add_watch(step_, std::move(watch));
+  return client_.add_watch(effects_, std::move(watch));
 }
 
 void ProgramApi::unwatch(std::uint64_t watch) {
-  if (client_.watches_.contains(watch)) client_.cancel_watch(step_, watch);
+  if (client_.watches_.contains(watch)) client_.cancel_watch(effects_, watch);
 }
 
 void ProgramApi::say(std::string line) {
-  if (step_.noting()) step_.note(text("{}: {}", program().name, line));
+  if (effects_.noting()) effects_.note(text("{}: {}", program().name, line));
   program().lines.push_back({.is_error = false, .text = std::move(line)});
 }
 
 void ProgramApi::complain(std::string line) {
-  if (step_.noting()) step_.note(text("{}: {}", program().name, line));
+  if (effects_.noting()) effects_.note(text("{}: {}", program().name, line));
   program().lines.push_back({.is_error = true, .text = std::move(line)});
 }
 
-void ProgramApi::fail_with(const std::string& words) {
-  complain("Error: " + words);
+void ProgramApi::fail_with(const std::string& message) {
+  complain("Error: " + message);
   end(1);
 }
 
@@ -107,8 +107,8 @@ bool Client::has(std::string_view name) const {
   return find_watch(name) != nullptr || find_poll(name) != nullptr || find_program(name) != nullptr;
 }
 
-void Client::begin(server::Effects& step, const BeginProgram& command) {
-  step.guards().trace_call();
+void Client::begin(server::Effects& effects, const BeginProgram& command) {
+  effects.guards().trace_call();
   const std::uint64_t number = programs_.size() + 1;
   Program program;
   program.line = command.line;
@@ -117,55 +117,56 @@ void Client::begin(server::Effects& step, const BeginProgram& command) {
   program.login = command.login;
   program.work = command.work;
   programs_.put(number, std::move(program));
-  ProgramApi hands(*this, step, number);
-  visit([&](auto& work) { start(hands, work); }, hands.program().work);
+  ProgramApi api(*this, effects, number);
+  visit([&](auto& work) { start(api, work); }, api.program().work);
   after_program(number);
 }
 
 namespace {
 
-void hear_answer(ProgramApi& hands, const PendingInput& notice) {
-  Program& program = hands.program();
+void on_response(ProgramApi& api, const PendingInput& notice) {
+  Program& program = api.program();
   const bool is_main = notice.call == program.asked;
   const bool again = is_main && notice.answer.error && is_transient(*notice.answer.error) &&
                      program.question && asks_again(program.work);
-  if (again) return hands.sleep_until(hands.now() + kRetry.value());
+  if (again) return api.sleep_until(api.now() + kRetry.value());
   if (is_main) program.question.reset();
-  visit([&](auto& work) { answered(hands, work, notice); }, program.work);
+  visit([&](auto& work) { answered(api, work, notice); }, program.work);
 }
 
-void hear_watch(ProgramApi& hands, const PendingInput& notice) {
-  visit(Overloaded{[&](LockHold& work) { told(hands, work, notice); },
-                   [&](Observe& work) { told(hands, work, notice); },
-                   [&](ListWatch& work) { told(hands, work, notice); }, [](auto&) {}},
-        hands.program().work);
+void on_watch_response(ProgramApi& api, const PendingInput& notice) {
+  visit(Overloaded{[&](LockHold& work) { on_notification(api, work, notice); },
+                   [&](Observe& work) { on_notification(api, work, notice); },
+                   [&](ListWatch& work) { on_notification(api, work, notice); }, [](auto&) {}},
+        api.program().work);
 }
 
-void hear_bell(ProgramApi& hands) {
-  Program& program = hands.program();
-  if (program.retry_at && *program.retry_at <= hands.now()) {
+void on_timer(ProgramApi& api) {
+  Program& program = api.program();
+  if (program.retry_at && *program.retry_at <= api.now()) {
     program.retry_at.reset();
     if (program.question) {
       const rpc::Request question = *program.question;
-      hands.ask(question);
+      api.ask(question);
     } else {
-      visit(Overloaded{[&](KeepAlive& work) { woken(hands, work); },
-                       [&](Monkey& work) { woken(hands, work); }, [](auto&) {}},
+      visit(Overloaded{[&](KeepAlive& work) { woken(api, work); },
+                       [&](Monkey& work) { woken(api, work); }, [](auto&) {}},
             program.work);
     }
   }
-  if (auto* hold = get_if<LockHold>(&program.work)) woken(hands, *hold);
+  if (auto* hold = get_if<LockHold>(&program.work)) woken(api, *hold);
 }
 
-void hear(ProgramApi& hands, const PendingInput& notice) {
-  if (notice.call != 0) return hear_answer(hands, notice);
-  if (notice.watch != 0) return hear_watch(hands, notice);
-  hear_bell(hands);
+void on_input(ProgramApi& api, const PendingInput& notice) {
+  if (notice.call != 0) return on_response(api, notice);
+  if (notice.watch != 0) return on_watch_response(api, notice);
+  on_timer(api);
 }
 
 }  // namespace
 
-void Client::tell_program(server::Effects& step, std::uint64_t number, const PendingInput& notice) {
+void Client::notify_program(server::Effects& effects, std::uint64_t number,
+                            const PendingInput& notice) {
   Program& program = *programs_.edit(number);
   if (program.over) return;
   if (notice.call != 0) program.token = calls_.find(notice.call)->token;
@@ -173,8 +174,8 @@ void Client::tell_program(server::Effects& step, std::uint64_t number, const Pen
     program.inbox.push_back(notice);
     return;
   }
-  ProgramApi hands(*this, step, number);
-  hear(hands, notice);
+  ProgramApi api(*this, effects, number);
+  on_input(api, notice);
   after_program(number);
 }
 
@@ -190,32 +191,32 @@ void Client::after_program(std::uint64_t number) {
 }
 
 // A program that does not resume from its last revision ends the broken watch and starts a new one.
-bool Client::watches_again(server::Effects& step, std::uint64_t number) {
+bool Client::watches_again(server::Effects& effects, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   if (watch.program == 0 || watch.state != Watch::State::Open) return false;
-  ProgramApi hands(*this, step, watch.program);
-  auto* work = get_if<ListWatch>(&hands.program().work);
+  ProgramApi api(*this, effects, watch.program);
+  auto* work = get_if<ListWatch>(&api.program().work);
   if (work == nullptr || !forgets_its_place(*work, number)) return false;
   watches_.edit(number)->state = Watch::State::Canceled;
-  watch_lost(hands, *work);
+  watch_lost(api, *work);
   return true;
 }
 
-void Client::stop_program(server::Effects& step, std::string_view name) {
+void Client::stop_program(server::Effects& effects, std::string_view name) {
   for (const auto& [number, known] : programs_) {
     if (known.name != name || known.over) continue;
     const std::uint64_t no = number;
-    ProgramApi hands(*this, step, no);
-    hands.program().stopping = true;
-    visit(Overloaded{[&](LockHold& work) { stop(hands, work); },
-                     [&](Observe& work) { stop(hands, work); },
-                     [&](ListWatch& work) { stop(hands, work); }, [&](auto&) { hands.end(0); }},
-          hands.program().work);
+    ProgramApi api(*this, effects, no);
+    api.program().stopping = true;
+    visit(Overloaded{[&](LockHold& work) { stop(api, work); },
+                     [&](Observe& work) { stop(api, work); },
+                     [&](ListWatch& work) { stop(api, work); }, [&](auto&) { api.end(0); }},
+          api.program().work);
     return after_program(no);
   }
 }
 
-void Client::pause_program(server::Effects& step, std::string_view name, bool paused) {
+void Client::pause_program(server::Effects& effects, std::string_view name, bool paused) {
   for (const auto& [number, known] : programs_) {
     if (known.name != name || known.paused == paused) continue;
     const std::uint64_t no = number;
@@ -223,8 +224,8 @@ void Client::pause_program(server::Effects& step, std::string_view name, bool pa
     if (paused) return after_program(no);
     const Sequence<PendingInput> unheard = programs_.find(no)->inbox;
     programs_.edit(no)->inbox.clear();
-    for (const PendingInput& notice : unheard) tell_program(step, no, notice);
-    return tell_program(step, no, PendingInput{});
+    for (const PendingInput& notice : unheard) notify_program(effects, no, notice);
+    return notify_program(effects, no, PendingInput{});
   }
 }
 

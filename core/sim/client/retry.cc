@@ -9,7 +9,7 @@ namespace orrery::client {
 namespace {
 
 constexpr Nanos kBackoff = millis(25);
-constexpr std::uint32_t kMostAttempts = 100;
+constexpr std::uint32_t kMaxAttempts = 100;
 constexpr int kGrpcUnavailable = 14;
 
 template <class... Ms, class Group>
@@ -48,57 +48,57 @@ std::uint32_t Client::endpoint_after(const std::vector<std::uint32_t>& among,
   return among[(at + 1) % among.size()];
 }
 
-void Client::try_next(server::Effects& step, std::uint64_t number) {
+void Client::try_next(server::Effects& effects, std::uint64_t number) {
   Call& call = *calls_.edit(number);
   ++call.attempts;
   if (!call.fixed_via) call.via = endpoint_after(call.among, call.via);
-  send_call(step, number);
+  send_call(effects, number);
 }
 
 // The connection was refused, or it broke while the request was in flight.
-void Client::connection_lost(server::Effects& step, std::uint64_t number, bool refused) {
+void Client::connection_lost(server::Effects& effects, std::uint64_t number, bool refused) {
   const Call& call = *calls_.find(number);
   if (timers_.contains(TimerId{TimerId::Kind::Call, number})) return;
   const auto failed = [&](Error error) {
     return server::CallAnswer{.call = number, .error = std::move(error), .response = {}};
   };
   if (call.each)
-    return take_part(step, number, failed({Errc::Timeout, "context deadline exceeded"}));
+    return take_part(effects, number, failed({Errc::Timeout, "context deadline exceeded"}));
   const bool harmless = refused || call.logging_in || is_repeatable(call.request);
   // A watch reconnects and logs in again by itself, so only one login runs at a time.
   if (call.watches_on != 0 || !harmless)
-    return finish(step, number, failed(fail(Errc::Unavailable).value()));
+    return finish(effects, number, failed(fail(Errc::Unavailable).value()));
   // If no endpoint is reachable, the call waits for its deadline, like a blocked dial.
   if (call.fixed_via || call.attempts >= endpoint_count(call.among)) return;
-  try_next(step, number);
+  try_next(effects, number);
 }
 
 // When a member cannot answer (no leader, or a server timeout), reads fail over to the next one, with a pause after
 // each quorum's worth of attempts.
-bool Client::tries_again(server::Effects& step, std::uint64_t number,
+bool Client::tries_again(server::Effects& effects, std::uint64_t number,
                          const server::CallAnswer& answer) {
   const Call& call = *calls_.find(number);
   // The request was not executed, and the reply names another member: an external node's leader hint.
-  if (answer.elsewhere != 0 && !call.fixed_via && call.attempts < kMostAttempts) {
+  if (answer.elsewhere != 0 && !call.fixed_via && call.attempts < kMaxAttempts) {
     Call& open = *calls_.edit(number);
     ++open.attempts;
     open.via = answer.elsewhere;
-    send_call(step, number);
+    send_call(effects, number);
     return true;
   }
   if (!answer.error || call.each || grpc_code(answer.error->code) != kGrpcUnavailable) return false;
   const bool again = !call.logging_in && call.asides.empty() && is_repeatable(call.request) &&
-                     call.attempts < kMostAttempts;
-  if (!step.guards()(again, "the request is safe to retry and has attempts left")) return false;
+                     call.attempts < kMaxAttempts;
+  if (!effects.guards()(again, "the request is safe to retry and has attempts left")) return false;
   const std::size_t quorum = endpoint_count(call.among) / 2 + 1;
   if (call.fixed_via || call.attempts % quorum == 0) {
     Call& open = *calls_.edit(number);
     ++open.attempts;
     if (!open.fixed_via) open.via = endpoint_after(open.among, open.via);
-    set_timer({TimerId::Kind::Call, number}, step.now() + kBackoff.value());
+    set_timer({TimerId::Kind::Call, number}, effects.now() + kBackoff.value());
     return true;
   }
-  try_next(step, number);
+  try_next(effects, number);
   return true;
 }
 

@@ -50,70 +50,70 @@ rpc::RequestOp put(const Blob& key, std::int64_t number) {
   return {.request = out};
 }
 
-void read(ProgramApi& hands, Transfer& work, TransferPhase phase) {
+void read(ProgramApi& api, Transfer& work, TransferPhase phase) {
   work.phase = phase;
   rpc::RangeRequest range = range_of(phase == TransferPhase::ReadFrom ? work.from : work.to);
   if (is_pinned(work.isolation)) range.revision = work.first_revision;
-  hands.ask(range);
+  api.ask(range);
 }
 
-void start_over(ProgramApi& hands, Transfer& work) {
+void start_over(ProgramApi& api, Transfer& work) {
   ++work.attempts;
   work.first_revision = 0;
-  read(hands, work, TransferPhase::ReadFrom);
+  read(api, work, TransferPhase::ReadFrom);
 }
 
-void commit(ProgramApi& hands, Transfer& work) {
+void commit(ProgramApi& api, Transfer& work) {
   work.phase = TransferPhase::Commit;
   rpc::TxnRequest txn;
   txn.compare = compares_of(work);
   txn.success = {put(work.from, work.from_read.number - work.amount),
                  put(work.to, work.to_read.number + work.amount)};
   if (is_pinned(work.isolation)) txn.failure = {{range_of(work.from)}, {range_of(work.to)}};
-  hands.ask(txn);
+  api.ask(txn);
 }
 
 // The failure branch has already reread both keys, so the next attempt needs no further reads.
-void committed(ProgramApi& hands, Transfer& work, const rpc::TxnResponse& txn) {
+void committed(ProgramApi& api, Transfer& work, const rpc::TxnResponse& txn) {
   if (txn.succeeded) {
-    hands.say(text("{} of {} moved to {} at revision {}, attempt {}", work.amount, work.from.view(),
-                   work.to.view(), txn.header.revision, work.attempts));
-    return hands.end(0);
+    api.say(text("{} of {} moved to {} at revision {}, attempt {}", work.amount, work.from.view(),
+                 work.to.view(), txn.header.revision, work.attempts));
+    return api.end(0);
   }
-  if (!is_pinned(work.isolation)) return start_over(hands, work);
+  if (!is_pinned(work.isolation)) return start_over(api, work);
   ++work.attempts;
   work.first_revision = txn.header.revision;
   work.from_read = read_of(get<rpc::RangeResponse>(txn.responses.at(0).response));
   work.to_read = read_of(get<rpc::RangeResponse>(txn.responses.at(1).response));
-  commit(hands, work);
+  commit(api, work);
 }
 
 }  // namespace
 
-void start(ProgramApi& hands, Transfer& work) {
-  read(hands, work, TransferPhase::ReadFrom);
+void start(ProgramApi& api, Transfer& work) {
+  read(api, work, TransferPhase::ReadFrom);
 }
 
-void answered(ProgramApi& hands, Transfer& work, const PendingInput& notice) {
+void answered(ProgramApi& api, Transfer& work, const PendingInput& notice) {
   const server::CallAnswer& answer = notice.answer;
   if (answer.error) {
     // An unanswered commit may have succeeded, so it must not be repeated.
     const bool unknown =
         work.phase == TransferPhase::Commit && answer.error->code != Errc::PermissionDenied;
-    return hands.fail_with(unknown ? answer.error->detail + " (the transfer may have been made)"
-                                   : answer.error->detail);
+    return api.fail_with(unknown ? answer.error->detail + " (the transfer may have been made)"
+                                 : answer.error->detail);
   }
   if (work.phase == TransferPhase::Commit) {
-    return committed(hands, work, get<rpc::TxnResponse>(answer.response));
+    return committed(api, work, get<rpc::TxnResponse>(answer.response));
   }
   const auto& found = get<rpc::RangeResponse>(answer.response);
   if (work.phase == TransferPhase::ReadTo) {
     work.to_read = read_of(found);
-    return commit(hands, work);
+    return commit(api, work);
   }
   work.from_read = read_of(found);
   work.first_revision = found.header.revision;
-  read(hands, work, TransferPhase::ReadTo);
+  read(api, work, TransferPhase::ReadTo);
 }
 
 }  // namespace orrery::client

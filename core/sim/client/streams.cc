@@ -114,11 +114,11 @@ void Client::put_on_stream(std::uint64_t number, Watch& watch, std::uint64_t str
   on_streams_.erase(std::pair(watch.stream, number));
   on_streams_.put(std::pair(stream, number), true);
   watch.stream = stream;
-  watch.asked = 0;
+  watch.create_order = 0;
   watch.watch_id = kNoId;
 }
 
-void Client::send_watch_call(Effects& step, const Watch& watch, server::WatchCall call) {
+void Client::send_watch_call(Effects& effects, const Watch& watch, server::WatchCall call) {
   WatchConnection& connection = connections_.at_or_new(watch.via);
   if (!connection.open) {
     connection.open = true;
@@ -133,22 +133,22 @@ void Client::send_watch_call(Effects& step, const Watch& watch, server::WatchCal
   ++new_traffic_.requests;
   new_traffic_.bytes_sent +=
       server::kFrameHead + server::kMessageHead + rpc::encode(call.request).size();
-  step.send(Packet{server::client_address(no_), server::member_address(watch.via), Channel::Calls,
-                   std::move(call)});
+  effects.send(Packet{server::client_address(no_), server::member_address(watch.via),
+                      Channel::Calls, std::move(call)});
 }
 
 // Sends the create request. A resuming watch starts at the first revision that it has not seen.
-void Client::open_watch(Effects& step, std::uint64_t number, const std::string& token) {
+void Client::open_watch(Effects& effects, std::uint64_t number, const std::string& token) {
   Watch& watch = *watches_.edit(number);
-  watch.asked = ++asked_;
+  watch.create_order = ++create_count_;
   rpc::WatchCreateRequest request = watch.request;
   if (watch.next_revision != 0) request.start_revision = watch.next_revision;
-  send_watch_call(step, watch,
+  send_watch_call(effects, watch,
                   {.stream = watch.stream, .request = std::move(request), .token = token});
 }
 
-void Client::begin(Effects& step, const BeginWatch& command) {
-  step.guards().trace_call();
+void Client::begin(Effects& effects, const BeginWatch& command) {
+  effects.guards().trace_call();
   Watch watch;
   watch.line = command.line;
   watch.name = command.name;
@@ -164,25 +164,25 @@ void Client::begin(Effects& step, const BeginWatch& command) {
     watch.stream = shared->stream;
     watch.via = shared->via;
   }
-  add_watch(step, std::move(watch));
+  add_watch(effects, std::move(watch));
 }
 
-std::uint64_t Client::add_watch(Effects& step, Watch watch) {
+std::uint64_t Client::add_watch(Effects& effects, Watch watch) {
   const std::uint64_t number = next_stream_++;
   if (!watch.name.empty() && !named_.contains(watch.name)) named_.put(watch.name, number);
   put_on_stream(number, watch, watch.stream == 0 ? number : watch.stream);
   watches_.put(number, std::move(watch));
-  begin_watch(step, number);
+  begin_watch(effects, number);
   return number;
 }
 
-void Client::begin_watch(Effects& step, std::uint64_t number) {
-  if (watches_.find(number)->login.name.empty()) return open_watch(step, number, {});
-  log_in_for_watch(step, number);
+void Client::begin_watch(Effects& effects, std::uint64_t number) {
+  if (watches_.find(number)->login.name.empty()) return open_watch(effects, number, {});
+  log_in_for_watch(effects, number);
 }
 
 // Sends a separate Authenticate call to get the token with which the watch is then opened.
-void Client::log_in_for_watch(Effects& step, std::uint64_t number) {
+void Client::log_in_for_watch(Effects& effects, std::uint64_t number) {
   const Watch& watch = *watches_.find(number);
   Call call;
   call.line = watch.line;
@@ -191,11 +191,11 @@ void Client::log_in_for_watch(Effects& step, std::uint64_t number) {
   call.watches_on = number;
   call.via = watch.via;
   call.fixed_via = true;
-  open_call(step, std::move(call));
+  open_call(effects, std::move(call));
 }
 
 // Fails over when the endpoint accepts connections but answers no login, as a partitioned member does.
-void Client::move_watch(Effects& step, std::uint64_t number) {
+void Client::move_watch(Effects& effects, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   if (watch.state == Watch::State::Leaving) {
     watch.state = Watch::State::Canceled;
@@ -206,11 +206,11 @@ void Client::move_watch(Effects& step, std::uint64_t number) {
     put_on_stream(number, watch, next_stream_++);
   }
   const TimerId again{TimerId::Kind::Watch, number};
-  if (!timers_.contains(again)) set_timer(again, step.now());
+  if (!timers_.contains(again)) set_timer(again, effects.now());
 }
 
 // A pending create request cannot be withdrawn, so such a watch is canceled as soon as its ID is known.
-void Client::cancel_watch(Effects& step, std::uint64_t number) {
+void Client::cancel_watch(Effects& effects, std::uint64_t number) {
   Watch& watch = *watches_.edit(number);
   const TimerId again{TimerId::Kind::Watch, number};
   const bool rests = timers_.contains(again);
@@ -218,36 +218,36 @@ void Client::cancel_watch(Effects& step, std::uint64_t number) {
   take_buffer(watch);  // clientv3 discards it when the watch's context ends
   if (awaits_creation(watch)) {
     watch.state = rests ? Watch::State::Canceled : Watch::State::Leaving;
-    if (watch.paused) set_paused(step, number, false);
+    if (watch.paused) set_paused(effects, number, false);
   }
   if (watch.state != Watch::State::Open) return;
   watch.canceling = true;
-  send_cancel(step, watch);
+  send_cancel(effects, watch);
 }
 
-void Client::send_cancel(Effects& step, const Watch& watch) {
+void Client::send_cancel(Effects& effects, const Watch& watch) {
   const rpc::WatchCancelRequest cancel{.watch_id = watch.watch_id};
-  send_watch_call(step, watch, {.stream = watch.stream, .request = cancel, .token = {}});
+  send_watch_call(effects, watch, {.stream = watch.stream, .request = cancel, .token = {}});
 }
 
-void Client::begin(Effects& step, const CancelWatch& command) {
-  step.guards().trace_call();
-  close_poll(step, command.name);
-  stop_program(step, command.name);
-  if (const std::uint64_t* number = named_.find(command.name)) cancel_watch(step, *number);
+void Client::begin(Effects& effects, const CancelWatch& command) {
+  effects.guards().trace_call();
+  close_poll(effects, command.name);
+  stop_program(effects, command.name);
+  if (const std::uint64_t* number = named_.find(command.name)) cancel_watch(effects, *number);
 }
 
-void Client::begin(Effects& step, const AskProgress& command) {
-  step.guards().trace_call();
+void Client::begin(Effects& effects, const AskProgress& command) {
+  effects.guards().trace_call();
   const Watch* watch = find_watch(command.name);
   if (watch == nullptr || watch->state != Watch::State::Open) return;
-  send_watch_call(step, *watch,
+  send_watch_call(effects, *watch,
                   {.stream = watch->stream, .request = rpc::WatchProgressRequest{}, .token = {}});
 }
 
-void Client::begin(Effects& step, const PauseWatch& command) {
-  step.guards().trace_call();
-  pause_program(step, command.name, command.paused);
+void Client::begin(Effects& effects, const PauseWatch& command) {
+  effects.guards().trace_call();
+  pause_program(effects, command.name, command.paused);
   const std::uint64_t* number = named_.find(command.name);
   if (number == nullptr) return;
   if (command.app_only) {
@@ -256,18 +256,19 @@ void Client::begin(Effects& step, const PauseWatch& command) {
   }
   // The buffered responses are older than the unread ones.
   if (!command.paused && watches_.find(*number)->app_paused) resume_app(*watches_.edit(*number));
-  if (watches_.find(*number)->paused != command.paused) set_paused(step, *number, command.paused);
+  if (watches_.find(*number)->paused != command.paused)
+    set_paused(effects, *number, command.paused);
 }
 
-void Client::set_paused(Effects& step, std::uint64_t number, bool paused) {
+void Client::set_paused(Effects& effects, std::uint64_t number, bool paused) {
   Watch& watch = *watches_.edit(number);
   watch.paused = paused;
   if (paused) return;
   const Sequence<rpc::WatchResponse> unread = watch.unread;
   watch.unread.clear();
   watch.read_bytes += std::exchange(watch.held_bytes, 0);
-  give_credit(step, watch);
-  for (const rpc::WatchResponse& response : unread) read_response(step, number, response);
+  give_credit(effects, watch);
+  for (const rpc::WatchResponse& response : unread) read_response(effects, number, response);
 }
 
 // Watches on a shared stream are identified by the server's IDs, and a creation response belongs to the oldest
@@ -276,7 +277,7 @@ void Client::set_paused(Effects& step, std::uint64_t number, bool paused) {
 std::uint64_t Client::watch_for(std::uint32_t from, const server::WatchAnswer& answer) const {
   const rpc::WatchResponse& response = answer.response;
   std::uint64_t first_open = 0;
-  std::uint64_t first_asked = 0;
+  std::uint64_t first_requested = 0;
   for (const std::uint64_t number : watches_on(answer.stream)) {
     const Watch& watch = *watches_.find(number);
     // A restarted member assigns new IDs.
@@ -285,15 +286,16 @@ std::uint64_t Client::watch_for(std::uint32_t from, const server::WatchAnswer& a
       return number;
     }
     if (first_open == 0 && watch.state == Watch::State::Open) first_open = number;
-    if (watch.asked == 0) continue;
-    if (first_asked == 0 || watch.asked < watches_.find(first_asked)->asked) first_asked = number;
+    if (watch.create_order == 0) continue;
+    if (first_requested == 0 || watch.create_order < watches_.find(first_requested)->create_order)
+      first_requested = number;
   }
-  if (response.created) return first_asked;
+  if (response.created) return first_requested;
   return response.watch_id == kNoId ? first_open : 0;
 }
 
-void Client::on(Effects& step, std::uint32_t from, const server::WatchAnswer& answer) {
-  step.guards().trace_call();
+void Client::on(Effects& effects, std::uint32_t from, const server::WatchAnswer& answer) {
+  effects.guards().trace_call();
   if (ends_stream(answer.response)) {
     for (const std::uint64_t number : watches_on(answer.stream)) {
       const Watch& watch = *watches_.find(number);
@@ -301,25 +303,25 @@ void Client::on(Effects& step, std::uint32_t from, const server::WatchAnswer& an
       if (watch.paused) {
         watches_.edit(number)->unread.push_back(answer.response);
       } else {
-        read_response(step, number, answer.response);
+        read_response(effects, number, answer.response);
       }
     }
     return;
   }
   const std::uint64_t number = watch_for(from, answer);
-  if (number == 0) return on(step, from, server::DataFrame{answer.stream, answer.bytes});
+  if (number == 0) return on(effects, from, server::DataFrame{answer.stream, answer.bytes});
   Watch& watch = *watches_.edit(number);
-  take_bytes(step, watch, answer.bytes);
+  take_bytes(effects, watch, answer.bytes);
   watch.attempts = 1;
   // Record which watch owns the following responses, even if it is not being read.
   if (answer.response.created) {
-    watch.asked = 0;
+    watch.create_order = 0;
     watch.watch_id = answer.response.watch_id;
   }
   if (watch.paused) {
     watch.unread.push_back(answer.response);
   } else {
-    read_response(step, number, answer.response);
+    read_response(effects, number, answer.response);
   }
 }
 
@@ -332,8 +334,8 @@ void advance_past(Watch& watch, const rpc::WatchResponse& response) {
     watch.next_revision = response.events.back().kv.mod_revision + 1;
   } else if (response.created) {
     if (watch.next_revision != 0) return;
-    const std::int64_t asked = watch.request.start_revision;
-    watch.next_revision = asked != 0 ? asked : response.header.revision;
+    const std::int64_t requested = watch.request.start_revision;
+    watch.next_revision = requested != 0 ? requested : response.header.revision;
   } else {
     watch.next_revision = std::max(watch.next_revision, response.header.revision + 1);
   }
@@ -342,19 +344,19 @@ void advance_past(Watch& watch, const rpc::WatchResponse& response) {
 }  // namespace
 
 // Handles a response for a watch that was canceled while its create request was pending.
-void Client::leave(Effects& step, Watch& watch, const rpc::WatchResponse& response) {
+void Client::leave(Effects& effects, Watch& watch, const rpc::WatchResponse& response) {
   if (response.canceled) watch.state = Watch::State::Canceled;
   if (!response.created || response.canceled) return;
   watch.watch_id = response.watch_id;
-  send_cancel(step, watch);
+  send_cancel(effects, watch);
 }
 
-void Client::read_response(Effects& step, std::uint64_t number,
+void Client::read_response(Effects& effects, std::uint64_t number,
                            const rpc::WatchResponse& response) {
   Watch& watch = *watches_.edit(number);
-  if (watch.state == Watch::State::Leaving) return leave(step, watch, response);
+  if (watch.state == Watch::State::Leaving) return leave(effects, watch, response);
   const bool resumes = response.created && watch.state == Watch::State::Resuming;
-  const std::int64_t wanted =
+  const std::int64_t next_revision =
       watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
   if (response.created) {
     watch.state = Watch::State::Open;
@@ -363,15 +365,15 @@ void Client::read_response(Effects& step, std::uint64_t number,
   advance_past(watch, response);
   if (response.canceled) watch.state = Watch::State::Canceled;
   if (response.compact_revision > 0) {
-    new_traffic_.lost += static_cast<std::uint64_t>(response.compact_revision - wanted);
+    new_traffic_.lost += static_cast<std::uint64_t>(response.compact_revision - next_revision);
   }
   new_traffic_.events += response.events.size();
-  if (step.noting()) {
+  if (effects.noting()) {
     const std::string what = resumes ? text("resumes at n{}", watch.via)
                              : response.created
                                  ? "receives its creation"
                                  : text("receives {} event(s)", response.events.size());
-    step.note(text("{} {}", watch.name.empty() ? watch.line : watch.name, what));
+    effects.note(text("{} {}", watch.name.empty() ? watch.line : watch.name, what));
   }
   // Re-creating a resumed watch is hidden from its reader.
   if (!resumes || response.canceled) hand_to_app(watch, response);
@@ -379,17 +381,17 @@ void Client::read_response(Effects& step, std::uint64_t number,
   PendingInput notice;
   notice.watch = number;
   notice.response = response;
-  tell_program(step, watch.program, notice);
+  notify_program(effects, watch.program, notice);
 }
 
 // Resumes a lost connection's watches at the next endpoint: at once if it is untried, and otherwise after a delay.
-void Client::watches_lost(Effects& step, std::uint32_t from, bool refused) {
+void Client::watches_lost(Effects& effects, std::uint32_t from, bool refused) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, watch] : watches_) {
     const bool live = watch.state != Watch::State::Canceled;
     if (live && watch.via == from) lost.push_back(number);
   }
-  std::erase_if(lost, [&](std::uint64_t number) { return watches_again(step, number); });
+  std::erase_if(lost, [&](std::uint64_t number) { return watches_again(effects, number); });
   // They move to new streams, because requests on the old ones may still be answered.
   OrderedMap<std::uint64_t, std::uint64_t> streams;
   for (const std::uint64_t number : lost) {
@@ -408,20 +410,20 @@ void Client::watches_lost(Effects& step, std::uint32_t from, bool refused) {
       watch.state = Watch::State::Resuming;
     }
     watch.read_bytes = 0, watch.held_bytes = 0;
-    try_elsewhere(step, number, refused);
+    try_elsewhere(effects, number, refused);
   }
 }
 
-void Client::try_elsewhere(Effects& step, std::uint64_t number, bool refused) {
+void Client::try_elsewhere(Effects& effects, std::uint64_t number, bool refused) {
   Watch& watch = *watches_.edit(number);
   const bool waits = watch.fixed_via || watch.attempts >= endpoints_;
   ++watch.attempts;
   if (!watch.fixed_via) watch.via = endpoint_after({}, watch.via);
-  if (step.guards()(!waits, "there is an endpoint that has not been tried",
-                    {{"tried", watch.attempts - 1}, {"refused", refused ? 1 : 0}})) {
-    begin_watch(step, number);
+  if (effects.guards()(!waits, "there is an endpoint that has not been tried",
+                       {{"tried", watch.attempts - 1}, {"refused", refused ? 1 : 0}})) {
+    begin_watch(effects, number);
   } else {
-    set_timer({TimerId::Kind::Watch, number}, step.now() + kRedial.value());
+    set_timer({TimerId::Kind::Watch, number}, effects.now() + kRedial.value());
   }
 }
 

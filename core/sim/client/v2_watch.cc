@@ -26,7 +26,7 @@ const Poll* Client::find_poll(std::string_view name) const {
   return nullptr;
 }
 
-void Client::send_poll(Effects& step, std::uint64_t number, const Poll& poll,
+void Client::send_poll(Effects& effects, std::uint64_t number, const Poll& poll,
                        v2watch::V2Verb verb) {
   v2watch::V2WatchRequest request{.poll = number,
                                   .verb = verb,
@@ -35,12 +35,12 @@ void Client::send_poll(Effects& step, std::uint64_t number, const Poll& poll,
                                   .index = poll.next_index};
   if (verb != v2watch::V2Verb::Close) ++old_traffic_.requests;
   old_traffic_.bytes_sent += v2watch::http_text(request).size();
-  step.send(Packet{server::client_address(no_), server::member_address(poll.via), Channel::Calls,
-                   std::move(request)});
+  effects.send(Packet{server::client_address(no_), server::member_address(poll.via), Channel::Calls,
+                      std::move(request)});
 }
 
-void Client::begin(Effects& step, const BeginPoll& command) {
-  step.guards().trace_call();
+void Client::begin(Effects& effects, const BeginPoll& command) {
+  effects.guards().trace_call();
   const std::uint64_t number = polls_.size() + 1;
   Poll poll;
   poll.line = command.line;
@@ -51,37 +51,38 @@ void Client::begin(Effects& step, const BeginPoll& command) {
   poll.next_index = command.after == 0 ? 0 : command.after + 1;
   ++old_traffic_.connections;
   ++old_traffic_.opened;
-  send_poll(step, number, poll, v2watch::V2Verb::Wait);
+  send_poll(effects, number, poll, v2watch::V2Verb::Wait);
   polls_.put(number, std::move(poll));
 }
 
-void Client::close_poll(Effects& step, std::string_view name) {
+void Client::close_poll(Effects& effects, std::string_view name) {
   for (const auto& [key, known] : polls_) {
     if (known.name != name || known.state != Poll::State::Waiting) continue;
     const std::uint64_t number = key;
     Poll& poll = *polls_.edit(number);
     poll.state = Poll::State::Closed;
     --old_traffic_.connections;
-    send_poll(step, number, poll, v2watch::V2Verb::Close);
+    send_poll(effects, number, poll, v2watch::V2Verb::Close);
     return;
   }
 }
 
 // After an event, poll for the next. After error 401, read everything. After a full read, poll from its index.
-void Client::on(Effects& step, std::uint32_t from, const v2watch::V2WatchResponse& answer) {
-  step.guards().trace_call();
+void Client::on(Effects& effects, std::uint32_t from, const v2watch::V2WatchResponse& answer) {
+  effects.guards().trace_call();
   Poll* poll = polls_.edit(answer.poll);
   if (poll == nullptr || poll->via != from || poll->state != Poll::State::Waiting) return;
   old_traffic_.bytes_received += v2watch::http_text(answer).size();
   poll->attempts = 1;
   poll->answers.push_back(answer);
-  if (step.noting()) step.note(text("{} receives {}", poll->name, v2watch::body_text(answer)));
+  if (effects.noting())
+    effects.note(text("{} receives {}", poll->name, v2watch::body_text(answer)));
   if (answer.cleared) {
     const auto lost = static_cast<std::uint64_t>(answer.cleared->start - answer.cleared->asked);
     poll->lost += lost;
     old_traffic_.lost += lost;
     ++poll->rereads;
-    return send_poll(step, answer.poll, *poll, v2watch::V2Verb::Read);
+    return send_poll(effects, answer.poll, *poll, v2watch::V2Verb::Read);
   }
   if (answer.event) {
     ++poll->events;
@@ -90,11 +91,11 @@ void Client::on(Effects& step, std::uint32_t from, const v2watch::V2WatchRespons
   } else {
     poll->next_index = answer.etcd_index + 1;
   }
-  send_poll(step, answer.poll, *poll, v2watch::V2Verb::Wait);
+  send_poll(effects, answer.poll, *poll, v2watch::V2Verb::Wait);
 }
 
 // Retries the same poll at the next endpoint, and gives up if none is reachable.
-void Client::poll_connection_lost(Effects& step, std::uint32_t from) {
+void Client::poll_connection_lost(Effects& effects, std::uint32_t from) {
   std::vector<std::uint64_t> lost;
   for (const auto& [number, poll] : polls_) {
     if (poll.via == from && poll.state == Poll::State::Waiting) lost.push_back(number);
@@ -109,7 +110,7 @@ void Client::poll_connection_lost(Effects& step, std::uint32_t from) {
     ++poll.attempts;
     poll.via = poll.via % endpoints_ + 1;
     ++old_traffic_.opened;
-    send_poll(step, number, poll, v2watch::V2Verb::Wait);
+    send_poll(effects, number, poll, v2watch::V2Verb::Wait);
   }
 }
 

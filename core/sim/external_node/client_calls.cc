@@ -30,7 +30,7 @@ struct Question {
   std::string why_not;
 };
 
-Question not_asked(std::string why) {
+Question unsupported_request(std::string why) {
   return {.op = {}, .fields = {}, .why_not = std::move(why)};
 }
 
@@ -38,7 +38,8 @@ Question question_of(const rpc::PutRequest& put) {
   const bool is_plain =
       put.lease == LeaseId(0) && !put.prev_kv && !put.ignore_value && !put.ignore_lease;
   if (!is_plain)
-    return not_asked("a program of your own is asked to put a value, and nothing besides");
+    return unsupported_request(
+        "a program of your own is asked to put a value, and nothing besides");
   return {
       .op = "put", .fields = {{"key", put.key.view()}, {"value", put.value.view()}}, .why_not = {}};
 }
@@ -46,13 +47,14 @@ Question question_of(const rpc::PutRequest& put) {
 Question question_of(const rpc::RangeRequest& get) {
   const bool is_plain =
       get.range_end.empty() && get.revision <= 0 && !get.count_only && !get.keys_only;
-  if (!is_plain) return not_asked("a program of your own is asked for one key, as it is now");
+  if (!is_plain)
+    return unsupported_request("a program of your own is asked for one key, as it is now");
   return {.op = "get", .fields = {{"key", get.key.view()}}, .why_not = {}};
 }
 
 Question question_of(const rpc::DeleteRangeRequest& erase) {
   const bool is_plain = erase.range_end.empty() && !erase.prev_kv;
-  if (!is_plain) return not_asked("a program of your own is asked to delete one key");
+  if (!is_plain) return unsupported_request("a program of your own is asked to delete one key");
   return {.op = "delete", .fields = {{"key", erase.key.view()}}, .why_not = {}};
 }
 
@@ -71,11 +73,11 @@ Question question_of(const rpc::TxnRequest& txn) {
       "there is none, put "
       "that, otherwise nothing";
   if (txn.compare.size() != 1 || txn.success.size() != 1 || !txn.failure.empty())
-    return not_asked(std::string(kForm));
+    return unsupported_request(std::string(kForm));
   const auto* put = get_if<rpc::PutRequest>(&txn.success.front().request);
   const auto expected = expected_by(txn.compare.front());
   if (put == nullptr || !expected || put->key != txn.compare.front().key)
-    return not_asked(std::string(kForm));
+    return unsupported_request(std::string(kForm));
   Question out = question_of(*put);
   out.op = "swap";
   out.fields.emplace_back("expect", *expected);
@@ -89,7 +91,7 @@ Question question_of(const rpc::Request& request) {
                  [](const rpc::DeleteRangeRequest& r) { return question_of(r); },
                  [](const rpc::TxnRequest& r) { return question_of(r); },
                  [&](const auto&) {
-                   return not_asked(
+                   return unsupported_request(
                        text("a program of your own isn't asked for this ({}): it has put, get, del "
                             "and swap",
                             server::name_of(request)));
@@ -104,8 +106,8 @@ bool is_text(const Question& question) {
   return true;
 }
 
-void reply(Effects& step, const Member& member, std::uint32_t client, CallAnswer answer) {
-  step.send(
+void reply(Effects& effects, const Member& member, std::uint32_t client, CallAnswer answer) {
+  effects.send(
       {member_address(member.no()), client_address(client), Channel::Calls, std::move(answer)});
 }
 
@@ -140,31 +142,32 @@ rpc::Response response_of(const ProgramCall& call, const std::string& value) {
 
 }  // namespace
 
-void ask_program(Effects& step, Member& member, const Packet& packet, const CallRequest& request) {
+void ask_program(Effects& effects, Member& member, const Packet& packet,
+                 const CallRequest& request) {
   Question question = question_of(request.request);
   if (question.why_not.empty() && !is_text(question)) {
     question.why_not = "a program of your own is told words in UTF-8, and this isn't";
   }
   if (!question.why_not.empty()) {
-    return reply(step, member, packet.from.no, refusal(request.call, question.why_not));
+    return reply(effects, member, packet.from.no, refusal(request.call, question.why_not));
   }
   const std::string id = text("c{}.{}", packet.from.no, request.call);
   member.edit_program().calls.put(id, {.client = packet.from.no,
                                        .call = request.call,
                                        .op = question.op,
                                        .key = std::string(*question.fields.front().second)});
-  tell_program(member, ask_event(step, id, question.op, question.fields));
+  notify_program(member, ask_event(effects, id, question.op, question.fields));
 }
 
-std::string complaint_about_call(const ProgramState& program, const ProgramOperation& operation) {
+std::string call_error(const ProgramState& program, const ProgramOperation& operation) {
   if (!operation.name.starts_with('c') || operation.name.find('.') == std::string::npos) {
     return text("no client request has the ID {}; expected the `id` field of an `ask` event",
                 quoted(operation.name));
   }
   const ProgramCall* call = program.calls.find(operation.name);
   if (call == nullptr || operation.kind == ProgramOperation::Kind::Refuse) return {};
-  const bool is_words = operation.value.starts_with('"') || operation.value == "null";
-  if (call->op == "get" && !is_words) {
+  const bool is_string = operation.value.starts_with('"') || operation.value == "null";
+  if (call->op == "get" && !is_string) {
     return text(
         "the program answers a `get` with {}, but the answer must be the stored string or null",
         operation.value);
@@ -177,7 +180,7 @@ std::string complaint_about_call(const ProgramState& program, const ProgramOpera
 }
 
 // A call no longer waits if it was answered already or was made before the program's restart.
-void answer_call(Effects& step, Member& member, const ProgramOperation& operation) {
+void answer_call(Effects& effects, Member& member, const ProgramOperation& operation) {
   const ProgramCall* found = member.program()->calls.find(operation.name);
   if (found == nullptr) return;
   const ProgramCall call = *found;
@@ -188,10 +191,10 @@ void answer_call(Effects& step, Member& member, const ProgramOperation& operatio
     header->member_id = member.id().value();
     header->raft_term = member.running().raft.term().value();
   }
-  reply(step, member, call.client, std::move(answer));
+  reply(effects, member, call.client, std::move(answer));
 }
 
-void refuse_call(Effects& step, Member& member, const ProgramOperation& operation) {
+void refuse_call(Effects& effects, Member& member, const ProgramOperation& operation) {
   const ProgramCall* found = member.program()->calls.find(operation.name);
   if (found == nullptr) return;
   const ProgramCall call = *found;
@@ -199,10 +202,10 @@ void refuse_call(Effects& step, Member& member, const ProgramOperation& operatio
   CallAnswer answer = refusal(call.call, operation.value.empty() ? "refused" : operation.value);
   if (!operation.to.empty() && operation.to.front() != member.no())
     answer.elsewhere = operation.to.front();
-  reply(step, member, call.client, std::move(answer));
+  reply(effects, member, call.client, std::move(answer));
 }
 
-void refuse_watch(Effects& step, const Member& member, const Packet& packet,
+void refuse_watch(Effects& effects, const Member& member, const Packet& packet,
                   const WatchCall& call) {
   if (!holds_alternative<rpc::WatchCreateRequest>(call.request)) return;
   rpc::WatchResponse response;
@@ -210,8 +213,8 @@ void refuse_watch(Effects& step, const Member& member, const Packet& packet,
   response.created = true;
   response.canceled = true;
   response.cancel_reason = "a program of your own has no watches";
-  step.send({member_address(member.no()), packet.from, Channel::Calls,
-             WatchAnswer{.stream = call.stream, .response = std::move(response), .bytes = 0}});
+  effects.send({member_address(member.no()), packet.from, Channel::Calls,
+                WatchAnswer{.stream = call.stream, .response = std::move(response), .bytes = 0}});
 }
 
 }  // namespace orrery::external_node

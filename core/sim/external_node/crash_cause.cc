@@ -14,8 +14,8 @@ namespace {
 
 using ErrorLines = std::span<const std::string_view>;
 
-bool mentions(std::string_view line, std::string_view words) {
-  return line.find(words) != std::string_view::npos;
+bool mentions(std::string_view line, std::string_view phrase) {
+  return line.find(phrase) != std::string_view::npos;
 }
 
 std::string_view base_name(std::string_view path) {
@@ -62,8 +62,8 @@ bool states_cause(std::string_view line) {
 std::string first_own_frame(ErrorLines lines) {
   for (const std::string_view line : lines) {
     if (mentions(line, "/runtime/") || mentions(line, "java.base/")) continue;
-    for (const std::string_view word : words_in(line, " \t()")) {
-      const std::vector<std::string_view> parts = words_in(base_name(word), ":");
+    for (const std::string_view word : split_fields(line, " \t()")) {
+      const std::vector<std::string_view> parts = split_fields(base_name(word), ":");
       if (parts.size() < 2 || !mentions(parts[0], ".") || !whole_number(parts[1])) continue;
       return text("{}:{}", parts[0], parts[1]);
     }
@@ -74,7 +74,7 @@ std::string first_own_frame(ErrorLines lines) {
 }  // namespace
 
 std::string crash_cause(std::string_view standard_error) {
-  const std::vector<std::string_view> all = words_in(standard_error, "\r\n");
+  const std::vector<std::string_view> all = split_fields(standard_error, "\r\n");
   if (all.empty()) return {};
   if (std::string cause = python_cause(all); !cause.empty()) return cause;
   const auto stated = std::ranges::find_if(all, states_cause);

@@ -51,12 +51,12 @@ Json sorted(const Json& value) {
 Json without_numbers(const Json& value) {
   if (value.is_number()) return 0;
   if (value.is_string()) {
-    std::string words;
+    std::string stripped;
     for (const char one : value.get_ref<const std::string&>()) {
       const bool is_digit = one >= '0' && one <= '9';
-      if (!is_digit || words.empty() || words.back() != '0') words += is_digit ? '0' : one;
+      if (!is_digit || stripped.empty() || stripped.back() != '0') stripped += is_digit ? '0' : one;
     }
-    return words;
+    return stripped;
   }
   Json out = value;
   if (value.is_structured()) {
@@ -66,7 +66,7 @@ Json without_numbers(const Json& value) {
 }
 
 // Suggests the usual cause of this kind of nondeterminism.
-std::string usual_cause(const Json& before, const Json& now) {
+std::string likely_cause(const Json& before, const Json& now) {
   if (sorted(before) == sorted(now)) {
     return "Only the order differs, which suggests iteration over a set or a map. Sort its "
            "elements";
@@ -93,7 +93,7 @@ std::string difference(const std::string& before, const std::string& now) {
   const Json b = parse_json(now);
   if (!a.is_array() || !b.is_array()) {
     return text("the program is not deterministic: it first replied {}, and on replay {}. {}",
-                before, now, usual_cause(a, b));
+                before, now, likely_cause(a, b));
   }
   const Json first = in_order(a);
   const Json second = in_order(b);
@@ -101,7 +101,7 @@ std::string difference(const std::string& before, const std::string& now) {
     const bool is_same = i < first.size() && i < second.size() && first[i] == second[i];
     if (!is_same) {
       return text("the program is not deterministic: it first replied {}, and on replay {}. {}",
-                  effect_excerpt(first, i), effect_excerpt(second, i), usual_cause(first, second));
+                  effect_excerpt(first, i), effect_excerpt(second, i), likely_cause(first, second));
     }
   }
   return {};

@@ -4,14 +4,14 @@
 
 namespace orrery::sim {
 
-void boot_member(server::Effects& step, server::Member& member) {
-  if (member.plan().program.empty()) return server::boot(step, member);
-  external_node::start_program(step, member);
+void boot_member(server::Effects& effects, server::Member& member) {
+  if (member.plan().program.empty()) return server::boot(effects, member);
+  external_node::start_program(effects, member);
 }
 
-void restart_member(server::Effects& step, server::Member& member) {
-  if (member.plan().program.empty()) return server::restart(step, member);
-  external_node::start_program(step, member);
+void restart_member(server::Effects& effects, server::Member& member) {
+  if (member.plan().program.empty()) return server::restart(effects, member);
+  external_node::start_program(effects, member);
 }
 
 void crash_member(server::Member& member, const disk::CrashOutcome& survivors) {
@@ -28,10 +28,10 @@ void panic_member(server::Member& member, const std::string& text) {
   member.set_status(server::Status::Panicked, text);
 }
 
-void deliver_to_member(server::Effects& step, server::Member& member,
+void deliver_to_member(server::Effects& effects, server::Member& member,
                        const server::Packet& packet) {
-  if (member.program() == nullptr) return server::deliver(step, member, packet);
-  external_node::deliver_to_program(step, member, packet);
+  if (member.program() == nullptr) return server::deliver(effects, member, packet);
+  external_node::deliver_to_program(effects, member, packet);
 }
 
 std::vector<server::LaneId> member_lanes(const server::Member& member) {
@@ -45,9 +45,9 @@ server::Readiness member_readiness(const server::Member& member, const server::L
   return external_node::program_readiness(member, lane, guards);
 }
 
-void run_member_lane(server::Effects& step, server::Member& member, const server::LaneId& lane) {
-  if (member.program() == nullptr) return server::run(step, member, lane);
-  external_node::run_program_lane(step, member, lane);
+void run_member_lane(server::Effects& effects, server::Member& member, const server::LaneId& lane) {
+  if (member.program() == nullptr) return server::run(effects, member, lane);
+  external_node::run_program_lane(effects, member, lane);
 }
 
 }  // namespace orrery::sim

@@ -10,15 +10,16 @@
 
 namespace orrery::sim {
 
-void boot_member(server::Effects& step, server::Member& member);
-void restart_member(server::Effects& step, server::Member& member);
+void boot_member(server::Effects& effects, server::Member& member);
+void restart_member(server::Effects& effects, server::Member& member);
 void crash_member(server::Member& member, const disk::CrashOutcome& survivors);
 void panic_member(server::Member& member, const std::string& text);
 
-void deliver_to_member(server::Effects& step, server::Member& member, const server::Packet& packet);
+void deliver_to_member(server::Effects& effects, server::Member& member,
+                       const server::Packet& packet);
 std::vector<server::LaneId> member_lanes(const server::Member& member);
 server::Readiness member_readiness(const server::Member& member, const server::LaneId& lane,
                                    const Guards& guards);
-void run_member_lane(server::Effects& step, server::Member& member, const server::LaneId& lane);
+void run_member_lane(server::Effects& effects, server::Member& member, const server::LaneId& lane);
 
 }  // namespace orrery::sim

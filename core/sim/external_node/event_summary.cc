@@ -9,7 +9,7 @@ namespace {
 
 std::string type_of_body(const Json& body) {
   constexpr std::size_t kShown = 60;
-  const std::string type = json_words(body, "type");
+  const std::string type = json_string_field(body, "type");
   if (!type.empty()) return type;
   const std::string whole = json_text(body);
   return whole.size() <= kShown ? whole : valid_utf8(whole.substr(0, kShown)) + "...";
@@ -33,7 +33,7 @@ std::string saved_keys_text(const Json& saved) {
 
 // Appends a phrase for each thing that the effect does to the comma-separated list `out`.
 void append_effect_phrases(const Json& effect, std::string& out) {
-  const auto add = [&](const std::string& words) { out += (out.empty() ? "" : ", ") + words; };
+  const auto add = [&](const std::string& part) { out += (out.empty() ? "" : ", ") + part; };
   if (effect.contains("send") && effect.contains("to")) {
     add(text("sends {} to {}", type_of_body(effect["send"]), recipients_text(effect["to"])));
   }
@@ -43,27 +43,27 @@ void append_effect_phrases(const Json& effect, std::string& out) {
   if (effect.contains("apply")) add("applies entry " + json_text(effect["apply"]));
   if (effect.contains("answer")) add("answers the client");
   if (effect.contains("refuse")) add("refuses the client");
-  if (effect.contains("fail")) add("fails: " + json_words(effect, "fail"));
-  if (effect.contains("note")) add(json_words(effect, "note"));
+  if (effect.contains("fail")) add("fails: " + json_string_field(effect, "fail"));
+  if (effect.contains("note")) add(json_string_field(effect, "note"));
 }
 
 }  // namespace
 
-EventSummary told_event(std::string_view event) {
+EventSummary summarize_event(std::string_view event) {
   const Json all = parse_json(event);
   if (!all.is_object()) return {};
-  EventSummary out{.on = json_words(all, "on"),
-                   .who = json_words(all, "sender"),
-                   .what = json_words(all, "name")};
+  EventSummary out{.on = json_string_field(all, "on"),
+                   .source = json_string_field(all, "sender"),
+                   .what = json_string_field(all, "name")};
   if (out.on == "message" && all.contains("body")) out.what = type_of_body(all["body"]);
   if (out.on == "ask") {
-    out.who = json_words(all, "id");
-    out.what = text("{} {}", json_words(all, "op"), json_words(all, "key"));
+    out.source = json_string_field(all, "id");
+    out.what = text("{} {}", json_string_field(all, "op"), json_string_field(all, "key"));
   }
   return out;
 }
 
-std::string answer_words(std::string_view answer) {
+std::string describe_answer(std::string_view answer) {
   const Json all = parse_json(answer);
   if (!all.is_array()) return std::string(answer);
   std::string out;

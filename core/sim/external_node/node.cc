@@ -51,40 +51,41 @@ const std::string* timer_of(const ProgramState& program, std::uint64_t no) {
 }
 
 // Resets the displayed Raft state to what it is before the program has reported anything.
-void forget_raft(const ClusterPlan& plan, VolatileState& run) {
-  raft::State& state = run.raft.edit_state();
+void forget_raft(const ClusterPlan& plan, VolatileState& memory) {
+  raft::State& state = memory.raft.edit_state();
   raft::State blank;
   blank.config = state.config;
   for (const ClusterPlan::Peer& peer : plan.peers) blank.cluster.voters.incoming.add(peer.id);
   state = std::move(blank);
-  run.applied = Index(0);
-  run.applied_term = Term(0);
-  run.seen_role = raft::RoleName::Follower;
-  run.seen_leader = NodeId(0);
+  memory.applied = Index(0);
+  memory.applied_term = Term(0);
+  memory.seen_role = raft::RoleName::Follower;
+  memory.seen_leader = NodeId(0);
 }
 
-void set_timer(const Effects& step, Member& member, const SetTimer& wanted) {
+void set_timer(const Effects& effects, Member& member, const SetTimer& requested) {
   constexpr std::int64_t kMillisecond = 1'000'000;
   ProgramState& program = member.edit_program();
   ProgramTimer timer{.no = program.timers.size() + 1, .due = {}};
-  if (const ProgramTimer* known = program.timers.find(wanted.name)) timer.no = known->no;
-  if (wanted.time) {
-    const auto [least, most] = *wanted.time;
-    const std::uint64_t draw = step.draw(Purpose::ElectionTimeout, member.no(), member.next_draw());
-    const auto more = below(draw, static_cast<std::uint64_t>(most - least) + 1);
-    timer.due = step.now() + (least + static_cast<std::int64_t>(more)) * kMillisecond;
+  if (const ProgramTimer* known = program.timers.find(requested.name)) timer.no = known->no;
+  if (requested.time) {
+    const auto [least, max_time] = *requested.time;
+    const std::uint64_t draw =
+        effects.draw(Purpose::ElectionTimeout, member.no(), member.next_draw());
+    const auto more = below(draw, static_cast<std::uint64_t>(max_time - least) + 1);
+    timer.due = effects.now() + (least + static_cast<std::int64_t>(more)) * kMillisecond;
   }
-  program.timers.put(wanted.name, timer);
+  program.timers.put(requested.name, timer);
   member.touch(timer_lane(timer.no));
 }
 
-void write(const Effects& step, Member& member) {
+void write(const Effects& effects, Member& member) {
   ProgramState& program = member.edit_program();
   while (program.writing < program.waiting.size() &&
          program.waiting[program.writing].kind == Kind::Save) {
     ++program.writing;
   }
-  program.written = step.now() + step.settings().disk.fsync_latency.value();
+  program.written = effects.now() + effects.settings().disk.fsync_latency.value();
   member.touch(kDiskLane);
 }
 
@@ -113,37 +114,37 @@ Channel channel_for(const Member& member, const std::string& type) {
                                                                  : Channel::General;
 }
 
-void carry_out(Effects& step, Member& member, const ProgramOperation& operation) {
+void carry_out(Effects& effects, Member& member, const ProgramOperation& operation) {
   switch (operation.kind) {
     case Kind::Save: return;  // write() does it
     case Kind::Send:
       for (const std::uint32_t to : operation.to) {
-        step.send({member_address(member.no()), member_address(to),
-                   channel_for(member, operation.name),
-                   ProgramMessage{.type = operation.name, .body = operation.value}});
+        effects.send({member_address(member.no()), member_address(to),
+                      channel_for(member, operation.name),
+                      ProgramMessage{.type = operation.name, .body = operation.value}});
       }
       return;
     case Kind::Apply:
       member.edit_program().applied.push_back({.index = operation.index, .value = operation.value});
       return show_applied(member);
-    case Kind::Answer: return answer_call(step, member, operation);
-    case Kind::Refuse: return refuse_call(step, member, operation);
+    case Kind::Answer: return answer_call(effects, member, operation);
+    case Kind::Refuse: return refuse_call(effects, member, operation);
   }
 }
 
 // Carries out the queued effects in order, up to the next save, whose disk write it starts.
-void go_on(Effects& step, Member& member) {
+void go_on(Effects& effects, Member& member) {
   while (member.program()->writing == 0 && !member.program()->waiting.empty()) {
     const ProgramOperation next = member.program()->waiting.front();
     if (next.kind == Kind::Save) {
-      if (!is_go_raft(member.plan().program)) return write(step, member);
+      if (!is_go_raft(member.plan().program)) return write(effects, member);
       // The course's Save is durable when it returns, and GetState may already have reported what it saved.
       member.edit_program().writing = 1;
       end_write(member.edit_program());
       continue;
     }
     member.edit_program().waiting.drop_front(1);
-    carry_out(step, member, next);
+    carry_out(effects, member, next);
   }
 }
 
@@ -156,7 +157,7 @@ std::uint64_t last_applied(const ProgramState& program) {
 }
 
 // Validates a parsed operation. Returns the error, or an empty string.
-std::string complaint(const Member& member, const ProgramOperation& operation) {
+std::string validation_error(const Member& member, const ProgramOperation& operation) {
   const ProgramState& program = *member.program();
   if (operation.kind == Kind::Apply) {
     const std::uint64_t last = last_applied(program);
@@ -170,48 +171,50 @@ std::string complaint(const Member& member, const ProgramOperation& operation) {
         operation.index, last, last + 1);
   }
   if (operation.kind == Kind::Answer || operation.kind == Kind::Refuse) {
-    return complaint_about_call(program, operation);
+    return call_error(program, operation);
   }
   return {};
 }
 
-void take(Effects& step, Member& member, std::uint64_t event, const Effect& effect) {
+void take(Effects& effects, Member& member, std::uint64_t event, const Effect& effect) {
   visit(Overloaded{[&](const ProgramOperation& operation) {
-                     const std::string wrong = complaint(member, operation);
-                     if (!wrong.empty())
-                       step.panic(text("n{}, event {}: {}", member.no(), event, wrong));
+                     const std::string error = validation_error(member, operation);
+                     if (!error.empty())
+                       effects.panic(text("n{}, event {}: {}", member.no(), event, error));
                      member.edit_program().waiting.push_back(operation);
                    },
-                   [&](const SetTimer& timer) { set_timer(step, member, timer); },
-                   [&](const Shown& shown) { show_program(step, member, shown); },
+                   [&](const SetTimer& timer) { set_timer(effects, member, timer); },
+                   [&](const Shown& shown) { show_program(effects, member, shown); },
                    [&](const ProgramFailure& failure) {
-                     step.panic(text("n{} fails{}{}: {}", member.no(),
-                                     failure.at.empty() ? "" : " at ", failure.at, failure.words));
+                     effects.panic(text("n{} fails{}{}: {}", member.no(),
+                                        failure.at.empty() ? "" : " at ", failure.at,
+                                        failure.message));
                    },
                    [&](const ProgramNote& note) {
-                     member.edit_program().note = note.words;
-                     if (step.noting()) step.note(text("n{}: {}", member.no(), quoted(note.words)));
+                     member.edit_program().note = note.message;
+                     if (effects.noting())
+                       effects.note(text("n{}: {}", member.no(), quoted(note.message)));
                    }},
         effect);
 }
 
 }  // namespace
 
-void tell_program(Member& member, std::string event) {
+void notify_program(Member& member, std::string event) {
   ProgramState& program = member.edit_program();
   program.events.push_back(std::move(event));
-  ++program.told;
+  ++program.event_count;
 }
 
 void stop_program(Member& member) {
   forget_raft(member.plan(), member.edit_running());
 }
 
-void start_program(Effects& step, Member& member) {
+void start_program(Effects& effects, Member& member) {
   // On the first start, fill in the state of a freshly booted etcd member, for all that the program does not report.
   if (member.running().raft.id() == NodeId(0)) {
     Member idle(member.no(), member.plan());
-    server::boot(step, idle);
+    server::boot(effects, idle);
     member.edit_running() = idle.running();
     member.set_behavior(idle.behavior());
   }
@@ -220,23 +223,23 @@ void start_program(Effects& step, Member& member) {
   member.set_status(Status::Running);
   const ProgramState* before = member.program();
   ProgramState fresh;
-  if (before != nullptr) fresh.disk = before->disk, fresh.told = before->told;
+  if (before != nullptr) fresh.disk = before->disk, fresh.event_count = before->event_count;
   member.edit_program() = std::move(fresh);
-  tell_program(member, start_event(step, member));
+  notify_program(member, start_event(effects, member));
 }
 
 void keep_writes(Member& member) {
   end_write(member.edit_program());
 }
 
-void deliver_to_program(Effects& step, Member& member, const Packet& packet) {
-  step.guards().trace_call();
+void deliver_to_program(Effects& effects, Member& member, const Packet& packet) {
+  effects.guards().trace_call();
   if (const auto* message = get_if<ProgramMessage>(&packet.payload)) {
-    tell_program(member, message_event(step, packet.from.no, *message));
+    notify_program(member, message_event(effects, packet.from.no, *message));
   } else if (const auto* request = get_if<CallRequest>(&packet.payload)) {
-    ask_program(step, member, packet, *request);
+    ask_program(effects, member, packet, *request);
   } else if (const auto* watch = get_if<WatchCall>(&packet.payload)) {
-    refuse_watch(step, member, packet, *watch);
+    refuse_watch(effects, member, packet, *watch);
   }
 }
 
@@ -258,42 +261,43 @@ Readiness program_readiness(const Member& member, const LaneId& lane, const Guar
   return ready_at(*timer->due);
 }
 
-void run_program_lane(Effects& step, Member& member, const LaneId& lane) {
-  step.guards().trace_call();
+void run_program_lane(Effects& effects, Member& member, const LaneId& lane) {
+  effects.guards().trace_call();
   ProgramState& program = member.edit_program();
   member.touch(lane);
   if (lane.kind == LaneKind::Disk) {
     end_write(program);
-    const std::int64_t room = step.settings().store.quota_bytes;
-    if (room > 0 && bytes_on(program.disk) > static_cast<std::uint64_t>(room)) {
-      step.panic(text("n{} has saved {} bytes, which exceeds its disk quota of {}", member.no(),
-                      bytes_on(program.disk), room));
+    const std::int64_t quota = effects.settings().store.quota_bytes;
+    if (quota > 0 && bytes_on(program.disk) > static_cast<std::uint64_t>(quota)) {
+      effects.panic(text("n{} has saved {} bytes, which exceeds its disk quota of {}", member.no(),
+                         bytes_on(program.disk), quota));
     }
-    return go_on(step, member);
+    return go_on(effects, member);
   }
   const std::string name = *timer_of(program, lane.no);
   program.timers.edit(name)->due.reset();
-  tell_program(member, timer_event(step, name));
+  notify_program(member, timer_event(effects, name));
 }
 
-void take_answer(Effects& step, Member& member, const std::string& said,
-                 const std::string& trouble) {
-  step.guards().trace_call();
+void take_answer(Effects& member_effects, Member& member, const std::string& output,
+                 const std::string& error) {
+  member_effects.guards().trace_call();
   const std::uint64_t number = member.program()->next_number();
   ProgramState& program = member.edit_program();
-  program.so_far = chained(program.so_far, program.next_event(), said);
-  program.answers.push_back(said);
-  if (!trouble.empty()) step.panic(trouble);
-  const auto effects = read_effects(said, static_cast<std::uint32_t>(member.plan().peers.size()));
+  program.so_far = chained(program.so_far, program.next_event(), output);
+  program.answers.push_back(output);
+  if (!error.empty()) member_effects.panic(error);
+  const auto effects = read_effects(output, static_cast<std::uint32_t>(member.plan().peers.size()));
   if (!effects && effects.error().detail.empty()) {
-    step.panic(
+    member_effects.panic(
         text("n{} answered event {} with {}, which is not a JSON array. Print debugging output to "
              "standard error, not standard output",
-             member.no(), number, excerpt(said)));
+             member.no(), number, excerpt(output)));
   }
-  if (!effects) step.panic(text("n{}, event {}: {}", member.no(), number, effects.error().detail));
-  for (const Effect& effect : *effects) take(step, member, number, effect);
-  go_on(step, member);
+  if (!effects)
+    member_effects.panic(text("n{}, event {}: {}", member.no(), number, effects.error().detail));
+  for (const Effect& effect : *effects) take(member_effects, member, number, effect);
+  go_on(member_effects, member);
 }
 
 }  // namespace orrery::external_node

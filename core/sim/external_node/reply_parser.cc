@@ -52,8 +52,8 @@ class Reader {
       "send", "save", "set", "apply", "answer", "refuse", "show", "note", "fail", "trace"};
 
   // Only the first error is kept.
-  void wrong(std::string sentence) {
-    if (wrong_.empty()) wrong_ = std::move(sentence);
+  void set_error(std::string sentence) {
+    if (error_.empty()) error_ = std::move(sentence);
   }
 
   const Json* find(std::string_view name) const { return json_member(effect_, name); }
@@ -61,19 +61,19 @@ class Reader {
   void allow(const Json& object, std::string_view where, Names names) {
     for (const auto& [name, value] : object.items()) {
       if (std::ranges::find(names, name) != names.end()) continue;
-      wrong(text("`{}` has no field {}{}", where, named(name), hint(name, names)));
+      set_error(text("`{}` has no field {}{}", where, named(name), hint(name, names)));
     }
   }
 
-  std::string words(const Json& value, std::string_view what) {
+  std::string read_string(const Json& value, std::string_view what) {
     if (value.is_string()) return value.get<std::string>();
-    wrong(text("`{}` is {}, but must be a JSON string", what, short_text(value)));
+    set_error(text("`{}` is {}, but must be a JSON string", what, short_text(value)));
     return {};
   }
 
   std::uint64_t count(const Json& value, std::string_view what) {
     if (value.is_number_unsigned()) return value.get<std::uint64_t>();
-    wrong(text("`{}` is {}, but must be a non-negative integer", what, short_text(value)));
+    set_error(text("`{}` is {}, but must be a non-negative integer", what, short_text(value)));
     return 0;
   }
 
@@ -83,8 +83,8 @@ class Reader {
       if (value.get_ref<const std::string&>() == text("n{}", no)) return no;
     }
     const std::string last = members_ > 1 ? text(" to \"n{}\"", members_) : std::string();
-    wrong(text("`{}` is {}, but must be the name of a member: \"n1\"{}", what, short_text(value),
-               last));
+    set_error(text("`{}` is {}, but must be the name of a member: \"n1\"{}", what,
+                   short_text(value), last));
     return 0;
   }
 
@@ -102,7 +102,7 @@ class Reader {
 
   const Json& effect_;
   std::uint32_t members_;
-  std::string wrong_;
+  std::string error_;
 };
 
 ProgramOperation Reader::send() {
@@ -114,7 +114,7 @@ ProgramOperation Reader::send() {
   out.name = has_type ? body["type"].get<std::string>() : short_text(body);
   const Json* to = find("to");
   if (to == nullptr)
-    wrong("`send` needs the field `to`, which names the member that receives the message");
+    set_error("`send` needs the field `to`, which names the member that receives the message");
   if (to != nullptr && to->is_array()) {
     for (const Json& one : *to) out.to.push_back(member(one, "to", false));
   } else if (to != nullptr) {
@@ -128,7 +128,8 @@ ProgramOperation Reader::save() {
   ProgramOperation out{.kind = ProgramOperation::Kind::Save};
   const Json& all = *find("save");
   if (!all.is_object()) {
-    wrong(text("`save` is {}, but must be a JSON object such as {{\"term\": 3}}", short_text(all)));
+    set_error(
+        text("`save` is {}, but must be a JSON object such as {{\"term\": 3}}", short_text(all)));
     return out;
   }
   for (const auto& [key, value] : all.items()) {
@@ -138,10 +139,10 @@ ProgramOperation Reader::save() {
 }
 
 std::int64_t Reader::milliseconds(const Json& value) {
-  constexpr std::int64_t kMost = 1'000'000'000;
+  constexpr std::int64_t kMaxMilliseconds = 1'000'000'000;
   const std::int64_t out = value.is_number() ? value.get<std::int64_t>() : -1;
-  if (out < 0 || out > kMost) {
-    wrong(
+  if (out < 0 || out > kMaxMilliseconds) {
+    set_error(
         text("`ms` is {}, but must be a number of milliseconds, a range such as [150, 300], or "
              "null to cancel the timer",
              short_text(value)));
@@ -151,10 +152,10 @@ std::int64_t Reader::milliseconds(const Json& value) {
 
 SetTimer Reader::set() {
   allow(effect_, "set", std::array<std::string_view, 2>{"set", "ms"});
-  SetTimer out{.name = words(*find("set"), "set"), .time = {}};
+  SetTimer out{.name = read_string(*find("set"), "set"), .time = {}};
   const Json* time = find("ms");
   if (time == nullptr)
-    wrong("`set` needs the field `ms`, which gives the timer's duration in milliseconds");
+    set_error("`set` needs the field `ms`, which gives the timer's duration in milliseconds");
   if (time == nullptr || time->is_null()) return out;
   if (!time->is_array()) {
     const std::int64_t exact = milliseconds(*time);
@@ -165,7 +166,7 @@ SetTimer Reader::set() {
   out.time = is_pair ? std::pair(milliseconds((*time)[0]), milliseconds((*time)[1]))
                      : std::pair(std::int64_t{0}, std::int64_t{0});
   if (!is_pair || out.time->first > out.time->second) {
-    wrong(
+    set_error(
         text("`ms` is {}, but a range must be two numbers with the smaller one first, such as "
              "[150, 300]",
              short_text(*time)));
@@ -177,7 +178,8 @@ ProgramOperation Reader::apply() {
   allow(effect_, "apply", std::array<std::string_view, 2>{"apply", "value"});
   ProgramOperation out{.kind = ProgramOperation::Kind::Apply};
   out.index = count(*find("apply"), "apply");
-  if (out.index == 0) wrong("`apply` is 0, but must be a log index, and log indexes start at 1");
+  if (out.index == 0)
+    set_error("`apply` is 0, but must be a log index, and log indexes start at 1");
   const Json* value = find("value");
   out.value = value == nullptr ? "null" : json_text(*value);
   return out;
@@ -186,7 +188,7 @@ ProgramOperation Reader::apply() {
 ProgramOperation Reader::answer() {
   allow(effect_, "answer", std::array<std::string_view, 2>{"answer", "value"});
   ProgramOperation out{.kind = ProgramOperation::Kind::Answer};
-  out.name = words(*find("answer"), "answer");
+  out.name = read_string(*find("answer"), "answer");
   const Json* value = find("value");
   out.value = value == nullptr ? "null" : json_text(*value);
   return out;
@@ -195,9 +197,9 @@ ProgramOperation Reader::answer() {
 ProgramOperation Reader::refuse() {
   allow(effect_, "refuse", std::array<std::string_view, 3>{"refuse", "why", "ask"});
   ProgramOperation out{.kind = ProgramOperation::Kind::Refuse};
-  out.name = words(*find("refuse"), "refuse");
+  out.name = read_string(*find("refuse"), "refuse");
   const Json* why = find("why");
-  out.value = why == nullptr ? "" : words(*why, "why");
+  out.value = why == nullptr ? "" : read_string(*why, "why");
   const Json* ask = find("ask");
   const std::uint32_t other = ask == nullptr ? 0 : member(*ask, "ask", true);
   if (other != 0) out.to.push_back(other);
@@ -207,12 +209,12 @@ ProgramOperation Reader::refuse() {
 std::vector<std::pair<std::uint64_t, std::string>> Reader::log(const Json& value) {
   std::vector<std::pair<std::uint64_t, std::string>> out;
   if (!value.is_array())
-    wrong(text("`log` is {}, but must be a list of [TERM, VALUE] entries", short_text(value)));
+    set_error(text("`log` is {}, but must be a list of [TERM, VALUE] entries", short_text(value)));
   for (const Json& entry : value.is_array() ? value : Json::array()) {
     const bool is_pair = entry.is_array() && entry.size() == 2 && entry[0].is_number_unsigned();
     if (!is_pair) {
-      wrong(text("`log` contains {}, but each entry must have the form [TERM, VALUE]",
-                 short_text(entry)));
+      set_error(text("`log` contains {}, but each entry must have the form [TERM, VALUE]",
+                     short_text(entry)));
       break;
     }
     out.emplace_back(entry[0].get<std::uint64_t>(), json_text(entry[1]));
@@ -222,9 +224,9 @@ std::vector<std::pair<std::uint64_t, std::string>> Reader::log(const Json& value
 
 void Reader::read_role(const Json& value, Shown& out) {
   constexpr std::array<std::string_view, 3> kRoles{"follower", "candidate", "leader"};
-  out.role = words(value, "role");
+  out.role = read_string(value, "role");
   if (std::ranges::find(kRoles, *out.role) == kRoles.end()) {
-    wrong(text("there is no role {}{}", named(*out.role), hint(*out.role, kRoles)));
+    set_error(text("there is no role {}{}", named(*out.role), hint(*out.role, kRoles)));
   }
 }
 
@@ -233,8 +235,8 @@ Shown Reader::show() {
   Shown out;
   const Json& all = *find("show");
   if (!all.is_object()) {
-    wrong(text(R"(`show` is {}, but must be a JSON object such as {{"role": "leader"}})",
-               short_text(all)));
+    set_error(text(R"(`show` is {}, but must be a JSON object such as {{"role": "leader"}})",
+                   short_text(all)));
     return out;
   }
   // Any other field is a variable, which the debugger reads from the recorded reply.
@@ -255,7 +257,8 @@ Shown Reader::show() {
 ProgramFailure Reader::sentence(std::string_view effect) {
   allow(effect_, effect, std::array<std::string_view, 2>{effect, "at"});
   const Json* at = find("at");
-  return {.words = words(*find(effect), effect), .at = at == nullptr ? "" : words(*at, "at")};
+  return {.message = read_string(*find(effect), effect),
+          .at = at == nullptr ? "" : read_string(*at, "at")};
 }
 
 Result<Effect> Reader::read() {
@@ -282,10 +285,10 @@ Result<Effect> Reader::read() {
   if (*kind == "answer") out = answer();
   if (*kind == "refuse") out = refuse();
   if (*kind == "show") out = show();
-  if (*kind == "note") out = ProgramNote{sentence("note").words};
+  if (*kind == "note") out = ProgramNote{sentence("note").message};
   if (*kind == "fail") out = sentence("fail");
   if (*kind == "trace") out = Shown{};  // it changes nothing in the world
-  return wrong_.empty() ? Result<Effect>(std::move(out)) : fail(Errc::Syntax, wrong_);
+  return error_.empty() ? Result<Effect>(std::move(out)) : fail(Errc::Syntax, error_);
 }
 
 }  // namespace

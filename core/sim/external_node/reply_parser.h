@@ -36,11 +36,11 @@ struct Shown {
 };
 
 struct ProgramNote {
-  std::string words;
+  std::string message;
 };
 
 struct ProgramFailure {
-  std::string words;
+  std::string message;
   std::string at;  // FILE:LINE; may be empty
 };
 

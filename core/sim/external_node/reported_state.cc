@@ -70,7 +70,7 @@ void install_snapshot(raft::Storage& log, Index last, Term term) {
   log = std::move(out);
 }
 
-raft::Storage changed_log(Effects& step, const Member& member, const Shown& shown) {
+raft::Storage changed_log(Effects& effects, const Member& member, const Shown& shown) {
   raft::Storage out = member.running().raft.log().storage();
   if (shown.snapshot_term) {
     const Index first = shown.first.value_or(0) > 0 ? Index(*shown.first) : out.first_index();
@@ -80,7 +80,7 @@ raft::Storage changed_log(Effects& step, const Member& member, const Shown& show
   if (shown.log) {
     const Index from(shown.from);
     if (from > out.last_index() + 1) {
-      step.panic(
+      effects.panic(
           text("n{} reports log entries from index {} on, which leaves a gap: the log that it "
                "reported before ends at index {}",
                member.no(), shown.from, out.last_index().value()));
@@ -100,50 +100,50 @@ raft::Storage changed_log(Effects& step, const Member& member, const Shown& show
 }
 
 void set_log(Member& member, raft::Storage storage) {
-  VolatileState& run = member.edit_running();
+  VolatileState& memory = member.edit_running();
   const std::uint64_t shown = member.program()->commit;
   raft::Log log(std::move(storage), raft::kNoLimit);
   log.commit_to(std::min(Index(shown), log.last_index()));
-  run.raft.edit_state().log = std::move(log);
+  memory.raft.edit_state().log = std::move(log);
 }
 
 }  // namespace
 
-void show_program(Effects& step, Member& member, const Shown& shown) {
-  VolatileState& run = member.edit_running();
-  raft::State& state = run.raft.edit_state();
+void show_program(Effects& effects, Member& member, const Shown& shown) {
+  VolatileState& memory = member.edit_running();
+  raft::State& state = memory.raft.edit_state();
   if (shown.term) state.term = Term(*shown.term);
   if (shown.vote) state.vote = id_of(member, *shown.vote);
   if (shown.role || shown.leader) {
     const NodeId leader = shown.leader ? id_of(member, *shown.leader) : state.known_leader();
-    state.role = role_of(shown.role.value_or(name_of(run.raft.role())), leader, state.cluster);
+    state.role = role_of(shown.role.value_or(name_of(memory.raft.role())), leader, state.cluster);
   }
   if (shown.commit) member.edit_program().commit = *shown.commit;
   if (shown.log || shown.first || shown.snapshot_term) {
-    set_log(member, changed_log(step, member, shown));
+    set_log(member, changed_log(effects, member, shown));
   } else if (shown.commit) {
-    set_log(member, run.raft.log().storage());
+    set_log(member, memory.raft.log().storage());
   }
-  run.seen_role = run.raft.role();
-  run.seen_leader = run.raft.leader();
+  memory.seen_role = memory.raft.role();
+  memory.seen_leader = memory.raft.leader();
   show_applied(member);
 }
 
 // A node that reports no log, or an older commit index, has applied more than can be displayed.
 void show_applied(Member& member) {
   const ProgramState& program = *member.program();
-  VolatileState& run = member.edit_running();
+  VolatileState& memory = member.edit_running();
   const Index last = program.applied.empty() ? Index(0) : Index(program.applied.back().index);
-  const Index applied = std::min(last, run.raft.log().committed());
-  if (applied <= run.raft.log().applied()) return;
-  run.raft.edit_state().log.applied_to(applied, 0);
-  run.applied = applied;
+  const Index applied = std::min(last, memory.raft.log().committed());
+  if (applied <= memory.raft.log().applied()) return;
+  memory.raft.edit_state().log.applied_to(applied, 0);
+  memory.applied = applied;
 }
 
 Index applied_index(const Member& member) {
-  const VolatileState& run = member.running();
-  return member.program() == nullptr ? run.applied
-                                     : std::max(run.applied, run.raft.log().applied());
+  const VolatileState& memory = member.running();
+  return member.program() == nullptr ? memory.applied
+                                     : std::max(memory.applied, memory.raft.log().applied());
 }
 
 }  // namespace orrery::external_node

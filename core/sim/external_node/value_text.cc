@@ -72,7 +72,7 @@ bool is_name_before(std::string_view a, std::string_view b) {
 
 std::string message_text(const server::ProgramMessage& message) {
   Json body = parse_json(message.body);
-  if (json_words(body, "type").empty()) return value_text(message.body);
+  if (json_string_field(body, "type").empty()) return value_text(message.body);
   body.erase("type");
   return body.empty() ? message.type : text("{} {}", message.type, readable(body));
 }

@@ -30,24 +30,25 @@ void add_delete(const rpc::DeleteRangeRequest& request, std::int64_t deleted, st
 
 // Of a request, or of a part of a transaction. An inner transaction's header is not filled: all of it happens at the
 // outer one's revision.
-template <class Asked, class Answer>
-void add_events(const Asked& request, const Answer& answer, std::int64_t revision, Events& out) {
+template <class RequestType, class Answer>
+void add_events(const RequestType& request, const Answer& answer, std::int64_t revision,
+                Events& out) {
   if (const auto* put = get_if<rpc::PutRequest>(&request)) add_put(*put, revision, out);
   const auto* erase = get_if<rpc::DeleteRangeRequest>(&request);
   const auto* erased = get_if<rpc::DeleteRangeResponse>(&answer);
   if (erase != nullptr && erased != nullptr) add_delete(*erase, erased->deleted, revision, out);
   const auto* txn = get_if<rpc::TxnRequest>(&request);
-  const auto* told = get_if<rpc::TxnResponse>(&answer);
-  if (txn == nullptr || told == nullptr) return;
-  const auto& asked = told->succeeded ? txn->success : txn->failure;
-  for (std::size_t i = 0; i < std::min(asked.size(), told->responses.size()); ++i) {
-    add_events(asked[i].request, told->responses[i].response, revision, out);
+  const auto* txn_response = get_if<rpc::TxnResponse>(&answer);
+  if (txn == nullptr || txn_response == nullptr) return;
+  const auto& operations = txn_response->succeeded ? txn->success : txn->failure;
+  for (std::size_t i = 0; i < std::min(operations.size(), txn_response->responses.size()); ++i) {
+    add_events(operations[i].request, txn_response->responses[i].response, revision, out);
   }
 }
 
 }  // namespace
 
-Events events_told_of(const rpc::Request& request, const rpc::Response& response) {
+Events events_implied_by(const rpc::Request& request, const rpc::Response& response) {
   Events out;
   const rpc::ResponseHeader* header = rpc::header_of(response);
   if (header != nullptr) add_events(request, response, header->revision, out);

@@ -12,7 +12,7 @@
 namespace orrery::invariants {
 
 // Covers puts and single-key deletes. Range deletes and puts that keep a value or lease yield no event.
-std::vector<mvccpb::Event> events_told_of(const rpc::Request& request,
-                                          const rpc::Response& response);
+std::vector<mvccpb::Event> events_implied_by(const rpc::Request& request,
+                                             const rpc::Response& response);
 
 }  // namespace orrery::invariants

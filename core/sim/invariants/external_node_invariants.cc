@@ -18,26 +18,26 @@ namespace {
 using Kind = linearizability::Operation::Kind;
 
 // Converts a request for the linearizability checker. Returns nothing if it does not concern keys.
-std::optional<linearizability::Operation> asked_in(const rpc::Request& request) {
-  const auto words = [](const Blob& bytes) { return std::string(bytes.view()); };
+std::optional<linearizability::Operation> operation_in(const rpc::Request& request) {
+  const auto to_string = [](const Blob& bytes) { return std::string(bytes.view()); };
   if (const auto* put = get_if<rpc::PutRequest>(&request)) {
     return linearizability::Operation{
-        .kind = Kind::Write, .key = words(put->key), .value = words(put->value)};
+        .kind = Kind::Write, .key = to_string(put->key), .value = to_string(put->value)};
   }
   if (const auto* get = get_if<rpc::RangeRequest>(&request)) {
-    return linearizability::Operation{.kind = Kind::Read, .key = words(get->key)};
+    return linearizability::Operation{.kind = Kind::Read, .key = to_string(get->key)};
   }
   if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) {
-    return linearizability::Operation{.kind = Kind::Write, .key = words(gone->key)};
+    return linearizability::Operation{.kind = Kind::Write, .key = to_string(gone->key)};
   }
   const auto* txn = get_if<rpc::TxnRequest>(&request);
   if (txn == nullptr || txn->compare.size() != 1 || txn->success.size() != 1) return std::nullopt;
   const auto* put = get_if<rpc::PutRequest>(&txn->success.front().request);
   if (put == nullptr) return std::nullopt;
   linearizability::Operation out{
-      .kind = Kind::Swap, .key = words(put->key), .value = words(put->value)};
+      .kind = Kind::Swap, .key = to_string(put->key), .value = to_string(put->value)};
   const rpc::Compare& compare = txn->compare.front();
-  if (compare.target == rpc::CompareTarget::Value) out.expected = words(compare.value);
+  if (compare.target == rpc::CompareTarget::Value) out.expected = to_string(compare.value);
   return out;
 }
 
@@ -156,7 +156,7 @@ Violations order_of_answers(const sim::World& world) {
   std::vector<const client::Call*> calls;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
-      auto operation = is_refused(call) ? std::nullopt : asked_in(call.request);
+      auto operation = is_refused(call) ? std::nullopt : operation_in(call.request);
       const bool is_known = call.answer && !call.answer->error;
       // A question without an answer has changed nothing.
       if (!operation || (!is_known && operation->kind == Kind::Read)) continue;
@@ -169,8 +169,8 @@ Violations order_of_answers(const sim::World& world) {
   }
   number_moments(history.operations, calls);
   std::ranges::sort(history.operations, {}, &linearizability::Operation::invoked);
-  return first_order_violation(
-      linearizability::judge(history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000}));
+  return first_order_violation(linearizability::check_history(
+      history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000}));
 }
 
 }  // namespace orrery::invariants

@@ -8,17 +8,18 @@ Violations order_violations(const sim::World& world) {
   Violations out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (!world.member(no).up()) continue;
-    const server::VolatileState& run = world.member(no).running();
-    const raft::Log& log = run.raft.log();
-    if (run.applied <= log.committed() && log.committed() <= log.last_index() &&
-        run.consistent_on_disk <= run.consistent) {
+    const server::VolatileState& memory = world.member(no).running();
+    const raft::Log& log = memory.raft.log();
+    if (memory.applied <= log.committed() && log.committed() <= log.last_index() &&
+        memory.consistent_on_disk <= memory.consistent) {
       continue;
     }
-    out.push_back({"OrderOfProgress",
-                   text("n{} has applied index {}, commit index {} and last index {}; its "
-                        "consistent index is {} on disk and {} in memory",
-                        no, run.applied.value(), log.committed().value(), log.last_index().value(),
-                        run.consistent_on_disk.value(), run.consistent.value())});
+    out.push_back(
+        {"OrderOfProgress",
+         text("n{} has applied index {}, commit index {} and last index {}; its "
+              "consistent index is {} on disk and {} in memory",
+              no, memory.applied.value(), log.committed().value(), log.last_index().value(),
+              memory.consistent_on_disk.value(), memory.consistent.value())});
   }
   return out;
 }

@@ -15,8 +15,8 @@ using sim::World;
 constexpr std::int64_t kMillisecond = 1'000'000;
 
 // A leader without a quorum, or with a slow disk, proposes checkpoints that its successor may never see.
-bool has_applied_all_it_proposed(const server::VolatileState& run) {
-  return run.raft.is_leader() && run.applied == run.raft.log().last_index();
+bool has_applied_all_it_proposed(const server::VolatileState& memory) {
+  return memory.raft.is_leader() && memory.applied == memory.raft.log().last_index();
 }
 
 // A leader that has applied an entry of its own term has applied everything ever committed. Until then, a crashed or
@@ -24,10 +24,11 @@ bool has_applied_all_it_proposed(const server::VolatileState& run) {
 bool is_surely_gone(const World& world, LeaseId lease) {
   bool one_knows_all = false;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* run = sim::find_running(world, no);
-    if (run == nullptr) continue;
-    if (run->lessor.find(lease) != nullptr) return false;
-    if (run->lessor.is_primary() && run->applied_term == run->raft.term()) one_knows_all = true;
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory == nullptr) continue;
+    if (memory->lessor.find(lease) != nullptr) return false;
+    if (memory->lessor.is_primary() && memory->applied_term == memory->raft.term())
+      one_knows_all = true;
   }
   return one_knows_all;
 }
@@ -45,7 +46,7 @@ bool has_deposed_primary(const World& world) {
   });
 }
 
-void judge_renewal(const World& world, const client::Call& call, Violations& out) {
+void check_renewal(const World& world, const client::Call& call, Violations& out) {
   const auto* renewal =
       get_if<rpc::LeaseKeepAliveRequest>(get_if<rpc::LeaseRequest>(&call.request));
   if (renewal == nullptr || !call.answer || call.answer->error) return;
@@ -73,7 +74,7 @@ const Member* primary_of(const World& world) {
 
 }  // namespace
 
-void judge_renewals(const PreviousState& before, const World& after, Violations& out) {
+void check_renewals(const PreviousState& before, const World& after, Violations& out) {
   for (const auto& [no, calls] : before.calls()) {
     if (calls.empty()) continue;
     const client::Client& client = **after.clients().find(no);
@@ -81,7 +82,7 @@ void judge_renewals(const PreviousState& before, const World& after, Violations&
     for (const auto& [number, open] : calls) {
       if (client.open_calls().contains(number)) continue;
       const client::Call* call = client.calls().find(number);
-      if (call != nullptr) judge_renewal(after, *call, out);
+      if (call != nullptr) check_renewal(after, *call, out);
     }
   }
 }

@@ -14,7 +14,7 @@ namespace orrery::invariants {
 
 // Checks a renewal that this step answered: a lease still within its TTL must be found, and a revoked one must not be
 // renewed.
-void judge_renewals(const PreviousState& before, const sim::World& after, Violations& out);
+void check_renewals(const PreviousState& before, const sim::World& after, Violations& out);
 
 // Reports leases that still exist although the leader has repeatedly found them expired.
 Violations overdue_violations(const sim::World& world, const server::Member& member);

@@ -45,12 +45,13 @@ void MemberRecord::found(const Member& now, Lasting what, Violations& out) {
 
 void MemberRecord::forget_what_is_over(const Member& now) {
   if (lasting_.empty()) return;
-  const VolatileState& run = now.running();
+  const VolatileState& memory = now.running();
   std::vector<std::pair<std::uint32_t, std::string>> over;
   for (const auto& [key, one] : lasting_) {
     if (key.first != now.no()) continue;
-    if (one.installs != now.installs() || (one.counted && run.consistent_on_disk >= *one.counted) ||
-        (one.compacted && run.store.compact_revision() > *one.compacted)) {
+    if (one.installs != now.installs() ||
+        (one.counted && memory.consistent_on_disk >= *one.counted) ||
+        (one.compacted && memory.store.compact_revision() > *one.compacted)) {
       over.push_back(key);
     }
   }
@@ -58,7 +59,7 @@ void MemberRecord::forget_what_is_over(const Member& now) {
 }
 
 // A watch may begin at the compaction's own revision: whatever happened there must stay.
-void MemberRecord::judge_batch(const PreviousMemberState& then, const Member& now,
+void MemberRecord::check_batch(const PreviousMemberState& then, const Member& now,
                                Violations& out) {
   if (!then.compacted || now.running().compact.phase == CompactLane::Phase::Batch) return;
   const auto& [at, backend, store] = *then.compacted;
@@ -80,23 +81,23 @@ void MemberRecord::judge_batch(const PreviousMemberState& then, const Member& no
 }
 
 void MemberRecord::compare_revisions(const Member& now, Violations& out) {
-  const VolatileState& run = now.running();
-  const std::int64_t revision = run.store.current_revision();
-  const Reached* known = revisions_.find(run.applied);
+  const VolatileState& memory = now.running();
+  const std::int64_t revision = memory.store.current_revision();
+  const Reached* known = revisions_.find(memory.applied);
   if (known == nullptr) {
-    revisions_.put(run.applied, {now.no(), revision});
+    revisions_.put(memory.applied, {now.no(), revision});
   } else if (known->member != now.no() && known->revision != revision) {
     out.push_back({"StateEq", text("n{} and n{} have applied the same entries, up to {}, but n{} "
                                    "reached revision {} and n{} reached {}",
-                                   known->member, now.no(), run.applied.value(), known->member,
+                                   known->member, now.no(), memory.applied.value(), known->member,
                                    known->revision, now.no(), revision)});
   }
 }
 
 // What was applied before a crash is applied again from the log; once it is, the revision must be back.
 void MemberRecord::compare_with_last(const Member& now, Violations& out) {
-  const VolatileState& run = now.running();
-  const Rest rest{now.restarts(), now.installs(), run.applied, run.store.current_revision()};
+  const VolatileState& memory = now.running();
+  const Rest rest{now.restarts(), now.installs(), memory.applied, memory.store.current_revision()};
   const Rest* last = last_.find(now.no());
   const bool same_disk = last != nullptr && last->installs == rest.installs;
   const bool is_new_life = same_disk && last->restarts != rest.restarts;
@@ -147,13 +148,13 @@ Violations MemberRecord::observe(const PreviousMemberState* then, const Member& 
   const bool same_life = then != nullptr && then->is_same_life(now);
   if (same_life) {
     follow_changes(*then, now, out);
-    judge_batch(*then, now, out);
+    check_batch(*then, now, out);
   }
   forget_what_is_over(now);
-  const VolatileState& run = now.running();
+  const VolatileState& memory = now.running();
   // After a restart, the store is ahead of the entries replayed so far.
-  if (!is_at_rest(run) || run.applied < run.consistent) return out;
-  if (same_life && then->gauges.applied == run.applied.value() && then->at_rest) {
+  if (!is_at_rest(memory) || memory.applied < memory.consistent) return out;
+  if (same_life && then->gauges.applied == memory.applied.value() && then->at_rest) {
     return out;  // nothing has been applied
   }
   compare_revisions(now, out);

@@ -84,7 +84,7 @@ class MemberRecord {
 
   void found(const server::Member& now, Lasting what, Violations& out);
   void forget_what_is_over(const server::Member& now);
-  void judge_batch(const PreviousMemberState& then, const server::Member& now, Violations& out);
+  void check_batch(const PreviousMemberState& then, const server::Member& now, Violations& out);
   void compare_revisions(const server::Member& now, Violations& out);
   void compare_with_last(const server::Member& now, Violations& out);
   void follow_changes(const PreviousMemberState& then, const server::Member& now, Violations& out);

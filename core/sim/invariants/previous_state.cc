@@ -16,20 +16,20 @@ using server::VolatileState;
 
 // Runs after every step, so it avoids the cost of text().
 Gauges gauges_of(const Member& member) {
-  const VolatileState& run = member.running();
+  const VolatileState& memory = member.running();
   const std::uint32_t no = member.no();
   return {.member = no < 10 ? std::string{'n', static_cast<char>('0' + no)} : text("n{}", no),
-          .term = run.raft.term().value(),
-          .commit = run.raft.log().committed().value(),
-          .applied = run.applied.value(),
-          .consistent_index = run.consistent.value(),
-          .revision = run.store.current_revision(),
-          .compact_revision = run.store.compact_revision(),
+          .term = memory.raft.term().value(),
+          .commit = memory.raft.log().committed().value(),
+          .applied = memory.applied.value(),
+          .consistent_index = memory.consistent.value(),
+          .revision = memory.store.current_revision(),
+          .compact_revision = memory.store.compact_revision(),
           .starts = member.restarts()};
 }
 
-bool is_at_rest(const VolatileState& run) {
-  return run.apply.phase == server::ApplyLane::Phase::Begin && run.batch_tx.free();
+bool is_at_rest(const VolatileState& memory) {
+  return memory.apply.phase == server::ApplyLane::Phase::Begin && memory.batch_tx.free();
 }
 
 PreviousMemberState::PreviousMemberState(const Member& member, bool compacts)
@@ -38,23 +38,24 @@ PreviousMemberState::PreviousMemberState(const Member& member, bool compacts)
       panicked(member.status() == server::Status::Panicked),
       restarts(member.restarts()) {
   if (!up) return;
-  const VolatileState& run = member.running();
-  raft = run.raft;
+  const VolatileState& memory = member.running();
+  raft = memory.raft;
   gauges = gauges_of(member);
-  at_rest = is_at_rest(run);
-  store_is_free = run.batch_tx.free();
-  commits = run.backend.is_committing();
-  applies = run.apply.phase;
-  auth_revision = run.auth.revision();
-  counts_leases = run.lessor.is_primary();
-  leases = run.lessor.leases();
-  if (applies == server::ApplyLane::Phase::TakeTx && run.auth.enabled()) {
-    permissions = {.users = run.auth.users(), .roles = run.auth.roles()};
+  at_rest = is_at_rest(memory);
+  store_is_free = memory.batch_tx.free();
+  commits = memory.backend.is_committing();
+  applies = memory.apply.phase;
+  auth_revision = memory.auth.revision();
+  counts_leases = memory.lessor.is_primary();
+  leases = memory.lessor.leases();
+  if (applies == server::ApplyLane::Phase::TakeTx && memory.auth.enabled()) {
+    permissions = {.users = memory.auth.users(), .roles = memory.auth.roles()};
   }
-  if (compacts && store_is_free && run.compact.phase == CompactLane::Phase::Batch &&
-      !run.compact.jobs.empty()) {
-    compacted = {
-        .revision = run.compact.jobs.front().revision, .backend = run.backend, .store = run.store};
+  if (compacts && store_is_free && memory.compact.phase == CompactLane::Phase::Batch &&
+      !memory.compact.jobs.empty()) {
+    compacted = {.revision = memory.compact.jobs.front().revision,
+                 .backend = memory.backend,
+                 .store = memory.store};
   }
 }
 
@@ -120,9 +121,9 @@ bool is_alarmed(const sim::World& world) {
 bool has_compared_no_keys(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (!world.member(no).up()) continue;
-    const server::VolatileState& run = world.member(no).running();
-    const std::int64_t compared = run.corruption.own.revision;
-    if (compared != 0 && run.store.index().keep(compared, {}).empty()) return true;
+    const server::VolatileState& memory = world.member(no).running();
+    const std::int64_t compared = memory.corruption.own.revision;
+    if (compared != 0 && memory.store.index().keep(compared, {}).empty()) return true;
   }
   return false;
 }

@@ -20,7 +20,7 @@ namespace orrery::invariants {
 Gauges gauges_of(const server::Member& member);
 
 // Reports whether the member is between two entries, with no store operation in progress.
-bool is_at_rest(const server::VolatileState& run);
+bool is_at_rest(const server::VolatileState& memory);
 
 // The parts of a member's state before a step that the invariants compare.
 struct PreviousMemberState {

@@ -45,8 +45,8 @@ bool resembles(std::string_view name, const StandardField& field) {
 
 void add_shown_fields(const server::ProgramState& program,
                       std::set<std::string, std::less<>>& out) {
-  constexpr std::size_t kMostReplies = 100;
-  for (std::size_t i = 0; i < std::min(program.answers.size(), kMostReplies); ++i) {
+  constexpr std::size_t kMaxReplies = 100;
+  for (std::size_t i = 0; i < std::min(program.answers.size(), kMaxReplies); ++i) {
     const Json effects = parse_json(program.answers[i]);
     if (!effects.is_array()) continue;
     for (const Json& effect : effects) {

@@ -19,11 +19,11 @@ constexpr std::int64_t kMaxElectionTimeouts = 20;  // units: election timeouts
 constexpr std::int64_t kStableFor = 5;  // units: election timeouts
 
 // Without some safety rules, members answer each other forever. An idle member takes 100 steps in an election timeout.
-constexpr std::uint64_t kMostStepsAhead = 100'000;
+constexpr std::uint64_t kMaxStepsAhead = 100'000;
 
 Violations endless_messages() {
   return {{"Progress", text("the members have not stopped exchanging messages after {} more steps",
-                            kMostStepsAhead)}};
+                            kMaxStepsAhead)}};
 }
 
 // Returns the leader of the highest term, or null.
@@ -106,7 +106,7 @@ Violations progress_violations(const World& world) {
     const auto next = later.next();
     if (!next || !later.perform(*next)) break;
     if (any_member_leads(later)) return {};
-    if (later.steps() > world.steps() + kMostStepsAhead) return endless_messages();
+    if (later.steps() > world.steps() + kMaxStepsAhead) return endless_messages();
   }
   return {{"Progress", text("no leader is elected within {} s, although a quorum is up",
                             (end - world.now()) / 1'000'000'000)}};
@@ -124,7 +124,7 @@ Violations stability_violations(const World& world) {
     const Nanos until = world.now() + round * timeout;
     for (auto next = later.next(); next && later.now() < until; next = later.next()) {
       if (!later.perform(*next)) break;
-      if (later.steps() > world.steps() + kMostStepsAhead) return endless_messages();
+      if (later.steps() > world.steps() + kMaxStepsAhead) return endless_messages();
     }
     const Member* leader = newest_leader(later);
     if (leader == nullptr) continue;

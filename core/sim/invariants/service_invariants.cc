@@ -26,16 +26,16 @@ std::pair<LeaseId, std::int64_t> promised(const rpc::Response& response) {
 }
 
 // Returns how far the fastest clock has gained on the world's since the grant or renewal was requested.
-Nanos gained_since(const World& world, Nanos asked) {
-  Nanos most;
+Nanos gained_since(const World& world, Nanos requested_at) {
+  Nanos max_gain;
   for (const auto& [no, clock] : world.clocks()) {
-    const std::int64_t own = world.clock_of(no) - world.clock_of(no, asked);
-    most = std::max(most, Nanos(own - (world.now() - asked)));
+    const std::int64_t own = world.clock_of(no) - world.clock_of(no, requested_at);
+    max_gain = std::max(max_gain, Nanos(own - (world.now() - requested_at)));
   }
-  return most;
+  return max_gain;
 }
 
-void judge_leases(const World& after, const PreviousMemberState& then, const Member& now,
+void check_leases(const World& after, const PreviousMemberState& then, const Member& now,
                   Violations& out) {
   const auto& old_leases = then.leases;
   const auto& new_leases = now.running().lessor.leases();
@@ -98,13 +98,13 @@ class Permissions {
   }
 
  private:
-  bool may(rpc::PermissionType wanted, const Blob& key, const Blob& end) const {
+  bool may(rpc::PermissionType required, const Blob& key, const Blob& end) const {
     for (const std::string& name : user_.roles) {
       if (name == "root") return true;
       const rpc::RoleRow* role = roles_.find(name);
       if (role == nullptr) continue;
       for (const rpc::Permission& one : role->permissions) {
-        const bool kind = one.type == wanted || one.type == rpc::PermissionType::ReadWrite;
+        const bool kind = one.type == required || one.type == rpc::PermissionType::ReadWrite;
         if (kind && covers(one, key, end)) return true;
       }
     }
@@ -116,10 +116,11 @@ class Permissions {
 };
 
 // Returns the request in the entry that the member is applying, if its log still has it.
-std::optional<rpc::InternalRequest> applying_request(const VolatileState& run) {
-  const raft::Log& log = run.raft.log();
-  if (run.applying < log.first_index() || run.applying > log.last_index()) return std::nullopt;
-  const raftpb::Entry& entry = log.at(run.applying);
+std::optional<rpc::InternalRequest> applying_request(const VolatileState& memory) {
+  const raft::Log& log = memory.raft.log();
+  if (memory.applying < log.first_index() || memory.applying > log.last_index())
+    return std::nullopt;
+  const raftpb::Entry& entry = log.at(memory.applying);
   if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return std::nullopt;
   auto request = rpc::decode<rpc::InternalRequest>(entry.data.view());
   if (!request) return std::nullopt;
@@ -135,7 +136,7 @@ const std::string* user_losing_password(const rpc::Request& request) {
 }
 
 // `before` has the roles of the moment before the member began to apply the request.
-void judge_permission(const PreviousMemberState::Permissions& before, const Member& now,
+void check_permission(const PreviousMemberState::Permissions& before, const Member& now,
                       const rpc::InternalRequest& request, Violations& out) {
   const rpc::UserRow* user = before.users.find(request.username);
   // The auth requests that take a transaction all change users or roles.
@@ -153,19 +154,20 @@ void judge_permission(const PreviousMemberState::Permissions& before, const Memb
 
 // Reads bypass the log, so they are checked while their response waits to be sent. A range may be covered by several
 // permissions together, which is_permitted() does not work out, so only single keys are checked.
-void judge_served_reads(const Member& now, Violations& out) {
-  const VolatileState& run = now.running();
-  if (!run.auth.enabled()) return;
-  for (const auto& [no, handler] : run.handlers) {
+void check_served_reads(const Member& now, Violations& out) {
+  const VolatileState& memory = now.running();
+  if (!memory.auth.enabled()) return;
+  for (const auto& [no, handler] : memory.handlers) {
     const auto* range = get_if<rpc::RangeRequest>(&handler.request);
     if (range == nullptr || !range->range_end.empty() || handler.error) continue;
     const bool is_served = handler.phase == server::HandlerLane::Phase::Answer;
-    const auth::AuthInfo& who = handler.who;
-    if (!is_served || who.username.empty() || who.revision != run.auth.revision()) continue;
-    if (is_permitted(run.auth.users(), run.auth.roles(), who.username, handler.request)) continue;
+    const auth::AuthInfo& user = handler.user;
+    if (!is_served || user.username.empty() || user.revision != memory.auth.revision()) continue;
+    if (is_permitted(memory.auth.users(), memory.auth.roles(), user.username, handler.request))
+      continue;
     out.push_back({"NothingWithoutPermission",
                    text("n{} reads {} for user {}, although no role of that user permits it",
-                        now.no(), quoted(range->key.view()), who.username)});
+                        now.no(), quoted(range->key.view()), user.username)});
   }
 }
 
@@ -175,10 +177,10 @@ const VolatileState* newest_store(const World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
     if (!member.up()) continue;
-    const VolatileState& run = member.running();
+    const VolatileState& memory = member.running();
     const bool later =
-        newest == nullptr || run.store.current_revision() > newest->store.current_revision();
-    if (later) newest = &run;
+        newest == nullptr || memory.store.current_revision() > newest->store.current_revision();
+    if (later) newest = &memory;
   }
   return newest;
 }
@@ -189,7 +191,7 @@ bool holds_now(const client::Program& program) {
 }
 
 // Runs after each step, so it reads no store until there are two possible holders.
-void judge_holders(const World& world, Violations& out) {
+void check_holders(const World& world, Violations& out) {
   std::size_t count = 0;
   for (const auto& [no, client] : world.clients()) {
     if (client->programs().empty()) continue;
@@ -245,13 +247,13 @@ std::vector<LeasePromise> promises_of(const World& world, LeaseId lease) {
 Violations early_end_violations(LeaseId lease, Nanos now, std::span<const LeasePromise> promises) {
   Violations out;
   for (const LeasePromise& promise : promises) {
-    const Nanos until = promise.asked + (promise.ttl * kSecond - promise.gained.value());
+    const Nanos until = promise.requested_at + (promise.ttl * kSecond - promise.gained.value());
     if (promise.lease != lease || now >= until) continue;
     out.push_back(
         {"LeaseNeverEarly",
          text("lease {:x} is gone at {} ms, but {} was sent at {} ms and returned a TTL of {} s",
               lease.value(), now.value() / 1'000'000, promise.call,
-              promise.asked.value() / 1'000'000, promise.ttl)});
+              promise.requested_at.value() / 1'000'000, promise.ttl)});
   }
   return out;
 }
@@ -304,12 +306,13 @@ Violations holder_violations(std::int64_t revision, std::span<const LockHolder> 
 }
 
 Violations lease_violations(const Member& member) {
-  const VolatileState& run = member.running();
+  const VolatileState& memory = member.running();
   std::vector<AttachedKey> keys;
-  for (const auto& [key, lease] : run.lessor.items()) {
-    AttachedKey one{.key = key, .lease = lease, .lease_exists = run.lessor.find(lease) != nullptr};
-    const auto found =
-        run.store.find(run.backend, backend::View::Read, key.view(), run.store.current_revision());
+  for (const auto& [key, lease] : memory.lessor.items()) {
+    AttachedKey one{
+        .key = key, .lease = lease, .lease_exists = memory.lessor.find(lease) != nullptr};
+    const auto found = memory.store.find(memory.backend, backend::View::Read, key.view(),
+                                         memory.store.current_revision());
     if (found && found->has_value()) one.lease_in_store = (*found)->lease;
     keys.push_back(std::move(one));
   }
@@ -318,57 +321,58 @@ Violations lease_violations(const Member& member) {
 
 void ServiceRecord::observe_auth(const PreviousMemberState& then, const Member& now,
                                  Violations& out) {
-  const VolatileState& run = now.running();
-  const bool is_looked_at = then.is_same_life(now) && then.gauges.applied == run.applied.value() &&
-                            then.applies == run.apply.phase && then.store_is_free &&
-                            then.auth_revision == run.auth.revision();
+  const VolatileState& memory = now.running();
+  const bool is_looked_at = then.is_same_life(now) &&
+                            then.gauges.applied == memory.applied.value() &&
+                            then.applies == memory.apply.phase && then.store_is_free &&
+                            then.auth_revision == memory.auth.revision();
   if (is_looked_at) return;
-  if (run.apply.phase != server::ApplyLane::Phase::Begin || !run.batch_tx.free()) return;
+  if (memory.apply.phase != server::ApplyLane::Phase::Begin || !memory.batch_tx.free()) return;
   // After a restart, the store is ahead of the entries replayed so far.
-  if (run.applied < run.consistent) return;
-  const std::uint64_t index = run.applied.value();
-  auth_rests_.put(now.no(), {index, run.auth.revision()});
+  if (memory.applied < memory.consistent) return;
+  const std::uint64_t index = memory.applied.value();
+  auth_rests_.put(now.no(), {index, memory.auth.revision()});
   const std::uint64_t* known = auth_revisions_.find(index);
   if (known == nullptr) {
-    auth_revisions_.put(index, run.auth.revision());
-  } else if (*known != run.auth.revision()) {
+    auth_revisions_.put(index, memory.auth.revision());
+  } else if (*known != memory.auth.revision()) {
     out.push_back(
         {"AuthRevEq",
          text("n{} has applied the entries up to {} and has auth revision {}, but the same entries "
               "earlier produced auth revision {}: an auth change was applied twice",
-              now.no(), index, run.auth.revision(), *known)});
+              now.no(), index, memory.auth.revision(), *known)});
   }
 }
 
 void ServiceRecord::observe_request(const PreviousMemberState& then, const Member& now,
                                     Violations& out) {
   using Phase = server::ApplyLane::Phase;
-  const VolatileState& run = now.running();
-  const bool begins = then.permissions && run.apply.phase != Phase::TakeTx;
+  const VolatileState& memory = now.running();
+  const bool begins = then.permissions && memory.apply.phase != Phase::TakeTx;
   const bool changed_auth =
-      then.applies == Phase::Change && run.auth.revision() > then.auth_revision;
-  if ((!begins && !changed_auth) || run.apply.error || run.applying == run.applied) return;
-  const auto request = applying_request(run);
+      then.applies == Phase::Change && memory.auth.revision() > then.auth_revision;
+  if ((!begins && !changed_auth) || memory.apply.error || memory.applying == memory.applied) return;
+  const auto request = applying_request(memory);
   if (!request) return;
   if (changed_auth) {
     const std::string* user = user_losing_password(request->request);
-    if (user != nullptr) credential_changes_.put({*user, run.auth.revision()}, true);
+    if (user != nullptr) credential_changes_.put({*user, memory.auth.revision()}, true);
     return;
   }
   if (request->username.empty()) return;
-  judge_permission(*then.permissions, now, *request, out);
+  check_permission(*then.permissions, now, *request, out);
   const bool writes = holds_alternative<rpc::PutRequest>(request->request) ||
                       holds_alternative<rpc::DeleteRangeRequest>(request->request);
   if (!writes) return;
   for (const auto& [change, present] : credential_changes_) {
     const auto& [user, revision] = change;
-    const bool is_between = request->auth_revision < revision && revision <= run.auth.revision();
+    const bool is_between = request->auth_revision < revision && revision <= memory.auth.revision();
     if (user != request->username || !is_between) continue;
     out.push_back(
         {"NoStaleCredentials",
          text("n{} applies entry {} of user {}, authenticated at auth revision {}, although "
               "that user's password became invalid at auth revision {}",
-              now.no(), run.applying.value(), user, request->auth_revision, revision)});
+              now.no(), memory.applying.value(), user, request->auth_revision, revision)});
   }
 }
 
@@ -393,12 +397,12 @@ Violations ServiceRecord::observe(const PreviousState& before, const World& afte
     if (!now.up()) continue;
     observe_auth(then, now, out);
     if (!then.is_same_life(now)) continue;
-    judge_leases(after, then, now, out);
+    check_leases(after, then, now, out);
     observe_request(then, now, out);
-    judge_served_reads(now, out);
+    check_served_reads(now, out);
   }
-  judge_holders(after, out);
-  judge_renewals(before, after, out);
+  check_holders(after, out);
+  check_renewals(before, after, out);
   lease_ends_.observe(before, after, out);
   return out;
 }

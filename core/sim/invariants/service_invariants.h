@@ -27,9 +27,9 @@ namespace orrery::invariants {
 struct LeasePromise {
   std::string call;  // for messages: "`lease grant 60` of c1"
   LeaseId lease;
-  Nanos asked;
+  Nanos requested_at;
   std::int64_t ttl = 0;  // units: seconds
-  Nanos gained = {};     // how far the fastest member's clock has run ahead since `asked`
+  Nanos gained = {};     // how far the fastest member's clock has run ahead since `requested_at`
   Nanos returned = {};
 };
 

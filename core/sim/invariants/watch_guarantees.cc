@@ -72,9 +72,10 @@ const mvccpb::KeyValue* value_before(const WatchHistory& history, const Event& e
   return out;
 }
 
-void report_missing(const char* invariant, const WatchRecord& watch, std::span<const Event> wanted,
-                    const std::set<EventName>& got, Violations& out) {
-  for (const Event& event : wanted) {
+void report_missing(const char* invariant, const WatchRecord& watch,
+                    std::span<const Event> expected, const std::set<EventName>& got,
+                    Violations& out) {
+  for (const Event& event : expected) {
     if (got.contains(name_of(event))) continue;
     out.push_back({invariant, text("{} never received {}", watch.name, to_text(event))});
   }
@@ -212,10 +213,10 @@ Violations watch_filter(const WatchRecord& watch, const WatchHistory&) {
 namespace {
 
 // What is wrong with an event's previous value; empty = nothing.
-std::string_view prev_kv_fault(const WatchHistory& history, const Event& event, bool wanted,
+std::string_view prev_kv_fault(const WatchHistory& history, const Event& event, bool is_requested,
                                bool may_lack) {
   if (!event.prev_kv) return may_lack ? "" : "no value";
-  if (!wanted) return "an unrequested value";
+  if (!is_requested) return "an unrequested value";
   const mvccpb::KeyValue* before = value_before(history, event);
   return before != nullptr && *event.prev_kv == *before ? "" : "a wrong value";
 }
@@ -227,10 +228,10 @@ Violations watch_prev_kv(const WatchRecord& watch, const WatchHistory& history) 
   const std::size_t sure = watch.cancel_sent.value_or(watch.responses.size());
   for (std::size_t i = 0; i < watch.responses.size(); ++i) {
     for (const Event& event : watch.responses[i].events) {
-      const bool wanted = watch.request.prev_kv && !is_creation(event);
+      const bool is_requested = watch.request.prev_kv && !is_creation(event);
       const bool may_lack =
-          !wanted || i >= sure || event.kv.mod_revision - 1 < history.compact_revision;
-      const auto what = prev_kv_fault(history, event, wanted, may_lack);
+          !is_requested || i >= sure || event.kv.mod_revision - 1 < history.compact_revision;
+      const auto what = prev_kv_fault(history, event, is_requested, may_lack);
       if (what.empty()) continue;
       out.push_back({"WatchPrevKv",
                      text("{} received {} with {} in prev_kv", watch.name, to_text(event), what)});
@@ -258,15 +259,15 @@ Violations watch_framed(const WatchRecord& watch, const WatchHistory&) {
   for (std::size_t i = 0; i < watch.too_late.size(); ++i) {
     out.push_back({"WatchFramed", text("{} received a response after `canceled`", watch.name)});
   }
-  bool told = false;
+  bool compaction_reported = false;
   for (const rpc::WatchResponse& response : watch.responses) {
     const bool of_this_watch = response.watch_id == watch.created.watch_id;
-    if (told && of_this_watch) {
+    if (compaction_reported && of_this_watch) {
       out.push_back(
           {"WatchFramed",
            text("{} received a response after it was canceled by a compaction", watch.name)});
     }
-    told |= response.compact_revision != 0;
+    compaction_reported |= response.compact_revision != 0;
   }
   return out;
 }

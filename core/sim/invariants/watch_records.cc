@@ -122,8 +122,8 @@ bool wants(const rpc::WatchCreateRequest& request, const mvccpb::Event& event) {
 }
 
 std::int64_t first_revision(const WatchRecord& watch) {
-  const std::int64_t asked = watch.request.start_revision;
-  return asked == 0 ? watch.created.header.revision + 1 : asked;
+  const std::int64_t requested = watch.request.start_revision;
+  return requested == 0 ? watch.created.header.revision + 1 : requested;
 }
 
 std::vector<mvccpb::Event> expected_events(const WatchRecord& watch, const WatchHistory& history,

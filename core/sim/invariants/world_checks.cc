@@ -32,8 +32,9 @@ void add_for(Violations& out, const Member& member, const Violations& more) {
 }
 
 std::vector<mvccpb::Event> events_of(const Member& member, std::int64_t from) {
-  const auto& run = member.running();
-  const auto events = run.store.events_in(run.backend, from, run.store.current_revision() + 1);
+  const auto& memory = member.running();
+  const auto events =
+      memory.store.events_in(memory.backend, from, memory.store.current_revision() + 1);
   return events ? *events : std::vector<mvccpb::Event>{};
 }
 
@@ -42,13 +43,14 @@ constexpr std::int64_t kStretch = 50;
 
 RevisionChain chain_of(const Member& member) {
   RevisionChain chain;
-  const auto& run = member.running();
-  const std::int64_t compacted = run.store.compact_revision();
-  const std::int64_t last = run.store.current_revision();
+  const auto& memory = member.running();
+  const std::int64_t compacted = memory.store.compact_revision();
+  const std::int64_t last = memory.store.current_revision();
   if (compacted > 1) chain.begin_at(compacted, 0);
   for (std::int64_t from = std::max<std::int64_t>(compacted + 1, 1); from <= last;
        from += kStretch) {
-    const auto events = run.store.events_in(run.backend, from, std::min(from + kStretch, last + 1));
+    const auto events =
+        memory.store.events_in(memory.backend, from, std::min(from + kStretch, last + 1));
     if (!events) break;
     for (std::size_t i = 0; i < events->size();) {
       std::size_t end = i;
@@ -86,9 +88,9 @@ Violations equal_hashes(const World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
     if (!member.up() || !member.running().batch_tx.free()) continue;
-    const auto& run = member.running();
-    if (!run.compact.jobs.empty()) continue;
-    by_state[{run.store.current_revision(), run.store.compact_revision()}].push_back(&member);
+    const auto& memory = member.running();
+    if (!memory.compact.jobs.empty()) continue;
+    by_state[{memory.store.current_revision(), memory.store.compact_revision()}].push_back(&member);
   }
   Violations out;
   for (const auto& [at, members] : by_state) {
@@ -155,7 +157,7 @@ std::vector<AcknowledgedWrite> acknowledged_writes(const World& world, std::int6
     for (const auto& [number, call] : client->calls()) {
       if (!call.answer || call.answer->error || !still_counts(world, call)) continue;
       if (revision_of(call.answer->response) < from) continue;
-      auto events = events_told_of(call.request, call.answer->response);
+      auto events = events_implied_by(call.request, call.answer->response);
       if (events.empty()) continue;
       out.push_back({text("`{}` of c{}", call.line, no), std::move(events)});
     }
@@ -173,23 +175,24 @@ std::int64_t first_revision_of(const std::vector<AcknowledgedWrite>& writes) {
 }
 
 // Returns the highest revision that any client had received before a request of this moment could reach a member.
-std::int64_t told_before(const World& world, Nanos sent) {
+std::int64_t highest_revision_before(const World& world, Nanos sent) {
   // A script's next request leaves at the very instant at which the previous response arrives.
   const Nanos moment = sent + (world.config().settings.network.call_latency > Nanos(0) ? 1 : 0);
-  std::int64_t told = 1;
+  std::int64_t highest_revision = 1;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.returned || *call.returned >= moment || !call.answer || call.answer->error) {
         continue;
       }
-      if (still_counts(world, call)) told = std::max(told, revision_of(call.answer->response));
+      if (still_counts(world, call))
+        highest_revision = std::max(highest_revision, revision_of(call.answer->response));
     }
   }
-  return told;
+  return highest_revision;
 }
 
 // A single-key read, against the history: linearizable reads are no older than what anybody knew when they began.
-void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
+void check_read(const World& world, const std::vector<mvccpb::Event>& events,
                 const client::Call& call, Violations& out) {
   const auto* range = get_if<rpc::RangeRequest>(&call.request);
   if (range == nullptr || !range->range_end.empty() || range->revision < 0) return;
@@ -197,11 +200,11 @@ void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
   const auto& response = get<rpc::RangeResponse>(call.answer->response);
   const bool is_current = range->revision == 0;
   const std::int64_t revision = is_current ? response.header.revision : range->revision;
-  const std::int64_t told = told_before(world, call.invoked);
-  if (is_current && !range->serializable && revision < told) {
+  const std::int64_t highest_revision = highest_revision_before(world, call.invoked);
+  if (is_current && !range->serializable && revision < highest_revision) {
     out.push_back({"LinearizableReads", text("`{}` returned revision {}, but a client had seen "
                                              "revision {} before the request began",
-                                             call.line, revision, told)});
+                                             call.line, revision, highest_revision)});
   }
   if (range->count_only || range->keys_only) return;
   const mvccpb::KeyValue* expected = state_at(events, range->key.view(), revision);
@@ -236,7 +239,7 @@ Transcript transcript_of(const client::Watch& watch) {
   return out;
 }
 
-void judge_watches(const World& world, const WatchHistory& history,
+void check_watches(const World& world, const WatchHistory& history,
                    const OrderedMap<std::pair<std::uint32_t, std::uint64_t>, bool>& skipped,
                    Violations& out) {
   for (const auto& [no, client] : world.clients()) {
@@ -260,18 +263,18 @@ bool has_pending_request(const World& world) {
 Violations list_violations(const Member& member) {
   const raft::ClusterConfig& config = member.running().raft.cluster();
   Violations out;
-  const auto judge = [&](NodeId id, bool of_raft, bool of_list, std::string_view what) {
+  const auto check = [&](NodeId id, bool of_raft, bool of_list, std::string_view what) {
     if (of_raft == of_list) return;
     out.push_back({"MemberEq", text("n{}: {:x} is {} only according to {}", member.no(), id.value(),
                                     what, of_raft ? "Raft's configuration" : "the member list")});
   };
   const server::Membership& list = member.running().membership;
   for (const NodeId id : config.members()) {
-    judge(id, true, list.find(id) != nullptr, "a member");
+    check(id, true, list.find(id) != nullptr, "a member");
   }
   for (const auto& [id, one] : list.members()) {
-    judge(id, config.is_member(id), true, "a member");
-    if (config.is_member(id)) judge(id, config.is_learner(id), one.is_learner, "a learner");
+    check(id, config.is_member(id), true, "a member");
+    if (config.is_member(id)) check(id, config.is_learner(id), one.is_learner, "a learner");
   }
   return out;
 }
@@ -279,17 +282,18 @@ Violations list_violations(const Member& member) {
 // Checks the step in which the forced member applies the last entry that --force-new-cluster committed.
 Violations forced_cluster_violations(const sim::Recovery& recovery, const PreviousMemberState* then,
                                      const Member& now) {
-  const server::VolatileState& run = now.running();
-  if (now.no() != recovery.forced_member || run.applied != recovery.alone_at) return {};
-  if (then != nullptr && then->is_same_life(now) && then->gauges.applied == run.applied.value()) {
+  const server::VolatileState& memory = now.running();
+  if (now.no() != recovery.forced_member || memory.applied != recovery.alone_at) return {};
+  if (then != nullptr && then->is_same_life(now) &&
+      then->gauges.applied == memory.applied.value()) {
     return {};
   }
   Violations out;
-  for (const NodeId id : run.raft.cluster().members()) {
+  for (const NodeId id : memory.raft.cluster().members()) {
     if (id == now.id()) continue;
     out.push_back({"ForcedClusterIsAlone",
                    text("n{}: {:x} is still a {} after --force-new-cluster", now.no(), id.value(),
-                        run.raft.cluster().is_learner(id) ? "learner" : "voter")});
+                        memory.raft.cluster().is_learner(id) ? "learner" : "voter")});
   }
   return out;
 }
@@ -353,13 +357,13 @@ Violations WorldChecks::standing(const World& world) const {
 // The first member to reach a revision defines its events, and the others are compared by their hash chains. A member
 // that starts from a disk contributes its whole history, read in batches because it may not fit in memory.
 void WorldChecks::remember(const Member& member) {
-  const auto& run = member.running();
-  const std::int64_t revision = run.store.current_revision();
+  const auto& memory = member.running();
+  const std::int64_t revision = memory.store.current_revision();
   // --bump-revision may have skipped billions of revisions, and has marked them compacted.
-  const std::int64_t skipped = recovery_ ? run.store.compact_revision() : 0;
+  const std::int64_t skipped = recovery_ ? memory.store.compact_revision() : 0;
   while (known_revision_ < revision) {
     const std::int64_t last = std::min(std::max(known_revision_ + kStretch, skipped), revision);
-    const auto events = run.store.events_in(run.backend, known_revision_ + 1, last + 1);
+    const auto events = memory.store.events_in(memory.backend, known_revision_ + 1, last + 1);
     if (events) {
       for (const mvccpb::Event& event : *events) history_.push_back(remembered(event));
     }
@@ -373,13 +377,14 @@ Violations state_violations(const World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
     if (!member.up()) continue;
-    const auto& run = member.running();
-    rafts.push_back(&run.raft);
+    const auto& memory = member.running();
+    rafts.push_back(&memory.raft);
     if (member.program() != nullptr) continue;
-    add_for(out, member, raft::violations(run.raft));
-    add_for(out, member, watch::violations(run.watches, run.store.current_revision()));
-    if (run.batch_tx.free()) add_for(out, member, mvcc::violations(run.store, run.backend));
-    if (run.batch_tx.free()) add(out, lease_violations(member));
+    add_for(out, member, raft::violations(memory.raft));
+    add_for(out, member, watch::violations(memory.watches, memory.store.current_revision()));
+    if (memory.batch_tx.free())
+      add_for(out, member, mvcc::violations(memory.store, memory.backend));
+    if (memory.batch_tx.free()) add(out, lease_violations(member));
   }
   add(out, raft::cluster_violations(rafts));
   std::erase_if(out, [&](const Violation& one) { return is_guessed(one, world); });
@@ -414,9 +419,9 @@ Violations WorldChecks::run_violations(const World& world, Index least) const {
   if (!has_pending_request(world)) return out;
   const std::vector<mvccpb::Event> events(history_.begin(), history_.end());
   for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, call] : client->calls()) judge_read(world, events, call, out);
+    for (const auto& [number, call] : client->calls()) check_read(world, events, call, out);
   }
-  judge_watches(world, {.events = events, .compact_revision = compacted}, earlier_watches_, out);
+  check_watches(world, {.events = events, .compact_revision = compacted}, earlier_watches_, out);
   return out;
 }
 

@@ -10,18 +10,18 @@
 namespace orrery::linearizability {
 namespace {
 
-constexpr std::size_t kMostViolations = 5;
+constexpr std::size_t kMaxViolations = 5;
 constexpr const char* kZero = "0";
 // The budget for each search that explains a violation. The verdict itself gets the whole budget.
 constexpr std::uint64_t kTriesToExplain = 100'000;
-constexpr std::size_t kMostPossible = 5;
+constexpr std::size_t kMaxPossible = 5;
 // The limit for each key's first search. Keys that are still undecided are retried with a multiple of it.
 constexpr std::uint64_t kFirstTries = 1'000'000;
 constexpr std::uint64_t kMoreTries = 16;
 
-class KeyJudge {
+class KeyChecker {
  public:
-  KeyJudge(std::vector<Operation> operations, HeldValue initial, const HistoryBudget& budget)
+  KeyChecker(std::vector<Operation> operations, HeldValue initial, const HistoryBudget& budget)
       : operations_(std::move(operations)),
         initial_(std::move(initial)),
         budget_(budget),
@@ -30,13 +30,13 @@ class KeyJudge {
     brief_.tries = kTriesToExplain;
   }
 
-  KeyVerdict judge(std::uint64_t tries) {
+  KeyVerdict check(std::uint64_t tries) {
     KeyVerdict out{.operations = operations_.size()};
     search_all(out, tries);
     if (out.order == Order::None && reads_zero() && fits_from_zero(out, tries)) return out;
     // Drops one violating operation after another until the rest is linearizable.
     for (Order rest = out.order;
-         rest == Order::None && out.order_violations.size() < kMostViolations; rest = search(0)) {
+         rest == Order::None && out.order_violations.size() < kMaxViolations; rest = search(0)) {
       const auto last = find_order_violation();
       if (!last) break;
       out.order_violations.push_back(explain(*last));
@@ -105,7 +105,7 @@ class KeyJudge {
     OrderViolation out{.operation = operations_[at]};
     std::vector<Reading> readings = readings_;
     readings[at].is_answer_known = false;
-    while (out.possible.size() < kMostPossible) {
+    while (out.possible.size() < kMaxPossible) {
       readings[at].ruled_out = out.possible;
       OrderSearch search(operations_, initial_, out.operation.returned, readings, brief_);
       const Order found = search.find();
@@ -116,11 +116,12 @@ class KeyJudge {
       out.possible.push_back(*met);
     }
     std::ranges::sort(out.possible);
-    out.never_there = out.operation.kind == Operation::Kind::Read && !was_asked_for(out.operation);
+    out.never_there =
+        out.operation.kind == Operation::Kind::Read && !was_value_proposed(out.operation);
     return out;
   }
 
-  bool was_asked_for(const Operation& read) const {
+  bool was_value_proposed(const Operation& read) const {
     if (read.value == initial_) return true;
     return std::ranges::any_of(operations_, [&](const Operation& one) {
       if (one.invoked > read.returned || one.kind == Operation::Kind::Read) return false;
@@ -178,10 +179,10 @@ std::map<std::string, std::vector<Operation>> by_key(const std::vector<Operation
   return out;
 }
 
-HistoryVerdict judge_operations(const std::vector<Operation>& all, const HeldValue& initial,
+HistoryVerdict check_operations(const std::vector<Operation>& all, const HeldValue& initial,
                                 const HistoryBudget& budget) {
   HistoryVerdict out;
-  std::vector<KeyJudge> judges;
+  std::vector<KeyChecker> judges;
   for (auto& [key, operations] : by_key(all)) {
     judges.emplace_back(std::move(operations), initial, budget);
     out.keys.push_back({.key = key, .order = Order::NotKnown, .shortage = ExhaustedLimit::Tries});
@@ -194,7 +195,7 @@ HistoryVerdict judge_operations(const std::vector<Operation>& all, const HeldVal
        tries *= kMoreTries) {
     for (std::size_t i = 0; i < judges.size(); ++i) {
       if (!wants_more(out.keys[i])) continue;
-      KeyVerdict verdict = judges[i].judge(tries);
+      KeyVerdict verdict = judges[i].check(tries);
       verdict.key = std::move(out.keys[i].key);
       out.keys[i] = std::move(verdict);
     }
@@ -209,11 +210,11 @@ HistoryVerdict judge_operations(const std::vector<Operation>& all, const HeldVal
 
 }  // namespace
 
-HistoryVerdict judge(const History& history, const HistoryBudget& budget) {
-  HistoryVerdict out = judge_operations(history.operations, history.initial, budget);
+HistoryVerdict check_history(const History& history, const HistoryBudget& budget) {
+  HistoryVerdict out = check_operations(history.operations, history.initial, budget);
   if (out.order == Order::Exists) out.doubt = history.doubt;
   if (!history.by_time.empty() && out.order != Order::NotKnown && out.doubt.empty()) {
-    const Order by_time = judge_operations(history.by_time, history.initial, budget).order;
+    const Order by_time = check_operations(history.by_time, history.initial, budget).order;
     const bool is_linearizable = out.order == Order::Exists;
     if (is_linearizable ? by_time != Order::Exists : by_time == Order::Exists) {
       out.doubt = text(

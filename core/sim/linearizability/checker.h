@@ -65,7 +65,7 @@ struct HistoryVerdict {
   friend bool operator==(const HistoryVerdict&, const HistoryVerdict&) = default;
 };
 
-HistoryVerdict judge(const History& history, const HistoryBudget& budget = {});
+HistoryVerdict check_history(const History& history, const HistoryBudget& budget = {});
 
 // Returns a sentence such as "linearizable: a valid order exists for 85 operations".
 std::string to_text(const HistoryVerdict& verdict);

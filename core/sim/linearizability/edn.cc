@@ -127,7 +127,7 @@ std::size_t EdnReader::line() {
   return line_;
 }
 
-tl::unexpected<Error> EdnReader::wrong(const std::string& what) {
+tl::unexpected<Error> EdnReader::syntax_error(const std::string& what) {
   const std::size_t before = at_ == 0 ? std::string_view::npos : text_.rfind('\n', at_ - 1);
   const std::size_t begin = before == std::string_view::npos ? 0 : before + 1;
   return fail(Errc::Corrupt, text("column {}: {}", at_ - begin + 1, what));
@@ -138,7 +138,7 @@ tl::unexpected<Error> EdnReader::ends_early(const std::string& expected) {
   at_ = last == std::string_view::npos ? 0 : last + 1;
   counted_ = 0;
   line_ = 1;
-  return wrong(expected);
+  return syntax_error(expected);
 }
 
 Result<std::vector<Edn>> EdnReader::read_until(char closing, int depth) {
@@ -159,12 +159,12 @@ Result<std::vector<Edn>> EdnReader::read_until(char closing, int depth) {
 Result<Edn> EdnReader::read_one(int depth) {
   const char first = peek();
   if (first == '\0') return ends_early("expected a value");
-  if (depth == kDeepest) return wrong("brackets are nested too deeply");
+  if (depth == kDeepest) return syntax_error("brackets are nested too deeply");
   if (first == '"') return read_text();
   if (first == '#') return read_marked(depth);
   if (kBrackets.find(first) == std::string_view::npos) return read_word();
   const bool is_closing = first == ']' || first == ')' || first == '}';
-  if (is_closing) return wrong(text("unexpected {}", first));
+  if (is_closing) return syntax_error(text("unexpected {}", first));
   take();
   if (first == '{' && depth == 0) {
     is_json_ = false;
@@ -172,7 +172,7 @@ Result<Edn> EdnReader::read_one(int depth) {
   }
   auto items = read_until(closing_of(first), depth + 1);
   if (!items) return fail(items.error());
-  if (first == '{' && items->size() % 2 != 0) return wrong("a key without a value");
+  if (first == '{' && items->size() % 2 != 0) return syntax_error("a key without a value");
   return Edn{.kind = first == '{' ? Edn::Kind::Map : Edn::Kind::List,
              .text = {},
              .items = std::move(*items)};

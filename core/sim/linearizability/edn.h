@@ -54,7 +54,7 @@ class EdnReader {
   std::size_t line();
 
  private:
-  tl::unexpected<Error> wrong(const std::string& what);
+  tl::unexpected<Error> syntax_error(const std::string& what);
   Result<std::vector<Edn>> read_until(char closing, int depth);
   Result<Edn> read_one(int depth);
   Result<Edn> read_marked(int depth);

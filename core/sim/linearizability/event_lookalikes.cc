@@ -26,12 +26,12 @@ std::string_view without_colon(std::string_view word) {
 }
 
 // Whether one of the words directly follows a colon, a quote or an equals sign. The words of a stack trace do not.
-bool has_marked_word(std::string_view text, std::span<const std::string_view> words) {
+bool has_marked_word(std::string_view text, std::span<const std::string_view> tokens) {
   constexpr std::string_view kMarks = ":\"'=";
   for (std::size_t at = text.find_first_of(kMarks); at != std::string_view::npos;
        at = text.find_first_of(kMarks, at + 1)) {
     const std::string_view rest = text.substr(at + 1);
-    if (is_among(rest.substr(0, rest.find_first_not_of("abcdefghijklmnopqrstuvwxyz-")), words)) {
+    if (is_among(rest.substr(0, rest.find_first_not_of("abcdefghijklmnopqrstuvwxyz-")), tokens)) {
       return true;
     }
   }
@@ -42,14 +42,14 @@ bool has_marked_word(std::string_view text, std::span<const std::string_view> wo
 
 bool resembles_event_line(std::string_view text) {
   const std::string lower = normalized_name(text);
-  const std::vector<std::string_view> words = words_in(lower);
-  for (std::size_t i = 1; i < words.size(); ++i) {
-    if (!is_among(without_colon(words[i]), kOperationNames)) continue;
-    const std::string_view type = words[i - 1];
+  const std::vector<std::string_view> tokens = split_fields(lower);
+  for (std::size_t i = 1; i < tokens.size(); ++i) {
+    if (!is_among(without_colon(tokens[i]), kOperationNames)) continue;
+    const std::string_view type = tokens[i - 1];
     const bool is_keyword = type.starts_with(':');
     const bool is_type = is_among(without_colon(type), kDecisiveTypes);
-    const bool has_process = i > 1 && whole_number(words[i - 2]);
-    const bool is_misspelled = is_keyword && type != ":f" && words[i].starts_with(':');
+    const bool has_process = i > 1 && whole_number(tokens[i - 2]);
+    const bool is_misspelled = is_keyword && type != ":f" && tokens[i].starts_with(':');
     if (is_type ? is_keyword || has_process : is_misspelled && has_process) return true;
   }
   return false;
@@ -71,9 +71,9 @@ bool map_resembles_event(const Edn& map) {
   const auto has = [&](std::string_view field) { return map.find(field) != nullptr ? 1 : 0; };
   if (has("process") + has("type") + has("f") + has("value") >= 2) return true;
   if (has("Call") + has("Input") == 2) return true;
-  const auto holds_word = [&](std::span<const std::string_view> words) {
+  const auto holds_word = [&](std::span<const std::string_view> tokens) {
     return std::ranges::any_of(
-        map.items, [&](const Edn& one) { return is_among(normalized_name(one.text), words); });
+        map.items, [&](const Edn& one) { return is_among(normalized_name(one.text), tokens); });
   };
   if (holds_word(kDecisiveTypes) && holds_word(kOperationNames)) return true;
   return std::ranges::any_of(map.items, [](const Edn& one) {

@@ -116,8 +116,8 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
   const Edn* const what = map.find("f");
   const Edn* const value = map.find("value");
   if (type == nullptr || (what == nullptr && value == nullptr)) return std::nullopt;
-  constexpr std::size_t kMostFields = 64;  // the check takes quadratic time
-  if (map.items.size() <= 2 * kMostFields) {
+  constexpr std::size_t kMaxFields = 64;  // the check takes quadratic time
+  if (map.items.size() <= 2 * kMaxFields) {
     if (const auto once = refuse_repeated_fields(map); !once) return fail(once.error());
   }
   ClientEvent out;
@@ -185,8 +185,8 @@ std::string normalized_name(std::string_view word) {
 void EventReader::note_ignored_fields(const Edn& map) {
   constexpr std::array<std::string_view, 10> kKnown{
       "process", "type", "f", "value", "key", "time", "index", "error", "exception", "node"};
-  constexpr std::size_t kMostNamed = 10;
-  for (std::size_t i = 0; i < map.items.size() && ignored_fields_.size() < kMostNamed; i += 2) {
+  constexpr std::size_t kMaxNamed = 10;
+  for (std::size_t i = 0; i < map.items.size() && ignored_fields_.size() < kMaxNamed; i += 2) {
     const std::string name = normalized_name(map.items[i].text);
     if (std::ranges::find(kKnown, name) == kKnown.end()) ignored_fields_.insert(name);
   }
@@ -229,11 +229,11 @@ Result<std::optional<ClientEvent>> EventReader::next() {
   return out;
 }
 
-void EventReader::skip(std::size_t line, std::string_view words, bool resembles_event) {
+void EventReader::skip(std::size_t line, std::string_view line_text, bool resembles_event) {
   if (skipped_.count++ == 0) skipped_.first = line;
   if (!resembles_event || !skipped_.doubt.empty()) return;
   skipped_.doubt =
-      text("line {} resembles an event, but cannot be read as one: {}", line, excerpt(words));
+      text("line {} resembles an event, but cannot be read as one: {}", line, excerpt(line_text));
 }
 
 // A log message may continue on indented lines, as Knossos's analysis does, whose maps repeat earlier events.
@@ -263,8 +263,9 @@ Result<std::optional<ClientEvent>> EventReader::read_next() {
 
 Result<std::optional<ClientEvent>> EventReader::read_line(std::size_t line) {
   const bool continues = is_in_message_ && reader_.is_indented();
-  const std::string_view words = reader_.peek_line();
-  if (const std::size_t at = is_log_ ? words.npos : offset_of_event_map(words); at != words.npos) {
+  const std::string_view line_text = reader_.peek_line();
+  if (const std::size_t at = is_log_ ? line_text.npos : offset_of_event_map(line_text);
+      at != line_text.npos) {
     reader_.skip(at);
     return read_form(line);
   }
@@ -276,9 +277,10 @@ Result<std::optional<ClientEvent>> EventReader::read_line(std::size_t line) {
     return event;
   }
   is_in_message_ = true;
-  if (words.find(":nemesis") != words.npos && !resembles_event(words)) return std::nullopt;
-  const bool is_analysis = is_log_ && (continues || words.find(":valid?") != words.npos);
-  skip(line, words, is_analysis ? resembles_event_line(words) : resembles_event(words));
+  if (line_text.find(":nemesis") != line_text.npos && !resembles_event(line_text))
+    return std::nullopt;
+  const bool is_analysis = is_log_ && (continues || line_text.find(":valid?") != line_text.npos);
+  skip(line, line_text, is_analysis ? resembles_event_line(line_text) : resembles_event(line_text));
   return std::nullopt;
 }
 
@@ -297,9 +299,9 @@ Result<std::optional<ClientEvent>> EventReader::read_form(std::size_t line) {
   if (!event) odd_line_ = line;
   if (event && *event) note_ignored_fields(*form);
   if (event && !*event) {
-    const std::string words = to_text(*form);
+    const std::string form_text = to_text(*form);
     const bool is_analysis = form->find("valid?") != nullptr;
-    skip(line, words, !is_analysis && (has_times || map_resembles_event(*form)));
+    skip(line, form_text, !is_analysis && (has_times || map_resembles_event(*form)));
   }
   return event;
 }

@@ -70,7 +70,7 @@ class EventReader {
   Result<std::optional<ClientEvent>> read_form(std::size_t line);
   Result<std::optional<ClientEvent>> read_line(std::size_t line);
   bool begins_form();
-  void skip(std::size_t line, std::string_view words, bool resembles_event);
+  void skip(std::size_t line, std::string_view line_text, bool resembles_event);
   void sort_timed();
   bool take_list_bracket();
   void note_ignored_fields(const Edn& map);

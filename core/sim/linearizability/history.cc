@@ -140,26 +140,27 @@ class Reader {
   }
 
   // A response may leave out the function, the key or the value, and may acknowledge a write with any word.
-  bool contradicts(const Operation& asked, const ClientEvent& response) const {
-    if (asked.kind == Kind::Transaction) {
-      return response.type == ClientEvent::Type::Ok && has_other_writes(asked, response);
+  bool contradicts(const Operation& request, const ClientEvent& response) const {
+    if (request.kind == Kind::Transaction) {
+      return response.type == ClientEvent::Type::Ok && has_other_writes(request, response);
     }
     const ValueParts parts = parts_of(response, shape_);
-    if (!parts.key.empty() && parts.key != asked.key) return true;
+    if (!parts.key.empty() && parts.key != request.key) return true;
     if (response.what == "txn") return false;
     if (is_swap(response)) {
-      if (asked.kind != Kind::Swap) return true;
+      if (request.kind != Kind::Swap) return true;
       return response.type == ClientEvent::Type::Ok && parts.value.is_pair() &&
-             (value_of(parts.value.items[0]) != asked.expected ||
-              value_of(parts.value.items[1]) != asked.value);
+             (value_of(parts.value.items[0]) != request.expected ||
+              value_of(parts.value.items[1]) != request.value);
     }
-    Operation told;
-    if (!fill(told, response.what, parts.value) || told.kind != asked.kind) return true;
-    if (asked.kind == Kind::Swap) return told.value != asked.value;
+    Operation completion;
+    if (!fill(completion, response.what, parts.value) || completion.kind != request.kind)
+      return true;
+    if (request.kind == Kind::Swap) return completion.value != request.value;
     const std::string word = normalized_name(parts.value.text);
     const bool is_acknowledgment = word.empty() || word == "ok" || word == "true";
-    return asked.kind == Kind::Write && response.type == ClientEvent::Type::Ok &&
-           !is_acknowledgment && told.value != asked.value;
+    return request.kind == Kind::Write && response.type == ClientEvent::Type::Ok &&
+           !is_acknowledgment && completion.value != request.value;
   }
 
   bool has_other_writes(const Operation& transaction, const ClientEvent& response) const {
@@ -338,7 +339,7 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
 
 namespace {
 
-constexpr std::size_t kMostShown = 60;
+constexpr std::size_t kMaxShown = 60;
 
 // Formats a list as "[1 2]", or a single item as "2".
 std::string list_text(std::string_view items) {
@@ -347,9 +348,9 @@ std::string list_text(std::string_view items) {
   if (is_item) return value_text(std::string(items));
   std::string out(items.substr(std::min<std::size_t>(items.size(), 1)));
   std::ranges::replace(out, kItem, ' ');
-  const bool is_long = out.size() > kMostShown;
+  const bool is_long = out.size() > kMaxShown;
   return text("[{}{}]", is_long ? "... " : "",
-              is_long ? std::string_view(out).substr(out.size() - kMostShown) : out);
+              is_long ? std::string_view(out).substr(out.size() - kMaxShown) : out);
 }
 
 }  // namespace
@@ -371,10 +372,10 @@ std::string what_text(const Operation& one) {
     case Kind::Append: return text("appends {}{}", value_text(one.value), at("to"));
     case Kind::Swap: break;
     case Kind::Transaction: {
-      constexpr std::size_t kMostSteps = 4;
+      constexpr std::size_t kMaxSteps = 4;
       std::vector<std::string> steps;
       for (const Operation& step : one.steps) {
-        if (steps.size() < kMostSteps) steps.push_back(what_text(step));
+        if (steps.size() < kMaxSteps) steps.push_back(what_text(step));
       }
       const std::size_t more = one.steps.size() - steps.size();
       if (more > 0) return text("{} and {} more steps at once", joined(steps, ", "), more);
@@ -391,8 +392,8 @@ std::string value_text(const std::optional<std::string>& value) {
   const bool is_number =
       !value->empty() && value->find_first_not_of("0123456789-") == std::string::npos;
   if (is_number) return *value;
-  const bool is_long = value->size() > kMostShown;
-  return quoted(is_long ? "..." + value->substr(value->size() - kMostShown) : *value);
+  const bool is_long = value->size() > kMaxShown;
+  return quoted(is_long ? "..." + value->substr(value->size() - kMaxShown) : *value);
 }
 
 std::string to_text(const Operation& one) {

@@ -86,8 +86,9 @@ void OrderSearch::number_keys(const HeldValue& initial) {
 }
 
 void OrderSearch::find_twins() {
-  using Words = std::optional<std::string_view>;
-  using Question = std::tuple<Kind, std::string_view, Words, Words, std::optional<std::int64_t>>;
+  using OptionalText = std::optional<std::string_view>;
+  using Question =
+      std::tuple<Kind, std::string_view, OptionalText, OptionalText, std::optional<std::int64_t>>;
   std::map<Question, std::size_t> open;  // the last that asks for it
   for (std::size_t i = 0; i < operations_.size(); ++i) {
     twin_of_.push_back(i);

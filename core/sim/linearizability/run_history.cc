@@ -29,24 +29,24 @@ Operation writes(std::string key, std::optional<std::string> value) {
 
 class Listener {
  public:
-  void ask(std::size_t step, std::uint32_t client, const client::ExternalClientRequest& asked) {
-    open_[asked.ticket] = {.step = step, .client = client, .request = asked.request};
-    note_keys(asked.request);
+  void ask(std::size_t step, std::uint32_t client, const client::ExternalClientRequest& request) {
+    open_[request.ticket] = {.step = step, .client = client, .request = request.request};
+    note_keys(request.request);
   }
 
-  void hear(std::size_t step, const client::ExternalClientResponse& told) {
-    const auto found = open_.find(told.ticket);
+  void on_response(std::size_t step, const client::ExternalClientResponse& client_response) {
+    const auto found = open_.find(client_response.ticket);
     if (found == open_.end()) return;
     const Call call = std::move(found->second);
     open_.erase(found);
-    const auto* response = get_if<rpc::Response>(&told.what);
+    const auto* response = get_if<rpc::Response>(&client_response.what);
     // An error does not prove that the write was not proposed, so it may still take effect.
-    if (told.error || response == nullptr) return leave_open(call);
+    if (client_response.error || response == nullptr) return leave_open(call);
     answer(call, step, *response);
   }
 
   History finish() && {
-    for (const auto& [ticket, call] : open_) leave_open(call);
+    for (const auto& [call_id, call] : open_) leave_open(call);
     std::ranges::stable_sort(all_.operations, {}, &Operation::invoked);
     return std::move(all_);
   }
@@ -75,9 +75,9 @@ class Listener {
     all_.operations.push_back(std::move(one));
   }
 
-  // `Asked` is a request, or a part of a transaction; so is `Answer` below.
-  template <class Asked>
-  void note_keys(const Asked& request) {
+  // `RequestType` is a request, or a part of a transaction; so is `Answer` below.
+  template <class RequestType>
+  void note_keys(const RequestType& request) {
     if (const auto* put = get_if<rpc::PutRequest>(&request)) keys_.insert(text_of(put->key));
     const auto* txn = get_if<rpc::TxnRequest>(&request);
     if (txn == nullptr) return;
@@ -101,18 +101,18 @@ class Listener {
     }
   }
 
-  static void read(const rpc::RangeRequest& asked, const rpc::RangeResponse& told,
+  static void read(const rpc::RangeRequest& request, const rpc::RangeResponse& response,
                    std::vector<Operation>& out) {
-    const bool is_whole = !asked.serializable && asked.revision == 0 && !asked.count_only &&
-                          !asked.keys_only && asked.min_mod_revision == 0 &&
-                          asked.max_mod_revision == 0 && asked.min_create_revision == 0 &&
-                          asked.max_create_revision == 0;
+    const bool is_whole = !request.serializable && request.revision == 0 && !request.count_only &&
+                          !request.keys_only && request.min_mod_revision == 0 &&
+                          request.max_mod_revision == 0 && request.min_create_revision == 0 &&
+                          request.max_create_revision == 0;
     if (!is_whole) return;
-    for (const rpc::KeyValue& one : told.kvs) {
+    for (const rpc::KeyValue& one : response.kvs) {
       out.push_back(reads(text_of(one.key), text_of(one.value)));
     }
-    if (told.kvs.empty() && asked.range_end.view().empty()) {
-      out.push_back(reads(text_of(asked.key), std::nullopt));
+    if (response.kvs.empty() && request.range_end.view().empty()) {
+      out.push_back(reads(text_of(request.key), std::nullopt));
     }
   }
 
@@ -127,32 +127,32 @@ class Listener {
     if (counts && one.number == 0) out.push_back(reads(text_of(one.key), std::nullopt));
   }
 
-  template <class Asked, class Answer>
-  void has_done(const Asked& asked, const Answer& got, const Call& call,
+  template <class RequestType, class Answer>
+  void has_done(const RequestType& request, const Answer& got, const Call& call,
                 std::vector<Operation>& out) {
-    const auto* get = get_if<rpc::RangeRequest>(&asked);
+    const auto* get = get_if<rpc::RangeRequest>(&request);
     const auto* found = get_if<rpc::RangeResponse>(&got);
     if (get != nullptr && found != nullptr) read(*get, *found, out);
-    if (const auto* one = get_if<rpc::PutRequest>(&asked)) put(*one, call, out);
-    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&asked)) remove(*gone, out);
-    const auto* txn = get_if<rpc::TxnRequest>(&asked);
-    const auto* told = get_if<rpc::TxnResponse>(&got);
-    if (txn == nullptr || told == nullptr) return;
-    if (told->succeeded) {
+    if (const auto* one = get_if<rpc::PutRequest>(&request)) put(*one, call, out);
+    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) remove(*gone, out);
+    const auto* txn = get_if<rpc::TxnRequest>(&request);
+    const auto* txn_response = get_if<rpc::TxnResponse>(&got);
+    if (txn == nullptr || txn_response == nullptr) return;
+    if (txn_response->succeeded) {
       for (const rpc::Compare& one : txn->compare) compare(one, out);
     }
-    const auto& branch = told->succeeded ? txn->success : txn->failure;
-    for (std::size_t i = 0; i < std::min(branch.size(), told->responses.size()); ++i) {
-      has_done(branch[i].request, told->responses[i].response, call, out);
+    const auto& branch = txn_response->succeeded ? txn->success : txn->failure;
+    for (std::size_t i = 0; i < std::min(branch.size(), txn_response->responses.size()); ++i) {
+      has_done(branch[i].request, txn_response->responses[i].response, call, out);
     }
   }
 
   // A transaction without a response may have taken either branch, or had no effect.
-  template <class Asked>
-  void may_do(const Asked& asked, const Call& call, std::vector<Operation>& out) {
-    if (const auto* one = get_if<rpc::PutRequest>(&asked)) put(*one, call, out);
-    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&asked)) remove(*gone, out);
-    const auto* txn = get_if<rpc::TxnRequest>(&asked);
+  template <class RequestType>
+  void may_do(const RequestType& request, const Call& call, std::vector<Operation>& out) {
+    if (const auto* one = get_if<rpc::PutRequest>(&request)) put(*one, call, out);
+    if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) remove(*gone, out);
+    const auto* txn = get_if<rpc::TxnRequest>(&request);
     if (txn == nullptr) return;
     for (const rpc::RequestOp& op : txn->success) may_do(op.request, call, out);
     for (const rpc::RequestOp& op : txn->failure) may_do(op.request, call, out);
@@ -175,7 +175,7 @@ class Listener {
   }
 
   History all_;
-  std::map<client::Ticket, Call> open_;
+  std::map<client::CallId, Call> open_;
   std::set<std::string> keys_;  // all keys that any client has written
 };
 
@@ -203,7 +203,8 @@ History history_of(const sim::Timeline& timeline, const ProgressCallback& progre
     if (ask != nullptr && !std::exchange(has_begun, true)) listener.begin_with(store_of(world));
     if (ask != nullptr) listener.ask(step, get<sim::Submit>(action).client, *ask);
     if (!world.perform(action)) break;
-    for (const client::ExternalClientResponse& one : world.told()) listener.hear(step, one);
+    for (const client::ExternalClientResponse& one : world.external_responses())
+      listener.on_response(step, one);
   }
   return std::move(listener).finish();
 }

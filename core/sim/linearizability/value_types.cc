@@ -59,12 +59,12 @@ void ValueTypeInference::see_question(const ClientEvent& event) {
   const Edn* value = &event.value;
   const bool is_versioned = has_two_parts(event, *value) && value->items[0].kind == Form::Nil;
   const bool has_key = !event.key && has_two_parts(event, *value) && !is_versioned;
-  asked_by_key_[event.process] = has_key;
-  if (!event.key) ++(has_key ? asked_with_key_ : asked_without_);
+  invoked_by_key_[event.process] = has_key;
+  if (!event.key) ++(has_key ? invoked_with_key_ : invoked_without_key_);
   if (has_key || is_versioned) value = &value->items[1];
   const bool is_inside =
       has_key && has_two_parts(event, *value) && value->items[0].kind == Form::Nil;
-  if (is_versioned || is_inside) ++versions_asked_;
+  if (is_versioned || is_inside) ++version_requests_;
   if (is_inside) value = &value->items[1];
   has_texts_ = has_texts_ || event.what == "get" || event.what == "put" || event.what == "append";
   if (event.what == "append") ++appends_;
@@ -75,7 +75,7 @@ void ValueTypeInference::see_question(const ClientEvent& event) {
 void ValueTypeInference::see_answer(const ClientEvent& event) {
   if (!event.is_read()) return;
   const Edn* value = &event.value;
-  if (asked_by_key_[event.process] && value->is_pair()) value = &value->items[1];
+  if (invoked_by_key_[event.process] && value->is_pair()) value = &value->items[1];
   if (value->kind == Form::Nil) return;
   ++reads_;
   const bool has_version = value->is_pair() && (value->items[0].kind == Form::Nil ||
@@ -88,10 +88,10 @@ void ValueTypeInference::see_answer(const ClientEvent& event) {
 
 ValueTypes ValueTypeInference::shape() const {
   ValueTypes out;
-  out.has_keys = asked_with_key_ > 0 && asked_without_ == 0;
+  out.has_keys = invoked_with_key_ > 0 && invoked_without_key_ == 0;
   const bool only_pairs = pairs_read_ > 0 && pairs_read_ == reads_;
   const bool only_answers = only_pairs && single_writes_ > 0 && many_writes_ + appends_ == 0;
-  out.has_versions = versions_asked_ > 0 || only_answers;
+  out.has_versions = version_requests_ > 0 || only_answers;
   out.appends_to_lists = has_list_appends_ || (appends_ > 0 && many_read_ > 0);
   out.begins_with_texts = has_texts_;
   const bool is_explained = out.has_versions || appends_ > 0 || many_writes_ > 0;

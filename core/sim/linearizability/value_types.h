@@ -44,10 +44,10 @@ class ValueTypeInference {
   void see_question(const ClientEvent& event);
   void see_answer(const ClientEvent& event);
 
-  std::map<std::int64_t, bool> asked_by_key_;  // by process
-  std::size_t asked_with_key_ = 0;
-  std::size_t asked_without_ = 0;
-  std::size_t versions_asked_ = 0;
+  std::map<std::int64_t, bool> invoked_by_key_;  // by process
+  std::size_t invoked_with_key_ = 0;
+  std::size_t invoked_without_key_ = 0;
+  std::size_t version_requests_ = 0;
   std::size_t single_writes_ = 0;
   std::size_t many_writes_ = 0;
   std::size_t appends_ = 0;

@@ -74,8 +74,8 @@ ModelState finish(ModelState state, Draft draft) {
 // ---- range
 
 bool passes(const rpc::RangeRequest& range, const KeyValue& kv) {
-  const auto within = [](std::int64_t rev, std::int64_t least, std::int64_t most) {
-    return (least == 0 || rev >= least) && (most == 0 || rev <= most);
+  const auto within = [](std::int64_t rev, std::int64_t least, std::int64_t max_rev) {
+    return (least == 0 || rev >= least) && (max_rev == 0 || rev <= max_rev);
   };
   return within(kv.mod_revision, range.min_mod_revision, range.max_mod_revision) &&
          within(kv.create_revision, range.min_create_revision, range.max_create_revision);
@@ -102,8 +102,9 @@ rpc::RangeResponse answer(const rpc::RangeRequest& range, const Keys& keys, std:
   const bool filters = range.min_mod_revision != 0 || range.max_mod_revision != 0 ||
                        range.min_create_revision != 0 || range.max_create_revision != 0;
   const auto limit = static_cast<std::size_t>(std::max<std::int64_t>(range.limit, 0));
-  const auto cut_to = [&](std::size_t most) {
-    if (kvs.size() > most) kvs.erase(kvs.begin() + static_cast<std::ptrdiff_t>(most), kvs.end());
+  const auto cut_to = [&](std::size_t max_count) {
+    if (kvs.size() > max_count)
+      kvs.erase(kvs.begin() + static_cast<std::ptrdiff_t>(max_count), kvs.end());
   };
   // Without an order and a filter, the limit (and one more) cuts before the sort.
   const bool cuts_first = limit > 0 && range.sort_order == rpc::SortOrder::None && !filters;
@@ -169,8 +170,8 @@ rpc::DeleteRangeResponse run(Draft& draft, const rpc::DeleteRangeRequest& erase)
 
 // ---- transactions
 
-bool is_as_wanted(std::strong_ordering order, rpc::CompareResult wanted) {
-  switch (wanted) {
+bool matches_comparison(std::strong_ordering order, rpc::CompareResult expected) {
+  switch (expected) {
     case rpc::CompareResult::Equal: return order == 0;
     case rpc::CompareResult::Greater: return order > 0;
     case rpc::CompareResult::Less: return order < 0;
@@ -196,7 +197,7 @@ bool holds(const ModelState& state, const rpc::Compare& compare) {
   if (kvs.empty() && compare.target == rpc::CompareTarget::Value) return false;
   if (kvs.empty()) kvs.emplace_back();
   return std::ranges::all_of(kvs, [&](const KeyValue& kv) {
-    return is_as_wanted(compare_with(kv, compare), compare.result);
+    return matches_comparison(compare_with(kv, compare), compare.result);
   });
 }
 

@@ -54,7 +54,7 @@ bool is_own_question(const client::Call& call) {
 
 struct ViolationRow {
   std::string_view invariant;
-  std::string_view words;
+  std::string_view description;
 };
 
 constexpr auto kInvariantSummaries = std::to_array<ViolationRow>({
@@ -94,7 +94,7 @@ constexpr auto kInvariantSummaries = std::to_array<ViolationRow>({
 }  // namespace
 
 // After a branch switch, only the prefix that both branches share is kept.
-bool BranchSummary::follow(const sim::Timeline& timeline, std::size_t most) {
+bool BranchSummary::follow(const sim::Timeline& timeline, std::size_t max_steps) {
   if (!world_) {
     world_ = sim::World(timeline.config());
     worlds_.emplace(0, *world_);
@@ -105,7 +105,7 @@ bool BranchSummary::follow(const sim::Timeline& timeline, std::size_t most) {
     branch_ = timeline.branch();
   }
   const std::size_t length = timeline.branches()[branch_].length();
-  for (; most > 0 && ranks_.size() < length; --most) {
+  for (; max_steps > 0 && ranks_.size() < length; --max_steps) {
     const std::size_t next = ranks_.size() + 1;
     const sim::Action& action = timeline.action_before(next);
     const bool is_there = next == timeline.position() || sim::reads_large_store(*world_, action);
@@ -156,16 +156,17 @@ void BranchSummary::look_at(const sim::Action& action) {
     const auto done = world_->perform(action);
     check(done.has_value(), "a recorded action can be performed again");
   }
-  const StepNarration told = tell(before, action, *world_);
+  const StepNarration step_narration = narrate(before, action, *world_);
   const bool can_crash = enters_crash_window(before, action, *world_);
-  ranks_.push_back(can_crash ? std::min(told.said.rank, Rank::Story) : told.said.rank);
+  ranks_.push_back(can_crash ? std::min(step_narration.sentence.rank, Rank::Story)
+                             : step_narration.sentence.rank);
   const std::size_t position = ranks_.size();
   const auto keep = [&](const Sentence& one, std::vector<Landmark>& marks) {
     if (one.rank != Rank::Landmark) return;
     marks.push_back({position, one.kind, one.tone, one.label, one.text});
   };
-  keep(told.said, is_fault(action) ? faults_ : landmarks_);
-  for (const Sentence& one : told.more) keep(one, landmarks_);
+  keep(step_narration.sentence, is_fault(action) ? faults_ : landmarks_);
+  for (const Sentence& one : step_narration.more) keep(one, landmarks_);
   if (const std::uint32_t client = client_in(action); client != 0) follow_calls(before, client);
   if (position % kWorldEvery == 0) worlds_.insert_or_assign(position, *world_);
 }
@@ -209,14 +210,15 @@ void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client)
                close_call(client, number, well ? Tone::Safe : Tone::Lost);
              });
   difference(was.external_clients().calls(), is.external_clients().calls(),
-             [&](std::uint64_t ticket, const auto* then, const auto* now) {
-               if (then == nullptr) open(ticket, now->request);
+             [&](std::uint64_t call_id, const auto* then, const auto* now) {
+               if (then == nullptr) open(call_id, now->request);
                if (now != nullptr) return;
-               const bool well = std::ranges::any_of(
-                   world_->told(), [&](const client::ExternalClientResponse& told) {
-                     return told.ticket == ticket && !told.error;
-                   });
-               close_call(client, ticket, well ? Tone::Safe : Tone::Lost);
+               const bool well =
+                   std::ranges::any_of(world_->external_responses(),
+                                       [&](const client::ExternalClientResponse& response) {
+                                         return response.ticket == call_id && !response.error;
+                                       });
+               close_call(client, call_id, well ? Tone::Safe : Tone::Lost);
              });
 }
 
@@ -242,20 +244,20 @@ std::size_t BranchSummary::stop_before(std::size_t position, Rank limit) const {
   return 0;
 }
 
-std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count) {
-  return told_lately(timeline, {.from = 0, .most = count, .limit = Rank::Story});
+std::vector<NarratedStep> last_narrated_steps(const sim::Timeline& timeline, std::size_t count) {
+  return recent_narration(timeline, {.from = 0, .max_steps = count, .limit = Rank::Story});
 }
 
 Sentence violated_invariant(const Violation& violation) {
   const auto row =
       std::ranges::find(kInvariantSummaries, violation.invariant, &ViolationRow::invariant);
-  const std::string words = row == kInvariantSummaries.end()
-                                ? violation.invariant
-                                : text("{} ({})", violation.invariant, row->words);
+  const std::string description = row == kInvariantSummaries.end()
+                                      ? violation.invariant
+                                      : text("{} ({})", violation.invariant, row->description);
   return {.kind = "broken-promise",
           .rank = Rank::Landmark,
           .tone = Tone::Lost,
-          .text = "Invariant violated: " + words + ".",
+          .text = "Invariant violated: " + description + ".",
           .why = violation.sentence,
           .label = "invariant violated",
           .about = {}};

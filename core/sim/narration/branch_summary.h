@@ -45,8 +45,8 @@ struct Bar {
 
 class BranchSummary {
  public:
-  // Processes up to `most` more steps of the current branch. Returns true when it has caught up.
-  bool follow(const sim::Timeline& timeline, std::size_t most);
+  // Processes up to `max_steps` more steps of the current branch. Returns true when it has caught up.
+  bool follow(const sim::Timeline& timeline, std::size_t max_steps);
 
   // ranks()[i] is the rank of the step from position i to i + 1.
   const std::vector<Rank>& ranks() const { return ranks_; }
@@ -71,7 +71,7 @@ class BranchSummary {
   void follow_calls(const sim::World& before, std::uint32_t client);
   void close_call(std::uint32_t client, std::uint64_t call, Tone tone);
 
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
   std::map<std::size_t, sim::World> worlds_;  // periodic checkpoints
   std::optional<sim::World> world_;  // the world at ranks_.size(); empty before the first follow()
   std::vector<Rank> ranks_;
@@ -81,13 +81,13 @@ class BranchSummary {
   std::map<std::pair<std::uint32_t, std::uint64_t>, std::size_t> open_;  // indexes into calls_
 };
 
-// A narrated step. last_told() returns up to `count` of the latest ones at which Step stops, oldest first.
-struct Told {
+// A narrated step. last_narrated_steps() returns up to `count` of the latest ones at which Step stops, oldest first.
+struct NarratedStep {
   std::size_t position = 0;
   Nanos when;
   StepNarration telling;
 };
-std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count);
+std::vector<NarratedStep> last_narrated_steps(const sim::Timeline& timeline, std::size_t count);
 
 // Describes a violation: "Invariant violated: WatchUnique (a watch never delivers an event twice)."
 Sentence violated_invariant(const Violation& violation);

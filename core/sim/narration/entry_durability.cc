@@ -14,54 +14,54 @@ using server::VolatileState;
 constexpr std::uint64_t kMaxEntriesSearched = 64;  // bounds the search when a long log is lost
 
 // Returns the entries of the current Ready between their fsync and their arrival in Raft's storage.
-const std::vector<raftpb::Entry>* synced_entries(const VolatileState& run) {
-  const server::RaftLane& lane = run.raft_lane;
+const std::vector<raftpb::Entry>* synced_entries(const VolatileState& memory) {
+  const server::RaftLane& lane = memory.raft_lane;
   const bool cut_synced = lane.phase == RaftPhase::WalCut && lane.cut > wal::CutPhase::SyncTail;
   const bool saved = lane.phase == RaftPhase::SyncState || lane.phase == RaftPhase::StoreSnap ||
                      lane.phase == RaftPhase::Release || lane.phase == RaftPhase::Append;
   return (cut_synced || saved) && !lane.ready->entries.empty() ? &lane.ready->entries : nullptr;
 }
 
-bool holds(const std::vector<raftpb::Entry>& entries, raft::EntryId wanted) {
+bool holds(const std::vector<raftpb::Entry>& entries, raft::EntryId target) {
   return std::ranges::any_of(entries, [&](const raftpb::Entry& entry) {
-    return entry.index == wanted.index && entry.term == wanted.term;
+    return entry.index == target.index && entry.term == target.term;
   });
 }
 
-bool carries_entry(const std::vector<raftpb::Message>& messages, raft::EntryId wanted) {
+bool carries_entry(const std::vector<raftpb::Message>& messages, raft::EntryId target) {
   return std::ranges::any_of(messages, [&](const raftpb::Message& message) {
-    return message.type == raftpb::MessageType::App && holds(message.entries, wanted);
+    return message.type == raftpb::MessageType::App && holds(message.entries, target);
   });
 }
 
 // Whether the entry may be in the member's log or outgoing messages. A compacted index counts as a possible match.
-bool may_have(const VolatileState& run, raft::EntryId wanted) {
-  const raft::Log& log = run.raft.log();
-  if (wanted.index < log.first_index() || log.has(wanted)) return true;
-  return carries_entry(run.raft.state().messages, wanted) ||
-         carries_entry(run.raft_lane.ready->messages, wanted);
+bool may_have(const VolatileState& memory, raft::EntryId target) {
+  const raft::Log& log = memory.raft.log();
+  if (target.index < log.first_index() || log.has(target)) return true;
+  return carries_entry(memory.raft.state().messages, target) ||
+         carries_entry(memory.raft_lane.ready->messages, target);
 }
 
-bool is_on_its_way(const sim::World& world, raft::EntryId wanted) {
+bool is_on_its_way(const sim::World& world, raft::EntryId target) {
   for (const auto& [id, channel] : world.network().channels()) {
     if (id.channel != server::Channel::Append) continue;
-    for (const sim::InFlight& flying : channel.queue) {
-      const auto* message = get_if<raftpb::Message>(&flying.payload);
-      if (message != nullptr && holds(message->entries, wanted)) return true;
+    for (const sim::InFlight& in_flight : channel.queue) {
+      const auto* message = get_if<raftpb::Message>(&in_flight.payload);
+      if (message != nullptr && holds(message->entries, target)) return true;
     }
   }
   return false;
 }
 
-bool may_exist(const StepScene& scene, raft::EntryId wanted) {
+bool may_exist(const StepScene& scene, raft::EntryId target) {
   const sim::World& world = scene.after;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
     // The caller already knows that the member that has just crashed lost the entry.
     if (!member.up() && no != scene.member) return true;
-    if (member.up() && may_have(member.running(), wanted)) return true;
+    if (member.up() && may_have(member.running(), target)) return true;
   }
-  return is_on_its_way(world, wanted);
+  return is_on_its_way(world, target);
 }
 
 // Returns the entries that the step removed from its member's log.
@@ -89,19 +89,20 @@ bool has_synced(const StepScene& scene) {
 }
 
 // Beyond this index, the disk may still hold entries from an earlier leader.
-Index end_on_disk(const VolatileState& run) {
-  const raft::Log& log = run.raft.log();
-  const auto* entries = synced_entries(run);
-  const Index stored = entries == nullptr ? run.raft.storage().last_index() : entries->back().index;
+Index end_on_disk(const VolatileState& memory) {
+  const raft::Log& log = memory.raft.log();
+  const auto* entries = synced_entries(memory);
+  const Index stored =
+      entries == nullptr ? memory.raft.storage().last_index() : entries->back().index;
   Index out = std::min(stored, log.last_index());
-  while (out >= log.first_index() && !is_on_disk(run, {log.term_or_zero(out), out})) --out;
+  while (out >= log.first_index() && !is_on_disk(memory, {log.term_or_zero(out), out})) --out;
   return out;
 }
 
-bool is_on_disk(const VolatileState& run, raft::EntryId entry) {
-  const auto* entries = synced_entries(run);
+bool is_on_disk(const VolatileState& memory, raft::EntryId entry) {
+  const auto* entries = synced_entries(memory);
   if (entries != nullptr && entry.index >= entries->front().index) return holds(*entries, entry);
-  const raft::Storage& storage = run.raft.storage();
+  const raft::Storage& storage = memory.raft.storage();
   return entry.index < storage.first_index() || storage.known_term(entry.index) == entry.term;
 }
 
@@ -109,10 +110,10 @@ std::size_t disks_with(const sim::World& world, const VolatileState& leader, raf
   const raft::ProgressMap& progress = *leader.raft.progress();
   std::size_t out = 0;
   for (const NodeId id : leader.raft.cluster().voters.ids()) {
-    const VolatileState* run = sim::find_running(world, world.number_of(id));
+    const VolatileState* memory = sim::find_running(world, world.number_of(id));
     const raft::Progress* known = progress.find(id);
-    const bool has =
-        run != nullptr ? is_on_disk(*run, entry) : known != nullptr && known->match >= entry.index;
+    const bool has = memory != nullptr ? is_on_disk(*memory, entry)
+                                       : known != nullptr && known->match >= entry.index;
     out += has ? 1U : 0U;
   }
   return out;
@@ -139,7 +140,7 @@ std::optional<EntrySpan> gone_for_good(const StepScene& scene) {
   std::optional<EntrySpan> out;
   for (Index at = lost->first; at <= lost->last; ++at) {
     const raftpb::Entry& entry = log.at(at);
-    if (!is_wanted(entry) || may_exist(scene, {entry.term, at})) continue;
+    if (!is_client_request(entry) || may_exist(scene, {entry.term, at})) continue;
     if (!out) out = EntrySpan{at, at};
     out->last = at;
   }

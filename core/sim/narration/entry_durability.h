@@ -15,8 +15,8 @@ namespace orrery::narration {
 bool has_synced(const StepScene& scene);
 
 // Returns the index of the last entry that would survive a crash.
-Index end_on_disk(const server::VolatileState& run);
-bool is_on_disk(const server::VolatileState& run, raft::EntryId entry);
+Index end_on_disk(const server::VolatileState& memory);
+bool is_on_disk(const server::VolatileState& memory, raft::EntryId entry);
 // Counts the voters that certainly have the entry on disk. `leader` must be a leader.
 std::size_t disks_with(const sim::World& world, const server::VolatileState& leader,
                        raft::EntryId entry);

@@ -9,6 +9,6 @@ namespace orrery::narration {
 
 // "n2's fsyncs take 200 ms", "n1->n2 has 50 ms of extra latency, 10% loss"
 // requires: the action is one of sim::lasting_faults()
-std::string fault_words(const sim::Action& fault);
+std::string describe_fault(const sim::Action& fault);
 
 }  // namespace orrery::narration

@@ -14,44 +14,44 @@
 
 namespace orrery::narration {
 
-inline constexpr std::size_t kMostCharacters = 18;
+inline constexpr std::size_t kMaxCharacters = 18;
 
-// Truncates the text to `most` characters, ending in "..." if anything was removed.
-std::string cut(std::string_view text, std::size_t most = kMostCharacters);
+// Truncates the text to `max_characters` characters, ending in "..." if anything was removed.
+std::string cut(std::string_view text, std::size_t max_characters = kMaxCharacters);
 // Formats a value.
 std::string shown(BytesView bytes);
-// Formats a key in at most `most` characters. requires: most >= 8
-std::string shown_key(BytesView key, std::size_t most = 32);
+// Formats a key in at most `max_characters` characters. requires: most >= 8
+std::string shown_key(BytesView key, std::size_t max_characters = 32);
 // "hello", "a to c", "a and on", "all keys"
-std::string range_words(BytesView key, BytesView range_end);
+std::string describe_range(BytesView key, BytesView range_end);
 // "entry 6", "entries 6 and 7", "entries 6 to 8"
-std::string span_words(Index first, Index last);
+std::string span_text(Index first, Index last);
 // "1 key", "3 keys"
-std::string count_words(std::uint64_t count, std::string_view what);
+std::string count_text(std::uint64_t count, std::string_view what);
 // "10 s", "200 ms"
-std::string time_words(Nanos time);
+std::string time_text(Nanos time);
 // Formats a lease ID in hex like etcdctl, but without leading zeros.
-std::string lease_words(LeaseId lease);
+std::string describe_lease(LeaseId lease);
 // Returns at most 10 words of the error message, without a prefix such as "etcdserver: ".
-std::string error_words(const Error& error);
+std::string describe_error(const Error& error);
 
 // "put hello world2", "get hello", "member add"
-std::string request_words(const rpc::Request& request);
+std::string describe_request(const rpc::Request& request);
 // The same in at most 18 characters. A key that does not fit keeps its end: "put ...pods/web-7".
 std::string request_label(const rpc::Request& request);
 // Describes the request in a log entry: "hello = world2", "delete hello", "add n4".
-std::string entry_words(const sim::World& world, const raftpb::Entry& entry);
+std::string describe_entry(const sim::World& world, const raftpb::Entry& entry);
 // "hello = world2, revision 3", "hello is deleted, revision 4", "3 changes, up to revision 5"
-std::string events_words(const std::vector<mvccpb::Event>& events);
+std::string describe_events(const std::vector<mvccpb::Event>& events);
 // Describes the response to a write: "hello = world2 at revision 3".
-std::string written_words(const rpc::Request& request, const rpc::Response& response);
+std::string describe_write(const rpc::Request& request, const rpc::Response& response);
 // Describes the response to a read: "hello = world2, revision 3", "there is no hello".
-std::string read_words(const rpc::Request& request, const rpc::Response& response);
+std::string describe_read(const rpc::Request& request, const rpc::Response& response);
 
 // Whether the request changes state if it succeeds.
 bool is_write(const rpc::Request& request);
 // Whether a client requested the entry, as opposed to a leader's no-op or a member's internal proposal.
-bool is_wanted(const raftpb::Entry& entry);
+bool is_client_request(const raftpb::Entry& entry);
 
 // Returns the number of the member with this ID, even if it has never started, or 0 if there is none.
 std::uint32_t number_of(const sim::World& world, NodeId id);

@@ -8,7 +8,7 @@
 namespace orrery::narration {
 
 // "n1", "n1 and n2", "n1, n2 and n3"
-inline std::string list_words(const std::vector<std::string>& names) {
+inline std::string format_list(const std::vector<std::string>& names) {
   std::string out;
   for (std::size_t i = 0; i < names.size(); ++i) {
     out += (i == 0 ? "" : i + 1 == names.size() ? " and " : ", ") + names[i];

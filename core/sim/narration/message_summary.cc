@@ -15,7 +15,7 @@ std::string append_label(const raftpb::Message& message) {
   const std::string label =
       first == last ? text("AppendEntries {}", first) : text("AppendEntries {}-{}", first, last);
   // A truncated index would read as a different index.
-  return label.size() <= kMostCharacters ? label : "AppendEntries";
+  return label.size() <= kMaxCharacters ? label : "AppendEntries";
 }
 
 // A reply to a stale leader has no index. It only reports the newer term.
@@ -30,7 +30,7 @@ std::string raft_label(const sim::World& world, const raftpb::Message& message) 
   const std::uint64_t index = message.index.value();
   switch (message.type) {
     case MessageType::Prop:
-      return message.entries.empty() ? "proposal" : entry_words(world, message.entries.front());
+      return message.entries.empty() ? "proposal" : describe_entry(world, message.entries.front());
     case MessageType::App: return append_label(message);
     case MessageType::AppResp: return answer_label(message);
     case MessageType::Vote: return "RequestVote";
@@ -61,13 +61,13 @@ std::string raft_label(const sim::World& world, const raftpb::Message& message) 
 
 std::string label_of(const rpc::WatchRequest& request) {
   if (const auto* create = get_if<rpc::WatchCreateRequest>(&request)) {
-    return "watch " + range_words(create->key, create->range_end);
+    return "watch " + describe_range(create->key, create->range_end);
   }
   return holds_alternative<rpc::WatchCancelRequest>(request) ? "cancel watch" : "progress request";
 }
 
 std::string label_of(const rpc::WatchResponse& response) {
-  if (!response.events.empty()) return events_words(response.events);
+  if (!response.events.empty()) return describe_events(response.events);
   if (response.canceled) return "watch canceled";
   return response.created ? "watch created" : "progress notify";
 }
@@ -80,7 +80,7 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
           [&](const raftpb::Message& message) { return raft_label(world, message); },
           [](const server::CallRequest& call) { return request_label(call.request); },
           [](const server::CallAnswer& answer) {
-            return answer.error ? error_words(*answer.error) : std::string("OK");
+            return answer.error ? describe_error(*answer.error) : std::string("OK");
           },
           [](const server::WatchCall& call) { return label_of(call.request); },
           [](const server::WatchAnswer& answer) { return label_of(answer.response); },
@@ -99,7 +99,7 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
           [](const server::CallReset&) { return std::string("cancel request"); },
           [](const server::RemovedNotice&) { return std::string("member removed"); },
           [](const server::ConnectionMade&) { return std::string("connected"); },
-          [](const server::ProgramMessage& said) { return said.type; }},
+          [](const server::ProgramMessage& program_message) { return program_message.type; }},
       payload));
 }
 

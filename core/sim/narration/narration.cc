@@ -10,10 +10,10 @@
 namespace orrery::narration {
 namespace {
 
-constexpr std::size_t kMostBesides = 2;
+constexpr std::size_t kMaxSecondarySentences = 2;
 
 // Sets the placeholders that every sentence may use: {n}, {term} and {c}.
-void tell_who(const StepScene& scene, SentenceValues& values) {
+void set_actor_values(const StepScene& scene, SentenceValues& values) {
   if (scene.member != 0) {
     values.set("n", text("n{}", scene.member));
     auto& members = values.about().members;
@@ -38,19 +38,19 @@ Sentence sentence_of(const MatchedSentence& one) {
           .about = one.values.about()};
 }
 
-// Returns up to `most` rows whose finders match the step.
+// Returns up to `max_count` rows whose finders match the step.
 std::vector<MatchedSentence> find(const StepScene& scene, std::span<const RowTable* const> tables,
-                                  std::size_t most) {
+                                  std::size_t max_count) {
   std::vector<MatchedSentence> out;
   bool spoke = false;  // whether a row of the current otherwise() chain has matched
   for (const RowTable* rows : tables) {
     for (const SentenceTemplate& row : *rows) {
-      if (out.size() == most) return out;
+      if (out.size() == max_count) return out;
       if (row.speaks != Speaks::Otherwise) spoke = false;
       if (spoke || (row.speaks == Speaks::Alone && !out.empty())) continue;
       SentenceValues values;
       if (!row.when(scene, values)) continue;
-      tell_who(scene, values);
+      set_actor_values(scene, values);
       out.push_back(
           {&row, std::move(values), !row.later_kind.empty() && !is_first_to_apply(scene)});
       spoke = true;
@@ -74,8 +74,8 @@ std::vector<MatchedSentence> find_work(const StepScene& scene) {
       SentenceValues values;
       if (!is_about(row, lane, position)) continue;
       if (row.when != kAlways && !row.when(scene, values)) continue;
-      tell_work(scene, values);
-      tell_who(scene, values);
+      set_lane_values(scene, values);
+      set_actor_values(scene, values);
       return {{&row, std::move(values)}};
     }
   }
@@ -89,9 +89,9 @@ bool is_of_program(const StepScene& scene) {
 
 std::vector<MatchedSentence> find_own(const StepScene& scene) {
   if (is_of_program(scene)) {
-    std::vector<MatchedSentence> said = find(scene, kProgramTables, 1);
-    for (MatchedSentence& one : said) tell_note(scene, one.values);
-    if (!said.empty()) return said;
+    std::vector<MatchedSentence> matches = find(scene, kProgramTables, 1);
+    for (MatchedSentence& one : matches) set_note_value(scene, one.values);
+    if (!matches.empty()) return matches;
   }
   if (scene.is_arrival()) return find(scene, kArrivalTables, 1);
   return scene.lane != nullptr ? find_work(scene) : find(scene, kActTables, 1);
@@ -116,12 +116,12 @@ std::string_view to_text(Rank rank) {
   return "";
 }
 
-std::string member_words(std::uint32_t no) {
+std::string member_label(std::uint32_t no) {
   return no == 0 ? "another member" : text("n{}", no);
 }
 
 void SentenceValues::set_member(std::string_view name, std::uint32_t no) {
-  set(name, member_words(no));
+  set(name, member_label(no));
   if (no != 0) about_.members.push_back(no);
 }
 
@@ -132,12 +132,12 @@ void SentenceValues::set_party(std::string_view name, const server::Address& par
 }
 
 void SentenceValues::set_span(std::string_view name, Index first, Index last) {
-  std::string words = span_words(first, last);
+  std::string label = span_text(first, last);
   about_.first_entry = first;
   about_.last_entry = last;
-  set(name, words);
-  words[0] = 'E';
-  set("E", std::move(words));
+  set(name, label);
+  label[0] = 'E';
+  set("E", std::move(label));
   set("is", first == last ? "is" : "are");
   set("it", first == last ? "it" : "them");
 }
@@ -151,8 +151,8 @@ std::string SentenceValues::fill(std::string_view pattern) const {
     const std::size_t close = pattern.find('}');
     if (close == std::string_view::npos) return out + std::string(pattern);
     const std::string_view name = pattern.substr(1, close - 1);
-    const auto word = std::ranges::find(words_, name, &decltype(words_)::value_type::first);
-    out += word == words_.end() ? std::string(pattern.substr(0, close + 1)) : word->second;
+    const auto word = std::ranges::find(values_, name, &decltype(values_)::value_type::first);
+    out += word == values_.end() ? std::string(pattern.substr(0, close + 1)) : word->second;
     pattern.remove_prefix(close + 1);
   }
   return out;
@@ -164,16 +164,18 @@ std::vector<MatchedSentence> spoken_of(const StepScene& scene) {
   const bool by_people = is_act_of_people(scene.action);
   if (!by_people && is_of_program(scene)) return find_own(scene);
   std::vector<MatchedSentence> all = by_people ? find_own(scene) : std::vector<MatchedSentence>{};
-  for (MatchedSentence& one : find(scene, kOutcomeTables, kMostBesides + 1 - all.size())) {
+  for (MatchedSentence& one :
+       find(scene, kOutcomeTables, kMaxSecondarySentences + 1 - all.size())) {
     all.push_back(std::move(one));
   }
   return all.empty() ? find_own(scene) : all;
 }
 
-StepNarration tell(const sim::World& before, const sim::Action& action, const sim::World& after) {
+StepNarration narrate(const sim::World& before, const sim::Action& action,
+                      const sim::World& after) {
   const std::vector<MatchedSentence> all = spoken_of(StepScene(before, action, after));
   if (all.empty()) return {};
-  StepNarration out{.said = sentence_of(all.front()), .more = {}};
+  StepNarration out{.sentence = sentence_of(all.front()), .more = {}};
   for (std::size_t i = 1; i < all.size(); ++i) out.more.push_back(sentence_of(all[i]));
   return out;
 }

@@ -55,14 +55,14 @@ struct Sentence {
 };
 
 struct StepNarration {
-  Sentence said;
+  Sentence sentence;
   std::vector<Sentence> more;  // up to two further outcomes of the step
 
   friend bool operator==(const StepNarration&, const StepNarration&) = default;
 };
 
 // requires: `action` led from `before` to `after`
-StepNarration tell(const sim::World& before, const sim::Action& action, const sim::World& after);
+StepNarration narrate(const sim::World& before, const sim::Action& action, const sim::World& after);
 
 // Whether the action comes from outside the simulation (a user, a script, the fuzzer) and not from the event queue.
 bool is_act_of_people(const sim::Action& action);

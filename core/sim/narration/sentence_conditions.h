@@ -64,7 +64,7 @@ bool stops_leading(const StepScene& s, SentenceValues& v);
 // Returns the reply that the step queued for sending after the next WAL write, or null.
 const raftpb::Message* new_answer(const StepScene& s);
 // Sets {needed} to the quorum size and {voters} to the number of voters.
-void tell_majority(const raft::Raft& raft, SentenceValues& v);
+void set_majority_values(const raft::Raft& raft, SentenceValues& v);
 
 // -- sentences/log_replication.cc (both set {e} to the new entries)
 bool log_grows(const StepScene& s, SentenceValues& v);
@@ -77,12 +77,12 @@ bool is_first_to_apply(const StepScene& s);
 // -- sentences/background_work.cc
 bool is_itself_leader(const StepScene& s, SentenceValues& v);
 bool is_own_call(const StepScene& s, SentenceValues& v);
-void tell_client(const server::Address& client, SentenceValues& v);
+void set_client_values(const server::Address& client, SentenceValues& v);
 // Sets the placeholders that any sentence about a lane may use: {e}, {c}, {what} and {leader}.
-void tell_work(const StepScene& s, SentenceValues& v);
+void set_lane_values(const StepScene& s, SentenceValues& v);
 
 // -- sentences/external_nodes.cc
 // Sets {note} to the node program's note or its first line of standard error. Returns false if there is neither.
-bool tell_note(const StepScene& s, SentenceValues& v);
+bool set_note_value(const StepScene& s, SentenceValues& v);
 
 }  // namespace orrery::narration

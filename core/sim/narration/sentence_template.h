@@ -19,12 +19,12 @@
 namespace orrery::narration {
 
 // "n2", or "another member" for 0: a member whose peer URL belongs to no simulated node.
-std::string member_words(std::uint32_t no);
+std::string member_label(std::uint32_t no);
 
 class SentenceValues {
  public:
   // If a placeholder is set twice, the first value wins.
-  void set(std::string_view name, std::string word) { words_.emplace_back(name, std::move(word)); }
+  void set(std::string_view name, std::string word) { values_.emplace_back(name, std::move(word)); }
 
   template <std::integral Number>
   void set(std::string_view name, Number number) {
@@ -50,7 +50,7 @@ class SentenceValues {
   std::string fill(std::string_view pattern) const;
 
  private:
-  std::vector<std::pair<std::string_view, std::string>> words_;
+  std::vector<std::pair<std::string_view, std::string>> values_;
   About about_;
 };
 

@@ -23,8 +23,8 @@ StepScene::StepScene(const sim::World& world_before, const sim::Action& what,
     : before(world_before), action(what), after(world_after) {
   const auto of_message = [&](const sim::MessageId& id) {
     message = id;
-    const sim::InFlight* flying = before.network().find(id);
-    payload = flying == nullptr ? nullptr : &flying->payload;
+    const sim::InFlight* in_flight = before.network().find(id);
+    payload = in_flight == nullptr ? nullptr : &in_flight->payload;
   };
   visit(
       Overloaded{[&](const sim::Deliver& a) {

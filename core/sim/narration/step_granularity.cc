@@ -47,8 +47,9 @@ bool is_notable_sentence(const Sentence& one) {
 
 }  // namespace
 
-bool is_notable(const StepNarration& told) {
-  return is_notable_sentence(told.said) || std::ranges::any_of(told.more, is_notable_sentence);
+bool is_notable(const StepNarration& step_narration) {
+  return is_notable_sentence(step_narration.sentence) ||
+         std::ranges::any_of(step_narration.more, is_notable_sentence);
 }
 
 StepPress StepPress::to_notable() {
@@ -58,8 +59,8 @@ StepPress StepPress::to_notable() {
   return out;
 }
 
-bool StepPress::stops_at(const StepNarration& told) const {
-  return only_notable_ ? is_notable(told) : told.said.rank <= limit_;
+bool StepPress::stops_at(const StepNarration& step_narration) const {
+  return only_notable_ ? is_notable(step_narration) : step_narration.sentence.rank <= limit_;
 }
 
 bool enters_crash_window(const sim::World& before, const sim::Action& action,
@@ -83,7 +84,7 @@ std::optional<sim::Action> StepPress::next(const sim::World& world) {
   const bool has_waited = world.now() - began_->value() > Nanos(timeouts * longest_timeout(world));
   if (!action || (has_waited && only_beats(world))) {
     end_ = End::Idle;
-  } else if (steps_ >= most_) {
+  } else if (steps_ >= max_steps_) {
     end_ = End::Budget;
   }
   return end_ == End::None ? action : std::nullopt;
@@ -92,32 +93,35 @@ std::optional<sim::Action> StepPress::next(const sim::World& world) {
 void StepPress::performed(const sim::World& before, const sim::Action& action,
                           const sim::World& after) {
   ++steps_;
-  telling_ = tell(before, action, after);
+  telling_ = narrate(before, action, after);
   const bool can_crash =
       windows_ == CrashWindows::Stop && enters_crash_window(before, action, after);
   if (stops_at(telling_) || can_crash) {
-    end_ = End::Told;
-  } else if (telling_.said.rank != Rank::Quiet) {
+    end_ = End::Narrated;
+  } else if (telling_.sentence.rank != Rank::Quiet) {
     ++smaller_;
   }
 }
 
-void StepPress::heard(const sim::World& before, const sim::Reply& reply, const sim::World& after) {
+void StepPress::on_reply(const sim::World& before, const sim::Reply& reply,
+                         const sim::World& after) {
   ++replies_;
-  StepNarration telling = tell(before, sim::Action(reply), after);
-  if (telling.said.rank < telling_.said.rank || end_ != End::Told) telling_ = std::move(telling);
-  if (stops_at(telling_)) end_ = End::Told;
+  StepNarration telling = narrate(before, sim::Action(reply), after);
+  if (telling.sentence.rank < telling_.sentence.rank || end_ != End::Narrated)
+    telling_ = std::move(telling);
+  if (stops_at(telling_)) end_ = End::Narrated;
 }
 
 namespace {
 
 // Returns false if a program cannot be reached.
-bool hear_all(sim::World& world, const sim::ExternalNodeInterface& programs, StepPress& press) {
+bool process_program_replies(sim::World& world, const sim::ExternalNodeInterface& programs,
+                             StepPress& press) {
   while (const std::uint32_t no = world.awaited_program()) {
     const auto reply = programs.ask(world, no);
     const sim::World before = world;
     if (!reply || !world.perform(*reply)) return false;
-    press.heard(before, *reply, world);
+    press.on_reply(before, *reply, world);
   }
   return true;
 }
@@ -141,7 +145,7 @@ StepPress look_ahead(sim::World world, StepPress press,
       break;  // the caller reports the error when it performs the action
     }
     press.performed(before, *action, world);
-    if (!hear_all(world, programs, press)) break;
+    if (!process_program_replies(world, programs, press)) break;
   }
   return press;
 }

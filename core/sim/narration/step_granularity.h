@@ -23,19 +23,19 @@ bool enters_crash_window(const sim::World& before, const sim::Action& action,
 
 // Whether the step is an election, a commit, a watcher's change of group, a snapshot, a fault, an error, or another
 // landmark of the timeline. A watch's deliveries are not, because one commit can cause hundreds.
-bool is_notable(const StepNarration& told);
+bool is_notable(const StepNarration& step_narration);
 
 class StepPress {
  public:
   enum class End : std::uint8_t {
-    None,    // the press continues
-    Told,    // it stopped at a step that telling() narrates
-    Idle,    // only heartbeats remain until the next input
-    Budget,  // the step limit passed without a narrated event
+    None,      // the press continues
+    Narrated,  // it stopped at a step that telling() narrates
+    Idle,      // only heartbeats remain until the next input
+    Budget,    // the step limit passed without a narrated event
   };
 
-  explicit StepPress(Rank limit = Rank::Story, std::size_t most = 20'000)
-      : limit_(limit), most_(most) {}
+  explicit StepPress(Rank limit = Rank::Story, std::size_t max_steps = 20'000)
+      : limit_(limit), max_steps_(max_steps) {}
 
   // A press that ends only at a notable step.
   static StepPress to_notable();
@@ -47,7 +47,7 @@ class StepPress {
   // Returns the next action, or nothing when the press is over.
   std::optional<sim::Action> next(const sim::World& world);
   void performed(const sim::World& before, const sim::Action& action, const sim::World& after);
-  void heard(const sim::World& before, const sim::Reply& reply, const sim::World& after);
+  void on_reply(const sim::World& before, const sim::Reply& reply, const sim::World& after);
 
   End end() const { return end_; }
 
@@ -63,12 +63,12 @@ class StepPress {
   std::size_t smaller() const { return smaller_; }
 
  private:
-  bool stops_at(const StepNarration& told) const;
+  bool stops_at(const StepNarration& step_narration) const;
 
   Rank limit_;
   bool only_notable_ = false;
   CrashWindows windows_ = CrashWindows::Stop;
-  std::size_t most_;
+  std::size_t max_steps_;
   std::size_t steps_ = 0;
   std::size_t replies_ = 0;
   End end_ = End::None;

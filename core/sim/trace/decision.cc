@@ -30,7 +30,7 @@ void read_entry(Decision& out, const raftpb::Entry& entry) {
     if (change) out.request = request_of_change(*change);
   } else if (const auto logged = datadir::decode_payload(entry.data.view())) {
     out.request = logged->request;
-    out.who = {.username = logged->username, .revision = logged->auth_revision};
+    out.user = {.username = logged->username, .revision = logged->auth_revision};
   }
 }
 
@@ -46,8 +46,8 @@ void read_stream(Decision& out, const server::StreamLane& stream) {
   auth::AuthStore auth = out.run().auth;  // a copy, because looking up a token extends it
   const Nanos offset =
       auth.rules().jwt ? out.world.member(out.member).faults().wall_offset : Nanos(0);
-  const auto who = auth.info_of(stream.token, out.world.clock_of(out.member) + offset.value());
-  if (who) out.who = *who;
+  const auto user = auth.info_of(stream.token, out.world.clock_of(out.member) + offset.value());
+  if (user) out.user = *user;
 }
 
 void read_lane(Decision& out, const narration::StepScene& scene) {
@@ -56,7 +56,7 @@ void read_lane(Decision& out, const narration::StepScene& scene) {
     const server::HandlerLane* handler = scene.is->handlers.find(scene.lane->no);
     if (handler == nullptr) handler = scene.was->handlers.find(scene.lane->no);
     out.request = handler->request;
-    out.who = handler->who;
+    out.user = handler->user;
     out.token = handler->token;
     out.error = handler->error;
   } else if (scene.on_lane(LaneKind::Apply)) {
@@ -73,9 +73,9 @@ void read_lane(Decision& out, const narration::StepScene& scene) {
 // Old releases let some auth errors out without their gRPC code.
 void restore_code(Error& error) {
   if (error.code != Errc::Unmapped || !error.detail.starts_with("auth: ")) return;
-  const std::string_view words = std::string_view(error.detail).substr(error.detail.find(' '));
+  const std::string_view message = std::string_view(error.detail).substr(error.detail.find(' '));
   for (const Errc code : {Errc::UserEmpty, Errc::PermissionDenied, Errc::InvalidAuthToken}) {
-    if (wire_text(code).ends_with(words)) error.code = code;
+    if (wire_text(code).ends_with(message)) error.code = code;
   }
 }
 
@@ -83,8 +83,8 @@ void restore_code(Error& error) {
 
 const GuardRecord* Decision::failed_guard(std::string_view fact) const {
   for (const GuardRecord& guard : guards | std::views::reverse) {
-    const auto is_wanted = [&](const auto& one) { return one.first == fact; };
-    if (!guard.held && (fact.empty() || std::ranges::any_of(guard.facts, is_wanted))) return &guard;
+    const auto matches = [&](const auto& one) { return one.first == fact; };
+    if (!guard.held && (fact.empty() || std::ranges::any_of(guard.facts, matches))) return &guard;
   }
   return nullptr;
 }
@@ -122,8 +122,8 @@ std::uint64_t request_id_of(const raftpb::Entry& entry) {
   return change && entry.type == raftpb::EntryType::ConfChange ? change->id : 0;
 }
 
-std::int64_t auth_revision_of(const server::VolatileState& run) {
-  return run.auth.enabled() ? static_cast<std::int64_t>(run.auth.revision()) : 0;
+std::int64_t auth_revision_of(const server::VolatileState& memory) {
+  return memory.auth.enabled() ? static_cast<std::int64_t>(memory.auth.revision()) : 0;
 }
 
 }  // namespace orrery::trace

@@ -20,7 +20,7 @@ struct Decision {
   std::size_t step = 0;
   std::uint32_t member = 0;
   rpc::Request request;  // a read of no key, if the read lane failed a whole round
-  auth::AuthInfo who;
+  auth::AuthInfo user;
   std::string token;
   std::optional<Error> error;
   std::vector<GuardRecord> guards;  // the conditions that the member's code checked
@@ -42,6 +42,6 @@ std::string error_cause(const Decision& decision);
 // The ID by which the proposer recognizes the entry, or 0.
 std::uint64_t request_id_of(const raftpb::Entry& entry);
 // Returns 0 while authentication is off.
-std::int64_t auth_revision_of(const server::VolatileState& run);
+std::int64_t auth_revision_of(const server::VolatileState& memory);
 
 }  // namespace orrery::trace

@@ -23,28 +23,30 @@ namespace {
 using narration::shown;
 using narration::shown_key;
 
-std::string asked(const Decision& d) {
+std::string describe_request(const Decision& d) {
   return request_text(d.request, d.leases, d.world);
 }
 
 // -- keys
 
-// With `run`, only the branches that are taken.
+// With `memory`, only the branches that are taken.
 void add_operations(std::vector<rpc::RequestOp>& out, const rpc::TxnRequest& txn,
-                    const server::VolatileState* run) {
+                    const server::VolatileState* memory) {
   for (const auto* branch : {&txn.success, &txn.failure}) {
-    if (run != nullptr && compares_hold(*run, txn.compare) != (branch == &txn.success)) continue;
+    if (memory != nullptr && compares_hold(*memory, txn.compare) != (branch == &txn.success))
+      continue;
     for (const rpc::RequestOp& op : *branch) {
       const auto* inner = get_if<rpc::TxnRequest>(&op.request);
-      if (inner != nullptr) add_operations(out, *inner, run);
+      if (inner != nullptr) add_operations(out, *inner, memory);
       if (inner == nullptr) out.push_back(op);
     }
   }
 }
 
-// Returns the first put of the request for which `wanted` holds.
-template <class Wanted>
-std::optional<rpc::PutRequest> find_put(const Decision& d, bool only_taken, const Wanted& wanted) {
+// Returns the first put of the request for which `matches` holds.
+template <class Predicate>
+std::optional<rpc::PutRequest> find_put(const Decision& d, bool only_taken,
+                                        const Predicate& matches) {
   std::vector<rpc::RequestOp> all;
   if (const auto* put = get_if<rpc::PutRequest>(&d.request)) all.push_back({*put});
   if (const auto* txn = get_if<rpc::TxnRequest>(&d.request)) {
@@ -52,7 +54,7 @@ std::optional<rpc::PutRequest> find_put(const Decision& d, bool only_taken, cons
   }
   for (const rpc::RequestOp& op : all) {
     const auto* put = get_if<rpc::PutRequest>(&op.request);
-    if (put != nullptr && wanted(*put)) return *put;
+    if (put != nullptr && matches(*put)) return *put;
   }
   return std::nullopt;
 }
@@ -128,7 +130,7 @@ std::string invalid_sort(const Decision& d) {
       static_cast<int>(get->sort_order), static_cast<int>(get->sort_target));
 }
 
-std::int64_t asked_revision(const Decision& d) {
+std::int64_t requested_revision(const Decision& d) {
   if (const auto* get = get_if<rpc::RangeRequest>(&d.request)) return get->revision;
   if (const auto* compact = get_if<rpc::CompactionRequest>(&d.request)) return compact->revision;
   const auto* hash = message_in<rpc::HashKVRequest, rpc::MaintenanceRequest>(d.request);
@@ -137,12 +139,12 @@ std::int64_t asked_revision(const Decision& d) {
 
 std::string compacted(const Decision& d) {
   return text("The request asks for revision {}, but n{} has already compacted at revision {}.",
-              asked_revision(d), d.member, d.run().store.compact_revision());
+              requested_revision(d), d.member, d.run().store.compact_revision());
 }
 
 std::string future_revision(const Decision& d) {
   return text("The request asks for revision {}, but n{}'s store is only at revision {}.",
-              asked_revision(d), d.member, d.run().store.current_revision());
+              requested_revision(d), d.member, d.run().store.current_revision());
 }
 
 std::string alarmed_members(const Decision& d, rpc::AlarmType type) {
@@ -150,7 +152,7 @@ std::string alarmed_members(const Decision& d, rpc::AlarmType type) {
   for (const rpc::AlarmMember& one : d.run().alarms.list(type)) {
     names.push_back(member_name(d.world, one.member_id));
   }
-  return narration::list_words(names);
+  return narration::format_list(names);
 }
 
 std::string no_space(const Decision& d) {
@@ -172,7 +174,7 @@ std::string corrupt_cluster(const Decision& d) {
 
 std::string too_large(const Decision& d) {
   const rpc::InternalRequest logged{
-      .id = 0, .username = d.who.username, .auth_revision = d.who.revision, .request = d.request};
+      .id = 0, .username = d.user.username, .auth_revision = d.user.revision, .request = d.request};
   return text("The request takes about {} bytes in the log, and --max-request-bytes is {}.",
               datadir::encode_payload(datadir::StorageVersion{}, logged).size(),
               d.world.settings_of(d.member).calls.max_request_bytes);
@@ -232,7 +234,7 @@ AuthNames names_in(const Decision& d) {
 
 std::string denied(const Decision& d) {
   const bool adds_nobody =
-      d.error->code == Errc::UserEmpty && (!d.run().auth.enabled() || !d.who.username.empty());
+      d.error->code == Errc::UserEmpty && (!d.run().auth.enabled() || !d.user.username.empty());
   return adds_nobody ? "The name of the new user is empty." : explain_permissions(d).sentence;
 }
 
@@ -264,7 +266,7 @@ std::string invalid_auth_change(const Decision& d) {
   const auto* grant = message_in<rpc::AuthRoleGrantPermissionRequest, rpc::AuthRequest>(d.request);
   if (grant == nullptr || !grant->permission) {
     return text("Authentication is enabled, and `{}` would leave nobody to administer it.",
-                asked(d));
+                describe_request(d));
   }
   if (grant->permission->key.empty()) return "The permission's key is empty.";
   return text("The permission's range is empty: its end {} is not after its key {}.",
@@ -274,12 +276,12 @@ std::string invalid_auth_change(const Decision& d) {
 std::string permission_not_granted(const Decision& d) {
   const KeyRange keys = keys_in(d.request).front();
   return text("Role {} has no permission on exactly {}.", shown(names_in(d).role),
-              narration::range_words(keys.key, keys.range_end));
+              narration::describe_range(keys.key, keys.range_end));
 }
 
 struct NameCause {
   Errc code;
-  std::string_view words;
+  std::string_view description;
 };
 
 constexpr auto kNameCauses = std::to_array<NameCause>({
@@ -350,7 +352,7 @@ std::string not_a_learner(const Decision& d) {
 std::string too_many_learners(const Decision& d) {
   return text(
       "The cluster already has {}, and --max-learners is {}.",
-      narration::count_words(static_cast<std::uint64_t>(d.failed_fact("learners")), "learner"),
+      narration::count_text(static_cast<std::uint64_t>(d.failed_fact("learners")), "learner"),
       d.failed_fact("allowed"));
 }
 
@@ -372,7 +374,7 @@ std::string unhealthy(const Decision& d) {
   return text(
       "n{} counts {} as connected for the last 5 s, itself included, and this change needs {}.",
       d.member,
-      narration::count_words(static_cast<std::uint64_t>(d.failed_fact("connected")), "voter"),
+      narration::count_text(static_cast<std::uint64_t>(d.failed_fact("connected")), "voter"),
       adds ? d.failed_fact("needed") : d.failed_fact("needed without it") + 1);
 }
 
@@ -384,7 +386,7 @@ std::string not_for_learner(const Decision& d) {
 
 std::string not_leader(const Decision& d) {
   const NodeId leader = d.run().raft.leader();
-  return text("Only the leader serves `{}`, and n{} {}.", asked(d), d.member,
+  return text("Only the leader serves `{}`, and n{} {}.", describe_request(d), d.member,
               leader == NodeId(0) ? "knows of none" : "follows " + member_name(d.world, leader));
 }
 
@@ -408,12 +410,12 @@ std::string transfer_timed_out(const Decision& d) {
 
 std::string leader_changed(const Decision& d) {
   const raft::Raft& raft = d.run().raft;
-  const std::string news = raft.leader() == NodeId(0)
-                               ? "the leader changed"
-                               : text("{} became the leader", member_name(d.world, raft.leader()));
+  const std::string change = raft.leader() == NodeId(0) ? "the leader changed"
+                                                        : text("{} became the leader",
+                                                               member_name(d.world, raft.leader()));
   return text(
       "While n{} waited for its read index, {}, and an index from before cannot be trusted.",
-      d.member, news);
+      d.member, change);
 }
 
 std::string proposal_dropped(const Decision& d) {
@@ -439,7 +441,7 @@ std::string timed_out(const Decision& d) {
   if (!narration::is_write(d.request)) return read_index_obstacle(d.world, d.member);
   const std::string obstacle = leader_obstacle(d.world, d.member);
   return text("n{} did not apply the request within {}{}.", d.member,
-              narration::time_words(d.world.settings_of(d.member).calls.request_timeout),
+              narration::time_text(d.world.settings_of(d.member).calls.request_timeout),
               obstacle.empty() ? "" : ": " + obstacle);
 }
 
@@ -467,7 +469,7 @@ std::string unmapped(const Decision& d) {
   const std::string& detail = d.error->detail;
   if (detail.starts_with("unknown method")) {
     return text("n{} runs etcd {}, which does not have `{}`.", d.member,
-                server::release_of(d.world.member(d.member).plan().release()), asked(d));
+                server::release_of(d.world.member(d.member).plan().release()), describe_request(d));
   }
   if (detail.ends_with("no password user")) {
     return text("User {} was created with --no-password.", shown(names_in(d).user));
@@ -477,14 +479,14 @@ std::string unmapped(const Decision& d) {
   }
   const GuardRecord* guard = d.failed_guard();
   if (guard != nullptr && detail.starts_with("etcdserver: ")) {
-    return text("n{} serves `{}` only if {}.", d.member, asked(d), guard->description);
+    return text("n{} serves `{}` only if {}.", d.member, describe_request(d), guard->description);
   }
-  return text("n{} could not execute `{}`: {}.", d.member, asked(d), detail);
+  return text("n{} could not execute `{}`: {}.", d.member, describe_request(d), detail);
 }
 
 struct ErrorCause {
   Errc code;
-  std::string (*words)(const Decision&);
+  std::string (*describe)(const Decision&);
 };
 
 constexpr auto kErrorCauses = std::to_array<ErrorCause>({
@@ -539,11 +541,11 @@ constexpr auto kErrorCauses = std::to_array<ErrorCause>({
 
 std::string error_cause(const Decision& decision) {
   const auto row = std::ranges::find(kErrorCauses, decision.error->code, &ErrorCause::code);
-  if (row != kErrorCauses.end()) return row->words(decision);
+  if (row != kErrorCauses.end()) return row->describe(decision);
   const auto named = std::ranges::find(kNameCauses, decision.error->code, &NameCause::code);
   if (named == kNameCauses.end()) return unmapped(decision);
   const AuthNames names = names_in(decision);
-  return fmt::format(fmt::runtime(named->words), shown(names.user), shown(names.role));
+  return fmt::format(fmt::runtime(named->description), shown(names.user), shown(names.role));
 }
 
 }  // namespace orrery::trace

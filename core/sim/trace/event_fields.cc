@@ -12,8 +12,8 @@
 namespace orrery::trace {
 namespace {
 
-constexpr std::size_t kMostItems = 16;
-constexpr std::size_t kMostCharactersOfValue = 80;
+constexpr std::size_t kMaxItems = 16;
+constexpr std::size_t kMaxCharactersOfValue = 80;
 
 struct AnyField {
   template <class T>
@@ -39,10 +39,9 @@ class FieldLister {
     if constexpr (std::is_convertible_v<const T&, std::string_view>) {
       const std::string_view bytes = value;
       if (bytes.empty()) return;
-      line(name,
-           is_secret(name) ? "(hidden)" : narration::shown_key(bytes, kMostCharactersOfValue));
+      line(name, is_secret(name) ? "(hidden)" : narration::shown_key(bytes, kMaxCharactersOfValue));
     } else if constexpr (std::is_same_v<T, raftpb::Entry>) {
-      const std::size_t start = open_group(name, narration::entry_words(world_, value));
+      const std::size_t start = open_group(name, narration::describe_entry(world_, value));
       add_entry(value);
       close_group(start);
     } else if constexpr (requires { value.fields(AnyField{}); }) {
@@ -97,7 +96,7 @@ class FieldLister {
   void add_items(std::string_view name, const Items& items) {
     std::size_t count = 0;
     for (const auto& item : items) {
-      if (count == kMostItems) return line(name, text("{} more", items.size() - count));
+      if (count == kMaxItems) return line(name, text("{} more", items.size() - count));
       add(text("{}[{}]", name, count++), item);
     }
   }
@@ -150,7 +149,7 @@ void list_files(FieldLister& out, const disk::Disk& was, const disk::Disk& is) {
     if (after == nullptr || before == after || (before != nullptr && *before == *after)) continue;
     const std::string state =
         after->synced() ? "synced"
-                        : narration::count_words(after->pending().size(), "unsynced write");
+                        : narration::count_text(after->pending().size(), "unsynced write");
     out.line(path, text("{} bytes, {}", after->size(), state));
   }
   for (const std::string& path : was.paths()) {

@@ -24,18 +24,18 @@ char folded(char letter) {
   return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
 }
 
-std::string folded(std::string words) {
-  for (char& letter : words) letter = folded(letter);
-  return words;
+std::string folded(std::string text) {
+  for (char& letter : text) letter = folded(letter);
+  return text;
 }
 
-// `wanted` is in lower case.
-bool contains_folded(std::string_view line, std::string_view wanted) {
-  return wanted.empty() ||
-         !std::ranges::search(line, wanted, {}, [](char letter) { return folded(letter); }).empty();
+// `query` is in lower case.
+bool contains_folded(std::string_view line, std::string_view query) {
+  return query.empty() ||
+         !std::ranges::search(line, query, {}, [](char letter) { return folded(letter); }).empty();
 }
 
-Result<std::vector<FilterWord>> filter_words(std::string_view line) {
+Result<std::vector<FilterWord>> filter_tokens(std::string_view line) {
   std::vector<FilterWord> out;
   while (true) {
     line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
@@ -70,7 +70,8 @@ FilterTerm term_of_word(const FilterWord& word) {
   if (is("error")) return {.type = TermType::Failed};
   if (plain == "waiting") return {.type = TermType::Waiting};
   if (const auto party = party_named(plain)) return {.type = TermType::Party, .party = *party};
-  if (const RequestNo no = request_number(plain)) return {.type = TermType::Request, .number = no};
+  if (const RequestNumber no = request_number(plain))
+    return {.type = TermType::Request, .number = no};
   return {.text = plain};
 }
 
@@ -80,7 +81,7 @@ struct FieldWord {
   std::string_view example;
 };
 
-constexpr auto kFieldWords = std::to_array<FieldWord>({
+constexpr auto kFieldNames = std::to_array<FieldWord>({
     {"member", TermType::Party, "n1"},
     {"client", TermType::Party, "c1"},
     {"user", TermType::User, "alice"},
@@ -111,8 +112,8 @@ using FilterWordIterator = std::vector<FilterWord>::const_iterator;
 
 // Leaves `word` at the term's last word.
 Result<FilterTerm> take_term(FilterWordIterator& word, FilterWordIterator end) {
-  const auto field = std::ranges::find(kFieldWords, folded(word->text), &FieldWord::name);
-  if (word->is_quoted || field == kFieldWords.end()) return term_of_word(*word);
+  const auto field = std::ranges::find(kFieldNames, folded(word->text), &FieldWord::name);
+  if (word->is_quoted || field == kFieldNames.end()) return term_of_word(*word);
   return term_of_field(*field, ++word == end ? nullptr : &*word);
 }
 
@@ -175,7 +176,7 @@ bool holds_for_event(const FilterTerm& term, const TraceEvent& event, const Requ
 }  // namespace
 
 Result<EventFilter> EventFilter::parse(std::string_view line) {
-  const auto words = filter_words(line);
+  const auto words = filter_tokens(line);
   if (!words) return fail(words.error());
   EventFilter out;
   out.alternatives_.emplace_back();

@@ -7,7 +7,7 @@
 
 namespace orrery::trace {
 
-bool EventIndex::follow(const sim::Timeline& timeline, std::size_t most) {
+bool EventIndex::follow(const sim::Timeline& timeline, std::size_t max_steps) {
   if (!world_) {
     forget_after(timeline, 0);
   } else if (branch_ != timeline.branch()) {
@@ -16,7 +16,7 @@ bool EventIndex::follow(const sim::Timeline& timeline, std::size_t most) {
   }
   branch_ = timeline.branch();
   const std::size_t length = timeline.branches()[branch_].length();
-  for (; most > 0 && steps_ < length; --most) add_step(timeline);
+  for (; max_steps > 0 && steps_ < length; --max_steps) add_step(timeline);
   if (steps_ < length) return false;
   // The worlds are equal. Adopting the timeline's copy lets the two share memory.
   if (timeline.position() == length) world_ = timeline.world();
@@ -28,7 +28,7 @@ std::size_t EventIndex::count(std::size_t position) const {
   return static_cast<std::size_t>(next - events_.begin());
 }
 
-RequestNo EventIndex::request_at(std::size_t step) const {
+RequestNumber EventIndex::request_at(std::size_t step) const {
   const auto first = std::ranges::lower_bound(events_, step, {}, &TraceEvent::step);
   return first == events_.end() || first->step != step ? 0 : first->request;
 }

@@ -20,8 +20,8 @@ namespace orrery::trace {
 
 class EventIndex {
  public:
-  // Processes up to `most` more steps of the current branch. Returns true when it has caught up.
-  bool follow(const sim::Timeline& timeline, std::size_t most = SIZE_MAX);
+  // Processes up to `max_steps` more steps of the current branch. Returns true when it has caught up.
+  bool follow(const sim::Timeline& timeline, std::size_t max_steps = SIZE_MAX);
   // The steps processed so far.
   std::size_t steps() const { return steps_; }
 
@@ -30,7 +30,7 @@ class EventIndex {
   // How many events have happened by `position`.
   std::size_t count(std::size_t position) const;
   // The request that the step concerned, or 0.
-  RequestNo request_at(std::size_t step) const;
+  RequestNumber request_at(std::size_t step) const;
 
   const RequestLog& requests() const { return requests_; }
 
@@ -38,7 +38,7 @@ class EventIndex {
   void forget_after(const sim::Timeline& timeline, std::size_t position);
   void add_step(const sim::Timeline& timeline);
 
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
   std::size_t steps_ = 0;
   std::optional<sim::World> world_;  // the world at steps_; empty before the first follow()
   std::vector<TraceEvent> events_;

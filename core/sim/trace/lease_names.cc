@@ -65,8 +65,8 @@ Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world
                 text("there is no lease {}: the last one granted is L{}", name, ids_.size()));
   }
   std::set<LeaseId> found;
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    for (const auto& [id, lease] : run->lessor.leases()) {
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    for (const auto& [id, lease] : memory->lessor.leases()) {
       if (name_by_id(id) == name) found.insert(id);
     }
   }

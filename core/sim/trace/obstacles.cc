@@ -35,7 +35,7 @@ std::string lane_obstacle(const sim::World& world, std::uint32_t no, server::Lan
     return text("n{}'s {} loop sleeps in a failpoint", no, to_text(lane));
   }
   if (faults.fsync_latency == Nanos(0)) return {};
-  return text("n{}'s fsyncs take {}", no, narration::time_words(faults.fsync_latency));
+  return text("n{}'s fsyncs take {}", no, narration::time_text(faults.fsync_latency));
 }
 
 std::string link_obstacle(const sim::World& world, const Address& a, const Address& b) {
@@ -80,9 +80,10 @@ std::string quorum_obstacle(const sim::World& world, std::uint32_t leader) {
   std::ranges::sort(apart);
   std::ranges::sort(clauses);
   if (!apart.empty()) {
-    clauses.push_back(text("the leader n{} cannot reach {}", leader, narration::list_words(apart)));
+    clauses.push_back(
+        text("the leader n{} cannot reach {}", leader, narration::format_list(apart)));
   }
-  return narration::list_words(clauses);
+  return narration::format_list(clauses);
 }
 
 std::string with_obstacle(std::string_view fact, std::string_view obstacle) {
@@ -91,12 +92,12 @@ std::string with_obstacle(std::string_view fact, std::string_view obstacle) {
 
 // -- Where a request or its proposal is
 
-template <class Message, class Wanted>
-bool is_in_flight(const sim::World& world, const Wanted& wanted) {
+template <class Message, class Predicate>
+bool is_in_flight(const sim::World& world, const Predicate& matches) {
   return std::ranges::any_of(world.network().channels(), [&](const auto& row) {
-    return std::ranges::any_of(row.second.queue, [&](const sim::InFlight& flying) {
-      const auto* message = get_if<Message>(&flying.payload);
-      return message != nullptr && wanted(row.first, *message);
+    return std::ranges::any_of(row.second.queue, [&](const sim::InFlight& in_flight) {
+      const auto* message = get_if<Message>(&in_flight.payload);
+      return message != nullptr && matches(row.first, *message);
     });
   });
 }
@@ -116,10 +117,10 @@ bool is_proposal_in_message(const sim::World& world, std::uint64_t id, bool only
     return std::ranges::any_of(message.entries,
                                [&](const raftpb::Entry& one) { return request_id_of(one) == id; });
   };
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    const bool has_ready = run->raft_lane.phase != server::RaftLane::Phase::TakeReady;
-    if (std::ranges::any_of(run->raft.state().messages, carries) ||
-        (has_ready && std::ranges::any_of(run->raft_lane.ready->messages, carries))) {
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const bool has_ready = memory->raft_lane.phase != server::RaftLane::Phase::TakeReady;
+    if (std::ranges::any_of(memory->raft.state().messages, carries) ||
+        (has_ready && std::ranges::any_of(memory->raft_lane.ready->messages, carries))) {
       return true;
     }
   }
@@ -137,8 +138,9 @@ std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
       index = std::max(index, one.number);
   }
   for (std::uint32_t no = 1; index != 0 && no <= world.member_count(); ++no) {
-    const server::VolatileState* run = sim::find_running(world, no);
-    if (run != nullptr && run->raft.log().committed() >= Index(static_cast<std::uint64_t>(index))) {
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory != nullptr &&
+        memory->raft.log().committed() >= Index(static_cast<std::uint64_t>(index))) {
       return no;
     }
   }
@@ -147,8 +149,8 @@ std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
 
 // -- One sentence for each kind of progress
 
-std::string in_flight_words(const TracedRequest& request, const RpcAttempt& attempt,
-                            const sim::World& world) {
+std::string describe_in_flight(const TracedRequest& request, const RpcAttempt& attempt,
+                               const sim::World& world) {
   const Address client = server::client_address(request.client);
   const Address member = member_address(attempt.member);
   std::string obstacle = process_obstacle(world, attempt.member);
@@ -164,8 +166,8 @@ std::string in_flight_words(const TracedRequest& request, const RpcAttempt& atte
   return with_obstacle(text("The request has not reached n{}", attempt.member), obstacle);
 }
 
-std::string responded_words(const TracedRequest& request, const RpcAttempt& attempt,
-                            const sim::World& world) {
+std::string describe_responded(const TracedRequest& request, const RpcAttempt& attempt,
+                               const sim::World& world) {
   const Address client = server::client_address(request.client);
   const Address member = member_address(attempt.member);
   std::string obstacle = link_obstacle(world, client, member);
@@ -178,8 +180,8 @@ std::string responded_words(const TracedRequest& request, const RpcAttempt& atte
                        obstacle);
 }
 
-std::string forwarded_words(const RpcAttempt& attempt, const sim::World& world,
-                            std::size_t position) {
+std::string forwarded_text(const RpcAttempt& attempt, const sim::World& world,
+                           std::size_t position) {
   const Milestone& proposed = *attempt.find_last(TraceStage::Proposed, position);
   const auto leader = static_cast<std::uint32_t>(proposed.number);
   if (leader == 0)
@@ -195,8 +197,8 @@ std::string forwarded_words(const RpcAttempt& attempt, const sim::World& world,
       obstacle);
 }
 
-std::string replicating_words(const RpcAttempt& attempt, const sim::World& world,
-                              std::size_t position) {
+std::string describe_replicating(const RpcAttempt& attempt, const sim::World& world,
+                                 std::size_t position) {
   const Milestone& appended = *attempt.find(TraceStage::Appended, position);
   if (const std::uint32_t other = superseded_on(attempt, world, position)) {
     return text(
@@ -218,7 +220,7 @@ std::string replicating_words(const RpcAttempt& attempt, const sim::World& world
   const server::VolatileState* leads = sim::find_running(world, leader);
   if (leads == nullptr) {
     return text("Entry {} is on {} and not committed: n{}, which appended it, is down.",
-                appended.number, narration::count_words(disks.size(), "disk"), leader);
+                appended.number, narration::count_text(disks.size(), "disk"), leader);
   }
   const raft::Raft& raft = leads->raft;
   std::erase_if(disks,
@@ -236,21 +238,21 @@ std::string replicating_words(const RpcAttempt& attempt, const sim::World& world
                        obstacle);
 }
 
-std::string behind_words(const sim::World& world, std::uint32_t member, Index wanted) {
+std::string behind_text(const sim::World& world, std::uint32_t member, Index target_index) {
   std::string out = lane_obstacle(world, member, server::LaneKind::Apply);
-  const bool knows_commit = world.member(member).running().raft.log().committed() >= wanted;
+  const bool knows_commit = world.member(member).running().raft.log().committed() >= target_index;
   return out.empty() && !knows_commit ? leader_obstacle(world, member) : out;
 }
 
-std::string applying_words(const TracedRequest& request, const RpcAttempt& attempt,
-                           const sim::World& world, std::size_t position) {
+std::string applying_text(const TracedRequest& request, const RpcAttempt& attempt,
+                          const sim::World& world, std::size_t position) {
   const Index entry = request.entry_at(position);
   const Index applied = world.member(attempt.member).running().applied;
   if (applied < entry) {
     return with_obstacle(
         text("Entry {} is committed, but n{} has applied the log only up to index {}",
              entry.value(), attempt.member, applied.value()),
-        behind_words(world, attempt.member, entry));
+        behind_text(world, attempt.member, entry));
   }
   if (attempt.find(TraceStage::Applied, position, attempt.member) != nullptr) {
     return text("n{} has applied entry {}, and has yet to hand the result to the handler.",
@@ -260,8 +262,8 @@ std::string applying_words(const TracedRequest& request, const RpcAttempt& attem
               entry.value());
 }
 
-std::string catching_up_words(const RpcAttempt& attempt, const sim::World& world,
-                              std::size_t position) {
+std::string catching_up_text(const RpcAttempt& attempt, const sim::World& world,
+                             std::size_t position) {
   const auto index =
       static_cast<std::uint64_t>(attempt.find(TraceStage::ReadIndexKnown, position)->number);
   const Index applied = world.member(attempt.member).running().applied;
@@ -271,11 +273,11 @@ std::string catching_up_words(const RpcAttempt& attempt, const sim::World& world
   }
   return with_obstacle(text("n{} must apply the log up to the read index {}, and is at {}",
                             attempt.member, index, applied.value()),
-                       behind_words(world, attempt.member, Index(index)));
+                       behind_text(world, attempt.member, Index(index)));
 }
 
-std::string handling_words(const TracedRequest& request, const RpcAttempt& attempt,
-                           const sim::World& world) {
+std::string handling_text(const TracedRequest& request, const RpcAttempt& attempt,
+                          const sim::World& world) {
   const std::uint32_t no = attempt.member;
   for (const auto& [number, handler] : world.member(no).running().handlers) {
     if (handler.client.no != request.client || (!handler.is_own() && handler.call != request.call))
@@ -304,17 +306,17 @@ std::string waits_for(const TracedRequest& request, const RpcAttempt& attempt,
                       const sim::World& world, std::size_t position) {
   const std::uint32_t no = attempt.member;
   switch (attempt.progress_at(position)) {
-    case AttemptProgress::InFlight: return in_flight_words(request, attempt, world);
-    case AttemptProgress::Handling: return handling_words(request, attempt, world);
+    case AttemptProgress::InFlight: return describe_in_flight(request, attempt, world);
+    case AttemptProgress::Handling: return handling_text(request, attempt, world);
     case AttemptProgress::Proposing:
       return with_obstacle(text("n{} has not proposed the request", no),
                            leader_obstacle(world, no));
-    case AttemptProgress::Forwarded: return forwarded_words(attempt, world, position);
-    case AttemptProgress::Replicating: return replicating_words(attempt, world, position);
-    case AttemptProgress::Applying: return applying_words(request, attempt, world, position);
+    case AttemptProgress::Forwarded: return forwarded_text(attempt, world, position);
+    case AttemptProgress::Replicating: return describe_replicating(attempt, world, position);
+    case AttemptProgress::Applying: return applying_text(request, attempt, world, position);
     case AttemptProgress::ReadIndex: return read_index_obstacle(world, no);
-    case AttemptProgress::CatchingUp: return catching_up_words(attempt, world, position);
-    case AttemptProgress::Responded: return responded_words(request, attempt, world);
+    case AttemptProgress::CatchingUp: return catching_up_text(attempt, world, position);
+    case AttemptProgress::Responded: return describe_responded(request, attempt, world);
     case AttemptProgress::Delivered:
       return text("c{} has n{}'s response, and waits before it tries again.", request.client, no);
     case AttemptProgress::Crashed:
@@ -352,7 +354,7 @@ std::string leader_obstacle(const sim::World& world, std::uint32_t member) {
     }
     std::ranges::sort(silent);
     return text("n{} knows of no leader", member) +
-           (silent.empty() ? "" : " and cannot reach " + narration::list_words(silent));
+           (silent.empty() ? "" : " and cannot reach " + narration::format_list(silent));
   }
   const std::uint32_t leader = world.number_of(raft.leader());
   if (leader == 0) return {};
@@ -396,9 +398,9 @@ bool may_still_apply(const TracedRequest& request, const RpcAttempt& attempt,
 }
 
 bool is_proposal_alive(const sim::World& world, std::uint64_t request_id) {
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    const raft::Log& log = run->raft.log();
-    for (Index at = log.last_index(); at > run->applied && at >= log.first_index(); --at) {
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const raft::Log& log = memory->raft.log();
+    for (Index at = log.last_index(); at > memory->applied && at >= log.first_index(); --at) {
       if (request_id_of(log.at(at)) == request_id) return true;
     }
   }

@@ -50,35 +50,35 @@ bool grants_some(const rpc::RoleRow& role, PermissionType type, const KeyRange& 
   });
 }
 
-std::string roles_words(const std::vector<std::string>& roles) {
+std::string describe_roles(const std::vector<std::string>& roles) {
   constexpr std::size_t kNamed = 3;
   std::vector<std::string> names;
   for (std::size_t i = 0; i < std::min(roles.size(), kNamed); ++i) {
     names.push_back(narration::shown(roles[i]));
   }
   if (roles.size() > kNamed) names.push_back(text("{} more", roles.size() - kNamed));
-  return (roles.size() == 1 ? "role " : "roles ") + narration::list_words(names);
+  return (roles.size() == 1 ? "role " : "roles ") + narration::format_list(names);
 }
 
 // Makes the lookups of one user on one member.
 class Lookups {
  public:
-  Lookups(const sim::World& world, std::uint32_t member, auth::AuthInfo who)
-      : run_(world.member(member).running()), who_(std::move(who)) {
+  Lookups(const sim::World& world, std::uint32_t member, auth::AuthInfo auth_info)
+      : memory_(world.member(member).running()), auth_info_(std::move(auth_info)) {
     guards_.omit(world.member(member).behavior().omitted_rules);
   }
 
   void add(PermissionType type, const KeyRange& keys, std::string purpose = {}) {
-    const auth::AuthStore& auth = run_.auth;
+    const auth::AuthStore& auth = memory_.auth;
     const Result<void> allowed = type == PermissionType::Write
-                                     ? auth.may_write(who_, keys.key, keys.range_end, guards_)
-                                     : auth.may_read(who_, keys.key, keys.range_end, guards_);
+                                     ? auth.may_write(auth_info_, keys.key, keys.range_end, guards_)
+                                     : auth.may_read(auth_info_, keys.key, keys.range_end, guards_);
     Access& out = all_.emplace_back();
     out.type = type;
     out.keys = keys;
     out.purpose = std::move(purpose);
     if (!allowed) out.refusal = allowed.error().code;
-    if (const rpc::UserRow* user = auth.users().find(who_.username)) {
+    if (const rpc::UserRow* user = auth.users().find(auth_info_.username)) {
       for (const std::string& name : user->roles) {
         const rpc::RoleRow* role = auth.roles().find(name);
         if (role != nullptr && grants_some(*role, type, keys)) out.roles.push_back(name);
@@ -88,7 +88,7 @@ class Lookups {
   }
 
   void add_lease(PermissionType type, LeaseId id, const LeaseNames& leases) {
-    for (const Blob& key : run_.lessor.keys_of(id)) {
+    for (const Blob& key : memory_.lessor.keys_of(id)) {
       add(type, {key, {}}, "attached to lease " + leases.name_of(id));
     }
   }
@@ -122,23 +122,24 @@ class Lookups {
 
  private:
   std::string reason_of(const Access& access) const {
-    const auth::AuthStore& auth = run_.auth;
+    const auth::AuthStore& auth = memory_.auth;
     if (!auth.enabled()) return "authentication is off";
     if (access.refusal == Errc::UserEmpty) return "the request names no user";
     if (access.refusal == Errc::AuthOldRevision) return "the request's auth revision is too old";
-    if (!auth.users().contains(who_.username)) return "the user does not exist";
-    if (auth.has_role(who_.username, std::string(auth::kRoot))) return "allowed by role root";
+    if (!auth.users().contains(auth_info_.username)) return "the user does not exist";
+    if (auth.has_role(auth_info_.username, std::string(auth::kRoot))) return "allowed by role root";
     if (!access.refusal) {
       return access.roles.empty() ? "allowed, because the member omits the check"
-                                  : "allowed by " + roles_words(access.roles);
+                                  : "allowed by " + describe_roles(access.roles);
     }
-    if (!auth.cache().contains(who_.username)) return "the member's permission cache is empty";
+    if (!auth.cache().contains(auth_info_.username))
+      return "the member's permission cache is empty";
     return access.roles.empty() ? text("no {} range contains it", permission_text(access.type))
-                                : "only a part is granted, by " + roles_words(access.roles);
+                                : "only a part is granted, by " + describe_roles(access.roles);
   }
 
-  const server::VolatileState& run_;
-  auth::AuthInfo who_;
+  const server::VolatileState& memory_;
+  auth::AuthInfo auth_info_;
   Guards guards_;
   std::vector<Access> all_;
 };
@@ -149,7 +150,7 @@ bool server_allows(const Decision& decision, const rpc::TxnRequest& txn) {
   server::Member member = world.member(decision.member);
   server::Effects effects(world.now(), world.config().seed, world.settings_of(decision.member), {},
                           nullptr);
-  return server::may_run_txn(server::Context(effects, member), decision.who, txn).has_value();
+  return server::may_run_txn(server::Context(effects, member), decision.user, txn).has_value();
 }
 
 void drop_refused(std::vector<Access>& accesses) {
@@ -179,7 +180,7 @@ std::vector<Access> accesses_of(const Decision& decision) {
     add_parts(out, decision, *txn, false);
     return out;
   }
-  Lookups lookups(decision.world, decision.member, decision.who);
+  Lookups lookups(decision.world, decision.member, decision.user);
   visit([&](const auto& held) { lookups.add_operation(held, decision.leases); }, request);
   using rpc::LeaseRequest;
   if (const auto* revoke = message_in<rpc::LeaseRevokeRequest, LeaseRequest>(request)) {
@@ -211,16 +212,18 @@ std::string denial_sentence(const PermissionCheck& check, std::string_view what)
   if (access == nullptr || !access->refusal) {
     return text("User {} does not have the role root, which {} requires.", user, what);
   }
-  std::string wanted = text("{} {}", permission_text(access->type),
-                            narration::range_words(access->keys.key, access->keys.range_end));
-  if (!access->purpose.empty()) wanted += text(", which is {}", access->purpose);
+  std::string required = text("{} {}", permission_text(access->type),
+                              narration::describe_range(access->keys.key, access->keys.range_end));
+  if (!access->purpose.empty()) required += text(", which is {}", access->purpose);
   if (check.user.roles.empty())
-    return text("User {} has no role, and so may not {}.", user, wanted);
-  if (!access->roles.empty()) return text("User {} may not {}: {}.", user, wanted, access->reason);
+    return text("User {} has no role, and so may not {}.", user, required);
+  if (!access->roles.empty())
+    return text("User {} may not {}: {}.", user, required, access->reason);
   std::vector<std::string> roles;
   roles.reserve(check.user.roles.size());
   for (const RoleGrants& one : check.user.roles) roles.push_back(one.role);
-  return text("No role of user {} may {}: the user has the {}.", user, wanted, roles_words(roles));
+  return text("No role of user {} may {}: the user has the {}.", user, required,
+              describe_roles(roles));
 }
 
 std::string verdict_sentence(const PermissionCheck& check, std::string_view what) {
@@ -233,17 +236,18 @@ std::string verdict_sentence(const PermissionCheck& check, std::string_view what
     return text("User {} passes all {} lookups.", user, check.accesses.size());
   }
   return text("User {} may {} {}: {}.", user, permission_text(access->type),
-              narration::range_words(access->keys.key, access->keys.range_end), access->reason);
+              narration::describe_range(access->keys.key, access->keys.range_end), access->reason);
 }
 
-PermissionCheck check_on(const sim::World& world, std::uint32_t member, const auth::AuthInfo& who) {
+PermissionCheck check_on(const sim::World& world, std::uint32_t member,
+                         const auth::AuthInfo& auth_info) {
   const auth::AuthStore& auth = world.member(member).running().auth;
   PermissionCheck out;
   out.member = member;
   out.is_enabled = auth.enabled();
-  out.request_revision = who.revision;
+  out.request_revision = auth_info.revision;
   out.member_revision = auth.revision();
-  out.user = permissions_of(auth, who.username);
+  out.user = permissions_of(auth, auth_info.username);
   return out;
 }
 
@@ -278,20 +282,21 @@ const Access* PermissionCheck::deciding() const {
 Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member,
                                    const std::string& user, PermissionType type,
                                    const KeyRange& keys) {
-  const server::VolatileState* run =
+  const server::VolatileState* memory =
       member == 0 ? sim::find_furthest(world) : sim::find_running(world, member);
-  if (run == nullptr) {
+  if (memory == nullptr) {
     return fail(Errc::InvalidState, member == 0
                                         ? "no member is running, so none can check a permission"
                                         : text("n{} is not running", member));
   }
   const auto check_at = [&](std::uint32_t no) {
     // As with a token that this member has just issued.
-    const auth::AuthInfo who{user, user.empty() ? 0 : world.member(no).running().auth.revision()};
-    Lookups lookups(world, no, who);
+    const auth::AuthInfo auth_info{user,
+                                   user.empty() ? 0 : world.member(no).running().auth.revision()};
+    Lookups lookups(world, no, auth_info);
     if (type != PermissionType::Write) lookups.add(PermissionType::Read, keys);
     if (type != PermissionType::Read) lookups.add(PermissionType::Write, keys);
-    PermissionCheck check = check_on(world, no, who);
+    PermissionCheck check = check_on(world, no, auth_info);
     check.accesses = lookups.take();
     check.refusal = check.deciding()->refusal;
     return check;
@@ -302,7 +307,7 @@ Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member
     if (!world.member(no).up()) continue;
     PermissionCheck one = check_at(no);
     members.push_back({.member = no, .auth_revision = one.member_revision, .refusal = one.refusal});
-    if (&world.member(no).running() == run) out = std::move(one);
+    if (&world.member(no).running() == memory) out = std::move(one);
   }
   out.members = std::move(members);
   out.sentence = verdict_sentence(out, permission_text(type));
@@ -310,7 +315,7 @@ Result<PermissionCheck> try_access(const sim::World& world, std::uint32_t member
 }
 
 PermissionCheck explain_permissions(const Decision& decision) {
-  PermissionCheck out = check_on(decision.world, decision.member, decision.who);
+  PermissionCheck out = check_on(decision.world, decision.member, decision.user);
   out.step = decision.step;
   out.accesses = accesses_of(decision);
   if (decision.error && is_denial(decision.error->code)) out.refusal = decision.error->code;
@@ -328,7 +333,7 @@ PermissionCheck explain_permissions(const Decision& decision) {
 
 std::vector<Access> accesses_in_txn(const Decision& decision, const rpc::TxnRequest& part,
                                     bool is_nested) {
-  Lookups lookups(decision.world, decision.member, decision.who);
+  Lookups lookups(decision.world, decision.member, decision.user);
   lookups.add_txn(part, decision.leases);
   std::vector<Access> out = lookups.take();
   const bool has_refusal =

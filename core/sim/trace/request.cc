@@ -11,7 +11,7 @@
 namespace orrery::trace {
 namespace {
 
-std::string_view awaited_words(AttemptProgress progress) {
+std::string_view awaited_text(AttemptProgress progress) {
   switch (progress) {
     case AttemptProgress::InFlight: return "network";
     case AttemptProgress::Handling: return "handler";
@@ -28,7 +28,7 @@ std::string_view awaited_words(AttemptProgress progress) {
   return {};
 }
 
-std::string watch_state_words(const RpcAttempt& attempt, std::size_t position) {
+std::string describe_watch_state(const RpcAttempt& attempt, std::size_t position) {
   if (attempt.find(TraceStage::Crashed, position) != nullptr) return "waiting: reconnect";
   const Milestone* placed = attempt.find_last(TraceStage::Placed, position);
   if (placed == nullptr) return "waiting: creation";
@@ -79,8 +79,8 @@ std::string TracedRequest::result_at(std::size_t position) const {
   if (has_ended(position)) return result;
   const RpcAttempt* attempt = attempt_at(position);
   if (attempt == nullptr) return "waiting: login";
-  if (is_watch) return watch_state_words(*attempt, position);
-  return orrery::text("waiting: {}", awaited_words(attempt->progress_at(position)));
+  if (is_watch) return describe_watch_state(*attempt, position);
+  return orrery::text("waiting: {}", awaited_text(attempt->progress_at(position)));
 }
 
 const RpcAttempt* TracedRequest::attempt_at(std::size_t position) const {
@@ -102,12 +102,12 @@ Index TracedRequest::entry_at(std::size_t position) const {
   return Index(entry == nullptr ? 0 : static_cast<std::uint64_t>(entry->number));
 }
 
-std::string request_name(RequestNo no) {
+std::string request_name(RequestNumber no) {
   return text("r{}", no);
 }
 
-RequestNo request_number(std::string_view name) {
-  return name.starts_with('r') ? whole_number<RequestNo>(name.substr(1)).value_or(0) : 0;
+RequestNumber request_number(std::string_view name) {
+  return name.starts_with('r') ? whole_number<RequestNumber>(name.substr(1)).value_or(0) : 0;
 }
 
 }  // namespace orrery::trace

@@ -17,7 +17,7 @@
 namespace orrery::trace {
 
 // Requests are numbered from 1, in the order in which they began. 0 means none.
-using RequestNo = std::uint32_t;
+using RequestNumber = std::uint32_t;
 
 // The first and last key of a request, as etcd writes them: an empty `range_end` means the key alone, and "\0" every
 // key from it on.
@@ -101,7 +101,7 @@ enum class RequestOutcome : std::uint8_t {
 };
 
 struct TracedRequest {
-  RequestNo no = 0;
+  RequestNumber no = 0;
   std::uint32_t client = 0;  // 0 = the leader revokes an expired lease
   std::uint64_t call = 0;    // the client's number for the call or watch
   bool is_watch = false;
@@ -138,8 +138,8 @@ struct TracedRequest {
 };
 
 // "r12"
-std::string request_name(RequestNo no);
+std::string request_name(RequestNumber no);
 // The inverse. Returns 0 for any other word.
-RequestNo request_number(std::string_view name);
+RequestNumber request_number(std::string_view name);
 
 }  // namespace orrery::trace

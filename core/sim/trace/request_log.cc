@@ -44,7 +44,7 @@ void rewind_lease(LeaseHistory& lease, std::size_t position) {
 }
 
 template <class Links>
-RequestNo request_in(const Links& links, const typename Links::key_type& key) {
+RequestNumber request_in(const Links& links, const typename Links::key_type& key) {
   const auto found = links.find(key);
   return found == links.end() ? 0 : found->second.request;
 }
@@ -56,7 +56,7 @@ const LeaseHistory::Renewal* LeaseHistory::last_renewal(std::size_t position) co
   return next == renewals.begin() ? nullptr : &*std::prev(next);
 }
 
-RequestNo RequestLog::observe(const narration::StepScene& scene, std::size_t step) {
+RequestNumber RequestLog::observe(const narration::StepScene& scene, std::size_t step) {
   step_ = step;
   now_ = scene.after.now();
   concerned_ = 0;
@@ -86,26 +86,26 @@ std::size_t RequestLog::count(std::size_t position) const {
   return static_cast<std::size_t>(next - requests_.begin());
 }
 
-RequestNo RequestLog::of_call(std::uint32_t client, std::uint64_t call) const {
+RequestNumber RequestLog::of_call(std::uint32_t client, std::uint64_t call) const {
   return request_in(calls_, {client, call});
 }
 
-RequestNo RequestLog::of_watch(std::uint32_t client, std::uint64_t watch) const {
+RequestNumber RequestLog::of_watch(std::uint32_t client, std::uint64_t watch) const {
   return request_in(watches_, {client, watch});
 }
 
-RequestNo RequestLog::of_entry(Index index, Term term) const {
+RequestNumber RequestLog::of_entry(Index index, Term term) const {
   return request_in(entries_, {index, term});
 }
 
-RequestNo RequestLog::of_revision(std::int64_t revision) const {
+RequestNumber RequestLog::of_revision(std::int64_t revision) const {
   return request_in(revisions_, revision);
 }
 
 TracedRequest& RequestLog::begin_request(std::uint32_t client, std::uint64_t call,
                                          const rpc::Request& request) {
   TracedRequest& out = requests_.emplace_back();
-  out.no = static_cast<RequestNo>(requests_.size());
+  out.no = static_cast<RequestNumber>(requests_.size());
   out.client = client;
   out.call = call;
   out.request = request;
@@ -116,7 +116,8 @@ TracedRequest& RequestLog::begin_request(std::uint32_t client, std::uint64_t cal
   return out;
 }
 
-RequestLog::Link RequestLog::begin_attempt(RequestNo no, std::uint32_t member, std::string aside) {
+RequestLog::Link RequestLog::begin_attempt(RequestNumber no, std::uint32_t member,
+                                           std::string aside) {
   std::vector<RpcAttempt>& attempts = edit(no).attempts;
   attempts.push_back(
       {.member = member, .step = step_, .when = now_, .aside = std::move(aside), .milestones = {}});
@@ -135,7 +136,7 @@ void RequestLog::mark(const Link& link, TraceStage stage, std::uint32_t member, 
   if (concerned_ == 0) concerned_ = link.request;
 }
 
-void RequestLog::end_request(RequestNo no, const std::optional<Error>& error,
+void RequestLog::end_request(RequestNumber no, const std::optional<Error>& error,
                              const rpc::Response& response) {
   TracedRequest& request = edit(no);
   request.last_step = step_;
@@ -145,7 +146,7 @@ void RequestLog::end_request(RequestNo no, const std::optional<Error>& error,
   if (error) {
     request.outcome =
         leaves_outcome_open(error->code) ? RequestOutcome::TimedOut : RequestOutcome::Error;
-    request.result = narration::error_words(*error);
+    request.result = narration::describe_error(*error);
     return;
   }
   const auto* txn = get_if<rpc::TxnResponse>(&response);

@@ -29,12 +29,12 @@ struct LeaseHistory {
   };
 
   LeaseId id;
-  std::int64_t ttl = 0;  // units: seconds
-  RequestNo grant = 0;   // it has the user and the client
+  std::int64_t ttl = 0;     // units: seconds
+  RequestNumber grant = 0;  // it has the user and the client
   std::size_t granted_step = 0;
   std::vector<Renewal> renewals;
   std::size_t ended_step = 0;  // 0 = it still exists at the end of the branch
-  RequestNo revocation = 0;
+  RequestNumber revocation = 0;
   bool has_expired = false;  // as opposed to a revocation by a client
   std::size_t deleted_keys = 0;
   std::int64_t revision = 0;  // of those deletions
@@ -50,21 +50,21 @@ class RequestLog {
   explicit RequestLog(const sim::World& world) : lease_names_(world) {}
 
   // Returns the first request that the step concerned, or 0.
-  RequestNo observe(const narration::StepScene& scene, std::size_t step);
+  RequestNumber observe(const narration::StepScene& scene, std::size_t step);
   // `world` is the one at that position.
   void forget_after(std::size_t position, const sim::World& world);
 
   // all()[i] has the number i + 1.
   const std::vector<TracedRequest>& all() const { return requests_; }
   // requires: 1 <= no <= all().size()
-  const TracedRequest& at(RequestNo no) const { return requests_.at(no - 1); }
+  const TracedRequest& at(RequestNumber no) const { return requests_.at(no - 1); }
   // How many requests have begun by `position`.
   std::size_t count(std::size_t position) const;
   // These return 0 if there is no such request.
-  RequestNo of_call(std::uint32_t client, std::uint64_t call) const;
-  RequestNo of_watch(std::uint32_t client, std::uint64_t watch) const;
-  RequestNo of_entry(Index index, Term term) const;
-  RequestNo of_revision(std::int64_t revision) const;
+  RequestNumber of_call(std::uint32_t client, std::uint64_t call) const;
+  RequestNumber of_watch(std::uint32_t client, std::uint64_t watch) const;
+  RequestNumber of_entry(Index index, Term term) const;
+  RequestNumber of_revision(std::int64_t revision) const;
 
   // In the order of their grants.
   const std::vector<LeaseHistory>& leases() const { return leases_; }
@@ -74,7 +74,7 @@ class RequestLog {
  private:
   // An attempt of a request, and the step since which a key refers to it.
   struct Link {
-    RequestNo request = 0;
+    RequestNumber request = 0;
     std::size_t attempt = 0;
     std::size_t step = 0;
   };
@@ -84,14 +84,15 @@ class RequestLog {
   using MemberKey = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, std::int64_t>;
   using Scene = narration::StepScene;
 
-  TracedRequest& edit(RequestNo no) { return requests_.at(no - 1); }
+  TracedRequest& edit(RequestNumber no) { return requests_.at(no - 1); }
   RpcAttempt& attempt_of(const Link& link) { return edit(link.request).attempts.at(link.attempt); }
   TracedRequest& begin_request(std::uint32_t client, std::uint64_t call,
                                const rpc::Request& request);
-  Link begin_attempt(RequestNo no, std::uint32_t member, std::string aside = {});
+  Link begin_attempt(RequestNumber no, std::uint32_t member, std::string aside = {});
   void mark(const Link& link, TraceStage stage, std::uint32_t member, std::int64_t number = 0,
             std::uint64_t detail = 0);
-  void end_request(RequestNo no, const std::optional<Error>& error, const rpc::Response& response);
+  void end_request(RequestNumber no, const std::optional<Error>& error,
+                   const rpc::Response& response);
   static MemberKey key_on(const sim::World& world, std::uint32_t member, std::uint64_t no,
                           std::int64_t watcher = 0);
   static std::int64_t code_of(const std::optional<Error>& error);
@@ -125,13 +126,13 @@ class RequestLog {
                      const client::Watch& is);
   void observe_external_watches(const Scene& scene, const client::Client& was,
                                 const client::Client& is);
-  void observe_external_response(std::uint32_t client, client::Ticket ticket,
+  void observe_external_response(std::uint32_t client, client::CallId call_id,
                                  const rpc::WatchResponse& response);
   void observe_watchers(const Scene& scene);
   const Link* take_creation(const Scene& scene);
-  RequestNo begin_watch(std::uint32_t client, std::uint64_t number,
-                        const rpc::WatchCreateRequest& create);
-  void end_watch(RequestNo no, const rpc::WatchResponse& last);
+  RequestNumber begin_watch(std::uint32_t client, std::uint64_t number,
+                            const rpc::WatchCreateRequest& create);
+  void end_watch(RequestNumber no, const rpc::WatchResponse& last);
 
   std::vector<TracedRequest> requests_;
   std::vector<LeaseHistory> leases_;
@@ -149,7 +150,7 @@ class RequestLog {
   // -- the step being observed
   std::size_t step_ = 0;
   Nanos now_;
-  RequestNo concerned_ = 0;
+  RequestNumber concerned_ = 0;
 };
 
 }  // namespace orrery::trace

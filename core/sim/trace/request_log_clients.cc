@@ -32,7 +32,7 @@ void RequestLog::observe_client(const Scene& scene) {
 
 void RequestLog::observe_response(const Scene& scene) {
   const auto* answer = scene.arrived<server::CallAnswer>();
-  const RequestNo no = answer == nullptr ? 0 : of_call(scene.client, answer->call);
+  const RequestNumber no = answer == nullptr ? 0 : of_call(scene.client, answer->call);
   if (no == 0) return;
   const std::vector<RpcAttempt>& attempts = at(no).attempts;
   const std::uint32_t from = scene.message->from.no;
@@ -63,7 +63,7 @@ void RequestLog::observe_call(std::uint32_t client, std::uint64_t number, const 
         get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&is.answer->response));
     if (grant != nullptr) lease_names_.add(grant->id);
   }
-  const RequestNo no = of_call(client, number);
+  const RequestNumber no = of_call(client, number);
   if (no == 0) return;
   if (was == nullptr || was->asked != is.asked) {
     std::string aside;
@@ -77,20 +77,21 @@ void RequestLog::observe_call(std::uint32_t client, std::uint64_t number, const 
 void RequestLog::observe_external_calls(const Scene& scene, const client::Client& was,
                                         const client::Client& is) {
   using Call = client::ExternalClients::Call;
-  const auto changed = [&](client::Ticket ticket, const Call* then, const Call* now) {
+  const auto changed = [&](client::CallId call_id, const Call* then, const Call* now) {
     if (then == nullptr) {
-      TracedRequest& begun = begin_request(scene.client, ticket, now->request);
+      TracedRequest& begun = begin_request(scene.client, call_id, now->request);
       begun.is_external = true;
-      calls_[{scene.client, ticket}] = begin_attempt(begun.no, now->via);
+      calls_[{scene.client, call_id}] = begin_attempt(begun.no, now->via);
     }
-    const RequestNo no = of_call(scene.client, ticket);
+    const RequestNumber no = of_call(scene.client, call_id);
     if (now != nullptr || no == 0) return;
-    const auto& all = scene.after.told();
-    const auto told = std::ranges::find(all, ticket, &client::ExternalClientResponse::ticket);
-    if (told == all.end())
+    const auto& all = scene.after.external_responses();
+    const auto client_response =
+        std::ranges::find(all, call_id, &client::ExternalClientResponse::ticket);
+    if (client_response == all.end())
       return end_request(no, Error{Errc::Canceled, "canceled by the client"}, {});
-    const auto* response = get_if<rpc::Response>(&told->what);
-    end_request(no, told->error, response == nullptr ? rpc::Response() : *response);
+    const auto* response = get_if<rpc::Response>(&client_response->what);
+    end_request(no, client_response->error, response == nullptr ? rpc::Response() : *response);
   };
   difference(was.external_clients().calls(), is.external_clients().calls(), changed);
 }

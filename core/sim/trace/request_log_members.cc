@@ -64,9 +64,9 @@ void RequestLog::observe_crash(const Scene& scene) {
     crashed(known->second);
     if (handler.is_own()) end_request(known->second.request, fail(Errc::Stopped).value(), {});
   }
-  for (const auto& [who, watcher] : scene.was->watches.watchers()) {
-    const auto known =
-        watchers_.find(key_on(scene.before, scene.member, who.stream.value(), who.id));
+  for (const auto& [watcher_key, watcher] : scene.was->watches.watchers()) {
+    const auto known = watchers_.find(
+        key_on(scene.before, scene.member, watcher_key.stream.value(), watcher_key.id));
     if (known != watchers_.end()) crashed(known->second);
   }
   // A follower may apply an entry before it has synced it.
@@ -118,7 +118,7 @@ void RequestLog::observe_handler(const Scene& scene, const Link& link, const Han
                                  const HandlerLane& is) {
   using Phase = HandlerLane::Phase;
   TracedRequest& request = edit(link.request);
-  if (request.is_external && request.user.empty()) request.user = is.who.username;
+  if (request.is_external && request.user.empty()) request.user = is.user.username;
   const bool has_run =
       scene.on_lane(LaneKind::Handler) && scene.was->handlers.find(scene.lane->no) == &was;
   if (has_run && was.phase == Phase::Serve && !request.keys.empty()) {
@@ -259,7 +259,7 @@ void RequestLog::observe_lease(const Scene& scene, LeaseId id, const lease::Leas
     return;
   }
   const raftpb::Entry* entry = narration::current_entry(scene.was->apply);
-  const RequestNo request = entry == nullptr ? 0 : of_entry(entry->index, entry->term);
+  const RequestNumber request = entry == nullptr ? 0 : of_entry(entry->index, entry->term);
   if (is != nullptr) {
     if (known != nullptr && (known->ended_step == 0 || request <= known->grant)) return;
     lease_places_[id] = leases_.size();

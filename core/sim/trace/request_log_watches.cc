@@ -21,20 +21,20 @@ Error error_of_reason(const std::string& reason) {
 
 }  // namespace
 
-RequestNo RequestLog::begin_watch(std::uint32_t client, std::uint64_t number,
-                                  const rpc::WatchCreateRequest& create) {
+RequestNumber RequestLog::begin_watch(std::uint32_t client, std::uint64_t number,
+                                      const rpc::WatchCreateRequest& create) {
   rpc::RangeRequest keys;
   keys.key = create.key;
   keys.range_end = create.range_end;
   keys.revision = create.start_revision;
   TracedRequest& begun = begin_request(client, number, keys);
   begun.is_watch = true;
-  begun.text = "watch " + narration::range_words(create.key, create.range_end);
+  begun.text = "watch " + narration::describe_range(create.key, create.range_end);
   if (create.start_revision != 0) begun.text += text(" --rev {}", create.start_revision);
   return begun.no;
 }
 
-void RequestLog::end_watch(RequestNo no, const rpc::WatchResponse& last) {
+void RequestLog::end_watch(RequestNumber no, const rpc::WatchResponse& last) {
   std::optional<Error> error;
   if (!last.cancel_reason.empty()) error = error_of_reason(last.cancel_reason);
   if (last.compact_revision > 0) error = fail(Errc::Compacted).value();
@@ -53,9 +53,9 @@ void RequestLog::observe_watch(std::uint32_t client, std::uint64_t number, const
     watches_[{client, number}] = {.request = begun.no, .step = step_};
     was = &fresh;
   }
-  const RequestNo no = of_watch(client, number);
+  const RequestNumber no = of_watch(client, number);
   if (no == 0) return;
-  if (is.asked != 0 && is.asked != was->asked) {
+  if (is.create_order != 0 && is.create_order != was->create_order) {
     streams_.emplace(ClientKey(client, is.stream), begin_attempt(no, is.via));
   }
   if (!at(no).attempts.empty()) {
@@ -75,34 +75,35 @@ void RequestLog::observe_external_watches(const Scene& scene, const client::Clie
   const auto* sent = sim::external_client_submitted<client::ExternalClientWatch>(scene.action);
   const auto* create = sent == nullptr ? nullptr : get_if<rpc::WatchCreateRequest>(&sent->request);
   if (create != nullptr) {
-    const RequestNo no = begin_watch(scene.client, sent->ticket, *create);
+    const RequestNumber no = begin_watch(scene.client, sent->ticket, *create);
     edit(no).is_external = true;
     streams_.emplace(ClientKey(scene.client, sent->ticket), begin_attempt(no, sent->via));
   }
   std::optional<Error> lost;
-  for (const client::ExternalClientResponse& told : scene.after.told()) {
-    const auto* response = get_if<rpc::WatchResponse>(&told.what);
+  for (const client::ExternalClientResponse& client_response : scene.after.external_responses()) {
+    const auto* response = get_if<rpc::WatchResponse>(&client_response.what);
     if (response == nullptr) continue;
-    if (told.error) lost = told.error;
-    if (!told.error) observe_external_response(scene.client, told.ticket, *response);
+    if (client_response.error) lost = client_response.error;
+    if (!client_response.error)
+      observe_external_response(scene.client, client_response.ticket, *response);
   }
   difference(was.external_clients().streams(), is.external_clients().streams(),
-             [&](client::Ticket ticket, const auto* /*then*/, const auto* now) {
+             [&](client::CallId call_id, const auto* /*then*/, const auto* now) {
                if (now != nullptr) return;
-               const auto [first, last] = streams_.equal_range({scene.client, ticket});
+               const auto [first, last] = streams_.equal_range({scene.client, call_id});
                for (auto one = first; one != last; ++one) {
-                 const RequestNo no = one->second.request;
+                 const RequestNumber no = one->second.request;
                  if (at(no).last_step == 0) end_request(no, lost, {});
                }
              });
 }
 
-void RequestLog::observe_external_response(std::uint32_t client, client::Ticket ticket,
+void RequestLog::observe_external_response(std::uint32_t client, client::CallId call_id,
                                            const rpc::WatchResponse& response) {
   if (response.events.empty() && !response.canceled) return;
   const bool is_refusal = response.created && response.canceled;
   const bool ends_stream = !response.created && response.watch_id == watch::kInvalidWatchId;
-  const auto [first, last] = streams_.equal_range({client, ticket});
+  const auto [first, last] = streams_.equal_range({client, call_id});
   for (auto one = first; one != last; ++one) {
     const Link& link = one->second;
     const Milestone* received = attempt_of(link).find(TraceStage::Received, step_);
@@ -143,11 +144,12 @@ void RequestLog::observe_watchers(const Scene& scene) {
     mark(*creation, TraceStage::Received, scene.member, id);
     mark(*creation, TraceStage::Checked, scene.member, auth_revision_of(*scene.was));
   };
-  const auto changed = [&](watch::WatcherKey who, const watch::Watcher* was,
+  const auto changed = [&](watch::WatcherKey watcher_key, const watch::Watcher* was,
                            const watch::Watcher* is) {
-    const MemberKey key = key_on(scene.after, scene.member, who.stream.value(), who.id);
+    const MemberKey key =
+        key_on(scene.after, scene.member, watcher_key.stream.value(), watcher_key.id);
     if (was == nullptr && creation != nullptr) {
-      received(who.id);
+      received(watcher_key.id);
       watchers_[key] = {.request = creation->request, .attempt = creation->attempt, .step = step_};
       creation = nullptr;
     }

@@ -25,10 +25,10 @@ constexpr int kReplica = 3;
 constexpr int kApplier = 4;
 constexpr int kStore = 5;
 
-std::string code_words(std::int64_t code) {
+std::string code_text(std::int64_t code) {
   const auto errc = static_cast<Errc>(code);
-  const std::string words = narration::error_words({errc, std::string(wire_text(errc))});
-  return words.empty() ? "error" : words;
+  const std::string message = narration::describe_error({errc, std::string(wire_text(errc))});
+  return message.empty() ? "error" : message;
 }
 
 // Empty for a phase that other spans stand for.
@@ -105,7 +105,7 @@ class SpanBuilder {
                           to->stage == TraceStage::Overwritten || to->stage == TraceStage::Refused);
     if (fails && to->stage == TraceStage::Crashed) label += ": crashed";
     if (fails && to->stage == TraceStage::Overwritten) label += ": overwritten";
-    if (fails && to->stage == TraceStage::Refused) label += ": " + code_words(to->number);
+    if (fails && to->stage == TraceStage::Refused) label += ": " + code_text(to->number);
     const Milestone& end = to == nullptr ? here_ : *to;
     const std::uint32_t member = to != nullptr && to->member != 0 ? to->member : from.member;
     return spans_.emplace_back(
@@ -150,7 +150,7 @@ class SpanBuilder {
     std::string label = attempt_->aside.empty() ? "attempt" : attempt_->aside;
     if (delivered == nullptr) label += ": no response";
     const bool is_refused = delivered != nullptr && delivered->number >= 0;
-    if (is_refused) label += ": " + code_words(delivered->number);
+    if (is_refused) label += ": " + code_text(delivered->number);
     add_from_client(SpanKind::Client, delivered, std::move(label));
     if (is_refused) spans_.back().state = SpanState::Failed;
   }
@@ -185,7 +185,7 @@ class SpanBuilder {
     const bool is_answer = delivered != nullptr && delivered->step == request_.last_step;
     std::string label = is_answer               ? request_.result
                         : responded->number < 0 ? "OK"
-                                                : code_words(responded->number);
+                                                : code_text(responded->number);
     const bool is_too_late = !is_answer && request_.has_ended(here_.step);
     if (is_too_late) label += ", which the client did not take";
     const Milestone* end = delivered == nullptr && is_too_late ? responded : delivered;
@@ -219,13 +219,13 @@ class SpanBuilder {
 
   void add_read(const Milestone& entered) {
     const std::uint32_t on = entered.member;
-    const Milestone* asked = next(&entered, {TraceStage::ReadIndexSent}, on);
+    const Milestone* sent = next(&entered, {TraceStage::ReadIndexSent}, on);
     const Milestone* known =
         next(&entered, {TraceStage::ReadIndexKnown, TraceStage::Refused, TraceStage::Crashed}, on);
     std::string label = "ReadIndex";
-    if (asked != nullptr && asked->number != 0) {
+    if (sent != nullptr && sent->number != 0) {
       label +=
-          asked->number == on ? ", confirmed by a quorum" : text(" from leader n{}", asked->number);
+          sent->number == on ? ", confirmed by a quorum" : text(" from leader n{}", sent->number);
     }
     add(SpanKind::ReadIndex, kHandler, entered, known, std::move(label));
     if (known == nullptr || known->stage != TraceStage::ReadIndexKnown) return;
@@ -299,7 +299,7 @@ class SpanBuilder {
       add(SpanKind::Notify, kStore, *notified,
           next(notified, {TraceStage::Written, TraceStage::Crashed}, on),
           "notify " +
-              narration::count_words(static_cast<std::uint64_t>(notified->number), "watcher"));
+              narration::count_text(static_cast<std::uint64_t>(notified->number), "watcher"));
     }
   }
 
@@ -354,7 +354,7 @@ class SpanBuilder {
     }
     if (last_events == nullptr) return;
     add(SpanKind::Client, kHandler, *first_events, last_events,
-        text("receive {}, up to revision {}", narration::count_words(events, "event"),
+        text("receive {}, up to revision {}", narration::count_text(events, "event"),
              last_events->number));
     std::ranges::stable_sort(std::span(spans_).subspan(first), {}, &Span::first_step);
   }

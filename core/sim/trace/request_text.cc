@@ -11,12 +11,12 @@
 namespace orrery::trace {
 namespace {
 
-using narration::range_words;
+using narration::describe_range;
 using narration::shown;
 using narration::shown_key;
 
 std::string get_text(const rpc::RangeRequest& get) {
-  std::string out = "get " + range_words(get.key, get.range_end);
+  std::string out = "get " + describe_range(get.key, get.range_end);
   if (get.revision > 0) out += text(" --rev {}", get.revision);
   return get.serializable ? out + " (serializable)" : out;
 }
@@ -28,7 +28,7 @@ std::string put_text(const rpc::PutRequest& put, const LeaseNames& leases) {
 }
 
 std::string delete_text(const rpc::DeleteRangeRequest& erase) {
-  return "del " + range_words(erase.key, erase.range_end);
+  return "del " + describe_range(erase.key, erase.range_end);
 }
 
 std::string txn_text(const rpc::Request& txn) {
@@ -36,7 +36,7 @@ std::string txn_text(const rpc::Request& txn) {
   const std::vector<KeyRange> keys = keys_in(txn);
   std::string out = "txn";
   for (std::size_t i = 0; i < std::min(keys.size(), kNamed); ++i) {
-    out += (i == 0 ? " on " : ", ") + range_words(keys[i].key, keys[i].range_end);
+    out += (i == 0 ? " on " : ", ") + describe_range(keys[i].key, keys[i].range_end);
   }
   return keys.size() > kNamed ? text("{} and {} more", out, keys.size() - kNamed) : out;
 }
@@ -50,11 +50,11 @@ std::string arguments_text(const Message& message, const LeaseNames& leases,
   if constexpr (requires { message.name; }) out.push_back(shown(message.name));
   if constexpr (requires { message.role; }) out.push_back(shown(message.role));
   if constexpr (requires { message.key; })
-    out.push_back(range_words(message.key, message.range_end));
+    out.push_back(describe_range(message.key, message.range_end));
   if constexpr (requires { message.permission; }) {
     if (const auto& one = message.permission) {
       out.push_back(
-          text("{} {}", permission_text(one->type), range_words(one->key, one->range_end)));
+          text("{} {}", permission_text(one->type), describe_range(one->key, one->range_end)));
     }
   }
   if constexpr (requires { message.ttl; }) {
@@ -154,23 +154,25 @@ std::string compare_text(const rpc::Compare& compare, const LeaseNames& leases) 
   constexpr std::array kTargets{"version", "create", "mod", "value", "lease"};
   constexpr std::array kSigns{"=", ">", "<", "!="};
   // A real client may send a number that the enumeration does not have.
-  const auto word = [](const auto& words, auto value) {
+  const auto word = [](const auto& names, auto value) {
     const auto at = static_cast<std::size_t>(value);
-    return at < words.size() ? words[at] : "?";
+    return at < names.size() ? names[at] : "?";
   };
-  std::string wanted = text("{}", compare.number);
-  if (compare.target == rpc::CompareTarget::Lease) wanted = leases.name_of(LeaseId(compare.number));
+  std::string operand = text("{}", compare.number);
+  if (compare.target == rpc::CompareTarget::Lease)
+    operand = leases.name_of(LeaseId(compare.number));
   if (compare.target == rpc::CompareTarget::Value) {
-    wanted = compare.value.empty() ? "\"\"" : text("\"{}\"", shown(compare.value));
+    operand = compare.value.empty() ? "\"\"" : text("\"{}\"", shown(compare.value));
   }
   return text("{}(\"{}\") {} {}", word(kTargets, compare.target),
-              range_words(compare.key, compare.range_end), word(kSigns, compare.result), wanted);
+              describe_range(compare.key, compare.range_end), word(kSigns, compare.result),
+              operand);
 }
 
 std::string result_text(const rpc::Request& request, const rpc::Response& response,
                         const LeaseNames& leases) {
   if (holds_alternative<rpc::RangeRequest>(request))
-    return narration::read_words(request, response);
+    return narration::describe_read(request, response);
   if (const auto* lease = get_if<rpc::LeaseResponse>(&response))
     return lease_result(*lease, leases);
   const auto* txn = get_if<rpc::TxnResponse>(&response);

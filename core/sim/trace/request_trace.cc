@@ -87,8 +87,8 @@ std::vector<MemberVerdict> verdicts_of(const RpcAttempt& attempt, const sim::Wor
       const Milestone* refused = rejection_on(attempt, *checked, position);
       const bool is_denied = refused != nullptr && is_denial(static_cast<Errc>(refused->number));
       if (is_denied) out.back().refusal = static_cast<Errc>(refused->number);
-    } else if (const server::VolatileState* run = sim::find_running(world, no)) {
-      out.push_back({.member = no, .auth_revision = run->auth.revision()});
+    } else if (const server::VolatileState* memory = sim::find_running(world, no)) {
+      out.push_back({.member = no, .auth_revision = memory->auth.revision()});
     }
   }
   return out;
@@ -96,8 +96,8 @@ std::vector<MemberVerdict> verdicts_of(const RpcAttempt& attempt, const sim::Wor
 
 // -- watches
 
-std::string fell_behind_words(const TracedRequest& request, const RpcAttempt& attempt,
-                              std::size_t until) {
+std::string fell_behind_text(const TracedRequest& request, const RpcAttempt& attempt,
+                             std::size_t until) {
   const Milestone* pause = nullptr;
   bool was_victim = false;
   for (const Milestone& one : attempt.milestones) {
@@ -129,12 +129,12 @@ DecidingFact compacted_watch_fact(const TracedRequest& request, const RpcAttempt
   }
   return {text("The watch still needed revision {}, but n{} had compacted at revision {}: {}.",
                placed->detail, attempt.member, request.revision,
-               fell_behind_words(request, attempt, placed->step)),
+               fell_behind_text(request, attempt, placed->step)),
           placed->step};
 }
 
-std::string open_watch_words(const TracedRequest& request, const RpcAttempt& attempt,
-                             const sim::World& world, std::size_t position) {
+std::string describe_open_watch(const TracedRequest& request, const RpcAttempt& attempt,
+                                const sim::World& world, std::size_t position) {
   const Milestone* placed = attempt.find_last(TraceStage::Placed, position);
   if (attempt.find(TraceStage::Crashed, position) != nullptr) {
     return text("n{} has stopped, so c{} must resume the watch on a new connection.",
@@ -161,7 +161,7 @@ std::string open_watch_words(const TracedRequest& request, const RpcAttempt& att
     case watch::Place::Moving: break;
   }
   return text("The channel on n{} is full: {}.", attempt.member,
-              fell_behind_words(request, attempt, position));
+              fell_behind_text(request, attempt, position));
 }
 
 // -- the whole trace
@@ -234,7 +234,7 @@ class TraceBuilder {
 
   DecidingFact watch_fact() {
     if (!request_.has_ended(position_))
-      return {open_watch_words(request_, *attempt_, world_, position_)};
+      return {describe_open_watch(request_, *attempt_, world_, position_)};
     if (!request_.error) return {text("c{} canceled the watch.", request_.client)};
     const std::uint32_t no = attempt_->member;
     const Errc code = request_.error->code;
@@ -263,12 +263,13 @@ class TraceBuilder {
       return {out_.txn->sentence, out_.txn->step};
     }
     if (out_.outcome == RequestOutcome::Ok || out_.outcome == RequestOutcome::CompareFailed)
-      return {success_words()};
+      return {success_text()};
     const bool has_ended = request_.has_ended(position_);
     const std::size_t until = has_ended ? request_.last_step : position_;
-    const bool is_told =
+    const bool is_delivered =
         attempt_->find(TraceStage::Delivered, until) != nullptr || request_.client == 0;
-    if (const auto refusal = is_told ? refusal_of(request_, *attempt_, run_, until) : std::nullopt)
+    if (const auto refusal =
+            is_delivered ? refusal_of(request_, *attempt_, run_, until) : std::nullopt)
       return *refusal;
     if (!has_ended) return {waits_for(request_, *attempt_, world_, position_)};
     if (out_.outcome == RequestOutcome::Error) {
@@ -277,7 +278,7 @@ class TraceBuilder {
     return {waits_for(request_, *attempt_, run_.world_at(until - 1), until - 1)};
   }
 
-  std::string success_words() const {
+  std::string success_text() const {
     const std::uint32_t no = attempt_->member;
     if (out_.entry != Index(0) && attempt_->find(TraceStage::Applied, position_, no) != nullptr) {
       return text("n{} applied entry {}{}.", no, out_.entry.value(),
@@ -355,17 +356,18 @@ std::optional<DecidingFact> refusal_of(const TracedRequest& request, const RpcAt
                                        sim::Timeline& timeline, std::size_t position) {
   const Milestone* responded = attempt.find(TraceStage::Responded, position, attempt.member);
   const Milestone* delivered = attempt.find(TraceStage::Delivered, position);
-  const Milestone* told = delivered != nullptr ? delivered : responded;
+  const Milestone* outcome = delivered != nullptr ? delivered : responded;
   const std::size_t until = responded != nullptr ? responded->step : position;
   const Milestone* refused = nullptr;
   for (const Milestone& one : attempt.milestones) {
     if (one.stage != TraceStage::Refused || one.step > until) continue;
-    const bool is_passed_on = told == nullptr || told->number == one.number;
+    const bool is_passed_on = outcome == nullptr || outcome->number == one.number;
     const bool is_nearer = refused == nullptr || one.member == attempt.member;
     if (is_passed_on && is_nearer) refused = &one;
   }
   if (refused == nullptr) {
-    if (responded == nullptr || told->number < 0 || !is_timeout(static_cast<Errc>(told->number)))
+    if (responded == nullptr || outcome->number < 0 ||
+        !is_timeout(static_cast<Errc>(outcome->number)))
       return std::nullopt;
     return DecidingFact{
         text("n{} had the result and its timeout at once, and Go's select took the timeout.",

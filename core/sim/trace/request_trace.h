@@ -60,7 +60,7 @@ enum class WriteEffect : std::uint8_t {
 };
 
 struct RequestTrace {
-  RequestNo request = 0;
+  RequestNumber request = 0;
   RequestOutcome outcome = RequestOutcome::Waiting;
   WriteEffect effect = WriteEffect::None;
   Index entry;                // 0 = none

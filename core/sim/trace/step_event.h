@@ -28,7 +28,7 @@ struct TraceEvent {
   EventKind kind = EventKind::Step;
   server::Address at = {};    // no = 0: it happened to a link or to time
   server::Address from = {};  // the sender of a message
-  RequestNo request = 0;      // the request that begins, or the first one that the step concerned
+  RequestNumber request = 0;  // the request that begins, or the first one that the step concerned
   std::string text =
       {};  // "deliver n1->n2 append#3 (MsgApp term 2 ...)"; empty for a request, which has its own
 };

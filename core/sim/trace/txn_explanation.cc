@@ -21,17 +21,17 @@ struct Operand {
   std::size_t keys = 0;  // in the compare's range
 };
 
-Operand operand_of(const server::VolatileState& run, const rpc::Compare& compare) {
+Operand operand_of(const server::VolatileState& memory, const rpc::Compare& compare) {
   rpc::RangeRequest range;
   range.key = compare.key;
   range.range_end = compare.range_end;
-  const auto found = run.store.range(run.backend, range);
+  const auto found = memory.store.range(memory.backend, range);
   if (!found || found->kvs.empty()) return {.key = compare.key, .record = {}};
   const auto fails = std::ranges::find_if(found->kvs, [&](const mvccpb::KeyValue& one) {
     rpc::Compare single = compare;
     single.key = one.key;
     single.range_end = {};
-    return !compares_hold(run, {single});
+    return !compares_hold(memory, {single});
   });
   const mvccpb::KeyValue& deciding = fails == found->kvs.end() ? found->kvs.front() : *fails;
   return {.key = deciding.key, .record = deciding, .keys = found->kvs.size()};
@@ -52,8 +52,8 @@ std::pair<std::string_view, std::string> field_of(rpc::CompareTarget target,
 }
 
 // "is 41", "/jobs/3 has 41"
-std::string operand_words(const rpc::Compare& compare, const Operand& found,
-                          const LeaseNames& leases) {
+std::string describe_operand(const rpc::Compare& compare, const Operand& found,
+                             const LeaseNames& leases) {
   if (!found.record) return compare.target == rpc::CompareTarget::Value ? "no such key" : "is 0";
   const std::string value = field_of(compare.target, *found.record, leases).second;
   return compare.range_end.empty() ? "is " + value
@@ -68,7 +68,7 @@ std::string false_compare_sentence(const rpc::Compare& compare, const Operand& f
   if (found.record) {
     return text("{}: the {} of {} is {}.", start, field, narration::shown_key(found.key), value);
   }
-  const std::string keys = narration::range_words(compare.key, compare.range_end);
+  const std::string keys = narration::describe_range(compare.key, compare.range_end);
   return compare.target == rpc::CompareTarget::Value
              ? text("{}: {} does not exist, and every compare of a missing value is false.", start,
                     keys)
@@ -108,8 +108,8 @@ class TxnLister {
     const bool holds = compares_hold(decision_->run(), {compare});
     const Operand found = operand_of(decision_->run(), compare);
     line.state = holds ? LineState::True : LineState::False;
-    line.detail = text("{}: {}{}", operand_words(compare, found, leases_), runs ? "" : "would be ",
-                       holds ? "true" : "false");
+    line.detail = text("{}: {}{}", describe_operand(compare, found, leases_),
+                       runs ? "" : "would be ", holds ? "true" : "false");
     if (!holds && runs && depth == 0 && out_.sentence.empty()) {
       out_.sentence = false_compare_sentence(compare, found, leases_);
     }
@@ -122,7 +122,7 @@ class TxnLister {
       line.part = part;
       line.begins_part = &op == &ops.front();
       line.text = operation_text(op, leases_);
-      if (decision_ != nullptr) line.state = runs ? LineState::Ran : LineState::Skipped;
+      if (decision_ != nullptr) line.state = runs ? LineState::Executed : LineState::Skipped;
       if (const auto* inner = get_if<rpc::TxnRequest>(&op.request)) {
         add(*inner, depth + 1, runs);
       } else if (decision_ != nullptr) {
@@ -169,9 +169,9 @@ TxnExplanation pending_txn(const rpc::TxnRequest& txn, const LeaseNames& leases)
   return lister.take();
 }
 
-bool compares_hold(const server::VolatileState& run, const std::vector<rpc::Compare>& compares) {
-  const auto plan = run.store.plan(run.backend, rpc::TxnRequest{compares, {}, {}},
-                                   [](LeaseId /*id*/) { return true; });
+bool compares_hold(const server::VolatileState& memory, const std::vector<rpc::Compare>& compares) {
+  const auto plan = memory.store.plan(memory.backend, rpc::TxnRequest{compares, {}, {}},
+                                      [](LeaseId /*id*/) { return true; });
   return plan && get<mvcc::EnterTxn>(plan->ops.front().op).succeeded;
 }
 

@@ -20,7 +20,7 @@ struct TxnLine {
     Pending,  // no member has evaluated the transaction yet
     True,     // a compare
     False,
-    Ran,  // an operation
+    Executed,  // an operation
     Skipped,
     Denied,  // a compare or an operation that the user lacks the permission for
   };
@@ -52,6 +52,6 @@ TxnExplanation explain_txn(const Decision& decision);
 TxnExplanation pending_txn(const rpc::TxnRequest& txn, const LeaseNames& leases);
 
 // Whether all of the compares hold in the member's store.
-bool compares_hold(const server::VolatileState& run, const std::vector<rpc::Compare>& compares);
+bool compares_hold(const server::VolatileState& memory, const std::vector<rpc::Compare>& compares);
 
 }  // namespace orrery::trace

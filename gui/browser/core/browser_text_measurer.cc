@@ -4,15 +4,15 @@ namespace orrery::browser {
 
 extern "C" {
 __attribute__((import_module("page"), import_name("width"))) double page_width(
-    const char* words, std::size_t size, int pixels, int weight, int mono);
+    const char* text, std::size_t size, int pixels, int weight, int mono);
 __attribute__((import_module("page"), import_name("height"))) double page_height(int pixels,
                                                                                  int weight,
                                                                                  int mono);
 }
 
-double BrowserTextMeasurer::width(std::string_view words, scene::Face face) const {
+double BrowserTextMeasurer::width(std::string_view text, scene::Face face) const {
   const scene::Font type = scene::type_of(face);
-  return page_width(words.data(), words.size(), type.pixels * percent_ / 100, type.weight,
+  return page_width(text.data(), text.size(), type.pixels * percent_ / 100, type.weight,
                     type.mono ? 1 : 0);
 }
 

@@ -9,7 +9,7 @@ class BrowserTextMeasurer : public scene::TextMeasurer {
  public:
   explicit BrowserTextMeasurer(int percent) : percent_(percent) {}
 
-  double width(std::string_view words, scene::Face face) const override;
+  double width(std::string_view text, scene::Face face) const override;
   double height(scene::Face face) const override;
 
  private:

@@ -39,12 +39,12 @@ Json pins_json(const PageSession& session) {
 
 // The enabled actions in the order in which the default schedule would take them.
 Json next_steps_json(const sim::World& world) {
-  constexpr std::size_t kMostSteps = 30;
+  constexpr std::size_t kMaxSteps = 30;
   const auto next = world.next();
   Json out = Json::array();
   for (const sim::EnabledAction& one : world.enabled()) {
-    if (out.size() == kMostSteps) break;
-    out.push_back({{"words", scene::action_words(world, one.action)},
+    if (out.size() == kMaxSteps) break;
+    out.push_back({{"words", scene::describe_action(world, one.action)},
                    {"command", "perform " + sim::to_text(one.action)},
                    {"held", one.held},
                    {"default", next == one.action}});
@@ -75,7 +75,7 @@ Json panels(PageSession& session, const Json& question) {
 }
 
 Json server_log(PageSession& session, const Json& question) {
-  constexpr std::size_t kMostLines = 300;
+  constexpr std::size_t kMaxLines = 300;
   // The log replays only the steps that it has not seen, so it is kept until another run begins.
   static script::ServerLog log;
   static std::uint64_t run = 0;
@@ -83,7 +83,7 @@ Json server_log(PageSession& session, const Json& question) {
   const auto lines = log.lines(session.timeline(), question.value("member", 0U));
   Json out = Json::array();
   for (const script::ServerLogLine& one :
-       std::span(lines).last(std::min(kMostLines, lines.size()))) {
+       std::span(lines).last(std::min(kMaxLines, lines.size()))) {
     out.push_back({{"step", one.position},
                    {"clock", script::clock_text(one.when)},
                    {"member", one.member},
@@ -94,9 +94,9 @@ Json server_log(PageSession& session, const Json& question) {
 }
 
 Json search(PageSession& session, const Json& question) {
-  constexpr std::size_t kMostMatches = 12;
+  constexpr std::size_t kMaxMatches = 12;
   const script::SearchResult found = script::search_steps(
-      session.timeline(), question.at("words").get<std::string>(), kMostMatches);
+      session.timeline(), question.at("words").get<std::string>(), kMaxMatches);
   Json out = Json::array();
   for (const script::SearchMatch& one : found.matches) {
     out.push_back(

@@ -78,7 +78,7 @@ Result<void> load_beside(PageSession& session, const std::string& path) {
   if (is_in_lab) session.begin_again();
   const gui::RunId blank = session.current_run().id;
   if (session.execute("load " + script::word_text(path))) return {};
-  const std::string why = session.complaint();
+  const std::string why = session.error_message();
   if (is_in_lab) session.close_run(blank, gui::Unsaved::Discard);
   return fail(Errc::InvalidArgument, why);
 }

@@ -22,8 +22,8 @@ namespace {
     std::set_new_handler(end_for_want_of_memory);
 
 std::string& question() {
-  static std::string words;
-  return words;
+  static std::string buffer;
+  return buffer;
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ std::string& question() {
 extern "C" {
 
 // Returns a buffer of `size` bytes into which the caller writes the next request as UTF-8.
-__attribute__((export_name("room"))) char* room(std::size_t size) {
+__attribute__((export_name("room"))) char* request_buffer(std::size_t size) {
   question().assign(size, '\0');
   return question().data();
 }

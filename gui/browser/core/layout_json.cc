@@ -47,10 +47,11 @@ Json layout_answer(PageSession& session, const Json& question) {
   const auto panels = question.at("panels").get<std::vector<std::string>>();
   const auto has_panel = [&](std::string_view one) { return std::ranges::count(panels, one) > 0; };
   const auto name = question.at("name").get<std::string>();
-  const auto wanted = question.value("focus", std::string());
+  const auto requested_focus = question.value("focus", std::string());
   const gui::LayoutChoice choice =
       gui::find_layout(name).value_or(layout_showing(gui::find_panel(name, has_panel)));
-  const std::string_view shown = wanted.empty() ? choice.focus : std::string_view(wanted);
+  const std::string_view shown =
+      requested_focus.empty() ? choice.focus : std::string_view(requested_focus);
   const std::string focus(shown.empty() ? shown : gui::find_panel(shown, has_panel));
   const gui::LayoutSpec& layout = *choice.layout;
   const bool has_program = !session.world().config().program.empty();

@@ -29,10 +29,10 @@ Json question_json(const PageSession& session) {
   const gui::LabState& lab = session.lab();
   if (!lab.question) return nullptr;
   // The run may have revealed the answer since the question was asked.
-  const auto& asked = session.interpreter().asked();
+  const auto& posed = session.interpreter().last_question();
   const bool is_revealed_since =
-      asked && asked->ask.question == lab.question->question && asked->ask.is_revealed();
-  const script::Ask& ask = is_revealed_since ? asked->ask : *lab.question;
+      posed && posed->ask.question == lab.question->question && posed->ask.is_revealed();
+  const script::Ask& ask = is_revealed_since ? posed->ask : *lab.question;
   Json out{{"text", ask.question}, {"choices", ask.choices}};
   if (!lab.malformed.empty()) out["malformed"] = lab.malformed;
   if (!lab.answer) return out;
@@ -48,7 +48,7 @@ Json parts_json(const gui::Lesson& lesson) {
   for (std::size_t i = 0; i < lesson.course.parts().size(); ++i) {
     const course::Part& part = lesson.course.parts()[i];
     out.push_back({{"name", part.name},
-                   {"told", part.told},
+                   {"told", part.paragraphs},
                    {"reached", course::is_part_done(part, lesson.attempts_at(i))},
                    {"has_way", part.has_way}});
   }
@@ -73,7 +73,7 @@ Json conditions_json(const gui::TaskState& task) {
 Json place_json(PageSession& session) {
   const gui::Lesson& lesson = *session.lesson();
   return {{"part", session.lab().part()},
-          {"told", lesson.told.size()},
+          {"told", lesson.narration_lines.size()},
           {"asks", session.lab().question.has_value()},
           {"task", session.lab().task || session.lab().shows_way},
           {"acted", session.lab().task && lesson.has_acts()},
@@ -94,7 +94,7 @@ Json lab_state_json(PageSession& session) {
           {"place", place_json(session)},
           {"parts", parts_json(lesson)},
           {"part", lab.part()},
-          {"said", lab.said},
+          {"said", lab.narration_text},
           {"given", lab.given},
           {"question", question_json(session)},
           {"task", lab.task ? kStates.at(static_cast<std::size_t>(task.state)) : ""},
@@ -125,10 +125,10 @@ Json grade_json(PageSession& session) {
     }
     parts.push_back({{"name", one.name},
                      {"points", one.points},
-                     {"most", one.most},
+                     {"most", one.max_points},
                      {"lost", std::move(lost)}});
   }
-  return {{"points", grade->points()}, {"most", grade->most()}, {"parts", std::move(parts)}};
+  return {{"points", grade->points()}, {"most", grade->max_points()}, {"parts", std::move(parts)}};
 }
 
 // Replays the part up to a place_json(). The record has the student's answers and commands.
@@ -137,12 +137,12 @@ void resume(PageSession& session, const Json& place) {
   const bool at_task = place.value("task", false);
   const auto is_behind = [&] {
     return at_task || place.value("asks", false) ||
-           session.lesson()->told.size() < place.value("told", std::size_t{0});
+           session.lesson()->narration_lines.size() < place.value("told", std::size_t{0});
   };
   // A question that was answered for good does not stop the lab, so the student who left it there stays there.
   const auto is_there = [&] {
     return !at_task && lab.question &&
-           session.lesson()->told.size() >= place.value("told", std::size_t{0});
+           session.lesson()->narration_lines.size() >= place.value("told", std::size_t{0});
   };
   while (!lab.task && !session.lesson()->is_part_over && is_behind() && !is_there() &&
          session.continue_lab()) {
@@ -178,13 +178,13 @@ Json parts_done_json(const course::Lab& lab, const Json& records) {
   return out;
 }
 
-void answer_question(PageSession& session, const std::string& words) {
+void answer_question(PageSession& session, const std::string& answer) {
   const auto& ask = session.lab().question;
   if (!ask) return;
-  if (words == course::kNoAnswer) {
+  if (answer == course::kNoAnswer) {
     session.answer_lab(0);
   } else {
-    session.answer_lab_in_words(words);
+    session.answer_lab_with_text(answer);
   }
 }
 

@@ -50,9 +50,9 @@ std::string behind_shim(const std::string& word, const std::string& /*directory*
   return word;
 }
 
-Result<Child> Child::start(const std::vector<std::string>& words,
+Result<Child> Child::start(const std::vector<std::string>& argv,
                            const std::function<bool()>& /*prepare*/) {
-  const std::string command = json_text(Json(words));
+  const std::string command = json_text(Json(argv));
   const int process = programs_start(command.data(), command.size());
   if (process < 0) return fail(Errc::InvalidArgument, taken_text(-process));
   return Child(process);
@@ -62,8 +62,8 @@ void Child::end() {
   if (process_ >= 0) programs_end(std::exchange(process_, -1));
 }
 
-Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const Limits& limits) {
-  auto process = Child::start(words, {});
+Result<Coprocess> Coprocess::start(const std::vector<std::string>& argv, const Limits& limits) {
+  auto process = Child::start(argv, {});
   if (!process) return fail(process.error());
   return Coprocess(std::move(*process), limits);
 }

@@ -39,14 +39,14 @@ class PageSession : public gui::Controller {
   std::vector<std::string> take_saved_files() { return std::exchange(saved_files_, {}); }
 
   // Explains the narrated step, or forgets the explanation. The cluster view numbers its causes while it is kept.
-  const narration::Answer& explain(bool is_wanted);
+  const narration::Answer& explain(bool is_requested);
   const narration::Answer& explanation() const { return explanation_; }
   // The filter, zoom and scroll position of the panel with this name.
   scene::ViewState& view_state(const std::string& panel) { return view_states_[panel]; }
   scene::SourceWorkspace& source() { return source_; }
 
  private:
-  void print(gui::LineKind kind, const std::string& words) override;
+  void print(gui::LineKind kind, const std::string& text) override;
   void notify(Change change) override;
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t done, std::uint64_t all) override;

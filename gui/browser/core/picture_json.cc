@@ -48,7 +48,7 @@ void add_shape(std::string& out, const scene::Shape& one) {
               static_cast<int>(one.face), static_cast<int>(one.align), static_cast<int>(one.cut),
               one.radius, one.share * kHundred, static_cast<int>(one.icon), one.angle,
               one.alpha * kHundred, one.drained * kHundred);
-  out += json_string(valid_utf8(one.words)) + "],";
+  out += json_string(valid_utf8(one.text)) + "],";
 }
 
 void close_list(std::string& out) {

@@ -47,8 +47,8 @@ Result<std::string> read_file(const std::string& path, std::uint64_t /*most*/) {
   return found->second;
 }
 
-Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
-  return read_file(path, most);
+Result<std::string> read_unpacked(const std::string& path, std::uint64_t max_bytes) {
+  return read_file(path, max_bytes);
 }
 
 Result<void> write_file(const std::string& path, std::string_view bytes,

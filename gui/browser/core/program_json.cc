@@ -25,7 +25,7 @@ Json program_grade(PageSession& /*session*/, const Json& question) {
                     {"run", one.run},
                     {"steps", one.presses}});
   }
-  return {{"points", grade->points}, {"of", grade->most}, {"lost", std::move(lost)}};
+  return {{"points", grade->points}, {"of", grade->max_points}, {"lost", std::move(lost)}};
 }
 
 }  // namespace orrery::browser

@@ -26,7 +26,7 @@ namespace {
 Json smaller(PageSession& session, const Json&) {
   Json out = Json::array();
   for (const gui::SmallerStep& one : session.smaller_steps()) {
-    out.push_back({{"step", one.position}, {"words", one.words}});
+    out.push_back({{"step", one.position}, {"words", one.description}});
   }
   return {{"smaller", std::move(out)}};
 }
@@ -35,7 +35,7 @@ Json choice_json(const scene::Choice& one) {
   Json more = Json::array();
   for (const scene::Choice& inner : one.more) more.push_back(choice_json(inner));
   return {{"icon", static_cast<int>(one.icon)},
-          {"words", one.words},
+          {"words", one.label},
           {"then", one.then},
           {"key", one.key},
           {"command", one.command},
@@ -66,12 +66,12 @@ Json complete(PageSession& session, const Json& question) {
 }
 
 Json find(PageSession& session, const Json& question) {
-  constexpr std::size_t kMost = 12;
+  constexpr std::size_t kMaxMatches = 12;
   Json out = Json::array();
   for (const scene::NameMatch& one :
        scene::find_things(session.world(), question.value("member", 1U),
-                          question.at("words").get<std::string>(), kMost)) {
-    out.push_back({{"words", one.words}, {"ref", json_of(one.ref)}});
+                          question.at("words").get<std::string>(), kMaxMatches)) {
+    out.push_back({{"words", one.label}, {"ref", json_of(one.ref)}});
   }
   return {{"found", std::move(out)}};
 }
@@ -81,7 +81,7 @@ Json goals(PageSession& session, const Json& question) {
   const std::uint32_t member =
       std::clamp(question.value("member", 1U), 1U, std::max(session.world().member_count(), 1U));
   for (const scene::RunUntilTarget& one : scene::goals()) {
-    out.push_back({{"words", one.words},
+    out.push_back({{"words", one.label},
                    {"icon", static_cast<int>(one.icon)},
                    {"command", one.line(session.world(), member)}});
   }
@@ -97,25 +97,25 @@ Json node_json(const scene::InspectorNode& node) {
 // The selected item, field by field.
 Json thing(PageSession& session, const Json& question) {
   const scene::Ref ref = ref_of(question.at("ref"));
-  constexpr std::size_t kMostBytes = 4096;
+  constexpr std::size_t kMaxBytes = 4096;
   constexpr std::size_t kALine = 8;
   Json out = node_json(scene::inspect(session.world(), ref));
   const Bytes bytes = scene::bytes_of(session.world(), ref);
-  out["bytes"] = scene::hex_dump(BytesView(bytes).substr(0, kMostBytes), kALine);
+  out["bytes"] = scene::hex_dump(BytesView(bytes).substr(0, kMaxBytes), kALine);
   return out;
 }
 
 Json invariants(PageSession& session, const Json&) {
   static constexpr std::array kStates{"holds", "broken", "mended", "unknown"};
   Json out = Json::array();
-  for (const scene::CheckLight& one : session.checks()) {
+  for (const scene::CheckStatus& one : session.checks()) {
     Json row{{"name", one.name},
              {"meaning", one.meaning},
              {"state", kStates.at(static_cast<std::size_t>(one.state))},
              {"sentence", one.sentence}};
     if (!one.check_command.empty()) row["check"] = one.check_command;
     if (one.since) row["since"] = *one.since;
-    if (one.state == scene::CheckLight::State::Broken && !one.invariant.empty()) {
+    if (one.state == scene::CheckStatus::State::Broken && !one.invariant.empty()) {
       row["promise"] = sentence_json(scene::violation_sentence(one, session.world()));
     }
     out.push_back(std::move(row));
@@ -151,7 +151,7 @@ Json look(PageSession&, const Json&) {
   Json help = Json::object();
   for (const char* panel :
        {"breakpoints", "pinned", "next-steps", "server-log", "checks", "inspector", "lab"}) {
-    help[panel] = scene::part_words(panel);
+    help[panel] = scene::part_description(panel);
   }
   return {{"light", colors(scene::Mode::Light)},
           {"dark", colors(scene::Mode::Dark)},
@@ -175,7 +175,7 @@ Json why(PageSession& session, const Json& question) {
   }
   Json what_if = Json::array();
   for (const narration::WhatIf& one : answer.what_if) {
-    what_if.push_back({{"words", one.words}, {"command", one.line}});
+    what_if.push_back({{"words", one.question}, {"command", one.line}});
   }
   return {{"text", answer.text}, {"causes", std::move(causes)}, {"what_if", std::move(what_if)}};
 }
@@ -192,8 +192,9 @@ std::span<const FactRow> facts() {
   return kFacts;
 }
 
-Json sentence_json(const narration::Sentence& said) {
-  return {{"text", said.text}, {"why", said.why}, {"tone", static_cast<int>(said.tone)}};
+Json sentence_json(const narration::Sentence& sentence) {
+  return {
+      {"text", sentence.text}, {"why", sentence.why}, {"tone", static_cast<int>(sentence.tone)}};
 }
 
 }  // namespace orrery::browser

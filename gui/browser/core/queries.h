@@ -17,6 +17,6 @@ struct FactRow {
 
 std::span<const FactRow> facts();
 
-nlohmann::json sentence_json(const narration::Sentence& said);
+nlohmann::json sentence_json(const narration::Sentence& sentence);
 
 }  // namespace orrery::browser

@@ -31,14 +31,15 @@ PageSession& session() {
   return one;
 }
 
-Json told_json(PageSession& session) {
-  const gui::CursorNarration& told = session.told();
+Json narration_json(PageSession& session) {
+  const gui::CursorNarration& cursor_narration = session.cursor_narration();
   Json more = Json::array();
-  for (const narration::Sentence& one : told.telling.more) more.push_back(sentence_json(one));
-  Json out = sentence_json(told.telling.said);
+  for (const narration::Sentence& one : cursor_narration.telling.more)
+    more.push_back(sentence_json(one));
+  Json out = sentence_json(cursor_narration.telling.sentence);
   out["more"] = std::move(more);
-  out["step"] = told.position;
-  out["smaller"] = told.smaller;
+  out["step"] = cursor_narration.position;
+  out["smaller"] = cursor_narration.smaller;
   return out;
 }
 
@@ -70,13 +71,13 @@ Json stand_json(PageSession& session) {
           {"steps", session.branch().length()},
           {"branch", gui::branch_of(timeline).name},
           {"clock", script::clock_text(timeline.world().now())},
-          {"told", told_json(session)},
+          {"told", narration_json(session)},
           {"granularity", kGranularityNames.at(static_cast<std::size_t>(session.detail()))},
           {"members", roles_json(timeline.world())},
           {"runs", open_runs_json(session)},
           {"saved", session.take_saved_files()},
           {"lines", std::move(lines)},
-          {"refused", session.complaint()}};
+          {"refused", session.error_message()}};
 }
 
 Json execute(PageSession& session, const Json& question) {
@@ -170,8 +171,8 @@ Json stand(PageSession& session, const Json&) {
 }
 
 Json keep(PageSession&, const Json& question) {
-  for (const auto& [path, words] : question.at("files").items()) {
-    page_files()[path] = words.get<std::string>();
+  for (const auto& [path, contents] : question.at("files").items()) {
+    page_files()[path] = contents.get<std::string>();
   }
   return Json::object();
 }
@@ -187,7 +188,8 @@ Json files(PageSession&, const Json& question) {
   const auto folder = question.at("folder").get<std::string>();
   Json out = Json::object();
   for (const std::string& name : platform::names_in(folder)) {
-    if (const auto words = platform::read_file(text("{}/{}", folder, name))) out[name] = *words;
+    if (const auto contents = platform::read_file(text("{}/{}", folder, name)))
+      out[name] = *contents;
   }
   return {{"files", std::move(out)}};
 }

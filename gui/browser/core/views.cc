@@ -28,7 +28,7 @@ Picture draw_election(const Scene& of_run, int millis) {
   Picture out = scene::draw_cluster({.now = demo.world(),
                                      .before = demo.world(),
                                      .metrics = of_run.metrics,
-                                     .room = of_run.room});
+                                     .viewport_size = of_run.viewport_size});
   out.subtitle = demo.sentence();
   out.items.clear();
   return out;
@@ -66,7 +66,8 @@ std::uint32_t member_of(const PageSession& session, const Json& question) {
 
 Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeasurer& measurer,
                int percent) {
-  const scene::Size room(question.at("width").get<double>(), question.at("height").get<double>());
+  const scene::Size viewport_size(question.at("width").get<double>(),
+                                  question.at("height").get<double>());
   Scene scene{.now = session.world(), .before = session.base()};
   scene.selected = ref_of(question.value("chosen", Json()));
   scene.member = member_of(session, question);
@@ -79,8 +80,8 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene.hidden_faults = session.hidden_faults();
   scene.causes = scene::marks_of(session.explanation(), session.position());
   scene.metrics = metrics_of(percent, measurer);
-  scene.room = room;
-  scene.visible = scene::Rect({}, room);
+  scene.viewport_size = viewport_size;
+  scene.visible = scene::Rect({}, viewport_size);
   return scene;
 }
 
@@ -126,7 +127,7 @@ Json views_json() {
   const auto add = [&](const char* name, const char* title, bool of_one, bool of_source) {
     out.push_back({{"name", name},
                    {"title", title},
-                   {"help", scene::part_words(name)},
+                   {"help", scene::part_description(name)},
                    {"of_one", of_one},
                    {"of_source", of_source}});
   };

@@ -71,7 +71,7 @@ CodeCard::CodeCard(const Theme* theme, QString lab_folder, const QString& name, 
   connect(&process_, &QProcess::finished, this, &CodeCard::on_end);
   connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
     if (error != QProcess::FailedToStart) return;
-    check_->set_words(Icon::Check, phrase("Check it"));
+    check_->set_label(Icon::Check, phrase("Check it"));
     state_->setText(
         phrase("The program that checks your function (%1) can't be started.").arg(program_));
   });
@@ -110,7 +110,7 @@ void CodeCard::edit() {
   const QString text = q(platform::read_file(lab_.toStdString() + "/lab.md").value_or(""));
   auto* editor = new CodeEditor(theme_, written, code_task_of(text), window());
   editor->setAttribute(Qt::WA_DeleteOnClose);
-  connect(editor, &CodeEditor::check_wanted, this, [this] {
+  connect(editor, &CodeEditor::check_requested, this, [this] {
     if (!is_checking()) check();
   });
   editor->open();
@@ -124,17 +124,17 @@ void CodeCard::check() {
   clear_reasons();
   points_->setText({});
   state_->setText(phrase("Compiling and running. This takes a few seconds."));
-  check_->set_words(Icon::Pause, phrase("Stop"));
+  check_->set_label(Icon::Pause, phrase("Stop"));
   process_.start(program_, {u"grade"_s, lab_, written, u"--json"_s});
 }
 
 void CodeCard::on_end() {
-  check_->set_words(Icon::Check, phrase("Check it again"));
-  const QByteArray said = process_.readAllStandardOutput();
+  check_->set_label(Icon::Check, phrase("Check it again"));
+  const QByteArray output = process_.readAllStandardOutput();
   if (process_.exitStatus() == QProcess::CrashExit) {
     return state_->setText(phrase("The check was stopped."));
   }
-  if (said.startsWith('{')) return show_grade(said);
+  if (output.startsWith('{')) return show_grade(output);
   // What the compiler says, with the line.
   state_->setText(QString::fromUtf8(process_.readAllStandardError()).trimmed());
 }
@@ -142,10 +142,11 @@ void CodeCard::on_end() {
 void CodeCard::show_grade(const QByteArray& json) {
   const QJsonObject grade = QJsonDocument::fromJson(json).object();
   const int points = grade[u"points"_s].toInt();
-  const int most = grade[u"of"_s].toInt();
-  points_->setText(phrase("%1 of %2").arg(points).arg(most));
-  state_->setText(points == most ? phrase("Your function satisfies every rule in every test run.")
-                                 : phrase("Rules that your function still violates:"));
+  const int max_points = grade[u"of"_s].toInt();
+  points_->setText(phrase("%1 of %2").arg(points).arg(max_points));
+  state_->setText(points == max_points
+                      ? phrase("Your function satisfies every rule in every test run.")
+                      : phrase("Rules that your function still violates:"));
   const QJsonArray lost = grade[u"lost"_s].toArray();
   for (const auto& item : lost) {
     const QJsonValue one = item;
@@ -156,18 +157,18 @@ void CodeCard::show_grade(const QByteArray& json) {
   }
 }
 
-void CodeCard::add_reason(const QString& said, const QString& run, const QString& see) {
-  auto* words = new MarkedLabel(theme_, Face::Body, Color::Text, this);
-  words->setTextInteractionFlags(Qt::TextSelectableByMouse);
-  words->say(said);
-  reasons_ << words->words();
-  lost_->addWidget(words);
-  shown_.push_back(words);
+void CodeCard::add_reason(const QString& reason, const QString& run, const QString& see) {
+  auto* reason_label = new MarkedLabel(theme_, Face::Body, Color::Text, this);
+  reason_label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  reason_label->say(reason);
+  reasons_ << reason_label->text();
+  lost_->addWidget(reason_label);
+  shown_.push_back(reason_label);
   if (!run.isEmpty()) {
     auto* watch =
         new Button(theme_, Button::Kind::Link, Icon::Play, phrase("Replay the failure"), this);
     connect(watch, &QAbstractButton::clicked, this,
-            [this, run, said] { Q_EMIT watch_wanted(run, said); });
+            [this, run, reason] { Q_EMIT replay_requested(run, reason); });
     lost_->addWidget(watch, 0, Qt::AlignLeft);
     shown_.push_back(watch);
     watch_.push_back(watch);

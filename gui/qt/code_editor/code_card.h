@@ -38,13 +38,13 @@ class CodeCard : public BackgroundWidget {
 
  Q_SIGNALS:
   // The run that shows a lost point, and why it is lost.
-  void watch_wanted(const QString& run, const QString& why);
+  void replay_requested(const QString& run, const QString& why);
 
  private:
   void check();
   void on_end();
   void show_grade(const QByteArray& json);
-  void add_reason(const QString& words, const QString& run, const QString& see);
+  void add_reason(const QString& reason, const QString& run, const QString& see);
   void clear_reasons();
 
   QString lab_;

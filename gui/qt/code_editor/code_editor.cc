@@ -33,20 +33,21 @@ CodeEditor::CodeEditor(const Theme* theme, const QString& file, const QString& t
           new Button(theme, Button::Kind::Primary, Icon::Check, phrase("Save and check"), this)) {
   setWindowTitle(file.section(u'/', -1));
   // Wide enough for whole lines of code next to the task, if the screen allows.
-  const QSize wanted(whole(*theme, 1200), whole(*theme, 680));
-  resize(parent == nullptr ? wanted : wanted.boundedTo(parent->window()->size() - QSize(40, 60)));
-  auto* words = new QTextBrowser(this);
-  words->setMarkdown(task);
-  words->setFont(theme->font(Face::Body));
-  words->setAccessibleName(phrase("what the function must do"));
+  const QSize preferred_size(whole(*theme, 1200), whole(*theme, 680));
+  resize(parent == nullptr ? preferred_size
+                           : preferred_size.boundedTo(parent->window()->size() - QSize(40, 60)));
+  auto* task_view = new QTextBrowser(this);
+  task_view->setMarkdown(task);
+  task_view->setFont(theme->font(Face::Body));
+  task_view->setAccessibleName(phrase("what the function must do"));
   text_->setFont(theme->font(Face::Mono));
   text_->setLineWrapMode(QPlainTextEdit::NoWrap);
   text_->setAccessibleName(phrase("your function"));
   QFile source(file);
   if (source.open(QIODevice::ReadOnly)) text_->setPlainText(QString::fromUtf8(source.readAll()));
   auto* both = new QSplitter(this);
-  if (!task.isEmpty()) both->addWidget(words);
-  words->setVisible(!task.isEmpty());
+  if (!task.isEmpty()) both->addWidget(task_view);
+  task_view->setVisible(!task.isEmpty());
   both->addWidget(text_);
   both->setSizes(task.isEmpty() ? QList<int>{1} : QList<int>{whole(*theme, 320), width()});
   auto* column = new QVBoxLayout(this);
@@ -61,7 +62,7 @@ CodeEditor::CodeEditor(const Theme* theme, const QString& file, const QString& t
   connect(check_, &QAbstractButton::clicked, this, [this] {
     if (!save()) return;
     accept();
-    Q_EMIT check_wanted();
+    Q_EMIT check_requested();
   });
   text_->setFocus();
 }

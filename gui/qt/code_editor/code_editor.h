@@ -24,7 +24,7 @@ class CodeEditor : public QDialog {
 
  Q_SIGNALS:
   // Emitted after the file has been saved.
-  void check_wanted();
+  void check_requested();
 
  private:
   QString file_;

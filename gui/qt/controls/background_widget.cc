@@ -29,26 +29,26 @@ void BackgroundWidget::paintEvent(QPaintEvent*) {
             QPen(theme_->color(ground_.edge), 1, line));
 }
 
-ScrollPage::ScrollPage(const Theme* theme, Room room, QWidget* parent)
+ScrollPage::ScrollPage(const Theme* theme, ContentBounds margins, QWidget* parent)
     : QScrollArea(parent),
       theme_(theme),
       page_(new QWidget(this)),
       column_(new QVBoxLayout(page_)),
-      room_(room) {
+      margins_(margins) {
   let_scroll(*this, page_);
 }
 
 int ScrollPage::side() const {
   constexpr int kLeastSide = 32;
-  return std::max(kLeastSide, (viewport()->width() - whole(*theme_, room_.widest)) / 2);
+  return std::max(kLeastSide, (viewport()->width() - whole(*theme_, margins_.widest)) / 2);
 }
 
-bool ScrollPage::has_room(double width) const {
+bool ScrollPage::fits_width(double width) const {
   return viewport()->width() - 2 * side() >= scaled(*theme_, width);
 }
 
 void ScrollPage::fit() {
-  column_->setContentsMargins(side(), room_.top, side(), room_.bottom);
+  column_->setContentsMargins(side(), margins_.top, side(), margins_.bottom);
   QPalette colors = palette();
   colors.setColor(QPalette::Window, theme_->color(Color::Page));
   viewport()->setPalette(colors);

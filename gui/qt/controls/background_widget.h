@@ -43,19 +43,19 @@ class ScrollPage : public QScrollArea {
  protected:
   // The content width, and the margins above and below.
   // units: pixels
-  struct Room {
+  struct ContentBounds {
     double widest = 0;
     int top = 0;
     int bottom = 0;
   };
 
-  ScrollPage(const Theme* theme, Room room, QWidget* parent);
+  ScrollPage(const Theme* theme, ContentBounds margins, QWidget* parent);
 
   // Adapts to the window's size and the theme.
   virtual void fit();
   // Whether the content is at least this wide.
   // units: pixels at 100% text size
-  bool has_room(double width) const;
+  bool fits_width(double width) const;
   void resizeEvent(QResizeEvent* event) override;
   void changeEvent(QEvent* event) override;
 
@@ -66,7 +66,7 @@ class ScrollPage : public QScrollArea {
  private:
   int side() const;
 
-  Room room_;
+  ContentBounds margins_;
 };
 
 }  // namespace orrery::gui

@@ -14,8 +14,8 @@ namespace orrery::gui {
 namespace {
 
 constexpr double kCorner = 8;
-constexpr double kIconRoom = 22;  // the icon and the gap behind it
-constexpr double kArrowRoom = 18;
+constexpr double kIconWidth = 22;  // the icon and the gap behind it
+constexpr double kArrowWidth = 18;
 
 double height_of(Button::Kind kind) {
   switch (kind) {
@@ -79,16 +79,16 @@ void Pressable::changeEvent(QEvent* event) {
 
 // -- Button
 
-Button::Button(const Theme* theme, Kind kind, Icon icon, const QString& words, QWidget* parent)
+Button::Button(const Theme* theme, Kind kind, Icon icon, const QString& label, QWidget* parent)
     : Pressable(theme, parent), kind_(kind), icon_(icon) {
   setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-  set_words(icon, words);
+  set_label(icon, label);
 }
 
-void Button::set_words(Icon icon, const QString& words) {
+void Button::set_label(Icon icon, const QString& label) {
   icon_ = icon;
-  setText(words);
-  setAccessibleName(words);
+  setText(label);
+  setAccessibleName(label);
   updateGeometry();
   update();
 }
@@ -117,8 +117,8 @@ void Button::set_bare(bool bare) {
   updateGeometry();
 }
 
-void Button::set_room(int room) {
-  room_ = room;
+void Button::set_max_width(int max_width) {
+  max_width_ = max_width;
   updateGeometry();
 }
 
@@ -136,7 +136,7 @@ double Button::margin() const {
   return scaled(*theme_, kind_ == Kind::Chip || compact_ ? 10 : 14);
 }
 
-QFont Button::words_font() const {
+QFont Button::label_font() const {
   if (kind_ == Kind::Link && compact_) return theme_->font(Face::Dense);
   if (kind_ == Kind::Chip) return theme_->font(Face::Label);
   const bool strong = kind_ == Kind::Primary || (kind_ == Kind::Part && isChecked());
@@ -145,13 +145,13 @@ QFont Button::words_font() const {
   return font;
 }
 
-double Button::words_width() const {
+double Button::label_width() const {
   double width = 0;
-  if (icon_ != Icon::None) width += scaled(*theme_, bare_ ? 16 : kIconRoom);
-  if (opens_ && !bare_) width += scaled(*theme_, kArrowRoom);
+  if (icon_ != Icon::None) width += scaled(*theme_, bare_ ? 16 : kIconWidth);
+  if (opens_ && !bare_) width += scaled(*theme_, kArrowWidth);
   if (bare_) return width;
   // A segment keeps its width when its label becomes bold.
-  QFont font = words_font();
+  QFont font = label_font();
   if (kind_ == Kind::Part) font.setWeight(theme_->font(Face::BodyStrong).weight());
   return width + QFontMetricsF(font).horizontalAdvance(text());
 }
@@ -161,17 +161,18 @@ double Button::cap_width() const {
 }
 
 bool Button::wraps() const {
-  return room_ > 0 && words_width() + 2 * margin() > room_;
+  return max_width_ > 0 && label_width() + 2 * margin() > max_width_;
 }
 
 QSize Button::sizeHint() const {
   const double around = cap_width() + 2 * margin();
   const int height = whole(*theme_, height_of(kind_));
-  if (!wraps()) return {static_cast<int>(words_width() + around + 0.999), height};
-  const QFontMetricsF metrics(words_font());
-  const QRectF page(0, 0, room_ - around, 10 * height);
-  const QRectF words = metrics.boundingRect(page, Qt::TextWordWrap, text());
-  return {room_, static_cast<int>(height + words.height() - metrics.lineSpacing() + 0.999)};
+  if (!wraps()) return {static_cast<int>(label_width() + around + 0.999), height};
+  const QFontMetricsF metrics(label_font());
+  const QRectF page(0, 0, max_width_ - around, 10 * height);
+  const QRectF text_rect = metrics.boundingRect(page, Qt::TextWordWrap, text());
+  return {max_width_,
+          static_cast<int>(height + text_rect.height() - metrics.lineSpacing() + 0.999)};
 }
 
 Button::Colors Button::resting_colors() const {
@@ -210,8 +211,8 @@ void Button::paintEvent(QPaintEvent*) {
   paint_box(painter, all, corner, shown.fill.isValid() ? QBrush(shown.fill) : QBrush(Qt::NoBrush),
             shown.edge.isValid() ? QPen(shown.edge, 1) : QPen(Qt::NoPen));
   const bool at_left = !key_.isEmpty() || wraps();
-  const double left = at_left ? margin() : (width() - words_width()) / 2;
-  paint_words(painter, shown, left);
+  const double left = at_left ? margin() : (width() - label_width()) / 2;
+  paint_label(painter, shown, left);
   if (!key_.isEmpty()) {
     paint_key(painter, *theme_, {width() - margin() + 4, height() / 2.0}, key_, shown.color);
   }
@@ -220,24 +221,24 @@ void Button::paintEvent(QPaintEvent*) {
             QPen(theme_->color(Color::Accent), 2));
 }
 
-void Button::paint_words(QPainter& painter, const Colors& shown, double left) const {
+void Button::paint_label(QPainter& painter, const Colors& shown, double left) const {
   const double middle = height() / 2.0;
   if (icon_ != Icon::None) {
     const double size = scaled(*theme_, kind_ == Kind::Chip ? 14 : 16);
     const QColor color =
         kind_ == Kind::Chip && !isChecked() ? theme_->color(Color::Muted) : shown.color;
     paint_icon(painter, icon_, square_at({left + scaled(*theme_, 8), middle}, size), color);
-    left += scaled(*theme_, kIconRoom);
+    left += scaled(*theme_, kIconWidth);
   }
   if (bare_) return;
-  painter.setFont(words_font());
+  painter.setFont(label_font());
   painter.setPen(shown.color);
   if (wraps()) {
     const QRectF page(left, 0, width() - 2 * left, height());
     painter.drawText(page, Qt::AlignVCenter | Qt::TextWordWrap, text());
     return;
   }
-  const double wide = QFontMetricsF(words_font()).horizontalAdvance(text());
+  const double wide = QFontMetricsF(label_font()).horizontalAdvance(text());
   painter.drawText(QRectF(left, 0, wide + 2, height()), Qt::AlignVCenter | Qt::TextSingleLine,
                    text());
   if (!opens_) return;

@@ -32,9 +32,9 @@ class Button : public Pressable {
   // row, Link is text only, and Part is a segment of a switch.
   enum class Kind : std::uint8_t { Plain, Primary, Dim, Link, Chip, Part };
 
-  Button(const Theme* theme, Kind kind, Icon icon, const QString& words, QWidget* parent);
+  Button(const Theme* theme, Kind kind, Icon icon, const QString& label, QWidget* parent);
 
-  void set_words(Icon icon, const QString& words);
+  void set_label(Icon icon, const QString& label);
   void set_kind(Kind kind);
   // The shortcut shown as a keycap at the right edge. Empty shows none.
   void set_key(const QString& key);
@@ -44,7 +44,7 @@ class Button : public Pressable {
   void set_bare(bool bare);
   // Wraps the label onto a second line beyond this width. 0 means no limit.
   // units: pixels
-  void set_room(int room);
+  void set_max_width(int max_width);
 
   // Uses smaller text and margins, for toolbars and panel headers.
   void set_compact(bool compact);
@@ -65,12 +65,12 @@ class Button : public Pressable {
   };
   Colors resting_colors() const;  // while it is enabled and neither hovered nor pressed
   Colors colors() const;
-  QFont words_font() const;
+  QFont label_font() const;
   double margin() const;
-  double words_width() const;  // with the icon and the arrow
+  double label_width() const;  // with the icon and the arrow
   double cap_width() const;
   bool wraps() const;
-  void paint_words(QPainter& painter, const Colors& colors, double left) const;
+  void paint_label(QPainter& painter, const Colors& colors, double left) const;
 
   Kind kind_;
   Icon icon_;
@@ -79,7 +79,7 @@ class Button : public Pressable {
   bool bare_ = false;
   bool compact_ = false;
   Color color_ = Color::None;
-  int room_ = 0;
+  int max_width_ = 0;
 };
 
 // Paints a keycap given the middle of its right edge, and returns its left edge.

@@ -13,19 +13,19 @@ class MarkedLabel : public WrappedLabel {
     setTextFormat(Qt::RichText);
   }
 
-  virtual void say(const QString& words) {
-    if (said_ == words) return;
-    said_ = words;
-    setText(as_html(words, show_));
-    setAccessibleName(without_marks(words));
+  virtual void say(const QString& text) {
+    if (source_text_ == text) return;
+    source_text_ = text;
+    setText(as_html(text, show_));
+    setAccessibleName(without_marks(text));
   }
 
   // Returns the text as it was given.
-  const QString& words() const { return said_; }
+  const QString& text() const { return source_text_; }
 
  private:
   ShowCode show_;
-  QString said_;
+  QString source_text_;
 };
 
 }  // namespace orrery::gui

@@ -11,10 +11,10 @@ namespace orrery::gui {
 
 class Label : public QLabel {
  public:
-  Label(const Theme* theme, Face face, Color color, QWidget* parent, const QString& words = {})
+  Label(const Theme* theme, Face face, Color color, QWidget* parent, const QString& text = {})
       : QLabel(parent), theme_(theme), face_(face), color_(color) {
     setTextFormat(Qt::PlainText);
-    setText(words);
+    setText(text);
     restyle();
   }
 
@@ -71,8 +71,8 @@ class ElidedLabel : public Label {
 class WrappedLabel : public Label {
  public:
   WrappedLabel(const Theme* theme, Face face, Color color, QWidget* parent,
-               const QString& words = {})
-      : Label(theme, face, color, parent, words) {
+               const QString& text = {})
+      : Label(theme, face, color, parent, text) {
     setWordWrap(true);
   }
 };

@@ -90,8 +90,8 @@ QString without_mnemonics(QString label) {
 }
 
 void announce(QWidget* widget) {
-  QAccessibleEvent heard(widget, QAccessible::Alert);
-  QAccessible::updateAccessibility(&heard);
+  QAccessibleEvent event(widget, QAccessible::Alert);
+  QAccessible::updateAccessibility(&event);
 }
 
 bool is_new_look(const QEvent* event) {

@@ -14,19 +14,19 @@ namespace orrery::gui {
 NoticeBar::NoticeBar(const Theme* theme, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
-      words_(new Label(theme, Face::Body, Color::Text, this)),
+      message_label_(new Label(theme, Face::Body, Color::Text, this)),
       more_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Read all"), this)),
       act_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       close_(
           new Button(theme, Button::Kind::Link, Icon::Cross, phrase("Close this message"), this)) {
   auto* row = new_row(this, 8, {18, 0, 8, 0});
-  row->addWidget(words_, 1);
+  row->addWidget(message_label_, 1);
   add_all(row, {more_, act_, close_});
-  words_->setMinimumWidth(1);
+  message_label_->setMinimumWidth(1);
   close_->set_bare(true);
   connect(more_, &QAbstractButton::clicked, this, [this] {
     auto* whole =
-        new QMessageBox(QMessageBox::NoIcon, phrase("Orrery"), words(), QMessageBox::Ok, window());
+        new QMessageBox(QMessageBox::NoIcon, phrase("Orrery"), text(), QMessageBox::Ok, window());
     whole->setAttribute(Qt::WA_DeleteOnClose);
     whole->setTextFormat(Qt::PlainText);
     whole->open();
@@ -44,7 +44,7 @@ NoticeBar::NoticeBar(const Theme* theme, QWidget* parent)
   on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] { fit(); });
 }
 
-void NoticeBar::tell(Notice notice) {
+void NoticeBar::show_notice(Notice notice) {
   std::erase_if(notices_, [&](const Notice& one) { return one.topic == notice.topic; });
   notices_.push_back(std::move(notice));
   std::ranges::stable_sort(notices_, {}, &Notice::topic);
@@ -52,7 +52,7 @@ void NoticeBar::tell(Notice notice) {
 }
 
 void NoticeBar::complain(const Error& error, const QString& before) {
-  tell({.topic = Notice::Topic::Trouble, .words = before + q(error.detail)});
+  show_notice({.topic = Notice::Topic::Error, .message = before + q(error.detail)});
 }
 
 void NoticeBar::dismiss(Notice::Topic topic) {
@@ -69,39 +69,41 @@ void NoticeBar::stand_in(QWidget* place, const QRect& area) {
 }
 
 void NoticeBar::fit() {
-  const QString all = words().replace(u'\n', u' ');
+  const QString all = text().replace(u'\n', u' ');
   more_->hide();
-  const auto room = [this] { return words_->width() - 2; };
+  const auto available_width = [this] { return message_label_->width() - 2; };
   layout()->activate();
-  const auto shown = [&] { return words_->fontMetrics().elidedText(all, Qt::ElideRight, room()); };
+  const auto shown = [&] {
+    return message_label_->fontMetrics().elidedText(all, Qt::ElideRight, available_width());
+  };
   if (shown() != all) {
     more_->show();
     layout()->activate();
   }
-  words_->setText(shown());
-  words_->setToolTip(words_->text() == all ? QString() : words());
+  message_label_->setText(shown());
+  message_label_->setToolTip(message_label_->text() == all ? QString() : text());
 }
 
 void NoticeBar::show_first() {
   setVisible(!notices_.empty());
   if (notices_.empty()) {
-    said_.clear();
+    announced_.clear();
     return;
   }
   const Notice& first = notices_.back();
-  const bool is_new = std::exchange(said_, first.words) != first.words;
-  words_->setAccessibleName(first.words);
+  const bool is_new = std::exchange(announced_, first.message) != first.message;
+  message_label_->setAccessibleName(first.message);
   act_->setVisible(!first.act.isEmpty());
-  act_->set_words(Icon::None, first.act);
+  act_->set_label(Icon::None, first.act);
   fit();
   update();
-  if (is_new) announce(words_);
+  if (is_new) announce(message_label_);
 }
 
 void NoticeBar::paintEvent(QPaintEvent*) {
   if (notices_.empty()) return;
   QPainter painter(this);
-  const bool bad = notices_.back().topic == Notice::Topic::Trouble;
+  const bool bad = notices_.back().topic == Notice::Topic::Error;
   painter.fillRect(rect(), theme_->color(bad ? Color::RemovedTint : Color::ChangedTint));
   painter.fillRect(QRect(0, 0, 6, height()), theme_->color(bad ? Color::Bad : Color::Muted));
   painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));

@@ -15,9 +15,9 @@ namespace orrery::gui {
 
 struct Notice {
   // A notice replaces an older one with the same topic. A lower topic stays hidden while a higher one is shown.
-  enum class Topic : std::uint8_t { Beside, Visit, Watched, Hint, Waiting, Trouble, Busy };
+  enum class Topic : std::uint8_t { Beside, Visit, Watched, Hint, Waiting, Error, Busy };
   Topic topic = Topic::Hint;
-  QString words = {};
+  QString message = {};
   QString act = {};  // on a button; empty = none
   std::function<void()> on_act = {};
 };
@@ -26,11 +26,11 @@ class NoticeBar : public QWidget {
  public:
   NoticeBar(const Theme* theme, QWidget* parent);
 
-  void tell(Notice notice);
+  void show_notice(Notice notice);
   // Shows an error, after an optional sentence about what was attempted.
   void complain(const Error& error, const QString& before = {});
   void dismiss(Notice::Topic topic);
-  QString words() const { return notices_.empty() ? QString() : notices_.back().words; }
+  QString text() const { return notices_.empty() ? QString() : notices_.back().message; }
   Button* act_button() { return act_; }
   // Positions the bar in this area of `place`.
   void stand_in(QWidget* place, const QRect& area);
@@ -44,8 +44,8 @@ class NoticeBar : public QWidget {
 
   const Theme* theme_;
   std::vector<Notice> notices_;  // the one to be shown last
-  QString said_;                 // to screen readers
-  Label* words_;                 // elided to fit
+  QString announced_;            // to screen readers
+  Label* message_label_;         // elided to fit
   Button* more_;
   Button* act_;
   Button* close_;

@@ -14,10 +14,10 @@ struct TextLook {
 
 // `flags` are those of QPainter::drawText. The painter's pen and font stay changed.
 inline void paint_text(QPainter& painter, const Theme& theme, TextLook look, const QRectF& area,
-                       int flags, const QString& words) {
+                       int flags, const QString& text) {
   painter.setPen(theme.color(look.color));
   painter.setFont(theme.font(look.face));
-  painter.drawText(area, flags, words);
+  painter.drawText(area, flags, text);
 }
 
 // The painter's pen and brush stay changed, and antialiasing stays on.

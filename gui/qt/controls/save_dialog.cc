@@ -4,14 +4,14 @@
 
 namespace orrery::gui {
 
-void ask_where_to_save(QWidget* parent, const SaveRequest& wish,
+void ask_where_to_save(QWidget* parent, const SaveRequest& request,
                        const std::function<void(const QString&)>& save) {
-  auto* dialog = new QFileDialog(parent, wish.title);
+  auto* dialog = new QFileDialog(parent, request.title);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   dialog->setAcceptMode(QFileDialog::AcceptSave);
-  dialog->setNameFilter(wish.kind);
-  dialog->setDefaultSuffix(wish.name.section(u'.', -1));
-  dialog->selectFile(wish.name);
+  dialog->setNameFilter(request.kind);
+  dialog->setDefaultSuffix(request.name.section(u'.', -1));
+  dialog->selectFile(request.name);
   QObject::connect(dialog, &QFileDialog::fileSelected, parent, save, Qt::QueuedConnection);
   dialog->open();
 }

@@ -15,7 +15,7 @@ struct SaveRequest {
   QString kind;  // "Runs (*.orrery)"
 };
 
-void ask_where_to_save(QWidget* parent, const SaveRequest& wish,
+void ask_where_to_save(QWidget* parent, const SaveRequest& request,
                        const std::function<void(const QString&)>& save);
 
 }  // namespace orrery::gui

@@ -49,9 +49,9 @@ class DropMark : public QWidget {
 QRect on_a_screen(QRect place) {
   const QScreen* screen = QGuiApplication::screenAt(place.center());
   if (screen != nullptr) return place;
-  const QRect room = QGuiApplication::primaryScreen()->availableGeometry();
-  place.setSize(place.size().boundedTo(room.size()));
-  place.moveCenter(room.center());
+  const QRect screen_bounds = QGuiApplication::primaryScreen()->availableGeometry();
+  place.setSize(place.size().boundedTo(screen_bounds.size()));
+  place.moveCenter(screen_bounds.center());
   return place;
 }
 
@@ -102,7 +102,7 @@ void DockArea::show_header(const QString& name) {
   if (card != nullptr && card->front() == name) card->show_header(faces_.at(name));
 }
 
-QRect DockArea::room() const {
+QRect DockArea::content_bounds() const {
   return rect().adjusted(gap(), gap(), -gap(), -gap());
 }
 
@@ -186,7 +186,7 @@ void DockArea::put_away() {
 
 void DockArea::show_cards() {
   const Area shown = shown_root();
-  const DockGeometry geometry = lay_out_plan(shown, room(), gap(), least());
+  const DockGeometry geometry = lay_out_plan(shown, content_bounds(), gap(), least());
   seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Splitter>();
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
@@ -219,7 +219,7 @@ PanelStack* DockArea::make_card(QWidget* parent) {
   connect(card, &PanelStack::closed, this, &DockArea::close_panel);
   connect(card, &PanelStack::maximize_toggled, this, &DockArea::toggle_maximized);
   connect(card, &PanelStack::link_clicked, this, &DockArea::link_clicked);
-  connect(card, &PanelStack::menu_wanted, this, &DockArea::show_menu);
+  connect(card, &PanelStack::menu_requested, this, &DockArea::show_menu);
   connect(card, &PanelStack::dragged, this, &DockArea::drag_over);
   connect(card, &PanelStack::dropped, this, &DockArea::drop);
   return card;
@@ -302,8 +302,8 @@ void DockArea::show_menu(const QString& panel, QPoint place) {
   menu->addAction(phrase("Close"), this, [this, panel] { close_panel(panel); });
   const Area* stack = find_stack(plan_.root, panel);
   if (stack != nullptr && stack->panels.size() > 1) {
-    const auto beside = [&](const QString& words, Side side) {
-      menu->addAction(words, this,
+    const auto beside = [&](const QString& label, Side side) {
+      menu->addAction(label, this,
                       [this, panel, side] { move_panel(panel, {.panel = panel, .side = side}); });
     };
     menu->addSeparator();
@@ -392,8 +392,8 @@ void DockArea::mouseMoveEvent(QMouseEvent* event) {
   }
   const QPoint way = event->pos() - dragged_from_;
   plan_.root = before_drag_;
-  move_seam(plan_.root, *dragged_, dragged_->is_upright ? way.x() : way.y(), room(), gap(),
-            least());
+  move_seam(plan_.root, *dragged_, dragged_->is_upright ? way.x() : way.y(), content_bounds(),
+            gap(), least());
   show_cards();
 }
 
@@ -409,7 +409,7 @@ void DockArea::paintEvent(QPaintEvent*) {
   painter.fillRect(rect(), theme_->color(Color::Page));
   if (used_ > 0) return;
   paint_text(
-      painter, *theme_, {Face::Body, Color::Muted}, room(),
+      painter, *theme_, {Face::Body, Color::Muted}, content_bounds(),
       static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
       phrase("All panels are closed. Open them with View > Panels or View > Reset this layout."));
 }

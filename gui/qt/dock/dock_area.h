@@ -69,7 +69,7 @@ class DockArea : public QWidget {
   void drop(const QString& panel, QPoint place);
   QRect mark_of(const Spot& spot) const;
   const Splitter* seam_at(QPoint place) const;
-  QRect room() const;
+  QRect content_bounds() const;
   int gap() const;
   Least least() const;
 

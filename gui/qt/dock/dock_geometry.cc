@@ -35,10 +35,10 @@ class PlanSurveyor {
   }
 
   // Divides by share, but no child gets less than its minimum while another has more than its own.
-  std::vector<int> lengths_of(const Area& area, int room) const {
+  std::vector<int> lengths_of(const Area& area, int available_length) const {
     const bool is_row = area.kind == Area::Kind::Row;
     const std::size_t count = area.parts.size();
-    const int all = std::max(0, room - gap_ * static_cast<int>(count - 1));
+    const int all = std::max(0, available_length - gap_ * static_cast<int>(count - 1));
     std::vector<int> needs;
     for (const Area& part : area.parts) {
       const QSize need = need_of(part);
@@ -129,18 +129,18 @@ class PlanSurveyor {
 
 }  // namespace
 
-DockGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least) {
+DockGeometry lay_out_plan(const Area& root, const QRect& bounds, int gap, const Least& least) {
   DockGeometry out;
   std::vector<int> way;
-  PlanSurveyor(gap, least).place(root, room, way, out);
+  PlanSurveyor(gap, least).place(root, bounds, way, out);
   return out;
 }
 
-void move_seam(Area& root, const Splitter& seam, int by, const QRect& room, int gap,
+void move_seam(Area& root, const Splitter& seam, int by, const QRect& bounds, int gap,
                const Least& least) {
   const PlanSurveyor surveyor(gap, least);
   Area* area = &root;
-  QRect at = room;
+  QRect at = bounds;
   for (const int part : seam.way) {
     const bool is_row = area->kind == Area::Kind::Row;
     const std::vector<int> lengths = surveyor.lengths_of(*area, is_row ? at.width() : at.height());
@@ -157,8 +157,8 @@ void move_seam(Area& root, const Splitter& seam, int by, const QRect& room, int 
   };
   const auto before = static_cast<std::size_t>(seam.before);
   const int least_by = std::min(0, need(before) - lengths[before]);
-  const int most_by = std::max(0, lengths[before + 1] - need(before + 1));
-  const int moved = std::clamp(by, least_by, most_by);
+  const int max_delta = std::max(0, lengths[before + 1] - need(before + 1));
+  const int moved = std::clamp(by, least_by, max_delta);
   lengths[before] += moved;
   lengths[before + 1] -= moved;
   // Start from the sizes that are currently displayed.

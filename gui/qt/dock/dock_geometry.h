@@ -29,9 +29,9 @@ struct DockGeometry {
 // Returns the minimum usable size of a stack.
 using Least = std::function<QSize(const Area& stack)>;
 
-DockGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least);
+DockGeometry lay_out_plan(const Area& root, const QRect& bounds, int gap, const Least& least);
 // Moves the splitter by `by` pixels, within its neighbors' minimum sizes.
-void move_seam(Area& root, const Splitter& seam, int by, const QRect& room, int gap,
+void move_seam(Area& root, const Splitter& seam, int by, const QRect& bounds, int gap,
                const Least& least);
 
 }  // namespace orrery::gui

@@ -172,9 +172,9 @@ void bring(DockLayout& plan, const QString& panel, const QString& host) {
         home != plan.homes.end() && find_stack(plan.root, home->second.panel) != nullptr;
     const bool has_host = find_stack(plan.root, host) != nullptr;
     const std::vector<const Area*> all = stacks_in(plan.root);
-    const Area* most =
+    const Area* largest =
         *std::ranges::max_element(all, {}, [](const Area* stack) { return stack->panels.size(); });
-    const Spot beside{.panel = has_host ? host : most->panels.value(0)};
+    const Spot beside{.panel = has_host ? host : largest->panels.value(0)};
     put(plan, panel, has_home ? Spot(home->second) : beside);
   }
   way_to(plan.root, panel).back()->front = panel;

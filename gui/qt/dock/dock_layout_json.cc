@@ -19,7 +19,7 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 constexpr int kDeepest = 12;  // rows in columns in rows
-constexpr double kMostShare = 1e6;
+constexpr double kMaxShare = 1e6;
 constexpr int kFarthest = 100'000;  // largest window coordinate, in pixels
 
 constexpr std::array kSides{"behind", "before", "left", "right", "above", "below"};
@@ -70,7 +70,7 @@ class Reader {
 
   double positive(const QJsonValue& value) {
     const double number = value.toDouble(-1);
-    is_fine_ = is_fine_ && std::isfinite(number) && number > 0 && number < kMostShare;
+    is_fine_ = is_fine_ && std::isfinite(number) && number > 0 && number < kMaxShare;
     return number;
   }
 
@@ -111,7 +111,7 @@ class Reader {
     const auto found = std::ranges::find(kSides, side);
     is_fine_ = is_fine_ && found != kSides.end();
     const double ratio = object[u"ratio"_s].toDouble(-1);
-    is_fine_ = is_fine_ && std::isfinite(ratio) && ratio >= 0 && ratio < kMostShare;
+    is_fine_ = is_fine_ && std::isfinite(ratio) && ratio >= 0 && ratio < kMaxShare;
     return {.panel = object[u"panel"_s].toString(),
             .side = static_cast<Side>(found - kSides.begin()),
             .up = object[u"up"_s].toInt(),

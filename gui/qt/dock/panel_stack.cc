@@ -56,21 +56,21 @@ void CardSign::paintEvent(QPaintEvent*) {
     paint_icon(painter, icon_, square_at(QRectF(rect()).center(), scaled(*theme_, 12)), color, 1.5);
   } else {
     const double beside = scaled(*theme_, kBesideWord);
-    QRectF words = QRectF(rect()).adjusted(beside, 0, -beside + 1, 0);
+    QRectF text_rect = QRectF(rect()).adjusted(beside, 0, -beside + 1, 0);
     const QFont font = theme_->font(is_front ? Face::LabelStrong : Face::Label);
     painter.setFont(font);
     painter.setPen(color);
-    painter.drawText(words, Qt::AlignVCenter | Qt::TextSingleLine,
-                     QFontMetricsF(font).elidedText(text(), Qt::ElideRight, words.width()));
+    painter.drawText(text_rect, Qt::AlignVCenter | Qt::TextSingleLine,
+                     QFontMetricsF(font).elidedText(text(), Qt::ElideRight, text_rect.width()));
     if (icon_ != Icon::None) {
-      paint_icon(
-          painter, icon_,
-          square_at({words.right() - scaled(*theme_, 5), words.center().y()}, scaled(*theme_, 10)),
-          color);
+      paint_icon(painter, icon_,
+                 square_at({text_rect.right() - scaled(*theme_, 5), text_rect.center().y()},
+                           scaled(*theme_, 10)),
+                 color);
     }
     if (isChecked() && !is_alone_) {
       const double thick = scaled(*theme_, 3);
-      painter.fillRect(QRectF(words.left(), height() - thick, words.width(), thick),
+      painter.fillRect(QRectF(text_rect.left(), height() - thick, text_rect.width(), thick),
                        theme_->color(Color::Accent));
     }
   }
@@ -131,7 +131,7 @@ PanelStack::PanelStack(const Theme* theme, QWidget* parent)
           [this, below] { Q_EMIT link_clicked(front_, below(link_)); });
   connect(maximize_, &QAbstractButton::clicked, this, [this] { Q_EMIT maximize_toggled(front_); });
   connect(menu_, &QAbstractButton::clicked, this,
-          [this, below] { Q_EMIT menu_wanted(front_, below(menu_)); });
+          [this, below] { Q_EMIT menu_requested(front_, below(menu_)); });
   connect(close_, &QAbstractButton::clicked, this, [this] { Q_EMIT closed(front_); });
   on_events(this, {QEvent::Resize}, [this] { lay_out(); });
 }
@@ -244,7 +244,7 @@ int PanelStack::place_link(int left, int right) {
   link_->set_color(header_link_.color);
   link_->setToolTip(header_link_.text);
   for (const QString& text : {header_link_.text, header_link_.short_text}) {
-    link_->set_words(Icon::None, text);
+    link_->set_label(Icon::None, text);
     const QSize size = link_->sizeHint();
     if (text.isEmpty() || left + size.width() > right) continue;
     link_->setGeometry({QPoint(right - size.width(), (head_height() - size.height()) / 2), size});
@@ -282,9 +282,9 @@ int PanelStack::place_tabs(int from, int to) {
   }
   more_->setVisible(hidden > 0);
   if (hidden == 0) return left;
-  const QString words = phrase("%1 more").arg(hidden);
-  more_->setAccessibleName(words);
-  if (!is_tight) more_->setText(words);
+  const QString label = phrase("%1 more").arg(hidden);
+  more_->setAccessibleName(label);
+  if (!is_tight) more_->setText(label);
   more_->setGeometry(left, 0, std::min(more_->sizeHint().width(), to - left), head_height());
   return more_->geometry().right();
 }
@@ -315,7 +315,7 @@ void PanelStack::contextMenuEvent(QContextMenuEvent* event) {
   const bool is_head = event->pos().y() < head_height();
   if (!is_head) return QWidget::contextMenuEvent(event);
   const QString panel = tab_at(event->pos());
-  Q_EMIT menu_wanted(panel.isEmpty() ? front_ : panel, event->globalPos());
+  Q_EMIT menu_requested(panel.isEmpty() ? front_ : panel, event->globalPos());
 }
 
 // Closing a floating window closes its panel.

@@ -91,7 +91,7 @@ class PanelStack : public QWidget {
   void closed(const QString& panel);
   void maximize_toggled(const QString& panel);
   void link_clicked(const QString& panel, QPoint place);
-  void menu_wanted(const QString& panel, QPoint place);
+  void menu_requested(const QString& panel, QPoint place);
   void dragged(const QString& panel, QPoint place);
   void dropped(const QString& panel, QPoint place);
 

@@ -18,7 +18,7 @@ namespace {
 struct ActionLabel {
   const char* name;
   int arguments;
-  const char* words;
+  const char* label;
   Icon icon = Icon::None;
 };
 
@@ -48,9 +48,9 @@ OfferedAction offered_action_of(const QString& line) {
       std::ranges::any_of(parts, is_placeholder)) {
     return {};
   }
-  QString words = phrase(row->words);
-  for (int i = 1; i <= row->arguments; ++i) words = words.arg(parts[i]);
-  return {row->icon, words, line};
+  QString label = phrase(row->label);
+  for (int i = 1; i <= row->arguments; ++i) label = label.arg(parts[i]);
+  return {row->icon, label, line};
 }
 
 }  // namespace
@@ -60,7 +60,7 @@ std::vector<OfferedAction> actions_in(const QString& text) {
   std::vector<OfferedAction> out;
   for (auto at = code.globalMatch(text); at.hasNext();) {
     OfferedAction one = offered_action_of(at.next().captured(1));
-    if (!one.words.isEmpty() && std::ranges::find(out, one) == out.end()) out.push_back(one);
+    if (!one.label.isEmpty() && std::ranges::find(out, one) == out.end()) out.push_back(one);
   }
   return out;
 }
@@ -78,7 +78,7 @@ void ActionButtons::mark_done() {
     const bool is_done = std::ranges::any_of(commands, [&](const sim::CommandMark& one) {
       return one.line == action.line.toStdString() && one.at < session_->position();
     });
-    buttons_[i]->set_words(is_done ? Icon::Check : Icon::None, action.words);
+    buttons_[i]->set_label(is_done ? Icon::Check : Icon::None, action.label);
   }
 }
 
@@ -94,10 +94,10 @@ void ActionButtons::show_actions(const std::vector<OfferedAction>& offered) {
   }
   buttons_.clear();
   for (const OfferedAction& one : offered) {
-    auto* button = new Button(theme_, Button::Kind::Plain, one.icon, one.words, this);
+    auto* button = new Button(theme_, Button::Kind::Plain, one.icon, one.label, this);
     button->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(button, &QAbstractButton::clicked, session_, [this, one] {
-      session_->take({.words = one.words.toStdString(),
+      session_->take({.label = one.label.toStdString(),
                       .command = one.line.toStdString(),
                       .is_draft = one.is_draft});
     });

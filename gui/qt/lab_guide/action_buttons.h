@@ -15,7 +15,7 @@ namespace orrery::gui {
 
 struct OfferedAction {
   Icon icon = Icon::None;
-  QString words;          // "Write hello = world1"
+  QString label;          // "Write hello = world1"
   QString line;           // "put hello world1"
   bool is_draft = false;  // let the student edit the command before it runs
 

@@ -18,9 +18,9 @@ namespace {
 constexpr int kShortestStop = 1'100;
 constexpr int kLongestStop = 4'000;
 constexpr int kPerLetter = 35;
-constexpr std::size_t kMostProofStops = 8;
+constexpr std::size_t kMaxProofStops = 8;
 // A scene without a question is played for its own sake, so allow enough stops for a whole election.
-constexpr std::size_t kMostWatchedStops = 24;
+constexpr std::size_t kMaxWatchedStops = 24;
 
 }  // namespace
 
@@ -28,18 +28,18 @@ bool Answered::is_right() const {
   return ask.choices.empty() ? script::is_right(ask, typed) : answer == ask.right;
 }
 
-QString Answered::right_words() const {
+QString Answered::correct_answer_text() const {
   const bool is_choice = ask.right != 0 && ask.right <= ask.choices.size();
   return q(is_choice ? ask.choices[ask.right - 1] : ask.found);
 }
 
-QString Answered::words() const {
+QString Answered::text() const {
   if (ask.choices.empty()) return q(typed);
   return answer == 0 || answer > ask.choices.size() ? QString() : q(ask.choices[answer - 1]);
 }
 
 std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_summary,
-                                        std::size_t from, std::size_t to, std::size_t most) {
+                                        std::size_t from, std::size_t to, std::size_t max_stops) {
   std::vector<std::size_t> out;
   for (const narration::Rank rank : {narration::Rank::Story, narration::Rank::Landmark}) {
     out.clear();
@@ -50,10 +50,10 @@ std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_s
       out.push_back(next);
       at = next;
     }
-    if (out.size() < most) break;
+    if (out.size() < max_stops) break;
   }
-  if (out.size() >= most) {
-    out.erase(out.begin(), out.end() - static_cast<std::ptrdiff_t>(most - 1));
+  if (out.size() >= max_stops) {
+    out.erase(out.begin(), out.end() - static_cast<std::ptrdiff_t>(max_stops - 1));
   }
   if (to > from) out.push_back(to);
   return out;
@@ -73,12 +73,12 @@ void AnswerReveal::follow_lab() {
   if (goes_on_) return;
   const OpenLab& lab = session_->lab();
   if (lab.waits_for_answer()) {
-    asked_at_ = session_->position();
-    asked_in_ = lab.part();
+    question_position_ = session_->position();
+    question_part_ = lab.part();
   }
   if (waits_for_operation_ && is_shown()) {
     waits_for_operation_ = false;
-    told_ = lab.told;
+    text_counter_ = lab.text_counter;
   }
   if (lab.question && lab.answer) {
     answered_ = Answered{.ask = *lab.question, .answer = *lab.answer, .typed = lab.typed};
@@ -95,14 +95,14 @@ void AnswerReveal::follow_lab() {
 // The outcome is visible once the student has finished or skipped the task, or has seen its solution.
 bool AnswerReveal::is_shown() const {
   const OpenLab& lab = session_->lab();
-  return lab.part() == asked_in_ && (lab.shows_way || (lab.task && lab.task->is_settled()));
+  return lab.part() == question_part_ && (lab.shows_way || (lab.task && lab.task->is_settled()));
 }
 
 // Whether the lab has moved on since the question.
 bool AnswerReveal::is_past() const {
   const OpenLab& lab = session_->lab();
-  return waits_for_operation_ ? lab.part() != asked_in_ || lab.waits_for_answer()
-                              : lab.told != told_;
+  return waits_for_operation_ ? lab.part() != question_part_ || lab.waits_for_answer()
+                              : lab.text_counter != text_counter_;
 }
 
 void AnswerReveal::begin() {
@@ -112,16 +112,16 @@ void AnswerReveal::begin() {
   goes_on_ = false;
   const OpenLab& lab = session_->lab();
   const std::size_t to = session_->position();
-  const std::size_t from = std::min(std::exchange(asked_at_, to), to);
-  told_ = lab.told;
+  const std::size_t from = std::min(std::exchange(question_position_, to), to);
+  text_counter_ = lab.text_counter;
   stops_.clear();
-  if (done) show_way_from(from, kMostProofStops);
+  if (done) show_way_from(from, kMaxProofStops);
   waits_for_operation_ = stops_.empty() && lab.task;
   Q_EMIT changed();
 }
 
-void AnswerReveal::show_way_from(std::size_t from, std::size_t most) {
-  stops_ = stops_of_proof(session_->branch_summary(), from, session_->position(), most);
+void AnswerReveal::show_way_from(std::size_t from, std::size_t max_stops) {
+  stops_ = stops_of_proof(session_->branch_summary(), from, session_->position(), max_stops);
   next_ = 0;
   if (stops_.size() < 2) return;
   timer_.start();
@@ -134,19 +134,19 @@ void AnswerReveal::watch() {
   const OpenLab& lab = session_->lab();
   const CursorPosition from = session_->stand();
   const std::size_t part = lab.part();
-  const QString said = lab.said;
+  const QString narration_text = lab.narration_text;
   if (!session_->continue_lab()) return;
   const bool is_same_run = lab.part() == part && session_->stand().branch == from.branch;
   if (!lab.has_points || !is_same_run || session_->position() <= from.position) return;
-  show_way_from(from.position, kMostWatchedStops);
-  if (timer_.isActive()) said_before_ = said;
+  show_way_from(from.position, kMaxWatchedStops);
+  if (timer_.isActive()) previous_narration_ = narration_text;
   Q_EMIT changed();
 }
 
 void AnswerReveal::turn() {
   session_->scrub(stops_[next_]);
-  const narration::Sentence& said = session_->told().telling.said;
-  const int letters = static_cast<int>(said.text.size() + said.why.size());
+  const narration::Sentence& sentence = session_->cursor_narration().telling.sentence;
+  const int letters = static_cast<int>(sentence.text.size() + sentence.why.size());
   timer_.setInterval(std::clamp(letters * kPerLetter, kShortestStop, kLongestStop));
   if (++next_ == stops_.size()) finish();
 }
@@ -155,7 +155,7 @@ void AnswerReveal::finish() {
   if (!timer_.isActive()) return;
   timer_.stop();
   qApp->removeEventFilter(this);
-  const bool is_watched = !std::exchange(said_before_, {}).isEmpty();
+  const bool is_watched = !std::exchange(previous_narration_, {}).isEmpty();
   if (answered_ || is_watched) session_->scrub(stops_.back());
   Q_EMIT changed();
 }

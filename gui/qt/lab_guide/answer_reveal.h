@@ -21,13 +21,14 @@ struct Answered {
   std::string typed = {};    // the answer to a question without choices
 
   bool is_right() const;
-  QString words() const;        // the reader's
-  QString right_words() const;  // the correct answer
+  QString text() const;                 // the reader's
+  QString correct_answer_text() const;  // the correct answer
 };
 
-// The positions at which the animation pauses, including the end. There are fewer than `most`, to keep it short.
+// The positions at which the animation pauses, including the end. There are fewer than `max_stops`, to keep it short.
 std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_summary,
-                                        std::size_t from, std::size_t to, std::size_t most = 8);
+                                        std::size_t from, std::size_t to,
+                                        std::size_t max_stops = 8);
 
 class AnswerReveal : public QObject {
   Q_OBJECT
@@ -39,7 +40,7 @@ class AnswerReveal : public QObject {
   // Continues the lab and animates the steps up to its next text, at the same pace.
   void watch();
   // The lab's text from before those steps. Empty if they are not being animated.
-  const QString& said_before() const { return said_before_; }
+  const QString& previous_narration() const { return previous_narration_; }
 
   // The latest answer, until the lab moves on.
   const std::optional<Answered>& answered() const { return answered_; }
@@ -61,7 +62,7 @@ class AnswerReveal : public QObject {
  private:
   void follow_lab();
   void begin();
-  void show_way_from(std::size_t from, std::size_t most);
+  void show_way_from(std::size_t from, std::size_t max_stops);
   void turn();
   bool is_shown() const;
   bool is_past() const;
@@ -70,12 +71,12 @@ class AnswerReveal : public QObject {
   QWidget* guide_;
   QTimer timer_;
   std::optional<Answered> answered_;
-  bool goes_on_ = false;      // the lab, by our hand
-  std::size_t asked_at_ = 0;  // position
-  std::size_t asked_in_ = 0;  // part
-  std::size_t told_ = 0;      // the lab's text counter at the reveal
+  bool goes_on_ = false;               // the lab, by our hand
+  std::size_t question_position_ = 0;  // position
+  std::size_t question_part_ = 0;      // part
+  std::size_t text_counter_ = 0;       // the lab's text counter at the reveal
   bool waits_for_operation_ = false;
-  QString said_before_;
+  QString previous_narration_;
   std::vector<std::size_t> stops_;
   std::size_t next_ = 0;  // an index into stops_
 };

@@ -55,15 +55,15 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   connect(to_earlier_, &QAbstractButton::clicked, this,
           [this] { earlier_->setVisible(earlier_->isHidden()); });
   connect(task_->to_line(), &QAbstractButton::clicked, this, [this] {
-    if (session_->lab().task) Q_EMIT line_wanted(q(session_->lab().task->faulty_line));
+    if (session_->lab().task) Q_EMIT line_requested(q(session_->lab().task->faulty_line));
   });
   connect(session_, &Session::lab_changed, this, &Guide::follow_lab);
   connect(session_, &Session::cursor_moved, this, [this] {
-    if (isVisible() && session_->lab().is_open()) show_words(session_->lab());
+    if (isVisible() && session_->lab().is_open()) show_text(session_->lab());
   });
   connect(proof_, &AnswerReveal::changed, this, &Guide::refresh);
   spoke_at_ = session_->stand();
-  spoken_ = session_->lab().told;
+  spoken_ = session_->lab().text_counter;
   refresh();
   on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] { fit(); });
   // A lab can be opened before the guide is visible, as from the command line.
@@ -108,28 +108,29 @@ void Guide::fit() {
 
 void Guide::go_on() {
   const OpenLab& lab = session_->lab();
-  if (lab.is_over() && lab.has_points) return Q_EMIT result_wanted();
+  if (lab.is_over() && lab.has_points) return Q_EMIT result_requested();
   if (lab.waits_for_answer()) return question_->setFocus(Qt::OtherFocusReason);
   const bool ends_lab = lab.has_points && lab.task && lab.is_last_part();
   proof_->watch();
-  if (ends_lab && session_->lab().is_over()) Q_EMIT result_wanted();
+  if (ends_lab && session_->lab().is_over()) Q_EMIT result_requested();
 }
 
 void Guide::follow_lab() {
   const OpenLab& lab = session_->lab();
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
-  const bool is_new = lab.told != spoken_ || (is_done && !was_done_);
-  if (lab.told != spoken_ || lab.told == 0) spoke_at_ = session_->stand();
-  if (lab.told == 0) focused_part_.clear();
-  spoken_ = lab.told;
+  const bool is_new = lab.text_counter != spoken_ || (is_done && !was_done_);
+  if (lab.text_counter != spoken_ || lab.text_counter == 0) spoke_at_ = session_->stand();
+  if (lab.text_counter == 0) focused_part_.clear();
+  spoken_ = lab.text_counter;
   was_done_ = is_done;
   // Start a newly opened lab without waiting for a click.
-  if (lab.number != 0 && lab.told == 0) {
+  if (lab.number != 0 && lab.text_counter == 0) {
     QMetaObject::invokeMethod(
         this,
         [this] {
           const OpenLab& opened = session_->lab();
-          if (isVisible() && opened.number != 0 && opened.told == 0) session_->continue_lab();
+          if (isVisible() && opened.number != 0 && opened.text_counter == 0)
+            session_->continue_lab();
         },
         Qt::QueuedConnection);
   }
@@ -150,7 +151,7 @@ void Guide::follow_lab() {
 void Guide::show_focus() {
   const OpenLab& lab = session_->lab();
   const auto focus = session_->lab_focus();
-  if (!isVisible() || (!focus && lab.layout.empty()) || lab.told == 0) return;
+  if (!isVisible() || (!focus && lab.layout.empty()) || lab.text_counter == 0) return;
   if (lab.is_over() && !focused_part_.isEmpty()) return;
   if (focus && session_->selected().kind == Ref::Kind::Nothing)
     session_->select(scene::focused_item(*focus));
@@ -158,9 +159,9 @@ void Guide::show_focus() {
   if (std::exchange(focused_part_, part) == part) return;
   const QString panel = focus ? q(focus->view) : QString();
   if (lab.layout.empty()) {
-    Q_EMIT panel_wanted(panel);
+    Q_EMIT panel_requested(panel);
   } else {
-    Q_EMIT layout_wanted(q(lab.layout), panel);
+    Q_EMIT layout_requested(q(lab.layout), panel);
   }
   if (lab.waits_for_answer()) question_->setFocus(Qt::OtherFocusReason);
 }
@@ -168,7 +169,7 @@ void Guide::show_focus() {
 void Guide::show_background(const OpenLab& lab) {
   QStringList passages;
   for (const std::string& one : lab.earlier) passages << q(one);
-  if (earlier_->words() != passages.join(u'\n')) earlier_->hide();
+  if (earlier_->text() != passages.join(u'\n')) earlier_->hide();
   earlier_->say(passages.join(u'\n'));
   to_earlier_->setVisible(!passages.isEmpty());
   reading_->setText(phrase("Read: %1").arg(q(lab.reading)));
@@ -192,11 +193,11 @@ void Guide::refresh() {
     one->setVisible(speaks);
   }
   const bool is_proven = proof_->is_done();
-  if (is_proven) verdict_->tell(*proof_->answered());
+  if (is_proven) verdict_->show_verdict(*proof_->answered());
   verdict_->setVisible(is_proven);
   question_->refresh(*proof_);
   const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
-  task_->refresh(is_expected ? proof_->answered()->words() : QString());
+  task_->refresh(is_expected ? proof_->answered()->text() : QString());
   goal_->refresh();
   hints_->refresh();
   show_background(lab);
@@ -220,16 +221,16 @@ void Guide::show_lab(const OpenLab& lab) {
   parts_->setVisible(lab.parts.size() > 1);
   title_->setText(with_capital(lab.parts[static_cast<qsizetype>(lab.part())]));
   title_->setVisible(!title_->text().isEmpty());
-  show_words(lab);
+  show_text(lab);
   show_continue(lab);
 }
 
 // If something is still to be done first, the button's label says so.
 void Guide::show_continue(const OpenLab& lab) {
   using Kind = Button::Kind;
-  const auto show = [this](Kind kind, const QString& words) {
+  const auto show = [this](Kind kind, const QString& label) {
     continue_->set_kind(kind);
-    continue_->set_words(Icon::None, words);
+    continue_->set_label(Icon::None, label);
   };
   continue_->setEnabled(!proof_->is_playing() && (!lab.is_over() || lab.has_points));
   if (lab.waits_for_answer()) return show(Kind::Dim, phrase("Not answered yet"));
@@ -250,21 +251,21 @@ void Guide::show_continue(const OpenLab& lab) {
 }
 
 // Shows the lab's text at its own position and during its task, and a cluster summary elsewhere.
-void Guide::show_words(const OpenLab& lab) {
-  const bool is_elsewhere = lab.told != 0 && !lab.task && session_->stand() != spoke_at_;
+void Guide::show_text(const OpenLab& lab) {
+  const bool is_elsewhere = lab.text_counter != 0 && !lab.task && session_->stand() != spoke_at_;
   if (proof_->is_playing()) {
-    text_->say(proof_->said_before());
+    text_->say(proof_->previous_narration());
   } else if (is_elsewhere) {
-    text_->say(q(now_words(session_->world())));
+    text_->say(q(describe_current_state(session_->world())));
     way_back_->setText(phrase("You have left the lab's current step. Continue returns to it."));
-  } else if (lab.told == 0) {
+  } else if (lab.text_counter == 0) {
     text_->say(phrase("The cluster has just been started. Press Continue to begin."));
   } else {
-    text_->say(lab.said);
+    text_->say(lab.narration_text);
   }
-  const bool is_watched = proof_->is_playing() && !proof_->said_before().isEmpty();
+  const bool is_watched = proof_->is_playing() && !proof_->previous_narration().isEmpty();
   if (is_watched) way_back_->setText(phrase("Watch the cluster. Press any key to skip ahead."));
-  text_->setVisible(!text_->words().isEmpty());
+  text_->setVisible(!text_->text().isEmpty());
   way_back_->setVisible(is_watched || (is_elsewhere && !proof_->is_playing() && !lab.is_over()));
 }
 

@@ -38,20 +38,20 @@ class Guide : public QWidget {
   void go_on();
   Button* continue_button() { return continue_; }
   QString title() const { return title_->text(); }
-  QString text() const { return text_->words(); }
-  QString review() const { return review_->isHidden() ? QString() : review_->words(); }
+  QString text() const { return text_->text(); }
+  QString review() const { return review_->isHidden() ? QString() : review_->text(); }
   // Adds links below the text.
   void add_links(QLayout* links) { to_do_->addLayout(links); }
 
  Q_SIGNALS:
   // The lab is over, and the student asked for the grade.
-  void result_wanted();
+  void result_requested();
   // A part has begun that is about this panel.
-  void panel_wanted(const QString& panel);
+  void panel_requested(const QString& panel);
   // A part has begun that opens in this layout. The panel may be empty.
-  void layout_wanted(const QString& layout, const QString& panel);
+  void layout_requested(const QString& layout, const QString& panel);
   // The student asked for the line FILE:LINE in Source.
-  void line_wanted(const QString& place);
+  void line_requested(const QString& place);
 
  private:
   void lay_out();
@@ -59,7 +59,7 @@ class Guide : public QWidget {
   void follow_lab();
   void refresh();
   void show_lab(const OpenLab& lab);
-  void show_words(const OpenLab& lab);
+  void show_text(const OpenLab& lab);
   void show_continue(const OpenLab& lab);
   void show_what_to_do();
   void show_focus();

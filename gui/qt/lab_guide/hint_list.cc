@@ -35,7 +35,7 @@ void HintList::refresh() {
   const std::size_t next = lab.hints.size();
   next_->setVisible(next < lab.hint_count);
   const bool is_named = lab.hint_count == kinds.size() && next < kinds.size();
-  next_->set_words(Icon::Forward, is_named ? kinds[next] : phrase("Hint %1").arg(next + 1));
+  next_->set_label(Icon::Forward, is_named ? kinds[next] : phrase("Hint %1").arg(next + 1));
 }
 
 }  // namespace orrery::gui

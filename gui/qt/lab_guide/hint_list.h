@@ -14,7 +14,7 @@ class HintList : public QWidget {
   HintList(Session* session, const Theme* theme, QWidget* parent);
 
   void refresh();
-  QString words() const { return shown_->words(); }
+  QString text() const { return shown_->text(); }
   Button* next() { return next_; }
 
  private:

@@ -66,8 +66,8 @@ LabPanel::LabPanel(Session* session, const Theme* theme, QWidget* parent)
 // A student who is reading the lab's text during a task stays there until the lab has something new to say.
 void LabPanel::follow_lab() {
   const OpenLab& lab = session_->lab();
-  const bool reads_on =
-      std::exchange(told_, lab.told) == lab.told && lab.task && !text_->isHidden();
+  const bool reads_on = std::exchange(text_counter_, lab.text_counter) == lab.text_counter &&
+                        lab.task && !text_->isHidden();
   if (lab.text != shown_text_) {
     shown_text_ = lab.text;
     text_->setMarkdown(for_reading(lab.text));
@@ -76,8 +76,8 @@ void LabPanel::follow_lab() {
     return;
   }
   to_text_->setVisible(!lab.text.isEmpty());
-  predicted_->setText(phrase("%1 of %2 predicted").arg(lab.right).arg(lab.asked));
-  predicted_->setVisible(lab.asked > 0);
+  predicted_->setText(phrase("%1 of %2 predicted").arg(lab.right).arg(lab.question_count));
+  predicted_->setVisible(lab.question_count > 0);
   show_page(lab.has_guide() ? static_cast<QWidget*>(guide_) : no_lab_);
 }
 

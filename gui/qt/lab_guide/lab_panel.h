@@ -28,7 +28,7 @@ class LabPanel : public QWidget {
   Label* predicted_;
   Label* no_lab_;
   QString shown_text_;
-  std::size_t told_ = 0;  // the lab's text counter at the last update
+  std::size_t text_counter_ = 0;  // the lab's text counter at the last update
 };
 
 }  // namespace orrery::gui

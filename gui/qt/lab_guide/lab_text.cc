@@ -32,23 +32,23 @@ LabText::LabText(Session* session, const Theme* theme, Face face, QWidget* paren
   });
 }
 
-void LabText::say(const QString& new_words) {
-  if (words() == new_words) return;
-  MarkedLabel::say(new_words);
-  mark_words();
+void LabText::say(const QString& new_text) {
+  if (text() == new_text) return;
+  MarkedLabel::say(new_text);
+  mark_terms();
 }
 
-void LabText::mark_words() {
+void LabText::mark_terms() {
   // A little room between what the lab has said at different times.
   const QString apart = u"</p><p style=\"margin-top:6px;margin-bottom:0\">"_s;
-  const QString html = as_html(words(), as_link).replace(u"<br>"_s, apart);
+  const QString html = as_html(text(), as_link).replace(u"<br>"_s, apart);
   setText(
-      u"<p style=\"margin:0\">%1</p>"_s.arg(with_known_words(html, theme_->color(Color::Text))));
+      u"<p style=\"margin:0\">%1</p>"_s.arg(with_glossary_terms(html, theme_->color(Color::Text))));
 }
 
 void LabText::changeEvent(QEvent* event) {
   MarkedLabel::changeEvent(event);
-  if (event->type() == QEvent::PaletteChange && !words().isEmpty()) mark_words();
+  if (event->type() == QEvent::PaletteChange && !text().isEmpty()) mark_terms();
 }
 
 void LabText::follow(const QString& link) {
@@ -56,7 +56,7 @@ void LabText::follow(const QString& link) {
     return QToolTip::showText(QCursor::pos(), meaning_of(link.mid(1)), this);
   }
   const QString line = QUrl::fromPercentEncoding(link.toLatin1());
-  session_->take({.words = "From the lab", .command = line.toStdString(), .is_draft = true});
+  session_->take({.label = "From the lab", .command = line.toStdString(), .is_draft = true});
 }
 
 }  // namespace orrery::gui

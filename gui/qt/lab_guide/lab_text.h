@@ -11,14 +11,14 @@ class LabText : public MarkedLabel {
  public:
   LabText(Session* session, const Theme* theme, Face face, QWidget* parent);
 
-  void say(const QString& words) override;
+  void say(const QString& text) override;
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
   void follow(const QString& link);
-  void mark_words();
+  void mark_terms();
 
   Session* session_;
   const Theme* theme_;

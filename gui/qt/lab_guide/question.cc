@@ -16,18 +16,18 @@
 namespace orrery::gui {
 namespace {
 
-constexpr double kLetterRoom = 32;  // units: pixels at 100 %
+constexpr double kLetterWidth = 32;  // units: pixels at 100 %
 
 Color edge_of(Choosable::Mark mark) {
   if (mark == Choosable::Mark::Taken) return Color::Accent;
   if (mark == Choosable::Mark::Right) return Color::Good;
-  return mark == Choosable::Mark::Wrong ? Color::Bad : Color::Line;
+  return mark == Choosable::Mark::Incorrect ? Color::Bad : Color::Line;
 }
 
 Color ground_of(Choosable::Mark mark) {
   if (mark == Choosable::Mark::Taken) return Color::SelectedTint;
   if (mark == Choosable::Mark::Right) return Color::AddedTint;
-  return mark == Choosable::Mark::Wrong ? Color::RemovedTint : Color::Card;
+  return mark == Choosable::Mark::Incorrect ? Color::RemovedTint : Color::Card;
 }
 
 QString letter_of(std::uint32_t choice) {
@@ -39,16 +39,16 @@ Choosable::Mark choice_mark(bool is_taken, bool is_right, bool is_revealing) {
   using Mark = Choosable::Mark;
   if (is_revealing) return is_taken ? Mark::Taken : Mark::Other;
   if (is_right) return Mark::Right;
-  return is_taken ? Mark::Wrong : Mark::Other;
+  return is_taken ? Mark::Incorrect : Mark::Other;
 }
 
 }  // namespace
 
 // -- Choosable
 
-Choosable::Choosable(const Theme* theme, int number, const QString& words, QWidget* parent)
+Choosable::Choosable(const Theme* theme, int number, const QString& label, QWidget* parent)
     : Pressable(theme, parent), letter_(letter_of(static_cast<std::uint32_t>(number) + 1)) {
-  setText(without_marks(words));
+  setText(without_marks(label));
   setAccessibleName(letter_ + QStringLiteral(": ") + text());
   QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
   policy.setHeightForWidth(true);
@@ -61,17 +61,17 @@ void Choosable::set_mark(Mark mark) {
   update();
 }
 
-QRectF Choosable::words_area(int width) const {
-  const double left = scaled(*theme_, kLetterRoom);
-  const bool has_sign = mark_ == Mark::Right || mark_ == Mark::Wrong;
+QRectF Choosable::text_area(int width) const {
+  const double left = scaled(*theme_, kLetterWidth);
+  const bool has_sign = mark_ == Mark::Right || mark_ == Mark::Incorrect;
   const double right = has_sign ? scaled(*theme_, 28) : 4;
-  const QRectF room(left, 0, std::max(40.0, width - left - right), 10'000);
-  return QFontMetricsF(theme_->font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
+  const QRectF bounds(left, 0, std::max(40.0, width - left - right), 10'000);
+  return QFontMetricsF(theme_->font(Face::Body)).boundingRect(bounds, Qt::TextWordWrap, text());
 }
 
 int Choosable::heightForWidth(int width) const {
   return std::max(whole(*theme_, 30),
-                  static_cast<int>(words_area(width).height()) + whole(*theme_, 8));
+                  static_cast<int>(text_area(width).height()) + whole(*theme_, 8));
 }
 
 void Choosable::paintEvent(QPaintEvent*) {
@@ -82,12 +82,12 @@ void Choosable::paintEvent(QPaintEvent*) {
             QPen(theme_->color(focused ? Color::Accent : edge_of(mark_)), focused ? 2 : 1));
   const double middle = height() / 2.0;
   paint_key(painter, *theme_, {scaled(*theme_, 26), middle}, letter_, theme_->color(Color::Muted));
-  QRectF words = words_area(width());
-  words.moveTop(middle - words.height() / 2);
-  words.setWidth(words.width() + 1);  // measured to the pixel
+  QRectF text_rect = text_area(width());
+  text_rect.moveTop(middle - text_rect.height() / 2);
+  text_rect.setWidth(text_rect.width() + 1);  // measured to the pixel
   paint_text(painter, *theme_, {Face::Body, mark_ == Mark::Other ? Color::Muted : Color::Text},
-             words, Qt::TextWordWrap, text());
-  if (mark_ != Mark::Right && mark_ != Mark::Wrong) return;
+             text_rect, Qt::TextWordWrap, text());
+  if (mark_ != Mark::Right && mark_ != Mark::Incorrect) return;
   const QPointF sign(width() - scaled(*theme_, 16), middle);
   paint_icon(painter, mark_ == Mark::Right ? Icon::Check : Icon::Cross,
              square_at(sign, scaled(*theme_, 14)), theme_->color(edge_of(mark_)), 2);
@@ -101,18 +101,18 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
       theme_(theme),
       column_(new_column(this, 4, {6, 6, 6, 6})),
       head_(new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this)),
-      words_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
+      text_label_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
       below_(new MarkedLabel(theme, Face::Label, Color::Muted, this)),
       typed_(new QLineEdit(this)),
       skip_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
   column_->addWidget(head_);
-  column_->addWidget(words_);
+  column_->addWidget(text_label_);
   column_->addWidget(typed_);
   column_->addWidget(below_);
   column_->addWidget(skip_, 0, Qt::AlignLeft);
   typed_->setAccessibleName(phrase("your answer"));
   connect(typed_, &QLineEdit::returnPressed, this,
-          [this] { session_->answer_lab_in_words(typed_->text()); });
+          [this] { session_->answer_lab_with_text(typed_->text()); });
   connect(skip_, &QAbstractButton::clicked, this, [this] { session_->answer_lab(0); });
   setFocusPolicy(Qt::StrongFocus);
   hide();
@@ -121,7 +121,7 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
 // The student may skip the question, and is told what that costs.
 void QuestionCard::show_skip(bool is_open) {
   const std::size_t worth = session_->lab().question_worth();
-  skip_->set_words(Icon::None, worth == 0   ? phrase("Skip the prediction")
+  skip_->set_label(Icon::None, worth == 0   ? phrase("Skip the prediction")
                                : worth == 1 ? phrase("Show me (costs 1 point)")
                                             : phrase("Show me (costs %1 points)").arg(worth));
   skip_->setVisible(is_open);
@@ -139,14 +139,14 @@ void QuestionCard::make_choices(const script::Ask& ask) {
 }
 
 void QuestionCard::show_ask(const script::Ask& ask) {
-  words_->say(q(ask.question));
-  if (asked_ != ask) {
+  text_label_->say(q(ask.question));
+  if (question_ != ask) {
     make_choices(ask);
     typed_->clear();
     typed_->setVisible(ask.choices.empty());
     setFocusProxy(ask.choices.empty() ? typed_ : nullptr);
   }
-  asked_ = ask;
+  question_ = ask;
 }
 
 void QuestionCard::refresh(const AnswerReveal& proof) {
@@ -156,7 +156,7 @@ void QuestionCard::refresh(const AnswerReveal& proof) {
   const bool is_next = lab.question && !proof.is_playing();
   setVisible(is_proven_now || is_next);
   if (!is_proven_now && !is_next) {
-    asked_.reset();
+    question_.reset();
     return;
   }
   const script::Ask ask = is_proven_now ? proof.answered()->ask : *lab.question;
@@ -212,28 +212,28 @@ void QuestionCard::paintEvent(QPaintEvent*) {
 VerdictCard::VerdictCard(const Theme* theme, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
-      words_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
+      text_label_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
       why_(new MarkedLabel(theme, Face::Body, Color::Text, this)) {
   auto* column = new_column(this, 4, {44, 12, 16, 12});
-  column->addWidget(words_);
+  column->addWidget(text_label_);
   column->addWidget(why_);
   hide();
 }
 
-void VerdictCard::tell(const Answered& answered) {
+void VerdictCard::show_verdict(const Answered& answered) {
   was_skipped_ = answered.answer == 0;
   is_right_ = !was_skipped_ && answered.is_right();
-  const QString right = answered.right_words();
+  const QString right = answered.correct_answer_text();
   const bool is_typed = answered.ask.choices.empty();
-  words_->say(
+  text_label_->say(
       was_skipped_ ? phrase("The answer is: %1").arg(right)
       : is_right_  ? phrase("Correct: %1").arg(right)
       : is_typed
-          ? phrase("Incorrect. You answered %1, but the answer is %2").arg(answered.words(), right)
+          ? phrase("Incorrect. You answered %1, but the answer is %2").arg(answered.text(), right)
           : phrase("Incorrect. You chose %1, but the answer is %2: %3")
                 .arg(letter_of(answered.answer), letter_of(answered.ask.right), right));
   why_->say(q(answered.ask.explanation));
-  why_->setVisible(!why_->words().isEmpty());
+  why_->setVisible(!why_->text().isEmpty());
   update();
 }
 
@@ -242,7 +242,7 @@ void VerdictCard::paintEvent(QPaintEvent*) {
   if (was_skipped_) return paint_box(painter, QRectF(rect()), 10, theme_->color(Color::Page));
   paint_box(painter, QRectF(rect()), 10,
             theme_->color(is_right_ ? Color::AddedTint : Color::RemovedTint));
-  const QPointF sign(24, 12 + words_->fontMetrics().height() / 2.0);
+  const QPointF sign(24, 12 + text_label_->fontMetrics().height() / 2.0);
   paint_icon(painter, is_right_ ? Icon::Check : Icon::Cross, square_at(sign, scaled(*theme_, 16)),
              theme_->color(is_right_ ? Color::Good : Color::Bad), 2.2);
 }

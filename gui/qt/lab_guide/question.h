@@ -21,9 +21,9 @@ class Choosable : public Pressable {
 
  public:
   // Taken marks the student's choice while the answer is being revealed.
-  enum class Mark : std::uint8_t { Open, Taken, Right, Wrong, Other };
+  enum class Mark : std::uint8_t { Open, Taken, Right, Incorrect, Other };
 
-  Choosable(const Theme* theme, int number, const QString& words, QWidget* parent);
+  Choosable(const Theme* theme, int number, const QString& label, QWidget* parent);
 
   void set_mark(Mark mark);
   bool hasHeightForWidth() const override { return true; }
@@ -34,7 +34,7 @@ class Choosable : public Pressable {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  QRectF words_area(int width) const;
+  QRectF text_area(int width) const;
 
   QString letter_;
   Mark mark_ = Mark::Open;
@@ -49,8 +49,8 @@ class QuestionCard : public QWidget {
   // Whether the card or one of its choices has the focus and awaits an answer.
   bool has_keyboard() const;
   const std::vector<Choosable*>& choices() const { return choices_; }
-  QString words() const { return words_->words(); }
-  QString explanation() const { return below_->words(); }
+  QString text() const { return text_label_->text(); }
+  QString explanation() const { return below_->text(); }
   Button* skip() { return skip_; }
 
  protected:
@@ -67,12 +67,12 @@ class QuestionCard : public QWidget {
   const Theme* theme_;
   QVBoxLayout* column_;
   Label* head_;
-  MarkedLabel* words_;
+  MarkedLabel* text_label_;
   MarkedLabel* below_;  // instructions or the explanation
   std::vector<Choosable*> choices_;
   QLineEdit* typed_;  // where there are none
   Button* skip_;
-  std::optional<script::Ask> asked_;  // the question shown
+  std::optional<script::Ask> question_;  // the question shown
 };
 
 // Shows whether the answer was correct, and why.
@@ -80,16 +80,16 @@ class VerdictCard : public QWidget {
  public:
   VerdictCard(const Theme* theme, QWidget* parent);
 
-  void tell(const Answered& answered);
-  QString words() const { return words_->words(); }
-  QString explanation() const { return why_->words(); }
+  void show_verdict(const Answered& answered);
+  QString text() const { return text_label_->text(); }
+  QString explanation() const { return why_->text(); }
 
  protected:
   void paintEvent(QPaintEvent* event) override;
 
  private:
   const Theme* theme_;
-  MarkedLabel* words_;
+  MarkedLabel* text_label_;
   MarkedLabel* why_;
   bool was_skipped_ = false;  // neither right nor wrong
   bool is_right_ = false;

@@ -39,9 +39,9 @@ GoalCard::GoalCard(Session* session, const Theme* theme, QWidget* parent)
       page_(new QWidget(this)),
       head_(new Label(theme, Face::LabelStrong, Color::Accent, this)),
       state_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
-      words_(new LabText(session, theme, Face::Body, this)),
+      text_label_(new LabText(session, theme, Face::Body, this)),
       conditions_(new ConditionList(theme, this)) {
-  add_all(new_column(page_, 4, {10, 6, 8, 6}), {head_, state_, words_, conditions_});
+  add_all(new_column(page_, 4, {10, 6, 8, 6}), {head_, state_, text_label_, conditions_});
   let_scroll_on_ground(*scroll_, page_);
   scroll_->setFocusPolicy(Qt::NoFocus);
   new_column(this, 0, {2, 2, 2, 2})->addWidget(scroll_);
@@ -61,20 +61,20 @@ void GoalCard::refresh() {
   conditions_->show_conditions(lab.task ? lab.task->conditions
                                         : std::vector<course::GoalCondition>());
   head_->set_color(is_done_ ? Color::Good : Color::Accent);
-  words_->say(lab.given);
+  text_label_->say(lab.given);
   state_->setText(goal_state(lab));
   state_->set_color(is_done_ ? Color::Good : Color::Text);
   state_->setVisible(!state_->text().isEmpty());
   update();
 }
 
-void GoalCard::fit(int width, int most) {
+void GoalCard::fit(int width, int max_height) {
   page_->layout()->invalidate();
   const int needed = page_->layout()->heightForWidth(width - 4) + 4;
   // A bar that came by itself would narrow the text, which then needs the bar.
-  scroll_->setVerticalScrollBarPolicy(needed > most ? Qt::ScrollBarAlwaysOn
-                                                    : Qt::ScrollBarAlwaysOff);
-  setFixedHeight(std::max(0, std::min(most, needed)));
+  scroll_->setVerticalScrollBarPolicy(needed > max_height ? Qt::ScrollBarAlwaysOn
+                                                          : Qt::ScrollBarAlwaysOff);
+  setFixedHeight(std::max(0, std::min(max_height, needed)));
 }
 
 void GoalCard::paintEvent(QPaintEvent*) {
@@ -122,12 +122,12 @@ void TaskCard::refresh(const QString& expected) {
                                .arg(without_marks(expected)));
   expected_->setVisible(!expected.isEmpty());
   closing_->say(lab.task ? q(lab.task->closing) : QString());
-  closing_->setVisible(!closing_->words().isEmpty());
+  closing_->setVisible(!closing_->text().isEmpty());
   to_line_->setVisible(lab.task && !lab.task->faulty_line.empty());
   const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
   to_done_->setVisible(was_done);
   if (was_done) {
-    to_done_->set_words(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));
+    to_done_->set_label(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));
   }
   show_me_->setVisible(lab.task && !is_done);
 }

@@ -20,11 +20,11 @@ class GoalCard : public QWidget {
   GoalCard(Session* session, const Theme* theme, QWidget* parent);
 
   void refresh();
-  // Takes the height that its text needs at this width. Only beyond `most` pixels does the text scroll.
-  void fit(int width, int most);
-  QString words() const { return words_->words(); }
+  // Takes the height that its text needs at this width. Only beyond `max_height` pixels does the text scroll.
+  void fit(int width, int max_height);
+  QString displayed_text() const { return text_label_->text(); }
   QString state() const { return state_->text(); }
-  LabText* text() { return words_; }
+  LabText* text() { return text_label_; }
   const ConditionList& conditions() const { return *conditions_; }
   bool scrolls() const { return scroll_->verticalScrollBarPolicy() == Qt::ScrollBarAlwaysOn; }
 
@@ -38,7 +38,7 @@ class GoalCard : public QWidget {
   QWidget* page_;
   Label* head_;
   Label* state_;
-  LabText* words_;
+  LabText* text_label_;
   ConditionList* conditions_;
   bool is_done_ = false;
 };
@@ -51,7 +51,7 @@ class TaskCard : public QWidget {
   void refresh(const QString& expected);
 
   // The text shown once the task is done.
-  QString closing() const { return closing_->words(); }
+  QString closing() const { return closing_->text(); }
   ActionButtons* action_buttons() { return action_buttons_; }
   Button* to_line() { return to_line_; }
   Button* to_done() { return to_done_; }

@@ -24,7 +24,7 @@ using namespace Qt::Literals::StringLiterals;
 constexpr double kFormWidth = 520;        // units: pixels at 100 %
 constexpr double kCheckListHeight = 150;  // units: pixels at 100 %
 constexpr long long kLargestStepped = 1LL << 62;
-constexpr std::size_t kMostCheckBoxes = 9;
+constexpr std::size_t kMaxCheckBoxes = 9;
 
 bool is_default_option(const FormField& field, const FormOption& option) {
   return q(field.value).split(u',').contains(q(option.value));
@@ -91,8 +91,8 @@ QWidget* FormDialog::make_editor(const FormField& field) {
     case FormField::Kind::Number: return make_line_edit(field);
     case FormField::Kind::One: return make_combo_box(field);
     case FormField::Kind::Many:
-      return field.options.size() <= kMostCheckBoxes ? make_check_boxes(field)
-                                                     : make_check_list(field);
+      return field.options.size() <= kMaxCheckBoxes ? make_check_boxes(field)
+                                                    : make_check_list(field);
     case FormField::Kind::Toggle: break;
   }
   auto* box = new QCheckBox(q(field.label), this);
@@ -223,7 +223,7 @@ void FormDialog::submit() {
     const bool succeeded = session_->execute(q(command));
     if (alive == nullptr) return;
     if (succeeded) continue;
-    error_->setText(session_->complaint());
+    error_->setText(session_->error_message());
     refresh();
     return show();
   }

@@ -19,7 +19,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kSignRoom = 60;
+constexpr int kSignWidth = 60;
 
 // Shows the fraction of the points earned.
 class PointsBar : public QWidget {
@@ -35,7 +35,7 @@ class PointsBar : public QWidget {
     paint_box(painter, QRectF(rect()), 5, theme_->color(Color::Line));
     if (grade_->points() == 0) return;
     const double share =
-        static_cast<double>(grade_->points()) / static_cast<double>(grade_->most());
+        static_cast<double>(grade_->points()) / static_cast<double>(grade_->max_points());
     paint_box(painter, QRectF(0, 0, std::max(10.0, width() * share), height()), 5,
               theme_->color(Color::Good));
   }
@@ -52,14 +52,14 @@ class PointsBar : public QWidget {
 PartResult::PartResult(const Theme* theme, std::size_t part, const course::PartGrade& grade,
                        QWidget* parent)
     : BackgroundWidget(theme, kBoard, parent),
-      is_whole_(grade.points == grade.most),
+      is_whole_(grade.points == grade.max_points),
       name_(new WrappedLabel(theme, Face::Name, Color::Text, this)),
       points_(new Label(theme, Face::Name, Color::Text, this)) {
-  auto* column = new_column(this, 6, {kSignRoom, 16, 24, 16});
+  auto* column = new_column(this, 6, {kSignWidth, 16, 24, 16});
   auto* row = new QHBoxLayout;
   name_->setText(grade.name.empty() ? phrase("Part %1").arg(part + 1)
                                     : with_capital(q(grade.name)));
-  points_->setText(phrase("%1 of %2").arg(grade.points).arg(grade.most));
+  points_->setText(phrase("%1 of %2").arg(grade.points).arg(grade.max_points));
   row->addWidget(name_, 1);
   row->addWidget(points_, 0, Qt::AlignTop);
   column->addLayout(row);
@@ -74,11 +74,11 @@ void PartResult::add_reason(std::size_t part, const course::LostPoint& lost, con
   why->say(q(lost.why));
   why->setTextInteractionFlags(Qt::TextSelectableByMouse);
   column->addWidget(why);
-  reasons_ << why->words();
+  reasons_ << why->text();
   auto* way = new Button(theme_, Button::Kind::Link, Icon::Play,
                          lost.step == 0 ? begin : phrase("Show me step %1").arg(lost.step), this);
   connect(way, &QAbstractButton::clicked, this,
-          [this, part, step = lost.step] { Q_EMIT step_wanted(part, step); });
+          [this, part, step = lost.step] { Q_EMIT step_requested(part, step); });
   column->addWidget(way, 0, Qt::AlignLeft);
   ways_.push_back(way);
 }
@@ -115,7 +115,7 @@ ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
     if (const auto open = missing(); !open.empty()) open_at(open.front(), 0);
   });
   connect(next_, &QAbstractButton::clicked, this, [this] {
-    if (const auto lab = lab_after(session_->lab())) Q_EMIT lab_wanted(q(lab->source));
+    if (const auto lab = lab_after(session_->lab())) Q_EMIT lab_requested(q(lab->source));
   });
   connect(save_, &QAbstractButton::clicked, this, [this] {
     ask_where_to_save(
@@ -144,7 +144,7 @@ void ResultPage::lay_out() {
 
 void ResultPage::look() {
   const OpenLab& lab = session_->lab();
-  lab_->setText(lab.is_open() ? lab_words(lab) : QString());
+  lab_->setText(lab.is_open() ? lab_text(lab) : QString());
   headline_->setText(phrase("Grading your work"));
   discard_all(parts_);
   const auto grade = session_->grade_lab();
@@ -161,7 +161,7 @@ void ResultPage::show_code(const OpenLab& lab) {
     const QString folder = q(lab.source);
     for (const QString& name : files_to_write(folder)) {
       code_.push_back(new CodeCard(theme_, folder, name, page_));
-      connect(code_.back(), &CodeCard::watch_wanted, this, &ResultPage::run_wanted);
+      connect(code_.back(), &CodeCard::replay_requested, this, &ResultPage::run_requested);
     }
   }
   for (CodeCard* one : code_) cards_->addWidget(one);  // below the parts
@@ -169,21 +169,21 @@ void ResultPage::show_code(const OpenLab& lab) {
 
 void ResultPage::show_grade(const course::Grade& grade) {
   grade_ = grade;
-  headline_->setText(points_words(grade.points(), grade.most()));
+  headline_->setText(points_text(grade.points(), grade.max_points()));
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     auto* one = new PartResult(theme_, i, grade.parts[i], page_);
-    connect(one, &PartResult::step_wanted, this, &ResultPage::open_at);
+    connect(one, &PartResult::step_requested, this, &ResultPage::open_at);
     cards_->addWidget(one);
     parts_.push_back(one);
   }
-  const bool has_all = grade.points() == grade.most();
+  const bool has_all = grade.points() == grade.max_points();
   again_->setVisible(!has_all);
   next_->set_kind(has_all ? Button::Kind::Primary : Button::Kind::Plain);
   show_next();
-  save_->setVisible(grade.most() > 0);
+  save_->setVisible(grade.max_points() > 0);
   note_->setText(
       phrase("Grading is deterministic: orrery grade gives the same points in a terminal."));
-  note_->setVisible(grade.most() > 0);
+  note_->setVisible(grade.max_points() > 0);
   bar_->update();
 }
 
@@ -191,13 +191,13 @@ void ResultPage::show_grade(const course::Grade& grade) {
 void ResultPage::open_at(std::size_t part, std::size_t step) {
   const bool done =
       step == 0 ? session_->begin_part(part, missing()) : session_->look_back(part, step);
-  if (done) Q_EMIT cluster_wanted();
+  if (done) Q_EMIT cluster_requested();
 }
 
 std::vector<std::size_t> ResultPage::missing() const {
   std::vector<std::size_t> out;
   for (std::size_t i = 0; i < grade_.parts.size(); ++i) {
-    if (grade_.parts[i].points < grade_.parts[i].most) out.push_back(i);
+    if (grade_.parts[i].points < grade_.parts[i].max_points) out.push_back(i);
   }
   return out;
 }
@@ -205,7 +205,7 @@ std::vector<std::size_t> ResultPage::missing() const {
 void ResultPage::show_next() {
   const auto lab = session_->lab().is_open() ? lab_after(session_->lab()) : std::nullopt;
   next_->setVisible(lab.has_value());
-  if (lab) next_->set_words(Icon::Play, phrase("Next: %1").arg(lab_words(*lab)));
+  if (lab) next_->set_label(Icon::Play, phrase("Next: %1").arg(lab_text(*lab)));
 }
 
 bool ResultPage::save_to(const QString& file) {

@@ -28,7 +28,7 @@ class PartResult : public BackgroundWidget {
 
  Q_SIGNALS:
   // 0 = from the part's beginning
-  void step_wanted(std::size_t part, std::size_t step);
+  void step_requested(std::size_t part, std::size_t step);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -65,10 +65,10 @@ class ResultPage : public ScrollPage {
 
  Q_SIGNALS:
   // A part was started or a run was opened, so the cluster should be shown.
-  void cluster_wanted();
-  void lab_wanted(const QString& folder);
+  void cluster_requested();
+  void lab_requested(const QString& folder);
   // Asks to open a run that uses the student's function.
-  void run_wanted(const QString& run, const QString& why);
+  void run_requested(const QString& run, const QString& why);
 
  private:
   void lay_out();

@@ -7,8 +7,8 @@
 namespace orrery::gui {
 
 // The lab's heading, such as "Lab 3 · Voting", or a script's title.
-QString lab_words(const OpenLab& lab);
-QString points_words(std::size_t points, std::size_t most);
+QString lab_text(const OpenLab& lab);
+QString points_text(std::size_t points, std::size_t max_points);
 // HTML.
 QString result_as_page(const OpenLab& lab, const course::Grade& grade);
 

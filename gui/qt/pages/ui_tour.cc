@@ -22,11 +22,11 @@ UiTour::UiTour(const Theme* theme, QWidget* window)
     : QWidget(window),
       theme_(theme),
       card_(new QWidget(this)),
-      words_(new WrappedLabel(theme, Face::Body, Color::Text, card_)),
+      text_label_(new WrappedLabel(theme, Face::Body, Color::Text, card_)),
       hint_(new Label(theme, Face::Label, Color::Muted, card_)) {
   auto* column = new QVBoxLayout(card_);
   column->setContentsMargins(16, 12, 16, 12);
-  column->addWidget(words_);
+  column->addWidget(text_label_);
   column->addWidget(hint_);
   card_->setAutoFillBackground(true);
   setFocusPolicy(Qt::StrongFocus);
@@ -37,7 +37,7 @@ UiTour::UiTour(const Theme* theme, QWidget* window)
 void UiTour::begin(std::vector<ScreenPart> parts) {
   // A part that is covered by its own children still counts as visible.
   std::erase_if(parts, [](const ScreenPart& part) {
-    return part.widget == nullptr || part.words.isEmpty() || !part.widget->isVisible() ||
+    return part.widget == nullptr || part.description.isEmpty() || !part.widget->isVisible() ||
            part.widget->size().isEmpty();
   });
   parts_ = std::move(parts);
@@ -58,8 +58,8 @@ QRect UiTour::frame() const {
 }
 
 void UiTour::show_part() {
-  words_->setText(parts_[at_].words);
-  setAccessibleName(parts_[at_].words);
+  text_label_->setText(parts_[at_].description);
+  setAccessibleName(parts_[at_].description);
   hint_->setText(at_ + 1 < parts_.size()
                      ? phrase("%1 of %2. Enter continues, Escape ends the tour.")
                            .arg(at_ + 1)

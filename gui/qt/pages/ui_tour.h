@@ -14,7 +14,7 @@ namespace orrery::gui {
 
 struct ScreenPart {
   QPointer<QWidget> widget;  // menus and shortcuts still work during the tour, and may delete it
-  QString words;
+  QString description;
 };
 
 class UiTour : public QWidget {
@@ -25,7 +25,7 @@ class UiTour : public QWidget {
   void begin(std::vector<ScreenPart> parts);
   void go_on();
   void end();
-  QString words() const { return words_->text(); }
+  QString text() const { return text_label_->text(); }
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -41,7 +41,7 @@ class UiTour : public QWidget {
   std::vector<ScreenPart> parts_;
   std::size_t at_ = 0;
   QWidget* card_;
-  Label* words_;
+  Label* text_label_;
   Label* hint_;
   QPointer<QWidget> focus_before_;
 };

@@ -56,23 +56,23 @@ void ViolationBanner::look() {
   if (session_->lab().keeps_secret()) return hide();
   // The earliest violation is shown, because later ones are usually its consequences.
   const std::size_t now = session_->position();
-  const CheckLight* earliest = nullptr;
-  for (const CheckLight& one : session_->checks()) {
-    if (one.state != CheckLight::State::Broken || one.invariant.empty()) continue;
+  const CheckStatus* earliest = nullptr;
+  for (const CheckStatus& one : session_->checks()) {
+    if (one.state != CheckStatus::State::Broken || one.invariant.empty()) continue;
     if (earliest == nullptr || one.since.value_or(now) < earliest->since.value_or(now)) {
       earliest = &one;
     }
   }
   if (earliest == nullptr) return hide();
-  show_light(*earliest);
+  show_status(*earliest);
 }
 
-void ViolationBanner::show_light(const CheckLight& light) {
-  const narration::Sentence said = scene::violation_sentence(light, session_->world());
-  const bool is_new = !isVisible() || promise_->text() != q(said.text);
-  since_ = light.since.value_or(session_->position());
-  promise_->setText(q(said.text));
-  witness_->setText(q(said.why));
+void ViolationBanner::show_status(const CheckStatus& status) {
+  const narration::Sentence sentence = scene::violation_sentence(status, session_->world());
+  const bool is_new = !isVisible() || promise_->text() != q(sentence.text);
+  since_ = status.since.value_or(session_->position());
+  promise_->setText(q(sentence.text));
+  witness_->setText(q(sentence.why));
   to_moment_->setVisible(since_ != session_->position());
   // Only `orrery fuzz` and the grader shrink the runs of an external program.
   const bool has_program = !session_->world().config().program.empty();

@@ -31,7 +31,7 @@ class ViolationBanner : public QWidget {
  private:
   void mark();
   void look();
-  void show_light(const CheckLight& light);
+  void show_status(const CheckStatus& status);
   void ask_for_file();
   void shrink();
 

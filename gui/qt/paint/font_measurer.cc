@@ -9,12 +9,12 @@
 
 namespace orrery::gui {
 
-double FontMeasurer::width(std::string_view words, Face face) const {
-  return width(q(words), face);
+double FontMeasurer::width(std::string_view text, Face face) const {
+  return width(q(text), face);
 }
 
-double FontMeasurer::width(const QString& words, Face face) const {
-  return TextLayoutCache::shared().width(font(face), words);
+double FontMeasurer::width(const QString& text, Face face) const {
+  return TextLayoutCache::shared().width(font(face), text);
 }
 
 double FontMeasurer::height(Face face) const {

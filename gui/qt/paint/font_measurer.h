@@ -17,8 +17,8 @@ class FontMeasurer : public scene::TextMeasurer {
  public:
   explicit FontMeasurer(int percent) : theme_(Theme::Mode::Light, percent) {}
 
-  double width(std::string_view words, Face face) const override;
-  double width(const QString& words, Face face) const;
+  double width(std::string_view text, Face face) const override;
+  double width(const QString& text, Face face) const;
   double height(Face face) const override;
   const QFont& font(Face face) const;
 

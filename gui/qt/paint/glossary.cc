@@ -21,7 +21,7 @@ struct KnownWord {
   const char* meaning;
 };
 
-constexpr std::array kKnownWords{
+constexpr std::array kGlossaryTerms{
     KnownWord{
         "member", "members",
         "A member is one etcd server in the cluster. Every member holds a replica of the data."},
@@ -88,22 +88,22 @@ constexpr std::array kThings{
 
 const KnownWord* find_word(const QString& word) {
   const QString small = word.toLower();
-  const auto row = std::ranges::find_if(kKnownWords, [&](const KnownWord& one) {
+  const auto row = std::ranges::find_if(kGlossaryTerms, [&](const KnownWord& one) {
     return small == QLatin1String(one.word) || small == QLatin1String(one.more);
   });
-  return row == kKnownWords.end() ? nullptr : &*row;
+  return row == kGlossaryTerms.end() ? nullptr : &*row;
 }
 
-QString pattern_of_words() {
+QString glossary_pattern() {
   QStringList all;
-  for (const KnownWord& one : kKnownWords) all << q(one.more) << q(one.word);
+  for (const KnownWord& one : kGlossaryTerms) all << q(one.more) << q(one.word);
   // The heading "Key terms" is not about Raft's terms.
   return u"\\b(?<!key (?=terms))("_s + all.join(u'|') + u")\\b"_s;
 }
 
 // Text between two tags.
 QString marked(const QString& text, const QColor& color, QSet<QString>& seen) {
-  static const QRegularExpression known(pattern_of_words(),
+  static const QRegularExpression known(glossary_pattern(),
                                         QRegularExpression::CaseInsensitiveOption);
   QString out;
   qsizetype from = 0;
@@ -134,8 +134,8 @@ QString meaning_of(const scene::Ref& ref) {
 
 QString meaning_of_written(const scene::Picture& picture, scene::Point at) {
   for (const scene::Shape& one : picture.shapes) {
-    if (one.kind != scene::Shape::Kind::Words || !one.at.contains(at)) continue;
-    for (const QString& word : q(one.words).split(u' ')) {
+    if (one.kind != scene::Shape::Kind::Text || !one.at.contains(at)) continue;
+    for (const QString& word : q(one.text).split(u' ')) {
       const QString meaning = meaning_of(word);
       if (!meaning.isEmpty()) return meaning;
     }
@@ -143,7 +143,7 @@ QString meaning_of_written(const scene::Picture& picture, scene::Point at) {
   return {};
 }
 
-QString with_known_words(const QString& html, const QColor& color) {
+QString with_glossary_terms(const QString& html, const QColor& color) {
   static const QRegularExpression tag(u"<[^>]*>"_s);
   QSet<QString> seen;
   QString out;

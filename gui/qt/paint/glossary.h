@@ -21,6 +21,6 @@ inline constexpr char16_t kWordMark = u'?';
 
 // Turns the first occurrence of each glossary term into a link of this color. Text inside tags and existing links is
 // left unchanged.
-QString with_known_words(const QString& html, const QColor& color);
+QString with_glossary_terms(const QString& html, const QColor& color);
 
 }  // namespace orrery::gui

@@ -16,16 +16,16 @@ using namespace Qt::Literals::StringLiterals;
 // Parses the tokens of an icon's outline.
 class StrokeReader {
  public:
-  explicit StrokeReader(std::string_view row) : words_(q(row).split(u' ')) {}
+  explicit StrokeReader(std::string_view row) : tokens_(q(row).split(u' ')) {}
 
   QPainterPath read() {
     QPainterPath out;
-    while (at_ + 1 < words_.size()) add(out);
+    while (at_ + 1 < tokens_.size()) add(out);
     return out;
   }
 
  private:
-  double number() { return words_.value(at_++).toDouble(); }
+  double number() { return tokens_.value(at_++).toDouble(); }
 
   QPointF point() {
     const double x = number();
@@ -33,7 +33,7 @@ class StrokeReader {
   }
 
   void add(QPainterPath& out) {
-    const QString letter = words_.value(at_++);
+    const QString letter = tokens_.value(at_++);
     const QPointF first = point();
     if (letter == u"M"_s) {
       out.moveTo(first);
@@ -48,12 +48,12 @@ class StrokeReader {
       const QPointF radii = point();
       out.addEllipse(first, radii.x(), radii.y());
     }
-    if (words_.value(at_) != u"Z"_s) return;
+    if (tokens_.value(at_) != u"Z"_s) return;
     ++at_;
     out.closeSubpath();
   }
 
-  QStringList words_;
+  QStringList tokens_;
   qsizetype at_ = 0;
 };
 

@@ -8,17 +8,17 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-QString as_text(const QString& words) {
-  return words.toHtmlEscaped().replace(u'\n', u"<br>"_s);
+QString as_text(const QString& text) {
+  return text.toHtmlEscaped().replace(u'\n', u"<br>"_s);
 }
 
-QString as_it_is(const QString& words) {
-  return words;
+QString as_it_is(const QString& text) {
+  return text;
 }
 
 // Every second segment between backticks is code.
-QString joined(const QString& words, ShowCode text, ShowCode code) {
-  const QStringList parts = words.split(u'`');
+QString joined(const QString& source, ShowCode text, ShowCode code) {
+  const QStringList parts = source.split(u'`');
   QString out;
   for (qsizetype i = 0; i < parts.size(); ++i) {
     const bool is_marked = i % 2 == 1;
@@ -35,12 +35,12 @@ QString as_code(const QString& line) {
   return u"<code>"_s + line.toHtmlEscaped() + u"</code>"_s;
 }
 
-QString as_html(const QString& words, ShowCode show) {
-  return joined(words, as_text, show);
+QString as_html(const QString& text, ShowCode show) {
+  return joined(text, as_text, show);
 }
 
-QString without_marks(const QString& words) {
-  return joined(words, as_it_is, as_it_is);
+QString without_marks(const QString& text) {
+  return joined(text, as_it_is, as_it_is);
 }
 
 }  // namespace orrery::gui

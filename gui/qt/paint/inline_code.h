@@ -12,8 +12,8 @@ using ShowCode = QString (*)(const QString& line);
 // Marks up the line in the code font.
 QString as_code(const QString& line);
 // Converts text to HTML, formatting each code span with `show`. An unmatched backtick is literal.
-QString as_html(const QString& words, ShowCode show = as_code);
+QString as_html(const QString& text, ShowCode show = as_code);
 // Strips the backticks, for widgets that have only one font.
-QString without_marks(const QString& words);
+QString without_marks(const QString& text);
 
 }  // namespace orrery::gui

@@ -27,13 +27,13 @@ Qt::Alignment flags(Align align) {
   return Qt::AlignLeft | Qt::AlignVCenter;
 }
 
-void paint_words(QPainter& painter, const Shape& shape, const Theme& theme,
-                 const FontMeasurer& faces) {
+void paint_text_shape(QPainter& painter, const Shape& shape, const Theme& theme,
+                      const FontMeasurer& faces) {
   painter.setPen(theme.color(shape.pen));
   painter.setFont(faces.font(shape.face));
   TextLayoutCache::shared().draw(painter, q(shape.at), flags(shape.align),
                                  shape.cut == Elision::Middle ? Qt::ElideMiddle : Qt::ElideRight,
-                                 q(shape.words));
+                                 q(shape.text));
 }
 
 void set_tools(QPainter& painter, const Shape& shape, const Theme& theme) {
@@ -96,7 +96,7 @@ void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
     case Shape::Kind::Arc:
       painter.drawArc(q(shape.at), 90 * 16, -static_cast<int>(shape.share * 360 * 16));
       break;
-    case Shape::Kind::Words: paint_words(painter, shape, theme, faces); break;
+    case Shape::Kind::Text: paint_text_shape(painter, shape, theme, faces); break;
     case Shape::Kind::Icon: paint_turned_icon(painter, shape, theme); break;
   }
 }

@@ -19,8 +19,8 @@ namespace orrery::gui {
 // The Qt code uses the scene's types throughout.
 using namespace scene;
 
-inline QString q(std::string_view words) {
-  return QString::fromUtf8(words.data(), static_cast<qsizetype>(words.size()));
+inline QString q(std::string_view text) {
+  return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
 }
 
 template <class Number>
@@ -57,14 +57,14 @@ inline Rect plain(const QRectF& rect) {
   return {plain(rect.topLeft()), plain(rect.size())};
 }
 
-inline QString with_capital(QString words) {
-  if (!words.isEmpty()) words[0] = words[0].toUpper();
-  return words;
+inline QString with_capital(QString text) {
+  if (!text.isEmpty()) text[0] = text[0].toUpper();
+  return text;
 }
 
 // Marks a user-visible literal for translation.
-inline QString phrase(const char* words) {
-  return QCoreApplication::translate("orrery", words);
+inline QString phrase(const char* text) {
+  return QCoreApplication::translate("orrery", text);
 }
 
 }  // namespace orrery::gui

@@ -16,7 +16,7 @@ namespace {
 
 constexpr int kDotsPerInch = 96;
 
-QString colour_words(const char* what, const QColor& colour) {
+QString colour_attributes(const char* what, const QColor& colour) {
   QString out = u" %1=\"%2\""_s.arg(q(what), colour.name());
   if (colour.alpha() != 255)
     out += u" %1-opacity=\"%2\""_s.arg(q(what)).arg(static_cast<double>(colour.alphaF()));
@@ -29,7 +29,7 @@ QColor colour_of(const QBrush& brush) {
   return stops.isEmpty() ? brush.color() : stops.at(stops.size() / 2).second;
 }
 
-QString path_words(const QPainterPath& path) {
+QString path_data(const QPainterPath& path) {
   QString out;
   for (int i = 0; i < path.elementCount(); ++i) {
     const QPainterPath::Element at = path.elementAt(i);
@@ -70,7 +70,7 @@ class SvgEngine : public QPaintEngine {
   }
 
   void drawPath(const QPainterPath& path) override {
-    add(u"<path d=\"%1\"%2%3/>"_s.arg(path_words(path), fill_words(), stroke_words()));
+    add(u"<path d=\"%1\"%2%3/>"_s.arg(path_data(path), fill_attributes(), stroke_attributes()));
   }
 
   void drawPolygon(const QPointF* points, int count, PolygonDrawMode mode) override {
@@ -80,7 +80,7 @@ class SvgEngine : public QPaintEngine {
     const bool is_open = mode == PolylineMode;
     if (!is_open) path.closeSubpath();
     add(u"<path d=\"%1\"%2%3/>"_s.arg(
-        path_words(path), is_open ? u" fill=\"none\""_s : fill_words(), stroke_words()));
+        path_data(path), is_open ? u" fill=\"none\""_s : fill_attributes(), stroke_attributes()));
   }
 
   void drawPixmap(const QRectF& at, const QPixmap& pixmap, const QRectF& part) override {
@@ -111,30 +111,30 @@ class SvgEngine : public QPaintEngine {
             .arg(size)
             .arg(static_cast<int>(font.weight()))
             .arg(font.italic() ? u" font-style=\"italic\""_s : QString())
-            .arg(colour_words("fill", pen_.color()), legible(item.text())));
+            .arg(colour_attributes("fill", pen_.color()), legible(item.text())));
   }
 
   const QString& body() const { return body_; }
 
  private:
   // XML does not allow control characters, even escaped.
-  static QString legible(const QString& words) {
-    QString out = words.toHtmlEscaped();
+  static QString legible(const QString& text) {
+    QString out = text.toHtmlEscaped();
     for (QChar& one : out) {
       if (one.unicode() < 0x20) one = u' ';
     }
     return out;
   }
 
-  QString fill_words() const {
+  QString fill_attributes() const {
     if (brush_.style() == Qt::NoBrush) return u" fill=\"none\""_s;
-    return colour_words("fill", colour_of(brush_));
+    return colour_attributes("fill", colour_of(brush_));
   }
 
-  QString stroke_words() const {
+  QString stroke_attributes() const {
     if (pen_.style() == Qt::NoPen) return {};
     const double width = pen_.widthF() == 0 ? 1 : pen_.widthF();
-    QString out = colour_words("stroke", pen_.color()) + u" stroke-width=\"%1\""_s.arg(width);
+    QString out = colour_attributes("stroke", pen_.color()) + u" stroke-width=\"%1\""_s.arg(width);
     if (pen_.style() == Qt::SolidLine) return out;
     QStringList dashes;
     for (const double one : pen_.dashPattern()) dashes << QString::number(one * width);

@@ -6,7 +6,7 @@ namespace orrery::gui {
 namespace {
 
 // More than all panels show at once.
-constexpr qsizetype kMostShaped = 20'000;
+constexpr qsizetype kMaxShaped = 20'000;
 
 }  // namespace
 
@@ -16,25 +16,25 @@ TextLayoutCache& TextLayoutCache::shared() {
   return *all;
 }
 
-TextLayoutCache::Shaped& TextLayoutCache::find(const QFont& font, const QString& words) {
-  const Key key{.font = font, .words = words};
+TextLayoutCache::Shaped& TextLayoutCache::find(const QFont& font, const QString& text) {
+  const Key key{.font = font, .text = text};
   const auto known = known_.find(key);
   if (known != known_.end()) return *known;
-  if (known_.size() >= kMostShaped) known_.clear();
+  if (known_.size() >= kMaxShaped) known_.clear();
   const QFontMetricsF metrics(font);
   return *known_.insert(key,
-                        {.width = metrics.horizontalAdvance(words), .height = metrics.height()});
+                        {.width = metrics.horizontalAdvance(text), .height = metrics.height()});
 }
 
-double TextLayoutCache::width(const QFont& font, const QString& words) {
-  return find(font, words).width;
+double TextLayoutCache::width(const QFont& font, const QString& text) {
+  return find(font, text).width;
 }
 
 void TextLayoutCache::draw(QPainter& painter, const QRectF& at, Qt::Alignment align,
-                           Qt::TextElideMode elide, const QString& words) {
+                           Qt::TextElideMode elide, const QString& text) {
   const QFont& font = painter.font();
-  const bool fits = width(font, words) <= at.width() + 0.5;
-  QString shown = fits ? words : QFontMetricsF(font).elidedText(words, elide, at.width());
+  const bool fits = width(font, text) <= at.width() + 0.5;
+  QString shown = fits ? text : QFontMetricsF(font).elidedText(text, elide, at.width());
   Shaped& one = find(font, shown);
   if (!one.text) {
     // The text stays on one line even if it contains newlines.

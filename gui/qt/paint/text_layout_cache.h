@@ -18,20 +18,20 @@ class TextLayoutCache {
   // The process-wide cache.
   static TextLayoutCache& shared();
 
-  double width(const QFont& font, const QString& words);
+  double width(const QFont& font, const QString& text);
   // Draws one line with the painter's font and pen, elided to fit.
   void draw(QPainter& painter, const QRectF& at, Qt::Alignment align, Qt::TextElideMode elide,
-            const QString& words);
+            const QString& text);
 
  private:
   struct Key {
     QFont font;
-    QString words;
+    QString text;
 
     friend bool operator==(const Key&, const Key&) = default;
     // NOLINTNEXTLINE(readability-identifier-naming): Qt looks this name up.
     friend size_t qHash(const Key& key, size_t seed = 0) {
-      return qHashMulti(seed, key.font, key.words);
+      return qHashMulti(seed, key.font, key.text);
     }
   };
 
@@ -41,7 +41,7 @@ class TextLayoutCache {
     std::optional<QStaticText> text = {};  // none = they were only measured
   };
 
-  Shaped& find(const QFont& font, const QString& words);
+  Shaped& find(const QFont& font, const QString& text);
 
   QHash<Key, Shaped> known_;
 };

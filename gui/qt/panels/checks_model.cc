@@ -11,44 +11,44 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 // A state always has a symbol, never only a color.
-struct LightSign {
+struct StatusSymbol {
   const char* sign;
   Color color;
 };
 
-LightSign sign_of(CheckLight::State state) {
+StatusSymbol sign_of(CheckStatus::State state) {
   switch (state) {
-    case CheckLight::State::Holds: return {"\u2713", Color::Good};
-    case CheckLight::State::Broken: return {"\u2717", Color::Bad};
-    case CheckLight::State::Healed: return {"!", Color::Warn};
-    case CheckLight::State::Unknown: break;
+    case CheckStatus::State::Holds: return {"\u2713", Color::Good};
+    case CheckStatus::State::Broken: return {"\u2717", Color::Bad};
+    case CheckStatus::State::Healed: return {"!", Color::Warn};
+    case CheckStatus::State::Unknown: break;
   }
   return {"?", Color::Muted};
 }
 
 // Violated invariants come first, then those that were violated earlier.
-std::vector<CheckLight> worst_first(std::vector<CheckLight> lights) {
-  const auto rank = [](const CheckLight& light) {
-    if (light.state == CheckLight::State::Broken) return 0;
-    return light.state == CheckLight::State::Healed ? 1 : 2;
+std::vector<CheckStatus> worst_first(std::vector<CheckStatus> lights) {
+  const auto rank = [](const CheckStatus& status) {
+    if (status.state == CheckStatus::State::Broken) return 0;
+    return status.state == CheckStatus::State::Healed ? 1 : 2;
   };
   std::ranges::stable_sort(lights, {}, rank);
   return lights;
 }
 
-QString words_of(const CheckLight& light) {
-  const QString since = light.since ? phrase(" (first at step %1)").arg(*light.since) : QString();
-  if (light.state == CheckLight::State::Broken) {
-    return q(light.name) + u": "_s + q(light.sentence) + since;
+QString describe_check(const CheckStatus& status) {
+  const QString since = status.since ? phrase(" (first at step %1)").arg(*status.since) : QString();
+  if (status.state == CheckStatus::State::Broken) {
+    return q(status.name) + u": "_s + q(status.sentence) + since;
   }
-  if (light.state == CheckLight::State::Healed) {
-    return q(light.name) + phrase(": holds again, but was violated") + since + u": "_s +
-           q(light.sentence);
+  if (status.state == CheckStatus::State::Healed) {
+    return q(status.name) + phrase(": holds again, but was violated") + since + u": "_s +
+           q(status.sentence);
   }
-  if (light.state == CheckLight::State::Unknown && !light.sentence.empty()) {
-    return q(light.name) + u": "_s + q(light.sentence);
+  if (status.state == CheckStatus::State::Unknown && !status.sentence.empty()) {
+    return q(status.name) + u": "_s + q(status.sentence);
   }
-  return q(light.name);
+  return q(status.name);
 }
 
 }  // namespace
@@ -60,7 +60,7 @@ ChecksModel::ChecksModel(const Session* session, const Theme* theme, QObject* pa
       lights_(worst_first(session->checks())) {}
 
 bool ChecksModel::rebuild() {
-  std::vector<CheckLight> lights = worst_first(session_->checks());
+  std::vector<CheckStatus> lights = worst_first(session_->checks());
   if (lights == lights_) return false;
   beginResetModel();
   lights_ = std::move(lights);
@@ -68,7 +68,7 @@ bool ChecksModel::rebuild() {
   return true;
 }
 
-const CheckLight* ChecksModel::light_at(const QModelIndex& index) const {
+const CheckStatus* ChecksModel::status_at(const QModelIndex& index) const {
   const auto row = static_cast<std::size_t>(index.row());
   return row < lights_.size() ? &lights_[row] : nullptr;
 }
@@ -85,22 +85,22 @@ QVariant ChecksModel::data(const QModelIndex& index, int role) const {
   if (!index.isValid()) return {};
   if (role == Qt::FontRole) return theme_->font(Face::Label);
   if (index.row() == static_cast<int>(lights_.size())) return own_data(index.column(), role);
-  const CheckLight& light = lights_[static_cast<std::size_t>(index.row())];
-  if (role == StateRole) return static_cast<int>(light.state);
+  const CheckStatus& status = lights_[static_cast<std::size_t>(index.row())];
+  if (role == StateRole) return static_cast<int>(status.state);
   if (role == Qt::ToolTipRole) {
-    const QString meaning = light.invariant.empty()
-                                ? q(light.meaning)
-                                : QString(q(light.invariant) + u": "_s + q(light.meaning));
-    return light.sentence.empty() ? meaning : QString(meaning + u"\n"_s + q(light.sentence));
+    const QString meaning = status.invariant.empty()
+                                ? q(status.meaning)
+                                : QString(q(status.invariant) + u": "_s + q(status.meaning));
+    return status.sentence.empty() ? meaning : QString(meaning + u"\n"_s + q(status.sentence));
   }
   if (role == Qt::ForegroundRole) {
-    return index.column() == Light || light.state == CheckLight::State::Broken
-               ? QVariant(theme_->color(sign_of(light.state).color))
+    return index.column() == Status || status.state == CheckStatus::State::Broken
+               ? QVariant(theme_->color(sign_of(status.state).color))
                : QVariant();
   }
   if (role != Qt::DisplayRole) return {};
-  if (index.column() == Light) return q(sign_of(light.state).sign);
-  return words_of(light);
+  if (index.column() == Status) return q(sign_of(status.state).sign);
+  return describe_check(status);
 }
 
 QVariant ChecksModel::own_data(int column, int role) const {

@@ -9,8 +9,8 @@ namespace orrery::gui {
 
 class ChecksModel : public QAbstractTableModel {
  public:
-  enum Column : std::uint8_t { Light, Invariant, ColumnEnd };
-  // A custom role that holds a CheckLight::State as a number. It is invalid in the last row.
+  enum Column : std::uint8_t { Status, Invariant, ColumnEnd };
+  // A custom role that holds a CheckStatus::State as a number. It is invalid in the last row.
   enum Role : std::uint16_t { StateRole = Qt::UserRole + 1 };
 
   ChecksModel(const Session* session, const Theme* theme, QObject* parent);
@@ -23,14 +23,14 @@ class ChecksModel : public QAbstractTableModel {
   bool rebuild();
 
   // Returns null for the last row, which adds an invariant.
-  const CheckLight* light_at(const QModelIndex& index) const;
+  const CheckStatus* status_at(const QModelIndex& index) const;
 
  private:
   QVariant own_data(int column, int role) const;
 
   const Session* session_;
   const Theme* theme_;
-  std::vector<CheckLight> lights_;
+  std::vector<CheckStatus> lights_;
 };
 
 }  // namespace orrery::gui

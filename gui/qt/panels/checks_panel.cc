@@ -14,26 +14,26 @@ namespace orrery::gui {
 namespace {
 
 constexpr double kInvariantHeight = 27;
-constexpr double kLightSize = 16;
-constexpr double kLightColumn = 36;
+constexpr double kStatusIconSize = 16;
+constexpr double kStatusColumn = 36;
 
-struct LightLook {
+struct StatusStyle {
   Icon icon;
   Color fill;
 };
 
-LightLook look_of(CheckLight::State state) {
+StatusStyle look_of(CheckStatus::State state) {
   switch (state) {
-    case CheckLight::State::Holds: return {Icon::Check, Color::Good};
-    case CheckLight::State::Broken: return {Icon::Cross, Color::Bad};
-    case CheckLight::State::Healed: return {Icon::Warn, Color::Warn};
-    case CheckLight::State::Unknown: return {Icon::Dots, Color::Frame};
+    case CheckStatus::State::Holds: return {Icon::Check, Color::Good};
+    case CheckStatus::State::Broken: return {Icon::Cross, Color::Bad};
+    case CheckStatus::State::Healed: return {Icon::Warn, Color::Warn};
+    case CheckStatus::State::Unknown: return {Icon::Dots, Color::Frame};
   }
   return {Icon::Dots, Color::Frame};
 }
 
 // Draws a symbol in a circle. The model's text gives screen readers the same information.
-class LightDelegate : public RowDelegate {
+class StatusDelegate : public RowDelegate {
  public:
   using RowDelegate::RowDelegate;
 
@@ -44,11 +44,11 @@ class LightDelegate : public RowDelegate {
                          option.rect.top() + scaled(theme(), kInvariantHeight / 2));
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
-    const double size = scaled(theme(), kLightSize);
+    const double size = scaled(theme(), kStatusIconSize);
     if (!state.isValid()) {
       paint_icon(*painter, Icon::Plus, square_at(centre, size * 0.8), theme().color(Color::Accent));
     } else {
-      const LightLook look = look_of(static_cast<CheckLight::State>(state.toInt()));
+      const StatusStyle look = look_of(static_cast<CheckStatus::State>(state.toInt()));
       paint_circle(*painter, centre, size / 2, theme().color(look.fill));
       paint_icon(*painter, look.icon, square_at(centre, size * 0.62), theme().color(Color::Card),
                  scaled(theme(), 2));
@@ -66,7 +66,7 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
       model_(new ChecksModel(session, theme, this)) {
   setModel(model_);
   setItemDelegate(new RowDelegate(theme, kInvariantHeight, this));
-  setItemDelegateForColumn(ChecksModel::Light, new LightDelegate(theme, kInvariantHeight, this));
+  setItemDelegateForColumn(ChecksModel::Status, new StatusDelegate(theme, kInvariantHeight, this));
   make_calm(*this, theme);
   setShowGrid(false);
   setWordWrap(true);
@@ -86,7 +86,7 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
 void ChecksPanel::refresh() {
   if (!model_->rebuild() && measured_at_ == theme_->scale()) return;
   measured_at_ = theme_->scale();
-  horizontalHeader()->resizeSection(ChecksModel::Light, whole(*theme_, kLightColumn));
+  horizontalHeader()->resizeSection(ChecksModel::Status, whole(*theme_, kStatusColumn));
   resizeRowsToContents();
 }
 
@@ -97,15 +97,15 @@ void ChecksPanel::resizeEvent(QResizeEvent* event) {
 
 // A violated invariant leads to its step, an unchecked one is checked, and the last row adds a user's own.
 void ChecksPanel::open_row(const QModelIndex& index) {
-  if (const CheckLight* light = model_->light_at(index)) {
-    if (light->since) {
-      session_->go_to_violation(*light->since);
-    } else if (!light->check_command.empty()) {
-      session_->execute(q(light->check_command));
+  if (const CheckStatus* status = model_->status_at(index)) {
+    if (status->since) {
+      session_->go_to_violation(*status->since);
+    } else if (!status->check_command.empty()) {
+      session_->execute(q(status->check_command));
     }
     return;
   }
-  session_->take({.words = "Add an invariant, which is checked after every step",
+  session_->take({.label = "Add an invariant, which is checked after every step",
                   .command = "always together: not any m: m.applied > leader.commit",
                   .is_draft = true});
 }

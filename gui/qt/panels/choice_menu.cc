@@ -10,12 +10,12 @@ void add_choices(QMenu& menu, const std::vector<scene::Choice>& rows, const Them
   menu.setToolTipsVisible(true);
   for (const scene::Choice& row : menu_rows(rows)) {
     const QIcon icon = widget_icon(row.icon, theme.color(Color::Muted));
-    const QString words = without_mnemonics(q(row.words));
+    const QString label = without_mnemonics(q(row.label));
     if (!row.more.empty()) {
-      add_choices(*menu.addMenu(icon, words), row.more, theme, act);
+      add_choices(*menu.addMenu(icon, label), row.more, theme, act);
       continue;
     }
-    QAction* action = menu.addAction(icon, words);
+    QAction* action = menu.addAction(icon, label);
     action->setToolTip(q(row.then.empty() ? row.command : row.then));
     QObject::connect(action, &QAction::triggered, &menu, [row, act] { act(row); });
   }

@@ -91,9 +91,9 @@ void CommandLine::complete() {
   if (found.words.size() == 1) {
     filled = filled + u" "_s;
   } else {
-    QStringList words;
-    for (const std::string& word : found.words) words << q(word);
-    Q_EMIT candidates(words.join(u"  "_s));
+    QStringList completions;
+    for (const std::string& word : found.words) completions << q(word);
+    Q_EMIT candidates(completions.join(u"  "_s));
   }
   const QString rest = text().mid(cursorPosition());
   setText(filled + rest);
@@ -175,9 +175,9 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   log_->setFrameShape(QFrame::NoFrame);
   log_->setAccessibleName(phrase("console"));
   connect(session_, &Session::console_changed, this, &ConsolePanel::append_new);
-  connect(line_, &CommandLine::candidates, this, [this](const QString& words) {
-    log_->appendPlainText(words);
-    summary_->setText(words);
+  connect(line_, &CommandLine::candidates, this, [this](const QString& message) {
+    log_->appendPlainText(message);
+    summary_->setText(message);
   });
   restyle();
   on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
@@ -188,7 +188,7 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
 void ConsolePanel::show_transcript(bool shown) {
   log_->setVisible(shown);
   summary_->setVisible(!shown);
-  toggle_->set_words(Icon::None, shown ? phrase("Hide console") : phrase("Show console"));
+  toggle_->set_label(Icon::None, shown ? phrase("Hide console") : phrase("Show console"));
   fit();
 }
 

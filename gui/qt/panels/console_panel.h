@@ -20,7 +20,7 @@ class CommandLine : public QLineEdit {
   CommandLine(Session* session, QWidget* parent);
 
  Q_SIGNALS:
-  void candidates(const QString& words);
+  void candidates(const QString& text);
 
  protected:
   bool event(QEvent* event) override;

@@ -24,7 +24,7 @@ using namespace Qt::Literals::StringLiterals;
 
 constexpr double kFieldHeight = 25;
 // The most bytes of a page that the inspector shows.
-constexpr std::size_t kMostBytes = std::size_t{64} * 1024;
+constexpr std::size_t kMaxBytes = std::size_t{64} * 1024;
 constexpr int kBytesShown = 6;  // lines
 
 // Keeps the fields whose name or value contains the text, with everything below them and the path to them.
@@ -66,7 +66,7 @@ QString sentence(const Why& why) {
   if (why.action.isEmpty()) return phrase("This is the initial state: nothing has happened yet.");
   if (why.deciding < 0) return why.action + phrase(": no condition was evaluated.");
   const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
-  return why.action + u"\n"_s + phrase("decided by: ") + q(guard_words(guard));
+  return why.action + u"\n"_s + phrase("decided by: ") + q(describe_guard(guard));
 }
 
 }  // namespace
@@ -245,12 +245,12 @@ void InspectorPanel::open_folds(const QModelIndex& parent, int depth, QModelInde
 // Shows as many bytes per line as fit the panel.
 void InspectorPanel::show_bytes() {
   const QFontMetricsF metrics(bytes_->font());
-  const double room = width() - 2 * scaled(*theme_, 10) - 16;
+  const double available_width = width() - 2 * scaled(*theme_, 10) - 16;
   const auto fits = [&](int a_line) {
-    return metrics.horizontalAdvance(QLatin1Char('0')) * (4 * a_line + 12) <= room;
+    return metrics.horizontalAdvance(QLatin1Char('0')) * (4 * a_line + 12) <= available_width;
   };
   const std::size_t a_line = fits(16) ? 16 : 8;
-  const BytesView bytes = BytesView(shown_bytes_).substr(0, kMostBytes);
+  const BytesView bytes = BytesView(shown_bytes_).substr(0, kMaxBytes);
   bytes_->setPlainText(q(hex_dump(bytes, a_line)));
   const auto lines = static_cast<int>((bytes.size() + a_line - 1) / a_line);
   const double margins = 2 * bytes_->document()->documentMargin();
@@ -265,7 +265,7 @@ void InspectorPanel::refresh_why() {
   for (std::size_t i = 0; i < why.guards.size(); ++i) {
     const GuardRecord& guard = why.guards[i];
     auto* row = new QListWidgetItem(
-        (guard.held ? u"\u2713 "_s : u"\u2717 "_s) + q(guard_words(guard)), guards_);
+        (guard.held ? u"\u2713 "_s : u"\u2717 "_s) + q(describe_guard(guard)), guards_);
     row->setToolTip(u"%1:%2  %3"_s.arg(q(guard.file), q(guard.line), q(guard.function)));
     row->setForeground(theme_->color(guard.held ? Color::Text : Color::Bad));
     if (static_cast<int>(i) == why.deciding) row->setBackground(theme_->color(Color::SelectedTint));

@@ -17,10 +17,10 @@ constexpr qsizetype kShortLaneName = 5;    // "apply"
 constexpr std::size_t kShownBlocked = 40;  // of each member
 
 struct Doing {
-  QString who;
+  QString actor;
   QString what;
   // Empty if the long form is short enough.
-  QString brief_who = {};
+  QString brief_actor = {};
   QString brief_what = {};
 };
 
@@ -29,11 +29,11 @@ Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
   const QString lane = q(server::to_text(run.lane));
   if (run.lane.kind == server::LaneKind::Node) return {member + u" "_s + lane, phrase("tick")};
   const bool is_up = run.member <= world.member_count() && world.member(run.member).up();
-  const QString at = is_up ? q(position_words(world.member(run.member), run.lane)) : QString();
+  const QString at = is_up ? q(describe_position(world.member(run.member), run.lane)) : QString();
   Doing out{member + u" "_s + lane, at.isEmpty() ? phrase("continues") : at};
   // One long name would widen the first column of every row.
   if (lane.size() <= kShortLaneName) return out;
-  out.brief_who = member;
+  out.brief_actor = member;
   out.brief_what = at.isEmpty() ? lane : QString(lane + u": "_s + at);
   return out;
 }
@@ -41,13 +41,13 @@ Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
 Doing doing_of(const sim::World& world, const sim::Action& action) {
   if (const auto* run = get_if<sim::RunLane>(&action)) return lane_doing(world, *run);
   if (const auto* deliver = get_if<sim::Deliver>(&action)) {
-    const sim::InFlight* flying = world.network().find(deliver->message);
+    const sim::InFlight* in_flight = world.network().find(deliver->message);
     const QString from = q(server::to_text(deliver->message.from));
     const QString to = q(server::to_text(deliver->message.to));
     return {phrase("%1 to %2").arg(from, to),
-            flying == nullptr ? QString() : q(payload_words(flying->payload)),
+            in_flight == nullptr ? QString() : q(describe_payload(in_flight->payload)),
             phrase("%1 \u2192 %2").arg(from, to),
-            flying == nullptr ? QString() : q(brief_payload_words(flying->payload))};
+            in_flight == nullptr ? QString() : q(brief_payload_text(in_flight->payload))};
   }
   if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
     return {u"c"_s + q(timeout->client),
@@ -86,24 +86,25 @@ Ref ref_of(const sim::Action& action) {
 NextRow next_row_of(const sim::World& world, const sim::EnabledAction& enabled) {
   const QString text = q(sim::to_text(enabled.action));
   const Doing doing = doing_of(world, enabled.action);
-  return {.who = doing.who,
-          .words = doing.what + (enabled.held ? phrase(" (held)") : QString()),
-          .due = q(due_words(world.now(), enabled.due)),
+  return {.actor = doing.actor,
+          .description = doing.what + (enabled.held ? phrase(" (held)") : QString()),
+          .due = q(due_text(world.now(), enabled.due)),
           .command = u"perform "_s + text,
           .reason = text,
           .is_held = enabled.held,
           .ref = ref_of(enabled.action),
-          .brief_who = doing.brief_who.isEmpty() ? doing.who : doing.brief_who,
-          .brief_words = (enabled.held ? phrase("held: ") : QString()) +
-                         (doing.brief_what.isEmpty() ? doing.what : doing.brief_what)};
+          .brief_actor = doing.brief_actor.isEmpty() ? doing.actor : doing.brief_actor,
+          .brief_description = (enabled.held ? phrase("held: ") : QString()) +
+                               (doing.brief_what.isEmpty() ? doing.what : doing.brief_what)};
 }
 
 NextGroup blocked_group(const sim::World& world) {
   NextGroup out{.title = phrase("Not now"), .rows = {}, .folded = true};
   for (const sim::BlockedAction& blocked : world.blocked(kShownBlocked)) {
     QString reason;
-    if (!blocked.reasons.empty()) reason = q(guard_words(blocked.reasons.back()));
-    out.rows.push_back({.who = q(blocked.subject), .words = reason, .reason = reason, .ref = {}});
+    if (!blocked.reasons.empty()) reason = q(describe_guard(blocked.reasons.back()));
+    out.rows.push_back(
+        {.actor = q(blocked.subject), .description = reason, .reason = reason, .ref = {}});
   }
   return out;
 }
@@ -209,8 +210,8 @@ QVariant NextStepsModel::group_data(const NextGroup& group, int column, int role
 }
 
 Face NextStepsModel::face_of(int column) const {
-  if (width_ != Width::Wide) return column == Who ? Face::DenseStrong : Face::Dense;
-  return column == Who ? Face::LabelStrong : Face::Label;
+  if (width_ != Width::Wide) return column == Actor ? Face::DenseStrong : Face::Dense;
+  return column == Actor ? Face::LabelStrong : Face::Label;
 }
 
 QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) const {
@@ -219,8 +220,9 @@ QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) cons
   if (role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole) {
     const QString action =
         row.is_default ? phrase("Step does this: %1").arg(row.reason) : row.reason;
-    return is_brief && !row.command.isEmpty() ? u"%1: %2\n%3"_s.arg(row.who, row.words, action)
-                                              : action;
+    return is_brief && !row.command.isEmpty()
+               ? u"%1: %2\n%3"_s.arg(row.actor, row.description, action)
+               : action;
   }
   if (role == Qt::FontRole) return theme_->font(face_of(column));
   if (role == Qt::ForegroundRole) {
@@ -237,15 +239,15 @@ QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) cons
 
 QString NextStepsModel::text_of(const NextRow& row, int column) const {
   // A blocked row has no short forms.
-  const bool is_brief = width_ != Width::Wide && !row.brief_who.isEmpty();
+  const bool is_brief = width_ != Width::Wide && !row.brief_actor.isEmpty();
   switch (column) {
     case Key: {
       if (width_ == Width::Narrow) return {};
       const QString number = row.number == 0 ? QString() : q(row.number);
       return row.is_new ? QString(u"+"_s + number) : number;
     }
-    case Who: return is_brief ? row.brief_who : row.who;
-    case What: return is_brief ? row.brief_words : row.words;
+    case Actor: return is_brief ? row.brief_actor : row.actor;
+    case What: return is_brief ? row.brief_description : row.description;
     case Due: return row.due;
     default: return {};
   }

@@ -12,19 +12,19 @@
 namespace orrery::gui {
 
 struct NextRow {
-  QString who = {};         // "n3 raft", "n3 to n2"
-  QString words = {};       // what it does
-  QString due = {};         // empty: not enabled
-  QString command = {};     // empty: not enabled
-  QString reason = {};      // why it is blocked, or its full description
-  bool is_default = false;  // the default schedule would take this step
+  QString actor = {};        // "n3 raft", "n3 to n2"
+  QString description = {};  // what it does
+  QString due = {};          // empty: not enabled
+  QString command = {};      // empty: not enabled
+  QString reason = {};       // why it is blocked, or its full description
+  bool is_default = false;   // the default schedule would take this step
   bool is_held = false;
   bool is_new = false;  // was not enabled in the world that is compared with
   int number = 0;       // the digit key that chooses it; 0 = none
   Ref ref = {};
   // The short forms of `who` and `words`.
-  QString brief_who = {};
-  QString brief_words = {};
+  QString brief_actor = {};
+  QString brief_description = {};
 };
 
 struct NextGroup {
@@ -40,7 +40,7 @@ std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& be
 
 class NextStepsModel : public QAbstractItemModel {
  public:
-  enum Column : std::uint8_t { Key, Who, What, Due, ColumnEnd };
+  enum Column : std::uint8_t { Key, Actor, What, Due, ColumnEnd };
   enum class Width : std::uint8_t { Narrow, Medium, Wide };
   // Roles beyond Qt's: the command that performs the row (QString, empty = it cannot be performed).
   enum Role : std::uint16_t { CommandRole = Qt::UserRole + 1 };

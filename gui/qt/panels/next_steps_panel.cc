@@ -113,32 +113,33 @@ void NextStepsPanel::fit_columns() {
   model_->set_width(is_narrow                              ? Width::Narrow
                     : width() < scaled(*theme_, kWideList) ? Width::Medium
                                                            : Width::Wide);
-  const QFontMetrics strong(theme_->font(model_->face_of(NextStepsModel::Who)));
+  const QFontMetrics strong(theme_->font(model_->face_of(NextStepsModel::Actor)));
   const QFontMetrics plain(theme_->font(Face::Label));
-  int who = 0;
+  int actor_width = 0;
   int due = 0;
   const std::vector<NextRow>& rows = model_->groups().front().rows;
   for (std::size_t i = 0; i < rows.size() && i < kMeasured; ++i) {
-    who = std::max(who, strong.horizontalAdvance(model_->text_of(rows[i], NextStepsModel::Who)));
+    actor_width = std::max(
+        actor_width, strong.horizontalAdvance(model_->text_of(rows[i], NextStepsModel::Actor)));
     due = std::max(due, plain.horizontalAdvance(rows[i].due));
   }
   const int beside = whole(*theme_, is_narrow ? 8 : 12);
   const int key =
       view_->indentation() + (is_narrow ? 0 : plain.horizontalAdvance(u"+9"_s) + beside);
-  who = std::min(who + beside, view_->width() / 2);
+  actor_width = std::min(actor_width + beside, view_->width() / 2);
   due = due + beside;
   view_->header()->resizeSection(NextStepsModel::Key, key);
-  view_->header()->resizeSection(NextStepsModel::Who, who);
+  view_->header()->resizeSection(NextStepsModel::Actor, actor_width);
   view_->header()->resizeSection(NextStepsModel::Due, due);
 }
 
 void NextStepsPanel::apply_filter() {
-  const QString wanted = filter_->text();
-  if (wanted.isEmpty() && !is_filtered_) return;
-  is_filtered_ = !wanted.isEmpty();
+  const QString query = filter_->text();
+  if (query.isEmpty() && !is_filtered_) return;
+  is_filtered_ = !query.isEmpty();
   const auto fits = [&](const NextRow& row) {
-    return wanted.isEmpty() || row.who.contains(wanted, Qt::CaseInsensitive) ||
-           row.words.contains(wanted, Qt::CaseInsensitive);
+    return query.isEmpty() || row.actor.contains(query, Qt::CaseInsensitive) ||
+           row.description.contains(query, Qt::CaseInsensitive);
   };
   for (int i = 0; i < model_->rowCount({}); ++i) {
     const QModelIndex index = model_->index(i, 0, {});

@@ -54,14 +54,15 @@ bool acts_on_click(const Item& item) {
 
 }  // namespace
 
-Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QRectF& visible) {
+Scene scene_of(const Session& session, const Theme& theme, QSizeF viewport_size,
+               const QRectF& visible) {
   Scene scene{.now = session.world(),
               .before = session.base(),
               .selected = session.selected(),
               .member = session.shown_member(),
               .detail = session.detail(),
               .metrics = theme.metrics(),
-              .room = plain(room),
+              .viewport_size = plain(viewport_size),
               .visible = plain(visible),
               .steps = &session.steps(),
               .hides_commit = session.hides_commit(),
@@ -176,8 +177,8 @@ void PicturePanel::refresh() {
   follow_session();
   const std::string subtitle = picture_.subtitle;
   for (int pass = 0; pass < 2 && !fresh_; ++pass) {
-    const QSizeF room = viewport()->size();
-    Scene scene = scene_of(*session_, *theme_, room, QRectF(origin(), room));
+    const QSizeF viewport_size = viewport()->size();
+    Scene scene = scene_of(*session_, *theme_, viewport_size, QRectF(origin(), viewport_size));
     scene.view = view_;
     scene.member = member_;
     picture_ = draw_(*session_, scene);
@@ -234,14 +235,14 @@ const Picture& PicturePanel::moment() {
 }
 
 void PicturePanel::update_bars() {
-  const QSize room = viewport()->size();
+  const QSize viewport_size = viewport()->size();
   const auto set = [](QScrollBar* bar, double whole, int part) {
     bar->setRange(0, std::max(0, static_cast<int>(whole) - part));
     bar->setPageStep(part);
     bar->setSingleStep(24);
   };
-  set(horizontalScrollBar(), picture_.size.width(), room.width());
-  set(verticalScrollBar(), picture_.size.height(), room.height());
+  set(horizontalScrollBar(), picture_.size.width(), viewport_size.width());
+  set(verticalScrollBar(), picture_.size.height(), viewport_size.height());
   if (!follow_due_) return;
   follow_due_ = false;
   if (follows_bottom_) verticalScrollBar()->setValue(verticalScrollBar()->maximum());

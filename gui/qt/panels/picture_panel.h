@@ -21,7 +21,8 @@ namespace orrery::gui {
 using Draw = std::function<Picture(const Session& session, const Scene& scene)>;
 
 // Returns the part of the session that a draw function sees.
-Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QRectF& visible);
+Scene scene_of(const Session& session, const Theme& theme, QSizeF viewport_size,
+               const QRectF& visible);
 
 // How a panel animates between pictures, if its view names their parts (animation.h).
 enum class Motion : std::uint8_t {

@@ -10,8 +10,8 @@
 namespace orrery::gui {
 
 QSize RowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const {
-  const QSize words = QStyledItemDelegate::sizeHint(option, index);
-  return {words.width(), std::max(words.height(), whole(*theme_, height_))};
+  const QSize text_size = QStyledItemDelegate::sizeHint(option, index);
+  return {text_size.width(), std::max(text_size.height(), whole(*theme_, height_))};
 }
 
 // Single-line text needs no layout of its own.
@@ -19,11 +19,11 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                         const QModelIndex& index) const {
   QStyleOptionViewItem row = option;
   initStyleOption(&row, index);
-  constexpr int kBesideWords = 3;  // as Qt's own
-  const QRect at = row.rect.adjusted(kBesideWords, 0, -kBesideWords, 0);
-  const QStyleOptionViewItem::ViewItemFeatures words =
+  constexpr int kTextMargin = 3;  // as Qt's own
+  const QRect at = row.rect.adjusted(kTextMargin, 0, -kTextMargin, 0);
+  const QStyleOptionViewItem::ViewItemFeatures text_features =
       QStyleOptionViewItem::WrapText | QStyleOptionViewItem::HasDisplay;
-  const bool has_more = (row.features | words) != words;
+  const bool has_more = (row.features | text_features) != text_features;
   const bool wraps = (row.features & QStyleOptionViewItem::WrapText) != 0 &&
                      (row.text.contains(u'\n') ||
                       TextLayoutCache::shared().width(row.font, row.text) > at.width());

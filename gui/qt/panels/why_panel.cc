@@ -28,8 +28,8 @@ CauseRow::CauseRow(const Theme* theme, std::size_t number, const narration::Caus
   const QString step = phrase("step %1").arg(cause.position);
   auto* place = new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this,
                                  is_now ? step + phrase(": what you asked about") : step);
-  auto* words = new WrappedLabel(theme, Face::Body, Color::Text, this, q(cause.text));
-  for (Label* one : {place, words}) {
+  auto* cause_label = new WrappedLabel(theme, Face::Body, Color::Text, this, q(cause.text));
+  for (Label* one : {place, cause_label}) {
     one->setAttribute(Qt::WA_TransparentForMouseEvents);
     one->setMinimumSize(1, 1);  // words wrap, and say how high they are then
     column->addWidget(one);
@@ -82,13 +82,13 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
   new_column(this)->addWidget(scroll);
   setFocusProxy(conditions);
   setAccessibleName(phrase("Why?"));
-  connect(conditions, &QAbstractButton::clicked, this, &WhyPanel::conditions_wanted);
+  connect(conditions, &QAbstractButton::clicked, this, &WhyPanel::conditions_requested);
   connect(session_, &Session::cursor_moved, this, &WhyPanel::follow);
 }
 
 void WhyPanel::ask() {
   const sim::Timeline& timeline = session_->timeline();
-  answer_ = narration::why(timeline, session_->told().position);
+  answer_ = narration::why(timeline, session_->cursor_narration().position);
   run_ = session_->runs();
   branch_ = timeline.branch();
   show_answer();
@@ -119,8 +119,8 @@ void WhyPanel::show_answer() {
     causes_.push_back(row);
   }
   for (const narration::WhatIf& one : answer_.what_if) {
-    auto* button = new Button(theme_, Button::Kind::Plain, Icon::None, q(one.words), this);
-    button->set_room(whole(*theme_, kWhyWide) - kAround);
+    auto* button = new Button(theme_, Button::Kind::Plain, Icon::None, q(one.question), this);
+    button->set_max_width(whole(*theme_, kWhyWide) - kAround);
     connect(button, &QAbstractButton::clicked, this,
             [this, line = q(one.line)] { session_->execute(line); });
     others_->addWidget(button);

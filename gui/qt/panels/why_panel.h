@@ -42,7 +42,7 @@ class WhyPanel : public QWidget {
 
  Q_SIGNALS:
   // The conditions that decided the step, by their names in the code.
-  void conditions_wanted();
+  void conditions_requested();
   // The answer has changed, appeared or disappeared.
   void changed();
 
@@ -60,7 +60,7 @@ class WhyPanel : public QWidget {
   const Theme* theme_;
   narration::Answer answer_;
   std::uint64_t run_ = 0;  // the run and branch that the question was asked in
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
   Label* text_;
   Label* what_if_title_;
   QVBoxLayout* list_;

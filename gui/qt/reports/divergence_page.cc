@@ -27,7 +27,7 @@ DivergencePage::DivergencePage(Session* session, const Theme* theme, QWidget* pa
       logs_(new PicturePanel(
           session, theme,
           [this](const Session&, const Scene& scene) {
-            return scene::draw_diverged(strips_, scene.metrics, scene.room);
+            return scene::draw_diverged(strips_, scene.metrics, scene.viewport_size);
           },
           page_)),
       headline_(new WrappedLabel(theme, Face::Sentence, Color::Text, page_)),
@@ -43,7 +43,7 @@ DivergencePage::DivergencePage(Session* session, const Theme* theme, QWidget* pa
   let_scroll(*this, page_);
   setAccessibleName(phrase("how the members have diverged"));
   lay_out();
-  connect(cluster_, &QAbstractButton::clicked, this, &DivergencePage::cluster_wanted);
+  connect(cluster_, &QAbstractButton::clicked, this, &DivergencePage::cluster_requested);
   connect(copy_, &QAbstractButton::clicked, this,
           [this] { QApplication::clipboard()->setText(commands_); });
 }
@@ -59,8 +59,8 @@ void DivergencePage::lay_out() {
   sides_->addWidget(beside_);
 }
 
-Label* DivergencePage::say(QVBoxLayout* column, Face face, Color color, const QString& words) {
-  auto* label = new WrappedLabel(theme_, face, color, column->parentWidget(), words);
+Label* DivergencePage::say(QVBoxLayout* column, Face face, Color color, const QString& text) {
+  auto* label = new WrappedLabel(theme_, face, color, column->parentWidget(), text);
   label->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
   column->addWidget(label);
   return label;
@@ -84,8 +84,8 @@ void DivergencePage::show_keys(const diagnose::KeyTable& keys) {
   grid->setContentsMargins(0, 0, 0, 0);
   grid->setHorizontalSpacing(24);
   grid->setVerticalSpacing(8);
-  const auto put = [&](int row, int column, const std::string& words, Face face, Color color) {
-    auto* label = new WrappedLabel(theme_, face, color, keys_, q(words));
+  const auto put = [&](int row, int column, const std::string& text, Face face, Color color) {
+    auto* label = new WrappedLabel(theme_, face, color, keys_, q(text));
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     grid->addWidget(label, row, column, Qt::AlignTop);
   };
@@ -105,9 +105,9 @@ void DivergencePage::show_keys(const diagnose::KeyTable& keys) {
 }
 
 void DivergencePage::show_advice(const diagnose::Diagnosis& account) {
-  delete told_;
-  told_ = new QWidget(beside_);
-  auto* column = new_column(told_, 10);
+  delete explanation_;
+  explanation_ = new QWidget(beside_);
+  auto* column = new_column(explanation_, 10);
   const diagnose::Advice& advice = account.advice;
   commands_.clear();
   for (const std::string& one : advice.commands) commands_ += q(one) + u'\n';
@@ -116,16 +116,16 @@ void DivergencePage::show_advice(const diagnose::Diagnosis& account) {
     say(column, Face::Body, Color::Text, q(advice.what));
     say(column, Face::MonoSmall, Color::Text, commands_.trimmed());
     say(column, Face::Label, Color::Muted, phrase("Evidence: ") + q(advice.rests_on));
-    say(column, Face::Label, Color::Muted, phrase("This advice is wrong if ") + q(advice.wrong_if));
+    say(column, Face::Label, Color::Muted, phrase("This advice is wrong if ") + q(advice.caveat));
     say(column, Face::Label, Color::Muted, phrase("To undo it: ") + q(advice.undo));
   }
   copy_->setVisible(!commands_.isEmpty());
-  right_->insertWidget(0, told_);
+  right_->insertWidget(0, explanation_);
 }
 
 QString DivergencePage::advice() const {
   QStringList out;
-  for (const QLabel* one : told_->findChildren<QLabel*>()) out << one->text();
+  for (const QLabel* one : explanation_->findChildren<QLabel*>()) out << one->text();
   return out.join(u'\n');
 }
 

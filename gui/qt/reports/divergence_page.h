@@ -29,7 +29,7 @@ class DivergencePage : public QScrollArea {
 
  Q_SIGNALS:
   // The user asked to run the members in the simulator.
-  void cluster_wanted();
+  void cluster_requested();
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -37,7 +37,7 @@ class DivergencePage : public QScrollArea {
 
  private:
   void lay_out();
-  Label* say(QVBoxLayout* column, Face face, Color color, const QString& words);
+  Label* say(QVBoxLayout* column, Face face, Color color, const QString& text);
   void show_keys(const diagnose::KeyTable& keys);
   void show_advice(const diagnose::Diagnosis& account);
 
@@ -54,7 +54,7 @@ class DivergencePage : public QScrollArea {
   QVBoxLayout* left_;
   QWidget* beside_;
   QVBoxLayout* right_;
-  QWidget* told_ = nullptr;  // likewise
+  QWidget* explanation_ = nullptr;  // likewise
   Button* cluster_;
   Button* copy_;
 };

@@ -38,12 +38,12 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
           session, theme,
           [this](const Session&, const Scene& scene) {
             return draw_history(plan_, {.metrics = scene.metrics,
-                                        .room = scene.room,
+                                        .viewport_size = scene.viewport_size,
                                         .visible = scene.visible,
                                         .moment = moment_});
           },
           this)),
-      words_(new WrappedLabel(theme, Face::Body, Color::Muted, this)) {
+      text_label_(new WrappedLabel(theme, Face::Body, Color::Muted, this)) {
   lay_out();
   show_plan({});
   title_->setText(phrase("No client history is open. Use File > Open to choose one."));
@@ -67,7 +67,7 @@ void HistoryPage::lay_out() {
   column->addLayout(head);
   column->addWidget(verdict_);
   column->addWidget(panel_, 1);
-  column->addWidget(words_);
+  column->addWidget(text_label_);
 }
 
 Result<void> HistoryPage::open(const QString& file) {
@@ -84,14 +84,15 @@ Result<void> HistoryPage::open(const QString& file) {
   return {};
 }
 
-void HistoryPage::judge() {
+void HistoryPage::check_history() {
   linearizability::HistoryVerdict verdict;
   session_->work(
       phrase("Checking the history for linearizability."), [&](ProgressCallback progress_callback) {
         const auto go_on = [](void* whose) {
           return static_cast<const ProgressCallback*>(whose)->lasts(0, 0);
         };
-        verdict = linearizability::judge(history_, {.go_on = go_on, .whose = &progress_callback});
+        verdict =
+            linearizability::check_history(history_, {.go_on = go_on, .whose = &progress_callback});
       });
   show_plan(std::move(verdict));
   verdict_->setText(q(linearizability::to_text(plan_.verdict)));
@@ -102,11 +103,11 @@ void HistoryPage::show_plan(linearizability::HistoryVerdict verdict) {
   plan_ = plan_history(history_, std::move(verdict));
   shown_ = -1;
   next_->setVisible(!plan_.order_violations.empty());
-  next_->set_words(Icon::Forward,
+  next_->set_label(Icon::Forward,
                    plan_.order_violations.size() == 1
                        ? phrase("Go to the violation")
                        : phrase("Next of %1 violations").arg(plan_.order_violations.size()));
-  words_->setText(q(history_legend()));
+  text_label_->setText(q(history_legend()));
   panel_->stale();
 }
 
@@ -123,38 +124,41 @@ void HistoryPage::show_next() {
 // Scrolls the operation and its predecessors into view.
 void HistoryPage::look_at(int item) {
   if (item < 0) {
-    words_->setText(q(history_legend()));
+    text_label_->setText(q(history_legend()));
     return;
   }
   shown_ = item;
-  words_->setText(q(operation_words(plan_, plan_.operations[static_cast<std::size_t>(item)]) +
-                    '\n' + history_legend()));
+  text_label_->setText(
+      q(describe_operation(plan_, plan_.operations[static_cast<std::size_t>(item)]) + '\n' +
+        history_legend()));
   const QRectF area = q(panel_->picture().items[static_cast<std::size_t>(item)].area);
   const auto bring = [](QScrollBar* bar, double from, double to, double before) {
-    const double room = bar->pageStep();
-    if (from >= bar->value() + before / 2 && std::min(to, from + 40) <= bar->value() + room) return;
+    const double page_size = bar->pageStep();
+    if (from >= bar->value() + before / 2 && std::min(to, from + 40) <= bar->value() + page_size)
+      return;
     bar->setValue(static_cast<int>(from - before));
   };
-  const QSize room = panel_->viewport()->size();
-  bring(panel_->horizontalScrollBar(), area.left(), area.right(), room.width() / 2.0);
+  const QSize viewport_size = panel_->viewport()->size();
+  bring(panel_->horizontalScrollBar(), area.left(), area.right(), viewport_size.width() / 2.0);
   bring(panel_->verticalScrollBar(), area.top(), area.bottom() + 2 * area.height(),
-        room.height() / 3.0);
+        viewport_size.height() / 3.0);
 }
 
 // Zooms around the center of the view.
 void HistoryPage::zoom(double by) {
   QScrollBar* bar = panel_->horizontalScrollBar();
   const double before = panel_->picture().size.width();
-  const double room = panel_->viewport()->width();
-  const double middle = bar->value() + room / 2;
-  const double now = moment_ == 0 ? room / static_cast<double>(plan_.lines.size() + 1) : moment_;
+  const double page_size = panel_->viewport()->width();
+  const double middle = bar->value() + page_size / 2;
+  const double now =
+      moment_ == 0 ? page_size / static_cast<double>(plan_.lines.size() + 1) : moment_;
   moment_ = std::min(now * by, kWidestMoment);
   // Zooming out stops once everything is visible.
-  if (by < 1 && before <= room) moment_ = 0;
+  if (by < 1 && before <= page_size) moment_ = 0;
   panel_->stale();
   const double after = panel_->picture().size.width();
-  if (after <= room) moment_ = 0;
-  bar->setValue(static_cast<int>(middle * after / before - room / 2));
+  if (after <= page_size) moment_ = 0;
+  bar->setValue(static_cast<int>(middle * after / before - page_size / 2));
   panel_->stale();
   zoom_out_->setEnabled(moment_ != 0);
   zoom_in_->setEnabled(moment_ < kWidestMoment);

@@ -25,7 +25,7 @@ class HistoryPage : public BackgroundWidget {
   // Errors: the first line that is not part of a history. The previous history then stays open.
   Result<void> open(const QString& file);
   // Long work of the session's.
-  void judge();
+  void check_history();
   // Goes to the next operation that is not linearizable.
   void show_next();
   // A standalone picture for export, with the name, verdict and legend.
@@ -37,7 +37,7 @@ class HistoryPage : public BackgroundWidget {
   Button* next() { return next_; }
   QString verdict() const { return verdict_->text(); }
   // The description of the selected operation.
-  QString words() const { return words_->text(); }
+  QString text() const { return text_label_->text(); }
 
  Q_SIGNALS:
   void left();
@@ -61,7 +61,7 @@ class HistoryPage : public BackgroundWidget {
   Button* zoom_out_;
   Button* zoom_in_;
   PicturePanel* panel_;
-  Label* words_;
+  Label* text_label_;
 };
 
 }  // namespace orrery::gui

@@ -57,16 +57,16 @@ ReportPage::ReportPage(Session* session, const Theme* theme, QWidget* parent)
           [this](const Session&, const Scene& view) {
             if (!report_) return Picture();
             return scene::draw_report(*report_, {.metrics = view.metrics,
-                                                 .room = view.room,
+                                                 .viewport_size = view.viewport_size,
                                                  .visible = view.visible,
                                                  .length = length_});
           },
           this)),
-      words_(new WrappedLabel(theme, Face::Body, Color::Text, this)) {
+      text_label_(new WrappedLabel(theme, Face::Body, Color::Text, this)) {
   lay_out();
   title_->setText(phrase("No robustness test report is open. Use File > Open to choose one."));
   next_->hide();
-  connect(cluster_, &QAbstractButton::clicked, this, &ReportPage::cluster_wanted);
+  connect(cluster_, &QAbstractButton::clicked, this, &ReportPage::cluster_requested);
   connect(next_, &QAbstractButton::clicked, this, &ReportPage::show_next);
   connect(zoom_out_, &QAbstractButton::clicked, this, [this] { zoom(0.25); });
   connect(zoom_in_, &QAbstractButton::clicked, this, [this] { zoom(4); });
@@ -87,7 +87,7 @@ void ReportPage::lay_out() {
   column->addLayout(head);
   add_all(column, {verdict_, checks_});
   column->addWidget(panel_, 1);
-  column->addWidget(words_);
+  column->addWidget(text_label_);
 }
 
 void ReportPage::show_report(std::shared_ptr<const robustness::CheckedReport> report,
@@ -101,7 +101,7 @@ void ReportPage::show_report(std::shared_ptr<const robustness::CheckedReport> re
   checks_->setText(outcomes_of(*report_));
   cluster_->setVisible(has_cluster);
   next_->setVisible(violations_ > 0);
-  next_->set_words(Icon::Forward, violations_ == 1
+  next_->set_label(Icon::Forward, violations_ == 1
                                       ? phrase("Go to the violation")
                                       : phrase("Next of %1 violations").arg(violations_));
   set_length(0);
@@ -116,9 +116,11 @@ void ReportPage::show_next() {
   set_length(std::max(length_, screens * panel_->viewport()->width()));
   panel_->choose(shown_);
   const Rect area = panel_->picture().items[static_cast<std::size_t>(shown_)].area;
-  const QSize room = panel_->viewport()->size();
-  panel_->horizontalScrollBar()->setValue(static_cast<int>(area.right() - room.width() * 0.7));
-  panel_->verticalScrollBar()->setValue(static_cast<int>(area.bottom() - room.height() * 0.8));
+  const QSize viewport_size = panel_->viewport()->size();
+  panel_->horizontalScrollBar()->setValue(
+      static_cast<int>(area.right() - viewport_size.width() * 0.7));
+  panel_->verticalScrollBar()->setValue(
+      static_cast<int>(area.bottom() - viewport_size.height() * 0.8));
 }
 
 void ReportPage::zoom(double by) {
@@ -140,8 +142,8 @@ void ReportPage::set_length(double length) {
 }
 
 void ReportPage::describe(int item) {
-  words_->setText(q(item < 0 ? scene::report_legend()
-                             : panel_->picture().items[static_cast<std::size_t>(item)].name));
+  text_label_->setText(q(item < 0 ? scene::report_legend()
+                                  : panel_->picture().items[static_cast<std::size_t>(item)].name));
 }
 
 // Only violations keep their item numbers when the view moves.

@@ -29,11 +29,11 @@ class ReportPage : public BackgroundWidget {
   QString verdict() const { return verdict_->text(); }
   QString checks() const { return checks_->text(); }
   // The description of the selected item.
-  QString words() const { return words_->text(); }
+  QString text() const { return text_label_->text(); }
 
  Q_SIGNALS:
   // The user asked to see the members in the simulator.
-  void cluster_wanted();
+  void cluster_requested();
 
  private:
   void lay_out();
@@ -54,7 +54,7 @@ class ReportPage : public BackgroundWidget {
   Button* zoom_out_;
   Button* zoom_in_;
   PicturePanel* panel_;
-  Label* words_;
+  Label* text_label_;
 };
 
 }  // namespace orrery::gui

@@ -7,7 +7,7 @@ namespace orrery::gui {
 OpenLab with_qt_strings(const LabState& lab) {
   QStringList parts;
   for (const std::string& part : lab.parts) parts << q(part);
-  return {lab, q(lab.title), q(lab.name), q(lab.text), parts, q(lab.said), q(lab.given)};
+  return {lab, q(lab.title), q(lab.name), q(lab.text), parts, q(lab.narration_text), q(lab.given)};
 }
 
 OpenLab lab_head(const QString& title, const QString& text) {

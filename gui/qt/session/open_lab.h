@@ -17,11 +17,11 @@ struct OpenLab : OpenLabState {
   QString name;
   QString text;
   QStringList parts;
-  QString said;
+  QString narration_text;
   QString given;
 
   // A plain script has played to its end without any narration, so there is nothing to show in the guide.
-  bool is_silent() const { return number == 0 && is_over() && said.isEmpty() && !task; }
+  bool is_silent() const { return number == 0 && is_over() && narration_text.isEmpty() && !task; }
   bool has_guide() const { return is_open() && !is_silent(); }
 };
 
@@ -29,7 +29,7 @@ struct OpenLab : OpenLabState {
 struct LeftLab {
   QString title;
   std::size_t part = 0;
-  bool was_told = false;
+  bool had_started = false;
   bool has_acted = false;
   std::vector<bool> done = {};
 

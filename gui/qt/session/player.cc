@@ -8,8 +8,8 @@ namespace orrery::gui {
 namespace {
 
 struct PlayPace {
-  int told;    // milliseconds between two narrated steps
-  int phases;  // milliseconds between two ticks of `at_once` phases
+  int narrated_ms;  // milliseconds between two narrated steps
+  int phases;       // milliseconds between two ticks of `at_once` phases
   std::size_t at_once;
 };
 
@@ -23,7 +23,7 @@ Player::Player(Session* session, QObject* parent) : QObject(parent), session_(se
 
 int Player::pause() const {
   const PlayPace& pace = kPlayPaces[static_cast<std::size_t>(pace_)];
-  return session_->detail() == scene::StepGranularity::Engineer ? pace.phases : pace.told;
+  return session_->detail() == scene::StepGranularity::Engineer ? pace.phases : pace.narrated_ms;
 }
 
 void Player::toggle() {

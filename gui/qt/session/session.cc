@@ -51,12 +51,12 @@ course::Capabilities Session::capabilities() {
 
 LeftLab Session::left_lab() const {
   const LabBookmark left = bookmark();
-  return {q(left.title), left.part, left.was_told, left.has_acted, left.done};
+  return {q(left.title), left.part, left.had_started, left.has_acted, left.done};
 }
 
 Result<void> Session::return_to(const LeftLab& left) {
   return Controller::return_to(
-      {left.title.toStdString(), left.part, left.was_told, left.has_acted, left.done});
+      {left.title.toStdString(), left.part, left.had_started, left.has_acted, left.done});
 }
 
 // Converts only after a change, because callers keep references into the result.
@@ -70,7 +70,7 @@ const OpenLab& Session::lab() const {
 
 bool Session::take(const scene::Choice& choice) {
   if (choice.command.empty()) {
-    if (!choice.look.empty()) Q_EMIT look_wanted(q(choice.look));
+    if (!choice.look.empty()) Q_EMIT panel_focus_requested(q(choice.look));
     return !choice.look.empty();
   }
   if (!choice.is_draft) return execute(q(choice.command));
@@ -85,7 +85,7 @@ const Why& Session::why() const {
   const sim::Action& action = timeline().action_before(position());
   const sim::World before = world_before(timeline());
   why_->action = q(sim::to_text(action));
-  why_->exact = q(exact_words(before, action));
+  why_->exact = q(exact_text(before, action));
   // Explaining performs the step again and would record a guard for each of a million records.
   if (sim::reads_large_store(before, action)) return *why_;
   sim::Explanation found = script::as_shown(interpreter(), before.explain(action));
@@ -95,11 +95,11 @@ const Why& Session::why() const {
   return *why_;
 }
 
-void Session::print(LineKind kind, const std::string& words) {
+void Session::print(LineKind kind, const std::string& text) {
   if (console_.size() >= kConsoleLines) {
     console_.erase(console_.begin(), console_.begin() + kConsoleLines / 2);
   }
-  console_.push_back({kind, q(words)});
+  console_.push_back({kind, q(text)});
 }
 
 void Session::notify(Change change) {

@@ -54,19 +54,21 @@ class Session : public QObject, public Controller {
   Result<void> open_lab(const QString& path, Stepping stepping = Stepping::Script) {
     return Controller::open_lab(path.toStdString(), stepping);
   }
-  void answer_lab_in_words(const QString& words) {
-    Controller::answer_lab_in_words(words.toStdString());
+  void answer_lab_with_text(const QString& answer) {
+    Controller::answer_lab_with_text(answer.toStdString());
   }
   LeftLab left_lab() const;
   Result<void> return_to(const LeftLab& left);
-  void work(const QString& words,
+  void work(const QString& answer,
             const std::function<void(ProgressCallback progress_callback)>& act) {
-    Controller::work(words.toStdString(), act);
+    Controller::work(answer.toStdString(), act);
   }
   // These hide the Controller's accessors on purpose, to return Qt's types.
   // NOLINTBEGIN(bugprone-derived-method-shadowing-base-method)
-  QString work_words() const { return QString::fromStdString(Controller::work_words()); }
-  QString complaint() const { return QString::fromStdString(Controller::complaint()); }
+  QString work_description() const {
+    return QString::fromStdString(Controller::work_description());
+  }
+  QString error_message() const { return QString::fromStdString(Controller::error_message()); }
   QString findings() const { return QString::fromStdString(Controller::findings()); }
   const OpenLab& lab() const;
   // NOLINTEND(bugprone-derived-method-shadowing-base-method)
@@ -102,11 +104,11 @@ class Session : public QObject, public Controller {
   // The user should get to edit this command before it runs.
   void drafted(const QString& line);
   // The named panel should show the selection.
-  void look_wanted(const QString& panel);
+  void panel_focus_requested(const QString& panel);
   void run_saved(const QString& file);
 
  private:
-  void print(LineKind kind, const std::string& words) override;
+  void print(LineKind kind, const std::string& text) override;
   void notify(Change change) override;
   void defer(std::function<void()> task) override;
   void report_progress(std::uint64_t done, std::uint64_t all) override;

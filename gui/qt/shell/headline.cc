@@ -31,44 +31,44 @@ Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
   add_all(row, {minor_steps_, why_});
   minor_steps_->set_compact(true);
   connect(minor_steps_, &QAbstractButton::clicked, this, &Headline::show_minor_steps);
-  connect(source_, &QAbstractButton::clicked, this, &Headline::source_wanted);
-  connect(why_, &QAbstractButton::clicked, this, &Headline::why_wanted);
+  connect(source_, &QAbstractButton::clicked, this, &Headline::source_requested);
+  connect(why_, &QAbstractButton::clicked, this, &Headline::why_requested);
   new RefreshCoalescer(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
 }
 
 void Headline::refresh() {
-  const narration::Sentence& said = session_->told().telling.said;
-  const bool is_new = q(said.text) != sentence_->text();
-  if (std::exchange(tone_, said.tone) != said.tone) update();
-  sentence_->setText(q(said.text));
-  sentence_->setToolTip(
-      u"<p>%1</p><p>%2</p>"_s.arg(q(said.text).toHtmlEscaped(), q(said.why).toHtmlEscaped()));
+  const narration::Sentence& sentence = session_->cursor_narration().telling.sentence;
+  const bool is_new = q(sentence.text) != sentence_->text();
+  if (std::exchange(tone_, sentence.tone) != sentence.tone) update();
+  sentence_->setText(q(sentence.text));
+  sentence_->setToolTip(u"<p>%1</p><p>%2</p>"_s.arg(q(sentence.text).toHtmlEscaped(),
+                                                    q(sentence.why).toHtmlEscaped()));
   const bool is_by_phase = session_->detail() == StepGranularity::Engineer;
-  const std::size_t minor = is_by_phase ? 0 : session_->told().smaller;
-  reason_->setText(is_by_phase ? QString() : q(said.why));
+  const std::size_t minor = is_by_phase ? 0 : session_->cursor_narration().smaller;
+  reason_->setText(is_by_phase ? QString() : q(sentence.why));
   reason_->setToolTip(sentence_->toolTip());
   minor_steps_->setVisible(minor > 0);
-  minor_steps_->set_words(Icon::None, minor == 1 ? phrase("after 1 minor step")
+  minor_steps_->set_label(Icon::None, minor == 1 ? phrase("after 1 minor step")
                                                  : phrase("after %1 minor steps").arg(minor));
   if (is_new && isVisible()) announce(sentence_);
 
   if (session_->is_busy()) return;
   const scene::SourceLink link = scene::source_link(session_->interpreter());
   source_->setVisible(!link.text.empty());
-  source_->set_words(Icon::None, q(link.text));
+  source_->set_label(Icon::None, q(link.text));
   source_->setToolTip(q(link.tooltip));
 }
 
 void Headline::show_minor_steps() {
-  constexpr std::size_t kMostListed = 20;
+  constexpr std::size_t kMaxListed = 20;
   auto* menu = new_popup(this);
   const std::vector<SmallerStep> steps = session_->smaller_steps();
-  for (std::size_t i = 0; i < steps.size() && i < kMostListed; ++i) {
-    menu->addAction(without_mnemonics(q(steps[i].words)), this,
+  for (std::size_t i = 0; i < steps.size() && i < kMaxListed; ++i) {
+    menu->addAction(without_mnemonics(q(steps[i].description)), this,
                     [this, at = steps[i].position] { session_->jump(at); });
   }
-  if (steps.size() > kMostListed) {
-    menu->addAction(phrase("and %1 more").arg(steps.size() - kMostListed))->setEnabled(false);
+  if (steps.size() > kMaxListed) {
+    menu->addAction(phrase("and %1 more").arg(steps.size() - kMaxListed))->setEnabled(false);
   }
   drop_down(*menu, *minor_steps_);
 }

@@ -23,8 +23,8 @@ class Headline : public QWidget {
   Button* why() { return why_; }
 
  Q_SIGNALS:
-  void source_wanted();
-  void why_wanted();
+  void source_requested();
+  void why_requested();
 
  protected:
   void paintEvent(QPaintEvent* event) override;

@@ -15,9 +15,9 @@ namespace orrery::gui {
 namespace {
 
 constexpr std::size_t kShownAtOnce = 10;
-constexpr std::size_t kMostMatches = 200;
+constexpr std::size_t kMaxMatches = 200;
 constexpr std::size_t kStepsSearchedAtOnce = 2'000;
-constexpr int kMostRows = 16;
+constexpr int kMaxRows = 16;
 
 // units: pixels
 constexpr double kSearchWidth = 260;
@@ -73,7 +73,7 @@ void SearchBox::set_bare(bool bare) {
 }
 
 void SearchBox::begin() {
-  if (bare_) Q_EMIT wants_room(true);
+  if (bare_) Q_EMIT expansion_requested(true);
   line_->show();
   setMaximumWidth(whole(*theme_, kSearchWidth));
   line_->setFocus(Qt::ShortcutFocusReason);
@@ -84,20 +84,20 @@ void SearchBox::begin() {
 void SearchBox::look() {
   found_.clear();
   unlisted_ = 0;
-  const QString wanted = line_->text().trimmed();
-  if (!wanted.isEmpty()) {
-    found_ = find_things(session_->world(), session_->shown_member(), wanted.toStdString(),
-                         kShownAtOnce);
+  const QString query = line_->text().trimmed();
+  if (!query.isEmpty()) {
+    found_ =
+        find_things(session_->world(), session_->shown_member(), query.toStdString(), kShownAtOnce);
   }
-  offer_step(wanted);
-  offer_history(wanted);
+  offer_step(query);
+  offer_history(query);
   show_results();
 }
 
 void SearchBox::show_results() {
-  const QString wanted = line_->text().trimmed();
+  const QString query = line_->text().trimmed();
   list_->clear();
-  for (const NameMatch& one : found_) list_->addItem(q(one.words));
+  for (const NameMatch& one : found_) list_->addItem(q(one.label));
   if (found_.empty() || unlisted_ > 0) {
     list_->addItem(
         found_.empty()
@@ -108,33 +108,33 @@ void SearchBox::show_results() {
   list_->setCurrentRow(found_.empty() ? -1 : 0);
   // The list is a child of the window so that it can overlap the panels.
   if (list_->parentWidget() != window()) list_->setParent(window());
-  const int rows = std::clamp(list_->count(), 1, kMostRows);
+  const int rows = std::clamp(list_->count(), 1, kMaxRows);
   const QPoint corner = mapTo(window(), QPoint(width(), height() + 2));
   const int wide = std::min(whole(*theme_, kResultsWidth), corner.x());
   list_->setGeometry(corner.x() - wide, corner.y(), wide, rows * list_->sizeHintForRow(0) + 6);
-  list_->setVisible(!wanted.isEmpty());
+  list_->setVisible(!query.isEmpty());
   list_->raise();
 }
 
 // "step 1234", or the number alone.
-void SearchBox::offer_step(const QString& wanted) {
-  const QString digits = wanted.section(u' ', -1);
+void SearchBox::offer_step(const QString& query) {
+  const QString digits = query.section(u' ', -1);
   bool is_number = false;
   const std::size_t step = digits.toULongLong(&is_number);
   const QString name = phrase("step ") + digits;
   if (!is_number || step > session_->steps().marks().size()) return;
-  if (!name.contains(wanted, Qt::CaseInsensitive)) return;
+  if (!name.contains(query, Qt::CaseInsensitive)) return;
   if (found_.size() == kShownAtOnce) found_.pop_back();
   found_.push_back({"go to " + name.toStdString(), {.kind = Ref::Kind::Step, .number = step}});
 }
 
 // Searching the history replays the run, so a long one is searched on request and not at every keystroke.
-void SearchBox::offer_history(const QString& wanted) {
+void SearchBox::offer_history(const QString& query) {
   history_row_ = -1;
-  if (wanted.isEmpty()) return;
+  if (query.isEmpty()) return;
   if (session_->branch().length() <= kStepsSearchedAtOnce) {
     return add_matches(
-        script::search_steps(session_->timeline(), wanted.toStdString(), kShownAtOnce));
+        script::search_steps(session_->timeline(), query.toStdString(), kShownAtOnce));
   }
   history_row_ = static_cast<int>(found_.size());
   found_.push_back({phrase("Search all %1 steps for faults, messages and errors")
@@ -154,10 +154,10 @@ void SearchBox::add_matches(const script::SearchResult& result) {
 
 void SearchBox::search_history() {
   if (session_->is_busy()) return;
-  const std::string wanted = line_->text().trimmed().toStdString();
+  const std::string query = line_->text().trimmed().toStdString();
   script::SearchResult result;
   session_->work(phrase("Searching the run."), [&](const ProgressCallback& progress) {
-    result = script::search_steps(session_->timeline(), wanted, kMostMatches, progress);
+    result = script::search_steps(session_->timeline(), query, kMaxMatches, progress);
   });
   history_row_ = -1;
   found_.clear();
@@ -182,7 +182,7 @@ void SearchBox::fold() {
   list_->hide();
   line_->clear();
   set_bare(bare_);
-  if (bare_) Q_EMIT wants_room(false);
+  if (bare_) Q_EMIT expansion_requested(false);
 }
 
 bool SearchBox::eventFilter(QObject*, QEvent* event) {

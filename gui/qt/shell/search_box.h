@@ -33,7 +33,7 @@ class SearchBox : public QWidget {
   void chosen();
   void left();
   // A collapsed box needs space until a result is chosen or it loses the focus.
-  void wants_room(bool wants);
+  void expansion_requested(bool wants);
 
  protected:
   bool eventFilter(QObject* watched, QEvent* event) override;
@@ -45,8 +45,8 @@ class SearchBox : public QWidget {
  private:
   void restyle();
   void look();
-  void offer_step(const QString& wanted);
-  void offer_history(const QString& wanted);
+  void offer_step(const QString& query);
+  void offer_history(const QString& query);
   void add_matches(const script::SearchResult& result);
   void search_history();
   void show_results();

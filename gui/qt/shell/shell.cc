@@ -57,11 +57,11 @@ void WindowShell::connect_parts() {
           [this](const QString& item) { dock_area_->set_subtitle(u"inspector"_s, item); });
   connect(dock_area_, &DockArea::link_clicked, this, &WindowShell::follow_link);
   connect(dock_area_, &DockArea::rearranged, this, [this] { rearranged_.insert(layout_); });
-  connect(headline_, &Headline::source_wanted, this, &WindowShell::source_wanted);
-  connect(headline_, &Headline::why_wanted, this, &WindowShell::toggle_why);
-  connect(timeline_, &TimelineBar::comparison_wanted, this, &WindowShell::compare_with);
+  connect(headline_, &Headline::source_requested, this, &WindowShell::source_requested);
+  connect(headline_, &Headline::why_requested, this, &WindowShell::toggle_why);
+  connect(timeline_, &TimelineBar::comparison_requested, this, &WindowShell::compare_with);
   connect(why_, &WhyPanel::changed, cluster_, &PicturePanel::stale);
-  connect(why_, &WhyPanel::conditions_wanted, this, [this] {
+  connect(why_, &WhyPanel::conditions_requested, this, [this] {
     raise_panel(u"inspector"_s);
     inspector_->show_why();
   });

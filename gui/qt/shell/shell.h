@@ -83,7 +83,7 @@ class WindowShell : public QWidget {
   bool leave_overlay();
 
  Q_SIGNALS:
-  void source_wanted();
+  void source_requested();
 
  private:
   // -- shell.cc

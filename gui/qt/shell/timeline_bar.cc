@@ -39,8 +39,9 @@ QString branch_label(const BranchRow& row) {
 LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* parent)
     : PicturePanel(
           session, theme,
-          [](const Session& told, const Scene& scene) {
-            return draw_landmarks(told.timeline(), told.branch_summary(), told.steps(), scene);
+          [](const Session& current, const Scene& scene) {
+            return draw_landmarks(current.timeline(), current.branch_summary(), current.steps(),
+                                  scene);
           },
           parent) {
   setAccessibleName(phrase("timeline"));
@@ -103,7 +104,7 @@ void TimelineBar::refresh() {
   const QString name = fontMetrics().elidedText(q(session_->branch().name), Qt::ElideMiddle,
                                                 whole(*theme_, kBranchNameWidth));
   const QString label = others == 0 ? name : phrase("%1 (%2 more)").arg(name, q(others));
-  if (label != branches_->text()) branches_->set_words(Icon::Branch, label);
+  if (label != branches_->text()) branches_->set_label(Icon::Branch, label);
 }
 
 void TimelineBar::show_branches() {
@@ -116,7 +117,8 @@ void TimelineBar::show_branches() {
     action->setCheckable(true);
     action->setChecked(row.is_current);
     if (row.is_current) continue;
-    compare->addAction(label, this, [this, name = q(row.name)] { Q_EMIT comparison_wanted(name); });
+    compare->addAction(label, this,
+                       [this, name = q(row.name)] { Q_EMIT comparison_requested(name); });
   }
   menu->addSeparator();
   menu->addMenu(compare)->setEnabled(!compare->isEmpty());
@@ -128,7 +130,7 @@ void TimelineBar::show_branches() {
                     [this, name = q(mark.name)] { session_->execute(u"jump "_s + name); });
   }
   menu->addAction(phrase("Mark this step\u2026"), this, [this] {
-    session_->take({.words = {}, .command = "mark here", .is_draft = true});
+    session_->take({.label = {}, .command = "mark here", .is_draft = true});
   });
   menu->popup(branches_->mapToGlobal(QPoint(0, -menu->sizeHint().height())));
 }

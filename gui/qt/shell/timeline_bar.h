@@ -34,7 +34,7 @@ class TimelineBar : public BackgroundWidget {
   Button* branches() { return branches_; }
 
  Q_SIGNALS:
-  void comparison_wanted(const QString& branch);
+  void comparison_requested(const QString& branch);
 
  private:
   void refresh();

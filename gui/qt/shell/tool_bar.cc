@@ -39,9 +39,9 @@ QStringList switcher_titles() {
 }
 
 void show_form_icons(Button& request, const std::vector<Button*>& faults, bool shown) {
-  request.set_words(shown ? Icon::Plus : Icon::None, request.text());
+  request.set_label(shown ? Icon::Plus : Icon::None, request.text());
   for (std::size_t i = 0; i < faults.size(); ++i)
-    faults[i]->set_words(shown ? kFaultButtons.at(i).icon : Icon::None, faults[i]->text());
+    faults[i]->set_label(shown ? kFaultButtons.at(i).icon : Icon::None, faults[i]->text());
 }
 
 }  // namespace
@@ -78,7 +78,7 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
   row_->addStretch();
   row_->addWidget(views_);
   row_->addWidget(search_, 1);
-  connect(search_, &SearchBox::wants_room, this, [this](bool wants) {
+  connect(search_, &SearchBox::expansion_requested, this, [this](bool wants) {
     is_searching_ = wants;
     fit();
   });
@@ -89,7 +89,7 @@ void ToolBar::add_form_buttons() {
   for (const scene::RequestMenuEntry& entry : scene::request_menu()) {
     if (entry.starts_group) request_menu_->addSeparator();
     request_menu_->addAction(phrase(entry.label) + u'\u2026', this,
-                             [this, id = q(entry.form)] { Q_EMIT form_wanted(id); });
+                             [this, id = q(entry.form)] { Q_EMIT form_requested(id); });
   }
   connect(request_, &QAbstractButton::clicked, this,
           [this] { drop_down(*request_menu_, *request_); });
@@ -100,7 +100,7 @@ void ToolBar::add_form_buttons() {
     button->setObjectName(q(spec.form));
     button->set_color(Color::Bad);
     connect(button, &QAbstractButton::clicked, this,
-            [this, button] { Q_EMIT form_wanted(button->objectName()); });
+            [this, button] { Q_EMIT form_requested(button->objectName()); });
     row_->addWidget(button);
     forms_.push_back(button);
   }
@@ -121,13 +121,13 @@ std::vector<Button*> ToolBar::buttons() const {
 }
 
 void ToolBar::show_playing(bool playing) {
-  continue_->set_words(playing ? Icon::Pause : Icon::Play,
+  continue_->set_label(playing ? Icon::Pause : Icon::Play,
                        playing ? phrase("Pause") : phrase("Continue"));
 }
 
 // The button is as wide as its longest name, so that a change of layout moves nothing.
 void ToolBar::show_granularity(const QString& name) {
-  granularity_->set_words(Icon::None, name);
+  granularity_->set_label(Icon::None, name);
   fit();
 }
 
@@ -147,7 +147,7 @@ void ToolBar::fit() {
   }
   if (is_searching_) return;
   for (Button* button : buttons()) button->set_bare(button == run_to_);
-  granularity_->set_words(Icon::None, granularity_->text());
+  granularity_->set_label(Icon::None, granularity_->text());
   granularity_->setMinimumWidth(whole(*theme_, 88));
   show_form_icons(*request_, forms_, true);
   search_->set_bare(false);
@@ -162,7 +162,7 @@ void ToolBar::fit() {
     }
     button->set_bare(true);
     if (button != granularity_) continue;
-    button->set_words(Icon::Down, button->text());
+    button->set_label(Icon::Down, button->text());
     button->setMinimumWidth(0);
   }
   for (Button* button :

@@ -39,7 +39,7 @@ class ToolBar : public QWidget {
   void show_granularity(const QString& name);
 
  Q_SIGNALS:
-  void form_wanted(const QString& id);
+  void form_requested(const QString& id);
 
  protected:
   void paintEvent(QPaintEvent* event) override;

@@ -20,16 +20,16 @@ namespace orrery::gui {
 namespace {
 
 constexpr qsizetype kFilesShown = 3;
-constexpr double kWordsLeft = 84;  // of an invitation, behind its icon
+constexpr double kTextLeft = 84;  // of an invitation, behind its icon
 constexpr double kLabWidth = 220;
 constexpr double kLabName = 30;  // from a lab's edge to its name
 constexpr double kLabSide = 4;
 constexpr double kLabFoot = 8;  // a lab's height without its name
 
 // Returns the size of the text when it is wrapped to this width.
-QSizeF wrapped(const Theme& theme, Face face, const QString& words, double width) {
-  const QRectF room(0, 0, width, 10'000);
-  return QFontMetricsF(theme.font(face)).boundingRect(room, Qt::TextWordWrap, words).size();
+QSizeF wrapped(const Theme& theme, Face face, const QString& text, double width) {
+  const QRectF bounds(0, 0, width, 10'000);
+  return QFontMetricsF(theme.font(face)).boundingRect(bounds, Qt::TextWordWrap, text).size();
 }
 
 void paint_disc(QPainter& painter, const Theme& theme, Icon icon, double middle, bool first) {
@@ -76,7 +76,7 @@ StartCard::StartCard(const Theme* theme, Icon icon, bool first, QWidget* parent)
   setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
 }
 
-void StartCard::set_words(const QString& title, const QString& more) {
+void StartCard::set_text(const QString& title, const QString& more) {
   setText(title);
   more_ = more;
   setAccessibleName(title);
@@ -85,10 +85,10 @@ void StartCard::set_words(const QString& title, const QString& more) {
   update();
 }
 
-QSizeF StartCard::words_size(double width) const {
-  const double room = width - scaled(*theme_, kWordsLeft) - scaled(*theme_, 14);
-  const QSizeF title = wrapped(*theme_, Face::Name, text(), room);
-  const QSizeF below = wrapped(*theme_, Face::Body, more_, room);
+QSizeF StartCard::text_size(double width) const {
+  const double available_width = width - scaled(*theme_, kTextLeft) - scaled(*theme_, 14);
+  const QSizeF title = wrapped(*theme_, Face::Name, text(), available_width);
+  const QSizeF below = wrapped(*theme_, Face::Body, more_, available_width);
   return {std::max(title.width(), below.width()), title.height() + below.height() + 4};
 }
 
@@ -99,7 +99,7 @@ QSize StartCard::sizeHint() const {
 QSize StartCard::minimumSizeHint() const {
   const double width = scaled(*theme_, 300);
   const double height =
-      std::max(words_size(width).height() + scaled(*theme_, 24), scaled(*theme_, 68));
+      std::max(text_size(width).height() + scaled(*theme_, 24), scaled(*theme_, 68));
   return {static_cast<int>(width), static_cast<int>(height)};
 }
 
@@ -107,10 +107,10 @@ void StartCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   paint_frame(painter, first_ ? Color::Accent : Color::Card);
   paint_disc(painter, *theme_, icon_, height() / 2.0, first_);
-  const double left = scaled(*theme_, kWordsLeft);
+  const double left = scaled(*theme_, kTextLeft);
   const double wide = width() - left - scaled(*theme_, 14);
   const double title = wrapped(*theme_, Face::Name, text(), wide).height();
-  const double top = (height() - words_size(width()).height()) / 2;
+  const double top = (height() - text_size(width()).height()) / 2;
   paint_text(painter, *theme_, {Face::Name, first_ ? Color::OnAccent : Color::Text},
              QRectF(left, top, wide, title + 2), Qt::TextWordWrap, text());
   paint_text(painter, *theme_, {Face::Body, first_ ? Color::OnAccent : Color::Muted},
@@ -137,7 +137,7 @@ RecentCard::RecentCard(const Theme* theme, QWidget* parent)
 }
 
 void RecentCard::show_files(const QStringList& files) {
-  column_->setContentsMargins(whole(*theme_, kWordsLeft) - 4, 10, 10, 10);
+  column_->setContentsMargins(whole(*theme_, kTextLeft) - 4, 10, 10, 10);
   for (Button* old : files_) delete old;
   files_.clear();
   const QFontMetricsF metrics(theme_->font(Face::BodyMedium));
@@ -162,20 +162,21 @@ void RecentCard::paintEvent(QPaintEvent* event) {
 
 // -- LabCard
 
-LabCard::LabCard(const Theme* theme, LabCardWords words, QWidget* parent)
-    : Card(theme, parent), words_(std::move(words)) {
+LabCard::LabCard(const Theme* theme, LabCardText content, QWidget* parent)
+    : Card(theme, parent), content_(std::move(content)) {
   setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Minimum);
-  setText(words_.name);
-  setAccessibleName(phrase("Lab %1: %2").arg(words_.number).arg(words_.name));
-  show_done(words_.done);
+  setText(content_.name);
+  setAccessibleName(phrase("Lab %1: %2").arg(content_.number).arg(content_.name));
+  show_done(content_.done);
 }
 
 void LabCard::show_done(std::size_t parts) {
-  words_.done = std::min(parts, words_.parts);
-  const QString done = phrase("%1 of %2 parts done").arg(words_.done).arg(words_.parts);
-  QString about = words_.duration.isEmpty() ? done : phrase("%1, %2").arg(words_.duration, done);
+  content_.done = std::min(parts, content_.parts);
+  const QString done = phrase("%1 of %2 parts done").arg(content_.done).arg(content_.parts);
+  QString about =
+      content_.duration.isEmpty() ? done : phrase("%1, %2").arg(content_.duration, done);
   QStringList needs;
-  for (const int number : words_.needs) needs.push_back(phrase("lab %1").arg(number));
+  for (const int number : content_.needs) needs.push_back(phrase("lab %1").arg(number));
   if (!needs.isEmpty()) about = phrase("%1. Take first: %2").arg(about, needs.join(u", "));
   setAccessibleDescription(about);
   setToolTip(about);
@@ -194,8 +195,8 @@ QSize LabCard::minimumSizeHint() const {
 
 // A long name goes on in a second line.
 int LabCard::heightForWidth(int width) const {
-  const double room = width - scaled(*theme_, kLabName) - kLabSide;
-  const double name = wrapped(*theme_, Face::Dense, words_.name, room).height();
+  const double available_width = width - scaled(*theme_, kLabName) - kLabSide;
+  const double name = wrapped(*theme_, Face::Dense, content_.name, available_width).height();
   return static_cast<int>(std::ceil(name + scaled(*theme_, kLabFoot)));
 }
 
@@ -204,23 +205,24 @@ void LabCard::paintEvent(QPaintEvent*) {
   if (is_marked()) paint_frame(painter, Color::Card);
   const double left = scaled(*theme_, kLabName);
   const double top = scaled(*theme_, 2);
-  const double room = width() - left - kLabSide;
+  const double available_width = width() - left - kLabSide;
   const double line = font_measurer(theme_->scale()).height(Face::Dense);
   paint_text(painter, *theme_, {Face::DenseStrong, Color::Accent},
              QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
-             QString::number(words_.number));
-  paint_text(painter, *theme_, {Face::Dense, Color::Text}, QRectF(left, top, room, height()),
-             Qt::TextWordWrap, words_.name);
-  paint_parts(painter, QRectF(left, height() - scaled(*theme_, 5), room, scaled(*theme_, 3)));
+             QString::number(content_.number));
+  paint_text(painter, *theme_, {Face::Dense, Color::Text},
+             QRectF(left, top, available_width, height()), Qt::TextWordWrap, content_.name);
+  paint_parts(painter,
+              QRectF(left, height() - scaled(*theme_, 5), available_width, scaled(*theme_, 3)));
 }
 
-void LabCard::paint_parts(QPainter& painter, const QRectF& room) const {
+void LabCard::paint_parts(QPainter& painter, const QRectF& bounds) const {
   const double gap = 4;
   const double wide = scaled(*theme_, 20);
-  for (std::size_t i = 0; i < words_.parts; ++i) {
-    const bool done = i < words_.done;
-    const double x = room.left() + static_cast<double>(i) * (wide + gap);
-    paint_box(painter, QRectF(x, room.top(), wide, room.height()), 2,
+  for (std::size_t i = 0; i < content_.parts; ++i) {
+    const bool done = i < content_.done;
+    const double x = bounds.left() + static_cast<double>(i) * (wide + gap);
+    paint_box(painter, QRectF(x, bounds.top(), wide, bounds.height()), 2,
               theme_->color(done ? Color::Good : Color::Line), QPen(Qt::NoPen));
   }
 }

@@ -33,7 +33,7 @@ class StartCard : public Card {
   // `first` highlights the card recommended to new users.
   StartCard(const Theme* theme, Icon icon, bool first, QWidget* parent);
 
-  void set_words(const QString& title, const QString& more);
+  void set_text(const QString& title, const QString& more);
   const QString& more() const { return more_; }
   QSize sizeHint() const override;
   // Allows the text to wrap onto a second line.
@@ -43,7 +43,7 @@ class StartCard : public Card {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  QSizeF words_size(double width) const;
+  QSizeF text_size(double width) const;
 
   Icon icon_;
   bool first_;
@@ -74,7 +74,7 @@ class RecentCard : public BackgroundWidget {
   Button* new_cluster_;
 };
 
-struct LabCardWords {
+struct LabCardText {
   int number = 0;
   QString name;
   QString duration = {};  // "30 minutes" or "4 to 6 hours"; empty if lab.md does not say
@@ -86,9 +86,9 @@ struct LabCardWords {
 // Shows a lab's number and name, with one progress segment per part.
 class LabCard : public Card {
  public:
-  LabCard(const Theme* theme, LabCardWords words, QWidget* parent);
+  LabCard(const Theme* theme, LabCardText content, QWidget* parent);
 
-  const LabCardWords& words() const { return words_; }
+  const LabCardText& content() const { return content_; }
   void show_done(std::size_t parts);
   QSize sizeHint() const override;
   // Tall enough for the name at the current width.
@@ -100,9 +100,9 @@ class LabCard : public Card {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  void paint_parts(QPainter& painter, const QRectF& room) const;
+  void paint_parts(QPainter& painter, const QRectF& bounds) const;
 
-  LabCardWords words_;
+  LabCardText content_;
 };
 
 }  // namespace orrery::gui

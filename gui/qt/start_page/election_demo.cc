@@ -41,7 +41,7 @@ void Election::go_on(int millis) {
   update();
   if (q(show_.sentence()) == before) return;
   setAccessibleDescription(q(show_.sentence()));
-  Q_EMIT told(q(show_.sentence()));
+  Q_EMIT narrated(q(show_.sentence()));
 }
 
 void Election::set_playing(bool playing) {
@@ -101,21 +101,24 @@ void Election::paintEvent(QPaintEvent*) {
                               all.height() - 2 * kMargin));
 }
 
-void Election::paint_stage(QPainter& painter, const QRectF& room) const {
+void Election::paint_stage(QPainter& painter, const QRectF& bounds) const {
   const sim::World& world = show_.world();
-  const Scene scene{
-      .now = world, .before = world, .metrics = theme_->metrics(), .room = plain(room.size())};
+  const Scene scene{.now = world,
+                    .before = world,
+                    .metrics = theme_->metrics(),
+                    .viewport_size = plain(bounds.size())};
   const Picture picture = draw_cluster(scene);
   paint(painter, picture, *theme_, QRectF(QPointF(), q(picture.size)));
 }
 
-void Election::paint_votes(QPainter& painter, const QRectF& room) const {
+void Election::paint_votes(QPainter& painter, const QRectF& bounds) const {
   const VotesPlace place =
       is_narrow(width()) ? VotesPlace::BelowMembers : VotesPlace::BesideMembers;
   painter.save();
-  painter.translate(room.topLeft());
-  const Picture picture = draw_votes(show_.ballot(), theme_->metrics(), plain(room.size()), place);
-  paint(painter, picture, *theme_, QRectF(QPointF(), room.size()));
+  painter.translate(bounds.topLeft());
+  const Picture picture =
+      draw_votes(show_.ballot(), theme_->metrics(), plain(bounds.size()), place);
+  paint(painter, picture, *theme_, QRectF(QPointF(), bounds.size()));
   painter.restore();
 }
 

@@ -28,7 +28,7 @@ class Election : public QWidget {
   QSize minimumSizeHint() const override;
 
  Q_SIGNALS:
-  void told(const QString& sentence);
+  void narrated(const QString& sentence);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -38,8 +38,8 @@ class Election : public QWidget {
  private:
   // In a narrow layout, the votes go below the members.
   bool is_narrow(int width) const;
-  void paint_stage(QPainter& painter, const QRectF& room) const;
-  void paint_votes(QPainter& painter, const QRectF& room) const;
+  void paint_stage(QPainter& painter, const QRectF& bounds) const;
+  void paint_votes(QPainter& painter, const QRectF& bounds) const;
 
   const Theme* theme_;
   StartPageDemo show_;

@@ -112,7 +112,7 @@ void LabGrid::show_done(const std::vector<std::pair<QString, std::size_t>>& done
 
 LabCard* LabGrid::card(int number) const {
   const auto found = std::ranges::find_if(
-      cards_, [=](const LabCard* one) { return one->words().number == number; });
+      cards_, [=](const LabCard* one) { return one->content().number == number; });
   return found == cards_.end() ? nullptr : *found;
 }
 

@@ -18,7 +18,7 @@ constexpr int kNextDigit = 700;   // milliseconds to wait for a second digit
 
 struct Way {
   const char* name;
-  const char* words;
+  const char* description;
 };
 
 constexpr std::array kWays{Way{"script", "Reproduce a bug from a script"},
@@ -98,18 +98,18 @@ QWidget* StartPage::make_show() {
   auto* column = new_column(board, 0, {1, 1, 1, 1});
   column->addWidget(election_, 1);
   auto* foot = new QWidget(board);
-  auto* words = new QHBoxLayout(foot);
-  words->setContentsMargins(28, 14, 24, 14);
-  words->addWidget(sentence_, 1);
-  words->addWidget(pause_);
+  auto* caption_row = new QHBoxLayout(foot);
+  caption_row->setContentsMargins(28, 14, 24, 14);
+  caption_row->addWidget(sentence_, 1);
+  caption_row->addWidget(pause_);
   column->addWidget(foot);
   board->set_foot(foot);
   sentence_->setText(q(election_->show_of_votes().sentence()));
-  connect(election_, &Election::told, sentence_, &QLabel::setText);
+  connect(election_, &Election::narrated, sentence_, &QLabel::setText);
   connect(pause_, &QAbstractButton::clicked, this, [this] {
     election_->set_playing(!election_->is_playing());
     const bool plays = election_->is_playing();
-    pause_->set_words(plays ? Icon::Pause : Icon::Play, plays ? phrase("Pause") : phrase("Play"));
+    pause_->set_label(plays ? Icon::Pause : Icon::Play, plays ? phrase("Pause") : phrase("Play"));
   });
   return board;
 }
@@ -125,10 +125,10 @@ QWidget* StartPage::make_invitations() {
   }
   recent_ = new RecentCard(theme_, place);
   column->insertWidget(2, recent_, 1);
-  invitations_[1]->set_words(phrase("Explore a cluster"),
-                             phrase("Three members with keys and watchers"));
-  invitations_[2]->set_words(phrase("Open a run or a data directory"),
-                             phrase("Or drop it on this window"));
+  invitations_[1]->set_text(phrase("Explore a cluster"),
+                            phrase("Three members with keys and watchers"));
+  invitations_[2]->set_text(phrase("Open a run or a data directory"),
+                            phrase("Or drop it on this window"));
   connect(invitations_[0], &QAbstractButton::clicked, this,
           [this] { Q_EMIT lab_chosen(goal_.lab, goal_.part); });
   connect(invitations_[1], &QAbstractButton::clicked, this, &StartPage::cluster_chosen);
@@ -142,10 +142,10 @@ QWidget* StartPage::make_ways() {
   auto* place = new QWidget(page_);
   place->setObjectName(u"ways"_s);
   auto* row = new Flow(place, 14, 4);
-  auto* words = new Label(theme_, Face::BodyMedium, Color::Muted, place, phrase("For engineers"));
-  row->addWidget(words);
+  auto* heading = new Label(theme_, Face::BodyMedium, Color::Muted, place, phrase("For engineers"));
+  row->addWidget(heading);
   for (const Way& way : kWays) {
-    auto* link = new Button(theme_, Button::Kind::Link, Icon::None, phrase(way.words), place);
+    auto* link = new Button(theme_, Button::Kind::Link, Icon::None, phrase(way.description), place);
     connect(link, &QAbstractButton::clicked, this,
             [this, name = QString::fromLatin1(way.name)] { Q_EMIT way_chosen(name); });
     row->addWidget(link);
@@ -173,7 +173,7 @@ void StartPage::invite(const Bookmarks& record) {
   if (labs.empty() || at == labs.end()) {
     goal_ = {.lab = labs.empty() ? u"1"_s : labs.front().path};
     const QString duration = labs.empty() ? QString() : labs.front().duration;
-    invitations_[0]->set_words(
+    invitations_[0]->set_text(
         phrase("Start the first lab"),
         duration.isEmpty() ? phrase("No code") : phrase("%1, no code").arg(duration));
     return;
@@ -187,8 +187,8 @@ void StartPage::invite(const Bookmarks& record) {
     if (at == labs.end()) at = labs.begin();
   }
   goal_ = {.lab = at->path, .part = part};
-  invitations_[0]->set_words(phrase("Continue: lab %1, part %2").arg(at->number).arg(part + 1),
-                             at->name);
+  invitations_[0]->set_text(phrase("Continue: lab %1, part %2").arg(at->number).arg(part + 1),
+                            at->name);
 }
 
 // "1" could become "17".
@@ -196,7 +196,7 @@ bool StartPage::on_key(int key) {
   if (key < Qt::Key_0 || key > Qt::Key_9) return false;
   number_ = number_ * 10 + (key - Qt::Key_0);
   const bool could_go_on = std::ranges::any_of(
-      labs(), [this](const LabCard* card) { return card->words().number / 10 == number_; });
+      labs(), [this](const LabCard* card) { return card->content().number / 10 == number_; });
   if (!could_go_on) {
     open_numbered();
   } else {
@@ -217,7 +217,7 @@ void StartPage::open_numbered() {
 void StartPage::fit() {
   if (recent_ == nullptr) return;  // the page is still under construction
   ScrollPage::fit();
-  row_->setDirection(has_room(kBeside) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
+  row_->setDirection(fits_width(kBeside) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
   election_->parentWidget()->setMaximumHeight(whole(*theme_, kHighest));
   invitations_[0]->parentWidget()->setMaximumHeight(whole(*theme_, kHighest));
 }

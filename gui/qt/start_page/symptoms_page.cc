@@ -30,24 +30,24 @@ std::optional<bool> answer_of(const Switch& one) {
 
 // -- Answer
 
-AnswerCard::AnswerCard(const Theme* theme, const QString& words, QWidget* parent)
+AnswerCard::AnswerCard(const Theme* theme, const QString& text, QWidget* parent)
     : Card(theme, parent) {
-  setText(words);
-  setAccessibleName(words);
+  setText(text);
+  setAccessibleName(text);
   setCheckable(true);
   QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Fixed);
   policy.setHeightForWidth(true);
   setSizePolicy(policy);
 }
 
-QRectF AnswerCard::words_area(int width) const {
+QRectF AnswerCard::text_area(int width) const {
   const double left = scaled(*theme_, kAnswerLeft);
-  const QRectF room(left, scaled(*theme_, kAnswerPad), std::max(40.0, width - left - 8), 10'000);
-  return QFontMetricsF(theme_->font(Face::Body)).boundingRect(room, Qt::TextWordWrap, text());
+  const QRectF bounds(left, scaled(*theme_, kAnswerPad), std::max(40.0, width - left - 8), 10'000);
+  return QFontMetricsF(theme_->font(Face::Body)).boundingRect(bounds, Qt::TextWordWrap, text());
 }
 
 int AnswerCard::heightForWidth(int width) const {
-  return static_cast<int>(std::ceil(words_area(width).height() + 2 * scaled(*theme_, kAnswerPad)));
+  return static_cast<int>(std::ceil(text_area(width).height() + 2 * scaled(*theme_, kAnswerPad)));
 }
 
 QSize AnswerCard::sizeHint() const {
@@ -74,7 +74,7 @@ void AnswerCard::paintEvent(QPaintEvent*) {
     paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2),
                theme_->color(Color::OnAccent), 2);
   }
-  paint_text(painter, *theme_, {Face::Body, Color::Text}, words_area(width()), Qt::TextWordWrap,
+  paint_text(painter, *theme_, {Face::Body, Color::Text}, text_area(width()), Qt::TextWordWrap,
              text());
 }
 
@@ -105,7 +105,7 @@ SymptomsPage::SymptomsPage(const Theme* theme, QWidget* parent)
     : ScrollPage(theme, {.widest = 1240, .top = 16, .bottom = 20}, parent),
       row_(new QBoxLayout(QBoxLayout::LeftToRight)),
       release_(new QLineEdit(page_)),
-      trouble_(new WrappedLabel(theme, Face::Label, Color::Bad, page_)),
+      error_label_(new WrappedLabel(theme, Face::Label, Color::Bad, page_)),
       headline_(new WrappedLabel(theme, Face::Name, Color::Text, page_)) {
   setFocusPolicy(Qt::NoFocus);
   lay_out();
@@ -135,9 +135,9 @@ QWidget* SymptomsPage::make_questions() {
   auto* place = new QWidget(page_);
   auto* column = new_column(place, 2);
   column->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place,
-                                     phrase(bug_catalog::kComplaintQuestions[0])));
+                                     phrase(bug_catalog::kSymptomQuestions[0])));
   for (const bug_catalog::SymptomRow& row : bug_catalog::symptom_table()) {
-    auto* one = new AnswerCard(theme_, q(row.words), place);
+    auto* one = new AnswerCard(theme_, q(row.description), place);
     connect(one, &QAbstractButton::clicked, this, [this, one] {
       for (AnswerCard* other : seen_) other->setChecked(other == one && one->isChecked());
       look();
@@ -148,18 +148,18 @@ QWidget* SymptomsPage::make_questions() {
   column->addSpacing(8);
   auto* line = new QHBoxLayout;
   line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place,
-                                   phrase(bug_catalog::kComplaintQuestions[1])),
+                                   phrase(bug_catalog::kSymptomQuestions[1])),
                   1);
   release_->setPlaceholderText(u"v3.5.9"_s);
-  release_->setAccessibleName(phrase(bug_catalog::kComplaintQuestions[1]));
+  release_->setAccessibleName(phrase(bug_catalog::kSymptomQuestions[1]));
   line->addWidget(release_);
   column->addLayout(line);
-  column->addWidget(trouble_);
+  column->addWidget(error_label_);
   connect(release_, &QLineEdit::textChanged, this, &SymptomsPage::look);
-  const QStringList yes_no{phrase("Yes"), phrase("No"), phrase("Unknown")};
+  const QStringList choices{phrase("Yes"), phrase("No"), phrase("Unknown")};
   add_fact(column, 2, {phrase("One"), phrase("Several"), phrase("Unknown")});
-  for (std::size_t question = 3; question < bug_catalog::kComplaintQuestions.size(); ++question) {
-    add_fact(column, question, yes_no);
+  for (std::size_t question = 3; question < bug_catalog::kSymptomQuestions.size(); ++question) {
+    add_fact(column, question, choices);
   }
   column->addStretch();
   return place;
@@ -167,13 +167,13 @@ QWidget* SymptomsPage::make_questions() {
 
 void SymptomsPage::add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers) {
   QWidget* place = column->parentWidget();
-  const QString asked = phrase(bug_catalog::kComplaintQuestions.at(question));
+  const QString question_text = phrase(bug_catalog::kSymptomQuestions.at(question));
   auto* line = new QHBoxLayout;
   auto* fact = new Switch(theme_, answers, place);
-  fact->setAccessibleName(asked);
+  fact->setAccessibleName(question_text);
   fact->choose(fact->count() - 1);
   connect(fact, &Switch::changed, this, &SymptomsPage::look);
-  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place, asked), 1);
+  line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place, question_text), 1);
   line->addWidget(fact);
   column->addSpacing(6);
   column->addLayout(line);
@@ -197,7 +197,7 @@ QWidget* SymptomsPage::make_known_bugs() {
   return place;
 }
 
-bug_catalog::SymptomAnswers SymptomsPage::complaint() const {
+bug_catalog::SymptomAnswers SymptomsPage::symptom_answers() const {
   bug_catalog::SymptomAnswers out;
   for (std::size_t i = 0; i < seen_.size(); ++i) {
     if (seen_[i]->isChecked()) out.seen = bug_catalog::symptom_table()[i].symptom;
@@ -212,10 +212,10 @@ bug_catalog::SymptomAnswers SymptomsPage::complaint() const {
 
 // An invalid or partly typed release is ignored.
 void SymptomsPage::look() {
-  bug_catalog::SymptomAnswers known = complaint();
+  bug_catalog::SymptomAnswers known = symptom_answers();
   auto fitting = bug_catalog::suspects_of(known);
-  trouble_->setText(fitting ? QString() : q(fitting.error().detail));
-  trouble_->setVisible(!fitting);
+  error_label_->setText(fitting ? QString() : q(fitting.error().detail));
+  error_label_->setVisible(!fitting);
   known.release.clear();
   if (!fitting) fitting = bug_catalog::suspects_of(known);
   for (KnownBugCard* card : known_bugs_) {
@@ -249,7 +249,7 @@ std::vector<KnownBugCard*> SymptomsPage::known_bugs() const {
 
 void SymptomsPage::fit() {
   ScrollPage::fit();
-  row_->setDirection(has_room(kTwoColumns) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+  row_->setDirection(fits_width(kTwoColumns) ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
   release_->setFont(theme_->font(Face::Body));
   release_->setFixedWidth(whole(*theme_, 120));
 }

@@ -18,7 +18,7 @@ namespace orrery::gui {
 // One answer to a question, with wrapped text. A second click deselects it.
 class AnswerCard : public Card {
  public:
-  AnswerCard(const Theme* theme, const QString& words, QWidget* parent);
+  AnswerCard(const Theme* theme, const QString& text, QWidget* parent);
 
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override;
@@ -29,7 +29,7 @@ class AnswerCard : public Card {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  QRectF words_area(int width) const;
+  QRectF text_area(int width) const;
 };
 
 // Shows one bug: its effect, the affected releases and its script.
@@ -58,7 +58,7 @@ class SymptomsPage : public ScrollPage {
   const std::vector<Switch*>& facts() const { return facts_; }
   QString headline() const { return headline_->text(); }
   // The error in the typed release, or empty.
-  QString trouble() const { return trouble_->text(); }
+  QString error_text() const { return error_label_->text(); }
   // Returns the cards of the matching bugs.
   std::vector<KnownBugCard*> known_bugs() const;
 
@@ -71,14 +71,14 @@ class SymptomsPage : public ScrollPage {
   QWidget* make_questions();
   QWidget* make_known_bugs();
   void add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers);
-  bug_catalog::SymptomAnswers complaint() const;
+  bug_catalog::SymptomAnswers symptom_answers() const;
   void look();
   void fit() override;
 
   QBoxLayout* row_;  // the questions and the bugs
   std::vector<AnswerCard*> seen_;
   QLineEdit* release_;
-  Label* trouble_;
+  Label* error_label_;
   std::vector<Switch*> facts_;
   Label* headline_;  // above the list of bugs
   std::vector<KnownBugCard*> known_bugs_;

@@ -12,13 +12,13 @@ namespace {
 
 std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t client,
                                         const client::Watch& watch) {
-  const server::VolatileState* run = sim::find_running(world, watch.via);
-  if (run == nullptr) return {};
+  const server::VolatileState* memory = sim::find_running(world, watch.via);
+  if (memory == nullptr) return {};
   const auto* stream =
-      run->stream_numbers.find(std::pair(server::client_address(client), watch.stream));
+      memory->stream_numbers.find(std::pair(server::client_address(client), watch.stream));
   if (stream == nullptr) return {};
   const watch::WatcherKey key{.stream = watch::StreamId(*stream), .id = watch.watch_id};
-  return run->watches.find(key) == nullptr ? std::nullopt : std::optional(key);
+  return memory->watches.find(key) == nullptr ? std::nullopt : std::optional(key);
 }
 
 std::uint64_t events_in(const Sequence<rpc::WatchResponse>& responses, watch::WatchId id) {
@@ -30,16 +30,16 @@ std::uint64_t events_in(const Sequence<rpc::WatchResponse>& responses, watch::Wa
 }
 
 // Counts the events from the store's watch channel through to the connection's frames.
-std::uint64_t events_at_member(const server::VolatileState& run, std::uint32_t client,
+std::uint64_t events_at_member(const server::VolatileState& memory, std::uint32_t client,
                                const client::Watch& watch, const watch::WatcherKey& key) {
   std::uint64_t out = 0;
-  for (const watch::WatchBatch& batch : run.watches.streams().find(key.stream)->events.queue()) {
+  for (const watch::WatchBatch& batch : memory.watches.streams().find(key.stream)->events.queue()) {
     if (batch.watch_id == key.id) out += batch.events->size();
   }
-  const watch::Stream& stream = run.streams.find(key.stream.value())->stream;
+  const watch::Stream& stream = memory.streams.find(key.stream.value())->stream;
   out += events_in(stream.outbox, key.id);
   if (const auto* early = stream.pending.find(key.id)) out += events_in(*early, key.id);
-  const server::Http2Connection* connection = run.connections.find(client);
+  const server::Http2Connection* connection = memory.connections.find(client);
   const auto* sent = connection == nullptr ? nullptr : connection->streams().find(watch.stream);
   if (sent == nullptr) return out;
   for (const server::OutMessage& one : sent->queue) {
@@ -60,8 +60,8 @@ std::uint64_t events_under_way(const sim::World& world, std::uint32_t client,
                            server::Channel::Calls};
   const sim::ChannelState* channel = world.network().channels().find(way);
   if (channel == nullptr) return out;
-  for (const sim::InFlight& flying : channel->queue) {
-    const auto* answer = get_if<server::WatchAnswer>(&flying.payload);
+  for (const sim::InFlight& in_flight : channel->queue) {
+    const auto* answer = get_if<server::WatchAnswer>(&in_flight.payload);
     const bool is_its = answer != nullptr && answer->stream == watch.stream &&
                         answer->response.watch_id == watch.watch_id;
     if (is_its) out += answer->response.events.size();
@@ -106,10 +106,11 @@ std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name) {
 }
 
 script::FoundWatch find_watch(const sim::World& world, const Ref& ref) {
-  const server::VolatileState* run = sim::find_running(world, ref.member);
-  const auto who = parse_watcher_key(ref.text);
-  const server::StreamLane* lane =
-      run != nullptr && who ? run->streams.find(who->stream.value()) : nullptr;
+  const server::VolatileState* memory = sim::find_running(world, ref.member);
+  const auto watcher_key = parse_watcher_key(ref.text);
+  const server::StreamLane* lane = memory != nullptr && watcher_key
+                                       ? memory->streams.find(watcher_key->stream.value())
+                                       : nullptr;
   const client::Client* client =
       lane == nullptr ? nullptr : sim::find_client(world, lane->client.no);
   if (client == nullptr) return {};

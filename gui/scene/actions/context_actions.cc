@@ -21,7 +21,7 @@ struct Row {
   On kind;
   bool (*fits)(const SelectedItem&);
   Icon icon;
-  const char* words;
+  const char* label;
   const char* then;
   const char* key;
   const char* command;
@@ -127,7 +127,7 @@ constexpr std::array kRows{
 
 struct Pace {
   std::uint32_t percent;
-  const char* words;
+  const char* label;
 };
 
 constexpr std::array kPaces{Pace{50, "{n}'s clock at half speed"}, Pace{0, "{n}'s clock stops"},
@@ -137,7 +137,7 @@ constexpr std::array kPaces{Pace{50, "{n}'s clock at half speed"}, Pace{0, "{n}'
 
 Choice choice_of(const Row& row, const SelectedItem& chosen) {
   return {.icon = row.icon,
-          .words = chosen.fill(row.words),
+          .label = chosen.fill(row.label),
           .then = row.then[0] == '\0' ? std::string() : chosen.fill(row.then),
           .key = row.key,
           .command = chosen.fill(row.command),
@@ -146,11 +146,11 @@ Choice choice_of(const Row& row, const SelectedItem& chosen) {
 }
 
 Choice clock_choice(const SelectedItem& chosen) {
-  Choice out{.icon = Icon::Clock, .words = chosen.fill("{n}'s clock speed")};
+  Choice out{.icon = Icon::Clock, .label = chosen.fill("{n}'s clock speed")};
   for (const Pace& pace : kPaces) {
     if (pace.percent == chosen.pace) continue;
     out.more.push_back({.icon = Icon::Clock,
-                        .words = chosen.fill(pace.words),
+                        .label = chosen.fill(pace.label),
                         .command = chosen.fill("clock {n} " + std::to_string(pace.percent))});
   }
   return out;
@@ -165,7 +165,7 @@ std::vector<Choice> select_choices(const SelectedItem& chosen) {
     const std::string name(row.cases[i]);
     out.push_back(
         {.icon = Icon::Hand,
-         .words = "Prefer the case " + name,
+         .label = "Prefer the case " + name,
          .then =
              "The goroutine's select statement takes this case whenever several cases are ready.",
          .command = chosen.fill("select {n} " + std::string(row.name) + " " + name)});
@@ -174,7 +174,7 @@ std::vector<Choice> select_choices(const SelectedItem& chosen) {
 }
 
 struct Fault {
-  const char* words;
+  const char* label;
   const char* key;  // of the row that does it
   Icon icon;
 };
@@ -208,10 +208,10 @@ Choices choices_for(const sim::World& world, const Ref& ref) {
   if (ref.kind == On::Member && is_running(*chosen)) {
     out.rows.insert(out.rows.end() - 1, clock_choice(*chosen));
   }
-  Choice faults{.icon = Icon::Warn, .words = "Latency, loss and reordering"};
+  Choice faults{.icon = Icon::Warn, .label = "Latency, loss and reordering"};
   if (ref.kind == On::Link) faults.more = link_fault_rows(world, chosen->a, chosen->b);
   if (ref.kind == On::Member) {
-    faults.words = chosen->fill("More faults at {n}");
+    faults.label = chosen->fill("More faults at {n}");
     faults.more = member_fault_rows(world, chosen->member->no());
   }
   if (!faults.more.empty()) {
@@ -222,7 +222,7 @@ Choices choices_for(const sim::World& world, const Ref& ref) {
 
 std::vector<Choice> menu_rows(std::vector<Choice> rows) {
   if (rows.size() <= kMenuRows) return rows;
-  Choice more{.icon = Icon::Dots, .words = "More"};
+  Choice more{.icon = Icon::Dots, .label = "More"};
   const auto first = rows.begin() + kMenuRows - 1;
   more.more.assign(std::make_move_iterator(first), std::make_move_iterator(rows.end()));
   rows.erase(first, rows.end());
@@ -245,7 +245,7 @@ std::vector<Choice> fault_choices(const sim::World& world) {
   }
   std::vector<Choice> out;
   for (const Fault& fault : kFaults) {
-    Choice row{.icon = fault.icon, .words = fault.words, .key = fault.key};
+    Choice row{.icon = fault.icon, .label = fault.label, .key = fault.key};
     for (const Choices& member : members) add_fault(fault, member, row.more);
     if (!row.more.empty()) out.push_back(std::move(row));
   }

@@ -13,7 +13,7 @@ namespace orrery::scene {
 
 struct Choice {
   Icon icon = Icon::None;
-  std::string words;              // "Crash n2: its memory is lost"
+  std::string label;              // "Crash n2: its memory is lost"
   std::string then = {};          // its effect; may be empty
   std::string key = {};           // "X", "Enter"; empty = none
   std::string command = {};       // a console command; empty = use `look` or `more`

@@ -7,7 +7,7 @@
 
 namespace orrery::scene {
 
-std::string arrival_words(const sim::World& world, const sim::MessageId& id) {
+std::string describe_arrival(const sim::World& world, const sim::MessageId& id) {
   const sim::Action arrival = sim::Deliver{id};
   sim::World after = world;
   try {
@@ -15,18 +15,19 @@ std::string arrival_words(const sim::World& world, const sim::MessageId& id) {
   } catch (const ContractViolation&) {
     return {};
   }
-  return narration::tell(world, arrival, after).said.text;
+  return narration::narrate(world, arrival, after).sentence.text;
 }
 
-std::string loss_words(const sim::World& world, const sim::MessageId& id) {
+std::string describe_loss(const sim::World& world, const sim::MessageId& id) {
   const std::string sender = to_text(id.from);
-  const sim::InFlight* flying = world.network().find(id);
-  const auto* message = flying == nullptr ? nullptr : get_if<raftpb::Message>(&flying->payload);
+  const sim::InFlight* in_flight = world.network().find(id);
+  const auto* message =
+      in_flight == nullptr ? nullptr : get_if<raftpb::Message>(&in_flight->payload);
   const raftpb::MessageType type = message == nullptr ? raftpb::MessageType::Hup : message->type;
   if (type == raftpb::MessageType::App) {
-    const server::VolatileState* run = sim::find_running(world, id.from.no);
-    if (run == nullptr) return text("{} is down and can't resend the message.", sender);
-    return run->raft.is_leader() && run->raft.term() == message->term
+    const server::VolatileState* memory = sim::find_running(world, id.from.no);
+    if (memory == nullptr) return text("{} is down and can't resend the message.", sender);
+    return memory->raft.is_leader() && memory->raft.term() == message->term
                ? text("{} will retransmit it.", sender)
                : text("{} is no longer the leader and won't resend it.", sender);
   }
@@ -36,7 +37,7 @@ std::string loss_words(const sim::World& world, const sim::MessageId& id) {
   return text("{} never receives it.", to_text(id.to));
 }
 
-std::string repetition_words(const server::Payload& payload) {
+std::string describe_duplication(const server::Payload& payload) {
   const auto* message = get_if<raftpb::Message>(&payload);
   const bool is_new_each_time = message == nullptr || message->type == raftpb::MessageType::Prop;
   return is_new_each_time ? "Each copy is handled separately." : "The duplicate has no effect.";

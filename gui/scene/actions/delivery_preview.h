@@ -9,8 +9,8 @@
 namespace orrery::scene {
 
 // "n2 has entry 6 in memory." requires: the message is the first of its channel
-std::string arrival_words(const sim::World& world, const sim::MessageId& id);
-std::string loss_words(const sim::World& world, const sim::MessageId& id);
-std::string repetition_words(const server::Payload& payload);
+std::string describe_arrival(const sim::World& world, const sim::MessageId& id);
+std::string describe_loss(const sim::World& world, const sim::MessageId& id);
+std::string describe_duplication(const server::Payload& payload);
 
 }  // namespace orrery::scene

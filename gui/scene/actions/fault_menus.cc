@@ -11,9 +11,9 @@
 namespace orrery::scene {
 namespace {
 
-Choice fault_row(Icon icon, std::string words, std::string command, bool is_draft = false) {
+Choice fault_row(Icon icon, std::string label, std::string command, bool is_draft = false) {
   return {
-      .icon = icon, .words = std::move(words), .command = std::move(command), .is_draft = is_draft};
+      .icon = icon, .label = std::move(label), .command = std::move(command), .is_draft = is_draft};
 }
 
 // A number or a name in a draft is a proposal that the user edits before it runs.
@@ -40,13 +40,13 @@ std::vector<Choice> member_fault_rows(const sim::World& world, std::uint32_t no)
   for (const sim::Action& fault : sim::lasting_faults(world)) {
     const auto* own = get_if<sim::MemberFault>(&fault);
     if (own == nullptr || own->member != no) continue;
-    out.push_back(fault_row(Icon::Hand, "End: " + narration::fault_words(fault),
+    out.push_back(fault_row(Icon::Hand, "End: " + narration::describe_fault(fault),
                             script::fault_command_of(sim::repair_of(fault))));
   }
   if (member.up() && !member.faults().paused) {
     out.push_back(fault_row(Icon::Hold, "Pause the process (SIGSTOP)", "freeze " + n));
   }
-  out.push_back({.icon = Icon::Disk, .words = "Disk", .more = disk_fault_rows(member)});
+  out.push_back({.icon = Icon::Disk, .label = "Disk", .more = disk_fault_rows(member)});
   out.push_back(fault_row(Icon::Bolt, "Set a failpoint\u2026",
                           text("failpoint {} raftBeforeSave sleep(500)", n), true));
   out.push_back(fault_row(Icon::Clock, "Make the wall clock jump\u2026",

@@ -15,7 +15,7 @@ namespace orrery::scene {
 namespace {
 
 // Longer lists are no use in a menu. The console can revoke any permission.
-constexpr std::size_t kMostPermissionOptions = 200;
+constexpr std::size_t kMaxPermissionOptions = 200;
 
 struct AccessGrant {
   std::string user;
@@ -28,13 +28,13 @@ struct AccessGrant {
 class AuthScript {
  public:
   explicit AuthScript(FormReader& read)
-      : read_(read), run_(sim::find_furthest(read.world())), flags_(request_flags(read)) {}
+      : read_(read), memory_(sim::find_furthest(read.world())), flags_(request_flags(read)) {}
 
   void send(const std::string& command) { lines_.push_back(command + flags_); }
 
   // The requests after this one need root's password.
   void enable_auth() {
-    if (run_ != nullptr && run_->auth.enabled()) return;
+    if (memory_ != nullptr && memory_->auth.enabled()) return;
     const std::string password = read_.raw("root-password");
     read_.required_word("root-password");
     give_role({.user = "root", .password = password, .role = "root", .permission = {}});
@@ -45,14 +45,15 @@ class AuthScript {
   void give_role(const AccessGrant& grant) {
     const std::string user = script::argument_word(grant.user);
     const std::string role = script::argument_word(grant.role);
-    if (run_ == nullptr || !run_->auth.roles().contains(grant.role)) send_once("role add " + role);
+    if (memory_ == nullptr || !memory_->auth.roles().contains(grant.role))
+      send_once("role add " + role);
     if (!grant.permission.empty())
       send(text("role grant-permission {} {}", role, grant.permission));
-    if (run_ == nullptr || !run_->auth.users().contains(grant.user)) {
+    if (memory_ == nullptr || !memory_->auth.users().contains(grant.user)) {
       send_once(
           text("user add {} --new-user-password={}", user, script::argument_word(grant.password)));
     }
-    if (run_ == nullptr || !run_->auth.has_role(grant.user, grant.role)) {
+    if (memory_ == nullptr || !memory_->auth.has_role(grant.user, grant.role)) {
       send_once(text("user grant-role {} {}", user, role));
     }
   }
@@ -65,7 +66,7 @@ class AuthScript {
   }
 
   FormReader& read_;
-  const server::VolatileState* run_;
+  const server::VolatileState* memory_;
   std::string flags_;
   std::set<std::string> sent_;
   FormLines lines_;
@@ -85,7 +86,7 @@ std::vector<FormOption> removal_options(const auth::AuthStore& store) {
   std::vector<FormOption> out;
   for (const auto& [name, role] : store.roles()) {
     for (const rpc::Permission& one : role.permissions) {
-      if (out.size() == kMostPermissionOptions) break;
+      if (out.size() == kMaxPermissionOptions) break;
       out.push_back({revocation_of(name, one),
                      text("Permission on {} of role {}",
                           range_label(interval_of(one.key, one.range_end)), key_text(name))});
@@ -133,11 +134,11 @@ void add_grant_fields(const FormContext& context, Form& form) {
 }
 
 void auth_fields(const FormContext& context, Form& form) {
-  const server::VolatileState* run = context.furthest();
+  const server::VolatileState* memory = context.furthest();
   std::vector<FormOption> removals;
-  if (run != nullptr) removals = removal_options(run->auth);
+  if (memory != nullptr) removals = removal_options(memory->auth);
   std::vector<FormOption> operations;
-  if (run == nullptr || !run->auth.users().contains("alice")) {
+  if (memory == nullptr || !memory->auth.users().contains("alice")) {
     operations.push_back({"example", "Example: alice reads /config/ and writes /jobs/"});
   }
   operations.push_back({"grant", "Give a user access to keys"});

@@ -13,7 +13,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::int64_t kMostRepeatedPuts = 10'000;
+constexpr std::int64_t kMaxRepeatedPuts = 10'000;
 
 FormField key_field(const FormContext& context) {
   return {.name = "key", .label = "Key", .value = context.key()};
@@ -74,7 +74,7 @@ void put_fields(const FormContext& context, Form& form) {
 
 FormLines put_lines(FormReader& read) {
   const std::string key = read.required_word("key");
-  const std::string times = read.number("times", 1, kMostRepeatedPuts);
+  const std::string times = read.number("times", 1, kMaxRepeatedPuts);
   const std::string put = request_text(read, text("put {} {}{}", key, read.word("value"),
                                                   optional_flag("lease", read.one("lease"))));
   return {times.empty() || times == "1" ? put : text("repeat {} {}", times, put)};
@@ -199,17 +199,17 @@ FormLines watch_lines(FormReader& read) {
 
 // The batch limit is fixed once a member has compacted.
 bool may_set_batch_limit(const sim::World& world) {
-  return std::ranges::none_of(sim::all_running(world), [](const server::VolatileState* run) {
-    return run->store.compact_revision() > 0;
+  return std::ranges::none_of(sim::all_running(world), [](const server::VolatileState* memory) {
+    return memory->store.compact_revision() > 0;
   });
 }
 
 // Empty if the compaction passes the point.
 std::string why_missed(const sim::World& world, std::int64_t revision, std::int64_t limit,
                        const std::string& point) {
-  const server::VolatileState* run = sim::find_furthest(world);
-  if (run == nullptr || point.empty()) return {};
-  return script::why_point_is_missed(*run, revision, limit, point);
+  const server::VolatileState* memory = sim::find_furthest(world);
+  if (memory == nullptr || point.empty()) return {};
+  return script::why_point_is_missed(*memory, revision, limit, point);
 }
 
 bool is_reached_in_batches_of_one(const sim::World& world, std::int64_t revision,

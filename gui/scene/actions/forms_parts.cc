@@ -55,13 +55,14 @@ std::string FormReader::required_word(std::string_view name) {
   return word(name);
 }
 
-std::string FormReader::number(std::string_view name, std::int64_t least, std::int64_t most) {
+std::string FormReader::number(std::string_view name, std::int64_t least, std::int64_t max_value) {
   const std::string typed(trimmed(raw(name)));
   if (typed.empty() && !field(name).placeholder.empty()) return {};
   const auto value = whole_number<std::int64_t>(typed);
-  if (value && *value >= least && *value <= most) return std::to_string(*value);
-  reject(name, most == kAnyNumber ? text("enter a whole number, {} or more", least)
-                                  : text("enter a whole number from {} to {}", least, most));
+  if (value && *value >= least && *value <= max_value) return std::to_string(*value);
+  reject(name, max_value == kAnyNumber
+                   ? text("enter a whole number, {} or more", least)
+                   : text("enter a whole number from {} to {}", least, max_value));
   return {};
 }
 
@@ -73,7 +74,7 @@ std::string FormReader::one(std::string_view name) {
 
 std::vector<std::string> FormReader::many(std::string_view name) {
   const std::string value = raw(name);
-  const auto chosen = words_in(value, ",");
+  const auto chosen = split_fields(value, ",");
   for (const std::string_view each : chosen) check_option(name, each);
   std::vector<std::string> out;
   for (const FormOption& option : field(name).options) {
@@ -96,10 +97,10 @@ std::string FormContext::key() const {
   if (is_revision_selected() && !selected.text.empty()) return selected.text;
   if (furthest() == nullptr) return "hello";
   const mvcc::TreeIndex::Map& keys = furthest()->store.index().keys();
-  const Blob usual("hello");
-  const auto found = keys.lower_bound(mvcc::KeyQuery(usual));
-  const bool has_usual = found != keys.end() && found->first.view() == usual.view();
-  return std::string(has_usual || keys.empty() ? usual.view() : keys.begin()->first.view());
+  const Blob default_key("hello");
+  const auto found = keys.lower_bound(mvcc::KeyQuery(default_key));
+  const bool has_default = found != keys.end() && found->first.view() == default_key.view();
+  return std::string(has_default || keys.empty() ? default_key.view() : keys.begin()->first.view());
 }
 
 std::string optional_flag(std::string_view name, const std::string& value) {
@@ -122,22 +123,23 @@ FormField only_when(FormField field, std::string name, std::vector<std::string> 
 
 FormOption member_option(const sim::World& world, std::uint32_t no) {
   const std::string name = script::member_text(no);
-  const server::VolatileState* run = sim::find_running(world, no);
+  const server::VolatileState* memory = sim::find_running(world, no);
   std::vector<std::string> states;
-  if (run == nullptr) states.emplace_back("down");
+  if (memory == nullptr) states.emplace_back("down");
   if (no == script::leader_number(world)) states.emplace_back("leader");
-  if (run != nullptr && run->membership.is_learner(world.member(no).id())) {
+  if (memory != nullptr && memory->membership.is_learner(world.member(no).id())) {
     states.emplace_back("learner");
   }
-  if (run != nullptr && is_partitioned(world, no)) states.emplace_back("partitioned");
+  if (memory != nullptr && is_partitioned(world, no)) states.emplace_back("partitioned");
   return {name, states.empty() ? name : text("{} ({})", name, joined(states, ", "))};
 }
 
-FormField member_field(const FormContext& context, MemberState wanted) {
+FormField member_field(const FormContext& context, MemberState required_state) {
   std::vector<FormOption> options;
   for (std::uint32_t no = 1; no <= context.world.member_count(); ++no) {
     const bool is_up = context.world.member(no).up();
-    if (wanted != MemberState::Any && is_up != (wanted == MemberState::Up)) continue;
+    if (required_state != MemberState::Any && is_up != (required_state == MemberState::Up))
+      continue;
     options.push_back(member_option(context.world, no));
   }
   FormField out = choice_field("member", "Member", std::move(options));

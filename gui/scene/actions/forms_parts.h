@@ -39,7 +39,8 @@ class FormReader {
   std::string word(std::string_view name) const;
   std::string required_word(std::string_view name);
   // Empty if an optional number was left out.
-  std::string number(std::string_view name, std::int64_t least, std::int64_t most = kAnyNumber);
+  std::string number(std::string_view name, std::int64_t least,
+                     std::int64_t max_value = kAnyNumber);
   // Option values go into the command unquoted, so nothing but an option may pass.
   std::string one(std::string_view name);
   // In the order of the options, without duplicates.
@@ -99,7 +100,7 @@ enum class MemberState : std::uint8_t { Any, Up, Down };
 // "n2", labeled "n2 (leader)".
 FormOption member_option(const sim::World& world, std::uint32_t no);
 // The default is the selected member, else the leader, else the first option.
-FormField member_field(const FormContext& context, MemberState wanted);
+FormField member_field(const FormContext& context, MemberState required_state);
 // The leases that exist, by name, the selected one first and then the newest.
 std::vector<FormOption> lease_options(const FormContext& context);
 

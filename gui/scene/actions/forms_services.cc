@@ -75,7 +75,7 @@ FormLines grant_lines(FormReader& read) {
   FormLines out{request_text(read, "lease grant " + read.number("ttl", 1, lease::kMaxTtl))};
   const std::string name = trace::LeaseNames(read.world()).next_name();
   const std::string keys = read.raw("keys");
-  for (const std::string_view key : words_in(keys, " ")) {
+  for (const std::string_view key : split_fields(keys, " ")) {
     out.push_back(
         request_text(read, text("put {} alive --lease={}", script::argument_word(key), name)));
   }
@@ -169,10 +169,10 @@ void members_fields(const FormContext& context, Form& form) {
 // etcd refuses to add or remove a member until it has been connected to its peers for five seconds.
 bool has_recent_connection(const sim::World& world) {
   const std::uint32_t leader = script::leader_number(world);
-  const server::VolatileState* run = sim::find_running(world, leader);
-  if (run == nullptr) return true;
+  const server::VolatileState* memory = sim::find_running(world, leader);
+  if (memory == nullptr) return true;
   const Nanos since = world.clock_of(leader) - seconds(5).value();
-  return std::ranges::any_of(run->active_since,
+  return std::ranges::any_of(memory->active_since,
                              [&](const auto& peer) { return peer.second >= since; });
 }
 

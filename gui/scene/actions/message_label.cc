@@ -33,7 +33,7 @@ Tone tone_of(const server::Payload& payload) {
 }  // namespace
 
 MessageLabel carried_by(const sim::World& world, const server::Payload& payload) {
-  MessageLabel out{.words = narration::carries(world, payload), .tone = tone_of(payload)};
+  MessageLabel out{.text = narration::carries(world, payload), .tone = tone_of(payload)};
   const auto* message = get_if<raftpb::Message>(&payload);
   const bool brings_one =
       message != nullptr && message->type == MessageType::App && message->entries.size() == 1;

@@ -13,17 +13,17 @@ namespace orrery::scene {
 namespace {
 
 // A longer log is not read again for each picture.
-constexpr std::uint64_t kMostBytesRead = std::uint64_t{256} * 1024;
+constexpr std::uint64_t kMaxBytesRead = std::uint64_t{256} * 1024;
 
 bool is_short(const disk::Disk& disk) {
   std::uint64_t bytes = 0;
   for (const std::string& name : disk.list(datadir::kWalDir)) {
     bytes += disk.stored_size(text("{}/{}", datadir::kWalDir, name)).value_or(0);
   }
-  return bytes <= kMostBytesRead;
+  return bytes <= kMaxBytesRead;
 }
 
-LogEnd read_log(disk::Disk disk, std::size_t most) {
+LogEnd read_log(disk::Disk disk, std::size_t max_entries) {
   const LogEnd unknown{.is_known = false};
   if (!is_short(disk)) return unknown;
   const auto snapshots = wal::valid_snapshots(disk, datadir::kWalDir);
@@ -36,33 +36,34 @@ LogEnd read_log(disk::Disk disk, std::size_t most) {
     out.cells.push_back({.index = entry.index.value(), .term = entry.term.value()});
     out.last = entry.index.value();
   }
-  if (out.cells.size() > most) {
-    out.cells.erase(out.cells.begin(), out.cells.end() - static_cast<std::ptrdiff_t>(most));
+  if (out.cells.size() > max_entries) {
+    out.cells.erase(out.cells.begin(), out.cells.end() - static_cast<std::ptrdiff_t>(max_entries));
   }
   return out;
 }
 
 }  // namespace
 
-bool is_on_disk(const server::VolatileState& run, Index index) {
-  return narration::is_on_disk(run, {.term = run.raft.log().term_or_zero(index), .index = index});
+bool is_on_disk(const server::VolatileState& memory, Index index) {
+  return narration::is_on_disk(memory,
+                               {.term = memory.raft.log().term_or_zero(index), .index = index});
 }
 
-LogEnd end_of_log(const server::Member& member, std::size_t most) {
+LogEnd end_of_log(const server::Member& member, std::size_t max_entries) {
   if (!member.up()) {
     static Memo<LogEnd, 12> memo;
-    return *memo.get(combine(digest_of(member.disk()), most),
-                     [&] { return read_log(member.disk(), most); });
+    return *memo.get(combine(digest_of(member.disk()), max_entries),
+                     [&] { return read_log(member.disk(), max_entries); });
   }
-  const server::VolatileState& run = member.running();
-  const raft::Log& log = run.raft.log();
+  const server::VolatileState& memory = member.running();
+  const raft::Log& log = memory.raft.log();
   LogEnd out{.last = log.last_index().value(), .committed = log.committed().value()};
   const std::uint64_t first =
-      std::max(log.first_index().value(), out.last < most ? 1 : out.last - most + 1);
+      std::max(log.first_index().value(), out.last < max_entries ? 1 : out.last - max_entries + 1);
   for (std::uint64_t index = first; index <= out.last; ++index) {
     out.cells.push_back({.index = index,
                          .term = log.term_or_zero(Index(index)).value(),
-                         .on_disk = is_on_disk(run, Index(index))});
+                         .on_disk = is_on_disk(memory, Index(index))});
   }
   return out;
 }

@@ -25,10 +25,10 @@ struct LogEnd {
   bool is_known = true;             // false = down, with a log too long to read for a picture
 };
 
-// Returns at most `most` cells.
-LogEnd end_of_log(const server::Member& member, std::size_t most);
+// Returns at most `max_entries` cells.
+LogEnd end_of_log(const server::Member& member, std::size_t max_entries);
 
 // requires: the log has the entry
-bool is_on_disk(const server::VolatileState& run, Index index);
+bool is_on_disk(const server::VolatileState& memory, Index index);
 
 }  // namespace orrery::scene

@@ -11,12 +11,12 @@ namespace {
 
 // Signed, because a store that was never compacted has the compact revision -1.
 template <class Of>
-std::int64_t most_of(const sim::World& world, Of&& of) {
-  std::int64_t most = 0;
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    most = std::max(most, static_cast<std::int64_t>(of(*run)));
+std::int64_t max_over_members(const sim::World& world, Of&& of) {
+  std::int64_t max_value = 0;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    max_value = std::max(max_value, static_cast<std::int64_t>(of(*memory)));
   }
-  return most;
+  return max_value;
 }
 
 // Waits for the first client that has a call in progress.
@@ -30,22 +30,24 @@ std::string next_answer(const sim::World& world, std::uint32_t /*member*/) {
 
 std::string new_leader(const sim::World& world, std::uint32_t /*member*/) {
   return text("leader != none and leader.term > {}",
-              most_of(world, [](const server::VolatileState& run) {
-                return run.raft.is_leader() ? run.raft.term().value() : 0;
+              max_over_members(world, [](const server::VolatileState& memory) {
+                return memory.raft.is_leader() ? memory.raft.term().value() : 0;
               }));
 }
 
 std::string watch_event(const sim::World& world, std::uint32_t /*member*/) {
-  std::uint64_t told = 0;
+  std::uint64_t event_count = 0;
   for (const auto& [no, client] : world.clients()) {
-    for (const auto& [stream, watch] : client->watches()) told = std::max(told, watch.events);
+    for (const auto& [stream, watch] : client->watches())
+      event_count = std::max(event_count, watch.events);
   }
-  return text("any w in watches: w.events > {}", told);
+  return text("any w in watches: w.events > {}", event_count);
 }
 
 std::string next_commit(const sim::World& world, std::uint32_t /*member*/) {
-  return text("any m: m.commit > {}", most_of(world, [](const server::VolatileState& run) {
-                return run.raft.log().committed().value();
+  return text("any m: m.commit > {}",
+              max_over_members(world, [](const server::VolatileState& memory) {
+                return memory.raft.log().committed().value();
               }));
 }
 
@@ -59,8 +61,9 @@ std::string full_queue(const sim::World&, std::uint32_t /*member*/) {
 }
 
 std::string next_compaction(const sim::World& world, std::uint32_t /*member*/) {
-  return text("any m: m.compacted > {}", most_of(world, [](const server::VolatileState& run) {
-                return run.store.compact_revision();
+  return text("any m: m.compacted > {}",
+              max_over_members(world, [](const server::VolatileState& memory) {
+                return memory.store.compact_revision();
               }));
 }
 

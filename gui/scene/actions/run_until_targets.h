@@ -12,7 +12,7 @@
 namespace orrery::scene {
 
 struct RunUntilTarget {
-  const char* words;  // "a new leader"
+  const char* label;  // "a new leader"
   Icon icon;
   // `member`: the one that is shown.
   std::string (*condition)(const sim::World& world, std::uint32_t member);

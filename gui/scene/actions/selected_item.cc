@@ -48,9 +48,9 @@ bool choose_member(SelectedItem& out, const Ref& ref) {
 }
 
 void name_consequences(SelectedItem& out) {
-  if (can_arrive(out)) out.names.emplace_back("{arrival}", arrival_words(out.world, out.id));
-  out.names.emplace_back("{loss}", loss_words(out.world, out.id));
-  out.names.emplace_back("{again}", repetition_words(out.message->payload));
+  if (can_arrive(out)) out.names.emplace_back("{arrival}", describe_arrival(out.world, out.id));
+  out.names.emplace_back("{loss}", describe_loss(out.world, out.id));
+  out.names.emplace_back("{again}", describe_duplication(out.message->payload));
 }
 
 bool choose_message(SelectedItem& out, const Ref& ref) {
@@ -65,7 +65,7 @@ bool choose_message(SelectedItem& out, const Ref& ref) {
   set_ends(out, out.id.from, out.id.to);
   if (out.id.to.kind == Address::Kind::Member) set_member(out, out.id.to.no);
   out.title = text("{} to {}: {}", to_text(out.id.from), to_text(out.id.to),
-                   carried_by(out.world, out.message->payload).words);
+                   carried_by(out.world, out.message->payload).text);
   out.names.emplace_back("{message}", ref.text);
   out.names.emplace_back("{channel}", sim::to_text(channel));
   out.names.emplace_back(
@@ -104,8 +104,8 @@ bool choose_watch(SelectedItem& out, const Ref& ref) {
   if (found.watch == nullptr || found.watch->name.empty()) return false;
   out.watch = found.watch;
   set_member(out, ref.member);
-  if (const auto who = parse_watcher_key(ref.text))
-    out.watcher = out.member->running().watches.find(*who);
+  if (const auto watcher_key = parse_watcher_key(ref.text))
+    out.watcher = out.member->running().watches.find(*watcher_key);
   out.names.emplace_back("{c}", to_text(server::client_address(found.client)));
   out.names.emplace_back("{w}", found.watch->name);
   out.title = text("{} of {}", found.watch->name, to_text(server::client_address(found.client)));
@@ -119,7 +119,7 @@ bool choose_entry(SelectedItem& out, const Ref& ref) {
   out.entry = ref.number;
   out.names.emplace_back("{e}", std::to_string(ref.number));
   out.title = text("Entry {} of {}: {}", ref.number, to_text(server::member_address(ref.member)),
-                   entry_words(out.world, *entry));
+                   describe_entry(out.world, *entry));
   return true;
 }
 
@@ -188,14 +188,14 @@ bool has_ends(const SelectedItem& chosen) {
 }  // namespace
 
 // Substituted text is not scanned again, because user text may contain braces.
-std::string SelectedItem::fill(std::string words) const {
+std::string SelectedItem::fill(std::string text) const {
   std::string out;
-  for (std::size_t at = 0; at < words.size();) {
+  for (std::size_t at = 0; at < text.size();) {
     const auto name = std::ranges::find_if(names, [&](const auto& pair) {
-      return words.compare(at, pair.first.size(), pair.first) == 0;
+      return text.compare(at, pair.first.size(), pair.first) == 0;
     });
     if (name == names.end()) {
-      out += words[at++];
+      out += text[at++];
     } else {
       out += name->second;
       at += name->first.size();

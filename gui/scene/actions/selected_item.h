@@ -35,7 +35,7 @@ struct SelectedItem {
   bool waits = false;                       // a client, for an answer
   std::uint64_t entry = 0;                  // {e}
 
-  std::string fill(std::string words) const;
+  std::string fill(std::string text) const;
 };
 
 // Returns nothing if the item no longer exists or has no actions.

@@ -23,7 +23,7 @@ std::vector<Choice> choices_for_terms(const std::string& subject,
     const std::string expression = subject + "." + term;
     const std::vector<Choice> actions = value_choices(expression);
     for (std::size_t i = 0; i < rows.size(); ++i) {
-      rows[i].more.push_back({.words = expression, .command = actions[i].command});
+      rows[i].more.push_back({.label = expression, .command = actions[i].command});
     }
   }
   return rows;
@@ -39,7 +39,7 @@ std::vector<Choice> choices_for_key(const Ref& ref) {
 }
 
 Choice draft_choice(const char* label, const std::string& command) {
-  return {.words = label, .command = command, .is_draft = true};
+  return {.label = label, .command = command, .is_draft = true};
 }
 
 }  // namespace
@@ -47,10 +47,10 @@ Choice draft_choice(const char* label, const std::string& command) {
 std::vector<Choice> value_choices(const std::string& expression) {
   return {
       {.icon = Icon::Flag,
-       .words = "Break when this changes",
+       .label = "Break when this changes",
        .command = "break change " + expression},
-      {.icon = Icon::Clock, .words = "Go to last change", .command = "last-change " + expression},
-      {.icon = Icon::Pin, .words = "Pin", .command = "pin " + expression}};
+      {.icon = Icon::Clock, .label = "Go to last change", .command = "last-change " + expression},
+      {.icon = Icon::Pin, .label = "Pin", .command = "pin " + expression}};
 }
 
 std::vector<Choice> value_choices(const sim::World& world, const Ref& ref) {
@@ -67,10 +67,10 @@ std::vector<Choice> value_choices(const sim::World& world, const Ref& ref) {
 }
 
 std::vector<Choice> breakpoint_choices(std::uint32_t member) {
-  return {{.words = "An invariant is violated", .command = "break violation"},
-          {.words = "A watcher becomes a victim", .command = "break victims > 0"},
-          {.words = "The leader changes", .command = "break change leader"},
-          {.words = text("n{}'s revision changes", member),
+  return {{.label = "An invariant is violated", .command = "break violation"},
+          {.label = "A watcher becomes a victim", .command = "break victims > 0"},
+          {.label = "The leader changes", .command = "break change leader"},
+          {.label = text("n{}'s revision changes", member),
            .command = text("break change n{}.rev", member)},
           draft_choice("A key changes\u2026", "break key hello"),
           draft_choice("A message is delivered\u2026", "break message MsgVote"),
@@ -78,11 +78,11 @@ std::vector<Choice> breakpoint_choices(std::uint32_t member) {
 }
 
 std::vector<Choice> pin_choices(std::uint32_t member) {
-  std::vector<Choice> rows{{.words = "leader", .command = "pin leader"},
-                           {.words = "victims", .command = "pin victims"}};
+  std::vector<Choice> rows{{.label = "leader", .command = "pin leader"},
+                           {.label = "victims", .command = "pin victims"}};
   for (const char* term : {"term", "commit", "rev", "consistent_index", "auth_revision"}) {
     const std::string expression = text("n{}.{}", member, term);
-    rows.push_back({.words = expression, .command = "pin " + expression});
+    rows.push_back({.label = expression, .command = "pin " + expression});
   }
   rows.push_back(draft_choice("An expression\u2026", text("pin n{}.applied", member)));
   return rows;

@@ -12,15 +12,15 @@ namespace {
 
 void add_scroll_gesture(Picture& picture, const char* gesture, const char* verb,
                         const ScrollRange& range, std::int64_t by) {
-  if (range.most <= range.least) return;
-  const std::int64_t to = std::clamp(range.position + by, range.least, range.most);
+  if (range.max <= range.least) return;
+  const std::int64_t to = std::clamp(range.position + by, range.least, range.max);
   if (to != range.position) picture.gestures[gesture] = text("{} {}", verb, to);
 }
 
 }  // namespace
 
 Canvas::Canvas(const Scene& scene)
-    : scene_(scene), scale_(scene.metrics.percent / 100.0), picture_{.size = scene.room} {
+    : scene_(scene), scale_(scene.metrics.percent / 100.0), picture_{.size = scene.viewport_size} {
   const int zoom = scene.view.zoom;
   if (zoom < kMaxZoom) picture_.gestures["zoom-in"] = text("zoom {}", zoom + 1);
   if (zoom > kMinZoom) picture_.gestures["zoom-out"] = text("zoom {}", zoom - 1);
@@ -38,20 +38,21 @@ Rect Canvas::line_at(double top, double height) const {
 
 double Canvas::write(const Rect& at, const std::string& text, Color color, Face face, Align align) {
   if (text.empty()) return at.left();
-  const double wanted = text_width(text, face);
+  const double natural_width = text_width(text, face);
   // An ellipsis with hardly a letter before it says nothing.
-  if (at.width() < std::min(wanted, px(18))) return at.left();
-  const double used = std::min(wanted + 1, at.width());
+  if (at.width() < std::min(natural_width, px(18))) return at.left();
+  const double used = std::min(natural_width + 1, at.width());
   const double spare = at.width() - used;
   const double left =
       at.left() + (align == Align::Left ? 0 : spare / (align == Align::Right ? 1 : 2));
-  picture_.words(Rect(left, at.top(), used, at.height()), text, color, face, align);
+  picture_.text(Rect(left, at.top(), used, at.height()), text, color, face, align);
   return left + used;
 }
 
-std::string Canvas::fitting(const std::vector<std::string>& texts, double room, Face face) const {
+std::string Canvas::fitting(const std::vector<std::string>& texts, double max_width,
+                            Face face) const {
   const auto found = std::ranges::find_if(
-      texts, [&](const std::string& one) { return text_width(one, face) <= room; });
+      texts, [&](const std::string& one) { return text_width(one, face) <= max_width; });
   return found == texts.end() ? texts.back() : *found;
 }
 
@@ -90,7 +91,7 @@ void Canvas::log_cell(const Rect& at, const LogCellLook& look, Face face) {
   const Color ink = look.is_solid ? Color::OnTerm : Color::Text;
   outline(at, Color::None, look.is_selected ? Color::Accent : ink, look.is_selected ? 2.6 : 1,
           !look.is_solid);
-  picture_.words(at, look.label, ink, face, Align::Centre);
+  picture_.text(at, look.label, ink, face, Align::Centre);
 }
 
 void Canvas::link(Rect& line, const std::string& label, Item item) {
@@ -120,14 +121,15 @@ void Canvas::forbid_zoom() {
     picture_.gestures.erase(gesture);
 }
 
-std::pair<std::size_t, std::size_t> Canvas::row_window(std::size_t count, std::size_t room,
+std::pair<std::size_t, std::size_t> Canvas::row_window(std::size_t count, std::size_t max_rows,
                                                        std::size_t followed) {
-  const auto page = static_cast<std::int64_t>(room);
-  const auto most = static_cast<std::int64_t>(count - std::min(count, room));
+  const auto page = static_cast<std::int64_t>(max_rows);
+  const auto max_first = static_cast<std::int64_t>(count - std::min(count, max_rows));
   const std::int64_t first = std::clamp<std::int64_t>(
-      scene_.view.row.value_or(static_cast<std::int64_t>(followed) + 1 - page), 0, most);
-  scroll_rows({first, 0, most, page});
-  return {static_cast<std::size_t>(first), std::min(count, static_cast<std::size_t>(first) + room)};
+      scene_.view.row.value_or(static_cast<std::int64_t>(followed) + 1 - page), 0, max_first);
+  scroll_rows({first, 0, max_first, page});
+  return {static_cast<std::size_t>(first),
+          std::min(count, static_cast<std::size_t>(first) + max_rows)};
 }
 
 void Canvas::scroll_rows(const ScrollRange& range) {
@@ -135,7 +137,7 @@ void Canvas::scroll_rows(const ScrollRange& range) {
   add_scroll_gesture(picture_, "down", "row", range, 1);
   add_scroll_gesture(picture_, "page-up", "row", range, -range.page);
   add_scroll_gesture(picture_, "page-down", "row", range, range.page);
-  add_scroll_gesture(picture_, "end", "row", range, range.most);
+  add_scroll_gesture(picture_, "end", "row", range, range.max);
 }
 
 void Canvas::scroll_columns(const ScrollRange& range) {
@@ -146,7 +148,7 @@ void Canvas::scroll_columns(const ScrollRange& range) {
   if (has_rows) return;
   add_scroll_gesture(picture_, "up", "column", range, -1);
   add_scroll_gesture(picture_, "down", "column", range, 1);
-  add_scroll_gesture(picture_, "end", "column", range, range.most);
+  add_scroll_gesture(picture_, "end", "column", range, range.max);
 }
 
 void Canvas::button(Rect& line, Icon icon, const std::string& gesture, const std::string& name) {
@@ -185,8 +187,8 @@ void Canvas::empty_state(const Rect& area, const std::string& heading,
   const Rect inner = area.adjusted(px(12), 0, -px(12), 0);
   std::vector<std::string> lines = wrapped(*scene_.metrics.measurer, explanation, Face::Dense,
                                            std::min(inner.width(), px(420)) - 2);
-  const auto most = static_cast<std::size_t>(std::max(0.0, inner.height() / pitch - 1));
-  lines.resize(std::min(lines.size(), most));
+  const auto max_lines = static_cast<std::size_t>(std::max(0.0, inner.height() / pitch - 1));
+  lines.resize(std::min(lines.size(), max_lines));
   const double high = pitch * static_cast<double>(lines.size() + 1);
   Rect line(inner.left(), inner.centre().y() - high / 2, inner.width(), pitch);
   if (inner.height() >= pitch) write(line, heading, Color::Text, Face::LabelStrong, Align::Centre);
@@ -206,9 +208,9 @@ void Canvas::restart_link(Rect& line) {
 Picture Canvas::finish(std::string subtitle) {
   picture_.subtitle = std::move(subtitle);
   if (width() < px(kSmallestPanel.width()) || height() < px(kSmallestPanel.height())) {
-    const Rect room(0, 0, width(), height());
+    const Rect bounds(0, 0, width(), height());
     const auto is_outside = [&](const Rect& at) {
-      return !room.contains(at.top_left()) || !room.contains(at.bottom_right());
+      return !bounds.contains(at.top_left()) || !bounds.contains(at.bottom_right());
     };
     std::erase_if(picture_.shapes, [&](const Shape& one) { return is_outside(one.at); });
     std::erase_if(picture_.items, [&](const Item& one) { return is_outside(one.area); });

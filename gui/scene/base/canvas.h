@@ -36,7 +36,7 @@ struct Highlight {
 struct ScrollRange {
   std::int64_t position = 0;
   std::int64_t least = 0;
-  std::int64_t most = 0;
+  std::int64_t max = 0;
   std::int64_t page = 1;
 };
 
@@ -69,7 +69,7 @@ class Canvas {
   double write(const Rect& at, const std::string& text, Color color = Color::Text,
                Face face = Face::Dense, Align align = Align::Left);
   // Returns the first of the texts that fits, or else the last.
-  std::string fitting(const std::vector<std::string>& texts, double room,
+  std::string fitting(const std::vector<std::string>& texts, double max_width,
                       Face face = Face::Dense) const;
   void outline(const Rect& at, Color fill, Color pen, double pen_width, bool dashed);
   void rule(double y);
@@ -93,9 +93,9 @@ class Canvas {
 
   // For a view that sizes its content itself.
   void forbid_zoom();
-  // Scrolls through `count` rows, of which `room` fit. Until the user scrolls, row `followed` is visible.
+  // Scrolls through `count` rows, of which `max_rows` fit. Until the user scrolls, row `followed` is visible.
   // Returns the first row to draw and the one after the last.
-  std::pair<std::size_t, std::size_t> row_window(std::size_t count, std::size_t room,
+  std::pair<std::size_t, std::size_t> row_window(std::size_t count, std::size_t max_rows,
                                                  std::size_t followed);
   void scroll_rows(const ScrollRange& range);
   // In a view without rows to scroll, the wheel moves the columns.

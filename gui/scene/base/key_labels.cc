@@ -19,7 +19,7 @@ constexpr std::size_t kKeptOfPrefix =
     2;  // without a separator, so that "k00017" does not become "7"
 constexpr std::size_t kLongSegment = 16;
 constexpr int kRefinements = 3;
-constexpr double kRoomForTwoBounds = 9;  // characters
+constexpr double kWidthForTwoBounds = 9;  // characters
 
 bool is_continuation(char byte) {
   return (static_cast<unsigned char>(byte) & 0xc0U) == 0x80;
@@ -51,8 +51,8 @@ bool is_prefix_range(const Interval& range) {
 // because measuring every candidate as a whole would flood the host's text cache.
 class Shortener {
  public:
-  explicit Shortener(const LabelSpace& room)
-      : room_(room), ellipsis_(room.measurer.width(kEllipsis, room.face)) {}
+  explicit Shortener(const LabelSpace& space)
+      : space_(space), ellipsis_(space.measurer.width(kEllipsis, space.face)) {}
 
   std::string middle(std::string_view text, double width) {
     if (head(text, width).size() == text.size()) return std::string(text);
@@ -69,7 +69,7 @@ class Shortener {
       if (is_range) return middle(name, width);
     }
     // Both bounds of a range are shortened, since without the comma it would look like one key.
-    if (is_range && name.empty() && width > kRoomForTwoBounds * measure("0")) {
+    if (is_range && name.empty() && width > kWidthForTwoBounds * measure("0")) {
       const std::string_view upper = text.substr(comma + 2);
       const double free = width - measure(", ");
       const std::string lower =
@@ -83,7 +83,7 @@ class Shortener {
   std::string around(std::string_view text, std::size_t at) {
     at = std::min(at, text.size());
     while (at > 0 && at < text.size() && is_continuation(text[at])) --at;
-    const double free = room_.width - 2 * ellipsis_;
+    const double free = space_.width - 2 * ellipsis_;
     const std::string_view before = text.substr(0, at);
     const std::string_view start = head(before, free * 0.25);
     const std::string_view lead = tail(before.substr(start.size()), free * 0.2);
@@ -91,22 +91,22 @@ class Shortener {
     if (start.size() + lead.size() < at) out += kEllipsis;
     out += lead;
     const std::string_view rest = text.substr(at);
-    const double left = room_.width - measure(out);
+    const double left = space_.width - measure(out);
     if (head(rest, left).size() == rest.size()) return out.append(rest);
     return out.append(head(rest, left - ellipsis_)).append(kEllipsis);
   }
 
   std::string numbered(std::string_view text, std::size_t number) {
     const std::string tag = "#" + std::to_string(number);
-    const double left = room_.width - measure(tag);
+    const double left = space_.width - measure(tag);
     return left < ellipsis_ ? tag : middle(text, left) + tag;
   }
 
  private:
   double character_width(std::string_view character) {
     const auto first = static_cast<unsigned char>(character.front());
-    if (first >= ascii_.size()) return room_.measurer.width(character, room_.face);
-    if (ascii_[first] == 0) ascii_[first] = room_.measurer.width(character, room_.face);
+    if (first >= ascii_.size()) return space_.measurer.width(character, space_.face);
+    if (ascii_[first] == 0) ascii_[first] = space_.measurer.width(character, space_.face);
     return ascii_[first];
   }
 
@@ -144,7 +144,7 @@ class Shortener {
     return text.substr(at);
   }
 
-  const LabelSpace& room_;
+  const LabelSpace& space_;
   double ellipsis_;
   std::array<double, 128> ascii_{};
 };
@@ -271,15 +271,15 @@ std::string range_label(const Interval& range, BytesView prefix) {
               !range.end.empty() && end == "end" ? "\"end\"" : end);
 }
 
-std::string elide_middle(std::string_view text, const LabelSpace& room) {
-  return Shortener(room).middle(text, room.width);
+std::string elide_middle(std::string_view text, const LabelSpace& space) {
+  return Shortener(space).middle(text, space.width);
 }
 
 std::vector<std::string> distinct_labels(const std::vector<std::string>& texts,
-                                         const LabelSpace& room) {
-  Shortener shortener(room);
+                                         const LabelSpace& space) {
+  Shortener shortener(space);
   LabelOfText labels;
-  for (const std::string& one : texts) labels[one] = shortener.middle(one, room.width);
+  for (const std::string& one : texts) labels[one] = shortener.middle(one, space.width);
   for (int round = 0; round < kRefinements; ++round) {
     for (const std::vector<std::string_view>& group : label_collisions(labels)) {
       const std::size_t differs_at = common_length(group.front(), group.back());

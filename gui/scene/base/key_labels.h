@@ -35,10 +35,10 @@ std::string range_label(const Interval& range, BytesView prefix = {});
 // The end of a range without the prefix; "end" if there is no upper bound.
 std::string range_end_label(BytesView end, BytesView prefix);
 
-std::string elide_middle(std::string_view text, const LabelSpace& room);
+std::string elide_middle(std::string_view text, const LabelSpace& space);
 // One label for each text. Equal texts get equal labels, and different texts different ones.
 std::vector<std::string> distinct_labels(const std::vector<std::string>& texts,
-                                         const LabelSpace& room);
+                                         const LabelSpace& space);
 
 // Whether a key contains what the user typed into a filter box, whatever the case of its letters.
 bool matches_filter(BytesView key, BytesView filter);

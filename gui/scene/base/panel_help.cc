@@ -10,7 +10,7 @@ namespace {
 
 struct PartRow {
   const char* name;
-  const char* words;
+  const char* description;
 };
 
 constexpr std::array kParts{
@@ -116,10 +116,10 @@ constexpr std::array kParts{
 
 }  // namespace
 
-std::string_view part_words(std::string_view name) {
+std::string_view part_description(std::string_view name) {
   const auto found =
       std::ranges::find_if(kParts, [&](const PartRow& part) { return name == part.name; });
-  return found == kParts.end() ? std::string_view() : found->words;
+  return found == kParts.end() ? std::string_view() : found->description;
 }
 
 }  // namespace orrery::scene

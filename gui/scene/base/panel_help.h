@@ -6,6 +6,6 @@
 namespace orrery::scene {
 
 // The help text for a panel name such as "stage" or "raft-logs". Empty if there is none.
-std::string_view part_words(std::string_view name);
+std::string_view part_description(std::string_view name);
 
 }  // namespace orrery::scene

@@ -53,19 +53,19 @@ void Picture::line(Point from, Point to, Color pen, double width, bool dashed) {
        .dashed = dashed});
 }
 
-void Picture::words(const Rect& at, const std::string& words, Color pen, Face face, Align align) {
-  if (words.empty()) return;
-  add({.kind = Shape::Kind::Words,
+void Picture::text(const Rect& at, const std::string& text, Color pen, Face face, Align align) {
+  if (text.empty()) return;
+  add({.kind = Shape::Kind::Text,
        .at = at,
        .pen = pen,
-       .words = words,
+       .text = text,
        .face = face,
        .align = align});
 }
 
-void Picture::say(const Rect& at, const std::string& said, Color pen, Face face) {
-  words(at, said, pen, face);
-  item({.area = at, .name = said});
+void Picture::say(const Rect& at, const std::string& label, Color pen, Face face) {
+  text(at, label, pen, face);
+  item({.area = at, .name = label});
 }
 
 void Picture::icon(Icon icon, Point centre, double side, Color pen, double width) {

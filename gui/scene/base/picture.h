@@ -52,14 +52,14 @@ enum class Elision : std::uint8_t { Right, Middle };
 
 // A drawing primitive. Later shapes are painted over earlier ones.
 struct Shape {
-  enum class Kind : std::uint8_t { Box, Round, Ellipse, Line, Words, Arc, Icon };
+  enum class Kind : std::uint8_t { Box, Round, Ellipse, Line, Text, Arc, Icon };
   Kind kind = Kind::Box;
   Rect at = {};              // Line: from its top left to its bottom right, signs kept
   Color fill = Color::None;  // Words: unused
   Color pen = Color::None;   // Words and Icon: their colour
   double width = 1;          // of the pen
   bool dashed = false;       // the pen
-  std::string words = {};    // one vertically centered line, elided to fit; newlines become spaces
+  std::string text = {};     // one vertically centered line, elided to fit; newlines become spaces
   Face face = Face::Normal;
   Align align = Align::Left;
   Elision cut = Elision::Right;
@@ -121,10 +121,10 @@ struct Picture {
              double radius = 4);
   void circle(Point centre, double radius, Color fill, Color pen = Color::None, double width = 1);
   void line(Point from, Point to, Color pen, double width = 1, bool dashed = false);
-  void words(const Rect& at, const std::string& words, Color pen = Color::Text,
-             Face face = Face::Normal, Align align = Align::Left);
+  void text(const Rect& at, const std::string& text, Color pen = Color::Text,
+            Face face = Face::Normal, Align align = Align::Left);
   // Adds text that is also an item.
-  void say(const Rect& at, const std::string& said, Color pen, Face face = Face::Normal);
+  void say(const Rect& at, const std::string& label, Color pen, Face face = Face::Normal);
   void icon(Icon icon, Point centre, double side, Color pen, double width = 1.6);
   void add(Shape shape);
   void item(Item item) { items.push_back(std::move(item)); }

@@ -38,7 +38,7 @@ struct Scene {
   StepGranularity detail = StepGranularity::Engineer;
   std::vector<std::string> badges = {};  // hash of each member's keys, n1 first; may be empty
   Metrics metrics = {};
-  Size room = {};                    // the viewport
+  Size viewport_size = {};           // the viewport
   Rect visible = {};                 // the part of the picture that is seen
   ViewState view = {};               // of the panel that shows the picture
   const StepIndex* steps = nullptr;  // of the run that led to `now`; null if there is none

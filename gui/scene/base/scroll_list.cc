@@ -6,18 +6,19 @@
 
 namespace orrery::scene {
 
-std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t wanted, std::size_t visible,
-                        std::size_t total) {
+std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t requested_row,
+                        std::size_t visible, std::size_t total) {
   constexpr std::int64_t kRowsPerNotch = 3;
   auto& gestures = canvas.picture().gestures;
   std::erase_if(gestures, [](const auto& one) { return one.first.starts_with("zoom"); });
   if (total <= visible) return 0;
-  const auto most = static_cast<std::int64_t>(total - visible);
-  const std::int64_t first = std::clamp<std::int64_t>(wanted, 0, most);
+  const auto max_first = static_cast<std::int64_t>(total - visible);
+  const std::int64_t first = std::clamp<std::int64_t>(requested_row, 0, max_first);
   const std::int64_t page = std::max<std::int64_t>(1, static_cast<std::int64_t>(visible) - 1);
-  canvas.scroll_rows({.position = first, .least = 0, .most = most, .page = page});
+  canvas.scroll_rows({.position = first, .least = 0, .max = max_first, .page = page});
   if (first > 0) gestures["up"] = text("row {}", first - kRowsPerNotch);
-  if (first < most) gestures["down"] = text("row {}", std::min(most, first + kRowsPerNotch));
+  if (first < max_first)
+    gestures["down"] = text("row {}", std::min(max_first, first + kRowsPerNotch));
 
   const double row = area.height() / static_cast<double>(total);
   const Rect thumb(area.right() - canvas.px(7), area.top() + row * static_cast<double>(first),

@@ -6,8 +6,8 @@
 namespace orrery::scene {
 
 // Sets up the gestures of a list that scrolls by rows, three for each notch of the wheel, and draws its scroll bar.
-// Returns the first row to show: `wanted`, within the limits.
-std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t wanted, std::size_t visible,
-                        std::size_t total);
+// Returns the first row to show: `requested_row`, within the limits.
+std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t requested_row,
+                        std::size_t visible, std::size_t total);
 
 }  // namespace orrery::scene

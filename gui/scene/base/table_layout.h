@@ -17,7 +17,7 @@ struct Column {
 };
 
 struct Cell {
-  std::string words = {};
+  std::string text = {};
   Color color = Color::Text;
   Color fill = Color::None;
   Face face = Face::Normal;
@@ -29,22 +29,22 @@ class TableLayout {
   explicit TableLayout(const Scene& scene, double least_chars = 24);
 
   // Adds a full-width line of text, wrapped as needed.
-  void line(const std::string& words, Color color = Color::Text, Face face = Face::Normal);
+  void line(const std::string& text, Color color = Color::Text, Face face = Face::Normal);
   // Adds a hint in small muted text.
-  void hint(const std::string& words) { line(words, Color::Muted, Face::Small); }
+  void hint(const std::string& text) { line(text, Color::Muted, Face::Small); }
   // `indent` is in characters.
-  void paragraph(const std::string& words, Color color, double indent);
+  void paragraph(const std::string& text, Color color, double indent);
   void gap() { y_ += scene_.metrics.gap * 2; }
   void head(std::vector<Column> columns);
   // Sets `item.area`. An item without a name is named after its cells.
   // requires: no more cells than columns
   void row(const std::vector<Cell>& cells, Item item = {});
 
-  // For custom drawing: draw below y(), within room() of the left margin, and then call skip().
+  // For custom drawing: draw below y(), within available_width() of the left margin, and then call skip().
   Picture& picture() { return picture_; }
   WordWrapper writer() { return {picture_, scene_.metrics}; }
   double y() const { return y_; }
-  double room() const { return room_; }
+  double available_width() const { return available_width_; }
   void skip(double height) { y_ += height; }
 
   // Returns the picture, sized to its contents and at least `least_width` wide.
@@ -54,7 +54,7 @@ class TableLayout {
   bool seen(double height) const;
 
   const Scene& scene_;
-  double room_;
+  double available_width_;
   Picture picture_;
   std::vector<Column> columns_;
   std::vector<double> widths_;  // of the columns

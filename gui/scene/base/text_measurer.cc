@@ -7,10 +7,10 @@ namespace {
 
 class RoughMeasurer : public TextMeasurer {
  public:
-  double width(std::string_view words, Face face) const override {
+  double width(std::string_view text, Face face) const override {
     const Font type = type_of(face);
     const double share = type.mono ? 0.6 : type.weight >= 600 ? 0.58 : 0.54;
-    return share * type.pixels * static_cast<double>(letters(words));
+    return share * type.pixels * static_cast<double>(letters(text));
   }
 
   double height(Face face) const override { return 1.2 * type_of(face).pixels; }

@@ -13,7 +13,7 @@ class TextMeasurer {
   virtual ~TextMeasurer() = default;
 
   // The width of UTF-8 text on one line.
-  virtual double width(std::string_view words, Face face) const = 0;
+  virtual double width(std::string_view text, Face face) const = 0;
   // The line height, without leading.
   virtual double height(Face face) const = 0;
 };

@@ -12,8 +12,8 @@ bool begins_letter(char byte) {
 }
 
 // Lowercases A to Z and the Western European letters, whose second UTF-8 bytes have the same offset.
-std::string in_small_letters(std::string_view words) {
-  std::string out(words);
+std::string in_small_letters(std::string_view text) {
+  std::string out(text);
   unsigned before = 0;
   for (char& one : out) {
     const unsigned byte = static_cast<unsigned char>(one);
@@ -27,39 +27,39 @@ std::string in_small_letters(std::string_view words) {
 
 }  // namespace
 
-std::size_t letters(std::string_view words) {
-  return static_cast<std::size_t>(std::ranges::count_if(words, begins_letter));
+std::size_t letters(std::string_view text) {
+  return static_cast<std::size_t>(std::ranges::count_if(text, begins_letter));
 }
 
-std::string_view first_letters(std::string_view words, std::size_t count) {
+std::string_view first_letters(std::string_view text, std::size_t count) {
   std::size_t at = 0;
-  for (; at < words.size(); ++at) {
-    if (begins_letter(words[at]) && count-- == 0) break;
+  for (; at < text.size(); ++at) {
+    if (begins_letter(text[at]) && count-- == 0) break;
   }
-  return words.substr(0, at);
+  return text.substr(0, at);
 }
 
-std::string cut_words(std::string_view words, std::size_t most) {
-  if (letters(words) <= most) return std::string(words);
-  return std::string(first_letters(words, most - 1)) + "\u2026";
+std::string truncate_text(std::string_view text, std::size_t max_characters) {
+  if (letters(text) <= max_characters) return std::string(text);
+  return std::string(first_letters(text, max_characters - 1)) + "\u2026";
 }
 
-std::string_view until(std::string_view words, std::string_view sign) {
-  return words.substr(0, words.find(sign));
+std::string_view until(std::string_view text, std::string_view sign) {
+  return text.substr(0, text.find(sign));
 }
 
-std::string_view behind_last(std::string_view words, std::string_view sign) {
-  const std::size_t at = words.rfind(sign);
-  return at == std::string_view::npos ? words : words.substr(at + sign.size());
+std::string_view behind_last(std::string_view text, std::string_view sign) {
+  const std::size_t at = text.rfind(sign);
+  return at == std::string_view::npos ? text : text.substr(at + sign.size());
 }
 
-std::vector<std::string> single_words(std::string_view words) {
-  const std::vector<std::string_view> all = words_in(words);
+std::vector<std::string> split_words(std::string_view text) {
+  const std::vector<std::string_view> all = split_fields(text);
   return {all.begin(), all.end()};
 }
 
-bool holds(std::string_view words, std::string_view wanted) {
-  return in_small_letters(words).find(in_small_letters(wanted)) != std::string::npos;
+bool holds(std::string_view text, std::string_view query) {
+  return in_small_letters(text).find(in_small_letters(query)) != std::string::npos;
 }
 
 }  // namespace orrery::scene

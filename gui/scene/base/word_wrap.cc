@@ -7,35 +7,35 @@ namespace orrery::scene {
 namespace {
 
 // As many letters as fit, at least one.
-std::string_view fitting(const TextMeasurer& measurer, std::string_view words, Face face,
+std::string_view fitting(const TextMeasurer& measurer, std::string_view text, Face face,
                          double width) {
   std::size_t least = 1;
-  std::size_t most = letters(words);
-  while (least < most) {
-    const std::size_t middle = (least + most + 1) / 2;
-    if (measurer.width(first_letters(words, middle), face) <= width) {
+  std::size_t high = letters(text);
+  while (least < high) {
+    const std::size_t middle = (least + high + 1) / 2;
+    if (measurer.width(first_letters(text, middle), face) <= width) {
       least = middle;
     } else {
-      most = middle - 1;
+      high = middle - 1;
     }
   }
-  return first_letters(words, least);
+  return first_letters(text, least);
 }
 
 // Breaks before the first word that does not fit, if there is a space to break at.
-std::size_t end_of_line(std::string_view words, std::string_view fits) {
-  if (fits.size() == words.size()) return fits.size();
-  const std::size_t blank = words.substr(0, fits.size() + 1).rfind(' ');
+std::size_t end_of_line(std::string_view text, std::string_view fits) {
+  if (fits.size() == text.size()) return fits.size();
+  const std::size_t blank = text.substr(0, fits.size() + 1).rfind(' ');
   return blank == std::string_view::npos || blank == 0 ? fits.size() : blank;
 }
 
 }  // namespace
 
-std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view words, Face face,
+std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view text, Face face,
                                  double width) {
-  if (measurer.width(words, face) <= width) return {std::string(words)};
+  if (measurer.width(text, face) <= width) return {std::string(text)};
   std::vector<std::string> out;
-  std::string_view rest = words;
+  std::string_view rest = text;
   while (!rest.empty()) {
     const std::size_t end = end_of_line(rest, fitting(measurer, rest, face, width));
     out.emplace_back(trimmed(rest.substr(0, end)));
@@ -48,15 +48,15 @@ double WordWrapper::line_height(Face face) const {
   return face == Face::Small || face == Face::MonoSmall ? metrics_.small : metrics_.line;
 }
 
-double WordWrapper::write(Point corner, double width, const std::string& words, Color color,
+double WordWrapper::write(Point corner, double width, const std::string& text, Color color,
                           Face face) {
   const double high = line_height(face);
   double y = corner.y();
-  for (const std::string& line : wrapped(measurer_, words, face, width)) {
-    picture_.words(Rect(corner.x(), y, width, high), line, color, face);
+  for (const std::string& line : wrapped(measurer_, text, face, width)) {
+    picture_.text(Rect(corner.x(), y, width, high), line, color, face);
     y += high;
   }
-  picture_.item({.area = Rect(corner, Point(corner.x() + width, y)), .name = words});
+  picture_.item({.area = Rect(corner, Point(corner.x() + width, y)), .name = text});
   return y - corner.y();
 }
 

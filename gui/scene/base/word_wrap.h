@@ -11,7 +11,7 @@
 namespace orrery::scene {
 
 // Wraps text to the width. A single word that is too wide is broken too.
-std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view words, Face face,
+std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view text, Face face,
                                  double width);
 
 class WordWrapper {
@@ -21,11 +21,11 @@ class WordWrapper {
 
   const TextMeasurer& measurer() const { return measurer_; }
   double line_height(Face face) const;
-  double height(const std::string& words, Face face, double width) const {
-    return line_height(face) * static_cast<double>(wrapped(measurer_, words, face, width).size());
+  double height(const std::string& text, Face face, double width) const {
+    return line_height(face) * static_cast<double>(wrapped(measurer_, text, face, width).size());
   }
   // Draws a wrapped paragraph as one item below `corner`, and returns its height.
-  double write(Point corner, double width, const std::string& words, Color color = Color::Text,
+  double write(Point corner, double width, const std::string& text, Color color = Color::Text,
                Face face = Face::Normal);
 
  private:

@@ -11,7 +11,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::size_t kHeard = 5;  // events that are named at most
+constexpr std::size_t kMaxListedRevisions = 5;  // events that are named at most
 
 bool has_ended(const client::Watch& watch) {
   return watch.state == client::Watch::State::Canceled;
@@ -22,32 +22,33 @@ Icon icon_of_watch(const client::Watch& watch) {
 }
 
 // The command as typed, without the client and its flags.
-std::string asked_line(const std::string& line) {
+std::string request_line(const std::string& line) {
   return std::string(until(until(line, " --"), " &"));
 }
 
 // Uses the same wording as the narration.
-std::string refusal_words(const Error& error) {
+std::string describe_refusal(const Error& error) {
   const bool is_own = error.detail == "context deadline exceeded";  // no member has said that
-  return is_own ? "timed out" : narration::error_words(error);
+  return is_own ? "timed out" : narration::describe_error(error);
 }
 
 CardLine outcome(const client::Call& call) {
-  if (!call.answer) return {.icon = Icon::Clock, .words = "waiting for an answer"};
+  if (!call.answer) return {.icon = Icon::Clock, .text = "waiting for an answer"};
   if (call.answer->error) {
-    return {.icon = Icon::Cross, .color = Color::Bad, .words = refusal_words(*call.answer->error)};
+    return {
+        .icon = Icon::Cross, .color = Color::Bad, .text = describe_refusal(*call.answer->error)};
   }
   const rpc::Response& response = call.answer->response;
   if (holds_alternative<rpc::RangeResponse>(response)) {
     return {.icon = Icon::Check,
             .color = Color::Good,
-            .words = narration::read_words(call.request, response)};
+            .text = narration::describe_read(call.request, response)};
   }
   const rpc::ResponseHeader* header = rpc::header_of(response);
   const bool revised = header != nullptr && header->revision > 0;
   return {.icon = Icon::Check,
           .color = Color::Good,
-          .words = revised ? text("OK, revision {}", header->revision) : "OK"};
+          .text = revised ? text("OK, revision {}", header->revision) : "OK"};
 }
 
 // The newest that is open, else the newest that has ended.
@@ -73,32 +74,32 @@ void add_watch(const sim::World& world, std::uint32_t no, const client::Watch& w
     out.lines.resize(1);
     out.lines.push_back(
         {.icon = icon,
-         .words = bytes_words(watch.request.key, 12) + ": " + heard_words(world, no, watch),
+         .text = bytes_text(watch.request.key, 12) + ": " + received_events_text(world, no, watch),
          .watcher = ref,
-         .shorter = shorter_heard_words(world, no, watch)});
+         .shorter = shorter_received_texts(world, no, watch)});
     return;
   }
   const std::string range = watched_range(watch.request.key, watch.request.range_end);
-  out.lines.push_back({.words = text("{} {}", has_ended(watch) ? "watched" : "watches", range),
+  out.lines.push_back({.text = text("{} {}", has_ended(watch) ? "watched" : "watches", range),
                        .is_strong = true,
                        .watcher = ref,
                        .shorter = {range}});
   out.lines.push_back({.icon = icon,
-                       .words = heard_words(world, no, watch),
+                       .text = received_events_text(world, no, watch),
                        .watcher = ref,
-                       .shorter = shorter_heard_words(world, no, watch)});
+                       .shorter = shorter_received_texts(world, no, watch)});
 }
 
 // Next to a watch, a call shows its outcome only as an icon.
 void add_call(const client::Call& call, bool alone, ClientCard& out) {
   CardLine result = outcome(call);
-  const std::string line = asked_line(call.line);
+  const std::string line = request_line(call.line);
   if (!alone) {
     out.lines.push_back(
-        {.icon = result.icon, .color = result.color, .words = line, .is_strong = true});
+        {.icon = result.icon, .color = result.color, .text = line, .is_strong = true});
     return;
   }
-  out.lines.push_back({.words = line, .is_strong = true});
+  out.lines.push_back({.text = line, .is_strong = true});
   out.lines.push_back(std::move(result));
 }
 
@@ -112,21 +113,21 @@ CardLine work_of(const client::Program& program) {
     return {.icon = program.paused ? Icon::Pause
                     : has_it       ? Icon::Check
                                    : icon,
-            .words = does + (program.paused ? ", but is paused" : "")};
+            .text = does + (program.paused ? ", but is paused" : "")};
   }
   for (std::size_t i = program.lines.size(); i > 0; --i) {
     if (!program.lines[i - 1].text.empty()) {
-      return {.icon = icon, .words = program.lines[i - 1].text};
+      return {.icon = icon, .text = program.lines[i - 1].text};
     }
   }
-  return {.icon = icon, .words = program.over ? "has finished" : "running"};
+  return {.icon = icon, .text = program.over ? "has finished" : "running"};
 }
 
 void add_program(const client::Client& client, ClientCard& out) {
   const auto* row = client.programs().last();
   if (row == nullptr) return;
   const client::Program& program = row->second;
-  out.lines.push_back({.words = asked_line(program.line), .is_strong = true});
+  out.lines.push_back({.text = request_line(program.line), .is_strong = true});
   out.lines.push_back(work_of(program));
 }
 
@@ -136,10 +137,10 @@ void add_poll(const client::Client& client, ClientCard& out) {
   if (row == nullptr) return;
   const client::Poll& poll = row->second;
   const bool waits = poll.state == client::Poll::State::Waiting;
-  out.lines.push_back({.words = asked_line(poll.line), .is_strong = true});
+  out.lines.push_back({.text = request_line(poll.line), .is_strong = true});
   out.lines.push_back(
       {.icon = waits ? Icon::Clock : Icon::Cross,
-       .words = text("received {}; {}", poll.events, waits ? "waits" : "has ended")});
+       .text = text("received {}; {}", poll.events, waits ? "waits" : "has ended")});
 }
 
 // For an external client, only the open calls are known.
@@ -147,42 +148,45 @@ void add_external_client(const client::Client& client, ClientCard& out) {
   const auto* row = client.external_clients().calls().last();
   if (row == nullptr) {
     const bool watches = !client.external_clients().streams().empty();
-    out.lines.push_back({.words = "external client", .is_strong = true});
+    out.lines.push_back({.text = "external client", .is_strong = true});
     out.lines.push_back({.icon = watches ? Icon::Eye : Icon::Check,
-                         .words = watches ? "watches" : "no pending request"});
+                         .text = watches ? "watches" : "no pending request"});
     return;
   }
-  out.lines.push_back({.words = narration::request_words(row->second.request), .is_strong = true});
-  out.lines.push_back({.icon = Icon::Clock, .words = "waiting for a response"});
+  out.lines.push_back(
+      {.text = narration::describe_request(row->second.request), .is_strong = true});
+  out.lines.push_back({.icon = Icon::Clock, .text = "waiting for a response"});
 }
 
 // The newest first.
-std::vector<std::string> heard_revisions(const client::Watch& watch) {
-  std::vector<std::string> heard;
-  for (std::size_t i = watch.responses.size(); i > 0 && heard.size() < kHeard; --i) {
+std::vector<std::string> received_revisions(const client::Watch& watch) {
+  std::vector<std::string> revisions;
+  for (std::size_t i = watch.responses.size(); i > 0 && revisions.size() < kMaxListedRevisions;
+       --i) {
     const auto& events = watch.responses[i - 1].events;
-    for (std::size_t e = events.size(); e > 0 && heard.size() < kHeard; --e) {
-      heard.push_back(std::to_string(events[e - 1].kv.mod_revision));
+    for (std::size_t e = events.size(); e > 0 && revisions.size() < kMaxListedRevisions; --e) {
+      revisions.push_back(std::to_string(events[e - 1].kv.mod_revision));
     }
   }
-  return heard;
+  return revisions;
 }
 
 // Unless the client canceled the watch, the member gave a reason for ending it.
-std::string ended_words(const client::Watch& watch) {
+std::string ended_text(const client::Watch& watch) {
   if (watch.responses.empty()) return "has ended";
   const rpc::WatchResponse& last = watch.responses[watch.responses.size() - 1];
   if (last.compact_revision > 0) return "canceled: its revision is compacted";
   return last.cancel_reason.empty()
              ? "has ended"
-             : text("has ended: {}", narration::error_words({Errc::Canceled, last.cancel_reason}));
+             : text("has ended: {}",
+                    narration::describe_error({Errc::Canceled, last.cancel_reason}));
 }
 
 // The next event is an unread one, else one in flight, else one that the member has yet to look up, else a future
 // write.
-std::string awaited_words(const sim::World& world, std::uint32_t client,
-                          const client::Watch& watch) {
-  if (has_ended(watch)) return ended_words(watch);
+std::string awaited_text(const sim::World& world, std::uint32_t client,
+                         const client::Watch& watch) {
+  if (has_ended(watch)) return ended_text(watch);
   if (watch.canceling || watch.state == client::Watch::State::Leaving) return "being canceled";
   const std::uint64_t unread = unread_events(watch);
   if (unread > 0) return text("{} unread {}", unread, unread == 1 ? "event" : "events");
@@ -193,50 +197,52 @@ std::string awaited_words(const sim::World& world, std::uint32_t client,
     const bool is_new = watch.state == client::Watch::State::Opening;
     return is_new ? "not started yet" : "resuming";
   }
-  const bool is_told_at_once = watcher->place == watch::Place::Synced;
+  const bool is_synced = watcher->place == watch::Place::Synced;
   const std::int64_t next =
       watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
-  return next == 0 || is_told_at_once ? "awaits new events" : text("next {}", next);
+  return next == 0 || is_synced ? "awaits new events" : text("next {}", next);
 }
 
-std::string words_of_heard(const client::Watch& watch, std::vector<std::string> heard,
-                           const std::string& awaited) {
-  const bool is_all = static_cast<std::uint64_t>(heard.size()) >= watch.events;
-  if (!heard.empty() && !is_all) heard.emplace_back("\u2026");
-  std::ranges::reverse(heard);  // into the order in which the client received them
-  return heard.empty() ? awaited : text("received {}; {}", joined(heard, ", "), awaited);
+std::string describe_received_events(const client::Watch& watch, std::vector<std::string> revisions,
+                                     const std::string& awaited) {
+  const bool is_all = static_cast<std::uint64_t>(revisions.size()) >= watch.events;
+  if (!revisions.empty() && !is_all) revisions.emplace_back("\u2026");
+  std::ranges::reverse(revisions);  // into the order in which the client received them
+  return revisions.empty() ? awaited : text("received {}; {}", joined(revisions, ", "), awaited);
 }
 
-std::string full_words(const ClientCard& card) {
+std::string full_text(const ClientCard& card) {
   std::string out = card.of.empty() ? card.name : card.name + ", " + card.of;
-  for (const CardLine& line : card.lines) out += ", " + line.words;
+  for (const CardLine& line : card.lines) out += ", " + line.text;
   return out;
 }
 
 }  // namespace
 
-std::string heard_words(const sim::World& world, std::uint32_t client, const client::Watch& watch) {
-  return words_of_heard(watch, heard_revisions(watch), awaited_words(world, client, watch));
+std::string received_events_text(const sim::World& world, std::uint32_t client,
+                                 const client::Watch& watch) {
+  return describe_received_events(watch, received_revisions(watch),
+                                  awaited_text(world, client, watch));
 }
 
-std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint32_t client,
-                                             const client::Watch& watch) {
+std::vector<std::string> shorter_received_texts(const sim::World& world, std::uint32_t client,
+                                                const client::Watch& watch) {
   std::vector<std::string> out;
-  const std::string awaited = awaited_words(world, client, watch);
-  std::vector<std::string> heard = heard_revisions(watch);
-  while (!heard.empty()) {
-    heard.pop_back();
-    out.push_back(words_of_heard(watch, heard, awaited));
+  const std::string awaited = awaited_text(world, client, watch);
+  std::vector<std::string> revisions = received_revisions(watch);
+  while (!revisions.empty()) {
+    revisions.pop_back();
+    out.push_back(describe_received_events(watch, revisions, awaited));
   }
   return out;
 }
 
 std::string watched_range(const Blob& key, const Blob& range_end) {
-  const std::string from = cut_words(bytes_words(key), kCarriedCharacters);
+  const std::string from = truncate_text(bytes_text(key), kCarriedCharacters);
   if (range_end.empty()) return from;
   if (range_end.view() == rpc::prefix_end(key.view())) return text("prefix {}", from);
   if (range_end.view() != BytesView("\0", 1)) {
-    return text("{} to {}", from, cut_words(bytes_words(range_end), 12));
+    return text("{} to {}", from, truncate_text(bytes_text(range_end), 12));
   }
   const bool all = key.view() == BytesView("\0", 1);
   return all ? "every key" : text("{} and later keys", from);
@@ -256,7 +262,7 @@ ClientCard card_of_client(const sim::World& world, std::uint32_t no) {
   if (out.lines.empty()) add_program(client, out);
   if (out.lines.empty()) add_poll(client, out);
   if (out.lines.empty()) add_external_client(client, out);
-  out.full = full_words(out);
+  out.full = full_text(out);
   return out;
 }
 

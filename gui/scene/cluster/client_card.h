@@ -13,7 +13,7 @@ namespace orrery::scene {
 struct CardLine {
   Icon icon = Icon::None;
   Color color = Color::Muted;  // of the icon
-  std::string words;
+  std::string text;
   bool is_strong = false;
   Ref watcher = {};                       // makes a watch's line separately selectable
   std::vector<std::string> shorter = {};  // shorter alternatives, longest first
@@ -29,10 +29,11 @@ struct ClientCard {
 ClientCard card_of_client(const sim::World& world, std::uint32_t no);
 
 // The newest events and the next expected revision: "heard 5, 3; next 6". Whether there is one comes from the member.
-std::string heard_words(const sim::World& world, std::uint32_t client, const client::Watch& watch);
+std::string received_events_text(const sim::World& world, std::uint32_t client,
+                                 const client::Watch& watch);
 // Alternatives with fewer events, longest first.
-std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint32_t client,
-                                             const client::Watch& watch);
+std::vector<std::string> shorter_received_texts(const sim::World& world, std::uint32_t client,
+                                                const client::Watch& watch);
 // "hello", "all below /task/", "every key"
 std::string watched_range(const Blob& key, const Blob& range_end);
 

@@ -9,7 +9,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::size_t kMostCards = 8;
+constexpr std::size_t kMaxCards = 8;
 
 struct ClusterStyle {
   NoteDetail detail;
@@ -46,9 +46,10 @@ std::vector<RingPlace> ring_in(const Rect& bounds, std::size_t count, double str
     reach = std::max(reach, unit_place(i, count).x());
     depth = std::max(depth, unit_place(i, count).y());
   }
-  const double most_x = std::max(0.0, bounds.width()) / 2 / reach;
-  const double ry = std::min(std::max(0.0, bounds.height()) / (1 + depth), most_x * 1.3);
-  const double rx = count <= 2 ? std::min(most_x, 260.0 * stretch) : std::min(most_x, ry * stretch);
+  const double max_radius_x = std::max(0.0, bounds.width()) / 2 / reach;
+  const double ry = std::min(std::max(0.0, bounds.height()) / (1 + depth), max_radius_x * 1.3);
+  const double rx =
+      count <= 2 ? std::min(max_radius_x, 260.0 * stretch) : std::min(max_radius_x, ry * stretch);
   const Point centre = bounds.centre() + Point(0, count <= 2 ? 0 : ry * (1 - depth) / 2);
   std::vector<RingPlace> out;
   for (std::size_t i = 0; i < count; ++i) {
@@ -127,7 +128,7 @@ void place_cards(ClusterLayout& layout, const Rect& area) {
   const double pitch = size.height() / 2 + 4;
   const auto offer = [&](double x, double y) {
     const Rect place(Point(x, y), size);
-    if (layout.cards.size() < kMostCards && is_free_place(layout, area, place)) {
+    if (layout.cards.size() < kMaxCards && is_free_place(layout, area, place)) {
       layout.cards.push_back(place);
     }
   };
@@ -217,10 +218,10 @@ ClusterLayout lay_out_cluster(const Rect& area, std::size_t members, bool has_cl
                               double scale) {
   const Rect inner = area.adjusted(8 * scale, 6 * scale, -8 * scale, -2 * scale);
   // A tiny cluster would take the largest style in a small panel, so the panel limits it too.
-  const double most_zoom = std::min(area.width() / 620, area.height() / 440) / scale;
+  const double max_zoom = std::min(area.width() / 620, area.height() / 440) / scale;
   for (const bool with_cards : {has_clients, false}) {
     for (const ClusterStyle& style : kClusterStyles) {
-      if (style.zoom > std::max(1.0, most_zoom)) continue;
+      if (style.zoom > std::max(1.0, max_zoom)) continue;
       if (auto layout = fit_style(style, inner, members, with_cards, scale)) return *layout;
     }
   }

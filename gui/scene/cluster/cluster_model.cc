@@ -64,14 +64,14 @@ bool brings_vote(const raftpb::Message& message, NodeId candidate) {
 bool is_vote_under_way(const sim::World& world, std::uint32_t from, const raft::Raft& stands) {
   const std::uint32_t to = world.number_of(stands.id());
   if (from == to) return false;
-  const server::VolatileState& run = world.member(from).running();
+  const server::VolatileState& memory = world.member(from).running();
   const auto votes = [&](const raftpb::Message& one) { return brings_vote(one, stands.id()); };
-  if (std::ranges::any_of(run.raft.state().after_append, votes)) return true;
-  if (std::ranges::any_of(run.raft_lane.ready->messages, votes)) return true;
-  return std::ranges::any_of(all_flying(world), [&](const MessageInFlight& one) {
-    const auto* said = get_if<raftpb::Message>(&one.message->payload);
+  if (std::ranges::any_of(memory.raft.state().after_append, votes)) return true;
+  if (std::ranges::any_of(memory.raft_lane.ready->messages, votes)) return true;
+  return std::ranges::any_of(all_in_flight(world), [&](const MessageInFlight& one) {
+    const auto* raft_message = get_if<raftpb::Message>(&one.message->payload);
     return one.id.from == server::member_address(from) && one.id.to == server::member_address(to) &&
-           said != nullptr && votes(*said);
+           raft_message != nullptr && votes(*raft_message);
   });
 }
 
@@ -93,8 +93,8 @@ bool has_just_won(const raft::Raft& raft) {
 // Some member has moved to a later term, and so no longer records its vote in this one.
 bool is_overtaken(const sim::World& world, const raft::Raft& raft) {
   return std::ranges::any_of(raft.cluster().voters.ids(), [&](NodeId id) {
-    const server::VolatileState* run = sim::find_running(world, world.number_of(id));
-    return run != nullptr && run->raft.term() > raft.term();
+    const server::VolatileState* memory = sim::find_running(world, world.number_of(id));
+    return memory != nullptr && memory->raft.term() > raft.term();
   });
 }
 
@@ -135,7 +135,7 @@ void add_faults(const sim::World& world, ShownMember& member) {
   for (const sim::Action& fault : sim::lasting_faults(world)) {
     const auto* of_member = get_if<sim::MemberFault>(&fault);
     if (of_member != nullptr && of_member->member == member.no) {
-      member.faults.push_back(narration::fault_words(fault));
+      member.faults.push_back(narration::describe_fault(fault));
     }
   }
   if (const auto* clock = world.clocks().find(member.no);
@@ -157,7 +157,7 @@ std::vector<std::string> faults_between(const sim::World& world, const server::A
   for (const auto& [link, degraded] : world.network().degraded()) {
     const auto& [from, to] = link;
     if ((from == a && to == b) || (from == b && to == a)) {
-      out.push_back(narration::fault_words(sim::SetLink{from, to, degraded.quality}));
+      out.push_back(narration::describe_fault(sim::SetLink{from, to, degraded.quality}));
     }
   }
   return out;
@@ -173,12 +173,12 @@ ShownMember shown_member(const sim::World& world, std::uint32_t no) {
     const bool panicked = member.status() == server::Status::Panicked &&
                           !(member.faults().stopped_by_fault && invariants::has_exited(member));
     const char* stopped = member.program() == nullptr ? "panicked" : "failed";
-    out.words = panicked ? stopped : sim::is_wiped(member) ? "wiped" : "down";
+    out.text = panicked ? stopped : sim::is_wiped(member) ? "wiped" : "down";
     return out;
   }
   const raft::Raft& raft = member.running().raft;
   out.role = shown_role(raft, out.is_learner);
-  out.words = member.faults().paused ? "paused" : role_says(world, raft, out.role);
+  out.text = member.faults().paused ? "paused" : role_says(world, raft, out.role);
   out.term = raft.term().value();
   out.timeout_left = timeout_left_of(raft, out.role);
   out.votes = votes_for(world, raft);
@@ -190,11 +190,12 @@ ShownMember shown_member(const sim::World& world, std::uint32_t no) {
 double share_of_way(const sim::World& world, const sim::MessageId& id, Nanos due) {
   const server::Settings& settings = world.config().settings;
   const bool is_call = id.channel == server::Channel::Calls;
-  const std::int64_t usual =
+  const std::int64_t typical_latency =
       is_call ? settings.network.call_latency.value()
               : (settings.network.link_latency + settings.network.link_jitter.value()).value();
   const auto left = static_cast<double>(due - world.now());
-  return std::clamp(1 - left / static_cast<double>(std::max<std::int64_t>(usual, 1)), 0.0, 1.0);
+  return std::clamp(1 - left / static_cast<double>(std::max<std::int64_t>(typical_latency, 1)), 0.0,
+                    1.0);
 }
 
 }  // namespace

@@ -25,7 +25,7 @@ struct ShownMember {
   enum class Role : std::uint8_t { Follower, Candidate, Leader, Learner, Down };
   std::uint32_t no = 0;
   Role role = Role::Follower;
-  std::string words = {};   // "leader", "follower of n3", "stale leader"
+  std::string text = {};    // "leader", "follower of n3", "stale leader"
   std::uint64_t term = 0;   // 0 = unknown, because the member is down
   bool is_learner = false;  // also while it is down
   // The time left until it asks for votes, as a share of the longest timeout; -1 = none runs.

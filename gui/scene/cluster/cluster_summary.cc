@@ -11,20 +11,21 @@ namespace {
 
 using Role = ShownMember::Role;
 
-std::string leads_words(const std::vector<ShownMember>& members, const ShownMember* leader) {
+std::string describe_leadership(const std::vector<ShownMember>& members,
+                                const ShownMember* leader) {
   if (leader != nullptr) return text("n{} is the leader of term {}.", leader->no, leader->term);
   const auto asks = std::ranges::find(members, Role::Candidate, &ShownMember::role);
   if (asks == members.end()) return "There is no leader.";
   return text("There is no leader; n{} is a candidate.", asks->no);
 }
 
-std::string who_is_down(const std::vector<ShownMember>& members) {
+std::string describe_down_members(const std::vector<ShownMember>& members) {
   std::vector<std::string> down;
   for (const ShownMember& one : members) {
     if (one.role == Role::Down) down.push_back(text("n{}", one.no));
   }
   if (down.empty()) return {};
-  return text("{} {} down.", narration::list_words(down), down.size() == 1 ? "is" : "are");
+  return text("{} {} down.", narration::format_list(down), down.size() == 1 ? "is" : "are");
 }
 
 bool has_on_disk(const ShownMember& member, const LogCell& entry) {
@@ -33,7 +34,8 @@ bool has_on_disk(const ShownMember& member, const LogCell& entry) {
   });
 }
 
-std::string newest_entry_words(const std::vector<ShownMember>& members, const ShownMember& leader) {
+std::string describe_newest_entry(const std::vector<ShownMember>& members,
+                                  const ShownMember& leader) {
   if (leader.log.cells.empty()) return {};
   const LogCell& last = leader.log.cells.back();
   if (last.index <= leader.log.committed) {
@@ -44,7 +46,7 @@ std::string newest_entry_words(const std::vector<ShownMember>& members, const Sh
   return text("Entry {} is on {} of {} disks.", last.index, disks, members.size());
 }
 
-std::string waiting_words(const sim::World& world) {
+std::string describe_waiting(const sim::World& world) {
   for (const auto& [no, client] : world.clients()) {
     if (!client->open_calls().empty()) return text("c{} waits for an answer.", no);
   }
@@ -53,12 +55,13 @@ std::string waiting_words(const sim::World& world) {
 
 }  // namespace
 
-std::string now_words(const sim::World& world) {
+std::string describe_current_state(const sim::World& world) {
   const std::vector<ShownMember> members = shown_members(world);
   const ShownMember* leader = newest_leader(members);
-  std::vector<std::string> out{leads_words(members, leader), who_is_down(members)};
-  if (leader != nullptr) out.push_back(newest_entry_words(members, *leader));
-  out.push_back(waiting_words(world));
+  std::vector<std::string> out{describe_leadership(members, leader),
+                               describe_down_members(members)};
+  if (leader != nullptr) out.push_back(describe_newest_entry(members, *leader));
+  out.push_back(describe_waiting(world));
   std::erase(out, "");
   return joined(out, " ");
 }

@@ -9,6 +9,6 @@
 namespace orrery::scene {
 
 // "n3 leads term 2. Entry 6 is on 1 of 3 disks. c1 waits for an answer."
-std::string now_words(const sim::World& world);
+std::string describe_current_state(const sim::World& world);
 
 }  // namespace orrery::scene

@@ -24,7 +24,7 @@ Line from_edge_of(const Rect& card, const Line& line) {
 
 void hide_faults(const HiddenFaults& hidden, std::vector<ShownMember>& members) {
   for (const sim::Action& fault : hidden.lasting) {
-    for (ShownMember& member : members) std::erase(member.faults, narration::fault_words(fault));
+    for (ShownMember& member : members) std::erase(member.faults, narration::describe_fault(fault));
   }
 }
 
@@ -39,8 +39,8 @@ std::string cluster_health(const Scene& scene, const std::vector<ShownMember>& m
 double draw_fault_line(Canvas& canvas, Rect line, const FaultLine& fault) {
   const double button = canvas.text_width(fault.button, Face::DenseStrong) + canvas.px(10);
   const std::string& brief = fault.brief.empty() ? fault.description : fault.brief;
-  const std::string words = canvas.fitting({fault.description, brief}, line.width() - button);
-  const double end = canvas.write(line.adjusted(0, 0, -button, 0), words, Color::Bad);
+  const std::string text = canvas.fitting({fault.description, brief}, line.width() - button);
+  const double end = canvas.write(line.adjusted(0, 0, -button, 0), text, Color::Bad);
   line.set_right(end + button);
   const double right = line.right();
   if (fault.button.empty()) {
@@ -76,9 +76,9 @@ void draw_fault_row(Canvas& canvas, Rect line, const std::vector<FaultLine>& fau
 void draw_fault_list(Canvas& canvas, const Scene& scene, const std::vector<FaultLine>& faults) {
   const double pitch = canvas.px(kFaultLineHeight);
   const auto rows = static_cast<std::int64_t>(std::max(1.0, canvas.height() / pitch - 1.4));
-  const std::int64_t most = std::max<std::int64_t>(0, std::ssize(faults) - rows);
-  const std::int64_t first = std::min(scene.view.row.value_or(0), most);
-  canvas.scroll_rows({first, 0, most, rows});
+  const std::int64_t max_first = std::max<std::int64_t>(0, std::ssize(faults) - rows);
+  const std::int64_t first = std::min(scene.view.row.value_or(0), max_first);
+  canvas.scroll_rows({first, 0, max_first, rows});
   Rect line = canvas.line_at(canvas.px(4), pitch);
   for (std::int64_t i = first; i < std::min<std::int64_t>(first + rows, std::ssize(faults)); ++i) {
     draw_fault_line(canvas, line, faults[static_cast<std::size_t>(i)]);
@@ -135,9 +135,9 @@ void draw_cause_markers(ClusterPainter& painter) {
     painter.picture().begin({.name = text("cause {}", cause.number)});
     painter.picture().circle(at, radius, cause.is_chosen ? Color::Accent : Color::Card,
                              Color::Accent, 2);
-    painter.picture().words(Rect::around(at, radius), std::to_string(cause.number),
-                            cause.is_chosen ? Color::OnAccent : Color::Accent, Face::SmallStrong,
-                            Align::Centre);
+    painter.picture().text(Rect::around(at, radius), std::to_string(cause.number),
+                           cause.is_chosen ? Color::OnAccent : Color::Accent, Face::SmallStrong,
+                           Align::Centre);
   }
 }
 
@@ -211,7 +211,8 @@ Picture draw_cluster(const Scene& scene) {
   std::vector<ShownMember> members = shown_members(scene.now);
   hide_faults(scene.hidden_faults, members);
   if (members.empty()) {
-    canvas.empty_state(Rect(Point(), scene.room), "No cluster.", "Start one with New cluster.");
+    canvas.empty_state(Rect(Point(), scene.viewport_size), "No cluster.",
+                       "Start one with New cluster.");
     return canvas.finish({});
   }
   const std::string version = text("etcd {}", to_text(scene.now.member(1).plan().version));

@@ -18,24 +18,24 @@ int client_relevance(const Scene& scene, std::uint32_t no) {
   return now->open_calls().empty() ? 0 : 1;
 }
 
-void draw_card_line(ClusterPainter& painter, const ClientCard& card, const CardLine& words,
+void draw_card_line(ClusterPainter& painter, const ClientCard& card, const CardLine& card_line,
                     Rect line) {
   Canvas& canvas = painter.canvas;
-  if (words.watcher.kind != Ref::Kind::Nothing) {
+  if (card_line.watcher.kind != Ref::Kind::Nothing) {
     canvas.picture().item({.area = line,
-                           .name = text("{}'s watch: {}", card.name, words.words),
-                           .ref = words.watcher});
+                           .name = text("{}'s watch: {}", card.name, card_line.text),
+                           .ref = card_line.watcher});
   }
-  if (words.icon != Icon::None) {
-    canvas.picture().icon(words.icon, {line.left() + canvas.px(6), line.centre().y()},
-                          canvas.px(12), words.color);
+  if (card_line.icon != Icon::None) {
+    canvas.picture().icon(card_line.icon, {line.left() + canvas.px(6), line.centre().y()},
+                          canvas.px(12), card_line.color);
     line = from_x(line, line.left() + canvas.px(17));
   }
-  const Face face = words.is_strong ? painter.strong_face() : painter.face();
-  std::vector<std::string> texts = words.shorter;
-  texts.insert(texts.begin(), words.words);
+  const Face face = card_line.is_strong ? painter.strong_face() : painter.face();
+  std::vector<std::string> texts = card_line.shorter;
+  texts.insert(texts.begin(), card_line.text);
   canvas.write(line, canvas.fitting(texts, line.width(), face),
-               words.is_strong ? Color::Text : Color::Muted, face);
+               card_line.is_strong ? Color::Text : Color::Muted, face);
 }
 
 void draw_client_card(ClusterPainter& painter, std::uint32_t no, const Rect& at) {
@@ -59,9 +59,9 @@ void draw_client_card(ClusterPainter& painter, std::uint32_t no, const Rect& at)
   }
   const double end = canvas.write(head, card.name, Color::Text, painter.strong_face());
   canvas.write(from_x(head, end + canvas.px(6)), card.of, Color::Muted, painter.face());
-  for (const CardLine& words : card.lines) {
+  for (const CardLine& card_line : card.lines) {
     line.translate(0, line.height());
-    draw_card_line(painter, card, words, line);
+    draw_card_line(painter, card, card_line, line);
   }
 }
 

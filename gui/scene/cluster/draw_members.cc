@@ -53,7 +53,7 @@ class MemberPainter {
   }
 
   std::string full_name() const {
-    std::string out = name_ + ", " + member_.words;
+    std::string out = name_ + ", " + member_.text;
     if (!is_down())
       out += text(" {} term {}", member_.role == Role::Leader ? "of" : "in", member_.term);
     if (member_.log.is_known) {
@@ -153,12 +153,12 @@ class MemberPainter {
 
   // What the note's first line may say, longest first.
   std::vector<std::string> role_lines() const {
-    if (is_down()) return {member_.words};
-    const std::string role = member_.words.substr(0, member_.words.find(" of "));
+    if (is_down()) return {member_.text};
+    const std::string role = member_.text.substr(0, member_.text.find(" of "));
     const std::string term = text("{}, term {}", role, member_.term);
     const std::string brief = text("{}, t{}", role, member_.term);
     if (member_.votes.empty()) {
-      return {text("{}, term {}", member_.words, member_.term), term, brief, role};
+      return {text("{}, term {}", member_.text, member_.term), term, brief, role};
     }
     const std::string tally = text("{}/{}", member_.yes(), member_.votes.size());
     return {text("{}, {} of {} votes", term, member_.yes(), member_.votes.size()),
@@ -195,12 +195,12 @@ class MemberPainter {
     const double gap = px(3);
     const double wide =
         std::max(layout_.cell(), canvas_.text_width(std::to_string(log.last), cell_face()) + px(6));
-    const double room = place_.note.width() + gap;
+    const double available_width = place_.note.width() + gap;
     const bool is_whole = log.cells.front().index == 1 &&
-                          static_cast<double>(log.cells.size()) * (wide + gap) <= room;
+                          static_cast<double>(log.cells.size()) * (wide + gap) <= available_width;
     const double fold = is_whole ? 0 : px(14);
     const std::size_t count = std::clamp<std::size_t>(
-        static_cast<std::size_t>((room - fold) / (wide + gap)), 1, log.cells.size());
+        static_cast<std::size_t>((available_width - fold) / (wide + gap)), 1, log.cells.size());
     const double left = aligned_left(fold + static_cast<double>(count) * (wide + gap) - gap);
     const std::span<const LogCell> cells = std::span(log.cells).last(count);
     if (!is_whole) draw_fold(Rect(left, top, fold - gap, layout_.cell()), cells.front().index - 1);
@@ -223,12 +223,12 @@ class MemberPainter {
 
   void draw_log_summary(double top) {
     const char* unknown = painter_.scene.now.config().program.empty() ? "log on disk" : "";
-    const std::string words = !member_.log.is_known   ? unknown
-                              : member_.log.last == 0 ? "empty log"
-                                                      : text("snapshot at {}", member_.log.last);
-    const double left = aligned_left(canvas_.text_width(words, Face::Dense) + 1);
+    const std::string message = !member_.log.is_known   ? unknown
+                                : member_.log.last == 0 ? "empty log"
+                                                        : text("snapshot at {}", member_.log.last);
+    const double left = aligned_left(canvas_.text_width(message, Face::Dense) + 1);
     begin("log");
-    canvas_.write(Rect(left, top - px(13), place_.note.right() - left, px(16)), words,
+    canvas_.write(Rect(left, top - px(13), place_.note.right() - left, px(16)), message,
                   Color::Muted);
   }
 
@@ -264,7 +264,7 @@ class MemberPainter {
     canvas_.picture().item(
         {.area = at,
          .name = text("entry {} of {}, term {}{}{}{}", cell.index, name_, cell.term,
-                      entry == nullptr ? "" : ": " + entry_words(scene.now, *entry), place,
+                      entry == nullptr ? "" : ": " + describe_entry(scene.now, *entry), place,
                       is_committed ? ", committed" : ""),
          .ref = ref});
   }

@@ -63,14 +63,15 @@ class FlightPainter {
     const auto way = painter_.path(first.id.from, first.id.to);
     if (!way) return;
     const bool is_roomy = !painter_.is_thumbnail() && painter_.members.size() <= 3;
-    const std::size_t most = is_roomy && link.total == 2 ? 2 : 1;
+    const std::size_t max_shown = is_roomy && link.total == 2 ? 2 : 1;
     std::size_t shown = 0;
     for (const ShownMessage& message : link.messages) {
-      if (shown++ == most) break;
+      if (shown++ == max_shown) break;
       const double share = 0.4 + 0.25 * message.share;
       if (!wants_pill(message) || !draw_pill(message, *way, share)) draw_dot(message, *way, share);
     }
-    if (link.total > most && !painter_.is_thumbnail()) draw_count(link, *way, link.total - most);
+    if (link.total > max_shown && !painter_.is_thumbnail())
+      draw_count(link, *way, link.total - max_shown);
   }
 
   // Held messages pile up on every link at once, and pills of a client without a card would have no line to lie on.
@@ -98,8 +99,8 @@ class FlightPainter {
 
   bool draw_pill(const ShownMessage& message, const Line& way, double share) {
     const Face face = painter_.strong_face();
-    const double words = canvas_.text_width(message.carries.words, face) + 1;
-    const auto at = painter_.take_place(way, share, Size(words + height() + px(10), height()));
+    const double text_width = canvas_.text_width(message.carries.text, face) + 1;
+    const auto at = painter_.take_place(way, share, Size(text_width + height() + px(10), height()));
     if (!at) return false;
     const Tone tone = message.carries.tone;
     const Color fill = is_selected(message) ? kRelatedTint
@@ -112,7 +113,7 @@ class FlightPainter {
     canvas_.picture().round(*at, fill, color_of(message), is_selected(message) ? 2.2 : 1.3,
                             height() / 2);
     draw_heading(message, way, {head, at->centre().y()}, height() * 0.28);
-    canvas_.write(from_x(*at, at->left() + (leads_left ? height() : px(10))), message.carries.words,
+    canvas_.write(from_x(*at, at->left() + (leads_left ? height() : px(10))), message.carries.text,
                   Color::Text, face);
     add_item(message, *at);
     return true;
@@ -138,22 +139,22 @@ class FlightPainter {
   void add_item(const ShownMessage& message, const Rect& area) {
     const std::string when = message.is_held ? "held until you release it"
                              : message.is_next
-                                 ? "arrives " + due_words(scene_.now.now(), message.due)
+                                 ? "arrives " + due_text(scene_.now.now(), message.due)
                                  : "waits";
     const std::string deliver = "perform " + sim::to_text(sim::Action(sim::Deliver{message.id}));
     canvas_.picture().item(
         {.area = area,
          .name = text("{} to {}: {} ({}), {}", to_text(message.id.from), to_text(message.id.to),
-                      message.carries.words,
-                      payload_words(scene_.now.network().find(message.id)->payload), when),
+                      message.carries.text,
+                      describe_payload(scene_.now.network().find(message.id)->payload), when),
          .ref = message_ref(message.id),
          .command = message.is_next ? deliver : std::string()});
   }
 
   // A click on the count selects the next message of the link, which then gets the pill.
   void draw_count(const LinkTraffic& link, const Line& way, std::size_t count) {
-    const std::string words = text("+{}", count);
-    const Size size(canvas_.text_width(words, Face::SmallStrong) + px(9), px(15));
+    const std::string label = text("+{}", count);
+    const Size size(canvas_.text_width(label, Face::SmallStrong) + px(9), px(15));
     const auto at = painter_.take_place(way, 0.28, size);
     if (!at) return;
     const sim::MessageId& first = link.messages.front().id;
@@ -161,7 +162,7 @@ class FlightPainter {
     const std::string to = to_text(first.to);
     canvas_.picture().begin({.name = text("more {}->{}", from, to)});
     canvas_.picture().round(*at, Color::Card, Color::Frame, 1, size.height() / 2);
-    canvas_.write(*at, words, Color::Text, Face::SmallStrong, Align::Centre);
+    canvas_.write(*at, label, Color::Text, Face::SmallStrong, Align::Centre);
     canvas_.picture().item(
         {.area = *at,
          .name = text("{} from {} to {}", counted(count, "more message"), from, to),

@@ -47,7 +47,7 @@ void add_member_faults(const Scene& scene, std::vector<FaultLine>& out) {
     if (!divergence_of(world, no).empty()) out.push_back({text("n{} has diverged", no), "", ""});
     if (member.up() || invariants::was_removed(member)) continue;
     const bool panicked = invariants::visible_status(member) == server::Status::Panicked;
-    FaultLine line{text("n{} {}", no, panicked ? role_words(member) : "is down"), "Restart",
+    FaultLine line{text("n{} {}", no, panicked ? role_label(member) : "is down"), "Restart",
                    text("restart n{}", no)};
     const auto step =
         scene.steps == nullptr ? std::nullopt : scene.steps->crashed_at(no, world.steps());
@@ -83,7 +83,7 @@ std::vector<FaultLine> fault_lines(const Scene& scene) {
   for (const sim::Action& fault : sim::lasting_faults(scene.now)) {
     if (std::ranges::count(scene.hidden_faults.lasting, fault) > 0) continue;
     out.push_back(
-        {narration::fault_words(fault), "End", script::fault_command_of(sim::repair_of(fault))});
+        {narration::describe_fault(fault), "End", script::fault_command_of(sim::repair_of(fault))});
   }
   add_scheduling_faults(scene.now, out);
   return out;

@@ -33,10 +33,10 @@ bool is_vote(const server::Payload& payload) {
 }
 
 // The demo narrates only candidacies, votes, new leaders and crashes.
-bool matters(const narration::Sentence& said) {
-  if (said.rank == narration::Rank::Landmark) return true;
-  return said.kind.starts_with("stands") || said.kind.starts_with("refuses") ||
-         said.kind == "votes";
+bool matters(const narration::Sentence& sentence) {
+  if (sentence.rank == narration::Rank::Landmark) return true;
+  return sentence.kind.starts_with("stands") || sentence.kind.starts_with("refuses") ||
+         sentence.kind == "votes";
 }
 
 }  // namespace
@@ -66,8 +66,9 @@ void StartPageDemo::perform(const sim::Action& action) {
   const sim::World before = world_;
   if (!world_.perform(action)) return;
   count_votes();
-  const narration::StepNarration telling = narration::tell(before, action, world_);
-  if (matters(telling.said) && !telling.said.text.empty()) sentence_ = telling.said.text;
+  const narration::StepNarration telling = narration::narrate(before, action, world_);
+  if (matters(telling.sentence) && !telling.sentence.text.empty())
+    sentence_ = telling.sentence.text;
 }
 
 // The vote count stays visible until the next election starts.
@@ -87,8 +88,9 @@ void StartPageDemo::count_votes() {
 }
 
 bool StartPageDemo::any_member_votes() const {
-  return std::ranges::any_of(
-      all_flying(world_), [](const MessageInFlight& one) { return is_vote(one.message->payload); });
+  return std::ranges::any_of(all_in_flight(world_), [](const MessageInFlight& one) {
+    return is_vote(one.message->payload);
+  });
 }
 
 void StartPageDemo::go_on(int millis) {

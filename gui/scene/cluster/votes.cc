@@ -25,16 +25,17 @@ class VotesArtist {
     }
     const double high = measurer_.height(Face::Body);
     const bool is_below = place == VotesPlace::BelowMembers;
-    const Point words =
+    const Point text_origin =
         is_below ? centre - Point(0, high / 2) : Point(0, centre.y() + radius_ + 34 * factor_);
-    write(words, result_of(ballot), ballot.leads ? Color::Good : Color::Text, Face::BodyMedium);
-    if (!is_below) explain_rings(words.y() + high + 18 * factor_);
+    write(text_origin, result_of(ballot), ballot.leads ? Color::Good : Color::Text,
+          Face::BodyMedium);
+    if (!is_below) explain_rings(text_origin.y() + high + 18 * factor_);
   }
 
  private:
-  void write(Point corner, const std::string& words, Color color, Face face) {
-    const Size room(picture_.size.width() - corner.x(), measurer_.height(face) + 2);
-    picture_.say(Rect(corner, room), words, color, face);
+  void write(Point corner, const std::string& text, Color color, Face face) {
+    const Size label_size(picture_.size.width() - corner.x(), measurer_.height(face) + 2);
+    picture_.say(Rect(corner, label_size), text, color, face);
   }
 
   void draw_vote(const Vote& vote, Point centre) {
@@ -52,15 +53,15 @@ class VotesArtist {
       picture_.icon(yes ? Icon::Check : Icon::Cross, centre, radius_ * 1.1,
                     yes ? Color::Card : Color::Bad, 2.2);
     }
-    picture_.words(Rect(centre.x() - 2 * radius_, centre.y() + radius_ + 2, 4 * radius_,
-                        measurer_.height(Face::Label)),
-                   text("n{}", vote.member), Color::Muted, Face::Label, Align::Centre);
+    picture_.text(Rect(centre.x() - 2 * radius_, centre.y() + radius_ + 2, 4 * radius_,
+                       measurer_.height(Face::Label)),
+                  text("n{}", vote.member), Color::Muted, Face::Label, Align::Centre);
   }
 
   void explain_rings(double top) {
-    const std::string words =
+    const std::string text =
         "The ring around a member is its election timeout. When it fires, an election starts.";
-    for (const std::string& line : wrapped(measurer_, words, Face::Label, picture_.size.width())) {
+    for (const std::string& line : wrapped(measurer_, text, Face::Label, picture_.size.width())) {
       write({0, top}, line, Color::Muted, Face::Label);
       top += measurer_.height(Face::Label);
     }
@@ -88,8 +89,9 @@ double votes_height(const Metrics& metrics) {
          (2 * kVoteRadius + 12) * metrics.percent / 100.0;
 }
 
-Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size room, VotesPlace place) {
-  Picture picture{.size = room};
+Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size viewport_size,
+                   VotesPlace place) {
+  Picture picture{.size = viewport_size};
   VotesArtist(metrics, picture).draw(ballot, place);
   return picture;
 }

@@ -17,6 +17,7 @@ enum class VotesPlace : std::uint8_t { BesideMembers, BelowMembers };
 
 // The height that the votes need below the members.
 double votes_height(const Metrics& metrics);
-Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size room, VotesPlace place);
+Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size viewport_size,
+                   VotesPlace place);
 
 }  // namespace orrery::scene

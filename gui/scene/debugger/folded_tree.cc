@@ -110,21 +110,21 @@ std::vector<TreeNode> flatten(const RangeTree& tree) {
 }
 
 FoldedTree fold_tree(const std::vector<TreeNode>& nodes, std::size_t root,
-                     const std::vector<std::size_t>& wanted, const TreeSpace& room) {
+                     const std::vector<std::size_t>& required_nodes, const TreeSpace& space) {
   const auto fits = [&](const FoldedTree& tree) {
-    return tree.levels <= room.levels && tree.width <= room.width;
+    return tree.levels <= space.levels && tree.width <= space.width;
   };
-  std::set<std::size_t> shown{wanted.front()};
-  FoldedTree best = TreeFolder(nodes, shown, room.box_width).lay_out(root);
+  std::set<std::size_t> shown{required_nodes.front()};
+  FoldedTree best = TreeFolder(nodes, shown, space.box_width).lay_out(root);
   if (!fits(best)) {
-    return {.boxes = {{.node = wanted.front(), .path_top = root, .x = room.box_width / 2}},
+    return {.boxes = {{.node = required_nodes.front(), .path_top = root, .x = space.box_width / 2}},
             .levels = 1,
-            .width = room.box_width};
+            .width = space.box_width};
   }
   int failures = 0;
-  for (const std::size_t node : wanted) {
+  for (const std::size_t node : required_nodes) {
     if (!shown.insert(node).second) continue;
-    FoldedTree attempt = TreeFolder(nodes, shown, room.box_width).lay_out(root);
+    FoldedTree attempt = TreeFolder(nodes, shown, space.box_width).lay_out(root);
     if (fits(attempt)) {
       best = std::move(attempt);
       continue;

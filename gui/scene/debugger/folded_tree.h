@@ -48,9 +48,9 @@ struct TreeSpace {
   std::size_t levels = 0;
 };
 
-// Shows as many of `wanted` as fit, preferring earlier ones. The first is always shown, if necessary
-// without the subtrees below it. requires: `wanted` is not empty and lies in the subtree of `root`
+// Shows as many of `required_nodes` as fit, preferring earlier ones. The first is always shown, if necessary
+// without the subtrees below it. requires: `required_nodes` is not empty and lies in the subtree of `root`
 FoldedTree fold_tree(const std::vector<TreeNode>& nodes, std::size_t root,
-                     const std::vector<std::size_t>& wanted, const TreeSpace& room);
+                     const std::vector<std::size_t>& required_nodes, const TreeSpace& space);
 
 }  // namespace orrery::scene

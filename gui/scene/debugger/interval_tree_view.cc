@@ -156,25 +156,25 @@ class TreePainter {
 
   // A small tree is shown whole if it fits. Otherwise a subtree that the lookup skipped stays folded,
   // because the fold gives the reason.
-  FoldedTree lay_out(const TreeSpace& room) const {
+  FoldedTree lay_out(const TreeSpace& space) const {
     if (size_of(root_) < kCandidateNodes / 8) {
       std::vector<std::size_t> all(size_of(root_));
       std::iota(all.begin(), all.end(), nodes_[root_].first);
       std::ranges::stable_sort(all, {}, [&](std::size_t node) { return nodes_[node].place.depth; });
-      FoldedTree whole = fold_tree(nodes_, root_, all, room);
+      FoldedTree whole = fold_tree(nodes_, root_, all, space);
       if (whole.boxes.size() == all.size()) return whole;
     }
-    return fold_tree(nodes_, root_, candidates(), room);
+    return fold_tree(nodes_, root_, candidates(), space);
   }
 
   template <class Add>
   void add_notable_nodes(const Add& add) const {
-    const bool is_asked = has_lookup() && lookup_.source != TreeLookup::Source::Write;
+    const bool is_queried = has_lookup() && lookup_.source != TreeLookup::Source::Write;
     const auto add_changed = [&] {
       if (!lookup_.added.empty()) add(node_of(lookup_.added.back()));
       if (!lookup_.shrunk.empty()) add(node_of(lookup_.shrunk.back()));
     };
-    if (!is_asked) add_changed();
+    if (!is_queried) add_changed();
     if (links_.range) add(node_of(*links_.range));
     // The narrowest matches come last in key order and say the most about the key.
     std::size_t count = 0;
@@ -184,7 +184,7 @@ class TreePainter {
       count += at->second.hit ? 1U : 0U;
     }
     if (count == 0) add(deepest_on_path());
-    if (is_asked) add_changed();
+    if (is_queried) add_changed();
   }
 
   std::optional<std::size_t> deepest_on_path() const {
@@ -310,16 +310,17 @@ class TreePainter {
                   Align::Centre);
   }
 
-  std::string max_label(std::size_t node, double room) const {
+  std::string max_label(std::size_t node, double available_width) const {
     const std::string end = range_end_label(nodes_[node].place.largest_end, prefix_);
-    return "max " + elide_middle(end, {*scene_.metrics.measurer, Face::Small, room - px(38)});
+    return "max " +
+           elide_middle(end, {*scene_.metrics.measurer, Face::Small, available_width - px(38)});
   }
 
-  std::string short_reason(const std::string& reason, double room) const {
+  std::string short_reason(const std::string& reason, double available_width) const {
     const char* brief = reason.starts_with("start") ? "start > key"
                         : reason.starts_with("max") ? "max \u2264 key"
                                                     : "skipped";
-    return canvas_.fitting({reason, brief}, room - px(9), Face::Small);
+    return canvas_.fitting({reason, brief}, available_width - px(9), Face::Small);
   }
 
   void draw_fold(std::size_t node, const Rect& at) {
@@ -350,9 +351,9 @@ class TreePainter {
     std::vector<std::string> names;
     std::optional<watch::WatcherKey> first;
     const watch::NameSet& watchers = nodes_[node].entry->value;
-    watchers.visit([&](watch::WatcherKey who) {
-      if (!first) first = who;
-      if (names.size() < kNamedWatchers) names.push_back(owners_.find(who).name);
+    watchers.visit([&](watch::WatcherKey watcher_key) {
+      if (!first) first = watcher_key;
+      if (names.size() < kNamedWatchers) names.push_back(owners_.find(watcher_key).name);
     });
     if (watchers.size() > kNamedWatchers)
       names.push_back(text("{} more", watchers.size() - kNamedWatchers));

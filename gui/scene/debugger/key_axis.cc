@@ -58,7 +58,7 @@ class AxisScale {
 
 // Puts each range in the first lane where it overlaps no other, and drops those that fit in none.
 std::vector<std::size_t> assign_lanes(std::vector<AxisRange>& ranges, std::size_t lane_count,
-                                      std::size_t most) {
+                                      std::size_t max_count) {
   std::vector<AxisRange> kept;
   std::vector<std::size_t> lanes;
   for (AxisRange& one : ranges) {
@@ -69,7 +69,7 @@ std::vector<std::size_t> assign_lanes(std::vector<AxisRange>& ranges, std::size_
         taken[lanes[i]] = true;
     }
     const auto lane = static_cast<std::size_t>(std::ranges::find(taken, false) - taken.begin());
-    if (lane == lane_count || kept.size() == most) continue;
+    if (lane == lane_count || kept.size() == max_count) continue;
     lanes.push_back(lane);
     kept.push_back(std::move(one));
   }
@@ -93,7 +93,7 @@ void draw_axis_bar(Canvas& canvas, const Rect& at, AxisRange& one) {
 }
 
 struct SingleKey {
-  watch::WatcherKey who;
+  watch::WatcherKey watcher_key;
   const watch::Watcher* watcher = nullptr;
   bool matches = false;
   Highlight highlight = {};
@@ -101,37 +101,37 @@ struct SingleKey {
   int rank() const { return matches ? 0 : highlight.touched ? 1 : highlight.related ? 2 : 3; }
 };
 
-// The first `most` single-key watchers of the group by rank.
+// The first `max_count` single-key watchers of the group by rank.
 std::vector<SingleKey> single_keys(const Scene& scene, const TreeLookup& lookup,
-                                   const SelectionLinks& links, std::size_t most) {
+                                   const SelectionLinks& links, std::size_t max_count) {
   const watch::WatcherMap& watchers = scene.running(scene.member)->watches.watchers();
   const server::VolatileState* before = scene.running_before(scene.member);
   const watch::Place place = lookup.is_unsynced ? watch::Place::Unsynced : watch::Place::Synced;
   const bool has_lookup = lookup.source != TreeLookup::Source::None;
   std::vector<SingleKey> out;
-  const auto offer = [&](watch::WatcherKey who, const watch::Watcher* old,
+  const auto offer = [&](watch::WatcherKey watcher_key, const watch::Watcher* old,
                          const watch::Watcher* now) {
     if (now == nullptr || now->place != place || !now->is_single()) return;
-    if (std::ranges::find(out, who, &SingleKey::who) != out.end()) return;
-    const SingleKey one{who,
+    if (std::ranges::find(out, watcher_key, &SingleKey::watcher_key) != out.end()) return;
+    const SingleKey one{watcher_key,
                         now,
                         has_lookup && now->key == lookup.key,
                         {.touched = old == nullptr || old->place != place,
-                         .related = links.has_watcher(who, *now)}};
+                         .related = links.has_watcher(watcher_key, *now)}};
     out.insert(std::ranges::upper_bound(out, one.rank(), {}, &SingleKey::rank), one);
-    if (out.size() > most) out.pop_back();
+    if (out.size() > max_count) out.pop_back();
   };
-  const auto offer_unchanged = [&](watch::WatcherKey who) {
-    offer(who, watchers.find(who), watchers.find(who));
+  const auto offer_unchanged = [&](watch::WatcherKey watcher_key) {
+    offer(watcher_key, watchers.find(watcher_key), watchers.find(watcher_key));
   };
   const watch::WatcherMap none;
   difference(before == nullptr ? none : before->watches.watchers(), watchers, offer);
   if (has_lookup) lookup.group->watchers_for(lookup.key, offer_unchanged);
   if (links.watcher) offer_unchanged(*links.watcher);
   for (const Blob& key : links.keys) lookup.group->watchers_for(key, offer_unchanged);
-  for (const auto& [who, watcher] : watchers) {
-    if (out.size() == most) break;
-    offer(who, &watcher, &watcher);
+  for (const auto& [watcher_key, watcher] : watchers) {
+    if (out.size() == max_count) break;
+    offer(watcher_key, &watcher, &watcher);
   }
   return out;
 }
@@ -142,8 +142,9 @@ void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
                    std::vector<AxisRange> ranges, const TreeLookup& lookup, BytesView prefix) {
   const double pitch = canvas.px(kAxisLane);
   const auto lane_count = static_cast<std::size_t>(std::max(1.0, area.height() / pitch));
-  const auto most = static_cast<std::size_t>(std::max(1.0, area.width() / canvas.px(kLeastBar)));
-  const std::vector<std::size_t> lanes = assign_lanes(ranges, lane_count, most);
+  const auto max_count =
+      static_cast<std::size_t>(std::max(1.0, area.width() / canvas.px(kLeastBar)));
+  const std::vector<std::size_t> lanes = assign_lanes(ranges, lane_count, max_count);
   if (ranges.empty()) return;
   const AxisScale scale(ranges, area);
   std::vector<std::string> texts;
@@ -175,11 +176,11 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
                          const TreeLookup& lookup, const SelectionLinks& links,
                          BytesView tree_prefix) {
   const double pitch = canvas.px(16);
-  const auto most = static_cast<std::size_t>(std::max(1.0, area.height() / pitch - 1));
+  const auto max_count = static_cast<std::size_t>(std::max(1.0, area.height() / pitch - 1));
   std::uint64_t total = lookup.group->size();
   for (const RangeTree::Entry& entry : *lookup.tree) total -= entry.value.size();
   const std::vector<SingleKey> singles =
-      single_keys(scene, lookup, links, std::min<std::uint64_t>(most, total));
+      single_keys(scene, lookup, links, std::min<std::uint64_t>(max_count, total));
   Rect line(area.left(), area.top(), area.width(), pitch);
   const std::string title = text("single-key map: {}", with_commas(total));
   canvas.write(line, title, Color::Muted, Face::SmallStrong);
@@ -202,7 +203,7 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
   WatcherOwners owners(scene.now, scene.member);
   for (std::size_t i = 0; i < singles.size(); ++i) {
     const SingleKey& one = singles[i];
-    const std::string name = owners.find(one.who).name;
+    const std::string name = owners.find(one.watcher_key).name;
     line.translate(0, pitch);
     canvas.picture().round(line.adjusted(-canvas.px(3), 0, 0, -1),
                            one.matches ? Color::AddedTint : one.highlight.tint());
@@ -213,8 +214,9 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
         {.area = line,
          .name = text("{} watches the single key {}{}{}", name, key_text(one.watcher->key),
                       one.matches ? "; it matches" : "", one.highlight.suffix()),
-         .ref = {
-             .kind = Ref::Kind::Watcher, .member = scene.member, .text = watch::to_text(one.who)}});
+         .ref = {.kind = Ref::Kind::Watcher,
+                 .member = scene.member,
+                 .text = watch::to_text(one.watcher_key)}});
   }
 }
 

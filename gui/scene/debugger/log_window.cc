@@ -44,11 +44,11 @@ LogTouch touch_between(const server::VolatileState& before, const server::Volati
 }
 
 const raft::Progress* progress_in(const sim::World& world, std::uint32_t leader, std::uint32_t no) {
-  const server::VolatileState* run = sim::find_running(world, leader);
-  if (run == nullptr || no == leader || no > world.member_count()) return nullptr;
+  const server::VolatileState* memory = sim::find_running(world, leader);
+  if (memory == nullptr || no == leader || no > world.member_count()) return nullptr;
   // An external program does not report matchIndex and nextIndex in a form that Orrery knows.
   if (!world.config().program.empty()) return nullptr;
-  const raft::ProgressMap* all = run->raft.progress();
+  const raft::ProgressMap* all = memory->raft.progress();
   return all == nullptr ? nullptr : all->find(world.member(no).id());
 }
 
@@ -116,14 +116,14 @@ void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
   } else {
     choose_matching(count, window_end_);
   }
-  std::vector<std::uint64_t> wanted;
-  if (!scene_.view.column && followed_ != nullptr) wanted.push_back(touched);
-  if (!scene_.view.column && typed_index) wanted.push_back(*typed_index);
-  wanted.push_back(selected);
+  std::vector<std::uint64_t> pinned_indexes;
+  if (!scene_.view.column && followed_ != nullptr) pinned_indexes.push_back(touched);
+  if (!scene_.view.column && typed_index) pinned_indexes.push_back(*typed_index);
+  pinned_indexes.push_back(selected);
   for (const LogRow& row : rows_) {
-    if (!scene_.view.column) wanted.push_back(row.touched);
+    if (!scene_.view.column) pinned_indexes.push_back(row.touched);
   }
-  pin(wanted, count);
+  pin(pinned_indexes, count);
   if (columns_.empty()) return;
   const std::uint64_t first =
       std::max(columns_.front(), window_end_ - std::min<std::uint64_t>(window_end_, count));
@@ -144,9 +144,9 @@ void LogWindow::choose_matching(std::size_t count, std::uint64_t end) {
 }
 
 // Each wanted index takes the place of the oldest column that is not itself wanted.
-void LogWindow::pin(const std::vector<std::uint64_t>& wanted, std::size_t count) {
+void LogWindow::pin(const std::vector<std::uint64_t>& pinned_indexes, std::size_t count) {
   std::set<std::uint64_t> chosen;
-  for (const std::uint64_t index : wanted) {
+  for (const std::uint64_t index : pinned_indexes) {
     if (index != 0 && index <= last_ && chosen.size() < count) chosen.insert(index);
   }
   for (std::size_t i = columns_.size(); i > 0 && chosen.size() < count; --i) {
@@ -204,9 +204,9 @@ std::string entry_kind(const raftpb::Entry& entry) {
 
 std::string entry_summary(const sim::World& world, const raftpb::Entry& entry, BytesView prefix) {
   const auto request = request_in(entry);
-  if (!request) return entry_words(world, entry);
+  if (!request) return describe_entry(world, entry);
   const std::vector<Interval> ranges = written_ranges(request->request);
-  if (ranges.empty()) return entry_words(world, entry);
+  if (ranges.empty()) return describe_entry(world, entry);
   const std::string keys = range_label(ranges.front(), prefix);
   if (const auto* put = get_if<rpc::PutRequest>(&request->request)) {
     const BytesView value = put->value.view();

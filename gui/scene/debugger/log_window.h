@@ -47,7 +47,7 @@ class LogWindow {
 
  private:
   void choose_matching(std::size_t count, std::uint64_t end);
-  void pin(const std::vector<std::uint64_t>& wanted, std::size_t count);
+  void pin(const std::vector<std::uint64_t>& pinned_indexes, std::size_t count);
 
   const Scene& scene_;
   std::uint32_t leader_;

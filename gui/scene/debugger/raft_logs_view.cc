@@ -41,7 +41,8 @@ class LogPainter {
 
   Picture draw() {
     if (window_.rows().empty()) {
-      canvas_.empty_state(Rect(Point(), scene_.room), "No cluster.", "Start one with New cluster.");
+      canvas_.empty_state(Rect(Point(), scene_.viewport_size), "No cluster.",
+                          "Start one with New cluster.");
       return canvas_.finish({});
     }
     lay_out_rows();
@@ -70,14 +71,14 @@ class LogPainter {
     row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
     pitch_ =
         std::min(px(canvas_.width() > px(900) ? 60 : 48), high / static_cast<double>(row_count_));
-    cell_height_ = pitch_ - px(pitch_ >= px(32) ? 13 : has_marker_room() ? 10 : 6);
-    const auto most = static_cast<std::int64_t>(window_.rows().size() - row_count_);
+    cell_height_ = pitch_ - px(pitch_ >= px(32) ? 13 : marker_fits() ? 10 : 6);
+    const auto max_first = static_cast<std::int64_t>(window_.rows().size() - row_count_);
     const std::int64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->no;
     const auto page = static_cast<std::int64_t>(row_count_);
     const std::int64_t first =
-        std::clamp<std::int64_t>(scene_.view.row.value_or(followed - page), 0, most);
+        std::clamp<std::int64_t>(scene_.view.row.value_or(followed - page), 0, max_first);
     first_row_ = static_cast<std::size_t>(first);
-    canvas_.scroll_rows({first, 0, most, page});
+    canvas_.scroll_rows({first, 0, max_first, page});
   }
 
   void lay_out_columns() {
@@ -91,8 +92,8 @@ class LogPainter {
                                                         : px(kLogCell);
     const double digits =
         canvas_.text_width(std::to_string(window_.last()), Face::DenseStrong) + px(6);
-    const double wanted = std::max(base, digits) * scene_.view.zoom_factor();
-    const double count = std::max(1.0, std::floor(free / wanted));
+    const double preferred_width = std::max(base, digits) * scene_.view.zoom_factor();
+    const double count = std::max(1.0, std::floor(free / preferred_width));
     step_ = free / count;
     label_every_ = static_cast<std::size_t>(std::ceil(digits / step_ - 1e-6));
     window_.choose_columns(static_cast<std::size_t>(count), links_.entry);
@@ -120,14 +121,15 @@ class LogPainter {
     texts.reserve(entries.size());
     for (const auto& [id, entry] : entries)
       texts.push_back(entry_summary(scene_.now, *entry, prefix));
-    const double room = step_ - px(is_two_line_cell() ? 14 : 40);
-    const auto labels = distinct_labels(texts, {*scene_.metrics.measurer, Face::Small, room});
+    const double available_width = step_ - px(is_two_line_cell() ? 14 : 40);
+    const auto labels =
+        distinct_labels(texts, {*scene_.metrics.measurer, Face::Small, available_width});
     std::size_t i = 0;
     for (const auto& [id, entry] : entries) contents_[id] = labels[i++];
   }
 
   bool has_paper_names() const { return canvas_.width() >= px(800); }
-  bool has_marker_room() const { return pitch_ >= px(25); }
+  bool marker_fits() const { return pitch_ >= px(25); }
   bool is_two_line_cell() const { return cell_height_ >= px(32); }
 
   bool is_related(std::uint64_t index) const {
@@ -184,18 +186,18 @@ class LogPainter {
 
   // Two lines about a member, the more important one first.
   std::pair<std::string, std::string> status_of(const LogRow& row) const {
-    const server::VolatileState* run = row.log.running();
-    const std::string role = role_words(scene_.now, row.no);
+    const server::VolatileState* memory = row.log.running();
+    const std::string role = role_label(scene_.now, row.no);
     const std::string progress = progress_of(row);
-    if (run == nullptr && scene_.now.member(row.no).program() != nullptr)
+    if (memory == nullptr && scene_.now.member(row.no).program() != nullptr)
       return {role, "see Storage"};
     if (!row.log.is_readable()) return {role + ": no log", progress};
     // etcd does not fsync a change of commitIndex alone, so the stored one may be lower than it was in memory.
-    if (run == nullptr) return {role + ": log on disk", "stored commitIndex " + commit_of(row)};
-    const std::string term = text("{}, term {}", role, run->raft.term().value());
+    if (memory == nullptr) return {role + ": log on disk", "stored commitIndex " + commit_of(row)};
+    const std::string term = text("{}, term {}", role, memory->raft.term().value());
     if (!row.divergence.empty()) return {row.divergence, term};
     if (is_partitioned(scene_.now, row.no)) {
-      return {text("partitioned, term {}", run->raft.term().value()),
+      return {text("partitioned, term {}", memory->raft.term().value()),
               role == "follower" ? progress : role};
     }
     if (progress.empty()) return {term, "commitIndex " + commit_of(row)};
@@ -203,25 +205,26 @@ class LogPainter {
   }
 
   // Words that do not fit get a smaller face, and then a shorter form.
-  void write_status(const LogRow& row, const Rect& at, std::string words, Color color, Face face) {
-    if (canvas_.text_width(words, face) > at.width()) face = Face::Small;
-    if (canvas_.text_width(words, face) > at.width() && words.starts_with("match")) {
-      words = text("m {}, n {}", row.progress->match.value(), row.progress->next.value());
+  void write_status(const LogRow& row, const Rect& at, std::string message, Color color,
+                    Face face) {
+    if (canvas_.text_width(message, face) > at.width()) face = Face::Small;
+    if (canvas_.text_width(message, face) > at.width() && message.starts_with("match")) {
+      message = text("m {}, n {}", row.progress->match.value(), row.progress->next.value());
     }
-    canvas_.write(at, words, color, face);
+    canvas_.write(at, message, color, face);
   }
 
   void draw_member(const LogRow& row, double y) {
-    const server::VolatileState* run = row.log.running();
+    const server::VolatileState* memory = row.log.running();
     const bool has_two_lines = pitch_ >= px(34);
     const Rect area(px(12), y, left_ - px(16), pitch_ - 1);
     const Rect line(area.left(), y + (has_two_lines ? std::max(0.0, cell_height_ / 2 - px(14)) : 0),
                     area.width(), has_two_lines ? px(15) : std::max(cell_height_, px(13)));
-    canvas_.write(line, text("n{}", row.no), run == nullptr ? Color::Muted : Color::Text,
+    canvas_.write(line, text("n{}", row.no), memory == nullptr ? Color::Muted : Color::Text,
                   Face::Bold);
     const auto [first, second] = status_of(row);
     const bool is_bad =
-        run == nullptr || !row.divergence.empty() || is_partitioned(scene_.now, row.no);
+        memory == nullptr || !row.divergence.empty() || is_partitioned(scene_.now, row.no);
     const bool is_blocked = is_append_blocked(row);
     if (has_status_) {
       const Rect rest = from_x(line, line.left() + px(23));
@@ -233,10 +236,10 @@ class LogPainter {
       }
     }
     const std::string state =
-        run == nullptr
+        memory == nullptr
             ? text("n{} is down", row.no)
-            : text("n{} {}, term {} commit {} applied {}", row.no, raft::to_text(run->raft.role()),
-                   run->raft.term().value(), commit_of(row),
+            : text("n{} {}, term {} commit {} applied {}", row.no,
+                   raft::to_text(memory->raft.role()), memory->raft.term().value(), commit_of(row),
                    scene_.hides_commit ? "?" : std::to_string(applied_of(row)));
     canvas_.picture().item(
         {.area = area,
@@ -299,14 +302,14 @@ class LogPainter {
         count > 0) {
       canvas_.picture().round(span(count, below, px(pitch_ >= px(32) ? 3 : 2)), Color::Good);
     }
-    draw_markers(row, below + px(pitch_ >= px(32) ? 5 : has_marker_room() ? 4.5 : 1));
+    draw_markers(row, below + px(pitch_ >= px(32) ? 5 : marker_fits() ? 4.5 : 1));
   }
 
   void draw_markers(const LogRow& row, double y) {
-    const server::VolatileState* run = row.log.running();
+    const server::VolatileState* memory = row.log.running();
     for (std::size_t i = 0; i < columns().size(); ++i) {
       const Rect cell(x_of(i), y, step_ - px(4), 0);
-      if (run != nullptr && columns()[i] == applied_of(row)) draw_applied_marker(cell.centre());
+      if (memory != nullptr && columns()[i] == applied_of(row)) draw_applied_marker(cell.centre());
       if (columns()[i] != row.log.snapshot()) continue;
       canvas_.picture().box(Rect::around({cell.right() - px(3), y}, px(2.5)), Color::Accent);
       has_snapshot_ = true;
@@ -315,7 +318,7 @@ class LogPainter {
 
   void draw_applied_marker(Point at) {
     canvas_.picture().add({.kind = Shape::Kind::Icon,
-                           .at = Rect::around(at, px(has_marker_room() ? 4.5 : 3.4)),
+                           .at = Rect::around(at, px(marker_fits() ? 4.5 : 3.4)),
                            .pen = Color::Text,
                            .icon = Icon::Arrow,
                            .angle = -90});
@@ -405,9 +408,9 @@ class LogPainter {
 
   void draw_entry(const LogRow& row, const raftpb::Entry& entry, const Rect& at, bool is_related) {
     const std::uint64_t index = entry.index.value();
-    const server::VolatileState* run = row.log.running();
+    const server::VolatileState* memory = row.log.running();
     const EntryLook look{.term = entry.term.value(),
-                         .unsynced = run != nullptr && !is_on_disk(*run, entry.index),
+                         .unsynced = memory != nullptr && !is_on_disk(*memory, entry.index),
                          .conflicts = window_.conflicts(row, entry),
                          .refused = window_.was_refused(row, index)};
     const Highlight highlight{.touched = index == row.touched, .related = is_related};
@@ -420,7 +423,7 @@ class LogPainter {
     if (!scene_.hides_commit)
       name += index <= row.log.committed() ? ", committed" : ", not committed";
     if (look.unsynced) name += ", not synced to disk";
-    if (run == nullptr) name += "; read from its disk";
+    if (memory == nullptr) name += "; read from its disk";
     if (look.conflicts) name += "; conflicts with the leader's log";
     if (look.refused) {
       name +=
@@ -452,8 +455,8 @@ class LogPainter {
       const raftpb::Entry* own = other.log.at(entry.index.value());
       if (own == nullptr)
         return entry.index.value() < other.log.first() && !window_.conflicts(row, entry);
-      const server::VolatileState* run = other.log.running();
-      return own->term == entry.term && (run == nullptr || is_on_disk(*run, entry.index));
+      const server::VolatileState* memory = other.log.running();
+      return own->term == entry.term && (memory == nullptr || is_on_disk(*memory, entry.index));
     };
     const auto count = std::ranges::count_if(window_.rows(), has_it);
     // Only a program knows which of its saved keys hold entries.
@@ -467,7 +470,7 @@ class LogPainter {
   }
 
   // "just applied on n1, n3": every member on which the step did the same to the entry.
-  std::string touch_words(const LogRow& touched) const {
+  std::string describe_touch(const LogRow& touched) const {
     std::vector<std::string> members;
     for (const LogRow& row : window_.rows()) {
       if (row.touched == touched.touched && is_touched_alike(row, touched))
@@ -504,7 +507,7 @@ class LogPainter {
     const raftpb::Entry& entry = *row->log.at(index);
     const bool is_followed = row == followed && index == row->touched;
     const std::string title = text("Entry {}", index);
-    const std::string how = is_followed ? touch_words(*row) + "; " : "";
+    const std::string how = is_followed ? describe_touch(*row) + "; " : "";
     const std::string refusal = refusal_of(entry);
     const std::string outcome = refusal.empty() ? outcome_of(*row, entry) : refusal;
     const std::string summary = entry_summary(scene_.now, entry);
@@ -520,9 +523,10 @@ class LogPainter {
                   Align::Right);
     line.set_width(line.width() - canvas_.text_width(right, Face::Dense) - px(12));
     const std::string verb = summary.substr(0, summary.find(' ') + 1);
-    const double room = line.width() - canvas_.text_width(verb, Face::Dense) - 2;
-    canvas_.write(line, verb + elide_middle(summary.substr(verb.size()),
-                                            {*scene_.metrics.measurer, Face::Dense, room}));
+    const double available_width = line.width() - canvas_.text_width(verb, Face::Dense) - 2;
+    canvas_.write(line,
+                  verb + elide_middle(summary.substr(verb.size()),
+                                      {*scene_.metrics.measurer, Face::Dense, available_width}));
   }
 
   bool has_request(std::uint64_t index) const {

@@ -87,7 +87,7 @@ std::vector<AcknowledgedWriteStatus> recent_acknowledged_writes(const sim::World
     for (; at != calls.end(); ++at) {
       const client::Call& call = at->second;
       if (!call.answer || call.answer->error) continue;
-      for (auto& event : invariants::events_told_of(call.request, call.answer->response)) {
+      for (auto& event : invariants::events_implied_by(call.request, call.answer->response)) {
         out.push_back({std::move(event), call.via, no});
       }
     }
@@ -99,8 +99,9 @@ std::vector<AcknowledgedWriteStatus> recent_acknowledged_writes(const sim::World
   return out;
 }
 
-const mvcc::CompactionJob* running_job(const server::VolatileState* run) {
-  return run == nullptr || run->compact.jobs.empty() ? nullptr : &run->compact.jobs.front().job;
+const mvcc::CompactionJob* running_job(const server::VolatileState* memory) {
+  return memory == nullptr || memory->compact.jobs.empty() ? nullptr
+                                                           : &memory->compact.jobs.front().job;
 }
 
 void keep_newest(RecentKeys& keys, std::size_t count) {
@@ -123,19 +124,19 @@ void add_missing_records(KeyLine& row, const std::map<std::int64_t, KeyRecord>& 
 RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
     : scene_(scene),
       links_(links),
-      run_(sim::find_running(scene.now, scene.member)),
+      memory_(sim::find_running(scene.now, scene.member)),
       before_(sim::find_running(scene.before, scene.member)),
       filter_(parse_key_text(scene.view.filter)) {
-  if (run_ != nullptr) {
-    backend_ = &run_->backend;
-    newest_ = newest_revision(*run_);
-    compacted_ = std::max<std::int64_t>(0, run_->store.compact_revision());
+  if (memory_ != nullptr) {
+    backend_ = &memory_->backend;
+    newest_ = newest_revision(*memory_);
+    compacted_ = std::max<std::int64_t>(0, memory_->store.compact_revision());
   } else if (scene.member <= scene.now.member_count()) {
     read_from_disk();
   }
   newest_before_ = before_ == nullptr ? newest_ : newest_revision(*before_);
   last_possible_ = newest_;
-  if (run_ != nullptr) find_missing_writes();
+  if (memory_ != nullptr) find_missing_writes();
 }
 
 void RevisionWindow::read_from_disk() {
@@ -154,8 +155,8 @@ void RevisionWindow::find_missing_writes() {
   for (const AcknowledgedWriteStatus& write : recent_acknowledged_writes(scene_.now)) {
     const mvccpb::KeyValue& kv = write.event.kv;
     const server::VolatileState* answered = sim::find_running(scene_.now, write.via);
-    const bool lags = answered == nullptr || run_->applied < answered->applied;
-    if (kv.mod_revision > run_->store.current_revision() && lags) continue;
+    const bool lags = answered == nullptr || memory_->applied < answered->applied;
+    if (kv.mod_revision > memory_->store.current_revision() && lags) continue;
     if (find_write(scene_.now, scene_.member, write).kept != WriteState::Missing) continue;
     missing_[kv.key][kv.mod_revision] = {.revision = kv.mod_revision,
                                          .tombstone = write.event.type == mvccpb::EventType::Delete,
@@ -166,7 +167,7 @@ void RevisionWindow::find_missing_writes() {
 }
 
 const mvcc::CompactionJob* RevisionWindow::job() const {
-  return running_job(run_);
+  return running_job(memory_);
 }
 
 CompactionCounts RevisionWindow::compaction_counts() const {
@@ -184,9 +185,10 @@ CompactionCounts RevisionWindow::compaction_counts() const {
 // The revision at which the window should end. A compaction is followed for as long as it runs,
 // unless the step wrote something.
 std::int64_t RevisionWindow::followed_revision(std::int64_t columns) {
-  const bool has_compacted = before_ != nullptr && run_ != nullptr &&
-                             (running_job(before_) != nullptr ||
-                              before_->store.compact_revision() != run_->store.compact_revision());
+  const bool has_compacted =
+      before_ != nullptr && memory_ != nullptr &&
+      (running_job(before_) != nullptr ||
+       before_->store.compact_revision() != memory_->store.compact_revision());
   const bool follows_compaction = newest_ == newest_before_ && (job() != nullptr || has_compacted);
   if (!follows_compaction) return last_possible_;
   if (job() == nullptr) return compacted_ + 1;
@@ -199,16 +201,16 @@ void RevisionWindow::offer(const Blob& key) {
 }
 
 // The key that the step wrote last comes first, even if the filter excludes it.
-void RevisionWindow::offer_touched_keys(std::size_t wanted) {
-  if (run_ == nullptr || before_ == nullptr || newest_ < newest_before_) return;
+void RevisionWindow::offer_touched_keys(std::size_t max_rows) {
+  if (memory_ == nullptr || before_ == nullptr || newest_ < newest_before_) return;
   RecentKeys touched;
-  difference(before_->store.index().keys(), run_->store.index().keys(),
+  difference(before_->store.index().keys(), memory_->store.index().keys(),
              [&](const mvcc::IndexKey& key, const mvcc::KeyIndex* old, const mvcc::KeyIndex* now) {
                if (now == nullptr || (old != nullptr && old->modified() == now->modified())) return;
                if (now->modified().main <= last_)
                  touched.emplace_back(now->modified(), &key.blob());
              });
-  keep_newest(touched, wanted);
+  keep_newest(touched, max_rows);
   if (touched.empty() || scene_.view.column) return;
   order_.push_back(*touched.front().second);
   offered_.insert(order_.back());
@@ -227,7 +229,7 @@ void RevisionWindow::scan_window(std::size_t per_revision) {
     if (!has_compacted || revision > compacted_) continue;
     for (const mvccpb::KeyValue& change : changes_of(before_->backend, revision, per_revision)) {
       const mvcc::KeyIndex* index =
-          run_ == nullptr ? nullptr : run_->store.index().find_key(change.key);
+          memory_ == nullptr ? nullptr : memory_->store.index().find_key(change.key);
       const auto still = index == nullptr ? std::nullopt : indexed_record(*index, revision);
       if (still && still->revision == revision) continue;
       scanned_[change.key].try_emplace(revision, record_of(change, RecordState::Gone));
@@ -238,16 +240,16 @@ void RevisionWindow::scan_window(std::size_t per_revision) {
 
 // The bucket is ordered by revision, so the keys that changed just before the window are cheap to
 // find. Only a filter or a few very busy keys make it necessary to go through the index.
-void RevisionWindow::offer_recent_keys(std::size_t wanted) {
-  const std::int64_t floor = first_ - kScannedPerKey * static_cast<std::int64_t>(wanted);
-  for (std::int64_t at = first_ - 1; at > 1 && at >= floor && order_.size() < wanted; --at) {
-    for (const mvccpb::KeyValue& change : changes_of(*backend_, at, wanted)) offer(change.key);
+void RevisionWindow::offer_recent_keys(std::size_t max_rows) {
+  const std::int64_t floor = first_ - kScannedPerKey * static_cast<std::int64_t>(max_rows);
+  for (std::int64_t at = first_ - 1; at > 1 && at >= floor && order_.size() < max_rows; --at) {
+    for (const mvccpb::KeyValue& change : changes_of(*backend_, at, max_rows)) offer(change.key);
   }
-  if (run_ == nullptr) return offer_stored_keys(wanted);
-  const mvcc::TreeIndex::Map& keys = run_->store.index().keys();
+  if (memory_ == nullptr) return offer_stored_keys(max_rows);
+  const mvcc::TreeIndex::Map& keys = memory_->store.index().keys();
   const auto is_unindexed = [&](const Blob& key) { return !keys.contains(mvcc::KeyQuery(key)); };
   row_total_ = keys.size() + static_cast<std::size_t>(std::ranges::count_if(order_, is_unindexed));
-  if (filter_.empty() && order_.size() >= wanted) return;
+  if (filter_.empty() && order_.size() >= max_rows) return;
   RecentKeys rest;
   for (const auto& [key, index] : keys) {
     if (matches_filter(key.view(), filter_) && !offered_.contains(key.blob())) {
@@ -255,13 +257,13 @@ void RevisionWindow::offer_recent_keys(std::size_t wanted) {
     }
   }
   row_total_ = order_.size() + rest.size();
-  keep_newest(rest, wanted);
+  keep_newest(rest, max_rows);
   for (const auto& [revision, key] : rest) offer(*key);
 }
 
-void RevisionWindow::offer_stored_keys(std::size_t wanted) {
+void RevisionWindow::offer_stored_keys(std::size_t max_rows) {
   row_total_ = std::max(order_.size(), on_disk_->by_key.size());
-  if (filter_.empty() && order_.size() >= wanted) return;
+  if (filter_.empty() && order_.size() >= max_rows) return;
   RecentKeys rest;
   for (const auto& [key, records] : on_disk_->by_key) {
     if (matches_filter(key, filter_) && !offered_.contains(key)) {
@@ -269,7 +271,7 @@ void RevisionWindow::offer_stored_keys(std::size_t wanted) {
     }
   }
   row_total_ = order_.size() + rest.size();
-  keep_newest(rest, wanted);
+  keep_newest(rest, max_rows);
   for (const auto& [revision, key] : rest) offer(*key);
 }
 
@@ -279,12 +281,12 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   first_ = std::max<std::int64_t>(2, last_ - columns + 1);
   const auto scrolled = static_cast<std::size_t>(scene_.view.row.value_or(0));
   const std::size_t known =
-      run_ == nullptr ? static_cast<std::size_t>(newest_) : run_->store.index().size();
-  const std::size_t wanted = std::min(scrolled, known) + rows;
-  offer_touched_keys(wanted);
+      memory_ == nullptr ? static_cast<std::size_t>(newest_) : memory_->store.index().size();
+  const std::size_t max_rows = std::min(scrolled, known) + rows;
+  offer_touched_keys(max_rows);
   for (const auto& [key, records] : missing_) offer(key);
-  scan_window(wanted);
-  offer_recent_keys(wanted);
+  scan_window(max_rows);
+  offer_recent_keys(max_rows);
   first_row_ = std::min(scrolled, order_.size() - std::min(order_.size(), rows));
   const std::size_t end = std::min(order_.size(), first_row_ + rows);
   for (std::size_t i = first_row_; i < end; ++i) rows_.push_back(make_row(order_[i]));
@@ -300,11 +302,11 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
 
 RecordState RevisionWindow::state_of(const Blob& key, std::int64_t revision) const {
   if (job() == nullptr || revision > job()->revision) return RecordState::Stored;
-  const mvcc::KeyIndex* index = run_->store.index().find_key(key);
+  const mvcc::KeyIndex* index = memory_->store.index().find_key(key);
   if (index == nullptr) return RecordState::Pending;
   // Before the index pass there is no keep set, but the index can tell what it will contain.
   std::vector<mvcc::Revision> kept;
-  index->survivors(job()->revision, run_->store.rules(), kept);
+  index->survivors(job()->revision, memory_->store.rules(), kept);
   const bool is_kept = std::ranges::find(kept, revision, &mvcc::Revision::main) != kept.end();
   return is_kept ? RecordState::Kept : RecordState::Pending;
 }
@@ -313,13 +315,14 @@ KeyRecord RevisionWindow::record_at(const KeyLine& row, std::int64_t revision) c
   KeyRecord out = indexed_record(*row.index, revision).value_or(KeyRecord());
   if (out.revision == 0) return out;
   out.state = state_of(row.key, out.revision);
-  const auto stored = run_->store.find(*backend_, backend::View::Batch, row.key, out.revision);
+  const auto stored = memory_->store.find(*backend_, backend::View::Batch, row.key, out.revision);
   if (stored && *stored) out.value = (*stored)->value;
   return out;
 }
 
 KeyLine RevisionWindow::make_row(const Blob& key) const {
-  KeyLine row{.key = key, .index = run_ == nullptr ? nullptr : run_->store.index().find_key(key)};
+  KeyLine row{.key = key,
+              .index = memory_ == nullptr ? nullptr : memory_->store.index().find_key(key)};
   if (const auto found = scanned_.find(key); found != scanned_.end()) row.records = found->second;
   if (const auto found = missing_.find(key); found != missing_.end()) {
     add_missing_records(row, found->second, first_, last_);

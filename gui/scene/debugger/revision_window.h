@@ -63,7 +63,7 @@ class RevisionWindow {
 
   void choose(std::int64_t columns, std::size_t rows);
 
-  const server::VolatileState* running() const { return run_; }
+  const server::VolatileState* running() const { return memory_; }
   const backend::Backend* backend() const { return backend_; }  // null if it cannot be read
   std::int64_t newest() const { return newest_; }
   std::int64_t compacted() const { return compacted_; }  // 0 if never
@@ -88,16 +88,16 @@ class RevisionWindow {
   std::int64_t followed_revision(std::int64_t columns);
   void scan_window(std::size_t per_revision);
   void offer(const Blob& key);
-  void offer_touched_keys(std::size_t wanted);
-  void offer_recent_keys(std::size_t wanted);
-  void offer_stored_keys(std::size_t wanted);
+  void offer_touched_keys(std::size_t max_rows);
+  void offer_recent_keys(std::size_t max_rows);
+  void offer_stored_keys(std::size_t max_rows);
   KeyRecord::State state_of(const Blob& key, std::int64_t revision) const;
   KeyLine make_row(const Blob& key) const;
   KeyRecord record_at(const KeyLine& row, std::int64_t revision) const;
 
   const Scene& scene_;
   const SelectionLinks& links_;
-  const server::VolatileState* run_;
+  const server::VolatileState* memory_;
   const server::VolatileState* before_;
   Bytes filter_;
   std::shared_ptr<const StoredRecords> on_disk_;

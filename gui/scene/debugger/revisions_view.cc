@@ -25,7 +25,7 @@ constexpr double kHeightForLegend = 340;
 constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
 constexpr std::size_t kListedGenerations = 3;
 constexpr std::size_t kValueBytes = 40;
-constexpr std::size_t kMostRowsAllTinted = 4;
+constexpr std::size_t kMaxRowsAllTinted = 4;
 
 struct RecordLook {
   Color fill = Color::Card;
@@ -89,7 +89,7 @@ class RevisionPainter {
 
   Picture draw() {
     if (window_.backend() == nullptr) {
-      canvas_.empty_state(Rect(Point(), scene_.room),
+      canvas_.empty_state(Rect(Point(), scene_.viewport_size),
                           text("n{} has no readable store.", scene_.member),
                           "It is down, and its database file is missing or damaged.");
       return canvas_.finish({});
@@ -121,15 +121,16 @@ class RevisionPainter {
 
   void lay_out() {
     const double high = canvas_.height();
-    const int usual = high >= px(200) ? 2 : high >= px(110) ? 1 : 0;
+    const int base_lines = high >= px(200) ? 2 : high >= px(110) ? 1 : 0;
     notice_ = notice();
-    footer_lines_ = usual + (usual == 2 && !notice_.empty() ? 1 : 0) + (has_legend() ? 1 : 0);
+    footer_lines_ =
+        base_lines + (base_lines == 2 && !notice_.empty() ? 1 : 0) + (has_legend() ? 1 : 0);
     top_ = px(kRevisionHeader);
     bottom_ = high - px(kRevisionFooterLine) * footer_lines_ - px(4);
-    const double wanted_pitch =
+    const double preferred_pitch =
         px(std::clamp(kRevisionRow * scene_.view.zoom_factor(), 18.0, 32.0));
     const double rows = std::max(
-        1.0, std::floor((bottom_ - top_ - px(2)) / std::min(wanted_pitch, high / 7 + px(4))));
+        1.0, std::floor((bottom_ - top_ - px(2)) / std::min(preferred_pitch, high / 7 + px(4))));
     pitch_ = std::min(px(34), (bottom_ - top_ - px(2)) / rows);
     left_ = std::clamp(canvas_.width() * 0.32, px(110), px(340));
     const double free = canvas_.width() - left_ - px(8);
@@ -242,7 +243,7 @@ class RevisionPainter {
     Highlight highlight = highlight_of(row);
     highlight.touched =
         highlight.touched &&
-        (&row == &window_.rows().front() || window_.rows().size() <= kMostRowsAllTinted ||
+        (&row == &window_.rows().front() || window_.rows().size() <= kMaxRowsAllTinted ||
          !std::ranges::all_of(window_.rows(), &KeyLine::touched) ||
          window_.newest() <= window_.newest_before() + 1);
     if (highlight.tint() == Color::None) return;
@@ -297,23 +298,26 @@ class RevisionPainter {
     if (!row.earlier) canvas_.write(before, note, Color::Bad, Face::Small, Align::Right);
   }
 
-  std::string record_label(const KeyRecord& record, const RecordLook& look, double room) const {
+  std::string record_label(const KeyRecord& record, const RecordLook& look,
+                           double available_width) const {
     const std::string plain = record.tombstone ? "del" : "put";
     const std::string word = look.word;
     if (!word.empty()) {
       const std::string brief = word == "pending" ? "pend." : word;
       if (record.tombstone)
-        return canvas_.fitting({"del " + word, "del " + brief, "del"}, room, Face::SmallStrong);
-      return canvas_.fitting({plain + " " + word, word, brief, word.substr(0, 1)}, room,
+        return canvas_.fitting({"del " + word, "del " + brief, "del"}, available_width,
+                               Face::SmallStrong);
+      return canvas_.fitting({plain + " " + word, word, brief, word.substr(0, 1)}, available_width,
                              Face::SmallStrong);
     }
-    if (record.tombstone) return canvas_.fitting({plain, plain.substr(1)}, room, Face::SmallStrong);
+    if (record.tombstone)
+      return canvas_.fitting({plain, plain.substr(1)}, available_width, Face::SmallStrong);
     // The version is not shown here, because "v2" could be the value too.
     const std::string value = value_text(record.value);
     if (step_ < px(kColumnWithValue)) {
-      return canvas_.fitting({"= " + value, plain, "p"}, room, Face::SmallStrong);
+      return canvas_.fitting({"= " + value, plain, "p"}, available_width, Face::SmallStrong);
     }
-    const double rest = room - canvas_.text_width("= ", Face::SmallStrong) - px(4);
+    const double rest = available_width - canvas_.text_width("= ", Face::SmallStrong) - px(4);
     return "= " + elide_middle(value, {*scene_.metrics.measurer, Face::SmallStrong, rest});
   }
 
@@ -427,11 +431,11 @@ class RevisionPainter {
     const double spare = std::max(
         line.width() * 0.55, line.width() - canvas_.text_width(title, Face::LabelStrong) - px(14));
     const std::string facts = canvas_.fitting(alternatives, spare);
-    const double room =
+    const double available_width =
         line.width() - std::min(spare, canvas_.text_width(facts, Face::Dense)) - px(14);
     const double end = canvas_.write(
-        line, elide_middle(title, {*scene_.metrics.measurer, Face::LabelStrong, room}), Color::Text,
-        Face::LabelStrong);
+        line, elide_middle(title, {*scene_.metrics.measurer, Face::LabelStrong, available_width}),
+        Color::Text, Face::LabelStrong);
     canvas_.write(from_x(line, end + px(10)), facts);
     canvas_.picture().item({.area = line, .name = title + ": " + alternatives.front()});
   }

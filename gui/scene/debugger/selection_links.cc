@@ -11,17 +11,17 @@ namespace {
 
 constexpr std::size_t kLinkedKeys = 16;  // of one revision
 
-void link_entry(const server::VolatileState& run, std::uint64_t index, SelectionLinks& out) {
+void link_entry(const server::VolatileState& memory, std::uint64_t index, SelectionLinks& out) {
   out.entry = index;
-  out.revision = revision_of_entry(run, index);
+  out.revision = revision_of_entry(memory, index);
   if (out.revision != 0) {
-    for (const auto& change : changes_of(run.backend, out.revision, kLinkedKeys)) {
+    for (const auto& change : changes_of(memory.backend, out.revision, kLinkedKeys)) {
       out.keys.push_back(change.key);
     }
     return;
   }
   // An entry that has not been applied, or was refused, still names the keys that it is about.
-  const raftpb::Entry* entry = entry_at(&run, index);
+  const raftpb::Entry* entry = entry_at(&memory, index);
   const auto request = entry == nullptr ? std::nullopt : request_in(*entry);
   if (!request) return;
   for (const Interval& range : written_ranges(request->request)) {
@@ -29,13 +29,13 @@ void link_entry(const server::VolatileState& run, std::uint64_t index, Selection
   }
 }
 
-void link_watcher(const server::VolatileState& run, const Ref& ref, SelectionLinks& out) {
-  const auto who = parse_watcher_key(ref.text);
-  const watch::Watcher* watcher = who ? run.watches.find(*who) : nullptr;
+void link_watcher(const server::VolatileState& memory, const Ref& ref, SelectionLinks& out) {
+  const auto watcher_key = parse_watcher_key(ref.text);
+  const watch::Watcher* watcher = watcher_key ? memory.watches.find(*watcher_key) : nullptr;
   if (watcher == nullptr) return;
-  if (ref.number != kWholeRange) out.watcher = who;
+  if (ref.number != kWholeRange) out.watcher = watcher_key;
   const Interval range = interval_of(watcher->key, watcher->range_end);
-  const mvcc::TreeIndex::Map& keys = run.store.index().keys();
+  const mvcc::TreeIndex::Map& keys = memory.store.index().keys();
   auto at = keys.lower_bound(mvcc::KeyQuery(range.begin));
   for (; at != keys.end() && range.holds(at->first.view()); ++at) {
     if (at->second.modified().main <= out.revision) continue;
@@ -43,7 +43,7 @@ void link_watcher(const server::VolatileState& run, const Ref& ref, SelectionLin
     out.keys = {at->first.blob()};
   }
   out.range = range;
-  if (out.revision != 0) out.entry = entry_of_revision(run, out.revision);
+  if (out.revision != 0) out.entry = entry_of_revision(memory, out.revision);
 }
 
 }  // namespace
@@ -53,8 +53,8 @@ bool SelectionLinks::has_key(BytesView key) const {
   return std::ranges::any_of(keys, [&](const Blob& one) { return one.view() == key; });
 }
 
-bool SelectionLinks::has_watcher(watch::WatcherKey who, const watch::Watcher& one) const {
-  if (watcher) return who == *watcher;
+bool SelectionLinks::has_watcher(watch::WatcherKey watcher_key, const watch::Watcher& one) const {
+  if (watcher) return watcher_key == *watcher;
   if (range) return one.key == range->begin && interval_of(one.key, one.range_end) == *range;
   return std::ranges::any_of(keys, [&](const Blob& key) { return one.covers(key); });
 }

@@ -24,7 +24,7 @@ struct SelectionLinks {
   std::optional<watch::WatcherKey> watcher = {};  // on the shown member; unset for a range
 
   bool has_key(BytesView key) const;
-  bool has_watcher(watch::WatcherKey who, const watch::Watcher& one) const;
+  bool has_watcher(watch::WatcherKey watcher_key, const watch::Watcher& one) const;
 };
 
 SelectionLinks link_selection(const Scene& scene);

@@ -30,12 +30,12 @@ void compare_trees(const Scene& scene, TreeLookup& out) {
 
 // A synced watcher's minRev passes a revision in two ways: it was notified of that revision, or it
 // joined the group later. Only a watcher that covers the key and has had an event was notified.
-bool joined_after(const Scene& scene, WatcherOwners& owners, watch::WatcherKey who,
+bool joined_after(const Scene& scene, WatcherOwners& owners, watch::WatcherKey watcher_key,
                   const watch::Watcher& watcher, const TreeLookup& lookup) {
   if (watcher.place != watch::Place::Synced || watcher.min_revision <= lookup.revision)
     return false;
   if (!watcher.covers(lookup.key) || watcher.start_revision != 0) return true;
-  const WatcherOwner owner = owners.find(who);
+  const WatcherOwner owner = owners.find(watcher_key);
   return owner.watch == nullptr || owner.watch->resumed > 0 ||
          (owner.watch->events == 0 && owner.watch->unread.empty() &&
           events_under_way(scene.now, owner.client, *owner.watch) == 0);
@@ -45,15 +45,15 @@ bool has_gained_watcher(const Scene& scene, const TreeLookup& lookup) {
   WatcherOwners owners(scene.now, scene.member);
   const watch::WatcherMap& watchers = scene.running(scene.member)->watches.watchers();
   bool out = false;
-  const auto check_one = [&](watch::WatcherKey who, const watch::Watcher* old,
+  const auto check_one = [&](watch::WatcherKey watcher_key, const watch::Watcher* old,
                              const watch::Watcher* now) {
     if (out || now == nullptr || (old != nullptr && old->place == watch::Place::Synced)) return;
-    out = joined_after(scene, owners, who, *now, lookup);
+    out = joined_after(scene, owners, watcher_key, *now, lookup);
   };
   if (lookup.is_of_last_step) {
     difference(scene.running_before(scene.member)->watches.watchers(), watchers, check_one);
   } else {
-    for (const auto& [who, watcher] : watchers) check_one(who, nullptr, &watcher);
+    for (const auto& [watcher_key, watcher] : watchers) check_one(watcher_key, nullptr, &watcher);
   }
   return out;
 }
@@ -62,13 +62,13 @@ bool has_gained_watcher(const Scene& scene, const TreeLookup& lookup) {
 // through nodes, and find watchers, that the real one never saw.
 void find_latest_write(const Scene& scene, TreeLookup& out) {
   using Phase = server::ApplyLane::Phase;
-  const server::VolatileState& run = *scene.running(scene.member);
+  const server::VolatileState& memory = *scene.running(scene.member);
   const server::VolatileState* before = scene.running_before(scene.member);
-  const Sequence<mvccpb::KeyValue>& changes = run.apply.txn.txn.changes;
-  const bool is_notifying =
-      !changes.empty() && (run.apply.phase == Phase::SendWatch || run.apply.phase == Phase::End);
-  out.revision = is_notifying ? run.apply.txn.txn.revision() : run.store.current_revision();
-  const std::vector<mvccpb::KeyValue> stored = changes_of(run.backend, out.revision, 1);
+  const Sequence<mvccpb::KeyValue>& changes = memory.apply.txn.txn.changes;
+  const bool is_notifying = !changes.empty() && (memory.apply.phase == Phase::SendWatch ||
+                                                 memory.apply.phase == Phase::End);
+  out.revision = is_notifying ? memory.apply.txn.txn.revision() : memory.store.current_revision();
+  const std::vector<mvccpb::KeyValue> stored = changes_of(memory.backend, out.revision, 1);
   if (stored.empty()) return;
   out.key = stored.front().key;
   out.is_of_last_step = before != nullptr && before->store.current_revision() < out.revision;

@@ -58,7 +58,7 @@ const client::Watch* buffering_watch(const ShownWatcher& one) {
   return watch != nullptr && watch->app_paused && !watch->paused ? watch : nullptr;
 }
 
-std::string client_buffer_words(const client::Watch& watch) {
+std::string describe_client_buffer(const client::Watch& watch) {
   return text("client buffer: {} in {} (unbounded)", counted(watch.buffered_events, "event"),
               size_text(watch.buffered_bytes));
 }
@@ -79,13 +79,13 @@ class WatcherPainter {
  public:
   explicit WatcherPainter(const Scene& scene)
       : scene_(scene),
-        run_(sim::find_running(scene.now, scene.member)),
+        memory_(sim::find_running(scene.now, scene.member)),
         canvas_(scene),
         links_(link_selection(scene)),
         owners_(scene.now, scene.member) {}
 
   Picture draw() {
-    if (run_ == nullptr) return draw_down();
+    if (memory_ == nullptr) return draw_down();
     const auto scrolled =
         static_cast<std::size_t>(std::min<std::int64_t>(scene_.view.row.value_or(0), kLastRow));
     list_ = list_watchers(
@@ -138,9 +138,9 @@ class WatcherPainter {
     bottom_ = high - px(has_footer_ ? kWatcherFooter : 2);
     const double free = bottom_ - px(has_column_header_ ? kColumnHeader : 3);
     // With few watchers, or when zoomed in, a second line says what each one's client has seen.
-    const bool has_room = free - headers >= px(40) * static_cast<double>(count);
+    const bool has_space = free - headers >= px(40) * static_cast<double>(count);
     has_second_line_ =
-        free >= px(100) && (scene_.view.zoom > 0 || (scene_.view.zoom == 0 && has_room));
+        free >= px(100) && (scene_.view.zoom > 0 || (scene_.view.zoom == 0 && has_space));
     pitch_ = px(has_second_line_ ? 40 : scene_.view.zoom < 0 ? kTightWatcherRow : 23);
     is_compact_ = free - headers < 3 * px(23);
     capacity_ = static_cast<std::size_t>(
@@ -151,7 +151,7 @@ class WatcherPainter {
   int urgency_of(const WatcherLine& next, std::size_t section, bool is_first) const {
     if (is_first && next.touched()) return 0;
     if (is_open(section)) return 1;
-    return next.news != WatcherRelevance::None || (is_first && section != 3) ? 2 : 3;
+    return next.relevance != WatcherRelevance::None || (is_first && section != 3) ? 2 : 3;
   }
 
   // Hands out the rows one at a time: first to the most interesting line, then to each group in turn.
@@ -163,7 +163,7 @@ class WatcherPainter {
         if (rows[section] == list_.sections[section].size()) continue;
         const WatcherLine& next = list_.sections[section][rows[section]];
         const int urgency = urgency_of(next, section, rows[section] == 0);
-        const std::tuple bid(urgency, urgency == 0 ? 0 : rows[section], next.news, section);
+        const std::tuple bid(urgency, urgency == 0 ? 0 : rows[section], next.relevance, section);
         if (!best || bid < *best) best = bid;
       }
       if (best) ++rows[std::get<3>(*best)];
@@ -173,7 +173,7 @@ class WatcherPainter {
 
   void choose_lines() {
     rows_ = share_rows();
-    std::size_t most = 0;
+    std::size_t max_first = 0;
     std::size_t page = 1;
     const auto scrolled = static_cast<std::size_t>(scene_.view.row.value_or(0));
     const bool has_open = is_open(0) || is_open(1) || is_open(2) || is_open(3);
@@ -181,18 +181,19 @@ class WatcherPainter {
       const std::vector<WatcherLine>& lines = list_.sections[section];
       const bool scrolls = rows_[section] > 0 && (!has_open || is_open(section));
       const std::size_t hidden = scrolls ? list_.matching[section] - rows_[section] : 0;
-      if (hidden > most) std::tie(most, page) = std::pair(hidden, rows_[section]);
+      if (hidden > max_first) std::tie(max_first, page) = std::pair(hidden, rows_[section]);
       first_[section] = std::min(scrolled, hidden);
       for (std::size_t i = 0; i < rows_[section]; ++i) {
         const WatcherLine& line = lines[first_[section] + i];
-        const bool is_gone = line.news == WatcherRelevance::Removed;
+        const bool is_gone = line.relevance == WatcherRelevance::Removed;
         shown_.push_back({line, section,
-                          is_gone ? WatcherOwners(scene_.before, scene_.member).find(line.who)
-                                  : owners_.find(line.who)});
+                          is_gone
+                              ? WatcherOwners(scene_.before, scene_.member).find(line.watcher_key)
+                              : owners_.find(line.watcher_key)});
       }
     }
-    canvas_.scroll_rows({static_cast<std::int64_t>(std::min(scrolled, most)), 0,
-                         static_cast<std::int64_t>(most), static_cast<std::int64_t>(page)});
+    canvas_.scroll_rows({static_cast<std::int64_t>(std::min(scrolled, max_first)), 0,
+                         static_cast<std::int64_t>(max_first), static_cast<std::int64_t>(page)});
   }
 
   void lay_out_columns() {
@@ -203,9 +204,9 @@ class WatcherPainter {
       const auto is_namesake = [&](const ShownWatcher& other) {
         return &other != &one && other.owner.name == one.owner.name;
       };
-      one.name =
-          one.owner.name +
-          (std::ranges::any_of(shown_, is_namesake) ? " " + watch::to_text(one.line.who) : "");
+      one.name = one.owner.name + (std::ranges::any_of(shown_, is_namesake)
+                                       ? " " + watch::to_text(one.line.watcher_key)
+                                       : "");
       names = std::max(names, canvas_.text_width(one.name, Face::DenseStrong) + px(10));
     }
     columns_.name = px(18);
@@ -333,15 +334,15 @@ class WatcherPainter {
   // What the step did to a watcher, or else what holds it up: a full form and a short one.
   std::vector<std::string> status_of(const ShownWatcher& one) const {
     const watch::Watcher& watcher = *one.line.watcher;
-    if (one.line.news == WatcherRelevance::Removed) return {"canceled"};
+    if (one.line.relevance == WatcherRelevance::Removed) return {"canceled"};
     if (watcher.place == watch::Place::Compacted) return {"minRev is compacted", "compacted"};
     const char* group = kSectionLooks[one.section].name;
     const client::Watch* buffering = buffering_watch(one);
-    if (buffering != nullptr && one.section == 0 && one.line.news != WatcherRelevance::Moved) {
+    if (buffering != nullptr && one.section == 0 && one.line.relevance != WatcherRelevance::Moved) {
       const std::uint64_t count = buffering->buffered_events;
       return {text("app paused; {} buffered", count), text("{} buffered", count), "paused"};
     }
-    switch (one.line.news) {
+    switch (one.line.relevance) {
       case WatcherRelevance::Moved: {
         const char* from =
             kSectionLooks[static_cast<std::size_t>(section_of(one.line.old->place))].name;
@@ -366,7 +367,7 @@ class WatcherPainter {
       case WatcherRelevance::None: break;
     }
     if (one.owner.paused) return {"reader paused", "paused"};
-    const std::int64_t behind = run_->store.current_revision() + 1 - watcher.min_revision;
+    const std::int64_t behind = memory_->store.current_revision() + 1 - watcher.min_revision;
     if (one.section == 0 || behind <= 0) return {""};
     return {counted(static_cast<std::uint64_t>(behind), "revision") + " behind",
             text("{} behind", behind)};
@@ -374,7 +375,7 @@ class WatcherPainter {
 
   std::vector<std::string> advance_of(const ShownWatcher& one) const {
     if (one.section != 0) return {"catching up"};
-    const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream);
+    const watch::WatchStream* stream = memory_->watches.streams().find(one.line.watcher_key.stream);
     if (stream != nullptr && !stream->events.empty()) return {"event queued", "queued"};
     const client::Watch* watch = one.owner.watch;
     if (watch == nullptr || watch->next_revision < one.line.watcher->min_revision)
@@ -403,11 +404,12 @@ class WatcherPainter {
   std::string client_view_of(const ShownWatcher& one) const {
     if (one.owner.client == 0) return {};
     const std::string client = text("client c{}", one.owner.client);
-    if (one.owner.watch == nullptr || one.line.news == WatcherRelevance::Removed) return client;
-    return client + ": " + heard_words(scene_.now, one.owner.client, *one.owner.watch);
+    if (one.owner.watch == nullptr || one.line.relevance == WatcherRelevance::Removed)
+      return client;
+    return client + ": " + received_events_text(scene_.now, one.owner.client, *one.owner.watch);
   }
 
-  static std::string send_queue_words(const SendQueueFill& queue) {
+  static std::string describe_send_queue(const SendQueueFill& queue) {
     return text("send queue: {} in {} (full at {} or more)", counted(queue.responses, "response"),
                 size_text(queue.bytes), size_text(queue.quota));
   }
@@ -432,16 +434,17 @@ class WatcherPainter {
     const auto cell = [&](double x, double wide) {
       return Rect(x, line.top(), px(wide), line.height());
     };
-    if (const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream)) {
+    if (const watch::WatchStream* stream =
+            memory_->watches.streams().find(one.line.watcher_key.stream)) {
       if (columns_.channel != 0) draw_channel(stream->events, line);
       parts.push_back(text("channel {}/{}", stream->events.used(), stream->events.slots()));
     }
-    const SendQueueFill queue = send_queue_of(*run_, one.line.who.stream);
+    const SendQueueFill queue = send_queue_of(*memory_, one.line.watcher_key.stream);
     if (columns_.waiting != 0) write_send_queue(queue, cell(columns_.waiting, 68));
-    if (queue.responses > 0) parts.push_back(send_queue_words(queue));
+    if (queue.responses > 0) parts.push_back(describe_send_queue(queue));
     const client::Watch* watch = one.owner.watch;
     if (watch == nullptr) return;
-    if (watch->app_paused) parts.push_back(client_buffer_words(*watch));
+    if (watch->app_paused) parts.push_back(describe_client_buffer(*watch));
     if (columns_.client_buffer == 0) return;
     const bool is_empty = watch->buffered_events == 0;
     canvas_.write(cell(columns_.client_buffer, 78), with_commas(watch->buffered_events),
@@ -451,9 +454,9 @@ class WatcherPainter {
 
   void draw_line(const ShownWatcher& one, double y) {
     const watch::Watcher& watcher = *one.line.watcher;
-    const std::string id = watch::to_text(one.line.who);
+    const std::string id = watch::to_text(one.line.watcher_key);
     const Highlight highlight{.touched = one.line.touched(),
-                              .related = links_.has_watcher(one.line.who, watcher)};
+                              .related = links_.has_watcher(one.line.watcher_key, watcher)};
     const Color color = kSectionLooks[one.section].color;
     const Rect band(px(5), y, canvas_.width() - px(10), pitch_ - 1);
     const Rect line(band.left(), y + (has_second_line_ ? px(2) : 0), band.width() - px(5),
@@ -494,7 +497,7 @@ class WatcherPainter {
   }
 
   void draw_empty(const Rect& area) {
-    if (!run_->watches.watchers().empty()) {
+    if (!memory_->watches.watchers().empty()) {
       return canvas_.empty_state(area, "No watcher matches the filter.",
                                  "Type part of a key or of a watcher's name.");
     }
@@ -512,7 +515,7 @@ class WatcherPainter {
     const ShownWatcher* out = nullptr;
     for (const ShownWatcher& one : shown_) {
       if (!one.owner.paused || !one.owner.is_named || one.section == 3) continue;
-      if (links_.watcher == one.line.who) return &one;
+      if (links_.watcher == one.line.watcher_key) return &one;
       if (out == nullptr || one.section > out->section) out = &one;
     }
     return out;
@@ -534,7 +537,7 @@ class WatcherPainter {
         line, "Resume reading",
         {.name = "Resume reading " + name, .command = "resume " + script::word_text(name)});
     if (const client::Watch* watch = buffering_watch(*paused)) {
-      const std::string buffer = client_buffer_words(*watch);
+      const std::string buffer = describe_client_buffer(*watch);
       const std::vector<std::string> texts{
           text("{}: the application is not reading; {}", name, buffer),
           text("{}: {}", name, buffer),
@@ -543,7 +546,7 @@ class WatcherPainter {
       canvas_.picture().item({.area = line, .name = texts.front()});
       return;
     }
-    const SendQueueFill queue = send_queue_of(*run_, paused->line.who.stream);
+    const SendQueueFill queue = send_queue_of(*memory_, paused->line.watcher_key.stream);
     const std::string stopped = text("{}: client c{} is not reading", name, paused->owner.client);
     const std::string bytes =
         queue.responses == 0 ? "" : text("; {} in the send queue", queue.responses);
@@ -557,7 +560,8 @@ class WatcherPainter {
       const std::string brief = text("{} paused at step {}{}", name, with_commas(*step), bytes);
       texts.insert(texts.begin(), {whole + bytes, columns_.waiting == 0 ? brief : whole,
                                    text("{} {}", name, since)});
-      if (queue.responses > 0) texts.insert(texts.begin(), whole + "; " + send_queue_words(queue));
+      if (queue.responses > 0)
+        texts.insert(texts.begin(), whole + "; " + describe_send_queue(queue));
     }
     canvas_.write(line, canvas_.fitting(texts, line.width()), Color::Muted);
     canvas_.picture().item({.area = line, .name = texts.front()});
@@ -571,7 +575,7 @@ class WatcherPainter {
   }
 
   const Scene& scene_;
-  const server::VolatileState* run_;
+  const server::VolatileState* memory_;
   Canvas canvas_;
   SelectionLinks links_;
   WatcherOwners owners_;

@@ -10,9 +10,10 @@ namespace orrery::scene {
 namespace {
 
 // Collects what a step did to watchers outside their own records: in their channels and at their clients.
-class NewsCollector {
+class UpdateCollector {
  public:
-  NewsCollector(const Scene& scene, const server::VolatileState& run) : scene_(scene), run_(run) {}
+  UpdateCollector(const Scene& scene, const server::VolatileState& memory)
+      : scene_(scene), memory_(memory) {}
 
   std::map<watch::WatcherKey, WatcherRelevance> collect() {
     if (const server::VolatileState* before = scene_.running_before(scene_.member)) {
@@ -20,31 +21,31 @@ class NewsCollector {
       collect_channels(*before);
     }
     for (const auto& [no, client] : scene_.now.clients()) collect_client(no, client);
-    return std::move(news_);
+    return std::move(relevance_);
   }
 
  private:
-  void note(watch::WatcherKey who, WatcherRelevance news) {
-    const auto [at, is_new] = news_.try_emplace(who, news);
-    at->second = std::min(at->second, news);
+  void note(watch::WatcherKey watcher_key, WatcherRelevance relevance) {
+    const auto [at, is_new] = relevance_.try_emplace(watcher_key, relevance);
+    at->second = std::min(at->second, relevance);
   }
 
-  void note(std::uint32_t client, const client::Watch& watch, WatcherRelevance news) {
+  void note(std::uint32_t client, const client::Watch& watch, WatcherRelevance relevance) {
     if (watch.via != scene_.member) return;
     const auto* stream =
-        run_.stream_numbers.find(std::pair(server::client_address(client), watch.stream));
-    if (stream != nullptr) note({watch::StreamId(*stream), watch.watch_id}, news);
+        memory_.stream_numbers.find(std::pair(server::client_address(client), watch.stream));
+    if (stream != nullptr) note({watch::StreamId(*stream), watch.watch_id}, relevance);
   }
 
   void collect_notify_plan(const server::VolatileState& before) {
-    if (run_.apply.notify.revision == before.apply.notify.revision) return;
-    for (const watch::PendingSend& send : run_.apply.notify.sends)
+    if (memory_.apply.notify.revision == before.apply.notify.revision) return;
+    for (const watch::PendingSend& send : memory_.apply.notify.sends)
       note(send.who, WatcherRelevance::Matched);
   }
 
   void collect_channels(const server::VolatileState& before) {
     difference(
-        before.watches.streams(), run_.watches.streams(),
+        before.watches.streams(), memory_.watches.streams(),
         [&](watch::StreamId id, const watch::WatchStream* old, const watch::WatchStream* now) {
           if (old == nullptr || now == nullptr) return;
           if (now->events.used() > old->events.used()) {
@@ -75,11 +76,11 @@ class NewsCollector {
   }
 
   const Scene& scene_;
-  const server::VolatileState& run_;
-  std::map<watch::WatcherKey, WatcherRelevance> news_;
+  const server::VolatileState& memory_;
+  std::map<watch::WatcherKey, WatcherRelevance> relevance_;
 };
 
-WatcherRelevance own_news(const watch::Watcher* old, const watch::Watcher* now) {
+WatcherRelevance own_relevance(const watch::Watcher* old, const watch::Watcher* now) {
   if (old == nullptr) return WatcherRelevance::Created;
   if (now == nullptr) return WatcherRelevance::Removed;
   if (section_of(old->place) != section_of(now->place)) return WatcherRelevance::Moved;
@@ -96,15 +97,16 @@ class WatcherLister {
         owners_(owners),
         filter_(parse_key_text(scene.view.filter)) {}
 
-  WatcherList list(std::size_t wanted) {
-    find_news();
+  WatcherList list(std::size_t max_rows) {
+    find_updates();
     count_sections();
-    for (const auto& [who, line] : news_) add(line, true);
+    for (const auto& [watcher_key, line] : relevant_lines_) add(line, true);
     const bool reads_all = !filter_.empty() || links_.range || !links_.keys.empty();
-    for (const auto& [who, watcher] : watches_.watchers()) {
-      if (!reads_all && has_enough(wanted)) break;
-      const WatcherLine line{who, &watcher, &watcher};
-      if (!news_.contains(who)) add(line, out_.sections[index_of(line)].size() < wanted);
+    for (const auto& [watcher_key, watcher] : watches_.watchers()) {
+      if (!reads_all && has_enough(max_rows)) break;
+      const WatcherLine line{watcher_key, &watcher, &watcher};
+      if (!relevant_lines_.contains(watcher_key))
+        add(line, out_.sections[index_of(line)].size() < max_rows);
     }
     if (filter_.empty()) out_.matching = out_.totals;
     return std::move(out_);
@@ -112,25 +114,28 @@ class WatcherLister {
 
  private:
   static std::size_t index_of(const WatcherLine& line) {
-    const bool is_gone = line.news == WatcherRelevance::Removed;
+    const bool is_gone = line.relevance == WatcherRelevance::Removed;
     return static_cast<std::size_t>(is_gone ? WatcherSection::Canceled
                                             : section_of(line.watcher->place));
   }
 
-  void find_news() {
+  void find_updates() {
     const server::VolatileState* before = scene_.running_before(scene_.member);
     const watch::WatcherMap none;
-    difference(before == nullptr ? none : before->watches.watchers(), watches_.watchers(),
-               [&](watch::WatcherKey who, const watch::Watcher* old, const watch::Watcher* now) {
-                 news_.emplace(
-                     who, WatcherLine{who, now != nullptr ? now : old, old, own_news(old, now)});
-               });
-    for (const auto& [who, news] :
-         NewsCollector(scene_, *scene_.running(scene_.member)).collect()) {
-      const watch::Watcher* watcher = watches_.find(who);
+    difference(
+        before == nullptr ? none : before->watches.watchers(), watches_.watchers(),
+        [&](watch::WatcherKey watcher_key, const watch::Watcher* old, const watch::Watcher* now) {
+          relevant_lines_.emplace(watcher_key, WatcherLine{watcher_key, now != nullptr ? now : old,
+                                                           old, own_relevance(old, now)});
+        });
+    for (const auto& [watcher_key, relevance] :
+         UpdateCollector(scene_, *scene_.running(scene_.member)).collect()) {
+      const watch::Watcher* watcher = watches_.find(watcher_key);
       if (watcher == nullptr) continue;
-      WatcherLine& line = news_.try_emplace(who, WatcherLine{who, watcher, watcher}).first->second;
-      line.news = std::min(line.news, news);
+      WatcherLine& line =
+          relevant_lines_.try_emplace(watcher_key, WatcherLine{watcher_key, watcher, watcher})
+              .first->second;
+      line.relevance = std::min(line.relevance, relevance);
     }
   }
 
@@ -139,35 +144,35 @@ class WatcherLister {
     out_.totals[0] = watches_.synced().size();
     out_.totals[1] = watches_.unsynced().size();
     std::size_t rest = watches_.watchers().size() - out_.totals[0] - out_.totals[1];
-    for (const auto& [who, watcher] : watches_.watchers()) {
+    for (const auto& [watcher_key, watcher] : watches_.watchers()) {
       if (rest == 0) break;
       const WatcherSection section = section_of(watcher.place);
       if (section < WatcherSection::Victims) continue;
       ++out_.totals[static_cast<std::size_t>(section)];
       --rest;
     }
-    for (const auto& [who, line] : news_) {
-      if (line.news == WatcherRelevance::Removed) ++out_.totals[index_of(line)];
+    for (const auto& [watcher_key, line] : relevant_lines_) {
+      if (line.relevance == WatcherRelevance::Removed) ++out_.totals[index_of(line)];
     }
   }
 
-  bool has_enough(std::size_t wanted) const {
+  bool has_enough(std::size_t max_rows) const {
     return std::ranges::equal(out_.sections, out_.totals,
                               [&](const std::vector<WatcherLine>& lines, std::size_t total) {
-                                return lines.size() >= std::min(wanted, total);
+                                return lines.size() >= std::min(max_rows, total);
                               });
   }
 
-  void add(WatcherLine line, bool is_wanted) {
-    const bool has_moved = line.news <= WatcherRelevance::Removed;
+  void add(WatcherLine line, bool is_selected) {
+    const bool has_moved = line.relevance <= WatcherRelevance::Removed;
     if (!has_moved && !matches_filter(line.watcher->key, filter_) &&
-        !matches_filter(owners_.find(line.who).name, filter_)) {
+        !matches_filter(owners_.find(line.watcher_key).name, filter_)) {
       return;
     }
-    if (links_.has_watcher(line.who, *line.watcher))
-      line.news = std::min(line.news, WatcherRelevance::Selected);
+    if (links_.has_watcher(line.watcher_key, *line.watcher))
+      line.relevance = std::min(line.relevance, WatcherRelevance::Selected);
     ++out_.matching[index_of(line)];
-    if (is_wanted || line.news != WatcherRelevance::None)
+    if (is_selected || line.relevance != WatcherRelevance::None)
       out_.sections[index_of(line)].push_back(line);
   }
 
@@ -176,7 +181,7 @@ class WatcherLister {
   const SelectionLinks& links_;
   WatcherOwners& owners_;
   Bytes filter_;
-  std::map<watch::WatcherKey, WatcherLine> news_;
+  std::map<watch::WatcherKey, WatcherLine> relevant_lines_;
   WatcherList out_;
 };
 
@@ -199,7 +204,8 @@ const client::Watch* WatcherOwners::find_watch(const client::Client& client, std
   if (known == shared_.end()) {
     const client::Watch* first = client.watch_on(stream);
     // Until the `created` response arrives, the client does not know its watch's id.
-    if (first == nullptr || first->watch_id == id || (id == 0 && first->asked != 0)) return first;
+    if (first == nullptr || first->watch_id == id || (id == 0 && first->create_order != 0))
+      return first;
   }
   const auto [by_id, is_new] = shared_.try_emplace({client.no(), stream});
   if (is_new) {
@@ -211,14 +217,16 @@ const client::Watch* WatcherOwners::find_watch(const client::Client& client, std
   return found == by_id->second.end() ? nullptr : found->second;
 }
 
-WatcherOwner WatcherOwners::find(watch::WatcherKey who) {
-  WatcherOwner out{.name = watch::to_text(who)};
-  const server::VolatileState* run = sim::find_running(world_, member_);
-  const server::StreamLane* lane = run == nullptr ? nullptr : run->streams.find(who.stream.value());
+WatcherOwner WatcherOwners::find(watch::WatcherKey watcher_key) {
+  WatcherOwner out{.name = watch::to_text(watcher_key)};
+  const server::VolatileState* memory = sim::find_running(world_, member_);
+  const server::StreamLane* lane =
+      memory == nullptr ? nullptr : memory->streams.find(watcher_key.stream.value());
   if (lane == nullptr || lane->client.kind != server::Address::Kind::Client) return out;
   out.client = lane->client.no;
   const client::Client* client = sim::find_client(world_, out.client);
-  out.watch = client == nullptr ? nullptr : find_watch(*client, lane->client_stream, who.id);
+  out.watch =
+      client == nullptr ? nullptr : find_watch(*client, lane->client_stream, watcher_key.id);
   if (out.watch == nullptr) return out;
   const client::Program* program = client->programs().find(out.watch->program);
   const std::string& name = program != nullptr ? program->name : out.watch->name;
@@ -229,15 +237,15 @@ WatcherOwner WatcherOwners::find(watch::WatcherKey who) {
 }
 
 WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners,
-                          std::size_t wanted) {
-  WatcherList out = WatcherLister(scene, links, owners).list(wanted);
+                          std::size_t max_rows) {
+  WatcherList out = WatcherLister(scene, links, owners).list(max_rows);
   for (std::vector<WatcherLine>& lines : out.sections) {
     // Few lines have news, so only those are sorted. A selected watcher stays in sight among many touched ones.
     const auto quiet = std::ranges::stable_partition(
-        lines, [](const WatcherLine& one) { return one.news != WatcherRelevance::None; });
-    std::ranges::stable_sort(lines.begin(), quiet.begin(), {}, &WatcherLine::news);
+        lines, [](const WatcherLine& one) { return one.relevance != WatcherRelevance::None; });
+    std::ranges::stable_sort(lines.begin(), quiet.begin(), {}, &WatcherLine::relevance);
     const auto selected = std::find_if(lines.begin(), quiet.begin(), [&](const WatcherLine& one) {
-      return links.has_watcher(one.who, *one.watcher);
+      return links.has_watcher(one.watcher_key, *one.watcher);
     });
     if (selected != quiet.begin() && selected - lines.begin() > 1)
       std::rotate(lines.begin() + 1, selected, selected + 1);
@@ -245,10 +253,10 @@ WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, Watch
   return out;
 }
 
-SendQueueFill send_queue_of(const server::VolatileState& run, watch::StreamId stream) {
-  const server::StreamLane* lane = run.streams.find(stream.value());
+SendQueueFill send_queue_of(const server::VolatileState& memory, watch::StreamId stream) {
+  const server::StreamLane* lane = memory.streams.find(stream.value());
   const server::Http2Connection* connection =
-      lane == nullptr ? nullptr : run.connections.find(lane->client.no);
+      lane == nullptr ? nullptr : memory.connections.find(lane->client.no);
   const server::OutStream* out =
       connection == nullptr ? nullptr : connection->streams().find(lane->client_stream);
   if (out == nullptr) return {};

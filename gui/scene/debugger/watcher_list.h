@@ -37,12 +37,12 @@ enum class WatcherRelevance : std::uint8_t {
 };
 
 struct WatcherLine {
-  watch::WatcherKey who;
+  watch::WatcherKey watcher_key;
   const watch::Watcher* watcher = nullptr;  // if it was removed, as it was before
   const watch::Watcher* old = nullptr;
-  WatcherRelevance news = WatcherRelevance::None;
+  WatcherRelevance relevance = WatcherRelevance::None;
 
-  bool touched() const { return news < WatcherRelevance::Selected; }
+  bool touched() const { return relevance < WatcherRelevance::Selected; }
 };
 
 // What a watcher's client knows about it.
@@ -59,7 +59,7 @@ class WatcherOwners {
   WatcherOwners(const sim::World& world, std::uint32_t member) : world_(world), member_(member) {}
 
   // requires: the member is running
-  WatcherOwner find(watch::WatcherKey who);
+  WatcherOwner find(watch::WatcherKey watcher_key);
 
  private:
   const client::Watch* find_watch(const client::Client& client, std::uint64_t stream,
@@ -80,10 +80,10 @@ struct WatcherList {
 };
 
 WatcherSection section_of(watch::Place place);
-// Lists at least the first `wanted` lines of each section. Without a filter or a selection, it reads
+// Lists at least the first `max_rows` lines of each section. Without a filter or a selection, it reads
 // only those and what the step changed. requires: the shown member is running
 WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners,
-                          std::size_t wanted);
+                          std::size_t max_rows);
 
 // The responses of a stream that have left its channel and wait at the member for HTTP/2 flow control.
 struct SendQueueFill {
@@ -91,6 +91,6 @@ struct SendQueueFill {
   std::uint64_t bytes = 0;
   std::uint64_t quota = 0;  // the queue takes responses until it has at least this many bytes
 };
-SendQueueFill send_queue_of(const server::VolatileState& run, watch::StreamId stream);
+SendQueueFill send_queue_of(const server::VolatileState& memory, watch::StreamId stream);
 
 }  // namespace orrery::scene

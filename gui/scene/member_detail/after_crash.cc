@@ -28,7 +28,7 @@ std::string restart(sim::World& world, std::uint32_t no) {
 }
 
 std::string span_of_entries(std::uint64_t first, std::uint64_t last) {
-  return narration::span_words(Index(first), Index(last));
+  return narration::span_text(Index(first), Index(last));
 }
 
 // The first entry that the crash would lose, or 0.
@@ -42,7 +42,8 @@ std::uint64_t first_lost(const raft::Log& log, const LogEnd& after) {
 }
 
 // By Log Matching, a member that has the last lost entry has all of them.
-std::string others_words(const sim::World& world, std::uint32_t no, raft::EntryId last, bool one) {
+std::string describe_other_members(const sim::World& world, std::uint32_t no, raft::EntryId last,
+                                   bool one) {
   std::vector<std::string> others;
   for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
     const server::Member& member = world.member(other);
@@ -52,20 +53,20 @@ std::string others_words(const sim::World& world, std::uint32_t no, raft::EntryI
   if (others.empty()) {
     return one ? "No other member has it yet." : "No other member has all of them yet.";
   }
-  return text("{} {} {}.", narration::list_words(others), others.size() == 1 ? "has" : "have",
+  return text("{} {} {}.", narration::format_list(others), others.size() == 1 ? "has" : "have",
               one ? "it" : "them");
 }
 
 }  // namespace
 
-AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_t most) {
+AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_t max_count) {
   sim::World copy = world;
   AfterCrash out{.refusal = restart(copy, no)};
   if (!out.refusal.empty()) return out;
-  const server::VolatileState& run = copy.member(no).running();
-  out.log = end_of_log(copy.member(no), most);
-  out.store_has = run.consistent_on_disk.value();
-  out.saved = saved_changes(run, run.store.current_revision(), most);
+  const server::VolatileState& memory = copy.member(no).running();
+  out.log = end_of_log(copy.member(no), max_count);
+  out.store_has = memory.consistent_on_disk.value();
+  out.saved = saved_changes(memory, memory.store.current_revision(), max_count);
   return out;
 }
 
@@ -76,7 +77,7 @@ Outlook log_outlook(const sim::World& world, std::uint32_t no, const AfterCrash&
   const raft::EntryId last = log.last_entry();
   const std::string lost = span_of_entries(first, last.index.value());
   return {text("n{} would lose {}.", no, lost),
-          others_words(world, no, last, first == last.index.value())};
+          describe_other_members(world, no, last, first == last.index.value())};
 }
 
 Outlook store_outlook(std::uint32_t no, const AfterCrash& after) {

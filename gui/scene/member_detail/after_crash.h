@@ -16,9 +16,9 @@ struct AfterCrash {
   std::vector<HeldChange> saved = {};  // the store's latest changes, ascending
 };
 
-// Returns at most `most` records of each kind. For a member that is down, reports what it would have if it started
+// Returns at most `max_count` records of each kind. For a member that is down, reports what it would have if it started
 // now.
-AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_t most);
+AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_t max_count);
 
 // A sentence whose most important part comes first, in bold.
 struct Outlook {

@@ -56,15 +56,16 @@ class DiskPainter {
   Picture draw() {
     canvas_.forbid_zoom();
     if (paths_.empty()) {
-      canvas_.empty_state(Rect(Point(), scene_.room), text("n{}'s disk is empty.", scene_.member),
+      canvas_.empty_state(Rect(Point(), scene_.viewport_size),
+                          text("n{}'s disk is empty.", scene_.member),
                           "Its WAL and its backend file appear here when it starts.");
       return canvas_.finish({});
     }
     const double bottom = canvas_.height() - px(kDiskFooter);
-    const auto room = static_cast<std::size_t>(std::max(1.0, (bottom - px(4)) / px(kDiskRow)));
+    const auto max_rows = static_cast<std::size_t>(std::max(1.0, (bottom - px(4)) / px(kDiskRow)));
     collect_rows(0);
-    collect_rows(std::max<std::size_t>(3, room - std::min(room, rows_.size())));
-    const auto [first, end] = canvas_.row_window(rows_.size(), room, followed_row());
+    collect_rows(std::max<std::size_t>(3, max_rows - std::min(max_rows, rows_.size())));
+    const auto [first, end] = canvas_.row_window(rows_.size(), max_rows, followed_row());
     for (std::size_t i = first; i < end; ++i) {
       draw_row(rows_[i], canvas_.line_at(px(3) + px(kDiskRow) * static_cast<double>(i - first),
                                          px(kDiskRow)));
@@ -98,9 +99,9 @@ class DiskPainter {
     }
   }
 
-  void collect_records(const std::string& path, const WalFile& file, std::size_t most) {
+  void collect_records(const std::string& path, const WalFile& file, std::size_t max_records) {
     const std::size_t count = file.segment.records.size();
-    const std::size_t folded = count - std::min(count, most);
+    const std::size_t folded = count - std::min(count, max_records);
     if (folded > 0) rows_.push_back({Kind::Fold, &path, &file, folded});
     for (std::size_t i = scene_.view.opened.contains(path) ? 0 : folded; i < count; ++i) {
       rows_.push_back({Kind::Record, &path, &file, i});
@@ -143,19 +144,20 @@ class DiskPainter {
       case Kind::Ending: {
         const wal::Segment& segment = row.segment->segment;
         return draw_note(row, inner, text("offset {}", segment.end),
-                         {ending_words(segment, row.segment->size), !segment.ends_well()});
+                         {ending_text(segment, row.segment->size), !segment.ends_well()});
       }
       case Kind::Summary: {
         const disk::File& file = *disk_.find_file(*row.path);
         return draw_note(row, inner, *row.path,
-                         *row.path == datadir::kDbPath ? meta_words(file) : snap_words(file));
+                         *row.path == datadir::kDbPath ? describe_meta_page(file)
+                                                       : describe_snapshot_file(file));
       }
     }
   }
 
   void draw_note(const DiskRow& row, const Rect& line, const std::string& where, const Note& note) {
-    canvas_.write(line, note.words, note.bad ? Color::Bad : Color::Muted, Face::Small);
-    canvas_.picture().item({.area = line, .name = where + ": " + note.words, .ref = file_ref(row)});
+    canvas_.write(line, note.text, note.bad ? Color::Bad : Color::Muted, Face::Small);
+    canvas_.picture().item({.area = line, .name = where + ": " + note.text, .ref = file_ref(row)});
   }
 
   void draw_fold(const DiskRow& row, const Rect& line) {
@@ -240,12 +242,12 @@ class DiskPainter {
     const Highlight highlight{
         change_of_bytes(before_.find_file(*row.path), file, one.offset, bytes) != ItemChange::Same,
         scene_.selected == ref};
-    const RecordWords words = record_words(one.record, member_.plan());
+    const RecordLabels labels = describe_record(one.record, member_.plan());
     draw_band(line, highlight);
     canvas_.picture().item(
         {.area = line,
          .name = text("offset {}, {} bytes: {} {} {}, CRC {:08x} matches, {}{}", one.offset,
-                      one.size, words.type, words.index, words.says, one.record.crc,
+                      one.size, labels.type, labels.index, labels.says, one.record.crc,
                       durable ? "durable" : "cached only", highlight.suffix()),
          .ref = ref});
     const auto take = [&](double width) {
@@ -258,17 +260,17 @@ class DiskPainter {
       canvas_.write(take(digits + px(12)), std::to_string(one.offset), Color::Muted,
                     Face::MonoSmall, Align::Right);
     }
-    canvas_.write(take(px(88)), words.type + " " + words.index, Color::Text, Face::SmallStrong);
+    canvas_.write(take(px(88)), labels.type + " " + labels.index, Color::Text, Face::SmallStrong);
     const Rect term = take(px(26)).adjusted(0, px(2), 0, -px(2));
-    if (words.term) {
-      canvas_.picture().round(term, term_color(*words.term));
-      canvas_.write(term, text("t{}", *words.term), Color::OnTerm, Face::Small, Align::Centre);
+    if (labels.term) {
+      canvas_.picture().round(term, term_color(*labels.term));
+      canvas_.write(term, text("t{}", *labels.term), Color::OnTerm, Face::Small, Align::Centre);
     }
     if (!durable) {
       canvas_.write(line, "may be lost", Color::Bad, Face::Small, Align::Right);
       line.set_width(line.width() - canvas_.text_width("may be lost", Face::Small) - px(8));
     }
-    canvas_.write(line, words.says, Color::Text, Face::Small);
+    canvas_.write(line, labels.says, Color::Text, Face::Small);
   }
 
   void draw_footer(Rect line) {

@@ -23,10 +23,10 @@ using HandlerPhase = server::HandlerLane::Phase;
 constexpr std::size_t kFewChanges = 512;  // entries are not looked up for a longer history
 
 // The entry that carries the call's request; 0 = this member's log has none.
-std::uint64_t entry_with(const server::VolatileState& run, std::uint64_t request) {
+std::uint64_t entry_with(const server::VolatileState& memory, std::uint64_t request) {
   if (request == 0) return 0;
-  const raft::Log& log = run.raft.log();
-  for (Index at = log.last_index(); at >= log.first_index() && at > run.applied; --at) {
+  const raft::Log& log = memory.raft.log();
+  for (Index at = log.last_index(); at >= log.first_index() && at > memory.applied; --at) {
     const raftpb::Entry& entry = log.at(at);
     if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) continue;
     const auto payload = datadir::decode_payload(entry.data);
@@ -35,7 +35,8 @@ std::uint64_t entry_with(const server::VolatileState& run, std::uint64_t request
   return 0;
 }
 
-std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry, std::uint32_t no) {
+std::string describe_wait(const server::HandlerLane& handler, std::uint64_t entry,
+                          std::uint32_t no) {
   switch (handler.phase) {
     case HandlerPhase::Admit: return "just arrived";
     case HandlerPhase::Propose: return "is being proposed";
@@ -60,25 +61,25 @@ std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry,
   return {};
 }
 
-std::vector<HeldCall> calls_of(const server::VolatileState& run, std::uint32_t no) {
+std::vector<HeldCall> calls_of(const server::VolatileState& memory, std::uint32_t no) {
   std::vector<HeldCall> out;
-  for (const auto& [number, handler] : run.handlers) {
+  for (const auto& [number, handler] : memory.handlers) {
     if (handler.client.kind != server::Address::Kind::Client || handler.client.no == 0) continue;
     const std::uint64_t entry =
-        handler.phase == HandlerPhase::WaitApply ? entry_with(run, handler.request_id) : 0;
+        handler.phase == HandlerPhase::WaitApply ? entry_with(memory, handler.request_id) : 0;
     out.push_back({.client = handler.client.no,
-                   .asks = narration::request_words(handler.request),
-                   .waits = waits_words(handler, entry, no),
+                   .asks = narration::describe_request(handler.request),
+                   .waits = describe_wait(handler, entry, no),
                    .entry = entry});
   }
   return out;
 }
 
 // The log as a restart would read it from disk, which may differ from the log in memory.
-LogEnd durable_log(const server::Member& member, const LogEnd& in_memory, std::size_t most) {
+LogEnd durable_log(const server::Member& member, const LogEnd& in_memory, std::size_t max_count) {
   server::Member copy = member;
   sim::crash_member(copy, {});
-  LogEnd out = end_of_log(copy, most);
+  LogEnd out = end_of_log(copy, max_count);
   if (out.is_known) return out;
   // Too long to be read for a picture: the member knows as much.
   out = {.cells = {}, .committed = in_memory.committed};
@@ -93,16 +94,17 @@ void add_row(std::vector<HeldChange>& out, BytesView row_key, BytesView value) {
   const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
   if (!at || !pair) return;
   if (!out.empty() && out.back().revision == at->revision.main) {
-    if (at->revision.sub == 1) out.back().words += " and more";
+    if (at->revision.sub == 1) out.back().description += " and more";
     return;
   }
-  const std::string key = narration::shown_key(pair->key, narration::kMostCharacters);
+  const std::string key = narration::shown_key(pair->key, narration::kMaxCharacters);
   out.push_back({.revision = at->revision.main,
                  .key = pair->key,
                  .value = pair->value,
                  .is_deletion = at->tombstone,
-                 .words = at->tombstone ? text("{} is deleted", key)
-                                        : text("{} = {}", key, narration::shown(pair->value))});
+                 .description = at->tombstone
+                                    ? text("{} is deleted", key)
+                                    : text("{} = {}", key, narration::shown(pair->value))});
 }
 
 std::vector<HeldChange> unsaved_changes(const backend::Backend& backend) {
@@ -114,59 +116,60 @@ std::vector<HeldChange> unsaved_changes(const backend::Backend& backend) {
 }
 
 template <class Row>
-void keep_newest(std::vector<Row>& rows, std::size_t most) {
-  if (rows.size() > most) {
-    rows.erase(rows.begin(), rows.end() - static_cast<std::ptrdiff_t>(most));
+void keep_newest(std::vector<Row>& rows, std::size_t max_count) {
+  if (rows.size() > max_count) {
+    rows.erase(rows.begin(), rows.end() - static_cast<std::ptrdiff_t>(max_count));
   }
 }
 
 // A compaction leaves gaps, so that the reach back may have to grow.
 std::vector<HeldChange> newest_changes(const backend::PageFile& file, std::int64_t newest,
-                                       std::size_t most) {
+                                       std::size_t max_count) {
   const auto& root = file.root_of(backend::Bucket::Key);
   std::vector<HeldChange> out;
   if (!root) return out;
-  for (auto reach = static_cast<std::int64_t>(most);; reach *= 4) {
+  for (auto reach = static_cast<std::int64_t>(max_count);; reach *= 4) {
     out.clear();
     const mvcc::BucketKeyBytes first(
         mvcc::Revision{.main = std::max<std::int64_t>(newest - reach + 1, 0), .sub = 0});
     for (auto row = backend::TreeCursor::seek(file, *root, first); row.valid(); row.next()) {
       add_row(out, row.key(), row.value());
     }
-    if (out.size() >= most || reach >= newest) break;
+    if (out.size() >= max_count || reach >= newest) break;
   }
-  keep_newest(out, most);
+  keep_newest(out, max_count);
   return out;
 }
 
 }  // namespace
 
-std::vector<HeldChange> saved_changes(const server::VolatileState& run, std::int64_t newest,
-                                      std::size_t most) {
-  std::vector<HeldChange> out = newest_changes(run.backend.committed(), newest, kFewChanges);
-  find_makers(run, out, {Index(1), run.consistent_on_disk});
-  keep_newest(out, most);
+std::vector<HeldChange> saved_changes(const server::VolatileState& memory, std::int64_t newest,
+                                      std::size_t max_count) {
+  std::vector<HeldChange> out = newest_changes(memory.backend.committed(), newest, kFewChanges);
+  find_makers(memory, out, {Index(1), memory.consistent_on_disk});
+  keep_newest(out, max_count);
   return out;
 }
 
-MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t most) {
+MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t max_count) {
   const server::Member& member = world.member(no);
-  const server::VolatileState& run = member.running();
-  MemberContents out{.calls = calls_of(run, no), .log = end_of_log(member, most)};
-  out.log_file = durable_log(member, out.log, most);
-  out.unsaved = unsaved_changes(run.backend);
+  const server::VolatileState& memory = member.running();
+  MemberContents out{.calls = calls_of(memory, no), .log = end_of_log(member, max_count)};
+  out.log_file = durable_log(member, out.log, max_count);
+  out.unsaved = unsaved_changes(memory.backend);
   out.unsaved_count = out.unsaved.size();
   const std::int64_t newest =
-      out.unsaved.empty() ? run.store.current_revision() : out.unsaved.front().revision - 1;
-  find_makers(run, out.unsaved, {run.consistent_on_disk + 1, std::max(run.applied, run.applying)});
-  keep_newest(out.unsaved, most);
+      out.unsaved.empty() ? memory.store.current_revision() : out.unsaved.front().revision - 1;
+  find_makers(memory, out.unsaved,
+              {memory.consistent_on_disk + 1, std::max(memory.applied, memory.applying)});
+  keep_newest(out.unsaved, max_count);
   // Matching records to entries is slow, and the result changes only with a backend commit or a shorter log.
   static Memo<std::vector<HeldChange>, 4> memo;
   const disk::File* file = member.disk().find_file(datadir::kDbPath);
-  const Digest input =
-      combine(combine(file == nullptr ? 0 : file->digest(), digest_of(std::pair(newest, most))),
-              digest_of(std::pair(run.consistent_on_disk, run.raft.log().first_index())));
-  out.saved = *memo.get(input, [&] { return saved_changes(run, newest, most); });
+  const Digest input = combine(
+      combine(file == nullptr ? 0 : file->digest(), digest_of(std::pair(newest, max_count))),
+      digest_of(std::pair(memory.consistent_on_disk, memory.raft.log().first_index())));
+  out.saved = *memo.get(input, [&] { return saved_changes(memory, newest, max_count); });
   return out;
 }
 

@@ -27,8 +27,8 @@ struct HeldChange {
   Blob key = {};  // of its first row
   Blob value = {};
   bool is_deletion = false;
-  std::string words = {};   // "hello = world2", and whether there is more
-  std::uint64_t entry = 0;  // the entry that created it; 0 = unknown
+  std::string description = {};  // "hello = world2", and whether there is more
+  std::uint64_t entry = 0;       // the entry that created it; 0 = unknown
 };
 
 struct MemberContents {
@@ -40,12 +40,12 @@ struct MemberContents {
   std::vector<HeldChange> saved = {};    // the newest in the store's file, ascending
 };
 
-// Returns the latest `most` items of each kind.
+// Returns the latest `max_count` items of each kind.
 // requires: the member is up
-MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t most);
+MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t max_count);
 
 // The latest revisions in the backend file, ascending, up to `newest`.
-std::vector<HeldChange> saved_changes(const server::VolatileState& run, std::int64_t newest,
-                                      std::size_t most);
+std::vector<HeldChange> saved_changes(const server::VolatileState& memory, std::int64_t newest,
+                                      std::size_t max_count);
 
 }  // namespace orrery::scene

@@ -57,7 +57,7 @@ class PagesPainter {
   Picture draw() {
     canvas_.forbid_zoom();
     if (file_ == nullptr) {
-      canvas_.empty_state(Rect(Point(), scene_.room),
+      canvas_.empty_state(Rect(Point(), scene_.viewport_size),
                           text("n{} has no backend file.", scene_.member),
                           "Its bbolt pages appear here when it has started.");
       return canvas_.finish({});
@@ -108,7 +108,7 @@ class PagesPainter {
       const bool is_active = meta && pages_->meta_in_force() == id;
       lines_.push_back({.text = text("meta {}{}{}: {}", id, is_active ? ", active" : "",
                                      is_synced(id) ? "" : ", not synced",
-                                     meta ? meta_words(*meta) : meta.error().detail),
+                                     meta ? describe_meta_page(*meta) : meta.error().detail),
                         .color = !meta       ? Color::Bad
                                  : is_active ? Color::Text
                                              : Color::Muted,
@@ -117,32 +117,32 @@ class PagesPainter {
     }
     collect_batch();
     collect_trees();
-    const std::string restart = restart_words(scene_.now, scene_.member);
+    const std::string restart = describe_restart(scene_.now, scene_.member);
     if (!restart.empty()) lines_.push_back({.text = restart, .color = Color::Muted});
   }
 
   void collect_batch() {
-    const server::VolatileState* run = scene_.running(scene_.member);
-    if (run == nullptr) return;
+    const server::VolatileState* memory = scene_.running(scene_.member);
+    if (memory == nullptr) return;
     const server::VolatileState* old = scene_.running_before(scene_.member);
-    const std::size_t pending = run->backend.pending();
+    const std::size_t pending = memory->backend.pending();
     lines_.push_back({.text = "open batch",
-                      .note = run->backend.is_committing() ? "being committed"
-                              : pending == 0               ? "empty"
-                                                           : counted(pending, "operation"),
+                      .note = memory->backend.is_committing() ? "being committed"
+                              : pending == 0                  ? "empty"
+                                                              : counted(pending, "operation"),
                       .is_heading = true,
                       .touched = old != nullptr && old->backend.pending() < pending,
                       .fold = pending > kFoldedRows ? "batch" : ""});
-    const std::size_t most = scene_.view.opened.contains("batch") ? 200 : kFoldedRows;
+    const std::size_t max_rows = scene_.view.opened.contains("batch") ? 200 : kFoldedRows;
     for (const backend::Bucket bucket : backend::kBuckets) {
       const std::string name(backend::bucket_name(bucket));
-      const auto& rows = run->backend.batch()[static_cast<std::size_t>(bucket)];
+      const auto& rows = memory->backend.batch()[static_cast<std::size_t>(bucket)];
       std::size_t left = rows.size();
       for (const auto& [key, value] : rows) {
-        if (left-- > most) continue;
+        if (left-- > max_rows) continue;
         lines_.push_back({.text = text("{} {} {} {}", value ? "+" : "\u2212", name,
-                                       row_key_words(name, key.view()),
-                                       value ? row_words(name, key.view(), value->view()) : ""),
+                                       row_key_text(name, key.view()),
+                                       value ? describe_row(name, key.view(), value->view()) : ""),
                           .indent = 10});
       }
     }
@@ -163,7 +163,7 @@ class PagesPainter {
       }
       listed = 0;
       const bool is_bucket = row.kind == TreeRow::Kind::Bucket;
-      lines_.push_back({.text = tree_row_words(*pages_, row),
+      lines_.push_back({.text = describe_tree_row(*pages_, row),
                         .note = is_bucket ? bucket_note(row) : "",
                         .color = is_bucket ? Color::Text : Color::Muted,
                         .is_heading = is_bucket,
@@ -172,17 +172,17 @@ class PagesPainter {
   }
 
   std::string bucket_note(const TreeRow& row) const {
-    const std::string now = bucket_row_words(row);
+    const std::string now = describe_bucket_row(row);
     if (before_ == nullptr || !before_->readable() || rows_of(*before_, row.bucket) == row.rows)
       return now;
     return text("{}, {} before", now, with_commas(rows_of(*before_, row.bucket)));
   }
 
   void draw_lines(const Rect& area) {
-    const auto room = static_cast<std::size_t>(std::max(1.0, area.height() / px(kPagesRow)));
+    const auto max_rows = static_cast<std::size_t>(std::max(1.0, area.height() / px(kPagesRow)));
     const auto touched = std::ranges::find(lines_, true, &PagesLine::touched);
     const auto [first, end] = canvas_.row_window(
-        lines_.size(), room,
+        lines_.size(), max_rows,
         touched == lines_.end() ? 0 : static_cast<std::size_t>(touched - lines_.begin()));
     Rect at(area.left(), area.top(), area.width(), px(kPagesRow));
     for (std::size_t i = first; i < end; ++i, at.translate(0, at.height()))
@@ -195,11 +195,11 @@ class PagesPainter {
     const Color plain = line.is_heading ? Color::Faint : Color::None;
     canvas_.picture().round(at.adjusted(-px(6), 0.5, px(4), -0.5),
                             highlight.tint() == Color::None ? plain : highlight.tint());
-    const std::string words =
-        line.page == nullptr ? line.text : tree_row_words(*pages_, *line.page);
+    const std::string text =
+        line.page == nullptr ? line.text : describe_tree_row(*pages_, *line.page);
     canvas_.picture().item(
         {.area = at,
-         .name = words + (line.note.empty() ? "" : ", " + line.note) + highlight.suffix(),
+         .name = text + (line.note.empty() ? "" : ", " + line.note) + highlight.suffix(),
          .ref = line.ref,
          .view_action = line.fold.empty() ? "" : "toggle " + line.fold});
     if (!line.fold.empty()) {
@@ -208,7 +208,7 @@ class PagesPainter {
     }
     at = from_x(at, at.left() + px(line.is_heading ? 12 : line.indent));
     const double end =
-        canvas_.write(at, words, line.color, line.is_heading ? Face::SmallStrong : Face::Small);
+        canvas_.write(at, text, line.color, line.is_heading ? Face::SmallStrong : Face::Small);
     canvas_.write(from_x(at, end + px(8)), line.note, Color::Muted, Face::Small, Align::Right);
   }
 
@@ -233,17 +233,17 @@ class PagesPainter {
     }
   }
 
-  bool has_room_for_kind(const Rect& cell) const { return cell.width() >= px(34); }
+  bool kind_label_fits(const Rect& cell) const { return cell.width() >= px(34); }
 
   // `full` is a percentage. A large cell shows it as a bar, and a small one fills up from the bottom.
   void fill_cell(const Rect& at, const Highlight& highlight, bool is_free, std::uint32_t full) {
-    const bool has_words = has_room_for_kind(at);
-    const double filled = (has_words ? px(5) : at.height()) * (has_words ? 1 : full / 100.0);
+    const bool has_label = kind_label_fits(at);
+    const double filled = (has_label ? px(5) : at.height()) * (has_label ? 1 : full / 100.0);
     canvas_.picture().box(at, highlight.tint() != Color::None ? highlight.tint()
                               : is_free                       ? Color::None
                                                               : Color::Card);
     canvas_.picture().box(
-        Rect(at.left(), at.bottom() - filled, at.width() * (has_words ? full / 100.0 : 1), filled),
+        Rect(at.left(), at.bottom() - filled, at.width() * (has_label ? full / 100.0 : 1), filled),
         highlight.touched ? Color::Accent : Color::Wire);
   }
 
@@ -255,7 +255,7 @@ class PagesPainter {
     if (at.width() >= px(18) && canvas_.text_width(number, Face::Small) < at.width()) {
       canvas_.write(line, number, ink, Face::Small, Align::Centre);
     }
-    if (has_room_for_kind(at)) {
+    if (kind_label_fits(at)) {
       const std::string kind(to_text(info.kind));
       canvas_.write(line.translated(0, px(13)),
                     canvas_.fitting({kind, kind.substr(0, 4)}, at.width() - 2, Face::Small),

@@ -9,10 +9,10 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::uint64_t kMostEntries = 512;  // beyond that a picture would take too long
+constexpr std::uint64_t kMaxEntries = 512;  // beyond that a picture would take too long
 
-bool covers(const Blob& key, const Blob& range_end, BytesView wanted) {
-  return watch::Watcher{.key = key, .range_end = range_end}.covers(wanted);
+bool covers(const Blob& key, const Blob& range_end, BytesView candidate) {
+  return watch::Watcher{.key = key, .range_end = range_end}.covers(candidate);
 }
 
 bool could_make(const rpc::PutRequest& put, const HeldChange& change) {
@@ -83,12 +83,12 @@ std::vector<std::uint64_t> match(const Changes& changes, const Candidates& candi
 
 }  // namespace
 
-void find_makers(const server::VolatileState& run, std::span<HeldChange> changes,
+void find_makers(const server::VolatileState& memory, std::span<HeldChange> changes,
                  narration::EntrySpan among) {
-  const raft::Log& log = run.raft.log();
+  const raft::Log& log = memory.raft.log();
   const bool is_whole = among.first >= log.first_index() && among.last <= log.last_index();
   if (changes.empty() || !is_whole || among.last < among.first) return;
-  if (among.last - among.first >= kMostEntries) return;
+  if (among.last - among.first >= kMaxEntries) return;
   const std::vector<Candidate> candidates = requests_of(log, among);
   const std::vector<std::uint64_t> earliest = match(changes, candidates);
   std::vector<std::uint64_t> latest =

@@ -12,7 +12,7 @@ namespace orrery::scene {
 
 // Fills in HeldChange::entry.
 // requires: the changes are ascending, and `among` contains every entry that created one of them
-void find_makers(const server::VolatileState& run, std::span<HeldChange> changes,
+void find_makers(const server::VolatileState& memory, std::span<HeldChange> changes,
                  narration::EntrySpan among);
 
 }  // namespace orrery::scene

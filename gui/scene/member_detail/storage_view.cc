@@ -22,13 +22,13 @@ namespace {
 // Lengths are in pixels at a text size of 100 %.
 constexpr double kStorageRow = 23;
 constexpr double kStorageLine = 18;
-constexpr std::size_t kMostStorageRows = 24;
+constexpr std::size_t kMaxStorageRows = 24;
 
 // A restart reads the whole store, which takes longer than a frame.
 std::shared_ptr<const AfterCrash> remembered_crash(const sim::World& world, std::uint32_t no) {
   static Memo<AfterCrash, 4> memo;
   return memo.get(world.member_digest(no),
-                  [&] { return ask_after_crash(world, no, kMostStorageRows); });
+                  [&] { return ask_after_crash(world, no, kMaxStorageRows); });
 }
 
 class StoragePainter {
@@ -36,16 +36,16 @@ class StoragePainter {
   StoragePainter(const Scene& scene, bool asks_crash)
       : scene_(scene),
         canvas_(scene),
-        run_(scene.running(scene.member)),
+        memory_(scene.running(scene.member)),
         before_(scene.running_before(scene.member)),
         log_(scene.now.member(scene.member)) {
-    if (run_ != nullptr) held_ = read_holdings(scene.now, scene.member, kMostStorageRows);
-    if (run_ == nullptr || asks_crash) after_ = remembered_crash(scene.now, scene.member);
+    if (memory_ != nullptr) held_ = read_holdings(scene.now, scene.member, kMaxStorageRows);
+    if (memory_ == nullptr || asks_crash) after_ = remembered_crash(scene.now, scene.member);
     if (after_ != nullptr && after_->refusal.empty()) {
       held_.log_file = after_->log;
       held_.saved = after_->saved;
-    } else if (run_ == nullptr) {
-      held_.log_file = end_of_log(scene.now.member(scene.member), kMostStorageRows);
+    } else if (memory_ == nullptr) {
+      held_.log_file = end_of_log(scene.now.member(scene.member), kMaxStorageRows);
     }
   }
 
@@ -54,7 +54,7 @@ class StoragePainter {
     const double bottom = draw_outlook();
     const double gap = px(is_roomy() ? 26 : 4);
     const double calls = px(kStorageRow) * static_cast<double>(call_rows());
-    const double middle = run_ == nullptr ? px(30) : (bottom - gap + calls) / 2;
+    const double middle = memory_ == nullptr ? px(30) : (bottom - gap + calls) / 2;
     const Rect memory(px(6), px(4), canvas_.width() - px(12), middle - px(4));
     const Rect disk(memory.left(), middle + gap, memory.width(), bottom - middle - gap);
     canvas_.picture().round(memory, Color::Page, Color::Line, 1, px(8));
@@ -65,15 +65,15 @@ class StoragePainter {
     draw_entries(column(files, true), true);
     draw_changes(column(files, false), true);
     if (is_roomy() && after_ == nullptr) draw_flows(memory, disk);
-    return canvas_.finish(run_ == nullptr ? "down: only its disk is left"
-                          : is_ghost()    ? "what a crash now would leave"
-                                          : "from request to disk");
+    return canvas_.finish(memory_ == nullptr ? "down: only its disk is left"
+                          : is_ghost()       ? "what a crash now would leave"
+                                             : "from request to disk");
   }
 
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
   bool is_roomy() const { return canvas_.height() >= px(280); }
-  bool is_ghost() const { return run_ != nullptr && after_ != nullptr; }
+  bool is_ghost() const { return memory_ != nullptr && after_ != nullptr; }
   std::size_t call_rows() const { return canvas_.height() >= px(480) ? 2 : is_roomy() ? 1 : 0; }
 
   Rect title_line(const Rect& band) const {
@@ -89,19 +89,19 @@ class StoragePainter {
   // Returns where the bands end.
   double draw_outlook() {
     if (after_ == nullptr) return canvas_.height() - px(4);
-    std::string words;
-    if (run_ != nullptr && after_->refusal.empty()) {
+    std::string text;
+    if (memory_ != nullptr && after_->refusal.empty()) {
       const Outlook log = log_outlook(scene_.now, scene_.member, *after_);
-      words = log.first + (log.rest.empty() ? " " : " " + log.rest + " ");
+      text = log.first + (log.rest.empty() ? " " : " " + log.rest + " ");
     }
     const Outlook store = store_outlook(scene_.member, *after_);
-    words += store.first.empty() ? store.rest : store.first + " " + store.rest;
-    auto lines = wrapped(*scene_.metrics.measurer, words, Face::Dense, canvas_.width() - px(26));
+    text += store.first.empty() ? store.rest : store.first + " " + store.rest;
+    auto lines = wrapped(*scene_.metrics.measurer, text, Face::Dense, canvas_.width() - px(26));
     lines.resize(std::min(lines.size(), static_cast<std::size_t>(canvas_.height() / px(110))));
     const double top =
         canvas_.height() - px(4) - px(kStorageLine) * static_cast<double>(lines.size());
     Rect line = canvas_.line_at(top, px(kStorageLine));
-    canvas_.picture().item({.area = canvas_.line_at(top, canvas_.height() - top), .name = words});
+    canvas_.picture().item({.area = canvas_.line_at(top, canvas_.height() - top), .name = text});
     for (const std::string& one : lines) {
       canvas_.write(line, one, after_->refusal.empty() ? Color::Text : Color::Bad);
       line.translate(0, line.height());
@@ -111,11 +111,11 @@ class StoragePainter {
 
   void draw_memory(const Rect& band) {
     Rect title = title_line(band);
-    if (run_ == nullptr) {
+    if (memory_ == nullptr) {
       canvas_.restart_link(title);
-      const std::string words = text("n{} is down: its memory is gone", scene_.member);
-      canvas_.write(title, words, Color::Bad, Face::LabelStrong);
-      return canvas_.picture().item({.area = title, .name = words});
+      const std::string message = text("n{} is down: its memory is gone", scene_.member);
+      canvas_.write(title, message, Color::Bad, Face::LabelStrong);
+      return canvas_.picture().item({.area = title, .name = message});
     }
     const std::string label =
         is_ghost() ? "Back to the running member" : text("If n{} crashed now", scene_.member);
@@ -131,7 +131,7 @@ class StoragePainter {
     if (!is_roomy() || is_ghost()) return;
     const Point middle(band.centre().x(), lists.top() + px(kStorageLine + kStorageRow / 2));
     canvas_.arrow(middle - Point(px(10), 0), middle + Point(px(10), 0));
-    const std::string next = scene_.hides_commit ? "" : apply_flow(*run_);
+    const std::string next = scene_.hides_commit ? "" : apply_flow(*memory_);
     canvas_.picture().item(
         {.area = Rect::around(middle, px(12)),
          .name = "Committed entries are applied to the store" + (next.empty() ? "" : ": " + next)});
@@ -166,13 +166,13 @@ class StoragePainter {
                     is_volatile ? Color::Muted : Color::Line, 1, is_volatile);
   }
 
-  void write_row(Rect row, const std::string& words, const std::string& note) {
+  void write_row(Rect row, const std::string& text, const std::string& note) {
     row = row.adjusted(px(6), 0, -px(6), 0);
     const std::string right = canvas_.fitting({note, ""}, row.width() * 0.45, Face::Small);
     canvas_.write(row, right, Color::Muted, Face::Small, Align::Right);
     row.set_width(row.width() - canvas_.text_width(right, Face::Small) - px(6));
     canvas_.write(row,
-                  elide_middle(words, {*scene_.metrics.measurer, Face::Dense, row.width() - 2}));
+                  elide_middle(text, {*scene_.metrics.measurer, Face::Dense, row.width() - 2}));
   }
 
   std::size_t rows_in(const Rect& area) const {
@@ -195,18 +195,18 @@ class StoragePainter {
   std::string entry_state(const LogCell& cell) const {
     if (!cell.on_disk) return "not fsynced";
     if (scene_.hides_commit) return {};
-    if (cell.index <= run_->applied.value()) return "applied";
+    if (cell.index <= memory_->applied.value()) return "applied";
     return cell.index <= held_.log.committed ? "committed" : "not committed";
   }
 
   bool is_entry_touched(const LogCell& cell, bool in_file) const {
-    if (before_ == nullptr || run_ == nullptr) return false;
+    if (before_ == nullptr || memory_ == nullptr) return false;
     const Index index(cell.index);
     if (index < before_->raft.log().first_index()) return false;
     if (!before_->raft.log().has({Term(cell.term), index})) return true;
     if (in_file) return !is_on_disk(*before_, index);
-    return (before_->applied < index) != (run_->applied < index) ||
-           (before_->raft.log().committed() < index) != (run_->raft.log().committed() < index);
+    return (before_->applied < index) != (memory_->applied < index) ||
+           (before_->raft.log().committed() < index) != (memory_->raft.log().committed() < index);
   }
 
   void draw_entries(const Rect& area, bool in_file) {
@@ -249,7 +249,7 @@ class StoragePainter {
   }
 
   bool is_change_touched(const HeldChange& change, bool in_file) const {
-    if (before_ == nullptr || run_ == nullptr) return false;
+    if (before_ == nullptr || memory_ == nullptr) return false;
     if (change.revision > before_->store.current_revision()) return true;
     const mvcc::BucketKeyBytes key(mvcc::Revision{.main = change.revision, .sub = 0});
     const auto& batch = before_->backend.batch()[static_cast<std::size_t>(backend::Bucket::Key)];
@@ -259,7 +259,7 @@ class StoragePainter {
   void draw_changes(const Rect& area, bool in_file) {
     const std::vector<HeldChange>& changes = in_file ? held_.saved : held_.unsaved;
     const std::size_t shown = std::min(rows_in(area), changes.size());
-    const bool fails = after_ != nullptr && !after_->refusal.empty() && run_ == nullptr;
+    const bool fails = after_ != nullptr && !after_->refusal.empty() && memory_ == nullptr;
     const std::string count =
         changes.empty() ? (!in_file ? "all of it is in the backend"
                            : fails  ? "unreadable"
@@ -284,16 +284,17 @@ class StoragePainter {
     const double end =
         canvas_.write(from_x(row, row.left() + px(6)), std::to_string(change.revision), Color::Text,
                       Face::DenseStrong);
-    write_row(from_x(row, end), change.words,
+    write_row(from_x(row, end), change.description,
               change.entry == 0 ? "" : text("entry {}", change.entry));
     const char* place = in_file ? "backend file, which survives a crash"
-                        : change.revision <= run_->store.current_revision()
+                        : change.revision <= memory_->store.current_revision()
                             ? "memory only"
                             : "memory, not yet visible to readers";
-    canvas_.picture().item({.area = row,
-                            .name = text("revision {}: {}, in n{}'s {}{}", change.revision,
-                                         change.words, scene_.member, place, highlight.suffix()),
-                            .ref = ref});
+    canvas_.picture().item(
+        {.area = row,
+         .name = text("revision {}: {}, in n{}'s {}{}", change.revision, change.description,
+                      scene_.member, place, highlight.suffix()),
+         .ref = ref});
   }
 
   void draw_flows(const Rect& memory, const Rect& disk) {
@@ -302,23 +303,23 @@ class StoragePainter {
     canvas_.picture().begin({.name = "flows", .quiet = true});
     for (const bool is_log : {true, false}) {
       const Rect line = column(gap, is_log);
-      const std::string busy = is_log                  ? log_flow(*run_, held_.log)
+      const std::string busy = is_log                  ? log_flow(*memory_, held_.log)
                                : held_.unsaved.empty() ? ""
                                                        : save_flow(scene_.now, scene_.member);
       const std::string verb = is_log ? "write and fsync" : "commit";
-      const std::string words = busy.empty() ? verb : text("{}: {}", verb, busy);
+      const std::string message = busy.empty() ? verb : text("{}: {}", verb, busy);
       const double x = line.left() + px(14);
       canvas_.arrow({x, line.top() + px(3)}, {x, line.bottom() - px(3)});
       const Rect rest = from_x(line, x + px(12));
-      canvas_.write(rest, canvas_.fitting({words, busy}, rest.width()),
+      canvas_.write(rest, canvas_.fitting({message, busy}, rest.width()),
                     busy.empty() ? Color::Muted : Color::Accent);
-      canvas_.picture().item({.area = line, .name = words});
+      canvas_.picture().item({.area = line, .name = message});
     }
   }
 
   const Scene& scene_;
   Canvas canvas_;
-  const server::VolatileState* run_;  // null while it is down
+  const server::VolatileState* memory_;  // null while it is down
   const server::VolatileState* before_;
   MemberLog log_;
   MemberContents held_;

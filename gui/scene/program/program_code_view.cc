@@ -55,7 +55,7 @@ class ProgramCodePainter {
         lines_(lines_in(model.sources.at(file_))),
         letter_(canvas.text_width(std::string(100, '0'), Face::MonoDense) / 100) {
     for (const ProgramPlace& one : model.step.trace.lines) {
-      if (one.file == file_) ran_.insert(one.line);
+      if (one.file == file_) executed_lines_.insert(one.line);
     }
   }
 
@@ -91,10 +91,10 @@ class ProgramCodePainter {
   }
 
   // Breaks after a blank where it can.
-  static std::string_view first_part(std::string_view words, std::size_t columns) {
-    const std::string_view part = first_letters(words, columns);
+  static std::string_view first_part(std::string_view text, std::size_t columns) {
+    const std::string_view part = first_letters(text, columns);
     const std::size_t blank = part.rfind(' ');
-    const bool breaks = part.size() < words.size() && blank != part.npos && blank > columns / 2;
+    const bool breaks = part.size() < text.size() && blank != part.npos && blank > columns / 2;
     return breaks ? part.substr(0, blank + 1) : part;
   }
 
@@ -125,7 +125,7 @@ class ProgramCodePainter {
   void draw_row(const ProgramRow& row, const Rect& at) {
     Picture& picture = canvas_.picture();
     if (row.line == model_.shown.line) picture.box(at, kRelatedTint);
-    if (ran_.contains(row.line)) {
+    if (executed_lines_.contains(row.line)) {
       picture.box(Rect(canvas_.px(53), at.top(), canvas_.px(3), at.height()), Color::Good);
     }
     if (row.has_links) return draw_links(row.line, at);
@@ -139,13 +139,13 @@ class ProgramCodePainter {
       rest.remove_prefix(length);
     }
     std::size_t column = row.indent;
-    for (const auto& [words, color] : runs) {
-      const std::size_t blanks = std::min(words.find_first_not_of(' '), words.size());
-      if (blanks < words.size()) {
-        picture.words(rest_of(at, column + blanks), std::string(trimmed(words)), color,
-                      Face::MonoDense);
+    for (const auto& [text, color] : runs) {
+      const std::size_t blanks = std::min(text.find_first_not_of(' '), text.size());
+      if (blanks < text.size()) {
+        picture.text(rest_of(at, column + blanks), std::string(trimmed(text)), color,
+                     Face::MonoDense);
       }
-      column += letters(words);
+      column += letters(text);
     }
     if (!row.remark.empty())
       picture.say(rest_of(at, column + 2), row.remark, Color::Good, Face::MonoDense);
@@ -160,7 +160,7 @@ class ProgramCodePainter {
     const Rect gutter(0, at.top(), canvas_.px(48), at.height());
     canvas_.write(gutter, text("{}", line), Color::Muted, Face::MonoDense, Align::Right);
     Item item{.area = gutter, .name = text("{}: {}", line, lines_[line - 1])};
-    if (ran_.contains(line)) item.name += "; ran in this step";
+    if (executed_lines_.contains(line)) item.name += "; ran in this step";
     if (const script::Breakpoint* set = breakpoint_at(line)) {
       canvas_.picture().circle({canvas_.px(12), at.centre().y()}, canvas_.px(4.5), Color::Bad);
       item.name += text("; breakpoint {}, a click removes it", set->number);
@@ -189,11 +189,11 @@ class ProgramCodePainter {
   std::string file_;
   std::vector<std::string_view> lines_;
   double letter_;  // the width of a character
-  std::set<unsigned> ran_;
+  std::set<unsigned> executed_lines_;
   std::vector<ProgramRow> rows_;
 };
 
-std::string program_step_words(const ProgramStep& step) {
+std::string describe_program_step(const ProgramStep& step) {
   if (step.member == 0) return "None of your code ran in this step.";
   if (!step.is_handled) return text("n{} handles the event in the next step.", step.member);
   if (!step.trace.note.empty()) return text("n{}: {}", step.member, step.trace.note);
@@ -213,7 +213,7 @@ void draw_program_heading(Canvas& canvas, const ProgramCodeModel& model, const S
               {.name = "Replay this run's faults and schedule against the program as it is now",
                .command = "rerun"});
   const bool shows_error = !model.error.empty() && !model.sources.empty();
-  canvas.picture().say(line, shows_error ? model.error : program_step_words(model.step),
+  canvas.picture().say(line, shows_error ? model.error : describe_program_step(model.step),
                        shows_error ? Color::Bad : Color::Muted, Face::Dense);
   canvas.rule(canvas.px(29));
 }
@@ -242,7 +242,7 @@ Picture draw_program_functions(const ProgramCodeModel& model, const Scene& scene
   if (functions.empty()) {
     return draw_notice(scene, "No lines are known.",
                        model.step.is_handled ? "The program reported none for this step."
-                                             : program_step_words(model.step));
+                                             : describe_program_step(model.step));
   }
   Canvas canvas(scene);
   const Rect area(0, canvas.px(4), canvas.width(), canvas.height() - canvas.px(6));

@@ -14,7 +14,7 @@ namespace {
 
 struct EventRow {
   std::string label;
-  std::string words;
+  std::string text;
   bool is_effect = false;
   std::string command = {};
 };
@@ -28,8 +28,8 @@ std::string field_text(const Json& object, std::string_view name) {
 EventRow effect_row(const Json& effect) {
   const auto field = [&](std::string_view name) { return field_text(effect, name); };
   if (const Json* body = json_member(effect, "send")) {
-    const std::string message =
-        external_node::message_text({.type = json_words(*body, "type"), .body = json_text(*body)});
+    const std::string message = external_node::message_text(
+        {.type = json_string_field(*body, "type"), .body = json_text(*body)});
     return {"sends", text("to {}: {}", field("to"), message)};
   }
   if (effect.contains("save")) return {"saves", field("save")};
@@ -53,8 +53,8 @@ std::vector<EventRow> event_rows(const ProgramStep& step, const MessageOrigin& o
   }
   if (origin.position != 0) {
     rows.push_back({.label = "sent",
-                    .words = text("in step {}, {} ms earlier", with_commas(origin.position),
-                                  origin.delay.value() / 1'000'000),
+                    .text = text("in step {}, {} ms earlier", with_commas(origin.position),
+                                 origin.delay.value() / 1'000'000),
                     .command = text("jump {}", origin.position)});
   }
   const std::size_t first_effect = rows.size();
@@ -70,10 +70,11 @@ std::vector<EventRow> event_rows(const ProgramStep& step, const MessageOrigin& o
 }
 
 std::string event_title(const ProgramStep& step) {
-  const external_node::EventSummary told = external_node::told_event(step.event);
-  if (told.on == "message") return text("{}, {} \u2192 n{}", told.what, told.who, step.member);
-  if (told.on == "timer") return text("n{}'s timer {}", step.member, told.what);
-  if (told.on == "ask") return text("request {} at n{}", told.who, step.member);
+  const external_node::EventSummary summary = external_node::summarize_event(step.event);
+  if (summary.on == "message")
+    return text("{}, {} \u2192 n{}", summary.what, summary.source, step.member);
+  if (summary.on == "timer") return text("n{}'s timer {}", step.member, summary.what);
+  if (summary.on == "ask") return text("request {} at n{}", summary.source, step.member);
   return text("n{} starts", step.member);
 }
 
@@ -90,7 +91,7 @@ Picture draw_program_event(const ProgramStep& step, const MessageOrigin& origin,
   const double left = std::min(canvas.px(100), canvas.width() / 3);
   std::vector<EventRow> rows;
   for (EventRow& row : event_rows(step, origin)) {
-    for (std::string& part : wrapped(*scene.metrics.measurer, cut_words(row.words, kLongest),
+    for (std::string& part : wrapped(*scene.metrics.measurer, truncate_text(row.text, kLongest),
                                      Face::MonoDense, canvas.width() - left - canvas.px(24))) {
       rows.push_back({std::exchange(row.label, {}), std::move(part), row.is_effect, row.command});
     }
@@ -106,10 +107,10 @@ Picture draw_program_event(const ProgramStep& step, const MessageOrigin& origin,
     canvas.write(
         Rect(line.left(), line.top(), std::max(0.0, left - line.left() - 4), line.height()),
         row.label, Color::Muted, row.is_effect ? Face::DenseStrong : Face::Dense);
-    canvas.write(from_x(line, left), row.words, row.command.empty() ? Color::Text : Color::Accent,
+    canvas.write(from_x(line, left), row.text, row.command.empty() ? Color::Text : Color::Accent,
                  Face::MonoDense);
     canvas.picture().item({.area = line,
-                           .name = row.label + " " + row.words,
+                           .name = row.label + " " + row.text,
                            .command = row.command,
                            .is_button = !row.command.empty()});
     line.translate(0, line.height());

@@ -28,12 +28,13 @@ void draw_variable_actions(Canvas& canvas, const Rect& area, const ValueCell& se
                            const ValueColumn& column) {
   constexpr std::size_t kLongest = 400;
   const auto value = external_node::value_at(column.now, selected.path);
-  const std::string words = cut_words(text("n{} {} = {}", selected.member, selected.path,
-                                           value ? external_node::value_text(*value) : "unknown"),
-                                      kLongest);
+  const std::string description =
+      truncate_text(text("n{} {} = {}", selected.member, selected.path,
+                         value ? external_node::value_text(*value) : "unknown"),
+                    kLongest);
   Rect line = canvas.line_at(area.top() + canvas.px(3), canvas.px(19));
-  canvas.write(line, words, Color::Text, Face::MonoDense);
-  canvas.picture().item({.area = line, .name = words});
+  canvas.write(line, description, Color::Text, Face::MonoDense);
+  canvas.picture().item({.area = line, .name = description});
   line.translate(0, canvas.px(19));
   const std::string term = text("n{}.var({})", selected.member, json_string(selected.path));
   const auto action = [&](const char* label, const char* command) {
@@ -64,16 +65,16 @@ std::string pending_saves_text(const server::Member& member) {
     }
   }
   if (saves.empty() || !member.up()) return {};
-  return cut_words(
+  return truncate_text(
       text("n{} is still writing, so a crash loses: {}", member.no(), joined(saves, "; ")),
       kLongest);
 }
 
-void draw_variables_hint(Canvas& canvas, double top, const std::string& trouble) {
+void draw_variables_hint(Canvas& canvas, double top, const std::string& error) {
   canvas.picture().say(
       canvas.line_at(top + canvas.px(2), canvas.px(20)),
-      trouble.empty() ? "Click a value to pin it, break on it or go to its last change." : trouble,
-      trouble.empty() ? Color::Muted : Color::Bad, Face::Small);
+      error.empty() ? "Click a value to pin it, break on it or go to its last change." : error,
+      error.empty() ? Color::Muted : Color::Bad, Face::Small);
 }
 
 }  // namespace
@@ -81,7 +82,7 @@ void draw_variables_hint(Canvas& canvas, double top, const std::string& trouble)
 Picture draw_notice(const Scene& scene, const std::string& heading,
                     const std::string& explanation) {
   Canvas canvas(scene);
-  canvas.empty_state(Rect(Point(), scene.room), heading, explanation);
+  canvas.empty_state(Rect(Point(), scene.viewport_size), heading, explanation);
   return canvas.finish({});
 }
 
@@ -119,9 +120,9 @@ Picture draw_program_variables(const script::Interpreter& run, std::uint32_t act
     draw_variable_actions(canvas, Rect(0, foot, canvas.width(), canvas.height() - foot), selected,
                           columns[selected.member - 1]);
   } else {
-    const std::string trouble = error.empty() ? invariants::misnamed_field_hint(scene.now)
-                                              : "Only the fields of `show`, because " + error;
-    draw_variables_hint(canvas, foot, trouble);
+    const std::string error_message = error.empty() ? invariants::misnamed_field_hint(scene.now)
+                                                    : "Only the fields of `show`, because " + error;
+    draw_variables_hint(canvas, foot, error_message);
   }
   return canvas.finish(changed == 0 ? "" : text("{} changed", changed));
 }

@@ -66,7 +66,7 @@ void add_value_rows(const std::vector<ValueColumn>& columns, const ValueRow* par
 std::vector<std::string> value_forms(const std::string& json) {
   constexpr std::size_t kLongest = 300;
   if (json.empty()) return {"\u2013"};
-  std::vector<std::string> out{cut_words(external_node::value_text(json), kLongest)};
+  std::vector<std::string> out{truncate_text(external_node::value_text(json), kLongest)};
   if (const std::size_t count = children_of(json).size(); count > 0) {
     out.push_back(counted(count, json.front() == '{' ? "key" : "item"));
   }
@@ -115,9 +115,9 @@ class ValueTreePainter {
       forms.push_back(now.back());
     }
     const Face face = value.has_changed() ? Face::DenseStrong : Face::Dense;
-    const Color usual = value.now.empty() ? Color::Muted : Color::Text;
+    const Color default_color = value.now.empty() ? Color::Muted : Color::Text;
     canvas_.write(at, canvas_.fitting(forms, at.width() - 1, face),
-                  value.has_changed() ? Color::Accent : usual, face);
+                  value.has_changed() ? Color::Accent : default_color, face);
     return forms.front();
   }
 
@@ -161,10 +161,10 @@ std::size_t draw_value_tree(Canvas& canvas, const Scene& scene, const Rect& area
         canvas.outline(cell.adjusted(-canvas.px(3), 0, canvas.px(2), 0), Color::None, Color::Accent,
                        1, false);
       }
-      const std::string words = painter.draw_value(row.cells[no - 1], cell);
+      const std::string value_text = painter.draw_value(row.cells[no - 1], cell);
       canvas.picture().item(
           {.area = cell,
-           .name = text("n{} {}: {}", no, row.path, words),
+           .name = text("n{} {}: {}", no, row.path, value_text),
            .view_action = selected == nullptr ? "" : text("select {} {}", no, row.path)});
     }
   }

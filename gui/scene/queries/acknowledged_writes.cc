@@ -17,74 +17,76 @@ bool is_same(const mvccpb::Event& one, const mvccpb::Event& other) {
   return one.type == other.type && one.kv.key == other.kv.key && one.kv.value == other.kv.value;
 }
 
-std::vector<mvccpb::Event> events_between(const VolatileState& run, std::int64_t from,
+std::vector<mvccpb::Event> events_between(const VolatileState& memory, std::int64_t from,
                                           std::int64_t end) {
-  const auto events = run.store.events_in(run.backend, from, end);
+  const auto events = memory.store.events_in(memory.backend, from, end);
   return events ? *events : std::vector<mvccpb::Event>{};
 }
 
 // This member has applied at least as far as the one that acknowledged the write, so it is not merely lagging.
-bool is_refused(const sim::World& world, const VolatileState& run, std::uint32_t via) {
+bool is_refused(const sim::World& world, const VolatileState& memory, std::uint32_t via) {
   const VolatileState* answered = sim::find_running(world, via);
-  return answered != nullptr && run.applied >= answered->applied;
+  return answered != nullptr && memory.applied >= answered->applied;
 }
 
-std::optional<std::int64_t> elsewhere(const VolatileState& run, const mvccpb::Event& event) {
-  const std::int64_t last = run.store.current_revision();
-  const std::int64_t first = std::max<std::int64_t>(run.store.compact_revision(), 1);
+std::optional<std::int64_t> elsewhere(const VolatileState& memory, const mvccpb::Event& event) {
+  const std::int64_t last = memory.store.current_revision();
+  const std::int64_t first = std::max<std::int64_t>(memory.store.compact_revision(), 1);
   if (last - first > kSearched) return std::nullopt;
-  for (const mvccpb::Event& one : events_between(run, first, last + 1)) {
+  for (const mvccpb::Event& one : events_between(memory, first, last + 1)) {
     if (is_same(one, event)) return one.kv.mod_revision;
   }
   return std::nullopt;
 }
 
 // Whether the write is still the key's current value, so that compaction cannot have removed it.
-bool is_live(const VolatileState& run, const AcknowledgedWriteStatus& write) {
+bool is_live(const VolatileState& memory, const AcknowledgedWriteStatus& write) {
   const mvccpb::KeyValue& kv = write.event.kv;
-  const auto found =
-      run.store.find(run.backend, backend::View::Read, kv.key.view(), run.store.compact_revision());
+  const auto found = memory.store.find(memory.backend, backend::View::Read, kv.key.view(),
+                                       memory.store.compact_revision());
   return found && found->has_value() && (*found)->mod_revision == kv.mod_revision;
 }
 
-KeptAt absent(const sim::World& world, const VolatileState& run,
+KeptAt absent(const sim::World& world, const VolatileState& memory,
               const AcknowledgedWriteStatus& write) {
-  if (const auto at = elsewhere(run, write.event)) return {WriteState::OtherRevision, *at};
-  const bool behind = write.event.kv.mod_revision > run.store.current_revision();
-  if (behind && !is_refused(world, run, write.via)) return {WriteState::NotYet};
+  if (const auto at = elsewhere(memory, write.event)) return {WriteState::OtherRevision, *at};
+  const bool behind = write.event.kv.mod_revision > memory.store.current_revision();
+  if (behind && !is_refused(world, memory, write.via)) return {WriteState::NotYet};
   return {WriteState::Missing};
 }
 
 }  // namespace
 
-std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world, std::size_t most) {
+std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world,
+                                                   std::size_t max_writes) {
   std::vector<AcknowledgedWriteStatus> out;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.answer || call.answer->error) continue;
-      for (auto& event : invariants::events_told_of(call.request, call.answer->response)) {
+      for (auto& event : invariants::events_implied_by(call.request, call.answer->response)) {
         out.push_back({std::move(event), call.via, no});
       }
     }
   }
   std::ranges::stable_sort(
       out, {}, [](const AcknowledgedWriteStatus& one) { return one.event.kv.mod_revision; });
-  if (out.size() > most) out.erase(out.begin(), out.end() - static_cast<std::ptrdiff_t>(most));
+  if (out.size() > max_writes)
+    out.erase(out.begin(), out.end() - static_cast<std::ptrdiff_t>(max_writes));
   return out;
 }
 
 KeptAt find_write(const sim::World& world, std::uint32_t member,
                   const AcknowledgedWriteStatus& write) {
   if (!world.member(member).up()) return {WriteState::Down};
-  const VolatileState& run = world.member(member).running();
+  const VolatileState& memory = world.member(member).running();
   const std::int64_t at = write.event.kv.mod_revision;
-  if (at > run.store.current_revision()) return absent(world, run, write);
-  if (at < run.store.compact_revision())
-    return {is_live(run, write) ? WriteState::There : WriteState::Compacted};
-  for (const mvccpb::Event& one : events_between(run, at, at + 1)) {
+  if (at > memory.store.current_revision()) return absent(world, memory, write);
+  if (at < memory.store.compact_revision())
+    return {is_live(memory, write) ? WriteState::There : WriteState::Compacted};
+  for (const mvccpb::Event& one : events_between(memory, at, at + 1)) {
     if (is_same(one, write.event)) return {WriteState::There};
   }
-  return absent(world, run, write);
+  return absent(world, memory, write);
 }
 
 bool every_write_is_kept(const sim::World& world) {

@@ -15,8 +15,8 @@ struct AcknowledgedWriteStatus {
   std::uint32_t client = 0;
 };
 
-// The latest `most` acknowledged writes, ordered by revision.
-std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world, std::size_t most);
+// The latest `max_writes` acknowledged writes, ordered by revision.
+std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world, std::size_t max_writes);
 
 enum class WriteState : std::uint8_t {
   There,

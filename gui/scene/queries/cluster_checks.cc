@@ -26,34 +26,34 @@ struct Gathered {
 
 Gathered gather(const sim::World& world) {
   Gathered out;
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    const raft::Raft& raft = run->raft;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    const raft::Raft& raft = memory->raft;
     out.rafts.push_back(&raft);
     out.longest = std::max(out.longest, raft.log().last_index() + 1 - raft.log().first_index());
   }
   return out;
 }
 
-CheckLight light(const char* name, const Violations& violations) {
-  CheckLight out = unlit(name);
+CheckStatus make_status(const char* name, const Violations& violations) {
+  CheckStatus out = unlit(name);
   std::vector<std::string> sentences;
   for (const Violation& violation : violations) sentences.push_back(violation.sentence);
-  if (!sentences.empty()) out.state = CheckLight::State::Broken;
+  if (!sentences.empty()) out.state = CheckStatus::State::Broken;
   out.sentence = joined(sentences, "; ");
   return out;
 }
 
-CheckLight log_light(const Gathered& all, const char* name,
-                     Violations (*invariant)(raft::Members)) {
-  if (all.longest <= kReadLog) return light(name, invariant(all.rafts));
-  CheckLight out = unlit(name);
-  out.state = CheckLight::State::Unknown;
+CheckStatus log_status(const Gathered& all, const char* name,
+                       Violations (*invariant)(raft::Members)) {
+  if (all.longest <= kReadLog) return make_status(name, invariant(all.rafts));
+  CheckStatus out = unlit(name);
+  out.state = CheckStatus::State::Unknown;
   out.sentence = "not checked at every step, because the logs are too long";
   out.check_command = "show violations";
   return out;
 }
 
-CheckLight agreement_light(const sim::World& world, HashCache& hashes) {
+CheckStatus agreement_status(const sim::World& world, HashCache& hashes) {
   constexpr const char* kInvariant = "HashesAgree"_invariant;
   Violations found;
   for (std::uint32_t a = 1; a <= world.member_count(); ++a) {
@@ -72,72 +72,72 @@ CheckLight agreement_light(const sim::World& world, HashCache& hashes) {
            .sentence = text("n{} and n{} differ at revision {}", a, b, store.current_revision())});
     }
   }
-  CheckLight out = light(kInvariant, found);
-  const auto is_too_large = [](const server::VolatileState* run) {
-    return run->store.index().size() > kHashedKeys;
+  CheckStatus out = make_status(kInvariant, found);
+  const auto is_too_large = [](const server::VolatileState* memory) {
+    return memory->store.index().size() > kHashedKeys;
   };
   if (found.empty() && std::ranges::any_of(sim::all_running(world), is_too_large)) {
-    out.state = CheckLight::State::Unknown;
+    out.state = CheckStatus::State::Unknown;
     out.sentence = "not checked at every step, because there are too many keys to hash";
     out.check_command = "show violations";
   }
   return out;
 }
 
-CheckLight event_queue_light(const sim::World& world) {
-  const auto is_too_large = [](const server::VolatileState* run) {
-    return run->streams.size() > kCheckedStreams;
+CheckStatus event_queue_status(const sim::World& world) {
+  const auto is_too_large = [](const server::VolatileState* memory) {
+    return memory->streams.size() > kCheckedStreams;
   };
   if (std::ranges::any_of(sim::all_running(world), is_too_large)) {
-    CheckLight out = unlit("AgendaMatchesState"_invariant);
-    out.state = CheckLight::State::Unknown;
+    CheckStatus out = unlit("AgendaMatchesState"_invariant);
+    out.state = CheckStatus::State::Unknown;
     out.sentence = "not checked at every step, because there are too many watch streams";
     out.check_command = "show violations";
     return out;
   }
   Violations found;
-  for (const std::string& words : sim::event_queue_violations(world)) {
-    found.push_back({"AgendaMatchesState"_invariant, words});
+  for (const std::string& violation : sim::event_queue_violations(world)) {
+    found.push_back({"AgendaMatchesState"_invariant, violation});
   }
-  return light("AgendaMatchesState"_invariant, found);
+  return make_status("AgendaMatchesState"_invariant, found);
 }
 
-CheckLight panic_light(const sim::World& world) {
+CheckStatus panic_status(const sim::World& world) {
   Violations found;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const auto& member = world.member(no);
     if (!invariants::has_panicked(member)) continue;
     found.push_back({"NobodyPanics"_invariant, text("{}: {}", member.name(), member.panic_text())});
   }
-  return light("NobodyPanics"_invariant, found);
+  return make_status("NobodyPanics"_invariant, found);
 }
 
 }  // namespace
 
 std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint32_t member) {
   if (member == 0 || !world.member(member).up()) return std::nullopt;
-  const server::VolatileState& run = world.member(member).running();
-  if (run.store.index().size() > kHashedKeys) return std::nullopt;
+  const server::VolatileState& memory = world.member(member).running();
+  if (memory.store.index().size() > kHashedKeys) return std::nullopt;
   const Key key{.member = member,
-                .applied = run.applied.value(),
-                .revision = run.store.current_revision(),
-                .compacted = run.store.compact_revision(),
-                .index = digest_of(run.store.index())};
+                .applied = memory.applied.value(),
+                .revision = memory.store.current_revision(),
+                .compacted = memory.store.compact_revision(),
+                .index = digest_of(memory.store.index())};
   if (const auto at = known_.find(key); at != known_.end()) return at->second;
-  const auto hash = run.store.hash_kv(run.backend, 0);
+  const auto hash = memory.store.hash_kv(memory.backend, 0);
   if (!hash) return std::nullopt;
   if (known_.size() > kRemembered) known_.clear();
   return known_.emplace(key, hash->hash).first->second;
 }
 
-CheckLight invariant_light(const script::WatchedInvariant& invariant) {
-  using State = CheckLight::State;
-  CheckLight out{.name = "always " + invariant.name + ": " + script::to_text(invariant.invariant),
-                 .meaning = "Your own invariant, checked after every step.",
-                 .state = !invariant.light   ? State::Unknown
-                          : *invariant.light ? State::Holds
-                                             : State::Broken,
-                 .sentence = {}};
+CheckStatus invariant_status(const script::WatchedInvariant& invariant) {
+  using State = CheckStatus::State;
+  CheckStatus out{.name = "always " + invariant.name + ": " + script::to_text(invariant.invariant),
+                  .meaning = "Your own invariant, checked after every step.",
+                  .state = !invariant.holds   ? State::Unknown
+                           : *invariant.holds ? State::Holds
+                                              : State::Broken,
+                  .sentence = {}};
   if (invariant.broken_at) {
     out.sentence = "violated at step " + std::to_string(*invariant.broken_at);
     if (out.state == State::Holds) out.state = State::Healed;
@@ -145,17 +145,17 @@ CheckLight invariant_light(const script::WatchedInvariant& invariant) {
   return out;
 }
 
-std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes) {
+std::vector<CheckStatus> check_lights(const sim::World& world, HashCache& hashes) {
   const Gathered all = gather(world);
-  std::vector<CheckLight> out;
-  out.push_back(light("Election Safety"_invariant, raft::election_safety(all.rafts)));
-  out.push_back(log_light(all, "Log Matching"_invariant, raft::log_matching));
-  out.push_back(log_light(all, "Leader Completeness"_invariant, raft::leader_completeness));
-  out.push_back(log_light(all, "State Machine Safety"_invariant, raft::state_machine_safety));
-  out.push_back(light("OrderOfProgress"_invariant, invariants::order_violations(world)));
-  out.push_back(agreement_light(world, hashes));
-  out.push_back(panic_light(world));
-  out.push_back(event_queue_light(world));
+  std::vector<CheckStatus> out;
+  out.push_back(make_status("Election Safety"_invariant, raft::election_safety(all.rafts)));
+  out.push_back(log_status(all, "Log Matching"_invariant, raft::log_matching));
+  out.push_back(log_status(all, "Leader Completeness"_invariant, raft::leader_completeness));
+  out.push_back(log_status(all, "State Machine Safety"_invariant, raft::state_machine_safety));
+  out.push_back(make_status("OrderOfProgress"_invariant, invariants::order_violations(world)));
+  out.push_back(agreement_status(world, hashes));
+  out.push_back(panic_status(world));
+  out.push_back(event_queue_status(world));
   return out;
 }
 

@@ -12,7 +12,7 @@
 
 namespace orrery::scene {
 
-struct CheckLight {
+struct CheckStatus {
   // Healed means that it was violated and holds again.
   enum class State : std::uint8_t { Holds, Broken, Healed, Unknown };
   std::string name;
@@ -23,7 +23,7 @@ struct CheckLight {
   std::optional<std::size_t> since = {};  // the first step that violated it
   std::string check_command = {};         // checks an invariant whose state is Unknown
 
-  friend bool operator==(const CheckLight&, const CheckLight&) = default;
+  friend bool operator==(const CheckStatus&, const CheckStatus&) = default;
 };
 
 class HashCache {
@@ -45,8 +45,8 @@ class HashCache {
 };
 
 // The light for an invariant that the user stated with `always`.
-CheckLight invariant_light(const script::WatchedInvariant& invariant);
+CheckStatus invariant_status(const script::WatchedInvariant& invariant);
 
-std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes);
+std::vector<CheckStatus> check_lights(const sim::World& world, HashCache& hashes);
 
 }  // namespace orrery::scene

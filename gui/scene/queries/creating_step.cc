@@ -7,24 +7,25 @@
 namespace orrery::scene {
 namespace {
 
-struct Wanted {
+struct Target {
   Ref ref;
   Term term;  // distinguishes entries at the same index
 };
 
-bool has(const server::VolatileState& run, const Wanted& wanted) {
-  if (wanted.ref.kind == Ref::Kind::Entry) {
-    return run.raft.log().term_or_zero(Index(wanted.ref.number)) == wanted.term;
+bool has(const server::VolatileState& memory, const Target& target) {
+  if (target.ref.kind == Ref::Kind::Entry) {
+    return memory.raft.log().term_or_zero(Index(target.ref.number)) == target.term;
   }
-  if (wanted.ref.kind == Ref::Kind::Lease) {
-    return run.lessor.find(LeaseId(static_cast<std::int64_t>(wanted.ref.number))) != nullptr;
+  if (target.ref.kind == Ref::Kind::Lease) {
+    return memory.lessor.find(LeaseId(static_cast<std::int64_t>(target.ref.number))) != nullptr;
   }
-  return run.store.current_revision() >= static_cast<std::int64_t>(wanted.ref.number);
+  return memory.store.current_revision() >= static_cast<std::int64_t>(target.ref.number);
 }
 
-bool any_member_has(const sim::World& world, const Wanted& wanted) {
-  return std::ranges::any_of(sim::all_running(world),
-                             [&](const server::VolatileState* run) { return has(*run, wanted); });
+bool any_member_has(const sim::World& world, const Target& target) {
+  return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* memory) {
+    return has(*memory, target);
+  });
 }
 
 }  // namespace
@@ -33,21 +34,21 @@ std::optional<std::size_t> origin_of(const sim::Timeline& timeline, const Ref& r
   const bool is_made = ref.kind == Ref::Kind::Entry || ref.kind == Ref::Kind::Revision ||
                        ref.kind == Ref::Kind::Lease;
   const sim::World& world = timeline.world();
-  const server::VolatileState* run = sim::find_running(world, ref.member);
-  if (!is_made || run == nullptr) return std::nullopt;
-  Wanted wanted{.ref = ref, .term = {}};
+  const server::VolatileState* memory = sim::find_running(world, ref.member);
+  if (!is_made || memory == nullptr) return std::nullopt;
+  Target target{.ref = ref, .term = {}};
   if (ref.kind == Ref::Kind::Entry) {
-    wanted.term = run->raft.log().term_or_zero(Index(ref.number));
-    if (wanted.term == Term(0)) return std::nullopt;
+    target.term = memory->raft.log().term_or_zero(Index(ref.number));
+    if (target.term == Term(0)) return std::nullopt;
   }
-  if (!any_member_has(world, wanted)) return std::nullopt;
+  if (!any_member_has(world, target)) return std::nullopt;
   sim::Timeline own = timeline;  // its cursor may move
-  if (any_member_has(own.world_at(0), wanted)) return 0;
+  if (any_member_has(own.world_at(0), target)) return 0;
   std::size_t without = 0;
   std::size_t with = timeline.position();
   while (without + 1 < with) {
     const std::size_t middle = without + (with - without) / 2;
-    (any_member_has(own.world_at(middle), wanted) ? with : without) = middle;
+    (any_member_has(own.world_at(middle), target) ? with : without) = middle;
   }
   return with;
 }

@@ -27,7 +27,7 @@ std::string member_name(const server::ClusterPlan& plan, NodeId id) {
   return no == 0 ? text("{:x}", id.value()) : "n" + std::to_string(no);
 }
 
-const char* change_words(raftpb::ConfChangeType type) {
+const char* describe_change(raftpb::ConfChangeType type) {
   switch (type) {
     case raftpb::ConfChangeType::AddNode: return "adds ";
     case raftpb::ConfChangeType::RemoveNode: return "removes ";
@@ -49,30 +49,30 @@ std::string members_of(const datadir::Tree& tree) {
 }
 
 // Describes an entry that Orrery can apply as the other panels do, and any other entry as a log dump would.
-std::string entry_payload_words(const raftpb::Entry& entry, const server::ClusterPlan& plan) {
+std::string describe_entry_payload(const raftpb::Entry& entry, const server::ClusterPlan& plan) {
   if (entry.type == raftpb::EntryType::ConfChange) {
     const auto change = raftpb::decode<raftpb::ConfChange>(entry.data.view());
     if (change) {
-      return text("conf change {}{}", change_words(change->type),
+      return text("conf change {}{}", describe_change(change->type),
                   member_name(plan, change->node_id));
     }
   }
   const bool plain = entry.type == raftpb::EntryType::Normal;
   if (plain && entry.data.empty()) return "a new leader's no-op entry";
-  if (plain && datadir::decode_payload(entry.data)) return entry_words(entry);
+  if (plain && datadir::decode_payload(entry.data)) return describe_entry(entry);
   return members_of(datadir::describe_payload(entry));
 }
 
-RecordWords entry_record(const walpb::Record& record, const server::ClusterPlan& plan) {
+RecordLabels entry_record(const walpb::Record& record, const server::ClusterPlan& plan) {
   const auto entry = raftpb::decode<raftpb::Entry>(record.data.view());
   if (!entry) return {.type = "entry", .says = entry.error().detail};
   return {.type = "entry",
           .index = std::to_string(entry->index.value()),
           .term = entry->term.value(),
-          .says = entry_payload_words(*entry, plan)};
+          .says = describe_entry_payload(*entry, plan)};
 }
 
-RecordWords state_record(const walpb::Record& record, const server::ClusterPlan& plan) {
+RecordLabels state_record(const walpb::Record& record, const server::ClusterPlan& plan) {
   const auto state = raftpb::decode<raftpb::HardState>(record.data.view());
   if (!state) return {.type = "state", .says = state.error().detail};
   return {
@@ -81,7 +81,7 @@ RecordWords state_record(const walpb::Record& record, const server::ClusterPlan&
       .says = text("commit {}, vote {}", state->commit.value(), member_name(plan, state->vote))};
 }
 
-RecordWords snapshot_record(const walpb::Record& record) {
+RecordLabels snapshot_record(const walpb::Record& record) {
   const auto snapshot = walpb::decode<walpb::Snapshot>(record.data.view());
   if (!snapshot) return {.type = "snapshot", .says = snapshot.error().detail};
   const bool is_first = snapshot->index == Index(0);
@@ -92,11 +92,11 @@ RecordWords snapshot_record(const walpb::Record& record) {
 }
 
 // From which key to which.
-std::string span_words(const PageFileRows& pages, const TreeRow& row) {
+std::string span_text(const PageFileRows& pages, const TreeRow& row) {
   const backend::PageView page = pages.found.file.page(row.page);
   if (page.count() == 0 || row.bucket.empty()) return {};
-  const std::string first = row_key_words(row.bucket, page.leaf_key(0));
-  const std::string last = row_key_words(row.bucket, page.leaf_key(page.count() - 1));
+  const std::string first = row_key_text(row.bucket, page.leaf_key(0));
+  const std::string last = row_key_text(row.bucket, page.leaf_key(page.count() - 1));
   if (first == last) return ": " + first;
   return ": " + first + " \u2026 " + last;
 }
@@ -115,7 +115,7 @@ std::string bytes_short(std::uint64_t bytes) {
   return text("{}.{} {}", with_commas(tenths / 10), tenths % 10, mega ? "MB" : "kB");
 }
 
-RecordWords record_words(const walpb::Record& record, const server::ClusterPlan& plan) {
+RecordLabels describe_record(const walpb::Record& record, const server::ClusterPlan& plan) {
   switch (record.type) {
     case walpb::RecordType::Entry: return entry_record(record, plan);
     case walpb::RecordType::State: return state_record(record, plan);
@@ -128,7 +128,7 @@ RecordWords record_words(const walpb::Record& record, const server::ClusterPlan&
   return {};
 }
 
-std::string ending_words(const wal::Segment& segment, std::uint64_t file_size) {
+std::string ending_text(const wal::Segment& segment, std::uint64_t file_size) {
   switch (segment.ending) {
     case wal::Ending::EndOfFile: return "end of the file";
     case wal::Ending::Zeros:
@@ -139,16 +139,16 @@ std::string ending_words(const wal::Segment& segment, std::uint64_t file_size) {
   return {};
 }
 
-Note snap_words(const disk::File& file) {
+Note describe_snapshot_file(const disk::File& file) {
   const auto snapshot = wal::decode_snap(file.read(0, file.size()));
-  if (!snapshot) return {.words = "unreadable: " + snapshot.error().detail, .bad = true};
-  return {.words =
+  if (!snapshot) return {.text = "unreadable: " + snapshot.error().detail, .bad = true};
+  return {.text =
               text("index {}, term {}, {}, {} bytes of data, CRC \u2713", snapshot->index.value(),
                    snapshot->term.value(), counted(snapshot->conf_state.voters.size(), "voter"),
                    with_commas(snapshot->data.size()))};
 }
 
-Note meta_words(const disk::File& file) {
+Note describe_meta_page(const disk::File& file) {
   const Bytes head = file.read(0, 2 * backend::kPageSize);
   std::optional<backend::Meta> best;
   std::uint64_t page = 0;
@@ -160,12 +160,12 @@ Note meta_words(const disk::File& file) {
     best = *meta;
     page = id;
   }
-  if (!best) return {.words = "neither meta page can be read", .bad = true};
-  return {.words = text("transaction {} on meta page {}, {}", best->txid, page,
-                        counted(best->high_water.value(), "page"))};
+  if (!best) return {.text = "neither meta page can be read", .bad = true};
+  return {.text = text("transaction {} on meta page {}, {}", best->txid, page,
+                       counted(best->high_water.value(), "page"))};
 }
 
-std::string meta_words(const backend::Meta& meta) {
+std::string describe_meta_page(const backend::Meta& meta) {
   const std::string list = meta.freelist == backend::kNoFreelist
                                ? "no freelist stored"
                                : "freelist on page " + std::to_string(meta.freelist.value());
@@ -179,13 +179,13 @@ std::string page_counts(const PageFileRows& pages) {
   return text("{}, {} free", counted(pages.found.pages.size(), "page"), free);
 }
 
-std::string bucket_row_words(const TreeRow& row) {
+std::string describe_bucket_row(const TreeRow& row) {
   if (row.bucket.empty()) return counted(row.rows, "bucket");
   const std::string rows = counted(row.rows, "row");
   return row.is_inline ? rows + ", inline" : rows;
 }
 
-std::string tree_row_words(const PageFileRows& pages, const TreeRow& row) {
+std::string describe_tree_row(const PageFileRows& pages, const TreeRow& row) {
   const std::string page = std::to_string(row.page.value());
   switch (row.kind) {
     case TreeRow::Kind::Bucket: return row.bucket.empty() ? "root bucket" : row.bucket;
@@ -196,41 +196,41 @@ std::string tree_row_words(const PageFileRows& pages, const TreeRow& row) {
     case TreeRow::Kind::Leaf: break;
   }
   return text("leaf {}: {}, {} %{}", page, counted(row.rows, row.bucket.empty() ? "bucket" : "row"),
-              fill_percent(pages, row.page), span_words(pages, row));
+              fill_percent(pages, row.page), span_text(pages, row));
 }
 
-std::string row_key_words(const std::string& bucket, BytesView key) {
+std::string row_key_text(const std::string& bucket, BytesView key) {
   if (bucket == "key") {
     if (const auto row = mvcc::decode_bucket_key(key)) {
-      const std::string words = text("{}_{}", row->revision.main, row->revision.sub);
-      return row->tombstone ? words + "t" : words;
+      const std::string key_text = text("{}_{}", row->revision.main, row->revision.sub);
+      return row->tombstone ? key_text + "t" : key_text;
     }
   }
-  return bytes_words(key, 20);
+  return bytes_text(key, 20);
 }
 
-std::string row_words(const std::string& bucket, BytesView key, BytesView value) {
+std::string describe_row(const std::string& bucket, BytesView key, BytesView value) {
   if (bucket == "key") {
     const auto row = mvcc::decode_bucket_key(key);
     const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
     if (row && pair) {
-      const std::string name = bytes_words(pair->key, 24);
+      const std::string name = bytes_text(pair->key, 24);
       if (row->tombstone) return "deleted " + name;
-      return name + " = " + bytes_words(pair->value, 24);
+      return name + " = " + bytes_text(pair->value, 24);
     }
   }
   return members_of(datadir::describe_row(bucket, key, value));
 }
 
-std::string restart_words(const sim::World& world, std::uint32_t no) {
-  constexpr std::int64_t kToldRevisions = 40;
-  constexpr std::uint64_t kToldBytes = std::uint64_t{128} * 1024;
+std::string describe_restart(const sim::World& world, std::uint32_t no) {
+  constexpr std::int64_t kMaxDescribedRevisions = 40;
+  constexpr std::uint64_t kMaxDescribedBytes = std::uint64_t{128} * 1024;
   const server::Member& member = world.member(no);
   const disk::File* file = member.disk().find_file(datadir::kDbPath);
-  if (file == nullptr || file->size() > kToldBytes) return {};
+  if (file == nullptr || file->size() > kMaxDescribedBytes) return {};
   const bool is_long = member.up() && member.running().store.current_revision() -
                                               member.running().store.compact_revision() >
-                                          kToldRevisions;
+                                          kMaxDescribedRevisions;
   if (is_long) return {};
   const std::string all = script::show_member(world, no, "bucket");
   constexpr std::string_view kSign = "disk  ";

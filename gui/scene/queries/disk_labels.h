@@ -20,7 +20,7 @@ std::string bytes_grouped(std::uint64_t bytes);
 // "64.0 MB"
 std::string bytes_short(std::uint64_t bytes);
 
-struct RecordWords {
+struct RecordLabels {
   std::string type;
   std::string index = {};  // empty = it has none
   std::optional<std::uint64_t> term = {};
@@ -28,36 +28,36 @@ struct RecordWords {
 };
 
 // Members that the cluster plan knows are shown by number.
-RecordWords record_words(const walpb::Record& record, const server::ClusterPlan& plan);
+RecordLabels describe_record(const walpb::Record& record, const server::ClusterPlan& plan);
 // Describes what follows the last record of a WAL segment.
-std::string ending_words(const wal::Segment& segment, std::uint64_t file_size);
+std::string ending_text(const wal::Segment& segment, std::uint64_t file_size);
 
 struct Note {
-  std::string words;
+  std::string text;
   bool bad = false;
 };
 
 // Summarizes a .snap file, or says why it cannot be read.
-Note snap_words(const disk::File& file);
+Note describe_snapshot_file(const disk::File& file);
 // Says which transaction is current according to the backend's two meta pages.
-Note meta_words(const disk::File& file);
+Note describe_meta_page(const disk::File& file);
 
 // "transaction 4, root page 8, high water 9, no freelist stored"
-std::string meta_words(const backend::Meta& meta);
+std::string describe_meta_page(const backend::Meta& meta);
 // "9 pages, 3 free"
 std::string page_counts(const PageFileRows& pages);
 // "10 buckets", "3 rows, inline"
-std::string bucket_row_words(const TreeRow& row);
+std::string describe_bucket_row(const TreeRow& row);
 // "leaf 7: 12 rows, 88 %: 2_0 ... 13_0"; a bucket's name.
-std::string tree_row_words(const PageFileRows& pages, const TreeRow& row);
+std::string describe_tree_row(const PageFileRows& pages, const TreeRow& row);
 
 // Formats a record's key: revisions as 12_0, other keys as text.
-std::string row_key_words(const std::string& bucket, BytesView key);
+std::string row_key_text(const std::string& bucket, BytesView key);
 // Describes a record of any bucket, such as "put hello = world1".
-std::string row_words(const std::string& bucket, BytesView key, BytesView value);
+std::string describe_row(const std::string& bucket, BytesView key, BytesView value);
 
 // What a restart would find in the durable backend file: records, compaction marks, consistent index and auth
 // revision. Empty if that is too long to read or too slow to compute at every step.
-std::string restart_words(const sim::World& world, std::uint32_t member);
+std::string describe_restart(const sim::World& world, std::uint32_t member);
 
 }  // namespace orrery::scene

@@ -22,17 +22,17 @@ std::vector<Interval> written_ranges(const rpc::Request& request);
 Interval interval_of(const Blob& key, const Blob& range_end);
 
 // The store's revision, including a transaction that is being applied.
-std::int64_t newest_revision(const server::VolatileState& run);
+std::int64_t newest_revision(const server::VolatileState& memory);
 // The first changes of one revision; empty if it has been compacted away.
 std::vector<mvccpb::KeyValue> changes_of(const backend::Backend& backend, std::int64_t revision,
-                                         std::size_t most);
+                                         std::size_t max_changes);
 
 // For the newest applied entries, back to about `first`: the revision that each created, or 0 if it
 // created none.
-std::map<std::uint64_t, std::int64_t> recent_effects(const server::VolatileState& run,
+std::map<std::uint64_t, std::int64_t> recent_effects(const server::VolatileState& memory,
                                                      std::uint64_t first);
 // Both return 0 if there is none or it cannot be told.
-std::uint64_t entry_of_revision(const server::VolatileState& run, std::int64_t revision);
-std::int64_t revision_of_entry(const server::VolatileState& run, std::uint64_t index);
+std::uint64_t entry_of_revision(const server::VolatileState& memory, std::int64_t revision);
+std::int64_t revision_of_entry(const server::VolatileState& memory, std::uint64_t index);
 
 }  // namespace orrery::scene

@@ -2,14 +2,14 @@
 
 namespace orrery::scene {
 
-const raftpb::Entry* entry_at(const server::VolatileState* run, std::uint64_t index) {
-  if (run == nullptr) return nullptr;
-  const raft::Log& log = run->raft.log();
+const raftpb::Entry* entry_at(const server::VolatileState* memory, std::uint64_t index) {
+  if (memory == nullptr) return nullptr;
+  const raft::Log& log = memory->raft.log();
   if (Index(index) < log.first_index() || Index(index) > log.last_index()) return nullptr;
   return &log.at(Index(index));
 }
 
-std::vector<MessageInFlight> all_flying(const sim::World& world) {
+std::vector<MessageInFlight> all_in_flight(const sim::World& world) {
   std::vector<MessageInFlight> out;
   for (const auto& [channel, state] : world.network().channels()) {
     const std::size_t first = out.size();

@@ -10,8 +10,8 @@
 
 namespace orrery::scene {
 
-// Null if the member is down (`run` is null) or its log does not contain the index.
-const raftpb::Entry* entry_at(const server::VolatileState* run, std::uint64_t index);
+// Null if the member is down (`memory` is null) or its log does not contain the index.
+const raftpb::Entry* entry_at(const server::VolatileState* memory, std::uint64_t index);
 
 struct MessageInFlight {
   sim::MessageId id;
@@ -20,7 +20,7 @@ struct MessageInFlight {
 };
 
 // All messages in flight, by channel and in channel order.
-std::vector<MessageInFlight> all_flying(const sim::World& world);
+std::vector<MessageInFlight> all_in_flight(const sim::World& world);
 
 Ref message_ref(const sim::MessageId& id);
 Ref revision_ref(std::uint32_t member, std::int64_t revision, std::string key);

@@ -12,8 +12,8 @@ namespace {
 // Either state is null while the member is down.
 using TouchTest = bool (*)(const server::VolatileState* before, const server::VolatileState* now);
 
-bool has_any_watcher(const server::VolatileState* run) {
-  return live_watcher_count(run) > 0;
+bool has_any_watcher(const server::VolatileState* memory) {
+  return live_watcher_count(memory) > 0;
 }
 
 bool is_store_touched(const server::VolatileState* before, const server::VolatileState* now) {
@@ -31,15 +31,15 @@ bool are_watchers_touched(const server::VolatileState* before, const server::Vol
          before->store.current_revision() != now->store.current_revision();
 }
 
-// Returns `last` if no member was touched. After `usual`, running members are preferred.
+// Returns `last` if no member was touched. After `default_member`, running members are preferred.
 std::uint32_t touched_member(const sim::World& before, const sim::World& now, TouchTest is_touched,
-                             std::uint32_t usual, std::uint32_t last) {
+                             std::uint32_t default_member, std::uint32_t last) {
   std::uint32_t out = last;
   int best = 0;
   for (std::uint32_t no = 1; no <= now.member_count(); ++no) {
-    const server::VolatileState* run = sim::find_running(now, no);
-    if (!is_touched(sim::find_running(before, no), run)) continue;
-    const int rank = no == usual ? 4 : run == nullptr ? 1 : no == last ? 3 : 2;
+    const server::VolatileState* memory = sim::find_running(now, no);
+    if (!is_touched(sim::find_running(before, no), memory)) continue;
+    const int rank = no == default_member ? 4 : memory == nullptr ? 1 : no == last ? 3 : 2;
     if (rank <= best) continue;
     out = no;
     best = rank;
@@ -62,11 +62,12 @@ std::uint32_t store_subject(const sim::Action& action) {
 
 }  // namespace
 
-void MemberFollower::follow(const sim::World& before, const sim::World& now, std::uint32_t usual) {
+void MemberFollower::follow(const sim::World& before, const sim::World& now,
+                            std::uint32_t default_member) {
   // A member that has lost its watchers is shown for the step in which it lost them, and no longer.
   if (!has_any_watcher(sim::find_running(now, watchers_))) watchers_ = 0;
-  store_ = touched_member(before, now, is_store_touched, usual, store_);
-  watchers_ = touched_member(before, now, are_watchers_touched, usual, watchers_);
+  store_ = touched_member(before, now, is_store_touched, default_member, store_);
+  watchers_ = touched_member(before, now, are_watchers_touched, default_member, watchers_);
 }
 
 void MemberFollower::follow_action(const sim::Action& action) {
@@ -86,7 +87,7 @@ std::uint32_t MemberFollower::member_for(MemberTopic topic, const sim::World& wo
   const std::uint32_t followed = topic == MemberTopic::Store      ? store_
                                  : topic == MemberTopic::Watchers ? watchers_
                                                                   : 0;
-  return exists(followed) ? followed : choice.usual;
+  return exists(followed) ? followed : choice.default_member;
 }
 
 }  // namespace orrery::scene

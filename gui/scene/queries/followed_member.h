@@ -17,15 +17,15 @@ enum class MemberTopic : std::uint8_t {
 };
 
 struct MemberChoice {
-  std::uint32_t usual = 1;   // shown if nothing else speaks for a member
-  std::uint32_t pinned = 0;  // 0 if none
+  std::uint32_t default_member = 1;  // shown if nothing else speaks for a member
+  std::uint32_t pinned = 0;          // 0 if none
   Ref selected = {};
 };
 
 class MemberFollower {
  public:
-  // Notes which members the steps between the two worlds touched. Of several, `usual` is preferred.
-  void follow(const sim::World& before, const sim::World& now, std::uint32_t usual);
+  // Notes which members the steps between the two worlds touched. Of several, `default_member` is preferred.
+  void follow(const sim::World& before, const sim::World& now, std::uint32_t default_member);
   // Notes the step that the headline describes. If it is a member's work on its store, or a request to it or its
   // response, the store views show that member, even though a read changes nothing.
   void follow_action(const sim::Action& action);

@@ -16,7 +16,7 @@
 namespace orrery::scene {
 namespace {
 
-std::string member_words(const sim::World& world, NodeId id) {
+std::string describe_member(const sim::World& world, NodeId id) {
   if (id == NodeId()) return "nobody";
   const std::uint32_t no = world.number_of(id);
   return no == 0 ? text("{:x}", id.value()) : "n" + std::to_string(no);
@@ -70,16 +70,16 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   for (const sim::Action& fault : sim::lasting_faults(world)) {
     const auto* own = get_if<sim::MemberFault>(&fault);
     if (own != nullptr && own->member == ref.member) {
-      out.children.push_back({"fault", narration::fault_words(fault)});
+      out.children.push_back({"fault", narration::describe_fault(fault)});
     }
   }
-  const server::VolatileState* run = sim::find_running(world, ref.member);
-  if (run == nullptr) return out;
-  const raft::Raft& raft = run->raft;
+  const server::VolatileState* memory = sim::find_running(world, ref.member);
+  if (memory == nullptr) return out;
+  const raft::Raft& raft = memory->raft;
   InspectorNode one{.name = "raft", .value = std::string(raft::to_text(raft.role()))};
   one.children = {{"term", std::to_string(raft.term().value())},
-                  {"vote", member_words(world, raft.vote())},
-                  {"leader", member_words(world, raft.leader())},
+                  {"vote", describe_member(world, raft.vote())},
+                  {"leader", describe_member(world, raft.leader())},
                   {"first index", std::to_string(raft.log().first_index().value())},
                   {"last index", std::to_string(raft.log().last_index().value())},
                   {"committed", std::to_string(raft.log().committed().value())},
@@ -89,58 +89,58 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
                   reflect("role", raft.state().role)};
   out.children.push_back(std::move(one));
   InspectorNode store{.name = "store"};
-  store.children = {{"revision", std::to_string(run->store.current_revision())},
-                    {"compacted", std::to_string(run->store.compact_revision())},
-                    {"keys", std::to_string(run->store.index().size())},
-                    {"watchers", std::to_string(live_watcher_count(run))}};
+  store.children = {{"revision", std::to_string(memory->store.current_revision())},
+                    {"compacted", std::to_string(memory->store.compact_revision())},
+                    {"keys", std::to_string(memory->store.index().size())},
+                    {"watchers", std::to_string(live_watcher_count(memory))}};
   out.children.push_back(std::move(store));
   InspectorNode index{.name = "indexes"};
-  index.children = {{"applied", std::to_string(run->applied.value())},
-                    {"applying", std::to_string(run->applying.value())},
-                    {"consistent in memory", std::to_string(run->consistent.value())},
-                    {"consistent on disk", std::to_string(run->consistent_on_disk.value())}};
+  index.children = {{"applied", std::to_string(memory->applied.value())},
+                    {"applying", std::to_string(memory->applying.value())},
+                    {"consistent in memory", std::to_string(memory->consistent.value())},
+                    {"consistent on disk", std::to_string(memory->consistent_on_disk.value())}};
   out.children.push_back(std::move(index));
-  out.children.push_back(reflect("batch tx lock", run->batch_tx));
-  out.children.push_back(reflect("watch store lock", run->watch_mutex));
+  out.children.push_back(reflect("batch tx lock", memory->batch_tx));
+  out.children.push_back(reflect("watch store lock", memory->watch_mutex));
   add_expressions(out);
   return out;
 }
 
 InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
-  const server::VolatileState* run = sim::find_running(world, ref.member);
+  const server::VolatileState* memory = sim::find_running(world, ref.member);
   InspectorNode out{.name = ref.text};
-  if (run == nullptr) return out;
+  if (memory == nullptr) return out;
   for (const server::LaneId& lane : sim::member_lanes(world.member(ref.member))) {
     if (server::to_text(lane) != ref.text) continue;
     const std::string at = server::position_of(world.member(ref.member), lane);
     using Kind = server::LaneKind;
     switch (lane.kind) {
-      case Kind::Node: out = reflect(ref.text, run->node); break;
-      case Kind::Raft: out = reflect(ref.text, run->raft_lane); break;
-      case Kind::Apply: out = reflect(ref.text, run->apply); break;
-      case Kind::Commit: out = reflect(ref.text, run->commit); break;
-      case Kind::Compact: out = reflect(ref.text, run->compact); break;
-      case Kind::SyncWatchers: out = reflect(ref.text, run->sync); break;
-      case Kind::SyncVictims: out = reflect(ref.text, run->victims); break;
-      case Kind::Read: out = reflect(ref.text, run->read); break;
-      case Kind::Lease: out = reflect(ref.text, run->lease_lane); break;
-      case Kind::Tokens: out = reflect(ref.text, run->token_lane); break;
-      case Kind::Compactor: out = reflect(ref.text, run->compactor); break;
-      case Kind::Snapshot: out = reflect(ref.text, run->snapshot); break;
-      case Kind::SnapSend: out = reflect(ref.text, run->snap_send); break;
-      case Kind::SnapReceive: out = reflect(ref.text, run->snap_receive); break;
-      case Kind::Purge: out = reflect(ref.text, run->purge); break;
-      case Kind::Versions: out = reflect(ref.text, run->versions); break;
-      case Kind::Corruption: out = reflect(ref.text, run->corruption); break;
+      case Kind::Node: out = reflect(ref.text, memory->node); break;
+      case Kind::Raft: out = reflect(ref.text, memory->raft_lane); break;
+      case Kind::Apply: out = reflect(ref.text, memory->apply); break;
+      case Kind::Commit: out = reflect(ref.text, memory->commit); break;
+      case Kind::Compact: out = reflect(ref.text, memory->compact); break;
+      case Kind::SyncWatchers: out = reflect(ref.text, memory->sync); break;
+      case Kind::SyncVictims: out = reflect(ref.text, memory->victims); break;
+      case Kind::Read: out = reflect(ref.text, memory->read); break;
+      case Kind::Lease: out = reflect(ref.text, memory->lease_lane); break;
+      case Kind::Tokens: out = reflect(ref.text, memory->token_lane); break;
+      case Kind::Compactor: out = reflect(ref.text, memory->compactor); break;
+      case Kind::Snapshot: out = reflect(ref.text, memory->snapshot); break;
+      case Kind::SnapSend: out = reflect(ref.text, memory->snap_send); break;
+      case Kind::SnapReceive: out = reflect(ref.text, memory->snap_receive); break;
+      case Kind::Purge: out = reflect(ref.text, memory->purge); break;
+      case Kind::Versions: out = reflect(ref.text, memory->versions); break;
+      case Kind::Corruption: out = reflect(ref.text, memory->corruption); break;
       case Kind::Handler:
-        if (const auto* handler = run->handlers.find(lane.no)) out = reflect(ref.text, *handler);
+        if (const auto* handler = memory->handlers.find(lane.no)) out = reflect(ref.text, *handler);
         break;
       case Kind::StreamRecv:
       case Kind::StreamSend:
-        if (const auto* stream = run->streams.find(lane.no)) out = reflect(ref.text, *stream);
+        if (const auto* stream = memory->streams.find(lane.no)) out = reflect(ref.text, *stream);
         break;
       case Kind::Transport:
-        if (const auto* one = run->connections.find(static_cast<std::uint32_t>(lane.no))) {
+        if (const auto* one = memory->connections.find(static_cast<std::uint32_t>(lane.no))) {
           out = reflect(ref.text, *one);
         }
         break;
@@ -152,8 +152,8 @@ InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
   return out;
 }
 
-const sim::InFlight* flying(const sim::World& world, const std::string& id) {
-  for (const MessageInFlight& one : all_flying(world)) {
+const sim::InFlight* find_in_flight(const sim::World& world, const std::string& id) {
+  for (const MessageInFlight& one : all_in_flight(world)) {
     if (sim::to_text(one.id) == id) return one.message;
   }
   return nullptr;
@@ -167,7 +167,7 @@ InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = text("n{} entry {}", ref.member, ref.number)};
   const raftpb::Entry* entry = entry_of(world, ref);
   if (entry == nullptr) return out;
-  out.value = entry_words(*entry);
+  out.value = describe_entry(*entry);
   out.children = reflect(out.name, *entry).children;
   if (const auto request = datadir::decode_payload(entry->data)) {
     out.children.push_back(reflect("decoded", *request));
@@ -177,14 +177,14 @@ InspectorNode inspect_entry(const sim::World& world, const Ref& ref) {
 
 InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = ref.text};
-  const server::VolatileState* run = sim::find_running(world, ref.member);
-  if (run == nullptr) return out;
+  const server::VolatileState* memory = sim::find_running(world, ref.member);
+  if (memory == nullptr) return out;
   const std::string key = ref.text;
-  if (const auto* index = run->store.index().find_key(key)) {
+  if (const auto* index = memory->store.index().find_key(key)) {
     out.value = mvcc::to_text(*index);
   }
-  const auto found = run->store.find(run->backend, backend::View::Read, key,
-                                     static_cast<std::int64_t>(ref.number));
+  const auto found = memory->store.find(memory->backend, backend::View::Read, key,
+                                        static_cast<std::int64_t>(ref.number));
   const std::string name = "at revision " + std::to_string(ref.number);
   if (found && *found) {
     out.children.push_back(reflect(name, **found));
@@ -195,20 +195,20 @@ InspectorNode inspect_revision(const sim::World& world, const Ref& ref) {
 }
 
 InspectorNode inspect_watcher(const sim::World& world, const Ref& ref) {
-  const server::VolatileState* run = sim::find_running(world, ref.member);
+  const server::VolatileState* memory = sim::find_running(world, ref.member);
   InspectorNode out{.name = ref.text};
-  if (run == nullptr) return out;
-  for (const auto& [who, watcher] : run->watches.watchers()) {
-    if (watch::to_text(who) == ref.text) out = reflect(ref.text, watcher);
+  if (memory == nullptr) return out;
+  for (const auto& [watcher_key, watcher] : memory->watches.watchers()) {
+    if (watch::to_text(watcher_key) == ref.text) out = reflect(ref.text, watcher);
   }
   return out;
 }
 
 InspectorNode inspect_lease(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = "lease " + text("{:x}", ref.number)};
-  const server::VolatileState* run = sim::find_running(world, ref.member);
-  if (run == nullptr) return out;
-  const auto* lease = run->lessor.find(LeaseId(static_cast<std::int64_t>(ref.number)));
+  const server::VolatileState* memory = sim::find_running(world, ref.member);
+  if (memory == nullptr) return out;
+  const auto* lease = memory->lessor.find(LeaseId(static_cast<std::int64_t>(ref.number)));
   return lease == nullptr ? out : reflect(out.name, *lease);
 }
 
@@ -251,7 +251,7 @@ bool is_there(const sim::World& world, const Ref& ref) {
     case Ref::Kind::Request: return true;
     case Ref::Kind::Link: return has_ends(world, ref.text);
     case Ref::Kind::Member: return ref.member >= 1 && ref.member <= world.member_count();
-    case Ref::Kind::Message: return flying(world, ref.text) != nullptr;
+    case Ref::Kind::Message: return find_in_flight(world, ref.text) != nullptr;
     case Ref::Kind::Entry: return entry_of(world, ref) != nullptr;
     case Ref::Kind::Client: return world.clients().contains(static_cast<std::uint32_t>(ref.number));
     case Ref::Kind::Step: return ref.number == world.steps();
@@ -272,7 +272,7 @@ InspectorNode inspect(const sim::World& world, const Ref& ref) {
     case Ref::Kind::Member: return inspect_member(world, ref);
     case Ref::Kind::Lane: return inspect_lane(world, ref);
     case Ref::Kind::Message:
-      if (const auto* message = flying(world, ref.text)) return reflect(ref.text, *message);
+      if (const auto* message = find_in_flight(world, ref.text)) return reflect(ref.text, *message);
       return {.name = ref.text, .value = "no longer in flight"};
     case Ref::Kind::Entry: return inspect_entry(world, ref);
     case Ref::Kind::Revision: return inspect_revision(world, ref);
@@ -332,7 +332,7 @@ Bytes bytes_of(const sim::World& world, const Ref& ref) {
     return entry == nullptr ? Bytes() : Bytes(entry->data.view());
   }
   if (ref.kind == Ref::Kind::Message) {
-    const sim::InFlight* message = flying(world, ref.text);
+    const sim::InFlight* message = find_in_flight(world, ref.text);
     const auto* raft = message == nullptr ? nullptr : get_if<raftpb::Message>(&message->payload);
     Bytes out;
     if (raft == nullptr) return out;

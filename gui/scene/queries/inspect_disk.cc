@@ -14,7 +14,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::size_t kMostBytes = 8192;  // of a file, shown as bytes
+constexpr std::size_t kMaxBytes = 8192;  // of a file, shown as bytes
 
 const disk::Disk* disk_of(const sim::World& world, const Ref& ref) {
   if (ref.member < 1 || ref.member > world.member_count()) return nullptr;
@@ -27,19 +27,19 @@ const disk::File* file_of(const sim::World& world, const Ref& ref) {
   return disk->find_file(ref.kind == Ref::Kind::Page ? std::string(datadir::kDbPath) : ref.text);
 }
 
-std::string value_words(const datadir::Tree& tree) {
+std::string describe_value(const datadir::Tree& tree) {
   if (tree.kind == datadir::Tree::Kind::Object || tree.kind == datadir::Tree::Kind::List) return {};
   datadir::Tree bare = tree;
   bare.name = "v";
   datadir::Tree outer = datadir::object("");
   outer.add(bare);
-  const std::string words(trimmed(datadir::to_text(outer)));
-  return words.substr(words.find('=') + 1);
+  const std::string text(trimmed(datadir::to_text(outer)));
+  return text.substr(text.find('=') + 1);
 }
 
 // A dump's tree as the inspector shows one.
 InspectorNode node_of(const datadir::Tree& tree, const std::string& name) {
-  InspectorNode out{.name = name, .value = value_words(tree)};
+  InspectorNode out{.name = name, .value = describe_value(tree)};
   std::size_t i = 0;
   for (const datadir::Tree& child : tree.children) {
     out.children.push_back(node_of(child, child.name.empty() ? std::to_string(i) : child.name));
@@ -98,7 +98,7 @@ InspectorNode inspect_record(const sim::World& world, const Ref& ref) {
   if (!found) return {.name = out.name, .value = "not there"};
   const walpb::Record& record = found->record.record;
   const bool durable = is_durable(*file_of(world, ref), found->record.offset, frame_of(*found));
-  out.value = record_words(record, world.member(ref.member).plan()).type;
+  out.value = describe_record(record, world.member(ref.member).plan()).type;
   out.children = {{"file", ref.text},
                   {"offset", with_commas(found->record.offset)},
                   {"bytes with length and padding", with_commas(found->record.size)},
@@ -116,7 +116,7 @@ void add_elements(InspectorNode& out, const backend::PageView& page, const std::
       out.children.push_back({.name = "\u2026", .value = std::to_string(page.count() - i)});
       return;
     }
-    const std::string key = row_key_words(bucket, page.key(i));
+    const std::string key = row_key_text(bucket, page.key(i));
     if (page.is_branch()) {
       out.children.push_back(
           {.name = key, .value = "page " + std::to_string(page.child(i).value())});
@@ -125,7 +125,7 @@ void add_elements(InspectorNode& out, const backend::PageView& page, const std::
     } else {
       InspectorNode row =
           node_of(datadir::describe_row(bucket, page.leaf_key(i), page.leaf_value(i)), key);
-      row.value = row_words(bucket, page.leaf_key(i), page.leaf_value(i));
+      row.value = describe_row(bucket, page.leaf_key(i), page.leaf_value(i));
       out.children.push_back(std::move(row));
     }
   }
@@ -189,7 +189,7 @@ Bytes disk_bytes(const sim::World& world, const Ref& ref) {
   if (ref.kind == Ref::Kind::Page) {
     return file->read(ref.number * backend::kPageSize, backend::kPageSize);
   }
-  return file->read(0, std::min<std::uint64_t>(file->stored_size(), kMostBytes));
+  return file->read(0, std::min<std::uint64_t>(file->stored_size(), kMaxBytes));
 }
 
 }  // namespace orrery::scene

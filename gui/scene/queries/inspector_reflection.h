@@ -65,7 +65,7 @@ std::string scalar(const T& value) {
   } else if constexpr (IsStrong<T>::value) {
     return std::to_string(value.value());
   } else if constexpr (std::is_convertible_v<const T&, std::string_view>) {
-    return bytes_words(std::string_view(value));
+    return bytes_text(std::string_view(value));
   } else if constexpr (HasText<T>) {
     return std::string(to_text(value));
   } else {

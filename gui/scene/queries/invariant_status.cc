@@ -13,7 +13,7 @@
 namespace orrery::scene {
 namespace {
 
-using State = CheckLight::State;
+using State = CheckStatus::State;
 
 // Checking more steps would be a noticeable delay, so that waits for `show violations`.
 constexpr std::size_t kLookedAtAtOnce = 3'000;  // steps
@@ -21,8 +21,8 @@ constexpr std::int64_t kSmallHistory = 1'000;   // revisions
 constexpr std::size_t kSmallCalls = 1'000;
 
 bool is_small(const sim::World& world) {
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    if (run->store.current_revision() > kSmallHistory) return false;
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    if (memory->store.current_revision() > kSmallHistory) return false;
   }
   return std::ranges::all_of(world.clients(), [](const auto& client) {
     return client.second->calls().size() <= kSmallCalls;
@@ -51,7 +51,7 @@ constexpr std::array kLit{
 };
 
 // Lights of their own say the same of every moment: cluster_checks.cc.
-constexpr std::array<std::string_view, 7> kSaidElsewhere{
+constexpr std::array<std::string_view, 7> kCheckedElsewhere{
     "Election Safety"_invariant,      "Log Matching"_invariant,    "Leader Completeness"_invariant,
     "State Machine Safety"_invariant, "OrderOfProgress"_invariant, "HashesAgree"_invariant,
     "AgendaMatchesState"_invariant};
@@ -75,37 +75,37 @@ FoundOf gather_invariant(const script::Report& report, std::string_view invarian
   return out;
 }
 
-void judge(CheckLight& light, const FoundOf& found, bool repairable) {
-  if (!found.steps.empty()) light.since = found.steps.front()->position;
+void update_status(CheckStatus& status, const FoundOf& found, bool repairable) {
+  if (!found.steps.empty()) status.since = found.steps.front()->position;
   if (!found.now.empty()) {
-    light.state = State::Broken;
-    light.sentence = found.now.front()->sentence;
-    if (found.now.size() > 1) light.sentence += text("; and {} more", found.now.size() - 1);
+    status.state = State::Broken;
+    status.sentence = found.now.front()->sentence;
+    if (found.now.size() > 1) status.sentence += text("; and {} more", found.now.size() - 1);
   } else if (!found.steps.empty()) {
-    light.state = repairable ? State::Healed : State::Broken;
-    light.sentence = found.steps.front()->what.sentence;
+    status.state = repairable ? State::Healed : State::Broken;
+    status.sentence = found.steps.front()->what.sentence;
   }
 }
 
 // A lost write may reappear on every member at a different revision, but the response to its client is still wrong.
-void judge_kept(CheckLight& light, const sim::World& world) {
-  if (light.state != State::Broken || !every_write_is_kept(world)) return;
-  light.state = State::Healed;
-  light.sentence =
+void check_kept(CheckStatus& status, const sim::World& world) {
+  if (status.state != State::Broken || !every_write_is_kept(world)) return;
+  status.state = State::Healed;
+  status.sentence =
       "every acknowledged write is on every member, but some are stored at a different revision "
       "than the one returned to the client";
 }
 
-CheckLight light_named(std::string_view invariant) {
-  CheckLight out = unlit(invariant);
+CheckStatus status_named(std::string_view invariant) {
+  CheckStatus out = unlit(invariant);
   out.invariant = invariant;
   return out;
 }
 
-CheckLight light_of(const ListedInvariant& invariant, const script::Report& report,
-                    const sim::World& world) {
-  CheckLight out = light_named(invariant.name);
-  judge(out, gather_invariant(report, invariant.name), invariant.repairable);
+CheckStatus status_of(const ListedInvariant& invariant, const script::Report& report,
+                      const sim::World& world) {
+  CheckStatus out = status_named(invariant.name);
+  update_status(out, gather_invariant(report, invariant.name), invariant.repairable);
   if (out.state == State::Holds && invariant.at_rest && !report.settled) {
     out.state = State::Unknown;
     out.sentence =
@@ -113,13 +113,13 @@ CheckLight light_of(const ListedInvariant& invariant, const script::Report& repo
         "revisions";
     out.check_command = "show violations";
   }
-  if (out.invariant == "AcknowledgedWriteSurvives") judge_kept(out, world);
+  if (out.invariant == "AcknowledgedWriteSurvives") check_kept(out, world);
   return out;
 }
 
-bool has_a_light(std::string_view invariant) {
+bool has_status_indicator(std::string_view invariant) {
   return std::ranges::find(kLit, invariant, &ListedInvariant::name) != kLit.end() ||
-         std::ranges::find(kSaidElsewhere, invariant) != kSaidElsewhere.end();
+         std::ranges::find(kCheckedElsewhere, invariant) != kCheckedElsewhere.end();
 }
 
 std::string unchecked_steps_text(std::size_t steps) {
@@ -127,14 +127,14 @@ std::string unchecked_steps_text(std::size_t steps) {
 }
 
 // Invariants that are rarely violated are listed only when they are.
-void add_others(const script::Report& report, std::vector<CheckLight>& out) {
+void add_others(const script::Report& report, std::vector<CheckStatus>& out) {
   const auto add = [&](const std::string& invariant) {
-    const auto known =
-        std::ranges::any_of(out, [&](const CheckLight& one) { return one.invariant == invariant; });
-    if (known || has_a_light(invariant)) return;
-    CheckLight light = light_named(invariant);
-    judge(light, gather_invariant(report, invariant), false);
-    out.push_back(std::move(light));
+    const auto known = std::ranges::any_of(
+        out, [&](const CheckStatus& one) { return one.invariant == invariant; });
+    if (known || has_status_indicator(invariant)) return;
+    CheckStatus status = status_named(invariant);
+    update_status(status, gather_invariant(report, invariant), false);
+    out.push_back(std::move(status));
   };
   for (const script::Finding& one : report.steps) add(one.what.invariant);
   for (const Violation& one : report.at_rest) add(one.invariant);
@@ -143,48 +143,48 @@ void add_others(const script::Report& report, std::vector<CheckLight>& out) {
 }  // namespace
 
 // The table's strings are literals, so they are null-terminated.
-CheckLight unlit(std::string_view invariant) {
-  const Invariant& words = *find_invariant(invariant);
-  return {.name = (words.light.empty() ? words.name : words.light).data(),
-          .meaning = words.says.data(),
+CheckStatus unlit(std::string_view invariant) {
+  const Invariant& definition = *find_invariant(invariant);
+  return {.name = (definition.label.empty() ? definition.name : definition.label).data(),
+          .meaning = definition.says.data(),
           .sentence = {}};
 }
 
-std::vector<CheckLight> invariant_lights(const std::optional<script::Report>& report,
-                                         std::size_t unseen, const sim::World& world) {
-  std::vector<CheckLight> out;
+std::vector<CheckStatus> invariant_lights(const std::optional<script::Report>& report,
+                                          std::size_t unseen, const sim::World& world) {
+  std::vector<CheckStatus> out;
   for (const ListedInvariant& invariant : kLit) {
     if (report) {
-      out.push_back(light_of(invariant, *report, world));
+      out.push_back(status_of(invariant, *report, world));
       continue;
     }
-    CheckLight light = light_named(invariant.name);
-    light.state = State::Unknown;
-    light.sentence = unchecked_steps_text(unseen);
-    light.check_command = "show violations";
-    out.push_back(std::move(light));
+    CheckStatus status = status_named(invariant.name);
+    status.state = State::Unknown;
+    status.sentence = unchecked_steps_text(unseen);
+    status.check_command = "show violations";
+    out.push_back(std::move(status));
   }
   if (report) add_others(*report, out);
   return out;
 }
 
-void add_earlier_violations(std::vector<CheckLight>& lights, const script::Report& report) {
-  for (const std::string_view invariant : kSaidElsewhere) {
-    const auto light = std::ranges::find(lights, unlit(invariant).name, &CheckLight::name);
+void add_earlier_violations(std::vector<CheckStatus>& lights, const script::Report& report) {
+  for (const std::string_view invariant : kCheckedElsewhere) {
+    const auto status = std::ranges::find(lights, unlit(invariant).name, &CheckStatus::name);
     const FoundOf found = gather_invariant(report, invariant);
-    if (light == lights.end() || (found.now.empty() && found.steps.empty())) continue;
-    light->invariant = invariant;
-    judge(*light, found, false);
+    if (status == lights.end() || (found.now.empty() && found.steps.empty())) continue;
+    status->invariant = invariant;
+    update_status(*status, found, false);
   }
 }
 
-InvariantSummary summarize_invariants(const std::vector<CheckLight>& lights) {
-  const auto count = [&](CheckLight::State state) {
-    return std::ranges::count(lights, state, &CheckLight::state);
+InvariantSummary summarize_invariants(const std::vector<CheckStatus>& lights) {
+  const auto count = [&](CheckStatus::State state) {
+    return std::ranges::count(lights, state, &CheckStatus::state);
   };
-  const auto violated = count(CheckLight::State::Broken) + count(CheckLight::State::Healed);
-  const auto holding = count(CheckLight::State::Holds);
-  const auto unknown = count(CheckLight::State::Unknown);
+  const auto violated = count(CheckStatus::State::Broken) + count(CheckStatus::State::Healed);
+  const auto holding = count(CheckStatus::State::Holds);
+  const auto unknown = count(CheckStatus::State::Unknown);
   if (violated > 0) {
     return {text("Invariants: {} violated", violated), text("{} violated", violated), true};
   }
@@ -193,9 +193,9 @@ InvariantSummary summarize_invariants(const std::vector<CheckLight>& lights) {
           text("{} invariants hold", holding)};
 }
 
-std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes) {
+std::vector<CheckStatus> lights_of(script::Interpreter& run, HashCache& hashes) {
   const sim::World& world = run.timeline().world();
-  std::vector<CheckLight> out = check_lights(world, hashes);
+  std::vector<CheckStatus> out = check_lights(world, hashes);
   const bool has_program = !world.config().program.empty();
   if (has_program) adapt_to_program(out, world);
   const std::size_t unseen = run.steps_to_look_at();
@@ -203,16 +203,16 @@ std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes) {
   if (unseen <= kLookedAtAtOnce) report = run.report(is_small(world));
   if (report) add_earlier_violations(out, *report);
   // Without the report, nothing at all is known about external nodes.
-  for (CheckLight& light : out) {
-    if (report || !has_program || light.state != State::Holds) continue;
-    light.state = State::Unknown;
-    light.sentence = unchecked_steps_text(unseen);
-    light.check_command = "show violations";
+  for (CheckStatus& status : out) {
+    if (report || !has_program || status.state != State::Holds) continue;
+    status.state = State::Unknown;
+    status.sentence = unchecked_steps_text(unseen);
+    status.check_command = "show violations";
   }
   std::ranges::move(invariant_lights(report, unseen, world), std::back_inserter(out));
   if (has_program) add_recorded_failure(out, run.timeline());
   for (const script::WatchedInvariant& invariant : run.invariants())
-    out.push_back(invariant_light(invariant));
+    out.push_back(invariant_status(invariant));
   return out;
 }
 

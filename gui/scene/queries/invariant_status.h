@@ -14,15 +14,15 @@ namespace orrery::scene {
 
 // A light with the invariant's description and no status yet.
 // requires: the invariant is in base/invariant_catalog.h
-CheckLight unlit(std::string_view invariant);
+CheckStatus unlit(std::string_view invariant);
 
 // `report` is empty if too many steps remain to be checked, and their number is shown instead.
-std::vector<CheckLight> invariant_lights(const std::optional<script::Report>& report,
-                                         std::size_t unseen, const sim::World& world);
+std::vector<CheckStatus> invariant_lights(const std::optional<script::Report>& report,
+                                          std::size_t unseen, const sim::World& world);
 
 // check_lights() sees only the current state of Orrery's own members. A violation at an earlier step, or by an
 // external node, is known only to the report; this function marks it in `lights`.
-void add_earlier_violations(std::vector<CheckLight>& lights, const script::Report& report);
+void add_earlier_violations(std::vector<CheckStatus>& lights, const script::Report& report);
 
 // One line for a panel's header, and a shorter form of it: "Invariants: 15 hold, 4 not checked yet".
 // It says that all hold only if every invariant was checked and none was ever violated.
@@ -31,9 +31,9 @@ struct InvariantSummary {
   std::string brief;
   bool is_violated = false;
 };
-InvariantSummary summarize_invariants(const std::vector<CheckLight>& lights);
+InvariantSummary summarize_invariants(const std::vector<CheckStatus>& lights);
 
 // All lights: for the current world, for the whole run, and for the user's own invariants.
-std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes);
+std::vector<CheckStatus> lights_of(script::Interpreter& run, HashCache& hashes);
 
 }  // namespace orrery::scene

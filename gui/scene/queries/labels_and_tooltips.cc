@@ -31,16 +31,16 @@ bool is_password_hash(std::string_view word) {
 using raftpb::Message;
 using raftpb::MessageType;
 
-std::string span_words(const Message& message) {
+std::string span_text(const Message& message) {
   const auto first = message.entries.front().index.value();
   const auto last = message.entries.back().index.value();
   return first == last ? std::to_string(first) : std::to_string(first) + "-" + std::to_string(last);
 }
 
-std::string raft_words(const Message& message) {
+std::string describe_raft_message(const Message& message) {
   std::string out(raftpb::to_text(message.type));
   if (message.type == MessageType::App && !message.entries.empty()) {
-    out = out + ", append " + span_words(message);
+    out = out + ", append " + span_text(message);
   }
   if (message.type == MessageType::App)
     out = out + ", commit " + std::to_string(message.commit.value());
@@ -53,30 +53,31 @@ std::string raft_words(const Message& message) {
   return out + ", term " + std::to_string(message.term.value());
 }
 
-std::string answer_words(const server::CallAnswer& answer) {
+std::string describe_answer(const server::CallAnswer& answer) {
   if (answer.error) return "error: " + answer.error->detail;
   const rpc::ResponseHeader* header = rpc::header_of(answer.response);
   return header == nullptr ? "ok" : "ok, rev " + std::to_string(header->revision);
 }
 
-std::string watch_words(const rpc::WatchResponse& response) {
+std::string describe_watch(const rpc::WatchResponse& response) {
   if (response.created) return "created";
   if (response.canceled) return "canceled";
   if (response.events.empty()) return "progress";
   return std::to_string(response.events.size()) + " ev";
 }
 
-std::string message_words(const sim::World& world, const sim::MessageId& id) {
-  const sim::InFlight* flying = world.network().find(id);
-  const std::string what = flying == nullptr ? "a message" : payload_words(flying->payload);
+std::string describe_message(const sim::World& world, const sim::MessageId& id) {
+  const sim::InFlight* in_flight = world.network().find(id);
+  const std::string what =
+      in_flight == nullptr ? "a message" : describe_payload(in_flight->payload);
   return server::to_text(id.from) + " \u2192 " + server::to_text(id.to) + ": " + what;
 }
 
-std::string lane_words(const sim::World& world, const sim::RunLane& run) {
+std::string describe_lane(const sim::World& world, const sim::RunLane& run) {
   if (run.lane.kind == server::LaneKind::Node) return "tick";
   std::string lane = server::to_text(run.lane);
   if (sim::find_running(world, run.member) == nullptr) return lane;
-  const std::string at = position_words(world.member(run.member), run.lane);
+  const std::string at = describe_position(world.member(run.member), run.lane);
   return at.empty() ? lane : lane + ": " + at;
 }
 
@@ -86,14 +87,14 @@ bool is_beat(const server::Payload& payload) {
          (message->type == MessageType::Heartbeat || message->type == MessageType::HeartbeatResp);
 }
 
-std::string chip_words(const server::Payload& payload) {
+std::string chip_text(const server::Payload& payload) {
   return visit(
       Overloaded{
           [](const Message& m) { return std::string(raftpb::to_text(m.type)); },
-          [](const server::CallRequest& m) { return narration::request_words(m.request); },
-          [](const server::CallAnswer& m) { return answer_words(m); },
+          [](const server::CallRequest& m) { return narration::describe_request(m.request); },
+          [](const server::CallAnswer& m) { return describe_answer(m); },
           [](const server::WatchCall& m) { return server::describe(server::Payload(m)); },
-          [](const server::WatchAnswer& m) { return watch_words(m.response); },
+          [](const server::WatchAnswer& m) { return describe_watch(m.response); },
           [](const server::ConnectionReset&) { return "reset"; },
           [](const server::DataFrame& m) { return server::describe(server::Payload(m)); },
           [](const server::WindowUpdate& m) { return server::describe(server::Payload(m)); },
@@ -112,7 +113,7 @@ std::string chip_words(const server::Payload& payload) {
 
 }  // namespace
 
-std::string bytes_words(BytesView bytes, int limit) {
+std::string bytes_text(BytesView bytes, int limit) {
   const auto shown = bytes.substr(0, static_cast<std::size_t>(limit));
   const std::string more = shown.size() < bytes.size() ? "\u2026" : std::string();
   const bool printable = std::ranges::all_of(shown, [](char c) {
@@ -122,56 +123,56 @@ std::string bytes_words(BytesView bytes, int limit) {
   return "0x" + hex(shown) + more;
 }
 
-std::string entry_words(const raftpb::Entry& entry) {
+std::string describe_entry(const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return "conf change";
   if (entry.data.view().empty()) return "no-op";
   const auto request = datadir::decode_payload(entry.data);
-  return request ? narration::request_words(request->request) : "not a KV request";
+  return request ? narration::describe_request(request->request) : "not a KV request";
 }
 
-std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
+std::string describe_entry(const sim::World& world, const raftpb::Entry& entry) {
   if (!world.config().program.empty()) return external_node::value_text(entry.data.view());
   const bool is_plain = entry.type == raftpb::EntryType::Normal;
-  return is_plain ? entry_words(entry) : narration::entry_words(world, entry);
+  return is_plain ? describe_entry(entry) : narration::describe_entry(world, entry);
 }
 
-std::string payload_words(const server::Payload& payload) {
-  if (const auto* message = get_if<Message>(&payload)) return raft_words(*message);
+std::string describe_payload(const server::Payload& payload) {
+  if (const auto* message = get_if<Message>(&payload)) return describe_raft_message(*message);
   if (const auto* call = get_if<server::CallRequest>(&payload)) {
-    return narration::request_words(call->request);
+    return narration::describe_request(call->request);
   }
   if (const auto* answer = get_if<server::CallAnswer>(&payload)) {
-    return "answer: " + answer_words(*answer);
+    return "answer: " + describe_answer(*answer);
   }
   return external_node::payload_text(payload);
 }
 
-std::string brief_payload_words(const server::Payload& payload) {
+std::string brief_payload_text(const server::Payload& payload) {
   if (const auto* call = get_if<server::CallRequest>(&payload))
     return narration::request_label(call->request);
   if (const auto* answer = get_if<server::WatchAnswer>(&payload)) {
     const std::size_t events = answer->response.events.size();
-    return events > 0 ? narration::count_words(events, "watch event")
-                      : "watch " + watch_words(answer->response);
+    return events > 0 ? narration::count_text(events, "watch event")
+                      : "watch " + describe_watch(answer->response);
   }
   if (holds_alternative<server::WindowUpdate>(payload)) return "window update";
   if (const auto* frame = get_if<server::DataFrame>(&payload))
     return text("frame, {} B", frame->bytes);
   const auto* message = get_if<Message>(&payload);
-  if (message == nullptr) return chip_words(payload);
+  if (message == nullptr) return chip_text(payload);
   std::string type(raftpb::to_text(message->type));
   if (message->reject) return type + ": no";
   if (message->type == MessageType::AppResp) return text("{} {}", type, message->index.value());
   if (message->type != MessageType::App || message->entries.empty()) return type;
-  return type + " " + span_words(*message);
+  return type + " " + span_text(*message);
 }
 
-std::string action_words(const sim::World& world, const sim::Action& action) {
+std::string describe_action(const sim::World& world, const sim::Action& action) {
   if (const auto* deliver = get_if<sim::Deliver>(&action)) {
-    return message_words(world, deliver->message);
+    return describe_message(world, deliver->message);
   }
   if (const auto* run = get_if<sim::RunLane>(&action)) {
-    return "n" + std::to_string(run->member) + " " + lane_words(world, *run);
+    return "n" + std::to_string(run->member) + " " + describe_lane(world, *run);
   }
   if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
     return "c" + std::to_string(timeout->client) + ": deadline of call " +
@@ -180,18 +181,18 @@ std::string action_words(const sim::World& world, const sim::Action& action) {
   return sim::to_text(action);
 }
 
-std::string exact_words(const sim::World& world, const sim::Action& action) {
+std::string exact_text(const sim::World& world, const sim::Action& action) {
   const auto* deliver = get_if<sim::Deliver>(&action);
-  if (deliver == nullptr) return action_words(world, action);
-  const sim::InFlight* flying = world.network().find(deliver->message);
-  if (flying == nullptr) return action_words(world, action);
-  const auto* message = get_if<Message>(&flying->payload);
+  if (deliver == nullptr) return describe_action(world, action);
+  const sim::InFlight* in_flight = world.network().find(deliver->message);
+  if (in_flight == nullptr) return describe_action(world, action);
+  const auto* message = get_if<Message>(&in_flight->payload);
   const std::string what = message != nullptr ? std::string(raftpb::to_text(message->type))
-                                              : payload_words(flying->payload);
+                                              : describe_payload(in_flight->payload);
   return text("{} from {}", what, server::to_text(deliver->message.from));
 }
 
-std::string position_words(const server::Member& member, const server::LaneId& lane) {
+std::string describe_position(const server::Member& member, const server::LaneId& lane) {
   std::string at = server::position_of(member, lane);
   constexpr std::string_view kCommit = "commit: ";
   if (lane.kind == server::LaneKind::Commit && at.starts_with(kCommit)) at.erase(0, kCommit.size());
@@ -208,8 +209,8 @@ bool is_only_deadline(const server::Member& member, const server::LaneId& lane) 
 
 bool is_routine(const sim::World& world, const sim::Action& action) {
   if (const auto* deliver = get_if<sim::Deliver>(&action)) {
-    const sim::InFlight* flying = world.network().find(deliver->message);
-    return flying != nullptr && is_beat(flying->payload);
+    const sim::InFlight* in_flight = world.network().find(deliver->message);
+    return in_flight != nullptr && is_beat(in_flight->payload);
   }
   if (holds_alternative<sim::ClientTimeout>(action)) return true;
   const auto* run = get_if<sim::RunLane>(&action);
@@ -218,12 +219,12 @@ bool is_routine(const sim::World& world, const sim::Action& action) {
          is_only_deadline(world.member(run->member), run->lane);
 }
 
-std::string time_words(Nanos time) {
+std::string time_text(Nanos time) {
   const std::int64_t micros = time.value() / 1'000;
   return text("{}.{:03} {:03} s", micros / 1'000'000, micros / 1'000 % 1'000, micros % 1'000);
 }
 
-std::string due_words(Nanos now, Nanos due) {
+std::string due_text(Nanos now, Nanos due) {
   if (due <= now) return "now";
   const std::int64_t micros = (due - now) / 1'000;
   if (micros < 1'000) return text("{} \u00b5s", micros);
@@ -234,7 +235,7 @@ std::string due_words(Nanos now, Nanos due) {
   return text("{:.1f} s", static_cast<double>(micros) / 1'000'000);
 }
 
-std::string guard_words(const GuardRecord& guard) {
+std::string describe_guard(const GuardRecord& guard) {
   std::string out = guard.description + (guard.held ? ": yes" : ": no");
   for (std::size_t i = 0; i < guard.facts.size(); ++i) {
     const auto& [name, value] = guard.facts[i];
@@ -243,7 +244,7 @@ std::string guard_words(const GuardRecord& guard) {
   return guard.facts.empty() ? out : out + ")";
 }
 
-std::string command_words(std::string_view line) {
+std::string command_text(std::string_view line) {
   std::string out(line);
   for (std::size_t at = out.find("$2"); at != std::string::npos; at = out.find("$2", at + 1)) {
     if (is_password_hash(std::string_view(out).substr(at, kHashSize)))
@@ -252,7 +253,7 @@ std::string command_words(std::string_view line) {
   return out;
 }
 
-std::string role_words(const server::Member& member) {
+std::string role_label(const server::Member& member) {
   if (invariants::was_removed(member)) return "removed";
   if (invariants::visible_status(member) == server::Status::Panicked) {
     return member.program() == nullptr ? "panicked" : "failed";
@@ -268,8 +269,8 @@ std::string role_words(const server::Member& member) {
   return {};
 }
 
-std::string role_words(const sim::World& world, std::uint32_t no) {
-  const std::string role = role_words(world.member(no));
+std::string role_label(const sim::World& world, std::uint32_t no) {
+  const std::string role = role_label(world.member(no));
   return role == "follower" && is_learner(world, no) ? "learner" : role;
 }
 

@@ -10,36 +10,36 @@
 namespace orrery::scene {
 
 // "put hello world1", "conf change", "term 2 begins"
-std::string entry_words(const raftpb::Entry& entry);
+std::string describe_entry(const raftpb::Entry& entry);
 // The same, naming the member in a membership change: "add n3".
-std::string entry_words(const sim::World& world, const raftpb::Entry& entry);
+std::string describe_entry(const sim::World& world, const raftpb::Entry& entry);
 // "append 7 to 9, term 3"
-std::string payload_words(const server::Payload& payload);
+std::string describe_payload(const server::Payload& payload);
 // "n1: apply, take-tx", "MsgApp n1 to n2: append 7 to 9, term 3"
-std::string action_words(const sim::World& world, const sim::Action& action);
+std::string describe_action(const sim::World& world, const sim::Action& action);
 // Uses etcd's exact names: "MsgAppResp from n1", "n1 apply: take-tx".
-std::string exact_words(const sim::World& world, const sim::Action& action);
+std::string exact_text(const sim::World& world, const sim::Action& action);
 // A lane's next phase, such as "take-tx". A commit nested in another lane is marked as such.
-std::string position_words(const server::Member& member, const server::LaneId& lane);
+std::string describe_position(const server::Member& member, const server::LaneId& lane);
 // Whether the lane is waiting for a response and is enabled only by its timeout.
 bool is_only_deadline(const server::Member& member, const server::LaneId& lane);
 // A message in a few words, for a narrow list: "MsgApp 215", "1 event".
-std::string brief_payload_words(const server::Payload& payload);
+std::string brief_payload_text(const server::Payload& payload);
 // Whether the action is a tick, a heartbeat or a timer poll, which lists fold away.
 bool is_routine(const sim::World& world, const sim::Action& action);
 // "1.234 567 s"
-std::string time_words(Nanos time);
+std::string time_text(Nanos time);
 // "in 12.3 ms", "now"
-std::string due_words(Nanos now, Nanos due);
+std::string due_text(Nanos now, Nanos due);
 // "the lock is free: no (owner 3)"
-std::string guard_words(const GuardRecord& guard);
+std::string describe_guard(const GuardRecord& guard);
 // The command as typed, with any password hash masked.
-std::string command_words(std::string_view line);
+std::string command_text(std::string_view line);
 // "leader", "candidate", "panicked" (or "failed", of an external node), "down"
-std::string role_words(const server::Member& member);
+std::string role_label(const server::Member& member);
 // The same, but "learner" for a follower that has no vote.
-std::string role_words(const sim::World& world, std::uint32_t no);
+std::string role_label(const sim::World& world, std::uint32_t no);
 // Bytes as text when they are printable, else as hex.
-std::string bytes_words(BytesView bytes, int limit = 48);
+std::string bytes_text(BytesView bytes, int limit = 48);
 
 }  // namespace orrery::scene

@@ -18,12 +18,12 @@ namespace orrery::scene {
 namespace {
 
 // Between two entries, and not replaying entries that the store already contains.
-bool is_between_entries(const server::VolatileState& run) {
-  return run.apply.jobs.empty() && run.consistent <= run.applied;
+bool is_between_entries(const server::VolatileState& memory) {
+  return memory.apply.jobs.empty() && memory.consistent <= memory.applied;
 }
 
-std::pair<std::int64_t, std::uint64_t> store_revisions(const server::VolatileState& run) {
-  return {run.store.current_revision(), run.auth.revision()};
+std::pair<std::int64_t, std::uint64_t> store_revisions(const server::VolatileState& memory) {
+  return {memory.store.current_revision(), memory.auth.revision()};
 }
 
 }  // namespace
@@ -52,12 +52,12 @@ bool is_learner(const sim::World& world, std::uint32_t no) {
                              [&](NodeId id) { return id == world.member(no).id(); });
 }
 
-std::size_t live_watcher_count(const server::VolatileState* run) {
-  if (run == nullptr) return 0;
-  const std::size_t grouped = run->watches.synced().size() + run->watches.unsynced().size();
-  if (grouped == run->watches.watchers().size()) return grouped;
+std::size_t live_watcher_count(const server::VolatileState* memory) {
+  if (memory == nullptr) return 0;
+  const std::size_t grouped = memory->watches.synced().size() + memory->watches.unsynced().size();
+  if (grouped == memory->watches.watchers().size()) return grouped;
   std::size_t live = 0;
-  for (const auto& [who, watcher] : run->watches.watchers()) {
+  for (const auto& [watcher_key, watcher] : memory->watches.watchers()) {
     if (watcher.place != watch::Place::Compacted) ++live;
   }
   return live;
@@ -67,24 +67,25 @@ std::string divergence_of(const sim::World& world, std::uint32_t no) {
   const server::VolatileState* own = sim::find_running(world, no);
   if (own == nullptr || !is_between_entries(*own)) return {};
   std::map<std::pair<std::int64_t, std::uint64_t>, int> votes;
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    if (run->applied == own->applied && is_between_entries(*run)) ++votes[store_revisions(*run)];
+  for (const server::VolatileState* memory : sim::all_running(world)) {
+    if (memory->applied == own->applied && is_between_entries(*memory))
+      ++votes[store_revisions(*memory)];
   }
   const auto [revision, auth_revision] = store_revisions(*own);
   const int agreeing = votes.extract(store_revisions(*own)).mapped();
-  const auto usual =
+  const auto most_common =
       std::ranges::max_element(votes, {}, [](const auto& one) { return one.second; });
-  if (usual == votes.end() || usual->second < agreeing) return {};
+  if (most_common == votes.end() || most_common->second < agreeing) return {};
   // A different auth revision is named first, because it is the cause (etcd #11651).
-  if (auth_revision != usual->first.second) {
-    return text("auth revision {}, not {}", auth_revision, usual->first.second);
+  if (auth_revision != most_common->first.second) {
+    return text("auth revision {}, not {}", auth_revision, most_common->first.second);
   }
-  return text("revision {}, not {}", revision, usual->first.first);
+  return text("revision {}, not {}", revision, most_common->first.first);
 }
 
 MemberLog::MemberLog(const server::Member& member) {
   if (member.up()) {
-    run_ = &member.running();
+    memory_ = &member.running();
     return;
   }
   // Decoding a long WAL takes longer than a frame, and a crashed member's disk does not change.
@@ -105,24 +106,24 @@ MemberLog::OnDisk MemberLog::read(disk::Disk disk) {
 }
 
 std::uint64_t MemberLog::first() const {
-  return run_ != nullptr ? run_->raft.log().first_index().value() : disk_->snapshot + 1;
+  return memory_ != nullptr ? memory_->raft.log().first_index().value() : disk_->snapshot + 1;
 }
 
 std::uint64_t MemberLog::last() const {
-  return run_ != nullptr ? run_->raft.log().last_index().value()
-                         : disk_->snapshot + disk_->entries.size();
+  return memory_ != nullptr ? memory_->raft.log().last_index().value()
+                            : disk_->snapshot + disk_->entries.size();
 }
 
 std::uint64_t MemberLog::committed() const {
-  return run_ != nullptr ? run_->raft.log().committed().value() : disk_->committed;
+  return memory_ != nullptr ? memory_->raft.log().committed().value() : disk_->committed;
 }
 
 std::uint64_t MemberLog::snapshot() const {
-  return run_ != nullptr ? run_->snapshot_index.value() : disk_->snapshot;
+  return memory_ != nullptr ? memory_->snapshot_index.value() : disk_->snapshot;
 }
 
 const raftpb::Entry* MemberLog::at(std::uint64_t index) const {
-  if (run_ != nullptr) return entry_at(run_, index);
+  if (memory_ != nullptr) return entry_at(memory_, index);
   return index < first() || index > last() ? nullptr : &disk_->entries[index - first()];
 }
 

@@ -19,8 +19,8 @@ bool is_partitioned(const sim::World& world, std::uint32_t no);
 // Asks the newest leader, because a member that has just joined does not know its own status yet.
 bool is_learner(const sim::World& world, std::uint32_t no);
 // The watchers in etcd's three groups. One that a compaction canceled lingers until its client cancels it too.
-// `run` is null while the member is down.
-std::size_t live_watcher_count(const server::VolatileState* run);
+// `memory` is null while the member is down.
+std::size_t live_watcher_count(const server::VolatileState* memory);
 // Describes how a member differs from most others that have applied the same entries, as in
 // "auth revision 7, not 6". It is empty if the member agrees with them.
 std::string divergence_of(const sim::World& world, std::uint32_t no);
@@ -30,8 +30,8 @@ class MemberLog {
  public:
   explicit MemberLog(const server::Member& member);
 
-  const server::VolatileState* running() const { return run_; }
-  bool is_readable() const { return run_ != nullptr || disk_->is_readable; }
+  const server::VolatileState* running() const { return memory_; }
+  bool is_readable() const { return memory_ != nullptr || disk_->is_readable; }
   std::uint64_t first() const;  // earlier entries are in a snapshot
   std::uint64_t last() const;
   std::uint64_t committed() const;
@@ -49,7 +49,7 @@ class MemberLog {
 
   static OnDisk read(disk::Disk disk);
 
-  const server::VolatileState* run_ = nullptr;
+  const server::VolatileState* memory_ = nullptr;
   std::shared_ptr<const OnDisk> disk_;
 };
 

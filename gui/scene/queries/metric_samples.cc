@@ -37,23 +37,23 @@ std::size_t position_at(sim::Timeline& timeline, std::size_t low, std::size_t hi
 
 }  // namespace
 
-std::uint64_t key_count(const server::VolatileState& run) {
+std::uint64_t key_count(const server::VolatileState& memory) {
   const auto all = mvcc::KeyInterval::of({}, BytesView("\0", 1));
-  const std::int64_t revision = run.store.current_revision();
+  const std::int64_t revision = memory.store.current_revision();
   static Memo<std::int64_t, 24> memo;
-  const Digest input = combine(digest_of(run.store.index()), digest_of(revision));
+  const Digest input = combine(digest_of(memory.store.index()), digest_of(revision));
   return static_cast<std::uint64_t>(
-      *memo.get(input, [&] { return run.store.index().count(all, revision); }));
+      *memo.get(input, [&] { return memory.store.index().count(all, revision); }));
 }
 
 Figures figures_of(const server::Member& member) {
-  const server::VolatileState& run = member.running();
+  const server::VolatileState& memory = member.running();
   const Nanos fsync = script::slow_wal_fsync(member);
-  return {.keys = key_count(run),
-          .revision = static_cast<std::uint64_t>(run.store.current_revision()),
-          .auth_revision = run.auth.revision(),
+  return {.keys = key_count(memory),
+          .revision = static_cast<std::uint64_t>(memory.store.current_revision()),
+          .auth_revision = memory.auth.revision(),
           .wal_fsync_ms = static_cast<std::uint64_t>(fsync.value() / 1'000'000),
-          .pending_proposals = run.waiters.size()};
+          .pending_proposals = memory.waiters.size()};
 }
 
 bool has_slow_fsync(const Series& series) {
@@ -67,14 +67,14 @@ bool has_slow_fsync(const Series& series) {
 
 std::uint64_t spread(const Sample& sample, std::uint64_t Figures::* figure) {
   std::optional<std::uint64_t> least;
-  std::uint64_t most = 0;
+  std::uint64_t max_value = 0;
   for (const auto& member : sample.members) {
     if (!member) continue;
     const std::uint64_t value = (*member).*figure;
     least = std::min(least.value_or(value), value);
-    most = std::max(most, value);
+    max_value = std::max(max_value, value);
   }
-  return least ? most - *least : 0;
+  return least ? max_value - *least : 0;
 }
 
 std::vector<bool> alerts(const Series& series, std::uint64_t Figures::* figure) {
@@ -96,7 +96,7 @@ const Series& Sampler::update(const sim::Timeline& timeline) {
   std::erase_if(series_.samples, [&](const Sample& one) {
     return one.at > now || one.position > timeline.position();
   });
-  while (now.value() / series_.distance.value() >= static_cast<std::int64_t>(kMostSamples)) {
+  while (now.value() / series_.distance.value() >= static_cast<std::int64_t>(kMaxSamples)) {
     series_.distance = Nanos(series_.distance.value() * 2);
   }
   std::erase_if(series_.samples,

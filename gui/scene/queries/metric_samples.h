@@ -12,9 +12,9 @@
 
 namespace orrery::scene {
 
-inline constexpr std::uint64_t kTolerance = 2;   // a greater difference counts
-inline constexpr std::size_t kAlertAfter = 3;    // samples in a row
-inline constexpr std::size_t kMostSamples = 48;  // beyond this, the interval doubles
+inline constexpr std::uint64_t kTolerance = 2;  // a greater difference counts
+inline constexpr std::size_t kAlertAfter = 3;   // samples in a row
+inline constexpr std::size_t kMaxSamples = 48;  // beyond this, the interval doubles
 
 struct Figures {
   std::uint64_t keys = 0;
@@ -40,7 +40,7 @@ struct Series {
   std::vector<Sample> samples;  // by time
 };
 
-std::uint64_t key_count(const server::VolatileState& run);
+std::uint64_t key_count(const server::VolatileState& memory);
 // requires: member.up()
 Figures figures_of(const server::Member& member);
 // The greatest difference between the members that answered.
@@ -57,7 +57,7 @@ class Sampler {
 
  private:
   Series series_;
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
 };
 
 }  // namespace orrery::scene

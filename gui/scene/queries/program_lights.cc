@@ -11,42 +11,43 @@
 
 namespace orrery::scene {
 
-void adapt_to_program(std::vector<CheckLight>& lights, const sim::World& world) {
-  for (CheckLight& light : lights) {
-    if (light.state != CheckLight::State::Broken) continue;
-    if (light.name == unlit("NobodyPanics").name) {
-      light.invariant = "NobodyPanics";
-      light.sentence = invariants::failure_sentence({light.invariant, light.sentence});
+void adapt_to_program(std::vector<CheckStatus>& lights, const sim::World& world) {
+  for (CheckStatus& status : lights) {
+    if (status.state != CheckStatus::State::Broken) continue;
+    if (status.name == unlit("NobodyPanics").name) {
+      status.invariant = "NobodyPanics";
+      status.sentence = invariants::failure_sentence({status.invariant, status.sentence});
     } else if (external_node::is_go_raft(world.config().program) &&
-               light.name != unlit("Election Safety").name) {
-      light.state = CheckLight::State::Unknown;
-      light.sentence = "warning, from fields whose meaning Orrery guessed: " + light.sentence;
+               status.name != unlit("Election Safety").name) {
+      status.state = CheckStatus::State::Unknown;
+      status.sentence = "warning, from fields whose meaning Orrery guessed: " + status.sentence;
     }
   }
 }
 
-void add_recorded_failure(std::vector<CheckLight>& lights, const sim::Timeline& timeline) {
+void add_recorded_failure(std::vector<CheckStatus>& lights, const sim::Timeline& timeline) {
   const auto failure = invariants::recorded_failure(timeline);
-  const auto is_violation = [](const CheckLight& one) {
-    return one.state == CheckLight::State::Broken && !one.invariant.empty();
+  const auto is_violation = [](const CheckStatus& one) {
+    return one.state == CheckStatus::State::Broken && !one.invariant.empty();
   };
   if (!failure || !timeline.at_tip() || std::ranges::any_of(lights, is_violation)) return;
   const std::string& name = failure->invariant;
-  CheckLight light =
+  CheckStatus status =
       find_invariant(name) != nullptr
           ? unlit(name)
-          : CheckLight{.name = name, .meaning = "What this run was saved for.", .sentence = {}};
-  light.state = CheckLight::State::Broken;
-  light.sentence = failure->sentence;
-  light.invariant = name;
-  std::erase_if(lights, [&](const CheckLight& one) { return one.name == light.name; });
-  lights.push_back(std::move(light));
+          : CheckStatus{.name = name, .meaning = "What this run was saved for.", .sentence = {}};
+  status.state = CheckStatus::State::Broken;
+  status.sentence = failure->sentence;
+  status.invariant = name;
+  std::erase_if(lights, [&](const CheckStatus& one) { return one.name == status.name; });
+  lights.push_back(std::move(status));
 }
 
-narration::Sentence violation_sentence(const CheckLight& light, const sim::World& world) {
-  const Violation violation{light.invariant, invariants::with_member_names(light.sentence, world)};
+narration::Sentence violation_sentence(const CheckStatus& status, const sim::World& world) {
+  const Violation violation{status.invariant,
+                            invariants::with_member_names(status.sentence, world)};
   narration::Sentence out = narration::violated_invariant(violation);
-  if (world.config().program.empty() || light.invariant != "NobodyPanics") return out;
+  if (world.config().program.empty() || status.invariant != "NobodyPanics") return out;
   const std::string kind = invariants::failure_kind(violation);
   out.text = kind.empty() ? "Your program failed." : text("Your program failed: {}.", kind);
   return out;

@@ -17,11 +17,12 @@ constexpr std::size_t kLookedThrough = 5'000;
 
 class Finder {
  public:
-  Finder(const sim::World& world, std::uint32_t member, const std::string& wanted, std::size_t most)
+  Finder(const sim::World& world, std::uint32_t member, const std::string& query,
+         std::size_t max_results)
       : world_(world),
         member_(member),
-        wanted_(wanted),
-        most_(most),
+        query_(query),
+        max_results_(max_results),
         running_(sim::find_running(world, member)) {}
 
   std::vector<NameMatch> find() {
@@ -42,44 +43,43 @@ class Finder {
   }
 
  private:
-  bool full() const { return found_.size() >= most_; }
+  bool full() const { return found_.size() >= max_results_; }
 
-  void offer(const std::string& words, const Ref& ref) {
-    if (!full() && holds(words, wanted_)) found_.push_back({words, ref});
+  void offer(const std::string& label, const Ref& ref) {
+    if (!full() && holds(label, query_)) found_.push_back({label, ref});
   }
 
   void find_messages() {
-    for (const MessageInFlight& one : all_flying(world_)) {
+    for (const MessageInFlight& one : all_in_flight(world_)) {
       if (full()) return;
       offer(text("{} \u2192 {}: {}", to_text(one.id.from), to_text(one.id.to),
-                 payload_words(one.message->payload)),
+                 describe_payload(one.message->payload)),
             message_ref(one.id));
     }
   }
 
   template <class Row>
   void offer_key(const Row& row) {
-    const std::string name = bytes_words(row.first.blob());
+    const std::string name = bytes_text(row.first.blob());
     offer("key " + name, revision_ref(member_, row.second.modified().main, name));
   }
 
   // "revision 12", or the number alone: what changed there.
   void find_revision() {
-    const std::string_view digits = behind_last(wanted_, " ");
+    const std::string_view digits = behind_last(query_, " ");
     const std::int64_t revision = whole_number<std::int64_t>(digits).value_or(0);
     const std::string name = text("revision {}", digits);
-    if (revision < 1 || !holds(name, wanted_)) return;
+    if (revision < 1 || !holds(name, query_)) return;
     const mvcc::BucketKeyBytes from({.main = revision, .sub = 0});
     const mvcc::BucketKeyBytes to({.main = revision + 1, .sub = 0});
     running_->backend.range(
-        backend::View::Batch, backend::Bucket::Key, from, to, most_,
+        backend::View::Batch, backend::Bucket::Key, from, to, max_results_,
         [&](BytesView /*row*/, BytesView value) {
           const auto pair = mvccpb::decode<mvccpb::KeyValue>(value);
           if (!pair || full()) return;
-          found_.push_back(
-              {name + ": " + bytes_words(pair->key) +
-                   (pair->version == 0 ? " deleted" : " = " + bytes_words(pair->value)),
-               revision_ref(member_, revision, bytes_words(pair->key))});
+          found_.push_back({name + ": " + bytes_text(pair->key) +
+                                (pair->version == 0 ? " deleted" : " = " + bytes_text(pair->value)),
+                            revision_ref(member_, revision, bytes_text(pair->key))});
         });
   }
 
@@ -97,8 +97,8 @@ class Finder {
   // Prefix matches among all keys come first, followed by a limited search for substring matches.
   void find_keys() {
     constexpr std::string_view kKey = "key ";
-    const bool says_so = holds(std::string_view(wanted_).substr(0, kKey.size()), kKey);
-    const std::string start = says_so ? wanted_.substr(kKey.size()) : wanted_;
+    const bool says_so = holds(std::string_view(query_).substr(0, kKey.size()), kKey);
+    const std::string start = says_so ? query_.substr(kKey.size()) : query_;
     const auto begins_so = [&start](const auto& row) {
       return !start.empty() && row.first.view().starts_with(start);
     };
@@ -121,15 +121,15 @@ class Finder {
     for (Index at = log.last_index(); at >= log.first_index() && at.value() > 0;
          at = Index(at.value() - 1)) {
       if (full() || ++looked > kLookedThrough) return;
-      offer("entry " + std::to_string(at.value()) + ": " + entry_words(log.at(at)),
+      offer("entry " + std::to_string(at.value()) + ": " + describe_entry(log.at(at)),
             {.kind = Ref::Kind::Entry, .member = member_, .number = at.value()});
     }
   }
 
   const sim::World& world_;
   std::uint32_t member_;
-  const std::string& wanted_;
-  std::size_t most_;
+  const std::string& query_;
+  std::size_t max_results_;
   const server::VolatileState* running_;  // null = it is down
   std::vector<NameMatch> found_;
 };
@@ -137,8 +137,8 @@ class Finder {
 }  // namespace
 
 std::vector<NameMatch> find_things(const sim::World& world, std::uint32_t member,
-                                   const std::string& wanted, std::size_t most) {
-  return Finder(world, member, wanted, most).find();
+                                   const std::string& query, std::size_t max_results) {
+  return Finder(world, member, query, max_results).find();
 }
 
 }  // namespace orrery::scene

@@ -10,13 +10,13 @@
 namespace orrery::scene {
 
 struct NameMatch {
-  std::string words;  // "entry 6: put hello = world2"
+  std::string label;  // "entry 6: put hello = world2"
   Ref ref;
 };
 
 // Returns a limited number of matches, the most commonly sought kinds first. `member` selects the log and store to
 // search.
 std::vector<NameMatch> find_things(const sim::World& world, std::uint32_t member,
-                                   const std::string& wanted, std::size_t most);
+                                   const std::string& query, std::size_t max_results);
 
 }  // namespace orrery::scene

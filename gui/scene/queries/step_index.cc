@@ -19,7 +19,7 @@ std::uint8_t number(std::uint32_t member) {
 }
 
 // The steps that two branches share; a branch of another timeline's shares none.
-std::size_t shared_steps(const sim::Timeline& timeline, sim::BranchNo a, sim::BranchNo b) {
+std::size_t shared_steps(const sim::Timeline& timeline, sim::BranchId a, sim::BranchId b) {
   return a >= timeline.branches().size() ? 0 : sim::common_past(timeline, a, b);
 }
 
@@ -60,7 +60,7 @@ StepMark mark_of(const sim::Action& action) {
 }
 
 void StepIndex::update(const sim::Timeline& timeline) {
-  const sim::BranchNo branch = timeline.branch();
+  const sim::BranchId branch = timeline.branch();
   const std::size_t length = timeline.branches()[branch].length();
   const std::size_t kept = std::min(marks_.size(), shared_steps(timeline, branch_, branch));
   marks_.resize(kept);

@@ -63,7 +63,7 @@ class StepIndex {
   std::vector<Turn> turns_;
   std::vector<ReaderPause> pauses_;
   std::vector<std::size_t> watch_starts_;
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
   std::uint64_t epoch_ = 0;
 };
 

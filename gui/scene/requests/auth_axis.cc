@@ -14,7 +14,7 @@ namespace {
 constexpr double kAxisLabelLine = 18;
 constexpr double kAxisPointSpacing = 58;
 constexpr double kTightPermissionRow = 19;
-constexpr std::size_t kMostProbes = 8;
+constexpr std::size_t kMaxProbes = 8;
 
 bool is_one_key(const Interval& range) {
   return range == Interval::of_key(range.begin.view());
@@ -80,7 +80,7 @@ class PermissionAxis {
 
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
-  std::size_t probe_count() const { return std::min(subject_.probes.size(), kMostProbes); }
+  std::size_t probe_count() const { return std::min(subject_.probes.size(), kMaxProbes); }
 
   std::size_t rank_of(BytesView key) const {
     return static_cast<std::size_t>(std::ranges::lower_bound(points_, key) - points_.begin());
@@ -125,14 +125,14 @@ class PermissionAxis {
     const double spacing = px(kAxisPointSpacing) * scene_.view.zoom_factor();
     const std::size_t page = std::min(
         points_.size(), static_cast<std::size_t>(std::max(3.0, (right_ - left_) / spacing)));
-    const auto most = static_cast<std::int64_t>(points_.size() - page);
+    const auto max_first = static_cast<std::int64_t>(points_.size() - page);
     const std::int64_t centred =
         static_cast<std::int64_t>(rank_of(followed_key())) - static_cast<std::int64_t>(page / 2);
     const std::int64_t first =
-        std::clamp<std::int64_t>(scene_.view.column.value_or(centred), 0, most);
+        std::clamp<std::int64_t>(scene_.view.column.value_or(centred), 0, max_first);
     first_ = static_cast<std::size_t>(first);
     end_ = first_ + page;
-    columns_ = {first, 0, most, static_cast<std::int64_t>(page)};
+    columns_ = {first, 0, max_first, static_cast<std::int64_t>(page)};
   }
 
   // Keys outside the window are at its edges. There is half a step of room on the left, and a whole one on the right.
@@ -187,10 +187,10 @@ class PermissionAxis {
         static_cast<std::size_t>(std::max(0.0, high / px(kTightPermissionRow) - merged));
     const std::vector<const PermissionRow*> roles = ordered_roles(capacity);
     shown_roles_ = std::min(capacity, roles.size());
-    const auto most =
+    const auto max_first =
         static_cast<std::int64_t>(shown_roles_ == 0 ? 0 : roles.size() - shown_roles_);
-    const std::int64_t first = std::min(scene_.view.row.value_or(0), most);
-    canvas_.scroll_rows({first, 0, most, static_cast<std::int64_t>(shown_roles_)});
+    const std::int64_t first = std::min(scene_.view.row.value_or(0), max_first);
+    canvas_.scroll_rows({first, 0, max_first, static_cast<std::int64_t>(shown_roles_)});
     canvas_.scroll_columns(columns_);
     const double pitch =
         std::min(px(38), high / std::max(1.0, static_cast<double>(shown_roles_) + merged));

@@ -27,11 +27,11 @@ std::string refusal_text(Errc code) {
 }
 
 // A member that has applied fewer entries may have an older auth revision without having diverged.
-bool has_diverged_auth(const sim::World& world, const server::VolatileState& run) {
+bool has_diverged_auth(const sim::World& world, const server::VolatileState& memory) {
   int votes = 0;
   for (const server::VolatileState* other : sim::all_running(world)) {
-    if (other->applied == run.applied)
-      votes += other->auth.revision() == run.auth.revision() ? 1 : -1;
+    if (other->applied == memory.applied)
+      votes += other->auth.revision() == memory.auth.revision() ? 1 : -1;
   }
   return votes <= 0;
 }
@@ -39,11 +39,11 @@ bool has_diverged_auth(const sim::World& world, const server::VolatileState& run
 std::vector<MemberAuth> member_auths(const sim::World& world, const trace::PermissionCheck* check) {
   std::vector<MemberAuth> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* run = sim::find_running(world, no);
+    const server::VolatileState* memory = sim::find_running(world, no);
     out.push_back({.member = no,
-                   .is_up = run != nullptr,
-                   .revision = run == nullptr ? 0 : run->auth.revision(),
-                   .differs = run != nullptr && has_diverged_auth(world, *run)});
+                   .is_up = memory != nullptr,
+                   .revision = memory == nullptr ? 0 : memory->auth.revision(),
+                   .differs = memory != nullptr && has_diverged_auth(world, *memory)});
   }
   if (check == nullptr) return out;
   for (const trace::MemberVerdict& verdict : check->members) {
@@ -167,12 +167,12 @@ struct PermissionChange {
 };
 
 std::optional<PermissionChange> permission_change_in(const rpc::Request& request) {
-  const auto* asked = get_if<rpc::AuthRequest>(&request);
-  if (asked == nullptr) return std::nullopt;
-  if (const auto* revoke = get_if<rpc::AuthRoleRevokePermissionRequest>(asked)) {
+  const auto* auth_request = get_if<rpc::AuthRequest>(&request);
+  if (auth_request == nullptr) return std::nullopt;
+  if (const auto* revoke = get_if<rpc::AuthRoleRevokePermissionRequest>(auth_request)) {
     return PermissionChange{revoke->role, interval_of(revoke->key, revoke->range_end), true};
   }
-  const auto* grant = get_if<rpc::AuthRoleGrantPermissionRequest>(asked);
+  const auto* grant = get_if<rpc::AuthRoleGrantPermissionRequest>(auth_request);
   if (grant == nullptr || !grant->permission) return std::nullopt;
   return PermissionChange{grant->name,
                           interval_of(grant->permission->key, grant->permission->range_end)};
@@ -211,15 +211,15 @@ KeyProbe probe_of(const trace::Access& access) {
 void describe_check(const trace::PermissionCheck& check, AuthSubject& out) {
   add_user_rows(check.user, out);
   out.request_revision = check.request_revision;
-  const std::string who =
+  const std::string user =
       check.user.user.empty() ? "a client without a user" : key_text(check.user.user);
   const trace::Access* deciding = check.deciding();
   if (deciding == nullptr) {
-    out.question = text("May {} send this request?", who);
+    out.question = text("May {} send this request?", user);
   } else {
     out.probes.push_back(probe_of(*deciding));
     out.question =
-        text("May {} {} {}?", who, verb_of(deciding->type), range_label(out.probes.front().range));
+        text("May {} {} {}?", user, verb_of(deciding->type), range_label(out.probes.front().range));
   }
   for (const trace::Access& access : check.accesses) {
     if (&access != deciding) out.probes.push_back(probe_of(access));
@@ -246,7 +246,7 @@ void try_key(const Scene& scene, std::uint32_t member, AuthSubject& out) {
 }
 
 // The check of a request that root sent to manage users says nothing about any ranges.
-const trace::PermissionCheck* check_to_show(RequestFacts& facts, trace::RequestNo request) {
+const trace::PermissionCheck* check_to_show(RequestFacts& facts, trace::RequestNumber request) {
   if (request == 0) return nullptr;
   const std::optional<trace::PermissionCheck>& check = facts.trace_of(request).permissions;
   if (!check) return nullptr;
@@ -260,7 +260,7 @@ const trace::PermissionCheck* check_to_show(RequestFacts& facts, trace::RequestN
 AuthSubject auth_subject(RequestFacts& facts, const Scene& scene, std::uint32_t member) {
   const auth::AuthStore& store = scene.running(member)->auth;
   const Bytes filter = parse_key_text(scene.view.filter);
-  const trace::RequestNo request = shown_request(facts, scene);
+  const trace::RequestNumber request = shown_request(facts, scene);
   const trace::PermissionCheck* check = check_to_show(facts, request);
   AuthSubject out;
   if (check != nullptr && filter.empty() && scene.view.lookup.empty()) {

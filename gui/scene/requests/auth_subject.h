@@ -55,7 +55,7 @@ struct AuthSubject {
   std::vector<PermissionRow> roles;
   std::vector<PermissionRow> merged;  // for reads and for writes; none without a user
   std::vector<MemberAuth> members;
-  trace::RequestNo request = 0;  // whose check is shown; 0 = none
+  trace::RequestNumber request = 0;  // whose check is shown; 0 = none
   std::uint64_t request_revision = 0;
 };
 

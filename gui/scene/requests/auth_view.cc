@@ -51,9 +51,9 @@ void draw_auth_question(Canvas& canvas, const Scene& scene, const AuthSubject& s
                         const Ref& ref) {
   Rect line = canvas.line_at(canvas.px(5), canvas.px(20));
   Item item{.area = line, .name = subject.question, .ref = ref};
-  const double room = line.width() * (subject.verdicts.empty() ? 1 : 0.6);
-  const std::string question =
-      elide_middle(subject.question, {*scene.metrics.measurer, Face::LabelStrong, room - 1});
+  const double available_width = line.width() * (subject.verdicts.empty() ? 1 : 0.6);
+  const std::string question = elide_middle(
+      subject.question, {*scene.metrics.measurer, Face::LabelStrong, available_width - 1});
   line = cell_of(line, canvas.write(line, question, Color::Text, Face::LabelStrong) + canvas.px(10),
                  line.right());
   for (const AuthVerdict& verdict : subject.verdicts) {
@@ -149,7 +149,7 @@ Picture draw_auth_store(RequestFacts& facts, const Scene& scene, std::uint32_t m
   const AuthSubject subject = auth_subject(facts, scene, member);
   if (store.users().empty() && store.roles().empty() && !members_disagree(subject)) {
     canvas.empty_state(
-        Rect(Point(), scene.room), "No user and no role yet.",
+        Rect(Point(), scene.viewport_size), "No user and no role yet.",
         "Request > Users and roles has an example. Permissions appear here as ranges of keys.");
     return canvas.finish("auth is disabled");
   }

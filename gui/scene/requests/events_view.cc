@@ -34,7 +34,7 @@ constexpr std::array kFilterShortcuts{
 // The x positions of the columns. One that is left out has no width.
 struct EventColumns {
   double step = 0;
-  double who = 0;
+  double actor_width = 0;
   double text = 0;
   double result = 0;
   double time = 0;
@@ -84,10 +84,10 @@ class EventsPainter {
   void lay_out_columns() {
     const double wide = canvas_.width();
     columns_.step = px(24);
-    columns_.who =
+    columns_.actor_width =
         columns_.step + px(12) +
         std::max(px(28), canvas_.text_width(with_commas(facts_.position()), Face::DenseStrong));
-    columns_.text = columns_.who + (wide >= px(400) ? px(56) : 0);
+    columns_.text = columns_.actor_width + (wide >= px(400) ? px(56) : 0);
     columns_.end = wide - px(10);
     columns_.time = columns_.end - (wide >= px(480) ? px(48) : 0);
     columns_.result = columns_.time - std::min(px(220), (columns_.time - columns_.text) * 0.4);
@@ -127,8 +127,8 @@ class EventsPainter {
     const auto title = [&](double left, double right, const char* name) {
       canvas_.write(cell_of(line, left, right), name, Color::Muted, Face::Small);
     };
-    title(columns_.step, columns_.who, "step");
-    title(columns_.who, columns_.text, "who");
+    title(columns_.step, columns_.actor_width, "step");
+    title(columns_.actor_width, columns_.text, "who");
     title(columns_.text, columns_.result, "event");
     title(columns_.result, columns_.time, "result");
     canvas_.write(cell_of(line, columns_.time, columns_.end), "took", Color::Muted, Face::Small,
@@ -215,28 +215,29 @@ class EventsPainter {
   // Returns the row's text alternative.
   std::string write_request(const trace::TracedRequest& request, const Rect& band, Face face) {
     const std::size_t position = facts_.position();
-    const std::string who = !request.user.empty() ? key_text(request.user)
-                            : request.client != 0 ? text("c{}", request.client)
-                                                  : "leader";
+    const std::string user = !request.user.empty() ? key_text(request.user)
+                             : request.client != 0 ? text("c{}", request.client)
+                                                   : "leader";
     const std::string result = single_line(request.result_at(position));
     const std::string took =
         request.has_ended(position) ? elapsed_text(request.ended - request.began.value()) : "";
-    canvas_.write(cell_of(band, columns_.who, columns_.text - px(4)), who, Color::Text, face);
+    canvas_.write(cell_of(band, columns_.actor_width, columns_.text - px(4)), user, Color::Text,
+                  face);
     canvas_.write(cell_of(band, columns_.text, columns_.result - px(6)), single_line(request.text),
                   Color::Text, face);
     canvas_.write(cell_of(band, columns_.result, columns_.time - px(2)), result,
                   outcome_color(request.outcome_at(position)), face);
     canvas_.write(cell_of(band, columns_.time, columns_.end), took, Color::Muted, Face::Dense,
                   Align::Right);
-    return text("{} by {}: {}; {}{}", trace::request_name(request.no), who,
+    return text("{} by {}: {}; {}{}", trace::request_name(request.no), user,
                 single_line(request.text), result, took.empty() ? "" : " after " + took);
   }
 
   std::string write_step(const trace::TraceEvent& event, const Rect& band, Face face) {
     const Color color = event.kind == trace::EventKind::Fault ? Color::Bad : Color::Text;
-    const std::string who =
+    const std::string user =
         event.at.no != 0 ? server::to_text(event.at) : std::string(to_text(event.kind));
-    canvas_.write(cell_of(band, columns_.who, columns_.text - px(4)), who, color, face);
+    canvas_.write(cell_of(band, columns_.actor_width, columns_.text - px(4)), user, color, face);
     canvas_.write(cell_of(band, columns_.text, columns_.end), single_line(event.text), color, face);
     return text("{}: {}", to_text(event.kind), single_line(event.text));
   }
@@ -250,7 +251,7 @@ class EventsPainter {
     const Face face = highlight.tint() == Color::None ? Face::Dense : Face::DenseStrong;
     canvas_.picture().begin({.name = fold_of(place), .quiet = true});
     canvas_.picture().round(band, highlight.tint());
-    canvas_.write(cell_of(band, columns_.step, columns_.who), with_commas(event.step),
+    canvas_.write(cell_of(band, columns_.step, columns_.actor_width), with_commas(event.step),
                   Color::Muted);
     const std::string what = is_request
                                  ? write_request(facts_.requests().at(event.request), band, face)
@@ -276,13 +277,13 @@ class EventsPainter {
     if (row == 0) {
       const std::size_t step = event_at(place).step;
       const std::string label = "Go to step " + with_commas(step);
-      Rect at = cell_of(band, columns_.who,
-                        columns_.who + canvas_.text_width(label, Face::DenseStrong) + 1);
+      Rect at = cell_of(band, columns_.actor_width,
+                        columns_.actor_width + canvas_.text_width(label, Face::DenseStrong) + 1);
       return canvas_.link(at, label, {.name = label, .command = text("jump {}", step)});
     }
     const trace::EventField& field = facts_.fields_of(place)[row - 1];
-    const Rect line =
-        cell_of(band, std::min(columns_.who + px(12) * field.depth, columns_.result), columns_.end);
+    const Rect line = cell_of(
+        band, std::min(columns_.actor_width + px(12) * field.depth, columns_.result), columns_.end);
     const double x = canvas_.write(line, field.name, Color::Muted, Face::MonoDense);
     canvas_.write(cell_of(line, x + px(8), line.right()), single_line(field.value), Color::Text,
                   Face::MonoDense);
@@ -295,8 +296,8 @@ class EventsPainter {
   std::string typed_;
   const Result<std::vector<std::size_t>>& matches_;
   std::size_t total_;
-  trace::RequestNo selected_;
-  trace::RequestNo latest_;
+  trace::RequestNumber selected_;
+  trace::RequestNumber latest_;
   EventColumns columns_;
 };
 

@@ -27,9 +27,9 @@ struct LeaseRow {
 std::uint32_t primary_lessor(const sim::World& world) {
   std::uint32_t out = 0;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* run = sim::find_running(world, no);
-    if (run == nullptr || !run->lessor.is_primary()) continue;
-    if (out == 0 || run->raft.term() > world.member(out).running().raft.term()) out = no;
+    const server::VolatileState* memory = sim::find_running(world, no);
+    if (memory == nullptr || !memory->lessor.is_primary()) continue;
+    if (out == 0 || memory->raft.term() > world.member(out).running().raft.term()) out = no;
   }
   return out;
 }
@@ -38,15 +38,15 @@ class LeasesPainter {
  public:
   LeasesPainter(RequestFacts& facts, const Scene& scene)
       : facts_(facts), scene_(scene), canvas_(scene), primary_(primary_lessor(scene.now)) {
-    run_ = primary_ != 0 ? scene.running(primary_) : sim::find_furthest(scene.now);
+    memory_ = primary_ != 0 ? scene.running(primary_) : sim::find_furthest(scene.now);
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-      if (run_ != nullptr && scene.running(no) == run_) member_ = no;
+      if (memory_ != nullptr && scene.running(no) == memory_) member_ = no;
     }
   }
 
   Picture draw() {
-    const Rect all(Point(), scene_.room);
-    if (run_ == nullptr) {
+    const Rect all(Point(), scene_.viewport_size);
+    if (memory_ == nullptr) {
       canvas_.empty_state(all, "No member is running.", "The leases are in their backend files.");
       return canvas_.finish("");
     }
@@ -68,7 +68,7 @@ class LeasesPainter {
       draw_lease(rows_[row], window.band(canvas_, row));
     }
     draw_footer(bottom);
-    const std::string count = counted(run_->lessor.leases().size(), "lease");
+    const std::string count = counted(memory_->lessor.leases().size(), "lease");
     return canvas_.finish(primary_ == 0
                               ? count + "; none can expire without a leader"
                               : text("{}; only the leader, n{}, expires them", count, primary_));
@@ -110,7 +110,7 @@ class LeasesPainter {
     for (const trace::LeaseHistory& one : facts_.requests().leases()) {
       if (one.granted_step <= facts_.position()) histories[one.id] = &one;
     }
-    for (const auto& [id, lease] : run_->lessor.leases()) {
+    for (const auto& [id, lease] : memory_->lessor.leases()) {
       const auto history = histories.extract(id);
       rows_.push_back({id, &lease, history ? history.mapped() : nullptr});
     }
@@ -131,7 +131,7 @@ class LeasesPainter {
 
   void mark_rows() {
     const SelectionLinks links = link_selection(scene_);
-    const trace::RequestNo request = selected_request(facts_, scene_);
+    const trace::RequestNumber request = selected_request(facts_, scene_);
     for (LeaseRow& row : rows_) {
       const bool is_selected = scene_.selected.kind == Ref::Kind::Lease &&
                                scene_.selected.number == static_cast<std::uint64_t>(row.id.value());
@@ -175,22 +175,24 @@ class LeasesPainter {
                         : text("{:.0f} of {} s", *left, row.lease->ttl);
   }
 
-  std::string keys_text(const LeaseRow& row, double room) const {
+  std::string keys_text(const LeaseRow& row, double available_width) const {
     if (row.lease == nullptr) {
       const trace::LeaseHistory& ended = *row.history;
       if (ended.deleted_keys == 0) return "had no keys";
       const std::string deleted = counted(ended.deleted_keys, "key") + " deleted";
-      return canvas_.fitting({text("{} at revision {}", deleted, ended.revision), deleted}, room);
+      return canvas_.fitting({text("{} at revision {}", deleted, ended.revision), deleted},
+                             available_width);
     }
     const auto& keys = row.lease->keys;
     if (keys.empty()) return "no keys";
     const std::string first = key_text(keys.begin()->first.view());
-    if (keys.size() == 1) return elide_middle(first, {*scene_.metrics.measurer, Face::Dense, room});
+    if (keys.size() == 1)
+      return elide_middle(first, {*scene_.metrics.measurer, Face::Dense, available_width});
     const std::string second =
         keys.size() == 2 ? first + ", " + key_text(std::next(keys.begin())->first.view()) : "";
     const std::string more = text("{} and {} more", first, with_commas(keys.size() - 1));
     return canvas_.fitting({second.empty() ? more : second, more, counted(keys.size(), "key")},
-                           room);
+                           available_width);
   }
 
   std::string status_text(const LeaseRow& row) const {
@@ -284,7 +286,7 @@ class LeasesPainter {
   Canvas canvas_;
   std::uint32_t primary_;
   std::uint32_t member_ = 0;  // whose lessor is shown
-  const server::VolatileState* run_ = nullptr;
+  const server::VolatileState* memory_ = nullptr;
   std::vector<LeaseRow> rows_;
   // The x positions of the columns. One that is left out has no width.
   double holder_ = 0;

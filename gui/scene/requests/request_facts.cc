@@ -4,9 +4,9 @@
 
 namespace orrery::scene {
 
-bool RequestFacts::follow(const sim::Timeline& timeline, std::size_t most) {
+bool RequestFacts::follow(const sim::Timeline& timeline, std::size_t max_steps) {
   timeline_ = &timeline;
-  index_.follow(timeline, most);
+  index_.follow(timeline, max_steps);
   const std::tuple now(timeline.branch(), timeline.position(), index_.steps());
   if (now != answered_for_) {
     answered_for_ = now;
@@ -34,7 +34,7 @@ const std::vector<trace::EventField>& RequestFacts::fields_of(std::size_t event)
   return fields_;
 }
 
-const trace::RequestTrace& RequestFacts::trace_of(trace::RequestNo request) {
+const trace::RequestTrace& RequestFacts::trace_of(trace::RequestNumber request) {
   const auto [found, is_new] = traces_.try_emplace(request);
   if (is_new) found->second = trace::trace_request(requests().at(request), *timeline_, position());
   return found->second;

@@ -20,9 +20,9 @@ namespace orrery::scene {
 
 class RequestFacts {
  public:
-  // Indexes up to `most` more steps. Returns true once the index reaches the timeline's cursor. The other functions
+  // Indexes up to `max_steps` more steps. Returns true once the index reaches the timeline's cursor. The other functions
   // read the timeline, so call this after every change to it.
-  bool follow(const sim::Timeline& timeline, std::size_t most = SIZE_MAX);
+  bool follow(const sim::Timeline& timeline, std::size_t max_steps = SIZE_MAX);
 
   // The cursor's position. The panels show nothing that happens after it.
   std::size_t position() const { return timeline_->position(); }
@@ -35,18 +35,18 @@ class RequestFacts {
   const Result<std::vector<std::size_t>>& matches(const std::string& filter);
   const std::vector<trace::EventField>& fields_of(std::size_t event);
   // The result is valid until the next follow(). requires: the request has begun
-  const trace::RequestTrace& trace_of(trace::RequestNo request);
+  const trace::RequestTrace& trace_of(trace::RequestNumber request);
 
  private:
   const sim::Timeline* timeline_ = nullptr;
   trace::EventIndex index_;
   // The branch, the position and the indexed steps for which the answers below hold.
-  std::tuple<sim::BranchNo, std::size_t, std::size_t> answered_for_;
+  std::tuple<sim::BranchId, std::size_t, std::size_t> answered_for_;
   std::optional<std::string> filter_;
   Result<std::vector<std::size_t>> matches_;
   std::optional<std::size_t> decoded_event_;
   std::vector<trace::EventField> fields_;
-  std::map<trace::RequestNo, trace::RequestTrace> traces_;
+  std::map<trace::RequestNumber, trace::RequestTrace> traces_;
 };
 
 }  // namespace orrery::scene

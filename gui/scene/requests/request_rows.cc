@@ -18,15 +18,15 @@ namespace {
 constexpr double kRoomyRequestRow = 24;
 constexpr double kTightRequestRow = 17;
 
-trace::RequestNo request_of_entry(const RequestFacts& facts, const Scene& scene,
-                                  std::uint64_t index) {
+trace::RequestNumber request_of_entry(const RequestFacts& facts, const Scene& scene,
+                                      std::uint64_t index) {
   const server::VolatileState* owner = sim::find_running(scene.now, scene.selected.member);
   const raftpb::Entry* entry =
       entry_at(owner != nullptr ? owner : sim::find_furthest(scene.now), index);
   return entry == nullptr ? 0 : facts.requests().of_entry(Index(index), entry->term);
 }
 
-trace::RequestNo request_of_watcher(const RequestFacts& facts, const Scene& scene) {
+trace::RequestNumber request_of_watcher(const RequestFacts& facts, const Scene& scene) {
   const script::FoundWatch found = find_watch(scene.now, scene.selected);
   if (found.watch == nullptr) return 0;
   const client::Client& client = *sim::find_client(scene.now, found.client);
@@ -37,7 +37,7 @@ trace::RequestNo request_of_watcher(const RequestFacts& facts, const Scene& scen
   return 0;
 }
 
-trace::RequestNo request_of_lease(const RequestFacts& facts, std::uint64_t id) {
+trace::RequestNumber request_of_lease(const RequestFacts& facts, std::uint64_t id) {
   for (const trace::LeaseHistory& one : std::views::reverse(facts.requests().leases())) {
     const bool is_it = static_cast<std::uint64_t>(one.id.value()) == id;
     if (is_it && one.granted_step <= facts.position()) return one.grant;
@@ -45,7 +45,7 @@ trace::RequestNo request_of_lease(const RequestFacts& facts, std::uint64_t id) {
   return 0;
 }
 
-trace::RequestNo request_of_ref(const RequestFacts& facts, const Scene& scene) {
+trace::RequestNumber request_of_ref(const RequestFacts& facts, const Scene& scene) {
   const Ref& ref = scene.selected;
   if (ref.kind == Ref::Kind::Request) return trace::request_number(ref.text);
   if (ref.kind == Ref::Kind::Entry) return request_of_entry(facts, scene, ref.number);
@@ -57,17 +57,18 @@ trace::RequestNo request_of_ref(const RequestFacts& facts, const Scene& scene) {
 
 }  // namespace
 
-trace::RequestNo selected_request(const RequestFacts& facts, const Scene& scene) {
-  const trace::RequestNo request = request_of_ref(facts, scene);
+trace::RequestNumber selected_request(const RequestFacts& facts, const Scene& scene) {
+  const trace::RequestNumber request = request_of_ref(facts, scene);
   return request <= facts.requests().count(facts.position()) ? request : 0;
 }
 
 // After one step, it is the request of that step. After a command, it is the newest request that the command sent:
 // followers may still be applying an older one, and client programs renew their leases all the time.
-trace::RequestNo latest_request(const RequestFacts& facts, const Scene& scene) {
+trace::RequestNumber latest_request(const RequestFacts& facts, const Scene& scene) {
   const trace::RequestLog& log = facts.requests();
-  const auto count = static_cast<trace::RequestNo>(log.count(facts.position()));
-  for (trace::RequestNo no = count; no > 0 && is_touched_step(scene, log.at(no).first_step); --no) {
+  const auto count = static_cast<trace::RequestNumber>(log.count(facts.position()));
+  for (trace::RequestNumber no = count; no > 0 && is_touched_step(scene, log.at(no).first_step);
+       --no) {
     if (!log.at(no).is_program) return no;
   }
   const std::vector<trace::TraceEvent>& events = facts.index().events();
@@ -77,12 +78,12 @@ trace::RequestNo latest_request(const RequestFacts& facts, const Scene& scene) {
   return count;
 }
 
-trace::RequestNo shown_request(const RequestFacts& facts, const Scene& scene) {
-  const trace::RequestNo selected = selected_request(facts, scene);
+trace::RequestNumber shown_request(const RequestFacts& facts, const Scene& scene) {
+  const trace::RequestNumber selected = selected_request(facts, scene);
   return selected != 0 ? selected : latest_request(facts, scene);
 }
 
-Ref request_ref(const RequestFacts& facts, const Scene& scene, trace::RequestNo request) {
+Ref request_ref(const RequestFacts& facts, const Scene& scene, trace::RequestNumber request) {
   if (request == 0) return {};
   const trace::TracedRequest& one = facts.requests().at(request);
   const client::Client* client = sim::find_client(scene.now, one.client);
@@ -120,7 +121,7 @@ Color outcome_color(trace::RequestOutcome outcome) {
 }
 
 std::string single_line(const std::string& text) {
-  std::string out = text.find("$2") == std::string::npos ? text : command_words(text);
+  std::string out = text.find("$2") == std::string::npos ? text : command_text(text);
   std::ranges::replace_if(out, [](char c) { return static_cast<unsigned char>(c) < ' '; }, ' ');
   return out;
 }
@@ -128,7 +129,7 @@ std::string single_line(const std::string& text) {
 Picture draw_indexing(const RequestFacts& facts, const Scene& scene) {
   Canvas canvas(scene);
   canvas.empty_state(
-      Rect(Point(), scene.room), "Tracing the run\u2026",
+      Rect(Point(), scene.viewport_size), "Tracing the run\u2026",
       text("Step {} of {}", with_commas(facts.index().steps()), with_commas(facts.position())));
   return canvas.finish("");
 }
@@ -153,14 +154,14 @@ RowWindow scroll_window(Canvas& canvas, const Scene& scene, const Rect& area, st
                         std::size_t followed) {
   const double pitch = row_pitch(canvas, scene, area.height(), count);
   const auto page = static_cast<std::size_t>(std::max(1.0, area.height() / pitch + 1e-6));
-  const std::size_t most = count - std::min(count, page);
+  const std::size_t max_first = count - std::min(count, page);
   // The followed row has a third of the page below it, unless it is on the first page anyway.
   const std::size_t following = followed < page ? 0 : followed + 1 + page / 3 - page;
-  const std::size_t first =
-      scene.view.row
-          ? static_cast<std::size_t>(std::min(*scene.view.row, static_cast<std::int64_t>(most)))
-          : std::min(following, most);
-  canvas.scroll_rows({static_cast<std::int64_t>(first), 0, static_cast<std::int64_t>(most),
+  const std::size_t first = scene.view.row
+                                ? static_cast<std::size_t>(std::min(
+                                      *scene.view.row, static_cast<std::int64_t>(max_first)))
+                                : std::min(following, max_first);
+  canvas.scroll_rows({static_cast<std::int64_t>(first), 0, static_cast<std::int64_t>(max_first),
                       static_cast<std::int64_t>(page)});
   return {first, std::min(count, first + page), area.top(), pitch};
 }
@@ -170,12 +171,12 @@ Rect cell_of(const Rect& band, double left, double right) {
 }
 
 std::vector<std::string> footer_lines(const Canvas& canvas, const Scene& scene,
-                                      const std::string& text, std::size_t most) {
-  if (text.empty() || most == 0) return {};
+                                      const std::string& text, std::size_t max_lines) {
+  if (text.empty() || max_lines == 0) return {};
   std::vector<std::string> lines = wrapped(*scene.metrics.measurer, single_line(text), Face::Dense,
                                            std::max(canvas.px(40), canvas.width() - canvas.px(26)));
-  for (std::size_t i = most; i < lines.size(); ++i) lines[most - 1] += " " + lines[i];
-  lines.resize(std::min(lines.size(), most));
+  for (std::size_t i = max_lines; i < lines.size(); ++i) lines[max_lines - 1] += " " + lines[i];
+  lines.resize(std::min(lines.size(), max_lines));
   return lines;
 }
 

@@ -16,14 +16,14 @@ namespace orrery::scene {
 inline constexpr double kRequestFooter = 26;
 
 // The request that is selected, directly or through its entry, revision, watcher or lease; 0 if there is none.
-trace::RequestNo selected_request(const RequestFacts& facts, const Scene& scene);
+trace::RequestNumber selected_request(const RequestFacts& facts, const Scene& scene);
 // The request that the last steps worked on; 0 if none has begun.
-trace::RequestNo latest_request(const RequestFacts& facts, const Scene& scene);
+trace::RequestNumber latest_request(const RequestFacts& facts, const Scene& scene);
 // The selected request, or else the latest.
-trace::RequestNo shown_request(const RequestFacts& facts, const Scene& scene);
+trace::RequestNumber shown_request(const RequestFacts& facts, const Scene& scene);
 
 // Selecting this highlights the request's entry, revision and watchers in the other views.
-Ref request_ref(const RequestFacts& facts, const Scene& scene, trace::RequestNo request);
+Ref request_ref(const RequestFacts& facts, const Scene& scene, trace::RequestNumber request);
 
 // Whether the step is one of those between the scene's two worlds, or the step at the cursor after going back.
 bool is_touched_step(const Scene& scene, std::size_t step);
@@ -57,8 +57,8 @@ RowWindow scroll_window(Canvas& canvas, const Scene& scene, const Rect& area, st
 
 // The part of a row between two x positions.
 Rect cell_of(const Rect& band, double left, double right);
-// Breaks text into at most `most` lines of a footer. The last line takes whatever is left.
+// Breaks text into at most `max_lines` lines of a footer. The last line takes whatever is left.
 std::vector<std::string> footer_lines(const Canvas& canvas, const Scene& scene,
-                                      const std::string& text, std::size_t most);
+                                      const std::string& text, std::size_t max_lines);
 
 }  // namespace orrery::scene

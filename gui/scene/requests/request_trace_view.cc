@@ -42,7 +42,7 @@ class SpanAxis {
 
 class TracePainter {
  public:
-  TracePainter(RequestFacts& facts, const Scene& scene, trace::RequestNo request)
+  TracePainter(RequestFacts& facts, const Scene& scene, trace::RequestNumber request)
       : facts_(facts),
         scene_(scene),
         canvas_(scene),
@@ -124,7 +124,7 @@ class TracePainter {
   void draw_heading() {
     Rect line = canvas_.line_at(px(3), px(21));
     if (line.width() >= px(300)) canvas_.controls(line);
-    const trace::RequestNo latest = latest_request(facts_, scene_);
+    const trace::RequestNumber latest = latest_request(facts_, scene_);
     if (request_.last_step > facts_.position()) {
       canvas_.link(line, "Go to its end",
                    {.name = "Go to the step at which the client has its answer",
@@ -211,11 +211,11 @@ class TracePainter {
 
 Picture draw_request_trace(RequestFacts& facts, const Scene& scene) {
   if (!facts.is_ready()) return draw_indexing(facts, scene);
-  if (const trace::RequestNo request = shown_request(facts, scene); request != 0) {
+  if (const trace::RequestNumber request = shown_request(facts, scene); request != 0) {
     return TracePainter(facts, scene, request).draw();
   }
   Canvas canvas(scene);
-  canvas.empty_state(Rect(Point(), scene.room), "No request to trace.",
+  canvas.empty_state(Rect(Point(), scene.viewport_size), "No request to trace.",
                      "Send one from the Request menu. Its way through the members appears here.");
   return canvas.finish("");
 }

@@ -12,12 +12,12 @@ namespace {
 using TxnState = trace::TxnLine::State;
 using TxnBranch = trace::TxnExplanation::Branch;
 
-trace::RequestNo shown_transaction(const RequestFacts& facts, const Scene& scene) {
-  const auto is_txn = [&](trace::RequestNo no) {
+trace::RequestNumber shown_transaction(const RequestFacts& facts, const Scene& scene) {
+  const auto is_txn = [&](trace::RequestNumber no) {
     return no != 0 && holds_alternative<rpc::TxnRequest>(facts.requests().at(no).request);
   };
-  if (const trace::RequestNo shown = shown_request(facts, scene); is_txn(shown)) return shown;
-  auto no = static_cast<trace::RequestNo>(facts.requests().count(facts.position()));
+  if (const trace::RequestNumber shown = shown_request(facts, scene); is_txn(shown)) return shown;
+  auto no = static_cast<trace::RequestNumber>(facts.requests().count(facts.position()));
   while (no != 0 && !is_txn(no)) --no;
   return no;
 }
@@ -45,7 +45,7 @@ TxnLineLook look_of(TxnState state) {
   switch (state) {
     case TxnState::True: return {Icon::Check, Color::Good, "true"};
     case TxnState::False: return {Icon::Cross, Color::Bad, "false"};
-    case TxnState::Ran: return {Icon::Check, Color::Good, "ran"};
+    case TxnState::Executed: return {Icon::Check, Color::Good, "ran"};
     case TxnState::Denied: return {Icon::Cross, Color::Bad, "denied"};
     case TxnState::Skipped: return {Icon::None, Color::Muted, "did not run"};
     case TxnState::Pending: break;
@@ -55,7 +55,7 @@ TxnLineLook look_of(TxnState state) {
 
 // The line that decided the outcome: the first denied one, else the first false compare, else the first that ran.
 std::size_t deciding_line(const trace::TxnExplanation& txn) {
-  for (const TxnState state : {TxnState::Denied, TxnState::False, TxnState::Ran}) {
+  for (const TxnState state : {TxnState::Denied, TxnState::False, TxnState::Executed}) {
     const auto found = std::ranges::find(txn.lines, state, &trace::TxnLine::state);
     if (found != txn.lines.end()) return static_cast<std::size_t>(found - txn.lines.begin());
   }
@@ -86,7 +86,7 @@ std::string write_txn_line(Canvas& canvas, const trace::TxnLine& line, const Rec
   return text("{} {}: {}", part, single_line(line.text), detail);
 }
 
-Picture draw_txn_lines(RequestFacts& facts, const Scene& scene, trace::RequestNo request) {
+Picture draw_txn_lines(RequestFacts& facts, const Scene& scene, trace::RequestNumber request) {
   Canvas canvas(scene);
   const trace::RequestTrace& traced = facts.trace_of(request);
   const trace::TxnExplanation& txn = *traced.txn;
@@ -124,10 +124,10 @@ Picture draw_txn_lines(RequestFacts& facts, const Scene& scene, trace::RequestNo
 
 Picture draw_transaction(RequestFacts& facts, const Scene& scene) {
   if (!facts.is_ready()) return draw_indexing(facts, scene);
-  const trace::RequestNo request = shown_transaction(facts, scene);
+  const trace::RequestNumber request = shown_transaction(facts, scene);
   if (request != 0 && facts.trace_of(request).txn) return draw_txn_lines(facts, scene, request);
   Canvas canvas(scene);
-  canvas.empty_state(Rect(Point(), scene.room), "No transaction yet.",
+  canvas.empty_state(Rect(Point(), scene.viewport_size), "No transaction yet.",
                      "Send one with Request > Transaction.");
   return canvas.finish("");
 }

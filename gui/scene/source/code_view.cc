@@ -28,7 +28,7 @@ constexpr double kExecutionLinksWidth = 270;
 constexpr const char* kAsWritten = "as-written";
 
 // A condition in a loop may run thousands of times in one step.
-constexpr std::size_t kMostOutcomesShown = 3;
+constexpr std::size_t kMaxOutcomesShown = 3;
 
 // One row on screen: a line of code or the rest of a wrapped one, or an annotation below a traced line.
 struct CodeRow {
@@ -101,8 +101,8 @@ class CodePainter {
     }
     const double pitch = canvas_.px(kCodeRowHeight);
     const auto visible = static_cast<std::size_t>(std::max(1.0, area.height() / pitch));
-    const std::int64_t wanted = scene_.view.row.value_or(following_row(visible));
-    const std::size_t first = scroll_list(canvas_, area, wanted, visible, rows_.size());
+    const std::int64_t requested_row = scene_.view.row.value_or(following_row(visible));
+    const std::size_t first = scroll_list(canvas_, area, requested_row, visible, rows_.size());
     Rect at(0, area.top(), area.width() - canvas_.px(10), pitch);
     for (std::size_t i = first; i < std::min(rows_.size(), first + visible); ++i) {
       draw_row(rows_[i], at);
@@ -168,7 +168,7 @@ class CodePainter {
     std::size_t count = 0;
     for (const script::TracedLine& one : model_.trace.lines) {
       if (!one.condition || !below.site->contains(one.file, one.line)) continue;
-      if (++count > kMostOutcomesShown) {
+      if (++count > kMaxOutcomesShown) {
         ++rows_.back().more_outcomes;
         continue;
       }
@@ -220,10 +220,10 @@ class CodePainter {
       if (runs.empty() || runs.back().second != color) runs.emplace_back(token.text, color);
       runs.back().first = {runs.back().first.data(), token.text.data() + token.text.size()};
     }
-    for (const auto& [words, color] : runs) {
-      const double x = column_x(static_cast<std::size_t>(words.data() - code.data()));
-      canvas_.picture().words(Rect(x, at.top(), std::max(0.0, canvas_.width() - x), at.height()),
-                              std::string(words), color, Face::MonoDense);
+    for (const auto& [text, color] : runs) {
+      const double x = column_x(static_cast<std::size_t>(text.data() - code.data()));
+      canvas_.picture().text(Rect(x, at.top(), std::max(0.0, canvas_.width() - x), at.height()),
+                             std::string(text), color, Face::MonoDense);
     }
     Rect rest = from_x(at, std::min(at.right(), column_x(code.size() + (runs.empty() ? 0 : 1))));
     for (const plain_code::FoldMarker& marker : row.code->markers) draw_marker(rest, marker);
@@ -276,16 +276,16 @@ class CodePainter {
   }
 
   void draw_outcome(const CodeRow& row, const Rect& at, const SourceSite& site) {
-    const std::string words = pill_text(row);
+    const std::string label = pill_text(row);
     const double margin = canvas_.px(9);
-    const double wide = canvas_.text_width(words, Face::DenseStrong) + 2 * margin + 2;
+    const double wide = canvas_.text_width(label, Face::DenseStrong) + 2 * margin + 2;
     const Rect pill(at.left(), at.top() + 1, std::min(wide, at.width()), at.height() - 2);
     const bool held = row.outcome->held;
     canvas_.picture().round(pill, held ? Color::AddedTint : Color::RemovedTint, Color::None, 1,
                             pill.height() / 2);
-    canvas_.write(pill.adjusted(margin, 0, -margin, 0), words, held ? Color::Good : Color::Bad,
+    canvas_.write(pill.adjusted(margin, 0, -margin, 0), label, held ? Color::Good : Color::Bad,
                   Face::DenseStrong);
-    canvas_.picture().item({.area = pill, .name = guard_words(*row.outcome)});
+    canvas_.picture().item({.area = pill, .name = describe_guard(*row.outcome)});
     if (row.has_executions) draw_executions(from_x(at, pill.right() + canvas_.px(12)), site);
   }
 
@@ -300,7 +300,7 @@ class CodePainter {
   }
 
   void draw_executions(Rect line, const SourceSite& site) {
-    const script::Executions ran = model_.counts.of(site);
+    const script::Executions executions = model_.counts.of(site);
     const sim::Timeline& timeline = model_.run.timeline();
     const bool is_partial =
         model_.counts.counted_steps() < timeline.branches()[timeline.branch()].length();
@@ -311,12 +311,12 @@ class CodePainter {
                 {.name = text("Go to the {} execution of {}", direction, place),
                  .command = text("{}-execution {}", direction, place)});
     };
-    if (ran.count > 0 || is_partial) {
-      jump("\u2039 previous", "previous", ran.first < timeline.position());
-      jump("next \u203a", "next", ran.last > timeline.position());
+    if (executions.count > 0 || is_partial) {
+      jump("\u2039 previous", "previous", executions.first < timeline.position());
+      jump("next \u203a", "next", executions.last > timeline.position());
     }
     const std::string count =
-        script::to_text(ran, site) +
+        script::to_text(executions, site) +
         (is_partial ? text(" in the first {}", counted(model_.counts.counted_steps(), "step"))
                     : "");
     draw_link(line, count, Color::Muted, {.name = text("{} {}", place, count)});
@@ -382,13 +382,13 @@ void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scen
                                   : "Show as written";
     canvas.link(line, label, {.name = label, .view_action = text("toggle {}", kAsWritten)});
   }
-  std::string words = model.lookup_error;
-  if (words.empty() && model.shown.file != nullptr) {
+  std::string text = model.lookup_error;
+  if (text.empty() && model.shown.file != nullptr) {
     const std::string counterpart = model.shown.file->counterpart(model.shown.line);
-    words = counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
+    text = counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
   }
-  canvas.write(line, words, model.lookup_error.empty() ? Color::Muted : Color::Bad);
-  if (!words.empty()) canvas.picture().item({.area = line, .name = words});
+  canvas.write(line, text, model.lookup_error.empty() ? Color::Muted : Color::Bad);
+  if (!text.empty()) canvas.picture().item({.area = line, .name = text});
   canvas.rule(canvas.px(kCodeHeading) - 1);
 }
 
@@ -397,7 +397,7 @@ using MemberValues = std::vector<std::pair<std::string, std::string>>;
 MemberValues member_values(const sim::World& world, std::uint32_t no) {
   if (no > world.member_count()) return {};
   const server::Member& member = world.member(no);
-  MemberValues out{{"role", role_words(world, no)}};
+  MemberValues out{{"role", role_label(world, no)}};
   if (!member.up() || member.program() != nullptr) return out;
   const server::VolatileState& state = member.running();
   out.emplace_back("term", text("{}", state.raft.term().value()));

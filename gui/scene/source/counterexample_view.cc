@@ -46,11 +46,11 @@ class StoryPainter {
     const std::size_t story_start = has_pinned_ends ? 1 : 3;
     const std::size_t current =
         model_.loaded == nullptr ? 0 : std::min(story_start + current_moment(), blocks_.size() - 1);
-    const std::size_t wanted = first_block_to_show(current, area);
-    const std::size_t most = first_block_to_show(blocks_.size() - 1, area);
+    const std::size_t requested_row = first_block_to_show(current, area);
+    const std::size_t max_first = first_block_to_show(blocks_.size() - 1, area);
     double top = area.top();
-    for (std::size_t i = scroll_list(canvas_, area, scene_.view.row.value_or(wanted),
-                                     blocks_.size() - most, blocks_.size());
+    for (std::size_t i = scroll_list(canvas_, area, scene_.view.row.value_or(requested_row),
+                                     blocks_.size() - max_first, blocks_.size());
          i < blocks_.size() && top + blocks_[i].height <= area.bottom(); ++i) {
       blocks_[i].draw(Rect(canvas_.px(12), top, width_, blocks_[i].height));
       top += blocks_[i].height;
@@ -92,8 +92,8 @@ class StoryPainter {
     return at;
   }
 
-  std::vector<std::string> lines_of(const std::string& words, Face face, double width) const {
-    return wrapped(*scene_.metrics.measurer, words, face, std::max(width - 2, canvas_.px(40)));
+  std::vector<std::string> lines_of(const std::string& text, Face face, double width) const {
+    return wrapped(*scene_.metrics.measurer, text, face, std::max(width - 2, canvas_.px(40)));
   }
 
   double height_of(const std::vector<std::string>& lines) const {
@@ -111,11 +111,11 @@ class StoryPainter {
     return line.top();
   }
 
-  void add_paragraph(const std::string& words, Color color, Face face) {
-    const auto lines = lines_of(words, face, width_);
+  void add_paragraph(const std::string& text, Color color, Face face) {
+    const auto lines = lines_of(text, face, width_);
     blocks_.push_back({height_of(lines) + canvas_.px(6), [=, this](const Rect& at) {
                          write_lines(lines, at, color, face);
-                         canvas_.picture().item({.area = at, .name = words});
+                         canvas_.picture().item({.area = at, .name = text});
                        }});
   }
 
@@ -152,9 +152,9 @@ class StoryPainter {
     const auto headings =
         lines_of(card.heading, Face::DenseStrong, width_ - 2 * margin - canvas_.px(20));
     auto details = lines_of(card.detail, Face::Dense, width_ - 2 * margin);
-    constexpr std::size_t kMostLines = 4;
-    if (details.size() > kMostLines) {
-      details.resize(kMostLines);
+    constexpr std::size_t kMaxLines = 4;
+    if (details.size() > kMaxLines) {
+      details.resize(kMaxLines);
       details.back() += "\u2026";
     }
     const std::string command = shown_.violation ? go_to_command(shown_.violation->position) : "";
@@ -216,8 +216,8 @@ class StoryPainter {
       if (logs.emplace_back(world.member(no)).is_readable())
         last = std::max(last, logs.back().last());
     }
-    const double room = (width_ - canvas_.px(90)) / canvas_.px(kStoryCell + 6);
-    const auto columns = static_cast<std::uint64_t>(std::clamp(room, 1.0, 6.0));
+    const double fitting_columns = (width_ - canvas_.px(90)) / canvas_.px(kStoryCell + 6);
+    const auto columns = static_cast<std::uint64_t>(std::clamp(fitting_columns, 1.0, 6.0));
     const std::uint64_t first = last < columns ? 1 : last - columns + 1;
     const auto draw = [=, this, &world](const Rect& at) {
       Rect line(at.left(), at.top() + canvas_.px(6), at.width(), canvas_.px(kStoryLine));
@@ -299,11 +299,11 @@ double draw_story_buttons(Canvas& canvas, const RuleModel& model) {
                         ? Item{.name = "Pause", .view_action = "pause"}
                         : Item{.name = "Play this counterexample", .view_action = "play"});
   line.translate(0, pitch);
-  const char* wanted = is_rule_off(model, model.chosen.rule) ? "on" : "off";
+  const char* new_state = is_rule_off(model, model.chosen.rule) ? "on" : "off";
   std::string where = model.loaded != nullptr ? "in this story" : "in my cluster";
   if (model.member != 0) where = text("on n{}", model.member);
   draw_story_button(canvas, line, false,
-                    {.name = text("Switch the rule {} {}", wanted, where),
+                    {.name = text("Switch the rule {} {}", new_state, where),
                      .command = switch_command(model, model.chosen)});
   line.translate(0, pitch);
   const Rect right = from_x(line, line.centre().x() + canvas.px(3));

@@ -101,11 +101,11 @@ bool is_rule_off(const RuleModel& model, SafetyRule rule) {
 }
 
 std::string switch_command(const RuleModel& model, const server::SafetyRuleRow& row) {
-  const char* wanted = is_rule_off(model, row.rule) ? "on" : "off";
+  const char* new_state = is_rule_off(model, row.rule) ? "on" : "off";
   if (model.loaded != nullptr && row.rule == model.chosen.rule && model.member == 0) {
-    return text("counterexample {} {} at {}", row.name, wanted, model.run.timeline().position());
+    return text("counterexample {} {} at {}", row.name, new_state, model.run.timeline().position());
   }
-  return text("rule {} {}{}", row.name, wanted,
+  return text("rule {} {}{}", row.name, new_state,
               model.member == 0 ? "" : text(" n{}", model.member));
 }
 

@@ -95,7 +95,7 @@ class SourceWorkspace::State {
 
   // The run, branch, position and stopping breakpoints that the fields below describe.
   using RunId = std::pair<std::uint64_t, std::uint64_t>;
-  using Cursor = std::tuple<RunId, sim::BranchNo, std::size_t, std::vector<std::uint64_t>>;
+  using Cursor = std::tuple<RunId, sim::BranchId, std::size_t, std::vector<std::uint64_t>>;
   std::optional<Cursor> cursor_;
   ProgramWorkspace program_;
   sim::World before_step_;
@@ -258,7 +258,7 @@ std::string SourceWorkspace::State::apply(std::string_view panel, std::string_vi
     program_.apply(panel, action);
     return {};
   }
-  const std::vector<std::string_view> words = words_in(action);
+  const std::vector<std::string_view> words = split_fields(action);
   const auto word = [&](std::size_t i) { return i < words.size() ? words[i] : std::string_view(); };
   const std::string_view verb = word(0);
   if (verb == "play") return play(word(1) == "on" ? RuleState::On : RuleState::Off, run);
@@ -328,7 +328,7 @@ SourceLink source_link(const script::Interpreter& run) {
   if (place.file == nullptr) return {};
   const script::SourceFunction* function = place.file->function_at(place.line);
   SourceLink out{place_text(place), function == nullptr ? "" : function->name};
-  if (line->condition) out.tooltip += ": " + guard_words(*line->condition);
+  if (line->condition) out.tooltip += ": " + describe_guard(*line->condition);
   if (stopped == nullptr) return out;
   out.text = text("breakpoint: {}{}", out.text,
                   line->condition ? text(" is {}", line->condition->held) : "");

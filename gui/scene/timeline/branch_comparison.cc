@@ -22,13 +22,13 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::size_t kMostComparedSteps = 3'000;  // narrated on each side
-constexpr std::size_t kFirstDifferingEvents = 3;   // after these, only landmarks are listed
-constexpr std::size_t kMostListedEvents = 24;
+constexpr std::size_t kMaxComparedSteps = 3'000;  // narrated on each side
+constexpr std::size_t kFirstDifferingEvents = 3;  // after these, only landmarks are listed
+constexpr std::size_t kMaxListedEvents = 24;
 constexpr std::int64_t kNewestRecordsCompared = 8;  // the newest
 
 // The command lines that made a branch after the fork, some of which its ancestors hold.
-std::vector<std::string> commands_after(const sim::Timeline& timeline, sim::BranchNo no,
+std::vector<std::string> commands_after(const sim::Timeline& timeline, sim::BranchId no,
                                         std::size_t fork) {
   std::vector<std::string> out;
   for (std::size_t end = timeline.branches()[no].length(); end > fork;) {
@@ -57,11 +57,11 @@ std::vector<BranchDifference> differing_commands(std::vector<std::string> own,
     other.pop_back();
   }
   std::vector<BranchDifference> out;
-  for (std::size_t i = 0; i < std::max(own.size(), other.size()) && out.size() < kMostListedEvents;
+  for (std::size_t i = 0; i < std::max(own.size(), other.size()) && out.size() < kMaxListedEvents;
        ++i) {
     const std::string here = i < own.size() ? own[i] : "";
     const std::string there = i < other.size() ? other[i] : "";
-    if (here != there) out.push_back({"", command_words(here), command_words(there)});
+    if (here != there) out.push_back({"", command_text(here), command_text(there)});
   }
   return out;
 }
@@ -74,17 +74,18 @@ void add_member_facts(const sim::World& world, std::uint32_t no, BranchFacts& ou
     out[{rank, text("n{} {}", no, what)}] = text("{}", value);
   };
   add(1, "restarts", std::max<std::uint64_t>(world.member(no).restarts(), 1) - 1);
-  add(2, "role", role_words(world, no));
-  const server::VolatileState* run = sim::find_running(world, no);
-  if (run == nullptr) return;
-  add(3, "term", run->raft.term().value());
-  add(4, "revision", run->store.current_revision());
-  add(4, "keys", key_count(*run));
-  add(4, "auth revision", run->auth.revision());
-  add(5, "watchers", live_watcher_count(run));
-  add(6, "commitIndex", run->raft.log().committed().value());
-  add(6, "last index", run->raft.log().last_index().value());
-  if (run->store.compact_revision() > 0) add(4, "compacted at", run->store.compact_revision());
+  add(2, "role", role_label(world, no));
+  const server::VolatileState* memory = sim::find_running(world, no);
+  if (memory == nullptr) return;
+  add(3, "term", memory->raft.term().value());
+  add(4, "revision", memory->store.current_revision());
+  add(4, "keys", key_count(*memory));
+  add(4, "auth revision", memory->auth.revision());
+  add(5, "watchers", live_watcher_count(memory));
+  add(6, "commitIndex", memory->raft.log().committed().value());
+  add(6, "last index", memory->raft.log().last_index().value());
+  if (memory->store.compact_revision() > 0)
+    add(4, "compacted at", memory->store.compact_revision());
 }
 
 BranchFacts facts_at_end(const sim::World& world) {
@@ -98,12 +99,11 @@ BranchFacts facts_at_end(const sim::World& world) {
   return out;
 }
 
-std::string revision_summary(const server::VolatileState& run, std::int64_t revision) {
-  const auto changes = changes_of(run.backend, revision, 2);
+std::string revision_summary(const server::VolatileState& memory, std::int64_t revision) {
+  const auto changes = changes_of(memory.backend, revision, 2);
   if (changes.empty()) return "no record";
   const mvccpb::KeyValue& first = changes.front();
-  const std::string what =
-      mvcc::is_tombstone(first) ? " deleted" : " = " + bytes_words(first.value);
+  const std::string what = mvcc::is_tombstone(first) ? " deleted" : " = " + bytes_text(first.value);
   return key_text(first.key) + what + (changes.size() > 1 ? " and more" : "");
 }
 
@@ -149,13 +149,13 @@ void BranchComparer::catch_up(sim::Timeline& timeline, std::size_t fork,
   if (!side) side = Side{.world = timeline.world_at(fork), .read = fork};
   side->length = timeline.branches()[timeline.branch()].length();
   side->end = timeline.at_tip() ? timeline.world() : timeline.world_at(side->length);
-  while (side->read < std::min(side->length, fork + kMostComparedSteps)) {
+  while (side->read < std::min(side->length, fork + kMaxComparedSteps)) {
     const sim::World before = side->world;
     sim::walk_on(timeline, side->read++, side->world);
-    const narration::Sentence said =
-        narration::tell(before, timeline.action_before(side->read), side->world).said;
-    if (said.rank > narration::Rank::Story) continue;
-    side->events.push_back({side->read, said.text, said.rank == narration::Rank::Landmark});
+    const narration::Sentence sentence =
+        narration::narrate(before, timeline.action_before(side->read), side->world).sentence;
+    if (sentence.rank > narration::Rank::Story) continue;
+    side->events.push_back({side->read, sentence.text, sentence.rank == narration::Rank::Landmark});
   }
 }
 
@@ -166,7 +166,7 @@ void BranchComparer::list_events(std::span<const Event> events, std::span<const 
   std::set<std::string_view> known;
   for (const Event& event : rival) known.insert(event.sentence);
   for (const Event& event : events) {
-    if (row == kMostListedEvents) break;
+    if (row == kMaxListedEvents) break;
     if (row >= kFirstDifferingEvents && !event.is_landmark) continue;
     if (!known.insert(event.sentence).second) continue;
     if (row == result_.events.size()) result_.events.emplace_back();
@@ -186,10 +186,10 @@ void BranchComparer::compare_events() {
 }
 
 const BranchComparison& BranchComparer::compare(const sim::Timeline& timeline,
-                                                const StepIndex& steps, sim::BranchNo other) {
-  if (epoch_ != steps.epoch() || other_no_ != other) *this = {};
+                                                const StepIndex& steps, sim::BranchId other) {
+  if (epoch_ != steps.epoch() || other_id_ != other) *this = {};
   epoch_ = steps.epoch();
-  other_no_ = other;
+  other_id_ = other;
   if (own_ && own_->length == timeline.branches()[timeline.branch()].length()) return result_;
   sim::Timeline copy = timeline;  // its cursor may move
   result_.fork = sim::common_past(timeline, timeline.branch(), other);

@@ -34,7 +34,7 @@ class BranchComparer {
  public:
   // requires: `other` is a branch of the timeline, and not the current one
   const BranchComparison& compare(const sim::Timeline& timeline, const StepIndex& steps,
-                                  sim::BranchNo other);
+                                  sim::BranchId other);
 
  private:
   struct Event {
@@ -56,7 +56,7 @@ class BranchComparer {
   void compare_events();
 
   std::uint64_t epoch_ = 0;
-  sim::BranchNo other_no_ = 0;
+  sim::BranchId other_id_ = 0;
   std::optional<Side> own_;
   std::optional<Side> other_;
   BranchComparison result_;

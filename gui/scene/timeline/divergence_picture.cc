@@ -15,8 +15,8 @@ namespace {
 constexpr double kRowHeight = 54;
 constexpr double kCellSide = 36;
 constexpr double kCellGap = 20;
-constexpr double kWidestWords = 220;  // of an entry that differs
-constexpr double kHeadRoom = 44;      // above the rows
+constexpr double kMaxLabelWidth = 220;  // of an entry that differs
+constexpr double kHeaderHeight = 44;    // above the rows
 constexpr double kDivergenceMargin = 12;
 
 // The last `parts` of a path: "backup/infra0" of "/var/backup/infra0/".
@@ -33,23 +33,23 @@ std::string tail_of(std::string path, std::size_t parts) {
 
 // As much of each path as tells the members apart.
 std::vector<std::string> short_paths(const std::vector<diagnose::ComparedLog>& members) {
-  constexpr std::size_t kMostParts = 8;
+  constexpr std::size_t kMaxParts = 8;
   for (std::size_t parts = 1;; ++parts) {
     std::vector<std::string> out;
     out.reserve(members.size());
     for (const diagnose::ComparedLog& one : members) out.push_back(tail_of(one.path, parts));
     const bool all_differ = std::set(out.begin(), out.end()).size() == out.size();
-    if (all_differ || parts == kMostParts) return out;
+    if (all_differ || parts == kMaxParts) return out;
   }
 }
 
 class DivergencePainter {
  public:
-  DivergencePainter(const diagnose::LogComparison& logs, const Metrics& metrics, Size room)
+  DivergencePainter(const diagnose::LogComparison& logs, const Metrics& metrics, Size viewport_size)
       : logs_(logs),
         measurer_(*metrics.measurer),
         factor_(metrics.percent / 100.0),
-        right_(room.width()),
+        right_(viewport_size.width()),
         places_(short_paths(logs.members)) {
     for (const diagnose::ComparedLog& one : logs.members) {
       names_ =
@@ -58,10 +58,10 @@ class DivergencePainter {
     for (const std::string& place : places_) {
       paths_ = std::max(paths_, measurer_.width(place, Face::Body) + 24 * factor_);
     }
-    paths_ = std::min(paths_, room.width() / 4);
+    paths_ = std::min(paths_, viewport_size.width() / 4);
     place_columns();
     picture_.size = Size(
-        room.width(),
+        viewport_size.width(),
         head() + static_cast<double>(logs.members.size()) * kRowHeight * factor_ + 8 * factor_);
   }
 
@@ -77,21 +77,22 @@ class DivergencePainter {
     double width = 0;
   };
 
-  double head() const { return logs_.parting == Index(0) ? 8 * factor_ : kHeadRoom * factor_; }
+  double head() const { return logs_.parting == Index(0) ? 8 * factor_ : kHeaderHeight * factor_; }
 
   // The differing entry's column is wide enough for its request.
   void place_columns() {
-    double words = kCellSide * factor_;
+    double text_width = kCellSide * factor_;
     for (const diagnose::ComparedLog& one : logs_.members) {
       for (const diagnose::ComparedEntry& cell : one.cells) {
         columns_[cell.entry] = {};
-        words = std::max(words, measurer_.width(cell.words, Face::LabelStrong) + 20 * factor_);
+        text_width =
+            std::max(text_width, measurer_.width(cell.summary, Face::LabelStrong) + 20 * factor_);
       }
     }
     double left = names_ + paths_;
     for (auto& [entry, column] : columns_) {
-      const double width =
-          entry == logs_.parting ? std::min(words, kWidestWords * factor_) : kCellSide * factor_;
+      const double width = entry == logs_.parting ? std::min(text_width, kMaxLabelWidth * factor_)
+                                                  : kCellSide * factor_;
       column = {.left = left, .width = width};
       left += width + kCellGap * factor_;
     }
@@ -107,26 +108,26 @@ class DivergencePainter {
     const double width = std::max(title, last.left + last.width + kCellGap / 2 * factor_ - left);
     const Rect ground(left, 8 * factor_, width, head() - 8 * factor_ + height);
     picture_.round(ground, Color::RemovedTint);
-    picture_.words(Rect(left + 12 * factor_, 12 * factor_, width - 12 * factor_, 24 * factor_),
-                   kTitle, Color::Bad, Face::LabelStrong);
+    picture_.text(Rect(left + 12 * factor_, 12 * factor_, width - 12 * factor_, 24 * factor_),
+                  kTitle, Color::Bad, Face::LabelStrong);
   }
 
   void draw_row(const diagnose::ComparedLog& one, std::size_t row) {
     const double top = head() + static_cast<double>(row) * kRowHeight * factor_;
     const double height = kRowHeight * factor_;
-    picture_.words(Rect(kDivergenceMargin * factor_, top, names_, height), one.name, Color::Text,
-                   Face::Name);
-    picture_.words(Rect(names_, top, paths_ - 12 * factor_, height), places_[row], Color::Muted,
-                   Face::Body);
+    picture_.text(Rect(kDivergenceMargin * factor_, top, names_, height), one.name, Color::Text,
+                  Face::Name);
+    picture_.text(Rect(names_, top, paths_ - 12 * factor_, height), places_[row], Color::Muted,
+                  Face::Body);
     for (const diagnose::ComparedEntry& cell : one.cells) draw_cell(one, cell, top);
     const double free = columns_.empty()
                             ? names_ + paths_
                             : columns_.rbegin()->second.left + columns_.rbegin()->second.width;
     // If it does not fit, it appears only in the row's item name.
-    const double room = right_ - free - 2 * kDivergenceMargin * factor_;
-    if (measurer_.width(one.end, Face::Body) <= room) {
-      picture_.words(Rect(free + kDivergenceMargin * factor_, top, room, height), one.end,
-                     Color::Muted, Face::Body, Align::Right);
+    const double available_width = right_ - free - 2 * kDivergenceMargin * factor_;
+    if (measurer_.width(one.end, Face::Body) <= available_width) {
+      picture_.text(Rect(free + kDivergenceMargin * factor_, top, available_width, height), one.end,
+                    Color::Muted, Face::Body, Align::Right);
     }
     picture_.item({.area = Rect(0, top, names_ + paths_, height),
                    .name = text("{}, {}: {}", one.name, one.path, one.end)});
@@ -140,12 +141,12 @@ class DivergencePainter {
     const bool is_first = cell.entry == logs_.parting;
     picture_.round(at, term_color(cell.term.value()), is_first ? Color::Bad : Color::Frame,
                    is_first ? 2 : 1);
-    const std::string words = cell.words.empty() ? text("{}", cell.entry.value()) : cell.words;
-    picture_.words(at.adjusted(4 * factor_, 0, -4 * factor_, 0), words, Color::OnTerm,
-                   Face::LabelStrong, Align::Centre);
+    const std::string label = cell.summary.empty() ? text("{}", cell.entry.value()) : cell.summary;
+    picture_.text(at.adjusted(4 * factor_, 0, -4 * factor_, 0), label, Color::OnTerm,
+                  Face::LabelStrong, Align::Centre);
     picture_.item({.area = at,
                    .name = text("{}: entry {} of term {}{}{}", one.name, cell.entry.value(),
-                                cell.term.value(), cell.words.empty() ? "" : " ", cell.words)});
+                                cell.term.value(), cell.summary.empty() ? "" : " ", cell.summary)});
   }
 
   static constexpr const char* kTitle = "the logs diverge here";
@@ -163,8 +164,9 @@ class DivergencePainter {
 
 }  // namespace
 
-Picture draw_diverged(const diagnose::LogComparison& logs, const Metrics& metrics, Size room) {
-  return DivergencePainter(logs, metrics, room).draw();
+Picture draw_diverged(const diagnose::LogComparison& logs, const Metrics& metrics,
+                      Size viewport_size) {
+  return DivergencePainter(logs, metrics, viewport_size).draw();
 }
 
 }  // namespace orrery::scene

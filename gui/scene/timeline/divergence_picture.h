@@ -8,6 +8,7 @@
 
 namespace orrery::scene {
 
-Picture draw_diverged(const diagnose::LogComparison& logs, const Metrics& metrics, Size room);
+Picture draw_diverged(const diagnose::LogComparison& logs, const Metrics& metrics,
+                      Size viewport_size);
 
 }  // namespace orrery::scene

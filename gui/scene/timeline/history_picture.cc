@@ -17,14 +17,14 @@ constexpr double kReasonHeight = 24;
 constexpr double kHeadHeight = 24;
 constexpr double kReadableMoment = 34;
 constexpr double kLeastMoment = 1;
-constexpr double kMostReason = 560;
+constexpr double kMaxReasonWidth = 560;
 
-struct Words {
+struct Label {
   std::string whole;
   std::string brief;
 };
 
-Words words_on(const Operation& one) {
+Label labels_for(const Operation& one) {
   const std::string value = linearizability::value_text(one.value);
   const std::string key = one.key.empty() ? std::string() : one.key + ": ";
   switch (one.kind) {
@@ -53,14 +53,14 @@ class HistoryArtist {
       names_ = std::max(names_, measurer_.width(name_of(client), Face::LabelStrong) + 24 * factor_);
     }
     const auto moments = static_cast<double>(plan.lines.size() + 1);
-    const double fitting = (frame.room.width() - names_ - 16 * factor_) / moments;
+    const double fitting = (frame.viewport_size.width() - names_ - 16 * factor_) / moments;
     moment_ = std::max(frame.moment == 0 ? fitting : frame.moment, kLeastMoment);
     right_ = names_ + moments * moment_ + 8 * factor_;
     place_reasons();
-    place_lanes(frame.room.height());
+    place_lanes(frame.viewport_size.height());
     picture_.size = Size(right_ + 8 * factor_, lanes_.back() + 8 * factor_);
     if (frame.title.empty()) return;
-    const double title = std::max(measurer_.width(title_words(frame.title), Face::BodyStrong),
+    const double title = std::max(measurer_.width(title_text(frame.title), Face::BodyStrong),
                                   measurer_.width(history_legend(), Face::Label));
     picture_.size.set_width(std::max(picture_.size.width(), title + 24 * factor_));
   }
@@ -83,7 +83,7 @@ class HistoryArtist {
     std::size_t row = 0;  // below the lane's bars
     double left = 0;
     double width = 0;
-    std::string words;
+    std::string text;
   };
 
   static std::string name_of(std::int64_t client) { return text("process {}", client); }
@@ -99,10 +99,10 @@ class HistoryArtist {
       const PlacedOperation& one = plan_.operations[i];
       if (one.order_violation < 0) continue;
       Reason reason{.operation = i,
-                    .words = linearizability::reason_text(
+                    .text = linearizability::reason_text(
                         plan_.order_violations[static_cast<std::size_t>(one.order_violation)])};
-      const double whole = measurer_.width(reason.words, Face::Label) + 16 * factor_;
-      reason.width = std::min({whole, kMostReason * factor_, right_ - names_});
+      const double whole = measurer_.width(reason.text, Face::Label) + 16 * factor_;
+      reason.width = std::min({whole, kMaxReasonWidth * factor_, right_ - names_});
       reason.left = std::max(names_, std::min(x_of(one.from), right_ - reason.width));
       std::vector<double>& rows = ends[one.lane];
       const auto row =
@@ -116,11 +116,11 @@ class HistoryArtist {
   }
 
   // Where there is room, lanes stand farther apart.
-  void place_lanes(double room) {
+  void place_lanes(double available_height) {
     double least = top_ + kHeadHeight * factor_ + 8 * factor_;
     for (const std::size_t rows : reason_rows_) least += lane_height(rows);
     const auto count = static_cast<double>(std::max<std::size_t>(plan_.clients.size(), 1));
-    const double more = std::clamp((room - least) / count, 0.0, 12 * factor_);
+    const double more = std::clamp((available_height - least) / count, 0.0, 12 * factor_);
     lanes_.push_back(top_ + kHeadHeight * factor_);
     for (const std::size_t rows : reason_rows_) {
       lanes_.push_back(lanes_.back() + lane_height(rows) + more);
@@ -141,7 +141,7 @@ class HistoryArtist {
   void draw_operation(std::size_t at) {
     const PlacedOperation& one = plan_.operations[at];
     const Rect bar = bar_of(one);
-    picture_.item({.area = bar, .name = operation_words(plan_, one)});
+    picture_.item({.area = bar, .name = describe_operation(plan_, one)});
     if (!seen_.intersects(bar)) return;
     const bool is_answered = one.operation.returned != 0;
     const Color client = term_color(one.lane + 1);
@@ -152,14 +152,14 @@ class HistoryArtist {
                   .pen = fits ? (is_answered ? Color::None : Color::Frame) : Color::Bad,
                   .width = fits ? 1.0 : 3.0,
                   .dashed = !is_answered});
-    const Words words = words_on(one.operation);
+    const Label labels = labels_for(one.operation);
     // A long bar's label stays in view.
     const Rect inside = bar.intersected(seen_.adjusted(names_, 0, 0, 0)).adjusted(2, 0, -2, 0);
     for (const std::string& some :
-         {words.whole, words.brief, std::string(until(words.brief, " "))}) {
+         {labels.whole, labels.brief, std::string(until(labels.brief, " "))}) {
       if (measurer_.width(some, Face::Label) > inside.width()) continue;
-      picture_.words(inside, some, is_answered ? Color::OnTerm : Color::Muted, Face::Label,
-                     is_answered ? Align::Centre : Align::Left);
+      picture_.text(inside, some, is_answered ? Color::OnTerm : Color::Muted, Face::Label,
+                    is_answered ? Align::Centre : Align::Left);
       break;
     }
   }
@@ -174,8 +174,8 @@ class HistoryArtist {
     const double tie = std::clamp(bar.left() + 2, area.left(), area.right());
     picture_.line({tie, bar.bottom()}, {tie, area.top()}, Color::Bad, 2);
     picture_.round(area, Color::RemovedTint, Color::Bad);
-    picture_.words(area.adjusted(7 * factor_, 0, -7 * factor_, 0), reason.words, Color::Text,
-                   Face::Label);
+    picture_.text(area.adjusted(7 * factor_, 0, -7 * factor_, 0), reason.text, Color::Text,
+                  Face::Label);
   }
 
   void draw_names() {
@@ -184,7 +184,7 @@ class HistoryArtist {
     for (std::size_t lane = 0; lane < plan_.clients.size(); ++lane) {
       const Rect area(seen_.left() + 8 * factor_, lanes_[lane] + bar_top_, names_,
                       kBarHeight * factor_);
-      picture_.words(area, name_of(plan_.clients[lane]), Color::Text, Face::LabelStrong);
+      picture_.text(area, name_of(plan_.clients[lane]), Color::Text, Face::LabelStrong);
     }
   }
 
@@ -194,27 +194,28 @@ class HistoryArtist {
                     kHeadHeight * factor_);
     picture_.box(head, Color::Card);
     picture_.line(head.bottom_left(), head.bottom_right(), Color::Line);
-    const double room = measurer_.width(text("line {}", 99'999), Face::Label) + 24 * factor_;
+    const double available_height =
+        measurer_.width(text("line {}", 99'999), Face::Label) + 24 * factor_;
     double next = seen_.left() + names_;
     for (std::size_t at = 0; at < plan_.lines.size(); ++at) {
       const double x = x_of(at);
-      if (x < next || x + room > std::min(seen_.right(), right_)) continue;
+      if (x < next || x + available_height > std::min(seen_.right(), right_)) continue;
       picture_.line({x, head.bottom() - 4 * factor_},
                     head.bottom_left() + Point(x - head.left(), 0), Color::Frame);
-      picture_.words(Rect(x, head.top(), room, head.height() - 4 * factor_),
-                     text("line {}", plan_.lines[at]), Color::Muted, Face::Label);
-      next = x + room;
+      picture_.text(Rect(x, head.top(), available_height, head.height() - 4 * factor_),
+                    text("line {}", plan_.lines[at]), Color::Muted, Face::Label);
+      next = x + available_height;
     }
   }
 
-  std::string title_words(const std::string& title) const {
+  std::string title_text(const std::string& title) const {
     return title + ": " + linearizability::to_text(plan_.verdict);
   }
 
   void draw_title(const std::string& title) {
     const Rect area(8 * factor_, 0, picture_.size.width() - 16 * factor_, 32 * factor_);
-    picture_.words(area, title_words(title), Color::Text, Face::BodyStrong);
-    picture_.words(area.translated(0, 28 * factor_), history_legend(), Color::Muted, Face::Label);
+    picture_.text(area, title_text(title), Color::Text, Face::BodyStrong);
+    picture_.text(area.translated(0, 28 * factor_), history_legend(), Color::Muted, Face::Label);
   }
 
   const HistoryLayout& plan_;
@@ -247,7 +248,7 @@ std::string history_legend() {
          "no response, so it may take effect at any later time, or never";
 }
 
-std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one) {
+std::string describe_operation(const HistoryLayout& plan, const PlacedOperation& one) {
   if (one.order_violation < 0) return linearizability::to_text(one.operation);
   return linearizability::to_text(
       plan.order_violations[static_cast<std::size_t>(one.order_violation)]);

@@ -12,10 +12,10 @@ namespace orrery::scene {
 
 struct HistoryFrame {
   Metrics metrics = {};
-  Size room = {};          // the viewport
-  Rect visible = {};       // the part of the picture that is seen
-  double moment = 0;       // pixels per event; 0 = fit the whole history
-  std::string title = {};  // for a standalone picture with verdict and legend; else empty
+  Size viewport_size = {};  // the viewport
+  Rect visible = {};        // the part of the picture that is seen
+  double moment = 0;        // pixels per event; 0 = fit the whole history
+  std::string title = {};   // for a standalone picture with verdict and legend; else empty
 };
 
 // Creates one item per operation in layout order, including those outside the viewport.
@@ -26,6 +26,6 @@ double readable_moment(const Metrics& metrics);
 // Explains the bars' labels and line styles.
 std::string history_legend();
 // Describes the operation and why it is not linearizable.
-std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one);
+std::string describe_operation(const HistoryLayout& plan, const PlacedOperation& one);
 
 }  // namespace orrery::scene

@@ -17,11 +17,11 @@ namespace {
 
 constexpr double kEdge = 32;  // units: pixels, as on every page
 constexpr double kMinMarkerGap = 5;
-constexpr std::size_t kMostLabels = 12;
-constexpr std::size_t kMostBranches = 2;
-constexpr double kWordsFrom = 60;    // a lower strip has marks alone
-constexpr double kTwoRowsFrom = 84;  // a lower strip has one row of labels on each side
-constexpr double kPointWidth = 28;   // the average room for a position that is told apart
+constexpr std::size_t kMaxLabels = 12;
+constexpr std::size_t kMaxBranches = 2;
+constexpr double kMinHeightForLabels = 60;  // a lower strip has marks alone
+constexpr double kTwoRowsFrom = 84;         // a lower strip has one row of labels on each side
+constexpr double kPointWidth = 28;          // the average room for a position that is told apart
 
 std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
@@ -62,20 +62,20 @@ LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, 
     points.insert(points.end(), {span.from, (span.from + span.to) / 2, span.to});
   }
   for (const narration::Landmark& mark : events.marks) points.push_back(mark.position);
-  const std::size_t room =
+  const std::size_t max_points =
       std::max(kTimelinePoints, static_cast<std::size_t>(std::max(0.0, width) / kPointWidth));
   std::vector<std::size_t> faults;
   faults.reserve(events.faults.size());
   for (const narration::Landmark& fault : events.faults) faults.push_back(fault.position);
-  keep_nearest(faults, timeline.position(), room / 2);
-  keep_nearest(points, timeline.position(), room - faults.size());
+  keep_nearest(faults, timeline.position(), max_points / 2);
+  keep_nearest(points, timeline.position(), max_points - faults.size());
   points.insert(points.end(), faults.begin(), faults.end());
   return {std::move(points), length_of_branch(timeline), kEdge, std::max(50.0, width - 2 * kEdge)};
 }
 
 struct LandmarkLabel {
   double x = 0;
-  std::string words;
+  std::string text;
   bool comes_first = false;
   bool is_mark = false;
   double raised_end = 0;  // of a bar in the lower row of labels; 0 for all others
@@ -102,12 +102,12 @@ class LandmarkPainter {
         events_(std::move(events)),
         scene_(scene),
         measurer_(*scene.metrics.measurer),
-        scale_(scale_for(timeline, events_, scene.room.width())),
+        scale_(scale_for(timeline, events_, scene.viewport_size.width())),
         factor_(scene.metrics.percent / 100.0),
-        middle_(scene.room.height() / 2),
-        has_words_(scene.room.height() >= kWordsFrom * factor_),
-        has_two_rows_(scene.room.height() >= kTwoRowsFrom * factor_) {
-    picture_.size = scene.room;
+        middle_(scene.viewport_size.height() / 2),
+        has_labels_(scene.viewport_size.height() >= kMinHeightForLabels * factor_),
+        has_two_rows_(scene.viewport_size.height() >= kTwoRowsFrom * factor_) {
+    picture_.size = scene.viewport_size;
     // They leave only now, because the scale must stay that of scale_of().
     std::erase_if(events_.faults, [&](const narration::Landmark& fault) {
       return fault.position <= scene.hidden_faults.until;
@@ -126,7 +126,7 @@ class LandmarkPainter {
     for (const FaultGroup& group : groups | std::views::reverse) label_faults(group);
     draw_cursor();
     draw_branches();
-    if (has_words_) draw_labels();
+    if (has_labels_) draw_labels();
     draw_legend();
     return std::move(picture_);
   }
@@ -135,11 +135,12 @@ class LandmarkPainter {
   void draw_line() {
     const double end = scale_.x_of(length_of_branch(timeline_));
     picture_.line({kEdge, middle_}, {end, middle_}, Color::Muted, 3);
-    picture_.add({.kind = Shape::Kind::Line,
-                  .at = Rect(Point(end, middle_), Point(scene_.room.width() - kEdge, middle_)),
-                  .pen = Color::Wire,
-                  .width = 3,
-                  .dotted = true});
+    picture_.add(
+        {.kind = Shape::Kind::Line,
+         .at = Rect(Point(end, middle_), Point(scene_.viewport_size.width() - kEdge, middle_)),
+         .pen = Color::Wire,
+         .width = 3,
+         .dotted = true});
   }
 
   // Labels go above the line: those of workloads and errors first, and then the others, newest first. With two rows,
@@ -151,12 +152,12 @@ class LandmarkPainter {
     });
     std::size_t placed = 0;
     for (const LandmarkLabel& one : labels_) {
-      if (placed < kMostLabels && draw_label(one)) ++placed;
+      if (placed < kMaxLabels && draw_label(one)) ++placed;
     }
   }
 
   bool draw_label(const LandmarkLabel& one) {
-    const double width = measurer_.width(one.words, Face::Label) + 2;
+    const double width = measurer_.width(one.text, Face::Label) + 2;
     const double after = one.x + 4;
     const double before = one.x - 2 - width;
     if (one.raised_end != 0) {
@@ -165,21 +166,22 @@ class LandmarkPainter {
              place_label(one, one.raised_end - 16 - width, true);
     }
     if (place_label(one, after, one.is_mark) || place_label(one, after, !one.is_mark)) return true;
-    const bool may_end_there = one.is_mark || after + width > scene_.room.width();
+    const bool may_end_there = one.is_mark || after + width > scene_.viewport_size.width();
     return may_end_there && (place_label(one, before, false) || place_label(one, before, true));
   }
 
   // A label hangs on a pole that rises from its mark, since it may also reach over other marks.
   bool place_label(const LandmarkLabel& one, double left, bool is_high) {
-    const double width = measurer_.width(one.words, Face::Label) + 2;
+    const double width = measurer_.width(one.text, Face::Label) + 2;
     const double height = measurer_.height(Face::Label);
     LandmarkRow& row = is_high ? high_ : above_;
-    if (left < 0 || left + width > scene_.room.width() || (is_high && !has_two_rows_)) return false;
+    if (left < 0 || left + width > scene_.viewport_size.width() || (is_high && !has_two_rows_))
+      return false;
     if (!row.is_free(left - 6, left + width + 4)) return false;
     if (!is_high && !raised_.is_free(left - 4, left + width)) return false;
     if (is_high && one.raised_end == 0 && !above_.is_free(one.x - 1, one.x + 1)) return false;
     const double top = middle_ - (is_high ? 26 : 11) * factor_ - height;
-    picture_.words(Rect(left, top, width, height), one.words, Color::Text, Face::Label);
+    picture_.text(Rect(left, top, width, height), one.text, Color::Text, Face::Label);
     row.take(left - 4, left + width);
     if (one.raised_end != 0) return true;
     picture_.line({one.x, top + 3}, {one.x, middle_ - (one.is_mark ? 8 : 3)}, Color::Muted);
@@ -200,9 +202,9 @@ class LandmarkPainter {
     if (!is_apart(to, last_workload_)) return;
     picture_.line({from, middle_}, {to, middle_}, Color::Muted, 8);
     // The label may reach a little past the span, since the marks next to it are mostly faults, labeled below.
-    for (const std::string& words : span.labels) {
-      if (measurer_.width(words, Face::Label) > to - from + 40) continue;
-      labels_.push_back({.x = from - 3, .words = words, .comes_first = true});
+    for (const std::string& label : span.labels) {
+      if (measurer_.width(label, Face::Label) > to - from + 40) continue;
+      labels_.push_back({.x = from - 3, .text = label, .comes_first = true});
       break;
     }
     // Without a command, dragging inside the span moves the cursor.
@@ -241,9 +243,9 @@ class LandmarkPainter {
   void draw_concurrent(const ConcurrentCalls& group) {
     const narration::Bar& bar = group.bar;
     if (!is_apart(scale_.x_of(bar.from), last_concurrent_)) return;
-    const Rect area = draw_bar(bar, middle_ - (has_words_ ? 19 : 14) * factor_, 6, 6);
+    const Rect area = draw_bar(bar, middle_ - (has_labels_ ? 19 : 14) * factor_, 6, 6);
     raised_.take(area.left() - 2, area.right());
-    labels_.push_back({.x = area.left() - 7, .words = bar.label, .raised_end = area.right()});
+    labels_.push_back({.x = area.left() - 7, .text = bar.label, .raised_end = area.right()});
     item(area, group.count == 1 ? text("c{}: {}", bar.client, bar.label) : bar.label, end_of(bar));
   }
 
@@ -253,7 +255,7 @@ class LandmarkPainter {
     picture_.circle(centre, 7, Color::Card,
                     mark.tone == narration::Tone::Lost ? Color::Bad : Color::Muted, 2.6);
     labels_.push_back({.x = centre.x(),
-                       .words = mark.label,
+                       .text = mark.label,
                        .comes_first = mark.tone == narration::Tone::Lost,
                        .is_mark = true});
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
@@ -261,7 +263,7 @@ class LandmarkPainter {
 
   // Reserves a span in the row below the line. Returns false if it is taken or out of bounds.
   bool take_below(double from, double to, double margin = 6) {
-    if (from < 0 || to > scene_.room.width() || !below_.is_free(from, to)) return false;
+    if (from < 0 || to > scene_.viewport_size.width() || !below_.is_free(from, to)) return false;
     below_.take(from - margin, to + margin);
     return true;
   }
@@ -311,26 +313,26 @@ class LandmarkPainter {
     for (const narration::Landmark& fault : group.faults) sentences.push_back(fault.text);
     item(Rect(x - sign, middle_, sign + reach_of(group), 32 * factor_), joined(sentences, " "),
          group.worst().position);
-    if (!has_words_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, color, 3);
+    if (!has_labels_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, color, 3);
     below_.take(x - sign, x + reach_of(group));
     picture_.line({x, middle_}, {x, fault_row() - sign - 1}, color, 2);
     picture_.icon(icon_of(group.worst()), {x, fault_row()}, 14 * factor_, color);
-    picture_.words(Rect(x + sign, fault_row() - sign, reach_of(group) - sign, 2 * sign),
-                   count_of(group), color, Face::SmallStrong);
+    picture_.text(Rect(x + sign, fault_row() - sign, reach_of(group) - sign, 2 * sign),
+                  count_of(group), color, Face::SmallStrong);
   }
 
   double fault_row() const { return middle_ + 22 * factor_; }
 
   // Where the label does not fit, its first word says whose fault it is, and the legend explains the icon.
   void label_faults(const FaultGroup& group) {
-    if (!has_words_) return;
+    if (!has_labels_) return;
     const narration::Landmark& fault = group.worst();
     const double x = group.x;
     const double gap = reach_of(group) + 3;
-    const auto write = [&](double left, double y, const std::string& words, Face face) {
+    const auto write = [&](double left, double y, const std::string& label, Face face) {
       const double height = measurer_.height(face);
-      picture_.words(Rect(left, y - height / 2, measurer_.width(words, face) + 2, height), words,
-                     color_of(fault), face);
+      picture_.text(Rect(left, y - height / 2, measurer_.width(label, face) + 2, height), label,
+                    color_of(fault), face);
     };
     const double width = measurer_.width(fault.label, Face::Label) + 2;
     if (take_below(x + gap, x + gap + width + 4))
@@ -339,7 +341,7 @@ class LandmarkPainter {
     if (take_below(x - gap - width - 24, x - gap, 0)) {
       return write(x - gap - width, fault_row(), fault.label, Face::Label);
     }
-    if (const char* words = legend_words(fault)) legend_.try_emplace(words, &fault);
+    if (const char* label = legend_label(fault)) legend_.try_emplace(label, &fault);
     const std::string name = fault.label.substr(0, fault.label.find(' '));
     const double half = measurer_.width(name, Face::Small) / 2;
     if (has_two_rows_ && x > half && names_.is_free(x - half, x + half)) {
@@ -351,7 +353,7 @@ class LandmarkPainter {
   }
 
   // Null for a rare fault, which shares its icon with a common one.
-  static const char* legend_words(const narration::Landmark& fault) {
+  static const char* legend_label(const narration::Landmark& fault) {
     if (fault.label.ends_with(" crashes")) return "crash";
     if (fault.label.ends_with(" restarts")) return "restart";
     if (icon_of(fault) == Icon::Scissors) return "cut";
@@ -364,14 +366,14 @@ class LandmarkPainter {
     const double height = measurer_.height(Face::Small);
     const double y = has_two_rows_ ? fault_row() + 14 * factor_ : fault_row();
     const LandmarkRow& row = has_two_rows_ ? names_ : below_;
-    double right = scene_.room.width() - 8;
-    for (const auto& [words, fault] : legend_ | std::views::reverse) {
-      const double width = measurer_.width(words, Face::Small) + 2;
+    double right = scene_.viewport_size.width() - 8;
+    for (const auto& [label, fault] : legend_ | std::views::reverse) {
+      const double width = measurer_.width(label, Face::Small) + 2;
       const double left = right - width - 15 * factor_;
       if (left < 0 || !row.is_free(left - 8, right)) return;
       picture_.icon(icon_of(*fault), {left + 6 * factor_, y}, 11 * factor_, color_of(*fault));
-      picture_.words(Rect(right - width, y - height / 2, width, height), words, Color::Muted,
-                     Face::Small);
+      picture_.text(Rect(right - width, y - height / 2, width, height), label, Color::Muted,
+                    Face::Small);
       right = left - 8;
     }
   }
@@ -380,8 +382,8 @@ class LandmarkPainter {
   void draw_branches() {
     std::size_t shown = 0;
     const auto& branches = timeline_.branches();
-    const sim::BranchNo own = timeline_.branch();
-    for (sim::BranchNo no = branches.size(); no > 0 && shown < kMostBranches; --no) {
+    const sim::BranchId own = timeline_.branch();
+    for (sim::BranchId no = branches.size(); no > 0 && shown < kMaxBranches; --no) {
       const sim::Branch& other = branches[no - 1];
       const bool leaves = no - 1 != own && other.parent == own;
       const bool is_parent = no - 1 != own && branches[own].parent == no - 1;
@@ -394,19 +396,19 @@ class LandmarkPainter {
   void draw_branch(double x, const std::string& name) {
     const double height = measurer_.height(Face::Label);
     const double below =
-        std::min(middle_ + (has_words_ ? 32 : 14) * factor_, scene_.room.height() - 2);
+        std::min(middle_ + (has_labels_ ? 32 : 14) * factor_, scene_.viewport_size.height() - 2);
     const double slope = 14 * factor_;
-    const double width = has_words_ ? measurer_.width(name, Face::Label) + 2 : 24;
+    const double width = has_labels_ ? measurer_.width(name, Face::Label) + 2 : 24;
     double left = x + slope;
     while (!take_below(left, left + width)) {
       left += 12;
-      if (left + width > scene_.room.width()) return;
+      if (left + width > scene_.viewport_size.width()) return;
     }
     picture_.line({x, middle_}, {x + slope, below}, Color::Muted, 2);
     picture_.line({x + slope, below}, {left + width, below}, Color::Muted, 2);
-    const Rect words(left, below - height - 1, width, height);
-    if (has_words_) picture_.words(words, name, Color::Accent, Face::Label);
-    picture_.item({.area = words.adjusted(-4, 0, 4, 4),
+    const Rect label_rect(left, below - height - 1, width, height);
+    if (has_labels_) picture_.text(label_rect, name, Color::Accent, Face::Label);
+    picture_.item({.area = label_rect.adjusted(-4, 0, 4, 4),
                    .name = text("the branch {}: where it diverges from this one", name),
                    .command = "switch " + name});
   }
@@ -423,13 +425,13 @@ class LandmarkPainter {
     } else {
       picture_.circle(now, 3.6, Color::OnAccent);
     }
-    const std::string words = "now";
-    const double width = measurer_.width(words, Face::LabelStrong) + 2;
+    const std::string label = "now";
+    const double width = measurer_.width(label, Face::LabelStrong) + 2;
     const double height = measurer_.height(Face::LabelStrong);
     const double left = std::max(0.0, now.x() - width / 2);
-    if (has_words_ && take_below(left, left + width)) {
-      picture_.words(Rect(left, middle_ + 13 * factor_, width, height), words, Color::Accent,
-                     Face::LabelStrong, Align::Centre);
+    if (has_labels_ && take_below(left, left + width)) {
+      picture_.text(Rect(left, middle_ + 13 * factor_, width, height), label, Color::Accent,
+                    Face::LabelStrong, Align::Centre);
     }
     picture_.item(
         {.area = Rect(now.x() - 12, middle_ - 12, 24, 24),
@@ -444,7 +446,7 @@ class LandmarkPainter {
   LandmarkScale scale_;
   double factor_;
   double middle_;
-  bool has_words_;
+  bool has_labels_;
   bool has_two_rows_;
   // The rows of labels, from the top. The line is between the second and the third.
   LandmarkRow high_;

@@ -15,7 +15,7 @@ namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kLongestWalk = 32;  // steps, beyond which a checkpoint is likely to be nearer
-constexpr std::size_t kMostKeptEvents = 4'096;
+constexpr std::size_t kMaxKeptEvents = 4'096;
 
 narration::Tone tone_of_label(const MessageLabel& label) {
   if (label.tone == MessageLabel::Tone::Yes) return narration::Tone::Safe;
@@ -38,16 +38,16 @@ SequenceEvent event_of_step(const sim::World& before, const sim::Action& action,
       return out;
     }
     out.at = id.to;
-    out.outcome = narration::tell(before, action, after).said;
+    out.outcome = narration::narrate(before, action, after).sentence;
     if (out.kind != SequenceEvent::Kind::Hidden) out.kind = SequenceEvent::Kind::Delivery;
     return out;
   }
-  const narration::Sentence said = narration::tell(before, action, after).said;
+  const narration::Sentence sentence = narration::narrate(before, action, after).sentence;
   SequenceEvent out{.at = script::place_of_action(action),
-                    .label = said.label,
-                    .description = said.text,
-                    .tone = said.tone};
-  if (said.rank != narration::Rank::Landmark) return out;
+                    .label = sentence.label,
+                    .description = sentence.text,
+                    .tone = sentence.tone};
+  if (sentence.rank != narration::Rank::Landmark) return out;
   const StepMark mark = mark_of(action);
   out.kind =
       mark.kind == StepKind::Fault ? SequenceEvent::Kind::Fault : SequenceEvent::Kind::Landmark;
@@ -79,18 +79,18 @@ SequenceEvent flight_event(const sim::World& world, const sim::MessageId& id) {
   const MessageLabel label = carried_by(world, message->payload);
   if (const auto* own = get_if<server::ProgramMessage>(&message->payload)) {
     constexpr std::size_t kLongestLabel = 80;
-    const std::string words = external_node::message_text(*own);
+    const std::string description = external_node::message_text(*own);
     return {.kind = SequenceEvent::Kind::InFlight,
             .message = id,
-            .label = cut_words(words, kLongestLabel),
-            .description = text("{} to {}: {}", to_text(id.from), to_text(id.to), words)};
+            .label = truncate_text(description, kLongestLabel),
+            .description = text("{} to {}: {}", to_text(id.from), to_text(id.to), description)};
   }
   return {.kind = label.tone == MessageLabel::Tone::Beat ? SequenceEvent::Kind::Hidden
                                                          : SequenceEvent::Kind::InFlight,
           .message = id,
-          .label = label.words,
-          .description = text("{} to {}: {} ({})", to_text(id.from), to_text(id.to), label.words,
-                              payload_words(message->payload)),
+          .label = label.text,
+          .description = text("{} to {}: {} ({})", to_text(id.from), to_text(id.to), label.text,
+                              describe_payload(message->payload)),
           .tone = tone_of_label(label)};
 }
 
@@ -104,7 +104,7 @@ bool directly_precedes(const SequenceEvent& earlier, const SequenceEvent& later)
 }
 
 void SequenceReader::follow(const StepIndex& steps) {
-  if (epoch_ != steps.epoch() || events_.size() > kMostKeptEvents) *this = {};
+  if (epoch_ != steps.epoch() || events_.size() > kMaxKeptEvents) *this = {};
   epoch_ = steps.epoch();
   scratch_.reset();
   world_.reset();

@@ -27,7 +27,7 @@ class ReportArtist {
     for (const std::string& name : rows_) {
       names_ = std::max(names_, measurer_.width(name, Face::LabelStrong) + 24 * factor_);
     }
-    const double fitting = std::max(frame.room.width() - names_ - 16 * factor_, 1.0);
+    const double fitting = std::max(frame.viewport_size.width() - names_ - 16 * factor_, 1.0);
     scale_ =
         std::max(fitting, frame.length) / static_cast<double>(std::max<std::int64_t>(end(), 1));
     picture_.size = Size(x_of(end()) + 16 * factor_, top_of(rows_.size()) + 4 * factor_);
@@ -130,23 +130,24 @@ class ReportArtist {
   }
 
   // Keeps a long bar's label in view. A label that does not fit is elided, or omitted if little would be left.
-  void label(const Rect& bar, const std::string& words, Color color) {
+  void label(const Rect& bar, const std::string& label, Color color) {
     const Rect inside = bar.intersected(seen_.adjusted(names_, 0, 0, 0)).adjusted(4, 0, -4, 0);
-    if (inside.width() < std::min(measurer_.width(words, Face::Label), 100 * factor_)) return;
-    picture_.words(inside, words, color, Face::Label);
+    if (inside.width() < std::min(measurer_.width(label, Face::Label), 100 * factor_)) return;
+    picture_.text(inside, label, color, Face::Label);
   }
 
   // Painting is slow for a shape that is far larger than the viewport.
   Rect clipped(const Rect& bar) const { return bar.intersected(seen_.adjusted(-8, -8, 8, 8)); }
 
-  void add_event(const Rect& bar, Color fill, const ReportEvent& event, const std::string& words) {
+  void add_event(const Rect& bar, Color fill, const ReportEvent& event,
+                 const std::string& label_text) {
     if (!seen_.intersects(bar)) return;
     const bool is_term = event.kind == ReportEvent::Kind::Leader;
     picture_.round(clipped(bar), fill, is_term ? Color::None : Color::Frame);
-    label(bar, words, is_term ? Color::OnTerm : Color::Text);
+    label(bar, label_text, is_term ? Color::OnTerm : Color::Text);
     picture_.item({.area = bar,
                    .name = text("{} to {}: {}", robustness::time_text(event.from),
-                                robustness::time_text(event.to), event.words)});
+                                robustness::time_text(event.to), event.description)});
   }
 
   // The bar of a term is dashed while its start is uncertain, and ends with the last write of its leader.
@@ -178,7 +179,7 @@ class ReportArtist {
       }
       const bool is_directory = one.kind == ReportEvent::Kind::DataDirectory;
       add_event(bar_at(is_directory ? ++member_row : kEventRow, one.from, one.to),
-                is_directory ? Color::Faint : Color::ChangedTint, one, one.words);
+                is_directory ? Color::Faint : Color::ChangedTint, one, one.description);
     }
   }
 
@@ -213,7 +214,7 @@ class ReportArtist {
     }
   }
 
-  static std::string response_words(const robustness::RecordedWatchResponse& one) {
+  static std::string describe_response(const robustness::RecordedWatchResponse& one) {
     if (!one.error.empty()) return "error " + excerpt(one.error);
     if (one.is_progress) return text("progress notification for revision {}", one.revision);
     if (one.events.empty()) return "no events";
@@ -232,7 +233,7 @@ class ReportArtist {
                    one.error.empty() ? Color::Muted : Color::Warn);
       picture_.item({.area = bar.adjusted(-1, 0, 1, 0),
                      .name = text("{} receives at {}: {}", to_text(history_, watch),
-                                  robustness::time_text(one.time), response_words(one))});
+                                  robustness::time_text(one.time), describe_response(one))});
     }
   }
 
@@ -241,7 +242,7 @@ class ReportArtist {
                  Color::Card);
     for (std::size_t row = 0; row < rows_.size(); ++row) {
       const Rect area(seen_.left() + 8 * factor_, top_of(row), names_, kRow * factor_);
-      if (seen_.intersects(area)) picture_.words(area, rows_[row], Color::Text, Face::LabelStrong);
+      if (seen_.intersects(area)) picture_.text(area, rows_[row], Color::Text, Face::LabelStrong);
     }
   }
 
@@ -250,10 +251,10 @@ class ReportArtist {
     const Rect head(seen_.left(), seen_.top(), seen_.width(), kAxis * factor_);
     picture_.box(head, Color::Card);
     picture_.line(head.bottom_left(), head.bottom_right(), Color::Line);
-    const double room = measurer_.width("00.000000 s", Face::Label) + 16 * factor_;
+    const double label_width = measurer_.width("00.000000 s", Face::Label) + 16 * factor_;
     double step = 1000;
     int decimals = 6;
-    for (int i = 0; step * scale_ < room; ++i) {
+    for (int i = 0; step * scale_ < label_width; ++i) {
       step *= i % 3 == 1 ? 2.5 : 2;
       if (i % 3 == 2) decimals = std::max(decimals - 1, 0);
     }
@@ -261,10 +262,10 @@ class ReportArtist {
     for (auto tick = static_cast<std::int64_t>(std::ceil(seen_.left() / scale_ / step));; ++tick) {
       const double time = static_cast<double>(tick) * step;
       const double x = names_ + time * scale_;
-      if (x + room > right) break;
+      if (x + label_width > right) break;
       picture_.line({x, head.bottom() - 6 * factor_}, {x, head.bottom()}, Color::Frame);
-      picture_.words(Rect(x, head.top(), room, head.height() - 4 * factor_),
-                     text("{:.{}f} s", time / 1e9, decimals), Color::Muted, Face::Label);
+      picture_.text(Rect(x, head.top(), label_width, head.height() - 4 * factor_),
+                    text("{:.{}f} s", time / 1e9, decimals), Color::Muted, Face::Label);
     }
   }
 

@@ -13,9 +13,9 @@ namespace orrery::scene {
 
 struct ReportFrame {
   Metrics metrics = {};
-  Size room = {};     // the viewport
-  Rect visible = {};  // the part of the picture that is seen
-  double length = 0;  // of the time axis, which fills at least the viewport
+  Size viewport_size = {};  // the viewport
+  Rect visible = {};        // the part of the picture that is seen
+  double length = 0;        // of the time axis, which fills at least the viewport
 };
 
 // The first items are the violations, starting with the first one of each check. A report can have 100,000 responses,

@@ -12,9 +12,9 @@ namespace {
 constexpr std::size_t kLeastSectionRows = 2;
 
 // The branch that the user chose, or else the current branch's parent, or else the newest branch.
-sim::BranchNo compared_branch(const sim::Timeline& timeline, const ViewState& view) {
+sim::BranchId compared_branch(const sim::Timeline& timeline, const ViewState& view) {
   const auto& branches = timeline.branches();
-  for (sim::BranchNo no = 0; no < branches.size(); ++no) {
+  for (sim::BranchId no = 0; no < branches.size(); ++no) {
     if (no != timeline.branch() && view.opened.contains("branch " + branches[no].name)) return no;
   }
   return timeline.branch() != 0 ? branches[timeline.branch()].parent : branches.size() - 1;
@@ -33,14 +33,14 @@ class ComparisonPainter {
     canvas_.forbid_zoom();
     const double pitch = px(21);
     const double bottom = canvas_.height() - px(24);
-    const auto room = static_cast<std::size_t>(std::max(1.0, (bottom - px(28)) / pitch));
-    collect_lines(room);
+    const auto max_rows = static_cast<std::size_t>(std::max(1.0, (bottom - px(28)) / pitch));
+    collect_lines(max_rows);
     draw_header();
     if (lines_.empty()) {
       canvas_.empty_state(Rect(0, px(28), canvas_.width(), bottom - px(28)), "No difference found.",
                           "The branches have the same commands, events and final state.");
     }
-    const auto [first, end] = canvas_.row_window(lines_.size(), room, 0);
+    const auto [first, end] = canvas_.row_window(lines_.size(), max_rows, 0);
     for (std::size_t i = first; i < end; ++i) {
       draw_line(lines_[i], canvas_.line_at(px(28) + pitch * static_cast<double>(i - first), pitch));
     }
@@ -57,29 +57,29 @@ class ComparisonPainter {
   };
 
   double px(double pixels) const { return canvas_.px(pixels); }
-  const std::string& name_of(sim::BranchNo no) const { return timeline_.branches()[no].name; }
+  const std::string& name_of(sim::BranchId no) const { return timeline_.branches()[no].name; }
 
   // Every section gets a share of the panel, so that a long one cannot push the others out.
-  void collect_lines(std::size_t room) {
+  void collect_lines(std::size_t max_rows) {
     const std::string equal = comparison_.equal_events == 0
                                   ? ""
                                   : ", after " + counted(comparison_.equal_events, "equal event");
-    const std::size_t share = room / 4;
+    const std::size_t share = max_rows / 4;
     const std::size_t for_events = std::min(share, comparison_.events.size()) + 1;
     add_section("Commands that differ", "commands", comparison_.commands, share);
     add_section("State at the end of each branch", "state", comparison_.state,
-                room - std::min(room, lines_.size() + for_events + 1));
+                max_rows - std::min(max_rows, lines_.size() + for_events + 1));
     add_section("Events on one branch only" + equal, "events", comparison_.events,
-                room - std::min(room, lines_.size() + 1));
+                max_rows - std::min(max_rows, lines_.size() + 1));
   }
 
   void add_section(const std::string& heading, const std::string& fold,
-                   const std::vector<BranchDifference>& rows, std::size_t most) {
+                   const std::vector<BranchDifference>& rows, std::size_t max_rows) {
     if (rows.empty()) return;
-    const std::size_t usual = std::min(rows.size(), std::max(most, kLeastSectionRows));
-    const std::size_t shown = scene_.view.opened.contains(fold) ? rows.size() : usual;
+    const std::size_t default_rows = std::min(rows.size(), std::max(max_rows, kLeastSectionRows));
+    const std::size_t shown = scene_.view.opened.contains(fold) ? rows.size() : default_rows;
     lines_.push_back({.heading = heading,
-                      .fold = usual < rows.size() ? fold : "",
+                      .fold = default_rows < rows.size() ? fold : "",
                       .hidden = rows.size() - shown});
     for (std::size_t i = 0; i < shown; ++i) lines_.push_back({.row = &rows[i]});
   }
@@ -137,13 +137,13 @@ class ComparisonPainter {
     canvas_.controls(line);
     const std::size_t count = timeline_.branches().size();
     if (count > 2) {
-      sim::BranchNo next = (other_ + 1) % count;
+      sim::BranchId next = (other_ + 1) % count;
       if (next == timeline_.branch()) next = (next + 1) % count;
       canvas_.link(
           line, "Next branch",
           {.name = "Compare with " + name_of(next), .view_action = "only branch " + name_of(next)});
     }
-    const auto steps = [&](sim::BranchNo no) {
+    const auto steps = [&](sim::BranchId no) {
       return with_commas(timeline_.branches()[no].length() - comparison_.fork);
     };
     canvas_.write(line,
@@ -154,7 +154,7 @@ class ComparisonPainter {
   const Scene& scene_;
   Canvas canvas_;
   const sim::Timeline& timeline_;
-  sim::BranchNo other_;
+  sim::BranchId other_;
   const BranchComparison& comparison_;
   std::vector<ComparisonLine> lines_;
 };
@@ -166,7 +166,7 @@ Picture draw_branch_comparison(const RunFacts& run, const Scene& scene) {
     return ComparisonPainter(run, scene).draw();
   }
   Canvas canvas(scene);
-  canvas.empty_state(Rect(Point(), scene.room), "There is only one branch.",
+  canvas.empty_state(Rect(Point(), scene.viewport_size), "There is only one branch.",
                      "Go back and do something else. That starts a branch, and this panel shows "
                      "what differs.");
   return canvas.finish({});

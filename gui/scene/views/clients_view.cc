@@ -70,7 +70,7 @@ class ClientsPainter {
     left_ = m.ch * 9;
     row_ = m.line + 4;
     y_ = m.gap;
-    track_ = std::max(scene.room.width() - left_ - 2 * m.gap, m.ch * 60);
+    track_ = std::max(scene.viewport_size.width() - left_ - 2 * m.gap, m.ch * 60);
     find_times();
     moments_ = moments_of(scene.now);
   }
@@ -78,7 +78,7 @@ class ClientsPainter {
   Picture draw() {
     const Metrics& m = scene_.metrics;
     if (scene_.now.clients().empty()) {
-      words("No requests yet. Try: put hello world1", Color::Muted, Face::Small);
+      write_line("No requests yet. Try: put hello world1", Color::Muted, Face::Small);
     } else {
       draw_axis();
     }
@@ -88,7 +88,7 @@ class ClientsPainter {
   }
 
  private:
-  void words(const std::string& line, Color color, Face face) {
+  void write_line(const std::string& line, Color color, Face face) {
     y_ += writer_.write({scene_.metrics.gap, y_}, left_ + track_, line, color, face) + 4;
   }
 
@@ -104,7 +104,7 @@ class ClientsPainter {
     first_ = last_;
     for (const auto& [no, client] : scene_.now.clients()) {
       for (const Shown& one : newest_calls(*client)) first_ = std::min(first_, one.call->invoked);
-      for (const auto& [ticket, call] : client->external_clients().calls()) {
+      for (const auto& [call_id, call] : client->external_clients().calls()) {
         first_ = std::min(first_, call.asked);
       }
     }
@@ -118,10 +118,10 @@ class ClientsPainter {
 
   void draw_axis() {
     const Metrics& m = scene_.metrics;
-    picture_.words(Rect(left_, y_, track_ / 2, m.small), time_words(first_), Color::Muted,
-                   Face::Small);
-    picture_.words(Rect(left_ + track_ / 2, y_, track_ / 2, m.small), time_words(last_),
-                   Color::Muted, Face::Small, Align::Right);
+    picture_.text(Rect(left_, y_, track_ / 2, m.small), time_text(first_), Color::Muted,
+                  Face::Small);
+    picture_.text(Rect(left_ + track_ / 2, y_, track_ / 2, m.small), time_text(last_), Color::Muted,
+                  Face::Small, Align::Right);
     y_ += m.small + 4;
     picture_.line(Point(left_, y_), Point(left_ + track_, y_), Color::Frame);
     y_ += 4;
@@ -130,17 +130,17 @@ class ClientsPainter {
   void draw_client(std::uint32_t no, const Client& client) {
     const Metrics& m = scene_.metrics;
     const Rect name(m.gap, y_, left_ - m.gap, m.line);
-    picture_.words(name, text("c{}", no), Color::Text, Face::Bold);
+    picture_.text(name, text("c{}", no), Color::Text, Face::Bold);
     picture_.item({.area = name,
                    .name = text("c{}: {} calls, {} watches", no, client.calls().size(),
                                 client.watches().size()),
                    .ref = {.kind = Ref::Kind::Client, .number = no}});
     for (const Shown& one : newest_calls(client)) draw_call(no, one);
     for (const auto& [stream, watch] : client.watches()) draw_watch(no, watch);
-    for (const auto& [ticket, call] : client.external_clients().calls())
-      draw_external_client(no, ticket, call);
-    for (const auto& [ticket, stream] : client.external_clients().streams())
-      draw_stream(no, ticket, stream);
+    for (const auto& [call_id, call] : client.external_clients().calls())
+      draw_external_client(no, call_id, call);
+    for (const auto& [call_id, stream] : client.external_clients().streams())
+      draw_stream(no, call_id, stream);
     y_ += m.gap;
   }
 
@@ -161,18 +161,18 @@ class ClientsPainter {
                   .fill = failed ? Color::RemovedTint : Color::AddedTint,
                   .pen = failed ? Color::Bad : Color::Frame,
                   .dashed = !call.returned});
-    const std::string said = text("{}  \u2192 {}", command_words(call.line), answer_of(call));
-    const double wide = 0.9 * m.ch * static_cast<double>(letters(said)) + m.gap;
+    const std::string label = text("{}  \u2192 {}", command_text(call.line), answer_of(call));
+    const double wide = 0.9 * m.ch * static_cast<double>(letters(label)) + m.gap;
     const bool fits_right = to + wide < left_ + track_;
     const double x =
         fits_right ? to + m.gap : std::max(left_ + 2, std::min(from + 4, left_ + track_ - wide));
-    picture_.words(Rect(x, y_, left_ + track_ - x, m.line), said, failed ? Color::Bad : Color::Text,
-                   Face::Small);
+    picture_.text(Rect(x, y_, left_ + track_ - x, m.line), label, failed ? Color::Bad : Color::Text,
+                  Face::Small);
     const std::string effect = draw_moment({no, one.number});
     picture_.item({.area = Rect(left_, y_, track_, row_),
                    .name = text("c{} #{} n{}: {}; called at {}, returned at {}", no, one.number,
-                                call.via, said, time_words(call.invoked),
-                                call.returned ? time_words(*call.returned) : "not yet") +
+                                call.via, label, time_text(call.invoked),
+                                call.returned ? time_text(*call.returned) : "not yet") +
                            effect,
                    .ref = {.kind = Ref::Kind::Client, .number = no}});
     y_ += row_;
@@ -191,11 +191,11 @@ class ClientsPainter {
     }
     picture_.circle({x_of(*found->second), y_ + 1 + m.line / 2}, m.line / 6, Color::Accent,
                     Color::Card);
-    return "; took effect at " + time_words(*found->second);
+    return "; took effect at " + time_text(*found->second);
   }
 
   // An external client's bar is always open, because its completed calls are not kept.
-  void draw_external_client(std::uint32_t no, client::Ticket ticket,
+  void draw_external_client(std::uint32_t no, client::CallId call_id,
                             const client::ExternalClients::Call& call) {
     const Metrics& m = scene_.metrics;
     const double from = x_of(call.asked);
@@ -205,19 +205,19 @@ class ClientsPainter {
                   .fill = Color::AddedTint,
                   .pen = Color::Frame,
                   .dashed = true});
-    const std::string said = text("external client {} at n{}: {}, pending", ticket, call.via,
-                                  narration::request_words(call.request));
-    picture_.words(Rect(left_ + m.gap, y_, track_, m.line), said, Color::Text, Face::Small);
+    const std::string label = text("external client {} at n{}: {}, pending", call_id, call.via,
+                                   narration::describe_request(call.request));
+    picture_.text(Rect(left_ + m.gap, y_, track_, m.line), label, Color::Text, Face::Small);
     picture_.item({.area = Rect(left_, y_, track_, row_),
-                   .name = text("c{} {}", no, said),
+                   .name = text("c{} {}", no, label),
                    .ref = {.kind = Ref::Kind::Client, .number = no}});
     y_ += row_;
   }
 
-  void draw_stream(std::uint32_t no, client::Ticket ticket,
+  void draw_stream(std::uint32_t no, client::CallId call_id,
                    const client::ExternalClients::Stream& stream) {
     const std::string line =
-        text("watch of external client {} at n{}: {} responses, {} bytes unread", ticket,
+        text("watch of external client {} at n{}: {} responses, {} bytes unread", call_id,
              stream.via, stream.responses, stream.unread);
     beside(no, line, Color::Text);
   }
@@ -227,9 +227,9 @@ class ClientsPainter {
     for (const rpc::WatchResponse& response : watch.responses) {
       if (!response.events.empty()) next = response.events.back().kv.mod_revision + 1;
     }
-    const std::string wanted = next == 0 ? "the next event" : "revision " + std::to_string(next);
+    const std::string awaited = next == 0 ? "the next event" : "revision " + std::to_string(next);
     const std::string line = text("{} at n{}: {}, {} events, waiting for {}", watch.name, watch.via,
-                                  client::to_text(watch.state), watch.events, wanted);
+                                  client::to_text(watch.state), watch.events, awaited);
     const std::string paused = watch.is_read() ? "" : ", does not read";
     beside(no, line + paused, watch.state == Watch::State::Open ? Color::Text : Color::Warn);
   }

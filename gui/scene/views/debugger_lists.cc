@@ -25,17 +25,17 @@ double list_scale(const Scene& scene) {
 }
 
 Picture draw_empty_list(const Scene& scene, std::initializer_list<const char*> lines) {
-  Picture picture{.size = scene.room};
+  Picture picture{.size = scene.viewport_size};
   const double margin = 11 * list_scale(scene);
   double top = margin / 2;
   std::string whole_text;
   for (const char* line : lines) {
-    picture.words(Rect(margin, top, scene.room.width() - 2 * margin, scene.metrics.line), line,
-                  Color::Muted, Face::Dense);
+    picture.text(Rect(margin, top, scene.viewport_size.width() - 2 * margin, scene.metrics.line),
+                 line, Color::Muted, Face::Dense);
     top += scene.metrics.line;
     whole_text += (whole_text.empty() ? "" : " ") + std::string(line);
   }
-  picture.item({.area = Rect(0, 0, scene.room.width(), top), .name = whole_text});
+  picture.item({.area = Rect(0, 0, scene.viewport_size.width(), top), .name = whole_text});
   return picture;
 }
 
@@ -69,14 +69,14 @@ void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& 
   const double value_width =
       std::min(measurer.width(row.value, face) + 2,
                std::max(space / 2, space - measurer.width(row.label, Face::Dense) - 2));
-  picture.add({.kind = Shape::Kind::Words,
+  picture.add({.kind = Shape::Kind::Text,
                .at = Rect(left, at.top(), space - value_width, at.height()),
                .pen = Color::Text,
-               .words = without_directories(row.label, measurer, space - value_width),
+               .text = without_directories(row.label, measurer, space - value_width),
                .face = Face::Dense,
                .cut = Elision::Middle});
-  picture.words(Rect(remove.left() - value_width, at.top(), value_width, at.height()), row.value,
-                row.has_changed ? Color::Accent : Color::Muted, face, Align::Right);
+  picture.text(Rect(remove.left() - value_width, at.top(), value_width, at.height()), row.value,
+               row.has_changed ? Color::Accent : Color::Muted, face, Align::Right);
   picture.icon(Icon::Cross, remove.centre(), 10 * scale, Color::Muted);
   picture.item({.area = Rect(0, at.top(), remove.left(), at.height()),
                 .name = row.description,
@@ -89,12 +89,14 @@ void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& 
 
 Picture draw_debugger_list(const Scene& scene, const std::vector<DebuggerListRow>& rows) {
   // Rows move closer together before the list needs a scroll bar.
-  const double height = std::clamp((scene.room.height() - 3) / static_cast<double>(rows.size()),
-                                   19 * list_scale(scene), 24 * list_scale(scene));
-  Picture picture{.size = Size(scene.room.width(), 2 + height * static_cast<double>(rows.size()))};
+  const double height =
+      std::clamp((scene.viewport_size.height() - 3) / static_cast<double>(rows.size()),
+                 19 * list_scale(scene), 24 * list_scale(scene));
+  Picture picture{
+      .size = Size(scene.viewport_size.width(), 2 + height * static_cast<double>(rows.size()))};
   double top = 2;
   for (const DebuggerListRow& row : rows) {
-    draw_list_row(picture, scene, row, Rect(0, top, scene.room.width(), height));
+    draw_list_row(picture, scene, row, Rect(0, top, scene.viewport_size.width(), height));
     top += height;
   }
   return picture;
@@ -154,7 +156,7 @@ Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const S
   const double text_left = 17 * letter;
   const auto longest = std::ranges::max_element(
       lines, {}, [](const script::ServerLogLine& line) { return line.text.size(); });
-  const double width = std::max(scene.room.width(),
+  const double width = std::max(scene.viewport_size.width(),
                                 text_left + letter * static_cast<double>(longest->text.size() + 1));
   Picture picture{.size = Size(width, height * static_cast<double>(lines.size()) + 4)};
   picture.subtitle =
@@ -170,12 +172,12 @@ Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const S
     const std::string time = is_program ? with_commas(line.position) : server_log_time(line.when);
     const std::string level =
         is_program ? text("n{}", line.member) : std::string(script::to_text(line.level));
-    picture.words(Rect(0, row.top(), 10 * letter, height), time, Color::Muted, Face::MonoDense,
-                  Align::Right);
-    picture.words(Rect(11 * letter, row.top(), 6 * letter, height), level,
-                  is_info ? Color::Muted : Color::Bad, Face::MonoDense);
-    picture.words(Rect(text_left, row.top(), width - text_left, height), line.text, Color::Text,
-                  Face::MonoDense);
+    picture.text(Rect(0, row.top(), 10 * letter, height), time, Color::Muted, Face::MonoDense,
+                 Align::Right);
+    picture.text(Rect(11 * letter, row.top(), 6 * letter, height), level,
+                 is_info ? Color::Muted : Color::Bad, Face::MonoDense);
+    picture.text(Rect(text_left, row.top(), width - text_left, height), line.text, Color::Text,
+                 Face::MonoDense);
     picture.item({.area = row,
                   .name = text("{} {} {}", time, level, line.text),
                   .command = text("jump {}", line.position),

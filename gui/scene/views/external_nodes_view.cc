@@ -13,17 +13,17 @@ namespace {
 
 constexpr std::size_t kExchanges = 12;  // the newest exchanges shown per member
 
-std::string event_words(const std::string& event) {
-  const external_node::EventSummary told = external_node::told_event(event);
-  if (told.on == "start") return "starts from its saved state";
-  if (told.on == "timer") return "timer fires: " + told.what;
-  if (told.on == "ask") return "client request: " + told.what;
+std::string describe_event(const std::string& event) {
+  const external_node::EventSummary summary = external_node::summarize_event(event);
+  if (summary.on == "start") return "starts from its saved state";
+  if (summary.on == "timer") return "timer fires: " + summary.what;
+  if (summary.on == "ask") return "client request: " + summary.what;
   const Json body = parse_json(event).value("body", Json());
-  return told.who + ": " +
-         external_node::message_text({.type = told.what, .body = json_text(body)});
+  return summary.source + ": " +
+         external_node::message_text({.type = summary.what, .body = json_text(body)});
 }
 
-std::string disk_words_of(const server::ProgramState& program) {
+std::string disk_text_of(const server::ProgramState& program) {
   std::string out;
   for (const auto& [key, value] : program.disk) {
     constexpr std::size_t kShown = 30;
@@ -40,15 +40,15 @@ void draw_program(const Scene& scene, std::uint32_t no, TableLayout& sheet) {
   if (!member.up()) {
     sheet.line(member.panic_text().empty() ? "is down" : member.panic_text(), Color::Bad);
   }
-  sheet.hint(disk_words_of(program));
+  sheet.hint(disk_text_of(program));
   sheet.head({{"event", 7, true}, {"received", 60}, {"response", 60}});
   const std::size_t count = program.events.size();
-  const std::uint64_t before = program.told - count;
+  const std::uint64_t before = program.event_count - count;
   for (std::size_t i = count - std::min(count, kExchanges); i < count; ++i) {
     const bool is_answered = i < program.answers.size();
-    sheet.row({{.words = std::to_string(before + i + 1), .color = Color::Muted},
-               {.words = event_words(program.events[i])},
-               {.words = is_answered ? external_node::answer_words(program.answers[i]) : "waits",
+    sheet.row({{.text = std::to_string(before + i + 1), .color = Color::Muted},
+               {.text = describe_event(program.events[i])},
+               {.text = is_answered ? external_node::describe_answer(program.answers[i]) : "waits",
                 .color = is_answered ? Color::Text : Color::Muted}});
   }
   sheet.gap();

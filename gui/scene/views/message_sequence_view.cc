@@ -36,7 +36,7 @@ class SequencePainter {
   Picture draw() {
     const std::size_t known = run_.branch_summary().ranks().size();
     if (!is_indexed(run_.timeline(), scene_.steps) || known < now_) {
-      canvas_.empty_state(Rect(Point(), scene_.room), "Reading the run.",
+      canvas_.empty_state(Rect(Point(), scene_.viewport_size), "Reading the run.",
                           text("{} of {} are read.", with_commas(known), counted(now_, "step")));
       return canvas_.finish({});
     }
@@ -46,7 +46,7 @@ class SequencePainter {
     pitch_ = px(std::max(21.0, kSequenceRow * scene_.view.zoom_factor()));
     choose_rows(static_cast<std::size_t>(std::max(1.0, (bottom_ - top_) / pitch_)));
     if (rows_.empty()) {
-      canvas_.empty_state(Rect(Point(), scene_.room), "No messages yet.",
+      canvas_.empty_state(Rect(Point(), scene_.viewport_size), "No messages yet.",
                           "Step, and each message between members and clients appears here.");
       return canvas_.finish("heartbeats hidden");
     }
@@ -65,12 +65,12 @@ class SequencePainter {
 
   double px(double pixels) const { return canvas_.px(pixels); }
 
-  std::vector<SequenceRow> rows_in_flight(std::size_t most) const {
+  std::vector<SequenceRow> rows_in_flight(std::size_t max_rows) const {
     std::vector<SequenceRow> out;
     for (const LinkTraffic& link : traffic_in_flight(scene_.now, {})) {
       SequenceEvent event = flight_event(scene_.now, link.messages.front().id);
       event.position = now_;
-      if (event.kind != Kind::Hidden && out.size() < most) out.push_back({std::move(event)});
+      if (event.kind != Kind::Hidden && out.size() < max_rows) out.push_back({std::move(event)});
     }
     return out;
   }
@@ -89,17 +89,18 @@ class SequencePainter {
   }
 
   // The window ends a little after the cursor. At the end of the branch, messages in flight take that place.
-  void choose_rows(std::size_t room) {
+  void choose_rows(std::size_t max_rows) {
     const std::vector<std::size_t> all = sequence_positions(run_.branch_summary(), *scene_.steps);
     const std::int64_t past = std::ranges::upper_bound(all, now_) - all.begin();
-    const auto page = static_cast<std::int64_t>(room);
+    const auto page = static_cast<std::int64_t>(max_rows);
     const std::int64_t end =
         std::clamp<std::int64_t>(scene_.view.row.value_or(past + page / 4),
                                  std::min<std::int64_t>(page, std::ssize(all)), std::ssize(all));
     canvas_.scroll_rows(
         {end, std::min<std::int64_t>(page, std::ssize(all)), std::ssize(all), page});
-    const auto flying = past == std::ssize(all) && end == past ? rows_in_flight(room / 2)
-                                                               : std::vector<SequenceRow>();
+    const auto in_flight_rows = past == std::ssize(all) && end == past
+                                    ? rows_in_flight(max_rows / 2)
+                                    : std::vector<SequenceRow>();
     // Hidden steps are found only by reading them, so more steps are read than there are rows.
     for (const std::int64_t reach : {page, 4 * page}) {
       rows_.clear();
@@ -108,15 +109,15 @@ class SequencePainter {
             reader_.read(run_.timeline(), all[static_cast<std::size_t>(i)]);
         add_rows(event);
       }
-      if (rows_.size() + flying.size() >= room) break;
+      if (rows_.size() + in_flight_rows.size() >= max_rows) break;
     }
-    rows_.insert(rows_.end(), flying.begin(), flying.end());
+    rows_.insert(rows_.end(), in_flight_rows.begin(), in_flight_rows.end());
     // Extra rows at the end must not push the cursor's row out.
-    while (rows_.size() > room && !scene_.view.row &&
-           rows_[rows_.size() - room].event.position > now_) {
+    while (rows_.size() > max_rows && !scene_.view.row &&
+           rows_[rows_.size() - max_rows].event.position > now_) {
       rows_.pop_back();
     }
-    if (rows_.size() > room) rows_.erase(rows_.begin(), rows_.end() - page);
+    if (rows_.size() > max_rows) rows_.erase(rows_.begin(), rows_.end() - page);
   }
 
   bool is_past(const SequenceEvent& event) const {

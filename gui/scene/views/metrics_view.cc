@@ -25,12 +25,12 @@ struct MetricColumn {
 
 struct MetricSource {
   const char* title;
-  std::string (*of)(const server::VolatileState& run);
+  std::string (*of)(const server::VolatileState& memory);
 };
 
-std::string alarm_list(const server::VolatileState& run) {
+std::string alarm_list(const server::VolatileState& memory) {
   std::vector<std::string> out;
-  for (const auto& alarm : run.alarms.list(rpc::AlarmType::None))
+  for (const auto& alarm : memory.alarms.list(rpc::AlarmType::None))
     out.push_back(server::to_text(alarm));
   return out.empty() ? "none" : joined(out, "; ");
 }
@@ -119,7 +119,7 @@ class MetricsPainter {
     canvas_.rule(bottom);
     draw_footer(canvas_.line_at(bottom + 1, px(kMetricsFooter - 2)), has_charts);
     return canvas_.finish(
-        has_charts ? text("sampled every {}", due_words(Nanos(0), series_.distance)) : "");
+        has_charts ? text("sampled every {}", due_text(Nanos(0), series_.distance)) : "");
   }
 
  private:
@@ -140,9 +140,9 @@ class MetricsPainter {
 
   // Returns where the table ends.
   double draw_table(double bottom) {
-    const auto room =
+    const auto max_rows =
         static_cast<std::size_t>(std::max(1.0, (bottom - px(4)) / px(kMetricsRow) - 1));
-    const auto [first, end] = canvas_.row_window(scene_.now.member_count(), room,
+    const auto [first, end] = canvas_.row_window(scene_.now.member_count(), max_rows,
                                                  std::max(scene_.selected.member, 1U) - 1);
     for (std::size_t i = first; i < end; ++i)
       draw_member(static_cast<std::uint32_t>(i + 1), row_top(i - first));
@@ -173,7 +173,7 @@ class MetricsPainter {
     const Ref ref{.kind = Ref::Kind::Member, .member = no};
     const Rect line = canvas_.line_at(top, px(kMetricsRow));
     const server::Member& member = scene_.now.member(no);
-    const std::string role = role_words(scene_.now, no);
+    const std::string role = role_label(scene_.now, no);
     const Highlight highlight{.related = scene_.selected == ref};
     canvas_.picture().round(line.adjusted(-px(6), 0, px(6), 0), highlight.tint());
     draw_line_sample(no, {line.left(), line.centre().y()},
@@ -208,22 +208,22 @@ class MetricsPainter {
   }
 
   void draw_chart(const MetricChart& chart, const Rect& area) {
-    std::uint64_t most = 0;
+    std::uint64_t max_value = 0;
     for (const Sample& sample : series_.samples) {
       for (const auto& member : sample.members)
-        most = std::max(most, member ? (*member).*chart.figure : 0);
+        max_value = std::max(max_value, member ? (*member).*chart.figure : 0);
     }
     const Rect title(area.left(), area.top(), area.width(), px(15));
     const double end = canvas_.write(title, chart.title, Color::Text, Face::SmallStrong);
     canvas_.write(from_x(title, end + px(8)),
-                  text("0 to {}, over the first {}", with_commas(most),
-                       due_words(Nanos(-1), series_.samples.back().at)),
+                  text("0 to {}, over the first {}", with_commas(max_value),
+                       due_text(Nanos(-1), series_.samples.back().at)),
                   Color::Muted, Face::Small);
     const Rect plot = area.adjusted(0, title.height(), 0, 0);
     draw_samples(chart, plot);
     canvas_.picture().box(plot, Color::None, Color::Line);
     for (std::uint32_t no = 1; no <= series_.samples.back().members.size(); ++no) {
-      draw_curve(chart, plot, no, static_cast<double>(std::max<std::uint64_t>(most, 1)));
+      draw_curve(chart, plot, no, static_cast<double>(std::max<std::uint64_t>(max_value, 1)));
     }
   }
 
@@ -247,7 +247,7 @@ class MetricsPainter {
       }
       canvas_.picture().item(
           {.area = sample_area(plot, i),
-           .name = text("{} at {}: {}; difference {}{}", chart.title, time_words(sample.at),
+           .name = text("{} at {}: {}; difference {}{}", chart.title, time_text(sample.at),
                         joined(values, ", "), apart, alerted[i] ? ", alert" : ""),
            .ref = {.kind = Ref::Kind::Step, .number = sample.position},
            .command = text("jump {}", sample.position)});
@@ -255,7 +255,7 @@ class MetricsPainter {
   }
 
   // A step chart with gaps for downtime. Members are slightly offset, so that equal lines stay visible.
-  void draw_curve(const MetricChart& chart, const Rect& plot, std::uint32_t no, double most) {
+  void draw_curve(const MetricChart& chart, const Rect& plot, std::uint32_t no, double max_value) {
     const auto members = static_cast<double>(series_.samples.back().members.size());
     const double apart = std::min(2.0, plot.height() / 3 / members);
     std::optional<Point> start;  // of the level stretch that is not drawn yet
@@ -264,7 +264,7 @@ class MetricsPainter {
       std::optional<double> y;
       if (i < series_.samples.size() && no <= series_.samples[i].members.size()) {
         if (const auto& member = series_.samples[i].members[no - 1]) {
-          const double share = static_cast<double>((*member).*chart.figure) / most;
+          const double share = static_cast<double>((*member).*chart.figure) / max_value;
           y = plot.bottom() - 3 - apart * (members - no) -
               share * (plot.height() - 6 - apart * members);
         }
@@ -282,7 +282,7 @@ class MetricsPainter {
       canvas_.legend_item(line, label, [&](const Rect& at) { canvas_.picture().round(at, fill); });
     };
     canvas_.legend_item(line, "members differ", [&](const Rect& at) {
-      canvas_.picture().words(at, "\u2260", Color::Bad, Face::SmallStrong, Align::Centre);
+      canvas_.picture().text(at, "\u2260", Color::Bad, Face::SmallStrong, Align::Centre);
     });
     add("just changed", kTouchedTint);
     if (!has_charts) return;

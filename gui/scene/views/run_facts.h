@@ -23,7 +23,7 @@ class RunFacts {
   // Of the current branch. After a long command it may lag behind the timeline.
   virtual const narration::BranchSummary& branch_summary() const = 0;
   virtual const Series& series() const = 0;
-  virtual const std::vector<CheckLight>& checks() const = 0;
+  virtual const std::vector<CheckStatus>& checks() const = 0;
   // After a long command it may lag behind the timeline.
   virtual RequestFacts& requests() const = 0;
 

@@ -10,10 +10,11 @@ namespace orrery::scene {
 namespace {
 
 ScrollRange window_range(double content, double window, double pitch,
-                         std::optional<std::int64_t> wanted, bool starts_at_end) {
-  const auto most = static_cast<std::int64_t>(std::ceil(std::max(0.0, content - window) / pitch));
-  return {.position = std::min(wanted.value_or(starts_at_end ? most : 0), most),
-          .most = most,
+                         std::optional<std::int64_t> requested, bool starts_at_end) {
+  const auto max_first =
+      static_cast<std::int64_t>(std::ceil(std::max(0.0, content - window) / pitch));
+  return {.position = std::min(requested.value_or(starts_at_end ? max_first : 0), max_first),
+          .max = max_first,
           .page = std::max<std::int64_t>(1, static_cast<std::int64_t>(window / pitch) - 1)};
 }
 
@@ -44,10 +45,11 @@ Picture draw_scrolled(const RunFacts& run, const Scene& scene,
                       Picture (*draw)(const RunFacts& run, const Scene& scene),
                       ScrollAnchor anchor) {
   Scene inner = scene;
-  inner.visible = Rect(Point(), scene.room);
+  inner.visible = Rect(Point(), scene.viewport_size);
   Picture content = draw(run, inner);
-  if (content.size.width() <= scene.room.width() && content.size.height() <= scene.room.height()) {
-    content.size = scene.room;
+  if (content.size.width() <= scene.viewport_size.width() &&
+      content.size.height() <= scene.viewport_size.height()) {
+    content.size = scene.viewport_size;
     return content;
   }
   Canvas canvas(scene);

@@ -31,7 +31,7 @@ void draw_slot(const EventHistory& ring, std::uint64_t slot, const Rect& at, Pic
   const OldEvent& event = ring.events()[offset];
   picture.item({.area = at,
                 .name = text("slot {}: {} {}, index {}", slot, event.deleted ? "delete" : "set",
-                             bytes_words(event.key), event.index)});
+                             bytes_text(event.key), event.index)});
 }
 
 void draw_ring(const Scene& scene, const EventHistory& ring, TableLayout& sheet) {
@@ -40,7 +40,7 @@ void draw_ring(const Scene& scene, const EventHistory& ring, TableLayout& sheet)
                   ring.size(), v2watch::kCapacity, ring.front(), ring.back(), ring.start_index(),
                   ring.last_index()),
              Color::Text, Face::Bold);
-  const double pace = sheet.room() / static_cast<double>(kColumns);
+  const double pace = sheet.available_width() / static_cast<double>(kColumns);
   const double high = std::max(6.0, m.small * 0.8);
   for (std::uint64_t slot = 0; slot < v2watch::kCapacity; ++slot) {
     const std::uint64_t row = slot / kColumns;
@@ -62,7 +62,7 @@ void draw_pollers(const Scene& scene, TableLayout& sheet) {
           poll.next_index == 0 ? "the next event" : "index " + std::to_string(poll.next_index);
       sheet.line(
           text("c{} {} {} /{}{} at n{}, waiting for {}", no, poll.name, client::to_text(poll.state),
-               bytes_words(poll.key), poll.recursive ? " and below" : std::string(), poll.via,
+               bytes_text(poll.key), poll.recursive ? " and below" : std::string(), poll.via,
                next) +
               text("; {} events, {} lost, {} full rereads", poll.events, poll.lost, poll.rereads),
           poll.lost == 0 ? Color::Text : Color::Bad);
@@ -73,11 +73,11 @@ void draw_pollers(const Scene& scene, TableLayout& sheet) {
 void draw_counter(const Metrics& m, const std::string& name, const std::string& old,
                   const std::string& now, Face face, TableLayout& sheet) {
   const double column = m.ch * 16;
-  sheet.picture().words(Rect(m.gap, sheet.y(), column, m.line), name, Color::Text, face);
-  sheet.picture().words(Rect(m.gap + column, sheet.y(), column, m.line), old, Color::Text, face,
-                        Align::Right);
-  sheet.picture().words(Rect(m.gap + 2 * column, sheet.y(), column, m.line), now, Color::Text, face,
-                        Align::Right);
+  sheet.picture().text(Rect(m.gap, sheet.y(), column, m.line), name, Color::Text, face);
+  sheet.picture().text(Rect(m.gap + column, sheet.y(), column, m.line), old, Color::Text, face,
+                       Align::Right);
+  sheet.picture().text(Rect(m.gap + 2 * column, sheet.y(), column, m.line), now, Color::Text, face,
+                       Align::Right);
   sheet.picture().item({.area = Rect(m.gap, sheet.y(), 3 * column, m.line),
                         .name = text("{}: v2 {}, v3 {}", name, old, now)});
   sheet.skip(m.line);
@@ -110,19 +110,19 @@ void draw_counters(const Scene& scene, TableLayout& sheet) {
 
 Picture draw_old_watch(const Scene& scene) {
   TableLayout sheet(scene, 44);
-  const auto* run = scene.running(scene.member);
-  if (run == nullptr) {
+  const auto* memory = scene.running(scene.member);
+  if (memory == nullptr) {
     sheet.line(text("n{} is down: its in-memory ring is lost", scene.member), Color::Bad,
                Face::Bold);
-  } else if (!run->v2_watches.open()) {
+  } else if (!memory->v2_watches.open()) {
     sheet.line("No event history yet: it starts with the first poll. Try: poll hello",
                Color::Muted);
   } else {
-    draw_ring(scene, run->v2_watches.history(), sheet);
+    draw_ring(scene, memory->v2_watches.history(), sheet);
   }
   draw_pollers(scene, sheet);
   draw_counters(scene, sheet);
-  return sheet.finish(sheet.room());
+  return sheet.finish(sheet.available_width());
 }
 
 }  // namespace orrery::scene

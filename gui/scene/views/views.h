@@ -24,7 +24,7 @@ Picture draw_metrics(const Scene& scene, const Series& series);
 Picture draw_clients(const Scene& scene);
 // Shows which members have each acknowledged write, what a client that switches members reads, and the evidence for
 // each hypothesis. If `lights` is given, the violated invariants are listed above.
-Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights);
+Picture draw_evidence(const Scene& scene, const std::vector<CheckStatus>& lights);
 // One member's files and WAL records, both cached and durable.
 Picture draw_disk(const Scene& scene);
 // One member's backend file: the buckets' trees, the pages in file order, and the uncommitted batch.

@@ -26,14 +26,14 @@ Cell seen_on(const sim::World& world, std::uint32_t member, const AcknowledgedWr
   const KeptAt found = find_write(world, member, write);
   const bool deleted = write.event.type == mvccpb::EventType::Delete;
   switch (found.kept) {
-    case WriteState::There: return {.words = "\u2713", .color = Color::Good};
+    case WriteState::There: return {.text = "\u2713", .color = Color::Good};
     case WriteState::OtherRevision:
-      return {.words = text("! at {}", found.revision), .color = Color::Warn};
+      return {.text = text("! at {}", found.revision), .color = Color::Warn};
     case WriteState::Missing:
-      return {.words = deleted ? "\u2717 no trace" : "\u2717 missing", .color = Color::Bad};
-    case WriteState::NotYet: return {.words = "not yet", .color = Color::Warn};
-    case WriteState::Compacted: return {.words = "compacted", .color = Color::Muted};
-    case WriteState::Down: return {.words = "down", .color = Color::Muted};
+      return {.text = deleted ? "\u2717 no trace" : "\u2717 missing", .color = Color::Bad};
+    case WriteState::NotYet: return {.text = "not yet", .color = Color::Warn};
+    case WriteState::Compacted: return {.text = "compacted", .color = Color::Muted};
+    case WriteState::Down: return {.text = "down", .color = Color::Muted};
   }
   return {};
 }
@@ -54,15 +54,15 @@ void draw_matrix(const Scene& scene, TableLayout& sheet) {
     const auto& kv = write.event.kv;
     const bool deleted = write.event.type == mvccpb::EventType::Delete;
     const std::string what =
-        deleted ? "delete " + bytes_words(kv.key.view(), 24)
-                : bytes_words(kv.key.view(), 14) + " = " + bytes_words(kv.value.view(), 12);
-    std::vector<Cell> cells{{.words = std::to_string(kv.mod_revision)},
-                            {.words = what, .face = Face::Mono},
-                            {.words = text("n{}", write.via)}};
+        deleted ? "delete " + bytes_text(kv.key.view(), 24)
+                : bytes_text(kv.key.view(), 14) + " = " + bytes_text(kv.value.view(), 12);
+    std::vector<Cell> cells{{.text = std::to_string(kv.mod_revision)},
+                            {.text = what, .face = Face::Mono},
+                            {.text = text("n{}", write.via)}};
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
       cells.push_back(seen_on(scene.now, no, write));
     }
-    sheet.row(cells, {.ref = revision_ref(write.via, kv.mod_revision, bytes_words(kv.key.view()))});
+    sheet.row(cells, {.ref = revision_ref(write.via, kv.mod_revision, bytes_text(kv.key.view()))});
   }
 }
 
@@ -71,7 +71,7 @@ std::optional<Blob> reader_key(const Scene& scene) {
   const std::vector<AcknowledgedWriteStatus> writes = newest_writes(scene.now, kWrites);
   if (scene.selected.kind == Ref::Kind::Revision) {
     for (const AcknowledgedWriteStatus& write : writes) {
-      if (bytes_words(write.event.kv.key.view()) == scene.selected.text) return write.event.kv.key;
+      if (bytes_text(write.event.kv.key.view()) == scene.selected.text) return write.event.kv.key;
     }
   }
   if (writes.empty()) return std::nullopt;
@@ -83,7 +83,7 @@ void draw_reader(const Scene& scene, TableLayout& sheet) {
   const auto key = reader_key(scene);
   if (!key) return;
   sheet.gap();
-  sheet.line("What each member returns for a read of " + bytes_words(key->view(), 30), Color::Text,
+  sheet.line("What each member returns for a read of " + bytes_text(key->view(), 30), Color::Text,
              Face::Bold);
   sheet.head({{"member", 9},
               {"value", 24},
@@ -91,21 +91,21 @@ void draw_reader(const Scene& scene, TableLayout& sheet) {
               {"version", 8, true},
               {"header revision", 15, true}});
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-    const VolatileState* run = scene.running(no);
-    if (run == nullptr) {
-      sheet.row({{.words = text("n{}", no)}, {.words = "down", .color = Color::Muted}});
+    const VolatileState* memory = scene.running(no);
+    if (memory == nullptr) {
+      sheet.row({{.text = text("n{}", no)}, {.text = "down", .color = Color::Muted}});
       continue;
     }
-    const std::int64_t now = run->store.current_revision();
-    const auto found = run->store.find(run->backend, backend::View::Read, key->view(), now);
+    const std::int64_t now = memory->store.current_revision();
+    const auto found = memory->store.find(memory->backend, backend::View::Read, key->view(), now);
     const bool there = found && *found;
-    sheet.row({{.words = text("n{}", no), .face = Face::Bold},
-               {.words = there ? bytes_words((*found)->value.view(), 24) : "no such key",
+    sheet.row({{.text = text("n{}", no), .face = Face::Bold},
+               {.text = there ? bytes_text((*found)->value.view(), 24) : "no such key",
                 .color = there ? Color::Text : Color::Muted,
                 .face = Face::Mono},
-               {.words = there ? std::to_string((*found)->mod_revision) : std::string()},
-               {.words = there ? std::to_string((*found)->version) : std::string()},
-               {.words = std::to_string(now)}});
+               {.text = there ? std::to_string((*found)->mod_revision) : std::string()},
+               {.text = there ? std::to_string((*found)->version) : std::string()},
+               {.text = std::to_string(now)}});
   }
 }
 
@@ -124,8 +124,8 @@ std::uint64_t first_log_difference(const VolatileState& a, const VolatileState& 
   return 0;
 }
 
-Cell verdict(bool suspicious, const std::string& words) {
-  return {.words = words, .color = suspicious ? Color::Bad : Color::Good};
+Cell verdict(bool suspicious, const std::string& text) {
+  return {.text = text, .color = suspicious ? Color::Bad : Color::Good};
 }
 
 Cell logs_verdict(const std::vector<const VolatileState*>& members) {
@@ -150,7 +150,7 @@ Cell state_verdict(const std::vector<const VolatileState*>& members, const char*
     }
   }
   if (!compared) {
-    return {.words = "no two members have the same applied index", .color = Color::Muted};
+    return {.text = "no two members have the same applied index", .color = Color::Muted};
   }
   return verdict(false, "equal at the same applied index");
 }
@@ -173,17 +173,17 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
   sheet.line("Possible causes of divergence, with evidence", Color::Text, Face::Bold);
   sheet.head({{"hypothesis", 45}, {"now", 38}});
   const auto row = [&](const char* invariant, const char* artefact, const Cell& now) {
-    sheet.row({{.words = invariant}, now});
+    sheet.row({{.text = invariant}, now});
     sheet.paragraph(text("evidence: {}", artefact), Color::Muted, 3);
   };
   row("The members committed different entries", "the logs: orrery dump-logs",
       logs_verdict(members));
   row("One member applied what another rejected", "revisions at one applied index",
       state_verdict(members, "revision",
-                    [](const VolatileState& run) { return run.store.current_revision(); }));
+                    [](const VolatileState& memory) { return memory.store.current_revision(); }));
   row("An auth change is on only one member", "auth revisions: endpoint status",
       state_verdict(members, "auth revision",
-                    [](const VolatileState& run) { return run.auth.revision(); }));
+                    [](const VolatileState& memory) { return memory.auth.revision(); }));
   row("The records differ at one revision", "bucket diff: orrery diff-db, endpoint hashkv",
       state_verdict(members, "keys", key_count));
   row("Entries were skipped after a restart", "the consistent index: orrery dump-db",
@@ -192,32 +192,32 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
 
 // -- violated invariants, in the order of their violation
 
-void draw_invariants(TableLayout& sheet, std::vector<CheckLight> lights) {
-  std::erase_if(lights, [](const CheckLight& light) {
-    return light.state != CheckLight::State::Broken && light.state != CheckLight::State::Healed;
+void draw_invariants(TableLayout& sheet, std::vector<CheckStatus> lights) {
+  std::erase_if(lights, [](const CheckStatus& status) {
+    return status.state != CheckStatus::State::Broken && status.state != CheckStatus::State::Healed;
   });
   if (lights.empty()) return;
   // Violations found only in a settled world have no first step, and come last.
-  std::ranges::stable_sort(lights, {}, [](const CheckLight& light) {
-    return light.since.value_or(std::numeric_limits<std::size_t>::max());
+  std::ranges::stable_sort(lights, {}, [](const CheckStatus& status) {
+    return status.since.value_or(std::numeric_limits<std::size_t>::max());
   });
   sheet.line("Violated invariants, earliest first", Color::Text, Face::Bold);
   sheet.head({{"step", 6, true}, {"now", 15}, {"claim", 34}});
-  for (const CheckLight& light : lights) {
-    const bool broken = light.state == CheckLight::State::Broken;
-    sheet.row({{.words = light.since ? std::to_string(*light.since) : "now"},
-               {.words = broken ? "\u2717 violated" : "! holds again",
+  for (const CheckStatus& status : lights) {
+    const bool broken = status.state == CheckStatus::State::Broken;
+    sheet.row({{.text = status.since ? std::to_string(*status.since) : "now"},
+               {.text = broken ? "\u2717 violated" : "! holds again",
                 .color = broken ? Color::Bad : Color::Warn},
-               {.words = light.name, .face = Face::Bold}},
-              {.command = light.since ? "jump " + std::to_string(*light.since) : std::string()});
-    sheet.paragraph(light.sentence, Color::Muted, 3);
+               {.text = status.name, .face = Face::Bold}},
+              {.command = status.since ? "jump " + std::to_string(*status.since) : std::string()});
+    sheet.paragraph(status.sentence, Color::Muted, 3);
   }
   sheet.gap();
 }
 
 }  // namespace
 
-Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights) {
+Picture draw_evidence(const Scene& scene, const std::vector<CheckStatus>& lights) {
   TableLayout sheet(scene);
   draw_invariants(sheet, lights);
   draw_matrix(scene, sheet);

@@ -19,8 +19,8 @@ using Name = std::string;
 using Count = std::size_t;
 
 const Json kElectionTimeout = {150, 300};  // units: ms; Orrery picks a random timeout in this range
-constexpr int kHeartbeat = 50;      // units: ms
-constexpr Count kShort = 8;  // entries; on a small disk, a longer log is compacted
+constexpr int kHeartbeat = 50;             // units: ms
+constexpr Count kShort = 8;                // entries; on a small disk, a longer log is compacted
 constexpr Count kFull = 16;  // entries; on a small disk, a log this long takes no more
 
 // A position in the log. Comparing the term first gives Raft's up-to-date order.
@@ -106,7 +106,7 @@ class Member {
       effects_.push_back({{"refuse", id}, {"why", "I don't lead"}, {"ask", name_or_null(leader_)}});
       return;
     }
-    asked_.insert(id);
+    pending_.insert(id);
     const auto [client, number] = parts_of(id);
     if (done_[client].number >= number) {
       answer(id);
@@ -202,12 +202,12 @@ class Member {
 
   void share() {
     for (const Name& name : others_) {
-      if (!busy_.contains(name)) tell(name);
+      if (!busy_.contains(name)) replicate_to(name);
     }
     count_entries();
   }
 
-  void tell(const Name& name) {
+  void replicate_to(const Name& name) {
     busy_.insert(name);
     const Count before = next_[name] - 1;
     if (before < base_.index) {
@@ -232,7 +232,7 @@ class Member {
       if (index == base_.index && base_.term > last_place.term) --index;
       next_[sender] = std::max(has_[sender], index) + 1;
     }
-    if (next_[sender] <= last()) tell(sender);
+    if (next_[sender] <= last()) replicate_to(sender);
   }
 
   // An entry of the current term is committed when a majority has it, and so are all earlier ones.
@@ -240,8 +240,8 @@ class Member {
     std::vector<Count> all = {last()};
     for (const auto& [name, index] : has_) all.push_back(index);
     std::ranges::sort(all, std::greater());
-    const Count most = all[all.size() / 2];
-    if (most > commit_ && place(most).term == term_) settle(most);
+    const Count majority_index = all[all.size() / 2];
+    if (majority_index > commit_ && place(majority_index).term == term_) settle(majority_index);
   }
 
   // -- the log
@@ -329,7 +329,7 @@ class Member {
 
   void answer(const std::string& id) {
     const auto [client, number] = parts_of(id);
-    if (asked_.erase(id) > 0 && done_[client].number == number) {
+    if (pending_.erase(id) > 0 && done_[client].number == number) {
       effects_.push_back({{"answer", id}, {"value", done_[client].answer}});
     }
   }
@@ -375,8 +375,8 @@ class Member {
   std::string role_;
   Name leader_;  // empty: nobody known
   Count commit_ = 0, applied_ = 0;
-  std::set<std::string> asked_;  // requests whose clients wait for this member
-  std::optional<Count> shown_;   // entries after this index are not reported yet
+  std::set<std::string> pending_;  // requests whose clients wait for this member
+  std::optional<Count> shown_;     // entries after this index are not reported yet
   std::set<Name> votes_;
   std::map<Name, Count> has_, next_;  // of the others, while this one leads
   std::set<Name> busy_;               // was sent something, and hasn't answered

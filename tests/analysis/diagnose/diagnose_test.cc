@@ -52,20 +52,20 @@ DirectoryScan member(std::uint64_t id, const History& history, std::uint64_t app
   return member(id, store_of(history), history.empty() ? 1 : history.rbegin()->first, applied);
 }
 
-std::vector<std::string> words_of(const std::vector<DirectoryScan>& members) {
+std::vector<std::string> describe_findings(const std::vector<DirectoryScan>& members) {
   std::vector<std::string> out;
-  for (const ScanFinding& one : account_of(members).findings) out.push_back(one.words);
+  for (const ScanFinding& one : account_of(members).findings) out.push_back(one.summary);
   return out;
 }
 
-using Words = std::vector<std::string>;
+using Arguments = std::vector<std::string>;
 
 const History kAll{{2, "a"}, {3, "b"}, {4, "c"}, {5, "d"}, {6, "e"}, {7, "f"}, {8, "g"}};
 
 TEST(Differences, IdenticalMembersAreReportedAsHealthy) {
   const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
 
-  EXPECT_EQ(words_of(members), Words{});
+  EXPECT_EQ(describe_findings(members), Arguments{});
   EXPECT_EQ(account_of(members).headline,
             "n1, n2 and n3 are sound and have the same data: revision 8, entries applied up to 9.");
 }
@@ -78,7 +78,7 @@ TEST(Differences, AMemberThatAppliedLessIsBehind) {
   const auto found = account_of(members).findings;
 
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].words, "n3 is missing revisions 4 to 8");
+  EXPECT_EQ(found[0].summary, "n3 is missing revisions 4 to 8");
   EXPECT_EQ(
       found[0].why,
       "It is only behind: it has entries up to 4, n1 has entries up to 9, and the entries that "
@@ -90,11 +90,11 @@ TEST(Differences, ACompactionHidesNeitherMissingRevisionsNorDivergence) {
                                      member(3, {{2, "a"}}, 4)};
   members[0].store.compacted = 8;
 
-  EXPECT_EQ(words_of(members), Words{"n3 is missing revisions 3 to 8"});
+  EXPECT_EQ(describe_findings(members), Arguments{"n3 is missing revisions 3 to 8"});
 
   members.push_back(member(4, {{2, "x"}, {8, "h"}}));
-  EXPECT_TRUE(words_of(members).front().starts_with("n4 has diverged from "))
-      << words_of(members)[0];
+  EXPECT_TRUE(describe_findings(members).front().starts_with("n4 has diverged from "))
+      << describe_findings(members)[0];
 }
 
 TEST(Differences, WithTwoMembersNeitherIsBlamed) {
@@ -103,7 +103,7 @@ TEST(Differences, WithTwoMembersNeitherIsBlamed) {
   const Diagnosis account = account_of(std::vector{member(1, kAll), member(2, other)});
 
   ASSERT_EQ(account.findings.size(), 1U);
-  EXPECT_EQ(account.findings[0].words, "n1 and n2 have diverged at revision 8");
+  EXPECT_EQ(account.findings[0].summary, "n1 and n2 have diverged at revision 8");
   EXPECT_TRUE(account.advice.what.starts_with("Keep all copies")) << account.advice.what;
   for (const std::string& command : account.advice.commands) {
     EXPECT_EQ(command.find("member remove"), command.npos) << command;
@@ -119,7 +119,7 @@ TEST(Differences, ADivergedMembersKeysAreShownAndTheMajorityIsAdvisedToKeepRunni
   EXPECT_EQ(account.headline, "n3 has diverged from n1 and n2 at revision 8.");
   ASSERT_EQ(account.keys.rows.size(), 1U);
   EXPECT_EQ(account.keys.rows[0].key, "k");
-  EXPECT_EQ(account.keys.rows[0].cells, (Words{"\"g\" at 8", "\"g\" at 8", "\"x\" at 8"}));
+  EXPECT_EQ(account.keys.rows[0].cells, (Arguments{"\"g\" at 8", "\"g\" at 8", "\"x\" at 8"}));
   EXPECT_TRUE(account.advice.what.starts_with("n1 and n2 can keep running")) << account.advice.what;
 }
 
@@ -151,7 +151,7 @@ TEST(Differences, AnOldLeadersUncommittedEntryIsNotDivergence) {
   add_entry(members[1], 2, 9);
   members[1].log.commit = Index(1);
 
-  EXPECT_EQ(words_of(members), Words{"n2 is behind"});
+  EXPECT_EQ(describe_findings(members), Arguments{"n2 is behind"});
 }
 
 TEST(Differences, ALogThatEndsBeforeTheStoresAppliedIndexIsReportedAsMissingEntries) {
@@ -174,7 +174,8 @@ TEST(Differences, AMemberWithDifferentLeasesIsReported) {
   const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll),
                                            member(3, leased, 8, 9)};
 
-  EXPECT_EQ(words_of(members), Words{"n3 has different leases than n1 (3132333435363738)"});
+  EXPECT_EQ(describe_findings(members),
+            Arguments{"n3 has different leases than n1 (3132333435363738)"});
 }
 
 TEST(Differences, ARoleThatDiffersBetweenMembersIsReportedWithBothPermissionsAndAdvice) {
@@ -190,7 +191,7 @@ TEST(Differences, ARoleThatDiffersBetweenMembersIsReportedWithBothPermissionsAnd
       account_of(std::vector{with_role(1, "/y"), with_role(2, "/x"), with_role(3, "/x")});
 
   ASSERT_EQ(account.findings.size(), 1U);
-  EXPECT_EQ(account.findings[0].words, "n1 has different roles than n2 (\"payroll\")");
+  EXPECT_EQ(account.findings[0].summary, "n1 has different roles than n2 (\"payroll\")");
   EXPECT_TRUE(account.findings[0].why.ends_with("n1 has read \"/y\", and n2 has read \"/x\"."))
       << account.findings[0].why;
   EXPECT_TRUE(account.advice.what.starts_with("Check that n2 and n3 have the intended records"));
@@ -202,8 +203,8 @@ TEST(Differences, AnAlarmStoredOnAllMembersIsReportedOnce) {
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
   for (DirectoryScan& one : members) one.store.alarms = {{.member = NodeId(2), .kind = "NOSPACE"}};
 
-  EXPECT_EQ(words_of(members),
-            Words{"n2 has run out of space, and the cluster rejects writes (alarm NOSPACE)"});
+  EXPECT_EQ(describe_findings(members),
+            Arguments{"n2 has run out of space, and the cluster rejects writes (alarm NOSPACE)"});
 }
 
 TEST(Differences, AnUnreadableStoreIsReportedBeforeOtherFindings) {
@@ -214,7 +215,7 @@ TEST(Differences, AnUnreadableStoreIsReportedBeforeOtherFindings) {
   const Diagnosis account = account_of(members);
 
   ASSERT_EQ(account.findings.size(), 2U);
-  EXPECT_EQ(account.findings[0].words, "n1's store is damaged (page 3: torn)");
+  EXPECT_EQ(account.findings[0].summary, "n1's store is damaged (page 3: torn)");
   EXPECT_EQ(account.headline,
             "n1's store is damaged (page 3: torn); n3 is missing revisions 3 to 8.");
 }
@@ -226,7 +227,7 @@ TEST(IdentityCheck, TwoCopiesOfOneMemberAreRefusedAndTheOlderCopyIsIdentified) {
   const Diagnosis account = account_of(members);
 
   ASSERT_TRUE(account.refusal);
-  EXPECT_EQ(account.refusal->words, "n1 and n2 are the same member");
+  EXPECT_EQ(account.refusal->summary, "n1 and n2 are the same member");
   EXPECT_NE(account.refusal->why.find("n2 is the older copy"), std::string::npos);
   EXPECT_TRUE(account.advice.what.starts_with("Start only one of them")) << account.advice.what;
 }
@@ -295,8 +296,8 @@ TEST(IdentityCheck, AForcedMemberIsKeptOnlyIfTheOthersHaveNoWritesOfTheirOwn) {
   for (const std::uint64_t id : {2ULL, 3ULL}) {
     members[0].log.removals.push_back({.member = NodeId(id), .entry = Index(5), .is_forced = true});
   }
-  const Words forecast{"n1 will start and serve requests.",
-                       "n2 and n3 will exit as a removed member."};
+  const Arguments forecast{"n1 will start and serve requests.",
+                           "n2 and n3 will exit as a removed member."};
 
   EXPECT_EQ(account_of(members).forecast, forecast);
   EXPECT_TRUE(account_of(members).advice.what.starts_with("Leave n2 and n3 out"));

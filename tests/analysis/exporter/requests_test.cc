@@ -27,7 +27,7 @@ rpc::TxnRequest change() {
 }
 
 TEST(Requests, ATransactionIsDescribedWithItsConditionAndBothBranches) {
-  EXPECT_EQ(asked_words(rpc::Request(change())),
+  EXPECT_EQ(describe_request(rpc::Request(change())),
             "if mod /registry/planets/mars = 7: put /registry/planets/mars (4 bytes); else get "
             "/registry/planets/mars");
 }
@@ -39,7 +39,7 @@ TEST(Requests, ARangeRequestsDescriptionIncludesItsLimitAndRevision) {
   get.limit = 500;
   get.revision = 12;
 
-  EXPECT_EQ(asked_words(rpc::Request(get)), "get /registry/*, 500 at most, at revision 12");
+  EXPECT_EQ(describe_request(rpc::Request(get)), "get /registry/*, 500 at most, at revision 12");
 }
 
 TEST(Requests, TheTableListsExternalRequestsUpToTheCursor) {

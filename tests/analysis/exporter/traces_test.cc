@@ -23,9 +23,9 @@ sim::Timeline written() {
   return out;
 }
 
-std::size_t place_of(const std::string& text, const std::string& words) {
-  const std::size_t at = text.find(words);
-  EXPECT_NE(at, std::string::npos) << words << "\nin\n" << text;
+std::size_t place_of(const std::string& text, const std::string& needle) {
+  const std::size_t at = text.find(needle);
+  EXPECT_NE(at, std::string::npos) << needle << "\nin\n" << text;
   return at;
 }
 
@@ -38,7 +38,7 @@ TEST(RunTrace, RecordsTheSendingAndArrivalStepOfEachDeliveredMessage) {
     if (step.delivered < 0) continue;
     const TracedMessage& message = trace.messages[static_cast<std::size_t>(step.delivered)];
     EXPECT_EQ(message.arrived, step.position);
-    ASSERT_TRUE(message.sent > 0 && message.sent < message.arrived) << message.words;
+    ASSERT_TRUE(message.sent > 0 && message.sent < message.arrived) << message.label;
     const TracedStep& sender = trace.steps[message.sent - 1];
     EXPECT_EQ(server::to_text(sender.at), server::to_text(message.id.from)) << sender.action;
     ++delivered;
@@ -82,11 +82,11 @@ TEST(Svg, DrawsNarratedStepsInsideThePicture) {
 
 TEST(ExportDescriptions, AKeyRangeIsDescribedAsAKeyAPrefixAnIntervalOrOpenEnded) {
   const BytesView zero("\0", 1);
-  EXPECT_EQ(narration::range_words("a", ""), "a");
-  EXPECT_EQ(narration::range_words("a", "b"), "a*");
-  EXPECT_EQ(narration::range_words("a", "c"), "a to c");
-  EXPECT_EQ(narration::range_words("a", zero), "a and on");
-  EXPECT_EQ(narration::range_words(zero, zero), "all keys");
+  EXPECT_EQ(narration::describe_range("a", ""), "a");
+  EXPECT_EQ(narration::describe_range("a", "b"), "a*");
+  EXPECT_EQ(narration::describe_range("a", "c"), "a to c");
+  EXPECT_EQ(narration::describe_range("a", zero), "a and on");
+  EXPECT_EQ(narration::describe_range(zero, zero), "all keys");
 }
 
 TEST(ExportDescriptions, ListingAlarmsIsNotAWrite) {

@@ -35,9 +35,9 @@ inline FuzzOptions without_rule(const char* rules) {
   return out;
 }
 
-inline InvariantFilter own_invariant(const char* words) {
+inline InvariantFilter own_invariant(const char* text) {
   InvariantFilter out;
-  out.own.push_back(*script::parse_invariant(words));
+  out.own.push_back(*script::parse_invariant(text));
   return out;
 }
 

@@ -14,10 +14,10 @@ namespace {
 
 using namespace testing;
 
-using Words = std::set<std::string>;
+using StringSet = std::set<std::string>;
 
 // Adds the commands of a scenario. "lease grant 5 --endpoints=n1" counts as "lease" and as "lease grant".
-void add_commands(const char* features, std::uint64_t attempt, Words& out) {
+void add_commands(const char* features, std::uint64_t attempt, StringSet& out) {
   FuzzOptions options;
   options.members = 3;
   options.only = *parse_features(features);
@@ -25,7 +25,7 @@ void add_commands(const char* features, std::uint64_t attempt, Words& out) {
   ScenarioGenerator generator(options, 1, attempt, player);
   EXPECT_FALSE(generator.generate());
   for (const ScenarioLine& line : generator.scenario().lines) {
-    const auto words = words_in(line.text);
+    const auto words = split_fields(line.text);
     out.emplace(words[0]);
     if (words.size() > 1) out.insert(text("{} {}", words[0], words[1]));
   }
@@ -33,7 +33,7 @@ void add_commands(const char* features, std::uint64_t attempt, Words& out) {
 
 struct FeatureRow {
   const char* feature;
-  Words commands;
+  StringSet commands;
 };
 
 std::vector<FeatureRow> feature_rows() {
@@ -56,7 +56,7 @@ std::vector<FeatureRow> feature_rows() {
 
 TEST(SwarmFeatures, EachFeatureGeneratesItsOwnCommands) {
   for (const auto& [feature, commands] : feature_rows()) {
-    Words seen;
+    StringSet seen;
     for (std::uint64_t attempt = 0; attempt < 200 && !std::ranges::includes(seen, commands);
          ++attempt) {
       add_commands(feature, attempt, seen);
@@ -67,7 +67,7 @@ TEST(SwarmFeatures, EachFeatureGeneratesItsOwnCommands) {
 }
 
 TEST(SwarmFeatures, WithNoFeaturesOnlyReadsAndWritesAreGenerated) {
-  Words seen;
+  StringSet seen;
   for (std::uint64_t attempt = 0; attempt < 30; ++attempt) add_commands("none", attempt, seen);
   for (const char* one : {"put", "del", "get", "txn"}) EXPECT_TRUE(seen.contains(one)) << one;
   for (const FeatureRow& row : feature_rows()) {
@@ -85,9 +85,9 @@ TEST(SwarmFeatures, FeatureListsParseByCurrentOrOldNamesAndRejectUnknownOnes) {
   const SwarmFeatures renamed{SwarmFeature::Cuts, SwarmFeature::Stalls, SwarmFeature::Favours};
   EXPECT_EQ(*parse_features("partitions,pauses,priorities"), renamed);
   EXPECT_EQ(*parse_features("cuts,stalls,favours"), renamed);
-  const auto wrong = parse_features("crashes,storms");
-  ASSERT_FALSE(wrong);
-  EXPECT_NE(wrong.error().detail.find("defrags"), std::string::npos) << wrong.error().detail;
+  const auto invalid = parse_features("crashes,storms");
+  ASSERT_FALSE(invalid);
+  EXPECT_NE(invalid.error().detail.find("defrags"), std::string::npos) << invalid.error().detail;
 }
 
 }  // namespace

@@ -23,10 +23,10 @@ std::string key_at(std::uint64_t i) {
   return text("/registry/pods/{:08}", i * 7919 % kKeys);
 }
 
-using Words = OrderedMap<std::string, std::uint64_t>;
+using StringMap = OrderedMap<std::string, std::uint64_t>;
 
-std::pair<Words, std::vector<std::string>> filled() {
-  std::pair<Words, std::vector<std::string>> out;
+std::pair<StringMap, std::vector<std::string>> filled() {
+  std::pair<StringMap, std::vector<std::string>> out;
   for (std::uint64_t i = 0; i < kKeys; ++i) {
     out.second.push_back(key_at(i));
     out.first.put(out.second.back(), i);

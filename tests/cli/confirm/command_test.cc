@@ -100,50 +100,51 @@ class ConfirmCommand : public ::testing::Test {
 };
 
 TEST_F(ConfirmCommand, StopsAndTruncatesARealMemberAndEvaluatesWhatItsClientsSaw) {
-  const auto ran = run_on_orrery(
+  const auto result = run_on_orrery(
       "cluster 1\nput a 1\nstop n1\ntruncate n1 db 0\nrestart n1\nsettle election\n"
       "get a\nexpect output\na\n1\n\n"
       "get a --rev=9\nexpect c1.told(\"a\") == \"1\" and c1.error != \"\" and c1.answers == 3 and "
       "n1.lead == n1 and n1.role == leader\n");
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Not checked")));
-  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Other differences")));
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_THAT(result.output, ::testing::Not(::testing::HasSubstr("Not checked")));
+  EXPECT_THAT(result.output, ::testing::Not(::testing::HasSubstr("Other differences")));
 }
 
 TEST_F(ConfirmCommand, ACanceledLockPassesToTheNextRealClient) {
-  const auto ran = run_on_orrery(
+  const auto result = run_on_orrery(
       "cluster 1\nsettle election\nlock m --name a\nlock m --name b --client c2\n"
       "expect holds(a) and not holds(b)\ncancel a\nsettle\n"
       "expect holds(b) and not holds(a) and token(b) == 3 and n1.keys == 1\n");
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Not checked")));
-  EXPECT_THAT(ran.words, ::testing::Not(::testing::HasSubstr("Other differences")));
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_THAT(result.output, ::testing::Not(::testing::HasSubstr("Not checked")));
+  EXPECT_THAT(result.output, ::testing::Not(::testing::HasSubstr("Other differences")));
 }
 
 TEST_F(ConfirmCommand, OverlappingGrantsAllTakeEffect) {
-  const auto ran = run_on_orrery(
+  const auto result = run_on_orrery(
       "cluster 1\nsettle election\nrepeat 150 lease grant 600 &\nsettle\n"
       "expect eventually within 30s: count(n1.leases) == 150\n");
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
 }
 
 TEST_F(ConfirmCommand, AnUnconfirmedScriptIsNotExported) {
-  const auto ran = run_on_orrery("cluster 1\nput a 1\nexpect n1.rev == 7\n", "--go-test a_test.go");
+  const auto result =
+      run_on_orrery("cluster 1\nput a 1\nexpect n1.rev == 7\n", "--go-test a_test.go");
 
-  EXPECT_EQ(ran.status, 1) << ran.words;
-  EXPECT_THAT(ran.words, ::testing::HasSubstr("a_test.go was not written"));
+  EXPECT_EQ(result.status, 1) << result.output;
+  EXPECT_THAT(result.output, ::testing::HasSubstr("a_test.go was not written"));
   EXPECT_EQ(read("a_test.go"), "");
 }
 
 TEST_F(ConfirmCommand, AnIssueNumberSelectsItsScriptAndTheReleasesThatConfirmedIt) {
-  const auto ran = net::testing::shell(text("PATH='{0}' XDG_CACHE_HOME='{0}' '{1}' confirm 19179",
-                                            scratch_.folder(), ORRERY_PROGRAM));
+  const auto result = net::testing::shell(text(
+      "PATH='{0}' XDG_CACHE_HOME='{0}' '{1}' confirm 19179", scratch_.folder(), ORRERY_PROGRAM));
 
-  EXPECT_THAT(ran.words, ::testing::HasSubstr("A1-lost-delete.crank\n"));
-  EXPECT_THAT(ran.words, ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.37\n"));
+  EXPECT_THAT(result.output, ::testing::HasSubstr("A1-lost-delete.crank\n"));
+  EXPECT_THAT(result.output, ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.37\n"));
 }
 
 TEST(MemberCommands, AGivenBinaryIsNotBuiltAndEtcd34MustBeGiven) {
@@ -154,14 +155,14 @@ TEST(MemberCommands, AGivenBinaryIsNotBuiltAndEtcd34MustBeGiven) {
   const auto given = member_commands(starts, tested, {{"/old/etcd", "3.4.30"}}, "");
 
   ASSERT_TRUE(given);
-  EXPECT_EQ(given->back().words.front(), "/old/etcd");
+  EXPECT_EQ(given->back().argv.front(), "/old/etcd");
   EXPECT_EQ(member_commands(starts, tested, {}, "").error().code, Errc::Unavailable);
 }
 
 TEST_F(ConfirmCommand, AMemberThatDoesNotStartGivesNoVerdict) {
-  const auto ran = run("echo \"name=$ETCD_NAME $*\"; exit 1\n", "--report out");
+  const auto result = run("echo \"name=$ETCD_NAME $*\"; exit 1\n", "--report out");
 
-  EXPECT_EQ(ran.status, 3) << ran.words;
+  EXPECT_EQ(result.status, 3) << result.output;
   EXPECT_THAT(read("out/summary.md"),
               ::testing::HasSubstr("Could not check. 3.5.99: 0 of 2 (2 without a verdict)"));
   const std::string log = read("out/etcd/run-2/n1.log");
@@ -172,11 +173,11 @@ TEST_F(ConfirmCommand, AMemberThatDoesNotStartGivesNoVerdict) {
 }
 
 TEST_F(ConfirmCommand, AnInterruptTerminatesTheMemberProcesses) {
-  const auto ran =
+  const auto result =
       run(text("echo $$ > '{}/pid'; kill -INT $PPID; exec sleep 600\n", scratch_.folder()));
 
-  EXPECT_EQ(ran.status, 3) << ran.words;
-  EXPECT_THAT(ran.words, ::testing::HasSubstr("could not check: interrupted"));
+  EXPECT_EQ(result.status, 3) << result.output;
+  EXPECT_THAT(result.output, ::testing::HasSubstr("could not check: interrupted"));
   const auto process = leading_number<pid_t>(read("pid"));
   ASSERT_GT(process, 0);
   EXPECT_NE(::kill(process, 0), 0);
@@ -220,13 +221,14 @@ TEST_F(ConfirmCommand, EveryBuildIsAnnouncedBeforeTheFirstBegins) {
       "cluster 1 --as v3.5.16\nrun 3s\ncrash n1\nrestart n1 --as v3.6.4\nexpect n1.status == up\n");
 
   // Without Go, the first build fails at once.
-  const auto ran = net::testing::shell(text(
+  const auto result = net::testing::shell(text(
       "cd '{0}' && PATH='{0}' XDG_CACHE_HOME='{0}' '{1}' confirm s.crank --etcd v3.5.16 --fixed "
       "v3.5.21",
       scratch_.folder(), ORRERY_PROGRAM));
 
-  EXPECT_EQ(ran.status, 3) << ran.words;
-  EXPECT_THAT(ran.words, ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.21, etcd v3.6.4\n"));
+  EXPECT_EQ(result.status, 3) << result.output;
+  EXPECT_THAT(result.output,
+              ::testing::HasSubstr("each: etcd v3.5.16, etcd v3.5.21, etcd v3.6.4\n"));
 }
 
 TEST(RealMember, ReadsAMetricOverHttpAndReportsAMemberThatIsDown) {
@@ -252,9 +254,9 @@ TEST(RealMember, OutputIsStillLoggedWhileFileWritesFail) {
   RealMember& member = **created;
   member.pipe_log();
   if (!member.set_writes_fail(true)) GTEST_SKIP() << "prlimit is not installed";
-  const auto log_has = [&](std::string_view words) {
+  const auto log_has = [&](std::string_view expected) {
     return poll_until(seconds(60), [&] {
-      return platform::read_file(scratch.folder() + "/n1.log").value_or("").find(words) !=
+      return platform::read_file(scratch.folder() + "/n1.log").value_or("").find(expected) !=
              std::string::npos;
     });
   };

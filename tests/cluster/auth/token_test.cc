@@ -59,9 +59,9 @@ TEST(SimpleToken, UsingATokenExtendsItsLife) {
 }
 
 TEST(Jwt, CarriesUserAndRevisionUntilItExpires) {
-  const AuthInfo who{.username = "alice", .revision = 12};
-  const std::string token = make_jwt(who, 100, "key");
-  EXPECT_EQ(read_jwt(token, 99, "key"), who);
+  const AuthInfo auth_info{.username = "alice", .revision = 12};
+  const std::string token = make_jwt(auth_info, 100, "key");
+  EXPECT_EQ(read_jwt(token, 99, "key"), auth_info);
   EXPECT_FALSE(read_jwt(token, 100, "key"));
   EXPECT_FALSE(read_jwt(token, 99, "another key"));
   EXPECT_FALSE(read_jwt(token + "x", 99, "key"));
@@ -75,8 +75,8 @@ TEST(Jwt, TheHeaderIsEncodedExactlyAsTheGoLibraryEncodesIt) {
 
 TEST(Jwt, UserNamesWithSpecialCharactersRoundTrip) {
   for (const std::string name : {R"(a"b\c)", "tab\there", "Jürgen", "<&>", "\xE2\x80\xA8"}) {
-    const AuthInfo who{.username = name, .revision = 3};
-    EXPECT_EQ(read_jwt(make_jwt(who, 100, "key"), 99, "key"), who) << name;
+    const AuthInfo auth_info{.username = name, .revision = 3};
+    EXPECT_EQ(read_jwt(make_jwt(auth_info, 100, "key"), 99, "key"), auth_info) << name;
   }
 }
 
@@ -118,11 +118,11 @@ TEST(Jwt, IsUrlSafe) {
 }
 
 TEST(Jwt, MalformedOrIncompleteClaimsAreRejected) {
-  for (const char* wrong :
+  for (const char* invalid :
        {"", "[]", "{", R"({"username":"u","revision":1}x)", R"({"username":"u"})",
         R"({"revision":1})", R"({"username":1,"revision":1})", R"({"username":"u","revision":-1})",
         R"({"username":"u","revision":"1"})", R"({"username":"\q","revision":1})"}) {
-    EXPECT_FALSE(jwt_saying(wrong)) << wrong;
+    EXPECT_FALSE(jwt_saying(invalid)) << invalid;
   }
   EXPECT_FALSE(jwt_saying(R"({"username":)" + std::string(99'999, '[')));
 }
@@ -130,10 +130,10 @@ TEST(Jwt, MalformedOrIncompleteClaimsAreRejected) {
 TEST(Jwt, TimestampsOutOfRangeAreClamped) {
   const auto jwt =
       jwt_saying(R"({"username":"u","revision":1,"exp":1e300,"nbf":-1e300,"iat":12.9})");
-  constexpr std::int64_t kMost = std::numeric_limits<std::int64_t>::max();
+  constexpr std::int64_t kMax = std::numeric_limits<std::int64_t>::max();
   ASSERT_TRUE(jwt);
-  EXPECT_EQ(jwt->claims.expires, kMost);
-  EXPECT_EQ(jwt->claims.not_before, -kMost);
+  EXPECT_EQ(jwt->claims.expires, kMax);
+  EXPECT_EQ(jwt->claims.not_before, -kMax);
   EXPECT_EQ(jwt->claims.issued_at, 12);
 }
 

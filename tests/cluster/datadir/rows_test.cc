@@ -57,15 +57,15 @@ void expect_in_page(const std::string& block) {
   const std::string path = text("{}/docs/formats/rows.md", ORRERY_SOURCE_DIR);
   std::ostringstream read;
   read << std::ifstream(path).rdbuf();
-  std::string words = read.str();
-  const std::size_t open = words.find("```\n") + 4;
-  const std::size_t close = words.find("```\n", open);
-  ASSERT_NE(close, words.npos);
+  std::string page_text = read.str();
+  const std::size_t open = page_text.find("```\n") + 4;
+  const std::size_t close = page_text.find("```\n", open);
+  ASSERT_NE(close, page_text.npos);
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(path) << words.replace(open, close - open, block);
+    std::ofstream(path) << page_text.replace(open, close - open, block);
     return;
   }
-  EXPECT_EQ(words.substr(open, close - open), block);
+  EXPECT_EQ(page_text.substr(open, close - open), block);
 }
 
 TEST(BucketRecordFormats, EachBucketHasItsOwnRecordFormat) {

@@ -13,7 +13,7 @@ namespace {
 
 TEST(Tree, PrintsAsNameValuePairsOrAsJson) {
   Tree row = object("key");
-  row.add(words("revision", "4.1")).add(bytes("value", "a\n")).add(boolean("tombstone", true));
+  row.add(text_node("revision", "4.1")).add(bytes("value", "a\n")).add(boolean("tombstone", true));
   row.add(integer("version", -1)).add(id("lease", 0xabc));
   Tree inner = list("voters");
   inner.add(id("", 1)).add(id("", 2));

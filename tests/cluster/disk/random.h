@@ -18,8 +18,8 @@ struct Random {
   }
 
   // Often all zero, so that zero blocks come and go.
-  std::string bytes(std::uint64_t most) {
-    std::string out(upto(most), '\0');
+  std::string bytes(std::uint64_t max_bytes) {
+    std::string out(upto(max_bytes), '\0');
     if (upto(3) == 0) return out;
     for (char& c : out) c = static_cast<char>(upto(256));
     return out;

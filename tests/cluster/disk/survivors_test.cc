@@ -31,10 +31,10 @@ TEST(CrashOutcome, EmptyTextMeansKeepNone) {
 }
 
 TEST(CrashOutcome, InvalidTextIsReported) {
-  for (const char* words : {"some", "torn", "torn:", "torn:x", "torn:-1", "pieces:1+", "pieces:a",
-                            "all none", "db=", "db=most", "names=many", "none torn:1"}) {
-    const auto read = parse_survivors(words);
-    ASSERT_FALSE(read.has_value()) << words;
+  for (const char* spec : {"some", "torn", "torn:", "torn:x", "torn:-1", "pieces:1+", "pieces:a",
+                           "all none", "db=", "db=most", "names=many", "none torn:1"}) {
+    const auto read = parse_survivors(spec);
+    ASSERT_FALSE(read.has_value()) << spec;
     EXPECT_EQ(read.error().code, Errc::Syntax);
     EXPECT_NE(read.error().detail.find('"'), std::string::npos);
   }

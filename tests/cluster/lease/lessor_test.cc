@@ -259,14 +259,14 @@ TEST_F(LessorTest, ALaterLeaderAlsoSchedulesCheckpointsUnlessItHasTheBug) {
 }
 
 TEST(LeaseRules, ChangingAnyLessorSettingChangesTheDigest) {
-  const Digest usual = digest_of(LessorRules{});
-  EXPECT_NE(digest_of(LessorRules{.min_ttl = 3}), usual);
-  EXPECT_NE(digest_of(LessorRules{.revoke_rate = 3}), usual);
-  EXPECT_NE(digest_of(LessorRules{.retry = seconds(1)}), usual);
-  EXPECT_NE(digest_of(LessorRules{.checkpoints = true}), usual);
-  EXPECT_NE(digest_of(LessorRules{.checkpoint_interval = seconds(1)}), usual);
-  EXPECT_NE(digest_of(LessorRules{.persist_checkpoints = true}), usual);
-  EXPECT_NE(digest_of(LessorRules{.bugs = {Bug::LeaseCheckpointFirstLeaderOnly}}), usual);
+  const Digest default_digest = digest_of(LessorRules{});
+  EXPECT_NE(digest_of(LessorRules{.min_ttl = 3}), default_digest);
+  EXPECT_NE(digest_of(LessorRules{.revoke_rate = 3}), default_digest);
+  EXPECT_NE(digest_of(LessorRules{.retry = seconds(1)}), default_digest);
+  EXPECT_NE(digest_of(LessorRules{.checkpoints = true}), default_digest);
+  EXPECT_NE(digest_of(LessorRules{.checkpoint_interval = seconds(1)}), default_digest);
+  EXPECT_NE(digest_of(LessorRules{.persist_checkpoints = true}), default_digest);
+  EXPECT_NE(digest_of(LessorRules{.bugs = {Bug::LeaseCheckpointFirstLeaderOnly}}), default_digest);
 }
 
 }  // namespace

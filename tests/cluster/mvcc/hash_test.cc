@@ -8,49 +8,49 @@
 namespace orrery::mvcc {
 namespace {
 
-std::uint32_t hash_at(const Kit& kit, std::int64_t revision) {
-  const Result<KeyValueHash> hash = kit.store.hash_kv(kit.backend, revision);
+std::uint32_t hash_at(const Fixture& fixture, std::int64_t revision) {
+  const Result<KeyValueHash> hash = fixture.store.hash_kv(fixture.backend, revision);
   EXPECT_TRUE(hash.has_value()) << revision;
   return hash ? hash->hash : 0;
 }
 
 // put a=1 at 2, a=2 at 3, delete a at 4, put b=1 at 5.
-Kit golden() {
-  Kit kit;
-  kit.put("a", "1");
-  kit.put("a", "2");
-  kit.erase("a");
-  kit.put("b", "1");
-  return kit;
+Fixture golden() {
+  Fixture fixture;
+  fixture.put("a", "1");
+  fixture.put("a", "2");
+  fixture.erase("a");
+  fixture.put("b", "1");
+  return fixture;
 }
 
 TEST(HashKv, MatchesEtcdForAnEmptyStore) {
-  const Kit kit;
+  const Fixture fixture;
 
-  EXPECT_EQ(hash_at(kit, 0), 1084519789U);
-  EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->compact_revision, -1);
+  EXPECT_EQ(hash_at(fixture, 0), 1084519789U);
+  EXPECT_EQ(fixture.store.hash_kv(fixture.backend, 0)->compact_revision, -1);
 }
 
 TEST(HashKv, MatchesEtcdForAFewRevisions) {
-  const Kit kit = golden();
+  const Fixture fixture = golden();
 
-  EXPECT_EQ(hash_at(kit, 0), 713085917U);
-  EXPECT_EQ(hash_at(kit, 5), 713085917U);
-  EXPECT_EQ(hash_at(kit, 3), 535221974U);
-  EXPECT_EQ(hash_at(kit, 4), 1363947557U);
+  EXPECT_EQ(hash_at(fixture, 0), 713085917U);
+  EXPECT_EQ(hash_at(fixture, 5), 713085917U);
+  EXPECT_EQ(hash_at(fixture, 3), 535221974U);
+  EXPECT_EQ(hash_at(fixture, 4), 1363947557U);
 }
 
 TEST(HashKv, MatchesEtcdAfterEachCompaction) {
-  Kit kit = golden();
+  Fixture fixture = golden();
 
-  kit.compact(3);
-  EXPECT_EQ(hash_at(kit, 0), 177806393U);
-  kit.compact(4);
-  EXPECT_EQ(hash_at(kit, 0), 800756125U);
-  kit.compact(5);
-  EXPECT_EQ(hash_at(kit, 0), 800756125U);
-  EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->compact_revision, 5);
-  EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->revision, 5);
+  fixture.compact(3);
+  EXPECT_EQ(hash_at(fixture, 0), 177806393U);
+  fixture.compact(4);
+  EXPECT_EQ(hash_at(fixture, 0), 800756125U);
+  fixture.compact(5);
+  EXPECT_EQ(hash_at(fixture, 0), 800756125U);
+  EXPECT_EQ(fixture.store.hash_kv(fixture.backend, 0)->compact_revision, 5);
+  EXPECT_EQ(fixture.store.hash_kv(fixture.backend, 0)->revision, 5);
 }
 
 TEST(HashKv, MatchesEtcdsRecordedHashesBeforeAndAfterEachCompaction) {
@@ -65,13 +65,13 @@ TEST(HashKv, MatchesEtcdsRecordedHashesBeforeAndAfterEachCompaction) {
       {4, {{5, 800756125U}, {0, 800756125U}}},
       {5, {{5, 800756125U}, {0, 800756125U}}},
   };
-  Kit kit = golden();
+  Fixture fixture = golden();
   for (const Row& row : rows) {
     SCOPED_TRACE(text("compacted at {}", row.compacted));
-    if (row.compacted > 0) kit.compact(row.compacted, 1);
+    if (row.compacted > 0) fixture.compact(row.compacted, 1);
 
-    for (const auto& [revision, hash] : row.hashes) EXPECT_EQ(hash_at(kit, revision), hash);
-    Kit reopened = kit;
+    for (const auto& [revision, hash] : row.hashes) EXPECT_EQ(hash_at(fixture, revision), hash);
+    Fixture reopened = fixture;
     reopened.commit();
     reopened.crash_and_resume();
     EXPECT_EQ(hash_at(reopened, 0), row.hashes.back().second);
@@ -80,9 +80,9 @@ TEST(HashKv, MatchesEtcdsRecordedHashesBeforeAndAfterEachCompaction) {
 
 TEST(HashKv, IsTheSameBeforeAndAfterAScheduledCompactionRuns) {
   for (const std::int64_t at : {3, 4, 5}) {
-    Kit done = golden();
+    Fixture done = golden();
     done.compact(at);
-    Kit half = golden();
+    Fixture half = golden();
     CompactionJob job = half.schedule(at);
     half.store.compact_index(job);
 
@@ -91,8 +91,8 @@ TEST(HashKv, IsTheSameBeforeAndAfterAScheduledCompactionRuns) {
 }
 
 TEST(HashKv, IsTheSameWhetherOrNotCompactionKeptTheTombstone) {
-  Kit newer = golden();
-  Kit older(Rules{.bugs = {Bug::CompactDropsTombstoneAtRev}});
+  Fixture newer = golden();
+  Fixture older(Rules{.bugs = {Bug::CompactDropsTombstoneAtRev}});
   older.put("a", "1");
   older.put("a", "2");
   older.erase("a");
@@ -107,66 +107,66 @@ TEST(HashKv, IsTheSameWhetherOrNotCompactionKeptTheTombstone) {
 }
 
 TEST(HashKv, RefusesRevisionsBelowTheCompactionAndAboveTheCurrent) {
-  Kit kit = golden();
-  kit.compact(4);
+  Fixture fixture = golden();
+  fixture.compact(4);
 
-  EXPECT_EQ(kit.store.hash_kv(kit.backend, 3).error().code, Errc::Compacted);
-  EXPECT_EQ(kit.store.hash_kv(kit.backend, 6).error().code, Errc::FutureRev);
-  EXPECT_TRUE(kit.store.hash_kv(kit.backend, 4).has_value());
+  EXPECT_EQ(fixture.store.hash_kv(fixture.backend, 3).error().code, Errc::Compacted);
+  EXPECT_EQ(fixture.store.hash_kv(fixture.backend, 6).error().code, Errc::FutureRev);
+  EXPECT_TRUE(fixture.store.hash_kv(fixture.backend, 4).has_value());
 }
 
 TEST(HashKv, StillChangesWithWritesAfterACompactionAtRevisionZero) {
-  Kit kit = golden();
-  kit.compact(0);
-  const std::uint32_t before = hash_at(kit, 0);
+  Fixture fixture = golden();
+  fixture.compact(0);
+  const std::uint32_t before = hash_at(fixture, 0);
 
-  kit.put("a", "more");
+  fixture.put("a", "more");
 
-  EXPECT_NE(hash_at(kit, 0), before);
-  EXPECT_EQ(kit.store.hash_kv(kit.backend, 0)->compact_revision, 0);
+  EXPECT_NE(hash_at(fixture, 0), before);
+  EXPECT_EQ(fixture.store.hash_kv(fixture.backend, 0)->compact_revision, 0);
 }
 
 TEST(CompactionHash, EqualsHashKvAtThatRevisionBeforeTheCompaction) {
-  Kit kit = golden();
-  const std::uint32_t before = hash_at(kit, 4);
+  Fixture fixture = golden();
+  const std::uint32_t before = hash_at(fixture, 4);
 
-  kit.compact(4, 1);
+  fixture.compact(4, 1);
 
-  ASSERT_EQ(kit.store.compaction_hashes().size(), 1U);
-  const KeyValueHash stored = kit.store.compaction_hashes().back();
+  ASSERT_EQ(fixture.store.compaction_hashes().size(), 1U);
+  const KeyValueHash stored = fixture.store.compaction_hashes().back();
   EXPECT_EQ(stored.revision, 4);
   EXPECT_EQ(stored.compact_revision, -1);
   EXPECT_EQ(stored.hash, before);
-  EXPECT_EQ(kit.store.hash_kv(kit.backend, 4), stored);
+  EXPECT_EQ(fixture.store.hash_kv(fixture.backend, 4), stored);
 }
 
 TEST(CompactionHash, TheNewestTenAreKept) {
-  Kit kit;
-  for (int i = 0; i < 15; ++i) kit.put("k");
-  for (std::int64_t revision = 2; revision <= 14; ++revision) kit.compact(revision);
+  Fixture fixture;
+  for (int i = 0; i < 15; ++i) fixture.put("k");
+  for (std::int64_t revision = 2; revision <= 14; ++revision) fixture.compact(revision);
 
-  ASSERT_EQ(kit.store.compaction_hashes().size(), 10U);
-  EXPECT_EQ(kit.store.compaction_hashes().front().revision, 5);
-  EXPECT_EQ(kit.store.compaction_hashes().back().revision, 14);
+  ASSERT_EQ(fixture.store.compaction_hashes().size(), 10U);
+  EXPECT_EQ(fixture.store.compaction_hashes().front().revision, 5);
+  EXPECT_EQ(fixture.store.compaction_hashes().back().revision, 14);
 }
 
 TEST(CompactionHash, IsStoredForAnInterruptedCompactionOnlyWithTheBugOn) {
   for (const bool bug : {false, true}) {
-    Kit kit(Rules{.bugs = bug ? switches::BugSet{Bug::StoreHashAfterInterruptedCompaction}
-                              : switches::BugSet{}});
-    for (int i = 0; i < 4; ++i) kit.put("k");
-    const std::uint32_t whole = hash_at(kit, 4);
-    CompactionJob job = kit.schedule(4);
-    kit.batch(job, 1);
+    Fixture fixture(Rules{.bugs = bug ? switches::BugSet{Bug::StoreHashAfterInterruptedCompaction}
+                                      : switches::BugSet{}});
+    for (int i = 0; i < 4; ++i) fixture.put("k");
+    const std::uint32_t whole = hash_at(fixture, 4);
+    CompactionJob job = fixture.schedule(4);
+    fixture.batch(job, 1);
 
-    kit.crash_and_resume();
+    fixture.crash_and_resume();
 
-    ASSERT_EQ(kit.store.compaction_hashes().size(), bug ? 1U : 0U);
+    ASSERT_EQ(fixture.store.compaction_hashes().size(), bug ? 1U : 0U);
     if (bug) {
-      EXPECT_NE(kit.store.compaction_hashes().back().hash, whole);
+      EXPECT_NE(fixture.store.compaction_hashes().back().hash, whole);
     }
-    kit.compact(5);
-    EXPECT_EQ(kit.store.compaction_hashes().back().revision, 5);
+    fixture.compact(5);
+    EXPECT_EQ(fixture.store.compaction_hashes().back().revision, 5);
   }
 }
 

@@ -90,9 +90,9 @@ inline std::string to_text(const mvccpb::Event& event) {
               event.kv.key.view(), event.kv.mod_revision);
 }
 
-class Kit {
+class Fixture {
  public:
-  explicit Kit(Rules rules = {}) : store(rules) { commit(); }
+  explicit Fixture(Rules rules = {}) : store(rules) { commit(); }
 
   // The request must succeed.
   rpc::Response apply(const rpc::Request& request) {

@@ -61,18 +61,18 @@ class RandomRun {
 
   // Every key at one revision that may be read.
   void compare_somewhere() {
-    const std::int64_t oldest = std::max<std::int64_t>(kit_.store.compact_revision(), 1);
+    const std::int64_t oldest = std::max<std::int64_t>(fixture_.store.compact_revision(), 1);
     const std::int64_t at =
         oldest +
         static_cast<std::int64_t>(next(static_cast<std::uint64_t>(naive_.current() - oldest + 1)));
-    const rpc::RangeResponse response = kit_.range(range_of("a", from_key(), at));
+    const rpc::RangeResponse response = fixture_.range(range_of("a", from_key(), at));
     std::vector<KeyValue> expected;
     for (const auto& [name, kv] : naive_.at(at)) expected.push_back(kv);
     ASSERT_EQ(response.kvs, expected) << "at revision " << at;
     ASSERT_EQ(response.header.revision, naive_.current());
   }
 
-  void compare_invariants() { ASSERT_TRUE(violations(kit_.store, kit_.backend).empty()); }
+  void compare_invariants() { ASSERT_TRUE(violations(fixture_.store, fixture_.backend).empty()); }
 
  private:
   std::uint64_t next(std::uint64_t bound) {
@@ -85,7 +85,7 @@ class RandomRun {
     State state = naive_.now();
     naive_.put(state, key, value);
     naive_.add(std::move(state));
-    kit_.put(key, value);
+    fixture_.put(key, value);
   }
 
   std::size_t erase_from(State& state, const Bytes& key, const Bytes& end) const {
@@ -98,7 +98,7 @@ class RandomRun {
     State state = naive_.now();
     const std::size_t erased = erase_from(state, key, end);
     if (erased > 0) naive_.add(std::move(state));
-    const auto response = get<rpc::DeleteRangeResponse>(kit_.apply(delete_of(key, end)));
+    const auto response = get<rpc::DeleteRangeResponse>(fixture_.apply(delete_of(key, end)));
     ASSERT_EQ(response.deleted, static_cast<std::int64_t>(erased));
   }
 
@@ -120,38 +120,38 @@ class RandomRun {
       }
     }
     if (changes > 0) naive_.add(std::move(state));
-    kit_.txn(txn_of(std::move(ops)));
-    ASSERT_EQ(kit_.events.size(), changes);
+    fixture_.txn(txn_of(std::move(ops)));
+    ASSERT_EQ(fixture_.events.size(), changes);
   }
 
   void compact() {
-    const std::int64_t oldest = kit_.store.compact_revision() + 1;
+    const std::int64_t oldest = fixture_.store.compact_revision() + 1;
     if (oldest > naive_.current()) return;
     const auto span = static_cast<std::uint64_t>(naive_.current() - oldest + 1);
-    CompactionJob job = kit_.schedule(oldest + static_cast<std::int64_t>(next(span)));
+    CompactionJob job = fixture_.schedule(oldest + static_cast<std::int64_t>(next(span)));
     committed_ = naive_.current();
     const std::size_t limit = 1 + next(7);
     for (std::uint64_t batches = next(20); batches > 0; --batches) {
-      if (kit_.batch(job, limit)) return;
+      if (fixture_.batch(job, limit)) return;
     }
     crash();  // in the middle of it
   }
 
   void commit() {
-    kit_.commit();
+    fixture_.commit();
     committed_ = naive_.current();
   }
 
   void crash() {
-    kit_.crash_and_resume(1 + next(7));
+    fixture_.crash_and_resume(1 + next(7));
     naive_.drop_after(committed_);
-    ASSERT_EQ(kit_.store.current_revision(), committed_);
+    ASSERT_EQ(fixture_.store.current_revision(), committed_);
   }
 
   std::uint64_t seed_;
   std::uint64_t counter_ = 0;
   std::int64_t committed_ = 1;
-  Kit kit_;
+  Fixture fixture_;
   NaiveStore naive_;
 };
 

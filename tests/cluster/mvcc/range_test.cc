@@ -12,10 +12,10 @@ using rpc::SortOrder;
 using rpc::SortTarget;
 
 // p0..p4 with values 9..5, at revisions 2..6.
-Kit five() {
-  Kit kit;
-  for (int i = 0; i < 5; ++i) kit.put(text("p{}", i), text("{}", 9 - i));
-  return kit;
+Fixture five() {
+  Fixture fixture;
+  for (int i = 0; i < 5; ++i) fixture.put(text("p{}", i), text("{}", 9 - i));
+  return fixture;
 }
 
 rpc::RangeRequest all() {
@@ -23,8 +23,8 @@ rpc::RangeRequest all() {
 }
 
 TEST(Range, KeyAndRangeEndHaveEtcdsMeaning) {
-  Kit kit;
-  for (const char* key : {"a", "b", "c", "\xff", "\xff\xff"}) kit.put(key);
+  Fixture fixture;
+  for (const char* key : {"a", "b", "c", "\xff", "\xff\xff"}) fixture.put(key);
   struct Row {
     const char* name;
     rpc::RangeRequest request;
@@ -41,7 +41,7 @@ TEST(Range, KeyAndRangeEndHaveEtcdsMeaning) {
       {"prefix of 0xff", range_of("\xff", from_key()), {"\xff", "\xff\xff"}},
   };
   for (const Row& row : table) {
-    const rpc::RangeResponse response = kit.range(row.request);
+    const rpc::RangeResponse response = fixture.range(row.request);
     EXPECT_EQ(keys_of(response), row.keys) << row.name;
     EXPECT_EQ(response.count, static_cast<std::int64_t>(row.keys.size())) << row.name;
     EXPECT_FALSE(response.more) << row.name;
@@ -50,13 +50,13 @@ TEST(Range, KeyAndRangeEndHaveEtcdsMeaning) {
 }
 
 TEST(Range, ReadsPastRevisionsWithTheCurrentRevisionInTheHeader) {
-  Kit kit;
-  kit.put("k", "1");
-  kit.put("k", "2");
-  kit.erase("k");
-  kit.put("k", "3");
+  Fixture fixture;
+  fixture.put("k", "1");
+  fixture.put("k", "2");
+  fixture.erase("k");
+  fixture.put("k", "3");
 
-  const auto at = [&](std::int64_t revision) { return kit.range(range_of("k", {}, revision)); };
+  const auto at = [&](std::int64_t revision) { return fixture.range(range_of("k", {}, revision)); };
 
   EXPECT_EQ(at(1).count, 0);
   EXPECT_EQ(at(2).kvs.at(0).value.view(), "1");
@@ -70,12 +70,12 @@ TEST(Range, ReadsPastRevisionsWithTheCurrentRevisionInTheHeader) {
 }
 
 TEST(Range, RejectsCompactedAndFutureRevisions) {
-  Kit kit;
-  for (int i = 0; i < 4; ++i) kit.put("k");
-  kit.compact(3);
+  Fixture fixture;
+  for (int i = 0; i < 4; ++i) fixture.put("k");
+  fixture.compact(3);
 
   const auto error = [&](std::int64_t revision) {
-    const auto response = kit.store.range(kit.backend, range_of("k", {}, revision));
+    const auto response = fixture.store.range(fixture.backend, range_of("k", {}, revision));
     return response ? std::string("ok") : response.error().detail;
   };
 
@@ -86,22 +86,22 @@ TEST(Range, RejectsCompactedAndFutureRevisions) {
 }
 
 TEST(Range, TracesWhyItIsRefused) {
-  const Kit kit = five();
+  const Fixture fixture = five();
   std::vector<GuardRecord> records;
 
-  ASSERT_FALSE(kit.store.range(kit.backend, range_of("p0", {}, 9), Guards(&records)));
+  ASSERT_FALSE(fixture.store.range(fixture.backend, range_of("p0", {}, 9), Guards(&records)));
 
   EXPECT_EQ(records.back().description, "the store has reached the requested revision");
   EXPECT_FALSE(records.back().held);
 }
 
 TEST(Range, LimitRestrictsTheResultsButNotTheCount) {
-  const Kit kit = five();
+  const Fixture fixture = five();
   for (const std::int64_t limit : {0, 1, 4, 5, 6, -1}) {
     rpc::RangeRequest request = all();
     request.limit = limit;
 
-    const rpc::RangeResponse response = kit.range(request);
+    const rpc::RangeResponse response = fixture.range(request);
 
     const bool cuts = limit > 0 && limit < 5;
     EXPECT_EQ(response.kvs.size(), cuts ? static_cast<std::size_t>(limit) : 5U) << limit;
@@ -111,13 +111,13 @@ TEST(Range, LimitRestrictsTheResultsButNotTheCount) {
 }
 
 TEST(Range, CountOnlyIgnoresLimitAndFilters) {
-  const Kit kit = five();
+  const Fixture fixture = five();
   rpc::RangeRequest request = all();
   request.count_only = true;
   request.limit = 2;
   request.min_mod_revision = 5;
 
-  const rpc::RangeResponse response = kit.range(request);
+  const rpc::RangeResponse response = fixture.range(request);
 
   EXPECT_TRUE(response.kvs.empty());
   EXPECT_EQ(response.count, 5);
@@ -125,24 +125,24 @@ TEST(Range, CountOnlyIgnoresLimitAndFilters) {
 }
 
 TEST(Range, KeysOnlyEmptiesValuesAfterSorting) {
-  const Kit kit = five();
+  const Fixture fixture = five();
   rpc::RangeRequest request = all();
   request.keys_only = true;
   request.sort_target = SortTarget::Value;
   request.sort_order = SortOrder::Ascend;
 
-  const rpc::RangeResponse response = kit.range(request);
+  const rpc::RangeResponse response = fixture.range(request);
 
   EXPECT_EQ(keys_of(response), (Keys{"p4", "p3", "p2", "p1", "p0"}));
   for (const auto& kv : response.kvs) EXPECT_TRUE(kv.value.empty());
 }
 
 TEST(Range, SortsByEveryTarget) {
-  Kit kit;
-  kit.put("a", "3");  // 2
-  kit.put("b", "1");  // 3
-  kit.put("c", "2");  // 4
-  kit.put("a", "3");  // 5, version 2
+  Fixture fixture;
+  fixture.put("a", "3");  // 2
+  fixture.put("b", "1");  // 3
+  fixture.put("c", "2");  // 4
+  fixture.put("a", "3");  // 5, version 2
   struct Row {
     SortTarget target;
     Keys ascending;
@@ -158,36 +158,36 @@ TEST(Range, SortsByEveryTarget) {
   for (const Row& row : table) {
     rpc::RangeRequest request = range_of("a", "d");
     request.sort_target = row.target;
-    EXPECT_EQ(keys_of(kit.range(request)), row.ascending);
+    EXPECT_EQ(keys_of(fixture.range(request)), row.ascending);
     request.sort_order = SortOrder::Ascend;
-    EXPECT_EQ(keys_of(kit.range(request)), row.ascending);
+    EXPECT_EQ(keys_of(fixture.range(request)), row.ascending);
     request.sort_order = SortOrder::Descend;
-    EXPECT_EQ(keys_of(kit.range(request)), row.descending);
+    EXPECT_EQ(keys_of(fixture.range(request)), row.descending);
   }
 }
 
 TEST(Range, WithoutASortOrderTheLimitAppliesBeforeSorting) {
-  const Kit kit = five();
+  const Fixture fixture = five();
   rpc::RangeRequest request = all();
   request.sort_target = SortTarget::Value;
   request.limit = 2;
 
-  EXPECT_EQ(keys_of(kit.range(request)), (Keys{"p2", "p1"}));
+  EXPECT_EQ(keys_of(fixture.range(request)), (Keys{"p2", "p1"}));
   request.sort_order = SortOrder::Ascend;
-  EXPECT_EQ(keys_of(kit.range(request)), (Keys{"p4", "p3"}));
-  EXPECT_TRUE(kit.range(request).more);
+  EXPECT_EQ(keys_of(fixture.range(request)), (Keys{"p4", "p3"}));
+  EXPECT_TRUE(fixture.range(request).more);
 }
 
 // from: upstream etcd 3.4.23, queried with etcdctl.
 TEST(Range, TiesAreOrderedAsGosSortOrdersThem) {
-  Kit kit;
-  for (int i = 10; i < 34; ++i) kit.put(text("p{}", i), text("{}", i * 7 % 3));
+  Fixture fixture;
+  for (int i = 10; i < 34; ++i) fixture.put(text("p{}", i), text("{}", i * 7 % 3));
   const auto order = [&](SortTarget target, SortOrder direction) {
     rpc::RangeRequest request = all();
     request.sort_target = target;
     request.sort_order = direction;
     std::string out;
-    for (const std::string& key : keys_of(kit.range(request))) out += key.substr(1) + " ";
+    for (const std::string& key : keys_of(fixture.range(request))) out += key.substr(1) + " ";
     return out;
   };
 
@@ -200,12 +200,12 @@ TEST(Range, TiesAreOrderedAsGosSortOrdersThem) {
 }
 
 TEST(Range, FiltersApplyBeforeTheLimitAndDoNotAffectTheCount) {
-  Kit kit = five();
-  kit.put("p0", "new");  // created at 2, changed at 7
+  Fixture fixture = five();
+  fixture.put("p0", "new");  // created at 2, changed at 7
   const auto keys = [&](auto set) {
     rpc::RangeRequest request = all();
     set(request);
-    const rpc::RangeResponse response = kit.range(request);
+    const rpc::RangeResponse response = fixture.range(request);
     EXPECT_EQ(response.count, 5);
     return keys_of(response);
   };
@@ -218,26 +218,26 @@ TEST(Range, FiltersApplyBeforeTheLimitAndDoNotAffectTheCount) {
 }
 
 TEST(Range, ACopyOfTheStoreIsUnaffectedByChangesToTheOriginal) {
-  Kit kit = five();
-  const Kit copy = kit;
+  Fixture fixture = five();
+  const Fixture copy = fixture;
   const Digest before = digest_of(copy.store);
 
-  kit.erase("p", "q");
-  kit.compact(7);
+  fixture.erase("p", "q");
+  fixture.compact(7);
 
   EXPECT_EQ(copy.range(all()).count, 5);
   EXPECT_EQ(digest_of(copy.store), before);
-  EXPECT_NE(digest_of(kit.store), before);
+  EXPECT_NE(digest_of(fixture.store), before);
 }
 
 TEST(Range, TheLimitAppliesAfterTheRevisionFilters) {
-  Kit kit;
-  for (const char* key : {"a", "b", "c", "d"}) kit.put(key);
+  Fixture fixture;
+  for (const char* key : {"a", "b", "c", "d"}) fixture.put(key);
   rpc::RangeRequest request = range_of("a", from_key());
   request.min_mod_revision = 4;
   request.limit = 1;
 
-  const rpc::RangeResponse response = kit.range(request);
+  const rpc::RangeResponse response = fixture.range(request);
 
   EXPECT_EQ(keys_of(response), std::vector<std::string>{"c"});
   EXPECT_EQ(response.count, 4);

@@ -42,9 +42,9 @@ void expect_fields_of(const pb::Descriptor& type) {
 }
 
 TEST(FieldLists, MatchTheProtoFiles) {
-  const Judge judge;
+  const ProtoChecker oracle;
   for_each_message([&](auto named) {
-    expect_fields_of<typename decltype(named)::Message>(judge.type(named.name));
+    expect_fields_of<typename decltype(named)::Message>(oracle.type(named.name));
   });
 }
 

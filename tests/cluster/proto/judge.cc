@@ -49,7 +49,7 @@ bool has_refused_part(const pb::Message& message, const pb::FieldDescriptor& fie
 
 }  // namespace
 
-Judge::Judge() : factory_(&pool_) {
+ProtoChecker::ProtoChecker() : factory_(&pool_) {
   std::ifstream file(ORRERY_DESCRIPTORS, std::ios::binary);
   pb::FileDescriptorSet set;
   check(set.ParseFromIstream(&file), "protoc has written the descriptors");
@@ -59,13 +59,13 @@ Judge::Judge() : factory_(&pool_) {
   }
 }
 
-const pb::Descriptor& Judge::type(const std::string& name) const {
+const pb::Descriptor& ProtoChecker::type(const std::string& name) const {
   const pb::Descriptor* found = pool_.FindMessageTypeByName(name);
   check(found != nullptr, text("a .proto file has the message {}", name));
   return *found;
 }
 
-std::unique_ptr<pb::Message> Judge::read(const std::string& name, BytesView bytes) {
+std::unique_ptr<pb::Message> ProtoChecker::read(const std::string& name, BytesView bytes) {
   std::unique_ptr<pb::Message> out(factory_.GetPrototype(&type(name))->New());
   return out->ParseFromString(std::string(bytes)) ? std::move(out) : nullptr;
 }

@@ -11,9 +11,9 @@
 
 namespace orrery {
 
-class Judge {
+class ProtoChecker {
  public:
-  Judge();
+  ProtoChecker();
 
   // `name` is as in the .proto files, such as "etcdserverpb.PutRequest".
   const google::protobuf::Descriptor& type(const std::string& name) const;

@@ -13,8 +13,8 @@ namespace {
 
 namespace pb = google::protobuf;
 
-Judge& judge() {
-  static Judge out;
+ProtoChecker& oracle() {
+  static ProtoChecker out;
   return out;
 }
 
@@ -25,7 +25,7 @@ void expect_same_bytes(const std::string& name, const M& message) {
   const Result<M> back = wire::decode<M>(bytes);
   ASSERT_TRUE(back) << name << ": " << back.error().detail;
   EXPECT_EQ(*back, message) << name;
-  const auto judged = judge().read(name, bytes);
+  const auto judged = oracle().read(name, bytes);
   ASSERT_NE(judged, nullptr) << name;
   EXPECT_EQ(judged->SerializeAsString(), bytes) << name;
 }
@@ -95,7 +95,7 @@ struct Verdicts {
 template <class M>
 void expect_same_reading(const std::string& name, const Bytes& bytes, Verdicts& verdicts) {
   const Result<M> ours = wire::decode<M>(bytes);
-  const auto judged = judge().read(name, bytes);
+  const auto judged = oracle().read(name, bytes);
   if (!ours) {
     ++verdicts.refused;
     EXPECT_TRUE(judged == nullptr || etcd_refuses(*judged) || has_reason(ours.error()))
@@ -104,7 +104,7 @@ void expect_same_reading(const std::string& name, const Bytes& bytes, Verdicts& 
   }
   ++verdicts.read;
   ASSERT_TRUE(judged != nullptr && !etcd_refuses(*judged)) << name << " " << hex(bytes);
-  const auto again = judge().read(name, wire::encode(*ours));
+  const auto again = oracle().read(name, wire::encode(*ours));
   ASSERT_NE(again, nullptr);
   EXPECT_TRUE(hold_the_same(*judged, *again)) << name << " " << hex(bytes);
 }
@@ -139,7 +139,7 @@ TEST(AgainstLibprotobuf, TheNestingDepthLimitMatchesLibprotobuf) {
   for (const int depth : {1, 49, 50, 51, 52, 100, 10'000}) {
     const Bytes bytes = nested(depth);
     EXPECT_EQ(wire::decode<rpc::TxnRequest>(bytes).has_value(),
-              judge().read("etcdserverpb.TxnRequest", bytes) != nullptr)
+              oracle().read("etcdserverpb.TxnRequest", bytes) != nullptr)
         << depth;
   }
   Bytes groups;
@@ -147,7 +147,7 @@ TEST(AgainstLibprotobuf, TheNestingDepthLimitMatchesLibprotobuf) {
     groups.insert(groups.begin(), '\x7b');
     groups.push_back('\x7c');
     EXPECT_EQ(wire::decode<rpc::PutRequest>(groups).has_value(),
-              judge().read("etcdserverpb.PutRequest", groups) != nullptr)
+              oracle().read("etcdserverpb.PutRequest", groups) != nullptr)
         << depth;
   }
 }

@@ -7,9 +7,9 @@
 namespace orrery::raft {
 namespace {
 
-raftpb::ConfChangeV2 change(const char* words, raftpb::ConfChangeTransition transition = {}) {
+raftpb::ConfChangeV2 change(const char* spec, raftpb::ConfChangeTransition transition = {}) {
   raftpb::ConfChangeV2 out;
-  out.changes = *parse_changes(words);
+  out.changes = *parse_changes(spec);
   out.transition = transition;
   return out;
 }

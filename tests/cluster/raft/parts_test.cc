@@ -19,9 +19,9 @@ static_assert(std::regular<Ready>);
 static_assert(std::regular<ClusterRecord>);
 
 // Draws for tests, by position.
-class Dice {
+class Rng {
  public:
-  explicit Dice(std::uint64_t seed) : seed_(seed) {}
+  explicit Rng(std::uint64_t seed) : seed_(seed) {}
 
   std::uint64_t below(std::uint64_t bound) {
     return orrery::below(draw(seed_, Purpose::TestData, 0, count_++), bound);
@@ -35,10 +35,10 @@ class Dice {
 // ---- quorum
 
 TEST(Quorum, TheCommittedIndexIsTheLargestThatAMajorityHas) {
-  Dice dice(1);
+  Rng rng(1);
   for (int round = 0; round < 2000; ++round) {
-    std::vector<Index> acked(1 + dice.below(9));
-    for (Index& each : acked) each = Index(dice.below(12));
+    std::vector<Index> acked(1 + rng.below(9));
+    for (Index& each : acked) each = Index(rng.below(12));
     // The definition, tried for every index.
     Index largest;
     for (Index index; index < Index(12); ++index) {
@@ -79,7 +79,7 @@ TEST(Quorum, TheCommittedIndexIsCorrectWithTwentyOneVoters) {
 // ---- window
 
 TEST(Inflights, RandomAddsAndFreesAgreeWithAReferenceQueue) {
-  Dice dice(2);
+  Rng rng(2);
   Inflights window(8, 100);
   std::deque<std::pair<std::uint64_t, std::uint64_t>> model;
   std::uint64_t last = 0;
@@ -89,11 +89,11 @@ TEST(Inflights, RandomAddsAndFreesAgreeWithAReferenceQueue) {
     ASSERT_EQ(window.count(), model.size());
     ASSERT_EQ(window.bytes(), bytes);
     ASSERT_EQ(window.full(), model.size() >= 8 || bytes >= 100);
-    if (!window.full() && dice.below(2) == 0) {
-      model.emplace_back(++last, dice.below(30));
+    if (!window.full() && rng.below(2) == 0) {
+      model.emplace_back(++last, rng.below(30));
       window.add(Index(model.back().first), model.back().second);
     } else {
-      const std::uint64_t acked = last - std::min(last, dice.below(6));
+      const std::uint64_t acked = last - std::min(last, rng.below(6));
       while (!model.empty() && model.front().first <= acked) model.pop_front();
       window.free_to(Index(acked));
     }

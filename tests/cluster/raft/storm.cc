@@ -193,7 +193,7 @@ void Storm::change(std::size_t) {
 void Storm::read(std::size_t i) {
   if (!members_[i].up) return;
   const std::uint64_t name = ++names_;
-  asked_[name] = record_.committed();
+  commit_at_read_[name] = record_.committed();
   excuse_a_lone_leader(i, name_blob(name));
   watched(i, text("read {}", name), [&](Raft& raft) { raft.read_index(io(), name_blob(name)); });
 }
@@ -204,7 +204,7 @@ void Storm::excuse_a_lone_leader(std::size_t i, const Blob& read) {
   const Raft& raft = members_[i].raft;
   const Term committed = raft.log().term_or_zero(raft.log().committed());
   if (!raft.is_leader() || !raft.cluster().is_singleton() || committed == raft.term()) return;
-  asked_[std::stoull(Bytes(read.view()))] = Index();
+  commit_at_read_[std::stoull(Bytes(read.view()))] = Index();
   ++excused_;
 }
 
@@ -380,7 +380,7 @@ void Storm::work_applies(std::size_t i) {
 void Storm::note_reads(std::size_t i, const std::vector<ReadState>& states) {
   for (const ReadState& state : states) {
     ++reads_;
-    const Index committed = asked_[std::stoull(Bytes(state.context.view()))];
+    const Index committed = commit_at_read_[std::stoull(Bytes(state.context.view()))];
     if (state.index >= committed) continue;
     violations_.push_back(
         {"a read sees everything committed before it was asked",

@@ -120,8 +120,8 @@ class Storm {
   ClusterRecord record_;
   Violations violations_;
   std::deque<std::string> story_;
-  std::map<std::uint64_t, Index> asked_;  // read -> what was committed when it was asked
-  std::uint64_t names_ = 0;               // of proposals and reads
+  std::map<std::uint64_t, Index> commit_at_read_;  // read -> what was committed when it was asked
+  std::uint64_t names_ = 0;                        // of proposals and reads
   std::size_t elections_ = 0;
   std::size_t snapshots_ = 0;
   std::size_t changes_ = 0;

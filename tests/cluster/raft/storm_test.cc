@@ -25,8 +25,8 @@ class RaftStorm : public testing::TestWithParam<std::size_t> {};
 
 TEST_P(RaftStorm, RandomFaultsPreserveSafetyAndTheClusterMakesProgressAfterward) {
   constexpr std::uint64_t kStepsEach = 2500;
-  const std::uint64_t usual = number_from("ORRERY_LONG", 0) == 0 ? 60'000 : 5'000'000;
-  const std::uint64_t runs = number_from("ORRERY_RAFT_STEPS", usual) / 3 / kStepsEach + 1;
+  const std::uint64_t default_steps = number_from("ORRERY_LONG", 0) == 0 ? 60'000 : 5'000'000;
+  const std::uint64_t runs = number_from("ORRERY_RAFT_STEPS", default_steps) / 3 / kStepsEach + 1;
   const std::uint64_t first_seed = number_from("ORRERY_RAFT_SEED", 1);
   std::size_t elections = 0;
   std::size_t snapshots = 0;

@@ -59,7 +59,7 @@ TEST(Quota, AFullStoreRefusesWritesUntilSpaceIsFreedAndTheAlarmIsDisarmed) {
   rpc::AlarmRequest all;
   all.action = rpc::AlarmAction::Deactivate;
   ASSERT_EQ(ask_alarm(world, all), "ok");
-  EXPECT_FALSE((told<rpc::MaintenanceResponse, rpc::AlarmResponse>(world).alarms.empty()));
+  EXPECT_FALSE((last_response<rpc::MaintenanceResponse, rpc::AlarmResponse>(world).alarms.empty()));
   EXPECT_EQ(ask(world, small), "ok");
   EXPECT_TRUE(sim::event_queue_violations(world).empty());
 }
@@ -79,8 +79,8 @@ TEST(Quota, AWriteAdmittedBeforeTheStoreFilledIsAppliedButGetsAnError) {
   }
   run_for(world, millis(100));
   for (std::uint32_t client = 1; client <= kPuts; ++client) {
-    ASSERT_TRUE(step_until(world, apply, [&](const VolatileState& run) {
-      return run.applied >= Index(before.value() + client);
+    ASSERT_TRUE(step_until(world, apply, [&](const VolatileState& memory) {
+      return memory.applied >= Index(before.value() + client);
     }));
     run_for(world, millis(200));  // its rows are committed: the file has grown
   }
@@ -153,7 +153,7 @@ TEST(Hash, MembersWithTheSameHistoryReturnTheSameHashKv) {
   std::vector<std::uint32_t> hashes;
   for (std::uint32_t no = 1; no <= 3; ++no) {
     ASSERT_EQ(ask(world, rpc::MaintenanceRequest(rpc::HashKVRequest{}), no), "ok");
-    hashes.push_back(told<rpc::MaintenanceResponse, rpc::HashKVResponse>(world).hash);
+    hashes.push_back(last_response<rpc::MaintenanceResponse, rpc::HashKVResponse>(world).hash);
   }
   EXPECT_EQ(hashes[0], hashes[1]);
   EXPECT_EQ(hashes[1], hashes[2]);

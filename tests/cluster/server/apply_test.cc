@@ -20,8 +20,9 @@ void answer_puts(World& world, int count) {
 }
 
 bool settled_on_disk(const World& world, std::uint32_t no) {
-  const VolatileState& run = memory(world, no);
-  return run.backend.pending() == 0 && !run.commit.commit && run.batch_tx.free();
+  const VolatileState& volatile_state = memory(world, no);
+  return volatile_state.backend.pending() == 0 && !volatile_state.commit.commit &&
+         volatile_state.batch_tx.free();
 }
 
 TEST(ConsistentIndex, IsSavedWithTheDataByTheCommit) {
@@ -169,18 +170,18 @@ TEST(Apply, ChangesAreSeenByReadersOnlyWhenTheTransactionEnds) {
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return !memory(w, 1).apply.jobs.empty(); }));
   const auto readable = [&] {
-    const VolatileState& run = memory(world, 1);
+    const VolatileState& volatile_state = memory(world, 1);
     rpc::RangeRequest request;
     request.key = Blob("a");
-    return run.store.range(run.backend, request, Guards())->count;
+    return volatile_state.store.range(volatile_state.backend, request, Guards())->count;
   };
 
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const VolatileState& run) {
-    return run.apply.phase == ApplyPhase::Notify;
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const VolatileState& memory) {
+    return memory.apply.phase == ApplyPhase::Notify;
   }));
   EXPECT_EQ(readable(), 0);
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const VolatileState& run) {
-    return run.apply.phase == ApplyPhase::Applied;
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply), [](const VolatileState& memory) {
+    return memory.apply.phase == ApplyPhase::Applied;
   }));
 
   EXPECT_EQ(readable(), 1);

@@ -107,16 +107,16 @@ TEST(AuthCluster, In34TheLogContainsThePasswordAndEachMemberHashesIt) {
 }
 
 TEST(AuthCluster, In34ALongPasswordIsTruncatedBeforeHashing) {
-  const std::string heard(auth::kLongestPassword, 'x');
+  const std::string longest_password(auth::kLongestPassword, 'x');
   sim::WorldConfig config;
   config.version = Version::V3_4;
   World world = elected(config);
-  const rpc::AuthUserAddRequest eve{"eve", heard + "rest", std::nullopt, ""};
+  const rpc::AuthUserAddRequest eve{"eve", longest_password + "rest", std::nullopt, ""};
   ASSERT_EQ(ask_auth(world, eve), "ok");
   ASSERT_TRUE(run_until(world, caught_up));
   const auto hash = memory(world, 1).auth.users().find("eve")->password;
-  EXPECT_TRUE(auth::password_matches(hash.view(), heard + "other"));
-  EXPECT_FALSE(auth::password_matches(hash.view(), heard.substr(1)));
+  EXPECT_TRUE(auth::password_matches(hash.view(), longest_password + "other"));
+  EXPECT_FALSE(auth::password_matches(hash.view(), longest_password.substr(1)));
 }
 
 TEST(AuthCluster, AnExpiredTokenIsDroppedAndTheClientAuthenticatesAgain) {
@@ -185,9 +185,9 @@ TEST(AuthCluster, From37OnLeaseRevokeNeedsAUserAndAuthStatusDoesNot) {
     const LeaseId id = grant(world, 60);
     enable_auth(world);
 
-    const std::string said = ask(world, rpc::LeaseRequest(rpc::LeaseRevokeRequest{id}));
+    const std::string reply = ask(world, rpc::LeaseRequest(rpc::LeaseRevokeRequest{id}));
 
-    EXPECT_EQ(said, version == Version::V3_7 ? "etcdserver: user name is empty" : "ok");
+    EXPECT_EQ(reply, version == Version::V3_7 ? "etcdserver: user name is empty" : "ok");
     EXPECT_EQ(ask_auth(world, rpc::AuthStatusRequest{}),
               version == Version::V3_7 ? "ok" : "etcdserver: user name is empty");
   }

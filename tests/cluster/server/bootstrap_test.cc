@@ -75,15 +75,15 @@ TEST(Bootstrap, AMemberWithoutItsLogCannotStart) {
   const ClusterPlan plan = plan_cluster(1, Version::V3_6);
   Member member(1, plan);
   const Guards guards;
-  Effects step(Nanos(0), 1, config.settings, guards, nullptr);
-  boot(step, member);
+  Effects effects(Nanos(0), 1, config.settings, guards, nullptr);
+  boot(effects, member);
   crash(member, {});
   for (const std::string& name : member.disk().list("member/wal")) {
     ASSERT_TRUE(member.edit_disk().remove("member/wal/" + name));
   }
 
   try {
-    restart(step, member);
+    restart(effects, member);
     FAIL() << "it started";
   } catch (const MemberPanic& panic) {
     EXPECT_NE(panic.text.find("open WAL"), std::string::npos) << panic.text;

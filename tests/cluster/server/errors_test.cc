@@ -101,14 +101,14 @@ std::string read(std::string_view file) {
 
 TEST(Errors, EachListedErrorHasACodeAMessageAndATestFileThatMentionsIt) {
   for (const Row& row : kRows) {
-    const std::string words(wire_text(row.code));
-    EXPECT_FALSE(words.empty());
-    EXPECT_EQ(grpc_code(row.code), row.grpc) << words;
+    const std::string message(wire_text(row.code));
+    EXPECT_FALSE(message.empty());
+    EXPECT_EQ(grpc_code(row.code), row.grpc) << message;
     std::string test = read(row.file);
     // The table above must not count as a test.
     if (row.file.ends_with("/errors_test.cc")) test.erase(0, test.find("\nTEST"));
-    EXPECT_TRUE(test.find(words) != std::string::npos || test.find(row.name) != std::string::npos)
-        << words << " is not in tests/" << row.file;
+    EXPECT_TRUE(test.find(message) != std::string::npos || test.find(row.name) != std::string::npos)
+        << message << " is not in tests/" << row.file;
   }
   EXPECT_EQ(kRows.size() + kElsewhere.size(), static_cast<std::size_t>(Errc::Unmapped));
 }
@@ -130,13 +130,13 @@ TEST(Errors, AnUnknownTokenIsInvalid) {
   CallRequest call{.call = 900, .request = get_of("k"), .token = "ABCDEFGHIJKLMNOP.1"};
   const Guards guards;
   std::vector<std::string> notes;
-  Effects step(world.now(), 1, world.config().settings, guards, &notes);
+  Effects effects(world.now(), 1, world.config().settings, guards, &notes);
   Member member = world.member(1);
-  deliver(step, member, Packet{client_address(5), member_address(1), Channel::Calls, call});
+  deliver(effects, member, Packet{client_address(5), member_address(1), Channel::Calls, call});
   const std::uint64_t no = member.running().next_handler - 1;
   const LaneId handler{.kind = LaneKind::Handler, .no = no, .choice = 0};
   ASSERT_TRUE(readiness(member, handler, guards).enabled);
-  run(step, member, handler);
+  run(effects, member, handler);
   const HandlerLane* lane = member.running().handlers.find(no);
   ASSERT_NE(lane, nullptr);
   ASSERT_TRUE(lane->error.has_value());
@@ -149,7 +149,7 @@ TEST(Errors, StatusReportsNoLeaderOnAPartitionedMember) {
   cut_off(world, alone);
   run_for(world, seconds(5));
   ASSERT_EQ(ask(world, rpc::MaintenanceRequest(rpc::StatusRequest{}), alone), "ok");
-  const auto& status = told<rpc::MaintenanceResponse, rpc::StatusResponse>(world);
+  const auto& status = last_response<rpc::MaintenanceResponse, rpc::StatusResponse>(world);
   ASSERT_EQ(status.errors.size(), 1U);
   EXPECT_EQ(status.errors.front(), "etcdserver: no leader");
 }

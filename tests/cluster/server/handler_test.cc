@@ -93,13 +93,13 @@ TEST(Handler, AProposalThatIsNeverCommittedTimesOut) {
   World world = elected(config);
   const std::uint32_t leader = leader_of(world);
   cut_off(world, leader);
-  const Nanos asked = world.now();
+  const Nanos requested_at = world.now();
 
   ASSERT_TRUE(world.perform(put("a", "1", 1, leader)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
 
   EXPECT_EQ(last_word(world), "etcdserver: request timed out");
-  EXPECT_GE(world.now(), asked + seconds(7).value());
+  EXPECT_GE(world.now(), requested_at + seconds(7).value());
   EXPECT_TRUE(memory(world, leader).waiters.empty());
 }
 

@@ -93,7 +93,7 @@ TEST(Http2, AnExhaustedConnectionWindowBlocksAllStreams) {
 TEST(Http2, AStreamWithAnExhaustedWindowBuffersWritesUpToItsQuota) {
   Http2Connection connection = opened({.window = 100, .frame = 100}, 1);
   int written = 0;
-  while (connection.has_room(1, quiet) && written < 100) {
+  while (connection.has_capacity(1, quiet) && written < 100) {
     connection.write(1, response_of(30));
     ++written;
   }
@@ -101,7 +101,7 @@ TEST(Http2, AStreamWithAnExhaustedWindowBuffersWritesUpToItsQuota) {
   EXPECT_LT(written, 5);
 
   std::vector<GuardRecord> why;
-  EXPECT_FALSE(connection.has_room(1, Guards(&why)));
+  EXPECT_FALSE(connection.has_capacity(1, Guards(&why)));
   ASSERT_EQ(why.size(), 1U);
   EXPECT_EQ(why[0].description, "the stream's write quota has room");
 }

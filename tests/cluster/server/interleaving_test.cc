@@ -23,7 +23,7 @@ void answer_puts_to_k(World& world, int count) {
 
 void step_apply_to(World& world, ApplyLane::Phase phase) {
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Apply),
-                         [&](const VolatileState& run) { return run.apply.phase == phase; }))
+                         [&](const VolatileState& memory) { return memory.apply.phase == phase; }))
       << "apply did not come to " << to_text(phase);
 }
 
@@ -44,11 +44,12 @@ TEST(Interleavings, ABackendCommitJustBeforeAnApplyDoesNotPersistThatEntrysConsi
   step_apply_to(world, ApplyLane::Phase::TakeTx);
   ASSERT_EQ(memory(world, 1).applying, before + 1);
 
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Commit),
-                         [](const VolatileState& run) { return run.commit.commit.has_value(); }));
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Commit), [](const VolatileState& memory) {
+    return memory.commit.commit.has_value();
+  }));
   EXPECT_FALSE(world.perform(lane(1, LaneKind::Apply))) << "the commit holds the batch tx";
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Commit),
-                         [](const VolatileState& run) { return !run.commit.commit; }));
+                         [](const VolatileState& memory) { return !memory.commit.commit; }));
 
   const backend::Backend file = file_after_crash(world, 1);
   EXPECT_EQ(consistent_index(file), before);
@@ -111,8 +112,8 @@ TEST(Interleavings, APutBetweenTwoCompactionBatchesIsKept) {
   hold(world, lane(1, LaneKind::Compact));
   ASSERT_TRUE(world.perform(compact(7)));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Compact), [](const VolatileState& run) {
-    return run.compact.phase == CompactLane::Phase::Sleep;
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::Compact), [](const VolatileState& memory) {
+    return memory.compact.phase == CompactLane::Phase::Sleep;
   }));
 
   answer_puts_to_k(world, 1);
@@ -130,7 +131,7 @@ TEST(Interleavings, AWriteAcknowledgedBeforeItsCommitIndexReachesTheWalSurvivesA
   ASSERT_TRUE(world.perform(put("k", "v")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).waiters.size() == 1; }));
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Raft),
-                         [](const VolatileState& run) { return !run.apply.jobs.empty(); }));
+                         [](const VolatileState& memory) { return !memory.apply.jobs.empty(); }));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
   ASSERT_EQ(last_word(world), "ok");
 
@@ -185,8 +186,8 @@ TEST(Interleavings, AWriteDuringWatcherCatchUpIsDeliveredOnceAndInOrder) {
   ASSERT_TRUE(world.perform(sim::testing::watch("k", 2, "w1")));
   ASSERT_TRUE(
       run_until(world, [](const World& w) { return memory(w, 1).watches.unsynced().size() == 1; }));
-  ASSERT_TRUE(step_until(world, lane(1, LaneKind::SyncWatchers), [](const VolatileState& run) {
-    return run.sync.phase == SyncLane::Phase::Send;
+  ASSERT_TRUE(step_until(world, lane(1, LaneKind::SyncWatchers), [](const VolatileState& memory) {
+    return memory.sync.phase == SyncLane::Phase::Send;
   }));
 
   ASSERT_TRUE(world.perform(put("k", "during")));

@@ -120,19 +120,19 @@ TEST(LeaseCluster, AKeepAliveForAnExpiredLeaseWaitsForTheRevokeAndReturnsTtlZero
   }));
   unhold(world, lane(1, LaneKind::Lease));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w, 2); }));
-  const auto& response = told<rpc::LeaseResponse, rpc::LeaseKeepAliveResponse>(world, 2);
+  const auto& response = last_response<rpc::LeaseResponse, rpc::LeaseKeepAliveResponse>(world, 2);
   EXPECT_EQ(response.ttl, 0);
 }
 
 TEST(LeaseCluster, AtMostSixteenRevocationsAreUnderWay) {
   World world = alone();
   for (int i = 0; i < 40; ++i) ASSERT_NE(grant(world, 5), LeaseId(0));
-  std::uint64_t most = 0;
+  std::uint64_t max_seen = 0;
   ASSERT_TRUE(run_until(world, [&](const World& w) {
-    most = std::max(most, memory(w, 1).lease_lane.workers);
+    max_seen = std::max(max_seen, memory(w, 1).lease_lane.workers);
     return memory(w, 1).lessor.leases().empty();
   }));
-  EXPECT_EQ(most, 16U);
+  EXPECT_EQ(max_seen, 16U);
   run_for(world, seconds(1));
   EXPECT_EQ(memory(world, 1).lease_lane.workers, 0U);
   EXPECT_TRUE(sim::event_queue_violations(world).empty());

@@ -19,7 +19,7 @@ NodeId add(World& world, std::uint32_t no, bool learner) {
   const std::string word = ask_cluster(world, request, leader_of(world));
   EXPECT_EQ(word, "ok");
   if (word != "ok") return NodeId(0);
-  return told<rpc::ClusterResponse, rpc::MemberAddResponse>(world).member.id;
+  return last_response<rpc::ClusterResponse, rpc::MemberAddResponse>(world).member.id;
 }
 
 bool has_caught_up(const World& world, std::uint32_t no) {
@@ -129,7 +129,7 @@ TEST(Members, TheClusterContactsAJoiningMemberInAnotherProcess) {
   stay_connected(world);
   const rpc::MemberAddRequest newcomer{{"http://10.0.0.2:2380"}, true};
   ASSERT_EQ(ask_cluster(world, newcomer), "ok");
-  const NodeId id = told<rpc::ClusterResponse, rpc::MemberAddResponse>(world).member.id;
+  const NodeId id = last_response<rpc::ClusterResponse, rpc::MemberAddResponse>(world).member.id;
 
   ASSERT_TRUE(
       run_until(world, [](const World& w) { return !w.elsewhere().outgoing.empty(); }, 10'000));
@@ -358,7 +358,7 @@ TEST(Members, MemberAddTrimsAndSortsPeerUrls) {
   World world = long_connected();
   const rpc::MemberAddRequest request{{" http://b:2", "http://a:1 "}, true};
   ASSERT_EQ(ask_cluster(world, request, leader_of(world)), "ok");
-  const auto added = told<rpc::ClusterResponse, rpc::MemberAddResponse>(world).member;
+  const auto added = last_response<rpc::ClusterResponse, rpc::MemberAddResponse>(world).member;
   EXPECT_EQ(added.peer_urls, (std::vector<std::string>{"http://a:1", "http://b:2"}));
 }
 

@@ -146,8 +146,9 @@ World with_keys(const Settings& settings) {
 
 std::vector<NodeId> accused(const World& world) {
   std::vector<NodeId> out;
-  const VolatileState& run = memory(world, leader_of(world));
-  for (const auto& alarm : run.alarms.list(rpc::AlarmType::Corrupt)) out.push_back(alarm.member_id);
+  const VolatileState& volatile_state = memory(world, leader_of(world));
+  for (const auto& alarm : volatile_state.alarms.list(rpc::AlarmType::Corrupt))
+    out.push_back(alarm.member_id);
   return out;
 }
 
@@ -252,7 +253,7 @@ TEST(SnapshotStream, SendsTheBackendFileInChunksFollowedByA32ByteTrailer) {
   const auto opened = backend::Backend::open(blocks);
   ASSERT_TRUE(opened) << opened.error().detail;
   EXPECT_EQ(rows(*opened, backend::Bucket::Key), 1U) << "what was pending was committed first";
-  const auto& last = told<rpc::MaintenanceResponse, rpc::SnapshotResponse>(world);
+  const auto& last = last_response<rpc::MaintenanceResponse, rpc::SnapshotResponse>(world);
   EXPECT_EQ(last.blob.size(), file.size() + 32) << "the client has joined the pieces";
   EXPECT_EQ(last.remaining_bytes, 0U);
 }
@@ -269,9 +270,9 @@ TEST(ApplyTrace, AFailedApplyOverTheWarningThresholdIsTracedWithItsErrorAndIndex
   World world = alone(settings);
   ASSERT_EQ(ask(world, put_under("k", LeaseId(0))), "ok");
   ASSERT_NE(ask(world, put_under("k", LeaseId(99))), "ok");
-  const VolatileState& run = memory(world, 1);
-  ASSERT_GE(run.apply.traces.size(), 2U);
-  const ApplyTrace last = run.apply.traces.back();
+  const VolatileState& volatile_state = memory(world, 1);
+  ASSERT_GE(volatile_state.apply.traces.size(), 2U);
+  const ApplyTrace last = volatile_state.apply.traces.back();
   EXPECT_EQ(last.request, "put");
   EXPECT_EQ(last.error, "etcdserver: requested lease not found");
   EXPECT_EQ(last.applied, last.index) << "the applied index moves whatever the outcome";
@@ -325,7 +326,7 @@ TEST(Leadership, RaftThenTheServerThenTheLessorLearnOfANewLeader) {
   EXPECT_TRUE(memory(world, old).lessor.is_primary());
   const auto until = [&](RaftLane::Phase phase) {
     return step_until(world, lane(old, LaneKind::Raft),
-                      [&](const VolatileState& run) { return run.raft_lane.phase == phase; });
+                      [&](const VolatileState& memory) { return memory.raft_lane.phase == phase; });
   };
   ASSERT_TRUE(until(RaftLane::Phase::Demote));
   EXPECT_NE(memory(world, old).seen_role, raft::RoleName::Leader);

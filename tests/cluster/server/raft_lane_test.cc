@@ -42,8 +42,8 @@ TEST(RaftLane, ALeaderSendsAppendsBeforeWritingItsOwnWal) {
       run_until(world, [&](const World& w) { return memory(w, leader).waiters.size() == 1; }));
   const Index entry = memory(world, leader).raft.log().last_index();
 
-  ASSERT_TRUE(step_until(world, lane(leader, LaneKind::Raft), [](const VolatileState& run) {
-    return run.raft_lane.phase == RaftPhase::WalWrite;
+  ASSERT_TRUE(step_until(world, lane(leader, LaneKind::Raft), [](const VolatileState& memory) {
+    return memory.raft_lane.phase == RaftPhase::WalWrite;
   }));
 
   EXPECT_EQ(in_flight(world, leader, follower, Channel::Append), 1U);
@@ -63,13 +63,13 @@ TEST(RaftLane, AFollowerAcknowledgesAnAppendOnlyAfterItsWalSync) {
   }));
   const Index entry = memory(world, leader).raft.log().last_index();
 
-  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const VolatileState& run) {
-    return run.raft_lane.phase == RaftPhase::WalSync;
+  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const VolatileState& memory) {
+    return memory.raft_lane.phase == RaftPhase::WalSync;
   }));
   EXPECT_EQ(in_flight(world, follower, leader, Channel::General), 0U);
   EXPECT_LT(durable_last(world, follower), entry);
-  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const VolatileState& run) {
-    return run.raft_lane.phase == RaftPhase::Advance;
+  ASSERT_TRUE(step_until(world, lane(follower, LaneKind::Raft), [](const VolatileState& memory) {
+    return memory.raft_lane.phase == RaftPhase::Advance;
   }));
 
   EXPECT_EQ(in_flight(world, follower, leader, Channel::General), 1U);
@@ -82,8 +82,8 @@ TEST(RaftLane, AdvancingOnlyTheCommitIndexNeedsNoFsync) {
   const std::uint32_t follower = leader % 3 + 1;
   ASSERT_TRUE(world.perform(put("a", "1", 1, leader)));
   ASSERT_TRUE(run_until(world, [&](const World& w) {
-    const VolatileState& run = memory(w, follower);
-    return run.raft_lane.phase == RaftPhase::WalWrite && run.raft_lane.ready->entries.empty();
+    const VolatileState& memory = memory(w, follower);
+    return memory.raft_lane.phase == RaftPhase::WalWrite && memory.raft_lane.ready->entries.empty();
   }));
 
   ASSERT_TRUE(world.perform(lane(follower, LaneKind::Raft)));
@@ -97,7 +97,7 @@ TEST(RaftLane, ApplyDoesNotWaitForTheCommitIndexToBeWritten) {
   ASSERT_TRUE(world.perform(put("a", "1")));
   ASSERT_TRUE(run_until(world, [](const World& w) { return memory(w, 1).waiters.size() == 1; }));
   ASSERT_TRUE(step_until(world, lane(1, LaneKind::Raft),
-                         [](const VolatileState& run) { return !run.apply.jobs.empty(); }));
+                         [](const VolatileState& memory) { return !memory.apply.jobs.empty(); }));
   ASSERT_TRUE(raft_at(world, 1, RaftPhase::WalWrite));
 
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));

@@ -82,13 +82,13 @@ TEST(Read, ALinearizableReadWaitsUntilTheReadIndexIsAppliedLocally) {
 // The error that the member answers c1 with, seen on its way.
 std::string first_answer(World& world, std::uint32_t member) {
   const sim::ChannelId down{member_address(member), client_address(1), Channel::Calls};
-  const auto flying = [&](const World& w) -> const sim::InFlight* {
+  const auto find_in_flight = [&](const World& w) -> const sim::InFlight* {
     const auto* channel = w.network().channels().find(down);
     return channel == nullptr || channel->queue.empty() ? nullptr : &channel->queue.front();
   };
   EXPECT_TRUE(world.perform(sim::Hold{down}));
-  EXPECT_TRUE(run_until(world, [&](const World& w) { return flying(w) != nullptr; }));
-  const auto answer = get<CallAnswer>(flying(world)->payload);
+  EXPECT_TRUE(run_until(world, [&](const World& w) { return find_in_flight(w) != nullptr; }));
+  const auto answer = get<CallAnswer>(find_in_flight(world)->payload);
   EXPECT_TRUE(world.perform(sim::ReleaseHold{down}));
   return answer.error ? answer.error->detail : "ok";
 }
@@ -155,9 +155,9 @@ TEST(Read, ARestartedSingleMemberReadsAcknowledgedWritesBeforeItsFirstCommit) {
 
   hold(world, lane(1, LaneKind::Apply));
   ASSERT_TRUE(world.perform(get("a", 2)));
-  const Nanos asked = world.now();
-  ASSERT_TRUE(
-      run_until(world, [&](const World& w) { return w.now() > asked + seconds(1).value(); }));
+  const Nanos requested_at = world.now();
+  ASSERT_TRUE(run_until(
+      world, [&](const World& w) { return w.now() > requested_at + seconds(1).value(); }));
   EXPECT_FALSE(answered(world, 2));
   unhold(world, lane(1, LaneKind::Apply));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w, 2); }));
@@ -192,14 +192,14 @@ TEST(Read, ATransactionOfSerializableReadsNeedsNoLeader) {
     if (no == follower) continue;
     ASSERT_TRUE(world.perform(sim::Crash{.member = no, .survivors = {}}));
   }
-  auto asked = get("a", 2, follower, true);
-  rpc::Request& request = orrery::get<client::BeginCall>(asked.command).request;
+  auto requested = get("a", 2, follower, true);
+  rpc::Request& request = orrery::get<client::BeginCall>(requested.command).request;
   rpc::TxnRequest txn;
   txn.success.resize(1);
   txn.success[0].request = orrery::get<rpc::RangeRequest>(request);
   request = txn;
 
-  ASSERT_TRUE(world.perform(asked));
+  ASSERT_TRUE(world.perform(requested));
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w, 2); }));
 
   EXPECT_FALSE((*world.clients().find(2))->calls().find(1)->answer->error);

@@ -18,15 +18,15 @@ sim::Submit external_client(client::ExternalClientCommand command) {
   return {kExternalClient, client::ClientCommand(std::move(command))};
 }
 
-sim::Submit watches(client::Ticket ticket, std::string_view key) {
+sim::Submit watches(client::CallId call_id, std::string_view key) {
   rpc::WatchCreateRequest create;
   create.key = Blob(key);
   return external_client(
-      client::ExternalClientWatch{.ticket = ticket, .via = 1, .request = create, .token = {}});
+      client::ExternalClientWatch{.ticket = call_id, .via = 1, .request = create, .token = {}});
 }
 
-sim::Submit leaves(client::Ticket ticket) {
-  return external_client(client::ExternalClientEnd{.ticket = ticket});
+sim::Submit leaves(client::CallId call_id) {
+  return external_client(client::ExternalClientEnd{.ticket = call_id});
 }
 
 bool has_watchers(const World& world, std::size_t count) {

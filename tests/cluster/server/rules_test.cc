@@ -39,8 +39,8 @@ TEST(Releases, NamesParseWithOrWithoutAPatchNumberAndMalformedOnesAreRejected) {
   EXPECT_EQ(word_of(named("3.5.26")), "v3.5.26");
   EXPECT_EQ(word_of(named("3.5")), "v3.5");
   EXPECT_EQ(word_of(named("v3.5.x")), "v3.5");
-  for (const char* wrong : {"", "v3", "3.8.0", "v3.5.", "v3.5.1.2", "v3.5.-1", "v3.5.1x"}) {
-    EXPECT_FALSE(find_release(wrong)) << wrong;
+  for (const char* invalid : {"", "v3", "3.8.0", "v3.5.", "v3.5.1.2", "v3.5.-1", "v3.5.1x"}) {
+    EXPECT_FALSE(find_release(invalid)) << invalid;
   }
 }
 
@@ -48,10 +48,10 @@ TEST(Releases, AnUnknownOneIsReportedWithTheNearest) {
   const auto found = find_release("v3.5.99");
   ASSERT_TRUE(found);
   EXPECT_EQ(found->release.patch, newest_patch(V3_5));
-  EXPECT_EQ(found->told, "there is no v3.5.99 in Orrery; the nearest known release is v3.5.37");
+  EXPECT_EQ(found->notice, "there is no v3.5.99 in Orrery; the nearest known release is v3.5.37");
   EXPECT_EQ(find_release("3.4.99999999999999999999")->release.patch, newest_patch(V3_4));
-  EXPECT_EQ(find_release("v3.5.37")->told, "");
-  EXPECT_EQ(find_release("v3.6.0-rc.1")->told,
+  EXPECT_EQ(find_release("v3.5.37")->notice, "");
+  EXPECT_EQ(find_release("v3.6.0-rc.1")->notice,
             "there is no v3.6.0-rc.1 in Orrery; the nearest known release is v3.6.0");
 }
 

@@ -24,7 +24,7 @@ inline std::string ask(World& world, rpc::Request request, std::uint32_t via = 0
 
 // The answer to the client's last call.
 template <class Group, class M>
-const M& told(const World& world, std::uint32_t client = 1) {
+const M& last_response(const World& world, std::uint32_t client = 1) {
   const auto& [number, call] = *(*world.clients().find(client))->calls().last();
   return get<M>(get<Group>(call.answer->response));
 }
@@ -33,7 +33,7 @@ inline LeaseId grant(World& world, std::int64_t ttl, std::uint32_t via = 0) {
   if (ask(world, rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = ttl, .id = {}}), via) != "ok") {
     return LeaseId(0);
   }
-  return told<rpc::LeaseResponse, rpc::LeaseGrantResponse>(world).id;
+  return last_response<rpc::LeaseResponse, rpc::LeaseGrantResponse>(world).id;
 }
 
 inline rpc::Request put_under(std::string_view key, LeaseId lease) {
@@ -52,13 +52,13 @@ inline rpc::Request get_of(std::string_view key) {
 
 inline std::int64_t keep_alive(World& world, LeaseId id, std::uint32_t via = 0) {
   if (ask(world, rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{id}), via) != "ok") return -2;
-  return told<rpc::LeaseResponse, rpc::LeaseKeepAliveResponse>(world).ttl;
+  return last_response<rpc::LeaseResponse, rpc::LeaseKeepAliveResponse>(world).ttl;
 }
 
 inline bool has_key(const World& world, std::uint32_t no, BytesView key) {
-  const VolatileState& run = memory(world, no);
-  const auto found =
-      run.store.find(run.backend, backend::View::Read, key, run.store.current_revision());
+  const VolatileState& volatile_state = memory(world, no);
+  const auto found = volatile_state.store.find(volatile_state.backend, backend::View::Read, key,
+                                               volatile_state.store.current_revision());
   return found && found->has_value();
 }
 

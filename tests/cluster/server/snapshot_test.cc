@@ -92,32 +92,35 @@ TEST(Snapshots, AreTakenWhenAppliedEntriesExceedTheSnapshotCount) {
     run_for(world, seconds(1));
     for (std::uint32_t no = 1; no <= 3; ++no) {
       ASSERT_EQ(snaps(world, no, ".snap").size(), 1U) << to_text(version) << no;
-      const VolatileState& run = memory(world, no);
-      EXPECT_GT(run.snapshot_index.value(), 10U);
-      EXPECT_EQ(run.raft.storage().first_index(), Index(run.snapshot_index.value() - 5 + 1));
-      EXPECT_GE(run.consistent_on_disk, run.snapshot_index) << "the backend went first";
+      const VolatileState& volatile_state = memory(world, no);
+      EXPECT_GT(volatile_state.snapshot_index.value(), 10U);
+      EXPECT_EQ(volatile_state.raft.storage().first_index(),
+                Index(volatile_state.snapshot_index.value() - 5 + 1));
+      EXPECT_GE(volatile_state.consistent_on_disk, volatile_state.snapshot_index)
+          << "the backend went first";
       EXPECT_EQ(snaps(world, no, ".snap").front(),
-                wal::snap_name(run.raft.storage().snapshot().term, run.snapshot_index));
+                wal::snap_name(volatile_state.raft.storage().snapshot().term,
+                               volatile_state.snapshot_index));
     }
   }
 }
 
 TEST(Snapshots, TheDefaultSnapshotCountDependsOnTheRelease) {
-  VolatileState run;
-  run.applied = Index(10'001);
+  VolatileState memory;
+  memory.applied = Index(10'001);
   EXPECT_TRUE(
-      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_6}, {})));
+      wants_snapshot_on_disk(memory, Settings{}, resolve_behavior({.line = Version::V3_6}, {})));
   EXPECT_FALSE(
-      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_5}, {})));
-  run.applied = Index(10'000);
+      wants_snapshot_on_disk(memory, Settings{}, resolve_behavior({.line = Version::V3_5}, {})));
+  memory.applied = Index(10'000);
   EXPECT_FALSE(
-      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_6}, {})))
+      wants_snapshot_on_disk(memory, Settings{}, resolve_behavior({.line = Version::V3_6}, {})))
       << "strictly more";
-  EXPECT_TRUE(wants_snapshot(run, Settings{}, resolve_behavior({.line = Version::V3_6}, {})))
+  EXPECT_TRUE(wants_snapshot(memory, Settings{}, resolve_behavior({.line = Version::V3_6}, {})))
       << "in memory, each hundred";
-  run.applied = Index(100'001);
+  memory.applied = Index(100'001);
   EXPECT_TRUE(
-      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_4}, {})));
+      wants_snapshot_on_disk(memory, Settings{}, resolve_behavior({.line = Version::V3_4}, {})));
 }
 
 TEST(Snapshots, ARestartRecoversFromTheNewestSnapshotWithoutLosingData) {
@@ -291,22 +294,22 @@ TEST(Snapshots, ADroppedSnapshotTimesOutAndIsResent) {
 TEST(Snapshots, ASnapshotThatDoesNotFitOnDiskLeavesNoFileAndIsReportedAsFailed) {
   const Settings settings;
   const Guards guards;
-  Effects step(Nanos(0), 1, settings, guards, nullptr);
+  Effects effects(Nanos(0), 1, settings, guards, nullptr);
   Member member(1, plan_cluster(2, Version::V3_6));
-  boot(step, member);
+  boot(effects, member);
   member.edit_disk().set_capacity(member.disk().used_bytes());
   const SnapshotPost post{
       .transfer = 7, .message = {}, .db = datadir::blocks_of(Bytes(8'192, 'x'))};
   deliver(
-      step, member,
+      effects, member,
       {member_address(2), member_address(1), Channel::Snapshot, CopyOnWrite<SnapshotPost>(post)});
 
   const LaneId receives{.kind = LaneKind::SnapReceive};
-  while (readiness(member, receives, guards).enabled) run(step, member, receives);
+  while (readiness(member, receives, guards).enabled) run(effects, member, receives);
 
   EXPECT_FALSE(member.disk().exists("member/snap/tmp"));
-  ASSERT_EQ(step.outbox().size(), 1U);
-  EXPECT_EQ(get<SnapshotReply>(step.outbox().front().payload),
+  ASSERT_EQ(effects.outbox().size(), 1U);
+  EXPECT_EQ(get<SnapshotReply>(effects.outbox().front().payload),
             (SnapshotReply{.transfer = 7, .ok = false}));
 }
 
@@ -322,12 +325,13 @@ TEST(Snapshots, AMemberRecoversFromACrashAtAnyStepOfReceivingASnapshot) {
     }));
     std::set<std::string> places;
     for (int step = 0; step < 400 && !caught_up(world); ++step) {
-      const VolatileState& run = memory(world, behind);
-      if (run.apply.install) places.insert(std::string(to_text(run.apply.install->phase)));
-      if (!run.snap_receive.queue.empty()) {
-        places.insert("receive " + std::string(to_text(run.snap_receive.phase)));
+      const VolatileState& volatile_state = memory(world, behind);
+      if (volatile_state.apply.install)
+        places.insert(std::string(to_text(volatile_state.apply.install->phase)));
+      if (!volatile_state.snap_receive.queue.empty()) {
+        places.insert("receive " + std::string(to_text(volatile_state.snap_receive.phase)));
       }
-      places.insert("raft " + std::string(to_text(run.raft_lane.phase)));
+      places.insert("raft " + std::string(to_text(volatile_state.raft_lane.phase)));
       std::vector<disk::CrashOutcome> policies(3);
       policies[1].writes = disk::KeepAll{};
       policies[2].writes = disk::KeepTorn{1};
@@ -379,9 +383,9 @@ TEST(Snapshots, AMemberRecoversFromACrashAtAnyStepOfTakingASnapshot) {
       ASSERT_TRUE(world.perform(put("k", "more", client)));
     }
     for (int step = 0; step < 1500 && !places.contains("compact"); ++step) {
-      const VolatileState& run = memory(world, 2);
-      if (!run.snapshot.jobs.empty()) {
-        places.insert(std::string(to_text(run.snapshot.phase)));
+      const VolatileState& volatile_state = memory(world, 2);
+      if (!volatile_state.snapshot.jobs.empty()) {
+        places.insert(std::string(to_text(volatile_state.snapshot.phase)));
         for (const bool keep : {false, true}) {
           disk::CrashOutcome survivors;
           if (keep) survivors.writes = disk::KeepAll{};

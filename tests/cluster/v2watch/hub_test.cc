@@ -16,8 +16,8 @@ mvccpb::Event created_at(std::int64_t revision, std::string_view key) {
   return out;
 }
 
-V2WatchRequest wish(std::uint64_t poll, std::string_view key, std::int64_t index = 0,
-                    bool recursive = false) {
+V2WatchRequest watch_request(std::uint64_t poll, std::string_view key, std::int64_t index = 0,
+                             bool recursive = false) {
   return {
       .poll = poll, .verb = V2Verb::Wait, .key = Blob(key), .recursive = recursive, .index = index};
 }
@@ -25,30 +25,30 @@ V2WatchRequest wish(std::uint64_t poll, std::string_view key, std::int64_t index
 std::vector<std::uint64_t> answered(const std::vector<PollAnswer>& answers) {
   std::vector<std::uint64_t> out;
   out.reserve(answers.size());
-  for (const auto& [who, answer] : answers) out.push_back(who.poll);
+  for (const auto& [poll_key, answer] : answers) out.push_back(poll_key.poll);
   return out;
 }
 
 TEST(Hub, AnswersEachPollOnce) {
   Hub hub;
-  EXPECT_FALSE(hub.poll({1, 1}, wish(1, "a"), 1));
+  EXPECT_FALSE(hub.poll({1, 1}, watch_request(1, "a"), 1));
 
   EXPECT_EQ(answered(hub.notify({created_at(2, "a")})), std::vector<std::uint64_t>{1});
 
   EXPECT_TRUE(hub.notify({created_at(3, "a")}).empty());
   EXPECT_TRUE(hub.waiting().empty());
-  EXPECT_EQ(hub.poll({1, 1}, wish(1, "a", 3), 3)->event->index, 3);
+  EXPECT_EQ(hub.poll({1, 1}, watch_request(1, "a", 3), 3)->event->index, 3);
 }
 
 TEST(Hub, AnEventAnswersPollsOnItsKeyAndRecursivePollsOnItsAncestors) {
   Hub hub;
-  hub.poll({1, 1}, wish(1, "a/b/c"), 1);
-  hub.poll({1, 2}, wish(2, "a/b", 0, true), 1);
-  hub.poll({1, 3}, wish(3, "a/", 0, true), 1);
-  hub.poll({1, 4}, wish(4, "", 0, true), 1);
-  hub.poll({1, 5}, wish(5, "a/b"), 1);
-  hub.poll({1, 6}, wish(6, "a/bc", 0, true), 1);
-  hub.poll({1, 7}, wish(7, "a/x", 0, true), 1);
+  hub.poll({1, 1}, watch_request(1, "a/b/c"), 1);
+  hub.poll({1, 2}, watch_request(2, "a/b", 0, true), 1);
+  hub.poll({1, 3}, watch_request(3, "a/", 0, true), 1);
+  hub.poll({1, 4}, watch_request(4, "", 0, true), 1);
+  hub.poll({1, 5}, watch_request(5, "a/b"), 1);
+  hub.poll({1, 6}, watch_request(6, "a/bc", 0, true), 1);
+  hub.poll({1, 7}, watch_request(7, "a/x", 0, true), 1);
 
   EXPECT_EQ(answered(hub.notify({created_at(2, "a/b/c")})),
             (std::vector<std::uint64_t>{1, 2, 3, 4}));
@@ -57,7 +57,7 @@ TEST(Hub, AnEventAnswersPollsOnItsKeyAndRecursivePollsOnItsAncestors) {
 
 TEST(Hub, APollForAFutureIndexIgnoresEarlierEvents) {
   Hub hub;
-  hub.poll({1, 1}, wish(1, "a", 4), 1);
+  hub.poll({1, 1}, watch_request(1, "a", 4), 1);
 
   EXPECT_TRUE(hub.notify({created_at(2, "a"), created_at(3, "a")}).empty());
   EXPECT_EQ(answered(hub.notify({created_at(4, "a")})), std::vector<std::uint64_t>{1});
@@ -65,11 +65,11 @@ TEST(Hub, APollForAFutureIndexIgnoresEarlierEvents) {
 
 TEST(Hub, ReportsThatTheIndexWasCleared) {
   Hub hub;
-  hub.poll({1, 1}, wish(1, "other"), 1);
+  hub.poll({1, 1}, watch_request(1, "other"), 1);
   for (std::int64_t revision = 2; revision <= 1'002; ++revision)
     hub.notify({created_at(revision, "a")});
 
-  const auto answer = hub.poll({1, 2}, wish(2, "a", 2), 1'002);
+  const auto answer = hub.poll({1, 2}, watch_request(2, "a", 2), 1'002);
 
   ASSERT_TRUE(answer);
   EXPECT_EQ(
@@ -84,13 +84,13 @@ TEST(Hub, KeepsNoEventHistoryBeforeTheFirstPoll) {
   EXPECT_TRUE(hub.notify({created_at(2, "a")}).empty());
   EXPECT_FALSE(hub.open());
 
-  EXPECT_TRUE(hub.poll({1, 1}, wish(1, "a", 2), 2)->cleared);
+  EXPECT_TRUE(hub.poll({1, 1}, watch_request(1, "a", 2), 2)->cleared);
 }
 
 TEST(Hub, ANewPollReplacesTheConnectionsEarlierOne) {
   Hub hub;
-  hub.poll({1, 1}, wish(1, "a"), 1);
-  hub.poll({1, 1}, wish(1, "b"), 1);
+  hub.poll({1, 1}, watch_request(1, "a"), 1);
+  hub.poll({1, 1}, watch_request(1, "b"), 1);
 
   EXPECT_TRUE(hub.notify({created_at(2, "a")}).empty());
   EXPECT_EQ(answered(hub.notify({created_at(3, "b")})), std::vector<std::uint64_t>{1});
@@ -98,20 +98,20 @@ TEST(Hub, ANewPollReplacesTheConnectionsEarlierOne) {
 
 TEST(Hub, APollWithoutAnIndexGetsOnlyNewEvents) {
   Hub hub;
-  hub.poll({1, 1}, wish(1, "a"), 1);
+  hub.poll({1, 1}, watch_request(1, "a"), 1);
   hub.notify({created_at(2, "a")});
 
-  EXPECT_FALSE(hub.poll({1, 1}, wish(1, "a"), 2));
+  EXPECT_FALSE(hub.poll({1, 1}, watch_request(1, "a"), 2));
   EXPECT_EQ(answered(hub.notify({created_at(3, "a")})), std::vector<std::uint64_t>{1});
 }
 
 TEST(Hub, CountsRequestsAnswersAndLookups) {
   Hub hub;
-  hub.poll({1, 1}, wish(1, "a"), 1);
-  hub.poll({1, 2}, wish(2, "b"), 1);
+  hub.poll({1, 1}, watch_request(1, "a"), 1);
+  hub.poll({1, 2}, watch_request(2, "b"), 1);
   hub.notify({created_at(2, "a")});
-  hub.poll({1, 1}, wish(1, "a", 2), 2);
-  hub.poll({1, 3}, wish(3, "a", 1), 2);
+  hub.poll({1, 1}, watch_request(1, "a", 2), 2);
+  hub.poll({1, 3}, watch_request(3, "a", 1), 2);
 
   EXPECT_EQ(hub.counters(), (HubCounters{.requests = 4, .answers = 3, .cleared = 1, .asked = 1}));
 }
@@ -126,7 +126,7 @@ TEST(V2Messages, ADeleteEventIsEncodedWithoutAValue) {
 }
 
 TEST(V2Messages, AreFormattedAsHttp) {
-  const std::string request = http_text(wish(1, "hello", 7, true));
+  const std::string request = http_text(watch_request(1, "hello", 7, true));
   EXPECT_TRUE(
       request.starts_with("GET /v2/keys/hello?wait=true&recursive=true&waitIndex=7 HTTP/1.1\r\n"));
   V2WatchResponse answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};

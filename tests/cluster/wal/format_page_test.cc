@@ -45,17 +45,17 @@ void expect_in_page(const std::string& page, const std::string& marker, const st
   const std::string path = text("{}/docs/formats/{}", ORRERY_SOURCE_DIR, page);
   std::ostringstream read;
   read << std::ifstream(path).rdbuf();
-  std::string words = read.str();
-  const std::size_t mark = words.find(marker);
-  ASSERT_NE(mark, words.npos) << page << " has no line " << marker;
-  const std::size_t open = words.find("```\n", mark) + 4;
-  const std::size_t close = words.find("```\n", open);
-  ASSERT_NE(close, words.npos) << page;
+  std::string page_text = read.str();
+  const std::size_t mark = page_text.find(marker);
+  ASSERT_NE(mark, page_text.npos) << page << " has no line " << marker;
+  const std::size_t open = page_text.find("```\n", mark) + 4;
+  const std::size_t close = page_text.find("```\n", open);
+  ASSERT_NE(close, page_text.npos) << page;
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(path) << words.replace(open, close - open, block);
+    std::ofstream(path) << page_text.replace(open, close - open, block);
     return;
   }
-  EXPECT_EQ(words.substr(open, close - open), block) << page << ": " << marker;
+  EXPECT_EQ(page_text.substr(open, close - open), block) << page << ": " << marker;
 }
 
 TEST(FormatPage, TheHexDumpInTheWalDocsMatchesTheEncodedBytes) {

@@ -10,8 +10,8 @@ namespace {
 
 const Guards quiet;
 
-rpc::WatchCreateRequest wish(std::string_view key, std::string_view end = {},
-                             std::int64_t start = 0) {
+rpc::WatchCreateRequest watch_request(std::string_view key, std::string_view end = {},
+                                      std::int64_t start = 0) {
   rpc::WatchCreateRequest out;
   out.key = Blob(key);
   out.range_end = Blob(end);
@@ -36,10 +36,11 @@ WatchStore store_at(std::int64_t revision, const std::vector<rpc::WatchCreateReq
 }
 
 TEST(Explain, SaysWhyEachWatcherAcceptsOrRejectsTheEvent) {
-  rpc::WatchCreateRequest only_deletions = wish("a");
+  rpc::WatchCreateRequest only_deletions = watch_request("a");
   only_deletions.filters = {rpc::WatchFilter::NoPut};
-  const WatchStore store = store_at(9, {wish("a"), wish("b"), wish("a", "c"), wish("a", {}, 12),
-                                        only_deletions, wish("a", {}, 3)});
+  const WatchStore store =
+      store_at(9, {watch_request("a"), watch_request("b"), watch_request("a", "c"),
+                   watch_request("a", {}, 12), only_deletions, watch_request("a", {}, 3)});
 
   const EventVerdicts all = verdicts_of(store, put_at(10, "a"));
 
@@ -51,18 +52,18 @@ TEST(Explain, SaysWhyEachWatcherAcceptsOrRejectsTheEvent) {
     EXPECT_EQ(all.verdicts[i].match.verdict, expected[i]) << i;
   }
   EXPECT_EQ(all.verdicts[3].match.reason, "minRev 12 > 10");
-  EXPECT_FALSE(all.verdicts[1].asked);
-  EXPECT_TRUE(all.verdicts[3].asked) << "found by its key, then refused";
-  EXPECT_FALSE(all.verdicts[5].asked) << "unsynced: it will read the history";
+  EXPECT_FALSE(all.verdicts[1].is_candidate);
+  EXPECT_TRUE(all.verdicts[3].is_candidate) << "found by its key, then refused";
+  EXPECT_FALSE(all.verdicts[5].is_candidate) << "unsynced: it will read the history";
 }
 
 TEST(Explain, ReportsIntervalTreeNodesVisitedAndTheCostOfALinearScan) {
   std::vector<rpc::WatchCreateRequest> requests;
   requests.reserve(1'001);
   for (int i = 0; i < 1'000; ++i) {
-    requests.push_back(wish(text("k{:04}", i), text("k{:04}", i + 1)));
+    requests.push_back(watch_request(text("k{:04}", i), text("k{:04}", i + 1)));
   }
-  requests.push_back(wish("k0500"));
+  requests.push_back(watch_request("k0500"));
   const WatchStore store = store_at(1, requests);
 
   const EventVerdicts all = verdicts_of(store, put_at(2, "k0500"));
@@ -76,23 +77,24 @@ TEST(Explain, ReportsIntervalTreeNodesVisitedAndTheCostOfALinearScan) {
 }
 
 TEST(Explain, AgreesWithNotify) {
-  WatchStore store = store_at(5, {wish("a"), wish("a", "c"), wish("b"), wish("a", {}, 9),
-                                  wish("b", "d"), wish("a", "b", 7)});
+  WatchStore store =
+      store_at(5, {watch_request("a"), watch_request("a", "c"), watch_request("b"),
+                   watch_request("a", {}, 9), watch_request("b", "d"), watch_request("a", "b", 7)});
   const Event event = put_at(6, "a");
 
   std::vector<WatcherKey> explained;
   for (const WatcherVerdict& one : verdicts_of(store, event).verdicts) {
-    if (one.match.accepted() && one.asked) explained.push_back(one.who);
+    if (one.match.accepted() && one.is_candidate) explained.push_back(one.watcher_key);
   }
-  std::vector<WatcherKey> told;
+  std::vector<WatcherKey> notified;
   NotifyPlan plan = store.begin_notify(6, {event}, quiet);
-  while (!plan.done()) told.push_back(store.send_one(plan, quiet).who);
+  while (!plan.done()) notified.push_back(store.send_one(plan, quiet).watcher_key);
 
-  EXPECT_EQ(explained, told);
+  EXPECT_EQ(explained, notified);
 }
 
 TEST(Explain, PrintsOneLinePerWatcherWithWhyItMatchedOrNotAndThenTheLookupCost) {
-  const WatchStore store = store_at(9, {wish("a"), wish("b", "d")});
+  const WatchStore store = store_at(9, {watch_request("a"), watch_request("b", "d")});
 
   EXPECT_EQ(lines_of(verdicts_of(store, put_at(10, "a")), store),
             (std::vector<std::string>{
@@ -104,8 +106,8 @@ TEST(Explain, PrintsOneLinePerWatcherWithWhyItMatchedOrNotAndThenTheLookupCost) 
 TEST(Explain, NamesAFewUnvisitedWatchersAndCountsTheRest) {
   std::vector<rpc::WatchCreateRequest> requests;
   requests.reserve(100);
-  for (int i = 0; i < 100; ++i) requests.push_back(wish(text("k{:02}", i)));
-  requests.push_back(wish("z"));
+  for (int i = 0; i < 100; ++i) requests.push_back(watch_request(text("k{:02}", i)));
+  requests.push_back(watch_request("z"));
   const WatchStore store = store_at(1, requests);
 
   const std::vector<std::string> lines = lines_of(verdicts_of(store, put_at(2, "z")), store);
@@ -115,17 +117,18 @@ TEST(Explain, NamesAFewUnvisitedWatchersAndCountsTheRest) {
   EXPECT_TRUE(lines[8].starts_with("s1/100 \"z\" synced: accepted")) << lines[8];
   EXPECT_EQ(lines[9], "92 more that were not asked");
 
-  const WatchStore crowd = store_at(1, std::vector(30, wish("z")));
-  const std::vector<std::string> told = lines_of(verdicts_of(crowd, put_at(2, "z")), crowd);
-  ASSERT_EQ(told.size(), 26U);
-  EXPECT_EQ(told[24], "6 more that were asked");
+  const WatchStore crowd = store_at(1, std::vector(30, watch_request("z")));
+  const std::vector<std::string> verdict_lines =
+      lines_of(verdicts_of(crowd, put_at(2, "z")), crowd);
+  ASSERT_EQ(verdict_lines.size(), 26U);
+  EXPECT_EQ(verdict_lines[24], "6 more that were asked");
 
-  const WatchStore few = store_at(1, std::vector(24, wish("z")));
+  const WatchStore few = store_at(1, std::vector(24, watch_request("z")));
   EXPECT_EQ(lines_of(verdicts_of(few, put_at(2, "z")), few).size(), 25U) << "none is left to count";
 }
 
 TEST(Explain, TheStoreCountsTheCostOfMatchingEventsToWatchers) {
-  WatchStore store = store_at(5, {wish("a"), wish("b"), wish("a", "c")});
+  WatchStore store = store_at(5, {watch_request("a"), watch_request("b"), watch_request("a", "c")});
   (void)store.begin_notify(7, {put_at(6, "a"), put_at(7, "b")}, quiet);
 
   EXPECT_EQ(store.match_cost(), (MatchCost{.looked_at = 4, .naive_scanned = 6}));

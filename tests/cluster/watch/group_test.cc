@@ -25,7 +25,7 @@ WatcherKey name(WatchId id) {
 
 std::vector<WatchId> found(const WatcherGroup& group, const std::string& key) {
   std::vector<WatchId> out;
-  group.watchers_for(Blob(key), [&](WatcherKey who) { out.push_back(who.id); });
+  group.watchers_for(Blob(key), [&](WatcherKey watcher_key) { out.push_back(watcher_key.id); });
   return out;
 }
 

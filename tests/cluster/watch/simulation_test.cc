@@ -13,8 +13,8 @@ namespace {
 
 // ORRERY_WATCH_RUNS sets another number of runs; with ORRERY_LONG there are 100,000.
 std::uint64_t number_of_runs() {
-  if (const char* asked = std::getenv("ORRERY_WATCH_RUNS")) {
-    return std::strtoull(asked, nullptr, 10);
+  if (const char* configured = std::getenv("ORRERY_WATCH_RUNS")) {
+    return std::strtoull(configured, nullptr, 10);
   }
   return std::getenv("ORRERY_LONG") == nullptr ? 2'000 : 100'000;
 }

@@ -23,14 +23,15 @@ using NamesAndRevisions = std::vector<std::pair<WatcherKey, std::int64_t>>;
 
 NamesAndRevisions contents_of(const WatcherMap& map) {
   NamesAndRevisions out;
-  for (const auto& [who, watcher] : map) out.emplace_back(who, watcher.start_revision);
+  for (const auto& [watcher_key, watcher] : map)
+    out.emplace_back(watcher_key, watcher.start_revision);
   return out;
 }
 
 NamesAndRevisions of_stream(const WatcherMap& map, StreamId stream) {
   NamesAndRevisions out;
-  EXPECT_TRUE(map.visit_stream(stream, [&](WatcherKey who, const Watcher& watcher) {
-    out.emplace_back(who, watcher.start_revision);
+  EXPECT_TRUE(map.visit_stream(stream, [&](WatcherKey watcher_key, const Watcher& watcher) {
+    out.emplace_back(watcher_key, watcher.start_revision);
     return true;
   }));
   return out;
@@ -86,28 +87,28 @@ TEST(WatcherMap, MatchesAStdMapUnderRandomOperations) {
     WatcherMap kept;
     std::map<WatcherKey, std::int64_t> kept_model;
     for (int round = 0; round < 1500; ++round) {
-      const WatcherKey who = random.name();
+      const WatcherKey watcher_key = random.name();
       const auto revision = static_cast<std::int64_t>(random.below(100));
       switch (random.below(3)) {
-        case 0: ASSERT_EQ(map.erase(who), model.erase(who) == 1); break;
+        case 0: ASSERT_EQ(map.erase(watcher_key), model.erase(watcher_key) == 1); break;
         case 1:
-          ASSERT_EQ(map.put(who, watcher_from(revision)),
-                    model.insert_or_assign(who, revision).second);
+          ASSERT_EQ(map.put(watcher_key, watcher_from(revision)),
+                    model.insert_or_assign(watcher_key, revision).second);
           break;
         default:
-          if (Watcher* watcher = map.edit(who)) {
-            watcher->start_revision = model.at(who) = revision;
+          if (Watcher* watcher = map.edit(watcher_key)) {
+            watcher->start_revision = model.at(watcher_key) = revision;
           } else {
-            ASSERT_FALSE(model.contains(who));
+            ASSERT_FALSE(model.contains(watcher_key));
           }
       }
-      ASSERT_EQ(map.contains(who), model.contains(who));
+      ASSERT_EQ(map.contains(watcher_key), model.contains(watcher_key));
       if (round == 700) kept = map, kept_model = model;
       if (round % 100 == 0) expect_watchers(map, model);
     }
     expect_watchers(map, model);
     expect_watchers(kept, kept_model);
-    for (const auto& [who, revision] : model) map.erase(who);
+    for (const auto& [watcher_key, revision] : model) map.erase(watcher_key);
     EXPECT_EQ(map, WatcherMap());
   }
 }
@@ -118,8 +119,8 @@ TEST(WatcherMap, ASearchCursorAgreesWithFindForKeysInRandomOrder) {
   for (int i = 0; i < 100; ++i) map.put(random.name(), watcher_from(i));
   WatcherMap::Search search(map);
   for (int i = 0; i < 2000; ++i) {
-    const WatcherKey who = random.name();
-    ASSERT_EQ(search.find(who), map.find(who));
+    const WatcherKey watcher_key = random.name();
+    ASSERT_EQ(search.find(watcher_key), map.find(watcher_key));
   }
 }
 
@@ -127,9 +128,9 @@ TEST(WatcherMap, VisitStreamStopsWhenTheCallbackReturnsFalse) {
   WatcherMap map;
   for (WatchId id = 0; id < 40; ++id) map.put({StreamId(2), id}, Watcher());
   WatchId last = -1;
-  EXPECT_FALSE(map.visit_stream(StreamId(2), [&](WatcherKey who, const Watcher&) {
-    last = who.id;
-    return who.id < 20;
+  EXPECT_FALSE(map.visit_stream(StreamId(2), [&](WatcherKey watcher_key, const Watcher&) {
+    last = watcher_key.id;
+    return watcher_key.id < 20;
   }));
   EXPECT_EQ(last, 20);
 }
@@ -141,20 +142,20 @@ TEST(NameSet, MatchesANonEmptyStdSetUnderRandomOperations) {
     NameSet names(begin);
     std::set<WatcherKey> model{begin};
     for (int round = 0; round < 300; ++round) {
-      const WatcherKey who = random.name();
+      const WatcherKey watcher_key = random.name();
       if (random.below(2) == 0) {
-        ASSERT_EQ(names.add(who), model.insert(who).second);
-      } else if (model.size() > 1 || !model.contains(who)) {
-        ASSERT_EQ(names.remove(who), model.erase(who) == 1);
+        ASSERT_EQ(names.add(watcher_key), model.insert(watcher_key).second);
+      } else if (model.size() > 1 || !model.contains(watcher_key)) {
+        ASSERT_EQ(names.remove(watcher_key), model.erase(watcher_key) == 1);
       }
-      ASSERT_EQ(names.has(who), model.contains(who));
+      ASSERT_EQ(names.has(watcher_key), model.contains(watcher_key));
       std::vector<WatcherKey> seen;
       names.visit([&](WatcherKey one) { seen.push_back(one); });
       ASSERT_EQ(seen, std::vector<WatcherKey>(model.begin(), model.end()));
       ASSERT_EQ(names.size(), model.size());
     }
     NameSet afresh(*model.rbegin());
-    for (const WatcherKey who : model) afresh.add(who);
+    for (const WatcherKey watcher_key : model) afresh.add(watcher_key);
     EXPECT_EQ(names, afresh);
     EXPECT_EQ(digest_of(names), digest_of(afresh));
   }
@@ -169,9 +170,9 @@ TEST(WatcherMap, DifferenceListsAddedChangedAndRemovedWatchers) {
   after.put({StreamId(1), 71}, watcher_from(1));
   after.put({StreamId(2), 0}, watcher_from(5));
   NamesAndRevisions found;
-  difference(before, after, [&](WatcherKey who, const Watcher* old, const Watcher* now) {
-    found.emplace_back(who, (now == nullptr ? 0 : now->start_revision) -
-                                (old == nullptr ? 0 : old->start_revision));
+  difference(before, after, [&](WatcherKey watcher_key, const Watcher* old, const Watcher* now) {
+    found.emplace_back(watcher_key, (now == nullptr ? 0 : now->start_revision) -
+                                        (old == nullptr ? 0 : old->start_revision));
   });
   EXPECT_EQ(found, (NamesAndRevisions{
                        {{StreamId(1), 3}, -1}, {{StreamId(1), 70}, 1}, {{StreamId(2), 0}, 5}}));

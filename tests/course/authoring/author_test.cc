@@ -79,9 +79,9 @@ TEST_F(Author, ACustomLabDoesNotHideTheBuiltInLabs) {
 
 TEST_F(Author, AnErrorNamesItsLine) {
   const std::string script = *platform::read_file(lab_.scenario());
-  std::string wrong = script;
-  wrong.replace(wrong.find("m.status == up"), 14, "m.status == down");
-  ASSERT_TRUE(platform::write_file(lab_.scenario(), wrong));
+  std::string broken_script = script;
+  broken_script.replace(broken_script.find("m.status == up"), 14, "m.status == down");
+  ASSERT_TRUE(platform::write_file(lab_.scenario(), broken_script));
   const LabReport report = check_lab(lab_);
   ASSERT_FALSE(report.mistakes.empty());
   EXPECT_NE(report.mistakes.front().find("scenario.crank:"), std::string::npos);
@@ -98,7 +98,7 @@ TEST_F(Author, ALabCanBeInAnotherLanguage) {
   const auto course = LabProgress::open(lab_.folder);
   ASSERT_TRUE(course);
   EXPECT_EQ(course->parts().front().name, "Der Erste f\xc3\xa4llt aus");
-  EXPECT_EQ(course->parts().back().told, std::vector<std::string>{"Mit `put`."});
+  EXPECT_EQ(course->parts().back().paragraphs, std::vector<std::string>{"Mit `put`."});
   EXPECT_TRUE(check_lab(lab_).mistakes.empty()) << all_of(check_lab(lab_).mistakes);
 }
 
@@ -129,11 +129,11 @@ TEST_F(Author, EachStudentGetsADifferentCluster) {
     ASSERT_NE(course->variation(), Variation()) << student;
     EXPECT_EQ(course->variation(), variation_for(lab_.scenario(), student, server::kServerModel));
     EXPECT_EQ(course->parts().size(), 2U);
-    std::string said;
+    std::string output;
     ASSERT_TRUE(course->begin(1, [&](const LabScene& scene) {
-      for (const script::Piece& piece : scene.outcome.pieces) said += piece.text;
+      for (const script::Piece& piece : scene.outcome.pieces) output += piece.text;
     }));
-    leaders.insert(said.substr(said.find("own. "), 7));
+    leaders.insert(output.substr(output.find("own. "), 7));
     worlds.insert(course->session().interpreter().world().digest());
   }
   EXPECT_EQ(worlds.size(), 6U);
@@ -206,25 +206,25 @@ TEST(Zip, FilesRoundTripThroughAnArchiveWithUtf8Names) {
 }
 
 TEST_F(Author, AnOldRecordIsUsedUntilThereIsANewOne) {
-  std::string told;
-  EXPECT_TRUE(LabRecord::open_usual("first", told)->commands_of(0).empty());
+  std::string output;
+  EXPECT_TRUE(LabRecord::open_default("first", output)->commands_of(0).empty());
   ASSERT_TRUE(platform::make_folder("orrery/labs"));
   ASSERT_TRUE(platform::write_file("orrery/labs/first.crank", "# Part 1\nput a 1\nput a 2\n"));
 
-  auto record = LabRecord::open_usual("first", told);
+  auto record = LabRecord::open_default("first", output);
   ASSERT_TRUE(record);
   EXPECT_EQ(record->commands_of(0).size(), 2U);
   record->begin(0);
   record->add("put a 3");
   ASSERT_TRUE(record->save());
-  EXPECT_EQ(LabRecord::open_usual("first", told)->commands_of(0).size(), 1U);
-  EXPECT_EQ(told, "");
+  EXPECT_EQ(LabRecord::open_default("first", output)->commands_of(0).size(), 1U);
+  EXPECT_EQ(output, "");
 }
 
 TEST_F(Author, AProgressFileKeepsEveryLabAndIsRenamedWhenDamaged) {
-  std::string told;
+  std::string output;
   for (const std::string lab : {"first-watch", "first"}) {
-    auto record = LabRecord::open_own("course.json", lab, told);
+    auto record = LabRecord::open_own("course.json", lab, output);
     ASSERT_TRUE(record);
     record->set_student("anna");
     record->begin(1);
@@ -233,7 +233,7 @@ TEST_F(Author, AProgressFileKeepsEveryLabAndIsRenamedWhenDamaged) {
     record->reach();
     ASSERT_TRUE(record->save());
   }
-  EXPECT_EQ(told, "");
+  EXPECT_EQ(output, "");
   const auto back = LabRecord::open("course.json", "first-watch");
   ASSERT_TRUE(back);
   EXPECT_EQ(back->student(), "anna");
@@ -245,17 +245,17 @@ TEST_F(Author, AProgressFileKeepsEveryLabAndIsRenamedWhenDamaged) {
 
   ASSERT_TRUE(platform::write_file("course.json", "{\"first 1 li"));
   EXPECT_FALSE(LabRecord::open("course.json", "first"));
-  EXPECT_TRUE(LabRecord::open_own("course.json", "first", told));
-  EXPECT_NE(told.find("course.json.damaged"), std::string::npos) << told;
+  EXPECT_TRUE(LabRecord::open_own("course.json", "first", output));
+  EXPECT_NE(output.find("course.json.damaged"), std::string::npos) << output;
   EXPECT_EQ(*platform::read_file("course.json.damaged"), "{\"first 1 li");
 }
 
 TEST(Cohort, StudentTextIsEscapedInCsvAndHtmlReports) {
   CohortRow row{.name = "=HYPERLINK(\"x\")",
                 .student = "@anna",
-                .trouble = {},
+                .error = {},
                 .parts = {{.points = 1,
-                           .most = 2,
+                           .max_points = 2,
                            .tried = 1,
                            .hints = 0,
                            .lost = "-1 is too few\n",
@@ -273,8 +273,9 @@ TEST(Cohort, StudentTextIsEscapedInCsvAndHtmlReports) {
 }
 
 TEST(Cohort, AnHtmlReportCellIsStyledByFullPartialOrZeroPoints) {
-  CohortRow row{.name = "anna", .student = {}, .trouble = {}, .parts = {}};
-  for (const std::size_t points : {2U, 1U, 0U}) row.parts.push_back({.points = points, .most = 2});
+  CohortRow row{.name = "anna", .student = {}, .error = {}, .parts = {}};
+  for (const std::size_t points : {2U, 1U, 0U})
+    row.parts.push_back({.points = points, .max_points = 2});
 
   const std::string page = html_of("Lab 1", {row});
 

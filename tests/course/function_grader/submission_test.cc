@@ -28,7 +28,7 @@ fs::path lab_of(const Task& task) {
   return {};
 }
 
-std::vector<std::string> wrong_answers(const Task& task) {
+std::vector<std::string> incorrect_solutions(const Task& task) {
   std::vector<std::string> out;
   for (const auto& file : fs::directory_iterator(lab_of(task) / "key" / "wrong")) {
     if (file.path().filename().string().starts_with(std::string(task.name) + "-")) {
@@ -50,7 +50,7 @@ TEST_P(Functions, TheSolutionGetsEveryPointAndTheStarterCodeDoesNot) {
   ASSERT_TRUE(key) << key.error().detail;
   ASSERT_TRUE(begun) << begun.error().detail;
   for (const LostRule& lost : key->lost) ADD_FAILURE() << lost.rule << ": " << lost.why;
-  EXPECT_LT(begun->points, begun->most);
+  EXPECT_LT(begun->points, begun->max_points);
 }
 
 // Their cases say what is wrong, and no cluster comes so far: a leader's message never ends before the follower's
@@ -60,7 +60,7 @@ const std::set<std::string> kWithoutRun{"repair-boasts.cc", "repair-commits.cc",
 
 TEST_P(Functions, EachWrongSolutionLosesDifferentPointsAndAnyReplayShowsWhyWithinThirtySteps) {
   std::map<std::set<std::string>, std::string> patterns;
-  const std::vector<std::string> answers = wrong_answers(*GetParam());
+  const std::vector<std::string> answers = incorrect_solutions(*GetParam());
   int shown = 0;
   for (const std::string& answer : answers) {
     const auto grade = grade_submission(*GetParam(), answer);
@@ -148,9 +148,9 @@ class SecretFile : public testing::Test {
   SecretFile() { EXPECT_TRUE(platform::write_file(path_, "hunter2 \"is\" a_secret\n")); }
 
   void expect_untold(const Result<CodeGrade>& grade) const {
-    const std::string said = grade ? grade->printed : grade.error().detail;
-    EXPECT_EQ(said.find("hunter2"), std::string::npos) << said;
-    EXPECT_EQ(said.find("secret\""), std::string::npos) << said;
+    const std::string output = grade ? grade->printed : grade.error().detail;
+    EXPECT_EQ(output.find("hunter2"), std::string::npos) << output;
+    EXPECT_EQ(output.find("secret\""), std::string::npos) << output;
   }
 
   platform::TempDirectory scratch_;
@@ -200,7 +200,7 @@ struct Misbehavior {
   const char* name;
   const char* code;
   const char* includes;
-  const char* told;
+  const char* message;
 };
 
 class BadOperation : public testing::TestWithParam<Misbehavior> {};
@@ -208,9 +208,9 @@ class BadOperation : public testing::TestWithParam<Misbehavior> {};
 TEST_P(BadOperation, MisbehavingStudentCodeIsStoppedAndReportedAndGradingContinues) {
   const auto grade = grade_with(GetParam().code, GetParam().includes);
 
-  EXPECT_NE(first_reason(grade).find(GetParam().told), std::string::npos) << first_reason(grade);
+  EXPECT_NE(first_reason(grade).find(GetParam().message), std::string::npos) << first_reason(grade);
   ASSERT_TRUE(grade);
-  EXPECT_EQ(grade->most, find_task("commit")->points.size());
+  EXPECT_EQ(grade->max_points, find_task("commit")->points.size());
 }
 
 constexpr const char* kNothing = "";
@@ -253,10 +253,10 @@ TEST(Submission, TheRunSavedForALostPointReplaysWithTheStudentsFunction) {
 
   testing::internal::CaptureStdout();
   const auto status = program->open(run);
-  const std::string said = testing::internal::GetCapturedStdout();
+  const std::string output = testing::internal::GetCapturedStdout();
 
   EXPECT_EQ(status.value_or(-1), 0);
-  EXPECT_NE(said.find("n1 becomes leader of term 4"), std::string::npos) << said;
+  EXPECT_NE(output.find("n1 becomes leader of term 4"), std::string::npos) << output;
 }
 
 TEST(Submission, ARangeSearchThatVisitsTheWholeTreeEarnsNothingForItsMatches) {
@@ -269,7 +269,7 @@ TEST(Submission, ARangeSearchThatVisitsTheWholeTreeEarnsNothingForItsMatches) {
 }
 
 TEST(Submission, GradingTheSameFileTwiceGivesTheSameGrade) {
-  const std::string file = wrong_answers(*find_task("vote")).front();
+  const std::string file = incorrect_solutions(*find_task("vote")).front();
 
   const auto once = grade_submission(*find_task("vote"), file);
   const auto again = grade_submission(*find_task("vote"), file);

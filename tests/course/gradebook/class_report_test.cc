@@ -34,12 +34,12 @@ TEST(ClassReport, AMistakeCountsOncePerSubmissionWhicheverMemberItsVariantNames)
 }
 
 TEST(ClassReport, FirstPredictionsAreTalliedByChoiceAcrossVariants) {
-  const auto predicted = [](const std::string& member, const std::string& said) {
+  const auto predicted = [](const std::string& member, const std::string& answer) {
     return row_with_part({.predictions = {{.question = "Who wins <now>?",
                                            .choices = {"nobody", member + " wins", "all"},
                                            .right = "nobody",
-                                           .said = said,
-                                           .is_right = said == "nobody"}}});
+                                           .answer = answer,
+                                           .is_right = answer == "nobody"}}});
   };
 
   const std::string report = class_report({predicted("n1", "n1 wins"), predicted("n2", "n2 wins"),

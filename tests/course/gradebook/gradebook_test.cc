@@ -286,17 +286,18 @@ TEST_F(SubmittedFiles, AProgramIsCollectedFromAZipOrFromSeparatelyUploadedFiles)
 
 CohortRow row(const std::string& name, const std::string& student, std::size_t points,
               const std::string& typed) {
-  return {.name = name,
-          .student = student,
-          .trouble = {},
-          .parts = {{.points = points, .most = 3, .lost = "It is not so.\n", .typed = typed}}};
+  return {
+      .name = name,
+      .student = student,
+      .error = {},
+      .parts = {{.points = points, .max_points = 3, .lost = "It is not so.\n", .typed = typed}}};
 }
 
 TEST(Gradebook, ForMoodleSubmissionsIsAGradingWorksheet) {
   std::vector<CohortRow> rows{row("Anna Smith", "anna@example.org", 2, ""),
                               row("Ben Li", "", 3, ""), row("carla", "", 3, "")};
   rows[0].parts[0].lost = "n1's \"term\" < 2\\\n";
-  rows[1].trouble = "its record can't be read";
+  rows[1].error = "its record can't be read";
   const std::vector<Owner> owners{*owner_of("Anna Smith_12_assignsubmission_file/a"),
                                   *owner_of("Ben Li_13_assignsubmission_file/a"),
                                   {.name = "carla"}};
@@ -316,7 +317,7 @@ TEST(Gradebook, ForMoodleSubmissionsIsAGradingWorksheet) {
 TEST(Gradebook, ForOtherSubmissionsUsesOneIdentifierColumn) {
   std::vector<CohortRow> rows{row("anna", "anna@example.org", 2, ""), row("ben", "4711", 3, ""),
                               row("carla", "c@example.org", 1, ""), row("dora", "Dora (4)", 1, "")};
-  rows[2].trouble = "its record can't be read";
+  rows[2].error = "its record can't be read";
   const std::vector<Owner> owners(4);
   const Gradebook book = moodle_gradebook(rows, owners);
   EXPECT_EQ(book.csv,
@@ -334,7 +335,7 @@ TEST(Gradebook, ForOtherSubmissionsUsesOneIdentifierColumn) {
 TEST(Gradebook, ForCanvasListsOnlyGradedStudents) {
   std::vector<CohortRow> rows{row("smithanna", "anna@example.org", 2, ""),
                               row("ben", "4711", 3, ""), row("carla", "", 3, "")};
-  rows[2].trouble = "the submission contains nothing that can be graded";
+  rows[2].error = "the submission contains nothing that can be graded";
   const std::vector<Owner> owners{*owner_of("smithanna_12_345_a.json"), {.name = "ben"}, {}};
   const Gradebook book = canvas_gradebook("Lab 1: the first watch", rows, owners);
   EXPECT_EQ(book.csv,
@@ -360,13 +361,13 @@ TEST(TestReports, GradescopeAndJUnitReportsListEachCheckAndEscapeStudentOutput) 
   CohortRow one = row("<anna>", "", 2, "");
   one.parts.push_back({.function = "program",
                        .points = 1,
-                       .most = 5,
+                       .max_points = 5,
                        .checks = {{"Starts", 1, 1}, {"Elects", 0, 4, "it said \x1b]]>\xff"}}});
   const CohortRow back = row_in(to_line(one)).value();
   const Json results = parse_json(gradescope_results(back));
   EXPECT_EQ(json_count(results, "score"), 3U);
   ASSERT_EQ(results.at("tests").size(), 3U);
-  EXPECT_EQ(json_words(results.at("tests").at(2), "name"), "program: Elects");
+  EXPECT_EQ(json_string_field(results.at("tests").at(2), "name"), "program: Elects");
   EXPECT_EQ(json_count(results.at("tests").at(2), "max_score"), 4U);
   const std::string xml = junit_report("Lab", {one});
   EXPECT_NE(xml.find(R"x(name="Lab (&#60;anna&#62;)" tests="3" failures="2" errors="0")x"),
@@ -407,8 +408,9 @@ TEST(Plagiarism, SubmissionsThatShareRareCommandsAreReportedAsAPair) {
 
   ASSERT_EQ(pairs.size(), 1U);
   EXPECT_EQ(pairs[0].members, (std::vector<std::size_t>{3, 7}));
-  EXPECT_NE(words_of(pairs, rows).find("s3 and s7 have 8 lines in common"), std::string::npos)
-      << words_of(pairs, rows);
+  EXPECT_NE(describe_similarities(pairs, rows).find("s3 and s7 have 8 lines in common"),
+            std::string::npos)
+      << describe_similarities(pairs, rows);
   EXPECT_NE(html_of(pairs, rows).find("<mark>put my-1 1</mark>"), std::string::npos);
   // A solution that every student has found identifies none of them.
   for (CohortRow& one : rows) one.parts[0].typed = own;
@@ -424,10 +426,10 @@ TEST(Plagiarism, ACopiedRecordNamesItsOriginalStudent) {
                                     row("Carla", "anna@example.org", 3, "step\n")};
   const std::vector<SimilarSubmissions> pairs = alike_in(rows, "step\n");
   ASSERT_EQ(pairs.size(), 1U);
-  EXPECT_NE(words_of(pairs, rows)
+  EXPECT_NE(describe_similarities(pairs, rows)
                 .find("Anna and Carla have both submitted a record of anna@example.org."),
             std::string::npos)
-      << words_of(pairs, rows);
+      << describe_similarities(pairs, rows);
 }
 
 TEST(UnmodifiedStarter, IgnoresCommentsAndWhitespaceButNotCode) {

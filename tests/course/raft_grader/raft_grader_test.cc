@@ -107,8 +107,9 @@ TEST(ProgramFuzzer, FindsNothingInTheReferenceSolution) {
 }
 
 function_grader::CodeGrade grade_of_mistake(int lab, const std::string& mistake) {
-  const std::string wrong = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/wrong.py' ";
-  return grade_program(*find_stage(lab), wrong + mistake).value();
+  const std::string buggy_program =
+      "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/wrong.py' ";
+  return grade_program(*find_stage(lab), buggy_program + mistake).value();
 }
 
 TEST(RaftGrader, AStrayPrintIsReportedAsAProtocolErrorAndNothingElse) {
@@ -130,9 +131,9 @@ TEST(RaftGrader, AFigure8FailureNamesTheCommitThatCausedIt) {
 
 TEST(RaftGrader, EachLabsFuzzingIncludesTheFaultsOfTheEarlierLabs) {
   const auto faults_of = [](const FuzzPlan& plan) {
-    return std::vector<bool>{plan.lost > 0,       plan.late > 0,      plan.power_cuts > 0,
-                             plan.duplicated > 0, plan.reordered > 0, plan.reads,
-                             plan.asks_twice,     plan.room > 0};
+    return std::vector<bool>{plan.lost > 0,       plan.late > 0,       plan.power_cuts > 0,
+                             plan.duplicated > 0, plan.reordered > 0,  plan.reads,
+                             plan.asks_twice,     plan.quota_bytes > 0};
   };
   std::vector<bool> earlier = faults_of({});
   for (int lab = 21; lab <= 28; ++lab) {

@@ -30,8 +30,8 @@ CaseStep step_of(const std::smatch& match, int line) {
                 .line = line};
   std::string listed = match[2];
   if (!listed.empty()) listed = listed.substr(1, listed.size() - 2);
-  std::istringstream words(listed);
-  for (std::string word; words >> word;) {
+  std::istringstream tokens(listed);
+  for (std::string word; tokens >> word;) {
     const std::size_t equals = word.find('=');
     step.options[word.substr(0, equals)] =
         equals == std::string::npos ? "" : word.substr(equals + 1);

@@ -33,7 +33,7 @@ std::vector<std::string> cut(const std::string& lines) {
 }
 
 // What etcdctl has said to one command.
-struct Heard {
+struct CommandOutput {
   std::vector<std::string> out;
   std::vector<std::string> err;
   int status = 0;
@@ -62,15 +62,15 @@ class Player {
     if (step.kind == '@') return directive(step);
     if (step.options.contains("watch") || step.options.contains("bg")) return watched(step);
     const bool again = step.options.contains("retry");
-    Heard heard = ask(filled(step.text), step.input);
-    for (int turn = 0; again && heard.status != 0 && turn < 50; ++turn) {
+    CommandOutput reply = ask(filled(step.text), step.input);
+    for (int turn = 0; again && reply.status != 0 && turn < 50; ++turn) {
       run("run 300ms");
-      heard = ask(filled(step.text), step.input);
+      reply = ask(filled(step.text), step.input);
     }
-    last_ = heard.out;
+    last_ = reply.out;
     if (step.options.contains("quiet")) return {};
-    for (std::string& line : heard.out) line = tokens_.line(line);
-    return listed(heard, step.options.contains("sort"));
+    for (std::string& line : reply.out) line = tokens_.line(line);
+    return listed(reply, step.options.contains("sort"));
   }
 
  private:
@@ -84,39 +84,39 @@ class Player {
     return session_.execute(*command, script::to_text(command->body));
   }
 
-  Heard ask(const std::string& line, const std::vector<std::string>& input) {
+  CommandOutput ask(const std::string& line, const std::vector<std::string>& input) {
     std::string lines = line;
     for (const std::string& one : input) lines += "\n" + one;
     const script::Outcome outcome = run(lines);
     EXPECT_FALSE(outcome.error) << line << ": " << outcome.error->detail;
-    Heard heard{.out = {}, .err = {}, .status = outcome.exit_status};
+    CommandOutput reply{.out = {}, .err = {}, .status = outcome.exit_status};
     for (const script::Piece& piece : outcome.pieces) {
-      auto& into = piece.kind == script::Piece::Kind::Output ? heard.out : heard.err;
-      const bool told =
+      auto& into = piece.kind == script::Piece::Kind::Output ? reply.out : reply.err;
+      const bool is_output =
           piece.kind == script::Piece::Kind::Output || piece.kind == script::Piece::Kind::Error;
-      if (!told) continue;
+      if (!is_output) continue;
       for (std::string& one : cut(piece.text)) {
         // What a watch in the background is told stands on its own terminal.
         if (!waiting_.empty() && one.starts_with("{\"Header\":")) continue;
         into.push_back(std::move(one));
       }
     }
-    return heard;
+    return reply;
   }
 
-  std::vector<std::string> listed(Heard heard, bool sorted) const {
-    for (std::string& line : heard.err) line = tokens_.text(line);
+  std::vector<std::string> listed(CommandOutput reply, bool sorted) const {
+    for (std::string& line : reply.err) line = tokens_.text(line);
     if (sorted) {
-      std::ranges::sort(heard.out);
-      std::ranges::sort(heard.err);
+      std::ranges::sort(reply.out);
+      std::ranges::sort(reply.err);
     }
     std::vector<std::string> out;
-    out.reserve(heard.out.size());
-    for (const std::string& line : heard.out) out.push_back(line.empty() ? "|" : "| " + line);
-    for (const std::string& line : heard.err) {
+    out.reserve(reply.out.size());
+    for (const std::string& line : reply.out) out.push_back(line.empty() ? "|" : "| " + line);
+    for (const std::string& line : reply.err) {
       if (!line.empty()) out.push_back("E " + line);
     }
-    if (heard.status != 0) out.push_back(text("rc {}", heard.status));
+    if (reply.status != 0) out.push_back(text("rc {}", reply.status));
     for (std::string& line : out) line.resize(line.find_last_not_of(' ') + 1);
     return out;
   }
@@ -140,16 +140,16 @@ class Player {
              wait));
     run("run 150ms");
     const script::FoundWatch found = script::find_watch(world(), name);
-    Heard heard;
+    CommandOutput reply;
     for (const rpc::WatchResponse& response : found.watch->responses) {
       const script::Printed printed = script::print_response(*found.watch, response);
-      for (std::string& line : cut(printed.out)) heard.out.push_back(std::move(line));
-      for (std::string& line : cut(printed.err)) heard.err.push_back(std::move(line));
-      if (printed.exit_status != 0) heard.status = printed.exit_status;
+      for (std::string& line : cut(printed.out)) reply.out.push_back(std::move(line));
+      for (std::string& line : cut(printed.err)) reply.err.push_back(std::move(line));
+      if (printed.exit_status != 0) reply.status = printed.exit_status;
     }
     run("cancel " + name);
-    heard.out = tokens_.events(heard.out);
-    return listed(heard, false);
+    reply.out = tokens_.events(reply.out);
+    return listed(reply, false);
   }
 
   std::vector<std::string> directive(const CaseStep& step) {

@@ -29,8 +29,8 @@ class Rewriter {
     if (!from.is_string()) return from;
     if (key == "took") return "<D>";
     if (key == "version") return "<V>";
-    const auto words = from.get<std::string>();
-    return is_one_of(key, {"Endpoint", "endpoint", "error"}) ? tokens_.text(words) : words;
+    const auto text = from.get<std::string>();
+    return is_one_of(key, {"Endpoint", "endpoint", "error"}) ? tokens_.text(text) : text;
   }
 
  private:

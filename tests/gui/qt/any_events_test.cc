@@ -57,15 +57,15 @@ constexpr std::size_t kManyRounds = 250;
 constexpr double kLongestSilence = 5000;  // units: milliseconds; longer = it hangs
 
 QStringList& complaints() {
-  static QStringList said;
-  return said;
+  static QStringList messages;
+  return messages;
 }
 
-void note(QtMsgType /*type*/, const QMessageLogContext& /*context*/, const QString& words) {
+void note(QtMsgType /*type*/, const QMessageLogContext& /*context*/, const QString& message) {
   // No browser is opened here: see no_browser.
-  const bool is_page = words.contains(u"No such method QObject::open(QUrl)"_s);
-  if (is_page || testing::is_of_platform(words) || complaints().contains(words)) return;
-  complaints().append(words);
+  const bool is_page = message.contains(u"No such method QObject::open(QUrl)"_s);
+  if (is_page || testing::is_of_platform(message) || complaints().contains(message)) return;
+  complaints().append(message);
 }
 
 // units: MiB
@@ -83,9 +83,9 @@ double work_done() {
   return static_cast<double>(used.tv_sec) * 1e3 + static_cast<double>(used.tv_nsec) / 1e6;
 }
 
-std::uint64_t setting(const char* name, std::uint64_t usual) {
+std::uint64_t setting(const char* name, std::uint64_t default_value) {
   const char* value = std::getenv(name);
-  return value == nullptr ? usual : std::strtoull(value, nullptr, 10);
+  return value == nullptr ? default_value : std::strtoull(value, nullptr, 10);
 }
 
 class AnyEvents {

@@ -59,9 +59,9 @@ class ApiServerTest : public ::testing::Test {
 
   static bool has_ended(const QProcess& process) { return process.state() == QProcess::NotRunning; }
 
-  bool has_said(const QString& words) const {
+  bool has_printed(const QString& text) const {
     return std::ranges::any_of(session_->console(),
-                               [&](const ConsoleLine& line) { return line.text.contains(words); });
+                               [&](const ConsoleLine& line) { return line.text.contains(text); });
   }
 
   void take_picture(const char* name) {
@@ -75,19 +75,19 @@ class ApiServerTest : public ::testing::Test {
         u"%1/door-%2.png"_s.arg(QString::fromLocal8Bit(folder), QString::fromLatin1(name))));
   }
 
-  const Item* find(const QString& panel, const QString& words) {
+  const Item* find(const QString& panel, const QString& text) {
     window_->shell().raise_panel(panel);
     QCoreApplication::processEvents();
     for (const Item& item :
          qobject_cast<PicturePanel*>(window_->shell().panel(panel))->picture().items) {
-      if (q(item.name).contains(words)) return &item;
+      if (q(item.name).contains(text)) return &item;
     }
     return nullptr;
   }
 
-  QAction* menu_entry(const QString& words) {
+  QAction* menu_entry(const QString& text) {
     for (QAction* action : window_->findChildren<QAction*>()) {
-      if (action->text() == words) return action;
+      if (action->text() == text) return action;
     }
     return nullptr;
   }
@@ -107,17 +107,17 @@ TEST_F(ApiServerTest, ARealPutWaitsUntilItIsSteppedAndThePastStaysViewable) {
   const std::size_t before = session_->position();
   const auto put = ctl({u"put"_s, u"hello"_s, u"world1"_s});
   ASSERT_TRUE(wait_until([&] { return session_->position() == before + 1; }));
-  EXPECT_TRUE(has_said(u"put hello world1"_s));
+  EXPECT_TRUE(has_printed(u"put hello world1"_s));
   EXPECT_NE(find(u"clients"_s, u"put hello world1, pending"_s), nullptr);
   EXPECT_NE(find(u"cluster"_s, u"put hello"_s), nullptr);
   take_picture("2-hangs");
   const QString notice =
       u"etcdctl is waiting for a response. Press Play, or step through the request."_s;
-  EXPECT_EQ(window_->notices().words(), notice);
+  EXPECT_EQ(window_->notices().text(), notice);
   EXPECT_FALSE(wait_until([&] { return has_ended(*put); }, 300));
 
   int steps = 0;
-  while (!has_said(u"receives its response, revision 2"_s) && steps < 500) {
+  while (!has_printed(u"receives its response, revision 2"_s) && steps < 500) {
     EXPECT_FALSE(has_ended(*put));
     ASSERT_TRUE(session_->step());
     if (++steps == 8) take_picture("3-half-way");
@@ -125,14 +125,14 @@ TEST_F(ApiServerTest, ARealPutWaitsUntilItIsSteppedAndThePastStaysViewable) {
   EXPECT_GT(steps, 10);
   ASSERT_TRUE(wait_until([&] { return has_ended(*put); }));
   EXPECT_EQ(put->readAll(), "OK\n");
-  EXPECT_NE(window_->notices().words(), notice);
+  EXPECT_NE(window_->notices().text(), notice);
   take_picture("4-answered");
 
   // Back to where it hung: it receives its response for good, and the next caller waits at the tip.
   ASSERT_TRUE(session_->execute(u"jump %1"_s.arg(before + 1)));
   EXPECT_NE(find(u"clients"_s, u"put hello world1, pending"_s), nullptr);
   const auto get = ctl({u"get"_s, u"hello"_s});
-  ASSERT_TRUE(wait_until([&] { return has_said(u"get hello"_s); }));
+  ASSERT_TRUE(wait_until([&] { return has_printed(u"get hello"_s); }));
   EXPECT_EQ(session_->position(), before + 1);
   take_picture("5-in-the-past");
 
@@ -156,10 +156,10 @@ TEST_F(ApiServerTest, EachConnectionGetsItsOwnClientNameAndItsStepsStayViewableA
   const std::size_t first = session_->position();
   for (int i = 1; i <= 3; ++i) {
     const auto put = ctl({u"put"_s, u"k"_s, u"v%1"_s.arg(i)});
-    ASSERT_TRUE(wait_until([&] { return has_said(u"put k v%1"_s.arg(i)); }));
+    ASSERT_TRUE(wait_until([&] { return has_printed(u"put k v%1"_s.arg(i)); }));
     ASSERT_TRUE(session_->execute(u"settle"_s));
     ASSERT_TRUE(wait_until([&] { return has_ended(*put); }));
-    EXPECT_TRUE(has_said(u"c10%1's guest"_s.arg(i)));
+    EXPECT_TRUE(has_printed(u"c10%1's guest"_s.arg(i)));
   }
   const sim::Timeline& run = session_->timeline();
   EXPECT_FALSE(run.world().clients().contains(101));
@@ -187,22 +187,22 @@ TEST_F(ApiServerTest, ADisconnectIsAStepAndANewClusterClosesTheApiServer) {
   ASSERT_TRUE(session_->execute(u"listen"_s));
   EXPECT_FALSE(session_->execute(u"listen"_s));
   const auto watch = ctl({u"watch"_s, u"a"_s});
-  ASSERT_TRUE(wait_until([&] { return has_said(u"watch a"_s); }));
+  ASSERT_TRUE(wait_until([&] { return has_printed(u"watch a"_s); }));
   ASSERT_TRUE(session_->execute(u"settle"_s));
   EXPECT_NE(find(u"clients"_s, u"watch of external client"_s), nullptr);
   ASSERT_TRUE(session_->execute(u"put a 1"_s));
   ASSERT_TRUE(session_->execute(u"settle"_s));
-  QByteArray said;
+  QByteArray received;
   EXPECT_TRUE(wait_until([&] {
-    said += watch->readAll();
-    return said.contains("PUT\na\n1\n");
-  })) << said.toStdString();
+    received += watch->readAll();
+    return received.contains("PUT\na\n1\n");
+  })) << received.toStdString();
 
   watch->terminate();
-  EXPECT_TRUE(wait_until([&] { return has_said(u"cancels its request"_s); }));
+  EXPECT_TRUE(wait_until([&] { return has_printed(u"cancels its request"_s); }));
 
   const auto put = ctl({u"put"_s, u"b"_s, u"2"_s});
-  ASSERT_TRUE(wait_until([&] { return has_said(u"put b 2"_s); }));
+  ASSERT_TRUE(wait_until([&] { return has_printed(u"put b 2"_s); }));
   ASSERT_TRUE(session_->execute(u"cluster 1"_s));
   EXPECT_TRUE(session_->api_endpoints().isEmpty());
   EXPECT_TRUE(wait_until([&] { return has_ended(*put); }));

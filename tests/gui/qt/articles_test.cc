@@ -17,36 +17,36 @@ using namespace Qt::Literals::StringLiterals;
 
 using testing::WindowDriver;
 
-void type_in_console(WindowDriver& hands, std::initializer_list<const char*> lines) {
-  hands.press(Qt::Key_G, Qt::ControlModifier);
+void type_in_console(WindowDriver& driver, std::initializer_list<const char*> lines) {
+  driver.press(Qt::Key_G, Qt::ControlModifier);
   for (const char* line : lines) {
-    hands.type(QString::fromLatin1(line));
-    ASSERT_EQ(hands.session().complaint().toStdString(), "") << line;
+    driver.type(QString::fromLatin1(line));
+    ASSERT_EQ(driver.session().error_message().toStdString(), "") << line;
   }
 }
 
 // Follows the banner to the violation and its causes, and saves a script that violates the same invariant.
-void follow_promise(WindowDriver& hands, const QString& invariant, const QString& file) {
-  ViolationBanner* banner = hands.window().shell().banner();
-  ASSERT_TRUE(banner->isVisibleTo(&hands.window()));
-  if (banner->to_moment()->isVisibleTo(banner)) hands.click(banner->to_moment());
-  EXPECT_TRUE(banner->isVisibleTo(&hands.window())) << "here it is broken";
-  const std::size_t moment = hands.session().position();
+void follow_promise(WindowDriver& driver, const QString& invariant, const QString& file) {
+  ViolationBanner* banner = driver.window().shell().banner();
+  ASSERT_TRUE(banner->isVisibleTo(&driver.window()));
+  if (banner->to_moment()->isVisibleTo(banner)) driver.click(banner->to_moment());
+  EXPECT_TRUE(banner->isVisibleTo(&driver.window())) << "here it is broken";
+  const std::size_t moment = driver.session().position();
 
-  hands.press(Qt::Key_F4);
-  ASSERT_TRUE(hands.window().shell().why()->isVisibleTo(&hands.window()));
-  EXPECT_FALSE(hands.window().shell().why()->answer().text.empty());
-  hands.press(Qt::Key_F4);
-  EXPECT_EQ(hands.session().position(), moment);
+  driver.press(Qt::Key_F4);
+  ASSERT_TRUE(driver.window().shell().why()->isVisibleTo(&driver.window()));
+  EXPECT_FALSE(driver.window().shell().why()->answer().text.empty());
+  driver.press(Qt::Key_F4);
+  EXPECT_EQ(driver.session().position(), moment);
 
-  hands.click(banner->shorter());
-  EXPECT_TRUE(hands.session().current_run().name.starts_with("Shrunk "))
+  driver.click(banner->shorter());
+  EXPECT_TRUE(driver.session().current_run().name.starts_with("Shrunk "))
       << banner->witness().toStdString();
-  hands.click(banner->save_button());
-  hands.type(file);
+  driver.click(banner->save_button());
+  driver.type(file);
   EXPECT_TRUE(banner->witness().contains(file)) << banner->witness().toStdString();
   Session again;
-  EXPECT_TRUE(again.execute(u"include "_s + file)) << again.complaint().toStdString();
+  EXPECT_TRUE(again.execute(u"include "_s + file)) << again.error_message().toStdString();
   EXPECT_TRUE(again.execute(u"expect violations(\"%1\") > 0"_s.arg(invariant)));
 
   // The lines after the violation only show the harm.
@@ -61,21 +61,21 @@ void follow_promise(WindowDriver& hands, const QString& invariant, const QString
 
 TEST(BugWalkthroughs, WithTheTombstoneBugOnALostDeleteEventIsReproducedExplainedAndShrunk) {
   const QTemporaryDir folder;
-  WindowDriver hands;
-  hands.click(hands.window().start().invitations()[1]);
-  type_in_console(hands, {("cluster 1 --bug mvcc_restore_ignores_lone_tombstone "
-                           "--compaction-batch-limit 5"),
-                          "until leader != none within 5s", "repeat 5 put k% v%", "del k1",
-                          "settle", "compact 7", "run 5ms"});
-  hands.press(Qt::Key_1, Qt::ControlModifier);
-  hands.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Crash"_s);
-  EXPECT_FALSE(hands.world().member(1).up());
-  hands.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Restart"_s);
-  hands.press(Qt::Key_F5, Qt::ControlModifier);
-  hands.choose(u"an invariant violation"_s);
+  WindowDriver driver;
+  driver.click(driver.window().start().invitations()[1]);
+  type_in_console(driver, {("cluster 1 --bug mvcc_restore_ignores_lone_tombstone "
+                            "--compaction-batch-limit 5"),
+                           "until leader != none within 5s", "repeat 5 put k% v%", "del k1",
+                           "settle", "compact 7", "run 5ms"});
+  driver.press(Qt::Key_1, Qt::ControlModifier);
+  driver.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Crash"_s);
+  EXPECT_FALSE(driver.world().member(1).up());
+  driver.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Restart"_s);
+  driver.press(Qt::Key_F5, Qt::ControlModifier);
+  driver.choose(u"an invariant violation"_s);
 
-  EXPECT_TRUE(hands.window().shell().banner()->witness().contains(u"the compaction at 7"_s));
-  follow_promise(hands, u"WatchResumable"_s, folder.filePath(u"lost-delete.crank"_s));
+  EXPECT_TRUE(driver.window().shell().banner()->witness().contains(u"the compaction at 7"_s));
+  follow_promise(driver, u"WatchResumable"_s, folder.filePath(u"lost-delete.crank"_s));
 }
 
 // What three members of such a cluster left: n3 was restarted once, and counted a change of users twice.
@@ -114,19 +114,19 @@ TEST(BugWalkthroughs, DivergenceInImportedDataDirectoriesIsReportedExplainedAndS
   const QTemporaryDir folder;
   const QString left = folder.filePath(u"left"_s);
   leave_directories(left);
-  WindowDriver hands;
+  WindowDriver driver;
 
-  hands.press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
-  hands.type(left);
+  driver.press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
+  driver.type(left);
 
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 is missing revisions 4 to 5"_s))
-      << hands.window().notices().words().toStdString();
-  hands.click(hands.window().notices().act_button());
-  EXPECT_TRUE(hands.window().shell().panel(u"metrics"_s)->isVisible());
-  hands.press(Qt::Key_Escape);
-  hands.press(Qt::Key_F5, Qt::ControlModifier);
-  hands.choose(u"an invariant violation"_s);
-  follow_promise(hands, u"StateEq"_s, folder.filePath(u"three-years.crank"_s));
+  EXPECT_TRUE(driver.window().notices().text().startsWith(u"n3 is missing revisions 4 to 5"_s))
+      << driver.window().notices().text().toStdString();
+  driver.click(driver.window().notices().act_button());
+  EXPECT_TRUE(driver.window().shell().panel(u"metrics"_s)->isVisible());
+  driver.press(Qt::Key_Escape);
+  driver.press(Qt::Key_F5, Qt::ControlModifier);
+  driver.choose(u"an invariant violation"_s);
+  follow_promise(driver, u"StateEq"_s, folder.filePath(u"three-years.crank"_s));
 }
 
 }  // namespace

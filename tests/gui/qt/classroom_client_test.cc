@@ -35,9 +35,9 @@ class Sitting {
     ::close(ends_[0]);
   }
 
-  void say(const QByteArray& words) {
-    ASSERT_EQ(::write(ends_[1], words.constData(), static_cast<std::size_t>(words.size())),
-              words.size());
+  void say(const QByteArray& data) {
+    ASSERT_EQ(::write(ends_[1], data.constData(), static_cast<std::size_t>(data.size())),
+              data.size());
   }
 
   void leave() {
@@ -162,7 +162,7 @@ TEST(ClassroomClient, DamagedStateDoesNotPreventTheStart) {
       platform::write_file(folder.filePath(u"seat.json"_s).toStdString(),
                            R"({"lab": "no-such-lab", "part": -7, "told": true, "view": 99})"));
   Sitting at(folder.path());
-  EXPECT_TRUE(at.window().notices().words().contains(u"no-such-lab"_s));
+  EXPECT_TRUE(at.window().notices().text().contains(u"no-such-lab"_s));
   at.say("visit nothing.orrery\nnonsense\n\xff\n");
   let_look();
   EXPECT_FALSE(at.seat().shown()[u"visits"_s].toBool());

@@ -104,8 +104,8 @@ TEST_F(Workspace, TheErrorOfAFormsCommandIsShownInTheFormOrTheConsole) {
   set(u"revision"_s, u"999"_s);
   QTest::mouseClick(form()->submit_button(), Qt::LeftButton);
   user_.settle();
-  const QString said = form() != nullptr ? form()->error() : shell().console()->summary();
-  EXPECT_TRUE(said.contains(u"future revision"_s)) << said.toStdString();
+  const QString error_text = form() != nullptr ? form()->error() : shell().console()->summary();
+  EXPECT_TRUE(error_text.contains(u"future revision"_s)) << error_text.toStdString();
 }
 
 // -- the debugger loop
@@ -227,10 +227,10 @@ TEST_F(Workspace, NoPanelStaysWhiteInTheDarkTheme) {
 TEST_F(Workspace, AnUncheckedInvariantIsLabeledAsSuchAndAClickChecksIt) {
   run({"until leader != none", "step 4000"});
   click(card(u"next-steps"_s).link());
-  ASSERT_EQ(invariant("CiCoupled").state, CheckLight::State::Unknown);
+  ASSERT_EQ(invariant("CiCoupled").state, CheckStatus::State::Unknown);
   click_row(*qobject_cast<QAbstractItemView*>(shell().panel(u"checks"_s)),
             u"not checked for the last"_s, ChecksModel::Invariant);
-  EXPECT_EQ(invariant("CiCoupled").state, CheckLight::State::Holds);
+  EXPECT_EQ(invariant("CiCoupled").state, CheckStatus::State::Holds);
 }
 
 TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
@@ -241,7 +241,7 @@ TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
   click(window().tools().views()->part(0));
   click(window().shell().banner()->to_moment());
   EXPECT_EQ(session().position(), step);
-  EXPECT_EQ(session().told().position, step);
+  EXPECT_EQ(session().cursor_narration().position, step);
   EXPECT_EQ(session().shown_member(), 3U);
 }
 
@@ -327,7 +327,7 @@ TEST_F(Workspace, ReproducingTheLostDeleteEventBugTakesAtMostTwentyGuiActions) {
   EXPECT_LE(actions_, 20);
   RecordProperty("actions", actions_);
   EXPECT_TRUE(shell().banner()->isVisible());
-  EXPECT_EQ(invariant("WatchResumable").state, CheckLight::State::Broken);
+  EXPECT_EQ(invariant("WatchResumable").state, CheckStatus::State::Broken);
   run({"run 1s", "expect not w1.canceled and w1.events == 0"});
 }
 

@@ -30,7 +30,7 @@ using testing::WindowDriver;
 void type(Session& session, std::initializer_list<QString> lines) {
   for (const QString& line : lines) {
     ASSERT_TRUE(session.execute(line))
-        << line.toStdString() << ": " << session.complaint().toStdString();
+        << line.toStdString() << ": " << session.error_message().toStdString();
   }
 }
 
@@ -65,17 +65,17 @@ void drop(MainWindow& window, const QStringList& paths) {
 TEST(Files, DroppedDataDirectoriesReportTheirDivergenceAndRunAsACluster) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);
-  WindowDriver hands;
+  WindowDriver driver;
 
-  drop(hands.window(), members);
+  drop(driver.window(), members);
 
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 is missing revisions 3 to 4"_s))
-      << hands.window().notices().words().toStdString();
-  EXPECT_EQ(hands.world().member_count(), 3U);
-  hands.click(hands.window().notices().act_button());
-  EXPECT_TRUE(hands.window().shell().panel(u"metrics"_s)->isVisible());
-  type(hands.session(), {u"until leader != none within 10s"_s, u"settle"_s});
-  EXPECT_EQ(hands.world().member(3).running().store.current_revision(), 4);
+  EXPECT_TRUE(driver.window().notices().text().startsWith(u"n3 is missing revisions 3 to 4"_s))
+      << driver.window().notices().text().toStdString();
+  EXPECT_EQ(driver.world().member_count(), 3U);
+  driver.click(driver.window().notices().act_button());
+  EXPECT_TRUE(driver.window().shell().panel(u"metrics"_s)->isVisible());
+  type(driver.session(), {u"until leader != none within 10s"_s, u"settle"_s});
+  EXPECT_EQ(driver.world().member(3).running().store.current_revision(), 4);
 }
 
 TEST(Files, RenderingDataDirectoriesToAnImageReportsTheirDivergence) {
@@ -87,7 +87,7 @@ TEST(Files, RenderingDataDirectoriesToAnImageReportsTheirDivergence) {
   EXPECT_TRUE(drawing->contains("n3 is missing revisions 3 to 4"));
 }
 
-OpenDialog* asked_what_to_open() {
+OpenDialog* shown_open_dialog() {
   return qobject_cast<OpenDialog*>(QApplication::activeModalWidget());
 }
 
@@ -115,9 +115,9 @@ bool click_on_row(OpenDialog& dialog, const QString& name, Qt::KeyboardModifiers
 TEST(Files, TheStartPageOpensDirectoriesByMouse) {
   const QTemporaryDir folder;
   make_members(folder);
-  WindowDriver hands;
-  hands.click(hands.window().start().invitations().back());
-  OpenDialog* dialog = asked_what_to_open();
+  WindowDriver driver;
+  driver.click(driver.window().start().invitations().back());
+  OpenDialog* dialog = shown_open_dialog();
   ASSERT_NE(dialog, nullptr);
   dialog->setDirectory(folder.path());
 
@@ -128,30 +128,30 @@ TEST(Files, TheStartPageOpensDirectoriesByMouse) {
   QTest::mouseClick(dialog->folder_button(), Qt::LeftButton);
   WindowDriver::settle();
 
-  EXPECT_EQ(hands.window().view(), WindowView::Overview);
-  EXPECT_EQ(hands.world().member_count(), 2U);
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n2 is missing revisions 3 to 4"_s))
-      << hands.window().notices().words().toStdString();
+  EXPECT_EQ(driver.window().view(), WindowView::Overview);
+  EXPECT_EQ(driver.world().member_count(), 2U);
+  EXPECT_TRUE(driver.window().notices().text().startsWith(u"n2 is missing revisions 3 to 4"_s))
+      << driver.window().notices().text().toStdString();
 }
 
 TEST(Files, TheOpenDialogAlsoOpensASavedRunFile) {
   const QTemporaryDir folder;
-  WindowDriver hands;
+  WindowDriver driver;
   const QString file = folder.filePath(u"a.orrery"_s);
-  type(hands.session(), {u"cluster 5"_s, u"step"_s, u"save "_s + file, u"cluster 1"_s});
-  hands.press(Qt::Key_O, Qt::ControlModifier);
-  hands.type(file);
-  EXPECT_EQ(asked_what_to_open(), nullptr);
-  EXPECT_EQ(hands.world().member_count(), 5U);
+  type(driver.session(), {u"cluster 5"_s, u"step"_s, u"save "_s + file, u"cluster 1"_s});
+  driver.press(Qt::Key_O, Qt::ControlModifier);
+  driver.type(file);
+  EXPECT_EQ(shown_open_dialog(), nullptr);
+  EXPECT_EQ(driver.world().member_count(), 5U);
 }
 
 // Work lets events through while it lasts, and one of them would end a dialog that is still answering.
 TEST(Files, TheSaveDialogClosesBeforeTheFileIsWritten) {
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"a.orrery"_s);
-  WindowDriver hands;
-  type(hands.session(), {u"cluster 1"_s, u"step"_s});
-  hands.press(Qt::Key_S, Qt::ControlModifier);
+  WindowDriver driver;
+  type(driver.session(), {u"cluster 1"_s, u"step"_s});
+  driver.press(Qt::Key_S, Qt::ControlModifier);
   auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
   ASSERT_NE(dialog, nullptr);
   QTest::keyClicks(QApplication::focusWidget(), file);
@@ -162,36 +162,36 @@ TEST(Files, TheSaveDialogClosesBeforeTheFileIsWritten) {
 }
 
 TEST(Files, TheSearchFindsRevisionsLeasesAndSteps) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s,
-                         u"lease grant 60"_s, u"settle"_s});
-  const auto find = [&](const QString& words) {
-    hands.press(Qt::Key_F, Qt::ControlModifier);
-    QTest::keyClicks(QApplication::focusWidget(), words);
-    hands.press(Qt::Key_Return);
-    return hands.session().selected();
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  type(driver.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s,
+                          u"lease grant 60"_s, u"settle"_s});
+  const auto find = [&](const QString& text) {
+    driver.press(Qt::Key_F, Qt::ControlModifier);
+    QTest::keyClicks(QApplication::focusWidget(), text);
+    driver.press(Qt::Key_Return);
+    return driver.session().selected();
   };
   EXPECT_EQ(find(u"revision 2"_s).kind, Ref::Kind::Revision);
-  EXPECT_EQ(hands.session().selected().text, "hello");
+  EXPECT_EQ(driver.session().selected().text, "hello");
   EXPECT_EQ(find(u"lease"_s).kind, Ref::Kind::Lease);
   find(u"step 7"_s);
-  EXPECT_EQ(hands.session().position(), 7U);
+  EXPECT_EQ(driver.session().position(), 7U);
 }
 
 TEST(Files, AltLeftAndAltRightNavigateTheSelectionHistory) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
-    hands.session().select({.kind = Ref::Kind::Member, .member = no});
+    driver.session().select({.kind = Ref::Kind::Member, .member = no});
   }
-  hands.press(Qt::Key_Left, Qt::AltModifier);
-  EXPECT_EQ(hands.session().selected().member, 2U);
-  hands.press(Qt::Key_Left, Qt::AltModifier);
-  EXPECT_EQ(hands.session().selected().member, 1U);
-  hands.press(Qt::Key_Right, Qt::AltModifier);
-  EXPECT_EQ(hands.session().selected().member, 2U);
-  EXPECT_EQ(hands.session().position(), 0U);
+  driver.press(Qt::Key_Left, Qt::AltModifier);
+  EXPECT_EQ(driver.session().selected().member, 2U);
+  driver.press(Qt::Key_Left, Qt::AltModifier);
+  EXPECT_EQ(driver.session().selected().member, 1U);
+  driver.press(Qt::Key_Right, Qt::AltModifier);
+  EXPECT_EQ(driver.session().selected().member, 2U);
+  EXPECT_EQ(driver.session().position(), 0U);
 }
 
 TEST(Files, AnItemLeadsToTheStepThatCreatedIt) {
@@ -217,10 +217,10 @@ TEST(Files, AnItemLeadsToTheStepThatCreatedIt) {
 
 TEST(Files, AnAutosavedRunCanBeRestoredAfterTheApplicationCrashes) {
   const QTemporaryDir folder;
-  WindowDriver hands;
-  type(hands.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s});
-  const Digest digest = hands.world().digest();
-  Autosave kept(&hands.session(), folder.path(), nullptr);
+  WindowDriver driver;
+  type(driver.session(), {u"until leader != none within 5s"_s, u"put hello world1"_s});
+  const Digest digest = driver.world().digest();
+  Autosave kept(&driver.session(), folder.path(), nullptr);
   kept.write_now();
   EXPECT_TRUE(kept.left_behind().isEmpty());  // this program still runs
   const QStringList files = QDir(folder.path()).entryList(QDir::Files);
@@ -234,7 +234,7 @@ TEST(Files, AnAutosavedRunCanBeRestoredAfterTheApplicationCrashes) {
   WindowDriver next;
   next.window().keep_run(folder.path());
   WindowDriver::settle();
-  ASSERT_TRUE(next.window().notices().words().contains(u"exited unexpectedly"_s));
+  ASSERT_TRUE(next.window().notices().text().contains(u"exited unexpectedly"_s));
   next.click(next.window().notices().act_button());
 
   EXPECT_EQ(next.world().digest(), digest);
@@ -288,31 +288,31 @@ TEST(Files, AutosaveStopsAtAnImportedDiskThatExceedsItsSizeLimit) {
 }
 
 TEST(Files, TheWindowExportsAsWellFormedSvgWithShapesAndText) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  type(hands.session(), {u"until leader != none within 5s"_s, u"put '<b>&' 1 &"_s});
-  SvgDevice drawing(hands.window().size());
-  hands.window().render(&drawing);
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  type(driver.session(), {u"until leader != none within 5s"_s, u"put '<b>&' 1 &"_s});
+  SvgDevice drawing(driver.window().size());
+  driver.window().render(&drawing);
 
   QXmlStreamReader reader(drawing.svg());
-  QString words;
+  QString text;
   int shapes = 0;
   while (!reader.atEnd()) {
     reader.readNext();
-    if (reader.isCharacters()) words += reader.text();
+    if (reader.isCharacters()) text += reader.text();
     if (reader.isStartElement() && reader.name() == u"path"_s) ++shapes;
   }
   EXPECT_FALSE(reader.hasError()) << reader.errorString().toStdString();
-  EXPECT_TRUE(words.contains(u"n1"_s) && words.contains(u"Debugger"_s));
+  EXPECT_TRUE(text.contains(u"n1"_s) && text.contains(u"Debugger"_s));
   EXPECT_GT(shapes, 50);
 }
 
 TEST(Files, EveryFormatOfTheExportCommandHasAWindowCommand) {
-  WindowDriver hands;
-  const auto& commands = hands.window().commands();
+  WindowDriver driver;
+  const auto& commands = driver.window().commands();
   for (const exporter::Format& format : exporter::formats()) {
     EXPECT_TRUE(std::ranges::any_of(commands, [&](const WindowCommand& one) {
-      return one.words == q(format.words);
+      return one.label == q(format.description);
     })) << format.name;
   }
 }

@@ -43,37 +43,37 @@ QString write_log(const QTemporaryDir& folder, std::string_view lines) {
   return file;
 }
 
-QStringList words_in(const Picture& picture) {
+QStringList texts_in(const Picture& picture) {
   QStringList out;
   for (const Shape& shape : picture.shapes) {
-    if (shape.kind == Shape::Kind::Words) out << q(shape.words);
+    if (shape.kind == Shape::Kind::Text) out << q(shape.text);
   }
   return out;
 }
 
 TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
   const QTemporaryDir folder;
-  WindowDriver hands;
+  WindowDriver driver;
 
-  ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
+  ASSERT_TRUE(driver.window().open(write_log(folder, kStale)));
 
-  HistoryPage& page = hands.window().history();
-  EXPECT_EQ(hands.window().view(), WindowView::History);
+  HistoryPage& page = driver.window().history();
+  EXPECT_EQ(driver.window().view(), WindowView::History);
   EXPECT_TRUE(page.verdict().startsWith(u"not linearizable"_s)) << page.verdict().toStdString();
   EXPECT_EQ(page.plan().clients, (std::vector<std::int64_t>{0, 1, 2}));
   ASSERT_EQ(page.plan().order_violations.size(), 1U);
   EXPECT_TRUE(
-      words_in(page.panel()->picture()).contains(u"the value could only have been 2 or 5"_s))
-      << words_in(page.panel()->picture()).join(u"\n"_s).toStdString();
-  EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
+      texts_in(page.panel()->picture()).contains(u"the value could only have been 2 or 5"_s))
+      << texts_in(page.panel()->picture()).join(u"\n"_s).toStdString();
+  EXPECT_TRUE(page.text().startsWith(u"process 1 reads 1"_s)) << page.text().toStdString();
 }
 
 TEST(HistoryPage, ABarSpansCallToResponseOrRunsToTheEndIfThereIsNoResponse) {
   const QTemporaryDir folder;
-  WindowDriver hands;
-  ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
-  const HistoryLayout& plan = hands.window().history().plan();
-  const std::vector<Item>& items = hands.window().history().panel()->picture().items;
+  WindowDriver driver;
+  ASSERT_TRUE(driver.window().open(write_log(folder, kStale)));
+  const HistoryLayout& plan = driver.window().history().plan();
+  const std::vector<Item>& items = driver.window().history().panel()->picture().items;
   ASSERT_EQ(items.size(), 4U);
   const auto bar = [&](std::size_t at) { return items[at].area; };
   EXPECT_LT(bar(0).right(), bar(1).left());  // answered before the other was asked
@@ -84,32 +84,32 @@ TEST(HistoryPage, ABarSpansCallToResponseOrRunsToTheEndIfThereIsNoResponse) {
 
 TEST(HistoryPage, AClickDescribesAnOperationAndEscapeReturnsToTheOverview) {
   const QTemporaryDir folder;
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  ASSERT_EQ(hands.window().view(), WindowView::Overview);
-  ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
-  HistoryPage& page = hands.window().history();
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  ASSERT_EQ(driver.window().view(), WindowView::Overview);
+  ASSERT_TRUE(driver.window().open(write_log(folder, kStale)));
+  HistoryPage& page = driver.window().history();
   const QRectF bar = q(page.panel()->picture().items.front().area);
 
-  hands.click_at(page.panel()->viewport()->mapTo(&hands.window(), bar.center().toPoint()));
-  EXPECT_TRUE(page.words().startsWith(u"process 0 writes 1"_s)) << page.words().toStdString();
-  hands.press(Qt::Key_Return);
-  EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
-  const std::size_t before = hands.session().position();
-  hands.press(Qt::Key_N);  // there is no cluster to step
-  EXPECT_EQ(hands.session().position(), before);
-  hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), WindowView::Overview);
+  driver.click_at(page.panel()->viewport()->mapTo(&driver.window(), bar.center().toPoint()));
+  EXPECT_TRUE(page.text().startsWith(u"process 0 writes 1"_s)) << page.text().toStdString();
+  driver.press(Qt::Key_Return);
+  EXPECT_TRUE(page.text().startsWith(u"process 1 reads 1"_s)) << page.text().toStdString();
+  const std::size_t before = driver.session().position();
+  driver.press(Qt::Key_N);  // there is no cluster to step
+  EXPECT_EQ(driver.session().position(), before);
+  driver.press(Qt::Key_Escape);
+  EXPECT_EQ(driver.window().view(), WindowView::Overview);
 }
 
 TEST(HistoryPage, AnInvalidHistoryIsRefusedWithItsPosition) {
   const QTemporaryDir folder;
-  WindowDriver hands;
-  EXPECT_FALSE(hands.window().open(write_log(folder, "1 :ok :read 4\n1 :invoke :read nil\n")));
+  WindowDriver driver;
+  EXPECT_FALSE(driver.window().open(write_log(folder, "1 :ok :read 4\n1 :invoke :read nil\n")));
   EXPECT_TRUE(
-      hands.window().notices().words().contains(u":1: the history has a response for process 1"_s))
-      << hands.window().notices().words().toStdString();
-  EXPECT_EQ(hands.window().view(), WindowView::Start);
+      driver.window().notices().text().contains(u":1: the history has a response for process 1"_s))
+      << driver.window().notices().text().toStdString();
+  EXPECT_EQ(driver.window().view(), WindowView::Start);
 }
 
 TEST(HistoryPage, TheSvgExportContainsTheWholeHistoryAndEscapesUserText) {
@@ -121,23 +121,23 @@ TEST(HistoryPage, TheSvgExportContainsTheWholeHistoryAndEscapesUserText) {
                            "{:process 0, :type :ok, :f :append, :key \"a\", :value \"<b>&\"}\n"
                            "{:process 1, :type :invoke, :f :get, :key \"a\", :value nil}\n"
                            "{:process 1, :type :ok, :f :get, :key \"a\", :value \"</text>\"}\n"));
-  WindowDriver hands;
-  ASSERT_TRUE(hands.window().open(file));
-  const Picture whole = hands.window().history().whole();
+  WindowDriver driver;
+  ASSERT_TRUE(driver.window().open(file));
+  const Picture whole = driver.window().history().whole();
   SvgDevice drawing(q(whole.size).toSize());
   {
     QPainter painter(&drawing);
-    paint(painter, whole, hands.window().theme(), QRectF(QPointF(), q(whole.size)));
+    paint(painter, whole, driver.window().theme(), QRectF(QPointF(), q(whole.size)));
   }
   QXmlStreamReader reader(drawing.svg());
-  QString words;
+  QString text;
   while (!reader.atEnd()) {
     reader.readNext();
-    if (reader.isCharacters()) words += reader.text();
+    if (reader.isCharacters()) text += reader.text();
   }
   EXPECT_FALSE(reader.hasError()) << reader.errorString().toStdString();
-  EXPECT_TRUE(words.contains(u"<b>&.txt: not linearizable"_s)) << words.toStdString();
-  EXPECT_TRUE(words.contains(u"process 1"_s)) << words.toStdString();
+  EXPECT_TRUE(text.contains(u"<b>&.txt: not linearizable"_s)) << text.toStdString();
+  EXPECT_TRUE(text.contains(u"process 1"_s)) << text.toStdString();
 }
 
 TEST(HistoryPage, RenderingAcceptsEitherAHistoryLogOrASavedRun) {
@@ -168,35 +168,35 @@ TEST(ReportPage, OpensAtTheFirstViolationAndEnterGoesToTheNext) {
   ASSERT_TRUE(platform::write_file(
       client + "/watch.json",
       records::watch_of("a", 1, {records::events({records::put_event("b", "1", 2)})})));
-  WindowDriver hands;
+  WindowDriver driver;
 
-  ASSERT_TRUE(hands.window().open(folder.path()));
+  ASSERT_TRUE(driver.window().open(folder.path()));
 
-  ReportPage& page = hands.window().report();
-  EXPECT_EQ(hands.window().view(), WindowView::Report);
+  ReportPage& page = driver.window().report();
+  EXPECT_EQ(driver.window().view(), WindowView::Report);
   EXPECT_TRUE(page.verdict().contains(u"not linearizable"_s)) << page.verdict().toStdString();
   EXPECT_TRUE(page.checks().contains(u"data directories (the report has none)"_s));
-  EXPECT_TRUE(page.words().startsWith(u"Violates \"linearizable\""_s));
+  EXPECT_TRUE(page.text().startsWith(u"Violates \"linearizable\""_s));
   EXPECT_FALSE(page.cluster()->isVisible());
-  EXPECT_TRUE(words_in(page.panel()->picture()).contains(u"client 7 watch"_s));
-  hands.press(Qt::Key_Return);
+  EXPECT_TRUE(texts_in(page.panel()->picture()).contains(u"client 7 watch"_s));
+  driver.press(Qt::Key_Return);
   const double left = page.panel()->picture().items.front().area.left() -
                       page.panel()->horizontalScrollBar()->value();
   EXPECT_GT(page.panel()->horizontalScrollBar()->value(), 0);
   EXPECT_TRUE(left > 0 && left < page.panel()->viewport()->width()) << left;
-  hands.press(Qt::Key_Return);
-  EXPECT_TRUE(page.words().startsWith(u"Violates \"filter\""_s)) << page.words().toStdString();
+  driver.press(Qt::Key_Return);
+  EXPECT_TRUE(page.text().startsWith(u"Violates \"filter\""_s)) << page.text().toStdString();
 }
 
 TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
   if (!platform::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
   std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
-  WindowDriver hands;
+  WindowDriver driver;
   for (std::string line; std::getline(expected, line);) {
     const std::string file = line.substr(0, line.find('\t'));
     SCOPED_TRACE(file);
-    ASSERT_TRUE(hands.window().open(q(orrery::text("{}/{}", kPublic, file))));
-    const HistoryPage& page = hands.window().history();
+    ASSERT_TRUE(driver.window().open(q(orrery::text("{}/{}", kPublic, file))));
+    const HistoryPage& page = driver.window().history();
     const bool fits = line.ends_with("yes");
     EXPECT_EQ(page.verdict().startsWith(u"linearizable"_s), fits);
     EXPECT_EQ(page.plan().order_violations.empty(), fits);
@@ -206,13 +206,13 @@ TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
     const QString folder = qEnvironmentVariable("ORRERY_PICTURES");
     if (folder.isEmpty()) continue;
     for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
-      hands.window().set_theme(Theme(mode));
+      driver.window().set_theme(Theme(mode));
       WindowDriver::settle();
       const QString name = q(file).section(u'/', -1).section(u'.', 0, 0);
-      EXPECT_TRUE(hands.window().grab().save(u"%1/history-%2-%3.png"_s.arg(
+      EXPECT_TRUE(driver.window().grab().save(u"%1/history-%2-%3.png"_s.arg(
           folder, name, mode == Theme::Mode::Dark ? u"dark"_s : u"light"_s)));
     }
-    hands.window().set_theme(Theme());
+    driver.window().set_theme(Theme());
   }
 }
 

@@ -24,10 +24,11 @@ using namespace Qt::Literals::StringLiterals;
 
 using InvariantNames = std::set<std::string>;
 
-InvariantNames in_state(const Session& session, CheckLight::State state) {
+InvariantNames in_state(const Session& session, CheckStatus::State state) {
   InvariantNames out;
-  for (const CheckLight& light : session.checks()) {
-    if (light.state == state) out.insert(light.invariant.empty() ? light.name : light.invariant);
+  for (const CheckStatus& status : session.checks()) {
+    if (status.state == state)
+      out.insert(status.invariant.empty() ? status.name : status.invariant);
   }
   return out;
 }
@@ -138,7 +139,7 @@ class LabPlaythrough : public ::testing::TestWithParam<const char*> {
     return out;
   }
 
-  bool is_broken() { return !in_state(*session_, CheckLight::State::Broken).empty(); }
+  bool is_broken() { return !in_state(*session_, CheckStatus::State::Broken).empty(); }
 
   void expect_the_violation() {
     click_menu(u"View"_s, {u"Panels"_s, u"Invariants"_s});
@@ -146,22 +147,22 @@ class LabPlaythrough : public ::testing::TestWithParam<const char*> {
     click_menu(u"View"_s, {u"Panels"_s, u"Evidence"_s});
     EXPECT_TRUE(is_seen(u"evidence"_s));
     EXPECT_TRUE(evidence_says().contains(u"Violated invariants"_s));
-    for (const CheckLight& light : session_->checks()) {
-      if (light.state != CheckLight::State::Broken) continue;
-      EXPECT_FALSE(light.sentence.empty());
+    for (const CheckStatus& status : session_->checks()) {
+      if (status.state != CheckStatus::State::Broken) continue;
+      EXPECT_FALSE(status.sentence.empty());
       EXPECT_TRUE(
-          checks_say().contains(u"\u2717 "_s + q(light.name) + u": "_s + q(light.sentence)));
-      EXPECT_TRUE(evidence_says().contains(q(light.name)));
-      EXPECT_TRUE(evidence_says().contains(q(light.sentence)));
+          checks_say().contains(u"\u2717 "_s + q(status.name) + u": "_s + q(status.sentence)));
+      EXPECT_TRUE(evidence_says().contains(q(status.name)));
+      EXPECT_TRUE(evidence_says().contains(q(status.sentence)));
     }
   }
 
   void expect_the_repair() {
     EXPECT_TRUE(session_->lab().is_over());
-    EXPECT_EQ(session_->lab().asked, session_->lab().right);
+    EXPECT_EQ(session_->lab().question_count, session_->lab().right);
   }
 
-  std::string said() { return session_->lab().said.toStdString(); }
+  std::string narration_text() { return session_->lab().narration_text.toStdString(); }
 
  private:
   std::unique_ptr<Session> session_;
@@ -186,7 +187,7 @@ TEST_P(LabPlaythrough, ABugLabCanBePlayedThroughItsViolationToTheEndByKeyboard) 
     press(Qt::Key_Return, Qt::ControlModifier);  // goes on, or focuses the question
     for (std::uint32_t i = 0; i < right; ++i) press(Qt::Key_Down);
     if (asks) press(Qt::Key_Return);
-    ASSERT_NE(said(), "The scenario stopped; the console shows the reason.");
+    ASSERT_NE(narration_text(), "The scenario stopped; the console shows the reason.");
   }
   EXPECT_TRUE(diagnosed);
   expect_the_repair();
@@ -211,7 +212,7 @@ TEST_P(LabPlaythrough, ABugLabCanBePlayedThroughItsViolationToTheEndByMouse) {
     if (asks) click(panel.guide().question()->choices()[right - 1]);
     if (!asks) click(panel.guide().continue_button());
     if (HasFatalFailure()) return;
-    ASSERT_NE(said(), "The scenario stopped; the console shows the reason.");
+    ASSERT_NE(narration_text(), "The scenario stopped; the console shows the reason.");
   }
   EXPECT_TRUE(diagnosed);
   expect_the_repair();
@@ -228,7 +229,7 @@ TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterViolatesFiveInvariants) {
     if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
     ASSERT_TRUE(session.continue_lab());
   }
-  EXPECT_EQ(in_state(session, CheckLight::State::Broken),
+  EXPECT_EQ(in_state(session, CheckStatus::State::Broken),
             (InvariantNames{"StateEq", "MembersAgree", "AcknowledgedWriteSurvives",
                             "LinearizableReads", "ReadsTellTheTruth"}));
 }

@@ -30,27 +30,28 @@ QString errors_of(const Session& session) {
 }
 
 TEST_P(LabTest, IsPlayedToItsEndByKeys) {
-  testing::WindowDriver hands;
-  Session& session = hands.session();
-  MainWindow& window = hands.window();
+  testing::WindowDriver driver;
+  Session& session = driver.session();
+  MainWindow& window = driver.window();
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
   window.show_view(WindowView::Debugger);
   testing::WindowDriver::settle();
   for (int presses = 0; presses < 200 && !session.lab().is_over(); ++presses) {
     window.guide().proof().finish();
     testing::WindowDriver::settle();
-    session.lab().waits_for_answer() ? hands.answer(session.lab().question->right)
-                                     : hands.press(Qt::Key_Return, Qt::ControlModifier);
-    ASSERT_NE(session.lab().said, u"The scenario stopped; the console shows the reason."_s)
+    session.lab().waits_for_answer() ? driver.answer(session.lab().question->right)
+                                     : driver.press(Qt::Key_Return, Qt::ControlModifier);
+    ASSERT_NE(session.lab().narration_text,
+              u"The scenario stopped; the console shows the reason."_s)
         << errors_of(session).toStdString();
   }
   EXPECT_TRUE(session.lab().is_over());
-  EXPECT_EQ(session.lab().asked, session.lab().right);
-  EXPECT_GE(session.lab().asked, 1U);
+  EXPECT_EQ(session.lab().question_count, session.lab().right);
+  EXPECT_GE(session.lab().question_count, 1U);
   window.guide().proof().finish();  // the cluster may still show the last answer
   EXPECT_FALSE(window.guide().text().isEmpty());
-  for (const CheckLight& light : session.checks()) {
-    EXPECT_NE(light.state, CheckLight::State::Broken) << light.name;
+  for (const CheckStatus& status : session.checks()) {
+    EXPECT_NE(status.state, CheckStatus::State::Broken) << status.name;
   }
 }
 
@@ -80,7 +81,7 @@ TEST_P(AnyLabTest, OnlyTheCurrentQuestionsChoicesAreShown) {
   MainWindow window(&session, Theme());
   window.show_view(WindowView::Debugger);
   window.show();
-  int asked = 0;
+  int question_count = 0;
   while (!session.lab().is_over()) {
     if (!session.lab().waits_for_answer()) {
       session.continue_lab();
@@ -97,27 +98,27 @@ TEST_P(AnyLabTest, OnlyTheCurrentQuestionsChoicesAreShown) {
       EXPECT_EQ(choices_shown(*window.shell().lab()), choices);
     }
     window.guide().proof().finish();
-    ++asked;
+    ++question_count;
   }
-  EXPECT_GE(asked, 1);
+  EXPECT_GE(question_count, 1);
 }
 
 TEST(LabInDebugger, OneClickSwitchesBetweenTheGuideAndTheFullLabText) {
-  testing::WindowDriver hands;
-  ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
-  hands.window().show_view(WindowView::Debugger);
+  testing::WindowDriver driver;
+  ASSERT_TRUE(driver.window().open(testing::lab_path("01-first-watch")));
+  driver.window().show_view(WindowView::Debugger);
   testing::WindowDriver::settle();
-  LabPanel& panel = *hands.window().shell().lab();
-  EXPECT_EQ(&hands.window().guide(), &panel.guide());
+  LabPanel& panel = *driver.window().shell().lab();
+  EXPECT_EQ(&driver.window().guide(), &panel.guide());
   EXPECT_TRUE(panel.guide().isVisible());
 
   panel.text_button()->click();
   EXPECT_TRUE(panel.text()->isVisible() && !panel.guide().isVisible());
-  EXPECT_TRUE(panel.text()->toPlainText().contains(hands.session().lab().parts.back()));
+  EXPECT_TRUE(panel.text()->toPlainText().contains(driver.session().lab().parts.back()));
   panel.back_button()->click();
   EXPECT_TRUE(panel.guide().isVisible() && !panel.text()->isVisible());
   panel.text_button()->click();
-  hands.press(Qt::Key_Return, Qt::ControlModifier);
+  driver.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_TRUE(panel.guide().isVisible()) << "what the lab says next is seen";
 }
 
@@ -166,12 +167,12 @@ class Typist {
   }
 
   // Opens the selected member's actions with Enter, and takes one.
-  void act(const QString& words) {
+  void act(const QString& label) {
     press(Qt::Key_Return);
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     ASSERT_NE(menu, nullptr);
     for (int i = 0; i < 20; ++i) {
-      if (menu->activeAction() != nullptr && menu->activeAction()->text().startsWith(words)) break;
+      if (menu->activeAction() != nullptr && menu->activeAction()->text().startsWith(label)) break;
       QTest::keyClick(menu, Qt::Key_Down);
     }
     QTest::keyClick(menu, Qt::Key_Return);
@@ -192,37 +193,37 @@ class Typist {
 };
 
 TEST(LabFaultsByKeyboard, APartitionAndACrashMadeByKeyboardLoseNoAcknowledgedWrite) {
-  Typist hands;
-  hands.type(u"cluster 3 --seed 1 --as v3.6.0"_s);
-  hands.type(u"until leader != none within 5s"_s);
-  hands.type(u"put account alice"_s);
-  hands.type(u"settle"_s);
-  hands.expect(u"leader == n3"_s);
+  Typist typist;
+  typist.type(u"cluster 3 --seed 1 --as v3.6.0"_s);
+  typist.type(u"until leader != none within 5s"_s);
+  typist.type(u"put account alice"_s);
+  typist.type(u"settle"_s);
+  typist.expect(u"leader == n3"_s);
 
-  hands.choose(3);
-  hands.act(u"Partition"_s);
-  hands.type(u"put account mallory --via=n3 --client=c2 &"_s);
-  hands.type(u"until any m in [n1, n2]: m.role == leader within 5s"_s);
-  hands.expect(u"leader != n3 and n3.role == leader and n3.last > n3.commit"_s);
-  hands.type(u"put account bob --via=n1"_s);
-  hands.expect(u"c1.error == \"\""_s);
-  hands.type(u"heal"_s);
-  hands.type(u"until all m: m.value(\"account\") == \"bob\" within 5s"_s);
-  hands.type(u"put balance 100"_s);
+  typist.choose(3);
+  typist.act(u"Partition"_s);
+  typist.type(u"put account mallory --via=n3 --client=c2 &"_s);
+  typist.type(u"until any m in [n1, n2]: m.role == leader within 5s"_s);
+  typist.expect(u"leader != n3 and n3.role == leader and n3.last > n3.commit"_s);
+  typist.type(u"put account bob --via=n1"_s);
+  typist.expect(u"c1.error == \"\""_s);
+  typist.type(u"heal"_s);
+  typist.type(u"until all m: m.value(\"account\") == \"bob\" within 5s"_s);
+  typist.type(u"put balance 100"_s);
 
-  hands.choose(1);
-  hands.act(u"Crash"_s);
-  EXPECT_FALSE(hands.session().world().member(1).up());
-  hands.type(u"until leader != none and leader != n1 within 9s"_s);
-  hands.expect(u"leader.value(\"balance\") == \"100\""_s);
-  hands.choose(1);
-  hands.act(u"Restart"_s);
-  hands.type(u"settle"_s);
+  typist.choose(1);
+  typist.act(u"Crash"_s);
+  EXPECT_FALSE(typist.session().world().member(1).up());
+  typist.type(u"until leader != none and leader != n1 within 9s"_s);
+  typist.expect(u"leader.value(\"balance\") == \"100\""_s);
+  typist.choose(1);
+  typist.act(u"Restart"_s);
+  typist.type(u"settle"_s);
 
-  hands.expect(u"all m: m.value(\"balance\") == \"100\" and m.value(\"account\") == \"bob\""_s);
-  hands.expect(u"hashkv(n1) == hashkv(n2) and hashkv(n2) == hashkv(n3)"_s);
-  for (const CheckLight& light : hands.session().checks()) {
-    EXPECT_NE(light.state, CheckLight::State::Broken) << light.name;
+  typist.expect(u"all m: m.value(\"balance\") == \"100\" and m.value(\"account\") == \"bob\""_s);
+  typist.expect(u"hashkv(n1) == hashkv(n2) and hashkv(n2) == hashkv(n3)"_s);
+  for (const CheckStatus& status : typist.session().checks()) {
+    EXPECT_NE(status.state, CheckStatus::State::Broken) << status.name;
   }
 }
 

@@ -21,7 +21,7 @@ using testing::WindowDriver;
 
 // Counts the progress callbacks and the work done between two of them.
 struct Waiter {
-  std::uint64_t asked = 0;
+  std::uint64_t callback_count = 0;
   std::uint64_t last = 0;
   std::uint64_t longest = 0;
   std::uint64_t until = UINT64_MAX;  // cancels after this many callbacks
@@ -33,7 +33,7 @@ struct Waiter {
                   const bool goes_on = done > waiter.last;
                   if (goes_on) waiter.longest = std::max(waiter.longest, done - waiter.last);
                   waiter.last = done;
-                  return ++waiter.asked < waiter.until;
+                  return ++waiter.callback_count < waiter.until;
                 },
             .whose = this};
   }
@@ -61,7 +61,7 @@ TEST(LongWork, EveryLongExportReportsProgressRegularlyAndCanBeCanceled) {
     const auto whole = format.write(session.timeline(), waiter.progress_callback());
     ASSERT_TRUE(whole);
     if (format.name == "members") continue;
-    EXPECT_GT(waiter.asked, kOfTheWorld.contains(format.name) ? 0U : steps / 110);
+    EXPECT_GT(waiter.callback_count, kOfTheWorld.contains(format.name) ? 0U : steps / 110);
     EXPECT_LE(waiter.longest, 500U);
 
     Waiter hasty{.until = 1};
@@ -84,7 +84,7 @@ TEST(LongWork, ShrinkingAViolationReportsProgressAndReturnsAPartialResultIfCance
   const auto script =
       violation_script(session.timeline(), session.position(), true, waiter.progress_callback());
   ASSERT_TRUE(script) << script.error().detail;
-  EXPECT_GT(waiter.asked, 1'000U);
+  EXPECT_GT(waiter.callback_count, 1'000U);
 
   // Who goes early gets what was found until then.
   Waiter hasty{.until = session.position() * 2 + 500};
@@ -92,36 +92,36 @@ TEST(LongWork, ShrinkingAViolationReportsProgressAndReturnsAPartialResultIfCance
       violation_script(session.timeline(), session.position(), true, hasty.progress_callback());
   ASSERT_TRUE(some) << some.error().detail;
   EXPECT_LE(some->steps, session.position());
-  EXPECT_LT(hasty.asked, waiter.asked);
+  EXPECT_LT(hasty.callback_count, waiter.callback_count);
 }
 
 TEST(LongWork, TheWindowKeepsHandlingEventsAndEscapeCancelsTheOperation) {
-  WindowDriver hands;
+  WindowDriver driver;
   bool is_canceled = false;
-  hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
+  driver.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
     // As the event loop would bring it.
-    QTimer::singleShot(0, &hands.window(),
-                       [&] { QTest::keyClick(&hands.window(), Qt::Key_Escape); });
+    QTimer::singleShot(0, &driver.window(),
+                       [&] { QTest::keyClick(&driver.window(), Qt::Key_Escape); });
     const QDeadlineTimer give_up(60'000);
     while (!is_canceled && !give_up.hasExpired()) is_canceled = !progress_callback.lasts(40, 100);
   });
   EXPECT_TRUE(is_canceled);
-  EXPECT_FALSE(hands.session().is_busy());
-  EXPECT_TRUE(hands.session().execute(u"step"_s));
+  EXPECT_FALSE(driver.session().is_busy());
+  EXPECT_TRUE(driver.session().execute(u"step"_s));
 }
 
 TEST(LongWork, ANoticeShowsThePercentDoneAndDisappearsWhenTheOperationIsStopped) {
-  WindowDriver hands;
-  QString told;
-  hands.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
+  WindowDriver driver;
+  QString progress_text;
+  driver.session().work(u"Something long."_s, [&](const ProgressCallback& progress_callback) {
     while (progress_callback.lasts(40, 100)) {
-      told = hands.window().notices().words();
-      if (!told.isEmpty()) hands.session().stop();
+      progress_text = driver.window().notices().text();
+      if (!progress_text.isEmpty()) driver.session().stop();
     }
   });
-  EXPECT_EQ(told, u"Something long. 40 % done."_s);
+  EXPECT_EQ(progress_text, u"Something long. 40 % done."_s);
   WindowDriver::settle();
-  EXPECT_FALSE(hands.window().notices().isVisibleTo(&hands.window()));
+  EXPECT_FALSE(driver.window().notices().isVisibleTo(&driver.window()));
 }
 
 }  // namespace

@@ -45,19 +45,19 @@ class MenuEntries : public ::testing::Test {
     testing::application();
     QApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
     QApplication::setQuitOnLastWindowClosed(false);
-    hands_ = std::make_unique<WindowDriver>();
+    driver_ = std::make_unique<WindowDriver>();
     ASSERT_TRUE(QDir::setCurrent(folder_.path()));
   }
 
   void TearDown() override {
-    hands_->session().execute(u"listen close"_s);
+    driver_->session().execute(u"listen close"_s);
     QDir::setCurrent(before_);  // labs are looked for from there
     apply_theme(Theme());
   }
 
   void close_everything() {
     while (QWidget* popup = QApplication::activePopupWidget()) popup->close();
-    MainWindow& window = hands_->window();
+    MainWindow& window = driver_->window();
     for (QDialog* dialog : window.findChildren<QDialog*>()) dialog->close();
     if (window.tour().isVisible()) window.tour().end();
     window.player().stop();
@@ -67,10 +67,10 @@ class MenuEntries : public ::testing::Test {
   // Starts from a view and a theme that the entry can change.
   void begin_again(WindowView view, Theme::Mode mode) {
     close_everything();
-    MainWindow& window = hands_->window();
-    close_all_runs(hands_->session());
-    hands_->session().execute(u"until leader != none within 5s"_s);
-    hands_->session().execute(u"put hello world1 &"_s);
+    MainWindow& window = driver_->window();
+    close_all_runs(driver_->session());
+    driver_->session().execute(u"until leader != none within 5s"_s);
+    driver_->session().execute(u"put hello world1 &"_s);
     window.show();
     window.activateWindow();
     if (window.theme().mode() != mode) window.set_theme(Theme(mode));
@@ -81,8 +81,8 @@ class MenuEntries : public ::testing::Test {
 
   // Whatever an entry could change.
   QString look() {
-    MainWindow& window = hands_->window();
-    Session& session = hands_->session();
+    MainWindow& window = driver_->window();
+    Session& session = driver_->session();
     QStringList out{window.isVisible() ? u"open"_s : u"closed"_s,
                     q(static_cast<int>(window.view())),
                     q(static_cast<int>(window.theme().mode())),
@@ -93,7 +93,7 @@ class MenuEntries : public ::testing::Test {
                     q(session.position()),
                     q(static_cast<int>(session.has_pinned_base())),
                     q(static_cast<int>(session.detail())),
-                    window.notices().words(),
+                    window.notices().text(),
                     window.tour().isVisible() ? u"tour"_s : QString(),
                     QApplication::clipboard()->text().left(40)};
     const QWidget* focus = QApplication::focusWidget();
@@ -110,19 +110,19 @@ class MenuEntries : public ::testing::Test {
 
   // False = it can't be reached by clicks.
   bool click_through(const EntryPath& path) {
-    const QMenuBar* bar = hands_->window().menuBar();
-    const auto named = [](const QList<QAction*>& entries, const QString& words) -> QAction* {
-      const auto at = std::ranges::find(entries, words, &QAction::text);
+    const QMenuBar* bar = driver_->window().menuBar();
+    const auto named = [](const QList<QAction*>& entries, const QString& label) -> QAction* {
+      const auto at = std::ranges::find(entries, label, &QAction::text);
       return at == entries.end() ? nullptr : *at;
     };
     QAction* entry = named(bar->actions(), path.front());
-    hands_->click_at(bar->mapTo(&hands_->window(), bar->actionGeometry(entry).center()));
-    for (const QString& words : path.mid(1)) {
+    driver_->click_at(bar->mapTo(&driver_->window(), bar->actionGeometry(entry).center()));
+    for (const QString& label : path.mid(1)) {
       QMenu* menu = entry->menu();
       if (!QTest::qWaitFor([menu] { return QApplication::activePopupWidget() == menu; }, 2'000)) {
         return false;
       }
-      entry = named(menu->actions(), words);
+      entry = named(menu->actions(), label);
       if (entry == nullptr) return false;
       const QPoint place = menu->actionGeometry(entry).center();
       if (!menu->rect().contains(place)) return false;
@@ -153,10 +153,10 @@ class MenuEntries : public ::testing::Test {
       begin_again(view, mode);
       const bool is_of_a_part = path.back().contains(u"part"_s);
       if (is_of_a_part || path.back().contains(u"the lab"_s)) {
-        EXPECT_TRUE(hands_->window().open(testing::lab_path("01-first-watch")));
+        EXPECT_TRUE(driver_->window().open(testing::lab_path("01-first-watch")));
         WindowDriver::settle();
       }
-      if (is_of_a_part) go_to_task(hands_->session());
+      if (is_of_a_part) go_to_task(driver_->session());
       const QString before = look();
       if (!click_through(path)) return false;
       if (look() != before) return true;
@@ -166,13 +166,13 @@ class MenuEntries : public ::testing::Test {
 
   QString before_ = QDir::currentPath();
   QTemporaryDir folder_;
-  std::unique_ptr<WindowDriver> hands_;
+  std::unique_ptr<WindowDriver> driver_;
 };
 
 TEST_F(MenuEntries, ClickingEachEntryHasAVisibleEffect) {
   begin_again(WindowView::Overview, Theme::Mode::Light);
   std::vector<EntryPath> all;
-  gather_entries(hands_->window().menuBar()->actions(), {}, all);
+  gather_entries(driver_->window().menuBar()->actions(), {}, all);
   EXPECT_GT(all.size(), 100U);
   // These need something that moves, a changed layout or a second run, and have tests of their own.
   const QStringList unseen{u"Reduce motion"_s, u"Animate messages"_s,
@@ -189,8 +189,8 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bo
   // Returns to the same step of the same run, in the default layout.
   void reset() {
     close_everything();
-    MainWindow& window = hands_->window();
-    Session& session = hands_->session();
+    MainWindow& window = driver_->window();
+    Session& session = driver_->session();
     if (run_ != session.runs()) {
       close_all_runs(session);
       if (GetParam()) {
@@ -216,29 +216,29 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bo
   }
 
   // Submits a form that the control has opened, and checks the command that it ran.
-  void expect_no_trouble(const QString& control) {
-    for (QDialog* dialog : hands_->window().findChildren<QDialog*>()) {
+  void expect_no_error(const QString& control) {
+    for (QDialog* dialog : driver_->window().findChildren<QDialog*>()) {
       auto* form = dynamic_cast<FormDialog*>(dialog);
       if (form == nullptr || !form->isVisible()) continue;
       QTest::mouseClick(form->submit_button(), Qt::LeftButton);
     }
     WindowDriver::settle();
-    const Session& session = hands_->session();
+    const Session& session = driver_->session();
     const auto command = script::parse_command_text("", session.typed().back().toStdString());
     EXPECT_TRUE(command) << control.toStdString() << ": " << command.error().detail;
     // A control may fail because of the cluster's state, but never because its command is malformed.
-    EXPECT_FALSE(
-        session.complaint().contains(QRegularExpression(u"overflow|too large|^expected|unknown"_s)))
-        << control.toStdString() << ": " << session.complaint().toStdString();
-    const bool is_dark = hands_->window().theme().mode() == Theme::Mode::Dark;
-    if (!is_dark || !hands_->window().isVisible()) return;
-    EXPECT_LT(testing::share_of_white(hands_->window().grab().toImage()), 0.02)
+    EXPECT_FALSE(session.error_message().contains(
+        QRegularExpression(u"overflow|too large|^expected|unknown"_s)))
+        << control.toStdString() << ": " << session.error_message().toStdString();
+    const bool is_dark = driver_->window().theme().mode() == Theme::Mode::Dark;
+    if (!is_dark || !driver_->window().isVisible()) return;
+    EXPECT_LT(testing::share_of_white(driver_->window().grab().toImage()), 0.02)
         << control.toStdString();
   }
 
   std::vector<QAbstractButton*> visible_buttons() {
     std::vector<QAbstractButton*> out;
-    for (QAbstractButton* button : hands_->window().findChildren<QAbstractButton*>()) {
+    for (QAbstractButton* button : driver_->window().findChildren<QAbstractButton*>()) {
       if (!button->visibleRegion().isEmpty()) out.push_back(button);
     }
     return out;
@@ -251,13 +251,13 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<bo
 TEST_P(EveryControl, MenuItemsRunWellFormedCommandsAndTheDarkThemeStaysDark) {
   reset();
   std::vector<EntryPath> all;
-  gather_entries(hands_->window().menuBar()->actions(), {}, all);
+  gather_entries(driver_->window().menuBar()->actions(), {}, all);
   for (const EntryPath& path : all) {
     // The language's own commands are covered by the test above; they do not depend on the cluster.
     if (path.contains(u"All commands"_s)) continue;
     reset();
     ASSERT_TRUE(click_through(path)) << path.join(u" > "_s).toStdString();
-    expect_no_trouble(path.join(u" > "_s));
+    expect_no_error(path.join(u" > "_s));
   }
 }
 
@@ -272,13 +272,13 @@ TEST_P(EveryControl, ButtonsAndTheirMenusRunWellFormedCommandsAndTheDarkThemeSta
       const std::vector<QAbstractButton*> buttons = visible_buttons();
       if (i >= buttons.size()) break;
       const QString name = buttons[i]->accessibleName();
-      hands_->click(buttons[i]);
+      driver_->click(buttons[i]);
       if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
         entries = menu->actions().size();
         QTest::mouseClick(menu, Qt::LeftButton, {},
                           menu->actionGeometry(menu->actions()[entry]).center());
       }
-      expect_no_trouble(name + u" "_s + q(entry));
+      expect_no_error(name + u" "_s + q(entry));
     }
   }
 }

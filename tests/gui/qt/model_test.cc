@@ -38,7 +38,7 @@ TEST_F(Models, TheDefaultStepIsMarkedAndOnlyEnabledRowsHaveCommands) {
   for (const NextGroup& group : model.groups()) {
     for (const NextRow& row : group.rows) {
       defaults += row.is_default ? 1 : 0;
-      EXPECT_EQ(row.command.isEmpty(), row.due.isEmpty()) << row.words.toStdString();
+      EXPECT_EQ(row.command.isEmpty(), row.due.isEmpty()) << row.description.toStdString();
     }
   }
   EXPECT_EQ(defaults, 1);
@@ -49,7 +49,7 @@ TEST_F(Models, EveryBlockedNextStepShowsAReason) {
   const NextGroup& blocked = model.groups().back();
   ASSERT_FALSE(blocked.rows.empty());
   for (const NextRow& row : blocked.rows) {
-    EXPECT_FALSE(row.reason.isEmpty()) << row.words.toStdString();
+    EXPECT_FALSE(row.reason.isEmpty()) << row.description.toStdString();
   }
 }
 

@@ -18,9 +18,9 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 // What a panel must say, in words that are in sight.
-struct Said {
+struct ExpectedText {
   const char* panel;
-  const char* words;
+  const char* text;
 };
 
 struct Stand {
@@ -28,7 +28,7 @@ struct Stand {
   const char* script;
   const char* question;  // stand where it is asked; empty = at the end
   std::uint32_t member;  // selected
-  std::vector<Said> said;
+  std::vector<ExpectedText> expected_texts;
 };
 
 void PrintTo(const Stand& stand, std::ostream* out) {
@@ -61,8 +61,8 @@ class MuseumPictures : public ::testing::TestWithParam<Stand> {
     const QString question = QString::fromLatin1(stand.question);
     while (true) {
       if (session.lab().waits_for_answer()) {
-        const QString asked = q(session.lab().question->question);
-        if (!question.isEmpty() && asked.startsWith(question)) break;
+        const QString question_text = q(session.lab().question->question);
+        if (!question.isEmpty() && question_text.startsWith(question)) break;
         session.answer_lab(session.lab().question->right);
       }
       if (!session.continue_lab()) break;
@@ -127,73 +127,75 @@ TEST_P(MuseumPictures, ThePanelsShowTheExpectedEvidenceOfEachHistoricalBug) {
     window.show();
     settle_events();
 
-    for (const Said& said : GetParam().said) {
-      const QString name = QString::fromLatin1(said.panel);
+    for (const ExpectedText& expected : GetParam().expected_texts) {
+      const QString name = QString::fromLatin1(expected.panel);
       window.shell().reset_layout();
       window.shell().raise_panel(name);
       window.shell().dock_area()->toggle_maximized(
-          q(find_panel(said.panel, [&](std::string_view one) {
+          q(find_panel(expected.panel, [&](std::string_view one) {
             return window.shell().panel_names().contains(q(one));
           })));
       settle_events();
-      const QString words = in_sight_at_both_ends(window.shell().panel(name));
-      EXPECT_TRUE(words.contains(QString::fromUtf8(said.words)))
-          << look.name << ", " << said.panel << " lacks \"" << said.words << "\":\n"
-          << words.toStdString();
-      keep(window, look, said.panel);
+      const QString text = in_sight_at_both_ends(window.shell().panel(name));
+      EXPECT_TRUE(text.contains(QString::fromUtf8(expected.text)))
+          << look.name << ", " << expected.panel << " lacks \"" << expected.text << "\":\n"
+          << text.toStdString();
+      keep(window, look, expected.panel);
     }
   }
   apply_theme(Theme());
 }
 
-const Stand kA1{
-    .name = "A1",
+const Stand kA1{.name = "A1",
+                .script = "lost-delete.crank",
+                .question = "No error, no event, for ever.",
+                .member = 1,
+                .expected_texts = {
+                    {"checks", "\u2717 A watch misses nothing: n1: the compaction at 7 removed"},
+                    {"evidence", "write delete k1, via n1, n1 \u2717 no trace"},
+                    {"revisions",
+                     "k1 at revision 7, deleted; acknowledged to a client, but this member has no"},
+                    {"pages", "a restart would find: key={3,4,5,6} sched=7 fin=7"},
+                    {"watchers", "(late), watches "},
+                    {"watchers", ": awaits new events"},
+                    {"auth", "No user and no role yet"}}};
+
+const Stand kA1Mended{
+    .name = "A1-mended",
     .script = "lost-delete.crank",
-    .question = "No error, no event, for ever.",
+    .question = "",
     .member = 1,
-    .said = {{"checks", "\u2717 A watch misses nothing: n1: the compaction at 7 removed"},
-             {"evidence", "write delete k1, via n1, n1 \u2717 no trace"},
-             {"revisions",
-              "k1 at revision 7, deleted; acknowledged to a client, but this member has no"},
-             {"pages", "a restart would find: key={3,4,5,6} sched=7 fin=7"},
-             {"watchers", "(late), watches "},
-             {"watchers", ": awaits new events"},
-             {"auth", "No user and no role yet"}}};
+    .expected_texts = {{"checks", "\u2713 Election Safety"},
+                       {"evidence", "write delete k1, via n1, n1 \u2713"},
+                       {"revisions", "k1 at revision 7, deleted"},
+                       {"pages", "a restart would find: key={3,4,5,6,7t} sched=7 fin=7"},
+                       {"watchers", "(late), watches "},
+                       {"watchers", ": received 7; awaits new events"},
+                       {"auth", "No user and no role yet"}}};
 
-const Stand kA1Mended{.name = "A1-mended",
-                      .script = "lost-delete.crank",
-                      .question = "",
-                      .member = 1,
-                      .said = {{"checks", "\u2713 Election Safety"},
-                               {"evidence", "write delete k1, via n1, n1 \u2713"},
-                               {"revisions", "k1 at revision 7, deleted"},
-                               {"pages", "a restart would find: key={3,4,5,6,7t} sched=7 fin=7"},
-                               {"watchers", "(late), watches "},
-                               {"watchers", ": received 7; awaits new events"},
-                               {"auth", "No user and no role yet"}}};
+const Stand kA2{.name = "A2",
+                .script = "three-years.crank",
+                .question = "Both reads were linearizable",
+                .member = 3,
+                .expected_texts = {
+                    {"checks", "\u2717 Equal auth revision: n3 has auth revision 7"},
+                    {"evidence", "Violated invariants, earliest first"},
+                    {"revisions", "/t/1 at revision 4, put x; acknowledged to a client, but this"},
+                    {"pages", "a restart would find: key={2,3} sched=- fin=- ci=12 authRev=6"},
+                    {"watchers", "synced"},
+                    {"auth", "n3: auth revision 7, diverged"}}};
 
-const Stand kA2{
-    .name = "A2",
+const Stand kA2Mended{
+    .name = "A2-mended",
     .script = "three-years.crank",
-    .question = "Both reads were linearizable",
-    .member = 3,
-    .said = {{"checks", "\u2717 Equal auth revision: n3 has auth revision 7"},
-             {"evidence", "Violated invariants, earliest first"},
-             {"revisions", "/t/1 at revision 4, put x; acknowledged to a client, but this"},
-             {"pages", "a restart would find: key={2,3} sched=- fin=- ci=12 authRev=6"},
-             {"watchers", "synced"},
-             {"auth", "n3: auth revision 7, diverged"}}};
-
-const Stand kA2Mended{.name = "A2-mended",
-                      .script = "three-years.crank",
-                      .question = "",
-                      .member = 4,
-                      .said = {{"checks", "! Equal auth revision: holds again, but was violated"},
-                               {"evidence", "Violated invariants, earliest first"},
-                               {"revisions", "/t/1 at revision 4, put"},
-                               {"pages", "a restart would find: key={2,3,4,5,6}"},
-                               {"watchers", "synced"},
-                               {"auth", "Yes: allowed by role root"}}};
+    .question = "",
+    .member = 4,
+    .expected_texts = {{"checks", "! Equal auth revision: holds again, but was violated"},
+                       {"evidence", "Violated invariants, earliest first"},
+                       {"revisions", "/t/1 at revision 4, put"},
+                       {"pages", "a restart would find: key={2,3,4,5,6}"},
+                       {"watchers", "synced"},
+                       {"auth", "Yes: allowed by role root"}}};
 
 INSTANTIATE_TEST_SUITE_P(Stands, MuseumPictures, ::testing::Values(kA1, kA1Mended, kA2, kA2Mended));
 

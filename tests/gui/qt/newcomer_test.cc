@@ -19,37 +19,37 @@ using testing::WindowDriver;
 class Newcomer : public ::testing::Test {
  protected:
   Newcomer() {
-    hands_.window().show_view(WindowView::Overview);
+    driver_.window().show_view(WindowView::Overview);
     WindowDriver::settle();
   }
 
   void type(std::initializer_list<const char*> lines) {
     for (const char* line : lines) {
-      ASSERT_TRUE(hands_.session().execute(QString::fromLatin1(line))) << line;
+      ASSERT_TRUE(driver_.session().execute(QString::fromLatin1(line))) << line;
     }
     WindowDriver::settle();
   }
 
-  QString notice() { return hands_.window().notices().words(); }
-  WindowShell& shell() { return hands_.window().shell(); }
+  QString notice() { return driver_.window().notices().text(); }
+  WindowShell& shell() { return driver_.window().shell(); }
 
   QRect place_of(const QWidget* widget) {
-    return {widget->mapTo(&hands_.window(), QPoint()), widget->size()};
+    return {widget->mapTo(&driver_.window(), QPoint()), widget->size()};
   }
 
-  WindowDriver hands_;
+  WindowDriver driver_;
 };
 
 TEST_F(Newcomer, TheNoticeAboutActingAtAnEarlierStepDoesNotCarryOverToANewCluster) {
   type({"crash n2", "back", "crash n3"});
   EXPECT_TRUE(notice().startsWith(u"You acted at an earlier step"_s)) << notice().toStdString();
-  hands_.press(Qt::Key_N, Qt::ControlModifier);
+  driver_.press(Qt::Key_N, Qt::ControlModifier);
   EXPECT_TRUE(notice().endsWith(u"is still open."_s)) << notice().toStdString();
 }
 
 TEST_F(Newcomer, RestartingALabTaskShowsNoNoticeAboutActingAtAnEarlierStep) {
-  ASSERT_TRUE(hands_.window().open(testing::lab_path("03-voting")));
-  Session& session = hands_.session();
+  ASSERT_TRUE(driver_.window().open(testing::lab_path("03-voting")));
+  Session& session = driver_.session();
   for (int i = 0; i < 9 && !session.lab().task; ++i) {
     if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
     session.continue_lab();
@@ -67,13 +67,13 @@ TEST_F(Newcomer, RestartingALabTaskShowsNoNoticeAboutActingAtAnEarlierStep) {
 
 TEST_F(Newcomer, SteppingAnIdleClusterShowsAnIdleNotice) {
   type({"until leader != none within 5s", "settle"});
-  for (int i = 0; i < 30 && notice().isEmpty(); ++i) hands_.press(Qt::Key_F10);
+  for (int i = 0; i < 30 && notice().isEmpty(); ++i) driver_.press(Qt::Key_F10);
   EXPECT_TRUE(notice().startsWith(u"The cluster is idle"_s)) << notice().toStdString();
 }
 
 TEST_F(Newcomer, TheSelectedMemberKeepsTheFocusWhenTheClusterViewIsRedrawn) {
-  hands_.click_in_cluster({.kind = Ref::Kind::Member, .member = 3});
-  hands_.press(Qt::Key_Escape);  // closes its menu
+  driver_.click_in_cluster({.kind = Ref::Kind::Member, .member = 3});
+  driver_.press(Qt::Key_Escape);  // closes its menu
   const auto chosen = [this] {
     const int item = shell().cluster()->focused_item();
     const auto& items = shell().cluster()->picture().items;
@@ -82,24 +82,24 @@ TEST_F(Newcomer, TheSelectedMemberKeepsTheFocusWhenTheClusterViewIsRedrawn) {
   EXPECT_TRUE(chosen().starts_with("n3, ")) << chosen();
   type({"campaign n1", "campaign n3"});
   EXPECT_TRUE(chosen().starts_with("n3, ")) << "not its vote, which stands beside n1: " << chosen();
-  const std::size_t position = hands_.session().position();
-  hands_.press(Qt::Key_Escape);
-  hands_.press(Qt::Key_Return);
-  EXPECT_EQ(hands_.session().position(), position) << "nothing is chosen any more";
+  const std::size_t position = driver_.session().position();
+  driver_.press(Qt::Key_Escape);
+  driver_.press(Qt::Key_Return);
+  EXPECT_EQ(driver_.session().position(), position) << "nothing is chosen any more";
 }
 
 TEST_F(Newcomer, OpeningTheWhyPanelMovesNeitherItsButtonNorTheConsole) {
   type({"until leader != none within 5s"});
   for (const WindowView view : {WindowView::Overview, WindowView::Requests}) {
-    hands_.window().show_view(view);
+    driver_.window().show_view(view);
     const QRect console = place_of(shell().console()->line());
     const QRect button = place_of(shell().headline()->why());
-    hands_.click(shell().headline()->why());
+    driver_.click(shell().headline()->why());
     ASSERT_TRUE(shell().panel(u"why"_s)->isVisible());
     EXPECT_EQ(place_of(shell().console()->line()), console);
     EXPECT_EQ(place_of(shell().headline()->why()), button);
     EXPECT_GT(console.width(), 500);
-    hands_.press(Qt::Key_Escape);
+    driver_.press(Qt::Key_Escape);
     EXPECT_FALSE(shell().panel(u"why"_s)->isVisible());
   }
 }
@@ -107,7 +107,7 @@ TEST_F(Newcomer, OpeningTheWhyPanelMovesNeitherItsButtonNorTheConsole) {
 TEST_F(Newcomer, HoveringOverATermNumberInTheClusterViewShowsADefinition) {
   PicturePanel* stage = shell().cluster();
   const auto& shapes = stage->picture().shapes;
-  const auto term = std::ranges::find(shapes, std::string("term 1"), &Shape::words);
+  const auto term = std::ranges::find(shapes, std::string("term 1"), &Shape::text);
   ASSERT_NE(term, shapes.end());
   const QPoint at = q(term->at.centre()).toPoint();
   QHelpEvent pointed(QEvent::ToolTip, at, stage->viewport()->mapToGlobal(at));
@@ -117,25 +117,25 @@ TEST_F(Newcomer, HoveringOverATermNumberInTheClusterViewShowsADefinition) {
 }
 
 TEST_F(Newcomer, ARequestCanBeSentWithTheMouseAlone) {
-  hands_.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Send a request"_s);
-  hands_.click(shell().console()->run_button());
-  EXPECT_EQ(hands_.world().clients().size(), 1U);
+  driver_.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Send a request"_s);
+  driver_.click(shell().console()->run_button());
+  EXPECT_EQ(driver_.world().clients().size(), 1U);
 }
 
 TEST_F(Newcomer, CrashesAndRestartsAMemberByClickingIt) {
   const Ref n2{.kind = Ref::Kind::Member, .member = 2};
-  hands_.act_in_cluster(n2, u"Crash n2"_s);
-  EXPECT_FALSE(hands_.world().member(2).up());
-  hands_.act_in_cluster(n2, u"Restart n2"_s);
-  EXPECT_TRUE(hands_.world().member(2).up());
+  driver_.act_in_cluster(n2, u"Crash n2"_s);
+  EXPECT_FALSE(driver_.world().member(2).up());
+  driver_.act_in_cluster(n2, u"Restart n2"_s);
+  EXPECT_TRUE(driver_.world().member(2).up());
 }
 
 TEST_F(Newcomer, TakingATasksCommandsIntoTheConsoleKeepsTheGuideVisible) {
-  ASSERT_TRUE(hands_.window().open(testing::lab_path("07-timed-out")));
+  ASSERT_TRUE(driver_.window().open(testing::lab_path("07-timed-out")));
   WindowDriver::settle();
-  const Guide& guide = hands_.window().guide();
+  const Guide& guide = driver_.window().guide();
   for (const char* line : {"put ticket ann --via=n1 &", "run 6s"}) {
-    hands_.session().take({.words = "From the lab", .command = line, .is_draft = true});
+    driver_.session().take({.label = "From the lab", .command = line, .is_draft = true});
     WindowDriver::settle();
     EXPECT_EQ(shell().console()->line()->text(), QString::fromLatin1(line));
     EXPECT_TRUE(guide.isVisible()) << line;
@@ -144,34 +144,34 @@ TEST_F(Newcomer, TakingATasksCommandsIntoTheConsoleKeepsTheGuideVisible) {
 
 TEST_F(Newcomer, GoesToAMinorStepFromTheHeadline) {
   type({"until leader != none within 5s", "put a 1"});
-  const std::vector<SmallerStep> minor = hands_.session().smaller_steps();
+  const std::vector<SmallerStep> minor = driver_.session().smaller_steps();
   ASSERT_FALSE(minor.empty());
-  hands_.click(shell().headline()->minor_steps());
-  hands_.choose(q(minor.front().words));
-  EXPECT_EQ(hands_.session().position(), minor.front().position);
+  driver_.click(shell().headline()->minor_steps());
+  driver_.choose(q(minor.front().description));
+  EXPECT_EQ(driver_.session().position(), minor.front().position);
 }
 
 TEST_F(Newcomer, TheGuidedTourCoversEveryPartOfEveryLayout) {
   for (const LayoutSpec& layout : layouts()) {
-    hands_.window().show_view(view_of(layout));
+    driver_.window().show_view(view_of(layout));
 
-    hands_.press(Qt::Key_F1, Qt::ShiftModifier);
-    QStringList told;
-    while (hands_.window().tour().isVisible()) {
-      told << hands_.window().tour().accessibleName();
-      hands_.press(Qt::Key_Return);
+    driver_.press(Qt::Key_F1, Qt::ShiftModifier);
+    QStringList messages;
+    while (driver_.window().tour().isVisible()) {
+      messages << driver_.window().tour().accessibleName();
+      driver_.press(Qt::Key_Return);
     }
     const Area root = shell().dock_area()->plan().root;
     // The panels, the toolbar, the headline, the timeline and the console.
-    EXPECT_EQ(told.size(), std::ssize(stacks_in(root)) + 4) << layout.name;
-    EXPECT_FALSE(told.join(u' ').contains(u"three views"_s));
+    EXPECT_EQ(messages.size(), std::ssize(stacks_in(root)) + 4) << layout.name;
+    EXPECT_FALSE(messages.join(u' ').contains(u"three views"_s));
   }
   apply_theme(Theme());
 }
 
 TEST_F(Newcomer, TheGuidedTourContinuesAfterItsPartAndTheFocusedWidgetAreDeleted) {
-  UiTour& tour = hands_.window().tour();
-  auto part = std::make_unique<QWidget>(&hands_.window());
+  UiTour& tour = driver_.window().tour();
+  auto part = std::make_unique<QWidget>(&driver_.window());
   part->show();
   part->setFocus();
   ASSERT_EQ(QApplication::focusWidget(), part.get());
@@ -179,9 +179,9 @@ TEST_F(Newcomer, TheGuidedTourContinuesAfterItsPartAndTheFocusedWidgetAreDeleted
 
   part.reset();
 
-  hands_.press(Qt::Key_Return);
-  EXPECT_EQ(tour.words(), u"second"_s);
-  hands_.press(Qt::Key_Return);
+  driver_.press(Qt::Key_Return);
+  EXPECT_EQ(tour.text(), u"second"_s);
+  driver_.press(Qt::Key_Return);
   EXPECT_FALSE(tour.isVisible());
 }
 
@@ -189,9 +189,9 @@ TEST_F(Newcomer, LabShortcutsShowANoticeWhenNoLabIsOpen) {
   for (const auto& [key, with] :
        {std::pair(Qt::Key_Return, Qt::ControlModifier), std::pair(Qt::Key_L, Qt::ControlModifier),
         std::pair(Qt::Key_R, Qt::ControlModifier)}) {
-    hands_.press(key, with);
+    driver_.press(key, with);
     EXPECT_TRUE(notice().startsWith(u"No lab is open"_s)) << notice().toStdString();
-    EXPECT_EQ(hands_.window().view(), WindowView::Overview);
+    EXPECT_EQ(driver_.window().view(), WindowView::Overview);
   }
 }
 
@@ -221,23 +221,23 @@ TEST_F(Newcomer, ALeadersVoteCountIsHiddenOnceAnotherMemberCampaigns) {
 }
 
 TEST_F(Newcomer, TheResultsPageOpensTheNextLab) {
-  ASSERT_TRUE(hands_.window().open(testing::lab_path("01-first-watch")));
+  ASSERT_TRUE(driver_.window().open(testing::lab_path("01-first-watch")));
   WindowDriver::settle();
-  hands_.press(Qt::Key_R, Qt::ControlModifier);
-  ASSERT_EQ(hands_.window().view(), WindowView::Result);
-  hands_.window().result().next()->click();
+  driver_.press(Qt::Key_R, Qt::ControlModifier);
+  ASSERT_EQ(driver_.window().view(), WindowView::Result);
+  driver_.window().result().next()->click();
   WindowDriver::settle();
-  EXPECT_EQ(hands_.session().lab().number, 2);
+  EXPECT_EQ(driver_.session().lab().number, 2);
 }
 
 TEST_F(Newcomer, ALostPointsReplayOpensInTheOverviewWithANoticeExplainingIt) {
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"lost.orrery"_s);
   type({"campaign n1", "mark begin", "settle"});
-  ASSERT_TRUE(hands_.session().execute(u"save "_s + run));
-  Q_EMIT hands_.window().result().run_wanted(run, u"Asked by n2, it said no."_s);
+  ASSERT_TRUE(driver_.session().execute(u"save "_s + run));
+  Q_EMIT driver_.window().result().run_requested(run, u"Asked by n2, it said no."_s);
   WindowDriver::settle();
-  EXPECT_EQ(hands_.window().view(), WindowView::Overview);
+  EXPECT_EQ(driver_.window().view(), WindowView::Overview);
   EXPECT_TRUE(notice().startsWith(u"The replay stops"_s)) << notice().toStdString();
   EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
 }
@@ -249,8 +249,8 @@ TEST_F(Newcomer, AScriptWithoutNarrationPlaysWithoutOpeningTheLabPanel) {
   ASSERT_TRUE(file.open(QIODevice::WriteOnly));
   file.write("cluster 3\nuntil leader != none within 5s\n");
   file.close();
-  ASSERT_TRUE(hands_.window().open(script));
-  while (hands_.session().continue_lab()) {
+  ASSERT_TRUE(driver_.window().open(script));
+  while (driver_.session().continue_lab()) {
   }
   WindowDriver::settle();
   EXPECT_FALSE(shell().panel(u"lab"_s)->isVisible());

@@ -32,11 +32,11 @@ class OpenRuns : public ::testing::Test {
     return qobject_cast<QMessageBox*>(QApplication::activeModalWidget());
   }
 
-  void reply(const QString& words) {
+  void reply(const QString& text) {
     ASSERT_NE(question(), nullptr);
     const QList<QAbstractButton*> buttons = question()->buttons();
     (*std::ranges::find_if(buttons, [&](const QAbstractButton* one) {
-      return one->text().contains(words);
+      return one->text().contains(text);
     }))->click();
     user_.settle();
     window().activateWindow();
@@ -74,7 +74,7 @@ TEST_F(OpenRuns, AFailedSaveSaysWhyAndLeavesTheRunEdited) {
   ASSERT_TRUE(QDir(u"gone"_s).removeRecursively());
   ASSERT_TRUE(QFile(u"gone"_s).open(QIODevice::WriteOnly));
   user_.press(Qt::Key_S, Qt::ControlModifier);
-  EXPECT_TRUE(window().notices().words().contains(u"gone"_s));
+  EXPECT_TRUE(window().notices().text().contains(u"gone"_s));
   EXPECT_TRUE(session().current_run().is_edited);
 }
 
@@ -82,7 +82,7 @@ TEST_F(OpenRuns, OpeningACounterexampleOrALabKeepsTheCurrentRunOpen) {
   user_.enter(u"put a 1"_s);
   const Digest mine = session().world().digest();
   user_.enter(u"counterexample commit_own_term"_s);
-  ASSERT_NE(session().world().digest(), mine) << session().complaint().toStdString();
+  ASSERT_NE(session().world().digest(), mine) << session().error_message().toStdString();
   user_.click(window().notices().act_button());
   EXPECT_EQ(session().world().digest(), mine);
   const QString name = q(session().current_run().name);

@@ -35,9 +35,9 @@ void type(Session& session, std::initializer_list<const char*> lines) {
   }
 }
 
-void find(Session& session, const QString& words) {
-  const auto found = find_things(session.world(), 1, words.toStdString(), 1);
-  ASSERT_FALSE(found.empty()) << words.toStdString();
+void find(Session& session, const QString& text) {
+  const auto found = find_things(session.world(), 1, text.toStdString(), 1);
+  ASSERT_FALSE(found.empty()) << text.toStdString();
   session.select(found.front().ref);
 }
 
@@ -224,7 +224,7 @@ TEST_P(Screens, EveryScreenIsLegibleAtEachWindowSizeTextScaleAndTheme) {
         GetParam().show(window);
         window.show();
         for (int i = 0; i < 12; ++i) QCoreApplication::processEvents();
-        EXPECT_EQ(testing::what_is_wrong(window).join(u"\n"_s).toStdString(), "")
+        EXPECT_EQ(testing::find_text_problems(window).join(u"\n"_s).toStdString(), "")
             << size.width() << ", " << percent << " %";
         keep(window, theme);
       }

@@ -39,10 +39,10 @@ TEST_F(SessionTest, ErrorsForTypedCommandsHaveNoSourceLocationPrefix) {
   for (const char* line : {"putt hello world1", "crash n9", "crash n1 n2", "load nowhere.orrery",
                            "jump 99999", "partition n1 |"}) {
     EXPECT_FALSE(session_.execute(q(line))) << line;
-    EXPECT_FALSE(session_.complaint().isEmpty()) << line;
-    EXPECT_FALSE(session_.complaint().contains(u"console:"_s))
-        << session_.complaint().toStdString();
-    EXPECT_EQ(session_.console().back().text, session_.complaint());
+    EXPECT_FALSE(session_.error_message().isEmpty()) << line;
+    EXPECT_FALSE(session_.error_message().contains(u"console:"_s))
+        << session_.error_message().toStdString();
+    EXPECT_EQ(session_.console().back().text, session_.error_message());
   }
 }
 

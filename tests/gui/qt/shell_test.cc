@@ -41,17 +41,17 @@ void gather(const QMenu& menu, QStringList& out) {
 }
 
 TEST(Menus, TheRunMenuListsEveryConsoleCommand) {
-  WindowDriver hands;
+  WindowDriver driver;
   QStringList entries;
-  gather(*menu_of(hands.window(), u"Run"_s), entries);
+  gather(*menu_of(driver.window(), u"Run"_s), entries);
   for (const script::CommandRow& row : script::command_table()) {
     EXPECT_TRUE(entries.contains(q(row.name))) << row.name;
   }
 }
 
 TEST(Menus, EachOfTheSixMenusHasItsExpectedEntries) {
-  WindowDriver hands;
-  const std::map<QString, QStringList> wanted{
+  WindowDriver driver;
+  const std::map<QString, QStringList> expected{
       {u"File"_s,
        {u"New empty cluster"_s, u"Recent"_s, u"Save"_s, u"Save as\u2026"_s,
         u"Save as script\u2026"_s, u"Save picture\u2026"_s, u"Share: copy the run"_s, u"Quit"_s}},
@@ -63,30 +63,30 @@ TEST(Menus, EachOfTheSixMenusHasItsExpectedEntries) {
         u"Dark"_s}},
       {u"Help"_s,
        {u"First lab"_s, u"Keyboard shortcuts"_s, u"Tour of the window"_s, u"About Orrery"_s}}};
-  EXPECT_EQ(hands.window().menuBar()->actions().size(), 6);
-  for (const auto& [title, words] : wanted) {
-    QMenu* menu = menu_of(hands.window(), title);
+  EXPECT_EQ(driver.window().menuBar()->actions().size(), 6);
+  for (const auto& [title, labels] : expected) {
+    QMenu* menu = menu_of(driver.window(), title);
     ASSERT_NE(menu, nullptr) << title.toStdString();
     Q_EMIT menu->aboutToShow();
     QStringList entries;
     gather(*menu, entries);
-    for (const QString& one : words) EXPECT_TRUE(entries.contains(one)) << one.toStdString();
+    for (const QString& one : labels) EXPECT_TRUE(entries.contains(one)) << one.toStdString();
   }
 }
 
 TEST(Menus, SteppingFromTheStartPageSwitchesToTheOverview) {
-  WindowDriver hands;
-  for (QAction* action : menu_of(hands.window(), u"Run"_s)->actions()) {
+  WindowDriver driver;
+  for (QAction* action : menu_of(driver.window(), u"Run"_s)->actions()) {
     if (action->text().startsWith(u"Step\t"_s)) action->trigger();
   }
-  EXPECT_GT(hands.session().position(), 0U);
-  EXPECT_EQ(hands.window().view(), WindowView::Overview);
+  EXPECT_GT(driver.session().position(), 0U);
+  EXPECT_EQ(driver.window().view(), WindowView::Overview);
 }
 
 TEST(Keys, TheQuestionMarkKeyListsTheKeyboardShortcuts) {
-  WindowDriver hands;
-  hands.press(Qt::Key_Question);
-  const auto* text = hands.window().findChild<QTextBrowser*>();
+  WindowDriver driver;
+  driver.press(Qt::Key_Question);
+  const auto* text = driver.window().findChild<QTextBrowser*>();
   ASSERT_NE(text, nullptr);
   QStringList keys;
   for (const QString& line : text->toPlainText().split(u'\n'))
@@ -99,16 +99,16 @@ TEST(Keys, TheQuestionMarkKeyListsTheKeyboardShortcuts) {
 }
 
 TEST(Keys, CtrlF5OpensTheMenuOfEventsToRunUntil) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.press(Qt::Key_F5, Qt::ControlModifier);
-  hands.choose(u"a new leader"_s);
-  EXPECT_GT(hands.session().position(), 0U);
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  driver.press(Qt::Key_F5, Qt::ControlModifier);
+  driver.choose(u"a new leader"_s);
+  EXPECT_GT(driver.session().position(), 0U);
 }
 
 TEST(Keys, NoShortcutIsABareLetter) {
-  WindowDriver hands;
-  for (const WindowCommand& command : hands.window().commands()) {
+  WindowDriver driver;
+  for (const WindowCommand& command : driver.window().commands()) {
     for (const QString& key : command.keys) {
       EXPECT_FALSE(QString(key).remove(u"Shift+"_s).contains(QRegularExpression(u"^[A-Z]$"_s)))
           << key.toStdString();
@@ -117,106 +117,106 @@ TEST(Keys, NoShortcutIsABareLetter) {
 }
 
 TEST(Keys, TypingReachesTheConsoleFromEveryPanelOfEveryLayout) {
-  WindowDriver hands;
+  WindowDriver driver;
   int count = 0;
   for (const LayoutSpec& layout : layouts()) {
-    hands.window().show_view(view_of(layout));
+    driver.window().show_view(view_of(layout));
     for (int i = 0; i < 9; ++i) {
-      hands.window().shell().main_part()->setFocus();
-      for (int j = 0; j < i; ++j) hands.window().shell().focus_next_panel();
+      driver.window().shell().main_part()->setFocus();
+      for (int j = 0; j < i; ++j) driver.window().shell().focus_next_panel();
       const QString line = u"mark hello_world%1"_s.arg(++count);
-      hands.enter(line);
-      ASSERT_EQ(hands.session().typed().size(), count) << layout.name << " " << i;
-      EXPECT_EQ(hands.session().typed().back(), line);
+      driver.enter(line);
+      ASSERT_EQ(driver.session().typed().size(), count) << layout.name << " " << i;
+      EXPECT_EQ(driver.session().typed().back(), line);
     }
   }
-  EXPECT_EQ(hands.session().position(), 0U);
+  EXPECT_EQ(driver.session().position(), 0U);
   apply_theme(Theme());
 }
 
 TEST(Keys, F5ContinuesF10StepsAndF11StepsIntoEvenFromTheConsole) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.enter(u"break leader != none"_s);
-  hands.press(Qt::Key_F11);
-  EXPECT_EQ(hands.session().position(), 1U);
-  hands.press(Qt::Key_F10);
-  EXPECT_GT(hands.session().position(), 2U);
-  hands.press(Qt::Key_F5);
-  EXPECT_EQ(hands.session().breakpoints().front().hits, 1U);
-  const std::size_t elected = hands.session().position();
-  hands.press(Qt::Key_F11, Qt::ShiftModifier);
-  EXPECT_GT(hands.session().position(), elected);
-  hands.press(Qt::Key_F5, Qt::ShiftModifier);
-  EXPECT_EQ(hands.session().position(), elected);
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  driver.enter(u"break leader != none"_s);
+  driver.press(Qt::Key_F11);
+  EXPECT_EQ(driver.session().position(), 1U);
+  driver.press(Qt::Key_F10);
+  EXPECT_GT(driver.session().position(), 2U);
+  driver.press(Qt::Key_F5);
+  EXPECT_EQ(driver.session().breakpoints().front().hits, 1U);
+  const std::size_t elected = driver.session().position();
+  driver.press(Qt::Key_F11, Qt::ShiftModifier);
+  EXPECT_GT(driver.session().position(), elected);
+  driver.press(Qt::Key_F5, Qt::ShiftModifier);
+  EXPECT_EQ(driver.session().position(), elected);
 }
 
 TEST(WindowSize, TheFirstWindowFitsTheScreenWithItsFrame) {
   for (const QSize screen :
        {QSize(1024, 768), QSize(1366, 768), QSize(1440, 900), QSize(2560, 1440)}) {
-    WindowDriver hands(first_window_size(screen));
-    hands.click(hands.window().start().invitations()[1]);
-    EXPECT_LE(hands.window().height() + 40, screen.height());
-    EXPECT_LT(hands.window().width(), screen.width());
+    WindowDriver driver(first_window_size(screen));
+    driver.click(driver.window().start().invitations()[1]);
+    EXPECT_LE(driver.window().height() + 40, screen.height());
+    EXPECT_LT(driver.window().width(), screen.width());
   }
 }
 
 TEST(Keys, TheSearchFindsMembersEntriesAndMessages) {
-  WindowDriver hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.session().execute(u"until leader != none within 5s"_s);
-  hands.session().execute(u"put hello world1 &"_s);
-  const auto find = [&](const QString& words) {
-    hands.press(Qt::Key_F, Qt::ControlModifier);
-    QTest::keyClicks(QApplication::focusWidget(), words);
-    hands.press(Qt::Key_Return);
-    return hands.session().selected().kind;
+  WindowDriver driver;
+  driver.press(Qt::Key_N, Qt::ControlModifier);
+  driver.session().execute(u"until leader != none within 5s"_s);
+  driver.session().execute(u"put hello world1 &"_s);
+  const auto find = [&](const QString& text) {
+    driver.press(Qt::Key_F, Qt::ControlModifier);
+    QTest::keyClicks(QApplication::focusWidget(), text);
+    driver.press(Qt::Key_Return);
+    return driver.session().selected().kind;
   };
   EXPECT_EQ(find(u"n2"_s), Ref::Kind::Member);
   EXPECT_EQ(find(u"entry 1"_s), Ref::Kind::Entry);
   EXPECT_EQ(find(u"put"_s), Ref::Kind::Message);
-  hands.session().execute(u"settle"_s);
+  driver.session().execute(u"settle"_s);
   EXPECT_EQ(find(u"hello"_s), Ref::Kind::Revision);
 }
 
 TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
-  WindowDriver hands;
-  hands.session().execute(u"cluster 1"_s);
+  WindowDriver driver;
+  driver.session().execute(u"cluster 1"_s);
   for (int i = 0; i < 45; ++i) {
     QStringList puts;
     for (int j = 0; j < 120; ++j) puts << u"put key%1 x"_s.arg(10'000 + i * 120 + j);
-    ASSERT_TRUE(hands.session().execute(u"txn if ver(\"x\") = \"0\" then "_s + puts.join(u"; "_s)))
-        << hands.session().complaint().toStdString();
+    ASSERT_TRUE(driver.session().execute(u"txn if ver(\"x\") = \"0\" then "_s + puts.join(u"; "_s)))
+        << driver.session().error_message().toStdString();
   }
-  const auto found = find_things(hands.world(), 1, "key15399", 10);
+  const auto found = find_things(driver.world(), 1, "key15399", 10);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].ref.text, "key15399");
-  EXPECT_EQ(find_things(hands.world(), 1, "key key15399", 10).size(), 1U);
+  EXPECT_EQ(find_things(driver.world(), 1, "key key15399", 10).size(), 1U);
 }
 
 // -- a long run
 
 TEST(LongRun, ALongRunCommandShowsProgressAndEscapeStopsIt) {
-  WindowDriver hands;
-  hands.press(Qt::Key_F7);
-  CommandLine* line = hands.window().shell().console()->line();
+  WindowDriver driver;
+  driver.press(Qt::Key_F7);
+  CommandLine* line = driver.window().shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"run 2000000s"_s);
   QString shown;
   QTimer beat;
   QObject::connect(&beat, &QTimer::timeout, [&] {
-    const NoticeBar& notices = hands.window().notices();
-    if (!hands.session().is_busy() || !notices.isVisible() || !shown.isEmpty()) return;
-    shown = notices.words();
-    QTest::keyClick(&hands.window(), Qt::Key_Escape);
+    const NoticeBar& notices = driver.window().notices();
+    if (!driver.session().is_busy() || !notices.isVisible() || !shown.isEmpty()) return;
+    shown = notices.text();
+    QTest::keyClick(&driver.window(), Qt::Key_Escape);
   });
   beat.start(10);
-  hands.press(Qt::Key_Return);
+  driver.press(Qt::Key_Return);
   EXPECT_TRUE(shown.startsWith(u"Still running"_s)) << shown.toStdString();
-  EXPECT_FALSE(hands.session().is_busy());
-  EXPECT_FALSE(hands.window().notices().isVisible());
-  EXPECT_TRUE(hands.session().complaint().contains(u"stopped at step"_s))
-      << hands.session().complaint().toStdString() << hands.session().position();
+  EXPECT_FALSE(driver.session().is_busy());
+  EXPECT_FALSE(driver.window().notices().isVisible());
+  EXPECT_TRUE(driver.session().error_message().contains(u"stopped at step"_s))
+      << driver.session().error_message().toStdString() << driver.session().position();
 }
 
 // -- what is selected
@@ -227,18 +227,18 @@ QString first_rows(InspectorPanel& inspector) {
 }
 
 TEST(Inspector, DropsTheSelectedEntryAfterAJumpToAStepBeforeItExisted) {
-  WindowDriver hands;
-  hands.press(Qt::Key_F7);
-  hands.session().execute(u"until leader != none within 5s"_s);
-  hands.session().execute(u"put hello world1"_s);
-  hands.session().execute(u"settle"_s);
-  InspectorPanel& inspector = *hands.window().shell().inspector();
-  hands.window().shell().raise_panel(u"inspector"_s);
-  hands.session().select({.kind = Ref::Kind::Entry, .member = 1, .number = 5});
+  WindowDriver driver;
+  driver.press(Qt::Key_F7);
+  driver.session().execute(u"until leader != none within 5s"_s);
+  driver.session().execute(u"put hello world1"_s);
+  driver.session().execute(u"settle"_s);
+  InspectorPanel& inspector = *driver.window().shell().inspector();
+  driver.window().shell().raise_panel(u"inspector"_s);
+  driver.session().select({.kind = Ref::Kind::Entry, .member = 1, .number = 5});
   WindowDriver::settle();
   const QString chosen = first_rows(inspector);
   EXPECT_TRUE(chosen.contains(u"entry 5"_s)) << chosen.toStdString();
-  hands.session().execute(u"jump 5"_s);
+  driver.session().execute(u"jump 5"_s);
   WindowDriver::settle();
   const QString then = first_rows(inspector);
   EXPECT_FALSE(then.contains(u"entry 5"_s)) << then.toStdString();
@@ -336,31 +336,31 @@ void write(const QString& path, const QByteArray& bytes) {
 }
 
 TEST(DroppedFiles, AnUnsupportedFileIsNamedInANoticeAndTheStartPageStaysUsable) {
-  WindowDriver hands;
+  WindowDriver driver;
   const QTemporaryDir folder;
   const QString picture = folder.filePath(u"holiday.png"_s);
   write(picture, "\x89PNG");
-  drop(hands.window(), picture);
-  EXPECT_TRUE(hands.window().notices().isVisible());
-  EXPECT_TRUE(hands.window().notices().words().contains(picture));
-  EXPECT_EQ(hands.window().view(), WindowView::Start);
-  hands.click(hands.window().start().invitations()[1]);
-  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
+  drop(driver.window(), picture);
+  EXPECT_TRUE(driver.window().notices().isVisible());
+  EXPECT_TRUE(driver.window().notices().text().contains(picture));
+  EXPECT_EQ(driver.window().view(), WindowView::Start);
+  driver.click(driver.window().start().invitations()[1]);
+  EXPECT_EQ(driver.window().view(), WindowView::Debugger);
 }
 
 TEST(DroppedFiles, AScriptWithAnErrorIsReportedWithFileLineAndColumn) {
-  WindowDriver hands;
+  WindowDriver driver;
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);
   write(script, "cluster 3\nstep 5\nputt hello world1\n");
-  drop(hands.window(), script);
-  EXPECT_TRUE(hands.window().notices().words().contains(script + u":3:1"_s))
-      << hands.window().notices().words().toStdString();
-  EXPECT_EQ(hands.window().view(), WindowView::Start);
+  drop(driver.window(), script);
+  EXPECT_TRUE(driver.window().notices().text().contains(script + u":3:1"_s))
+      << driver.window().notices().text().toStdString();
+  EXPECT_EQ(driver.window().view(), WindowView::Start);
 }
 
 TEST(DroppedFiles, AScriptInAnotherEncodingOpens) {
-  WindowDriver hands;
+  WindowDriver driver;
   const QTemporaryDir folder;
   const QString text = u"cluster 3\r\nstep 5\r\nput name \u00e9t\u00e9\r\n"_s;
   const QString script = folder.filePath(u"mine.crank"_s);
@@ -368,12 +368,12 @@ TEST(DroppedFiles, AScriptInAnotherEncodingOpens) {
   const QByteArray wide = utf16(text);
   for (const QByteArray& bytes : {QByteArray("\xEF\xBB\xBF" + text.toUtf8()), wide}) {
     write(script, bytes);
-    drop(hands.window(), script);
-    EXPECT_EQ(hands.window().notices().words().toStdString(), "");
-    while (hands.session().continue_lab()) {
+    drop(driver.window(), script);
+    EXPECT_EQ(driver.window().notices().text().toStdString(), "");
+    while (driver.session().continue_lab()) {
     }
-    hands.session().execute(u"settle"_s);
-    EXPECT_TRUE(hands.session().execute(u"expect n1.value(\"name\") == \"\u00e9t\u00e9\""_s));
+    driver.session().execute(u"settle"_s);
+    EXPECT_TRUE(driver.session().execute(u"expect n1.value(\"name\") == \"\u00e9t\u00e9\""_s));
   }
 }
 

@@ -23,13 +23,13 @@ class SourceWindow : public ::testing::Test {
   std::string text_of(const QString& name) { return view(name).picture().text_twin(); }
   QString link() { return window().shell().headline()->source()->text(); }
 
-  void click(const QString& panel, std::string_view words) {
+  void click(const QString& panel, std::string_view text) {
     for (const Item& item : view(panel).picture().items) {
-      if (item.name.find(words) == std::string::npos) continue;
+      if (item.name.find(text) == std::string::npos) continue;
       return user_.click_at(
           view(panel).viewport()->mapTo(&window(), q(item.area.centre()).toPoint()));
     }
-    FAIL() << words << " is not in\n" << text_of(panel);
+    FAIL() << text << " is not in\n" << text_of(panel);
   }
 
   // A playback ends at a breakpoint or with its story.
@@ -81,8 +81,8 @@ TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {
   EXPECT_TRUE(is_overwritten);
   click(u"counterexample"_s, "Leader Completeness is violated");
   EXPECT_EQ(
-      std::ranges::find(session().checks(), "Leader Completeness", &CheckLight::invariant)->state,
-      CheckLight::State::Broken);
+      std::ranges::find(session().checks(), "Leader Completeness", &CheckStatus::invariant)->state,
+      CheckStatus::State::Broken);
 }
 
 TEST_F(SourceWindow, TheHeadlineLinksToTheSourceFileAndEachViewKeepsItsOwnLayout) {

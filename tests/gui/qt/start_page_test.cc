@@ -40,7 +40,7 @@ TEST(StartPage, NothingIsClippedOrOverlapsAtAnyWindowOrTextSize) {
         const QWidget& page = *window.start().widget();
         EXPECT_EQ(window.size(), size);
         EXPECT_EQ(page.width(), window.start().viewport()->width());
-        EXPECT_EQ(testing::what_is_wrong(page).join(u"; "_s).toStdString(), "")
+        EXPECT_EQ(testing::find_text_problems(page).join(u"; "_s).toStdString(), "")
             << size.width() << "x" << size.height() << " at " << scale << " %";
       }
     }
@@ -49,30 +49,30 @@ TEST(StartPage, NothingIsClippedOrOverlapsAtAnyWindowOrTextSize) {
 }
 
 TEST(StartPage, IncreasingTheTextSizeTakesEffectImmediately) {
-  WindowDriver hands;
-  const QWidget& page = *hands.window().start().widget();
+  WindowDriver driver;
+  const QWidget& page = *driver.window().start().widget();
   const auto height = [&] { return page.findChild<QLabel*>()->fontMetrics().height(); };
   const int before = height();
-  for (int i = 0; i < 5; ++i) hands.press(Qt::Key_Plus, Qt::ControlModifier);
-  EXPECT_EQ(hands.window().theme().scale(), 150);
+  for (int i = 0; i < 5; ++i) driver.press(Qt::Key_Plus, Qt::ControlModifier);
+  EXPECT_EQ(driver.window().theme().scale(), 150);
   EXPECT_GE(height(), before * 14 / 10);
-  EXPECT_EQ(testing::what_is_wrong(page).join(u"; "_s).toStdString(), "");
-  hands.window().set_theme(Theme());
+  EXPECT_EQ(testing::find_text_problems(page).join(u"; "_s).toStdString(), "");
+  driver.window().set_theme(Theme());
 }
 
 TEST(StartPage, FitsWithoutScrollingAtTheDefaultWindowSize) {
-  WindowDriver hands;
-  const StartPage& page = hands.window().start();
+  WindowDriver driver;
+  const StartPage& page = driver.window().start();
   EXPECT_LE(page.widget()->height(), page.viewport()->height());
 }
 
 TEST(StartPage, ShowsEveryLabInTeachingOrderWithItsPrerequisites) {
-  WindowDriver hands;
-  const std::vector<LabCard*>& cards = hands.window().start().labs();
+  WindowDriver driver;
+  const std::vector<LabCard*>& cards = driver.window().start().labs();
   const std::vector<course::Lab> labs = course::in_teaching_order(course::all_labs());
   ASSERT_EQ(cards.size(), labs.size());
   for (std::size_t i = 0; i < labs.size(); ++i) {
-    EXPECT_EQ(cards[i]->words().number, labs[i].number);
+    EXPECT_EQ(cards[i]->content().number, labs[i].number);
     EXPECT_FALSE(cards[i]->visibleRegion().isEmpty()) << labs[i].name;
   }
   EXPECT_TRUE(cards[1]->toolTip().endsWith(u"Take first: lab 1"_s));
@@ -106,20 +106,20 @@ TEST(StartPage, TheDemoStartsWithAnElectionAndKeepsItsVotesShownUntilTheNextOne)
 }
 
 TEST(StartPage, TheContinueButtonResumesTheLabAtTheNextUnfinishedPart) {
-  WindowDriver hands;
-  StartPage& page = hands.window().start();
+  WindowDriver driver;
+  StartPage& page = driver.window().start();
   EXPECT_EQ(page.invitations()[0]->text(), u"Start the first lab"_s);
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
   EXPECT_EQ(page.invitations()[0]->text(), u"Continue: lab 1, part 3"_s);
-  hands.press(Qt::Key_Return);
-  EXPECT_EQ(hands.window().view(), WindowView::Overview);
-  EXPECT_EQ(hands.session().lab().title, u"01-first-watch"_s);
-  EXPECT_EQ(hands.session().lab().part(), 2U);
+  driver.press(Qt::Key_Return);
+  EXPECT_EQ(driver.window().view(), WindowView::Overview);
+  EXPECT_EQ(driver.session().lab().title, u"01-first-watch"_s);
+  EXPECT_EQ(driver.session().lab().part(), 2U);
 }
 
 TEST(StartPage, TheContinueButtonOffersTheNextLabAfterAFinishedOne) {
-  WindowDriver hands;
-  StartPage& page = hands.window().start();
+  WindowDriver driver;
+  StartPage& page = driver.window().start();
   const std::size_t parts = shelf_labs()[0].parts;
   page.show_record(
       {.lab = shelf_labs()[0].folder, .done = {{shelf_labs()[0].folder, parts}}, .files = {}});
@@ -127,55 +127,55 @@ TEST(StartPage, TheContinueButtonOffersTheNextLabAfterAFinishedOne) {
 }
 
 TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {
-  WindowDriver hands;
-  hands.press(Qt::Key_8);
-  EXPECT_EQ(hands.session().lab().number, 8);
-  hands.window().show_view(WindowView::Start);
-  hands.press(Qt::Key_1);
-  EXPECT_EQ(hands.window().view(), WindowView::Start) << "it could become 17";
-  hands.press(Qt::Key_7);
-  EXPECT_EQ(hands.session().lab().number, 17);
-  hands.window().show_view(WindowView::Start);
-  hands.press(Qt::Key_1);
-  EXPECT_TRUE(QTest::qWaitFor([&] { return hands.session().lab().number == 1; }));
+  WindowDriver driver;
+  driver.press(Qt::Key_8);
+  EXPECT_EQ(driver.session().lab().number, 8);
+  driver.window().show_view(WindowView::Start);
+  driver.press(Qt::Key_1);
+  EXPECT_EQ(driver.window().view(), WindowView::Start) << "it could become 17";
+  driver.press(Qt::Key_7);
+  EXPECT_EQ(driver.session().lab().number, 17);
+  driver.window().show_view(WindowView::Start);
+  driver.press(Qt::Key_1);
+  EXPECT_TRUE(QTest::qWaitFor([&] { return driver.session().lab().number == 1; }));
 }
 
 TEST(StartPage, TheRecentCardReopensAFileStartsANewClusterAndDropsAMissingFile) {
-  WindowDriver hands;
+  WindowDriver driver;
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"a.orrery"_s);
-  hands.session().execute(u"step 20"_s);
-  ASSERT_TRUE(hands.session().execute(u"save "_s + run));
-  ASSERT_TRUE(hands.window().open(run));
-  hands.session().begin_again();
-  hands.window().show_view(WindowView::Start);
+  driver.session().execute(u"step 20"_s);
+  ASSERT_TRUE(driver.session().execute(u"save "_s + run));
+  ASSERT_TRUE(driver.window().open(run));
+  driver.session().begin_again();
+  driver.window().show_view(WindowView::Start);
   WindowDriver::settle();
-  RecentCard& recent = hands.window().start().recent();
+  RecentCard& recent = driver.window().start().recent();
   ASSERT_EQ(recent.files().size(), 1U);
   EXPECT_EQ(recent.files()[0]->text(), u"a.orrery"_s);
-  hands.click(recent.files()[0]);
-  EXPECT_EQ(hands.window().view(), WindowView::Overview);
-  EXPECT_EQ(hands.session().position(), 20U);
+  driver.click(recent.files()[0]);
+  EXPECT_EQ(driver.window().view(), WindowView::Overview);
+  EXPECT_EQ(driver.session().position(), 20U);
 
-  hands.window().show_view(WindowView::Start);
+  driver.window().show_view(WindowView::Start);
   WindowDriver::settle();
-  hands.click(recent.new_cluster());
-  EXPECT_TRUE(hands.session().execute(u"expect leader != none and n1.watchers > 0"_s));
-  hands.click(hands.window().tools().views()->part(0));
+  driver.click(recent.new_cluster());
+  EXPECT_TRUE(driver.session().execute(u"expect leader != none and n1.watchers > 0"_s));
+  driver.click(driver.window().tools().views()->part(0));
 
   // Gone: it says so, and is offered no longer.
   QFile::remove(run);
-  EXPECT_FALSE(hands.window().open(run));
+  EXPECT_FALSE(driver.window().open(run));
   EXPECT_TRUE(recent.files().empty());
 }
 
 TEST(StartPage, F1StartsTheGuidedTourAndEscapeClosesIt) {
-  WindowDriver hands;
-  hands.press(Qt::Key_F1);
-  EXPECT_TRUE(hands.window().tour().isVisible());
-  EXPECT_TRUE(hands.window().tour().words().startsWith(u"Start a guided lab"_s));
-  hands.press(Qt::Key_Escape);
-  EXPECT_FALSE(hands.window().tour().isVisible());
+  WindowDriver driver;
+  driver.press(Qt::Key_F1);
+  EXPECT_TRUE(driver.window().tour().isVisible());
+  EXPECT_TRUE(driver.window().tour().text().startsWith(u"Start a guided lab"_s));
+  driver.press(Qt::Key_Escape);
+  EXPECT_FALSE(driver.window().tour().isVisible());
 }
 
 }  // namespace

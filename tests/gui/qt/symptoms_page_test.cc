@@ -15,12 +15,12 @@ using testing::WindowDriver;
 class SymptomsPageTest : public ::testing::Test {
  protected:
   SymptomsPageTest() {
-    for (Button* way : hands_.window().start().ways()) {
-      if (way->text().contains(u"symptoms"_s)) hands_.click(way);
+    for (Button* way : driver_.window().start().ways()) {
+      if (way->text().contains(u"symptoms"_s)) driver_.click(way);
     }
   }
 
-  SymptomsPage& page() { return hands_.window().symptoms(); }
+  SymptomsPage& page() { return driver_.window().symptoms(); }
   std::vector<std::string> names() {
     std::vector<std::string> out;
     for (const KnownBugCard* one : page().known_bugs()) {
@@ -29,23 +29,23 @@ class SymptomsPageTest : public ::testing::Test {
     return out;
   }
 
-  WindowDriver hands_;
+  WindowDriver driver_;
 };
 
 TEST_F(SymptomsPageTest, EachAnswerNarrowsTheListOfMatchingBugs) {
-  ASSERT_EQ(hands_.window().view(), WindowView::Symptoms);
+  ASSERT_EQ(driver_.window().view(), WindowView::Symptoms);
   EXPECT_EQ(page().known_bugs().size(), server::bug_table().size());
-  hands_.click(page().seen()[1]);  // a write is gone
+  driver_.click(page().seen()[1]);  // a write is gone
   const std::size_t lost = page().known_bugs().size();
   EXPECT_LT(lost, server::bug_table().size());
   QTest::keyClicks(page().release(), u"v3.5.4"_s);
   const std::size_t of_release = page().known_bugs().size();
   EXPECT_LT(of_release, lost);
-  hands_.click(page().facts()[0]->part(0));  // one member
+  driver_.click(page().facts()[0]->part(0));  // one member
   EXPECT_LT(page().known_bugs().size(), of_release);
-  hands_.click(page().facts()[1]->part(0));  // restarted
-  hands_.click(page().facts()[2]->part(1));  // no users
-  hands_.click(page().facts()[3]->part(1));  // never compacted
+  driver_.click(page().facts()[1]->part(0));  // restarted
+  driver_.click(page().facts()[2]->part(1));  // no users
+  driver_.click(page().facts()[3]->part(1));  // never compacted
   EXPECT_EQ(names(), (std::vector<std::string>{"ci_hook_uses_applying_entry",
                                                "raft_emits_unstable_committed"}));
   EXPECT_TRUE(page().headline().endsWith(u"1 more if the cluster ran an earlier release"_s));
@@ -53,53 +53,53 @@ TEST_F(SymptomsPageTest, EachAnswerNarrowsTheListOfMatchingBugs) {
 }
 
 TEST_F(SymptomsPageTest, ABugPlaysWithOneClickAndShowsTheViolationBanner) {
-  hands_.click(page().seen()[1]);
+  driver_.click(page().seen()[1]);
   QTest::keyClicks(page().release(), u"v3.5.4"_s);
-  hands_.click(page().facts()[0]->part(0));
-  hands_.click(page().facts()[3]->part(1));
+  driver_.click(page().facts()[0]->part(0));
+  driver_.click(page().facts()[3]->part(1));
   ASSERT_FALSE(page().known_bugs().empty());
-  hands_.click(page().known_bugs().back()->play());
-  EXPECT_EQ(hands_.window().view(), WindowView::Overview);
-  EXPECT_GT(hands_.session().position(), 0U);
+  driver_.click(page().known_bugs().back()->play());
+  EXPECT_EQ(driver_.window().view(), WindowView::Overview);
+  EXPECT_GT(driver_.session().position(), 0U);
   EXPECT_TRUE(QTest::qWaitFor([&] {
-    auto* banner = hands_.window().findChild<ViolationBanner*>();
+    auto* banner = driver_.window().findChild<ViolationBanner*>();
     return banner != nullptr && banner->isVisible();
   }));
 }
 
 TEST_F(SymptomsPageTest, AnAnswerIsTakenBackByASecondClick) {
-  hands_.click(page().seen()[4]);
+  driver_.click(page().seen()[4]);
   EXPECT_LT(page().known_bugs().size(), server::bug_table().size());
-  hands_.click(page().seen()[4]);
+  driver_.click(page().seen()[4]);
   EXPECT_EQ(page().known_bugs().size(), server::bug_table().size());
 }
 
 TEST_F(SymptomsPageTest, TheKeyboardSelectsOneSymptomAtATimeAndEscapeReturnsToTheStartPage) {
-  hands_.press(Qt::Key_Space);
+  driver_.press(Qt::Key_Space);
   EXPECT_TRUE(page().seen()[0]->isChecked());
-  hands_.press(Qt::Key_Tab);
-  hands_.press(Qt::Key_Return);
+  driver_.press(Qt::Key_Tab);
+  driver_.press(Qt::Key_Return);
   EXPECT_FALSE(page().seen()[0]->isChecked()) << "one symptom at a time";
   EXPECT_TRUE(page().seen()[1]->isChecked());
-  hands_.press(Qt::Key_N);
-  EXPECT_EQ(hands_.session().position(), 0U) << "letters do nothing to a cluster that isn't seen";
-  hands_.press(Qt::Key_Escape);
-  EXPECT_EQ(hands_.window().view(), WindowView::Start);
+  driver_.press(Qt::Key_N);
+  EXPECT_EQ(driver_.session().position(), 0U) << "letters do nothing to a cluster that isn't seen";
+  driver_.press(Qt::Key_Escape);
+  EXPECT_EQ(driver_.window().view(), WindowView::Start);
 }
 
 TEST_F(SymptomsPageTest, AnInvalidReleaseIsReportedAndKeepsTheOtherAnswers) {
-  hands_.click(page().seen()[1]);
+  driver_.click(page().seen()[1]);
   const std::size_t before = page().known_bugs().size();
   QTest::keyClicks(page().release(), u"v2.3 <b>"_s);
-  EXPECT_TRUE(page().trouble().contains(u"v3.5.9"_s)) << page().trouble().toStdString();
+  EXPECT_TRUE(page().error_text().contains(u"v3.5.9"_s)) << page().error_text().toStdString();
   EXPECT_EQ(page().known_bugs().size(), before);
   page().release()->clear();
-  EXPECT_EQ(page().trouble(), QString());
+  EXPECT_EQ(page().error_text(), QString());
 }
 
 TEST_F(SymptomsPageTest, WhenNoKnownBugMatchesThePageSuggestsFuzzing) {
-  hands_.click(page().seen()[4]);  // old values read
-  hands_.click(page().facts()[0]->part(0));
+  driver_.click(page().seen()[4]);  // old values read
+  driver_.click(page().facts()[0]->part(0));
   EXPECT_TRUE(page().known_bugs().empty());
   EXPECT_TRUE(page().headline().contains(u"orrery fuzz"_s)) << page().headline().toStdString();
 }

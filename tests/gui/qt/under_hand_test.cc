@@ -28,28 +28,28 @@ class Explorer : public WindowDriver {
 };
 
 TEST(WindowUsability, SelectingAMemberOrShowingAnErrorDoesNotShiftTheLayout) {
-  Explorer hands;
-  const PicturePanel* stage = hands.window().shell().cluster();
-  const QRect before = hands.place_of(stage);
-  const QRect step = hands.place_of(hands.window().tools().step());
-  hands.click_in_cluster({.kind = Ref::Kind::Member, .member = 1});
-  EXPECT_EQ(hands.place_of(stage), before);
-  hands.press(Qt::Key_Escape);
-  hands.enter(u"crash n9"_s);
-  ASSERT_TRUE(hands.window().shell().console()->summary().contains(u"n9"_s));
-  EXPECT_EQ(hands.place_of(stage), before);
-  EXPECT_EQ(hands.place_of(hands.window().tools().step()), step);
+  Explorer explorer;
+  const PicturePanel* stage = explorer.window().shell().cluster();
+  const QRect before = explorer.place_of(stage);
+  const QRect step = explorer.place_of(explorer.window().tools().step());
+  explorer.click_in_cluster({.kind = Ref::Kind::Member, .member = 1});
+  EXPECT_EQ(explorer.place_of(stage), before);
+  explorer.press(Qt::Key_Escape);
+  explorer.enter(u"crash n9"_s);
+  ASSERT_TRUE(explorer.window().shell().console()->summary().contains(u"n9"_s));
+  EXPECT_EQ(explorer.place_of(stage), before);
+  EXPECT_EQ(explorer.place_of(explorer.window().tools().step()), step);
 }
 
 TEST(WindowUsability, ASavedRunIsListedFirstInTheRecentMenu) {
-  Explorer hands;
+  Explorer explorer;
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"mine.orrery"_s);
-  hands.session().execute(u"crash n2"_s);
-  EXPECT_TRUE(hands.session().has_unsaved());
-  ASSERT_TRUE(hands.session().execute(u"save "_s + file));
-  EXPECT_FALSE(hands.session().has_unsaved());
-  const auto menus = hands.window().findChildren<QMenu*>();
+  explorer.session().execute(u"crash n2"_s);
+  EXPECT_TRUE(explorer.session().has_unsaved());
+  ASSERT_TRUE(explorer.session().execute(u"save "_s + file));
+  EXPECT_FALSE(explorer.session().has_unsaved());
+  const auto menus = explorer.window().findChildren<QMenu*>();
   const auto recent = std::ranges::find(menus, u"Recent"_s, &QMenu::title);
   ASSERT_NE(recent, menus.end());
   Q_EMIT(*recent)->aboutToShow();
@@ -57,33 +57,34 @@ TEST(WindowUsability, ASavedRunIsListedFirstInTheRecentMenu) {
 }
 
 TEST(WindowUsability, MenusAndSearchFollowTheThemeAtOnce) {
-  Explorer hands;
+  Explorer explorer;
   for (const Theme::Mode mode : {Theme::Mode::Dark, Theme::Mode::Light}) {
     const Theme theme(mode, 150);
-    hands.window().set_theme(theme);
+    explorer.window().set_theme(theme);
     WindowDriver::settle();
-    const QImage menus = hands.window().menuBar()->grab().toImage();
+    const QImage menus = explorer.window().menuBar()->grab().toImage();
     EXPECT_EQ(menus.pixelColor(menus.width() - 4, 4), theme.color(Color::Card));
-    const auto* line = hands.window().tools().search()->findChild<QLineEdit*>();
+    const auto* line = explorer.window().tools().search()->findChild<QLineEdit*>();
     EXPECT_EQ(line->palette().color(QPalette::Base), theme.color(Color::Page));
     EXPECT_EQ(line->palette().color(QPalette::Text), theme.color(Color::Text));
-    EXPECT_EQ(hands.window().menuBar()->font().pixelSize(), theme.font(Face::Normal).pixelSize());
+    EXPECT_EQ(explorer.window().menuBar()->font().pixelSize(),
+              theme.font(Face::Normal).pixelSize());
   }
   apply_theme(Theme());
 }
 
 TEST(WindowUsability, F1HelpForTheFocusedPanelIsNotClippedAtAnyTextScale) {
-  Explorer hands;
+  Explorer explorer;
   for (const int scale : {100, 200}) {
-    hands.window().set_theme(Theme(Theme::Mode::Light, scale));
+    explorer.window().set_theme(Theme(Theme::Mode::Light, scale));
     WindowDriver::settle();
-    hands.window().shell().cluster()->setFocus();
-    hands.press(Qt::Key_F1);
-    ASSERT_TRUE(hands.window().tour().isVisible()) << scale;
-    for (const QLabel* one : hands.window().tour().findChildren<QLabel*>()) {
+    explorer.window().shell().cluster()->setFocus();
+    explorer.press(Qt::Key_F1);
+    ASSERT_TRUE(explorer.window().tour().isVisible()) << scale;
+    for (const QLabel* one : explorer.window().tour().findChildren<QLabel*>()) {
       EXPECT_GE(one->height(), one->heightForWidth(one->width())) << one->text().toStdString();
     }
-    hands.press(Qt::Key_Escape);
+    explorer.press(Qt::Key_Escape);
   }
   apply_theme(Theme());
 }
@@ -97,7 +98,7 @@ TEST(WindowUsability, PlayingALabForRenderingStopsAtTheRequestedPart) {
     order.stop = part;
     play_scenario(session, order);
     EXPECT_EQ(session.lab().part() + 1, part);
-    EXPECT_FALSE(session.lab().said.isEmpty());
+    EXPECT_FALSE(session.lab().narration_text.isEmpty());
   }
 }
 
@@ -112,10 +113,10 @@ TEST(WindowUsability, AViolationIsShownAsSoonAsTheRunOpens) {
   }
   ASSERT_TRUE(made.execute(u"step 4000"_s));
   ASSERT_TRUE(made.execute(u"save "_s + file));
-  Explorer hands;
-  ASSERT_TRUE(hands.window().open(file));
+  Explorer explorer;
+  ASSERT_TRUE(explorer.window().open(file));
   WindowDriver::settle();
-  EXPECT_TRUE(hands.window().shell().banner()->isVisible());
+  EXPECT_TRUE(explorer.window().shell().banner()->isVisible());
 }
 
 }  // namespace

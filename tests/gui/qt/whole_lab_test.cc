@@ -40,7 +40,7 @@ class WholeLab : public ::testing::Test {
     if (!lab().task || guide().proof().is_playing() || user_.window().view() == WindowView::Result)
       return;
     const LabText* text = guide().goal()->text();
-    EXPECT_EQ(text->words(), lab().given);
+    EXPECT_EQ(text->text(), lab().given);
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << "action " << actions_;
   }
 
@@ -69,14 +69,14 @@ class WholeLab : public ::testing::Test {
     click(widget, widget->rect().center());
   }
 
-  void choose(const QString& words) {
+  void choose(const QString& label) {
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     ASSERT_NE(menu, nullptr);
     for (QAction* action : menu->actions()) {
-      if (action->text().startsWith(words))
+      if (action->text().startsWith(label))
         return click(menu, menu->actionGeometry(action).center());
     }
-    FAIL() << words.toStdString() << " is not in the menu";
+    FAIL() << label.toStdString() << " is not in the menu";
   }
 
   // Asks for all hints, clicks a command in them, and then the console's Run button.
@@ -129,7 +129,7 @@ class WholeLab : public ::testing::Test {
   }
 
   // Right-clicks the first client's watcher in Watcher groups, and chooses an action.
-  void act_on_watcher(const QString& words) {
+  void act_on_watcher(const QString& label) {
     auto* panel = qobject_cast<PicturePanel*>(user_.window().shell().panel(u"watchers"_s));
     ASSERT_TRUE(panel != nullptr && panel->isVisible());
     const auto& items = panel->picture().items;
@@ -146,7 +146,7 @@ class WholeLab : public ::testing::Test {
       QCoreApplication::sendEvent(panel->viewport(), &event);
     }
     expect_goal_on_screen();
-    choose(words);
+    choose(label);
   }
 
   void click_to_task() {
@@ -173,7 +173,7 @@ class WholeLab : public ::testing::Test {
       user_.enter(q(line));
     }
     expect_goal_on_screen();
-    EXPECT_EQ(user_.session().complaint().toStdString(), "") << line;
+    EXPECT_EQ(user_.session().error_message().toStdString(), "") << line;
   }
 
   void press_to_task() {
@@ -201,7 +201,7 @@ class WholeLab : public ::testing::Test {
 
 TEST_F(WholeLab, Lab9IsCompletedByMouseAlone) {
   const auto& cards = user_.window().start().labs();
-  click(*std::ranges::find(cards, 9, [](const LabCard* card) { return card->words().number; }));
+  click(*std::ranges::find(cards, 9, [](const LabCard* card) { return card->content().number; }));
   ASSERT_NO_FATAL_FAILURE(click_to_task());
   ASSERT_NO_FATAL_FAILURE(watch_by_form(3));
   for (int i = 0; i < 20 && !is_done(); ++i) click(user_.window().tools().step());

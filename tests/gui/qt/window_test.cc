@@ -43,8 +43,8 @@ class WindowTest : public ::testing::Test {
     QCoreApplication::processEvents();
   }
 
-  void run_menu_item(const QString& words) {
-    std::ranges::find(window_->commands(), words, &WindowCommand::words)->act();
+  void run_menu_item(const QString& label) {
+    std::ranges::find(window_->commands(), label, &WindowCommand::label)->act();
   }
 
   std::unique_ptr<Session> session_;

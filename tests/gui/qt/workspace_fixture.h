@@ -39,7 +39,7 @@ class Workspace : public ::testing::Test {
   void run(std::initializer_list<const char*> commands) {
     for (const char* command : commands) {
       ASSERT_TRUE(session().execute(q(command)))
-          << command << ": " << session().complaint().toStdString();
+          << command << ": " << session().error_message().toStdString();
     }
     user_.settle();
   }
@@ -160,8 +160,8 @@ class Workspace : public ::testing::Test {
     user_.choose(with_capital(id));
   }
 
-  const CheckLight& invariant(std::string_view name) {
-    return *std::ranges::find(session().checks(), name, &CheckLight::invariant);
+  const CheckStatus& invariant(std::string_view name) {
+    return *std::ranges::find(session().checks(), name, &CheckStatus::invariant);
   }
 
   testing::WindowDriver user_{QSize(1440, 900)};

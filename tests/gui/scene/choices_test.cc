@@ -63,15 +63,15 @@ std::vector<Ref> all_refs(const sim::World& world) {
 std::size_t expect_all_work(const Interpreter& before, const std::vector<Choice>& rows) {
   std::size_t tried = 0;
   for (const Choice& row : rows) {
-    EXPECT_FALSE(row.words.empty());
-    EXPECT_EQ(row.words.find('{'), std::string::npos) << row.words;
+    EXPECT_FALSE(row.label.empty());
+    EXPECT_EQ(row.label.find('{'), std::string::npos) << row.label;
     EXPECT_EQ(row.then.find('{'), std::string::npos) << row.then;
     EXPECT_TRUE(!row.command.empty() || !row.look.empty() || !row.more.empty())
-        << row.words << " does nothing";
+        << row.label << " does nothing";
     tried += expect_all_work(before, row.more);
     if (row.command.empty()) continue;
     Interpreter copy = before;
-    EXPECT_EQ(error_of(copy, row.command), "") << row.words << ": " << row.command;
+    EXPECT_EQ(error_of(copy, row.command), "") << row.label << ": " << row.command;
     ++tried;
   }
   return tried;
@@ -121,7 +121,7 @@ TEST(Choices, AMemberThatIsUpCanCrashAndOneThatIsDownCanStart) {
   const Ref ref{.kind = Ref::Kind::Member, .member = 2};
   const std::vector<Choice> up = choices_for(world.world(), ref).rows;
   ASSERT_NE(find_choice(up, "X"), nullptr);
-  EXPECT_EQ(find_choice(up, "X")->words, "Crash n2: its memory is lost");
+  EXPECT_EQ(find_choice(up, "X")->label, "Crash n2: its memory is lost");
   EXPECT_EQ(find_choice(up, "R"), nullptr);
   ASSERT_EQ(error_of(world, find_choice(up, "X")->command), "");
   const std::vector<Choice> down = choices_for(world.world(), ref).rows;
@@ -185,11 +185,11 @@ TEST(Choices, AnItemThatIsGoneHasNoActions) {
 
 TEST(Choices, AMenuHasEightRowsAndTheRestBehindMore) {
   std::vector<Choice> rows(11);
-  for (std::size_t i = 0; i < rows.size(); ++i) rows[i].words = std::to_string(i);
+  for (std::size_t i = 0; i < rows.size(); ++i) rows[i].label = std::to_string(i);
   const std::vector<Choice> menu = menu_rows(rows);
   ASSERT_EQ(menu.size(), kMenuRows);
   EXPECT_EQ(menu.back().more.size(), 4U);
-  EXPECT_EQ(menu.back().more.front().words, "7");
+  EXPECT_EQ(menu.back().more.front().label, "7");
   EXPECT_EQ(menu_rows(std::vector<Choice>(8)).size(), 8U);
 }
 
@@ -204,19 +204,19 @@ TEST(Choices, BracesInAUsersKeyOrValueDoNotLeakIntoMenuCommands) {
 TEST(MessageLabel, IsNeverEmptyAndNeverExceedsTheLengthLimit) {
   Interpreter world =
       after({"settle", "put a-very-long-key-indeed/with/parts a-very-long-value &"});
-  std::set<std::string> said;
+  std::set<std::string> labels;
   for (int i = 0; i < 400; ++i) {
     ASSERT_EQ(error_of(world, "step"), "");
     for (const auto& [channel, state] : world.world().network().channels()) {
       for (const sim::InFlight& message : state.queue) {
         const MessageLabel carried = carried_by(world.world(), message.payload);
-        EXPECT_LE(carried.words.size(), kCarriedCharacters) << carried.words;
-        EXPECT_FALSE(carried.words.empty());
-        said.insert(carried.words);
+        EXPECT_LE(carried.text.size(), kCarriedCharacters) << carried.text;
+        EXPECT_FALSE(carried.text.empty());
+        labels.insert(carried.text);
       }
     }
   }
-  EXPECT_TRUE(said.contains("matchIndex 5"));
+  EXPECT_TRUE(labels.contains("matchIndex 5"));
 }
 
 }  // namespace

@@ -23,9 +23,10 @@ std::size_t count_icons(const Picture& picture, Icon icon) {
 TEST(ClusterLayout, NotesCardsAndMembersNeverCoverEachOtherOrALink) {
   const std::vector<Size> rooms{{240, 100}, {360, 500}, {640, 260}, {640, 520}, {1900, 860}};
   for (std::size_t count = 1; count <= 9; ++count) {
-    for (const Size room : rooms) {
-      SCOPED_TRACE(text("{} members in {} by {}", count, room.width(), room.height()));
-      const ClusterLayout layout = lay_out_cluster(Rect(Point(), room), count, true, 1);
+    for (const Size viewport_size : rooms) {
+      SCOPED_TRACE(
+          text("{} members in {} by {}", count, viewport_size.width(), viewport_size.height()));
+      const ClusterLayout layout = lay_out_cluster(Rect(Point(), viewport_size), count, true, 1);
       std::vector<Rect> boxes = layout.cards;
       for (const RingPlace& one : layout.members) boxes.push_back(one.note);
       for (const Rect& box : boxes) {
@@ -53,11 +54,12 @@ TEST(ClusterView, RandomClustersAreLegibleAndSelectableItemsExceptEntriesHaveAct
     ShownRun run(static_cast<int>(members), seed);
     for (int i = 0; i < 25 && !HasFailure(); ++i) {
       run.attempt(random_line(random, members));
-      const Size room(static_cast<double>(240 + random() % (i % 2 == 0 ? 600 : 1680)),
-                      static_cast<double>(120 + random() % (i % 2 == 0 ? 500 : 960)));
-      SCOPED_TRACE(text("seed {}, line {}, {} by {}", seed, i, room.width(), room.height()));
-      const Picture picture = run.draw("cluster", room);
-      expect_legible(picture, room);
+      const Size viewport_size(static_cast<double>(240 + random() % (i % 2 == 0 ? 600 : 1680)),
+                               static_cast<double>(120 + random() % (i % 2 == 0 ? 500 : 960)));
+      SCOPED_TRACE(text("seed {}, line {}, {} by {}", seed, i, viewport_size.width(),
+                        viewport_size.height()));
+      const Picture picture = run.draw("cluster", viewport_size);
+      expect_legible(picture, viewport_size);
       for (const Item& item : picture.items) {
         EXPECT_FALSE(item.name.empty());
         if (item.ref.kind == Ref::Kind::Nothing || item.ref.kind == Ref::Kind::Entry) continue;
@@ -74,23 +76,23 @@ TEST(ClusterView, AccessibleNamesListMembersEntriesClientsAndLinksInOrder) {
   run.run("until leader.last > leader.commit within 1s\nstep 1");
   const Picture picture = run.draw("cluster");
   const Item* last = nullptr;
-  for (const char* words : {"n1, follower of n3 in term 2, 5 entries, 5 committed",
-                            "entry 5 of n1, term 2: put hello world1, on disk, committed",
-                            "n3, leader of term 2, 6 entries, 5 committed",
-                            "entry 6 of n3, term 2: put hello world2, in memory only",
-                            "c1, client of n1, put hello world2, waiting for an answer",
-                            "n1 and n2 reach each other"}) {
-    ASSERT_TRUE(names(picture, words));
-    EXPECT_TRUE(last == nullptr || item_named(picture, words) > last) << words;
-    last = item_named(picture, words);
+  for (const char* expected : {"n1, follower of n3 in term 2, 5 entries, 5 committed",
+                               "entry 5 of n1, term 2: put hello world1, on disk, committed",
+                               "n3, leader of term 2, 6 entries, 5 committed",
+                               "entry 6 of n3, term 2: put hello world2, in memory only",
+                               "c1, client of n1, put hello world2, waiting for an answer",
+                               "n1 and n2 reach each other"}) {
+    ASSERT_TRUE(names(picture, expected));
+    EXPECT_TRUE(last == nullptr || item_named(picture, expected) > last) << expected;
+    last = item_named(picture, expected);
   }
 }
 
 TEST(ClusterView, AMessageInFlightCanBeDeliveredAtEverySize) {
   ShownRun run;
   run.run("hold n3->n2\nput a 1\nrelease");
-  for (const Size room : {kThumbnail, Size(900, 600)}) {
-    const Picture picture = run.draw("cluster", room);
+  for (const Size viewport_size : {kThumbnail, Size(900, 600)}) {
+    const Picture picture = run.draw("cluster", viewport_size);
     ASSERT_TRUE(names(picture, "n3 to n2: AppendEntries 5 (MsgApp, "));
     EXPECT_TRUE(item_named(picture, "AppendEntries 5")->command.starts_with("perform deliver "));
   }
@@ -122,9 +124,10 @@ TEST(ClusterView, HeldMessagesBetweenFiveMembersAreSmallUntilSelected) {
 TEST(ClusterView, ALearnerIsASquareAndStaysOneWhileItIsDown) {
   ShownRun run;
   run.run(kAddLearner);
-  for (const Size room : {kThumbnail, Size(900, 600)}) {
-    EXPECT_TRUE(names(run.draw("cluster", room), "n4, learner"));
-    EXPECT_EQ(shapes_of(run.draw("cluster", room), "n4 body").at(0).kind, Shape::Kind::Round);
+  for (const Size viewport_size : {kThumbnail, Size(900, 600)}) {
+    EXPECT_TRUE(names(run.draw("cluster", viewport_size), "n4, learner"));
+    EXPECT_EQ(shapes_of(run.draw("cluster", viewport_size), "n4 body").at(0).kind,
+              Shape::Kind::Round);
   }
   run.run("settle\ncrash n4");
   const Shape body = shapes_of(run.draw("cluster"), "n4 body").at(0);
@@ -184,13 +187,13 @@ TEST(ClusterView, ACutLinkHasScissorsAndAOneWayLinkAnArrowTheWayThatWorks) {
 TEST(ClusterView, OngoingFaultsAreMarkedAndTheirButtonsClearThem) {
   ShownRun run;
   run.run("hold n2 apply\nlink n3->n1 loss 30\ndisk n1 slow 200ms\nclock n3 0");
-  for (const Size room : {kThumbnail, Size(900, 600)}) {
-    const Picture faulty = run.draw("cluster", room);
+  for (const Size viewport_size : {kThumbnail, Size(900, 600)}) {
+    const Picture faulty = run.draw("cluster", viewport_size);
     EXPECT_EQ(count_icons(faulty, Icon::Pause), 2U);
     EXPECT_EQ(count_icons(faulty, Icon::Warn), 2U);
-    for (const char* words : {"n2's apply lane (goroutine) is paused", "n1's fsyncs take 200 ms",
-                              "n3->n1 has 30% loss", "n3's clock runs at 0 %"}) {
-      EXPECT_TRUE(names(faulty, words));
+    for (const char* expected : {"n2's apply lane (goroutine) is paused", "n1's fsyncs take 200 ms",
+                                 "n3->n1 has 30% loss", "n3's clock runs at 0 %"}) {
+      EXPECT_TRUE(names(faulty, expected));
     }
   }
   apply_view_action(run.view,
@@ -222,11 +225,11 @@ TEST(ClusterView, TheActiveClientGetsACardAndTheMoreClientsLinkPagesThroughTheRe
   ShownRun run;
   for (int no = 1; no <= 12; ++no) run.run(text("put k {0} --client c{0}", no));
   run.run("put k again --client c11");
-  const Size room(640, 520);
-  EXPECT_TRUE(names(run.draw("cluster", room), "c11, client of n1, put k again, OK"));
+  const Size viewport_size(640, 520);
+  EXPECT_TRUE(names(run.draw("cluster", viewport_size), "c11, client of n1, put k again, OK"));
   std::set<std::uint64_t> seen;
   for (int page = 0; page < 12; ++page) {
-    const Picture picture = run.draw("cluster", room);
+    const Picture picture = run.draw("cluster", viewport_size);
     EXPECT_LT(count_items(picture, Ref::Kind::Client), 12U);
     for (const Item& item : picture.items) {
       if (item.ref.kind == Ref::Kind::Client) seen.insert(item.ref.number);

@@ -24,8 +24,8 @@ class ConsoleAgreement {
       EXPECT_TRUE(item.ref.kind != Ref::Kind::Message || script::has(network, item.ref.text));
     }
     for (const std::string& line : split(run_.console.run("show members"), "\n")) {
-      std::istringstream words(line);
-      const std::vector<std::string> row(std::istream_iterator<std::string>(words), {});
+      std::istringstream tokens(line);
+      const std::vector<std::string> row(std::istream_iterator<std::string>(tokens), {});
       if (!line.starts_with('n')) continue;
       SCOPED_TRACE(line);
       run_.member = static_cast<std::uint32_t>(as_number(row[0].substr(1)));

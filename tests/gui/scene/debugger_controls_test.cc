@@ -31,8 +31,10 @@ class OperatedView {
   explicit OperatedView(Picture (*draw)(const Scene&)) : draw_(draw) {}
 
   Picture picture() const {
-    return draw_(
-        {.now = workload_world(), .before = workload_world(), .room = {580, 305}, .view = state_});
+    return draw_({.now = workload_world(),
+                  .before = workload_world(),
+                  .viewport_size = {580, 305},
+                  .view = state_});
   }
 
   void apply(std::string_view action) { apply_view_action(state_, action); }
@@ -44,9 +46,9 @@ class OperatedView {
     return gestures.contains(name);
   }
 
-  bool click(std::string_view words) {
+  bool click(std::string_view text) {
     for (const Item& item : picture().items) {
-      if (item.view_action.empty() || !script::has(item.name, words)) continue;
+      if (item.view_action.empty() || !script::has(item.name, text)) continue;
       apply(item.view_action);
       return true;
     }
@@ -120,16 +122,16 @@ TEST(DebuggerControls, ZoomingOutShowsMoreAndResetReturns) {
       {draw_interval_tree, "Range "}};
   for (const auto& [draw, kind] : views) {
     OperatedView view(draw);
-    const auto usual = view.names(kind);
+    const auto default_names = view.names(kind);
     while (view.gesture("zoom-out")) {
     }
-    EXPECT_GT(view.names(kind).size(), usual.size()) << kind;
+    EXPECT_GT(view.names(kind).size(), default_names.size()) << kind;
     while (view.gesture("zoom-in")) {
     }
-    EXPECT_LE(view.names(kind).size(), usual.size()) << kind;
+    EXPECT_LE(view.names(kind).size(), default_names.size()) << kind;
     EXPECT_FALSE(view.names(kind).empty()) << kind;
     EXPECT_TRUE(view.gesture("zoom-reset"));
-    EXPECT_EQ(view.names(kind), usual) << kind;
+    EXPECT_EQ(view.names(kind), default_names) << kind;
   }
 }
 
@@ -145,11 +147,11 @@ TEST(DebuggerControls, ScrollingLeftReachesTheFirstEntryAndFollowReturns) {
 
 TEST(DebuggerControls, ACollapsedIntervalSubtreeExpandsOnClickAndHomeRestoresTheView) {
   OperatedView tree(draw_interval_tree);
-  const auto usual = tree.names("Range ");
+  const auto default_names = tree.names("Range ");
   ASSERT_TRUE(tree.click("skipped")) << tree.picture().text_twin();
-  EXPECT_FALSE(std::ranges::includes(usual, tree.names("Range ")));
+  EXPECT_FALSE(std::ranges::includes(default_names, tree.names("Range ")));
   ASSERT_TRUE(tree.gesture("home"));
-  EXPECT_EQ(tree.names("Range "), usual);
+  EXPECT_EQ(tree.names("Range "), default_names);
 }
 
 TEST(DebuggerControls, AWatcherGroupExpandsAndCollapses) {

@@ -34,8 +34,8 @@ class DebuggerHistory : public ::testing::Test {
     follower_.follow(before, world(), 1);
   }
 
-  Scene scene(Size room = {580, 305}) const {
-    return {.now = world(), .before = world(), .room = room, .steps = &steps_};
+  Scene scene(Size viewport_size = {580, 305}) const {
+    return {.now = world(), .before = world(), .viewport_size = viewport_size, .steps = &steps_};
   }
 
   Picture timeline_picture() {
@@ -58,7 +58,7 @@ TEST_F(DebuggerHistory, TheTimelineFoldsAWorkloadAndLabelsTheFaults) {
   run("crash n2\nput /registry/pods/default/web-7 Running");
   const Picture picture = timeline_picture();
   std::string written;
-  for (const Shape& shape : picture.shapes) written += shape.words + "|";
+  for (const Shape& shape : picture.shapes) written += shape.text + "|";
   for (const char* label :
        {"40 requests, 30 watchers|", "w1 paused|", "compacted 20|", "n2 crashes|", "/web-7|"}) {
     EXPECT_TRUE(script::has(written, label)) << label << " is not in " << written;
@@ -131,7 +131,7 @@ TEST_F(DebuggerHistory, TheStoreViewShowsTheMemberThatServedAReadOrExpiredALease
 // A store that was never compacted has the compact revision -1.
 TEST_F(DebuggerHistory, RunToTheNextCompactionWorksOnAFreshCluster) {
   const auto goal = std::ranges::find_if(
-      goals(), [](const RunUntilTarget& one) { return script::has(one.words, "compaction"); });
+      goals(), [](const RunUntilTarget& one) { return script::has(one.label, "compaction"); });
   ASSERT_NE(goal, goals().end());
   const std::string line = goal->line(world(), 1);
   run("put a 1\ncompact 2 &");
@@ -152,12 +152,13 @@ TEST_F(DebuggerHistory, AWatcherThatCaughtUpShowsItsEarlierGroupAndItsEventsInOr
   run("watch k --via n1 --name slow --window=1000\npause slow\nrepeat 200 put k %\nrun 10ms");
   const sim::World before = world();
   run("resume slow\nuntil slow.pool == unsynced within 5s\nuntil slow.events == 200 within 5s");
-  const Picture picture = draw_watchers({.now = world(), .before = before, .room = {900, 400}});
+  const Picture picture =
+      draw_watchers({.now = world(), .before = before, .viewport_size = {900, 400}});
   std::string written;
-  for (const Shape& shape : picture.shapes) written += shape.words + "|";
-  for (const char* words : {"was in victims|", "received \u2026, 197, 198, 199, 200, 201;",
-                            "gets events as writes are applied|"}) {
-    EXPECT_TRUE(script::has(written, words)) << words << " is not in " << written;
+  for (const Shape& shape : picture.shapes) written += shape.text + "|";
+  for (const char* expected : {"was in victims|", "received \u2026, 197, 198, 199, 200, 201;",
+                               "gets events as writes are applied|"}) {
+    EXPECT_TRUE(script::has(written, expected)) << expected << " is not in " << written;
   }
 }
 
@@ -172,12 +173,12 @@ TEST_F(DebuggerHistory, TheEntryThatCommitsFigure8IsNamedInTheLogAndOnTheTimelin
   EXPECT_EQ(entry_kind(last), "attr");
   EXPECT_EQ(entry_summary(world(), leader.raft.log().at(Index(16))), "no-op");
   EXPECT_TRUE(std::ranges::any_of(timeline_picture().shapes,
-                                  [](const Shape& one) { return one.words == "committed 18"; }));
+                                  [](const Shape& one) { return one.text == "committed 18"; }));
 }
 
-std::string words_in(const Picture& picture) {
+std::string text_in(const Picture& picture) {
   std::string written;
-  for (const Shape& shape : picture.shapes) written += shape.words + "|";
+  for (const Shape& shape : picture.shapes) written += shape.text + "|";
   return written;
 }
 
@@ -186,7 +187,7 @@ TEST_F(DebuggerHistory, AWatchersStatusShowsThatItsClientReceivedTheLatestEvent)
   const auto after = [&](std::string_view lines) {
     const sim::World before = world();
     run(lines);
-    return words_in(draw_watchers({.now = world(), .before = before, .room = {900, 400}}));
+    return text_in(draw_watchers({.now = world(), .before = before, .viewport_size = {900, 400}}));
   };
   EXPECT_TRUE(
       script::has(after("watch k --rev=1 --via n1 --name w1\nuntil w1.events == 1 within 1s"),
@@ -203,10 +204,10 @@ TEST_F(DebuggerHistory, WithTheCommitQuorumRuleOffADivergentEntryIsLabeledConfli
 
 TEST_F(DebuggerHistory, TheLogViewUsesRaftPaperNamesAndLabelsACrashedMembersStoredCommitIndex) {
   run("put a 1\nsettle\ncrash n1");
-  const std::string written = words_in(draw_raft_logs(scene({900, 400})));
-  for (const char* words :
+  const std::string written = text_in(draw_raft_logs(scene({900, 400})));
+  for (const char* expected :
        {"|stored commitIndex 4|", "|matchIndex 5, nextIndex 6|", "|commitIndex 5|"}) {
-    EXPECT_TRUE(script::has(written, words)) << words << " is not in " << written;
+    EXPECT_TRUE(script::has(written, expected)) << expected << " is not in " << written;
   }
 }
 
@@ -214,7 +215,7 @@ TEST_F(DebuggerHistory, TheLogsNameEveryMemberThatAppliedAnEntry) {
   const sim::World before = world();
   run("put a 1\nsettle");
   const std::string written =
-      words_in(draw_raft_logs({.now = world(), .before = before, .room = {900, 400}}));
+      text_in(draw_raft_logs({.now = world(), .before = before, .viewport_size = {900, 400}}));
   EXPECT_TRUE(script::has(written, "|just applied on n1, n2, n3; ")) << written;
 }
 
@@ -223,7 +224,7 @@ TEST_F(DebuggerHistory, ACrashOrARestartHighlightsNoLogEntry) {
   for (const char* line : {"crash n2", "restart n2"}) {
     const sim::World before = world();
     run(line);
-    const Scene shown{.now = world(), .before = before, .room = {900, 400}};
+    const Scene shown{.now = world(), .before = before, .viewport_size = {900, 400}};
     EXPECT_EQ(LogWindow(shown).followed(), nullptr) << line;
   }
 }
@@ -231,7 +232,7 @@ TEST_F(DebuggerHistory, ACrashOrARestartHighlightsNoLogEntry) {
 TEST_F(DebuggerHistory, ATombstoneIsSolidBecauseDashesMeanNotStored) {
   run("put cat 1\ndel cat\nput dog 1\nsettle");
   const Picture picture = draw_revisions(scene({900, 400}));
-  EXPECT_TRUE(script::has(words_in(picture), "|del|"));
+  EXPECT_TRUE(script::has(text_in(picture), "|del|"));
   EXPECT_TRUE(std::ranges::none_of(picture.shapes, &Shape::dashed));
 }
 
@@ -240,22 +241,22 @@ TEST_F(DebuggerHistory, TheLogsMarkAFollowerWhoseAppendEntriesAreBlocked) {
   const Picture picture = draw_raft_logs(scene({900, 400}));
   EXPECT_TRUE(script::has(picture.text_twin(), "AppendEntries from n1 to n2 are blocked"));
   EXPECT_FALSE(script::has(picture.text_twin(), "to n3 are blocked")) << "n2 is not the leader";
-  EXPECT_TRUE(script::has(words_in(picture), "|AppendEntries blocked|"));
+  EXPECT_TRUE(script::has(text_in(picture), "|AppendEntries blocked|"));
 
   run("release");
   const Picture released = draw_raft_logs(scene({900, 400}));
-  EXPECT_FALSE(script::has(released.text_twin() + words_in(released), "blocked"));
+  EXPECT_FALSE(script::has(released.text_twin() + text_in(released), "blocked"));
 }
 
 TEST_F(DebuggerHistory, ANarrowLogFooterKeepsTheDiskCount) {
   run("put /registry/pods/kube-system/coredns-5d78c9869d Running\nsettle");
-  const std::string written = words_in(draw_raft_logs(scene({500, 305})));
+  const std::string written = text_in(draw_raft_logs(scene({500, 305})));
   EXPECT_TRUE(script::has(written, "|on 3 of 3 disks|")) << written;
 }
 
 TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
   run("repeat 6 put cat %\nput dog a-long-value\nsettle");
-  const std::string written = words_in(draw_revisions(scene({900, 400})));
+  const std::string written = text_in(draw_revisions(scene({900, 400})));
   EXPECT_TRUE(script::has(written, "|= 2|")) << written;
   EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "|put|")) << written;
 }
@@ -263,7 +264,8 @@ TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
 TEST_F(DebuggerHistory, EveryChangedKeyOfASmallStoreIsTinted) {
   const sim::World before = world();
   run("put cat 1\nput dog 1\nsettle");
-  const Picture picture = draw_revisions({.now = world(), .before = before, .room = {900, 400}});
+  const Picture picture =
+      draw_revisions({.now = world(), .before = before, .viewport_size = {900, 400}});
   const auto is_tinted_row = [](const Shape& one) {
     return one.fill == kTouchedTint && one.at.width() > 800;
   };
@@ -292,7 +294,7 @@ TEST_F(DebuggerHistory, TheMenuDoesNotOfferMakeItAVictimForAVictimWatcher) {
   const auto is_offered = [&] {
     const Ref watcher{.kind = Ref::Kind::Watcher, .member = 1, .text = "s1/0"};
     return std::ranges::count(choices_for(world(), watcher).rows, "Make it a victim",
-                              &Choice::words);
+                              &Choice::label);
   };
   run("watch k --via n1 --name slow --window=100\nsettle");
   EXPECT_EQ(is_offered(), 1);
@@ -313,9 +315,9 @@ TEST_F(DebuggerHistory, CrowdedFaultsKeepTheirMembersNameAndGetALegend) {
   for (int i = 0; i < 5; ++i) run("crash n2\nrestart n2");
   summary_.follow(timeline(), std::numeric_limits<std::size_t>::max());
   const std::string written =
-      words_in(draw_landmarks(timeline(), summary_, steps_, scene({640, 88})));
-  for (const char* words : {"|n2|", "|crash|", "|restart|"}) {
-    EXPECT_TRUE(script::has(written, words)) << words << " is not in " << written;
+      text_in(draw_landmarks(timeline(), summary_, steps_, scene({640, 88})));
+  for (const char* expected : {"|n2|", "|crash|", "|restart|"}) {
+    EXPECT_TRUE(script::has(written, expected)) << expected << " is not in " << written;
   }
 }
 
@@ -330,11 +332,11 @@ TEST_F(DebuggerHistory, AWatchThatCatchesUpShowsItsSendQueueAndIsNotAWorkload) {
 TEST_F(DebuggerHistory, TheLogViewHidesCommitAndApplyStateDuringAQuizOnTheCommitIndex) {
   const sim::World before = world();
   run("put a 1\nsettle");
-  const Picture picture =
-      draw_raft_logs({.now = world(), .before = before, .room = {900, 400}, .hides_commit = true});
+  const Picture picture = draw_raft_logs(
+      {.now = world(), .before = before, .viewport_size = {900, 400}, .hides_commit = true});
   for (const char* answer :
        {"committed", "commit 5", "commitIndex 5", "applied 5", "applied on", "revision 2"}) {
-    EXPECT_FALSE(script::has(picture.text_twin() + words_in(picture), answer)) << answer;
+    EXPECT_FALSE(script::has(picture.text_twin() + text_in(picture), answer)) << answer;
   }
   EXPECT_EQ(std::ranges::count(picture.shapes, Color::Good, &Shape::fill), 1)
       << "only the legend's line";
@@ -361,7 +363,7 @@ TEST_F(DebuggerHistory, ARecordThatSurvivesACompactionIsNotDrawnAsNew) {
   const sim::World before = world();
   run("compact 3\nsettle");
   const std::string records =
-      draw_revisions({.now = world(), .before = before, .room = {900, 400}}).text_twin();
+      draw_revisions({.now = world(), .before = before, .viewport_size = {900, 400}}).text_twin();
   EXPECT_TRUE(script::has(records, "cat at revision 2, put 1; gone")) << records;
   EXPECT_TRUE(script::has(records, "cat at revision 3, put 2")) << records;
   EXPECT_FALSE(script::has(records, std::string("put 2") + kTouchedSuffix)) << records;

@@ -34,20 +34,24 @@ std::string shaped_key(int shape, std::uint64_t n) {
   }
 }
 
-Scene panel_scene(const sim::World& now, const sim::World& before, Size room = {580, 305}) {
-  return {.now = now, .before = before, .room = room, .visible = Rect(Point(), room)};
+Scene panel_scene(const sim::World& now, const sim::World& before,
+                  Size viewport_size = {580, 305}) {
+  return {.now = now,
+          .before = before,
+          .viewport_size = viewport_size,
+          .visible = Rect(Point(), viewport_size)};
 }
 
-bool says(const Picture& picture, std::string_view words) {
-  return picture.text_twin().find(words) != std::string::npos;
+bool says(const Picture& picture, std::string_view text) {
+  return picture.text_twin().find(text) != std::string::npos;
 }
 
 void expect_inside(const Picture& picture) {
-  const Rect room(Point(-0.5, -0.5),
-                  Point(picture.size.width() + 0.5, picture.size.height() + 0.5));
+  const Rect bounds(Point(-0.5, -0.5),
+                    Point(picture.size.width() + 0.5, picture.size.height() + 0.5));
   for (const Shape& shape : picture.shapes) {
-    EXPECT_TRUE(room.contains(shape.at.top_left()) && room.contains(shape.at.bottom_right()))
-        << picture.subtitle << ": " << shape.words << " at " << shape.at.x() << "," << shape.at.y();
+    EXPECT_TRUE(bounds.contains(shape.at.top_left()) && bounds.contains(shape.at.bottom_right()))
+        << picture.subtitle << ": " << shape.text << " at " << shape.at.x() << "," << shape.at.y();
   }
 }
 
@@ -58,15 +62,15 @@ void expect_distinct_labels(const Picture& picture, std::string_view kind) {
     if (!item.name.starts_with(kind) || item.ref.kind == Ref::Kind::Nothing) continue;
     for (const Shape& shape : picture.shapes) {
       if (!type_of(shape.face).mono || !item.area.contains(shape.at.centre())) continue;
-      EXPECT_EQ(owners.try_emplace(shape.words, item.name).first->second, item.name) << shape.words;
-      EXPECT_LE(rough_measurer().width(shape.words, shape.face), shape.at.width()) << shape.words;
+      EXPECT_EQ(owners.try_emplace(shape.text, item.name).first->second, item.name) << shape.text;
+      EXPECT_LE(rough_measurer().width(shape.text, shape.face), shape.at.width()) << shape.text;
     }
   }
 }
 
-bool shows_touched(const Picture& picture, const std::string& words) {
+bool shows_touched(const Picture& picture, const std::string& text) {
   return std::ranges::any_of(picture.items, [&](const Item& item) {
-    return item.name.find(words) != std::string::npos && item.name.ends_with(kTouchedSuffix);
+    return item.name.find(text) != std::string::npos && item.name.ends_with(kTouchedSuffix);
   });
 }
 
@@ -106,9 +110,10 @@ void check_cluster(int members, std::uint64_t count, int shape) {
     console.run(text("put {} new\nsettle", script::word_text(key)));
     const Size any(240 + static_cast<double>(random() % 1200),
                    120 + static_cast<double>(random() % 600));
-    for (const Size room : {kSmallestPanel, Size(500, 255), Size(580, 305), Size(1400, 700), any}) {
-      SCOPED_TRACE(text("{} by {}", room.width(), room.height()));
-      check_write(panel_scene(console.interpreter.world(), before, room), key);
+    for (const Size viewport_size :
+         {kSmallestPanel, Size(500, 255), Size(580, 305), Size(1400, 700), any}) {
+      SCOPED_TRACE(text("{} by {}", viewport_size.width(), viewport_size.height()));
+      check_write(panel_scene(console.interpreter.world(), before, viewport_size), key);
     }
   }
 }
@@ -124,16 +129,16 @@ TEST(Shells, TenThousandKeysAndWatchersStayReadable) {
   check_cluster(3, 10'000, 0);
 }
 
-bool has_label(const Picture& picture, std::string_view words) {
-  return std::ranges::find(picture.shapes, words, &Shape::words) != picture.shapes.end();
+bool has_label(const Picture& picture, std::string_view text) {
+  return std::ranges::find(picture.shapes, text, &Shape::text) != picture.shapes.end();
 }
 
 TEST(Shells, ATallRevisionsViewHasALegend) {
   TestConsole console;
   console.run("cluster 1\nsettle\nput a 1\nput a 2");
-  const auto revisions = [&](Size room) {
+  const auto revisions = [&](Size viewport_size) {
     return draw_revisions(
-        panel_scene(console.interpreter.world(), console.interpreter.world(), room));
+        panel_scene(console.interpreter.world(), console.interpreter.world(), viewport_size));
   };
   const Size story(890, 370);
   EXPECT_TRUE(has_label(revisions(story), "key exists"));

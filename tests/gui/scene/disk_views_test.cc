@@ -20,7 +20,7 @@ using namespace sim::testing;
 using sim::testing::put;
 
 Scene tall_scene_of(const World& now, const World& before) {
-  return {.now = now, .before = before, .room = {900, 3000}};
+  return {.now = now, .before = before, .viewport_size = {900, 3000}};
 }
 
 // A world whose members all have what was put.

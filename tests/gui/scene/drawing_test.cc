@@ -30,12 +30,13 @@ const script::Interpreter& played() {
 }
 
 Scene scene_of(const sim::World& world) {
-  return {.now = world, .before = world, .room = {1280, 800}, .visible = {0, 0, 1280, 800}};
+  return {
+      .now = world, .before = world, .viewport_size = {1280, 800}, .visible = {0, 0, 1280, 800}};
 }
 
-bool writes(const Picture& picture, std::string_view words) {
+bool writes(const Picture& picture, std::string_view text) {
   return std::ranges::any_of(picture.shapes, [&](const Shape& shape) {
-    return shape.kind == Shape::Kind::Words && shape.words.find(words) != std::string::npos;
+    return shape.kind == Shape::Kind::Text && shape.text.find(text) != std::string::npos;
   });
 }
 
@@ -73,8 +74,8 @@ TEST(Drawing, TheVoteTallyShowsTheCandidateTheCountAndTheOutcome) {
                           {.member = 2, .mark = Mark::Yes},
                           {.member = 3, .mark = Mark::Waiting}}};
   const Picture open = draw_votes(ballot, {}, {232, 216}, VotesPlace::BesideMembers);
-  for (const char* words : {"Votes for n2", "1 of 3, it needs 2", "n3", "timeout"}) {
-    EXPECT_TRUE(writes(open, words)) << words;
+  for (const char* expected : {"Votes for n2", "1 of 3, it needs 2", "n3", "timeout"}) {
+    EXPECT_TRUE(writes(open, expected)) << expected;
   }
   ballot.votes[2].mark = Mark::Yes;
   ballot.won = ballot.leads = true;

@@ -21,16 +21,16 @@ namespace orrery::scene {
 // Of one world, with room for all.
 Scene whole_scene(const sim::World& world);
 
-void hear_members(const sim::World& world, Statements& said);
+void collect_members(const sim::World& world, Statements& statements);
 // What a crash would leave, and what messages would bring or lose.
-void ask_outlooks(const sim::World& world, Statements& said);
-void hear_clients(const sim::World& world, Statements& said);
+void ask_outlooks(const sim::World& world, Statements& statements);
+void collect_clients(const sim::World& world, Statements& statements);
 // requires: the others were heard
-void hear_story(const narration::StepNarration& telling, Statements& said);
+void collect_narration(const narration::StepNarration& telling, Statements& statements);
 // All that was told of the run so far. requires: the others were heard
-void hear_branch_summary(const narration::BranchSummary& branch_summary, Statements& said);
+void collect_branch_summary(const narration::BranchSummary& branch_summary, Statements& statements);
 // Does what menus offer now: nothing of that may be refused. `turn` chooses a few of all the rows.
-void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said);
+void try_menus(const sim::Timeline& run, std::size_t turn, Statements& statements);
 
 // -- taking names apart
 

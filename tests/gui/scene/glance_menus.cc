@@ -14,7 +14,7 @@ constexpr std::size_t kTriedAtOnce = 4;
 
 struct Offer {
   std::string title;
-  std::string words;
+  std::string label;
   std::string command;
 };
 
@@ -22,7 +22,7 @@ struct Offer {
 void collect(const std::string& title, const std::vector<Choice>& rows, std::vector<Offer>& out) {
   for (const Choice& row : rows) {
     const bool is_goal = row.command.starts_with("until ");
-    if (!row.command.empty() && !is_goal) out.push_back({title, row.words, row.command});
+    if (!row.command.empty() && !is_goal) out.push_back({title, row.label, row.command});
     collect(title, row.more, out);
   }
 }
@@ -52,22 +52,22 @@ bool is_failed_write(const Offer& offer, std::string_view error) {
 
 }  // namespace
 
-void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said) {
+void try_menus(const sim::Timeline& run, std::size_t turn, Statements& statements) {
   const std::vector<Offer> offers = offers_in(run.world());
   if (offers.empty()) return;
   for (std::size_t i = 0; i < kTriedAtOnce; ++i) {
     const Offer& one = offers[(turn * kTriedAtOnce + i * 7) % offers.size()];
     const auto command = script::parse_command_text("menu", one.command);
     if (!command) {
-      said.object(text("{}: {}: {}", one.title, one.command, command.error().detail));
+      statements.object(text("{}: {}: {}", one.title, one.command, command.error().detail));
       continue;
     }
     script::Interpreter hand(run);
     const script::Outcome outcome = hand.execute(*command);
-    said.say("menus", "what is offered can be done", true);
+    statements.say("menus", "what is offered can be done", true);
     if (outcome.error && !is_failed_write(one, outcome.error->detail)) {
-      said.object(
-          text("{}: \"{}\", {}: {}", one.title, one.words, one.command, outcome.error->detail));
+      statements.object(
+          text("{}: \"{}\", {}: {}", one.title, one.label, one.command, outcome.error->detail));
     }
   }
 }

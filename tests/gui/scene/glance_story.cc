@@ -39,34 +39,35 @@ constexpr std::array kHeadlines{
     Headline{"committed-own", "commit", "{last}"},
 };
 
-void hear_entries(const narration::Sentence& one, const std::string& who, Statements& said) {
+void collect_entries(const narration::Sentence& one, const std::string& member,
+                     Statements& statements) {
   const bool are_on_disk = one.kind == "entries-on-disk";
   if (!are_on_disk && one.kind != "committed") return;
   for (Index at = one.about.first_entry; at <= one.about.last_entry; ++at) {
     // Of a long log the pictures show the end.
     const std::string of =
-        text("{} entry {} {}", who, at.value(), are_on_disk ? "on disk" : "committed");
-    if (!said.value(of).empty()) said.say("story", of, true);
+        text("{} entry {} {}", member, at.value(), are_on_disk ? "on disk" : "committed");
+    if (!statements.value(of).empty()) statements.say("story", of, true);
   }
 }
 
-void hear_sentence(const narration::Sentence& one, Statements& said) {
+void collect_sentence(const narration::Sentence& one, Statements& statements) {
   if (one.about.members.empty()) return;
-  const std::string who = text("n{}", one.about.members.front());
+  const std::string member = text("n{}", one.about.members.front());
   for (const Headline& row : kHeadlines) {
     if (one.kind != row.kind) continue;
     const std::string value = row.value == std::string_view("{last}")
                                   ? std::to_string(one.about.last_entry.value())
                                   : std::string(row.value);
-    said.say("story", text("{} {}", who, row.of), value);
+    statements.say("story", text("{} {}", member, row.of), value);
   }
-  hear_entries(one, who, said);
+  collect_entries(one, member, statements);
   const std::string revision = part(one.text, " at revision ", ".");
-  if (one.kind.starts_with("holds-")) said.say("story", who + " revision", revision);
+  if (one.kind.starts_with("holds-")) statements.say("story", member + " revision", revision);
   if (one.kind == "cut" || one.kind == "mended") {
     const auto& ends = one.about.members;
     if (ends.size() == 2) {
-      said.say("story", text("n{}->n{} open", ends[0], ends[1]), one.kind == "mended");
+      statements.say("story", text("n{}->n{} open", ends[0], ends[1]), one.kind == "mended");
     }
   }
 }
@@ -76,7 +77,7 @@ struct Standing {
   std::string leads = "no";
 };
 
-void hear_mark(const narration::Landmark& mark, std::map<std::string, Standing>& members) {
+void collect_landmark(const narration::Landmark& mark, std::map<std::string, Standing>& members) {
   constexpr std::array<std::string_view, 7> kEnds{"crash-loses", "crash-keeps-log", "crashes",
                                                   "panics",      "removed",         "gets-disk",
                                                   "cannot-start"};
@@ -85,36 +86,38 @@ void hear_mark(const narration::Landmark& mark, std::map<std::string, Standing>&
   const auto is_one_of = [&](const auto& kinds) {
     return std::ranges::find(kinds, mark.kind) != kinds.end();
   };
-  const std::string who = mark.text.substr(0, mark.text.find(' '));
-  if (is_one_of(kEnds)) members[who] = {.is_up = "no"};
-  if (is_one_of(kBegins)) members[who] = {.is_up = "yes"};
-  if (mark.kind == "leads" || mark.kind == "two-lead") members[who].leads = "yes";
-  if (mark.kind == "deposed" || mark.kind == "lost-majority") members[who].leads = "no";
+  const std::string member = mark.text.substr(0, mark.text.find(' '));
+  if (is_one_of(kEnds)) members[member] = {.is_up = "no"};
+  if (is_one_of(kBegins)) members[member] = {.is_up = "yes"};
+  if (mark.kind == "leads" || mark.kind == "two-lead") members[member].leads = "yes";
+  if (mark.kind == "deposed" || mark.kind == "lost-majority") members[member].leads = "no";
 }
 
 }  // namespace
 
-void hear_branch_summary(const narration::BranchSummary& branch_summary, Statements& said) {
+void collect_branch_summary(const narration::BranchSummary& branch_summary,
+                            Statements& statements) {
   std::vector<narration::Landmark> marks = branch_summary.faults();
   marks.insert(marks.end(), branch_summary.landmarks().begin(), branch_summary.landmarks().end());
   std::ranges::stable_sort(marks, {}, &narration::Landmark::position);
   std::map<std::string, Standing> members;
-  for (std::uint32_t no = 1; !said.value(text("n{} up", no)).empty(); ++no)
+  for (std::uint32_t no = 1; !statements.value(text("n{} up", no)).empty(); ++no)
     members[text("n{}", no)];
-  for (const narration::Landmark& mark : marks) hear_mark(mark, members);
-  for (const auto& [who, standing] : members) {
-    said.say("chronicle", who + " up", standing.is_up);
-    if (said.value(who + " up") == "yes") said.say("chronicle", who + " leads", standing.leads);
+  for (const narration::Landmark& mark : marks) collect_landmark(mark, members);
+  for (const auto& [member, standing] : members) {
+    statements.say("chronicle", member + " up", standing.is_up);
+    if (statements.value(member + " up") == "yes")
+      statements.say("chronicle", member + " leads", standing.leads);
   }
   for (const narration::Bar& bar : branch_summary.calls()) {
     const std::string of = text("c{} call {} waits", bar.client, bar.call);
-    if (!said.value(of).empty()) said.say("chronicle", of, bar.to == 0);
+    if (!statements.value(of).empty()) statements.say("chronicle", of, bar.to == 0);
   }
 }
 
-void hear_story(const narration::StepNarration& telling, Statements& said) {
-  hear_sentence(telling.said, said);
-  for (const narration::Sentence& one : telling.more) hear_sentence(one, said);
+void collect_narration(const narration::StepNarration& telling, Statements& statements) {
+  collect_sentence(telling.sentence, statements);
+  for (const narration::Sentence& one : telling.more) collect_sentence(one, statements);
 }
 
 }  // namespace orrery::scene

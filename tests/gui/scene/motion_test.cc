@@ -64,8 +64,11 @@ const Shape* shape_of(const Picture& picture, const std::string& part) {
 }
 
 Scene scene_with(const World& now, const World& before) {
-  const Size room(952, 456);
-  return {.now = now, .before = before, .room = room, .visible = Rect(Point(), room)};
+  const Size viewport_size(952, 456);
+  return {.now = now,
+          .before = before,
+          .viewport_size = viewport_size,
+          .visible = Rect(Point(), viewport_size)};
 }
 
 Picture stage_of(const World& now, const World& before) {

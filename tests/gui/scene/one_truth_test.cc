@@ -15,7 +15,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::size_t kMostContradictions = 20;
+constexpr std::size_t kMaxContradictions = 20;
 
 std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
   const char* found = std::getenv(variable);
@@ -29,35 +29,35 @@ struct Window {
 };
 
 Statements look_at(const narration::testing::Step& step, Window& window) {
-  Statements said;
-  hear_members(step.after, said);
-  hear_clients(step.after, said);
-  hear_story(narration::tell(step.before, step.action, step.after), said);
-  ask_outlooks(step.after, said);
+  Statements statements;
+  collect_members(step.after, statements);
+  collect_clients(step.after, statements);
+  collect_narration(narration::narrate(step.before, step.action, step.after), statements);
+  ask_outlooks(step.after, statements);
   window.branch_summary.follow(window.timeline, step.position);
-  hear_branch_summary(window.branch_summary, said);
-  try_menus(window.timeline, step.position, said);
-  return said;
+  collect_branch_summary(window.branch_summary, statements);
+  try_menus(window.timeline, step.position, statements);
+  return statements;
 }
 
 // What many moments have said.
 class Findings {
  public:
-  void add(const Statements& said, const std::string& where) {
-    for (const auto& [source, count] : said.agreed()) agreed_[source] += count;
-    for (const std::string& one : said.contradictions()) {
+  void add(const Statements& statements, const std::string& where) {
+    for (const auto& [source, count] : statements.agreed()) agreed_[source] += count;
+    for (const std::string& one : statements.contradictions()) {
       std::string kind = one;
       std::erase_if(kind, [](char letter) { return letter >= '0' && letter <= '9'; });
-      wrong_.try_emplace(kind, text("{}: {}", where, one));
+      errors_.try_emplace(kind, text("{}: {}", where, one));
     }
   }
 
-  bool is_full() const { return wrong_.size() >= kMostContradictions; }
+  bool is_full() const { return errors_.size() >= kMaxContradictions; }
 
   // One of each kind.
   std::string contradictions() const {
     std::string out;
-    for (const auto& [kind, one] : wrong_) out += one + "\n";
+    for (const auto& [kind, one] : errors_) out += one + "\n";
     return out;
   }
 
@@ -67,7 +67,7 @@ class Findings {
   }
 
  private:
-  std::map<std::string, std::string> wrong_;  // by its kind, without numbers
+  std::map<std::string, std::string> errors_;  // by its kind, without numbers
   std::map<std::string, std::size_t> agreed_;
 };
 
@@ -81,12 +81,13 @@ TEST(ViewConsistency, AllViewsAndNarrationOfTheSameStepAgree) {
   Findings found;
   for (std::uint64_t seed = begin; seed < begin + (steps + kOfOne - 1) / kOfOne; ++seed) {
     Window window;
-    narration::testing::tell_wild_world(seed, kOfOne, [&](const narration::testing::Step& step) {
-      if (step.position == 1) window.timeline = sim::Timeline(step.before.config());
-      ASSERT_TRUE(window.timeline.perform(step.action));
-      if (found.is_full() || step.position % every != 0) return;
-      found.add(look_at(step, window), text("seed {}, step {}", seed, step.position));
-    });
+    narration::testing::narrate_random_world(
+        seed, kOfOne, [&](const narration::testing::Step& step) {
+          if (step.position == 1) window.timeline = sim::Timeline(step.before.config());
+          ASSERT_TRUE(window.timeline.perform(step.action));
+          if (found.is_full() || step.position % every != 0) return;
+          found.add(look_at(step, window), text("seed {}, step {}", seed, step.position));
+        });
   }
   EXPECT_EQ(found.contradictions(), "");
   for (const char* source : {"logs", "table", "state", "now", "disk", "menu", "storage",
@@ -97,10 +98,10 @@ TEST(ViewConsistency, AllViewsAndNarrationOfTheSameStepAgree) {
 }
 
 TEST(ViewConsistency, TheCheckerReportsTwoViewsThatContradictEachOther) {
-  Statements said;
-  said.say("stage", "n1 entry 5 on disk", true);
-  said.say("logs", "n1 entry 5 on disk", false);
-  EXPECT_EQ(said.contradictions(),
+  Statements statements;
+  statements.say("stage", "n1 entry 5 on disk", true);
+  statements.say("logs", "n1 entry 5 on disk", false);
+  EXPECT_EQ(statements.contradictions(),
             std::vector<std::string>{"n1 entry 5 on disk: stage has yes, logs has no"});
 }
 

@@ -8,8 +8,8 @@
 namespace orrery::scene {
 namespace {
 
-Picture timeline_of(const ShownRun& run, Size room = {1250, 64}) {
-  const Scene scene = run.scene(room);
+Picture timeline_of(const ShownRun& run, Size viewport_size = {1250, 64}) {
+  const Scene scene = run.scene(viewport_size);
   return draw_landmarks(run.timeline(), run.branch_summary(), *scene.steps, scene);
 }
 
@@ -21,9 +21,11 @@ TEST(PanelViews, AreLegibleFromTheSmallestPanelToAFullScreen) {
       run.run(line);
       for (const char* name :
            {"messages", "storage", "after-crash", "disk", "pages", "metrics", "compare"}) {
-        for (const Size room : {kSmallestPanel, Size(360, 420), Size(500, 250), Size(1920, 900)}) {
-          SCOPED_TRACE(text("{} of {} after {}, {} wide", name, members, line, room.width()));
-          expect_legible(run.draw(name, room), room);
+        for (const Size viewport_size :
+             {kSmallestPanel, Size(360, 420), Size(500, 250), Size(1920, 900)}) {
+          SCOPED_TRACE(
+              text("{} of {} after {}, {} wide", name, members, line, viewport_size.width()));
+          expect_legible(run.draw(name, viewport_size), viewport_size);
         }
       }
     }
@@ -43,12 +45,12 @@ TEST(PanelViews, FormerViewNamesResolveToTheirReplacements) {
 TEST(PanelViews, ALongTableScrollsInsideItsPanel) {
   ShownRun run;
   run.run("repeat 40 put k% v");
-  const Size room(700, 200);
-  EXPECT_EQ(run.draw("clients", room).size, room);
-  EXPECT_TRUE(names(run.draw("clients", room), "put k40 v"));
+  const Size viewport_size(700, 200);
+  EXPECT_EQ(run.draw("clients", viewport_size).size, viewport_size);
+  EXPECT_TRUE(names(run.draw("clients", viewport_size), "put k40 v"));
   apply_view_action(run.view, "row 0");
-  EXPECT_TRUE(names(run.draw("clients", room), "put k17 v"));
-  EXPECT_FALSE(names(run.draw("clients", room), "put k40 v"));
+  EXPECT_TRUE(names(run.draw("clients", viewport_size), "put k17 v"));
+  EXPECT_FALSE(names(run.draw("clients", viewport_size), "put k40 v"));
 }
 
 TEST(PanelViews, TheClusterLogAndMetricsViewsLabelALearner) {
@@ -97,11 +99,11 @@ TEST(PanelViews, ScrollingReachesTheLastWatcherAndOffScreenOnesAreNotDrawn) {
 }
 
 TEST(PanelViews, TheInvariantSummaryNeverCallsAnUncheckedInvariantFine) {
-  std::vector<CheckLight> lights(3);
+  std::vector<CheckStatus> lights(3);
   EXPECT_EQ(summarize_invariants(lights).text, "Invariants: all 3 hold");
-  lights[0].state = CheckLight::State::Unknown;
+  lights[0].state = CheckStatus::State::Unknown;
   EXPECT_EQ(summarize_invariants(lights).text, "Invariants: 2 hold, 1 not checked yet");
-  lights[1].state = CheckLight::State::Healed;
+  lights[1].state = CheckStatus::State::Healed;
   EXPECT_TRUE(summarize_invariants(lights).is_violated);
 }
 
@@ -115,16 +117,16 @@ TEST(TimelineGroups, RepeatedMarkersBecomeOneWithACount) {
 TEST(TimelineGroups, NoFaultIsHiddenHoweverCrowdedTheLineIs) {
   ShownRun run;
   for (int i = 0; i < 30; ++i) run.run("crash n2\nrestart n2\nput k v --via n3");
-  for (const Size room : {Size(360, 64), Size(1250, 64), Size(1250, 88)}) {
-    const Picture picture = timeline_of(run, room);
+  for (const Size viewport_size : {Size(360, 64), Size(1250, 64), Size(1250, 88)}) {
+    const Picture picture = timeline_of(run, viewport_size);
     const std::string all = picture.text_twin();
     int crashes = 0;
     for (auto at = all.find("n2 crashes"); at != all.npos; at = all.find("n2 crashes", at + 1)) {
       ++crashes;
     }
-    EXPECT_EQ(crashes, 30) << room.width();
+    EXPECT_EQ(crashes, 30) << viewport_size.width();
     EXPECT_NE(std::ranges::find(picture.shapes, Icon::Bolt, &Shape::icon), picture.shapes.end());
-    expect_legible(picture, room);
+    expect_legible(picture, viewport_size);
   }
 }
 
@@ -212,11 +214,11 @@ TEST(MetricsView, MarksMetricsThatDifferBetweenMembersAndShowsTheAlert) {
 
 TEST(MetricsView, ScrollingRightReachesTheIdColumnInANarrowPanel) {
   ShownRun run;
-  const Size room(360, 200);
-  for (int i = 0; i < 12 && run.draw("metrics", room).gestures.contains("right"); ++i) {
-    apply_view_action(run.view, run.draw("metrics", room).gestures.at("right"));
+  const Size viewport_size(360, 200);
+  for (int i = 0; i < 12 && run.draw("metrics", viewport_size).gestures.contains("right"); ++i) {
+    apply_view_action(run.view, run.draw("metrics", viewport_size).gestures.at("right"));
   }
-  EXPECT_TRUE(shows(run.draw("metrics", room), "|ID|"));
+  EXPECT_TRUE(shows(run.draw("metrics", viewport_size), "|ID|"));
 }
 
 }  // namespace

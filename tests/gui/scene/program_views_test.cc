@@ -50,8 +50,8 @@ class TracedProgram : public ::testing::Test {
 
   script::Interpreter& interpreter() { return shown_.console.interpreter; }
 
-  Picture draw(std::string_view panel, Size room = {700, 600}) {
-    return workspace_.draw(panel, interpreter(), 0, shown_.scene(room));
+  Picture draw(std::string_view panel, Size viewport_size = {700, 600}) {
+    return workspace_.draw(panel, interpreter(), 0, shown_.scene(viewport_size));
   }
 
   void click(std::string_view panel, std::string_view name) {
@@ -70,9 +70,9 @@ class TracedProgram : public ::testing::Test {
   // The sentence of the violation that the banner shows.
   std::string banner() {
     HashCache hashes;
-    for (const CheckLight& light : lights_of(interpreter(), hashes)) {
-      if (light.state == CheckLight::State::Broken && !light.invariant.empty())
-        return light.sentence;
+    for (const CheckStatus& status : lights_of(interpreter(), hashes)) {
+      if (status.state == CheckStatus::State::Broken && !status.invariant.empty())
+        return status.sentence;
     }
     return {};
   }
@@ -152,11 +152,11 @@ TEST_F(TracedProgram, AFailureIsNamedByItsKindAndNotCalledAPanic) {
   shown_.run("rerun");
 
   HashCache hashes;
-  const std::vector<CheckLight> lights = lights_of(interpreter(), hashes);
-  const auto light = std::ranges::find(lights, "NobodyPanics", &CheckLight::invariant);
-  ASSERT_NE(light, lights.end());
-  EXPECT_EQ(violation_sentence(*light, shown_.world()).text, "Your program failed: deadlock.");
-  EXPECT_EQ(role_words(shown_.world().member(1)), "failed");
+  const std::vector<CheckStatus> lights = lights_of(interpreter(), hashes);
+  const auto status = std::ranges::find(lights, "NobodyPanics", &CheckStatus::invariant);
+  ASSERT_NE(status, lights.end());
+  EXPECT_EQ(violation_sentence(*status, shown_.world()).text, "Your program failed: deadlock.");
+  EXPECT_EQ(role_label(shown_.world().member(1)), "failed");
 }
 
 TEST_F(TracedProgram, TheFailureThatARunWasSavedForIsAViolationAtItsEnd) {
@@ -223,11 +223,11 @@ TEST_F(TracedProgram, FitsEveryPanelAtEveryStep) {
   for (std::size_t at = shown_.timeline().position(); at > 0; --at) {
     shown_.run("back");
     for (const SourcePanelRow& panel : kSourcePanels) {
-      for (const Size room : {Size(240, 120), Size(700, 500)}) {
-        const Picture picture = draw(panel.name, room);
-        const Rect whole = Rect(Point(), room).adjusted(-1, -1, 1, 1);
+      for (const Size viewport_size : {Size(240, 120), Size(700, 500)}) {
+        const Picture picture = draw(panel.name, viewport_size);
+        const Rect whole = Rect(Point(), viewport_size).adjusted(-1, -1, 1, 1);
         for (const Shape& shape : picture.shapes) {
-          ASSERT_TRUE(whole.contains(shape.at.bottom_right())) << panel.name << ": " << shape.words;
+          ASSERT_TRUE(whole.contains(shape.at.bottom_right())) << panel.name << ": " << shape.text;
         }
       }
     }

@@ -42,25 +42,25 @@ class ShownRun : public RunFacts {
   const sim::Timeline& timeline() const override { return console.interpreter.timeline(); }
   const narration::BranchSummary& branch_summary() const override { return summary_; }
   const Series& series() const override { return sampler_.update(timeline()); }
-  const std::vector<CheckLight>& checks() const override { return checks_; }
+  const std::vector<CheckStatus>& checks() const override { return checks_; }
   RequestFacts& requests() const override {
     requests_.follow(timeline());
     return requests_;
   }
 
-  Scene scene(Size room = {900, 600}) const {
+  Scene scene(Size viewport_size = {900, 600}) const {
     return {.now = world(),
             .before = before_,
             .selected = selected,
             .member = member,
-            .room = room,
-            .visible = Rect(Point(), room),
+            .viewport_size = viewport_size,
+            .visible = Rect(Point(), viewport_size),
             .view = view,
             .steps = &steps_};
   }
 
-  Picture draw(std::string_view name, Size room = {900, 600}) const {
-    return picture_row(name).draw(*this, scene(room));
+  Picture draw(std::string_view name, Size viewport_size = {900, 600}) const {
+    return picture_row(name).draw(*this, scene(viewport_size));
   }
 
   script::TestConsole console;
@@ -88,7 +88,7 @@ class ShownRun : public RunFacts {
   narration::BranchSummary summary_;
   mutable Sampler sampler_;
   mutable RequestFacts requests_;
-  std::vector<CheckLight> checks_;
+  std::vector<CheckStatus> checks_;
 };
 
 // etcd changes its membership only after five seconds of health.
@@ -130,25 +130,25 @@ inline std::string random_line(std::mt19937_64& random, std::uint32_t members) {
   return lines[random() % lines.size()];
 }
 
-inline ::testing::AssertionResult names(const Picture& picture, std::string_view words) {
+inline ::testing::AssertionResult names(const Picture& picture, std::string_view text) {
   const std::string all = picture.text_twin();
-  return (script::has(all, words) ? ::testing::AssertionSuccess() : ::testing::AssertionFailure())
-         << "\"" << words << "\" in:\n"
+  return (script::has(all, text) ? ::testing::AssertionSuccess() : ::testing::AssertionFailure())
+         << "\"" << text << "\" in:\n"
          << all;
 }
 
 // The drawn texts are separated by bars, so "|put|" asks for a whole one.
-inline ::testing::AssertionResult shows(const Picture& picture, std::string_view words) {
+inline ::testing::AssertionResult shows(const Picture& picture, std::string_view text) {
   std::string all = "|";
-  for (const Shape& shape : picture.shapes) all += shape.words.empty() ? "" : shape.words + "|";
-  return (script::has(all, words) ? ::testing::AssertionSuccess() : ::testing::AssertionFailure())
-         << "\"" << words << "\" in " << all;
+  for (const Shape& shape : picture.shapes) all += shape.text.empty() ? "" : shape.text + "|";
+  return (script::has(all, text) ? ::testing::AssertionSuccess() : ::testing::AssertionFailure())
+         << "\"" << text << "\" in " << all;
 }
 
 // The first item whose name contains the words, or null.
-inline const Item* item_named(const Picture& picture, std::string_view words) {
+inline const Item* item_named(const Picture& picture, std::string_view text) {
   const auto found = std::ranges::find_if(
-      picture.items, [&](const Item& item) { return script::has(item.name, words); });
+      picture.items, [&](const Item& item) { return script::has(item.name, text); });
   return found == picture.items.end() ? nullptr : &*found;
 }
 
@@ -163,23 +163,23 @@ inline std::vector<Shape> shapes_of(const Picture& picture, std::string_view par
 }
 
 // Nothing lies outside the panel, and no text lies on other text.
-inline void expect_legible(const Picture& picture, Size room) {
-  EXPECT_EQ(picture.size, room);
-  const Rect whole = Rect(Point(), room).adjusted(-1, -1, 1, 1);
+inline void expect_legible(const Picture& picture, Size viewport_size) {
+  EXPECT_EQ(picture.size, viewport_size);
+  const Rect whole = Rect(Point(), viewport_size).adjusted(-1, -1, 1, 1);
   std::vector<std::pair<Rect, std::string>> texts;
   for (const Shape& shape : picture.shapes) {
     ASSERT_TRUE(whole.contains(shape.at.top_left()) && whole.contains(shape.at.bottom_right()))
-        << "'" << shape.words << "' at " << shape.at.x() << "," << shape.at.y();
-    if (shape.kind != Shape::Kind::Words) continue;
+        << "'" << shape.text << "' at " << shape.at.x() << "," << shape.at.y();
+    if (shape.kind != Shape::Kind::Text) continue;
     Rect letters(shape.at.left(), shape.at.centre().y() - 4, shape.at.width(), 8);
     if (shape.align == Align::Centre) {
-      letters.set_width(std::min(letters.width(), rough_measurer().width(shape.words, shape.face)));
+      letters.set_width(std::min(letters.width(), rough_measurer().width(shape.text, shape.face)));
       letters.move_centre(shape.at.centre());
     }
-    for (const auto& [other, words] : texts) {
-      ASSERT_LE(other.intersected(letters).width(), 1) << shape.words << " lies on " << words;
+    for (const auto& [other, other_text] : texts) {
+      ASSERT_LE(other.intersected(letters).width(), 1) << shape.text << " lies on " << other_text;
     }
-    texts.emplace_back(letters, shape.words);
+    texts.emplace_back(letters, shape.text);
   }
 }
 

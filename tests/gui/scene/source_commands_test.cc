@@ -21,12 +21,12 @@ namespace orrery::script {
 namespace {
 
 // Lines are looked up by their text, so that edits to the files do not break the tests.
-std::string line_with(std::string_view file, std::string_view words) {
+std::string line_with(std::string_view file, std::string_view needle) {
   const SourceFile& found = *find_place(file)->file;
   for (unsigned line = 1; line <= found.line_count(); ++line) {
-    if (has(std::string(found.line(line)), words)) return text("{}:{}", file, line);
+    if (has(std::string(found.line(line)), needle)) return text("{}:{}", file, line);
   }
-  ADD_FAILURE() << file << " has no line with " << words;
+  ADD_FAILURE() << file << " has no line with " << needle;
   return {};
 }
 

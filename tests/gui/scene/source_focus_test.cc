@@ -142,8 +142,9 @@ std::vector<script::Interpreter> runs_of_lab(const std::string& scenario) {
 
 // The function that the workspace marks as shown.
 std::string opened_function(const script::Interpreter& run, const sim::World& before) {
-  const Picture picture = SourceWorkspace().draw(
-      "step-functions", run, 0, {.now = run.world(), .before = before, .room = {260, 600}});
+  const Picture picture =
+      SourceWorkspace().draw("step-functions", run, 0,
+                             {.now = run.world(), .before = before, .viewport_size = {260, 600}});
   for (const Item& item : picture.items) {
     if (item.name.ends_with("; shown")) return item.name.substr(0, item.name.find(' '));
   }
@@ -172,7 +173,7 @@ TEST(SourceFocus, OpensOnTheFunctionThatDidTheWorkInAtLeast90PercentOfSampledLab
     const std::string expected = expected_functions(before, action, run.world());
     const std::string opened = opened_function(run, before);
     functions.insert(opened);
-    if (std::ranges::count(words_in(expected), opened) > 0) {
+    if (std::ranges::count(split_fields(expected), opened) > 0) {
       ++right;
     } else {
       std::cout << text("{}: opens {}, expected {}\n", sim::to_text(action), opened, expected);

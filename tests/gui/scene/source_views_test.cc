@@ -20,24 +20,24 @@ using script::has;
 
 class SourceViews : public testing::Test {
  protected:
-  Picture picture(std::string_view panel, Size room = {800, 640}) {
+  Picture picture(std::string_view panel, Size viewport_size = {800, 640}) {
     const sim::World& world = console_.interpreter.world();
     return workspace_.draw(panel, console_.interpreter, 0,
-                           {.now = world, .before = world, .room = room});
+                           {.now = world, .before = world, .viewport_size = viewport_size});
   }
 
   void apply(std::string_view panel, std::string_view action) {
     console_.run(workspace_.apply(panel, action, console_.interpreter, 0));
   }
 
-  void click(std::string_view panel, std::string_view words) {
+  void click(std::string_view panel, std::string_view text) {
     for (const Item& item : picture(panel).items) {
-      if (!has(item.name, words)) continue;
+      if (!has(item.name, text)) continue;
       apply(panel, item.view_action);
       if (item.is_button) console_.run(item.command);
       return;
     }
-    FAIL() << words << " is not in\n" << picture(panel).text_twin();
+    FAIL() << text << " is not in\n" << picture(panel).text_twin();
   }
 
   void play_to_the_next_stop() {
@@ -151,10 +151,11 @@ TEST_F(SourceViews, NoItemOverflowsASmallPanel) {
   apply("source", "lookup apply_lane.cc");
   apply("source", picture("source").gestures.at("end"));
   for (const SourcePanelRow& panel : kSourcePanels) {
-    for (const Size room : {Size(0, 0), Size(80, 40), Size(240, 120), Size(370, 360)}) {
-      for (const Item& item : picture(panel.name, room).items) {
-        EXPECT_LE(item.area.right(), room.width() + 1) << panel.name << ": " << item.name;
-        EXPECT_LE(item.area.bottom(), room.height() + 1) << panel.name << ": " << item.name;
+    for (const Size viewport_size : {Size(0, 0), Size(80, 40), Size(240, 120), Size(370, 360)}) {
+      for (const Item& item : picture(panel.name, viewport_size).items) {
+        EXPECT_LE(item.area.right(), viewport_size.width() + 1) << panel.name << ": " << item.name;
+        EXPECT_LE(item.area.bottom(), viewport_size.height() + 1)
+            << panel.name << ": " << item.name;
       }
     }
   }

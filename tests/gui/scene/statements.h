@@ -16,7 +16,7 @@ class Statements {
   // Nothing is said with an empty value.
   void say(const std::string& source, const std::string& of, const std::string& value) {
     if (value.empty()) return;
-    const auto [row, is_first] = said_.try_emplace(of, Said{source, value});
+    const auto [row, is_first] = statements_.try_emplace(of, Statement{source, value});
     if (is_first) return;
     if (row->second.value == value) {
       ++agreed_[source];
@@ -31,8 +31,8 @@ class Statements {
   }
 
   std::string value(const std::string& of) const {
-    const auto found = said_.find(of);
-    return found == said_.end() ? std::string() : found->second.value;
+    const auto found = statements_.find(of);
+    return found == statements_.end() ? std::string() : found->second.value;
   }
 
   void object(const std::string& what) { contradictions_.push_back(what); }
@@ -41,11 +41,11 @@ class Statements {
   const std::map<std::string, std::size_t>& agreed() const { return agreed_; }
 
  private:
-  struct Said {
+  struct Statement {
     std::string source;
     std::string value;
   };
-  std::map<std::string, Said> said_;
+  std::map<std::string, Statement> statements_;
   std::map<std::string, std::size_t> agreed_;
   std::vector<std::string> contradictions_;
 };

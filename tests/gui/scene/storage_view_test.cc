@@ -20,7 +20,7 @@ using sim::testing::put;
 constexpr std::uint32_t kWalkMembers = 3;
 
 Scene storage_scene(const World& world, std::uint32_t member) {
-  return {.now = world, .before = world, .member = member, .room = {1280, 900}};
+  return {.now = world, .before = world, .member = member, .viewport_size = {1280, 900}};
 }
 
 sim::Submit remove(std::string_view key, std::uint32_t client) {
@@ -39,11 +39,11 @@ class StorageWalk {
   const World& world() const { return world_; }
 
   void step() {
-    const std::uint64_t dice = pick(1000);
-    if (dice < 60) return write();
-    if (dice < 64) return crash_or_start();
+    const std::uint64_t roll = pick(1000);
+    if (roll < 60) return write();
+    if (roll < 64) return crash_or_start();
     const auto next = world_.next();
-    if (dice < 800 && next) return perform(*next);
+    if (roll < 800 && next) return perform(*next);
     const auto enabled = world_.enabled();
     if (!enabled.empty()) perform(enabled[pick(std::min<std::size_t>(enabled.size(), 8))].action);
   }
@@ -96,23 +96,23 @@ struct SurvivalCounts {
 };
 
 // Does the member still have what this item stands for?
-bool is_left(const Item& item, const server::VolatileState& run) {
+bool is_left(const Item& item, const server::VolatileState& memory) {
   if (item.ref.kind == Ref::Kind::Revision) {
-    return static_cast<std::int64_t>(item.ref.number) <= run.store.current_revision();
+    return static_cast<std::int64_t>(item.ref.number) <= memory.store.current_revision();
   }
   const Term term(std::stoull(item.name.substr(item.name.find("term ") + 5)));
-  return run.raft.log().has({term, Index(item.ref.number)});
+  return memory.raft.log().has({term, Index(item.ref.number)});
 }
 
 void check_picture(const World& world, std::uint32_t no, SurvivalCounts& counted) {
   const Picture picture = draw_storage(storage_scene(world, no));
   const World after = crashed_and_started(world, no);
-  const server::VolatileState& run = after.member(no).running();
+  const server::VolatileState& memory = after.member(no).running();
   for (const Item& item : picture.items) {
     const bool is_safe = script::has(item.name, "which survives a crash");
     const bool is_gone = script::has(item.name, "'s memory only");
     if (!is_safe && !is_gone) continue;
-    EXPECT_EQ(is_left(item, run), is_safe) << item.name << ", at step " << world.steps();
+    EXPECT_EQ(is_left(item, memory), is_safe) << item.name << ", at step " << world.steps();
     ++(is_safe ? counted.safe : counted.gone);
   }
 }
@@ -134,7 +134,7 @@ TEST(StorageView, WhatIsOnDiskSurvivesACrashAndWhatIsInMemoryOnlyDoesNot) {
 // -- which entry made which revision
 
 TEST(MemberContents, EachRevisionIsAttributedToTheLogEntryThatCreatedIt) {
-  int said = 0;
+  int labeled = 0;
   int revisions = 0;
   for (std::uint64_t seed = 11; seed <= 13; ++seed) {
     StorageWalk walk(seed);
@@ -157,14 +157,14 @@ TEST(MemberContents, EachRevisionIsAttributedToTheLogEntryThatCreatedIt) {
             if (!makers.contains(change.revision)) continue;
             ++revisions;
             if (change.entry == 0) continue;
-            ++said;
+            ++labeled;
             EXPECT_EQ(change.entry, makers[change.revision]) << "revision " << change.revision;
           }
         }
       }
     }
   }
-  EXPECT_GT(said, revisions / 3) << "of " << revisions;
+  EXPECT_GT(labeled, revisions / 3) << "of " << revisions;
 }
 
 // -- what is said

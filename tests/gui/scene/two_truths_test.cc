@@ -25,9 +25,9 @@ std::uint32_t leader_of(const sim::World& world) {
   return 0;
 }
 
-bool is_said(const Picture& picture, std::string_view words) {
+bool shows_text(const Picture& picture, std::string_view text) {
   return std::ranges::any_of(
-      picture.items, [&](const Item& item) { return item.name.find(words) != std::string::npos; });
+      picture.items, [&](const Item& item) { return item.name.find(text) != std::string::npos; });
 }
 
 std::vector<Ref> messages_to(const sim::World& world, const server::Address& to) {
@@ -82,14 +82,14 @@ TEST(ViewsMatchState, AnInFlightAppendEntriesIsDescribedAsAppendingAnEntryTheFol
   const Waiting waiting;
   const auto last = waiting.world().member(waiting.follower).running().raft.log().last_index();
 
-  const std::string said = outlooks(waiting.world(), waiting.follower);
+  const std::string outlook_text = outlooks(waiting.world(), waiting.follower);
 
   const std::string next = text("entry {}", last.value() + 1);
-  EXPECT_NE(said.find(text("n{} accepts AppendEntries and appends {} in memory.", waiting.follower,
-                           next)),
+  EXPECT_NE(outlook_text.find(text("n{} accepts AppendEntries and appends {} in memory.",
+                                   waiting.follower, next)),
             std::string::npos)
-      << said;
-  EXPECT_EQ(said.find("already has " + next), std::string::npos) << said;
+      << outlook_text;
+  EXPECT_EQ(outlook_text.find("already has " + next), std::string::npos) << outlook_text;
 }
 
 TEST(ViewsMatchState, ACrashedSenderIsDescribedAsUnableToRetransmit) {
@@ -99,11 +99,11 @@ TEST(ViewsMatchState, ACrashedSenderIsDescribedAsUnableToRetransmit) {
             std::string::npos);
   waiting.console.run("crash " + sender);
 
-  const std::string said = outlooks(waiting.world(), waiting.follower);
+  const std::string outlook_text = outlooks(waiting.world(), waiting.follower);
 
-  EXPECT_EQ(said.find(" will retransmit"), std::string::npos) << said;
-  EXPECT_NE(said.find(sender + " is down and can't resend the message."), std::string::npos)
-      << said;
+  EXPECT_EQ(outlook_text.find(" will retransmit"), std::string::npos) << outlook_text;
+  EXPECT_NE(outlook_text.find(sender + " is down and can't resend the message."), std::string::npos)
+      << outlook_text;
 }
 
 Picture groups(const TestConsole& console, std::uint32_t member) {
@@ -116,10 +116,11 @@ TEST(ViewsMatchState, ACanceledWatchIsNeverShownWithAFullChannel) {
   TestConsole console = script::elected();
   console.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
   for (int i = 0; i < 60; ++i) {
-    EXPECT_FALSE(is_said(groups(console, 1), "channel 128/128")) << groups(console, 1).text_twin();
+    EXPECT_FALSE(shows_text(groups(console, 1), "channel 128/128"))
+        << groups(console, 1).text_twin();
     console.run("step");
   }
-  EXPECT_FALSE(is_said(groups(console, 1), "watches \"hello\"")) << "nobody keeps it";
+  EXPECT_FALSE(shows_text(groups(console, 1), "watches \"hello\"")) << "nobody keeps it";
 }
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
@@ -127,9 +128,10 @@ TEST(ViewsMatchState, ANewWatchIsShownAsAwaitingNewEventsInBothClusterAndWatcher
   TestConsole console = script::elected();
   console.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
   const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
-  EXPECT_TRUE(is_said(stage, "awaits new events")) << stage.text_twin();
-  EXPECT_TRUE(is_said(groups(console, 1), "awaits new events")) << groups(console, 1).text_twin();
-  EXPECT_FALSE(is_said(groups(console, 1), "next ")) << groups(console, 1).text_twin();
+  EXPECT_TRUE(shows_text(stage, "awaits new events")) << stage.text_twin();
+  EXPECT_TRUE(shows_text(groups(console, 1), "awaits new events"))
+      << groups(console, 1).text_twin();
+  EXPECT_FALSE(shows_text(groups(console, 1), "next ")) << groups(console, 1).text_twin();
 }
 
 TEST(ViewsMatchState, APausedClientsUnreadEventCountIsShownInBothClusterAndWatcherViews) {
@@ -137,28 +139,29 @@ TEST(ViewsMatchState, APausedClientsUnreadEventCountIsShownInBothClusterAndWatch
   console.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
   for (int i = 0; i < 12; ++i) console.run(text("put hello {}", i));
   console.run("settle");
-  EXPECT_TRUE(is_said(groups(console, 1), "12 unread events")) << groups(console, 1).text_twin();
-  EXPECT_TRUE(is_said(draw_cluster(whole_scene(console.interpreter.world())), "12 unread events"));
+  EXPECT_TRUE(shows_text(groups(console, 1), "12 unread events")) << groups(console, 1).text_twin();
+  EXPECT_TRUE(
+      shows_text(draw_cluster(whole_scene(console.interpreter.world())), "12 unread events"));
 }
 
 // The headline, the stage and the logs, from a put to its end.
 TEST(ViewsMatchState, TheHeadlineAndTheLogViewAgreeOnWhenAnEntryIsOnDisk) {
   TestConsole console = script::elected();
   console.run("put hello world1 &");
-  std::size_t told = 0;
+  std::size_t narrated_count = 0;
   for (int i = 0; i < 120; ++i) {
     const sim::World before = console.interpreter.world();
     console.run("step");
     const sim::World& after = console.interpreter.world();
     const auto& action =
         console.interpreter.timeline().action_before(console.interpreter.timeline().position());
-    Statements said;
-    hear_members(after, said);
-    hear_story(narration::tell(before, action, after), said);
-    EXPECT_EQ(said.contradictions(), std::vector<std::string>{});
-    told += said.agreed().contains("story") ? said.agreed().at("story") : 0;
+    Statements statements;
+    collect_members(after, statements);
+    collect_narration(narration::narrate(before, action, after), statements);
+    EXPECT_EQ(statements.contradictions(), std::vector<std::string>{});
+    narrated_count += statements.agreed().contains("story") ? statements.agreed().at("story") : 0;
   }
-  EXPECT_GT(told, 6U) << "three members have it in memory, and on disk";
+  EXPECT_GT(narrated_count, 6U) << "three members have it in memory, and on disk";
 }
 
 TEST(ViewsMatchState, AMemberWithEntriesIsNeverShownSendingMatchIndexZero) {
@@ -171,7 +174,7 @@ TEST(ViewsMatchState, AMemberWithEntriesIsNeverShownSendingMatchIndexZero) {
   for (int i = 0; i < 600; ++i) {
     console.run("step");
     const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
-    EXPECT_FALSE(is_said(stage, "matchIndex 0")) << stage.text_twin();
+    EXPECT_FALSE(shows_text(stage, "matchIndex 0")) << stage.text_twin();
   }
 }
 
@@ -181,9 +184,9 @@ TEST(ViewsMatchState, TheNarrationReportsARequestLostOnACutLink) {
   const sim::World before = console.interpreter.world();
   console.run("put hello world1 --via n1 &");
   const auto& run = console.interpreter.timeline();
-  const narration::StepNarration told =
-      narration::tell(before, run.action_before(run.position()), console.interpreter.world());
-  EXPECT_EQ(told.said.text,
+  const narration::StepNarration step_narration =
+      narration::narrate(before, run.action_before(run.position()), console.interpreter.world());
+  EXPECT_EQ(step_narration.sentence.text,
             "c1 sends n1 a request: put hello world1. The link is cut, so the request is lost.");
 }
 
@@ -192,14 +195,14 @@ TEST(ViewsMatchState, AllViewsAgreeOnWhichDirectionsOfALinkAreCut) {
   TestConsole console = script::elected();
   for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
     console.run(line);
-    Statements said;
-    hear_members(console.interpreter.world(), said);
-    EXPECT_EQ(said.contradictions(), std::vector<std::string>{}) << line;
+    Statements statements;
+    collect_members(console.interpreter.world(), statements);
+    EXPECT_EQ(statements.contradictions(), std::vector<std::string>{}) << line;
     const sim::Network& network = console.interpreter.world().network();
     const auto n1 = server::member_address(1);
     const auto n2 = server::member_address(2);
-    EXPECT_EQ(said.value("n1->n2 open") == "no", network.is_cut(n1, n2)) << line;
-    EXPECT_EQ(said.value("n2->n1 open") == "no", network.is_cut(n2, n1)) << line;
+    EXPECT_EQ(statements.value("n1->n2 open") == "no", network.is_cut(n1, n2)) << line;
+    EXPECT_EQ(statements.value("n2->n1 open") == "no", network.is_cut(n2, n1)) << line;
   }
 }
 
@@ -211,21 +214,21 @@ TEST(ViewsMatchState, AWatchWithAnEventInFlightIsNotShownAsAwaitingNewEvents) {
     console.run("step");
     const sim::World& world = console.interpreter.world();
     const Picture stage = draw_cluster(whole_scene(world));
-    const bool is_sent = is_said(stage, "hello = world1, revision 2") &&
+    const bool is_sent = shows_text(stage, "hello = world1, revision 2") &&
                          !messages_to(world, server::client_address(5)).empty();
-    EXPECT_FALSE(is_sent && is_said(stage, "awaits new events")) << stage.text_twin();
-    was_under_way = was_under_way || is_said(stage, "1 on its way");
+    EXPECT_FALSE(is_sent && shows_text(stage, "awaits new events")) << stage.text_twin();
+    was_under_way = was_under_way || shows_text(stage, "1 on its way");
   }
   EXPECT_TRUE(was_under_way);
-  EXPECT_TRUE(is_said(draw_cluster(whole_scene(console.interpreter.world())),
-                      "received 2; awaits new events"));
+  EXPECT_TRUE(shows_text(draw_cluster(whole_scene(console.interpreter.world())),
+                         "received 2; awaits new events"));
 }
 
 TEST(ViewsMatchState, ACanceledWatchIsShownAsEndedOnItsClientsCard) {
   TestConsole console = script::elected();
   console.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
   const Picture stage = draw_cluster(whole_scene(console.interpreter.world()));
-  EXPECT_TRUE(is_said(stage, "c5, client of n1, watched hello, has ended")) << stage.text_twin();
+  EXPECT_TRUE(shows_text(stage, "c5, client of n1, watched hello, has ended")) << stage.text_twin();
 }
 
 // Who joins hears first of its cluster, and then whether it has a vote there.

@@ -12,8 +12,8 @@ TEST(PictureWords, AMultibyteUtf8CharacterCountsAsOneWhenMeasuringAndTruncating)
   EXPECT_EQ(letters("k\u00f6nig \u2192 \U0001F451"), 9U);
   EXPECT_EQ(first_letters("k\u00f6nig", 2), "k\u00f6");
   EXPECT_EQ(first_letters("ab", 5), "ab");
-  EXPECT_EQ(cut_words("\u00e4\u00f6\u00fc\u00df", 4), "\u00e4\u00f6\u00fc\u00df");
-  EXPECT_EQ(cut_words("\u00e4\u00f6\u00fc\u00df", 3), "\u00e4\u00f6\u2026");
+  EXPECT_EQ(truncate_text("\u00e4\u00f6\u00fc\u00df", 4), "\u00e4\u00f6\u00fc\u00df");
+  EXPECT_EQ(truncate_text("\u00e4\u00f6\u00fc\u00df", 3), "\u00e4\u00f6\u2026");
 }
 
 TEST(PictureWords, StringHelpersSplitAtSeparatorsAndTrimWhitespace) {
@@ -22,7 +22,7 @@ TEST(PictureWords, StringHelpersSplitAtSeparatorsAndTrimWhitespace) {
   EXPECT_EQ(behind_last("orrery::raft::step", "::"), "step");
   EXPECT_EQ(trimmed(" \n a b\t"), "a b");
   EXPECT_EQ(trimmed(" \n"), "");
-  EXPECT_EQ(single_words("  a bc  d "), (std::vector<std::string>{"a", "bc", "d"}));
+  EXPECT_EQ(split_words("  a bc  d "), (std::vector<std::string>{"a", "bc", "d"}));
 }
 
 TEST(PictureWords, SearchIgnoresLetterCase) {
@@ -36,8 +36,8 @@ TEST(PictureWords, SearchIgnoresLetterCase) {
 // Ten letters wide, whatever they are.
 class TenLetters : public TextMeasurer {
  public:
-  double width(std::string_view words, Face) const override {
-    return static_cast<double>(letters(words));
+  double width(std::string_view text, Face) const override {
+    return static_cast<double>(letters(text));
   }
   double height(Face) const override { return 1; }
 };

@@ -40,8 +40,8 @@ class HeadlessController : public Controller {
 
   // Executes the commands between the bars, each of which must succeed.
   void type(std::string_view lines) {
-    for (const std::string_view line : words_in(lines, "|")) {
-      EXPECT_TRUE(execute(line)) << line << ": " << complaint();
+    for (const std::string_view line : split_fields(lines, "|")) {
+      EXPECT_TRUE(execute(line)) << line << ": " << error_message();
     }
   }
   std::string output_of(std::string_view line) {
@@ -77,7 +77,7 @@ class HeadlessController : public Controller {
   int runs_notifications = 0;
 
  private:
-  void print(LineKind /*kind*/, const std::string& words) override { console += words + "\n"; }
+  void print(LineKind /*kind*/, const std::string& text) override { console += text + "\n"; }
   void notify(Change change) override { runs_notifications += change == Change::Runs ? 1 : 0; }
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {}

@@ -41,7 +41,7 @@ TEST(LabParts, APartThatEndsWithAQuestionPausesForItsVerdictAndIsThenDone) {
   on.write("77-small/scenario.crank",
            "cluster 1\nsettle\nask Which revision?\n? n1.rev\n\nreveal\n\n# Part 2\nsay Next.\n");
   go_to_question(on, lab, 0);
-  on.answer_lab_in_words("1");
+  on.answer_lab_with_text("1");
   on.continue_lab();
   EXPECT_EQ(on.lab().part(), 0U);
   EXPECT_TRUE(on.lab().done[0]);
@@ -58,14 +58,14 @@ TEST(LabParts, AnsweringAfterSteppingBackKeepsTheCursorAndEarnsFullPoints) {
   go_to_task(on);
   EXPECT_EQ(on.position(), found);
   const course::PartGrade part = on.grade_lab().value().parts[2];
-  EXPECT_EQ(part.points, part.most);
+  EXPECT_EQ(part.points, part.max_points);
 }
 
 TEST(LabSecrets, TheCommitIndexIsHiddenOnlyUntilItsQuestionIsAnswered) {
   HeadlessController on;
   go_to_question(on, "5", 0);
   EXPECT_TRUE(on.hides_commit());
-  on.answer_lab_in_words("1");
+  on.answer_lab_with_text("1");
   on.continue_lab();
   EXPECT_FALSE(on.hides_commit());
   on.begin_part(0);

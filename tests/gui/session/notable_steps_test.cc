@@ -38,7 +38,7 @@ TEST(NotableSteps, TheCursorAndTheClockDoNotMoveWhenNoNotableEventIsComing) {
   on.explore();
   const std::string before = contents_of(on);
   EXPECT_FALSE(on.step_notable());
-  EXPECT_THAT(on.complaint(), ::testing::HasSubstr("No notable event is coming"));
+  EXPECT_THAT(on.error_message(), ::testing::HasSubstr("No notable event is coming"));
   EXPECT_EQ(contents_of(on), before);
 }
 

@@ -47,7 +47,7 @@ TEST(OpenRuns, AnEditedRunIsClosedOnlyWhenTheCallerConfirms) {
   const RunId second = on.current_run().id;
   EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Shrunk*"));
   EXPECT_FALSE(on.close_run(first));
-  EXPECT_EQ(on.complaint(), "Untitled has unsaved work.");
+  EXPECT_EQ(on.error_message(), "Untitled has unsaved work.");
   EXPECT_TRUE(on.close_run(second, Unsaved::Discard));
   EXPECT_EQ(on.current_run().id, first);
   EXPECT_FALSE(on.switch_run(second));

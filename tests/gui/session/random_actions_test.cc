@@ -114,7 +114,8 @@ TEST(RandomActions, ASavedRunReopensWithTheSameBranchesMarksBreakpointsPinsAndSt
       const auto opened = on.open({on.path("a.orrery")});
       ASSERT_TRUE(opened) << "seed " << seed << ": " << opened.error().detail;
       ASSERT_EQ(contents_of(on), contents) << "seed " << seed << "\n" << on.console;
-      for (const auto line : words_in(contents, "\n")) kinds_seen.emplace(words_in(line).front());
+      for (const auto line : split_fields(contents, "\n"))
+        kinds_seen.emplace(split_fields(line).front());
     }
   }
   EXPECT_THAT(kinds_seen, ::testing::ElementsAre("always", "at", "branch", "break", "mark", "pin"));

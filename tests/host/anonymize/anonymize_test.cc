@@ -27,32 +27,32 @@ std::string prefix_after(std::string text) {
 TEST(Pseudonyms, KeepLengthOrderPrefixesAndSlashes) {
   const std::vector<std::string> keys{"",       "/pods/",   "/pods/a",  "/pods/ab", "/pods/b",
                                       "/pods0", "/secrets", "\x01\xfe", "kite",     "kites"};
-  Pseudonyms words;
-  for (const std::string& key : keys) words(Datum::Key, key);
-  words.settle();
+  Pseudonyms pseudonyms;
+  for (const std::string& key : keys) pseudonyms(Datum::Key, key);
+  pseudonyms.settle();
   for (const std::string& a : keys) {
-    const std::string now = words(Datum::Key, a);
+    const std::string now = pseudonyms(Datum::Key, a);
     EXPECT_EQ(now.size(), a.size());
     EXPECT_EQ(std::ranges::count(now, '/'), std::ranges::count(a, '/')) << a;
     EXPECT_EQ(now == a, a.empty()) << a;
     for (const std::string& b : keys) {
-      EXPECT_EQ(now < words(Datum::Key, b), a < b) << a << " " << b;
-      EXPECT_EQ(words(Datum::Key, b).starts_with(now), b.starts_with(a)) << a << " " << b;
+      EXPECT_EQ(now < pseudonyms(Datum::Key, b), a < b) << a << " " << b;
+      EXPECT_EQ(pseudonyms(Datum::Key, b).starts_with(now), b.starts_with(a)) << a << " " << b;
     }
   }
-  EXPECT_EQ(words(Datum::Key, "/pods0"), prefix_after(words(Datum::Key, "/pods/")));
+  EXPECT_EQ(pseudonyms(Datum::Key, "/pods0"), prefix_after(pseudonyms(Datum::Key, "/pods/")));
 }
 
 TEST(Pseudonyms, RootKeepsItsNameAndOrder) {
-  Pseudonyms words;
+  Pseudonyms pseudonyms;
   const std::vector<std::string> names{"alice", "robert", "root", "rootless", "zoe"};
-  for (const std::string& name : names) words(Datum::Name, name);
-  words.settle();
-  EXPECT_EQ(words(Datum::Name, "root"), "root");
+  for (const std::string& name : names) pseudonyms(Datum::Name, name);
+  pseudonyms.settle();
+  EXPECT_EQ(pseudonyms(Datum::Name, "root"), "root");
   for (std::size_t i = 1; i < names.size(); ++i) {
-    EXPECT_LT(words(Datum::Name, names[i - 1]), words(Datum::Name, names[i]));
+    EXPECT_LT(pseudonyms(Datum::Name, names[i - 1]), pseudonyms(Datum::Name, names[i]));
   }
-  EXPECT_FALSE(words(Datum::Name, "rootless").starts_with("root"));
+  EXPECT_FALSE(pseudonyms(Datum::Name, "rootless").starts_with("root"));
 }
 
 // Whatever a page could say a text in: itself, as JSON or Go escapes it, hexadecimal, base64 at each of three places.
@@ -96,15 +96,15 @@ void expect_nothing_of(const std::vector<std::string>& secrets, const std::strin
 
 void expect_same_story(const sim::Timeline& a, const sim::Timeline& b) {
   ASSERT_EQ(a.position(), b.position());
-  const auto told = narration::last_told(a, 2000);
-  const auto now = narration::last_told(b, 2000);
-  ASSERT_EQ(told.size(), now.size());
-  for (std::size_t i = 0; i < told.size(); ++i) {
-    EXPECT_EQ(told[i].position, now[i].position);
-    EXPECT_EQ(told[i].when, now[i].when);
-    EXPECT_EQ(told[i].telling.said.text.size(), now[i].telling.said.text.size())
-        << told[i].telling.said.text << "\n"
-        << now[i].telling.said.text;
+  const auto narrated_steps = narration::last_narrated_steps(a, 2000);
+  const auto now = narration::last_narrated_steps(b, 2000);
+  ASSERT_EQ(narrated_steps.size(), now.size());
+  for (std::size_t i = 0; i < narrated_steps.size(); ++i) {
+    EXPECT_EQ(narrated_steps[i].position, now[i].position);
+    EXPECT_EQ(narrated_steps[i].when, now[i].when);
+    EXPECT_EQ(narrated_steps[i].telling.sentence.text.size(), now[i].telling.sentence.text.size())
+        << narrated_steps[i].telling.sentence.text << "\n"
+        << now[i].telling.sentence.text;
   }
 }
 
@@ -124,18 +124,19 @@ sim::Timeline with_data() {
 }
 
 void expect_anonymized(const sim::Timeline& timeline) {
-  Pseudonyms words;
-  const auto other = anonymized(timeline, &words);
+  Pseudonyms pseudonyms;
+  const auto other = anonymized(timeline, &pseudonyms);
   ASSERT_TRUE(other) << other.error().detail;
   expect_same_story(timeline, *other);
   const std::string page = course::shared_page("a run", *other);
   EXPECT_TRUE(is_in(course::shared_page("a run", timeline), kSecrets[0]))
       << "the search finds what is there";
   expect_nothing_of(kSecrets, page);
-  const auto clean = check_no_leak({.html = page, .title = "a run", .web_app = {}}, words);
+  const auto clean = check_no_leak({.html = page, .title = "a run", .web_app = {}}, pseudonyms);
   EXPECT_TRUE(clean) << clean.error().detail;
   EXPECT_FALSE(check_no_leak(
-      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}}, words));
+      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}},
+      pseudonyms));
   const auto run = script::read_run("page.html", page);
   ASSERT_TRUE(run) << run.error().detail;
   const auto again = script::replay("page.html", *run);
@@ -179,14 +180,15 @@ TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {
 
 // Whether the check finds the value in a run that consists of this remark.
 bool is_found_in(const std::string& value, const std::string& remark) {
-  Pseudonyms words;
-  words(Datum::Value, value);
-  words.settle();
+  Pseudonyms pseudonyms;
+  pseudonyms(Datum::Value, value);
+  pseudonyms.settle();
   sim::Timeline timeline = course::played({"cluster 1", "step"});
   timeline.begin_command("# " + remark);
   EXPECT_TRUE(timeline.perform(*timeline.world().next()));
   return !check_no_leak(
-      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}}, words);
+      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}},
+      pseudonyms);
 }
 
 TEST(LeakCheck, DetectsALeakedValueInPlainQuotedHexOrBase64Form) {
@@ -230,12 +232,12 @@ TEST(Anonymizer, ReplacesTheDataOfAnOpenedDirectory) {
 // A program that talked to the cluster: its requests are bytes.
 TEST(Anonymizer, ReplacesTheDataOfRecordedExternalClients) {
   sim::Timeline timeline = course::played({"cluster 3", "settle"});
-  std::uint64_t ticket = 0;
+  std::uint64_t call_id = 0;
   const auto ask = [&](rpc::Request request) {
-    const client::ExternalClientRequest asked{
-        .ticket = ++ticket, .via = 1, .request = std::move(request), .token = {}};
+    const client::ExternalClientRequest requested{
+        .ticket = ++call_id, .via = 1, .request = std::move(request), .token = {}};
     ASSERT_TRUE(timeline.perform(
-        sim::Submit{.client = 1, .command = client::ExternalClientCommand(asked)}));
+        sim::Submit{.client = 1, .command = client::ExternalClientCommand(requested)}));
     for (int i = 0; i < 60; ++i) {
       const auto next = timeline.world().next();
       ASSERT_TRUE(next && timeline.perform(*next));

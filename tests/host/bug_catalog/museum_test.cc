@@ -10,8 +10,8 @@ namespace {
 
 class Museum : public testing::Test {
  protected:
-  void write(const std::string& name, std::string_view words) {
-    ASSERT_TRUE(platform::write_file(scratch_.folder() + "/" + name, words));
+  void write(const std::string& name, std::string_view contents) {
+    ASSERT_TRUE(platform::write_file(scratch_.folder() + "/" + name, contents));
   }
 
   platform::TempDirectory scratch_;

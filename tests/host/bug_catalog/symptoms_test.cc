@@ -10,8 +10,8 @@
 namespace orrery::bug_catalog {
 namespace {
 
-std::vector<std::string> cards_of(const SymptomAnswers& complaint) {
-  const auto found = suspects_of(complaint);
+std::vector<std::string> cards_of(const SymptomAnswers& answers) {
+  const auto found = suspects_of(answers);
   EXPECT_TRUE(found) << found.error().detail;
   std::vector<std::string> out;
   if (!found) return out;

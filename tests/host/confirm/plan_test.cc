@@ -22,7 +22,7 @@ Result<ConfirmPlan> planned(const std::string& lines) {
 std::vector<std::string> outline(const ConfirmPlan& plan) {
   std::vector<std::string> out;
   for (const real::Step& step : plan.steps) {
-    if (const auto* call = get_if<real::SendRequest>(&step.what)) out.push_back(call->asked.line);
+    if (const auto* call = get_if<real::SendRequest>(&step.what)) out.push_back(call->command.line);
     if (const auto* arm = get_if<real::ArmCrash>(&step.what))
       out.push_back("arm " + arm->failpoint);
     if (holds_alternative<real::CrashMember>(step.what)) out.emplace_back("crash");

@@ -96,7 +96,7 @@ TEST_F(ImportedMemberTest, TheWalMayBeInASeparateDirectory) {
   const auto alone = find_members({in("data")});
   ASSERT_TRUE(alone) << alone.error().detail;
   ASSERT_EQ(alone->account.findings.size(), 1U);
-  EXPECT_EQ(alone->account.findings[0].words, in("data") + " has no log");
+  EXPECT_EQ(alone->account.findings[0].summary, in("data") + " has no log");
   const auto log = find_members({in("log")});
   ASSERT_FALSE(log);
   EXPECT_EQ(

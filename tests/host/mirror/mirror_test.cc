@@ -73,8 +73,8 @@ std::int64_t time_limit_for(const script::Command& command) {
 // Returns the script's cluster, or nothing if the script has more than client commands, uses bugs or takes long.
 // Scripts with a quota are excluded too, because file sizes depend on timing.
 std::optional<script::Cluster> cluster_command_of(const std::string& file) {
-  const auto words = platform::read_file(file);
-  const auto script = words ? script::read_script(file, *words) : fail(words.error());
+  const auto contents = platform::read_file(file);
+  const auto script = contents ? script::read_script(file, *contents) : fail(contents.error());
   const auto all = script ? cli::unrolled_commands(*script) : fail(script.error());
   if (!all || cli::first_unmapped(*all) != nullptr) return std::nullopt;
   constexpr std::int64_t kLongest = 15;
@@ -82,7 +82,7 @@ std::optional<script::Cluster> cluster_command_of(const std::string& file) {
   script::Cluster out;
   for (const script::ScriptBlock& block : script->blocks) {
     for (const script::Command& command : block.commands) {
-      if (const auto* wanted = get_if<script::Cluster>(&command.body)) out = *wanted;
+      if (const auto* cluster = get_if<script::Cluster>(&command.body)) out = *cluster;
       timeout += time_limit_for(command);
     }
   }
@@ -93,8 +93,8 @@ std::optional<script::Cluster> cluster_command_of(const std::string& file) {
   return is_left_out ? std::nullopt : std::optional(out);
 }
 
-bool wants_release(const script::Cluster& wanted, std::string_view line) {
-  return wanted.version.empty() || wanted.version.starts_with(line);
+bool wants_release(const script::Cluster& cluster, std::string_view line) {
+  return cluster.version.empty() || cluster.version.starts_with(line);
 }
 
 class MirrorOnUpstreamEtcd : public MirrorCommand {
@@ -114,17 +114,17 @@ class MirrorOnUpstreamEtcd : public MirrorCommand {
 TEST_F(MirrorOnUpstreamEtcd, UpstreamEtcdAnswersShortClientOnlyScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
-    const auto wanted = cluster_command_of(file);
-    if (!wanted || !wants_release(*wanted, "v3.4")) continue;
+    const auto cluster = cluster_command_of(file);
+    if (!cluster || !wants_release(*cluster, "v3.4")) continue;
     SCOPED_TRACE(file);
     const upstream::TempDirectory place("mirror");
     const upstream::Upstream upstream(options(place, "etcd"));
     ASSERT_TRUE(upstream.healthy()) << upstream.log();
 
-    const Output ran = mirror(file, plain(upstream.endpoint()), "--quiet");
+    const Output result = mirror(file, plain(upstream.endpoint()), "--quiet");
 
-    EXPECT_EQ(ran.status, 0) << ran.words;
-    EXPECT_NE(ran.words.find("different: 0,"), std::string::npos) << ran.words;
+    EXPECT_EQ(result.status, 0) << result.output;
+    EXPECT_NE(result.output.find("different: 0,"), std::string::npos) << result.output;
     ++played;
   }
   EXPECT_GE(played, 4U);
@@ -142,31 +142,31 @@ TEST_F(MirrorOnUpstreamEtcd, ABugOfTheRealClusterIsADifferenceUnlessTheModelHasI
     const std::string cluster = std::string("cluster 1 --as v3.4.23") +
                                 (has_it ? " --bug compact_drops_tombstone_at_rev\n" : "\n");
 
-    const Output ran = mirror(script(cluster + story), plain(upstream.endpoint()));
+    const Output result = mirror(script(cluster + story), plain(upstream.endpoint()));
 
-    EXPECT_EQ(ran.status, has_it ? 0 : 1) << ran.words;
+    EXPECT_EQ(result.status, has_it ? 0 : 1) << result.output;
     if (has_it) continue;
-    EXPECT_NE(ran.words.find("   7 watch a --rev=3 (2 line(s) received)\n     DIFFERS\n"),
+    EXPECT_NE(result.output.find("   7 watch a --rev=3 (2 line(s) received)\n     DIFFERS\n"),
               std::string::npos)
-        << ran.words;
-    EXPECT_NE(ran.words.find("! events: type: DELETE"), std::string::npos) << ran.words;
+        << result.output;
+    EXPECT_NE(result.output.find("! events: type: DELETE"), std::string::npos) << result.output;
   }
 }
 
 TEST_F(MirrorCommand, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
   std::size_t played = 0;
   for (const std::string& file : all_scripts()) {
-    const auto wanted = cluster_command_of(file);
-    if (!wanted) continue;
+    const auto cluster = cluster_command_of(file);
+    if (!cluster) continue;
     SCOPED_TRACE(file);
-    std::string flags = "--members " + std::to_string(wanted->members) + " --listen-client-port 0";
-    for (std::uint32_t no = 2; no <= wanted->members; ++no) flags += ",0";
-    if (!wanted->version.empty()) flags += " --as " + wanted->version;
+    std::string flags = "--members " + std::to_string(cluster->members) + " --listen-client-port 0";
+    for (std::uint32_t no = 2; no <= cluster->members; ++no) flags += ",0";
+    if (!cluster->version.empty()) flags += " --as " + cluster->version;
     const Serving serving(flags);
 
-    const Output ran = mirror(file, serving.endpoints(), "--quiet");
+    const Output result = mirror(file, serving.endpoints(), "--quiet");
 
-    EXPECT_EQ(ran.status, 0) << ran.words;
+    EXPECT_EQ(result.status, 0) << result.output;
     ++played;
   }
   EXPECT_GE(played, 6U);
@@ -174,7 +174,7 @@ TEST_F(MirrorCommand, OrrerysRealServersAnswerScriptsAsTheSimulatorDoes) {
 
 TEST_F(MirrorCommand, KvLeaseClusterMaintenanceAndAuthCallsAreCompared) {
   const Serving serving("--as v3.5.9 --members 3 --listen-client-port 0,0,0");
-  const Output ran = mirror(
+  const Output result = mirror(
       script(
           "cluster 3 --as v3.5.9\nuntil leader != none within 5s\nput a 1\nput a 2 --prev-kv\n"
           "get a --rev=2\nget a --rev=99\ndel none\ntxn if value(\"a\") = \"2\" then put b 1; get "
@@ -191,97 +191,101 @@ TEST_F(MirrorCommand, KvLeaseClusterMaintenanceAndAuthCallsAreCompared) {
           "put big 1 &\nget --prefix r\n"),
       serving.endpoints());
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("compared: 44,"), std::string::npos) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_NE(result.output.find("compared: 44,"), std::string::npos) << result.output;
 }
 
 // 3.4 has no method for the second line, and later releases do.
 TEST_F(MirrorCommand, AScriptThatNamesNoReleaseIsSimulatedAsTheRealClustersRelease) {
   const Serving serving("--as v3.4.23 --listen-client-port 0");
 
-  const Output ran = mirror(script("put a 1\nauth status\n"), serving.endpoints());
+  const Output result = mirror(script("put a 1\nauth status\n"), serving.endpoints());
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("   2 auth status\n     same\n"), std::string::npos) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_NE(result.output.find("   2 auth status\n     same\n"), std::string::npos)
+      << result.output;
 }
 
 TEST_F(MirrorCommand, EventsAreComparedInTheirOrderWhenAWatchEnds) {
   const Serving serving("--listen-client-port 0");
-  const Output ran =
+  const Output result =
       mirror(script("cluster 1\nsettle\nwatch k --prefix --name w1\nput k1 1\nput k2 2\ndel k1\n"
                     "watch k --prefix --rev=1 --prev-kv --name w2\ntxn if version(\"z\") = \"0\" "
                     "then put k3 3; put k4 4\ncancel w1\n"
                     "put k5 5\ncompact 4\nwatch k --prefix --rev=2 --name w3\n"),
              serving.endpoints());
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("(5 line(s) received)"), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("(6 line(s) received)"), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("--name=w3 (1 line(s) received)"), std::string::npos) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
+  EXPECT_NE(result.output.find("(5 line(s) received)"), std::string::npos) << result.output;
+  EXPECT_NE(result.output.find("(6 line(s) received)"), std::string::npos) << result.output;
+  EXPECT_NE(result.output.find("--name=w3 (1 line(s) received)"), std::string::npos)
+      << result.output;
 }
 
 TEST_F(MirrorCommand, AMismatchIsReportedWithTheScriptLineAndBothResponses) {
   const Serving serving("--listen-client-port 0");
   EXPECT_EQ(mirror(script("cluster 1\nput a 1\n"), serving.endpoints()).status, 0);
 
-  const Output ran = mirror(script("cluster 1\nput b 1\nget a\n"), serving.endpoints(), "--quiet");
+  const Output result =
+      mirror(script("cluster 1\nput b 1\nget a\n"), serving.endpoints(), "--quiet");
 
-  EXPECT_EQ(ran.status, 1) << ran.words;
-  EXPECT_NE(ran.words.find("   2 put b 1\n     DIFFERS\n"), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("! header: revision: 2"), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("| kvs: key: \"a\""), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("responses and watches compared: 2, different: 2,"), std::string::npos)
-      << ran.words;
+  EXPECT_EQ(result.status, 1) << result.output;
+  EXPECT_NE(result.output.find("   2 put b 1\n     DIFFERS\n"), std::string::npos) << result.output;
+  EXPECT_NE(result.output.find("! header: revision: 2"), std::string::npos) << result.output;
+  EXPECT_NE(result.output.find("| kvs: key: \"a\""), std::string::npos) << result.output;
+  EXPECT_NE(result.output.find("responses and watches compared: 2, different: 2,"),
+            std::string::npos)
+      << result.output;
 }
 
 TEST_F(MirrorCommand, AScriptThatInjectsAFaultIsRefusedBeforeAnythingIsSent) {
   const Serving serving("--members 3 --listen-client-port 0,0,0");
   for (const std::string line :
        {"crash n1", "cut n2->n3", "cluster 1", "repeat 2 quietly crash n1"}) {
-    const Output ran =
+    const Output result =
         mirror(script("cluster 3\nsettle\nput a 1\n" + line + "\nget a\n"), serving.endpoints());
 
-    EXPECT_EQ(ran.status, 3) << ran.words;
-    EXPECT_NE(ran.words.find("script.crank:4: "), std::string::npos) << ran.words;
-    EXPECT_EQ(ran.words.find("same"), std::string::npos) << ran.words;
+    EXPECT_EQ(result.status, 3) << result.output;
+    EXPECT_NE(result.output.find("script.crank:4: "), std::string::npos) << result.output;
+    EXPECT_EQ(result.output.find("same"), std::string::npos) << result.output;
   }
   EXPECT_EQ(mirror(script("cluster 3\nget a\n"), serving.endpoints()).status, 0);
 }
 
 TEST_F(MirrorCommand, CommandsUnderQuietlyAreSentAndInspectionCommandsAreReportedAsSkipped) {
   const Serving serving("--listen-client-port 0");
-  const Output ran = mirror(script("cluster 1\nsettle\nquietly put a 1\nget a\nprint n1.rev\n"),
-                            serving.endpoints(), "--quiet");
+  const Output result = mirror(script("cluster 1\nsettle\nquietly put a 1\nget a\nprint n1.rev\n"),
+                               serving.endpoints(), "--quiet");
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
   for (const char* line :
        {"   5 print n1.rev\n     left out: it only inspects the simulation",
         "responses and watches compared: 2, different: 0, commands skipped: 3"}) {
-    EXPECT_NE(ran.words.find(line), std::string::npos) << line << " in\n" << ran.words;
+    EXPECT_NE(result.output.find(line), std::string::npos) << line << " in\n" << result.output;
   }
 }
 
 TEST_F(MirrorCommand, AWaitThatIsTooLongStopsTheScript) {
   const Serving serving("--listen-client-port 0");
-  const Output ran = mirror(script("cluster 1\nput a 1\nrun 2m\nget a\n"), serving.endpoints());
+  const Output result = mirror(script("cluster 1\nput a 1\nrun 2m\nget a\n"), serving.endpoints());
 
-  EXPECT_EQ(ran.status, 3) << ran.words;
-  EXPECT_NE(ran.words.find("and the limit is 60 s"), std::string::npos) << ran.words;
+  EXPECT_EQ(result.status, 3) << result.output;
+  EXPECT_NE(result.output.find("and the limit is 60 s"), std::string::npos) << result.output;
 }
 
 TEST_F(MirrorCommand, TheLockAndElectCommandsAreComparedRpcByRpc) {
   const Serving serving("--listen-client-port 0");
-  const Output ran =
+  const Output result =
       mirror(script("cluster 1\nsettle\nlock m --name a\nlock m --name b &\nget m --prefix\n"
                     "cancel a\nrun 1s\nget m --prefix\nelect e me --name c\nlease grant 5\nrun 3s\n"
                     "lease list\ncancel b\ncancel c\nget --prefix ''\n"),
              serving.endpoints());
 
-  EXPECT_EQ(ran.status, 0) << ran.words;
+  EXPECT_EQ(result.status, 0) << result.output;
   for (const char* line : {"lock m --name=a: /etcdserverpb.Lease/LeaseGrant\n     same",
                            "lock m --name=b: /etcdserverpb.KV/Txn\n     same",
                            "elect e me --name=c: /etcdserverpb.KV/Txn\n     same"}) {
-    EXPECT_NE(ran.words.find(line), std::string::npos) << line << " in\n" << ran.words;
+    EXPECT_NE(result.output.find(line), std::string::npos) << line << " in\n" << result.output;
   }
 }
 
@@ -294,24 +298,24 @@ TEST_F(MirrorCommand, TheUserFlagAuthenticatesCallsThatNameNoUser) {
   const std::string story = script("cluster 1 --as v3.4.23\nput a 1\nget a\n");
 
   const Output as_nobody = mirror(story, serving.endpoints());
-  EXPECT_EQ(as_nobody.status, 1) << as_nobody.words;
-  EXPECT_NE(as_nobody.words.find("error 3: etcdserver: user name is empty"), std::string::npos)
-      << as_nobody.words;
+  EXPECT_EQ(as_nobody.status, 1) << as_nobody.output;
+  EXPECT_NE(as_nobody.output.find("error 3: etcdserver: user name is empty"), std::string::npos)
+      << as_nobody.output;
   const Output as_root = mirror(story, serving.endpoints(), "--user root:pw");
-  EXPECT_EQ(as_root.status, 0) << as_root.words;
+  EXPECT_EQ(as_root.status, 0) << as_root.output;
 }
 
 TEST_F(MirrorCommand, AFailureToStartGivesItsReason) {
   const std::string silent = testing::reserve_address();
   const Output missing = mirror("/nonexistent.crank", silent);
   EXPECT_EQ(missing.status, 2);
-  EXPECT_NE(missing.words.find("/nonexistent.crank"), std::string::npos) << missing.words;
+  EXPECT_NE(missing.output.find("/nonexistent.crank"), std::string::npos) << missing.output;
   const Output unreadable = mirror(script("put a\n"), silent);
   EXPECT_EQ(unreadable.status, 2);
-  EXPECT_NE(unreadable.words.find("script.crank:1"), std::string::npos) << unreadable.words;
+  EXPECT_NE(unreadable.output.find("script.crank:1"), std::string::npos) << unreadable.output;
   const Output nobody = mirror(script("put a 1\n"), silent);
   EXPECT_EQ(nobody.status, 2);
-  EXPECT_NE(nobody.words.find("--endpoints " + silent), std::string::npos) << nobody.words;
+  EXPECT_NE(nobody.output.find("--endpoints " + silent), std::string::npos) << nobody.output;
 }
 
 }  // namespace

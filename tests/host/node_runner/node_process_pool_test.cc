@@ -49,7 +49,7 @@ TEST_F(NodeProcessPoolTest, RunsAProcessForEveryMember) {
   go_on(world, node_pool, 6);
 
   EXPECT_EQ(world.awaited_program(), 0U);
-  EXPECT_EQ(world.member(3).program()->told, 3U);
+  EXPECT_EQ(world.member(3).program()->event_count, 3U);
 }
 
 TEST_F(NodeProcessPoolTest, ReplaysEventsToAProcessAfterTimeTravel) {
@@ -134,11 +134,12 @@ TEST(Answers, ADifferenceSuggestsItsLikelyCause) {
        "Look for a random number, a clock, iteration over a set, or state from "
        "before `start`"},
   }};
-  for (const auto& [before, now, words] : kDifferent) EXPECT_EQ(difference(before, now), words);
+  for (const auto& [before, now, expected] : kDifferent)
+    EXPECT_EQ(difference(before, now), expected);
 }
 
 TEST(Answers, ACommandLineIsSplitAsAShellDoes) {
-  EXPECT_EQ(words_of(R"(python3 'my node.py' --x "a b"c)"),
+  EXPECT_EQ(split_command(R"(python3 'my node.py' --x "a b"c)"),
             (std::vector<std::string>{"python3", "my node.py", "--x", "a bc"}));
 }
 

@@ -20,9 +20,9 @@ class CountedMember {
   }
 
   void ask(rpc::Request request) {
-    const Ticket ticket = callers_.ask(std::move(request));
-    ASSERT_NE(callers_.answer_to(ticket), nullptr);
-    EXPECT_FALSE(callers_.answer_to(ticket)->error);
+    const CallId call_id = callers_.ask(std::move(request));
+    ASSERT_NE(callers_.answer_to(call_id), nullptr);
+    EXPECT_FALSE(callers_.answer_to(call_id)->error);
   }
 
   Operations operations() const { return count_.of(1); }

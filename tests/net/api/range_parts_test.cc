@@ -15,7 +15,7 @@ namespace orrery::net {
 namespace {
 
 constexpr std::string_view kMethod = "/etcdserverpb.KV/RangeStream";
-constexpr std::size_t kUsualBytes = 1'572'864;
+constexpr std::size_t kDefaultMaxBytes = 1'572'864;
 
 rpc::RangeResponse response_with(int keys, std::size_t value_bytes) {
   rpc::RangeResponse out;
@@ -48,7 +48,7 @@ std::vector<std::size_t> keys_of(const std::vector<Bytes>& parts) {
 
 TEST(RangeParts, GrowForSmallValuesAndShrinkForLargeOnes) {
   using Sizes = std::vector<std::size_t>;
-  const auto small = range_parts(rpc::encode(response_with(100, 10)), kUsualBytes);
+  const auto small = range_parts(rpc::encode(response_with(100, 10)), kDefaultMaxBytes);
   EXPECT_EQ(keys_of(small), (Sizes{10, 20, 40, 30}));
   const auto large = range_parts(rpc::encode(response_with(30, 1'000)), 4'000);
   EXPECT_EQ(keys_of(large), (Sizes{10, 5, 5, 5, 5}));
@@ -57,7 +57,7 @@ TEST(RangeParts, GrowForSmallValuesAndShrinkForLargeOnes) {
 
 TEST(RangeParts, MergeIntoTheWholeResponseWithTheHeaderInTheLast) {
   const rpc::RangeResponse whole = response_with(25, 3);
-  const auto parts = range_parts(rpc::encode(whole), kUsualBytes);
+  const auto parts = range_parts(rpc::encode(whole), kDefaultMaxBytes);
   rpc::RangeResponse merged;
   for (const Bytes& part : parts) {
     rpc::RangeResponse one = held_by(part);
@@ -81,8 +81,8 @@ TEST(RangeParts, ExistFrom37OnAndOnlyInKeyOrder) {
   EXPECT_EQ(
       caller.ask_stream(kMethod, rpc::encode(request), seconds(5)),
       (GrpcClient::Reply{
-          .code = 12, .words = "RangeStream does not support custom sort orders", .bytes = {}}));
-  EXPECT_EQ(GrpcClient(older.endpoints()).ask_stream(kMethod, {}, seconds(5)).words,
+          .code = 12, .message = "RangeStream does not support custom sort orders", .bytes = {}}));
+  EXPECT_EQ(GrpcClient(older.endpoints()).ask_stream(kMethod, {}, seconds(5)).message,
             "unknown method RangeStream for service etcdserverpb.KV");
 }
 

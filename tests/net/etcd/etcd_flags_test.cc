@@ -20,12 +20,12 @@
 namespace orrery::etcd {
 namespace {
 
-using Words = std::vector<std::string>;
+using Arguments = std::vector<std::string>;
 using server::Version;
 
-std::string refusal(const Words& words) {
+std::string refusal(const Arguments& arguments) {
   EtcdFlags flags;
-  const auto parsed = flags.parse(words);
+  const auto parsed = flags.parse(arguments);
   return parsed ? "" : parsed.error().detail;
 }
 
@@ -35,7 +35,7 @@ TEST(EtcdFlags, AcceptOneOrTwoDashesAndEitherValueSyntax) {
                                    "--strict-reconfig-check=false", "--unsafe-no-fsync",
                                    "-client-cert-auth", "--log-level=warn", "--", "rest"});
   ASSERT_TRUE(parsed) << parsed.error().detail;
-  EXPECT_EQ(parsed->rest, Words{"rest"});
+  EXPECT_EQ(parsed->rest, Arguments{"rest"});
   const EtcdOptions& options = flags.options();
   EXPECT_EQ(options.name, "n1");
   EXPECT_EQ(options.data_dir, "/tmp/x");
@@ -46,8 +46,8 @@ TEST(EtcdFlags, AcceptOneOrTwoDashesAndEitherValueSyntax) {
 
 TEST(EtcdFlags, AreRefusedWithGosMessages) {
   struct Row {
-    Words words;
-    std::string said;
+    Arguments arguments;
+    std::string expected_error;
   };
   const std::array rows{
       Row{{"--nosuchflag"}, "flag provided but not defined: -nosuchflag"},
@@ -78,7 +78,7 @@ TEST(EtcdFlags, AreRefusedWithGosMessages) {
       Row{{"--listen-client-urls", "http://127.0.0.1:1/path"},
           "invalid value \"http://127.0.0.1:1/path\" for flag -listen-client-urls: URL must not "
           "contain a path: http://127.0.0.1:1/path"}};
-  for (const Row& row : rows) EXPECT_EQ(refusal(row.words), row.said);
+  for (const Row& row : rows) EXPECT_EQ(refusal(row.arguments), row.expected_error);
 }
 
 TEST(EtcdFlags, VariablesAreReadAndUnknownConflictingOrInvalidOnesAreReported) {
@@ -92,12 +92,12 @@ TEST(EtcdFlags, VariablesAreReadAndUnknownConflictingOrInvalidOnesAreReported) {
                                             {"HOME", "/"}});
   ASSERT_TRUE(around);
   EXPECT_EQ(flags.options().data_dir, "/tmp/y");
-  EXPECT_EQ(around->unknown, (Words{"ETCD_SNAPSHOT_COUNT=", "ETCD_FOO=1"}));
+  EXPECT_EQ(around->unknown, (Arguments{"ETCD_SNAPSHOT_COUNT=", "ETCD_FOO=1"}));
   EXPECT_EQ(around->conflicting, "");
   EXPECT_EQ(flags.read_variables({{"ETCD_NAME", "zoe"}})->conflicting, "ETCD_NAME");
-  const auto wrong = flags.read_variables({{"ETCD_MAX_WALS", "many"}});
-  ASSERT_FALSE(wrong);
-  EXPECT_EQ(wrong.error().detail, "invalid value \"many\" for ETCD_MAX_WALS: parse error");
+  const auto invalid = flags.read_variables({{"ETCD_MAX_WALS", "many"}});
+  ASSERT_FALSE(invalid);
+  EXPECT_EQ(invalid.error().detail, "invalid value \"many\" for ETCD_MAX_WALS: parse error");
 }
 
 TEST(EtcdFlags, AConfigFileReplacesEtcdsFlagsButKeepsOrrerysOwn) {
@@ -147,9 +147,9 @@ TEST(Settings, AConfigFileIsParsedAsYamlOrJson) {
 }
 
 // What etcd says of flags that can be read and ask for what cannot be. None = it would start.
-std::string complaint(const Words& words, Version version = Version::V3_6) {
+std::string error_of(const Arguments& arguments, Version version = Version::V3_6) {
   EtcdFlags flags(version);
-  const auto parsed = flags.parse(words);
+  const auto parsed = flags.parse(arguments);
   EXPECT_TRUE(parsed) << parsed.error().detail;
   const bool must_advertise =
       flags.is_set("listen-client-urls") && !flags.is_set("advertise-client-urls");
@@ -162,12 +162,12 @@ std::string complaint(const Words& words, Version version = Version::V3_6) {
 }
 
 struct RejectedFlags {
-  Words words;
-  std::string said;
+  Arguments arguments;
+  std::string expected_error;
 };
 
 void expect_complaints(const std::vector<RejectedFlags>& rows) {
-  for (const RejectedFlags& row : rows) EXPECT_EQ(complaint(row.words), row.said);
+  for (const RejectedFlags& row : rows) EXPECT_EQ(error_of(row.arguments), row.expected_error);
 }
 
 TEST(EtcdServerOptions, AListenUrlWithAHostNameOrANonLoopbackAddressIsRefused) {
@@ -288,16 +288,16 @@ TEST(EtcdServerOptions, AMultiMemberProcessTakesItsMemberNamesFromInitialCluster
   EXPECT_EQ(server_options->config.places[0].name, "b");
   EXPECT_EQ(server_options->config.places[1].name, "a");
   EXPECT_EQ(server_options->config.places[2].name, "c");
-  EXPECT_EQ(complaint({"--members=2", "--initial-cluster",
-                       "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}),
+  EXPECT_EQ(error_of({"--members=2", "--initial-cluster",
+                      "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}),
             "--initial-cluster names 3 members, but --members is 2");
 }
 
 // -- releases
 
-std::string refusal_of(Version version, const Words& words) {
+std::string refusal_of(Version version, const Arguments& arguments) {
   EtcdFlags flags(version);
-  const auto parsed = flags.parse(words);
+  const auto parsed = flags.parse(arguments);
   return parsed ? "" : parsed.error().detail;
 }
 
@@ -336,7 +336,7 @@ TEST(FlagRows, AFlagAddedInAPatchReleaseIsRejectedBeforeItAndLaxModeAcceptsAnyRe
   }
   EtcdFlags lax(Version::V3_6, EtcdFlags::Known::ToAny);
   ASSERT_TRUE(lax.parse({"--enable-v2", "--debug", "--experimental-max-learners=2", "--name=a"}));
-  EXPECT_EQ(lax.strangers(), (Words{"--debug", "--enable-v2", "--experimental-max-learners"}));
+  EXPECT_EQ(lax.strangers(), (Arguments{"--debug", "--enable-v2", "--experimental-max-learners"}));
   EXPECT_EQ(lax.options().max_learners, 2U);
 }
 
@@ -354,7 +354,7 @@ TEST(FlagRows, AnIgnoredFlagDescribesItsEffectInEtcd) {
   EXPECT_EQ(idle[1].name, "--memory-mlock");
   EXPECT_EQ(idle[2].name, "--feature-gates=StopGRPCServiceOnDefrag");
   EXPECT_EQ(flags.deprecations(),
-            Words{"--snapshot-count is deprecated in 3.6 and will be decommissioned in 3.7."});
+            Arguments{"--snapshot-count is deprecated in 3.6 and will be decommissioned in 3.7."});
 }
 
 TEST(FlagRows, SupportedFlagsAreAppliedToTheServerOptions) {
@@ -404,9 +404,9 @@ TEST(Settings, DiscoveryConfigIsParsedWithTheFieldsOfTheGoClient) {
             "discovery-token=t discovery-endpoints=http://a:1,http://b:1 "
             "discovery-dial-timeout=5000000000ns discovery-cacert=ca "
             "discovery-insecure-transport=false discovery-user=kim discovery-password=secret ");
-  const auto wrong =
+  const auto invalid =
       read_etcd_settings("discovery-config: {client: {endpoints: x}}\n", Version::V3_6);
-  EXPECT_EQ(wrong ? "" : wrong.error().detail,
+  EXPECT_EQ(invalid ? "" : invalid.error().detail,
             "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal string into Go "
             "struct field ConfigSpec.discovery-config.client.endpoints of type []string");
 }
@@ -415,7 +415,7 @@ TEST(Settings, DiscoveryConfigIsParsedWithTheFieldsOfTheGoClient) {
 TEST(Settings, WrongTypesAndBadYamlInAConfigFileGiveUpstreamEtcdsErrors) {
   struct Row {
     std::string file;
-    std::string said;
+    std::string expected_error;
   };
   const std::string cannot =
       "error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ";
@@ -449,7 +449,7 @@ TEST(Settings, WrongTypesAndBadYamlInAConfigFileGiveUpstreamEtcdsErrors) {
           "error converting YAML to JSON: yaml: mapping values are not allowed in this context"}};
   for (const Row& row : rows) {
     const auto read = read_etcd_settings(row.file + "\n", Version::V3_4);
-    EXPECT_EQ(read ? "" : read.error().detail, row.said) << row.file;
+    EXPECT_EQ(read ? "" : read.error().detail, row.expected_error) << row.file;
   }
 }
 

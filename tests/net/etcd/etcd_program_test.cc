@@ -32,7 +32,7 @@ TEST(ProgramEtcd, TheExitStatusReportsTerminationBySigtermOrSigint) {
   const TempDirectory folder;
   for (const int signal : {SIGTERM, SIGINT}) {
     Etcd etcd(folder.path(), kAnyPort);
-    ASSERT_TRUE(etcd.says(kReady)) << etcd.words();
+    ASSERT_TRUE(etcd.says(kReady)) << etcd.output();
 
     const int status = etcd.end(signal);
 
@@ -47,26 +47,26 @@ TEST(ProgramEtcd, ReportsFlagErrorsWithEtcdsMessagesAndExitStatuses) {
   };
   const Output unknown = run("--nosuchflag");
   EXPECT_EQ(unknown.status, 2);
-  EXPECT_TRUE(unknown.words.starts_with("flag provided but not defined: -nosuchflag\nUsage"))
-      << unknown.words;
+  EXPECT_TRUE(unknown.output.starts_with("flag provided but not defined: -nosuchflag\nUsage"))
+      << unknown.output;
   const Output word = run("--as v3.4.23 foo");
   EXPECT_EQ(word.status, 1);
-  EXPECT_NE(word.words.find("E | etcdmain: error verifying flags, 'foo' is not a valid flag. See "
-                            "'etcd --help'."),
+  EXPECT_NE(word.output.find("E | etcdmain: error verifying flags, 'foo' is not a valid flag. See "
+                             "'etcd --help'."),
             std::string::npos)
-      << word.words;
+      << word.output;
   const Output conflict = run("--name kim", "ETCD_NAME=zoe");
   EXPECT_EQ(conflict.status, 1);
-  EXPECT_NE(conflict.words.find("is shadowed by corresponding command-line flag"),
+  EXPECT_NE(conflict.output.find("is shadowed by corresponding command-line flag"),
             std::string::npos)
-      << conflict.words;
+      << conflict.output;
   EXPECT_EQ(run("--config-file /nonexistent").status, 1);
   const Output help = run("--help");
   EXPECT_EQ(help.status, 0);
-  EXPECT_NE(help.words.find("--initial-advertise-peer-urls"), std::string::npos);
+  EXPECT_NE(help.output.find("--initial-advertise-peer-urls"), std::string::npos);
   const Output version = run("-version --as=v3.4.23");
   EXPECT_EQ(version.status, 0);
-  EXPECT_TRUE(version.words.starts_with("etcd Version: 3.4.23\n")) << version.words;
+  EXPECT_TRUE(version.output.starts_with("etcd Version: 3.4.23\n")) << version.output;
 }
 
 TEST(ProgramEtcd, APortInUseFailsStartupWithABindError) {
@@ -79,7 +79,7 @@ TEST(ProgramEtcd, APortInUseFailsStartupWithABindError) {
             "--listen-client-urls " + url + " --advertise-client-urls " + url);
 
   EXPECT_EQ(second.status, 1);
-  EXPECT_NE(second.words.find("bind: address already in use"), std::string::npos) << second.words;
+  EXPECT_NE(second.output.find("bind: address already in use"), std::string::npos) << second.output;
 }
 
 TEST(ProgramEtcd, AnUncreatableDataDirFailsStartupWithAFatalLogThatNamesIt) {
@@ -87,29 +87,30 @@ TEST(ProgramEtcd, AnUncreatableDataDirFailsStartupWithAFatalLogThatNamesIt) {
   std::filesystem::create_directories(folder.path());
   ASSERT_TRUE(platform::write_file(folder.path() + "/file", ""));
 
-  const Output ran = shell("cd '" + folder.path() + "' && '" + ORRERY_PROGRAM + "' etcd " +
-                           kAnyPort + "--data-dir file/a");
+  const Output result = shell("cd '" + folder.path() + "' && '" + ORRERY_PROGRAM + "' etcd " +
+                              kAnyPort + "--data-dir file/a");
 
-  EXPECT_EQ(ran.status, 1);
-  EXPECT_NE(ran.words.find(R"("level":"fatal")"), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find(R"("error":"file/a: cannot make: Not a directory"})"), std::string::npos)
-      << ran.words;
+  EXPECT_EQ(result.status, 1);
+  EXPECT_NE(result.output.find(R"("level":"fatal")"), std::string::npos) << result.output;
+  EXPECT_NE(result.output.find(R"("error":"file/a: cannot make: Not a directory"})"),
+            std::string::npos)
+      << result.output;
 }
 
 TEST(ProgramEtcd, WaitsForTheLockOnItsDataDirectory) {
   const TempDirectory folder;
   Etcd first(folder.path(), kAnyPort + "--data-dir one");
-  ASSERT_TRUE(first.says(kReady)) << first.words();
+  ASSERT_TRUE(first.says(kReady)) << first.output();
   const Etcd second(folder.path(), kAnyPort + "--data-dir one");
   Etcd third(folder.path(), kAnyPort + "--data-dir one");
   std::this_thread::sleep_for(std::chrono::milliseconds(500));
-  EXPECT_EQ(second.words().find(kReady), std::string::npos);
+  EXPECT_EQ(second.output().find(kReady), std::string::npos);
 
   const int status = third.end(SIGTERM);
   (void)first.end(SIGKILL);
 
   EXPECT_TRUE(WIFSIGNALED(status)) << "who waits can be ended";
-  EXPECT_TRUE(second.says(kReady)) << second.words();
+  EXPECT_TRUE(second.says(kReady)) << second.output();
 }
 
 TEST(ProgramEtcd, StartsFreshInADataDirLeftByAFailedStart) {
@@ -120,7 +121,7 @@ TEST(ProgramEtcd, StartsFreshInADataDirLeftByAFailedStart) {
     ASSERT_TRUE(!has_empty_db || platform::write_file(data + "/member/snap/db", ""));
     const std::string flags = kAnyPort + "--as v3.6.4 --log-level INFO --data-dir ";
     Etcd etcd(folder.path(), flags + data);
-    EXPECT_TRUE(etcd.says(kReady)) << etcd.words();
+    EXPECT_TRUE(etcd.says(kReady)) << etcd.output();
   }
 }
 
@@ -132,12 +133,12 @@ TEST(ProgramServe, LeavesAValidRecordingAfterSigkillOrSighup) {
     testing::Serving serving("--members 1 --listen-client-port 0", file);
     const Output put = shell("curl -s --noproxy '*' -d '{\"key\":\"YQ==\"}' http://" +
                              serving.endpoints() + "/v3/kv/put");
-    ASSERT_EQ(put.status, 0) << put.words;
+    ASSERT_EQ(put.status, 0) << put.output;
 
     (void)serving.end(signal);
 
     const Output checked = shell(std::string("'") + ORRERY_PROGRAM + "' check-history " + file);
-    EXPECT_EQ(checked.status, 0) << checked.words;
+    EXPECT_EQ(checked.status, 0) << checked.output;
     EXPECT_EQ(platform::names_in(folder.path()), std::vector<std::string>{"run.orrery"});
   }
 }
@@ -151,14 +152,14 @@ TEST(ProgramEtcd, HonorsTheLogLevelAndLogOutputs) {
   for (int i = 0; i < 200 && !platform::file_exists(folder.path() + "/a/member/snap/db"); ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
   }
-  EXPECT_EQ(quiet.words(), "");
-  std::string said;
-  for (int i = 0; i < 200 && said.find(kReady) == std::string::npos; ++i) {
+  EXPECT_EQ(quiet.output(), "");
+  std::string output;
+  for (int i = 0; i < 200 && output.find(kReady) == std::string::npos; ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
-    said = platform::read_file(folder.path() + "/out").value_or("");
+    output = platform::read_file(folder.path() + "/out").value_or("");
   }
-  EXPECT_NE(said.find(R"("msg":"ready to serve client requests")"), std::string::npos) << said;
-  EXPECT_EQ(loud.words(), "");
+  EXPECT_NE(output.find(R"("msg":"ready to serve client requests")"), std::string::npos) << output;
+  EXPECT_EQ(loud.output(), "");
 }
 
 // Its log file is also reopened for each line.
@@ -171,7 +172,7 @@ TEST(ProgramEtcd, WarnsAndSurvivesWhenClientsUseUpItsFileDescriptors) {
   lines.reserve(80);
   for (int i = 0; i < 80; ++i) lines.push_back(std::make_unique<testing::Line>(endpoint));
 
-  EXPECT_TRUE(etcd.says("80% of file descriptors are used")) << etcd.words();
+  EXPECT_TRUE(etcd.says("80% of file descriptors are used")) << etcd.output();
   EXPECT_NE(platform::read_file(log).value_or("").find("80% of file descriptors are used"),
             std::string::npos);
   lines.clear();
@@ -189,10 +190,10 @@ TEST(ProgramEtcd, TheJoinCommandTurnsAProcessRecordingIntoAReplayableRun) {
 
   const Output run = shell(program + "join one.orrery -o all.orrery");
 
-  EXPECT_EQ(run.status, 0) << run.words;
-  EXPECT_NE(run.words.find("; each member ends in the same state as in its recording\n"),
+  EXPECT_EQ(run.status, 0) << run.output;
+  EXPECT_NE(run.output.find("; each member ends in the same state as in its recording\n"),
             std::string::npos)
-      << run.words;
+      << run.output;
   EXPECT_EQ(shell(program + "replay all.orrery").status, 0);
   for (const char* file : {"/one.orrery", "/all.orrery"}) {
     EXPECT_EQ(std::filesystem::status(folder.path() + file).permissions(),
@@ -201,7 +202,7 @@ TEST(ProgramEtcd, TheJoinCommandTurnsAProcessRecordingIntoAReplayableRun) {
   ASSERT_TRUE(platform::write_file(folder.path() + "/words", "no run\n"));
   const Output none = shell(program + "join one.orrery words -o more.orrery");
   EXPECT_EQ(none.status, 2);
-  EXPECT_NE(none.words.find("the first line of a saved run"), std::string::npos) << none.words;
+  EXPECT_NE(none.output.find("the first line of a saved run"), std::string::npos) << none.output;
 }
 
 class RunningEtcdProgram : public testing::WithEtcdctl {};
@@ -211,12 +212,12 @@ TEST_F(RunningEtcdProgram, ListensOnAUnixSocket) {
   const Etcd etcd(folder.path(),
                   "--listen-client-urls unix://localhost:1 "
                   "--advertise-client-urls unix://localhost:1");
-  ASSERT_TRUE(etcd.says(kReady)) << etcd.words();
+  ASSERT_TRUE(etcd.says(kReady)) << etcd.output();
 
   const Output put =
       shell("cd '" + folder.path() + "' && " + command("unix://localhost:1") + "put a b");
 
-  EXPECT_EQ(put.words, "OK\n");
+  EXPECT_EQ(put.output, "OK\n");
 }
 
 TEST_F(RunningEtcdProgram, ASimpleTokenHasTheConfiguredTtl) {
@@ -243,7 +244,7 @@ TEST_F(RunningEtcdProgram, ASimpleTokenHasTheConfiguredTtl) {
       endpoint;
 
   // Each use lets it live on.
-  EXPECT_EQ(shell(ask).words, "200\n200\n200\n401\n");
+  EXPECT_EQ(shell(ask).output, "200\n200\n200\n401\n");
 }
 
 TEST_F(RunningEtcdProgram, ForceNewClusterTurnsOneMemberIntoACluster) {
@@ -252,21 +253,21 @@ TEST_F(RunningEtcdProgram, ForceNewClusterTurnsOneMemberIntoACluster) {
   {
     Etcd three(folder.path(), kAnyPort + "--members 3 --data-dir three");
     data = three.endpoint();
-    EXPECT_EQ(ctl(data, "put a 1").words, "OK\n");
+    EXPECT_EQ(ctl(data, "put a 1").output, "OK\n");
     (void)three.end(SIGTERM);
   }
 
   Etcd alone(folder.path(), kAnyPort + "--data-dir three/n2 --name two --force-new-cluster");
   const std::string endpoint = alone.endpoint();
 
-  EXPECT_EQ(ctl(endpoint, "get a").words, "a\n1\n") << alone.words();
-  const std::string members = ctl(endpoint, "member list").words;
+  EXPECT_EQ(ctl(endpoint, "get a").output, "a\n1\n") << alone.output();
+  const std::string members = ctl(endpoint, "member list").output;
   EXPECT_EQ(std::ranges::count(members, '\n'), 1) << members;
   EXPECT_NE(members.find(", two, "), std::string::npos) << members;
-  EXPECT_EQ(ctl(endpoint, "put a 2").words, "OK\n");
+  EXPECT_EQ(ctl(endpoint, "put a 2").output, "OK\n");
   (void)alone.end(SIGKILL);
   const Etcd again(folder.path(), kAnyPort + "--data-dir three/n2 --name two");
-  EXPECT_EQ(ctl(again.endpoint(), "get a").words, "a\n2\n") << again.words();
+  EXPECT_EQ(ctl(again.endpoint(), "get a").output, "a\n2\n") << again.output();
 }
 
 // Who puts back an old store behind a newer snapshot of the log is told which file would be needed.
@@ -282,8 +283,8 @@ TEST_F(RunningEtcdProgram, ABackendOlderThanTheWalSnapshotFailsStartup) {
   std::filesystem::copy_file(store, folder.path() + "/old");
   {
     Etcd second(folder.path(), flags);
-    for (int i = 0; i < 20; ++i) EXPECT_EQ(ctl(second.endpoint(), "put a 1").words, "OK\n");
-    EXPECT_TRUE(second.says("saved snapshot to disk")) << second.words();
+    for (int i = 0; i < 20; ++i) EXPECT_EQ(ctl(second.endpoint(), "put a 1").output, "OK\n");
+    EXPECT_TRUE(second.says("saved snapshot to disk")) << second.output();
     (void)second.end(SIGTERM);
   }
   std::filesystem::copy_file(folder.path() + "/old", store,
@@ -293,7 +294,7 @@ TEST_F(RunningEtcdProgram, ABackendOlderThanTheWalSnapshotFailsStartup) {
 
   EXPECT_TRUE(
       third.says("failed to find database snapshot file (snap: snapshot file doesn't exist)"))
-      << third.words();
+      << third.output();
 }
 
 TEST_F(RunningEtcdProgram, AGracefulStopCommitsTheNewestKeys) {
@@ -317,19 +318,19 @@ TEST_F(RunningEtcdProgram, ASingleMemberKeepsItsKeysWhenItsWalIsMissing) {
     const std::string flags = text("{}--data-dir a{}", kAnyPort, more);
     {
       Etcd first(folder.path(), flags);
-      for (int i = 0; i < 5; ++i) EXPECT_EQ(ctl(first.endpoint(), "put a 1").words, "OK\n");
+      for (int i = 0; i < 5; ++i) EXPECT_EQ(ctl(first.endpoint(), "put a 1").output, "OK\n");
       (void)first.end(SIGTERM);
     }
     std::filesystem::remove_all(folder.path() + (more.empty() ? "/a/member/wal" : "/log"));
     {
       Etcd second(folder.path(), flags);
-      EXPECT_EQ(ctl(second.endpoint(), "get a").words, "a\n1\n") << second.words();
-      EXPECT_TRUE(second.says("the WAL is missing")) << second.words();
-      EXPECT_EQ(ctl(second.endpoint(), "put b 2").words, "OK\n");
+      EXPECT_EQ(ctl(second.endpoint(), "get a").output, "a\n1\n") << second.output();
+      EXPECT_TRUE(second.says("the WAL is missing")) << second.output();
+      EXPECT_EQ(ctl(second.endpoint(), "put b 2").output, "OK\n");
       (void)second.end(SIGKILL);
     }
     const Etcd third(folder.path(), flags);
-    EXPECT_EQ(ctl(third.endpoint(), "get b").words, "b\n2\n") << third.words();
+    EXPECT_EQ(ctl(third.endpoint(), "get b").output, "b\n2\n") << third.output();
   }
 }
 
@@ -342,7 +343,7 @@ TEST_F(RunningEtcdProgram, AClusterMemberWithoutItsWalRefusesToStartAndKeepsItsS
   };
   {
     Etcd first(folder.path(), flags);
-    EXPECT_EQ(ctl(first.endpoint(), "put a treasure").words, "OK\n");
+    EXPECT_EQ(ctl(first.endpoint(), "put a treasure").output, "OK\n");
     // A member's store is written a moment after its log.
     for (int i = 0; i < 100 && !holds_treasure(); ++i) {
       std::this_thread::sleep_for(std::chrono::milliseconds(50));
@@ -355,7 +356,7 @@ TEST_F(RunningEtcdProgram, AClusterMemberWithoutItsWalRefusesToStartAndKeepsItsS
 
   const Etcd second(folder.path(), flags);
 
-  EXPECT_TRUE(second.says("the member's WAL is missing")) << second.words();
+  EXPECT_TRUE(second.says("the member's WAL is missing")) << second.output();
   EXPECT_FALSE(store.empty());
   EXPECT_EQ(platform::read_file(path).value_or(""), store);
 }
@@ -373,7 +374,7 @@ TEST_F(RunningEtcdProgram, AClusterMemberWithoutItsWalRefusesToStartEvenWithoutK
 
   const Etcd second(folder.path(), flags);
 
-  EXPECT_TRUE(second.says("the member's WAL is missing")) << second.words();
+  EXPECT_TRUE(second.says("the member's WAL is missing")) << second.output();
 }
 
 TEST_F(RunningEtcdProgram, AWalFromAnotherClusterIsRejectedAndTheBackendIsUnchanged) {
@@ -383,7 +384,7 @@ TEST_F(RunningEtcdProgram, AWalFromAnotherClusterIsRejectedAndTheBackendIsUnchan
   };
   for (const std::string name : {"a", "b"}) {
     Etcd one(folder.path(), flags(name));
-    EXPECT_EQ(ctl(one.endpoint(), "put a treasure").words, "OK\n");
+    EXPECT_EQ(ctl(one.endpoint(), "put a treasure").output, "OK\n");
     (void)one.end(SIGTERM);
   }
   const std::string member = folder.path() + "/a/member";
@@ -393,13 +394,13 @@ TEST_F(RunningEtcdProgram, AWalFromAnotherClusterIsRejectedAndTheBackendIsUnchan
 
   const Etcd mixed(folder.path(), flags("a"));
 
-  EXPECT_TRUE(mixed.says("belongs to a different cluster than the WAL")) << mixed.words();
+  EXPECT_TRUE(mixed.says("belongs to a different cluster than the WAL")) << mixed.output();
   EXPECT_EQ(platform::read_file(member + "/snap/db").value_or(""), store);
 }
 
 TEST(ProgramEtcd, TheVersionFlagPrintsTheEmulatedPatchReleaseOrSuggestsTheNearest) {
   const auto version = [](const std::string& as) {
-    return shell(std::string("'") + ORRERY_PROGRAM + "' etcd --as " + as + " --version").words;
+    return shell(std::string("'") + ORRERY_PROGRAM + "' etcd --as " + as + " --version").output;
   };
   EXPECT_TRUE(version("v3.5.26").starts_with("etcd Version: 3.5.26\n")) << version("v3.5.26");
   EXPECT_NE(version("v3.5.99").find("the nearest known release is v3.5.37"), std::string::npos);
@@ -429,7 +430,7 @@ TEST(ProgramEtcd, ADefragmentationFailsOnAFullDiskAndTheMemberKeepsServing) {
   const std::string refused = post("maintenance/defragment", "{}");
 
   EXPECT_NE(refused.find("no space left on device"), std::string::npos) << refused;
-  EXPECT_TRUE(put("Yw==", 4).starts_with("200 ")) << etcd.words();
+  EXPECT_TRUE(put("Yw==", 4).starts_with("200 ")) << etcd.output();
 }
 
 TEST(ProgramEtcd, TheCopyOfAnInterruptedDefragmentationIsRemovedAtStartup) {
@@ -440,7 +441,7 @@ TEST(ProgramEtcd, TheCopyOfAnInterruptedDefragmentationIsRemovedAtStartup) {
 
   const Etcd again(folder.path(), kAnyPort + "--data-dir d");
 
-  ASSERT_TRUE(again.says(kReady)) << again.words();
+  ASSERT_TRUE(again.says(kReady)) << again.output();
   EXPECT_FALSE(platform::file_exists(copy));
 }
 

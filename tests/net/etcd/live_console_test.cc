@@ -92,10 +92,10 @@ TEST(LiveConsole, ReadsAPipeOnlyWithTheConsoleFlagAndOutlivesItsEnd) {
 
   const Output meant = shell(script + serve_running("--members 3 --console"));
   EXPECT_EQ(meant.status, kTimeoutEnded);
-  EXPECT_NE(meant.words.find("crash n2 keep none"), std::string::npos) << meant.words;
+  EXPECT_NE(meant.output.find("crash n2 keep none"), std::string::npos) << meant.output;
   const Output other = shell(script + serve_running("--members 3"));
   EXPECT_EQ(other.status, kTimeoutEnded);
-  EXPECT_EQ(other.words.find("crash n2"), std::string::npos) << other.words;
+  EXPECT_EQ(other.output.find("crash n2"), std::string::npos) << other.output;
 }
 
 }  // namespace

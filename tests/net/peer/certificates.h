@@ -13,8 +13,8 @@ namespace orrery::net::testing {
 // A CA, and certificates that it has signed: the server's, root's, and bob's.
 inline void make_certificates(const std::string& folder) {
   const auto run = [&](const std::string& command) {
-    const Output ran = shell("cd '" + folder + "' && " + command);
-    EXPECT_EQ(ran.status, 0) << ran.words;
+    const Output result = shell("cd '" + folder + "' && " + command);
+    EXPECT_EQ(result.status, 0) << result.output;
   };
   run("openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout ca.key "
       "-out ca.crt -days 2 -subj /CN=ca -addext keyUsage=critical,keyCertSign,cRLSign");

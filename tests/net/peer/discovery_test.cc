@@ -26,20 +26,20 @@ class Discovery : public testing::ProcessCluster {
             " --advertise-client-urls " + client + " --listen-peer-urls " + peer +
             " --initial-advertise-peer-urls " + peer + " --initial-cluster registry=" + peer,
         "", program);
-    ASSERT_TRUE(registry_->says(kReady)) << registry_->words();
+    ASSERT_TRUE(registry_->says(kReady)) << registry_->output();
     if (!size.empty()) {
       ASSERT_TRUE(wrote(kRegistry, "/_etcd/registry/t0/_config/size", size));
     }
   }
 
   // Over HTTP.
-  std::string said(std::size_t at, const std::string& path, const std::string& body) const {
+  std::string post_kv(std::size_t at, const std::string& path, const std::string& body) const {
     return testing::answer(clients_[at], "POST /v3/kv/" + path, "Connection: close\r\n", body);
   }
 
   bool wrote(std::size_t at, const std::string& key, const std::string& value) const {
     const std::string body = text(R"({{"key":"{}","value":"{}"}})", base64(key), base64(value));
-    return said(at, "put", body).starts_with("200 ");
+    return post_kv(at, "put", body).starts_with("200 ");
   }
 
   void find_others(std::size_t at, const std::string& more = "") {
@@ -70,10 +70,10 @@ TEST_F(DiscoveryServedByOrrery, TwoMembersBecomeOneCluster) {
   }
 
   for (std::size_t at = 0; at < 2; ++at) {
-    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
+    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->output();
   }
   EXPECT_TRUE(wrote(0, "a", "1"));
-  const std::string found = said(1, "range", text(R"({{"key":"{}"}})", base64("a")));
+  const std::string found = post_kv(1, "range", text(R"({{"key":"{}"}})", base64("a")));
   EXPECT_NE(found.find(text(R"("value":"{}")", base64("1"))), std::string::npos) << found;
 }
 
@@ -81,7 +81,7 @@ TEST_F(DiscoveryServedByOrrery, StartupFailsWhenTheDiscoverySizeKeyIsMissing) {
   start_registry("", ours_);
   find_others(0);
 
-  ASSERT_TRUE(running_[0]->says("(discovery: size key not found)")) << running_[0]->words();
+  ASSERT_TRUE(running_[0]->says("(discovery: size key not found)")) << running_[0]->output();
   EXPECT_EQ(running_[0]->end(0) >> 8, 1);
 }
 
@@ -91,29 +91,29 @@ TEST_F(Discovery, MembersFindEachOtherAndASurplusMemberIsRefused) {
   find_others(1);
 
   for (std::size_t at = 0; at < 2; ++at) {
-    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
+    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->output();
   }
-  EXPECT_EQ(asked(0, "put a 1"), "OK\n");
-  EXPECT_EQ(asked(1, "get a"), "a\n1\n");
+  EXPECT_EQ(ctl_with_retry(0, "put a 1"), "OK\n");
+  EXPECT_EQ(ctl_with_retry(1, "get a"), "a\n1\n");
   find_others(2);
   EXPECT_TRUE(running_[2]->says("failed to join discovery cluster (discovery: cluster is full)"))
-      << running_[2]->words();
+      << running_[2]->output();
 
   // A member that has its data directory needs no discovery.
   (void)running_[1]->end(SIGKILL);
   (void)registry_->end(SIGKILL);
   find_others(1);
-  EXPECT_TRUE(running_[1]->says(kReady)) << running_[1]->words();
+  EXPECT_TRUE(running_[1]->says(kReady)) << running_[1]->output();
 }
 
 TEST_F(Discovery, AMissingSizeKeyOrConflictingBootstrapFlagsAreReportedAtStartup) {
   start_registry("", stock_);
   find_others(0);
 
-  EXPECT_TRUE(running_[0]->says("discovery: size key not found")) << running_[0]->words();
+  EXPECT_TRUE(running_[0]->says("discovery: size key not found")) << running_[0]->output();
   find_others(1, " --initial-cluster b=http://" + peers_[1]);
   EXPECT_TRUE(running_[1]->says("multiple discovery or bootstrap flags are set"))
-      << running_[1]->words();
+      << running_[1]->output();
 }
 
 }  // namespace

@@ -70,12 +70,12 @@ TEST(MessageStream, ParsesByteByByteAndSkipsLinkHeartbeats) {
     writer.write_sign(bytes);
     writer.write(bytes, sent[1]);
     StreamReader reader(kind, NodeId(2), NodeId(1));
-    std::vector<raftpb::Message> heard;
+    std::vector<raftpb::Message> received;
     for (const char byte : bytes) {
       reader.feed({&byte, 1});
-      for (raftpb::Message& one : read_all(reader)) heard.push_back(std::move(one));
+      for (raftpb::Message& one : read_all(reader)) received.push_back(std::move(one));
     }
-    EXPECT_EQ(heard, sent);
+    EXPECT_EQ(received, sent);
   }
 }
 
@@ -174,9 +174,9 @@ TEST(PeerCalls, RoundTripThroughHttp) {
       rpc::ClusterRequest(rpc::MemberPromoteRequest{NodeId(9)}),
       rpc::MaintenanceRequest(rpc::HashKVRequest{12})};
   for (const rpc::Request& request : requests) {
-    const auto asked = as_http(request);
-    ASSERT_TRUE(asked);
-    EXPECT_EQ(request_in(*asked), request) << asked->path;
+    const auto requested = as_http(request);
+    ASSERT_TRUE(requested);
+    EXPECT_EQ(request_in(*requested), request) << requested->path;
   }
   const auto time = as_http(requests[1]);
   server::CallAnswer answer;

@@ -44,13 +44,13 @@ class ProcessCluster : public WithEtcdctl {
   }
 
   // Tried again while the cluster has no leader, or its members have not been connected for five seconds.
-  std::string asked(std::size_t at, const std::string& arguments) const {
+  std::string ctl_with_retry(std::size_t at, const std::string& arguments) const {
     Output out;
     for (int i = 0; i < 20 && (i == 0 || out.status != 0); ++i) {
       if (i > 0) std::this_thread::sleep_for(std::chrono::milliseconds(500));
       out = ctl(clients_[at], arguments);
     }
-    return out.words;
+    return out.output;
   }
 
   // Of each running member, at one revision.
@@ -58,8 +58,8 @@ class ProcessCluster : public WithEtcdctl {
     std::vector<std::string> out;
     for (std::size_t at = 0; at < running_.size(); ++at) {
       if (running_.at(at) == nullptr) continue;
-      const std::string words = asked(at, "endpoint hashkv --rev=" + revision);
-      out.push_back(words.substr(std::min(words.find(','), words.size())));
+      const std::string output = ctl_with_retry(at, "endpoint hashkv --rev=" + revision);
+      out.push_back(output.substr(std::min(output.find(','), output.size())));
     }
     return out;
   }

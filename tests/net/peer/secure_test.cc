@@ -36,15 +36,15 @@ class ProcessClusterOverTls : public testing::ProcessCluster {
     running_.at(at) = std::make_unique<Etcd>(folder_.path(), flags(at, 3) + more);
   }
 
-  std::string words(std::size_t at) const { return running_.at(at)->words(); }
+  std::string output(std::size_t at) const { return running_.at(at)->output(); }
 };
 
 TEST_F(ProcessClusterOverTls, MembersWithCertificatesFromOneCaFormAClusterAndRejectOtherCallers) {
   for (std::size_t at = 0; at < 3; ++at) start_with(at, shown("server"));
 
-  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
-  EXPECT_EQ(asked(0, "put a 1"), "OK\n");
-  EXPECT_EQ(asked(2, "get a"), "a\n1\n");
+  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << output(at);
+  EXPECT_EQ(ctl_with_retry(0, "put a 1"), "OK\n");
+  EXPECT_EQ(ctl_with_retry(2, "get a"), "a\n1\n");
   // The peer port refuses other clients and plaintext.
   const std::string get = "curl -s --max-time 2 --cacert ca.crt ";
   const std::string place = "cd '" + folder_.path() + "' && ";
@@ -59,19 +59,19 @@ TEST_F(ProcessClusterOverTls, MembersWithCertificatesFromOneCaFormAClusterAndRej
 TEST_F(ProcessClusterOverTls, ALaggingMemberCatchesUpFromALargeSnapshotOverTls) {
   const std::string more = shown("server") + " --snapshot-count 10 --snapshot-catchup-entries 5";
   for (std::size_t at = 0; at < 3; ++at) start_with(at, more);
-  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
+  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << output(at);
   (void)running_[2]->end(SIGKILL);
   const std::string large = folder_.path() + "/large";
   ASSERT_EQ(shell("head -c 900000 /dev/zero | tr '\\0' x > '" + large + "'").status, 0);
   for (int i = 0; i < 20; ++i) {
-    EXPECT_EQ(asked(0, "put k" + std::to_string(i) + " < '" + large + "'"), "OK\n");
+    EXPECT_EQ(ctl_with_retry(0, "put k" + std::to_string(i) + " < '" + large + "'"), "OK\n");
   }
 
   start_with(2, more);
 
-  ASSERT_TRUE(running_[2]->says(kReady)) << words(2);
+  ASSERT_TRUE(running_[2]->says(kReady)) << output(2);
   // etcdctl may first warn that it retried.
-  const std::string printed = "\n" + asked(2, "get k19 --print-value-only");
+  const std::string printed = "\n" + ctl_with_retry(2, "get k19 --print-value-only");
   EXPECT_TRUE(printed.ends_with("\n" + std::string(900'000, 'x') + "\n")) << printed.substr(0, 500);
   const auto same = hashes("21");
   EXPECT_EQ(same, std::vector<std::string>(3, same.front()));
@@ -82,11 +82,11 @@ TEST_F(ProcessClusterOverTls, APeerWithADisallowedNameIsRejectedWithTheReason) {
   start_with(1, shown("root") + "--peer-cert-allowed-cn server,root");
   start_with(2, shown("bob"));
 
-  EXPECT_TRUE(running_[0]->says(kReady)) << words(0);
-  EXPECT_TRUE(running_[1]->says(kReady)) << words(1);
-  EXPECT_TRUE(running_[2]->says("remote error: tls: bad certificate")) << words(2);
-  EXPECT_TRUE(running_[0]->says("rejected connection on peer endpoint")) << words(0);
-  EXPECT_EQ(words(2).find(kReady), std::string::npos);
+  EXPECT_TRUE(running_[0]->says(kReady)) << output(0);
+  EXPECT_TRUE(running_[1]->says(kReady)) << output(1);
+  EXPECT_TRUE(running_[2]->says("remote error: tls: bad certificate")) << output(2);
+  EXPECT_TRUE(running_[0]->says("rejected connection on peer endpoint")) << output(0);
+  EXPECT_EQ(output(2).find(kReady), std::string::npos);
 }
 
 // The certificates are for 127.0.0.1 and localhost; bob's is for another address.
@@ -95,24 +95,24 @@ TEST_F(ProcessClusterOverTls, ACertificateForAnotherAddressIsAcceptedOnlyWithout
       "cd '" + folder_.path() +
       "' && printf 'subjectAltName=IP:192.0.2.1' > elsewhere && openssl x509 -req -in bob.csr "
       "-CA ca.crt -CAkey ca.key -CAcreateserial -days 2 -extfile elsewhere -out bob.crt");
-  ASSERT_EQ(made.status, 0) << made.words;
+  ASSERT_EQ(made.status, 0) << made.output;
   const std::string calls = " --peer-client-cert-file bob.crt --peer-client-key-file bob.key ";
   start_with(0, shown("server") + "--peer-skip-client-san-verification");
   start_with(1, shown("server") + "--peer-skip-client-san-verification");
   start_with(2, shown("server") + calls);
-  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
+  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << output(at);
 
   (void)running_[0]->end(SIGKILL);
   start_with(0, shown("server"));
 
-  EXPECT_TRUE(running_[0]->says(R"(\"127.0.0.1\" does not match any name)")) << words(0);
+  EXPECT_TRUE(running_[0]->says(R"(\"127.0.0.1\" does not match any name)")) << output(0);
 }
 
 TEST_F(ProcessClusterOverTls, MembersWithPeerAutoTlsFormAClusterAndCommitAWrite) {
   for (std::size_t at = 0; at < 3; ++at) start_with(at, " --peer-auto-tls");
 
-  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
-  EXPECT_EQ(asked(1, "put a 1"), "OK\n");
+  for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << output(at);
+  EXPECT_EQ(ctl_with_retry(1, "put a 1"), "OK\n");
 }
 
 TEST_F(ProcessClusterOverTls, AnOrreryMemberJoinsTwoUpstreamMembers) {
@@ -123,10 +123,10 @@ TEST_F(ProcessClusterOverTls, AnOrreryMemberJoinsTwoUpstreamMembers) {
   }
   start_with(2, shown("root") + "--as v3.4.23");
 
-  ASSERT_TRUE(running_[2]->says(kReady)) << words(2);
-  EXPECT_EQ(asked(2, "put ours 1"), "OK\n");
-  EXPECT_EQ(asked(0, "put theirs 2"), "OK\n");
-  EXPECT_EQ(asked(2, "get theirs"), "theirs\n2\n");
+  ASSERT_TRUE(running_[2]->says(kReady)) << output(2);
+  EXPECT_EQ(ctl_with_retry(2, "put ours 1"), "OK\n");
+  EXPECT_EQ(ctl_with_retry(0, "put theirs 2"), "OK\n");
+  EXPECT_EQ(ctl_with_retry(2, "get theirs"), "theirs\n2\n");
   const auto same = hashes("3");
   EXPECT_EQ(same, std::vector<std::string>(3, same.front()));
 }

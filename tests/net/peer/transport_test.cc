@@ -32,11 +32,11 @@ class LinkedMember {
 
   // The next news of this kind; empty = none within five seconds.
   template <class T>
-  std::vector<T> hear(std::vector<T> PeerEvents::* kind) {
+  std::vector<T> receive(std::vector<T> PeerEvents::* kind) {
     const auto until = PeerClock::now() + std::chrono::seconds(5);
     while (PeerClock::now() < until) {
-      PeerEvents news = transport_.take();
-      if (!(news.*kind).empty()) return std::move(news.*kind);
+      PeerEvents events = transport_.take();
+      if (!(events.*kind).empty()) return std::move(events.*kind);
       (void)bell_.take(millis(100));
     }
     return {};
@@ -63,21 +63,21 @@ void expect_all_arrives(LinkedMember& first, LinkedMember& second, const std::st
 
   const auto beat = message_to_second(raftpb::MessageType::Heartbeat);
   first.transport().send(NodeId(2), beat);
-  const auto messages = second.hear(&PeerEvents::messages);
+  const auto messages = second.receive(&PeerEvents::messages);
   ASSERT_EQ(messages.size(), 1U) << url;
   EXPECT_EQ(messages[0].message, beat) << url;
 
   const auto snapshot = message_to_second(raftpb::MessageType::Snap);
   first.transport().post_snapshot(NodeId(2), 5, snapshot, "the store");
-  const auto snapshots = second.hear(&PeerEvents::snapshots);
+  const auto snapshots = second.receive(&PeerEvents::snapshots);
   ASSERT_EQ(snapshots.size(), 1U) << url;
   EXPECT_EQ(snapshots[0].message, snapshot) << url;
   EXPECT_EQ(snapshots[0].db, "the store") << url;
 
-  second.transport().answer(snapshots[0].ticket, {.status = 204});
-  const auto answers = first.hear(&PeerEvents::answers);
+  second.transport().answer(snapshots[0].call_id, {.status = 204});
+  const auto answers = first.receive(&PeerEvents::answers);
   ASSERT_EQ(answers.size(), 1U) << url;
-  EXPECT_EQ(answers[0].ticket, 5U) << url;
+  EXPECT_EQ(answers[0].call_id, 5U) << url;
   EXPECT_EQ(answers[0].answer.status, 204) << url;
 }
 

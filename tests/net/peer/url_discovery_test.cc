@@ -25,7 +25,7 @@ class UrlDiscovery : public testing::ProcessCluster {
     service_ = std::make_unique<Etcd>(
         folder_.path(), port + " '" + size + "'", "",
         std::string("python3 -B '") + ORRERY_SOURCE_DIR + "/tests/net/peer/discovery_service.py'");
-    ASSERT_TRUE(service_->says("serves")) << service_->words();
+    ASSERT_TRUE(service_->says("serves")) << service_->output();
   }
 
   std::string url(const std::string& folder) const {
@@ -43,8 +43,8 @@ class UrlDiscovery : public testing::ProcessCluster {
   }
 
   // A member that cannot find the others exits with status 1 and this message.
-  void expect_end(std::size_t at, const std::string& words) {
-    ASSERT_TRUE(running_.at(at)->says(words)) << running_.at(at)->words();
+  void expect_end(std::size_t at, const std::string& expected) {
+    ASSERT_TRUE(running_.at(at)->says(expected)) << running_.at(at)->output();
     EXPECT_EQ(running_.at(at)->end(0) >> 8, 1);
   }
 
@@ -56,14 +56,14 @@ TEST_F(UrlDiscovery, MembersFindEachOtherAndASurplusMemberIsRefused) {
   const std::string there = url("moved");  // and from there on
   find_others(0, there, "--as v3.5.21");
   EXPECT_TRUE(running_[0]->says("found peers from discovery server; waiting for more"))
-      << running_[0]->words();
+      << running_[0]->output();
   find_others(1, there, "--as v3.5.21");
 
   for (std::size_t at = 0; at < 2; ++at) {
-    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
+    ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->output();
   }
-  EXPECT_EQ(asked(0, "put a 1"), "OK\n");
-  EXPECT_EQ(asked(1, "get a"), "a\n1\n");
+  EXPECT_EQ(ctl_with_retry(0, "put a 1"), "OK\n");
+  EXPECT_EQ(ctl_with_retry(1, "get a"), "a\n1\n");
   find_others(2, there, "--as v3.5.21");
   expect_end(2, "failed to join discovery cluster (discovery: cluster is full)");
 
@@ -76,7 +76,7 @@ TEST_F(UrlDiscovery, MembersFindEachOtherAndASurplusMemberIsRefused) {
   std::filesystem::rename(folder_.path() + "/kept", folder_.path() + "/b");
   (void)service_->end(SIGKILL);
   find_others(1, there, "--as v3.5.21");
-  EXPECT_TRUE(running_[1]->says(kReady)) << running_[1]->words();
+  EXPECT_TRUE(running_[1]->says(kReady)) << running_[1]->output();
 }
 
 // These tests do not use etcdctl to query the cluster.
@@ -92,7 +92,7 @@ TEST_F(UrlDiscoveryAlone, AnUnreachableDiscoveryServiceIsReachedThroughAnHttpDis
   find_others(0, there, "--discovery-proxy " + clients_[kService]);
   find_others(1, there, "--discovery-proxy https://" + clients_[kService]);
 
-  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
+  ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->output();
   expect_end(1, "the proxy URL must use http");
 }
 
@@ -101,7 +101,7 @@ TEST_F(UrlDiscoveryAlone, AnInvalidServiceOrInvalidDiscoveryFlagsFailTheStart) {
   struct Case {
     std::string flags;
     std::string where;
-    const char* words;
+    const char* expected;
   };
   for (const Case& one :
        {Case{"--as v3.5.21", url("new"), "(100: Key not found (/new/_config/size) ["},
@@ -111,14 +111,14 @@ TEST_F(UrlDiscoveryAlone, AnInvalidServiceOrInvalidDiscoveryFlagsFailTheStart) {
              "multiple discovery or bootstrap flags are set. Choose one of"},
         Case{"--as v3.5.21 --initial-cluster-state existing", url("new"),
              "discovery URL should not be set when joining existing initial cluster"}}) {
-    SCOPED_TRACE(one.words);
+    SCOPED_TRACE(one.expected);
     find_others(0, one.where, one.flags);
-    expect_end(0, one.words);
+    expect_end(0, one.expected);
   }
   const auto gone =
       shell(std::string("'") + ORRERY_PROGRAM + "' etcd --as v3.7.0 --discovery " + url("new"));
   EXPECT_EQ(gone.status, 2);
-  EXPECT_NE(gone.words.find("flag provided but not defined: -discovery"), std::string::npos);
+  EXPECT_NE(gone.output.find("flag provided but not defined: -discovery"), std::string::npos);
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ TEST(LiveWorld, ARestartedMemberRepairsItsRecordOnTheOthers) {
   ASSERT_TRUE(callers.live().act(sim::Join{.member = 2}));
   callers.pass(seconds(10));
   const NodeId id = callers.world().member(2).id();
-  const Ticket promotion = callers.ask(rpc::ClusterRequest(rpc::MemberPromoteRequest{id}));
+  const CallId promotion = callers.ask(rpc::ClusterRequest(rpc::MemberPromoteRequest{id}));
   callers.pass(seconds(1));
   ASSERT_NE(callers.answer_to(promotion), nullptr);
   ASSERT_FALSE(callers.answer_to(promotion)->error);

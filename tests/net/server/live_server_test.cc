@@ -50,22 +50,22 @@ class ServingThread {
 };
 
 TEST(LiveServer, ANewSnapshotsIndexIsPassedToTheCallback) {
-  Mailbox<Index> told;
+  Mailbox<Index> notifications;
   LiveServerOptions options = server_of_one();
   options.config.settings.snapshots.count = 10;
-  options.on_snapshot = [&](Index newest) { told.put(newest); };
+  options.on_snapshot = [&](Index newest) { notifications.put(newest); };
   const ServingThread serving(options);
 
   serving.server().post([](LiveWorld& live) {
     rpc::PutRequest put;
     put.key = Blob("a");
     for (int i = 0; i < 20; ++i) {
-      live.submit({RpcRequest{.ticket = new_ticket(), .caller = {}, .request = put}},
+      live.submit({RpcRequest{.call_id = new_call_id(), .caller = {}, .request = put}},
                   live.world().now());
     }
   });
 
-  const auto snapshots = told.take(seconds(5));
+  const auto snapshots = notifications.take(seconds(5));
   ASSERT_FALSE(snapshots.empty());
   EXPECT_GT(snapshots.front(), Index(10));
 }
@@ -125,20 +125,20 @@ TEST(Endpoints, OnlyRequireLeaderStreamsEndWhenThereIsNoLeader) {
       testing::message(rpc::encode(rpc::WatchRequest(rpc::WatchCreateRequest())));
   const auto strict = client.ask(path, request, true, {{"hasleader", "true"}});
   const auto patient = client.ask(path, request, true);
-  std::size_t asked = 0;
-  for (int i = 0; i < 100 && asked < 2; ++i) {
+  std::size_t request_count = 0;
+  for (int i = 0; i < 100 && request_count < 2; ++i) {
     (void)client.read(std::chrono::milliseconds(1));
-    asked += endpoints.take(millis(50)).size();
+    request_count += endpoints.take(millis(50)).size();
   }
-  ASSERT_EQ(asked, 2U);
+  ASSERT_EQ(request_count, 2U);
 
   endpoints.grpc().end_leaderless(1);
 
-  while (!client.heard(strict).headers.contains("grpc-message") &&
+  while (!client.received(strict).headers.contains("grpc-message") &&
          client.read(std::chrono::seconds(5))) {
   }
-  EXPECT_EQ(client.heard(strict).headers.at("grpc-message"), "etcdserver: no leader");
-  EXPECT_TRUE(client.heard(patient).headers.empty());
+  EXPECT_EQ(client.received(strict).headers.at("grpc-message"), "etcdserver: no leader");
+  EXPECT_TRUE(client.received(patient).headers.empty());
 }
 
 }  // namespace

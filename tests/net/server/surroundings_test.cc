@@ -42,9 +42,9 @@ TEST(ProcessEnvironment, NotifiesSystemdWhenReady) {
 
   const Etcd etcd(folder.path(), kAnyPort, "NOTIFY_SOCKET='" + path + "'");
 
-  std::array<char, 64> heard{};
-  const ssize_t size = ::recv(socket, heard.data(), heard.size(), 0);
-  EXPECT_EQ(std::string(heard.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))),
+  std::array<char, 64> received{};
+  const ssize_t size = ::recv(socket, received.data(), received.size(), 0);
+  EXPECT_EQ(std::string(received.data(), static_cast<std::size_t>(std::max<ssize_t>(size, 0))),
             "READY=1");
   ::close(socket);
 }
@@ -56,7 +56,7 @@ const std::string kElsewhere =
 TEST(ProcessEnvironment, ANonLoopbackAddressNeedsListenAnyOnlyAtATerminal) {
   const TempDirectory folder;
   const Etcd started(folder.path(), kElsewhere);
-  EXPECT_TRUE(started.says("tcp 192.0.2.1:2379")) << started.words();
+  EXPECT_TRUE(started.says("tcp 192.0.2.1:2379")) << started.output();
 
   const bool is_container = ::access("/.dockerenv", F_OK) == 0 ||
                             ::access("/run/.containerenv", F_OK) == 0 ||
@@ -76,7 +76,7 @@ TEST_F(SeparateWalDir, AMemberRecoversFromASeparateWalDirAfterAKill) {
   const std::string flags = kAnyPort + "--data-dir data --wal-dir log ";
   {
     Etcd first(folder.path(), flags);
-    EXPECT_EQ(ctl(first.endpoint(), "put a 1").words, "OK\n") << first.words();
+    EXPECT_EQ(ctl(first.endpoint(), "put a 1").output, "OK\n") << first.output();
     (void)first.end(SIGKILL);
   }
   EXPECT_TRUE(std::ranges::any_of(platform::names_in(folder.path() + "/log"),
@@ -84,7 +84,7 @@ TEST_F(SeparateWalDir, AMemberRecoversFromASeparateWalDirAfterAKill) {
 
   const Etcd again(folder.path(), flags);
 
-  EXPECT_EQ(ctl(again.endpoint(), "get a").words, "a\n1\n") << again.words();
+  EXPECT_EQ(ctl(again.endpoint(), "get a").output, "a\n1\n") << again.output();
 }
 
 double figure_of(const std::string& page, const std::string& name) {

@@ -15,14 +15,14 @@ namespace {
 using testing::SocketEnd;
 
 // Says them once both sides have shown who they are.
-void say_securely(TlsStream& stream, const SocketEnd& socket, std::string_view words) {
-  ssize_t gone = stream.send(words);
+void say_securely(TlsStream& stream, const SocketEnd& socket, std::string_view data) {
+  ssize_t gone = stream.send(data);
   for (int i = 0; i < 100 && gone < 0 && errno == EAGAIN; ++i) {
     pollfd ready{.fd = socket.number(), .events = POLLIN, .revents = 0};
     (void)::poll(&ready, 1, 100);
-    gone = stream.send(words);
+    gone = stream.send(data);
   }
-  EXPECT_EQ(gone, static_cast<ssize_t>(words.size())) << stream.why();
+  EXPECT_EQ(gone, static_cast<ssize_t>(data.size())) << stream.why();
 }
 
 TEST(TlsTerminator, DataAfterAPauseIsStillForwarded) {
@@ -47,10 +47,10 @@ TEST(TlsTerminator, DataAfterAPauseIsStillForwarded) {
   ASSERT_EQ(come.size(), 1U);
   EXPECT_EQ(come[0].protocol, Protocol::Pages);
   const SocketEnd inside(come[0].descriptor);
-  EXPECT_EQ(inside.hear(first.size()), first);
+  EXPECT_EQ(inside.receive(first.size()), first);
 
   say_securely(*stream, outside, second);
-  EXPECT_EQ(inside.hear(second.size()), second);
+  EXPECT_EQ(inside.receive(second.size()), second);
 }
 
 }  // namespace

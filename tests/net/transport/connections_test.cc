@@ -54,20 +54,20 @@ TEST(GrpcConnection, OnlyAnErrorHasAGrpcMessageTrailer) {
   const auto good = client.ask("/etcdserverpb.KV/Put", put_message("1"));
   const auto bad = client.ask("/etcdserverpb.KV/Put", put_message("2"));
   fixture.exchange(client);
-  const auto asked = fixture.events<RpcRequest>();
-  ASSERT_EQ(asked.size(), 2U);
+  const auto requests = fixture.events<RpcRequest>();
+  ASSERT_EQ(requests.size(), 2U);
 
-  fixture.answer(asked[0].ticket, "all");
-  fixture.server().deliver({.ticket = asked[1].ticket,
+  fixture.answer(requests[0].call_id, "all");
+  fixture.server().deliver({.call_id = requests[1].call_id,
                             .message = Bytes("a part"),
                             .error = fail(Errc::NoLeader).value()});
   fixture.server().flush();
   fixture.exchange(client);
 
-  EXPECT_EQ(client.heard(good).headers.at("grpc-status"), "0");
-  EXPECT_FALSE(client.heard(good).headers.contains("grpc-message"));
-  EXPECT_EQ(client.heard(bad).bytes, testing::message("a part"));
-  EXPECT_EQ(client.heard(bad).headers.at("grpc-message"), "etcdserver: no leader");
+  EXPECT_EQ(client.received(good).headers.at("grpc-status"), "0");
+  EXPECT_FALSE(client.received(good).headers.contains("grpc-message"));
+  EXPECT_EQ(client.received(bad).bytes, testing::message("a part"));
+  EXPECT_EQ(client.received(bad).headers.at("grpc-message"), "etcdserver: no leader");
 }
 
 TEST(JsonConnection, TheIdleTimeoutCountsFromTheLastBytes) {
@@ -109,8 +109,8 @@ TEST(WebSocketConnection, AMaskedFrameIsUnmaskedAndDecodedAsARequest) {
 
   const auto come = peer_context.mailbox.take(Nanos(0));
   ASSERT_EQ(come.size(), 1U);
-  const auto& asked = get<RpcRequest>(get<RpcEvent>(come[0]));
-  EXPECT_EQ(get<rpc::PutRequest>(asked.request).key, Blob("foo"));
+  const auto& request = get<RpcRequest>(get<RpcEvent>(come[0]));
+  EXPECT_EQ(get<rpc::PutRequest>(request.request).key, Blob("foo"));
 }
 
 }  // namespace

@@ -26,7 +26,7 @@ TEST(Acceptor, AConnectionThatSendsNothingIsClosedOnlyOnce) {
                       .any = {}});
   const SocketEnd silent(testing::connect_to((*acceptor)->port()));
   ::shutdown(silent.number(), SHUT_WR);
-  EXPECT_EQ(silent.hear(), "");
+  EXPECT_EQ(silent.receive(), "");
 
   const SocketEnd next(::open("/dev/null", O_RDONLY | O_CLOEXEC));  // has the free number
   const SocketEnd speaker(testing::connect_to((*acceptor)->port()));
@@ -47,11 +47,11 @@ TEST(HttpServer, ARequestSplitAcrossWritesIsParsedAndAnsweredOnce) {
   client.say("TP/1.1\r\n\r\n");
   const auto come = mailbox.take(seconds(5));
   ASSERT_EQ(come.size(), 1U);
-  const auto& asked = get<HttpRequest>(come[0]);
-  EXPECT_EQ(asked.path + " " + asked.query, "/health serializable=true");
-  server.deliver(asked.ticket, {.body = "fine"});
+  const auto& request = get<HttpRequest>(come[0]);
+  EXPECT_EQ(request.path + " " + request.query, "/health serializable=true");
+  server.deliver(request.call_id, {.body = "fine"});
 
-  const std::string answer = client.hear();
+  const std::string answer = client.receive();
   EXPECT_TRUE(answer.starts_with("HTTP/1.1 200 OK\r\n")) << answer;
   EXPECT_TRUE(answer.ends_with("\r\n\r\nfine")) << answer;
 }

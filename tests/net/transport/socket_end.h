@@ -26,19 +26,19 @@ class SocketEnd {
 
   int number() const { return descriptor_; }
 
-  void say(std::string_view words) const {
-    EXPECT_EQ(::send(descriptor_, words.data(), words.size(), MSG_NOSIGNAL),
-              static_cast<ssize_t>(words.size()));
+  void say(std::string_view data) const {
+    EXPECT_EQ(::send(descriptor_, data.data(), data.size(), MSG_NOSIGNAL),
+              static_cast<ssize_t>(data.size()));
   }
 
   // So many bytes; fewer if the other side closes, or says nothing for so long. units: milliseconds
-  std::string hear(std::size_t most = std::numeric_limits<std::size_t>::max(),
-                   int time_limit = 5'000) const {
+  std::string receive(std::size_t max_bytes = std::numeric_limits<std::size_t>::max(),
+                      int time_limit = 5'000) const {
     std::string out;
     pollfd ready{.fd = descriptor_, .events = POLLIN, .revents = 0};
-    while (out.size() < most && ::poll(&ready, 1, time_limit) > 0) {
+    while (out.size() < max_bytes && ::poll(&ready, 1, time_limit) > 0) {
       std::array<char, 4'096> piece{};
-      const std::size_t size = std::min(piece.size(), most - out.size());
+      const std::size_t size = std::min(piece.size(), max_bytes - out.size());
       const ssize_t got = ::recv(descriptor_, piece.data(), size, 0);
       if (got <= 0) break;
       out.append(piece.data(), static_cast<std::size_t>(got));
@@ -47,7 +47,7 @@ class SocketEnd {
   }
 
   // What has come already.
-  std::string heard() const { return hear(std::numeric_limits<std::size_t>::max(), 0); }
+  std::string received() const { return receive(std::numeric_limits<std::size_t>::max(), 0); }
 
  private:
   int descriptor_;

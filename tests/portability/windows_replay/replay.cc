@@ -21,8 +21,8 @@ orrery::Result<orrery::sim::Timeline> replay_file(const std::string& name) {
 
 }  // namespace
 
-int main(int count, char** words) {
-  for (const char* name : std::span(words, words + count).subspan(1)) {
+int main(int count, char** argv) {
+  for (const char* name : std::span(argv, argv + count).subspan(1)) {
     const auto timeline = replay_file(name);
     const std::string line =
         timeline ? orrery::text(R"({{"file":{},"holds":true,"steps":{},"digest":"{:016x}"}})",

@@ -19,9 +19,9 @@ TEST(Commands, TheWhyCommandNamesTheHigherTermThatMadeALeaderStepDown) {
   const std::string why = console.run("why");
 
   const std::string first_reason = why.substr(why.find("\n  yes: ") + 1);
-  const std::string wanted = "  yes: term " + new_term.substr(0, new_term.size() - 1) +
-                             " is higher than " + old_term.substr(0, old_term.size() - 1);
-  EXPECT_TRUE(first_reason.starts_with(wanted)) << why;
+  const std::string expected = "  yes: term " + new_term.substr(0, new_term.size() - 1) +
+                               " is higher than " + old_term.substr(0, old_term.size() - 1);
+  EXPECT_TRUE(first_reason.starts_with(expected)) << why;
 }
 
 TEST(Commands, TheShowLogCommandNamesTheMemberInEachConfChange) {
@@ -96,8 +96,9 @@ TEST(Commands, PollsAndProgramsHaveTheSameTermsAsWatches) {
 TEST(Commands, TheCampaignCommandStartsAnElectionAtOnce) {
   TestConsole console = elected();
   console.run("crash n3");
-  const std::string said = console.run("campaign n2");
-  EXPECT_TRUE(has(said, "run n2 node (tick)\n                  - n2@2 is pre-candidate\n")) << said;
+  const std::string output = console.run("campaign n2");
+  EXPECT_TRUE(has(output, "run n2 node (tick)\n                  - n2@2 is pre-candidate\n"))
+      << output;
   console.run("expect n2.role == precandidate");
   EXPECT_EQ(console.notes("campaign n2"), "n2 is already a candidate\n");
   EXPECT_EQ(console.error("campaign n3"), "t.crank:1:1: n3 is not up");
@@ -139,7 +140,7 @@ TEST(Commands, TheElectionTimeoutFlagConfiguresTheCluster) {
 }
 
 TEST(Commands, TheClusterCommandRejectsUnsupportedOrInvalidFlagsWithASpecificError) {
-  for (const auto& [flags, words] : std::vector<std::pair<std::string, std::string>>{
+  for (const auto& [flags, expected] : std::vector<std::pair<std::string, std::string>>{
            {"--unsafe-no-fsync", "unknown flag --unsafe-no-fsync"},
            {"--feature-gates=StopGRPCServiceOnDefrag=true", "does not support the feature gate"},
            {"--heartbeat-interval=0", "a positive --heartbeat-interval"},
@@ -150,7 +151,7 @@ TEST(Commands, TheClusterCommandRejectsUnsupportedOrInvalidFlagsWithASpecificErr
            {"--experimental-enable-lease-checkpoint-persist", "requires"}}) {
     const auto parsed = parse_command_text("t.crank", "cluster 3 " + flags);
     ASSERT_FALSE(parsed) << flags;
-    EXPECT_TRUE(has(parsed.error().detail, words)) << parsed.error().detail;
+    EXPECT_TRUE(has(parsed.error().detail, expected)) << parsed.error().detail;
   }
 }
 

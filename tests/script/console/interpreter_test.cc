@@ -356,8 +356,8 @@ TEST(Interpreter, AnAnswerIsReportedAsCorrectOrIncorrect) {
   TestConsole console;
   EXPECT_EQ(console.error("answer 1"),
             "t.crank:1:1: there is no lab question to answer at this point");
-  const Outcome asked = console.execute("ask What?\n- this\n+ that\n= Because.");
-  EXPECT_TRUE(holds_alternative<Ask>(asked.demand));
+  const Outcome outcome = console.execute("ask What?\n- this\n+ that\n= Because.");
+  EXPECT_TRUE(holds_alternative<Ask>(outcome.demand));
 
   EXPECT_EQ(console.execute("answer 2").pieces.front().text, "Correct: 2) that\n");
   EXPECT_EQ(console.execute("answer 1").pieces.front().text, "Incorrect. The answer is 2) that\n");

@@ -8,7 +8,7 @@
 namespace orrery::script {
 namespace {
 
-std::string said(const Outcome& outcome) {
+std::string output_text(const Outcome& outcome) {
   EXPECT_FALSE(outcome.error) << outcome.error->detail;
   std::string out;
   for (const Piece& piece : outcome.pieces) out += piece.text;
@@ -20,11 +20,11 @@ TEST(Labs, ARepeatedTaskKeepsItsInitialValues) {
   EXPECT_EQ(console.error("task"),
             "t.crank:1:1: there is no lab task to work on; `orrery lab` lists the labs");
 
-  EXPECT_EQ(said(console.execute("task Put a key at revision {leader.rev + 1}.")),
+  EXPECT_EQ(output_text(console.execute("task Put a key at revision {leader.rev + 1}.")),
             "Task: Put a key at revision 2.\n");
   console.run("put hello world1");
 
-  EXPECT_EQ(said(console.execute("task")), "Task: Put a key at revision 2.\n");
+  EXPECT_EQ(output_text(console.execute("task")), "Task: Put a key at revision 2.\n");
 }
 
 TEST(Labs, ALimitNamesOperationsOrOneCommand) {
@@ -44,7 +44,7 @@ TEST(Labs, AnExplanationUsesTheValuesAtTheReveal) {
   console.execute("ask Which revision does the next put get?\n? leader.rev\n= It is {leader.rev}.");
   console.run("put hello world1");
 
-  EXPECT_EQ(said(console.execute("reveal")), "The answer is 2\nIt is 2.\n");
+  EXPECT_EQ(output_text(console.execute("reveal")), "The answer is 2\nIt is 2.\n");
 }
 
 TEST(Labs, AQuestionWithTwoCorrectChoicesIsAnErrorWhenRevealed) {

@@ -15,8 +15,8 @@ RecordedMember record_of(const Process& process, Nanos end) {
           .end = process.world()};
 }
 
-Passage passage(const Process& from, const Process& to, Nanos time, Digest words) {
-  return {.step = 1, .time = time, .from = from.id(), .to = to.id(), .words = words};
+Passage passage(const Process& from, const Process& to, Nanos time, Digest payload_digest) {
+  return {.step = 1, .time = time, .from = from.id(), .to = to.id(), .digest = payload_digest};
 }
 
 TEST(MatchedMessages, ClockOffsetsBetweenProcessesAreCorrected) {

@@ -10,7 +10,7 @@ namespace orrery::script {
 namespace {
 
 // The questions, and the line with "pw 1" for an answer to each.
-std::string asked(std::string line) {
+std::string prompts_for(std::string line) {
   std::string out;
   for (int i = 0; i < 3; ++i) {
     const SourceLine source{.file = "console", .number = 1, .text = line};
@@ -24,19 +24,19 @@ std::string asked(std::string line) {
 }
 
 TEST(PasswordPrompt, ANewPasswordIsAskedForTwice) {
-  EXPECT_EQ(asked("user add bob"),
+  EXPECT_EQ(prompts_for("user add bob"),
             "Password of bob: |Type password of bob again for confirmation: |"
             "user add bob --new-user-password=\"pw 1\"");
-  EXPECT_EQ(asked("etcdctl user passwd bob --endpoints n1"),
+  EXPECT_EQ(prompts_for("etcdctl user passwd bob --endpoints n1"),
             "Password of bob: |Type password of bob again for confirmation: |"
             "etcdctl user passwd bob \"pw 1\" --endpoints n1");
 }
 
 TEST(PasswordPrompt, ALoginPasswordIsAskedForOnce) {
-  EXPECT_EQ(asked("put a 1 --user bob"), "Password: ||put a 1 --user \"bob:pw 1\"");
-  EXPECT_EQ(asked("put a 1 --user='bob'  # as bob"),
+  EXPECT_EQ(prompts_for("put a 1 --user bob"), "Password: ||put a 1 --user \"bob:pw 1\"");
+  EXPECT_EQ(prompts_for("put a 1 --user='bob'  # as bob"),
             "Password: ||put a 1 --user=\"bob:pw 1\"  # as bob");
-  EXPECT_EQ(asked("user add joe --user root"),
+  EXPECT_EQ(prompts_for("user add joe --user root"),
             "Password: ||Password of joe: |Type password of joe again for confirmation: |"
             "user add joe --new-user-password=\"pw 1\" --user \"root:pw 1\"");
 }
@@ -45,7 +45,7 @@ TEST(PasswordPrompt, NothingIsAskedIfThePasswordIsGiven) {
   for (const char* line : {"user add bob:pw", "user add bob --no-password", "user passwd bob pw",
                            "user add bob --new-user-password=pw", "put a 1 --user bob:pw",
                            "put user add", "user get bob", "settle"}) {
-    EXPECT_EQ(asked(line), line);
+    EXPECT_EQ(prompts_for(line), line);
   }
 }
 

@@ -43,12 +43,12 @@ class Process {
     return out;
   }
 
-  void put(client::Ticket ticket, const std::string& key) {
+  void put(client::CallId call_id, const std::string& key) {
     rpc::PutRequest request;
     request.key = Blob(key);
     request.value = Blob(key);
     const client::ExternalClientRequest ask{
-        .ticket = ticket, .via = 1, .request = rpc::Request(request), .token = {}};
+        .ticket = call_id, .via = 1, .request = rpc::Request(request), .token = {}};
     perform(sim::Submit{.client = 101, .command = client::ExternalClientCommand(ask)});
   }
 

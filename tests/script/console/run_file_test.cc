@@ -86,11 +86,11 @@ TEST(RunFile, StoresTheSettingsOfTheApiServersFlags) {
 
   ASSERT_TRUE(again) << again.error().detail;
   EXPECT_EQ(again->config().settings, config.settings);
-  for (const Setting& wrong : {Setting{"jwt-tokens", "2"}, Setting{"strict-reconfig", "yes"},
-                               Setting{"election-ticks", "x"}, Setting{"bcrypt-cost", ""}}) {
+  for (const Setting& invalid : {Setting{"jwt-tokens", "2"}, Setting{"strict-reconfig", "yes"},
+                                 Setting{"election-ticks", "x"}, Setting{"bcrypt-cost", ""}}) {
     SavedRun broken = run;
-    broken.configuration.push_back(wrong);
-    EXPECT_FALSE(replay("file", broken)) << wrong.name;
+    broken.configuration.push_back(invalid);
+    EXPECT_FALSE(replay("file", broken)) << invalid.name;
   }
 }
 

@@ -10,8 +10,8 @@
 namespace orrery::script {
 namespace {
 
-bool says(const std::string& words, std::string_view part) {
-  return words.find(part) != std::string::npos;
+bool says(const std::string& text, std::string_view part) {
+  return text.find(part) != std::string::npos;
 }
 
 TEST(Content, SchedulesWithTheSameResultHaveTheSameFingerprint) {

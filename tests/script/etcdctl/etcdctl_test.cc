@@ -59,11 +59,11 @@ client::ClientCommand begun(std::string_view line) {
 }
 
 Printed answered(std::string_view line, server::CallAnswer answer) {
-  const auto asked = get<client::BeginCall>(begun(line));
+  const auto request = get<client::BeginCall>(begun(line));
   client::Call call;
-  call.line = asked.line;
-  call.request = asked.request;
-  call.style = asked.style;
+  call.line = request.line;
+  call.request = request.request;
+  call.style = request.style;
   call.answer = std::move(answer);
   return print_call(call);
 }

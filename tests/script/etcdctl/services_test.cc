@@ -22,7 +22,7 @@ Printed printed(client::Call call, const rpc::Response& response,
   return print_call(call);
 }
 
-client::Call asked(const std::string& line, const rpc::Request& request) {
+client::Call call_for(const std::string& line, const rpc::Request& request) {
   client::Call out;
   out.line = line;
   out.request = request;
@@ -36,7 +36,7 @@ TEST(EtcdctlServices, RoleGetPrintsTheReadableAndWritableRanges) {
                       {rpc::PermissionType::Write, Blob("b"), Blob("c")},
                       {rpc::PermissionType::ReadWrite, Blob("d"), Blob("z")}};
 
-  EXPECT_EQ(printed(asked("role get r", rpc::AuthRequest(rpc::AuthRoleGetRequest{"r"})),
+  EXPECT_EQ(printed(call_for("role get r", rpc::AuthRequest(rpc::AuthRoleGetRequest{"r"})),
                     rpc::AuthResponse(role))
                 .out,
             "Role r\nKV Read:\n\ta\n\t[d, z)\nKV Write:\n\t[b, c) (prefix b)\n\t[d, z)\n");
@@ -48,7 +48,7 @@ constexpr std::string_view kHeaderFields =
 // from: etcd etcdctl/ctlv3/command/printer_fields.go
 TEST(EtcdctlServices, RolesAndAlarmsPrintAsNamedLinesInTheFieldsFormat) {
   const auto fields = [](const rpc::Request& request, const rpc::Response& response) {
-    const std::string out = printed(asked("", request), response, WriteOut::Fields).out;
+    const std::string out = printed(call_for("", request), response, WriteOut::Fields).out;
     EXPECT_TRUE(out.starts_with(kHeaderFields)) << out;
     return out.substr(std::min(kHeaderFields.size(), out.size()));
   };
@@ -79,17 +79,18 @@ TEST(EtcdctlServices, LeaseTimeToLivePrintsAttachedKeysOnlyWithTheKeysFlag) {
   const std::string begin = "lease 0000000000000007 granted with TTL(10s), remaining(5s)";
   const rpc::Response response = rpc::LeaseResponse(left);
 
-  EXPECT_EQ(printed(asked("lease timetolive 7", rpc::LeaseRequest(request)), response).out,
+  EXPECT_EQ(printed(call_for("lease timetolive 7", rpc::LeaseRequest(request)), response).out,
             begin + "\n");
   request.keys = true;
-  EXPECT_EQ(printed(asked("lease timetolive 7 --keys", rpc::LeaseRequest(request)), response).out,
-            begin + ", attached keys([a b])\n");
+  EXPECT_EQ(
+      printed(call_for("lease timetolive 7 --keys", rpc::LeaseRequest(request)), response).out,
+      begin + ", attached keys([a b])\n");
 }
 
 TEST(EtcdctlServices, LeaseListPrintsOneLeasePerLine) {
   rpc::LeaseLeasesResponse leases;
   leases.leases = {{.id = LeaseId(7)}, {.id = LeaseId(8)}};
-  const client::Call call = asked("lease list", rpc::LeaseRequest(rpc::LeaseLeasesRequest{}));
+  const client::Call call = call_for("lease list", rpc::LeaseRequest(rpc::LeaseLeasesRequest{}));
   const rpc::Response response = rpc::LeaseResponse(leases);
 
   EXPECT_EQ(printed(call, response).out, "found 2 leases\n0000000000000007\n0000000000000008\n");
@@ -104,11 +105,11 @@ TEST(EtcdctlServices, LeaseGrantAsJsonIncludesTheEmptyErrorField) {
   granted.id = LeaseId(7);
   granted.ttl = 5;
 
-  EXPECT_EQ(
-      printed(asked("lease grant 5", rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = 5, .id = {}})),
-              rpc::LeaseResponse(granted), WriteOut::Json)
-          .out,
-      "{\"revision\":3,\"ID\":7,\"TTL\":5,\"Error\":\"\"}\n");
+  EXPECT_EQ(printed(call_for("lease grant 5",
+                             rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = 5, .id = {}})),
+                    rpc::LeaseResponse(granted), WriteOut::Json)
+                .out,
+            "{\"revision\":3,\"ID\":7,\"TTL\":5,\"Error\":\"\"}\n");
 }
 
 TEST(EtcdctlServices, LeaseKeepAliveOnceFailsWhenTheLeaseNoLongerExists) {
@@ -116,8 +117,8 @@ TEST(EtcdctlServices, LeaseKeepAliveOnceFailsWhenTheLeaseNoLongerExists) {
     rpc::LeaseKeepAliveResponse renewed;
     renewed.id = LeaseId(7);
     renewed.ttl = ttl;
-    return printed(asked("lease keep-alive 7 --once",
-                         rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{.id = LeaseId(7)})),
+    return printed(call_for("lease keep-alive 7 --once",
+                            rpc::LeaseRequest(rpc::LeaseKeepAliveRequest{.id = LeaseId(7)})),
                    rpc::LeaseResponse(renewed));
   };
   EXPECT_EQ(once(1).out, "lease 0000000000000007 keepalived with TTL(1)\n");
@@ -135,7 +136,7 @@ TEST(EtcdctlServices, MemberListPrintsInTheSimpleTableJsonAndFieldsFormats) {
   second.peer_urls = {"http://b:1"};
   rpc::MemberListResponse list;
   list.members = {first, second};
-  const client::Call call = asked("member list", rpc::ClusterRequest(rpc::MemberListRequest{}));
+  const client::Call call = call_for("member list", rpc::ClusterRequest(rpc::MemberListRequest{}));
   const rpc::Response response = rpc::ClusterResponse(list);
 
   EXPECT_EQ(printed(call, response).out,
@@ -175,8 +176,8 @@ TEST(EtcdctlServices, MemberAddPrintsTheSettingsForStartingTheNewMember) {
   added.member.peer_urls = {"http://b:1", "http://b:2"};
   added.members = {first, added.member};
   const client::Call call =
-      asked("member add n2 --peer-urls=http://b:1,http://b:2",
-            rpc::ClusterRequest(rpc::MemberAddRequest{.peer_urls = added.member.peer_urls}));
+      call_for("member add n2 --peer-urls=http://b:1,http://b:2",
+               rpc::ClusterRequest(rpc::MemberAddRequest{.peer_urls = added.member.peer_urls}));
   const rpc::Response response = rpc::ClusterResponse(added);
 
   EXPECT_EQ(printed(call, response).out,
@@ -202,14 +203,14 @@ client::CallPart part(std::uint32_t via, Nanos took, std::optional<Errc> error =
 }
 
 TEST(EtcdctlServices, EndpointHealthPrintsEachEndpointsLatencyOrError) {
-  client::Call call = asked("endpoint health", rpc::RangeRequest{});
+  client::Call call = call_for("endpoint health", rpc::RangeRequest{});
   call.each = true;
   call.parts = {part(1, Nanos(1'500)), part(2, Nanos(2'000'000)), part(3, Nanos(2'500'000'000))};
-  const std::string words = " is healthy: successfully committed proposal: took = ";
+  const std::string healthy_text = " is healthy: successfully committed proposal: took = ";
 
   const Printed healthy = printed(call, rpc::RangeResponse{});
-  EXPECT_EQ(healthy.err, "127.0.0.1:2379" + words + "1.5\u00b5s\n127.0.0.1:22379" + words +
-                             "2ms\n127.0.0.1:32379" + words + "2.5s\n");
+  EXPECT_EQ(healthy.err, "127.0.0.1:2379" + healthy_text + "1.5\u00b5s\n127.0.0.1:22379" +
+                             healthy_text + "2ms\n127.0.0.1:32379" + healthy_text + "2.5s\n");
   EXPECT_EQ(healthy.exit_status, 0);
 
   call.parts = {part(1, Nanos(1'000), Errc::NoLeader)};
@@ -221,7 +222,7 @@ TEST(EtcdctlServices, EndpointHealthPrintsEachEndpointsLatencyOrError) {
 }
 
 TEST(EtcdctlServices, EndpointHashKvReportsAFailedEndpointAndStillPrintsTheOthers) {
-  client::Call call = asked("endpoint hashkv", rpc::MaintenanceRequest(rpc::HashKVRequest{}));
+  client::Call call = call_for("endpoint hashkv", rpc::MaintenanceRequest(rpc::HashKVRequest{}));
   call.each = true;
   rpc::HashKVResponse hash;
   hash.hash = 42;

@@ -11,7 +11,7 @@
 namespace orrery::script {
 namespace {
 
-using Words = std::vector<std::string>;
+using Completions = std::vector<std::string>;
 
 CompletionNames names() {
   CompletionNames out;
@@ -25,44 +25,45 @@ CompletionNames names() {
   return out;
 }
 
-Words words(std::string_view line) {
+Completions completions(std::string_view line) {
   return complete(line, names()).words;
 }
 
 TEST(Completion, OffersTheWordsThatAreValidAtTheCursor) {
-  EXPECT_EQ(words("par"), Words{"partition"});
-  EXPECT_EQ(words("step "), (Words{"event", "notable", "phase", "round", "story"}));
-  EXPECT_EQ(words("step ev"), Words{"event"});
-  EXPECT_EQ(words("cancel "), (Words{"w1", "w2"}));
-  EXPECT_EQ(words("cluster 3 --bug auth_op"), Words{"auth_ops_skip_ci_save"});
-  EXPECT_EQ(words("cluster 3 --preset mixed"), Words{"mixed-3.2-3.3"});
-  EXPECT_EQ(words("restart n"), (Words{"n1", "n2"}));
-  EXPECT_EQ(words("deliver n1"), (Words{"n1->c1", "n1->n2"}));
-  EXPECT_EQ(words("deliver n1->n2 "), (Words{"MsgApp", "MsgVote"}));
-  EXPECT_EQ(words("hold n1 "), (Words{"apply", "raft"}));
-  EXPECT_EQ(words("crash n1 "), (Words{"at", "keep"}));
-  EXPECT_EQ(words("crash n1 keep "), (Words{"all", "none", "torn"}));
-  EXPECT_EQ(words("crash n1 at raftB"), Words{"raftBeforeSave"});
-  EXPECT_EQ(words("switch "), (Words{"main", "what-if"}));
-  EXPECT_EQ(words("help watc"), Words{"watch"});
-  EXPECT_EQ(words("get k --pre"), Words{"--prefix"});
-  EXPECT_EQ(words("get k -w "), (Words{"fields", "json", "simple", "table"}));
-  EXPECT_EQ(words("get k --via n"), (Words{"n1", "n2"}));
-  EXPECT_EQ(words("as c1: wa"), Words{"watch"});
+  EXPECT_EQ(completions("par"), Completions{"partition"});
+  EXPECT_EQ(completions("step "), (Completions{"event", "notable", "phase", "round", "story"}));
+  EXPECT_EQ(completions("step ev"), Completions{"event"});
+  EXPECT_EQ(completions("cancel "), (Completions{"w1", "w2"}));
+  EXPECT_EQ(completions("cluster 3 --bug auth_op"), Completions{"auth_ops_skip_ci_save"});
+  EXPECT_EQ(completions("cluster 3 --preset mixed"), Completions{"mixed-3.2-3.3"});
+  EXPECT_EQ(completions("restart n"), (Completions{"n1", "n2"}));
+  EXPECT_EQ(completions("deliver n1"), (Completions{"n1->c1", "n1->n2"}));
+  EXPECT_EQ(completions("deliver n1->n2 "), (Completions{"MsgApp", "MsgVote"}));
+  EXPECT_EQ(completions("hold n1 "), (Completions{"apply", "raft"}));
+  EXPECT_EQ(completions("crash n1 "), (Completions{"at", "keep"}));
+  EXPECT_EQ(completions("crash n1 keep "), (Completions{"all", "none", "torn"}));
+  EXPECT_EQ(completions("crash n1 at raftB"), Completions{"raftBeforeSave"});
+  EXPECT_EQ(completions("switch "), (Completions{"main", "what-if"}));
+  EXPECT_EQ(completions("help watc"), Completions{"watch"});
+  EXPECT_EQ(completions("get k --pre"), Completions{"--prefix"});
+  EXPECT_EQ(completions("get k -w "), (Completions{"fields", "json", "simple", "table"}));
+  EXPECT_EQ(completions("get k --via n"), (Completions{"n1", "n2"}));
+  EXPECT_EQ(completions("as c1: wa"), Completions{"watch"});
 }
 
 TEST(Completion, CompletesTermsAndPropertiesInExpressions) {
-  EXPECT_EQ(words("until set"), Words{"settled"});
-  EXPECT_EQ(words("expect n1.appl"), Words{"applied"});
-  EXPECT_EQ(words("expect n1.role == lead"), (Words{"lead", "leader"}));
-  EXPECT_EQ(words("expect out"), Words{"output"});
-  EXPECT_EQ(words("always safe: count(mem"), (Words{"member", "member_list", "members"}));
+  EXPECT_EQ(completions("until set"), Completions{"settled"});
+  EXPECT_EQ(completions("expect n1.appl"), Completions{"applied"});
+  EXPECT_EQ(completions("expect n1.role == lead"), (Completions{"lead", "leader"}));
+  EXPECT_EQ(completions("expect out"), Completions{"output"});
+  EXPECT_EQ(completions("always safe: count(mem"),
+            (Completions{"member", "member_list", "members"}));
   EXPECT_EQ(complete("expect n1.appl", names()).begin, 10U);
 }
 
 TEST(Completion, CompletesTheKeywordsOfConditions) {
-  EXPECT_EQ(words("until eventu"), Words{"eventually"});
-  EXPECT_EQ(words("until leader == n1 an"), (Words{"and", "answers", "any"}));
+  EXPECT_EQ(completions("until eventu"), Completions{"eventually"});
+  EXPECT_EQ(completions("until leader == n1 an"), (Completions{"and", "answers", "any"}));
 }
 
 TEST(Completion, GivesAHintWhenThereAreNoCandidatesToList) {

@@ -40,8 +40,8 @@ Result<Value> lookup(std::string_view name, const std::vector<Value>& arguments)
   };
   std::string key(name);
   for (const Value& argument : arguments) {
-    const auto* words = get_if<std::string>(&argument.held);
-    key += " " + (words != nullptr ? *words : to_text(argument));
+    const auto* string_value = get_if<std::string>(&argument.held);
+    key += " " + (string_value != nullptr ? *string_value : to_text(argument));
   }
   const auto found = kFacts.find(key);
   if (found == kFacts.end()) return fail(Errc::NotFound, "no fact " + key);

@@ -91,17 +91,18 @@ TEST(LanguageManual, TheCommandAndFlagTablesMatchTheCode) {
     flags += flag_lines(row);
   }
   for (const FlagRow& flag : client_flags()) flags += flag_line("every call", flag);
-  std::string wanted = found;
+  std::string expected = found;
   for (const auto& [group, lines] : commands) {
-    wanted = with_table(wanted, "### " + std::string(to_text(group)), lines);
+    expected = with_table(expected, "### " + std::string(to_text(group)), lines);
   }
-  wanted = with_table(wanted, "### Flags", flags);
+  expected = with_table(expected, "### Flags", flags);
 
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(ORRERY_SOURCE_DIR "/docs/language.md") << wanted;
+    std::ofstream(ORRERY_SOURCE_DIR "/docs/language.md") << expected;
     return;
   }
-  EXPECT_EQ(found, wanted) << "ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='*Manual*'";
+  EXPECT_EQ(found, expected)
+      << "ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='*Manual*'";
 }
 
 TEST(LanguageManual, ListsEveryExpressionTermAndPlaceholder) {

@@ -108,9 +108,9 @@ TEST(ParserErrors, EachErrorGivesTheLineTheColumnAndWhatWasExpected) {
   for (const ErrorRow& row : rows) EXPECT_EQ(error_of(row.line), row.error);
 }
 
-std::string repeated(std::string_view words, int times) {
+std::string repeated(std::string_view text, int times) {
   std::string out;
-  for (int i = 0; i < times; ++i) out += words;
+  for (int i = 0; i < times; ++i) out += text;
   return out;
 }
 

@@ -139,18 +139,18 @@ TEST(Parser, FlagsAreAcceptedInAnyPositionAndInEveryFormEtcdctlAccepts) {
 }
 
 TEST(Parser, TheOrderOfACommandsOptionsDoesNotMatter) {
-  for (const auto& [usual, other] : {
+  for (const auto& [canonical, other] : {
            std::pair("crash n1 keep torn 1 at walBeforeSync",
                      "crash n1 at walBeforeSync keep torn 1"),
            std::pair("deliver n1->n2 MsgApp #2", "deliver n1->n2 #2 MsgApp"),
            std::pair("delay n1->n2 MsgApp #2 5ms", "delay n1->n2 #2 MsgApp 5ms"),
            std::pair("step event 3", "step 3 event"),
        }) {
-    const auto first = parsed(usual);
+    const auto first = parsed(canonical);
     const auto second = parsed(other);
     ASSERT_TRUE(first && second) << other << ": " << (second ? "" : second.error().detail);
     EXPECT_EQ(first->body, second->body) << other;
-    EXPECT_EQ(to_text(second->body), usual);
+    EXPECT_EQ(to_text(second->body), canonical);
   }
 }
 
@@ -182,8 +182,8 @@ TEST(Parser, TheLockAndAgentCommandsKeepTheValuesOfTheirFlags) {
 }
 
 TEST(Parser, IdsOfMembersAreHexadecimal) {
-  const auto asked = request<rpc::ClusterRequest>("member remove 1a");
-  EXPECT_EQ(get<rpc::MemberRemoveRequest>(asked).id, NodeId(0x1a));
+  const auto requested = request<rpc::ClusterRequest>("member remove 1a");
+  EXPECT_EQ(get<rpc::MemberRemoveRequest>(requested).id, NodeId(0x1a));
 }
 
 TEST(Parser, TheAsPrefixSelectsTheClientLikeTheClientFlag) {
@@ -203,7 +203,7 @@ TEST(Parser, AHashInsideALineStartsACommentOnlyAsASeparateWord) {
   EXPECT_EQ(body<PlainCommand>("deliver n1->n2 MsgApp #2 # the second").arguments.count("#K", 1),
             2U);
   EXPECT_EQ(typed("put k v#w").arguments.text("VALUE"), "v#w");
-  EXPECT_EQ(body<Say>("say 1 # 2").words, "1 # 2");
+  EXPECT_EQ(body<Say>("say 1 # 2").text, "1 # 2");
   EXPECT_EQ(body<PlainCommand>("expect leader == n1 # at last"),
             body<PlainCommand>("expect leader == n1"));
 }
@@ -250,12 +250,12 @@ TEST(Parser, AQuizAnswerIsKnownWhenAChoiceIsMarkedOrTheSimulationHasSuppliedIt) 
   EXPECT_TRUE(body<Ask>("ask Which?\n- one\n+ two").is_revealed());
   EXPECT_FALSE(
       body<Ask>("ask Who leads?\n* one | leader == n1\n* two | leader == n2").is_revealed());
-  Ask sought = body<Ask>("ask Who leads?\n? leader");
-  EXPECT_FALSE(sought.is_revealed());
+  Ask query_ask = body<Ask>("ask Who leads?\n? leader");
+  EXPECT_FALSE(query_ask.is_revealed());
 
-  sought.found = "n3";
+  query_ask.found = "n3";
 
-  EXPECT_TRUE(sought.is_revealed());
+  EXPECT_TRUE(query_ask.is_revealed());
 }
 
 // Whatever stands on a line: a command or an error with its place, never a crash.

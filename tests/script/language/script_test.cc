@@ -93,14 +93,14 @@ TEST(Script, CrlfLineEndingsParseTheSameAsLf) {
 }
 
 TEST(Script, TheOutputDividerMayHaveTrailingWhitespaceOrTypographicDashes) {
-  const Script wanted = read("put k v\n----\nOK\n\nget k\n----\n----\nk\n\nv\n----\n----\n");
+  const Script expected = read("put k v\n----\nOK\n\nget k\n----\n----\nk\n\nv\n----\n----\n");
   for (const std::string divider :
        {"---- ", "----\t ", "\u2014\u2014", "\u2013\u2013\u2013\u2013"}) {
-    std::string other = to_text(wanted);
+    std::string other = to_text(expected);
     for (std::size_t at = 0; (at = other.find("----\n", at)) != std::string::npos; at += 2) {
       other.replace(at, 4, divider);
     }
-    EXPECT_EQ(read(other), wanted) << other;
+    EXPECT_EQ(read(other), expected) << other;
   }
 }
 
@@ -143,7 +143,7 @@ std::string utf16(std::string_view text, bool is_big) {
 // What Notepad, PowerShell and old editors make of the same text.
 TEST(Script, AcceptsAnyLineEndingAByteOrderMarkAndUtf16) {
   const std::string text = "# Two lines.\ncluster 3\nput hello world1\n";
-  const Script wanted = read(text);
+  const Script expected = read(text);
   std::string returns = text;
   for (std::size_t at = 0; (at = returns.find('\n', at)) != std::string::npos; at += 2) {
     returns.replace(at, 1, "\r\n");
@@ -153,7 +153,7 @@ TEST(Script, AcceptsAnyLineEndingAByteOrderMarkAndUtf16) {
   for (const std::string& bytes :
        {returns, old, "\xef\xbb\xbf" + text, "\xff\xfe" + utf16(returns, false),
         "\xfe\xff" + utf16(text, true), utf16(text, false), utf16(text, true)}) {
-    EXPECT_EQ(read(bytes), wanted);
+    EXPECT_EQ(read(bytes), expected);
   }
   EXPECT_EQ(read(std::string("\xff\xfes\0a\0y\0 \0=\xd8\x00\xde", 14)),
             read("say \xf0\x9f\x98\x80"));

@@ -70,7 +70,7 @@ TEST(Shell, AValueKeepsUnicodeSpaces) {
 }
 
 // The lines that it comes to, with blanks as they come, one after the other.
-std::string said(Shell& shell, const std::string& typed) {
+std::string shell_output(Shell& shell, const std::string& typed) {
   const SourceLine line{.file = "console", .number = 1, .text = typed};
   const auto read = shell.read(line, 3);
   if (!read) return read.error().detail;
@@ -112,7 +112,7 @@ TEST(Shell, AcceptsLinesWrittenForARealShell) {
        "console:1:13: the variable NOBODY is not set; set it with NOBODY=..."},
   };
   Shell shell;
-  for (const Row& row : rows) EXPECT_EQ(said(shell, row.typed), row.means) << row.typed;
+  for (const Row& row : rows) EXPECT_EQ(shell_output(shell, row.typed), row.means) << row.typed;
 }
 
 TEST(Shell, OutputCanBePipedThroughCommonFilters) {
@@ -134,22 +134,24 @@ TEST(Shell, OutputCanBePipedThroughCommonFilters) {
 
 TEST(Shell, MapsExampleHostsToMembers) {
   Shell shell;
-  EXPECT_EQ(said(shell, "etcdctl --endpoints=$ENDPOINTS get a"), "get a --endpoints=n1,n2,n3");
-  said(shell, "HOST_1=10.0.0.17; HOST_2=10.0.0.18");
-  EXPECT_EQ(said(shell, "etcdctl --endpoints=$HOST_1:2379,http://$HOST_2:2379 get a"),
+  EXPECT_EQ(shell_output(shell, "etcdctl --endpoints=$ENDPOINTS get a"),
+            "get a --endpoints=n1,n2,n3");
+  shell_output(shell, "HOST_1=10.0.0.17; HOST_2=10.0.0.18");
+  EXPECT_EQ(shell_output(shell, "etcdctl --endpoints=$HOST_1:2379,http://$HOST_2:2379 get a"),
             "get a --endpoints=n1,n2");
-  EXPECT_EQ(said(shell, "etcdctl --endpoints=10.0.0.18:2379 get a"), "get a --endpoints=n2");
-  EXPECT_EQ(said(shell, "etcdctl --endpoints=$HOST_3:2379 get a"), "get a --endpoints=n3");
+  EXPECT_EQ(shell_output(shell, "etcdctl --endpoints=10.0.0.18:2379 get a"),
+            "get a --endpoints=n2");
+  EXPECT_EQ(shell_output(shell, "etcdctl --endpoints=$HOST_3:2379 get a"), "get a --endpoints=n3");
 }
 
 TEST(Shell, SkipsPastedExampleOutput) {
   Shell shell;
-  EXPECT_EQ(said(shell, "$ etcdctl put foo bar"), "put foo bar");
-  EXPECT_EQ(said(shell, "OK"), "");
-  EXPECT_EQ(said(shell, "foo"), "");
-  EXPECT_EQ(said(shell, "lease 32695410dcc0ca06 granted with TTL(60s)"), "");
-  EXPECT_EQ(said(shell, "get foo"), "get foo");
-  EXPECT_NE(said(shell, "foo"), "");
+  EXPECT_EQ(shell_output(shell, "$ etcdctl put foo bar"), "put foo bar");
+  EXPECT_EQ(shell_output(shell, "OK"), "");
+  EXPECT_EQ(shell_output(shell, "foo"), "");
+  EXPECT_EQ(shell_output(shell, "lease 32695410dcc0ca06 granted with TTL(60s)"), "");
+  EXPECT_EQ(shell_output(shell, "get foo"), "get foo");
+  EXPECT_NE(shell_output(shell, "foo"), "");
 }
 
 TEST(Shell, ALineContinuesAfterABackslashOrInsideQuotes) {

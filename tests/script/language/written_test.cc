@@ -129,9 +129,9 @@ TEST(RoundTrips, CommandsWithRandomBytesAsArgumentsRoundTrip) {
 }
 
 TEST(RoundTrips, ASavedRunRoundTrips) {
-  const auto one_line = [](std::string words) {
-    std::erase_if(words, [](char c) { return c == '\n' || c == '\r'; });
-    return words;
+  const auto one_line = [](std::string text) {
+    std::erase_if(text, [](char c) { return c == '\n' || c == '\r'; });
+    return text;
   };
   for (std::uint64_t round = 0; round < kRounds; ++round) {
     SavedRun run;
@@ -151,12 +151,12 @@ TEST(RoundTrips, ASavedRunRoundTrips) {
 
 TEST(RoundTrips, JsonStringsRoundTrip) {
   for (std::uint64_t round = 0; round < kRounds; ++round) {
-    const std::string words = random_text(round);
+    const std::string text = random_text(round);
     for (const JsonEscapes escapes : {JsonEscapes::Fewest, JsonEscapes::Go}) {
-      const std::string json = "{\"a\":" + json_string(words, escapes) + "}";
+      const std::string json = "{\"a\":" + json_string(text, escapes) + "}";
       const Json read = parse_json(json);
       ASSERT_TRUE(read.is_object()) << json;
-      ASSERT_EQ(json_words(read, "a"), words) << json;
+      ASSERT_EQ(json_string_field(read, "a"), text) << json;
     }
   }
 }

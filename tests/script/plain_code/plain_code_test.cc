@@ -178,18 +178,18 @@ TEST(PlainCode, ExpandingEveryFoldRestoresAllLinesExceptTracingCalls) {
   }
 }
 
-std::size_t lines_with(const std::vector<PlainLine>& lines, std::string_view words) {
+std::size_t lines_with(const std::vector<PlainLine>& lines, std::string_view needle) {
   return static_cast<std::size_t>(std::ranges::count_if(
-      lines, [&](const PlainLine& line) { return line.code.find(words) != std::string::npos; }));
+      lines, [&](const PlainLine& line) { return line.code.find(needle) != std::string::npos; }));
 }
 
 TEST(PlainCode, WithAllBugsOffNoTracingCallOrBugSwitchIsShown) {
   for (const tidy::File* file : cluster_files()) {
     if (file->is_header() || file->in("core/cluster/compat")) continue;
     const std::vector<PlainLine> lines = folded(lines_of(*file), without_bugs());
-    for (const char* words :
+    for (const char* forbidden :
          {"has_bug(Bug::", "release_does(Change::", "trace_call(", "guards(", "\", {{\""}) {
-      EXPECT_EQ(lines_with(lines, words), 0U) << file->path << ": " << words;
+      EXPECT_EQ(lines_with(lines, forbidden), 0U) << file->path << ": " << forbidden;
     }
   }
 }

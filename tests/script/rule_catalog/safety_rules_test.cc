@@ -179,15 +179,16 @@ TEST(SafetyRules, OnceARuleWasOffAFailedAssertionPanicsTheMemberInsteadOfTheSimu
   sim::WorldConfig config;
   config.members = 1;
   config.settings.members.others_outside = true;
-  sim::World usual(config);
-  while (!usual.member(1).running().raft.is_leader()) ASSERT_TRUE(usual.perform(*usual.next()));
-  sim::World omitting = usual;
+  sim::World default_world(config);
+  while (!default_world.member(1).running().raft.is_leader())
+    ASSERT_TRUE(default_world.perform(*default_world.next()));
+  sim::World omitting = default_world;
   ASSERT_TRUE(omitting.perform(sim::SetRule{.rule = named("persist_vote")}));
 
   deliver_empty_proposal(omitting);
 
   EXPECT_EQ(omitting.member(1).panic_text(), "assertion failed: a proposal has an entry");
-  EXPECT_THROW(deliver_empty_proposal(usual), ContractViolation);
+  EXPECT_THROW(deliver_empty_proposal(default_world), ContractViolation);
 }
 
 TEST(SafetyRules, DisabledRulesAreSavedWithARunAndReplayed) {

@@ -22,11 +22,11 @@ sim::Submit ask_each(std::vector<std::uint32_t> among) {
 TEST(Calls, EachEndpointIsQueriedAndTimedSeparately) {
   ClientFixture fixture;
   fixture.submit(ask_each({3, 1}));
-  EXPECT_EQ(fixture.asked(), 3U);
+  EXPECT_EQ(fixture.last_target(), 3U);
 
   fixture.now = fixture.now + 500;
   fixture.from_member(3, CallAnswer{.call = 1, .error = {}, .response = rpc::RangeResponse{}});
-  EXPECT_EQ(fixture.asked(), 1U);
+  EXPECT_EQ(fixture.last_target(), 1U);
   fixture.now = fixture.now + 20;
   fixture.from_member(1, server::ConnectionReset{.refused = true});
 

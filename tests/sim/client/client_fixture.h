@@ -19,21 +19,21 @@ class ClientFixture {
   std::vector<std::string> notes;  // sentences about what happened
 
   void submit(const sim::Submit& what) {
-    take([&](server::Effects& step) { client.submit(step, what.command); });
+    take([&](server::Effects& effects) { client.submit(effects, what.command); });
   }
 
   void from_member(std::uint32_t no, const server::Payload& payload) {
     const server::Packet packet{server::member_address(no), server::client_address(1),
                                 server::Channel::Calls, payload};
-    take([&](server::Effects& step) { client.receive(step, packet); });
+    take([&](server::Effects& effects) { client.receive(effects, packet); });
   }
 
   void time_out(std::uint64_t call) {
-    take([&](server::Effects& step) { client.time_out(step, call); });
+    take([&](server::Effects& effects) { client.time_out(effects, call); });
   }
 
   void wake(TimerId timer) {
-    take([&](server::Effects& step) { client.wake(step, timer); });
+    take([&](server::Effects& effects) { client.wake(effects, timer); });
   }
 
   const Call& call(std::uint64_t number = 1) const { return *client.calls().find(number); }
@@ -41,7 +41,7 @@ class ClientFixture {
   const std::vector<server::Packet>& sent() const { return sent_; }
 
   // The number of the member asked last.
-  std::uint32_t asked() const { return sent_.back().to.no; }
+  std::uint32_t last_target() const { return sent_.back().to.no; }
 
   // "waiting", "ok", or an error's text.
   std::string word(std::uint64_t number = 1) const {
@@ -52,9 +52,9 @@ class ClientFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Effects step(now, 1, settings_, guards_, &notes);
-    act(step);
-    for (server::Packet& packet : step.outbox()) sent_.push_back(std::move(packet));
+    server::Effects effects(now, 1, settings_, guards_, &notes);
+    act(effects);
+    for (server::Packet& packet : effects.outbox()) sent_.push_back(std::move(packet));
   }
 
   server::Settings settings_;

@@ -31,7 +31,7 @@ TEST(Client, ACallGoesToTheFirstEndpoint) {
   fixture.submit(put("a", "1"));
 
   ASSERT_EQ(fixture.sent().size(), 1U);
-  EXPECT_EQ(fixture.asked(), 1U);
+  EXPECT_EQ(fixture.last_target(), 1U);
   const auto& request = get<CallRequest>(fixture.sent()[0].payload);
   EXPECT_EQ(get<rpc::PutRequest>(request.request).key.view(), "a");
 }
@@ -41,9 +41,9 @@ TEST(Client, ARequestIsRetriedAtTheNextEndpointWhenTheConnectionIsRefused) {
   fixture.submit(put("a", "1"));
 
   fixture.from_member(1, ConnectionReset{.refused = true});
-  EXPECT_EQ(fixture.asked(), 2U);
+  EXPECT_EQ(fixture.last_target(), 2U);
   fixture.from_member(2, ConnectionReset{.refused = true});
-  EXPECT_EQ(fixture.asked(), 3U);
+  EXPECT_EQ(fixture.last_target(), 3U);
 
   fixture.from_member(3, answer_to(1));
   EXPECT_EQ(fixture.word(), "ok");
@@ -66,7 +66,7 @@ TEST(Client, WhenEveryEndpointRefusesTheCallWaitsForItsDeadline) {
 TEST(Client, AChosenEndpointIsTheOnlyOneAsked) {
   ClientFixture fixture;
   fixture.submit(put("a", "1", 1, 2));
-  EXPECT_EQ(fixture.asked(), 2U);
+  EXPECT_EQ(fixture.last_target(), 2U);
 
   fixture.from_member(2, ConnectionReset{.refused = true});
 
@@ -80,7 +80,7 @@ TEST(Client, AReadIsRetriedAtTheNextEndpointAfterABrokenConnection) {
 
   fixture.from_member(1, ConnectionReset{});
 
-  EXPECT_EQ(fixture.asked(), 2U);
+  EXPECT_EQ(fixture.last_target(), 2U);
   EXPECT_EQ(fixture.word(), "waiting");
 }
 
@@ -199,7 +199,7 @@ TEST(Client, AfterABrokenConnectionAWatchResumesAfterTheLastRevisionItReceived) 
   fixture.from_member(1, ConnectionReset{});
 
   EXPECT_EQ(fixture.client.find_watch("w1")->state, Watch::State::Resuming);
-  EXPECT_EQ(fixture.asked(), 2U);
+  EXPECT_EQ(fixture.last_target(), 2U);
   EXPECT_EQ(created_last(fixture).start_revision, 8);
   const std::uint64_t stream = get<server::WatchCall>(fixture.sent().back().payload).stream;
   EXPECT_NE(stream, 1U) << "the first question may still be answered, and is nobody's";
@@ -234,7 +234,7 @@ TEST(Client, AWatchBoundToOneEndpointReconnectsToItAfterADelay) {
   const TimerId timer{TimerId::Kind::Watch, 1};
   ASSERT_TRUE(fixture.client.timers().contains(timer));
   fixture.wake(timer);
-  EXPECT_EQ(fixture.asked(), 1U);
+  EXPECT_EQ(fixture.last_target(), 1U);
 }
 
 TEST(Client, WatchesOnOneStreamAreToldApartByTheirIds) {
@@ -270,7 +270,7 @@ TEST(Client, AReadThatFailsWithNoLeaderIsRetriedAtTheNextEndpoint) {
 
   fixture.from_member(1, unavailable(1));
 
-  EXPECT_EQ(fixture.asked(), 2U);
+  EXPECT_EQ(fixture.last_target(), 2U);
   EXPECT_EQ(fixture.word(), "waiting");
 }
 
@@ -296,7 +296,7 @@ TEST(Client, TheClientBacksOffAfterTryingAQuorumOfEndpoints) {
   ASSERT_TRUE(fixture.client.timers().contains(timer));
   EXPECT_EQ(*fixture.client.timers().find(timer), fixture.now + millis(25).value());
   fixture.wake(timer);
-  EXPECT_EQ(fixture.asked(), 3U);
+  EXPECT_EQ(fixture.last_target(), 3U);
 }
 
 const rpc::WatchCancelRequest& canceled_last(const ClientFixture& fixture) {

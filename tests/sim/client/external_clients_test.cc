@@ -11,14 +11,14 @@ namespace {
 using sim::testing::get;
 using sim::testing::watch;
 
-sim::Submit ask(Ticket ticket, std::uint32_t via = 1) {
+sim::Submit ask(CallId call_id, std::uint32_t via = 1) {
   return {1, ExternalClientCommand(
-                 ExternalClientRequest{.ticket = ticket, .via = via, .request = {}, .token = {}})};
+                 ExternalClientRequest{.ticket = call_id, .via = via, .request = {}, .token = {}})};
 }
 
-sim::Submit open_stream(Ticket ticket, std::uint32_t via = 1) {
+sim::Submit open_stream(CallId call_id, std::uint32_t via = 1) {
   return {1, ExternalClientCommand(
-                 ExternalClientWatch{.ticket = ticket, .via = via, .request = {}, .token = {}})};
+                 ExternalClientWatch{.ticket = call_id, .via = via, .request = {}, .token = {}})};
 }
 
 // The client has a call and a stream of its own with the same numbers as the external ones.
@@ -39,7 +39,7 @@ TEST(ExternalClients, TheirResponsesDoNotReachSimulatedCallsWithTheSameNumber) {
   EXPECT_EQ(fixture.word(), "waiting");
   EXPECT_EQ(fixture.client.find_watch("w1")->state, Watch::State::Opening);
   EXPECT_EQ(fixture.client.external_clients().streams().find(1)->responses, 1U);
-  EXPECT_EQ(fixture.client.take_errands().told.size(), 3U);
+  EXPECT_EQ(fixture.client.take_errands().responses.size(), 3U);
 }
 
 TEST(ExternalClients, AWaitingCallFailsWhenItsMemberStops) {
@@ -50,9 +50,9 @@ TEST(ExternalClients, AWaitingCallFailsWhenItsMemberStops) {
 
   fixture.from_member(1, server::ConnectionReset{});
 
-  const std::vector<ExternalClientResponse> told = fixture.client.take_errands().told;
-  ASSERT_EQ(told.size(), 2U);
-  for (const ExternalClientResponse& one : told) {
+  const std::vector<ExternalClientResponse> responses = fixture.client.take_errands().responses;
+  ASSERT_EQ(responses.size(), 2U);
+  for (const ExternalClientResponse& one : responses) {
     EXPECT_NE(one.ticket, 3U) << "it waits for another member";
     EXPECT_TRUE(one.is_last);
     ASSERT_TRUE(one.error);

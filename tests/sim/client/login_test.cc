@@ -21,11 +21,11 @@ TEST(Client, ARejectedAuthTokenIsReplacedByANewLoginAndTheRequestIsRetried) {
   sim::Submit one = put("a", "1");
   get<BeginCall>(one.command).login = {.name = "u", .password = "p"};
   fixture.submit(one);
-  const auto token = [](std::string words) {
+  const auto token = [](std::string token_text) {
     return CallAnswer{
         .call = 1,
         .error = {},
-        .response = rpc::AuthResponse(rpc::AuthenticateResponse{{}, std::move(words)})};
+        .response = rpc::AuthResponse(rpc::AuthenticateResponse{{}, std::move(token_text)})};
   };
   fixture.from_member(1, token("first"));
   CallAnswer refused{.call = 1, .error = {}, .response = {}};
@@ -79,16 +79,16 @@ TEST(Client, AWatchWhoseLoginIsNeverAnsweredGoesToTheNextEndpointUnlessItIsBound
   ClientFixture bound = watching_as_a_user();
   bound.time_out(1);
   bound.wake(redial);
-  EXPECT_EQ(bound.asked(), 1U);
+  EXPECT_EQ(bound.last_target(), 1U);
 
   ClientFixture free;
   sim::Submit one = watch("a", 0, "w1");
   get<BeginWatch>(one.command).login = {.name = "u", .password = "p"};
   free.submit(one);
-  EXPECT_EQ(free.asked(), 1U);
+  EXPECT_EQ(free.last_target(), 1U);
   free.time_out(1);
   free.wake(redial);
-  EXPECT_EQ(free.asked(), 2U);
+  EXPECT_EQ(free.last_target(), 2U);
   free.from_member(
       2, CallAnswer{.call = 2,
                     .error = {},

@@ -44,7 +44,7 @@ class ClusterConsole {
   }
 
   // What a program has said so far, a line each.
-  std::string said(std::string_view name) const {
+  std::string output_of(std::string_view name) const {
     std::string out;
     for (const ProgramLine& line : program(name).lines) out += line.text + "\n";
     return out;
@@ -124,22 +124,22 @@ TEST(Election, TheNextCandidateLeadsWhenTheLeaderResigns) {
   console.run("as c1: elect boss alice --name a\nas c2: elect boss bob --name b");
   console.run("as c3: elect boss --listen --name eyes");
   const std::string alice = text("{}\nalice\n", console.work<LockHold>("a").key.view());
-  EXPECT_EQ(console.said("eyes"), alice);
+  EXPECT_EQ(console.output_of("eyes"), alice);
 
   console.run("cancel a\nuntil holds(b) within 5s\nrun 100ms");
 
-  EXPECT_EQ(console.said("eyes"),
+  EXPECT_EQ(console.output_of("eyes"),
             alice + text("{}\nbob\n", console.work<LockHold>("b").key.view()));
 }
 
 TEST(Election, AnObserverStartedBeforeAnyCandidateReportsTheFirstLeader) {
   ClusterConsole console;
   console.run("as c3: elect boss --listen --name eyes &\nsettle");
-  EXPECT_EQ(console.said("eyes"), "");
+  EXPECT_EQ(console.output_of("eyes"), "");
 
   console.run("as c1: elect boss alice --name a\nsettle");
 
-  EXPECT_EQ(console.said("eyes"), text("{}\nalice\n", console.work<LockHold>("a").key.view()));
+  EXPECT_EQ(console.output_of("eyes"), text("{}\nalice\n", console.work<LockHold>("a").key.view()));
 }
 
 // Not the one whose key comes first.
@@ -149,7 +149,7 @@ TEST(Election, TheCandidateWithTheLowestCreateRevisionLeads) {
 
   console.run("as c3: elect boss --listen --name eyes");
 
-  EXPECT_EQ(console.said("eyes"), "boss/c\ncarol\n");
+  EXPECT_EQ(console.output_of("eyes"), "boss/c\ncarol\n");
 }
 
 TEST(KeepAlive, ALeaseOutlivesItsTtlWhileRenewedAndExpiresOnceRenewalsStop) {
@@ -241,10 +241,10 @@ TEST(Informer, AnInformerRetriesItsListUntilThereIsAQuorum) {
   console.run("put /p/a 1\ncrash n2\ncrash n3");
 
   console.run("as c2: informer /p/ --name copy &\nrun 12s");
-  EXPECT_EQ(console.said("copy"), "");
+  EXPECT_EQ(console.output_of("copy"), "");
   console.run("restart n2\nrun 12s");
 
-  EXPECT_EQ(console.said("copy"), "ADDED /p/a 1\n");
+  EXPECT_EQ(console.output_of("copy"), "ADDED /p/a 1\n");
 }
 
 TEST(Monkey, RandomOperationsAreReproducibleAndLeaveAllMembersWithTheSameHash) {
@@ -267,7 +267,7 @@ TEST(Program, APermanentErrorEndsIt) {
 
   console.run("lock m --ttl=9000000001 --name a &\nrun 1s");
 
-  EXPECT_EQ(console.said("a"), "Error: etcdserver: too large lease TTL\n");
+  EXPECT_EQ(console.output_of("a"), "Error: etcdserver: too large lease TTL\n");
   EXPECT_EQ(console.program("a").status, 1);
 }
 

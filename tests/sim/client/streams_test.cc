@@ -14,17 +14,17 @@ class StreamFixture {
   Client client{1, 3};
 
   void submit(const ClientCommand& command) {
-    take([&](server::Effects& step) { client.submit(step, command); });
+    take([&](server::Effects& effects) { client.submit(effects, command); });
   }
 
   void receive(const server::Payload& payload) {
     const Packet packet{server::member_address(1), server::client_address(1),
                         server::Channel::Calls, payload};
-    take([&](server::Effects& step) { client.receive(step, packet); });
+    take([&](server::Effects& effects) { client.receive(effects, packet); });
   }
 
   void wake(TimerId timer) {
-    take([&](server::Effects& step) { client.wake(step, timer); });
+    take([&](server::Effects& effects) { client.wake(effects, timer); });
   }
 
   // The credit given for a stream since last asked.
@@ -42,9 +42,9 @@ class StreamFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Effects step(Nanos(1'000), 1, settings_, guards_, nullptr);
-    act(step);
-    for (Packet& packet : step.outbox()) sent_.push_back(std::move(packet));
+    server::Effects effects(Nanos(1'000), 1, settings_, guards_, nullptr);
+    act(effects);
+    for (Packet& packet : effects.outbox()) sent_.push_back(std::move(packet));
   }
 
   server::Settings settings_;

@@ -19,18 +19,18 @@ class PollFixture {
   PollFixture() { submit(BeginPoll{.line = "poll a", .via = 1, .name = "p1", .key = Blob("a")}); }
 
   void submit(const ClientCommand& command) {
-    take([&](server::Effects& step) { client.submit(step, command); });
+    take([&](server::Effects& effects) { client.submit(effects, command); });
   }
 
   void from(std::uint32_t member, const server::Payload& payload) {
     const Packet packet{server::member_address(member), server::client_address(1),
                         server::Channel::Calls, payload};
-    take([&](server::Effects& step) { client.receive(step, packet); });
+    take([&](server::Effects& effects) { client.receive(effects, packet); });
   }
 
-  const V2WatchRequest& asked() const { return get<V2WatchRequest>(sent_.back().payload); }
+  const V2WatchRequest& last_request() const { return get<V2WatchRequest>(sent_.back().payload); }
 
-  std::uint32_t asked_member() const { return sent_.back().to.no; }
+  std::uint32_t target_member() const { return sent_.back().to.no; }
 
   const Poll& poll() const { return *client.find_poll("p1"); }
 
@@ -39,9 +39,9 @@ class PollFixture {
  private:
   template <class Act>
   void take(Act&& act) {
-    server::Effects step(Nanos(1'000), 1, settings_, guards_, nullptr);
-    act(step);
-    for (Packet& packet : step.outbox()) sent_.push_back(std::move(packet));
+    server::Effects effects(Nanos(1'000), 1, settings_, guards_, nullptr);
+    act(effects);
+    for (Packet& packet : effects.outbox()) sent_.push_back(std::move(packet));
   }
 
   server::Settings settings_;
@@ -58,13 +58,13 @@ V2WatchResponse event(std::int64_t index) {
 
 TEST(V2Client, TheNextPollWaitsAtTheIndexAfterTheLastEvent) {
   PollFixture fixture;
-  EXPECT_EQ(fixture.asked().index, 0);
-  EXPECT_EQ(fixture.asked().key.view(), "a");
+  EXPECT_EQ(fixture.last_request().index, 0);
+  EXPECT_EQ(fixture.last_request().key.view(), "a");
 
   fixture.from(1, event(7));
 
-  EXPECT_EQ(fixture.asked().index, 8);
-  EXPECT_EQ(fixture.asked().verb, V2Verb::Wait);
+  EXPECT_EQ(fixture.last_request().index, 8);
+  EXPECT_EQ(fixture.last_request().verb, V2Verb::Wait);
   EXPECT_EQ(fixture.poll().events, 1U);
 }
 
@@ -74,21 +74,21 @@ TEST(V2Client, RereadsTheCurrentStateWhenItsIndexIsClearedFromTheEventHistory) {
   cleared.cleared = v2watch::Cleared{.asked = 8, .start = 11};
 
   fixture.from(1, cleared);
-  EXPECT_EQ(fixture.asked().verb, V2Verb::Read);
+  EXPECT_EQ(fixture.last_request().verb, V2Verb::Read);
   EXPECT_EQ(fixture.poll().lost, 3U);
   fixture.from(
       1, V2WatchResponse{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}});
 
-  EXPECT_EQ(fixture.asked().verb, V2Verb::Wait);
-  EXPECT_EQ(fixture.asked().index, 1'011);
+  EXPECT_EQ(fixture.last_request().verb, V2Verb::Wait);
+  EXPECT_EQ(fixture.last_request().index, 1'011);
 }
 
 TEST(V2Client, TriesEveryEndpointAndThenGivesUp) {
   PollFixture fixture;
   fixture.from(1, server::ConnectionReset{});
-  EXPECT_EQ(fixture.asked_member(), 2U);
+  EXPECT_EQ(fixture.target_member(), 2U);
   fixture.from(2, server::ConnectionReset{.refused = true});
-  EXPECT_EQ(fixture.asked_member(), 3U);
+  EXPECT_EQ(fixture.target_member(), 3U);
   fixture.from(3, server::ConnectionReset{.refused = true});
 
   EXPECT_EQ(fixture.poll().state, Poll::State::Broken);

@@ -214,7 +214,7 @@ TEST(ExternalNodeInterface, AnswerClientsOrRedirectThem) {
 }
 
 TEST(ExternalNodeInterface, StopWithAnExplanationOnAMalformedReply) {
-  constexpr std::array<std::pair<const char*, const char*>, 12> kWrong{{
+  constexpr std::array<std::pair<const char*, const char*>, 12> kInvalidLines{{
       {"became leader",
        "n1 answered event 1 with \"became leader\", which is not a JSON array. Print debugging "
        "output to standard error, not standard output"},
@@ -251,7 +251,7 @@ TEST(ExternalNodeInterface, StopWithAnExplanationOnAMalformedReply) {
        "be a JSON "
        "object such as {\"note\": \"hello\"}"},
   }};
-  for (const auto& [line, sentence] : kWrong) {
+  for (const auto& [line, sentence] : kInvalidLines) {
     World world(of_programs());
     say(world, 1, line);
     EXPECT_EQ(world.member(1).status(), server::Status::Panicked) << line;
@@ -281,8 +281,8 @@ TEST(ExternalNodeInterface, RepliesRoundTripThroughText) {
     ASSERT_TRUE(read) << read.error().detail;
     EXPECT_EQ(*read, Action(reply));
   }
-  for (const char* wrong : {"reply", "reply n1", "reply x []", "reply n1 {", "reply n1 7"}) {
-    EXPECT_FALSE(parse_action(wrong)) << wrong;
+  for (const char* invalid : {"reply", "reply n1", "reply x []", "reply n1 {", "reply n1 7"}) {
+    EXPECT_FALSE(parse_action(invalid)) << invalid;
   }
 }
 

@@ -38,7 +38,7 @@ TEST(ImpliedEvents, APutImpliesAnEventWithItsValueLeaseAndRevision) {
   rpc::PutResponse response;
   response.header = at(5);
 
-  const auto events = events_told_of(request, response);
+  const auto events = events_implied_by(request, response);
 
   ASSERT_EQ(events.size(), 1U);
   EXPECT_EQ(events[0].kv.lease, LeaseId(7));
@@ -49,15 +49,15 @@ TEST(ImpliedEvents, APutImpliesAnEventWithItsValueLeaseAndRevision) {
 TEST(ImpliedEvents, APutWithIgnoreValueImpliesNoEvent) {
   rpc::PutRequest request = put("a", "");
   request.ignore_value = true;
-  EXPECT_TRUE(events_told_of(request, rpc::PutResponse{}).empty());
+  EXPECT_TRUE(events_implied_by(request, rpc::PutResponse{}).empty());
 }
 
 TEST(ImpliedEvents, ADeleteImpliesADeleteEventOnlyIfItDeletedAKey) {
-  const auto events = events_told_of(erase("a"), erased(1, 6));
+  const auto events = events_implied_by(erase("a"), erased(1, 6));
 
   ASSERT_EQ(events.size(), 1U);
   EXPECT_EQ(events[0].type, mvccpb::EventType::Delete);
-  EXPECT_TRUE(events_told_of(erase("a"), erased(0, 6)).empty());
+  EXPECT_TRUE(events_implied_by(erase("a"), erased(0, 6)).empty());
 }
 
 TEST(ImpliedEvents, OnlyTheExecutedBranchOfATransactionCountsAsAcknowledgedWrites) {
@@ -73,7 +73,7 @@ TEST(ImpliedEvents, OnlyTheExecutedBranchOfATransactionCountsAsAcknowledgedWrite
   answer.header = at(9);
   answer.responses = {{rpc::PutResponse{}}, {erased(1, 0)}, {inner_answer}};
 
-  const auto events = events_told_of(txn, answer);
+  const auto events = events_implied_by(txn, answer);
 
   ASSERT_EQ(events.size(), 3U);
   EXPECT_EQ(events[0].kv.key, Blob("a"));

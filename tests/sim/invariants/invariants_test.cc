@@ -201,8 +201,8 @@ TEST(CorruptedState, ACorruptKeyIndexIsDetected) {
 }
 
 TEST(CorruptedState, AStoreThatDisagreesWithItsRecordsIsDetected) {
-  mvcc::Kit kit;
-  kit.put("k");
+  mvcc::Fixture fixture;
+  fixture.put("k");
   const std::vector<Spoilt<mvcc::Store>> faults{
       {"NoEmptyHistory",
        [](mvcc::Store& s) {
@@ -216,8 +216,8 @@ TEST(CorruptedState, AStoreThatDisagreesWithItsRecordsIsDetected) {
       {"IndexedRowExists",
        [](mvcc::Store& s) { inside<mvcc::TreeIndex>(s, "index").put(Blob("z"), {9, 0}); }},
   };
-  expect_each_is_named(faults, kit.store,
-                       [&](const mvcc::Store& s) { return violations(s, kit.backend); });
+  expect_each_is_named(faults, fixture.store,
+                       [&](const mvcc::Store& s) { return violations(s, fixture.backend); });
 }
 
 // ---- watchers
@@ -346,8 +346,8 @@ TEST(CorruptedState, TwoHoldersOfOneLockAreDetected) {
 void put_alone(sim::World& world, std::uint32_t no, const char* key) {
   rpc::PutRequest put;
   put.key = Blob(key);
-  server::VolatileState& run = running(world, no);
-  EXPECT_TRUE(run.store.apply(run.backend, put, [](LeaseId) { return true; }));
+  server::VolatileState& memory = running(world, no);
+  EXPECT_TRUE(memory.store.apply(memory.backend, put, [](LeaseId) { return true; }));
 }
 
 TEST(CorruptedState, AnInconsistentWorldIsDetected) {
@@ -359,9 +359,9 @@ TEST(CorruptedState, AnInconsistentWorldIsDetected) {
       {"MembersAgree", [](World& w) { put_alone(w, 1, "a"), put_alone(w, 2, "b"); }},
       {"LeaseKeysGone",
        [](World& w) {
-         server::VolatileState& run = running(w, 1);
-         run.lessor.grant(run.backend, LeaseId(7), 60, w.now());
-         run.lessor.attach(Blob("never put"), LeaseId(7));
+         server::VolatileState& memory = running(w, 1);
+         memory.lessor.grant(memory.backend, LeaseId(7), 60, w.now());
+         memory.lessor.attach(Blob("never put"), LeaseId(7));
        }},
   };
   expect_each_is_named(faults, sim::testing::elected(),

@@ -13,8 +13,9 @@ namespace {
 
 constexpr LeaseId kLease(0x70cc);
 
-LeasePromise promise(Nanos asked, std::int64_t ttl) {
-  return {.call = "`lease grant 60` of c1", .lease = kLease, .asked = asked, .ttl = ttl};
+LeasePromise promise(Nanos requested_at, std::int64_t ttl) {
+  return {
+      .call = "`lease grant 60` of c1", .lease = kLease, .requested_at = requested_at, .ttl = ttl};
 }
 
 TEST(LeaseNeverEarly, AnExpiryBeforeTheTtlIsReported) {

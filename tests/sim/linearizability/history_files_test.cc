@@ -16,7 +16,7 @@ using ::testing::HasSubstr;
 
 std::string verdict_on(const std::string& file) {
   const auto history = read_history("h", file);
-  return history ? to_text(judge(*history)) : history.error().detail;
+  return history ? to_text(check_history(*history)) : history.error().detail;
 }
 
 // Process 0 writes 1, process 1 reads it.
@@ -101,7 +101,7 @@ bool fits(const std::vector<std::string>& lines) {
 }
 
 TEST(HistoryFiles, AFailedOperationHasNoEffectWhateverItsErrorButAnUnknownOneMay) {
-  const std::string asked = "1, :type :invoke, :f :cas, :value [1 2]";
+  const std::string invocation = "1, :type :invoke, :f :cas, :value [1 2]";
   const std::string wrote = "0, :type :invoke, :f :write, :value 1";
   const std::string written = "0, :type :ok, :f :write, :value 1";
   const std::vector<std::string> reads_1{"2, :type :invoke, :f :read",
@@ -109,15 +109,15 @@ TEST(HistoryFiles, AFailedOperationHasNoEffectWhateverItsErrorButAnUnknownOneMay
 
   for (const std::string reason : {"", ", :error :no-leader", ", :error [:unavailable \"x\"]"}) {
     const std::string failed = "1, :type :fail, :f :cas, :value [1 2]" + reason;
-    EXPECT_TRUE(fits({wrote, written, asked, failed, reads_1[0], reads_1[1]}));
+    EXPECT_TRUE(fits({wrote, written, invocation, failed, reads_1[0], reads_1[1]}));
   }
-  EXPECT_FALSE(
-      fits({wrote, written, asked, "1, :type :ok, :f :cas, :value [1 2]", reads_1[0], reads_1[1]}));
+  EXPECT_FALSE(fits(
+      {wrote, written, invocation, "1, :type :ok, :f :cas, :value [1 2]", reads_1[0], reads_1[1]}));
   // The outcome is unknown, so both results are valid.
   const std::string unknown = "1, :type :info, :f :cas, :value [1 2], :error :timeout";
-  EXPECT_TRUE(fits({wrote, written, asked, unknown, reads_1[0], reads_1[1]}));
+  EXPECT_TRUE(fits({wrote, written, invocation, unknown, reads_1[0], reads_1[1]}));
   EXPECT_TRUE(
-      fits({wrote, written, asked, unknown, reads_1[0], "2, :type :ok, :f :read, :value 2"}));
+      fits({wrote, written, invocation, unknown, reads_1[0], "2, :type :ok, :f :read, :value 2"}));
 }
 
 TEST(HistoryFiles, AValueMayCarryAVersionNumber) {

@@ -121,11 +121,11 @@ TEST(History, AKeyStartsEmptyInAppendHistories) {
 }
 
 TEST(History, AFailedOperationIsDroppedAndAnIndeterminateOneIsKept) {
-  const std::string asked = "{:process 0, :type :invoke, :f :write, :value 1}\n";
+  const std::string invocation = "{:process 0, :type :invoke, :f :write, :value 1}\n";
 
-  EXPECT_THAT(read(asked + "{:process 0, :type :fail, :f :write, :value 1}\n").operations,
+  EXPECT_THAT(read(invocation + "{:process 0, :type :fail, :f :write, :value 1}\n").operations,
               ElementsAre());
-  EXPECT_THAT(read(asked + "{:process 0, :type :info, :f :write, :value 1}\n").operations,
+  EXPECT_THAT(read(invocation + "{:process 0, :type :info, :f :write, :value 1}\n").operations,
               ElementsAre(Operation{.kind = Kind::Write, .invoked = 1, .value = "1"}));
 }
 
@@ -141,13 +141,13 @@ TEST(History, IndependentRegisterValuesAreParsedAsKeyAndValuePairs) {
 }
 
 TEST(History, AnInvalidLineIsRefusedWithItsPosition) {
-  const std::string asked = "{:process 3, :type :invoke, :f :read, :value nil}\n";
+  const std::string invocation = "{:process 3, :type :invoke, :f :read, :value nil}\n";
 
-  EXPECT_EQ(error_of(asked + asked),
+  EXPECT_EQ(error_of(invocation + invocation),
             "h:2: process 3 invokes an operation while its previous one is pending");
-  EXPECT_EQ(error_of(asked + "{:process 4, :type :ok, :f :read, :value 1}\n"),
+  EXPECT_EQ(error_of(invocation + "{:process 4, :type :ok, :f :read, :value 1}\n"),
             "h:2: the history has a response for process 4 without an earlier invocation");
-  EXPECT_EQ(error_of(asked + "{:process 3, :type :odd, :f :read, :value 1}\n"),
+  EXPECT_EQ(error_of(invocation + "{:process 3, :type :odd, :f :read, :value 1}\n"),
             "h:2: expected the event type :invoke, :ok, :fail or :info, found :odd");
   EXPECT_EQ(error_of("{:process 3, :type :invoke, :f :sum, :value 1}\n"),
             "h:1: the checker does not support the operation \"sum\": expected read, write, cas, "
@@ -160,17 +160,17 @@ TEST(History, AnInvalidLineIsRefusedWithItsPosition) {
 
 TEST(History, EachKindOfOperationHasAReadableDescription) {
   const Operation base{.process = 3, .invoked = 12, .returned = 15, .value = "4", .expected = "x"};
-  const auto told = [&](Kind kind, const std::string& key, bool swapped = true) {
+  const auto describe = [&](Kind kind, const std::string& key, bool swapped = true) {
     Operation out = base;
     out.kind = kind;
     out.key = key;
     out.swapped = swapped;
     return to_text(out);
   };
-  EXPECT_EQ(told(Kind::Read, ""), "process 3 reads 4 (lines 12 to 15)");
-  EXPECT_EQ(told(Kind::Read, "k"), "process 3 reads 4 from key \"k\" (lines 12 to 15)");
-  EXPECT_EQ(told(Kind::Append, "k"), "process 3 appends 4 to key \"k\" (lines 12 to 15)");
-  EXPECT_EQ(told(Kind::Swap, "", false), "process 3 can't swap \"x\" for 4 (lines 12 to 15)");
+  EXPECT_EQ(describe(Kind::Read, ""), "process 3 reads 4 (lines 12 to 15)");
+  EXPECT_EQ(describe(Kind::Read, "k"), "process 3 reads 4 from key \"k\" (lines 12 to 15)");
+  EXPECT_EQ(describe(Kind::Append, "k"), "process 3 appends 4 to key \"k\" (lines 12 to 15)");
+  EXPECT_EQ(describe(Kind::Swap, "", false), "process 3 can't swap \"x\" for 4 (lines 12 to 15)");
   EXPECT_EQ(value_text(std::nullopt), "nil");
   EXPECT_EQ(value_text(std::string(99, 'a') + "b"), "\"..." + std::string(59, 'a') + "b\"");
 }
@@ -181,7 +181,7 @@ TEST(History, EachKindOfOperationHasAReadableDescription) {
 HistoryVerdict judged(const std::vector<std::string>& lines) {
   std::string log;
   for (const std::string& line : lines) log += "INFO  jepsen.util - " + line + "\n";
-  return judge(read(log));
+  return check_history(read(log));
 }
 
 TEST(Judge, AnImpossibleResponseIsReportedWithThePossibleOnes) {
@@ -224,9 +224,9 @@ TEST(Judge, MemoryGrowsLinearlyWithTheHistory) {
   constexpr std::size_t kBytes = 1000;  // for each operation
 
   for (const std::size_t length : {1000U, 30'000U}) {
-    EXPECT_EQ(judge(one_by_one(length), {.bytes = kBytes * length}).order, Order::Exists);
+    EXPECT_EQ(check_history(one_by_one(length), {.bytes = kBytes * length}).order, Order::Exists);
   }
-  const HistoryVerdict verdict = judge(one_by_one(30'000), {.bytes = 30'000});
+  const HistoryVerdict verdict = check_history(one_by_one(30'000), {.bytes = 30'000});
   EXPECT_EQ(verdict.order, Order::NotKnown);
   EXPECT_EQ(verdict.keys.at(0).shortage, ExhaustedLimit::Memory);
 }
@@ -310,8 +310,8 @@ std::vector<Operation> any_history(std::uint64_t seed) {
                      .swapped = any(2) == 0});
       continue;
     }
-    const bool is_told = out[*mine].kind == Kind::Read || any(4) != 0;
-    if (is_told) out[*mine].returned = line;
+    const bool has_returned = out[*mine].kind == Kind::Read || any(4) != 0;
+    if (has_returned) out[*mine].returned = line;
     mine.reset();
   }
   // A read without an answer says nothing.
@@ -326,7 +326,7 @@ TEST(Judge, AgreesWithABruteForceSearch) {
     const bool expected = has_order(history.operations, history.initial);
     with_order += expected ? 1U : 0U;
 
-    EXPECT_EQ(judge(history).order, expected ? Order::Exists : Order::None) << seed;
+    EXPECT_EQ(check_history(history).order, expected ? Order::Exists : Order::None) << seed;
   }
   EXPECT_GT(with_order, 200U);
   EXPECT_LT(with_order, 1800U);

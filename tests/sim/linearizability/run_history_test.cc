@@ -13,13 +13,13 @@ namespace orrery::linearizability {
 namespace {
 
 // Connections ask one after the other, and everything that is due happens between.
-class Asked {
+class RunBuilder {
  public:
-  Asked() { rest(); }
+  RunBuilder() { rest(); }
 
   void ask(std::uint32_t client, rpc::Request request) {
     const client::ExternalClientRequest ask{
-        .ticket = ++ticket_, .via = 1, .request = std::move(request), .token = {}};
+        .ticket = ++call_id_, .via = 1, .request = std::move(request), .token = {}};
     perform(sim::Submit{.client = client, .command = client::ExternalClientCommand(ask)});
     rest();
   }
@@ -49,39 +49,39 @@ class Asked {
   }
 
   sim::Timeline run_;
-  client::Ticket ticket_ = 0;
+  client::CallId call_id_ = 0;
 };
 
 TEST(RunHistory, EachClientConnectionBecomesANamedProcessWithItsOperations) {
-  Asked asked;
-  asked.put(101, "1");
-  asked.get(102);
+  RunBuilder builder;
+  builder.put(101, "1");
+  builder.get(102);
 
-  const History history = history_of(asked.run());
+  const History history = history_of(builder.run());
 
   ASSERT_EQ(history.operations.size(), 2U);
   EXPECT_TRUE(to_text(history.operations[0]).starts_with("c101 writes 1 to key \"k\" (steps "))
       << to_text(history.operations[0]);
   EXPECT_TRUE(to_text(history.operations[1]).starts_with("c102 reads 1 from key \"k\" (steps "))
       << to_text(history.operations[1]);
-  EXPECT_EQ(judge(history).order, Order::Exists);
+  EXPECT_EQ(check_history(history).order, Order::Exists);
 }
 
 TEST(RunHistory, ANonLinearizableResponseIsFound) {
-  Asked asked;
-  asked.put(101, "1");
-  asked.put(101, "2");
-  asked.get(102);
-  History history = history_of(asked.run());
+  RunBuilder builder;
+  builder.put(101, "1");
+  builder.put(101, "2");
+  builder.get(102);
+  History history = history_of(builder.run());
   ASSERT_EQ(history.operations.size(), 3U);
 
   history.operations[2].value = "1";
 
-  EXPECT_EQ(judge(history).order, Order::None);
+  EXPECT_EQ(check_history(history).order, Order::None);
 }
 
 TEST(RunHistory, ATransactionBecomesOneAtomicOperationOfItsComparesAndWrites) {
-  Asked asked;
+  RunBuilder builder;
   rpc::TxnRequest txn;
   rpc::Compare is_new;
   is_new.key = Blob("k");
@@ -90,16 +90,16 @@ TEST(RunHistory, ATransactionBecomesOneAtomicOperationOfItsComparesAndWrites) {
   put.key = Blob("k");
   put.value = Blob("mine");
   txn.success.push_back({.request = put});
-  asked.ask(101, txn);
-  asked.ask(102, txn);
-  asked.get(102);
+  builder.ask(101, txn);
+  builder.ask(102, txn);
+  builder.get(102);
 
-  const History history = history_of(asked.run());
+  const History history = history_of(builder.run());
 
   ASSERT_EQ(history.operations.size(), 2U);  // the second transaction has done nothing
   EXPECT_EQ(what_text(history.operations[0]),
             "reads nil from key \"k\", writes \"mine\" to key \"k\" at once");
-  EXPECT_EQ(judge(history).order, Order::Exists);
+  EXPECT_EQ(check_history(history).order, Order::Exists);
 }
 
 }  // namespace

@@ -13,10 +13,10 @@
 namespace orrery::model {
 namespace {
 
-Result<mvcc::Store::Applied> apply_to_store(mvcc::Kit& kit, const rpc::Request& request) {
+Result<mvcc::Store::Applied> apply_to_store(mvcc::Fixture& fixture, const rpc::Request& request) {
   const Result<void> valid = mvcc::validate(request);
   if (!valid) return fail(valid.error());
-  return kit.try_apply(request);
+  return fixture.try_apply(request);
 }
 
 // What the store's rows say happened in the revisions that are left.
@@ -37,35 +37,35 @@ class Pair {
  public:
   explicit Pair(std::uint64_t seed) : requests_(seed), model_(initial()) {
     for (std::int64_t lease = 1; lease <= 3; ++lease) {
-      kit_.leases.insert(LeaseId(lease));
+      fixture_.leases.insert(LeaseId(lease));
       model_.leases.put(LeaseId(lease), 60);
     }
   }
 
   void step(Tally& tally) {
     const rpc::Request request = requests_.next(model_.revision, model_.compact_revision);
-    const mvcc::Kit before = kit_;
-    const Result<mvcc::Store::Applied> applied = apply_to_store(kit_, request);
+    const mvcc::Fixture before = fixture_;
+    const Result<mvcc::Store::Applied> applied = apply_to_store(fixture_, request);
     const ModelOutcome outcome = apply(model_, request);
 
     ASSERT_EQ(applied.has_value(), outcome.answer.has_value());
     if (!applied) {
       ASSERT_EQ(applied.error(), outcome.answer.error());
       ++tally.errors[applied.error().detail];
-      kit_ = before;  // after a panic in the middle of a transaction
+      fixture_ = before;  // after a panic in the middle of a transaction
     } else {
       ASSERT_EQ(applied->response, *outcome.answer);
       ++tally.answers;
     }
     model_ = outcome.state;
-    ASSERT_EQ(kit_.store.current_revision(), model_.revision);
-    ASSERT_EQ(kit_.store.compact_revision(), model_.compact_revision);
+    ASSERT_EQ(fixture_.store.current_revision(), model_.revision);
+    ASSERT_EQ(fixture_.store.compact_revision(), model_.compact_revision);
   }
 
   // Above the compaction revision nothing may be missing.
   void compare_events() {
     const std::int64_t from = std::max<std::int64_t>(model_.compact_revision + 1, 2);
-    const auto events = kit_.store.events_in(kit_.backend, from, model_.revision + 1);
+    const auto events = fixture_.store.events_in(fixture_.backend, from, model_.revision + 1);
     ASSERT_TRUE(events.has_value());
     ASSERT_EQ(*events, events_of(model_, from));
   }
@@ -76,7 +76,7 @@ class Pair {
          at <= model_.revision; ++at) {
       for (const rpc::RangeRequest& range :
            {mvcc::range_of("a", mvcc::from_key(), at), mvcc::range_of("c", "f", at)}) {
-        const auto answer = kit_.store.range(kit_.backend, range);
+        const auto answer = fixture_.store.range(fixture_.backend, range);
         ASSERT_TRUE(answer.has_value());
         ASSERT_EQ(rpc::Response(*answer), *apply(model_, range).answer) << "at " << at;
       }
@@ -84,13 +84,13 @@ class Pair {
   }
 
   void restart() {
-    kit_.commit();
-    kit_.crash_and_resume();
+    fixture_.commit();
+    fixture_.crash_and_resume();
   }
 
  private:
   RandomRequests requests_;
-  mvcc::Kit kit_;
+  mvcc::Fixture fixture_;
   ModelState model_;
 };
 

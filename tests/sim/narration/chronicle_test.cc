@@ -24,8 +24,8 @@ void press_until(sim::Timeline& timeline, std::string_view kind) {
       ASSERT_TRUE(timeline.perform(*action));
       press.performed(before, *action, timeline.world());
     }
-    ASSERT_EQ(press.end(), StepPress::End::Told);
-    if (press.telling().said.kind == kind) return;
+    ASSERT_EQ(press.end(), StepPress::End::Narrated);
+    if (press.telling().sentence.kind == kind) return;
   }
   FAIL() << "nobody told of " << kind;
 }
@@ -41,8 +41,8 @@ TEST(StepPress, StopsAtTheNextNarratedEvent) {
   sim::World world;
   const StepPress press = look_ahead(world);
 
-  EXPECT_EQ(press.end(), StepPress::End::Told);
-  EXPECT_EQ(press.telling().said.kind, "asks-first");
+  EXPECT_EQ(press.end(), StepPress::End::Narrated);
+  EXPECT_EQ(press.telling().sentence.kind, "asks-first");
   EXPECT_GT(press.smaller(), 0U);
   EXPECT_LT(press.smaller(), press.steps());  // ticks don't count
   for (std::size_t i = 0; i < press.steps(); ++i) ASSERT_TRUE(world.perform(*world.next()));
@@ -52,7 +52,7 @@ TEST(StepPress, StopsAtTheNextNarratedEvent) {
 TEST(StepPress, SteppingReportsAnIdleClusterWhenOnlyHeartbeatsRemain) {
   sim::World world;
   StepPress last = look_ahead(world);
-  for (int presses = 0; presses < 300 && last.end() == StepPress::End::Told; ++presses) {
+  for (int presses = 0; presses < 300 && last.end() == StepPress::End::Narrated; ++presses) {
     for (std::size_t i = 0; i < last.steps(); ++i) ASSERT_TRUE(world.perform(*world.next()));
     last = look_ahead(world);
   }
@@ -139,11 +139,11 @@ TEST(BranchSummary, ACallPendingAtTheForkIsShownAsAnsweredOnTheNewBranch) {
   sim::Timeline timeline;
   press_until(timeline, "leads");
   act(timeline, "c1 put a 1");
-  const std::size_t asked = timeline.position();
+  const std::size_t request_position = timeline.position();
   press_until(timeline, "hears-ok");
   BranchSummary branch_summary;
   ASSERT_TRUE(branch_summary.follow(timeline, 100'000));
-  ASSERT_TRUE(timeline.jump(asked));
+  ASSERT_TRUE(timeline.jump(request_position));
   act(timeline, "cut n1->n2");
   press_until(timeline, "hears-ok");
 
@@ -185,14 +185,14 @@ TEST(BranchSummary, ListsTheLastNarratedStepsUpToTheCursor) {
   const std::size_t leads = timeline.position();
   press_until(timeline, "committed-own");
 
-  const auto told = last_told(timeline, 3);
+  const auto narrated_steps = last_narrated_steps(timeline, 3);
 
-  ASSERT_EQ(told.size(), 3U);
-  EXPECT_EQ(told.back().position, timeline.position());
-  EXPECT_EQ(told.back().telling.said.kind, "committed-own");
+  ASSERT_EQ(narrated_steps.size(), 3U);
+  EXPECT_EQ(narrated_steps.back().position, timeline.position());
+  EXPECT_EQ(narrated_steps.back().telling.sentence.kind, "committed-own");
   ASSERT_TRUE(timeline.jump(leads));
-  EXPECT_EQ(last_told(timeline, 1).front().telling.said.kind, "leads");
-  EXPECT_EQ(last_told(sim::Timeline(), 5).size(), 0U);
+  EXPECT_EQ(last_narrated_steps(timeline, 1).front().telling.sentence.kind, "leads");
+  EXPECT_EQ(last_narrated_steps(sim::Timeline(), 5).size(), 0U);
 }
 
 TEST(RecentSentences, FindsTheLastKeyEventsAfterAPosition) {
@@ -202,12 +202,14 @@ TEST(RecentSentences, FindsTheLastKeyEventsAfterAPosition) {
   act(timeline, "c1 put a 1");
   press_until(timeline, "hears-ok");
 
-  const auto last = told_lately(timeline, {.from = 0, .most = 2, .limit = Rank::Landmark});
-  const auto since = told_lately(timeline, {.from = leads, .most = 9, .limit = Rank::Landmark});
+  const auto last =
+      recent_narration(timeline, {.from = 0, .max_steps = 2, .limit = Rank::Landmark});
+  const auto since =
+      recent_narration(timeline, {.from = leads, .max_steps = 9, .limit = Rank::Landmark});
 
   ASSERT_EQ(last.size(), 2U);
-  EXPECT_EQ(last.front().telling.said.kind, "committed");
-  EXPECT_EQ(last.back().telling.said.kind, "hears-ok");
+  EXPECT_EQ(last.front().telling.sentence.kind, "committed");
+  EXPECT_EQ(last.back().telling.sentence.kind, "hears-ok");
   EXPECT_EQ(since.size(), 2U);
 }
 
@@ -218,24 +220,25 @@ TEST(RecentSentences, PlayingAScriptNarratesEachEventButExplainsItsKindOnlyTwice
   ASSERT_TRUE(script) << script.error().detail;
   course::ScriptPlayer play(std::move(*script));
   ShownGlosses reasons;
-  std::string told;
+  std::string transcript;
   while (!play.done()) {
     const course::LabScene scene = play.next();
-    told += course::narrate(play.landmarks(scene, 6), reasons, {.colour = false, .width = 80});
+    transcript +=
+        course::narrate(play.landmarks(scene, 6), reasons, {.colour = false, .width = 80});
   }
 
-  const auto count = [&](std::string_view words) {
+  const auto count = [&](std::string_view needle) {
     std::size_t out = 0;
-    for (std::size_t at = told.find(words); at != std::string::npos;
-         at = told.find(words, at + 1)) {
+    for (std::size_t at = transcript.find(needle); at != std::string::npos;
+         at = transcript.find(needle, at + 1)) {
       ++out;
     }
     return out;
   };
-  EXPECT_EQ(count("    n3 becomes leader of term 2 with 2 of 3 votes.\n"), 1U) << told;
-  EXPECT_EQ(count("    c1 receives OK: c = 3 at revision 4.\n"), 1U) << told;
-  EXPECT_EQ(count("    Committed: "), 3U) << told;
-  EXPECT_EQ(count("commits once a quorum (a majority) has it."), 2U) << told;
+  EXPECT_EQ(count("    n3 becomes leader of term 2 with 2 of 3 votes.\n"), 1U) << transcript;
+  EXPECT_EQ(count("    c1 receives OK: c = 3 at revision 4.\n"), 1U) << transcript;
+  EXPECT_EQ(count("    Committed: "), 3U) << transcript;
+  EXPECT_EQ(count("commits once a quorum (a majority) has it."), 2U) << transcript;
 }
 
 TEST(ShownGlosses, AreShownTwiceAndAgainAtTheSameSteps) {

@@ -9,7 +9,7 @@
 namespace orrery::narration::testing {
 namespace {
 
-constexpr std::size_t kMostWords = 15;
+constexpr std::size_t kMaxWordCount = 15;
 // Places that hold what users typed: as many words as they like.
 constexpr std::string_view kTyped[] = {"what", "keys", "key", "value", "name", "change"};
 
@@ -37,14 +37,14 @@ std::vector<std::uint32_t> changed(const Step& step) {
 
 const raftpb::Message* raft_message_of(const Step& step) {
   const auto* deliver = get_if<sim::Deliver>(&step.action);
-  const sim::InFlight* flying =
+  const sim::InFlight* in_flight =
       deliver == nullptr ? nullptr : step.before.network().find(deliver->message);
-  return flying == nullptr ? nullptr : get_if<raftpb::Message>(&flying->payload);
+  return in_flight == nullptr ? nullptr : get_if<raftpb::Message>(&in_flight->payload);
 }
 
 }  // namespace
 
-std::size_t words_in(std::string_view text) {
+std::size_t count_words(std::string_view text) {
   return 1 + static_cast<std::size_t>(std::ranges::count(text, ' '));
 }
 
@@ -71,18 +71,18 @@ void Past::note(const Step& step) {
   const std::uint32_t to = get<sim::Deliver>(step.action).message.to.no;
   const server::Member& member = member_of(step.after, to);
   if (!member.up() || member.running().raft.term() != message->term) return;
-  heard_[{to, step.after.number_of(message->from)}] = ticks_[to];
+  last_received_[{to, step.after.number_of(message->from)}] = ticks_[to];
 }
 
-void Past::rule_out(const Step& step, const Sentence& said, const Words& words) {
-  const auto term = words.find("term");
-  if (said.kind == "nobody-wins") losers_.emplace(0, Term(number_at(term->second)));
-  if (said.kind == "does-not-win") {
-    losers_.emplace(said.about.members.front(), Term(number_at(term->second)));
+void Past::rule_out(const Step& step, const Sentence& sentence, const TextByName& captures) {
+  const auto term = captures.find("term");
+  if (sentence.kind == "nobody-wins") losers_.emplace(0, Term(number_at(term->second)));
+  if (sentence.kind == "does-not-win") {
+    losers_.emplace(sentence.about.members.front(), Term(number_at(term->second)));
   }
-  if (!said.kind.starts_with("vanishes")) return;
-  const server::Member& member = member_of(step.before, said.about.members.front());
-  for (Index at = said.about.first_entry; at <= said.about.last_entry; ++at) {
+  if (!sentence.kind.starts_with("vanishes")) return;
+  const server::Member& member = member_of(step.before, sentence.about.members.front());
+  for (Index at = sentence.about.first_entry; at <= sentence.about.last_entry; ++at) {
     gone_.emplace(at, member.running().raft.log().term_or_zero(at));
   }
 }
@@ -106,24 +106,25 @@ bool Past::is_committed(Index index, Term term) const {
   return found != committed_.end() && found->second == term;
 }
 
-bool Past::has_heard(std::uint32_t leader, std::uint32_t from, std::uint64_t ticks) const {
-  const auto found = heard_.find({leader, from});
+bool Past::has_received(std::uint32_t leader, std::uint32_t from, std::uint64_t ticks) const {
+  const auto found = last_received_.find({leader, from});
   const auto now = ticks_.find(leader);
-  return found != heard_.end() && now != ticks_.end() && found->second + ticks > now->second;
+  return found != last_received_.end() && now != ticks_.end() &&
+         found->second + ticks > now->second;
 }
 
 // -- a sentence
 
 std::string Statement::word(std::string_view name) const {
-  const auto found = words.find(name);
-  return found == words.end() ? std::string() : found->second;
+  const auto found = captures.find(name);
+  return found == captures.end() ? std::string() : found->second;
 }
 
 std::uint32_t Statement::no(std::string_view name) const {
   std::string found = word(name);
   if (found == "itself" || found == "its own") return no("n");
-  if (found.empty() && name == "n" && !said.about.members.empty()) {
-    return said.about.members.front();
+  if (found.empty() && name == "n" && !sentence.about.members.empty()) {
+    return sentence.about.members.front();
   }
   if (found.ends_with("'s")) found.resize(found.size() - 2);
   const bool is_name = found.size() > 1 && (found.front() == 'n' || found.front() == 'c') &&
@@ -152,9 +153,9 @@ const server::VolatileState& Statement::was(std::string_view name) const {
 
 const server::Payload* Statement::payload() const {
   const auto* deliver = get_if<sim::Deliver>(&step.action);
-  const sim::InFlight* flying =
+  const sim::InFlight* in_flight =
       deliver == nullptr ? nullptr : step.before.network().find(deliver->message);
-  return flying == nullptr ? nullptr : &flying->payload;
+  return in_flight == nullptr ? nullptr : &in_flight->payload;
 }
 
 bool Statement::is_sound() const {
@@ -168,56 +169,57 @@ bool Statement::is_sound() const {
 // -- the judge
 
 // Empty = there is none.
-std::string Judge::doubt(const Step& step, const Sentence& said) {
-  if (said.text.empty()) return "there are no words for it";
+std::string NarrationChecker::doubt(const Step& step, const Sentence& sentence) {
+  if (sentence.text.empty()) return "there are no words for it";
   const auto& all = readings();
-  told_.resize(all.size());
+  narrated_counts_.resize(all.size());
   for (std::size_t i = 0; i < all.size(); ++i) {
-    if (all[i].kind != said.kind) continue;
-    const auto words = read_as(all[i].pattern, said.text);
-    if (!words) continue;
-    ++told_[i];
-    const bool quotes =
-        std::ranges::any_of(kTyped, [&](std::string_view name) { return words->contains(name); });
-    if (!quotes && words_in(said.text) > kMostWords) return "it is too long";
-    for (const auto& [name, value] : *words) {
+    if (all[i].kind != sentence.kind) continue;
+    const auto captures = read_as(all[i].pattern, sentence.text);
+    if (!captures) continue;
+    ++narrated_counts_[i];
+    const bool quotes = std::ranges::any_of(
+        kTyped, [&](std::string_view name) { return captures->contains(name); });
+    if (!quotes && count_words(sentence.text) > kMaxWordCount) return "it is too long";
+    for (const auto& [name, value] : *captures) {
       if (value == "{" + name + "}") return "a name is missing";
     }
-    const Statement statement{.step = step, .said = said, .words = *words, .past = past_};
-    if (words->contains("sent") && (statement.span("sent").first != said.about.first_entry ||
-                                    statement.span("sent").last != said.about.last_entry)) {
+    const Statement statement{
+        .step = step, .sentence = sentence, .captures = *captures, .past = past_};
+    if (captures->contains("sent") && (statement.span("sent").first != sentence.about.first_entry ||
+                                       statement.span("sent").last != sentence.about.last_entry)) {
       return "it points at other entries than it names";
     }
     for (const auto* proofs : {&raft_proofs(), &store_proofs()}) {
-      const auto proof = proofs->find(said.kind);
+      const auto proof = proofs->find(sentence.kind);
       if (proof != proofs->end() && !proof->second(statement)) return "the worlds don't prove it";
     }
-    past_.rule_out(step, said, *words);
+    past_.rule_out(step, sentence, *captures);
     return {};
   }
   return "sentences.txt has no such sentence";
 }
 
-std::vector<std::string> Judge::look_at(const Step& step, const StepNarration& telling) {
+std::vector<std::string> NarrationChecker::look_at(const Step& step, const StepNarration& telling) {
   std::vector<std::string> out;
-  const auto object = [&](const Sentence& said, const std::string& why) {
+  const auto object = [&](const Sentence& sentence, const std::string& why) {
     if (why.empty()) return;
     out.push_back(text("step {}, {}: \"{}\" ({}): {}", step.position, sim::to_text(step.action),
-                       said.text, said.kind, why));
+                       sentence.text, sentence.kind, why));
   };
-  std::vector<Sentence> all{telling.said};
+  std::vector<Sentence> all{telling.sentence};
   all.insert(all.end(), telling.more.begin(), telling.more.end());
   for (const Sentence& one : all) {
     object(one, doubt(step, one));
     if ((one.why + one.label).find('{') != std::string::npos) object(one, "a name is missing");
     if (one.label.empty() != (one.rank != Rank::Landmark)) object(one, "landmarks have a label");
     // Who stops at the first sentence must not miss another one.
-    if (one.rank < telling.said.rank && telling.said.rank > Rank::Story) {
+    if (one.rank < telling.sentence.rank && telling.sentence.rank > Rank::Story) {
       object(one, "it is hidden behind a lesser one");
     }
   }
   past_.note(step);
-  for (const std::string& one : past_.contradictions(step)) object(telling.said, one);
+  for (const std::string& one : past_.contradictions(step)) object(telling.sentence, one);
   return out;
 }
 

@@ -31,20 +31,21 @@ struct Step {
 class Past {
  public:
   void note(const Step& step);
-  void rule_out(const Step& step, const Sentence& said, const Words& words);
+  void rule_out(const Step& step, const Sentence& sentence, const TextByName& captures);
   // What has come true though a sentence has ruled it out.
   std::vector<std::string> contradictions(const Step& step) const;
 
   // Has anybody ever known it to be committed?
   bool is_committed(Index index, Term term) const;
   // Has the leader heard from the other within its last so many ticks?
-  bool has_heard(std::uint32_t leader, std::uint32_t from, std::uint64_t ticks) const;
+  bool has_received(std::uint32_t leader, std::uint32_t from, std::uint64_t ticks) const;
 
  private:
   std::map<Index, Term> committed_;
   std::map<std::uint32_t, Index> known_;          // how far each member's log was looked at for it
   std::map<std::uint32_t, std::uint64_t> ticks_;  // of each member
-  std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t> heard_;  // at which of them
+  std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint64_t>
+      last_received_;  // at which of them
   std::set<std::pair<Index, Term>> gone_;
   std::set<std::pair<std::uint32_t, Term>> losers_;  // 0 = everybody
 };
@@ -57,8 +58,8 @@ struct Span {
 // One sentence about a step.
 struct Statement {
   const Step& step;
-  const Sentence& said;
-  const Words& words;
+  const Sentence& sentence;
+  const TextByName& captures;
   const Past& past;
 
   std::string word(std::string_view name) const;
@@ -88,21 +89,21 @@ using StatementCheck = bool (*)(const Statement& statement);
 const std::map<std::string_view, StatementCheck>& raft_proofs();
 const std::map<std::string_view, StatementCheck>& store_proofs();
 
-class Judge {
+class NarrationChecker {
  public:
   // What is wrong with the telling, a line each.
   std::vector<std::string> look_at(const Step& step, const StepNarration& telling);
 
   // How often each of readings() was told.
-  const std::vector<std::size_t>& told() const { return told_; }
+  const std::vector<std::size_t>& narrated_counts() const { return narrated_counts_; }
 
  private:
-  std::string doubt(const Step& step, const Sentence& said);
+  std::string doubt(const Step& step, const Sentence& sentence);
 
   Past past_;
-  std::vector<std::size_t> told_;
+  std::vector<std::size_t> narrated_counts_;
 };
 
-std::size_t words_in(std::string_view text);
+std::size_t count_words(std::string_view text);
 
 }  // namespace orrery::narration::testing

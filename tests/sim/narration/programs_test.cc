@@ -29,7 +29,8 @@ class ExternalNodeNarration : public ::testing::Test {
 
   Sentence last() {
     const std::size_t position = run_.position();
-    return tell(run_.world_at(position - 1), run_.action_before(position), run_.world()).said;
+    return narrate(run_.world_at(position - 1), run_.action_before(position), run_.world())
+        .sentence;
   }
 
   sim::Timeline run_;

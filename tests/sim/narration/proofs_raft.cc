@@ -74,10 +74,10 @@ bool deposed(const Statement& c) {
 bool lost_majority(const Statement& c) {
   const raft::Raft& was = c.was().raft;
   const auto ticks = static_cast<std::uint64_t>(c.step.after.config().settings.raft.election_ticks);
-  const std::size_t heard = voters_that(c.step.after, was, [&](const server::Member& voter) {
-    return voter.id() == was.id() || c.past.has_heard(c.no("n"), voter.no(), ticks);
+  const std::size_t reachable = voters_that(c.step.after, was, [&](const server::Member& voter) {
+    return voter.id() == was.id() || c.past.has_received(c.no("n"), voter.no(), ticks);
   });
-  return was.is_leader() && !c.is().raft.is_leader() && heard <= half_of(was);
+  return was.is_leader() && !c.is().raft.is_leader() && reachable <= half_of(was);
 }
 
 bool nobody_leads(const Statement& c) {
@@ -209,11 +209,11 @@ bool knows_of_entries(const Statement& c) {
 
 bool committed(const Statement& c) {
   const raft::Raft& raft = c.is().raft;
-  const Index last = c.said.about.last_entry;
+  const Index last = c.sentence.about.last_entry;
   if (!c.is_sound()) return raft.log().committed() >= last;
   // The entry whose replicas the sentence counts must be of the leader's term (section 5.4.2).
   const Index counted = c.word("own").empty() ? last : Index(c.number("own"));
-  const bool is_too_early = c.said.text.starts_with("Committed too early");
+  const bool is_too_early = c.sentence.text.starts_with("Committed too early");
   if (is_too_early && c.step.after.ever_omitted_rules().empty()) return false;
   return c.span("e").last == last && counted >= last && raft.log().committed() >= counted &&
          (raft.log().term_or_zero(counted) != raft.term()) == is_too_early &&

@@ -13,39 +13,39 @@ namespace {
 using server::VolatileState;
 
 // Do the words show these bytes? Cut ones show how they begin; those that are no text are not compared.
-bool shows(std::string_view words, BytesView bytes) {
-  if (words == "\"\"") return bytes.empty();
-  if (words.starts_with("0x") || words.find('\\') != std::string_view::npos) return true;
-  if (!words.ends_with("...")) return words == bytes;
-  return bytes.starts_with(words.substr(0, words.size() - 3));
+bool shows(std::string_view text, BytesView bytes) {
+  if (text == "\"\"") return bytes.empty();
+  if (text.starts_with("0x") || text.find('\\') != std::string_view::npos) return true;
+  if (!text.ends_with("...")) return text == bytes;
+  return bytes.starts_with(text.substr(0, text.size() - 3));
 }
 
 // "hello = world2"
-bool shows_pair(std::string_view words, const mvccpb::KeyValue& pair) {
-  const std::size_t equals = words.find(" = ");
+bool shows_pair(std::string_view text, const mvccpb::KeyValue& pair) {
+  const std::size_t equals = text.find(" = ");
   return equals == std::string_view::npos ||
-         (shows(words.substr(0, equals), pair.key) && shows(words.substr(equals + 3), pair.value));
+         (shows(text.substr(0, equals), pair.key) && shows(text.substr(equals + 3), pair.value));
 }
 
-std::vector<mvccpb::Event> changes_of(const VolatileState& run, std::int64_t revision) {
-  const auto events = run.store.events_in(run.backend, revision, revision + 1);
+std::vector<mvccpb::Event> changes_of(const VolatileState& memory, std::int64_t revision) {
+  const auto events = memory.store.events_in(memory.backend, revision, revision + 1);
   return events ? *events : std::vector<mvccpb::Event>{};
 }
 
 // Of the members whose store has this revision, does one hold what the words say of it? True where none can say.
-bool some_store_holds(const Statement& c, std::string_view words, std::int64_t revision) {
+bool some_store_holds(const Statement& c, std::string_view text, std::int64_t revision) {
   if (!c.is_sound()) return true;
-  bool asked = false;
+  bool was_queried = false;
   for (std::uint32_t no = 1; no <= c.step.after.member_count(); ++no) {
     const server::Member& one = c.step.after.member(no);
     if (!one.up() || one.running().store.current_revision() < revision) continue;
     if (one.running().store.compact_revision() >= revision) return true;
-    asked = true;
+    was_queried = true;
     for (const mvccpb::Event& event : changes_of(one.running(), revision)) {
-      if (shows_pair(words, event.kv)) return true;
+      if (shows_pair(text, event.kv)) return true;
     }
   }
-  return !asked;
+  return !was_queried;
 }
 
 // -- stores
@@ -178,8 +178,8 @@ bool version_decided(const Statement& c) {
 
 bool has_watcher(const Statement& c, watch::Place place) {
   if (c.no("c") == 0) return true;
-  for (const auto& [who, watcher] : c.is().watches.watchers()) {
-    const server::StreamLane* stream = c.is().streams.find(who.stream.value());
+  for (const auto& [watcher_key, watcher] : c.is().watches.watchers()) {
+    const server::StreamLane* stream = c.is().streams.find(watcher_key.stream.value());
     const bool is_its = stream != nullptr && stream->client == server::client_address(c.no("c"));
     if (is_its && watcher.place == place) return true;
   }
@@ -202,8 +202,8 @@ bool has_moved_to(const Statement& c, watch::Place place) {
   const auto from = groups.find(c.word("group"));
   if (from == groups.end() || from->second == place || !has_watcher(c, place)) return false;
   bool has_moved = false;
-  for (const auto& [who, watcher] : c.is().watches.watchers()) {
-    const watch::Watcher* was = c.was().watches.find(who);
+  for (const auto& [watcher_key, watcher] : c.is().watches.watchers()) {
+    const watch::Watcher* was = c.was().watches.find(watcher_key);
     has_moved |= was != nullptr && was->place == from->second && watcher.place == place;
   }
   return has_moved;
@@ -331,7 +331,7 @@ bool carries_both_ways(const Statement& c) {
 // Those who are named reach none of those who aren't.
 bool is_cut_off(const Statement& c) {
   const auto is_named = [&](std::uint32_t no) {
-    const auto& members = c.said.about.members;
+    const auto& members = c.sentence.about.members;
     return std::ranges::find(members, no) != members.end();
   };
   for (std::uint32_t a = 1; a <= c.step.after.member_count(); ++a) {

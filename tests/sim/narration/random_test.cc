@@ -23,14 +23,15 @@ TEST(RandomStory, EveryStepIsNarratedAndEverySentenceIsTrue) {
   const std::uint64_t runs = std::getenv("ORRERY_LONG") == nullptr ? 8 : 100;
   const std::uint64_t begin = number_from("ORRERY_SEED", 101);
   for (std::uint64_t seed = begin; seed < begin + runs; ++seed) {
-    Judge judge;
-    std::vector<std::string> wrong;
-    tell_wild_world(seed, kSteps, [&](const Step& step) {
-      const auto lines = judge.look_at(step, tell(step.before, step.action, step.after));
-      if (wrong.size() < 5) wrong.insert(wrong.end(), lines.begin(), lines.end());
+    NarrationChecker checker;
+    std::vector<std::string> errors;
+    narrate_random_world(seed, kSteps, [&](const Step& step) {
+      const auto lines = checker.look_at(step, narrate(step.before, step.action, step.after));
+      if (errors.size() < 5) errors.insert(errors.end(), lines.begin(), lines.end());
     });
-    EXPECT_EQ(wrong.size(), 0U) << "seed " << seed << ": " << joined(wrong, "\n");
-    const auto kinds = std::ranges::count_if(judge.told(), [](std::size_t n) { return n > 0; });
+    EXPECT_EQ(errors.size(), 0U) << "seed " << seed << ": " << joined(errors, "\n");
+    const auto kinds =
+        std::ranges::count_if(checker.narrated_counts(), [](std::size_t n) { return n > 0; });
     EXPECT_GT(kinds, 40) << "seed " << seed << ": too little happens";
   }
 }

@@ -12,21 +12,21 @@ namespace orrery::narration::testing {
 namespace {
 
 // "entry 6", "entries 6 and 7", "entries 6 to 8"
-bool is_span(std::string_view words) {
-  const bool several = words.starts_with("entries ") || words.starts_with("Entries ");
-  const bool one = words.starts_with("entry ") || words.starts_with("Entry ");
-  const std::size_t to = std::min(words.find(" to "), words.find(" and "));
-  const std::size_t last = words.rfind(' ') + 1;
-  return (one || (several && to != std::string_view::npos)) && last < words.size() &&
-         words.find_first_not_of("0123456789", last) == std::string_view::npos;
+bool is_span(std::string_view text) {
+  const bool several = text.starts_with("entries ") || text.starts_with("Entries ");
+  const bool one = text.starts_with("entry ") || text.starts_with("Entry ");
+  const std::size_t to = std::min(text.find(" to "), text.find(" and "));
+  const std::size_t last = text.rfind(' ') + 1;
+  return (one || (several && to != std::string_view::npos)) && last < text.size() &&
+         text.find_first_not_of("0123456789", last) == std::string_view::npos;
 }
 
-bool may_stand_at(std::string_view name, std::string_view words) {
-  return (name != "e" && name != "E" && name != "sent") || is_span(words);
+bool may_stand_at(std::string_view name, std::string_view text) {
+  return (name != "e" && name != "E" && name != "sent") || is_span(text);
 }
 
 // The shortest words that let the rest fit.
-bool fits(std::string_view pattern, std::string_view text, Words& words) {
+bool fits(std::string_view pattern, std::string_view text, TextByName& captures) {
   const std::size_t open = std::min(pattern.find('{'), pattern.size());
   if (!text.starts_with(pattern.substr(0, open))) return false;
   text.remove_prefix(open);
@@ -35,8 +35,8 @@ bool fits(std::string_view pattern, std::string_view text, Words& words) {
   const std::string name(pattern.substr(open + 1, close - open - 1));
   for (std::size_t size = 1; size <= text.size(); ++size) {
     if (!may_stand_at(name, text.substr(0, size))) continue;
-    if (!fits(pattern.substr(close + 1), text.substr(size), words)) continue;
-    words.insert_or_assign(name, std::string(text.substr(0, size)));
+    if (!fits(pattern.substr(close + 1), text.substr(size), captures)) continue;
+    captures.insert_or_assign(name, std::string(text.substr(0, size)));
     return true;
   }
   return false;
@@ -68,9 +68,9 @@ const std::vector<Reading>& readings() {
   return all;
 }
 
-std::optional<Words> read_as(std::string_view pattern, std::string_view text) {
-  Words words;
-  return fits(pattern, text, words) ? std::optional(std::move(words)) : std::nullopt;
+std::optional<TextByName> read_as(std::string_view pattern, std::string_view text) {
+  TextByName captures;
+  return fits(pattern, text, captures) ? std::optional(std::move(captures)) : std::nullopt;
 }
 
 std::vector<const SentenceTemplate*> all_rows() {

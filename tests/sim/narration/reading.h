@@ -20,10 +20,10 @@ struct Reading {
 
 const std::vector<Reading>& readings();
 
-using Words = std::map<std::string, std::string, std::less<>>;
+using TextByName = std::map<std::string, std::string, std::less<>>;
 
 // What stands at the pattern's places; none = the text reads otherwise.
-std::optional<Words> read_as(std::string_view pattern, std::string_view text);
+std::optional<TextByName> read_as(std::string_view pattern, std::string_view text);
 
 // Omits the sentences about external programs, which no script here uses.
 std::vector<const SentenceTemplate*> all_rows();

@@ -63,7 +63,7 @@ std::vector<std::string> scripts_in(const std::vector<std::string>& folders) {
   return out;
 }
 
-std::vector<std::string> usual_scripts(bool all) {
+std::vector<std::string> default_scripts(bool all) {
   if (all) return scripts_in({"tests/sim/narration/tales", "tests/golden", "labs"});
   std::vector<std::string> out =
       scripts_in({"tests/sim/narration/tales", "tests/golden", "labs/museum"});

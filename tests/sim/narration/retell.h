@@ -18,6 +18,6 @@ std::string replay_script(const std::string& file, const Look& look);
 // The scripts below these folders of the project's.
 std::vector<std::string> scripts_in(const std::vector<std::string>& folders);
 // Together they tell every sentence. `all`: the museum and the labs too, some of which are long.
-std::vector<std::string> usual_scripts(bool all);
+std::vector<std::string> default_scripts(bool all);
 
 }  // namespace orrery::narration::testing

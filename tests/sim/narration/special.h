@@ -8,6 +8,6 @@
 namespace orrery::narration::testing {
 
 // Each world begins with position 1. `all`: those too that write 64 MB.
-void tell_special_worlds(const Look& look, bool all);
+void narrate_special_worlds(const Look& look, bool all);
 
 }  // namespace orrery::narration::testing

@@ -17,7 +17,7 @@
 namespace orrery::narration::testing {
 namespace {
 
-constexpr std::size_t kMostShown = 40;  // complaints; the first explain the others
+constexpr std::size_t kMaxShown = 40;  // complaints; the first explain the others
 
 bool is_long() {
   return std::getenv("ORRERY_LONG") != nullptr;
@@ -25,32 +25,32 @@ bool is_long() {
 
 std::string first_lines(const std::vector<std::string>& lines) {
   std::string out;
-  for (std::size_t i = 0; i < lines.size() && i < kMostShown; ++i) out += "\n" + lines[i];
+  for (std::size_t i = 0; i < lines.size() && i < kMaxShown; ++i) out += "\n" + lines[i];
   return out;
 }
 
 // Looks at each step, and says what is wrong with what was told of it.
 class Listener {
  public:
-  Listener() : told_(readings().size()) {}
+  Listener() : narrated_counts_(readings().size()) {}
 
-  void hear(const Step& step) {
+  void on_step(const Step& step) {
     if (step.position == 1) begin();
-    const auto lines = judge_.look_at(step, tell(step.before, step.action, step.after));
-    wrong_.insert(wrong_.end(), lines.begin(), lines.end());
+    const auto lines = checker_.look_at(step, narrate(step.before, step.action, step.after));
+    errors_.insert(errors_.end(), lines.begin(), lines.end());
   }
 
   void expect_truth(const std::string& where) {
-    EXPECT_EQ(wrong_.size(), 0U) << where << first_lines(wrong_);
-    wrong_.clear();
+    EXPECT_EQ(errors_.size(), 0U) << where << first_lines(errors_);
+    errors_.clear();
   }
 
   // Lists the kinds of sentence that never occurred.
   std::string missing() {
     begin();
     std::string out;
-    for (std::size_t i = 0; i < told_.size(); ++i) {
-      if (told_[i] == 0 && !readings()[i].is_rare)
+    for (std::size_t i = 0; i < narrated_counts_.size(); ++i) {
+      if (narrated_counts_[i] == 0 && !readings()[i].is_rare)
         out += "\n" + readings()[i].kind + " | " + readings()[i].pattern;
     }
     return out;
@@ -59,27 +59,28 @@ class Listener {
  private:
   // Another run: what was ruled out in the last one may be true here.
   void begin() {
-    for (std::size_t i = 0; i < judge_.told().size(); ++i) told_[i] += judge_.told()[i];
-    judge_ = Judge();
+    for (std::size_t i = 0; i < checker_.narrated_counts().size(); ++i)
+      narrated_counts_[i] += checker_.narrated_counts()[i];
+    checker_ = NarrationChecker();
   }
 
-  Judge judge_;
-  std::vector<std::size_t> told_;
-  std::vector<std::string> wrong_;
+  NarrationChecker checker_;
+  std::vector<std::size_t> narrated_counts_;
+  std::vector<std::string> errors_;
 };
 
 TEST(Story, EverySentenceIsTrueAndEachKindOccursUnlessMarkedAsRare) {
   Listener listener;
-  const Look look = [&](const Step& step) { listener.hear(step); };
-  for (const std::string& file : usual_scripts(is_long())) {
+  const Look look = [&](const Step& step) { listener.on_step(step); };
+  for (const std::string& file : default_scripts(is_long())) {
     EXPECT_EQ(replay_script(file, look), "") << file;
     listener.expect_truth(file);
   }
-  tell_special_worlds(look, is_long());
+  narrate_special_worlds(look, is_long());
   listener.expect_truth("special worlds");
   // With the last seed, a member campaigns although it cannot win.
   for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL, 4ULL, 5ULL, 6ULL, 7ULL, 8ULL, 31ULL}) {
-    tell_wild_world(seed, 2'000, look);
+    narrate_random_world(seed, 2'000, look);
     listener.expect_truth(text("seed {}", seed));
   }
   EXPECT_EQ(listener.missing(), "");
@@ -89,15 +90,15 @@ TEST(Story, AnAddedMemberWithAForeignPeerUrlIsCalledAnotherMember) {
   const std::string file = ::testing::TempDir() + "orrery-foreign-peer-url.crank";
   std::ofstream(file)
       << "cluster 1\nrun 7s\nmember add infra --learner --peer-urls=http://infra:2380\n";
-  std::set<std::string> said;
+  std::set<std::string> sentences;
   const Look look = [&](const Step& step) {
-    said.insert(tell(step.before, step.action, step.after).said.text);
+    sentences.insert(narrate(step.before, step.action, step.after).sentence.text);
   };
 
   EXPECT_EQ(replay_script(file, look), "");
   std::filesystem::remove(file);
 
-  EXPECT_TRUE(said.contains("n1 adds another member as a learner."));
+  EXPECT_TRUE(sentences.contains("n1 adds another member as a learner."));
 }
 
 TEST(Story, EverySentenceTemplateHasACheck) {
@@ -123,7 +124,7 @@ std::string replaced(std::string text, const Lie& lie) {
   return text;
 }
 
-TEST(Judge, DetectsFalseSentences) {
+TEST(NarrationChecker, DetectsFalseSentences) {
   const std::string file = scripts_in({"tests/sim/narration/tales"}).front();  // an ordinary day
   std::vector<Lie> lies{{"leads", "of 3", "of 5"},
                         {"leads", "term 2", "term 3"},
@@ -135,18 +136,18 @@ TEST(Judge, DetectsFalseSentences) {
                         {"hears-ok", "world2", "world3"},
                         {"file-holds", "entry ", "entry 1"},
                         {"learns-commit", "entry ", "entry 1"}};
-  Judge judge;
+  NarrationChecker checker;
   replay_script(file, [&](const Step& step) {
-    const StepNarration telling = tell(step.before, step.action, step.after);
+    const StepNarration telling = narrate(step.before, step.action, step.after);
     std::erase_if(lies, [&](const Lie& lie) {
-      if (telling.said.kind != lie.kind) return false;
-      StepNarration false_one{.said = telling.said, .more = {}};
-      false_one.said.text = replaced(telling.said.text, lie);
-      if (false_one.said.text == telling.said.text) return false;
-      Judge other = judge;
+      if (telling.sentence.kind != lie.kind) return false;
+      StepNarration false_one{.sentence = telling.sentence, .more = {}};
+      false_one.sentence.text = replaced(telling.sentence.text, lie);
+      if (false_one.sentence.text == telling.sentence.text) return false;
+      NarrationChecker other = checker;
       return !other.look_at(step, false_one).empty();
     });
-    judge.look_at(step, telling);
+    checker.look_at(step, telling);
   });
 
   std::string believed;
@@ -156,21 +157,21 @@ TEST(Judge, DetectsFalseSentences) {
 
 // -- what users typed stays text, and stays short
 
-std::string asked(std::string_view key, std::string_view value) {
+std::string narrate_put(std::string_view key, std::string_view value) {
   sim::World world;
   const sim::World before = world;
   const sim::Action action = sim::testing::put(key, value);
   EXPECT_TRUE(world.perform(action));
-  return tell(before, action, world).said.text;
+  return narrate(before, action, world).sentence.text;
 }
 
 TEST(Story, ShowsKeysAndValuesAsTheyWereTyped) {
-  EXPECT_EQ(asked("<b>&\"x\"", "a{n}\\b"), "c1 sends n1 a request: put <b>&\"x\" a{n}\\b.");
-  EXPECT_EQ(asked("", "grüße-an-alle-die-es-lesen"),
+  EXPECT_EQ(narrate_put("<b>&\"x\"", "a{n}\\b"), "c1 sends n1 a request: put <b>&\"x\" a{n}\\b.");
+  EXPECT_EQ(narrate_put("", "grüße-an-alle-die-es-lesen"),
             "c1 sends n1 a request: put \"\" grüße-an-alle-d....");
-  EXPECT_EQ(asked("/grüße/an/alle/die/es/lesen/und/größer/7", ""),
+  EXPECT_EQ(narrate_put("/grüße/an/alle/die/es/lesen/und/größer/7", ""),
             "c1 sends n1 a request: put /grüße/a...es/lesen/und/größer/7 \"\".");
-  EXPECT_EQ(asked("one\ntwo", std::string_view("\xff\x00\x01", 3)),
+  EXPECT_EQ(narrate_put("one\ntwo", std::string_view("\xff\x00\x01", 3)),
             "c1 sends n1 a request: put one\\ntwo 0xff0001.");
 }
 

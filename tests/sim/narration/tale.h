@@ -12,9 +12,9 @@
 
 namespace orrery::narration::testing {
 
-class Tale {
+class NarratedRun {
  public:
-  Tale(const sim::WorldConfig& config, const Look& look) : world_(config), look_(look) {}
+  NarratedRun(const sim::WorldConfig& config, const Look& look) : world_(config), look_(look) {}
 
   const sim::World& world() const { return world_; }
 

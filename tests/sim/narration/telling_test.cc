@@ -16,17 +16,17 @@ using Lines = std::vector<std::string>;
 
 // All that is told of a tale.
 struct Audience {
-  std::vector<Sentence> heard;
+  std::vector<Sentence> received;
   const Look look = [this](const Step& step) {
-    const StepNarration telling = tell(step.before, step.action, step.after);
-    heard.push_back(telling.said);
-    heard.insert(heard.end(), telling.more.begin(), telling.more.end());
+    const StepNarration telling = narrate(step.before, step.action, step.after);
+    received.push_back(telling.sentence);
+    received.insert(received.end(), telling.more.begin(), telling.more.end());
   };
 
   // Of the kinds that begin so.
   Lines kinds(std::string_view begin) const {
     Lines out;
-    for (const Sentence& one : heard) {
+    for (const Sentence& one : received) {
       if (one.kind.starts_with(begin)) out.emplace_back(one.kind);
     }
     return out;
@@ -34,7 +34,7 @@ struct Audience {
 
   Lines texts(std::string_view kind) const {
     Lines out;
-    for (const Sentence& one : heard) {
+    for (const Sentence& one : received) {
       if (one.kind == kind) out.push_back(one.text);
     }
     return out;
@@ -43,15 +43,15 @@ struct Audience {
 
 TEST(StepNarration, OnlyTheFirstMemberToApplyAnEntryGetsTheMainSentence) {
   Audience audience;
-  Tale tale({}, audience.look);
-  tale.run(seconds(3));
+  NarratedRun scenario({}, audience.look);
+  scenario.run(seconds(3));
 
-  tale.say("c1 lease grant 600");
-  const LeaseId lease = tale.world().member(1).running().lessor.leases().first()->first;
-  tale.say(text("c1 lease revoke {:x}", lease.value()));
-  tale.say("c1 put a 1");
-  tale.say("c1 put a 2");
-  tale.say("c1 compaction 2");
+  scenario.say("c1 lease grant 600");
+  const LeaseId lease = scenario.world().member(1).running().lessor.leases().first()->first;
+  scenario.say(text("c1 lease revoke {:x}", lease.value()));
+  scenario.say("c1 put a 1");
+  scenario.say("c1 put a 2");
+  scenario.say("c1 compaction 2");
 
   EXPECT_EQ(audience.kinds("lease-"),
             (Lines{"lease-begins", "lease-over", "lease-over-too", "lease-over-too"}));
@@ -60,14 +60,14 @@ TEST(StepNarration, OnlyTheFirstMemberToApplyAnEntryGetsTheMainSentence) {
 
 TEST(StepNarration, AnEntryThatFailsToApplyIsNarratedWithItsErrorForEveryMember) {
   Audience audience;
-  Tale tale({}, audience.look);
-  tale.run(seconds(3));
+  NarratedRun scenario({}, audience.look);
+  scenario.run(seconds(3));
 
-  tale.say("c1 put a 1 --lease=99");
+  scenario.say("c1 put a 1 --lease=99");
 
-  const Lines told = audience.texts("skips-entry");
-  EXPECT_EQ(told.size(), 3U);
-  for (const std::string& one : told) {
+  const Lines sentences = audience.texts("skips-entry");
+  EXPECT_EQ(sentences.size(), 3U);
+  for (const std::string& one : sentences) {
     EXPECT_TRUE(one.ends_with(": requested lease not found.")) << one;
   }
 }
@@ -75,48 +75,48 @@ TEST(StepNarration, AnEntryThatFailsToApplyIsNarratedWithItsErrorForEveryMember)
 // The followers' answers are lost for a moment; the next one is about all that they have.
 TEST(StepNarration, EntriesCommittedTogetherAreNarratedInOneSentence) {
   Audience audience;
-  Tale tale({}, audience.look);
-  tale.run(seconds(3));
-  const std::uint32_t leader = sim::testing::leader_of(tale.world());
+  NarratedRun scenario({}, audience.look);
+  scenario.run(seconds(3));
+  const std::uint32_t leader = sim::testing::leader_of(scenario.world());
   const auto links = [&](std::string_view what) {
     for (std::uint32_t no = 1; no <= 3; ++no) {
       const auto line = text("{} n{}->n{}", what, no, leader);
-      if (no != leader) tale.perform(*script::parse_any_action(line, tale.world()));
+      if (no != leader) scenario.perform(*script::parse_any_action(line, scenario.world()));
     }
   };
   links("cut");
   for (const char* key : {"a", "b", "c"}) {
-    tale.perform(sim::testing::put(key, "v", 1, leader));
+    scenario.perform(sim::testing::put(key, "v", 1, leader));
   }
-  tale.run(millis(50));
+  scenario.run(millis(50));
   links("mend");
-  tale.run(seconds(1));
+  scenario.run(seconds(1));
 
-  const auto told = std::ranges::find(audience.heard, "committed", &Sentence::kind);
-  ASSERT_NE(told, audience.heard.end());
-  EXPECT_EQ(told->about.first_entry + 2, told->about.last_entry);
-  EXPECT_TRUE(told->text.starts_with("Committed: entries ")) << told->text;
+  const auto sentence = std::ranges::find(audience.received, "committed", &Sentence::kind);
+  ASSERT_NE(sentence, audience.received.end());
+  EXPECT_EQ(sentence->about.first_entry + 2, sentence->about.last_entry);
+  EXPECT_TRUE(sentence->text.starts_with("Committed: entries ")) << sentence->text;
 }
 
 TEST(StepNarration, ASentenceListsTheMembersThatItNames) {
   Audience audience;
-  Tale tale({}, audience.look);
-  tale.run(seconds(3));
+  NarratedRun scenario({}, audience.look);
+  scenario.run(seconds(3));
 
-  const auto told = std::ranges::find(audience.heard, "votes", &Sentence::kind);
+  const auto sentence = std::ranges::find(audience.received, "votes", &Sentence::kind);
 
-  ASSERT_NE(told, audience.heard.end());
-  ASSERT_EQ(told->about.members.size(), 2U);
-  EXPECT_EQ(told->text,
-            text("n{} votes for n{} in term 2.", told->about.members[0], told->about.members[1]));
+  ASSERT_NE(sentence, audience.received.end());
+  ASSERT_EQ(sentence->about.members.size(), 2U);
+  EXPECT_EQ(sentence->text, text("n{} votes for n{} in term 2.", sentence->about.members[0],
+                                 sentence->about.members[1]));
 }
 
 TEST(StepNarration, AV2WatcherGetsSetsAndDeletes) {
   Audience audience;
-  Tale tale({}, audience.look);
-  tale.run(seconds(3));
+  NarratedRun scenario({}, audience.look);
+  scenario.run(seconds(3));
 
-  for (const char* line : {"c2 poll a --name=p1", "c1 put a 1", "c1 del a"}) tale.say(line);
+  for (const char* line : {"c2 poll a --name=p1", "c1 put a 1", "c1 del a"}) scenario.say(line);
 
   EXPECT_EQ(audience.texts("old-watch-event"),
             (Lines{"c2's v2 watch delivers the event at index 2: a = 1.",

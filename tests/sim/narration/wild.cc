@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::array kReleases{"v3.4", "v3.5", "v3.6"};
 constexpr std::uint64_t kKeys = 4;
-constexpr std::uint32_t kMostMembers = 6;
+constexpr std::uint32_t kMaxMembers = 6;
 
 bool has_users(std::uint64_t seed) {
   return seed % 5 == 2;
@@ -70,9 +70,9 @@ std::optional<sim::Action> Wild::step() {
 }
 
 sim::Action Wild::choose() {
-  const std::uint64_t dice = pick(1000);
-  if (dice < 950) return follow();
-  if (dice < 985) return ask();
+  const std::uint64_t roll = pick(1000);
+  if (roll < 950) return follow();
+  if (roll < 985) return ask();
   return inject_faults();
 }
 
@@ -89,10 +89,10 @@ sim::Action Wild::follow() {
 }
 
 // What can't be said now (a watch that is over, a member that isn't there) gives way to time.
-sim::Action Wild::line(const std::string& words) {
-  const auto action = script::parse_any_action(words, world_);
+sim::Action Wild::line(const std::string& command) {
+  const auto action = script::parse_any_action(command, world_);
   if (action) return *action;
-  EXPECT_NE(action.error().code, Errc::Syntax) << words << ": " << action.error().detail;
+  EXPECT_NE(action.error().code, Errc::Syntax) << command << ": " << action.error().detail;
   return sim::Wait{world_.now()};
 }
 
@@ -105,21 +105,21 @@ sim::Action Wild::ask() {
   const std::uint64_t client = 1 + pick(3);
   const std::uint32_t via = some_member();
   const std::string rest = text(" --endpoints=n{}{}", via, as_user());
-  const std::uint64_t dice = pick(100);
+  const std::uint64_t roll = pick(100);
   const std::string value = is_small(seed_) ? std::string(2'000, 'v') + std::to_string(++values_)
                                             : std::to_string(++values_);
-  if (dice < 34) return line(text("c{} put k{} {}{}", client, key, value, rest));
-  if (dice < 42) return line(text("c{} get k{}{}", client, key, rest));
-  if (dice < 46) return line(text("c{} get k{} --consistency=s{}", client, key, rest));
-  if (dice < 52) return line(text("c{} del k{}{}", client, key, rest));
-  if (dice < 56) {
+  if (roll < 34) return line(text("c{} put k{} {}{}", client, key, value, rest));
+  if (roll < 42) return line(text("c{} get k{}{}", client, key, rest));
+  if (roll < 46) return line(text("c{} get k{} --consistency=s{}", client, key, rest));
+  if (roll < 52) return line(text("c{} del k{}{}", client, key, rest));
+  if (roll < 56) {
     return line(text(R"(c{} txn if value("k{}") = "1" then put a{} 1; put b 2 else del k{})",
                      client, key, key, key));
   }
-  if (dice < 64) return watch();
-  if (dice < 74) return ask_about_leases();
-  if (dice < 82) return ask_about_users();
-  if (dice < 90) return change_members();
+  if (roll < 64) return watch();
+  if (roll < 74) return ask_about_leases();
+  if (roll < 82) return ask_about_users();
+  if (roll < 90) return change_members();
   return ask_for_more();
 }
 
@@ -144,11 +144,11 @@ sim::Action Wild::ask_for_more() {
 
 sim::Action Wild::watch() {
   const std::string name = text("w{}", watches_ == 0 ? 1 : 1 + pick(watches_));
-  const std::uint64_t dice = pick(10);
-  if (dice < 1) return line("c5 cancel " + name);
-  if (dice < 3) return line("c5 pause " + name);
-  if (dice < 5) return line("c5 resume " + name);
-  if (dice < 6) return line("c5 progress " + name);
+  const std::uint64_t roll = pick(10);
+  if (roll < 1) return line("c5 cancel " + name);
+  if (roll < 3) return line("c5 pause " + name);
+  if (roll < 5) return line("c5 resume " + name);
+  if (roll < 6) return line("c5 progress " + name);
   return line(text("c5 watch k{} --rev={} --name=w{} --window=300 --endpoints=n{}{}", pick(kKeys),
                    1 + pick(30), ++watches_, some_member(), as_user()));
 }
@@ -160,10 +160,10 @@ sim::Action Wild::ask_about_leases() {
   if (none || pick(4) == 0) return line(text("c1 lease grant {}{}", 2 + pick(4), rest));
   const auto& leases = one.running().lessor.leases();
   const std::string lease = text("{:x}", leases.nth(pick(leases.size()))->first.value());
-  const std::uint64_t dice = pick(6);
-  if (dice == 0) return line("c1 lease revoke " + lease + rest);
-  if (dice == 1) return line("c1 lease timetolive " + lease + rest);
-  if (dice == 2) return line(text("c1 lease keep-alive {} --name=keeper{}", lease, ++watches_));
+  const std::uint64_t roll = pick(6);
+  if (roll == 0) return line("c1 lease revoke " + lease + rest);
+  if (roll == 1) return line("c1 lease timetolive " + lease + rest);
+  if (roll == 2) return line(text("c1 lease keep-alive {} --name=keeper{}", lease, ++watches_));
   return line(text("c1 put leased{} {} --lease={}{}", pick(3), ++values_, lease, rest));
 }
 
@@ -182,15 +182,15 @@ sim::Action Wild::ask_about_users() {
 sim::Action Wild::change_members() {
   const std::string rest = text(" --endpoints=n{}{}", some_member(), as_user());
   const std::uint32_t next = world_.member_count() + 1;
-  const std::uint64_t dice = pick(10);
-  if (dice < 3) return line(text("join n{}", next));
+  const std::uint64_t roll = pick(10);
+  if (roll < 3) return line(text("join n{}", next));
   const NodeId one = world_.member(some_member()).id();
-  if (dice < 6 && next <= kMostMembers) {
+  if (roll < 6 && next <= kMaxMembers) {
     return line(text("c3 member add n{0} --peer-urls=http://127.0.0.1:{0}2380{1}{2}", next,
                      pick(2) == 0 ? " --learner" : "", rest));
   }
-  if (dice < 7) return line(text("c3 member promote {:x}{}", one.value(), rest));
-  if (dice < 8 && world_.member_count() > 3) {
+  if (roll < 7) return line(text("c3 member promote {:x}{}", one.value(), rest));
+  if (roll < 8 && world_.member_count() > 3) {
     return line(text("c3 member remove {:x}{}", one.value(), rest));
   }
   return line(text("c3 move-leader {:x}{}", one.value(), as_user()));
@@ -200,20 +200,20 @@ sim::Action Wild::change_members() {
 sim::Action Wild::inject_faults() {
   const std::uint32_t no = some_member();
   const std::uint32_t other = no % world_.member_count() + 1;
-  const std::uint64_t dice = pick(20);
-  if (!world_.member(no).up() && dice < 16) {
+  const std::uint64_t roll = pick(20);
+  if (!world_.member(no).up() && roll < 16) {
     return line(pick(12) == 0 ? text("restart n{} as v3.6", no) : text("restart n{}", no));
   }
-  if (dice < 4) {
+  if (roll < 4) {
     constexpr std::array kKept{"none", "all", "torn:3"};
     return line(text("crash n{} keep {}", no, kKept[pick(kKept.size())]));
   }
-  if (dice < 7 && no != other) return line(text("cut n{}->n{}", no, other));
-  if (dice < 14 && !world_.network().cuts().empty()) {
+  if (roll < 7 && no != other) return line(text("cut n{}->n{}", no, other));
+  if (roll < 14 && !world_.network().cuts().empty()) {
     const auto link = world_.network().cuts().begin()->first;
     return sim::HealLink{link.first, link.second};
   }
-  return dice < 18 ? touch_a_message() : follow();
+  return roll < 18 ? touch_a_message() : follow();
 }
 
 sim::Action Wild::touch_a_message() {
@@ -222,15 +222,15 @@ sim::Action Wild::touch_a_message() {
                          id.to.kind == server::Address::Kind::Member;
     if (!between || channel.queue.empty() || pick(3) != 0) continue;
     const sim::MessageId message{id.from, id.to, id.channel, channel.queue.front().number};
-    const std::uint64_t dice = pick(3);
-    if (dice == 0) return sim::Drop{message};
-    return dice == 1 ? sim::Action(sim::Duplicate{message})
+    const std::uint64_t roll = pick(3);
+    if (roll == 0) return sim::Drop{message};
+    return roll == 1 ? sim::Action(sim::Duplicate{message})
                      : sim::Action(sim::Delay{message, millis(50)});
   }
   return follow();
 }
 
-void tell_wild_world(std::uint64_t seed, std::size_t steps, const Look& look) {
+void narrate_random_world(std::uint64_t seed, std::size_t steps, const Look& look) {
   Wild wild(seed);
   for (std::size_t position = 0; position < steps;) {
     const sim::World before = wild.world();

@@ -26,7 +26,7 @@ class Wild {
   std::uint64_t pick(std::uint64_t bound);
   std::uint32_t some_member();
   sim::Action choose();
-  sim::Action line(const std::string& words);
+  sim::Action line(const std::string& command);
   sim::Action follow();
   sim::Action ask();
   sim::Action ask_for_more();
@@ -47,6 +47,6 @@ class Wild {
 };
 
 // So many of its steps, from the beginning.
-void tell_wild_world(std::uint64_t seed, std::size_t steps, const Look& look);
+void narrate_random_world(std::uint64_t seed, std::size_t steps, const Look& look);
 
 }  // namespace orrery::narration::testing

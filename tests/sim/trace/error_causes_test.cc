@@ -221,8 +221,8 @@ TEST(ErrorCauses, TheWhyCommandGivesTheCauseOfEachErrorOfAnExternalClient) {
   for (const ExternalCase& one : external_cases()) {
     TracedRun run;
     if (!one.token.empty()) run.play(kUsers);
-    for (const client::Ticket ticket : {1U, 2U}) {
-      run.send_externally(client::ExternalClientRequest{ticket, 1, one.request, one.token});
+    for (const client::CallId call_id : {1U, 2U}) {
+      run.send_externally(client::ExternalClientRequest{call_id, 1, one.request, one.token});
     }
     expect_fact(run, one.code, one.fact);
   }

@@ -39,12 +39,12 @@ class RandomTraces {
   void check_all(std::map<std::string, int>& counts) {
     for (const auto& [no, client] : run_.world().clients()) {
       for (const auto& [number, call] : client->calls()) {
-        const RequestNo request = index_.requests().of_call(no, number);
+        const RequestNumber request = index_.requests().of_call(no, number);
         ASSERT_NE(request, 0U) << call.line;
         check_call(index_.requests().at(request), call, counts);
       }
       for (const auto& [number, watch] : client->watches()) {
-        const RequestNo request = index_.requests().of_watch(no, number);
+        const RequestNumber request = index_.requests().of_watch(no, number);
         ASSERT_NE(request, 0U) << watch.line;
         const TracedRequest& traced = index_.requests().at(request);
         EXPECT_EQ(traced.last_step != 0, watch.state == client::Watch::State::Canceled)
@@ -159,8 +159,8 @@ class RandomTraces {
     if (span.member != 0 && span.kind != Span::Kind::Respond && span.kind != Span::Kind::Watcher) {
       EXPECT_EQ(place_of_action(step.action), server::member_address(span.member));
     }
-    if (const auto wanted = phases.find(span.kind); wanted != phases.end()) {
-      EXPECT_THAT(wanted->second, Contains(step.phase));
+    if (const auto allowed = phases.find(span.kind); allowed != phases.end()) {
+      EXPECT_THAT(allowed->second, Contains(step.phase));
     }
   }
 

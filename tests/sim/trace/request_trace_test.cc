@@ -119,7 +119,7 @@ TEST(RequestTrace, AnExternalClientsNestedTransactionShowsTheInnerBranch) {
   EXPECT_EQ(trace.txn->lines[1].detail, "is 0: false");
   EXPECT_EQ(trace.txn->lines[2].depth, 1);
   EXPECT_EQ(trace.txn->lines[2].part, TxnLine::Part::Else);
-  EXPECT_EQ(trace.txn->lines[2].state, TxnLine::State::Ran);
+  EXPECT_EQ(trace.txn->lines[2].state, TxnLine::State::Executed);
   EXPECT_THAT(span_texts(trace), Contains("n2 -> c9: revision 2"));
 }
 

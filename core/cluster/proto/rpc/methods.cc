@@ -11,7 +11,7 @@ namespace {
 
 // `Group` is the alternative of Request that holds an M, or Request itself for the KV service.
 template <class Group, class M>
-const M* asked(const Request& request) {
+const M* request_as(const Request& request) {
   if constexpr (std::is_same_v<Group, Request>) {
     return get_if<M>(&request);
   } else {
@@ -21,15 +21,16 @@ const M* asked(const Request& request) {
 
 template <class Group, class M>
 constexpr Method of(std::string_view path, Streaming shape = Streaming::Unary) {
-  return {.path = path,
-          .shape = shape,
-          .decode = [](BytesView bytes) -> Result<Request> {
-            auto message = rpc::decode<M>(bytes);
-            if (!message) return fail(std::move(message).error());
-            return Request(Group(std::move(*message)));
-          },
-          .matches = [](const Request& request) { return asked<Group, M>(request) != nullptr; },
-          .encode = [](const Request& request) { return rpc::encode(*asked<Group, M>(request)); }};
+  return {
+      .path = path,
+      .shape = shape,
+      .decode = [](BytesView bytes) -> Result<Request> {
+        auto message = rpc::decode<M>(bytes);
+        if (!message) return fail(std::move(message).error());
+        return Request(Group(std::move(*message)));
+      },
+      .matches = [](const Request& request) { return request_as<Group, M>(request) != nullptr; },
+      .encode = [](const Request& request) { return rpc::encode(*request_as<Group, M>(request)); }};
 }
 
 constexpr Method range_stream() {

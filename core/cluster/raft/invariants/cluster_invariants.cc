@@ -27,7 +27,7 @@ std::pair<Index, Index> common_range(const Log& a, const Log& b) {
 }
 
 std::string place(const Raft& raft, Index index) {
-  return text("{} has {}/{}", words(raft.id()), raft.log().term_or_zero(index).value(),
+  return text("{} has {}/{}", node_text(raft.id()), raft.log().term_or_zero(index).value(),
               index.value());
 }
 
@@ -37,8 +37,9 @@ Violations election_safety(Members members) {
   Violations out;
   each_pair(members, [&](const Raft& a, const Raft& b) {
     if (a.is_leader() && b.is_leader() && a.term() == b.term()) {
-      out.push_back({kElectionSafety, text("{} and {} are both leaders of term {}", words(a.id()),
-                                           words(b.id()), a.term().value())});
+      out.push_back(
+          {kElectionSafety, text("{} and {} are both leaders of term {}", node_text(a.id()),
+                                 node_text(b.id()), a.term().value())});
     }
   });
   return out;
@@ -76,8 +77,8 @@ Violations leader_completeness(Members members) {
       out.push_back(
           {kLeaderCompleteness,
            text("{} is the leader of term {} but lacks entry {}/{}, which is committed on {}",
-                words(leader->id()), leader->term().value(), term->value(), committed.value(),
-                words(member->id()))});
+                node_text(leader->id()), leader->term().value(), term->value(), committed.value(),
+                node_text(member->id()))});
     }
   }
   return out;
@@ -119,8 +120,9 @@ Violations ClusterRecord::observe(const PreviousRaftState& before, const Raft& a
 void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
   const NodeId* other = leaders_.find(after.term());
   if (other != nullptr && *other != after.id()) {
-    out.push_back({kElectionSafety, text("{} and {} were both elected in term {}", words(*other),
-                                         words(after.id()), after.term().value())});
+    out.push_back(
+        {kElectionSafety, text("{} and {} were both elected in term {}", node_text(*other),
+                               node_text(after.id()), after.term().value())});
   }
   leaders_.put(after.term(), after.id());
   // By Log Matching, checking the last entry committed by then covers all earlier ones.
@@ -130,9 +132,9 @@ void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
     if (committed->at > after.term()) continue;
     if (!after.log().has({committed->term, index})) {
       out.push_back(
-          {kLeaderCompleteness,
-           text("{} was elected in term {} without the committed entry {}/{}", words(after.id()),
-                after.term().value(), committed->term.value(), index.value())});
+          {kLeaderCompleteness, text("{} was elected in term {} without the committed entry {}/{}",
+                                     node_text(after.id()), after.term().value(),
+                                     committed->term.value(), index.value())});
     }
     return;
   }

@@ -12,11 +12,11 @@ class ViolationCollector {
   explicit ViolationCollector(NodeId id) : id_(id) {}
 
   template <class... Args>
-  void holds(bool condition, std::string_view invariant, FormatString<Words<Args>...> format,
+  void holds(bool condition, std::string_view invariant, FormatString<Formatted<Args>...> format,
              const Args&... args) {
     if (condition) return;
     out_.push_back(
-        {std::string(invariant), text("{}: {}", words(id_), text(format, words(args)...))});
+        {std::string(invariant), text("{}: {}", node_text(id_), text(format, node_text(args)...))});
   }
 
   void add(Violations more) { out_.insert(out_.end(), more.begin(), more.end()); }
@@ -108,7 +108,7 @@ Violations violations(const Raft& raft) {
 }
 
 Violations step_violations(const PreviousRaftState& before, const Raft& after) {
-  const auto whom = [](NodeId id) { return id == kNobody ? "nobody" : words(id); };
+  const auto whom = [](NodeId id) { return id == kNobody ? "nobody" : node_text(id); };
   ViolationCollector invariants(after.id());
   invariants.holds(after.term() >= before.term(), "the term never falls",
                    "the term decreased from {} to {}", before.term(), after.term());

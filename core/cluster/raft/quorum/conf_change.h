@@ -55,7 +55,7 @@ constexpr bool is_conf_change(raftpb::EntryType type) {
 
 // These two format and parse changes as "v1 l2 r3 u4": add a voter, add a learner, remove, update.
 std::string to_text(const Changes& changes);
-Result<Changes> parse_changes(std::string_view words);
+Result<Changes> parse_changes(std::string_view text);
 
 // Formats the change as etcd does: "transition:ConfChangeTransitionAuto changes:{type:ConfChangeAddNode node_id:3}"
 std::string describe_change(const raftpb::Entry& entry);

@@ -76,9 +76,9 @@ std::string to_text(const Changes& changes) {
   return out;
 }
 
-Result<Changes> parse_changes(std::string_view words) {
+Result<Changes> parse_changes(std::string_view text) {
   Changes out;
-  for (const std::string_view word : words_in(words)) {
+  for (const std::string_view word : split_fields(text)) {
     const auto change = parse_change(word);
     if (!change) return fail(change.error());
     out.push_back(*change);

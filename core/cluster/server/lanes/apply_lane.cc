@@ -21,9 +21,9 @@ const raftpb::Entry& current_entry(const ApplyLane& lane) {
 }
 
 // Advances the consistent index in memory. The next backend commit makes it durable.
-void advance_consistent_index(VolatileState& run, const raftpb::Entry& entry) {
-  run.consistent = entry.index;
-  run.consistent_term = entry.term;
+void advance_consistent_index(VolatileState& memory, const raftpb::Entry& entry) {
+  memory.consistent = entry.index;
+  memory.consistent_term = entry.term;
 }
 
 // -- Begin
@@ -41,16 +41,16 @@ void forget_last_entry(ApplyLane& lane) {
 
 // A term begins with an empty entry. Once the leader applies it, it has every earlier lease and can keep their time.
 void promote_lessor(Context& context) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   // Renewals do not go through the log. A second member that counted time would miss them (etcd's lessor.Promote).
-  if (!context.rule(SafetyRule::OnlyLeaderExpiresLeases, is_leader(run), "this member leads")) {
+  if (!context.rule(SafetyRule::OnlyLeaderExpiresLeases, is_leader(memory), "this member leads")) {
     return;
   }
-  run.lessor.promote(context.now(), context.settings().raft.election_timeout());
+  memory.lessor.promote(context.now(), context.settings().raft.election_timeout());
 }
 
 void decode_and_plan(Context& context, const raftpb::Entry& entry) {
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   const auto request = datadir::decode_payload(entry.data);
   if (!request) {
     // A user's v2 request in a 3.4 member's log changes nothing in this store.
@@ -64,8 +64,8 @@ void decode_and_plan(Context& context, const raftpb::Entry& entry) {
 // Starts the next entry. The next phase is Applied, unless planning finds something to change.
 void begin(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   const raftpb::Entry entry = current_entry(lane);
   forget_last_entry(lane);
   lane.began = context.now();
@@ -73,15 +73,15 @@ void begin(Context& context) {
   // A restart replays the log from the last snapshot. Applying an entry that the backend already has would create
   // revisions that no other member has (etcd #11651).
   const bool is_new =
-      context.rule(SafetyRule::SkipAppliedEntries, entry.index > run.consistent,
+      context.rule(SafetyRule::SkipAppliedEntries, entry.index > memory.consistent,
                    "the entry is newer than the consistent index",
-                   {{"entry index", entry.index}, {"consistent index", run.consistent}});
+                   {{"entry index", entry.index}, {"consistent index", memory.consistent}});
   if (is_new) {
-    run.applying = entry.index;
-    run.applying_term = entry.term;
+    memory.applying = entry.index;
+    memory.applying_term = entry.term;
     // etcd #13766: a commit that runs before this entry takes the lock saves the entry's index without its changes, and
     // a restart skips the entry.
-    if (context.has_bug(Bug::CiHookUsesApplyingEntry)) advance_consistent_index(run, entry);
+    if (context.has_bug(Bug::CiHookUsesApplyingEntry)) advance_consistent_index(memory, entry);
   }
   // Raft rebuilds its configuration from the snapshot and the log, so it needs even the changes that the backend has.
   if (entry.type != raftpb::EntryType::Normal) return apply_conf_change(context, entry, is_new);
@@ -97,37 +97,38 @@ void begin(Context& context) {
 void take_tx(Context& context) {
   context.trace_call();
   take_batch_tx_inside_apply(context);
-  context.run.apply.phase = ApplyPhase::Change;
+  context.memory.apply.phase = ApplyPhase::Change;
 }
 
 void schedule_compaction(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   const auto& request = get<rpc::CompactionRequest>(lane.request.request);
-  const auto job = run.store.schedule_compaction(run.backend, request.revision, context.guards);
+  const auto job =
+      memory.store.schedule_compaction(memory.backend, request.revision, context.guards);
   if (!job) {
     lane.error = job.error();
   } else {
-    run.compact.jobs.push_back({.revision = request.revision,
-                                .waiter = request.physical ? lane.request_id : 0,
-                                .job = *job});
+    memory.compact.jobs.push_back({.revision = request.revision,
+                                   .waiter = request.physical ? lane.request_id : 0,
+                                   .job = *job});
   }
   rpc::CompactionResponse response;
-  response.header.revision = run.store.current_revision();
+  response.header.revision = memory.store.current_revision();
   lane.response = response;
   lane.phase = ApplyPhase::End;
 }
 
 void note_change(const Context& context, const mvccpb::KeyValue& kv) {
-  if (!context.step.noting()) return;
+  if (!context.effects.noting()) return;
   context.note("{} {} at revision {}", mvcc::is_tombstone(kv) ? "deletes" : "writes",
                quoted(kv.key.view()), kv.mod_revision);
 }
 
 // A key belongs to the lease of its latest put.
 void move_lease(Context& context, const mvccpb::KeyValue& kv) {
-  lease::Lessor& lessor = context.run.lessor;
+  lease::Lessor& lessor = context.memory.lessor;
   if (kv.lease == LeaseId(0) && lessor.items().empty()) return;
   // A key that stayed attached after a put without a lease would be deleted when that lease ends (etcd's put).
   const bool drops_lease = kv.lease == LeaseId(0) && !mvcc::is_tombstone(kv);
@@ -138,26 +139,26 @@ void move_lease(Context& context, const mvccpb::KeyValue& kv) {
 // Deletes the next key of the revoked lease, and after the last one the lease itself.
 void revoke_next(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   if (!lane.keys.empty()) {
     const Blob key = lane.keys.front();
     lane.keys.drop_front(1);
-    const bool deleted = run.store.delete_key(run.backend, lane.txn.txn, key);
-    run.lessor.attach(key, LeaseId(0));
+    const bool deleted = memory.store.delete_key(memory.backend, lane.txn.txn, key);
+    memory.lessor.attach(key, LeaseId(0));
     if (deleted) note_change(context, lane.txn.txn.changes.back());
     return;
   }
   const auto& lease = get<rpc::LeaseRequest>(lane.request.request);
-  run.lessor.erase(run.backend, get<rpc::LeaseRevokeRequest>(lease).id);
+  memory.lessor.erase(memory.backend, get<rpc::LeaseRevokeRequest>(lease).id);
   touch_renewals(context);
   lane.phase = lane.txn.txn.changes.empty() ? ApplyPhase::End : ApplyPhase::Notify;
 }
 
 void change(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   if (lane.schedules_compaction) return schedule_compaction(context);
   if (lane.work == ApplyLane::Work::Revocation) return revoke_next(context);
   if (lane.work == ApplyLane::Work::Whole) {
@@ -166,7 +167,7 @@ void change(Context& context) {
     return;
   }
   // One operation: for a put, its record and its place in the key index (mvcc/store_txn.cc: step_put).
-  const auto done = run.store.step(run.backend, lane.txn, context.guards);
+  const auto done = memory.store.step(memory.backend, lane.txn, context.guards);
   if (!done) {
     if (context.has_bug(Bug::TxnEndBeforePanic)) bug_commit_half_of_txn(context);
     context.panic(done.error().detail);
@@ -185,7 +186,7 @@ void change(Context& context) {
 // again after a crash.
 //   from: etcd 3.4 mvcc/kvstore_txn.go (End), auth/store.go
 void save_index_in_transaction(Context& context, bool in_store) {
-  const ApplyLane& lane = context.run.apply;
+  const ApplyLane& lane = context.memory.apply;
   const bool changes_keys = in_store && !lane.txn.txn.changes.empty();
   const bool changes_auth = lane.work == ApplyLane::Work::Whole && !lane.error &&
                             holds_alternative<rpc::AuthRequest>(lane.request.request);
@@ -197,14 +198,14 @@ void save_index_in_transaction(Context& context, bool in_store) {
 
 // Publishes the transaction's revision, and builds its response.
 void finish_transaction(Context& context) {
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   if (lane.work == ApplyLane::Work::Operations) {
-    lane.response = run.store.finish(lane.txn).response;
+    lane.response = memory.store.finish(lane.txn).response;
   } else {
-    run.store.end_write(lane.txn.txn);
+    memory.store.end_write(lane.txn.txn);
     rpc::LeaseRevokeResponse response;
-    response.header.revision = run.store.current_revision();
+    response.header.revision = memory.store.current_revision();
     lane.response = rpc::LeaseResponse(response);
   }
   lane.txn = {};
@@ -213,20 +214,20 @@ void finish_transaction(Context& context) {
 
 void end(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   const bool in_store = lane.work != ApplyLane::Work::Whole && !lane.schedules_compaction;
   if (!context.release_does(Change::CommitHookSavesIndex)) {
     save_index_in_transaction(context, in_store);
   }
   if (in_store) finish_transaction(context);
   const bool must_commit = end_batch_tx(context);
-  if (run.watch_mutex.owner == LaneKind::Apply) {
+  if (memory.watch_mutex.owner == LaneKind::Apply) {
     release_watch_mutex(context);
     arm_watch_loops(context);
   }
   if (must_commit || lane.force_commit || (lane.schedules_compaction && !lane.error)) {
-    if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Apply);
+    if (memory.batch_tx.free()) acquire(memory.batch_tx, LaneKind::Apply);
     lane.commit = CommitFrame{};
     lane.phase = ApplyPhase::Commit;
     return;
@@ -236,11 +237,11 @@ void end(Context& context) {
 
 void notify(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   acquire_watch_mutex(context, LaneKind::Apply);
   const std::vector<mvccpb::Event> events = mvcc::events_of(lane.txn.txn);
-  lane.notify = run.watches.begin_notify(lane.txn.txn.revision(), events, context.guards);
+  lane.notify = memory.watches.begin_notify(lane.txn.txn.revision(), events, context.guards);
   notify_v2_watches(context, events);
   lane.phase = ApplyPhase::SendWatch;
   if (lane.notify.done()) end(context);
@@ -248,12 +249,13 @@ void notify(Context& context) {
 
 void send_watch(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
-  const watch::Sent sent = run.watches.send_one(lane.notify, context.guards);
-  touch_stream_of(context, sent.who.stream);
-  if (context.step.noting()) {
-    context.note("tells watcher {}: {}", watch::to_text(sent.who), watch::to_text(sent.kind));
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
+  const watch::Sent sent = memory.watches.send_one(lane.notify, context.guards);
+  touch_stream_of(context, sent.watcher_key.stream);
+  if (context.effects.noting()) {
+    context.note("tells watcher {}: {}", watch::to_text(sent.watcher_key),
+                 watch::to_text(sent.kind));
   }
   if (lane.notify.done()) lane.phase = ApplyPhase::End;
 }
@@ -261,13 +263,13 @@ void send_watch(Context& context) {
 // -- Commit, Applied and Wake
 
 void commit(Context& context) {
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   if (!run_and_unlock(context, lane.commit)) return;
   lane.phase = ApplyPhase::Applied;
 }
 
 void next_entry(Context& context) {
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   ++lane.next_entry;
   lane.phase = ApplyPhase::Begin;
   if (lane.next_entry >= lane.jobs.front()->entries.size()) end_job(context);
@@ -282,41 +284,41 @@ void count_entry_without_tx(Context& context, const raftpb::Entry& entry) {
   if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_forgets_txless_entry(context, entry)) {
     return;
   }
-  advance_consistent_index(context.run, entry);
+  advance_consistent_index(context.memory, entry);
 }
 
 void note_applied(const Context& context, const raftpb::Entry& entry) {
-  if (!context.step.noting()) return;
-  const std::optional<Error>& error = context.run.apply.error;
+  if (!context.effects.noting()) return;
+  const std::optional<Error>& error = context.memory.apply.error;
   context.note("has applied entry {}{}", entry.index.value(),
                error ? ", refused: " + error->detail : "");
 }
 
 void applied(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   const raftpb::Entry& entry = current_entry(lane);
-  run.applied = entry.index;
-  run.applied_term = entry.term;
-  run.applied_before_snapshot.reset();
-  if (entry.index > run.consistent) count_entry_without_tx(context, entry);
+  memory.applied = entry.index;
+  memory.applied_term = entry.term;
+  memory.applied_before_snapshot.reset();
+  if (entry.index > memory.consistent) count_entry_without_tx(context, entry);
   trace_if_slow(context, entry);
-  for (const std::uint64_t no : run.waiting_for_apply) context.touch_handler(no);
+  for (const std::uint64_t no : memory.waiting_for_apply) context.touch_handler(no);
   note_applied(context, entry);
   if (lane.over_quota && !lane.error) {
     // The request is still applied, so that members stay consistent. The caller gets the error after the alarm is
     // raised.
     lane.error = fail(Errc::NoSpace).value();
-    if (!run.alarms.any(rpc::AlarmType::NoSpace)) {
-      raise_no_space(context, run.waiters.contains(lane.request_id) ? lane.request_id : 0);
+    if (!memory.alarms.any(rpc::AlarmType::NoSpace)) {
+      raise_no_space(context, memory.waiters.contains(lane.request_id) ? lane.request_id : 0);
       return next_entry(context);
     }
   }
   // A physical compaction is answered by the compact lane, once the records are gone.
   const bool answers_later = lane.schedules_compaction && !lane.error &&
                              get<rpc::CompactionRequest>(lane.request.request).physical;
-  if (lane.request_id != 0 && !answers_later && run.waiters.contains(lane.request_id)) {
+  if (lane.request_id != 0 && !answers_later && memory.waiters.contains(lane.request_id)) {
     lane.phase = ApplyPhase::Wake;
     return;
   }
@@ -325,7 +327,7 @@ void applied(Context& context) {
 
 void wake(Context& context) {
   context.trace_call();
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   wake_handler(context, lane.request_id, lane.error, lane.response);
   next_entry(context);
 }
@@ -333,10 +335,10 @@ void wake(Context& context) {
 // -- What a phase waits for
 
 Readiness begin_readiness(const ConstContext& context) {
-  const ApplyLane& lane = context.run.apply;
-  if (lane.jobs.empty() && !context.run.snap_send.asked.empty()) return kReady;
+  const ApplyLane& lane = context.memory.apply;
+  if (lane.jobs.empty() && !context.memory.snap_send.asked.empty()) return kReady;
   if (!context.guards(!lane.jobs.empty(), "a committed entry waits to be applied",
-                      {{"applied index", context.run.applied}})) {
+                      {{"applied index", context.memory.applied}})) {
     return kBlocked;
   }
   if (must_install(lane) || current_entry(lane).type == raftpb::EntryType::Normal) return kReady;
@@ -346,16 +348,16 @@ Readiness begin_readiness(const ConstContext& context) {
 
 // A snapshot is taken of Raft's storage, which the Raft lane may still be filling.
 Readiness decide_readiness(const ConstContext& context) {
-  const Index stored = context.run.raft.storage().last_index();
-  return ready_if(context.guards(stored >= context.run.applied,
+  const Index stored = context.memory.raft.storage().last_index();
+  return ready_if(context.guards(stored >= context.memory.applied,
                                  "raft's storage has all that is applied",
-                                 {{"stored", stored}, {"applied", context.run.applied}}));
+                                 {{"stored", stored}, {"applied", context.memory.applied}}));
 }
 
 }  // namespace
 
 Readiness apply_readiness(const ConstContext& context) {
-  const ApplyLane& lane = context.run.apply;
+  const ApplyLane& lane = context.memory.apply;
   switch (lane.phase) {
     case ApplyPhase::Begin: return begin_readiness(context);
     case ApplyPhase::TakeTx: return ready_if(batch_tx_is_free(context));
@@ -363,7 +365,7 @@ Readiness apply_readiness(const ConstContext& context) {
     case ApplyPhase::Install: return readiness(context, *lane.install);
     case ApplyPhase::Decide: return decide_readiness(context);
     case ApplyPhase::AwaitSnapshot:
-      return ready_if(context.guards(context.run.snapshot.jobs.empty(), "the snapshot is made"));
+      return ready_if(context.guards(context.memory.snapshot.jobs.empty(), "the snapshot is made"));
     case ApplyPhase::Commit:
     case ApplyPhase::CommitFirst:
     case ApplyPhase::CommitMerge:
@@ -379,7 +381,7 @@ Readiness apply_readiness(const ConstContext& context) {
 }
 
 void run_apply(Context& context) {
-  const ApplyLane& lane = context.run.apply;
+  const ApplyLane& lane = context.memory.apply;
   switch (lane.phase) {
     case ApplyPhase::Begin:
       return lane.jobs.empty() || must_install(lane) ? begin_job(context) : begin(context);

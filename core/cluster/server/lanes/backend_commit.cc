@@ -15,30 +15,32 @@ using CommitPhase = CommitFrame::Phase;
 // from: etcd server/etcdserver/version/monitor.go (UpdateStorageVersionIfNeeded)
 void store_version(Context& context) {
   constexpr std::string_view kKey = "storageVersion";
-  VolatileState& run = context.run;
-  const std::string& version = run.membership.version();
+  VolatileState& memory = context.memory;
+  const std::string& version = memory.membership.version();
   if (version.empty()) return;
-  const auto stored = run.backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
+  const auto stored = memory.backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
   if (is_older(version, "3.6.0")) {
     // etcd 3.5 has no such record, so a downgrade removes it.
     if (context.release_does(Change::DowngradeErasesStorageVersion) && stored) {
-      run.backend.erase(backend::Bucket::Meta, kKey);
+      memory.backend.erase(backend::Bucket::Meta, kKey);
     }
     return;
   }
   if (stored && stored->view() == version) return;
-  run.backend.put(backend::Bucket::Meta, kKey, Blob(version));
+  memory.backend.put(backend::Bucket::Meta, kKey, Blob(version));
 }
 
 // From etcd 3.5 on, this hook puts the consistent index in every commit, so that the index and the data never reach the
 // disk without each other. In 3.4, each transaction that writes keys or auth data saves the index itself.
 void pre_commit_hook(Context& context) {
-  VolatileState& run = context.run;
-  if (run.consistent <= run.consistent_in_tx) return;
+  VolatileState& memory = context.memory;
+  if (memory.consistent <= memory.consistent_in_tx) return;
   save_consistent_index(context);
-  run.backend.put(backend::Bucket::Meta, "term", Blob(big_endian(run.consistent_term.value())));
-  if (!run.conf_state.voters.empty()) {
-    run.backend.put(backend::Bucket::Meta, "confState", Blob(datadir::to_json(run.conf_state)));
+  memory.backend.put(backend::Bucket::Meta, "term",
+                     Blob(big_endian(memory.consistent_term.value())));
+  if (!memory.conf_state.voters.empty()) {
+    memory.backend.put(backend::Bucket::Meta, "confState",
+                       Blob(datadir::to_json(memory.conf_state)));
   }
   if (context.release_does(Change::WritesStorageVersion)) store_version(context);
 }
@@ -56,16 +58,16 @@ void write_pages(Context& context, const CommitFrame& frame) {
 void save_consistent_index(Context& context) {
   // If the data reached the file without its index, a restart would apply those entries again (etcd #11651).
   if (!context.rule(SafetyRule::SaveConsistentIndex)) return;
-  VolatileState& run = context.run;
-  run.backend.put(backend::Bucket::Meta, "consistent_index",
-                  Blob(big_endian(run.consistent.value())));
-  run.consistent_in_tx = run.consistent;
+  VolatileState& memory = context.memory;
+  memory.backend.put(backend::Bucket::Meta, "consistent_index",
+                     Blob(big_endian(memory.consistent.value())));
+  memory.consistent_in_tx = memory.consistent;
 }
 
 void plan_commit(Context& context, CommitFrame& frame) {
-  context.run.backend.end_tx();
-  frame.plan = context.run.backend.begin_commit();
-  frame.consistent = context.run.consistent_in_tx;
+  context.memory.backend.end_tx();
+  frame.plan = context.memory.backend.begin_commit();
+  frame.consistent = context.memory.consistent_in_tx;
   frame.phase = CommitPhase::WritePages;
 }
 
@@ -114,8 +116,8 @@ bool run_frame(Context& context, CommitFrame& frame) {
       return false;
     case CommitPhase::SyncMeta:
       must(context, disk.fsync(kDbPath), "cannot commit tx: sync meta");
-      context.run.backend.finish_commit();
-      context.run.consistent_on_disk = frame.consistent;
+      context.memory.backend.finish_commit();
+      context.memory.consistent_on_disk = frame.consistent;
       return true;
   }
   return true;

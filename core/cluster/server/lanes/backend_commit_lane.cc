@@ -6,11 +6,11 @@
 namespace orrery::server {
 
 Readiness commit_readiness(const ConstContext& context) {
-  const CommitLane& lane = context.run.commit;
+  const CommitLane& lane = context.memory.commit;
   if (lane.commit) return readiness(context, *lane.commit);
   // A tick with nothing to commit has no effect, so it is not simulated.
-  if (!context.guards(context.run.backend.pending() > 0, "changes are pending in the batch",
-                      {{"pending", context.run.backend.pending()}})) {
+  if (!context.guards(context.memory.backend.pending() > 0, "changes are pending in the batch",
+                      {{"pending", context.memory.backend.pending()}})) {
     return kBlocked;
   }
   if (!batch_tx_is_free(context)) return kBlocked;
@@ -19,9 +19,9 @@ Readiness commit_readiness(const ConstContext& context) {
 
 void run_commit(Context& context) {
   context.trace_call();
-  CommitLane& lane = context.run.commit;
+  CommitLane& lane = context.memory.commit;
   if (!lane.commit) {
-    acquire(context.run.batch_tx, LaneKind::Commit);
+    acquire(context.memory.batch_tx, LaneKind::Commit);
     lane.commit = CommitFrame{};
   }
   if (!run_and_unlock(context, lane.commit)) return;

@@ -22,7 +22,7 @@ Result<void> write(Context& context, const backend::PageWrite& page) {
 Result<backend::Backend> new_file(Context& context) {
   // etcd #11613: the file of an interrupted defragmentation is reused, with records that may have been deleted since.
   if (context.has_bug(Bug::DefragReusesTmpFile) && context.member.disk().exists(kNewFilePath)) {
-    return open_backend(context.step, context.member.disk(), kNewFilePath);
+    return open_backend(context.effects, context.member.disk(), kNewFilePath);
   }
   if (auto error = failpoint_error(context, "defragOpenFileError")) {
     return fail(Errc::Io, std::move(*error));
@@ -39,7 +39,7 @@ Result<backend::Backend> new_file(Context& context) {
 Result<void> begin_copy(Context& context, DefragFrame& frame) {
   auto target = new_file(context);
   if (!target) return fail(target.error());
-  auto work = backend::Defrag::begin(context.run.backend, std::move(*target));
+  auto work = backend::Defrag::begin(context.memory.backend, std::move(*target));
   if (!work) context.panic("defragment: " + work.error().detail);
   frame.work = std::move(*work);
   frame.phase = DefragPhase::Copy;
@@ -50,7 +50,7 @@ Result<void> copy(Context& context, DefragFrame& frame) {
   if (auto error = failpoint_error(context, "defragdbFail")) {
     return fail(Errc::Io, std::move(*error));
   }
-  frame.work.copy_chunk(context.run.backend);
+  frame.work.copy_chunk(context.memory.backend);
   backend::Backend& target = frame.work.target();
   target.end_tx();
   const backend::CommitPlan plan = target.begin_commit();
@@ -100,7 +100,7 @@ void rename(Context& context, DefragFrame& frame) {
     must(context, disk.rename(kNewFilePath, kDbPath), "defragment: rename");
     disk.sync_dir(kSnapDir);
   }
-  context.run.backend = frame.work.take_target();
+  context.memory.backend = frame.work.take_target();
   release_batch_tx(context);
 }
 
@@ -133,7 +133,7 @@ Result<bool> run_frame(Context& context, DefragFrame& frame) {
   Result<void> done;
   switch (frame.phase) {
     case DefragPhase::Lock:
-      acquire(context.run.batch_tx, LaneKind::Handler);
+      acquire(context.memory.batch_tx, LaneKind::Handler);
       frame.phase = DefragPhase::Commit;
       break;
     case DefragPhase::Commit: done = commit(context, frame); break;

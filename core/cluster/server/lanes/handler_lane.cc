@@ -33,25 +33,25 @@ bool is_serializable(const rpc::Request& request) {
 
 // Nothing is proposed while too many committed entries wait to be applied.
 Result<void> check_gap(const Context& context) {
-  const Index committed = context.run.raft.log().committed();
+  const Index committed = context.memory.raft.log().committed();
   const bool keeps_up =
-      context.guards(committed <= context.run.applied + context.settings().calls.apply_gap,
+      context.guards(committed <= context.memory.applied + context.settings().calls.apply_gap,
                      "the applied index is not too far behind the commit index",
                      {{"committed", committed},
-                      {"applied", context.run.applied},
+                      {"applied", context.memory.applied},
                       {"gap limit", context.settings().calls.apply_gap}});
   return keeps_up ? Result<void>() : fail(Errc::TooManyRequests);
 }
 
 // A member knows a token only after applying the entry that issued it.
 bool token_can_be_known(const ConstContext& context, const HandlerLane& handler) {
-  if (handler.token.empty() || !context.run.auth.enabled() || context.run.auth.rules().jwt) {
+  if (handler.token.empty() || !context.memory.auth.enabled() || context.memory.auth.rules().jwt) {
     return true;
   }
   const auto index = auth::token_index(handler.token);
-  return context.guards(!index || Index(*index) <= context.run.applied,
+  return context.guards(!index || Index(*index) <= context.memory.applied,
                         "the entry that made the token is applied",
-                        {{"entry", index.value_or(0)}, {"applied", context.run.applied}});
+                        {{"entry", index.value_or(0)}, {"applied", context.memory.applied}});
 }
 
 void admit_service(Context& context, std::uint64_t no, HandlerLane& handler) {
@@ -70,11 +70,11 @@ void admit_service(Context& context, std::uint64_t no, HandlerLane& handler) {
 
 void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
-  std::erase(context.run.waiting_for_apply, no);
+  std::erase(context.memory.waiting_for_apply, no);
   const auto checked = check_call(context, handler);
   if (!checked) {
     refuse(handler, error_for_client(context, handler.request, checked.error()));
-    const bool is_first = !context.run.alarms.any(rpc::AlarmType::NoSpace);
+    const bool is_first = !context.memory.alarms.any(rpc::AlarmType::NoSpace);
     if (checked.error().code == Errc::NoSpace && is_first) raise_no_space(context, 0);
     return;
   }
@@ -109,32 +109,32 @@ rpc::Request proposal_of(Context& context, const HandlerLane& handler) {
 
 Result<void> propose_request(Context& context, HandlerLane& handler) {
   rpc::InternalRequest request{.id = handler.request_id,
-                               .username = handler.who.username,
-                               .auth_revision = handler.who.revision,
+                               .username = handler.user.username,
+                               .auth_revision = handler.user.revision,
                                .request = proposal_of(context, handler)};
   const Blob data(datadir::encode_payload(context.behavior().entry_format, request));
   if (data.size() > context.settings().calls.max_request_bytes) return fail(Errc::RequestTooLarge);
-  return context.run.raft.propose(raft_io(context), data);
+  return context.memory.raft.propose(raft_io(context), data);
 }
 
 // Runs only if its safety rule is off. The put is acknowledged with the revision that it would get if it were applied
 // next.
 void answer_before_apply(const Context& context, HandlerLane& handler) {
   rpc::PutResponse response;
-  response.header = header(context, context.run.store.current_revision() + 1);
+  response.header = header(context, context.memory.store.current_revision() + 1);
   answer(handler, rpc::Response(response));
 }
 
 void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   if (context.now() >= handler.deadline) {
     return refuse(handler, why_timed_out(context, handler));
   }
-  handler.request_id = ++run.next_request_id;
+  handler.request_id = ++memory.next_request_id;
   if (handler.change) handler.change->id = handler.request_id;
   const auto taken = handler.change
-                         ? run.raft.propose_conf_change(raft_io(context), *handler.change)
+                         ? memory.raft.propose_conf_change(raft_io(context), *handler.change)
                          : propose_request(context, handler);
   after_raft(context);
   if (!taken) return refuse(handler, taken.error());
@@ -143,7 +143,7 @@ void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
       !context.rule(SafetyRule::ReplyAfterApply)) {
     return answer_before_apply(context, handler);
   }
-  run.waiters.put(handler.request_id, no);
+  memory.waiters.put(handler.request_id, no);
   handler.phase = HandlerPhase::WaitApply;
 }
 
@@ -151,7 +151,7 @@ void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
 // still be applied later.
 void timed_out(Context& context, HandlerLane& handler) {
   context.trace_call();
-  context.run.waiters.erase(handler.request_id);
+  context.memory.waiters.erase(handler.request_id);
   refuse(handler, why_timed_out(context, handler));
 }
 
@@ -174,9 +174,9 @@ Result<void> may_serve(const Context& context, const HandlerLane& handler) {
   // Reads do not go through the log, so the check in the apply loop never sees them (etcd's doSerialize).
   if (!context.rule(SafetyRule::CheckReadPermission)) return {};
   if (const auto* range = get_if<rpc::RangeRequest>(&handler.request)) {
-    return context.run.auth.may_read(handler.who, range->key, range->range_end, guards);
+    return context.memory.auth.may_read(handler.user, range->key, range->range_end, guards);
   }
-  return may_run_txn(context, handler.who, get<rpc::TxnRequest>(handler.request));
+  return may_run_txn(context, handler.user, get<rpc::TxnRequest>(handler.request));
 }
 
 void serve_service(Context& context, HandlerLane& handler) {
@@ -192,20 +192,20 @@ void serve_service(Context& context, HandlerLane& handler) {
 
 void serve(Context& context, HandlerLane& handler) {
   context.trace_call();
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   if (!is_kv(handler.request)) return serve_service(context, handler);
   const auto allowed = may_serve(context, handler);
   if (!allowed) return refuse(handler, allowed.error());
   if (const auto* range = get_if<rpc::RangeRequest>(&handler.request)) {
-    const auto found = run.store.range(run.backend, *range, context.guards);
+    const auto found = memory.store.range(memory.backend, *range, context.guards);
     if (!found) return refuse_read(context, handler, found.error());
     if (context.has_bug(Bug::DefragFailureLeavesNilTx) && !found->kvs.empty()) {
       bug_use_nil_backend_tx(context);
     }
     handler.response = *found;
   } else {
-    const auto done =
-        run.store.read_txn(run.backend, get<rpc::TxnRequest>(handler.request), context.guards);
+    const auto done = memory.store.read_txn(memory.backend, get<rpc::TxnRequest>(handler.request),
+                                            context.guards);
     if (!done) return refuse_read(context, handler, done.error());
     handler.response = *done;
   }
@@ -226,7 +226,7 @@ void answer(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
   if (handler.is_own()) {
     end_own_call(context, handler);
-    context.run.handlers.erase(no);
+    context.memory.handlers.erase(no);
     return;
   }
   if (selects_timeout(context, handler)) {
@@ -236,7 +236,7 @@ void answer(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.send(
       handler.client, Channel::Calls,
       CallAnswer{.call = handler.call, .error = handler.error, .response = handler.response});
-  context.run.handlers.erase(no);
+  context.memory.handlers.erase(no);
 }
 
 }  // namespace
@@ -245,13 +245,13 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
   switch (handler.phase) {
     case HandlerPhase::Propose:
       // As in etcd, a proposal waits until a leader is known.
-      return context.guards(context.run.raft.leader() != NodeId(0), "a leader is known",
-                            {{"term", context.run.raft.term()}})
+      return context.guards(context.memory.raft.leader() != NodeId(0), "a leader is known",
+                            {{"term", context.memory.raft.term()}})
                  ? kReady
                  : ready_at(handler.deadline);
     case HandlerPhase::WaitApply:
       context.guards(false, "apply has handed over the answer",
-                     {{"request id", handler.request_id}, {"applied", context.run.applied}});
+                     {{"request id", handler.request_id}, {"applied", context.memory.applied}});
       return ready_at(handler.deadline);
     case HandlerPhase::WaitRead:
       context.guards(handler.woken, "the read lane has released this reader");
@@ -260,11 +260,11 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
     case HandlerPhase::Renew: return renew_readiness(context, handler);
     case HandlerPhase::WaitRevoked: return wait_revoked_readiness(context, handler);
     case HandlerPhase::Forward:
-      return context.guards(context.run.seen_leader != NodeId(0), "a leader is known")
+      return context.guards(context.memory.seen_leader != NodeId(0), "a leader is known")
                  ? kReady
                  : ready_at(handler.deadline);
     case HandlerPhase::WaitPeer:
-      context.guards(false, "the leader has answered", {{"asked", handler.asked.no}});
+      context.guards(false, "the leader has answered", {{"asked", handler.forwarded_to.no}});
       return ready_at(handler.retry_at);
     case HandlerPhase::CatchUp: return catch_up_readiness(context, handler);
     case HandlerPhase::WaitLeader: return ready_at(handler.retry_at);
@@ -282,7 +282,7 @@ Readiness handler_readiness(const ConstContext& context, const HandlerLane& hand
 
 void run_handler(Context& context, std::uint64_t no) {
   context.trace_call();
-  HandlerLane* handler = context.run.handlers.edit(no);
+  HandlerLane* handler = context.memory.handlers.edit(no);
   check(handler != nullptr, "the handler is there");
   context.touch_handler(no);
   switch (handler->phase) {
@@ -309,9 +309,9 @@ void run_handler(Context& context, std::uint64_t no) {
 
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response) {
-  const std::uint64_t* no = context.run.waiters.find(request_id);
+  const std::uint64_t* no = context.memory.waiters.find(request_id);
   if (no == nullptr) return;
-  HandlerLane* handler = context.run.handlers.edit(*no);
+  HandlerLane* handler = context.memory.handlers.edit(*no);
   check(handler != nullptr, "a waiter's handler is there");
   handler->woken = true;
   handler->error = error;
@@ -320,12 +320,12 @@ void wake_handler(Context& context, std::uint64_t request_id, const std::optiona
   if (!error) fill_header(context, handler->response);
   handler->phase = error ? HandlerPhase::Answer : handler->after_apply;
   context.touch_handler(*no);
-  context.run.waiters.erase(request_id);
+  context.memory.waiters.erase(request_id);
 }
 
 void await_read(Context& context, std::uint64_t no, HandlerLane& handler) {
   handler.phase = HandlerPhase::WaitRead;
-  context.run.read.waiting.push_back(no);
+  context.memory.read.waiting.push_back(no);
 }
 
 void answer(HandlerLane& handler, rpc::Response response) {
@@ -343,8 +343,8 @@ void refuse(HandlerLane& handler, Errc why) {
 }
 
 rpc::ResponseHeader header(const Context& context, std::int64_t revision) {
-  Term term = context.run.applied_term;
-  if (!context.release_does(Change::HeaderHasAppliedTerm)) term = context.run.raft.term();
+  Term term = context.memory.applied_term;
+  if (!context.release_does(Change::HeaderHasAppliedTerm)) term = context.memory.raft.term();
   return {.cluster_id = context.member.plan().cluster_id,
           .member_id = context.member.id().value(),
           .revision = revision,

@@ -92,7 +92,7 @@ struct HandlerLane {
   std::uint64_t call = 0;  // the caller's number for the call
   rpc::Request request;
   std::string token;                         // the auth token that came with it
-  auth::AuthInfo who;                        // the user that the token belongs to
+  auth::AuthInfo user;                       // the user that the token belongs to
   std::optional<rpc::Request> proposal;      // if set, it is proposed instead of `request`
   std::optional<raftpb::ConfChange> change;  // if set, this membership change is proposed
   NodeId changed;                            // the member that `change` adds
@@ -103,7 +103,7 @@ struct HandlerLane {
   std::uint64_t request_id = 0;         // identifies the proposal when its entry is applied
   // For a NOSPACE alarm, the ID of the request that is refused once the alarm is raised, or 0.
   std::uint64_t wakes = 0;
-  Address asked;  // the member to which the call was forwarded
+  Address forwarded_to;  // the member to which the call was forwarded
   Nanos retry_at;
   Nanos deadline;
   bool woken = false;  // the apply lane or the read lane has released it
@@ -118,10 +118,10 @@ struct HandlerLane {
   void fields(F&& f) const {
     f("phase", phase), f("client", client), f("call", call), f("request", request),
         f("token", token);
-    f("who", who), f("proposal", proposal), f("change", change), f("changed", changed);
+    f("who", user), f("proposal", proposal), f("change", change), f("changed", changed);
     f("defrag", defrag), f("snapshot", snapshot), f("after_apply", after_apply);
     f("password_revision", password_revision), f("request_id", request_id), f("wakes", wakes);
-    f("asked", asked), f("retry_at", retry_at), f("deadline", deadline), f("woken", woken);
+    f("asked", forwarded_to), f("retry_at", retry_at), f("deadline", deadline), f("woken", woken);
     f("error", error), f("response", response);
     if (awaited != Index(0)) f("awaited", awaited);
   }

@@ -17,7 +17,7 @@ std::string_view role_text(raft::RoleName role) {
 }
 
 void touch_handlers(Context& context) {
-  for (const auto& [no, handler] : context.run.handlers) context.touch_handler(no);
+  for (const auto& [no, handler] : context.memory.handlers) context.touch_handler(no);
 }
 
 }  // namespace
@@ -25,40 +25,41 @@ void touch_handlers(Context& context) {
 raft::Io raft_io(Context& context) {
   // The number depends on the term and the restart count, so the election timeout is constant within a term.
   const std::uint64_t entropy =
-      context.step.draw(Purpose::ElectionTimeout, context.member.no(),
-                        combine(context.run.raft.term().value(), context.member.restarts()));
+      context.effects.draw(Purpose::ElectionTimeout, context.member.no(),
+                           combine(context.memory.raft.term().value(), context.member.restarts()));
   return {.guards = context.guards, .entropy = entropy, .log = nullptr};
 }
 
 // The rest of the server learns of a change only when the Raft lane takes the next Ready (see_leadership).
 void after_raft(Context& context) {
-  VolatileState& run = context.run;
-  NodeLane& node = run.node;
-  if (context.step.noting() && (node.role != run.raft.role() || node.term != run.raft.term())) {
-    context.step.note(text("n{}@{} is {}", context.member.no(), run.raft.term().value(),
-                           role_text(run.raft.role())));
+  VolatileState& memory = context.memory;
+  NodeLane& node = memory.node;
+  if (context.effects.noting() &&
+      (node.role != memory.raft.role() || node.term != memory.raft.term())) {
+    context.effects.note(text("n{}@{} is {}", context.member.no(), memory.raft.term().value(),
+                              role_text(memory.raft.role())));
   }
-  node.role = run.raft.role();
-  node.term = run.raft.term();
-  if (run.raft.leader() == node.leader) return;
-  node.leader = run.raft.leader();
+  node.role = memory.raft.role();
+  node.term = memory.raft.term();
+  if (memory.raft.leader() == node.leader) return;
+  node.leader = memory.raft.leader();
   touch_handlers(context);
 }
 
 void see_leadership(Context& context, const raft::SoftState& soft) {
-  VolatileState& run = context.run;
-  const bool is_new = soft.leader != NodeId(0) && soft.leader != run.seen_leader;
-  run.seen_role = soft.role;
-  run.seen_leader = soft.leader;
+  VolatileState& memory = context.memory;
+  const bool is_new = soft.leader != NodeId(0) && soft.leader != memory.seen_leader;
+  memory.seen_role = soft.role;
+  memory.seen_leader = soft.leader;
   touch_handlers(context);
   if (!is_new) return;
-  run.leader_since = context.now();
+  memory.leader_since = context.now();
   reset_leaderless_ticks(context);
   notify_leader_changed(context);
 }
 
 Readiness node_readiness(const ConstContext& context) {
-  return ready_at(context.run.node.next_tick);
+  return ready_at(context.memory.node.next_tick);
 }
 
 namespace {
@@ -66,22 +67,22 @@ namespace {
 // Publishes this member's name and client URLs. A joining member does so once it belongs to the cluster, and any member
 // does when its address has changed.
 void publish(Context& context) {
-  VolatileState& run = context.run;
-  const rpc::Member* self = run.membership.find(context.member.id());
-  if (self == nullptr || run.node.publishing || run.raft.leader() == NodeId(0)) return;
+  VolatileState& memory = context.memory;
+  const rpc::Member* self = memory.membership.find(context.member.id());
+  if (self == nullptr || memory.node.publishing || memory.raft.leader() == NodeId(0)) return;
   const ClusterPlan::Peer& peer = context.member.plan().peers[context.member.no() - 1];
   const bool is_known = self->name == peer.name && self->client_urls == peer.client_urls();
-  if (is_known && !run.node.republishes) return;
-  run.node.publishing = true;
+  if (is_known && !memory.node.republishes) return;
+  memory.node.publishing = true;
   begin_own_call(context, rpc::ClusterRequest(rpc::ClusterMemberAttrSetRequest{
                               context.member.id(), {peer.name, peer.client_urls()}}));
 }
 
 void stop_if_removed(const Context& context) {
-  const std::optional<Nanos>& at = context.run.node.stop_at;
+  const std::optional<Nanos>& at = context.memory.node.stop_at;
   if (!at || context.now() < *at) return;
   if (context.release_does(Change::RemovedMemberClosesFiles))
-    exit_cleanly(context.step, context.member);
+    exit_cleanly(context.effects, context.member);
   context.panic("the member has been permanently removed from the cluster");
 }
 
@@ -91,11 +92,11 @@ void stop_if_removed(const Context& context) {
 void reopen_streams(Context& context) {
   if (!context.release_does(Change::ReopensSilentStreams)) return;
   if (context.settings().members.others_outside) return;  // a live server has real streams
-  const raft::State& raft = context.run.raft.state();
+  const raft::State& raft = context.memory.raft.state();
   if (raft.is_promotable() || raft.is_leader()) return;
   const int silence = raft.election_elapsed - raft.config.election_ticks;
   if (silence < 0 || silence % raft.config.election_ticks != 0) return;
-  for (const auto& [id, other] : context.run.membership.members()) {
+  for (const auto& [id, other] : context.memory.membership.members()) {
     const std::uint32_t no = number_of(context.member, id);
     if (no == 0 || no == context.member.no()) continue;
     context.send(member_address(no), Channel::General, ConnectionMade{context.member.id()});
@@ -108,12 +109,13 @@ void run_node(Context& context) {
   context.trace_call();
   stop_if_removed(context);
   publish(context);
-  context.run.raft.tick(raft_io(context));
+  context.memory.raft.tick(raft_io(context));
   reopen_streams(context);
   end_leaderless_streams(context);
-  context.run.node.next_tick = context.run.node.next_tick + context.settings().raft.tick.value();
-  if (context.run.node.next_tick <= context.now()) {
-    context.run.node.next_tick = context.now() + context.settings().raft.tick.value();
+  context.memory.node.next_tick =
+      context.memory.node.next_tick + context.settings().raft.tick.value();
+  if (context.memory.node.next_tick <= context.now()) {
+    context.memory.node.next_tick = context.now() + context.settings().raft.tick.value();
   }
   after_raft(context);
 }
@@ -127,10 +129,10 @@ bool is_forwarded(raftpb::MessageType type) {
 
 }  // namespace
 
-bool accepts_sender(Context& context, std::uint32_t sender, NodeId who) {
-  const bool removed = context.run.membership.removed().contains(who);
+bool accepts_sender(Context& context, std::uint32_t sender, NodeId sender_id) {
+  const bool removed = context.memory.membership.removed().contains(sender_id);
   if (context.guards(!removed, "the sender was never removed from the cluster")) return true;
-  context.send(member_address(sender), Channel::General, RemovedNotice{who});
+  context.send(member_address(sender), Channel::General, RemovedNotice{sender_id});
   return false;
 }
 
@@ -138,7 +140,7 @@ void receive_removed(Context& context, const RemovedNotice& notice) {
   context.trace_call();
   const bool is_meant = notice.member == context.member.id();
   if (!context.guards(is_meant, "the removal notice names this member")) return;
-  if (!context.run.node.stop_at) context.run.node.stop_at = context.now();
+  if (!context.memory.node.stop_at) context.memory.node.stop_at = context.now();
 }
 
 // from: etcd server/etcdserver/api/rafthttp http.go (addRemoteFromRequest, streamHandler.ServeHTTP)
@@ -151,14 +153,14 @@ void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message&
   }
   if (!accepts_sender(context, sender, message.from)) return;
   const NodeId from = message.from;
-  if (from != NodeId(0) && !context.run.active_since.contains(from)) {
-    context.run.active_since.put(from, context.now());
+  if (from != NodeId(0) && !context.memory.active_since.contains(from)) {
+    context.memory.active_since.put(from, context.now());
   }
   if (!is_forwarded(message.type) && number_of(context.member, from) == 0) {
-    context.run.remotes.put(from, sender);
+    context.memory.remotes.put(from, sender);
   }
   // A message that Raft refuses, such as a reply from an unknown peer, is dropped, as in etcd.
-  (void)context.run.raft.step(raft_io(context), message);
+  (void)context.memory.raft.step(raft_io(context), message);
   after_raft(context);
 }
 

@@ -49,7 +49,7 @@ void see_leadership(Context& context, const raft::SoftState& soft);
 // follower has forwarded it.
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message);
 // Returns false, and notifies the sender, if the sender was removed from the cluster.
-bool accepts_sender(Context& context, std::uint32_t sender, NodeId who);
+bool accepts_sender(Context& context, std::uint32_t sender, NodeId sender_id);
 // Handles a peer's notice that this member was removed. The member stops at its next tick.
 void receive_removed(Context& context, const RemovedNotice& notice);
 

@@ -32,11 +32,11 @@ Channel channel_of(const raftpb::Message& message) {
 
 // Raft's MsgSnap has only metadata, so it waits until the apply lane has attached the backend file.
 void ask_for_merge(Context& context, const raftpb::Message& message) {
-  Sequence<raftpb::Message>& asked = context.run.snap_send.asked;
-  const bool room =
-      context.guards(asked.size() < kMaxInFlightSnapshots,
-                     "the queue of snapshots to send has room", {{"asked", asked.size()}});
-  if (room) asked.push_back(message);
+  Sequence<raftpb::Message>& requested = context.memory.snap_send.asked;
+  const bool has_capacity =
+      context.guards(requested.size() < kMaxInFlightSnapshots,
+                     "the queue of snapshots to send has room", {{"asked", requested.size()}});
+  if (has_capacity) requested.push_back(message);
 }
 
 void send_messages(Context& context, const std::vector<raftpb::Message>& messages) {
@@ -69,22 +69,22 @@ bool writes_state_first(const Context& context, const raft::Ready& ready) {
 }
 
 RaftPhase after_send(const Context& context) {
-  const raft::Ready& ready = *context.run.raft_lane.ready;
+  const raft::Ready& ready = *context.memory.raft_lane.ready;
   if (writes_state_first(context, ready)) return RaftPhase::WalWrite;
   return ready.snapshot.empty() ? after_record(ready) : RaftPhase::SaveSnap;
 }
 
 RaftPhase after_taking(const Context& context) {
-  const RaftLane& lane = context.run.raft_lane;
+  const RaftLane& lane = context.memory.raft_lane;
   const bool sends_now = lane.leader && !lane.ready->messages.empty();
   return sends_now ? RaftPhase::LeaderSend : after_send(context);
 }
 
 void note_committed_entries(Context& context, const raft::Ready& ready) {
-  if (context.step.noting() && !ready.committed_entries.empty()) {
-    context.step.note(text("n{}: entries {}..{} are committed", context.member.no(),
-                           ready.committed_entries.front().index.value(),
-                           ready.committed_entries.back().index.value()));
+  if (context.effects.noting() && !ready.committed_entries.empty()) {
+    context.effects.note(text("n{}: entries {}..{} are committed", context.member.no(),
+                              ready.committed_entries.front().index.value(),
+                              ready.committed_entries.back().index.value()));
   }
 }
 
@@ -92,21 +92,21 @@ void note_committed_entries(Context& context, const raft::Ready& ready) {
 // first. That is safe, because they are on a majority's disks already. If a crash erases them here, the leader sends
 // them again, and the consistent index says which are applied.
 void hand_to_apply(Context& context, raft::Ready& ready) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   // The next leader may discard an entry that is only appended, and applying it cannot be undone (section 5.3).
   if (!ready.entries.empty() && !context.rule(SafetyRule::ApplyOnlyCommitted)) {
     std::ranges::copy(ready.entries, std::back_inserter(ready.committed_entries));
   }
   if (ready.committed_entries.empty() && ready.snapshot.empty()) return;
   note_committed_entries(context, ready);
-  const std::uint64_t job = ++run.apply.jobs_taken;
+  const std::uint64_t job = ++memory.apply.jobs_taken;
   // A follower must apply a configuration change before it sends anything more. Otherwise it could campaign or vote
   // under an outdated configuration, whose majority need not overlap the current one (etcd #7280).
-  if (!run.raft_lane.leader && has_conf_change(ready.committed_entries)) {
-    run.raft_lane.wait_conf_job = job;
+  if (!memory.raft_lane.leader && has_conf_change(ready.committed_entries)) {
+    memory.raft_lane.wait_conf_job = job;
   }
-  if (context.has_bug(Bug::CampaignWithUnappliedConf)) run.raft_lane.wait_conf_job = 0;
-  run.apply.jobs.push_back(CopyOnWrite<ApplyJob>(ApplyJob{
+  if (context.has_bug(Bug::CampaignWithUnappliedConf)) memory.raft_lane.wait_conf_job = 0;
+  memory.apply.jobs.push_back(CopyOnWrite<ApplyJob>(ApplyJob{
       .no = job, .snapshot = ready.snapshot, .entries = std::move(ready.committed_entries)}));
   ready.committed_entries.clear();
 }
@@ -115,34 +115,34 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
 
 void take_ready(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  RaftLane& lane = run.raft_lane;
-  raft::Ready ready = run.raft.take_ready();
+  VolatileState& memory = context.memory;
+  RaftLane& lane = memory.raft_lane;
+  raft::Ready ready = memory.raft.take_ready();
   if (ready.soft_state) see_leadership(context, *ready.soft_state);
-  lane.leader = run.raft.role() == raft::RoleName::Leader;
+  lane.leader = memory.raft.role() == raft::RoleName::Leader;
   lane.taken_at = context.now();
   lane.wait_conf_job = 0;
-  for (raft::ReadState& state : ready.read_states) run.read_states.push_back(std::move(state));
+  for (raft::ReadState& state : ready.read_states) memory.read_states.push_back(std::move(state));
   ready.read_states.clear();
   hand_to_apply(context, ready);
   lane.ready = CopyOnWrite<raft::Ready>(std::move(ready));
-  const bool demotes =
-      lane.ready->soft_state && run.lessor.is_primary() && run.seen_role != raft::RoleName::Leader;
+  const bool demotes = lane.ready->soft_state && memory.lessor.is_primary() &&
+                       memory.seen_role != raft::RoleName::Leader;
   lane.phase = demotes ? RaftPhase::Demote : after_taking(context);
 }
 
 void demote(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  run.lessor.demote();
-  run.lease_lane.expired.clear();
+  VolatileState& memory = context.memory;
+  memory.lessor.demote();
+  memory.lease_lane.expired.clear();
   touch_renewals(context);
-  run.raft_lane.phase = after_taking(context);
+  memory.raft_lane.phase = after_taking(context);
 }
 
 void leader_send(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
+  RaftLane& lane = context.memory.raft_lane;
   send_messages(context, lane.ready->messages);
   lane.phase = after_send(context);
 }
@@ -150,7 +150,7 @@ void leader_send(Context& context) {
 // The file is written before the WAL's record of it, so that a restart never trusts an incomplete snapshot.
 void save_snap(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
+  RaftLane& lane = context.memory.raft_lane;
   const auto path = wal::write_snap(context.member.edit_disk(), kSnapDir, lane.ready->snapshot);
   must(context, path, "failed to save Raft snapshot");
   lane.snap_path = *path;
@@ -160,7 +160,7 @@ void save_snap(Context& context) {
 
 void sync_snap(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
+  RaftLane& lane = context.memory.raft_lane;
   must(context, wal::sync_snap(context.member.edit_disk(), lane.snap_path),
        "failed to save Raft snapshot");
   lane.phase = RaftPhase::RecordSnap;
@@ -168,11 +168,11 @@ void sync_snap(Context& context) {
 
 void record_snap(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
+  RaftLane& lane = context.memory.raft_lane;
   const raftpb::Snapshot& snapshot = lane.ready->snapshot;
   must(context,
-       context.run.wal.write_snapshot(context.member.edit_disk(),
-                                      {snapshot.index, snapshot.term, snapshot.conf_state}),
+       context.memory.wal.write_snapshot(context.member.edit_disk(),
+                                         {snapshot.index, snapshot.term, snapshot.conf_state}),
        "failed to save Raft snapshot");
   lane.due = context.when_synced();
   lane.phase = RaftPhase::SyncRecord;
@@ -180,8 +180,8 @@ void record_snap(Context& context) {
 
 void sync_record(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
-  must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
+  RaftLane& lane = context.memory.raft_lane;
+  must(context, context.memory.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   lane.phase =
       writes_state_first(context, *lane.ready) ? RaftPhase::SyncState : after_record(*lane.ready);
   lane.due = context.when_synced();  // for the hard state, if there is nothing to write
@@ -189,7 +189,7 @@ void sync_record(Context& context) {
 
 // Chooses the phase after the WAL write. With a snapshot, the hard state must be synced before older segments may go.
 void after_save(const Context& context) {
-  RaftLane& lane = context.run.raft_lane;
+  RaftLane& lane = context.memory.raft_lane;
   lane.phase = lane.ready->snapshot.empty() ? RaftPhase::Append : RaftPhase::SyncState;
   if (writes_state_first(context, *lane.ready)) lane.phase = RaftPhase::SaveSnap;
   lane.due = context.when_synced();
@@ -198,7 +198,7 @@ void after_save(const Context& context) {
 raftpb::HardState state_to_persist(const Context& context, raftpb::HardState state) {
   // A member that restarted in an earlier term would let a deposed leader commit over its successor (Figure 2).
   if (!context.rule(SafetyRule::PersistTerm)) {
-    state.term = context.run.raft.log().last_entry().term;
+    state.term = context.memory.raft.log().last_entry().term;
   }
   // A member that forgot its vote could vote again in the same term (Figure 2).
   if (!context.rule(SafetyRule::PersistVote)) state.vote = raft::kNobody;
@@ -207,14 +207,14 @@ raftpb::HardState state_to_persist(const Context& context, raftpb::HardState sta
 
 void wal_write(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  RaftLane& lane = run.raft_lane;
+  VolatileState& memory = context.memory;
+  RaftLane& lane = memory.raft_lane;
   const raft::Ready& ready = *lane.ready;
-  if (ready.hard_state) run.saved_hard_state = *ready.hard_state;
+  if (ready.hard_state) memory.saved_hard_state = *ready.hard_state;
   const raftpb::HardState state =
       ready.hard_state ? state_to_persist(context, *ready.hard_state) : raftpb::HardState{};
   const wal::Next next =
-      must(context.step, run.wal.write(context.member.edit_disk(), ready.entries, state),
+      must(context.effects, memory.wal.write(context.member.edit_disk(), ready.entries, state),
            "failed to save Raft hard state and entries");
   switch (next) {
     case wal::Next::Done: return after_save(context);
@@ -231,15 +231,15 @@ void wal_write(Context& context) {
 
 void wal_sync(Context& context) {
   context.trace_call();
-  must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
+  must(context, context.memory.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   after_save(context);
 }
 
 // Runs one phase of rolling over to a new segment, which also syncs what was written.
 void wal_cut(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
-  lane.cut = must(context.step, context.run.wal.cut(context.member.edit_disk(), lane.cut),
+  RaftLane& lane = context.memory.raft_lane;
+  lane.cut = must(context.effects, context.memory.wal.cut(context.member.edit_disk(), lane.cut),
                   "failed to cut the WAL");
   if (lane.cut == wal::CutPhase::Done) return after_save(context);
   const bool syncing = lane.cut == wal::CutPhase::SyncTail || lane.cut == wal::CutPhase::SyncHead ||
@@ -249,33 +249,34 @@ void wal_cut(Context& context) {
 
 void sync_state(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
-  must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync Raft snapshot");
-  lane.persisted_job = context.run.apply.jobs_taken;
+  RaftLane& lane = context.memory.raft_lane;
+  must(context, context.memory.wal.sync(context.member.edit_disk()),
+       "failed to sync Raft snapshot");
+  lane.persisted_job = context.memory.apply.jobs_taken;
   lane.phase = RaftPhase::StoreSnap;
 }
 
 void store_snap(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
-  must(context, context.run.raft.storage().apply_snapshot(lane.ready->snapshot),
+  RaftLane& lane = context.memory.raft_lane;
+  must(context, context.memory.raft.storage().apply_snapshot(lane.ready->snapshot),
        "failed to apply Raft snapshot");
   lane.phase = RaftPhase::Release;
 }
 
 void release_older(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
+  RaftLane& lane = context.memory.raft_lane;
   release_snapshot(context, lane.ready->snapshot.index);
   lane.phase = RaftPhase::Append;
 }
 
 void append(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  RaftLane& lane = run.raft_lane;
-  if (!lane.ready->entries.empty()) run.raft.storage().append(lane.ready->entries);
-  if (lane.ready->hard_state) run.raft.storage().set_hard_state(*lane.ready->hard_state);
+  VolatileState& memory = context.memory;
+  RaftLane& lane = memory.raft_lane;
+  if (!lane.ready->entries.empty()) memory.raft.storage().append(lane.ready->entries);
+  if (lane.ready->hard_state) memory.raft.storage().set_hard_state(*lane.ready->hard_state);
   // A follower's replies leave only here, when its disk has what they promise and its configuration is up to date.
   if (!lane.leader) send_messages(context, lane.ready->messages);
   lane.phase = RaftPhase::Advance;
@@ -283,8 +284,8 @@ void append(Context& context) {
 
 void advance(Context& context) {
   context.trace_call();
-  RaftLane& lane = context.run.raft_lane;
-  context.run.raft.advance(raft_io(context));
+  RaftLane& lane = context.memory.raft_lane;
+  context.memory.raft.advance(raft_io(context));
   after_raft(context);
   lane.ready = CopyOnWrite<raft::Ready>();
   lane.phase = RaftPhase::TakeReady;
@@ -314,11 +315,11 @@ std::string_view to_text(RaftLane::Phase phase) {
 }
 
 Readiness raft_readiness(const ConstContext& context) {
-  const RaftLane& lane = context.run.raft_lane;
+  const RaftLane& lane = context.memory.raft_lane;
   switch (lane.phase) {
     case RaftPhase::TakeReady:
       return ready_if(
-          context.guards(context.run.raft.has_ready(), "raft has something to be done"));
+          context.guards(context.memory.raft.has_ready(), "raft has something to be done"));
     case RaftPhase::SyncSnap:
     case RaftPhase::SyncRecord:
     case RaftPhase::WalSync:
@@ -326,12 +327,14 @@ Readiness raft_readiness(const ConstContext& context) {
     case RaftPhase::SyncState: return ready_at(lane.due);
     case RaftPhase::RecordSnap:
     case RaftPhase::WalWrite:
-      return ready_if(context.guards(context.run.snapshot.phase != SnapshotLane::Phase::SyncRecord,
-                                     "nobody else writes to the log"));
+      return ready_if(
+          context.guards(context.memory.snapshot.phase != SnapshotLane::Phase::SyncRecord,
+                         "nobody else writes to the log"));
     case RaftPhase::Append:
       return ready_if(context.guards(
-          context.run.apply.jobs_done >= lane.wait_conf_job, "the configuration change is applied",
-          {{"apply job", lane.wait_conf_job}, {"done", context.run.apply.jobs_done}}));
+          context.memory.apply.jobs_done >= lane.wait_conf_job,
+          "the configuration change is applied",
+          {{"apply job", lane.wait_conf_job}, {"done", context.memory.apply.jobs_done}}));
     case RaftPhase::Demote:
     case RaftPhase::LeaderSend:
     case RaftPhase::SaveSnap:
@@ -343,7 +346,7 @@ Readiness raft_readiness(const ConstContext& context) {
 }
 
 void run_raft(Context& context) {
-  switch (context.run.raft_lane.phase) {
+  switch (context.memory.raft_lane.phase) {
     case RaftPhase::TakeReady: take_ready(context); break;
     case RaftPhase::Demote: demote(context); break;
     case RaftPhase::LeaderSend: leader_send(context); break;

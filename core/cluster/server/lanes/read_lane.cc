@@ -23,7 +23,7 @@ Blob context_of(std::uint64_t id) {
 // index could precede acknowledged writes. etcd avoids this because its port opens only after the member has
 // published itself, which is such a commit. A simulated client can arrive earlier, so the request waits.
 bool may_ask(const Context& context) {
-  const raft::Raft& raft = context.run.raft;
+  const raft::Raft& raft = context.memory.raft;
   const bool alone = raft.is_leader() && raft.cluster().is_singleton();
   const raft::Log& log = raft.log();
   return context.guards(
@@ -35,28 +35,28 @@ bool may_ask(const Context& context) {
 // Each retry needs a new ID. If one is reused, delayed heartbeat replies to the first request can confirm the second,
 // and with it newer reads, on a leader that has since been deposed (etcd #20418).
 std::uint64_t next_id(Context& context) {
-  std::vector<std::uint64_t>& ids = context.run.read.ids;
+  std::vector<std::uint64_t>& ids = context.memory.read.ids;
   if (context.has_bug(Bug::ReadindexReusesRequestId) && !ids.empty()) return ids.back();
-  ids.push_back(++context.run.next_request_id);
+  ids.push_back(++context.memory.next_request_id);
   return ids.back();
 }
 
 // Sends a ReadIndex request for the current round.
 void ask(Context& context) {
-  VolatileState& run = context.run;
-  ReadLane& lane = run.read;
+  VolatileState& memory = context.memory;
+  ReadLane& lane = memory.read;
   lane.retry_at = context.now() + context.settings().calls.read_index_retry.value();
   // etcd #12680: there is no retry, so a dropped request fails only when it times out.
   if (context.has_bug(Bug::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
   if (!may_ask(context)) return;
   const std::uint64_t id = next_id(context);
-  run.raft.read_index(raft_io(context), context_of(id));
+  memory.raft.read_index(raft_io(context), context_of(id));
   after_raft(context);
 }
 
 void send_read_index(Context& context) {
   context.trace_call();
-  ReadLane& lane = context.run.read;
+  ReadLane& lane = context.memory.read;
   lane.round = std::exchange(lane.waiting, {});
   lane.ids.clear();
   lane.error.reset();
@@ -67,9 +67,9 @@ void send_read_index(Context& context) {
 
 // Returns the answer to this round, or null. An answer to an earlier round must not count: its index may precede a
 // write that was acknowledged before these readers arrived.
-const raft::ReadState* answer_for(const VolatileState& run) {
-  for (const raft::ReadState& state : run.read_states) {
-    for (const std::uint64_t id : run.read.ids) {
+const raft::ReadState* answer_for(const VolatileState& memory) {
+  for (const raft::ReadState& state : memory.read_states) {
+    for (const std::uint64_t id : memory.read.ids) {
       if (state.context == context_of(id)) return &state;
     }
   }
@@ -84,8 +84,8 @@ void fail_round(ReadLane& lane, Errc why) {
 
 // Returns the case that the select takes, or nothing if only the retry timer has fired.
 std::optional<ReadCase> select_read_case(const Context& context) {
-  const ReadLane& lane = context.run.read;
-  const std::array is_ready{lane.leader_changed, answer_for(context.run) != nullptr,
+  const ReadLane& lane = context.memory.read;
+  const std::array is_ready{lane.leader_changed, answer_for(context.memory) != nullptr,
                             context.now() >= lane.give_up_at};
   const ReadCase chosen = context.member.select_choices().read();
   for (const ReadCase one :
@@ -98,31 +98,31 @@ std::optional<ReadCase> select_read_case(const Context& context) {
 // A deposed leader can get an answer and the news of its successor in one Ready. Go may take either case, so this one
 // has to look at the other again. Otherwise an answer that rests on an old heartbeat reply is served (etcd #21375).
 void take_answer(Context& context) {
-  ReadLane& lane = context.run.read;
+  ReadLane& lane = context.memory.read;
   if (context.has_bug(Bug::ReadindexAnswerBeatsLeaderChange)) lane.leader_changed = false;
   if (lane.leader_changed) return fail_round(lane, Errc::LeaderChanged);
-  lane.index = answer_for(context.run)->index;
+  lane.index = answer_for(context.memory)->index;
   lane.phase = ReadPhase::WaitApplied;
 }
 
 // A lost request or reply is never reported, so retry until the round times out.
 void wait_index(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const std::optional<ReadCase> taken = select_read_case(context);
   if (taken == ReadCase::Answer) take_answer(context);
-  if (taken == ReadCase::LeaderChanged) fail_round(run.read, Errc::LeaderChanged);
-  if (taken == ReadCase::Timeout) fail_round(run.read, Errc::Timeout);
-  run.read_states.clear();
+  if (taken == ReadCase::LeaderChanged) fail_round(memory.read, Errc::LeaderChanged);
+  if (taken == ReadCase::Timeout) fail_round(memory.read, Errc::Timeout);
+  memory.read_states.clear();
   if (!taken) ask(context);
 }
 
 void release_readers(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  ReadLane& lane = run.read;
+  VolatileState& memory = context.memory;
+  ReadLane& lane = memory.read;
   for (const std::uint64_t no : lane.round) {
-    HandlerLane* handler = run.handlers.edit(no);
+    HandlerLane* handler = memory.handlers.edit(no);
     check(handler != nullptr, "a waiting reader is there");
     handler->woken = true;
     handler->error = lane.error;
@@ -147,22 +147,23 @@ std::string_view to_text(ReadLane::Phase phase) {
 }
 
 Readiness read_readiness(const ConstContext& context) {
-  const ReadLane& lane = context.run.read;
+  const ReadLane& lane = context.memory.read;
   switch (lane.phase) {
     case ReadPhase::SendReadIndex:
       return ready_if(context.guards(!lane.waiting.empty(), "a linearizable read waits"));
     case ReadPhase::WaitIndex:
       if (lane.leader_changed) return kReady;
-      if (context.guards(answer_for(context.run) != nullptr,
+      if (context.guards(answer_for(context.memory) != nullptr,
                          "raft has answered with a read index")) {
         return kReady;
       }
       return ready_at(std::min(lane.retry_at, lane.give_up_at));
     case ReadPhase::WaitApplied:
       // Until then, the store may lack writes that other members have acknowledged (thesis 6.4).
-      return ready_if(context.rule(SafetyRule::ReadWaitsForApply, context.run.applied >= lane.index,
-                                   "the applied index has reached the read index",
-                                   {{"applied", context.run.applied}, {"read index", lane.index}}));
+      return ready_if(
+          context.rule(SafetyRule::ReadWaitsForApply, context.memory.applied >= lane.index,
+                       "the applied index has reached the read index",
+                       {{"applied", context.memory.applied}, {"read index", lane.index}}));
     case ReadPhase::Release: return kReady;
   }
   return kBlocked;
@@ -170,7 +171,7 @@ Readiness read_readiness(const ConstContext& context) {
 
 // By default the goroutine is already parked in its select, so the notification decides the case at once.
 void notify_leader_changed(Context& context) {
-  ReadLane& lane = context.run.read;
+  ReadLane& lane = context.memory.read;
   if (lane.phase != ReadPhase::WaitIndex) return;
   lane.leader_changed = true;
   if (context.member.select_choices().read() == ReadCase::LeaderChanged) {
@@ -180,10 +181,10 @@ void notify_leader_changed(Context& context) {
 
 void run_read(Context& context) {
   context.trace_call();
-  switch (context.run.read.phase) {
+  switch (context.memory.read.phase) {
     case ReadPhase::SendReadIndex: return send_read_index(context);
     case ReadPhase::WaitIndex: return wait_index(context);
-    case ReadPhase::WaitApplied: context.run.read.phase = ReadPhase::Release; return;
+    case ReadPhase::WaitApplied: context.memory.read.phase = ReadPhase::Release; return;
     case ReadPhase::Release: return release_readers(context);
   }
 }

@@ -16,15 +16,15 @@ namespace {
 using InstallPhase = InstallFrame::Phase;
 
 // Returns the Raft snapshot from the apply lane's job. The keys are in the db file that came with it.
-const raftpb::Snapshot& current_snapshot(const VolatileState& run) {
-  return run.apply.jobs.front()->snapshot;
+const raftpb::Snapshot& current_snapshot(const VolatileState& memory) {
+  return memory.apply.jobs.front()->snapshot;
 }
 
 // No commit may run until the new store is in place, or a page of the old file could be written to the new one.
 void rename(Context& context, InstallFrame& frame) {
-  VolatileState& run = context.run;
-  const raftpb::Snapshot& snapshot = current_snapshot(run);
-  if (snapshot.index <= run.applied) {
+  VolatileState& memory = context.memory;
+  const raftpb::Snapshot& snapshot = current_snapshot(memory);
+  if (snapshot.index <= memory.applied) {
     context.panic("unexpected leader snapshot from outdated index");
   }
   disk::Disk& disk = context.member.edit_disk();
@@ -33,21 +33,21 @@ void rename(Context& context, InstallFrame& frame) {
     context.panic("failed to open snapshot backend: snap: snapshot file doesn't exist");
   }
   must(context, disk.rename(path, kDbPath), "failed to open snapshot backend");
-  if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Apply);
+  if (memory.batch_tx.free()) acquire(memory.batch_tx, LaneKind::Apply);
   frame.phase = InstallPhase::Open;
 }
 
 // Work in progress on the old store is dropped, and its callers time out.
 void replace_store(Context& context, InstallFrame& frame) {
-  VolatileState& run = context.run;
-  if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Apply);
-  run.backend = std::move(frame.backend);
+  VolatileState& memory = context.memory;
+  if (memory.batch_tx.free()) acquire(memory.batch_tx, LaneKind::Apply);
+  memory.backend = std::move(frame.backend);
   frame.backend = {};
-  run.compact = {};
+  memory.compact = {};
   recover_store(context);
   acquire_watch_mutex(context, LaneKind::Apply);
   // The snapshot's writes were never applied here, so synced watchers must read them from history (etcd's Restore).
-  if (context.rule(SafetyRule::ResyncAfterSnapshot)) run.watches.restore();
+  if (context.rule(SafetyRule::ResyncAfterSnapshot)) memory.watches.restore();
   release_watch_mutex(context);
   arm_watch_loops(context);
   release_batch_tx(context);
@@ -56,7 +56,7 @@ void replace_store(Context& context, InstallFrame& frame) {
 
 // Reads the users and roles, and whether auth is enabled, from the new backend.
 void replace_users(Context& context) {
-  auth::AuthStore& users = context.run.auth;
+  auth::AuthStore& users = context.memory.auth;
   const bool had_provider = users.enabled() && !users.provider_is_off();
   recover_auth(context);
   // etcd #14571: the permission cache stays empty, so only root has access until a user or role changes.
@@ -70,41 +70,41 @@ void replace_users(Context& context) {
 // The backend may be newer than the snapshot. The membership changes in between arrive again through the log, and must
 // be validated against the snapshot's member list.
 // from: etcd server/etcdserver/server.go (applySnapshot: v2store.Recovery)
-void recover_v2_members(VolatileState& run, const raftpb::Snapshot& snapshot) {
-  run.v2_members = run.membership;
+void recover_v2_members(VolatileState& memory, const raftpb::Snapshot& snapshot) {
+  memory.v2_members = memory.membership;
   const auto members = datadir::read_v2_members(snapshot.data.view());
   if (!members) return;  // a snapshot without a v2 store
   Membership before;
   for (const rpc::Member& one : *members) before.restore_member(one);
-  if (!are_same_members(before, run.membership)) run.v2_members = std::move(before);
+  if (!are_same_members(before, memory.membership)) memory.v2_members = std::move(before);
 }
 
 void replace_members(Context& context, InstallFrame& frame) {
   recover_membership(context);
   meet_members(context);
-  recover_v2_members(context.run, current_snapshot(context.run));
-  if (context.release_does(Change::SnapshotRepairsLearners) && context.run.batch_tx.free()) {
+  recover_v2_members(context.memory, current_snapshot(context.memory));
+  if (context.release_does(Change::SnapshotRepairsLearners) && context.memory.batch_tx.free()) {
     repair_learner_records(context);
   }
   if (context.release_does(Change::MembersComeFromV2Store)) take_members_from_v2_store(context);
-  if (context.release_does(Change::RemovesZombieMembers) && context.run.batch_tx.free()) {
-    if (remove_zombie_members(context)) context.run.backend.end_tx();
+  if (context.release_does(Change::RemovesZombieMembers) && context.memory.batch_tx.free()) {
+    if (remove_zombie_members(context)) context.memory.backend.end_tx();
   }
   frame.phase = InstallPhase::Finish;
 }
 
 // Advances the applied index last, which releases the reads and tokens that wait for it.
 void finish(Context& context) {
-  VolatileState& run = context.run;
-  const raftpb::Snapshot& snapshot = current_snapshot(run);
+  VolatileState& memory = context.memory;
+  const raftpb::Snapshot& snapshot = current_snapshot(memory);
   // etcd's applySnapshot does not call setAppliedIndex, so Status reports the old index until the next entry.
   if (context.release_does(Change::StatusIgnoresInstalledSnapshots)) {
-    run.applied_before_snapshot = run.applied_before_snapshot.value_or(run.applied);
+    memory.applied_before_snapshot = memory.applied_before_snapshot.value_or(memory.applied);
   }
-  recover_position(run, snapshot);
-  for (const std::uint64_t no : run.waiting_for_apply) context.touch_handler(no);
+  recover_position(memory, snapshot);
+  for (const std::uint64_t no : memory.waiting_for_apply) context.touch_handler(no);
   context.note("has the snapshot at {}, revision {}", snapshot.index.value(),
-               run.store.current_revision());
+               memory.store.current_revision());
 }
 
 }  // namespace
@@ -127,10 +127,10 @@ std::string_view to_text(InstallFrame::Phase phase) {
 // Rename waits for the Raft lane and the batch tx lock, and Store for the watch mutex.
 Readiness readiness(const ConstContext& context, const InstallFrame& frame) {
   if (frame.phase == InstallPhase::Rename) {
-    const std::uint64_t job = context.run.apply.jobs.front()->no;
-    const bool persisted =
-        context.guards(context.run.raft_lane.persisted_job >= job, "the raft lane has it on disk",
-                       {{"job", job}, {"persisted", context.run.raft_lane.persisted_job}});
+    const std::uint64_t job = context.memory.apply.jobs.front()->no;
+    const bool persisted = context.guards(
+        context.memory.raft_lane.persisted_job >= job, "the raft lane has it on disk",
+        {{"job", job}, {"persisted", context.memory.raft_lane.persisted_job}});
     if (!persisted) return kBlocked;
     if (context.has_bug(Bug::DefragUnlockedVsSnapshot) && bug_ignores_defrag_lock(context)) {
       return kReady;
@@ -148,15 +148,15 @@ Readiness readiness(const ConstContext& context, const InstallFrame& frame) {
 
 bool run_frame(Context& context, InstallFrame& frame) {
   context.trace_call();
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   switch (frame.phase) {
     case InstallPhase::Rename: rename(context, frame); return false;
     case InstallPhase::Open:
-      frame.backend = open_backend(context.step, context.member.disk(), kDbPath);
+      frame.backend = open_backend(context.effects, context.member.disk(), kDbPath);
       frame.phase = InstallPhase::Index;
       return false;
     case InstallPhase::Index:
-      recover_index(run, frame.backend);
+      recover_index(memory, frame.backend);
       frame.phase = InstallPhase::Lessor;
       return false;
     case InstallPhase::Lessor:

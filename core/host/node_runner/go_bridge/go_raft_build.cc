@@ -27,14 +27,14 @@ struct ToolOutput {
 };
 
 // The Go tools run outside the sandbox, because they download modules. They run none of the student's code.
-Result<ToolOutput> run_go_tool(const std::vector<std::string>& words, const std::string& scratch) {
+Result<ToolOutput> run_go_tool(const std::vector<std::string>& argv, const std::string& scratch) {
   const std::string out_file = scratch + "/out";
   const std::string err_file = scratch + "/err";
   constexpr int kFlags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC;
   const platform::Descriptor out(::open(out_file.c_str(), kFlags, 0600));
   const platform::Descriptor err(::open(err_file.c_str(), kFlags, 0600));
   if (!out.is_open() || !err.is_open()) return platform::failed("write in", scratch);
-  auto child = platform::Child::start(words, [&] {
+  auto child = platform::Child::start(argv, [&] {
     return ::dup2(out.number(), STDOUT_FILENO) >= 0 && ::dup2(err.number(), STDERR_FILENO) >= 0;
   });
   if (!child) return fail(child.error());
@@ -111,7 +111,7 @@ Result<std::vector<std::string>> build_go_raft(const external_node::GoRaft& raft
   const std::string folder = std::filesystem::absolute(raft.folder, ignored);
   const auto built = run_go_tool({*bridge, "build", folder, cache}, scratch.folder());
   if (!built) return fail(built.error());
-  const std::string program = json_words(parse_json(built->out), "program");
+  const std::string program = json_string_field(parse_json(built->out), "program");
   if (built->status != 0 || program.empty()) {
     return fail(Errc::InvalidArgument,
                 built->err.empty()

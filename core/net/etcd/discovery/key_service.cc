@@ -15,8 +15,8 @@ namespace orrery::etcd {
 namespace {
 
 constexpr auto kAnswerTime = std::chrono::milliseconds(5'000);  // etcd: DefaultRequestTimeout
-constexpr auto kNewsTime = std::chrono::minutes(5);
-constexpr int kMostRedirects = 10;
+constexpr auto kWatchTimeout = std::chrono::minutes(5);
+constexpr int kMaxRedirects = 10;
 
 // "http://127.0.0.1:2379" and "/v2/keys/_etcd/registry/a?wait=true".
 struct HttpPlace {
@@ -34,8 +34,8 @@ bool stays_in_value(char one) {
   return is_letter || std::string_view("0123456789-_.~").find(one) != std::string_view::npos;
 }
 
-bool has_control(std::string_view words) {
-  return std::ranges::any_of(words, [](char one) {
+bool has_control(std::string_view text) {
+  return std::ranges::any_of(text, [](char one) {
     const auto code = static_cast<unsigned char>(one);
     return code < ' ' || code == 0x7f;
   });
@@ -58,9 +58,9 @@ std::optional<HttpPlace> place_in(std::string_view url) {
 }
 
 KeyService::Key key_in(const Json& node) {
-  const std::string path = json_words(node, "key");
+  const std::string path = json_string_field(node, "key");
   return {.name = path.substr(path.rfind('/') + 1),
-          .value = json_words(node, "value"),
+          .value = json_string_field(node, "value"),
           .created = json_count(node, "createdIndex"),
           .modified = json_count(node, "modifiedIndex")};
 }
@@ -80,7 +80,7 @@ std::string request_for(std::string_view method, std::string_view target, const 
 }
 
 // Describes an HTTP status that means the server is temporarily unavailable.
-std::string trouble_in(int status) {
+std::string error_in(int status) {
   const bool has_no_leader = status == 500 || status == 503;
   return has_no_leader ? "has no leader"
                        : text("returns server error [{}]", net::reason_of(status));
@@ -132,7 +132,7 @@ Result<KeyService::Answer> KeyService::ask(std::string_view method, const std::s
                                            const std::string& body,
                                            std::chrono::milliseconds time_limit) {
   std::string url = url_ + what;
-  for (int i = 0; i <= kMostRedirects; ++i) {
+  for (int i = 0; i <= kMaxRedirects; ++i) {
     const auto place = place_in(url);
     if (!place) return out_of_reach("location header not valid URL: " + url);
     const std::string path = with_leading_slash(place->path);
@@ -147,14 +147,14 @@ Result<KeyService::Answer> KeyService::ask(std::string_view method, const std::s
     }
     if (answer.status / 100 == 5) {
       return out_of_reach(
-          text("client: etcd member {} {}", place->server, trouble_in(answer.status)));
+          text("client: etcd member {} {}", place->server, error_in(answer.status)));
     }
     const Json page = parse_json(answer.body);
     if (!page.is_object()) return fail(Errc::Unmapped, std::string(kNoService));
     if (answer.status == 200 || answer.status == 201) return Answer{.node = response_node(page)};
-    return fail(Errc::Unmapped,
-                text("{}: {} ({}) [{}]", json_count(page, "errorCode"), json_words(page, "message"),
-                     json_words(page, "cause"), json_count(page, "index")));
+    return fail(Errc::Unmapped, text("{}: {} ({}) [{}]", json_count(page, "errorCode"),
+                                     json_string_field(page, "message"),
+                                     json_string_field(page, "cause"), json_count(page, "index")));
   }
   return out_of_reach("client: too many redirects");
 }
@@ -181,9 +181,9 @@ Result<void> KeyService::create(const std::string& name, std::string_view value)
 }
 
 Result<void> KeyService::wait(std::uint64_t from) {
-  const auto until = std::chrono::steady_clock::now() + kNewsTime;
+  const auto until = std::chrono::steady_clock::now() + kWatchTimeout;
   const auto answer =
-      ask("GET", text("?recursive=true&wait=true&waitIndex={}", from), "", kNewsTime);
+      ask("GET", text("?recursive=true&wait=true&waitIndex={}", from), "", kWatchTimeout);
   const bool is_over = std::chrono::steady_clock::now() >= until;
   return answer || is_over ? Result<void>() : fail(answer.error());
 }

@@ -12,14 +12,14 @@ class Retries {
  public:
   // Two seconds after the first failure, twice as long after each further one, up to four minutes.
   void wait() {
-    failures_ = std::min(failures_ + 1, kMostDoublings);
+    failures_ = std::min(failures_ + 1, kMaxDoublings);
     std::this_thread::sleep_for(std::chrono::seconds(1U << failures_));
   }
 
   void forget() { failures_ = 0; }
 
  private:
-  static constexpr unsigned kMostDoublings = 8;
+  static constexpr unsigned kMaxDoublings = 8;
 
   unsigned failures_ = 0;
 };

@@ -53,46 +53,47 @@ Result<Roll> look_at(KeyService& service) {
 class Meeting {
  public:
   Meeting(const JoiningMember& self, KeyService service,
-          const std::function<void(const DiscoveryLogLine& news)>& tell)
+          const std::function<void(const DiscoveryLogLine& line)>& on_log)
       : self_(&self),
         service_(std::move(service)),
-        tell_(&tell),
+        on_log_(&on_log),
         url_(text(R"(,"discovery-url":{})",
                   quoted(self.url.substr(0, self.url.find('/', self.url.find("://") + 3))))) {}
 
   Result<std::vector<std::string>> join() {
     if (const auto roll = look(); !roll) return fail(roll.error());
-    if (const auto made = service_.create(self_->id, self_->words); !made) {
+    if (const auto made = service_.create(self_->id, self_->member_urls); !made) {
       const bool is_there = made.error().detail.starts_with(KeyService::kIsThere);
       return no_place(is_there ? "discovery: found duplicate id" : made.error().detail);
     }
     for (;;) {
       const auto roll = look();
       if (!roll) return fail(roll.error());
-      tell_of(*roll);
-      if (roll->members.size() >= roll->size) return words_in(*roll);
-      if (const auto news = service_.wait(roll->last_change() + 1); !news) {
-        pause("error while waiting for peers", news.error());
+      log_members(*roll);
+      if (roll->members.size() >= roll->size) return member_entries(*roll);
+      if (const auto update = service_.wait(roll->last_change() + 1); !update) {
+        pause("error while waiting for peers", update.error());
       }
       std::this_thread::sleep_for(kLeastPause);
     }
   }
 
  private:
-  static std::vector<std::string> words_in(const Roll& roll) {
+  static std::vector<std::string> member_entries(const Roll& roll) {
     std::vector<std::string> out;
     out.reserve(roll.size);
     for (std::size_t i = 0; i < roll.size; ++i) out.push_back(roll.members[i].value);
     return out;
   }
 
-  void tell(bool is_warning, const std::string& words, const std::string& fields,
-            const std::string& plain) const {
-    (*tell_)({.is_warning = is_warning, .words = words, .fields = url_ + fields, .plain = plain});
+  void log(bool is_warning, const std::string& message, const std::string& fields,
+           const std::string& plain) const {
+    (*on_log_)(
+        {.is_warning = is_warning, .message = message, .fields = url_ + fields, .plain = plain});
   }
 
-  void pause(const std::string& words, const Error& error) {
-    tell(true, words, net::log_field("error", error.detail), error.detail);
+  void pause(const std::string& message, const Error& error) {
+    log(true, message, net::log_field("error", error.detail), error.detail);
     retries_.wait();
   }
 
@@ -111,28 +112,28 @@ class Meeting {
     }
   }
 
-  void tell_of(const Roll& roll) {
+  void log_members(const Roll& roll) {
     const std::size_t here = std::min(roll.members.size(), roll.size);
     for (std::size_t i = 0; i < here; ++i) {
       const std::string& name = roll.members[i].name;
       if (!known_.insert(name).second) continue;
-      const std::string_view who = name == self_->id ? "self" : "peer";
-      tell(false, text("found {} from discovery server", who), text(R"(,"{}":"{}")", who, name),
-           text("found {} {} in the cluster", who, name));
+      const std::string_view role = name == self_->id ? "self" : "peer";
+      log(false, text("found {} from discovery server", role), text(R"(,"{}":"{}")", role, name),
+          text("found {} {} in the cluster", role, name));
     }
     const std::string found = text(R"(,"found-peers":{})", here);
     if (here == roll.size) {
-      return tell(false, "found all needed peers from discovery server", found,
-                  text("found {} needed peer(s)", here));
+      return log(false, "found all needed peers from discovery server", found,
+                 text("found {} needed peer(s)", here));
     }
-    tell(false, "found peers from discovery server; waiting for more",
-         text(R"({},"needed-peers":{})", found, roll.size - here),
-         text("found {} peer(s), waiting for {} more", here, roll.size - here));
+    log(false, "found peers from discovery server; waiting for more",
+        text(R"({},"needed-peers":{})", found, roll.size - here),
+        text("found {} peer(s), waiting for {} more", here, roll.size - here));
   }
 
   const JoiningMember* self_;
   KeyService service_;
-  const std::function<void(const DiscoveryLogLine& news)>* tell_;
+  const std::function<void(const DiscoveryLogLine& line)>* on_log_;
   std::string url_;  // of the service, as a field of the log
   std::set<std::string> known_;
   Retries retries_;
@@ -145,9 +146,9 @@ tl::unexpected<Error> no_place(std::string_view why) {
 }
 
 Result<std::vector<std::string>> meet_others(
-    const JoiningMember& self, const std::function<void(const DiscoveryLogLine& news)>& tell) {
+    const JoiningMember& self, const std::function<void(const DiscoveryLogLine& line)>& on_log) {
   auto service = KeyService::at(self.url, self.proxy);
-  return service ? Meeting(self, std::move(*service), tell).join() : fail(service.error());
+  return service ? Meeting(self, std::move(*service), on_log).join() : fail(service.error());
 }
 
 }  // namespace orrery::etcd

@@ -13,23 +13,23 @@
 namespace orrery::etcd {
 
 struct JoiningMember {
-  std::string url;    // the discovery folder's URL
-  std::string proxy;  // the HTTP proxy; empty = none
-  std::string id;     // the member's key there
-  std::string words;  // this member's name and URLs
+  std::string url;          // the discovery folder's URL
+  std::string proxy;        // the HTTP proxy; empty = none
+  std::string id;           // the member's key there
+  std::string member_urls;  // this member's name and URLs
 };
 
 // A log message, with the arguments of EtcdLog::say.
 struct DiscoveryLogLine {
   bool is_warning = false;
-  std::string words;
+  std::string message;
   std::string fields;
   std::string plain;
 };
 
 // Returns every member's registration, in order of arrival. Errors: Unmapped, with etcd's message.
 Result<std::vector<std::string>> meet_others(
-    const JoiningMember& self, const std::function<void(const DiscoveryLogLine& news)>& tell);
+    const JoiningMember& self, const std::function<void(const DiscoveryLogLine& line)>& on_log);
 
 // Returns etcd's error for a member that cannot join the discovery cluster.
 tl::unexpected<Error> no_place(std::string_view why);

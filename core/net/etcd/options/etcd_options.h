@@ -16,7 +16,7 @@
 
 namespace orrery::etcd {
 
-inline constexpr const char* kUsualInitialCluster = "default=http://localhost:2380";
+inline constexpr const char* kDefaultInitialCluster = "default=http://localhost:2380";
 
 // The etcd in which a new cluster's members find each other.
 struct DiscoveryOptions {
@@ -50,7 +50,7 @@ struct EtcdOptions : server::ServerOptions {
   std::string initial_advertise_peer_urls = "http://localhost:2380";
   std::string listen_metrics_urls;
   std::string listen_client_http_urls;
-  std::string initial_cluster = kUsualInitialCluster;
+  std::string initial_cluster = kDefaultInitialCluster;
   std::string initial_cluster_token = "etcd-cluster";
   std::string initial_cluster_state = "new";
   std::string discovery;        // the URL of a discovery service
@@ -86,8 +86,8 @@ struct EtcdOptions : server::ServerOptions {
 };
 
 // Returns an error that etcd also gives, with etcd's message.
-inline tl::unexpected<Error> etcd_says(std::string words) {
-  return fail(Errc::Unmapped, std::move(words));
+inline tl::unexpected<Error> etcd_says(std::string message) {
+  return fail(Errc::Unmapped, std::move(message));
 }
 
 // Returns the value given to a flag that has no effect, or an empty string.

@@ -20,24 +20,24 @@ struct UrlParts {
   std::string_view path = {};
 };
 
-bool is_scheme(std::string_view words) {
-  return !words.empty() && std::isalpha(static_cast<unsigned char>(words.front())) != 0 &&
-         std::ranges::all_of(words, [](unsigned char one) {
+bool is_scheme(std::string_view text) {
+  return !text.empty() && std::isalpha(static_cast<unsigned char>(text.front())) != 0 &&
+         std::ranges::all_of(text, [](unsigned char one) {
            return std::isalnum(one) != 0 || one == '+' || one == '-' || one == '.';
          });
 }
 
 // As Go's url.Parse cuts it.
-Result<UrlParts> cut_url(std::string_view words) {
-  const std::size_t colon = words.find(':');
-  const std::size_t slash = words.find('/');
-  if (colon == std::string_view::npos || slash < colon) return UrlParts{.path = words};
-  if (!is_scheme(words.substr(0, colon))) {
+Result<UrlParts> cut_url(std::string_view input) {
+  const std::size_t colon = input.find(':');
+  const std::size_t slash = input.find('/');
+  if (colon == std::string_view::npos || slash < colon) return UrlParts{.path = input};
+  if (!is_scheme(input.substr(0, colon))) {
     return fail(Errc::InvalidArgument,
-                text("parse {}: first path segment in URL cannot contain colon", quoted(words)));
+                text("parse {}: first path segment in URL cannot contain colon", quoted(input)));
   }
-  UrlParts out{.scheme = words.substr(0, colon)};
-  std::string_view rest = words.substr(colon + 1);
+  UrlParts out{.scheme = input.substr(0, colon)};
+  std::string_view rest = input.substr(colon + 1);
   if (!rest.starts_with("//")) return out;
   rest.remove_prefix(2);
   const std::size_t end = std::min(rest.find('/'), rest.size());
@@ -59,12 +59,12 @@ bool split_host(std::string_view authority, EtcdUrl& out, std::string_view& port
   return true;
 }
 
-Result<EtcdUrl> parse_url(std::string_view words) {
-  const auto parts = cut_url(words);
+Result<EtcdUrl> parse_url(std::string_view input) {
+  const auto parts = cut_url(input);
   if (!parts) return fail(parts.error());
-  EtcdUrl out{.words = std::string(words), .scheme = std::string(parts->scheme), .host = {}};
+  EtcdUrl out{.original = std::string(input), .scheme = std::string(parts->scheme), .host = {}};
   const bool is_known = out.scheme == "http" || out.scheme == "https" || out.is_file();
-  if (!is_known) return fail(Errc::InvalidArgument, text("{}{}", kSchemes, words));
+  if (!is_known) return fail(Errc::InvalidArgument, text("{}{}", kSchemes, input));
   if (out.is_file()) {
     out.host = std::string(parts->authority) + std::string(parts->path);
     return out;
@@ -72,16 +72,16 @@ Result<EtcdUrl> parse_url(std::string_view words) {
   std::string_view port;
   if (!split_host(parts->authority, out, port)) {
     return fail(Errc::InvalidArgument,
-                text("URL address does not have the form \"host:port\": {}", words));
+                text("URL address does not have the form \"host:port\": {}", input));
   }
   const auto number = whole_number<std::uint16_t>(port.empty() ? "0" : port);
   if (!number) {
-    return fail(Errc::InvalidArgument, text("parse {}: invalid port {} after host", quoted(words),
+    return fail(Errc::InvalidArgument, text("parse {}: invalid port {} after host", quoted(input),
                                             quoted(text(":{}", port))));
   }
   out.port = *number;
   if (!parts->path.empty()) {
-    return fail(Errc::InvalidArgument, text("URL must not contain a path: {}", words));
+    return fail(Errc::InvalidArgument, text("URL must not contain a path: {}", input));
   }
   return out;
 }
@@ -124,9 +124,9 @@ GoFlags::Read origins_into(std::string& field) {
   };
 }
 
-Result<EtcdCluster> parse_initial_cluster(const std::string& words) {
+Result<EtcdCluster> parse_initial_cluster(const std::string& list) {
   std::map<std::string, std::vector<std::string>> out;
-  for (const std::string& one : split_list(words)) {
+  for (const std::string& one : split_list(list)) {
     const std::size_t equals = std::min(one.find('='), one.size());
     const std::string url = one.substr(std::min(equals + 1, one.size()));
     if (const auto read = parse_url(url); !read) return fail(read.error());

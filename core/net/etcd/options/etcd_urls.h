@@ -15,9 +15,9 @@
 namespace orrery::etcd {
 
 struct EtcdUrl {
-  std::string words;   // the URL as it was given
-  std::string scheme;  // http, https, unix or unixs
-  std::string host;    // without brackets; for a Unix socket, its path
+  std::string original;  // the URL as it was given
+  std::string scheme;    // http, https, unix or unixs
+  std::string host;      // without brackets; for a Unix socket, its path
   std::uint16_t port = 0;
 
   bool is_secure() const { return scheme == "https" || scheme == "unixs"; }
@@ -44,6 +44,6 @@ inline constexpr std::string_view kReachable =
 // The parsed form of "n1=http://...,n2=http://...": each name with its URLs, sorted by name.
 using EtcdCluster = std::vector<std::pair<std::string, std::vector<std::string>>>;
 // Errors: InvalidArgument, in etcd's words.
-Result<EtcdCluster> parse_initial_cluster(const std::string& words);
+Result<EtcdCluster> parse_initial_cluster(const std::string& list);
 
 }  // namespace orrery::etcd

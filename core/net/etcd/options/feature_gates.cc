@@ -19,7 +19,7 @@ struct GateRow {
   std::string_view flag;  // of older releases; empty = none
   Stage stage = Stage::Alpha;
   bool EtcdOptions::* field = nullptr;  // null = no effect here
-  bool usual = false;
+  bool default_value = false;
   std::string_view would = {};
   server::Version since = server::Version::V3_6;
 };
@@ -31,7 +31,7 @@ constexpr auto kGates = std::to_array<GateRow>({
     {.name = "FastLeaseKeepAlive",
      .flag = "",
      .stage = Stage::Beta,
-     .usual = true,
+     .default_value = true,
      .would = "renewed leases without waiting for pending entries to be applied",
      .since = server::Version::V3_7},
     {.name = "InitialCorruptCheck",
@@ -56,15 +56,15 @@ constexpr auto kGates = std::to_array<GateRow>({
     {.name = "TxnModeWriteWithSharedBuffer",
      .flag = "experimental-txn-mode-write-with-shared-buffer",
      .stage = Stage::Beta,
-     .usual = true,
+     .default_value = true,
      .would = "copied the backend's read buffer for each write transaction"},
 });
 
 using Gates = std::map<std::string, bool>;
 
-Result<Gates> parse_gates(std::string_view words) {
+Result<Gates> parse_gates(std::string_view list) {
   Gates out;
-  for (const std::string& one : split_list(words)) {
+  for (const std::string& one : split_list(list)) {
     const std::size_t equals = one.find('=');
     const std::string name(trimmed(std::string_view(one).substr(0, equals)));
     if (equals == std::string::npos) {
@@ -108,9 +108,9 @@ Result<Gates> spelled_out(const Gates& gates, server::Version version) {
 
 }  // namespace
 
-Result<void> set_feature_gates(std::string_view words, server::Version version,
+Result<void> set_feature_gates(std::string_view list, server::Version version,
                                EtcdOptions& options) {
-  const auto gates = parse_gates(words);
+  const auto gates = parse_gates(list);
   if (!gates) return fail(gates.error());
   const auto all = spelled_out(*gates, version);
   if (!all) return fail(all.error());
@@ -131,7 +131,7 @@ std::vector<std::pair<std::string_view, std::string_view>> idle_gates(const Etcd
   std::vector<std::pair<std::string_view, std::string_view>> out;
   for (const GateRow& row : kGates) {
     const auto set = options.feature_gates.find(std::string(row.name));
-    const bool asks = set != options.feature_gates.end() && set->second != row.usual;
+    const bool asks = set != options.feature_gates.end() && set->second != row.default_value;
     if (asks && row.field == nullptr) out.emplace_back(row.name, row.would);
   }
   return out;

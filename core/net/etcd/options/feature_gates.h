@@ -13,7 +13,7 @@
 namespace orrery::etcd {
 
 // "CompactHashCheck=true,AllAlpha=false". Errors: InvalidArgument, in etcd's words.
-Result<void> set_feature_gates(std::string_view words, server::Version version,
+Result<void> set_feature_gates(std::string_view list, server::Version version,
                                EtcdOptions& options);
 
 // Returns the feature gate that replaces an experimental flag, or an empty string.

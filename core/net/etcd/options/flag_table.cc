@@ -16,9 +16,9 @@ namespace orrery::etcd {
 
 namespace {
 
-EtcdFlag idle(const char* name, const char* lines, GoType type, const char* usual,
+EtcdFlag idle(const char* name, const char* lines, GoType type, const char* default_value,
               const char* would) {
-  return {name, lines, type, {}, kIdle, FlagEffect::Idle, usual, would};
+  return {name, lines, type, {}, kIdle, FlagEffect::Idle, default_value, would};
 }
 
 std::vector<EtcdFlag> member_flags(EtcdOptions& to) {
@@ -389,7 +389,7 @@ std::vector<EtcdFlag> flag_rows_into(EtcdOptions& to) {
     row.lines = renamed.lines;
     out.push_back(std::move(row));
   }
-  for (const std::string_view name : words_in(kIgnoredFlags)) {
+  for (const std::string_view name : split_fields(kIgnoredFlags)) {
     out.push_back({std::string(name), "4567", GoType::Switch, {}, kIdle, FlagEffect::Ignored});
   }
   std::ranges::sort(out, {}, &EtcdFlag::name);
@@ -413,14 +413,15 @@ bool is_known_to(const EtcdFlag& row, server::Version version) {
 }
 
 std::string deprecation_of(std::string_view flag, server::Version version) {
-  if (version == server::Version::V3_5 && std::ranges::count(words_in(kDeprecatedIn35), flag) > 0) {
+  if (version == server::Version::V3_5 &&
+      std::ranges::count(split_fields(kDeprecatedIn35), flag) > 0) {
     return text("--{} is deprecated in 3.5 and will be decommissioned in 3.6.", flag);
   }
   const bool is_37 = version == server::Version::V3_7;
   if (is_37 && flag == "max-snapshots") return std::string(kMaxSnapshotsIn37);
   if (version < server::Version::V3_6 || (is_37 && flag != "v2-deprecation")) return {};
-  for (const auto& [name, words] : kDeprecated) {
-    if (name == flag) return text("--{} is deprecated {}", flag, words);
+  for (const auto& [name, notice] : kDeprecated) {
+    if (name == flag) return text("--{} is deprecated {}", flag, notice);
   }
   const auto* renamed = std::ranges::find(kRenamed, successor_of(flag), &Renamed::name);
   if (renamed == kRenamed.end() || renamed->deprecated.empty()) return {};

@@ -39,8 +39,8 @@ struct EtcdFlag {
   GoFlags::Read read = {};  // empty if EtcdOptions has no field for it
   std::string_view help = {};
   FlagEffect effect = FlagEffect::Works;
-  std::string_view usual = {};  // the value that needs no support from Orrery
-  std::string_view would = {};  // for an idle flag, what it would do in etcd
+  std::string_view default_value = {};  // the value that needs no support from Orrery
+  std::string_view would = {};          // for an idle flag, what it would do in etcd
 };
 
 // Returns the flags by name. Each stores its value in `to`.

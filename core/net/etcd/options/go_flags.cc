@@ -28,7 +28,7 @@ void GoFlags::add(Flag flag) {
 }
 
 // One flag without its dashes: "name", "name=value".
-Result<void> GoFlags::take(std::string word, const std::vector<std::string>& words,
+Result<void> GoFlags::take(std::string word, const std::vector<std::string>& args,
                            std::size_t& at) {
   std::optional<std::string> value;
   if (const std::size_t equals = word.find('='); equals != std::string::npos) {
@@ -41,10 +41,10 @@ Result<void> GoFlags::take(std::string word, const std::vector<std::string>& wor
   }
   const Flag& flag = found->second;
   if (!value && flag.is_switch) value = "true";
-  if (!value && at == words.size()) {
+  if (!value && at == args.size()) {
     return fail(Errc::InvalidArgument, text("flag needs an argument: -{}", word));
   }
-  if (!value) value = words[at++];
+  if (!value) value = args[at++];
   if (const auto read = flag.read(*value); !read) {
     return fail(Errc::InvalidArgument, flag.is_switch
                                            ? text("invalid boolean value {} for -{}: {}",
@@ -56,10 +56,10 @@ Result<void> GoFlags::take(std::string word, const std::vector<std::string>& wor
   return {};
 }
 
-Result<GoFlags::Words> GoFlags::parse(const std::vector<std::string>& words) {
+Result<GoFlags::ParsedArguments> GoFlags::parse(const std::vector<std::string>& args) {
   std::size_t at = 0;
-  while (at < words.size()) {
-    const std::string& word = words[at];
+  while (at < args.size()) {
+    const std::string& word = args[at];
     if (word.size() < 2 || word.front() != '-') break;
     ++at;
     if (word == "--") break;
@@ -68,11 +68,11 @@ Result<GoFlags::Words> GoFlags::parse(const std::vector<std::string>& words) {
       return fail(Errc::InvalidArgument, text("bad flag syntax: {}", word));
     }
     if ((bare == "h" || bare == "help") && !flags_.contains(bare)) {
-      return Words{.rest = {}, .wants_help = true};
+      return ParsedArguments{.rest = {}, .wants_help = true};
     }
-    if (const auto taken = take(bare, words, at); !taken) return fail(taken.error());
+    if (const auto taken = take(bare, args, at); !taken) return fail(taken.error());
   }
-  return Words{.rest = {words.begin() + static_cast<std::ptrdiff_t>(at), words.end()}};
+  return ParsedArguments{.rest = {args.begin() + static_cast<std::ptrdiff_t>(at), args.end()}};
 }
 
 Result<GoFlags::Surroundings> GoFlags::read_variables(std::string_view prefix,
@@ -108,11 +108,11 @@ Result<bool> GoFlags::set(const std::string& name, const std::string& value) {
   return true;
 }
 
-std::optional<bool> parse_go_bool(std::string_view words) {
+std::optional<bool> parse_go_bool(std::string_view text) {
   constexpr std::array<std::string_view, 6> kTrue{"1", "t", "T", "true", "TRUE", "True"};
   constexpr std::array<std::string_view, 6> kFalse{"0", "f", "F", "false", "FALSE", "False"};
-  if (std::ranges::find(kTrue, words) != kTrue.end()) return true;
-  if (std::ranges::find(kFalse, words) != kFalse.end()) return false;
+  if (std::ranges::find(kTrue, text) != kTrue.end()) return true;
+  if (std::ranges::find(kFalse, text) != kFalse.end()) return false;
   return std::nullopt;
 }
 
@@ -178,8 +178,8 @@ GoFlags::Read go_time_into(std::string& field) {
   };
 }
 
-GoFlags::Read one_of(std::initializer_list<std::string_view> words, std::string& field) {
-  return [&field, known = std::vector<std::string>(words.begin(), words.end())](
+GoFlags::Read one_of(std::initializer_list<std::string_view> choices, std::string& field) {
+  return [&field, known = std::vector<std::string>(choices.begin(), choices.end())](
              const std::string& value) -> Result<void> {
     if (std::ranges::find(known, value) == known.end()) {
       return fail(Errc::InvalidArgument, "invalid value");

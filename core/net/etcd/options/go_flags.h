@@ -37,12 +37,12 @@ class GoFlags {
 
   void add(Flag flag);
 
-  struct Words {
+  struct ParsedArguments {
     std::vector<std::string> rest;  // the arguments after the flags
     bool wants_help = false;
   };
   // Errors: InvalidArgument: an unknown flag, a value that cannot be read.
-  Result<Words> parse(const std::vector<std::string>& words);
+  Result<ParsedArguments> parse(const std::vector<std::string>& args);
 
   using Variables = std::vector<std::pair<std::string, std::string>>;
 
@@ -65,7 +65,7 @@ class GoFlags {
   const std::map<std::string, Flag>& flags() const { return flags_; }
 
  private:
-  Result<void> take(std::string word, const std::vector<std::string>& words, std::size_t& at);
+  Result<void> take(std::string word, const std::vector<std::string>& args, std::size_t& at);
 
   std::map<std::string, Flag> flags_;
   std::set<std::string> set_;
@@ -79,16 +79,16 @@ inline tl::unexpected<Error> parse_error() {
 
 // "10", "-1", "0x10"
 template <class T>
-std::optional<T> parse_go_number(std::string_view words) {
-  const bool is_negative = words.starts_with('-');
-  const std::string_view digits = words.substr(is_negative || words.starts_with('+') ? 1 : 0);
+std::optional<T> parse_go_number(std::string_view text) {
+  const bool is_negative = text.starts_with('-');
+  const std::string_view digits = text.substr(is_negative || text.starts_with('+') ? 1 : 0);
   const bool is_hex = digits.starts_with("0x") || digits.starts_with("0X");
   const std::string plain = (is_negative ? "-" : "") + std::string(digits.substr(is_hex ? 2 : 0));
   return whole_number<T>(plain, is_hex ? 16 : 10);
 }
 
 // "1", "true", "F": as strconv.ParseBool.
-std::optional<bool> parse_go_bool(std::string_view words);
+std::optional<bool> parse_go_bool(std::string_view text);
 
 // Each overload parses a value as Go does for the field's type.
 GoFlags::Read into(std::string& field);
@@ -112,6 +112,6 @@ GoFlags::Read uint32_into(std::uint32_t& field);
 GoFlags::Read count_into(std::uint64_t& field);
 // Checks that the value is a Go duration, and stores its text.
 GoFlags::Read go_time_into(std::string& field);
-GoFlags::Read one_of(std::initializer_list<std::string_view> words, std::string& field);
+GoFlags::Read one_of(std::initializer_list<std::string_view> choices, std::string& field);
 
 }  // namespace orrery::etcd

@@ -42,9 +42,9 @@ bool is_plain(const yaml_node_t& node) {
 }
 
 bool is_nothing(const yaml_node_t& node) {
-  const std::string words = scalar_of(node);
-  return is_plain(node) &&
-         (words.empty() || words == "~" || words == "null" || words == "Null" || words == "NULL");
+  const std::string scalar = scalar_of(node);
+  return is_plain(node) && (scalar.empty() || scalar == "~" || scalar == "null" ||
+                            scalar == "Null" || scalar == "NULL");
 }
 
 // YAML 1.1 has more words for it than JSON.
@@ -135,7 +135,7 @@ void add_settings(yaml_document_t& document, const yaml_node_t& node, const std:
 }
 
 // from: gopkg.in/yaml.v2 decode.go (parser.fail)
-std::string trouble_of(const yaml_parser_t& parser) {
+std::string parser_error(const yaml_parser_t& parser) {
   const std::size_t line =
       parser.context_mark.line != 0 ? parser.context_mark.line : parser.problem_mark.line;
   const std::size_t shown = line + (parser.error == YAML_SCANNER_ERROR ? 1 : 0);
@@ -152,7 +152,7 @@ Result<std::vector<FileSetting>> parse_settings(std::string_view bytes) {
   ::yaml_parser_set_input_string(&yaml.parser, reinterpret_cast<const unsigned char*>(bytes.data()),
                                  bytes.size());
   if (::yaml_parser_load(&yaml.parser, &yaml.document) == 0) {
-    return fail(Errc::Syntax, trouble_of(yaml.parser));
+    return fail(Errc::Syntax, parser_error(yaml.parser));
   }
   yaml.is_loaded = true;
   std::vector<FileSetting> out;

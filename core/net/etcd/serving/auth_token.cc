@@ -20,9 +20,9 @@ constexpr std::string_view kInvalid = "auth: invalid auth options";
 
 using Pairs = std::map<std::string, std::string>;
 
-std::vector<std::string> split(const std::string& words, char by) {
+std::vector<std::string> split(const std::string& text, char by) {
   std::vector<std::string> out(1);
-  for (const char one : words) {
+  for (const char one : text) {
     if (one == by) {
       out.emplace_back();
     } else {
@@ -32,7 +32,7 @@ std::vector<std::string> split(const std::string& words, char by) {
   return out;
 }
 
-tl::unexpected<Error> wrong(const std::string& flag, std::string_view why) {
+tl::unexpected<Error> invalid_flag(const std::string& flag, std::string_view why) {
   return fail(Errc::InvalidArgument, text("--auth-token {}: {}", flag, why));
 }
 
@@ -42,11 +42,13 @@ Result<Pairs> pairs_of(const std::string& flag) {
   for (std::size_t i = 1; i < parts.size(); ++i) {
     const std::vector<std::string> pair = split(parts[i], '=');
     if (pair.size() != 2) {
-      return wrong(flag, text("invalid token specific option {} ({})", quoted(parts[i]), kInvalid));
+      return invalid_flag(
+          flag, text("invalid token specific option {} ({})", quoted(parts[i]), kInvalid));
     }
     if (!out.emplace(pair[0], pair[1]).second) {
-      return wrong(flag, text("invalid token specific option, duplicated parameters ({}) ({})",
-                              pair[0], kInvalid));
+      return invalid_flag(
+          flag, text("invalid token specific option, duplicated parameters ({}) ({})", pair[0],
+                     kInvalid));
     }
   }
   return out;
@@ -57,7 +59,7 @@ Result<std::string> bytes_of(const std::string& flag, const Pairs& pairs, const 
   const auto found = pairs.find(name);
   if (found == pairs.end() || found->second.empty()) return std::string();
   auto bytes = platform::read_file(found->second);
-  if (!bytes) return wrong(flag, text("{}: {} ({})", name, bytes.error().detail, kInvalid));
+  if (!bytes) return invalid_flag(flag, text("{}: {} ({})", name, bytes.error().detail, kInvalid));
   return bytes;
 }
 
@@ -66,8 +68,8 @@ Result<net::TokenKeyOptions> key_options(const std::string& flag, const Pairs& p
   if (const auto ttl = pairs.find("ttl"); ttl != pairs.end() && !ttl->second.empty()) {
     const auto time = parse_go_duration(ttl->second);
     if (!time) {
-      return wrong(flag,
-                   text("ttl: time: invalid duration {} ({})", quoted(ttl->second), kInvalid));
+      return invalid_flag(
+          flag, text("ttl: time: invalid duration {} ({})", quoted(ttl->second), kInvalid));
     }
     out.ttl = std::chrono::nanoseconds(time->value());
   }
@@ -79,9 +81,10 @@ Result<net::TokenKeyOptions> key_options(const std::string& flag, const Pairs& p
   out.private_key = std::move(*secret);
   const auto method = pairs.find("sign-method");
   if (method == pairs.end() || !net::is_signing_method(method->second)) {
-    return wrong(flag, text("sign-method: auth: invalid auth signature method; expected HS256, "
-                            "RS256, PS256, ES256 or their 384 and 512 variants ({})",
-                            kInvalid));
+    return invalid_flag(flag,
+                        text("sign-method: auth: invalid auth signature method; expected HS256, "
+                             "RS256, PS256, ES256 or their 384 and 512 variants ({})",
+                             kInvalid));
   }
   out.method = method->second;
   return out;
@@ -100,11 +103,11 @@ void warn_of_unknown(const Pairs& pairs) {
 }
 
 // Which file is meant: "priv-key" becomes "priv-key=rsa.pem".
-std::string with_file(std::string words, const Pairs& pairs) {
+std::string with_file(std::string text, const Pairs& pairs) {
   for (const auto& [name, file] : pairs) {
-    if (words.starts_with(name + ":")) words.insert(name.size(), "=" + file);
+    if (text.starts_with(name + ":")) text.insert(name.size(), "=" + file);
   }
-  return words;
+  return text;
 }
 
 }  // namespace
@@ -115,13 +118,14 @@ Result<std::shared_ptr<const net::TokenKey>> parse_auth_token(const std::string&
   if (!pairs) return fail(pairs.error());
   if (kind == "simple") return std::shared_ptr<const net::TokenKey>();
   if (kind != "jwt") {
-    return wrong(flag, text("unknown token type: {}; expected simple or jwt ({})", kind, kInvalid));
+    return invalid_flag(
+        flag, text("unknown token type: {}; expected simple or jwt ({})", kind, kInvalid));
   }
   const auto options = key_options(flag, *pairs);
   if (!options) return fail(options.error());
   warn_of_unknown(*pairs);
   auto key = net::TokenKey::make(*options);
-  if (!key) return wrong(flag, with_file(key.error().detail, *pairs));
+  if (!key) return invalid_flag(flag, with_file(key.error().detail, *pairs));
   return key;
 }
 

@@ -7,12 +7,12 @@ namespace orrery::etcd {
 
 namespace {
 
-Result<std::chrono::nanoseconds> time_of(std::string_view flag, const std::string& words,
+Result<std::chrono::nanoseconds> time_of(std::string_view flag, const std::string& value,
                                          std::chrono::nanoseconds by_itself) {
-  const auto time = parse_go_duration(words);
+  const auto time = parse_go_duration(value);
   if (!time) {
     return fail(Errc::InvalidArgument,
-                text("invalid value {} for flag -{}: parse error", quoted(words), flag));
+                text("invalid value {} for flag -{}: parse error", quoted(value), flag));
   }
   return *time <= Nanos(0) ? by_itself : std::chrono::nanoseconds(time->value());
 }

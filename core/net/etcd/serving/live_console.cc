@@ -36,8 +36,8 @@ std::string help() {
 }
 
 Result<std::string> show(const sim::World& world, const script::Arguments& arguments) {
-  const script::ShowTarget wanted = script::what_to_show(arguments);
-  if (wanted.party.empty() && wanted.aspect == "violations") {
+  const script::ShowTarget target = script::what_to_show(arguments);
+  if (target.party.empty() && target.aspect == "violations") {
     return fail(Errc::Unsupported,
                 "`show violations` is not available on a running server; save the run with "
                 "--record and check it with `orrery replay --checks`");
@@ -47,7 +47,7 @@ Result<std::string> show(const sim::World& world, const script::Arguments& argum
                 "`show story` is not available on a running server; save the run with --record and "
                 "`load` it in `orrery console`");
   }
-  return script::shown(world, wanted);
+  return script::shown(world, target);
 }
 
 Result<std::string> print(const sim::World& world, const script::Arguments& arguments) {
@@ -64,8 +64,9 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
     const bool is_raft = lane != nullptr && (lane->lane.kind == server::LaneKind::Node ||
                                              lane->lane.kind == server::LaneKind::Raft);
     if (!is_raft || !world.member(lane->member).up()) continue;
-    const server::VolatileState& run = world.member(lane->member).running();
-    if (run.seen_role != raft::RoleName::Leader || run.membership.members().size() == 1) continue;
+    const server::VolatileState& memory = world.member(lane->member).running();
+    if (memory.seen_role != raft::RoleName::Leader || memory.membership.members().size() == 1)
+      continue;
     const Nanos election_timeout = world.config().settings.raft.election_timeout();
     return text(
         "n{} is the leader, and `hold` has paused its Raft loop; unless you `release` it within {} "
@@ -79,7 +80,7 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
 Result<std::string> inflict(net::LiveWorld& live, const script::PlainCommand& command) {
   const auto actions = command.row->actions(live.world(), command.arguments);
   if (!actions) return fail(actions.error());
-  if (!actions->told.empty()) platform::out(actions->told + "\n");
+  if (!actions->notice.empty()) platform::out(actions->notice + "\n");
   platform::out(cost_of(live.world(), actions->all));
   std::string done = actions->all.empty() ? actions->already + "\n" : "";
   for (const sim::Action& action : actions->all) {
@@ -93,7 +94,8 @@ Result<std::string> await_moment(net::LiveWorld& live, const script::Arguments& 
   auto condition = script::condition_of(arguments);
   if (!condition) return fail(condition.error());
   live.await(std::move(*condition));
-  live.tell_faults([](const std::string& said) { platform::out(said + "\n"); });
+  live.set_fault_callback(
+      [](const std::string& description) { platform::out(description + "\n"); });
   return std::string();
 }
 
@@ -102,12 +104,12 @@ void carry_out(net::LiveWorld& live, const script::PlainCommand& typed) {
   if (!named) return (void)platform::stopped(named.error());
   const script::PlainCommand& command = *named;
   const std::string_view name = command.row->name;
-  const auto said = name == "show"    ? show(live.world(), command.arguments)
-                    : name == "print" ? print(live.world(), command.arguments)
-                    : name == "when"  ? await_moment(live, command.arguments)
-                                      : inflict(live, command);
-  if (said) platform::out(*said);
-  if (!said) (void)platform::stopped(said.error());
+  const auto output = name == "show"    ? show(live.world(), command.arguments)
+                      : name == "print" ? print(live.world(), command.arguments)
+                      : name == "when"  ? await_moment(live, command.arguments)
+                                        : inflict(live, command);
+  if (output) platform::out(*output);
+  if (!output) (void)platform::stopped(output.error());
 }
 
 // Only the foreground process may read from a terminal.

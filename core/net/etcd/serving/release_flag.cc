@@ -10,29 +10,29 @@ namespace orrery::etcd {
 
 namespace {
 
-constexpr std::string_view kUsualLine = "v3.6";
+constexpr std::string_view kDefaultReleaseLine = "v3.6";
 
 }  // namespace
 
-Result<server::NamedRelease> release_asked(const std::string& as) {
-  auto out = server::find_release(as.empty() ? kUsualLine : std::string_view(as));
+Result<server::NamedRelease> requested_release(const std::string& as) {
+  auto out = server::find_release(as.empty() ? kDefaultReleaseLine : std::string_view(as));
   if (!out) return fail(Errc::InvalidArgument, text("--as {}: {}", as, out.error().detail));
-  if (!out->told.empty()) out->told = text("--as {}: {}", as, out->told);
+  if (!out->notice.empty()) out->notice = text("--as {}: {}", as, out->notice);
   if (!out->release.patch) out->release.patch = server::served_patch(out->release.line);
   return out;
 }
 
 Result<server::Version> version_of(const std::string& as) {
-  const auto asked = release_asked(as);
-  if (!asked) return fail(asked.error());
-  return asked->release.line;
+  const auto requested = requested_release(as);
+  if (!requested) return fail(requested.error());
+  return requested->release.line;
 }
 
 Result<void> set_release(const std::string& as, sim::WorldConfig& config) {
-  const auto asked = release_asked(as);
-  if (!asked) return fail(asked.error());
-  config.version = asked->release.line;
-  config.patch = asked->release.patch;
+  const auto requested = requested_release(as);
+  if (!requested) return fail(requested.error());
+  config.version = requested->release.line;
+  config.patch = requested->release.patch;
   const auto named = server::find_release(as);
   if (!named) return {};  // nothing was named
   server::BugSet known_bugs = server::known_bugs_of(named->release);
@@ -45,7 +45,7 @@ Result<void> set_release(const std::string& as, sim::WorldConfig& config) {
 
 // from: etcd pull request 21910; server/auth/store.go (AuthInfoFromCtx) at the tags
 bool accepts_bearer(const std::string& as) {
-  const auto named = server::find_release(as.empty() ? kUsualLine : std::string_view(as));
+  const auto named = server::find_release(as.empty() ? kDefaultReleaseLine : std::string_view(as));
   if (!named) return true;
   const server::Version line = named->release.line;
   const int patch = named->release.patch.value_or(server::modeled_patch(line));
@@ -59,8 +59,9 @@ bool accepts_bearer(const std::string& as) {
 }
 
 void say_instead(const std::string& as) {
-  const auto asked = release_asked(as);
-  if (asked && !asked->told.empty()) platform::err(text("orrery: {}\n", asked->told));
+  const auto requested = requested_release(as);
+  if (requested && !requested->notice.empty())
+    platform::err(text("orrery: {}\n", requested->notice));
 }
 
 }  // namespace orrery::etcd

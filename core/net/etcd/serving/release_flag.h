@@ -10,7 +10,7 @@
 namespace orrery::etcd {
 
 // Resolves --as: "v3.4.23" is that release, "3.4" its newest patch, and "" the newest 3.6. Errors: InvalidArgument.
-Result<server::NamedRelease> release_asked(const std::string& as);
+Result<server::NamedRelease> requested_release(const std::string& as);
 // Returns the minor version of that release.
 Result<server::Version> version_of(const std::string& as);
 // Sets the release of all members. "v3.4.23" selects that release's behavior and its bugs, except those that damage

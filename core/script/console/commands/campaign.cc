@@ -60,8 +60,8 @@ class CampaignPlan {
     }
     const std::vector<std::uint32_t> others =
         alone ? std::vector<std::uint32_t>() : stale_followers();
-    const int most = 5 * world_.settings_of(candidate_).raft.election_ticks;
-    for (int ticks = 0; ticks < most && !is_ahead(); ++ticks) {
+    const int max_ticks = 5 * world_.settings_of(candidate_).raft.election_ticks;
+    for (int ticks = 0; ticks < max_ticks && !is_ahead(); ++ticks) {
       const auto done = keep_pace(others).and_then([&] { return tick(candidate_); });
       if (!done) return fail(done.error());
     }
@@ -82,14 +82,13 @@ class CampaignPlan {
     return perform(sim::RunLane{no, server::LaneId{.kind = server::LaneKind::Node}});
   }
 
-  template <class Wanted>
-  Result<void> run_while(const Wanted& is_wanted) {
-    constexpr std::size_t kMost = 200;  // steps
-    for (std::size_t steps = 0; steps < kMost; ++steps) {
+  template <class Predicate>
+  Result<void> run_while(const Predicate& matches) {
+    constexpr std::size_t kMaxSteps = 200;  // steps
+    for (std::size_t steps = 0; steps < kMaxSteps; ++steps) {
       const auto enabled = world_.enabled();
-      const auto next = std::ranges::find_if(enabled, [&](const sim::EnabledAction& one) {
-        return !one.held && is_wanted(one.action);
-      });
+      const auto next = std::ranges::find_if(
+          enabled, [&](const sim::EnabledAction& one) { return !one.held && matches(one.action); });
       if (next == enabled.end()) break;
       if (auto done = perform(next->action); !done) return done;
     }
@@ -108,8 +107,8 @@ class CampaignPlan {
   std::vector<std::uint32_t> stale_followers() const {
     std::vector<std::uint32_t> out;
     for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
-      const bool is_asked = no != candidate_ && is_connected(world_, candidate_, no);
-      if (is_asked && holds_stale_lease(world_, no)) out.push_back(no);
+      const bool is_recipient = no != candidate_ && is_connected(world_, candidate_, no);
+      if (is_recipient && holds_stale_lease(world_, no)) out.push_back(no);
     }
     return out;
   }

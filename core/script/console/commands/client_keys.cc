@@ -40,8 +40,8 @@ rpc::SortTarget sort_target(const std::string& word) {
 // Ascending key order is the default, so it is not requested.
 rpc::SortOrder sort_order(const std::string& word, rpc::SortTarget target) {
   if (word == "DESCEND") return rpc::SortOrder::Descend;
-  const bool is_asked = word == "ASCEND" && target != rpc::SortTarget::Key;
-  return is_asked ? rpc::SortOrder::Ascend : rpc::SortOrder::None;
+  const bool is_explicit = word == "ASCEND" && target != rpc::SortTarget::Key;
+  return is_explicit ? rpc::SortOrder::Ascend : rpc::SortOrder::None;
 }
 
 Result<void> check_get(const Arguments& arguments) {

@@ -34,26 +34,27 @@ Result<void> ask_to_restore(Interpreter& on, const Arguments& arguments) {
                 "`snapshot restore` applies only to the built-in etcd, not to your own Raft "
                 "implementation (--program)");
   }
-  RestoreSnapshot wish{
+  RestoreSnapshot request{
       .file = arguments.text("FILE"),
       .members = {},
       .token = arguments.text("--initial-cluster-token"),
       .bump_revision = arguments.integer("--bump-revision", 0),
       .skip_hash_check = arguments.is_on("--skip-hash-check"),
       .line = to_text(PlainCommand{.row = find_command("snapshot"), .arguments = arguments})};
-  if (wish.bump_revision < 0 || (wish.bump_revision > 0) != arguments.is_on("--mark-compacted")) {
+  if (request.bump_revision < 0 ||
+      (request.bump_revision > 0) != arguments.is_on("--mark-compacted")) {
     return fail(Errc::InvalidArgument,
                 "expected a positive --bump-revision together with --mark-compacted, or neither");
   }
   for (const std::string& name : arguments.texts("MEMBER")) {
     const auto no = member_of(world, name);
     if (!no) return fail(no.error());
-    if (std::ranges::count(wish.members, *no) == 0) wish.members.push_back(*no);
+    if (std::ranges::count(request.members, *no) == 0) request.members.push_back(*no);
   }
   for (std::uint32_t no = 1; !arguments.has("MEMBER") && no <= world.member_count(); ++no) {
-    wish.members.push_back(no);
+    request.members.push_back(no);
   }
-  on.demand(std::move(wish));
+  on.demand(std::move(request));
   return {};
 }
 

@@ -131,19 +131,19 @@ constexpr std::array kCompactionCommands{
 
 }  // namespace
 
-std::string why_point_is_missed(const server::VolatileState& run, std::int64_t revision,
+std::string why_point_is_missed(const server::VolatileState& memory, std::int64_t revision,
                                 std::int64_t limit, std::string_view point) {
-  if (revision > run.store.current_revision()) {
+  if (revision > memory.store.current_revision()) {
     return text("revision {} is in the future; the member is at revision {}", revision,
-                run.store.current_revision());
+                memory.store.current_revision());
   }
-  if (revision <= run.store.compact_revision()) {
+  if (revision <= memory.store.compact_revision()) {
     return text("the member has already compacted revision {}", revision);
   }
   const bool is_between = point == "compactBeforeCommitBatch" || point == "compactAfterCommitBatch";
   if (!is_between && point != "compactAfterSetFinishedCompact") return {};
-  mvcc::Store store = run.store;
-  backend::Backend backend = run.backend;
+  mvcc::Store store = memory.store;
+  backend::Backend backend = memory.backend;
   if (backend.is_committing()) backend.finish_commit();  // the real compaction waits for it
   auto job = store.schedule_compaction(backend, revision);
   if (!job) return job.error().detail;

@@ -81,7 +81,7 @@ Result<void> list_breakpoints(Interpreter& on, const Arguments& /*none*/) {
   if (on.breakpoints().empty()) on.note("there are no breakpoints; `break` sets one");
   for (const Breakpoint& one : on.breakpoints()) {
     on.print(text("{}: {} ({}{})", one.number, to_text(one.trigger),
-                  narration::count_words(one.hits, "hit"),
+                  narration::count_text(one.hits, "hit"),
                   one.stops_from > 1 ? text(", stops from hit {} on", one.stops_from) : ""));
   }
   return {};
@@ -100,9 +100,9 @@ Result<void> continue_forward(Interpreter& on, const Arguments& arguments) {
     on.demand(Guidance::Continue);
     return {};
   }
-  constexpr std::uint64_t kMostSteps = 1'000'000'000;
+  constexpr std::uint64_t kMaxSteps = 1'000'000'000;
   const std::size_t start = on.timeline().position();
-  const std::uint64_t end = start + std::min(arguments.count("N", kMostSteps), kMostSteps);
+  const std::uint64_t end = start + std::min(arguments.count("N", kMaxSteps), kMaxSteps);
   if (!on.timeline().at_tip()) {
     const std::uint64_t length = on.timeline().branches()[on.timeline().branch()].length();
     const auto replayed = on.continue_recorded(static_cast<std::size_t>(std::min(end, length)));
@@ -116,7 +116,7 @@ Result<void> continue_forward(Interpreter& on, const Arguments& arguments) {
   if (*stop == Interpreter::Stop::Break || *stop == Interpreter::Stop::Reached) return {};
   if (*stop == Interpreter::Stop::Budget) return on.out_of_budget(nothing_hit(on));
   on.note(text("{}: stopped after {}, {}", nothing_hit(on),
-               narration::count_words(on.timeline().position() - start, "step"),
+               narration::count_text(on.timeline().position() - start, "step"),
                *stop == Interpreter::Stop::TimeUp
                    ? text("at the time limit of {}", duration_text(within))
                    : "because nothing more can happen"));
@@ -173,14 +173,14 @@ Result<void> has_search_text(const Arguments& arguments) {
 
 Result<void> search_text(Interpreter& on, const Arguments& arguments) {
   constexpr std::size_t kShown = 100;
-  const std::string wanted(trimmed(arguments.text("TEXT")));
-  const SearchResult found = search_steps(on.timeline(), wanted, kShown, on.progress_callback());
+  const std::string query(trimmed(arguments.text("TEXT")));
+  const SearchResult found = search_steps(on.timeline(), query, kShown, on.progress_callback());
   if (!on.progress_callback().lasts(0, 0)) return on.stopped();
   for (const SearchMatch& one : found.matches) {
     on.print(text("{:>6} {}  {:<7}  {}", one.position, clock_text(one.when), to_text(one.kind),
                   one.text));
   }
-  if (found.total == 0) on.note(text("nothing on this branch contains {}", quoted(wanted)));
+  if (found.total == 0) on.note(text("nothing on this branch contains {}", quoted(query)));
   if (found.total > kShown)
     on.note(text("these are the first {} of {} matches", kShown, found.total));
   return {};

@@ -91,15 +91,15 @@ Result<Actions> with_start_flags(Start out, const server::Release& own, std::uin
   const auto flags = server_flags_in(arguments);
   if (!flags) return fail(flags.error());
   out.flags = *flags;
-  std::string told;
+  std::string notice;
   if (!version.empty()) {
     const auto found = server::find_release(version);
     if (!found) return fail(found.error());
     out.as = found->release.line;
     if (exact) out.patch = found->release.patch;
-    told = found->told;
+    notice = found->notice;
   }
-  if (preset.empty() && bugs.empty()) return Actions{.all = {out}, .told = told, .already = {}};
+  if (preset.empty() && bugs.empty()) return Actions{.all = {out}, .notice = notice, .already = {}};
   std::string release = version;
   if (preset.empty() && version.empty()) release = word_of(own);
   const auto binaries = binaries_of(release, preset, bugs, out.member, exact, model);
@@ -109,7 +109,7 @@ Result<Actions> with_start_flags(Start out, const server::Release& own, std::uin
     out.patch = binaries->release.patch;
   }
   out.bugs = binaries->bugs.empty() ? server::BugSet{} : binaries->bugs.back();
-  return Actions{.all = {out}, .told = binaries->told, .already = {}};
+  return Actions{.all = {out}, .notice = binaries->notice, .already = {}};
 }
 
 Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
@@ -223,9 +223,9 @@ Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
 }
 
 // "n1 | n2 n3"
-std::vector<std::vector<std::string>> groups_of(std::string_view words) {
+std::vector<std::vector<std::string>> groups_of(std::string_view text) {
   std::vector<std::vector<std::string>> out(1);
-  for (const std::string_view word : words_in(words)) {
+  for (const std::string_view word : split_fields(text)) {
     if (word == "|") {
       out.emplace_back();
     } else {
@@ -379,7 +379,7 @@ constexpr std::array kFaultCommands{
             "file's first N unsynced sectors and size changes. `at POINT` delays the crash until "
             "that failpoint",
         .example = "crash n2 keep torn 1 at raftBeforeSave",
-        .usual = "keep none",
+        .default_arguments = "keep none",
         .act = crash_at,
         .actions = crash},
     CommandRow{.name = "stop",

@@ -47,14 +47,15 @@ std::string explained(std::string_view what, const sim::Explanation& explanation
 // The sentence, its reason, and the steps that led there. For an error, the reason comes first.
 std::string answer_lines(const narration::Answer& answer) {
   if (answer.causes.empty()) return {};
-  const std::string& said = answer.causes.back().text;
-  std::string out = answer.names_fact ? text("\n  {} {}", answer.text, said)
-                                      : text("\n  {} {}", said, answer.text);
+  const std::string& cause_text = answer.causes.back().text;
+  std::string out = answer.names_fact ? text("\n  {} {}", answer.text, cause_text)
+                                      : text("\n  {} {}", cause_text, answer.text);
   for (std::size_t i = 0; i + 1 < answer.causes.size(); ++i) {
     const narration::Cause& one = answer.causes[i];
     out += text("\n    step {}: {}", one.position, one.text);
   }
-  for (const narration::WhatIf& one : answer.what_if) out += text("\n  {} {}", one.words, one.line);
+  for (const narration::WhatIf& one : answer.what_if)
+    out += text("\n  {} {}", one.question, one.line);
   return out;
 }
 
@@ -74,8 +75,8 @@ Result<void> why_step(Interpreter& on, std::size_t step) {
 }
 
 // Explains an action or a lane, given by name: what it would do, or what it is waiting for.
-Result<void> why_action(Interpreter& on, const std::string& wanted) {
-  const std::string line = action_text(wanted);
+Result<void> why_action(Interpreter& on, const std::string& query) {
+  const std::string line = action_text(query);
   for (const sim::BlockedAction& one : on.world().blocked()) {
     if (one.subject != line && "run " + one.subject != line) continue;
     on.say_prose(Piece::Wording::Explanation,
@@ -88,7 +89,7 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
     return fail(Errc::InvalidArgument,
                 text("expected a step number, an action (deliver n1->n2 append#3) "
                      "or a member's goroutine (n1 apply), found {}",
-                     excerpt(wanted)));
+                     excerpt(query)));
   }
   const sim::Explanation explanation = as_shown(on, on.world().explain(*action));
   const bool is_free = explanation.guards.empty() && explanation.outcome;
@@ -132,24 +133,24 @@ Result<void> show(Interpreter& on, const Arguments& arguments) {
     on.demand(Guidance::ShowMe);
     return {};
   }
-  const ShowTarget wanted = what_to_show(arguments);
-  if (wanted.party.empty() && wanted.aspect == "violations") return show_violations(on);
+  const ShowTarget target = what_to_show(arguments);
+  if (target.party.empty() && target.aspect == "violations") return show_violations(on);
   if (arguments.has("server-log")) return show_server_log(on, arguments.text("MEMBER"));
-  if (wanted.aspect == "server-log") return show_server_log(on, wanted.party);
+  if (target.aspect == "server-log") return show_server_log(on, target.party);
   if (arguments.has("story")) {
     on.say_prose(Piece::Wording::Narration, show_story(on.timeline(), arguments.count("N", 20)));
     return {};
   }
-  auto of_program = show_program(on.world(), wanted, on.tracer());
-  auto words = of_program ? *std::move(of_program) : shown(on.world(), wanted);
-  if (!words) return fail(words.error());
+  auto of_program = show_program(on.world(), target, on.tracer());
+  auto output = of_program ? *std::move(of_program) : shown(on.world(), target);
+  if (!output) return fail(output.error());
   const auto hide = [&](std::string_view fact) {
-    const std::size_t line = words->find(text("\n{} {}: ", wanted.party, fact));
-    if (line != std::string::npos) words->erase(line, words->find('\n', line + 1) - line);
+    const std::size_t line = output->find(text("\n{} {}: ", target.party, fact));
+    if (line != std::string::npos) output->erase(line, output->find('\n', line + 1) - line);
   };
   if (hides_rules(on)) hide("without");
   if (on.in_lab()) hide("quirks");
-  on.say(Piece::Kind::Output, std::move(*words));
+  on.say(Piece::Kind::Output, std::move(*output));
   return {};
 }
 
@@ -241,7 +242,7 @@ constexpr std::array kLookCommands{
                        "describes the last N events in words. `show server-log` prints the server "
                        "logs. `show me` gives a solution to the lab's task",
                .example = "show n2 log",
-               .usual = "20",
+               .default_arguments = "20",
                .act = show},
     CommandRow{.name = "print",
                .usage = "EXPR",
@@ -252,13 +253,13 @@ constexpr std::array kLookCommands{
                .usage = "[N]",
                .help = "lists the last N steps of the simulation",
                .example = "history 10",
-               .usual = "20",
+               .default_arguments = "20",
                .act = history},
     CommandRow{.name = "diff",
                .usage = "[N]",
                .help = "shows how the last N steps changed the cluster's state",
                .example = "diff 5",
-               .usual = "1",
+               .default_arguments = "1",
                .act = diff},
     CommandRow{.name = "counters",
                .help = "compares etcd v2 long polling with v3 watch streams by counting the "

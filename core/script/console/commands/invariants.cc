@@ -16,15 +16,15 @@ namespace {
 Result<void> expect_output(Interpreter& on, const Arguments& arguments) {
   std::vector<std::string> lines = line_texts(on.last_output(arguments.text("WATCH")));
   while (!lines.empty() && lines.back().empty()) lines.pop_back();
-  std::vector<std::string> wanted;
-  for (const SourceLine& line : arguments.lines_below()) wanted.push_back(line.text);
-  if (lines == wanted) return {};
-  const auto differ = std::ranges::mismatch(lines, wanted);
+  std::vector<std::string> expected;
+  for (const SourceLine& line : arguments.lines_below()) expected.push_back(line.text);
+  if (lines == expected) return {};
+  const auto differ = std::ranges::mismatch(lines, expected);
   const auto shown = [](auto at, const std::vector<std::string>& all) {
     return at == all.end() ? std::string("the end") : quoted(*at);
   };
   return fail(Errc::Expectation, text("the output differs in line {}: expected {}, found {}",
-                                      differ.in1 - lines.begin() + 1, shown(differ.in2, wanted),
+                                      differ.in1 - lines.begin() + 1, shown(differ.in2, expected),
                                       shown(differ.in1, lines)));
 }
 
@@ -62,7 +62,7 @@ std::string_view truth_text(std::optional<bool> truth) {
 }
 
 void print_invariant(Interpreter& on, const WatchedInvariant& one) {
-  on.print(text("always {}: {} ({}{})", one.name, to_text(one.invariant), truth_text(one.light),
+  on.print(text("always {}: {} ({}{})", one.name, to_text(one.invariant), truth_text(one.holds),
                 one.broken_at ? text(", broken at step {}", *one.broken_at) : ""));
 }
 
@@ -80,7 +80,7 @@ Result<void> invariants_and_breakpoints(Interpreter& on, const Arguments& /*none
       const bool is_known = value && next->trigger.kind == Trigger::Kind::Condition;
       on.print(text("break {}: {} ({}, met {}{})", next->number, to_text(next->trigger),
                     truth_text(is_known ? std::optional(*value == Value(true)) : std::nullopt),
-                    narration::count_words(next->hits, "time"),
+                    narration::count_text(next->hits, "time"),
                     next->stops_from > 1 ? text(", stops from time {} on", next->stops_from) : ""));
     }
   };

@@ -17,7 +17,7 @@ namespace orrery::script {
 namespace {
 
 Result<CommandBody> say(const Arguments& arguments) {
-  return Say{.words = arguments.text("TEXT")};
+  return Say{.text = arguments.text("TEXT")};
 }
 
 // "* the leader alone | count(m.durable >= 6) == 1". A student copy omits the condition, because it would
@@ -39,14 +39,14 @@ Result<void> add_judged(Ask& ask, const SourceLine& line, std::size_t begin) {
 }
 
 // "? leader"
-Result<void> add_sought(Ask& ask, const SourceLine& line, std::size_t begin) {
+Result<void> add_query(Ask& ask, const SourceLine& line, std::size_t begin) {
   Scanner scanner(line, begin);
-  auto sought = parse_any(scanner);
-  if (!sought) return fail(sought.error());
+  auto query = parse_any(scanner);
+  if (!query) return fail(query.error());
   if (!scanner.at_end()) return fail_at(scanner.place(), "expected the end of the expression");
-  if (!ask.sought.empty())
+  if (!ask.query.empty())
     return fail_at(line.place(0), "a question may have only one line that starts with ?");
-  ask.sought = std::move(*sought);
+  ask.query = std::move(*query);
   return {};
 }
 
@@ -55,9 +55,9 @@ Result<void> add_sought(Ask& ask, const SourceLine& line, std::size_t begin) {
 Result<void> add_line(Ask& ask, const SourceLine& line) {
   const char kind = line.text.front();
   const std::size_t begin = std::min(line.text.find_first_not_of(' ', 1), line.text.size());
-  const std::string words = line.text.substr(begin);
+  const std::string choice = line.text.substr(begin);
   if (kind == '*') return add_judged(ask, line, begin);
-  if (kind == '?') return add_sought(ask, line, begin);
+  if (kind == '?') return add_query(ask, line, begin);
   if (kind == '~') {
     if (!ask.original.empty()) {
       return fail_at(line.place(0),
@@ -68,7 +68,7 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
     return {};
   }
   if (kind == '=') {
-    ask.explanation += (ask.explanation.empty() ? "" : "\n") + words;
+    ask.explanation += (ask.explanation.empty() ? "" : "\n") + choice;
     return {};
   }
   if (kind != '-' && kind != '+') {
@@ -77,7 +77,7 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
                    "choice), `*` (a choice with a condition), `?` (an expression to predict), `=` "
                    "(an explanation) or `~` (the question's wording before it was edited)");
   }
-  ask.choices.push_back(words);
+  ask.choices.push_back(choice);
   if (kind == '+') {
     if (ask.right != 0)
       return fail_at(line.place(0), "a question may have only one correct choice (+)");
@@ -98,13 +98,13 @@ Result<CommandBody> ask(const Arguments& arguments) {
                         "expected the question and {} choices, separated by `|`, found {} choices",
                         ask.choices.size(), ask.original.size() - 1));
   }
-  const bool is_typed = !ask.sought.empty() && ask.choices.empty();
+  const bool is_typed = !ask.query.empty() && ask.choices.empty();
   const bool is_judged = ask.choices.size() > 1 && ask.conditions.size() == ask.choices.size();
   const bool is_kept_back = std::ranges::none_of(
       arguments.block(), [](const SourceLine& line) { return line.text.starts_with('-'); });
-  const bool is_told =
+  const bool is_multiple_choice =
       ask.choices.size() > 1 && ask.conditions.empty() && (ask.right != 0 || is_kept_back);
-  if (is_typed || (ask.sought.empty() && (is_judged || is_told))) return ask;
+  if (is_typed || (ask.query.empty() && (is_judged || is_multiple_choice))) return ask;
   return fail_at(
       arguments.place(),
       "expected the question's choices or an expression to predict (`? EXPR`) on the lines below "
@@ -116,13 +116,13 @@ Result<CommandBody> ask(const Arguments& arguments) {
 Result<void> task(Interpreter& on, const Arguments& arguments) {
   const std::string written = arguments.text("TEXT");
   if (!written.empty()) {
-    const auto words = on.filled(written);
-    if (!words) return fail(words.error());
-    on.begin_task(*words);
+    const auto message = on.filled(written);
+    if (!message) return fail(message.error());
+    on.begin_task(*message);
   }
-  if (on.task_words().empty())
+  if (on.task_text().empty())
     return fail(Errc::InvalidState, "there is no lab task to work on; `orrery lab` lists the labs");
-  on.say(Piece::Kind::Say, "Task: " + on.task_words() + "\n");
+  on.say(Piece::Kind::Say, "Task: " + on.task_text() + "\n");
   return {};
 }
 
@@ -146,7 +146,7 @@ Result<void> blame(Interpreter& on, const Arguments& arguments) {
           .right = 0,
           .explanation = text("{}. Without it the run would have ended well.",
                               describe(on.world_at(*step - 1), action)),
-          .sought = number(*step),
+          .query = number(*step),
           .found = std::to_string(*step)};
   // A student who tries `jump` and `settle` repairs nothing, and so finds the crash.
   if (const auto crash = deciding_crash(on.timeline(), *step, arguments.expression("CONDITION"))) {
@@ -168,14 +168,14 @@ std::size_t last_request(const sim::Timeline& timeline) {
 }
 
 Result<void> sweep(Interpreter& on, const Arguments& arguments) {
-  const Expression wanted = arguments.expression("CONDITION");
+  const Expression condition = arguments.expression("CONDITION");
   const auto found =
-      crash_kinds(on.timeline(), last_request(on.timeline()), wanted, on.progress_callback());
+      crash_kinds(on.timeline(), last_request(on.timeline()), condition, on.progress_callback());
   if (!found) return fail(found.error());
   const std::vector<CrashKind>& kinds = *found;
   std::string list;
   std::string table =
-      text("After a power failure at each kind of step, does {} hold?", to_text(wanted));
+      text("After a power failure at each kind of step, does {} hold?", to_text(condition));
   std::string lost;
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const CrashKind& kind = kinds[i];
@@ -187,11 +187,11 @@ Result<void> sweep(Interpreter& on, const Arguments& arguments) {
   on.put_question(
       {.question = text("All members lose power and restart. After which of these steps does that "
                         "make {} false? Enter their numbers, or none.{}",
-                        to_text(wanted), list),
+                        to_text(condition), list),
        .choices = {},
        .right = 0,
        .explanation = table,
-       .sought = number(0),
+       .query = number(0),
        .found = lost.empty() ? "none" : lost,
        .points = 3});
   return {};
@@ -209,15 +209,15 @@ Result<void> hint(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> check_points(const Arguments& arguments) {
-  constexpr std::uint64_t kMostPoints = 100;
+  constexpr std::uint64_t kMaxPoints = 100;
   const std::uint64_t points = arguments.count("COUNT", 0);
-  if (points >= 1 && points <= kMostPoints) return {};
-  return fail_at(arguments.place(), text("expected 1 to {} points, found {}", kMostPoints, points));
+  if (points >= 1 && points <= kMaxPoints) return {};
+  return fail_at(arguments.place(), text("expected 1 to {} points, found {}", kMaxPoints, points));
 }
 
 Result<void> check_forbidden(const Arguments& arguments) {
   const std::string all = arguments.text("TEXT");
-  const std::vector<std::string_view> words = words_in(all);
+  const std::vector<std::string_view> words = split_fields(all);
   const auto unknown = std::ranges::find_if(words, [](std::string_view word) {
     return !word.starts_with("--") && find_command(word) == nullptr;
   });
@@ -268,15 +268,15 @@ Result<void> check_focus(const Arguments& arguments) {
 }
 
 Result<void> some(Interpreter& on, const Arguments& arguments) {
-  const std::uint64_t most = arguments.count("N", 1);
+  const std::uint64_t max_repeats = arguments.count("N", 1);
   const std::uint64_t random =
       draw(on.world().config().seed, Purpose::TestData, arguments.place().line, 0);
-  return on.repeat(1 + below(random, most), *arguments.find("TEXT"));
+  return on.repeat(1 + below(random, max_repeats), *arguments.find("TEXT"));
 }
 
-template <Guidance kWish>
+template <Guidance kRequest>
 Result<void> guide(Interpreter& on, const Arguments& /*none*/) {
-  on.demand(kWish);
+  on.demand(kRequest);
   return {};
 }
 

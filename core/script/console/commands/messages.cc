@@ -83,7 +83,7 @@ Result<HeldParts> channels_held(const sim::World& world, const Arguments& argume
 // or "stream-send#1.event".
 Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments) {
   const std::string name = arguments.text("MEMBER");
-  const std::string wanted = arguments.text("LANE");
+  const std::string lane_name = arguments.text("LANE");
   const auto member = member_of(world, name);
   if (!member) return fail(member.error());
   if (!world.member(*member).up()) return fail(Errc::InvalidState, name + " is not up");
@@ -93,13 +93,13 @@ Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments
     const std::string one = server::to_text(lane);
     known += (known.empty() ? "" : ", ") + one;
     const bool whole =
-        one == wanted || one.starts_with(wanted + "#") || one.starts_with(wanted + ".");
+        one == lane_name || one.starts_with(lane_name + "#") || one.starts_with(lane_name + ".");
     if (whole) out.emplace_back(sim::RunLane{*member, lane});
   }
   if (!out.empty()) return out;
-  return fail(
-      Errc::NotFound,
-      text("{} has no lane (simulated goroutine) named {}; its lanes are {}", name, wanted, known));
+  return fail(Errc::NotFound,
+              text("{} has no lane (simulated goroutine) named {}; its lanes are {}", name,
+                   lane_name, known));
 }
 
 // Returns what the arguments name, or everything that is held if there are none.
@@ -126,13 +126,13 @@ Result<Actions> delay(const sim::World& world, const Arguments& arguments) {
 template <class Action>
 Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
   constexpr bool kHolds = std::is_same_v<Action, sim::Hold>;
-  const auto wanted = named_or_all(world, arguments);
-  if (!wanted) return fail(wanted.error());
+  const auto selected = named_or_all(world, arguments);
+  if (!selected) return fail(selected.error());
   const HeldParts held = all_held(world);
   Actions out{.all = {},
               .already = kHolds ? "those links or goroutines (lanes) are already held"
                                 : "none of those links or goroutines (lanes) is held"};
-  for (const auto& what : *wanted) {
+  for (const auto& what : *selected) {
     const bool is_held = std::ranges::count(held, what) > 0;
     if (is_held != kHolds) out.all.emplace_back(Action{what});
   }
@@ -159,14 +159,14 @@ constexpr std::array kMessageCommands{
                .usage = "LINK [TYPE] [#K]",
                .help = "immediately delivers a message that is in flight",
                .example = "deliver n1->n2 MsgApp #2",
-               .usual = "#1",
+               .default_arguments = "#1",
                .actions = on_message<sim::Deliver>,
                .check = is_one_message},
     CommandRow{.name = "drop",
                .usage = "LINK [TYPE] [#K]",
                .help = "drops a message that is in flight",
                .example = "drop n1->n2 MsgHeartbeat",
-               .usual = "#1",
+               .default_arguments = "#1",
                .actions = on_message<sim::Drop>,
                .check = is_one_message},
     CommandRow{.name = "duplicate",
@@ -174,14 +174,14 @@ constexpr std::array kMessageCommands{
                .usage = "LINK [TYPE] [#K]",
                .help = "duplicates a message, queuing the copy after the original",
                .example = "duplicate n1->n2 MsgApp",
-               .usual = "#1",
+               .default_arguments = "#1",
                .actions = on_message<sim::Duplicate>,
                .check = is_one_message},
     CommandRow{.name = "delay",
                .usage = "LINK [TYPE] [#K] DURATION",
                .help = "delays a message that is in flight",
                .example = "delay n1->n2 MsgApp 50ms",
-               .usual = "#1",
+               .default_arguments = "#1",
                .actions = delay,
                .check = is_one_message},
     CommandRow{.name = "hold",

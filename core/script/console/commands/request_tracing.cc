@@ -27,7 +27,8 @@ bool index_up_to(Interpreter& on, trace::EventIndex& index, std::size_t position
 }
 
 // Without a name, this is the latest request that a user made, as opposed to a program or the cluster itself.
-Result<trace::RequestNo> request_named(const trace::EventIndex& index, const std::string& name) {
+Result<trace::RequestNumber> request_named(const trace::EventIndex& index,
+                                           const std::string& name) {
   const std::vector<trace::TracedRequest>& all = index.requests().all();
   if (all.empty()) {
     return fail(Errc::InvalidState,
@@ -38,7 +39,7 @@ Result<trace::RequestNo> request_named(const trace::EventIndex& index, const std
     if (name.empty() ? is_users : one.watch_name == name) return one.no;
   }
   if (name.empty()) return all.back().no;
-  const trace::RequestNo no = trace::request_number(name);
+  const trace::RequestNumber no = trace::request_number(name);
   if (no >= 1 && no <= all.size()) return no;
   return fail(Errc::NotFound,
               text("there is no request or watch {}: the requests up to this step are r1 to r{}, "

@@ -11,8 +11,8 @@ Result<bool> run_to_point(Interpreter& on, const Arguments& arguments) {
   const std::string name = arguments.text("MEMBER");
   const auto member = member_of(on.world(), name);
   if (!member) return fail(member.error());
-  const std::string wanted = arguments.text("POINT");
-  const auto point = server::find_crash_point(wanted);
+  const std::string point_name = arguments.text("POINT");
+  const auto point = server::find_crash_point(point_name);
   if (!point) return fail(point.error());
   const auto stop =
       on.advance(Interpreter::AtPoint{*member, *point}, on.world().now() + seconds(30).value());
@@ -23,7 +23,7 @@ Result<bool> run_to_point(Interpreter& on, const Arguments& arguments) {
     return phase ? on.perform(*phase).map([] { return true; }) : Result<bool>(true);
   }
   return fail(Errc::Budget,
-              text("{} did not reach the crash point (failpoint) {} within 30s", name, wanted));
+              text("{} did not reach the crash point (failpoint) {} within 30s", name, point_name));
 }
 
 }  // namespace orrery::script

@@ -29,8 +29,9 @@ std::vector<sim::Action> timeout_of(const sim::World& world, std::uint32_t membe
 
 // The seed has fixed whose election timeout is the shortest, but in a real cluster that is chance. So when an election
 // is due and the seed's order is exhausted, this searches again with each member timing out first.
-Result<Explored> explore_timeouts(Interpreter& on, const Expression& wanted, const Reach& reach) {
-  auto all = explore(on.world(), wanted, reach, on.progress_callback());
+Result<Explored> explore_timeouts(Interpreter& on, const Expression& condition,
+                                  const Reach& reach) {
+  auto all = explore(on.world(), condition, reach, on.progress_callback());
   const bool is_election_due =
       leader_number(on.world()) == 0 || !on.world().network().cuts().empty();
   if (!all || !all->is_whole || !is_election_due) return all;
@@ -39,7 +40,7 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& wanted, con
     std::vector<sim::Action> path = timeout_of(world, member);
     const auto performs = [&](const sim::Action& one) { return world.perform(one).has_value(); };
     if (path.empty() || !std::ranges::all_of(path, performs)) continue;
-    const auto one = explore(world, wanted, reach, on.progress_callback());
+    const auto one = explore(world, condition, reach, on.progress_callback());
     if (!one) return one;
     all->states += one->states;
     all->is_whole = all->is_whole && one->is_whole;
@@ -56,8 +57,8 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
   Reach reach;
   reach.states = arguments.count("COUNT", reach.states);
   reach.crashes = static_cast<std::uint32_t>(arguments.count("N", 0));
-  const Expression wanted = arguments.expression("CONDITION");
-  const Result<Explored> explored = explore_timeouts(on, wanted, reach);
+  const Expression condition = arguments.expression("CONDITION");
+  const Result<Explored> explored = explore_timeouts(on, condition, reach);
   if (!explored) return fail(explored.error());
   const Explored& found = *explored;
   if (!found.is_found) {
@@ -67,14 +68,14 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
                      text("{} holds in none of the {} states searched. The search varies the order "
                           "of simultaneous events and which member's election timeout fires first. "
                           "It does not vary other timeouts, and it does not delay or drop messages",
-                          to_text(wanted), found.states))
+                          to_text(condition), found.states))
                : fail(Errc::Budget,
                       text("{} is not true in any of the {} states searched; raise "
                            "the limit with `among COUNT`. The search varies the order of "
                            "simultaneous events and, once all orders are tried, which member's "
                            "election timeout fires first. It does not vary other timeouts, and it "
                            "does not delay or drop messages",
-                           to_text(wanted), found.states));
+                           to_text(condition), found.states));
   }
   on.note(text("the condition becomes true after {} steps; {} states were searched",
                found.actions.size(), found.states));

@@ -47,15 +47,15 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   config.bugs = std::move(binaries->bugs);
   config.omitted_rules = std::move(*omitted);
   config.program = cluster.program;
-  if (!binaries->told.empty()) note(binaries->told);
-  note(text("{}, seed {}, version {}{}", narration::count_words(cluster.members, "member"),
+  if (!binaries->notice.empty()) note(binaries->notice);
+  note(text("{}, seed {}, version {}{}", narration::count_text(cluster.members, "member"),
             cluster.seed, server::to_text(config.version), bugs_text(config.bugs)));
   if (cluster.preset.starts_with('v')) note(std::string(server::kPresetLimit));
   if (!config.omitted_rules.empty()) {
     note("safety rules switched off: " + server::omitted_rules_text(config.omitted_rules));
   }
   adopt(sim::Timeline(config));
-  return hear_programs();
+  return process_program_replies();
 }
 
 namespace {
@@ -140,10 +140,10 @@ Result<void> is_a_port(const Arguments& arguments) {
 }
 
 Result<void> request_listen(Interpreter& on, const Arguments& arguments) {
-  Listen wish{.port = static_cast<std::uint16_t>(arguments.count("N", 0))};
-  if (arguments.has("here")) wish.kind = Listen::Kind::Here;
-  if (arguments.has("close")) wish.kind = Listen::Kind::Close;
-  on.demand(wish);
+  Listen request{.port = static_cast<std::uint16_t>(arguments.count("N", 0))};
+  if (arguments.has("here")) request.kind = Listen::Kind::Here;
+  if (arguments.has("close")) request.kind = Listen::Kind::Close;
+  on.demand(request);
   return {};
 }
 

@@ -10,26 +10,27 @@ namespace orrery::script {
 namespace {
 
 // All disks are made first, so that a bad file changes nothing.
-Result<Actions> restored_disks(const sim::World& world, const RestoreSnapshot& wish,
+Result<Actions> restored_disks(const sim::World& world, const RestoreSnapshot& request,
                                BytesView file) {
   datadir::RestoreOptions options;
   options.cluster.clear();
-  for (const std::uint32_t no : wish.members) {
+  for (const std::uint32_t no : request.members) {
     const auto& peer = world.member(no).plan().peers[no - 1];
     options.cluster.push_back({.name = peer.name, .url = peer.peer_url});
   }
-  if (!wish.token.empty()) options.token = wish.token;
-  options.skip_hash_check = wish.skip_hash_check;
-  options.bump_revision = wish.bump_revision;
+  if (!request.token.empty()) options.token = request.token;
+  options.skip_hash_check = request.skip_hash_check;
+  options.bump_revision = request.bump_revision;
   Actions out;
-  for (const std::uint32_t no : wish.members) {
+  for (const std::uint32_t no : request.members) {
     const server::Member& member = world.member(no);
     options.name = member.name();
     options.release = member.behavior().entry_format;
     options.keeps_old_members =
         member.behavior().release_does(server::Change::RestoreKeepsOldMembers);
     const auto disk = datadir::restore_snapshot(file, options);
-    if (!disk) return fail(Errc::InvalidArgument, text("{}: {}", wish.file, disk.error().detail));
+    if (!disk)
+      return fail(Errc::InvalidArgument, text("{}: {}", request.file, disk.error().detail));
     out.all.emplace_back(
         sim::Install{.member = no, .archive = datadir::Archive(*disk), .is_restored = true});
   }
@@ -38,10 +39,10 @@ Result<Actions> restored_disks(const sim::World& world, const RestoreSnapshot& w
 
 }  // namespace
 
-Outcome Interpreter::restore(const RestoreSnapshot& wish, BytesView file) {
+Outcome Interpreter::restore(const RestoreSnapshot& request, BytesView file) {
   outcome_ = {};
-  begin_line(wish.line);
-  const auto done = perform_aloud(restored_disks(world(), wish, file));
+  begin_line(request.line);
+  const auto done = perform_aloud(restored_disks(world(), request, file));
   if (done) note("the restored members are down until `restart` starts them");
   return take_outcome(done);
 }

@@ -32,11 +32,11 @@ Result<ExecutionCounts> count_executions(Interpreter& on) {
 // The outcomes in this step and the count on this branch, for the line below a condition.
 std::string annotation_of(const SourceSite& site, const StepTrace& trace,
                           const ExecutionCounts& counts) {
-  constexpr std::size_t kMostOutcomes = 5;
+  constexpr std::size_t kMaxOutcomes = 5;
   std::vector<std::string> parts;
   for (const TracedLine& one : trace.lines) {
     if (!one.condition || !site.contains(one.file, one.line)) continue;
-    if (parts.size() < kMostOutcomes) parts.push_back(outcome_text(*one.condition));
+    if (parts.size() < kMaxOutcomes) parts.push_back(outcome_text(*one.condition));
   }
   parts.push_back(to_text(counts.of(site), site));
   return joined(parts, "; ");
@@ -188,7 +188,7 @@ Result<void> next_execution(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<SafetyRule> rule_for_new_run(const Interpreter& on, const Arguments& arguments) {
-  if (!on.in_lab() || on.task_words().empty())
+  if (!on.in_lab() || on.task_text().empty())
     return server::parse_safety_rule(arguments.text("RULE"));
   return fail(Errc::InvalidState,
               "loading a counterexample would replace the cluster that this lab's task uses; start "

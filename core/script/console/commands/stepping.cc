@@ -77,7 +77,7 @@ Result<bool> step_story(Interpreter& on) {
   const auto stop = on.advance(Interpreter::Holds{*goal}, std::nullopt);
   if (!stop) return fail(stop.error());
   if (on.world().steps() != end) return true;  // a breakpoint came first
-  if (press.end() != narration::StepPress::End::Told) {
+  if (press.end() != narration::StepPress::End::Narrated) {
     on.note(text("{} smaller steps, and nothing to tell", press.steps()));
     return true;
   }
@@ -88,7 +88,7 @@ Result<bool> step_story(Interpreter& on) {
 
 Result<void> step_notable(Interpreter& on, std::uint64_t count) {
   if (on.timeline().at_tip()) {
-    if (auto heard = on.hear_programs(); !heard) return heard;
+    if (auto processed = on.process_program_replies(); !processed) return processed;
   }
   for (std::uint64_t i = 0; i < count && !on.break_met(); ++i) {
     const auto stepped = step_to_notable(on);
@@ -104,8 +104,8 @@ Result<void> step(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t count = arguments.count("N", 1);
   if (arguments.has("notable")) return step_notable(on, count);
   for (std::uint64_t i = 0; i < count && !on.break_met(); ++i) {
-    const auto heard = on.hear_programs();
-    if (!heard) return heard;
+    const auto processed = on.process_program_replies();
+    if (!processed) return processed;
     const auto stepped = arguments.has("story") ? step_story(on) : step_aloud(on, arguments);
     if (!stepped) return fail(stepped.error());
     if (!*stepped) {
@@ -173,7 +173,7 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t steps = on.world().steps() - before;
   const auto due = on.world().next_due();
   if (steps == 0) on.stay_idle(until - on.world().now().value());
-  on.note(text("{}, the clock shows {}{}", narration::count_words(steps, "step"),
+  on.note(text("{}, the clock shows {}{}", narration::count_text(steps, "step"),
                clock_text(on.world().now()),
                steps == 0 && due ? "; the next step is due at " + clock_text(*due) : ""));
   return {};
@@ -192,10 +192,10 @@ int lines_within(const std::string& line) {
 
 // Checks that the nested command line parses.
 Result<void> is_a_line(const Arguments& arguments) {
-  constexpr int kMost = 20;
+  constexpr int kMaxDepth = 20;
   const Capture& line = *arguments.find("TEXT");
-  if (lines_within(line.text) > kMost) {
-    return fail_at(line.place, text("commands may be nested at most {} levels deep", kMost));
+  if (lines_within(line.text) > kMaxDepth) {
+    return fail_at(line.place, text("commands may be nested at most {} levels deep", kMaxDepth));
   }
   SourceLine inner = line_at(line.place, line.text);
   std::ranges::replace(inner.text, '%', '1');
@@ -248,7 +248,7 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
              why_unsettled(on.world()).value_or(why_waiting(on.world(), arguments).value_or(""))));
   }
   on.note(text("settled after {}, the clock shows {}",
-               narration::count_words(on.world().steps() - before, "step"),
+               narration::count_text(on.world().steps() - before, "step"),
                clock_text(on.world().now())));
   return {};
 }
@@ -256,7 +256,7 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
 Result<void> until(Interpreter& on, const Arguments& arguments) {
   using Stop = Interpreter::Stop;
   const Expression goal = arguments.expression("CONDITION");
-  const bool is_told = arguments.has("DURATION");
+  const bool has_duration = arguments.has("DURATION");
   const Nanos within = arguments.duration("DURATION").value_or(kUntilTime);
   const std::uint64_t before = on.world().steps();
   const auto stop =
@@ -264,7 +264,7 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   if (!stop) return fail(stop.error());
   if (*stop == Stop::Reached || *stop == Stop::Break) {
     on.note(text("{}: after {}, the clock shows {}", to_text(goal),
-                 narration::count_words(on.world().steps() - before, "step"),
+                 narration::count_text(on.world().steps() - before, "step"),
                  clock_text(on.world().now())));
     return {};
   }
@@ -275,7 +275,7 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   const std::string when = *stop == Stop::TimeUp ? "within " + duration_text(within)
                                                  : "before the simulation ran out of events";
   const std::string what = text("{} did not become true {}{}", to_text(goal), when, why);
-  if (is_told || *stop == Stop::NothingLeft) return fail(Errc::Expectation, what);
+  if (has_duration || *stop == Stop::NothingLeft) return fail(Errc::Expectation, what);
   return fail(Errc::Budget,
               text("{}{}. To wait longer, add `within DURATION` to the `until` command", what,
                    Interpreter::sides(goal, terms)));
@@ -297,7 +297,7 @@ constexpr std::array kSteppingCommands{
             "commit, change of a watcher's group, snapshot, fault or error, through recorded steps "
             "first",
         .example = "step event 3",
-        .usual = "phase|1",
+        .default_arguments = "phase|1",
         .act = step},
     CommandRow{.name = "perform",
                .alias = "do",

@@ -66,7 +66,7 @@ Result<void> switch_branch(Interpreter& on, const Arguments& arguments) {
 
 Result<void> branches(Interpreter& on, const Arguments& /*none*/) {
   const auto& all = on.timeline().branches();
-  for (sim::BranchNo no = 0; no < all.size(); ++no) {
+  for (sim::BranchId no = 0; no < all.size(); ++no) {
     const sim::Branch& one = all[no];
     const std::string origin =
         one.parent == no ? "" : text(", from {} at step {}", all[one.parent].name, one.fork);
@@ -88,13 +88,13 @@ constexpr std::array kTimeCommands{
                .usage = "[notable] [N]",
                .help = "undoes the last N steps, or goes back by N notable events (see `step`)",
                .example = "back 3",
-               .usual = "1",
+               .default_arguments = "1",
                .act = back},
     CommandRow{.name = "forward",
                .usage = "[N]",
                .help = "redoes N steps that `back` undid",
                .example = "forward 3",
-               .usual = "1",
+               .default_arguments = "1",
                .act = forward},
     CommandRow{.name = "jump",
                .usage = "(COUNT | NAME)",

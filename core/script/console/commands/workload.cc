@@ -104,8 +104,8 @@ class Workload {
 
   // Each request costs about 50 steps, so a large workload groups its writes into transactions.
   Result<void> write(const std::vector<std::string>& writes) {
-    constexpr std::size_t kMostRequests = 250;
-    const std::size_t per_request = (writes.size() + kMostRequests - 1) / kMostRequests;
+    constexpr std::size_t kMaxRequests = 250;
+    const std::size_t per_request = (writes.size() + kMaxRequests - 1) / kMaxRequests;
     for (auto next = writes.begin(); next != writes.end() && !on_.break_met();) {
       std::vector<std::string> batch;
       // etcd rejects a transaction that writes a key twice.
@@ -176,7 +176,7 @@ Result<void> check_workload(const Arguments& arguments) {
 // -- stall
 
 // Bytes that the server can still hand to HTTP/2 for this watch before the send loop blocks.
-std::int64_t room_before_blocking(const sim::World& world, const FoundWatch& found) {
+std::int64_t capacity_before_blocking(const sim::World& world, const FoundWatch& found) {
   const server::Member& member = world.member(found.watch->via);
   const auto* connection = member.running().connections.find(found.client);
   const auto* stream =
@@ -199,7 +199,7 @@ std::string filler_key(const rpc::WatchCreateRequest& request) {
 // A watcher becomes a victim only when its stream's window, the send queue and the event channel are all full. Large
 // values fill the first two, which count bytes, and small ones fill the channel, which counts responses.
 Result<void> stall(Interpreter& on, const Arguments& arguments) {
-  constexpr std::uint64_t kMostPuts = 1000;
+  constexpr std::uint64_t kMaxPuts = 1000;
   constexpr std::int64_t kLargestValue = 4096;
   const std::string name = arguments.text("WATCH");
   if (pool_of(on.world(), name).empty()) {
@@ -208,7 +208,7 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
   if (!find_watch(on.world(), name).watch->paused) {
     if (auto paused = on.run_line("pause " + name); !paused) return paused;
   }
-  for (std::uint64_t puts = 0; puts < kMostPuts && !on.break_met(); ++puts) {
+  for (std::uint64_t puts = 0; puts < kMaxPuts && !on.break_met(); ++puts) {
     const std::string pool = pool_of(on.world(), name);
     if (pool.empty()) {
       return fail(Errc::InvalidState, text("the watch {} ended before its channel filled up, so it "
@@ -222,7 +222,7 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
     }
     const FoundWatch found = find_watch(on.world(), name);
     const auto padding =
-        std::clamp<std::int64_t>(room_before_blocking(on.world(), found), 0, kLargestValue);
+        std::clamp<std::int64_t>(capacity_before_blocking(on.world(), found), 0, kLargestValue);
     auto done = run_request(
         on, text("put {} v{}{} --via=n{}", word_text(filler_key(found.watch->request)), puts + 1,
                  std::string(static_cast<std::size_t>(padding), '.'), found.watch->via));
@@ -231,7 +231,7 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
   if (on.break_met()) return {};
   return fail(Errc::Budget,
               text("the watch {} is still not a victim (blocked on a full channel) after {} puts",
-                   name, kMostPuts));
+                   name, kMaxPuts));
 }
 
 constexpr std::array kWorkloadFlags{

@@ -9,9 +9,9 @@ namespace orrery::script {
 
 std::string to_text(const Executions& executions, const SourceSite& site) {
   if (executions.count == 0) return "never ran";
-  const std::string ran =
+  const std::string count_text =
       executions.count == 1 ? "ran once" : text("ran {} times", executions.count);
-  return site.is_condition ? text("{}, {} false", ran, executions.false_count) : ran;
+  return site.is_condition ? text("{}, {} false", count_text, executions.false_count) : count_text;
 }
 
 bool ExecutionCounts::follow(const sim::Timeline& timeline, std::size_t budget) {

@@ -30,7 +30,7 @@ class ExecutionCounts {
  private:
   void count_next_step(const sim::Timeline& timeline);
 
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
   std::size_t position_ = 0;
   std::optional<sim::World> world_;  // at position_
   LineCounts lines_;

@@ -50,8 +50,8 @@ Executions LineCounts::of(const SourceSite& site, std::uint32_t member) const {
   const auto file = files_.find(site.file);
   if (file == files_.end()) return sum;
   for (const auto& [key, executions] : file->second) {
-    const bool is_wanted = member == 0 || key.second == member;
-    if (is_wanted && site.contains(site.file, key.first)) add_executions(sum, executions);
+    const bool matches = member == 0 || key.second == member;
+    if (matches && site.contains(site.file, key.first)) add_executions(sum, executions);
   }
   return sum;
 }

@@ -35,16 +35,18 @@ bool event_goes_on(const Interpreter& on, std::size_t position, const sim::World
 }
 
 // The notable events that end after `from` and at `to` at the latest, in order.
-std::vector<narration::Told> notable_between(Interpreter& on, std::size_t from, std::size_t to) {
-  std::vector<narration::Told> out;
+std::vector<narration::NarratedStep> notable_between(Interpreter& on, std::size_t from,
+                                                     std::size_t to) {
+  std::vector<narration::NarratedStep> out;
   std::size_t at = from - std::min(from, kNotableOverlap);
   sim::World world = on.world_at(at);
   std::optional<narration::StepNarration> begun;
   while (at < to) {
     const sim::World before = world;
     sim::walk_on(on.timeline(), at++, world);
-    narration::StepNarration told = narration::tell(before, on.timeline().action_before(at), world);
-    if (narration::is_notable(told)) begun = std::move(told);
+    narration::StepNarration step_narration =
+        narration::narrate(before, on.timeline().action_before(at), world);
+    if (narration::is_notable(step_narration)) begun = std::move(step_narration);
     if (!begun || event_goes_on(on, at, world)) continue;
     if (at > from) out.push_back({at, world.now(), std::move(*begun)});
     begun.reset();
@@ -52,7 +54,7 @@ std::vector<narration::Told> notable_between(Interpreter& on, std::size_t from, 
   return out;
 }
 
-Result<std::optional<narration::Told>> next_notable(Interpreter& on) {
+Result<std::optional<narration::NarratedStep>> next_notable(Interpreter& on) {
   const std::size_t length = recorded_length(on);
   for (std::size_t from = on.timeline().position(); from < length; from += kNotableStretch) {
     if (!on.progress_callback().lasts(from, length)) return on.stopped();
@@ -62,11 +64,11 @@ Result<std::optional<narration::Told>> next_notable(Interpreter& on) {
   const narration::StepPress press =
       narration::look_ahead(on.timeline().at_tip() ? on.world() : on.world_at(length),
                             narration::StepPress::to_notable(), on.programs());
-  if (press.end() != narration::StepPress::End::Told) return std::nullopt;
-  return narration::Told{length + press.steps() + press.replies(), {}, press.telling()};
+  if (press.end() != narration::StepPress::End::Narrated) return std::nullopt;
+  return narration::NarratedStep{length + press.steps() + press.replies(), {}, press.telling()};
 }
 
-void print_event(Interpreter& on, narration::Told event) {
+void print_event(Interpreter& on, narration::NarratedStep event) {
   event.when = on.world().now();
   on.say_prose(Piece::Wording::Narration, story_lines(event));
 }

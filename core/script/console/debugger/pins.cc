@@ -45,8 +45,9 @@ std::vector<PinnedValue> Interpreter::pinned_values(const sim::World& before) co
     }
     const auto value = evaluate(expression, WorldTerms(at, std::move(violated), &tracer()));
     // A variable's text is already formatted.
-    const auto* words = value ? get_if<std::string>(&value->held) : nullptr;
-    return words != nullptr && has_term(expression, "var") ? *words : pinned_text(value);
+    const auto* string_value = value ? get_if<std::string>(&value->held) : nullptr;
+    return string_value != nullptr && has_term(expression, "var") ? *string_value
+                                                                  : pinned_text(value);
   };
   std::vector<PinnedValue> out;
   out.reserve(pins_.size());

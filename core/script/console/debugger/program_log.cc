@@ -9,8 +9,8 @@ namespace orrery::script {
 
 void add_program_lines(const server::Member& member, bool was_up, const sim::Action* action,
                        ServerLogLine stamp, std::vector<ServerLogLine>& lines) {
-  const auto add = [&](std::string_view words) {
-    for (const std::string_view line : words_in(words, "\r\n")) {
+  const auto add = [&](std::string_view output) {
+    for (const std::string_view line : split_fields(output, "\r\n")) {
       stamp.text = line;
       // An escape sequence would act on the reader's terminal.
       std::ranges::replace_if(stamp.text, [](unsigned char c) { return c < ' '; }, ' ');
@@ -22,7 +22,7 @@ void add_program_lines(const server::Member& member, bool was_up, const sim::Act
     add(reply->beside);
     const bool has_note = reply->said.find("\"note\"") != std::string::npos;
     for (const Json& effect : has_note ? parse_json(reply->said) : Json::array()) {
-      add(json_words(effect, "note"));
+      add(json_string_field(effect, "note"));
     }
   }
   stamp.level = ServerLogLine::Level::Panic;

@@ -57,13 +57,13 @@ bool is_statement(std::string_view line) {
 
 Result<ProgramPlace> find_program_place(const ProgramSources& sources, std::string_view name) {
   const ProgramPlace parsed = parse_program_line(name);
-  const ProgramPlace wanted = parsed.file.empty() ? ProgramPlace{std::string(name), 1} : parsed;
+  const ProgramPlace requested = parsed.file.empty() ? ProgramPlace{std::string(name), 1} : parsed;
   for (const auto& [path, code] : sources) {
-    if (!names_file(wanted.file, path)) continue;
+    if (!names_file(requested.file, path)) continue;
     const std::size_t count = lines_in(code).size();
-    if (wanted.line <= count) return ProgramPlace{path, wanted.line};
+    if (requested.line <= count) return ProgramPlace{path, requested.line};
     return fail(Errc::NotFound, text("{} has no line {}; expected a number from 1 to {}", path,
-                                     wanted.line, count));
+                                     requested.line, count));
   }
   for (const auto& [path, code] : sources) {
     const std::vector<std::string_view> lines = lines_in(code);
@@ -72,11 +72,12 @@ Result<ProgramPlace> find_program_place(const ProgramSources& sources, std::stri
     return ProgramPlace{path, static_cast<unsigned>(found - lines.begin()) + 1};
   }
   return fail(Errc::NotFound, text("the program has no file or function {}; {}",
-                                   excerpt(wanted.file), reported_files(sources)));
+                                   excerpt(requested.file), reported_files(sources)));
 }
 
-Result<SourceSite> find_program_site(const ProgramSources& sources, const SourceSite& wanted) {
-  const auto place = find_program_place(sources, text("{}:{}", wanted.file, wanted.first_line));
+Result<SourceSite> find_program_site(const ProgramSources& sources, const SourceSite& requested) {
+  const auto place =
+      find_program_place(sources, text("{}:{}", requested.file, requested.first_line));
   if (!place) return fail(place.error());
   const std::vector<std::string_view> lines = lines_in(sources.at(place->file));
   unsigned line = place->line;

@@ -21,19 +21,20 @@ constexpr Nanos kWarnSyncDuration = seconds(1);
 LoggedState logged_state(const server::Member& member) {
   LoggedState out{.status = member.status(), .starts = member.restarts()};
   if (!member.up()) return out;
-  const server::VolatileState& run = member.running();
-  out.role = run.raft.role();
-  out.term = run.raft.term();
-  out.leader = run.raft.leader();
-  out.snapshot = run.snapshot_index;
-  out.first_index = run.raft.log().first_index();
-  const bool deletes = run.compact.phase != server::CompactLane::Phase::IndexPass;
-  if (deletes && !run.compact.jobs.empty()) out.compacting = run.compact.jobs.front().revision;
-  out.victims = victim_count(run);
-  out.active_peers = run.active_since;
+  const server::VolatileState& memory = member.running();
+  out.role = memory.raft.role();
+  out.term = memory.raft.term();
+  out.leader = memory.raft.leader();
+  out.snapshot = memory.snapshot_index;
+  out.first_index = memory.raft.log().first_index();
+  const bool deletes = memory.compact.phase != server::CompactLane::Phase::IndexPass;
+  if (deletes && !memory.compact.jobs.empty())
+    out.compacting = memory.compact.jobs.front().revision;
+  out.victims = victim_count(memory);
+  out.active_peers = memory.active_since;
   out.wal_fsync = slow_wal_fsync(member);
-  if (run.raft_lane.phase != server::RaftLane::Phase::LeaderSend) return out;
-  for (const raftpb::Message& message : run.raft_lane.ready->messages) {
+  if (memory.raft_lane.phase != server::RaftLane::Phase::LeaderSend) return out;
+  for (const raftpb::Message& message : memory.raft_lane.ready->messages) {
     if (message.type == raftpb::MessageType::Heartbeat) out.heartbeats_to.push_back(message.to);
   }
   return out;
@@ -101,28 +102,28 @@ class StepLogger {
   }
 
  private:
-  void add(LogLevel level, std::string words) {
+  void add(LogLevel level, std::string message) {
     lines_.push_back(stamp_);
     lines_.back().level = level;
-    lines_.back().text = std::move(words);
+    lines_.back().text = std::move(message);
   }
 
-  void info(std::string words) { add(LogLevel::Info, std::move(words)); }
+  void info(std::string message) { add(LogLevel::Info, std::move(message)); }
   std::string self() const { return raft_id(member_.id()); }
 
   void start(const LoggedState& is) {
-    const server::VolatileState& run = member_.running();
+    const server::VolatileState& memory = member_.running();
     if (is.starts <= 1) {
       info(text(R"(starting local member {{"local-member-id":"{}"}})", self()));
     } else {
       info(text(R"(restarting local member {{"local-member-id":"{}","commit-index":{}}})", self(),
-                run.raft.log().committed().value()));
+                memory.raft.log().committed().value()));
     }
     info(text("{} became follower at term {}", self(), is.term.value()));
-    info(text(R"(kvstore restored {{"current-rev":{}}})", run.store.current_revision()));
-    if (run.compact.jobs.empty()) return;
+    info(text(R"(kvstore restored {{"current-rev":{}}})", memory.store.current_revision()));
+    if (memory.compact.jobs.empty()) return;
     info(text(R"(resume scheduled compaction {{"scheduled-compact-revision":{}}})",
-              run.compact.jobs.front().revision));
+              memory.compact.jobs.front().revision));
   }
 
   void fsync(const LoggedState& was, const LoggedState& is) {

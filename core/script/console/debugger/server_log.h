@@ -71,7 +71,7 @@ class ServerLog {
   void replay_until(const sim::Timeline& timeline, std::size_t position);
   void observe(const sim::Action* action);
 
-  sim::BranchNo branch_ = 0;
+  sim::BranchId branch_ = 0;
   std::size_t position_ = 0;
   std::optional<sim::World> world_;  // at position_
   std::vector<MemberState> members_;

@@ -77,16 +77,16 @@ std::string code_without_blanks(std::span<const SourceToken> tokens) {
 
 // The string literals of an expression. Those that are not adjacent are alternatives.
 std::string string_literals_in(std::span<const SourceToken> tokens) {
-  std::string words;
+  std::string literals;
   bool continues = false;
   for (const SourceToken& token : tokens) {
     const bool is_string = token.text.starts_with('"');
-    if (is_string && !continues && !words.empty()) words += " / ";
-    if (is_string) words += token.text.substr(1, token.text.size() - 2);
+    if (is_string && !continues && !literals.empty()) literals += " / ";
+    if (is_string) literals += token.text.substr(1, token.text.size() - 2);
     continues = is_string;
   }
-  std::erase(words, '\\');
-  return words;
+  std::erase(literals, '\\');
+  return literals;
 }
 
 // The qualified name before the first parenthesis; empty if the line cannot start a function.

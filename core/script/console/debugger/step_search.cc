@@ -44,8 +44,9 @@ std::vector<std::string> new_errors(const client::Client& before, const client::
 
 class StepSearch {
  public:
-  StepSearch(std::string_view wanted, std::size_t most) : wanted_(wanted), most_(most) {
-    std::ranges::transform(wanted_, wanted_.begin(), lower_case);
+  StepSearch(std::string_view query, std::size_t max_matches)
+      : query_(query), max_matches_(max_matches) {
+    std::ranges::transform(query_, query_.begin(), lower_case);
   }
 
   // Advances `world` by the step.
@@ -64,16 +65,16 @@ class StepSearch {
   }
 
   void offer(SearchMatch match) {
-    const bool is_found = to_text(match.kind) == wanted_ ||
-                          !std::ranges::search(match.text, wanted_, {}, lower_case).empty();
-    if (is_found && ++result_.total <= most_) result_.matches.push_back(std::move(match));
+    const bool is_found = to_text(match.kind) == query_ ||
+                          !std::ranges::search(match.text, query_, {}, lower_case).empty();
+    if (is_found && ++result_.total <= max_matches_) result_.matches.push_back(std::move(match));
   }
 
   SearchResult take_result() { return std::move(result_); }
 
  private:
-  std::string wanted_;
-  std::size_t most_;
+  std::string query_;
+  std::size_t max_matches_;
   SearchResult result_;
 };
 
@@ -90,15 +91,15 @@ std::string_view to_text(SearchMatch::Kind kind) {
   return {};
 }
 
-SearchResult search_steps(const sim::Timeline& timeline, std::string_view wanted, std::size_t most,
-                          const ProgressCallback& progress) {
+SearchResult search_steps(const sim::Timeline& timeline, std::string_view query,
+                          std::size_t max_matches, const ProgressCallback& progress) {
   constexpr std::size_t kStepsPerReport = 1024;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   sim::Timeline whole = timeline;
   check(whole.jump(length).has_value(), "a branch has an end");
   const std::vector<ServerLogLine> log = ServerLog().lines(whole, 0);
   auto line = log.begin();
-  StepSearch search(wanted, most);
+  StepSearch search(query, max_matches);
   sim::World world = whole.world_at(0);
   for (std::size_t position = 0; position <= length; ++position) {
     if (position % kStepsPerReport == 0 && !progress.lasts(position, length)) break;

@@ -29,7 +29,7 @@ struct SearchResult {
 
 // Ignores case, and also searches the steps after the cursor. A kind's name ("fault", "error") finds everything of
 // that kind. If `progress` cancels the search, the result covers the steps searched so far.
-SearchResult search_steps(const sim::Timeline& timeline, std::string_view wanted,
-                          std::size_t most = 200, const ProgressCallback& progress = {});
+SearchResult search_steps(const sim::Timeline& timeline, std::string_view query,
+                          std::size_t max_matches = 200, const ProgressCallback& progress = {});
 
 }  // namespace orrery::script

@@ -89,7 +89,7 @@ Result<void> follow_recording(sim::Timeline recorded, sim::Timeline& edited,
   const bool has_stalled = is_stall(replay.old_violation);
   // A cluster that had stalled may take far more steps in the same time when it works.
   ScheduleFollower follower(edited, programs, 3 * length + (has_stalled ? 10 : 1) * kSpareSteps);
-  if (auto heard = follower.hear_programs(); !heard) return heard;
+  if (auto processed = follower.process_program_replies(); !processed) return processed;
   // A cluster that now recovers behaves quite unlike the recording, which must not hold its timers back.
   const std::size_t end = has_stalled ? recovery_start(recorded) : length;
   sim::World world = recorded.world_at(fork);
@@ -112,10 +112,10 @@ Result<void> follow_recording(sim::Timeline recorded, sim::Timeline& edited,
 }
 
 std::string event_phrase(const std::string& event) {
-  const external_node::EventSummary told = external_node::told_event(event);
-  if (told.on == "message") return text("gets {} from {}", told.what, told.who);
-  if (told.on == "timer") return text("handles its timer {}", told.what);
-  return told.on == "ask" ? text("gets the request {}", told.what) : "starts";
+  const external_node::EventSummary summary = external_node::summarize_event(event);
+  if (summary.on == "message") return text("gets {} from {}", summary.what, summary.source);
+  if (summary.on == "timer") return text("handles its timer {}", summary.what);
+  return summary.on == "ask" ? text("gets the request {}", summary.what) : "starts";
 }
 
 // The first effect of `reply` that `other` lacks, or an empty string. A `kind`, such as "send", restricts it.
@@ -139,8 +139,8 @@ std::string reply_phrase(const sim::Reply& reply, const sim::Reply& other) {
   if (!reply.trouble.empty()) return reply.trouble;
   std::string effect = effect_only_in(reply.said, other.said, "send");
   if (effect.empty() || effect_only_in(other.said, reply.said, "send").empty()) {
-    std::string summary = external_node::answer_words(reply.said);
-    if (!other.trouble.empty() || summary != external_node::answer_words(other.said))
+    std::string summary = external_node::describe_answer(reply.said);
+    if (!other.trouble.empty() || summary != external_node::describe_answer(other.said))
       return summary;
     effect = effect_only_in(reply.said, other.said);
   }

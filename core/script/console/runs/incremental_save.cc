@@ -18,7 +18,7 @@ std::uint64_t bytes_of_disk(const sim::Action& action) {
   return out;
 }
 
-sim::World world_at_fork(const sim::Timeline& timeline, sim::BranchNo no) {
+sim::World world_at_fork(const sim::Timeline& timeline, sim::BranchId no) {
   if (no == 0) return sim::World(timeline.config());
   sim::Timeline copy = timeline;
   const sim::Branch& branch = timeline.branches()[no];
@@ -60,14 +60,14 @@ std::vector<RecordedCommand> BranchRecorder::commands() const {
   return copy.take().commands;
 }
 
-bool IncrementalSave::follow(const sim::Timeline& timeline, std::size_t most) {
-  for (sim::BranchNo no = 0; no < timeline.branches().size(); ++no) {
+bool IncrementalSave::follow(const sim::Timeline& timeline, std::size_t max_steps) {
+  for (sim::BranchId no = 0; no < timeline.branches().size(); ++no) {
     if (no == branches_.size()) {
       branches_.emplace_back(no, timeline.branches()[no].fork, world_at_fork(timeline, no));
     }
     BranchRecorder& branch = branches_[no];
-    for (; !branch.has_caught_up(timeline); --most, ++recorded_) {
-      if (most == 0) return false;
+    for (; !branch.has_caught_up(timeline); --max_steps, ++recorded_) {
+      if (max_steps == 0) return false;
       has_given_up_ = bytes_of_disk(branch.next_action(timeline)) > largest_disk_;
       if (has_given_up_) return true;
       branch.record_step(timeline);
@@ -83,7 +83,7 @@ SavedRun IncrementalSave::run(const sim::Timeline& timeline, RecordedSetup setup
   SavedRun out = run_head(timeline.config());
   out.commands = branches_.front().commands();
   if (all.size() == 1 && timeline.at_tip() && setup == RecordedSetup()) return out;
-  for (sim::BranchNo no = 1; no < all.size(); ++no) {
+  for (sim::BranchId no = 1; no < all.size(); ++no) {
     out.branches.push_back({.name = all[no].name,
                             .parent = all[all[no].parent].name,
                             .fork = all[no].fork,

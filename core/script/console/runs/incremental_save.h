@@ -18,7 +18,7 @@ namespace orrery::script {
 class BranchRecorder {
  public:
   // `world` is the world at position `from`.
-  BranchRecorder(sim::BranchNo branch, std::size_t from, sim::World world)
+  BranchRecorder(sim::BranchId branch, std::size_t from, sim::World world)
       : branch_(branch), from_(from), position_(from), world_(std::move(world)) {}
 
   std::size_t position() const { return position_; }
@@ -35,7 +35,7 @@ class BranchRecorder {
  private:
   const sim::Branch& owner_of_next(const sim::Timeline& timeline) const;
 
-  sim::BranchNo branch_;
+  sim::BranchId branch_;
   std::size_t from_;
   std::size_t position_;
   sim::World world_;
@@ -48,8 +48,8 @@ class IncrementalSave {
   // Recording stops before a step that loads a disk larger than this.
   explicit IncrementalSave(std::uint64_t largest_disk) : largest_disk_(largest_disk) {}
 
-  // Records up to `most` more steps, of any branch. Returns true if it has caught up or given up.
-  bool follow(const sim::Timeline& timeline, std::size_t most);
+  // Records up to `max_steps` more steps, of any branch. Returns true if it has caught up or given up.
+  bool follow(const sim::Timeline& timeline, std::size_t max_steps);
   // The number of steps recorded, on all branches.
   std::size_t position() const { return recorded_; }
   // Whether recording stopped at a disk that was too large.

@@ -219,7 +219,7 @@ class Joiner {
       if (!world().member(id.to.no).up()) continue;
       std::optional<std::uint64_t> number;
       for (const sim::InFlight& message : channel->queue) {
-        if (words_of(message.payload) == one.words) number = message.number;
+        if (payload_digest(message.payload) == one.digest) number = message.number;
       }
       if (number) act(sim::Drop{{id.from, id.to, id.channel, *number}});
     }

@@ -10,7 +10,7 @@
 namespace orrery::script {
 
 // Ignores the fields that a transport omits because its connection implies them.
-Digest words_of(const server::Payload& payload) {
+Digest payload_digest(const server::Payload& payload) {
   const auto* post = get_if<CopyOnWrite<server::SnapshotPost>>(&payload);
   const auto* message = post != nullptr ? &(*post)->message : get_if<raftpb::Message>(&payload);
   if (message == nullptr) {
@@ -85,8 +85,8 @@ class Reader {
 
   void keep(std::vector<Passage>& passages, NodeId from, NodeId to, server::Channel channel,
             const server::Payload& payload) const {
-    const Digest words = words_of(payload);
-    if (words == 0) return;
+    const Digest digest = payload_digest(payload);
+    if (digest == 0) return;
     const bool is_question = holds_alternative<server::CallRequest>(payload);
     const bool is_answer = channel == server::Channel::Calls && !is_question;
     passages.push_back({.step = record_.actions.size(),
@@ -94,7 +94,7 @@ class Reader {
                         .from = is_question ? NodeId(0) : from,
                         .to = is_answer ? NodeId(0) : to,
                         .channel = channel,
-                        .words = words});
+                        .digest = digest});
   }
 
   RecordedMember& record_;

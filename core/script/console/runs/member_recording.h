@@ -24,7 +24,7 @@ struct Passage {
   NodeId from;
   NodeId to;
   server::Channel channel = server::Channel::General;
-  Digest words = 0;  // the message's digest, see words_of()
+  Digest digest = 0;  // the message's digest, see words_of()
 };
 
 struct RecordedMember {
@@ -44,7 +44,7 @@ struct RecordedMember {
 };
 
 // A digest that is equal for a sent message and its delivery. Returns 0 for a payload that is never sent.
-Digest words_of(const server::Payload& payload);
+Digest payload_digest(const server::Payload& payload);
 
 // Errors: the run is not a member's recording, or it diverges at its first line.
 Result<RecordedMember> read_member_record(const std::string& file, const SavedRun& run);

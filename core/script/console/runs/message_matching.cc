@@ -30,7 +30,7 @@ Many by_route(const std::vector<RecordedMember>& records, const std::vector<Nano
   Many out;
   for (std::size_t i = 0; i < records.size(); ++i) {
     for (const Passage& one : records[i].*which) {
-      out[{one.from, one.to, one.channel, one.words}].push_back(
+      out[{one.from, one.to, one.channel, one.digest}].push_back(
           {{i, one.step}, one.time + ahead[i].value()});
     }
   }
@@ -56,7 +56,7 @@ std::optional<std::int64_t> shortest(const Many& sent, const Many& arrived, std:
 void add_lost_messages(const Many& unmatched, const std::map<NodeId, Nanos>& ends,
                        MatchedMessages& out) {
   for (const auto& [route, left] : unmatched) {
-    const auto& [from, to, channel, words] = route;
+    const auto& [from, to, channel, digest] = route;
     const auto end = ends.find(to);
     if (end == ends.end() || channel == server::Channel::Calls) continue;
     for (const Occasion& one : left) {
@@ -66,7 +66,7 @@ void add_lost_messages(const Many& unmatched, const std::map<NodeId, Nanos>& end
                                   .from = from,
                                   .to = to,
                                   .channel = channel,
-                                  .words = words});
+                                  .digest = digest});
     }
   }
 }

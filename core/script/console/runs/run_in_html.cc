@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::string_view kBegin = "<script type=\"text/plain\" id=\"orrery-run\">\n";
 constexpr std::string_view kEnd = "</script>";
-constexpr std::string_view kUsualId = "orrery-run";
+constexpr std::string_view kDefaultId = "orrery-run";
 
 constexpr auto kEntities = std::to_array<std::pair<char, std::string_view>>(
     {{'&', "&amp;"}, {'<', "&lt;"}, {'>', "&gt;"}, {'"', "&quot;"}});
@@ -44,8 +44,8 @@ std::string plain_text(std::string_view html) {
   return out;
 }
 
-std::string in_lower_case(std::string_view words) {
-  std::string out(words);
+std::string in_lower_case(std::string_view text) {
+  std::string out(text);
   std::ranges::transform(out, out.begin(), lower_case);
   return out;
 }
@@ -55,34 +55,34 @@ bool is_run_tag(std::string_view tag) {
   std::string bare(tag);
   std::erase_if(bare, [](char c) { return c == '"' || c == '\''; });
   std::ranges::replace_if(bare, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
-  return (bare + " ").find(text(" id={} ", kUsualId)) != std::string::npos;
+  return (bare + " ").find(text(" id={} ", kDefaultId)) != std::string::npos;
 }
 
 }  // namespace
 
-std::string html_text(std::string_view words) {
+std::string html_text(std::string_view input) {
   std::string out;
-  while (!words.empty()) {
-    const Rune rune = first_rune(words);
+  while (!input.empty()) {
+    const Rune rune = first_rune(input);
     // Browsers replace these bytes when they read a page.
     if (rune.length == 0 || rune.code == 0) {
-      out += text("&#x{:02x};", static_cast<std::uint8_t>(words.front()));
-      words.remove_prefix(1);
+      out += text("&#x{:02x};", static_cast<std::uint8_t>(input.front()));
+      input.remove_prefix(1);
       continue;
     }
-    std::string_view shown = words.substr(0, rune.length);
+    std::string_view shown = input.substr(0, rune.length);
     for (const auto& [plain, entity] : kEntities) {
-      if (words.front() == plain) shown = entity;
+      if (input.front() == plain) shown = entity;
     }
     out += shown;
-    words.remove_prefix(rune.length);
+    input.remove_prefix(rune.length);
   }
   return out;
 }
 
 std::string embed_run(std::string_view run, std::string_view id) {
   std::string out(kBegin);
-  out.replace(out.find(kUsualId), kUsualId.size(), id);
+  out.replace(out.find(kDefaultId), kDefaultId.size(), id);
   return out + html_text(run) + std::string(kEnd) + "\n";
 }
 

@@ -129,9 +129,9 @@ bool take_number(server::Settings& settings, const Setting& setting) {
 
 // Settings with their default value are omitted.
 void add_unusual(const server::Settings& settings, std::vector<Setting>& out) {
-  const server::Settings usual;
+  const server::Settings defaults;
   std::vector<std::string> numbers;
-  each_setting(usual, [&](const char* /*name*/, const auto& value) {
+  each_setting(defaults, [&](const char* /*name*/, const auto& value) {
     numbers.push_back(number_text(value));
   });
   std::size_t i = 0;
@@ -165,7 +165,7 @@ Result<void> take_model(server::Settings& settings, const std::string& value) {
 
 // Parses "NAME PEER-URL CLIENT-URL". An empty field is written in quotes.
 Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
-  const auto read = all_words({.file = "place", .number = 1, .text = value});
+  const auto read = all_tokens({.file = "place", .number = 1, .text = value});
   if (!read) return fail(read.error());
   const std::vector<Word>& words = *read;
   if (words.size() != 3) {
@@ -229,7 +229,7 @@ Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
   if (has_members && config.members >= 1 && config.members <= 9) return {};
   if (setting.name == "version") {
     const auto named = server::find_release(setting.value);
-    if (named && named->told.empty() && setting.value.starts_with('v')) {
+    if (named && named->notice.empty() && setting.value.starts_with('v')) {
       config.version = named->release.line;
       config.patch = named->release.patch;
       return {};

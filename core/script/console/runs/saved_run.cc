@@ -8,8 +8,8 @@ namespace orrery::script {
 
 namespace {
 
-void check_line(std::string_view words) {
-  check(words.find('\n') == std::string_view::npos,
+void check_line(std::string_view line) {
+  check(line.find('\n') == std::string_view::npos,
         "what is one line in the file has no line break");
 }
 
@@ -41,7 +41,7 @@ std::string version_2_lines(const SavedRun& run) {
   }
   for (const RecordedProbe& probe : run.setup.probes) {
     check_line(probe.text);
-    out += text("{} {} {}\n", kProbeWords.at(static_cast<std::size_t>(probe.kind)), probe.label,
+    out += text("{} {} {}\n", kProbeCommands.at(static_cast<std::size_t>(probe.kind)), probe.label,
                 probe.text);
   }
   return out + text("position {} {}\n", run.position->branch, run.position->step);

@@ -109,8 +109,8 @@ struct RecordedProbe {
 };
 
 // The first word of a probe's line, by kind.
-inline constexpr std::array<std::string_view, 4> kProbeWords{"break", "source-break", "pin",
-                                                             "always"};
+inline constexpr std::array<std::string_view, 4> kProbeCommands{"break", "source-break", "pin",
+                                                                "always"};
 
 struct RecordedSetup {
   std::vector<RecordedMark> marks = {};

@@ -40,7 +40,7 @@ class RunReader {
   }
 
  private:
-  using Words = std::vector<std::string_view>;
+  using Tokens = std::vector<std::string_view>;
 
   bool at_end() const { return is_over_; }
 
@@ -177,14 +177,14 @@ class RunReader {
   // Returns nothing if the line is of another kind.
   std::optional<Result<void>> read_version_2_line() {
     if (here().starts_with(' ')) return std::nullopt;
-    const Words words = words_in(here());
-    if (words.empty()) return std::nullopt;
-    if (words[0] == "branch") return read_branch(words);
-    if (words[0] == "mark") return read_mark(words);
-    if (words[0] == "position") return read_position(words);
-    const auto kind = std::ranges::find(kProbeWords, words[0]);
-    if (kind == kProbeWords.end()) return std::nullopt;
-    return read_probe(static_cast<RecordedProbe::Kind>(kind - kProbeWords.begin()), words);
+    const Tokens tokens = split_fields(here());
+    if (tokens.empty()) return std::nullopt;
+    if (tokens[0] == "branch") return read_branch(tokens);
+    if (tokens[0] == "mark") return read_mark(tokens);
+    if (tokens[0] == "position") return read_position(tokens);
+    const auto kind = std::ranges::find(kProbeCommands, tokens[0]);
+    if (kind == kProbeCommands.end()) return std::nullopt;
+    return read_probe(static_cast<RecordedProbe::Kind>(kind - kProbeCommands.begin()), tokens);
   }
 
   std::size_t offset_of(std::string_view word) const {
@@ -208,46 +208,46 @@ class RunReader {
     return RecordedPosition{.branch = std::string(branch), .step = *number};
   }
 
-  Result<void> read_branch(const Words& words) {
-    if (words.size() != 4) return expected(R"("branch NAME PARENT STEP")");
+  Result<void> read_branch(const Tokens& tokens) {
+    if (tokens.size() != 4) return expected(R"("branch NAME PARENT STEP")");
     if (run_.setup != RecordedSetup()) {
       return expected("all branches to come before the marks, breakpoints and pins");
     }
-    if (!is_name(words[1]) || length_of(words[1])) {
-      return expected("a name that no other branch has", offset_of(words[1]));
+    if (!is_name(tokens[1]) || length_of(tokens[1])) {
+      return expected("a name that no other branch has", offset_of(tokens[1]));
     }
-    const auto fork = position_in(words[2], words[3]);
+    const auto fork = position_in(tokens[2], tokens[3]);
     if (!fork) return fail(fork.error());
     run_.branches.push_back(
-        {.name = std::string(words[1]), .parent = fork->branch, .fork = fork->step});
+        {.name = std::string(tokens[1]), .parent = fork->branch, .fork = fork->step});
     return {};
   }
 
-  Result<void> read_mark(const Words& words) {
-    if (words.size() != 4) return expected(R"("mark NAME BRANCH STEP")");
-    if (!is_name(words[1]) ||
-        std::ranges::count(run_.setup.marks, words[1], &RecordedMark::name) > 0) {
-      return expected("a name that no other mark has", offset_of(words[1]));
+  Result<void> read_mark(const Tokens& tokens) {
+    if (tokens.size() != 4) return expected(R"("mark NAME BRANCH STEP")");
+    if (!is_name(tokens[1]) ||
+        std::ranges::count(run_.setup.marks, tokens[1], &RecordedMark::name) > 0) {
+      return expected("a name that no other mark has", offset_of(tokens[1]));
     }
-    const auto at = position_in(words[2], words[3]);
+    const auto at = position_in(tokens[2], tokens[3]);
     if (!at) return fail(at.error());
-    run_.setup.marks.push_back({.name = std::string(words[1]), .at = *at});
+    run_.setup.marks.push_back({.name = std::string(tokens[1]), .at = *at});
     return {};
   }
 
-  Result<void> read_probe(RecordedProbe::Kind kind, const Words& words) {
+  Result<void> read_probe(RecordedProbe::Kind kind, const Tokens& tokens) {
     const std::string_view label = kind == RecordedProbe::Kind::Always ? "a name" : "a number";
-    if (words.size() < 3) return expected(text("\"{}\", {} and an expression", words[0], label));
+    if (tokens.size() < 3) return expected(text("\"{}\", {} and an expression", tokens[0], label));
     run_.setup.probes.push_back({.kind = kind,
-                                 .label = std::string(words[1]),
-                                 .text = std::string(trimmed(here().substr(offset_of(words[2])))),
+                                 .label = std::string(tokens[1]),
+                                 .text = std::string(trimmed(here().substr(offset_of(tokens[2])))),
                                  .line = number_});
     return {};
   }
 
-  Result<void> read_position(const Words& words) {
-    if (words.size() != 3) return expected(R"("position BRANCH STEP")");
-    const auto at = position_in(words[1], words[2]);
+  Result<void> read_position(const Tokens& tokens) {
+    if (tokens.size() != 3) return expected(R"("position BRANCH STEP")");
+    const auto at = position_in(tokens[1], tokens[2]);
     if (!at) return fail(at.error());
     run_.position = *at;
     return {};

@@ -118,10 +118,10 @@ bool was_pending(const sim::World& now, const sim::Action& action, const sim::Wo
 }  // namespace
 
 ScheduleFollower::ScheduleFollower(sim::Timeline& timeline, sim::ExternalNodeInterface programs,
-                                   std::size_t most_steps)
-    : timeline_(timeline), programs_(programs), steps_left_(most_steps) {}
+                                   std::size_t max_steps)
+    : timeline_(timeline), programs_(programs), steps_left_(max_steps) {}
 
-Result<void> ScheduleFollower::hear_programs() {
+Result<void> ScheduleFollower::process_program_replies() {
   while (const std::uint32_t member = world().awaited_program()) {
     const auto reply = programs_.ask(world(), member);
     if (!reply) return fail(reply.error());
@@ -138,7 +138,7 @@ Result<bool> ScheduleFollower::perform(const sim::Action& action) {
   if (!is_default) timeline_.mark_last("perform " + sim::to_text(action));
   if (is_default && !is_stepping_) timeline_.mark_last("step phase");
   is_stepping_ = is_default;
-  return hear_programs().map([] { return true; });
+  return process_program_replies().map([] { return true; });
 }
 
 std::optional<sim::Action> ScheduleFollower::next_new_action(const sim::World& recorded,

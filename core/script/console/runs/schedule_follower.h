@@ -19,12 +19,12 @@ namespace orrery::script {
 
 class ScheduleFollower {
  public:
-  // Performs its actions on `timeline`, which must outlive it, and at most `most_steps` of them.
+  // Performs its actions on `timeline`, which must outlive it, and at most `max_steps` of them.
   ScheduleFollower(sim::Timeline& timeline, sim::ExternalNodeInterface programs,
-                   std::size_t most_steps);
+                   std::size_t max_steps);
 
   // Lets the programs reply to their pending events.
-  Result<void> hear_programs();
+  Result<void> process_program_replies();
   // Repeats the action that led from `before` to `after` in the recording. Returns false if it has no counterpart.
   // requires: the action is not a Reply
   Result<bool> follow(const sim::World& before, const sim::Action& action, const sim::World& after);

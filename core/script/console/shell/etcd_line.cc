@@ -44,10 +44,10 @@ std::optional<std::pair<std::string, std::string>> cluster_flag(const std::strin
 // Counts the members: 2 for "a=http://x:2380,a=http://y:2380,b=http://z:2380". Returns 0 if `cluster` cannot start that
 // many.
 std::uint32_t size_of_initial_cluster(const std::string& list) {
-  constexpr std::size_t kMostMembers = 9;
+  constexpr std::size_t kMaxMembers = 9;
   std::set<std::string> names;
   for (const std::string& one : split_list(list)) names.insert(one.substr(0, one.find('=')));
-  return names.size() > kMostMembers ? 0 : static_cast<std::uint32_t>(names.size());
+  return names.size() > kMaxMembers ? 0 : static_cast<std::uint32_t>(names.size());
 }
 
 std::string cluster_command(std::uint32_t members, const Variables& flags) {
@@ -74,7 +74,7 @@ Variables etcd_flags_in_environment(const Variables& environment) {
 Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
   Variables out = etcd_flags_in_environment(environment);
   std::string* awaits_value = nullptr;
-  for (const Word& word : all_words(line).value_or(std::vector<Word>())) {
+  for (const Word& word : all_tokens(line).value_or(std::vector<Word>())) {
     const std::size_t begin = word.text.find_first_not_of('-');
     const std::size_t equals = word.text.find('=');
     if (begin == 0 || begin == std::string::npos || !is_letter(word.text[begin])) {
@@ -91,21 +91,21 @@ Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
 
 void EtcdLines::take(const SourceLine& line, const Variables& flags, std::uint32_t members,
                      bool may_restart, TranslatedCommand& out) {
-  Variables wanted = applied_;
+  Variables variables = applied_;
   std::uint32_t size = members;
   std::vector<std::string> supported;
   std::vector<std::string> ignored;
   for (const auto& [name, value] : flags) {
     const auto flag = cluster_flag(name, flags);
     const std::uint32_t listed = name == "initial-cluster" ? size_of_initial_cluster(value) : 0;
-    if (flag) wanted[flag->first] = flag->second;
+    if (flag) variables[flag->first] = flag->second;
     if (listed != 0) size = listed;
     (flag || listed != 0 ? supported : ignored).push_back("--" + name);
   }
-  const std::string command = cluster_command(size, wanted);
-  const bool differs = size != members || wanted != applied_;
+  const std::string command = cluster_command(size, variables);
+  const bool differs = size != members || variables != applied_;
   if (differs && may_restart) {
-    applied_ = wanted;
+    applied_ = variables;
     ++clusters_;
     out.lines.push_back({line.file, line.number, command});
     out.notes.push_back(text("applied {} as `{}`", joined(supported, ", "), command));

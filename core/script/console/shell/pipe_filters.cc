@@ -25,9 +25,9 @@ struct FilterCall {
   std::map<char, std::string> options = {};  // by letter, with their values
   std::vector<std::string> operands = {};
 
-  std::string option(char letter, std::string_view usual) const {
+  std::string option(char letter, std::string_view default_value) const {
     const auto found = options.find(letter);
-    return found == options.end() ? std::string(usual) : found->second;
+    return found == options.end() ? std::string(default_value) : found->second;
   }
 };
 
@@ -188,9 +188,11 @@ Result<FilterOutput> awk(std::string_view input, const FilterCall& call) {
   }
   FilterOutput out;
   for (const std::string_view line : lines_in(input)) {
-    const auto fields = separator == " " ? words_in(line, " \t") : fields_in(line, separator);
-    const std::size_t wanted = number ? *number : fields.size();
-    out.text += wanted == 0 ? line : wanted <= fields.size() ? fields[wanted - 1] : "";
+    const auto fields = separator == " " ? split_fields(line, " \t") : fields_in(line, separator);
+    const std::size_t field_number = number ? *number : fields.size();
+    out.text += field_number == 0               ? line
+                : field_number <= fields.size() ? fields[field_number - 1]
+                                                : "";
     out.text += '\n';
   }
   return out;
@@ -208,9 +210,9 @@ constexpr std::array kFilters{
 };
 
 // Reads "-o", "-oE", "-f2" or "-d ' '", and advances `at` to a value that is a word of its own.
-Result<void> take_options(const FilterRow& row, const std::vector<Word>& words, std::size_t& at,
+Result<void> take_options(const FilterRow& row, const std::vector<Word>& argv, std::size_t& at,
                           FilterCall& call) {
-  const std::string& word = words[at].text;
+  const std::string& word = argv[at].text;
   if (word.starts_with("--")) return unsupported(word);
   for (std::size_t i = 1; i < word.size(); ++i) {
     const std::string option{'-', word[i]};
@@ -221,27 +223,26 @@ Result<void> take_options(const FilterRow& row, const std::vector<Word>& words, 
     if (row.valued.find(word[i]) == std::string_view::npos) return unsupported(option);
     if (call.options.contains(word[i])) return fail(Errc::Syntax, "a second " + option);
     const bool is_joined = i + 1 < word.size();
-    if (!is_joined && at + 1 == words.size())
-      return fail(Errc::Syntax, option + " without a value");
-    call.options[word[i]] = is_joined ? word.substr(i + 1) : words[++at].text;
+    if (!is_joined && at + 1 == argv.size()) return fail(Errc::Syntax, option + " without a value");
+    call.options[word[i]] = is_joined ? word.substr(i + 1) : argv[++at].text;
     break;
   }
   return {};
 }
 
-Result<FilterCall> call_of(const FilterRow& row, const std::vector<Word>& words) {
+Result<FilterCall> call_of(const FilterRow& row, const std::vector<Word>& argv) {
   FilterCall out{.name = std::string(row.name)};
   bool are_options_over = false;
-  for (std::size_t at = 1; at < words.size(); ++at) {
-    const std::string& word = words[at].text;
+  for (std::size_t at = 1; at < argv.size(); ++at) {
+    const std::string& word = argv[at].text;
     if (are_options_over || word.size() < 2 || word[0] != '-') {
       out.operands.push_back(word);
       are_options_over = are_options_over || row.name == "awk";
     } else if (word == "--") {
       are_options_over = true;
-    } else if (row.valued == "n" && words.size() == 2 && is_digit(word[1])) {
+    } else if (row.valued == "n" && argv.size() == 2 && is_digit(word[1])) {
       out.options['n'] = word.substr(1);
-    } else if (const auto taken = take_options(row, words, at, out); !taken) {
+    } else if (const auto taken = take_options(row, argv, at, out); !taken) {
       return fail(taken.error());
     }
   }
@@ -255,21 +256,21 @@ bool is_filter(std::string_view program) {
 }
 
 Result<FilterOutput> filtered(std::string_view input, const SourceLine& source) {
-  const auto words = all_words(source);
-  if (!words) return fail(words.error());
-  if (words->empty()) return fail_at(source.place(0), "expected a program after |");
-  const auto row = std::ranges::find(kFilters, words->front().text, &FilterRow::name);
+  const auto argv = all_tokens(source);
+  if (!argv) return fail(argv.error());
+  if (argv->empty()) return fail_at(source.place(0), "expected a program after |");
+  const auto row = std::ranges::find(kFilters, argv->front().text, &FilterRow::name);
   if (row == kFilters.end()) {
     return fail_at(source.place(0),
                    text("expected grep, cut, head, tail or awk '{{print $1}}' after |, found {}",
-                        excerpt(words->front().text)));
+                        excerpt(argv->front().text)));
   }
-  auto out = call_of(*row, *words).and_then([&](const FilterCall& call) {
+  auto out = call_of(*row, *argv).and_then([&](const FilterCall& call) {
     return row->apply(input, call);
   });
   if (out) return out;
   return fail_at(
-      source.place(words->front().offset),
+      source.place(argv->front().offset),
       text("the built-in {} supports {}, not {}", row->name, row->supported, out.error().detail));
 }
 

@@ -24,7 +24,7 @@ constexpr std::string_view kPrompt = "$";
 
 // The documentation never shows more sample output than this.
 // units: bytes
-constexpr std::size_t kShownMost = 10'000;
+constexpr std::size_t kMaxShown = 10'000;
 
 // "mutex1/694d99fafea88404": the key of a lock or an election.
 bool is_key_of_lease(std::string_view line) {
@@ -178,7 +178,7 @@ Result<ShellLine> Shell::read_pipelines(const SourceLine& line) {
 }
 
 void Shell::take_printed(std::string_view output) {
-  printed_ = line_texts(output.size() > kShownMost ? "" : output);
+  printed_ = line_texts(output.size() > kMaxShown ? "" : output);
 }
 
 // Handles a line that is a plain command or pasted sample output.
@@ -235,7 +235,7 @@ Result<void> Shell::take_input(const PipelineStage& stage, ShellCommand& command
   if (!stage.input) return {};
   const auto line = expanded(*stage.input, Quoting::HereString, variables_, members_);
   if (!line) return fail(line.error());
-  const auto words = all_words(*line);
+  const auto words = all_tokens(*line);
   if (!words) return fail(words.error());
   std::vector<std::string> texts;
   for (const Word& word : *words) texts.push_back(word.text);

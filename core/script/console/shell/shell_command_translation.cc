@@ -70,7 +70,7 @@ std::optional<std::string> as_flag(const std::string& word) {
 }
 
 // An unparsable remainder becomes one word, so that the parser reports the error.
-std::vector<Written> words_of(const SourceLine& line) {
+std::vector<Written> tokenize(const SourceLine& line) {
   std::vector<Written> out;
   for (Scanner scanner(line); !scanner.at_end();) {
     const std::size_t begin = scanner.offset();
@@ -92,14 +92,14 @@ class EtcdctlLine {
   EtcdctlLine(const Variables& environment, ExampleHosts& machines, TranslatedCommand& out)
       : environment_(environment), machines_(machines), out_(out) {}
 
-  void take(const SourceLine& line, const std::vector<Written>& words) {
-    for (std::size_t i = 0; i < words.size(); ++i) {
-      if (!is_over_ && words[i].is_flag()) {
-        if (!line.text.substr(0, words[i].end).ends_with(words[i].raw)) is_changed_ = true;
-        take_flag(words, i);
+  void take(const SourceLine& line, const std::vector<Written>& argv) {
+    for (std::size_t i = 0; i < argv.size(); ++i) {
+      if (!is_over_ && argv[i].is_flag()) {
+        if (!line.text.substr(0, argv[i].end).ends_with(argv[i].raw)) is_changed_ = true;
+        take_flag(argv, i);
       } else {
-        plain_.push_back(words[i].text);
-        keep(words[i].raw);
+        plain_.push_back(argv[i].text);
+        keep(argv[i].raw);
       }
     }
     add_login();
@@ -116,16 +116,16 @@ class EtcdctlLine {
   }
 
   // Advances to the flag's value if it is a separate word.
-  static std::string value_of(const std::vector<Written>& words, std::size_t& at) {
-    const std::size_t equals = words[at].text.find('=');
-    if (equals != std::string::npos) return words[at].text.substr(equals + 1);
-    return at + 1 < words.size() ? words[++at].text : "";
+  static std::string value_of(const std::vector<Written>& argv, std::size_t& at) {
+    const std::size_t equals = argv[at].text.find('=');
+    if (equals != std::string::npos) return argv[at].text.substr(equals + 1);
+    return at + 1 < argv.size() ? argv[++at].text : "";
   }
 
-  void take_flag(const std::vector<Written>& words, std::size_t& at) {
-    const std::string_view name = words[at].name();
+  void take_flag(const std::vector<Written>& argv, std::size_t& at) {
+    const std::string_view name = argv[at].name();
     const auto left_out = std::ranges::find(kLeftOut, name, &LeftOut::name);
-    said_.insert(std::string(name));
+    given_flags_.insert(std::string(name));
     if (name == "--") is_over_ = true;
     if (name == "--help" || name == "-h") {
       wants_help_ = true;
@@ -133,28 +133,28 @@ class EtcdctlLine {
       if (name == "--command-timeout") {
         out_.notes.emplace_back("ignored --command-timeout; simulated clients use the default");
       }
-      if (left_out->has_value) (void)value_of(words, at);
+      if (left_out->has_value) (void)value_of(argv, at);
       is_changed_ = true;
     } else if (name == "--password") {
-      password_ = value_of(words, at);
+      password_ = value_of(argv, at);
       is_changed_ = true;
     } else if (name == "--user") {
-      const std::string raw = words[at].raw;
-      user_ = value_of(words, at);
-      user_raw_ = raw.find('=') != std::string::npos ? raw : raw + " " + words[at].raw;
+      const std::string raw = argv[at].raw;
+      user_ = value_of(argv, at);
+      user_raw_ = raw.find('=') != std::string::npos ? raw : raw + " " + argv[at].raw;
     } else if (name == "--endpoints") {
-      take_endpoints(words, at);
+      take_endpoints(argv, at);
     } else {
-      keep(words[at].raw);
+      keep(argv[at].raw);
     }
   }
 
-  void take_endpoints(const std::vector<Written>& words, std::size_t& at) {
+  void take_endpoints(const std::vector<Written>& argv, std::size_t& at) {
     const std::size_t begin = at;
-    const std::string said = value_of(words, at);
-    const std::string here = machines_.here(said, out_.notes);
-    if (here != said) return change("--endpoints=" + word_text(here));
-    for (std::size_t i = begin; i <= at; ++i) keep(words[i].raw);
+    const std::string endpoints = value_of(argv, at);
+    const std::string here = machines_.here(endpoints, out_.notes);
+    if (here != endpoints) return change("--endpoints=" + word_text(here));
+    for (std::size_t i = begin; i <= at; ++i) keep(argv[i].raw);
   }
 
   std::string variable(std::string_view name) const {
@@ -163,31 +163,32 @@ class EtcdctlLine {
   }
 
   void add_login() {
-    const bool is_told = !user_.empty();
-    const std::string user = is_told ? user_ : variable("ETCDCTL_USER");
+    const bool has_user = !user_.empty();
+    const std::string user = has_user ? user_ : variable("ETCDCTL_USER");
     const std::string password = password_.empty() ? variable("ETCDCTL_PASSWORD") : password_;
     if (user.empty()) return;
     const bool is_whole = user.find(':') != std::string::npos || password.empty();
-    if (is_told && is_whole) return keep(user_raw_);
+    if (has_user && is_whole) return keep(user_raw_);
     change("--user=" + word_text(is_whole ? user : user + ":" + password));
   }
 
   void add_environment() {
     const std::string endpoints = variable("ETCDCTL_ENDPOINTS");
-    if (!said_.contains("--endpoints") && !endpoints.empty()) {
+    if (!given_flags_.contains("--endpoints") && !endpoints.empty()) {
       change("--endpoints=" + word_text(machines_.here(endpoints, out_.notes)));
     }
     const std::string format = variable("ETCDCTL_WRITE_OUT");
-    const bool says_format = std::ranges::any_of(said_, [](const std::string& name) {
+    const bool says_format = std::ranges::any_of(given_flags_, [](const std::string& name) {
       return name == "--write-out" || name.starts_with("-w");
     });
     if (!says_format && !format.empty()) change("--write-out=" + word_text(format));
-    if (!said_.contains("--hex") && variable("ETCDCTL_HEX") == "true") change("--hex");
+    if (!given_flags_.contains("--hex") && variable("ETCDCTL_HEX") == "true") change("--hex");
   }
 
   void finish(const SourceLine& line) {
     const std::string name = plain_.empty() ? "" : plain_.front();
-    const bool is_interactive = said_.contains("-i") || said_.contains("--interactive");
+    const bool is_interactive =
+        given_flags_.contains("-i") || given_flags_.contains("--interactive");
     if (name == "watch" && is_interactive && plain_.size() == 1) {
       out_.notes.emplace_back(
           "`watch KEY` starts a watch, and `progress` requests a progress notification for the "
@@ -207,8 +208,8 @@ class EtcdctlLine {
   ExampleHosts& machines_;
   TranslatedCommand& out_;
   std::string text_;
-  std::vector<std::string> plain_;  // the words that are no flags
-  std::set<std::string> said_;      // the flags
+  std::vector<std::string> plain_;     // the words that are no flags
+  std::set<std::string> given_flags_;  // the flags
   std::string user_;
   std::string user_raw_;
   std::string password_;
@@ -218,23 +219,23 @@ class EtcdctlLine {
 };
 
 // The member that a line such as `goreman run stop etcd2` names, or 0.
-std::uint32_t member_run(const std::vector<Written>& words) {
+std::uint32_t member_run(const std::vector<Written>& argv) {
   constexpr std::string_view kStem = "etcd";
-  if (words.size() != 4 || words[1].text != "run" || !words[3].text.starts_with(kStem)) return 0;
-  const std::string name = "n" + words[3].text.substr(kStem.size());
+  if (argv.size() != 4 || argv[1].text != "run" || !argv[3].text.starts_with(kStem)) return 0;
+  const std::string name = "n" + argv[3].text.substr(kStem.size());
   return is_member_name(name) ? static_cast<std::uint32_t>(std::stoul(name.substr(1))) : 0;
 }
 
 // `etcd grpc-proxy start --listen-addr=127.0.0.1:23790`
-bool take_proxy(const std::vector<Written>& words, ExampleHosts& machines, TranslatedCommand& out) {
+bool take_proxy(const std::vector<Written>& argv, ExampleHosts& machines, TranslatedCommand& out) {
   constexpr std::string_view kListen = "--listen-addr";
   const bool is_proxy =
-      words.size() > 1 && (words[1].text == "grpc-proxy" || words[1].text == "gateway");
-  for (std::size_t i = 2; is_proxy && i < words.size(); ++i) {
-    if (words[i].name() != kListen) continue;
-    const bool is_joined = words[i].text.size() > kListen.size();
-    const std::string at = is_joined ? words[i].text.substr(kListen.size() + 1)
-                                     : words[std::min(i + 1, words.size() - 1)].text;
+      argv.size() > 1 && (argv[1].text == "grpc-proxy" || argv[1].text == "gateway");
+  for (std::size_t i = 2; is_proxy && i < argv.size(); ++i) {
+    if (argv[i].name() != kListen) continue;
+    const bool is_joined = argv[i].text.size() > kListen.size();
+    const std::string at = is_joined ? argv[i].text.substr(kListen.size() + 1)
+                                     : argv[std::min(i + 1, argv.size() - 1)].text;
     machines.add_proxy(at);
     out.notes.push_back(text("no proxy is started; requests to {} go directly to n1", at));
     return true;
@@ -242,14 +243,14 @@ bool take_proxy(const std::vector<Written>& words, ExampleHosts& machines, Trans
   return false;
 }
 
-void take_members(const SourceLine& line, const std::vector<Written>& words,
+void take_members(const SourceLine& line, const std::vector<Written>& argv,
                   TranslatedCommand& out) {
-  const std::uint32_t member = member_run(words);
+  const std::uint32_t member = member_run(argv);
   if (member == 0) {
     out.notes.emplace_back(kAlreadyRunning);
     return;
   }
-  const std::string_view act = words[2].text == "stop" ? "crash" : "restart";
+  const std::string_view act = argv[2].text == "stop" ? "crash" : "restart";
   out.lines.push_back({line.file, line.number, text("{} n{}", act, member)});
 }
 
@@ -315,16 +316,16 @@ bool starts_etcd(const SourceLine& line) {
 
 Result<void> take_program(const SourceLine& line, const Variables& environment,
                           ExampleHosts& machines, TranslatedCommand& out) {
-  std::vector<Written> words = words_of(line);
-  const std::string program(without_folder(words.front().text));
+  std::vector<Written> argv = tokenize(line);
+  const std::string program(without_folder(argv.front().text));
   if (program == "etcd" || program == "goreman") {
-    if (!take_proxy(words, machines, out)) take_members(line, words, out);
+    if (!take_proxy(argv, machines, out)) take_members(line, argv, out);
     return {};
   }
-  const auto name = std::ranges::find_if(words, [&](const Written& one) {
-    return is_etcdctl(one.text) || (program == "etcdutl" && &one == &words.front());
+  const auto name = std::ranges::find_if(argv, [&](const Written& one) {
+    return is_etcdctl(one.text) || (program == "etcdutl" && &one == &argv.front());
   });
-  if (name == words.end()) {
+  if (name == argv.end()) {
     return fail_at(line.place(0), text("a line that starts with `{}` must run etcdctl, but etcdctl "
                                        "does not appear in this line",
                                        program));
@@ -333,16 +334,16 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
   constexpr std::string_view kName = "etcdctl";
   SourceLine own = line;
   own.text.replace(0, name->end, std::string(name->end - kName.size(), ' ') + std::string(kName));
-  words.erase(words.begin(), name + 1);
+  argv.erase(argv.begin(), name + 1);
   const bool is_status =
-      std::ranges::any_of(words, [](const Written& one) { return one.text == "status"; });
+      std::ranges::any_of(argv, [](const Written& one) { return one.text == "status"; });
   if (program == "etcdutl" && !is_status) {
     return fail_at(line.place(0),
                    "etcdutl works on data directories, which a simulated cluster does not have. "
                    "`open FILE` starts a cluster from a snapshot or from data directories, and "
                    "`snapshot restore FILE` restores the current cluster from a snapshot");
   }
-  EtcdctlLine(environment, machines, out).take(own, words);
+  EtcdctlLine(environment, machines, out).take(own, argv);
   return {};
 }
 

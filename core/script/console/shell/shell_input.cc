@@ -28,10 +28,11 @@ std::string as_double_quoted(std::string_view body) {
   return out + '"';
 }
 
-// Consumes at most `most` digits, and returns the byte with that number.
-char take_byte(std::string_view& rest, int base, std::size_t most) {
+// Consumes at most `max_digits` digits, and returns the byte with that number.
+char take_byte(std::string_view& rest, int base, std::size_t max_digits) {
   const std::string_view digits = rest.substr(
-      0, std::min(most, rest.find_first_not_of(base == 8 ? "01234567" : "0123456789abcdefABCDEF")));
+      0, std::min(max_digits,
+                  rest.find_first_not_of(base == 8 ? "01234567" : "0123456789abcdefABCDEF")));
   rest.remove_prefix(digits.size());
   return static_cast<char>(whole_number<unsigned>(digits, base).value_or(0) & 0xffU);
 }
@@ -61,15 +62,15 @@ Result<char> take_unescaped(std::string_view& rest, Escapes escapes) {
               text("the escape \\{} is not supported here; write a byte as \\xNN", kind));
 }
 
-Result<std::string> echoed(std::span<const Word> words) {
+Result<std::string> echoed(std::span<const Word> argv) {
   std::string flags = "E";
-  while (!words.empty() && words[0].text.size() > 1 && words[0].text[0] == '-' &&
-         words[0].text.find_first_not_of("neE", 1) == std::string::npos) {
-    flags += words[0].text;
-    words = words.subspan(1);
+  while (!argv.empty() && argv[0].text.size() > 1 && argv[0].text[0] == '-' &&
+         argv[0].text.find_first_not_of("neE", 1) == std::string::npos) {
+    flags += argv[0].text;
+    argv = argv.subspan(1);
   }
   std::string out;
-  for (const Word& word : words) out += (&word == words.data() ? "" : " ") + word.text;
+  for (const Word& word : argv) out += (&word == argv.data() ? "" : " ") + word.text;
   if (flags.find('n') == std::string::npos) out += '\n';
   return flags[flags.find_last_of("eE")] == 'e' ? unescaped(out, Escapes::Echo) : out;
 }
@@ -110,23 +111,23 @@ Result<std::string> formatted_once(std::string_view format, std::span<const Word
 }
 
 // As in a shell, the format is reused until no argument is left.
-Result<std::string> printf_output(const SourceLine& line, std::span<const Word> words) {
-  if (!words.empty() && words[0].text == "--") {
-    words = words.subspan(1);
-  } else if (!words.empty() && words[0].text.size() > 1 && words[0].text[0] == '-') {
+Result<std::string> printf_output(const SourceLine& line, std::span<const Word> argv) {
+  if (!argv.empty() && argv[0].text == "--") {
+    argv = argv.subspan(1);
+  } else if (!argv.empty() && argv[0].text.size() > 1 && argv[0].text[0] == '-') {
     return fail_at(
-        line.place(words[0].offset),
+        line.place(argv[0].offset),
         "the console's printf command has no options; put -- before a format that begins with -");
   }
-  if (words.empty()) return fail_at(line.place(line.text.size()), "expected a format after printf");
-  const std::string& format = words[0].text;
-  std::span<const Word> arguments = words.subspan(1);
+  if (argv.empty()) return fail_at(line.place(line.text.size()), "expected a format after printf");
+  const std::string& format = argv[0].text;
+  std::span<const Word> arguments = argv.subspan(1);
   std::string out;
   std::size_t before = 0;
   do {
     before = arguments.size();
     const auto more = formatted_once(format, arguments);
-    if (!more) return fail_at(line.place(words[0].offset), more.error().detail);
+    if (!more) return fail_at(line.place(argv[0].offset), more.error().detail);
     out += *more;
   } while (!arguments.empty() && arguments.size() < before);
   return out;
@@ -171,20 +172,20 @@ bool is_text_source(std::string_view word) {
 }
 
 Result<std::string> text_printed_by(const SourceLine& line, const std::string& input) {
-  const auto words = all_words(line);
-  if (!words) return fail(words.error());
-  const std::span<const Word> arguments = std::span(*words).subspan(1);
-  if (words->back().text == "&" && !words->back().quoted) {
-    return fail_at(line.place(words->back().offset),
+  const auto argv = all_tokens(line);
+  if (!argv) return fail(argv.error());
+  const std::span<const Word> arguments = std::span(*argv).subspan(1);
+  if (argv->back().text == "&" && !argv->back().quoted) {
+    return fail_at(line.place(argv->back().offset),
                    "only a request can run in the background; remove the &");
   }
-  if (words->front().text == "true") return std::string();
-  if (words->front().text == "echo") {
+  if (argv->front().text == "true") return std::string();
+  if (argv->front().text == "echo") {
     return echoed(arguments).or_else([&](const Error& error) -> Result<std::string> {
-      return fail_at(line.place(words->front().offset), error.detail);
+      return fail_at(line.place(argv->front().offset), error.detail);
     });
   }
-  if (words->front().text == "printf") return printf_output(line, arguments);
+  if (argv->front().text == "printf") return printf_output(line, arguments);
   if (arguments.empty() || (arguments.size() == 1 && arguments[0].text == "-")) return input;
   return fail_at(line.place(arguments[0].offset),
                  "the built-in cat does not read files; paste the text as a here-document (<<EOF)");

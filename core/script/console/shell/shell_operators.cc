@@ -33,7 +33,7 @@ bool is_wrapper(const CommandRow& row) {
 // The command's arguments are prose or an expression, or they use "|" themselves.
 bool has_own_syntax(const CommandRow& row) {
   if (row.is_call || is_wrapper(row)) return false;
-  return std::ranges::any_of(words_in(row.usage, " []()|."), [](std::string_view name) {
+  return std::ranges::any_of(split_fields(row.usage, " []()|."), [](std::string_view name) {
     return is_expression(name) || name == "GROUPS" || name == "ACTION" || name == "TEXT";
   });
 }
@@ -97,7 +97,7 @@ bool ends_in_command(std::string_view word) {
   const std::size_t sign = word.find_last_of("|;&");
   if (sign == std::string_view::npos) return false;
   if (word[sign] == '&' && !word.substr(0, sign).ends_with('&')) return false;
-  const std::vector<std::string_view> names = words_in(kCommands);
+  const std::vector<std::string_view> names = split_fields(kCommands);
   return std::ranges::find(names, word.substr(sign + 1)) != names.end();
 }
 
@@ -118,7 +118,7 @@ bool is_meant_for_shell(std::string_view word, bool may_separate) {
 }
 
 // The offsets at which the arguments that were meant for a shell begin and end.
-std::vector<std::pair<std::size_t, std::size_t>> shell_words_in(const SourceLine& line) {
+std::vector<std::pair<std::size_t, std::size_t>> shell_word_spans(const SourceLine& line) {
   std::vector<std::pair<std::size_t, std::size_t>> out;
   if (line.text.find_first_of("<>|&;`$\\") == std::string::npos) return out;
   const CommandRow* row = innermost_row(line);
@@ -171,11 +171,11 @@ std::vector<ShellOperator> operators_of(const SourceLine& line) {
 }
 
 bool has_shell_syntax(const SourceLine& line) {
-  return !shell_words_in(line).empty();
+  return !shell_word_spans(line).empty();
 }
 
 Result<void> refuse_shell_syntax(const SourceLine& line) {
-  const auto words = shell_words_in(line);
+  const auto words = shell_word_spans(line);
   if (words.empty()) return {};
   const auto [begin, end] = words.front();
   return fail_at(line.place(begin),
@@ -199,7 +199,7 @@ Result<void> refuse_shell_syntax(const Script& script) {
 }
 
 std::string with_shell_syntax_quoted(std::string line) {
-  const auto words = shell_words_in({.file = "", .number = 1, .text = line});
+  const auto words = shell_word_spans({.file = "", .number = 1, .text = line});
   for (const auto& [begin, end] : words | std::views::reverse) {
     std::size_t length = end - begin;
     // A generated word that contains ";" is already quoted, so this one separates a txn's requests.

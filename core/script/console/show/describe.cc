@@ -45,25 +45,25 @@ void add_member(const sim::World& world, const Member& member, std::vector<State
   const SafetyRuleSet& omitted = member.plan().omitted_rules;
   if (!omitted.empty()) out.emplace_back(n + " without", server::omitted_rules_text({&omitted, 1}));
   if (!member.up()) return;
-  const VolatileState& run = member.running();
-  const raft::Log& log = run.raft.log();
-  out.emplace_back(n + " role", raft::to_text(run.raft.role()));
-  out.emplace_back(n + " term", number(run.raft.term()));
-  out.emplace_back(n + " vote", name_or_none(world.number_of(run.raft.vote())));
-  out.emplace_back(n + " lead", name_or_none(world.number_of(run.raft.leader())));
+  const VolatileState& memory = member.running();
+  const raft::Log& log = memory.raft.log();
+  out.emplace_back(n + " role", raft::to_text(memory.raft.role()));
+  out.emplace_back(n + " term", number(memory.raft.term()));
+  out.emplace_back(n + " vote", name_or_none(world.number_of(memory.raft.vote())));
+  out.emplace_back(n + " lead", name_or_none(world.number_of(memory.raft.leader())));
   out.emplace_back(n + " last", number(log.last_index()));
   const bool is_etcd = member.program() == nullptr;
   if (is_etcd) out.emplace_back(n + " durable", number(log.storage().last_index()));
   out.emplace_back(n + " commit", number(log.committed()));
   out.emplace_back(n + " applied", number(external_node::applied_index(member)));
   if (!is_etcd) return;
-  out.emplace_back(n + " consistent", number(run.consistent));
-  out.emplace_back(n + " consistent-on-disk", number(run.consistent_on_disk));
-  out.emplace_back(n + " rev", std::to_string(run.store.current_revision()));
-  out.emplace_back(n + " compacted", std::to_string(run.store.compact_revision()));
+  out.emplace_back(n + " consistent", number(memory.consistent));
+  out.emplace_back(n + " consistent-on-disk", number(memory.consistent_on_disk));
+  out.emplace_back(n + " rev", std::to_string(memory.store.current_revision()));
+  out.emplace_back(n + " compacted", std::to_string(memory.store.compact_revision()));
   out.emplace_back(n + " watchers",
-                   text("{} synced, {} unsynced, {} in all", run.watches.synced().size(),
-                        run.watches.unsynced().size(), run.watches.watchers().size()));
+                   text("{} synced, {} unsynced, {} in all", memory.watches.synced().size(),
+                        memory.watches.unsynced().size(), memory.watches.watchers().size()));
   for (const server::LaneId& lane : sim::member_lanes(member)) {
     if (lane.kind == server::LaneKind::StreamSend && lane.choice != 2) continue;
     out.emplace_back(text("{} lane {}", n, server::to_text(lane)),
@@ -85,7 +85,7 @@ void add_network(const sim::World& world, std::vector<StateLine>& out) {
   }
   for (const auto& [link, degraded] : world.network().degraded()) {
     const sim::SetLink fault{link.first, link.second, degraded.quality};
-    out.emplace_back("fault " + narration::fault_words(fault), "yes");
+    out.emplace_back("fault " + narration::describe_fault(fault), "yes");
   }
   for (const auto& [subject, held] : world.held()) {
     const std::string what =
@@ -150,7 +150,7 @@ std::vector<StateLine> state_lines(const sim::World& world) {
   add_network(world, out);
   for (const sim::Action& fault : sim::lasting_faults(world)) {
     if (holds_alternative<sim::SetLink>(fault)) continue;
-    out.emplace_back("fault " + narration::fault_words(fault), "yes");
+    out.emplace_back("fault " + narration::describe_fault(fault), "yes");
   }
   for (const auto& [no, client] : world.clients()) add_client(no, *client, out);
   std::ranges::sort(out);
@@ -183,14 +183,14 @@ std::string member_row(const sim::World& world, const Member& member) {
     return text("{:<4} {}{}\n", member_text(member.no()),
                 server::to_text(invariants::visible_status(member)), why);
   }
-  const VolatileState& run = member.running();
-  const std::string lead = name_or_none(world.number_of(run.raft.leader()));
-  return text(kMemberColumns, member_text(member.no()), raft::to_text(run.raft.role()),
-              run.raft.term().value(), lead, run.raft.log().last_index().value(),
-              run.raft.log().committed().value(), external_node::applied_index(member).value(),
-              member.program() != nullptr
-                  ? ""
-                  : text(kStoreColumns, run.consistent.value(), run.store.current_revision()));
+  const VolatileState& memory = member.running();
+  const std::string lead = name_or_none(world.number_of(memory.raft.leader()));
+  return text(kMemberColumns, member_text(member.no()), raft::to_text(memory.raft.role()),
+              memory.raft.term().value(), lead, memory.raft.log().last_index().value(),
+              memory.raft.log().committed().value(), external_node::applied_index(member).value(),
+              member.program() != nullptr ? ""
+                                          : text(kStoreColumns, memory.consistent.value(),
+                                                 memory.store.current_revision()));
 }
 
 std::string members_heading(const sim::World& world) {
@@ -219,13 +219,13 @@ std::string show_lanes(const Member& member) {
   return out;
 }
 
-std::string show_store(const VolatileState& run) {
-  std::string out = text("revision {}, compacted at {}\n", run.store.current_revision(),
-                         run.store.compact_revision());
+std::string show_store(const VolatileState& memory) {
+  std::string out = text("revision {}, compacted at {}\n", memory.store.current_revision(),
+                         memory.store.compact_revision());
   rpc::RangeRequest all;
   all.key = Blob(BytesView("\0", 1));
   all.range_end = all.key;
-  const auto found = run.store.range(run.backend, all);
+  const auto found = memory.store.range(memory.backend, all);
   if (!found) return out + found.error().detail + "\n";
   for (const mvccpb::KeyValue& pair : found->kvs) {
     out += text("{} = {}  create {} mod {} version {}\n", quoted(pair.key.view()),
@@ -234,10 +234,10 @@ std::string show_store(const VolatileState& run) {
   return out;
 }
 
-std::string show_watch(const VolatileState& run) {
+std::string show_watch(const VolatileState& memory) {
   std::string out;
-  for (const auto& [who, watcher] : run.watches.watchers()) {
-    out += text("{} {} {}: next wanted revision {}, asked for {}\n", watch::to_text(who),
+  for (const auto& [watcher_key, watcher] : memory.watches.watchers()) {
+    out += text("{} {} {}: next wanted revision {}, asked for {}\n", watch::to_text(watcher_key),
                 watch::range_text(watcher), watch::to_text(watcher.place), watcher.min_revision,
                 watcher.start_revision);
   }
@@ -245,16 +245,16 @@ std::string show_watch(const VolatileState& run) {
 }
 
 // Shows which watchers would match if the newest revision's keys were written again, and why the others would not.
-std::string show_matches(const VolatileState& run) {
-  const std::int64_t now = run.store.current_revision();
-  const auto events = run.store.events_in(run.backend, now, now + 1);
+std::string show_matches(const VolatileState& memory) {
+  const std::int64_t now = memory.store.current_revision();
+  const auto events = memory.store.events_in(memory.backend, now, now + 1);
   if (!events || events->empty()) return "nothing has been written\n";
   std::string out;
   for (watch::Event event : *events) {
     event.kv.mod_revision = now + 1;
     out += text("{} at revision {}\n", quoted(event.kv.key.view()), now + 1);
     for (const std::string& line :
-         watch::lines_of(watch::verdicts_of(run.watches, event), run.watches)) {
+         watch::lines_of(watch::verdicts_of(memory.watches, event), memory.watches)) {
       out += "  " + line + "\n";
     }
   }
@@ -289,7 +289,7 @@ std::string show_cluster(const sim::World& world, std::string_view aspect) {
   }
   std::string faults;
   for (const sim::Action& fault : sim::lasting_faults(world)) {
-    faults += narration::fault_words(fault) + "\n";
+    faults += narration::describe_fault(fault) + "\n";
   }
   if (aspect == "faults") {
     return faults.empty() ? "no disk, process, wall-clock, failpoint or link-quality faults\n"

@@ -46,8 +46,8 @@ void read_traced_lines(const Json& runs, EventTrace& out) {
 void read_goroutines(const Json& list, EventTrace& out) {
   auto all = std::make_shared<std::vector<ProgramGoroutine>>();
   for (const Json& one : list) {
-    all->push_back({json_words(one, "name"), json_words(one, "state"),
-                    parse_program_line(json_words(one, "at"))});
+    all->push_back({json_string_field(one, "name"), json_string_field(one, "state"),
+                    parse_program_line(json_string_field(one, "at"))});
   }
   out.goroutines = std::move(all);
 }
@@ -58,8 +58,8 @@ void read_trace_effect(const Json& trace, EventTrace& out) {
     set_variable(out, name, value);
     out.has_state = true;
   }
-  for (const auto& [place, words] : structure_in(trace, "values").items()) {
-    if (words.is_string()) out.remarks[parse_program_line(place)] = words.get<std::string>();
+  for (const auto& [place, remark] : structure_in(trace, "values").items()) {
+    if (remark.is_string()) out.remarks[parse_program_line(place)] = remark.get<std::string>();
   }
   for (const auto& [path, code] : structure_in(trace, "sources").items()) {
     if (!code.is_string()) continue;
@@ -69,8 +69,8 @@ void read_trace_effect(const Json& trace, EventTrace& out) {
   }
   if (const Json& list = structure_in(trace, "goroutines"); list.is_array())
     read_goroutines(list, out);
-  out.note = json_words(trace, "note");
-  out.at = parse_program_line(json_words(trace, "at"));
+  out.note = json_string_field(trace, "note");
+  out.at = parse_program_line(json_string_field(trace, "at"));
 }
 
 void read_recorded_effect(const Json& effect, EventTrace& out) {
@@ -81,10 +81,10 @@ void read_recorded_effect(const Json& effect, EventTrace& out) {
     const bool is_repeated = out.has_state && std::ranges::count(kOfRaft, name) > 0;
     if (!is_repeated && std::ranges::count(kOfLog, name) == 0) set_variable(out, name, value);
   }
-  const std::string note = json_words(effect, "fail") + json_words(effect, "note");
+  const std::string note = json_string_field(effect, "fail") + json_string_field(effect, "note");
   if (note.empty() || (!out.note.empty() && !effect.contains("fail"))) return;
   out.note = note;
-  out.at = parse_program_line(json_words(effect, "at"));
+  out.at = parse_program_line(json_string_field(effect, "at"));
 }
 
 // Removes the `trace` effect from a reply and returns its fields.
@@ -215,7 +215,7 @@ const EventTrace& ProgramTracer::last_event(const sim::World& world, std::uint32
   }
   if (head.start != start || continued != state->so_far) head = {.start = start};
   const auto replies = replay(world, member, head);
-  const std::uint64_t earlier = state->told - state->events.size();
+  const std::uint64_t earlier = state->event_count - state->events.size();
   for (std::size_t at = 0; head.count < count; ++at, ++head.count) {
     const std::string event = text("n{}'s event {}", member, earlier + head.count + 1);
     Result<std::string_view> traced =

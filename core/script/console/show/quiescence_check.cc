@@ -140,10 +140,11 @@ Reason behind(const sim::World& world) {
     const Member& member = world.member(no);
     if (!goes_ahead(world, no)) continue;
     const Index own = member.running().raft.log().committed();
-    const Index wanted = reaches(world, leader, no) ? committed : own;
-    if (member.running().applied >= wanted || is_forgotten(world.member(leader), member)) continue;
+    const Index target_index = reaches(world, leader, no) ? committed : own;
+    if (member.running().applied >= target_index || is_forgotten(world.member(leader), member))
+      continue;
     return text("n{} has applied {} of {} entries", no, member.running().applied.value(),
-                wanted.value());
+                target_index.value());
   }
   return std::nullopt;
 }
@@ -151,32 +152,32 @@ Reason behind(const sim::World& world) {
 // Whether a successor has written entries. If that one is down, no running member need have applied them yet.
 bool is_deposed(const sim::World& world, std::uint32_t leader) {
   const Term term = world.member(leader).running().raft.term();
-  return std::ranges::any_of(sim::all_running(world), [&](const VolatileState* run) {
-    return run->raft.log().last_entry().term > term;
+  return std::ranges::any_of(sim::all_running(world), [&](const VolatileState* memory) {
+    return memory->raft.log().last_entry().term > term;
   });
 }
 
-bool has_output(const VolatileState& run, std::uint64_t no, const server::StreamLane& lane) {
+bool has_output(const VolatileState& memory, std::uint64_t no, const server::StreamLane& lane) {
   return !lane.inbox.empty() || lane.stream.unsent || !lane.stream.outbox.empty() ||
-         !lane.stream.control.empty() || run.watches.has_event(watch::StreamId(no));
+         !lane.stream.control.empty() || memory.watches.has_event(watch::StreamId(no));
 }
 
 Reason at_work(const Member& member) {
-  const VolatileState& run = member.running();
-  if (run.raft_lane.phase != server::RaftLane::Phase::TakeReady) {
-    return text("n{} raft is at {}", member.no(), server::to_text(run.raft_lane.phase));
+  const VolatileState& memory = member.running();
+  if (memory.raft_lane.phase != server::RaftLane::Phase::TakeReady) {
+    return text("n{} raft is at {}", member.no(), server::to_text(memory.raft_lane.phase));
   }
-  if (!run.apply.jobs.empty() || run.apply.phase != server::ApplyLane::Phase::Begin) {
+  if (!memory.apply.jobs.empty() || memory.apply.phase != server::ApplyLane::Phase::Begin) {
     return text("n{} is applying entries", member.no());
   }
-  if (!run.snapshot.jobs.empty()) return text("n{} is taking a snapshot", member.no());
-  if (!run.snap_receive.queue.empty()) return text("n{} is receiving a snapshot", member.no());
-  if (!run.handlers.empty()) return text("n{} is handling a request", member.no());
-  if (!run.compact.jobs.empty()) return text("n{} compacts", member.no());
-  if (!run.watches.unsynced().empty()) return text("n{} has unsynced watchers", member.no());
-  if (run.watches.has_victims()) return text("n{} has victims", member.no());
-  for (const auto& [no, lane] : run.streams) {
-    if (has_output(run, no, lane)) {
+  if (!memory.snapshot.jobs.empty()) return text("n{} is taking a snapshot", member.no());
+  if (!memory.snap_receive.queue.empty()) return text("n{} is receiving a snapshot", member.no());
+  if (!memory.handlers.empty()) return text("n{} is handling a request", member.no());
+  if (!memory.compact.jobs.empty()) return text("n{} compacts", member.no());
+  if (!memory.watches.unsynced().empty()) return text("n{} has unsynced watchers", member.no());
+  if (memory.watches.has_victims()) return text("n{} has victims", member.no());
+  for (const auto& [no, lane] : memory.streams) {
+    if (has_output(memory, no, lane)) {
       return text("n{} has something to send on stream {}", member.no(), no);
     }
   }
@@ -217,12 +218,12 @@ Index judged_from(const sim::World& world) {
   const std::uint32_t leader = leader_number(world);
   if (leader != 0 && is_deposed(world, leader)) return Index(UINT64_MAX);
   if (leader != 0 && has_majority(world, leader)) {
-    const VolatileState& run = world.member(leader).running();
-    if (run.applied == run.raft.log().last_index()) return run.applied;
+    const VolatileState& memory = world.member(leader).running();
+    if (memory.applied == memory.raft.log().last_index()) return memory.applied;
   }
   Index last;
-  for (const VolatileState* run : sim::all_running(world))
-    last = std::max(last, run->raft.log().last_index());
+  for (const VolatileState* memory : sim::all_running(world))
+    last = std::max(last, memory->raft.log().last_index());
   return last;
 }
 
@@ -232,9 +233,9 @@ bool has_leader_with_quorum(const sim::World& world) {
   const VolatileState& own = world.member(leader).running();
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
-    const bool is_heard = goes_ahead(world, no) && reaches(world, leader, no) &&
-                          own.membership.find(member.id()) != nullptr;
-    if (is_heard && member.running().raft.term() > own.raft.term()) return false;
+    const bool is_reachable = goes_ahead(world, no) && reaches(world, leader, no) &&
+                              own.membership.find(member.id()) != nullptr;
+    if (is_reachable && member.running().raft.term() > own.raft.term()) return false;
   }
   return true;
 }

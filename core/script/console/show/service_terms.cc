@@ -28,11 +28,11 @@ Value listed_members(const sim::World& world, const server::Membership& list, bo
   return sorted_list(std::move(names));
 }
 
-Value raft_learners(const sim::World& world, const server::VolatileState& run) {
+Value raft_learners(const sim::World& world, const server::VolatileState& memory) {
   std::vector<std::string> names;
-  for (const NodeId id : run.raft.cluster().members()) {
-    if (!run.raft.cluster().is_learner(id)) continue;
-    const rpc::Member* listed = run.membership.find(id);
+  for (const NodeId id : memory.raft.cluster().members()) {
+    if (!memory.raft.cluster().is_learner(id)) continue;
+    const rpc::Member* listed = memory.membership.find(id);
     rpc::Member unlisted;
     unlisted.id = id;
     names.push_back(listed_name(world, listed == nullptr ? unlisted : *listed));
@@ -90,19 +90,20 @@ Value is_permitted(const auth::AuthStore& store, bool writes, const std::vector<
 std::optional<Result<Value>> service_term(const sim::World& world, std::string_view name,
                                           const server::Member& member,
                                           const std::vector<Value>& arguments) {
-  const server::VolatileState& run = member.running();
-  if (name == "learners") return raft_learners(world, run);
-  if (name == "member_list") return listed_members(world, run.membership, false);
-  if (name == "listed_learners") return listed_members(world, run.membership, true);
-  if (name == "stored_members") return stored_members(world, run.backend);
-  if (name == "cluster_version") return Value(run.membership.version());
-  if (name == "leases") return lease_list(run.lessor);
+  const server::VolatileState& memory = member.running();
+  if (name == "learners") return raft_learners(world, memory);
+  if (name == "member_list") return listed_members(world, memory.membership, false);
+  if (name == "listed_learners") return listed_members(world, memory.membership, true);
+  if (name == "stored_members") return stored_members(world, memory.backend);
+  if (name == "cluster_version") return Value(memory.membership.version());
+  if (name == "leases") return lease_list(memory.lessor);
   if (name == "ttl") return time_to_live(world, member, arguments[1]);
-  if (name == "can_read") return is_permitted(run.auth, false, arguments);
-  if (name == "can_write") return is_permitted(run.auth, true, arguments);
-  if (name == "alarms") return alarm_list(run.alarms.list(rpc::AlarmType::None));
-  if (name == "db_size") return Value(static_cast<std::int64_t>(run.backend.size()));
-  if (name == "db_size_in_use") return Value(static_cast<std::int64_t>(run.backend.size_in_use()));
+  if (name == "can_read") return is_permitted(memory.auth, false, arguments);
+  if (name == "can_write") return is_permitted(memory.auth, true, arguments);
+  if (name == "alarms") return alarm_list(memory.alarms.list(rpc::AlarmType::None));
+  if (name == "db_size") return Value(static_cast<std::int64_t>(memory.backend.size()));
+  if (name == "db_size_in_use")
+    return Value(static_cast<std::int64_t>(memory.backend.size_in_use()));
   return std::nullopt;
 }
 

@@ -31,22 +31,22 @@ ShowTarget what_to_show(const Arguments& arguments) {
   return out;
 }
 
-Result<std::string> shown(const sim::World& world, const ShowTarget& wanted) {
-  if (wanted.party.empty()) {
-    if (has(cluster_aspects(), wanted.aspect)) return show_cluster(world, wanted.aspect);
+Result<std::string> shown(const sim::World& world, const ShowTarget& target) {
+  if (target.party.empty()) {
+    if (has(cluster_aspects(), target.aspect)) return show_cluster(world, target.aspect);
     return fail(Errc::InvalidArgument,
                 text("`show` expects one of {}, or a member or client, found {}",
-                     joined(cluster_aspects(), ", "), excerpt(wanted.aspect)));
+                     joined(cluster_aspects(), ", "), excerpt(target.aspect)));
   }
-  if (const std::uint32_t member = member_number(world, wanted.party)) {
-    if (has(member_aspects(), wanted.aspect)) return show_member(world, member, wanted.aspect);
+  if (const std::uint32_t member = member_number(world, target.party)) {
+    if (has(member_aspects(), target.aspect)) return show_member(world, member, target.aspect);
     return fail(Errc::InvalidArgument,
                 text("after a member, `show` expects one of {}, found {}",
-                     joined(member_aspects(), ", "), excerpt(wanted.aspect)));
+                     joined(member_aspects(), ", "), excerpt(target.aspect)));
   }
-  const std::uint32_t client = client_number(wanted.party);
+  const std::uint32_t client = client_number(target.party);
   if (client == 0 || world.clients().find(client) == nullptr) {
-    return fail(Errc::NotFound, text("there is no member or client {}", wanted.party));
+    return fail(Errc::NotFound, text("there is no member or client {}", target.party));
   }
   return show_client(world, client);
 }

@@ -19,6 +19,6 @@ ShowTarget what_to_show(const Arguments& arguments);
 
 // Errors: NotFound or InvalidArgument, for an unknown member, client or aspect.
 // requires: the aspect is not `violations`, which needs a timeline
-Result<std::string> shown(const sim::World& world, const ShowTarget& wanted);
+Result<std::string> shown(const sim::World& world, const ShowTarget& target);
 
 }  // namespace orrery::script

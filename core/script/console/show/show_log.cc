@@ -39,7 +39,7 @@ std::string auth_about(const rpc::AuthRequest& request) {
 }
 
 std::string entry_about(const sim::World& world, const raftpb::Entry& entry) {
-  if (entry.type != raftpb::EntryType::Normal) return narration::entry_words(world, entry);
+  if (entry.type != raftpb::EntryType::Normal) return narration::describe_entry(world, entry);
   if (!world.config().program.empty()) return std::string(entry.data.view());
   if (entry.data.empty()) return "empty, of a new leader";
   const auto request = datadir::decode_payload(entry.data.view());
@@ -80,7 +80,7 @@ class MemberLog {
     MemberLog out;
     out.member_ = &member;
     if (member.up()) {
-      out.run_ = &member.running();
+      out.memory_ = &member.running();
       return out;
     }
     auto stored = stored_log(member);
@@ -90,21 +90,21 @@ class MemberLog {
   }
 
   std::string name() const { return member_text(member_->no()); }
-  std::string heading() const { return run_ != nullptr ? name() : name() + " (down)"; }
-  Index first() const { return run_ != nullptr ? log().first_index() : stored_.first_index(); }
-  Index last() const { return run_ != nullptr ? log().last_index() : stored_.last_index(); }
+  std::string heading() const { return memory_ != nullptr ? name() : name() + " (down)"; }
+  Index first() const { return memory_ != nullptr ? log().first_index() : stored_.first_index(); }
+  Index last() const { return memory_ != nullptr ? log().last_index() : stored_.last_index(); }
   const raftpb::Entry& at(Index index) const {
-    return run_ != nullptr ? log().at(index) : stored_.at(index);
+    return memory_ != nullptr ? log().at(index) : stored_.at(index);
   }
   std::string_view state_of(Index index) const {
-    return run_ != nullptr ? whereabouts(*member_, index) : "on disk";
+    return memory_ != nullptr ? whereabouts(*member_, index) : "on disk";
   }
 
  private:
-  const raft::Log& log() const { return run_->raft.log(); }
+  const raft::Log& log() const { return memory_->raft.log(); }
 
   const server::Member* member_ = nullptr;
-  const VolatileState* run_ = nullptr;
+  const VolatileState* memory_ = nullptr;
   raft::Storage stored_;
 };
 

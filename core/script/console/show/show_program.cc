@@ -49,11 +49,11 @@ std::string saved_lines(const server::Member& member) {
 
 }  // namespace
 
-std::optional<Result<std::string>> show_program(const sim::World& world, const ShowTarget& wanted,
+std::optional<Result<std::string>> show_program(const sim::World& world, const ShowTarget& target,
                                                 ProgramTracer& tracer) {
-  const std::uint32_t no = member_number(world, wanted.party);
+  const std::uint32_t no = member_number(world, target.party);
   const bool is_etcd = world.config().program.empty();
-  if (wanted.aspect == "variables" && (no != 0 || wanted.party.empty())) {
+  if (target.aspect == "variables" && (no != 0 || target.party.empty())) {
     if (is_etcd) {
       return fail(Errc::Unsupported,
                   "these members run etcd, and only a program of your own reports variables");
@@ -66,41 +66,42 @@ std::optional<Result<std::string>> show_program(const sim::World& world, const S
     return hint.empty() ? out : out + hint + "\n";
   }
   if (is_etcd || no == 0) return std::nullopt;
-  if (wanted.aspect == "disk") return saved_lines(world.member(no));
-  const bool is_shared = wanted.aspect == "log" || wanted.aspect == "raft";
-  if (is_shared || std::ranges::count(member_aspects(), wanted.aspect) == 0) return std::nullopt;
+  if (target.aspect == "disk") return saved_lines(world.member(no));
+  const bool is_shared = target.aspect == "log" || target.aspect == "raft";
+  if (is_shared || std::ranges::count(member_aspects(), target.aspect) == 0) return std::nullopt;
   return text(
       "n{} runs your program, so etcd's `{}` does not apply; try `variables`, `log` or `disk`\n",
-      no, wanted.aspect);
+      no, target.aspect);
 }
 
 Result<Value> variable_term(const sim::World& world, std::string_view name,
                             const std::vector<Value>& arguments, ProgramTracer* tracer) {
-  const auto& who = get<std::string>(arguments[0].held);
+  const auto& member_name = get<std::string>(arguments[0].held);
   const auto& path = get<std::string>(arguments[1].held);
-  const std::uint32_t no = member_number(world, who);
-  if (who.empty()) return fail(Errc::InvalidState, "there is no leader now");
-  if (no == 0) return fail(Errc::NotFound, text("there is no member {}", who));
+  const std::uint32_t no = member_number(world, member_name);
+  if (member_name.empty()) return fail(Errc::InvalidState, "there is no leader now");
+  if (no == 0) return fail(Errc::NotFound, text("there is no member {}", member_name));
   if (world.member(no).program() == nullptr || tracer == nullptr) {
     return fail(Errc::Unsupported,
                 text("`{}` reads the variables of your own program, in the debugger only", name));
   }
   if (world.member(no).status() == server::Status::Down) {
-    return fail(Errc::InvalidState, text("{} is not up", who));
+    return fail(Errc::InvalidState, text("{} is not up", member_name));
   }
   const auto value = tracer->last_event(world, no).value_at(path);
   if (!value) {
-    return fail(Errc::NotFound, text("{} has no variable {}; `show {} variables` lists them", who,
-                                     excerpt(path), who));
+    return fail(Errc::NotFound, text("{} has no variable {}; `show {} variables` lists them",
+                                     member_name, excerpt(path), member_name));
   }
   if (name == "var") {
-    const std::string words = external_node::value_text(*value);
-    const bool is_quoted = words.starts_with('"') && words.find('\\') == std::string::npos;
-    return Value(is_quoted ? words.substr(1, words.size() - 2) : words);
+    const std::string value_text = external_node::value_text(*value);
+    const bool is_quoted =
+        value_text.starts_with('"') && value_text.find('\\') == std::string::npos;
+    return Value(is_quoted ? value_text.substr(1, value_text.size() - 2) : value_text);
   }
   if (const auto number = whole_number<std::int64_t>(*value)) return Value(*number);
   return fail(Errc::InvalidArgument,
-              text("{}'s {} is {}, which is not an integer; `var` gives its text", who,
+              text("{}'s {} is {}, which is not an integer; `var` gives its text", member_name,
                    excerpt(path), excerpt(*value)));
 }
 

@@ -12,7 +12,7 @@
 namespace orrery::script {
 
 // Returns nothing for what `show` prints in the same way for every kind of member.
-std::optional<Result<std::string>> show_program(const sim::World& world, const ShowTarget& wanted,
+std::optional<Result<std::string>> show_program(const sim::World& world, const ShowTarget& target,
                                                 ProgramTracer& tracer);
 
 // Evaluates `var` or `var_number`.

@@ -79,26 +79,26 @@ std::string_view type_text(rpc::PermissionType type) {
 
 std::string show_bucket(const server::Member& member) {
   if (!member.up()) return disk_text(member);
-  const server::VolatileState& run = member.running();
+  const server::VolatileState& memory = member.running();
   std::string index;
-  for (const auto& [key, one] : run.store.index().keys()) {
+  for (const auto& [key, one] : memory.store.index().keys()) {
     index += text(" {}{}", key.view(), mvcc::to_text(one));
   }
-  return text("batch {} rev={} compacted={}\nindex{}\n", bucket_text(run.backend),
-              run.store.current_revision(), run.store.compact_revision(),
+  return text("batch {} rev={} compacted={}\nindex{}\n", bucket_text(memory.backend),
+              memory.store.current_revision(), memory.store.compact_revision(),
               index.empty() ? " empty" : index) +
          disk_text(member);
 }
 
-std::string show_auth(const server::VolatileState& run) {
+std::string show_auth(const server::VolatileState& memory) {
   std::string out =
-      text("auth {}, revision {}\n", run.auth.enabled() ? "on" : "off", run.auth.revision());
-  for (const auto& [name, user] : run.auth.users()) {
+      text("auth {}, revision {}\n", memory.auth.enabled() ? "on" : "off", memory.auth.revision());
+  for (const auto& [name, user] : memory.auth.users()) {
     out += "user " + name + ":";
     for (const std::string& role : user.roles) out += " " + role;
     out += "\n";
   }
-  for (const auto& [name, role] : run.auth.roles()) {
+  for (const auto& [name, role] : memory.auth.roles()) {
     out += "role " + name + ":";
     for (const rpc::Permission& one : role.permissions) {
       out += text(" {} {}", type_text(one.type), quoted(one.key.view()));
@@ -110,10 +110,10 @@ std::string show_auth(const server::VolatileState& run) {
 }
 
 // Only the leader tracks a lease's remaining time.
-std::string show_leases(const server::VolatileState& run, Nanos now) {
+std::string show_leases(const server::VolatileState& memory, Nanos now) {
   std::string out;
-  for (const auto& [id, lease] : run.lessor.leases()) {
-    const std::string left = lease.expiry ? text("{} s left", run.lessor.time_to_live(id, now))
+  for (const auto& [id, lease] : memory.lessor.leases()) {
+    const std::string left = lease.expiry ? text("{} s left", memory.lessor.time_to_live(id, now))
                                           : std::string("the leader knows what is left");
     std::string keys;
     for (const auto& [key, attached] : lease.keys) {

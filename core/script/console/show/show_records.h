@@ -13,8 +13,8 @@
 namespace orrery::script {
 
 std::string show_bucket(const server::Member& member);
-std::string show_auth(const server::VolatileState& run);
+std::string show_auth(const server::VolatileState& memory);
 // `now` is the time on the member's own clock.
-std::string show_leases(const server::VolatileState& run, Nanos now);
+std::string show_leases(const server::VolatileState& memory, Nanos now);
 
 }  // namespace orrery::script

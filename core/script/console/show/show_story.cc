@@ -6,18 +6,19 @@
 
 namespace orrery::script {
 
-std::string story_lines(const narration::Told& told) {
-  std::string out =
-      text("{:>6} {}  {}\n", told.position, clock_text(told.when), told.telling.said.text);
-  for (const narration::Sentence& one : told.telling.more)
+std::string story_lines(const narration::NarratedStep& narrated_step) {
+  std::string out = text("{:>6} {}  {}\n", narrated_step.position, clock_text(narrated_step.when),
+                         narrated_step.telling.sentence.text);
+  for (const narration::Sentence& one : narrated_step.telling.more)
     out += text("{:>18}- {}\n", "", one.text);
   return out;
 }
 
 std::string show_story(const sim::Timeline& timeline, std::size_t count) {
   std::string out;
-  for (const narration::Told& told : narration::last_told(timeline, count))
-    out += story_lines(told);
+  for (const narration::NarratedStep& narrated_step :
+       narration::last_narrated_steps(timeline, count))
+    out += story_lines(narrated_step);
   return out.empty() ? "nothing has happened yet\n" : out;
 }
 

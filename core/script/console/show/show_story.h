@@ -10,7 +10,7 @@
 namespace orrery::script {
 
 // Formats a narrated step with its number and time, followed by its consequences.
-std::string story_lines(const narration::Told& told);
+std::string story_lines(const narration::NarratedStep& narrated_step);
 
 // The last `count` notable events up to the cursor.
 std::string show_story(const sim::Timeline& timeline, std::size_t count);

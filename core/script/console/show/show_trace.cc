@@ -14,12 +14,12 @@ namespace {
 
 using trace::Span;
 
-constexpr std::size_t kMostListed = 8;  // roles, ranges and lookups
+constexpr std::size_t kMaxListed = 8;  // roles, ranges and lookups
 
 std::string first_few(std::vector<std::string> all) {
-  if (all.size() <= kMostListed) return all.empty() ? "nothing" : joined(all, ", ");
-  const std::size_t more = all.size() - kMostListed;
-  all.resize(kMostListed);
+  if (all.size() <= kMaxListed) return all.empty() ? "nothing" : joined(all, ", ");
+  const std::size_t more = all.size() - kMaxListed;
+  all.resize(kMaxListed);
   return text("{} and {} more", joined(all, ", "), more);
 }
 
@@ -27,7 +27,7 @@ std::string ranges_line(const std::vector<trace::KeyRange>& ranges) {
   std::vector<std::string> all;
   all.reserve(ranges.size());
   for (const trace::KeyRange& one : ranges)
-    all.push_back(narration::range_words(one.key, one.range_end));
+    all.push_back(narration::describe_range(one.key, one.range_end));
   return first_few(std::move(all));
 }
 
@@ -39,16 +39,16 @@ std::string role_lines(const trace::PermissionCheck& check) {
            std::ranges::find(deciding->roles, one.role) != deciding->roles.end();
   });
   std::string out;
-  for (std::size_t i = 0; i < std::min(roles.size(), kMostListed); ++i) {
+  for (std::size_t i = 0; i < std::min(roles.size(), kMaxListed); ++i) {
     std::vector<std::string> grants;
     for (const rpc::Permission& one : roles[i].permissions) {
       grants.push_back(text("{} {}", trace::permission_text(one.type),
-                            narration::range_words(one.key, one.range_end)));
+                            narration::describe_range(one.key, one.range_end)));
     }
     out += text("  role {}: {}\n", narration::shown(roles[i].role),
                 roles[i].role == auth::kRoot ? "everything" : first_few(grants));
   }
-  if (roles.size() > kMostListed) out += text("  and {} more roles\n", roles.size() - kMostListed);
+  if (roles.size() > kMaxListed) out += text("  and {} more roles\n", roles.size() - kMaxListed);
   return out;
 }
 
@@ -57,12 +57,12 @@ std::string lookup_lines(const std::vector<trace::Access>& accesses) {
   std::size_t left_out = 0;
   for (std::size_t i = 0; i < accesses.size(); ++i) {
     const trace::Access& one = accesses[i];
-    if (i >= kMostListed && !one.refusal) {
+    if (i >= kMaxListed && !one.refusal) {
       ++left_out;
       continue;
     }
     out += text("  {} {}{}: {}{}\n", trace::permission_text(one.type),
-                narration::range_words(one.keys.key, one.keys.range_end),
+                narration::describe_range(one.keys.key, one.keys.range_end),
                 one.purpose.empty() ? "" : text(" ({})", one.purpose),
                 one.refusal ? "denied, " : "", one.reason);
   }
@@ -123,7 +123,7 @@ std::string span_lines(const trace::TracedRequest& request, const std::vector<Sp
                               : span.first_step == span.last_step
                                   ? text("{}", span.first_step)
                                   : text("{}-{}", span.first_step, span.last_step);
-    const std::string took = narration::time_words(span.ended - span.began.value());
+    const std::string took = narration::time_text(span.ended - span.began.value());
     out += text("  {:<13} {:>7} |{:<24}| {:<8}  {}{}{}\n", is_reached ? steps : "",
                 is_reached ? took : "", is_reached ? axis.bar_of(span) : "", span.place,
                 std::string(static_cast<std::size_t>(span.depth), ' '), span.label,
@@ -142,7 +142,7 @@ std::string txn_lines(const trace::TxnExplanation& txn) {
                          txn.revision == 0 ? "" : text(", made revision {}", txn.revision));
   for (const trace::TxnLine& line : txn.lines) {
     std::vector<std::string> details;
-    if (line.state == trace::TxnLine::State::Ran) details.emplace_back("ran");
+    if (line.state == trace::TxnLine::State::Executed) details.emplace_back("ran");
     if (line.state == trace::TxnLine::State::Skipped) details.emplace_back("skipped");
     if (!line.detail.empty()) details.push_back(line.detail);
     const std::string left =
@@ -155,13 +155,13 @@ std::string txn_lines(const trace::TxnExplanation& txn) {
 }
 
 std::string request_line(const trace::TracedRequest& request, std::size_t position) {
-  std::string who = request.client == 0 ? "" : text(" c{}", request.client);
-  if (!request.user.empty()) who += " as " + narration::shown(request.user);
+  std::string client_label = request.client == 0 ? "" : text(" c{}", request.client);
+  if (!request.user.empty()) client_label += " as " + narration::shown(request.user);
   const std::string took =
       request.has_ended(position)
-          ? text(" ({})", narration::time_words(request.ended - request.began.value()))
+          ? text(" ({})", narration::time_text(request.ended - request.began.value()))
           : "";
-  return text("{}{}: {} -> {}{}", trace::request_name(request.no), who, request.text,
+  return text("{}{}: {} -> {}{}", trace::request_name(request.no), client_label, request.text,
               request.result_at(position), took);
 }
 

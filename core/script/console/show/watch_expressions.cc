@@ -16,13 +16,13 @@ namespace orrery::script {
 namespace {
 
 // An event as a watching client received it.
-struct Heard {
+struct ReceivedEvent {
   std::int64_t revision = 0;  // v2: its index
   std::string value;
 };
 
-std::vector<Heard> heard_by(const client::Watch& watch) {
-  std::vector<Heard> out;
+std::vector<ReceivedEvent> received_by(const client::Watch& watch) {
+  std::vector<ReceivedEvent> out;
   for (const rpc::WatchResponse& response : watch.responses) {
     for (const mvccpb::Event& event : response.events) {
       out.push_back({event.kv.mod_revision, std::string(event.kv.value.view())});
@@ -31,8 +31,8 @@ std::vector<Heard> heard_by(const client::Watch& watch) {
   return out;
 }
 
-std::vector<Heard> heard_by(const client::Poll& poll) {
-  std::vector<Heard> out;
+std::vector<ReceivedEvent> received_by(const client::Poll& poll) {
+  std::vector<ReceivedEvent> out;
   for (const v2watch::V2WatchResponse& answer : poll.answers) {
     if (answer.event) out.push_back({answer.event->index, std::string(answer.event->value.view())});
   }
@@ -40,18 +40,18 @@ std::vector<Heard> heard_by(const client::Poll& poll) {
 }
 
 // A program creates a new watch when its connection breaks or its revision is compacted.
-std::vector<Heard> heard_by(const client::Client& client, std::uint64_t program) {
-  std::vector<Heard> out;
+std::vector<ReceivedEvent> received_by(const client::Client& client, std::uint64_t program) {
+  std::vector<ReceivedEvent> out;
   for (const auto& [number, watch] : client.watches()) {
     if (watch.program != program) continue;
-    std::ranges::move(heard_by(watch), std::back_inserter(out));
+    std::ranges::move(received_by(watch), std::back_inserter(out));
   }
   return out;
 }
 
 // The watch, poll or program that a name refers to.
 struct Follower {
-  std::vector<Heard> heard;
+  std::vector<ReceivedEvent> received;
   bool over = false;
 };
 
@@ -59,51 +59,52 @@ Result<Follower> find_follower(const sim::World& world, std::string_view name) {
   for (const auto& [no, client] : world.clients()) {
     if (const client::Watch* watch = client->find_watch(name)) {
       const bool is_over = watch->state == client::Watch::State::Canceled;
-      return Follower{heard_by(*watch), is_over && watch->buffered.empty()};
+      return Follower{received_by(*watch), is_over && watch->buffered.empty()};
     }
     if (const client::Poll* poll = client->find_poll(name)) {
-      return Follower{heard_by(*poll), poll->state == client::Poll::State::Closed};
+      return Follower{received_by(*poll), poll->state == client::Poll::State::Closed};
     }
     for (const auto& [number, program] : client->programs()) {
-      if (program.name == name) return Follower{heard_by(*client, number), program.over};
+      if (program.name == name) return Follower{received_by(*client, number), program.over};
     }
   }
   return fail(Errc::NotFound, text("there is no watch {}", name));
 }
 
 // The key's value according to a response, or nothing if the response does not cover it.
-std::optional<std::string> told_by(const rpc::RangeRequest& asked, const rpc::RangeResponse& answer,
-                                   std::string_view key) {
-  if (asked.keys_only || asked.count_only) return std::nullopt;
+std::optional<std::string> value_in_response(const rpc::RangeRequest& request,
+                                             const rpc::RangeResponse& answer,
+                                             std::string_view key) {
+  if (request.keys_only || request.count_only) return std::nullopt;
   for (const rpc::KeyValue& one : answer.kvs) {
     if (one.key.view() == key) return std::string(one.value.view());
   }
-  const bool is_missed = asked.range_end.empty() && asked.key.view() == key;
+  const bool is_missed = request.range_end.empty() && request.key.view() == key;
   return is_missed ? std::optional<std::string>("") : std::nullopt;
 }
 
-std::optional<std::string> told_by(const rpc::TxnRequest& asked, const rpc::TxnResponse& answer,
-                                   std::string_view key) {
-  const auto& done = answer.succeeded ? asked.success : asked.failure;
+std::optional<std::string> value_in_response(const rpc::TxnRequest& request,
+                                             const rpc::TxnResponse& answer, std::string_view key) {
+  const auto& done = answer.succeeded ? request.success : request.failure;
   std::optional<std::string> out;
   for (std::size_t i = 0; i < std::min(done.size(), answer.responses.size()); ++i) {
     const auto* range = get_if<rpc::RangeRequest>(&done[i].request);
     const auto* found = get_if<rpc::RangeResponse>(&answer.responses[i].response);
     if (range == nullptr || found == nullptr) continue;
-    if (auto said = told_by(*range, *found, key)) out = std::move(said);
+    if (auto description = value_in_response(*range, *found, key)) out = std::move(description);
   }
   return out;
 }
 
-std::optional<std::string> told_by(const client::Call& call, std::string_view key) {
+std::optional<std::string> value_in_response(const client::Call& call, std::string_view key) {
   if (!call.returned || call.answer->error) return std::nullopt;
   const auto* range = get_if<rpc::RangeRequest>(&call.request);
   const auto* found = get_if<rpc::RangeResponse>(&call.answer->response);
-  if (range != nullptr && found != nullptr) return told_by(*range, *found, key);
+  if (range != nullptr && found != nullptr) return value_in_response(*range, *found, key);
   const auto* txn = get_if<rpc::TxnRequest>(&call.request);
   const auto* done = get_if<rpc::TxnResponse>(&call.answer->response);
   if (txn == nullptr || done == nullptr) return std::nullopt;
-  return told_by(*txn, *done, key);
+  return value_in_response(*txn, *done, key);
 }
 
 Value counted(std::uint64_t count) {
@@ -111,15 +112,15 @@ Value counted(std::uint64_t count) {
 }
 
 // The key's value in the client's latest response about it, among the requests sent from `since` on.
-std::string told_to(const CallHistory& calls, std::string_view key, Nanos since) {
+std::string latest_value_received(const CallHistory& calls, std::string_view key, Nanos since) {
   std::string out;
   Nanos latest;
   for (const auto& [number, call] : calls) {
     if (call.invoked < since || (call.returned && *call.returned < latest)) continue;
-    auto said = told_by(call, key);
-    if (!said) continue;
+    auto description = value_in_response(call, key);
+    if (!description) continue;
     latest = *call.returned;
-    out = std::move(*said);
+    out = std::move(*description);
   }
   return out;
 }
@@ -136,10 +137,10 @@ const client::Call* last_put_of(const CallHistory& calls, std::string_view key) 
 }
 
 std::string client_key_term(const CallHistory& calls, std::string_view name, std::string_view key) {
-  if (name == "told") return told_to(calls, key, Nanos(0));
+  if (name == "told") return latest_value_received(calls, key, Nanos(0));
   const client::Call* put = last_put_of(calls, key);
   if (put == nullptr) return {};
-  if (name == "read_back") return told_to(calls, key, *put->returned);
+  if (name == "read_back") return latest_value_received(calls, key, *put->returned);
   return std::string(get<rpc::PutRequest>(put->request).value.view());
 }
 
@@ -158,9 +159,9 @@ Result<Value> hold_term(const sim::World& world, std::string_view name, std::str
 
 Result<Value> client_term(const sim::World& world, std::string_view name,
                           const std::vector<Value>& arguments) {
-  const auto& who = get<std::string>(arguments.front().held);
-  const std::uint32_t no = client_number(who);
-  if (no == 0) return fail(Errc::NotFound, text("there is no client {}", who));
+  const auto& client_name = get<std::string>(arguments.front().held);
+  const std::uint32_t no = client_number(client_name);
+  if (no == 0) return fail(Errc::NotFound, text("there is no client {}", client_name));
   const auto* found = sim::find_client(world, no);
   if (found == nullptr) {
     return name == "calls" || name == "answers" || name == "latency" ? counted(0) : Value("");
@@ -199,11 +200,11 @@ Result<Value> watch_term(const sim::World& world, std::string_view name, std::st
   if (name == "events" && watch != nullptr) return counted(watch->events);
   const auto follower = find_follower(world, which);
   if (!follower) return fail(follower.error());
-  if (name == "events") return counted(follower->heard.size());
+  if (name == "events") return counted(follower->received.size());
   if (name == "canceled") return Value(follower->over);
   std::vector<Value> out;
   std::int64_t highest = 0;
-  for (const Heard& one : follower->heard) {
+  for (const ReceivedEvent& one : follower->received) {
     highest = std::max(highest, one.revision);
     out.push_back(name == "values" ? Value(one.value) : Value(one.revision));
   }

@@ -67,9 +67,9 @@ Result<const Member*> find_member(const sim::World& world, const Value& name) {
   return &world.member(no);
 }
 
-Result<Value> log_term(const VolatileState& run, std::int64_t index) {
+Result<Value> log_term(const VolatileState& memory, std::int64_t index) {
   if (index < 1) return Value(std::int64_t{0});
-  return number_of(run.raft.log().term_or_zero(Index(static_cast<std::uint64_t>(index))));
+  return number_of(memory.raft.log().term_or_zero(Index(static_cast<std::uint64_t>(index))));
 }
 
 Result<Value> progress_term(const sim::World& world, std::string_view name, const Member& member,
@@ -88,18 +88,19 @@ Result<Value> progress_term(const sim::World& world, std::string_view name, cons
   return number_of(name == "match" ? found->match : found->next);
 }
 
-Result<Value> hash_term(const VolatileState& run, const Values& arguments) {
+Result<Value> hash_term(const VolatileState& memory, const Values& arguments) {
   const std::int64_t revision = arguments.size() > 1 ? number(arguments[1]) : 0;
-  const auto hash = run.store.hash_kv(run.backend, revision);
+  const auto hash = memory.store.hash_kv(memory.backend, revision);
   if (!hash) return fail(Errc::InvalidState, hash.error().detail);
   return Value(std::int64_t{hash->hash});
 }
 
-Result<Value> key_term(std::string_view name, const VolatileState& run, const Values& arguments) {
-  const std::int64_t current = run.store.current_revision();
+Result<Value> key_term(std::string_view name, const VolatileState& memory,
+                       const Values& arguments) {
+  const std::int64_t current = memory.store.current_revision();
   const std::int64_t at = arguments.size() > 2 ? number(arguments[2]) : current;
   if (at > current) return fail(Errc::InvalidState, text("revision {} does not exist yet", at));
-  const auto found = run.store.find(run.backend, backend::View::Read, word(arguments[1]), at);
+  const auto found = memory.store.find(memory.backend, backend::View::Read, word(arguments[1]), at);
   if (!found) return fail(Errc::InvalidState, found.error().detail);
   const mvccpb::KeyValue pair = found->value_or(mvccpb::KeyValue{});
   if (name == "exists") return Value(found->has_value());
@@ -109,8 +110,8 @@ Result<Value> key_term(std::string_view name, const VolatileState& run, const Va
   return Value(pair.mod_revision);
 }
 
-Result<Value> watchers_term(const VolatileState& run, const Values& arguments) {
-  const watch::WatchStore& watches = run.watches;
+Result<Value> watchers_term(const VolatileState& memory, const Values& arguments) {
+  const watch::WatchStore& watches = memory.watches;
   if (arguments.size() < 2) return count_of(watches.watchers().size());
   if (word(arguments[1]) == "synced") return count_of(watches.synced().size());
   if (word(arguments[1]) == "unsynced") return count_of(watches.unsynced().size());
@@ -133,51 +134,56 @@ struct NumberRow {
 
 // The terms of a running member that are plain numbers.
 constexpr std::array kNumberTerms{
-    NumberRow{"term", [](const VolatileState& run) { return number_of(run.raft.term()); }},
-    NumberRow{"first",
-              [](const VolatileState& run) { return number_of(run.raft.log().first_index()); }},
-    NumberRow{"last",
-              [](const VolatileState& run) { return number_of(run.raft.log().last_index()); }},
+    NumberRow{"term", [](const VolatileState& memory) { return number_of(memory.raft.term()); }},
     NumberRow{
-        "durable",
-        [](const VolatileState& run) { return number_of(run.raft.log().storage().last_index()); }},
+        "first",
+        [](const VolatileState& memory) { return number_of(memory.raft.log().first_index()); }},
+    NumberRow{
+        "last",
+        [](const VolatileState& memory) { return number_of(memory.raft.log().last_index()); }},
+    NumberRow{"durable",
+              [](const VolatileState& memory) {
+                return number_of(memory.raft.log().storage().last_index());
+              }},
     NumberRow{"commit",
-              [](const VolatileState& run) { return number_of(run.raft.log().committed()); }},
-    NumberRow{"consistent", [](const VolatileState& run) { return number_of(run.consistent); }},
+              [](const VolatileState& memory) { return number_of(memory.raft.log().committed()); }},
+    NumberRow{"consistent",
+              [](const VolatileState& memory) { return number_of(memory.consistent); }},
     NumberRow{"consistent_index",
-              [](const VolatileState& run) { return number_of(run.consistent); }},
+              [](const VolatileState& memory) { return number_of(memory.consistent); }},
     NumberRow{"consistent_on_disk",
-              [](const VolatileState& run) { return number_of(run.consistent_on_disk); }},
+              [](const VolatileState& memory) { return number_of(memory.consistent_on_disk); }},
     NumberRow{"auth_revision",
-              [](const VolatileState& run) { return count_of(run.auth.revision()); }},
-    NumberRow{"rev", [](const VolatileState& run) { return Value(run.store.current_revision()); }},
+              [](const VolatileState& memory) { return count_of(memory.auth.revision()); }},
+    NumberRow{"rev",
+              [](const VolatileState& memory) { return Value(memory.store.current_revision()); }},
     NumberRow{"compacted",
-              [](const VolatileState& run) { return Value(run.store.compact_revision()); }},
+              [](const VolatileState& memory) { return Value(memory.store.compact_revision()); }},
     NumberRow{"keys",
-              [](const VolatileState& run) {
+              [](const VolatileState& memory) {
                 // The empty key is not counted: no client can write it, but `snapshot restore` bumps the revision with
                 // it.
                 const auto all = mvcc::KeyInterval::of(BytesView("\0", 1), BytesView("\0", 1));
-                return Value(run.store.index().count(all, run.store.current_revision()));
+                return Value(memory.store.index().count(all, memory.store.current_revision()));
               }},
 };
 
 Result<Value> running_term(const sim::World& world, std::string_view name, const Member& member,
                            const Values& arguments) {
-  const VolatileState& run = member.running();
+  const VolatileState& memory = member.running();
   const auto row = std::ranges::find(kNumberTerms, name, &NumberRow::name);
-  if (row != kNumberTerms.end()) return row->of(run);
+  if (row != kNumberTerms.end()) return row->of(memory);
   if (name == "applied") return number_of(external_node::applied_index(member));
-  if (name == "role") return role_of(run.raft.role());
-  if (name == "vote") return member_value(world, run.raft.vote());
-  if (name == "lead") return member_value(world, run.raft.leader());
-  if (name == "log_term") return log_term(run, number(arguments[1]));
+  if (name == "role") return role_of(memory.raft.role());
+  if (name == "vote") return member_value(world, memory.raft.vote());
+  if (name == "lead") return member_value(world, memory.raft.leader());
+  if (name == "log_term") return log_term(memory, number(arguments[1]));
   if (name == "match" || name == "next") return progress_term(world, name, member, arguments[1]);
-  if (name == "voters") return voters_of(world, run.raft);
-  if (name == "hashkv") return hash_term(run, arguments);
-  if (name == "watchers") return watchers_term(run, arguments);
+  if (name == "voters") return voters_of(world, memory.raft);
+  if (name == "hashkv") return hash_term(memory, arguments);
+  if (name == "watchers") return watchers_term(memory, arguments);
   if (auto value = service_term(world, name, member, arguments)) return *value;
-  return key_term(name, run, arguments);
+  return key_term(name, memory, arguments);
 }
 
 Value bugs_of(const Member& member) {
@@ -318,11 +324,11 @@ bool has_type(const server::Payload& payload, std::string_view type) {
   return message != nullptr && raftpb::to_text(message->type) == type;
 }
 
-std::size_t victim_count(const VolatileState& run) {
-  const watch::VictimRound& round = run.victims.round;
+std::size_t victim_count(const VolatileState& memory) {
+  const watch::VictimRound& round = memory.victims.round;
   std::size_t count = round.to_try.size() + round.delivered.size() + round.failed.size();
   for (const watch::VictimBatch& batch : round.later) count += batch.size();
-  for (const watch::VictimBatch& batch : run.watches.victims()) count += batch.size();
+  for (const watch::VictimBatch& batch : memory.watches.victims()) count += batch.size();
   return count;
 }
 
@@ -370,18 +376,19 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
   const Kind subject = find_term(name)->parameters.front();
   if (subject != Kind::Client && subject != Kind::Watch)
     return member_term(world_, name, arguments);
-  const std::string& who = word(arguments.front());
+  const std::string& subject_name = word(arguments.front());
   auto value = subject == Kind::Client ? client_term(world_, name, arguments)
-                                       : watch_term(world_, name, who);
+                                       : watch_term(world_, name, subject_name);
   if (value) return value;
   // An empty name is a member that is `none`, such as the leader during an election.
-  const Kind named = who.empty() ? Kind::Member : kind_by_name(who);
+  const Kind named = subject_name.empty() ? Kind::Member : kind_by_name(subject_name);
   if (named == Kind::None || named == subject) return value;
   if (named == Kind::Member && name == "revision") {
-    return member_term(world_, "rev",
-                       {Value(who == "leader" ? member_text(leader_number(world_)) : who)});
+    return member_term(
+        world_, "rev",
+        {Value(subject_name == "leader" ? member_text(leader_number(world_)) : subject_name)});
   }
-  return fail(Errc::InvalidArgument, wrong_subject_text(*find_term(name), who, named));
+  return fail(Errc::InvalidArgument, invalid_subject_text(*find_term(name), subject_name, named));
 }
 
 }  // namespace orrery::script

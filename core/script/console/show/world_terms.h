@@ -47,7 +47,7 @@ bool is_on_link(const sim::ChannelId& id, std::string_view link);
 // Returns whether a message has a type such as "MsgApp", or "Msg:vote" for an external node. Any message has type "".
 bool has_type(const server::Payload& payload, std::string_view type);
 // Counts a member's victims, including those that syncVictimsLoop is retrying at the moment.
-std::size_t victim_count(const server::VolatileState& run);
+std::size_t victim_count(const server::VolatileState& memory);
 
 // A watch and the client that owns it. `watch` is null if there is none.
 struct FoundWatch {

@@ -47,7 +47,7 @@ struct Cluster {
 };
 
 struct Say {
-  std::string words;
+  std::string text;
 
   friend bool operator==(const Say&, const Say&) = default;
 };
@@ -61,7 +61,7 @@ struct Ask {
   std::string explanation;
   // For `*`: one condition per choice. The choice whose condition holds at `reveal` is correct.
   std::vector<Expression> conditions = {};
-  Expression sought = {};    // for `?`: its value at `reveal` is the answer; there are no choices
+  Expression query = {};     // for `?`: its value at `reveal` is the answer; there are no choices
   std::string found = {};    // the revealed answer; a list is separated by spaces
   std::uint32_t points = 1;  // the points for a correct answer; each mistake in a list costs one
   // `~`: the question as it was first published, then its choices in the order of `choices`; empty = never reworded.
@@ -83,7 +83,7 @@ struct Ask {
     if (!original.empty()) original[a + 1].swap(original[b + 1]);
   }
 
-  bool is_revealed() const { return sought.empty() ? right != 0 : !found.empty(); }
+  bool is_revealed() const { return query.empty() ? right != 0 : !found.empty(); }
 
   friend bool operator==(const Ask&, const Ask&) = default;
 };

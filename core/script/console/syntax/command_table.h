@@ -45,7 +45,7 @@ struct FlagRow {
   std::string_view value;    // placeholder for its value; empty = boolean flag
   std::string_view choices;  // or else its allowed values, space-separated
   std::string_view help;
-  std::string_view usual = {};  // the default value
+  std::string_view default_value = {};  // the default value
   // The usage keywords that the flag applies to. It is ignored with others, and with a flag listed as !--FLAG.
   std::string_view of = {};
   int place = 0;  // when formatted: -1 = before the arguments, 1 = after the other flags
@@ -71,8 +71,8 @@ struct CommandRow {
   std::span<const FlagRow> flags = {};
   Block block = Block::None;
   std::string_view help;
-  std::string_view example;     // may have several lines
-  std::string_view usual = {};  // default arguments, separated by |: "phase|1"
+  std::string_view example;                 // may have several lines
+  std::string_view default_arguments = {};  // default arguments, separated by |: "phase|1"
 
   // Exactly one of the next four functions implements the command.
   Result<void> (*act)(Interpreter& on, const Arguments& arguments) = nullptr;

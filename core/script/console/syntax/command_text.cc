@@ -17,11 +17,11 @@ namespace {
 // -- a row and its arguments
 
 // Removes default arguments: " phase" and " 1" from " phase 1" if the row's defaults are "phase|1".
-void leave_out(std::string& words, std::string_view usual) {
-  for (const std::string_view word : words_in(usual, "|")) {
+void leave_out(std::string& command_text, std::string_view default_value) {
+  for (const std::string_view word : split_fields(default_value, "|")) {
     const std::string one = " " + std::string(word);
-    const std::size_t at = (words + " ").find(one + " ");
-    if (at != std::string::npos) words.erase(at, one.size());
+    const std::size_t at = (command_text + " ").find(one + " ");
+    if (at != std::string::npos) command_text.erase(at, one.size());
   }
 }
 
@@ -40,13 +40,13 @@ bool stands_last(const CommandRow& row, const Capture& one) {
   return row.is_call && one.name == "TEXT";
 }
 
-std::string words_text(const CommandRow& row, const Arguments& arguments) {
+std::string arguments_text(const CommandRow& row, const Arguments& arguments) {
   std::string out;
   for (const Capture& one : arguments.captures()) {
     if (one.name.starts_with("--") || stands_last(row, one)) continue;
     out += " " + argument_text(one);
   }
-  leave_out(out, row.usual);
+  leave_out(out, row.default_arguments);
   return out;
 }
 
@@ -60,7 +60,7 @@ std::string value_text(const FlagRow& flag, const std::string& value) {
 
 // Whether the flag applies to these arguments (FlagRow::of), as --keys does to `lease timetolive 2a`.
 bool belongs_here(const FlagRow& flag, const Arguments& arguments) {
-  for (const std::string_view word : words_in(flag.of)) {
+  for (const std::string_view word : split_fields(flag.of)) {
     if (word.starts_with('!') && arguments.is_on(word.substr(1))) return false;
     if (arguments.has(word)) return true;
   }
@@ -71,15 +71,15 @@ std::string flags_text(const CommandRow& row, const Arguments& arguments, int pl
   std::string out;
   for (const FlagRow& flag : row.flags) {
     const std::string name = text("--{}", flag.name);
-    const Capture* said = arguments.find(name);
-    if (said == nullptr || flag.place != place || flag.name == "cluster") continue;
+    const Capture* capture = arguments.find(name);
+    if (capture == nullptr || flag.place != place || flag.name == "cluster") continue;
     if (!belongs_here(flag, arguments)) continue;
     const std::string old_name = text("--{}", flag.old_name);
     const std::string& typed = arguments.has(old_name) ? old_name : name;
-    const std::string value = flag.is_switch() ? "" : value_text(flag, said->text);
+    const std::string value = flag.is_switch() ? "" : value_text(flag, capture->text);
     if (flag.is_switch() && arguments.is_on(name)) out += " " + typed;
     if (flag.says_false && !arguments.is_on(name)) out += text(" {}=false", typed);
-    if (!flag.is_switch() && value != flag.usual) out += text(" {}={}", typed, value);
+    if (!flag.is_switch() && value != flag.default_value) out += text(" {}={}", typed, value);
   }
   return out;
 }
@@ -127,7 +127,7 @@ struct BodyText {
   }
 
   std::string operator()(const Say& say) const {
-    return say.words.empty() ? "say" : "say " + say.words;
+    return say.text.empty() ? "say" : "say " + say.text;
   }
 
   std::string operator()(const Ask& ask) const {
@@ -141,7 +141,7 @@ struct BodyText {
                                              : '-',
                         ask.choices[i]);
     }
-    if (!ask.sought.empty()) out += "\n? " + to_text(ask.sought);
+    if (!ask.query.empty()) out += "\n? " + to_text(ask.query);
     for (const SourceLine& line : lines_of("", ask.explanation)) out += "\n= " + line.text;
     if (!ask.original.empty()) out += "\n~ " + joined(ask.original, " | ");
     return out;
@@ -171,8 +171,8 @@ std::string to_text(const PlainCommand& command) {
   const bool is_txn = row.block == Block::Txn;
   std::string out = std::string(row.name) + flags_text(row, arguments, -1);
   if (!is_txn) {
-    out +=
-        words_text(row, arguments) + flags_text(row, arguments, 0) + flags_text(row, arguments, 1);
+    out += arguments_text(row, arguments) + flags_text(row, arguments, 0) +
+           flags_text(row, arguments, 1);
   }
   if (row.is_call) return out + call_text(row, arguments);
   for (const SourceLine& line : arguments.lines_below()) out += "\n" + line.text;

@@ -13,9 +13,9 @@ namespace orrery::script {
 
 namespace {
 
-using Words = std::vector<std::string>;
+using Completions = std::vector<std::string>;
 
-void add(Words& to, const Words& more) {
+void add(Completions& to, const Completions& more) {
   to.insert(to.end(), more.begin(), more.end());
 }
 
@@ -24,10 +24,10 @@ std::size_t word_begin(std::string_view line, std::string_view separators) {
   return at == std::string_view::npos ? 0 : at + 1;
 }
 
-Words links(const CompletionNames& names) {
-  Words parties = names.members;
+Completions links(const CompletionNames& names) {
+  Completions parties = names.members;
   add(parties, names.clients);
-  Words out;
+  Completions out;
   for (const std::string& from : parties) {
     for (const std::string& to : parties) {
       if (from != to) out.push_back(text("{}->{}", from, to));
@@ -36,21 +36,21 @@ Words links(const CompletionNames& names) {
   return out;
 }
 
-Words command_names(bool only_calls = false) {
-  Words out;
+Completions command_names(bool only_calls = false) {
+  Completions out;
   for (const CommandRow& row : command_table()) {
     if (row.is_call || !only_calls) out.emplace_back(row.name);
   }
   return out;
 }
 
-Words bug_names() {
-  Words out;
+Completions bug_names() {
+  Completions out;
   for (const server::BugRow& row : server::bug_table()) out.emplace_back(row.name);
   return out;
 }
 
-Words words_of(std::string_view placeholder, const CompletionNames& names) {
+Completions candidates_for(std::string_view placeholder, const CompletionNames& names) {
   if (placeholder == "MEMBER") return names.members;
   if (placeholder == "CLIENT") return names.clients;
   if (placeholder == "WATCH") return names.watches;
@@ -67,7 +67,7 @@ Words words_of(std::string_view placeholder, const CompletionNames& names) {
   }
   if (placeholder == "BUGS") return bug_names();
   if (placeholder == "COMMAND") return command_names();
-  Words out;
+  Completions out;
   if (placeholder == "PARTY" || placeholder == "GROUPS") {
     out = names.members;
     add(out, names.clients);
@@ -76,7 +76,7 @@ Words words_of(std::string_view placeholder, const CompletionNames& names) {
 }
 
 // The candidates for the placeholder NAME, whose meaning depends on the command.
-Words named(std::string_view command, const CompletionNames& names) {
+Completions named(std::string_view command, const CompletionNames& names) {
   if (command == "switch") return names.branches;
   if (command == "jump") return names.marks;
   if (command == "forget") return names.invariants;
@@ -89,8 +89,8 @@ bool has_expression(const CommandRow& row) {
          row.usage.find("ASSERTION") != std::string_view::npos || row.usage == "EXPR";
 }
 
-Words expression_words(const CompletionNames& names) {
-  Words out = names.members;
+Completions expression_completions(const CompletionNames& names) {
+  Completions out = names.members;
   add(out, names.clients);
   add(out, names.watches);
   add(out, {"all", "any", "and", "or", "not", "in", "eventually", "within", "true", "false"});
@@ -99,7 +99,7 @@ Words expression_words(const CompletionNames& names) {
 }
 
 // Keeps the candidates that start with the word under the cursor, sorted.
-Completion finish(std::string_view line, std::size_t begin, Words words, std::string hint) {
+Completion finish(std::string_view line, std::size_t begin, Completions words, std::string hint) {
   const std::string_view typed = line.substr(begin);
   std::erase_if(words, [&](const std::string& one) { return !one.starts_with(typed); });
   std::ranges::sort(words);
@@ -119,14 +119,14 @@ Completion complete_arguments(std::string_view line, const CommandRow& row, std:
   // Only the set of expected words matters, not whether the line matches.
   (void)matcher.match();
   const Expected& expected = matcher.expected();
-  Words words = expected.words;
+  Completions words = expected.words;
   bool in_expression = has_expression(row);
   for (const std::string& placeholder : expected.placeholders) {
     in_expression = in_expression && is_expression(placeholder);
-    add(words, placeholder == "NAME" ? named(row.name, names) : words_of(placeholder, names));
+    add(words, placeholder == "NAME" ? named(row.name, names) : candidates_for(placeholder, names));
   }
   if (!in_expression) return finish(line, begin, std::move(words), to_text(expected));
-  add(words, expression_words(names));
+  add(words, expression_completions(names));
   return finish(line, word_begin(line, " \t.()[],@+-<>="), std::move(words), to_text(expected));
 }
 

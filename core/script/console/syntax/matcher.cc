@@ -34,9 +34,9 @@ bool is_same_word(std::string_view a, std::string_view b) {
 }
 
 // Validates a flag's value, and normalizes a keyword to the table's spelling.
-bool take_form(const FlagRow& row, const Expected& wanted, std::string& value) {
+bool take_form(const FlagRow& row, const Expected& expected, std::string& value) {
   if (!row.value.empty()) return placeholder(row.value).fits(value);
-  for (const std::string& one : wanted.words) {
+  for (const std::string& one : expected.words) {
     if (!is_same_word(one, value)) continue;
     value = one;
     return true;
@@ -262,30 +262,30 @@ Result<void> Matcher::flag(const Word& word) {
 }
 
 Result<void> Matcher::flag_value(const FlagRow& row, const Word& word, std::size_t value_at) {
-  Capture said{.name = "--" + std::string(row.name),
-               .text = word.text.substr(value_at),
-               .place = scanner_.line().place(word.offset + value_at),
-               .expression = {}};
+  Capture capture{.name = "--" + std::string(row.name),
+                  .text = word.text.substr(value_at),
+                  .place = scanner_.line().place(word.offset + value_at),
+                  .expression = {}};
   const bool is_joined = value_at < word.text.size() || word.text.ends_with('=');
-  if (!is_joined && row.is_switch()) said.text = "true";
-  Expected wanted;
-  if (row.is_switch()) wanted.words = {"true", "false"};
-  for (const std::string_view one : words_in(row.choices)) wanted.words.emplace_back(one);
-  if (!row.value.empty()) wanted.placeholders.emplace_back(row.value);
+  if (!is_joined && row.is_switch()) capture.text = "true";
+  Expected expected;
+  if (row.is_switch()) expected.words = {"true", "false"};
+  for (const std::string_view one : split_fields(row.choices)) expected.words.emplace_back(one);
+  if (!row.value.empty()) expected.placeholders.emplace_back(row.value);
   if (!is_joined && !row.is_switch()) {
-    expected_ = wanted;
+    expected_ = expected;
     expected_at_ = scanner_.offset();
-    said.place = scanner_.place();
+    capture.place = scanner_.place();
     if (scanner_.at_end()) return unexpected_here();
     auto value = scanner_.word();
     if (!value) return fail(value.error());
-    said.text = std::move(value->text);
+    capture.text = std::move(value->text);
   }
-  if (!take_form(row, wanted, said.text)) {
-    return fail_at(said.place, text("expected {} for {}, found {}", to_text(wanted), said.name,
-                                    excerpt(said.text)));
+  if (!take_form(row, expected, capture.text)) {
+    return fail_at(capture.place, text("expected {} for {}, found {}", to_text(expected),
+                                       capture.name, excerpt(capture.text)));
   }
-  captures_.push_back(std::move(said));
+  captures_.push_back(std::move(capture));
   return {};
 }
 

@@ -181,7 +181,7 @@ std::string to_text(const Script& script) {
     for (const std::string& line : block.comments) add_line(out, line);
     for (const std::string& line : block.source) add_line(out, line);
     if (!block.has_expectation) continue;
-    const auto ends_it = [](const std::string& line) { return words_in(line, " \t").empty(); };
+    const auto ends_it = [](const std::string& line) { return split_fields(line, " \t").empty(); };
     const bool is_long = std::ranges::any_of(block.expected, ends_it) ||
                          (!block.expected.empty() && is_divider(block.expected.front()));
     add_line(out, kDivider);

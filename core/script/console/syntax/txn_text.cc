@@ -59,7 +59,7 @@ SourceLine opened(const SourceLine& line, std::size_t open) {
 }
 
 // Splits ("key") op "value" into words, without validating them.
-Result<std::array<Word, 3>> compare_words(const SourceLine& line, std::size_t open) {
+Result<std::array<Word, 3>> compare_tokens(const SourceLine& line, std::size_t open) {
   const SourceLine plain = opened(line, open);
   Scanner scanner(plain, open);
   std::array<Word, 3> out;
@@ -79,7 +79,7 @@ Result<rpc::Compare> parse_compare(const SourceLine& line) {
   const std::size_t open = line.text.find('(', begin);
   const std::string_view name = std::string_view(line.text).substr(begin, open - begin);
   if (open == std::string::npos) return no_comparison(line.place(begin), excerpt(name));
-  const auto words = compare_words(line, open);
+  const auto words = compare_tokens(line, open);
   if (!words) return fail(words.error());
   const auto& [key, op, value] = *words;
   rpc::Compare compare;
@@ -122,8 +122,8 @@ bool may_be_op(const SourceLine& line) {
 // The client, endpoint and output format belong to the transaction, not to its operations.
 bool says_how(const Arguments& arguments) {
   return std::ranges::any_of(client_flags(), [&](const FlagRow& flag) {
-    const std::string said = arguments.text("--" + std::string(flag.name));
-    return !said.empty() && said != "false" && said != flag.usual;
+    const std::string value = arguments.text("--" + std::string(flag.name));
+    return !value.empty() && value != "false" && value != flag.default_value;
   });
 }
 
@@ -216,16 +216,16 @@ Divided divide(const SourceLine& line, std::size_t offset, std::string_view sepa
 
 // The section that the line starts, if it is one of etcdctl's prompts, such as "compares:".
 std::optional<std::size_t> heading(const SourceLine& line) {
-  constexpr std::array<std::string_view, kTxnSections> kWords{"compares:", "success requests",
-                                                              "failure requests"};
-  std::string_view words = line.text;
-  words.remove_prefix(std::min(words.find_first_not_of("# \t"), words.size()));
-  words = words.substr(0, words.find_last_not_of(" \t") + 1);
-  if (!words.ends_with(':')) return std::nullopt;
+  constexpr std::array<std::string_view, kTxnSections> kHeadings{"compares:", "success requests",
+                                                                 "failure requests"};
+  std::string_view rest = line.text;
+  rest.remove_prefix(std::min(rest.find_first_not_of("# \t"), rest.size()));
+  rest = rest.substr(0, rest.find_last_not_of(" \t") + 1);
+  if (!rest.ends_with(':')) return std::nullopt;
   const auto found =
-      std::ranges::find_if(kWords, [&](std::string_view one) { return words.starts_with(one); });
-  if (found == kWords.end()) return std::nullopt;
-  return static_cast<std::size_t>(found - kWords.begin());
+      std::ranges::find_if(kHeadings, [&](std::string_view one) { return rest.starts_with(one); });
+  if (found == kHeadings.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - kHeadings.begin());
 }
 
 // Parses each part that is not blank with `read`, and appends the results to `to`.

@@ -219,10 +219,10 @@ class Reader {
 
   std::size_t shown_end(std::size_t at, bool is_double) {
     bool& is_missing = is_double ? no_shown_.first : no_shown_.second;
-    const Look wanted = is_double ? Look::Quote : Look::Apostrophe;
+    const Look expected = is_double ? Look::Quote : Look::Apostrophe;
     while (at < line_.size() && !is_missing) {
       const Letter letter = letter_at(line_, at);
-      if (letter.look == wanted && is_behind_quote(at + letter.size)) return at;
+      if (letter.look == expected && is_behind_quote(at + letter.size)) return at;
       at += letter.size;
     }
     is_missing = true;
@@ -287,9 +287,9 @@ NormalizedLine as_it_looks(std::string_view line) {
 }
 
 bool has_joined_dashes(std::string_view line) {
-  constexpr std::size_t kMost = 4;
+  constexpr std::size_t kMaxDashes = 4;
   std::size_t dashes = 0;
-  for (bool is_joined = false; dashes <= kMost; ++dashes) {
+  for (bool is_joined = false; dashes <= kMaxDashes; ++dashes) {
     if (line.empty()) return is_joined && dashes > 1;
     const Letter letter = letter_at(line, 0);
     if (!letter.is_dash()) return false;

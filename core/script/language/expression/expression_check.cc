@@ -14,7 +14,7 @@ namespace orrery::script {
 
 namespace {
 
-using Wanted = std::optional<Type>;
+using ExpectedType = std::optional<Type>;
 
 // Kinds whose values are names, which may be compared with strings.
 bool is_name_kind(Kind kind) {
@@ -37,26 +37,26 @@ bool is_name_kind(Kind kind) {
   return false;
 }
 
-bool fits_kind(Kind given, Kind wanted) {
-  if (given == wanted || wanted == Kind::None || given == Kind::None) return true;
-  return is_name_kind(wanted) && given == Kind::Text;
+bool fits_kind(Kind given, Kind expected) {
+  if (given == expected || expected == Kind::None || given == Kind::None) return true;
+  return is_name_kind(expected) && given == Kind::Text;
 }
 
-bool fits(const Type& given, const Type& wanted) {
-  return fits_kind(given.kind, wanted.kind) &&
-         (given.kind != Kind::List || fits_kind(given.element, wanted.element));
+bool fits(const Type& given, const Type& expected) {
+  return fits_kind(given.kind, expected.kind) &&
+         (given.kind != Kind::List || fits_kind(given.element, expected.element));
 }
 
 class Checker {
  public:
   Checker(Expression& expression, const SourceLine& line) : expression_(expression), line_(line) {}
 
-  // Returns the node's type, or an error if it does not match `wanted`.
-  Result<Type> check(NodeIndex index, Wanted wanted) {
-    auto type = visit([&](const auto& node) { return check_node(index, node, wanted); },
+  // Returns the node's type, or an error if it does not match `expected`.
+  Result<Type> check(NodeIndex index, ExpectedType expected) {
+    auto type = visit([&](const auto& node) { return check_node(index, node, expected); },
                       std::decay_t<decltype(node(index).what)>(node(index).what));
-    if (type && wanted && !fits(*type, *wanted)) {
-      return wrong(index, text("expected {}, found {}", to_text(*wanted), to_text(*type)));
+    if (type && expected && !fits(*type, *expected)) {
+      return error_at(index, text("expected {}, found {}", to_text(*expected), to_text(*type)));
     }
     return type;
   }
@@ -64,33 +64,36 @@ class Checker {
  private:
   ExpressionNode& node(NodeIndex index) { return expression_.nodes[index]; }
 
-  tl::unexpected<Error> wrong(NodeIndex index, std::string_view message) {
+  tl::unexpected<Error> error_at(NodeIndex index, std::string_view message) {
     return fail_at(line_.place(node(index).column - 1), message);
   }
 
-  Result<Type> check_node(NodeIndex, const Literal& literal, const Wanted& wanted) {
+  Result<Type> check_node(NodeIndex, const Literal& literal, const ExpectedType& expected) {
     if (literal.is_duration) return Type{Kind::Duration};
-    if (literal.is_word) return wanted && wanted->kind != Kind::None ? *wanted : Type{Kind::Link};
+    if (literal.is_word)
+      return expected && expected->kind != Kind::None ? *expected : Type{Kind::Link};
     if (holds_alternative<bool>(literal.value.held)) return kBoolean;
     if (holds_alternative<std::int64_t>(literal.value.held)) return kInteger;
     return Type{Kind::Text};
   }
 
-  Result<Type> check_node(NodeIndex, const ListOf& list, const Wanted& wanted) {
-    Type type{Kind::List, wanted && wanted->kind == Kind::List ? wanted->element : Kind::None};
+  Result<Type> check_node(NodeIndex, const ListOf& list, const ExpectedType& expected) {
+    Type type{Kind::List,
+              expected && expected->kind == Kind::List ? expected->element : Kind::None};
     for (const NodeIndex item : list.items) {
-      const auto one = check(item, type.element == Kind::None ? Wanted{} : Type{type.element});
+      const auto one =
+          check(item, type.element == Kind::None ? ExpectedType{} : Type{type.element});
       if (!one) return one;
-      if (one->kind == Kind::List) return wrong(item, "a list cannot contain another list");
+      if (one->kind == Kind::List) return error_at(item, "a list cannot contain another list");
       if (type.element == Kind::None) type.element = one->kind;
     }
     return type;
   }
 
-  Result<Type> check_node(NodeIndex index, const Variable& variable, const Wanted&) {
+  Result<Type> check_node(NodeIndex index, const Variable& variable, const ExpectedType&) {
     const Type* bound = find_bound(variable.name);
     if (bound == nullptr)
-      return wrong(index, "expected a variable that is bound by `all` or `any`");
+      return error_at(index, "expected a variable that is bound by `all` or `any`");
     return *bound;
   }
 
@@ -101,23 +104,23 @@ class Checker {
     return nullptr;
   }
 
-  Result<Type> check_node(NodeIndex index, const StateTerm& term, const Wanted& wanted) {
+  Result<Type> check_node(NodeIndex index, const StateTerm& term, const ExpectedType& expected) {
     if (term.arguments.empty()) {
-      const auto word = bare_word(index, term.name, wanted);
+      const auto word = bare_word(index, term.name, expected);
       if (word) return *word;
     }
     if (asks_of_members(term)) return check_members(index, term);
     const TermRow* row = find_term(term.name);
     const Kind subject = subject_of(term);
     if (row == nullptr || (subject != Kind::None && parameter_count(*row) == 0)) {
-      return wrong(index, unknown(term, subject));
+      return error_at(index, unknown(term, subject));
     }
     if (const auto name = misplaced_subject(*row, term)) {
-      return wrong(term.arguments.front(), wrong_subject_text(*row, *name, subject));
+      return error_at(term.arguments.front(), invalid_subject_text(*row, *name, subject));
     }
-    const std::size_t most = parameter_count(*row);
-    if (term.arguments.size() < row->required || term.arguments.size() > most) {
-      return wrong(index, count_message(*row, most, term.arguments.size()));
+    const std::size_t max_arguments = parameter_count(*row);
+    if (term.arguments.size() < row->required || term.arguments.size() > max_arguments) {
+      return error_at(index, count_message(*row, max_arguments, term.arguments.size()));
     }
     for (std::size_t i = 0; i < term.arguments.size(); ++i) {
       const bool of_numbers = row->name == "min" || row->name == "max";
@@ -191,16 +194,18 @@ class Checker {
 
   // Resolves a bare name as a bound variable, else a literal of the expected kind, else a member or watch whose name
   // is not a term. Returns nothing for a term.
-  std::optional<Type> bare_word(NodeIndex index, const std::string& name, const Wanted& wanted) {
+  std::optional<Type> bare_word(NodeIndex index, const std::string& name,
+                                const ExpectedType& expected) {
     if (const Type* bound = find_bound(name)) {
       node(index).what = Variable{.name = name};
       return *bound;
     }
     const TermRow* row = find_term(name);
-    const bool term_fits = row != nullptr && wanted && fits(row->result, *wanted);
-    const bool loose = wanted && (wanted->kind == Kind::Client || wanted->kind == Kind::Watch);
-    if (wanted && is_word_of(wanted->kind, name) && !(loose && term_fits)) {
-      return word(index, name, *wanted);
+    const bool term_fits = row != nullptr && expected && fits(row->result, *expected);
+    const bool loose =
+        expected && (expected->kind == Kind::Client || expected->kind == Kind::Watch);
+    if (expected && is_word_of(expected->kind, name) && !(loose && term_fits)) {
+      return word(index, name, *expected);
     }
     if (row == nullptr && is_word_of(Kind::Member, name)) return word(index, name, {Kind::Member});
     return std::nullopt;
@@ -228,18 +233,20 @@ class Checker {
     return out + "; `help terms` lists them";
   }
 
-  static std::string count_message(const TermRow& row, std::size_t most, std::size_t given) {
-    const std::string wanted =
-        row.required == most ? text("{}", most) : text("{} to {}", row.required, most);
-    return text("expected {} argument{} of {} (as in {}), found {}", wanted, most == 1 ? "" : "s",
-                row.name, row.example, given);
+  static std::string count_message(const TermRow& row, std::size_t max_arguments,
+                                   std::size_t given) {
+    const std::string expected_count = row.required == max_arguments
+                                           ? text("{}", max_arguments)
+                                           : text("{} to {}", row.required, max_arguments);
+    return text("expected {} argument{} of {} (as in {}), found {}", expected_count,
+                max_arguments == 1 ? "" : "s", row.name, row.example, given);
   }
 
-  Result<Type> check_node(NodeIndex, const Unary& unary, const Wanted&) {
+  Result<Type> check_node(NodeIndex, const Unary& unary, const ExpectedType&) {
     return check(unary.operand, unary.op == UnaryOp::Not ? kBoolean : kInteger);
   }
 
-  Result<Type> check_node(NodeIndex index, const Binary& binary, const Wanted&) {
+  Result<Type> check_node(NodeIndex index, const Binary& binary, const ExpectedType&) {
     switch (binary.op) {
       case BinaryOp::Or:
       case BinaryOp::And: {
@@ -263,7 +270,7 @@ class Checker {
   Result<Type> check_ordered(NodeIndex index) {
     const auto type = check(index, std::nullopt);
     if (!type || type->kind == Kind::Integer || type->kind == Kind::Duration) return type;
-    return wrong(index, text("expected a number or a duration, found {}", to_text(*type)));
+    return error_at(index, text("expected a number or a duration, found {}", to_text(*type)));
   }
 
   Result<Type> arithmetic(NodeIndex index, const Binary& binary) {
@@ -283,10 +290,10 @@ class Checker {
     const auto known = needs_order ? check_ordered(first) : check(first, std::nullopt);
     if (!known) return known;
     const bool is_text = known->kind == Kind::Text;
-    const auto other = check(second, is_text ? Wanted{} : Wanted{*known});
+    const auto other = check(second, is_text ? ExpectedType{} : ExpectedType{*known});
     if (!other) return other;
     if (!fits(*other, *known) && !fits(*known, *other)) {
-      return wrong(second, text("expected {}, found {}", to_text(*known), to_text(*other)));
+      return error_at(second, text("expected {}, found {}", to_text(*known), to_text(*other)));
     }
     return kBoolean;
   }
@@ -307,7 +314,7 @@ class Checker {
     return kBoolean;
   }
 
-  Result<Type> check_node(NodeIndex index, const Quantified& quantified, const Wanted&) {
+  Result<Type> check_node(NodeIndex index, const Quantified& quantified, const ExpectedType&) {
     Type element{Kind::Member};
     if (quantified.over) {
       const auto list = check(*quantified.over, Type{Kind::List});
@@ -316,9 +323,9 @@ class Checker {
     }
     if (find_term(quantified.variable) != nullptr ||
         is_word_of(Kind::Member, quantified.variable)) {
-      return wrong(index,
-                   text("expected an unused variable name, found {}, which is already defined",
-                        excerpt(quantified.variable)));
+      return error_at(index,
+                      text("expected an unused variable name, found {}, which is already defined",
+                           excerpt(quantified.variable)));
     }
     bound_.emplace_back(quantified.variable, element);
     const auto body = check(quantified.body, kBoolean);
@@ -326,14 +333,14 @@ class Checker {
     return body;
   }
 
-  Result<Type> check_node(NodeIndex, const Eventually& eventually, const Wanted&) {
+  Result<Type> check_node(NodeIndex, const Eventually& eventually, const ExpectedType&) {
     return check(eventually.body, kBoolean);
   }
 
-  Result<Type> check_node(NodeIndex index, const AtStart& start, const Wanted& wanted) {
+  Result<Type> check_node(NodeIndex index, const AtStart& start, const ExpectedType& expected) {
     // No variable is bound at the start of the task.
     const auto outside = std::exchange(bound_, {});
-    const auto type = check(start.of, wanted);
+    const auto type = check(start.of, expected);
     bound_ = outside;
     if (type) {
       node(index).what = AtStart{.of = start.of,
@@ -351,14 +358,14 @@ class Checker {
 }  // namespace
 
 Result<Type> check_expression(Expression& expression, const SourceLine& line,
-                              std::optional<Type> wanted, Temporal temporal) {
+                              std::optional<Type> expected, Temporal temporal) {
   const bool is_temporal = eventually_within(expression).has_value();
   if (is_temporal && temporal == Temporal::Forbidden) {
     return fail_at(line.place(expression.nodes.back().column - 1),
                    "expected a condition, found \"eventually\", which is allowed only after "
                    "`expect`; to wait for a condition, use `until ... within 3s`");
   }
-  return Checker(expression, line).check(expression.root(), wanted);
+  return Checker(expression, line).check(expression.root(), expected);
 }
 
 }  // namespace orrery::script

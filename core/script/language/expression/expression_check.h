@@ -12,6 +12,6 @@ namespace orrery::script {
 
 // Resolves bare words to literals and variables. `line` is used for error locations.
 Result<Type> check_expression(Expression& expression, const SourceLine& line,
-                              std::optional<Type> wanted, Temporal temporal);
+                              std::optional<Type> expected, Temporal temporal);
 
 }  // namespace orrery::script

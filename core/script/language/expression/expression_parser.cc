@@ -333,12 +333,13 @@ class ExpressionParser {
   int depth_ = 0;
 };
 
-Result<Expression> parse_wanting(Scanner& scanner, std::optional<Type> wanted, Temporal temporal) {
+Result<Expression> parse_wanting(Scanner& scanner, std::optional<Type> expected,
+                                 Temporal temporal) {
   ExpressionParser parser(scanner);
   const auto root = parser.root();
   if (!root) return fail(root.error());
   Expression expression = parser.result();
-  const auto checked = check_expression(expression, scanner.line(), wanted, temporal);
+  const auto checked = check_expression(expression, scanner.line(), expected, temporal);
   if (!checked) return fail(checked.error());
   scanner.jump(parser.offset());
   return expression;

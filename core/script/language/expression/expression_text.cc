@@ -23,8 +23,8 @@ class Writer {
  public:
   explicit Writer(const Expression& expression) : expression_(expression) {}
 
-  std::string at(NodeIndex index, Strength wanted) const {
-    return visit([&](const auto& node) { return written(node, wanted); },
+  std::string at(NodeIndex index, Strength min_strength) const {
+    return visit([&](const auto& node) { return written(node, min_strength); },
                  expression_.nodes[index].what);
   }
 
@@ -67,28 +67,29 @@ class Writer {
     return text("{}({})", term.name, listed(term.arguments, 0));
   }
 
-  std::string written(const Unary& unary, Strength wanted) const {
+  std::string written(const Unary& unary, Strength min_strength) const {
     if (unary.op == UnaryOp::Negate) {
-      return in_parentheses(wanted > Strength::Sum, "-" + at(unary.operand, Strength::Operand));
+      return in_parentheses(min_strength > Strength::Sum,
+                            "-" + at(unary.operand, Strength::Operand));
     }
-    return in_parentheses(wanted > Strength::Not, "not " + at(unary.operand, Strength::Not));
+    return in_parentheses(min_strength > Strength::Not, "not " + at(unary.operand, Strength::Not));
   }
 
-  std::string written(const Binary& binary, Strength wanted) const {
+  std::string written(const Binary& binary, Strength min_strength) const {
     const Strength own = strength(binary.op);
     // Left to right; comparisons do not chain.
     const Strength left = own == Strength::Comparison ? Strength::Sum : own;
     const auto right = static_cast<Strength>(static_cast<int>(own) + 1);
-    return in_parentheses(wanted > own, text("{} {} {}", at(binary.left, left),
-                                             symbol_of(binary.op), at(binary.right, right)));
+    return in_parentheses(min_strength > own, text("{} {} {}", at(binary.left, left),
+                                                   symbol_of(binary.op), at(binary.right, right)));
   }
 
-  std::string written(const Quantified& quantified, Strength wanted) const {
+  std::string written(const Quantified& quantified, Strength min_strength) const {
     const std::string over = quantified.over ? " in " + at(*quantified.over, Strength::Sum) : "";
     const std::string body = at(quantified.body, Strength::Or);
     if (quantified.quantity == Quantity::Count) return text("count({})", body);
     if (quantified.quantity == Quantity::One) return text("member({})", body);
-    return in_parentheses(wanted > Strength::Or,
+    return in_parentheses(min_strength > Strength::Or,
                           (quantified.quantity == Quantity::All ? "all " : "any ") +
                               quantified.variable + over + ": " + body);
   }
@@ -110,7 +111,7 @@ struct ValueText {
 
   std::string operator()(bool truth) const { return truth ? "true" : "false"; }
 
-  std::string operator()(const std::string& words) const { return quoted(words); }
+  std::string operator()(const std::string& text) const { return quoted(text); }
 
   std::string operator()(const std::vector<Value>& items) const {
     std::string out;

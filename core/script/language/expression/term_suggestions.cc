@@ -79,7 +79,7 @@ const TermRow* nearest_term(std::string_view name, Kind subject) {
   return best;
 }
 
-std::string wrong_subject_text(const TermRow& row, std::string_view name, Kind kind) {
+std::string invalid_subject_text(const TermRow& row, std::string_view name, Kind kind) {
   const std::string out =
       text("`{}` is a property of {} (as in {}), but {} is {}", row.name,
            to_text(Type{row.parameters.front()}), row.example, name, to_text(Type{kind}));

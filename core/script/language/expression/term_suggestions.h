@@ -17,6 +17,6 @@ const TermRow* nearest_term(std::string_view name, Kind subject);
 // The error for an expression such as `w1.term`. It names the kind of subject that has the term, and the terms that
 // `name` has instead.
 // requires: `kind` is Member, Client or Watch
-std::string wrong_subject_text(const TermRow& row, std::string_view name, Kind kind);
+std::string invalid_subject_text(const TermRow& row, std::string_view name, Kind kind);
 
 }  // namespace orrery::script

@@ -21,9 +21,9 @@ struct Value {
 
   Value(bool truth) : held(truth) {}  // NOLINT
 
-  Value(std::string words) : held(std::move(words)) {}  // NOLINT
+  Value(std::string text) : held(std::move(text)) {}  // NOLINT
 
-  Value(const char* words) : held(std::string(words)) {}  // NOLINT
+  Value(const char* text) : held(std::string(text)) {}  // NOLINT
 
   Value(std::vector<Value> items) : held(std::move(items)) {}  // NOLINT
 

@@ -81,7 +81,7 @@ bool is_bug_names(std::string_view word) {
 
 // "commit_own_term,persist_vote@n2"
 bool is_rule_list(std::string_view word) {
-  const auto parts = words_in(word, "@,");
+  const auto parts = split_fields(word, "@,");
   return !parts.empty() && std::ranges::all_of(parts, is_names);
 }
 

@@ -125,7 +125,7 @@ Result<Word> Scanner::word() {
   return word;
 }
 
-Result<std::vector<Word>> all_words(const SourceLine& line) {
+Result<std::vector<Word>> all_tokens(const SourceLine& line) {
   std::vector<Word> out;
   for (Scanner scanner(line); !scanner.at_end();) {
     auto word = scanner.word();

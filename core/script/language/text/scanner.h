@@ -58,7 +58,7 @@ class Scanner {
 };
 
 // All words of a line, or the first error.
-Result<std::vector<Word>> all_words(const SourceLine& line);
+Result<std::vector<Word>> all_tokens(const SourceLine& line);
 // Quotes a word if the scanner would not otherwise read it back as one word.
 std::string word_text(std::string_view raw);
 

@@ -26,7 +26,7 @@ inline std::optional<std::string> instead_of_shell_command(std::string_view name
       {"iptables", "`partition n1` isolates a member, and `heal` reconnects it"},
   }};
   for (const auto& [names, instead] : kInstead) {
-    const std::vector<std::string_view> all = words_in(names);
+    const std::vector<std::string_view> all = split_fields(names);
     if (std::ranges::find(all, name) == all.end()) continue;
     return text("the shell's `{}` is not supported; {}", name, instead);
   }

@@ -47,7 +47,7 @@ bool begins_commit(const StepScene& s, SentenceValues& v) {
 bool writes_pages(const StepScene& s, SentenceValues& v) {
   const CommitFrame* frame = frame_of(s);
   if (frame == nullptr) return false;
-  v.set("count", count_words(frame->plan.data.size(), "page"));
+  v.set("count", count_text(frame->plan.data.size(), "page"));
   return true;
 }
 
@@ -59,7 +59,7 @@ bool compacts_last_batch(const StepScene& s, SentenceValues& /*v*/) {
 
 bool proposes_lease_end(const StepScene& s, SentenceValues& v) {
   if (s.is->lease_lane.workers <= s.was->lease_lane.workers) return false;
-  v.set("lease", lease_words(s.was->lease_lane.expired.front()));
+  v.set("lease", describe_lease(s.was->lease_lane.expired.front()));
   return true;
 }
 
@@ -88,7 +88,7 @@ bool gives_up_read(const StepScene& s, SentenceValues& /*v*/) {
 bool refuses_call(const StepScene& s, SentenceValues& v) {
   const HandlerLane* now = handler_now(s);
   if (now == nullptr || !now->error || now->phase != HandlerLane::Phase::Answer) return false;
-  v.set("reason", error_words(*now->error));
+  v.set("reason", describe_error(*now->error));
   return true;
 }
 
@@ -137,12 +137,12 @@ bool is_own_call(const StepScene& s, SentenceValues& /*v*/) {
   return handler != nullptr && handler->client.no == 0;
 }
 
-void tell_client(const server::Address& client, SentenceValues& v) {
+void set_client_values(const server::Address& client, SentenceValues& v) {
   v.set("c", client.no == 0 ? "itself" : server::to_text(client));
   if (client.kind == server::Address::Kind::Client) v.about().client = client.no;
 }
 
-void tell_work(const StepScene& s, SentenceValues& v) {
+void set_lane_values(const StepScene& s, SentenceValues& v) {
   // A leader may send other entries than it writes, and the sentence must point at those that it names.
   const bool names_sent = v.about().last_entry != Index(0);
   if (s.on_lane(LaneKind::Raft) && !names_sent && !ready_of(s).entries.empty()) {
@@ -151,12 +151,12 @@ void tell_work(const StepScene& s, SentenceValues& v) {
   const raftpb::Entry* entry = s.on_lane(LaneKind::Apply) ? current_entry(s.was->apply) : nullptr;
   if (entry != nullptr) v.set_span("e", entry->index, entry->index);
   if (const HandlerLane* handler = handler_of(s)) {
-    tell_client(handler->client, v);
-    v.set("what", request_words(handler->request));
+    set_client_values(handler->client, v);
+    v.set("what", describe_request(handler->request));
   }
-  if (const server::StreamLane* stream = stream_of(s)) tell_client(stream->client, v);
+  if (const server::StreamLane* stream = stream_of(s)) set_client_values(stream->client, v);
   if (s.on_lane(LaneKind::Transport)) {
-    tell_client(server::client_address(static_cast<std::uint32_t>(s.lane->no)), v);
+    set_client_values(server::client_address(static_cast<std::uint32_t>(s.lane->no)), v);
   }
   const NodeId leader = s.is->raft.leader();
   v.set("leader", leader == NodeId(0) ? "unknown" : s.name(leader));

@@ -17,11 +17,12 @@ struct Ended {
 
 // Returns the call of an external client that finished in this step.
 std::optional<Ended> ended_external_client(const StepScene& s) {
-  for (const client::ExternalClientResponse& told : s.after.told()) {
-    const auto* call = s.client_was->external_clients().calls().find(told.ticket);
-    if (call == nullptr || !told.is_last) continue;
-    const auto* response = get_if<rpc::Response>(&told.what);
-    return Ended{call->request, told.error, response == nullptr ? rpc::Response() : *response};
+  for (const client::ExternalClientResponse& client_response : s.after.external_responses()) {
+    const auto* call = s.client_was->external_clients().calls().find(client_response.ticket);
+    if (call == nullptr || !client_response.is_last) continue;
+    const auto* response = get_if<rpc::Response>(&client_response.what);
+    return Ended{call->request, client_response.error,
+                 response == nullptr ? rpc::Response() : *response};
   }
   return std::nullopt;
 }
@@ -64,7 +65,7 @@ bool is_uncertain(const Error& error) {
 bool hears_ok(const StepScene& s, SentenceValues& v) {
   const auto call = answered(s);
   if (!call || call->error || !is_write(call->request)) return false;
-  v.set("what", written_words(call->request, call->response));
+  v.set("what", describe_write(call->request, call->response));
   return true;
 }
 
@@ -72,14 +73,14 @@ bool hears_ok(const StepScene& s, SentenceValues& v) {
 bool hears_value(const StepScene& s, SentenceValues& v) {
   const auto call = answered(s);
   if (!call || call->error || s.arrived<server::CallAnswer>()->error) return false;
-  v.set("what", read_words(call->request, call->response));
+  v.set("what", describe_read(call->request, call->response));
   return true;
 }
 
 bool hears_error(const StepScene& s, SentenceValues& v) {
   const auto call = answered(s);
   if (!call || !call->error) return false;
-  v.set("reason", error_words(*call->error));
+  v.set("reason", describe_error(*call->error));
   return true;
 }
 
@@ -117,72 +118,74 @@ bool gets_part(const StepScene& s, SentenceValues& /*v*/) {
 // -- watches
 
 // The effect of a watch response on its client.
-struct Heard {
+struct ReceivedResponse {
   const rpc::WatchResponse* response = nullptr;
   bool unread = false;   // the watch is paused
   bool resumed = false;  // the watch is being re-established
 };
 
-std::optional<Heard> heard(const StepScene& s) {
+std::optional<ReceivedResponse> received_watch_response(const StepScene& s) {
   const auto* answer = s.arrived<server::WatchAnswer>();
   if (answer == nullptr || s.client_is == nullptr || s.client_was == nullptr) return std::nullopt;
-  std::optional<Heard> out;
+  std::optional<ReceivedResponse> out;
   difference(s.client_was->watches(), s.client_is->watches(),
              [&](std::uint64_t /*number*/, const Watch* was, const Watch* is) {
                if (out || was == nullptr || is == nullptr) return;
-               out = Heard{.response = &answer->response,
-                           .unread = is->unread.size() + is->buffered.size() >
-                                     was->unread.size() + was->buffered.size(),
-                           .resumed = was->state == Watch::State::Resuming};
+               out = ReceivedResponse{.response = &answer->response,
+                                      .unread = is->unread.size() + is->buffered.size() >
+                                                was->unread.size() + was->buffered.size(),
+                                      .resumed = was->state == Watch::State::Resuming};
              });
-  if (!out && !s.after.told().empty()) out = Heard{.response = &answer->response};
+  if (!out && !s.after.external_responses().empty())
+    out = ReceivedResponse{.response = &answer->response};
   return out;
 }
 
 bool hears_events(const StepScene& s, SentenceValues& v) {
-  const auto what = heard(s);
+  const auto what = received_watch_response(s);
   if (!what || what->unread || what->response->events.empty()) return false;
-  v.set("what", events_words(what->response->events));
+  v.set("what", describe_events(what->response->events));
   return true;
 }
 
 bool reads_nothing(const StepScene& s, SentenceValues& v) {
-  const auto what = heard(s);
+  const auto what = received_watch_response(s);
   if (!what || !what->unread || what->response->events.empty()) return false;
   v.set("rev", what->response->events.back().kv.mod_revision);
   return true;
 }
 
 bool watch_lost_past(const StepScene& s, SentenceValues& v) {
-  const auto what = heard(s);
+  const auto what = received_watch_response(s);
   if (!what || what->unread || what->response->compact_revision <= 0) return false;
   v.set("rev", what->response->compact_revision);
   return true;
 }
 
 bool watch_refused(const StepScene& s, SentenceValues& v) {
-  const auto what = heard(s);
+  const auto what = received_watch_response(s);
   if (!what || !what->response->canceled || what->response->cancel_reason.empty()) return false;
-  v.set("reason", error_words({Errc::Canceled, what->response->cancel_reason}));
+  v.set("reason", describe_error({Errc::Canceled, what->response->cancel_reason}));
   return true;
 }
 
 bool watch_over(const StepScene& s, SentenceValues& /*v*/) {
-  const auto what = heard(s);
+  const auto what = received_watch_response(s);
   return what && what->response->canceled;
 }
 
 bool watch_begun(const StepScene& s, SentenceValues& /*v*/) {
-  const auto what = heard(s);
+  const auto what = received_watch_response(s);
   return what && what->response->created;
 }
 
 bool watch_goes_on(const StepScene& s, SentenceValues& v) {
-  return watch_begun(s, v) && heard(s)->resumed && comes<server::WatchAnswer>(s, v);
+  return watch_begun(s, v) && received_watch_response(s)->resumed &&
+         comes<server::WatchAnswer>(s, v);
 }
 
 bool hears_progress(const StepScene& s, SentenceValues& v) {
-  const auto what = heard(s);
+  const auto what = received_watch_response(s);
   if (!what) return false;
   v.set("rev", what->response->header.revision);
   return true;
@@ -208,7 +211,7 @@ bool old_watch_missed(const StepScene& s, SentenceValues& v) {
 bool old_watch_all(const StepScene& s, SentenceValues& v) {
   const auto* answer = s.arrived<v2watch::V2WatchResponse>();
   if (answer == nullptr) return false;
-  v.set("count", count_words(answer->nodes.size(), "key"));
+  v.set("count", count_text(answer->nodes.size(), "key"));
   return true;
 }
 

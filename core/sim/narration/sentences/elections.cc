@@ -28,7 +28,7 @@ std::size_t voters_of(const raft::Raft& raft) {
 bool leads(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || !s.is->raft.is_leader() || s.was->raft.is_leader()) return false;
   v.set("votes", granted_votes(s.was->raft) + 1);
-  tell_majority(s.is->raft, v);
+  set_majority_values(s.is->raft, v);
   return true;
 }
 
@@ -66,24 +66,25 @@ bool nobody_can_win(const StepScene& s) {
   const auto& voters = s.was->raft.cluster().voters.ids();
   std::vector<NodeId> votes;
   for (const NodeId id : voters) {
-    const server::VolatileState* run = sim::find_running(s.before, s.before.number_of(id));
+    const server::VolatileState* memory = sim::find_running(s.before, s.before.number_of(id));
     // The vote of a member that is down, is in another term or has not voted yet is unknown.
-    if (run != nullptr && run->raft.term() == s.was->raft.term() && run->raft.vote() != NodeId(0)) {
-      votes.push_back(run->raft.vote());
+    if (memory != nullptr && memory->raft.term() == s.was->raft.term() &&
+        memory->raft.vote() != NodeId(0)) {
+      votes.push_back(memory->raft.vote());
     }
   }
   const std::size_t unknown = voters.size() - votes.size();
-  return std::ranges::all_of(votes, [&](NodeId who) {
-    const auto count = static_cast<std::size_t>(std::ranges::count(votes, who));
+  return std::ranges::all_of(votes, [&](NodeId voter) {
+    const auto count = static_cast<std::size_t>(std::ranges::count(votes, voter));
     return count + unknown < raft::majority_of(voters.size());
   });
 }
 
 // Whether another candidate of this term has already given up. If so, the failed election was narrated then.
 bool was_given_up(const StepScene& s) {
-  for (const server::VolatileState* run : sim::all_running(s.before)) {
-    if (run == s.was) continue;
-    const raft::Raft& other = run->raft;
+  for (const server::VolatileState* memory : sim::all_running(s.before)) {
+    if (memory == s.was) continue;
+    const raft::Raft& other = memory->raft;
     const bool stood = other.term() == s.was->raft.term() && other.vote() == other.id();
     if (stood && other.role() != RoleName::Candidate && !other.is_leader()) return true;
   }
@@ -97,7 +98,7 @@ bool does_not_win(const StepScene& s, SentenceValues& v) {
   const bool again = s.on_lane(server::LaneKind::Node) &&
                      (is.role() == RoleName::PreCandidate || is.term() > s.was->raft.term());
   v.set("term", s.was->raft.term());
-  tell_majority(s.was->raft, v);
+  set_majority_values(s.was->raft, v);
   return (follows_nobody(s) || again) && !was_given_up(s);
 }
 
@@ -114,7 +115,7 @@ bool stands_after_asking(const StepScene& s, SentenceValues& v) {
          !s.on_lane(server::LaneKind::Node);
 }
 
-bool stands_when_told(const StepScene& s, SentenceValues& v) {
+bool campaigns_on_timeout_now(const StepScene& s, SentenceValues& v) {
   return stands(s, v) && s.arrived(MessageType::TimeoutNow) != nullptr;
 }
 
@@ -130,7 +131,7 @@ bool would_not_win(const StepScene& s, SentenceValues& /*v*/) {
 
 // -- voters
 
-bool is_asked_for_vote(const StepScene& s, SentenceValues& v) {
+bool receives_vote_request(const StepScene& s, SentenceValues& v) {
   return peer_says<MessageType::Vote>(s, v) || peer_says<MessageType::PreVote>(s, v);
 }
 
@@ -146,7 +147,7 @@ bool would_vote(const StepScene& s, SentenceValues& v) {
 }
 
 bool refuses(const StepScene& s, SentenceValues& v) {
-  return is_asked_for_vote(s, v) && new_answer(s) != nullptr && new_answer(s)->reject;
+  return receives_vote_request(s, v) && new_answer(s) != nullptr && new_answer(s)->reject;
 }
 
 bool refuses_having_voted(const StepScene& s, SentenceValues& v) {
@@ -166,13 +167,13 @@ bool refuses_past_term(const StepScene& s, SentenceValues& v) {
 }
 
 bool ignores_old_candidate(const StepScene& s, SentenceValues& v) {
-  if (!is_asked_for_vote(s, v)) return false;
+  if (!receives_vote_request(s, v)) return false;
   v.set("term", s.raft_message->term);
   return s.raft_message->term < s.is->raft.term();
 }
 
 bool ignores_candidate(const StepScene& s, SentenceValues& v) {
-  if (!is_asked_for_vote(s, v) || s.is->raft.leader() == NodeId(0)) return false;
+  if (!receives_vote_request(s, v) || s.is->raft.leader() == NodeId(0)) return false;
   v.set("reason", s.is->raft.is_leader() ? "it is the leader"
                                          : "its leader is still " + s.name(s.is->raft.leader()));
   return true;
@@ -192,7 +193,7 @@ bool counts_vote(const StepScene& s, SentenceValues& v) {
   // The split vote has already been narrated, so another rejection adds nothing.
   if (was_given_up(s) && nobody_can_win(s)) return false;
   v.set("votes", granted_votes(s.is->raft));
-  tell_majority(s.is->raft, v);
+  set_majority_values(s.is->raft, v);
   return true;
 }
 
@@ -210,7 +211,7 @@ const raftpb::Message* new_answer(const StepScene& s) {
   return is.size() > was.size() ? &is.back() : nullptr;
 }
 
-void tell_majority(const raft::Raft& raft, SentenceValues& v) {
+void set_majority_values(const raft::Raft& raft, SentenceValues& v) {
   v.set("needed", raft::majority_of(voters_of(raft)));
   v.set("voters", voters_of(raft));
 }
@@ -262,7 +263,7 @@ constexpr auto kElectionOutcomeRows = std::to_array<SentenceTemplate>({
                "{n} wins the PreVote, becomes a candidate in term {term} and sends RequestVote.",
                "A quorum granted the PreVote, so the member is able to win a real election.",
                "A candidate increments its term, votes for itself and asks the others for votes."}),
-    otherwise({"stands-when-told", kStory, kNeutral, stands_when_told,
+    otherwise({"stands-when-told", kStory, kNeutral, campaigns_on_timeout_now,
                "{n} receives TimeoutNow, becomes a candidate in term {term} and sends RequestVote.",
                "The leader is transferring leadership to {n}, so {n} does not wait for its "
                "election timeout.",
@@ -316,7 +317,7 @@ constexpr auto kElectionArrivalRows = std::to_array<SentenceTemplate>({
      "{n} received a message from its leader within the election timeout, so it does not vote for "
      "a replacement.",
      "Leader lease: a follower in contact with its leader ignores vote requests."},
-    {"votes-again", kDetail, kNeutral, is_asked_for_vote,
+    {"votes-again", kDetail, kNeutral, receives_vote_request,
      "{n} receives a duplicate vote request from {m}.",
      "{m} has asked before, and {n} repeats its reply."},
     {"counts-promise", kStory, kNeutral, counts_promise,

@@ -84,20 +84,20 @@ bool program_repeats(const StepScene& s, SentenceValues& /*v*/) {
 bool program_answers(const StepScene& s, SentenceValues& v) {
   const ProgramState* was = program_in(s.before, s.member);
   if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
-  const external_node::EventSummary told = external_node::told_event(was->next_event());
-  const std::string said = external_node::first_message(s.act<sim::Reply>()->said);
-  if (told.on != "message" || said.empty()) return false;
-  v.set("m", told.who);
-  v.set("what", cut(told.what));
-  v.set("said", cut(said));
+  const external_node::EventSummary summary = external_node::summarize_event(was->next_event());
+  const std::string first_output = external_node::first_message(s.act<sim::Reply>()->said);
+  if (summary.on != "message" || first_output.empty()) return false;
+  v.set("m", summary.source);
+  v.set("what", cut(summary.what));
+  v.set("said", cut(first_output));
   return true;
 }
 
 bool program_says(const StepScene& s, SentenceValues& v) {
-  const std::string said =
+  const std::string first_output =
       s.act<sim::Reply>() == nullptr ? "" : external_node::first_message(s.act<sim::Reply>()->said);
-  v.set("said", cut(said));
-  return !said.empty();
+  v.set("said", cut(first_output));
+  return !first_output.empty();
 }
 
 bool program_saved(const StepScene& s, SentenceValues& v) {
@@ -118,7 +118,7 @@ bool program_timer(const StepScene& s, SentenceValues& v) {
   if (!s.on_lane(server::LaneKind::Timer)) return false;
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || !is->awaits_answer()) return false;
-  v.set("what", cut(external_node::told_event(is->events.back()).what));
+  v.set("what", cut(external_node::summarize_event(is->events.back()).what));
   return true;
 }
 
@@ -126,14 +126,14 @@ bool program_gets(const StepScene& s, SentenceValues& v) {
   const auto* message = s.arrived<server::ProgramMessage>();
   if (message == nullptr || !s.runs()) return false;
   v.set_member("m", s.message->from.no);
-  constexpr std::size_t kMostFields = 120;
+  constexpr std::size_t kMaxFieldsLength = 120;
   v.set("what", cut(message->type));
-  v.set("fields", cut(external_node::message_text(*message), kMostFields));
+  v.set("fields", cut(external_node::message_text(*message), kMaxFieldsLength));
   return true;
 }
 
 // Programs store log entries under numeric keys, so those keys are only counted.
-std::string words_on_disk(const ProgramState& program) {
+std::string describe_disk(const ProgramState& program) {
   std::string out;
   std::size_t numbered = 0;
   for (const auto& [key, value] : program.disk) {
@@ -142,7 +142,7 @@ std::string words_on_disk(const ProgramState& program) {
     numbered += is_number ? 1U : 0U;
   }
   if (numbered > 0) {
-    out += (out.empty() ? "" : ", ") + count_words(numbered, "numbered key");
+    out += (out.empty() ? "" : ", ") + count_text(numbered, "numbered key");
   }
   return out.empty() ? "Nothing is on its disk." : text("On its disk: {}.", out);
 }
@@ -152,7 +152,7 @@ template <class Act>
 bool with_disk(const StepScene& s, SentenceValues& v) {
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || s.act<Act>() == nullptr) return false;
-  v.set("disk", words_on_disk(*is));
+  v.set("disk", describe_disk(*is));
   return true;
 }
 
@@ -162,18 +162,18 @@ constexpr std::string_view kSaysSo =
 
 }  // namespace
 
-bool tell_note(const StepScene& s, SentenceValues& v) {
-  constexpr std::size_t kMost = 80;
+bool set_note_value(const StepScene& s, SentenceValues& v) {
+  constexpr std::size_t kMaxLength = 80;
   const auto* reply = s.act<sim::Reply>();
   const ProgramState* is = program_in(s.after, s.member);
-  std::string words;
+  std::string note_text;
   if (reply != nullptr && is != nullptr && reply->said.find("\"note\"") != std::string::npos) {
-    words = is->note;
+    note_text = is->note;
   } else if (reply != nullptr) {
-    words = reply->beside.substr(0, reply->beside.find('\n'));
+    note_text = reply->beside.substr(0, reply->beside.find('\n'));
   }
-  v.set("note", words.empty() ? words : text("\"{}\"", cut(words, kMost)));
-  return !words.empty();
+  v.set("note", note_text.empty() ? note_text : text("\"{}\"", cut(note_text, kMaxLength)));
+  return !note_text.empty();
 }
 
 constexpr auto kProgramRows = std::to_array<SentenceTemplate>({
@@ -212,7 +212,7 @@ constexpr auto kProgramRows = std::to_array<SentenceTemplate>({
      "The external program that implements {n} recently gave the same response to the same event."},
     {"program-carries-out", kStory, kSafe, program_carries_out, "{n} applies entry {last}: {what}.",
      "The external program that implements {n} considers the entry committed."},
-    {"program-notes", kStory, kNeutral, tell_note, "{n}: {note}",
+    {"program-notes", kStory, kNeutral, set_note_value, "{n}: {note}",
      "The external program that implements {n} logged this note."},
     {"program-answers", kStory, kNeutral, program_answers,
      R"({n} replies to {m}'s "{what}" with "{said}".)",

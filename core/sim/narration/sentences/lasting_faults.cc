@@ -21,11 +21,11 @@ bool ends_fault(const StepScene& s, SentenceValues& /*v*/) {
 template <class Kind>
 bool injects_fault(const StepScene& s, SentenceValues& v) {
   if (member_fault_in<Kind>(s) == nullptr) return false;
-  v.set("fault", fault_words(s.action));
+  v.set("fault", describe_fault(s.action));
   return true;
 }
 
-std::string damaged_file_words(const std::string& path) {
+std::string describe_damaged_file(const std::string& path) {
   if (path.starts_with(prefix_of(sim::DiskArea::Wal))) return "WAL";
   return path == "member/snap/db" ? "backend file" : "snapshot file";
 }
@@ -33,7 +33,7 @@ std::string damaged_file_words(const std::string& path) {
 bool flips_bit(const StepScene& s, SentenceValues& v) {
   const auto* flip = member_fault_in<sim::FlipBit>(s);
   if (flip == nullptr) return false;
-  v.set("file", damaged_file_words(flip->path));
+  v.set("file", describe_damaged_file(flip->path));
   v.set("offset", flip->offset);
   return true;
 }
@@ -41,7 +41,7 @@ bool flips_bit(const StepScene& s, SentenceValues& v) {
 bool truncates_file(const StepScene& s, SentenceValues& v) {
   const auto* cut = member_fault_in<sim::TruncateFile>(s);
   if (cut == nullptr) return false;
-  v.set("file", damaged_file_words(cut->path));
+  v.set("file", describe_damaged_file(cut->path));
   v.set("offset", cut->size);
   return true;
 }
@@ -62,7 +62,7 @@ bool degrades_link(const StepScene& s, SentenceValues& v) {
   if (link == nullptr) return false;
   v.set_party("a", link->from);
   v.set_party("b", link->to);
-  v.set("fault", fault_words(s.action));
+  v.set("fault", describe_fault(s.action));
   return true;
 }
 
@@ -75,7 +75,7 @@ bool sleeps_in_failpoint(const StepScene& s, SentenceValues& v) {
   const Nanos* until = s.after.member(s.member).faults().sleeping.find(*s.lane);
   if (until == nullptr) return false;
   v.set("lane", std::string(server::to_text(s.lane->kind)));
-  v.set("time", time_words(*until - s.after.clock_of(s.member).value()));
+  v.set("time", time_text(*until - s.after.clock_of(s.member).value()));
   return true;
 }
 
@@ -84,7 +84,7 @@ bool fails_to_defragment(const StepScene& s, SentenceValues& v) {
   const server::HandlerLane* was = s.was->handlers.find(s.lane->no);
   const server::HandlerLane* is = s.is->handlers.find(s.lane->no);
   if (was == nullptr || is == nullptr || !was->defrag || !is->error) return false;
-  v.set("text", error_words(*is->error));
+  v.set("text", describe_error(*is->error));
   return true;
 }
 

@@ -33,7 +33,7 @@ std::optional<EntrySpan> committed_for_clients(const StepScene& s) {
   const Index known = std::max(s.was->raft.log().committed(), log.first_index() - 1);
   std::optional<EntrySpan> out;
   for (Index at = log.committed(); at > known; --at) {
-    if (is_wanted(log.at(at))) {
+    if (is_client_request(log.at(at))) {
       if (!out) out = EntrySpan{at, at};
       out->first = at;
     } else if (out) {
@@ -48,7 +48,7 @@ bool committed(const StepScene& s, SentenceValues& v) {
   const Index last = v.about().last_entry;
   v.set("last", last);
   v.set("disks", disks_with(s.after, *s.is, {s.is->raft.log().at(last).term, last}));
-  tell_majority(s.is->raft, v);
+  set_majority_values(s.is->raft, v);
   return true;
 }
 
@@ -63,7 +63,7 @@ bool committed_indirectly(const StepScene& s, SentenceValues& v) {
     return false;
   v.set("own", own);
   v.set("disks", disks_with(s.after, *s.is, {raft.term(), own}));
-  tell_majority(raft, v);
+  set_majority_values(raft, v);
   return true;
 }
 
@@ -78,7 +78,7 @@ bool committed_own(const StepScene& s, SentenceValues& v) {
   if (!leader_commits(s)) return false;
   const Index last = s.is->raft.log().committed();
   v.set_span("e", last, last);
-  v.set("what", entry_words(s.after, s.is->raft.log().at(last)));
+  v.set("what", describe_entry(s.after, s.is->raft.log().at(last)));
   return true;
 }
 
@@ -88,13 +88,13 @@ bool leader_takes_many(const StepScene& s, SentenceValues& v) {
 
 bool leader_takes(const StepScene& s, SentenceValues& v) {
   if (!leader_takes_many(s, v) || v.about().first_entry != v.about().last_entry) return false;
-  v.set("what", entry_words(s.after, s.is->raft.log().at(v.about().last_entry)));
+  v.set("what", describe_entry(s.after, s.is->raft.log().at(v.about().last_entry)));
   return true;
 }
 
 // Returns the leader's progress record for the sender of the reply, or null.
-const raft::Progress* progress_of_sender(const StepScene& s, const server::VolatileState& run) {
-  return run.raft.is_leader() ? run.raft.progress()->find(s.raft_message->from) : nullptr;
+const raft::Progress* progress_of_sender(const StepScene& s, const server::VolatileState& memory) {
+  return memory.raft.is_leader() ? memory.raft.progress()->find(s.raft_message->from) : nullptr;
 }
 
 bool knows_of_entries(const StepScene& s, SentenceValues& v) {

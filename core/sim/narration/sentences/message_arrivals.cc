@@ -24,7 +24,7 @@ bool gets_request(const StepScene& s, SentenceValues& v) {
 
 bool gets_peer_request(const StepScene& s, SentenceValues& v) {
   if (!comes<server::CallRequest>(s, v)) return false;
-  v.set("what", request_words(s.arrived<server::CallRequest>()->request));
+  v.set("what", describe_request(s.arrived<server::CallRequest>()->request));
   return true;
 }
 
@@ -76,14 +76,14 @@ bool comes_on_stream(const StepScene& s, SentenceValues& v) {
          holds_alternative<Request>(s.arrived<server::WatchCall>()->request);
 }
 
-bool asked_for_watch(const StepScene& s, SentenceValues& v) {
+bool requested_watch(const StepScene& s, SentenceValues& v) {
   if (!comes_on_stream<rpc::WatchCreateRequest>(s, v)) return false;
   const auto& request = get<rpc::WatchCreateRequest>(s.arrived<server::WatchCall>()->request);
-  v.set("keys", range_words(request.key, request.range_end));
+  v.set("keys", describe_range(request.key, request.range_end));
   return true;
 }
 
-bool asked_old_way(const StepScene& s, SentenceValues& v) {
+bool requested_old_way(const StepScene& s, SentenceValues& v) {
   if (!comes<v2watch::V2WatchRequest>(s, v)) return false;
   v.set("key", shown_key(s.arrived<v2watch::V2WatchRequest>()->key));
   return true;
@@ -91,7 +91,7 @@ bool asked_old_way(const StepScene& s, SentenceValues& v) {
 
 bool hears_end(const StepScene& s, SentenceValues& v) {
   return comes<server::CallReset>(s, v) ||
-         (asked_old_way(s, v) &&
+         (requested_old_way(s, v) &&
           s.arrived<v2watch::V2WatchRequest>()->verb == v2watch::V2Verb::Close);
 }
 
@@ -148,7 +148,7 @@ constexpr auto kMemberArrivalRows = std::to_array<SentenceTemplate>({
      "{n} learns that {m} did not accept the snapshot.",
      "{m} could not write the snapshot from {n}, or no longer needed it."},
     // watch streams
-    {"asked-for-watch", kStory, kNeutral, asked_for_watch,
+    {"asked-for-watch", kStory, kNeutral, requested_watch,
      "{n} receives a request to watch {keys}.",
      "{m} sent the request on its watch stream, and the network has delivered it."},
     {"asked-to-end-watch", kDetail, kNeutral, comes_on_stream<rpc::WatchCancelRequest>,
@@ -158,7 +158,8 @@ constexpr auto kMemberArrivalRows = std::to_array<SentenceTemplate>({
      "{m} asks which revision its watch has reached."},
     {"hears-end", kDetail, kNeutral, hears_end, "{n} learns that {m} has canceled its request.",
      "{m} has timed out or no longer needs the response."},
-    {"asked-old-way", kStory, kNeutral, asked_old_way, "{n} receives {m}'s v2 request for {key}.",
+    {"asked-old-way", kStory, kNeutral, requested_old_way,
+     "{n} receives {m}'s v2 request for {key}.",
      "{m} uses the etcd v2 API, in which a watch is an HTTP long poll."},
     {"hears-credit", kDetail, kNeutral, comes<server::WindowUpdate>,
      "{n} receives an HTTP/2 flow-control window update from {m}.",

@@ -47,7 +47,7 @@ bool skips_entry(const StepScene& s, SentenceValues& v) {
     return false;
   }
   v.set_span("e", entry->index, entry->index);
-  v.set("reason", error_words(*s.was->apply.error));
+  v.set("reason", describe_error(*s.was->apply.error));
   return true;
 }
 
@@ -65,7 +65,7 @@ bool lease_ends(const StepScene& s, SentenceValues& v) {
   if (s.was->lessor.leases().size() <= s.is->lessor.leases().size()) return false;
   const auto* revoke = of_leases<rpc::LeaseRevokeRequest>(s.was->apply.request.request);
   if (revoke == nullptr) return false;
-  v.set("lease", lease_words(revoke->id));
+  v.set("lease", describe_lease(revoke->id));
   return true;
 }
 
@@ -85,7 +85,7 @@ bool lease_begins(const StepScene& s, SentenceValues& v) {
   const auto* grant =
       get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&s.is->apply.response));
   if (grant == nullptr || !is_first_to_apply(s)) return false;
-  v.set("lease", lease_words(grant->id));
+  v.set("lease", describe_lease(grant->id));
   v.set("ttl", grant->ttl);
   return true;
 }
@@ -99,7 +99,7 @@ bool lease_renewed(const StepScene& s, SentenceValues& v) {
   const lease::Lease* was = s.was->lessor.find(renewal->id);
   const lease::Lease* is = s.is->lessor.find(renewal->id);
   if (was == nullptr || is == nullptr || is->expiry == was->expiry) return false;
-  v.set("lease", lease_words(renewal->id));
+  v.set("lease", describe_lease(renewal->id));
   v.set("ttl", is->ttl);
   return true;
 }
@@ -109,7 +109,7 @@ bool lease_run_out(const StepScene& s, SentenceValues& v) {
   const auto& found = s.is->lease_lane.expired;
   if (found.size() <= s.was->lease_lane.expired.size()) return false;
   const bool one = found.size() == 1;
-  v.set("lease", one ? text("Lease {} has", lease_words(found.front()))
+  v.set("lease", one ? text("Lease {} has", describe_lease(found.front()))
                      : text("{} leases have", found.size()));
   return true;
 }
@@ -124,7 +124,7 @@ bool alarm_moves(const StepScene& s, SentenceValues& v, rpc::AlarmType type, boo
   if (!with.any(type) || without.any(type)) return false;
   const std::uint32_t member = number_of(s.after, with.list(type).front().member_id);
   v.set_member("m", member);
-  v.set("whose", member == s.member ? "its own" : member_words(member) + "'s");
+  v.set("whose", member == s.member ? "its own" : member_label(member) + "'s");
   return true;
 }
 
@@ -163,8 +163,8 @@ std::optional<NodeId> changed_member(const StepScene& s, SentenceValues& v) {
   std::uint32_t no = number_of(s.after, change->node_id);
   if (no == 0) no = number_of(s.before, change->node_id);
   v.set_member("m", no);
-  v.set("whom", no == s.member ? "itself" : member_words(no));
-  tell_majority(s.is->raft, v);
+  v.set("whom", no == s.member ? "itself" : member_label(no));
+  set_majority_values(s.is->raft, v);
   return change->node_id;
 }
 

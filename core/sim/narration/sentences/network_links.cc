@@ -43,8 +43,8 @@ bool parts_network(const StepScene& s, SentenceValues& v) {
     names.push_back(text("n{}", no));
     v.about().members.push_back(no);
   }
-  v.set("side", list_words(names));
-  v.set("who", list_words(names) + (names.size() == 1 ? " is" : " are"));
+  v.set("side", format_list(names));
+  v.set("who", format_list(names) + (names.size() == 1 ? " is" : " are"));
   return true;
 }
 
@@ -85,7 +85,7 @@ bool on_message(const StepScene& s, SentenceValues& v) {
 
 bool delays(const StepScene& s, SentenceValues& v) {
   if (!on_message<sim::Delay>(s, v)) return false;
-  v.set("time", time_words(s.act<sim::Delay>()->by));
+  v.set("time", time_text(s.act<sim::Delay>()->by));
   return true;
 }
 
@@ -141,7 +141,7 @@ bool chooses_case(const StepScene& s, SentenceValues& v) {
 
 bool waits(const StepScene& s, SentenceValues& v) {
   if (s.act<sim::Wait>() == nullptr) return false;
-  v.set("time", time_words(s.after.now() - s.before.now().value()));
+  v.set("time", time_text(s.after.now() - s.before.now().value()));
   return true;
 }
 

@@ -133,7 +133,7 @@ bool looks_for_watchers(const StepScene& s, SentenceValues& v) {
   if (changes.empty()) return false;
   v.set("rev", s.was->apply.txn.txn.revision());
   const std::size_t found = s.is->apply.notify.sends.size();
-  v.set("count", found == 0 ? "no watchers" : count_words(found, "watcher"));
+  v.set("count", found == 0 ? "no watchers" : count_text(found, "watcher"));
   return true;
 }
 
@@ -141,7 +141,7 @@ bool wakes_client(const StepScene& s, SentenceValues& v) {
   const std::uint64_t* no = s.was->waiters.find(s.was->apply.request_id);
   const server::HandlerLane* handler = no == nullptr ? nullptr : s.was->handlers.find(*no);
   if (handler == nullptr || handler->client.no == 0) return false;
-  tell_client(handler->client, v);
+  set_client_values(handler->client, v);
   return true;
 }
 

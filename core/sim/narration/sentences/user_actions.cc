@@ -16,13 +16,13 @@ bool asks(const StepScene& s, SentenceValues& v) {
   if (const auto* external_client =
           sim::external_client_submitted<client::ExternalClientRequest>(s.action)) {
     v.set_member("m", external_client->via);
-    v.set("what", request_words(external_client->request));
+    v.set("what", describe_request(external_client->request));
     return true;
   }
   const auto* call = submitted<client::BeginCall>(s.action);
   if (call == nullptr || s.client_is == nullptr || s.client_is->calls().empty()) return false;
   v.set_member("m", s.client_is->calls().last()->second.via);
-  v.set("what", request_words(call->request));
+  v.set("what", describe_request(call->request));
   return true;
 }
 
@@ -44,7 +44,7 @@ bool asks_to_watch(const StepScene& s, SentenceValues& v) {
     v.set_member("m", s.client_is->watches().last()->second.via);
   }
   if (request == nullptr) return false;
-  v.set("keys", range_words(request->key, request->range_end));
+  v.set("keys", describe_range(request->key, request->range_end));
   return true;
 }
 
@@ -104,7 +104,7 @@ bool program_goes_on(const StepScene& s, SentenceValues& v) {
 bool panics(const StepScene& s, SentenceValues& v) {
   if (s.was == nullptr || s.after.member(s.member).status() != server::Status::Panicked)
     return false;
-  v.set("text", error_words({Errc::Unmapped, s.after.member(s.member).panic_text()}));
+  v.set("text", describe_error({Errc::Unmapped, s.after.member(s.member).panic_text()}));
   return true;
 }
 
@@ -140,7 +140,7 @@ bool crash_keeps_log(const StepScene& s, SentenceValues& /*v*/) {
 bool cannot_start(const StepScene& s, SentenceValues& v) {
   const bool starts = s.act<sim::Restart>() != nullptr || s.act<sim::Join>() != nullptr;
   if (!starts || s.is != nullptr) return false;
-  v.set("text", error_words({Errc::Unmapped, s.after.member(s.member).panic_text()}));
+  v.set("text", describe_error({Errc::Unmapped, s.after.member(s.member).panic_text()}));
   return true;
 }
 

@@ -26,31 +26,32 @@ std::optional<WatcherKey> served(const StepScene& s) {
 }
 
 // Sets {c} to the watcher's client. Returns false if there is no watcher.
-bool names_owner(const StepScene& s, const std::optional<WatcherKey>& who, SentenceValues& v) {
-  if (!who) return false;
-  const server::StreamLane* stream = s.is->streams.find(who->stream.value());
+bool names_owner(const StepScene& s, const std::optional<WatcherKey>& watcher_key,
+                 SentenceValues& v) {
+  if (!watcher_key) return false;
+  const server::StreamLane* stream = s.is->streams.find(watcher_key->stream.value());
   v.set("c", stream == nullptr ? "a client" : server::to_text(stream->client));
   if (stream != nullptr) v.about().client = stream->client.no;
   return true;
 }
 
 // Returns the batch that the step put into the watcher's channel, or null.
-const watch::WatchBatch* batch_put(const StepScene& s, WatcherKey who) {
-  const auto* was = s.was->watches.streams().find(who.stream);
-  const auto* is = s.is->watches.streams().find(who.stream);
+const watch::WatchBatch* batch_put(const StepScene& s, WatcherKey watcher_key) {
+  const auto* was = s.was->watches.streams().find(watcher_key.stream);
+  const auto* is = s.is->watches.streams().find(watcher_key.stream);
   if (was == nullptr || is == nullptr || is->events.used() <= was->events.used()) return nullptr;
   return &is->events.queue().back();
 }
 
-bool moved(const StepScene& s, WatcherKey who, Place to) {
-  const Watcher* was = s.was->watches.find(who);
-  const Watcher* is = s.is->watches.find(who);
+bool moved(const StepScene& s, WatcherKey watcher_key, Place to) {
+  const Watcher* was = s.was->watches.find(watcher_key);
+  const Watcher* is = s.is->watches.find(watcher_key);
   return is != nullptr && is->place == to && (was == nullptr || was->place != to);
 }
 
 // Sets {group} to the group that the watcher was in before the step.
-bool names_old_group(const StepScene& s, WatcherKey who, SentenceValues& v) {
-  const Watcher* was = s.was->watches.find(who);
+bool names_old_group(const StepScene& s, WatcherKey watcher_key, SentenceValues& v) {
+  const Watcher* was = s.was->watches.find(watcher_key);
   if (was == nullptr) return false;
   v.set("group", was->place == Place::Victim   ? "victims"
                  : was->place == Place::Synced ? "synced"
@@ -64,11 +65,11 @@ const Watcher* begun(const StepScene& s, SentenceValues& v) {
   if (s.is->watches.watchers().size() <= s.was->watches.watchers().size()) return nullptr;
   const server::StreamLane* stream = s.is->streams.find(s.lane->no);
   if (stream == nullptr || !stream->stream.unsent) return nullptr;
-  const WatcherKey who{watch::StreamId(s.lane->no), stream->stream.unsent->watch_id};
-  const Watcher* watcher = s.is->watches.find(who);
+  const WatcherKey watcher_key{watch::StreamId(s.lane->no), stream->stream.unsent->watch_id};
+  const Watcher* watcher = s.is->watches.find(watcher_key);
   if (watcher == nullptr) return nullptr;
-  names_owner(s, who, v);
-  v.set("keys", range_words(watcher->key, watcher->range_end));
+  names_owner(s, watcher_key, v);
+  v.set("keys", describe_range(watcher->key, watcher->range_end));
   v.set("rev", watcher->start_revision);
   return watcher;
 }
@@ -78,8 +79,8 @@ std::optional<WatcherKey> settled(const StepScene& s, Place place) {
   const bool settles =
       s.runs_on(LaneKind::SyncVictims) && s.was->victims.phase == server::VictimLane::Phase::Settle;
   if (!settles) return std::nullopt;
-  for (const auto& [who, entry] : s.was->victims.round.delivered) {
-    if (moved(s, who, place)) return who;
+  for (const auto& [watcher_key, entry] : s.was->victims.round.delivered) {
+    if (moved(s, watcher_key, place)) return watcher_key;
   }
   return std::nullopt;
 }
@@ -99,11 +100,11 @@ bool watcher_from_now(const StepScene& s, SentenceValues& v) {
 }
 
 bool events_ready(const StepScene& s, SentenceValues& v) {
-  const auto who = served(s);
-  const watch::WatchBatch* batch = who ? batch_put(s, *who) : nullptr;
+  const auto watcher_key = served(s);
+  const watch::WatchBatch* batch = watcher_key ? batch_put(s, *watcher_key) : nullptr;
   if (batch == nullptr || batch->events->empty()) return false;
   v.set("rev", batch->events->back().kv.mod_revision);
-  return names_owner(s, who, v);
+  return names_owner(s, watcher_key, v);
 }
 
 // A write notifies synced watchers before it publishes its revision to readers.
@@ -113,14 +114,16 @@ bool events_ready_first(const StepScene& s, SentenceValues& v) {
 }
 
 bool becomes_victim(const StepScene& s, SentenceValues& v) {
-  const auto who = served(s);
-  return names_owner(s, who, v) && moved(s, *who, Place::Victim) && names_old_group(s, *who, v);
+  const auto watcher_key = served(s);
+  return names_owner(s, watcher_key, v) && moved(s, *watcher_key, Place::Victim) &&
+         names_old_group(s, *watcher_key, v);
 }
 
 bool caught_up(const StepScene& s, SentenceValues& v) {
   const auto sent = served(s);
-  const auto who = sent && moved(s, *sent, Place::Synced) ? sent : settled(s, Place::Synced);
-  return names_owner(s, who, v) && names_old_group(s, *who, v);
+  const auto watcher_key =
+      sent && moved(s, *sent, Place::Synced) ? sent : settled(s, Place::Synced);
+  return names_owner(s, watcher_key, v) && names_old_group(s, *watcher_key, v);
 }
 
 bool missed_meanwhile(const StepScene& s, SentenceValues& v) {
@@ -128,9 +131,9 @@ bool missed_meanwhile(const StepScene& s, SentenceValues& v) {
 }
 
 bool wants_compacted(const StepScene& s, SentenceValues& v) {
-  const auto who = served(s);
-  if (!names_owner(s, who, v) || !moved(s, *who, Place::Compacted)) return false;
-  v.set("rev", s.is->watches.find(*who)->min_revision);
+  const auto watcher_key = served(s);
+  if (!names_owner(s, watcher_key, v) || !moved(s, *watcher_key, Place::Compacted)) return false;
+  v.set("rev", s.is->watches.find(*watcher_key)->min_revision);
   return true;
 }
 
@@ -138,7 +141,7 @@ bool wants_compacted(const StepScene& s, SentenceValues& v) {
 
 std::string readers(const StepScene& s) {
   const auto& round = s.was->read.round;
-  if (round.size() != 1) return count_words(round.size(), "reader");
+  if (round.size() != 1) return count_text(round.size(), "reader");
   const server::HandlerLane* handler = s.was->handlers.find(round.front());
   const bool own = handler == nullptr || handler->client.no == 0;
   return own ? "its own read" : server::to_text(handler->client);
@@ -150,7 +153,7 @@ bool ends_round(const StepScene& s, SentenceValues& v) {
   }
   v.set("who", readers(s));
   v.set("last", s.was->read.index);
-  if (s.was->read.error) v.set("reason", error_words(*s.was->read.error));
+  if (s.was->read.error) v.set("reason", describe_error(*s.was->read.error));
   return true;
 }
 

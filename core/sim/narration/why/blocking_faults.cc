@@ -16,11 +16,11 @@ using server::Address;
 const server::HandlerLane* waiting_for(const sim::World& world, std::uint32_t client,
                                        std::uint64_t call) {
   const client::Client* found = sim::find_client(world, client);
-  const client::Call* asked = found == nullptr ? nullptr : found->calls().find(call);
-  const server::VolatileState* run =
-      asked == nullptr ? nullptr : sim::find_running(world, asked->via);
-  if (run == nullptr) return nullptr;
-  for (const auto& [no, handler] : run->handlers) {
+  const client::Call* pending_call = found == nullptr ? nullptr : found->calls().find(call);
+  const server::VolatileState* memory =
+      pending_call == nullptr ? nullptr : sim::find_running(world, pending_call->via);
+  if (memory == nullptr) return nullptr;
+  for (const auto& [no, handler] : memory->handlers) {
     const bool is_its = handler.client == server::client_address(client) && handler.call == call;
     const bool waits = handler.phase == server::HandlerLane::Phase::WaitApply && !handler.woken;
     if (is_its && waits && !handler.change) return &handler;
@@ -49,7 +49,7 @@ bool names_silent(const StepScene& s, SentenceValues& v) {
   }
   if (silent.empty()) return false;
   std::ranges::sort(silent);
-  v.set("silent", list_words(silent) + (silent.size() == 1 ? " has not" : " have not"));
+  v.set("silent", format_list(silent) + (silent.size() == 1 ? " has not" : " have not"));
   return true;
 }
 

@@ -11,9 +11,9 @@ namespace {
 using server::VolatileState;
 
 constexpr std::size_t kNeighbours = 128;  // worlds that one replay caches
-constexpr std::size_t kMostScanned = 20'000;
+constexpr std::size_t kMaxScanned = 20'000;
 
-std::uint32_t member_no(const server::Address& address) {
+std::uint32_t member_number(const server::Address& address) {
   return address.kind == server::Address::Kind::Member ? address.no : 0;
 }
 
@@ -22,7 +22,7 @@ bool is_held(const sim::World& world, const server::Address& from, const server:
     const bool is_link = subject.kind == sim::Subject::Kind::Message &&
                          subject.channel.from == from && subject.channel.to == to;
     const bool is_lane =
-        subject.kind == sim::Subject::Kind::Lane && subject.owner == member_no(from);
+        subject.kind == sim::Subject::Kind::Lane && subject.owner == member_number(from);
     if (is_link || is_lane) return true;
   }
   return false;
@@ -55,31 +55,33 @@ const VolatileState* CausalChain::memory(std::size_t position, std::uint32_t mem
 
 std::size_t CausalChain::logged(std::size_t position, std::uint32_t member, raft::EntryId entry) {
   return earlier(position, member,
-                 [&](const VolatileState& run) { return run.raft.log().has(entry); });
+                 [&](const VolatileState& memory) { return memory.raft.log().has(entry); });
 }
 
 std::size_t CausalChain::committed(std::size_t position, std::uint32_t member, Index entry) {
-  return earlier(position, member,
-                 [&](const VolatileState& run) { return run.raft.log().committed() >= entry; });
+  return earlier(position, member, [&](const VolatileState& memory) {
+    return memory.raft.log().committed() >= entry;
+  });
 }
 
 std::size_t CausalChain::compacted(std::size_t position, std::uint32_t member,
                                    std::int64_t revision) {
-  return earlier(position, member, [&](const VolatileState& run) {
-    return run.store.compact_revision() >= revision;
+  return earlier(position, member, [&](const VolatileState& memory) {
+    return memory.store.compact_revision() >= revision;
   });
 }
 
 std::size_t CausalChain::watched(std::size_t position, std::uint32_t member,
-                                 watch::WatcherKey who) {
-  return earlier(position, member,
-                 [&](const VolatileState& run) { return run.watches.find(who) != nullptr; });
+                                 watch::WatcherKey watcher_key) {
+  return earlier(position, member, [&](const VolatileState& memory) {
+    return memory.watches.find(watcher_key) != nullptr;
+  });
 }
 
 std::size_t CausalChain::silence(const server::Address& from, const server::Address& to,
                                  std::size_t position) {
   const auto is_down = [&](const sim::World& world) {
-    const std::uint32_t no = member_no(from);
+    const std::uint32_t no = member_number(from);
     return no != 0 && no <= world.member_count() && !world.member(no).up();
   };
   const auto is_cut = [&](const sim::World& world) { return world.network().is_cut(from, to); };
@@ -105,7 +107,7 @@ std::size_t CausalChain::of_message(std::size_t position, const sim::MessageId& 
 
 std::size_t CausalChain::last_message(std::size_t position, const server::Address& from,
                                       const server::Address& to) const {
-  const std::size_t first = position - std::min(position, kMostScanned);
+  const std::size_t first = position - std::min(position, kMaxScanned);
   for (std::size_t i = position - 1; i > first; --i) {
     const sim::Action taken = action(i);
     const auto* deliver = get_if<sim::Deliver>(&taken);
@@ -134,8 +136,8 @@ std::size_t CausalChain::of_act(std::size_t position) {
   if (s.act<sim::Join>() != nullptr) {
     const NodeId id = s.after.member(s.member).id();
     return since(before, [&](const sim::World& world) {
-      return std::ranges::any_of(sim::all_running(world), [&](const VolatileState* run) {
-        return run->membership.find(id) != nullptr;
+      return std::ranges::any_of(sim::all_running(world), [&](const VolatileState* memory) {
+        return memory->membership.find(id) != nullptr;
       });
     });
   }
@@ -149,17 +151,17 @@ std::size_t CausalChain::of_act(std::size_t position) {
 }
 
 CausalChain::Steps CausalChain::of_arrival(std::size_t position, const sim::MessageId& message) {
-  const std::uint32_t no = member_no(message.to);
-  const sim::InFlight* flying = at(position - 1).network().find(message);
-  if (flying != nullptr && holds_alternative<server::RemovedNotice>(flying->payload)) {
-    const NodeId removed = get<server::RemovedNotice>(flying->payload).member;
-    return {earlier(position, message.from.no, [&](const VolatileState& run) {
-      return !run.raft.cluster().is_voter(removed) && !run.raft.cluster().is_learner(removed);
+  const std::uint32_t no = member_number(message.to);
+  const sim::InFlight* in_flight = at(position - 1).network().find(message);
+  if (in_flight != nullptr && holds_alternative<server::RemovedNotice>(in_flight->payload)) {
+    const NodeId removed = get<server::RemovedNotice>(in_flight->payload).member;
+    return {earlier(position, message.from.no, [&](const VolatileState& memory) {
+      return !memory.raft.cluster().is_voter(removed) && !memory.raft.cluster().is_learner(removed);
     })};
   }
   const std::size_t sent = of_message(position, message);
-  if (no == 0 && flying != nullptr) {
-    return {sent, of_news_for_client(position, flying->payload, message.to.no)};
+  if (no == 0 && in_flight != nullptr) {
+    return {sent, of_client_notification(position, in_flight->payload, message.to.no)};
   }
   if (no != 0 && memory(position - 1, no) == nullptr) {
     return {sent, silence(message.to, message.from, position - 1)};

@@ -24,8 +24,8 @@ namespace orrery::narration {
 template <class Fact>
 auto of_member(std::uint32_t no, Fact fact) {
   return [no, fact](const sim::World& world) {
-    const server::VolatileState* run = sim::find_running(world, no);
-    return run != nullptr && fact(*run);
+    const server::VolatileState* memory = sim::find_running(world, no);
+    return memory != nullptr && fact(*memory);
   };
 }
 
@@ -62,7 +62,7 @@ class CausalChain {
   std::size_t logged(std::size_t position, std::uint32_t member, raft::EntryId entry);
   std::size_t committed(std::size_t position, std::uint32_t member, Index entry);
   std::size_t compacted(std::size_t position, std::uint32_t member, std::int64_t revision);
-  std::size_t watched(std::size_t position, std::uint32_t member, watch::WatcherKey who);
+  std::size_t watched(std::size_t position, std::uint32_t member, watch::WatcherKey watcher_key);
   std::size_t called(std::size_t position, std::uint32_t client, std::uint64_t call);
 
   // Finds the crash, cut or hold that blocks messages from `from` to `to`. Returns 0 if there is none.
@@ -90,8 +90,8 @@ class CausalChain {
   Steps of_watcher_behind(std::size_t position, std::uint32_t member);
   Steps of_watch_lane(std::size_t position, const sim::RunLane& lane);
   Steps of_client(std::size_t position, const sim::ClientTimeout& late);
-  std::size_t of_news_for_client(std::size_t position, const server::Payload& payload,
-                                 std::uint32_t client);
+  std::size_t of_client_notification(std::size_t position, const server::Payload& payload,
+                                     std::uint32_t client);
   Steps of_lost_entries(std::size_t position);
   std::size_t of_refusal(std::size_t position, std::uint32_t member, Errc why);
   std::size_t stopped_reading(std::size_t position, std::uint32_t client);
@@ -127,9 +127,9 @@ std::size_t CausalChain::since(std::size_t until, const Fact& fact) {
 
 template <class Fact>
 std::size_t CausalChain::lately(std::size_t until, const Fact& fact) {
-  constexpr std::size_t kMostSteps = 4'000;
+  constexpr std::size_t kMaxSteps = 4'000;
   if (!fact(at(until))) return 0;
-  for (std::size_t i = 0; i < kMostSteps && until > 0; ++i, --until) {
+  for (std::size_t i = 0; i < kMaxSteps && until > 0; ++i, --until) {
     if (!fact(at(until - 1))) return until;
   }
   return 0;

@@ -30,8 +30,9 @@ CausalChain::Steps CausalChain::of_client(std::size_t position, const sim::Clien
 }
 
 // Finds a second cause of a delivery to a client, in addition to the step that sent the message.
-std::size_t CausalChain::of_news_for_client(std::size_t position, const server::Payload& payload,
-                                            std::uint32_t client) {
+std::size_t CausalChain::of_client_notification(std::size_t position,
+                                                const server::Payload& payload,
+                                                std::uint32_t client) {
   if (holds_alternative<server::WatchAnswer>(payload)) return stopped_reading(position - 1, client);
   if (!holds_alternative<server::ConnectionReset>(payload)) return 0;
   // A connection reset also points at the request that it aborted.
@@ -50,13 +51,14 @@ std::size_t CausalChain::of_refusal(std::size_t position, std::uint32_t member, 
   if (why == Errc::NoSpace || why == Errc::CorruptCluster) {
     const auto alarm = why == Errc::NoSpace ? rpc::AlarmType::NoSpace : rpc::AlarmType::Corrupt;
     return earlier(position, member,
-                   [=](const VolatileState& run) { return run.alarms.any(alarm); });
+                   [=](const VolatileState& memory) { return memory.alarms.any(alarm); });
   }
   if (why == Errc::Compacted) {
     return compacted(position, member, memory(position - 1, member)->store.compact_revision());
   }
   if (why != Errc::PermissionDenied && why != Errc::UserEmpty && why != Errc::AuthFailed) return 0;
-  return earlier(position, member, [](const VolatileState& run) { return run.auth.enabled(); });
+  return earlier(position, member,
+                 [](const VolatileState& memory) { return memory.auth.enabled(); });
 }
 
 // Finds the step that paused the client's watch. Returns 0 if it is reading.
@@ -81,14 +83,14 @@ CausalChain::Steps CausalChain::of_lost_entries(std::size_t position) {
   const raft::Log& log = scene.was->raft.log();
   const raft::EntryId entry{log.term_or_zero(lost->last), lost->last};
   const std::size_t put = logged(position, member, entry);
-  const std::size_t given_up = earlier(position, member, [&](const server::VolatileState& run) {
-    return run.raft.term() > entry.term || !run.raft.is_leader();
+  const std::size_t given_up = earlier(position, member, [&](const server::VolatileState& memory) {
+    return memory.raft.term() > entry.term || !memory.raft.is_leader();
   });
   const sim::MessageId& message = *scene.message;
   const std::size_t elected =
       since(of_message(position, message),
-            of_member(message.from.no, [&](const server::VolatileState& run) {
-              return run.raft.is_leader() && run.raft.term() == append_message->term;
+            of_member(message.from.no, [&](const server::VolatileState& memory) {
+              return memory.raft.is_leader() && memory.raft.term() == append_message->term;
             }));
   Steps out{put, elected};
   if (given_up > put) append(out, hindrances(given_up - 1, member));

@@ -11,14 +11,14 @@ namespace {
 constexpr std::size_t kLookedAt = 4'000;  // how far back to search for an earlier vote
 
 auto leads(std::uint32_t no, Term term) {
-  return of_member(no, [=](const server::VolatileState& run) {
-    return run.raft.is_leader() && run.raft.term() == term;
+  return of_member(no, [=](const server::VolatileState& memory) {
+    return memory.raft.is_leader() && memory.raft.term() == term;
   });
 }
 
 auto votes(std::uint32_t no, Term term, NodeId whom) {
-  return of_member(no, [=](const server::VolatileState& run) {
-    return run.raft.vote() == whom && run.raft.term() == term;
+  return of_member(no, [=](const server::VolatileState& memory) {
+    return memory.raft.vote() == whom && memory.raft.term() == term;
   });
 }
 
@@ -31,7 +31,7 @@ CausalChain::Steps CausalChain::of_reply(std::size_t position, std::uint32_t mem
   const std::uint64_t number = program->next_number();
   Steps out{since(position - 1, [&](const sim::World& world) {
     const server::ProgramState* then = world.member(member).program();
-    return then != nullptr && then->told >= number;
+    return then != nullptr && then->event_count >= number;
   })};
   append(out, of_second_leader(position, member));
   return out;

@@ -13,8 +13,8 @@ using server::LaneKind;
 using server::VolatileState;
 using RaftPhase = server::RaftLane::Phase;
 
-bool is_at_work(const VolatileState& run) {
-  return run.raft_lane.phase != RaftPhase::TakeReady;
+bool is_at_work(const VolatileState& memory) {
+  return memory.raft_lane.phase != RaftPhase::TakeReady;
 }
 
 bool is_answer(MessageType type) {
@@ -40,7 +40,8 @@ std::size_t CausalChain::back_since(std::size_t position, std::uint32_t member,
 // Finds the step that took the previous Ready. Everything in the current Ready happened after it.
 std::size_t CausalChain::ready_before(std::size_t position, std::uint32_t member) {
   const auto at_work = of_member(member, is_at_work);
-  const auto at_rest = of_member(member, [](const VolatileState& run) { return !is_at_work(run); });
+  const auto at_rest =
+      of_member(member, [](const VolatileState& memory) { return !is_at_work(memory); });
   std::size_t here = position - 1;
   if (at_work(at(here))) here = lately(here, at_work);
   if (here > 0) here = lately(here - 1, at_rest);
@@ -63,9 +64,9 @@ std::size_t CausalChain::of_message_to_send(std::size_t position, std::uint32_t 
     return commit >= ready_before(position, member) ? commit : answered();
   }
   if (message.type == MessageType::Vote || message.type == MessageType::PreVote) {
-    return earlier(position, member, [&](const VolatileState& run) {
-      return run.raft.role() == raft::RoleName::Candidate ||
-             run.raft.role() == raft::RoleName::PreCandidate;
+    return earlier(position, member, [&](const VolatileState& memory) {
+      return memory.raft.role() == raft::RoleName::Candidate ||
+             memory.raft.role() == raft::RoleName::PreCandidate;
     });
   }
   if (message.type == MessageType::Snap) return back_since(position - 1, member, to);
@@ -74,8 +75,8 @@ std::size_t CausalChain::of_message_to_send(std::size_t position, std::uint32_t 
   // For any other message, find the step that queued it.
   const std::size_t taken = lately(position - 1, of_member(member, is_at_work));
   return lately(std::max<std::size_t>(taken, 1) - 1,
-                of_member(member, [](const VolatileState& run) {
-                  return !run.raft.state().messages.empty();
+                of_member(member, [](const VolatileState& memory) {
+                  return !memory.raft.state().messages.empty();
                 }));
 }
 
@@ -90,8 +91,8 @@ std::size_t CausalChain::of_raft_lane(std::size_t position, std::uint32_t member
   const bool has_vote = ready.hard_state && (ready.hard_state->term != saved.term ||
                                              ready.hard_state->vote != saved.vote);
   if (lane.phase > RaftPhase::WalSync && (has_vote || !ready.entries.empty())) {
-    return lately(position - 1, of_member(member, [](const VolatileState& run) {
-                    return run.raft_lane.phase > RaftPhase::WalSync;
+    return lately(position - 1, of_member(member, [](const VolatileState& memory) {
+                    return memory.raft_lane.phase > RaftPhase::WalSync;
                   }));
   }
   if (!ready.entries.empty()) {
@@ -99,8 +100,9 @@ std::size_t CausalChain::of_raft_lane(std::size_t position, std::uint32_t member
     return logged(position, member, {last.term, last.index});
   }
   if (has_vote) {
-    return earlier(position, member, [&](const VolatileState& run) {
-      return run.raft.term() == ready.hard_state->term && run.raft.vote() == ready.hard_state->vote;
+    return earlier(position, member, [&](const VolatileState& memory) {
+      return memory.raft.term() == ready.hard_state->term &&
+             memory.raft.vote() == ready.hard_state->vote;
     });
   }
   if (!ready.messages.empty()) return of_message_to_send(position, member, ready.messages.front());
@@ -114,7 +116,7 @@ CausalChain::Steps CausalChain::of_apply_lane(std::size_t position, std::uint32_
   // Without a job, the lane is preparing a snapshot for a follower.
   if (lane.jobs.empty()) {
     return {earlier(position, member,
-                    [](const VolatileState& run) { return !run.snap_send.asked.empty(); })};
+                    [](const VolatileState& memory) { return !memory.snap_send.asked.empty(); })};
   }
   if (!lane.jobs.front()->snapshot.empty()) {
     return {committed(position, member, lane.jobs.front()->snapshot.index)};
@@ -125,27 +127,27 @@ CausalChain::Steps CausalChain::of_apply_lane(std::size_t position, std::uint32_
     return {commit, of_refusal(position, member, lane.error->code)};
   }
   if (lane.phase != server::ApplyLane::Phase::SendWatch) return {commit};
-  const watch::WatcherKey who = lane.notify.sends.front().who;
-  if (was.watches.find(who) == nullptr) return {commit};
+  const watch::WatcherKey watcher_key = lane.notify.sends.front().who;
+  if (was.watches.find(watcher_key) == nullptr) return {commit};
   const VolatileState* is = memory(position, member);
-  const watch::Watcher* now = is == nullptr ? nullptr : is->watches.find(who);
-  const server::StreamLane* stream = was.streams.find(who.stream.value());
+  const watch::Watcher* now = is == nullptr ? nullptr : is->watches.find(watcher_key);
+  const server::StreamLane* stream = was.streams.find(watcher_key.stream.value());
   const bool goes_aside = now != nullptr && now->place == watch::Place::Victim && stream != nullptr;
-  return {commit, watched(position, member, who),
+  return {commit, watched(position, member, watcher_key),
           goes_aside ? stopped_reading(position - 1, stream->client.no) : 0};
 }
 
 // Finds the faults that keep the member from committing anything.
 CausalChain::Steps CausalChain::hindrances(std::size_t position, std::uint32_t member) {
-  const VolatileState* run = memory(position, member);
-  if (run == nullptr) return {};
+  const VolatileState* volatile_state = memory(position, member);
+  if (volatile_state == nullptr) return {};
   const auto here = server::member_address(member);
-  const std::uint32_t leader = at(position).number_of(run->raft.leader());
+  const std::uint32_t leader = at(position).number_of(volatile_state->raft.leader());
   if (leader != 0 && leader != member) {
     return {either_silence(server::member_address(leader), here, position)};
   }
   Steps out;
-  const auto& voters = run->raft.cluster().voters.ids();
+  const auto& voters = volatile_state->raft.cluster().voters.ids();
   for (const NodeId id : voters) {
     const std::uint32_t no = at(position).number_of(id);
     if (no == 0 || no == member) continue;
@@ -161,8 +163,8 @@ CausalChain::Steps CausalChain::of_tick(std::size_t position, std::uint32_t memb
   const VolatileState* was = memory(position - 1, member);
   const VolatileState* is = memory(position, member);
   if (was != nullptr && is == nullptr) {
-    return {earlier(position, member, [](const VolatileState& run) {
-      return run.node.stop_at.has_value();  // it was removed
+    return {earlier(position, member, [](const VolatileState& memory) {
+      return memory.node.stop_at.has_value();  // it was removed
     })};
   }
   if (was == nullptr || is == nullptr) return {};
@@ -174,16 +176,16 @@ CausalChain::Steps CausalChain::of_tick(std::size_t position, std::uint32_t memb
   const bool stood = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
   if (stood && is->raft.state().election_elapsed == 0) {
     const Term term = was->raft.term();
-    Steps out{earlier(position, member, [&](const VolatileState& run) {
-      return run.raft.role() == role && run.raft.term() == term;
+    Steps out{earlier(position, member, [&](const VolatileState& memory) {
+      return memory.raft.role() == role && memory.raft.term() == term;
     })};
     append(out, hindrances(position - 1, member));
     return out;
   }
   if (role == is->raft.role()) return {};
   const NodeId own = was->raft.id();
-  const auto has_none = of_member(member, [&](const VolatileState& run) {
-    return run.raft.leader() == NodeId(0) || run.raft.leader() == own;
+  const auto has_none = of_member(member, [&](const VolatileState& memory) {
+    return memory.raft.leader() == NodeId(0) || memory.raft.leader() == own;
   });
   std::size_t with = position - 1;
   if (has_none(at(with))) with = since(with, has_none);
@@ -214,8 +216,8 @@ CausalChain::Steps CausalChain::of_handler(std::size_t position, std::uint32_t m
   if (handler == nullptr) return {};
   const Phase phase = handler->phase;
   const bool is_woken = handler->woken;
-  Steps out{earlier(position, member, [&](const VolatileState& run) {
-    const server::HandlerLane* then = run.handlers.find(no);
+  Steps out{earlier(position, member, [&](const VolatileState& memory) {
+    const server::HandlerLane* then = memory.handlers.find(no);
     return then != nullptr && then->phase == phase && then->woken == is_woken;
   })};
   const auto* range = get_if<rpc::RangeRequest>(&handler->request);
@@ -236,8 +238,8 @@ CausalChain::Steps CausalChain::of_handler(std::size_t position, std::uint32_t m
 }
 
 CausalChain::Steps CausalChain::of_watch_lane(std::size_t position, const sim::RunLane& lane) {
-  const VolatileState& run = *memory(position - 1, lane.member);
-  const server::StreamLane* stream = run.streams.find(lane.lane.no);
+  const VolatileState& volatile_state = *memory(position - 1, lane.member);
+  const server::StreamLane* stream = volatile_state.streams.find(lane.lane.no);
   if (stream == nullptr) return {};
   const auto here = server::member_address(lane.member);
   std::int64_t revision = 0;
@@ -257,26 +259,27 @@ CausalChain::Steps CausalChain::of_watch_lane(std::size_t position, const sim::R
 
 // Uses the watcher that the step served, or the first one of a round that the step began.
 CausalChain::Steps CausalChain::of_watcher_behind(std::size_t position, std::uint32_t member) {
-  const auto served = [](const VolatileState& run) -> std::optional<watch::WatcherKey> {
-    const watch::SyncRound& round = run.sync.round;
+  const auto served = [](const VolatileState& memory) -> std::optional<watch::WatcherKey> {
+    const watch::SyncRound& round = memory.sync.round;
     if (!round.notices.empty()) return round.notices.front();
     if (!round.sends.empty()) return round.sends.front().who;
     if (!round.chosen.empty()) return round.chosen.front();
-    const watch::VictimRound& victims = run.victims.round;
+    const watch::VictimRound& victims = memory.victims.round;
     if (!victims.to_try.empty()) return victims.to_try.begin()->first;
     if (!victims.delivered.empty()) return victims.delivered.begin()->first;
     return std::nullopt;
   };
   const VolatileState* was = memory(position - 1, member);
   const VolatileState* is = memory(position, member);
-  auto who = served(*was);
-  if (!who && is != nullptr) who = served(*is);
-  const watch::Watcher* watcher = who ? was->watches.find(*who) : nullptr;
+  auto watcher_key = served(*was);
+  if (!watcher_key && is != nullptr) watcher_key = served(*is);
+  const watch::Watcher* watcher = watcher_key ? was->watches.find(*watcher_key) : nullptr;
   if (watcher == nullptr) return {};
-  const server::StreamLane* stream = was->streams.find(who->stream.value());
+  const server::StreamLane* stream = was->streams.find(watcher_key->stream.value());
   const std::uint32_t client = stream == nullptr ? 0 : stream->client.no;
   const bool is_aside = watcher->place == watch::Place::Victim;
-  return {watched(position, member, *who), compacted(position, member, watcher->min_revision + 1),
+  return {watched(position, member, *watcher_key),
+          compacted(position, member, watcher->min_revision + 1),
           is_aside ? stopped_reading(position - 1, client) : 0};
 }
 

@@ -56,11 +56,11 @@ std::optional<Failure> failure_at_client(const StepScene& s) {
                if (has_read && ends_in_error(is->responses.back()))
                  found(Failure::Kind::Watch, number);
              });
-  for (const client::ExternalClientResponse& told : s.after.told()) {
-    const auto* watch = get_if<rpc::WatchResponse>(&told.what);
-    if (has_failed(told.error, get_if<rpc::Response>(&told.what)) ||
+  for (const client::ExternalClientResponse& response : s.after.external_responses()) {
+    const auto* watch = get_if<rpc::WatchResponse>(&response.what);
+    if (has_failed(response.error, get_if<rpc::Response>(&response.what)) ||
         (watch != nullptr && ends_in_error(*watch))) {
-      found(watch == nullptr ? Failure::Kind::Call : Failure::Kind::Stream, told.ticket);
+      found(watch == nullptr ? Failure::Kind::Call : Failure::Kind::Stream, response.ticket);
     }
   }
   return out;
@@ -127,17 +127,17 @@ std::optional<trace::DecidingFact> CausalChain::fact_on_member(const StepScene& 
   if (!scene.runs() || scene.lane == nullptr) return std::nullopt;
   const server::LaneId lane = *scene.lane;
   const raftpb::Entry* entry = current_entry(scene.was->apply);
-  const auto has_error = of_member(scene.member, [&](const VolatileState& run) {
+  const auto has_error = of_member(scene.member, [&](const VolatileState& memory) {
     if (lane.kind == server::LaneKind::Read) {
-      return run.read.error && run.read.phase == server::ReadLane::Phase::Release;
+      return memory.read.error && memory.read.phase == server::ReadLane::Phase::Release;
     }
     if (lane.kind == server::LaneKind::Apply) {
-      const raftpb::Entry* then = current_entry(run.apply);
-      return run.apply.error && entry != nullptr && then != nullptr &&
-             then->index == entry->index && run.apply.phase != server::ApplyLane::Phase::Begin &&
-             run.apply.phase <= server::ApplyLane::Phase::Wake;
+      const raftpb::Entry* then = current_entry(memory.apply);
+      return memory.apply.error && entry != nullptr && then != nullptr &&
+             then->index == entry->index && memory.apply.phase != server::ApplyLane::Phase::Begin &&
+             memory.apply.phase <= server::ApplyLane::Phase::Wake;
     }
-    const server::HandlerLane* handler = run.handlers.find(lane.no);
+    const server::HandlerLane* handler = memory.handlers.find(lane.no);
     return lane.kind == server::LaneKind::Handler && handler != nullptr && handler->error;
   });
   const std::size_t step = lately(has_error(scene.after) ? position : position - 1, has_error);

@@ -26,14 +26,14 @@ bool learns_from_store(const StepScene& s, SentenceValues& /*v*/) {
 }
 
 // An expired lease is revoked by an internal request, which distinguishes expiry from a client's revoke.
-bool lease_ran_out(const StepScene& s, SentenceValues& /*v*/) {
+bool lease_expired(const StepScene& s, SentenceValues& /*v*/) {
   const rpc::Request& request = s.was->apply.request.request;
   const auto ends = [&](const auto& row) {
     return row.second.client.no == 0 && row.second.request == request;
   };
   if (of_leases<rpc::LeaseRevokeRequest>(request) == nullptr) return false;
-  for (const server::VolatileState* run : sim::all_running(s.before)) {
-    if (std::ranges::any_of(run->handlers, ends)) return true;
+  for (const server::VolatileState* memory : sim::all_running(s.before)) {
+    if (std::ranges::any_of(memory->handlers, ends)) return true;
   }
   return false;
 }
@@ -47,7 +47,7 @@ bool goes_with_lease(const StepScene& s, SentenceValues& /*v*/) {
 bool names_entry(const StepScene& s, SentenceValues& v) {
   const raftpb::Entry* entry = current_entry(s.was->apply);
   if (entry == nullptr) return false;
-  v.set("what", entry_words(s.after, *entry));
+  v.set("what", describe_entry(s.after, *entry));
   return true;
 }
 
@@ -75,7 +75,7 @@ bool others_have(const StepScene& s, SentenceValues& v) {
     if (lost.index >= log.first_index() && log.has(lost)) names.push_back(text("n{}", no));
   }
   if (names.empty()) return false;
-  v.set("who", list_words(names) + (names.size() == 1 ? " still has" : " still have"));
+  v.set("who", format_list(names) + (names.size() == 1 ? " still has" : " still have"));
   return true;
 }
 
@@ -116,8 +116,8 @@ bool has_read_old_state(const StepScene& s, SentenceValues& v) {
   const auto* found = get_if<rpc::RangeResponse>(&s.arrived<server::CallAnswer>()->response);
   if (range == nullptr || found == nullptr || !range->serializable) return false;
   std::int64_t newest = 0;
-  for (const server::VolatileState* run : sim::all_running(s.after)) {
-    newest = std::max(newest, run->store.current_revision());
+  for (const server::VolatileState* memory : sim::all_running(s.after)) {
+    newest = std::max(newest, memory->store.current_revision());
   }
   v.set_member("m", s.message->from.no);
   v.set("newer", newest);
@@ -146,13 +146,13 @@ bool any_watch_was(const StepScene& s, const Is& is) {
          });
 }
 
-bool wanted_no_more(const StepScene& s, SentenceValues& /*v*/) {
+bool watch_was_canceled(const StepScene& s, SentenceValues& /*v*/) {
   return any_watch_was(s, [](const client::Watch& watch) {
     return watch.canceling || watch.state == client::Watch::State::Leaving;
   });
 }
 
-bool is_told_at_times(const StepScene& s, SentenceValues& /*v*/) {
+bool has_progress_notify(const StepScene& s, SentenceValues& /*v*/) {
   return any_watch_was(s, [](const client::Watch& watch) { return watch.request.progress_notify; });
 }
 
@@ -176,18 +176,18 @@ constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
      "Only {n} had {it}, and {n} crashed before the fsync."},
     {"learns-commit", learns_from_store,
      "The leader sent a snapshot, and a snapshot covers only committed entries."},
-    {"lease-over", lease_ran_out,
+    {"lease-over", lease_expired,
      "No keep-alive arrived within the TTL. The revocation is a log entry, so every member deletes "
      "the same keys."},
     {"holds-value", names_entry,
      "The entry \"{what}\" is committed, and {n} has reached it in log order."},
-    {"holds-key-no-more", lease_ran_out,
+    {"holds-key-no-more", lease_expired,
      "The key was attached to a lease that expired: no keep-alive arrived within the TTL."},
     {"holds-key-no-more", goes_with_lease,
      "The key was attached to a lease that a client revoked."},
     {"holds-key-no-more", names_entry,
      "The entry \"{what}\" is committed, and {n} has reached it in log order."},
-    {"holds-changes", lease_ran_out,
+    {"holds-changes", lease_expired,
      "The keys were attached to a lease that expired: no keep-alive arrived within the TTL."},
     {"holds-changes", goes_with_lease, "The keys were attached to a lease that a client revoked."},
     {"holds-changes", names_entry,
@@ -205,8 +205,8 @@ constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
     {"needs-no-vote", has_gone_on,
      "A quorum has already granted the PreVote, and {n} has started the real election."},
     {"needs-no-vote", has_won, "{n} is already the leader: a quorum has voted for it."},
-    {"watch-over", wanted_no_more, "{c} canceled the watch, and the member has confirmed it."},
-    {"hears-progress", is_told_at_times,
+    {"watch-over", watch_was_canceled, "{c} canceled the watch, and the member has confirmed it."},
+    {"hears-progress", has_progress_notify,
      "{c} requested the progress of its watch, or asked for periodic notifications."},
     {"answer-for-nobody", had_given_up, "{c} had already timed out."},
 });
@@ -217,13 +217,13 @@ std::span<const CauseTemplate> better_answers() {
   return kBetterAnswers;
 }
 
-DirectCause because(const StepScene& scene, const MatchedSentence& said) {
+DirectCause because(const StepScene& scene, const MatchedSentence& matched) {
   for (const CauseTemplate& one : kBetterAnswers) {
-    if (one.kind != said.row->kind) continue;
-    SentenceValues values = said.values;
+    if (one.kind != matched.row->kind) continue;
+    SentenceValues values = matched.values;
     if (one.when(scene, values)) return {.text = values.fill(one.text), .about = values.about()};
   }
-  return {.text = said.values.fill(said.row->because), .about = said.values.about()};
+  return {.text = matched.values.fill(matched.row->because), .about = matched.values.about()};
 }
 
 }  // namespace orrery::narration

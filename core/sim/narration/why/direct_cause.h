@@ -22,7 +22,7 @@ struct DirectCause {
   About about;  // what the sentence and the answer name
 };
 
-// requires: `said` is one of spoken_of(scene)
-DirectCause because(const StepScene& scene, const MatchedSentence& said);
+// requires: `matched` is one of spoken_of(scene)
+DirectCause because(const StepScene& scene, const MatchedSentence& matched);
 
 }  // namespace orrery::narration

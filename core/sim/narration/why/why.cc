@@ -17,8 +17,8 @@
 namespace orrery::narration {
 namespace {
 
-constexpr std::size_t kMostLookedAt = 40;  // bounds the backward search
-constexpr std::size_t kMostTold = 5;       // including the step itself
+constexpr std::size_t kMaxExamined = 40;    // bounds the backward search
+constexpr std::size_t kMaxChainLength = 5;  // including the step itself
 // The weight of the step that decided an error, and of the election that cost a write its place in the log. They are
 // shown in addition to the other causes, because the answer makes no sense without them.
 constexpr int kAlwaysShown = 5;
@@ -29,7 +29,7 @@ struct Found {
 };
 
 StepNarration telling_at(CausalChain& trail, std::size_t position) {
-  return tell(trail.at(position - 1), trail.action(position), trail.at(position));
+  return narrate(trail.at(position - 1), trail.action(position), trail.at(position));
 }
 
 // Kinds that are worth listing although they are not landmarks.
@@ -38,11 +38,11 @@ constexpr std::array<std::string_view, 4> kTelling{"leader-takes", "lease-run-ou
 // Commits are landmarks, but nearly every chain has one, so they explain little.
 constexpr std::string_view kPlain = "committed";
 
-int weight_of(const Sentence& said, const sim::Action& action, bool is_nearest) {
+int weight_of(const Sentence& sentence, const sim::Action& action, bool is_nearest) {
   if (is_nearest) return 4;
   if (is_act_of_people(action)) return 3;
-  const bool tells = std::ranges::find(kTelling, said.kind) != kTelling.end();
-  return (said.rank == Rank::Landmark && said.kind != kPlain) || tells ? 2 : 1;
+  const bool tells = std::ranges::find(kTelling, sentence.kind) != kTelling.end();
+  return (sentence.rank == Rank::Landmark && sentence.kind != kPlain) || tells ? 2 : 1;
 }
 
 // Whether the step overwrote entries of its member with those of a newer leader.
@@ -53,8 +53,8 @@ bool overwrites_entries(CausalChain& trail, std::size_t position) {
   return append != nullptr && taken_from(scene, *append).thrown_away.has_value();
 }
 
-bool is_election(const Sentence& said) {
-  return said.kind == "leads" || said.kind == "two-lead";
+bool is_election(const Sentence& sentence) {
+  return sentence.kind == "leads" || sentence.kind == "two-lead";
 }
 
 // A partition is a series of cuts, and only the last one is narrated as the partition.
@@ -77,16 +77,16 @@ std::vector<Found> way_back(CausalChain& trail, std::size_t position) {
   };
   add(position);
   const std::set<std::size_t> nearest = ahead;
-  for (std::size_t i = 0; i < kMostLookedAt && !ahead.empty(); ++i) {
+  for (std::size_t i = 0; i < kMaxExamined && !ahead.empty(); ++i) {
     const std::size_t at = *ahead.rbegin();
     ahead.erase(at);
-    const Sentence said = telling_at(trail, at).said;
-    const bool is_new =
-        std::ranges::none_of(out, [&](const Found& one) { return one.cause.text == said.text; });
-    if (said.rank <= Rank::Story && is_new) {
-      out.push_back({.cause = {.position = at, .text = said.text, .about = said.about},
-                     .weight = weight_of(said, trail.action(at), nearest.contains(at))});
-      if (is_election(said) && std::exchange(needs_election, false)) {
+    const Sentence sentence = telling_at(trail, at).sentence;
+    const bool is_new = std::ranges::none_of(
+        out, [&](const Found& one) { return one.cause.text == sentence.text; });
+    if (sentence.rank <= Rank::Story && is_new) {
+      out.push_back({.cause = {.position = at, .text = sentence.text, .about = sentence.about},
+                     .weight = weight_of(sentence, trail.action(at), nearest.contains(at))});
+      if (is_election(sentence) && std::exchange(needs_election, false)) {
         out.back().weight = kAlwaysShown;
       }
     }
@@ -96,16 +96,16 @@ std::vector<Found> way_back(CausalChain& trail, std::size_t position) {
 }
 
 // Keeps the causes with the highest weight, preferring the newest among equals.
-void choose(std::vector<Found>& found, std::size_t most) {
-  most += static_cast<std::size_t>(std::ranges::count(found, kAlwaysShown, &Found::weight));
-  while (found.size() > most) {
+void choose(std::vector<Found>& found, std::size_t max_count) {
+  max_count += static_cast<std::size_t>(std::ranges::count(found, kAlwaysShown, &Found::weight));
+  while (found.size() > max_count) {
     const auto lightest =
         std::ranges::min_element(found.rbegin(), found.rend(), {}, &Found::weight);
     found.erase(std::next(lightest).base());
   }
 }
 
-std::string what_if_words(const sim::Action& action) {
+std::string describe_what_if(const sim::Action& action) {
   if (const auto* crash = get_if<sim::Crash>(&action)) {
     return text("What if n{} hadn't crashed?", crash->member);
   }
@@ -138,18 +138,19 @@ std::size_t first_of_cut(const sim::Timeline& timeline, std::size_t position) {
 void add_deciding_step(std::vector<Found>& found, CausalChain& trail, std::size_t step,
                        std::size_t position) {
   if (step == 0 || step >= position) return;
-  const Sentence said = telling_at(trail, step).said;
+  const Sentence sentence = telling_at(trail, step).sentence;
   std::erase_if(found, [&](const Found& one) { return one.cause.position == step; });
   const auto earlier =
       std::ranges::find_if(found, [&](const Found& one) { return one.cause.position < step; });
-  found.insert(earlier, {.cause = {.position = step, .text = said.text, .about = said.about},
-                         .weight = kAlwaysShown});
+  found.insert(earlier,
+               {.cause = {.position = step, .text = sentence.text, .about = sentence.about},
+                .weight = kAlwaysShown});
 }
 
 // Lets a view highlight the members that the answer names.
 void add_named_members(DirectCause& reason, const sim::World& world) {
   std::vector<std::uint32_t>& members = reason.about.members;
-  for (const std::string_view word : words_in(reason.text, " ,.:'")) {
+  for (const std::string_view word : split_fields(reason.text, " ,.:'")) {
     const auto no =
         word.starts_with('n') ? whole_number<std::uint32_t>(word.substr(1)) : std::nullopt;
     const bool is_member = no && *no >= 1 && *no <= world.member_count();
@@ -160,7 +161,7 @@ void add_named_members(DirectCause& reason, const sim::World& world) {
 }  // namespace
 
 bool is_fault(const sim::Action& action) {
-  return !what_if_words(action).empty();
+  return !describe_what_if(action).empty();
 }
 
 Answer why(const sim::Timeline& timeline, std::size_t position) {
@@ -172,9 +173,9 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
   CausalChain trail(timeline);
   const sim::Action taken = trail.action(position);
   const StepScene scene(trail.at(position - 1), taken, trail.at(position));
-  const std::vector<MatchedSentence> said = spoken_of(scene);
-  if (said.empty()) return {};
-  DirectCause reason = because(scene, said.front());
+  const std::vector<MatchedSentence> matches = spoken_of(scene);
+  if (matches.empty()) return {};
+  DirectCause reason = because(scene, matches.front());
   const std::optional<trace::DecidingFact> fact = trail.deciding_fact(position);
   if (fact) {
     reason.text = fact->sentence;
@@ -184,18 +185,19 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
   std::vector<Found> found = way_back(trail, position);
   if (fact) add_deciding_step(found, trail, fact->step, position);
   out.names_fact = fact.has_value();
-  choose(found, kMostTold - 1);
+  choose(found, kMaxChainLength - 1);
   for (Found& one : found | std::views::reverse) out.causes.push_back(std::move(one.cause));
   out.causes.push_back({.position = position,
-                        .text = telling_at(trail, position).said.text,
+                        .text = telling_at(trail, position).sentence.text,
                         .about = std::move(reason.about)});
   // For a crash, the only alternative offered is the run without that crash.
   const bool is_crash = holds_alternative<sim::Crash>(trail.action(position));
   for (const Cause& one : out.causes) {
     if (is_crash && one.position != position) continue;
-    const std::string words = what_if_words(trail.action(one.position));
-    WhatIf other{.words = words, .line = text("without {}", first_of_cut(timeline, one.position))};
-    if (!words.empty() && std::ranges::find(out.what_if, other) == out.what_if.end()) {
+    const std::string question = describe_what_if(trail.action(one.position));
+    WhatIf other{.question = question,
+                 .line = text("without {}", first_of_cut(timeline, one.position))};
+    if (!question.empty() && std::ranges::find(out.what_if, other) == out.what_if.end()) {
       out.what_if.push_back(std::move(other));
     }
   }

@@ -22,8 +22,8 @@ struct Cause {
 };
 
 struct WhatIf {
-  std::string words;  // "What if n3 hadn't crashed?"
-  std::string line;   // "without 133"
+  std::string question;  // "What if n3 hadn't crashed?"
+  std::string line;      // "without 133"
 
   friend bool operator==(const WhatIf&, const WhatIf&) = default;
 };

@@ -23,9 +23,9 @@
 namespace orrery::narration::testing {
 namespace {
 
-constexpr std::size_t kAskedOften = 3;     // times that each answer is asked for
-constexpr std::size_t kMostInAnswer = 40;  // of an answer
-constexpr std::size_t kMostDoubts = 30;    // complaints
+constexpr std::size_t kQueriesPerAnswer = 3;  // times that each answer is asked for
+constexpr std::size_t kMaxAnswerLength = 40;  // of an answer
+constexpr std::size_t kMaxErrors = 30;        // complaints
 
 // "n1", "c2", "entry 6" in a text: what it speaks of.
 std::set<std::string> named_in(std::string_view text) {
@@ -51,9 +51,9 @@ std::set<std::string> named_in(std::string_view text) {
 }
 
 // The same for all answers of a kind.
-std::string without_names(std::string words) {
-  std::erase_if(words, [](char letter) { return letter >= '0' && letter <= '9'; });
-  return words;
+std::string without_names(std::string text) {
+  std::erase_if(text, [](char letter) { return letter >= '0' && letter <= '9'; });
+  return text;
 }
 
 // All that can be compared, but for what the fault itself is.
@@ -93,55 +93,56 @@ std::size_t first_step_of_last_action(const sim::Timeline& run) {
 // Asks for each answer a few times, wherever it is given.
 class Asker {
  public:
-  void hear(const Step& step) {
+  void on_step(const Step& step) {
     if (step.position == 1) run_ = sim::Timeline(step.before.config());
     ASSERT_TRUE(run_.perform(step.action));
     const StepScene scene(step.before, step.action, step.after);
-    const auto said = spoken_of(scene);
-    for (const MatchedSentence& one : said) hear_beside(scene, one);
-    if (said.empty()) return;
-    const std::string kind = without_names(because(scene, said.front()).text);
-    if (++asked_[std::pair(said.front().row, kind)] > kAskedOften) return;
+    const auto matches = spoken_of(scene);
+    for (const MatchedSentence& one : matches) on_secondary_sentence(scene, one);
+    if (matches.empty()) return;
+    const std::string kind = without_names(because(scene, matches.front()).text);
+    if (++query_counts_[std::pair(matches.front().row, kind)] > kQueriesPerAnswer) return;
     const Answer answer = why(run_, step.position);
     const std::string doubt = doubt_of(answer, step.position);
-    if (!doubt.empty() && wrong_.size() < kMostDoubts) {
-      wrong_.push_back(text("{} [{}] {}", doubt, said.front().row->kind, in_words(answer)));
+    if (!doubt.empty() && errors_.size() < kMaxErrors) {
+      errors_.push_back(text("{} [{}] {}", doubt, matches.front().row->kind, answer_text(answer)));
     }
-    if (std::getenv("ORRERY_READ") != nullptr) std::puts(in_words(answer).c_str());
+    if (std::getenv("ORRERY_READ") != nullptr) std::puts(answer_text(answer).c_str());
     for (const WhatIf& one : answer.what_if) {
-      if (!tried_.insert(std::pair(said.front().row, without_names(one.words))).second) continue;
+      if (!tried_.insert(std::pair(matches.front().row, without_names(one.question))).second)
+        continue;
       // Of what has just been done nothing has come yet.
       const bool is_new = one.line == text("without {}", first_step_of_last_action(run_));
       if (is_new || is_another_moment(run_, one.line)) continue;
-      wrong_.push_back(text("{} changes nothing: {}", one.line, in_words(answer)));
+      errors_.push_back(text("{} changes nothing: {}", one.line, answer_text(answer)));
     }
   }
 
-  const std::vector<std::string>& wrong() const { return wrong_; }
-  bool has_asked(const SentenceTemplate* row) const { return answered_.contains(row); }
+  const std::vector<std::string>& errors() const { return errors_; }
+  bool has_queried(const SentenceTemplate* row) const { return answered_.contains(row); }
 
  private:
   // Some are only told behind another one.
-  void hear_beside(const StepScene& scene, const MatchedSentence& one) {
+  void on_secondary_sentence(const StepScene& scene, const MatchedSentence& one) {
     if (!answered_.insert(one.row).second) return;
     const std::string answer = because(scene, one).text;
     if (answer.empty() || answer.find('{') != std::string::npos) {
-      wrong_.push_back(text("no whole answer [{}] {}", one.row->kind, answer));
+      errors_.push_back(text("no whole answer [{}] {}", one.row->kind, answer));
     }
   }
 
-  static std::string in_words(const Answer& answer) {
+  static std::string answer_text(const Answer& answer) {
     std::string out = answer.causes.empty() ? "?" : answer.causes.back().text;
     out += "\n    " + answer.text;
     for (const Cause& one : answer.causes) out += text("\n      {:>5} {}", one.position, one.text);
-    for (const WhatIf& one : answer.what_if) out += text("\n      {} {}", one.words, one.line);
+    for (const WhatIf& one : answer.what_if) out += text("\n      {} {}", one.question, one.line);
     return out;
   }
 
   std::string doubt_of(const Answer& answer, std::size_t position) const {
     if (answer.text.empty()) return "no answer";
     if (answer.text.find('{') != std::string::npos) return "a name is missing";
-    if (words_in(answer.text) > kMostInAnswer) return "it is long";
+    if (count_words(answer.text) > kMaxAnswerLength) return "it is long";
     if (answer.causes.empty() || answer.causes.back().position != position) return "not its step";
     std::set<std::string> known;
     std::size_t last = 0;
@@ -165,10 +166,10 @@ class Asker {
   }
 
   sim::Timeline run_;
-  std::map<std::pair<const SentenceTemplate*, std::string>, std::size_t> asked_;
+  std::map<std::pair<const SentenceTemplate*, std::string>, std::size_t> query_counts_;
   std::set<const SentenceTemplate*> answered_;
   std::set<std::pair<const SentenceTemplate*, std::string>> tried_;  // "What if?"
-  std::vector<std::string> wrong_;
+  std::vector<std::string> errors_;
 };
 
 TEST(Why, EveryNarrationTemplateHasAnExplanation) {
@@ -185,21 +186,21 @@ TEST(Why, EveryNarrationTemplateHasAnExplanation) {
 
 TEST(Why, EachKindOfSentenceNotMarkedAsRareIsExplainedWhereItOccurs) {
   Asker asker;
-  const Look look = [&](const Step& step) { asker.hear(step); };
-  for (const std::string& file : usual_scripts(std::getenv("ORRERY_LONG") != nullptr)) {
+  const Look look = [&](const Step& step) { asker.on_step(step); };
+  for (const std::string& file : default_scripts(std::getenv("ORRERY_LONG") != nullptr)) {
     EXPECT_EQ(replay_script(file, look), "") << file;
   }
-  tell_special_worlds(look, false);
+  narrate_special_worlds(look, false);
   for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL, 4ULL, 5ULL, 6ULL, 7ULL, 8ULL, 31ULL}) {
-    tell_wild_world(seed, 2'000, look);
+    narrate_random_world(seed, 2'000, look);
   }
-  EXPECT_EQ(joined(asker.wrong(), "\n"), "");
+  EXPECT_EQ(joined(asker.errors(), "\n"), "");
   std::set<std::string> rare;
   for (const Reading& one : readings()) {
     if (one.is_rare) rare.insert(one.pattern);
   }
   for (const SentenceTemplate* row : all_rows()) {
-    EXPECT_TRUE(asker.has_asked(row) || rare.contains(std::string(row->text))) << row->text;
+    EXPECT_TRUE(asker.has_queried(row) || rare.contains(std::string(row->text))) << row->text;
   }
 }
 
@@ -213,8 +214,9 @@ Answer why_at_next(script::TestConsole& console, const std::set<std::string_view
   for (int steps = 0; steps < 5'000; ++steps) {
     const sim::World before = run.world();
     console.run("step");
-    const StepNarration told = tell(before, run.action_before(run.position()), run.world());
-    if (kinds.contains(told.said.kind)) return why(run, run.position());
+    const StepNarration step_narration =
+        narrate(before, run.action_before(run.position()), run.world());
+    if (kinds.contains(step_narration.sentence.kind)) return why(run, run.position());
   }
   ADD_FAILURE() << "none of these was told";
   return {};
@@ -235,7 +237,7 @@ TEST(Why, AnElectionIsAttributedToTheLeadersVerySlowClock) {
   EXPECT_EQ(answer.causes.front().text,
             text("n{}'s clock runs at 5 percent of normal speed.", leader));
   ASSERT_EQ(answer.what_if.size(), 1U);
-  EXPECT_EQ(answer.what_if.front().words, text("What if n{}'s clock had run normally?", leader));
+  EXPECT_EQ(answer.what_if.front().question, text("What if n{}'s clock had run normally?", leader));
 }
 
 // Half as fast as the others, a leader is still heard in time: its clock is no reason.
@@ -268,7 +270,7 @@ TEST(Why, ALostWriteIsAttributedToTheLeadersCrash) {
   ASSERT_GE(answer.causes.size(), 3U);
   EXPECT_NE(answer.causes.front().text.find("put hello world2"), std::string::npos);
   ASSERT_EQ(answer.what_if.size(), 1U);
-  EXPECT_EQ(answer.what_if.front().words, text("What if n{} hadn't crashed?", leader));
+  EXPECT_EQ(answer.what_if.front().question, text("What if n{} hadn't crashed?", leader));
 
   const std::size_t crashed = run.position();
   console.run(answer.what_if.front().line + "\nsettle");

@@ -37,111 +37,111 @@ bool takes_space(const Context& context, const rpc::Request& request) {
 
 // -- Authorization
 
-Result<void> may_put(const Context& context, const auth::AuthInfo& who,
+Result<void> may_put(const Context& context, const auth::AuthInfo& user,
                      const rpc::PutRequest& put) {
-  const auth::AuthStore& auth = context.run.auth;
-  auto allowed = auth.may_write(who, put.key, {}, context.guards);
-  if (allowed) allowed = may_write_lease_keys(context, who, put.lease);
-  if (allowed && put.prev_kv) allowed = auth.may_read(who, put.key, {}, context.guards);
+  const auth::AuthStore& auth = context.memory.auth;
+  auto allowed = auth.may_write(user, put.key, {}, context.guards);
+  if (allowed) allowed = may_write_lease_keys(context, user, put.lease);
+  if (allowed && put.prev_kv) allowed = auth.may_read(user, put.key, {}, context.guards);
   return allowed;
 }
 
-Result<void> may_put_in_txn(const Context& context, const auth::AuthInfo& who,
+Result<void> may_put_in_txn(const Context& context, const auth::AuthInfo& user,
                             const rpc::PutRequest& put) {
-  const auth::AuthStore& auth = context.run.auth;
-  auto allowed = auth.may_write(who, put.key, {}, context.guards);
+  const auth::AuthStore& auth = context.memory.auth;
+  auto allowed = auth.may_write(user, put.key, {}, context.guards);
   if (context.release_does(Change::TxnPutLeaseNeedsWrite) && allowed) {
-    allowed = may_write_lease_keys(context, who, put.lease);
+    allowed = may_write_lease_keys(context, user, put.lease);
   }
   if (context.release_does(Change::TxnPutPrevKvNeedsRead) && allowed && put.prev_kv) {
-    allowed = auth.may_read(who, put.key, {}, context.guards);
+    allowed = auth.may_read(user, put.key, {}, context.guards);
   }
   return allowed;
 }
 
-Result<void> may_range(const Context& context, const auth::AuthInfo& who,
+Result<void> may_range(const Context& context, const auth::AuthInfo& user,
                        const rpc::RangeRequest& range) {
-  return context.run.auth.may_read(who, range.key, range.range_end, context.guards);
+  return context.memory.auth.may_read(user, range.key, range.range_end, context.guards);
 }
 
-Result<void> may_delete(const Context& context, const auth::AuthInfo& who,
+Result<void> may_delete(const Context& context, const auth::AuthInfo& user,
                         const rpc::DeleteRangeRequest& erase) {
-  const auth::AuthStore& auth = context.run.auth;
-  auto allowed = auth.may_write(who, erase.key, erase.range_end, context.guards);
+  const auth::AuthStore& auth = context.memory.auth;
+  auto allowed = auth.may_write(user, erase.key, erase.range_end, context.guards);
   if (allowed && erase.prev_kv) {
-    allowed = auth.may_read(who, erase.key, erase.range_end, context.guards);
+    allowed = auth.may_read(user, erase.key, erase.range_end, context.guards);
   }
   return allowed;
 }
 
-Result<void> may_run_op(const Context& context, const auth::AuthInfo& who,
+Result<void> may_run_op(const Context& context, const auth::AuthInfo& user,
                         const rpc::RequestOp& op) {
   return visit(Overloaded{
                    [](std::monostate) { return Result<void>(); },
-                   [&](const rpc::RangeRequest& r) { return may_range(context, who, r); },
-                   [&](const rpc::PutRequest& r) { return may_put_in_txn(context, who, r); },
-                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, who, r); },
+                   [&](const rpc::RangeRequest& r) { return may_range(context, user, r); },
+                   [&](const rpc::PutRequest& r) { return may_put_in_txn(context, user, r); },
+                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, user, r); },
                    [&](const rpc::TxnRequest& r) {
                      if (!context.release_does(Change::NestedTxnsAreAuthorized)) {
                        return Result<void>();
                      }
-                     return may_run_txn(context, who, r);
+                     return may_run_txn(context, user, r);
                    },
                },
                op.request);
 }
 
-Result<void> may_compact(const Context& context, const auth::AuthInfo& who) {
+Result<void> may_compact(const Context& context, const auth::AuthInfo& user) {
   if (context.release_does(Change::GrantAndCompactCheckedOnArrival)) return {};
-  return context.run.auth.may_administer(who, context.guards);
+  return context.memory.auth.may_administer(user, context.guards);
 }
 
-Result<void> may_change_lease(const Context& context, const auth::AuthInfo& who,
+Result<void> may_change_lease(const Context& context, const auth::AuthInfo& user,
                               const rpc::LeaseRequest& request) {
-  const auth::AuthStore& auth = context.run.auth;
+  const auth::AuthStore& auth = context.memory.auth;
   if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&request)) {
     if (context.release_does(Change::RootMayRevokeAnyLease) &&
-        auth.may_administer(who, context.guards)) {
+        auth.may_administer(user, context.guards)) {
       return {};
     }
-    return may_write_lease_keys(context, who, revoke->id);
+    return may_write_lease_keys(context, user, revoke->id);
   }
   if (!context.release_does(Change::GrantAndCompactCheckedOnArrival) &&
       holds_alternative<rpc::LeaseGrantRequest>(request)) {
-    return auth.is_authenticated(who, context.guards);
+    return auth.is_authenticated(user, context.guards);
   }
   return {};
 }
 
 // Only root may manage users and roles, but any user may read its own record and those of its roles.
-Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& who,
+Result<void> may_manage_auth(const Context& context, const auth::AuthInfo& auth_info,
                              const rpc::AuthRequest& request) {
-  const auth::AuthStore& auth = context.run.auth;
+  const auth::AuthStore& auth = context.memory.auth;
   if (holds_alternative<rpc::InternalAuthenticateRequest>(request)) return {};
   if (context.release_does(Change::AuthStatusIsPublic) &&
       holds_alternative<rpc::AuthStatusRequest>(request)) {
     return {};
   }
-  const auto admin = auth.may_administer(who, context.guards);
+  const auto admin = auth.may_administer(auth_info, context.guards);
   if (admin) return admin;
   const auto* user = get_if<rpc::AuthUserGetRequest>(&request);
   const auto* role = get_if<rpc::AuthRoleGetRequest>(&request);
-  const bool reads_own = (user != nullptr && user->name == who.username) ||
-                         (role != nullptr && auth.has_role(who.username, role->role));
+  const bool reads_own = (user != nullptr && user->name == auth_info.username) ||
+                         (role != nullptr && auth.has_role(auth_info.username, role->role));
   return reads_own ? Result<void>() : admin;
 }
 
 // Cluster and Maintenance requests were authorized when they arrived (handler/request_checks.cc).
-Result<void> authorize_entry(const Context& context, const auth::AuthInfo& who,
+Result<void> authorize_entry(const Context& context, const auth::AuthInfo& user,
                              const rpc::Request& request) {
   return visit(Overloaded{
-                   [&](const rpc::RangeRequest& r) { return may_range(context, who, r); },
-                   [&](const rpc::PutRequest& r) { return may_put(context, who, r); },
-                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, who, r); },
-                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, who, r); },
-                   [&](const rpc::CompactionRequest&) { return may_compact(context, who); },
-                   [&](const rpc::LeaseRequest& r) { return may_change_lease(context, who, r); },
-                   [&](const rpc::AuthRequest& r) { return may_manage_auth(context, who, r); },
+                   [&](const rpc::RangeRequest& r) { return may_range(context, user, r); },
+                   [&](const rpc::PutRequest& r) { return may_put(context, user, r); },
+                   [&](const rpc::DeleteRangeRequest& r) { return may_delete(context, user, r); },
+                   [&](const rpc::TxnRequest& r) { return may_run_txn(context, user, r); },
+                   [&](const rpc::CompactionRequest&) { return may_compact(context, user); },
+                   [&](const rpc::LeaseRequest& r) { return may_change_lease(context, user, r); },
+                   [&](const rpc::AuthRequest& r) { return may_manage_auth(context, user, r); },
                    [](const auto&) { return Result<void>(); },
                },
                request);
@@ -155,7 +155,7 @@ std::int64_t put_cost(const rpc::PutRequest& put) {
 
 // The more expensive branch counts, whichever will be taken.
 std::int64_t txn_cost(const Context& context, const rpc::TxnRequest& txn) {
-  std::int64_t most = 0;
+  std::int64_t max_cost = 0;
   for (const auto* branch : {&txn.success, &txn.failure}) {
     std::int64_t cost = 0;
     for (const rpc::RequestOp& op : *branch) {
@@ -165,9 +165,9 @@ std::int64_t txn_cost(const Context& context, const rpc::TxnRequest& txn) {
         cost += txn_cost(context, *nested);
       }
     }
-    most = std::max(most, cost);
+    max_cost = std::max(max_cost, cost);
   }
-  return most;
+  return max_cost;
 }
 
 std::int64_t request_cost(const Context& context, const rpc::Request& request) {
@@ -179,7 +179,7 @@ std::int64_t request_cost(const Context& context, const rpc::Request& request) {
 }  // namespace
 
 Result<void> may_apply(const Context& context, const rpc::InternalRequest& request) {
-  const Alarms& alarms = context.run.alarms;
+  const Alarms& alarms = context.memory.alarms;
   if (is_blocked_when_corrupt(request.request) &&
       !context.guards(!alarms.any(rpc::AlarmType::Corrupt), "no CORRUPT alarm is active")) {
     return fail(Errc::CorruptCluster);
@@ -192,8 +192,8 @@ Result<void> may_apply(const Context& context, const rpc::InternalRequest& reque
       bug_revokes_unchecked(context, request.request)) {
     return {};
   }
-  const auth::AuthInfo who{.username = request.username, .revision = request.auth_revision};
-  return authorize_entry(context, who, request.request);
+  const auth::AuthInfo user{.username = request.username, .revision = request.auth_revision};
+  return authorize_entry(context, user, request.request);
 }
 
 bool fits_quota(const Context& context, const rpc::Request& request) {
@@ -201,24 +201,24 @@ bool fits_quota(const Context& context, const rpc::Request& request) {
   const std::int64_t cost = request_cost(context, request);
   if (quota < 0 || (cost == 0 && !holds_alternative<rpc::TxnRequest>(request))) return true;
   if (context.release_does(Change::TxnsWithoutPutsSkipQuota) && cost == 0) return true;
-  const auto size = static_cast<std::int64_t>(context.run.backend.size());
+  const auto size = static_cast<std::int64_t>(context.memory.backend.size());
   return context.guards(size + cost < quota, "the request fits the backend's quota",
                         {{"size", size}, {"cost", cost}, {"quota", quota}});
 }
 
 // Both branches must be allowed, whichever will be taken.
-Result<void> may_run_txn(const Context& context, const auth::AuthInfo& who,
+Result<void> may_run_txn(const Context& context, const auth::AuthInfo& user,
                          const rpc::TxnRequest& txn) {
   for (const rpc::Compare& compare : txn.compare) {
     const auto allowed =
-        context.run.auth.may_read(who, compare.key, compare.range_end, context.guards);
+        context.memory.auth.may_read(user, compare.key, compare.range_end, context.guards);
     if (!allowed) return allowed;
   }
   for (const auto* branch : {&txn.success, &txn.failure}) {
     for (const rpc::RequestOp& op : *branch) {
       // Otherwise a user could wrap any forbidden operation in a transaction (etcd's checkTxnReqsPermission).
       if (!context.rule(SafetyRule::CheckTxnPermissions)) continue;
-      const auto allowed = may_run_op(context, who, op);
+      const auto allowed = may_run_op(context, user, op);
       if (!allowed) return allowed;
     }
   }
@@ -226,9 +226,9 @@ Result<void> may_run_txn(const Context& context, const auth::AuthInfo& who,
 }
 
 // Using a lease requires write permission on all its keys, since they expire together.
-Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& who, LeaseId id) {
-  for (const Blob& key : context.run.lessor.keys_of(id)) {
-    const auto allowed = context.run.auth.may_write(who, key, {}, context.guards);
+Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
+  for (const Blob& key : context.memory.lessor.keys_of(id)) {
+    const auto allowed = context.memory.auth.may_write(user, key, {}, context.guards);
     if (!allowed) return allowed;
   }
   return {};

@@ -36,25 +36,25 @@ void store_member(Context& context, const raftpb::ConfChange& change, bool was_m
 }
 
 void apply_to_backend(Context& context, const raftpb::ConfChange& change) {
-  VolatileState& run = context.run;
-  const bool was_member = run.membership.find(change.node_id) != nullptr;
+  VolatileState& memory = context.memory;
+  const bool was_member = memory.membership.find(change.node_id) != nullptr;
   take_batch_tx_inside_apply(context);
-  change_members(context, run.membership, change);
+  change_members(context, memory.membership, change);
   meet_members(context);
   store_member(context, change, was_member);
   if (context.release_does(Change::RemovesZombieMembers)) remove_zombie_members(context);
   if (end_batch_tx(context)) {
-    run.apply.commit = CommitFrame{};
-    run.apply.phase = ApplyLane::Phase::Commit;
+    memory.apply.commit = CommitFrame{};
+    memory.apply.phase = ApplyLane::Phase::Commit;
   }
-  context.note("now knows {} members", run.membership.members().size());
+  context.note("now knows {} members", memory.membership.members().size());
 }
 
 void apply_to_v2_store(Context& context, const raftpb::ConfChange& change) {
   if (context.has_bug(Bug::PromoteReplayChecksBackend) && bug_skips_promotion(context, change)) {
     return;
   }
-  change_members(context, context.run.v2_members, change);
+  change_members(context, context.memory.v2_members, change);
 }
 
 // The v2 store follows the log alone, so every member and every replay validates a change against the same list.
@@ -62,7 +62,7 @@ const Membership& members_to_validate(const Context& context, bool is_new) {
   if (context.has_bug(Bug::PromoteReplayChecksBackend)) {
     return bug_members_to_validate(context, is_new);
   }
-  return context.run.v2_members;
+  return context.memory.v2_members;
 }
 
 Result<void> validate_change(const Context& context, const raftpb::ConfChange& change,
@@ -75,13 +75,13 @@ Result<void> validate_change(const Context& context, const raftpb::ConfChange& c
 // that joins a cluster of other processes and learns of them from the log.
 bool is_of_bootstrap(const Context& context, const raftpb::ConfChange& change, bool is_new) {
   const bool is_unknown = context.settings().members.others_outside && is_new &&
-                          context.run.membership.find(change.node_id) == nullptr;
+                          context.memory.membership.find(change.node_id) == nullptr;
   return change.id == 0 && !is_unknown;
 }
 
 // An imported data directory may have initial members that the plan does not list.
 void apply_initial_member(Context& context, const raftpb::ConfChange& change) {
-  Membership& members = context.run.v2_members;
+  Membership& members = context.memory.v2_members;
   if (members.find(change.node_id) != nullptr) return;
   if (validate_change(context, change, false)) change_members(context, members, change);
 }
@@ -89,28 +89,28 @@ void apply_initial_member(Context& context, const raftpb::ConfChange& change) {
 // Validates the change again, because others may have preceded it since it was proposed. Returns what Raft is to
 // apply: a rejected change still goes to Raft, with no member in it.
 raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange change, bool is_new) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   if (is_of_bootstrap(context, change, is_new)) {
     apply_initial_member(context, change);
     return as_v2(change);
   }
   const auto valid = validate_change(context, change, is_new);
-  if (is_new) run.apply.request_id = change.id;
+  if (is_new) memory.apply.request_id = change.id;
   if (!valid) {
-    if (is_new) run.apply.error = valid.error();
+    if (is_new) memory.apply.error = valid.error();
     change.node_id = NodeId(0);
     return as_v2(change);
   }
   apply_to_v2_store(context, change);
   // This also runs on replay, so that a removed member that crashed before stopping still stops.
   if (change.type == raftpb::ConfChangeType::RemoveNode && change.node_id == context.member.id()) {
-    run.node.stop_at = context.now() + seconds(1).value();
+    memory.node.stop_at = context.now() + seconds(1).value();
   }
   if (is_new) apply_to_backend(context, change);
   if (context.release_does(Change::LearnersComeFromV2Store) && !is_new) {
-    change_members(context, run.membership, change);
+    change_members(context, memory.membership, change);
   }
-  if (!is_new && repairs_learners_at_start(context) && run.batch_tx.free()) {
+  if (!is_new && repairs_learners_at_start(context) && memory.batch_tx.free()) {
     repair_learner_record(context, change.node_id);
   }
   return as_v2(change);
@@ -120,7 +120,7 @@ raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange chang
 
 void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new) {
   context.trace_call();
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   raftpb::ConfChangeV2 change;
   if (entry.type == raftpb::EntryType::ConfChange) {
     const auto one = raftpb::decode<raftpb::ConfChange>(entry.data);
@@ -132,7 +132,7 @@ void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new
     change = *many;
   }
   // Raft ignores the change if a later snapshot has already replaced the configuration.
-  run.conf_state = run.raft.apply_conf_change(raft_io(context), entry.index, change);
+  memory.conf_state = memory.raft.apply_conf_change(raft_io(context), entry.index, change);
   after_raft(context);
 }
 

@@ -16,9 +16,9 @@ Result<void> may_apply(const Context& context, const rpc::InternalRequest& reque
 // The handlers use the next three as well. The quota is also checked before a proposal, and a read-only transaction
 // or a lease renewal bypasses the log, so the member that serves it must authorize it.
 bool fits_quota(const Context& context, const rpc::Request& request);
-Result<void> may_run_txn(const Context& context, const auth::AuthInfo& who,
+Result<void> may_run_txn(const Context& context, const auth::AuthInfo& user,
                          const rpc::TxnRequest& txn);
-Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& who, LeaseId id);
+Result<void> may_write_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id);
 
 // -- apply_services.cc: applies an entry about leases, users, members or alarms; writes hold the batch tx lock
 void apply_service(Context& context, const rpc::InternalRequest& request);

@@ -26,17 +26,17 @@ bool only_reads(const rpc::Request& request) {
 
 // A range, put, delete or transaction: the store decides its comparisons and checks for errors.
 void plan_operations(Context& context, const rpc::Request& request) {
-  VolatileState& run = context.run;
-  const auto lease_known = [&](LeaseId id) { return run.lessor.find(id) != nullptr; };
-  auto plan = run.store.plan(run.backend, request, lease_known, context.guards);
+  VolatileState& memory = context.memory;
+  const auto lease_known = [&](LeaseId id) { return memory.lessor.find(id) != nullptr; };
+  auto plan = memory.store.plan(memory.backend, request, lease_known, context.guards);
   if (!plan) {
     if (plan.error().code == Errc::Corrupt) context.panic(plan.error().detail);
-    refuse(run.apply, plan.error());
+    refuse(memory.apply, plan.error());
     return;
   }
-  run.apply.work = ApplyLane::Work::Operations;
-  run.apply.txn = run.store.begin(std::move(*plan));
-  run.apply.phase = ApplyPhase::TakeTx;
+  memory.apply.work = ApplyLane::Work::Operations;
+  memory.apply.txn = memory.store.begin(std::move(*plan));
+  memory.apply.phase = ApplyPhase::TakeTx;
 }
 
 void plan_compaction(ApplyLane& lane) {
@@ -47,21 +47,21 @@ void plan_compaction(ApplyLane& lane) {
 
 // Deletes the lease's keys in one transaction and in key order, so that every member writes the same records.
 void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
-  if (!context.guards(run.lessor.find(request.id) != nullptr, "the lease exists",
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
+  if (!context.guards(memory.lessor.find(request.id) != nullptr, "the lease exists",
                       {{"lease", request.id}})) {
     return refuse(lane, fail(Errc::LeaseNotFound).value());
   }
   lane.work = ApplyLane::Work::Revocation;
   lane.keys = {};
-  std::vector<Blob> keys = run.lessor.keys_of(request.id);
+  std::vector<Blob> keys = memory.lessor.keys_of(request.id);
   if (context.has_bug(Bug::LeaseRevokeUnsorted)) bug_shuffle_keys(context, keys);
   // Nothing else ever deletes these keys, so a dead client would hold its lock forever (etcd's lessor.Revoke).
   if (!context.rule(SafetyRule::RevokeDeletesKeys)) keys.clear();
   for (const Blob& key : keys) lane.keys.push_back(key);
   lane.txn = {};
-  lane.txn.txn = run.store.begin_write();
+  lane.txn.txn = memory.store.begin_write();
   lane.phase = ApplyPhase::TakeTx;
 }
 
@@ -77,12 +77,12 @@ void plan_service(Context& context, const rpc::InternalRequest& request) {
   if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_takes_no_lock(request.request)) {
     return apply_service(context, request);
   }
-  context.run.apply.work = ApplyLane::Work::Whole;
-  context.run.apply.phase = ApplyPhase::TakeTx;
+  context.memory.apply.work = ApplyLane::Work::Whole;
+  context.memory.apply.phase = ApplyPhase::TakeTx;
 }
 
 void check_and_plan(Context& context, const rpc::InternalRequest& request) {
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   const auto allowed = may_apply(context, request);
   if (!allowed) return refuse(lane, allowed.error());
   lane.over_quota = !fits_quota(context, request.request);
@@ -99,8 +99,8 @@ void check_and_plan(Context& context, const rpc::InternalRequest& request) {
 }  // namespace
 
 void plan_request(Context& context, const rpc::InternalRequest& request) {
-  const bool is_awaited = context.run.waiters.contains(request.id);
-  context.run.apply.request_id = request.id;
+  const bool is_awaited = context.memory.waiters.contains(request.id);
+  context.memory.apply.request_id = request.id;
   if (only_reads(request.request) && !is_awaited) return;
   if (context.has_bug(Bug::TxnStripRangesOnNonproposer) && !is_awaited) {
     return check_and_plan(context, bug_strip_ranges(request));

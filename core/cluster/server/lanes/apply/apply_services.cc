@@ -19,25 +19,25 @@ Outcome done(const Done& result) {
 }
 
 Outcome apply(Context& context, const rpc::LeaseGrantRequest& request) {
-  VolatileState& run = context.run;
-  const auto allowed = run.lessor.may_grant(request.id, request.ttl, context.guards);
+  VolatileState& memory = context.memory;
+  const auto allowed = memory.lessor.may_grant(request.id, request.ttl, context.guards);
   if (!allowed) return fail(allowed.error());
   rpc::LeaseGrantResponse out;
   out.id = request.id;
-  out.ttl = run.lessor.grant(run.backend, request.id, request.ttl, context.now());
+  out.ttl = memory.lessor.grant(memory.backend, request.id, request.ttl, context.now());
   return rpc::LeaseResponse(out);
 }
 
 Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   // A lease's remaining TTL survives restarts once all members run 3.6.
   bool persists = false;
   if (context.release_does(Change::CheckpointsPersistByClusterVersion)) {
-    persists = !is_older(run.membership.version(), "3.6.0");
+    persists = !is_older(memory.membership.version(), "3.6.0");
   }
   for (const rpc::LeaseCheckpoint& one : request.checkpoints) {
-    const bool exists =
-        run.lessor.set_checkpoint(run.backend, one.id, one.remaining_ttl, context.now(), persists);
+    const bool exists = memory.lessor.set_checkpoint(memory.backend, one.id, one.remaining_ttl,
+                                                     context.now(), persists);
     if (!context.release_does(Change::CheckpointSkipsMissingLeases) && !exists) {
       return fail(Errc::LeaseNotFound);
     }
@@ -57,33 +57,33 @@ Outcome apply(Context& /*context*/, const Other& /*request*/) {
 Result<std::string> hash_of(Context& context, const std::string& hashed,
                             const std::string& password) {
   if (!hashed.empty()) return from_base64(hashed).value_or("");
-  const std::uint64_t salt = context.step.draw(Purpose::PasswordSalt, context.member.no(),
-                                               context.run.applying.value() << 1U);
+  const std::uint64_t salt = context.effects.draw(Purpose::PasswordSalt, context.member.no(),
+                                                  context.memory.applying.value() << 1U);
   return auth::hash_password(password.substr(0, auth::kLongestPassword),
                              context.settings().users.bcrypt_cost, salt);
 }
 
 Outcome apply_auth(Context& context, const rpc::AuthUserAddRequest& request) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const bool bare = request.options && request.options->no_password;
   const auto hash =
       bare ? Result<std::string>("") : hash_of(context, request.hashed_password, request.password);
   if (!hash) return fail(hash.error());
-  return done<rpc::AuthUserAddResponse>(run.auth.add_user(run.backend, request, *hash));
+  return done<rpc::AuthUserAddResponse>(memory.auth.add_user(memory.backend, request, *hash));
 }
 
 Outcome apply_auth(Context& context, const rpc::AuthUserChangePasswordRequest& request) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const auto hash = hash_of(context, request.hashed_password, request.password);
   if (!hash) return fail(hash.error());
   return done<rpc::AuthUserChangePasswordResponse>(
-      run.auth.change_password(run.backend, request.name, *hash));
+      memory.auth.change_password(memory.backend, request.name, *hash));
 }
 
 Outcome apply_auth(Context& context, const rpc::InternalAuthenticateRequest& request) {
-  VolatileState& run = context.run;
-  auto token = run.auth.assign_token(request.name, request.simple_token, run.applying.value(),
-                                     context.token_clock());
+  VolatileState& memory = context.memory;
+  auto token = memory.auth.assign_token(request.name, request.simple_token, memory.applying.value(),
+                                        context.token_clock());
   if (!token) return fail(token.error());
   return rpc::Response(rpc::AuthResponse(rpc::AuthenticateResponse{{}, std::move(*token)}));
 }
@@ -95,16 +95,16 @@ Outcome read_auth(const Read& read) {
 }
 
 Outcome apply(Context& context, const rpc::AuthRequest& request) {
-  auth::AuthStore& store = context.run.auth;
-  backend::Backend& rows = context.run.backend;
+  auth::AuthStore& store = context.memory.auth;
+  backend::Backend& rows = context.memory.backend;
   return visit(
       Overloaded{
           [&](const rpc::AuthEnableRequest&) {
-            context.run.apply.force_commit = true;
+            context.memory.apply.force_commit = true;
             return done<rpc::AuthEnableResponse>(store.enable(rows, context.guards));
           },
           [&](const rpc::AuthDisableRequest&) {
-            context.run.apply.force_commit = true;
+            context.memory.apply.force_commit = true;
             store.disable(rows);
             return Outcome(rpc::AuthResponse(rpc::AuthDisableResponse{}));
           },
@@ -152,18 +152,18 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
 }
 
 Outcome apply(Context& context, const rpc::AlarmRequest& request) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   rpc::AlarmResponse out;
   if (context.release_does(Change::AlarmHasHeader)) out.header = rpc::ResponseHeader{};
   switch (request.action) {
-    case rpc::AlarmAction::Get: out.alarms = run.alarms.list(request.alarm); break;
+    case rpc::AlarmAction::Get: out.alarms = memory.alarms.list(request.alarm); break;
     case rpc::AlarmAction::Activate:
       if (request.alarm == rpc::AlarmType::None) break;
-      run.alarms.raise(run.backend, request.member_id, request.alarm);
+      memory.alarms.raise(memory.backend, request.member_id, request.alarm);
       out.alarms = {{request.member_id, request.alarm}};
       break;
     case rpc::AlarmAction::Deactivate:
-      if (!run.alarms.lower(run.backend, request.member_id, request.alarm)) break;
+      if (!memory.alarms.lower(memory.backend, request.member_id, request.alarm)) break;
       out.alarms = {{request.member_id, request.alarm}};
       break;
   }
@@ -174,34 +174,34 @@ Outcome apply(Context& context, const rpc::AlarmRequest& request) {
 // from: etcd server/etcdserver/api/membership/cluster.go (UpdateAttributes)
 void check_member_is_known(const Context& context, NodeId id) {
   if (!context.release_does(Change::UnknownMemberPanics)) return;
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   if (members.find(id) != nullptr || members.removed().contains(id)) return;
   if (!context.settings().members.others_outside) context.panic("failed to update; member unknown");
 }
 
 Outcome apply(Context& context, const rpc::ClusterMemberAttrSetRequest& request) {
   check_member_is_known(context, request.member_id);
-  context.run.membership.set_attributes(request.member_id, request.attributes);
+  context.memory.membership.set_attributes(request.member_id, request.attributes);
   write_member_record(context, request.member_id);
   if (request.member_id == context.member.id()) {
-    context.run.node.republishes = false;
+    context.memory.node.republishes = false;
     if (context.release_does(Change::RemovesZombieMembers)) remove_zombie_members(context);
   }
   return rpc::Response(rpc::ClusterResponse(rpc::ClusterChangeResponse{}));
 }
 
 Outcome apply(Context& context, const rpc::ClusterVersionSetRequest& request) {
-  VolatileState& run = context.run;
-  run.membership.set_version(request.version);
-  run.backend.put(backend::Bucket::Cluster, kClusterVersionKey, Blob(request.version));
+  VolatileState& memory = context.memory;
+  memory.membership.set_version(request.version);
+  memory.backend.put(backend::Bucket::Cluster, kClusterVersionKey, Blob(request.version));
   return rpc::Response(rpc::ClusterResponse(rpc::ClusterChangeResponse{}));
 }
 
 Outcome apply(Context& context, const rpc::DowngradeInfoSetRequest& request) {
-  VolatileState& run = context.run;
-  run.membership.set_downgrade({.enabled = request.enabled, .target_version = request.version});
-  run.backend.put(backend::Bucket::Cluster, kDowngradeKey,
-                  Blob(to_json(run.membership.downgrade())));
+  VolatileState& memory = context.memory;
+  memory.membership.set_downgrade({.enabled = request.enabled, .target_version = request.version});
+  memory.backend.put(backend::Bucket::Cluster, kDowngradeKey,
+                     Blob(to_json(memory.membership.downgrade())));
   return rpc::Response(rpc::ClusterResponse(rpc::ClusterChangeResponse{}));
 }
 
@@ -228,7 +228,7 @@ void apply_service(Context& context, const rpc::InternalRequest& request) {
           },
       },
       request.request);
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   if (!outcome) {
     lane.error = outcome.error();
     return;
@@ -236,7 +236,7 @@ void apply_service(Context& context, const rpc::InternalRequest& request) {
   lane.response = *outcome;
   rpc::ResponseHeader* top = rpc::edit_header(lane.response);
   const bool is_cluster = holds_alternative<rpc::ClusterResponse>(lane.response);
-  if (top != nullptr && !is_cluster) top->revision = context.run.store.current_revision();
+  if (top != nullptr && !is_cluster) top->revision = context.memory.store.current_revision();
 }
 
 }  // namespace orrery::server

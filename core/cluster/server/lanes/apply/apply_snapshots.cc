@@ -14,9 +14,9 @@ using ApplyPhase = ApplyLane::Phase;
 // snapshot, so that the file's consistent index is not behind the snapshot.
 bool commit_ahead(Context& context) {
   context.trace_call();
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   if (!lane.commit) {
-    acquire(context.run.batch_tx, LaneKind::Apply);
+    acquire(context.memory.batch_tx, LaneKind::Apply);
     if (!context.release_does(Change::CommitHookSavesIndex)) save_consistent_index(context);
     lane.commit = CommitFrame{};
   }
@@ -27,7 +27,7 @@ void make_snapshot(Context& context) {
   begin_snapshot(context);
   // Up to etcd 3.5, a separate goroutine saves the snapshot. From 3.6 on, the apply loop waits for it.
   if (context.release_does(Change::ApplyWaitsForSnapshot)) {
-    context.run.apply.phase = ApplyPhase::AwaitSnapshot;
+    context.memory.apply.phase = ApplyPhase::AwaitSnapshot;
     return;
   }
   after_snapshot(context);
@@ -42,7 +42,7 @@ bool must_install(const ApplyLane& lane) {
 
 // A follower may need a snapshot while there is nothing to apply. etcd gives its apply loop an empty job for that.
 void begin_job(Context& context) {
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   if (lane.jobs.empty()) {
     lane.phase = ApplyPhase::CommitMerge;
     return;
@@ -52,7 +52,7 @@ void begin_job(Context& context) {
 }
 
 void install(Context& context) {
-  ApplyLane& lane = context.run.apply;
+  ApplyLane& lane = context.memory.apply;
   check(lane.install.has_value(), "the install phase has its frame");
   if (!run_frame(context, *lane.install)) return;
   lane.install.reset();
@@ -62,25 +62,26 @@ void install(Context& context) {
 }
 
 void end_job(Context& context) {
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   lane.jobs_done = lane.jobs.front()->no;
   lane.jobs.drop_front(1);
   lane.next_entry = 0;
   lane.phase = ApplyPhase::Begin;
-  if (wants_snapshot(run, context.settings(), context.behavior())) {
+  if (wants_snapshot(memory, context.settings(), context.behavior())) {
     lane.phase = ApplyPhase::Decide;
-  } else if (!run.snap_send.asked.empty()) {
+  } else if (!memory.snap_send.asked.empty()) {
     lane.phase = ApplyPhase::CommitMerge;
   }
 }
 
 void decide(Context& context) {
   context.trace_call();
-  const bool to_disk = wants_snapshot_on_disk(context.run, context.settings(), context.behavior());
+  const bool to_disk =
+      wants_snapshot_on_disk(context.memory, context.settings(), context.behavior());
   // A restart replays only the log after the snapshot, so the backend must have everything before it (section 7).
   if (!to_disk || !context.rule(SafetyRule::BackendBeforeSnapshot)) return make_snapshot(context);
-  context.run.apply.phase = ApplyPhase::CommitFirst;
+  context.memory.apply.phase = ApplyPhase::CommitFirst;
 }
 
 void commit_first(Context& context) {
@@ -88,18 +89,18 @@ void commit_first(Context& context) {
 }
 
 void after_snapshot(Context& context) {
-  const bool asked = !context.run.snap_send.asked.empty();
-  context.run.apply.phase = asked ? ApplyPhase::CommitMerge : ApplyPhase::Begin;
+  const bool is_requested = !context.memory.snap_send.asked.empty();
+  context.memory.apply.phase = is_requested ? ApplyPhase::CommitMerge : ApplyPhase::Begin;
 }
 
 void commit_merge(Context& context) {
-  if (commit_ahead(context)) context.run.apply.phase = ApplyPhase::Merge;
+  if (commit_ahead(context)) context.memory.apply.phase = ApplyPhase::Merge;
 }
 
 void merge(Context& context) {
   context.trace_call();
   send_merged_snapshot(context);
-  context.run.apply.phase = ApplyPhase::Begin;
+  context.memory.apply.phase = ApplyPhase::Begin;
 }
 
 }  // namespace orrery::server

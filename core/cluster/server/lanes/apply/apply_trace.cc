@@ -11,8 +11,8 @@ bool is_traced(const Context& context, Nanos took) {
 }
 
 void trace_if_slow(Context& context, const raftpb::Entry& entry) {
-  VolatileState& run = context.run;
-  ApplyLane& lane = run.apply;
+  VolatileState& memory = context.memory;
+  ApplyLane& lane = memory.apply;
   const Nanos took = context.now() - lane.began.value();
   if (!is_traced(context, took)) return;
   lane.traces.push_back({.index = entry.index,
@@ -20,15 +20,15 @@ void trace_if_slow(Context& context, const raftpb::Entry& entry) {
                          .began = lane.began,
                          .took = took,
                          .error = lane.error ? lane.error->detail : std::string(),
-                         .committed = run.raft.log().committed(),
-                         .applied = run.applied,
-                         .consistent = run.consistent});
+                         .committed = memory.raft.log().committed(),
+                         .applied = memory.applied,
+                         .consistent = memory.consistent});
   if (lane.traces.size() > kTraces) lane.traces.drop_front(1);
-  if (!context.step.noting()) return;
-  context.step.note(
-      text("n{}: apply of entry {} took {} us (committed {}, applied {}, consistent {})",
-           context.member.no(), entry.index.value(), took.value() / 1000,
-           run.raft.log().committed().value(), run.applied.value(), run.consistent.value()));
+  if (!context.effects.noting()) return;
+  context.effects.note(text(
+      "n{}: apply of entry {} took {} us (committed {}, applied {}, consistent {})",
+      context.member.no(), entry.index.value(), took.value() / 1000,
+      memory.raft.log().committed().value(), memory.applied.value(), memory.consistent.value()));
 }
 
 }  // namespace orrery::server

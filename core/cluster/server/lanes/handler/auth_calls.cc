@@ -17,7 +17,7 @@ rpc::AuthRequest with_hashed_password(Context& context, Request request) {
   if (context.release_does(Change::PlaintextPasswordsInLog)) return request;
   if (!request.hashed_password.empty()) return request;
   const std::uint64_t salt =
-      context.step.draw(Purpose::PasswordSalt, context.member.no(), context.member.next_draw());
+      context.effects.draw(Purpose::PasswordSalt, context.member.no(), context.member.next_draw());
   const auto hash =
       auth::hash_password(request.password, context.settings().users.bcrypt_cost, salt);
   request.hashed_password = base64(hash.value_or(""));
@@ -28,7 +28,7 @@ rpc::AuthRequest with_hashed_password(Context& context, Request request) {
 // The proposing member chooses the token's random prefix, so that all members issue the same token.
 rpc::AuthRequest token_proposal(Context& context, const rpc::AuthenticateRequest& request) {
   const std::uint64_t random =
-      context.step.draw(Purpose::AuthToken, context.member.no(), context.member.next_draw());
+      context.effects.draw(Purpose::AuthToken, context.member.no(), context.member.next_draw());
   rpc::InternalAuthenticateRequest out{
       .name = request.name, .password = {}, .simple_token = auth::simple_token_prefix(random)};
   if (context.release_does(Change::PlaintextPasswordsInLog)) out.password = request.password;
@@ -66,7 +66,7 @@ rpc::Request auth_proposal(Context& context, const rpc::AuthRequest& request) {
 void check_password(Context& context, HandlerLane& handler) {
   context.trace_call();
   const auto& request = get<rpc::AuthenticateRequest>(get<rpc::AuthRequest>(handler.request));
-  const auto revision = context.run.auth.check_password(request.name, request.password);
+  const auto revision = context.memory.auth.check_password(request.name, request.password);
   if (!revision) return refuse(handler, revision.error());
   handler.password_revision = *revision;
   handler.after_apply = HandlerPhase::Confirm;
@@ -76,9 +76,9 @@ void check_password(Context& context, HandlerLane& handler) {
 void confirm_token(Context& context, HandlerLane& handler) {
   context.trace_call();
   const bool same = context.guards(
-      handler.password_revision == context.run.auth.revision(),
+      handler.password_revision == context.memory.auth.revision(),
       "the auth revision has not changed since the password was checked",
-      {{"checked at", handler.password_revision}, {"now", context.run.auth.revision()}});
+      {{"checked at", handler.password_revision}, {"now", context.memory.auth.revision()}});
   handler.phase = handler.error || same ? HandlerPhase::Answer : HandlerPhase::CheckPassword;
 }
 

@@ -30,35 +30,35 @@ void propose(HandlerLane& handler, ConfChangeType type, const rpc::Member& membe
 // Returns the stream to a simulated member. It is not open if the member has never started.
 PeerStream stream_to(const Context& context, const rpc::Member& member) {
   if (member.name.empty()) return {.open_since = std::nullopt};
-  return context.step.stream_between(context.member.no(), number_of(context.member, member.id));
+  return context.effects.stream_between(context.member.no(), number_of(context.member, member.id));
 }
 
 // Whether the connection to a peer has been up for etcd's HealthInterval. Peers in other processes report their
 // connections.
 bool is_connected(const Context& context, const rpc::Member& member) {
   if (member.id == context.member.id()) return true;
-  const VolatileState& run = context.run;
-  const bool is_told = context.settings().members.others_outside;
+  const VolatileState& memory = context.memory;
+  const bool has_external_peers = context.settings().members.others_outside;
   const Nanos since = context.now() - seconds(5).value();
-  if (context.release_does(Change::HealthComesFromStreams) && !is_told) {
+  if (context.release_does(Change::HealthComesFromStreams) && !has_external_peers) {
     const PeerStream stream = stream_to(context, member);
-    const bool is_exempt = !is_leader(run) && !stream.was_broken;
+    const bool is_exempt = !is_leader(memory) && !stream.was_broken;
     if (!stream.open_since || (!is_exempt && *stream.open_since > since)) return false;
   }
-  if (!is_told && !is_leader(run)) return !member.name.empty();
-  if (active_before(run, member.id, since)) return true;
-  if (is_told) return false;
+  if (!has_external_peers && !is_leader(memory)) return !member.name.empty();
+  if (active_before(memory, member.id, since)) return true;
+  if (has_external_peers) return false;
   // A newly elected leader cannot have heard from every member for that long, even if all connections work.
-  const bool is_new =
-      run.leader_since > since &&
-      std::ranges::any_of(run.active_since, [&](const auto& peer) { return peer.second < since; });
-  return is_new && run.active_since.contains(member.id);
+  const bool is_new = memory.leader_since > since &&
+                      std::ranges::any_of(memory.active_since,
+                                          [&](const auto& peer) { return peer.second < since; });
+  return is_new && memory.active_since.contains(member.id);
 }
 
 // Counts the connected voters, including this member.
 std::size_t connected_voters(const Context& context) {
   return static_cast<std::size_t>(
-      std::ranges::count_if(context.run.membership.members(), [&](const auto& row) {
+      std::ranges::count_if(context.memory.membership.members(), [&](const auto& row) {
         return !row.second.is_learner && is_connected(context, row.second);
       }));
 }
@@ -66,7 +66,7 @@ std::size_t connected_voters(const Context& context) {
 // Older releases require every voter to be connected. Newer ones require a majority of the voters plus the new
 // member, which counts as down. A single member may always add a second.
 bool may_add(const Context& context) {
-  const std::size_t voters = context.run.membership.voters();
+  const std::size_t voters = context.memory.membership.voters();
   std::size_t needed = voters;
   if (context.release_does(Change::MemberAddNeedsOnlyQuorum) && voters != 1) {
     needed = (voters + 1) / 2 + 1;
@@ -79,17 +79,19 @@ bool may_add(const Context& context) {
 // A member that was never connected may be removed, because no quorum depends on it.
 bool may_remove(const Context& context, NodeId id) {
   const Guards& guards = context.guards;
-  const rpc::Member* member = context.run.membership.find(id);
-  const bool is_told = context.settings().members.others_outside;
-  bool is_met = is_told || is_leader(context.run) ? context.run.active_since.contains(id)
-                                                  : member == nullptr || !member->name.empty();
-  if (context.release_does(Change::HealthComesFromStreams) && !is_told && member != nullptr) {
+  const rpc::Member* member = context.memory.membership.find(id);
+  const bool has_external_peers = context.settings().members.others_outside;
+  bool is_met = has_external_peers || is_leader(context.memory)
+                    ? context.memory.active_since.contains(id)
+                    : member == nullptr || !member->name.empty();
+  if (context.release_does(Change::HealthComesFromStreams) && !has_external_peers &&
+      member != nullptr) {
     is_met = is_met && stream_to(context, *member).open_since.has_value();
   }
   const bool is_self = id == context.member.id();
   if (guards(!is_self && !is_met, "the member to remove is not connected")) return true;
   const std::size_t connected = connected_voters(context);
-  const std::size_t needed = 1 + (context.run.membership.voters() - 1) / 2;
+  const std::size_t needed = 1 + (context.memory.membership.voters() - 1) / 2;
   return guards(connected >= needed + 1, "a majority stays connected after the member is removed",
                 {{"connected", connected}, {"needed without it", needed}});
 }
@@ -102,7 +104,7 @@ void add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& re
   // The time is at least one second, so that the ID differs from that of an initial member with the same URLs.
   member.id = member_id(member.peer_urls, context.wall_clock().value() / 1'000'000'000 + 1,
                         context.member.plan().token);
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   if (context.settings().members.strict_reconfig && !request.is_learner) {
     const auto ready = members.ready_to_add_voter(context.guards);
     if (!ready) return refuse(handler, ready.error());
@@ -116,7 +118,7 @@ void add(Context& context, HandlerLane& handler, const rpc::MemberAddRequest& re
 }
 
 void remove(Context& context, HandlerLane& handler, const rpc::MemberRemoveRequest& request) {
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   const bool known = members.find(request.id) != nullptr;
   if (known && context.settings().members.strict_reconfig && !members.is_learner(request.id)) {
     const auto ready = members.ready_to_remove(request.id, context.guards);
@@ -137,7 +139,7 @@ void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateReque
   rpc::Member member;
   member.id = request.id;
   member.peer_urls = request.peer_urls;
-  member.is_learner = context.run.membership.is_learner(request.id);
+  member.is_learner = context.memory.membership.is_learner(request.id);
   // etcd #21694: the change does not say that the member is a learner.
   if (context.has_bug(Bug::MemberUpdateClearsLearner)) member.is_learner = false;
   if (context.release_does(Change::UpdateClearsLearner)) member.is_learner = false;
@@ -147,49 +149,49 @@ void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateReque
 // A follower may have acknowledged the learner's addition before this member has applied it (etcd #15096). Returns true
 // if the call must wait for the apply lane first.
 bool must_catch_up(Context& context, std::uint64_t no, HandlerLane& handler) {
-  const Index committed = context.run.raft.log().committed();
-  if (handler.awaited != Index(0) || context.run.applied >= committed) return false;
+  const Index committed = context.memory.raft.log().committed();
+  if (handler.awaited != Index(0) || context.memory.applied >= committed) return false;
   handler.awaited = committed;
   handler.retry_at = context.now() + seconds(1).value();  // etcd: applyTimeout
   handler.phase = HandlerPhase::CatchUp;
-  context.run.waiting_for_apply.push_back(no);
+  context.memory.waiting_for_apply.push_back(no);
   return true;
 }
 
 // Only the leader knows how far a learner has caught up.
 void promote(Context& context, std::uint64_t no, HandlerLane& handler,
              const rpc::MemberPromoteRequest& request) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   if (context.release_does(Change::PromotionWaitsForApply) && must_catch_up(context, no, handler))
     return;
-  if (!is_leader(run)) {
+  if (!is_leader(memory)) {
     handler.phase = HandlerPhase::Forward;
     // Without the token the leader refuses, and the follower retries until the call times out.
-    if (!context.release_does(Change::FollowersForwardTokens) && run.auth.enabled()) {
+    if (!context.release_does(Change::FollowersForwardTokens) && memory.auth.enabled()) {
       handler.phase = HandlerPhase::WaitPeer;
       handler.retry_at = handler.deadline;
     }
     return;
   }
-  const raft::ProgressMap* progress = run.raft.progress();
+  const raft::ProgressMap* progress = memory.raft.progress();
   const auto* learner = progress == nullptr ? nullptr : progress->find(request.id);
   if (context.release_does(Change::PromotionWaitsForApply) && progress != nullptr &&
       learner == nullptr) {
     return refuse(handler, Errc::MemberNotFound);
   }
   const std::uint64_t match = learner == nullptr ? 0 : learner->match.value();
-  const std::uint64_t own = run.raft.log().last_index().value();
+  const std::uint64_t own = memory.raft.log().last_index().value();
   const bool in_sync =
       context.guards(learner == nullptr || match * 10 >= own * 9,
                      "the learner's matchIndex is at least 90% of the leader's last index",
                      {{"learner", match}, {"leader", own}});
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
-  const rpc::Member* member = run.membership.find(request.id);
+  const rpc::Member* member = memory.membership.find(request.id);
   if (!context.release_does(Change::PromotionIsValidatedWhenApplied)) {
     if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
     if (!member->is_learner) return refuse(handler, Errc::MemberNotLearner);
   }
-  const auto ready = run.membership.ready_to_promote(request.id, context.guards);
+  const auto ready = memory.membership.ready_to_promote(request.id, context.guards);
   if (context.settings().members.strict_reconfig && !ready) return refuse(handler, ready.error());
   rpc::Member change = member == nullptr ? rpc::Member{} : *member;
   change.id = request.id;
@@ -216,21 +218,21 @@ void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler,
 
 Readiness catch_up_readiness(const ConstContext& context, const HandlerLane& handler) {
   const bool has_caught_up =
-      context.guards(context.run.applied >= handler.awaited, "the committed entries are applied",
-                     {{"committed", handler.awaited}, {"applied", context.run.applied}});
+      context.guards(context.memory.applied >= handler.awaited, "the committed entries are applied",
+                     {{"committed", handler.awaited}, {"applied", context.memory.applied}});
   return has_caught_up ? kReady : ready_at(handler.retry_at);
 }
 
 void end_catch_up(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
-  std::erase(context.run.waiting_for_apply, no);
-  if (context.run.applied < handler.awaited) return refuse(handler, Errc::TimeoutWaitApplied);
+  std::erase(context.memory.waiting_for_apply, no);
+  if (context.memory.applied < handler.awaited) return refuse(handler, Errc::TimeoutWaitApplied);
   handler.phase = HandlerPhase::Admit;
 }
 
 void serve_cluster(Context& context, HandlerLane& handler, const rpc::ClusterRequest& request) {
   context.trace_call();
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   const rpc::ResponseHeader top = header(context, 0);
   answer(handler, visit(Overloaded{
                             [&](const rpc::MemberAddRequest&) -> rpc::ClusterResponse {

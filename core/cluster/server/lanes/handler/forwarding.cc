@@ -17,23 +17,23 @@ void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
   if (context.now() >= handler.deadline) {
     return refuse(handler, Errc::Timeout);
   }
-  if (is_leader(context.run)) {
+  if (is_leader(context.memory)) {
     const auto* lease = get_if<rpc::LeaseRequest>(&handler.request);
     const bool renews = lease != nullptr && holds_alternative<rpc::LeaseKeepAliveRequest>(*lease);
     handler.phase = lease != nullptr ? HandlerPhase::Serve : HandlerPhase::Admit;
     if (renews) begin_renewal(context, no, handler);
     // A new leader cannot renew leases until its lessor is promoted, so it tries again later.
-    if (!renews || context.run.lessor.is_primary()) return;
+    if (!renews || context.memory.lessor.is_primary()) return;
     handler.phase = HandlerPhase::WaitPeer;
-    handler.asked = {};
+    handler.forwarded_to = {};
     handler.retry_at = context.now() + kAskAgain.value();
     return;
   }
-  handler.asked = member_address(number_of(context.member, context.run.seen_leader));
+  handler.forwarded_to = member_address(number_of(context.member, context.memory.seen_leader));
   handler.retry_at = context.now() + kAskAgain.value();
   handler.phase = HandlerPhase::WaitPeer;
-  if (handler.asked.no == 0) return;  // its address is not known
-  context.send(handler.asked, Channel::Calls,
+  if (handler.forwarded_to.no == 0) return;  // its address is not known
+  context.send(handler.forwarded_to, Channel::Calls,
                CallRequest{.call = no, .request = handler.request, .token = {}});
 }
 
@@ -41,8 +41,9 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   context.trace_call();
   if ((answer.call & kVersionsCall) != 0) return receive_version(context, from, answer);
   if ((answer.call & kCorruptionCall) != 0) return receive_hash(context, from, answer);
-  HandlerLane* handler = context.run.handlers.edit(answer.call);
-  if (handler == nullptr || handler->phase != HandlerPhase::WaitPeer || handler->asked != from) {
+  HandlerLane* handler = context.memory.handlers.edit(answer.call);
+  if (handler == nullptr || handler->phase != HandlerPhase::WaitPeer ||
+      handler->forwarded_to != from) {
     return;
   }
   // That member is no longer the leader. The next retry goes to its successor.
@@ -52,7 +53,8 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   handler->phase = HandlerPhase::Answer;
   if (answer.error) return;
   const rpc::ResponseHeader* own = rpc::header_of(handler->response);
-  std::int64_t revision = own->revision != 0 ? own->revision : context.run.store.current_revision();
+  std::int64_t revision =
+      own->revision != 0 ? own->revision : context.memory.store.current_revision();
   if (context.release_does(Change::PromotionIsValidatedWhenApplied) &&
       holds_alternative<rpc::ClusterRequest>(handler->request)) {
     revision = 0;  // the Cluster service reports no revision

@@ -67,7 +67,7 @@ void end_own_call(Context& context, const HandlerLane& handler);
 
 // -- timeouts.cc
 // Reports whether the connection to the peer has worked since before `start`.
-bool active_before(const VolatileState& run, NodeId id, Nanos start);
+bool active_before(const VolatileState& memory, NodeId id, Nanos start);
 // Returns the most specific timeout error that the member can determine for a proposal.
 Errc why_timed_out(const Context& context, const HandlerLane& handler);
 

@@ -32,9 +32,9 @@ LeaseId renewed(const HandlerLane& handler) {
 
 rpc::LeaseTimeToLiveResponse time_to_live(const Context& context,
                                           const rpc::LeaseTimeToLiveRequest& request) {
-  const lease::Lessor& lessor = context.run.lessor;
+  const lease::Lessor& lessor = context.memory.lessor;
   rpc::LeaseTimeToLiveResponse out;
-  out.header = header(context, context.run.store.current_revision());
+  out.header = header(context, context.memory.store.current_revision());
   out.id = request.id;
   out.ttl = -1;
   const lease::Lease* lease = lessor.find(request.id);
@@ -47,9 +47,9 @@ rpc::LeaseTimeToLiveResponse time_to_live(const Context& context,
 
 rpc::LeaseLeasesResponse list_leases(const Context& context) {
   rpc::LeaseLeasesResponse out;
-  out.header = header(context, context.run.store.current_revision());
+  out.header = header(context, context.memory.store.current_revision());
   std::vector<std::pair<Nanos, LeaseId>> order;  // by expiry, then by ID
-  for (const auto& [id, lease] : context.run.lessor.leases()) {
+  for (const auto& [id, lease] : context.memory.lessor.leases()) {
     order.emplace_back(lease.expiry.value_or(Nanos(0)), id);
   }
   std::ranges::sort(order);
@@ -73,15 +73,15 @@ bool bug_renews_without_waiting(const ConstContext& context, const HandlerLane& 
 // A follower may acknowledge a grant before the leader has applied it. The leader must wait, or it would answer a
 // renewal with "lease not found" (etcd #13690).
 bool is_grant_under_way(const ConstContext& context, const HandlerLane& handler) {
-  const VolatileState& run = context.run;
+  const VolatileState& memory = context.memory;
   const LeaseId id = renewed(handler);
-  if (!run.lessor.is_primary() || run.lessor.find(id) != nullptr) return false;
+  if (!memory.lessor.is_primary() || memory.lessor.find(id) != nullptr) return false;
   if (context.has_bug(Bug::LeaseRenewBeforeApplied) &&
       bug_renews_without_waiting(context, handler)) {
     return false;
   }
-  const raft::Log& log = run.raft.log();
-  const Index from = std::max(run.applied + 1, log.first_index());
+  const raft::Log& log = memory.raft.log();
+  const Index from = std::max(memory.applied + 1, log.first_index());
   for (Index at = from; at <= log.committed(); ++at) {
     if (grants(log.at(at), id)) return !context.guards(false, "the lease's grant is applied");
   }
@@ -95,7 +95,7 @@ bool was_replaced(const Context& context) {
   // etcd #15247: the leadership is not checked.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return false;
   if (!context.release_does(Change::DeposedLeaderRefusesRenewals)) return false;
-  return is_leader(context.run) && !context.run.raft.is_leader();
+  return is_leader(context.memory) && !context.memory.raft.is_leader();
 }
 
 }  // namespace
@@ -105,12 +105,13 @@ void admit_lease(Context& context, std::uint64_t no, HandlerLane& handler,
   visit(Overloaded{
             [&](const rpc::LeaseKeepAliveRequest&) {
               rpc::LeaseKeepAliveResponse response;
-              response.header = header(context, context.run.store.current_revision());
+              response.header = header(context, context.memory.store.current_revision());
               handler.response = rpc::LeaseResponse(response);
               begin_renewal(context, no, handler);
             },
             [&](const rpc::LeaseTimeToLiveRequest&) {
-              handler.phase = is_leader(context.run) ? HandlerPhase::Serve : HandlerPhase::Forward;
+              handler.phase =
+                  is_leader(context.memory) ? HandlerPhase::Serve : HandlerPhase::Forward;
             },
             [&](const rpc::LeaseLeasesRequest&) { handler.phase = HandlerPhase::Serve; },
             [&](const auto&) { handler.phase = HandlerPhase::Propose; },
@@ -130,7 +131,7 @@ rpc::Request lease_proposal(Context& context, const rpc::LeaseRequest& request) 
   const auto* grant = get_if<rpc::LeaseGrantRequest>(&request);
   if (grant == nullptr || grant->id != LeaseId(0)) return request;
   rpc::LeaseGrantRequest out = *grant;
-  const std::uint64_t id = ++context.run.next_request_id;
+  const std::uint64_t id = ++context.memory.next_request_id;
   out.id = LeaseId(static_cast<std::int64_t>(id & 0x7fff'ffff'ffff'ffffU));
   return rpc::LeaseRequest(out);
 }
@@ -140,7 +141,7 @@ rpc::Request lease_proposal(Context& context, const rpc::LeaseRequest& request) 
 void begin_renewal(Context& context, std::uint64_t no, HandlerLane& handler) {
   handler.phase = HandlerPhase::Renew;
   const bool waits = is_grant_under_way(ConstContext(context.member, context.guards), handler);
-  if (waits) context.run.waiting_for_apply.push_back(no);
+  if (waits) context.memory.waiting_for_apply.push_back(no);
 }
 
 Readiness renew_readiness(const ConstContext& context, const HandlerLane& handler) {
@@ -149,13 +150,13 @@ Readiness renew_readiness(const ConstContext& context, const HandlerLane& handle
 
 void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
-  std::erase(context.run.waiting_for_apply, no);
+  std::erase(context.memory.waiting_for_apply, no);
   if (context.now() >= handler.deadline) {
     return refuse(handler, Errc::Timeout);
   }
   if (was_replaced(context)) return refuse(handler, {Errc::Unmapped, "not a primary lessor"});
   const LeaseId id = renewed(handler);
-  const auto found = context.run.lessor.begin_renew(id, context.guards);
+  const auto found = context.memory.lessor.begin_renew(id, context.guards);
   if (!found) {
     if (found.error().code == Errc::LeaseNotFound) return answer_renewal(handler, id, 0);
     handler.phase = HandlerPhase::Forward;
@@ -163,17 +164,17 @@ void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
   }
   // An expired lease's revocation may be in the log already, and would break the promise of a new TTL (etcd's Renew).
   if (!context.rule(SafetyRule::NoRenewalAfterExpiry,
-                    !context.run.lessor.is_expired(id, context.now()), "the lease has not expired",
-                    {{"lease", id}})) {
+                    !context.memory.lessor.is_expired(id, context.now()),
+                    "the lease has not expired", {{"lease", id}})) {
     handler.phase = HandlerPhase::WaitRevoked;
     return;
   }
   response_of(handler).ttl = 0;  // the answer if the lease is gone by Refresh
   // etcd #20590: the lease is renewed as it was found here, even if it has been revoked by then.
   if (context.has_bug(Bug::LeaseRenewNoRecheck)) {
-    response_of(handler).ttl = context.run.lessor.find(id)->ttl;
+    response_of(handler).ttl = context.memory.lessor.find(id)->ttl;
   }
-  if (!context.run.lessor.must_clear_checkpoint(id)) {
+  if (!context.memory.lessor.must_clear_checkpoint(id)) {
     handler.phase = HandlerPhase::Refresh;
     return;
   }
@@ -185,7 +186,7 @@ void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
 Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane& handler) {
   const auto& request = get<rpc::LeaseKeepAliveRequest>(get<rpc::LeaseRequest>(handler.request));
   const bool ending =
-      context.run.lessor.is_primary() && context.run.lessor.find(request.id) != nullptr;
+      context.memory.lessor.is_primary() && context.memory.lessor.find(request.id) != nullptr;
   return context.guards(!ending, "the expired lease is revoked, or another member is the primary",
                         {{"lease", request.id}})
              ? kReady
@@ -195,7 +196,7 @@ Readiness wait_revoked_readiness(const ConstContext& context, const HandlerLane&
 void refresh(Context& context, HandlerLane& handler) {
   context.trace_call();
   const LeaseId id = renewed(handler);
-  const auto ttl = context.run.lessor.finish_renew(id, context.now(), context.guards);
+  const auto ttl = context.memory.lessor.finish_renew(id, context.now(), context.guards);
   if (ttl) return answer_renewal(handler, id, *ttl);
   if (ttl.error().code == Errc::LeaseNotFound) {
     return answer_renewal(handler, id, response_of(handler).ttl);
@@ -204,7 +205,7 @@ void refresh(Context& context, HandlerLane& handler) {
 }
 
 void touch_renewals(Context& context) {
-  for (const auto& [no, handler] : context.run.handlers) {
+  for (const auto& [no, handler] : context.memory.handlers) {
     if (handler.phase != HandlerPhase::WaitRevoked) continue;
     context.touch_handler(no);
   }

@@ -12,16 +12,16 @@ namespace {
 using HandlerPhase = HandlerLane::Phase;
 
 void move_leader(Context& context, HandlerLane& handler, const rpc::MoveLeaderRequest& request) {
-  VolatileState& run = context.run;
-  if (!context.guards(is_leader(run), "this member leads")) {
+  VolatileState& memory = context.memory;
+  if (!context.guards(is_leader(memory), "this member leads")) {
     return refuse(handler, Errc::NotLeader);
   }
-  const rpc::Member* target = run.membership.find(request.target_id);
+  const rpc::Member* target = memory.membership.find(request.target_id);
   if (!context.guards(target != nullptr && !target->is_learner,
                       "the target of the leadership transfer is a voter")) {
     return refuse(handler, Errc::BadLeaderTransferee);
   }
-  run.raft.transfer_leader(raft_io(context), request.target_id);
+  memory.raft.transfer_leader(raft_io(context), request.target_id);
   after_raft(context);
   handler.deadline = context.now() + context.settings().calls.client_timeout.value();
   handler.retry_at = context.now();
@@ -29,7 +29,7 @@ void move_leader(Context& context, HandlerLane& handler, const rpc::MoveLeaderRe
 }
 
 void add_storage_details(const Context& context, rpc::StatusResponse& out) {
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   // The storage version follows the cluster version, and never gets ahead of it.
   out.storage_version = is_older(members.version(), "3.6.0") ? "3.5.0" : members.version();
   out.downgrade_info = members.downgrade();
@@ -42,19 +42,19 @@ void add_storage_details(const Context& context, rpc::StatusResponse& out) {
 }
 
 rpc::StatusResponse status(const Context& context) {
-  const VolatileState& run = context.run;
+  const VolatileState& memory = context.memory;
   rpc::StatusResponse out;
-  out.header = header(context, run.store.current_revision());
+  out.header = header(context, memory.store.current_revision());
   out.version = release_of(context.member.plan().release());
-  out.db_size = static_cast<std::int64_t>(run.backend.size());
-  out.db_size_in_use = static_cast<std::int64_t>(run.backend.size_in_use());
-  out.leader = run.raft.leader();
-  out.raft_index = run.raft.log().committed().value();
+  out.db_size = static_cast<std::int64_t>(memory.backend.size());
+  out.db_size_in_use = static_cast<std::int64_t>(memory.backend.size_in_use());
+  out.leader = memory.raft.leader();
+  out.raft_index = memory.raft.log().committed().value();
   out.raft_term = header(context, 0).raft_term;
-  out.raft_applied_index = run.applied_before_snapshot.value_or(run.applied).value();
-  out.is_learner = run.membership.is_learner(context.member.id());
+  out.raft_applied_index = memory.applied_before_snapshot.value_or(memory.applied).value();
+  out.is_learner = memory.membership.is_learner(context.member.id());
   if (out.leader == NodeId(0)) out.errors.emplace_back(wire_text(Errc::NoLeader));
-  for (const rpc::AlarmMember& alarm : run.alarms.list(rpc::AlarmType::None)) {
+  for (const rpc::AlarmMember& alarm : memory.alarms.list(rpc::AlarmType::None)) {
     out.errors.push_back(to_text(alarm));
   }
   if (context.release_does(Change::StatusHasStorageDetails)) add_storage_details(context, out);
@@ -62,17 +62,17 @@ rpc::StatusResponse status(const Context& context) {
 }
 
 Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revision) {
-  const VolatileState& run = context.run;
+  const VolatileState& memory = context.memory;
   if (!context.release_does(Change::HashesCompactedRevision) &&
-      !context.guards(revision <= 0 || revision > run.store.compact_revision(),
+      !context.guards(revision <= 0 || revision > memory.store.compact_revision(),
                       "the revision is above the compaction revision (required only by etcd 3.4)",
                       {{"asked", revision}})) {
     return fail(Errc::Compacted);
   }
-  const auto hash = run.store.hash_kv(run.backend, revision, context.guards);
+  const auto hash = memory.store.hash_kv(memory.backend, revision, context.guards);
   if (!hash) return fail(hash.error());
   rpc::HashKVResponse out;
-  out.header = header(context, run.store.current_revision());
+  out.header = header(context, memory.store.current_revision());
   out.hash = hash->hash;
   out.compact_revision = hash->compact_revision;
   if (context.release_does(Change::HashHasRevision)) out.hash_revision = hash->revision;
@@ -84,7 +84,7 @@ Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revisio
 // Returns the target as a cluster version. A cluster can go down one minor version, and only one downgrade runs at a
 // time.
 Result<std::string> downgrade_target(const Context& context, const std::string& version) {
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   const Guards& guards = context.guards;
   const auto target = as_cluster_version(version);
   if (!guards(target.has_value(), "the downgrade target is a valid version number")) {
@@ -106,8 +106,8 @@ Result<std::string> downgrade_target(const Context& context, const std::string& 
 
 void answer_downgrade(Context& context, HandlerLane& handler) {
   rpc::DowngradeResponse out;
-  out.header = header(context, context.run.store.current_revision());
-  out.version = context.run.membership.version();
+  out.header = header(context, context.memory.store.current_revision());
+  out.version = context.memory.membership.version();
   if (context.release_does(Change::DowngradeOmitsPatch)) {
     out.version.resize(std::min(out.version.rfind('.'), out.version.size()));
   }
@@ -125,7 +125,7 @@ void downgrade(Context& context, HandlerLane& handler, const rpc::DowngradeReque
   if (handler.proposal) return answer_downgrade(context, handler);
   if (request.action == rpc::DowngradeAction::Cancel) {
     const bool under_way =
-        context.guards(context.run.membership.downgrade().enabled, "a downgrade is under way");
+        context.guards(context.memory.membership.downgrade().enabled, "a downgrade is under way");
     if (context.release_does(Change::NeedlessDowngradeCancelSucceeds) && !under_way) {
       return answer_downgrade(context, handler);
     }
@@ -151,11 +151,11 @@ void admit_maintenance(Context& context, std::uint64_t no, HandlerLane& handler,
             [&](const rpc::DefragmentRequest&) {
               handler.phase = HandlerPhase::Defrag;
               handler.defrag = DefragFrame{};
-              context.run.waiting_for_batch_tx.push_back(no);
+              context.memory.waiting_for_batch_tx.push_back(no);
             },
             [&](const rpc::SnapshotRequest&) {
               handler.phase = HandlerPhase::SnapshotCommit;
-              context.run.waiting_for_batch_tx.push_back(no);
+              context.memory.waiting_for_batch_tx.push_back(no);
             },
             [&](const rpc::DowngradeRequest&) {
               if (!context.release_does(Change::DowngradeExists)) {
@@ -184,15 +184,15 @@ void serve_maintenance(Context& context, HandlerLane& handler,
     return answer(handler, rpc::MaintenanceResponse(*response));
   }
   rpc::HashResponse out;
-  out.header = header(context, context.run.store.current_revision());
-  out.hash = context.run.backend.hash(false);
+  out.header = header(context, context.memory.store.current_revision());
+  out.hash = context.memory.backend.hash(false);
   answer(handler, rpc::MaintenanceResponse(out));
 }
 
 void wait_leader(Context& context, HandlerLane& handler) {
   context.trace_call();
   const auto& request = get<rpc::MoveLeaderRequest>(get<rpc::MaintenanceRequest>(handler.request));
-  if (context.guards(context.run.seen_leader == request.target_id,
+  if (context.guards(context.memory.seen_leader == request.target_id,
                      "the leadership has moved to the target")) {
     return answer(handler, rpc::MaintenanceResponse(rpc::MoveLeaderResponse{}));
   }
@@ -204,7 +204,7 @@ void wait_leader(Context& context, HandlerLane& handler) {
 
 void defragment(Context& context, std::uint64_t no, HandlerLane& handler) {
   if (handler.defrag->phase == DefragFrame::Phase::Lock) {
-    std::erase(context.run.waiting_for_batch_tx, no);
+    std::erase(context.memory.waiting_for_batch_tx, no);
   }
   const Result<bool> ended = run_frame(context, *handler.defrag);
   if (ended && !*ended) return;

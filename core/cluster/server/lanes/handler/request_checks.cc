@@ -51,7 +51,7 @@ bool revokes_expired_lease(const HandlerLane& handler) {
 
 // Identifies the caller from its token. A member's own requests, including those on a client's behalf, run as root.
 Result<void> identify(Context& context, HandlerLane& handler) {
-  auth::AuthStore& auth = context.run.auth;
+  auth::AuthStore& auth = context.memory.auth;
   if (!auth.enabled()) return {};
   // etcd #11689: before 3.2.31 the revocation of an expired lease carries no user, so members that check the lease's
   // keys at apply time reject it.
@@ -64,69 +64,69 @@ Result<void> identify(Context& context, HandlerLane& handler) {
     return fail(Errc::InvalidAuthToken);
   }
   if (handler.client.kind == Address::Kind::Member) {
-    handler.who = {.username = std::string(auth::kRoot), .revision = auth.revision()};
+    handler.user = {.username = std::string(auth::kRoot), .revision = auth.revision()};
     return {};
   }
   if (handler.token.empty()) return {};
-  const auto who = auth.info_of(handler.token, context.token_clock());
-  if (!context.guards(who.has_value(), "the auth token is valid")) {
+  const auto user = auth.info_of(handler.token, context.token_clock());
+  if (!context.guards(user.has_value(), "the auth token is valid")) {
     return fail(Errc::InvalidAuthToken);
   }
-  handler.who = *who;
+  handler.user = *user;
   return {};
 }
 
 // -- Authorization
 
 // Root passes without further checks, even if its auth revision is stale.
-bool may_read_any_lease(const Context& context, const auth::AuthInfo& who) {
+bool may_read_any_lease(const Context& context, const auth::AuthInfo& user) {
   if (!context.release_does(Change::RootMayReadAnyLease)) return false;
-  return context.run.auth.may_administer(who, context.guards).has_value();
+  return context.memory.auth.may_administer(user, context.guards).has_value();
 }
 
-Result<void> may_read_lease_keys(const Context& context, const auth::AuthInfo& who, LeaseId id) {
-  if (may_read_any_lease(context, who)) return {};
-  Result<void> allowed = context.run.auth.is_authenticated(who, context.guards);
-  for (const Blob& key : context.run.lessor.keys_of(id)) {
-    if (allowed) allowed = context.run.auth.may_read(who, key, {}, context.guards);
+Result<void> may_read_lease_keys(const Context& context, const auth::AuthInfo& user, LeaseId id) {
+  if (may_read_any_lease(context, user)) return {};
+  Result<void> allowed = context.memory.auth.is_authenticated(user, context.guards);
+  for (const Blob& key : context.memory.lessor.keys_of(id)) {
+    if (allowed) allowed = context.memory.auth.may_read(user, key, {}, context.guards);
   }
   return allowed;
 }
 
-Result<void> may_list_leases(const Context& context, const auth::AuthInfo& who) {
-  if (may_read_any_lease(context, who)) return {};
-  Result<void> allowed = context.run.auth.is_authenticated(who, context.guards);
-  for (const auto& [key, id] : context.run.lessor.items()) {
-    if (allowed) allowed = context.run.auth.may_read(who, key, {}, context.guards);
+Result<void> may_list_leases(const Context& context, const auth::AuthInfo& user) {
+  if (may_read_any_lease(context, user)) return {};
+  Result<void> allowed = context.memory.auth.is_authenticated(user, context.guards);
+  for (const auto& [key, id] : context.memory.lessor.items()) {
+    if (allowed) allowed = context.memory.auth.may_read(user, key, {}, context.guards);
   }
   return allowed;
 }
 
-Result<void> may_call_lease(const Context& context, const auth::AuthInfo& who,
+Result<void> may_call_lease(const Context& context, const auth::AuthInfo& user,
                             const rpc::LeaseRequest& request) {
   const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(&request);
   if (context.release_does(Change::LeaseKeysNeedRead) && ttl != nullptr && ttl->keys) {
-    return may_read_lease_keys(context, who, ttl->id);
+    return may_read_lease_keys(context, user, ttl->id);
   }
   if (!context.release_does(Change::AuthenticationRequired)) return {};
-  if (holds_alternative<rpc::LeaseLeasesRequest>(request)) return may_list_leases(context, who);
+  if (holds_alternative<rpc::LeaseLeasesRequest>(request)) return may_list_leases(context, user);
   if (holds_alternative<rpc::LeaseCheckpointRequest>(request)) return {};
   if (!context.release_does(Change::LeaseProposalsNeedUser) && grants_or_revokes(request)) {
     return {};
   }
-  return context.run.auth.is_authenticated(who, context.guards);
+  return context.memory.auth.is_authenticated(user, context.guards);
 }
 
-Result<void> may_call_cluster(const Context& context, const auth::AuthInfo& who,
+Result<void> may_call_cluster(const Context& context, const auth::AuthInfo& user,
                               const rpc::ClusterRequest& request) {
-  const auth::AuthStore& auth = context.run.auth;
+  const auth::AuthStore& auth = context.memory.auth;
   if (holds_alternative<rpc::MemberListRequest>(request)) {
     if (!context.release_does(Change::AuthenticationRequired)) return {};
     if (context.release_does(Change::NonRootMayList)) {
-      return auth.is_authenticated(who, context.guards);
+      return auth.is_authenticated(user, context.guards);
     }
   }
-  return auth.may_administer(who, context.guards);
+  return auth.may_administer(user, context.guards);
 }
 
 // Reports whether any authenticated user may make the call, not only root.
@@ -141,41 +141,41 @@ bool is_open_to_users(const Context& context, const rpc::MaintenanceRequest& req
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Get;
 }
 
-Result<void> may_call_maintenance(const Context& context, const auth::AuthInfo& who,
+Result<void> may_call_maintenance(const Context& context, const auth::AuthInfo& user,
                                   const rpc::MaintenanceRequest& request) {
-  const auth::AuthStore& auth = context.run.auth;
-  if (is_open_to_users(context, request)) return auth.is_authenticated(who, context.guards);
+  const auth::AuthStore& auth = context.memory.auth;
+  if (is_open_to_users(context, request)) return auth.is_authenticated(user, context.guards);
   if (!context.release_does(Change::AuthenticationRequired) &&
       holds_alternative<rpc::AlarmRequest>(request)) {
     return {};
   }
   if (!context.release_does(Change::MaintenanceNeedsRoot) && was_unchecked(request)) return {};
-  return auth.may_administer(who, context.guards);
+  return auth.may_administer(user, context.guards);
 }
 
-Result<void> may_call(const Context& context, const auth::AuthInfo& who,
+Result<void> may_call(const Context& context, const auth::AuthInfo& user,
                       const rpc::Request& request) {
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
-    return may_call_lease(context, who, *lease);
+    return may_call_lease(context, user, *lease);
   }
   if (const auto* cluster = get_if<rpc::ClusterRequest>(&request)) {
-    return may_call_cluster(context, who, *cluster);
+    return may_call_cluster(context, user, *cluster);
   }
   if (const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request)) {
-    return may_call_maintenance(context, who, *maintenance);
+    return may_call_maintenance(context, user, *maintenance);
   }
   if (!holds_alternative<rpc::CompactionRequest>(request)) return {};
   if (!context.release_does(Change::AuthenticationRequired)) return {};
   if (!context.release_does(Change::GrantAndCompactCheckedOnArrival)) return {};
-  return context.run.auth.may_administer(who, context.guards);
+  return context.memory.auth.may_administer(user, context.guards);
 }
 
-Result<void> may_renew(const Context& context, const auth::AuthInfo& who,
+Result<void> may_renew(const Context& context, const auth::AuthInfo& user,
                        const rpc::Request& request) {
   if (!context.release_does(Change::RenewalNeedsWrite)) return {};
   const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(request);
-  if (renewal == nullptr || context.run.auth.may_administer(who, context.guards)) return {};
-  return may_write_lease_keys(context, who, renewal->id);
+  if (renewal == nullptr || context.memory.auth.may_administer(user, context.guards)) return {};
+  return may_write_lease_keys(context, user, renewal->id);
 }
 
 // -- Learners
@@ -192,7 +192,7 @@ bool is_served_by_learners(const Context& context, const rpc::Request& request) 
 
 Result<void> check_learner(const Context& context, const HandlerLane& handler) {
   const bool of_peer = handler.client.kind == Address::Kind::Member;
-  if (of_peer || !context.run.membership.is_learner(context.member.id())) return {};
+  if (of_peer || !context.memory.membership.is_learner(context.member.id())) return {};
   if (context.guards(is_served_by_learners(context, handler.request),
                      "a learner may serve this call")) {
     return {};
@@ -219,8 +219,8 @@ Result<void> check_call(Context& context, HandlerLane& handler) {
   if (checked) {
     checked = mvcc::validate(request, context.settings().calls.max_txn_ops, context.guards);
   }
-  if (checked) checked = may_call(context, handler.who, request);
-  if (checked) checked = may_renew(context, handler.who, request);
+  if (checked) checked = may_call(context, handler.user, request);
+  if (checked) checked = may_renew(context, handler.user, request);
   return checked;
 }
 

@@ -42,13 +42,13 @@ Readiness snapshot_commit_readiness(const ConstContext& context, const HandlerLa
 void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
   if (!handler.snapshot) {
-    std::erase(context.run.waiting_for_batch_tx, no);
-    acquire(context.run.batch_tx, LaneKind::Handler);
+    std::erase(context.memory.waiting_for_batch_tx, no);
+    acquire(context.memory.batch_tx, LaneKind::Handler);
     handler.snapshot = SnapshotStream{};
     handler.snapshot->commit = CommitFrame{};
   }
   if (!run_and_unlock(context, handler.snapshot->commit)) return;
-  handler.snapshot->blocks = context.run.backend.blocks();
+  handler.snapshot->blocks = context.memory.backend.blocks();
   handler.phase = HandlerPhase::SnapshotSend;
 }
 

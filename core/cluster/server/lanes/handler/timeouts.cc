@@ -7,36 +7,36 @@ namespace orrery::server {
 namespace {
 
 bool quorum_active_before(const Context& context, Nanos start) {
-  const VolatileState& run = context.run;
+  const VolatileState& memory = context.memory;
   std::size_t active = 0;
-  for (const auto& [id, member] : run.membership.members()) {
-    active += id == context.member.id() || active_before(run, id, start) ? 1U : 0U;
+  for (const auto& [id, member] : memory.membership.members()) {
+    active += id == context.member.id() || active_before(memory, id, start) ? 1U : 0U;
   }
-  return active >= run.membership.members().size() / 2 + 1;
+  return active >= memory.membership.members().size() / 2 + 1;
 }
 
 }  // namespace
 
-bool active_before(const VolatileState& run, NodeId id, Nanos start) {
-  const Nanos* since = run.active_since.find(id);
+bool active_before(const VolatileState& memory, NodeId id, Nanos start) {
+  const Nanos* since = memory.active_since.find(id);
   return since != nullptr && *since < start;
 }
 
 Errc why_timed_out(const Context& context, const HandlerLane& handler) {
-  const VolatileState& run = context.run;
+  const VolatileState& memory = context.memory;
   const Settings& settings = context.settings();
   const Guards& guards = context.guards;
   const Nanos start = handler.deadline - settings.calls.request_timeout.value();
-  const Nanos lost = run.leader_since - 2 * settings.raft.election_timeout().value();
-  if (guards(run.leader_since != Nanos(0) && start > lost && start < run.leader_since,
+  const Nanos lost = memory.leader_since - 2 * settings.raft.election_timeout().value();
+  if (guards(memory.leader_since != Nanos(0) && start > lost && start < memory.leader_since,
              "a leader was elected shortly after the call began",
-             {{"began", start}, {"elected", run.leader_since}})) {
+             {{"began", start}, {"elected", memory.leader_since}})) {
     return Errc::TimeoutLeaderFail;
   }
-  if (run.seen_leader == NodeId(0)) return Errc::Timeout;
-  const bool connected = run.seen_leader == context.member.id()
+  if (memory.seen_leader == NodeId(0)) return Errc::Timeout;
+  const bool connected = memory.seen_leader == context.member.id()
                              ? quorum_active_before(context, start)
-                             : active_before(run, run.seen_leader, start);
+                             : active_before(memory, memory.seen_leader, start);
   return guards(connected,
                 "this member has been connected to the leader (or, as leader, to a quorum) since "
                 "the call began")

@@ -11,38 +11,38 @@ using CompactPhase = CompactLane::Phase;
 
 void finish_compaction(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  CompactLane& lane = run.compact;
+  VolatileState& memory = context.memory;
+  CompactLane& lane = memory.compact;
   const CompactJob done = lane.jobs.front();
   lane.jobs.drop_front(1);
   lane.phase = CompactPhase::IndexPass;
   context.note("has finished the compaction at {}", done.revision);
   if (done.waiter == 0) return;
   rpc::CompactionResponse response;
-  response.header.revision = run.store.current_revision();
+  response.header.revision = memory.store.current_revision();
   wake_handler(context, done.waiter, std::nullopt, response);
 }
 
 void index_pass(Context& context) {
   context.trace_call();
-  CompactLane& lane = context.run.compact;
-  context.run.store.compact_index(lane.jobs.edit(0).job, context.guards);
+  CompactLane& lane = context.memory.compact;
+  context.memory.store.compact_index(lane.jobs.edit(0).job, context.guards);
   lane.phase = CompactPhase::Batch;
 }
 
 void batch(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  CompactLane& lane = run.compact;
-  acquire(run.batch_tx, LaneKind::Compact);
+  VolatileState& memory = context.memory;
+  CompactLane& lane = memory.compact;
+  acquire(memory.batch_tx, LaneKind::Compact);
   const auto limit = static_cast<std::size_t>(context.settings().compaction.batch);
-  const auto result = run.store.compact_batch(run.backend, lane.jobs.edit(0).job, limit);
+  const auto result = memory.store.compact_batch(memory.backend, lane.jobs.edit(0).job, limit);
   context.note("compacts: {} rows read, {} deleted{}", result.scanned, result.deleted,
                result.done ? ", the last batch" : "");
   lane.last_batch_done = result.done;
   // A batch that deleted records must be committed. etcd also commits after every batch but the last.
   if (end_batch_tx(context) || !result.done) {
-    if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Compact);
+    if (memory.batch_tx.free()) acquire(memory.batch_tx, LaneKind::Compact);
     lane.commit = CommitFrame{};
     lane.phase = CompactPhase::Commit;
     return;
@@ -51,7 +51,7 @@ void batch(Context& context) {
 }
 
 void commit_rows(Context& context) {
-  CompactLane& lane = context.run.compact;
+  CompactLane& lane = context.memory.compact;
   if (!run_and_unlock(context, lane.commit)) return;
   if (lane.last_batch_done) {
     finish_compaction(context);
@@ -74,9 +74,9 @@ std::string_view to_text(CompactLane::Phase phase) {
 }
 
 Readiness compact_readiness(const ConstContext& context) {
-  const CompactLane& lane = context.run.compact;
+  const CompactLane& lane = context.memory.compact;
   if (!context.guards(!lane.jobs.empty(), "a compaction is scheduled",
-                      {{"compact revision", context.run.store.compact_revision()}})) {
+                      {{"compact revision", context.memory.store.compact_revision()}})) {
     return kBlocked;
   }
   switch (lane.phase) {
@@ -89,11 +89,11 @@ Readiness compact_readiness(const ConstContext& context) {
 }
 
 void run_compact(Context& context) {
-  switch (context.run.compact.phase) {
+  switch (context.memory.compact.phase) {
     case CompactPhase::IndexPass: return index_pass(context);
     case CompactPhase::Batch: return batch(context);
     case CompactPhase::Commit: return commit_rows(context);
-    case CompactPhase::Sleep: context.run.compact.phase = CompactPhase::Batch; return;
+    case CompactPhase::Sleep: context.memory.compact.phase = CompactPhase::Batch; return;
   }
 }
 

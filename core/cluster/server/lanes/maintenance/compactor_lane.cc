@@ -15,7 +15,7 @@ Nanos compact_interval(Nanos period) {
 }
 
 void ask(Context& context, std::int64_t revision) {
-  CompactorLane& lane = context.run.compactor;
+  CompactorLane& lane = context.memory.compactor;
   if (revision <= 0 || revision <= lane.compacted) return;
   lane.compacted = revision;
   begin_own_call(context, rpc::CompactionRequest{.revision = revision, .physical = false});
@@ -23,16 +23,16 @@ void ask(Context& context, std::int64_t revision) {
 
 // Samples the current revision. Once the samples span a whole retention period, it compacts to the oldest.
 void periodic(Context& context) {
-  CompactorLane& lane = context.run.compactor;
+  CompactorLane& lane = context.memory.compactor;
   const Nanos period = context.settings().compaction.every;
   const Nanos interval = compact_interval(period);
   const Nanos sample = Nanos(interval.value() / kSamples);
   const auto kept = static_cast<std::size_t>(period.value() / sample.value() + 1);
   const Nanos now = context.now();
   lane.next = now + sample.value();
-  lane.revisions.push_back(context.run.store.current_revision());
+  lane.revisions.push_back(context.memory.store.current_revision());
   if (lane.revisions.size() > kept) lane.revisions.drop_front(lane.revisions.size() - kept);
-  const bool leads = context.guards(is_leader(context.run), "this member leads");
+  const bool leads = context.guards(is_leader(context.memory), "this member leads");
   const bool whole = lane.revisions.size() == kept && now - lane.last >= interval.value();
   if (!leads || !context.guards(whole,
                                 "revisions have been sampled for a whole retention period, "
@@ -44,15 +44,16 @@ void periodic(Context& context) {
 }
 
 void by_revision(Context& context) {
-  context.run.compactor.next = context.now() + kRevisionInterval.value();
-  if (!context.guards(is_leader(context.run), "this member leads")) return;
-  ask(context, context.run.store.current_revision() - context.settings().compaction.keep_revisions);
+  context.memory.compactor.next = context.now() + kRevisionInterval.value();
+  if (!context.guards(is_leader(context.memory), "this member leads")) return;
+  ask(context,
+      context.memory.store.current_revision() - context.settings().compaction.keep_revisions);
 }
 
 }  // namespace
 
 Readiness compactor_readiness(const ConstContext& context) {
-  const Nanos next = context.run.compactor.next;
+  const Nanos next = context.memory.compactor.next;
   if (!context.guards(next != Nanos(0), "automatic compaction is on")) return kBlocked;
   return ready_at(next);
 }

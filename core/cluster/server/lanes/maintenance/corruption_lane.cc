@@ -13,10 +13,10 @@ namespace {
 using CorruptionPhase = CorruptionLane::Phase;
 
 void begin_round(Context& context, std::int64_t revision, CorruptionPhase next) {
-  CorruptionLane& lane = context.run.corruption;
+  CorruptionLane& lane = context.memory.corruption;
   lane.heard = {};
   ++lane.round;
-  lane.own_revision = context.run.store.current_revision();
+  lane.own_revision = context.memory.store.current_revision();
   ask_peers(context, kCorruptionCall | lane.round,
             rpc::MaintenanceRequest(rpc::HashKVRequest{revision}));
   lane.give_up = context.now() + context.settings().calls.request_timeout.value();
@@ -24,10 +24,10 @@ void begin_round(Context& context, std::int64_t revision, CorruptionPhase next) 
 }
 
 void hash_own(Context& context, CorruptionPhase next) {
-  VolatileState& run = context.run;
-  const auto own = run.store.hash_kv(run.backend, 0, context.guards);
+  VolatileState& memory = context.memory;
+  const auto own = memory.store.hash_kv(memory.backend, 0, context.guards);
   if (!own) context.panic("corruption check: " + own.error().detail);
-  run.corruption.own = *own;
+  memory.corruption.own = *own;
   begin_round(context, own->revision, next);
 }
 
@@ -37,8 +37,8 @@ void raise_corrupt_alarm(Context& context, NodeId member) {
                               rpc::AlarmAction::Activate, member, rpc::AlarmType::Corrupt}));
 }
 
-void judge_initial(Context& context) {
-  CorruptionLane& lane = context.run.corruption;
+void check_initial_hashes(Context& context) {
+  CorruptionLane& lane = context.memory.corruption;
   std::size_t different = 0;
   for (const auto& [id, peer] : lane.heard) {
     if (!peer.answer) continue;
@@ -57,7 +57,7 @@ void judge_initial(Context& context) {
 }
 
 void confirm(Context& context) {
-  CorruptionLane& lane = context.run.corruption;
+  CorruptionLane& lane = context.memory.corruption;
   // The key is irrelevant; the read only has to be linearizable.
   rpc::RangeRequest read;
   read.key = Blob("\x01");
@@ -98,36 +98,36 @@ std::optional<NodeId> find_corrupt_member(const CorruptionLane& lane,
   return std::nullopt;
 }
 
-void judge(Context& context) {
-  VolatileState& run = context.run;
-  CorruptionLane& lane = run.corruption;
+void check_hashes(Context& context) {
+  VolatileState& memory = context.memory;
+  CorruptionLane& lane = memory.corruption;
   lane.phase = CorruptionPhase::Hash;
-  const auto again = run.store.hash_kv(run.backend, 0, context.guards);
+  const auto again = memory.store.hash_kv(memory.backend, 0, context.guards);
   if (!again) context.panic("corruption check: " + again.error().detail);
-  const auto wrong = find_corrupt_member(lane, *again, run.store.current_revision(),
-                                         context.member.id(), context.guards);
-  if (wrong) raise_corrupt_alarm(context, *wrong);
+  const auto corrupt_member = find_corrupt_member(lane, *again, memory.store.current_revision(),
+                                                  context.member.id(), context.guards);
+  if (corrupt_member) raise_corrupt_alarm(context, *corrupt_member);
 }
 
 // Returns the newest compaction hash that has not been compared yet, or null.
-const mvcc::KeyValueHash* newest_hash(const VolatileState& run) {
+const mvcc::KeyValueHash* newest_hash(const VolatileState& memory) {
   const mvcc::KeyValueHash* out = nullptr;
-  for (const mvcc::KeyValueHash& one : run.store.compaction_hashes()) {
-    if (one.revision > run.corruption.compared) out = &one;
+  for (const mvcc::KeyValueHash& one : memory.store.compaction_hashes()) {
+    if (one.revision > memory.corruption.compared) out = &one;
   }
   return out;
 }
 
 void compare(Context& context) {
-  CorruptionLane& lane = context.run.corruption;
+  CorruptionLane& lane = context.memory.corruption;
   lane.next_compare = next_tick_after(context.now(), context.settings().checks.compactions_every);
-  const mvcc::KeyValueHash* newest = newest_hash(context.run);
+  const mvcc::KeyValueHash* newest = newest_hash(context.memory);
   if (newest == nullptr) {
     lane.phase = CorruptionPhase::Hash;
     return;
   }
   lane.own = *newest;
-  begin_round(context, newest->revision, CorruptionPhase::JudgeCompared);
+  begin_round(context, newest->revision, CorruptionPhase::CheckCompared);
 }
 
 // Maps each hash to its members, among those with the same compaction revision.
@@ -143,13 +143,13 @@ Holders group(const CorruptionLane& lane, NodeId self, std::size_t* checked) {
   return out;
 }
 
-void judge_compared(Context& context) {
-  VolatileState& run = context.run;
-  CorruptionLane& lane = run.corruption;
+void check_compared_hashes(Context& context) {
+  VolatileState& memory = context.memory;
+  CorruptionLane& lane = memory.corruption;
   lane.phase = CorruptionPhase::Hash;
   std::size_t checked = 0;
   const Holders holders = group(lane, context.member.id(), &checked);
-  const std::size_t members = run.membership.members().size();
+  const std::size_t members = memory.membership.members().size();
   if (context.guards(holders.size() == 1, "all compared members have the same hash",
                      {{"compared", checked}, {"members", members}})) {
     if (checked + 1 == members) lane.compared = lane.own.revision;
@@ -157,49 +157,49 @@ void judge_compared(Context& context) {
   }
   lane.compared = lane.own.revision;
   const std::size_t quorum = members / 2 + 1;
-  const auto most =
+  const auto majority =
       std::ranges::find_if(holders, [&](const auto& row) { return row.second.size() >= quorum; });
-  if (!context.guards(most != holders.end(), "a majority of the members have the same hash")) {
+  if (!context.guards(majority != holders.end(), "a majority of the members have the same hash")) {
     return raise_corrupt_alarm(context, NodeId(0));
   }
   for (const auto& [hash, ids] : holders) {
-    if (hash == most->first) continue;
+    if (hash == majority->first) continue;
     for (const NodeId id : ids) raise_corrupt_alarm(context, id);
   }
 }
 
-bool all_heard(const VolatileState& run, NodeId self) {
-  return std::ranges::all_of(run.membership.members(), [&](const auto& row) {
-    return row.first == self || run.corruption.heard.contains(row.first);
+bool all_received(const VolatileState& memory, NodeId self) {
+  return std::ranges::all_of(memory.membership.members(), [&](const auto& row) {
+    return row.first == self || memory.corruption.heard.contains(row.first);
   });
 }
 
-Readiness when_heard(const ConstContext& context) {
+Readiness when_peers_answered(const ConstContext& context) {
   const bool all =
-      context.guards(all_heard(context.run, context.member.id()), "every peer has answered");
-  return all ? kReady : ready_at(context.run.corruption.give_up);
+      context.guards(all_received(context.memory, context.member.id()), "every peer has answered");
+  return all ? kReady : ready_at(context.memory.corruption.give_up);
 }
 
 // Returns when the earlier of the two checks is due. A time of 0 means that the check is off.
 Readiness when_due(const ConstContext& context) {
-  const CorruptionLane& lane = context.run.corruption;
+  const CorruptionLane& lane = context.memory.corruption;
   Nanos due(INT64_MAX);
   if (lane.next != Nanos(0)) due = lane.next;
-  if (lane.next_compare != Nanos(0) && newest_hash(context.run) != nullptr) {
+  if (lane.next_compare != Nanos(0) && newest_hash(context.memory) != nullptr) {
     due = std::min(due, lane.next_compare);
   }
   if (!context.guards(due != Nanos(INT64_MAX), "a corruption check is on") ||
-      !context.guards(is_leader(context.run), "this member leads")) {
+      !context.guards(is_leader(context.memory), "this member leads")) {
     return kBlocked;
   }
   return ready_at(due);
 }
 
 void start_round(Context& context) {
-  CorruptionLane& lane = context.run.corruption;
+  CorruptionLane& lane = context.memory.corruption;
   const bool hashes =
       lane.next != Nanos(0) && (lane.next_compare == Nanos(0) || lane.next <= lane.next_compare ||
-                                newest_hash(context.run) == nullptr);
+                                newest_hash(context.memory) == nullptr);
   if (!hashes) return compare(context);
   lane.next = next_tick_after(context.now(), context.settings().checks.every);
   hash_own(context, CorruptionPhase::Confirm);
@@ -211,23 +211,23 @@ std::string_view to_text(CorruptionLane::Phase phase) {
   switch (phase) {
     case CorruptionPhase::Hash: return "hash";
     case CorruptionPhase::Initial: return "initial";
-    case CorruptionPhase::JudgeInitial: return "judge-initial";
+    case CorruptionPhase::CheckInitial: return "judge-initial";
     case CorruptionPhase::Confirm: return "confirm";
     case CorruptionPhase::WaitConfirm: return "wait-confirm";
-    case CorruptionPhase::Judge: return "judge";
-    case CorruptionPhase::JudgeCompared: return "judge-compared";
+    case CorruptionPhase::Check: return "judge";
+    case CorruptionPhase::CheckCompared: return "judge-compared";
   }
   return "";
 }
 
-bool awaits_initial_check(const VolatileState& run) {
-  const CorruptionPhase phase = run.corruption.phase;
-  return phase == CorruptionPhase::Initial || phase == CorruptionPhase::JudgeInitial;
+bool awaits_initial_check(const VolatileState& memory) {
+  const CorruptionPhase phase = memory.corruption.phase;
+  return phase == CorruptionPhase::Initial || phase == CorruptionPhase::CheckInitial;
 }
 
 void start_monitors(Context& context) {
   const Settings& settings = context.settings();
-  CorruptionLane& lane = context.run.corruption;
+  CorruptionLane& lane = context.memory.corruption;
   const Nanos now = context.now();
   // etcd skips the initial check if the member has no data directory yet. Otherwise the members of a new cluster would
   // all wait for each other's hashes. The live server, whose links have no latency, has always made the check, and its
@@ -243,43 +243,43 @@ void start_monitors(Context& context) {
 }
 
 void receive_hash(Context& context, const Address& from, const CallAnswer& answer) {
-  CorruptionLane& lane = context.run.corruption;
+  CorruptionLane& lane = context.memory.corruption;
   if (answer.call != (kCorruptionCall | lane.round)) return;
-  PeerHash heard;
+  PeerHash received;
   if (!answer.error) {
     const auto& held = get<rpc::MaintenanceResponse>(answer.response);
-    heard.answer = get<rpc::HashKVResponse>(held);
+    received.answer = get<rpc::HashKVResponse>(held);
   }
-  lane.heard.put(id_of_peer(context, from), heard);
+  lane.heard.put(id_of_peer(context, from), received);
 }
 
 Readiness corruption_readiness(const ConstContext& context) {
-  const CorruptionLane& lane = context.run.corruption;
+  const CorruptionLane& lane = context.memory.corruption;
   switch (lane.phase) {
     case CorruptionPhase::Hash: return when_due(context);
     case CorruptionPhase::Confirm:
-    case CorruptionPhase::JudgeInitial:
-    case CorruptionPhase::JudgeCompared: return when_heard(context);
+    case CorruptionPhase::CheckInitial:
+    case CorruptionPhase::CheckCompared: return when_peers_answered(context);
     case CorruptionPhase::WaitConfirm:
       return ready_if(
-          context.guards(!context.run.handlers.contains(lane.reader), "the read is answered"));
+          context.guards(!context.memory.handlers.contains(lane.reader), "the read is answered"));
     case CorruptionPhase::Initial:
-    case CorruptionPhase::Judge: return kReady;
+    case CorruptionPhase::Check: return kReady;
   }
   return kBlocked;
 }
 
 void run_corruption(Context& context) {
   context.trace_call();
-  CorruptionLane& lane = context.run.corruption;
+  CorruptionLane& lane = context.memory.corruption;
   switch (lane.phase) {
     case CorruptionPhase::Hash: return start_round(context);
-    case CorruptionPhase::Initial: return hash_own(context, CorruptionPhase::JudgeInitial);
-    case CorruptionPhase::JudgeInitial: return judge_initial(context);
+    case CorruptionPhase::Initial: return hash_own(context, CorruptionPhase::CheckInitial);
+    case CorruptionPhase::CheckInitial: return check_initial_hashes(context);
     case CorruptionPhase::Confirm: return confirm(context);
-    case CorruptionPhase::WaitConfirm: lane.phase = CorruptionPhase::Judge; return;
-    case CorruptionPhase::Judge: return judge(context);
-    case CorruptionPhase::JudgeCompared: return judge_compared(context);
+    case CorruptionPhase::WaitConfirm: lane.phase = CorruptionPhase::Check; return;
+    case CorruptionPhase::Check: return check_hashes(context);
+    case CorruptionPhase::CheckCompared: return check_compared_hashes(context);
   }
 }
 

@@ -1,17 +1,17 @@
 // The corruption lane compares KV hashes between members to detect divergence: at startup, periodically and after
 // compactions.
 //
-//   at startup         Initial -> JudgeInitial
+//   at startup         Initial -> CheckInitial
 //   periodically       Hash -> Confirm -> WaitConfirm -> Judge
-//   after compactions  Hash -> JudgeCompared
+//   after compactions  Hash -> CheckCompared
 //
 //   Initial        if enabled, hash the store and ask every peer for its hash, before any other lane runs
-//   JudgeInitial   panic if a comparable hash differs
+//   CheckInitial   panic if a comparable hash differs
 //   Hash           on the leader, hash the store, or take the last compaction's hash, and ask every peer for its own
 //   Confirm        once all have answered or the time is up, start a linearizable read
 //   WaitConfirm    wait for that read, after which no correct peer's answer can be ahead of this member
 //   Judge          hash the store again, and raise a CORRUPT alarm for at most one member
-//   JudgeCompared  raise the alarm for the members outside the majority, or for member 0 if there is no majority
+//   CheckCompared  raise the alarm for the members outside the majority, or for member 0 if there is no majority
 //
 //   from: etcd server/etcdserver/corrupt.go (InitialCheck, PeriodicCheck, CompactHashCheck)
 #pragma once
@@ -45,11 +45,11 @@ struct CorruptionLane {
   enum class Phase : std::uint8_t {
     Hash,
     Initial,
-    JudgeInitial,
+    CheckInitial,
     Confirm,
     WaitConfirm,
-    Judge,
-    JudgeCompared
+    Check,
+    CheckCompared
   };
   Phase phase = Phase::Hash;
   std::uint64_t round = 0;
@@ -73,7 +73,7 @@ void run_corruption(Context& context);
 
 void start_monitors(Context& context);
 // Nothing else runs before the check at a start is over.
-bool awaits_initial_check(const VolatileState& run);
+bool awaits_initial_check(const VolatileState& memory);
 void receive_hash(Context& context, const Address& from, const CallAnswer& answer);
 
 }  // namespace orrery::server

@@ -15,21 +15,21 @@ constexpr Nanos kLoop = millis(500);           // etcd: lessor.runLoop
 
 // Reports whether this member can be sure that it still leads, and so has seen every renewal.
 bool is_sure_of_leadership(const Context& context) {
-  const VolatileState& run = context.run;
+  const VolatileState& memory = context.memory;
   const Nanos now = context.now();
-  const Nanos stale = run.node.next_tick + 2 * context.settings().raft.tick.value();
+  const Nanos stale = memory.node.next_tick + 2 * context.settings().raft.tick.value();
   const bool fresh =
       context.guards(now <= stale, "this member's Raft tick is at most two intervals overdue",
-                     {{"tick was due", run.node.next_tick}, {"now", now}});
+                     {{"tick was due", memory.node.next_tick}, {"now", now}});
   // A Raft lane that is stuck in a write cannot report a leadership change, so the lessor may wrongly still be primary
   // (etcd #15247).
-  const RaftLane& raft = run.raft_lane;
+  const RaftLane& raft = memory.raft_lane;
   const Nanos stuck_since = raft.phase == RaftLane::Phase::TakeReady ? now : raft.taken_at;
   const bool moves = context.guards(
       now - stuck_since.value() <= Nanos(3 * context.settings().raft.tick.value()),
       "the raft lane is not stuck in a Ready", {{"since", stuck_since}, {"now", now}});
   // Only the leader receives renewals, so any other member would revoke leases that are alive (etcd #15247).
-  const bool leads = context.rule(SafetyRule::OnlyLeaderExpiresLeases, run.raft.is_leader(),
+  const bool leads = context.rule(SafetyRule::OnlyLeaderExpiresLeases, memory.raft.is_leader(),
                                   "this member's Raft state is still leader");
   // etcd #15247: a leader that was replaced while it stalled revokes leases that its successor has renewed.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return true;
@@ -38,15 +38,15 @@ bool is_sure_of_leadership(const Context& context) {
 
 void find(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const Nanos now = context.now();
-  run.lease_lane.next = next_tick_after(now, kLoop);
+  memory.lease_lane.next = next_tick_after(now, kLoop);
   if (!is_sure_of_leadership(context)) return;
-  for (const LeaseId id : run.lessor.take_expired(now, context.guards)) {
-    run.lease_lane.expired.push_back(id);
+  for (const LeaseId id : memory.lessor.take_expired(now, context.guards)) {
+    memory.lease_lane.expired.push_back(id);
     context.note("finds lease {:016x} expired", id.value());
   }
-  std::vector<rpc::LeaseCheckpoint> due = run.lessor.take_due_checkpoints(now);
+  std::vector<rpc::LeaseCheckpoint> due = memory.lessor.take_due_checkpoints(now);
   if (!due.empty()) {
     begin_own_call(context, rpc::LeaseRequest(rpc::LeaseCheckpointRequest{std::move(due)}));
   }
@@ -54,13 +54,13 @@ void find(Context& context) {
 
 void revoke_one(Context& context) {
   context.trace_call();
-  LeaseLane& lane = context.run.lease_lane;
+  LeaseLane& lane = context.memory.lease_lane;
   const LeaseId id = lane.expired.front();
   lane.expired.drop_front(1);
   const Nanos now = context.now();
   // differs: if a leader change extends an expired lease, etcd still proposes to revoke it; Orrery does not.
   const bool has_time =
-      context.run.lessor.find(id) != nullptr && !context.run.lessor.is_expired(id, now);
+      context.memory.lessor.find(id) != nullptr && !context.memory.lessor.is_expired(id, now);
   if (!context.guards(!has_time, "no leader change has extended the lease since it expired",
                       {{"lease", id}})) {
     return;
@@ -72,14 +72,14 @@ void revoke_one(Context& context) {
 }  // namespace
 
 Readiness lease_readiness(const ConstContext& context) {
-  const LeaseLane& lane = context.run.lease_lane;
+  const LeaseLane& lane = context.memory.lease_lane;
   if (!lane.expired.empty()) {
     return ready_if(context.guards(lane.workers < kMaxRevocations,
                                    "a worker is free to revoke a lease",
                                    {{"at work", lane.workers}, {"workers", kMaxRevocations}}));
   }
-  const auto expiry = context.run.lessor.next_expiry();
-  const auto checkpoint = context.run.lessor.next_checkpoint();
+  const auto expiry = context.memory.lessor.next_expiry();
+  const auto checkpoint = context.memory.lessor.next_checkpoint();
   // etcd's loop wakes every half second. A round that would find nothing is not simulated.
   if (!context.guards(expiry.has_value() || checkpoint.has_value(),
                       "this member is the primary lessor and has leases")) {
@@ -91,7 +91,7 @@ Readiness lease_readiness(const ConstContext& context) {
 }
 
 void run_lease(Context& context) {
-  if (context.run.lease_lane.expired.empty()) return find(context);
+  if (context.memory.lease_lane.expired.empty()) return find(context);
   revoke_one(context);
 }
 

@@ -5,15 +5,15 @@
 namespace orrery::server {
 
 Readiness token_readiness(const ConstContext& context) {
-  const auto expiry = context.run.auth.tokens().next_expiry();
+  const auto expiry = context.memory.auth.tokens().next_expiry();
   if (!context.guards(expiry.has_value(), "a simple token is alive")) return kBlocked;
-  return ready_at(tick_for(*expiry, context.run.token_lane.next, seconds(1)));
+  return ready_at(tick_for(*expiry, context.memory.token_lane.next, seconds(1)));
 }
 
 void run_tokens(Context& context) {
   context.trace_call();
-  context.run.auth.expire_tokens(context.now());
-  context.run.token_lane.next = next_tick_after(context.now(), seconds(1));
+  context.memory.auth.expire_tokens(context.now());
+  context.memory.token_lane.next = next_tick_after(context.now(), seconds(1));
 }
 
 }  // namespace orrery::server

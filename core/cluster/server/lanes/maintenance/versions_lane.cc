@@ -18,14 +18,14 @@ constexpr const char* kOldest = "3.0.0";  // etcd: MinClusterVersion
 
 // Reports whether a round could change anything. Other rounds are not simulated.
 bool may_change(const ConstContext& context) {
-  const Membership& members = context.run.membership;
+  const Membership& members = context.memory.membership;
   return members.downgrade().enabled ||
          version_numbers(members.version()) != context.member.behavior().version_numbers;
 }
 
 void ask_versions(Context& context) {
   context.trace_call();
-  VersionsLane& lane = context.run.versions;
+  VersionsLane& lane = context.memory.versions;
   lane.next = next_tick_after(context.now(), kInterval);
   lane.heard = {};
   ++lane.round;
@@ -36,17 +36,17 @@ void ask_versions(Context& context) {
 }
 
 void propose(Context& context, rpc::ClusterRequest request) {
-  context.run.versions.proposing = true;
+  context.memory.versions.proposing = true;
   begin_own_call(context, std::move(request));
 }
 
 // Returns the lowest minor version among the members, or nothing until all have replied.
-std::optional<std::string> lowest(const VolatileState& run) {
+std::optional<std::string> lowest(const VolatileState& memory) {
   std::optional<std::string> out;
-  for (const auto& [id, member] : run.membership.members()) {
-    const std::string* heard = run.versions.heard.find(id);
-    if (heard == nullptr) return std::nullopt;
-    const std::string version = heard->substr(0, heard->rfind('.')) + ".0";
+  for (const auto& [id, member] : memory.membership.members()) {
+    const std::string* reported = memory.versions.heard.find(id);
+    if (reported == nullptr) return std::nullopt;
+    const std::string version = reported->substr(0, reported->rfind('.')) + ".0";
     if (!out || is_older(version, *out)) out = version;
   }
   return out;
@@ -54,14 +54,14 @@ std::optional<std::string> lowest(const VolatileState& run) {
 
 // A downgrade is over when every member runs the older version.
 void downgrade(Context& context, const rpc::DowngradeInfo& info) {
-  VolatileState& run = context.run;
-  const bool followed = std::ranges::all_of(run.versions.heard, [&](const auto& row) {
+  VolatileState& memory = context.memory;
+  const bool followed = std::ranges::all_of(memory.versions.heard, [&](const auto& row) {
     return row.second.substr(0, row.second.rfind('.')) + ".0" == info.target_version;
   });
   if (context.guards(followed, "every member runs the downgrade's target version")) {
     return propose(context, rpc::DowngradeInfoSetRequest{.enabled = false, .version = {}});
   }
-  const bool lowers = is_older(info.target_version, run.membership.version());
+  const bool lowers = is_older(info.target_version, memory.membership.version());
   if (!context.guards(lowers, "the cluster's version is above the downgrade's target version")) {
     return;
   }
@@ -70,17 +70,17 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
 
 void decide_version(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  run.versions.phase = VersionsPhase::Ask;
-  auto version = lowest(run);
+  VolatileState& memory = context.memory;
+  memory.versions.phase = VersionsPhase::Ask;
+  auto version = lowest(memory);
   // While a member is missing, the cluster uses the minimum version that all releases support.
   const bool is_first =
-      context.settings().members.others_outside && run.membership.version().empty();
+      context.settings().members.others_outside && memory.membership.version().empty();
   if (!version && is_first) version = kOldest;
   if (!context.guards(version.has_value(), "every member has reported its version")) return;
-  const rpc::DowngradeInfo& info = run.membership.downgrade();
+  const rpc::DowngradeInfo& info = memory.membership.downgrade();
   if (info.enabled) return downgrade(context, info);
-  const std::string& now = run.membership.version();
+  const std::string& now = memory.membership.version();
   const bool raises = now.empty() || is_older(now, *version);
   if (!context.guards(raises,
                       "the lowest version among the members is above the cluster's version")) {
@@ -90,9 +90,9 @@ void decide_version(Context& context) {
   propose(context, rpc::ClusterVersionSetRequest{*version});
 }
 
-bool all_heard(const VolatileState& run) {
-  return std::ranges::all_of(run.membership.members(), [&](const auto& row) {
-    return run.versions.heard.contains(row.first);
+bool all_received(const VolatileState& memory) {
+  return std::ranges::all_of(memory.membership.members(), [&](const auto& row) {
+    return memory.versions.heard.contains(row.first);
   });
 }
 
@@ -132,7 +132,7 @@ bool is_older(std::string_view a, std::string_view b) {
 }
 
 void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request) {
-  for (const auto& [id, member] : context.run.membership.members()) {
+  for (const auto& [id, member] : context.memory.membership.members()) {
     const std::uint32_t no = number_of(context.member, id);
     if (id == context.member.id() || no == 0) continue;
     context.send(member_address(no), Channel::Calls,
@@ -141,14 +141,14 @@ void ask_peers(Context& context, std::uint64_t call, const rpc::Request& request
 }
 
 NodeId id_of_peer(const Context& context, const Address& from) {
-  for (const auto& [id, member] : context.run.membership.members()) {
+  for (const auto& [id, member] : context.memory.membership.members()) {
     if (number_of(context.member, id) == from.no) return id;
   }
   return NodeId(0);
 }
 
 void receive_version(Context& context, const Address& from, const CallAnswer& answer) {
-  VersionsLane& lane = context.run.versions;
+  VersionsLane& lane = context.memory.versions;
   const bool of_round =
       answer.call == (kVersionsCall | lane.round) && lane.phase == VersionsPhase::Decide;
   if (!of_round || answer.error) return;
@@ -157,13 +157,13 @@ void receive_version(Context& context, const Address& from, const CallAnswer& an
 }
 
 Readiness versions_readiness(const ConstContext& context) {
-  const VersionsLane& lane = context.run.versions;
+  const VersionsLane& lane = context.memory.versions;
   if (lane.phase == VersionsPhase::Decide) {
     const bool all =
-        context.guards(all_heard(context.run), "every member has reported its version");
+        context.guards(all_received(context.memory), "every member has reported its version");
     return all ? kReady : ready_at(lane.give_up);
   }
-  if (!context.guards(is_leader(context.run), "this member leads") ||
+  if (!context.guards(is_leader(context.memory), "this member leads") ||
       !context.guards(may_change(context), "the cluster's version may change") ||
       !context.guards(!lane.proposing, "nothing is proposed already")) {
     return kBlocked;
@@ -172,7 +172,7 @@ Readiness versions_readiness(const ConstContext& context) {
 }
 
 void run_versions(Context& context) {
-  if (context.run.versions.phase == VersionsPhase::Ask) return ask_versions(context);
+  if (context.memory.versions.phase == VersionsPhase::Ask) return ask_versions(context);
   decide_version(context);
 }
 

@@ -6,8 +6,8 @@
 namespace orrery::server {
 
 Readiness purge_readiness(const ConstContext& context) {
-  if (!context.guards(context.run.purge.armed, "files were released")) return kBlocked;
-  return ready_at(context.run.purge.next);
+  if (!context.guards(context.memory.purge.armed, "files were released")) return kBlocked;
+  return ready_at(context.memory.purge.next);
 }
 
 void run_purge(Context& context) {
@@ -15,7 +15,7 @@ void run_purge(Context& context) {
   disk::Disk& disk = context.member.edit_disk();
   const Settings& settings = context.settings();
   std::vector<std::string> gone;
-  if (settings.disk.max_wals != 0) gone = context.run.wal.purge(disk, settings.disk.max_wals);
+  if (settings.disk.max_wals != 0) gone = context.memory.wal.purge(disk, settings.disk.max_wals);
   for (const std::string_view suffix : {".snap", ".snap.db"}) {
     if (settings.disk.max_snapshots == 0) break;
     for (std::string& name :
@@ -23,7 +23,7 @@ void run_purge(Context& context) {
       gone.push_back(name);
     }
   }
-  context.run.purge.armed = false;
+  context.memory.purge.armed = false;
   for (const std::string& name : gone) context.note("removes {}", name);
 }
 

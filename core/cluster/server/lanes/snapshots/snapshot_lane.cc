@@ -29,21 +29,21 @@ void end_job(SnapshotLane& lane) {
 // The job ends here if a newer snapshot has arrived from the leader since it was queued.
 void create(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  const SnapshotJob& job = current_job(run.snapshot);
-  const auto made = run.raft.storage().create_snapshot(job.snapshot.index, job.snapshot.conf_state,
-                                                       job.snapshot.data);
+  VolatileState& memory = context.memory;
+  const SnapshotJob& job = current_job(memory.snapshot);
+  const auto made = memory.raft.storage().create_snapshot(
+      job.snapshot.index, job.snapshot.conf_state, job.snapshot.data);
   if (!context.guards(made.has_value(), "raft's storage holds no newer snapshot",
                       {{"index", job.snapshot.index}})) {
-    return end_job(run.snapshot);
+    return end_job(memory.snapshot);
   }
-  run.memory_snapshot = job.snapshot.index;
-  run.snapshot.phase = job.to_disk ? SnapshotPhase::WriteFile : SnapshotPhase::Compact;
+  memory.memory_snapshot = job.snapshot.index;
+  memory.snapshot.phase = job.to_disk ? SnapshotPhase::WriteFile : SnapshotPhase::Compact;
 }
 
 void write_file(Context& context) {
   context.trace_call();
-  SnapshotLane& lane = context.run.snapshot;
+  SnapshotLane& lane = context.memory.snapshot;
   const auto path =
       wal::write_snap(context.member.edit_disk(), kSnapDir, current_job(lane).snapshot);
   must(context, path, "failed to save snapshot");
@@ -54,18 +54,18 @@ void write_file(Context& context) {
 
 void sync_file(Context& context) {
   context.trace_call();
-  SnapshotLane& lane = context.run.snapshot;
+  SnapshotLane& lane = context.memory.snapshot;
   must(context, wal::sync_snap(context.member.edit_disk(), lane.path), "failed to save snapshot");
   lane.phase = SnapshotPhase::Record;
 }
 
 void record(Context& context) {
   context.trace_call();
-  SnapshotLane& lane = context.run.snapshot;
+  SnapshotLane& lane = context.memory.snapshot;
   const raftpb::Snapshot& made = current_job(lane).snapshot;
   must(context,
-       context.run.wal.write_snapshot(context.member.edit_disk(),
-                                      {made.index, made.term, made.conf_state}),
+       context.memory.wal.write_snapshot(context.member.edit_disk(),
+                                         {made.index, made.term, made.conf_state}),
        "failed to save snapshot");
   lane.due = context.when_synced();
   lane.phase = SnapshotPhase::SyncRecord;
@@ -73,10 +73,10 @@ void record(Context& context) {
 
 void sync_snapshot_record(Context& context) {
   context.trace_call();
-  must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
+  must(context, context.memory.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   context.note("has a snapshot at {} on disk",
-               current_job(context.run.snapshot).snapshot.index.value());
-  context.run.snapshot.phase = SnapshotPhase::Release;
+               current_job(context.memory.snapshot).snapshot.index.value());
+  context.memory.snapshot.phase = SnapshotPhase::Release;
 }
 
 // Returns the index up to which Raft's storage may be compacted, or 0 if it may not.
@@ -89,18 +89,18 @@ Index compact_to(const Context& context, Index snapshot) {
 
 void compact(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  const Index index = current_job(run.snapshot).snapshot.index;
-  const bool none_under_way =
-      context.guards(run.snap_send.transfers.empty(), "no snapshot is being sent to another member",
-                     {{"transfers", run.snap_send.transfers.size()}});
+  VolatileState& memory = context.memory;
+  const Index index = current_job(memory.snapshot).snapshot.index;
+  const bool none_under_way = context.guards(memory.snap_send.transfers.empty(),
+                                             "no snapshot is being sent to another member",
+                                             {{"transfers", memory.snap_send.transfers.size()}});
   // Raft still needs the entries that it has not handed out. Only a member that applies uncommitted entries has a
   // snapshot beyond them.
-  const Index to = std::min(compact_to(context, index), run.raft.log().applying());
-  end_job(run.snapshot);
+  const Index to = std::min(compact_to(context, index), memory.raft.log().applying());
+  end_job(memory.snapshot);
   // The entries after a snapshot in flight must be kept, or its receiver would need another one.
-  if (!none_under_way || to < run.raft.storage().first_index()) return;
-  must(context, run.raft.storage().compact(to), "failed to compact");
+  if (!none_under_way || to < memory.raft.storage().first_index()) return;
+  must(context, memory.raft.storage().compact(to), "failed to compact");
   context.note("forgets its log up to {}", to.value());
 }
 
@@ -124,15 +124,17 @@ std::string_view to_text(SnapshotLane::Phase phase) {
   return "";
 }
 
-bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
+bool wants_snapshot_on_disk(const VolatileState& memory, const Settings& settings,
                             const Behavior& behavior) {
-  return run.applied.value() - run.snapshot_index.value() > snapshot_count_of(settings, behavior);
+  return memory.applied.value() - memory.snapshot_index.value() >
+         snapshot_count_of(settings, behavior);
 }
 
-bool wants_snapshot(const VolatileState& run, const Settings& settings, const Behavior& behavior) {
-  if (wants_snapshot_on_disk(run, settings, behavior)) return true;
+bool wants_snapshot(const VolatileState& memory, const Settings& settings,
+                    const Behavior& behavior) {
+  if (wants_snapshot_on_disk(memory, settings, behavior)) return true;
   if (!behavior.release_does(Change::MemorySnapshots)) return false;
-  return run.applied.value() > run.memory_snapshot.value() + kMemorySnapshotEvery;
+  return memory.applied.value() > memory.memory_snapshot.value() + kMemorySnapshotEvery;
 }
 
 bool are_same_members(const Membership& one, const Membership& other) {
@@ -146,26 +148,26 @@ bool are_same_members(const Membership& one, const Membership& other) {
 // Uses the membership at the applied index. During log replay after a restart the backend is ahead of that index, and
 // a member that started from the backend's membership would treat the following changes as already made.
 raftpb::Snapshot applied_snapshot(const Context& context) {
-  const VolatileState& run = context.run;
+  const VolatileState& memory = context.memory;
   const bool is_ahead =
-      run.applied < run.consistent || !are_same_members(run.v2_members, run.membership);
-  const Membership& known = is_ahead ? run.v2_members : run.membership;
+      memory.applied < memory.consistent || !are_same_members(memory.v2_members, memory.membership);
+  const Membership& known = is_ahead ? memory.v2_members : memory.membership;
   std::vector<datadir::MemberInfo> members;
   for (const auto& [id, member] : known.members()) members.push_back(member);
-  return {.data = Blob(datadir::encode_v2_store(members, run.membership.version())),
-          .conf_state = run.conf_state,
-          .index = run.applied,
-          .term = run.applied_term};
+  return {.data = Blob(datadir::encode_v2_store(members, memory.membership.version())),
+          .conf_state = memory.conf_state,
+          .index = memory.applied,
+          .term = memory.applied_term};
 }
 
 void begin_snapshot(Context& context) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   SnapshotJob job;
-  job.to_disk = wants_snapshot_on_disk(run, context.settings(), context.behavior());
+  job.to_disk = wants_snapshot_on_disk(memory, context.settings(), context.behavior());
   job.snapshot = applied_snapshot(context);
-  if (job.to_disk) run.snapshot_index = run.applied;
-  run.memory_snapshot = run.applied;
-  run.snapshot.jobs.push_back(CopyOnWrite<SnapshotJob>(std::move(job)));
+  if (job.to_disk) memory.snapshot_index = memory.applied;
+  memory.memory_snapshot = memory.applied;
+  memory.snapshot.jobs.push_back(CopyOnWrite<SnapshotJob>(std::move(job)));
 }
 
 namespace {
@@ -174,7 +176,7 @@ namespace {
 bool is_awaited(const Context& context, const std::string& path) {
   // etcd #18055: the file is removed anyway, and installing the snapshot panics.
   if (context.has_bug(Bug::SnapdbCleanupRacesApply)) return false;
-  return std::ranges::any_of(context.run.apply.jobs, [&](const auto& job) {
+  return std::ranges::any_of(context.memory.apply.jobs, [&](const auto& job) {
     return !job->snapshot.empty() && received_db_path(job->snapshot.index) == path;
   });
 }
@@ -182,8 +184,8 @@ bool is_awaited(const Context& context, const std::string& path) {
 }  // namespace
 
 void release_snapshot(Context& context, Index index) {
-  VolatileState& run = context.run;
-  run.wal.release_to(index);
+  VolatileState& memory = context.memory;
+  memory.wal.release_to(index);
   disk::Disk& disk = context.member.edit_disk();
   for (const std::string& name : disk.list(kSnapDir)) {
     const std::string path = text("{}/{}", kSnapDir, name);
@@ -192,9 +194,9 @@ void release_snapshot(Context& context, Index index) {
       (void)disk.remove(path);  // tried again at the next release
     }
   }
-  if (run.purge.armed) return;
-  run.purge.armed = true;
-  run.purge.next = next_tick_after(context.now(), seconds(30));
+  if (memory.purge.armed) return;
+  memory.purge.armed = true;
+  memory.purge.next = next_tick_after(context.now(), seconds(30));
 }
 
 std::string received_db_path(Index index) {
@@ -202,11 +204,11 @@ std::string received_db_path(Index index) {
 }
 
 Readiness snapshot_readiness(const ConstContext& context) {
-  const SnapshotLane& lane = context.run.snapshot;
+  const SnapshotLane& lane = context.memory.snapshot;
   if (!context.guards(!lane.jobs.empty(), "a snapshot is to be made")) return kBlocked;
   switch (lane.phase) {
     case SnapshotPhase::Record: {
-      const RaftLane::Phase raft = context.run.raft_lane.phase;
+      const RaftLane::Phase raft = context.memory.raft_lane.phase;
       const bool busy = raft == RaftLane::Phase::WalSync || raft == RaftLane::Phase::WalCut ||
                         raft == RaftLane::Phase::SyncRecord;
       return ready_if(context.guards(!busy, "nobody else writes to the log"));
@@ -223,7 +225,7 @@ Readiness snapshot_readiness(const ConstContext& context) {
 
 void run_snapshot(Context& context) {
   context.trace_call();
-  SnapshotLane& lane = context.run.snapshot;
+  SnapshotLane& lane = context.memory.snapshot;
   switch (lane.phase) {
     case SnapshotPhase::Create: return create(context);
     case SnapshotPhase::WriteFile: return write_file(context);

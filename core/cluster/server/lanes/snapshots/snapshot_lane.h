@@ -68,8 +68,9 @@ Readiness snapshot_readiness(const ConstContext& context);
 void run_snapshot(Context& context);
 
 // Reports whether a snapshot is due, on disk or, from 3.6 on, only in memory.
-bool wants_snapshot(const VolatileState& run, const Settings& settings, const Behavior& behavior);
-bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
+bool wants_snapshot(const VolatileState& memory, const Settings& settings,
+                    const Behavior& behavior);
+bool wants_snapshot_on_disk(const VolatileState& memory, const Settings& settings,
                             const Behavior& behavior);
 void begin_snapshot(Context& context);
 // Compares the members' IDs and which of them are learners.

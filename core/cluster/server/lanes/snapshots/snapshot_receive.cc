@@ -31,7 +31,7 @@ Result<void> write_blocks(disk::Disk& disk, const Sequence<Blob>& blocks) {
 
 // Replies with a failure, without passing the snapshot to Raft.
 void give_up(Context& context, const Error& error) {
-  SnapReceiveLane& lane = context.run.snap_receive;
+  SnapReceiveLane& lane = context.memory.snap_receive;
   (void)context.member.edit_disk().remove(kTmpPath);
   lane.ok = false;
   lane.phase = SnapReceivePhase::Reply;
@@ -40,7 +40,7 @@ void give_up(Context& context, const Error& error) {
 
 void write(Context& context) {
   context.trace_call();
-  SnapReceiveLane& lane = context.run.snap_receive;
+  SnapReceiveLane& lane = context.memory.snap_receive;
   const auto done = write_blocks(context.member.edit_disk(), being_received(lane).post->db);
   if (!done) return give_up(context, done.error());
   lane.due = context.when_synced();
@@ -51,7 +51,7 @@ void sync(Context& context) {
   context.trace_call();
   const auto done = context.member.edit_disk().fsync(kTmpPath);
   if (!done) return give_up(context, done.error());
-  context.run.snap_receive.phase = SnapReceivePhase::Rename;
+  context.memory.snap_receive.phase = SnapReceivePhase::Rename;
 }
 
 // The file's name must be durable before the WAL refers to it, or the member cannot restart (etcd #22340).
@@ -66,7 +66,7 @@ Result<void> give_final_name(Context& context, const std::string& path) {
 // If a file for this index exists already, it is kept and the new one is dropped.
 void rename(Context& context) {
   context.trace_call();
-  SnapReceiveLane& lane = context.run.snap_receive;
+  SnapReceiveLane& lane = context.memory.snap_receive;
   disk::Disk& disk = context.member.edit_disk();
   const std::string path = received_db_path(being_received(lane).post->message.snapshot.index);
   const auto done = disk.exists(path) ? disk.remove(kTmpPath) : give_final_name(context, path);
@@ -79,7 +79,7 @@ void rename(Context& context) {
 
 void reply(Context& context) {
   context.trace_call();
-  SnapReceiveLane& lane = context.run.snap_receive;
+  SnapReceiveLane& lane = context.memory.snap_receive;
   const ReceivedSnapshot& received = being_received(lane);
   context.send(received.from, Channel::Calls,
                SnapshotReply{.transfer = received.post->transfer, .ok = lane.ok});
@@ -104,19 +104,19 @@ std::string_view to_text(SnapReceiveLane::Phase phase) {
 void receive_snapshot(Context& context, const Address& from,
                       const CopyOnWrite<SnapshotPost>& post) {
   context.trace_call();
-  context.run.snap_receive.queue.push_back(
+  context.memory.snap_receive.queue.push_back(
       CopyOnWrite<ReceivedSnapshot>(ReceivedSnapshot{.from = from, .post = post}));
 }
 
 Readiness snap_receive_readiness(const ConstContext& context) {
-  const SnapReceiveLane& lane = context.run.snap_receive;
+  const SnapReceiveLane& lane = context.memory.snap_receive;
   if (!context.guards(!lane.queue.empty(), "a snapshot was posted")) return kBlocked;
   return lane.phase == SnapReceivePhase::Sync ? ready_at(lane.due) : kReady;
 }
 
 void run_snap_receive(Context& context) {
   context.trace_call();
-  SnapReceiveLane& lane = context.run.snap_receive;
+  SnapReceiveLane& lane = context.memory.snap_receive;
   switch (lane.phase) {
     case SnapReceivePhase::Write: return write(context);
     case SnapReceivePhase::Sync: return sync(context);

@@ -54,7 +54,7 @@ void send_merged_snapshot(Context& context);
 void receive_snapshot_reply(Context& context, const SnapshotReply& reply);
 // Handles the loss of a message to a member in another process.
 void receive_loss(Context& context, const Address& from);
-// Marks a peer as connected. `who` is its ID, or 0 if it runs in another process.
-void receive_connection(Context& context, const Address& from, NodeId who);
+// Marks a peer as connected. `sender_id` is its ID, or 0 if it runs in another process.
+void receive_connection(Context& context, const Address& from, NodeId sender_id);
 
 }  // namespace orrery::server

@@ -16,18 +16,18 @@ constexpr std::uint8_t kControl = 1;
 constexpr std::uint8_t kProgress = 3;
 
 watch::StreamContext stream_context(const Context& context) {
-  return {.header = header(context, context.run.store.current_revision())};
+  return {.header = header(context, context.memory.store.current_revision())};
 }
 
 // A watch requires read permission on its keys, which is checked only when it is created.
 std::string permission_error(Context& context, const StreamLane& lane) {
-  auth::AuthStore& auth = context.run.auth;
+  auth::AuthStore& auth = context.memory.auth;
   const auto* create = get_if<rpc::WatchCreateRequest>(&lane.inbox.front());
   if (!auth.enabled() || create == nullptr) return {};
-  const auto who = lane.token.empty() ? std::optional(auth::AuthInfo{})
-                                      : auth.info_of(lane.token, context.token_clock());
+  const auto user = lane.token.empty() ? std::optional(auth::AuthInfo{})
+                                       : auth.info_of(lane.token, context.token_clock());
   const Guards& guards = context.guards;
-  if (!guards(who.has_value(), "the auth token is valid")) {
+  if (!guards(user.has_value(), "the auth token is valid")) {
     return text("rpc error: code = Unauthenticated desc = {}", wire_text(Errc::InvalidAuthToken));
   }
   BytesView range_end = create->range_end.view();
@@ -35,7 +35,7 @@ std::string permission_error(Context& context, const StreamLane& lane) {
       range_end == BytesView("\0", 1)) {
     range_end = {};
   }
-  const auto allowed = auth.may_read(*who, create->key, range_end, guards);
+  const auto allowed = auth.may_read(*user, create->key, range_end, guards);
   if (allowed) return {};
   const Errc why = allowed.error().code;
   if (why == Errc::UserEmpty || why == Errc::AuthOldRevision) {
@@ -54,12 +54,13 @@ void arm_progress(StreamLane& lane, Nanos now) {
 
 void tick(Context& context, StreamLane& lane) {
   context.trace_call();
-  watch::tick_progress(lane.stream, context.run.watches, stream_context(context), context.guards);
+  watch::tick_progress(lane.stream, context.memory.watches, stream_context(context),
+                       context.guards);
   lane.next_progress = Nanos(0);
   const auto& options = lane.stream.options;
-  const bool is_wanted =
+  const bool is_requested =
       std::ranges::any_of(options, [](const auto& entry) { return entry.second.progress_notify; });
-  if (is_wanted) arm_progress(lane, context.now());
+  if (is_requested) arm_progress(lane, context.now());
 }
 
 void send_response(Context& context, StreamLane& lane) {
@@ -72,14 +73,14 @@ void send_response(Context& context, StreamLane& lane) {
 void open_progress_ticker(const Context& context, StreamLane& lane) {
   const Nanos base = context.settings().watches.progress_interval;
   if (base == Nanos(0)) return;
-  const std::uint64_t random = context.step.draw(
+  const std::uint64_t random = context.effects.draw(
       Purpose::WatchProgress, context.member.id().value(), lane.stream.id.value());
   lane.progress_every = watch::progress_interval(base, random);
   lane.progress_from = context.now();
 }
 
-bool has_lost_leader(const VolatileState& run) {
-  return run.seen_leader == NodeId(0) && run.leader_since != Nanos(0);
+bool has_lost_leader(const VolatileState& memory) {
+  return memory.seen_leader == NodeId(0) && memory.leader_since != Nanos(0);
 }
 
 // gRPC sends a stream's status in its trailers, which flow control does not hold back.
@@ -95,9 +96,9 @@ void send_no_leader(Context& context, const Address& client, std::uint64_t clien
 
 namespace {
 
-std::vector<std::uint64_t> streams_needing_leader(const VolatileState& run) {
+std::vector<std::uint64_t> streams_needing_leader(const VolatileState& memory) {
   std::vector<std::uint64_t> out;
-  for (const auto& [no, lane] : run.streams) {
+  for (const auto& [no, lane] : memory.streams) {
     if (lane.needs_leader && !lane.closing) out.push_back(no);
   }
   return out;
@@ -107,10 +108,10 @@ std::vector<std::uint64_t> streams_needing_leader(const VolatileState& run) {
 
 void end_leaderless_streams(Context& context) {
   constexpr int kElectionTimeouts = 3;
-  if (!has_lost_leader(context.run)) return;
+  if (!has_lost_leader(context.memory)) return;
   const int limit = kElectionTimeouts * context.settings().raft.election_ticks;
-  for (const std::uint64_t no : streams_needing_leader(context.run)) {
-    StreamLane& lane = *context.run.streams.edit(no);
+  for (const std::uint64_t no : streams_needing_leader(context.memory)) {
+    StreamLane& lane = *context.memory.streams.edit(no);
     if (++lane.leaderless_ticks < limit) continue;
     const Address client = lane.client;
     const CallReset reset{.number = lane.client_stream, .is_watch = true};
@@ -120,19 +121,19 @@ void end_leaderless_streams(Context& context) {
 }
 
 void reset_leaderless_ticks(Context& context) {
-  for (const std::uint64_t no : streams_needing_leader(context.run)) {
-    context.run.streams.edit(no)->leaderless_ticks = 0;
+  for (const std::uint64_t no : streams_needing_leader(context.memory)) {
+    context.memory.streams.edit(no)->leaderless_ticks = 0;
   }
 }
 
 void arm_watch_loops(Context& context) {
-  VolatileState& run = context.run;
+  VolatileState& memory = context.memory;
   const Nanos now = context.now();
-  if (!run.watches.unsynced().empty() && run.sync.next <= now) {
-    run.sync.next = next_tick_after(now, context.settings().watches.sync_interval);
+  if (!memory.watches.unsynced().empty() && memory.sync.next <= now) {
+    memory.sync.next = next_tick_after(now, context.settings().watches.sync_interval);
   }
-  if (run.watches.has_victims() && run.victims.next <= now) {
-    run.victims.next = next_tick_after(now, context.settings().watches.victim_interval);
+  if (memory.watches.has_victims() && memory.victims.next <= now) {
+    memory.victims.next = next_tick_after(now, context.settings().watches.victim_interval);
   }
 }
 
@@ -155,8 +156,8 @@ Readiness stream_recv_readiness(const ConstContext& context, const StreamLane& l
 
 void run_stream_recv(Context& context, std::uint64_t no) {
   context.trace_call();
-  VolatileState& run = context.run;
-  StreamLane* lane = run.streams.edit(no);
+  VolatileState& memory = context.memory;
+  StreamLane* lane = memory.streams.edit(no);
   check(lane != nullptr, "the stream is open");
   context.member.touch_stream(no);
   if (lane->closing) return close_stream(context, no);
@@ -169,10 +170,10 @@ void run_stream_recv(Context& context, std::uint64_t no) {
   const auto* create = get_if<rpc::WatchCreateRequest>(&lane->inbox.front());
   const bool wants_progress = create != nullptr && create->progress_notify;
   const auto received =
-      watch::on_request(lane->stream, run.watches, lane->inbox.front(), what, context.guards);
+      watch::on_request(lane->stream, memory.watches, lane->inbox.front(), what, context.guards);
   if (wants_progress) arm_progress(*lane, context.now());
   if (received == watch::Received::Done) lane->inbox.drop_front(1);
-  if (lane->inbox.empty()) run.waiting_streams.erase(no);
+  if (lane->inbox.empty()) memory.waiting_streams.erase(no);
   arm_watch_loops(context);
 }
 
@@ -181,21 +182,22 @@ Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
   if (!context.guards(!lane.closing, "the client has not closed the stream")) return kBlocked;
   const bool sending = !lane.stream.outbox.empty();
   if (choice == kProgress) {
-    const bool is_wanted = lane.next_progress != Nanos(0);
-    if (!context.guards(is_wanted, "a watcher wants to hear of progress unasked")) return kBlocked;
+    const bool is_requested = lane.next_progress != Nanos(0);
+    if (!context.guards(is_requested, "a watcher wants to hear of progress unasked"))
+      return kBlocked;
     return context.guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
                                                                       : kBlocked;
   }
   if (choice != kEvent && choice != kControl) {
     if (!context.guards(sending, "a response is ready to go out")) return kBlocked;
-    const Http2Connection* connection = context.run.connections.find(lane.client.no);
-    const bool room =
-        connection == nullptr || connection->has_room(lane.client_stream, context.guards);
-    return ready_if(room);
+    const Http2Connection* connection = context.memory.connections.find(lane.client.no);
+    const bool has_capacity =
+        connection == nullptr || connection->has_capacity(lane.client_stream, context.guards);
+    return ready_if(has_capacity);
   }
   if (!context.guards(!sending, "the last response has gone out")) return kBlocked;
   if (choice == kEvent) {
-    return ready_if(context.guards(context.run.watches.has_event(watch::StreamId(no)),
+    return ready_if(context.guards(context.memory.watches.has_event(watch::StreamId(no)),
                                    "the event channel has a batch"));
   }
   return ready_if(
@@ -204,16 +206,17 @@ Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
 
 void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {
   context.trace_call();
-  VolatileState& run = context.run;
-  StreamLane* lane = run.streams.edit(no);
+  VolatileState& memory = context.memory;
+  StreamLane* lane = memory.streams.edit(no);
   check(lane != nullptr, "the stream is open");
   context.member.touch_stream(no);
   if (choice == kEvent) {
     const auto previous = [&](const Blob& key, std::int64_t revision) {
-      const auto found = run.store.find(run.backend, backend::View::Read, key, revision);
+      const auto found = memory.store.find(memory.backend, backend::View::Read, key, revision);
       return found ? *found : std::nullopt;
     };
-    watch::take_event(lane->stream, run.watches, stream_context(context), previous, context.guards);
+    watch::take_event(lane->stream, memory.watches, stream_context(context), previous,
+                      context.guards);
   } else if (choice == kControl) {
     watch::take_control(lane->stream, context.guards);
   } else if (choice == kProgress) {

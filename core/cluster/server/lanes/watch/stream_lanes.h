@@ -60,7 +60,7 @@ void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice);
 // Starts the progress timer of a stream that is being opened.
 void open_progress_ticker(const Context& context, StreamLane& lane);
 // Whether the member had a leader and has none now. Before its first leader, etcd does not serve clients at all.
-bool has_lost_leader(const VolatileState& run);
+bool has_lost_leader(const VolatileState& memory);
 // Tells the client that its stream ends with "etcdserver: no leader".
 void send_no_leader(Context& context, const Address& client, std::uint64_t client_stream);
 // Called at every tick. Ends the streams that need a leader once there has been none for three election timeouts.

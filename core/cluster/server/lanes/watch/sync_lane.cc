@@ -11,8 +11,8 @@ namespace {
 using SyncPhase = SyncLane::Phase;
 
 void end_round(Context& context) {
-  VolatileState& run = context.run;
-  SyncLane& lane = run.sync;
+  VolatileState& memory = context.memory;
+  SyncLane& lane = memory.sync;
   lane.round = {};
   lane.phase = SyncPhase::Choose;
   lane.next = context.now() + context.settings().watches.sync_interval.value();
@@ -22,40 +22,41 @@ void end_round(Context& context) {
 
 void choose(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  SyncLane& lane = run.sync;
+  VolatileState& memory = context.memory;
+  SyncLane& lane = memory.sync;
   acquire_watch_mutex(context, LaneKind::SyncWatchers);
-  lane.round = run.watches.choose_unsynced(run.store.current_revision(),
-                                           run.store.compact_revision(), context.guards);
+  lane.round = memory.watches.choose_unsynced(memory.store.current_revision(),
+                                              memory.store.compact_revision(), context.guards);
   lane.phase = SyncPhase::Scan;
 }
 
 void scan(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  SyncLane& lane = run.sync;
+  VolatileState& memory = context.memory;
+  SyncLane& lane = memory.sync;
   std::vector<mvccpb::Event> events;
   if (lane.round.wants_scan()) {
-    auto read =
-        run.store.events_in(run.backend, lane.round.min_revision, lane.round.current_revision + 1);
+    auto read = memory.store.events_in(memory.backend, lane.round.min_revision,
+                                       lane.round.current_revision + 1);
     if (!read) context.panic(read.error().detail);
     events = std::move(*read);
   }
   context.note("reads the history: {} event(s) up to revision {}", events.size(),
                lane.round.current_revision);
-  run.watches.give_events(lane.round, events, context.guards);
+  memory.watches.give_events(lane.round, events, context.guards);
   lane.phase = SyncPhase::Send;
   if (lane.round.done()) end_round(context);
 }
 
 void send(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  SyncLane& lane = run.sync;
-  const watch::Sent sent = run.watches.send_one(lane.round, context.guards);
-  touch_stream_of(context, sent.who.stream);
-  if (context.step.noting()) {
-    context.note("catches watcher {} up: {}", watch::to_text(sent.who), watch::to_text(sent.kind));
+  VolatileState& memory = context.memory;
+  SyncLane& lane = memory.sync;
+  const watch::Sent sent = memory.watches.send_one(lane.round, context.guards);
+  touch_stream_of(context, sent.watcher_key.stream);
+  if (context.effects.noting()) {
+    context.note("catches watcher {} up: {}", watch::to_text(sent.watcher_key),
+                 watch::to_text(sent.kind));
   }
   if (lane.round.done()) end_round(context);
 }
@@ -72,9 +73,9 @@ std::string_view to_text(SyncLane::Phase phase) {
 }
 
 Readiness sync_readiness(const ConstContext& context) {
-  const SyncLane& lane = context.run.sync;
+  const SyncLane& lane = context.memory.sync;
   if (lane.phase != SyncPhase::Choose) return kReady;
-  if (!context.guards(!context.run.watches.unsynced().empty(), "a watcher is unsynced")) {
+  if (!context.guards(!context.memory.watches.unsynced().empty(), "a watcher is unsynced")) {
     return kBlocked;
   }
   if (!watch_mutex_is_free(context)) return kBlocked;
@@ -82,7 +83,7 @@ Readiness sync_readiness(const ConstContext& context) {
 }
 
 void run_sync(Context& context) {
-  switch (context.run.sync.phase) {
+  switch (context.memory.sync.phase) {
     case SyncPhase::Choose: return choose(context);
     case SyncPhase::Scan: return scan(context);
     case SyncPhase::Send: return send(context);

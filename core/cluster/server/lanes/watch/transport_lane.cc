@@ -9,7 +9,7 @@ namespace {
 
 // Rechecks the stream's send loop, which may be waiting for room in the write quota.
 void touch_stream_of_client(Context& context, const Address& client, std::uint64_t stream) {
-  const std::uint64_t* no = context.run.stream_numbers.find(std::pair(client, stream));
+  const std::uint64_t* no = context.memory.stream_numbers.find(std::pair(client, stream));
   if (no != nullptr) context.member.touch_stream(*no);
 }
 
@@ -21,7 +21,7 @@ void send_frame(Context& context, std::uint32_t client, Frame frame) {
   } else {
     packet.payload = DataFrame{.stream = frame.stream, .bytes = frame.bytes};
   }
-  context.step.send(std::move(packet));
+  context.effects.send(std::move(packet));
 }
 
 }  // namespace
@@ -32,7 +32,7 @@ void touch_transport(Context& context, std::uint32_t client) {
 
 void write_response(Context& context, const Address& client, std::uint64_t stream,
                     rpc::WatchResponse response) {
-  Http2Connection* connection = context.run.connections.edit(client.no);
+  Http2Connection* connection = context.memory.connections.edit(client.no);
   check(connection != nullptr, "a stream has its connection");
   connection->write(stream, std::move(response));
   if (connection->is_immediate(stream)) {
@@ -44,7 +44,7 @@ void write_response(Context& context, const Address& client, std::uint64_t strea
 
 Readiness transport_readiness(const ConstContext& context, std::uint64_t client) {
   const Http2Connection* connection =
-      context.run.connections.find(static_cast<std::uint32_t>(client));
+      context.memory.connections.find(static_cast<std::uint32_t>(client));
   if (!context.guards(connection != nullptr, "the connection is open", {{"client", client}})) {
     return kBlocked;
   }
@@ -54,7 +54,7 @@ Readiness transport_readiness(const ConstContext& context, std::uint64_t client)
 void run_transport(Context& context, std::uint64_t client) {
   context.trace_call();
   const auto no = static_cast<std::uint32_t>(client);
-  Http2Connection* connection = context.run.connections.edit(no);
+  Http2Connection* connection = context.memory.connections.edit(no);
   check(connection != nullptr, "the connection is open");
   Frame frame = connection->take_frame();
   context.note("writes a frame of {} bytes of stream {} to c{}{}", frame.bytes, frame.stream, no,
@@ -66,7 +66,7 @@ void run_transport(Context& context, std::uint64_t client) {
 
 void receive_credit(Context& context, const Address& client, const WindowUpdate& update) {
   context.trace_call();
-  Http2Connection* connection = context.run.connections.edit(client.no);
+  Http2Connection* connection = context.memory.connections.edit(client.no);
   if (connection == nullptr) return;
   connection->credit(update.stream, update.bytes);
   touch_transport(context, client.no);

@@ -27,10 +27,10 @@ std::string_view to_text(VictimLane::Phase phase) {
 }
 
 Readiness victim_readiness(const ConstContext& context) {
-  const VictimLane& lane = context.run.victims;
+  const VictimLane& lane = context.memory.victims;
   const bool needs_mutex = lane.phase != VictimPhase::Retry;
   if (lane.phase == VictimPhase::Take &&
-      !context.guards(context.run.watches.has_victims(), "a watcher is a victim")) {
+      !context.guards(context.memory.watches.has_victims(), "a watcher is a victim")) {
     return kBlocked;
   }
   if (needs_mutex && !watch_mutex_is_free(context)) {
@@ -41,19 +41,19 @@ Readiness victim_readiness(const ConstContext& context) {
 
 void run_victims(Context& context) {
   context.trace_call();
-  VolatileState& run = context.run;
-  VictimLane& lane = run.victims;
+  VolatileState& memory = context.memory;
+  VictimLane& lane = memory.victims;
   switch (lane.phase) {
-    case VictimPhase::Take: lane.round = run.watches.take_victims(); break;
+    case VictimPhase::Take: lane.round = memory.watches.take_victims(); break;
     case VictimPhase::Retry: {
-      const watch::Sent sent = run.watches.retry_one(lane.round, context.guards);
-      touch_stream_of(context, sent.who.stream);
+      const watch::Sent sent = memory.watches.retry_one(lane.round, context.guards);
+      touch_stream_of(context, sent.watcher_key.stream);
       break;
     }
     case VictimPhase::Settle:
-      run.watches.settle(lane.round, run.store.current_revision(), context.guards);
+      memory.watches.settle(lane.round, memory.store.current_revision(), context.guards);
       break;
-    case VictimPhase::PutBack: run.watches.put_back(lane.round); break;
+    case VictimPhase::PutBack: memory.watches.put_back(lane.round); break;
   }
   lane.phase = next_phase(lane.round);
   if (lane.phase != VictimPhase::Take) return;

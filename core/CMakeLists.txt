@@ -1,4 +1,4 @@
-# One library per folder, in dependency order: a folder may include only the folders before it in this list.
+# One library per folder, in dependency order: a folder may include and link only the folders before it in this list.
 set(folders
   base
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
@@ -16,7 +16,8 @@ if(ORRERY_PAGE)
   # The web app has no operating system below it, so it takes only the folders up to the fuzzer.
   list(FIND folders api first_native)
   list(SUBLIST folders 0 ${first_native} folders)
-elseif(ORRERY_LIBRARY_ONLY)
+elseif(ORRERY_LIBRARY_ONLY OR ORRERY_CORE_ONLY)
+  # These builds compile only what their targets link. The later folders would look for libraries that they do not need.
   list(FIND folders platform first_unused)
   list(SUBLIST folders 0 ${first_unused} folders)
 endif()

@@ -1,6 +1,20 @@
 # Mirrors core/ and gui/. Small folders share the test program of a neighbor, since each program costs compile time.
 find_package(GTest REQUIRED)
 include(GoogleTest)
+
+# The member and the simulator, which is all that the preset "core" builds.
+set(folders
+  base
+  cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
+  cluster/lease cluster/auth cluster/v2watch cluster/server
+  sim/client sim/model sim sim/invariants)
+foreach(folder IN LISTS folders)
+  add_subdirectory(${folder})
+endforeach()
+if(ORRERY_CORE_ONLY)
+  return()
+endif()
+
 find_program(ORRERY_PYTHON3 python3)
 # The first Python that has the tests' packages: Debian's has those of apt, and a conda environment's has its own.
 function(orrery_has_pytest result python)
@@ -15,10 +29,7 @@ if(NOT ORRERY_TEST_PYTHON)
 endif()
 
 set(folders
-  base
-  cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
-  cluster/lease cluster/auth cluster/v2watch cluster/server
-  sim/client sim/model sim sim/invariants sim/narration sim/trace
+  sim/narration sim/trace
   script/etcdctl script/language script/console analysis/fuzz api
   platform net net/etcd host/node_runner course course/function_grader cli cli/confirm
   golden stock fuzz tidy bench gui/scene gui/session gui classroom)

@@ -13,8 +13,8 @@ orrery_replaceable(containers/range_search.cc)
 target_compile_definitions(orrery_base PRIVATE ORRERY_RELEASE="${PROJECT_VERSION}")
 
 # Memory for every program; a sanitizer watches the library's own instead, and a browser's build has none but that.
-# A library leaves the choice to the program that links it.
-if(NOT ORRERY_SANITIZE AND NOT ORRERY_PAGE AND NOT ORRERY_LIBRARY_ONLY)
+# A library leaves the choice to the program that links it, and the core build needs as few packages as possible.
+if(NOT ORRERY_SANITIZE AND NOT ORRERY_PAGE AND NOT ORRERY_LIBRARY_ONLY AND NOT ORRERY_CORE_ONLY)
   find_package(mimalloc REQUIRED)
   target_link_libraries(orrery_base PUBLIC mimalloc)
   target_compile_definitions(orrery_base PRIVATE ORRERY_MIMALLOC)

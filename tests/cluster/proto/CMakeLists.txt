@@ -1,4 +1,9 @@
-# The .proto files as libprotobuf wants them: what is written and read is held against them.
+orrery_test(proto SOURCES golden_test.cc services_test.cc USES proto)
+if(ORRERY_CORE_ONLY)
+  return()
+endif()
+
+# The other tests compare the codecs with libprotobuf, which reads the .proto files as descriptors.
 find_package(Protobuf REQUIRED MODULE)
 set(folder ${PROJECT_SOURCE_DIR}/core/cluster/proto)
 set(files raft_internal.proto walpb.proto snappb.proto lease.proto)
@@ -8,9 +13,7 @@ add_custom_command(OUTPUT ${descriptors}
   COMMAND protobuf::protoc --include_imports --descriptor_set_out=${descriptors} -I${folder} -I${folder}/services ${files}
   DEPENDS ${depends} VERBATIM)
 
-orrery_test(proto
-  SOURCES fields_test.cc golden_test.cc judge.cc judged_test.cc services_test.cc ${descriptors}
-  USES proto
-  LINKS protobuf::libprotobuf)
+target_sources(proto_test PRIVATE fields_test.cc judge.cc judged_test.cc ${descriptors})
+target_link_libraries(proto_test PRIVATE protobuf::libprotobuf)
 target_compile_definitions(proto_test PRIVATE ORRERY_DESCRIPTORS="${descriptors}")
 set_source_files_properties(fields_test.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

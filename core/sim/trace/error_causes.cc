@@ -438,8 +438,8 @@ std::string too_many_requests(const Decision& d) {
 
 // A traced request has more to say: see waits_for().
 std::string timed_out(const Decision& d) {
-  if (!narration::is_write(d.request)) return read_index_obstacle(d.world, d.member);
-  const std::string obstacle = leader_obstacle(d.world, d.member);
+  if (!narration::is_write(d.request)) return read_index_obstacle(d.world, d.member).text;
+  const std::string obstacle = leader_obstacle(d.world, d.member).text;
   return text("n{} did not apply the request within {}{}.", d.member,
               narration::time_text(d.world.settings_of(d.member).calls.request_timeout),
               obstacle.empty() ? "" : ": " + obstacle);

@@ -5,9 +5,7 @@
 
 #include "base/text.h"
 #include "sim/narration/key_and_entry_format.h"
-#include "sim/narration/list_format.h"
 #include "sim/trace/decision.h"
-#include "sim/trace/request_text.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::trace {
@@ -15,80 +13,6 @@ namespace {
 
 using server::Address;
 using server::member_address;
-
-// -- Faults in the way, as clauses. Each is empty if there is none.
-
-std::string process_obstacle(const sim::World& world, std::uint32_t no) {
-  if (no == 0 || no > world.member_count()) return {};
-  const server::Member& member = world.member(no);
-  if (!member.up() && member.program() == nullptr) return text("n{} is down", no);
-  return world.is_paused(member_address(no)) ? text("n{} is paused", no) : std::string();
-}
-
-std::string lane_obstacle(const sim::World& world, std::uint32_t no, server::LaneKind lane) {
-  if (std::string stopped = process_obstacle(world, no); !stopped.empty()) return stopped;
-  if (sim::find_running(world, no) == nullptr) return {};
-  const sim::Subject subject{.kind = sim::Subject::Kind::Lane, .owner = no, .lane = {.kind = lane}};
-  if (world.held().contains(subject)) return text("n{}'s {} loop is held", no, to_text(lane));
-  const server::InjectedFaults& faults = world.member(no).faults();
-  if (faults.sleeping.contains(subject.lane)) {
-    return text("n{}'s {} loop sleeps in a failpoint", no, to_text(lane));
-  }
-  if (faults.fsync_latency == Nanos(0)) return {};
-  return text("n{}'s fsyncs take {}", no, narration::time_text(faults.fsync_latency));
-}
-
-std::string link_obstacle(const sim::World& world, const Address& a, const Address& b) {
-  if (are_apart(world, a, b)) {
-    return text("the link between {} and {} is cut", to_text(a), to_text(b));
-  }
-  for (const auto& [subject, is_held] : world.held()) {
-    const sim::ChannelId& id = subject.channel;
-    const bool is_between = (id.from == a && id.to == b) || (id.from == b && id.to == a);
-    if (subject.kind != sim::Subject::Kind::Message || !is_between) continue;
-    return text("messages from {} to {} are held", to_text(id.from), to_text(id.to));
-  }
-  return {};
-}
-
-std::string peer_obstacle(const sim::World& world, std::uint32_t from, std::uint32_t to) {
-  std::string out = process_obstacle(world, to);
-  if (out.empty() && from != to)
-    out = link_obstacle(world, member_address(from), member_address(to));
-  return out.empty() ? lane_obstacle(world, to, server::LaneKind::Raft) : out;
-}
-
-// Says what keeps the leader from hearing enough voters. requires: the member is running
-std::string quorum_obstacle(const sim::World& world, std::uint32_t leader) {
-  const auto voters = world.member(leader).running().raft.cluster().voters.ids();
-  std::vector<std::string> apart;
-  std::vector<std::string> clauses;
-  for (const NodeId id : voters) {
-    const std::uint32_t no = world.number_of(id);
-    if (no == 0) {
-      if (!world.config().settings.members.others_outside) {
-        clauses.push_back(member_name(world, id) + " has not started");
-      }
-    } else if (world.member(no).up() &&
-               are_apart(world, member_address(leader), member_address(no))) {
-      apart.push_back(text("n{}", no));
-    } else if (std::string clause = peer_obstacle(world, leader, no); !clause.empty()) {
-      clauses.push_back(std::move(clause));
-    }
-  }
-  if (voters.size() - apart.size() - clauses.size() >= raft::majority_of(voters.size())) return {};
-  std::ranges::sort(apart);
-  std::ranges::sort(clauses);
-  if (!apart.empty()) {
-    clauses.push_back(
-        text("the leader n{} cannot reach {}", leader, narration::format_list(apart)));
-  }
-  return narration::format_list(clauses);
-}
-
-std::string with_obstacle(std::string_view fact, std::string_view obstacle) {
-  return obstacle.empty() ? text("{}.", fact) : text("{}: {}.", fact, obstacle);
-}
 
 // -- Where a request or its proposal is
 
@@ -149,11 +73,11 @@ std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
 
 // -- One sentence for each kind of progress
 
-std::string describe_in_flight(const TracedRequest& request, const RpcAttempt& attempt,
-                               const sim::World& world) {
+Obstacle describe_in_flight(const TracedRequest& request, const RpcAttempt& attempt,
+                            const sim::World& world) {
   const Address client = server::client_address(request.client);
   const Address member = member_address(attempt.member);
-  std::string obstacle = process_obstacle(world, attempt.member);
+  Obstacle obstacle = process_obstacle(world, attempt.member);
   if (obstacle.empty()) obstacle = link_obstacle(world, client, member);
   if (!world.config().program.empty()) {
     return with_obstacle(text("n{} has not responded", attempt.member), obstacle);
@@ -161,54 +85,53 @@ std::string describe_in_flight(const TracedRequest& request, const RpcAttempt& a
   if (obstacle.empty()) {
     const bool is_under_way = request.is_watch || is_call_in_flight<server::CallRequest>(
                                                       world, client, member, request.call);
-    obstacle = is_under_way ? "it is still in flight" : "it was lost on the way";
+    obstacle.text = is_under_way ? "it is still in flight" : "it was lost on the way";
   }
   return with_obstacle(text("The request has not reached n{}", attempt.member), obstacle);
 }
 
-std::string describe_responded(const TracedRequest& request, const RpcAttempt& attempt,
-                               const sim::World& world) {
+Obstacle describe_responded(const TracedRequest& request, const RpcAttempt& attempt,
+                            const sim::World& world) {
   const Address client = server::client_address(request.client);
   const Address member = member_address(attempt.member);
-  std::string obstacle = link_obstacle(world, client, member);
+  Obstacle obstacle = link_obstacle(world, client, member);
   if (obstacle.empty()) {
     const bool is_under_way =
         is_call_in_flight<server::CallAnswer>(world, member, client, request.call);
-    obstacle = is_under_way ? "it is still in flight" : "it was lost on the way";
+    obstacle.text = is_under_way ? "it is still in flight" : "it was lost on the way";
   }
   return with_obstacle(text("n{}'s response has not reached c{}", attempt.member, request.client),
                        obstacle);
 }
 
-std::string forwarded_text(const RpcAttempt& attempt, const sim::World& world,
-                           std::size_t position) {
+Obstacle forwarded_text(const RpcAttempt& attempt, const sim::World& world, std::size_t position) {
   const Milestone& proposed = *attempt.find_last(TraceStage::Proposed, position);
   const auto leader = static_cast<std::uint32_t>(proposed.number);
   if (leader == 0)
-    return text("n{} has forwarded the proposal to a leader in another process.", attempt.member);
-  std::string obstacle = lane_obstacle(world, attempt.member, server::LaneKind::Raft);
+    return {text("n{} has forwarded the proposal to a leader in another process.", attempt.member)};
+  Obstacle obstacle = lane_obstacle(world, attempt.member, {.kind = server::LaneKind::Raft});
   if (obstacle.empty()) obstacle = peer_obstacle(world, attempt.member, leader);
   if (obstacle.empty() && is_proposal_in_message(world, proposed.detail, true)) {
-    obstacle = "it is still in flight";
+    obstacle.text = "it is still in flight";
   }
-  if (obstacle.empty()) obstacle = "it was lost or dropped, and nothing sends it again";
+  if (obstacle.empty()) obstacle.text = "it was lost or dropped, and nothing sends it again";
   return with_obstacle(
       text("n{} forwarded the proposal to n{}, but no log has it", attempt.member, leader),
       obstacle);
 }
 
-std::string describe_replicating(const RpcAttempt& attempt, const sim::World& world,
-                                 std::size_t position) {
+Obstacle describe_replicating(const RpcAttempt& attempt, const sim::World& world,
+                              std::size_t position) {
   const Milestone& appended = *attempt.find(TraceStage::Appended, position);
   if (const std::uint32_t other = superseded_on(attempt, world, position)) {
-    return text(
-        "Entry {} lost its place in the log: n{} has committed a later leader's entry at that "
-        "index.",
-        appended.number, other);
+    return {
+        text("Entry {} lost its place in the log: n{} has committed a later leader's entry at that "
+             "index.",
+             appended.number, other)};
   }
   if (attempt.find(TraceStage::Proposed, position)->number == 0) {
-    return text("n{} has entry {}, but its leader in another process has not reported the commit.",
-                appended.member, appended.number);
+    return {text("n{} has entry {}, but its leader in another process has not reported the commit.",
+                 appended.member, appended.number)};
   }
   std::set<std::uint32_t> disks;
   for (const Milestone& one : attempt.milestones) {
@@ -219,17 +142,19 @@ std::string describe_replicating(const RpcAttempt& attempt, const sim::World& wo
   const std::uint32_t leader = appended.member;
   const server::VolatileState* leads = sim::find_running(world, leader);
   if (leads == nullptr) {
-    return text("Entry {} is on {} and not committed: n{}, which appended it, is down.",
-                appended.number, narration::count_text(disks.size(), "disk"), leader);
+    return {text("Entry {} is on {} and not committed: n{}, which appended it, is down.",
+                 appended.number, narration::count_text(disks.size(), "disk"), leader),
+            process_obstacle(world, leader).blockers};
   }
   const raft::Raft& raft = leads->raft;
   std::erase_if(disks,
                 [&](std::uint32_t no) { return !raft.cluster().is_voter(world.member(no).id()); });
   const std::size_t voters = raft.cluster().voters.ids().size();
-  std::string obstacle = process_obstacle(world, leader);
+  Obstacle obstacle = process_obstacle(world, leader);
   if (obstacle.empty()) obstacle = quorum_obstacle(world, leader);
-  if (obstacle.empty()) obstacle = lane_obstacle(world, leader, server::LaneKind::Raft);
-  if (obstacle.empty() && !raft.is_leader()) obstacle = text("n{} is no longer the leader", leader);
+  if (obstacle.empty()) obstacle = lane_obstacle(world, leader, {.kind = server::LaneKind::Raft});
+  if (obstacle.empty() && !raft.is_leader())
+    obstacle.text = text("n{} is no longer the leader", leader);
   const std::size_t quorum = raft::majority_of(voters);
   const std::string fact =
       text("Entry {} is on {} of {} disks", appended.number, disks.size(), voters);
@@ -238,46 +163,40 @@ std::string describe_replicating(const RpcAttempt& attempt, const sim::World& wo
                        obstacle);
 }
 
-std::string behind_text(const sim::World& world, std::uint32_t member, Index target_index) {
-  std::string out = lane_obstacle(world, member, server::LaneKind::Apply);
-  const bool knows_commit = world.member(member).running().raft.log().committed() >= target_index;
-  return out.empty() && !knows_commit ? leader_obstacle(world, member) : out;
-}
-
-std::string applying_text(const TracedRequest& request, const RpcAttempt& attempt,
-                          const sim::World& world, std::size_t position) {
+Obstacle applying_text(const TracedRequest& request, const RpcAttempt& attempt,
+                       const sim::World& world, std::size_t position) {
   const Index entry = request.entry_at(position);
   const Index applied = world.member(attempt.member).running().applied;
   if (applied < entry) {
     return with_obstacle(
         text("Entry {} is committed, but n{} has applied the log only up to index {}",
              entry.value(), attempt.member, applied.value()),
-        behind_text(world, attempt.member, entry));
+        apply_obstacle(world, attempt.member, entry));
   }
   if (attempt.find(TraceStage::Applied, position, attempt.member) != nullptr) {
-    return text("n{} has applied entry {}, and has yet to hand the result to the handler.",
-                attempt.member, entry.value());
+    return {text("n{} has applied entry {}, and has yet to hand the result to the handler.",
+                 attempt.member, entry.value())};
   }
-  return text("n{} received entry {} inside a snapshot, which wakes no handler.", attempt.member,
-              entry.value());
+  return {text("n{} received entry {} inside a snapshot, which wakes no handler.", attempt.member,
+               entry.value())};
 }
 
-std::string catching_up_text(const RpcAttempt& attempt, const sim::World& world,
-                             std::size_t position) {
+Obstacle catching_up_text(const RpcAttempt& attempt, const sim::World& world,
+                          std::size_t position) {
   const auto index =
       static_cast<std::uint64_t>(attempt.find(TraceStage::ReadIndexKnown, position)->number);
   const Index applied = world.member(attempt.member).running().applied;
   if (applied >= Index(index)) {
-    return text("n{} has reached the read index {}, and is about to serve the read.",
-                attempt.member, index);
+    return {text("n{} has reached the read index {}, and is about to serve the read.",
+                 attempt.member, index)};
   }
   return with_obstacle(text("n{} must apply the log up to the read index {}, and is at {}",
                             attempt.member, index, applied.value()),
-                       behind_text(world, attempt.member, Index(index)));
+                       apply_obstacle(world, attempt.member, Index(index)));
 }
 
-std::string handling_text(const TracedRequest& request, const RpcAttempt& attempt,
-                          const sim::World& world) {
+Obstacle handling_text(const TracedRequest& request, const RpcAttempt& attempt,
+                       const sim::World& world) {
   const std::uint32_t no = attempt.member;
   for (const auto& [number, handler] : world.member(no).running().handlers) {
     if (handler.client.no != request.client || (!handler.is_own() && handler.call != request.call))
@@ -288,22 +207,23 @@ std::string handling_text(const TracedRequest& request, const RpcAttempt& attemp
           text("Only the leader can serve this request, and n{} has no response from one", no),
           leader_obstacle(world, no));
     }
+    const server::LaneId lane{.kind = server::LaneKind::Handler, .no = number};
+    const Obstacle obstacle = lane_obstacle(world, no, lane);
     std::vector<GuardRecord> guards;
-    server::readiness(world.member(no), {.kind = server::LaneKind::Handler, .no = number},
-                      Guards(&guards));
-    if (!guards.empty() && !guards.back().held) {
-      return text("n{}'s handler waits until {}.", no, guards.back().description);
+    server::readiness(world.member(no), lane, Guards(&guards));
+    if (obstacle.empty() && !guards.empty() && !guards.back().held) {
+      return {text("n{}'s handler waits until {}.", no, guards.back().description)};
     }
     return with_obstacle(text("n{}'s handler is in its phase {}", no, to_text(handler.phase)),
-                         process_obstacle(world, no));
+                         obstacle);
   }
-  return text("n{} is handling the request.", no);
+  return {text("n{} is handling the request.", no)};
 }
 
 }  // namespace
 
-std::string waits_for(const TracedRequest& request, const RpcAttempt& attempt,
-                      const sim::World& world, std::size_t position) {
+Obstacle waits_for(const TracedRequest& request, const RpcAttempt& attempt, const sim::World& world,
+                   std::size_t position) {
   const std::uint32_t no = attempt.member;
   switch (attempt.progress_at(position)) {
     case AttemptProgress::InFlight: return describe_in_flight(request, attempt, world);
@@ -318,51 +238,28 @@ std::string waits_for(const TracedRequest& request, const RpcAttempt& attempt,
     case AttemptProgress::CatchingUp: return catching_up_text(attempt, world, position);
     case AttemptProgress::Responded: return describe_responded(request, attempt, world);
     case AttemptProgress::Delivered:
-      return text("c{} has n{}'s response, and waits before it tries again.", request.client, no);
+      return {text("c{} has n{}'s response, and waits before it tries again.", request.client, no)};
     case AttemptProgress::Crashed:
-      return text(
-          "n{} stopped at step {} while it was handling the request, so it never responded.", no,
-          attempt.find(TraceStage::Crashed, position, no)->step);
+      return {
+          text("n{} stopped at step {} while it was handling the request, so it never responded.",
+               no, attempt.find(TraceStage::Crashed, position, no)->step)};
   }
   return {};
 }
 
-std::string read_index_obstacle(const sim::World& world, std::uint32_t member) {
-  std::string obstacle = leader_obstacle(world, member);
-  if (obstacle.empty()) obstacle = lane_obstacle(world, member, server::LaneKind::Read);
+Obstacle read_index_obstacle(const sim::World& world, std::uint32_t member) {
+  Obstacle obstacle = leader_obstacle(world, member);
+  if (obstacle.empty()) obstacle = lane_obstacle(world, member, {.kind = server::LaneKind::Read});
   const std::uint32_t leader = world.number_of(world.member(member).running().raft.leader());
   if (const server::VolatileState* leads = sim::find_running(world, leader);
       obstacle.empty() && leads != nullptr) {
     const raft::Log& log = leads->raft.log();
     if (log.term_or_zero(log.committed()) != leads->raft.term()) {
-      obstacle = text("n{} has not committed an entry of its own term", leader);
+      obstacle.text = text("n{} has not committed an entry of its own term", leader);
     }
   }
   return with_obstacle(
       text("n{} has no read index, which a quorum must confirm to the leader", member), obstacle);
-}
-
-std::string leader_obstacle(const sim::World& world, std::uint32_t member) {
-  if (std::string paused = process_obstacle(world, member); !paused.empty()) return paused;
-  const raft::Raft& raft = world.member(member).running().raft;
-  if (raft.leader() == NodeId(0)) {
-    std::vector<std::string> silent;
-    for (const NodeId id : raft.cluster().voters.ids()) {
-      const std::uint32_t no = world.number_of(id);
-      if (no != 0 && no != member && !peer_obstacle(world, member, no).empty())
-        silent.push_back(text("n{}", no));
-    }
-    std::ranges::sort(silent);
-    return text("n{} knows of no leader", member) +
-           (silent.empty() ? "" : " and cannot reach " + narration::format_list(silent));
-  }
-  const std::uint32_t leader = world.number_of(raft.leader());
-  if (leader == 0) return {};
-  const std::string obstacle = peer_obstacle(world, member, leader);
-  if (!obstacle.empty())
-    return leader == member ? obstacle : text("its leader is n{}, and {}", leader, obstacle);
-  return sim::find_running(world, leader) == nullptr ? std::string()
-                                                     : quorum_obstacle(world, leader);
 }
 
 bool may_still_apply(const TracedRequest& request, const RpcAttempt& attempt,
@@ -405,10 +302,6 @@ bool is_proposal_alive(const sim::World& world, std::uint64_t request_id) {
     }
   }
   return is_proposal_in_message(world, request_id, false);
-}
-
-bool are_apart(const sim::World& world, const Address& a, const Address& b) {
-  return world.network().is_cut(a, b) || world.network().is_cut(b, a);
 }
 
 }  // namespace orrery::trace

@@ -3,28 +3,23 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <string>
 
+#include "sim/trace/blocker.h"
 #include "sim/trace/request.h"
 #include "sim/world.h"
 
 namespace orrery::trace {
 
 // One sentence with what the attempt waits for and what stands in its way. `world` is the one at `position`.
-std::string waits_for(const TracedRequest& request, const RpcAttempt& attempt,
-                      const sim::World& world, std::size_t position);
+Obstacle waits_for(const TracedRequest& request, const RpcAttempt& attempt, const sim::World& world,
+                   std::size_t position);
 // One sentence with why a running member has no read index yet.
-std::string read_index_obstacle(const sim::World& world, std::uint32_t member);
-// A clause that says why a running member cannot reach a leader with a quorum. Empty if nothing prevents it.
-std::string leader_obstacle(const sim::World& world, std::uint32_t member);
+Obstacle read_index_obstacle(const sim::World& world, std::uint32_t member);
 
 // Whether some member may yet apply the attempt, which none has so far.
 bool may_still_apply(const TracedRequest& request, const RpcAttempt& attempt,
                      const sim::World& world, std::size_t position);
 // Whether a running member's log or a message still holds the proposal with this request ID.
 bool is_proposal_alive(const sim::World& world, std::uint64_t request_id);
-
-// Whether either direction of the link is cut.
-bool are_apart(const sim::World& world, const server::Address& a, const server::Address& b);
 
 }  // namespace orrery::trace

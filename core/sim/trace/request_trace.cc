@@ -7,6 +7,7 @@
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/trace/decision.h"
 #include "sim/trace/obstacles.h"
+#include "sim/trace/watch_obstacles.h"
 #include "sim/world_lookups.h"
 #include "watch/watcher.h"
 
@@ -16,6 +17,10 @@ namespace {
 bool is_timeout(Errc code) {
   return code == Errc::Timeout || code == Errc::TimeoutLeaderFail ||
          code == Errc::TimeoutConnectionLost;
+}
+
+DecidingFact blocked_fact(Obstacle obstacle, std::size_t position, std::size_t step = 0) {
+  return {std::move(obstacle.text), step, std::move(obstacle.blockers), position};
 }
 
 // Prefers the endpoint's milestone, because the client's answer comes from there.
@@ -133,35 +138,54 @@ DecidingFact compacted_watch_fact(const TracedRequest& request, const RpcAttempt
           placed->step};
 }
 
-std::string describe_open_watch(const TracedRequest& request, const RpcAttempt& attempt,
-                                const sim::World& world, std::size_t position) {
+// The reader of a paused watch is in the way wherever the watcher is.
+std::vector<Blocker> unread_blockers(const TracedRequest& request, const RpcAttempt& attempt,
+                                     std::size_t position) {
+  const Milestone* paused = attempt.find_last(TraceStage::Paused, position);
+  if (paused == nullptr || paused->number == 0) return {};
+  return {{.kind = Blocker::Kind::UnreadWatch, .at = server::client_address(request.client)}};
+}
+
+Obstacle describe_open_watch(const TracedRequest& request, const RpcAttempt& attempt,
+                             const sim::World& world, std::size_t position) {
+  const std::uint32_t no = attempt.member;
   const Milestone* placed = attempt.find_last(TraceStage::Placed, position);
   if (attempt.find(TraceStage::Crashed, position) != nullptr) {
-    return text("n{} has stopped, so c{} must resume the watch on a new connection.",
-                attempt.member, request.client);
+    return {text("n{} has stopped, so c{} must resume the watch on a new connection.", no,
+                 request.client),
+            process_obstacle(world, no).blockers};
   }
   if (placed == nullptr) {
-    return attempt.find(TraceStage::Received, position) == nullptr
-               ? waits_for(request, attempt, world, position)
-               : text("n{} has refused the watch, and its response is on the way.", attempt.member);
+    if (attempt.find(TraceStage::Received, position) == nullptr)
+      return waits_for(request, attempt, world, position);
+    return {text("n{} has refused the watch, and its response is on the way.", no)};
   }
+  const std::vector<Blocker> unread = unread_blockers(request, attempt, position);
   switch (static_cast<watch::Place>(placed->number)) {
     case watch::Place::Synced:
-      return text("The watcher on n{} is synced: each write to its keys notifies it directly.",
-                  attempt.member);
+      if (sim::find_running(world, no) == nullptr)
+        return with_obstacle("The watch has lost its watcher", process_obstacle(world, no));
+      if (!unread.empty()) {
+        return {text("The watcher on n{} is synced, but c{} has stopped reading its events.", no,
+                     request.client),
+                unread};
+      }
+      return describe_synced_watcher(world, no, request.client,
+                                     static_cast<std::int64_t>(placed->detail));
     case watch::Place::Unsynced:
-      return text("The watcher on n{} is unsynced: it catches up from revision {}.", attempt.member,
-                  placed->detail);
+      return with_obstacle(text("The watcher on n{} is unsynced: it catches up from revision {}",
+                                no, placed->detail),
+                           lane_obstacle(world, no, {.kind = server::LaneKind::SyncWatchers}));
     case watch::Place::Compacted:
-      return text(
-          "n{} has compacted revision {}, which the watcher needed, and c{} has not read that "
-          "error.",
-          attempt.member, placed->detail, request.client);
+      return {text("n{} has compacted revision {}, which the watcher needed, and c{} has not read "
+                   "that error.",
+                   no, placed->detail, request.client),
+              unread};
     case watch::Place::Victim:
     case watch::Place::Moving: break;
   }
-  return text("The channel on n{} is full: {}.", attempt.member,
-              fell_behind_text(request, attempt, position));
+  return {text("The channel on n{} is full: {}.", no, fell_behind_text(request, attempt, position)),
+          unread.empty() ? delivery_obstacle(world, no, request.client).blockers : unread};
 }
 
 // -- the whole trace
@@ -192,6 +216,8 @@ class TraceBuilder {
     DecidingFact fact = request_.is_watch ? watch_fact() : call_fact();
     out_.cause = std::move(fact.sentence);
     out_.deciding_step = fact.step;
+    out_.blockers = std::move(fact.blockers);
+    out_.blocked_at = fact.blocked_at;
     out_.note = note();
     return std::move(out_);
   }
@@ -234,7 +260,7 @@ class TraceBuilder {
 
   DecidingFact watch_fact() {
     if (!request_.has_ended(position_))
-      return {describe_open_watch(request_, *attempt_, world_, position_)};
+      return blocked_fact(describe_open_watch(request_, *attempt_, world_, position_), position_);
     if (!request_.error) return {text("c{} canceled the watch.", request_.client)};
     const std::uint32_t no = attempt_->member;
     const Errc code = request_.error->code;
@@ -242,10 +268,11 @@ class TraceBuilder {
     if (code == Errc::Stopped) return {text("n{} stopped, which ended the watch stream.", no)};
     if (code == Errc::NoLeader) {
       const sim::World then = run_.world_at(request_.last_step);
-      const std::string obstacle =
-          sim::find_running(then, no) == nullptr ? "" : leader_obstacle(then, no);
-      return {text("The watch requires a leader, and {}.",
-                   obstacle.empty() ? text("n{} had none", no) : obstacle)};
+      Obstacle obstacle =
+          sim::find_running(then, no) == nullptr ? Obstacle() : leader_obstacle(then, no);
+      obstacle.text = text("The watch requires a leader, and {}.",
+                           obstacle.empty() ? text("n{} had none", no) : obstacle.text);
+      return blocked_fact(std::move(obstacle), request_.last_step);
     }
     const KeyRange& keys = request_.keys.front();
     if (request_.error->detail.ends_with("range is empty")) {
@@ -271,11 +298,13 @@ class TraceBuilder {
     if (const auto refusal =
             is_delivered ? refusal_of(request_, *attempt_, run_, until) : std::nullopt)
       return *refusal;
-    if (!has_ended) return {waits_for(request_, *attempt_, world_, position_)};
+    if (!has_ended)
+      return blocked_fact(waits_for(request_, *attempt_, world_, position_), position_);
     if (out_.outcome == RequestOutcome::Error) {
       return {text("n{} returned this error itself: {}.", attempt_->member, request_.result)};
     }
-    return {waits_for(request_, *attempt_, run_.world_at(until - 1), until - 1)};
+    return blocked_fact(waits_for(request_, *attempt_, run_.world_at(until - 1), until - 1),
+                        until - 1);
   }
 
   std::string success_text() const {
@@ -376,8 +405,8 @@ std::optional<DecidingFact> refusal_of(const TracedRequest& request, const RpcAt
   }
   const std::size_t before = refused->step - 1;
   if (is_timeout(static_cast<Errc>(refused->number)) && refused->member == attempt.member) {
-    return DecidingFact{waits_for(request, attempt, timeline.world_at(before), before),
-                        refused->step};
+    return blocked_fact(waits_for(request, attempt, timeline.world_at(before), before), before,
+                        refused->step);
   }
   const std::optional<Decision> decision = decision_at(timeline, refused->step);
   if (!decision || !decision->error) return std::nullopt;

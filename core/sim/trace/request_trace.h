@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/timeline.h"
+#include "sim/trace/blocker.h"
 #include "sim/trace/permission_check.h"
 #include "sim/trace/request.h"
 #include "sim/trace/txn_explanation.h"
@@ -69,6 +70,9 @@ struct RequestTrace {
   // Names the deciding fact of an error or a failed compare, what the request waits for, or else its result.
   std::string cause;
   std::size_t deciding_step = 0;  // 0 = no single step decided it
+  // The faults that `cause` names. They are in force at the position `blocked_at`.
+  std::vector<Blocker> blockers;
+  std::size_t blocked_at = 0;
   // What follows, if that is not obvious: "It may still take effect.", "A denied write is still replicated: ..."
   std::string note;
   std::optional<PermissionCheck>
@@ -85,6 +89,8 @@ RequestTrace trace_request(const TracedRequest& request, const sim::Timeline& ti
 struct DecidingFact {
   std::string sentence;
   std::size_t step = 0;
+  std::vector<Blocker> blockers = {};  // as in RequestTrace
+  std::size_t blocked_at = 0;
 };
 // Why a member refused this attempt of a call. Returns nothing if none had by `position`.
 std::optional<DecidingFact> refusal_of(const TracedRequest& request, const RpcAttempt& attempt,

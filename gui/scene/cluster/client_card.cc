@@ -7,6 +7,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/narration/key_and_entry_format.h"
+#include "sim/trace/watch_obstacles.h"
 
 namespace orrery::scene {
 namespace {
@@ -198,6 +199,9 @@ std::string awaited_text(const sim::World& world, std::uint32_t client,
     return is_new ? "not started yet" : "resuming";
   }
   const bool is_synced = watcher->place == watch::Place::Synced;
+  std::string starved =
+      is_synced ? trace::starvation_label(world, watch.via, watcher->start_revision) : "";
+  if (!starved.empty()) return starved;
   const std::int64_t next =
       watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
   return next == 0 || is_synced ? "awaits new events" : text("next {}", next);

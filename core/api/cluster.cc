@@ -108,7 +108,7 @@ class Cluster::Impl {
   // The response is valid until the cluster changes. `block` holds the further lines of a transaction.
   const rpc::Response& request(const std::string& line, const std::string& block = "") {
     execute(line + endpoint + block);
-    const client::Call* call = interpreter.last_call();
+    const client::Call* call = interpreter.last_request().call(interpreter.world());
     if (call == nullptr || !call->answer)
       throw Error("the run stopped before the response arrived");
     if (const auto& error = call->answer->error) throw Error(error->detail, code_of(*error));

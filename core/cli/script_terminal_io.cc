@@ -87,7 +87,8 @@ bool print_scene(const course::LabScene& scene, course::ScriptPlayer& play,
       scene.outcome.quiet ? ""
                           : course::narrate(play.landmarks(scene, kMaxLandmarks), reasons, style);
   const TerminalAnswer input = show_scene(scene, style, nullptr, became);
-  if (input.answer) (void)play.session().interpreter().answer(*input.answer);
+  script::Interpreter& run = play.session().interpreter();
+  if (input.answer) (void)run.question().answer(run, *input.answer);
   return !input.quits;
 }
 

@@ -168,7 +168,7 @@ Result<void> LabProgress::show_way(const ShowScene& show) {
 
 void LabProgress::answer(const std::string& answer_text) {
   for (FileSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
-    (void)one->interpreter().answer(answer_text);
+    (void)one->interpreter().question().answer(one->interpreter(), answer_text);
   }
 }
 
@@ -180,7 +180,7 @@ std::vector<std::string> LabProgress::closing_text() const {
     const auto* say = get_if<script::Say>(&commands[at]->body);
     if (say == nullptr) continue;
     // Skip a sentence that needs a value which this run does not have.
-    const auto message = run.filled(without_announcement(say->text));
+    const auto message = fill_in_values(run, without_announcement(say->text));
     if (message && !message->empty()) out.push_back(*message);
   }
   return out;
@@ -207,14 +207,14 @@ const Result<std::vector<TrialResult>>& LabProgress::verdicts() {
 }
 
 std::string LabProgress::as_at_start(const std::string& answer_text) {
-  return stage_.session().interpreter().filled(answer_text).value_or(answer_text);
+  return fill_in_values(stage_.session().interpreter(), answer_text).value_or(answer_text);
 }
 
 std::vector<TaskCondition> LabProgress::conditions() {
   const Part& part = parts_[part_];
   std::vector<TaskCondition> out;
   for (std::size_t i = 0; i < part.goals.size(); ++i) {
-    const auto goal = student_.interpreter().as_begun(part.goals[i]).value_or(part.goals[i]);
+    const auto goal = student_.interpreter().task().as_begun(part.goals[i]).value_or(part.goals[i]);
     if (!part.goal_names[i].empty()) {
       out.push_back({.expression = goal, .name = as_at_start(part.goal_names[i])});
       continue;
@@ -288,9 +288,9 @@ bool LabProgress::is_reached() {
   const Part& part = parts_[part_];
   if (part.goals.empty() && !part.asks) return false;
   if (!part.asks && stands_before_turn()) return false;
-  if (part.asks && (!run.last_question() || !run.last_question()->answer)) return false;
+  if (part.asks && (!run.question().posed() || !run.question().posed()->answer)) return false;
   return std::ranges::all_of(part.goals, [&](const script::Expression& written) {
-    const auto goal = run.as_begun(written);
+    const auto goal = run.task().as_begun(written);
     return goal && holds(*goal);
   });
 }

@@ -95,7 +95,7 @@ SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& bo
   const auto* written = get_if<script::Ask>(&body);
   if (written == nullptr) return out;
   for (const std::string& choice : written->choices) {
-    out.as_written.push_back(run.filled(choice).value_or(choice));
+    out.as_written.push_back(fill_in_values(run, choice).value_or(choice));
   }
   return out;
 }

@@ -101,7 +101,7 @@ void ScriptPlayer::foresee(LabScene& scene) const {
     if (next.outcome.error) return;
     if (holds_alternative<script::Ask>(next.command.body)) return;
     if (script::arguments_of(next.command.body, "reveal") == nullptr) continue;
-    *ask = ahead.session_.interpreter().last_question()->ask;
+    *ask = ahead.session_.interpreter().question().posed()->ask;
     return;
   }
 }

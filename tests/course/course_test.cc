@@ -139,10 +139,10 @@ TEST(LabProgress, AnAnswerIsKeptWhenThePartIsRestarted) {
 
   course.answer("2");
 
-  EXPECT_EQ(course.session().interpreter().last_question()->answer, "2");
+  EXPECT_EQ(course.session().interpreter().question().posed()->answer, "2");
   type(course, "cluster 3");
   EXPECT_FALSE(course.again().error);
-  EXPECT_EQ(course.session().interpreter().last_question()->answer, "2");
+  EXPECT_EQ(course.session().interpreter().question().posed()->answer, "2");
 }
 
 // Whatever the student has done: the script's own world goes on.

@@ -56,7 +56,7 @@ TEST(Questions, EveryQuestionsScriptMeetsItsExpectationsAndMarksItsKeyStep) {
       ASSERT_FALSE(scene.outcome.error) << scene.outcome.error->detail;
     }
     EXPECT_GE(play->held(), 1U) << one.file;
-    EXPECT_TRUE(play->session().interpreter().go_to_mark("here")) << one.file;
+    EXPECT_TRUE(go_to_mark(play->session().interpreter(), "here")) << one.file;
   }
   std::filesystem::current_path(ORRERY_SOURCE_DIR);
   std::filesystem::remove_all(folder);

@@ -181,7 +181,7 @@ class Lesson {
 
   // The simulation may already have revealed the answer.
   void print_answer() {
-    const auto& posed = course_.session().interpreter().last_question();
+    const auto& posed = course_.session().interpreter().question().posed();
     if (!open_question_ || !posed || posed->ask.is_revealed()) return;
     out("\n" + course::answer_text(*open_question_, posed->answer, terminal_style()));
     open_question_.reset();
@@ -283,7 +283,7 @@ class Lesson {
   // Answers are recorded as text, not as numbers.
   std::string line_of(const script::CommandBody& body) const {
     const script::Arguments* answer = script::arguments_of(body, "answer");
-    const auto& posed = course_.session().interpreter().last_question();
+    const auto& posed = course_.session().interpreter().question().posed();
     if (answer == nullptr || !posed) return script::to_text(body);
     return course::answer_line(posed->ask, answer->text("TEXT"));
   }

@@ -142,7 +142,7 @@ class Checker {
     }
     for (const auto* texts : {&part.hints, &part.goal_names}) {
       for (const std::string& one : *texts) {
-        const auto filled = course_.session().interpreter().filled(one);
+        const auto filled = fill_in_values(course_.session().interpreter(), one);
         if (!filled)
           mistake(place_of(part), text("cannot fill in \"{}\": {}", one, filled.error().detail));
       }

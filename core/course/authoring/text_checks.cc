@@ -188,7 +188,8 @@ std::string untrue_in(const std::string& shown, script::Interpreter& run) {
   }
   const std::vector<std::string> words = prose_tokens(shown);
   for (std::size_t at = 0; at < words.size(); ++at) {
-    if (!says_leads(words, at) || run.filled(text("{{{}.role}}", words[at])) == "leader") continue;
+    if (!says_leads(words, at) || fill_in_values(run, text("{{{}.role}}", words[at])) == "leader")
+      continue;
     return text("{} is not a leader here, but the text says: {}", words[at], trimmed(shown));
   }
   return {};

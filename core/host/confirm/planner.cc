@@ -144,10 +144,11 @@ real::Expect Planner::visible_part(const script::Expression& whole) {
 }
 
 bool Planner::is_output_of_last_request(const script::Arguments& arguments) const {
-  const client::Call* last = model_.last_call();
+  const client::Call* last = model_.last_request().call(model_.world());
   if (arguments.has("WATCH") || last == nullptr || !last->answer || last->each) return false;
   const script::Printed printed = script::print_call(*last);
-  return !last_label_.empty() && printed.out + printed.err == model_.last_output("");
+  return !last_label_.empty() &&
+         printed.out + printed.err == model_.last_request().output(model_.world(), "");
 }
 
 real::Expect Planner::expected_output(const script::Arguments& arguments) {

@@ -99,7 +99,7 @@ Result<void> Planner::save_snapshot(const script::Arguments& arguments) {
   if (written == nullptr)
     return unmapped("`snapshot save` must finish before the script's next line runs");
   snapshots_[arguments.text("FILE")] = {command_->place.line, written->bytes};
-  const client::Call& saved = *model_.last_call();
+  const client::Call& saved = *model_.last_request().call(model_.world());
   const auto submission = script::submission_of(command_->body, world());
   if (!submission) return fail(Errc::Expectation, submission.error().detail);
   emit(real::SaveSnapshot{saved.via, get<client::BeginCall>(submission->command).login,

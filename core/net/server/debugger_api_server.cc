@@ -137,7 +137,7 @@ void SteppedServer::submit(script::Interpreter& interpreter, const RpcEvent& eve
 
 void SteppedServer::send_responses(script::Interpreter& interpreter,
                                    std::vector<std::string>& lines) {
-  const std::vector<client::ExternalClientResponse> responses = interpreter.take_responses();
+  const std::vector<client::ExternalClientResponse> responses = interpreter.live().take_responses();
   if (responses.empty()) return dispatcher_.send();
   const sim::World world = interpreter.live_world();
   for (const client::ExternalClientResponse& one : responses) {
@@ -214,7 +214,7 @@ Result<std::string> run_listen_command(const script::Listen& command,
 std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
                               script::Interpreter& interpreter) {
   if (!api_server) return {};
-  if (interpreter.live_line()) return api_server->poll(interpreter);
+  if (interpreter.live().branch()) return api_server->poll(interpreter);
   api_server->end(interpreter);
   api_server.reset();
   return {"the API server has stopped, because the simulated cluster that it served was replaced"};

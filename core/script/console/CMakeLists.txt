@@ -1,15 +1,15 @@
 orrery_library(console
   SOURCES
     client_submission.cc conditional_faults.cc interpret_client.cc interpreter.cc lab_questions.cc leader_retry.cc
-    live_timeline.cc member_references.cc panic_cause.cc password_hashing.cc password_prompt.cc
-    expected_output_comparison.cc
+    live_branch.cc member_references.cc panic_cause.cc password_hashing.cc password_prompt.cc
+    expected_output_comparison.cc completion_names.cc lab_task.cc last_request.cc run_goal.cc step_printer.cc
     release_options.cc replay_searches.cc state_exploration.cc
-    timeline_positions.cc user_invariants.cc violation_log.cc commands/client.cc commands/client_keys.cc
+    timeline_positions.cc invariant_monitor.cc violation_log.cc commands/client.cc commands/client_keys.cc
     commands/client_programs.cc commands/client_services.cc commands/client_watches.cc commands/conditional_faults.cc
     commands/campaign.cc commands/faults.cc commands/inspection.cc commands/invariants.cc commands/lab.cc commands/messages.cc
     commands/name_lookup.cc commands/run_to_point.cc commands/search.cc commands/session.cc commands/stepping.cc commands/table.cc
     commands/compaction.cc commands/debugger.cc commands/time_travel.cc commands/workload.cc debugger/breakpoints.cc
-    debugger/history_scan.cc debugger/notable_steps.cc
+    debugger/breakpoint_set.cc debugger/history_scan.cc debugger/marks.cc debugger/notable_steps.cc
     debugger/pins.cc debugger/server_log.cc debugger/step_search.cc debugger/line_counts.cc
     runs/debugger_setup.cc runs/run_in_html.cc runs/incremental_save.cc runs/join_runs.cc runs/member_recording.cc
     runs/message_matching.cc runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc

@@ -1,5 +1,5 @@
-// Implements a lab's prediction questions: fills in values from the world, shuffles the choices, and finds the correct
-// answer by evaluating the choices' conditions at `reveal`.
+#include "script/console/lab_questions.h"
+
 #include <algorithm>
 #include <charconv>
 #include <iterator>
@@ -58,6 +58,53 @@ std::string right_answer(const Ask& ask) {
   return ask.query.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
 }
 
+void report_answer(Interpreter& on, const PosedQuestion& posed) {
+  const Ask& ask = posed.ask;
+  if (!ask.is_revealed()) {
+    on.say(Piece::Kind::Say, std::string(kKeptBack) + "\n");
+    return;
+  }
+  const std::string answer = right_answer(ask);
+  const std::string verdict = !posed.answer                  ? "The answer is " + answer
+                              : is_right(ask, *posed.answer) ? "Correct: " + answer
+                                                             : "Incorrect. The answer is " + answer;
+  on.say(Piece::Kind::Say, verdict + "\n");
+  on.say(Piece::Kind::Say, ask.explanation.empty() ? "" : ask.explanation + "\n");
+}
+
+Result<void> reveal_search_target(const Interpreter& on, Ask& ask) {
+  const auto value = evaluate(ask.query, on.terms(ask.query));
+  if (!value) {
+    return fail(Errc::Expectation,
+                text("cannot evaluate {}: {}", to_text(ask.query), value.error().detail));
+  }
+  const auto filling = parse_filling(to_text(ask.query));
+  ask.found = describe_answer(*value, filling && filling->is_duration);
+  return {};
+}
+
+// Exactly one condition must hold. Anything else is a mistake in the lab.
+Result<void> reveal_choice(const Interpreter& on, Ask& ask) {
+  std::string both;
+  if (ask.conditions.empty()) return {};
+  for (std::size_t i = 0; i < ask.choices.size(); ++i) {
+    const auto truth = holds(ask.conditions[i], on.terms(ask.conditions[i]));
+    if (!truth || !*truth) continue;
+    both += text("{}\"{}\"", both.empty() ? "" : " and ", ask.choices[i]);
+    if (ask.right != 0) {
+      return fail(
+          Errc::Expectation,
+          "the lab question must have exactly one correct choice, but these are all correct: " +
+              both);
+    }
+    ask.right = static_cast<std::uint32_t>(i + 1);
+  }
+  if (ask.right != 0) return {};
+  return fail(Errc::Expectation,
+              "the lab question must have one correct choice, but none is correct in the cluster's "
+              "current state");
+}
+
 }  // namespace
 
 // Accepts "2" or "2) n1 leads". The text wins over the number, because a student copy orders the choices differently.
@@ -97,7 +144,7 @@ std::uint32_t points_for(const Ask& ask, std::string_view answer) {
   return ask.points - std::min(static_cast<std::uint32_t>(mistakes.size()), ask.points);
 }
 
-Result<std::string> Interpreter::filled(std::string_view text) {
+Result<std::string> fill_in_values(const Interpreter& on, std::string_view text) {
   std::string out;
   while (!text.empty()) {
     const std::size_t open = std::min(text.find('{'), text.size());
@@ -113,7 +160,7 @@ Result<std::string> Interpreter::filled(std::string_view text) {
       text.remove_prefix(1);
       continue;
     }
-    const auto value = evaluate(filling->expression, terms(filling->expression));
+    const auto value = evaluate(filling->expression, on.terms(filling->expression));
     if (!value) return fail(value.error());
     out += describe_answer(*value, filling->is_duration);
     text.remove_prefix(size + 1);
@@ -121,14 +168,7 @@ Result<std::string> Interpreter::filled(std::string_view text) {
   return out;
 }
 
-Result<void> Interpreter::act(const Say& written) {
-  const auto message = filled(written.text);
-  if (!message) return fail(message.error());
-  say(Piece::Kind::Say, *message + "\n");
-  return {};
-}
-
-Result<void> Interpreter::act(const Ask& written) {
+Result<void> LabQuestion::pose_written(Interpreter& on, const Ask& written) {
   Ask ask = written;
   std::vector<std::string*> texts{&ask.question};
   for (std::string& choice : ask.choices) texts.push_back(&choice);
@@ -136,7 +176,7 @@ Result<void> Interpreter::act(const Ask& written) {
   // Otherwise the explanation is filled in at `reveal`, with the values of that moment.
   if (ask.is_revealed()) texts.push_back(&ask.explanation);
   for (std::string* one : texts) {
-    auto message = filled(*one);
+    auto message = fill_in_values(on, *one);
     if (!message) return fail(message.error());
     *one = std::move(*message);
   }
@@ -144,99 +184,49 @@ Result<void> Interpreter::act(const Ask& written) {
   std::vector<Expression*> judges{&ask.query};
   for (Expression& condition : ask.conditions) judges.push_back(&condition);
   for (Expression* one : judges) {
-    auto begun = script::as_begun(*one, WorldTerms(world()));
+    auto begun = script::as_begun(*one, WorldTerms(on.world()));
     if (!begun) return fail(begun.error());
     *one = std::move(*begun);
   }
-  if (!ask.conditions.empty()) shuffle(ask, world().config().seed);
-  put_question(std::move(ask));
+  if (!ask.conditions.empty()) shuffle(ask, on.world().config().seed);
+  pose(on, std::move(ask));
   return {};
 }
 
-void Interpreter::put_question(Ask ask) {
-  last_question_ = PosedQuestion{.ask = ask, .answer = {}};
-  outcome_.demand = std::move(ask);
+void LabQuestion::pose(Interpreter& on, Ask ask) {
+  posed_ = PosedQuestion{.ask = ask, .answer = {}};
+  on.demand(std::move(ask));
 }
 
-Result<void> Interpreter::answer(const std::string& answer_text) {
-  if (!last_question_)
-    return fail(Errc::InvalidState, "there is no lab question to answer at this point");
-  const Ask& ask = last_question_->ask;
+Result<void> LabQuestion::answer(Interpreter& on, const std::string& answer_text) {
+  if (!posed_) return fail(Errc::InvalidState, "there is no lab question to answer at this point");
+  const Ask& ask = posed_->ask;
   if (ask.query.empty() && choice_of(ask, answer_text) == 0) {
     return fail(Errc::InvalidArgument,
                 text("expected the number of one of the question's choices, from 1 to {}",
                      ask.choices.size()));
   }
-  last_question_->answer = answer_text;
+  posed_->answer = answer_text;
   if (ask.is_revealed()) {
-    report_answer();
+    report_answer(on, *posed_);
   } else {
-    say(Piece::Kind::Say, "Your prediction is recorded.\n");
+    on.say(Piece::Kind::Say, "Your prediction is recorded.\n");
   }
   return {};
 }
 
-void Interpreter::report_answer() {
-  const Ask& ask = last_question_->ask;
+Result<void> LabQuestion::reveal(Interpreter& on) {
+  if (!posed_) return fail(Errc::InvalidState, "there is no lab question to answer at this point");
+  Ask& ask = posed_->ask;
   if (!ask.is_revealed()) {
-    say(Piece::Kind::Say, std::string(kKeptBack) + "\n");
-    return;
-  }
-  const std::string answer = right_answer(ask);
-  const std::string verdict = !last_question_->answer ? "The answer is " + answer
-                              : is_right(ask, *last_question_->answer)
-                                  ? "Correct: " + answer
-                                  : "Incorrect. The answer is " + answer;
-  say(Piece::Kind::Say, verdict + "\n");
-  say(Piece::Kind::Say, ask.explanation.empty() ? "" : ask.explanation + "\n");
-}
-
-Result<void> Interpreter::reveal() {
-  if (!last_question_)
-    return fail(Errc::InvalidState, "there is no lab question to answer at this point");
-  Ask& ask = last_question_->ask;
-  if (!ask.is_revealed()) {
-    const auto why = filled(ask.explanation);
+    const auto why = fill_in_values(on, ask.explanation);
     if (!why) return fail(why.error());
     ask.explanation = *why;
-    const auto found = ask.query.empty() ? reveal_choice(ask) : reveal_search_target(ask);
+    const auto found = ask.query.empty() ? reveal_choice(on, ask) : reveal_search_target(on, ask);
     if (!found) return found;
   }
-  report_answer();
+  report_answer(on, *posed_);
   return {};
-}
-
-Result<void> Interpreter::reveal_search_target(Ask& ask) {
-  const auto value = evaluate(ask.query, terms(ask.query));
-  if (!value) {
-    return fail(Errc::Expectation,
-                text("cannot evaluate {}: {}", to_text(ask.query), value.error().detail));
-  }
-  const auto filling = parse_filling(to_text(ask.query));
-  ask.found = describe_answer(*value, filling && filling->is_duration);
-  return {};
-}
-
-// Exactly one condition must hold. Anything else is a mistake in the lab.
-Result<void> Interpreter::reveal_choice(Ask& ask) {
-  std::string both;
-  if (ask.conditions.empty()) return {};
-  for (std::size_t i = 0; i < ask.choices.size(); ++i) {
-    const auto truth = holds(ask.conditions[i], terms(ask.conditions[i]));
-    if (!truth || !*truth) continue;
-    both += text("{}\"{}\"", both.empty() ? "" : " and ", ask.choices[i]);
-    if (ask.right != 0) {
-      return fail(
-          Errc::Expectation,
-          "the lab question must have exactly one correct choice, but these are all correct: " +
-              both);
-    }
-    ask.right = static_cast<std::uint32_t>(i + 1);
-  }
-  if (ask.right != 0) return {};
-  return fail(Errc::Expectation,
-              "the lab question must have one correct choice, but none is correct in the cluster's "
-              "current state");
 }
 
 }  // namespace orrery::script

@@ -28,12 +28,13 @@ std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& d
     return LeaderRetry{.lines = {"settle election"}, .instead_of = {}};
   }
   const bool asks_endpoints = arguments_of(done, "endpoint") != nullptr;
-  const client::Call* call = asks_endpoints ? on.last_call() : nullptr;
+  const client::Call* call = asks_endpoints ? on.last_request().call(on.world()) : nullptr;
   const bool is_too_early = call != nullptr && call->answer &&
                             std::ranges::any_of(call->parts, lacked_leader) &&
                             may_elect(on.world());
   if (!is_too_early) return std::nullopt;
-  return LeaderRetry{.lines = {"settle", to_text(done)}, .instead_of = on.last_output({})};
+  return LeaderRetry{.lines = {"settle", to_text(done)},
+                     .instead_of = on.last_request().output(on.world(), {})};
 }
 
 }  // namespace orrery::script

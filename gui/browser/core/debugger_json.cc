@@ -18,17 +18,18 @@ namespace {
 Json breakpoints_json(const script::Interpreter& run) {
   Json out = Json::array();
   for (const script::Breakpoint& one : run.breakpoints()) {
-    out.push_back({{"number", one.number},
-                   {"text", script::to_text(one.trigger)},
-                   {"hits", one.hits},
-                   {"stopped", std::ranges::count(run.stopped_by(), one.number) > 0}});
+    out.push_back(
+        {{"number", one.number},
+         {"text", script::to_text(one.trigger)},
+         {"hits", one.hits},
+         {"stopped", std::ranges::count(run.breakpoint_set().stopped_by(), one.number) > 0}});
   }
   return out;
 }
 
 Json pins_json(const PageSession& session) {
   Json out = Json::array();
-  for (const script::PinnedValue& one : session.interpreter().pinned_values(session.base())) {
+  for (const script::PinnedValue& one : pinned_values(session.interpreter(), session.base())) {
     out.push_back({{"number", one.number},
                    {"expression", one.expression},
                    {"before", one.before},

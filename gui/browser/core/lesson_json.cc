@@ -29,7 +29,7 @@ Json question_json(const PageSession& session) {
   const gui::LabState& lab = session.lab();
   if (!lab.question) return nullptr;
   // The run may have revealed the answer since the question was asked.
-  const auto& posed = session.interpreter().last_question();
+  const auto& posed = session.interpreter().question().posed();
   const bool is_revealed_since =
       posed && posed->ask.question == lab.question->question && posed->ask.is_revealed();
   const script::Ask& ask = is_revealed_since ? posed->ask : *lab.question;

@@ -40,7 +40,7 @@ Result<std::string> WorldServer::run_listen_command(const script::Listen& comman
 
 std::vector<std::string> WorldServer::poll(script::Interpreter& interpreter) {
   if (server_ == nullptr) return {};
-  if (!interpreter.live_line()) notifier_.reset();
+  if (!interpreter.live().branch()) notifier_.reset();
   std::vector<std::string> lines = net::poll(server_, interpreter);
   if (server_ == nullptr) {
     listen();

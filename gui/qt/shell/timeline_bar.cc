@@ -124,7 +124,7 @@ void TimelineBar::show_branches() {
   menu->addMenu(compare)->setEnabled(!compare->isEmpty());
   menu->addAction(phrase("New branch here"), this, [this] { session_->execute(u"branch"_s); });
   menu->addSeparator();
-  for (const auto& mark : session_->interpreter().marks()) {
+  for (const auto& mark : session_->interpreter().marks().all()) {
     const QString label = phrase("Mark %1: step %2").arg(q(mark.name), step_number(mark.position));
     menu->addAction(without_mnemonics(label), this,
                     [this, name = q(mark.name)] { session_->execute(u"jump "_s + name); });

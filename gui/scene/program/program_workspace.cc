@@ -86,7 +86,8 @@ StepLine step_line(const script::Interpreter& run, const script::EventTrace& tra
   // The breakpoints that stopped the run come first. The links beside a breakpoint move the cursor without stopping.
   for (const bool must_have_stopped : {true, false}) {
     for (const script::Breakpoint& one : run.breakpoints()) {
-      const bool has_stopped = std::ranges::count(run.stopped_by(), one.number) > 0;
+      const bool has_stopped =
+          std::ranges::count(run.breakpoint_set().stopped_by(), one.number) > 0;
       const script::ProgramPlace* line =
           trace.line_at(one.trigger.site.file, one.trigger.site.first_line);
       if (line != nullptr && has_stopped == must_have_stopped) return {*line, has_stopped};

@@ -26,7 +26,7 @@ constexpr std::size_t kStepsCountedAtOnce = 10'000;
 // The breakpoint on a source line that stopped the run at the cursor, or null.
 const script::Trigger* stopping_line(const script::Interpreter& run) {
   for (const script::Breakpoint& one : run.breakpoints()) {
-    const bool has_stopped = std::ranges::count(run.stopped_by(), one.number) > 0;
+    const bool has_stopped = std::ranges::count(run.breakpoint_set().stopped_by(), one.number) > 0;
     if (has_stopped && one.trigger.kind == script::Trigger::Kind::Line) return &one.trigger;
   }
   return nullptr;
@@ -120,7 +120,7 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
   const std::size_t position = timeline.position();
   if (member_ > run.world().member_count()) member_ = 0;
   const RunId run_id{run_number, run.timelines()};
-  const Cursor now{run_id, timeline.branch(), position, run.stopped_by()};
+  const Cursor now{run_id, timeline.branch(), position, run.breakpoint_set().stopped_by()};
   const std::optional<Cursor> was = std::exchange(cursor_, now);
   if (was == now) return;
   if (!was || std::get<0>(*was) != run_id) begin_run(run);

@@ -113,7 +113,8 @@ Picture draw_breakpoints(const script::Interpreter& interpreter, const Scene& sc
   std::vector<DebuggerListRow> rows;
   for (const script::Breakpoint& breakpoint : interpreter.breakpoints()) {
     const std::string trigger = script::to_text(breakpoint.trigger);
-    const bool stopped = std::ranges::count(interpreter.stopped_by(), breakpoint.number) > 0;
+    const bool stopped =
+        std::ranges::count(interpreter.breakpoint_set().stopped_by(), breakpoint.number) > 0;
     rows.push_back({.label = trigger,
                     .value = text("{}{}", stopped ? "stopped, " : "", breakpoint.hits),
                     .description = text("Breakpoint {}: {}; hits: {}{}", breakpoint.number, trigger,
@@ -129,7 +130,7 @@ Picture draw_breakpoints(const script::Interpreter& interpreter, const Scene& sc
 
 Picture draw_pinned_values(const script::Interpreter& interpreter, const Scene& scene) {
   std::vector<DebuggerListRow> rows;
-  for (const script::PinnedValue& pin : interpreter.pinned_values(scene.before)) {
+  for (const script::PinnedValue& pin : pinned_values(interpreter, scene.before)) {
     const std::string value = pin.changed() ? pin.before + " \u2192 " + pin.after : pin.after;
     rows.push_back({.label = pin.expression,
                     .value = value,

@@ -147,7 +147,7 @@ TEST_F(Workspace, PinningAnInspectorRowShowsTheSameValueAsTheRow) {
     tree->scrollTo(row);
     open_context_menu(tree->viewport(), tree->visualRect(row).center());
     user_.choose(u"Pin"_s);
-    const auto pins = session().interpreter().pinned_values(user_.world());
+    const auto pins = pinned_values(session().interpreter(), user_.world());
     ASSERT_EQ(std::ssize(pins), ++pinned) << node.expression;
     if (node.value.find_first_not_of("-0123456789n") != std::string::npos) continue;
     EXPECT_EQ(pins.back().after, node.value) << node.expression;

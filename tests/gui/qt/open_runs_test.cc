@@ -167,12 +167,12 @@ class RandomMenuActions : public OpenRuns, public ::testing::WithParamInterface<
       out << u"branch %1 from %2 at %3 to %4"_s.arg(q(row.name), q(row.parent), q(row.fork),
                                                     q(row.length));
     }
-    for (const auto& mark : session.interpreter().marks()) {
+    for (const auto& mark : session.interpreter().marks().all()) {
       out << u"mark %1 %2"_s.arg(q(mark.name), q(mark.position));
     }
     for (const script::Breakpoint& one : session.breakpoints())
       out << u"break "_s + q(to_text(one.trigger));
-    for (const auto& pin : session.interpreter().pinned_values(session.world())) {
+    for (const auto& pin : pinned_values(session.interpreter(), session.world())) {
       out << u"pin %1 = %2"_s.arg(q(pin.expression), q(pin.after));
     }
     return out;

@@ -136,7 +136,7 @@ TEST_F(SourceViews, PlayingACounterexampleAgainStaysInItsRun) {
   console_.run("counterexample commit_own_term\nmark mine");
   click("counterexample", "Play this counterexample");
   EXPECT_EQ(console_.interpreter.timeline().position(), 0U);
-  EXPECT_EQ(console_.interpreter.marks().size(), 1U);
+  EXPECT_EQ(console_.interpreter.marks().all().size(), 1U);
 }
 
 TEST_F(SourceViews, ScrollingReachesBothEndsOfAFile) {

@@ -101,13 +101,13 @@ inline std::string contents_of(const Controller& controller) {
     out += text("branch {} of {}, {} to {}, {:x}\n", one.name, one.parent, one.fork, one.length,
                 copy.world().digest());
   }
-  for (const auto& one : run.marks())
+  for (const auto& one : run.marks().all())
     out += text("mark {} {} {}\n", one.name, one.branch, one.position);
   for (const auto& one : run.breakpoints()) {
     out += text("break {} from hit {}: {}\n", one.number, one.stops_from,
                 script::to_text(one.trigger));
   }
-  for (const auto& one : run.pins())
+  for (const auto& one : run.pins().all())
     out += text("pin {} {}\n", one.number, script::to_text(one.expression));
   for (const auto& one : run.invariants())
     out += text("always {} {}\n", one.name, script::to_text(one.invariant));

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "script/console/debugger/history_scan.h"
 #include "script/console/debugger/server_log.h"
 #include "script/console/debugger/step_search.h"
 #include "sim/narration/branch_summary.h"
@@ -51,8 +52,8 @@ TEST_P(EachBreakpoint, StopsAtTheSameStepsLiveReplayedAndInReverse) {
   for (const std::size_t stop : live) {
     console.run("continue");
     EXPECT_EQ(cursor_of(console), stop);
-    EXPECT_EQ(console.interpreter.stopped_by(), std::vector<std::uint64_t>{1});
-    EXPECT_EQ(console.interpreter.breakpoints_at(stop), std::vector<std::uint64_t>{1});
+    EXPECT_EQ(console.interpreter.breakpoint_set().stopped_by(), std::vector<std::uint64_t>{1});
+    EXPECT_EQ(breakpoints_at(console.interpreter, stop), std::vector<std::uint64_t>{1});
   }
   EXPECT_EQ(console.interpreter.timeline().branches().size(), 1U);
 }

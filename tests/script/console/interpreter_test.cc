@@ -131,7 +131,7 @@ TEST(Interpreter, AnAlwaysInvariantStopsTheRunAtTheStepThatViolatesIt) {
 
   ASSERT_TRUE(outcome.error);
   EXPECT_EQ(outcome.error->code, Errc::Expectation);
-  EXPECT_EQ(console.interpreter.violations(), 1U);
+  EXPECT_EQ(console.interpreter.monitor().user_violations(), 1U);
   const auto step = console.interpreter.timeline().position();
   EXPECT_NE(outcome.error->detail.find(text("does not hold after step {} (run n", step)),
             std::string::npos)

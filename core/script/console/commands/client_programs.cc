@@ -67,7 +67,7 @@ Result<void> snapshot(Interpreter& on, const Arguments& arguments) {
     return {};
   }
   const auto done = on.begin({.row = find_command("snapshot"), .arguments = arguments});
-  const client::Call* call = on.last_call();
+  const client::Call* call = on.last_request().call(on.world());
   if (!done || call == nullptr || !call->answer || call->answer->error) return done;
   const auto& response = get<rpc::MaintenanceResponse>(call->answer->response);
   on.demand(WriteFile{.file = file, .bytes = get<rpc::SnapshotResponse>(response).blob});

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
+#include "script/console/debugger/history_scan.h"
 #include "script/console/debugger/line_trigger.h"
 #include "script/console/debugger/program_source.h"
 #include "script/console/debugger/step_search.h"
@@ -71,9 +72,9 @@ Result<void> set_breakpoint(Interpreter& on, const Arguments& arguments) {
   });
   if (same_line != on.breakpoints().end()) {
     on.note(text("breakpoint {} on the same line is replaced", same_line->number));
-    if (auto deleted = on.delete_breakpoint(same_line->number); !deleted) return deleted;
+    if (auto deleted = on.breakpoint_set().remove(same_line->number); !deleted) return deleted;
   }
-  on.add_breakpoint(std::move(*trigger), arguments.count("N", 1));
+  add_breakpoint(on, std::move(*trigger), arguments.count("N", 1));
   return {};
 }
 
@@ -88,7 +89,7 @@ Result<void> list_breakpoints(Interpreter& on, const Arguments& /*none*/) {
 }
 
 Result<void> delete_breakpoints(Interpreter& on, const Arguments& arguments) {
-  return on.delete_breakpoint(number_or_all(arguments));
+  return on.breakpoint_set().remove(number_or_all(arguments));
 }
 
 std::string_view nothing_hit(const Interpreter& on) {
@@ -105,26 +106,25 @@ Result<void> continue_forward(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t end = start + std::min(arguments.count("N", kMaxSteps), kMaxSteps);
   if (!on.timeline().at_tip()) {
     const std::uint64_t length = on.timeline().branches()[on.timeline().branch()].length();
-    const auto replayed = on.continue_recorded(static_cast<std::size_t>(std::min(end, length)));
+    const auto replayed = continue_recorded(on, static_cast<std::size_t>(std::min(end, length)));
     if (!replayed || on.break_met() || end <= length) return replayed;
   }
   const auto goal = parse_invariant(text("steps >= {}", end));
   if (!goal) return fail(goal.error());
   const Nanos within = arguments.duration("DURATION").value_or(kContinueTime);
-  const auto stop = on.advance(Interpreter::Holds{*goal}, on.world().now() + within.value());
+  const auto stop = on.advance(stop_when::Holds{*goal}, on.world().now() + within.value());
   if (!stop) return fail(stop.error());
-  if (*stop == Interpreter::Stop::Break || *stop == Interpreter::Stop::Reached) return {};
-  if (*stop == Interpreter::Stop::Budget) return on.out_of_budget(nothing_hit(on));
+  if (*stop == RunStop::Break || *stop == RunStop::Reached) return {};
+  if (*stop == RunStop::Budget) return on.out_of_budget(nothing_hit(on));
   on.note(text("{}: stopped after {}, {}", nothing_hit(on),
                narration::count_text(on.timeline().position() - start, "step"),
-               *stop == Interpreter::Stop::TimeUp
-                   ? text("at the time limit of {}", duration_text(within))
-                   : "because nothing more can happen"));
+               *stop == RunStop::TimeUp ? text("at the time limit of {}", duration_text(within))
+                                        : "because nothing more can happen"));
   return {};
 }
 
 Result<void> continue_backward(Interpreter& on, const Arguments& /*none*/) {
-  auto done = on.reverse_continue();
+  auto done = continue_backward(on);
   if (done && !on.break_met())
     on.note(text("{}: stopped at the start of the run", nothing_hit(on)));
   return done;
@@ -135,7 +135,7 @@ Result<void> last_change(Interpreter& on, const Arguments& arguments) {
   if (!trigger) return fail(trigger.error());
   const std::size_t cursor = on.timeline().position();
   // The step at the cursor is left out so that repeating the command visits earlier changes.
-  const auto position = on.last_firing(*trigger, std::max<std::size_t>(cursor, 1) - 1);
+  const auto position = last_firing(on, *trigger, std::max<std::size_t>(cursor, 1) - 1);
   if (!position) return fail(position.error());
   if (*position == 0) {
     on.note(text("there is no step before step {} at which {}", cursor, to_text(*trigger)));
@@ -146,17 +146,17 @@ Result<void> last_change(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> pin_expression(Interpreter& on, const Arguments& arguments) {
-  on.pin(arguments.expression("EXPR"));
+  on.note(on.pins().add(arguments.expression("EXPR")));
   return {};
 }
 
 Result<void> unpin_expression(Interpreter& on, const Arguments& arguments) {
-  return on.unpin(number_or_all(arguments));
+  return on.pins().remove(number_or_all(arguments));
 }
 
 Result<void> list_pins(Interpreter& on, const Arguments& /*none*/) {
   const std::size_t previous = std::max<std::size_t>(on.timeline().position(), 1) - 1;
-  const std::vector<PinnedValue> values = on.pinned_values(on.world_at(previous));
+  const std::vector<PinnedValue> values = pinned_values(on, on.world_at(previous));
   if (values.empty())
     on.note("no expression is pinned; `pin EXPR` pins one, so that `pins` shows its value");
   for (const PinnedValue& one : values) {

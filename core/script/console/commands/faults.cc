@@ -144,10 +144,10 @@ Result<void> stop_gracefully(Interpreter& on, const Arguments& arguments) {
   if (auto sent = on.perform_aloud(send_sigterm(on.world(), arguments)); !sent) return sent;
   auto has_exited = parse_invariant(text("n{}.status != up", *no));
   if (!has_exited) return fail(has_exited.error());
-  const auto stop = on.advance(Interpreter::Holds{std::move(*has_exited)},
-                               on.world().now() + seconds(30).value());
+  const auto stop =
+      on.advance(stop_when::Holds{std::move(*has_exited)}, on.world().now() + seconds(30).value());
   if (!stop) return fail(stop.error());
-  if (*stop == Interpreter::Stop::Reached || *stop == Interpreter::Stop::Break) return {};
+  if (*stop == RunStop::Reached || *stop == RunStop::Break) return {};
   return fail(Errc::Budget,
               text("n{0} did not shut down within 30s, because it cannot finish its work; "
                    "`release` what is held, or use `crash n{0}`",

@@ -14,7 +14,8 @@ namespace orrery::script {
 namespace {
 
 Result<void> expect_output(Interpreter& on, const Arguments& arguments) {
-  std::vector<std::string> lines = line_texts(on.last_output(arguments.text("WATCH")));
+  std::vector<std::string> lines =
+      line_texts(on.last_request().output(on.world(), arguments.text("WATCH")));
   while (!lines.empty() && lines.back().empty()) lines.pop_back();
   std::vector<std::string> expected;
   for (const SourceLine& line : arguments.lines_below()) expected.push_back(line.text);
@@ -30,9 +31,9 @@ Result<void> expect_output(Interpreter& on, const Arguments& arguments) {
 
 Result<void> expect_eventually(Interpreter& on, const Expression& invariant, Nanos within) {
   const auto stop =
-      on.advance(Interpreter::Holds{invariant}, time_limit_after(on.world().now(), within));
+      on.advance(stop_when::Holds{invariant}, time_limit_after(on.world().now(), within));
   if (!stop) return fail(stop.error());
-  if (*stop == Interpreter::Stop::Reached) return {};
+  if (*stop == RunStop::Reached) return {};
   return fail(Errc::Expectation,
               text("{} did not become true within {}", to_text(invariant), duration_text(within)));
 }
@@ -42,7 +43,7 @@ Result<void> expect(Interpreter& on, const Arguments& arguments) {
   const Expression invariant = arguments.expression("ASSERTION");
   if (const auto within = eventually_within(invariant))
     return expect_eventually(on, invariant, *within);
-  return on.require(invariant, "expectation failed:");
+  return require_holds(invariant, on.terms(invariant), "expectation failed:");
 }
 
 Result<void> always(Interpreter& on, const Arguments& arguments) {
@@ -52,8 +53,8 @@ Result<void> always(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> forget(Interpreter& on, const Arguments& arguments) {
-  if (!arguments.has("N")) return on.forget_invariant(arguments.text("NAME"));
-  return on.delete_breakpoint(arguments.count("N", 0));
+  if (!arguments.has("N")) return on.monitor().forget(arguments.text("NAME"));
+  return on.breakpoint_set().remove(arguments.count("N", 0));
 }
 
 std::string_view truth_text(std::optional<bool> truth) {

@@ -116,19 +116,20 @@ Result<CommandBody> ask(const Arguments& arguments) {
 Result<void> task(Interpreter& on, const Arguments& arguments) {
   const std::string written = arguments.text("TEXT");
   if (!written.empty()) {
-    const auto message = on.filled(written);
+    const auto message = fill_in_values(on, written);
     if (!message) return fail(message.error());
-    on.begin_task(*message);
+    on.task().begin(on.world(), *message);
   }
-  if (on.task_text().empty())
+  if (on.task().description().empty())
     return fail(Errc::InvalidState, "there is no lab task to work on; `orrery lab` lists the labs");
-  on.say(Piece::Kind::Say, "Task: " + on.task_text() + "\n");
+  on.say(Piece::Kind::Say, "Task: " + on.task().description() + "\n");
   return {};
 }
 
 // Playing the script checks that its reference solution reaches the goal.
 Result<void> goal(Interpreter& on, const Arguments& arguments) {
-  return on.require(arguments.expression("CONDITION"), "the goal is not reached:");
+  const Expression& condition = arguments.expression("CONDITION");
+  return require_holds(condition, on.terms(condition), "the goal is not reached:");
 }
 
 Expression number(std::size_t value) {
@@ -156,7 +157,7 @@ Result<void> blame(Interpreter& on, const Arguments& arguments) {
         "step {}, even a restart comes too late.",
         *crash, describe(on.world_at(*crash - 1), on.timeline().action_before(*crash)), *step);
   }
-  on.put_question(std::move(ask));
+  on.question().pose(on, std::move(ask));
   return {};
 }
 
@@ -184,7 +185,8 @@ Result<void> sweep(Interpreter& on, const Arguments& arguments) {
                   kind.is_lost ? text("no, after step {}", kind.step) : "yes");
     if (kind.is_lost) lost += text("{}{}", lost.empty() ? "" : " ", i + 1);
   }
-  on.put_question(
+  on.question().pose(
+      on,
       {.question = text("All members lose power and restart. After which of these steps does that "
                         "make {} false? Enter their numbers, or none.{}",
                         to_text(condition), list),
@@ -281,11 +283,11 @@ Result<void> guide(Interpreter& on, const Arguments& /*none*/) {
 }
 
 Result<void> answer(Interpreter& on, const Arguments& arguments) {
-  return on.answer(arguments.text("TEXT"));
+  return on.question().answer(on, arguments.text("TEXT"));
 }
 
 Result<void> reveal(Interpreter& on, const Arguments& /*none*/) {
-  return on.reveal();
+  return on.question().reveal(on);
 }
 
 constexpr std::array kLabCommands{

@@ -15,10 +15,10 @@ Result<bool> run_to_point(Interpreter& on, const Arguments& arguments) {
   const auto point = server::find_crash_point(point_name);
   if (!point) return fail(point.error());
   const auto stop =
-      on.advance(Interpreter::AtPoint{*member, *point}, on.world().now() + seconds(30).value());
+      on.advance(stop_when::AtPoint{*member, *point}, on.world().now() + seconds(30).value());
   if (!stop) return fail(stop.error());
-  if (*stop == Interpreter::Stop::Break) return false;
-  if (*stop == Interpreter::Stop::Reached) {
+  if (*stop == RunStop::Break) return false;
+  if (*stop == RunStop::Reached) {
     const auto phase = point->is_after_phase ? on.world().next() : std::nullopt;
     return phase ? on.perform(*phase).map([] { return true; }) : Result<bool>(true);
   }

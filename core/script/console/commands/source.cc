@@ -9,6 +9,7 @@
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/debugger/execution_counts.h"
+#include "script/console/debugger/history_scan.h"
 #include "script/console/debugger/line_trigger.h"
 #include "script/console/debugger/program_source.h"
 #include "script/console/debugger/step_trace.h"
@@ -167,7 +168,7 @@ Result<void> previous_execution(Interpreter& on, const Arguments& arguments) {
   const auto trigger = checked_trigger(on, arguments);
   if (!trigger) return fail(trigger.error());
   const auto position =
-      on.last_firing(*trigger, std::max<std::size_t>(on.timeline().position(), 1) - 1);
+      last_firing(on, *trigger, std::max<std::size_t>(on.timeline().position(), 1) - 1);
   return position ? go_to_execution(on, *trigger, *position, "before") : fail(position.error());
 }
 
@@ -188,7 +189,7 @@ Result<void> next_execution(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<SafetyRule> rule_for_new_run(const Interpreter& on, const Arguments& arguments) {
-  if (!on.in_lab() || on.task_text().empty())
+  if (!on.in_lab() || on.task().description().empty())
     return server::parse_safety_rule(arguments.text("RULE"));
   return fail(Errc::InvalidState,
               "loading a counterexample would replace the cluster that this lab's task uses; start "

@@ -74,7 +74,7 @@ Result<bool> step_story(Interpreter& on) {
   const std::uint64_t end = on.world().steps() + press.steps() + press.replies();
   const auto goal = parse_invariant(text("steps >= {}", end));
   if (!goal) return fail(goal.error());
-  const auto stop = on.advance(Interpreter::Holds{*goal}, std::nullopt);
+  const auto stop = on.advance(stop_when::Holds{*goal}, std::nullopt);
   if (!stop) return fail(stop.error());
   if (on.world().steps() != end) return true;  // a breakpoint came first
   if (press.end() != narration::StepPress::End::Narrated) {
@@ -167,9 +167,9 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
                      "after 250 years",
                      duration_text(duration)));
   }
-  const auto stop = on.advance(Interpreter::Never{}, until);
+  const auto stop = on.advance(stop_when::Never{}, until);
   if (!stop) return fail(stop.error());
-  if (*stop == Interpreter::Stop::Budget) return on.out_of_budget("run " + duration_text(duration));
+  if (*stop == RunStop::Budget) return on.out_of_budget("run " + duration_text(duration));
   const std::uint64_t steps = on.world().steps() - before;
   const auto due = on.world().next_due();
   if (steps == 0) on.stay_idle(until - on.world().now().value());
@@ -219,29 +219,27 @@ std::optional<std::string> why_waiting(const sim::World& world, const Arguments&
 }
 
 // Settles, and settles again after each tick for as long as there is an election to wait for.
-Result<Interpreter::Stop> settled(Interpreter& on, const Arguments& arguments) {
-  using Stop = Interpreter::Stop;
+Result<RunStop> settled(Interpreter& on, const Arguments& arguments) {
   const Nanos until = on.world().now() + kSettleTime.value();
-  auto stop = on.advance(Interpreter::Settled{}, until);
+  auto stop = on.advance(stop_when::Settled{}, until);
   // The clock stays at the last step, so without steps only `tick` advances.
   Nanos tick;
-  while (stop && *stop == Stop::Reached && why_waiting(on.world(), arguments)) {
+  while (stop && *stop == RunStop::Reached && why_waiting(on.world(), arguments)) {
     const Nanos from =
         arguments.has("quorum") ? std::max(tick, on.world().now()) : on.world().now();
     tick = from + on.world().config().settings.raft.tick.value();
-    stop = on.advance(Interpreter::Never{}, std::min(tick, until));
-    if (!stop || *stop != Stop::TimeUp || tick >= until) return stop;
-    stop = on.advance(Interpreter::Settled{}, until);
+    stop = on.advance(stop_when::Never{}, std::min(tick, until));
+    if (!stop || *stop != RunStop::TimeUp || tick >= until) return stop;
+    stop = on.advance(stop_when::Settled{}, until);
   }
   return stop;
 }
 
 Result<void> settle(Interpreter& on, const Arguments& arguments) {
-  using Stop = Interpreter::Stop;
   const std::uint64_t before = on.world().steps();
   const auto stop = settled(on, arguments);
   if (!stop) return fail(stop.error());
-  if (*stop == Stop::TimeUp || *stop == Stop::NothingLeft || *stop == Stop::Budget) {
+  if (*stop == RunStop::TimeUp || *stop == RunStop::NothingLeft || *stop == RunStop::Budget) {
     return fail(
         Errc::Budget,
         text("the cluster did not settle (become idle) within {}: {}", duration_text(kSettleTime),
@@ -254,15 +252,13 @@ Result<void> settle(Interpreter& on, const Arguments& arguments) {
 }
 
 Result<void> until(Interpreter& on, const Arguments& arguments) {
-  using Stop = Interpreter::Stop;
   const Expression goal = arguments.expression("CONDITION");
   const bool has_duration = arguments.has("DURATION");
   const Nanos within = arguments.duration("DURATION").value_or(kUntilTime);
   const std::uint64_t before = on.world().steps();
-  const auto stop =
-      on.advance(Interpreter::Holds{goal}, time_limit_after(on.world().now(), within));
+  const auto stop = on.advance(stop_when::Holds{goal}, time_limit_after(on.world().now(), within));
   if (!stop) return fail(stop.error());
-  if (*stop == Stop::Reached || *stop == Stop::Break) {
+  if (*stop == RunStop::Reached || *stop == RunStop::Break) {
     on.note(text("{}: after {}, the clock shows {}", to_text(goal),
                  narration::count_text(on.world().steps() - before, "step"),
                  clock_text(on.world().now())));
@@ -271,14 +267,14 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   const WorldTerms terms = on.terms(goal);
   const auto truth = holds(goal, terms);
   const std::string why = truth ? "" : " (" + truth.error().detail + ")";
-  if (*stop == Stop::Budget) return on.out_of_budget("until " + to_text(goal) + why);
-  const std::string when = *stop == Stop::TimeUp ? "within " + duration_text(within)
-                                                 : "before the simulation ran out of events";
+  if (*stop == RunStop::Budget) return on.out_of_budget("until " + to_text(goal) + why);
+  const std::string when = *stop == RunStop::TimeUp ? "within " + duration_text(within)
+                                                    : "before the simulation ran out of events";
   const std::string what = text("{} did not become true {}{}", to_text(goal), when, why);
-  if (has_duration || *stop == Stop::NothingLeft) return fail(Errc::Expectation, what);
+  if (has_duration || *stop == RunStop::NothingLeft) return fail(Errc::Expectation, what);
   return fail(Errc::Budget,
               text("{}{}. To wait longer, add `within DURATION` to the `until` command", what,
-                   Interpreter::sides(goal, terms)));
+                   comparison_sides(goal, terms)));
 }
 
 constexpr std::array kEnabledFlags{

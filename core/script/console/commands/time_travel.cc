@@ -48,11 +48,11 @@ Result<void> forward(Interpreter& on, const Arguments& arguments) {
 
 Result<void> jump(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("COUNT")) return on.go_to(arguments.count("COUNT", 0));
-  return on.go_to_mark(arguments.text("NAME"));
+  return go_to_mark(on, arguments.text("NAME"));
 }
 
 Result<void> mark(Interpreter& on, const Arguments& arguments) {
-  on.mark(arguments.text("NAME"));
+  mark_cursor(on, arguments.text("NAME"));
   return {};
 }
 

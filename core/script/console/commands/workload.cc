@@ -17,7 +17,7 @@ namespace {
 // Runs a client command, and turns an error response into a failure so that a generator does not go on blindly.
 Result<void> run_request(Interpreter& on, const std::string& line) {
   auto done = on.run_line(line);
-  const client::Call* call = on.last_call();
+  const client::Call* call = on.last_request().call(on.world());
   if (!done || call == nullptr || !call->answer || !call->answer->error) return done;
   return fail(Errc::InvalidState, "the command stopped because one of its requests failed: " +
                                       call->answer->error->detail);

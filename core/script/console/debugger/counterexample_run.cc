@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
+#include "script/console/debugger/history_scan.h"
 #include "script/console/syntax/script.h"
 #include "sim/invariants/member_names.h"
 
@@ -73,7 +74,7 @@ void adopt_keeping_line_breakpoints(Interpreter& on, sim::Timeline timeline) {
   for (const Breakpoint& one : breakpoints) {
     const bool is_kept =
         one.trigger.kind == Trigger::Kind::Line && one.trigger.member <= on.world().member_count();
-    if (is_kept) on.add_breakpoint(one.trigger, one.stops_from);
+    if (is_kept) add_breakpoint(on, one.trigger, one.stops_from);
   }
 }
 

@@ -1,14 +1,10 @@
-// Runs breakpoints over new steps and over recorded history, in either direction.
-//
-// A world cannot be stepped backward. Like rr, a reverse scan therefore replays the stretch between the nearest
-// checkpoint and the cursor, and then the stretch before that, so each step is replayed at most once.
+#include "script/console/debugger/history_scan.h"
+
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
 #include "script/console/interpreter.h"
-#include "script/language/expression/evaluate.h"
-#include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
 
 namespace orrery::script {
@@ -28,91 +24,56 @@ std::vector<Trigger> triggers_of(const std::vector<Breakpoint>& breakpoints) {
   return out;
 }
 
-}  // namespace
+struct TriggerHit {
+  std::size_t position = 0;
+  std::size_t trigger = 0;  // an index into the triggers that were scanned
+};
 
-// The checks of a settled cluster read whole stores, which is too slow to repeat at every step, so they are left out.
-std::vector<std::string> Interpreter::violated_at(const sim::World& world, std::size_t position,
-                                                  const Sequence<Finding>& findings) const {
-  std::vector<std::string> out;
-  for (const Finding& one : findings) {
-    if (one.position <= position) out.push_back(one.what.invariant);
-  }
-  for (const Violation& one : invariants::panic_violations(world)) out.push_back(one.invariant);
-  for (const WatchedInvariant& one : invariants_) {
-    if (!holds(one.invariant, WorldTerms(world, {}, &tracer())).value_or(true))
-      out.emplace_back("always");
-  }
-  return out;
-}
-
-TriggerSample Interpreter::sample_at_cursor(const Trigger& trigger) {
+TriggerSample sample_at_cursor(const Interpreter& on, const Trigger& trigger) {
   if (trigger.kind != Trigger::Kind::Violation) {
-    return sample(trigger, world(), violated_invariants(trigger.expression), tracer());
+    return sample(trigger, on.world(), on.monitor().violated(on.timeline(), trigger.expression),
+                  on.tracer());
   }
-  const std::size_t position = timeline_.position();
-  return sample(trigger, world(),
-                violated_at(world(), position, ledger_.findings(timeline_, position)), tracer());
+  const std::size_t position = on.timeline().position();
+  return sample(
+      trigger, on.world(),
+      on.monitor().violated_at(on.world(), position,
+                               on.monitor().log().findings(on.timeline(), position), on.tracer()),
+      on.tracer());
 }
 
-void Interpreter::add_breakpoint(Trigger trigger, std::uint64_t stops_from) {
-  TriggerSample now = sample_at_cursor(trigger);
-  note(text("breakpoint {}: {}", next_break_, to_text(trigger)));
-  breakpoints_.push_back({.number = next_break_++,
-                          .trigger = std::move(trigger),
-                          .hits = 0,
-                          .stops_from = stops_from,
-                          .at_cursor = std::move(now)});
-}
-
-Result<void> Interpreter::delete_breakpoint(std::optional<std::uint64_t> number) {
-  const auto deleted = std::erase_if(
-      breakpoints_, [&](const Breakpoint& one) { return !number || one.number == *number; });
-  if (deleted != 0 || !number) return {};
-  return fail(Errc::NotFound, text("there is no breakpoint {}; `breakpoints` lists them", *number));
-}
-
-void Interpreter::report_stop(std::vector<std::uint64_t> numbers) {
-  for (const Breakpoint& one : breakpoints_) {
+void report_stop(Interpreter& on, std::vector<std::uint64_t> numbers) {
+  for (const Breakpoint& one : on.breakpoints()) {
     if (std::ranges::find(numbers, one.number) == numbers.end()) continue;
-    note(text("breakpoint {} at step {}: {}", one.number, timeline_.position(),
-              to_text(one.trigger)));
+    on.note(text("breakpoint {} at step {}: {}", one.number, on.timeline().position(),
+                 to_text(one.trigger)));
   }
-  stopped_by_ = std::move(numbers);
-  break_met_ = true;
+  on.breakpoint_set().stop(std::move(numbers));
 }
 
-void Interpreter::check_breakpoints() {
-  if (!break_met_) stopped_by_.clear();
-  std::vector<std::uint64_t> stopping;
-  for (Breakpoint& one : breakpoints_) {
-    const TriggerSample before = std::exchange(one.at_cursor, sample_at_cursor(one.trigger));
-    if (fires(one.trigger, before, one.at_cursor) && ++one.hits >= one.stops_from) {
-      stopping.push_back(one.number);
-    }
-  }
-  if (!stopping.empty()) report_stop(std::move(stopping));
-}
-
-std::vector<Interpreter::Hit> Interpreter::scan(const std::vector<Trigger>& triggers,
-                                                std::size_t from, std::size_t to) {
-  std::vector<Hit> out;
+// Replays the recorded steps from one position to a later one, and returns the hits in order.
+std::vector<TriggerHit> scan_steps(Interpreter& on, const std::vector<Trigger>& triggers,
+                                   std::size_t from, std::size_t to) {
+  std::vector<TriggerHit> out;
   if (triggers.empty()) return out;
   Sequence<Finding> findings;
-  if (std::ranges::any_of(triggers, needs_violations)) findings = ledger_.findings(timeline_, to);
-  sim::World replayed = timeline_.world_at(from);
+  if (std::ranges::any_of(triggers, needs_violations))
+    findings = on.monitor().log().findings(on.timeline(), to);
+  sim::World replayed = on.world_at(from);
   const auto take = [&](const Trigger& trigger, std::size_t position) {
-    if (!needs_violations(trigger)) return sample(trigger, replayed, {}, tracer());
-    return sample(trigger, replayed, violated_at(replayed, position, findings), tracer());
+    if (!needs_violations(trigger)) return sample(trigger, replayed, {}, on.tracer());
+    return sample(trigger, replayed,
+                  on.monitor().violated_at(replayed, position, findings, on.tracer()), on.tracer());
   };
   std::vector<TriggerSample> samples;
   samples.reserve(triggers.size());
   for (const Trigger& trigger : triggers) samples.push_back(take(trigger, from));
   for (std::size_t position = from + 1; position <= to; ++position) {
-    const sim::Action& action = timeline_.action_before(position);
+    const sim::Action& action = on.timeline().action_before(position);
     for (std::size_t i = 0; i < triggers.size(); ++i) {
-      samples[i].is_matching_step = is_matching_step(triggers[i], replayed, action, tracer());
+      samples[i].is_matching_step = is_matching_step(triggers[i], replayed, action, on.tracer());
     }
-    sim::walk_on(timeline_, position - 1, replayed);
+    sim::walk_on(on.timeline(), position - 1, replayed);
     for (std::size_t i = 0; i < triggers.size(); ++i) {
       const TriggerSample before = std::exchange(samples[i], take(triggers[i], position));
       if (fires(triggers[i], before, samples[i])) out.push_back({position, i});
@@ -121,62 +82,97 @@ std::vector<Interpreter::Hit> Interpreter::scan(const std::vector<Trigger>& trig
   return out;
 }
 
-std::vector<std::uint64_t> Interpreter::breakpoints_at(std::size_t position) {
+// Counts the hits until a breakpoint stops, and moves the cursor there. Returns whether one did.
+Result<bool> stop_at_first(Interpreter& on, const std::vector<TriggerHit>& hits) {
+  std::vector<std::uint64_t> stopping;
+  std::size_t position = 0;
+  for (const TriggerHit& hit : hits) {
+    if (!stopping.empty() && hit.position != position) break;
+    position = hit.position;
+    if (on.breakpoint_set().count_hit(hit.trigger)) {
+      stopping.push_back(on.breakpoints()[hit.trigger].number);
+    }
+  }
+  if (stopping.empty()) return false;
+  if (const auto moved = on.go_to(position); !moved) return fail(moved.error());
+  report_stop(on, std::move(stopping));
+  return true;
+}
+
+}  // namespace
+
+void add_breakpoint(Interpreter& on, Trigger trigger, std::uint64_t stops_from) {
+  TriggerSample now = sample_at_cursor(on, trigger);
+  const std::string what = to_text(trigger);
+  const std::uint64_t number =
+      on.breakpoint_set().add(std::move(trigger), stops_from, std::move(now));
+  on.note(text("breakpoint {}: {}", number, what));
+}
+
+void check_breakpoints(Interpreter& on) {
+  BreakpointSet& set = on.breakpoint_set();
+  if (!set.has_stopped()) set.on_cursor_moved();
+  std::vector<std::uint64_t> stopping;
+  for (std::size_t i = 0; i < set.all().size(); ++i) {
+    const Breakpoint& one = set.all()[i];
+    const TriggerSample before = set.resample(i, sample_at_cursor(on, one.trigger));
+    if (fires(one.trigger, before, one.at_cursor) && set.count_hit(i))
+      stopping.push_back(one.number);
+  }
+  if (!stopping.empty()) report_stop(on, std::move(stopping));
+}
+
+void resample_breakpoints(Interpreter& on) {
+  BreakpointSet& set = on.breakpoint_set();
+  set.on_cursor_moved();
+  for (std::size_t i = 0; i < set.all().size(); ++i) {
+    set.resample(i, sample_at_cursor(on, set.all()[i].trigger));
+  }
+}
+
+std::vector<std::uint64_t> breakpoints_at(Interpreter& on, std::size_t position) {
   std::vector<std::uint64_t> out;
-  if (position == 0 || position > timeline_.branches()[timeline_.branch()].length()) return out;
-  for (const Hit& hit : scan(triggers_of(breakpoints_), position - 1, position)) {
-    out.push_back(breakpoints_[hit.trigger].number);
+  if (position == 0 || position > on.timeline().branches()[on.timeline().branch()].length())
+    return out;
+  for (const TriggerHit& hit :
+       scan_steps(on, triggers_of(on.breakpoints()), position - 1, position)) {
+    out.push_back(on.breakpoints()[hit.trigger].number);
   }
   return out;
 }
 
-Result<bool> Interpreter::stop_at_first(const std::vector<Hit>& hits) {
-  std::vector<std::uint64_t> stopping;
-  std::size_t position = 0;
-  for (const Hit& hit : hits) {
-    if (!stopping.empty() && hit.position != position) break;
-    position = hit.position;
-    Breakpoint& one = breakpoints_[hit.trigger];
-    if (++one.hits >= one.stops_from) stopping.push_back(one.number);
-  }
-  if (stopping.empty()) return false;
-  if (const auto moved = go_to(position); !moved) return fail(moved.error());
-  report_stop(std::move(stopping));
-  return true;
-}
-
-Result<void> Interpreter::continue_recorded(std::size_t end) {
-  const std::vector<Trigger> triggers = triggers_of(breakpoints_);
-  for (std::size_t from = timeline_.position(); from < end;) {
-    if (!progress_callback().lasts(from, end)) return stopped();
+Result<void> continue_recorded(Interpreter& on, std::size_t end) {
+  const std::vector<Trigger> triggers = triggers_of(on.breakpoints());
+  for (std::size_t from = on.timeline().position(); from < end;) {
+    if (!on.progress_callback().lasts(from, end)) return on.stopped();
     const std::size_t to = std::min(end, (from / kScanStretch + 1) * kScanStretch);
-    const auto has_stopped = stop_at_first(scan(triggers, from, to));
+    const auto has_stopped = stop_at_first(on, scan_steps(on, triggers, from, to));
     if (!has_stopped) return fail(has_stopped.error());
     if (*has_stopped) return {};
     from = to;
   }
-  return go_to(end);
+  return on.go_to(end);
 }
 
 // The step at the cursor is left out, or the command could never get past the hit that it stopped at.
-Result<void> Interpreter::reverse_continue() {
-  const std::vector<Trigger> triggers = triggers_of(breakpoints_);
-  for (std::size_t to = std::max<std::size_t>(timeline_.position(), 1) - 1; to > 0;) {
-    if (!progress_callback().lasts(0, 0)) return stopped();
-    std::vector<Hit> hits = scan(triggers, stretch_before(to), to);
+Result<void> continue_backward(Interpreter& on) {
+  const std::vector<Trigger> triggers = triggers_of(on.breakpoints());
+  for (std::size_t to = std::max<std::size_t>(on.timeline().position(), 1) - 1; to > 0;) {
+    if (!on.progress_callback().lasts(0, 0)) return on.stopped();
+    std::vector<TriggerHit> hits = scan_steps(on, triggers, stretch_before(to), to);
     std::ranges::reverse(hits);
-    const auto has_stopped = stop_at_first(hits);
+    const auto has_stopped = stop_at_first(on, hits);
     if (!has_stopped) return fail(has_stopped.error());
     if (*has_stopped) return {};
     to = stretch_before(to);
   }
-  return go_to(0);
+  return on.go_to(0);
 }
 
-Result<std::size_t> Interpreter::last_firing(const Trigger& trigger, std::size_t until) {
+Result<std::size_t> last_firing(Interpreter& on, const Trigger& trigger, std::size_t until) {
   for (std::size_t to = until; to > 0; to = stretch_before(to)) {
-    if (!progress_callback().lasts(0, 0)) return stopped();
-    const std::vector<Hit> hits = scan({trigger}, stretch_before(to), to);
+    if (!on.progress_callback().lasts(0, 0)) return on.stopped();
+    const std::vector<TriggerHit> hits = scan_steps(on, {trigger}, stretch_before(to), to);
     if (!hits.empty()) return hits.back().position;
   }
   return 0;

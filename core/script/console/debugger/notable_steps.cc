@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "script/console/debugger/history_scan.h"
 #include "script/console/show/show_story.h"
 #include "script/language/expression/expression.h"
 #include "sim/branches.h"
@@ -81,13 +82,12 @@ Result<bool> step_to_notable(Interpreter& on) {
   if (!*next) return false;
   const std::size_t end = (*next)->position;
   if (!on.timeline().at_tip()) {
-    const auto replayed = on.continue_recorded(std::min(end, recorded_length(on)));
+    const auto replayed = continue_recorded(on, std::min(end, recorded_length(on)));
     if (!replayed) return fail(replayed.error());
   }
   if (!on.break_met() && on.timeline().position() < end) {
     const auto goal = parse_invariant(text("steps >= {}", end));
-    const auto stop =
-        goal ? on.advance(Interpreter::Holds{*goal}, std::nullopt) : fail(goal.error());
+    const auto stop = goal ? on.advance(stop_when::Holds{*goal}, std::nullopt) : fail(goal.error());
     if (!stop) return fail(stop.error());
   }
   // A breakpoint may have come first.

@@ -1,4 +1,6 @@
-// Keeps the pinned expressions and evaluates them before and after a step.
+#include "script/console/debugger/pins.h"
+
+#include <algorithm>
 #include <utility>
 
 #include "base/text.h"
@@ -18,44 +20,50 @@ std::string pinned_text(const Result<Value>& value) {
 
 }  // namespace
 
-void Interpreter::pin(Expression expression) {
-  for (const Pin& one : pins_) {
-    if (to_text(one.expression) != to_text(expression)) continue;
-    note(text("{} is already pin {}", to_text(expression), one.number));
-    return;
+std::string PinSet::add(Expression expression) {
+  const std::string written = to_text(expression);
+  for (const Pin& one : all_) {
+    if (to_text(one.expression) == written)
+      return text("{} is already pin {}", written, one.number);
   }
-  note(text("pin {}: {}", next_pin_, to_text(expression)));
-  pins_.push_back({.number = next_pin_++, .expression = std::move(expression)});
+  all_.push_back({.number = ++last_number_, .expression = std::move(expression)});
+  return text("pin {}: {}", last_number_, written);
 }
 
-Result<void> Interpreter::unpin(std::optional<std::uint64_t> number) {
+void PinSet::replace_all(std::vector<Pin> pins) {
+  all_ = std::move(pins);
+  for (const Pin& one : all_) last_number_ = std::max(last_number_, one.number);
+}
+
+Result<void> PinSet::remove(std::optional<std::uint64_t> number) {
   const auto removed =
-      std::erase_if(pins_, [&](const Pin& one) { return !number || one.number == *number; });
+      std::erase_if(all_, [&](const Pin& one) { return !number || one.number == *number; });
   if (removed != 0 || !number) return {};
   return fail(Errc::NotFound,
               text("there is no pinned expression with the number {}; `pins` lists them", *number));
 }
 
-std::vector<PinnedValue> Interpreter::pinned_values(const sim::World& before) const {
+std::vector<PinnedValue> pinned_values(const Interpreter& on, const sim::World& before) {
   const auto value_in = [&](const Expression& expression, const sim::World& at) {
     std::vector<std::string> violated;
     if (has_term(expression, "violations")) {
-      const std::size_t position = timeline_.position();
-      violated = violated_at(at, at.steps(), ledger_.findings(timeline_, position));
+      const std::size_t position = on.timeline().position();
+      violated = on.monitor().violated_at(
+          at, at.steps(), on.monitor().log().findings(on.timeline(), position), on.tracer());
     }
-    const auto value = evaluate(expression, WorldTerms(at, std::move(violated), &tracer()));
+    const auto value = evaluate(expression, WorldTerms(at, std::move(violated), &on.tracer()));
     // A variable's text is already formatted.
     const auto* string_value = value ? get_if<std::string>(&value->held) : nullptr;
     return string_value != nullptr && has_term(expression, "var") ? *string_value
                                                                   : pinned_text(value);
   };
   std::vector<PinnedValue> out;
-  out.reserve(pins_.size());
-  for (const Pin& one : pins_) {
+  out.reserve(on.pins().all().size());
+  for (const Pin& one : on.pins().all()) {
     out.push_back({.number = one.number,
                    .expression = to_text(one.expression),
                    .before = value_in(one.expression, before),
-                   .after = value_in(one.expression, world())});
+                   .after = value_in(one.expression, on.world())});
   }
   return out;
 }

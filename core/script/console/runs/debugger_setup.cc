@@ -199,11 +199,11 @@ class SetupParser {
 
 RecordedSetup record_setup(const Interpreter& run) {
   RecordedSetup out;
-  for (const TimelineMark& one : run.marks()) {
+  for (const TimelineMark& one : run.marks().all()) {
     out.marks.push_back({.name = one.name, .at = {.branch = one.branch, .step = one.position}});
   }
   for (const Breakpoint& one : run.breakpoints()) out.probes.push_back(probe_of(one));
-  for (const Pin& one : run.pins()) {
+  for (const Pin& one : run.pins().all()) {
     out.probes.push_back({ProbeKind::Pin, std::to_string(one.number), to_text(one.expression)});
   }
   for (const WatchedInvariant& one : run.invariants()) {

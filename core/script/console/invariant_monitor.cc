@@ -1,0 +1,118 @@
+#include "script/console/invariant_monitor.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "script/language/expression/evaluate.h"
+#include "sim/invariants/run_invariants.h"
+
+namespace orrery::script {
+
+namespace {
+
+// Returns nothing if the invariant cannot be evaluated now.
+std::optional<bool> evaluate_invariant(const Expression& invariant, const WorldTerms& terms) {
+  const auto truth = holds(invariant, terms);
+  return truth ? std::optional(*truth) : std::nullopt;
+}
+
+}  // namespace
+
+std::string comparison_sides(const Expression& invariant, const WorldTerms& terms) {
+  const auto* comparison = get_if<Binary>(&invariant.nodes.back().what);
+  if (comparison == nullptr || comparison->op == BinaryOp::And || comparison->op == BinaryOp::Or) {
+    return {};
+  }
+  Expression side = invariant;
+  side.nodes.resize(comparison->left + 1);
+  const auto left = evaluate(side, terms);
+  side = invariant;
+  side.nodes.resize(comparison->right + 1);
+  const auto right = evaluate(side, terms);
+  if (!left || !right) return {};
+  return text(": {} against {}", to_text(*left), to_text(*right));
+}
+
+Result<void> require_holds(const Expression& invariant, const WorldTerms& now,
+                           std::string_view otherwise) {
+  const auto truth = holds(invariant, now);
+  if (!truth) {
+    return fail(Errc::Expectation,
+                text("cannot evaluate {}: {}", to_text(invariant), truth.error().detail));
+  }
+  if (*truth) return {};
+  return fail(Errc::Expectation,
+              text("{} {}{}", otherwise, to_text(invariant), comparison_sides(invariant, now)));
+}
+
+Result<void> InvariantMonitor::add(WatchedInvariant invariant) {
+  for (const WatchedInvariant& one : invariants_) {
+    if (one.name == invariant.name) {
+      return fail(Errc::InvalidState, text("an invariant named {} already exists", one.name));
+    }
+  }
+  invariants_.push_back(std::move(invariant));
+  return {};
+}
+
+Result<void> InvariantMonitor::forget(const std::string& name) {
+  if (std::erase_if(invariants_, [&](const WatchedInvariant& one) { return one.name == name; }) ==
+      0) {
+    return fail(Errc::NotFound, text("there is no invariant named {}", name));
+  }
+  return {};
+}
+
+std::vector<std::string> InvariantMonitor::violated(const sim::Timeline& timeline,
+                                                    const Expression& asking) const {
+  if (!has_term(asking, "violations")) return {};
+  std::vector<std::string> out(violations_, "always");
+  for (const Violation& one : log_.violations(timeline)) out.push_back(one.invariant);
+  return out;
+}
+
+// A violated invariant stops the command once, and again only after it has held in between.
+Result<void> InvariantMonitor::check_step(const sim::Timeline& timeline, ProgramTracer& tracer) {
+  Result<void> out;
+  for (WatchedInvariant& one : invariants_) {
+    const WorldTerms now = terms(timeline, one.invariant, tracer);
+    const std::optional<bool> before = one.holds;
+    one.holds = evaluate_invariant(one.invariant, now);
+    if (one.holds != false || before == false) continue;
+    ++violations_;
+    if (!one.broken_at) one.broken_at = timeline.position();
+    const std::string after = timeline.position() == 0
+                                  ? std::string("at the beginning")
+                                  : text("after step {} ({})", timeline.position(),
+                                         to_text(timeline.action_before(timeline.position())));
+    out = fail(Errc::Expectation,
+               text("always {}: {} does not hold {}{}", one.name, to_text(one.invariant), after,
+                    comparison_sides(one.invariant, now)));
+  }
+  return out;
+}
+
+void InvariantMonitor::reevaluate(const sim::Timeline& timeline, ProgramTracer& tracer) {
+  for (WatchedInvariant& one : invariants_) {
+    one.holds = evaluate_invariant(one.invariant, terms(timeline, one.invariant, tracer));
+  }
+}
+
+// The checks of a settled cluster read whole stores, which is too slow to repeat at every step, so they are left out.
+std::vector<std::string> InvariantMonitor::violated_at(const sim::World& world,
+                                                       std::size_t position,
+                                                       const Sequence<Finding>& findings,
+                                                       ProgramTracer& tracer) const {
+  std::vector<std::string> out;
+  for (const Finding& one : findings) {
+    if (one.position <= position) out.push_back(one.what.invariant);
+  }
+  for (const Violation& one : invariants::panic_violations(world)) out.push_back(one.invariant);
+  for (const WatchedInvariant& one : invariants_) {
+    if (!holds(one.invariant, WorldTerms(world, {}, &tracer)).value_or(true))
+      out.emplace_back("always");
+  }
+  return out;
+}
+
+}  // namespace orrery::script

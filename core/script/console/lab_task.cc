@@ -1,0 +1,34 @@
+#include "script/console/lab_task.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "script/console/show/world_terms.h"
+#include "script/language/expression/evaluate.h"
+
+namespace orrery::script {
+
+Result<Expression> LabTask::as_begun(const Expression& expression) const {
+  const bool asks = std::ranges::any_of(expression.nodes, [](const ExpressionNode& node) {
+    return holds_alternative<AtStart>(node.what);
+  });
+  if (!asks) return expression;
+  if (!start_) {
+    return fail(Errc::InvalidState,
+                "an expression in braces can be used only during a lab task, because it stands for "
+                "a value at the task's start");
+  }
+  return script::as_begun(expression, WorldTerms(*start_));
+}
+
+Result<Arguments> LabTask::as_begun(const Arguments& arguments) const {
+  std::vector<Capture> captures = arguments.captures();
+  for (Capture& one : captures) {
+    auto begun = as_begun(one.expression);
+    if (!begun) return fail(begun.error());
+    one.expression = std::move(*begun);
+  }
+  return Arguments(arguments.place(), std::move(captures), arguments.block());
+}
+
+}  // namespace orrery::script

@@ -1,0 +1,33 @@
+// LabTask holds a lab's current task: its text, and the world in which it began. The parts of an expression in braces
+// refer to that world.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "script/console/syntax/command.h"
+#include "sim/world.h"
+
+namespace orrery::script {
+
+class LabTask {
+ public:
+  void begin(const sim::World& world, std::string description) {
+    start_ = world;
+    description_ = std::move(description);
+  }
+
+  // Empty if there has been no task.
+  const std::string& description() const { return description_; }
+
+  // Replaces the parts in braces with their values at the task's start.
+  Result<Expression> as_begun(const Expression& expression) const;
+  Result<Arguments> as_begun(const Arguments& arguments) const;
+
+ private:
+  std::optional<sim::World> start_;
+  std::string description_;
+};
+
+}  // namespace orrery::script

@@ -107,6 +107,14 @@ Digest digest_of(const std::pair<A, B>& value) {
   return combine(digest_of(value.first), digest_of(value.second));
 }
 
+// The digest that fields() gives, for use in a type's own digest().
+template <class T>
+Digest digest_of_fields(const T& value) {
+  Digest out = 0;
+  value.fields([&](const char*, const auto& field) { out = combine(out, digest_of(field)); });
+  return out;
+}
+
 template <class T>
 Digest digest_of(const T& value) {
   if constexpr (HasDigest<T>) {
@@ -116,9 +124,7 @@ Digest digest_of(const T& value) {
   } else if constexpr (std::is_convertible_v<const T&, std::string_view>) {
     return digest_bytes(value);
   } else if constexpr (HasFields<T>) {
-    Digest out = 0;
-    value.fields([&](const char*, const auto& field) { out = combine(out, digest_of(field)); });
-    return out;
+    return digest_of_fields(value);
   } else if constexpr (StdRange<T>) {
     return digest_detail::of_range(value);
   } else {

@@ -2,6 +2,8 @@
 
 #include <array>
 
+#include "base/digest.h"
+
 namespace orrery {
 namespace {
 
@@ -89,6 +91,14 @@ std::string_view wire_text(Errc code) {
     if (row.code == code) return row.text;
   }
   return "";
+}
+
+// An error with etcd's own message has the same digest in every server model, and so needs no `hashes_prose`.
+Digest Error::digest() const {
+  if (!hashes_prose) return combine(combine(0, digest_of(code)), digest_bytes(wire_text(code)));
+  // The old models had one code for all usage errors.
+  const Errc old_code = is_usage_error(code) ? Errc::InvalidArgument : code;
+  return combine(combine(0, digest_of(old_code)), digest_bytes(detail));
 }
 
 int exit_status(const Error& error) {

@@ -106,10 +106,15 @@ constexpr bool is_usage_error(Errc code) {
 
 struct Error {
   Errc code = Errc::InvalidArgument;
-  std::string detail;  // the full message; for the first two groups of codes, etcd's own
+  std::string detail;         // the full message; for the first two groups of codes, etcd's own
+  bool hashes_prose = false;  // not state: set only in runs of old server models (compat/legacy)
 
   ORRERY_FIELDS(code, detail);
-  friend bool operator==(const Error&, const Error&) = default;
+  // Depends only on the code, so that rewording a message changes no saved run.
+  std::uint64_t digest() const;
+  friend bool operator==(const Error& a, const Error& b) {
+    return a.code == b.code && a.detail == b.detail;
+  }
 };
 
 template <class T>

@@ -243,6 +243,7 @@ void World::run_errands(ActionContext& effects, server::Effects& member_effects,
 // Fixed lanes are rechecked after each of the member's steps, and handlers and streams only if the step touched them.
 void World::refresh_member(std::uint32_t no) {
   Member& member = edit_member(no);
+  if (config_.settings.hashes_prose()) member.hash_prose();
   for (std::size_t kind = 0; kind < server::kFixedLanes; ++kind) {
     refresh_lane(no, member, LaneId{.kind = static_cast<server::LaneKind>(kind)});
   }

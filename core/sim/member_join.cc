@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/switches/changes.h"
+#include "base/switches/corrections.h"
 #include "base/text.h"
 #include "sim/world.h"
 
@@ -148,7 +148,7 @@ void World::start_on_empty_disk(server::Effects& effects, std::uint32_t no) {
   // Its --initial-cluster does not name the members that were added later.
   std::uint32_t peer_count = member_count();
   const server::Behavior& behavior = starting.behavior();
-  if (behavior.release_does(server::Change::AsksOnlyInitialMembers))
+  if (behavior.has_correction(server::Correction::AsksOnlyInitialMembers))
     peer_count = std::min<std::uint32_t>(peer_count, plan.initial_members);
   for (std::uint32_t other = 1; other <= peer_count; ++other) {
     if (answers_request(*this, other, no) && knows_as_started(member(other), starting.id())) {

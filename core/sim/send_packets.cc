@@ -134,7 +134,9 @@ Result<void> World::act(ActionContext& effects, const Arrive& action) {
   if (network_.is_cut(from, to)) return {};
   const ChannelId id{from, to, action.channel};
   const bool was_empty = network_.front(id) == nullptr;
-  network_.send({from, to, action.channel, *action.payload}, now_);
+  Packet packet{from, to, action.channel, *action.payload};
+  if (config_.settings.hashes_prose()) server::hash_prose(packet.payload);
+  network_.send(packet, now_);
   if (was_empty) schedule_head(id);
   return {};
 }

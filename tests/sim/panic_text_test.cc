@@ -1,5 +1,5 @@
-// Tests that reworded panics keep the digests of Orrery 0.2. Each error is produced by the real code, so rewording one
-// without updating its row in panic_text.cc fails here.
+// Tests that reworded panics keep the digests of server models 1 to 4, and that later digests cover no prose. Each
+// error is produced by the real code, so rewording one without updating its row in panic_text.cc fails here.
 #include "compat/legacy/panic_text.h"
 
 #include <array>
@@ -22,7 +22,7 @@ namespace {
 void expect_original_wording(const std::string& current, const std::string& original) {
   EXPECT_NE(current, original);
   EXPECT_EQ(server::original_panic_text(current), original);
-  EXPECT_EQ(digest_of(server::PanicText{current}), digest_of(original)) << current;
+  EXPECT_EQ(digest_of(server::PanicText{current, true}), digest_of(original)) << current;
 }
 
 std::string meta_page_error(std::size_t damaged_byte) {
@@ -95,8 +95,50 @@ TEST(PanicText, ARewordedCorruptDiskPanicHashesAsItsOriginalWording) {
 TEST(PanicText, APanicMessageThatWasNeverRewordedIsHashedUnchanged) {
   for (const std::string message :
        {"", "range failed to find revision pair: 4.2", "the bytes `{}`"}) {
-    EXPECT_EQ(digest_of(server::PanicText{message}), digest_of(message));
+    EXPECT_EQ(digest_of(server::PanicText{message, true}), digest_of(message));
   }
+}
+
+Digest digest_after_panic(std::uint32_t model, const std::string& text) {
+  WorldConfig config;
+  config.program = "node";
+  config.settings.set_model(model);
+  World world(config);
+  EXPECT_TRUE(world.perform(Reply{.member = 1, .trouble = text}));
+  EXPECT_EQ(world.member(1).panic_text(), text);
+  return world.digest();
+}
+
+TEST(ProseInDigests, ARewordedPanicChangesAModel4DigestUnlessTranslatedAndNeverAModel5Digest) {
+  const std::string original = "n1 ended in event 1";
+  const std::string translated = "n1's program exited while handling event 1";
+  const std::string untranslated = "n1 quit during event 1";
+  EXPECT_EQ(digest_after_panic(4, translated), digest_after_panic(4, original));
+  EXPECT_NE(digest_after_panic(4, untranslated), digest_after_panic(4, original));
+  EXPECT_EQ(digest_after_panic(5, translated), digest_after_panic(5, original));
+  EXPECT_EQ(digest_after_panic(5, untranslated), digest_after_panic(5, original));
+}
+
+Digest digest_of_sent(std::uint32_t model, const Error& error) {
+  server::Settings settings;
+  settings.set_model(model);
+  server::Effects effects(Nanos(0), 0, settings, Guards(), nullptr);
+  effects.send({server::member_address(1), server::client_address(1), server::Channel::Calls,
+                server::CallAnswer{.call = 1, .error = error, .response = {}}});
+  return digest_of(effects.outbox());
+}
+
+TEST(ProseInDigests, AModel5DigestCoversAnErrorsCodeButNotItsText) {
+  const Error error{Errc::Io, "the disk is full"};
+  const Error reworded{Errc::Io, "there is no space on the disk"};
+  EXPECT_NE(digest_of_sent(4, reworded), digest_of_sent(4, error));
+  EXPECT_EQ(digest_of_sent(5, reworded), digest_of_sent(5, error));
+  EXPECT_NE(digest_of_sent(5, {Errc::Corrupt, error.detail}), digest_of_sent(5, error));
+}
+
+TEST(ProseInDigests, AnInternalErrorHashesAsAnInvalidArgumentInModel4) {
+  EXPECT_EQ(digest_of_sent(4, {Errc::Internal, "a"}),
+            digest_of_sent(4, {Errc::InvalidArgument, "a"}));
 }
 
 }  // namespace

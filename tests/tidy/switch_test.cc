@@ -29,11 +29,12 @@ std::string outline_of_condition(const File& file, std::size_t line) {
   return out;
 }
 
-// Returns what is wrong with the line's use of Bug:: or Change::, or an empty string.
+// Returns what is wrong with the line's use of Bug::, Change:: or Correction::, or an empty string.
 std::string misspelling(const File& file, std::size_t line) {
-  static const std::regex named(R"(\b(Bug|Change)::)");
+  static const std::regex named(R"(\b(Bug|Change|Correction)::)");
   static const std::regex opens_if(
-      R"(^ *(\} else )?if \(!?(\w+\.)*(has_bug\(Bug|release_does\(Change)::\w+\)(\)| &&| \|\|))");
+      R"(^ *(\} else )?if \(!?(\w+\.)*(has_bug\(Bug|release_does\(Change|has_correction\(Correction))"
+      R"(::\w+\)(\)| &&| \|\|))");
   // A module lists its switches for the digest, and one safety rule is the absence of a bug.
   static const std::regex is_data(
       R"(\w\.has\(Bug::\w+\)\},$|^  return (bugs|changes)\.has\(\w+::\w+\);$|\.add\(Bug::)");
@@ -57,11 +58,13 @@ std::string misspelling_of(const std::string& code) {
 TEST(Switches, TheLintCheckAcceptsABugOrReleaseSwitchOnlyAtTheStartOfAnIfCondition) {
   EXPECT_EQ(misspelling_of("  if (context.has_bug(Bug::A)) return;"), "");
   EXPECT_EQ(misspelling_of("  if (!release_does(Change::A) && (x || y)) return;"), "");
+  EXPECT_EQ(misspelling_of("  if (!context.has_correction(Correction::A)) return;"), "");
   for (const char* misspelled :
        {"  const bool forgets = context.has_bug(Bug::A);", "  return has_bug(Bug::A) ? 1 : 2;",
         "  if (x && context.has_bug(Bug::A)) return;", "  if (bugs.has(Bug::A)) return;",
         "  if (member.behavior().has_bug(Bug::A)) return;", "  if (has_bug(Change::A)) return;",
         "  if (has_bug(Bug::A) && has_bug(Bug::B)) return;",
+        "  if (release_does(Correction::A)) return;", "  return has_correction(Correction::A);",
         "  if (has_bug(Bug::A) && x || y) return;"}) {
     EXPECT_NE(misspelling_of(misspelled), "") << misspelled;
   }

@@ -1,7 +1,8 @@
 // Names the behavior in which etcd's releases differ, other than by a bug in bugs.h. The code asks with
 // `if (release_does(Change::Name))` and never compares versions. compat/release_changes.cc has each change's sentence,
 // its releases and its source in etcd.
-//   note: a member's changes follow from its release and are not part of any digest, so the order here is free.
+//   note: a member's changes follow from its release and are not part of any digest, so the order here is free,
+//         except in the last groups, which older server models lack.
 #pragma once
 
 #include <cstddef>
@@ -38,7 +39,6 @@ enum class Change : std::uint16_t {
   LeaseProposalsNeedUser,
   RenewalNeedsWrite,
   RootMayReadAnyLease,
-  GrantAndCompactCheckedOnArrival,
   PlaintextPasswordsInLog,
   AuthStatusExists,
   AuthStatusIsPublic,
@@ -53,11 +53,6 @@ enum class Change : std::uint16_t {
   MemorySnapshots,
   AlwaysCompactsFirstEntry,
   KeysOnlyFromIndex,
-  // -- Leases
-  DeposedLeaderRefusesRenewals,
-  ForwardedRenewalsWaitForApply,
-  CheckpointSkipsMissingLeases,
-  CheckpointsPersistByClusterVersion,
   // -- Elections, membership and cluster versions
   PreVoteByDefault,
   UpdateClearsLearner,
@@ -66,35 +61,24 @@ enum class Change : std::uint16_t {
   RemovesZombieMembers,
   RestoreKeepsOldMembers,
   RepublishesAtRestart,
-  ReopensSilentStreams,
   DowngradeExists,
   NeedlessDowngradeCancelSucceeds,
   // -- What responses contain
-  HeaderHasAppliedTerm,
   AlarmHasHeader,
   StatusHasStorageDetails,
-  StatusIgnoresInstalledSnapshots,
   HashesCompactedRevision,
   HashHasRevision,
   SnapshotHasVersion,
   DowngradeOmitsPatch,
   // -- Starting and changing members. These came with model 3 (compat/legacy/legacy_model.h).
   PromotionWaitsForApply,
-  PromotionIsValidatedWhenApplied,
   SnapshotRepairsLearners,
-  HealthComesFromStreams,
-  JoinChecksCluster,
   StartChecksLearners,
-  EmptyBackendIsRecreated,
-  // -- These came with model 4.
-  OlderBinaryExits,
-  AsksOnlyInitialMembers,
-  RemovedMemberClosesFiles,
-  EmptyBackendRecoversFromLog,
+  // -- This came with model 4.
   UnknownMemberPanics,
 };
 
-inline constexpr std::size_t kChanges = 71;
-static_assert(kChanges <= kMaxSwitches, "raise kMostSwitches");
+inline constexpr std::size_t kChanges = 55;
+static_assert(kChanges <= kMaxSwitches, "raise kMaxSwitches");
 
 }  // namespace orrery::switches

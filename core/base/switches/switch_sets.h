@@ -1,5 +1,6 @@
-// Defines the sets of bugs and of release changes that a member has. The enumerators are in bugs.h and changes.h, which
-// only the code that names one includes, so that a new switch does not recompile everything that holds a member.
+// Defines the sets of bugs, release changes and corrections that a member has. The enumerators are in bugs.h, changes.h
+// and corrections.h, which only the code that names one includes, so that a new switch does not recompile everything
+// that holds a member.
 #pragma once
 
 #include <array>
@@ -68,8 +69,10 @@ class EnumSet {
 
 enum class Bug : std::uint16_t;
 enum class Change : std::uint16_t;
+enum class Correction : std::uint16_t;
 using BugSet = EnumSet<Bug>;
 using ChangeSet = EnumSet<Change>;
+using CorrectionSet = EnumSet<Correction>;
 
 // One switch of a module, under the name that the inspector shows.
 struct NamedSwitch {

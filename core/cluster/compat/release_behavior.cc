@@ -38,8 +38,11 @@ Behavior resolve_behavior(const Release& release, const BugSet& bugs, SafetyRule
   for (const ChangeRow& row : change_table()) {
     changes.set(row.change, release_does(release, row.change));
   }
+  CorrectionSet corrections;
+  for (const CorrectionRow& row : correction_table()) corrections.add(row.correction);
   return {.bugs = bugs,
           .changes = changes,
+          .corrections = corrections,
           .omitted_rules = omitted_rules,
           .version_numbers = {3, 4 + static_cast<int>(release.line)},
           .entry_format = entry_format_of(release.line),
@@ -59,6 +62,10 @@ std::optional<SwitchState> find_switch(const Behavior& behavior, std::string_vie
     const ChangeRow* row = row_named(change_table(), enumerator);
     if (row == nullptr) return std::nullopt;
     return SwitchState{behavior.release_does(row->change), row->sentence, row->source};
+  } else if (kind == "Correction") {
+    const CorrectionRow* row = row_named(correction_table(), enumerator);
+    if (row == nullptr) return std::nullopt;
+    return SwitchState{behavior.has_correction(row->correction), row->sentence, row->source};
   } else if (kind == "SafetyRule") {
     const SafetyRuleRow* row = row_named(safety_rule_table(), snake_case_of(enumerator));
     if (row == nullptr) return std::nullopt;

@@ -1,9 +1,10 @@
-// Defines Behavior, the one value that says how a member differs from other builds of etcd. It has three kinds of
+// Defines Behavior, the one value that says how a member differs from other builds of etcd. It has four kinds of
 // switch, and each has one spelling in core/cluster:
-//   if (has_bug(Bug::Name))             a historical bug is on; normally none is
-//   if (release_does(Change::Name))     the member's release behaves this way
-//   rule(SafetyRule::Name, ...)         a safety rule holds; normally all do (base/condition_trace.h)
-// The first two always open an `if`, so that a reader, or the Source view, can skip the branch without reading it.
+//   if (has_bug(Bug::Name))                 a historical bug is on; normally none is
+//   if (release_does(Change::Name))         the member's release behaves this way
+//   if (has_correction(Correction::Name))   always true, except when a run of an earlier Orrery is replayed
+//   rule(SafetyRule::Name, ...)             a safety rule holds; normally all do (base/condition_trace.h)
+// The first three always open an `if`, so that a reader, or the Source view, can skip the branch without reading it.
 //
 // A Behavior follows from the member's plan and the world's settings, and is therefore not part of any digest.
 #pragma once
@@ -15,6 +16,7 @@
 
 #include "base/safety_rule_set.h"
 #include "compat/bug_switches.h"
+#include "compat/legacy/correction_table.h"
 #include "compat/release_changes.h"
 #include "compat/version.h"
 #include "datadir/storage_version.h"
@@ -24,6 +26,7 @@ namespace orrery::server {
 struct Behavior {
   BugSet bugs;
   ChangeSet changes;
+  CorrectionSet corrections = {};
   // The only part that can change while the member runs. Guards carries it to the modules below the server.
   SafetyRuleSet omitted_rules = {};
 
@@ -40,6 +43,7 @@ struct Behavior {
 
   bool has_bug(Bug bug) const { return bugs.has(bug); }
   bool release_does(Change change) const { return changes.has(change); }
+  bool has_correction(Correction which) const { return corrections.has(which); }
 
   friend bool operator==(const Behavior&, const Behavior&) = default;
 };
@@ -55,7 +59,7 @@ struct SwitchState {
   std::string_view reference;  // an issue, a file of etcd or a section of the paper
 };
 
-// Looks up a switch as the source spells it: "Bug::Name", "Change::Name" or "SafetyRule::Name".
+// Looks up a switch as the source spells it: "Bug::Name", "Change::Name", "Correction::Name" or "SafetyRule::Name".
 std::optional<SwitchState> find_switch(const Behavior& behavior, std::string_view name);
 
 }  // namespace orrery::server

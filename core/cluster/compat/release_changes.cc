@@ -9,7 +9,6 @@
 namespace orrery::server {
 namespace {
 
-constexpr FirstPatches kAlways{0, 0, 0, 0};
 constexpr FirstPatches kFrom35{kNever, 0, 0, 0};
 constexpr FirstPatches kFrom36{kNever, kNever, 0, 0};
 constexpr FirstPatches kFrom37{kNever, kNever, kNever, 0};
@@ -143,10 +142,6 @@ constexpr std::array kChangeRows{
               {42, 28, 9, 0},
               "GHSA-q8m4-xhhv-38mg",
               "Root may list leases and their keys without a permission check for each key."},
-    ChangeRow{Change::GrantAndCompactCheckedOnArrival, "GrantAndCompactCheckedOnArrival", kAlways,
-              "etcdserver/v3_server.go (requireAuthInfo)",
-              "Any check of who grants a lease or compacts is made before the proposal, not when "
-              "the entry is applied."},
     ChangeRow{Change::PlaintextPasswordsInLog, "PlaintextPasswordsInLog", kOnly34,
               "etcdserver/v3_server.go (UserAdd)",
               "Passwords are written to the log as they are, and each member hashes them when it "
@@ -196,21 +191,6 @@ constexpr std::array kChangeRows{
     ChangeRow{Change::KeysOnlyFromIndex, "KeysOnlyFromIndex", kFrom37,
               "3.7 etcdserver/txn/range.go (FastKeysOnly)",
               "A keys-only range is served from the key index, so it reports no leases."},
-    // -- Leases
-    ChangeRow{
-        Change::DeposedLeaderRefusesRenewals, "DeposedLeaderRefusesRenewals", kAlways, "#15247",
-        "Unless it has that bug, a leader that Raft has already deposed refuses lease renewals."},
-    ChangeRow{Change::ForwardedRenewalsWaitForApply, "ForwardedRenewalsWaitForApply", kAlways,
-              "lease/leasehttp/http.go (ServeHTTP)",
-              "A renewal that a follower forwards waits for the leader's apply loop, even in "
-              "releases with #13690."},
-    ChangeRow{Change::CheckpointSkipsMissingLeases, "CheckpointSkipsMissingLeases", kAlways,
-              "etcdserver/apply/apply.go (LeaseCheckpoint)",
-              "A checkpoint entry continues past a lease that no longer exists."},
-    ChangeRow{Change::CheckpointsPersistByClusterVersion, "CheckpointsPersistByClusterVersion",
-              kAlways, "lease/lessor.go (shouldPersistCheckpoints)",
-              "A lease's remaining TTL is stored once the cluster version is 3.6, and is read back "
-              "at every start."},
     // -- Elections, membership and cluster versions
     ChangeRow{Change::PreVoteByDefault, "PreVoteByDefault", kFrom35, "embed/config.go (NewConfig)",
               "Pre-vote is on by default."},
@@ -234,10 +214,6 @@ constexpr std::array kChangeRows{
               "3.5 etcdserver/server.go (publish)",
               "After a restart, a member publishes its name and client URLs even if the cluster "
               "knows them."},
-    ChangeRow{Change::ReopensSilentStreams, "ReopensSilentStreams", kAlways,
-              "etcdserver/api/rafthttp/stream.go (dial)",
-              "A learner that hears from no peer reopens its streams, which is how it learns that "
-              "it was removed."},
     ChangeRow{Change::DowngradeExists, "DowngradeExists", kFrom35,
               "etcdserver/v3_server.go (Downgrade)",
               "The Maintenance service has the method Downgrade."},
@@ -245,18 +221,11 @@ constexpr std::array kChangeRows{
               "etcdserver/v3_server.go (downgradeCancel)",
               "Canceling a downgrade that is not in progress succeeds."},
     // -- What responses contain
-    ChangeRow{Change::HeaderHasAppliedTerm, "HeaderHasAppliedTerm", kAlways,
-              "etcdserver/api/v3rpc/header.go (fill)",
-              "A response header has the term of the last applied entry, not Raft's current term."},
     ChangeRow{Change::AlarmHasHeader, "AlarmHasHeader", kFrom35,
               "etcdserver/api/v3rpc/maintenance.go (Alarm)", "An alarm response has a header."},
     ChangeRow{Change::StatusHasStorageDetails, "StatusHasStorageDetails", kFrom36,
               "etcdserver/api/v3rpc/maintenance.go (Status)",
               "Status reports the storage version, the downgrade state and the quota."},
-    ChangeRow{
-        Change::StatusIgnoresInstalledSnapshots, "StatusIgnoresInstalledSnapshots", kAlways,
-        "etcdserver/server.go (applySnapshot)",
-        "The applied index in Status moves with entries, but not when a snapshot is installed."},
     ChangeRow{Change::HashesCompactedRevision, "HashesCompactedRevision", kFrom35,
               "storage/mvcc/kvstore.go (hashByRev)",
               "HashKV accepts the compaction revision itself."},
@@ -276,44 +245,15 @@ constexpr std::array kChangeRows{
               "#15097 #15096",
               "Before a promotion, a member applies its committed entries, and the leader refuses "
               "a member that Raft does not know."},
-    ChangeRow{
-        Change::PromotionIsValidatedWhenApplied, "PromotionIsValidatedWhenApplied", kAlways,
-        "etcdserver/server.go (promoteMember)",
-        "Whether a promoted member exists and is a learner is checked when the entry is applied."},
     ChangeRow{Change::SnapshotRepairsLearners,
               "SnapshotRepairsLearners",
               {kNever, 24, kNever, kNever},
               "#20793",
               "When a member installs a snapshot, it corrects the record of a learner that the "
               "snapshot's v2 store lists as a voter."},
-    ChangeRow{Change::HealthComesFromStreams, "HealthComesFromStreams", kAlways,
-              "etcdserver/util.go (isConnectedSince)",
-              "A membership change counts a peer as connected if its stream has been open for five "
-              "seconds, on followers too."},
-    ChangeRow{Change::JoinChecksCluster, "JoinChecksCluster", kAlways,
-              "etcdserver/bootstrap.go (bootstrapExistingClusterNoWAL)",
-              "A joining member starts only if a peer lists it and the cluster version is not "
-              "above its own."},
     ChangeRow{Change::StartChecksLearners, "StartChecksLearners", kFrom36,
               "etcdserver/api/membership/cluster.go (ValidateMaxLearnerConfig)",
               "A member does not start if the cluster has more learners than its --max-learners."},
-    ChangeRow{Change::EmptyBackendIsRecreated, "EmptyBackendIsRecreated", kAlways,
-              "storage/backend/backend.go (newBackend)",
-              "A backend file of size 0 is initialized as a new one, which the log then fills."},
-    ChangeRow{Change::OlderBinaryExits, "OlderBinaryExits", kAlways,
-              "etcdserver/version/downgrade.go (MustDetectDowngrade)",
-              "A member whose release is below its stored cluster version exits with an error."},
-    ChangeRow{Change::AsksOnlyInitialMembers, "AsksOnlyInitialMembers", kAlways,
-              "etcdserver/cluster_util.go (isMemberBootstrapped)",
-              "An initial member without data asks only the other initial members whether it has "
-              "run before."},
-    ChangeRow{Change::RemovedMemberClosesFiles, "RemovedMemberClosesFiles", kAlways,
-              "etcdserver/server.go (Cleanup)",
-              "A removed member closes its files, and so remembers its removal at a restart."},
-    ChangeRow{Change::EmptyBackendRecoversFromLog, "EmptyBackendRecoversFromLog", kAlways,
-              "etcdserver/bootstrap.go (bootstrapBackend)",
-              "A backend that is rebuilt from the log gets the cluster's version, and "
-              "--force-new-cluster can start from one."},
     ChangeRow{Change::UnknownMemberPanics, "UnknownMemberPanics", kFrom36,
               "etcdserver/api/membership/cluster.go (UpdateAttributes)",
               "A member panics when a learner that it has rejected publishes its URLs."},

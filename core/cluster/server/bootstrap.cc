@@ -98,7 +98,7 @@ void join(Effects& effects, Member& member, const std::optional<Membership>& clu
   check_may_join(context, cluster);
   // A simulated log does not begin with the cluster version, which may be below this member's own.
   std::string version = cluster_version_of(member.plan().version);
-  if (context.release_does(Change::JoinChecksCluster) && !cluster->version().empty()) {
+  if (context.has_correction(Correction::JoinChecksCluster) && !cluster->version().empty()) {
     version = cluster->version();
   }
   make_wal(effects, member, false);
@@ -110,7 +110,7 @@ void recreate_empty_backend(Effects& effects, Member& member, const std::string&
   if (member.disk().size(kDbPath).value_or(1) != 0) return;
   choose_behavior(effects, member);
   const Behavior& behavior = member.behavior();
-  if (behavior.release_does(Change::EmptyBackendRecoversFromLog))
+  if (behavior.has_correction(Correction::EmptyBackendRecoversFromLog))
     make_db(effects, member, cluster_version);
 }
 

@@ -8,6 +8,7 @@
 
 #include "base/switches/bugs.h"
 #include "base/switches/changes.h"
+#include "base/switches/corrections.h"
 #include "base/text.h"
 #include "compat/release.h"
 #include "compat/release_behavior.h"
@@ -40,9 +41,10 @@ struct Context {
   // Stops this member, as a panic stops etcd.
   [[noreturn]] void panic(std::string why) const { effects.panic(std::move(why)); }
 
-  // -- the three kinds of switch (compat/release_behavior.h)
+  // -- the four kinds of switch (compat/release_behavior.h)
   bool has_bug(Bug bug) const { return behavior().has_bug(bug); }
   bool release_does(Change change) const { return behavior().release_does(change); }
+  bool has_correction(Correction which) const { return behavior().has_correction(which); }
   bool rule(SafetyRule which,
             const std::source_location& where = std::source_location::current()) const {
     return guards.rule(which, where);
@@ -93,6 +95,7 @@ struct ConstContext {
 
   bool has_bug(Bug bug) const { return member.behavior().has_bug(bug); }
   bool release_does(Change change) const { return member.behavior().release_does(change); }
+  bool has_correction(Correction which) const { return member.behavior().has_correction(which); }
 
   // Use this in place of guards.rule(). Readiness is computed for every lane after every step, so `guards` is not
   // given the member's omitted rules beforehand.

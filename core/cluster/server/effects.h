@@ -52,7 +52,10 @@ class Effects {
     return orrery::draw(seed_, purpose, owner, counter);
   }
 
-  void send(Packet packet) { outbox_.push_back(std::move(packet)); }
+  void send(Packet packet) {
+    if (settings_.hashes_prose()) hash_prose(packet.payload);
+    outbox_.push_back(std::move(packet));
+  }
 
   [[noreturn]] void panic(std::string text) const { throw MemberPanic{std::move(text)}; }
 

@@ -37,6 +37,7 @@
 // Each lane's header opens with its phases. On a first reading, skip bugs.h and every `if` that begins with has_bug,
 // which reproduces a historical bug of etcd and is normally false; `if (!has_bug` holds correct code that a bug omits.
 // release_does marks where releases differ, and rule marks a line that users can switch off to see what it prevents.
+// Read has_correction as true: it is false only while a run saved by an earlier Orrery is replayed.
 //
 //   also in: the sources that are named at the end
 //   from: etcd server/etcdserver/server.go (EtcdServer), bootstrap.go
@@ -121,6 +122,9 @@ class Member {
   VolatileState& edit_running() { return running_; }
 
   void set_status(Status status, std::string panic_text = {});
+  // For a world of an old server model: makes the digest cover the text of a panic, now and later, and of the errors
+  // that the last step has stored in a lane.
+  void hash_prose();
   void count_restart() { ++restarts_; }
   void count_install() { ++installs_; }
   // Returns the sequence number of this member's next seeded random value.

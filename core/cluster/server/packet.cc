@@ -161,6 +161,11 @@ std::string describe(const Payload& payload) {
   return "connection reset";
 }
 
+void hash_prose(Payload& payload) {
+  auto* answer = get_if<CallAnswer>(&payload);
+  if (answer != nullptr && answer->error) answer->error->hashes_prose = true;
+}
+
 }  // namespace orrery::server
 
 template class orrery::Choice<orrery::server::PayloadKinds>;

@@ -221,6 +221,9 @@ std::string_view name_of(const rpc::Request& request);
 // Describes the payload in a few words: "MsgApp", "put", "watch created", ...
 std::string describe(const Payload& payload);
 
+// For a world of an old server model: makes the digest cover the text of the payload's error, if it has one.
+void hash_prose(Payload& payload);
+
 }  // namespace orrery::server
 
 extern template class orrery::Choice<orrery::server::PayloadKinds>;

@@ -38,7 +38,7 @@ lease::LessorRules lease_rules(const Context& context) {
                            .checkpoint_interval = settings.checkpoint_interval,
                            .persist_checkpoints = settings.checkpoints && persists,
                            .bugs = context.behavior().bugs};
-  if (context.release_does(Change::CheckpointsPersistByClusterVersion)) {
+  if (context.has_correction(Correction::CheckpointsPersistByClusterVersion)) {
     rules.reads_checkpoints = true;
   }
   return rules;

@@ -89,7 +89,7 @@ void open_db(Context& context, const std::optional<raftpb::Snapshot>& snapshot) 
   memory.store = mvcc::Store({.bugs = behavior.bugs, .changes = behavior.changes});
   memory.watches = watch::WatchStore({}, {behavior.bugs});
   remove_leftovers(context);
-  if (context.release_does(Change::EmptyBackendIsRecreated)) recreate_empty_backend(context);
+  if (context.has_correction(Correction::EmptyBackendIsRecreated)) recreate_empty_backend(context);
   memory.backend = open_newest_backend(context.effects, context.member, snapshot);
   recover_index(memory, memory.backend);
   recover_lessor(context, memory.backend);

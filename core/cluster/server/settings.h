@@ -144,6 +144,7 @@ struct Settings {
 
   // The version of the simulated server.
   std::uint32_t model() const { return legacy ? 1 : model_unless_legacy; }
+  bool hashes_prose() const { return digests_cover_prose(model()); }
   void set_model(std::uint32_t model) {
     legacy = model == 1 ? std::optional(LegacyModel{}) : std::nullopt;
     model_unless_legacy = model == 1 ? kServerModel : model;

@@ -51,7 +51,7 @@ void refuse_older_binary(const Context& context) {
 }  // namespace
 
 void check_may_join(const Context& context, const std::optional<Membership>& cluster) {
-  if (!context.release_does(Change::JoinChecksCluster)) return;
+  if (!context.has_correction(Correction::JoinChecksCluster)) return;
   if (!cluster) context.panic(std::string(kNoPeerAnswers));
   if (cluster->find(context.member.id()) == nullptr) context.panic(std::string(kNotListed));
   if (!is_compatible(context, *cluster)) context.panic(std::string(kIncompatible));

@@ -1,6 +1,6 @@
-// Hides the code that a member does not run because of its switches: has_bug(Bug::X), release_does(Change::X) and
-// rule(SafetyRule::X). A switch with a known value drops out of its `&&` or `||`. If that decides an `if` or a `?:`,
-// only the branch that runs is left.
+// Hides the code that a member does not run because of its switches: has_bug(Bug::X), release_does(Change::X),
+// has_correction(Correction::X) and rule(SafetyRule::X). A switch with a known value drops out of its `&&` or `||`. If
+// that decides an `if` or a `?:`, only the branch that runs is left.
 #include <optional>
 
 #include "base/text.h"
@@ -115,14 +115,14 @@ std::optional<server::SwitchState> switch_at(const FoldedTokens& tokens, std::si
 }
 
 bool is_switch(const FoldedTokens& tokens, std::size_t at) {
-  return tokens.is_any(at, {"has_bug", "release_does", "rule"}) && tokens.is_any(at + 1, {"("}) &&
-         tokens.is_any(at + 3, {"::"});
+  return tokens.is_any(at, {"has_bug", "release_does", "has_correction", "rule"}) &&
+         tokens.is_any(at + 1, {"("}) && tokens.is_any(at + 3, {"::"});
 }
 
 // The reader must always see the line that the view points at, a bug that is on, and a rule that is off.
 bool must_stay_visible(const FoldedTokens& tokens, std::size_t at, const FoldOptions& options) {
   if (tokens[at].line == options.shown_line) return true;
-  if (!is_switch(tokens, at) || tokens.is_any(at, {"release_does"})) return false;
+  if (!is_switch(tokens, at) || tokens.is_any(at, {"release_does", "has_correction"})) return false;
   const auto state = switch_at(tokens, at, options);
   return state && state->is_on == tokens.is_any(at, {"has_bug"});
 }
@@ -139,6 +139,7 @@ bool may_hide(const FoldedTokens& tokens, const SwitchFold& fold, const FoldOpti
 std::string label_of(std::string_view kind, std::string_view name, bool is_on) {
   if (kind == "Bug") return text("bug {} is off", name);
   if (kind == "SafetyRule") return text("rule {} is on", name);
+  if (kind == "Correction") return text("this run was saved before the correction {}", name);
   return text("this release {} {}", is_on ? "has" : "lacks", name);
 }
 
@@ -157,9 +158,12 @@ void fold_switch(FoldedTokens& tokens, std::size_t at, const FoldOptions& option
   const SwitchFold fold =
       fold_of(tokens, {{tokens.receiver_of(at), at + 6}, state->is_on}, is_rule);
   if (!may_hide(tokens, fold, options)) return;
-  marker.is_open = options.opened.contains(marker.line);
-  tokens.mark(at, marker);
-  if (marker.is_open) return;
+  // The code before a correction says nothing about etcd, so no marker offers to show it.
+  if (kind != "Correction" || !state->is_on) {
+    marker.is_open = options.opened.contains(marker.line);
+    tokens.mark(at, marker);
+    if (marker.is_open) return;
+  }
   for (const TokenRange range : fold.hidden) tokens.hide(range);
   if (fold.unwrapped) tokens.unwrap(*fold.unwrapped);
 }

@@ -316,7 +316,7 @@ void Client::on(Effects& effects, std::uint32_t from, const server::ConnectionRe
 void Client::time_out(Effects& effects, std::uint64_t number) {
   effects.guards().trace_call();
   CallAnswer answer{.call = number, .error = {}, .response = {}};
-  answer.error = Error{Errc::Timeout, "context deadline exceeded"};
+  answer.error = deadline_exceeded(effects);
   const Call& call = *calls_.find(number);
   if (call.watches_on != 0) move_watch(effects, call.watches_on);
   if (!call.each) return finish(effects, number, std::move(answer));

@@ -64,6 +64,13 @@ struct PendingClientWork {
   friend bool operator==(const PendingClientWork&, const PendingClientWork&) = default;
 };
 
+// The error of a call whose deadline has passed, as Go's context package words it.
+inline Error deadline_exceeded(const server::Effects& effects) {
+  return {.code = Errc::Timeout,
+          .detail = "context deadline exceeded",
+          .hashes_prose = effects.settings().hashes_prose()};
+}
+
 class Client {
  public:
   Client() = default;

@@ -167,8 +167,10 @@ struct PendingInput {
 struct ProgramLine {
   bool is_error = false;
   std::string text;
+  bool hashes_prose = false;  // not state: see digests_cover_prose()
 
   ORRERY_FIELDS(is_error, text);
+  Digest digest() const { return hashes_prose ? digest_of_fields(*this) : digest_of(is_error); }
   friend bool operator==(const ProgramLine&, const ProgramLine&) = default;
 };
 

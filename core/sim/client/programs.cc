@@ -74,12 +74,16 @@ void ProgramApi::unwatch(std::uint64_t watch) {
 
 void ProgramApi::say(std::string line) {
   if (effects_.noting()) effects_.note(text("{}: {}", program().name, line));
-  program().lines.push_back({.is_error = false, .text = std::move(line)});
+  program().lines.push_back({.is_error = false,
+                             .text = std::move(line),
+                             .hashes_prose = effects_.settings().hashes_prose()});
 }
 
 void ProgramApi::complain(std::string line) {
   if (effects_.noting()) effects_.note(text("{}: {}", program().name, line));
-  program().lines.push_back({.is_error = true, .text = std::move(line)});
+  program().lines.push_back({.is_error = true,
+                             .text = std::move(line),
+                             .hashes_prose = effects_.settings().hashes_prose()});
 }
 
 void ProgramApi::fail_with(const std::string& message) {

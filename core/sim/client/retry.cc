@@ -62,8 +62,7 @@ void Client::connection_lost(server::Effects& effects, std::uint64_t number, boo
   const auto failed = [&](Error error) {
     return server::CallAnswer{.call = number, .error = std::move(error), .response = {}};
   };
-  if (call.each)
-    return take_part(effects, number, failed({Errc::Timeout, "context deadline exceeded"}));
+  if (call.each) return take_part(effects, number, failed(deadline_exceeded(effects)));
   const bool harmless = refused || call.logging_in || is_repeatable(call.request);
   // A watch reconnects and logs in again by itself, so only one login runs at a time.
   if (call.watches_on != 0 || !harmless)

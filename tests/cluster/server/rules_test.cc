@@ -11,6 +11,7 @@
 #include "base/orrery_version.h"
 #include "base/switches/bugs.h"
 #include "base/switches/changes.h"
+#include "base/switches/corrections.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
 #include "compat/legacy/legacy_model.h"
@@ -109,11 +110,13 @@ TEST(Behavior, MatchesOrrery01sServe) {
       Behavior then = as_recorded(resolve_behavior(release, bugs), release, served);
       then.publishes_at_first_start = false;  // it duplicated the bootstrap
       // In these, 0.1 differed from etcd.
-      for (const auto& [change, did] : {std::pair(Change::TxnsWithoutPutsSkipQuota, true),
-                                        {Change::ForwardedRenewalsWaitForApply, false},
-                                        {Change::StatusIgnoresInstalledSnapshots, false}}) {
-        EXPECT_EQ(then.release_does(change), did);
-        then.changes.set(change, release_does(release, change));
+      const Change quota = Change::TxnsWithoutPutsSkipQuota;
+      EXPECT_TRUE(then.release_does(quota));
+      then.changes.set(quota, release_does(release, quota));
+      for (const Correction correction : {Correction::ForwardedRenewalsWaitForApply,
+                                          Correction::StatusIgnoresInstalledSnapshots}) {
+        EXPECT_FALSE(then.has_correction(correction));
+        then.corrections.add(correction);
       }
       const Behavior of_02 = as_recorded(resolve_behavior(release, bugs), release, {}, false, 2);
       EXPECT_EQ(of_02, then) << word_of(release);
@@ -126,6 +129,7 @@ TEST(Behavior, AnOrreryReleaseMapsToItsServerModel) {
   EXPECT_EQ(server_model_of("0.1.0"), 1U);
   EXPECT_EQ(server_model_of("0.2.0"), 2U);
   EXPECT_EQ(server_model_of("0.3.0"), 3U);
+  EXPECT_EQ(server_model_of("0.3.1"), 4U);
   EXPECT_EQ(server_model_of("0.10.0"), kServerModel);
   EXPECT_EQ(server_model_of(orrery::release()), kServerModel);
 }
@@ -179,6 +183,28 @@ TEST(Switches, EveryBugChangeAndSafetyRuleCanBeLookedUpAndHasADescriptionAndARef
                        });
 }
 
+TEST(Switches, ANewRunHasEveryCorrectionAndAnOldRunLacksThoseOfLaterModels) {
+  const std::vector<std::string> names = enumerators_in("switches/corrections.h");
+  ASSERT_EQ(names.size(), correction_table().size());
+  const Release release = named("v3.6");
+  const Behavior current = resolve_behavior(release, {});
+  for (const CorrectionRow& row : correction_table()) {
+    const std::string& name = names.at(static_cast<std::size_t>(row.correction));
+    const auto is_on_in = [&](std::uint32_t model) {
+      const Behavior behavior = as_recorded(current, release, {}, false, model);
+      return find_switch(behavior, "Correction::" + name).value().is_on;
+    };
+    EXPECT_EQ(row.name, name);
+    EXPECT_TRUE(is_on_in(kServerModel)) << name;
+    EXPECT_TRUE(is_on_in(row.model)) << name;
+    EXPECT_FALSE(is_on_in(row.model - 1)) << name;
+  }
+}
+
+TEST(Switches, WhatEveryReleaseDoesIsACorrectionAndNotAChange) {
+  for (const ChangeRow& row : change_table()) EXPECT_NE(row.since, FirstPatches{}) << row.name;
+}
+
 TEST(Switches, AnUnknownNameIsNotFound) {
   for (const char* name :
        {"", "Bug", "Bug::", "Bug::Nothing", "Change::Nothing", "Other::VoteForSelf"}) {
@@ -219,7 +245,6 @@ std::string section() {
       "--gtest_filter='RulesPage*'`.\n\n"
       "| Behavior | 3.4 | 3.5 | 3.6 | 3.7 | Source |\n| --- | --- | --- | --- | --- | --- |\n";
   for (const ChangeRow& row : change_table()) {
-    if (row.since == FirstPatches{}) continue;  // every release has it
     out += text("| {} |{} {} |\n", row.sentence, since_cells(row.since), row.source);
   }
   out += "\n| Flag | 3.4 | 3.5 | 3.6 | 3.7 |\n| --- | --- | --- | --- | --- |\n";

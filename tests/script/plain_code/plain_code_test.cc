@@ -161,7 +161,7 @@ std::vector<PlainLine> unfolded(const tidy::File& file, FoldOptions options) {
   }
 }
 
-TEST(PlainCode, ExpandingEveryFoldRestoresAllLinesExceptTracingCalls) {
+TEST(PlainCode, ExpandingEveryFoldRestoresAllLinesExceptTracingCallsAndCorrections) {
   for (const tidy::File* file : cluster_files()) {
     for (const PlainLine& line : unfolded(*file, without_bugs())) {
       std::string written = file->lines[line.first_line - 1];
@@ -172,7 +172,7 @@ TEST(PlainCode, ExpandingEveryFoldRestoresAllLinesExceptTracingCalls) {
       for (unsigned at = first; at <= last; ++at) written += file->lines[at - 1];
       const auto has = [&](const char* word) { return written.find(word) != std::string::npos; };
       EXPECT_TRUE(has("guards") || has(".rule(") || has("trace_call") || has("note") ||
-                  has("noting") || has("Guards"))
+                  has("noting") || has("Guards") || has("has_correction"))
           << tidy::place(*file, line.first_line - 1) << ": " << line.code;
     }
   }
@@ -188,7 +188,8 @@ TEST(PlainCode, WithAllBugsOffNoTracingCallOrBugSwitchIsShown) {
     if (file->is_header() || file->in("core/cluster/compat")) continue;
     const std::vector<PlainLine> lines = folded(lines_of(*file), without_bugs());
     for (const char* forbidden :
-         {"has_bug(Bug::", "release_does(Change::", "trace_call(", "guards(", "\", {{\""}) {
+         {"has_bug(Bug::", "release_does(Change::", "has_correction(Correction::", "trace_call(",
+          "guards(", "\", {{\""}) {
       EXPECT_EQ(lines_with(lines, forbidden), 0U) << file->path << ": " << forbidden;
     }
   }

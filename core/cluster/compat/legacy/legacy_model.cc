@@ -4,6 +4,7 @@
 
 #include "base/switches/bugs.h"
 #include "base/switches/changes.h"
+#include "base/switches/corrections.h"
 
 namespace orrery::server {
 namespace {
@@ -53,10 +54,10 @@ void undo_patch_changes(ChangeSet& changes, const Release& release, const Legacy
 }
 
 // Where 0.1 differed from etcd whatever its switches said.
-void undo_corrections(ChangeSet& changes) {
-  changes.set(Change::TxnsWithoutPutsSkipQuota, true);
-  changes.set(Change::ForwardedRenewalsWaitForApply, false);
-  changes.set(Change::StatusIgnoresInstalledSnapshots, false);
+void undo_corrections(Behavior& behavior) {
+  behavior.changes.set(Change::TxnsWithoutPutsSkipQuota, true);
+  behavior.corrections.set(Correction::ForwardedRenewalsWaitForApply, false);
+  behavior.corrections.set(Correction::StatusIgnoresInstalledSnapshots, false);
 }
 
 void undo_switches_left_off(Behavior& behavior, const LegacyModel& legacy) {
@@ -66,7 +67,7 @@ void undo_switches_left_off(Behavior& behavior, const LegacyModel& legacy) {
     changes.set(Change::WritesStorageVersion, false);
     changes.set(Change::AlarmErrorsTranslated, false);
     changes.set(Change::NeedlessDowngradeCancelSucceeds, false);
-    changes.set(Change::HeaderHasAppliedTerm, false);
+    behavior.corrections.set(Correction::HeaderHasAppliedTerm, false);
   }
   if (!legacy.believes_log) {
     if (!behavior.has_bug(Bug::MemberUpdateNotOverwritten)) {
@@ -75,8 +76,8 @@ void undo_switches_left_off(Behavior& behavior, const LegacyModel& legacy) {
     changes.set(Change::RepublishesAtRestart, false);
   }
   behavior.publishes_at_first_start = changes.has(Change::RepublishesAtRestart);
-  changes.set(Change::DeposedLeaderRefusesRenewals, legacy.confirms_renewals);
-  changes.set(Change::ReopensSilentStreams, legacy.reopens_streams);
+  behavior.corrections.set(Correction::DeposedLeaderRefusesRenewals, legacy.confirms_renewals);
+  behavior.corrections.set(Correction::ReopensSilentStreams, legacy.reopens_streams);
   behavior.frees_finished_lanes = legacy.drops_ended_lanes;
 }
 
@@ -88,11 +89,11 @@ void undo_patch_fidelity(Behavior& behavior, Version line, const LegacyModel& le
   if (line < Version::V3_7) changes.set(Change::LeaseProposalsNeedUser, false);
   changes.set(Change::RenewalNeedsWrite, legacy.guards_renewals);
   changes.set(Change::RootMayReadAnyLease, false);
-  changes.set(Change::GrantAndCompactCheckedOnArrival,
-              !changes.has(Change::AuthenticationRequired));
+  behavior.corrections.set(Correction::GrantAndCompactCheckedOnArrival,
+                           !changes.has(Change::AuthenticationRequired));
   changes.set(Change::MaintenanceErrorsTranslated, changes.has(Change::MaintenanceNeedsRoot));
-  changes.set(Change::CheckpointSkipsMissingLeases, false);
-  changes.set(Change::CheckpointsPersistByClusterVersion, false);
+  behavior.corrections.set(Correction::CheckpointSkipsMissingLeases, false);
+  behavior.corrections.set(Correction::CheckpointsPersistByClusterVersion, false);
   behavior.persists_checkpoints = line >= Version::V3_6;
   changes.set(Change::DowngradeOmitsPatch, false);
 }
@@ -107,6 +108,7 @@ void undo_from(Change first, ChangeSet& changes) {
 }  // namespace
 
 std::uint32_t server_model_of(std::string_view orrery_release) {
+  if (orrery_release == "0.3.1") return 4;
   if (orrery_release == "0.3.0") return 3;
   if (orrery_release.starts_with("0.2.")) return 2;
   const bool is_first = orrery_release.empty() || orrery_release.starts_with("0.0.") ||
@@ -130,11 +132,16 @@ Behavior as_recorded(Behavior behavior, const Release& release,
                      std::uint32_t model) {
   ChangeSet& changes = behavior.changes;
   if (flips_pre_vote) changes.set(Change::PreVoteByDefault, !changes.has(Change::PreVoteByDefault));
-  if (model < 4) undo_from(Change::OlderBinaryExits, changes);
+  if (model < 4) undo_from(Change::UnknownMemberPanics, changes);
   if (legacy || model < 3) undo_from(Change::PromotionWaitsForApply, changes);
+  // Model 1 had some corrections of model 2, depending on its switches. The calls below undo the others.
+  const std::uint32_t last_model = legacy ? 2 : model;
+  for (const CorrectionRow& row : correction_table()) {
+    if (row.model > last_model) behavior.corrections.remove(row.correction);
+  }
   if (!legacy) return behavior;
   undo_patch_changes(changes, release, *legacy);
-  undo_corrections(changes);
+  undo_corrections(behavior);
   undo_switches_left_off(behavior, *legacy);
   if (!release.patch) undo_patch_fidelity(behavior, release.line, *legacy);
   return behavior;

@@ -33,8 +33,9 @@ struct LegacyModel {
   friend bool operator==(const LegacyModel&, const LegacyModel&) = default;
 };
 
-// The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0. Saved runs carry it from 2 on.
-inline constexpr std::uint32_t kServerModel = 4;
+// The version of the simulated server: 1 in Orrery 0.1, 2 in 0.2, 3 in 0.3.0, 4 in 0.3.1. Saved runs carry it from 2
+// on.
+inline constexpr std::uint32_t kServerModel = 5;
 
 // Returns the model of the given Orrery release. The first record format names no release, so an empty string is old.
 std::uint32_t server_model_of(std::string_view orrery_release);
@@ -45,6 +46,12 @@ BugSet known_to_model(const BugSet& bugs, Version line, std::uint32_t model);
 // Whether a cut link loses the messages of a client's stream, instead of delaying them.
 constexpr bool cuts_lose_streams(std::uint32_t model) {
   return model < 3;
+}
+
+// Whether digests cover the text of errors, of panics and of what client programs print. Digests are cached and cannot
+// ask for the model, so a value with such text gets the flag `hashes_prose` when it enters a world of an old model.
+constexpr bool digests_cover_prose(std::uint32_t model) {
+  return model < 5;
 }
 
 // Turns a member's behavior into the one with which an old file was recorded. Earlier releases recorded --pre-vote as

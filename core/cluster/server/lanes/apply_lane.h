@@ -83,8 +83,10 @@ struct ApplyTrace {
   Index committed;    // these three indexes are as of the entry's end
   Index applied;
   Index consistent;
+  bool hashes_prose = false;  // not state: see digests_cover_prose()
 
   ORRERY_FIELDS(index, request, began, took, error, committed, applied, consistent);
+  Digest digest() const;  // in: apply/apply_trace.cc
   friend bool operator==(const ApplyTrace&, const ApplyTrace&) = default;
 };
 

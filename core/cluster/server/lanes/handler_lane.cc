@@ -344,7 +344,7 @@ void refuse(HandlerLane& handler, Errc why) {
 
 rpc::ResponseHeader header(const Context& context, std::int64_t revision) {
   Term term = context.memory.applied_term;
-  if (!context.release_does(Change::HeaderHasAppliedTerm)) term = context.memory.raft.term();
+  if (!context.has_correction(Correction::HeaderHasAppliedTerm)) term = context.memory.raft.term();
   return {.cluster_id = context.member.plan().cluster_id,
           .member_id = context.member.id().value(),
           .revision = revision,

@@ -81,7 +81,7 @@ void publish(Context& context) {
 void stop_if_removed(const Context& context) {
   const std::optional<Nanos>& at = context.memory.node.stop_at;
   if (!at || context.now() < *at) return;
-  if (context.release_does(Change::RemovedMemberClosesFiles))
+  if (context.has_correction(Correction::RemovedMemberClosesFiles))
     exit_cleanly(context.effects, context.member);
   context.panic("the member has been permanently removed from the cluster");
 }
@@ -90,7 +90,7 @@ void stop_if_removed(const Context& context) {
 // either, so only reconnecting tells it that it was removed.
 // from: etcd server/etcdserver/api/rafthttp stream.go (streamReader.run)
 void reopen_streams(Context& context) {
-  if (!context.release_does(Change::ReopensSilentStreams)) return;
+  if (!context.has_correction(Correction::ReopensSilentStreams)) return;
   if (context.settings().members.others_outside) return;  // a live server has real streams
   const raft::State& raft = context.memory.raft.state();
   if (raft.is_promotable() || raft.is_leader()) return;

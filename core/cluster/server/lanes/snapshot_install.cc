@@ -98,7 +98,7 @@ void finish(Context& context) {
   VolatileState& memory = context.memory;
   const raftpb::Snapshot& snapshot = current_snapshot(memory);
   // etcd's applySnapshot does not call setAppliedIndex, so Status reports the old index until the next entry.
-  if (context.release_does(Change::StatusIgnoresInstalledSnapshots)) {
+  if (context.has_correction(Correction::StatusIgnoresInstalledSnapshots)) {
     memory.applied_before_snapshot = memory.applied_before_snapshot.value_or(memory.applied);
   }
   recover_position(memory, snapshot);

@@ -92,7 +92,7 @@ Result<void> may_run_op(const Context& context, const auth::AuthInfo& user,
 }
 
 Result<void> may_compact(const Context& context, const auth::AuthInfo& user) {
-  if (context.release_does(Change::GrantAndCompactCheckedOnArrival)) return {};
+  if (context.has_correction(Correction::GrantAndCompactCheckedOnArrival)) return {};
   return context.memory.auth.may_administer(user, context.guards);
 }
 
@@ -106,7 +106,7 @@ Result<void> may_change_lease(const Context& context, const auth::AuthInfo& user
     }
     return may_write_lease_keys(context, user, revoke->id);
   }
-  if (!context.release_does(Change::GrantAndCompactCheckedOnArrival) &&
+  if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival) &&
       holds_alternative<rpc::LeaseGrantRequest>(request)) {
     return auth.is_authenticated(user, context.guards);
   }

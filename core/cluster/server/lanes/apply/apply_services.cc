@@ -32,13 +32,13 @@ Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
   VolatileState& memory = context.memory;
   // A lease's remaining TTL survives restarts once all members run 3.6.
   bool persists = false;
-  if (context.release_does(Change::CheckpointsPersistByClusterVersion)) {
+  if (context.has_correction(Correction::CheckpointsPersistByClusterVersion)) {
     persists = !is_older(memory.membership.version(), "3.6.0");
   }
   for (const rpc::LeaseCheckpoint& one : request.checkpoints) {
     const bool exists = memory.lessor.set_checkpoint(memory.backend, one.id, one.remaining_ttl,
                                                      context.now(), persists);
-    if (!context.release_does(Change::CheckpointSkipsMissingLeases) && !exists) {
+    if (!context.has_correction(Correction::CheckpointSkipsMissingLeases) && !exists) {
       return fail(Errc::LeaseNotFound);
     }
   }
@@ -48,8 +48,7 @@ Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
 // The remaining requests never reach this file. A lease's revocation has its own phases in apply_lane.cc.
 template <class Other>
 Outcome apply(Context& /*context*/, const Other& /*request*/) {
-  return fail(Errc::InvalidArgument,
-              "internal error: the apply loop has no handler for this request");
+  return fail(Errc::Internal, "internal error: the apply loop has no handler for this request");
 }
 
 // Returns the hash that the entry carries. An entry of 3.4 has the password instead, and each member hashes it with its
@@ -142,7 +141,7 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
             return done<rpc::AuthRoleRevokePermissionResponse>(store.revoke_permission(rows, r));
           },
           [&](const rpc::AuthenticateRequest&) {
-            return Outcome(fail(Errc::InvalidArgument,
+            return Outcome(fail(Errc::Internal,
                                 "internal error: an Authenticate request reached the apply loop, "
                                 "but passwords are checked before a proposal"));
           },
@@ -223,7 +222,7 @@ void apply_service(Context& context, const rpc::InternalRequest& request) {
           },
           [](const auto&) {
             return Outcome(
-                fail(Errc::InvalidArgument,
+                fail(Errc::Internal,
                      "internal error: a KV request reached the code that applies non-KV requests"));
           },
       },

@@ -22,13 +22,21 @@ void trace_if_slow(Context& context, const raftpb::Entry& entry) {
                          .error = lane.error ? lane.error->detail : std::string(),
                          .committed = memory.raft.log().committed(),
                          .applied = memory.applied,
-                         .consistent = memory.consistent});
+                         .consistent = memory.consistent,
+                         .hashes_prose = context.settings().hashes_prose()});
   if (lane.traces.size() > kTraces) lane.traces.drop_front(1);
   if (!context.effects.noting()) return;
   context.effects.note(text(
       "n{}: apply of entry {} took {} us (committed {}, applied {}, consistent {})",
       context.member.no(), entry.index.value(), took.value() / 1000,
       memory.raft.log().committed().value(), memory.applied.value(), memory.consistent.value()));
+}
+
+Digest ApplyTrace::digest() const {
+  if (hashes_prose || error.empty()) return digest_of_fields(*this);
+  ApplyTrace without_prose = *this;
+  without_prose.error.clear();
+  return digest_of_fields(without_prose);
 }
 
 }  // namespace orrery::server

@@ -40,7 +40,7 @@ bool is_connected(const Context& context, const rpc::Member& member) {
   const VolatileState& memory = context.memory;
   const bool has_external_peers = context.settings().members.others_outside;
   const Nanos since = context.now() - seconds(5).value();
-  if (context.release_does(Change::HealthComesFromStreams) && !has_external_peers) {
+  if (context.has_correction(Correction::HealthComesFromStreams) && !has_external_peers) {
     const PeerStream stream = stream_to(context, member);
     const bool is_exempt = !is_leader(memory) && !stream.was_broken;
     if (!stream.open_since || (!is_exempt && *stream.open_since > since)) return false;
@@ -84,7 +84,7 @@ bool may_remove(const Context& context, NodeId id) {
   bool is_met = has_external_peers || is_leader(context.memory)
                     ? context.memory.active_since.contains(id)
                     : member == nullptr || !member->name.empty();
-  if (context.release_does(Change::HealthComesFromStreams) && !has_external_peers &&
+  if (context.has_correction(Correction::HealthComesFromStreams) && !has_external_peers &&
       member != nullptr) {
     is_met = is_met && stream_to(context, *member).open_since.has_value();
   }
@@ -187,7 +187,7 @@ void promote(Context& context, std::uint64_t no, HandlerLane& handler,
                      {{"learner", match}, {"leader", own}});
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = memory.membership.find(request.id);
-  if (!context.release_does(Change::PromotionIsValidatedWhenApplied)) {
+  if (!context.has_correction(Correction::PromotionIsValidatedWhenApplied)) {
     if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
     if (!member->is_learner) return refuse(handler, Errc::MemberNotLearner);
   }

@@ -55,7 +55,7 @@ void receive_peer_answer(Context& context, const Address& from, const CallAnswer
   const rpc::ResponseHeader* own = rpc::header_of(handler->response);
   std::int64_t revision =
       own->revision != 0 ? own->revision : context.memory.store.current_revision();
-  if (context.release_does(Change::PromotionIsValidatedWhenApplied) &&
+  if (context.has_correction(Correction::PromotionIsValidatedWhenApplied) &&
       holds_alternative<rpc::ClusterRequest>(handler->request)) {
     revision = 0;  // the Cluster service reports no revision
   }

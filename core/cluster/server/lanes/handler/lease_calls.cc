@@ -66,7 +66,7 @@ bool grants(const raftpb::Entry& entry, LeaseId id) {
 
 // The bug is in the gRPC handler. The peer handler for forwarded renewals has always waited.
 bool bug_renews_without_waiting(const ConstContext& context, const HandlerLane& handler) {
-  if (!context.release_does(Change::ForwardedRenewalsWaitForApply)) return true;
+  if (!context.has_correction(Correction::ForwardedRenewalsWaitForApply)) return true;
   return handler.client.kind != Address::Kind::Member;
 }
 
@@ -94,7 +94,7 @@ bool is_grant_under_way(const ConstContext& context, const HandlerLane& handler)
 bool was_replaced(const Context& context) {
   // etcd #15247: the leadership is not checked.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return false;
-  if (!context.release_does(Change::DeposedLeaderRefusesRenewals)) return false;
+  if (!context.has_correction(Correction::DeposedLeaderRefusesRenewals)) return false;
   return is_leader(context.memory) && !context.memory.raft.is_leader();
 }
 

@@ -166,7 +166,7 @@ Result<void> may_call(const Context& context, const auth::AuthInfo& user,
   }
   if (!holds_alternative<rpc::CompactionRequest>(request)) return {};
   if (!context.release_does(Change::AuthenticationRequired)) return {};
-  if (!context.release_does(Change::GrantAndCompactCheckedOnArrival)) return {};
+  if (!context.has_correction(Correction::GrantAndCompactCheckedOnArrival)) return {};
   return context.memory.auth.may_administer(user, context.guards);
 }
 

@@ -1,0 +1,32 @@
+// Names the corrections of Orrery's own earlier mistakes. Every etcd release behaves as the corrected code does, so
+// `if (has_correction(Correction::Name))` is always true in a new run. The other branch exists only so that runs saved
+// by an earlier Orrery replay exactly. compat/legacy/correction_table.cc has each correction's server model.
+#pragma once
+
+#include <cstdint>
+
+#include "base/switches/switch_sets.h"
+
+namespace orrery::switches {
+
+// NOLINTNEXTLINE(performance-enum-size): the type must not limit the number of corrections
+enum class Correction : std::uint16_t {
+  GrantAndCompactCheckedOnArrival,
+  DeposedLeaderRefusesRenewals,
+  ForwardedRenewalsWaitForApply,
+  CheckpointSkipsMissingLeases,
+  CheckpointsPersistByClusterVersion,
+  ReopensSilentStreams,
+  HeaderHasAppliedTerm,
+  StatusIgnoresInstalledSnapshots,
+  PromotionIsValidatedWhenApplied,
+  HealthComesFromStreams,
+  JoinChecksCluster,
+  EmptyBackendIsRecreated,
+  OlderBinaryExits,
+  AsksOnlyInitialMembers,
+  RemovedMemberClosesFiles,
+  EmptyBackendRecoversFromLog,
+};
+
+}  // namespace orrery::switches

@@ -1,0 +1,86 @@
+#include "compat/legacy/correction_table.h"
+
+#include <array>
+
+#include "base/switches/corrections.h"
+
+namespace orrery::server {
+namespace {
+
+// Paths are below server/ in etcd 3.6.
+constexpr std::array kCorrectionRows{
+    CorrectionRow{
+        Correction::GrantAndCompactCheckedOnArrival, "GrantAndCompactCheckedOnArrival", 2,
+        "etcdserver/v3_server.go (requireAuthInfo)",
+        "Any check of who grants a lease or compacts is made before the proposal, not when "
+        "the entry is applied."},
+    CorrectionRow{
+        Correction::DeposedLeaderRefusesRenewals, "DeposedLeaderRefusesRenewals", 2, "#15247",
+        "Unless it has that bug, a leader that Raft has already deposed refuses lease renewals."},
+    CorrectionRow{Correction::ForwardedRenewalsWaitForApply, "ForwardedRenewalsWaitForApply", 2,
+                  "lease/leasehttp/http.go (ServeHTTP)",
+                  "A renewal that a follower forwards waits for the leader's apply loop, even in "
+                  "releases with #13690."},
+    CorrectionRow{Correction::CheckpointSkipsMissingLeases, "CheckpointSkipsMissingLeases", 2,
+                  "etcdserver/apply/apply.go (LeaseCheckpoint)",
+                  "A checkpoint entry continues past a lease that no longer exists."},
+    CorrectionRow{
+        Correction::CheckpointsPersistByClusterVersion, "CheckpointsPersistByClusterVersion", 2,
+        "lease/lessor.go (shouldPersistCheckpoints)",
+        "A lease's remaining TTL is stored once the cluster version is 3.6, and is read back "
+        "at every start."},
+    CorrectionRow{
+        Correction::ReopensSilentStreams, "ReopensSilentStreams", 2,
+        "etcdserver/api/rafthttp/stream.go (dial)",
+        "A learner that hears from no peer reopens its streams, which is how it learns that "
+        "it was removed."},
+    CorrectionRow{
+        Correction::HeaderHasAppliedTerm, "HeaderHasAppliedTerm", 2,
+        "etcdserver/api/v3rpc/header.go (fill)",
+        "A response header has the term of the last applied entry, not Raft's current term."},
+    CorrectionRow{
+        Correction::StatusIgnoresInstalledSnapshots, "StatusIgnoresInstalledSnapshots", 2,
+        "etcdserver/server.go (applySnapshot)",
+        "The applied index in Status moves with entries, but not when a snapshot is installed."},
+    CorrectionRow{
+        Correction::PromotionIsValidatedWhenApplied, "PromotionIsValidatedWhenApplied", 3,
+        "etcdserver/server.go (promoteMember)",
+        "Whether a promoted member exists and is a learner is checked when the entry is applied."},
+    CorrectionRow{
+        Correction::HealthComesFromStreams, "HealthComesFromStreams", 3,
+        "etcdserver/util.go (isConnectedSince)",
+        "A membership change counts a peer as connected if its stream has been open for five "
+        "seconds, on followers too."},
+    CorrectionRow{Correction::JoinChecksCluster, "JoinChecksCluster", 3,
+                  "etcdserver/bootstrap.go (bootstrapExistingClusterNoWAL)",
+                  "A joining member starts only if a peer lists it and the cluster version is not "
+                  "above its own."},
+    CorrectionRow{
+        Correction::EmptyBackendIsRecreated, "EmptyBackendIsRecreated", 3,
+        "storage/backend/backend.go (newBackend)",
+        "A backend file of size 0 is initialized as a new one, which the log then fills."},
+    CorrectionRow{
+        Correction::OlderBinaryExits, "OlderBinaryExits", 4,
+        "etcdserver/version/downgrade.go (MustDetectDowngrade)",
+        "A member whose release is below its stored cluster version exits with an error."},
+    CorrectionRow{
+        Correction::AsksOnlyInitialMembers, "AsksOnlyInitialMembers", 4,
+        "etcdserver/cluster_util.go (isMemberBootstrapped)",
+        "An initial member without data asks only the other initial members whether it has "
+        "run before."},
+    CorrectionRow{Correction::RemovedMemberClosesFiles, "RemovedMemberClosesFiles", 4,
+                  "etcdserver/server.go (Cleanup)",
+                  "A removed member closes its files, and so remembers its removal at a restart."},
+    CorrectionRow{Correction::EmptyBackendRecoversFromLog, "EmptyBackendRecoversFromLog", 4,
+                  "etcdserver/bootstrap.go (bootstrapBackend)",
+                  "A backend that is rebuilt from the log gets the cluster's version, and "
+                  "--force-new-cluster can start from one."},
+};
+
+}  // namespace
+
+std::span<const CorrectionRow> correction_table() {
+  return kCorrectionRows;
+}
+
+}  // namespace orrery::server

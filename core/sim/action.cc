@@ -81,9 +81,9 @@ std::optional<RunLane> read_lane(std::string_view whose, std::string_view word) 
   const auto no = whole_number(kind_name == name ? "0" : digits);
   if (!member || !no) return std::nullopt;
   LaneId lane{.no = *no};
-  if (choice == "control") lane.choice = 1;
-  if (choice == "response") lane.choice = 2;
-  if (choice == "progress") lane.choice = 3;
+  for (std::uint8_t one = 0; one < server::kSendCases; ++one) {
+    if (server::case_of({.choice = one}) == choice) lane.choice = one;
+  }
   for (std::uint8_t kind = 0; kind < server::kLaneKinds; ++kind) {
     lane.kind = static_cast<LaneKind>(kind);
     if (server::to_text(lane.kind) == kind_name) return RunLane{.member = *member, .lane = lane};

@@ -10,7 +10,7 @@ namespace orrery::fuzz {
 namespace {
 
 constexpr std::uint64_t kProgramMoves = 8;
-constexpr std::uint64_t kDuplicatingMove = 0;
+constexpr std::uint64_t kDuplicatingMove = 0;  // the position of duplicate_messages in kMoves
 // Long enough for a message, a disk write and the reply.
 constexpr Nanos kRoundTrip = millis(4);
 
@@ -28,15 +28,18 @@ void ProgramScenario::play_move(std::uint64_t move) {
       &ProgramScenario::delay_votes,        &ProgramScenario::restart_between_rivals,
       &ProgramScenario::disturb_links,      &ProgramScenario::leave_follower_behind,
       &ProgramScenario::fail_power,         &ProgramScenario::read_around_election};
-  const auto at = static_cast<std::size_t>(move % kProgramMoves);
-  if (at == kDuplicatingMove && !options_.duplicates_messages) return change_leaders();
-  if (at == 3 && move / kProgramMoves % 2 == 1) return restart_after_vote();
+  const auto play = kMoves[static_cast<std::size_t>(move % kProgramMoves)];
+  if (play == &ProgramScenario::duplicate_messages && !options_.duplicates_messages)
+    return change_leaders();
+  const bool is_odd_round = move / kProgramMoves % 2 == 1;
+  if (play == &ProgramScenario::restart_between_rivals && is_odd_round) return restart_after_vote();
   // The election moves have few variations, so later seeds spend part of their time on what no move foresees.
-  const bool is_narrow = at == 2 || at == 7;
+  const bool is_narrow =
+      play == &ProgramScenario::delay_votes || play == &ProgramScenario::read_around_election;
   if (is_narrow && move > kProgramMoves && chance(50)) {
     return chance(50) ? inject_random_faults() : change_leaders();
   }
-  (this->*kMoves[at])();
+  (this->*play)();
 }
 
 // Leaders in a row are partitioned, each with entries that no other member has (Figures 7 and 8).

@@ -15,7 +15,7 @@ namespace {
 // Returns the number of cases of a stream's send loop. The ticker's case is the last.
 std::uint8_t stream_cases(const VolatileState& memory, std::uint64_t stream) {
   const StreamLane* lane = memory.streams.find(stream);
-  return lane == nullptr || lane->progress_every != Nanos(0) ? 4 : 3;
+  return lane == nullptr || lane->progress_every != Nanos(0) ? kSendCases : kSendCases - 1;
 }
 
 Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
@@ -24,7 +24,7 @@ Readiness stream_readiness(const ConstContext& context, const LaneId& lane) {
     return kBlocked;
   }
   if (lane.kind == LaneKind::StreamRecv) return stream_recv_readiness(context, *stream);
-  return stream_send_readiness(context, lane.no, *stream, lane.choice);
+  return stream_send_readiness(context, lane.no, *stream, lane.send_case());
 }
 
 Readiness lane_readiness(const ConstContext& context, const LaneId& lane) {
@@ -86,7 +86,7 @@ void run_lane(Context& context, const LaneId& lane) {
     case LaneKind::Corruption: return run_corruption(context);
     case LaneKind::Handler: return run_handler(context, lane.no);
     case LaneKind::StreamRecv: return run_stream_recv(context, lane.no);
-    case LaneKind::StreamSend: return run_stream_send(context, lane.no, lane.choice);
+    case LaneKind::StreamSend: return run_stream_send(context, lane.no, lane.send_case());
     case LaneKind::Transport: return run_transport(context, lane.no);
     case LaneKind::Disk:
     case LaneKind::Timer: return;  // only external nodes have these

@@ -38,7 +38,7 @@ std::string_view to_text(LaneKind kind) {
 std::string_view case_of(const LaneId& send_lane) {
   static constexpr auto kCases =
       std::to_array<std::string_view>({"event", "control", "response", "progress"});
-  return kCases[send_lane.choice % 4];
+  return kCases[send_lane.choice % kSendCases];
 }
 
 std::string to_text(const LaneId& lane) {

@@ -55,10 +55,16 @@ constexpr std::size_t kFixedLanes = 17;  // the kinds before Handler exist once 
 
 std::string_view to_text(LaneKind kind);
 
+// The cases of the select in a stream's send loop (watch/stream_lanes.h). Digests fix their order.
+enum class SendCase : std::uint8_t { Event, Control, Response, Progress };
+constexpr std::uint8_t kSendCases = 4;
+
 struct LaneId {
   LaneKind kind = LaneKind::Node;
   std::uint64_t no = 0;     // of the handler, stream or client; 0 if the kind has one lane
-  std::uint8_t choice = 0;  // the select case, for a stream's send loop
+  std::uint8_t choice = 0;  // a SendCase, for a stream's send loop
+
+  SendCase send_case() const { return static_cast<SendCase>(choice); }
 
   ORRERY_FIELDS(kind, no, choice);
   friend auto operator<=>(const LaneId&, const LaneId&) = default;

@@ -92,6 +92,17 @@ TEST(PlainCode, TheCodeOfADisabledBugIsFoldedWithItsCommentAndCanBeExpanded) {
   EXPECT_EQ(plain(code, looked_at), plain(code, with_all_bugs()));
 }
 
+TEST(PlainCode, TheCodeBeforeACorrectionLeavesNoMarkerUnlessAnOldRunIsShown) {
+  const std::string code =
+      "  a();\n"
+      "  if (!context.has_correction(Correction::HeaderHasAppliedTerm)) old();\n"
+      "  if (context.has_correction(Correction::JoinChecksCluster)) check();\n";
+  EXPECT_EQ(plain(code), "2|  a();\n4|  check();\n");
+  FoldOptions old_run = without_bugs();
+  old_run.behavior.corrections = {};
+  EXPECT_EQ(plain(code, old_run), "2|  a();\n3|  old();[+]\n4|  [+]\n");
+}
+
 TEST(PlainCode, OnlyTheBranchTakenWithBugsOffAndRulesOnIsShown) {
   EXPECT_EQ(
       plain("  if (has_bug(Bug::TxnEndBeforePanic)) {\n    a();\n  } else {\n    b();\n  }\n"),

@@ -65,7 +65,8 @@ void add_member(const sim::World& world, const Member& member, std::vector<State
                    text("{} synced, {} unsynced, {} in all", memory.watches.synced().size(),
                         memory.watches.unsynced().size(), memory.watches.watchers().size()));
   for (const server::LaneId& lane : sim::member_lanes(member)) {
-    if (lane.kind == server::LaneKind::StreamSend && lane.choice != 2) continue;
+    if (lane.kind == server::LaneKind::StreamSend && lane.send_case() != server::SendCase::Response)
+      continue;
     out.emplace_back(text("{} lane {}", n, server::to_text(lane)),
                      server::position_of(member, lane));
   }

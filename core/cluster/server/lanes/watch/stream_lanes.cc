@@ -11,10 +11,6 @@
 namespace orrery::server {
 namespace {
 
-constexpr std::uint8_t kEvent = 0;
-constexpr std::uint8_t kControl = 1;
-constexpr std::uint8_t kProgress = 3;
-
 watch::StreamContext stream_context(const Context& context) {
   return {.header = header(context, context.memory.store.current_revision())};
 }
@@ -178,17 +174,17 @@ void run_stream_recv(Context& context, std::uint64_t no) {
 }
 
 Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
-                                const StreamLane& lane, std::uint8_t choice) {
+                                const StreamLane& lane, SendCase choice) {
   if (!context.guards(!lane.closing, "the client has not closed the stream")) return kBlocked;
   const bool sending = !lane.stream.outbox.empty();
-  if (choice == kProgress) {
+  if (choice == SendCase::Progress) {
     const bool is_requested = lane.next_progress != Nanos(0);
     if (!context.guards(is_requested, "a watcher wants to hear of progress unasked"))
       return kBlocked;
     return context.guards(!sending, "the last response has gone out") ? ready_at(lane.next_progress)
                                                                       : kBlocked;
   }
-  if (choice != kEvent && choice != kControl) {
+  if (choice == SendCase::Response) {
     if (!context.guards(sending, "a response is ready to go out")) return kBlocked;
     const Http2Connection* connection = context.memory.connections.find(lane.client.no);
     const bool has_capacity =
@@ -196,7 +192,7 @@ Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
     return ready_if(has_capacity);
   }
   if (!context.guards(!sending, "the last response has gone out")) return kBlocked;
-  if (choice == kEvent) {
+  if (choice == SendCase::Event) {
     return ready_if(context.guards(context.memory.watches.has_event(watch::StreamId(no)),
                                    "the event channel has a batch"));
   }
@@ -204,22 +200,22 @@ Readiness stream_send_readiness(const ConstContext& context, std::uint64_t no,
       context.guards(!lane.stream.control.empty(), "the control channel has a response"));
 }
 
-void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {
+void run_stream_send(Context& context, std::uint64_t no, SendCase choice) {
   context.trace_call();
   VolatileState& memory = context.memory;
   StreamLane* lane = memory.streams.edit(no);
   check(lane != nullptr, "the stream is open");
   context.member.touch_stream(no);
-  if (choice == kEvent) {
+  if (choice == SendCase::Event) {
     const auto previous = [&](const Blob& key, std::int64_t revision) {
       const auto found = memory.store.find(memory.backend, backend::View::Read, key, revision);
       return found ? *found : std::nullopt;
     };
     watch::take_event(lane->stream, memory.watches, stream_context(context), previous,
                       context.guards);
-  } else if (choice == kControl) {
+  } else if (choice == SendCase::Control) {
     watch::take_control(lane->stream, context.guards);
-  } else if (choice == kProgress) {
+  } else if (choice == SendCase::Progress) {
     tick(context, *lane);
   } else {
     send_response(context, *lane);

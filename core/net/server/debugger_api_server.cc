@@ -128,7 +128,7 @@ void SteppedServer::submit(script::Interpreter& interpreter, const RpcEvent& eve
                            std::vector<std::string>& lines) {
   const auto action = calls_.action_for(event, interpreter.live_world());
   if (!action) {
-    const CallId call_id = visit([](const auto& held) { return held.ticket; }, event);
+    const CallId call_id = visit([](const auto& held) { return held.call_id; }, event);
     dispatcher_.on_response({.ticket = call_id, .error = action.error()}, interpreter.live_world());
     return;
   }

@@ -214,7 +214,7 @@ void ClassroomClient::keep() {
   if (session_->is_busy()) return later_.start(kKeepAfter);
   QElapsedTimer taken;
   taken.start();
-  session_->keep_record();
+  session_->lab_player().keep_record();
   const LeftLab lab = session_->left_lab();
   const bool has_run = lab.title.isEmpty() && !is_untouched(session_->timeline());
   if (has_run) save(path(last_run_file_name));

@@ -202,7 +202,7 @@ void MainWindow::report_findings() {
 }
 
 void MainWindow::open_lab(const QString& folder, std::size_t part) {
-  if (open(folder) && part > 0) session_->begin_part(part);
+  if (open(folder) && part > 0) session_->lab_player().begin_part(part);
 }
 
 void MainWindow::ask_what_to_open(const QString& folder) {
@@ -331,7 +331,7 @@ void MainWindow::recover_runs(const QStringList& files) {
 // Plays the script to its end, so that the banner shows any violation.
 void MainWindow::play_script(const QString& path) {
   if (!open(path)) return;
-  while (session_->continue_lab()) {
+  while (session_->lab_player().continue_lab()) {
   }
 }
 

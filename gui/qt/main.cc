@@ -205,7 +205,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   if (!given.isEmpty() && !window.open(given)) return complain(window.notices().text());
   const QString home = q(platform::data_home());
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
-  if (order.stop && *order.stop > 0) session.begin_part(*order.stop - 1);
+  if (order.stop && *order.stop > 0) session.lab_player().begin_part(*order.stop - 1);
   if (order.view) window.show_view(*order.view);
   window.ask_before_losing();
   window.show();

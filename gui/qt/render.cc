@@ -19,18 +19,19 @@ namespace {
 constexpr int kIntoTheShow = 1'600;
 
 bool go_on(Session& session) {
-  if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
-  return session.continue_lab();
+  if (session.lab().waits_for_answer())
+    session.lab_player().answer_lab(session.lab().question->right);
+  return session.lab_player().continue_lab();
 }
 
 // Plays to the end of a part, counted from 0. Its length is known only after playing past it once.
 void play_part(Session& session, std::size_t part) {
   const auto is_there = [&] { return session.lab().part() == part && !session.lab().is_over(); };
-  session.begin_part(part);
+  session.lab_player().begin_part(part);
   std::size_t turns = 0;
   while (go_on(session) && is_there()) ++turns;
   if (session.lab().part() == part) return;
-  session.begin_part(part);
+  session.lab_player().begin_part(part);
   for (; turns > 0; --turns) go_on(session);
 }
 
@@ -187,13 +188,14 @@ Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder
   MainWindow window(&session, theme);
   show(window, order);
   std::size_t parts = 0;
-  while (session.continue_lab()) {
+  while (session.lab_player().continue_lab()) {
     settle_events();
     const QString file =
         QStringLiteral("%1/%2.png").arg(folder).arg(++parts, 2, 10, QLatin1Char('0'));
     if (!window.grab().save(file))
       return fail(Errc::InvalidArgument, "cannot write " + file.toStdString());
-    if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
+    if (session.lab().waits_for_answer())
+      session.lab_player().answer_lab(session.lab().question->right);
   }
   return parts;
 }

@@ -173,9 +173,10 @@ void MainWindow::add_lab_commands() {
     shell().raise_panel(q(kGuidePanel));
     guide().go_on();
   });
-  act("Restart this part of the lab", "Ctrl+L", [this] { session_->begin_task_again(); });
+  act("Restart this part of the lab", "Ctrl+L",
+      [this] { session_->lab_player().begin_task_again(); });
   act("Show a solution (forfeits this part's points)", "Ctrl+Shift+L",
-      [this] { session_->show_way(); });
+      [this] { session_->lab_player().show_way(); });
   act("Your score in the lab", "Ctrl+R", [this] { show_view(WindowView::Result); });
 }
 

@@ -48,7 +48,7 @@ void MainWindow::remember_settings() {
   played_ = parts_done_by_lab();
   last_lab_ = settings.value(u"lab"_s).toString();
   last_part_ = settings.value(u"part"_s).toULongLong();
-  session_->keep_records();
+  session_->lab_player().keep_records();
   session_->trace_in_slices();
   show_record();
 }

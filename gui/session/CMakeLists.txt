@@ -1,7 +1,8 @@
 # The controller that both front ends share. It must stay free of Qt, because it is also compiled to WebAssembly.
 add_library(orrery_session STATIC
-  controller.cc controller_lab.cc controller_lab_input.cc controller_lab_secrets.cc controller_open.cc
-  controller_record.cc controller_runs.cc controller_time.cc lab.cc layouts.cc open_run.cc status_text.cc violation_script.cc)
+  controller.cc controller_open.cc controller_runs.cc controller_time.cc lab.cc lab_player.cc lab_player_input.cc
+  lab_player_record.cc lab_player_secrets.cc layouts.cc long_work.cc open_run.cc run_index.cc run_list.cc selection.cc
+  status_text.cc violation_script.cc)
 orrery_unity(orrery_session)
 orrery_precompiled(orrery_session)
 target_link_libraries(orrery_session

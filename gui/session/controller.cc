@@ -6,42 +6,31 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "gui/scene/queries/creating_step.h"
-#include "gui/scene/queries/inspect.h"
-#include "gui/scene/queries/invariant_status.h"
-#include "gui/scene/queries/member_status.h"
 #include "script/console/syntax/parser.h"
 
 namespace orrery::gui {
-namespace {
-
-constexpr std::size_t kSelectionHistory = 200;
-
-}  // namespace
 
 Controller::Controller(Policy policy)
     : policy_(policy),
-      own_run_(std::make_unique<course::FileSession>()),
-      run_(own_run_.get()),
+      work_([this](std::uint64_t done, std::uint64_t all) { report_progress(done, all); }),
       base_(world()) {
-  current_ = add_document({.saved = version_of(interpreter())});
-  steps_.update(timeline());
-  branch_summary_.follow(timeline(), 1);
+  index_.follow();
 }
 
 Controller::~Controller() = default;
 
 bool Controller::execute(std::string_view line) {
   const std::string command(trimmed(line));
-  if (command.empty() || busy_) return false;
+  if (command.empty() || is_busy()) return false;
   say(LineKind::Command, command);
   add_to_history(command);
   const CursorPosition before = stand();
-  const RunId run_before = current_;
+  const RunId run_before = document().id;
   const bool done = perform(command);
-  checks_.reset();  // `always` adds an invariant without changing the world
-  if (current_ == run_before && stand() != before) undo_stack_.push_back(before);
+  index_.forget_checks();  // `always` adds an invariant without changing the world
+  if (document().id == run_before && stand() != before) document().undo_stack.push_back(before);
   notify(Change::Console);
-  if (const auto guidance = std::exchange(pending_guidance_, {})) guide(*guidance);
+  lab_player_.follow_guidance();
   return done;
 }
 
@@ -54,16 +43,14 @@ bool Controller::perform(const std::string& line) {
     complain(command.error());
     return false;
   }
-  if (const auto taken = take_lab_input(*command)) return *taken;
-  if (lab_.task) note_place();
+  if (const auto taken = lab_player_.take_input(*command)) return *taken;
+  lab_player_.before_command();
   script::Outcome outcome = run(*command, line);
-  if (const auto* guidance = get_if<script::Guidance>(&outcome.demand))
-    pending_guidance_ = *guidance;
-  if (lab_.task && !pending_guidance_) note_operation(*command);
+  lab_player_.after_command(*command, outcome);
   const bool is_new_run = separate_replaced(*command);
   serve_demand(*command, outcome);
   show(outcome);
-  for (const std::string& one : poll_clients(run_->interpreter())) say(LineKind::Note, one);
+  for (const std::string& one : poll_clients(session().interpreter())) say(LineKind::Note, one);
   if (is_new_run) return !outcome.error.has_value();
   moved(before);
   announce_runs();
@@ -77,12 +64,12 @@ bool Controller::perform(const std::string& line) {
 
 script::Outcome Controller::run(const script::Command& command, const std::string& line) {
   become_busy();
-  run_->interpreter().set_look_up(&Controller::keeps_going, this);
-  run_->set_progress_callback(progress_callback());
-  run_->grant(capabilities());
-  run_->interpreter().set_before_adopt(&Controller::keep_replaced, this);
-  script::Outcome outcome = run_->execute(command, line);
-  run_->interpreter().set_before_adopt(nullptr, nullptr);
+  session().interpreter().set_look_up(&LongWork::keeps_going, &work_);
+  session().set_progress_callback(progress_callback());
+  session().grant(capabilities());
+  session().interpreter().set_before_adopt(&Controller::keep_replaced, this);
+  script::Outcome outcome = session().execute(command, line);
+  session().interpreter().set_before_adopt(nullptr, nullptr);
   if (replaced_) replaced_->interpreter().set_before_adopt(nullptr, nullptr);
   become_idle();
   return outcome;
@@ -90,7 +77,7 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
 
 void Controller::serve_demand(const script::Command& command, script::Outcome& outcome) {
   if (const auto* request = get_if<script::Listen>(&outcome.demand)) {
-    const auto done = listen(*request, run_->interpreter());
+    const auto done = listen(*request, session().interpreter());
     if (done) outcome.add(script::Piece::Kind::Output, *done + "\n");
     if (!done) outcome.error = done.error();
   }
@@ -103,9 +90,9 @@ void Controller::serve_demand(const script::Command& command, script::Outcome& o
 }
 
 void Controller::serve_clients() {
-  if (busy_) return;
+  if (is_busy()) return;
   const Place before = place();
-  const std::vector<std::string> lines = poll_clients(run_->interpreter());
+  const std::vector<std::string> lines = poll_clients(session().interpreter());
   for (const std::string& one : lines) say(LineKind::Note, one);
   moved(before);
   announce_runs();
@@ -137,7 +124,7 @@ bool Controller::refuse(std::string description) {
 }
 
 bool Controller::execute_quietly(const std::string& line) {
-  if (busy_) return false;
+  if (is_busy()) return false;
   const std::uint64_t printed = printed_;
   const bool done = perform(line);
   if (printed_ != printed) notify(Change::Console);
@@ -150,11 +137,11 @@ void Controller::echo(const std::string& line) {
 }
 
 void Controller::scrub(std::size_t position) {
-  if (busy_) return;
+  if (is_busy()) return;
   const Place before = place();
   const std::string line = text("jump {}", std::min(position, branch().length()));
   const auto jump = script::parse_command_text("", line);
-  if (!jump || run_->execute(*jump, line).error) return;
+  if (!jump || session().execute(*jump, line).error) return;
   moved(before);
 }
 
@@ -166,7 +153,7 @@ Controller::Place Controller::place() const {
 }
 
 void Controller::moved(const Place& before) {
-  check_task_later();
+  lab_player_.check_task_later();
   // A world from a replaced timeline is no base for comparison: its entries would appear to be lost.
   const bool is_another_run =
       is_another_run_ || (before.position > 0 && timelines_ != interpreter().timelines());
@@ -175,9 +162,8 @@ void Controller::moved(const Place& before) {
   const bool grown = forget_old_timeline() || !is_same_line;
   if (is_same_line && !grown && now.position == before.position) return;
   if (grown) {
-    has_strayed_ = true;
-    steps_.update(timeline());
-    follow_story();
+    document().has_strayed = true;
+    index_.follow();
   }
   if (!pinned_) {
     // Going forward, views highlight all that the action changed; going back, only the step that led here.
@@ -190,12 +176,13 @@ void Controller::moved(const Place& before) {
                                    ? scene::StepMark()
                                    : scene::mark_of(timeline().action_before(now.position));
   const bool is_hit = last.kind == scene::StepKind::Fault && last.owner != 0;
-  follower_.follow(pinned_ ? before.world : base_, world(), is_hit ? last.owner : default_member());
+  follower_.follow(pinned_ ? before.world : base_, world(),
+                   is_hit ? last.owner : default_member(world()));
   forget_derived();
   if (const std::size_t headline = cursor_narration().position; headline != 0 && !is_hit) {
     follower_.follow_action(timeline().action_before(headline));
   }
-  drop_stale_selection();
+  if (selection_.drop_if_gone(world())) notify(Change::Selection);
   if (grown) notify(Change::History);
   notify(Change::Cursor);
 }
@@ -210,26 +197,16 @@ bool Controller::forget_old_timeline() {
 }
 
 void Controller::forget_timeline() {
-  ++runs_;
+  ++run_changes_;
   timelines_ = interpreter().timelines();
-  steps_ = {};
-  branch_summary_ = {};
-  sampler_ = {};
-  requests_ = {};
+  index_.reset();
   follower_ = {};
-}
-
-// A key press must not act on a selected message that has since been delivered.
-void Controller::drop_stale_selection() {
-  if (selected_.kind == scene::Ref::Kind::Nothing || scene::is_there(world(), selected_)) return;
-  selected_ = {};
-  notify(Change::Selection);
 }
 
 void Controller::forget_derived() {
   tells_exact_step_ = false;
   cursor_narration_.reset();
-  checks_.reset();
+  index_.forget_checks();
 }
 
 // Acting in the past keeps the old future on its branch, and the user needs to know how to get back to it.
@@ -242,47 +219,25 @@ void Controller::announce_branch() {
 }
 
 void Controller::select(const scene::Ref& ref) {
-  const bool unpins = ref == scene::Ref() && pinned_member_ != 0;
-  if (selected_ == ref && !unpins) return;
-  if (ref.kind != scene::Ref::Kind::Nothing) {
-    if (selections_.size() == kSelectionHistory) selections_.erase(selections_.begin());
-    selections_.resize(std::min(selections_end_, selections_.size()));
-    selections_.push_back(ref);
-    selections_end_ = selections_.size();
-  }
-  show_selected(ref);
+  if (selection_.select(ref)) notify(Change::Selection);
 }
 
-// Items that do not exist at the cursor are skipped.
 bool Controller::look_again(int by) {
-  const bool is_left = by < 0 && selected_.kind == scene::Ref::Kind::Nothing;
-  std::size_t at = is_left ? selections_end_ + 1 : selections_end_;
-  while (by < 0 ? at > 1 : at < selections_.size()) {
-    at = by < 0 ? at - 1 : at + 1;
-    const scene::Ref& ref = selections_[at - 1];
-    if (ref == selected_ || !scene::is_there(world(), ref)) continue;
-    selections_end_ = at;
-    show_selected(scene::Ref(ref));
-    return true;
-  }
-  return false;
+  if (!selection_.move(by, world())) return false;
+  notify(Change::Selection);
+  return true;
+}
+
+scene::Choices Controller::choices_for(const scene::Ref& item) const {
+  scene::Choices out = scene::choices_for(world(), item);
+  lab_player_.remove_forbidden(out.rows);
+  return out;
 }
 
 bool Controller::go_to_origin(const scene::Ref& ref) {
   const auto origin = scene::origin_of(timeline(), ref);
   return origin ? jump(*origin)
                 : refuse("The selected item was not created by any step up to the current one.");
-}
-
-void Controller::show_selected(const scene::Ref& ref) {
-  selected_ = ref;
-  // Selecting a message keeps the chosen member; clearing the selection clears it.
-  if (ref.kind != scene::Ref::Kind::Message &&
-      (ref.member != 0 || ref.kind == scene::Ref::Kind::Nothing)) {
-    member_ = ref.member;
-  }
-  if (ref.kind == scene::Ref::Kind::Member || ref == scene::Ref()) pinned_member_ = ref.member;
-  notify(Change::Selection);
 }
 
 void Controller::set_detail(scene::StepGranularity detail) {
@@ -304,45 +259,13 @@ void Controller::unpin_base() {
   notify(Change::Cursor);
 }
 
-const std::vector<scene::CheckStatus>& Controller::checks() const {
-  if (checks_) return *checks_;
-  checks_ = scene::lights_of(run_->interpreter(), hashes_);
-  return *checks_;
-}
-
-std::uint32_t Controller::chosen_member() const {
-  return member_ <= world().member_count() ? member_ : 0;
-}
-
 std::uint32_t Controller::shown_member() const {
-  return chosen_member() != 0 ? chosen_member() : default_member();
+  return chosen_member() != 0 ? chosen_member() : default_member(world());
 }
 
 std::uint32_t Controller::member_for(scene::MemberTopic topic, const scene::Ref& selected,
                                      std::uint32_t pinned) const {
-  return follower_.member_for(topic, world(), {default_member(), pinned, selected});
-}
-
-std::uint32_t Controller::default_member() const {
-  std::uint32_t shown = 1;
-  int best = 0;
-  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    if (!world().member(no).up()) continue;
-    // Watchers live on one member, which is often a follower. On any other, two of the four views would be empty.
-    const server::VolatileState& state = world().member(no).running();
-    const int rank =
-        1 + (scene::live_watcher_count(&state) == 0 ? 0 : 2) + (state.raft.is_leader() ? 1 : 0);
-    if (rank > best) {
-      shown = no;
-      best = rank;
-    }
-  }
-  return shown;
-}
-
-std::string Controller::hash_badge(std::uint32_t member) const {
-  const auto hash = hashes_.hash(world(), member);
-  return hash ? text("{:04x}", *hash & 0xffffU) : std::string();
+  return follower_.member_for(topic, world(), {default_member(world()), pinned, selected});
 }
 
 }  // namespace orrery::gui

@@ -1,14 +1,16 @@
-// Controller is the debugger's state machine: the open runs, and the current one's timeline, cursor, selection, undo
-// history and lab. It uses no toolkit. The Qt application (gui/qt/session) and the web app (gui/browser/core) each
-// derive from it and supply output, notifications and scheduling.
+// Controller runs the user's commands on the current run, moves its cursor, and tells the front end what has changed.
+// It uses no toolkit. The Qt application (gui/qt/session) and the web app (gui/browser/core) each derive from it and
+// supply output, notifications and scheduling.
 //
 // Every action, whether typed or clicked, is a line of the command language, so everything can be scripted and
 // replayed. Notifications carry no data: views read world() and base() themselves. A long command polls the
 // front end, which may repaint or stop it; other actions are refused until it ends.
 //
-// The implementation is split by subject: controller.cc (commands and selection), controller_time.cc (step,
-// play, undo), controller_open.cc (files and long work), controller_runs.cc (open runs and saving),
-// controller_lab.cc (a lab's parts), controller_lab_input.cc (answers and hints) and controller_record.cc (its record).
+// The other jobs have a class each: RunList (open runs), LabPlayer, Selection, RunIndex (facts about the whole run)
+// and LongWork.
+//
+// in: controller.cc (commands), controller_time.cc (step, play, undo), controller_open.cc (files) and
+// controller_runs.cc (changing the current run).
 #pragma once
 
 #include <functional>
@@ -18,21 +20,17 @@
 #include <string_view>
 #include <vector>
 
-#include "base/progress_callback.h"
 #include "course/file_session.h"
-#include "course/grade.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/base/picture.h"
 #include "gui/scene/base/scene.h"
 #include "gui/scene/base/step_granularity.h"
-#include "gui/scene/queries/cluster_checks.h"
-#include "gui/scene/queries/metric_samples.h"
-#include "gui/scene/queries/step_index.h"
-#include "gui/scene/requests/request_facts.h"
 #include "gui/scene/views/view_registry.h"
-#include "gui/session/lesson.h"
-#include "gui/session/open_run.h"
-#include "sim/narration/branch_summary.h"
+#include "gui/session/lab_player.h"
+#include "gui/session/long_work.h"
+#include "gui/session/run_index.h"
+#include "gui/session/run_list.h"
+#include "gui/session/selection.h"
 
 namespace orrery::gui {
 
@@ -42,7 +40,7 @@ class Controller : public scene::RunFacts {
   Controller& operator=(const Controller&) = delete;
   ~Controller() override;
 
-  // -- Actions. Each returns whether it succeeded; complaint() has the reason if it did not.
+  // -- Actions. Each returns whether it succeeded; error_message() has the reason if it did not.
   bool execute(std::string_view line);
   // Runs a line without echoing it or making it an undo step. The caller echoes a summary with echo().
   bool execute_quietly(const std::string& line);
@@ -70,7 +68,7 @@ class Controller : public scene::RunFacts {
   // Moves through the selection history: -1 is the previous selection and 1 the next.
   bool look_again(int by);
   // Goes to the step that created the selected item, or the given one.
-  bool go_to_origin() { return go_to_origin(selected_); }
+  bool go_to_origin() { return go_to_origin(selected()); }
   bool go_to_origin(const scene::Ref& ref);
   // Goes to the step that violated an invariant, selects the member that took it, and narrates exactly that step.
   bool go_to_violation(std::size_t position);
@@ -85,6 +83,8 @@ class Controller : public scene::RunFacts {
   // Accepts a lab or a script. `record_file` replaces the user's usual record, and selects its student's variant.
   Result<void> open_lab(const std::string& path, Stepping stepping = Stepping::Script,
                         const std::string& record_file = {});
+  // Reopens a lab and replays the recorded commands of the bookmarked part.
+  Result<void> return_to(const LabBookmark& left, const std::string& record_file = {});
   // Opens an autosaved run, as edited and without a file.
   Result<void> recover(const std::string& file);
   // Opens a run that exists nowhere else, such as a shrunk one.
@@ -95,8 +95,8 @@ class Controller : public scene::RunFacts {
   void explore();
 
   // -- Open runs
-  std::vector<OpenRun> open_runs() const;
-  OpenRun current_run() const;
+  std::vector<OpenRun> open_runs() const { return runs_.rows(); }
+  OpenRun current_run() const { return runs_.current_row(); }
   bool switch_run(RunId id);
   // Refuses an edited run unless told to discard it. Closing the last run leaves an empty cluster.
   bool close_run(RunId id, Unsaved unsaved = Unsaved::Keep);
@@ -111,46 +111,21 @@ class Controller : public scene::RunFacts {
   std::optional<std::string> draft(RunId id, std::size_t max_steps);
 
   // -- Labs
-  // Advances to the next text, question or task. Returns false if the lab is over or waits for an answer.
-  bool continue_lab();
-  void answer_lab(std::uint32_t choice);
-  // Answers a question that has no choices.
-  void answer_lab_with_text(std::string_view answer);
-  // Shows the task's next hint. Fails if there is none.
-  bool show_hint();
-  // Starts any part from its beginning; the best attempt counts. If `missing` is given, the lab visits only
-  // those parts.
-  bool begin_part(std::size_t part, std::vector<std::size_t> missing = {});
-  // Returns to the start of the student's turn.
-  bool begin_task_again();
-  // Goes back to the step at which the task's goal held. Fails if it never did, or holds here.
-  bool return_to_done();
-  // Plays the reference solution, which forfeits the part's points.
-  bool show_way();
-  // From now on, labs are recorded in the file that `orrery grade` reads by default.
-  void keep_records() { keeps_records_ = true; }
-  // Writes the record.
-  void keep_record();
-  LabBookmark bookmark() const;
-  // Reopens a lab and replays the recorded commands of the bookmarked part.
-  Result<void> return_to(const LabBookmark& left, const std::string& record_file = {});
-  // Grades the record, which takes as long as replaying it.
-  Result<course::Grade> grade_lab();
-  // Replays the recorded attempt at a part and goes to `step`, or to its end if that is 0.
-  bool look_back(std::size_t part, std::size_t step);
+  LabPlayer& lab_player() { return lab_player_; }
+  const LabPlayer& lab_player() const { return lab_player_; }
 
   // -- Long work
-  bool is_busy() const { return busy_; }
+  bool is_busy() const { return work_.is_running(); }
   // Runs long work that is not a command. `act` should report its progress often. requires: !is_busy()
   void work(std::string description,
             const std::function<void(ProgressCallback progress_callback)>& act);
   // Describes the work and its progress; empty during a command.
-  std::string work_description() const;
+  std::string work_description() const { return work_.description(); }
   // Ends the running command before its next step.
-  void stop() { stops_ = busy_; }
+  void stop() { work_.stop(); }
 
   // -- Queries
-  const script::Interpreter& interpreter() const { return run_->interpreter(); }
+  const script::Interpreter& interpreter() const { return session().interpreter(); }
   const sim::Timeline& timeline() const override { return interpreter().timeline(); }
   const sim::World& world() const { return timeline().world(); }
   // What views compare world() with: the world before the last action, or the pinned one.
@@ -160,60 +135,52 @@ class Controller : public scene::RunFacts {
   const sim::Branch& branch() const { return branch_of(timeline()); }
   std::vector<BranchRow> branches() const { return branch_rows(timeline()); }
   CursorPosition stand() const { return stand_of(timeline()); }
-  const scene::Ref& selected() const { return selected_; }
+  const scene::Ref& selected() const { return selection_.item(); }
   // Why the last action failed; empty if it succeeded.
   const std::string& error_message() const { return error_message_; }
   // One sentence on what was found in the data directories or the fuzzer's run that is open; otherwise empty.
-  const std::string& findings() const { return findings_; }
+  const std::string& findings() const { return document().findings; }
   // The report of etcd's robustness tests that the run was opened from, or null.
   const std::shared_ptr<const robustness::CheckedReport>& opened_report() const {
-    return run_->opened_report();
+    return session().opened_report();
   }
   bool has_unsaved() const { return current_run().is_edited; }
   // Incremented whenever another run becomes current, so that caches can be dropped.
-  std::uint64_t runs() const { return runs_; }
+  std::uint64_t runs() const { return run_changes_; }
   // Whether the last action was taken in the past and started a branch.
   bool has_just_branched() const { return branched_; }
   scene::StepGranularity detail() const { return detail_; }
-  const LabState& lab() const { return lab_; }
-  // The view and the item that the current part of the lab is about.
-  std::optional<course::LabInitialView> lab_focus() const {
-    return lesson_ ? lesson_->course.parts()[lab_.at].focus : std::nullopt;
-  }
-  // Whether the part's question about commitIndex is still to be answered.
-  bool hides_commit() const;
-  // The faults that the student is to diagnose in this part.
-  scene::HiddenFaults hidden_faults() const;
+  const LabState& lab() const { return document().lab; }
   // The item's menu, without the actions that the lab's task forbids.
   scene::Choices choices_for(const scene::Ref& item) const;
   const CursorNarration& cursor_narration() const;
   std::vector<SmallerStep> smaller_steps() const;
   // Covers the current branch. After a long command it catches up in deferred slices.
-  const narration::BranchSummary& branch_summary() const override { return branch_summary_; }
-  const std::vector<scene::CheckStatus>& checks() const override;
-  const scene::StepIndex& steps() const { return steps_; }
+  const narration::BranchSummary& branch_summary() const override {
+    return index_.branch_summary();
+  }
+  const std::vector<scene::CheckStatus>& checks() const override { return index_.checks(); }
+  const scene::StepIndex& steps() const { return index_.steps(); }
   // The member that was last selected, directly or through one of its items; 0 if none.
-  std::uint32_t chosen_member() const;
+  std::uint32_t chosen_member() const { return selection_.chosen_member(world()); }
   // The member that single-member panels show: the chosen one, else one with watchers, else the leader.
   std::uint32_t shown_member() const;
   // The member that was itself selected, as opposed to one of its items; 0 if none. select({}) unpins it.
-  std::uint32_t pinned_member() const {
-    return pinned_member_ <= world().member_count() ? pinned_member_ : 0;
-  }
+  std::uint32_t pinned_member() const { return selection_.pinned_member(world()); }
   // The member that a view of the Debugger layout shows. The web app keeps its own selection and passes it in.
   std::uint32_t member_for(scene::MemberTopic topic) const {
-    return member_for(topic, selected_, pinned_member_);
+    return member_for(topic, selected(), pinned_member());
   }
   std::uint32_t member_for(scene::MemberTopic topic, const scene::Ref& selected,
                            std::uint32_t pinned) const;
   // Four hex digits of the hash of a member's keys; empty if it is down or hashing would be slow.
-  std::string hash_badge(std::uint32_t member) const;
+  std::string hash_badge(std::uint32_t member) const { return index_.hash_badge(member); }
   // The members' metrics over time, up to the cursor.
-  const scene::Series& series() const override { return sampler_.update(timeline()); }
+  const scene::Series& series() const override { return index_.series(); }
   // The run is traced only once a panel asks for this.
-  scene::RequestFacts& requests() const override;
+  scene::RequestFacts& requests() const override { return index_.requests(); }
   // From now on, requests() leaves a long backlog to deferred slices, so that the window stays responsive.
-  void trace_in_slices();
+  void trace_in_slices() { index_.trace_in_slices(); }
   script::CompletionNames names() const { return interpreter().names(); }
   const std::vector<script::Breakpoint>& breakpoints() const { return interpreter().breakpoints(); }
   const std::vector<script::WatchedInvariant>& invariants() const {
@@ -263,11 +230,14 @@ class Controller : public scene::RunFacts {
   void serve_clients();
   // Indexes the steps made so far, so that a repaint during a long command can show them.
   void index_new_steps();
-  ProgressCallback progress_callback();
+  ProgressCallback progress_callback() { return work_.progress_callback(); }
   // Null if no lab is open.
-  Lesson* lesson() { return lesson_.get(); }
+  Lesson* lesson() { return document().lesson.get(); }
 
  private:
+  friend class LabPlayer;
+  friend class RunIndex;
+
   // The state before an action, for finding out what it changed.
   struct Place {
     sim::World world;
@@ -275,6 +245,9 @@ class Controller : public scene::RunFacts {
     sim::BranchId branch = 0;
     std::size_t length = 0;
   };
+
+  RunDocument& document() const { return runs_.current(); }
+  course::FileSession& session() const { return document().session(); }
 
   // -- controller.cc
   bool perform(const std::string& line);
@@ -289,20 +262,13 @@ class Controller : public scene::RunFacts {
   bool forget_old_timeline();
   void forget_timeline();
   void forget_derived();
-  void drop_stale_selection();
   void announce_branch();
-  void show_selected(const scene::Ref& ref);
-  std::uint32_t default_member() const;
 
   // -- controller_time.cc
-  void follow_story();
-  void defer_slice();
   bool play_phases(std::size_t phases);
 
   // -- controller_open.cc
-  static bool keeps_going(void* controller);
-  static tl::unexpected<Error> still_busy();
-  void become_busy();
+  void become_busy(std::string description = {});
   void become_idle();
   Result<void> open_one(const std::string& path, Stepping stepping);
   Result<void> open_members(const std::vector<std::string>& paths);
@@ -310,114 +276,41 @@ class Controller : public scene::RunFacts {
   Result<script::Outcome> take_over(const std::string& line, std::uint32_t members);
 
   // -- controller_runs.cc
-  RunDocument* find_document(RunId id);
-  RunDocument& document() { return *find_document(current_); }
-  const script::Interpreter& interpreter_of(const RunDocument& one) const;
-  bool is_edited(const RunDocument& one) const { return is_edited(one, interpreter_of(one)); }
-  bool is_edited(const RunDocument& one, const script::Interpreter& run) const;
-  OpenRun row_of(const RunDocument& one) const;
   void announce_runs();
-  RunId add_document(RunDocument one);
-  void put_down();
-  void take_up(RunId id);
-  void reset_views();
-  bool gives_way(const RunDocument& one, const RunDocument& next) const;
+  void leave_run();
+  void enter_run();
   void begin(RunDocument next);
-  // The run starts out unedited.
-  void begin(std::unique_ptr<course::FileSession> run, RunOrigin origin);
   static void keep_replaced(void* controller, const script::Interpreter& replaced);
   bool separate_replaced(const script::Command& command);
-  static std::unique_ptr<course::FileSession> detached(const course::FileSession& run);
   void keep_lab_work(const course::FileSession& run);
-  void forget_saved();
-
-  // -- controller_lab.cc
-  bool play_lab_until(std::optional<std::size_t> part);
-  bool play_next_scene();
-  bool stop_telling(const Error& why);
-  bool show_scene(const course::LabScene& scene);
-  bool turn_page();
-  bool enter_part(std::size_t part);
   void leave_behind();
   void arrive(const Place& before);
-  void hand_over();
-  void guide(script::Guidance guidance);
-  void check_task_later();
-  void check_task();
-  void note_done();
-
-  // -- controller_lab_input.cc
-  std::optional<bool> take_lab_input(const script::Command& command);
-  bool take_answer(std::string description);
-  void put_question(const script::Ask& ask);
-  void set_answer(const std::string& description);
-  void note_answer(const std::string& description);
-  void offer_hints();
-
-  // -- controller_record.cc
-  void note_pending();
-  void take_grade(const course::Grade& grade);
-  void note_place();
-  void note_operation(const script::Command& command);
 
   Policy policy_;
-  std::unique_ptr<course::FileSession> own_run_;  // null while a lab is open
-  std::unique_ptr<Lesson> lesson_;
-  course::FileSession* run_;                       // own_run_ or the lab's
+  RunList runs_;
+  LongWork work_;
+  LabPlayer lab_player_{*this};
+  Selection selection_;
+  mutable RunIndex index_{*this};
+  scene::MemberFollower follower_;
+
   std::unique_ptr<course::FileSession> left_;      // the student's own run, after the lab moved on
   std::unique_ptr<course::FileSession> replaced_;  // the run that the running command has replaced
-  std::vector<RunDocument> documents_;
-  std::vector<OpenRun> announced_;  // as of the last Change::Runs
-  RunId current_ = 0;
-  RunId previous_ = 0;  // the run that was current before; it may have been closed
-  RunId last_id_ = 0;
-  std::uint64_t runs_ = 0;
-  std::uint64_t timelines_ = 0;  // the interpreter's count when the caches below were started
+  std::uint64_t run_changes_ = 0;
+  std::uint64_t timelines_ = 0;  // the interpreter's count when index_ was started
   bool is_another_run_ = false;  // the run was replaced since the last moved()
-  bool has_strayed_ = false;     // the student has added steps since the lab's last narration
 
   sim::World base_;
   bool pinned_ = false;
-  std::vector<CursorPosition> undo_stack_;
   std::uint64_t printed_ = 0;  // the number of lines printed
   std::uint64_t played_ = 0;   // new steps that Play has not echoed yet
-  std::string findings_;
   std::string error_message_;
   bool branched_ = false;
   bool starts_over_ = false;  // a part was restarted, so the next new branch is not announced
   scene::StepGranularity detail_ = scene::StepGranularity::Engineer;
-
-  scene::Ref selected_;
-  std::vector<scene::Ref> selections_;  // the history, newest last
-  std::size_t selections_end_ = 0;      // one past the current entry
-  std::uint32_t member_ = 0;
-  std::uint32_t pinned_member_ = 0;
-  scene::MemberFollower follower_;
-
-  LabState lab_;
-  bool keeps_records_ = false;
-  bool is_task_check_due_ = false;
-  std::optional<script::Guidance>
-      pending_guidance_;  // what the line being executed asks of the lab
-
-  bool busy_ = false;
-  bool stops_ = false;
-  std::string work_;
-  std::uint64_t percent_done_ = 0;  // 0 if unknown
-
-  scene::StepIndex steps_;
-  narration::BranchSummary branch_summary_;
-  bool is_slice_due_ = false;      // a slice of branch_summary_ is scheduled
-  bool is_slice_skipped_ = false;  // one was due during long work, and follows it
   // Narrate the step at the cursor even if it is minor; cleared when the cursor moves.
   bool tells_exact_step_ = false;
   mutable std::optional<CursorNarration> cursor_narration_;
-  mutable std::optional<std::vector<scene::CheckStatus>> checks_;
-  mutable scene::HashCache hashes_;
-  mutable scene::Sampler sampler_;
-  mutable scene::RequestFacts requests_;
-  std::function<void()> defer_tracing_;  // empty unless the run is traced in slices
-  mutable bool is_tracing_due_ = false;
 };
 
 }  // namespace orrery::gui

@@ -52,13 +52,13 @@ constexpr std::array kExampleCluster{
 }  // namespace
 
 void Controller::explore() {
-  if (busy_) return;
+  if (is_busy()) return;
   auto run = std::make_unique<course::FileSession>();
   for (const char* line : kExampleCluster) {
     const auto command = script::parse_command_text("", line);
     check(command && !run->execute(*command, line).error, "the example cluster can be set up");
   }
-  begin(std::move(run), {.name = "Example cluster", .key = "Example cluster"});
+  begin(unedited_document(std::move(run), {.name = "Example cluster", .key = "Example cluster"}));
   say(LineKind::Note,
       "This cluster has a leader, four keys and four range watchers. Try `put "
       "/registry/pods/default/web-3 Pending`, or `cluster 3` for an empty cluster.");
@@ -67,7 +67,7 @@ void Controller::explore() {
 
 Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
                                   const std::string& record_file) {
-  if (busy_) return still_busy();
+  if (is_busy()) return LongWork::refusal();
   auto lab = find_lab(path);
   if (!lab) return fail(lab.error());
   Result<course::LabRecord> given;
@@ -81,14 +81,14 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   }
   auto lesson = std::make_unique<Lesson>(Lesson{.course = std::move(*course)});
   lesson->record = std::move(*given);
-  lesson->course.set_look_up(&Controller::keeps_going, this);
+  lesson->course.set_look_up(&LongWork::keeps_going, &work_);
   lesson->course.grant_script(capabilities().for_opened_file());
   const bool is_script = lab->source.ends_with(".crank");
   lesson->stepping = is_script ? Stepping::Script : stepping;
   std::string error;
   // The lab that is open now may write the record that is read here.
-  keep_record();
-  if (lesson->stepping == Stepping::Reader && keeps_records_ && record_file.empty()) {
+  lab_player_.keep_record();
+  if (lesson->stepping == Stepping::Reader && lab_player_.keeps_records() && record_file.empty()) {
     std::string notice;
     auto record = course::LabRecord::open_default(lab->record_name(), notice);
     if (record) lesson->record = std::move(*record);
@@ -110,56 +110,26 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   return {};
 }
 
-void Controller::become_busy() {
-  busy_ = true;
-  stops_ = false;
+void Controller::become_busy(std::string description) {
+  work_.begin(std::move(description));
   notify(Change::WorkBegan);
 }
 
 void Controller::become_idle() {
-  busy_ = false;
-  if (std::exchange(is_slice_skipped_, false)) defer_slice();
-}
-
-tl::unexpected<Error> Controller::still_busy() {
-  return fail(Errc::InvalidState, "a command is still running; Escape stops it");
+  work_.end();
+  index_.resume();
 }
 
 void Controller::work(std::string description,
                       const std::function<void(ProgressCallback progress_callback)>& act) {
-  become_busy();
-  work_ = std::move(description);
-  percent_done_ = 0;
+  become_busy(std::move(description));
   act(progress_callback());
   become_idle();
-  stops_ = false;
-  work_.clear();
   notify(Change::WorkEnded);
 }
 
-bool Controller::keeps_going(void* controller) {
-  auto& self = *static_cast<Controller*>(controller);
-  self.report_progress(0, 0);
-  return !self.stops_;
-}
-
-ProgressCallback Controller::progress_callback() {
-  const auto go_on = [](void* controller, std::uint64_t done, std::uint64_t all) {
-    auto& self = *static_cast<Controller*>(controller);
-    self.percent_done_ = all == 0 ? 0 : done * 100 / all;
-    self.report_progress(done, all);
-    return !self.stops_;
-  };
-  return {.go_on = go_on, .whose = this};
-}
-
 void Controller::index_new_steps() {
-  if (timelines_ == interpreter().timelines()) steps_.update(timeline());
-}
-
-std::string Controller::work_description() const {
-  if (percent_done_ == 0 || work_.empty()) return work_;
-  return text("{} {} % done.", work_, percent_done_);
+  if (timelines_ == interpreter().timelines()) index_.follow_steps();
 }
 
 // Runs the line in a new session, which opens only if the line succeeds.
@@ -175,12 +145,12 @@ Result<script::Outcome> Controller::take_over(const std::string& line, std::uint
   script::Outcome outcome;
   work("Opening.", [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
-    run->interpreter().set_look_up(&Controller::keeps_going, this);
+    run->interpreter().set_look_up(&LongWork::keeps_going, &work_);
     outcome = run->execute(*command, line);
     if (!outcome.error) look_through(*run, progress_callback);
   });
   if (outcome.error) return fail(*outcome.error);
-  begin(std::move(run), origin_of(*command));
+  begin(unedited_document(std::move(run), origin_of(*command)));
   say(LineKind::Command, line);
   show(outcome);
   notify(Change::Console);
@@ -188,7 +158,7 @@ Result<script::Outcome> Controller::take_over(const std::string& line, std::uint
 }
 
 Result<void> Controller::open(const std::vector<std::string>& paths, Stepping stepping) {
-  if (busy_) return still_busy();
+  if (is_busy()) return LongWork::refusal();
   if (paths.empty()) return fail(Errc::InvalidArgument, "no file or folder was given to open");
   return paths.size() == 1 ? open_one(paths.front(), stepping) : open_members(paths);
 }
@@ -201,7 +171,8 @@ Result<void> Controller::open_members(const std::vector<std::string>& paths) {
   // The first line that `open` prints is its verdict.
   const auto first =
       std::ranges::find(opened->pieces, script::Piece::Kind::Output, &script::Piece::kind);
-  if (first != opened->pieces.end()) findings_ = first->text.substr(0, first->text.find('\n'));
+  if (first != opened->pieces.end())
+    document().findings = first->text.substr(0, first->text.find('\n'));
   return {};
 }
 
@@ -211,13 +182,13 @@ Result<void> Controller::open_run(const std::string& file) {
   // The fuzzer ends a run with a comment that says what it found.
   const auto& lines = branch().commands;
   if (!lines.empty() && lines.back().line.starts_with("# ")) {
-    findings_ = lines.back().line.substr(2);
+    document().findings = lines.back().line.substr(2);
   }
   return {};
 }
 
 Result<void> Controller::recover(const std::string& file) {
-  if (busy_) return still_busy();
+  if (is_busy()) return LongWork::refusal();
   if (auto opened = open_run(file); !opened) return opened;
   document().origin = {.name = "Recovered run"};
   document().saved.reset();
@@ -244,24 +215,10 @@ Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
                                   "snapshots, histories and etcd data directories"));
 }
 
-LabBookmark Controller::bookmark() const {
-  if (!lab_.has_points) return {};
-  return {.title = lab_.title,
-          .part = lab_.at,
-          .had_started = lab_.text_counter > 0,
-          .has_acted = lab_.task && lesson_->has_acts(),
-          .done = lab_.done};
-}
-
 Result<void> Controller::return_to(const LabBookmark& left, const std::string& record_file) {
-  const auto opened = open_lab(left.title, Stepping::Reader, record_file);
-  if (!opened) return opened;
-  if (left.part >= lab_.done.size() || !left.had_started) return {};
-  for (std::size_t i = 0; i < std::min(left.done.size(), lab_.done.size()); ++i) {
-    lab_.done[i] = lab_.done[i] || left.done[i];
-  }
-  if (!left.has_acted || !look_back(left.part, 0)) begin_part(left.part);
-  return {};
+  auto opened = open_lab(left.title, Stepping::Reader, record_file);
+  if (opened) lab_player_.resume(left);
+  return opened;
 }
 
 }  // namespace orrery::gui

@@ -10,9 +10,6 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr std::size_t kFollowedAtOnce = 1'000;  // steps
-constexpr std::size_t kTracedAtOnce = 5'000;    // steps
-
 narration::Rank limit_of(scene::StepGranularity detail) {
   if (detail == scene::StepGranularity::Engineer) return narration::Rank::Quiet;
   return detail == scene::StepGranularity::Storage ? narration::Rank::Storage
@@ -21,39 +18,6 @@ narration::Rank limit_of(scene::StepGranularity detail) {
 
 }  // namespace
 
-// Summarizing a long branch at once would freeze the user interface, so the rest is deferred in slices.
-void Controller::follow_story() {
-  if (!branch_summary_.follow(timeline(), kFollowedAtOnce)) defer_slice();
-}
-
-void Controller::defer_slice() {
-  if (std::exchange(is_slice_due_, true)) return;
-  defer([this] {
-    is_slice_due_ = false;
-    is_slice_skipped_ = busy_;
-    if (busy_) return;
-    follow_story();
-    if (!is_slice_due_) notify(Change::History);
-  });
-}
-
-scene::RequestFacts& Controller::requests() const {
-  const std::size_t max_steps = !defer_tracing_ ? SIZE_MAX : is_tracing_due_ ? 0 : kTracedAtOnce;
-  if (!requests_.follow(timeline(), max_steps) && !std::exchange(is_tracing_due_, true))
-    defer_tracing_();
-  return requests_;
-}
-
-// The repaint asks for the next slice, so tracing stops when its panels are closed.
-void Controller::trace_in_slices() {
-  defer_tracing_ = [this] {
-    defer([this] {
-      is_tracing_due_ = false;
-      if (!busy_) notify(Change::Selection);
-    });
-  };
-}
-
 bool Controller::step() {
   if (detail_ == scene::StepGranularity::Notable) return step_notable();
   if (detail_ != scene::StepGranularity::Engineer) return step_to(limit_of(detail_));
@@ -61,12 +25,12 @@ bool Controller::step() {
 }
 
 bool Controller::step_to(narration::Rank rank) {
-  if (busy_) return false;
+  if (is_busy()) return false;
   if (!timeline().at_tip()) {
-    return execute(text("forward {}", branch_summary_.stop_after(position(), rank) - position()));
+    return execute(text("forward {}", branch_summary().stop_after(position(), rank) - position()));
   }
   const narration::StepPress press =
-      narration::look_ahead(world(), rank, run_->interpreter().programs());
+      narration::look_ahead(world(), rank, session().interpreter().programs());
   // If an external node has not answered, `step` must run so that it reports the problem.
   const bool waits = world().awaited_program() != 0;
   if (press.steps() > 0 || waits) {
@@ -92,7 +56,7 @@ bool Controller::back() {
   if (position() == 0) return false;
   if (detail_ == scene::StepGranularity::Notable) return back_notable();
   if (detail_ == scene::StepGranularity::Engineer) return execute("back");
-  const std::size_t to = branch_summary_.stop_before(position(), limit_of(detail_));
+  const std::size_t to = branch_summary().stop_before(position(), limit_of(detail_));
   return execute(text("back {}", position() - to));
 }
 
@@ -105,7 +69,7 @@ bool Controller::play_tick(std::size_t phases) {
     done = step();
   } else {
     // Unlike `forward`, `continue` stops at breakpoints in recorded history.
-    const std::size_t to = branch_summary_.stop_after(from, limit_of(detail_));
+    const std::size_t to = branch_summary().stop_after(from, limit_of(detail_));
     done = execute(text("continue steps {}", to - from));
   }
   return done && position() != from && !interpreter().break_met();
@@ -127,12 +91,12 @@ void Controller::end_play() {
 const CursorNarration& Controller::cursor_narration() const {
   const narration::Rank limit = tells_exact_step_ ? narration::Rank::Quiet : limit_of(detail_);
   if (!cursor_narration_)
-    cursor_narration_ = narration_at_cursor(timeline(), branch_summary_, limit);
+    cursor_narration_ = narration_at_cursor(timeline(), branch_summary(), limit);
   return *cursor_narration_;
 }
 
 std::vector<SmallerStep> Controller::smaller_steps() const {
-  return steps_along(timeline(), branch_summary_, limit_of(detail_));
+  return steps_along(timeline(), branch_summary(), limit_of(detail_));
 }
 
 bool Controller::jump(std::size_t position) {
@@ -152,29 +116,30 @@ bool Controller::go_to_violation(std::size_t position) {
 }
 
 bool Controller::undo() {
-  if (busy_) return false;
-  if (undo_stack_.empty() && left_) {
+  if (is_busy()) return false;
+  if (document().undo_stack.empty() && left_) {
     const Place before = place();
     is_another_run_ = true;
-    keep_lab_work(*run_);
-    *run_ = *std::exchange(left_, nullptr);
-    forget_saved();
+    keep_lab_work(session());
+    session() = *std::exchange(left_, nullptr);
+    runs_.forget_saved();
     moved(before);
     return true;
   }
-  if (undo_stack_.empty() && policy_.undo_reopens_last_run && find_document(previous_) != nullptr) {
-    return switch_run(previous_);
+  if (document().undo_stack.empty() && policy_.undo_reopens_last_run &&
+      runs_.find(runs_.previous()) != nullptr) {
+    return switch_run(runs_.previous());
   }
-  if (undo_stack_.empty()) {
+  if (document().undo_stack.empty()) {
     say(LineKind::Note, "There is nothing to undo.");
     notify(Change::Console);
     return false;
   }
-  const CursorPosition to = undo_stack_.back();
-  const std::size_t left = undo_stack_.size() - 1;
+  const CursorPosition to = document().undo_stack.back();
+  const std::size_t left = document().undo_stack.size() - 1;
   bool done = to.branch == stand().branch || execute("switch " + to.branch);
   if (done && position() != to.position) done = jump(to.position);
-  undo_stack_.resize(left);
+  document().undo_stack.resize(left);
   return done;
 }
 

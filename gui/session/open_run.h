@@ -1,5 +1,5 @@
 // Describes the runs that are open side by side, like the documents of an editor, and the branches of one run.
-// Front ends read OpenRun and BranchRow. RunDocument is the controller's own state for each open run.
+// Front ends read OpenRun and BranchRow. RunDocument is what RunList keeps for each open run.
 #pragma once
 
 #include <cstddef>
@@ -78,13 +78,14 @@ struct RunDocument {
   std::optional<RunVersion> saved = {};
   std::optional<script::IncrementalSave> draft = {};
 
-  // The controller holds these while the run is current.
   std::unique_ptr<course::FileSession> run = {};  // null for a lab
   std::unique_ptr<Lesson> lesson = {};
   LabState lab = {};
   std::string findings = {};
   std::vector<CursorPosition> undo_stack = {};
-  bool has_strayed = false;
+  bool has_strayed = false;  // the student has added steps since the lab's last narration
+
+  course::FileSession& session() const { return lesson ? lesson->course.session() : *run; }
 };
 
 }  // namespace orrery::gui

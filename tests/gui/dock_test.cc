@@ -321,7 +321,8 @@ TEST(Debugger, ALabQuestionReopensAClosedLabPanel) {
   driver.window().show_view(WindowView::Debugger);
   driver.window().shell().dock_area()->close_panel(u"lab"_s);
   ASSERT_TRUE(driver.session().open_lab(testing::lab_path("01-first-watch")));
-  while (!driver.session().lab().waits_for_answer()) ASSERT_TRUE(driver.session().continue_lab());
+  while (!driver.session().lab().waits_for_answer())
+    ASSERT_TRUE(driver.session().lab_player().continue_lab());
   WindowDriver::settle();
   EXPECT_TRUE(driver.window().shell().panel(u"lab"_s)->isVisible());
 }

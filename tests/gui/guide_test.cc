@@ -170,7 +170,7 @@ TEST(GuideOfALab, AnUnfinishedTaskShowsTheCostOfSkippingAndCanBeResumedLater) {
 // Nothing happens between the question and the task: the reader himself makes the proof.
 TEST(GuideOfALab, AnOperationRevealsTheAnswerToTheQuestionBeforeIt) {
   Student student;
-  student.session().begin_part(1);
+  student.session().lab_player().begin_part(1);
   WindowDriver::settle();
   ASSERT_TRUE(student.lab().waits_for_answer());
   student.answer(2);
@@ -205,7 +205,7 @@ goal any m: m.value("b") == "2"
 TEST(GuideOfALab, ATaskWithOnlyAQuestionIsDoneOnceItIsAnswered) {
   Student student;
   student.open_lab("06-power-cut");
-  student.session().begin_part(1);
+  student.session().lab_player().begin_part(1);
   WindowDriver::settle();
   student.go_on_to_question();
   student.guide().proof().finish();
@@ -286,7 +286,7 @@ TEST(GuideOfALab, ANewPartClearsTheSelection) {
   student.session().select({.kind = Ref::Kind::Link, .text = "c1->n1"});
   WindowDriver::settle();
   ASSERT_EQ(student.session().selected().kind, Ref::Kind::Link);
-  student.session().begin_part(1);
+  student.session().lab_player().begin_part(1);
   WindowDriver::settle();
   EXPECT_EQ(student.session().selected().kind, Ref::Kind::Nothing);
 }
@@ -415,7 +415,7 @@ void answer_visible_question(WindowDriver& driver) {
     if (choice->isHidden()) continue;
     EXPECT_EQ(choice->visibleRegion().boundingRect().height(), choice->height()) << ask.question;
   }
-  driver.session().answer_lab(ask.choices.empty() ? 0 : 1);
+  driver.session().lab_player().answer_lab(ask.choices.empty() ? 0 : 1);
 }
 
 class EveryLab : public ::testing::TestWithParam<int> {};
@@ -431,10 +431,10 @@ TEST_P(EveryLab, ShowsEachGoalAndChoiceWithoutScrollingAt1280By800) {
     const auto is_in_part = [&] {
       return session.lab().part() == static_cast<std::size_t>(part) && !session.lab().is_over();
     };
-    if (!is_in_part()) session.begin_part(static_cast<std::size_t>(part));
+    if (!is_in_part()) session.lab_player().begin_part(static_cast<std::size_t>(part));
     for (int i = 0; i < 30 && is_in_part() && !session.lab().task; ++i) {
       if (!session.lab().waits_for_answer()) {
-        session.continue_lab();
+        session.lab_player().continue_lab();
       } else {
         WindowDriver::settle();
         answer_visible_question(driver);
@@ -503,7 +503,7 @@ TEST(GuideOfALab, ADoubleClickOnAChoiceDoesNotSkipTheAnimationOfTheOutcome) {
 TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
   Student student;
   student.open_lab("05-commit-rule");
-  student.session().begin_part(1);
+  student.session().lab_player().begin_part(1);
   WindowDriver::settle();
   const QWidget* inside = student.window().shell().panel(u"raft-logs"_s);
   EXPECT_TRUE(is_seen(inside));
@@ -660,7 +660,7 @@ TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep)
   ViolationBanner* banner = driver.window().shell().banner();
   WindowDriver::settle();
   EXPECT_FALSE(is_seen(banner)) << "all promises hold at the beginning";
-  while (driver.session().continue_lab()) WindowDriver::settle();
+  while (driver.session().lab_player().continue_lab()) WindowDriver::settle();
   ASSERT_TRUE(is_seen(banner));
   EXPECT_TRUE(banner->promise().startsWith(u"Invariant violated: Watch"_s))
       << banner->promise().toStdString();
@@ -676,7 +676,7 @@ TEST(ViolationInGuide, ShowsABannerThatCanShrinkTheRunAndJumpToTheViolatingStep)
   WindowDriver::settle();
   Session again;
   ASSERT_TRUE(again.open(shorter));
-  while (again.continue_lab()) {
+  while (again.lab_player().continue_lab()) {
   }
   EXPECT_TRUE(again.lab().is_over() && again.error_message().isEmpty())
       << "it breaks the promise again: " << again.error_message().toStdString();

@@ -22,7 +22,7 @@ class LabPoints : public ::testing::Test {
   void SetUp() override {
     qputenv("XDG_DATA_HOME", home_.path().toUtf8());
     driver_ = std::make_unique<WindowDriver>();
-    driver_->session().keep_records();
+    driver_->session().lab_player().keep_records();
     ASSERT_TRUE(driver_->window().open(lab_.folder()));
     WindowDriver::settle();
   }
@@ -168,10 +168,10 @@ TEST_F(LabPoints, ACompletedTaskKeepsItsMarkAndPointsAfterARestart) {
   go_to_task(2);
   put(u"b 2"_s);
   EXPECT_TRUE(lab().done[0]);
-  driver().session().keep_record();
+  driver().session().lab_player().keep_record();
   const std::size_t points = grade_by_terminal().points();
   EXPECT_GT(points, 0U);
-  driver().session().begin_part(0);
+  driver().session().lab_player().begin_part(0);
   WindowDriver::settle();
   EXPECT_TRUE(lab().done[0]) << "who looks again loses nothing";
   begin_again();

@@ -56,7 +56,7 @@ Json parts_json(const gui::Lesson& lesson) {
 }
 
 Json focus_json(const PageSession& session) {
-  const auto focus = session.lab_focus();
+  const auto focus = session.lab_player().focus();
   if (!focus) return nullptr;
   return {{"view", focus->view},
           {"ref", focus->member == 0 ? Json() : json_of(scene::focused_item(*focus))}};
@@ -115,7 +115,7 @@ Json lab_state_json(PageSession& session) {
 }
 
 Json grade_json(PageSession& session) {
-  const auto grade = session.grade_lab();
+  const auto grade = session.lab_player().grade_lab();
   if (!grade) return {{"error", grade.error().detail}};
   Json parts = Json::array();
   for (const course::PartGrade& one : grade->parts) {
@@ -145,9 +145,10 @@ void resume(PageSession& session, const Json& place) {
            session.lesson()->narration_lines.size() >= place.value("told", std::size_t{0});
   };
   while (!lab.task && !session.lesson()->is_part_over && is_behind() && !is_there() &&
-         session.continue_lab()) {
+         session.lab_player().continue_lab()) {
   }
-  if (at_task && (place.value("acted", false) || !lab.task)) session.look_back(lab.part(), 0);
+  if (at_task && (place.value("acted", false) || !lab.task))
+    session.lab_player().look_back(lab.part(), 0);
   const Json step = place.value("step", Json());
   if (lab.task && step.is_number_unsigned()) session.scrub(step.get<std::size_t>());
 }
@@ -162,7 +163,8 @@ Json open(PageSession& session, const Json& question) {
   const std::vector<bool>& done = session.lab().done;
   const auto first_open = static_cast<std::size_t>(std::ranges::find(done, false) - done.begin());
   // A record in which all parts are done names the part after the last.
-  if (!session.begin_part(question.value("part", first_open))) session.begin_part(0);
+  if (!session.lab_player().begin_part(question.value("part", first_open)))
+    session.lab_player().begin_part(0);
   if (question.contains("resume")) resume(session, question.at("resume"));
   return lab_state_json(session);
 }
@@ -182,9 +184,9 @@ void answer_question(PageSession& session, const std::string& answer) {
   const auto& ask = session.lab().question;
   if (!ask) return;
   if (answer == course::kNoAnswer) {
-    session.answer_lab(0);
+    session.lab_player().answer_lab(0);
   } else {
-    session.answer_lab_with_text(answer);
+    session.lab_player().answer_lab_with_text(answer);
   }
 }
 
@@ -194,15 +196,15 @@ Json lab_answer(PageSession& session, const Json& question) {
   const auto operation = question.value("do", std::string());
   if (operation == "open") return open(session, question);
   if (session.lesson() == nullptr) return nullptr;
-  if (operation == "part") session.begin_part(question.at("part").get<std::size_t>());
-  if (operation == "on") session.continue_lab();
+  if (operation == "part") session.lab_player().begin_part(question.at("part").get<std::size_t>());
+  if (operation == "on") session.lab_player().continue_lab();
   if (operation == "answer") answer_question(session, question.at("words").get<std::string>());
-  if (operation == "again") session.begin_task_again();
-  if (operation == "hint") session.show_hint();
-  if (operation == "show") session.show_way();
+  if (operation == "again") session.lab_player().begin_task_again();
+  if (operation == "hint") session.lab_player().show_hint();
+  if (operation == "show") session.lab_player().show_way();
   if (operation == "grade") return grade_json(session);
   if (operation == "record") {
-    session.keep_record();
+    session.lab_player().keep_record();
     return {{"text", page_files().contains(kRecordFile) ? page_files()[kRecordFile] : ""}};
   }
   if (operation == "leave") {

@@ -17,7 +17,7 @@ PageSession::PageSession()
                   .undo_reopens_last_run = false,
                   .pauses_after_taskless_part = true}) {
   set_detail(scene::StepGranularity::Student);
-  keep_records();
+  lab_player().keep_records();
 }
 
 void PageSession::run_deferred() {

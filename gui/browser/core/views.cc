@@ -76,8 +76,8 @@ Scene scene_of(PageSession& session, const Json& question, const BrowserTextMeas
   scene::apply_view_action(state, question.value("view_action", std::string()));
   scene.view = state;
   scene.steps = &session.steps();
-  scene.hides_commit = session.hides_commit();
-  scene.hidden_faults = session.hidden_faults();
+  scene.hides_commit = session.lab_player().hides_commit();
+  scene.hidden_faults = session.lab_player().hidden_faults();
   scene.causes = scene::marks_of(session.explanation(), session.position());
   scene.metrics = metrics_of(percent, measurer);
   scene.viewport_size = viewport_size;

@@ -108,7 +108,7 @@ bool AnswerReveal::is_past() const {
 void AnswerReveal::begin() {
   if (!session_->lab().answer || is_playing() || !guide_->isVisible()) return;
   goes_on_ = true;
-  const bool done = session_->continue_lab();
+  const bool done = session_->lab_player().continue_lab();
   goes_on_ = false;
   const OpenLab& lab = session_->lab();
   const std::size_t to = session_->position();
@@ -135,7 +135,7 @@ void AnswerReveal::watch() {
   const CursorPosition from = session_->stand();
   const std::size_t part = lab.part();
   const QString narration_text = lab.narration_text;
-  if (!session_->continue_lab()) return;
+  if (!session_->lab_player().continue_lab()) return;
   const bool is_same_run = lab.part() == part && session_->stand().branch == from.branch;
   if (!lab.has_points || !is_same_run || session_->position() <= from.position) return;
   show_way_from(from.position, kMaxWatchedStops);

@@ -130,7 +130,7 @@ void Guide::follow_lab() {
         [this] {
           const OpenLab& opened = session_->lab();
           if (isVisible() && opened.number != 0 && opened.text_counter == 0)
-            session_->continue_lab();
+            session_->lab_player().continue_lab();
         },
         Qt::QueuedConnection);
   }
@@ -150,7 +150,7 @@ void Guide::follow_lab() {
 // The view opens once per part, so that the student can switch to another one and stay there.
 void Guide::show_focus() {
   const OpenLab& lab = session_->lab();
-  const auto focus = session_->lab_focus();
+  const auto focus = session_->lab_player().focus();
   if (!isVisible() || (!focus && lab.layout.empty()) || lab.text_counter == 0) return;
   if (lab.is_over() && !focused_part_.isEmpty()) return;
   if (focus && session_->selected().kind == Ref::Kind::Nothing)

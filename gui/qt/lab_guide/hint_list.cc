@@ -16,7 +16,7 @@ HintList::HintList(Session* session, const Theme* theme, QWidget* parent)
   column->addWidget(shown_);
   column->addWidget(next_, 0, Qt::AlignLeft);
   next_->setToolTip(phrase("Hints cost no points."));
-  connect(next_, &QAbstractButton::clicked, this, [this] { session_->show_hint(); });
+  connect(next_, &QAbstractButton::clicked, this, [this] { session_->lab_player().show_hint(); });
   hide();
 }
 

@@ -61,7 +61,7 @@ void PartsBar::refresh() {
   while (parts_.size() < count) {
     auto* one = new PartMark(theme_, this);
     connect(one, &QAbstractButton::clicked, this,
-            [this, part = parts_.size()] { session_->begin_part(part); });
+            [this, part = parts_.size()] { session_->lab_player().begin_part(part); });
     row_->addWidget(one);
     parts_.push_back(one);
   }

@@ -113,7 +113,7 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
   typed_->setAccessibleName(phrase("your answer"));
   connect(typed_, &QLineEdit::returnPressed, this,
           [this] { session_->answer_lab_with_text(typed_->text()); });
-  connect(skip_, &QAbstractButton::clicked, this, [this] { session_->answer_lab(0); });
+  connect(skip_, &QAbstractButton::clicked, this, [this] { session_->lab_player().answer_lab(0); });
   setFocusPolicy(Qt::StrongFocus);
   hide();
 }
@@ -132,7 +132,7 @@ void QuestionCard::make_choices(const script::Ask& ask) {
   for (std::size_t i = 0; i < ask.choices.size(); ++i) {
     auto* one = new Choosable(theme_, static_cast<int>(i), q(ask.choices[i]), this);
     connect(one, &QAbstractButton::clicked, this,
-            [this, i] { session_->answer_lab(static_cast<std::uint32_t>(i + 1)); });
+            [this, i] { session_->lab_player().answer_lab(static_cast<std::uint32_t>(i + 1)); });
     column_->insertWidget(column_->indexOf(below_), one);
     choices_.push_back(one);
   }

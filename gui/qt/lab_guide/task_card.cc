@@ -103,9 +103,11 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
   add_all(ways, {to_line_, to_done_, again_, show_me_});
   column->addLayout(ways);
   show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
-  connect(again_, &QAbstractButton::clicked, this, [this] { session_->begin_task_again(); });
-  connect(show_me_, &QAbstractButton::clicked, this, [this] { session_->show_way(); });
-  connect(to_done_, &QAbstractButton::clicked, this, [this] { session_->return_to_done(); });
+  connect(again_, &QAbstractButton::clicked, this,
+          [this] { session_->lab_player().begin_task_again(); });
+  connect(show_me_, &QAbstractButton::clicked, this, [this] { session_->lab_player().show_way(); });
+  connect(to_done_, &QAbstractButton::clicked, this,
+          [this] { session_->lab_player().return_to_done(); });
   hide();
 }
 

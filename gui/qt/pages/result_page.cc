@@ -147,7 +147,7 @@ void ResultPage::look() {
   lab_->setText(lab.is_open() ? lab_text(lab) : QString());
   headline_->setText(phrase("Grading your work"));
   discard_all(parts_);
-  const auto grade = session_->grade_lab();
+  const auto grade = session_->lab_player().grade_lab();
   show_grade(grade.value_or(course::Grade()));
   if (!grade) headline_->setText(q(grade.error().detail));
   show_code(lab);
@@ -189,8 +189,8 @@ void ResultPage::show_grade(const course::Grade& grade) {
 
 // What is there already is passed over.
 void ResultPage::open_at(std::size_t part, std::size_t step) {
-  const bool done =
-      step == 0 ? session_->begin_part(part, missing()) : session_->look_back(part, step);
+  const bool done = step == 0 ? session_->lab_player().begin_part(part, missing())
+                              : session_->lab_player().look_back(part, step);
   if (done) Q_EMIT cluster_requested();
 }
 

@@ -65,8 +65,8 @@ Scene scene_of(const Session& session, const Theme& theme, QSizeF viewport_size,
               .viewport_size = plain(viewport_size),
               .visible = plain(visible),
               .steps = &session.steps(),
-              .hides_commit = session.hides_commit(),
-              .hidden_faults = session.hidden_faults()};
+              .hides_commit = session.lab_player().hides_commit(),
+              .hidden_faults = session.lab_player().hidden_faults()};
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     scene.badges.push_back(session.hash_badge(no));
   }

@@ -31,7 +31,7 @@ Session::Session(QObject* parent) : QObject(parent), Controller(Policy{}) {
 }
 
 Session::~Session() {
-  keep_record();
+  lab_player().keep_record();
 }
 
 Result<void> Session::open(const QStringList& paths, Stepping stepping) {
@@ -50,7 +50,7 @@ course::Capabilities Session::capabilities() {
 }
 
 LeftLab Session::left_lab() const {
-  const LabBookmark left = bookmark();
+  const LabBookmark left = lab_player().bookmark();
   return {q(left.title), left.part, left.had_started, left.has_acted, left.done};
 }
 

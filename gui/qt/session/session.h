@@ -55,7 +55,7 @@ class Session : public QObject, public Controller {
     return Controller::open_lab(path.toStdString(), stepping);
   }
   void answer_lab_with_text(const QString& answer) {
-    Controller::answer_lab_with_text(answer.toStdString());
+    lab_player().answer_lab_with_text(answer.toStdString());
   }
   LeftLab left_lab() const;
   Result<void> return_to(const LeftLab& left);

@@ -13,7 +13,9 @@
 
 namespace orrery::scene {
 
+struct OtherRun;
 class StepIndex;
+struct WhyModel;
 
 // One cause in the answer to "Why?", and the member or client at which it happened.
 struct CauseMarker {
@@ -45,6 +47,8 @@ struct Scene {
   bool hides_commit = false;         // a lab is asking the student for commitIndex
   HiddenFaults hidden_faults = {};
   std::vector<CauseMarker> causes = {};  // while "Why?" is open; see cluster/cause_markers.h
+  const WhyModel* why = nullptr;         // null unless "Why?" is open
+  const OtherRun* other_run = nullptr;   // to show side by side with this one; may be null
 
   // Null while the member is down.
   const server::VolatileState* running(std::uint32_t no) const {

@@ -23,7 +23,7 @@ class Sitting {
   explicit Sitting(const QString& folder) {
     qputenv("XDG_DATA_HOME", folder.toUtf8());
     EXPECT_EQ(::pipe(ends_.data()), 0);
-    session_.keep_records();
+    session_.lab_player().keep_records();
     seat_ = new ClassroomClient(&window_, &session_, folder, ends_[0]);
     seat_->begin();
   }
@@ -65,8 +65,8 @@ void let_look() {
 void begin_task(Sitting& at) {
   ASSERT_TRUE(at.window().open(u"first-watch"_s));
   for (int i = 0; i < 20 && !at.session().lab().task; ++i) {
-    if (at.session().lab().waits_for_answer()) at.session().answer_lab(1);
-    at.session().continue_lab();
+    if (at.session().lab().waits_for_answer()) at.session().lab_player().answer_lab(1);
+    at.session().lab_player().continue_lab();
   }
   ASSERT_TRUE(at.session().lab().task);
 }

@@ -249,7 +249,7 @@ TEST(LabFocus, ALabThatWasOpenedBeforeTheWindowShowsItsView) {
   testing::application();
   Session session;
   ASSERT_TRUE(session.open(u"13"_s));
-  session.continue_lab();
+  session.lab_player().continue_lab();
   MainWindow window(&session, Theme());
   window.show_view(WindowView::Overview);
   window.show();

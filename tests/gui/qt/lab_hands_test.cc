@@ -226,8 +226,9 @@ TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterViolatesFiveInvariants) {
       session.open_lab(QStringLiteral(ORRERY_SOURCE_DIR "/tests/gui/museum/mixed-versions.crank")));
   while (!session.lab().waits_for_answer() ||
          !session.lab().question->question.starts_with("Equal logs, equal applied indexes")) {
-    if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
-    ASSERT_TRUE(session.continue_lab());
+    if (session.lab().waits_for_answer())
+      session.lab_player().answer_lab(session.lab().question->right);
+    ASSERT_TRUE(session.lab_player().continue_lab());
   }
   EXPECT_EQ(in_state(session, CheckStatus::State::Broken),
             (InvariantNames{"StateEq", "MembersAgree", "AcknowledgedWriteSurvives",

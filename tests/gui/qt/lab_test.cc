@@ -60,12 +60,12 @@ class AnyLabTest : public LabTest {};
 TEST_P(AnyLabTest, AQuestionStopsTheScenarioUntilItIsAnswered) {
   Session session;
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
-  while (!session.lab().waits_for_answer()) ASSERT_TRUE(session.continue_lab());
+  while (!session.lab().waits_for_answer()) ASSERT_TRUE(session.lab_player().continue_lab());
   const std::size_t before = session.position();
-  EXPECT_FALSE(session.continue_lab());
+  EXPECT_FALSE(session.lab_player().continue_lab());
   EXPECT_EQ(session.position(), before);
-  session.answer_lab(1);
-  EXPECT_TRUE(session.continue_lab());
+  session.lab_player().answer_lab(1);
+  EXPECT_TRUE(session.lab_player().continue_lab());
 }
 
 std::ptrdiff_t choices_shown(const LabPanel& panel) {
@@ -84,13 +84,13 @@ TEST_P(AnyLabTest, OnlyTheCurrentQuestionsChoicesAreShown) {
   int question_count = 0;
   while (!session.lab().is_over()) {
     if (!session.lab().waits_for_answer()) {
-      session.continue_lab();
+      session.lab_player().continue_lab();
       continue;
     }
     const auto choices = static_cast<std::ptrdiff_t>(session.lab().question->choices.size());
     QCoreApplication::processEvents();
     EXPECT_EQ(choices_shown(*window.shell().lab()), choices);
-    session.answer_lab(1);
+    session.lab_player().answer_lab(1);
     EXPECT_EQ(choices_shown(*window.shell().lab()), choices);
     QCoreApplication::processEvents();
     // They stay while the cluster shows the answer.

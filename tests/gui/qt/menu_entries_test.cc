@@ -135,8 +135,9 @@ class MenuEntries : public ::testing::Test {
   // Advances to the student's first task, and then one more step.
   static void go_to_task(Session& session) {
     for (int i = 0; i < 20 && !session.lab().task; ++i) {
-      if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
-      session.continue_lab();
+      if (session.lab().waits_for_answer())
+        session.lab_player().answer_lab(session.lab().question->right);
+      session.lab_player().continue_lab();
     }
     session.execute(u"step"_s);
     WindowDriver::settle();

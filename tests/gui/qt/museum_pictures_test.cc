@@ -63,9 +63,9 @@ class MuseumPictures : public ::testing::TestWithParam<Stand> {
       if (session.lab().waits_for_answer()) {
         const QString question_text = q(session.lab().question->question);
         if (!question.isEmpty() && question_text.startsWith(question)) break;
-        session.answer_lab(session.lab().question->right);
+        session.lab_player().answer_lab(session.lab().question->right);
       }
-      if (!session.continue_lab()) break;
+      if (!session.lab_player().continue_lab()) break;
     }
     session.select({.kind = Ref::Kind::Member, .member = stand.member});
   }

@@ -51,16 +51,17 @@ TEST_F(Newcomer, RestartingALabTaskShowsNoNoticeAboutActingAtAnEarlierStep) {
   ASSERT_TRUE(driver_.window().open(testing::lab_path("03-voting")));
   Session& session = driver_.session();
   for (int i = 0; i < 9 && !session.lab().task; ++i) {
-    if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
-    session.continue_lab();
+    if (session.lab().waits_for_answer())
+      session.lab_player().answer_lab(session.lab().question->right);
+    session.lab_player().continue_lab();
   }
   type({"campaign n1", "run 50ms"});
-  ASSERT_TRUE(session.begin_task_again());
+  ASSERT_TRUE(session.lab_player().begin_task_again());
   type({"campaign n1"});
   EXPECT_EQ(notice(), QString());
   type({"back", "campaign n2"});
   EXPECT_TRUE(notice().startsWith(u"You acted at an earlier step"_s)) << "that was another act";
-  ASSERT_TRUE(session.begin_part(1));
+  ASSERT_TRUE(session.lab_player().begin_part(1));
   WindowDriver::settle();
   EXPECT_EQ(notice(), QString()) << "the lab goes on, and nobody has acted";
 }
@@ -250,7 +251,7 @@ TEST_F(Newcomer, AScriptWithoutNarrationPlaysWithoutOpeningTheLabPanel) {
   file.write("cluster 3\nuntil leader != none within 5s\n");
   file.close();
   ASSERT_TRUE(driver_.window().open(script));
-  while (driver_.session().continue_lab()) {
+  while (driver_.session().lab_player().continue_lab()) {
   }
   WindowDriver::settle();
   EXPECT_FALSE(shell().panel(u"lab"_s)->isVisible());

@@ -44,10 +44,11 @@ void find(Session& session, const QString& text) {
 // Up to the lab's first task, its question answered.
 void open_lab(Session& session, const char* name, std::size_t part) {
   ASSERT_TRUE(session.open_lab(testing::lab_path(name), Stepping::Reader));
-  if (part > 0) session.begin_part(part);
+  if (part > 0) session.lab_player().begin_part(part);
   for (int i = 0; i < 9 && !session.lab().task; ++i) {
-    if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);
-    session.continue_lab();
+    if (session.lab().waits_for_answer())
+      session.lab_player().answer_lab(session.lab().question->right);
+    session.lab_player().continue_lab();
   }
 }
 

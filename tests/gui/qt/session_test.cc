@@ -89,14 +89,14 @@ TEST_F(SessionTest, TheExplanationOfAStepNamesTheDecidingConditionAndItsSourceLi
 TEST_F(SessionTest, ContinuingALabSetsTheDiffBaseToTheStateBeforeAllItsSteps) {
   ASSERT_TRUE(session_.open_lab(testing::lab_path("02-crash-and-cut")));
   // The first page only sets the lab up, so nothing on it is highlighted.
-  ASSERT_TRUE(session_.continue_lab());
+  ASSERT_TRUE(session_.lab_player().continue_lab());
   int compared = 0;
   for (int part = 0; part < 6 && !session_.lab().is_over(); ++part) {
-    if (session_.lab().waits_for_answer()) session_.answer_lab(1);
+    if (session_.lab().waits_for_answer()) session_.lab_player().answer_lab(1);
     const auto before = session_.world();
     const std::size_t from = session_.position();
     const std::size_t at = session_.lab().at;
-    ASSERT_TRUE(session_.continue_lab());
+    ASSERT_TRUE(session_.lab_player().continue_lab());
     if (session_.position() <= from || session_.lab().at != at) continue;
     EXPECT_EQ(session_.base(), before);
     ++compared;
@@ -108,8 +108,8 @@ TEST_F(SessionTest, ContinuingALabSetsTheDiffBaseToTheStateBeforeAllItsSteps) {
 TEST_F(SessionTest, ANewPartOfALabIsNotComparedWithThePreviousCluster) {
   ASSERT_TRUE(session_.open_lab(testing::lab_path("05-commit-rule")));
   for (int page = 0; page < 10 && session_.lab().at == 0; ++page) {
-    if (session_.lab().waits_for_answer()) session_.answer_lab(1);
-    ASSERT_TRUE(session_.continue_lab());
+    if (session_.lab().waits_for_answer()) session_.lab_player().answer_lab(1);
+    ASSERT_TRUE(session_.lab_player().continue_lab());
   }
   ASSERT_EQ(session_.lab().at, 1U);
   EXPECT_EQ(session_.base().member(3).running().raft.log().last_index(),
@@ -131,14 +131,14 @@ goal any m: m.exists("b")
 )");
   ASSERT_TRUE(session_.open_lab(lab.folder()));
   for (int page = 0; page < 10 && !session_.lab().waits_for_answer(); ++page) {
-    ASSERT_TRUE(session_.continue_lab());
+    ASSERT_TRUE(session_.lab_player().continue_lab());
   }
   EXPECT_EQ(session_.base().steps() + 1, session_.world().steps());
-  EXPECT_TRUE(session_.hides_commit());
-  session_.answer_lab(1);
-  EXPECT_FALSE(session_.hides_commit());
-  ASSERT_TRUE(session_.continue_lab());
-  EXPECT_FALSE(session_.hides_commit());
+  EXPECT_TRUE(session_.lab_player().hides_commit());
+  session_.lab_player().answer_lab(1);
+  EXPECT_FALSE(session_.lab_player().hides_commit());
+  ASSERT_TRUE(session_.lab_player().continue_lab());
+  EXPECT_FALSE(session_.lab_player().hides_commit());
 }
 
 TEST_F(SessionTest, APinnedDiffBaseDoesNotMoveUntilUnpinned) {

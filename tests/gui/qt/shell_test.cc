@@ -271,8 +271,8 @@ TEST_F(SavedPreferences, LabProgressIsSavedEvenIfTheWindowIsNotClosedCleanly) {
   auto first = start();
   ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
   while (session_.lab().part() == 0) {
-    if (session_.lab().waits_for_answer()) session_.answer_lab(1);
-    ASSERT_TRUE(session_.continue_lab());
+    if (session_.lab().waits_for_answer()) session_.lab_player().answer_lab(1);
+    ASSERT_TRUE(session_.lab_player().continue_lab());
   }
   first.reset();
   EXPECT_EQ(start()->start().invitations()[0]->text(), u"Continue: lab 2, part 2"_s);
@@ -283,8 +283,8 @@ TEST_F(SavedPreferences, ThemeTextSizeAndLabProgressSurviveARestart) {
   first->set_theme(Theme(Theme::Mode::Dark, 130));
   ASSERT_TRUE(first->open(testing::lab_path("02-crash-and-cut")));
   while (session_.lab().part() == 0) {
-    if (session_.lab().waits_for_answer()) session_.answer_lab(1);
-    ASSERT_TRUE(session_.continue_lab());
+    if (session_.lab().waits_for_answer()) session_.lab_player().answer_lab(1);
+    ASSERT_TRUE(session_.lab_player().continue_lab());
   }
   first->close();
   first.reset();
@@ -370,7 +370,7 @@ TEST(DroppedFiles, AScriptInAnotherEncodingOpens) {
     write(script, bytes);
     drop(driver.window(), script);
     EXPECT_EQ(driver.window().notices().text().toStdString(), "");
-    while (driver.session().continue_lab()) {
+    while (driver.session().lab_player().continue_lab()) {
     }
     driver.session().execute(u"settle"_s);
     EXPECT_TRUE(driver.session().execute(u"expect n1.value(\"name\") == \"\u00e9t\u00e9\""_s));

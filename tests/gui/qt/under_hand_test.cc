@@ -109,7 +109,7 @@ TEST(WindowUsability, AViolationIsShownAsSoonAsTheRunOpens) {
   const QString file = folder.filePath(u"long.orrery"_s);
   Session made;
   ASSERT_TRUE(made.open(QStringLiteral(ORRERY_SOURCE_DIR "/labs/museum/A1-lost-delete.crank")));
-  while (made.continue_lab()) {
+  while (made.lab_player().continue_lab()) {
   }
   ASSERT_TRUE(made.execute(u"step 4000"_s));
   ASSERT_TRUE(made.execute(u"save "_s + file));

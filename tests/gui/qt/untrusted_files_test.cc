@@ -87,7 +87,7 @@ TEST_F(OpenedFiles, AnOpenedScriptOverwritesNoFileAndAsksBeforeStartingAnExterna
   ASSERT_TRUE(platform::write_file(
       path("sent.crank"), "cluster 1\nsave " + path("notes.txt") + "\n" + cluster_ + "\n"));
   ASSERT_TRUE(session_.open(q(path("sent.crank"))));
-  for (int i = 0; i < 5 && questions_.isEmpty(); ++i) session_.continue_lab();
+  for (int i = 0; i < 5 && questions_.isEmpty(); ++i) session_.lab_player().continue_lab();
 
   EXPECT_EQ(questions_.size(), 1);
   EXPECT_EQ(platform::read_file(path("notes.txt")), "my thesis");

@@ -59,8 +59,9 @@ bool shows_its_end(const QPlainTextEdit& log) {
 
 TEST_F(WindowTest, TheConsolesLastLineStaysFullyVisibleInTheOverviewAndDebugger) {
   ASSERT_TRUE(session_->open_lab(testing::lab_path("01-first-watch")));
-  while (session_->continue_lab()) {
-    if (session_->lab().waits_for_answer()) session_->answer_lab(session_->lab().question->right);
+  while (session_->lab_player().continue_lab()) {
+    if (session_->lab().waits_for_answer())
+      session_->lab_player().answer_lab(session_->lab().question->right);
     for (const WindowView view : {WindowView::Overview, WindowView::Debugger}) {
       window_->show_view(view);
       window_->shell().console()->show_transcript(true);

@@ -10,11 +10,11 @@ TEST(LabPoints, ThePartThatALabOpensWithCountsForTheCurrentEdition) {
   HeadlessController on;
   ASSERT_TRUE(on.open_lab("1", Stepping::Reader));
   for (int presses = 0; presses < 20 && !on.lab().task; ++presses) {
-    if (on.lab().waits_for_answer()) on.answer_lab(1);
-    on.continue_lab();
+    if (on.lab().waits_for_answer()) on.lab_player().answer_lab(1);
+    on.lab_player().continue_lab();
   }
   on.type("put hello world1");
-  const auto grade = on.grade_lab();
+  const auto grade = on.lab_player().grade_lab();
   ASSERT_TRUE(grade);
   EXPECT_EQ(grade->edition, 2U);
   EXPECT_GT(grade->parts.front().points, 0U);
@@ -22,15 +22,16 @@ TEST(LabPoints, ThePartThatALabOpensWithCountsForTheCurrentEdition) {
 
 void go_to_question(HeadlessController& on, const std::string& lab, std::size_t part) {
   ASSERT_TRUE(on.open_lab(lab, Stepping::Reader));
-  ASSERT_TRUE(on.begin_part(part));
-  for (int presses = 0; presses < 20 && !on.lab().waits_for_answer(); ++presses) on.continue_lab();
+  ASSERT_TRUE(on.lab_player().begin_part(part));
+  for (int presses = 0; presses < 20 && !on.lab().waits_for_answer(); ++presses)
+    on.lab_player().continue_lab();
   ASSERT_TRUE(on.lab().waits_for_answer());
 }
 
 void go_to_task(HeadlessController& on) {
   for (int presses = 0; presses < 20 && !on.lab().task; ++presses) {
-    if (on.lab().waits_for_answer()) on.answer_lab(1);
-    on.continue_lab();
+    if (on.lab().waits_for_answer()) on.lab_player().answer_lab(1);
+    on.lab_player().continue_lab();
   }
   ASSERT_TRUE(on.lab().task);
 }
@@ -41,11 +42,11 @@ TEST(LabParts, APartThatEndsWithAQuestionPausesForItsVerdictAndIsThenDone) {
   on.write("77-small/scenario.crank",
            "cluster 1\nsettle\nask Which revision?\n? n1.rev\n\nreveal\n\n# Part 2\nsay Next.\n");
   go_to_question(on, lab, 0);
-  on.answer_lab_with_text("1");
-  on.continue_lab();
+  on.lab_player().answer_lab_with_text("1");
+  on.lab_player().continue_lab();
   EXPECT_EQ(on.lab().part(), 0U);
   EXPECT_TRUE(on.lab().done[0]);
-  on.continue_lab();
+  on.lab_player().continue_lab();
   EXPECT_EQ(on.lab().part(), 1U);
 }
 
@@ -54,29 +55,29 @@ TEST(LabParts, AnsweringAfterSteppingBackKeepsTheCursorAndEarnsFullPoints) {
   go_to_question(on, "17", 2);
   on.type("back 40");
   const std::size_t found = on.position();
-  on.answer_lab(on.lab().question->right);
+  on.lab_player().answer_lab(on.lab().question->right);
   go_to_task(on);
   EXPECT_EQ(on.position(), found);
-  const course::PartGrade part = on.grade_lab().value().parts[2];
+  const course::PartGrade part = on.lab_player().grade_lab().value().parts[2];
   EXPECT_EQ(part.points, part.max_points);
 }
 
 TEST(LabSecrets, TheCommitIndexIsHiddenOnlyUntilItsQuestionIsAnswered) {
   HeadlessController on;
   go_to_question(on, "5", 0);
-  EXPECT_TRUE(on.hides_commit());
-  on.answer_lab_with_text("1");
-  on.continue_lab();
-  EXPECT_FALSE(on.hides_commit());
-  on.begin_part(0);
-  EXPECT_TRUE(on.hides_commit());
+  EXPECT_TRUE(on.lab_player().hides_commit());
+  on.lab_player().answer_lab_with_text("1");
+  on.lab_player().continue_lab();
+  EXPECT_FALSE(on.lab_player().hides_commit());
+  on.lab_player().begin_part(0);
+  EXPECT_TRUE(on.lab_player().hides_commit());
 }
 
 TEST(LabSecrets, TheFaultsToDiagnoseAreNamedOnlyOnceTheTaskIsDone) {
   HeadlessController on;
   const auto named = [&] {
     const scene::Scene shown{
-        .now = on.world(), .before = on.world(), .hidden_faults = on.hidden_faults()};
+        .now = on.world(), .before = on.world(), .hidden_faults = on.lab_player().hidden_faults()};
     return scene::fault_lines(shown).size();
   };
   go_to_question(on, "32", 0);

@@ -68,7 +68,7 @@ TEST(OpenRuns, ALabOpensBesideTheCurrentRunAndKeepsItsStateAcrossSwitches) {
   on.type("step 3");
   const RunId mine = on.current_run().id;
   ASSERT_TRUE(on.open_lab("1", Stepping::Reader));
-  on.continue_lab();
+  on.lab_player().continue_lab();
   EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Lab 1"));
   const RunId lab = on.current_run().id;
   const LabState state = on.lab();
@@ -85,13 +85,13 @@ TEST(OpenRuns, ALabOpensBesideTheCurrentRunAndKeepsItsStateAcrossSwitches) {
 TEST(OpenRuns, EditsMadeWhileAScriptIsPausedAreKeptAsASeparateRunWhenItContinues) {
   HeadlessController on;
   ASSERT_TRUE(on.open({on.write("a.crank", kTwoPartLab)}));
-  on.continue_lab();
+  on.lab_player().continue_lab();
   on.type("step 3");
-  on.continue_lab();
+  on.lab_player().continue_lab();
   EXPECT_EQ(on.open_runs().size(), 1U) << "stepping alone is no work";
   on.type("crash n2");
   const std::string contents = contents_of(on);
-  on.continue_lab();
+  on.lab_player().continue_lab();
   ASSERT_EQ(on.open_runs().size(), 2U);
   EXPECT_TRUE(on.world().member(2).up());
   ASSERT_TRUE(on.switch_run(on.open_runs()[1].id));
@@ -105,13 +105,14 @@ TEST(OpenRuns, WorkOnALabTaskIsSavedInTheProgressFileOrElseKeptAsAnOpenRun) {
     HeadlessController on;
     ASSERT_TRUE(
         on.open_lab(on.write_lab(), Stepping::Reader, is_recorded ? on.path("record.json") : ""));
-    while (!on.lab().task) ASSERT_TRUE(on.continue_lab());
+    while (!on.lab().task) ASSERT_TRUE(on.lab_player().continue_lab());
     on.type("put x 1 | mark m | back 5 | put b 2");
     const std::string contents = contents_of(on);
     EXPECT_EQ(on.has_unsaved(), !is_recorded);
-    ASSERT_TRUE(on.begin_part(1));
+    ASSERT_TRUE(on.lab_player().begin_part(1));
     ASSERT_EQ(on.open_runs().size(), is_recorded ? 1U : 2U);
-    ASSERT_TRUE(is_recorded ? on.look_back(0, 0) : on.switch_run(on.open_runs()[1].id));
+    ASSERT_TRUE(is_recorded ? on.lab_player().look_back(0, 0)
+                            : on.switch_run(on.open_runs()[1].id));
     EXPECT_EQ(contents_of(on), contents);
   }
 }
@@ -119,7 +120,7 @@ TEST(OpenRuns, WorkOnALabTaskIsSavedInTheProgressFileOrElseKeptAsAnOpenRun) {
 TEST(OpenRuns, WorkOnAnotherBranchOfASavedLabRunCountsAsAnEdit) {
   HeadlessController on;
   ASSERT_TRUE(on.open({on.write("a.crank", kTwoPartLab)}));
-  on.continue_lab();
+  on.lab_player().continue_lab();
   on.type("branch b | save " + on.path("a.orrery") + " | crash n1 | switch main");
   EXPECT_TRUE(on.has_unsaved());
 }

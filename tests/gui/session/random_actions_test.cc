@@ -66,11 +66,11 @@ class RandomUser {
 
   void move_in_lab() {
     switch (below(8)) {
-      case 0: on.begin_task_again(); break;
-      case 1: on.show_way(); break;
-      case 2: on.begin_part(below(2)); break;
-      case 3: on.look_back(below(2), 0); break;
-      default: on.continue_lab();
+      case 0: on.lab_player().begin_task_again(); break;
+      case 1: on.lab_player().show_way(); break;
+      case 2: on.lab_player().begin_part(below(2)); break;
+      case 3: on.lab_player().look_back(below(2), 0); break;
+      default: on.lab_player().continue_lab();
     }
   }
 

@@ -1,0 +1,135 @@
+// Takes what a student gives to a lab rather than to the cluster: answers and requests for hints.
+#include <algorithm>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "course/question_scores.h"
+#include "course/scoring/answer_form.h"
+#include "gui/session/controller.h"
+#include "script/language/text/ascii.h"
+
+namespace orrery::gui {
+
+// Returns nothing if the command is to be executed, and otherwise whether it succeeded.
+std::optional<bool> LabPlayer::take_input(const script::Command& command) {
+  if (!is_open()) return std::nullopt;
+  const script::Arguments* answer = script::arguments_of(command.body, "answer");
+  if (answer != nullptr && lab().waits_for_answer()) {
+    if (take_answer(answer->text("TEXT"))) return true;
+    host_.complain({Errc::InvalidArgument, lab().malformed});
+    return false;
+  }
+  if (answer != nullptr && lab().has_points) {
+    host_.complain({Errc::InvalidState, "no question is waiting for an answer"});
+    return false;
+  }
+  if (course::is_command(command.body, {"hint"})) {
+    if (!show_hint()) return false;
+    host_.say(LineKind::Note,
+              text("Hint {} of {}: {}", lab().hints.size(), lab().hint_count, lab().hints.back()));
+    return true;
+  }
+  const auto allowed = lab().task ? lesson().course.allows(command) : Result<void>();
+  if (allowed) return std::nullopt;
+  host_.complain(allowed.error());
+  return false;
+}
+
+// -- questions
+
+void LabPlayer::put_question(const script::Ask& ask) {
+  Lesson& at = lesson();
+  lab().question = ask;
+  lab().malformed.clear();
+  lab().question_points =
+      course::question_worth(at.course.parts()[lab().at], at.questions.size(), ask.points);
+  ++lab().question_count;
+  if (at.stepping != Stepping::Reader || at.plays_way) return;
+  at.questions.push_back(ask);
+  if (!at.course.keeps_first_answers()) return;
+  const auto first = course::first_answer(at.questions, at.attempts_at(lab().at));
+  if (!first) return;
+  host_.say(LineKind::Note,
+            "You have answered this question before, and your first answer counts.");
+  set_answer(*first);
+  at.repeated.push_back("answer " + *first);
+  if (at.course.parts()[lab().at].asks) at.course.answer(*first);
+}
+
+// requires: the words are a well-formed answer to the open question, or kNoAnswer
+void LabPlayer::set_answer(const std::string& description) {
+  const script::Ask& ask = *lab().question;
+  const bool is_typed = !ask.query.empty() && description != course::kNoAnswer;
+  lab().answer = is_typed ? 1 : script::choice_of(ask, description);
+  lab().typed = is_typed ? description : "";
+  lesson().has_answered = true;
+  lab().malformed.clear();
+  if (script::is_right(ask, description)) ++lab().right;
+}
+
+// A malformed answer leaves the question open.
+bool LabPlayer::take_answer(std::string description) {
+  // The Qt application labels the choices with letters.
+  if (lab().question->query.empty() && description.size() == 1 &&
+      script::is_letter(description.front())) {
+    description = std::to_string(script::lower_case(description.front()) - 'a' + 1);
+  }
+  const auto form = course::check_answer_form(*lab().question, description);
+  if (form) {
+    note_answer(description);
+  } else {
+    lab().malformed = form.error().detail;
+    host_.notify(Controller::Change::Lab);
+  }
+  return form.has_value();
+}
+
+void LabPlayer::answer_lab(std::uint32_t choice) {
+  if (!lab().waits_for_answer()) return;
+  note_answer(choice == 0 ? std::string(course::kNoAnswer) : std::to_string(choice));
+}
+
+void LabPlayer::answer_lab_with_text(std::string_view answer) {
+  if (lab().waits_for_answer() && !trimmed(answer).empty())
+    take_answer(std::string(trimmed(answer)));
+}
+
+void LabPlayer::note_answer(const std::string& description) {
+  set_answer(description);
+  if (lesson().stepping == Stepping::Reader && !lab().shows_way) {
+    note_pending();
+    lesson().record.add(course::answer_line(*lab().question, description));
+    if (lesson().course.parts()[lab().at].asks) lesson().course.answer(description);
+    if (lesson().course.keeps_first_answers()) keep_record();
+  }
+  host_.notify(Controller::Change::Lab);
+}
+
+// -- hints
+
+// Those that the student asked for in earlier attempts stay open.
+void LabPlayer::offer_hints() {
+  lab().hints = lesson().course.hints();
+  lab().hint_count = lab().hints.size();
+  std::size_t requested = 0;
+  const course::PartRecord record = lesson().attempts_at(lab().at);
+  for (const course::Attempt& one : record.attempts) {
+    for (const script::Command& line : one.commands)
+      requested += course::is_command(line.body, {"hint"}) ? 1U : 0U;
+  }
+  lab().hints.resize(std::min(requested, lab().hint_count));
+}
+
+bool LabPlayer::show_hint() {
+  if (host_.is_busy() || !is_open()) return false;
+  if (lab().hint_count == 0) return host_.refuse("There is no hint at this point of the lab.");
+  if (lab().hints.size() == lab().hint_count) return true;
+  lab().hints.push_back(lesson().course.hints()[lab().hints.size()]);
+  note_pending();
+  lesson().record.add("hint");
+  host_.notify(Controller::Change::Lab);
+  return true;
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,61 @@
+// RunIndex derives from the current run what views need to know about all of it, and keeps that between pictures.
+// Deriving it for a long run at once would freeze the user interface, so the rest is deferred in slices.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "gui/scene/queries/cluster_checks.h"
+#include "gui/scene/queries/metric_samples.h"
+#include "gui/scene/queries/step_index.h"
+#include "gui/scene/requests/request_facts.h"
+#include "sim/narration/branch_summary.h"
+
+namespace orrery::gui {
+
+class Controller;
+
+class RunIndex {
+ public:
+  explicit RunIndex(Controller& host) : host_(host) {}
+
+  // Starts over for another timeline.
+  void reset();
+  // Catches up with the steps that the timeline has gained, or with its other branch.
+  void follow();
+  // The part of follow() that is cheap enough for a repaint during a long command.
+  void follow_steps();
+  // Schedules a slice that was due during long work.
+  void resume();
+  void forget_checks() { checks_.reset(); }
+  // From now on, requests() leaves a long backlog to deferred slices.
+  void trace_in_slices() { traces_in_slices_ = true; }
+
+  const scene::StepIndex& steps() const { return steps_; }
+  const narration::BranchSummary& branch_summary() const { return branch_summary_; }
+  const scene::Series& series();
+  scene::RequestFacts& requests();
+  const std::vector<scene::CheckStatus>& checks();
+  std::string hash_badge(std::uint32_t member);
+
+ private:
+  void follow_summary();
+  void defer_summary();
+  void defer_tracing();
+
+  Controller& host_;
+  scene::StepIndex steps_;
+  narration::BranchSummary branch_summary_;
+  bool is_slice_due_ = false;      // a slice of branch_summary_ is scheduled
+  bool is_slice_skipped_ = false;  // one was due during long work, and follows it
+  std::optional<std::vector<scene::CheckStatus>> checks_;
+  scene::HashCache hashes_;
+  scene::Sampler sampler_;
+  scene::RequestFacts requests_;
+  bool traces_in_slices_ = false;
+  bool is_tracing_due_ = false;
+};
+
+}  // namespace orrery::gui

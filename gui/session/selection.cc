@@ -1,0 +1,75 @@
+#include "gui/session/selection.h"
+
+#include <algorithm>
+
+#include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/member_status.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr std::size_t kSelectionHistory = 200;
+
+}  // namespace
+
+bool Selection::select(const scene::Ref& ref) {
+  const bool unpins = ref == scene::Ref() && pinned_member_ != 0;
+  if (item_ == ref && !unpins) return false;
+  if (ref.kind != scene::Ref::Kind::Nothing) {
+    if (history_.size() == kSelectionHistory) history_.erase(history_.begin());
+    history_.resize(std::min(history_end_, history_.size()));
+    history_.push_back(ref);
+    history_end_ = history_.size();
+  }
+  show(ref);
+  return true;
+}
+
+bool Selection::move(int by, const sim::World& world) {
+  const bool is_left = by < 0 && item_.kind == scene::Ref::Kind::Nothing;
+  std::size_t at = is_left ? history_end_ + 1 : history_end_;
+  while (by < 0 ? at > 1 : at < history_.size()) {
+    at = by < 0 ? at - 1 : at + 1;
+    const scene::Ref& ref = history_[at - 1];
+    if (ref == item_ || !scene::is_there(world, ref)) continue;
+    history_end_ = at;
+    show(ref);
+    return true;
+  }
+  return false;
+}
+
+bool Selection::drop_if_gone(const sim::World& world) {
+  if (item_.kind == scene::Ref::Kind::Nothing || scene::is_there(world, item_)) return false;
+  item_ = {};
+  return true;
+}
+
+void Selection::show(const scene::Ref& ref) {
+  item_ = ref;
+  // Selecting a message keeps the chosen member; clearing the selection clears it.
+  if (ref.kind != scene::Ref::Kind::Message &&
+      (ref.member != 0 || ref.kind == scene::Ref::Kind::Nothing)) {
+    member_ = ref.member;
+  }
+  if (ref.kind == scene::Ref::Kind::Member || ref == scene::Ref()) pinned_member_ = ref.member;
+}
+
+std::uint32_t default_member(const sim::World& world) {
+  std::uint32_t shown = 1;
+  int best = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up()) continue;
+    // Watchers live on one member, which is often a follower. On any other, two of the four views would be empty.
+    const server::VolatileState& state = world.member(no).running();
+    const int rank =
+        1 + (scene::live_watcher_count(&state) == 0 ? 0 : 2) + (state.raft.is_leader() ? 1 : 0);
+    if (rank > best) {
+      shown = no;
+      best = rank;
+    }
+  }
+  return shown;
+}
+
+}  // namespace orrery::gui

@@ -1,5 +1,6 @@
 #include "cli/storage_commands.h"
 
+#include "base/json.h"
 #include "base/text.h"
 #include "cli/print.h"
 #include "datadir/dump.h"
@@ -117,8 +118,11 @@ int snapshot_status(const SnapshotOptions& options) {
   }
   const std::uint64_t keys = status->live_keys.value_or(status->total_keys);
   if (options.json) {
-    out(text("{{\"hash\":{},\"revision\":{},\"totalKey\":{},\"totalSize\":{}}}\n", status->hash,
-             status->revision, keys, status->total_bytes));
+    const Json object = {{"hash", status->hash},
+                         {"revision", status->revision},
+                         {"totalKey", keys},
+                         {"totalSize", status->total_bytes}};
+    out(json_text(object) + "\n");
   } else {
     out(text("hash {:x}, revision {}, {} keys, {} bytes\n", status->hash, status->revision, keys,
              status->total_bytes));

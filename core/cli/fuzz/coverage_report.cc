@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/json_string.h"
+#include "base/json.h"
 #include "base/text.h"
 #include "script/console/debugger/embedded_sources.h"
 #include "script/console/debugger/source_file.h"
@@ -11,6 +11,7 @@
 namespace orrery::cli {
 namespace {
 
+using OrderedJson = nlohmann::ordered_json;
 using OutcomeCount = std::optional<std::uint64_t>;
 
 bool has_never_run(const ConditionCoverage& one) {
@@ -42,8 +43,8 @@ CoverageTotals coverage_totals(const CoverageReport& report) {
   return totals;
 }
 
-std::string outcome_count_json(const OutcomeCount& times) {
-  return times ? std::to_string(*times) : "null";
+OrderedJson outcome_count_json(const OutcomeCount& times) {
+  return times ? OrderedJson(*times) : OrderedJson();
 }
 
 bool read_outcome_count(const Json& site, std::string_view name, OutcomeCount& times) {
@@ -98,20 +99,21 @@ std::string coverage_text(const CoverageReport& report) {
 }
 
 std::string coverage_json(const CoverageReport& report) {
-  std::vector<std::string> sites;
-  sites.reserve(report.size());
+  OrderedJson conditions = OrderedJson::array();
   for (const ConditionCoverage& one : report) {
-    std::vector<std::string> missing = missing_outcomes(one);
-    for (std::string& outcome : missing) outcome = json_string(outcome);
-    sites.push_back(
-        text(R"({{"file":{},"line":{},"sentence":{},"true":{},"false":{},"missing":[{}]}})",
-             json_string(one.file), one.line, json_string(one.sentence),
-             outcome_count_json(one.times_true), outcome_count_json(one.times_false),
-             joined(missing, ",")));
+    conditions.push_back({{"file", one.file},
+                          {"line", one.line},
+                          {"sentence", one.sentence},
+                          {"true", outcome_count_json(one.times_true)},
+                          {"false", outcome_count_json(one.times_false)},
+                          {"missing", missing_outcomes(one)}});
   }
   const CoverageTotals totals = coverage_totals(report);
-  return text(R"({{"outcomes":{},"reached":{},"never_ran":{},"conditions":[{}]}})", totals.outcomes,
-              totals.reached, totals.never_executed, joined(sites, ","));
+  const OrderedJson object = {{"outcomes", totals.outcomes},
+                              {"reached", totals.reached},
+                              {"never_ran", totals.never_executed},
+                              {"conditions", std::move(conditions)}};
+  return object.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
 }
 
 std::optional<CoverageReport> coverage_from(const Json& object) {

@@ -11,6 +11,13 @@ namespace {
 
 constexpr std::uint64_t kNames = 4;  // users u0 .. u3, roles r0 .. r3, keys k0 .. k3
 
+// Saved runs depend on this order, because a seeded random value picks one.
+enum class AuthChange : std::uint8_t { AddUser, DeleteUser, AddRole, GrantRole, GrantPermission };
+// The shares of the monkey's operations.
+constexpr std::uint64_t kAuthChanges = 5;
+constexpr std::uint64_t kPutShares = 5;
+constexpr std::uint64_t kRestartShares = 1;
+
 struct ChaosOperation {
   std::string command;
   std::optional<rpc::Request> request;  // none = a restart
@@ -33,19 +40,20 @@ class Rng {
   std::uint64_t counter_;
 };
 
-ChaosOperation auth_operation(Rng& rng, std::uint64_t kind) {
+ChaosOperation auth_operation(Rng& rng, AuthChange kind) {
   const std::string user = rng.name('u');
   const std::string role = rng.name('r');
-  if (kind == 0) {
+  if (kind == AuthChange::AddUser) {
     const rpc::UserAddOptions options{.no_password = true};
     return {"user add " + user, rpc::AuthRequest(rpc::AuthUserAddRequest{user, "", options, ""}),
             0};
   }
-  if (kind == 1) {
+  if (kind == AuthChange::DeleteUser) {
     return {"user delete " + user, rpc::AuthRequest(rpc::AuthUserDeleteRequest{user}), 0};
   }
-  if (kind == 2) return {"role add " + role, rpc::AuthRequest(rpc::AuthRoleAddRequest{role}), 0};
-  if (kind == 3) {
+  if (kind == AuthChange::AddRole)
+    return {"role add " + role, rpc::AuthRequest(rpc::AuthRoleAddRequest{role}), 0};
+  if (kind == AuthChange::GrantRole) {
     return {text("user grant-role {} {}", user, role),
             rpc::AuthRequest(rpc::AuthUserGrantRoleRequest{user, role}), 0};
   }
@@ -57,10 +65,10 @@ ChaosOperation auth_operation(Rng& rng, std::uint64_t kind) {
 
 ChaosOperation operation_of(ProgramApi& api, const Monkey& work) {
   Rng rng(api, work.done);
-  const std::uint64_t kinds = work.restarts ? 11 : 10;
+  const std::uint64_t kinds = kAuthChanges + kPutShares + (work.restarts ? kRestartShares : 0);
   const std::uint64_t kind = rng.below(kinds);
-  if (kind < 5) return auth_operation(rng, kind);
-  if (kind < 10) {
+  if (kind < kAuthChanges) return auth_operation(rng, static_cast<AuthChange>(kind));
+  if (kind < kAuthChanges + kPutShares) {
     rpc::PutRequest put;
     put.key = Blob(rng.name('k'));
     put.value = Blob(std::to_string(work.done));

@@ -186,6 +186,14 @@ Result<Action> read_rule(const ActionLine& line) {
   return Action(SetRule{.member = *member, .rule = *rule, .on = line[2] == "on"});
 }
 
+Result<Action> read_fix(const ActionLine& line) {
+  if (line.size() != 2) return line.bad();
+  for (const server::BugRow& row : server::bug_table()) {
+    if (row.name == line[1]) return Action(FixBug{row.bug});
+  }
+  return line.bad();
+}
+
 Result<Action> read_select(const ActionLine& line) {
   const auto member = read_party(line[1]);
   if (line.size() != 4 || !member) return line.bad();
@@ -301,6 +309,7 @@ constexpr auto kVerbs = std::to_array<Verb>({
      "delay FROM->TO CHANNEL#NUMBER NANOSECONDSns, e.g. delay n1->n2 append#3 5000000ns"},
     {"select", read_select, "select MEMBER SELECT CASE, e.g. select n1 read answer"},
     {"clock", read_clock, "clock MEMBER PERCENT, e.g. clock n2 150"},
+    {"fix", read_fix, "fix BUG, e.g. fix auth_ops_skip_ci_save"},
     {"rule", read_rule, "rule NAME (off | on) [MEMBER], e.g. rule commit_own_term off n1"},
     {"disk", read_member_fault,
      "disk MEMBER (free BYTES | errors AREA | fsync NANOSECONDSns), e.g. disk n2 errors wal"},
@@ -396,6 +405,7 @@ std::string to_text(const Action& action) {
                         a.quality.reorder);
           },
           [](const SetClock& a) { return text("clock n{} {}", a.member, a.pace); },
+          [](const FixBug& a) { return text("fix {}", server::to_text(a.bug)); },
           [](const SetRule& a) {
             const std::string whose = a.member == 0 ? "" : text(" n{}", a.member);
             return text("rule {} {}{}", server::row_of(a.rule).name, a.on ? "on" : "off", whose);

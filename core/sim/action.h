@@ -280,9 +280,18 @@ struct SetSelect {
   friend bool operator==(const SetSelect&, const SetSelect&) = default;
 };
 
-using ActionKinds = Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart,
-                          Cut, HealLink, Hold, ReleaseHold, Delay, Join, Install, ClientWake,
-                          SetClock, Wait, Arrive, Reply, SetRule, SetSelect, MemberFault, SetLink>;
+// Switches a bug off in every member that has it. The damage that it has done remains.
+struct FixBug {
+  switches::Bug bug = {};
+
+  ORRERY_FIELDS(bug);
+  friend bool operator==(const FixBug&, const FixBug&) = default;
+};
+
+using ActionKinds =
+    Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart, Cut, HealLink,
+          Hold, ReleaseHold, Delay, Join, Install, ClientWake, SetClock, Wait, Arrive, Reply,
+          SetRule, SetSelect, MemberFault, SetLink, FixBug>;
 using Action = Choice<ActionKinds>;
 
 // One line, e.g. "deliver n1->n2 append#17", "run n1 apply", "crash n2 keep none", "c1 put hello world1".

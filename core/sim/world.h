@@ -116,6 +116,8 @@ class World {
   Result<void> perform_guarded(const Action& action, const Guards& guards,
                                std::vector<std::string>* notes);
   Explanation explain(const Action& action) const;
+  // Makes the lines of the members' bugs report to `recorder`, which must outlive this world and its copies.
+  void record_bugs(switches::BugRecorder* recorder);
 
   const WorldConfig& config() const { return config_; }
   // The cluster's settings, with the flags that the member was restarted with.
@@ -208,6 +210,7 @@ class World {
   Result<void> act(ActionContext& effects, const Arrive& action);
   Result<void> act(ActionContext& effects, const Reply& action);
   Result<void> act(ActionContext& effects, const SetRule& action);
+  Result<void> act(ActionContext& effects, const FixBug& action);
 
   void name_members(GuardRecord& record) const;
   Result<void> possible(const Deliver& action, const Guards& guards) const;

@@ -1,13 +1,17 @@
 // Defines the sets of bugs, release changes and corrections that a member has. The enumerators are in bugs.h, changes.h
 // and corrections.h, which only the code that names one includes, so that a new switch does not recompile everything
 // that holds a member.
+//   in: bug_recorder.cc
 #pragma once
 
 #include <array>
 #include <bit>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <source_location>
+#include <string_view>
 #include <vector>
 
 namespace orrery::switches {
@@ -70,9 +74,52 @@ class EnumSet {
 enum class Bug : std::uint16_t;
 enum class Change : std::uint16_t;
 enum class Correction : std::uint16_t;
-using BugSet = EnumSet<Bug>;
 using ChangeSet = EnumSet<Change>;
 using CorrectionSet = EnumSet<Correction>;
+
+// A value that a bug's line sees, such as {"key", kv.key}. Why? shows it beside the line.
+struct BugValue {
+  enum class Kind : std::uint8_t { Number, Flag, Bytes };
+  std::string_view name;
+  Kind kind = Kind::Number;
+  std::int64_t number = 0;
+  std::string_view bytes;
+
+  BugValue(std::string_view n, std::string_view v) : name(n), kind(Kind::Bytes), bytes(v) {}
+
+  template <std::integral T>
+  BugValue(std::string_view n, T v)
+      : name(n),
+        kind(std::same_as<T, bool> ? Kind::Flag : Kind::Number),
+        number(static_cast<std::int64_t>(v)) {}
+};
+
+using BugValues = std::initializer_list<BugValue>;
+struct BugRecorder;
+
+class BugSet : public EnumSet<Bug> {
+ public:
+  using EnumSet::EnumSet;
+
+  // What has_bug() returns: whether the line at `where` takes the bug's branch.
+  bool runs(Bug bug, const std::source_location& where) const {
+    return has(bug) && (recorder_ == nullptr || record(bug, where));
+  }
+
+  // Lists the values that the has_bug line just below `where` sees.
+  void trace_values(BugValues values, const std::source_location& where) const {
+    if (recorder_ != nullptr) [[unlikely]]
+      record_values(values, where);
+  }
+
+  void set_recorder(BugRecorder* recorder) { recorder_ = recorder; }
+
+ private:
+  bool record(Bug bug, const std::source_location& where) const;
+  void record_values(BugValues values, const std::source_location& where) const;
+
+  BugRecorder* recorder_ = nullptr;  // not state: set only in a private copy of the world
+};
 
 // One switch of a module, under the name that the inspector shows.
 struct NamedSwitch {

@@ -17,7 +17,13 @@ using switches::Bug;
 struct ForceNewClusterBugs {
   switches::BugSet set;
 
-  bool has_bug(Bug bug) const { return set.has(bug); }
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return set.runs(bug, where);
+  }
+  void trace_values(switches::BugValues values,
+                    const std::source_location& where = std::source_location::current()) const {
+    set.trace_values(values, where);
+  }
 };
 
 // A single-member directory is left unchanged. `applied` is the last entry that its store has applied. Returns the

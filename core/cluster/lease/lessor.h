@@ -66,7 +66,13 @@ struct LessorRules {
   // After a restart, honor a stored remaining TTL, regardless of which release wrote it.
   bool reads_checkpoints = false;
 
-  bool has_bug(Bug bug) const { return bugs.has(bug); }
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return bugs.runs(bug, where);
+  }
+  void trace_values(switches::BugValues values,
+                    const std::source_location& where = std::source_location::current()) const {
+    bugs.trace_values(values, where);
+  }
   bool has_any_lease_bug() const;
 
   template <class F>
@@ -154,6 +160,7 @@ class Lessor {
   const OrderedMap<LeaseId, Lease>& leases() const { return leases_; }
   const OrderedMap<Blob, LeaseId>& items() const { return items_; }
   const LessorRules& rules() const { return rules_; }
+  void switch_bugs(const switches::BugSet& bugs) { rules_.bugs = bugs; }
 
   ORRERY_FIELDS(rules_, primary_, leases_, items_, queue_, checkpoints_);
   friend bool operator==(const Lessor&, const Lessor&) = default;

@@ -14,7 +14,13 @@ struct Rules {
   switches::BugSet bugs = {};
   switches::ChangeSet changes = {};
 
-  bool has_bug(Bug bug) const { return bugs.has(bug); }
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return bugs.runs(bug, where);
+  }
+  void trace_values(switches::BugValues values,
+                    const std::source_location& where = std::source_location::current()) const {
+    bugs.trace_values(values, where);
+  }
   bool release_does(Change change) const { return changes.has(change); }
 
   // Returns the bugs that are in this module, in the order that digests fix.

@@ -88,6 +88,7 @@ std::size_t KeyIndex::first_kept(std::int64_t at, const Rules& rules) const {
   std::size_t i = 0;
   for (; !is_last(i); ++i) {
     const std::int64_t tombstone = generations_[i].revisions.back().main;
+    rules.trace_values({{"tombstone", tombstone}, {"at", at}});
     // etcd #18089: the generation is dropped with its tombstone.
     if (rules.has_bug(Bug::CompactDropsTombstoneAtRev) && tombstone == at) continue;
     // A watch may start at `at` itself, so a deletion at exactly that revision must be kept.
@@ -106,6 +107,7 @@ void KeyIndex::collect(std::int64_t at, const Rules& rules, bool with_tombstones
     if (!newest) return;
     const bool closes = !is_last(i) && *newest + 1 == revisions.size();
     if (with_tombstones || !closes) kept.push_back(revisions[*newest]);
+    rules.trace_values({{"generation", i}, {"at", at}});
     // etcd #22376: the generation that was created in the same revision is overlooked.
     if (rules.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }
@@ -134,6 +136,7 @@ void KeyIndex::compact(std::int64_t at, const Rules& rules) {
     const std::optional<std::size_t> newest = newest_at(generations_[i].revisions, at);
     if (!newest) return;
     if (*newest > 0) generations_.edit(i).revisions.drop_front(*newest);
+    rules.trace_values({{"generation", i}, {"at", at}});
     // etcd #22376: the generation that was created in the same revision is overlooked.
     if (rules.has_bug(Bug::CompactStopsAtGenerationEndingAtRev)) return;
   }

@@ -73,6 +73,7 @@ class Store {
   const TreeIndex& index() const { return index_; }
 
   const Rules& rules() const { return rules_; }
+  void switch_bugs(const switches::BugSet& bugs) { rules_.bugs = bugs; }
 
   // -- reads (store_range.cc; read_txn in store_txn.cc)
   // `view` selects which backend changes the reader sees. `now` is the reader's current revision: the transaction's
@@ -192,7 +193,7 @@ class Store {
   Result<Applied> apply_compaction(Backend& backend, const rpc::CompactionRequest& request);
   void store_hash(const KeyValueHash& hash);
 
-  Rules rules_;                         // set once, from the member's version and bug switches
+  Rules rules_;                         // from the member's version and bug switches
   TreeIndex index_;                     // all keys with revisions that are not compacted
   std::int64_t current_revision_ = 1;   // never falls while the member runs
   std::int64_t compact_revision_ = -1;  // never falls while the member runs

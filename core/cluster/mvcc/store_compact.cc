@@ -33,6 +33,7 @@ Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t 
   job.revision = revision;
   job.prev_revision = compact_revision_;
   job.stores_hash = previous_is_complete;
+  rules_.trace_values({{"revision", revision}});
   // etcd #15919: a resumed compaction stores its hash as if it had seen every record.
   if (rules_.has_bug(Bug::StoreHashAfterInterruptedCompaction)) job.stores_hash = true;
   compact_revision_ = revision;

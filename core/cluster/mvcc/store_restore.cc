@@ -36,6 +36,8 @@ void add_row(Rebuilt& rebuilt, const BucketKey& row, const KeyValueView& kv, con
     std::ignore = met->index.tombstone(row.revision);
     return;
   }
+  rules.trace_values(
+      {{"key", kv.key}, {"revision", row.revision.main}, {"tombstone", row.tombstone}});
   // etcd #19179: a tombstone without an earlier record is left out of the index.
   if (rules.has_bug(Bug::MvccRestoreIgnoresLoneTombstone) && row.tombstone) return;
   KeyIndex fresh;
@@ -94,6 +96,7 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
   // Compaction may have removed the newest records. A revision taken from the records alone would then fall, and this
   // member would reuse revisions that the others have passed (etcd #17780).
   current_revision_ = std::max({rebuilt->last_revision, compact_revision_, ordered});
+  rules_.trace_values({{"last record", rebuilt->last_revision}, {"scheduled", ordered}});
   if (rules_.has_bug(Bug::RestoreIgnoresScheduledCompact)) {
     current_revision_ = std::max(rebuilt->last_revision, compact_revision_);
   }

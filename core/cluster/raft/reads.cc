@@ -56,6 +56,7 @@ void on_read_index(State& raft, const Io& io, const Message& m) {
     return;
   }
   if (knows_commit_index(raft, io)) return start_read(raft, io, m);
+  raft.trace_values({{"commit", raft.log.committed().value()}});
   // etcd #7331: the read starts anyway, at a commit index that may be stale.
   if (raft.has_bug(Bug::ReadindexBeforeTermCommit)) return start_read(raft, io, m);
   // etcd #12680: the read is dropped, and the client times out.

@@ -78,6 +78,7 @@ std::optional<std::vector<raftpb::Entry>> entries_for(const State& raft, const P
 
 // The leader acknowledges its entries to itself. Like a follower's reply, the message waits for the disk.
 void acknowledge_own_copy(State& raft, const Io& io, Index index) {
+  raft.trace_values({{"index", index.value()}});
   if (raft.has_bug(Bug::RaftEmitsUnstableCommitted)) return bug_count_unwritten(raft, io, index);
   // The leader's own copy counts only once it is on disk, or a crash could erase a committed entry (etcd #14370).
   if (!io.guards.rule(SafetyRule::LeaderCountsAfterFsync))

@@ -61,7 +61,13 @@ struct State {
   std::vector<Message> postponed_reads;  // arrived before the leader's first commit in its term
 
   NodeId id() const { return config.id; }
-  bool has_bug(Bug bug) const { return config.bugs.set.has(bug); }
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return config.bugs.set.runs(bug, where);
+  }
+  void trace_values(switches::BugValues values,
+                    const std::source_location& where = std::source_location::current()) const {
+    config.bugs.set.trace_values(values, where);
+  }
 
   bool is_leader() const { return holds_alternative<Leader>(role); }
 

@@ -82,6 +82,7 @@ void on_lower_term(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
   io.guards(false, "the message is of this member's term or a later one",
             {{"message term", m.term}, {"term", raft.term}, {"from", m.from}});
+  raft.trace_values({{"message term", m.term.value()}, {"term", raft.term.value()}});
   if (raft.has_bug(Bug::PrevoteIgnoresLowerTermSilently) && bug_stays_silent(raft, m)) {
     return ignore_old_term(raft, io, m);
   }

@@ -42,7 +42,13 @@ struct Context {
   [[noreturn]] void panic(std::string why) const { effects.panic(std::move(why)); }
 
   // -- the four kinds of switch (compat/release_behavior.h)
-  bool has_bug(Bug bug) const { return behavior().has_bug(bug); }
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return behavior().bugs.runs(bug, where);
+  }
+  void trace_values(switches::BugValues values,
+                    const std::source_location& where = std::source_location::current()) const {
+    behavior().bugs.trace_values(values, where);
+  }
   bool release_does(Change change) const { return behavior().release_does(change); }
   bool has_correction(Correction which) const { return behavior().has_correction(which); }
   bool rule(SafetyRule which,
@@ -93,7 +99,9 @@ struct ConstContext {
 
   ConstContext(const Member& m, const Guards& g) : member(m), memory(m.running()), guards(g) {}
 
-  bool has_bug(Bug bug) const { return member.behavior().has_bug(bug); }
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return member.behavior().bugs.runs(bug, where);
+  }
   bool release_does(Change change) const { return member.behavior().release_does(change); }
   bool has_correction(Correction which) const { return member.behavior().has_correction(which); }
 

@@ -12,6 +12,16 @@ std::string_view to_text(Status status) {
   return "";
 }
 
+void Member::switch_bugs(const BugSet& bugs) {
+  plan_.bugs = bugs;
+  behavior_.bugs = bugs;
+  if (!up()) return;
+  running_.raft.edit_state().config.bugs.set = bugs;
+  running_.store.switch_bugs(bugs);
+  running_.lessor.switch_bugs(bugs);
+  running_.watches.switch_bugs(bugs);
+}
+
 void Member::set_status(Status status, std::string panic_text) {
   status_ = status;
   panic_text_.message = std::move(panic_text);

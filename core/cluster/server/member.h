@@ -95,6 +95,8 @@ class Member {
     plan_.omitted_rules.set(rule, !on);
     behavior_.omitted_rules = plan_.omitted_rules;
   }
+  // The same for its bugs, in every module that has a copy of them.
+  void switch_bugs(const BugSet& bugs);
   // Lasts across restarts.
   const SelectChoices& select_choices() const { return select_choices_; }
   void choose_case(Select select, std::uint8_t choice) { select_choices_.set(select, choice); }

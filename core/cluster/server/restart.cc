@@ -35,6 +35,7 @@ std::optional<raftpb::Snapshot> load_snapshot(Effects& effects, Member& member) 
 void remove_leftovers(const Context& context) {
   disk::Disk& disk = context.member.edit_disk();
   for (const std::string& name : disk.list(kSnapDir)) {
+    context.trace_values({{"name", name}});
     // etcd #11613: the next defragmentation finds the file, and keeps its records.
     if (context.has_bug(Bug::DefragReusesTmpFile) && name.starts_with("db.tmp")) continue;
     if (!name.starts_with("tmp") && !name.starts_with("db.tmp")) continue;

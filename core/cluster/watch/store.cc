@@ -142,6 +142,7 @@ bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revisio
                    "the watcher is synced")) {
     return false;
   }
+  trace_values({{"start_revision", watcher.start_revision}});
   // etcd #20221: the start revision is not checked.
   if (has_bug(Bug::ProgressForFutureWatch)) return true;
   // A client that resumed from a revision before its start would get events that it did not ask for.

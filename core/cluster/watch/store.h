@@ -161,7 +161,14 @@ class WatchStore {
 
   const WatchLimits& limits() const { return limits_; }
 
-  bool has_bug(Bug bug) const { return bugs_.set.has(bug); }
+  void switch_bugs(const switches::BugSet& bugs) { bugs_.set = bugs; }
+  bool has_bug(Bug bug, const std::source_location& where = std::source_location::current()) const {
+    return bugs_.set.runs(bug, where);
+  }
+  void trace_values(switches::BugValues values,
+                    const std::source_location& where = std::source_location::current()) const {
+    bugs_.set.trace_values(values, where);
+  }
 
   // The cost of matching keys to watchers since the member started, compared with a linear scan.
   const MatchCost& match_cost() const { return match_cost_; }

@@ -45,6 +45,7 @@ Sent WatchStore::send_one(NotifyPlan& plan, const Guards& guards) {
     return {next.who, SendKind::Gone};
   }
   const SendKind kind = deliver(next.who, *watcher, next.events, plan.revision, guards);
+  trace_values({{"revision", plan.revision}});
   // etcd #15271: min_revision does not advance after a delivery.
   if (has_bug(Bug::WatchMinrevStaleWhenSynced) && kind != SendKind::ChannelFull)
     return {next.who, kind};

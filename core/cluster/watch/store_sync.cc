@@ -70,6 +70,7 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
     round.min_revision = std::min(round.min_revision, watcher->min_revision);
     round.chosen.push_back(watcher_key);
   }
+  trace_values({{"min_revision", round.min_revision}});
   // etcd #20693: a negative revision is encoded as bytes that sort after every record, so the scan finds nothing for
   // any watcher of the round.
   if (has_bug(Bug::WatchAcceptsRevMinusOne) && round.min_revision < 0)
@@ -124,6 +125,7 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
     move(watcher_key, *watcher, Place::Compacted);
     return {watcher_key, SendKind::NoticeSent};
   }
+  trace_values({{"min_revision", watcher->min_revision}});
   // etcd #17529: the watcher is marked synced, so it skips the compacted events without its client ever knowing.
   if (has_bug(Bug::WatchSyncMarksUncancelledCompacted)) {
     raise_min_revision(*watcher, round.current_revision, guards);
@@ -138,6 +140,7 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
 void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revision,
                                     const Guards& guards) const {
   const std::int64_t next = current_revision + 1;
+  trace_values({{"min_revision", watcher.min_revision}, {"next", next}});
   if (has_bug(Bug::WatchRestoreLowersMinrev)) {
     watcher.min_revision = next;
     return;

@@ -25,6 +25,7 @@ rpc::WatchResponse response_for(WatchId id, const rpc::ResponseHeader& header) {
 // Returns the reason for refusing a create request before it reaches the store, or an empty string.
 std::string refusal(const WatchStore& store, const rpc::WatchCreateRequest& request,
                     const StreamContext& context, const Guards& guards) {
+  store.trace_values({{"start_revision", request.start_revision}});
   // Without this check, one such watch keeps all unsynced watchers from catching up (etcd #20693).
   if (!store.has_bug(Bug::WatchAcceptsRevMinusOne) &&
       !guards(request.start_revision >= 0, "the start revision is not negative",

@@ -1,5 +1,5 @@
 // Hides what only the debugger needs (base/condition_trace.h): the sentence and facts of a traced condition,
-// trace_call(), notes, and the `guards` that functions pass along.
+// trace_call(), trace_values(), notes, and the `guards` that functions pass along.
 #include "script/plain_code/folded_tokens.h"
 
 namespace orrery::plain_code {
@@ -113,7 +113,9 @@ void fold_tracing(FoldedTokens& tokens) {
     if (!tokens.is_word(at) || tokens.is_hidden(at)) continue;
     if (tokens.is_any(at, {"guards", "guards_"})) fold_guards(tokens, at);
     if (!tokens.is_any(at + 1, {"("})) continue;
-    if (tokens.is_any(at - 1, {"."})) {
+    if (tokens.is_any(at, {"trace_values"})) {
+      hide_statement(tokens, tokens.receiver_of(at));
+    } else if (tokens.is_any(at - 1, {"."})) {
       fold_member_call(tokens, at);
     } else if (tokens.text_at(at).starts_with("note_")) {
       hide_note_function(tokens, at);

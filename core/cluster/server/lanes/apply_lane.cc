@@ -79,6 +79,7 @@ void begin(Context& context) {
   if (is_new) {
     memory.applying = entry.index;
     memory.applying_term = entry.term;
+    context.trace_values({{"entry", entry.index.value()}});
     // etcd #13766: a commit that runs before this entry takes the lock saves the entry's index without its changes, and
     // a restart skips the entry.
     if (context.has_bug(Bug::CiHookUsesApplyingEntry)) advance_consistent_index(memory, entry);
@@ -190,6 +191,7 @@ void save_index_in_transaction(Context& context, bool in_store) {
   const bool changes_keys = in_store && !lane.txn.txn.changes.empty();
   const bool changes_auth = lane.work == ApplyLane::Work::Whole && !lane.error &&
                             holds_alternative<rpc::AuthRequest>(lane.request.request);
+  context.trace_values({{"entry", context.memory.applying.value()}});
   // etcd #11651: an auth change reaches the disk without its index. A restart applies it again, which leaves this
   // member's auth revision ahead of the others'.
   if (context.has_bug(Bug::AuthOpsSkipCiSave) && changes_auth) return;
@@ -278,9 +280,11 @@ void next_entry(Context& context) {
 // An entry that took no transaction must count too, or the consistent index could fall behind a snapshot. The index
 // reaches the disk with the next commit.
 void count_entry_without_tx(Context& context, const raftpb::Entry& entry) {
+  context.trace_values({{"entry", entry.index.value()}});
   if (context.has_bug(Bug::CiNotMovedOnFailedApply) && bug_forgets_failed_entry(context, entry)) {
     return;
   }
+  context.trace_values({{"entry", entry.index.value()}});
   if (context.has_bug(Bug::CiNotMovedOnTxlessApply) && bug_forgets_txless_entry(context, entry)) {
     return;
   }

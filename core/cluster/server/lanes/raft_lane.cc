@@ -64,6 +64,7 @@ RaftPhase after_record(const raft::Ready& ready) {
 // beyond the end of the log, and the member cannot start (etcd #10219).
 bool writes_state_first(const Context& context, const raft::Ready& ready) {
   if (ready.snapshot.empty() || !writes_wal(ready)) return false;
+  context.trace_values({{"snapshot", ready.snapshot.index.value()}});
   if (context.has_bug(Bug::WalHardstateBeforeSnapshot)) return true;
   return !context.rule(SafetyRule::SnapshotBeforeHardState);
 }

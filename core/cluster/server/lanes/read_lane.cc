@@ -36,6 +36,7 @@ bool may_ask(const Context& context) {
 // and with it newer reads, on a leader that has since been deposed (etcd #20418).
 std::uint64_t next_id(Context& context) {
   std::vector<std::uint64_t>& ids = context.memory.read.ids;
+  context.trace_values({{"earlier tries", ids.size()}});
   if (context.has_bug(Bug::ReadindexReusesRequestId) && !ids.empty()) return ids.back();
   ids.push_back(++context.memory.next_request_id);
   return ids.back();
@@ -99,6 +100,7 @@ std::optional<ReadCase> select_read_case(const Context& context) {
 // has to look at the other again. Otherwise an answer that rests on an old heartbeat reply is served (etcd #21375).
 void take_answer(Context& context) {
   ReadLane& lane = context.memory.read;
+  context.trace_values({{"leader_changed", lane.leader_changed}});
   if (context.has_bug(Bug::ReadindexAnswerBeatsLeaderChange)) lane.leader_changed = false;
   if (lane.leader_changed) return fail_round(lane, Errc::LeaderChanged);
   lane.index = answer_for(context.memory)->index;

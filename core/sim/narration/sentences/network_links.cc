@@ -130,6 +130,13 @@ bool switches_rule_off(const StepScene& s, SentenceValues& v) {
   return switches_rule(s, v) && !s.act<sim::SetRule>()->on;
 }
 
+bool fixes_bug(const StepScene& s, SentenceValues& v) {
+  const auto* action = s.act<sim::FixBug>();
+  if (action == nullptr) return false;
+  v.set("name", std::string(server::to_text(action->bug)));
+  return true;
+}
+
 bool chooses_case(const StepScene& s, SentenceValues& v) {
   const auto* action = s.act<sim::SetSelect>();
   if (action == nullptr) return false;
@@ -200,6 +207,8 @@ constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
      "violated."},
     {"rule-on", kStory, kSafe, switches_rule, "The safety rule {name} is followed again by {whom}.",
      "You enabled the rule again. Damage done while it was off remains."},
+    {"bug-fixed", kStory, kSafe, fixes_bug, "The bug {name} is fixed on all members.",
+     "The members run the corrected code from here on. Damage that the bug has done remains."},
     {"select-case", kStory, kNeutral, chooses_case,
      "At {n}, {what} prefers the Go select case \"{name}\".",
      "You chose which case this Go select statement takes when several cases are ready.",

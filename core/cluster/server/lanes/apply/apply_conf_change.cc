@@ -26,6 +26,7 @@ void change_members(const Context& context, Membership& members, const raftpb::C
 }
 
 void store_member(Context& context, const raftpb::ConfChange& change, bool was_member) {
+  context.trace_values({{"was_member", was_member}});
   // etcd #19557: an existing member's record is never rewritten, so a learner's promotion is not stored.
   if (context.has_bug(Bug::MemberUpdateNotOverwritten) && was_member &&
       change.type != raftpb::ConfChangeType::RemoveNode) {

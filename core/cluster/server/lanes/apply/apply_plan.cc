@@ -56,6 +56,7 @@ void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
   lane.work = ApplyLane::Work::Revocation;
   lane.keys = {};
   std::vector<Blob> keys = memory.lessor.keys_of(request.id);
+  context.trace_values({{"keys", keys.size()}});
   if (context.has_bug(Bug::LeaseRevokeUnsorted)) bug_shuffle_keys(context, keys);
   // Nothing else ever deletes these keys, so a dead client would hold its lock forever (etcd's lessor.Revoke).
   if (!context.rule(SafetyRule::RevokeDeletesKeys)) keys.clear();
@@ -102,6 +103,7 @@ void plan_request(Context& context, const rpc::InternalRequest& request) {
   const bool is_awaited = context.memory.waiters.contains(request.id);
   context.memory.apply.request_id = request.id;
   if (only_reads(request.request) && !is_awaited) return;
+  context.trace_values({{"is_awaited", is_awaited}});
   if (context.has_bug(Bug::TxnStripRangesOnNonproposer) && !is_awaited) {
     return check_and_plan(context, bug_strip_ranges(request));
   }

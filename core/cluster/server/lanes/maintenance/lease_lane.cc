@@ -31,6 +31,7 @@ bool is_sure_of_leadership(const Context& context) {
   // Only the leader receives renewals, so any other member would revoke leases that are alive (etcd #15247).
   const bool leads = context.rule(SafetyRule::OnlyLeaderExpiresLeases, memory.raft.is_leader(),
                                   "this member's Raft state is still leader");
+  context.trace_values({{"leads", leads}, {"fresh", fresh}});
   // etcd #15247: a leader that was replaced while it stalled revokes leases that its successor has renewed.
   if (context.has_bug(Bug::RevokeWithoutLeadershipCheck)) return true;
   return fresh && moves && leads;

@@ -174,6 +174,7 @@ namespace {
 
 // Reports whether the file belongs to a snapshot that has arrived but is not installed yet.
 bool is_awaited(const Context& context, const std::string& path) {
+  context.trace_values({{"path", path}});
   // etcd #18055: the file is removed anyway, and installing the snapshot panics.
   if (context.has_bug(Bug::SnapdbCleanupRacesApply)) return false;
   return std::ranges::any_of(context.memory.apply.jobs, [&](const auto& job) {

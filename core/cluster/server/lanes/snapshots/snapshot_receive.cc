@@ -59,6 +59,7 @@ void sync(Context& context) {
 // with the .snap file, which is synced before the WAL record is written.
 Result<void> give_final_name(Context& context, const std::string& path) {
   disk::Disk& disk = context.member.edit_disk();
+  context.trace_values({{"path", path}});
   if (context.has_bug(Bug::SnapdbRenameSkipsDirSync)) return disk.rename_unordered(kTmpPath, path);
   return disk.rename(kTmpPath, path);
 }

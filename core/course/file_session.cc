@@ -185,15 +185,17 @@ Result<void> FileSession::compare(std::string_view file, const script::ScriptBlo
 }
 
 template <class Writer>
-Result<void> FileSession::write(const std::string& name, script::Outcome& outcome, Writer writer) {
-  // The files that a lab's own script writes are part of its setup, and must not replace the student's.
-  const bool is_lab_setup = interpreter_.campaigns_alone() && !interpreter_.in_lab() &&
-                            !name.starts_with('/') && outcome.quiet;
-  const auto path = files_.to_write(name, is_lab_setup ? Capabilities() : capabilities_);
+Result<void> FileSession::write(const std::string& name, const script::TextPlace& from,
+                                script::Outcome& outcome, Writer writer) {
+  // The files of a lab's setup and of a built-in lab's solutions must not replace or clutter the student's.
+  const bool is_setup = !interpreter_.in_lab() && outcome.quiet;
+  const bool belongs_to_lab = interpreter_.campaigns_alone() && !name.starts_with('/') &&
+                              (is_setup || is_in_built_in_lab(from.file));
+  const auto path = files_.to_write(name, belongs_to_lab ? Capabilities() : capabilities_);
   if (!path) return fail(path.error());
   if (const Result<void> done = writer(*path); !done) return done;
   files_.note_written(name, *path);
-  if (*path == name) return {};
+  if (capabilities_.writes_files) return {};
   outcome.add(script::Piece::Kind::Note, text("{} was written to a temporary directory, because an "
                                               "untrusted script may not write files elsewhere\n",
                                               name));
@@ -214,15 +216,16 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
   return visit(
       Overloaded{
           [&](const script::Save& one) {
-            return write(one.file, outcome, [&](Path path) {
+            return write(one.file, from, outcome, [&](Path path) {
               return one.only_branch ? save_branch(path) : save(path);
             });
           },
           [&](const script::Eject& one) {
-            return write(one.folder, outcome, [&](Path path) { return eject(one.member, path); });
+            return write(one.folder, from, outcome,
+                         [&](Path path) { return eject(one.member, path); });
           },
           [&](const script::WriteFile& one) {
-            auto written = write(one.file, outcome, [&](Path path) {
+            auto written = write(one.file, from, outcome, [&](Path path) {
               return platform::write_file(path, one.bytes.view(), {.is_private = true});
             });
             if (!written) std::erase_if(outcome.pieces, says_snapshot_is_saved);

@@ -77,7 +77,8 @@ class FileSession {
  private:
   Result<void> do_demand(script::Outcome& outcome, const script::TextPlace& from);
   template <class Writer>
-  Result<void> write(const std::string& name, script::Outcome& outcome, Writer writer);
+  Result<void> write(const std::string& name, const script::TextPlace& from,
+                     script::Outcome& outcome, Writer writer);
   Result<void> save_branch(const std::string& file) const;
   // How much of a saved run is restored.
   enum class Restores : std::uint8_t { Everything, BranchOnly };

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
+#include "platform/user_directories.h"
 
 namespace orrery::course {
 
@@ -70,6 +71,11 @@ std::vector<std::string> ScriptFiles::diverted() const {
     if (name != path) out.push_back(name);
   }
   return out;
+}
+
+bool is_in_built_in_lab(const std::string& script) {
+  const std::string labs = platform::real_path(platform::share_folder() + "/labs");
+  return !labs.empty() && platform::real_path(script).starts_with(labs + "/");
 }
 
 }  // namespace orrery::course

@@ -36,4 +36,7 @@ class ScriptFiles {
   std::shared_ptr<std::size_t> scratch_entries_;
 };
 
+// Whether the script is one of those in the `labs` folder that comes with Orrery.
+bool is_in_built_in_lab(const std::string& script);
+
 }  // namespace orrery::course

@@ -7,6 +7,7 @@
 #include "course/script_player.h"
 #include "platform/files.h"
 #include "script/console/syntax/parser.h"
+#include "source_dir.h"
 
 namespace orrery::course {
 namespace {
@@ -61,6 +62,18 @@ TEST_F(ScriptRelativePaths, TheLoadCommandAcceptsASavedRunOrAScriptNextToTheCurr
   // What a script has just saved is meant, not an old file beside it.
   write("scripts/run.orrery", "no run");
   EXPECT_EQ(play("scripts/main.crank"), "");
+}
+
+TEST_F(ScriptRelativePaths, ABuiltInLabLeavesNoFileInTheWorkingDirectoryButAUsersLabMay) {
+  const std::string backup_lab = ORRERY_SOURCE_DIR "/labs/31-backup/scenario.crank";
+
+  EXPECT_EQ(play(backup_lab), "");
+  EXPECT_TRUE(fs::is_empty(folder_ / "elsewhere"));
+  EXPECT_EQ(printed_.find("untrusted"), std::string::npos);
+
+  fs::copy_file(backup_lab, folder_ / "scripts/scenario.crank");
+  EXPECT_EQ(play("scripts/scenario.crank"), "");
+  EXPECT_TRUE(fs::exists(folder_ / "elsewhere/rescue.db"));
 }
 
 TEST_F(ScriptRelativePaths, TheIncludeCommandRunsNestedScriptsAndReportsCyclesAndMissingFiles) {

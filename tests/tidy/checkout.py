@@ -18,12 +18,17 @@ def git(*arguments: str) -> list[str] | None:
     return done.stdout.splitlines() if done.returncode == 0 else None
 
 
+def new_files() -> list[str]:
+    """Returns the untracked files in the source folders. Those elsewhere, such as a student's starter code, are the user's."""
+    return git("ls-files", "--others", "--exclude-standard", "core", "gui", "tests", "docs") or []
+
+
 def project_files() -> list[str]:
-    """Returns the tracked files and the untracked ones that are not ignored."""
-    names = git("ls-files", "--cached", "--others", "--exclude-standard")
+    """Returns the tracked files and the new ones."""
+    names = git("ls-files")
     if names is None:
         raise SetupError(f"{ROOT} is not a git checkout")
-    return sorted({name for name in names if (ROOT / name).is_file()})
+    return sorted({name for name in names + new_files() if (ROOT / name).is_file()})
 
 
 def changed_since(commit: str) -> list[str] | None:
@@ -31,4 +36,4 @@ def changed_since(commit: str) -> list[str] | None:
     changed = git("diff", "--name-only", "--no-renames", "--diff-filter=d", commit, "--")
     if changed is None:
         return None
-    return changed + (git("ls-files", "--others", "--exclude-standard") or [])
+    return changed + new_files()

@@ -103,6 +103,7 @@ TEST(Documents, EveryLabHasItsTextAndItsScenario) {
   for (const auto& entry : fs::directory_iterator(fs::path(root()) / "labs")) {
     const std::string name = entry.path().filename().string();
     if (!entry.is_directory() || name == "questions" || name == "museum") continue;
+    if (is_stray("labs/" + name)) continue;
     EXPECT_TRUE(std::regex_match(name, lab)) << "labs/" << name;
     EXPECT_TRUE(fs::exists(entry.path() / "lab.md")) << "labs/" << name;
     EXPECT_TRUE(fs::exists(entry.path() / "scenario.crank")) << "labs/" << name;
@@ -131,11 +132,24 @@ TEST(Documents, TheRepositoryRootContainsOnlyAllowedEntries) {
   static const std::set<std::string> agreed{
       "CMakeLists.txt", "CMakePresets.json", "LICENSE", "README.md", "core", "docs", "gui", "labs",
       "tests"};
-  static const std::set<std::string> not_kept{"build", "compile_commands.json"};
-  for (const auto& entry : fs::directory_iterator(root())) {
-    const std::string name = entry.path().filename().string();
-    const bool known = name.starts_with(".") || not_kept.contains(name);
-    EXPECT_TRUE(known || agreed.contains(name)) << name;
+  if (tracked_paths().empty()) GTEST_SKIP() << "only git can tell the project's files from yours";
+  for (const std::string& path : tracked_paths()) {
+    const std::string name = path.substr(0, path.find('/'));
+    EXPECT_TRUE(name.starts_with(".") || agreed.contains(name)) << path;
+  }
+}
+
+TEST(StrayFiles, WhatAUserLeavesInTheCheckoutIsNotCheckedButANewSourceFileIs) {
+  const std::set<std::string> tracked{"core/base/text.h", "labs/01-first-watch/lab.md"};
+
+  for (const char* path : {"first.orrery", "labs/rescue.db", "labs/01-first", "docs/mine.crank",
+                           "labs/01-first-watch/vote.cc", "core/base/first.orrery"}) {
+    EXPECT_TRUE(is_stray(path, tracked)) << path;
+    EXPECT_FALSE(is_stray(path, {})) << path;
+  }
+  for (const char* path :
+       {"labs/01-first-watch", "labs/01-first-watch/lab.md", "core/base/new.h", "docs/new.md"}) {
+    EXPECT_FALSE(is_stray(path, tracked)) << path;
   }
 }
 

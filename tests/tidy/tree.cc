@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
+#include <utility>
 
+#include "base/strings/shell_quote.h"
 #include "source_dir.h"
 
 namespace orrery::tidy {
@@ -87,11 +90,39 @@ std::vector<File> read_tree() {
     for (const auto& entry : fs::recursive_directory_iterator(folder)) {
       const bool hidden = entry.path().filename().string().starts_with(".") ||
                           entry.path().parent_path().filename() == "__pycache__";
-      if (entry.is_regular_file() && !hidden) out.push_back(read_file(entry.path()));
+      if (!entry.is_regular_file() || hidden) continue;
+      const std::string path = entry.path().lexically_relative(root()).generic_string();
+      if (!is_stray(path)) out.push_back(read_file(entry.path()));
     }
   }
   std::ranges::sort(out, {}, &File::path);
   return out;
+}
+
+std::set<std::string> ask_git_for_tracked_paths() {
+  const std::string checkout = shell_word(root());
+  const std::string command =
+      "git -c safe.directory=" + checkout + " -C " + checkout + " ls-files -z 2>/dev/null";
+  std::set<std::string> out;
+  std::FILE* const listing = ::popen(command.c_str(), "r");
+  if (listing == nullptr) return out;
+  std::string path;
+  for (int c = std::fgetc(listing); c != EOF; c = std::fgetc(listing)) {
+    if (c == '\0') {
+      out.insert(std::exchange(path, ""));
+    } else {
+      path += static_cast<char>(c);
+    }
+  }
+  ::pclose(listing);
+  return out;
+}
+
+bool is_new_source(const std::string& path) {
+  const File file{.path = path, .lines = {}, .code = {}};
+  if (file.in("docs")) return file.is_markdown();
+  const bool is_source = file.is_code() || path.ends_with("/CMakeLists.txt");
+  return is_source && (file.in("core") || file.in("gui") || file.in("tests"));
 }
 
 bool in_identifier(char c) {
@@ -106,6 +137,17 @@ std::string root() {
 
 bool exists(std::string_view path) {
   return fs::exists(fs::path(root()) / path);
+}
+
+const std::set<std::string>& tracked_paths() {
+  static const std::set<std::string> all = ask_git_for_tracked_paths();
+  return all;
+}
+
+bool is_stray(const std::string& path, const std::set<std::string>& tracked) {
+  if (tracked.empty() || tracked.contains(path) || is_new_source(path)) return false;
+  const auto inside = tracked.lower_bound(path + "/");
+  return inside == tracked.end() || !inside->starts_with(path + "/");
 }
 
 bool File::in(std::string_view folder) const {

@@ -1,9 +1,10 @@
 // Gives the tidy tests the checkout's files, their lines, and the lines without comments.
 //   used by: the tests of this folder            uses: std::filesystem
-//   ideas:   what is generated or hidden (build/, dotfiles) is not part of it.
+//   ideas:   what is generated, hidden or stray (build/, dotfiles, a saved run) is not part of it.
 #pragma once
 
 #include <cstddef>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -33,6 +34,12 @@ struct File {
 const std::vector<File>& files();
 // Null when there is none.
 const File* find_file(std::string_view path);
+
+// The paths that git tracks. Empty if this is not a git checkout.
+const std::set<std::string>& tracked_paths();
+// Whether a user left this file or folder in the checkout. An untracked source file or manual page is not stray,
+// because it is probably about to be committed. If nothing is tracked, no file is known to be stray.
+bool is_stray(const std::string& path, const std::set<std::string>& tracked = tracked_paths());
 
 std::string root();
 bool exists(std::string_view path);

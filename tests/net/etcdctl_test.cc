@@ -20,19 +20,14 @@ using testing::Serving;
 using testing::shell;
 using testing::TempDirectory;
 
-const std::string kCases = std::string(ORRERY_SOURCE_DIR) + "/../shared/etcdctl-cases";
+const std::string kReplayScript =
+    std::string(ORRERY_SOURCE_DIR) + "/tests/golden/etcdctl/replay.py";
 
 class Etcdctl : public testing::WithEtcdctl {
  protected:
-  void SetUp() override {
-    WithEtcdctl::SetUp();
-    if (IsSkipped()) return;
-    if (!std::filesystem::exists(kCases)) GTEST_SKIP() << "no recorded conversations at " << kCases;
-  }
-
   static Output cases(const Serving& serving) {
-    return shell("python3 '" + kCases + "/run.py' -q --etcdctl '" + etcdctl() + "' --endpoints " +
-                 serving.endpoints() + " '" + kCases + "/give'");
+    return shell("python3 -B '" + kReplayScript + "' --etcdctl '" + etcdctl() + "' --endpoints " +
+                 serving.endpoints());
   }
 };
 

@@ -12,12 +12,12 @@ namespace faults {
 inline constexpr int kMaxFaults = 1 << 20;
 inline bool unwatched[kMaxFaults];
 inline bool* met = unwatched;
-inline int query = 0;
+inline int enabled = 0;
 
 // A shared file: what a program comes by stands there however it ends, and its children write into it as well.
 inline const bool is_ready = [] {
   if (const char* const number = std::getenv("ORRERY_FAULT")) {
-    query = static_cast<int>(std::strtol(number, nullptr, 10));
+    enabled = static_cast<int>(std::strtol(number, nullptr, 10));
   }
   const char* const file = std::getenv("ORRERY_FAULTS_MET");
   const int opened = file == nullptr ? -1 : ::open(file, O_RDWR | O_CLOEXEC);
@@ -34,5 +34,5 @@ inline const bool is_ready = [] {
 constexpr bool fault_here(int number) {
   if (__builtin_is_constant_evaluated()) return false;
   faults::met[number] = true;
-  return faults::query == number;
+  return faults::enabled == number;
 }

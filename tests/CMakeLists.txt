@@ -12,6 +12,7 @@ foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()
 if(ORRERY_CORE_ONLY)
+  add_subdirectory(sweeps)
   return()
 endif()
 
@@ -32,7 +33,7 @@ set(folders
   sim/narration sim/trace
   script/etcdctl script/language script/console analysis/fuzz api
   platform net net/etcd host/node_runner course course/function_grader cli cli/confirm
-  golden stock fuzz tidy bench gui/scene gui/session gui classroom)
+  golden stock fuzz tidy bench gui/scene gui/session gui classroom sweeps)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()

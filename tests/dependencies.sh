@@ -4,6 +4,7 @@
 : "${root:?}"
 environment=$root/build/env
 choice_file=$root/build/dependencies
+core_build=$root/build/core-only
 
 uses_conda() { [ "$(cat "$choice_file" 2>/dev/null)" = conda ]; }
 
@@ -45,7 +46,7 @@ ensure_environment() {
   cp "$root/tests/environment.yml" "$environment/"
   # CMake would keep the paths of library versions that are gone.
   if uses_conda; then rm -f "$root/build/CMakeCache.txt"; fi
-  rm -f "$root/build/bundle/CMakeCache.txt"
+  rm -f "$root/build/bundle/CMakeCache.txt" "$core_build/CMakeCache.txt"
 }
 
 activate_environment() {
@@ -54,17 +55,18 @@ activate_environment() {
 
 # libraries_are_present PART: asks CMake, so that no second list of libraries is needed.
 libraries_are_present() {
-  local probe=$root/build/probe gui=ON tests=OFF
+  local probe=$root/build/probe gui=ON tests=OFF core=OFF
   if [ -e "$probe/$1.found" ]; then return 0; fi
   if ! command -v cmake >/dev/null || ! command -v ninja >/dev/null; then return 1; fi
   case $1 in
     terminal) gui=OFF ;;
     tests) tests=ON ;;
+    core) gui=OFF core=ON ;;
   esac
   mkdir -p "$probe"
   rm -f "$probe/CMakeCache.txt"
   cmake -S "$root" -B "$probe" -G Ninja -DORRERY_GUI=$gui -DORRERY_TESTS=$tests -DORRERY_BENCH=$tests \
-    >"$probe/log" 2>&1 && touch "$probe/$1.found"
+    -DORRERY_CORE_ONLY=$core >"$probe/log" 2>&1 && touch "$probe/$1.found"
 }
 
 # choose_dependencies PART: prints "system" or "conda".
@@ -86,6 +88,15 @@ choose_dependencies() {
   fi
 }
 
+# use_dependencies conda|system
+use_dependencies() {
+  case $1 in
+    conda) ensure_environment && activate_environment ;;
+    system) ;;
+    *) die "ORRERY_DEPENDENCIES=$1: expected conda or system" ;;
+  esac
+}
+
 # provide_dependencies terminal|debugger|tests [PACKAGE...]: if apt is used, it installs the packages too.
 # ORRERY_DEPENDENCIES=conda or =system overrides the choice.
 provide_dependencies() {
@@ -93,13 +104,22 @@ provide_dependencies() {
   [ "$(uname -s)" = Linux ] || die "the programs build only on Linux. The web app runs anywhere: see docs/install.md"
   if uses_conda; then before=conda; fi
   [ -n "$choice" ] || choice=$(choose_dependencies "$@")
-  case $choice in
-    conda) ensure_environment && activate_environment ;;
-    system) ;;
-    *) die "ORRERY_DEPENDENCIES=$choice: expected conda or system" ;;
-  esac
+  use_dependencies "$choice"
   mkdir -p "$root/build"
   # CMake keeps the compiler and the libraries that it found first.
   if [ "$choice" != $before ]; then rm -f "$root/build/CMakeCache.txt"; fi
   echo "$choice" >"$choice_file"
+}
+
+# Provides only what `tests/run --core` needs. It records no choice, because the system may have these few libraries
+# and still lack those of the whole build.
+provide_core_dependencies() {
+  local needed=("${core_packages[@]:?}") choice=${ORRERY_DEPENDENCIES:-}
+  if [ -z "$choice" ] && ! uses_conda; then
+    if { has_packages "${needed[@]}" && apt_is_new_enough; } ||
+      { command -v python3 >/dev/null && libraries_are_present core; } || install_packages "${needed[@]}"; then
+      choice=system
+    fi
+  fi
+  use_dependencies "${choice:-conda}"
 }

@@ -11,6 +11,8 @@ build_packages=(
   libprotobuf-dev protobuf-compiler libgrpc++-dev protobuf-compiler-grpc libnghttp2-dev libssl-dev libedit-dev libyaml-dev zlib1g-dev
   libarchive-dev libseccomp-dev
 )
+# For `tests/run --core` alone.
+core_packages=(g++ cmake ninja-build python3 libfmt-dev libexpected-dev nlohmann-json3-dev libgtest-dev libgmock-dev)
 gui_packages=(qt6-base-dev libqt6svg6 fonts-dejavu-core fonts-inter)
 # For `orrery classroom` alone, and for windows in it.
 class_packages=(python3-aiohttp libjs-codemirror)

@@ -116,7 +116,9 @@ TEST(CheckHistory, AnInvalidHistoryIsRefusedWithItsPosition) {
 }
 
 TEST(CheckHistory, PublicHistoriesGetTheirExpectedLinearizabilityVerdicts) {
-  if (!platform::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
+  if (!platform::file_exists(kPublic + "/expected.tsv")) {
+    GTEST_SKIP() << "no " << kPublic << ": see docs/contributing.md, External test data";
+  }
   std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
   for (std::string line; std::getline(expected, line);) {
     const std::string file = line.substr(0, line.find('\t'));

@@ -37,7 +37,10 @@ class GivenScripts : public testing::TestWithParam<const char*> {};
 
 TEST_P(GivenScripts, EachRaftScriptProducesItsExpectedOutputByteForByte) {
   const auto scripts = scripts_in(kScripts / GetParam());
-  if (scripts.empty()) GTEST_SKIP() << "no scripts at " << kScripts / GetParam();
+  if (scripts.empty()) {
+    GTEST_SKIP() << "no scripts at " << kScripts / GetParam()
+                 << ": see docs/contributing.md, External test data";
+  }
 
   for (const fs::path& path : scripts) {
     const std::string content = read(path);

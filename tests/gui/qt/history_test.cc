@@ -189,7 +189,9 @@ TEST(ReportPage, OpensAtTheFirstViolationAndEnterGoesToTheNext) {
 }
 
 TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
-  if (!platform::file_exists(kPublic + "/expected.tsv")) GTEST_SKIP() << "no " << kPublic;
+  if (!platform::file_exists(kPublic + "/expected.tsv")) {
+    GTEST_SKIP() << "no " << kPublic << ": see docs/contributing.md, External test data";
+  }
   std::istringstream expected(platform::read_file(kPublic + "/expected.tsv").value_or(""));
   WindowDriver driver;
   for (std::string line; std::getline(expected, line);) {

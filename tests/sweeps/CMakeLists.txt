@@ -1,0 +1,3 @@
+# GoogleTest's cases are known only after the build, so CTest labels them. This folder must come after all others.
+set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES
+  ${CMAKE_CURRENT_SOURCE_DIR}/label.cmake ${CMAKE_CURRENT_SOURCE_DIR}/sweeps.cmake)

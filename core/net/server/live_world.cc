@@ -131,7 +131,7 @@ void LiveWorld::submit(const std::vector<RpcEvent>& events, Nanos now) {
   for (const RpcEvent& event : events) {
     const auto action = calls_.action_for(event, world_);
     if (!action) {
-      const CallId call_id = visit([](const auto& held) { return held.ticket; }, event);
+      const CallId call_id = visit([](const auto& held) { return held.call_id; }, event);
       external_responses_.push_back({.ticket = call_id, .error = action.error()});
     } else if (*action) {
       perform(**action);

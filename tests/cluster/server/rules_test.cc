@@ -1,7 +1,8 @@
-// Tests release names and the behavior of each patch release, and generates those tables of docs/differences.md.
+// Tests release names and the behavior of each patch release, and generates that section of docs/differences.md.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
+#include <map>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -232,6 +233,31 @@ std::string had(const BugRow& row, Version line) {
   return first == last ? first : text("{} to {}", first, last);
 }
 
+// "3.5.28+, 3.6, 3.7"
+std::string releases_from(const FirstPatches& patches) {
+  std::vector<std::string> out;
+  for (const Version line : kVersions) {
+    const int patch = patches.at(static_cast<std::size_t>(line));
+    if (patch == kNever) continue;
+    const std::string first = release_of({.line = line, .patch = patch});
+    out.push_back(patch == 0 ? first.substr(0, first.rfind('.')) : first + "+");
+  }
+  return joined(out, ", ");
+}
+
+// The behaviors, grouped by the releases that have them.
+std::string behavior_list() {
+  std::map<FirstPatches, std::string> groups;
+  for (const ChangeRow& row : change_table()) {
+    groups[row.since] += text("  - {} ({})\n", row.sentence, row.source);
+  }
+  std::string out;
+  for (const auto& [patches, items] : groups) {
+    out += text("- **{}**\n{}", releases_from(patches), items);
+  }
+  return out;
+}
+
 std::string section() {
   std::string out =
       "\n## Behavior by patch release\n\n"
@@ -239,20 +265,22 @@ std::string section() {
       "The newest releases are 3.4.45, 3.5.37, 3.6.18 and 3.7.5. Among releases after 3.5.33, "
       "3.6.14 and 3.7.1, the only changes that depend on the patch number in Orrery are the "
       "directory fsync fixes.\n"
-      "The first two tables give the first release of each minor version that has a behavior or "
-      "flag. Paths are below `server/` in etcd 3.6. Generated from\n"
-      "`core/cluster/compat` by `ORRERY_REWRITE=1 build/bin/server_test "
-      "--gtest_filter='RulesPage*'`.\n\n"
-      "| Behavior | 3.4 | 3.5 | 3.6 | 3.7 | Source |\n| --- | --- | --- | --- | --- | --- |\n";
-  for (const ChangeRow& row : change_table()) {
-    out += text("| {} |{} {} |\n", row.sentence, since_cells(row.since), row.source);
-  }
-  out += "\n| Flag | 3.4 | 3.5 | 3.6 | 3.7 |\n| --- | --- | --- | --- | --- |\n";
+      "This section is generated from `core/cluster/compat` by\n"
+      "`ORRERY_REWRITE=1 build/bin/server_test --gtest_filter='RulesPage*'`.\n\n"
+      "### Behavior\n\n"
+      "Each group names the releases that have it: 3.5 means all of 3.5, and 3.5.28+ means 3.5 "
+      "from "
+      "that patch on. The source is in parentheses, with paths below `server/` in etcd 3.6.\n\n";
+  out += behavior_list();
+  out +=
+      "\n### Flags added in patch releases\n\n"
+      "The table gives the first release of each minor version that has the flag.\n\n"
+      "| Flag | 3.4 | 3.5 | 3.6 | 3.7 |\n| --- | --- | --- | --- | --- |\n";
   for (const ReleasedFlag& row : late_flags()) {
     out += text("| `--{}` |{}\n", row.name, since_cells(row.since));
   }
   out +=
-      "\nThe [museum](museum.md) explains the bugs. These releases have them:\n\n"
+      "\n### Bugs\n\nThe [museum](museum.md) explains the bugs. These releases have them:\n\n"
       "| Bug | 3.4 | 3.5 | 3.6 | 3.7 | Fixed by |\n| --- | --- | --- | --- | --- | --- |\n";
   for (const BugRow* row : bugs_by_card()) {
     std::string cells;

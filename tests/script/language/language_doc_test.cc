@@ -1,13 +1,17 @@
-// Checks that docs/language.md names each command, term and placeholder, and that its examples parse.
+// Generates docs/commands.md from the tables of commands, placeholders and terms, and checks that the examples in
+// docs/language.md parse.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
-#include <map>
+#include <iterator>
+#include <span>
 #include <sstream>
 #include <string>
+#include <vector>
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "script/console/syntax/help.h"
 #include "script/console/syntax/parser.h"
 #include "script/console/syntax/script.h"
@@ -18,8 +22,8 @@
 namespace orrery::script {
 namespace {
 
-std::string manual() {
-  std::ifstream file(ORRERY_SOURCE_DIR "/docs/language.md");
+std::string read_page(const char* path) {
+  std::ifstream file(path);
   std::stringstream out;
   out << file.rdbuf();
   return out.str();
@@ -39,85 +43,139 @@ std::string code(std::string_view text) {
   return "`" + cell(text) + "`";
 }
 
-std::string command_line(const CommandRow& row) {
-  const std::string also = row.alias.empty() ? "" : " (also " + code(row.alias) + ")";
-  std::string example;
-  for (const SourceLine& line : lines_of("", row.example)) {
-    example += (example.empty() ? "" : "<br>") + code(line.text);
-  }
-  return "| " + code(usage_line(row)) + " | " + cell(row.help) + also + " | " + example + " |\n";
-}
-
-std::string flag_line(const std::string& owner, const FlagRow& flag) {
-  std::string name = "--" + std::string(flag.name);
-  if (flag.letter != '\0') name = std::string("-") + flag.letter + ", " + name;
-  if (!flag.value.empty()) name += "=" + std::string(flag.value);
-  if (!flag.choices.empty()) name += "=(" + std::string(flag.choices) + ")";
-  return "| " + owner + " | " + code(name) + " | " + cell(flag.help) + " |\n";
-}
-
-// The many flags that `cluster` and `restart` share are listed once.
-std::string flag_lines(const CommandRow& row) {
-  const auto has = [](std::string_view command, const FlagRow& flag) {
+// Whether `cluster`, `restart` and `join` all have the flag. These many flags are listed once.
+bool is_member_flag(const FlagRow& flag) {
+  const auto has_it = [&](std::string_view command) {
     return std::ranges::count(find_command(command)->flags, flag.name, &FlagRow::name) > 0;
   };
-  std::string out;
-  for (const FlagRow& flag : row.flags) {
-    if (row.name == "restart" && has("cluster", flag)) continue;
-    const bool is_shared = row.name == "cluster" && has("restart", flag);
-    out += flag_line(is_shared ? "`cluster`, `restart`" : code(row.name), flag);
+  return has_it("cluster") && has_it("restart") && has_it("join");
+}
+
+std::string flag_list(std::span<const FlagRow> flags) {
+  std::string out = flags.empty() ? "" : "\n";
+  for (const FlagRow& flag : flags) {
+    std::string name = text("--{}", flag.name);
+    if (flag.letter != '\0') name = text("-{}, {}", flag.letter, name);
+    if (!flag.value.empty()) name += text("={}", flag.value);
+    if (!flag.choices.empty()) name += text("=({})", flag.choices);
+    out += text("- `{}`: {}\n", name, flag.help);
   }
   return out;
 }
 
-// The page with these lines in the place of those of the first table below the heading.
-std::string with_table(const std::string& page, const std::string& heading,
-                       const std::string& lines) {
-  const std::size_t at = page.find("\n" + heading + "\n");
-  const std::size_t begin = page.find("| --- |", at);
-  const std::size_t end = page.find("\n\n", begin);
-  EXPECT_NE(end, std::string::npos) << "no table below " << heading;
-  if (end == std::string::npos) return page;
-  return page.substr(0, page.find('\n', begin) + 1) + lines + page.substr(end + 1);
+// A help text starts in lower case with its verb, and has no final period.
+std::string help_sentence(std::string_view help) {
+  std::string out = text("{}.", help);
+  if (out[0] >= 'a' && out[0] <= 'z') out[0] = static_cast<char>(out[0] - 'a' + 'A');
+  return out;
 }
 
-// The rows of the tables of commands are the manual's.
-TEST(LanguageManual, TheCommandAndFlagTablesMatchTheCode) {
-  const std::string found = manual();
-  std::map<Group, std::string> commands;
-  std::string flags;
-  for (const CommandRow& row : command_table()) {
-    commands[row.group] += command_line(row);
-    flags += flag_lines(row);
+std::string command_entry(const CommandRow& row) {
+  std::vector<FlagRow> own(row.flags.begin(), row.flags.end());
+  const bool has_member_flags = std::erase_if(own, is_member_flag) > 0;
+  std::string out =
+      text("\n### `{}`\n\n`{}`\n\n{}", row.name, usage_line(row), help_sentence(row.help));
+  if (!row.alias.empty()) out += text(" Alias: `{}`.", row.alias);
+  if (has_member_flags) out += " Takes the [member flags](#member-flags).";
+  const auto example = line_texts(row.example);
+  if (example.size() > 1) {
+    out += text("\n\n```text\n{}\n```", joined(example, "\n"));
+  } else if (row.example != row.name) {
+    out += text(" Example: `{}`", row.example);
   }
-  for (const FlagRow& flag : client_flags()) flags += flag_line("every call", flag);
-  std::string expected = found;
-  for (const auto& [group, lines] : commands) {
-    expected = with_table(expected, "### " + std::string(to_text(group)), lines);
-  }
-  expected = with_table(expected, "### Flags", flags);
+  return out + "\n" + flag_list(own);
+}
 
+std::string command_sections() {
+  std::string out;
+  std::string_view group;
+  for (const CommandRow& row : command_table()) {
+    if (to_text(row.group) != group) {
+      group = to_text(row.group);
+      out += text("\n## {}\n", group);
+    }
+    out += command_entry(row);
+  }
+  return out;
+}
+
+std::string command_index() {
+  std::string out;
+  std::string_view group;
+  for (const CommandRow& row : command_table()) {
+    out += to_text(row.group) == group ? ", " : text("\n- **{}:** ", to_text(row.group));
+    group = to_text(row.group);
+    out += text("[{0}](#{0})", row.name);
+  }
+  return out +
+         "\n- [Client flags](#client-flags), [member flags](#member-flags), "
+         "[arguments](#arguments), "
+         "[expression terms](#expression-terms)\n";
+}
+
+std::string shared_flag_sections() {
+  std::vector<FlagRow> of_members;
+  std::ranges::copy_if(find_command("cluster")->flags, std::back_inserter(of_members),
+                       is_member_flag);
+  return "\n## Client flags\n\nEvery command that sends a request takes these flags.\n" +
+         flag_list(client_flags()) +
+         "\n## Member flags\n\n`cluster`, `restart` and `join` take these flags.\n" +
+         flag_list(of_members);
+}
+
+std::string argument_section() {
+  std::string out = "\n## Arguments\n\n| Placeholder | Meaning |\n| --- | --- |\n";
+  for (const Placeholder& one : placeholders()) {
+    out += text("| {} | {} |\n", code(one.name), cell(one.expected));
+  }
+  return out;
+}
+
+// "number" instead of "a number".
+std::string bare_type(const Type& type) {
+  const std::string name = to_text(type);
+  return name.starts_with("a ") ? name.substr(2) : name;
+}
+
+std::string term_section() {
+  std::string out =
+      "\n## Expression terms\n\nThe guide has the [syntax of "
+      "expressions](language.md#expressions).\n\n"
+      "| Term | Arguments | Type | Meaning | Example |\n| --- | --- | --- | --- | --- |\n";
+  for (const TermRow& row : term_table()) {
+    std::vector<std::string> parameters;
+    for (const Kind kind : std::span(row.parameters).first(parameter_count(row))) {
+      parameters.push_back(bare_type({.kind = kind}));
+    }
+    out += text("| {} | {} | {} | {} | {} |\n", code(row.name), joined(parameters, ", "),
+                bare_type(row.result), cell(row.help), code(row.example));
+  }
+  return out;
+}
+
+std::string reference_page() {
+  return "# Command reference\n\n"
+         "The [guide](language.md) explains the language. UPPER CASE is an [argument](#arguments), "
+         "`[ ]` is optional,\n"
+         "`( | )` is a choice and `...` repeats. [Old spellings](compatibility.md#old-spellings) "
+         "still work.\n\n"
+         "This page is generated from the tables behind `help` by\n"
+         "`ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='LanguageManual.*'`.\n" +
+         command_index() + command_sections() + shared_flag_sections() + argument_section() +
+         term_section();
+}
+
+TEST(LanguageManual, TheReferenceMatchesTheCode) {
+  const char* path = ORRERY_SOURCE_DIR "/docs/commands.md";
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(ORRERY_SOURCE_DIR "/docs/language.md") << expected;
+    std::ofstream(path) << reference_page();
     return;
   }
-  EXPECT_EQ(found, expected)
-      << "ORRERY_REWRITE=1 build/bin/language_test --gtest_filter='*Manual*'";
-}
-
-TEST(LanguageManual, ListsEveryExpressionTermAndPlaceholder) {
-  const std::string text = manual();
-  for (const TermRow& row : term_table()) {
-    EXPECT_NE(text.find("| `" + std::string(row.name) + "` |"), std::string::npos) << row.name;
-    EXPECT_NE(text.find("`" + cell(row.example) + "`"), std::string::npos) << row.example;
-  }
-  for (const Placeholder& one : placeholders()) {
-    EXPECT_NE(text.find("| `" + std::string(one.name) + "` |"), std::string::npos) << one.name;
-  }
+  EXPECT_EQ(read_page(path), reference_page()) << "rewrite with ORRERY_REWRITE=1";
 }
 
 TEST(LanguageManual, EveryExampleScriptInTheManualParses) {
-  const std::string text = manual();
+  const std::string text = read_page(ORRERY_SOURCE_DIR "/docs/language.md");
   constexpr std::string_view kOpen = "```orrery\n";
   std::size_t found = 0;
   for (std::size_t at = text.find(kOpen); at != std::string::npos; at = text.find(kOpen, at)) {

@@ -82,8 +82,8 @@ TEST(RaftLane, AdvancingOnlyTheCommitIndexNeedsNoFsync) {
   const std::uint32_t follower = leader % 3 + 1;
   ASSERT_TRUE(world.perform(put("a", "1", 1, leader)));
   ASSERT_TRUE(run_until(world, [&](const World& w) {
-    const VolatileState& memory = memory(w, follower);
-    return memory.raft_lane.phase == RaftPhase::WalWrite && memory.raft_lane.ready->entries.empty();
+    const VolatileState& state = memory(w, follower);
+    return state.raft_lane.phase == RaftPhase::WalWrite && state.raft_lane.ready->entries.empty();
   }));
 
   ASSERT_TRUE(world.perform(lane(follower, LaneKind::Raft)));

@@ -17,6 +17,17 @@ std::size_t last_action(const sim::Timeline& timeline, std::size_t until,
   return until;
 }
 
+// A partition is a series of cuts, and only the last one is narrated as the partition. Returns that one, up to
+// `until`, or `step` itself if it is no cut.
+inline std::size_t end_of_partition(const sim::Timeline& timeline, std::size_t step,
+                                    std::size_t until) {
+  const auto cuts = [&](std::size_t at) {
+    return holds_alternative<sim::Cut>(timeline.action_before(at));
+  };
+  while (step < until && cuts(step) && cuts(step + 1)) ++step;
+  return step;
+}
+
 // The step that made a monotonic fact true, or 0 if it always held or does not hold at `until`. The search goes back in
 // doubling strides, so a long run costs little. `worlds` has world_at(position), like a Timeline.
 template <class Worlds, class Predicate>

@@ -102,6 +102,12 @@ Index TracedRequest::entry_at(std::size_t position) const {
   return Index(entry == nullptr ? 0 : static_cast<std::uint64_t>(entry->number));
 }
 
+bool leaves_outcome_open(Errc code) {
+  return code == Errc::Timeout || code == Errc::TimeoutLeaderFail ||
+         code == Errc::TimeoutConnectionLost || code == Errc::Unavailable ||
+         code == Errc::Stopped || code == Errc::Canceled;
+}
+
 std::string request_name(RequestNumber no) {
   return text("r{}", no);
 }

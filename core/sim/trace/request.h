@@ -137,6 +137,9 @@ struct TracedRequest {
   Index entry_at(std::size_t position) const;
 };
 
+// Whether a client that gets this error was not told what became of its request.
+bool leaves_outcome_open(Errc code);
+
 // "r12"
 std::string request_name(RequestNumber no);
 // The inverse. Returns 0 for any other word.

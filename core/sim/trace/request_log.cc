@@ -9,13 +9,6 @@
 namespace orrery::trace {
 namespace {
 
-// The client was not told what became of its request.
-bool leaves_outcome_open(Errc code) {
-  return code == Errc::Timeout || code == Errc::TimeoutLeaderFail ||
-         code == Errc::TimeoutConnectionLost || code == Errc::Unavailable ||
-         code == Errc::Stopped || code == Errc::Canceled;
-}
-
 template <class Record>
 void drop_after(std::vector<Record>& records, std::size_t position) {
   while (!records.empty() && records.back().step > position) records.pop_back();

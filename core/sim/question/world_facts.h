@@ -1,0 +1,81 @@
+// Reads from one world the facts that questions are about. A question and the check of its outcome on a replay use the
+// same functions, so that they agree about what happened.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "base/result.h"
+#include "sim/world.h"
+
+namespace orrery::explain {
+
+// -- members
+
+// The running leader with the highest term, or 0.
+std::uint32_t newest_leader(const sim::World& world);
+// That leader, if a quorum follows it and has recently heard from it. Otherwise 0.
+std::uint32_t steady_leader(const sim::World& world);
+// The running member that has applied most, or 0.
+std::uint32_t furthest_member(const sim::World& world);
+// The named member, or else the one that has applied most. Errors: NotFound, if it is down or runs no etcd.
+Result<std::uint32_t> member_to_ask(const sim::World& world, std::uint32_t named);
+// How many snapshots have been sent to the member.
+std::int64_t snapshots_sent_to(const sim::World& world, std::uint32_t member);
+// How many committed entries near `index` have this description, on the member that has most.
+std::int64_t count_committed(const sim::World& world, Index index, const std::string& description);
+
+// -- calls
+
+struct ClientCall {
+  std::uint32_t client = 0;
+  std::uint64_t number = 0;
+  const client::Call* call = nullptr;  // not state: points into a world
+
+  explicit operator bool() const { return call != nullptr; }
+};
+
+// The matching call that was made last.
+template <class Predicate>
+ClientCall last_call(const sim::World& world, const Predicate& matches) {
+  ClientCall out;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      if ((!out || call.invoked >= out.call->invoked) && matches(call)) out = {no, number, &call};
+    }
+  }
+  return out;
+}
+
+const client::Call* find_call(const sim::World& world, std::uint32_t client, std::int64_t number);
+// The revision of an acknowledged write, or 0 for any other call.
+std::int64_t acknowledged_revision(const client::Call& call);
+// Whether the request writes a key of the range.
+bool writes_into(const rpc::Request& request, const Blob& key, const Blob& range_end);
+// Whether the call waits, timed out or lost its connection.
+bool is_unanswered(const client::Call& call);
+// What the client was told, without the revisions and IDs that differ between replays.
+std::string result_summary(const client::Call& call);
+// A write to the keys of a successful read that was acknowledged before the read began, but that it did not see.
+ClientCall write_missed_by(const sim::World& world, const client::Call& read);
+// The call that was granted this lease.
+ClientCall grant_of(const sim::World& world, LeaseId id);
+
+// -- keys and watches
+
+std::optional<mvccpb::KeyValue> key_on(const server::VolatileState& memory, const Blob& key,
+                                       std::int64_t revision);
+// "k is absent", "k = v", "k = v with a lease"
+std::string key_state_text(const server::VolatileState& memory, const Blob& key);
+
+const client::Watch* find_watch(const sim::World& world, std::uint32_t client, std::int64_t number);
+// The oldest change that the watch should deliver and that its client has not read.
+std::optional<mvccpb::Event> first_missing_event(const sim::World& world,
+                                                 const client::Watch& watch);
+// The type and value of an event. With the key, it identifies the event across replays.
+std::string event_summary(const mvccpb::Event& event);
+std::int64_t count_received(const client::Watch& watch, const Blob& key,
+                            const std::string& summary);
+
+}  // namespace orrery::explain

@@ -99,22 +99,30 @@ struct Election {
   }
 };
 
-// The election of the first term from `term` on that had a leader.
+// Its winner has another term if this one had no leader.
 Election find_election(Inquiry& inquiry, Term term) {
+  const auto has_had_leader = [&](const sim::World& world) {
+    const auto has_entry = [&](const server::VolatileState* memory) {
+      return memory->raft.log().last_entry().term >= term;
+    };
+    return known_leadership(world).term >= term ||
+           std::ranges::any_of(sim::all_running(world), has_entry);
+  };
   Election out;
-  out.won = inquiry.since(inquiry.position(), [&](const sim::World& world) {
-    const bool is_past = std::ranges::any_of(
-        sim::all_running(world),
-        [&](const server::VolatileState* memory) { return memory->raft.term() > term; });
-    return is_past || known_leadership(world).term >= term;
-  });
-  out.winner = known_leadership(inquiry.world_at(out.won));
+  // The fact becomes true again at a restart, if every member that knew it was down.
+  for (std::size_t until = inquiry.position();;) {
+    out.won = inquiry.since(until, has_had_leader);
+    out.winner = known_leadership(inquiry.world_at(out.won));
+    if (out.winner.term == term) break;
+    until = trace::last_stop(inquiry.run(), out.won == 0 ? until : out.won);
+    if (until-- == 0) return out;
+  }
   if (out.won == 0) return out;
   out.previous = last_leadership(inquiry, out.won - 1);
   out.lost = leaderless_since(inquiry, out.winner.member, out.won - 1);
   const std::size_t from = std::max(timeouts_before(inquiry, out.won, kTimeoutsSearched * 10),
                                     timeouts_before(inquiry, out.lost, 10));
-  out.campaigns = campaigns_between(inquiry, from, out.won);
+  out.campaigns = campaigns_between(inquiry, from, out.won, out.previous.term);
   return out;
 }
 
@@ -270,11 +278,11 @@ std::string explain_pending_election(Inquiry& inquiry) {
   const sim::World& world = inquiry.world();
   const std::uint32_t next = next_to_campaign(world);
   if (next == 0) return "No running member is a voter that may campaign.";
-  const std::uint32_t old = last_leadership(inquiry, inquiry.position()).member;
+  const auto [old, term] = last_leadership(inquiry, inquiry.position());
   std::string out = old == 0 ? "The cluster started without a leader."
                              : explain_lost_leader(inquiry, old, next, inquiry.position() + 1);
   const std::vector<Campaign> campaigns = campaigns_between(
-      inquiry, timeouts_before(inquiry, inquiry.position(), 20), inquiry.position());
+      inquiry, timeouts_before(inquiry, inquiry.position(), 20), inquiry.position(), term);
   if (!campaigns.empty()) {
     const Campaign& last = campaigns.back();
     add_campaign(inquiry, last);
@@ -374,7 +382,7 @@ Result<void> ask_about_candidate(Inquiry& inquiry) {
   Election election = find_election(inquiry, world.member(leader).running().raft.term());
   const std::size_t recent =
       std::max(election.won, timeouts_before(inquiry, inquiry.position(), 20));
-  for (Campaign& later : campaigns_between(inquiry, recent, inquiry.position())) {
+  for (Campaign& later : campaigns_between(inquiry, recent, inquiry.position(), Term(0))) {
     if (later.member == no) election.campaigns.push_back(std::move(later));
   }
   std::string sentence = "The election was before this run began.";

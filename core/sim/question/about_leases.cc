@@ -251,7 +251,8 @@ class LeaseInquiry {
     add_start(timer);
     const Nanos left(timer.expiry - inquiry_.world().clock_of(timer.member));
     if (left <= Nanos(0)) return explain_unrevoked(timer);
-    std::string out = text("Lease {} has {} left", name_, time_text(left));
+    std::string out = text("Lease {} has {} left of its {} s", name_, time_text(left),
+                           lease_on(inquiry_.world(), timer.member)->ttl);
     if (left < seconds(1)) out += ", which etcd rounds down to a TTL of 0";
     if (timer.start == LeaseTimer::Start::Grant) return out + ".";
     if (timer.start == LeaseTimer::Start::Renewal)

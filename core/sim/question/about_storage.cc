@@ -45,7 +45,9 @@ CompactionSteps last_compaction(Inquiry& inquiry, std::uint32_t member) {
 // The size before the last compaction, if the file grew in it and has not changed its size since. Otherwise 0.
 std::uint64_t size_before_growth(Inquiry& inquiry, std::uint32_t member,
                                  const CompactionSteps& steps) {
-  if (steps.scheduled == 0 || !inquiry.world_at(steps.scheduled - 1).member(member).up()) return 0;
+  if (steps.scheduled == 0 ||
+      sim::find_running(inquiry.world_at(steps.scheduled - 1), member) == nullptr)
+    return 0;
   const std::uint64_t size = memory_at(inquiry, member, inquiry.position()).backend.size();
   const std::uint64_t before = memory_at(inquiry, member, steps.scheduled - 1).backend.size();
   const bool is_since =
@@ -141,10 +143,11 @@ void conclude_sent_snapshot(Inquiry& inquiry, std::size_t arrival) {
   inquiry.expect({.kind = WhyOutcome::Kind::SnapshotSent,
                   .number = snapshots_sent_to(inquiry.world_at(arrival), no) - 1,
                   .member = no});
-  inquiry.conclude(
-      obstacle.empty() ? fact + "." : text("{}. At that step, {}.", fact, obstacle.text),
-      LinkRole::Outcome, arrival, text("n{} receives n{}'s snapshot.", no, leader),
-      {"raft-logs", no});
+  inquiry.conclude(obstacle.empty() ? fact + "."
+                                    : text("{}. It had fallen behind by step {}: {}.", fact,
+                                           dropped, obstacle.text),
+                   LinkRole::Outcome, arrival, text("n{} receives n{}'s snapshot.", no, leader),
+                   {"raft-logs", no});
 }
 
 void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no) {
@@ -179,7 +182,8 @@ void conclude_own_snapshot(Inquiry& inquiry, std::uint32_t no) {
 std::string explain_file_size(Inquiry& inquiry, std::uint32_t member) {
   const VolatileState& memory = memory_at(inquiry, member, inquiry.position());
   const std::uint64_t size = memory.backend.size();
-  const std::uint64_t free = size - memory.backend.size_in_use();
+  const backend::FreeList& pages = memory.backend.free_list();
+  const std::uint64_t free = (pages.free_count() + pages.pending_count()) * backend::kPageSize;
   const CompactionSteps steps = last_compaction(inquiry, member);
   std::vector<std::string> out;
   if (const std::uint64_t before = size_before_growth(inquiry, member, steps)) {

@@ -55,6 +55,8 @@ void observe_campaigns(std::vector<Campaign>& campaigns, const narration::StepSc
   if (begins_campaign(scene)) {
     campaigns.push_back({.member = scene.member,
                          .step = step,
+                         .term = scene.is->raft.term() +
+                                 (scene.is->raft.role() == raft::RoleName::PreCandidate ? 1 : 0),
                          .timeout = election_timeout_of(scene.before, scene.member),
                          .is_transfer = scene.arrived(MessageType::TimeoutNow) != nullptr});
   }
@@ -72,7 +74,8 @@ void observe_campaigns(std::vector<Campaign>& campaigns, const narration::StepSc
 
 }  // namespace
 
-std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until) {
+std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until,
+                                        Term past) {
   std::vector<Campaign> out;
   sim::World world = inquiry.world_at(from);
   for (std::size_t step = from + 1; step <= until; ++step) {
@@ -81,6 +84,7 @@ std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std:
     observe_campaigns(out, narration::StepScene(before, inquiry.run().action_before(step), world),
                       step);
   }
+  std::erase_if(out, [&](const Campaign& one) { return one.term <= past; });
   return out;
 }
 

@@ -21,13 +21,15 @@ struct VoteRefusal {
 struct Campaign {
   std::uint32_t member = 0;
   std::size_t step = 0;
+  Term term;                 // the one that it wants to lead
   Nanos timeout;             // the member's randomized election timeout; 0 = not known
   bool is_transfer = false;  // the leader told it to campaign
   std::vector<VoteRefusal> refusals = {};
 };
 
-// The campaigns that began after the position `from`, up to `until`, oldest first.
-std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until);
+// The campaigns for terms after `past` that began after the position `from`, up to `until`, oldest first.
+std::vector<Campaign> campaigns_between(Inquiry& inquiry, std::size_t from, std::size_t until,
+                                        Term past);
 
 // The randomized election timeout of a running member, or 0 for an external node.
 Nanos election_timeout_of(const sim::World& world, std::uint32_t member);

@@ -66,7 +66,11 @@ OutcomeCheck check_event(const WhyQuestion& question, const sim::World& world) {
   if (watch == nullptr) return unknown("the watch is not created");
   const WhyOutcome& outcome = question.outcome;
   const bool has_it = count_received(*watch, Blob(outcome.key), outcome.text) > outcome.number;
-  if (!has_it && !first_missing_event(world, *watch)) return unknown("there is no such event");
+  const auto is_failed_write = [&](const client::Call& call) {
+    return (!call.answer || call.answer->error) && writes_into(call.request, Blob(outcome.key), {});
+  };
+  if (!has_it && !first_missing_event(world, *watch) && !last_call(world, is_failed_write))
+    return unknown("there is no such event");
   return same_if(!has_it, "the event does not arrive", "the event arrives");
 }
 

@@ -19,7 +19,7 @@ namespace {
 
 using Kind = WhyTopic::Kind;
 
-// The call or watch that the step ended. A call that succeeded counts only if a user made it.
+// The call that the step ended, or the watch that it ended or gave its latest event. A call that succeeded counts only if a user made it.
 std::optional<WhyTopic> request_ended_by(const narration::StepScene& scene) {
   if (scene.client_was == nullptr || scene.client_is == nullptr) return std::nullopt;
   std::optional<WhyTopic> out;
@@ -35,9 +35,12 @@ std::optional<WhyTopic> request_ended_by(const narration::StepScene& scene) {
              });
   difference(scene.client_was->watches(), scene.client_is->watches(),
              [&](std::uint64_t number, const client::Watch* was, const client::Watch* is) {
-               if (was != nullptr && is->state == client::Watch::State::Canceled &&
-                   was->state != is->state)
-                 found(Kind::Watch, number);
+               if (was == nullptr) return;
+               const bool has_ended =
+                   is->state == client::Watch::State::Canceled && was->state != is->state;
+               const bool has_caught_up =
+                   is->events > was->events && !first_missing_event(scene.after, *is);
+               if (has_ended || has_caught_up) found(Kind::Watch, number);
              });
   for (const client::ExternalClientResponse& response : scene.after.external_responses()) {
     if (response.error && holds_alternative<rpc::Response>(response.what))
@@ -126,22 +129,29 @@ Result<WhyQuestion> question_about_step(const sim::Timeline& timeline, const Why
 Result<WhyTopic> watch_behind(const sim::Timeline& timeline, const WhyTopic& watcher) {
   const std::vector<std::string_view> parts = split_fields(watcher.name, "s/");
   const server::VolatileState* memory = sim::find_running(timeline.world(), watcher.member);
-  const server::StreamLane* stream =
-      memory == nullptr || parts.size() != 2 ? nullptr : memory->streams.find(leading_number(parts[0]));
-  const client::Client* owner = stream == nullptr ? nullptr : sim::find_client(timeline.world(), stream->client.no);
+  const server::StreamLane* stream = memory == nullptr || parts.size() != 2
+                                         ? nullptr
+                                         : memory->streams.find(leading_number(parts[0]));
+  const client::Client* owner =
+      stream == nullptr ? nullptr : sim::find_client(timeline.world(), stream->client.no);
   if (owner == nullptr)
-    return fail(Errc::NotFound, text("n{} has no watcher {}", watcher.member, excerpt(watcher.name)));
+    return fail(Errc::NotFound,
+                text("n{} has no watcher {}", watcher.member, excerpt(watcher.name)));
   const auto id = leading_number<std::int64_t>(parts[1]);
   WhyTopic out{.kind = Kind::Watch, .client = stream->client.no};
   for (const auto& [number, watch] : owner->watches()) {
-    if (watch.stream == stream->client_stream && watch.watch_id == id) out.number = static_cast<std::int64_t>(number);
+    if (watch.stream == stream->client_stream && watch.watch_id == id)
+      out.number = static_cast<std::int64_t>(number);
   }
   if (out.number != 0) return out;
   trace::EventIndex index;
   index.follow(timeline, timeline.position());
   for (const trace::TracedRequest& one : index.requests().all()) {
-    if (!one.is_watch || one.client != out.client || one.call != stream->client_stream || one.attempts.empty()) continue;
-    const trace::Milestone* received = one.attempts.back().find(trace::TraceStage::Received, timeline.position());
+    if (!one.is_watch || one.client != out.client || one.call != stream->client_stream ||
+        one.attempts.empty())
+      continue;
+    const trace::Milestone* received =
+        one.attempts.back().find(trace::TraceStage::Received, timeline.position());
     if (received != nullptr && received->number == id) out.step = one.first_step;
   }
   out.number = static_cast<std::int64_t>(stream->client_stream);
@@ -150,8 +160,10 @@ Result<WhyTopic> watch_behind(const sim::Timeline& timeline, const WhyTopic& wat
 
 // A front end may know a request or a watch only by the name that it shows.
 Result<WhyTopic> resolve_name(const sim::Timeline& timeline, const WhyTopic& topic) {
-  if (topic.member != 0 && topic.name.find('/') != std::string::npos) return watch_behind(timeline, topic);
-  return parse_topic(timeline, (topic.name.empty() || trace::request_number(topic.name) != 0) && topic.kind == Kind::Request
+  if (topic.member != 0 && topic.name.find('/') != std::string::npos)
+    return watch_behind(timeline, topic);
+  return parse_topic(timeline, (topic.name.empty() || trace::request_number(topic.name) != 0) &&
+                                       topic.kind == Kind::Request
                                    ? "request " + topic.name
                                    : "watch " + topic.name);
 }

@@ -82,12 +82,10 @@ WriteOrigin origin_of_revision(Inquiry& inquiry, std::int64_t revision) {
   });
   std::size_t until = inquiry.position();
   if (acknowledged) until = inquiry.position_at(*acknowledged.call->returned);
-  const auto stops_member = [](const sim::Action& action) {
-    return holds_alternative<sim::Crash>(action) || holds_alternative<sim::MemberFault>(action);
-  };
+
   WriteOrigin out = origin_of_step(inquiry, inquiry.since(until, is_written));
   for (std::size_t from = out.step == 0 ? until : out.step; out.entry == Index(0);) {
-    from = trace::last_action(inquiry.run(), from, stops_member);
+    from = trace::last_stop(inquiry.run(), from);
     if (from == 0) break;
     const std::size_t earlier = inquiry.since(--from, is_written);
     if (earlier != 0) out = origin_of_step(inquiry, earlier);

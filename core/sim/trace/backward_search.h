@@ -17,6 +17,13 @@ std::size_t last_action(const sim::Timeline& timeline, std::size_t until,
   return until;
 }
 
+// The last step up to `until` that may have stopped a member. A fact about running members is not monotonic across it.
+inline std::size_t last_stop(const sim::Timeline& timeline, std::size_t until) {
+  return last_action(timeline, until, [](const sim::Action& action) {
+    return holds_alternative<sim::Crash>(action) || holds_alternative<sim::MemberFault>(action);
+  });
+}
+
 // A partition is a series of cuts, and only the last one is narrated as the partition. Returns that one, up to
 // `until`, or `step` itself if it is no cut.
 inline std::size_t end_of_partition(const sim::Timeline& timeline, std::size_t step,

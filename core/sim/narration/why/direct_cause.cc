@@ -158,6 +158,7 @@ bool has_progress_notify(const StepScene& s, SentenceValues& /*v*/) {
 
 constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
     {"panics", explains_panic, "{reason-why}"},
+    {"stops-on-fault", explains_panic, "{reason-why}"},
     {"leads", leads_alone, "The member is the only voter, so its own vote is a quorum."},
     {"lost-majority", names_silent,
      "{silent} replied within one election timeout. A leader cannot commit without a quorum."},

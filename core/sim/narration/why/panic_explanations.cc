@@ -13,8 +13,9 @@ struct Panic {
 
 constexpr auto kPanics = std::to_array<Panic>({
     {"tocommit(",
-     "The leader's commitIndex is beyond the end of this member's log: the member has lost entries "
-     "that it had acknowledged."},
+     "The member has lost entries that it had acknowledged. The leader still remembers its "
+     "matchIndex, and sent a commitIndex beyond the end of its log. Remove the member and add it "
+     "again."},
     {"nil pointer dereference",
      "A failed defragmentation left the backend's transaction nil, and the member then used it."},
     {"invalid downgrade",

@@ -33,7 +33,7 @@ set(folders
   sim/narration sim/trace sim/question
   script/etcdctl script/language script/console analysis/fuzz api
   platform net net/etcd host/node_runner course course/function_grader cli cli/confirm
-  golden stock fuzz tidy bench gui/scene gui/session gui classroom sweeps)
+  golden stock fuzz tidy bench gui/scene gui/session gui/figure gui classroom sweeps)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()

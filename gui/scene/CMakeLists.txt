@@ -30,7 +30,7 @@ add_library(orrery_scene STATIC
   queries/program_lights.cc
   program/program_code_view.cc program/program_event_view.cc program/program_state_views.cc
   program/program_goroutines_view.cc program/program_workspace.cc program/value_tree.cc base/scroll_list.cc
-  views/debugger_lists.cc)
+  views/debugger_lists.cc base/picture_svg.cc)
 orrery_unity(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery_scene

@@ -1,0 +1,373 @@
+#include "gui/session/figure/figure.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/base/picture_svg.h"
+#include "gui/scene/views/view_registry.h"
+#include "gui/session/status_text.h"
+#include "sim/branches.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr double kNarrowestPane = 340;  // pixels at a text size of 100 %
+
+std::string with_placeholder(std::string line, std::string_view name, std::string_view value) {
+  for (std::size_t at = line.find(name); at != std::string::npos;
+       at = line.find(name, at + value.size())) {
+    line.replace(at, name.size(), value);
+  }
+  return line;
+}
+
+script::SourceLine with_argument(script::SourceLine line, const std::string& argument) {
+  if (argument.empty()) return line;
+  line.text =
+      with_placeholder(with_placeholder(line.text, "{value}", argument), "{member}", argument);
+  return line;
+}
+
+std::string on_one_line(std::string_view lines) {
+  const auto words = split_fields(lines);
+  return joined({words.begin(), words.end()}, " ");
+}
+
+// Everything that a reader can read in the picture, a line for each label and tooltip.
+std::string readable_text(const scene::Picture& picture) {
+  std::string out = picture.subtitle + "\n" + picture.text_twin();
+  for (const scene::Shape& shape : picture.shapes) {
+    if (!shape.text.empty()) out += "\n" + shape.text;
+  }
+  return out;
+}
+
+// A view's own Restart link counts as the member, so that it gets the same caption. Returns 0 for other items.
+std::uint32_t clicked_member(const scene::Item& item) {
+  constexpr std::string_view kRestart = "restart n";
+  if (!item.is_button) return item.ref.kind == scene::Ref::Kind::Member ? item.ref.member : 0;
+  if (!item.command.starts_with(kRestart)) return 0;
+  return leading_number<std::uint32_t>(std::string_view(item.command).substr(kRestart.size()));
+}
+
+tl::unexpected<Error> not_found_in(const script::SourceLine& line, std::string_view where,
+                                   std::string_view contents) {
+  return script::fail_at({line.file, line.number, 1},
+                         text("{} is not in {}:\n{}", quoted(trimmed(line.text)), where, contents),
+                         Errc::Expectation);
+}
+
+}  // namespace
+
+Figure::Figure(FigureDefinition definition)
+    : definition_(std::make_shared<const FigureDefinition>(std::move(definition))) {
+  state_.runs.resize(std::max<std::size_t>(definition_->sides.size(), 1));
+  state_.views.resize(state_.runs.size() * definition_->views.size());
+  state_.values.resize(definition_->controls.size());
+}
+
+Result<Figure> Figure::open(FigureDefinition definition) {
+  Figure figure(std::move(definition));
+  if (const auto played = figure.play_opening(); !played) return fail(played.error());
+  figure.opening_ = std::make_shared<const Figure>(figure);
+  return figure;
+}
+
+// The start's caption is chosen last, because it describes the picture with the sliders at their first positions.
+Result<void> Figure::play_opening() {
+  const FigureBlock& start = definition_->start;
+  if (auto done = perform_all(start.actions, {}); !done) return done;
+  for (FigureRun& one : state_.runs) one.highlight_last_command();
+  for (std::size_t control = 0; control < definition_->controls.size(); ++control) {
+    const FigureBlock& block = definition_->controls[control];
+    if (const auto offered = is_offered(block, "n1"); !offered) return fail(offered.error());
+    if (block.kind != FigureBlock::Kind::Slider) continue;
+    if (auto moved = move_slider(control, block.first_value); !moved) return moved;
+  }
+  if (!start.captions.empty()) chosen_caption_ = choose_caption(start, {});
+  return {};
+}
+
+void Figure::reset() {
+  const std::shared_ptr<const Figure> opening = opening_;
+  *this = *opening;
+  opening_ = opening;
+}
+
+Result<void> Figure::use(std::size_t control, std::size_t value) {
+  using enum FigureBlock::Kind;
+  if (control >= definition_->controls.size() || definition_->controls[control].kind == Click) {
+    return fail(Errc::OutOfRange, text("the figure has no control {}", control));
+  }
+  const FigureBlock& block = definition_->controls[control];
+  if (block.kind == Slider && value >= block.values.size()) {
+    return fail(Errc::OutOfRange, text("{} has only {} values", block.label, block.values.size()));
+  }
+  if (!is_offered(block).value_or(false)) {
+    return fail(Errc::InvalidState, text("{} is not offered now", quoted(block.label)));
+  }
+  Figure next = *this;
+  const Result<void> done = block.kind == Step     ? next.take_step(control)
+                            : block.kind == Slider ? next.move_slider(control, value)
+                                                   : next.play(block);
+  if (done) *this = std::move(next);
+  return done;
+}
+
+Result<void> Figure::take_step(std::size_t control) {
+  const bool continues = after_step_.state && after_step_.control < control;
+  state_ = continues ? *after_step_.state : opening_->state_;
+  for (std::size_t at = continues ? after_step_.control + 1 : 0; at <= control; ++at) {
+    const FigureBlock& block = definition_->controls[at];
+    if (block.kind != FigureBlock::Kind::Step) continue;
+    if (auto played = play(block); !played) return played;
+  }
+  state_.step = control;
+  after_step_ = {control, std::make_shared<const State>(state_)};
+  return {};
+}
+
+Result<void> Figure::move_slider(std::size_t control, std::size_t value) {
+  const bool is_moved_again = before_slider_.state && before_slider_.control == control;
+  const auto origin = is_moved_again ? before_slider_.state : std::make_shared<const State>(state_);
+  if (is_moved_again) state_ = *origin;
+  state_.values[control] = value;
+  const FigureBlock& block = definition_->controls[control];
+  const Result<void> played = play(block, block.values[value]);
+  before_slider_ = {control, origin};
+  return played;
+}
+
+Result<void> Figure::click(std::size_t pane, const scene::Item& item) {
+  if (pane >= pane_count()) return fail(Errc::OutOfRange, text("the figure has no pane {}", pane));
+  const std::uint32_t member = clicked_member(item);
+  const FigureBlock* block = member != 0 ? click_block(member) : nullptr;
+  if (block == nullptr && (!item.is_button || item.command.empty())) {
+    apply_view_action(pane, item.view_action);
+    if (!item.view_action.empty()) return {};
+    state_.runs[side_of(pane)].select(item.ref);
+    item_description_ = item.name;
+    return {};
+  }
+  const FigureBlock own{
+      .actions = {{.source = {"figure", 1, item.command}, .side = side_of(pane)}}};
+  Figure next = *this;
+  const Result<void> done =
+      block != nullptr ? next.play(*block, text("n{}", member)) : next.play(own);
+  if (done) *this = std::move(next);
+  return done;
+}
+
+void Figure::apply_view_action(std::size_t pane, std::string_view action) {
+  if (pane >= pane_count()) return;
+  scene::ViewState& view = state_.views[pane];
+  const scene::ViewState before = view;
+  scene::apply_view_action(view, action);
+  if (view.lookup == before.lookup && view.filter == before.filter) return;
+  // The captions were about the old key or filter.
+  state_.captions.clear();
+  item_description_ = still_picture(pane).subtitle;
+}
+
+void Figure::seek(std::size_t position) {
+  state_.runs.front().seek(std::min(position, branch_of(run().timeline()).length()));
+  for (scene::ViewState& view : state_.views) scene::apply_view_action(view, "follow");
+  item_description_.clear();
+}
+
+Result<void> Figure::play(const FigureBlock& block, const Argument& argument) {
+  const sim::BranchId branch = run().timeline().branch();
+  const std::uint64_t timelines = run().timelines();
+  for (FigureRun& one : state_.runs) one.begin_block();
+  for (scene::ViewState& view : state_.views) scene::apply_view_action(view, "follow");
+  const std::vector<scene::ViewState> views = state_.views;
+  if (auto done = perform_all(block.actions, argument); !done) return done;
+  if (timelines != run().timelines() || views != state_.views) {
+    state_.captions.clear();
+  } else if (branch != run().timeline().branch()) {
+    const std::size_t fork = sim::common_past(run().timeline(), branch, run().timeline().branch());
+    std::erase_if(state_.captions, [&](const PlacedCaption& one) { return one.position > fork; });
+  }
+  state_.step.reset();
+  before_slider_ = {};
+  item_description_.clear();
+  chosen_caption_ = choose_caption(block, argument);
+  return {};
+}
+
+Result<void> Figure::perform_all(const std::vector<FigureLine>& lines, const Argument& argument) {
+  for (FigureLine line : lines) {
+    line.source = with_argument(line.source, argument);
+    for (std::size_t side = 0; side < state_.runs.size(); ++side) {
+      if (line.side.value_or(side) != side) continue;
+      if (auto done = perform(line, side); !done) return done;
+    }
+  }
+  return {};
+}
+
+Result<void> Figure::perform(const FigureLine& line, std::size_t side) {
+  using enum FigureLine::Kind;
+  FigureRun& target = state_.runs[side];
+  const std::string_view words = trimmed(line.source.text);
+  if (line.kind == Choose) return choose(line.source, side);
+  if (line.kind == Shows) return require_shown(line.source, side);
+  if (line.kind == Prints) {
+    if (on_one_line(target.printed()).find(words) != std::string::npos) return {};
+    return not_found_in(line.source, "what the block printed", target.printed());
+  }
+  if (line.kind != View) return target.execute(line.source);
+  for (std::size_t pane = 0; pane < pane_count(); ++pane) {
+    if (side_of(pane) == side) scene::apply_view_action(state_.views[pane], words);
+  }
+  return {};
+}
+
+Result<void> Figure::choose(const script::SourceLine& tooltip, std::size_t side) {
+  std::string tooltips;
+  for (std::size_t pane = 0; pane < pane_count(); ++pane) {
+    if (side_of(pane) != side) continue;
+    for (const scene::Item& item : still_picture(pane).items) {
+      if (item.ref.kind == scene::Ref::Kind::Nothing) continue;
+      tooltips += item.name + "\n";
+      if (item.name.find(trimmed(tooltip.text)) == std::string::npos) continue;
+      state_.runs[side].select(item.ref);
+      return {};
+    }
+  }
+  return not_found_in(tooltip, "the tooltips of what can be selected", tooltips);
+}
+
+Result<void> Figure::require_shown(const script::SourceLine& label, std::size_t side) const {
+  std::string shown;
+  for (std::size_t pane = 0; pane < pane_count(); ++pane) {
+    if (side_of(pane) == side) shown += readable_text(still_picture(pane)) + "\n";
+  }
+  if (shown.find(trimmed(label.text)) != std::string::npos) return {};
+  return not_found_in(label, "the picture", shown);
+}
+
+// Assertions run on a copy, because `expect eventually` makes steps.
+Result<std::uint32_t> Figure::choose_caption(const FigureBlock& block, const Argument& argument) {
+  std::erase_if(state_.captions, [&](const PlacedCaption& one) {
+    return one.position == run().timeline().position();
+  });
+  std::vector<std::string> failures;
+  for (const FigureCaption& caption : block.captions) {
+    const auto sentence = Figure(*this).perform_all(caption.assertions, argument).and_then([&] {
+      return filled(with_argument(caption.source, argument));
+    });
+    if (sentence) {
+      state_.captions.push_back({run().timeline().position(), *sentence});
+      return caption.source.number;
+    }
+    failures.push_back(sentence.error().detail);
+  }
+  if (failures.empty()) return 0U;
+  return fail(Errc::Expectation, joined(failures, "\n"));
+}
+
+Result<std::string> Figure::filled(const script::SourceLine& caption) const {
+  auto sentence = run().filled(trimmed(caption.text));
+  if (!sentence) return script::fail_at(caption.place(0), sentence.error().detail);
+  if (sentence->find("{summary}") != std::string::npos) {
+    *sentence = with_placeholder(*sentence, "{summary}", still_picture(0).subtitle);
+  }
+  return with_placeholder(*sentence, "{output}", on_one_line(run().last_output()));
+}
+
+Result<bool> Figure::is_offered(const FigureBlock& block, const Argument& argument) const {
+  return block.condition ? run().holds(with_argument(*block.condition, argument)) : true;
+}
+
+const FigureBlock* Figure::click_block(std::uint32_t member) const {
+  for (const FigureBlock& block : definition_->controls) {
+    if (block.kind != FigureBlock::Kind::Click) continue;
+    if (is_offered(block, text("n{}", member)).value_or(false)) return &block;
+  }
+  return nullptr;
+}
+
+std::string Figure::caption() const {
+  if (!item_description_.empty()) return item_description_;
+  const auto found =
+      std::ranges::find(state_.captions, run().timeline().position(), &PlacedCaption::position);
+  return found == state_.captions.end() ? run().narrated() : found->text;
+}
+
+std::vector<FigureControl> Figure::controls() const {
+  std::vector<FigureControl> out;
+  for (std::size_t index = 0; index < definition_->controls.size(); ++index) {
+    const FigureBlock& block = definition_->controls[index];
+    if (block.kind == FigureBlock::Kind::Click) continue;
+    out.push_back({.index = index,
+                   .label = run().filled(block.label).value_or(block.label),
+                   .is_offered = is_offered(block).value_or(false),
+                   .is_current = state_.step == index,
+                   .value = state_.values[index]});
+  }
+  return out;
+}
+
+std::vector<std::size_t> Figure::stops() const {
+  const std::vector<narration::Rank>& ranks = run().branch_summary().ranks();
+  const std::size_t first = run().beginning();
+  std::vector<std::size_t> out{first, run().timeline().position(), ranks.size()};
+  for (std::size_t at = first; at < ranks.size(); ++at) {
+    if (ranks[at] <= narration::Rank::Story) out.push_back(at + 1);
+  }
+  for (const PlacedCaption& one : state_.captions) out.push_back(std::max(one.position, first));
+  std::ranges::sort(out);
+  out.erase(std::unique(out.begin(), out.end()), out.end());
+  return out;
+}
+
+std::vector<FigureMark> Figure::marks() const {
+  const std::size_t first = run().beginning();
+  std::vector<FigureMark> out;
+  const auto add = [&](const std::vector<narration::Landmark>& all, bool is_fault) {
+    for (const narration::Landmark& one : all) {
+      const bool is_new = std::ranges::count(out, one.position, &FigureMark::position) == 0;
+      if (is_new && one.position > first && !one.goes_on)
+        out.push_back({one.position, one.label, is_fault});
+    }
+  };
+  add(run().branch_summary().faults(), true);
+  add(run().branch_summary().landmarks(), false);
+  std::ranges::sort(out, {}, &FigureMark::position);
+  return out;
+}
+
+std::vector<FigurePane> Figure::draw(double width, const scene::Metrics& metrics) const {
+  const double half = std::floor((width - kPaneGap) / 2);
+  const bool is_split = pane_count() == 2 && half * 100 >= kNarrowestPane * metrics.percent;
+  std::vector<FigurePane> out;
+  out.reserve(pane_count());
+  for (std::size_t pane = 0; pane < pane_count(); ++pane) {
+    out.push_back(draw_pane(pane, is_split ? half : width, metrics));
+  }
+  return out;
+}
+
+FigurePane Figure::draw_pane(std::size_t pane, double width, const scene::Metrics& metrics) const {
+  const FigureView& view = definition_->views[pane % definition_->views.size()];
+  const scene::PictureRow& row = scene::picture_row(view.name);
+  const FigureRun& shown = state_.runs[side_of(pane)];
+  scene::Scene input = shown.scene_of(view.member);
+  input.metrics = metrics;
+  input.viewport_size = scene::Size(width, definition_->height * metrics.percent / 100.0);
+  input.visible = scene::Rect({}, input.viewport_size);
+  input.view = state_.views[pane];
+  const std::string title = definition_->sides.empty() ? row.title : definition_->sides[pane];
+  return {row.of_one ? text("{}, n{}", title, input.member) : title, row.draw(shown, input)};
+}
+
+scene::Picture Figure::still_picture(std::size_t pane) const {
+  const double width = pane_count() == 1 ? kStillWidth : std::floor((kStillWidth - kPaneGap) / 2);
+  return draw_pane(pane, width, {.measurer = &scene::svg_measurer()}).picture;
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,133 @@
+// Figure plays a FigureDefinition: it runs the blocks that the reader chooses, rewinds, and draws the views. It uses no
+// toolkit, so the web app, the Qt start page and the stills all show the same thing. A copy is an independent figure.
+//   invariant: a caption of the definition is shown only at a step at which its assertions held.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/picture.h"
+#include "gui/scene/base/text_measurer.h"
+#include "gui/session/figure/figure_definition.h"
+#include "gui/session/figure/figure_run.h"
+
+namespace orrery::gui {
+
+// A button, step or slider, as it is to be shown now.
+struct FigureControl {
+  std::size_t index = 0;  // in FigureDefinition::controls
+  std::string label;      // with its expressions evaluated
+  bool is_offered = true;
+  bool is_current = false;  // the step that was taken last
+  std::size_t value = 0;    // of a slider
+};
+
+// A fault or a major event, as a label on the time slider.
+struct FigureMark {
+  std::size_t position = 0;
+  std::string label;
+  bool is_fault = false;
+};
+
+// One view of one run.
+struct FigurePane {
+  std::string title;
+  scene::Picture picture;
+};
+
+class Figure {
+ public:
+  // Plays the `start` block. Errors: those of its commands.
+  static Result<Figure> open(FigureDefinition definition);
+
+  const FigureDefinition& definition() const { return *definition_; }
+
+  // -- The reader's actions. After an error, the figure is as it was before.
+  // Uses a button, a step or a slider. Errors: there is no such control or value, or it is not offered.
+  Result<void> use(std::size_t control, std::size_t value = 0);
+  // Runs the `click` block for a member, else the item's own button or view action. Any other item is selected, and
+  // its description becomes the caption.
+  Result<void> click(std::size_t pane, const scene::Item& item);
+  void apply_view_action(std::size_t pane, std::string_view action);
+  // Moves to a step of the run, such as one of stops().
+  void seek(std::size_t position);
+  void reset();
+
+  // -- What to show
+  // Lays the panes out for a figure of this width: side by side if each gets enough room, else each at full width.
+  std::vector<FigurePane> draw(double width, const scene::Metrics& metrics = {}) const;
+  std::string caption() const;
+  std::vector<FigureControl> controls() const;
+  // The positions at which the time slider stops, ascending: narrated steps, captions, the cursor and both ends.
+  std::vector<std::size_t> stops() const;
+  // Those after the first stop, ordered by position.
+  std::vector<FigureMark> marks() const;
+  // The `click` block that applies to this member now, or null.
+  const FigureBlock* click_block(std::uint32_t member) const;
+  bool answers_click(std::uint32_t member) const { return click_block(member) != nullptr; }
+  // The run that the time slider moves and that "Open in the debugger" continues.
+  const FigureRun& run() const { return state_.runs.front(); }
+
+  // -- For checking a definition
+  // The line of the caption that the last block chose, 0 if it has none, or an error that says why none held.
+  const Result<std::uint32_t>& chosen_caption() const { return chosen_caption_; }
+
+ private:
+  struct PlacedCaption {
+    std::size_t position = 0;
+    std::string text;
+  };
+
+  struct State {
+    std::vector<FigureRun> runs;
+    std::vector<scene::ViewState> views;  // by pane
+    std::vector<PlacedCaption> captions;  // of the current branch, oldest first
+    std::vector<std::size_t> values;      // by control
+    std::optional<std::size_t> step;      // the step that was taken last, if nothing followed it
+  };
+
+  struct ControlState {
+    std::size_t control = 0;
+    std::shared_ptr<const State> state = {};  // null if there is none
+  };
+
+  // What a block's lines mean by {value} or {member}.
+  using Argument = std::string;
+
+  explicit Figure(FigureDefinition definition);
+
+  Result<void> play_opening();
+  Result<void> take_step(std::size_t control);
+  Result<void> move_slider(std::size_t control, std::size_t value);
+  Result<void> play(const FigureBlock& block, const Argument& argument = {});
+  Result<void> perform_all(const std::vector<FigureLine>& lines, const Argument& argument);
+  Result<void> perform(const FigureLine& line, std::size_t side);
+  Result<void> choose(const script::SourceLine& tooltip, std::size_t side);
+  Result<void> require_shown(const script::SourceLine& label, std::size_t side) const;
+  Result<std::uint32_t> choose_caption(const FigureBlock& block, const Argument& argument);
+  Result<std::string> filled(const script::SourceLine& caption) const;
+  Result<bool> is_offered(const FigureBlock& block, const Argument& argument = {}) const;
+  std::size_t side_of(std::size_t pane) const { return state_.runs.size() > 1 ? pane : 0; }
+  std::size_t pane_count() const { return state_.views.size(); }
+  FigurePane draw_pane(std::size_t pane, double width, const scene::Metrics& metrics) const;
+  scene::Picture still_picture(std::size_t pane) const;
+
+  std::shared_ptr<const FigureDefinition> definition_;
+  std::shared_ptr<const Figure> opening_;
+  State state_;
+  ControlState before_slider_;    // where each move of the slider that was used last starts
+  ControlState after_step_;       // so that the next step need not replay the earlier ones
+  std::string item_description_;  // of the item that was just clicked
+  Result<std::uint32_t> chosen_caption_ = 0U;
+};
+
+// The width at which stills are drawn and assertions about pictures are checked, in pixels.
+inline constexpr double kStillWidth = 760;
+// Between two panes, in pixels.
+inline constexpr double kPaneGap = 12;
+
+}  // namespace orrery::gui

@@ -1,0 +1,74 @@
+// FigureRun is one run of a figure: a session that executes commands, and the facts about it that views need. Unlike
+// the Controller it is a value, so a figure undoes, resets and moves a slider by restoring a copy.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "course/file_session.h"
+#include "gui/scene/base/scene.h"
+#include "gui/scene/queries/step_index.h"
+#include "gui/scene/requests/request_facts.h"
+#include "gui/scene/views/run_facts.h"
+
+namespace orrery::gui {
+
+class FigureRun : public scene::RunFacts {
+ public:
+  FigureRun();
+
+  // Views highlight what changes from here on, and printed() starts again.
+  void begin_block();
+  // Makes views highlight only what the last command changed.
+  void highlight_last_command() { base_ = before_command_; }
+  // A request that the cluster rejects is no error; its message is in printed().
+  Result<void> execute(const script::SourceLine& line);
+  // requires: position <= the branch's length
+  void seek(std::size_t position);
+  void select(const scene::Ref& ref) { selected_ = ref; }
+
+  // False if the condition cannot be evaluated now, such as `leader.rev > 1` without a leader. Errors: Syntax.
+  Result<bool> holds(const script::SourceLine& condition) const;
+  // Replaces each {EXPR} with its value.
+  Result<std::string> filled(std::string_view sentence) const;
+  const std::string& printed() const { return printed_; }
+  const std::string& last_output() const { return last_output_; }
+  // The debugger's sentence about the step at the cursor.
+  std::string narrated() const;
+  // The position of `mark begin`, else 0.
+  std::size_t beginning() const;
+  // Changes when a command such as `cluster` replaces the timeline.
+  std::uint64_t timelines() const { return timelines_; }
+  // The run as the debugger opens it.
+  Result<std::string> saved_text() const { return session_.saved_text(); }
+  // Member 0 is the one with watchers, else the leader.
+  scene::Scene scene_of(std::uint32_t member) const;
+
+  const sim::Timeline& timeline() const override { return session_.interpreter().timeline(); }
+  const narration::BranchSummary& branch_summary() const override { return branch_summary_; }
+  const scene::Series& series() const override { return sampler_.update(timeline()); }
+  const std::vector<scene::CheckStatus>& checks() const override;
+  scene::RequestFacts& requests() const override;
+
+ private:
+  void follow_timeline();
+
+  mutable course::FileSession session_;  // evaluating an expression fills its caches
+  std::uint64_t timelines_ = 0;
+  sim::World base_;
+  sim::World before_command_;  // the last one that made steps
+  scene::Ref selected_;
+  std::string printed_;
+  std::string last_output_;
+
+  scene::StepIndex steps_;
+  narration::BranchSummary branch_summary_;
+  mutable scene::Sampler sampler_;
+  mutable scene::RequestFacts requests_;
+  mutable scene::HashCache hashes_;
+  mutable std::vector<scene::CheckStatus> checks_;
+};
+
+}  // namespace orrery::gui

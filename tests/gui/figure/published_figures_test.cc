@@ -1,0 +1,75 @@
+// Checks every figure in docs/figures: its captions are true and its still is current. ORRERY_REWRITE=1 writes the
+// stills.
+#include <algorithm>
+#include <cctype>
+#include <cstdlib>
+#include <filesystem>
+
+#include <gtest/gtest.h>
+
+#include "gui/session/figure/figure_still.h"
+#include "platform/files.h"
+#include "source_dir.h"
+#include "tests/gui/figure/figure_check.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr std::uintmax_t kMaxBytesOfStills = 3'000'000;
+
+std::string figure_path(const std::string& name) {
+  return ORRERY_SOURCE_DIR "/docs/figures/" + name;
+}
+
+// Relative to docs/figures, without the extension.
+std::vector<std::string> figure_files(std::string_view extension) {
+  std::vector<std::string> out;
+  std::error_code error;
+  const std::string folder = figure_path("");
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(folder, error)) {
+    const std::string name = entry.path().string().substr(folder.size());
+    if (name.ends_with(extension)) out.push_back(name.substr(0, name.size() - extension.size()));
+  }
+  std::ranges::sort(out);
+  return out;
+}
+
+class PublishedFigure : public testing::TestWithParam<std::string> {};
+
+TEST_P(PublishedFigure, IsTrueAndHasACurrentStill) {
+  const std::string path = figure_path(GetParam());
+  const auto figure = platform::read_file(path + ".figure")
+                          .and_then([&](const std::string& contents) {
+                            return parse_figure(path + ".figure", contents);
+                          })
+                          .and_then(Figure::open);
+  ASSERT_TRUE(figure) << figure.error().detail;
+  for (const std::string& problem : problems_of(*figure)) ADD_FAILURE() << problem;
+  const std::string still = still_of(*figure);
+  if (platform::read_file(path + ".svg").value_or("") == still) return;
+  ASSERT_NE(std::getenv("ORRERY_REWRITE"), nullptr)
+      << path << ".svg is stale; ORRERY_REWRITE=1 build/bin/figure_test writes it";
+  EXPECT_TRUE(platform::write_file(path + ".svg", still));
+}
+
+INSTANTIATE_TEST_SUITE_P(Docs, PublishedFigure, testing::ValuesIn(figure_files(".figure")),
+                         [](const auto& one) {
+                           std::string name = one.param;
+                           std::ranges::replace_if(
+                               name, [](unsigned char c) { return std::isalnum(c) == 0; }, '_');
+                           return name;
+                         });
+GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(PublishedFigure);
+
+TEST(PublishedStills, HaveDefinitionsAndStaySmall) {
+  std::uintmax_t bytes = 0;
+  for (const std::string& name : figure_files(".svg")) {
+    EXPECT_TRUE(platform::file_exists(figure_path(name + ".figure")))
+        << name << ".svg is left over";
+    bytes += std::filesystem::file_size(figure_path(name + ".svg"));
+  }
+  EXPECT_LE(bytes, kMaxBytesOfStills);
+}
+
+}  // namespace
+}  // namespace orrery::gui
